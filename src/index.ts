@@ -1,5 +1,5 @@
 import { InputError, loadScenarioFromText } from './cli/input.ts'
-import { checkHistoryText } from './cli/linearizable.ts'
+import { checkLinearizabilityOfText } from './cli/linearizable.ts'
 import { warnOfSkippedActions } from './cli/skippedActionWarnings.ts'
 import { createTraceStepFormatter } from './cli/traceStep.ts'
 import { Recorder } from './engine/record/recorder.ts'
@@ -93,7 +93,7 @@ export function linearizability(
   { initial = null }: { readonly initial?: Scalar | null } = {},
 ): HistoryJudgement {
   const text = typeof history === 'string' ? history : history.map((item) => JSON.stringify(item)).join('\n')
-  return JSON.parse(checkHistoryText(text, initial).json) as HistoryJudgement
+  return JSON.parse(checkLinearizabilityOfText(text, initial).json) as HistoryJudgement
 }
 
 const textOf = (scenario: string | object) =>

@@ -9,15 +9,15 @@ import { KeyboardShortcuts } from './commands/KeyboardShortcuts.tsx'
 import { createPaneCommands } from './commands/paneCommands.ts'
 import { type DialogName, useDialogs } from './dialogs/dialogStore.ts'
 import { AppHeader } from './header/AppHeader.tsx'
-import { useCurrentLayer } from './layer/useCurrentLayer.ts'
-import { useSpeakerSync } from './lecture/speaker/useSpeakerSync.ts'
+import { useCurrentProtocolLayer } from './layer/useCurrentProtocolLayer.ts'
+import { useSpeakerViewSync } from './lecture/speaker/useSpeakerViewSync.ts'
 import { FileDropZone } from './routing/FileDropZone.tsx'
 import { useUrlSync } from './routing/links.ts'
 import { usePageTitle } from './routing/usePageTitle.ts'
+import { AppUpdatePrompt } from './shell/AppUpdatePrompt.tsx'
 import { ErrorBoundary } from './shell/ErrorBoundary.tsx'
 import { loadLabRunPage, useLabViews, useLabWithContents } from './shell/labLoaders.ts'
 import { NoticeList } from './shell/NoticeList.tsx'
-import { UpdatePrompt } from './shell/UpdatePrompt.tsx'
 import { useApplyTheme } from './shell/useTheme.ts'
 import { TourOverlay } from './tour/TourOverlay.tsx'
 
@@ -45,8 +45,8 @@ const EmbeddedPage = lazy(async () => ({
 }))
 const LabPage = lazy(async () => ({ default: (await loadLabRunPage()).LabRunPage }))
 const LabExtraPage = lazy(async () => ({ default: (await loadLabRunPage()).LabExtraPage }))
-const LectureBar = lazy(async () => ({ default: (await loadLabRunPage()).LectureBar }))
-const LayerPage = lazy(async () => ({ default: (await import('./layer/LayerPage.tsx')).LayerPage }))
+const LectureBar = lazy(async () => ({ default: (await loadLabRunPage()).LectureNavigationBar }))
+const LayerPage = lazy(async () => ({ default: (await import('./layer/ProtocolLayerPage.tsx')).ProtocolLayerPage }))
 
 const ExportDialog = lazy(async () => ({ default: (await import('./export/ExportDialog.tsx')).ExportDialog }))
 
@@ -61,7 +61,7 @@ const EMPTY_LEGEND = [] as const
 
 function AppShell() {
   useUrlSync(LABS)
-  useSpeakerSync()
+  useSpeakerViewSync()
   useApplyTheme()
   const presenting = useView((view) => view.presenting)
   const page = useView((view) => view.page)
@@ -69,7 +69,7 @@ function AppShell() {
   const registeredLab = LABS.find(({ id }) => id === findCurrentLabId(page, labId))
   const lab = useLabWithContents(registeredLab)
   const views = useLabViews(page === undefined ? registeredLab : undefined)
-  const layer = useCurrentLayer()
+  const layer = useCurrentProtocolLayer()
   const panes = layer?.views.panes.filter(({ id }) => id === 'Checks' || layer.lens.panes.includes(id))
   usePageTitle(page, lab)
   const dialog = useDialogs((dialogs) => dialogs.open)
@@ -117,7 +117,7 @@ function AppShell() {
         {dialog === 'take-along' && <ExportDialog />}
         {lecture && <LectureExportDialog id={lecture} />}
       </Suspense>
-      <UpdatePrompt />
+      <AppUpdatePrompt />
     </div>
   )
 }

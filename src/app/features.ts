@@ -1,14 +1,14 @@
 import { challengeFeature } from '../features/challenge/challengeFeature.ts'
 import { modelCheckFeature } from '../features/model-check/modelCheckFeature.tsx'
-import { predictFeature } from '../features/predict/predictFeature.tsx'
+import { predictionQuizFeature } from '../features/predict/predictFeature.tsx'
 import { whatIfFeature } from '../features/what-if/whatIfFeature.tsx'
-import { whyFeature } from '../features/why/whyFeature.tsx'
-import type { Feature } from '../ui/slots.tsx'
+import { whyPanelFeature } from '../features/why/whyFeature.tsx'
+import type { RunPageFeature } from '../ui/slots.tsx'
 
 /** The features of the run page. This list is loaded with that page, so it is not part of the first load. */
-export const FEATURES: readonly Feature[] = [
-  predictFeature,
-  whyFeature,
+export const FEATURES: readonly RunPageFeature[] = [
+  predictionQuizFeature,
+  whyPanelFeature,
   modelCheckFeature,
   whatIfFeature,
   challengeFeature,

@@ -1,5 +1,5 @@
 import type { Topic } from '../labs/topics.ts'
-import { manualUrl } from './manualUrl.ts'
+import { userManualUrl } from './manualUrl.ts'
 
 /** The topics whose page in the manual is not named after the topic's ID. */
 const TOPIC_PAGES: Readonly<Record<string, string>> = {
@@ -9,4 +9,4 @@ const TOPIC_PAGES: Readonly<Record<string, string>> = {
   tiers: 'cloud-tiers',
 }
 
-export const topicManualUrl = ({ id }: Topic): string => manualUrl(TOPIC_PAGES[id] ?? id)
+export const userManualUrlForTopic = ({ id }: Topic): string => userManualUrl(TOPIC_PAGES[id] ?? id)

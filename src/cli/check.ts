@@ -56,7 +56,7 @@ const BOUND_DESCRIPTIONS: Readonly<Record<keyof ModelCheckBounds, string>> = {
   rounds: 'maximum number of times that periodic timers fire, counted over all nodes',
 }
 
-export const checkCommandOptions: Readonly<Record<string, CliOptionSpec>> = {
+export const modelCheckCliOptions: Readonly<Record<string, CliOptionSpec>> = {
   property: { description: 'the invariant to check; by default, all safety invariants' },
   ...Object.fromEntries(
     Object.entries(BOUND_DESCRIPTIONS).map(([name, description]) => [
@@ -71,7 +71,7 @@ export const checkCommandOptions: Readonly<Record<string, CliOptionSpec>> = {
 /**
  * `check FILE`: runs the model checker on every order of events. Exits with status 1 if an order violates a property.
  */
-export async function runCheckCommand(source: string, options: CliOptionValues): Promise<number> {
+export async function runModelCheckCommand(source: string, options: CliOptionValues): Promise<number> {
   const progress = new CliProgressReporter()
   const scenario = await loadScenarioFromText(source)
   const protocol = getLoadedProtocol(scenario.lab)

@@ -1,7 +1,7 @@
 import type { Experiment, ParameterValues } from '../experiments/experiment.ts'
 import { describeAllowedValues, validateCliParameters } from '../experiments/parameterValues.ts'
 import { experimentNames, loadExperiment } from '../experiments/registry.ts'
-import { sweepPoints, validateSweepPoints } from '../experiments/sweeps.ts'
+import { parameterValuesOfSweep, validateSweepParameterValues } from '../experiments/sweeps.ts'
 import { type CliOptionSpec, type CliOptionValues, formatDidYouMean } from './arguments.ts'
 import { InputError, readInputText } from './input.ts'
 import { writeJsonLine } from './output.ts'
@@ -72,9 +72,9 @@ function resolveSweepPoints(
   const { name, sweeps = [] } = experiment
   const sweep = /^\d{1,3}$/.test(given) ? sweeps[Number(given) - 1] : undefined
   if (sweep !== undefined) {
-    const errors = validateSweepPoints(experiment, sweep, values)
+    const errors = validateSweepParameterValues(experiment, sweep, values)
     if (errors.length > 0) throw new InputError(errors)
-    return sweepPoints(sweep, values)
+    return parameterValuesOfSweep(sweep, values)
   }
   const known = sweeps.map(({ title }, i) => `${i + 1} (${title})`)
   const text =

@@ -1,12 +1,12 @@
 import { readFile, stat } from 'node:fs/promises'
 import { basename } from 'node:path'
-import { realignUserActions } from '../engine/run/realignActions.ts'
+import { remapUserActionsByEventName } from '../engine/run/realignActions.ts'
 import { MAX_SCENARIO_CHARACTERS } from '../engine/scenario/parse.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { formatErrorLines, type ValidationError } from '../engine/scenario/validationError.ts'
 import type { ScenarioLintWarning } from '../engine/scenario/warning.ts'
 import { decodeTextFile, decodeToUtf8 } from '../engine/text/decode.ts'
-import { formatMigratedAction, migrateFirstReleaseBranch } from '../protocols/migrateBranch.ts'
+import { formatMigratedAction, migrateLegacyBranch } from '../protocols/migrateBranch.ts'
 import { prepareScenario } from '../protocols/prepareScenario.ts'
 import { readScenario } from '../protocols/readScenario.ts'
 import { getLoadedProtocol } from '../protocols/registry.ts'
@@ -123,9 +123,9 @@ export async function loadScenarioFromText(
     readFile: (name) => readInputText(resolvePublicFile(name)),
     now: hasTimeLimit ? cpuTime_ms : undefined,
   })
-  const { scenario, migrated } = await migrateFirstReleaseBranch(prepared)
+  const { scenario, migrated } = await migrateLegacyBranch(prepared)
   for (const action of migrated) console.error(formatMigratedAction(action))
-  const placed = realignUserActions(getLoadedProtocol(scenario.lab), scenario)
+  const placed = remapUserActionsByEventName(getLoadedProtocol(scenario.lab), scenario)
   for (const { at_step, at_event = 'its message' } of placed.strays) {
     console.error(
       `Could not reproduce the saved run exactly: an action was saved after the event ${at_event}, which no longer occurs. The action stays at step ${at_step}.`,

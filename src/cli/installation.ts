@@ -9,13 +9,13 @@ export const isInstalledPackage: boolean = !import.meta.url.endsWith('.ts')
 
 const root = new URL(isInstalledPackage ? '../' : '../../', import.meta.url)
 
-export const builtPageFolder: string = fileURLToPath(new URL('dist/', root))
+export const builtWebAppFolder: string = fileURLToPath(new URL('dist/', root))
 
 /** The folder of static files, such as scenarios and texts. The build copies these files into the built page. */
-const publicFolder: string = isInstalledPackage ? builtPageFolder : fileURLToPath(new URL('public/', root))
+const publicFolder: string = isInstalledPackage ? builtWebAppFolder : fileURLToPath(new URL('public/', root))
 
 /** The command that starts the CLI in this installation, for usage messages. */
-export const cliInvocation: string = isInstalledPackage ? 'npx clusterscope' : 'npm run -s cli --'
+export const cliCommandPrefix: string = isInstalledPackage ? 'npx clusterscope' : 'npm run -s cli --'
 
 export function readPackageVersion(): string {
   return (JSON.parse(readFileSync(new URL('package.json', root), 'utf8')) as { version: string }).version

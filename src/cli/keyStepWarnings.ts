@@ -1,4 +1,4 @@
-import { unresolvedKeyStepWarnings } from '../engine/record/keySteps.ts'
+import { unreachedKeyStepWarnings } from '../engine/record/keySteps.ts'
 import { Recorder } from '../engine/record/recorder.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../protocols/registry.ts'
@@ -7,7 +7,7 @@ import { getLoadedProtocol } from '../protocols/registry.ts'
 const MAX_CHECKED_STEPS = 20_000
 
 /** Reports on standard error each key step that does not occur in a run of `steps` steps. */
-export function warnOfUnresolvedKeySteps(scenario: Scenario, steps: number): void {
+export function warnOfUnreachedKeySteps(scenario: Scenario, steps: number): void {
   if (scenario.beats === undefined) return
   if (steps > MAX_CHECKED_STEPS) {
     console.error(`beats: the key steps were not checked, because the run has more than ${MAX_CHECKED_STEPS} steps.`)
@@ -15,5 +15,5 @@ export function warnOfUnresolvedKeySteps(scenario: Scenario, steps: number): voi
   }
   const recorder = new Recorder(getLoadedProtocol(scenario.lab), scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
-  for (const warning of unresolvedKeyStepWarnings(recorder.recording, scenario.beats)) console.error(warning)
+  for (const warning of unreachedKeyStepWarnings(recorder.recording, scenario.beats)) console.error(warning)
 }

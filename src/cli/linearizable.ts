@@ -1,12 +1,12 @@
-import { checkRegisterHistory, serializeHistoryScalar } from '../engine/linearizability/checkHistory.ts'
+import { checkHistoryLinearizability, serializeHistoryValue } from '../engine/linearizability/checkHistory.ts'
 import type { LinearizabilityProgress } from '../engine/linearizability/checkLinearizability.ts'
 import {
-  type HistoryScalar,
+  type HistoryPrimitiveValue,
   type ParsedHistoryOperation,
-  parseHistoryScalar,
+  parseHistoryValue,
   type RawHistoryOperation,
 } from '../engine/linearizability/historyOperation.ts'
-import { HISTORY_LIMITS, readHistory } from '../engine/linearizability/readHistory.ts'
+import { HISTORY_LIMITS, parseOperationHistory } from '../engine/linearizability/readHistory.ts'
 import type { CliOptionSpec, CliOptionValues } from './arguments.ts'
 import { InputError, readInputText } from './input.ts'
 import { writeRawJsonLine } from './output.ts'
@@ -15,7 +15,7 @@ import { CliProgressReporter } from './progress.ts'
 /** Trying this many configurations takes a few seconds. */
 const MAX_CONFIGURATIONS_PER_KEY = 2_000_000
 
-export const linearizableOptions = {
+export const linearizabilityCliOptions = {
   initial: {
     default: 'null',
     description: 'the value of a key before its first write, such as 0 (a number), a (a string) or null (no value)',
@@ -23,11 +23,11 @@ export const linearizableOptions = {
 } satisfies Record<string, CliOptionSpec>
 
 /** `linearizable FILE`: checks whether a history of register operations is linearizable. */
-export async function runLinearizableCommand(file: string, options: CliOptionValues): Promise<number> {
+export async function runLinearizabilityCommand(file: string, options: CliOptionValues): Promise<number> {
   const progress = new CliProgressReporter()
-  const { json, why } = checkHistoryText(
+  const { json, why } = checkLinearizabilityOfText(
     await readInputText(file, HISTORY_LIMITS.bytes),
-    parseHistoryScalar(options.initial ?? linearizableOptions.initial.default),
+    parseHistoryValue(options.initial ?? linearizabilityCliOptions.initial.default),
     ({ done, keys, configurations }) =>
       progress.report(
         () =>
@@ -44,14 +44,14 @@ export async function runLinearizableCommand(file: string, options: CliOptionVal
  * Checks a history for linearizability. Returns the result as JSON, with numbers at full precision, and the reason if
  * there is no verdict. Throws an InputError with all validation errors.
  */
-export function checkHistoryText(
+export function checkLinearizabilityOfText(
   history: string,
-  initial: HistoryScalar | null,
+  initial: HistoryPrimitiveValue | null,
   onProgress?: (progress: LinearizabilityProgress) => void,
 ): { json: string; why: string | undefined } {
-  const read = readHistory(history)
+  const read = parseOperationHistory(history)
   if (!read.ok) throw new InputError(read.faults)
-  const { verdict, witness, why } = checkRegisterHistory(
+  const { verdict, witness, why } = checkHistoryLinearizability(
     read.operations,
     initial,
     MAX_CONFIGURATIONS_PER_KEY,
@@ -65,5 +65,5 @@ export function checkHistoryText(
 function formatOperationJson({ line, given }: ParsedHistoryOperation): string {
   const fields = Object.entries({ line, ...given } satisfies RawHistoryOperation & { line: number })
   const known = fields.filter(([, value]) => value !== undefined)
-  return `{${known.map(([name, value]) => `"${name}":${serializeHistoryScalar(value as HistoryScalar | null)}`).join()}}`
+  return `{${known.map(([name, value]) => `"${name}":${serializeHistoryValue(value as HistoryPrimitiveValue | null)}`).join()}}`
 }

@@ -3,19 +3,19 @@ import { formatErrorLines } from '../engine/scenario/validationError.ts'
 import type { CliOptionSpec } from './arguments.ts'
 import { formatDidYouMean, parseCliArguments, validateCliOptions } from './arguments.ts'
 import { InputError } from './input.ts'
-import { cliInvocation, isInstalledPackage, readPackageVersion } from './installation.ts'
+import { cliCommandPrefix, isInstalledPackage, readPackageVersion } from './installation.ts'
 import { OutputError, writeStdout } from './output.ts'
 import { startProgressWatchdog } from './progressWatchdog.ts'
-import { CLI_VERBS, type CliVerb } from './verbs.ts'
+import { CLI_SUBCOMMANDS, type CliSubcommand } from './verbs.ts'
 
 const INDENT = ' '.repeat(20)
 
-const verbSummaries = Object.entries(CLI_VERBS).map(([name, { operand, needsOperand, description }]) => {
+const verbSummaries = Object.entries(CLI_SUBCOMMANDS).map(([name, { operand, needsOperand, description }]) => {
   const call = operand === '' || needsOperand ? `${name} ${operand}` : `${name} [${operand}]`
   return `  ${call.padEnd(INDENT.length - 2)}${description.join(`\n${INDENT}`)}`
 })
 
-const CLI_USAGE: string = `Usage: ${cliInvocation} VERB FILE
+const CLI_USAGE: string = `Usage: ${cliCommandPrefix} VERB FILE
 ${verbSummaries.join('\n')}
 
 FILE is a path, - for standard input, or the name of a built-in scenario, such as chord-join-50.
@@ -28,7 +28,7 @@ Exit status: 0 success; 1 an "expect" entry of the scenario failed; 2 invalid in
 /** Returns the output of `VERB --help`, which lists the verb's options for the given operand. */
 function formatVerbHelp(
   name: string,
-  verb: CliVerb,
+  verb: CliSubcommand,
   operand: string | undefined,
   options: Readonly<Record<string, CliOptionSpec>>,
 ): string {
@@ -37,7 +37,7 @@ function formatVerbHelp(
     ...Object.entries(verb.switches ?? {}).map(([option, about]) => formatOptionHelp(`--${option}`, about)),
   ]
   const operands = verb.needsOperand || operand === undefined ? verb.operand : operand
-  const usage = [cliInvocation, name, operands, ...(lines.length > 0 ? ['[--option value ...]'] : [])]
+  const usage = [cliCommandPrefix, name, operands, ...(lines.length > 0 ? ['[--option value ...]'] : [])]
   return [`Usage: ${usage.filter((word) => word !== '').join(' ')}`, ...verb.description, ...lines].join('\n')
 }
 
@@ -60,9 +60,9 @@ async function main(args: readonly string[]): Promise<number> {
   if (name === '--version' || name === '-v') return printAndSucceed(`${readPackageVersion()}\n`)
   if (name === '--help' || name === '-h' || name === 'help') return printAndSucceed(`${CLI_USAGE}\n`)
   if (name === undefined) return reportInvalidInput(CLI_USAGE)
-  const verb = Object.hasOwn(CLI_VERBS, name) ? CLI_VERBS[name] : undefined
+  const verb = Object.hasOwn(CLI_SUBCOMMANDS, name) ? CLI_SUBCOMMANDS[name] : undefined
   if (verb !== undefined) return runVerb(name, verb, rest)
-  const names = Object.keys(CLI_VERBS)
+  const names = Object.keys(CLI_SUBCOMMANDS)
   return reportInvalidInput(
     `Unknown verb "${name}". ${formatDidYouMean(name, names) ?? `The verbs are ${names.join(', ')}.`}`,
   )
@@ -70,7 +70,7 @@ async function main(args: readonly string[]): Promise<number> {
 
 const isHelpOrVersion = (option: string) => option === '--help' || option === '--version'
 
-async function runVerb(name: string, verb: CliVerb, args: readonly string[]): Promise<number> {
+async function runVerb(name: string, verb: CliSubcommand, args: readonly string[]): Promise<number> {
   const switches = Object.keys(verb.switches ?? {})
   const { operands, options } = parseCliArguments(args, ['help', ...switches])
   const [operand, ...more] = operands

@@ -8,14 +8,14 @@ import { basename, extname, join, relative, sep } from 'node:path'
 import { validationError } from '../engine/scenario/validationError.ts'
 import type { CliOptionSpec, CliOptionValues } from './arguments.ts'
 import { InputError } from './input.ts'
-import { builtPageFolder } from './installation.ts'
+import { builtWebAppFolder } from './installation.ts'
 import { writeStdout } from './output.ts'
 
 /** The server is reachable only from this machine. */
 const HOST = '127.0.0.1'
 const FIRST_PAGE = '#/chord/chord-join-50'
 
-export const pageCommandOptions = {
+export const serveAppCliOptions = {
   // The default port is fixed, because the browser stores preferences and scenarios per origin.
   port: { default: '4750', description: 'the port to listen on; if it is in use, a free port is chosen' },
 } satisfies Record<string, CliOptionSpec>
@@ -35,13 +35,13 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
 }
 
 /** `page`: serves the built app on localhost and opens it in a browser. Runs until the user presses Ctrl+C. */
-export async function runPageCommand(options: CliOptionValues): Promise<number> {
-  const wanted = options.port ?? pageCommandOptions.port.default
+export async function runServeAppCommand(options: CliOptionValues): Promise<number> {
+  const wanted = options.port ?? serveAppCliOptions.port.default
   const port = Number(wanted)
   if (!/^\d+$/.test(wanted) || port > 65_535) {
     throw new InputError([validationError('--port', 'an integer from 0 to 65535', wanted)])
   }
-  const handleRequest = createStaticFileHandler(builtPageFolder)
+  const handleRequest = createStaticFileHandler(builtWebAppFolder)
   const server = createServer((request, response) => void handleRequest(request, response))
   await listen(server, port)
   const url = `http://${HOST}:${(server.address() as AddressInfo).port}/${FIRST_PAGE}`

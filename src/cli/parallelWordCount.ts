@@ -1,13 +1,13 @@
 import { availableParallelism } from 'node:os'
 import { Worker } from 'node:worker_threads'
 import {
+  buffersToTransferWithTask,
   type ChunkResult,
   type ChunkWordCounts,
   countWordsInChunks,
-  createInlineWordCounter,
+  createSameThreadWordCounter,
   TEXT_CHUNK_BYTES,
   type TextSource,
-  transferablesOfCountTask,
   type WordCountOptions,
   type WordCountTask,
   WorkerRequestQueue,
@@ -25,7 +25,7 @@ export async function countWordsInParallel(
   progress: (share: number) => void,
 ): Promise<WordCountTable | undefined> {
   if (source.size <= TEXT_CHUNK_BYTES)
-    return countWordsInChunks({ ...source, isText: true }, [createInlineWordCounter(settings)])
+    return countWordsInChunks({ ...source, isText: true }, [createSameThreadWordCounter(settings)])
   const workers = Array.from({ length: Math.min(MAX_THREADS, availableParallelism()) }, newWorker)
   try {
     return await countWordsInChunks(
@@ -41,7 +41,7 @@ export async function countWordsInParallel(
 function connectWorker(worker: Worker, settings: WordCountOptions) {
   const thread = new WorkerRequestQueue<WordCountTask, ChunkResult<ChunkWordCounts>>((task) => {
     const message: WordCountWorkerTask = { ...task, how: settings }
-    worker.postMessage(message, transferablesOfCountTask(task))
+    worker.postMessage(message, buffersToTransferWithTask(task))
   })
   worker.on('message', thread.onReply)
   worker.on('error', thread.onError)

@@ -1,5 +1,5 @@
 import type { AnyProtocol } from '../protocols/registry.ts'
-import { noteProgressReport } from './progressWatchdog.ts'
+import { resetProgressWatchdog } from './progressWatchdog.ts'
 
 /**
  * If standard error is not a terminal, the first line appears this long after the process starts. The interval then
@@ -39,7 +39,7 @@ export class CliProgressReporter {
     this.#pause_ms = this.#isTerminal ? TERMINAL_INTERVAL_ms : Math.min(MAX_LOG_INTERVAL_ms, 2 * this.#pause_ms)
     this.#due_ms = now_ms + this.#pause_ms
     this.#isShown = this.#isTerminal
-    noteProgressReport()
+    resetProgressWatchdog()
     this.#output.write(this.#isTerminal ? `${CLEAR_LINE}${getText()}` : `${getText()}\n`)
   }
 
@@ -65,7 +65,7 @@ const NODES_PER_REPORT = 4096
 /**
  * Wraps a protocol so that it reports how many nodes it has built. A ring of a million nodes takes seconds to build.
  */
-export function withSetupProgress(protocol: AnyProtocol, progress: CliProgressReporter): AnyProtocol {
+export function withNodeCreationProgress(protocol: AnyProtocol, progress: CliProgressReporter): AnyProtocol {
   return {
     ...protocol,
     *initialNodes(scenario, workload) {

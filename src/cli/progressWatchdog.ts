@@ -43,7 +43,7 @@ setInterval(() => {
 `
 
 /** Postpones the watchdog's next line. */
-export function noteProgressReport(): void {
+export function resetProgressWatchdog(): void {
   Atomics.add(counters, REPORTS, 1)
 }
 

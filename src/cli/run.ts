@@ -1,17 +1,17 @@
 import { simulate } from '../engine/run/simulation.ts'
-import type { ViolationOptions } from '../engine/run/violations.ts'
+import type { ViolationTrackingOptions } from '../engine/run/violations.ts'
 import { getLoadedProtocol } from '../protocols/registry.ts'
 import { loadScenarioFromText } from './input.ts'
-import { warnOfUnresolvedKeySteps } from './keyStepWarnings.ts'
+import { warnOfUnreachedKeySteps } from './keyStepWarnings.ts'
 import { printRunResult } from './output.ts'
-import { CliProgressReporter, formatRunProgress, withSetupProgress } from './progress.ts'
+import { CliProgressReporter, formatRunProgress, withNodeCreationProgress } from './progress.ts'
 import { warnOfSkippedActions } from './skippedActionWarnings.ts'
 
 /** `run FILE`: runs a scenario to its end at full speed and prints its result. */
-export async function runScenarioCommand(source: string, options: ViolationOptions): Promise<number> {
+export async function runScenarioCommand(source: string, options: ViolationTrackingOptions): Promise<number> {
   const scenario = await loadScenarioFromText(source, { hasTimeLimit: true })
   const progress = new CliProgressReporter()
-  const result = simulate(withSetupProgress(getLoadedProtocol(scenario.lab), progress), scenario, {
+  const result = simulate(withNodeCreationProgress(getLoadedProtocol(scenario.lab), progress), scenario, {
     ...options,
     onProgress: ({ steps, now_us }) => progress.report(() => formatRunProgress(steps, now_us)),
     onSkippedActions(skipped) {
@@ -20,6 +20,6 @@ export async function runScenarioCommand(source: string, options: ViolationOptio
     },
   })
   progress.end()
-  warnOfUnresolvedKeySteps(scenario, result.steps)
+  warnOfUnreachedKeySteps(scenario, result.steps)
   return printRunResult(result)
 }

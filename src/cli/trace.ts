@@ -1,10 +1,10 @@
 import { StepStream } from '../engine/record/stepStream.ts'
-import type { ViolationOptions } from '../engine/run/violations.ts'
+import type { ViolationTrackingOptions } from '../engine/run/violations.ts'
 import { getLoadedProtocol } from '../protocols/registry.ts'
 import { loadScenarioFromText } from './input.ts'
-import { warnOfUnresolvedKeySteps } from './keyStepWarnings.ts'
+import { warnOfUnreachedKeySteps } from './keyStepWarnings.ts'
 import { JsonLineWriter, printRunResult } from './output.ts'
-import { CliProgressReporter, formatRunProgress, withSetupProgress } from './progress.ts'
+import { CliProgressReporter, formatRunProgress, withNodeCreationProgress } from './progress.ts'
 import { warnOfSkippedActions } from './skippedActionWarnings.ts'
 import { createTraceStepFormatter } from './traceStep.ts'
 
@@ -12,12 +12,16 @@ import { createTraceStepFormatter } from './traceStep.ts'
  * `trace FILE`: prints one line per step while the scenario runs, and then the result that `run` prints. Ctrl+C stops
  * the output after a complete line.
  */
-export async function runTraceCommand(source: string, isFull: boolean, options: ViolationOptions): Promise<number> {
+export async function runTraceCommand(
+  source: string,
+  isFull: boolean,
+  options: ViolationTrackingOptions,
+): Promise<number> {
   const scenario = await loadScenarioFromText(source, { hasTimeLimit: true })
   const protocol = getLoadedProtocol(scenario.lab)
   const toTraceStep = createTraceStepFormatter(protocol, scenario, isFull)
   const progress = new CliProgressReporter()
-  const stream = new StepStream(withSetupProgress(protocol, progress), scenario, options)
+  const stream = new StepStream(withNodeCreationProgress(protocol, progress), scenario, options)
   progress.end()
   const lines = new JsonLineWriter()
   let isInterrupted = false
@@ -40,7 +44,7 @@ export async function runTraceCommand(source: string, isFull: boolean, options: 
     const result = stream.result()
     progress.end()
     warnOfSkippedActions(stream.skippedActions())
-    warnOfUnresolvedKeySteps(scenario, result.steps)
+    warnOfUnreachedKeySteps(scenario, result.steps)
     return printRunResult(result)
   }
   // Raise the signal again, so that the parent process can see why this process ended.

@@ -1,9 +1,9 @@
 import type { StepNote } from '../engine/kernel/role.ts'
 import { differingEntries } from '../engine/record/difference.ts'
-import { findListingLine, narrateStepAsText } from '../engine/record/narrate.ts'
+import { findPseudocodeLine, narrateStepAsText } from '../engine/record/narrate.ts'
 import {
+  lastPseudocodeLineId,
   type MessageRecord,
-  runningLine,
   type StateFieldChange,
   type Step,
   stateChangesOf,
@@ -26,13 +26,13 @@ export function createTraceStepFormatter(
   isFull: boolean,
 ): (step: Step<unknown>, sent: readonly SentMessage[]) => TraceStep {
   const listing = protocol.listing(scenario)
-  const lines = new Map<string, ReturnType<typeof findListingLine>>()
+  const lines = new Map<string, ReturnType<typeof findPseudocodeLine>>()
   const findLineById = (id: string) => {
-    if (!lines.has(id)) lines.set(id, findListingLine(listing, id))
+    if (!lines.has(id)) lines.set(id, findPseudocodeLine(listing, id))
     return lines.get(id)
   }
   return (step, sent) => {
-    const lineId = runningLine(step)
+    const lineId = lastPseudocodeLineId(step)
     const found = lineId === undefined ? undefined : findLineById(lineId)
     const { messageId } = step
     const changes = stateChangesOf(step)

@@ -1,11 +1,11 @@
-import { MAX_NODES_CHECKED_BY_DEFAULT, type ViolationOptions } from '../engine/run/violations.ts'
+import { MAX_NODES_CHECKED_BY_DEFAULT, type ViolationTrackingOptions } from '../engine/run/violations.ts'
 import type { CliOptionSpec, CliOptionValues } from './arguments.ts'
 import { readInputText } from './input.ts'
 
 type OptionSpecs = Readonly<Record<string, CliOptionSpec>>
 
 /** A subcommand of the command line. Its code is loaded on demand. */
-export interface CliVerb {
+export interface CliSubcommand {
   /** The name of the positional argument, such as `FILE`. Empty if the verb takes none. */
   readonly operand: string
   readonly needsOperand: boolean
@@ -25,10 +25,10 @@ const violations: CliOptionSpec = {
   description: `report the first violation of each invariant, even in runs with more than ${MAX_NODES_CHECKED_BY_DEFAULT.toLocaleString('en')} nodes`,
 }
 
-const violationOptions = (options: CliOptionValues): ViolationOptions =>
+const violationOptions = (options: CliOptionValues): ViolationTrackingOptions =>
   'violations' in options ? { violations: true } : {}
 
-export const CLI_VERBS: Readonly<Record<string, CliVerb>> = {
+export const CLI_SUBCOMMANDS: Readonly<Record<string, CliSubcommand>> = {
   run: {
     ...FILE_OPERAND,
     description: ['runs a scenario and prints the result as one JSON object'],
@@ -56,9 +56,9 @@ export const CLI_VERBS: Readonly<Record<string, CliVerb>> = {
       'runs the model checker: tries every order of events and prints the shortest trace that violates an invariant;',
       'exits with status 1 if it finds a violation',
     ],
-    options: async () => (await import('./check.ts')).checkCommandOptions,
+    options: async () => (await import('./check.ts')).modelCheckCliOptions,
     switches: { settle: { description: 'let each action finish before the next one starts' } },
-    run: async (file, options) => (await import('./check.ts')).runCheckCommand(await readInputText(file), options),
+    run: async (file, options) => (await import('./check.ts')).runModelCheckCommand(await readInputText(file), options),
   },
   linearizable: {
     ...FILE_OPERAND,
@@ -67,13 +67,13 @@ export const CLI_VERBS: Readonly<Record<string, CliVerb>> = {
       '"key", "value", "expect", "ok", "call" and "return"; or two events per operation, as JSON, EDN or Maelstrom’s history.txt.',
       '"return": null means that the outcome is unknown; "ok": false with a return time means that the operation had no effect',
     ],
-    options: async () => (await import('./linearizable.ts')).linearizableOptions,
-    run: async (file, options) => (await import('./linearizable.ts')).runLinearizableCommand(file, options),
+    options: async () => (await import('./linearizable.ts')).linearizabilityCliOptions,
+    run: async (file, options) => (await import('./linearizable.ts')).runLinearizabilityCommand(file, options),
   },
   wordcount: {
     ...FILE_OPERAND,
     description: ['counts the words of a file with the map, combine and reduce functions of the MapReduce lab'],
-    options: async () => (await import('./wordcount.ts')).wordcountOptions,
+    options: async () => (await import('./wordcount.ts')).wordcountCliOptions,
     run: async (file, options) => (await import('./wordcount.ts')).runWordcountCommand(file, options),
   },
   experiment: {
@@ -87,8 +87,8 @@ export const CLI_VERBS: Readonly<Record<string, CliVerb>> = {
     operand: '',
     needsOperand: false,
     description: ['serves the app on localhost and opens it in a browser'],
-    options: async () => (await import('./page.ts')).pageCommandOptions,
+    options: async () => (await import('./page.ts')).serveAppCliOptions,
     switches: { 'no-open': { description: 'print the URL without opening a browser' } },
-    run: async (_, options) => (await import('./page.ts')).runPageCommand(options),
+    run: async (_, options) => (await import('./page.ts')).runServeAppCommand(options),
   },
 }

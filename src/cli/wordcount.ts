@@ -1,6 +1,6 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs'
 import { type ValidationError, validationError } from '../engine/scenario/validationError.ts'
-import { FILE_SNIFF_BYTES, findUtf8Start } from '../engine/text/decode.ts'
+import { FILE_SNIFF_BYTES, findUtf8TextOffset } from '../engine/text/decode.ts'
 import type { MapReduceConfig, Partitioner } from '../protocols/mapreduce/config.ts'
 import { countInputSplits } from '../protocols/mapreduce/data/inputSplits.ts'
 import type { TextSource } from '../protocols/mapreduce/data/parallelWordCount.ts'
@@ -21,7 +21,7 @@ const BLOCK_BYTES = 64 * 2 ** 20
 const TOKENIZER_MODES = { 'as-they-stand': 'asTheyStand', plain: 'plain' } as const
 const PARTITIONERS: readonly string[] = ['hash', 'text', 'firstLetter'] satisfies Partitioner[]
 
-export const wordcountOptions = {
+export const wordcountCliOptions = {
   reducers: { default: '1', description: 'number of reduce tasks' },
   top: { default: '10', description: 'number of words to print, most frequent first' },
   partitioner: {
@@ -77,7 +77,7 @@ async function countFile(name: string, job: Job): Promise<WordCountReport | unde
   try {
     const head = new Uint8Array(FILE_SNIFF_BYTES)
     readFully(file, head, 0)
-    const start = findUtf8Start(head)
+    const start = findUtf8TextOffset(head)
     if (start === undefined) return undefined
     const read = (target: Uint8Array, offset: number) => readFully(file, target, start + offset)
     return await countSource({ size: found.size - start, isText: false, read }, job)
@@ -123,8 +123,8 @@ async function countSource(
 
 function parseJobOptions(options: CliOptionValues): Job {
   const errors: ValidationError[] = []
-  const given = (name: keyof typeof wordcountOptions) => options[name] ?? wordcountOptions[name].default
-  const parseInteger = (name: keyof typeof wordcountOptions, min: number, max: number) => {
+  const given = (name: keyof typeof wordcountCliOptions) => options[name] ?? wordcountCliOptions[name].default
+  const parseInteger = (name: keyof typeof wordcountCliOptions, min: number, max: number) => {
     const text = given(name)
     const value = Number(text)
     const isValid = /^\d+$/.test(text) && value >= min && value <= max

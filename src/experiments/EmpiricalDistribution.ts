@@ -1,4 +1,4 @@
-import type { YieldControl } from './experiment.ts'
+import type { YieldToEventLoop } from './experiment.ts'
 
 /** The number of values that are sorted at once, which takes a few milliseconds. */
 const SORT_SLICE_SIZE = 65_536
@@ -20,7 +20,7 @@ export class EmpiricalDistribution {
    * Takes ownership of the array and sorts it in place. `yieldControl` is called between slices with the progress.
    * There must be at least one value, and no value may be negative or NaN.
    */
-  static async of(values: Float64Array, yieldControl: YieldControl): Promise<EmpiricalDistribution> {
+  static async of(values: Float64Array, yieldControl: YieldToEventLoop): Promise<EmpiricalDistribution> {
     const slices: Float64Array[] = []
     for (let from = 0; from < values.length; from += SORT_SLICE_SIZE) {
       slices.push(sort(values.subarray(from, from + SORT_SLICE_SIZE)))

@@ -1,5 +1,5 @@
 import type { ExperimentResult, ParameterSweep, ParameterValue, ParameterValues } from './experiment.ts'
-import { sweepCurves } from './sweeps.ts'
+import { buildSweepSeries } from './sweeps.ts'
 
 /** A CSV row in long format. It holds one summary metric or one point of a curve. */
 interface Row {
@@ -30,7 +30,7 @@ export function formatExperimentCsv(result: ExperimentResult): string {
 export function formatSweepCsv(sweep: ParameterSweep, results: readonly ExperimentResult[]): string {
   const [first] = results
   if (first === undefined) return ''
-  const measured = sweepCurves(sweep, results).flatMap(({ name }, curve) =>
+  const measured = buildSweepSeries(sweep, results).flatMap(({ name }, curve) =>
     results.flatMap(({ parameters: values, summary }): Row[] => {
       const y = summary[sweep.figures[curve]?.figure ?? '']
       return y === undefined ? [] : [{ values, kind: 'series', name, x: Number(values[sweep.parameter]), y }]

@@ -1,11 +1,11 @@
 import {
-  createYieldControl,
+  createYieldToEventLoop,
   type Experiment,
-  type ExperimentControl,
+  type ExperimentCallbacks,
   type ExperimentParameter,
   type ExperimentResult,
   type ParameterValidationError,
-  type YieldControl,
+  type YieldToEventLoop,
 } from './experiment.ts'
 
 type ValueOf<P extends ExperimentParameter> = P extends { kind: 'choice'; options: readonly (infer Option)[] }
@@ -27,8 +27,8 @@ interface ExperimentDefinition<Parameters extends readonly ExperimentParameter[]
   validate?(values: ParameterValuesOf<Parameters>): readonly ParameterValidationError[]
   run(
     values: ParameterValuesOf<Parameters>,
-    yieldControl: YieldControl,
-    control: ExperimentControl,
+    yieldControl: YieldToEventLoop,
+    control: ExperimentCallbacks,
   ): Promise<ExperimentMeasurement>
 }
 
@@ -49,7 +49,7 @@ export function defineExperiment<const Parameters extends readonly ExperimentPar
         series,
         reference = [],
         ...rest
-      } = await untyped.run(values, createYieldControl(control), control)
+      } = await untyped.run(values, createYieldToEventLoop(control), control)
       return { name: definition.name, parameters: values, summary, series, reference, ...rest }
     },
   }

@@ -134,7 +134,7 @@ export interface ParameterSweep {
 /**
  * The callbacks that the caller gives to a running experiment, for progress reports, cancellation and reading files.
  */
-export interface ExperimentControl {
+export interface ExperimentCallbacks {
   /** Reports the fraction of the work that is done, from 0 to 1. */
   progress(share: number): void
   cancelled(): boolean
@@ -165,7 +165,7 @@ export interface Experiment {
    * Runs the experiment. The same values give the same result. Rejects with `ExperimentCanceledError` if `control`
    * reports a cancellation.
    */
-  run(values: ParameterValues, control: ExperimentControl): Promise<ExperimentResult>
+  run(values: ParameterValues, control: ExperimentCallbacks): Promise<ExperimentResult>
 }
 
 /** Thrown when an experiment is canceled before it finishes. */
@@ -176,7 +176,7 @@ export class ExperimentCanceledError extends Error {
 }
 
 /** Yields to the event loop during a long computation. `share` is the progress from 0 to 1. */
-export type YieldControl = (share: number) => Promise<void>
+export type YieldToEventLoop = (share: number) => Promise<void>
 
 /** How long an experiment may block its thread before it yields, in milliseconds of real time. */
 const TIME_SLICE_ms = 40
@@ -186,7 +186,7 @@ const TIME_SLICE_ms = 40
  * function reports the progress, yields to the event loop, and throws `ExperimentCanceledError` if the experiment was
  * canceled.
  */
-export function createYieldControl({ progress, cancelled }: ExperimentControl): YieldControl {
+export function createYieldToEventLoop({ progress, cancelled }: ExperimentCallbacks): YieldToEventLoop {
   let last = performance.now()
   return async (share) => {
     if (performance.now() - last < TIME_SLICE_ms) return

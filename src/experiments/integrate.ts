@@ -2,7 +2,7 @@
 const STEP = 0.01
 
 /** The shortest and the longest scale on which an integrand varies. They determine the range of integration. */
-export interface IntegrandScales {
+export interface IntegrationScaleRange {
   readonly shortest: number
   readonly longest: number
 }
@@ -11,7 +11,7 @@ export interface IntegrandScales {
  * Integrates f from 0 to infinity with the trapezoidal rule in ln x. The function must be smooth and must decay at
  * least as fast as exp(−x / longest). The two scales may differ widely.
  */
-export function integrateToInfinity(f: (x: number) => number, { shortest, longest }: IntegrandScales): number {
+export function integrateToInfinity(f: (x: number) => number, { shortest, longest }: IntegrationScaleRange): number {
   const from = Math.log(shortest * 1e-12)
   const steps = Math.ceil((Math.log(longest * 800) - from) / STEP)
   let sum = 0

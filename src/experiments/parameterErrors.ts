@@ -2,12 +2,12 @@ import { validationError } from '../engine/scenario/validationError.ts'
 import type { ParameterValidationError } from './experiment.ts'
 
 /** @param limit the maximum with its reason, such as `500 with 3 replicas`. */
-export function aboveLimitError(path: string, limit: string, got: unknown): ParameterValidationError {
+export function valueAboveLimitError(path: string, limit: string, got: unknown): ParameterValidationError {
   return { ...validationError(path, `at most ${limit}`, got), requirement: { kind: 'maximum', limit } }
 }
 
 /** Returns the error for a value that is greater than `max`, the value of another parameter. */
-export function aboveParameterError(
+export function exceedsOtherParameterError(
   path: string,
   max: number,
   parameter: string,

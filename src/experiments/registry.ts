@@ -18,7 +18,7 @@ const loaders: Readonly<Record<string, () => Promise<Experiment>>> = {
   'quorum/fan-out': async () => (await import('./quorum/fanOut.ts')).fanOutExperiment,
   'raft/election': async () => (await import('./raft/election.ts')).raftElectionExperiment,
   'raft/availability': async () => (await import('./raft/availability.ts')).raftAvailabilityExperiment,
-  'mesos/allocator-scale': async () => (await import('./mesos/allocatorScale.ts')).allocatorScaleExperiment,
+  'mesos/allocator-scale': async () => (await import('./mesos/allocatorScale.ts')).allocatorScalabilityExperiment,
   'mesos/utilization': async () => (await import('./mesos/utilization.ts')).utilizationExperiment,
   'mesos/delay-scheduling': async () => (await import('./mesos/delayScheduling.ts')).delaySchedulingExperiment,
   'mesos/grain': async () => (await import('./mesos/granularity.ts')).taskGranularityExperiment,
@@ -28,7 +28,7 @@ const loaders: Readonly<Record<string, () => Promise<Experiment>>> = {
   'mapreduce/combiner': async () => (await import('./mapreduce/combiner.ts')).combinerExperiment,
   'mapreduce/locality': async () => (await import('./mapreduce/locality.ts')).dataLocalityExperiment,
   'hdfs/rereplication': async () => (await import('./hdfs/rereplication.ts')).rereplicationExperiment,
-  'tiers/requests': async () => (await import('./tiers/requests.ts')).tiersRequestsExperiment,
+  'tiers/requests': async () => (await import('./tiers/requests.ts')).multiTierRequestsExperiment,
   'threads/orders': async () => (await import('./threads/interleavings.ts')).interleavingsExperiment,
 }
 

@@ -41,7 +41,7 @@ export function relativeFrequencies(values: readonly number[]): [number, number]
 /**
  * Returns the 95% Wilson confidence interval for the probability of an event that occurred `hits` times in `trials`.
  */
-export function wilsonInterval95(hits: number, trials: number): readonly [low: number, high: number] {
+export function wilsonConfidenceInterval95(hits: number, trials: number): readonly [low: number, high: number] {
   const z = 1.959964
   const share = hits / trials
   const center = share + (z * z) / (2 * trials)

@@ -12,7 +12,7 @@ import { validateParameters } from './parameterValues.ts'
  * Returns the parameter values for each run of a sweep: the given values, overridden by the sweep's fixed values and
  * its swept parameter.
  */
-export function sweepPoints(sweep: ParameterSweep, values: ParameterValues): readonly ParameterValues[] {
+export function parameterValuesOfSweep(sweep: ParameterSweep, values: ParameterValues): readonly ParameterValues[] {
   return sweep.values.map((value) => ({ ...values, ...sweep.fixed, [sweep.parameter]: value }))
 }
 
@@ -20,12 +20,12 @@ export function sweepPoints(sweep: ParameterSweep, values: ParameterValues): rea
  * Returns the errors of the first invalid point of a sweep. Values that are valid for a single run may conflict with
  * the sweep's own values.
  */
-export function validateSweepPoints(
+export function validateSweepParameterValues(
   experiment: Experiment,
   sweep: ParameterSweep,
   values: ParameterValues,
 ): readonly ParameterValidationError[] {
-  for (const point of sweepPoints(sweep, values)) {
+  for (const point of parameterValuesOfSweep(sweep, values)) {
     const checked = validateParameters(experiment, point)
     if ('faults' in checked) return checked.faults
   }
@@ -33,12 +33,15 @@ export function validateSweepPoints(
 }
 
 /** Whether the sweep uses the given value of a parameter, rather than varying or fixing it. */
-export function isLeftFreeBySweep({ parameter, fixed = {} }: ParameterSweep, name: string): boolean {
+export function isParameterUnchangedBySweep({ parameter, fixed = {} }: ParameterSweep, name: string): boolean {
   return name !== parameter && !Object.hasOwn(fixed, name)
 }
 
 /** Returns one curve per metric of a sweep, from the runs that have finished so far. */
-export function sweepCurves(sweep: ParameterSweep, results: readonly ExperimentResult[]): readonly ExperimentSeries[] {
+export function buildSweepSeries(
+  sweep: ParameterSweep,
+  results: readonly ExperimentResult[],
+): readonly ExperimentSeries[] {
   return sweep.figures.map(({ figure, name, label }) => ({
     name,
     label,

@@ -1,8 +1,8 @@
-import type { OpenRun } from '../store/session/openRun.ts'
+import type { LoadedRun } from '../store/session/openRun.ts'
 
 /**
  * A feature's keyboard shortcut, available only while a run is on screen. Commands are part of the first load, so they
- * are declared in the feature's store and not in its `Feature`.
+ * are declared in the feature's store and not in its `RunPageFeature`.
  */
 export interface FeatureCommand {
   readonly id: string
@@ -11,5 +11,5 @@ export interface FeatureCommand {
   readonly keys: readonly string[]
   readonly keywords?: string
   run(): void
-  enabled?(opened: OpenRun): boolean
+  enabled?(opened: LoadedRun): boolean
 }

@@ -1,5 +1,5 @@
-import type { ResultCheck } from '../engine/scenario/scenario.ts'
+import type { ExpectedResultValue } from '../engine/scenario/scenario.ts'
 
 /** Returns the checks of a key step from the expected value at each path. */
-export const expectFacts = (facts: Readonly<Record<string, unknown>>): readonly ResultCheck[] =>
+export const checksFromExpectedValues = (facts: Readonly<Record<string, unknown>>): readonly ExpectedResultValue[] =>
   Object.entries(facts).map(([path, equals]) => ({ path, equals }))

@@ -1,14 +1,14 @@
 import type { ComponentType, ReactNode } from 'react'
 import type { Frame } from '../engine/record/frame.ts'
-import type { RunFacts } from '../engine/run/runFacts.ts'
+import type { CheckableRunValues } from '../engine/run/runFacts.ts'
 import type { Scenario, ScenarioKeyStep } from '../engine/scenario/scenario.ts'
-import type { LabQuestions } from '../features/predict/question.ts'
+import type { LabQuizQuestions } from '../features/predict/question.ts'
 import type { LabExplanations } from '../features/why/labExplanations.ts'
-import type { LaneSource } from '../scene/timeline/spaceTimeLayout.ts'
-import type { LayerLens } from '../store/layerLens.ts'
-import type { OpenRun } from '../store/session/openRun.ts'
+import type { TimelineLaneProvider } from '../scene/timeline/spaceTimeLayout.ts'
+import type { ProtocolLayerView } from '../store/layerLens.ts'
+import type { LoadedRun } from '../store/session/openRun.ts'
 import type { SidebarPane } from '../ui/panes/sidebarPane.ts'
-import type { TryItOptions } from '../ui/tryIt.ts'
+import type { TryItTabOptions } from '../ui/tryIt.ts'
 import type { LabLessons } from './lesson.ts'
 
 /** A built-in scenario: a file in `public/scenarios`. */
@@ -48,7 +48,7 @@ export interface LabPageKeySteps {
    * Computes the page's results for a URL state, using the page's own code. The claims are checked against these
    * results.
    */
-  facts(rest: string): Promise<RunFacts>
+  facts(rest: string): Promise<CheckableRunValues>
   /** Draws a thumbnail of the page for a URL state, without text or `style` attributes. Called at build time. */
   draw(rest: string, size: { readonly width: number; readonly height: number }): Promise<ReactNode>
 }
@@ -93,7 +93,7 @@ export interface Lab {
   /** Loads the components that show a run of the lab. */
   load(): Promise<LabViews>
   /** Loads the lenses, which show one layer of this lab's runs with the views of another lab. */
-  loadLenses?(): Promise<readonly LayerLens[]>
+  loadLenses?(): Promise<readonly ProtocolLayerView[]>
 }
 
 /** The scenarios and pages of a lab. */
@@ -128,13 +128,13 @@ export interface LabCommand {
 }
 
 /** A button that repairs a stuck run. */
-export interface LabRemedy {
+export interface StuckRunFix {
   readonly label: string
   run(): void
 }
 
 /** The components and settings that a lab provides for showing a run. */
-export interface LabViews extends LabExplanations, LabQuestions, LaneSource {
+export interface LabViews extends LabExplanations, LabQuizQuestions, TimelineLaneProvider {
   /** The figure with its actions and layer switches, shown below the narration. */
   readonly Stage: ComponentType
   /** The content of the header's Settings menu. On a narrow screen it is a pane. */
@@ -151,12 +151,12 @@ export interface LabViews extends LabExplanations, LabQuestions, LaneSource {
   readonly lessons?: LabLessons
   /** Whether operations stay open in a healthy run, as Mesos's agents and running tasks do. The summary omits them. */
   readonly hasOpenEndedOperations?: true
-  readonly tryIt?: TryItOptions
+  readonly tryIt?: TryItTabOptions
   /** A remedy for a stuck run that changes its settings. It replaces the remedy that the protocol offers. */
-  readonly remedy?: (opened: OpenRun) => LabRemedy | undefined
+  readonly remedy?: (opened: LoadedRun) => StuckRunFix | undefined
   /** A screen that replaces the stage, the sidebar and the timeline at step 0 of some runs. */
   readonly intro?: {
-    isFor(opened: OpenRun): boolean
+    isFor(opened: LoadedRun): boolean
     readonly Screen: ComponentType<{ readonly topicLine: ReactNode }>
   }
   /**

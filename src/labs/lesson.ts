@@ -1,4 +1,4 @@
-import type { OpenRun } from '../store/session/openRun.ts'
+import type { LoadedRun } from '../store/session/openRun.ts'
 
 /** A link to a scenario or page. */
 export interface LessonLink {
@@ -29,9 +29,9 @@ export interface LabLessons {
   /** The lessons by built-in scenario name. */
   readonly byScenario: Readonly<Record<string, Lesson>>
   /** Returns the lesson for an edited scenario, if the lab can confirm that the lesson is still true of that run. */
-  readonly forEdited?: (opened: OpenRun) => Lesson | undefined
+  readonly forEdited?: (opened: LoadedRun) => Lesson | undefined
   /** Replaces `fallback` for the runs of a second topic in the same lab. */
-  readonly fallbackFor?: (opened: OpenRun) => LabLessons['fallback'] | undefined
+  readonly fallbackFor?: (opened: LoadedRun) => LabLessons['fallback'] | undefined
   /**
    * Used for the user's own scenarios, edited scenarios and branches. Edited scenarios and branches keep their
    * original's `next`.

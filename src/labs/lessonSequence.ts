@@ -6,7 +6,7 @@ import type { Lesson, LessonLink } from './lesson.ts'
  * @param lessons by scenario name, in teaching order.
  * @param afterLast the link that follows the last lesson.
  */
-export function linkLessons(
+export function addNextLessonLinks(
   lab: string,
   lessons: Readonly<Record<string, Omit<Lesson, 'next'>>>,
   afterLast: LessonLink,

@@ -11,11 +11,11 @@ export function editAndShowOutcome(setting: string, change: (scenario: Scenario)
 }
 
 /** Like `editAndShowOutcome`, for a change of some values in the scenario's `config`. */
-export function showOutcomeWithConfig<Config extends object>(setting: string, values: Partial<Config>): void {
+export function editConfigAndShowOutcome<Config extends object>(setting: string, values: Partial<Config>): void {
   editScenarioConfig(setting, values, LAST_STEP)
 }
 
 /** Like `editAndShowOutcome`, with exactly these lines of the pseudocode disabled. */
-export function showOutcomeWithoutLines(...lines: string[]): void {
+export function disableLinesAndShowOutcome(...lines: string[]): void {
   editAndShowOutcome('the pseudocode', (old) => ({ ...old, without: lines }))
 }

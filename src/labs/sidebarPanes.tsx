@@ -7,20 +7,20 @@ import type { SidebarPane } from '../ui/panes/sidebarPane.ts'
 type PaneOptions = Partial<Omit<SidebarPane, 'id' | 'Content'>>
 
 /** Creates a pane that keeps its own height. Its label is its id, unless `options` give another. */
-export function statePane(id: SidebarPane['id'], Content: ComponentType, options?: PaneOptions): SidebarPane {
+export function createSidebarPane(id: SidebarPane['id'], Content: ComponentType, options?: PaneOptions): SidebarPane {
   return { id, label: id, kind: 'state', Content, ...options }
 }
 
-export function codePane(Content: ComponentType = CodePane, options?: PaneOptions): SidebarPane {
-  return statePane('Code', Content, { kind: 'code', ...options })
+export function createCodePane(Content: ComponentType = CodePane, options?: PaneOptions): SidebarPane {
+  return createSidebarPane('Code', Content, { kind: 'code', ...options })
 }
 
-export function invariantsPane(Content: ComponentType = InvariantsPane, options?: PaneOptions): SidebarPane {
-  return statePane('Checks', Content, { label: 'Invariants', showsInPresenterMode: true, ...options })
+export function createInvariantsPane(Content: ComponentType = InvariantsPane, options?: PaneOptions): SidebarPane {
+  return createSidebarPane('Checks', Content, { label: 'Invariants', showsInPresenterMode: true, ...options })
 }
 
 /** Returns a component that lists the invariants, except those that do not apply to the open scenario. */
-export function invariantsExcept(getHidden: (config: unknown) => readonly string[]): ComponentType {
+export function createFilteredInvariantList(getHidden: (config: unknown) => readonly string[]): ComponentType {
   return function ApplicableInvariants() {
     const config = useSession((session) => session.opened?.scenario.config)
     return config === undefined ? null : <InvariantsPane hidden={getHidden(config)} />

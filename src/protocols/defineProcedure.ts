@@ -1,4 +1,4 @@
-import type { ListingProcedure } from '../engine/run/protocol.ts'
+import type { PseudocodeProcedure } from '../engine/run/protocol.ts'
 
 /**
  * Builds a pseudocode procedure from a map of line names to line texts. Two leading spaces indent a line by one level.
@@ -8,7 +8,7 @@ export function defineProcedure(
   name: string,
   signature: string,
   lines: Readonly<Record<string, string>>,
-): ListingProcedure {
+): PseudocodeProcedure {
   return {
     name,
     signature,

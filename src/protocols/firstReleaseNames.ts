@@ -1,12 +1,12 @@
 import type { MessageId } from '../engine/kernel/instruction.ts'
-import { createNameNumberer, eventNames, messageName } from '../engine/run/eventNames.ts'
+import { createDuplicateNameNumberer, eventNames, messageName } from '../engine/run/eventNames.ts'
 import { ScenarioRun } from '../engine/run/run.ts'
-import { attachRunTrace } from '../engine/run/runTrace.ts'
+import { attachEventTraceToRun } from '../engine/run/runTrace.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { getLoadedProtocol } from './registry.ts'
 
 /** Maps the step and message numbers that a built-in scenario had in the first release to stable names. */
-export interface FirstReleaseNames {
+export interface LegacyLinkNameLookup {
   event(step: number): string | undefined
   message(id: MessageId): string | undefined
   /** Returns the step that sent a message. */
@@ -31,18 +31,18 @@ interface FirstReleaseRun {
  *
  * @returns undefined for a scenario that was added after the first release.
  */
-export async function loadFirstReleaseNames(scenario: string): Promise<FirstReleaseNames | undefined> {
+export async function loadLegacyLinkNameLookup(scenario: string): Promise<LegacyLinkNameLookup | undefined> {
   const { default: runs } = await import('./firstRelease.json')
   const run = (runs as Readonly<Record<string, FirstReleaseRun>>)[scenario]
   if (run === undefined) return undefined
-  const nameMessage = createNameNumberer()
+  const nameMessage = createDuplicateNameNumberer()
   const messages = new Map(
     run.messages.split('|').map((entry) => {
       const [, id, description] = /^(\d+) (.*)$/.exec(entry) ?? []
       return [Number(id), nameMessage(description ?? '')]
     }),
   )
-  const nameEvent = createNameNumberer()
+  const nameEvent = createDuplicateNameNumberer()
   const events = run.steps.split('|').map((description) => messages.get(Number(description)) ?? nameEvent(description))
   const sentSteps = run.sent.split('|').map(Number)
   const positions = run.variants?.split('|').map(Number) ?? []
@@ -55,22 +55,22 @@ export async function loadFirstReleaseNames(scenario: string): Promise<FirstRele
 }
 
 /**
- * Like `loadFirstReleaseNames`, for a scenario that is encoded in a link. Runs the scenario and skips the timers that
+ * Like `loadLegacyLinkNameLookup`, for a scenario that is encoded in a link. Runs the scenario and skips the timers that
  * were added after the first release.
  *
  * @param step the last first-release step that the caller needs.
  * @returns undefined if the protocol has no such timers, in which case the numbers have not changed.
  */
-export function deriveFirstReleaseNames(
+export function deriveLegacyLinkNameLookup(
   scenario: Scenario,
   step: number,
-): Pick<FirstReleaseNames, 'event' | 'message'> | undefined {
+): Pick<LegacyLinkNameLookup, 'event' | 'message'> | undefined {
   const protocol = getLoadedProtocol(scenario.lab)
   if (protocol.script?.isTimerAddedAfterRelease === undefined) return undefined
   const isLater = (timer: unknown) => protocol.script?.isTimerAddedAfterRelease?.(timer) === true
   const later: MessageId[] = []
   const run = new ScenarioRun(protocol, scenario)
-  const outline = attachRunTrace(run, (seq, _, timer) => isLater(timer) && later.push(seq))
+  const outline = attachEventTraceToRun(run, (seq, _, timer) => isLater(timer) && later.push(seq))
   // Each added timer is set by a first-release step, so twice as many steps are enough.
   run.toEnd(2 * step)
   const names = eventNames(outline).filter((_, i) => {

@@ -26,7 +26,7 @@ export function validateUnique(
 }
 
 /** Returns the actions in the given lists of a document that the schema accepted, each with its position. */
-export function acceptedActionsOf(
+export function actionsAcceptedBySchema(
   document: Readonly<Record<string, unknown>>,
   isValidAt: IsValidAtPath,
   lists: readonly string[] = ['actions'],

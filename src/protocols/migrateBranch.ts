@@ -1,13 +1,13 @@
-import { eventNames, messageNames, type RunTrace, type TracedMessage } from '../engine/run/eventNames.ts'
+import { eventNames, messageNames, type RunEventTrace, type TracedMessage } from '../engine/run/eventNames.ts'
 import { withEventNames } from '../engine/run/realignActions.ts'
 import { ScenarioRun } from '../engine/run/run.ts'
-import { traceScenario } from '../engine/run/runTrace.ts'
+import { runAndTraceEvents } from '../engine/run/runTrace.ts'
 import { formatAction } from '../engine/run/skippedActions.ts'
 import { validateScenario } from '../engine/scenario/parse.ts'
 import type { Scenario, ScenarioAction } from '../engine/scenario/scenario.ts'
 import { SCENARIO_SCHEMA_VERSION, withScenarioFiles } from '../engine/scenario/scenario.ts'
-import { canonicalText } from '../engine/text/canonical.ts'
-import { deriveFirstReleaseNames, type FirstReleaseNames, loadFirstReleaseNames } from './firstReleaseNames.ts'
+import { toCanonicalJson } from '../engine/text/canonical.ts'
+import { deriveLegacyLinkNameLookup, type LegacyLinkNameLookup, loadLegacyLinkNameLookup } from './firstReleaseNames.ts'
 import { getLoadedProtocol, scenarioFormats } from './registry.ts'
 
 /**
@@ -46,7 +46,7 @@ function formatRunInputs({ seed, network, config, actions, until_ms, without, in
   const script = actions
     .filter(({ at_step }) => at_step === undefined)
     .map((action) => ({ ...action, mark: undefined, mark_id: undefined }))
-  return canonicalText({ seed, network, config, script, until_ms, without, instead, choices })
+  return toCanonicalJson({ seed, network, config, script, until_ms, without, instead, choices })
 }
 
 // A branch exported by the first release identifies steps and messages only by number, and some numbers have changed
@@ -70,7 +70,7 @@ export interface BranchMigration {
   readonly migrated: readonly MigratedAction[]
 }
 
-type Names = Pick<FirstReleaseNames, 'event' | 'message'>
+type Names = Pick<LegacyLinkNameLookup, 'event' | 'message'>
 
 /** An action with the numbers of the first release, and the same action with the current numbers. */
 interface Translation {
@@ -83,14 +83,14 @@ interface Translation {
  * state their release, so an action is migrated only if it has `at_step` without `at_event`, the run is otherwise a
  * built-in scenario of that release, and the action has no effect as written.
  */
-export async function migrateFirstReleaseBranch(scenario: Scenario): Promise<BranchMigration> {
+export async function migrateLegacyBranch(scenario: Scenario): Promise<BranchMigration> {
   const unchanged = { scenario, migrated: [] }
   const candidates = [...scenario.actions.entries()]
     .filter(([, { at_step, at_event }]) => at_step !== undefined && at_event === undefined)
     .sort(([, a], [, b]) => stepOf(a) - stepOf(b))
   if (candidates.length === 0 || candidates.length > MAX_ACTIONS) return unchanged
   const builtIn = await findFirstReleaseScenario(scenario)
-  const trunk = builtIn && (await loadFirstReleaseNames(builtIn.name))
+  const trunk = builtIn && (await loadLegacyLinkNameLookup(builtIn.name))
   if (builtIn === undefined || trunk === undefined || !haveNumbersMoved(builtIn.scenario, trunk)) return unchanged
 
   const script = scenario.actions.filter(({ at_step }) => at_step === undefined)
@@ -127,7 +127,8 @@ export function formatMigratedAction({ index, before, after }: MigratedAction): 
 
 const stepOf = ({ at_step = 0 }: ScenarioAction): number => at_step
 
-const outlineRun = (scenario: Scenario): RunTrace => traceScenario(getLoadedProtocol(scenario.lab), scenario, MAX_STEPS)
+const outlineRun = (scenario: Scenario): RunEventTrace =>
+  runAndTraceEvents(getLoadedProtocol(scenario.lab), scenario, MAX_STEPS)
 
 function haveNumbersMoved(builtIn: Scenario, released: Names): boolean {
   const run = outlineRun(builtIn)
@@ -153,7 +154,7 @@ function hasEffect(action: ScenarioAction, scenario: Scenario): boolean {
 function translate(
   action: ScenarioAction,
   scenario: Scenario,
-  trunk: FirstReleaseNames,
+  trunk: LegacyLinkNameLookup,
   earlier: readonly Translation[],
 ): ScenarioAction | undefined {
   const run = outlineRun(scenario)
@@ -163,7 +164,7 @@ function translate(
   if (previous === undefined) {
     return action.message === undefined || wasSentInTrunk ? translateByNames(action, trunk, run) : undefined
   }
-  const names = deriveFirstReleaseNames(scenario, Math.min(stepOf(action), MAX_STEPS))
+  const names = deriveLegacyLinkNameLookup(scenario, Math.min(stepOf(action), MAX_STEPS))
   if (names !== undefined) return translateByNames(action, names, run)
   // The old numbering of this branch is unknown, so the action keeps its distance from the previous action.
   const expected = stepOf(previous.now) + stepOf(action) - stepOf(previous.old)
@@ -175,7 +176,7 @@ function translate(
   return message && retargetToMessage(action, message, expected, run)
 }
 
-function translateByNames(action: ScenarioAction, names: Names, run: RunTrace): ScenarioAction | undefined {
+function translateByNames(action: ScenarioAction, names: Names, run: RunEventTrace): ScenarioAction | undefined {
   const oldEvents = Array.from({ length: Math.min(stepOf(action), MAX_STEPS) }, (_, i) => names.event(i + 1))
   if (oldEvents.includes(undefined)) return undefined
   const at_step = stepAfter(stepOf(action), names, run)
@@ -191,7 +192,7 @@ function translateByNames(action: ScenarioAction, names: Names, run: RunTrace): 
  * may now be a different timer. A timer's name is trusted only if the timer still falls between the same two other
  * events.
  */
-function stepAfter(oldStep: number, names: Names, run: RunTrace): number {
+function stepAfter(oldStep: number, names: Names, run: RunEventTrace): number {
   const events = eventNames(run)
   const stepToday = (step: number) => events.indexOf(names.event(step) ?? '') + 1
   const nearestAnchor = (direction: 1 | -1) => {
@@ -236,7 +237,7 @@ function carryOver(action: ScenarioAction, scenario: Scenario): ScenarioAction |
   return message && retargetToMessage(action, message, at_step, run)
 }
 
-function findMessage(run: RunTrace, name: unknown): TracedMessage | undefined {
+function findMessage(run: RunEventTrace, name: unknown): TracedMessage | undefined {
   return run.messages[messageNames(run).indexOf(String(name))]
 }
 
@@ -245,7 +246,7 @@ function retargetToMessage(
   action: ScenarioAction,
   { id, sentStep, endStep }: TracedMessage,
   step: number,
-  run: RunTrace,
+  run: RunEventTrace,
 ): ScenarioAction {
   return withEventNames({ ...action, message: id, at_step: Math.max(sentStep, Math.min(step, endStep - 1)) }, run)
 }

@@ -5,7 +5,7 @@ const FILE = new URL(
 )
 
 /** Reads the WebAssembly binary of QuickJS, in a browser or in Node. */
-export async function readInterpreterFile(): Promise<Uint8Array> {
+export async function readQuickJsBinary(): Promise<Uint8Array> {
   if (FILE.protocol === 'file:') return process.getBuiltinModule('fs').promises.readFile(FILE)
   const response = await fetch(FILE)
   if (!response.ok) throw new Error(`The JavaScript interpreter cannot be loaded (HTTP ${response.status}).`)

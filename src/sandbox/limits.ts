@@ -10,14 +10,14 @@ interface Limit {
 /** Loop iterations and calls in the user's code. */
 export const SANDBOX_STEP_LIMIT = { base: 10_000_000, perCharacter: 100 } as const satisfies Limit
 /** QuickJS calls its interrupt handler once per this many steps. */
-export const STEPS_PER_INTERRUPT = 10_000
+export const SANDBOX_STEPS_PER_INTERRUPT = 10_000
 
 /** All work of the interpreter, including its built-in functions: see metering.ts. */
-export const SANDBOX_FUEL_LIMIT = { base: 400_000_000, perCharacter: 3000 } as const satisfies Limit
+export const SANDBOX_WORK_LIMIT = { base: 400_000_000, perCharacter: 3000 } as const satisfies Limit
 /** Resetting the interpreter takes about as long as spending this much fuel. */
-export const FUEL_PER_RESET = 200_000
+export const WORK_UNITS_PER_SANDBOX_RESET = 200_000
 /** The fuel that may be spent on the page's main thread, which takes a few frames. Slower functions run in a worker. */
-export const MAX_MAIN_THREAD_FUEL = 20_000_000
+export const MAX_WORK_UNITS_ON_MAIN_THREAD = 20_000_000
 
 export const SANDBOX_MEMORY_LIMIT_BYTES: Limit = { base: 64 * 2 ** 20, perCharacter: 64, max: 512 * 2 ** 20 }
 

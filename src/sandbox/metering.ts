@@ -3,7 +3,7 @@
 // and they stop the same program at the same instruction on every machine.
 
 /** The globals that a metered module exports. It traps when `fuel` or `frames` falls below zero. */
-export interface WasmMeters {
+export interface WasmUsageCounters {
   /** One unit is spent per loop iteration, per call of a function that calls others, and per 16 bytes copied or filled. */
   readonly fuel: { value: bigint }
   /** The number of nested calls that are still allowed. */
@@ -210,8 +210,8 @@ function meterFunction(body: Uint8Array, resultType: number): Uint8Array {
   return concat([locals, SPEND_ONE, ENTER_FRAME, [OP.block, resultType], ...code, LEAVE_FRAME, [OP.end]])
 }
 
-/** Returns a copy of an Emscripten module that counts its work and exports `WasmMeters`. */
-export function addWasmMeters(wasm: Uint8Array): Uint8Array<ArrayBuffer> {
+/** Returns a copy of an Emscripten module that counts its work and exports `WasmUsageCounters`. */
+export function addWasmUsageCounters(wasm: Uint8Array): Uint8Array<ArrayBuffer> {
   const reader = new Reader(wasm.subarray(HEADER_BYTES))
   const output: Chunk[] = [wasm.subarray(0, HEADER_BYTES)]
   let resultOfType: number[] = []

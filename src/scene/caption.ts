@@ -1,4 +1,4 @@
-import { type Address, nodeSegment, type Sentence, sentenceToText } from '../engine/kernel/role.ts'
+import { type Address, nodeInSentence, type Sentence, sentenceToText } from '../engine/kernel/role.ts'
 import type { Frame } from '../engine/record/frame.ts'
 import { type NarrationLabels, narrateStep } from '../engine/record/narrate.ts'
 
@@ -11,7 +11,7 @@ function withQuestion(narration: Sentence, { next }: Frame<unknown>): Sentence {
     next?.kind === 'message'
       ? [
           typeof next.node === 'number' ? ' What does node ' : ' What does ',
-          nodeSegment(next.node as Address),
+          nodeInSentence(next.node as Address),
           ' do next?',
         ]
       : next === undefined
@@ -24,7 +24,13 @@ function withQuestion(narration: Sentence, { next }: Frame<unknown>): Sentence {
 /**
  * Returns the caption for step 0: as many sentences of the scenario's summary as fit into two lines, or else the title.
  */
-export function openingCaption({ summary, title }: { readonly summary: string; readonly title: string }): string {
+export function captionBeforeFirstStep({
+  summary,
+  title,
+}: {
+  readonly summary: string
+  readonly title: string
+}): string {
   let opening = ''
   for (const sentence of summary.split(/(?<=[.!?])\s+/)) {
     const longer = opening === '' ? sentence : `${opening} ${sentence}`
@@ -39,7 +45,7 @@ export function openingCaption({ summary, title }: { readonly summary: string; r
  *
  * @param opening the sentence to show before the first step.
  */
-export function frameCaption(frame: Frame<unknown>, names: NarrationLabels, opening: string): Sentence {
+export function captionForFrame(frame: Frame<unknown>, names: NarrationLabels, opening: string): Sentence {
   if (frame.last === undefined) return [opening]
   const narration = narrateStep(frame.last, names)
   return frame.revealsFuture ? narration : withQuestion(narration, frame)

@@ -1,7 +1,7 @@
 import type { Recording } from '../engine/record/recording.ts'
 
 /** Steps to start from, and the number of key steps to reach. */
-export interface KeyStepPlan {
+export interface KeyStepSelectionCriteria {
   /** Always included. No key step is added before the earliest of them. */
   readonly required: readonly number[]
   /** Chosen before any milestone. */
@@ -13,7 +13,7 @@ export interface KeyStepPlan {
 }
 
 /** Chooses key steps that cover each kind of milestone and are spread over the run. Returns them in order. */
-export function deriveKeySteps(recording: Recording<unknown>, plan: KeyStepPlan): number[] {
+export function deriveKeySteps(recording: Recording<unknown>, plan: KeyStepSelectionCriteria): number[] {
   const chosen = new Set(plan.required)
   const start = Math.min(...chosen)
   const milestones = recording.milestones.filter(({ step }) => step > start)
@@ -47,7 +47,7 @@ export function deriveKeySteps(recording: Recording<unknown>, plan: KeyStepPlan)
 }
 
 /** The steps that show the effect of an action: the action, the next two milestones, and its operation's return. */
-export function actionEffectSteps(recording: Recording<unknown>, action: number): number[] {
+export function stepsShowingEffectOfAction(recording: Recording<unknown>, action: number): number[] {
   const milestones = recording.milestones.filter(({ step }) => step > action).slice(0, 2)
   const returned = recording.operationRecords.find(({ invokedStep }) => invokedStep === action)?.returnedStep
   return [action, ...milestones.map(({ step }) => step), returned ?? action].filter((step) => step <= recording.length)

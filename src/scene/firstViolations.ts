@@ -1,6 +1,6 @@
 import type { Property } from '../engine/checker/property.ts'
 import type { Recording } from '../engine/record/recording.ts'
-import { findPropertyChanges } from './timeline/propertyHistory.ts'
+import { findPropertyStatusChanges } from './timeline/propertyHistory.ts'
 
 export interface FirstViolation {
   readonly property: Property
@@ -12,7 +12,7 @@ export const findFirstViolations = (recording: Recording<unknown>, properties: r
   properties
     .flatMap((property, i) => {
       if (property.kind !== 'always') return []
-      const change = findPropertyChanges(recording, property, i).find(
+      const change = findPropertyStatusChanges(recording, property, i).find(
         ({ holds, isUndecided }) => !holds && !isUndecided,
       )
       return change ? { property, step: change.step } : []

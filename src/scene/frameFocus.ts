@@ -1,9 +1,9 @@
 import type { Address } from '../engine/kernel/role.ts'
-import type { Frame, FrameSource } from '../engine/record/frame.ts'
+import type { Frame, FrameDataSource } from '../engine/record/frame.ts'
 import { type StateFieldChange, type Step, stateChangesOf } from '../engine/record/step.ts'
 
 /** The event that a frame is about: its last step. The figure, the sentence and the code all describe this step. */
-export interface FrameFocus {
+export interface DisplayedStepDetails {
   /** The step that produced this frame. */
   readonly lastStep: Step<unknown> | undefined
   /** The next step, if it is the arrival of a message and the user is not predicting it. */
@@ -17,7 +17,7 @@ export interface FrameFocus {
   readonly nodes: readonly Address[]
 }
 
-export function frameFocus(frame: Frame<unknown>): FrameFocus {
+export function getDisplayedStepDetails(frame: Frame<unknown>): DisplayedStepDetails {
   const { last: done, next } = frame
   const arrives = next !== undefined && (next.kind === 'message' || next.kind === 'lost')
   const coming = arrives && frame.revealsFuture ? next : undefined
@@ -25,7 +25,9 @@ export function frameFocus(frame: Frame<unknown>): FrameFocus {
   const changes =
     done === undefined
       ? []
-      : visibleChanges(done, frame.recording).filter((change) => change.before !== null || change.field !== 'status')
+      : visibleStateChanges(done, frame.recording).filter(
+          (change) => change.before !== null || change.field !== 'status',
+        )
   const nodes = new Set<Address>()
   const add = (value: unknown) => {
     if ((typeof value === 'number' || typeof value === 'string') && frame.status(value) !== undefined) nodes.add(value)
@@ -45,14 +47,18 @@ export function frameFocus(frame: Frame<unknown>): FrameFocus {
 /**
  * Returns the state changes of a step, except changes to the protocol's bookkeeping fields (such as pending requests).
  */
-export function visibleChanges(
+export function visibleStateChanges(
   step: Step<unknown>,
-  { bookkeeping }: Pick<FrameSource<unknown>, 'bookkeeping'>,
+  { bookkeeping }: Pick<FrameDataSource<unknown>, 'bookkeeping'>,
 ): StateFieldChange[] {
   return stateChangesOf(step).filter(({ field }) => !bookkeeping.includes(field))
 }
 
 /** Returns the change to one field of a node, if the focused step changed that field. */
-export function findFocusedChange(focus: FrameFocus, node: Address, field: string): StateFieldChange | undefined {
+export function findFieldChangeInDisplayedStep(
+  focus: DisplayedStepDetails,
+  node: Address,
+  field: string,
+): StateFieldChange | undefined {
   return focus.changes.find((change) => change.node === node && change.field === field)
 }

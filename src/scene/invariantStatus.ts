@@ -13,7 +13,7 @@ export function invariantStatus(property: Property, verdict: PropertyVerdict, co
 }
 
 /** A number of invariants that have the same status. Here `pending` means temporarily false. */
-export interface InvariantCount {
+export interface InvariantStatusCount {
   readonly status: InvariantStatus
   readonly count: number
 }
@@ -22,9 +22,9 @@ export interface InvariantCount {
  * Counts the invariants with the worst status, ignoring those that cannot be checked. Returns undefined if none can be
  * checked.
  */
-export function countWorstStatus(
+export function countInvariantsWithWorstStatus(
   invariants: readonly { readonly status: InvariantStatus; readonly verdict: PropertyVerdict }[],
-): InvariantCount | undefined {
+): InvariantStatusCount | undefined {
   const checked = invariants.filter(({ verdict }) => verdict.holds || verdict.outside === undefined)
   return (['violated', 'pending', 'holds'] as const)
     .map((status) => ({ status, count: checked.filter((item) => item.status === status).length }))

@@ -1,11 +1,11 @@
 import type { Address, Sentence, SentenceSegment } from '../engine/kernel/role.ts'
-import { changeSegment, nodeSegment } from '../engine/kernel/role.ts'
-import { resolveKeySteps } from '../engine/record/keySteps.ts'
+import { changedValueInSentence, nodeInSentence } from '../engine/kernel/role.ts'
+import { findStepNumbersOfKeySteps } from '../engine/record/keySteps.ts'
 import type { Recording } from '../engine/record/recording.ts'
 import type { ScenarioKeyStep } from '../engine/scenario/scenario.ts'
 
 /** A key step together with its step number in a recorded run. */
-export interface LocatedKeyStep {
+export interface KeyStepWithStepNumber {
   readonly step: number
   readonly beat: ScenarioKeyStep
   /**
@@ -24,8 +24,8 @@ export function locateKeySteps(
   recording: Recording<unknown>,
   beats: readonly ScenarioKeyStep[],
   byEvent: boolean,
-): LocatedKeyStep[] {
-  const steps = resolveKeySteps(recording, beats, byEvent)
+): KeyStepWithStepNumber[] {
+  const steps = findStepNumbersOfKeySteps(recording, beats, byEvent)
   return beats
     .flatMap((beat, i) => {
       const step = steps[i]
@@ -37,22 +37,22 @@ export function locateKeySteps(
 /**
  * Parses the claim (headline) of a key step into a sentence: `*text*` is highlighted, and `[name]` refers to a node.
  */
-export function parseClaim(claim: string, addresses: readonly Address[]): Sentence {
+export function parseKeyStepHeadline(claim: string, addresses: readonly Address[]): Sentence {
   return claim.split(/(\*[^*]+\*|\[[^\]]+\])/).flatMap((part): SentenceSegment[] => {
     if (part === '') return []
     const inner = part.slice(1, -1)
-    if (part.startsWith('*') && part.length > 2) return [changeSegment(inner)]
+    if (part.startsWith('*') && part.length > 2) return [changedValueInSentence(inner)]
     const address = part.startsWith('[') ? addresses.find((known) => String(known) === inner) : undefined
-    return [address === undefined ? part : nodeSegment(address)]
+    return [address === undefined ? part : nodeInSentence(address)]
   })
 }
 
 /** Removes the asterisks and square brackets from a key step's claim. */
-export function stripClaimMarkup(claim: string): string {
+export function stripHeadlineMarkup(claim: string): string {
   return claim.replace(/[*[\]]/g, '')
 }
 
 /** Returns the plain text of a key step's claim up to its first colon. */
-export function shortenClaim(claim: string): string {
-  return stripClaimMarkup(claim).replace(/:\s.*$|\.$/s, '')
+export function shortenKeyStepHeadline(claim: string): string {
+  return stripHeadlineMarkup(claim).replace(/:\s.*$|\.$/s, '')
 }

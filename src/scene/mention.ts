@@ -2,16 +2,16 @@ import type { Sentence, SentenceSegment } from '../engine/kernel/role.ts'
 import type { Frame } from '../engine/record/frame.ts'
 import type { NarrationLabels } from '../engine/record/narrate.ts'
 import type { MessageRecord, Step } from '../engine/record/step.ts'
-import { visibleChanges } from './frameFocus.ts'
+import { visibleStateChanges } from './frameFocus.ts'
 
 /** A node, call, key or changed value that a narration sentence refers to. */
-export interface Mention {
+export interface MentionedItem {
   readonly kind: 'node' | 'call' | 'key' | 'change'
   readonly text: string
 }
 
 /** The items in the figure, the code and the timeline that a mention refers to. */
-export interface MentionTargets {
+export interface HighlightTargetsOfMention {
   readonly nodes: readonly string[]
   readonly messages: readonly MessageRecord[]
   readonly steps: readonly number[]
@@ -24,14 +24,20 @@ export interface MentionTargets {
 const hasWord = (text: string | undefined, word: string) => text?.split(/[\s,:()[\]]+/).includes(word) === true
 
 /** Finds the items that a mention in a frame's sentence refers to. */
-export function resolveMention({ kind, text }: Mention, frame: Frame<unknown>, names: NarrationLabels): MentionTargets {
+export function findHighlightTargetsOfMention(
+  { kind, text }: MentionedItem,
+  frame: Frame<unknown>,
+  names: NarrationLabels,
+): HighlightTargetsOfMention {
   const lastStep = frame.last
   const narratedSteps = lastStep === undefined ? [] : [lastStep]
   const matchingNotes = (step: Step<unknown>) =>
     step.notes.filter(
       ({ says = [], sends = [], value }) =>
         hasWord(value, text) ||
-        [...says, ...sends].some((part) => typeof part === 'object' && segmentToMention(part).text === text),
+        [...says, ...sends].some(
+          (part) => typeof part === 'object' && sentenceSegmentToMentionedItem(part).text === text,
+        ),
     )
   const lines = narratedSteps.flatMap(matchingNotes).flatMap(({ line }) => line ?? [])
   if (kind === 'node') {
@@ -67,19 +73,19 @@ export function resolveMention({ kind, text }: Mention, frame: Frame<unknown>, n
     messages,
     steps: origin === undefined ? [] : [origin],
     lines,
-    fields: kind === 'change' && step ? visibleChanges(step, frame.recording).map(({ field }) => field) : [],
+    fields: kind === 'change' && step ? visibleStateChanges(step, frame.recording).map(({ field }) => field) : [],
     origin,
   }
 }
 
 /** Converts a sentence segment to a mention. A `wrong` value is treated like any other changed value. */
-export function segmentToMention(segment: Exclude<SentenceSegment, string>): Mention {
-  const kind = 'wrong' in segment ? 'change' : (Object.keys(segment)[0] as Mention['kind'])
+export function sentenceSegmentToMentionedItem(segment: Exclude<SentenceSegment, string>): MentionedItem {
+  const kind = 'wrong' in segment ? 'change' : (Object.keys(segment)[0] as MentionedItem['kind'])
   return { kind, text: String(Object.values(segment)[0]) }
 }
 
 /** Returns the distinct mentions in a sentence. */
-export function listMentions(sentence: Sentence): Mention[] {
-  const all = sentence.filter((segment) => typeof segment === 'object').map(segmentToMention)
+export function listMentionedItems(sentence: Sentence): MentionedItem[] {
+  const all = sentence.filter((segment) => typeof segment === 'object').map(sentenceSegmentToMentionedItem)
   return [...new Map(all.map((item) => [`${item.kind} ${item.text}`, item])).values()]
 }

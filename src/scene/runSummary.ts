@@ -1,8 +1,8 @@
 import { isPropertyViolated, type Property } from '../engine/checker/property.ts'
-import { findListingLine } from '../engine/record/narrate.ts'
+import { findPseudocodeLine } from '../engine/record/narrate.ts'
 import type { Recording } from '../engine/record/recording.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
-import { formatGroupedCount } from '../engine/text/plural.ts'
+import { formatCountWithSeparators } from '../engine/text/plural.ts'
 import type { AnyProtocol } from '../protocols/registry.ts'
 
 const LIST = new Intl.ListFormat('en-US')
@@ -33,7 +33,7 @@ function formatCodeChanges(protocol: AnyProtocol, { without = [], instead = {}, 
   const formatLines = ([first, ...others]: readonly string[], change: string) => {
     if (first === undefined) return []
     if (others.length > 0) return [`${others.length + 1} lines of code were ${change}.`]
-    return [`The line “${findListingLine(protocol.listing(original), first)?.line.text ?? first}” was ${change}.`]
+    return [`The line “${findPseudocodeLine(protocol.listing(original), first)?.line.text ?? first}” was ${change}.`]
   }
   return [...formatLines(without, 'disabled'), ...formatLines(Object.keys(instead), 'changed')]
 }
@@ -42,15 +42,17 @@ function formatFaults({ steps, messages }: Recording<unknown>): string[] {
   const crashed = new Set(steps.filter(({ kind }) => kind === 'crash').map(({ node }) => node)).size
   const lost = messages.filter((message) => message.lost !== undefined).length
   const faults = [
-    ...(crashed > 0 ? [`${formatGroupedCount(crashed, 'node')} crashed`] : []),
-    ...(lost > 0 ? [`${formatGroupedCount(lost, 'message')} ${lost === 1 ? 'was' : 'were'} lost`] : []),
+    ...(crashed > 0 ? [`${formatCountWithSeparators(crashed, 'node')} crashed`] : []),
+    ...(lost > 0 ? [`${formatCountWithSeparators(lost, 'message')} ${lost === 1 ? 'was' : 'were'} lost`] : []),
   ]
   return faults.length === 0 ? [] : [`In this run, ${LIST.format(faults)}.`]
 }
 
 function formatOperations({ operationRecords, length }: Recording<unknown>): string[] {
   const pending = operationRecords.filter(({ returnedStep }) => returnedStep > length).length
-  return pending === 0 ? [] : [`${formatGroupedCount(pending, 'operation')} had not finished when the run ended.`]
+  return pending === 0
+    ? []
+    : [`${formatCountWithSeparators(pending, 'operation')} had not finished when the run ended.`]
 }
 
 function formatInvariants(

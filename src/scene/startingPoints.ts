@@ -2,9 +2,9 @@ import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Address } from '../engine/kernel/role.ts'
 import type { Frame } from '../engine/record/frame.ts'
 import type { Recording } from '../engine/record/recording.ts'
-import { runningLine } from '../engine/record/step.ts'
-import type { ListingProcedure } from '../engine/run/protocol.ts'
-import { narratedMessages } from './visibleMessages.ts'
+import { lastPseudocodeLineId } from '../engine/record/step.ts'
+import type { PseudocodeProcedure } from '../engine/run/protocol.ts'
+import { messagesMentionedInNarration } from './visibleMessages.ts'
 
 type AnyRecording = Recording<unknown>
 
@@ -15,7 +15,7 @@ const MAX_SEARCHED_STEPS = 400
  * Returns the first result of `find`, searching from the cursor and then from the start of the run. Skips background
  * events.
  */
-export function findFromCursor<Found>(
+export function findInFramesFromCurrentStep<Found>(
   recording: AnyRecording,
   cursor: number,
   find: (frame: Frame<unknown>) => Found | undefined,
@@ -34,16 +34,16 @@ export function findFromCursor<Found>(
 
 /** Returns a message between two different nodes that the narration of this step mentions. */
 export function suggestMessageToDrop(frame: Frame<unknown>): MessageId | undefined {
-  return narratedMessages(frame).find(({ from, to }) => from !== to)?.id
+  return messagesMentionedInNarration(frame).find(({ from, to }) => from !== to)?.id
 }
 
 /** Returns one of `lines` that belongs to the running procedure and ran in this step. */
 export function suggestLineToDisable(
   { last }: Frame<unknown>,
-  listing: readonly ListingProcedure[],
+  listing: readonly PseudocodeProcedure[],
   lines: readonly string[],
 ): string | undefined {
-  const running = last && runningLine(last)
+  const running = last && lastPseudocodeLineId(last)
   const procedure = listing.find((candidate) => candidate.lines.some(({ id }) => id === running))
   return procedure?.lines.find(({ id }) => lines.includes(id) && last?.notes.some(({ line }) => line === id))?.id
 }

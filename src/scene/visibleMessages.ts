@@ -1,17 +1,17 @@
 import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Frame } from '../engine/record/frame.ts'
 import { isRoutineStep, type MessageRecord } from '../engine/record/step.ts'
-import { inputKindOf } from '../engine/run/eventNames.ts'
+import { kindOfHandlerInput } from '../engine/run/eventNames.ts'
 
 /**
  * The emphasis of a drawn message. `told`: the narration mentions it (full color). `next`: it arrives next (outlined).
  * `waiting`: it arrives later. `lost`: it was lost in the last step.
  */
-export type MessageTone = 'told' | 'next' | 'waiting' | 'lost'
+export type MessageEmphasis = 'told' | 'next' | 'waiting' | 'lost'
 
 /** The display state of a message, shared by all views. */
 export interface MessageAppearance {
-  readonly tone: MessageTone
+  readonly tone: MessageEmphasis
   /** Whether the next step ends the message's flight. The message moves on to its receiver during that step. */
   readonly arrives: boolean
   /** Whether the last step sent the message. The message leaves its sender during that step. */
@@ -27,7 +27,7 @@ export interface VisibleMessage {
 
 /** Returns the messages that a frame shows: those in flight, in sending order, followed by those just lost. */
 export function visibleMessages(frame: Frame<unknown>): VisibleMessage[] {
-  const narrated = new Set(narratedMessages(frame).map(({ id }) => id))
+  const narrated = new Set(messagesMentionedInNarration(frame).map(({ id }) => id))
   const arriving = nextArrivingMessage(frame)
   const look = (record: MessageRecord, lost: boolean): MessageAppearance => ({
     tone: lost ? 'lost' : narrated.has(record.id) ? 'told' : record.id === arriving ? 'next' : 'waiting',
@@ -43,7 +43,7 @@ export function visibleMessages(frame: Frame<unknown>): VisibleMessage[] {
 
 /** Returns the messages that a frame shows, the most important first. */
 export function messagesByImportance(frame: Frame<unknown>): VisibleMessage[] {
-  return visibleMessages(frame).sort((a, b) => byMessageImportance(a.look, b.look))
+  return visibleMessages(frame).sort((a, b) => compareMessageImportance(a.look, b.look))
 }
 
 /**
@@ -51,12 +51,13 @@ export function messagesByImportance(frame: Frame<unknown>): VisibleMessage[] {
  * that the step acted on. A message whose arrival is a background event counts only if the narration quotes a call and
  * the step sent a single kind of message, such as a round of probes.
  */
-export function narratedMessages({ last, inFlight, recording }: Frame<unknown>): MessageRecord[] {
+export function messagesMentionedInNarration({ last, inFlight, recording }: Frame<unknown>): MessageRecord[] {
   if (last === undefined) return []
   const sends =
     last.notes.some((note) => note.sends !== undefined || note.says !== undefined) || last.kind === 'duplicate'
   const quotes = last.notes.some((note) => note.sends?.some((part) => typeof part === 'object' && 'call' in part))
-  const isQuoted = quotes && new Set(last.sent.map((id) => inputKindOf(recording.message(id)?.message))).size === 1
+  const isQuoted =
+    quotes && new Set(last.sent.map((id) => kindOfHandlerInput(recording.message(id)?.message))).size === 1
   return inFlight.filter(({ id, sentStep, endStep }) => {
     if (id === last.messageId) return true
     const end = recording.step(endStep)
@@ -74,7 +75,7 @@ export function nextArrivingMessage({ next }: Frame<unknown>): MessageId | undef
  * Comparator that sorts the messages most relevant to the frame first. The first message gets the best position, is
  * drawn on top, and keeps its label when space is short.
  */
-export function byMessageImportance(a: MessageAppearance, b: MessageAppearance): number {
+export function compareMessageImportance(a: MessageAppearance, b: MessageAppearance): number {
   return importance(b) - importance(a)
 }
 

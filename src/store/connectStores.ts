@@ -1,5 +1,5 @@
 import { cancelDrag } from './dragStore.ts'
-import { requestMenu } from './menuRequest.ts'
+import { sendRequestToOpenMenu } from './menuRequest.ts'
 import { abortPlayback } from './player/player.ts'
 import { mainSession, type SessionState } from './session/session.ts'
 import { resetSidebarForNewLesson } from './sidebar.ts'
@@ -19,7 +19,7 @@ function onSessionChange({ opened }: SessionState, { opened: before }: SessionSt
   if (opened?.frame === before?.frame) return
   // A drag and a menu request each refer to one step.
   cancelDrag()
-  requestMenu(undefined)
+  sendRequestToOpenMenu(undefined)
 }
 
 function onViewChange(view: ViewState, before: ViewState): void {

@@ -63,9 +63,9 @@ export const useNotices = create<Notices>()((set, get) => {
 type NoticeOptions = Omit<Notice, 'id' | 'kind' | 'title' | 'lines'>
 
 /** The options of a notice about the open scenario or page. */
-export const UNTIL_NAVIGATION: NoticeOptions = { clearsOnNavigation: true }
+export const SHOW_UNTIL_NAVIGATION: NoticeOptions = { clearsOnNavigation: true }
 /** The options of a notice about the current step. */
-export const UNTIL_NEXT_STEP: NoticeOptions = { clearsOnNavigation: true, clearsOnStep: true }
+export const SHOW_UNTIL_NEXT_STEP: NoticeOptions = { clearsOnNavigation: true, clearsOnStep: true }
 
 export const showInfoNotice = (title: string, lines: readonly string[], options?: NoticeOptions): number =>
   useNotices.getState().show({ kind: 'info', title, lines, ...options })

@@ -3,15 +3,15 @@ import type { PaneId } from './paneId.ts'
 import { useSession } from './session/session.ts'
 
 /** The panel that replaces the whole sidebar, such as "Why?". At most one panel is open. */
-export const useOpenPanel = create<{ readonly id: PaneId | undefined }>()(() => ({ id: undefined }))
+export const useCurrentPanel = create<{ readonly id: PaneId | undefined }>()(() => ({ id: undefined }))
 
 let unsubscribe: (() => void) | undefined
 
-export const isPanelOpen = (id: PaneId): boolean => useOpenPanel.getState().id === id
+export const isPanelOpen = (id: PaneId): boolean => useCurrentPanel.getState().id === id
 
 export function closePanel(): void {
   unsubscribe?.()
-  useOpenPanel.setState({ id: undefined })
+  useCurrentPanel.setState({ id: undefined })
 }
 
 /**
@@ -25,5 +25,5 @@ export function openPanel(id: PaneId, onStepChange: (cursor: number) => void = c
     if (opened === undefined || opened.recording !== before?.recording) closePanel()
     else if (opened.cursor !== before.cursor) onStepChange(opened.cursor)
   })
-  useOpenPanel.setState({ id })
+  useCurrentPanel.setState({ id })
 }

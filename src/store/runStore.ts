@@ -1,14 +1,14 @@
 import { type Context, use, useSyncExternalStore } from 'react'
 
 /** The part of a store that components read. Each open run provides its own stores through React contexts. */
-export interface RunStore<State> {
+export interface ReadableRunStore<State> {
   getState(): State
   subscribe(onChange: () => void): () => void
 }
 
 /** Selects a value from the store of the run that the component belongs to. */
 export function useRunStore<State, Selected>(
-  StoreContext: Context<RunStore<State>>,
+  StoreContext: Context<ReadableRunStore<State>>,
   select: (state: State) => Selected,
 ): Selected {
   const store = use(StoreContext)
@@ -17,7 +17,10 @@ export function useRunStore<State, Selected>(
 }
 
 /** Creates a store whose state is computed from another store, once for each state of that store. */
-export function deriveRunStore<State>(source: RunStore<State>, derive: (state: State) => State): RunStore<State> {
+export function deriveRunStore<State>(
+  source: ReadableRunStore<State>,
+  derive: (state: State) => State,
+): ReadableRunStore<State> {
   let cached: { readonly input: State; readonly output: State } | undefined
   return {
     subscribe: source.subscribe,

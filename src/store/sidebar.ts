@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import type { PaneId } from './paneId.ts'
-import type { OpenRun } from './session/openRun.ts'
+import type { LoadedRun } from './session/openRun.ts'
 
 export type SidebarTab = 'step' | 'invariants' | 'try'
 
@@ -27,7 +27,7 @@ export const useSidebar = create<Sidebar>()((set) => ({
 }))
 
 /** Each lab opens on its lesson, not on the tab that was last used in another lab. */
-export function resetSidebarForNewLesson(opened: OpenRun | undefined, before: OpenRun | undefined): void {
+export function resetSidebarForNewLesson(opened: LoadedRun | undefined, before: LoadedRun | undefined): void {
   const name = opened?.source.builtIn
   const isOtherLesson = name !== undefined && name !== before?.source.builtIn
   if (opened?.scenario.lab !== before?.scenario.lab || (isOtherLesson && useSidebar.getState().tab === 'try'))

@@ -1,5 +1,5 @@
 import { formatSkippedActions, type SkippedAction } from '../engine/run/skippedActions.ts'
-import { showInfoNotice, UNTIL_NAVIGATION, useNotices } from './notices.ts'
+import { SHOW_UNTIL_NAVIGATION, showInfoNotice, useNotices } from './notices.ts'
 
 const MAX_LISTED_ACTIONS = 3
 
@@ -10,5 +10,5 @@ export function showSkippedActions(skipped: readonly SkippedAction[]): void {
   if (shownId !== undefined) useNotices.getState().dismiss(shownId)
   if (skipped.length === 0) return
   const title = skipped.length === 1 ? 'An action had no effect' : `${skipped.length} actions had no effect`
-  shownId = showInfoNotice(title, formatSkippedActions(skipped, MAX_LISTED_ACTIONS), UNTIL_NAVIGATION)
+  shownId = showInfoNotice(title, formatSkippedActions(skipped, MAX_LISTED_ACTIONS), SHOW_UNTIL_NAVIGATION)
 }

@@ -2,9 +2,9 @@ import { createContext } from 'react'
 import { createStore } from 'zustand'
 import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Address, Sentence } from '../engine/kernel/role.ts'
-import type { LayerLens } from './layerLens.ts'
+import type { ProtocolLayerView } from './layerLens.ts'
 import type { PaneId } from './paneId.ts'
-import { type RunStore, useRunStore } from './runStore.ts'
+import { type ReadableRunStore, useRunStore } from './runStore.ts'
 
 /** A page without a timeline that is shown instead of the open run: the home page, a lecture, or a page of a lab. */
 export type PageRoute =
@@ -36,7 +36,7 @@ export interface ViewState {
   /** Undefined while the run is shown. */
   readonly page: PageRoute | undefined
   /** The layer of the run that is shown in its own lab. Undefined means the whole run. */
-  readonly lens: LayerLens | undefined
+  readonly lens: ProtocolLayerView | undefined
   /** The pane that the user chose among the panes that share one area. */
   readonly pane: PaneId | undefined
   /** Replaces the narration while the user prepares an action that is not part of the run yet. */
@@ -92,7 +92,7 @@ export const createViewStore = (initial?: Partial<ViewState>) =>
 /** The view of the main run. It also holds the current page. */
 export const mainView = createViewStore()
 
-export const ViewStoreContext = createContext<RunStore<ViewState>>(mainView)
+export const ViewStoreContext = createContext<ReadableRunStore<ViewState>>(mainView)
 
 /** Selects from the view of the run that the component belongs to. `useView.getState()` reads the main run's view. */
 export const useView = Object.assign(

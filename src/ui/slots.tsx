@@ -2,20 +2,20 @@ import { type ComponentType, createContext, type RefObject, use } from 'react'
 import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { MessageRecord } from '../engine/record/step.ts'
 import type { CodeMutation } from '../engine/scenario/codeMutations.ts'
-import type { Mention } from '../scene/mention.ts'
+import type { MentionedItem } from '../scene/mention.ts'
 import type { SpaceTimeLayout } from '../scene/timeline/spaceTimeLayout.ts'
 import type { StepAxis } from '../scene/timeline/stepAxis.ts'
-import type { OpenRun } from '../store/session/openRun.ts'
+import type { LoadedRun } from '../store/session/openRun.ts'
 import type { InvariantRowModel } from './invariants/InvariantRow.tsx'
 import type { MenuItem } from './menus/ContextMenu.tsx'
-import type { LineVariant } from './panes/lineVariant.ts'
+import type { PseudocodeLineVariant } from './panes/lineVariant.ts'
 import type { SidebarPane } from './panes/sidebarPane.ts'
-import type { TryItFeature } from './tryIt.ts'
+import type { TryItEntryDefinition } from './tryIt.ts'
 
 /** The places where a feature can add a component, with the props that the component receives. */
-export interface SlotProps {
+export interface FeatureSlotProps {
   /** Covers parts of the run page. While the future is hidden, it may take the sidebar's place with `sidebarClass`. */
-  PageOverlay: { opened: OpenRun; figure: RefObject<HTMLElement | null>; sidebarClass: string | undefined }
+  PageOverlay: { opened: LoadedRun; figure: RefObject<HTMLElement | null>; sidebarClass: string | undefined }
   /** Beside the topic line, above the narration. */
   NarrationAction: object
   /** Below the panes of the sidebar's Step tab. */
@@ -25,28 +25,28 @@ export interface SlotProps {
   /** SVG that moves with a message in the figure. `x` and `y` are relative to the message's center. */
   MessageBadge: { message: MessageId; x: number; y: number; zoom: number }
   /** After the list of messages in flight. */
-  InFlightAction: { opened: OpenRun; className: string | undefined }
+  InFlightAction: { opened: LoadedRun; className: string | undefined }
   /** In the card of a hovered item. Without a `mention`, the item is a glossary term. */
-  HoverActions: { opened: OpenRun; mention: Mention | undefined }
+  HoverActions: { opened: LoadedRun; mention: MentionedItem | undefined }
   /** After a line of pseudocode that has mutations. `text` is the original line. */
-  ListingLineMenu: { mutation: CodeMutation; variant: LineVariant; text: string }
+  ListingLineMenu: { mutation: CodeMutation; variant: PseudocodeLineVariant; text: string }
 }
 
-export type InvariantListProps = { opened: OpenRun; rows: readonly InvariantRowModel[] }
+export type InvariantListProps = { opened: LoadedRun; rows: readonly InvariantRowModel[] }
 
-type SlotComponents = { readonly [Name in keyof SlotProps]?: ComponentType<SlotProps[Name]> }
+type SlotComponents = { readonly [Name in keyof FeatureSlotProps]?: ComponentType<FeatureSlotProps[Name]> }
 
 /**
  * The parts that a feature adds to the run page. Shared components never import a feature: they render slots, and
  * `app/features.ts` lists the features that fill them.
  */
-export interface Feature extends SlotComponents {
+export interface RunPageFeature extends SlotComponents {
   /** Replaces the whole sidebar after `openPanel` is called with its id. */
   readonly panel?: SidebarPane
   /** Appears in the sidebar of every lab, before the lab's own panes. */
   readonly pane?: SidebarPane
   /** Entries of the sidebar's Try it tab. */
-  readonly tryIt?: readonly TryItFeature[]
+  readonly tryIt?: readonly TryItEntryDefinition[]
   /** Replaces the plain list in the Invariants pane. */
   readonly InvariantList?: ComponentType<InvariantListProps>
   /** Returns the last items of a message's menu. */
@@ -56,16 +56,18 @@ export interface Feature extends SlotComponents {
 }
 
 /** Only the run page provides features. Slots stay empty in embeds and comparisons. */
-export const FeaturesContext = createContext<readonly Feature[]>([])
+export const RunPageFeaturesContext = createContext<readonly RunPageFeature[]>([])
 
 /** Returns the features' contributions to a slot, in the order of the feature list. */
-export function useSlot<Name extends keyof Feature>(name: Name): NonNullable<Feature[Name]>[] {
-  return use(FeaturesContext).flatMap((feature) => (feature[name] ? [feature[name]] : []))
+export function useFeatureSlotContents<Name extends keyof RunPageFeature>(
+  name: Name,
+): NonNullable<RunPageFeature[Name]>[] {
+  return use(RunPageFeaturesContext).flatMap((feature) => (feature[name] ? [feature[name]] : []))
 }
 
-type SlotRequest = { [Name in keyof SlotProps]: { name: Name } & SlotProps[Name] }[keyof SlotProps]
+type SlotRequest = { [Name in keyof FeatureSlotProps]: { name: Name } & FeatureSlotProps[Name] }[keyof FeatureSlotProps]
 
 /** Renders the components that features add to a slot. */
-export function Slot({ name, ...props }: SlotRequest) {
-  return (useSlot(name) as ComponentType<object>[]).map((Content, i) => <Content key={i} {...props} />)
+export function FeatureSlot({ name, ...props }: SlotRequest) {
+  return (useFeatureSlotContents(name) as ComponentType<object>[]).map((Content, i) => <Content key={i} {...props} />)
 }

@@ -1,8 +1,8 @@
 import type { LucideIcon } from 'lucide-react'
-import type { LaneSource } from '../scene/timeline/spaceTimeLayout.ts'
-import type { OpenRun } from '../store/session/openRun.ts'
+import type { TimelineLaneProvider } from '../scene/timeline/spaceTimeLayout.ts'
+import type { LoadedRun } from '../store/session/openRun.ts'
 /** Adapts the Try it tab to a lab. */
-export interface TryItOptions {
+export interface TryItTabOptions {
   /** The menu item that crashes a node, if it is not called "Crash". */
   readonly crashLabel?: string
   /** The lab's messages are an implementation detail, which users cannot drop or reorder. */
@@ -12,17 +12,17 @@ export interface TryItOptions {
 }
 
 /** The current run and the parts of its lab that the entries of the Try it tab read. */
-export interface TryItContext {
-  readonly opened: OpenRun
-  readonly views: LaneSource & { readonly tryIt?: TryItOptions }
+export interface TryItTabContext {
+  readonly opened: LoadedRun
+  readonly views: TimelineLaneProvider & { readonly tryIt?: TryItTabOptions }
   readonly scenarios: readonly { readonly name: string }[]
 }
 
 /** How a feature starts in this run, or why it cannot start. Undefined if the lab does not have the feature. */
-export type TryItPlan = { start(): void } | { readonly obstacle: string } | undefined
+export type TryItActionOrObstacle = { start(): void } | { readonly obstacle: string } | undefined
 
 /** A built-in scenario that an entry opens if it cannot start in the current run. */
-export interface TryItExample {
+export interface TryItExampleScenario {
   readonly lab: string
   readonly name: string
   readonly step?: number
@@ -31,12 +31,12 @@ export interface TryItExample {
 }
 
 /** An entry of the Try it tab. */
-export interface TryItFeature {
+export interface TryItEntryDefinition {
   readonly id: string
   readonly title: string
   readonly description: string
   readonly Icon: LucideIcon
   /** The fallback for labs that have no example of their own. */
-  readonly example?: TryItExample
-  plan(context: TryItContext): TryItPlan
+  readonly example?: TryItExampleScenario
+  plan(context: TryItTabContext): TryItActionOrObstacle
 }

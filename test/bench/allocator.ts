@@ -1,6 +1,6 @@
 import { ALLOCATION_MODULES } from '../../src/protocols/mesos/allocator/modules.ts'
 import { runAllocationRound } from '../../src/protocols/mesos/allocator/round.ts'
-import { AllocationSorter, type SorterEntry } from '../../src/protocols/mesos/allocator/sorter.ts'
+import { AllocationSorter, type FrameworkToRank } from '../../src/protocols/mesos/allocator/sorter.ts'
 import {
   type AgentResources,
   addResources,
@@ -16,7 +16,7 @@ const AGENT: Resources = { cpus: 8, mem_gb: 16 }
 function cluster(
   agents: number,
   frameworks: number,
-): { parts: AgentResources[]; claims: SorterEntry[]; total: Resources } {
+): { parts: AgentResources[]; claims: FrameworkToRank[]; total: Resources } {
   const parts = Array.from({ length: agents }, (_, i) => ({ agent: `S${i + 1}`, ...AGENT }))
   const claims = Array.from({ length: frameworks }, (_, i) => ({
     framework: `F${i + 1}`,

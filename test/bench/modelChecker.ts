@@ -2,7 +2,7 @@ import { ModelChecker } from '../../src/engine/checker/modelChecker.ts'
 import type { Address, Behavior, HandlerContext } from '../../src/engine/kernel/role.ts'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
-import type { QuorumCommand, QuorumMessage, QuorumState, QuorumTimer } from '../../src/protocols/quorum/messages.ts'
+import type { QuorumCommand, QuorumMessage, QuorumNodeState, QuorumTimer } from '../../src/protocols/quorum/messages.ts'
 import { quorumProtocol } from '../../src/protocols/quorum/protocol.ts'
 import { cpu_ns, median, type Ratio } from './measure.ts'
 
@@ -47,7 +47,7 @@ const scenario = {
 
 /** A system state, as a naive search would store it. */
 interface BaselineState {
-  readonly nodes: Record<string, QuorumState>
+  readonly nodes: Record<string, QuorumNodeState>
   readonly messages: readonly {
     readonly from: string
     readonly to: string
@@ -63,25 +63,25 @@ interface BaselineState {
  */
 function runBaselineSearch(states: number): void {
   const behaviour = quorumProtocol.behavior(scenario) as Behavior<
-    QuorumState,
+    QuorumNodeState,
     QuorumMessage,
     QuorumTimer,
     QuorumCommand
   >
   const run = new ScenarioRun(quorumProtocol, scenario)
   const { kernel } = run
-  const nodes = Object.fromEntries(kernel.addresses.map((name) => [name, kernel.state(name) as QuorumState]))
+  const nodes = Object.fromEntries(kernel.addresses.map((name) => [name, kernel.state(name) as QuorumNodeState]))
   const queue: BaselineState[] = [{ nodes, messages: [], begun: [], operations: 0 }]
   const seen = new Set<string>([JSON.stringify(queue[0])])
   const after = (
     state: BaselineState,
     self: string,
-    handle: (node: QuorumState, context: HandlerContext<QuorumMessage, QuorumTimer>) => void,
+    handle: (node: QuorumNodeState, context: HandlerContext<QuorumMessage, QuorumTimer>) => void,
   ): BaselineState => {
     const next = structuredClone(state) as { -readonly [K in keyof BaselineState]: BaselineState[K] }
     const sent: BaselineState['messages'][number][] = []
     let timers = 0
-    handle(next.nodes[self] as QuorumState, {
+    handle(next.nodes[self] as QuorumNodeState, {
       self,
       send: (to: Address, message) => sent.push({ from: self, to: String(to), message: structuredClone(message) }),
       setTimer: () => ++timers,

@@ -4,7 +4,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { chromium, type Page } from '@playwright/test'
 import { findChromium } from '../../scripts/ensure-chromium.mjs'
-import { builtPageFolder } from '../../src/cli/installation.ts'
+import { builtWebAppFolder } from '../../src/cli/installation.ts'
 import { createStaticFileHandler } from '../../src/cli/page.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { getLoadedProtocol, loadAllProtocols } from '../../src/protocols/registry.ts'
@@ -85,9 +85,9 @@ export interface PageFigures {
 
 /** Measures the built page in Chromium, with each lab in three sizes. */
 export async function measurePage(report: (figures: PageFigures) => void): Promise<void> {
-  if (!existsSync(builtPageFolder)) throw new Error('There is no built page: npm run build makes it')
+  if (!existsSync(builtWebAppFolder)) throw new Error('There is no built page: npm run build makes it')
   await loadAllProtocols()
-  const handleRequest = createStaticFileHandler(builtPageFolder)
+  const handleRequest = createStaticFileHandler(builtWebAppFolder)
   const server = createServer((request, response) => void handleRequest(request, response)).listen(0, '127.0.0.1')
   await once(server, 'listening')
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`

@@ -1,5 +1,5 @@
 // Firefox runs with CSS anchor positioning switched off. See drivers/firefox.ts.
-import { TOUR_PARTS, TOUR_SCENARIO } from '../../src/app/tour/tourParts.ts'
+import { INTRO_TOUR_ITEMS, TOUR_SCENARIO } from '../../src/app/tour/tourParts.ts'
 import { selectors } from '../e2e/locators/browsers.ts'
 import { VIEWPORT } from './drivers/driver.ts'
 import { expect, inEachBrowser, test } from './support/fixtures.ts'
@@ -14,7 +14,7 @@ const distance = (a: Region, b: Region) =>
 inEachBrowser(() => {
   test('each note of the tour is on screen, beside the part that it describes', async ({ app }) => {
     await app.open(`chord/${TOUR_SCENARIO}`, { isFirstVisit: true })
-    for (const { name, at, anchor } of TOUR_PARTS) {
+    for (const { name, at, anchor } of INTRO_TOUR_ITEMS) {
       while ((await app.step()) < at) await app.stepWith('ArrowRight')
       await app.settle()
       const note = await app.rect(selectors.tourNote(name))

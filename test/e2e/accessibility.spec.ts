@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
-import { directoryKeySteps } from '../../src/labs/chord/pages/directory/keySteps.ts'
-import { stripClaimMarkup } from '../../src/scene/keyStepClaims.ts'
+import { directoryPageKeySteps } from '../../src/labs/chord/pages/directory/keySteps.ts'
+import { stripHeadlineMarkup } from '../../src/scene/keyStepClaims.ts'
 import { compressForUrl } from '../../src/store/url/urlCompression.ts'
 import { common } from './locators/common.ts'
 import { labPages } from './locators/labPages.ts'
@@ -118,7 +118,7 @@ test('a lecture, and one of its pages in presenter mode, have no accessibility v
   await expect(lecture.start(page)).toBeVisible()
   await expectNoViolations(page, 'lecture 1')
   await lecture.stop(page, questionAt('directory')).click()
-  await expect(plainNarration(page)).toHaveText(stripClaimMarkup(directoryKeySteps.beats[0].claim))
+  await expect(plainNarration(page)).toHaveText(stripHeadlineMarkup(directoryPageKeySteps.beats[0].claim))
   await enterPresenterMode(page)
   await expectNoViolations(page, 'chord/directory, presented')
 })

@@ -1,6 +1,9 @@
 import type { Page } from '@playwright/test'
 import { checkUserHistory } from '../../src/labs/quorum/pages/history/checkUserHistory.ts'
-import { describeUserOperation, explainKeyViolation } from '../../src/labs/quorum/pages/history/userOperations.ts'
+import {
+  describeUserOperation,
+  explainWhyKeyNotLinearizable,
+} from '../../src/labs/quorum/pages/history/userOperations.ts'
 import { historyPage } from './locators/quorum.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
@@ -27,7 +30,7 @@ test('a dropped history opens its page, with the verdict and the violating opera
   }, HISTORY)
   const [history] = check(HISTORY).histories
   await expectVerdict(page, false)
-  await expect(page.getByText(explainKeyViolation(history))).toBeVisible()
+  await expect(page.getByText(explainWhyKeyNotLinearizable(history))).toBeVisible()
   await expect(page.locator('[data-violates]')).toHaveCount(1)
   await expect(page.locator('[data-line]')).toHaveText(describeUserOperation(history.operations[2]))
   await page.reload()

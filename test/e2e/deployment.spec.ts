@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
-import { builtPageFolder } from '../../src/cli/installation.ts'
+import { builtWebAppFolder } from '../../src/cli/installation.ts'
 import { createStaticFileHandler } from '../../src/cli/page.ts'
 import { updates } from './locators/updates.ts'
 import { test as base, expect, open, waitUntilReady } from './support/fixtures.ts'
@@ -15,7 +15,7 @@ import { lastStep, pressTo } from './support/stepping.ts'
  * Writes a newer version of the site, in which every script and style has a new name and one scenario has a new title.
  */
 function writeNextVersion(folder: string) {
-  cpSync(builtPageFolder, folder, { recursive: true })
+  cpSync(builtWebAppFolder, folder, { recursive: true })
   const assets = readdirSync(join(folder, 'assets'))
   const renamed = (name: string) => `next-${name}`
   const anyAsset = new RegExp(assets.map((name) => name.replaceAll('.', '\\.')).join('|'), 'g')
@@ -32,7 +32,7 @@ const test = base.extend<{ site: { url: string; deploy(): void } }>({
   site: async ({ playwright: _playwright }, provide) => {
     const folder = mkdtempSync(join(tmpdir(), 'clusterscope-next-'))
     writeNextVersion(folder)
-    let answer = createStaticFileHandler(builtPageFolder)
+    let answer = createStaticFileHandler(builtWebAppFolder)
     const server = createServer((request, response) => void answer(request, response))
     await once(server.listen(0, '127.0.0.1'), 'listening')
     const deploy = () => {

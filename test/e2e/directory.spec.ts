@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test'
 import { sentenceToText } from '../../src/engine/kernel/role.ts'
-import { directoryUrl } from '../../src/labs/chord/pages/directory/directoryState.ts'
+import { directoryPageUrlCodec } from '../../src/labs/chord/pages/directory/directoryState.ts'
 import { computeKeyPlacement, narrateKeyPlacement } from '../../src/labs/chord/pages/directory/keys/keyPlacement.ts'
-import { LOOKUP_DESIGN_STEPS, narrateLookupDesign } from '../../src/labs/chord/pages/directory/queries/designSteps.ts'
+import { LOOKUP_METHOD_STEPS, narrateLookupMethod } from '../../src/labs/chord/pages/directory/queries/designSteps.ts'
 import { measureLookupSystem } from '../../src/labs/chord/pages/directory/queries/measureLookupSystem.ts'
 import { directory } from './locators/chord.ts'
 import { common } from './locators/common.ts'
@@ -18,7 +18,7 @@ const expectMeasured = (page: Page) => expect(page.locator('[data-measured="true
 
 /** Expects the narration that the model gives for `route`, the part of the URL after `directory/`. */
 async function expectKeysNarration(page: Page, route: string) {
-  const { keys } = directoryUrl.read(route)
+  const { keys } = directoryPageUrlCodec.read(route)
   await expect(plainNarration(page)).toHaveText(
     sentenceToText(narrateKeyPlacement(computeKeyPlacement(keys), keys.key)),
   )
@@ -29,7 +29,7 @@ async function expectQueriesNarration(page: Page, route) {
   const system = { design: route.design, nodes: 2 ** route.power }
   const now = await measureLookupSystem({ ...system, trouble: route.trouble }, control)
   const base = await measureLookupSystem({ ...system, trouble: 'none' }, control)
-  await expect(plainNarration(page)).toHaveText(sentenceToText(narrateLookupDesign(route, now, base)))
+  await expect(plainNarration(page)).toHaveText(sentenceToText(narrateLookupMethod(route, now, base)))
 }
 
 /**
@@ -154,7 +154,7 @@ test('D4 (CS162 slides 11 and 12): the page steps from a central directory to a 
   // A small ring is measured quickly. The unit tests check the figures of larger rings.
   await open(page, '#/chord/directory/queries/5/directory/none')
   await expect(figure(page, 'directory entries')).toContainText('32')
-  for (const [i, { design, trouble }] of LOOKUP_DESIGN_STEPS.entries()) {
+  for (const [i, { design, trouble }] of LOOKUP_METHOD_STEPS.entries()) {
     if (i > 0) await page.keyboard.press('ArrowRight')
     await expectQueriesNarration(page, { power: 5, design, trouble })
   }

@@ -2,9 +2,9 @@ import type { Locator, Page } from '@playwright/test'
 import { sentenceToText } from '../../src/engine/kernel/role.ts'
 import { findKeyOwnerChanges, narrateNodeMove } from '../../src/labs/chord/model/nodeMove.ts'
 import { buildRingSnapshot } from '../../src/labs/chord/model/ringSnapshot.ts'
-import { frameFocus } from '../../src/scene/frameFocus.ts'
+import { getDisplayedStepDetails } from '../../src/scene/frameFocus.ts'
 import type { Point } from '../../src/scene/graphics/geometry.ts'
-import { describeAllowedMoves } from '../../src/store/session/allowedMoves.ts'
+import { describeAllowedChallengeActions } from '../../src/store/session/allowedMoves.ts'
 import { publicScenario } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { dragging, dragPreview, messageMenu } from './locators/manualActions.ts'
@@ -65,7 +65,7 @@ test('dragging a node previews the keys that would move, Escape cancels, and the
   const release = await drag(page, node(page, 32), await between(page, 20, 32))
   const model = await modelOf('chord-join-50')
   const frame = model.recording.frame(16)
-  const layout = buildRingSnapshot(frame, frameFocus(frame))
+  const layout = buildRingSnapshot(frame, getDisplayedStepDetails(frame))
   const preview = (position: number) =>
     sentenceToText(narrateNodeMove(32, position, findKeyOwnerChanges(layout, 32, position)))
   await expect(plainNarration(page)).toContainText(preview(26))
@@ -149,7 +149,9 @@ test.describe('by touch', () => {
     await page.setViewportSize({ width: 390, height: 844 })
     await open(page, '#/chord/chord-challenge-unheard/6')
     const putBack = await drag(page, node(page, 32), await between(page, 20, 32), 'finger')
-    await expect(narration(page)).toContainText(describeAllowedMoves(publicScenario('chord-challenge-unheard').allowed))
+    await expect(narration(page)).toContainText(
+      describeAllowedChallengeActions(publicScenario('chord-challenge-unheard').allowed),
+    )
     await press(page, 'Escape')
     await putBack()
     const release = await drag(page, messages(page), await between(page, 8, 20), 'finger')

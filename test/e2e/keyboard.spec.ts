@@ -1,5 +1,5 @@
 import { sentenceToText } from '../../src/engine/kernel/role.ts'
-import { narrateArrival } from '../../src/engine/record/narrate.ts'
+import { narrateStepDecision } from '../../src/engine/record/narrate.ts'
 import { publicScenario } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { SPOILERS } from './locators/exercises.ts'
@@ -54,7 +54,7 @@ test('shortcuts start playback and prediction, but not while the user types in a
     await expect(page.locator('main')).not.toContainText(SPOILERS['chord-join-50'])
     await pressTo(page, 'ArrowRight', 11)
     await expect(plainNarration(page)).toContainText(
-      sentenceToText(narrateArrival(model.recording.step(11), model.protocol)),
+      sentenceToText(narrateStepDecision(model.recording.step(11), model.protocol)),
     )
   })
 

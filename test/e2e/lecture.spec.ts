@@ -1,6 +1,6 @@
 import { lectures } from '../../src/app/lecture/lectures.ts'
-import { directoryKeySteps } from '../../src/labs/chord/pages/directory/keySteps.ts'
-import { stripClaimMarkup } from '../../src/scene/keyStepClaims.ts'
+import { directoryPageKeySteps } from '../../src/labs/chord/pages/directory/keySteps.ts'
+import { stripHeadlineMarkup } from '../../src/scene/keyStepClaims.ts'
 import { common } from './locators/common.ts'
 import { actions } from './locators/manualActions.ts'
 import { keySteps, lecture } from './locators/presenting.ts'
@@ -40,7 +40,7 @@ test('a page steps through its key steps, and stepping back from the next stop r
   await open(page, '#/lecture-1')
   await lecture.stop(page, questionAt('directory')).click()
   const narration = plainNarration(page)
-  const claims = directoryKeySteps.beats.map(({ claim }) => stripClaimMarkup(claim))
+  const claims = directoryPageKeySteps.beats.map(({ claim }) => stripHeadlineMarkup(claim))
   await expect(narration).toHaveText(claims[0])
   await page.keyboard.press('ArrowRight')
   await expect(narration).toHaveText(claims[1])

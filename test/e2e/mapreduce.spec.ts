@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test'
 import { sentenceToText } from '../../src/engine/kernel/role.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
-import { describeWordEvent } from '../../src/labs/mapreduce/follow-word/describeWordEvent.ts'
+import { describeFollowedWordEvent } from '../../src/labs/mapreduce/follow-word/describeWordEvent.ts'
 import { summarizeWordByPhase } from '../../src/labs/mapreduce/follow-word/phaseSummaries.ts'
-import { findWordEvents } from '../../src/labs/mapreduce/follow-word/wordEvents.ts'
+import { findFollowedWordEvents } from '../../src/labs/mapreduce/follow-word/wordEvents.ts'
 import { describeReducerKeys } from '../../src/labs/mapreduce/model/reduceTasks.ts'
 import { describeWorkerActivity } from '../../src/labs/mapreduce/text/statusText.ts'
 import { mapReduceSettingsOf } from '../../src/protocols/mapreduce/settings.ts'
@@ -106,7 +106,7 @@ test('a frame is the same however it is reached: forward, back, and by scrubbing
 test('a student follows "rose" from the text to the output', async ({ page }) => {
   const { recording, scenario } = await modelOf('mapreduce-word-count')
   const { shape } = mapReduceSettingsOf(scenario.config)
-  const trailOfWord = (word: string) => findWordEvents(recording, recording.length, word, shape)
+  const trailOfWord = (word: string) => findFollowedWordEvents(recording, recording.length, word, shape)
   const pane = job.wordPane(page)
   const stage = (kind: string) => pane.locator(`[data-stage="${kind}"]`)
   const expectStage = (word: string, kind: string) => {
@@ -131,7 +131,9 @@ test('a student follows "rose" from the text to the output', async ({ page }) =>
   await expectStep(page, trail[0].step)
   await seek(page, trail.at(-2).step)
   await job.nextStepWithWord(pane).click()
-  await expect(common.narration(page)).toHaveText(sentenceToText(describeWordEvent(trail.at(-1), 'rose', trail, true)))
+  await expect(common.narration(page)).toHaveText(
+    sentenceToText(describeFollowedWordEvent(trail.at(-1), 'rose', trail, true)),
+  )
   await expect(job.nextStepWithWord(pane)).toBeDisabled()
   await expect(stage('output')).toHaveAttribute('data-now', 'true')
   await expect(page.locator('[data-thread="output"]')).toHaveCount(1)

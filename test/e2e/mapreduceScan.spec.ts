@@ -3,14 +3,15 @@ import {
   randomAccessSeconds,
   sequentialScanSeconds,
 } from '../../src/labs/mapreduce/pages/sequential-access/accessTimes.ts'
-import { updateWorkloadUrl } from '../../src/labs/mapreduce/pages/sequential-access/urlState.ts'
-import { formatHumanDuration } from '../../src/ui/page/formatQuantities.ts'
+import { databaseWorkloadUrlCodec } from '../../src/labs/mapreduce/pages/sequential-access/urlState.ts'
+import { formatReadableDuration } from '../../src/ui/page/formatQuantities.ts'
 import { scan } from './locators/mapreduce.ts'
 import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
 import { openFromPicker } from './support/mapreduce.ts'
 
 const method = (page: Page, name: string) => page.locator(`[data-way="${name}"]`)
-const seekTime = (change) => formatHumanDuration(randomAccessSeconds({ ...updateWorkloadUrl.defaults, ...change }))
+const seekTime = (change) =>
+  formatReadableDuration(randomAccessSeconds({ ...databaseWorkloadUrlCodec.defaults, ...change }))
 
 test('R7: the picker opens the page, its chart responds to keys and drags, and its fields are validated', async ({
   page,
@@ -19,7 +20,7 @@ test('R7: the picker opens the page, its chart responds to keys and drags, and i
   await openFromPicker(page, 'scan')
   await expect(method(page, 'seek')).toContainText(seekTime({}))
   await expect(method(page, 'scan')).toContainText(
-    formatHumanDuration(sequentialScanSeconds(updateWorkloadUrl.defaults)),
+    formatReadableDuration(sequentialScanSeconds(databaseWorkloadUrlCodec.defaults)),
   )
   await scan.chart(page).focus()
   await page.keyboard.press('ArrowRight')

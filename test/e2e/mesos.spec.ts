@@ -3,7 +3,7 @@ import { sentenceToText } from '../../src/engine/kernel/role.ts'
 import { narrateOfferDraft } from '../../src/labs/mesos/answer/narration.ts'
 import { describeAgentMap } from '../../src/labs/mesos/components/agent-map/summary.ts'
 import { getActiveFrameworkStyles } from '../../src/labs/mesos/model/frameworkStyle.ts'
-import { findOpenManualOffers } from '../../src/labs/mesos/model/openOffers.ts'
+import { findOffersAwaitingUser } from '../../src/labs/mesos/model/openOffers.ts'
 import { describeFrameworkStatus, describeOfferDecision, explainOfferDecision } from '../../src/labs/mesos/text.ts'
 import { ALLOCATION_MODULES } from '../../src/protocols/mesos/allocator/modules.ts'
 import { formatResourceAmount, formatResourceShare, formatResources } from '../../src/protocols/mesos/resources.ts'
@@ -227,7 +227,7 @@ test('a quota is set in Settings, reserves resources for a framework, and can be
 test('a user answers the offer by mouse and by keyboard', { tag: '@quick' }, async ({ page }) => {
   const model = await modelOf('mesos-answer-yourself')
   const end = model.recording.frame(model.lastStep)
-  const [answer] = findOpenManualOffers(end)
+  const [answer] = findOffersAwaitingUser(end)
   const preview = (draft) => sentenceToText(narrateOfferDraft(answer, draft, (task) => `H${task.at(-1)}`))
   await open(page, `#/mesos/mesos-answer-yourself/${model.lastStep}`)
   await ui.ticket(page).click()

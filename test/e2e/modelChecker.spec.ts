@@ -1,5 +1,5 @@
-import { findListingLine } from '../../src/engine/record/narrate.ts'
-import { withLineVariant } from '../../src/features/model-check/codeMutations.ts'
+import { findPseudocodeLine } from '../../src/engine/record/narrate.ts'
+import { withPseudocodeLineVariant } from '../../src/features/model-check/codeMutations.ts'
 import { CounterexampleSearch } from '../../src/features/model-check/counterexampleSearch.ts'
 import { BranchTree } from '../../src/store/session/branchTree.ts'
 import { modelChecker } from './locators/analysis.ts'
@@ -26,8 +26,8 @@ test('join(50) without succ.notify(n): the violated invariant, its counterexampl
 }) => {
   await open(page, '#/chord/chord-join-50/10')
   const model = await modelOf('chord-join-50')
-  const code = findListingLine(model.protocol.listing(model.scenario), 'stabilize.notify')?.line.text ?? ''
-  const mutated = new RunModel(withLineVariant(model.scenario, 'stabilize.notify', 'out'))
+  const code = findPseudocodeLine(model.protocol.listing(model.scenario), 'stabilize.notify')?.line.text ?? ''
+  const mutated = new RunModel(withPseudocodeLineVariant(model.scenario, 'stabilize.notify', 'out'))
   const result = modelChecker.result(page)
   const line = page.locator('[data-line="stabilize.notify"]')
   await modelChecker.mutateLine(page, code).focus()

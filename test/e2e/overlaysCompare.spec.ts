@@ -1,10 +1,10 @@
 import { sentenceToText } from '../../src/engine/kernel/role.ts'
-import { buildDhtNetworks, measureDhtMeans } from '../../src/labs/overlays/pages/compare/model/dhtNetworks.ts'
+import { buildDhtNetworks, measureDhtMeanMetrics } from '../../src/labs/overlays/pages/compare/model/dhtNetworks.ts'
 import { compareDhtLookups } from '../../src/labs/overlays/pages/compare/model/lookupComparison.ts'
 import { getPercentCorrect } from '../../src/labs/overlays/pages/compare/model/lookupMetrics.ts'
 import { createLookupScenario } from '../../src/labs/overlays/pages/compare/model/lookupScenario.ts'
 import { describeDhtLookupStep, narrateDhtComparison } from '../../src/labs/overlays/pages/compare/model/narration.ts'
-import { dhtCompareUrl, validateIdOrName } from '../../src/labs/overlays/pages/compare/urlState.ts'
+import { dhtComparisonUrl, validateIdOrName } from '../../src/labs/overlays/pages/compare/urlState.ts'
 import { overlayComparison as controls } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { expect, open, test } from './support/fixtures.ts'
@@ -14,7 +14,7 @@ import { clickMoreAction } from './support/stageMenus.ts'
 const noPause = async () => {}
 
 async function modelAt(changes) {
-  const settings = { ...dhtCompareUrl.defaults, ...changes }
+  const settings = { ...dhtComparisonUrl.defaults, ...changes }
   return compareDhtLookups(await buildDhtNetworks(settings.nodes, settings.fail, noPause), settings)
 }
 
@@ -59,7 +59,7 @@ test('D5 (CS162 slide 12): one lookup steps through five overlays, with differen
     await page.keyboard.press('Escape')
     const halved = await modelAt({ nodes: 64, fail: 50, key: 'a/b & 5%+ü' })
     await expectSentence(halved, 0)
-    const [chordMeans] = await measureDhtMeans(halved.networks, noPause)
+    const [chordMeans] = await measureDhtMeanMetrics(halved.networks, noPause)
     const percent = new RegExp(`(^|\\D)${getPercentCorrect(chordMeans)}\\s?%`)
     await expect(column('chord').locator('[data-count="right"]')).toContainText(percent)
     await common.tableViewToggle(page).check()

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
-import { formatAntiEntropyCost, formatFullExchangeCost } from '../../src/labs/quorum/merkle/costText.ts'
-import { createSharedKeyTest, merkleComparisonAt } from '../../src/labs/quorum/merkle/merkleComparison.ts'
-import { replicationSchemeNotes } from '../../src/labs/quorum/model/schemeNotes.ts'
+import { formatAntiEntropyCost, formatCostOfSendingAllValues } from '../../src/labs/quorum/merkle/costText.ts'
+import { createStoredByBothPredicate, merkleComparisonAt } from '../../src/labs/quorum/merkle/merkleComparison.ts'
+import { replicaCaptionsForScheme } from '../../src/labs/quorum/model/schemeNotes.ts'
 import { common } from './locators/common.ts'
 import { quorum } from './locators/quorum.ts'
 import { enterPresenterMode, expect, open, showState, test } from './support/fixtures.ts'
@@ -94,11 +94,11 @@ test('missed writes: hints, siblings, read repair, anti-entropy, and a lost disk
     const comparison = merkleComparisonAt(
       model.recording.frame(step),
       undefined,
-      createSharedKeyTest(model.scenario.config),
+      createStoredByBothPredicate(model.scenario.config),
     )
     const trees = page.locator('[data-comparison="N1 N2"]').filter({ visible: true })
     await expect(trees).toContainText(formatAntiEntropyCost(comparison))
-    await expect(trees).toContainText(formatFullExchangeCost(comparison))
+    await expect(trees).toContainText(formatCostOfSendingAllValues(comparison))
     const drawn = await trees
       .locator('g:first-child > [data-tree-node]')
       .evaluateAll((nodes) => nodes.map(({ dataset }) => [dataset.treeNode, dataset.outcome]))
@@ -172,7 +172,7 @@ test('network partitions and other replication schemes', async ({ page }) => {
   await test.step('with a leader there is no W slider, and the label moves to the new leader', async () => {
     const { model } = await openAt(page, 'quorum-leader-lost', () => 0)
     const noteOf = (name: string, step: number) =>
-      replicationSchemeNotes(model.recording.frame(step), 'leader', ['N1', 'N2', 'N3'], 'x').get(name).text
+      replicaCaptionsForScheme(model.recording.frame(step), 'leader', ['N1', 'N2', 'N3'], 'x').get(name).text
     await expect(node(page, 'N1').locator('title')).toContainText(noteOf('N1', 0))
     await expect(node(page, 'N1')).toHaveAttribute('data-note', /1/)
     await expect(quorum.wSlider(page)).toHaveCount(0)

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { directoryKeySteps } from '../../src/labs/chord/pages/directory/keySteps.ts'
+import { directoryPageKeySteps } from '../../src/labs/chord/pages/directory/keySteps.ts'
 import { EXPORT_COMMAND, exporting } from './locators/exporting.ts'
 import { lecture, speakerView } from './locators/presenting.ts'
 import { expectNoViolations } from './support/accessibility.ts'
@@ -118,7 +118,7 @@ test('at a lecture page, the speaker window shows its notes and the progress aga
   await speakerView.plannedMinutes(speaker).fill('600')
   await speaker.keyboard.press('Enter')
   await speaker.keyboard.press('ArrowRight')
-  await expect(speakerView.notes(speaker)).toContainText(directoryKeySteps.beats[1].notes)
+  await expect(speakerView.notes(speaker)).toContainText(directoryPageKeySteps.beats[1].notes)
   await expect(speakerView.minutesAhead(speakerView.clock(speaker))).toBeVisible()
   await speaker.keyboard.press('r')
   await expect(speakerView.qrDialog(page)).toBeVisible()

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { layerCrashEffects } from '../../src/labs/stack/model/crashEffects.ts'
+import { getCrashEffectsOnLayers } from '../../src/labs/stack/model/crashEffects.ts'
 import { machineOutagesOf } from '../../src/labs/stack/model/outages.ts'
 import { buildStackViewModel } from '../../src/labs/stack/model/stackViewModel.ts'
 import { common } from './locators/common.ts'
@@ -22,7 +22,7 @@ async function toEnd(page: Page) {
 /** Returns a row of the table of failure costs, as the model computes it. */
 function costAt({ recording, scenario }: RunModel, step: number, layer: string) {
   const picture = buildStackViewModel(recording.frame(step), scenario.config, machineOutagesOf(recording)[0])
-  return layerCrashEffects(picture).find((cost) => cost.layer === layer)
+  return getCrashEffectsOnLayers(picture).find((cost) => cost.layer === layer)
 }
 
 test('the stack runs to get("rose") → 4 with the same hash as in Node.js, and a crash by keyboard creates a branch that survives a reload', async ({

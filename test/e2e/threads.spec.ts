@@ -1,6 +1,6 @@
 import { narrateStepAsText } from '../../src/engine/record/narrate.ts'
 import { formatThreadsOutcome } from '../../src/protocols/threads/outcomeText.ts'
-import { counterOutcomeCode, THREAD_VIOLATION_CODES } from '../../src/protocols/threads/releasedCodes.ts'
+import { outcomeCodeForCounterValue, THREAD_VIOLATION_CODES } from '../../src/protocols/threads/releasedCodes.ts'
 import { common } from './locators/common.ts'
 import { threads as ui } from './locators/threads.ts'
 import { expect, open, test } from './support/fixtures.ts'
@@ -24,7 +24,7 @@ const lastLineOf = ({ recording, protocol }) => narrateStepAsText(recording.step
 
 /** Matches the heading of a result: its symbol, the counter's final value, and its number of interleavings. */
 const heading = (sign: string, value: number, count: number) =>
-  new RegExp(`^${sign} ${formatThreadsOutcome(counterOutcomeCode(value))}\\D+${count}\\b`)
+  new RegExp(`^${sign} ${formatThreadsOutcome(outcomeCodeForCounterValue(value))}\\D+${count}\\b`)
 
 test('K8: a student schedules two threads manually, opens a listed interleaving, and adds the lock', async ({
   page,

@@ -1,5 +1,5 @@
 import { formatPercentOneDecimal } from '../../src/labs/tiers/model/text.ts'
-import { FAN_OUT_SLIDER_STOPS } from '../../src/labs/tiers/pages/slowest/urlState.ts'
+import { FAN_OUT_SLIDER_VALUES } from '../../src/labs/tiers/pages/slowest/urlState.ts'
 import { common } from './locators/common.ts'
 import { tiers as ui } from './locators/tiers.ts'
 import { expect, open, test } from './support/fixtures.ts'
@@ -28,7 +28,7 @@ test('the slider for k changes the headline and the figure, and the drawn reques
   const slowRequests = page.locator('[data-request=slow]')
   await expect(common.narration(page)).toContainText('63%')
   await expect(slowRequests).toHaveCount(12)
-  await ui.serversPerRequest(page).fill(String(FAN_OUT_SLIDER_STOPS.indexOf(10)))
+  await ui.serversPerRequest(page).fill(String(FAN_OUT_SLIDER_VALUES.indexOf(10)))
   await expect(common.narration(page)).toContainText('10%')
   await expect(slowRequests).toHaveCount(2)
   await ui.watchRequest(page).click()

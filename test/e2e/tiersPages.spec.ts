@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { dataGrowthHeadline } from '../../src/labs/tiers/pages/data-growth/headline.ts'
-import { DATA_GROWTH_SLIDER_STOPS, dataGrowthUrl } from '../../src/labs/tiers/pages/data-growth/urlState.ts'
+import { DATA_GROWTH_SLIDER_VALUES, dataGrowthUrl } from '../../src/labs/tiers/pages/data-growth/urlState.ts'
 import { computeCapacityCosts } from '../../src/labs/tiers/pages/own-or-rent/costs.ts'
 import { ownOrRentKeySteps } from '../../src/labs/tiers/pages/own-or-rent/keySteps.ts'
 import {
@@ -11,7 +11,7 @@ import {
 } from '../../src/labs/tiers/pages/own-or-rent/text.ts'
 import { ownOrRentUrl } from '../../src/labs/tiers/pages/own-or-rent/urlState.ts'
 import { findBigDataComponent } from '../../src/labs/tiers/pages/software-stacks/stackComponents.ts'
-import { formatByteSize, formatHumanDuration } from '../../src/ui/page/formatQuantities.ts'
+import { formatByteSize, formatReadableDuration } from '../../src/ui/page/formatQuantities.ts'
 import { publicText } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { dataGrowth, rent, stacks } from './locators/tiers.ts'
@@ -100,8 +100,8 @@ test('S1: a faster disk delays the year in which a scan exceeds a day, and more 
   const faster = {
     ...dataGrowthUrl.defaults,
     rate_mb_s:
-      DATA_GROWTH_SLIDER_STOPS.rate_mb_s[
-        DATA_GROWTH_SLIDER_STOPS.rate_mb_s.indexOf(dataGrowthUrl.defaults.rate_mb_s) + 1
+      DATA_GROWTH_SLIDER_VALUES.rate_mb_s[
+        DATA_GROWTH_SLIDER_VALUES.rate_mb_s.indexOf(dataGrowthUrl.defaults.rate_mb_s) + 1
       ],
   }
   await open(page, '#/tiers/deluge')
@@ -109,7 +109,7 @@ test('S1: a faster disk delays the year in which a scan exceeds a day, and more 
   await dataGrowth.diskRate(page).press('ArrowRight')
   await expectNarration(page, dataGrowthHeadline(faster))
   await dataGrowth.machines(page).press('ArrowRight')
-  await expect(dataGrowth.clusterScanTime(page, 200)).toHaveText(formatHumanDuration(4.2 * 60))
+  await expect(dataGrowth.clusterScanTime(page, 200)).toHaveText(formatReadableDuration(4.2 * 60))
   await dataGrowth.size(page).click()
   await common.tableViewToggle(page).check()
   await expect(

@@ -1,5 +1,5 @@
 import type { Browser, Locator, Page } from '@playwright/test'
-import { TOUR_PARTS } from '../../src/app/tour/tourParts.ts'
+import { INTRO_TOUR_ITEMS } from '../../src/app/tour/tourParts.ts'
 import { common } from './locators/common.ts'
 import { home } from './locators/home.ts'
 import { actions } from './locators/manualActions.ts'
@@ -20,7 +20,7 @@ const parts = (page: Page) =>
     { name: 'checks', at: 11, part: page.locator('[data-sidebar-tab="invariants"]:visible') },
     { name: 'actions', at: 16, part: actions.crash(page) },
     { name: 'header', at: 16, part: page.getByRole('banner') },
-  ].map((entry) => ({ ...entry, says: TOUR_PARTS.find(({ name }) => name === entry.name).words }))
+  ].map((entry) => ({ ...entry, says: INTRO_TOUR_ITEMS.find(({ name }) => name === entry.name).words }))
 
 /** Opens the home page as a first-time visitor, and returns its Start link. */
 async function openAsNewVisitor(browser: Browser, options: Parameters<Browser['newContext']>[0] = {}) {

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { narrateStepAsText } from '../../src/engine/record/narrate.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
-import { isRoutineStep, runningLine } from '../../src/engine/record/step.ts'
+import { isRoutineStep, lastPseudocodeLineId } from '../../src/engine/record/step.ts'
 import { eventNames } from '../../src/engine/run/eventNames.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { getLoadedProtocol } from '../../src/protocols/registry.ts'
@@ -31,7 +31,7 @@ function formatBehavior({ scenario, recording, steps, result }) {
     [
       step.index,
       names[step.index - 1],
-      runningLine(step) && `| ${runningLine(step)}`,
+      lastPseudocodeLineId(step) && `| ${lastPseudocodeLineId(step)}`,
       step.milestone && `[${step.milestone.id}]`,
     ]
       .filter(Boolean)

@@ -2,11 +2,11 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   canApplyMembershipChange,
-  DIRECTORY_KEY_LIMITS,
+  DIRECTORY_KEY_COUNT_LIMITS,
   DIRECTORY_RING_SIZE,
-  directoryUrl,
-  MAX_DIRECTORY_SEED,
-  NODE_COUNT_EXPONENTS,
+  directoryPageUrlCodec,
+  LOG2_NODE_COUNT_LIMITS,
+  MAX_DIRECTORY_PAGE_SEED,
   nodesAfterChanges,
 } from '../../src/labs/chord/pages/directory/directoryState.ts'
 import {
@@ -76,20 +76,20 @@ const urlStates = fc.oneof(
     fc.record({
       part: fc.constant('keys' as const),
       keys: fc.record({
-        keys: fc.integer(DIRECTORY_KEY_LIMITS),
-        seed: fc.nat({ max: MAX_DIRECTORY_SEED }),
+        keys: fc.integer(DIRECTORY_KEY_COUNT_LIMITS),
+        seed: fc.nat({ max: MAX_DIRECTORY_PAGE_SEED }),
         key: fc.nat({ max: DIRECTORY_RING_SIZE - 1 }),
         changes: fc.constant(made),
         cursor: fc.nat({ max: made.length }),
       }),
-      queries: fc.constant(directoryUrl.read('').queries),
+      queries: fc.constant(directoryPageUrlCodec.read('').queries),
     }),
   ),
   fc.record({
     part: fc.constant('queries' as const),
-    keys: fc.constant(directoryUrl.read('').keys),
+    keys: fc.constant(directoryPageUrlCodec.read('').keys),
     queries: fc.record({
-      power: fc.integer(NODE_COUNT_EXPONENTS),
+      power: fc.integer(LOG2_NODE_COUNT_LIMITS),
       design: fc.constantFrom('directory' as const, 'successors' as const, 'fingers' as const),
       trouble: fc.constantFrom('none' as const, 'crashed' as const, 'wrecked' as const),
     }),
@@ -99,7 +99,7 @@ const urlStates = fc.oneof(
 test('the page’s state survives a round trip through the URL', () => {
   fc.assert(
     fc.property(urlStates, (state) => {
-      expect(directoryUrl.parse(directoryUrl.format(state))).toEqual({ state: state, errors: [] })
+      expect(directoryPageUrlCodec.parse(directoryPageUrlCodec.format(state))).toEqual({ state: state, errors: [] })
     }),
   )
 })
@@ -117,12 +117,12 @@ test('any URL parses to a valid state that survives a round trip', () => {
   )
   fc.assert(
     fc.property(hostile, (rest) => {
-      const place = directoryUrl.read(rest)
+      const place = directoryPageUrlCodec.read(rest)
       const { keys } = place
       keys.changes.forEach((change, i) => {
         expect(canApplyMembershipChange(nodesAfterChanges(keys.changes, i), change)).toBe(true)
       })
-      expect(directoryUrl.parse(directoryUrl.format(place))).toEqual({ state: place, errors: [] })
+      expect(directoryPageUrlCodec.parse(directoryPageUrlCodec.format(place))).toEqual({ state: place, errors: [] })
     }),
   )
 })

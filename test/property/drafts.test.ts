@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { isDraft, produceNextState } from '../../src/engine/record/draft.ts'
+import { isStateDraftProxy, produceNextState } from '../../src/engine/record/draft.ts'
 
 type Tree = Record<string, unknown>
 
@@ -69,7 +69,7 @@ function perform(root: Tree, { path, to, verb, name, value }): void {
 
 function containsDraft(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return false
-  return isDraft(value) || Object.values(value).some(containsDraft)
+  return isStateDraftProxy(value) || Object.values(value).some(containsDraft)
 }
 
 test('changing a draft gives the same result as changing the state in place, and leaves the old state intact', () => {

@@ -3,7 +3,7 @@ import { simulate } from '../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../../src/protocols/mapreduce/config.ts'
 import { encodeUtf8 } from '../../src/protocols/mapreduce/data/byteStrings.ts'
-import { endsWithinRecord, readSplitRecords } from '../../src/protocols/mapreduce/data/recordReader.ts'
+import { isLastRecordIncomplete, readRecordsOfSplit } from '../../src/protocols/mapreduce/data/recordReader.ts'
 import { mapReduceProtocol } from '../../src/protocols/mapreduce/protocol.ts'
 import { demand, demandEqual, engineLaws, type Law, law } from './laws.ts'
 import {
@@ -130,8 +130,8 @@ export const mapReduceLaws: readonly Law[] = [
     for (let offset = 0; offset < Math.max(1, fileBytes); offset += one.splitBytes) {
       const split = { offset, length: Math.min(one.splitBytes, fileBytes - offset), fileBytes }
       let end = offset + split.length
-      while (endsWithinRecord(split, data.slice(offset, end))) end++
-      records.push(...readSplitRecords(split, data.slice(offset, end)))
+      while (isLastRecordIncomplete(split, data.slice(offset, end))) end++
+      records.push(...readRecordsOfSplit(split, data.slice(offset, end)))
     }
     demandEqual(records, lines, 'the records of all splits and the lines')
   }),

@@ -8,8 +8,8 @@ import type { Scenario } from '../../src/engine/scenario/scenario.ts'
 import { leadingMasterState } from '../../src/protocols/mesos/leader.ts'
 import { mesosProtocol } from '../../src/protocols/mesos/protocol.ts'
 import { type Resources, resourcesFit, sumResources } from '../../src/protocols/mesos/resources.ts'
-import type { FrameworkState, MesosState, MesosTaskAttempt } from '../../src/protocols/mesos/state.ts'
-import { diagnoseMesosStuck } from '../../src/protocols/mesos/stuck.ts'
+import type { FrameworkState, MesosNodeState, MesosTaskAttempt } from '../../src/protocols/mesos/state.ts'
+import { findMesosStuckWork } from '../../src/protocols/mesos/stuck.ts'
 import { scenarioFormats } from '../../src/protocols/registry.ts'
 import { recorded } from '../support/scenarios.ts'
 import { demand, demandEqual, engineLaws, type Law, law } from './laws.ts'
@@ -59,7 +59,7 @@ function resultOf(scenario: Scenario): Result {
  * Recomputes the resources from tasks and offers, and returns every mismatch in the master's allocation state or on an
  * agent.
  */
-function findAccountingErrors(world: World<MesosState>): string[] {
+function findAccountingErrors(world: World<MesosNodeState>): string[] {
   const master = leadingMasterState(world)
   const errors: string[] = []
   for (const [name, { state, total, tasks, free }] of Object.entries(master.agents)) {
@@ -88,7 +88,7 @@ function findAccountingErrors(world: World<MesosState>): string[] {
 }
 
 /** Returns the tasks that are running on live agents, formatted as "Hadoop’s task 1, attempt 2". */
-function runningIn(world: World<MesosState>): string[] {
+function runningIn(world: World<MesosNodeState>): string[] {
   return world.addresses.flatMap((address) => {
     const state = world.state(address)
     return state?.role === 'agent' && world.status(address) === 'up' ? state.tasks.map(nameOf) : []
@@ -103,7 +103,7 @@ const duplicates = (names: readonly string[]) => names.filter((name, i) => names
  * Returns the tasks that are in two states or on two agents at once, and the offers whose operation disagrees with the
  * masters' state.
  */
-function findInconsistencies(world: World<MesosState>): string[] {
+function findInconsistencies(world: World<MesosNodeState>): string[] {
   const allocation = leadingMasterState(world)
   const allocatedTasks = Object.values(allocation.agents).flatMap(({ state, tasks }) =>
     state === 'active' ? tasks : [],
@@ -126,7 +126,7 @@ function findInconsistencies(world: World<MesosState>): string[] {
 }
 
 /** Returns the tasks on which frameworks and agents still disagree after the cluster has recovered. */
-function findDisagreements(world: World<MesosState>): string[] {
+function findDisagreements(world: World<MesosNodeState>): string[] {
   const running = runningIn(world)
   const believed: string[] = []
   for (const address of world.addresses) {
@@ -291,7 +291,7 @@ export const mesosLaws: readonly Law[] = [
             state === 'finished'
           )
         })
-      for (const { claim, says } of diagnoseMesosStuck(kernel)) {
+      for (const { claim, says } of findMesosStuckWork(kernel)) {
         if (claim === undefined) continue
         const { kind, framework } = claim
         const tasks = kind === 'tasksWait' ? Object.keys(tasksOf(framework)) : [claim.task]

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { outcomeOfVerdict } from '../../src/engine/checker/property.ts'
-import { findListingLine } from '../../src/engine/record/narrate.ts'
+import { findPseudocodeLine } from '../../src/engine/record/narrate.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
-import { runningLine } from '../../src/engine/record/step.ts'
+import { lastPseudocodeLineId } from '../../src/engine/record/step.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { OVERLAY_NAMES } from '../../src/protocols/overlays/config.ts'
 import { overlayProtocol } from '../../src/protocols/overlays/protocol.ts'
@@ -145,8 +145,8 @@ const commonLaws = OVERLAY_NAMES.flatMap((overlay) => [
           overlayProtocol.suite.check(recording.frame(step.index)).map(outcomeOfVerdict),
         )
         if (!['message', 'command', 'timer'].includes(step.kind)) continue
-        for (const { line = runningLine(step) } of [{}, ...step.notes])
-          assert.ok(findListingLine(overlayProtocol.listing(scenario), line), `step ${step.index}: ${line}`)
+        for (const { line = lastPseudocodeLineId(step) } of [{}, ...step.notes])
+          assert.ok(findPseudocodeLine(overlayProtocol.listing(scenario), line), `step ${step.index}: ${line}`)
       }
     },
   ),

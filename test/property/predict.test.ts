@@ -7,7 +7,7 @@ import type { Step } from '../../src/engine/record/step.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
 import { explainCorrectAnswer, formatAnswersCsv } from '../../src/features/predict/answers.ts'
 import {
-  limitChoices,
+  limitQuizChoices,
   type QuizChoice,
   type QuizContext,
   type QuizQuestion,
@@ -101,7 +101,7 @@ describe('every question has exactly one correct answer', { timeout: 0 }, () => 
         kinds.add(question.kind)
         const isTrue = (choice: QuizChoice) => comesTrue(choice, question, trace) ?? choice.isRight
         expect(question.choices.filter(isTrue)).toEqual([question.right])
-        expect(limitChoices(question.choices, 3, question.step)).toContain(question.right)
+        expect(limitQuizChoices(question.choices, 3, question.step)).toContain(question.right)
       }
     }
     fc.assert(fc.property(scenarios, holds), { numRuns, seed: 18 })
@@ -136,7 +136,7 @@ test.each(['overlays-can-lookup', 'tiers-request', 'threads-counter'])('%s has a
 test('each letter is the correct answer about equally often', () => {
   const choices = Array.from({ length: 9 }, (_, i) => ({ label: String(i), isRight: i === 4 }))
   const positions = Array.from({ length: 90 }, (_, step) =>
-    limitChoices(choices, 3, step).findIndex(({ isRight }) => isRight),
+    limitQuizChoices(choices, 3, step).findIndex(({ isRight }) => isRight),
   )
   for (const position of [0, 1, 2])
     expect(positions.filter((candidate) => candidate === position).length).toBeGreaterThan(20)

@@ -10,7 +10,7 @@ import { type Resources, resourcesFit, sumResources } from '../../src/protocols/
 import type { MesosConfig, SchedulerArchitecture } from '../../src/protocols/mesos/scenario/config.ts'
 import { toAgentSpecs } from '../../src/protocols/mesos/scenario/specs.ts'
 import { partitionAgents } from '../../src/protocols/mesos/schedulers/staticPartition.ts'
-import type { MesosState } from '../../src/protocols/mesos/state.ts'
+import type { MesosNodeState } from '../../src/protocols/mesos/state.ts'
 import { recorded } from '../support/scenarios.ts'
 import { demand, demandEqual, describeFailure, law } from './laws.ts'
 import { faultFreeClusters, mesosScenarios } from './mesosArbitraries.ts'
@@ -33,7 +33,7 @@ const withScheduler = (scheduler: SchedulerArchitecture, scenarios: fc.Arbitrary
     })
 
 /** Returns the agents that are over capacity, and the frameworks whose queue does not match their waiting tasks. */
-function findInconsistencies(world: World<MesosState>): string[] {
+function findInconsistencies(world: World<MesosNodeState>): string[] {
   return world.addresses.flatMap((address) => {
     const state = world.state(address)
     if (state?.role === 'agent')

@@ -1,9 +1,13 @@
 import fc from 'fast-check'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
-import { outcomesByName } from '../../src/engine/run/runFacts.ts'
+import { propertyOutcomesByName } from '../../src/engine/run/runFacts.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
-import { STACK_PART_PROTOCOLS, stackPartScenario, stackRingId } from '../../src/protocols/stack/parts.ts'
+import {
+  LAB_PROTOCOLS_IN_STACK,
+  ringIdOfMachineOrWord,
+  scenarioForSubprotocol,
+} from '../../src/protocols/stack/parts.ts'
 import { stackProtocol } from '../../src/protocols/stack/protocol.ts'
 import { publicScenario, publicText, read, validationErrors } from '../support/scenarios.ts'
 
@@ -24,9 +28,9 @@ const edited = (change) => {
 function expectCorrectAndRecovered(scenario) {
   const run = new ScenarioRun(stackProtocol, scenario)
   expect(run.toEnd(50_000)).toBe(true)
-  const broken = Object.entries(outcomesByName(stackProtocol.suite, stackProtocol.suite.check(run.kernel))).filter(
-    ([, outcome]) => outcome !== 'holds',
-  )
+  const broken = Object.entries(
+    propertyOutcomesByName(stackProtocol.suite, stackProtocol.suite.check(run.kernel)),
+  ).filter(([, outcome]) => outcome !== 'holds')
   expect(broken).toEqual([])
   const { gets, parts, machines } = stackProtocol.result(run.kernel)
   expect(gets).toMatchObject([{ key: 'rose', count: 4 }])
@@ -82,9 +86,9 @@ test('a crash is also survived with 4 to 8 machines and varying delays, whether 
 
 describe('each layer gives the same result as when it runs alone', () => {
   const alone = (part, actions, config = {}) => {
-    const scenario = stackPartScenario(faultFreeScenario, part)
+    const scenario = scenarioForSubprotocol(faultFreeScenario, part)
     return simulate(
-      STACK_PART_PROTOCOLS[part],
+      LAB_PROTOCOLS_IN_STACK[part],
       read({ ...scenario, config: { ...scenario.config, ...config }, actions }),
     )
   }
@@ -113,7 +117,9 @@ describe('each layer gives the same result as when it runs alone', () => {
   test('the quorum store has the same replicas, placed on each word’s successors', () => {
     const ring = whole.machines.toSorted((a, b) => a.ringId - b.ringId)
     const homes = (word) =>
-      [...ring.filter((item) => item.ringId >= stackRingId(word)), ...ring].slice(0, 3).map(({ name }) => name)
+      [...ring.filter((item) => item.ringId >= ringIdOfMachineOrWord(word)), ...ring]
+        .slice(0, 3)
+        .map(({ name }) => name)
     const puts = pairs.map(([key, count]) => ({ do: 'put', client: 'store', key, value: String(count) }))
     const { replicas } = alone('quorum', puts, {
       placement: Object.fromEntries(pairs.map(([word]) => [word, homes(word)])),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { resolveKeySteps } from '../../src/engine/record/keySteps.ts'
+import { findStepNumbersOfKeySteps } from '../../src/engine/record/keySteps.ts'
 import { eventName } from '../../src/engine/run/eventNames.ts'
 import { recorded } from '../support/scenarios.ts'
 import released from './key-steps.json'
@@ -9,7 +9,7 @@ import { openStored } from './support.ts'
 function expectReleasedKeySteps(file: string) {
   const { protocol, scenario } = openStored(file)
   const recording = recorded(protocol, scenario)
-  const steps = resolveKeySteps(recording, scenario.beats, true)
+  const steps = findStepNumbersOfKeySteps(recording, scenario.beats, true)
   const resolved = scenario.beats.map(({ at }, i) => [at, steps[i] ?? null, eventName(recording, steps[i]) ?? null])
   expect(resolved).toEqual(released[file])
 }

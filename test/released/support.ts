@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { realignUserActions } from '../../src/engine/run/realignActions.ts'
+import { remapUserActionsByEventName } from '../../src/engine/run/realignActions.ts'
 import { parseScenario } from '../../src/engine/scenario/parse.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../src/protocols/registry.ts'
 import { withPublicFiles } from '../support/scenarios.ts'
@@ -12,5 +12,5 @@ export function openStored(file: string) {
   const parsed = parseScenario(readFileSync(new URL(file, folder), 'utf8'), scenarioFormats)
   if (!parsed.ok) throw new Error(`${file} is refused: ${JSON.stringify(parsed.faults)}`)
   const protocol = getLoadedProtocol(parsed.scenario.lab)
-  return { protocol, ...realignUserActions(protocol, withPublicFiles(parsed.scenario)) }
+  return { protocol, ...remapUserActionsByEventName(protocol, withPublicFiles(parsed.scenario)) }
 }

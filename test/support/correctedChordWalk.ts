@@ -1,6 +1,10 @@
 import { RandomStream } from '../../src/engine/kernel/random.ts'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
-import { type ChordRingSurvey, findPrincipalNodes, surveyRing } from '../../src/protocols/chord/checks/ringSurvey.ts'
+import {
+  analyzeChordRing,
+  type ChordRingAnalysis,
+  findPrincipalNodes,
+} from '../../src/protocols/chord/checks/ringSurvey.ts'
 import type { ChordMessage, ChordState } from '../../src/protocols/chord/messages.ts'
 import { chordProtocol } from '../../src/protocols/chord/protocol.ts'
 import { successorListOf } from '../../src/protocols/chord/state.ts'
@@ -46,7 +50,7 @@ export function runCorrectedChordWalk(seed: number, steps: number): RandomWalkRe
   let joins = 0
   let failures = 0
 
-  function act(view: ChordRingSurvey): void {
+  function act(view: ChordRingAnalysis): void {
     const verb = random.below(10)
     const { members } = view
     if (verb < 7) kernel.execute({ do: 'command', node: pick(members), command: { do: 'stabilize' } })
@@ -69,7 +73,7 @@ export function runCorrectedChordWalk(seed: number, steps: number): RandomWalkRe
   }
 
   while (kernel.steps < steps) {
-    if (kernel.pending === 0 || random.below(4) === 0) act(surveyRing(kernel))
+    if (kernel.pending === 0 || random.below(4) === 0) act(analyzeChordRing(kernel))
     else kernel.step()
     const verdicts = chordProtocol.suite.check(kernel)
     const broken = chordProtocol.suite.properties.find(
@@ -94,7 +98,7 @@ function listsInFlight(messages: readonly ChordMessage[]): DhtId[][] {
   })
 }
 
-function isRemembered(id: DhtId, view: ChordRingSurvey, messages: readonly ChordMessage[]): boolean {
+function isRemembered(id: DhtId, view: ChordRingAnalysis, messages: readonly ChordMessage[]): boolean {
   const inLists = view.members.some((member) => {
     const state = view.states.get(member) as ChordState
     return state.predecessor === id || successorListOf(state).includes(id)
@@ -106,7 +110,7 @@ function isRemembered(id: DhtId, view: ChordRingSurvey, messages: readonly Chord
  * Checks Zave's assumption about failures: each member keeps a live node in its successor list, including any list in
  * flight to it, and r + 1 principals remain.
  */
-function mayFail(id: DhtId, view: ChordRingSurvey, messages: readonly ChordMessage[], r: number): boolean {
+function mayFail(id: DhtId, view: ChordRingAnalysis, messages: readonly ChordMessage[], r: number): boolean {
   const isLeft = (other: DhtId) => other !== id && view.members.includes(other)
   const lists = view.members
     .filter((member) => member !== id)

@@ -1,9 +1,9 @@
 import { readInputText } from '../../src/cli/input.ts'
-import type { ExperimentControl, ExperimentResult, ParameterValue } from '../../src/experiments/experiment.ts'
+import type { ExperimentCallbacks, ExperimentResult, ParameterValue } from '../../src/experiments/experiment.ts'
 import { validateCliParameters } from '../../src/experiments/parameterValues.ts'
 import { loadExperiment } from '../../src/experiments/registry.ts'
 
-const DEFAULT_CONTROL: ExperimentControl = { progress: () => {}, cancelled: () => false, read: readInputText }
+const DEFAULT_CONTROL: ExperimentCallbacks = { progress: () => {}, cancelled: () => false, read: readInputText }
 
 /** Runs an experiment by name, as the command line does. Throws if a parameter value is invalid. */
 export async function runExperiment(

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
 import { mapReduceProtocol } from '../../src/protocols/mapreduce/protocol.ts'
-import { createStreamingBundle } from '../../src/protocols/mapreduce/streaming/bundle.ts'
+import { createHadoopStreamingFiles } from '../../src/protocols/mapreduce/streaming/bundle.ts'
 
 /** A folder into which jobs are exported. */
 export interface JobFolder {
@@ -25,7 +25,7 @@ export function withExportedJob<T>(scenario: Scenario, action: (folder: JobFolde
       writeFileSync(join(root, path), content, { mode: 0o755 })
     },
     unpack(job) {
-      const { texts, input } = createStreamingBundle(job)
+      const { texts, input } = createHadoopStreamingFiles(job)
       for (const [path, text] of Object.entries(texts)) folder.write(path, text)
       for (const [path, data] of Object.entries(input)) folder.write(path, Buffer.from(data, 'latin1'))
     },

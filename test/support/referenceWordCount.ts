@@ -1,11 +1,11 @@
 import { hadoopTaskCounters } from '../../src/protocols/mapreduce/counters.ts'
 import { decodeUtf8 } from '../../src/protocols/mapreduce/data/byteStrings.ts'
-import { inputSplitRanges, type SplitRange } from '../../src/protocols/mapreduce/data/inputSplits.ts'
-import { endsWithinRecord, readSplitRecords } from '../../src/protocols/mapreduce/data/recordReader.ts'
+import { type InputSplitByteRange, inputSplitRanges } from '../../src/protocols/mapreduce/data/inputSplits.ts'
+import { isLastRecordIncomplete, readRecordsOfSplit } from '../../src/protocols/mapreduce/data/recordReader.ts'
 import {
   executeMapTask,
   executeReduceTask,
-  type JobPipeline,
+  type JobProcessingOptions,
 } from '../../src/protocols/mapreduce/data/taskExecution.ts'
 import type { ByteString, KeyValuePair } from '../../src/protocols/mapreduce/state.ts'
 
@@ -13,7 +13,7 @@ import type { ByteString, KeyValuePair } from '../../src/protocols/mapreduce/sta
  * Computes the expected output of `wordcount` by running the lab's map and reduce tasks sequentially, without a
  * cluster.
  */
-export function countWords(data: Buffer, shape: JobPipeline, splitBytes: number, top: number) {
+export function countWords(data: Buffer, shape: JobProcessingOptions, splitBytes: number, top: number) {
   const maps: ReturnType<typeof executeMapTask>[] = []
   for (const range of inputSplitRanges(data.length, splitBytes)) {
     maps.push(executeMapTask(linesOf(data, range), shape))
@@ -33,15 +33,15 @@ export function countWords(data: Buffer, shape: JobPipeline, splitBytes: number,
  * Returns the lines of a split. Reads past the split's end, doubling the distance each time, until the last line is
  * complete.
  */
-function linesOf(data: Buffer, { offset, length }: SplitRange): ByteString[] {
+function linesOf(data: Buffer, { offset, length }: InputSplitByteRange): ByteString[] {
   const split = { offset, length, fileBytes: data.length }
   let more = 4096
   let text = data.toString('latin1', offset, offset + length)
-  while (endsWithinRecord(split, text)) {
+  while (isLastRecordIncomplete(split, text)) {
     text = data.toString('latin1', offset, offset + length + more)
     more *= 2
   }
-  return readSplitRecords(split, text)
+  return readRecordsOfSplit(split, text)
 }
 
 /** Returns the most frequent words. Ties are ordered by their bytes. */

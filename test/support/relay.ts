@@ -1,6 +1,6 @@
-import { createPropertySuite, holdsUnless } from '../../src/engine/checker/property.ts'
-import { markMilestone } from '../../src/engine/kernel/milestone.ts'
-import { type Address, callSegment, nodeSegment, say, type TimerId } from '../../src/engine/kernel/role.ts'
+import { createPropertySuite, verdictFromOffenders } from '../../src/engine/checker/property.ts'
+import { createScenarioMilestone } from '../../src/engine/kernel/milestone.ts'
+import { type Address, messageInSentence, nodeInSentence, say, type TimerId } from '../../src/engine/kernel/role.ts'
 import type { Protocol } from '../../src/engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
 
@@ -52,9 +52,9 @@ export const relay: RelayProtocol = {
         label: 'Evenly heard',
         meaning: 'Every live node has heard an even number of words.',
         kind: 'eventually',
-        restored: markMilestone('even again'),
+        restored: createScenarioMilestone('even again'),
         check: (world) =>
-          holdsUnless(
+          verdictFromOffenders(
             world.addresses.filter((at) => world.status(at) === 'up' && (world.state(at)?.heard.length ?? 0) % 2 === 1),
           ),
       },
@@ -105,7 +105,7 @@ const relayNode: ReturnType<ReturnType<RelayProtocol['behavior']>['role']> = {
     switch (command.do) {
       case 'say':
         ctx.send(command.to, { kind: 'word', word: command.word, hops: command.hops, trail: [ctx.self] })
-        ctx.explain?.({ sends: say`says ${callSegment(command.word)} to ${nodeSegment(command.to)}` })
+        ctx.explain?.({ sends: say`says ${messageInSentence(command.word)} to ${nodeInSentence(command.to)}` })
         return
       case 'wait':
         ctx.setTimer('alarm', command.ms * 1000, command.kind)
@@ -132,8 +132,8 @@ const relayNode: ReturnType<ReturnType<RelayProtocol['behavior']>['role']> = {
         state.heard.push(message.word)
         ctx.announce?.({
           line: 'hear.note',
-          says: say`${nodeSegment(ctx.self)} hears ${callSegment(message.word)}`,
-          milestone: markMilestone(`${ctx.self} hears ${message.word}`),
+          says: say`${nodeInSentence(ctx.self)} hears ${messageInSentence(message.word)}`,
+          milestone: createScenarioMilestone(`${ctx.self} hears ${message.word}`),
         })
         if (message.hops === 0) return
         const to = state.peers[ctx.choose(state.peers.length)] as Address

@@ -1,11 +1,11 @@
 // Serves the built site for the browser tests, with the same handler as the installed command. The site is under a
 // subpath, as on a university's server, so any absolute URL fails.
 import { createServer } from 'node:http'
-import { builtPageFolder } from '../../src/cli/installation.ts'
+import { builtWebAppFolder } from '../../src/cli/installation.ts'
 import { createStaticFileHandler } from '../../src/cli/page.ts'
 
 const [port = '4173', path = '/'] = process.argv.slice(2)
-const answer = createStaticFileHandler(builtPageFolder)
+const answer = createStaticFileHandler(builtWebAppFolder)
 
 createServer((request, response) => {
   const isInside = request.url?.startsWith(path)

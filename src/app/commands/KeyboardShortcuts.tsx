@@ -1,11 +1,11 @@
 import { useEffect } from 'react'
 import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { useDialogs } from '../dialogs/dialogStore.ts'
-import { findCommandForKeyEvent, trackInputModality, wouldMoveSlider } from './keyEvents.ts'
+import { findCommandForKeyEvent, trackPointerOrKeyboardUse, wouldMoveSlider } from './keyEvents.ts'
 
 /** Installs the global keyboard shortcuts. Render it once per page. */
 export function KeyboardShortcuts() {
-  useEffect(trackInputModality, [])
+  useEffect(trackPointerOrKeyboardUse, [])
   useEffect(() => listenToWindow({ keydown: handleKeyDown }), [])
   return null
 }

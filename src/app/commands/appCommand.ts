@@ -1,6 +1,6 @@
 import type { FeatureCommand } from '../../features/featureCommand.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
-import type { OpenRun } from '../../store/session/openRun.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useView } from '../../store/view.ts'
 import { isNavigationPending } from '../routing/pendingNavigation.ts'
 import type { CommandGroup } from './commandGroups.ts'
@@ -38,12 +38,12 @@ export const getActiveRun = () => (useView.getState().page || isNavigationPendin
 export const isRunActive = () => getActiveRun() !== undefined
 
 /** Returns a command's `enabled` function that requires a run on screen for which `condition` holds. */
-export const whenActiveRun = (condition: (run: OpenRun) => boolean) => () => {
+export const enabledIfActiveRun = (condition: (run: LoadedRun) => boolean) => () => {
   const run = getActiveRun()
   return run !== undefined && condition(run)
 }
 
-export const fromFeatureCommand = (command: FeatureCommand): AppCommand => ({
+export const featureCommandToAppCommand = (command: FeatureCommand): AppCommand => ({
   ...command,
-  enabled: whenActiveRun((run) => command.enabled?.(run) ?? true),
+  enabled: enabledIfActiveRun((run) => command.enabled?.(run) ?? true),
 })

@@ -1,16 +1,16 @@
-import { TOGGLE_PREDICT_COMMAND } from '../../features/predict/quizControls.ts'
+import { TOGGLE_QUIZ_MODE_COMMAND } from '../../features/predict/quizControls.ts'
 import { WHAT_IF_COMMANDS } from '../../features/what-if/whatIfStore.ts'
-import { WHY_COMMANDS } from '../../features/why/whyStore.ts'
-import { setActiveLayer } from '../../store/activeLayer.ts'
+import { WHY_PANEL_COMMANDS } from '../../features/why/whyStore.ts'
+import { setActiveProtocolLayer } from '../../store/activeLayer.ts'
 import { useCamera, ZOOM_STEP_FACTOR } from '../../store/cameraStore.ts'
-import { openComparePage } from '../../store/compareSide.ts'
+import { openComparisonPage } from '../../store/compareSide.ts'
 import { isEmbedded } from '../../store/embedded.ts'
-import { getPageStepHandlers } from '../../store/player/pageStepHandlers.ts'
+import { getPageNavigationHandlers } from '../../store/player/pageStepHandlers.ts'
 import { useSession } from '../../store/session/session.ts'
 import { entryToRedo, entryToUndo } from '../../store/session/undoHistory.ts'
 import { useView, type ViewState } from '../../store/view.ts'
 import { redoLastAction, undoLastAction } from '../../ui/timeline/controls/undoRedo.ts'
-import { dialogOpener } from '../dialogs/dialogStore.ts'
+import { createDialogOpener } from '../dialogs/dialogStore.ts'
 import { openSpeakerView } from '../lecture/speaker/openSpeakerView.ts'
 import { isNavigationPending } from '../routing/pendingNavigation.ts'
 import { endTour, isTourActive } from '../tour/tourStore.ts'
@@ -19,10 +19,10 @@ import {
   type CommandSpec,
   defineCommand,
   defineCommands,
-  fromFeatureCommand,
+  enabledIfActiveRun,
+  featureCommandToAppCommand,
   getActiveRun,
   isRunActive,
-  whenActiveRun,
 } from './appCommand.ts'
 import { stepCommands } from './stepCommands.ts'
 
@@ -30,10 +30,10 @@ const view = useView.getState
 const camera = useCamera.getState
 const undoHistory = () => useSession.getState().undoHistory
 
-const canUndo = whenActiveRun(() => entryToUndo(undoHistory()) !== undefined)
-const canRedo = whenActiveRun(() => entryToRedo(undoHistory()) !== undefined)
-const canZoom = whenActiveRun(() => camera().controls !== undefined)
-const isViewFieldSet = (field: keyof ViewState) => whenActiveRun(() => view()[field] !== undefined)
+const canUndo = enabledIfActiveRun(() => entryToUndo(undoHistory()) !== undefined)
+const canRedo = enabledIfActiveRun(() => entryToRedo(undoHistory()) !== undefined)
+const canZoom = enabledIfActiveRun(() => camera().controls !== undefined)
+const isViewFieldSet = (field: keyof ViewState) => enabledIfActiveRun(() => view()[field] !== undefined)
 const zoomBy = (factor: number) => ({ repeats: true, run: () => camera().controls?.zoomBy(factor), enabled: canZoom })
 
 /** Esc runs the first enabled command, so the order of these commands decides what it closes first. */
@@ -45,7 +45,7 @@ function togglePresenterMode(): void {
   const { page, presenting, present } = view()
   present(!presenting)
   // A lecture's overview page is not meant for an audience, so go on to the next lecture stop.
-  if (page?.kind === 'lecture') getPageStepHandlers()?.forward?.()
+  if (page?.kind === 'lecture') getPageNavigationHandlers()?.forward?.()
 }
 
 /** A page declares presenter support with `data-projected`. A key press while a run is loading also counts. */
@@ -56,21 +56,21 @@ function canPresent(): boolean {
 }
 
 /** The commands that have keyboard shortcuts. The help dialog lists them in this order. */
-export const keyCommands: readonly AppCommand[] = [
+export const keyboardCommands: readonly AppCommand[] = [
   ...stepCommands,
   ...defineCommands('actions', {
     undo: { title: 'Undo', keys: ['Mod+z'], repeats: true, run: undoLastAction, enabled: canUndo },
     redo: { title: 'Redo', keys: ['Mod+Shift+z', 'Mod+y'], repeats: true, run: redoLastAction, enabled: canRedo },
   }),
-  ...WHAT_IF_COMMANDS.map(fromFeatureCommand),
+  ...WHAT_IF_COMMANDS.map(featureCommandToAppCommand),
   defineCommand('view', 'versus', {
     title: 'Compare with another run',
     keys: ['d'],
     keywords: 'difference versus',
-    run: () => openComparePage(getActiveRun()?.scenario.lab ?? ''),
+    run: () => openComparisonPage(getActiveRun()?.scenario.lab ?? ''),
     enabled: () => isRunActive() && !isEmbedded,
   }),
-  ...WHY_COMMANDS.map(fromFeatureCommand),
+  ...WHY_PANEL_COMMANDS.map(featureCommandToAppCommand),
   ...defineCommands('view', {
     present: { title: 'Present', keys: ['p', 'f'], run: togglePresenterMode, enabled: canPresent },
     code: {
@@ -93,7 +93,7 @@ export const keyCommands: readonly AppCommand[] = [
     ),
     'leave-layer': onEscape(
       'Leave this layer and show all layers',
-      () => setActiveLayer(undefined),
+      () => setActiveProtocolLayer(undefined),
       isViewFieldSet('lens'),
     ),
     'leave-presenter': onEscape(
@@ -102,12 +102,12 @@ export const keyCommands: readonly AppCommand[] = [
       () => view().presenting,
     ),
   }),
-  fromFeatureCommand(TOGGLE_PREDICT_COMMAND),
+  featureCommandToAppCommand(TOGGLE_QUIZ_MODE_COMMAND),
   ...defineCommands('view', {
     qr: {
       title: 'Show a QR code for this step',
       keys: ['r'],
-      run: dialogOpener('qr'),
+      run: createDialogOpener('qr'),
       enabled: () => isRunActive() || view().page !== undefined,
     },
     'release-node': onEscape('Deselect the node', () => view().select(undefined), isViewFieldSet('selected')),
@@ -120,7 +120,7 @@ export const keyCommands: readonly AppCommand[] = [
       run: () => camera().follow(!camera().following),
       enabled: canZoom,
     },
-    palette: { title: 'Search commands', keys: ['Mod+k', '/'], run: dialogOpener('palette') },
-    help: { title: 'Shortcuts and legend', keys: ['?'], run: dialogOpener('help') },
+    palette: { title: 'Search commands', keys: ['Mod+k', '/'], run: createDialogOpener('palette') },
+    help: { title: 'Shortcuts and legend', keys: ['?'], run: createDialogOpener('help') },
   }),
 ]

@@ -1,7 +1,7 @@
 import { usePreferences } from '../../store/preferences.ts'
 import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { type AppCommand, isRunActive } from './appCommand.ts'
-import { keyCommands } from './keyCommands.ts'
+import { keyboardCommands } from './keyCommands.ts'
 
 /**
  * True after a pointer press, and false after Tab. After a pointer press, Space and the arrow keys control the run even
@@ -10,7 +10,7 @@ import { keyCommands } from './keyCommands.ts'
 let wasPointerUsedLast = false
 
 /** Tracks whether the user navigates by pointer or by keyboard. Returns a cleanup function. */
-export function trackInputModality(): () => void {
+export function trackPointerOrKeyboardUse(): () => void {
   const point = () => {
     wasPointerUsedLast = true
   }
@@ -63,7 +63,7 @@ export function findCommandForKeyEvent(event: KeyboardEvent): AppCommand | undef
 }
 
 function findCommandForKey(key: string, event: KeyboardEvent): AppCommand | undefined {
-  const bound = keyCommands.filter(({ keys }) => keys.includes(key))
+  const bound = keyboardCommands.filter(({ keys }) => keys.includes(key))
   const command = bound.find(({ enabled }) => enabled()) ?? bound[0]
   return event.repeat && command?.repeats !== true ? undefined : command
 }

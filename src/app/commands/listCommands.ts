@@ -2,15 +2,15 @@ import type { LabCommand, LabWithContents } from '../../labs/lab.ts'
 import { findTopic, TOPICS } from '../../labs/topics.ts'
 import { stopPlayback } from '../../store/player/player.ts'
 import { usePreferences } from '../../store/preferences.ts'
-import type { OpenRun } from '../../store/session/openRun.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { describeBranchOrigin } from '../../ui/timeline/timelineText.ts'
-import { dialogOpener } from '../dialogs/dialogStore.ts'
+import { createDialogOpener } from '../dialogs/dialogStore.ts'
 import { lectureCommands } from '../lecture/lectureCommands.ts'
-import { copyEmbedCode, copyStepLink, openBuiltInScenario, openLabPage } from '../routing/links.ts'
+import { copyEmbedCode, copyLinkToCurrentStep, openBuiltInScenario, openLabPage } from '../routing/links.ts'
 import { openNewScenario } from '../routing/newScenario.ts'
-import { openPath } from '../routing/openPath.ts'
+import { navigateToPath } from '../routing/openPath.ts'
 import { exportScenario, openFilePicker } from '../routing/scenarioFiles.ts'
 import { toggleTheme } from '../shell/useTheme.ts'
 import { startTour } from '../tour/tourStore.ts'
@@ -18,11 +18,11 @@ import {
   type AppCommand,
   defineCommand,
   defineCommands,
+  enabledIfActiveRun,
   getActiveRun,
   isRunActive,
-  whenActiveRun,
 } from './appCommand.ts'
-import { keyCommands } from './keyCommands.ts'
+import { keyboardCommands } from './keyCommands.ts'
 import { seekToStep } from './stepCommands.ts'
 
 const otherCommands: readonly AppCommand[] = [
@@ -37,11 +37,11 @@ const otherCommands: readonly AppCommand[] = [
     'first-minute': { title: 'Restart the tour', keywords: 'introduction tutorial first minute', run: startTour },
   }),
   ...defineCommands('scenarios', {
-    rename: { title: 'Rename this scenario', run: dialogOpener('rename'), enabled: isRunActive },
+    rename: { title: 'Rename this scenario', run: createDialogOpener('rename'), enabled: isRunActive },
     'open-file': { title: 'Open a scenario file', run: openFilePicker },
   }),
   ...defineCommands('share', {
-    'copy-link': { title: 'Copy link to this step', run: copyStepLink, enabled: isRunActive },
+    'copy-link': { title: 'Copy link to this step', run: copyLinkToCurrentStep, enabled: isRunActive },
     'copy-embed-code': {
       title: 'Copy embed code for a web page or slides',
       keywords: 'iframe slides reveal.js',
@@ -57,13 +57,13 @@ const otherCommands: readonly AppCommand[] = [
     'take-along': {
       title: 'Export as an image, slides, a handout or a trace',
       keywords: 'svg png powerpoint pptx pdf gif jsonl download',
-      run: dialogOpener('take-along'),
+      run: createDialogOpener('take-along'),
       enabled: isRunActive,
     },
   }),
   ...defineCommands('view', {
-    'about-run': { title: 'About this run', run: dialogOpener('run'), enabled: isRunActive },
-    glossary: { title: 'Glossary', run: dialogOpener('glossary') },
+    'about-run': { title: 'About this run', run: createDialogOpener('run'), enabled: isRunActive },
+    glossary: { title: 'Glossary', run: createDialogOpener('glossary') },
     theme: { title: 'Switch light/dark theme', run: toggleTheme },
     'system-theme': {
       title: 'Use the system’s light/dark theme',
@@ -74,7 +74,7 @@ const otherCommands: readonly AppCommand[] = [
 ]
 
 const topicCommands = TOPICS.map(({ id, title, path }) =>
-  defineCommand('topics', `topic-${id}`, { title, run: () => openPath(path) }),
+  defineCommand('topics', `topic-${id}`, { title, run: () => navigateToPath(path) }),
 )
 
 /**
@@ -88,7 +88,7 @@ export function listCommands(
 ): readonly AppCommand[] {
   const run = getActiveRun()
   return [
-    ...keyCommands,
+    ...keyboardCommands,
     ...labCommands.map((command) => defineCommand('actions', command.id, command)),
     ...(run === undefined ? [] : branchCommands(run)),
     ...topicCommands,
@@ -103,7 +103,7 @@ export function createGoToStepCommand(step: number): AppCommand {
   return defineCommand('steps', `step-${step}`, {
     title: `Go to step ${step}`,
     run: () => seekToStep(getActiveRun()?.recording.stopAt(step)),
-    enabled: whenActiveRun(({ recording, length }) => step <= recording.timelinePositionOf(length)),
+    enabled: enabledIfActiveRun(({ recording, length }) => step <= recording.timelinePositionOf(length)),
   })
 }
 
@@ -135,7 +135,7 @@ function createOpenCommands(lab: LabWithContents): AppCommand[] {
 }
 
 /** Returns one command per branch, labeled as in the branch picker: "Branch 2: after step 8: crash 58". */
-function branchCommands({ tree, branch: current, protocol, recording }: OpenRun): AppCommand[] {
+function branchCommands({ tree, branch: current, protocol, recording }: LoadedRun): AppCommand[] {
   if (tree.branches.length === 1) return []
   return tree.branches.map((branch) => {
     const past = branch.origin && (tree.recording(branch.origin.parent) ?? recording)

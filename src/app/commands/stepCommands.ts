@@ -1,45 +1,55 @@
 import { QUIZ_COMMANDS } from '../../features/predict/quizControls.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
-import { getPageStepHandlers, type TimelineMove } from '../../store/player/pageStepHandlers.ts'
+import { getPageNavigationHandlers, type TimelineNavigationAction } from '../../store/player/pageStepHandlers.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { nextPlaybackStop } from '../../store/player/stops.ts'
 import { canShowSummary, showSummary } from '../../store/summary.ts'
 import {
-  adjacentLectureStop,
+  adjacentLectureItem,
   adjacentPageKeyStep,
   currentPageKeySteps,
-  isLastLectureStop,
+  isAtLastLectureItem,
   stepThroughLecture,
 } from '../lecture/lectureStore.ts'
 import { isNavigationPending } from '../routing/pendingNavigation.ts'
-import { type AppCommand, defineCommands, fromFeatureCommand, getActiveRun, whenActiveRun } from './appCommand.ts'
+import {
+  type AppCommand,
+  defineCommands,
+  enabledIfActiveRun,
+  featureCommandToAppCommand,
+  getActiveRun,
+} from './appCommand.ts'
 
 type CommandBehavior = Pick<AppCommand, 'run' | 'enabled'>
 
 const player = usePlayer.getState
 const cursor = () => getActiveRun()?.cursor ?? 0
 
-const hasKeySteps = whenActiveRun((run) => keyStepsOfRun(run).length > 0)
-const canStepForward = whenActiveRun((run) => nextPlaybackStop(run) > run.cursor)
-const canStepBack = whenActiveRun(() => !player().isAtStart())
-const hasSteps = whenActiveRun((run) => run.length > 0)
+const hasKeySteps = enabledIfActiveRun((run) => keyStepsOfRun(run).length > 0)
+const canStepForward = enabledIfActiveRun((run) => nextPlaybackStop(run) > run.cursor)
+const canStepBack = enabledIfActiveRun(() => !player().isAtStart())
+const hasSteps = enabledIfActiveRun((run) => run.length > 0)
 /** The cursor may be at the last recorded step while the recording continues. */
-const canGoToEnd = whenActiveRun((run) => run.cursor < run.length || run.isRecording)
+const canGoToEnd = enabledIfActiveRun((run) => run.cursor < run.length || run.isRecording)
 
 export function seekToStep(step: number | undefined): void {
   if (step !== undefined) player().seek(step)
 }
 
 /** Applies a move to the timeline of the current lab page if it has one, and otherwise to the timeline of the run. */
-function onPageOrRun(move: TimelineMove | 'play', run: () => void, enabled: () => boolean): CommandBehavior {
+function onPageOrRun(
+  move: TimelineNavigationAction | 'play',
+  run: () => void,
+  enabled: () => boolean,
+): CommandBehavior {
   return {
     run() {
-      const page = getPageStepHandlers()
+      const page = getPageNavigationHandlers()
       if (page === undefined) run()
       else page[move]?.()
     },
     enabled() {
-      const page = getPageStepHandlers()
+      const page = getPageNavigationHandlers()
       return page === undefined ? enabled() : page[move] !== undefined
     },
   }
@@ -52,8 +62,8 @@ function onPageOrRun(move: TimelineMove | 'play', run: () => void, enabled: () =
 function withLectureNavigation(direction: -1 | 1, steps: CommandBehavior): CommandBehavior {
   const hasLectureTarget = () =>
     !isNavigationPending() &&
-    ((adjacentPageKeyStep(direction) ?? adjacentLectureStop(direction)) !== undefined ||
-      (direction > 0 && isLastLectureStop()))
+    ((adjacentPageKeyStep(direction) ?? adjacentLectureItem(direction)) !== undefined ||
+      (direction > 0 && isAtLastLectureItem()))
   const isAtBoundary = () =>
     currentPageKeySteps() !== undefined ||
     (direction > 0
@@ -68,7 +78,10 @@ function withLectureNavigation(direction: -1 | 1, steps: CommandBehavior): Comma
 
 const milestones = () => getActiveRun()?.recording.milestones ?? []
 
-function goToMilestone(move: TimelineMove, find: () => { readonly step: number } | undefined): CommandBehavior {
+function goToMilestone(
+  move: TimelineNavigationAction,
+  find: () => { readonly step: number } | undefined,
+): CommandBehavior {
   const seek = () => seekToStep(find()?.step)
   return onPageOrRun(move, seek, () => find() !== undefined)
 }
@@ -101,11 +114,11 @@ export const stepCommands: readonly AppCommand[] = [
       title: 'Show the summary after the last step in presenter mode',
       keys: FORWARD_KEYS,
       run: showSummary,
-      enabled: whenActiveRun(canShowSummary),
+      enabled: enabledIfActiveRun(canShowSummary),
     },
   }),
   // These commands come first, so they take priority over other commands with the same keys.
-  ...QUIZ_COMMANDS.map(fromFeatureCommand),
+  ...QUIZ_COMMANDS.map(featureCommandToAppCommand),
   ...defineCommands('steps', {
     pace: {
       title: 'Switch mode: Key steps or All messages',
@@ -133,7 +146,7 @@ export const stepCommands: readonly AppCommand[] = [
       keys: ['>'],
       repeats: true,
       run: () => seekToStep(cursor() + 1),
-      enabled: whenActiveRun((run) => run.cursor < run.length),
+      enabled: enabledIfActiveRun((run) => run.cursor < run.length),
     },
     'previous-event': {
       title: 'Previous event, even if it changes nothing',

@@ -1,23 +1,23 @@
 import { useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import type { LabPageProps } from '../../labs/lab.ts'
-import { COMPARE_SIDES } from '../../store/compareSide.ts'
-import { showErrorNotice, UNTIL_NAVIGATION } from '../../store/notices.ts'
+import { COMPARED_RUN_NAMES } from '../../store/compareSide.ts'
+import { SHOW_UNTIL_NAVIGATION, showErrorNotice } from '../../store/notices.ts'
 import { useSession } from '../../store/session/session.ts'
 import { UNDO_MERGE_WINDOW_ms } from '../../store/session/undoHistory.ts'
 import { formatLink, MAX_LINK_LENGTH } from '../../store/url/link.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { useUrlState } from '../../ui/page/useUrlState.ts'
-import { formatGroupedNumber } from '../../ui/timeline/timelineText.ts'
+import { formatNumberWithSeparators } from '../../ui/timeline/timelineText.ts'
 import styles from './CompareRunsPage.module.css'
 import {
-  type CompareUrlState,
-  findCounterpartPath,
-  formatCompareUrlState,
-  parseCompareUrlState,
+  type ComparisonUrlState,
+  findPathOfRunToCompare,
+  formatComparisonUrlState,
+  parseComparisonUrlState,
 } from './compareUrlState.ts'
 import { RunComparison } from './RunComparison.tsx'
 import { type BothSides, mapBothSides } from './runPairing.ts'
-import { useCompareSide } from './useCompareSide.ts'
+import { useLoadedComparedRun } from './useLoadedComparedRun.ts'
 
 /**
  * Shows two runs side by side. It uses the runs in the URL, or else the page's default runs, or else the open run and
@@ -26,17 +26,17 @@ import { useCompareSide } from './useCompareSide.ts'
 export function CompareRunsPage({ lab, urlState, saveUrlState, runs }: LabPageProps) {
   const [defaultPaths] = useState(() => runs ?? pathsFromSession(lab))
   const read = useCallback(
-    (text: string) => parseCompareUrlState(text, defaultPaths ?? [`/${lab}`, `/${lab}`]),
+    (text: string) => parseComparisonUrlState(text, defaultPaths ?? [`/${lab}`, `/${lab}`]),
     [defaultPaths, lab],
   )
-  const format = useCallback((state: CompareUrlState) => formatCompareUrlState(state, runs), [runs])
+  const format = useCallback((state: ComparisonUrlState) => formatComparisonUrlState(state, runs), [runs])
   const [comparison, updateComparison] = useUrlState(urlState, saveUrlState, read, format)
   // Write the runs to the URL, because someone who opens the link has a different session.
   const writeRunsToUrl = useEffectEvent(() => (defaultPaths ? saveUrlState(format(read(''))) : notifyTooLarge()))
   useEffect(() => {
     if (urlState === '') writeRunsToUrl()
   }, [urlState])
-  const [a, b] = [useCompareSide(comparison.paths[0]), useCompareSide(comparison.paths[1])]
+  const [a, b] = [useLoadedComparedRun(comparison.paths[0]), useLoadedComparedRun(comparison.paths[1])]
   const sides = useMemo(() => a.side && b.side && ([a.side, b.side] as const), [a.side, b.side])
   const lastChoice_ms = useRef(Number.NEGATIVE_INFINITY)
   const choose = (side: 0 | 1, path: string | undefined) => {
@@ -52,7 +52,7 @@ export function CompareRunsPage({ lab, urlState, saveUrlState, runs }: LabPagePr
     return (
       <div className={styles.wrong} role="alert">
         <h1>
-          {COMPARE_SIDES[a.error ? 0 : 1]}: {linkError.title}
+          {COMPARED_RUN_NAMES[a.error ? 0 : 1]}: {linkError.title}
         </h1>
         <p>{linkError.lines.join(' ')}</p>
         <a href={`#/${lab}`}>Open the lab</a>
@@ -73,7 +73,7 @@ export function CompareRunsPage({ lab, urlState, saveUrlState, runs }: LabPagePr
       {!sides && !progress && <p className={styles.progress}>Loading both runs…</p>}
       {progress && (
         <p className={styles.progress}>
-          Simulating: {formatGroupedNumber(progress.steps)} steps
+          Simulating: {formatNumberWithSeparators(progress.steps)} steps
           <Button onClick={() => mapBothSides([a, b], (load) => load.progress?.stop())}>Stop and compare</Button>
         </p>
       )}
@@ -91,7 +91,7 @@ const fitsInLink = (path: string | undefined): path is string =>
 function pathsFromSession(lab: string): BothSides<string> | undefined {
   const { opened, undoHistory } = useSession.getState()
   if (opened?.scenario.lab !== lab) return [`/${lab}`, `/${lab}`]
-  const [a, b] = [findCounterpartPath(opened, undoHistory), formatLink(opened)]
+  const [a, b] = [findPathOfRunToCompare(opened, undoHistory), formatLink(opened)]
   return fitsInLink(a) && fitsInLink(b) ? [a, b] : undefined
 }
 
@@ -99,6 +99,6 @@ function notifyTooLarge(): void {
   showErrorNotice(
     'This run is too large to compare',
     ['Both runs must fit into one link. Choose a smaller run.'],
-    UNTIL_NAVIGATION,
+    SHOW_UNTIL_NAVIGATION,
   )
 }

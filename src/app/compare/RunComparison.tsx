@@ -1,19 +1,19 @@
 import { useMemo } from 'react'
-import { COMPARE_SIDES, CompareSideContext } from '../../store/compareSide.ts'
+import { COMPARED_RUN_NAMES, ComparedRunNameContext } from '../../store/compareSide.ts'
 import { createSessionStore, SessionStoreContext } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
+import { ComparedRunHeader } from './ComparedRunHeader.tsx'
+import { ComparedRunStage } from './ComparedRunStage.tsx'
 import styles from './CompareRunsPage.module.css'
-import { CompareSideHeader } from './CompareSideHeader.tsx'
-import { CompareSideStage } from './CompareSideStage.tsx'
 import { summarizeComparison } from './compareText.ts'
 import { DifferenceTable } from './DifferenceTable.tsx'
 import { diffFrames } from './frameDifferences.ts'
 import { RunComparisonTimeline } from './RunComparisonTimeline.tsx'
-import { type BothSides, mapBothSides, pairRuns } from './runPairing.ts'
-import type { CompareSide } from './useCompareSide.ts'
+import { alignRunPair, type BothSides, mapBothSides } from './runPairing.ts'
+import type { LoadedComparedRun } from './useLoadedComparedRun.ts'
 
 interface Props {
-  readonly sides: BothSides<CompareSide>
+  readonly sides: BothSides<LoadedComparedRun>
   /** The position in the URL. */
   readonly requestedPosition: number | undefined
   onSeek(position: number): void
@@ -23,7 +23,7 @@ interface Props {
 /** Shows two recorded runs side by side at one position of their shared timeline. */
 export function RunComparison({ sides, requestedPosition, onSeek, onChoose }: Props) {
   const revealsFuture = useView((view) => view.revealsFuture)
-  const pairing = useMemo(() => pairRuns(sides), [sides])
+  const pairing = useMemo(() => alignRunPair(sides), [sides])
   const { alignment } = pairing
   const position = Math.min(alignment.length, requestedPosition ?? alignment.positionOf(1, sides[1].opened.cursor))
   const runs = useMemo(
@@ -41,10 +41,10 @@ export function RunComparison({ sides, requestedPosition, onSeek, onChoose }: Pr
     <div className={styles.comparison} data-position={position}>
       {mapBothSides(sides, (side, i) => (
         <SessionStoreContext key={i} value={sessions[i]}>
-          <section className={styles.side} aria-label={`Run ${COMPARE_SIDES[i]}`} data-step={runs[i].cursor}>
-            <CompareSideContext value={COMPARE_SIDES[i]}>
-              <CompareSideHeader
-                name={COMPARE_SIDES[i]}
+          <section className={styles.side} aria-label={`Run ${COMPARED_RUN_NAMES[i]}`} data-step={runs[i].cursor}>
+            <ComparedRunNameContext value={COMPARED_RUN_NAMES[i]}>
+              <ComparedRunHeader
+                name={COMPARED_RUN_NAMES[i]}
                 side={side}
                 other={sides[i === 0 ? 1 : 0]}
                 opened={runs[i]}
@@ -54,14 +54,14 @@ export function RunComparison({ sides, requestedPosition, onSeek, onChoose }: Pr
                   onChoose(i, path)
                 }}
               />
-              <CompareSideStage
-                name={COMPARE_SIDES[i]}
+              <ComparedRunStage
+                name={COMPARED_RUN_NAMES[i]}
                 views={side.views}
                 opened={runs[i]}
                 waits={alignment.isWaitingAt(i, position)}
                 marked={differences.nodes}
               />
-            </CompareSideContext>
+            </ComparedRunNameContext>
           </section>
         </SessionStoreContext>
       ))}

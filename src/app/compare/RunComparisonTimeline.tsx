@@ -2,21 +2,21 @@ import { Link, Monitor } from 'lucide-react'
 import { useView } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { PlayButton } from '../../ui/controls/PlayButton.tsx'
-import { StepButtons } from '../../ui/controls/StepButtons.tsx'
-import { createTimelineMoves } from '../../ui/page/timelineMoves.ts'
+import { TimelineNavigationButtons } from '../../ui/controls/TimelineNavigationButtons.tsx'
+import { createPageNavigationHandlers } from '../../ui/page/timelineMoves.ts'
 import { useAutoplay } from '../../ui/page/useAutoplay.ts'
-import { useStepKeys } from '../../ui/page/useStepKeys.ts'
-import { formatGroupedNumber } from '../../ui/timeline/timelineText.ts'
+import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardShortcuts.ts'
+import { formatNumberWithSeparators } from '../../ui/timeline/timelineText.ts'
 import { copyPageLink } from '../routing/links.ts'
-import { DivergenceTrack } from './DivergenceTrack.tsx'
 import styles from './RunComparisonTimeline.module.css'
-import type { RunPairing } from './runPairing.ts'
+import { RunDivergenceTrack } from './RunDivergenceTrack.tsx'
+import type { AlignedRunPair } from './runPairing.ts'
 
 /** The playback time per step, long enough to read the narration of both runs. */
 const STEP_ms = 2000
 
 interface Props {
-  readonly pairing: RunPairing
+  readonly pairing: AlignedRunPair
   readonly position: number
   /** The last position that may be revealed. Predict mode hides later positions. */
   readonly revealedUntil: number
@@ -40,24 +40,24 @@ export function RunComparisonTimeline({ pairing, position, revealedUntil, onSeek
     setPlaying(!playing)
   }
   const stops = [...pairing.divergences.map(({ from }) => from), ...pairing.actions.map((action) => action.position)]
-  const moves = createTimelineMoves(
+  const moves = createPageNavigationHandlers(
     length,
     stops.sort((a, b) => a - b),
     position,
     seek,
   )
-  useStepKeys({ ...moves, play })
+  useTimelineKeyboardShortcuts({ ...moves, play })
   return (
     <section className={styles.timeline} aria-label="Timeline">
       <div className={styles.buttons}>
-        <StepButtons moves={moves} milestone="action or point where the runs diverge">
+        <TimelineNavigationButtons moves={moves} milestone="action or point where the runs diverge">
           <PlayButton playing={playing} onClick={play} />
-        </StepButtons>
+        </TimelineNavigationButtons>
       </div>
-      <p className={styles.count} style={{ width: `${2 * formatGroupedNumber(length).length + 7}ch` }}>
-        <b>Step {formatGroupedNumber(position)}</b> of {formatGroupedNumber(length)}
+      <p className={styles.count} style={{ width: `${2 * formatNumberWithSeparators(length).length + 7}ch` }}>
+        <b>Step {formatNumberWithSeparators(position)}</b> of {formatNumberWithSeparators(length)}
       </p>
-      <DivergenceTrack pairing={pairing} position={position} revealedUntil={revealedUntil} onSeek={seek} />
+      <RunDivergenceTrack pairing={pairing} position={position} revealedUntil={revealedUntil} onSeek={seek} />
       <div className={styles.tools}>
         <Button
           weight="quiet"

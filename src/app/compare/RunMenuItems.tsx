@@ -1,11 +1,11 @@
 import { DropdownMenu } from 'radix-ui'
 import { useStore } from 'zustand'
 import { mainSession } from '../../store/session/session.ts'
-import { undoSnapshots } from '../../store/session/undoHistory.ts'
+import { snapshotsInUndoHistory } from '../../store/session/undoHistory.ts'
 import menu from '../../ui/menus/ContextMenu.module.css'
 import { BranchMenuItems } from '../../ui/timeline/controls/BranchMenuItems.tsx'
-import { formatRunStartPath } from './compareUrlState.ts'
-import type { CompareSide } from './useCompareSide.ts'
+import { formatLinkToRunStart } from './compareUrlState.ts'
+import type { LoadedComparedRun } from './useLoadedComparedRun.ts'
 
 /** Menu items for choosing the run of one side: a branch, an earlier edit or a built-in scenario. */
 export function CompareRunMenuItems({
@@ -13,19 +13,19 @@ export function CompareRunMenuItems({
   other,
   onChoose,
 }: {
-  side: CompareSide
-  other: CompareSide
+  side: LoadedComparedRun
+  other: LoadedComparedRun
   onChoose(path: string | undefined): void
 }) {
   const undoHistory = useStore(mainSession, (session) => session.undoHistory)
   const branched = [side.opened, other.opened].find(({ tree }) => tree.branches.length > 1)
-  const edited = undoSnapshots(undoHistory).filter(
+  const edited = snapshotsInUndoHistory(undoHistory).filter(
     ({ source, tree }) => source.builtIn === undefined && tree.branches.length === 1,
   )
   const groups = [
     {
       heading: 'Your earlier edits',
-      runs: edited.map((run) => ({ title: run.scenario.title, path: () => formatRunStartPath(run) })),
+      runs: edited.map((run) => ({ title: run.scenario.title, path: () => formatLinkToRunStart(run) })),
     },
     ...(side.lab.id === other.lab.id ? [side] : [side, other]).map(({ lab }) => ({
       heading: `${lab.title} scenarios`,
@@ -38,7 +38,7 @@ export function CompareRunMenuItems({
         <BranchMenuItems
           opened={branched}
           chosen={branched === side.opened ? branched.branch : undefined}
-          onChoose={(branch) => onChoose(formatRunStartPath({ ...branched, branch }))}
+          onChoose={(branch) => onChoose(formatLinkToRunStart({ ...branched, branch }))}
         />
       )}
       {groups.map(({ heading, runs }) => (

@@ -1,16 +1,16 @@
-import { formatGroupedCount } from '../../engine/text/plural.ts'
+import { formatCountWithSeparators } from '../../engine/text/plural.ts'
 import { findParameterChanges, serializeRunParameters } from '../../store/session/editDescription.ts'
 import { describeBranch } from '../../ui/timeline/controls/BranchMenuItems.tsx'
-import { formatGroupedNumber } from '../../ui/timeline/timelineText.ts'
+import { formatNumberWithSeparators } from '../../ui/timeline/timelineText.ts'
 import type { FrameDifferences } from './frameDifferences.ts'
-import type { BothSides, RunPairing } from './runPairing.ts'
-import type { CompareSide } from './useCompareSide.ts'
+import type { AlignedRunPair, BothSides } from './runPairing.ts'
+import type { LoadedComparedRun } from './useLoadedComparedRun.ts'
 
-const getOriginalName = ({ opened }: CompareSide) =>
+const getOriginalName = ({ opened }: LoadedComparedRun) =>
   opened.source.builtIn ?? opened.scenario.basedOn ?? opened.scenario.title
 
 /** Returns a title that distinguishes a run from the other run by its lab, scenario, parameter values or branch. */
-export function formatSideTitle(side: CompareSide, other: CompareSide): string {
+export function formatComparedRunTitle(side: LoadedComparedRun, other: LoadedComparedRun): string {
   const { opened, scenario, protocol, lab } = side
   const branch =
     opened.tree.branches.length > 1 ? [`Branch ${opened.branch + 1}, ${describeBranch(opened, opened.branch)}`] : []
@@ -22,8 +22,8 @@ export function formatSideTitle(side: CompareSide, other: CompareSide): string {
 
 /** Describes where the runs diverge and how many invariants and nodes differ at the current step. */
 export function summarizeComparison(
-  sides: BothSides<CompareSide>,
-  { divergences }: RunPairing,
+  sides: BothSides<LoadedComparedRun>,
+  { divergences }: AlignedRunPair,
   position: number,
   { nodes, checks, isPartial }: FrameDifferences,
   revealsFuture: boolean,
@@ -43,7 +43,7 @@ export function summarizeComparison(
   const now = counts === '' ? none : `At the current step, ${counts} ${verb}.`
   const differsBeforeDivergence = counts !== '' && revealsFuture && divergence !== undefined && position < divergence
   const state = differsBeforeDivergence
-    ? `Both runs have the same events before step ${formatGroupedNumber(divergence)}, but their states are not the same: ${counts} already ${verb}.`
+    ? `Both runs have the same events before step ${formatNumberWithSeparators(divergence)}, but their states are not the same: ${counts} already ${verb}.`
     : `${describeDivergence(divergence, position, revealsFuture)} ${now}`
   const truncationNote = sides.every(({ recording }) => recording.complete)
     ? ''
@@ -62,11 +62,12 @@ function describeInvariantDifference(checks: FrameDifferences['checks']): string
 function describeDivergence(divergence: number | undefined, position: number, revealsFuture: boolean): string {
   if (divergence === position) return 'The runs diverge here.'
   if (divergence !== undefined && divergence < position)
-    return `The runs diverged at step ${formatGroupedNumber(divergence)}.`
+    return `The runs diverged at step ${formatNumberWithSeparators(divergence)}.`
   if (!revealsFuture) return 'Both runs have had the same events so far.'
   return divergence === undefined
     ? 'Both runs have the same events.'
-    : `The runs will diverge at step ${formatGroupedNumber(divergence)}.`
+    : `The runs will diverge at step ${formatNumberWithSeparators(divergence)}.`
 }
 
-const formatNonzeroCount = (count: number, word: string) => (count === 0 ? [] : [formatGroupedCount(count, word)])
+const formatNonzeroCount = (count: number, word: string) =>
+  count === 0 ? [] : [formatCountWithSeparators(count, word)]

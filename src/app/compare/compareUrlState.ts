@@ -4,7 +4,7 @@ import { formatLink } from '../../store/url/link.ts'
 import type { BothSides } from './runPairing.ts'
 
 /** The URL state of a comparison: `LAB/RUN…/vs/LAB/RUN…/at/POSITION`. */
-export interface CompareUrlState {
+export interface ComparisonUrlState {
   /** The paths of the two runs, not yet validated. */
   readonly paths: BothSides<string>
   /** The position on the shared timeline. Undefined means the step in the second run's path. */
@@ -12,7 +12,7 @@ export interface CompareUrlState {
 }
 
 /** @param defaultPaths the runs to use if the URL names none. If the URL names one run, both sides show that run. */
-export function parseCompareUrlState(rest: string, defaultPaths: BothSides<string>): CompareUrlState {
+export function parseComparisonUrlState(rest: string, defaultPaths: BothSides<string>): ComparisonUrlState {
   const at = /\/at\/(\d{1,9})$/.exec(`/${rest}`)
   const runs = `/${rest}`.slice(0, at?.index)
   const [first = '', ...others] = runs.split(/\/vs(?=\/)/)
@@ -23,23 +23,26 @@ export function parseCompareUrlState(rest: string, defaultPaths: BothSides<strin
 }
 
 /** @param defaultPaths the page's default runs, which are left out of the URL. */
-export function formatCompareUrlState({ paths, position }: CompareUrlState, defaultPaths?: BothSides<string>): string {
+export function formatComparisonUrlState(
+  { paths, position }: ComparisonUrlState,
+  defaultPaths?: BothSides<string>,
+): string {
   const runs = paths.every((path, i) => path === defaultPaths?.[i]) ? '' : paths.join('/vs')
   return `${runs}${position === undefined ? '' : `/at/${position}`}`.slice(1)
 }
 
-export const formatRunStartPath = (run: SessionSnapshot): string | undefined =>
+export const formatLinkToRunStart = (run: SessionSnapshot): string | undefined =>
   formatLink({ ...run, cursor: 0, recording: undefined })
 
 /**
  * Returns the path of the most likely run to compare with: the parent branch, the latest branch, the run before the
  * last edit, or the run itself.
  */
-export function findCounterpartPath(run: SessionSnapshot, undoHistory: UndoHistory): string | undefined {
+export function findPathOfRunToCompare(run: SessionSnapshot, undoHistory: UndoHistory): string | undefined {
   const { tree, branch, scenario } = run
   if (tree.branches.length > 1)
-    return formatRunStartPath({ ...run, branch: tree.branch(branch).origin?.parent ?? tree.branches.length - 1 })
+    return formatLinkToRunStart({ ...run, branch: tree.branch(branch).origin?.parent ?? tree.branches.length - 1 })
   const before = entryToUndo(undoHistory)?.before
   if (before === undefined && scenario.basedOn !== undefined) return `/${scenario.lab}/${scenario.basedOn}`
-  return formatRunStartPath(before ?? run)
+  return formatLinkToRunStart(before ?? run)
 }

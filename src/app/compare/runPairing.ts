@@ -2,7 +2,7 @@ import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep, type Step } from '../../engine/record/step.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../protocols/registry.ts'
-import { alignRuns, type RunAlignment } from '../../scene/timeline/runAlignment.ts'
+import { alignRuns, type SharedTimelineOfRuns } from '../../scene/timeline/runAlignment.ts'
 import { longestCommonSubsequence, type MatchedIndexes } from './longestCommonSubsequence.ts'
 
 export type BothSides<T> = readonly [T, T]
@@ -20,8 +20,8 @@ export interface ComparedRun {
 }
 
 /** Two runs aligned on one timeline. */
-export interface RunPairing {
-  readonly alignment: RunAlignment
+export interface AlignedRunPair {
+  readonly alignment: SharedTimelineOfRuns
   /** The positions at which both runs start the same action. */
   readonly actions: readonly { readonly position: number; readonly label: string }[]
   /** The ranges of positions (inclusive) in which the runs have different events. */
@@ -35,7 +35,7 @@ const MAX_LCS_CELLS = 4_000_000
  * Aligns two runs, even from different labs, at the actions that they share, identified by their marks. Between two
  * such actions, it aligns equal events, so that one extra step on one side does not make all later steps differ.
  */
-export function pairRuns(runs: BothSides<ComparedRun>): RunPairing {
+export function alignRunPair(runs: BothSides<ComparedRun>): AlignedRunPair {
   const stops = mapBothSides(runs, ({ recording }) => recording.steps.filter((step) => !isRoutineStep(step)))
   const events = mapBothSides(runs, ({ protocol }, side) => stops[side].map((step) => getEventKey(step, protocol)))
   const actionStarts = mapBothSides(runs, ({ scenario }, side) => findActionStarts(stops[side], scenario.actions))
@@ -72,7 +72,10 @@ function findSyncPoints(events: BothSides<readonly string[]>, actions: readonly 
   })
 }
 
-function findDivergences(alignment: RunAlignment, stepKeys: BothSides<readonly string[]>): RunPairing['divergences'] {
+function findDivergences(
+  alignment: SharedTimelineOfRuns,
+  stepKeys: BothSides<readonly string[]>,
+): AlignedRunPair['divergences'] {
   const divergences: { from: number; to: number }[] = []
   const done: [number, number] = [0, 0]
   for (let position = 1; position <= alignment.length; position++) {

@@ -1,14 +1,14 @@
 import type { LegendEntry } from '../../labs/lab.ts'
 import { findTopic, type Topic } from '../../labs/topics.ts'
 import { usePreferences } from '../../store/preferences.ts'
-import { builtInNameOf } from '../../store/session/openRun.ts'
+import { builtInScenarioNameOf } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import type { CommandGroup } from '../commands/commandGroups.ts'
 import { KeyCaps } from '../commands/KeyCaps.tsx'
-import { keyCommands } from '../commands/keyCommands.ts'
-import { manualUrl } from '../manualUrl.ts'
-import { topicManualUrl } from '../topicManualUrl.ts'
+import { keyboardCommands } from '../commands/keyCommands.ts'
+import { userManualUrl } from '../manualUrl.ts'
+import { userManualUrlForTopic } from '../topicManualUrl.ts'
 import { Dialog } from './Dialog.tsx'
 import { FigureLegend } from './FigureLegend.tsx'
 import styles from './HelpDialog.module.css'
@@ -29,7 +29,7 @@ export function HelpDialog({ legend }: { legend: readonly LegendEntry[] }) {
             <section key={group} className={styles.part}>
               <h3>{title}</h3>
               <dl>
-                {keyCommands
+                {keyboardCommands
                   .filter((command) => command.group === group)
                   .map(({ id, title: commandTitle, keys }) => (
                     <div key={id}>
@@ -104,7 +104,7 @@ function SingleKeyShortcutToggle() {
 
 function useCurrentTopic(): Topic | undefined {
   const page = useView((view) => view.page)
-  const topicOfRun = useSession(({ opened }) => opened && findTopic(opened.scenario.lab, builtInNameOf(opened)))
+  const topicOfRun = useSession(({ opened }) => opened && findTopic(opened.scenario.lab, builtInScenarioNameOf(opened)))
   if (page === undefined) return topicOfRun
   return page.kind === 'lab' ? findTopic(page.lab, page.id) : undefined
 }
@@ -113,9 +113,9 @@ function useCurrentTopic(): Topic | undefined {
 function ManualLinks({ className }: { className: string | undefined }) {
   const topic = useCurrentTopic()
   const links = [
-    { label: 'Manual', url: manualUrl() },
-    { label: 'Tutorial', url: manualUrl('tutorial') },
-    ...(topic ? [{ label: `This topic: ${topic.title}`, url: topicManualUrl(topic) }] : []),
+    { label: 'Manual', url: userManualUrl() },
+    { label: 'Tutorial', url: userManualUrl('tutorial') },
+    ...(topic ? [{ label: `This topic: ${topic.title}`, url: userManualUrlForTopic(topic) }] : []),
   ]
   return (
     <nav className={className} aria-label="Manual">

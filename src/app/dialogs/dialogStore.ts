@@ -21,4 +21,4 @@ export const useDialogs = create<DialogState>()((set) => ({
 }))
 
 /** Returns a callback that opens a dialog, for a command or a menu item. */
-export const dialogOpener = (name: DialogName) => () => useDialogs.getState().show(name)
+export const createDialogOpener = (name: DialogName) => () => useDialogs.getState().show(name)

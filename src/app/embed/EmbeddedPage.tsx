@@ -1,8 +1,8 @@
 import { LABS } from '../../labs/registry.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
-import { LayerProvider } from '../layer/LayerProvider.tsx'
-import { useCurrentLayer } from '../layer/useCurrentLayer.ts'
+import { ProtocolLayerProvider } from '../layer/ProtocolLayerProvider.tsx'
+import { useCurrentProtocolLayer } from '../layer/useCurrentProtocolLayer.ts'
 import { getCurrentLink, useUrlSync } from '../routing/links.ts'
 import { Logo } from '../shell/Logo.tsx'
 import { useLabViews } from '../shell/labLoaders.ts'
@@ -15,9 +15,9 @@ export function EmbeddedPage() {
   const page = useView((view) => view.page)
   const opened = useSession((session) => session.opened)
   const views = useLabViews(LABS.find(({ id }) => id === opened?.scenario.lab))
-  const layer = useCurrentLayer()
+  const layer = useCurrentProtocolLayer()
   return (
-    <LayerProvider lens={layer?.lens}>
+    <ProtocolLayerProvider lens={layer?.lens}>
       <MinimalRunPage views={layer?.views ?? views} home={<OpenInAppLink link={getCurrentLink()} />}>
         {page && (
           <main className={styles.other}>
@@ -26,7 +26,7 @@ export function EmbeddedPage() {
           </main>
         )}
       </MinimalRunPage>
-    </LayerProvider>
+    </ProtocolLayerProvider>
   )
 }
 

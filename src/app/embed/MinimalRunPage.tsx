@@ -3,20 +3,20 @@ import { type CSSProperties, type ReactNode, useEffect } from 'react'
 import type { LabViews } from '../../labs/lab.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
-import type { OpenRun } from '../../store/session/openRun.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { StepNarration } from '../../ui/narration/StepNarration.tsx'
-import { LaneSourceContext } from '../../ui/narration/useNodeChipStyle.ts'
+import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
-import { formatGroupedNumber } from '../../ui/timeline/timelineText.ts'
+import { formatNumberWithSeparators } from '../../ui/timeline/timelineText.ts'
 import { type AppCommand, isRunActive } from '../commands/appCommand.ts'
-import { keyCommands } from '../commands/keyCommands.ts'
+import { keyboardCommands } from '../commands/keyCommands.ts'
 import { findCommandForKeyEvent } from '../commands/keyEvents.ts'
 import { useInertWhileNavigating } from '../routing/pendingNavigation.ts'
-import { CompactScrubber, RunKeyStepTrack } from '../run-page/PresenterBar.tsx'
+import { CompactTimelineSlider, KeyStepProgressTrack } from '../run-page/PresenterBar.tsx'
 import { NoticeList } from '../shell/NoticeList.tsx'
 import { useApplyTheme } from '../shell/useTheme.ts'
 import styles from './MinimalRunPage.module.css'
@@ -45,7 +45,7 @@ function handleHostMessage({ source, data }: MessageEvent<unknown>): void {
   if (source !== parent || typeof data !== 'object' || data === null) return
   const { type, go } = data as { readonly type?: unknown; readonly go?: unknown }
   if (type !== 'clusterscope' || (go !== 'forward' && go !== 'back')) return
-  const command = keyCommands.find(({ id }) => id === go)
+  const command = keyboardCommands.find(({ id }) => id === go)
   if (command) stepOrNotifyHost(command)
 }
 
@@ -79,7 +79,7 @@ export function MinimalRunPage({ views, home, children }: Props) {
   )
 }
 
-function RunView({ opened, views, home }: { opened: OpenRun; views: LabViews; home: ReactNode }) {
+function RunView({ opened, views, home }: { opened: LoadedRun; views: LabViews; home: ReactNode }) {
   const { cursor, length, recording, scenario } = opened
   const { back, forward } = usePlayer.getState()
   const isKeyStepMode = usePlayer((player) => player.steppingMode === 'beats')
@@ -87,7 +87,7 @@ function RunView({ opened, views, home }: { opened: OpenRun; views: LabViews; ho
   const isAtEnd = recording.stopAfter(cursor) <= cursor
   const run = useInertWhileNavigating()
   return (
-    <LaneSourceContext value={views}>
+    <TimelineLaneProviderContext value={views}>
       <main ref={run} className={styles.run} data-ready="true" data-step={cursor} data-steps={length}>
         <h1 className="visually-hidden">{scenario.title}</h1>
         <SharedSvgDefs />
@@ -112,19 +112,22 @@ function RunView({ opened, views, home }: { opened: OpenRun; views: LabViews; ho
             <ChevronRight size={22} strokeWidth={2.4} aria-hidden="true" />
           </Button>
           {keySteps.length > 0 ? (
-            <RunKeyStepTrack beats={keySteps} cursor={cursor} />
+            <KeyStepProgressTrack beats={keySteps} cursor={cursor} />
           ) : (
             <>
-              <p className={styles.count} style={{ '--digits': formatGroupedNumber(length).length } as CSSProperties}>
+              <p
+                className={styles.count}
+                style={{ '--digits': formatNumberWithSeparators(length).length } as CSSProperties}
+              >
                 {/* If only background events remain, show the last step number, because there is nothing more to see. */}
-                <b>{formatGroupedNumber(isAtEnd ? length : cursor)}</b> of {formatGroupedNumber(length)}
+                <b>{formatNumberWithSeparators(isAtEnd ? length : cursor)}</b> of {formatNumberWithSeparators(length)}
               </p>
-              <CompactScrubber opened={opened} look={PROGRESS_STYLE} />
+              <CompactTimelineSlider opened={opened} look={PROGRESS_STYLE} />
             </>
           )}
           {home}
         </footer>
       </main>
-    </LaneSourceContext>
+    </TimelineLaneProviderContext>
   )
 }

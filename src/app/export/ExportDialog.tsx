@@ -1,23 +1,28 @@
 import { useState } from 'react'
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import { usePlayer } from '../../store/player/player.ts'
-import type { OpenRun } from '../../store/session/openRun.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { Dialog } from '../dialogs/Dialog.tsx'
 import { createStandaloneHtml } from '../standalone/standaloneRun.ts'
-import { captureAnimationFrames, captureKeyStepPages, MAX_EXPORT_FRAMES, selectAnimationSteps } from './captureSteps.ts'
+import {
+  captureAnimationFrames,
+  captureKeyStepsForExport,
+  MAX_EXPORT_FRAMES,
+  selectAnimationSteps,
+} from './captureSteps.ts'
 import styles from './ExportDialog.module.css'
 import type { ProgressReporter } from './progressReporter.ts'
 import { rasterizeText } from './rasterizeText.ts'
-import { withShownKeySteps } from './shownKeySteps.ts'
+import { scenarioWithShownKeySteps } from './shownKeySteps.ts'
 import { captureStageImage, encodePng } from './stageImage.ts'
 import { exportTrace } from './trace.ts'
 import { type ExportFileType, ExportStatus, PPTX_FILE_TYPE, useFileExport } from './useFileExport.tsx'
 
 interface ExportFormat extends ExportFileType {
   readonly label: string
-  make: (opened: OpenRun, progress: ProgressReporter) => Promise<readonly BlobPart[]>
+  make: (opened: LoadedRun, progress: ProgressReporter) => Promise<readonly BlobPart[]>
 }
 
 const HTML_FORMAT: ExportFormat = {
@@ -27,7 +32,7 @@ const HTML_FORMAT: ExportFormat = {
   make: async (opened) => [
     createStandaloneHtml(
       await loadPlayer(),
-      withShownKeySteps(opened),
+      scenarioWithShownKeySteps(opened),
       opened.cursor,
       usePlayer.getState().steppingMode,
     ),
@@ -62,7 +67,7 @@ const KEY_STEP_FORMATS: readonly ExportFormat[] = [
     make: async (opened, progress) => {
       const [{ createSlideDeck }, pages] = await Promise.all([
         import('./slides.ts'),
-        captureKeyStepPages(opened, progress),
+        captureKeyStepsForExport(opened, progress),
       ])
       return [await createSlideDeck(opened.scenario.title, pages)]
     },
@@ -74,7 +79,7 @@ const KEY_STEP_FORMATS: readonly ExportFormat[] = [
     make: async (opened, progress) => {
       const [{ createHandoutPdf }, pages] = await Promise.all([
         import('./handout.ts'),
-        captureKeyStepPages(opened, progress),
+        captureKeyStepsForExport(opened, progress),
       ])
       return [await createHandoutPdf(opened.scenario.title, pages, rasterizeText)]
     },

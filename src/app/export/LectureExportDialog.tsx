@@ -2,7 +2,7 @@ import { Button } from '../../ui/controls/Button.tsx'
 import { Dialog } from '../dialogs/Dialog.tsx'
 import { lectures } from '../lecture/lectures.ts'
 import styles from './ExportDialog.module.css'
-import { captureLecturePages } from './lecturePages.ts'
+import { captureLectureForExport } from './lecturePages.ts'
 import { ExportStatus, PPTX_FILE_TYPE, useFileExport } from './useFileExport.tsx'
 
 /** A dialog that exports all runs of a lecture as one slide deck. */
@@ -15,7 +15,7 @@ export function LectureExportDialog({ id }: { id: string }) {
     make(PPTX_FILE_TYPE, title, async (progress) => {
       const [{ createSlideDeck }, pages] = await Promise.all([
         import('./slides.ts'),
-        captureLecturePages(lecture, progress),
+        captureLectureForExport(lecture, progress),
       ])
       return [await createSlideDeck(title, pages)]
     })

@@ -1,27 +1,27 @@
 import { sentenceToText } from '../../engine/kernel/role.ts'
-import { frameCaption, openingCaption } from '../../scene/caption.ts'
+import { captionBeforeFirstStep, captionForFrame } from '../../scene/caption.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
-import { currentKeyStepClaim, keyStepsOfRun } from '../../store/player/keySteps.ts'
+import { currentKeyStepHeadline, keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
-import type { OpenRun } from '../../store/session/openRun.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
-import type { KeyStepPage } from './keyStepPage.ts'
+import type { ExportedKeyStep } from './keyStepPage.ts'
 import type { ProgressReporter } from './progressReporter.ts'
 import { captureStageImage, encodePng, rasterizeSvg, type SvgImage } from './stageImage.ts'
-import { useCaptureState } from './useCaptureState.ts'
+import { useImageCaptureStatus } from './useImageCaptureStatus.ts'
 
 export const MAX_EXPORT_FRAMES = 100
 
 /** Shows each step on the page and yields an image of it, then returns to the original step. */
 async function* captureSteps(
-  { scenario, cursor }: OpenRun,
+  { scenario, cursor }: LoadedRun,
   steps: readonly number[],
   withNarration: boolean,
   progress: ProgressReporter,
-): AsyncGenerator<{ readonly opened: OpenRun; readonly picture: SvgImage }> {
+): AsyncGenerator<{ readonly opened: LoadedRun; readonly picture: SvgImage }> {
   const { seek } = usePlayer.getState()
-  useCaptureState.setState({ isCapturing: true })
+  useImageCaptureStatus.setState({ isCapturing: true })
   try {
     for (const [i, step] of steps.entries()) {
       seek(step)
@@ -33,7 +33,7 @@ async function* captureSteps(
     }
   } finally {
     if (useSession.getState().opened?.scenario === scenario) seek(cursor)
-    useCaptureState.setState({ isCapturing: false })
+    useImageCaptureStatus.setState({ isCapturing: false })
   }
 }
 
@@ -48,10 +48,10 @@ export const waitForPaint = () =>
  * Captures the key steps of a run in presenter mode and the light theme. If the run has no key steps, captures its
  * milestones.
  */
-export async function captureKeyStepPages(
-  opened: OpenRun,
+export async function captureKeyStepsForExport(
+  opened: LoadedRun,
   progress: ProgressReporter,
-): Promise<readonly KeyStepPage[]> {
+): Promise<readonly ExportedKeyStep[]> {
   const shown = getVisibleRun() ?? opened
   const keySteps = keyStepsOfRun(shown)
   const { milestones } = shown.recording
@@ -59,19 +59,19 @@ export async function captureKeyStepPages(
   const root = document.documentElement
   const { theme } = root.dataset
   const { presenting, present } = useView.getState()
-  const pages: KeyStepPage[] = []
+  const pages: ExportedKeyStep[] = []
   root.dataset.theme = 'light'
   present(true)
   try {
     const distinct = [...new Set(steps)].slice(0, MAX_EXPORT_FRAMES)
     for await (const { opened: now, picture } of captureSteps(opened, distinct, false, progress)) {
-      const claim = currentKeyStepClaim(now)
+      const claim = currentKeyStepHeadline(now)
       // The question and notes belong to the headline. If the headline does not hold, export only the event's
       // narration.
       const beat = claim && keySteps.find(({ step }) => step === now.cursor)?.beat
       const { width, height } = picture
       pages.push({
-        claim: sentenceToText(claim ?? frameCaption(now.frame, now.protocol, openingCaption(now.scenario))),
+        claim: sentenceToText(claim ?? captionForFrame(now.frame, now.protocol, captionBeforeFirstStep(now.scenario))),
         question: beat?.question,
         notes: beat?.notes,
         picture: { png: await encodePng(picture), width, height },
@@ -85,7 +85,7 @@ export async function captureKeyStepPages(
 }
 
 /** Returns the steps between `from` and `to` that playback stops at, up to `MAX_EXPORT_FRAMES`. */
-export function selectAnimationSteps({ recording }: OpenRun, from: number, to: number): readonly number[] {
+export function selectAnimationSteps({ recording }: LoadedRun, from: number, to: number): readonly number[] {
   const steps = [from]
   for (let last = from; steps.length < MAX_EXPORT_FRAMES; ) {
     const next = recording.stopAfter(last)
@@ -100,7 +100,7 @@ const MAX_FRAME_WIDTH_px = 960
 
 /** Yields the pixel data of one animation frame per step. */
 export async function* captureAnimationFrames(
-  opened: OpenRun,
+  opened: LoadedRun,
   steps: readonly number[],
   progress: ProgressReporter,
 ): AsyncGenerator<ImageData> {

@@ -32,7 +32,7 @@ export async function embedFontFaces(svg: Element): Promise<string> {
  * Returns CSS rules that give each text the optical size that it has on the page. Firefox lays out SVG text at a much
  * larger size and scales it down, so it would choose the font's narrow display design and leave gaps in a sentence.
  */
-export function opticalSizeRules(svg: Element): string {
+export function fontOpticalSizingCss(svg: Element): string {
   const sizes = new Set([...svg.querySelectorAll('[font-size]')].map((text) => text.getAttribute('font-size') ?? ''))
   return [...sizes]
     .map((size) => `[font-size="${size}"]{font-variation-settings:"opsz" ${Number.parseFloat(size)}}`)

@@ -1,5 +1,5 @@
 import { PDFDocument, type PDFFont, type PDFPage, rgb, StandardFonts } from 'pdf-lib'
-import { type KeyStepPage, scaleToFit } from './keyStepPage.ts'
+import { type ExportedKeyStep, scaleToFit } from './keyStepPage.ts'
 
 /** A4 portrait, in points. The lower half of each page stays empty for handwritten notes. */
 const PAPER = { width: 595, height: 842 } as const
@@ -16,7 +16,7 @@ export type TextRasterizer = (text: string, size: number, width: number) => Prom
  */
 export async function createHandoutPdf(
   title: string,
-  pages: readonly KeyStepPage[],
+  pages: readonly ExportedKeyStep[],
   rasterizeText: TextRasterizer,
 ): Promise<Uint8Array<ArrayBuffer>> {
   const file = await PDFDocument.create()

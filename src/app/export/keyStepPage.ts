@@ -1,5 +1,5 @@
 /** An exported key step: one slide, or one page of the handout. */
-export interface KeyStepPage {
+export interface ExportedKeyStep {
   readonly claim: string
   readonly question: string | undefined
   readonly notes: string | undefined

@@ -2,7 +2,7 @@ import { eventNames } from '../../engine/run/eventNames.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { truncateLabel } from '../../scene/graphics/fitText.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
-import type { OpenRun } from '../../store/session/openRun.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 
 /** The longest headline that the scenario format allows. */
 const MAX_CLAIM_LENGTH = 200
@@ -11,7 +11,7 @@ const MAX_CLAIM_LENGTH = 200
  * Returns the current branch's scenario with the key steps that the page shows, because an exported file cannot derive
  * key steps itself.
  */
-export function withShownKeySteps(opened: OpenRun): Scenario {
+export function scenarioWithShownKeySteps(opened: LoadedRun): Scenario {
   const { scenario } = opened.tree.branch(opened.branch)
   const shown = keyStepsOfRun(opened)
   if (!shown.some(({ isDerived }) => isDerived)) return scenario

@@ -1,6 +1,6 @@
 import PptxGenJS from 'pptxgenjs'
 import { stripControlCharacters } from '../../ui/dom/xml.ts'
-import { type KeyStepPage, scaleToFit } from './keyStepPage.ts'
+import { type ExportedKeyStep, scaleToFit } from './keyStepPage.ts'
 
 /** The slide size in inches, the unit that the library uses. */
 const SLIDE = { width: 13.333, height: 7.5 } as const
@@ -12,7 +12,10 @@ const QUESTION_HEIGHT = 0.6
  * Creates a PowerPoint file with one slide per key step: the headline as the title, the image, the question and the
  * speaker notes.
  */
-export async function createSlideDeck(title: string, pages: readonly KeyStepPage[]): Promise<Uint8Array<ArrayBuffer>> {
+export async function createSlideDeck(
+  title: string,
+  pages: readonly ExportedKeyStep[],
+): Promise<Uint8Array<ArrayBuffer>> {
   const file = new PptxGenJS()
   file.title = stripControlCharacters(title)
   file.layout = 'LAYOUT_WIDE'

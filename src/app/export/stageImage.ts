@@ -1,6 +1,6 @@
 import { serializeSvg } from '../../ui/dom/xml.ts'
 import { convertDomToSvg } from './domToSvg.ts'
-import { embedFontFaces, opticalSizeRules } from './embedFonts.ts'
+import { embedFontFaces, fontOpticalSizingCss } from './embedFonts.ts'
 import { collectSvgDefs, createSvgElement, toRgbColor } from './standaloneSvg.ts'
 
 /** A self-contained SVG image. */
@@ -34,7 +34,7 @@ export async function captureStageImage(title: string, withNarration: boolean): 
   const definitions = collectSvgDefs(drawing)
   const fontRules = `text{font-feature-settings:${fontFeatureSettings}}`
   definitions.append(
-    createSvgElement('style', {}, fontRules + opticalSizeRules(drawing) + (await embedFontFaces(drawing))),
+    createSvgElement('style', {}, fontRules + fontOpticalSizingCss(drawing) + (await embedFontFaces(drawing))),
   )
   const svg = createSvgElement(
     'svg',

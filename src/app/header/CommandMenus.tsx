@@ -2,23 +2,23 @@ import { Menu, Share } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
 import { setPredicting, useIsPredicting } from '../../features/predict/quizControls.ts'
 import type { Lab } from '../../labs/lab.ts'
-import { openComparePage } from '../../store/compareSide.ts'
+import { openComparisonPage } from '../../store/compareSide.ts'
 import { useView } from '../../store/view.ts'
 import menu from '../../ui/menus/ContextMenu.module.css'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
-import { type DialogName, dialogOpener } from '../dialogs/dialogStore.ts'
+import { createDialogOpener, type DialogName } from '../dialogs/dialogStore.ts'
 import { openSpeakerView } from '../lecture/speaker/openSpeakerView.ts'
-import { manualUrl } from '../manualUrl.ts'
-import { copyEmbedCode, copyStepLink } from '../routing/links.ts'
+import { userManualUrl } from '../manualUrl.ts'
+import { copyEmbedCode, copyLinkToCurrentStep } from '../routing/links.ts'
 import { exportScenario, openFilePicker } from '../routing/scenarioFiles.ts'
 import { toggleTheme } from '../shell/useTheme.ts'
 import styles from './AppHeader.module.css'
 import { HeaderMenu } from './HeaderMenu.tsx'
 
-const dialogItem = (label: string, dialog: DialogName): MenuItem => ({ label, run: dialogOpener(dialog) })
+const dialogItem = (label: string, dialog: DialogName): MenuItem => ({ label, run: createDialogOpener(dialog) })
 
 const SHARE_ITEMS: readonly MenuItem[] = [
-  { label: 'Copy link to this step', run: () => void copyStepLink() },
+  { label: 'Copy link to this step', run: () => void copyLinkToCurrentStep() },
   dialogItem('Show a QR code (R)', 'qr'),
   { label: 'Copy embed code', run: () => void copyEmbedCode() },
   { label: 'Save scenario as a file', run: exportScenario },
@@ -29,7 +29,7 @@ const PAGE_ITEMS: readonly MenuItem[] = [
   dialogItem('Search commands… (/)', 'palette'),
   dialogItem('Shortcuts and legend (?)', 'help'),
   dialogItem('Glossary', 'glossary'),
-  { label: 'Manual', run: () => window.open(manualUrl()) },
+  { label: 'Manual', run: () => window.open(userManualUrl()) },
   { label: 'Switch light/dark theme', run: toggleTheme },
   { label: 'Open a file…', run: openFilePicker },
   { label: 'Speaker view (S)', run: openSpeakerView },
@@ -78,7 +78,7 @@ export function MainMenu({ lab }: { lab: Lab | undefined }) {
               label: predicting ? 'Stop predicting (Q)' : 'Predict the next step (Q)',
               run: () => setPredicting(!predicting),
             },
-            { label: 'Compare with another run (D)', run: () => openComparePage(lab.id) },
+            { label: 'Compare with another run (D)', run: () => openComparisonPage(lab.id) },
           ])}
           <DropdownMenu.Separator className={menu.separator} />
           {renderItems(SHARE_ITEMS)}

@@ -1,7 +1,7 @@
 import { ChevronDown } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
 import { findTopic, TOPICS } from '../../labs/topics.ts'
-import { builtInNameOf } from '../../store/session/openRun.ts'
+import { builtInScenarioNameOf } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import type { PageRoute } from '../../store/view.ts'
 import menu from '../../ui/menus/ContextMenu.module.css'
@@ -15,7 +15,7 @@ const CHEVRON = <ChevronDown size={15} aria-hidden="true" />
 /** The Lectures and Topics menus. A narrow screen lists the lectures in the Topics menu. */
 export function NavigationMenus({ lab = '', page }: { lab: string | undefined; page: PageRoute | undefined }) {
   const followedLecture = useLecture(({ lecture }) => lecture)
-  const scenarioName = useSession(({ opened }) => opened && builtInNameOf(opened))
+  const scenarioName = useSession(({ opened }) => opened && builtInScenarioNameOf(opened))
   const currentLecture = page?.kind === 'lecture' ? page.id : page?.kind === 'home' ? undefined : followedLecture
   const currentTopic = findTopic(lab, page?.kind === 'lab' ? page.id : scenarioName)
   const lectureLinks = (className?: string) =>

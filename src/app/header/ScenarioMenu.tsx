@@ -4,11 +4,11 @@ import type { LabWithContents } from '../../labs/lab.ts'
 import type { Topic } from '../../labs/topics.ts'
 import menu from '../../ui/menus/ContextMenu.module.css'
 import { useDialogs } from '../dialogs/dialogStore.ts'
-import { STOP_THUMBNAIL_SIZE, type StopThumbnail } from '../home/thumbnailData.ts'
+import { LECTURE_ITEM_THUMBNAIL_SIZE, type LectureItemThumbnail } from '../home/thumbnailData.ts'
 import { openNewScenario } from '../routing/newScenario.ts'
-import { openPath } from '../routing/openPath.ts'
+import { navigateToPath } from '../routing/openPath.ts'
 import { exportScenario, openFilePicker } from '../routing/scenarioFiles.ts'
-import { buildPickerSections, MAX_THUMBNAILS } from './pickerSections.ts'
+import { buildScenarioPickerSections, MAX_THUMBNAILS } from './pickerSections.ts'
 import styles from './ScenarioMenu.module.css'
 
 export interface ScenarioMenuProps {
@@ -34,7 +34,7 @@ export function ScenarioMenu({ lab, topic, current, isRun }: ScenarioMenuProps) 
       >
         <DropdownMenu.RadioGroup className={styles.sections} value={current ?? ''}>
           {topic &&
-            buildPickerSections(lab, topic).map(({ heading, entries }, section) => (
+            buildScenarioPickerSections(lab, topic).map(({ heading, entries }, section) => (
               <DropdownMenu.Group key={heading} aria-label={heading}>
                 <DropdownMenu.Label className={menu.title}>{heading}</DropdownMenu.Label>
                 {entries.map(({ name, title: label, hint }, i) => (
@@ -43,7 +43,7 @@ export function ScenarioMenu({ lab, topic, current, isRun }: ScenarioMenuProps) 
                     value={name}
                     className={menu.item}
                     data-entry={name}
-                    onSelect={() => openPath(`/${lab.id}/${name}`)}
+                    onSelect={() => navigateToPath(`/${lab.id}/${name}`)}
                   >
                     {section === 0 && i < MAX_THUMBNAILS && (
                       <MenuThumbnail picture={findThumbnail(`/${lab.id}/${name}`, thumbnails)} />
@@ -82,7 +82,7 @@ export function ScenarioMenu({ lab, topic, current, isRun }: ScenarioMenuProps) 
   )
 }
 
-type ThumbnailsByPath = Readonly<Record<string, StopThumbnail>>
+type ThumbnailsByPath = Readonly<Record<string, LectureItemThumbnail>>
 const NO_THUMBNAILS: ThumbnailsByPath = {}
 
 /** Loads the thumbnails of the lecture stops, keyed by path. */
@@ -99,12 +99,12 @@ function useThumbnails(): ThumbnailsByPath {
 }
 
 /** A page with several URL states uses the thumbnail of its first state. */
-function findThumbnail(path: string, thumbnails: ThumbnailsByPath): StopThumbnail | undefined {
+function findThumbnail(path: string, thumbnails: ThumbnailsByPath): LectureItemThumbnail | undefined {
   return thumbnails[path] ?? Object.entries(thumbnails).find(([place]) => place.startsWith(`${path}/`))?.[1]
 }
 
-function MenuThumbnail({ picture }: { picture: StopThumbnail | undefined }) {
-  const { width, height } = STOP_THUMBNAIL_SIZE
+function MenuThumbnail({ picture }: { picture: LectureItemThumbnail | undefined }) {
+  const { width, height } = LECTURE_ITEM_THUMBNAIL_SIZE
   return (
     picture && (
       <svg

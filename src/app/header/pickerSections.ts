@@ -12,7 +12,7 @@ interface PickerEntry {
   readonly hint?: string
 }
 
-export interface PickerSection {
+export interface ScenarioPickerSection {
   readonly heading: string
   readonly entries: readonly PickerEntry[]
 }
@@ -21,7 +21,7 @@ export interface PickerSection {
  * Returns the sections of the scenario picker: the lessons of the current topic in their groups, then its comparisons
  * and experiments, then the lab's other topic.
  */
-export function buildPickerSections(lab: LabWithContents, topic: Topic): PickerSection[] {
+export function buildScenarioPickerSections(lab: LabWithContents, topic: Topic): ScenarioPickerSection[] {
   const pages = lab.pages.map(({ id, title, hint }) => ({ name: id, title, hint }))
   const opening = pages.filter(({ name }) => topic.path === `/${lab.id}/${name}`)
   const all = [

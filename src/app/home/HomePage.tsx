@@ -1,17 +1,17 @@
 import pictures from 'virtual:home-pictures'
 import { Play } from 'lucide-react'
 import { TOPICS } from '../../labs/topics.ts'
-import { useStepKeys } from '../../ui/page/useStepKeys.ts'
+import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardShortcuts.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { lectures } from '../lecture/lectures.ts'
-import { manualUrl } from '../manualUrl.ts'
-import { HomeActivities } from './HomeActivities.tsx'
+import { userManualUrl } from '../manualUrl.ts'
 import styles from './HomePage.module.css'
-import { START_SCENARIO, TOPIC_CARDS, TOPIC_SUBTITLES } from './homeContent.ts'
+import { HomePageActivityItems } from './HomePageActivityItems.tsx'
+import { HOME_PAGE_SCENARIO, TOPIC_CARDS, TOPIC_SUBTITLES } from './homeContent.ts'
 import { LectureCard } from './LectureCard.tsx'
 import { TopicCard } from './TopicCard.tsx'
 
-const START_URL = `#/chord/${START_SCENARIO}/0`
+const START_URL = `#/chord/${HOME_PAGE_SCENARIO}/0`
 
 /** The → key opens the first run. */
 const STEP_HANDLERS = {
@@ -22,7 +22,7 @@ const STEP_HANDLERS = {
 
 /** The home page: the first run, the two lectures, the core topics, then the rest. */
 export function HomePage() {
-  useStepKeys(STEP_HANDLERS)
+  useTimelineKeyboardShortcuts(STEP_HANDLERS)
   return (
     <main className={styles.page} tabIndex={-1} data-ready="true" data-home>
       <SharedSvgDefs />
@@ -48,8 +48,8 @@ export function HomePage() {
       <section className={styles.core}>
         <h2>Core topics</h2>
         <p className={styles.manual}>
-          New here? Follow the <a href={manualUrl('tutorial')}>tutorial</a> or read the <a href={manualUrl()}>manual</a>
-          .
+          New here? Follow the <a href={userManualUrl('tutorial')}>tutorial</a> or read the{' '}
+          <a href={userManualUrl()}>manual</a>.
         </p>
         <ul>
           {Object.entries(TOPIC_CARDS).map(([id, text]) => {
@@ -74,7 +74,7 @@ export function HomePage() {
       <section className={styles.strip}>
         <h2>Make it yours</h2>
         <ul>
-          <HomeActivities />
+          <HomePageActivityItems />
         </ul>
       </section>
     </main>

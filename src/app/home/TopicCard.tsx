@@ -1,7 +1,7 @@
 import type { Topic } from '../../labs/topics.ts'
 import type { TopicCardText } from './homeContent.ts'
 import styles from './TopicCard.module.css'
-import { TOPIC_COVER_SIZE } from './thumbnailData.ts'
+import { TOPIC_THUMBNAIL_SIZE } from './thumbnailData.ts'
 
 /** A core topic on the home page. `cover` is the content of its SVG. */
 export function TopicCard({ topic, text, cover }: { topic: Topic; text: TopicCardText; cover: string }) {
@@ -9,8 +9,8 @@ export function TopicCard({ topic, text, cover }: { topic: Topic; text: TopicCar
     <li className={styles.card}>
       <a className={styles.main} href={`#${topic.path}`} data-topic={topic.id}>
         <svg
-          {...TOPIC_COVER_SIZE}
-          viewBox={`0 0 ${TOPIC_COVER_SIZE.width} ${TOPIC_COVER_SIZE.height}`}
+          {...TOPIC_THUMBNAIL_SIZE}
+          viewBox={`0 0 ${TOPIC_THUMBNAIL_SIZE.width} ${TOPIC_THUMBNAIL_SIZE.height}`}
           aria-hidden="true"
           // biome-ignore lint/security/noDangerouslySetInnerHtml: the build draws it, and it contains no user input
           dangerouslySetInnerHTML={{ __html: cover }}

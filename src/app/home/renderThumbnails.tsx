@@ -6,26 +6,26 @@ import { TOPICS } from '../../labs/topics.ts'
 import { readScenario } from '../../protocols/readScenario.ts'
 import { getLoadedProtocol } from '../../protocols/registry.ts'
 import { locateKeySteps } from '../../scene/keyStepClaims.ts'
-import { buildPickerSections, MAX_THUMBNAILS } from '../header/pickerSections.ts'
-import { formatStopPath, type LectureStopSpec, lectures } from '../lecture/lectures.ts'
-import { chordCover } from './covers/chordCover.tsx'
-import { hdfsCover } from './covers/hdfsCover.tsx'
-import { mapReduceCover } from './covers/mapReduceCover.tsx'
-import { mesosCover } from './covers/mesosCover.tsx'
-import { quorumCover } from './covers/quorumCover.tsx'
-import type { TopicCover } from './covers/topicCover.ts'
-import { START_SCENARIO } from './homeContent.ts'
-import { type HomeThumbnails, STOP_THUMBNAIL_SIZE, type StopThumbnail } from './thumbnailData.ts'
+import { buildScenarioPickerSections, MAX_THUMBNAILS } from '../header/pickerSections.ts'
+import { formatLectureItemPath, type LectureItemSpec, lectures } from '../lecture/lectures.ts'
+import { chordTopicThumbnail } from './covers/chordCover.tsx'
+import { hdfsTopicThumbnail } from './covers/hdfsCover.tsx'
+import { mapReduceTopicThumbnail } from './covers/mapReduceCover.tsx'
+import { mesosTopicThumbnail } from './covers/mesosCover.tsx'
+import { quorumTopicThumbnail } from './covers/quorumCover.tsx'
+import type { TopicThumbnail } from './covers/topicCover.ts'
+import { HOME_PAGE_SCENARIO } from './homeContent.ts'
+import { type HomeThumbnails, LECTURE_ITEM_THUMBNAIL_SIZE, type LectureItemThumbnail } from './thumbnailData.ts'
 
-type ThumbnailTarget = Pick<LectureStopSpec, 'place'>
+type ThumbnailTarget = Pick<LectureItemSpec, 'place'>
 
 /** The cover of each core topic, by topic ID. */
-const COVERS: Readonly<Record<string, TopicCover>> = {
-  chord: chordCover,
-  quorum: quorumCover,
-  mesos: mesosCover,
-  mapreduce: mapReduceCover,
-  hdfs: hdfsCover,
+const COVERS: Readonly<Record<string, TopicThumbnail>> = {
+  chord: chordTopicThumbnail,
+  quorum: quorumTopicThumbnail,
+  mesos: mesosTopicThumbnail,
+  mapreduce: mapReduceTopicThumbnail,
+  hdfs: hdfsTopicThumbnail,
 }
 
 const thumbnails = Object.values(
@@ -38,9 +38,9 @@ const scenarioLoaders = import.meta.glob<string>('/public/scenarios/*.json', { q
  * Renders thumbnails for the lecture stops and the first lessons of each topic, keyed by path. A run's thumbnail shows
  * its middle key step.
  */
-export async function renderStopThumbnails(): Promise<Record<string, StopThumbnail>> {
+export async function renderLectureItemThumbnails(): Promise<Record<string, LectureItemThumbnail>> {
   const all = [...lectures.flatMap(({ stops }) => stops), ...(await firstLessons())]
-  const drawn = [...new Map(all.map((stop) => [formatStopPath(stop), stop]))].map(async ([path, stop]) => {
+  const drawn = [...new Map(all.map((stop) => [formatLectureItemPath(stop), stop]))].map(async ([path, stop]) => {
     const { lab, name } = await resolveThumbnailRoute(stop)
     const thumbnail = thumbnails.find((thumbnail) => thumbnail.lab === lab)
     const isRun = `/public/scenarios/${name}.json` in scenarioLoaders
@@ -57,28 +57,28 @@ async function firstLessons(): Promise<ThumbnailTarget[]> {
   const listed = await Promise.all(LABS.map(async (lab) => ({ ...lab, ...(await lab.loadContents()) })))
   return TOPICS.flatMap((topic) => {
     const lab = listed.find(({ id }) => id === topic.lab)
-    const entries = (lab && buildPickerSections(lab, topic)[0]?.entries) ?? []
+    const entries = (lab && buildScenarioPickerSections(lab, topic)[0]?.entries) ?? []
     return entries.slice(0, MAX_THUMBNAILS).map(({ name }) => ({ place: { lab: topic.lab, name } }))
   })
 }
 
 /** A comparison of two runs uses the thumbnail of the first run. */
-async function resolveThumbnailRoute({ place }: ThumbnailTarget): Promise<LectureStopSpec['place']> {
+async function resolveThumbnailRoute({ place }: ThumbnailTarget): Promise<LectureItemSpec['place']> {
   const [, lab, name] = (await findPageEntry(place))?.runs?.[0].split('/') ?? []
   return lab && name ? { lab, name } : place
 }
 
-async function findPageEntry({ lab, name }: LectureStopSpec['place']) {
+async function findPageEntry({ lab, name }: LectureItemSpec['place']) {
   const contents = await LABS.find(({ id }) => id === lab)?.loadContents()
   return contents?.pages.find(({ id }) => id === name)
 }
 
-async function renderPageThumbnail({ place }: ThumbnailTarget): Promise<StopThumbnail | undefined> {
+async function renderPageThumbnail({ place }: ThumbnailTarget): Promise<LectureItemThumbnail | undefined> {
   const page = await (await findPageEntry(place))?.loadKeySteps?.()
   const beats = page?.beats.filter(({ rest }) => rest.startsWith(place.rest ?? ''))
   const middle = beats?.[beats.length >> 1]
   if (page === undefined || beats === undefined || middle === undefined) return undefined
-  const drawing = renderToStaticMarkup(await page.draw(middle.rest, STOP_THUMBNAIL_SIZE))
+  const drawing = renderToStaticMarkup(await page.draw(middle.rest, LECTURE_ITEM_THUMBNAIL_SIZE))
   return {
     svg: assertNoInlineStyles(drawing, place.name),
     beats: beats.length,
@@ -95,13 +95,13 @@ async function record(name: string) {
   return { scenario: read.scenario, recording: recorder.recording }
 }
 
-async function renderRunThumbnail({ Drawing }: LabThumbnail, name: string): Promise<StopThumbnail> {
+async function renderRunThumbnail({ Drawing }: LabThumbnail, name: string): Promise<LectureItemThumbnail> {
   const { scenario, recording } = await record(name)
   const { config, beats = [] } = scenario
   const placed = locateKeySteps(recording, beats, true)
   const frame = recording.frame(placed[placed.length >> 1]?.step ?? 0)
   const svg = assertNoInlineStyles(
-    renderToStaticMarkup(<Drawing frame={frame} config={config} {...STOP_THUMBNAIL_SIZE} />),
+    renderToStaticMarkup(<Drawing frame={frame} config={config} {...LECTURE_ITEM_THUMBNAIL_SIZE} />),
     name,
   )
   return { svg, beats: placed.length }
@@ -116,7 +116,7 @@ export async function renderHomeThumbnails(): Promise<HomeThumbnails> {
   })
   return {
     covers: Object.fromEntries(await Promise.all(covers)),
-    startSteps: (await record(START_SCENARIO)).recording.length,
+    startSteps: (await record(HOME_PAGE_SCENARIO)).recording.length,
   }
 }
 

@@ -8,10 +8,10 @@ export interface HomeThumbnails {
   readonly startSteps: number
 }
 
-export const TOPIC_COVER_SIZE = { width: 210, height: 128 } as const
+export const TOPIC_THUMBNAIL_SIZE = { width: 210, height: 128 } as const
 
 /** The thumbnail and the number of key steps of a lecture stop, computed at build time. */
-export interface StopThumbnail {
+export interface LectureItemThumbnail {
   /** The inner markup of the SVG element. */
   readonly svg: string
   readonly beats: number
@@ -20,4 +20,4 @@ export interface StopThumbnail {
 }
 
 /** The size at which thumbnails are rendered, large enough for a lab's shapes. The page scales them down. */
-export const STOP_THUMBNAIL_SIZE = { width: 300, height: 150 } as const
+export const LECTURE_ITEM_THUMBNAIL_SIZE = { width: 300, height: 150 } as const

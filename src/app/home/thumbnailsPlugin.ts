@@ -37,7 +37,7 @@ async function renderModules(): Promise<Record<'drawPictures' | 'drawStops', str
     const drawPictures = generateModuleCode(await drawing.renderHomeThumbnails(), [])
     return {
       drawPictures,
-      drawStops: generateModuleCode(await drawing.renderStopThumbnails(), await loadCssModules(server)),
+      drawStops: generateModuleCode(await drawing.renderLectureItemThumbnails(), await loadCssModules(server)),
     }
   } finally {
     await server.close()

@@ -4,6 +4,6 @@ declare module 'virtual:home-pictures' {
 }
 
 declare module 'virtual:lecture-pictures' {
-  const pictures: Readonly<Record<string, import('./thumbnailData.ts').StopThumbnail>>
+  const pictures: Readonly<Record<string, import('./thumbnailData.ts').LectureItemThumbnail>>
   export default pictures
 }

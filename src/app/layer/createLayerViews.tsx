@@ -1,17 +1,17 @@
 import type { ReactNode } from 'react'
 import type { LabViews } from '../../labs/lab.ts'
-import type { LayerLens } from '../../store/layerLens.ts'
+import type { ProtocolLayerView } from '../../store/layerLens.ts'
 import { deriveRunStore } from '../../store/runStore.ts'
 import { mainSession, SessionStoreContext } from '../../store/session/session.ts'
 import { mainView, ViewStoreContext } from '../../store/view.ts'
 import { InvariantsPane } from '../../ui/invariants/InvariantsPane.tsx'
-import { LaneSourceContext } from '../../ui/narration/useNodeChipStyle.ts'
+import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
 
 /**
  * Adapts a lab's views to show one layer. Also returns a wrapper component whose children see the whole run again, as
  * the invariants and parameters must.
  */
-export function createLayerViews(lens: LayerLens, layerLabViews: LabViews, wholeRunViews: LabViews) {
+export function createProtocolLayerViews(lens: ProtocolLayerView, layerLabViews: LabViews, wholeRunViews: LabViews) {
   const source = { ...wholeRunViews, glossary: { ...wholeRunViews.glossary, ...layerLabViews.glossary } }
   const wholeRunView = deriveRunStore(mainView, (view) =>
     view.selected === undefined ? view : { ...view, selected: lens.part.toGlobal(view.selected) },
@@ -21,7 +21,7 @@ export function createLayerViews(lens: LayerLens, layerLabViews: LabViews, whole
     return (
       <SessionStoreContext value={mainSession}>
         <ViewStoreContext value={wholeRunView}>
-          <LaneSourceContext value={source}>{children}</LaneSourceContext>
+          <TimelineLaneProviderContext value={source}>{children}</TimelineLaneProviderContext>
         </ViewStoreContext>
       </SessionStoreContext>
     )

@@ -1,13 +1,13 @@
 import pictures from 'virtual:lecture-pictures'
 import { Play, Search } from 'lucide-react'
-import { formatGroupedCount } from '../../engine/text/plural.ts'
-import { useStepKeys } from '../../ui/page/useStepKeys.ts'
+import { formatCountWithSeparators } from '../../engine/text/plural.ts'
+import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardShortcuts.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { useDialogs } from '../dialogs/dialogStore.ts'
-import { STOP_THUMBNAIL_SIZE } from '../home/thumbnailData.ts'
+import { LECTURE_ITEM_THUMBNAIL_SIZE } from '../home/thumbnailData.ts'
 import styles from './LecturePage.module.css'
 import { useLecture } from './lectureStore.ts'
-import { formatStopPath, type LectureStopSpec, lectures } from './lectures.ts'
+import { formatLectureItemPath, type LectureItemSpec, lectures } from './lectures.ts'
 import { startLectureAt } from './startLectureAt.ts'
 
 /** The overview of a lecture: its stops in slide order, with the current stop highlighted. */
@@ -16,10 +16,10 @@ export function LecturePage({ id }: { id: string }) {
   const stops = lecture?.stops ?? []
   const activeLecture = useLecture()
   const currentStop = activeLecture.lecture === id ? (stops[activeLecture.at] ?? stops[0]) : stops[0]
-  const startAt = (stop: LectureStopSpec | undefined) => void (lecture && stop && startLectureAt(lecture, stop))
-  useStepKeys({ forward: () => startAt(currentStop) })
+  const startAt = (stop: LectureItemSpec | undefined) => void (lecture && stop && startLectureAt(lecture, stop))
+  useTimelineKeyboardShortcuts({ forward: () => startAt(currentStop) })
   if (lecture === undefined) return null
-  const currentIndex = stops.indexOf(currentStop as LectureStopSpec)
+  const currentIndex = stops.indexOf(currentStop as LectureItemSpec)
   return (
     <main className={styles.page} tabIndex={-1} data-ready="true" data-lecture={id}>
       <SharedSvgDefs />
@@ -63,10 +63,10 @@ export function LecturePage({ id }: { id: string }) {
   )
 }
 
-function StopCard({ stop, isNow, onOpen }: { stop: LectureStopSpec; isNow: boolean; onOpen: () => void }) {
+function StopCard({ stop, isNow, onOpen }: { stop: LectureItemSpec; isNow: boolean; onOpen: () => void }) {
   const { chapter, slides, question } = stop
-  const picture = pictures[formatStopPath(stop)]
-  const { width, height } = STOP_THUMBNAIL_SIZE
+  const picture = pictures[formatLectureItemPath(stop)]
+  const { width, height } = LECTURE_ITEM_THUMBNAIL_SIZE
   const card = (
     <>
       <span className={styles.head}>
@@ -90,7 +90,7 @@ function StopCard({ stop, isNow, onOpen }: { stop: LectureStopSpec; isNow: boole
         ))}
       </span>
       <span className={styles.question}>
-        {question} {picture && <small>{formatGroupedCount(picture.beats, 'key step')}</small>}
+        {question} {picture && <small>{formatCountWithSeparators(picture.beats, 'key step')}</small>}
       </span>
     </>
   )

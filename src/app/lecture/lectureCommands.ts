@@ -1,6 +1,6 @@
 import { type AppCommand, defineCommand } from '../commands/appCommand.ts'
-import { dialogOpener } from '../dialogs/dialogStore.ts'
-import { type LectureStopSpec, lectures } from './lectures.ts'
+import { createDialogOpener } from '../dialogs/dialogStore.ts'
+import { type LectureItemSpec, lectures } from './lectures.ts'
 import { startLectureAt } from './startLectureAt.ts'
 
 /**
@@ -11,7 +11,7 @@ export const lectureCommands: readonly AppCommand[] = lectures.flatMap((lecture)
   defineCommand('lectures', `slides-${lecture.id}`, {
     title: `${lecture.title} as PowerPoint slides`,
     keywords: 'pptx export download',
-    run: dialogOpener(`slides:${lecture.id}`),
+    run: createDialogOpener(`slides:${lecture.id}`),
   }),
   ...lecture.stops.map((stop, i) =>
     defineCommand('lectures', `${lecture.id}-${i}-${stop.place.name}`, {
@@ -23,7 +23,7 @@ export const lectureCommands: readonly AppCommand[] = lectures.flatMap((lecture)
 ])
 
 /** Lists every slide number, so that a search for "slide 20" also finds "slides 15 to 28". */
-function formatSlideKeywords({ slideRange }: LectureStopSpec): string {
+function formatSlideKeywords({ slideRange }: LectureItemSpec): string {
   if (slideRange === undefined) return ''
   const [first, last] = slideRange
   return Array.from({ length: last - first + 1 }, (_, i) => `slide ${first + i}`).join(' ')

@@ -2,21 +2,21 @@ import { create } from 'zustand'
 import { persist } from 'zustand/middleware'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import { storageUnlessEmbedded } from '../../store/embedded.ts'
-import { showInfoNotice, UNTIL_NEXT_STEP, useNotices } from '../../store/notices.ts'
+import { SHOW_UNTIL_NEXT_STEP, showInfoNotice, useNotices } from '../../store/notices.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { useSession } from '../../store/session/session.ts'
 
 /** A run or page in a lecture's guided tour. */
-export interface LectureStop {
+export interface LectureItem {
   /** The URL path after the `#`, such as `/chord/chord-join-50`. */
   readonly path: string
   readonly question: string
   /** The key steps, if the stop is a page. A run defines its own key steps. */
-  readonly beats?: readonly PageKeyStep[]
+  readonly beats?: readonly LecturePageKeyStep[]
 }
 
 /** A key step of a page. Its `path` contains the page's parameter values. */
-export interface PageKeyStep extends Pick<ScenarioKeyStep, 'claim' | 'question' | 'notes'> {
+export interface LecturePageKeyStep extends Pick<ScenarioKeyStep, 'claim' | 'question' | 'notes'> {
   readonly path: string
 }
 
@@ -24,7 +24,7 @@ export interface LectureProgress {
   /** The lecture's id in the URL. Undefined if no lecture is in progress. */
   readonly lecture: string | undefined
   /** The stops of the current lecture that have a page. */
-  readonly stops: readonly LectureStop[]
+  readonly stops: readonly LectureItem[]
   /** The index of the current stop. */
   readonly at: number
   /** The index of the page key step that was opened last. The user may have changed the page's values since. */
@@ -42,7 +42,7 @@ export const useLecture = create<LectureProgress>()(
 )
 
 /** Starts a lecture at stop number `at`, in Key steps mode. Stepping past the end of a run opens the next stop. */
-export function startLecture(lecture: string, stops: readonly LectureStop[], at: number): void {
+export function startLecture(lecture: string, stops: readonly LectureItem[], at: number): void {
   usePlayer.getState().setSteppingMode('beats')
   useLecture.setState({ lecture, stops, at, beat: 0 })
   open(stops[at], 0)
@@ -55,21 +55,21 @@ export function leaveLecture(): void {
 /**
  * Returns the previous (-1) or next (1) stop. Returns undefined if there is no such stop or no lecture is in progress.
  */
-export function adjacentLectureStop(direction: -1 | 1): LectureStop | undefined {
+export function adjacentLectureItem(direction: -1 | 1): LectureItem | undefined {
   const { stops, at } = useLecture.getState()
   return currentStop() && stops[at + direction]
 }
 
 /** Whether the page shows the last stop of the current lecture. */
-export function isLastLectureStop(): boolean {
-  return currentStop() !== undefined && adjacentLectureStop(1) === undefined
+export function isAtLastLectureItem(): boolean {
+  return currentStop() !== undefined && adjacentLectureItem(1) === undefined
 }
 
 /** Whether the page shows a stop of the current lecture. */
 export const isInLecture = (): boolean => currentStop() !== undefined
 
 /** Returns the current stop, or undefined if the user has navigated away from it. */
-function currentStop(): LectureStop | undefined {
+function currentStop(): LectureItem | undefined {
   const { stops, at } = useLecture.getState()
   const stop = stops[at]
   if (stop === undefined) return undefined
@@ -81,7 +81,9 @@ function currentStop(): LectureStop | undefined {
  * Returns the key steps of the current page and the index of the current key step. Returns undefined outside a lecture
  * page, and in All messages mode.
  */
-export function currentPageKeySteps(): { readonly beats: readonly PageKeyStep[]; readonly now: number } | undefined {
+export function currentPageKeySteps():
+  | { readonly beats: readonly LecturePageKeyStep[]; readonly now: number }
+  | undefined {
   const beats = currentStop()?.beats
   if (beats === undefined || usePlayer.getState().steppingMode === 'events') return undefined
   const shown = beats.findIndex(({ path }) => path === location.hash.slice(1))
@@ -98,7 +100,7 @@ export function goToPageKeyStep(beat: number): void {
 }
 
 /** Returns the previous (-1) or next (1) key step of the current page. */
-export function adjacentPageKeyStep(direction: -1 | 1): PageKeyStep | undefined {
+export function adjacentPageKeyStep(direction: -1 | 1): LecturePageKeyStep | undefined {
   const page = currentPageKeySteps()
   return page?.beats[page.now + direction]
 }
@@ -112,13 +114,13 @@ export const LECTURE_END_TITLE = 'End of the lecture'
 export function stepThroughLecture(direction: -1 | 1): void {
   const page = currentPageKeySteps()
   if (page?.beats[page.now + direction]) goToPageKeyStep(page.now + direction)
-  else if (direction > 0 && isLastLectureStop()) showInfoNotice(LECTURE_END_TITLE, [], UNTIL_NEXT_STEP)
+  else if (direction > 0 && isAtLastLectureItem()) showInfoNotice(LECTURE_END_TITLE, [], SHOW_UNTIL_NEXT_STEP)
   else goToAdjacentLectureStop(direction)
 }
 
 /** Goes to the start of the next stop (1) or to the end of the previous stop (-1). */
 function goToAdjacentLectureStop(direction: -1 | 1): void {
-  const stop = adjacentLectureStop(direction)
+  const stop = adjacentLectureItem(direction)
   if (stop === undefined) return
   const beat = direction < 0 && stop.beats ? stop.beats.length - 1 : 0
   useLecture.setState(({ at }) => ({ at: at + direction, beat }))
@@ -126,7 +128,7 @@ function goToAdjacentLectureStop(direction: -1 | 1): void {
   open(stop, beat)
 }
 
-function open(stop: LectureStop | undefined, beat: number): void {
+function open(stop: LectureItem | undefined, beat: number): void {
   if (stop !== undefined) location.hash = stop.beats?.[beat]?.path ?? stop.path
 }
 

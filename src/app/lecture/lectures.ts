@@ -1,7 +1,7 @@
 import { LECTURE_1, LECTURE_2 } from './lectureTitles.ts'
 
 /** A lecture stop: one run or lab page that illustrates a part of the lecture. */
-export interface LectureStopSpec {
+export interface LectureItemSpec {
   /** The codes of the lecture figures that this stop shows, as listed in docs/lectures.md. */
   readonly rows: readonly string[]
   /** A label for the matching slides, such as "slide 13". Absent if the slides are not numbered. */
@@ -22,14 +22,14 @@ export interface Lecture {
   readonly id: string
   readonly title: string
   readonly about: string
-  readonly stops: readonly LectureStopSpec[]
+  readonly stops: readonly LectureItemSpec[]
 }
 
 /** One stop in the tables below. `rows` is separated by commas, and `path` is `lab/name` or `lab/page/rest`. */
 type StopRow = readonly [rows: string, path: string, question: string, slides?: string]
 
 /** Converts the rows of a chapter to stops. The first stop carries the chapter's title. */
-function chapter(title: string, stops: readonly StopRow[]): LectureStopSpec[] {
+function chapter(title: string, stops: readonly StopRow[]): LectureItemSpec[] {
   return stops.map(([rows, path, question, slides], i) => {
     const [lab = '', name = '', rest] = path.split('/')
     return {
@@ -43,7 +43,7 @@ function chapter(title: string, stops: readonly StopRow[]): LectureStopSpec[] {
 }
 
 /** Reads the slide numbers of a label such as "slides 15 to 28". Numbers after a colon or in a formula do not count. */
-function parseSlideRange(label: string): LectureStopSpec['slideRange'] {
+function parseSlideRange(label: string): LectureItemSpec['slideRange'] {
   const [first, last = first] = label.replace(/[:=].*/, '').match(/\d+/g) ?? []
   return first === undefined ? undefined : [Number(first), Number(last)]
 }
@@ -159,6 +159,6 @@ export const lectures: readonly Lecture[] = [
 ]
 
 /** Returns the URL path of a lecture stop. */
-export function formatStopPath({ place }: Pick<LectureStopSpec, 'place'>): string {
+export function formatLectureItemPath({ place }: Pick<LectureItemSpec, 'place'>): string {
   return ['', place.lab, place.name, ...(place.rest ? [place.rest] : [])].join('/')
 }

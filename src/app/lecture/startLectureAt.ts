@@ -1,18 +1,18 @@
-import type { StopThumbnail } from '../home/thumbnailData.ts'
-import { type LectureStop, startLecture } from './lectureStore.ts'
-import { formatStopPath, type Lecture, type LectureStopSpec } from './lectures.ts'
+import type { LectureItemThumbnail } from '../home/thumbnailData.ts'
+import { type LectureItem, startLecture } from './lectureStore.ts'
+import { formatLectureItemPath, type Lecture, type LectureItemSpec } from './lectures.ts'
 
 /** Starts a lecture at the given stop. */
-export async function startLectureAt({ id, stops }: Lecture, stop: LectureStopSpec): Promise<void> {
+export async function startLectureAt({ id, stops }: Lecture, stop: LectureItemSpec): Promise<void> {
   const { default: pictures } = await import('virtual:lecture-pictures')
   startLecture(
     id,
-    stops.map((stop) => toActiveStop(stop, pictures[formatStopPath(stop)])),
+    stops.map((stop) => toActiveStop(stop, pictures[formatLectureItemPath(stop)])),
     stops.indexOf(stop),
   )
 }
 
-function toActiveStop({ place, question }: LectureStopSpec, picture: StopThumbnail | undefined): LectureStop {
+function toActiveStop({ place, question }: LectureItemSpec, picture: LectureItemThumbnail | undefined): LectureItem {
   const path = `/${place.lab}/${place.name}`
   const beats = picture?.pageKeySteps?.map(({ rest, ...beat }) => ({ ...beat, path: `${path}/${rest}` }))
   return { path, question, ...(beats && { beats }) }

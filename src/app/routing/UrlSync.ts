@@ -3,7 +3,7 @@ import type { Lab } from '../../labs/lab.ts'
 import { showErrorNotice, showInfoNotice, useNotices } from '../../store/notices.ts'
 import { stopPlayback, usePlayer } from '../../store/player/player.ts'
 import { steppingModeForLink } from '../../store/player/steppingMode.ts'
-import type { OpenRun } from '../../store/session/openRun.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import { entryToUndo, type UndoEntry } from '../../store/session/undoHistory.ts'
 import { formatLink, MAX_LINK_LENGTH } from '../../store/url/link.ts'
@@ -30,7 +30,7 @@ export class UrlSync {
   /** The last valid path that was written to the URL or opened from it. */
   #writtenPath: string | undefined
   /** The run that `#writtenPath` refers to, or that the pending write will refer to. */
-  #syncedRun: OpenRun | undefined
+  #syncedRun: LoadedRun | undefined
   /** The ID of the layer that is shown, or undefined for the whole run. */
   #layer: string | undefined
   #writeTimer: ReturnType<typeof setTimeout> | undefined
@@ -224,7 +224,7 @@ export class UrlSync {
 
   // ---- From the session to the URL
 
-  #onRunChange(opened: OpenRun | undefined): void {
+  #onRunChange(opened: LoadedRun | undefined): void {
     if (opened === undefined || this.#isApplyingUrl) return
     const before = this.#syncedRun
     const isOtherRun =
@@ -272,7 +272,7 @@ export class UrlSync {
     return last !== undefined && last !== this.#lastUndoEntry && last.before === this.#lastUndoEntry?.before
   }
 
-  #write(mode: 'push' | 'replace', opened: OpenRun): void {
+  #write(mode: 'push' | 'replace', opened: LoadedRun): void {
     const path = this.#pathOf(opened)
     this.#lastUndoEntry = entryToUndo(useSession.getState().undoHistory)
     try {
@@ -285,7 +285,7 @@ export class UrlSync {
     }
   }
 
-  #pathOf(opened: OpenRun): string {
+  #pathOf(opened: LoadedRun): string {
     const path = formatLink(opened, this.#layer, steppingModeForLink(opened))
     if (path !== undefined) return path
     if (this.#warned !== opened.scenario) {

@@ -3,10 +3,10 @@ import { findSimilarNames, formatSuggestions } from '../../engine/text/similarNa
 import type { Lab, LabWithContents } from '../../labs/lab.ts'
 import { loadProtocol } from '../../protocols/registry.ts'
 import { isEmbedded } from '../../store/embedded.ts'
-import type { LayerLens } from '../../store/layerLens.ts'
+import type { ProtocolLayerView } from '../../store/layerLens.ts'
 import { loadBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { attachScenarioFiles } from '../../store/loading/scenarioFiles.ts'
-import { scenariosAlwaysInKeySteps } from '../../store/player/steppingMode.ts'
+import { scenariosOpeningInKeyStepMode } from '../../store/player/steppingMode.ts'
 import type { ScenarioSource } from '../../store/session/openRun.ts'
 import { type ParsedLink, parseLink } from '../../store/url/link.ts'
 import { loadLabViews, loadLabWithContents } from '../shell/labLoaders.ts'
@@ -18,25 +18,25 @@ export interface LinkTarget {
   readonly source: ScenarioSource
   /** False if the link names only a lab or a scenario. The run then opens at the start of the lesson. */
   readonly hasStep: boolean
-  readonly lens?: LayerLens
+  readonly lens?: ProtocolLayerView
 }
 
 /** The reason why a link cannot be opened, as text for a notice. */
-export interface OpenLinkError {
+export interface LinkOpeningError {
   readonly title: string
   readonly lines: readonly string[]
   /** True after a network failure, when a retry may succeed. */
   readonly canRetry?: boolean
 }
 
-const LAB_LOAD_ERROR: OpenLinkError = {
+const LAB_LOAD_ERROR: LinkOpeningError = {
   title: 'Could not load the lab for this link',
   lines: ['Check your connection.'],
   canRetry: true,
 }
 
 /** Loads the scenario that a link points to, together with its protocol and views. */
-export async function loadLinkTarget(path: string, labs: readonly Lab[]): Promise<LinkTarget | OpenLinkError> {
+export async function loadLinkTarget(path: string, labs: readonly Lab[]): Promise<LinkTarget | LinkOpeningError> {
   const target = await loadRun(path, labs)
   if ('title' in target || target.link.layer === undefined) return target
   const { lab, layer } = target.link
@@ -54,7 +54,7 @@ export async function loadLinkTarget(path: string, labs: readonly Lab[]): Promis
   }
 }
 
-async function loadRun(path: string, labs: readonly Lab[]): Promise<LinkTarget | OpenLinkError> {
+async function loadRun(path: string, labs: readonly Lab[]): Promise<LinkTarget | LinkOpeningError> {
   const named = labs.find(({ id }) => id === path.split('/')[1])
   let lab: LabWithContents | undefined
   try {
@@ -70,7 +70,7 @@ async function loadRun(path: string, labs: readonly Lab[]): Promise<LinkTarget |
     const titles = labs.map(({ id, title }) => `${title} (${id})`)
     return { title: `There is no lab named “${link.lab}”`, lines: [`Available labs: ${titles.join(', ')}.`] }
   }
-  for (const { name, opensInKeySteps } of lab.scenarios) if (opensInKeySteps) scenariosAlwaysInKeySteps.add(name)
+  for (const { name, opensInKeySteps } of lab.scenarios) if (opensInKeySteps) scenariosOpeningInKeyStepMode.add(name)
   const hasStep = Boolean(path.split('/')[3])
   if (link.scenario.kind === 'own') {
     const own = await attachScenarioFiles(await withOriginalKeySteps(link.scenario.scenario))
@@ -94,7 +94,7 @@ async function withOriginalKeySteps(scenario: Scenario): Promise<Scenario> {
   return keySteps ? { ...scenario, beats: keySteps } : scenario
 }
 
-function unknownScenarioError(lab: LabWithContents, name: string): OpenLinkError {
+function unknownScenarioError(lab: LabWithContents, name: string): LinkOpeningError {
   const names = findSimilarNames(
     name,
     lab.scenarios.map((scenario) => scenario.name),

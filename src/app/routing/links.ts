@@ -3,11 +3,11 @@ import type { Lab } from '../../labs/lab.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { showErrorNotice, showInfoNotice } from '../../store/notices.ts'
 import { steppingModeForLink } from '../../store/player/steppingMode.ts'
-import type { OpenRun } from '../../store/session/openRun.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import { formatLink } from '../../store/url/link.ts'
 import { type PageRoute, useView } from '../../store/view.ts'
-import { openPath, setLinkFlush } from './openPath.ts'
+import { navigateToPath, setUrlWriterBeforeNavigation } from './openPath.ts'
 import { UrlSync } from './UrlSync.ts'
 
 let sync: UrlSync | undefined
@@ -17,21 +17,21 @@ export function useUrlSync(labs: readonly Lab[]): void {
   useEffect(() => {
     const started = new UrlSync(labs)
     sync = started
-    setLinkFlush(() => started.flush())
+    setUrlWriterBeforeNavigation(() => started.flush())
     started.start()
     return () => {
       started.stop()
       sync = undefined
-      setLinkFlush(undefined)
+      setUrlWriterBeforeNavigation(undefined)
     }
   }, [labs])
 }
 
-export const openBuiltInScenario = (lab: string, name: string): void => openPath(`/${lab}/${name}`)
+export const openBuiltInScenario = (lab: string, name: string): void => navigateToPath(`/${lab}/${name}`)
 
 /** Opens a page of a lab. `rest` is the state that the page keeps in the URL. */
 export const openLabPage = (lab: string, id: string, rest = ''): void =>
-  openPath(`/${lab}/${id}${rest === '' ? '' : `/${rest}`}`)
+  navigateToPath(`/${lab}/${id}${rest === '' ? '' : `/${rest}`}`)
 
 /** Saves the state of a lab page in the URL without adding a history entry. */
 export function savePageStateInUrl(lab: string, id: string, rest: string): void {
@@ -70,12 +70,12 @@ export function isLocalOnlyLink(link: string): boolean {
 }
 
 /** Copies the link to the current step to the clipboard and shows a confirmation. */
-export const copyStepLink = () => copyForCurrentStep('link', (link) => link)
+export const copyLinkToCurrentStep = () => copyForCurrentStep('link', (link) => link)
 
 /** Copies an iframe tag that embeds the current step to the clipboard and shows a confirmation. */
 export const copyEmbedCode = () => copyForCurrentStep('embed code', formatEmbedCode)
 
-function formatEmbedCode(link: string, { scenario }: OpenRun): string {
+function formatEmbedCode(link: string, { scenario }: LoadedRun): string {
   const url = link.replace(/(\?[^#]*)?#/, (_, query) => `${query ? `${query}&` : '?'}embed#`)
   const [src, title] = [url, `Clusterscope: ${scenario.title}`].map((text) =>
     text.replaceAll('&', '&amp;').replaceAll('"', '&quot;'),
@@ -85,7 +85,7 @@ function formatEmbedCode(link: string, { scenario }: OpenRun): string {
 
 async function copyForCurrentStep(
   itemName: string,
-  formatText: (link: string, opened: OpenRun) => string,
+  formatText: (link: string, opened: LoadedRun) => string,
 ): Promise<void> {
   const { opened } = useSession.getState()
   const link = getCurrentLink()

@@ -7,9 +7,9 @@ import { readScenario } from '../../protocols/readScenario.ts'
 import { loadProtocol, scenarioFormats } from '../../protocols/registry.ts'
 import { readTextFile } from '../../store/loading/readTextFile.ts'
 import { attachScenarioFiles } from '../../store/loading/scenarioFiles.ts'
-import { showErrorNotice, showInfoNotice, UNTIL_NAVIGATION, useNotices } from '../../store/notices.ts'
+import { SHOW_UNTIL_NAVIGATION, showErrorNotice, showInfoNotice, useNotices } from '../../store/notices.ts'
 import { stopPlayback } from '../../store/player/player.ts'
-import { openLesson } from '../../store/player/steppingMode.ts'
+import { showRunInDefaultSteppingMode } from '../../store/player/steppingMode.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { loadLabsWithContents, loadLabViews } from '../shell/labLoaders.ts'
@@ -24,7 +24,7 @@ export async function openFile(file: File, others: readonly File[], isCurrent: (
   // Dismiss the errors about the previous file.
   useNotices.getState().clearPageNotices()
   const showError = (lines: readonly string[]) =>
-    void showErrorNotice(`Could not open ${file.name}`, lines, UNTIL_NAVIGATION)
+    void showErrorNotice(`Could not open ${file.name}`, lines, SHOW_UNTIL_NAVIGATION)
   let text: string
   let parsed: ScenarioParseResult | PageRoute
   try {
@@ -129,17 +129,17 @@ async function openStoredScenario(written: Scenario, isCurrent: () => boolean): 
   // If the migration cannot be loaded, the file still opens, and its skipped actions are reported.
   const { scenario = written, lines = [] } = (await migrate(written).catch(() => undefined)) ?? {}
   if (!isCurrent() || (await openScenario(scenario, { builtIn: undefined })) === undefined) return false
-  void openLesson()
+  void showRunInDefaultSteppingMode()
   if (lines.length > 0 && isCurrent()) {
     const title = 'This file was converted from an earlier version of Clusterscope'
-    showInfoNotice(title, lines, UNTIL_NAVIGATION)
+    showInfoNotice(title, lines, SHOW_UNTIL_NAVIGATION)
   }
   return true
 }
 
 async function migrate(written: Scenario): Promise<{ scenario: Scenario; lines: string[] } | undefined> {
   if (written.actions.every(({ at_step }) => at_step === undefined)) return undefined
-  const { migrateFirstReleaseBranch, formatMigratedAction } = await import('../../protocols/migrateBranch.ts')
-  const { scenario, migrated } = await migrateFirstReleaseBranch(written)
+  const { migrateLegacyBranch, formatMigratedAction } = await import('../../protocols/migrateBranch.ts')
+  const { scenario, migrated } = await migrateLegacyBranch(written)
   return { scenario, lines: migrated.map(formatMigratedAction) }
 }

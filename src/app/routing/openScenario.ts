@@ -1,9 +1,9 @@
-import { realignUserActions } from '../../engine/run/realignActions.ts'
+import { remapUserActionsByEventName } from '../../engine/run/realignActions.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { getLoadedProtocol } from '../../protocols/registry.ts'
-import { setActiveLayer } from '../../store/activeLayer.ts'
-import { showErrorNotice, showInfoNotice, UNTIL_NAVIGATION } from '../../store/notices.ts'
+import { setActiveProtocolLayer } from '../../store/activeLayer.ts'
+import { SHOW_UNTIL_NAVIGATION, showErrorNotice, showInfoNotice } from '../../store/notices.ts'
 import { stopPlayback } from '../../store/player/player.ts'
 import type { ScenarioSource } from '../../store/session/openRun.ts'
 import { type SessionPosition, useSession } from '../../store/session/session.ts'
@@ -37,9 +37,9 @@ export async function openScenario(
     // The branch tree of a link was built from the unchanged scenario, so its actions must not be moved.
     const placed = place?.tree
       ? { scenario, strays: [] }
-      : realignUserActions(getLoadedProtocol(scenario.lab), scenario)
+      : remapUserActionsByEventName(getLoadedProtocol(scenario.lab), scenario)
     // A layer applies only to the runs of one lab, so leave it.
-    setActiveLayer(undefined)
+    setActiveProtocolLayer(undefined)
     const opening = useSession.getState().open(placed.scenario, source, place)
     // The selected node and the followed word belong to the previous scenario.
     useView.getState().select(undefined)
@@ -54,7 +54,7 @@ export async function openScenario(
           ({ at_step }) =>
             `The action at step ${at_step} was saved after an event that no longer occurs, so its effect may differ.`,
         ),
-        UNTIL_NAVIGATION,
+        SHOW_UNTIL_NAVIGATION,
       )
     }
     return opened

@@ -1,5 +1,5 @@
 import { serializeScenario } from '../../engine/scenario/parse.ts'
-import { showErrorNotice, UNTIL_NAVIGATION } from '../../store/notices.ts'
+import { SHOW_UNTIL_NAVIGATION, showErrorNotice } from '../../store/notices.ts'
 import { useSession } from '../../store/session/session.ts'
 import { downloadFile } from '../../ui/dom/download.ts'
 import { startNavigation } from './pendingNavigation.ts'
@@ -26,7 +26,11 @@ export async function openFiles(files: readonly File[]): Promise<void> {
   await startNavigation(async (isCurrent) => {
     const loaded = await import('./openFile.ts').catch(() => undefined)
     if (loaded !== undefined) return loaded.openFile(file, others, isCurrent)
-    showErrorNotice(`Could not open ${file.name}`, ['Check your connection, then reload the page.'], UNTIL_NAVIGATION)
+    showErrorNotice(
+      `Could not open ${file.name}`,
+      ['Check your connection, then reload the page.'],
+      SHOW_UNTIL_NAVIGATION,
+    )
   })
 }
 

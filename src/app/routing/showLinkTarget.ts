@@ -1,25 +1,25 @@
 import type { Recording } from '../../engine/record/recording.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
-import { setActiveLayer } from '../../store/activeLayer.ts'
-import { showErrorNotice, showInfoNotice, UNTIL_NAVIGATION, UNTIL_NEXT_STEP } from '../../store/notices.ts'
+import { setActiveProtocolLayer } from '../../store/activeLayer.ts'
+import { SHOW_UNTIL_NAVIGATION, SHOW_UNTIL_NEXT_STEP, showErrorNotice, showInfoNotice } from '../../store/notices.ts'
 import { stopPlayback, usePlayer } from '../../store/player/player.ts'
 import {
-  applyLinkedSteppingMode,
-  goToLessonStart,
-  openLesson,
-  whenRunMatches,
+  applySteppingModeFromLink,
+  goToFirstKeyStepWhenReady,
+  showRunInDefaultSteppingMode,
+  whenRunMeetsCondition,
 } from '../../store/player/steppingMode.ts'
 import type { SessionSnapshot } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import { findStepByEventHash } from '../../store/url/eventHash.ts'
-import { resolveLink, upgradeV1Link } from '../../store/url/resolveLink.ts'
+import { resolveLink, upgradeLegacyLink } from '../../store/url/resolveLink.ts'
 import { useView } from '../../store/view.ts'
 import { isInLecture } from '../lecture/lectureStore.ts'
-import type { LinkTarget, OpenLinkError } from './linkTarget.ts'
+import type { LinkOpeningError, LinkTarget } from './linkTarget.ts'
 import { openScenario, showScenarioWarnings } from './openScenario.ts'
 import { finishNavigation } from './pendingNavigation.ts'
 
-export interface ShowLinkResult {
+export interface LinkNavigationResult {
   /** Whether the linked step now has a different number. */
   readonly hasMoved: boolean
 }
@@ -33,7 +33,7 @@ export interface ShowLinkResult {
 export async function showLinkTarget(
   target: LinkTarget,
   applyIfCurrent: (show: () => void) => boolean,
-): Promise<ShowLinkResult | OpenLinkError> {
+): Promise<LinkNavigationResult | LinkOpeningError> {
   const { link, scenario, source } = target
   const matchesTarget = (state: SessionSnapshot) => isInSnapshot(target, state)
   const { opened, undoHistory } = useSession.getState()
@@ -42,7 +42,7 @@ export async function showLinkTarget(
     opened && undoHistory.entries.some(({ before, after }) => matchesTarget(before) || matchesTarget(after))
   const place =
     isOpen || isInUndoHistory
-      ? { ...(await upgradeV1Link(link, source.builtIn, scenario)), hasUnmatchedActions: false }
+      ? { ...(await upgradeLegacyLink(link, source.builtIn, scenario)), hasUnmatchedActions: false }
       : await resolveLink(link, scenario, source.builtIn)
   if ('kind' in place) return place
   const { cursor, event, hasUnmatchedActions } = place
@@ -58,7 +58,7 @@ export async function showLinkTarget(
       finishNavigation()
     }
     // If the run fails to open, the previous run stays on screen, and that run may have no layers.
-    if (useSession.getState().opened?.scenario.lab === scenario.lab) setActiveLayer(target.lens)
+    if (useSession.getState().opened?.scenario.lab === scenario.lab) setActiveProtocolLayer(target.lens)
   })
   const failedToOpen = opening !== undefined && (await opening) === undefined
   const { recording, cursor: reached } = useSession.getState().opened ?? {}
@@ -78,10 +78,10 @@ export async function showLinkTarget(
 }
 
 async function setMode({ link, hasStep }: LinkTarget): Promise<void> {
-  if (hasStep) return applyLinkedSteppingMode(link.pace)
+  if (hasStep) return applySteppingModeFromLink(link.pace)
   // A presenter in Key steps mode keeps that mode even in a short run. A lecture keeps either mode.
   const isPresentingKeySteps = useView.getState().presenting && usePlayer.getState().steppingMode === 'beats'
-  return isInLecture() || isPresentingKeySteps ? goToLessonStart() : openLesson()
+  return isInLecture() || isPresentingKeySteps ? goToFirstKeyStepWhenReady() : showRunInDefaultSteppingMode()
 }
 
 /**
@@ -103,7 +103,9 @@ async function findLinkedStep(
 
 /** Waits until the recording reaches the step, stops, or is replaced by another run. */
 function waitUntilRecorded(recording: Recording<unknown>, step: number): Promise<void> {
-  return whenRunMatches((opened) => recording.length >= step || opened.recording !== recording || !opened.isRecording)
+  return whenRunMeetsCondition(
+    (opened) => recording.length >= step || opened.recording !== recording || !opened.isRecording,
+  )
 }
 
 /** Returns whether the link points into the snapshot's branch tree. */
@@ -128,7 +130,7 @@ function notifyRunChanged(step: number | undefined): void {
         ? 'Manual actions, such as a crash, may now happen at a different step.'
         : `The link points to an event that no longer occurs. You are seeing step ${recording ? formatStepNumber(recording, cursor) : cursor} instead.`,
     ],
-    UNTIL_NAVIGATION,
+    SHOW_UNTIL_NAVIGATION,
   )
 }
 
@@ -136,5 +138,5 @@ function notifyStepMissing(step: number): void {
   const { length } = useSession.getState().opened ?? { length: 0 }
   const lines = [`The run has only ${length} ${length === 1 ? 'step' : 'steps'}. Showing the last step instead.`]
   const action = { label: 'Go to step 0', run: () => usePlayer.getState().seek(0) }
-  showErrorNotice(`This run has no step ${step}`, lines, { ...UNTIL_NEXT_STEP, action })
+  showErrorNotice(`This run has no step ${step}`, lines, { ...SHOW_UNTIL_NEXT_STEP, action })
 }

@@ -1,15 +1,15 @@
 import { type ComponentType, type CSSProperties, Fragment, type ReactNode, useMemo, useRef } from 'react'
 import { createPortal } from 'react-dom'
 import type { Lab, LabContents, LabViews } from '../../labs/lab.ts'
-import { useOpenPanel } from '../../store/panel.ts'
+import { useCurrentPanel } from '../../store/panel.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { usePresenterZoom } from '../../store/presenterZoom.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { HoverHighlight } from '../../ui/highlight/HoverHighlight.tsx'
 import { StepNarration } from '../../ui/narration/StepNarration.tsx'
-import { LaneSourceContext } from '../../ui/narration/useNodeChipStyle.ts'
-import { FeaturesContext, Slot } from '../../ui/slots.tsx'
+import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
+import { FeatureSlot, RunPageFeaturesContext } from '../../ui/slots.tsx'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { FigureZoomContext } from '../../ui/stage/zoom/figureZoom.ts'
 import { formatStepPosition } from '../../ui/timeline/controls/stepCounterText.ts'
@@ -20,14 +20,14 @@ import sidebar from '../sidebar/Sidebar.module.css'
 import { Sidebar } from '../sidebar/Sidebar.tsx'
 import { selectSidebarPanes } from '../sidebar/selectPanes.ts'
 import { SummaryCard } from '../summary/SummaryCard.tsx'
-import { SUMMARY_PANE, useSummaryTarget } from '../summary/useSummaryTarget.ts'
+import { SUMMARY_PANE, useSummaryCardContainer } from '../summary/useSummaryCardContainer.ts'
 import styles from './LabRunPage.module.css'
 import { LabContext } from './labContext.ts'
 import { PresenterBar } from './PresenterBar.tsx'
-import { StuckNotice } from './StuckNotice.tsx'
-import { TopicLine } from './TopicLine.tsx'
-import { useKeyStepNotice } from './useKeyStepNotice.ts'
+import { StuckRunNotice } from './StuckRunNotice.tsx'
+import { TopicBreadcrumb } from './TopicBreadcrumb.tsx'
 import { usePrintScaling } from './usePrintScaling.ts'
+import { useUnreachedKeyStepWarning } from './useUnreachedKeyStepWarning.ts'
 
 export { FEATURES }
 
@@ -57,11 +57,11 @@ export function LabRunPage({ lab, views, WholeRunScope = Fragment, children }: P
   const figure = useRef<HTMLDivElement>(null)
   usePrintScaling(figure)
   const run = useInertWhileNavigating()
-  const panel = useOpenPanel(({ id }) => FEATURES.find((feature) => id && feature.panel?.id === id)?.panel)
+  const panel = useCurrentPanel(({ id }) => FEATURES.find((feature) => id && feature.panel?.id === id)?.panel)
   const isLayer = WholeRunScope !== Fragment
   // A single layer of the stack has only some of the milestones.
-  useKeyStepNotice(isLayer ? undefined : opened)
-  const summaryTarget = useSummaryTarget(isLayer ? undefined : opened)
+  useUnreachedKeyStepWarning(isLayer ? undefined : opened)
+  const summaryTarget = useSummaryCardContainer(isLayer ? undefined : opened)
   const currentLab = useMemo(() => ({ views, scenarios: lab.scenarios ?? [] }), [views, lab.scenarios])
   if (opened === undefined) return <main className={styles.page} />
   const { scenario } = opened
@@ -77,11 +77,11 @@ export function LabRunPage({ lab, views, WholeRunScope = Fragment, children }: P
   const zoom = pageZoom * (isFullWidth ? FULL_WIDTH_ZOOM : presenting && panel ? ZOOM_BESIDE_PANEL : 1)
   const hasIntro = opened.cursor === 0 && revealsFuture && !panel && views.intro?.isFor(opened)
   const Intro = hasIntro ? views.intro?.Screen : undefined
-  const topicLine = <TopicLine opened={opened} lessons={views.lessons} />
+  const topicLine = <TopicBreadcrumb opened={opened} lessons={views.lessons} />
   return (
-    <LaneSourceContext value={views}>
+    <TimelineLaneProviderContext value={views}>
       <LabContext value={currentLab}>
-        <FeaturesContext value={FEATURES}>
+        <RunPageFeaturesContext value={FEATURES}>
           <main
             ref={run}
             className={`${styles.page} ${presenting ? styles.presenting : ''}`}
@@ -108,13 +108,13 @@ export function LabRunPage({ lab, views, WholeRunScope = Fragment, children }: P
                 <div className={styles.narration}>
                   <div className={styles.topic}>
                     {topicLine}
-                    {!presenting && <Slot name="NarrationAction" />}
+                    {!presenting && <FeatureSlot name="NarrationAction" />}
                   </div>
                   <div className={styles.sentence}>
                     <StepNarration opened={opened} />
                   </div>
                   {said === undefined && !(presenting && isKeyStepMode) && (
-                    <StuckNotice opened={opened} views={views} presenting={presenting} />
+                    <StuckRunNotice opened={opened} views={views} presenting={presenting} />
                   )}
                 </div>
                 <div
@@ -130,7 +130,7 @@ export function LabRunPage({ lab, views, WholeRunScope = Fragment, children }: P
               </section>
             )}
             {summaryTarget instanceof HTMLElement && createPortal(<SummaryCard />, summaryTarget)}
-            <Slot name="PageOverlay" opened={opened} figure={figure} sidebarClass={sidebar.sidebar} />
+            <FeatureSlot name="PageOverlay" opened={opened} figure={figure} sidebarClass={sidebar.sidebar} />
             {!Intro && !isFullWidth && showsSidebar && (
               <SidebarWrapper>
                 <Sidebar panes={panes} presenting={presenting} QuickSettings={views.QuickSettings} />
@@ -143,13 +143,13 @@ export function LabRunPage({ lab, views, WholeRunScope = Fragment, children }: P
             )}
             <HoverHighlight opened={opened} />
           </main>
-        </FeaturesContext>
+        </RunPageFeaturesContext>
       </LabContext>
-    </LaneSourceContext>
+    </TimelineLaneProviderContext>
   )
 }
 
 // The app shell loads these through this module, which keeps them out of the initial load without another request.
-export { LectureBar } from '../lecture/LectureBar.tsx'
+export { LectureNavigationBar } from '../lecture/LectureNavigationBar.tsx'
 export { showLinkTarget } from '../routing/showLinkTarget.ts'
 export { LabExtraPage } from '../shell/LabExtraPage.tsx'

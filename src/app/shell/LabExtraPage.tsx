@@ -1,12 +1,12 @@
 import { type ComponentType, useEffect, useState } from 'react'
 import type { Sentence } from '../../engine/kernel/role.ts'
-import { claimChecksPass } from '../../engine/run/runFacts.ts'
+import { doAllResultChecksPass } from '../../engine/run/runFacts.ts'
 import type { LabPageEntry, LabPageProps, LabWithContents } from '../../labs/lab.ts'
-import { parseClaim } from '../../scene/keyStepClaims.ts'
+import { parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import type { PageRoute } from '../../store/view.ts'
-import { LectureClaimContext } from '../../ui/narration/lectureClaimContext.ts'
+import { LectureHeadlineContext } from '../../ui/narration/lectureClaimContext.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { isInLecture } from '../lecture/lectureStore.ts'
 import { savePageStateInUrl } from '../routing/links.ts'
@@ -41,7 +41,7 @@ export function LabExtraPage({ lab, page }: { lab: LabWithContents; page: Extrac
     >
       <SharedSvgDefs />
       {Content && (
-        <LectureClaimContext value={claim}>
+        <LectureHeadlineContext value={claim}>
           <Content
             key={lab.id}
             runs={entry?.runs}
@@ -49,7 +49,7 @@ export function LabExtraPage({ lab, page }: { lab: LabWithContents; page: Extrac
             urlState={page.rest}
             saveUrlState={(rest) => savePageStateInUrl(page.lab, page.id, rest)}
           />
-        </LectureClaimContext>
+        </LectureHeadlineContext>
       )}
     </main>
   )
@@ -69,8 +69,8 @@ function useVerifiedClaim(entry: LabPageEntry | undefined, rest: string): Senten
       const page = await entry?.loadKeySteps?.()
       const keyStep = page?.beats.find((beat) => beat.rest === rest)
       if (!isCurrent || page === undefined || keyStep === undefined) return
-      const holds = claimChecksPass(keyStep, await page.facts(rest))
-      if (isCurrent && holds) setVerified({ rest, claim: parseClaim(keyStep.claim, []) })
+      const holds = doAllResultChecksPass(keyStep, await page.facts(rest))
+      if (isCurrent && holds) setVerified({ rest, claim: parseKeyStepHeadline(keyStep.claim, []) })
     }
     // If the key steps fail to load, the page still shows its own description.
     verify().catch(() => undefined)

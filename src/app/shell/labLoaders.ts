@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import type { Lab, LabViews, LabWithContents } from '../../labs/lab.ts'
-import { COMPARE_PAGE_ID } from '../../store/compareSide.ts'
+import { COMPARISON_PAGE_ID } from '../../store/compareSide.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
 
 /** Loads the run page that all labs share. */
@@ -32,7 +32,7 @@ const viewsResource = new LazyLabResource<LabViews>(async (lab) => {
   return { ...loaded, panes: [...FEATURES.flatMap(({ pane }) => pane ?? []), ...loaded.panes] }
 })
 const COMPARE_PAGE_ENTRY = {
-  id: COMPARE_PAGE_ID,
+  id: COMPARISON_PAGE_ID,
   title: 'Compare two runs',
   hint: 'Any two scenarios, branches or settings, side by side',
 }

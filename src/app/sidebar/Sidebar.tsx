@@ -2,9 +2,9 @@ import { type ComponentType, Fragment, useEffect, useMemo, useState } from 'reac
 import type { PaneId } from '../../store/paneId.ts'
 import { sidebarTabOf, useSidebar } from '../../store/sidebar.ts'
 import { useView } from '../../store/view.ts'
-import { InvariantSlotsContext } from '../../ui/invariants/InvariantSummary.tsx'
+import { InvariantSummaryContainersContext } from '../../ui/invariants/InvariantSummary.tsx'
 import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
-import { Slot } from '../../ui/slots.tsx'
+import { FeatureSlot } from '../../ui/slots.tsx'
 import styles from './Sidebar.module.css'
 import { SidebarTabs } from './SidebarTabs.tsx'
 
@@ -52,7 +52,7 @@ export function Sidebar({ panes, presenting, QuickSettings }: Props) {
         </div>
       )}
       {openTab && <SidebarTabs tabs={tabs} openTab={openTab} badgeRef={setBadge} />}
-      <InvariantSlotsContext value={slots}>
+      <InvariantSummaryContainersContext value={slots}>
         {panes.map((pane) => {
           const { id, Content, kind, onlyNarrow } = pane
           const isTabbed = tabbedPanes.includes(pane)
@@ -82,10 +82,10 @@ export function Sidebar({ panes, presenting, QuickSettings }: Props) {
             </Fragment>
           )
         })}
-      </InvariantSlotsContext>
+      </InvariantSummaryContainersContext>
       {openTab === 'step' && (
         <div className={styles.why}>
-          <Slot name="SidebarFooter" />
+          <FeatureSlot name="SidebarFooter" />
         </div>
       )}
       {openTab && openTab !== 'invariants' && <div ref={setAlert} className={styles.alert} />}

@@ -3,11 +3,11 @@ import { use, useMemo } from 'react'
 import type { LabViews } from '../../labs/lab.ts'
 import type { Lesson, LessonLink, LessonSuggestion } from '../../labs/lesson.ts'
 import { summarizeRun } from '../../scene/runSummary.ts'
-import type { OpenRun } from '../../store/session/openRun.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import { Button } from '../../ui/controls/Button.tsx'
-import { adjacentLectureStop, stepThroughLecture, useLecture } from '../lecture/lectureStore.ts'
-import { openPath } from '../routing/openPath.ts'
+import { adjacentLectureItem, stepThroughLecture, useLecture } from '../lecture/lectureStore.ts'
+import { navigateToPath } from '../routing/openPath.ts'
 import { LabContext } from '../run-page/labContext.ts'
 import styles from './SummaryCard.module.css'
 import { getSummaryContent } from './summaryContent.ts'
@@ -41,20 +41,20 @@ export function SummaryCard() {
 }
 
 const applySuggestion = (suggestion: LessonSuggestion) =>
-  'path' in suggestion ? openPath(suggestion.path) : suggestion.run()
+  'path' in suggestion ? navigateToPath(suggestion.path) : suggestion.run()
 
-function Outcome({ opened: { recording, protocol, scenario }, views }: { opened: OpenRun; views: LabViews }) {
+function Outcome({ opened: { recording, protocol, scenario }, views }: { opened: LoadedRun; views: LabViews }) {
   return useMemo(() => summarizeRun(recording, protocol, scenario, views), [recording, protocol, scenario, views])
 }
 
 /** During a lecture, the button goes to the next lecture stop instead of the next topic. */
 function NextButton({ next }: { next: LessonLink }) {
-  const isInLecture = useLecture(() => adjacentLectureStop(1) !== undefined)
+  const isInLecture = useLecture(() => adjacentLectureItem(1) !== undefined)
   return (
     <Button
       weight="solid"
       className={styles.next}
-      onClick={() => (isInLecture ? stepThroughLecture(1) : openPath(next.path))}
+      onClick={() => (isInLecture ? stepThroughLecture(1) : navigateToPath(next.path))}
       data-next-topic
     >
       {isInLecture ? 'Continue the lecture' : `Next: ${next.title}`}

@@ -4,8 +4,8 @@ import { Button } from '../../ui/controls/Button.tsx'
 import { TOUCH_MEDIA_QUERY, useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import './tour.css'
 import { useRef } from 'react'
-import type { TourPart } from './tourParts.ts'
-import { TOUR_PARTS } from './tourParts.ts'
+import type { IntroTourItem } from './tourParts.ts'
+import { INTRO_TOUR_ITEMS } from './tourParts.ts'
 import { endTour, syncTourWithSession, useTour } from './tourStore.ts'
 
 /** The layout that shows the panes as tabs. tour.css has the same query. */
@@ -16,7 +16,7 @@ const EDGES = ['top', 'right', 'bottom', 'left'] as const
  * A note beside one part of the page. It measures its anchor and passes the edges to tour.css, because many browsers in
  * use do not support CSS anchor positioning.
  */
-function TourNote({ part }: { part: TourPart }) {
+function TourNote({ part }: { part: IntroTourItem }) {
   const note = useRef<HTMLParagraphElement>(null)
   const isTabbed = useMediaQuery(TABBED_LAYOUT)
   const selector = (isTabbed && part.tabAnchor) || part.anchor
@@ -44,7 +44,7 @@ function TourNote({ part }: { part: TourPart }) {
 export function TourOverlay() {
   useEffect(syncTourWithSession, [])
   const { reached, fresh } = useTour()
-  const shown = reached === undefined ? undefined : TOUR_PARTS.filter(({ at }) => at <= reached)
+  const shown = reached === undefined ? undefined : INTRO_TOUR_ITEMS.filter(({ at }) => at <= reached)
   const names = shown?.map(({ name }) => name).join(' ')
   const isTouch = useMediaQuery(TOUCH_MEDIA_QUERY)
   useLayoutEffect(() => {

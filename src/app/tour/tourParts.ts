@@ -4,7 +4,7 @@ import type { PaneId } from '../../store/paneId.ts'
 export const TOUR_SCENARIO = 'chord-join-50'
 
 /** A part of the page that the tour reveals, and the note shown beside it. */
-export interface TourPart {
+export interface IntroTourItem {
   /** The name that tour.css uses for this part. */
   readonly name: string
   /** The step at which the part first becomes useful and is revealed. */
@@ -18,7 +18,7 @@ export interface TourPart {
 
 const paneAnchors = (id: PaneId) => ({ anchor: `[data-pane="${id}"]`, tabAnchor: `[data-tab="${id}"]` })
 
-export const TOUR_PARTS: readonly TourPart[] = [
+export const INTRO_TOUR_ITEMS: readonly IntroTourItem[] = [
   { name: 'code', at: 1, words: 'The code that is running', ...paneAnchors('Code') },
   { name: 'timeline', at: 3, words: 'Drag to move through the run', anchor: '[data-part="timeline"]' },
   { name: 'state', at: 7, words: 'The state of this node', ...paneAnchors('State') },

@@ -1,18 +1,18 @@
 import { create } from 'zustand'
 import { usePreferences } from '../../store/preferences.ts'
-import type { OpenRun } from '../../store/session/openRun.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { combineCleanups } from '../../ui/dom/listenToWindow.ts'
 import { leaveLecture, useLecture } from '../lecture/lectureStore.ts'
 import { openBuiltInScenario } from '../routing/links.ts'
-import { TOUR_PARTS, TOUR_SCENARIO, type TourPart } from './tourParts.ts'
+import { INTRO_TOUR_ITEMS, type IntroTourItem, TOUR_SCENARIO } from './tourParts.ts'
 
 interface TourState {
   /** The furthest step that the user has reached, or undefined if the tour is not active. */
   readonly reached: number | undefined
   /** The parts that the current step revealed. */
-  readonly fresh: readonly TourPart[]
+  readonly fresh: readonly IntroTourItem[]
 }
 
 const INACTIVE: TourState = { reached: undefined, fresh: [] }
@@ -39,7 +39,7 @@ export function startTour(): void {
  * function.
  */
 export function syncTourWithSession(): () => void {
-  let before: OpenRun | undefined
+  let before: LoadedRun | undefined
   const update = () => {
     const { opened } = useSession.getState()
     const { page, presenting } = useView.getState()
@@ -60,7 +60,7 @@ export function syncTourWithSession(): () => void {
 }
 
 function advanceTour(reached: number, cursor: number): void {
-  const isOver = TOUR_PARTS.every(({ at }) => at <= reached)
-  const fresh = TOUR_PARTS.filter(({ at }) => at > reached && at === cursor)
+  const isOver = INTRO_TOUR_ITEMS.every(({ at }) => at <= reached)
+  const fresh = INTRO_TOUR_ITEMS.filter(({ at }) => at > reached && at === cursor)
   useTour.setState(isOver ? INACTIVE : { reached: Math.max(reached, cursor), fresh })
 }

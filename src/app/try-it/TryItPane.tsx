@@ -3,7 +3,7 @@ import { useSession } from '../../store/session/session.ts'
 import { useSidebar } from '../../store/sidebar.ts'
 import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
 import { LabContext } from '../run-page/labContext.ts'
-import { planTryItEntry } from './planTryItEntry.ts'
+import { buildTryItEntry } from './planTryItEntry.ts'
 import styles from './TryItPane.module.css'
 import { TRY_IT_FEATURES } from './tryItFeatures.ts'
 
@@ -20,7 +20,7 @@ function TryItPane() {
     <ul className={styles.features} aria-label="Try it">
       {TRY_IT_FEATURES.map((feature) => {
         const { id, title, Icon } = feature
-        const entry = planTryItEntry(feature, { ...lab, opened })
+        const entry = buildTryItEntry(feature, { ...lab, opened })
         return (
           entry && (
             <li key={id}>

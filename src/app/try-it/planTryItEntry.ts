@@ -1,6 +1,6 @@
 import { useSession } from '../../store/session/session.ts'
-import type { TryItContext, TryItExample, TryItFeature } from '../../ui/tryIt.ts'
-import { openPath } from '../routing/openPath.ts'
+import type { TryItEntryDefinition, TryItExampleScenario, TryItTabContext } from '../../ui/tryIt.ts'
+import { navigateToPath } from '../routing/openPath.ts'
 
 /**
  * An entry of the "Try it" tab for the current run. If `start` is absent, the description explains why it cannot start.
@@ -11,7 +11,7 @@ export interface TryItEntry {
 }
 
 /** Returns undefined if the lab does not have the feature. */
-export function planTryItEntry(feature: TryItFeature, context: TryItContext): TryItEntry | undefined {
+export function buildTryItEntry(feature: TryItEntryDefinition, context: TryItTabContext): TryItEntry | undefined {
   const plan = feature.plan(context)
   if (plan === undefined) return undefined
   if ('start' in plan) return { description: feature.description, start: plan.start }
@@ -26,7 +26,11 @@ export function planTryItEntry(feature: TryItFeature, context: TryItContext): Tr
   }
 }
 
-function startInExample(feature: TryItFeature, context: TryItContext, { lab, name, step }: TryItExample): void {
+function startInExample(
+  feature: TryItEntryDefinition,
+  context: TryItTabContext,
+  { lab, name, step }: TryItExampleScenario,
+): void {
   const unsubscribe = useSession.subscribe(({ opened }) => {
     if (opened === undefined || opened.tree === context.opened.tree || opened.isRecording) return
     unsubscribe()
@@ -37,5 +41,5 @@ function startInExample(feature: TryItFeature, context: TryItContext, { lab, nam
       if (plan !== undefined && 'start' in plan) plan.start()
     })
   })
-  openPath(`/${lab}/${name}${step === undefined ? '' : `/${step}`}`)
+  navigateToPath(`/${lab}/${name}${step === undefined ? '' : `/${step}`}`)
 }

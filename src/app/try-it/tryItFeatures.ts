@@ -1,29 +1,29 @@
 import { CircleX, Columns2, Flag, MailX } from 'lucide-react'
 import { findTopic } from '../../labs/topics.ts'
 import {
-  findFromCursor,
+  findInFramesFromCurrentStep,
   suggestMessageToDrop,
   suggestNodesToCrash,
   suggestStepForFault,
 } from '../../scene/startingPoints.ts'
-import { openComparePage } from '../../store/compareSide.ts'
-import { requestMenu } from '../../store/menuRequest.ts'
+import { openComparisonPage } from '../../store/compareSide.ts'
+import { sendRequestToOpenMenu } from '../../store/menuRequest.ts'
 import { usePlayer } from '../../store/player/player.ts'
-import { builtInNameOf } from '../../store/session/openRun.ts'
-import type { TryItContext, TryItFeature, TryItPlan } from '../../ui/tryIt.ts'
+import { builtInScenarioNameOf } from '../../store/session/openRun.ts'
+import type { TryItActionOrObstacle, TryItEntryDefinition, TryItTabContext } from '../../ui/tryIt.ts'
 import { FEATURES } from '../features.ts'
-import { openPath } from '../routing/openPath.ts'
+import { navigateToPath } from '../routing/openPath.ts'
 
 const seek = (step: number) => usePlayer.getState().seek(step)
 
-function planDrop({ opened: { recording, cursor }, views }: TryItContext): TryItPlan {
+function planDrop({ opened: { recording, cursor }, views }: TryItTabContext): TryItActionOrObstacle {
   if (views.tryIt?.hasNoNetwork) return undefined
-  const point = findFromCursor(recording, cursor, suggestMessageToDrop)
+  const point = findInFramesFromCurrentStep(recording, cursor, suggestMessageToDrop)
   if (point === undefined) return { obstacle: 'No node sends a message in this run.' }
   return {
     start() {
       seek(point.step)
-      requestMenu({
+      sendRequestToOpenMenu({
         message: point.found,
         instruction:
           'Choose “Drop” or “Delay”, then step forward to see the effect. You can also click any other message.',
@@ -32,7 +32,7 @@ function planDrop({ opened: { recording, cursor }, views }: TryItContext): TryIt
   }
 }
 
-function planCrash({ opened: { recording, cursor }, views }: TryItContext): TryItPlan {
+function planCrash({ opened: { recording, cursor }, views }: TryItTabContext): TryItActionOrObstacle {
   const step = suggestStepForFault(recording, cursor)
   const nodes = suggestNodesToCrash(recording, step)
   if (nodes.length === 0) return { obstacle: 'No node is running at this step.' }
@@ -40,7 +40,7 @@ function planCrash({ opened: { recording, cursor }, views }: TryItContext): TryI
     start() {
       seek(step)
       const label = views.tryIt?.crashLabel ?? 'Crash'
-      requestMenu({
+      sendRequestToOpenMenu({
         nodes,
         instruction: `Choose “${label}”, then step forward to see the effect. For another node, click that node twice.`,
       })
@@ -48,15 +48,15 @@ function planCrash({ opened: { recording, cursor }, views }: TryItContext): TryI
   }
 }
 
-function planChallenge({ opened, scenarios }: TryItContext): TryItPlan {
+function planChallenge({ opened, scenarios }: TryItTabContext): TryItActionOrObstacle {
   const { lab } = opened.scenario
   const challenges = scenarios.filter(({ name }) => name.startsWith(`${lab}-challenge-`))
-  const topic = findTopic(lab, builtInNameOf(opened))
+  const topic = findTopic(lab, builtInScenarioNameOf(opened))
   const challenge = challenges.find(({ name }) => findTopic(lab, name) === topic) ?? challenges[0]
-  return challenge && { start: () => openPath(`/${lab}/${challenge.name}`) }
+  return challenge && { start: () => navigateToPath(`/${lab}/${challenge.name}`) }
 }
 
-export const TRY_IT_FEATURES: readonly TryItFeature[] = [
+export const TRY_IT_FEATURES: readonly TryItEntryDefinition[] = [
   {
     id: 'drop',
     title: 'Drop or delay a message',
@@ -77,7 +77,7 @@ export const TRY_IT_FEATURES: readonly TryItFeature[] = [
     title: 'Compare two runs',
     description: 'See side by side where two runs diverge.',
     Icon: Columns2,
-    plan: ({ opened }) => ({ start: () => openComparePage(opened.scenario.lab) }),
+    plan: ({ opened }) => ({ start: () => openComparisonPage(opened.scenario.lab) }),
   },
   {
     id: 'challenge',

@@ -4,12 +4,18 @@ import { produceNextState } from '../record/draft.ts'
 import type { Recording } from '../record/recording.ts'
 import { type HandlerInvocation, rerunHandler } from '../record/rerunExplainer.ts'
 import { isRoutineStep, type MessageRecord, type Step, stateChangesOf } from '../record/step.ts'
-import { revertChange, type StatePath, takeWrittenPaths, trackReads, valueAtStatePath } from './readTracking.ts'
+import {
+  createReadTrackingCopy,
+  removeOverwrittenReads,
+  revertChange,
+  type StatePath,
+  valueAtStatePath,
+} from './readTracking.ts'
 
 type AnyStep = Step<unknown>
 
 /** An earlier step whose write to the node's state changed the outcome of the step that is being explained. */
-export interface CausalWrite {
+export interface OutcomeChangingWrite {
   readonly step: AnyStep
   readonly paths: readonly StatePath[]
   /** The node state from which the handler read `paths`. */
@@ -22,7 +28,7 @@ export interface CausalWrite {
 }
 
 /** A message that had not reached a node before a step, with the notes that the step would have produced if it had. */
-export interface MissedMessage {
+export interface NotYetReceivedMessage {
   readonly record: MessageRecord
   readonly otherwise: readonly StepNote[]
 }
@@ -72,7 +78,7 @@ export class CauseAnalyzer {
    * Returns the earlier writes that affected the step, latest first. If the step receives a reply from a routine step
    * (such as a memory read in the threads lab), the writes that affected that reply are included.
    */
-  writers(step: AnyStep): CausalWrite[] {
+  writers(step: AnyStep): OutcomeChangingWrite[] {
     const sender = step.kind === 'message' ? this.#recording.step(step.causedBy ?? 0) : undefined
     const isAnswer = sender?.kind === 'message' && isRoutineStep(sender)
     const remoteWrites = isAnswer ? this.#writers(sender, 'sent') : []
@@ -90,15 +96,15 @@ export class CauseAnalyzer {
     return replyStep ?? this.trigger(routine)
   }
 
-  #writers(step: AnyStep, by: 'notes' | 'sent'): CausalWrite[] {
+  #writers(step: AnyStep, by: 'notes' | 'sent'): OutcomeChangingWrite[] {
     const actual = this.#rerun(step, step.before)
     if (actual === undefined) return []
-    const writers: CausalWrite[] = []
+    const writers: OutcomeChangingWrite[] = []
     let tried = 0
     for (let index = step.index - 1; index > 0 && tried < MAX_CANDIDATES; index--) {
       const earlier = this.#recording.step(index) as AnyStep
       if (earlier.node !== step.node) continue
-      const paths = takeWrittenPaths(actual.reads, earlier.before, earlier.after)
+      const paths = removeOverwrittenReads(actual.reads, earlier.before, earlier.after)
       if (paths.length === 0) continue
       const visibleStep = isRoutineStep(earlier) ? this.#visibleStepFor(earlier, step.index) : earlier
       if (visibleStep === undefined) continue
@@ -123,7 +129,7 @@ export class CauseAnalyzer {
    * Returns the lost or late messages that would have changed the step. Late messages of the same request are ignored,
    * because it is normal for replies to one request to overtake each other.
    */
-  missed(step: AnyStep): MissedMessage[] {
+  missed(step: AnyStep): NotYetReceivedMessage[] {
     const actual = this.#rerun(step, step.before)
     if (actual === undefined) return []
     const rootStep = this.#origin(step.index)
@@ -190,7 +196,7 @@ export class CauseAnalyzer {
    */
   #rerun(event: HandlerInvocation, state: unknown) {
     if (state === undefined) return undefined
-    const { copy, reads } = trackReads(state)
+    const { copy, reads } = createReadTrackingCopy(state)
     try {
       const sent: unknown[] = []
       const notes = rerunHandler(this.#behavior, event, copy, (...message) => void sent.push(message))

@@ -7,8 +7,8 @@ export type StatePath = readonly string[]
  * The parts of a value that a handler has read. `parts` holds the fields by name; `listed` is true if the handler
  * enumerated the keys.
  */
-export interface TrackedReads {
-  readonly parts: Map<string, TrackedReads>
+export interface TrackedFieldReads {
+  readonly parts: Map<string, TrackedFieldReads>
   listed: boolean
 }
 
@@ -27,15 +27,15 @@ export const valueAtStatePath = (state: unknown, path: StatePath): unknown =>
 /** A handler might loop forever on an artificial state, so it is stopped after this many reads. */
 const MAX_READS = 300_000
 
-const nothingRead = (): TrackedReads => ({ parts: new Map(), listed: false })
+const nothingRead = (): TrackedFieldReads => ({ parts: new Map(), listed: false })
 
 /**
  * Returns a copy of the state that records every field that is read before it is written. The original state is not
  * modified.
  */
-export function trackReads(state: unknown): { readonly copy: unknown; readonly reads: TrackedReads } {
+export function createReadTrackingCopy(state: unknown): { readonly copy: unknown; readonly reads: TrackedFieldReads } {
   let readsLeft = MAX_READS
-  const watch = (value: unknown, reads: TrackedReads): unknown => {
+  const watch = (value: unknown, reads: TrackedFieldReads): unknown => {
     if (!isArrayOrPlainObject(value)) return value
     const accessed = new Set<string | symbol>()
     const recordAccess = (copy: Compound, name: string | symbol) => {
@@ -71,8 +71,8 @@ export function trackReads(state: unknown): { readonly copy: unknown; readonly r
  * Returns the paths in `reads` that changed between `before` and `after`. Removes them from `reads`, because this
  * change overwrote any earlier write to them.
  */
-export function takeWrittenPaths(
-  reads: TrackedReads,
+export function removeOverwrittenReads(
+  reads: TrackedFieldReads,
   before: unknown,
   after: unknown,
   path: StatePath = [],
@@ -82,7 +82,7 @@ export function takeWrittenPaths(
   const written: StatePath[] = []
   for (const [name, part] of reads.parts) {
     if (before[name] === after[name]) continue
-    written.push(...takeWrittenPaths(part, before[name], after[name], [...path, name]))
+    written.push(...removeOverwrittenReads(part, before[name], after[name], [...path, name]))
     if (!isArrayOrPlainObject(before[name]) || !isArrayOrPlainObject(after[name])) reads.parts.delete(name)
   }
   if (reads.listed && !isSameData(Object.keys(before), Object.keys(after))) {

@@ -12,7 +12,7 @@ interface ActionSequence {
 const ENVIRONMENT_ACTIONS = ['crash', 'fail', 'recover', 'partition', 'heal', 'advance']
 
 /** The actions available to the model checker: each scripted action once, and each `may` action any number of times. */
-export class CheckerScript {
+export class ModelCheckerActions {
   readonly parts: readonly ActionSequence[]
   readonly may: readonly ScenarioAction[]
   /** Every node that exists or that an action may create. */

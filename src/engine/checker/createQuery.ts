@@ -1,6 +1,6 @@
 import type { Protocol } from '../run/protocol.ts'
 import { ScenarioRun } from '../run/run.ts'
-import { actionsUpTo, type Scenario } from '../scenario/scenario.ts'
+import { actionsBeforeStep, type Scenario } from '../scenario/scenario.ts'
 import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckSpec } from './modelCheckSpec.ts'
 import type { ModelCheckQuery } from './stateSpace.ts'
 
@@ -14,7 +14,7 @@ export type ModelCheckOptions = Pick<
  * Returns the unscripted actions that may happen, and whether operations run one at a time. If the scenario has a `may`
  * field, even an empty one, that field replaces the protocol's defaults.
  */
-export function defaultSearchSettings<S, M, T, C>(
+export function defaultModelCheckSettings<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
   scenario: Scenario,
   property: string | undefined,
@@ -35,21 +35,25 @@ export function createModelCheckQuery<S, M, T, C>(
   step: number,
   options: ModelCheckOptions,
 ): ModelCheckQuery<S, M, T, C> {
-  const { may, first, settles: settlesByDefault = false } = defaultSearchSettings(protocol, scenario, options.property)
+  const {
+    may,
+    first,
+    settles: settlesByDefault = false,
+  } = defaultModelCheckSettings(protocol, scenario, options.property)
   // If messages may be lost or duplicated, each message must be a separate transition.
   const { losses = 0, duplicates = 0 } = options.bounds ?? {}
   const settles = settlesByDefault && losses + duplicates === 0
   const fullScenario = { ...scenario, ...(may && { may }) }
   const run = new ScenarioRun(
     protocol,
-    first ? { ...fullScenario, actions: actionsUpTo(fullScenario, step) } : fullScenario,
+    first ? { ...fullScenario, actions: actionsBeforeStep(fullScenario, step) } : fullScenario,
   )
   run.toEnd(step)
   if (first === undefined) return { protocol, scenario: fullScenario, run, settles, ...options }
   // Finish the pending user actions first, because they could restart the timers.
   while (run.stepUserAction());
   const stop = { ...first, at_step: run.kernel.steps }
-  const before = actionsUpTo(fullScenario, Math.min(step, stop.at_step))
+  const before = actionsBeforeStep(fullScenario, Math.min(step, stop.at_step))
   run.add(stop, before.length)
   while (run.stepUserAction() || run.kernel.step());
   return {

@@ -1,7 +1,7 @@
-import { formatGroupedCount } from '../text/plural.ts'
-import type { ModelCheckResult, SearchLimit } from './modelChecker.ts'
+import { formatCountWithSeparators } from '../text/plural.ts'
+import type { ModelCheckLimitKind, ModelCheckResult } from './modelChecker.ts'
 
-const LIMIT_REASONS: Readonly<Record<SearchLimit, string>> = {
+const LIMIT_REASONS: Readonly<Record<ModelCheckLimitKind, string>> = {
   states: 'the search reached its state limit',
   depth: 'the search reached its depth limit',
   memory: 'the search reached its memory limit',
@@ -10,16 +10,16 @@ const LIMIT_REASONS: Readonly<Record<SearchLimit, string>> = {
 }
 
 /** Describes the result of a search that found no violation. The text claims no more than the search has checked. */
-export function formatNoViolation(explored: ModelCheckResult): string {
+export function formatNoViolationMessage(explored: ModelCheckResult): string {
   const { outcome, states, limit, temporarilyFalse, waitsForTimers } = explored
   if (outcome !== 'holds') {
     const reason = limit === undefined ? 'the search is not finished' : LIMIT_REASONS[limit]
     const finding = temporarilyFalse
       ? 'The invariant can become false, and it is not known whether it always becomes true again'
       : 'The result is unknown'
-    return `${finding}: ${reason} (${formatGroupedCount(states, 'state')} checked).`
+    return `${finding}: ${reason} (${formatCountWithSeparators(states, 'state')} checked).`
   }
-  const reachable = formatGroupedCount(states, 'reachable state')
+  const reachable = formatCountWithSeparators(states, 'reachable state')
   if (temporarilyFalse) return `The invariant can be temporarily false, but it cannot stay false (${reachable}).`
   return `No violation in the ${reachable}.${waitsForTimers ? ' The search limits the number of timeouts, so some runs were not checked.' : ''}`
 }

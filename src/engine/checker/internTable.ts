@@ -1,10 +1,10 @@
-import { canonicalText } from '../text/canonical.ts'
+import { toCanonicalJson } from '../text/canonical.ts'
 import { ESTIMATED_HEAP_BYTES, type MemoryBudget } from './memoryBudget.ts'
 
 /**
  * Assigns small integer ids to values. Equal values get the same id, so a state can be stored as an array of integers.
  */
-export class InternTable<V> {
+export class ValueInterningTable<V> {
   readonly values: V[] = []
   readonly #numbers = new Map<string, number>()
   readonly #memory: MemoryBudget | undefined
@@ -17,7 +17,7 @@ export class InternTable<V> {
    * Returns the id of a value, and adds the value if it is new.
    * @param text The key for comparing values. Pass it if only part of the value matters.
    */
-  numberOf(value: V, text: string = canonicalText(value)): number {
+  numberOf(value: V, text: string = toCanonicalJson(value)): number {
     const known = this.#numbers.get(text)
     if (known !== undefined) return known
     this.#memory?.allocate(ESTIMATED_HEAP_BYTES.interned(text.length))

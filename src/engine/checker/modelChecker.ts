@@ -1,21 +1,21 @@
 import type { Address } from '../kernel/role.ts'
-import type { CheckerScript } from './checkerScript.ts'
+import type { ModelCheckerActions } from './checkerScript.ts'
 import { LivenessGraph } from './livenessGraph.ts'
 import { ESTIMATED_HEAP_BYTES, MemoryBudget, MemoryLimitError } from './memoryBudget.ts'
 import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from './modelCheckSpec.ts'
 import { createStateSpace, type ModelCheckQuery } from './stateSpace.ts'
 import {
-  budgetUsed,
   decodeTransition,
   encodeTransition,
   FIRST_SCRIPT_SLOT,
+  getUsedFaultBudget,
   HISTORY_SLOT,
-  MAX_BUDGET_COUNT,
+  MAX_FAULT_BUDGET,
   type StateVector,
   type TransitionKind,
 } from './stateVector.ts'
 import type { StateVectorCodec } from './stateVectorCodec.ts'
-import type { SuccessorGenerator, SuccessorState, TraceTransition } from './successorGenerator.ts'
+import type { ModelCheckTransition, SuccessorState, SuccessorStateGenerator } from './successorGenerator.ts'
 import type { SymmetryReducer } from './symmetryReducer.ts'
 import { VerdictCache } from './verdictCache.ts'
 import { VisitedStateSet } from './visitedStates.ts'
@@ -27,7 +27,7 @@ const SPENT_ON = { losses: 'drop', duplicates: 'duplicate', crashes: 'crash', ro
  * Why a search has no verdict. `settling`: an operation never finished. `timers`: a liveness property depends on timers
  * that the bounds do not let fire.
  */
-export type SearchLimit = 'states' | 'depth' | 'memory' | 'settling' | 'timers'
+export type ModelCheckLimitKind = 'states' | 'depth' | 'memory' | 'settling' | 'timers'
 
 /** The result of a search so far. */
 export interface ModelCheckResult {
@@ -46,7 +46,7 @@ export interface ModelCheckResult {
    * events.
    */
   readonly waitsForTimers?: true
-  readonly limit?: SearchLimit
+  readonly limit?: ModelCheckLimitKind
   /** A liveness property is false in some state, but the search has found no state in which it stays false. */
   readonly temporarilyFalse?: true
 }
@@ -64,7 +64,7 @@ interface Expansion {
 
 /** A sequence of transitions that starts at the initial state of a search. */
 export interface ModelCheckTrace<M, T> {
-  readonly transitions: readonly TraceTransition<M, T>[]
+  readonly transitions: readonly ModelCheckTransition<M, T>[]
   /** The outcomes of `choose`, in call order. */
   readonly choices: readonly number[]
   /** The addresses of all nodes in the search. Operation ids are derived from the indices in this list. */
@@ -84,9 +84,9 @@ export class ModelChecker<S, M, T, C> {
   readonly #query: ModelCheckQuery<S, M, T, C>
   #bounds: ModelCheckBounds
   readonly #memory: MemoryBudget
-  readonly #script: CheckerScript
+  readonly #script: ModelCheckerActions
   readonly #stateCodec: StateVectorCodec<S, M, T, C>
-  readonly #successors: SuccessorGenerator<S, M, T, C>
+  readonly #successors: SuccessorStateGenerator<S, M, T, C>
   readonly #symmetry: SymmetryReducer<S, M, T, C>
   readonly #seen = new VisitedStateSet()
   /** The breadth-first queue, indexed like `#seen`. An entry is cleared when its state is expanded. */
@@ -196,7 +196,7 @@ export class ModelChecker<S, M, T, C> {
 
   /** Returns the shortest trace to a state that violates the property. */
   counterexampleTrace(): ModelCheckTrace<M, T> {
-    const transitions: TraceTransition<M, T>[] = []
+    const transitions: ModelCheckTransition<M, T>[] = []
     const choices: number[] = []
     let row = this.#stateCodec.start
     for (const event of this.#violation === undefined ? [] : this.#seen.pathTo(this.#violation.place)) {
@@ -209,7 +209,7 @@ export class ModelChecker<S, M, T, C> {
     return { transitions, choices, addresses: this.#script.addresses }
   }
 
-  #result(outcome: ModelCheckResult['outcome'], limit?: SearchLimit): ModelCheckResult {
+  #result(outcome: ModelCheckResult['outcome'], limit?: ModelCheckLimitKind): ModelCheckResult {
     const states = this.#seen.size
     if (this.#violation !== undefined) {
       const { place, property } = this.#violation
@@ -322,7 +322,7 @@ export class ModelChecker<S, M, T, C> {
 
   /** Whether the bound allows one more transition of its kind. */
   #hasBudget(row: StateVector, bound: keyof typeof SPENT_ON): boolean {
-    return budgetUsed(row, SPENT_ON[bound]) < Math.min(this.#bounds[bound], MAX_BUDGET_COUNT)
+    return getUsedFaultBudget(row, SPENT_ON[bound]) < Math.min(this.#bounds[bound], MAX_FAULT_BUDGET)
   }
 
   #isAllAnswered(row: StateVector): boolean {

@@ -1,13 +1,13 @@
 import type { Address, Behavior, HandlerContext, OperationId, Role, TimerId } from '../kernel/role.ts'
 import type { NodeStatus } from '../kernel/world.ts'
 import { produceNextState } from '../record/draft.ts'
-import { canonicalText } from '../text/canonical.ts'
-import { InternTable } from './internTable.ts'
+import { toCanonicalJson } from '../text/canonical.ts'
+import { ValueInterningTable } from './internTable.ts'
 import { ESTIMATED_HEAP_BYTES, type MemoryBudget } from './memoryBudget.ts'
 import type { ModelCheckSpec } from './modelCheckSpec.ts'
 
 /** A message in flight. */
-export interface MessageInput<M> {
+export interface MessageHandlerInput<M> {
   readonly kind: 'message'
   /** The index of the sending node. `to` is the index of the receiving node. */
   readonly from: number
@@ -16,7 +16,7 @@ export interface MessageInput<M> {
 }
 
 /** A pending timer. */
-export interface TimerInput<T> {
+export interface TimerHandlerInput<T> {
   readonly kind: 'timer'
   readonly to: number
   readonly timer: T
@@ -27,8 +27,8 @@ export interface TimerInput<T> {
 
 /** An event that a node's handler receives. */
 export type HandlerInput<M, T, C> =
-  | MessageInput<M>
-  | TimerInput<T>
+  | MessageHandlerInput<M>
+  | TimerHandlerInput<T>
   | { readonly kind: 'command'; readonly to: number; readonly command: C }
   | { readonly kind: 'recover'; readonly to: number }
 
@@ -69,16 +69,17 @@ const OPERATION_IDS_PER_NODE = 2 ** 20
  * Returns the id of the `count`th operation that a node starts during a search. The id does not depend on events at
  * other nodes.
  */
-export const checkerOperationId = (index: number, count: number): OperationId =>
+export const modelCheckerOperationId = (index: number, count: number): OperationId =>
   FIRST_OPERATION_ID + index * OPERATION_IDS_PER_NODE + count
 
-export const isCheckerOperationId = (value: unknown): boolean => typeof value === 'number' && value > FIRST_OPERATION_ID
+export const isModelCheckerOperationId = (value: unknown): boolean =>
+  typeof value === 'number' && value > FIRST_OPERATION_ID
 
 /**
  * If a random choice has more outcomes than this, only the first is tried. Such choices are delays, and the model
  * checker does not model time.
  */
-export const MAX_CHOICE_OUTCOMES = 12
+export const MAX_RANDOM_CHOICE_OUTCOMES = 12
 const MAX_DISTINCT_INPUTS = 2 ** 23
 
 /**
@@ -86,8 +87,8 @@ const MAX_DISTINCT_INPUTS = 2 ** 23
  * it runs once for each such pair, and the result is reused in every global state.
  */
 export class NodeTransitionCache<S, M, T, C> {
-  readonly snapshots: InternTable<NodeSnapshot<S>>
-  readonly inputs: InternTable<HandlerInput<M, T, C>>
+  readonly snapshots: ValueInterningTable<NodeSnapshot<S>>
+  readonly inputs: ValueInterningTable<HandlerInput<M, T, C>>
   readonly memory: MemoryBudget
   readonly addresses: readonly Address[]
   readonly #nodeIndices: ReadonlyMap<Address, number>
@@ -102,8 +103,8 @@ export class NodeTransitionCache<S, M, T, C> {
     spec: ModelCheckSpec<S, M, T>,
     memory: MemoryBudget,
   ) {
-    this.snapshots = new InternTable(memory)
-    this.inputs = new InternTable(memory)
+    this.snapshots = new ValueInterningTable(memory)
+    this.inputs = new ValueInterningTable(memory)
     this.memory = memory
     this.#behavior = behavior
     this.addresses = addresses
@@ -124,7 +125,7 @@ export class NodeTransitionCache<S, M, T, C> {
   }
 
   #neverFires(timer: number): boolean {
-    const input = this.inputs.get(timer) as TimerInput<T>
+    const input = this.inputs.get(timer) as TimerHandlerInput<T>
     return this.#spec.classifyTimer?.(input.timer) === 'never'
   }
 
@@ -154,7 +155,7 @@ export class NodeTransitionCache<S, M, T, C> {
       const tried = this.#run(snapshot, input, number, choices)
       if (tried === undefined) return []
       const { step, counts } = tried
-      const text = canonicalText([step.snapshot, step.sent, step.effects])
+      const text = toCanonicalJson([step.snapshot, step.sent, step.effects])
       if (!steps.has(text)) steps.set(text, { ...step, number: this.#count++ })
       choices = nextChoices(step.choices, counts)
     }
@@ -200,13 +201,13 @@ export class NodeTransitionCache<S, M, T, C> {
       choose: (count) => {
         const choice = given[choices.length] ?? 0
         choices.push(choice)
-        counts.push(count > MAX_CHOICE_OUTCOMES ? 1 : count)
+        counts.push(count > MAX_RANDOM_CHOICE_OUTCOMES ? 1 : count)
         return choice
       },
       begin: (description) => {
-        if (ignoresOperations) return checkerOperationId(to, 0)
+        if (ignoresOperations) return modelCheckerOperationId(to, 0)
         begun++
-        const operation = checkerOperationId(to, begun)
+        const operation = modelCheckerOperationId(to, begun)
         effects.push({ do: 'begin', operation, description })
         return operation
       },

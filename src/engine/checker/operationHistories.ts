@@ -1,7 +1,7 @@
 import type { Address, OperationId } from '../kernel/role.ts'
 import type { UserOperation } from '../kernel/world.ts'
-import { canonicalText } from '../text/canonical.ts'
-import { InternTable } from './internTable.ts'
+import { toCanonicalJson } from '../text/canonical.ts'
+import { ValueInterningTable } from './internTable.ts'
 import type { MemoryBudget } from './memoryBudget.ts'
 import type { OperationEffect } from './nodeTransitions.ts'
 
@@ -25,7 +25,7 @@ export interface OperationHistorySnapshot {
  * the same operations returned before others started, because a client can observe nothing else.
  */
 export class OperationHistoryTable {
-  readonly #known: InternTable<OperationHistorySnapshot>
+  readonly #known: ValueInterningTable<OperationHistorySnapshot>
   readonly start: number
 
   readonly #relevantResult: (operation: UserOperation) => unknown
@@ -36,7 +36,7 @@ export class OperationHistoryTable {
     memory: MemoryBudget,
     relevantResult: (operation: UserOperation) => unknown = ({ result, judgement }) => [result, judgement],
   ) {
-    this.#known = new InternTable(memory)
+    this.#known = new ValueInterningTable(memory)
     this.#relevantResult = relevantResult
     this.start = this.numberOf(operations.map((operation) => ({ name: operation.id, after: [], operation })))
   }
@@ -97,7 +97,7 @@ export class OperationHistoryTable {
   }
 
   numberOf(entries: readonly Entry[]): number {
-    const text = canonicalText(
+    const text = toCanonicalJson(
       entries
         .map(({ name, after, operation }) => [
           name,

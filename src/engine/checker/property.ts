@@ -1,7 +1,7 @@
 import type { Milestone } from '../kernel/milestone.ts'
 import type { StepEvent } from '../kernel/observer.ts'
 import type { Address } from '../kernel/role.ts'
-import type { LiveWorld, World } from '../kernel/world.ts'
+import type { RunningWorld, World } from '../kernel/world.ts'
 
 /** The result of checking a property in one state. */
 export interface PropertyVerdict {
@@ -22,7 +22,7 @@ export const VERDICT_HOLDS: PropertyVerdict = { holds: true }
 export const undecidedVerdict = (why: string): PropertyVerdict => ({ holds: false, outside: why, isUndecided: true })
 
 /** Returns the verdict for a statement about all keys, reads or nodes when there are none. */
-export const vacuousVerdict = (why: string): PropertyVerdict => ({ ...undecidedVerdict(why), isVacuous: true })
+export const nothingToCheckVerdict = (why: string): PropertyVerdict => ({ ...undecidedVerdict(why), isVacuous: true })
 
 export const VERDICT_UNDECIDED: PropertyVerdict = undecidedVerdict('undecided')
 
@@ -43,7 +43,7 @@ export function outcomeOfVerdict({ holds, isUndecided }: PropertyVerdict): Prope
 }
 
 /** Returns a verdict that holds if the list of offending nodes or keys is empty. */
-export function holdsUnless(where: readonly Address[]): PropertyVerdict {
+export function verdictFromOffenders(where: readonly Address[]): PropertyVerdict {
   return where.length === 0 ? VERDICT_HOLDS : { holds: false, where }
 }
 
@@ -108,7 +108,7 @@ export interface PropertySuite<S> {
   /** Returns the verdict of one property without evaluating the others. */
   checkProperty(world: World<S>, name: string): PropertyVerdict
   /** Creates a checker that follows a run step by step, for systems so large that checking the whole state is slow. */
-  createIncrementalChecker?(world: LiveWorld<S>): IncrementalChecker
+  createIncrementalChecker?(world: RunningWorld<S>): IncrementalChecker
 }
 
 /**
@@ -127,7 +127,7 @@ export interface IncrementalChecker {
 export function createPropertySuite<S, V>(
   survey: (world: World<S>) => V,
   properties: readonly (Property & { readonly check: (survey: V) => PropertyVerdict })[],
-  createIncrementalChecker?: (world: LiveWorld<S>) => IncrementalChecker,
+  createIncrementalChecker?: (world: RunningWorld<S>) => IncrementalChecker,
 ): PropertySuite<S> {
   return {
     properties,

@@ -1,9 +1,9 @@
-import { formatGroupedCount } from '../text/plural.ts'
+import { formatCountWithSeparators } from '../text/plural.ts'
 import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from './modelCheckSpec.ts'
 import type { ModelCheckQuery } from './stateSpace.ts'
 
 /** The bounds of a search, which are reported with every result. */
-export interface ReportedSearchBounds {
+export interface ReportedModelCheckBounds {
   /** The general bounds and the protocol's own bounds, such as `terms`. */
   readonly values: ModelCheckBounds & Readonly<Record<string, number>>
   /**
@@ -15,9 +15,9 @@ export interface ReportedSearchBounds {
 
 const CRASH_VERBS = ['crash', 'fail']
 
-export function describeSearchBounds<S, M, T, C>(
+export function describeModelCheckBounds<S, M, T, C>(
   query: Omit<ModelCheckQuery<S, M, T, C>, 'run'>,
-): ReportedSearchBounds {
+): ReportedModelCheckBounds {
   const { protocol, scenario, property, settles, areTimersStopped } = query
   const bounds = { ...DEFAULT_MODEL_CHECK_BOUNDS, ...query.bounds }
   const {
@@ -27,7 +27,7 @@ export function describeSearchBounds<S, M, T, C>(
   } = protocol.checking?.modelCheckSpec?.(scenario, property, bounds) ?? {}
   const { crashes, losses, duplicates, rounds } = bounds
   const atMost = (count: number, one: string, many = `${one}s`) =>
-    count === 0 ? `no ${many}` : `at most ${formatGroupedCount(count, one, many)}`
+    count === 0 ? `no ${many}` : `at most ${formatCountWithSeparators(count, one, many)}`
   const canCrashFreely = scenario.may?.some((action) => CRASH_VERBS.includes(action.do))
   const extra = scenario.actions.some((action) => CRASH_VERBS.includes(action.do)) ? 'extra ' : ''
   const parts = [

@@ -1,20 +1,20 @@
 import { isSameData } from '../record/difference.ts'
 import { type Scenario, type ScenarioAction, toScenarioDocument } from '../scenario/scenario.ts'
-import { formatGroupedCount } from '../text/plural.ts'
-import { formatNoViolation } from './formatResult.ts'
+import { formatCountWithSeparators } from '../text/plural.ts'
+import { formatNoViolationMessage } from './formatResult.ts'
 import { MemoryLimitError } from './memoryBudget.ts'
 import { ModelChecker, type ModelCheckResult } from './modelChecker.ts'
 import { DEFAULT_MODEL_CHECK_BOUNDS } from './modelCheckSpec.ts'
-import { MAX_CHOICE_OUTCOMES } from './nodeTransitions.ts'
-import { describeSearchBounds, type ReportedSearchBounds } from './reportedBounds.ts'
+import { MAX_RANDOM_CHOICE_OUTCOMES } from './nodeTransitions.ts'
+import { describeModelCheckBounds, type ReportedModelCheckBounds } from './reportedBounds.ts'
 import type { ModelCheckQuery } from './stateSpace.ts'
-import { traceToScenario } from './traceToScenario.ts'
+import { convertTraceToScenario } from './traceToScenario.ts'
 
 /** The result of a model check, as the `check` command prints it. */
 export interface ModelCheckReport extends ModelCheckResult {
   /** The outcome and the bounds within which it is valid, in one line. */
   readonly summary: string
-  readonly bounds: ReportedSearchBounds['values']
+  readonly bounds: ReportedModelCheckBounds['values']
   /** Describes which runs the search covers and which it omits, one sentence per rule. */
   readonly rules: readonly string[]
   /** A scenario that reproduces the violation event by event, or null if no violation was found. */
@@ -31,17 +31,17 @@ export function runModelCheck<S, M, T, C>(
 ): ModelCheckReport {
   const { explored, counterexample = null } = search(query, onProgress)
   const { outcome, ...details } = explored
-  const bounds = describeSearchBounds(query)
+  const bounds = describeModelCheckBounds(query)
   const finding =
     outcome === 'violated'
-      ? `${explored.property} is violated after ${formatGroupedCount(explored.depth, 'transition')}.`
-      : formatNoViolation(explored)
+      ? `${explored.property} is violated after ${formatCountWithSeparators(explored.depth, 'transition')}.`
+      : formatNoViolationMessage(explored)
   return {
     outcome,
     summary: `${finding} ${bounds.text}`,
     bounds: bounds.values,
     ...details,
-    rules: describeSearchRules(query),
+    rules: describeModelCheckAssumptions(query),
     counterexample,
   }
 }
@@ -76,7 +76,11 @@ function buildCounterexample<S, M, T, C>(
   checker: ModelChecker<S, M, T, C>,
   { property }: ModelCheckResult,
 ): Scenario {
-  const { may: _may, beats: _beats, ...scenario } = traceToScenario(query, checker.counterexampleTrace()).scenario
+  const {
+    may: _may,
+    beats: _beats,
+    ...scenario
+  } = convertTraceToScenario(query, checker.counterexampleTrace()).scenario
   const found = query.protocol.suite.properties.find(({ name }) => name === property)
   return {
     ...scenario,
@@ -87,7 +91,7 @@ function buildCounterexample<S, M, T, C>(
 }
 
 /** Returns sentences that describe which runs a search covers and which it omits. */
-export function describeSearchRules<S, M, T, C>({
+export function describeModelCheckAssumptions<S, M, T, C>({
   protocol,
   scenario,
   property,
@@ -131,7 +135,7 @@ export function describeSearchRules<S, M, T, C>({
           `Nodes ${symmetricNodes.join(', ')} are interchangeable. Two states count as one if they differ only by swapping these nodes.`,
         ]
       : []),
-    `If a random value, such as a message delay, has more than ${MAX_CHOICE_OUTCOMES} possible outcomes, the search tries only one of them.`,
+    `If a random value, such as a message delay, has more than ${MAX_RANDOM_CHOICE_OUTCOMES} possible outcomes, the search tries only one of them.`,
     ...rules,
   ]
 }

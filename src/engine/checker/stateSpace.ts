@@ -1,12 +1,12 @@
 import type { Protocol } from '../run/protocol.ts'
 import { instructionsForAction, type ScenarioRun } from '../run/run.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import { CheckerScript } from './checkerScript.ts'
+import { ModelCheckerActions } from './checkerScript.ts'
 import { MemoryBudget } from './memoryBudget.ts'
 import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from './modelCheckSpec.ts'
 import { NodeTransitionCache } from './nodeTransitions.ts'
 import { StateVectorCodec } from './stateVectorCodec.ts'
-import { SuccessorGenerator } from './successorGenerator.ts'
+import { SuccessorStateGenerator } from './successorGenerator.ts'
 import { SymmetryReducer } from './symmetryReducer.ts'
 
 /** The input of a model check. */
@@ -29,9 +29,9 @@ export interface ModelCheckQuery<S, M, T, C> {
 
 /** The states that are reachable from a run, with everything that a search needs to traverse them. */
 export interface StateSpace<S, M, T, C> {
-  readonly script: CheckerScript
+  readonly script: ModelCheckerActions
   readonly stateCodec: StateVectorCodec<S, M, T, C>
-  readonly successors: SuccessorGenerator<S, M, T, C>
+  readonly successors: SuccessorStateGenerator<S, M, T, C>
   readonly symmetry: SymmetryReducer<S, M, T, C>
 }
 
@@ -46,7 +46,7 @@ export function createStateSpace<S, M, T, C>(
   // The nodes' startup steps cannot be postponed, so they run before the search.
   while (run.isIntervening) run.step()
   const planned = run.planned.filter((action) => spec.isOrderingOnly?.(action) !== true)
-  const script = new CheckerScript(planned, scenario.may ?? [], kernel.addresses, (action) =>
+  const script = new ModelCheckerActions(planned, scenario.may ?? [], kernel.addresses, (action) =>
     Array.from(instructionsForAction(action, protocol, scenario, kernel), (item) =>
       'node' in item ? [item.node] : [],
     ).flat(),
@@ -56,7 +56,7 @@ export function createStateSpace<S, M, T, C>(
   return {
     script,
     stateCodec,
-    successors: new SuccessorGenerator(protocol, scenario, spec, script, stateCodec, settles),
+    successors: new SuccessorStateGenerator(protocol, scenario, spec, script, stateCodec, settles),
     symmetry: new SymmetryReducer(stateCodec, spec.symmetricNodes ?? []),
   }
 }

@@ -13,16 +13,16 @@ export const [HISTORY_SLOT, BUDGET_SLOT, PARTITION_SLOT, FIRST_SCRIPT_SLOT] = [0
 /** The budget slot holds an 8-bit counter for each bound, at these bit offsets. */
 const BUDGET_BIT_OFFSETS = { drop: 0, duplicate: 8, crash: 16, fire: 24 } as const
 type BudgetKind = keyof typeof BUDGET_BIT_OFFSETS
-export const MAX_BUDGET_COUNT = 255
+export const MAX_FAULT_BUDGET = 255
 
-export const budgetUsed = (vector: StateVector, kind: BudgetKind): number =>
-  ((vector[BUDGET_SLOT] as number) >>> BUDGET_BIT_OFFSETS[kind]) & MAX_BUDGET_COUNT
+export const getUsedFaultBudget = (vector: StateVector, kind: BudgetKind): number =>
+  ((vector[BUDGET_SLOT] as number) >>> BUDGET_BIT_OFFSETS[kind]) & MAX_FAULT_BUDGET
 
-export const consumeBudget = (vector: StateVector, kind: BudgetKind): StateVector =>
+export const consumeFaultBudget = (vector: StateVector, kind: BudgetKind): StateVector =>
   vector.with(BUDGET_SLOT, (vector[BUDGET_SLOT] as number) + 2 ** BUDGET_BIT_OFFSETS[kind])
 
 /** Inserts a number into the sorted part of the vector that begins at `start`. */
-export function insertSortedFrom(vector: number[], number: number, start: number): void {
+export function insertIntoSortedSuffix(vector: number[], number: number, start: number): void {
   let index = vector.length
   for (; index > start && (vector[index - 1] as number) > number; index--) vector[index] = vector[index - 1] as number
   vector[index] = number

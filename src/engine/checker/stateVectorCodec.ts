@@ -4,13 +4,13 @@ import type { Microseconds } from '../kernel/time.ts'
 import type { UserOperation } from '../kernel/world.ts'
 import { type NetworkPartition, partitionSeparates } from '../network/partition.ts'
 import type { ScenarioAction } from '../scenario/scenario.ts'
-import type { CheckerScript } from './checkerScript.ts'
-import { InternTable } from './internTable.ts'
+import type { ModelCheckerActions } from './checkerScript.ts'
+import { ValueInterningTable } from './internTable.ts'
 import type { ModelCheckSpec, TimerCategory } from './modelCheckSpec.ts'
-import type { MessageInput, NodeSnapshot, NodeTransitionCache, TimerInput } from './nodeTransitions.ts'
+import type { MessageHandlerInput, NodeSnapshot, NodeTransitionCache, TimerHandlerInput } from './nodeTransitions.ts'
 import { OperationHistoryTable } from './operationHistories.ts'
 import { FIRST_SCRIPT_SLOT, HISTORY_SLOT, PARTITION_SLOT, type StateVector } from './stateVector.ts'
-import { AccessTrackedWorld } from './trackedWorld.ts'
+import { ReadTrackingWorld } from './trackedWorld.ts'
 
 /** Each action that reads the clock advances it by this amount, so that later puts have later timestamps. */
 const TICK_us = 1000
@@ -22,7 +22,7 @@ const TICK_us = 1000
 export class StateVectorCodec<S, M, T, C> {
   readonly nodeTransitions: NodeTransitionCache<S, M, T, C>
   readonly histories: OperationHistoryTable
-  readonly partitions = new InternTable<NetworkPartition | undefined>()
+  readonly partitions = new ValueInterningTable<NetworkPartition | undefined>()
   /** The actions that read the clock, such as a put. */
   readonly timed = new Set<ScenarioAction>()
   /** The index of the first node in a state vector. `messagesAt` is the index of the first message. */
@@ -32,13 +32,13 @@ export class StateVectorCodec<S, M, T, C> {
   readonly start: StateVector
   readonly #config: unknown
   readonly #start_us: Microseconds
-  readonly #script: CheckerScript
+  readonly #script: ModelCheckerActions
   readonly #spec: ModelCheckSpec<S, M, T>
 
   constructor(
     cells: NodeTransitionCache<S, M, T, C>,
     kernel: Kernel<S, M, T, C>,
-    script: CheckerScript,
+    script: ModelCheckerActions,
     spec: ModelCheckSpec<S, M, T>,
   ) {
     this.nodeTransitions = cells
@@ -87,8 +87,8 @@ export class StateVectorCodec<S, M, T, C> {
     return this.nodeTransitions.snapshots.get(vector[this.nodesAt + nodeIndex] as number)
   }
 
-  message(number: number): MessageInput<M> {
-    return this.nodeTransitions.inputs.get(number) as MessageInput<M>
+  message(number: number): MessageHandlerInput<M> {
+    return this.nodeTransitions.inputs.get(number) as MessageHandlerInput<M>
   }
 
   address(nodeIndex: number): Address {
@@ -109,13 +109,13 @@ export class StateVectorCodec<S, M, T, C> {
   worldOf(
     vector: StateVector,
     operations: readonly UserOperation[] = this.histories.get(vector[HISTORY_SLOT] as number).operations,
-  ): AccessTrackedWorld<S> {
+  ): ReadTrackingWorld<S> {
     const cells = new Map<Address, NodeSnapshot<S>>()
     this.nodeTransitions.addresses.forEach((address, nodeIndex) => {
       const cell = this.node(vector, nodeIndex)
       if (cell.status !== 'absent') cells.set(address, cell)
     })
-    return new AccessTrackedWorld({
+    return new ReadTrackingWorld({
       config: this.#config,
       now_us: this.timeOf(vector),
       networkPartition: this.partitions.get(vector[PARTITION_SLOT] as number),
@@ -147,7 +147,7 @@ export class StateVectorCodec<S, M, T, C> {
   }
 
   timingOf(timer: number): TimerCategory {
-    const input = this.nodeTransitions.inputs.get(timer) as TimerInput<T>
+    const input = this.nodeTransitions.inputs.get(timer) as TimerHandlerInput<T>
     return this.#spec.classifyTimer?.(input.timer) ?? (input.isForeground ? 'timeout' : 'periodic')
   }
 

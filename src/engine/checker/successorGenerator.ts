@@ -3,15 +3,15 @@ import type { Address } from '../kernel/role.ts'
 import type { Protocol } from '../run/protocol.ts'
 import { instructionsForAction } from '../run/run.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
-import type { CheckerScript } from './checkerScript.ts'
+import type { ModelCheckerActions } from './checkerScript.ts'
 import { ESTIMATED_HEAP_BYTES } from './memoryBudget.ts'
 import type { ModelCheckSpec } from './modelCheckSpec.ts'
-import type { NodeTransition, TimerInput } from './nodeTransitions.ts'
+import type { NodeTransition, TimerHandlerInput } from './nodeTransitions.ts'
 import {
-  consumeBudget,
+  consumeFaultBudget,
   FIRST_SCRIPT_SLOT,
   HISTORY_SLOT,
-  insertSortedFrom,
+  insertIntoSortedSuffix,
   PARTITION_SLOT,
   type StateVector,
   type TransitionKind,
@@ -19,7 +19,7 @@ import {
 import type { StateVectorCodec } from './stateVectorCodec.ts'
 
 /** One transition of a model checker trace, in decoded form. */
-export type TraceTransition<M, T> =
+export type ModelCheckTransition<M, T> =
   | {
       readonly do: 'deliver' | 'drop' | 'duplicate'
       readonly from: Address
@@ -44,11 +44,11 @@ const MAX_NODE_TRANSITIONS = 2 ** 24
 const MAX_INPUTS_PER_ACTION = 5_000
 
 /** Computes the successors of a model checker state. */
-export class SuccessorGenerator<S, M, T, C> {
+export class SuccessorStateGenerator<S, M, T, C> {
   readonly #protocol: Protocol<S, M, T, C>
   readonly #scenario: Scenario
   readonly #spec: ModelCheckSpec<S, M, T>
-  readonly #script: CheckerScript
+  readonly #script: ModelCheckerActions
   readonly #stateCodec: StateVectorCodec<S, M, T, C>
   readonly #settles: boolean
   /** Whether an action was abandoned because it did not finish. */
@@ -67,7 +67,7 @@ export class SuccessorGenerator<S, M, T, C> {
     protocol: Protocol<S, M, T, C>,
     scenario: Scenario,
     spec: ModelCheckSpec<S, M, T>,
-    script: CheckerScript,
+    script: ModelCheckerActions,
     stateCodec: StateVectorCodec<S, M, T, C>,
     settles: boolean,
   ) {
@@ -85,7 +85,7 @@ export class SuccessorGenerator<S, M, T, C> {
     kind: TransitionKind,
     target: number,
     { inputs }: SuccessorState,
-  ): readonly TraceTransition<M, T>[] {
+  ): readonly ModelCheckTransition<M, T>[] {
     if (kind !== 'watch') return [this.#describeTransition(vector, kind, target)]
     const isTimer = (input: number) => this.#stateCodec.nodeTransitions.inputs.get(input).kind === 'timer'
     return (inputs ?? []).map((input) => this.#describeTransition(vector, isTimer(input) ? 'fire' : 'deliver', input))
@@ -95,14 +95,14 @@ export class SuccessorGenerator<S, M, T, C> {
     vector: StateVector,
     kind: Exclude<TransitionKind, 'watch'>,
     target: number,
-  ): TraceTransition<M, T> {
+  ): ModelCheckTransition<M, T> {
     switch (kind) {
       case 'act':
       case 'may':
       case 'crash':
         return { do: 'act', action: this.#timed(vector, this.#actionOf(vector, kind, target)) }
       case 'fire': {
-        const { to, timer } = this.#stateCodec.nodeTransitions.inputs.get(target) as TimerInput<T>
+        const { to, timer } = this.#stateCodec.nodeTransitions.inputs.get(target) as TimerHandlerInput<T>
         return { do: 'fire', node: this.#stateCodec.address(to), timer }
       }
       default: {
@@ -138,25 +138,27 @@ export class SuccessorGenerator<S, M, T, C> {
         return this.#applyInput(vector, target, true).flatMap((next) => this.#runUntilSettled(next))
       case 'drop': {
         const without = vector.toSpliced(vector.indexOf(target, messagesAt), 1)
-        return [{ row: consumeBudget(without, 'drop'), choices: [] }]
+        return [{ row: consumeFaultBudget(without, 'drop'), choices: [] }]
       }
       case 'duplicate': {
         const twice = [...vector]
-        insertSortedFrom(twice, target, messagesAt)
-        return [{ row: consumeBudget(twice, 'duplicate'), choices: [] }]
+        insertIntoSortedSuffix(twice, target, messagesAt)
+        return [{ row: consumeFaultBudget(twice, 'duplicate'), choices: [] }]
       }
       case 'fire': {
         const successors = this.#applyInput(vector, target).flatMap((next) => this.#runUntilSettled(next))
         if (this.#stateCodec.timingOf(target) !== 'periodic') return successors
         // A periodic timer that changes nothing does not count against the bound.
         return successors.map((next) =>
-          isSame(next.row, vector) ? next : { ...next, row: consumeBudget(next.row, 'fire') },
+          isSame(next.row, vector) ? next : { ...next, row: consumeFaultBudget(next.row, 'fire') },
         )
       }
       case 'crash': {
         const allows = this.#spec.allows?.(this.#actionOf(vector, kind, target), this.#stateCodec.worldOf(vector))
         const crashed = allows === false ? undefined : this.#crash(vector, target)
-        return crashed === undefined ? [] : this.#runUntilSettled({ row: consumeBudget(crashed, 'crash'), choices: [] })
+        return crashed === undefined
+          ? []
+          : this.#runUntilSettled({ row: consumeFaultBudget(crashed, 'crash'), choices: [] })
       }
       case 'watch':
         return this.#watch(vector)
@@ -283,7 +285,7 @@ export class SuccessorGenerator<S, M, T, C> {
         else if (this.#stateCodec.matters(message, next)) next.push(message)
       }
       for (const message of step.sent)
-        if (this.#stateCodec.matters(message, next)) insertSortedFrom(next, message, messagesAt)
+        if (this.#stateCodec.matters(message, next)) insertIntoSortedSuffix(next, message, messagesAt)
       return { row: next, choices: step.choices }
     })
   }

@@ -4,17 +4,17 @@ import type { Address, OperationId } from '../kernel/role.ts'
 import { partitionSeparates } from '../network/partition.ts'
 import { ScenarioRun } from '../run/run.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
-import { canonicalText } from '../text/canonical.ts'
+import { toCanonicalJson } from '../text/canonical.ts'
 import type { ModelCheckTrace } from './modelChecker.ts'
-import { checkerOperationId, isCheckerOperationId } from './nodeTransitions.ts'
+import { isModelCheckerOperationId, modelCheckerOperationId } from './nodeTransitions.ts'
 import type { ModelCheckQuery } from './stateSpace.ts'
-import type { TraceTransition } from './successorGenerator.ts'
+import type { ModelCheckTransition } from './successorGenerator.ts'
 
 /**
  * Converts a model checker trace into a scenario. The scenario repeats the run up to the start of the search, and then
  * performs each transition as a user action. It ends there, so that no later event can repair the violation.
  */
-export function traceToScenario<S, M, T, C>(
+export function convertTraceToScenario<S, M, T, C>(
   query: ModelCheckQuery<S, M, T, C>,
   trace: ModelCheckTrace<M, T>,
 ): { readonly scenario: Scenario; readonly steps: number } {
@@ -88,7 +88,7 @@ class TraceTranslator<S, M, T, C> {
     this.#first = kernel.operations.length
   }
 
-  actionOf(transition: TraceTransition<M, T>): ScenarioAction {
+  actionOf(transition: ModelCheckTransition<M, T>): ScenarioAction {
     switch (transition.do) {
       case 'act':
         return transition.action
@@ -120,17 +120,17 @@ class TraceTranslator<S, M, T, C> {
     this.#kernel.eachPending((event) => {
       if (event.kind === 'message' && event.from === from && event.to === to) between.push(event)
     })
-    const text = canonicalText(this.#translated(message))
+    const text = toCanonicalJson(this.#translated(message))
     const label = this.#label(message)
     const found =
-      between.find((item) => canonicalText(item.message) === text) ??
+      between.find((item) => toCanonicalJson(item.message) === text) ??
       between.find((item) => this.#label(item.message as M) === label)
     if (found === undefined) throw new Error(`No message ${label} is in flight from ${from} to ${to}`)
     return found.id
   }
 
   #translated(value: unknown): unknown {
-    if (isCheckerOperationId(value)) return this.#operations.get(value as number) ?? value
+    if (isModelCheckerOperationId(value)) return this.#operations.get(value as number) ?? value
     if (typeof value !== 'object' || value === null) return value
     if (Array.isArray(value)) return value.map((item) => this.#translated(item))
     return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, this.#translated(inner)]))
@@ -144,7 +144,7 @@ class TraceTranslator<S, M, T, C> {
       operations.slice(this.#first).map(({ id, node }) => {
         const count = (counts.get(node) ?? 0) + 1
         counts.set(node, count)
-        return [checkerOperationId(this.#addresses.indexOf(node), count), id]
+        return [modelCheckerOperationId(this.#addresses.indexOf(node), count), id]
       }),
     )
   }

@@ -1,11 +1,11 @@
 import type { Address } from '../kernel/role.ts'
 import type { Microseconds } from '../kernel/time.ts'
-import type { LiveWorld, NodeStatus, UserOperation } from '../kernel/world.ts'
+import type { NodeStatus, RunningWorld, UserOperation } from '../kernel/world.ts'
 import type { NetworkPartition } from '../network/partition.ts'
 import type { NodeSnapshot } from './nodeTransitions.ts'
 
 /** Presents a model checker state as a `World` and records which parts of it are read. */
-export class AccessTrackedWorld<S> implements LiveWorld<S> {
+export class ReadTrackingWorld<S> implements RunningWorld<S> {
   readonly config: unknown
   readonly networkPartition: NetworkPartition | undefined
   readonly #now_us: Microseconds

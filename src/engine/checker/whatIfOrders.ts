@@ -2,10 +2,10 @@ import type { MessageId } from '../kernel/instruction.ts'
 import type { Milestone } from '../kernel/milestone.ts'
 import { noopObserver } from '../kernel/observer.ts'
 import { type Address, type StepNote, sentenceToText } from '../kernel/role.ts'
-import { inputKindOf } from '../run/eventNames.ts'
+import { kindOfHandlerInput } from '../run/eventNames.ts'
 import type { Protocol } from '../run/protocol.ts'
 import { ScenarioRun } from '../run/run.ts'
-import { actionsUpTo, type Scenario } from '../scenario/scenario.ts'
+import { actionsBeforeStep, type Scenario } from '../scenario/scenario.ts'
 import { permutationsOf } from './nodePermutation.ts'
 import { isPropertyViolated } from './property.ts'
 
@@ -41,7 +41,7 @@ const MAX_STEPS = 5_000
  * later keep the scenario's normal delays. Background messages such as heartbeats are reordered only if at most one
  * other message is in flight.
  */
-export class DeliveryOrderSearch<S, M, T, C> {
+export class DeliveryOrderEnumerator<S, M, T, C> {
   /** The messages that are reordered, sorted by arrival time. */
   readonly messages: readonly ReorderedMessage[]
   /** The number of other messages in flight. They keep the scenario's normal delays. */
@@ -54,7 +54,7 @@ export class DeliveryOrderSearch<S, M, T, C> {
 
   constructor(protocol: Protocol<S, M, T, C>, scenario: Scenario, step: number) {
     this.#protocol = protocol
-    this.#scenario = { ...scenario, actions: actionsUpTo(scenario, step) }
+    this.#scenario = { ...scenario, actions: actionsBeforeStep(scenario, step) }
     this.#step = step
     const { kernel } = this.#runToStep()
     const behavior = protocol.behavior(scenario)
@@ -64,7 +64,7 @@ export class DeliveryOrderSearch<S, M, T, C> {
       const { id, from, to, due_us } = event
       const message = event.message as M
       const isAwaited = behavior.isBackground?.(message) !== true
-      all.push({ id, from, to, label: protocol.label(message), kind: inputKindOf(message), due_us, isAwaited })
+      all.push({ id, from, to, label: protocol.label(message), kind: kindOfHandlerInput(message), due_us, isAwaited })
     })
     all.sort((a, b) => a.due_us - b.due_us || a.id - b.id)
     const awaited = all.filter(({ isAwaited }) => isAwaited)

@@ -1,15 +1,15 @@
 import type { Address, Behavior, HandlerContext, Role, Sentence, StepNote } from '../kernel/role.ts'
-import { inputKindOf } from '../run/eventNames.ts'
-import type { ListingProcedure } from '../run/protocol.ts'
-import type { PartContext, PartEnvelope, ProtocolPart } from './protocolPart.ts'
+import { kindOfHandlerInput } from '../run/eventNames.ts'
+import type { PseudocodeProcedure } from '../run/protocol.ts'
+import type { Subprotocol, SubprotocolContext, SubprotocolEnvelope } from './protocolPart.ts'
 
 type AnyBehavior = Behavior<unknown, unknown, unknown, unknown>
 
-/** Combines several protocols into one behavior. Each role runs unchanged and receives a `PartContext`. */
+/** Combines several protocols into one behavior. Each role runs unchanged and receives a `SubprotocolContext`. */
 export function composeBehaviors(
-  behaviors: ReadonlyMap<ProtocolPart, AnyBehavior>,
+  behaviors: ReadonlyMap<Subprotocol, AnyBehavior>,
   isBackgroundHandover: (command: unknown) => boolean,
-): Behavior<unknown, PartEnvelope, unknown, unknown> {
+): Behavior<unknown, SubprotocolEnvelope, unknown, unknown> {
   const members = [...behaviors].map(([part, behavior]) => ({
     part,
     behaviour: behavior,
@@ -30,8 +30,9 @@ export function composeBehaviors(
   }
 }
 
-function roleOf(part: ProtocolPart, behavior: AnyBehavior): Role<unknown, PartEnvelope, unknown, unknown> {
-  const localRole = ({ self }: HandlerContext<PartEnvelope, unknown>) => behavior.role(part.toLocal(self) as Address)
+function roleOf(part: Subprotocol, behavior: AnyBehavior): Role<unknown, SubprotocolEnvelope, unknown, unknown> {
+  const localRole = ({ self }: HandlerContext<SubprotocolEnvelope, unknown>) =>
+    behavior.role(part.toLocal(self) as Address)
   return {
     onMessage(state, { body, isHandover }, from, ctx) {
       if (isHandover) localRole(ctx).onCommand(state, body, contextOf(part, ctx))
@@ -43,11 +44,14 @@ function roleOf(part: ProtocolPart, behavior: AnyBehavior): Role<unknown, PartEn
   }
 }
 
-function contextOf(part: ProtocolPart, ctx: HandlerContext<PartEnvelope, unknown>): PartContext<unknown, unknown> {
+function contextOf(
+  part: Subprotocol,
+  ctx: HandlerContext<SubprotocolEnvelope, unknown>,
+): SubprotocolContext<unknown, unknown> {
   const { explain, announce } = ctx
   return {
     self: part.toLocal(ctx.self) as Address,
-    send: (to, body) => ctx.send(part.toGlobal(to), { kind: inputKindOf(body), part: part.name, body }),
+    send: (to, body) => ctx.send(part.toGlobal(to), { kind: kindOfHandlerInput(body), part: part.name, body }),
     handOver: (other, to, body) =>
       ctx.send(other.toGlobal(to), { kind: body.do, part: other.name, body, isHandover: true }),
     setTimer: (timer, delay_us, kind) => ctx.setTimer(timer, delay_us, kind),
@@ -61,7 +65,7 @@ function contextOf(part: ProtocolPart, ctx: HandlerContext<PartEnvelope, unknown
   }
 }
 
-function toGlobalNote<N extends StepNote>(part: ProtocolPart, note: N): N {
+function toGlobalNote<N extends StepNote>(part: Subprotocol, note: N): N {
   const { line, says, sends } = note
   const outerNode = (local: Address) => ({
     node: part.toGlobal(local),
@@ -78,7 +82,10 @@ function toGlobalNote<N extends StepNote>(part: ProtocolPart, note: N): N {
 }
 
 /** Prefixes the procedure names and line ids of a listing with the part's name, to make them unique among all parts. */
-export function prefixListing({ name }: ProtocolPart, listing: readonly ListingProcedure[]): ListingProcedure[] {
+export function prefixListingWithSubprotocol(
+  { name }: Subprotocol,
+  listing: readonly PseudocodeProcedure[],
+): PseudocodeProcedure[] {
   return listing.map((item) => ({
     ...item,
     name: `${name}/${item.name}`,

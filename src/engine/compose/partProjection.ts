@@ -4,11 +4,11 @@ import { type NarrationLabels, narrateStep } from '../record/narrate.ts'
 import { RecordedStep, type StepExplainer } from '../record/recordedStep.ts'
 import { type OperationRecord, Recording } from '../record/recording.ts'
 import { isRoutineStep, type MessageRecord, type Step, type TimerRecord } from '../record/step.ts'
-import { type PartEnvelope, type ProtocolPart, toPartOperation } from './protocolPart.ts'
+import { type Subprotocol, type SubprotocolEnvelope, toSubprotocolOperation } from './protocolPart.ts'
 
 /** Selects the part of a composed run to display. */
-export interface PartSelection {
-  readonly part: ProtocolPart
+export interface SubprotocolSelection {
+  readonly part: Subprotocol
   /** If the part contains several systems, returns whether a message or timer belongs to the selected system. */
   readonly has?: (input: unknown) => boolean
 }
@@ -23,7 +23,7 @@ const OTHER_PART_EVENT: StepEvent = {
   timerSeq: null,
 }
 
-export const isOtherPartEvent = (event: StepEvent): boolean =>
+export const isEventOfOtherSubprotocol = (event: StepEvent): boolean =>
   event instanceof RecordedStep && event.event === OTHER_PART_EVENT
 
 /**
@@ -31,11 +31,11 @@ export const isOtherPartEvent = (event: StepEvent): boolean =>
  * pseudocode lines, and shows each handover as a command. Steps, messages and operations keep their numbers, so a
  * cursor refers to the same moment in both recordings. The verdicts are also unchanged.
  */
-export class PartProjection implements StepExplainer<unknown> {
+export class SubprotocolProjection implements StepExplainer<unknown> {
   readonly #whole: Recording<unknown>
   readonly #own: Recording<unknown>
-  readonly #part: ProtocolPart
-  readonly #has: PartSelection['has']
+  readonly #part: Subprotocol
+  readonly #has: SubprotocolSelection['has']
   readonly #names: NarrationLabels
   readonly #nodes: readonly Address[]
   readonly #read = { messages: 0, timers: 0, operations: 0 }
@@ -46,7 +46,7 @@ export class PartProjection implements StepExplainer<unknown> {
     operations: [],
   }
 
-  constructor(whole: Recording<unknown>, { part, has }: PartSelection, names: NarrationLabels) {
+  constructor(whole: Recording<unknown>, { part, has }: SubprotocolSelection, names: NarrationLabels) {
     this.#whole = whole
     this.#part = part
     this.#has = has
@@ -75,7 +75,8 @@ export class PartProjection implements StepExplainer<unknown> {
 
   notesOf(step: RecordedStep<unknown>): readonly StepNote[] {
     const original = this.#whole.step(step.index) as Step<unknown>
-    if (!isOtherPartEvent(step) || !step.isRoutine) return original.notes.map((note) => toLocalNote(this.#part, note))
+    if (!isEventOfOtherSubprotocol(step) || !step.isRoutine)
+      return original.notes.map((note) => toLocalNote(this.#part, note))
     const [first] = sentenceToText(narrateStep(original, this.#names)).split(/\.(?: |$)/)
     return [{ routine: true, says: [`Meanwhile, in another layer: ${first}`] }]
   }
@@ -91,7 +92,7 @@ export class PartProjection implements StepExplainer<unknown> {
       Object.assign(record, { dueAt_us, endStep, lost }, earlierPlans && { earlierPlans })
     }
     for (const record of this.#whole.messages.slice(this.#read.messages)) {
-      const { part, body, isHandover } = record.message as PartEnvelope
+      const { part, body, isHandover } = record.message as SubprotocolEnvelope
       if (part !== this.#part.name || isHandover || this.#has?.(body) === false) continue
       const own = { ...record, from: this.#toLocal(record.from), to: this.#toLocal(record.to), message: body }
       this.#own.addMessage(own)
@@ -119,9 +120,9 @@ export class PartProjection implements StepExplainer<unknown> {
     const begun = all.slice(this.#read.operations).filter(({ operation }) => this.#nodes.includes(operation.node))
     const open = [...this.#open.operations, ...begun]
     for (const { operation, invokedStep } of begun)
-      this.#own.setOperation(toPartOperation(this.#part, operation), invokedStep)
+      this.#own.setOperation(toSubprotocolOperation(this.#part, operation), invokedStep)
     for (const { operation, returnedStep } of open)
-      this.#own.setOperation(toPartOperation(this.#part, operation), returnedStep)
+      this.#own.setOperation(toSubprotocolOperation(this.#part, operation), returnedStep)
     this.#read.operations = all.length
     this.#open.operations = open.filter(({ returnedStep }) => returnedStep === Infinity)
   }
@@ -171,7 +172,7 @@ export class PartProjection implements StepExplainer<unknown> {
     if (messageId === null)
       return isSelected || (kind !== 'timer' && kind !== 'command') || this.#has?.(input) ? event : OTHER_PART_EVENT
     if (kind !== 'message' || !isSelected) return OTHER_PART_EVENT
-    const { kind: verb, body } = input as PartEnvelope
+    const { kind: verb, body } = input as SubprotocolEnvelope
     return {
       ...event,
       kind: 'command',
@@ -182,7 +183,7 @@ export class PartProjection implements StepExplainer<unknown> {
   }
 }
 
-function toLocalNote(part: ProtocolPart, note: StepNote): StepNote {
+function toLocalNote(part: Subprotocol, note: StepNote): StepNote {
   const { line, says, sends } = note
   const renamed = (sentence: Sentence) =>
     sentence.map((item) =>

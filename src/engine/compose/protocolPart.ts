@@ -5,7 +5,7 @@ import type { UserOperation, World } from '../kernel/world.ts'
  * One of several protocols that run together in one kernel. Each part uses its own local addresses, which may be the
  * same as those of another part.
  */
-export interface ProtocolPart {
+export interface Subprotocol {
   readonly name: string
   /** Converts a local address to the kernel's address. */
   toGlobal(local: Address): Address
@@ -16,7 +16,7 @@ export interface ProtocolPart {
 }
 
 /** Wraps every message in a composed protocol. */
-export interface PartEnvelope {
+export interface SubprotocolEnvelope {
   /** The kind of the wrapped message. Event names are derived from it. */
   readonly kind: string
   /** The name of the receiver's part. */
@@ -27,21 +27,21 @@ export interface PartEnvelope {
 }
 
 /** A handler context that can also send commands to other parts. */
-export interface PartContext<M, T> extends HandlerContext<M, T> {
-  handOver(part: ProtocolPart, to: Address, command: { readonly do: string }): void
+export interface SubprotocolContext<M, T> extends HandlerContext<M, T> {
+  handOver(part: Subprotocol, to: Address, command: { readonly do: string }): void
 }
 
 const localOperations = new WeakMap<UserOperation, UserOperation>()
 
 /** Returns the operation with its node's local address. The id is unchanged, so the ids within one part have gaps. */
-export function toPartOperation(part: ProtocolPart, operation: UserOperation): UserOperation {
+export function toSubprotocolOperation(part: Subprotocol, operation: UserOperation): UserOperation {
   const local = localOperations.get(operation) ?? { ...operation, node: part.toLocal(operation.node) as Address }
   localOperations.set(operation, local)
   return local
 }
 
 /** Returns a view of the world that contains only one part, for that part's properties and results. */
-export function worldOfPart<S>(part: ProtocolPart, world: World<unknown>): World<S> {
+export function worldOfSubprotocol<S>(part: Subprotocol, world: World<unknown>): World<S> {
   const toLocalAddresses = (addresses: readonly Address[]) =>
     addresses.flatMap((address) => part.toLocal(address) ?? [])
   let operations: readonly UserOperation[] | undefined
@@ -54,11 +54,11 @@ export function worldOfPart<S>(part: ProtocolPart, world: World<unknown>): World
     get operations() {
       operations ??= world.operations
         .filter(({ node }) => part.toLocal(node) !== undefined)
-        .map((operation) => toPartOperation(part, operation))
+        .map((operation) => toSubprotocolOperation(part, operation))
       return operations
     },
     messagesInFlight: (local) =>
-      (world.messagesInFlight(local === undefined ? undefined : part.toGlobal(local)) as PartEnvelope[])
+      (world.messagesInFlight(local === undefined ? undefined : part.toGlobal(local)) as SubprotocolEnvelope[])
         .filter((envelope) => envelope.part === part.name && !envelope.isHandover)
         .map(({ body }) => body),
   }

@@ -1,7 +1,7 @@
 import type { Microseconds } from './time.ts'
 
 /** One bucket of the event queue. It holds the due time and slot of each event, in insertion order. */
-export class EventBucket {
+export class EventQueueBucket {
   dues = new Float64Array(0)
   slots = new Int32Array(0)
   length = 0

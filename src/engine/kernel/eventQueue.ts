@@ -1,5 +1,5 @@
-import { EventBucket } from './eventBucket.ts'
-import { type EventHandle, EventKind, EventSlots } from './eventSlots.ts'
+import { EventQueueBucket } from './eventBucket.ts'
+import { type EventHandle, EventKind, PendingEventStorage } from './eventSlots.ts'
 import type { Microseconds } from './time.ts'
 
 export { type EventHandle, EventKind }
@@ -38,10 +38,10 @@ const UNKNOWN = Number.NaN
  * Canceling an event marks its slot. The event is discarded when it reaches the front.
  */
 export class EventQueue {
-  readonly #slots = new EventSlots()
-  readonly #buckets = Array.from({ length: TIME_BITS + 1 }, () => new EventBucket())
+  readonly #slots = new PendingEventStorage()
+  readonly #buckets = Array.from({ length: TIME_BITS + 1 }, () => new EventQueueBucket())
   /** Bucket 0: the events that are due at `#base`. The first `#taken` of them have been removed. */
-  readonly #ready = this.#buckets[0] as EventBucket
+  readonly #ready = this.#buckets[0] as EventQueueBucket
   #taken = 0
   #base: Microseconds = 0
   #size = 0
@@ -123,7 +123,7 @@ export class EventQueue {
   find(seq: number): PendingEvent | undefined {
     const slots = this.#slots
     for (let number = 0; number <= TIME_BITS; number++) {
-      const bucket = this.#buckets[number] as EventBucket
+      const bucket = this.#buckets[number] as EventQueueBucket
       for (let i = number === 0 ? this.#taken : 0; i < bucket.length; i++) {
         const slot = bucket.slots[i] as number
         if (slots.seq(slot) === seq && !slots.isCancelled(slot)) return this.#pending(bucket.dues[i] as number, slot)
@@ -153,7 +153,7 @@ export class EventQueue {
   }
 
   #add(due: Microseconds, slot: number): void {
-    const bucket = this.#buckets[bucketNumber(due, this.#base)] as EventBucket
+    const bucket = this.#buckets[bucketNumber(due, this.#base)] as EventQueueBucket
     bucket.add(due, slot)
   }
 
@@ -168,8 +168,8 @@ export class EventQueue {
     this.#ready.length = 0
     this.#taken = 0
     let number = 1
-    let bucket = buckets[number] as EventBucket
-    while (bucket.length === 0) bucket = buckets[++number] as EventBucket
+    let bucket = buckets[number] as EventQueueBucket
+    while (bucket.length === 0) bucket = buckets[++number] as EventQueueBucket
     const { dues, slots, length } = bucket
     const base = asSmallInteger(bucket.earliest())
     this.#base = base
@@ -179,7 +179,7 @@ export class EventQueue {
       const slot = slots[i] as number
       // Checking a few slots in a row lets the CPU load them from memory in parallel.
       if (length <= SMALL_BUCKET_SIZE && this.#slots.isCancelled(slot)) this.#slots.release(slot)
-      else (buckets[bucketNumber(due, base)] as EventBucket).add(due, slot)
+      else (buckets[bucketNumber(due, base)] as EventQueueBucket).add(due, slot)
     }
     if (!this.#isSeqIncreasing) this.#sortReady()
   }
@@ -195,7 +195,7 @@ export class EventQueue {
     }
     let earliest = Number.POSITIVE_INFINITY
     for (let number = 1; earliest === Number.POSITIVE_INFINITY && number <= TIME_BITS; number++) {
-      const { dues, slots, length } = this.#buckets[number] as EventBucket
+      const { dues, slots, length } = this.#buckets[number] as EventQueueBucket
       for (let i = 0; i < length; i++) {
         const due = dues[i] as number
         if (due < earliest && !this.#slots.isCancelled(slots[i] as number)) earliest = due
@@ -209,7 +209,7 @@ export class EventQueue {
    * does not go back.
    */
   #moveBaseTo(base: Microseconds): void {
-    const moved = new EventBucket()
+    const moved = new EventQueueBucket()
     for (const bucket of this.#buckets) {
       for (let i = bucket === this.#ready ? this.#taken : 0; i < bucket.length; i++)
         moved.add(bucket.dues[i] as number, bucket.slots[i] as number)
@@ -222,7 +222,7 @@ export class EventQueue {
 
   /** Visits the events of a bucket that are not canceled, in insertion order. */
   #eachIn(number: number, visit: (due: Microseconds, slot: number) => void): void {
-    const { dues, slots, length } = this.#buckets[number] as EventBucket
+    const { dues, slots, length } = this.#buckets[number] as EventQueueBucket
     for (let i = number === 0 ? this.#taken : 0; i < length; i++) {
       const slot = slots[i] as number
       if (!this.#slots.isCancelled(slot)) visit(dues[i] as number, slot)

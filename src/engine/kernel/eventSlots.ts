@@ -27,7 +27,7 @@ const USES = 5
  * Everything except the payload is stored in typed arrays. Once they have grown, even a run with a million pending
  * events allocates nothing. A free slot counts as canceled, so the handle of its last event no longer matches.
  */
-export class EventSlots {
+export class PendingEventStorage {
   #integers = new Int32Array(64 * STRIDE)
   #seqs = new Float64Array(this.#integers.buffer)
   readonly #payloads: unknown[] = []

@@ -43,6 +43,6 @@ type MessageInstruction =
   | { readonly do: 'duplicate'; readonly message: MessageId }
 
 /** Returns the instruction that gives a command to a node. */
-export function commandTo<const C>(node: Address, command: C): KernelInstruction<C> {
+export function createCommandInstruction<const C>(node: Address, command: C): KernelInstruction<C> {
   return { do: 'command', node, command }
 }

@@ -1,6 +1,6 @@
 import { type NetworkConfig, SimulatedNetwork } from '../network/network.ts'
-import type { TransitDelays } from '../network/transit.ts'
-import { canonicalText } from '../text/canonical.ts'
+import type { MessageDelaySource } from '../network/transit.ts'
+import { toCanonicalJson } from '../text/canonical.ts'
 import { NodeAddressIndex } from './addressIndex.ts'
 import { KernelContext, type KernelEffects } from './context.ts'
 import { EventKind, EventQueue, type PendingEvent } from './eventQueue.ts'
@@ -13,8 +13,8 @@ import { maxPendingEvents, PendingEventLimitError } from './runLimit.ts'
 import { NodeStatusTable } from './statusTable.ts'
 import type { Microseconds } from './time.ts'
 import { TimerIndex } from './timerIndex.ts'
-import { TouchedNodeLog } from './touchedNodeLog.ts'
-import type { LiveWorld, NodeStatus, UserOperation } from './world.ts'
+import { RecentlyActiveNodeLog } from './touchedNodeLog.ts'
+import type { NodeStatus, RunningWorld, UserOperation } from './world.ts'
 
 /**
  * The discrete-event simulator. It holds the nodes, the pending events, the virtual clock and the network.
@@ -22,7 +22,7 @@ import type { LiveWorld, NodeStatus, UserOperation } from './world.ts'
  * It executes one event at a time in `(dueAt, seq)` order, and each event affects one node. The same behavior, seed and
  * instructions always produce the same run.
  */
-export class Kernel<S, M, T, C> implements LiveWorld<S>, KernelEffects<M, T> {
+export class Kernel<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, T> {
   now_us: Microseconds = 0
   /** Number of steps executed. */
   steps = 0
@@ -39,7 +39,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, KernelEffects<M, T> {
   readonly #states: S[] = []
   readonly #statuses = new NodeStatusTable()
   readonly #log = new OperationLog()
-  readonly #touched = new TouchedNodeLog()
+  readonly #touched = new RecentlyActiveNodeLog()
   /** The predetermined outcomes of the first calls to `choose`. */
   readonly #choices: readonly number[]
   #chosen = 0
@@ -278,13 +278,13 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, KernelEffects<M, T> {
 
   /** Immediately fires the node's earliest timer that has this value. */
   #fire(node: Address, timer: unknown): boolean {
-    const wanted = canonicalText(timer)
+    const wanted = toCanonicalJson(timer)
     let found: PendingEvent | undefined
     this.#queue.forEach((event) => {
       if (event.kind === EventKind.message || this.addresses[event.to] !== node) return
       const isEarlier =
         found === undefined || event.dueAt < found.dueAt || (event.dueAt === found.dueAt && event.seq < found.seq)
-      if (isEarlier && canonicalText(event.payload) === wanted) found = event
+      if (isEarlier && toCanonicalJson(event.payload) === wanted) found = event
     })
     if (found === undefined) return false
     this.#queue.cancel(found.handle)
@@ -435,7 +435,7 @@ export class Kernel<S, M, T, C> implements LiveWorld<S>, KernelEffects<M, T> {
     }
   }
 
-  #transitTime(message: M, transit: TransitDelays, from: Address, to: Address): Microseconds {
+  #transitTime(message: M, transit: MessageDelaySource, from: Address, to: Address): Microseconds {
     const behavior = this.#behavior
     return behavior.transit === undefined ? transit.delay() : behavior.transit(message, transit, from, to)
   }

@@ -42,6 +42,6 @@ export function defineMilestones<Labels extends LabelTable>(
 }
 
 /** Creates the milestone that a scenario puts on one of its actions with `mark`. */
-export function markMilestone(label: string, id: string = label): Milestone {
+export function createScenarioMilestone(label: string, id: string = label): Milestone {
   return { kind: 'mark', id, label, releasedLabel: id }
 }

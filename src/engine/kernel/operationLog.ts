@@ -1,9 +1,9 @@
 import type { Address, OperationId } from './role.ts'
 import type { Microseconds } from './time.ts'
-import type { LiveWorld, UserOperation } from './world.ts'
+import type { RunningWorld, UserOperation } from './world.ts'
 
 /** Evaluates an operation's result at the moment when it returns. The kernel stores the value with the operation. */
-export type OperationEvaluator<S> = (operation: UserOperation, world: LiveWorld<S>) => unknown
+export type OperationEvaluator<S> = (operation: UserOperation, world: RunningWorld<S>) => unknown
 
 /** The user operations of a run, in invocation order. */
 export class OperationLog {
@@ -34,7 +34,7 @@ export class OperationLog {
     result: unknown,
     returned_us: Microseconds,
     evaluate: OperationEvaluator<S> | undefined,
-    world: LiveWorld<S>,
+    world: RunningWorld<S>,
   ): UserOperation | undefined {
     const index = id - 1 - this.#discardedCount
     const pending = this.operations[index]

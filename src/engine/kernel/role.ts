@@ -1,4 +1,4 @@
-import type { TransitDelays } from '../network/transit.ts'
+import type { MessageDelaySource } from '../network/transit.ts'
 import type { Milestone } from './milestone.ts'
 import type { Microseconds } from './time.ts'
 
@@ -113,7 +113,7 @@ export interface Behavior<S, M, T, C> {
    * message's size or path, or each leg of a request may have its own distribution. Not called for a message that a
    * node sends to itself.
    */
-  transit?(message: M, network: TransitDelays, from: Address, to: Address): Microseconds
+  transit?(message: M, network: MessageDelaySource, from: Address, to: Address): Microseconds
   /**
    * Whether a message is periodic maintenance, such as a heartbeat. Like a background timer, such a message does not
    * prevent the run from settling. The result must always be the same for the same message.
@@ -142,11 +142,11 @@ function isSentence(value: SentenceSegment | Sentence): value is Sentence {
   return Array.isArray(value)
 }
 
-export const nodeSegment = (address: Address): SentenceSegment => ({ node: address })
-export const callSegment = (text: string): SentenceSegment => ({ call: text })
-export const keySegment = (address: Address): SentenceSegment => ({ key: address })
-export const changeSegment = (text: string): SentenceSegment => ({ change: text })
-export const errorSegment = (text: string): SentenceSegment => ({ wrong: text })
+export const nodeInSentence = (address: Address): SentenceSegment => ({ node: address })
+export const messageInSentence = (text: string): SentenceSegment => ({ call: text })
+export const keyInSentence = (address: Address): SentenceSegment => ({ key: address })
+export const changedValueInSentence = (text: string): SentenceSegment => ({ change: text })
+export const errorInSentence = (text: string): SentenceSegment => ({ wrong: text })
 
 /** Converts a sentence to plain text, for the command line, the ARIA live region and search. */
 export function sentenceToText(sentence: Sentence): string {

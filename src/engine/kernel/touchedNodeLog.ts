@@ -2,7 +2,7 @@
  * A ring buffer of the nodes on which the recent steps ran. It costs one memory write per step, and it saves an
  * incremental checker from inspecting every node after each step. It has at least as many entries as there are nodes.
  */
-export class TouchedNodeLog {
+export class RecentlyActiveNodeLog {
   #nodes = new Int32Array(1024)
   /** The entries up to and including this step have been discarded. */
   #discardedUpTo = 0

@@ -47,7 +47,7 @@ export interface World<S> {
 }
 
 /** The world of a run in progress. */
-export interface LiveWorld<S> extends World<S> {
+export interface RunningWorld<S> extends World<S> {
   /** Number of steps executed. */
   readonly steps: number
   /**

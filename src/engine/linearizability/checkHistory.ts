@@ -1,9 +1,9 @@
-import { LongNumber } from '../text/longNumber.ts'
+import { HighPrecisionNumber } from '../text/longNumber.ts'
 import { checkLinearizability, type HistoryEntry, type LinearizabilityProgress } from './checkLinearizability.ts'
-import type { HistoryScalar, ParsedHistoryOperation } from './historyOperation.ts'
+import type { HistoryPrimitiveValue, ParsedHistoryOperation } from './historyOperation.ts'
 
 /** The result of checking a user's history for linearizability. */
-export interface HistoryCheckResult {
+export interface HistoryLinearizabilityResult {
   /** Whether the history is linearizable. `null` if there is nothing to check or the search reached its limit. */
   readonly verdict: boolean | null
   /** A valid linearization if the history is linearizable. Otherwise, a set of operations that cannot be linearized. */
@@ -16,19 +16,19 @@ export interface HistoryCheckResult {
  * Checks a history of registers for linearizability. Each register holds `initial` before its first put.
  * @param bound The maximum number of search states for each key.
  */
-export function checkRegisterHistory(
+export function checkHistoryLinearizability(
   operations: readonly ParsedHistoryOperation[],
-  initial: HistoryScalar | null,
+  initial: HistoryPrimitiveValue | null,
   bound: number,
   onProgress?: (progress: LinearizabilityProgress) => void,
-): HistoryCheckResult {
+): HistoryLinearizabilityResult {
   const effective = operations.filter(({ isVoid }) => !isVoid)
   if (effective.length === 0) {
     const why =
       operations.length === 0 ? 'the history has no operations' : 'every operation in the history failed without effect'
     return { verdict: null, witness: [], why }
   }
-  const first = serializeHistoryScalar(initial)
+  const first = serializeHistoryValue(initial)
   const { verdict, witness } = checkLinearizability(
     effective.map((item) => toHistoryEntry(item, first)),
     bound,
@@ -45,9 +45,9 @@ export function checkRegisterHistory(
 
 /** Converts an operation for the checker, which represents the initial value of every register as `null`. */
 function toHistoryEntry({ given, call, return: end }: ParsedHistoryOperation, initial: string): HistoryEntry {
-  const registerValue = (value: HistoryScalar | null) =>
-    serializeHistoryScalar(value) === initial ? null : serializeHistoryScalar(value)
-  const key = serializeHistoryScalar(given.key)
+  const registerValue = (value: HistoryPrimitiveValue | null) =>
+    serializeHistoryValue(value) === initial ? null : serializeHistoryValue(value)
+  const key = serializeHistoryValue(given.key)
   const value = registerValue(given.value)
   if (given.do !== 'cas') return { do: given.do, key, value, call, return: end }
   const ok = end === null ? undefined : (given.ok ?? true)
@@ -55,6 +55,6 @@ function toHistoryEntry({ given, call, return: end }: ParsedHistoryOperation, in
 }
 
 /** Returns a string for comparing values. The string "1" and the number 1 give different results. */
-export function serializeHistoryScalar(value: HistoryScalar | null): string {
-  return value instanceof LongNumber ? value.text : JSON.stringify(value)
+export function serializeHistoryValue(value: HistoryPrimitiveValue | null): string {
+  return value instanceof HighPrecisionNumber ? value.text : JSON.stringify(value)
 }

@@ -1,4 +1,4 @@
-import { minimizeHistoryViolation } from './minimizeViolation.ts'
+import { shrinkNonLinearizableHistory } from './minimizeViolation.ts'
 import type { RegisterOperation } from './registerOperation.ts'
 import { LinearizationSearch } from './registerSearch.ts'
 
@@ -49,7 +49,7 @@ export function checkLinearizability(
     const search = new LinearizationSearch(operations, bound)
     const verdict = search.run(reportProgress)
     if (verdict === false) {
-      const core = minimizeHistoryViolation(operations, search.blocked, bound)
+      const core = shrinkNonLinearizableHistory(operations, search.blocked, bound)
       return { verdict: false, witness: core.map((i) => indices[i] as number) }
     }
     if (verdict === undefined) undecided = true

@@ -1,8 +1,8 @@
 import { isObject } from '../scenario/schemaHelpers.ts'
 import { validationError } from '../scenario/validationError.ts'
-import type { ValueWithLine } from '../text/ednJsonReader.ts'
-import { LongNumber, rankTimes } from '../text/longNumber.ts'
-import type { HistoryScalar, ParsedHistoryOperation, RawHistoryOperation } from './historyOperation.ts'
+import type { ValueWithLineNumber } from '../text/ednJsonReader.ts'
+import { HighPrecisionNumber, timestampsToRanks } from '../text/longNumber.ts'
+import type { HistoryPrimitiveValue, ParsedHistoryOperation, RawHistoryOperation } from './historyOperation.ts'
 import type { LineValidationError } from './lineError.ts'
 
 /** Maps the event types of Jepsen and other tools to Jepsen's four types. */
@@ -21,17 +21,17 @@ const VERBS = { read: 'get', get: 'get', write: 'put', put: 'put', cas: 'cas' } 
 /** The invocation or completion of an operation. */
 interface HistoryEvent {
   readonly line: number
-  readonly process: HistoryScalar
+  readonly process: HistoryPrimitiveValue
   readonly type: 'invoke' | 'ok' | 'fail' | 'info'
   readonly do: 'put' | 'get' | 'cas'
-  readonly key: HistoryScalar | undefined
-  readonly value: HistoryScalar | null
-  readonly expect: HistoryScalar | null | undefined
-  readonly time: number | LongNumber | undefined
+  readonly key: HistoryPrimitiveValue | undefined
+  readonly value: HistoryPrimitiveValue | null
+  readonly expect: HistoryPrimitiveValue | null | undefined
+  readonly time: number | HighPrecisionNumber | undefined
 }
 
 /** Whether a record is an invocation or completion event, rather than a whole operation. */
-export function isHistoryEvent(record: unknown): boolean {
+export function isInvocationOrCompletion(record: unknown): boolean {
   return isObject(record) && 'type' in record
 }
 
@@ -40,8 +40,8 @@ export function isHistoryEvent(record: unknown): boolean {
  * succeeds (`:ok`), has no effect (`:fail`), or has an unknown outcome (`:info`, or no completion event). A process
  * runs one operation at a time.
  */
-export function pairHistoryEvents(
-  records: readonly ValueWithLine[],
+export function combineEventsIntoOperations(
+  records: readonly ValueWithLineNumber[],
   errors: LineValidationError[],
 ): ParsedHistoryOperation[] {
   const events = sortByTime(records.flatMap((record) => parseEvent(record, errors)))
@@ -93,7 +93,7 @@ function operationOf(
 function sortByTime(events: readonly HistoryEvent[]): readonly HistoryEvent[] {
   const times = events.flatMap(({ time }) => (time === undefined ? [] : [time]))
   if (times.length < events.length) return events
-  const ranks = rankTimes(times)
+  const ranks = timestampsToRanks(times)
   const order = events.map((_, i) => i).sort((a, b) => (ranks[a] as number) - (ranks[b] as number))
   return order.map((i) => events[i] as HistoryEvent)
 }
@@ -102,7 +102,7 @@ function sortByTime(events: readonly HistoryEvent[]): readonly HistoryEvent[] {
  * Returns the record's event as a one-item list. The list is empty if the record is invalid or comes from Jepsen's
  * nemesis.
  */
-function parseEvent({ line, value: record }: ValueWithLine, errors: LineValidationError[]): HistoryEvent[] {
+function parseEvent({ line, value: record }: ValueWithLineNumber, errors: LineValidationError[]): HistoryEvent[] {
   const reportError = (field: string, expected: string, got: unknown, known?: readonly string[]) => {
     errors.push({ line, ...validationError(field, expected, got, known) })
     return []
@@ -126,7 +126,7 @@ function parseEvent({ line, value: record }: ValueWithLine, errors: LineValidati
       value,
     )
   }
-  const time = typeof record.time === 'number' || record.time instanceof LongNumber ? record.time : undefined
+  const time = typeof record.time === 'number' || record.time instanceof HighPrecisionNumber ? record.time : undefined
   const isFailed = type === 'ok' && record.ok === false
   return [
     {
@@ -155,6 +155,6 @@ function parseKeyAndValues(verb: HistoryEvent['do'], record: Record<string, unkn
   return { key: key ?? first, expect: second[0] as unknown, value: second[1] as unknown }
 }
 
-function isScalar(value: unknown): value is HistoryScalar {
-  return ['string', 'number', 'boolean'].includes(typeof value) || value instanceof LongNumber
+function isScalar(value: unknown): value is HistoryPrimitiveValue {
+  return ['string', 'number', 'boolean'].includes(typeof value) || value instanceof HighPrecisionNumber
 }

@@ -1,19 +1,19 @@
-import { type LongNumber, parseExactNumber } from '../text/longNumber.ts'
+import { type HighPrecisionNumber, parseExactNumber } from '../text/longNumber.ts'
 
 /** A client, key or value in a history. Types matter: the string "1" differs from the number 1. */
-export type HistoryScalar = string | number | boolean | LongNumber
+export type HistoryPrimitiveValue = string | number | boolean | HighPrecisionNumber
 
 /** An operation as it is written in a history file. */
 export interface RawHistoryOperation {
-  readonly client?: HistoryScalar
+  readonly client?: HistoryPrimitiveValue
   readonly do: 'put' | 'get' | 'cas'
-  readonly key: HistoryScalar
+  readonly key: HistoryPrimitiveValue
   /** The value that a compare-and-set expects to replace. */
-  readonly expect?: HistoryScalar | null
-  readonly value: HistoryScalar | null
+  readonly expect?: HistoryPrimitiveValue | null
+  readonly value: HistoryPrimitiveValue | null
   readonly ok?: boolean
-  readonly call: number | LongNumber
-  readonly return: number | LongNumber | null
+  readonly call: number | HighPrecisionNumber
+  readonly return: number | HighPrecisionNumber | null
 }
 
 /** An operation from a history file, with its line number and its position in time. */
@@ -32,7 +32,7 @@ export interface ParsedHistoryOperation {
 }
 
 /** Parses a value typed by the user: `0` is a number, `a` is a string, and `null` or `nil` is NIL. */
-export function parseHistoryScalar(typed: string): HistoryScalar | null {
+export function parseHistoryValue(typed: string): HistoryPrimitiveValue | null {
   if (/^-?\d+(?:\.\d+)?$/.test(typed)) return parseExactNumber(typed)
   if (typed === 'true' || typed === 'false') return typed === 'true'
   return typed === 'null' || typed === 'nil' ? null : typed

@@ -1,4 +1,4 @@
-import { EdnJsonSyntaxError, readFirstEdnOrJsonValue, type ValueWithLine } from '../text/ednJsonReader.ts'
+import { EdnJsonSyntaxError, readFirstEdnOrJsonValue, type ValueWithLineNumber } from '../text/ednJsonReader.ts'
 import type { LineValidationError } from './lineError.ts'
 
 // The `history.txt` of Maelstrom and Jepsen has one event per line: process, type, function, value and, optionally, an
@@ -9,11 +9,11 @@ const ROW = /^\s*(\d+|:[\w-]+)\s+:(\S+)\s+:?(\S+)\s+(\S.*)/
 const EVENT_TYPE = /(?:^|\s):(?:invoke|ok|fail|info)\s/
 const ERROR_COLUMN = 4
 
-export const isHistoryTable = (text: string): boolean => FIRST_ROW.test(text)
+export const isTabularHistory = (text: string): boolean => FIRST_ROW.test(text)
 
 /** Parses the clients' events into records of the same form as those in `history.edn`. */
-export function readHistoryTable(text: string, errors: LineValidationError[]): ValueWithLine[] {
-  const records: ValueWithLine[] = []
+export function parseTabularHistory(text: string, errors: LineValidationError[]): ValueWithLineNumber[] {
+  const records: ValueWithLineNumber[] = []
   let isInErrorText = false
   for (const [index, row] of text.split('\n').entries()) {
     const line = index + 1

@@ -1,6 +1,6 @@
 import type { RegisterOperation } from './registerOperation.ts'
 import { LinearizationSearch } from './registerSearch.ts'
-import { RegisterValueUsage } from './valueUsage.ts'
+import { RemainingReadWriteCounts } from './valueUsage.ts'
 
 /**
  * Shrinks a non-linearizable history of one register to a minimal subset that is still not linearizable, as far as
@@ -11,7 +11,7 @@ import { RegisterValueUsage } from './valueUsage.ts'
  * @param blocked Operations called after this time are not part of the violation (`LinearizationSearch.blocked`).
  * @param bound The total number of search states to try before returning the current subset.
  */
-export function minimizeHistoryViolation(
+export function shrinkNonLinearizableHistory(
   operations: readonly RegisterOperation[],
   blocked: number,
   bound: number,
@@ -44,7 +44,7 @@ export function minimizeHistoryViolation(
     }
   }
   removeWherePossible(changesNothing)
-  const demand = new RegisterValueUsage(kept.map(operation))
+  const demand = new RemainingReadWriteCounts(kept.map(operation))
   removeWherePossible((entry) => entry.do === 'put' && !demand.isWanted(entry.value))
   return kept
 }

@@ -3,8 +3,8 @@ import { describeJsonSyntaxError } from '../scenario/jsonSyntaxError.ts'
 import {
   isObject,
   optionalField,
+  shapeBasedUnionSchema,
   strictObjectSchema,
-  unionByShape,
   withDescription,
 } from '../scenario/schemaHelpers.ts'
 import { errorsFromSchemaIssues, type ValidationError, validationError } from '../scenario/validationError.ts'
@@ -12,18 +12,18 @@ import {
   EdnJsonSyntaxError,
   readEdnOrJsonValues,
   readFirstEdnOrJsonValue,
-  type ValueWithLine,
+  type ValueWithLineNumber,
 } from '../text/ednJsonReader.ts'
-import { LongNumber, rankTimes } from '../text/longNumber.ts'
-import { isHistoryEvent, pairHistoryEvents } from './historyEvents.ts'
+import { HighPrecisionNumber, timestampsToRanks } from '../text/longNumber.ts'
+import { combineEventsIntoOperations, isInvocationOrCompletion } from './historyEvents.ts'
 import type { ParsedHistoryOperation, RawHistoryOperation } from './historyOperation.ts'
-import { isHistoryTable, readHistoryTable } from './historyTable.ts'
+import { isTabularHistory, parseTabularHistory } from './historyTable.ts'
 import { formatLineErrors, type LineValidationError } from './lineError.ts'
 
 /** Size limits for a history, which must fit in memory. */
 export const HISTORY_LIMITS = { bytes: 64_000_000, operations: 200_000 } as const
 
-export type ReadHistoryResult =
+export type HistoryParseResult =
   | { readonly ok: true; readonly operations: readonly ParsedHistoryOperation[] }
   | { readonly ok: false; readonly faults: readonly ValidationError[] }
 
@@ -31,10 +31,10 @@ export type ReadHistoryResult =
  * Parses a history of registers. The text has either one JSON object per operation, or two events per operation in
  * JSON, EDN or the table format of `history.txt`. Reports all validation errors at once.
  */
-export function readHistory(text: string): ReadHistoryResult {
+export function parseOperationHistory(text: string): HistoryParseResult {
   const errors: LineValidationError[] = []
   const records = parseRecords(text, errors)
-  const areEvents = isHistoryEvent(records[0]?.value)
+  const areEvents = isInvocationOrCompletion(records[0]?.value)
   const maxRecords = HISTORY_LIMITS.operations * (areEvents ? 2 : 1)
   if (records.length > maxRecords) {
     return {
@@ -42,13 +42,13 @@ export function readHistory(text: string): ReadHistoryResult {
       faults: [validationError(areEvents ? 'events' : 'operations', `at most ${maxRecords}`, records.length)],
     }
   }
-  const operations = areEvents ? pairHistoryEvents(records, errors) : parseOperations(records, errors)
+  const operations = areEvents ? combineEventsIntoOperations(records, errors) : parseOperations(records, errors)
   return errors.length > 0 ? { ok: false, faults: formatLineErrors(errors) } : { ok: true, operations }
 }
 
 /** Guesses from the first record whether a text is a history. */
 export function looksLikeHistory(text: string): boolean {
-  if (isHistoryTable(text)) return true
+  if (isTabularHistory(text)) return true
   try {
     const first = readFirstEdnOrJsonValue(text, EDN_START.test(text) ? 'edn' : 'json')
     return isObject(first) && ('do' in first || 'f' in first) && ('call' in first || 'type' in first)
@@ -64,8 +64,8 @@ const EDN_START = /^(?:[\s,[({]|;.*)*[:#]\S/
 const LONG_NUMBER = /\d[\d.]{15}/
 
 /** Parses the text into a list of records with their line numbers. */
-function parseRecords(text: string, errors: LineValidationError[]): ValueWithLine[] {
-  if (isHistoryTable(text)) return readHistoryTable(text, errors)
+function parseRecords(text: string, errors: LineValidationError[]): ValueWithLineNumber[] {
+  if (isTabularHistory(text)) return parseTabularHistory(text, errors)
   try {
     if (EDN_START.test(text)) return readEdnOrJsonValues(text, 'edn')
     // The text is a JSON array, or its objects span several lines.
@@ -76,7 +76,7 @@ function parseRecords(text: string, errors: LineValidationError[]): ValueWithLin
     return []
   }
   const hasLong = LONG_NUMBER.test(text)
-  return text.split('\n').flatMap((line, i): ValueWithLine[] => {
+  return text.split('\n').flatMap((line, i): ValueWithLineNumber[] => {
     if (line.trim() === '') return []
     try {
       const value = JSON.parse(line) as unknown
@@ -99,12 +99,12 @@ const scalar = v.union(
     v.pipe(v.string(), v.maxLength(1000, 'at most 1000 characters')),
     v.pipe(v.number(), v.finite()),
     v.boolean(),
-    v.instance(LongNumber),
+    v.instance(HighPrecisionNumber),
   ],
   'a string, a number, true or false',
 )
 const maybeNil = v.nullable(scalar)
-const time = v.union([v.pipe(v.number(), v.finite()), v.instance(LongNumber)], 'a number')
+const time = v.union([v.pipe(v.number(), v.finite()), v.instance(HighPrecisionNumber)], 'a number')
 
 const common = {
   client: v.optional(scalar),
@@ -120,7 +120,7 @@ const common = {
 /** Some files write every field on every line, so `expect: null` is allowed for puts and gets. */
 const noExpectedValue = v.optional(v.null('null, because only a cas operation has an expected value'))
 
-const operationSchema = unionByShape(
+const operationSchema = shapeBasedUnionSchema(
   [
     v.variant('do', [
       strictObjectSchema({ do: v.literal('put'), value: scalar, expect: noExpectedValue, ...common }),
@@ -133,7 +133,10 @@ const operationSchema = unionByShape(
 )
 
 /** Parses a history that has one record per operation. */
-function parseOperations(records: readonly ValueWithLine[], errors: LineValidationError[]): ParsedHistoryOperation[] {
+function parseOperations(
+  records: readonly ValueWithLineNumber[],
+  errors: LineValidationError[],
+): ParsedHistoryOperation[] {
   const found = records.flatMap(({ line, value }) => {
     const parsed = v.safeParse(operationSchema, value)
     const lineErrors = [...(parsed.success ? [] : errorsFromSchemaIssues(parsed.issues)), ...validateTimes(value)]
@@ -141,7 +144,7 @@ function parseOperations(records: readonly ValueWithLine[], errors: LineValidati
     return parsed.success && lineErrors.length === 0 ? [{ line, given: parsed.output as RawHistoryOperation }] : []
   })
   const times = found.map(({ given }) => [given.call, given.return ?? given.call] as const)
-  const positions = hasLongNumber(times.flat()) ? rankTimes(times.flat()) : (times.flat() as number[])
+  const positions = hasLongNumber(times.flat()) ? timestampsToRanks(times.flat()) : (times.flat() as number[])
   return found.map(({ line, given }, i) => ({
     line,
     given,
@@ -152,17 +155,17 @@ function parseOperations(records: readonly ValueWithLine[], errors: LineValidati
   }))
 }
 
-const hasLongNumber = (times: readonly unknown[]) => times.some((time) => time instanceof LongNumber)
+const hasLongNumber = (times: readonly unknown[]) => times.some((time) => time instanceof HighPrecisionNumber)
 
 /** Checks that an operation does not return before its call. This check runs even if the record has other errors. */
 function validateTimes(document: unknown): ValidationError[] {
   if (!isObject(document)) return []
   const { call, return: end } = document
   if (!v.is(time, call) || !v.is(time, end)) return []
-  const [first, last] = hasLongNumber([call, end]) ? rankTimes([call, end]) : [call, end]
+  const [first, last] = hasLongNumber([call, end]) ? timestampsToRanks([call, end]) : [call, end]
   return (last as number) >= (first as number)
     ? []
     : [validationError('return', `a time at or after the call time ${textOf(call)}`, end)]
 }
 
-const textOf = (value: number | LongNumber) => (typeof value === 'number' ? String(value) : value.text)
+const textOf = (value: number | HighPrecisionNumber) => (typeof value === 'number' ? String(value) : value.text)

@@ -1,5 +1,5 @@
 import type { RegisterOperation } from './registerOperation.ts'
-import { RegisterValueUsage } from './valueUsage.ts'
+import { RemainingReadWriteCounts } from './valueUsage.ts'
 
 /**
  * The average number of list entries that the search may visit per allowed search state. This limits time and memory.
@@ -50,14 +50,14 @@ export class LinearizationSearch {
   readonly #byCall: readonly number[]
   readonly #head: number
   /** The values that the remaining operations read and write. */
-  readonly #demand: RegisterValueUsage
+  readonly #demand: RemainingReadWriteCounts
   #required: number
 
   /** @param bound The maximum number of search states, assuming a few dozen operations per state. */
   constructor(operations: readonly RegisterOperation[], bound: number) {
     this.#operations = operations
     this.#bound = bound
-    this.#demand = new RegisterValueUsage(operations.filter(isRelevant))
+    this.#demand = new RemainingReadWriteCounts(operations.filter(isRelevant))
     this.#byCall = operations
       .map((_, i) => i)
       .filter((i) => isRelevant(operations[i] as RegisterOperation))

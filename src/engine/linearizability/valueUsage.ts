@@ -15,7 +15,7 @@ interface Counts {
 /**
  * Counts which values the remaining operations of a linearization search still read, and which they can still write.
  */
-export class RegisterValueUsage {
+export class RemainingReadWriteCounts {
   readonly #counts = new Map<string | null, Counts>()
   /** A failed compare-and-set depends on all values except one, so every value counts as possibly read. */
   readonly #isAnyWanted: boolean

@@ -22,17 +22,17 @@ const MAX_DELAY_ms = 1e7
 /** Draws delays from one distribution. A constant delay draws no random number. */
 export type LatencySampler = (random: RandomStream) => Microseconds
 
-export function latencySampler(latency: LatencyDistribution): LatencySampler {
+export function createLatencySampler(latency: LatencyDistribution): LatencySampler {
   if (typeof latency === 'number') {
     const constant = fromMilliseconds(latency)
     return () => constant
   }
-  const sample = delaySampler(latency)
+  const sample = createUnroundedDelaySampler(latency)
   return (random) => fromMilliseconds(Math.min(sample(random), MAX_DELAY_ms))
 }
 
 /** Returns a function that draws raw delays in milliseconds, without rounding or an upper limit. */
-export function delaySampler(latency: LatencyDistribution): (random: RandomStream) => number {
+export function createUnroundedDelaySampler(latency: LatencyDistribution): (random: RandomStream) => number {
   if (typeof latency === 'number') return () => latency
   switch (latency.kind) {
     case 'uniform': {
@@ -55,7 +55,7 @@ export function delaySampler(latency: LatencyDistribution): (random: RandomStrea
 
 function mixtureSampler(parts: readonly LatencyPart[]): (random: RandomStream) => number {
   const total = parts.reduce((sum, part) => sum + part.weight, 0)
-  const samplers = parts.map((part) => ({ weight: part.weight, sample: delaySampler(part) }))
+  const samplers = parts.map((part) => ({ weight: part.weight, sample: createUnroundedDelaySampler(part) }))
   const last = samplers[samplers.length - 1] as (typeof samplers)[number]
   return (random) => {
     let left = random.float() * total

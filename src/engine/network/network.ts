@@ -1,8 +1,8 @@
 import type { RandomStream, RandomStreams } from '../kernel/random.ts'
 import type { Address } from '../kernel/role.ts'
-import { type LatencyDistribution, type LatencySampler, latencySampler } from './latency.ts'
+import { createLatencySampler, type LatencyDistribution, type LatencySampler } from './latency.ts'
 import { type NetworkPartition, partitionSeparates } from './partition.ts'
-import type { TransitDelays } from './transit.ts'
+import type { MessageDelaySource } from './transit.ts'
 
 /** A scenario's network settings. */
 export interface NetworkConfig {
@@ -19,12 +19,12 @@ export const DEFAULT_NETWORK: NetworkConfig = { latency_ms: 10, loss: 0, duplica
 /** Decides for each message whether it arrives, how often, and when. */
 export class SimulatedNetwork {
   /** The source of delays for original messages. */
-  readonly transit: TransitDelays
+  readonly transit: MessageDelaySource
   /**
    * The source of delays for duplicates. It uses the duplication stream, so duplicates do not change the delays of
    * other messages.
    */
-  readonly duplicateTransit: TransitDelays
+  readonly duplicateTransit: MessageDelaySource
   #config: NetworkConfig
   readonly #sampler: LatencySampler
   readonly #random: RandomStreams
@@ -32,13 +32,13 @@ export class SimulatedNetwork {
 
   constructor(config: NetworkConfig, random: RandomStreams) {
     this.#config = config
-    this.#sampler = latencySampler(config.latency_ms)
+    this.#sampler = createLatencySampler(config.latency_ms)
     this.#random = random
     this.transit = this.#transitWith(random.latency)
     this.duplicateTransit = this.#transitWith(random.duplication)
   }
 
-  #transitWith(stream: RandomStream): TransitDelays {
+  #transitWith(stream: RandomStream): MessageDelaySource {
     return { delay: () => this.#sampler(stream), draw: (sampler) => sampler(stream) }
   }
 

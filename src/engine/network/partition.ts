@@ -6,11 +6,11 @@ import type { Address } from '../kernel/role.ts'
  */
 export type NetworkPartition = readonly (readonly Address[])[]
 
-/** Caches the result of `groupsByNode`, because every message needs it and a partition never changes. */
+/** Caches the result of `partitionGroupsByNode`, because every message needs it and a partition never changes. */
 const indices = new WeakMap<NetworkPartition, ReadonlyMap<Address, readonly number[]>>()
 
 /** Returns, for each node, the indices of the groups that contain it. */
-export function groupsByNode(partition: NetworkPartition): ReadonlyMap<Address, readonly number[]> {
+export function partitionGroupsByNode(partition: NetworkPartition): ReadonlyMap<Address, readonly number[]> {
   const known = indices.get(partition)
   if (known !== undefined) return known
   const groups = new Map<Address, number[]>()
@@ -24,19 +24,19 @@ export function groupsByNode(partition: NetworkPartition): ReadonlyMap<Address, 
 /** Whether the link between `a` and `b` is down. A node can always reach itself. */
 export function partitionSeparates(partition: NetworkPartition | undefined, a: Address, b: Address): boolean {
   if (partition === undefined || a === b) return false
-  const groups = groupsByNode(partition)
+  const groups = partitionGroupsByNode(partition)
   const groupsOfB = groups.get(b)
   return groups.get(a)?.some((group) => groupsOfB?.includes(group)) !== true
 }
 
 /** Whether some node is in more than one group. */
 export function hasOverlappingGroups(partition: NetworkPartition): boolean {
-  return [...groupsByNode(partition).values()].some((groups) => groups.length > 1)
+  return [...partitionGroupsByNode(partition).values()].some((groups) => groups.length > 1)
 }
 
 /** Yields the links that are down between the nodes of the partition. */
 export function* brokenLinks(partition: NetworkPartition): Generator<readonly [Address, Address]> {
-  const nodes = [...groupsByNode(partition).keys()]
+  const nodes = [...partitionGroupsByNode(partition).keys()]
   for (const [i, a] of nodes.entries()) {
     for (const b of nodes.slice(i + 1)) if (partitionSeparates(partition, a, b)) yield [a, b]
   }

@@ -122,7 +122,7 @@ function draftOf(value: object): Draft | undefined {
 }
 
 /** Whether a value is a draft proxy for part of a node's state. */
-export function isDraft(value: unknown): boolean {
+export function isStateDraftProxy(value: unknown): boolean {
   return typeof value === 'object' && value !== null && draftOf(value) !== undefined
 }
 

@@ -7,7 +7,7 @@ import type { NetworkPartition } from '../network/partition.ts'
 import type { MessageRecord, Step, TimerRecord } from './step.ts'
 
 /** The lookups that a frame needs from a recording. */
-export interface FrameSource<S> {
+export interface FrameDataSource<S> {
   /** The state fields that views omit when they show a step's changes. */
   readonly bookkeeping: readonly string[]
   readonly config?: unknown
@@ -31,7 +31,7 @@ export interface FrameSource<S> {
 
 /** The world after `cursor` steps of a recording. Nothing is copied: each node's state is looked up on demand. */
 export class Frame<S> implements World<S> {
-  readonly recording: FrameSource<S>
+  readonly recording: FrameDataSource<S>
   readonly cursor: number
   /** Whether views may show what the next step does. False while the user is predicting that step. */
   readonly revealsFuture: boolean
@@ -40,7 +40,7 @@ export class Frame<S> implements World<S> {
   #inFlight: readonly MessageRecord[] | undefined
   #verdicts: readonly PropertyVerdict[] | undefined
 
-  constructor(recording: FrameSource<S>, cursor: number, revealsFuture = true) {
+  constructor(recording: FrameDataSource<S>, cursor: number, revealsFuture = true) {
     this.recording = recording
     this.cursor = cursor
     this.revealsFuture = revealsFuture

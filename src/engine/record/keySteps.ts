@@ -1,6 +1,6 @@
 import { eventNames } from '../run/eventNames.ts'
 import type { ScenarioKeyStep } from '../scenario/scenario.ts'
-import { numberMilestones } from './milestoneNames.ts'
+import { numberRepeatedMilestones } from './milestoneNames.ts'
 import type { Recording } from './recording.ts'
 
 /**
@@ -9,13 +9,13 @@ import type { Recording } from './recording.ts'
  * @param byEvent Whether to match event names too. This is slow, because it computes the name of every event in the
  * run.
  */
-export function resolveKeySteps(
+export function findStepNumbersOfKeySteps(
   recording: Recording<unknown>,
   keySteps: readonly ScenarioKeyStep[],
   byEvent: boolean,
 ): (number | undefined)[] {
   const steps = new Map<string, number>()
-  for (const { id, releasedLabel, step } of numberMilestones(recording.milestones)) {
+  for (const { id, releasedLabel, step } of numberRepeatedMilestones(recording.milestones)) {
     if (releasedLabel !== undefined) steps.set(releasedLabel, step)
     steps.set(id, step)
   }
@@ -30,11 +30,11 @@ export function resolveKeySteps(
 }
 
 /** Returns one warning for each key step that a complete recording does not reach. */
-export function unresolvedKeyStepWarnings(
+export function unreachedKeyStepWarnings(
   recording: Recording<unknown>,
   keySteps: readonly ScenarioKeyStep[],
 ): string[] {
-  const steps = resolveKeySteps(recording, keySteps, true)
+  const steps = findStepNumbersOfKeySteps(recording, keySteps, true)
   return keySteps.flatMap(({ at }, i) =>
     steps[i] === undefined
       ? [`beats[${i}].at: this run has no milestone or event ${JSON.stringify(at)}, so the key step is skipped.`]

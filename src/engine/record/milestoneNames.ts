@@ -1,4 +1,4 @@
-import { createNameNumberer } from '../run/eventNames.ts'
+import { createDuplicateNameNumberer } from '../run/eventNames.ts'
 import type { RecordedMilestone } from './recording.ts'
 
 /** The milestones of a recording that have been numbered so far, and how often each name has occurred. */
@@ -13,10 +13,10 @@ interface Numbered {
 const numbered = new WeakMap<readonly RecordedMilestone[], Numbered>()
 
 /** Gives each repetition of a milestone a number: `adopt(58, 50) #2` as its id, "58 adopts 50 (2)" as its label. */
-export function numberMilestones(all: readonly RecordedMilestone[]): readonly RecordedMilestone[] {
+export function numberRepeatedMilestones(all: readonly RecordedMilestone[]): readonly RecordedMilestone[] {
   const known = numbered.get(all) ?? {
     milestones: [],
-    numberId: createNameNumberer(),
+    numberId: createDuplicateNameNumberer(),
     numberLabel: labelNumberer(),
     numberReleasedLabel: labelNumberer(),
   }

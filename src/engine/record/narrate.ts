@@ -1,15 +1,15 @@
 import type { LossReason } from '../kernel/observer.ts'
 import {
   type Address,
-  callSegment,
-  nodeSegment,
+  messageInSentence,
+  nodeInSentence,
   type Sentence,
   type StepNote,
   say,
   sentenceToText,
 } from '../kernel/role.ts'
 import { brokenLinks, hasOverlappingGroups, type NetworkPartition } from '../network/partition.ts'
-import type { ListingProcedure, ProtocolNarration } from '../run/protocol.ts'
+import type { ProtocolNarration, PseudocodeProcedure } from '../run/protocol.ts'
 import type { MessageRecord, Step } from './step.ts'
 
 /** The parts of a protocol that the narration needs to describe messages and events. */
@@ -35,7 +35,7 @@ export function narrateStep<S>(step: Step<S>, labels: NarrationLabels): Sentence
 }
 
 /** Returns the narration of a step's decision, without the messages that it sends and without a final period. */
-export function narrateArrival<S>(step: Step<S>, labels: NarrationLabels): Sentence | undefined {
+export function narrateStepDecision<S>(step: Step<S>, labels: NarrationLabels): Sentence | undefined {
   return saysOf(step, labels)
 }
 
@@ -59,14 +59,14 @@ function sendsOf<S>(step: Step<S>): Sentence | undefined {
 /** Returns a generic sentence, including its period, for a step that no role explains. */
 function defaultNarration<S>(step: Step<S>, labels: NarrationLabels): Sentence {
   const at = step.node as Address
-  const message = () => describeMessage(labels.label(step.input), step.from as Address)
+  const message = () => messageNounPhrase(labels.label(step.input), step.from as Address)
   switch (step.kind) {
     case 'message':
       return say`${subject(at)} receives the message ${quoted(labels.label(step.input))}.`
     case 'lost':
       return narrateLoss(step, labels)
     case 'timer':
-      return say`A timer fires at ${nodeWithNoun(at)}.`
+      return say`A timer fires at ${nodeNounPhrase(at)}.`
     case 'command':
       return say`${subject(at)} starts an action of the scenario.`
     case 'crash':
@@ -92,7 +92,7 @@ function defaultNarration<S>(step: Step<S>, labels: NarrationLabels): Sentence {
 
 function narrateLoss<S>(step: Step<S>, labels: NarrationLabels): Sentence {
   const from = step.from as Address
-  const lost = say`${describeMessage(labels.label(step.input), from)} is lost, because ${describeLossReason(step)}.`
+  const lost = say`${messageNounPhrase(labels.label(step.input), from)} is lost, because ${describeLossReason(step)}.`
   const consequence = labels.narration?.explainLoss?.(step.input, from)
   return consequence === undefined ? lost : [...lost, ' ', ...consequence, '.']
 }
@@ -105,7 +105,7 @@ function withoutPeriod(sentence: Sentence): Sentence {
 
 /** Explains why a message cannot be delivered when it arrives. */
 function describeLossReason<S>(step: Step<S>): Sentence {
-  const at = nodeWithNoun(step.node as Address)
+  const at = nodeNounPhrase(step.node as Address)
   return step.lost === 'partition' ? say`a network partition separates it from ${at}` : say`${at} is down`
 }
 
@@ -115,22 +115,22 @@ const IDENTIFIER = /^(\w|\w*\d\w*)$/
 const ROLE_NAME = /^(client|reader|writer|master|namenode|jobtracker)$/
 
 /** Returns a node with its noun or article: "node S1", "the writer". A proper name such as Hadoop needs neither. */
-export function nodeWithNoun(address: Address, isSentenceStart = false): Sentence {
+export function nodeNounPhrase(address: Address, isSentenceStart = false): Sentence {
   if (typeof address === 'number' || IDENTIFIER.test(address))
-    return [isSentenceStart ? 'Node ' : 'node ', nodeSegment(address)]
-  if (ROLE_NAME.test(address)) return [isSentenceStart ? 'The ' : 'the ', nodeSegment(address)]
-  return [nodeSegment(address)]
+    return [isSentenceStart ? 'Node ' : 'node ', nodeInSentence(address)]
+  if (ROLE_NAME.test(address)) return [isSentenceStart ? 'The ' : 'the ', nodeInSentence(address)]
+  return [nodeInSentence(address)]
 }
 
-const subject = (address: Address): Sentence => nodeWithNoun(address, true)
+const subject = (address: Address): Sentence => nodeNounPhrase(address, true)
 
 /** A label such as 1 or ok is quoted, so that it does not read as part of the sentence. A call needs no quotes. */
 const quoted = (label: string): Sentence =>
-  /[("“]/.test(label) ? [callSegment(label)] : ['“', callSegment(label), '”']
+  /[("“]/.test(label) ? [messageInSentence(label)] : ['“', messageInSentence(label), '”']
 
 /** A message as the subject of a sentence: The message “1” from the writer. */
-export const describeMessage = (label: string, from: Address): Sentence =>
-  say`The message ${quoted(label)} from ${nodeWithNoun(from)}`
+export const messageNounPhrase = (label: string, from: Address): Sentence =>
+  say`The message ${quoted(label)} from ${nodeNounPhrase(from)}`
 
 /** Joins the `says` or `sends` clauses of the notes. Returns undefined if there are none. */
 function joinClauses(notes: readonly StepNote[], kind: 'says' | 'sends', between: string): Sentence | undefined {
@@ -147,7 +147,7 @@ export function describeMessageLoss(record: MessageRecord): string | undefined {
 }
 
 /** Finds a pseudocode line by its id, and returns it with its procedure. */
-export function findListingLine(listing: readonly ListingProcedure[], id: string) {
+export function findPseudocodeLine(listing: readonly PseudocodeProcedure[], id: string) {
   for (const procedure of listing) {
     const line = procedure.lines.find((candidate) => candidate.id === id)
     if (line !== undefined) return { procedure, line }
@@ -165,7 +165,7 @@ function narratePartition(partition: NetworkPartition): Sentence {
     if (links.length === MAX_NAMED_LINKS) {
       return say`The network splits into ${partition.length} overlapping groups. Nodes can communicate only within a group.`
     }
-    links.push(say`${nodeSegment(a)}–${nodeSegment(b)}`)
+    links.push(say`${nodeInSentence(a)}–${nodeInSentence(b)}`)
   }
   const list = links.flatMap((link, i) => (i === 0 ? link : [', ', ...link]))
   if (links.length === 0)

@@ -13,20 +13,20 @@ import {
   type InvariantViolation,
   isViolation,
   listViolations,
-  type ViolationOptions,
-  wantsViolations,
+  shouldTrackViolations,
+  type ViolationTrackingOptions,
 } from '../run/violations.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { produceNextState } from './draft.ts'
 import { RecordedStep, type StepExplainer } from './recordedStep.ts'
 import { Recording } from './recording.ts'
-import { RerunExplainer } from './rerunExplainer.ts'
-import { rejectSharedState } from './sharedState.ts'
+import { RerunningStepExplainer } from './rerunExplainer.ts'
+import { assertMessageSharesNoState } from './sharedState.ts'
 import { hasRoutineNote, type MessageRecord } from './step.ts'
 import { changesTopology, milestoneOfStep } from './verdictMilestone.ts'
 
 /** The starting point of a branch: the first `cursor` steps of another recording. */
-export interface RecordingFork<S> {
+export interface RecordingBranchPoint<S> {
   readonly recording: Recording<S>
   readonly cursor: number
 }
@@ -63,11 +63,11 @@ export class Recorder<S, M, T, C> {
   readonly #verdictsDuringCrashes: readonly PropertyVerdict[]
   readonly #incrementalChecker: IncrementalChecker | undefined
 
-  constructor(protocol: Protocol<S, M, T, C>, scenario: Scenario, fork?: RecordingFork<S>) {
+  constructor(protocol: Protocol<S, M, T, C>, scenario: Scenario, fork?: RecordingBranchPoint<S>) {
     this.#protocol = protocol
     this.#scenario = scenario
     this.#run = new ScenarioRun(protocol, scenario)
-    this.#explainer = new RerunExplainer(protocol.behavior(scenario))
+    this.#explainer = new RerunningStepExplainer(protocol.behavior(scenario))
     const { kernel } = this.#run
     if (fork === undefined) {
       this.recording = new Recording(protocol.display?.bookkeeping)
@@ -102,11 +102,11 @@ export class Recorder<S, M, T, C> {
   }
 
   /** Returns the result of the recorded run. It equals the result of `simulate` for the same scenario. */
-  result(options: ViolationOptions = {}): SimulationResult {
+  result(options: ViolationTrackingOptions = {}): SimulationResult {
     const hash = new TraceHash()
     for (const step of this.recording.steps) hash.add(step.time_us, step)
     return buildRunResult(this.#protocol, this.#scenario, this.#run, hash.end(this.#run.kernel), () =>
-      wantsViolations(options, this.recording.frame(0).addresses.length) ? this.#violations() : null,
+      shouldTrackViolations(options, this.recording.frame(0).addresses.length) ? this.#violations() : null,
     )
   }
 
@@ -210,7 +210,7 @@ export class Recorder<S, M, T, C> {
     copyOf: MessageId | undefined,
     lost: LossReason | undefined,
   ): void {
-    rejectSharedState(message)
+    assertMessageSharesNoState(message)
     if (dueAt_us !== undefined) this.#incrementalChecker?.sent(message)
     const step = this.#run.kernel.steps + 1
     this.recording.addMessage({

@@ -3,7 +3,7 @@ import type { MessageId } from '../kernel/instruction.ts'
 import type { Milestone } from '../kernel/milestone.ts'
 import type { Address, OperationId } from '../kernel/role.ts'
 import type { NodeStatus, UserOperation, World } from '../kernel/world.ts'
-import { Frame, type FrameSource } from './frame.ts'
+import { Frame, type FrameDataSource } from './frame.ts'
 import { isRoutineStep, type MessageRecord, type Step, type TimerRecord } from './step.ts'
 
 /** The recorded history of one node. */
@@ -37,7 +37,7 @@ export interface RecordedMilestone extends Milestone {
  * A recorded run. Each step stores only its own changes, so its cost does not depend on the number of nodes. A node's
  * state at any step is found by binary search in the steps that changed that node.
  */
-export class Recording<S> implements FrameSource<S> {
+export class Recording<S> implements FrameDataSource<S> {
   readonly steps: Step<S>[] = []
   readonly messages: MessageRecord[] = []
   readonly timers: TimerRecord[] = []

@@ -9,7 +9,7 @@ const NO_NOTES: readonly StepNote[] = []
  * and the values that the kernel returned (random choices and operation ids), so it produces the same notes again. The
  * rerun has no side effects.
  */
-export class RerunExplainer<S, M, T, C> implements StepExplainer<S> {
+export class RerunningStepExplainer<S, M, T, C> implements StepExplainer<S> {
   readonly #behavior: Behavior<S, M, T, C>
   /** Caches the most recently requested step, because views request its notes repeatedly. */
   #last: { readonly step: RecordedStep<S>; readonly notes: readonly StepNote[] } | undefined
@@ -29,7 +29,7 @@ export class RerunExplainer<S, M, T, C> implements StepExplainer<S> {
     produceNextState(before, (draft) => {
       notes = rerunHandler(this.#behavior, step, draft)
     })
-    return step.remark === undefined ? notes : appendRemark(notes, step.remark)
+    return step.remark === undefined ? notes : appendRemarkToNotes(notes, step.remark)
   }
 }
 
@@ -80,7 +80,7 @@ function noteCollectingContext<M, T>(
 }
 
 /** Appends a remark (see `Protocol.narration.remark`) to the last note that has a `says` clause. */
-export function appendRemark(notes: readonly StepNote[], remark: Sentence): StepNote[] {
+export function appendRemarkToNotes(notes: readonly StepNote[], remark: Sentence): StepNote[] {
   const last = notes.findLastIndex(({ says }) => says !== undefined)
   return notes.map((note, i) => (i === last ? { ...note, says: [...(note.says ?? []), ...remark] } : note))
 }

@@ -112,6 +112,6 @@ export function isRoutineStep<S>(step: Step<S>): boolean {
 }
 
 /** Returns the id of the last pseudocode line that the step reported. */
-export function runningLine(step: Pick<Step<unknown>, 'notes'>): string | undefined {
+export function lastPseudocodeLineId(step: Pick<Step<unknown>, 'notes'>): string | undefined {
   return step.notes.findLast((note) => note.line !== undefined)?.line
 }

@@ -7,14 +7,14 @@ import type { NodeStatus, UserOperation } from '../kernel/world.ts'
 import type { Protocol } from '../run/protocol.ts'
 import { buildRunResult, type SimulationResult } from '../run/result.ts'
 import { ScenarioRun } from '../run/run.ts'
-import { findDelayedArrivals } from '../run/runTrace.ts'
+import { findDelayedArrivalTimes } from '../run/runTrace.ts'
 import type { SkippedAction } from '../run/skippedActions.ts'
 import { TraceHash } from '../run/traceHash.ts'
-import type { ViolationOptions } from '../run/violations.ts'
-import { trackViolations, type ViolationTracker } from '../run/violationTracker.ts'
+import type { ViolationTrackingOptions } from '../run/violations.ts'
+import { createViolationTracker, type ViolationTracker } from '../run/violationTracker.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { produceNextState } from './draft.ts'
-import { appendRemark } from './rerunExplainer.ts'
+import { appendRemarkToNotes } from './rerunExplainer.ts'
 import type { MessageRecord, Step } from './step.ts'
 import { changesTopology, milestoneOfStep } from './verdictMilestone.ts'
 
@@ -65,13 +65,13 @@ export class StepStream<S, M, T, C> {
   #lost: LossReason | undefined
   #answered: UserOperation | undefined
 
-  constructor(protocol: Protocol<S, M, T, C>, scenario: Scenario, options: ViolationOptions = {}) {
+  constructor(protocol: Protocol<S, M, T, C>, scenario: Scenario, options: ViolationTrackingOptions = {}) {
     this.#protocol = protocol
     this.#scenario = scenario
-    this.#delays = findDelayedArrivals(protocol, scenario)
+    this.#delays = findDelayedArrivalTimes(protocol, scenario)
     this.#run = new ScenarioRun(protocol, scenario)
     this.#hasRestorable = protocol.suite.properties.some(({ restored }) => restored !== undefined)
-    this.#tracker = trackViolations(protocol, scenario, this.#run, options)
+    this.#tracker = createViolationTracker(protocol, scenario, this.#run, options)
     this.#run.kernel.attach(this.#tracker.observe(this.#createObserver()))
     this.#verdicts = protocol.suite.check(this.#run.kernel)
     this.#incrementalChecker = this.#hasRestorable
@@ -206,6 +206,6 @@ export class StepStream<S, M, T, C> {
     if (this.#answered === undefined || remark === undefined) return this.#notes
     if (!this.#hasRestorable) this.#checkProperties()
     const sentence = remark(this.#answered, this.#run.kernel)
-    return sentence === undefined ? this.#notes : appendRemark(this.#notes, sentence)
+    return sentence === undefined ? this.#notes : appendRemarkToNotes(this.#notes, sentence)
   }
 }

@@ -5,7 +5,7 @@ import type { NetworkPartition } from '../network/partition.ts'
 import type { ScenarioAction } from '../scenario/scenario.ts'
 
 /** Converts an action that all labs support to an instruction. Returns undefined for a lab-specific action. */
-export function commonInstruction(action: ScenarioAction): KernelInstruction<never> | undefined {
+export function commonActionToInstruction(action: ScenarioAction): KernelInstruction<never> | undefined {
   switch (action.do) {
     case 'crash':
     case 'fail':

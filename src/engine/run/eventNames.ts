@@ -3,10 +3,10 @@ import type { StepEvent } from '../kernel/observer.ts'
 import type { Address } from '../kernel/role.ts'
 
 /**
- * The steps and messages of a run, from which event names are derived. Both a recording and `traceScenario` provide
+ * The steps and messages of a run, from which event names are derived. Both a recording and `runAndTraceEvents` provide
  * them.
  */
-export interface RunTrace {
+export interface RunEventTrace {
   readonly steps: readonly TracedEvent[]
   /** All messages, in sending order. */
   readonly messages: readonly TracedMessage[]
@@ -28,7 +28,7 @@ export interface TracedMessage {
  * Returns a step's name, made of its kind, its nodes and its occurrence number, such as `notify 50>58 #2`. Names are
  * more stable than step numbers, which shift when a protocol fix adds a step.
  */
-export function eventName(run: RunTrace, step: number): string | undefined {
+export function eventName(run: RunEventTrace, step: number): string | undefined {
   const event = run.steps[step - 1]
   if (event === undefined) return undefined
   if (isMessageArrival(event)) return messageName(run, event.messageId as MessageId)
@@ -38,7 +38,7 @@ export function eventName(run: RunTrace, step: number): string | undefined {
 }
 
 /** Returns a message's name, such as `notify 50>58`. The step in which the message arrives has the same name. */
-export function messageName({ messages }: RunTrace, id: MessageId): string | undefined {
+export function messageName({ messages }: RunEventTrace, id: MessageId): string | undefined {
   const target = messages.find((message) => message.id === id)
   if (target === undefined) return undefined
   const baseName = baseMessageName(target)
@@ -48,22 +48,22 @@ export function messageName({ messages }: RunTrace, id: MessageId): string | und
 }
 
 /** Returns the names of all steps, in order. */
-export function eventNames(run: RunTrace): string[] {
+export function eventNames(run: RunEventTrace): string[] {
   const names = messageNames(run)
   const ofMessages = new Map(run.messages.map(({ id }, i) => [id, names[i]]))
-  const name = createNameNumberer()
+  const name = createDuplicateNameNumberer()
   return run.steps.map(
     (event) => (isMessageArrival(event) && ofMessages.get(event.messageId as MessageId)) || name(baseEventName(event)),
   )
 }
 
 /** Returns the names of all messages, in sending order. */
-export function messageNames({ messages }: RunTrace): string[] {
-  return messages.map(baseMessageName).map(createNameNumberer())
+export function messageNames({ messages }: RunEventTrace): string[] {
+  return messages.map(baseMessageName).map(createDuplicateNameNumberer())
 }
 
 /** Returns a function that appends ` #2`, ` #3` and so on to repeated names. */
-export function createNameNumberer(): (baseName: string) => string {
+export function createDuplicateNameNumberer(): (baseName: string) => string {
   const counts = new Map<string, number>()
   return (baseName) => {
     const count = (counts.get(baseName) ?? 0) + 1
@@ -83,17 +83,17 @@ function isMessageArrival({ kind }: TracedEvent): boolean {
 
 /** Returns an event's name without its occurrence number: `join @50`, `crash @58`, `drop notify 50>`, `heal`. */
 function baseEventName({ kind, node, from, input }: TracedEvent): string {
-  const description = kind === 'command' ? inputKindOf(input) : `${kind} ${inputKindOf(input)}`.trim()
+  const description = kind === 'command' ? kindOfHandlerInput(input) : `${kind} ${kindOfHandlerInput(input)}`.trim()
   if (from !== null) return `${description} ${from}>${node ?? ''}`
   return node === null ? description : `${description} @${node}`
 }
 
 function baseMessageName({ from, to, message }: TracedMessage): string {
-  return `${inputKindOf(message)} ${from}>${to}`
+  return `${kindOfHandlerInput(message)} ${from}>${to}`
 }
 
 /** Returns the `kind` of a message or timer, or the `do` of a command. */
-export function inputKindOf(input: unknown): string {
+export function kindOfHandlerInput(input: unknown): string {
   const { kind, do: verb } = Object(input) as { kind?: unknown; do?: unknown }
   return typeof kind === 'string' ? kind : typeof verb === 'string' ? verb : ''
 }

@@ -2,10 +2,10 @@ import { noopObserver, type StepEvent } from '../kernel/observer.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Protocol } from './protocol.ts'
 import { ScenarioRun } from './run.ts'
-import { claimChecksPass, factsOfWorld } from './runFacts.ts'
+import { checkableValuesOfWorld, doAllResultChecksPass } from './runFacts.ts'
 
 /** The parts of a challenge's goal that a run has met. */
-export interface GoalVerdict {
+export interface ChallengeGoalVerdict {
   readonly met: boolean
   /** One entry for each part of the goal, in the same order. */
   readonly parts: readonly { readonly says: string; readonly met: boolean }[]
@@ -21,7 +21,7 @@ export function evaluateChallengeGoal<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
   scenario: Scenario,
   maxSteps = Number.POSITIVE_INFINITY,
-): GoalVerdict | undefined {
+): ChallengeGoalVerdict | undefined {
   const { goal } = scenario
   if (goal === undefined) return undefined
   const run = new ScenarioRun(protocol, scenario)
@@ -33,17 +33,17 @@ export function evaluateChallengeGoal<S, M, T, C>(
       last = event
     },
   })
-  const facts = () => factsOfWorld(protocol, kernel, protocol.suite.check(kernel), last)
+  const facts = () => checkableValuesOfWorld(protocol, kernel, protocol.suite.check(kernel), last)
   const unmetEverParts = new Set(goal.parts.filter(({ ever }) => ever))
   while (kernel.steps < maxSteps && run.step()) {
     if (unmetEverParts.size === 0) continue
     const now = facts()
-    for (const part of unmetEverParts) if (claimChecksPass(part, now)) unmetEverParts.delete(part)
+    for (const part of unmetEverParts) if (doAllResultChecksPass(part, now)) unmetEverParts.delete(part)
   }
   const end = facts()
   const parts = goal.parts.map((part) => ({
     says: part.says,
-    met: part.ever ? !unmetEverParts.has(part) : claimChecksPass(part, end),
+    met: part.ever ? !unmetEverParts.has(part) : doAllResultChecksPass(part, end),
   }))
   return { met: parts.every(({ met }) => met), parts }
 }

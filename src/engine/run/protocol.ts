@@ -4,21 +4,21 @@ import type { KernelInstruction } from '../kernel/instruction.ts'
 import type { StepEvent } from '../kernel/observer.ts'
 import type { RandomStream } from '../kernel/random.ts'
 import type { Address, Behavior, Sentence } from '../kernel/role.ts'
-import type { LiveWorld, UserOperation, World } from '../kernel/world.ts'
+import type { RunningWorld, UserOperation, World } from '../kernel/world.ts'
 import type { ScenarioFormat } from '../scenario/parse.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import type { ValidationError } from '../scenario/validationError.ts'
 import type { InvariantMonitors } from './invariantMonitor.ts'
 
 /** One procedure of pseudocode, as the listing shows it. */
-export interface ListingProcedure {
+export interface PseudocodeProcedure {
   readonly name: string
   /** The procedure's heading, such as `n.stabilize()`. */
   readonly signature: string
-  readonly lines: readonly ListingLine[]
+  readonly lines: readonly PseudocodeLine[]
 }
 
-export interface ListingLine {
+export interface PseudocodeLine {
   /** The id that `StepNote.line` refers to, in the form `procedure.line`. */
   readonly id: string
   readonly indent: number
@@ -59,7 +59,7 @@ export interface Protocol<S, M, T, C> {
    */
   instructions(action: ScenarioAction, world: World<S>, scenario: Scenario): Iterable<KernelInstruction<C>>
   /** Returns the pseudocode of the protocol variant that the scenario selects. */
-  listing(scenario: Scenario): readonly ListingProcedure[]
+  listing(scenario: Scenario): readonly PseudocodeProcedure[]
   /** Returns the short label of a message, such as `notify(50)`. */
   label(message: M): string
   /** Returns the lab-specific fields of the result that the command line prints. See docs/scenarios.md. */
@@ -126,9 +126,9 @@ interface ProtocolProgress<S, C> {
 /** Support for checking the properties in `Protocol.suite`, during a run and in the model checker. */
 interface ProtocolChecking<S, M, T> {
   /** Cheap step-by-step checks of invariants, for runs that are not recorded. */
-  monitors?(world: LiveWorld<S>): InvariantMonitors
+  monitors?(world: RunningWorld<S>): InvariantMonitors
   /** Evaluates an operation's result at the moment when it returns. The kernel stores the value with the operation. */
-  evaluateResult?(operation: UserOperation, world: LiveWorld<S>): unknown
+  evaluateResult?(operation: UserOperation, world: RunningWorld<S>): unknown
   /** Returns the model checker settings for one property, or for all invariants if `property` is undefined. */
   modelCheckSpec?(scenario: Scenario, property: string | undefined, bounds: ModelCheckBounds): ModelCheckSpec<S, M, T>
 }

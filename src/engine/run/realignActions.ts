@@ -1,9 +1,9 @@
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
-import { actionsUpTo } from '../scenario/scenario.ts'
-import { eventName, eventNames, messageName, messageNames, type RunTrace } from './eventNames.ts'
+import { actionsBeforeStep } from '../scenario/scenario.ts'
+import { eventName, eventNames, messageName, messageNames, type RunEventTrace } from './eventNames.ts'
 import type { Protocol } from './protocol.ts'
 import { ScenarioRun } from './run.ts'
-import { traceScenario } from './runTrace.ts'
+import { runAndTraceEvents } from './runTrace.ts'
 
 /**
  * Realigning needs a separate run for each action. If there are more actions than this, they all keep their step
@@ -14,7 +14,7 @@ const MAX_REALIGNED_ACTIONS = 200
 /** A run is searched for at most this many steps. */
 const MAX_STEPS = 600_000
 
-export interface RealignedScenario {
+export interface ScenarioWithRemappedActions {
   readonly scenario: Scenario
   /**
    * The actions whose event or message no longer exists. They keep their original numbers, as far as the run's length
@@ -31,11 +31,11 @@ export interface RealignedScenario {
  * action on a message that no longer exists will be removed, so the other actions are realigned without it.
  * @returns The same scenario object if all actions are already aligned.
  */
-export function realignUserActions<S, M, T, C>(
+export function remapUserActionsByEventName<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
   scenario: Scenario,
   before?: Scenario,
-): RealignedScenario {
+): ScenarioWithRemappedActions {
   const namedActions = scenario.actions
     .filter(({ at_event, message_name }) => at_event !== undefined || message_name !== undefined)
     .sort((a, b) => stepOf(a) - stepOf(b))
@@ -43,7 +43,7 @@ export function realignUserActions<S, M, T, C>(
   if (last === undefined || namedActions.length > MAX_REALIGNED_ACTIONS || stepOf(last) > MAX_STEPS) {
     return { scenario, strays: [] }
   }
-  const asWritten = traceScenario(protocol, scenario, stepOf(last) + 1)
+  const asWritten = runAndTraceEvents(protocol, scenario, stepOf(last) + 1)
   if (namedActions.every((action) => isAligned(action, asWritten))) return { scenario, strays: [] }
   const realigned = new Map<ScenarioAction, ScenarioAction | undefined>(
     namedActions.map((action) => [action, undefined]),
@@ -57,7 +57,7 @@ export function realignUserActions<S, M, T, C>(
       .filter((action) => !leftOut.includes(action)),
   })
   for (const action of namedActions) {
-    const run = traceScenario(
+    const run = runAndTraceEvents(
       protocol,
       withRealigned(before && strays.filter(({ message }) => message !== undefined)),
       MAX_STEPS,
@@ -71,7 +71,7 @@ export function realignUserActions<S, M, T, C>(
 }
 
 /** Returns a user action with `at_event` and `message_name` set to their names in the given run. */
-export function withEventNames(action: ScenarioAction, run: RunTrace): ScenarioAction {
+export function withEventNames(action: ScenarioAction, run: RunEventTrace): ScenarioAction {
   const { at_event: _, message_name: __, ...plain } = action
   const [at_event, message_name] = namesOf(action, run)
   return { ...plain, ...(at_event && { at_event }), ...(message_name && { message_name }) } as ScenarioAction
@@ -79,24 +79,24 @@ export function withEventNames(action: ScenarioAction, run: RunTrace): ScenarioA
 
 /** Whether the run would have ended by this step without the user actions from this step onward. */
 function endsAt<S, M, T, C>(protocol: Protocol<S, M, T, C>, scenario: Scenario, step: number): boolean {
-  return new ScenarioRun(protocol, { ...scenario, actions: actionsUpTo(scenario, step) }).toEnd(step + 1)
+  return new ScenarioRun(protocol, { ...scenario, actions: actionsBeforeStep(scenario, step) }).toEnd(step + 1)
 }
 
 function stepOf({ at_step }: ScenarioAction): number {
   return at_step ?? 0
 }
 
-function namesOf(action: ScenarioAction, run: RunTrace): readonly (string | undefined)[] {
+function namesOf(action: ScenarioAction, run: RunEventTrace): readonly (string | undefined)[] {
   const { message } = action
   return [eventName(run, stepOf(action)), message === undefined ? undefined : messageName(run, Number(message))]
 }
 
-function isAligned(action: ScenarioAction, run: RunTrace): boolean {
+function isAligned(action: ScenarioAction, run: RunEventTrace): boolean {
   const [at_event, message_name] = namesOf(action, run)
   return at_event === action.at_event && message_name === action.message_name
 }
 
-function realignAction(action: ScenarioAction, run: RunTrace): { action: ScenarioAction; isStray: boolean } {
+function realignAction(action: ScenarioAction, run: RunEventTrace): { action: ScenarioAction; isStray: boolean } {
   const event = action.at_event === undefined ? stepOf(action) : eventNames(run).indexOf(action.at_event) + 1
   const isGone = event === 0 && action.at_event !== undefined
   const at_step = Math.min(isGone ? stepOf(action) : event, run.steps.length)

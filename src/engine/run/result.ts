@@ -2,10 +2,10 @@ import type { PropertyOutcome, PropertyVerdict } from '../checker/property.ts'
 import { sentenceToText } from '../kernel/role.ts'
 import type { Microseconds } from '../kernel/time.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
-import { evaluateChallengeGoal, type GoalVerdict } from './goal.ts'
+import { type ChallengeGoalVerdict, evaluateChallengeGoal } from './goal.ts'
 import type { Protocol } from './protocol.ts'
 import type { ScenarioRun } from './run.ts'
-import { outcomesByName } from './runFacts.ts'
+import { propertyOutcomesByName } from './runFacts.ts'
 import type { InvariantViolation } from './violations.ts'
 
 /** The result of a finished run, as `cli run` prints it. */
@@ -21,7 +21,7 @@ export interface SimulationResult {
   readonly stuck: readonly { readonly says: string; readonly remedy: readonly ScenarioAction[] }[]
   readonly expect: readonly { property: string; outcome: string; actual: string; met: boolean }[]
   /** For a challenge, whether the user's actions reach the goal. */
-  readonly goal?: GoalVerdict
+  readonly goal?: ChallengeGoalVerdict
   readonly [field: string]: unknown
 }
 
@@ -40,7 +40,7 @@ export function buildRunResult<S, M, T, C>(
   const { kernel } = run
   const { suite } = protocol
   const verdicts = suite.check(kernel)
-  const outcomes = outcomesByName(suite, verdicts)
+  const outcomes = propertyOutcomesByName(suite, verdicts)
   const isVacuous = (property: string) =>
     verdicts[suite.properties.findIndex(({ name }) => name === property)]?.isVacuous === true
   const goal = evaluateChallengeGoal(protocol, scenario)

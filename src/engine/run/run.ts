@@ -1,11 +1,11 @@
 import type { KernelInstruction } from '../kernel/instruction.ts'
 import { Kernel } from '../kernel/kernel.ts'
-import { type Milestone, markMilestone } from '../kernel/milestone.ts'
+import { createScenarioMilestone, type Milestone } from '../kernel/milestone.ts'
 import { RandomStream } from '../kernel/random.ts'
 import { fromMilliseconds, fromSeconds, type Microseconds } from '../kernel/time.ts'
 import type { World } from '../kernel/world.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
-import { commonInstruction } from './commonActions.ts'
+import { commonActionToInstruction } from './commonActions.ts'
 import type { Protocol } from './protocol.ts'
 import type { SkippedAction } from './skippedActions.ts'
 
@@ -271,7 +271,7 @@ export class ScenarioRun<S, M, T, C> {
   }
 
   *#instructionsFor({ action, index }: IndexedAction): Generator<QueuedInstruction<C>, undefined> {
-    const mark = action.mark === undefined ? undefined : markMilestone(action.mark, action.mark_id)
+    const mark = action.mark === undefined ? undefined : createScenarioMilestone(action.mark, action.mark_id)
     const isSkipped = this.#protocol.script?.skipsAction?.(action, this.kernel)
     if (isSkipped !== false) this.#withoutEffect.set(index, { action, index, step: this.kernel.steps })
     const label = { mark, action: index, awaitsEffect: isSkipped === undefined }
@@ -293,7 +293,7 @@ export function instructionsForAction<S, M, T, C>(
   const mayMeanMany =
     action.node === 'all' || (protocol.script?.hasMachines && action.node !== undefined && action.do !== 'fire')
   const meansMany = mayMeanMany && world.status(action.node) === undefined
-  const common = meansMany ? undefined : commonInstruction(action)
+  const common = meansMany ? undefined : commonActionToInstruction(action)
   if (common === undefined) return protocol.instructions(action, world, scenario)
   if (common.do === 'recover') return [common, ...(protocol.script?.missedWhileDown?.(common.node, world) ?? [])]
   if (common.do !== 'crash') return [common]

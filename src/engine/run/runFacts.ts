@@ -11,34 +11,34 @@ import type { ScenarioKeyStep } from '../scenario/scenario.ts'
 import type { Protocol } from './protocol.ts'
 
 /** The data that key steps and goals are checked against: the result fields that `run` prints, and the last `event`. */
-export type RunFacts = Readonly<Record<string, unknown>>
+export type CheckableRunValues = Readonly<Record<string, unknown>>
 
 /** Returns the facts at one frame of a recording. */
-export function factsOfFrame<S>(
+export function checkableValuesOfFrame<S>(
   protocol: Pick<Protocol<S, never, never, never>, 'suite' | 'result'>,
   frame: World<S> & {
     readonly verdicts: readonly PropertyVerdict[]
     readonly last: EventFacts | undefined
   },
-): RunFacts {
-  return factsOfWorld(protocol, frame, frame.verdicts, frame.last)
+): CheckableRunValues {
+  return checkableValuesOfWorld(protocol, frame, frame.verdicts, frame.last)
 }
 
 type EventFacts = Pick<StepEvent, 'kind' | 'node' | 'from'>
 
 /** Returns the facts of a run that is not recorded. */
-export function factsOfWorld<S>(
+export function checkableValuesOfWorld<S>(
   protocol: Pick<Protocol<S, never, never, never>, 'suite' | 'result'>,
   world: World<S>,
   verdicts: readonly PropertyVerdict[],
   last: EventFacts | undefined,
-): RunFacts {
+): CheckableRunValues {
   const { kind, node, from } = last ?? {}
-  const properties = outcomesByName(protocol.suite, verdicts)
+  const properties = propertyOutcomesByName(protocol.suite, verdicts)
   return { time_us: world.now_us, ...protocol.result(world), properties, event: { kind, node, from } }
 }
 
-export function outcomesByName<S>(
+export function propertyOutcomesByName<S>(
   { properties }: PropertySuite<S>,
   verdicts: readonly PropertyVerdict[],
 ): Record<string, PropertyOutcome> {
@@ -50,7 +50,7 @@ export function outcomesByName<S>(
 }
 
 /** Whether all checks of a key step or goal condition pass. */
-export function claimChecksPass({ check }: Pick<ScenarioKeyStep, 'check'>, facts: RunFacts): boolean {
+export function doAllResultChecksPass({ check }: Pick<ScenarioKeyStep, 'check'>, facts: CheckableRunValues): boolean {
   return check.every(({ path, equals }) => matchesExpected(valueAtResultPath(facts, path.split('.')) ?? null, equals))
 }
 

@@ -2,7 +2,7 @@ import type { MessageId } from '../kernel/instruction.ts'
 import { type KernelObserver, noopObserver, type StepEvent } from '../kernel/observer.ts'
 import type { Microseconds } from '../kernel/time.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import type { RunTrace, TracedMessage } from './eventNames.ts'
+import type { RunEventTrace, TracedMessage } from './eventNames.ts'
 import type { Protocol } from './protocol.ts'
 import { ScenarioRun } from './run.ts'
 
@@ -10,13 +10,13 @@ import { ScenarioRun } from './run.ts'
  * Runs a scenario and returns its events and messages, without node states. This is enough to name the events, and
  * almost as fast as an unobserved run.
  */
-export function traceScenario<S, M, T, C>(
+export function runAndTraceEvents<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
   scenario: Scenario,
   maxSteps: number,
-): RunTrace {
+): RunEventTrace {
   const run = new ScenarioRun(protocol, scenario)
-  const trace = attachRunTrace(run)
+  const trace = attachEventTraceToRun(run)
   run.toEnd(maxSteps)
   return trace
 }
@@ -26,10 +26,10 @@ export function traceScenario<S, M, T, C>(
  *
  * @param timerSet Called for each new timer. Timers and messages take their numbers from the same counter.
  */
-export function attachRunTrace<S, M, T, C>(
+export function attachEventTraceToRun<S, M, T, C>(
   run: ScenarioRun<S, M, T, C>,
   timerSet?: KernelObserver<S>['timerSet'],
-): RunTrace {
+): RunEventTrace {
   const steps: StepEvent[] = []
   const messages = new Map<number, { -readonly [F in keyof TracedMessage]: TracedMessage[F] }>()
   const observer: KernelObserver<S> = {
@@ -56,7 +56,7 @@ export function attachRunTrace<S, M, T, C>(
 }
 
 /** Returns the final arrival time of each message that the scenario delays. Other messages are omitted. */
-export function findDelayedArrivals<S, M, T, C>(
+export function findDelayedArrivalTimes<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
   scenario: Scenario,
 ): ReadonlyMap<MessageId, Microseconds> {

@@ -6,10 +6,10 @@ import { buildRunResult, type SimulationResult } from './result.ts'
 import { ScenarioRun } from './run.ts'
 import type { SkippedAction } from './skippedActions.ts'
 import { TraceHash } from './traceHash.ts'
-import type { ViolationOptions } from './violations.ts'
-import { trackViolations } from './violationTracker.ts'
+import type { ViolationTrackingOptions } from './violations.ts'
+import { createViolationTracker } from './violationTracker.ts'
 
-export interface SimulationOptions extends ViolationOptions {
+export interface SimulationOptions extends ViolationTrackingOptions {
   readonly onProgress?: (world: { readonly steps: number; readonly now_us: Microseconds }) => void
   /** Called once, when the run has ended. */
   readonly onSkippedActions?: (skipped: readonly SkippedAction[]) => void
@@ -27,7 +27,7 @@ export function simulate<S, M, T, C>(
   const run = new ScenarioRun(protocol, scenario)
   const { kernel } = run
   const hash = new TraceHash()
-  const tracker = trackViolations(protocol, scenario, run, options)
+  const tracker = createViolationTracker(protocol, scenario, run, options)
   kernel.attach(
     tracker.observe({
       ...noopObserver<S>(),

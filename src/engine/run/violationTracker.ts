@@ -10,8 +10,8 @@ import {
   type InvariantViolation,
   isViolation,
   listViolations,
-  type ViolationOptions,
-  wantsViolations,
+  shouldTrackViolations,
+  type ViolationTrackingOptions,
 } from './violations.ts'
 
 /** Finds the first violation of each invariant in a run that is not recorded. */
@@ -31,14 +31,14 @@ export interface ViolationTracker<S> {
  * Checks each invariant with the cheapest method that its protocol offers: its monitor, a check only at the end if a
  * violation is permanent, the suite's incremental checker, or else a full check after each step.
  */
-export function trackViolations<S, M, T, C>(
+export function createViolationTracker<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
   scenario: Scenario,
   run: ScenarioRun<S, M, T, C>,
-  options: ViolationOptions,
+  options: ViolationTrackingOptions,
 ): ViolationTracker<S> {
   const { kernel } = run
-  if (!wantsViolations(options, kernel.addresses.length))
+  if (!shouldTrackViolations(options, kernel.addresses.length))
     return { observe: (observer) => observer, violations: () => null }
   const { suite } = protocol
   const firstSteps = new Map<string, number>()

@@ -6,7 +6,7 @@ export interface InvariantViolation {
   readonly step: number
 }
 
-export interface ViolationOptions {
+export interface ViolationTrackingOptions {
   /** Whether to compute `violations`. The default depends on the number of nodes at the start. */
   readonly violations?: boolean | undefined
 }
@@ -14,7 +14,7 @@ export interface ViolationOptions {
 /** In a larger system, checking every step can cost much more than the run itself. */
 export const MAX_NODES_CHECKED_BY_DEFAULT = 1000
 
-export function wantsViolations({ violations }: ViolationOptions, nodeCount: number): boolean {
+export function shouldTrackViolations({ violations }: ViolationTrackingOptions, nodeCount: number): boolean {
   return violations ?? nodeCount <= MAX_NODES_CHECKED_BY_DEFAULT
 }
 

@@ -17,7 +17,7 @@ export interface ScenarioAction {
    * scripted actions.
    */
   readonly at_step?: number
-  /** The name of the event at `at_step`. Protocol fixes can shift step numbers; see `realignUserActions`. */
+  /** The name of the event at `at_step`. Protocol fixes can shift step numbers; see `remapUserActionsByEventName`. */
   readonly at_event?: string
   /** A name for this action, such as "N3 recovers". The app’s timeline shows the name at the step in which the action starts. */
   readonly mark?: string
@@ -41,14 +41,14 @@ export interface ScenarioKeyStep {
   /** The headline. `*…*` highlights a phrase, and `[…]` draws a node. */
   readonly claim: string
   /** The conditions under which the claim is true. If an edited run does not meet them, the claim is not shown. */
-  readonly check: readonly ResultCheck[]
+  readonly check: readonly ExpectedResultValue[]
   /** A question that the lecturer can ask at this key step. */
   readonly question?: string
   /** Speaker notes, which the audience does not see. */
   readonly notes?: string
 }
 
-export interface ResultCheck {
+export interface ExpectedResultValue {
   /**
    * The path of a field in the run's result, such as `nodes.50.successor`. List items are selected by id, name or
    * index.
@@ -68,13 +68,13 @@ interface ChallengeGoal {
 interface GoalCondition {
   /** A short statement of the condition. */
   readonly says: string
-  readonly check: readonly ResultCheck[]
+  readonly check: readonly ExpectedResultValue[]
   /** If true, the condition only needs to hold after at least one step. */
   readonly ever?: boolean
 }
 
 /** A kind of action that the user may perform in a challenge. */
-export interface AllowedMove {
+export interface AllowedChallengeAction {
   /** The action's `do` value. */
   readonly do: string
   readonly times: number
@@ -110,7 +110,7 @@ export interface Scenario {
   /** Turns the scenario into a challenge: the user's actions must reach this goal. */
   readonly goal?: ChallengeGoal
   /** The moves that are allowed in a challenge. By default, all moves are allowed. */
-  readonly allowed?: readonly AllowedMove[]
+  readonly allowed?: readonly AllowedChallengeAction[]
   /** Hints for a challenge, from the most general to the most specific. */
   readonly hints?: readonly string[]
   /** One of the shortest lists of user actions that reach the goal. */
@@ -128,7 +128,7 @@ export interface Scenario {
  *
  * @param scriptedCount The number of scripted actions to include. By default, all of them.
  */
-export function actionsUpTo(
+export function actionsBeforeStep(
   { actions }: Pick<Scenario, 'actions'>,
   step: number,
   scriptedCount = Number.POSITIVE_INFINITY,

@@ -2,7 +2,7 @@ import * as v from 'valibot'
 import type { LatencyDistribution } from '../network/latency.ts'
 import { DEFAULT_NETWORK } from '../network/network.ts'
 import { SCENARIO_SCHEMA_VERSION } from './scenario.ts'
-import { isObject, optionalField, strictObjectSchema, unionByShape, withDescription } from './schemaHelpers.ts'
+import { isObject, optionalField, shapeBasedUnionSchema, strictObjectSchema, withDescription } from './schemaHelpers.ts'
 
 /** The maximum number of actions in a scenario, of nodes in a list, and of characters in a text field. */
 export const SCENARIO_LIMITS = { actions: 10_000, nodes: 1_000_000, text: 2_000 } as const
@@ -64,7 +64,7 @@ const parts = v.pipe(
 
 /** A delay in milliseconds, or a distribution of delays. */
 export const latencySchema = v.pipe(
-  unionByShape(
+  shapeBasedUnionSchema(
     [
       withDescription('A constant delay in milliseconds.', numberSchema(0, 1e7)),
       v.variant('kind', [

@@ -1,5 +1,5 @@
 import { type BaseIssue, type GenericSchema, safeParse } from 'valibot'
-import { formatSuggestions, likelySpellings } from '../text/similarNames.ts'
+import { findSpellingCorrections, formatSuggestions } from '../text/similarNames.ts'
 
 /** An error in an input document, with its location: `actions[3].node: expected an identifier 0..63, got 99`. */
 export interface ValidationError {
@@ -47,7 +47,7 @@ export function withSpellingSuggestions(errors: readonly ValidationError[]): Val
   let checks = 0
   return errors.map(({ spelling, ...error }) => {
     if (spelling === undefined || checks++ >= MAX_SPELL_CHECKS) return error
-    const suggestions = likelySpellings(spelling.given, Array.from(spelling.known, String))
+    const suggestions = findSpellingCorrections(spelling.given, Array.from(spelling.known, String))
     if (suggestions.length === 0) return error
     return { ...error, text: `${error.text}. ${formatSuggestions(suggestions)}`, suggestions }
   })

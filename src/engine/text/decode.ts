@@ -67,7 +67,7 @@ export const FILE_SNIFF_BYTES = 65_536
  * Given the first bytes of a file, returns the offset of its text after any byte order mark, so that the file can be
  * streamed. Returns undefined if the file does not start with UTF-8 lines and must be decoded as a whole.
  */
-export function findUtf8Start(head: Uint8Array<ArrayBuffer>): number | undefined {
+export function findUtf8TextOffset(head: Uint8Array<ArrayBuffer>): number | undefined {
   const decoded = decodeToUtf8(head.subarray(0, head.lastIndexOf(LF) + 1))
   const isPlain = decoded.ok && decoded.note === undefined && decoded.bytes.buffer === head.buffer
   return isPlain && decoded.bytes.length > 0 ? decoded.bytes.byteOffset - head.byteOffset : undefined

@@ -1,8 +1,8 @@
 import { formatJsonErrorCause } from './jsonErrorCause.ts'
-import { type LongNumber, parseExactNumber } from './longNumber.ts'
+import { type HighPrecisionNumber, parseExactNumber } from './longNumber.ts'
 
 /** A parsed value and the line on which it starts. */
-export interface ValueWithLine {
+export interface ValueWithLineNumber {
   readonly line: number
   readonly value: unknown
 }
@@ -25,9 +25,9 @@ const MAX_DEPTH = 100
  * digits. Keywords and symbols become strings, sets become lists, and tags are ignored. Commas are optional in JSON, as
  * they are in EDN. Throws an `EdnJsonSyntaxError`.
  */
-export function readEdnOrJsonValues(text: string, syntax: 'edn' | 'json'): ValueWithLine[] {
+export function readEdnOrJsonValues(text: string, syntax: 'edn' | 'json'): ValueWithLineNumber[] {
   const reader = new Reader(text, syntax === 'json')
-  const found: ValueWithLine[] = []
+  const found: ValueWithLineNumber[] = []
   for (;;) {
     const entry = reader.next()
     if (entry === undefined) return found
@@ -62,7 +62,7 @@ class Reader {
   }
 
   /** Returns the next value, or undefined at the end of the text. */
-  next(): ValueWithLine | undefined {
+  next(): ValueWithLineNumber | undefined {
     const isFirst = this.#at === 0
     this.#skip()
     const char = this.#text[this.#at]
@@ -176,7 +176,7 @@ const LITERALS: ReadonlyMap<string, unknown> = new Map<string, unknown>([
   ['false', false],
 ])
 
-function valueOfAtom(atom: string): string | number | boolean | null | LongNumber {
+function valueOfAtom(atom: string): string | number | boolean | null | HighPrecisionNumber {
   if (LITERALS.has(atom)) return LITERALS.get(atom) as boolean | null
   const [, sign, digits] = NUMBER.exec(atom) ?? []
   if (digits !== undefined) return parseExactNumber(`${sign === '-' ? '-' : ''}${digits}`)

@@ -2,7 +2,7 @@
  * A number with more digits than a JavaScript number can hold, such as a time in nanoseconds. It is stored as its
  * original text.
  */
-export class LongNumber {
+export class HighPrecisionNumber {
   readonly text: string
 
   constructor(text: string) {
@@ -18,16 +18,16 @@ export class LongNumber {
 /** A double can always represent this many decimal digits. */
 const SAFE_DIGITS = 15
 
-/** Parses a number. Returns a `LongNumber` if a plain number would lose digits. */
-export function parseExactNumber(text: string): number | LongNumber {
+/** Parses a number. Returns a `HighPrecisionNumber` if a plain number would lose digits. */
+export function parseExactNumber(text: string): number | HighPrecisionNumber {
   const value = Number(text)
   const isShort = text.replace(/\D/g, '').length <= SAFE_DIGITS || /e/i.test(text)
   const isExact = /^-?\d+$/.test(text) ? Number.isSafeInteger(value) : String(value) === text
-  return isShort || isExact ? value : new LongNumber(text)
+  return isShort || isExact ? value : new HighPrecisionNumber(text)
 }
 
 /** Returns the rank of each time in sorted order, starting at 0. Equal times get the same rank. */
-export function rankTimes(times: readonly (number | LongNumber)[]): number[] {
+export function timestampsToRanks(times: readonly (number | HighPrecisionNumber)[]): number[] {
   const texts = times.map((time) => (typeof time === 'number' ? formatWithoutExponent(time) : time.text).split('.'))
   const digits = Math.max(0, ...new Set(texts.map(([, fraction = '']) => fraction.length)))
   const values = texts.map(([whole, fraction = '']) => BigInt(`${whole}${fraction.padEnd(digits, '0')}`))

@@ -4,6 +4,6 @@ export function formatCount(count: number, singular: string, plural = `${singula
 }
 
 /** Like `formatCount`, with thousands separators: "12,000 states". */
-export function formatGroupedCount(count: number, singular: string, plural?: string): string {
+export function formatCountWithSeparators(count: number, singular: string, plural?: string): string {
   return formatCount(count, singular, plural).replace(String(count), count.toLocaleString('en'))
 }

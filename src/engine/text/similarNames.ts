@@ -19,7 +19,7 @@ export function findSimilarNames(given: string, names: readonly string[]): strin
  * A stricter `findSimilarNames`, for lists with very short or numbered names: "x" is not a misspelling of "n", and "S9"
  * is equally close to every server.
  */
-export function likelySpellings(given: string, names: readonly string[]): string[] {
+export function findSpellingCorrections(given: string, names: readonly string[]): string[] {
   if (given.length > MAX_NAME_LENGTH || names.includes(given)) return []
   const query = given.toLowerCase()
   const found = findSimilarNames(given, names).filter(

@@ -3,13 +3,13 @@ import { RandomStream } from '../../engine/kernel/random.ts'
 import type { LatencyDistribution } from '../../engine/network/latency.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
-import { chordInitialNodesInSlices } from '../../protocols/chord/initialNodes.ts'
+import { chordInitialNodesInBatches } from '../../protocols/chord/initialNodes.ts'
 import type { ChordCommand, ChordMessage, ChordState, ChordTimer } from '../../protocols/chord/messages.ts'
 import { chordProtocol } from '../../protocols/chord/protocol.ts'
-import { drawDistinctIntegers, ITEMS_PER_SLICE } from '../../protocols/dht/distinctIntegers.ts'
+import { ITEMS_PER_BATCH, pickDistinctRandomIntegers } from '../../protocols/dht/distinctIntegers.ts'
 import { type DhtId, findKeyOwnerIndex } from '../../protocols/dht/identifiers.ts'
 import type { DhtLookupResult } from '../../protocols/dht/lookupResults.ts'
-import type { YieldControl } from '../experiment.ts'
+import type { YieldToEventLoop } from '../experiment.ts'
 
 export type ChordKernel = Kernel<ChordState, ChordMessage, ChordTimer, ChordCommand>
 
@@ -17,7 +17,7 @@ export type ChordKernel = Kernel<ChordState, ChordMessage, ChordTimer, ChordComm
 export type ChordTestRingConfig = Partial<ChordConfig> & { readonly nodes: ChordNodes }
 type ChordNodes = Extract<ChordConfig['nodes'], { readonly count: number }>
 
-export const NEVER_YIELD: YieldControl = async () => {}
+export const NO_OP_YIELD: YieldToEventLoop = async () => {}
 
 /** Returns the seed for ring number `index` of an experiment. Different experiment seeds give different rings. */
 export function seedForRing(seed: number, index: number): number {
@@ -56,7 +56,7 @@ export interface ChordLookupStats {
 export async function createPopulatedChordKernel(
   config: ChordTestRingConfig,
   seed: number,
-  yieldControl: YieldControl = NEVER_YIELD,
+  yieldControl: YieldToEventLoop = NO_OP_YIELD,
   latency_ms: LatencyDistribution = 10,
 ): Promise<ChordKernel> {
   const fullConfig: ChordConfig = { ...DEFAULT_TEST_RING_CONFIG, ...config }
@@ -74,9 +74,9 @@ export async function createPopulatedChordKernel(
   const kernel: ChordKernel = new Kernel(chordProtocol.behavior(scenario), scenario.network, seed)
   const slices = countBuildSlices(fullConfig)
   let done = 0
-  for (const member of chordInitialNodesInSlices(fullConfig, new RandomStream(seed, 'workload'))) {
+  for (const member of chordInitialNodesInBatches(fullConfig, new RandomStream(seed, 'workload'))) {
     if (member !== undefined) kernel.addNode(...member)
-    if (member === undefined || kernel.addresses.length % ITEMS_PER_SLICE === 0) await yieldControl(++done / slices)
+    if (member === undefined || kernel.addresses.length % ITEMS_PER_BATCH === 0) await yieldControl(++done / slices)
   }
   return kernel
 }
@@ -87,14 +87,14 @@ export async function createPopulatedChordKernel(
  */
 function countBuildSlices({ nodes, virtualNodes, keys }: ChordConfig): number {
   const ids = (nodes as ChordNodes).count * virtualNodes
-  return Math.ceil((2 * (ids + (typeof keys.count === 'number' ? keys.count : 0))) / ITEMS_PER_SLICE)
+  return Math.ceil((2 * (ids + (typeof keys.count === 'number' ? keys.count : 0))) / ITEMS_PER_BATCH)
 }
 
 /** Builds a ring for an experiment to run on. */
 export async function buildChordTestRing(
   config: ChordTestRingConfig,
   seed: number,
-  yieldControl: YieldControl = NEVER_YIELD,
+  yieldControl: YieldToEventLoop = NO_OP_YIELD,
 ): Promise<ChordTestRing> {
   return new ChordTestRing(await createPopulatedChordKernel(config, seed, yieldControl), seed)
 }
@@ -132,12 +132,12 @@ export class ChordTestRing {
   }
 
   /** Crashes `count` randomly chosen nodes. */
-  async crashRandomNodes(count: number, yieldControl: YieldControl): Promise<void> {
-    const indexes = drawDistinctIntegers(count, this.live.length, this.random)
+  async crashRandomNodes(count: number, yieldControl: YieldToEventLoop): Promise<void> {
+    const indexes = pickDistinctRandomIntegers(count, this.live.length, this.random)
     let crashed = 0
     for (const index of indexes) {
       this.kernel.execute({ do: 'crash', node: this.live[index] as DhtId })
-      if (++crashed % ITEMS_PER_SLICE === 0) await yieldControl(crashed / count)
+      if (++crashed % ITEMS_PER_BATCH === 0) await yieldControl(crashed / count)
     }
     this.live = this.live.filter((_, index) => !indexes.has(index))
   }

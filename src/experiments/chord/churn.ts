@@ -1,10 +1,10 @@
 import { fromSeconds } from '../../engine/kernel/time.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
-import { ITEMS_PER_SLICE } from '../../protocols/dht/distinctIntegers.ts'
+import { ITEMS_PER_BATCH } from '../../protocols/dht/distinctIntegers.ts'
 import { type DhtId, findKeyOwnerIndex } from '../../protocols/dht/identifiers.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import type { ReferenceSeries } from '../experiment.ts'
-import { aboveParameterError } from '../parameterErrors.ts'
+import { exceedsOtherParameterError } from '../parameterErrors.ts'
 import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean } from '../statistics.ts'
 import {
@@ -19,7 +19,7 @@ import {
   chordLookupSeries,
   SUCCESSOR_LIST_PARAMETER,
 } from './lookupMetrics.ts'
-import { CHORD_SERIES } from './seriesNames.ts'
+import { CHORD_SERIES_NAMES } from './seriesNames.ts'
 
 /** The paper's means for each churn rate (joins per second, with as many leaves). `failed` is per 10,000 lookups. */
 const TABLE_III = [
@@ -84,8 +84,8 @@ export const chordChurnExperiment = defineExperiment({
     SEED_PARAMETER,
   ],
   charts: [
-    chordLookupHistogram('Hops', CHORD_SERIES.pathLength),
-    chordLookupHistogram('Timeouts', CHORD_SERIES.timeouts),
+    chordLookupHistogram('Hops', CHORD_SERIES_NAMES.pathLength),
+    chordLookupHistogram('Timeouts', CHORD_SERIES_NAMES.timeouts),
   ],
   sweeps: [
     {
@@ -112,7 +112,7 @@ export const chordChurnExperiment = defineExperiment({
   ],
   validate(values) {
     const { stabilizeMin_s: min, stabilizeMax_s: max } = values
-    return min <= max ? [] : [aboveParameterError('stabilizeMin_s', max, 'stabilizeMax_s', min)]
+    return min <= max ? [] : [exceedsOtherParameterError('stabilizeMin_s', max, 'stabilizeMax_s', min)]
   },
   async run(values, yieldControl) {
     const { stabilizeMin_s: min, stabilizeMax_s: max } = values
@@ -176,7 +176,7 @@ class ChurningRing extends ChordTestRing {
   async start(yieldControl: () => Promise<void>): Promise<void> {
     for (const [i, node] of this.live.entries()) {
       this.kernel.execute({ do: 'command', node, command: { do: 'start' } })
-      if (i % ITEMS_PER_SLICE === 0) await yieldControl()
+      if (i % ITEMS_PER_BATCH === 0) await yieldControl()
     }
   }
 
@@ -188,7 +188,7 @@ class ChurningRing extends ChordTestRing {
       this.kernel.step()
       if (this.#joining.length > 0 || this.#leaving.length > 0) this.#updateMembers()
       if (this.#pending.length > 0) this.#collectAnswers()
-      if (++steps % ITEMS_PER_SLICE === 0) await yieldControl()
+      if (++steps % ITEMS_PER_BATCH === 0) await yieldControl()
     }
     this.kernel.advanceTo(until_us)
     await yieldControl()

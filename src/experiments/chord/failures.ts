@@ -9,7 +9,7 @@ import {
   chordLookupSeries,
   SUCCESSOR_LIST_PARAMETER,
 } from './lookupMetrics.ts'
-import { CHORD_SERIES, CHORD_SERIES_LABELS } from './seriesNames.ts'
+import { CHORD_SERIES_LABELS, CHORD_SERIES_NAMES } from './seriesNames.ts'
 
 /** Fewer lookups would say too little about a single ring. */
 const MIN_LOOKUPS_PER_RING = 50
@@ -84,14 +84,14 @@ export const chordFailuresExperiment = defineExperiment({
     SEED_PARAMETER,
   ],
   charts: [
-    chordLookupHistogram('Hops', CHORD_SERIES.pathLength, CHORD_SERIES.publishedPath),
-    chordLookupHistogram('Timeouts', CHORD_SERIES.timeouts, CHORD_SERIES.publishedTimeouts),
+    chordLookupHistogram('Hops', CHORD_SERIES_NAMES.pathLength, CHORD_SERIES_NAMES.publishedPath),
+    chordLookupHistogram('Timeouts', CHORD_SERIES_NAMES.timeouts, CHORD_SERIES_NAMES.publishedTimeouts),
     {
       title: 'Variation in timeouts between rings',
       x: { label: 'Mean timeouts per lookup in one ring', scale: 'linear' },
       y: { label: 'Cumulative fraction of rings', scale: 'linear', from: 0, to: 1 },
       kind: 'line',
-      shows: [CHORD_SERIES.singleRings, CHORD_SERIES.publishedRing],
+      shows: [CHORD_SERIES_NAMES.singleRings, CHORD_SERIES_NAMES.publishedRing],
     },
   ],
   sweeps: [
@@ -170,7 +170,7 @@ export const chordFailuresExperiment = defineExperiment({
       },
       series: [
         ...chordLookupSeries(lengths, timeouts),
-        { name: CHORD_SERIES.singleRings, points: means.map((one, i) => [one, (i + 1) / means.length]) },
+        { name: CHORD_SERIES_NAMES.singleRings, points: means.map((one, i) => [one, (i + 1) / means.length]) },
       ],
       reference: publishedMeans(values),
       ...(noneAnswered ? { note: NO_LOOKUP_ANSWERED_NOTE } : {}),
@@ -202,8 +202,8 @@ function publishedMeans({ nodes, successors, failed }: ParameterValues): Referen
     points: verticalLineAt(x),
   })
   return [
-    verticalLine(CHORD_SERIES.publishedPath, CHORD_SERIES_LABELS.publishedPath, row.path),
-    verticalLine(CHORD_SERIES.publishedTimeouts, CHORD_SERIES_LABELS.publishedTimeouts, row.timeouts),
-    verticalLine(CHORD_SERIES.publishedRing, CHORD_SERIES_LABELS.publishedRing, row.timeouts),
+    verticalLine(CHORD_SERIES_NAMES.publishedPath, CHORD_SERIES_LABELS.publishedPath, row.path),
+    verticalLine(CHORD_SERIES_NAMES.publishedTimeouts, CHORD_SERIES_LABELS.publishedTimeouts, row.timeouts),
+    verticalLine(CHORD_SERIES_NAMES.publishedRing, CHORD_SERIES_LABELS.publishedRing, row.timeouts),
   ]
 }

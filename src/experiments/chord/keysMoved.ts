@@ -5,7 +5,7 @@ import { defineExperiment } from '../defineExperiment.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean } from '../statistics.ts'
 import { buildChordTestRing, type ChordTestRing, seedForRing } from './ChordTestRing.ts'
-import { CHORD_SERIES } from './seriesNames.ts'
+import { CHORD_SERIES_NAMES } from './seriesNames.ts'
 
 /**
  * The number of random rings to average over. The number of moved keys depends strongly on where the new node lands.
@@ -41,7 +41,7 @@ export const keysMovedExperiment = defineExperiment({
       x: { label: 'Trial (one random ring each)', scale: 'linear' },
       y: { label: 'Fraction of keys moved', scale: 'linear', from: 0, to: 1 },
       kind: 'line',
-      shows: [CHORD_SERIES.modulo, CHORD_SERIES.consistent, CHORD_SERIES.fairShare],
+      shows: [CHORD_SERIES_NAMES.modulo, CHORD_SERIES_NAMES.consistent, CHORD_SERIES_NAMES.fairShare],
     },
   ],
   sweeps: [
@@ -62,7 +62,7 @@ export const keysMovedExperiment = defineExperiment({
           points: SIZES.map((nodes) => [nodes, nodes / (nodes + 1)]),
         },
         {
-          name: CHORD_SERIES.fairShare,
+          name: CHORD_SERIES_NAMES.fairShare,
           source: 'the new node takes an equal share of the keys',
           points: SIZES.map((nodes) => [nodes, 1 / (nodes + 1)]),
         },
@@ -89,12 +89,12 @@ export const keysMovedExperiment = defineExperiment({
     return {
       summary: { modulo: arithmeticMean(modulo), consistent: arithmeticMean(consistent), theory: 1 / (nodes + 1) },
       series: [
-        { name: CHORD_SERIES.modulo, points: modulo.map((share, i) => [i + 1, share]) },
-        { name: CHORD_SERIES.consistent, points: consistent.map((share, i) => [i + 1, share]) },
+        { name: CHORD_SERIES_NAMES.modulo, points: modulo.map((share, i) => [i + 1, share]) },
+        { name: CHORD_SERIES_NAMES.consistent, points: consistent.map((share, i) => [i + 1, share]) },
       ],
       reference: [
         {
-          name: CHORD_SERIES.fairShare,
+          name: CHORD_SERIES_NAMES.fairShare,
           source: 'the new node takes an equal share of the keys',
           points: [
             [1, 1 / (nodes + 1)],

@@ -1,11 +1,11 @@
 import type { ChordState } from '../../protocols/chord/messages.ts'
-import { ITEMS_PER_SLICE } from '../../protocols/dht/distinctIntegers.ts'
+import { ITEMS_PER_BATCH } from '../../protocols/dht/distinctIntegers.ts'
 import { defineExperiment } from '../defineExperiment.ts'
-import { aboveLimitError } from '../parameterErrors.ts'
+import { valueAboveLimitError } from '../parameterErrors.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean, percentileOfSorted, sortSamples } from '../statistics.ts'
 import { buildChordTestRing, type ChordTestRing } from './ChordTestRing.ts'
-import { CHORD_SERIES } from './seriesNames.ts'
+import { CHORD_SERIES_NAMES } from './seriesNames.ts'
 
 /**
  * A machine owns one exponentially distributed arc per identifier, so their total length is gamma-distributed. These
@@ -47,7 +47,7 @@ export const chordLoadBalanceExperiment = defineExperiment({
       x: { label: 'Cumulative fraction of machines', scale: 'linear', from: 0, to: 1 },
       y: { label: 'Keys, relative to the mean', scale: 'linear', from: 0 },
       kind: 'line',
-      shows: [CHORD_SERIES.loadByRank, CHORD_SERIES.exponential],
+      shows: [CHORD_SERIES_NAMES.loadByRank, CHORD_SERIES_NAMES.exponential],
     },
   ],
   sweeps: [
@@ -83,7 +83,7 @@ export const chordLoadBalanceExperiment = defineExperiment({
     const maxVirtualNodes = Math.floor(MAX_IDENTIFIERS / nodes)
     if (virtualNodes <= maxVirtualNodes) return []
     const bound = `${maxVirtualNodes} with ${nodes} machines (${MAX_IDENTIFIERS} virtual nodes in total)`
-    return [aboveLimitError('virtualNodes', bound, virtualNodes)]
+    return [valueAboveLimitError('virtualNodes', bound, virtualNodes)]
   },
   async run(values, yieldControl) {
     const { nodes, virtualNodes } = values
@@ -102,7 +102,7 @@ export const chordLoadBalanceExperiment = defineExperiment({
       const { keys } = ring.kernel.state(ids[i] as number) as ChordState
       const machine = i % nodes
       loads[machine] = (loads[machine] as number) + Object.keys(keys).length
-      if (i % ITEMS_PER_SLICE === 0) await yieldControl(0.9 + (0.1 * i) / ids.length)
+      if (i % ITEMS_PER_BATCH === 0) await yieldControl(0.9 + (0.1 * i) / ids.length)
     }
     const average = arithmeticMean(loads)
     const sorted = sortSamples(loads).map((load) => load / average)
@@ -114,12 +114,12 @@ export const chordLoadBalanceExperiment = defineExperiment({
         max: sorted[sorted.length - 1] as number,
         empty: sorted.filter((load) => load === 0).length / nodes,
       },
-      series: [{ name: CHORD_SERIES.loadByRank, points: quantiles(sorted) }],
+      series: [{ name: CHORD_SERIES_NAMES.loadByRank, points: quantiles(sorted) }],
       reference:
         virtualNodes === 1
           ? [
               {
-                name: CHORD_SERIES.exponential,
+                name: CHORD_SERIES_NAMES.exponential,
                 source: 'the distribution of key range sizes, if node identifiers are random',
                 points: exponential(),
               },

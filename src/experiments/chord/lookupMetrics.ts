@@ -1,7 +1,7 @@
 import type { ExperimentChartSpec, ExperimentSeries } from '../experiment.ts'
 import { integerParameter } from '../parameters.ts'
 import { relativeFrequencies } from '../statistics.ts'
-import { CHORD_SERIES } from './seriesNames.ts'
+import { CHORD_SERIES_NAMES } from './seriesNames.ts'
 
 export const SUCCESSOR_LIST_PARAMETER = integerParameter('successors', 'Length of each successor list.', 20, 64)
 
@@ -21,6 +21,6 @@ export const chordLookupHistogram = (label: 'Hops' | 'Timeouts', ...shows: strin
 
 /** Returns the series for both histograms. */
 export const chordLookupSeries = (lengths: readonly number[], timeouts: readonly number[]): ExperimentSeries[] => [
-  { name: CHORD_SERIES.pathLength, points: relativeFrequencies(lengths) },
-  { name: CHORD_SERIES.timeouts, points: relativeFrequencies(timeouts) },
+  { name: CHORD_SERIES_NAMES.pathLength, points: relativeFrequencies(lengths) },
+  { name: CHORD_SERIES_NAMES.timeouts, points: relativeFrequencies(timeouts) },
 ]

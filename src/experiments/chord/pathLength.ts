@@ -1,10 +1,10 @@
 import { defineExperiment } from '../defineExperiment.ts'
-import { aboveLimitError } from '../parameterErrors.ts'
+import { valueAboveLimitError } from '../parameterErrors.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean, percentileOfSorted, relativeFrequencies, sortSamples, verticalLineAt } from '../statistics.ts'
 import { buildChordTestRing, seedForRing } from './ChordTestRing.ts'
 import { chordLookupHistogram } from './lookupMetrics.ts'
-import { CHORD_SERIES, CHORD_SERIES_LABELS } from './seriesNames.ts'
+import { CHORD_SERIES_LABELS, CHORD_SERIES_NAMES } from './seriesNames.ts'
 
 /** A new random ring is built after this many lookups, because small rings differ a lot from each other. */
 const LOOKUPS_PER_RING = 10
@@ -40,7 +40,7 @@ export const chordPathLengthExperiment = defineExperiment({
     integerParameter('bits', 'Number of bits in an identifier.', 32, 32, 3),
     SEED_PARAMETER,
   ],
-  charts: [chordLookupHistogram('Hops', CHORD_SERIES.distribution, CHORD_SERIES.halfLogN)],
+  charts: [chordLookupHistogram('Hops', CHORD_SERIES_NAMES.distribution, CHORD_SERIES_NAMES.halfLogN)],
   sweeps: [
     {
       title: 'Mean path length vs. number of nodes',
@@ -51,7 +51,7 @@ export const chordPathLengthExperiment = defineExperiment({
       y: { label: 'Mean hops', scale: 'linear', from: 0 },
       reference: [
         {
-          name: CHORD_SERIES.halfLogN,
+          name: CHORD_SERIES_NAMES.halfLogN,
           label: CHORD_SERIES_LABELS.halfLogN,
           source: 'Stoica et al. 2003, section V-C',
           points: SIZES.map((nodes) => [nodes, Math.log2(nodes) / 2]),
@@ -63,7 +63,7 @@ export const chordPathLengthExperiment = defineExperiment({
   validate(values) {
     const { nodes, bits } = values
     if (nodes <= 2 ** bits) return []
-    return [aboveLimitError('nodes', `${2 ** bits}, the number of ${bits}-bit identifiers`, nodes)]
+    return [valueAboveLimitError('nodes', `${2 ** bits}, the number of ${bits}-bit identifiers`, nodes)]
   },
   async run(values, yieldControl) {
     const { nodes, lookups, bits, seed } = values
@@ -92,10 +92,10 @@ export const chordPathLengthExperiment = defineExperiment({
         p99: percentileOfSorted(sorted, 0.99),
         rings,
       },
-      series: [{ name: CHORD_SERIES.distribution, points: relativeFrequencies(lengths) }],
+      series: [{ name: CHORD_SERIES_NAMES.distribution, points: relativeFrequencies(lengths) }],
       reference: [
         {
-          name: CHORD_SERIES.halfLogN,
+          name: CHORD_SERIES_NAMES.halfLogN,
           label: CHORD_SERIES_LABELS.halfLogN,
           source: 'Stoica et al. 2003, section V-C',
           points: verticalLineAt(theory),

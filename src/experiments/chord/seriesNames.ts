@@ -1,5 +1,5 @@
 /** Charts and other programs select series by these names. To reword a legend, change `CHORD_SERIES_LABELS` instead. */
-export const CHORD_SERIES = {
+export const CHORD_SERIES_NAMES = {
   pathLength: 'path length',
   timeouts: 'timeouts',
   distribution: 'distribution',

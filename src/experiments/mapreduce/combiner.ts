@@ -1,10 +1,10 @@
 import { encodeUtf8 } from '../../protocols/mapreduce/data/byteStrings.ts'
-import { readSplitRecords } from '../../protocols/mapreduce/data/recordReader.ts'
-import type { JobPipeline } from '../../protocols/mapreduce/data/taskExecution.ts'
+import { readRecordsOfSplit } from '../../protocols/mapreduce/data/recordReader.ts'
+import type { JobProcessingOptions } from '../../protocols/mapreduce/data/taskExecution.ts'
 import { executeMapTask } from '../../protocols/mapreduce/data/taskExecution.ts'
 import type { ByteString } from '../../protocols/mapreduce/state.ts'
 import { defineExperiment } from '../defineExperiment.ts'
-import type { YieldControl } from '../experiment.ts'
+import type { YieldToEventLoop } from '../experiment.ts'
 import { integerParameter } from '../parameters.ts'
 
 const WITH = { name: 'with combiner', label: 'With a combiner' }
@@ -68,7 +68,7 @@ export const combinerExperiment = defineExperiment({
     for (let point = 1; point <= POINTS; point++) {
       const part = text.slice(0, Math.round((text.length * point) / POINTS))
       for (const [i, { points }] of curves.entries()) {
-        const shape: JobPipeline = { map: 'words', combiner: i === 0, partitioner: 'hash', reducers }
+        const shape: JobProcessingOptions = { map: 'words', combiner: i === 0, partitioner: 'hash', reducers }
         points.push([part.length, await fetchedBytes(part, splits, shape, yieldControl, point / POINTS)])
       }
     }
@@ -84,15 +84,15 @@ export const combinerExperiment = defineExperiment({
 async function fetchedBytes(
   text: ByteString,
   splits: number,
-  shape: JobPipeline,
-  yieldControl: YieldControl,
+  shape: JobProcessingOptions,
+  yieldControl: YieldToEventLoop,
   share: number,
 ): Promise<number> {
   const start = (split: number) => Math.floor((text.length * split) / splits)
   let bytes = 0
   for (let i = 0; i < splits; i++) {
     const [offset, end] = [start(i), start(i + 1)]
-    const records = readSplitRecords({ offset, length: end - offset, fileBytes: text.length }, text.slice(offset))
+    const records = readRecordsOfSplit({ offset, length: end - offset, fileBytes: text.length }, text.slice(offset))
     for (const { fileBytes } of executeMapTask(records, shape).report.partitions) bytes += fileBytes
     await yieldControl(share)
   }

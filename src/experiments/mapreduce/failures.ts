@@ -1,10 +1,10 @@
-import { createSortExperiment, SCALED_KILLED_WORKERS, SORT_BENCHMARK_SOURCE } from './sortBenchmark.ts'
+import { createSortBenchmarkExperiment, SORT_BENCHMARK_KILLED_WORKERS, SORT_BENCHMARK_SOURCE } from './sortBenchmark.ts'
 
 /**
  * Shows that crashed workers delay a job only slightly, because only their work is re-executed (OSDI 2004, sections 3.3
  * and 5.5).
  */
-export const workerFailuresExperiment = createSortExperiment(
+export const workerFailuresExperiment = createSortBenchmarkExperiment(
   {
     name: 'mapreduce/failures',
     title: 'Worker crashes',
@@ -13,7 +13,7 @@ export const workerFailuresExperiment = createSortExperiment(
       {
         title: 'Job time vs. crashed workers',
         parameter: 'killed',
-        values: [0, SCALED_KILLED_WORKERS, 10, 20, 40],
+        values: [0, SORT_BENCHMARK_KILLED_WORKERS, 10, 20, 40],
         figures: [{ figure: 'makespan_s', name: 'measured', label: 'Simulated' }],
         x: { label: 'Crashed workers (out of 44)', scale: 'linear' },
         y: { label: 'Job time (s)', scale: 'linear', from: 0 },
@@ -24,12 +24,12 @@ export const workerFailuresExperiment = createSortExperiment(
             source: SORT_BENCHMARK_SOURCE,
             points: [
               [0, 891],
-              [SCALED_KILLED_WORKERS, 933],
+              [SORT_BENCHMARK_KILLED_WORKERS, 933],
             ],
           },
         ],
       },
     ],
   },
-  { killed: SCALED_KILLED_WORKERS },
+  { killed: SORT_BENCHMARK_KILLED_WORKERS },
 )

@@ -2,9 +2,9 @@ import * as v from 'valibot'
 import { ScenarioRun } from '../../engine/run/run.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
 import { mapReduceClusterOf } from '../../protocols/mapreduce/cluster.ts'
-import { mapReduceFormat } from '../../protocols/mapreduce/format.ts'
+import { mapReduceScenarioFormat } from '../../protocols/mapreduce/format.ts'
 import { mapReduceProtocol } from '../../protocols/mapreduce/protocol.ts'
-import { formatFailureCode } from '../../protocols/mapreduce/text/failureCodes.ts'
+import { formatEncodedFailure } from '../../protocols/mapreduce/text/failureCodes.ts'
 
 const STEPS_PER_YIELD = 2000
 
@@ -17,7 +17,7 @@ export function mapReduceExperimentScenario(
 ): Scenario {
   const network = { latency_ms: 0.1 }
   const document = { schema: SCENARIO_SCHEMA_VERSION, lab: 'mapreduce', title, seed, network, config, actions }
-  return v.parse(mapReduceFormat.schema, document) as Scenario
+  return v.parse(mapReduceScenarioFormat.schema, document) as Scenario
 }
 
 /** Runs a scenario to its end, and awaits `onProgress` regularly. Throws if the job does not finish. */
@@ -30,6 +30,6 @@ export async function runMapReduceJob(
   while (!run.toEnd(run.kernel.steps + STEPS_PER_YIELD))
     await onProgress(currentJob() ?? { mapsDone: 0, reducesDone: 0 })
   const job = currentJob()
-  if (job?.phase !== 'done') throw new Error(job?.why ? formatFailureCode(job.why) : 'The job did not finish')
+  if (job?.phase !== 'done') throw new Error(job?.why ? formatEncodedFailure(job.why) : 'The job did not finish')
   return { job, operations: run.kernel.operations }
 }

@@ -1,4 +1,4 @@
-import { createSortExperiment, SORT_TOTAL_WORK_s } from './sortBenchmark.ts'
+import { createSortBenchmarkExperiment, SORT_BENCHMARK_TOTAL_WORK_s } from './sortBenchmark.ts'
 
 const WORKERS = [2, 5, 10, 20, 50, 100, 200]
 
@@ -6,7 +6,7 @@ const WORKERS = [2, 5, 10, 20, 50, 100, 200]
  * Shows scaling out: more machines, instead of a faster machine, speed up a job as long as there are enough tasks for
  * them.
  */
-export const scaleOutExperiment = createSortExperiment(
+export const scaleOutExperiment = createSortBenchmarkExperiment(
   {
     name: 'mapreduce/scale-out',
     title: 'Scale out',
@@ -24,7 +24,7 @@ export const scaleOutExperiment = createSortExperiment(
             name: 'work / workers',
             label: 'Ideal speedup',
             source: 'total task time divided by the number of workers',
-            points: WORKERS.map((workers) => [workers, SORT_TOTAL_WORK_s / workers]),
+            points: WORKERS.map((workers) => [workers, SORT_BENCHMARK_TOTAL_WORK_s / workers]),
           },
         ],
       },

@@ -2,8 +2,8 @@ import { RandomStream } from '../../engine/kernel/random.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { reducerForKey } from '../../protocols/mapreduce/data/partitioners.ts'
 import { defineExperiment, type ParameterValuesOf } from '../defineExperiment.ts'
-import type { Experiment, ParameterValues, YieldControl } from '../experiment.ts'
-import { aboveLimitError, unmetRequirementError } from '../parameterErrors.ts'
+import type { Experiment, ParameterValues, YieldToEventLoop } from '../experiment.ts'
+import { unmetRequirementError, valueAboveLimitError } from '../parameterErrors.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { cumulativeDistribution, verticalLineAt } from '../statistics.ts'
 import { mapReduceExperimentScenario, runMapReduceJob } from './runJob.ts'
@@ -35,7 +35,7 @@ type Values = ParameterValuesOf<typeof PARAMETERS>
 
 const DONE = { name: 'reduces done', label: 'Reducers finished' }
 /** The number of killed workers that corresponds to the paper's 200 at this scale. */
-export const SCALED_KILLED_WORKERS = 5
+export const SORT_BENCHMARK_KILLED_WORKERS = 5
 
 /** The job times in the paper, each with the equivalent parameter values at this scale. */
 const PAPER_RESULTS = [
@@ -55,7 +55,7 @@ const PAPER_RESULTS = [
     name: '200 of 1,746 workers killed',
     label: 'Paper: 200 of 1,746 workers crash',
     value: 933,
-    when: { speculative: true, slow: 1, killed: SCALED_KILLED_WORKERS },
+    when: { speculative: true, slow: 1, killed: SORT_BENCHMARK_KILLED_WORKERS },
   },
 ] as const
 const LATEST_s = Math.max(...PAPER_RESULTS.map(({ value }) => value))
@@ -64,7 +64,7 @@ const LATEST_s = Math.max(...PAPER_RESULTS.map(({ value }) => value))
  * Creates an experiment that runs a scaled-down version of the paper's sort job. `defaults` overrides the default
  * parameter values.
  */
-export function createSortExperiment(
+export function createSortBenchmarkExperiment(
   own: Pick<Experiment, 'name' | 'title' | 'summary' | 'sweeps'>,
   defaults: ParameterValues = {},
 ): Experiment {
@@ -102,7 +102,7 @@ export function createSortExperiment(
       const maxKilled = values.workers - values.slow - 1
       return values.killed > Math.max(0, maxKilled)
         ? [
-            aboveLimitError(
+            valueAboveLimitError(
               'killed',
               `${Math.max(0, maxKilled)} with these numbers of workers and stragglers`,
               values.killed,
@@ -128,7 +128,7 @@ export function createSortExperiment(
 
 const [MAP_s, REDUCE_s, SLOWNESS] = [22, 230, 4.7] as const
 /** The time that all tasks would take in sequence, with the default parameters. */
-export const SORT_TOTAL_WORK_s = 375 * MAP_s + 100 * REDUCE_s
+export const SORT_BENCHMARK_TOTAL_WORK_s = 375 * MAP_s + 100 * REDUCE_s
 /** Workers that are not stragglers are faster or slower by up to this fraction. */
 const SPEED_VARIATION = 0.05
 
@@ -139,7 +139,7 @@ interface SortOutcome {
 }
 
 /** Runs the job in the simulation engine, with the real scheduler, heartbeats and backup tasks. */
-async function runSortJob(values: Values, yieldControl: YieldControl): Promise<SortOutcome> {
+async function runSortJob(values: Values, yieldControl: YieldToEventLoop): Promise<SortOutcome> {
   const tasks = values.maps + values.reducers
   const { job, operations } = await runMapReduceJob(sortScenario(values), ({ mapsDone, reducesDone }) =>
     yieldControl(Math.min(1, (mapsDone + reducesDone) / tasks)),

@@ -1,4 +1,4 @@
-import { createSortExperiment, SORT_BENCHMARK_SOURCE } from './sortBenchmark.ts'
+import { createSortBenchmarkExperiment, SORT_BENCHMARK_SOURCE } from './sortBenchmark.ts'
 
 const SLOW = [0, 1, 2, 4, 8]
 
@@ -6,7 +6,7 @@ const SLOW = [0, 1, 2, 4, 8]
  * Shows that one slow machine delays a whole job, unless other workers run backups of its last tasks (OSDI 2004,
  * sections 3.6 and 5.4).
  */
-export const stragglersExperiment = createSortExperiment({
+export const stragglersExperiment = createSortBenchmarkExperiment({
   name: 'mapreduce/stragglers',
   title: 'Stragglers',
   summary: 'How much slow workers (stragglers) delay a job, with and without backup tasks.',

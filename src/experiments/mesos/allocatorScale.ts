@@ -1,7 +1,7 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { ALLOCATION_MODULES } from '../../protocols/mesos/allocator/modules.ts'
 import { runAllocationRound } from '../../protocols/mesos/allocator/round.ts'
-import { AllocationSorter, type SorterEntry } from '../../protocols/mesos/allocator/sorter.ts'
+import { AllocationSorter, type FrameworkToRank } from '../../protocols/mesos/allocator/sorter.ts'
 import { type AgentResources, NO_RESOURCES, sumResources } from '../../protocols/mesos/resources.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
@@ -23,7 +23,7 @@ const SORTED = { name: 'frameworks kept in order', label: 'sorted list of framew
 const SCANNED = { name: 'every framework looked at', label: 'scan of all frameworks' }
 
 /** Measures the master's cost for one allocation round as the cluster grows (NSDI 2011, section 6.4: scalability). */
-export const allocatorScaleExperiment = defineExperiment({
+export const allocatorScalabilityExperiment = defineExperiment({
   name: 'mesos/allocator-scale',
   title: 'Scalability of the allocator',
   summary:
@@ -63,7 +63,7 @@ export const allocatorScaleExperiment = defineExperiment({
     const sorted: [number, number][] = []
     for (const [i, size] of FRAMEWORK_COUNTS.entries()) {
       // A single framework needs no comparisons, and a logarithmic axis cannot show zero.
-      if (size > 1) sorted.push([size, allocateAllAgents(createEqualAgents(agents), size).comparisons / agents])
+      if (size > 1) sorted.push([size, runOneAllocationRound(createIdenticalAgents(agents), size).comparisons / agents])
       await yieldControl((i + 1) / points)
     }
     const timed: [number, number][] = []
@@ -72,7 +72,7 @@ export const allocatorScaleExperiment = defineExperiment({
       timed.unshift([size, timeAllocation(createRandomAgents(size, seed), TIMED_FRAMEWORKS)])
       await yieldControl((FRAMEWORK_COUNTS.length + i + 1) / points)
     }
-    const { comparisons, shares } = allocateAllAgents(createEqualAgents(agents), frameworks)
+    const { comparisons, shares } = runOneAllocationRound(createIdenticalAgents(agents), frameworks)
     return {
       summary: {
         round_ms: timeAllocation(createRandomAgents(agents, seed), frameworks),
@@ -90,12 +90,12 @@ export const allocatorScaleExperiment = defineExperiment({
   },
 })
 
-export const createEqualAgents = (count: number): AgentResources[] =>
+export const createIdenticalAgents = (count: number): AgentResources[] =>
   Array.from({ length: count }, (_, i) => ({ agent: `S${i + 1}`, cpus: 8, mem_gb: 16 }))
 
 function createRandomAgents(count: number, seed: number): AgentResources[] {
   const random = new RandomStream(seed, 'workload')
-  return createEqualAgents(count).map(({ agent }) => ({
+  return createIdenticalAgents(count).map(({ agent }) => ({
     agent,
     cpus: 4 + random.below(29),
     mem_gb: 8 + random.below(57),
@@ -113,7 +113,7 @@ function timeAllocation(agents: readonly AgentResources[], frameworks: number): 
     const start_ms = performance.now()
     let [rounds, elapsed_ms] = [0, 0]
     while (elapsed_ms < MIN_MEASUREMENT_ms) {
-      allocateAllAgents(agents, frameworks)
+      runOneAllocationRound(agents, frameworks)
       rounds++
       elapsed_ms = performance.now() - start_ms
     }
@@ -123,13 +123,13 @@ function timeAllocation(agents: readonly AgentResources[], frameworks: number): 
 }
 
 /** Runs one DRF allocation round for frameworks that hold no resources yet. */
-export function allocateAllAgents(
+export function runOneAllocationRound(
   parts: readonly AgentResources[],
   frameworks: number,
 ): { comparisons: number; shares: readonly number[] } {
   const claims = Array.from(
     { length: frameworks },
-    (_, i): SorterEntry => ({
+    (_, i): FrameworkToRank => ({
       framework: `F${i + 1}`,
       role: '*',
       topRole: '*',

@@ -2,11 +2,11 @@ import { group } from 'd3-array'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { SCENARIO_LIMITS } from '../../engine/scenario/schema.ts'
 import { defineExperiment, type ParameterValuesOf } from '../defineExperiment.ts'
-import { aboveLimitError } from '../parameterErrors.ts'
+import { valueAboveLimitError } from '../parameterErrors.ts'
 import { choiceParameter, decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean } from '../statistics.ts'
 import { JOB_COMPLETION_CHART, jobCompletionSeries } from './jobTimes.ts'
-import { mesosExperimentScenario, runAndCollectAttempts, type TimedTaskAttempt } from './runCluster.ts'
+import { mesosExperimentScenario, runAndCollectTaskAttempts, type TimedTaskAttempt } from './runCluster.ts'
 
 /** The number of replicas of each block, as in HDFS. */
 const REPLICAS = 3
@@ -90,14 +90,14 @@ export const delaySchedulingExperiment = defineExperiment({
   validate(values) {
     const maxTasks = Math.floor(SCENARIO_LIMITS.actions / values.jobs)
     return values.tasks > maxTasks
-      ? [aboveLimitError('tasks', `${maxTasks} tasks per job with this number of jobs`, values.tasks)]
+      ? [valueAboveLimitError('tasks', `${maxTasks} tasks per job with this number of jobs`, values.tasks)]
       : []
   },
   async run(values, yieldControl) {
     const tasks = workload(values)
     const scenario = mesosExperimentScenario(clusterOf(values), tasks, values.seed)
     const attemptByTask = new Map<string, TimedTaskAttempt>()
-    for (const attempt of await runAndCollectAttempts(scenario, tasks.length, yieldControl))
+    for (const attempt of await runAndCollectTaskAttempts(scenario, tasks.length, yieldControl))
       attemptByTask.set(attempt.task, attempt)
     const runOf = ({ task }: (typeof tasks)[number]) => attemptByTask.get(task.name) as TimedTaskAttempt
     const jobs_s = [...group(tasks, ({ task }) => task.job).values()].map(

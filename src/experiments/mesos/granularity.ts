@@ -7,14 +7,14 @@ import { arithmeticMean } from '../statistics.ts'
 import {
   cpuSecondsLostInCrashes,
   createGranularityWorkload,
-  type GranularityJob,
-  granularityActions,
+  type GranularityExperimentJob,
+  granularityWorkloadToActions,
   LARGE_JOB_FRAMEWORK,
   SMALL_JOB_FRAMEWORK,
   TASK_SLOTS_PER_AGENT,
 } from './granularityWorkload.ts'
 import { JOB_COMPLETION_CHART, jobCompletionSeries } from './jobTimes.ts'
-import { mesosExperimentScenario, runAndCollectAttempts, type TimedTaskAttempt } from './runCluster.ts'
+import { mesosExperimentScenario, runAndCollectTaskAttempts, type TimedTaskAttempt } from './runCluster.ts'
 
 const TASK_DURATIONS_s = [10, 20, 50, 100, 200]
 /**
@@ -96,11 +96,11 @@ export const taskGranularityExperiment = defineExperiment({
       agents: { count: values.agents, cpus: TASK_SLOTS_PER_AGENT, mem_gb: TASK_SLOTS_PER_AGENT },
       frameworks: [{ name: LARGE_JOB_FRAMEWORK }, { name: SMALL_JOB_FRAMEWORK }],
     }
-    const scenario = mesosExperimentScenario(cluster, granularityActions(load), values.seed)
+    const scenario = mesosExperimentScenario(cluster, granularityWorkloadToActions(load), values.seed)
     const tasks = [...large, ...small].reduce((sum, job) => sum + job.tasks, 0)
-    const attempts = await runAndCollectAttempts(scenario, tasks, yieldControl)
+    const attempts = await runAndCollectTaskAttempts(scenario, tasks, yieldControl)
     const byJob = group(attempts, ({ task }) => task.slice(0, task.indexOf('.')))
-    const timesOf = (jobs: readonly GranularityJob[], at: (all: readonly TimedTaskAttempt[]) => number) =>
+    const timesOf = (jobs: readonly GranularityExperimentJob[], at: (all: readonly TimedTaskAttempt[]) => number) =>
       jobs.map(({ name, at_s }) => at(byJob.get(name) ?? []) - at_s)
     const firstStart = (all: readonly TimedTaskAttempt[]) => Math.min(...all.map(({ started_s }) => started_s))
     const lastEnd = (all: readonly TimedTaskAttempt[]) => Math.max(...all.map(({ ended_s }) => ended_s))

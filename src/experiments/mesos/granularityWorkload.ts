@@ -14,7 +14,7 @@ const SMALL_JOB = { every_s: 15, tasks: 4, task_s: 5 }
 
 type WorkloadValues = Readonly<Record<'task_s' | 'job_s' | 'jobs' | 'agents' | 'crashes' | 'seed', number>>
 
-export interface GranularityJob {
+export interface GranularityExperimentJob {
   readonly name: string
   readonly framework: string
   readonly at_s: number
@@ -23,7 +23,7 @@ export interface GranularityJob {
 }
 
 /** Returns the large jobs. Their total work is the same at every granularity. */
-function largeJobs(values: WorkloadValues): GranularityJob[] {
+function largeJobs(values: WorkloadValues): GranularityExperimentJob[] {
   const { job_s } = values
   const work_s = job_s * values.agents * TASK_SLOTS_PER_AGENT
   const tasks = Math.max(1, Math.round(work_s / values.task_s))
@@ -36,7 +36,7 @@ function largeJobs(values: WorkloadValues): GranularityJob[] {
   }))
 }
 
-function smallJobs(end_s: number): GranularityJob[] {
+function smallJobs(end_s: number): GranularityExperimentJob[] {
   const { every_s, tasks, task_s } = SMALL_JOB
   return Array.from({ length: Math.floor(end_s / every_s) }, (_, i) => ({
     name: `small ${i + 1}`,
@@ -54,8 +54,8 @@ interface Crash {
 
 /** The jobs that arrive at the cluster, and the agent crashes. */
 export interface GranularityWorkload {
-  readonly large: readonly GranularityJob[]
-  readonly small: readonly GranularityJob[]
+  readonly large: readonly GranularityExperimentJob[]
+  readonly small: readonly GranularityExperimentJob[]
   readonly crashes: readonly Crash[]
 }
 
@@ -74,7 +74,7 @@ function crashesOf(values: WorkloadValues, end_s: number): Crash[] {
   }))
 }
 
-export function granularityActions({ large, small, crashes }: GranularityWorkload): MesosActionInput[] {
+export function granularityWorkloadToActions({ large, small, crashes }: GranularityWorkload): MesosActionInput[] {
   const submissions = [...large, ...small].map(({ name, framework, at_s, tasks, task_s }) => ({
     do: 'submit' as const,
     at_ms: at_s * 1000,

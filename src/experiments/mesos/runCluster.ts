@@ -5,9 +5,9 @@ import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/sc
 import { mesosProtocol } from '../../protocols/mesos/protocol.ts'
 import type { MesosOperationDescription } from '../../protocols/mesos/result.ts'
 import type { mesosActionSchema, mesosConfigSchema } from '../../protocols/mesos/scenario/config.ts'
-import { mesosFormat } from '../../protocols/mesos/scenario/format.ts'
-import type { MesosState } from '../../protocols/mesos/state.ts'
-import type { YieldControl } from '../experiment.ts'
+import { mesosScenarioFormat } from '../../protocols/mesos/scenario/format.ts'
+import type { MesosNodeState } from '../../protocols/mesos/state.ts'
+import type { YieldToEventLoop } from '../experiment.ts'
 
 /** The cluster settings that an experiment specifies. Omitted settings get the same defaults as in a scenario file. */
 export type MesosConfigInput = v.InferInput<typeof mesosConfigSchema>
@@ -23,7 +23,7 @@ export function mesosExperimentScenario(
   seed: number,
 ): Scenario {
   const document = { schema: SCENARIO_SCHEMA_VERSION, lab: 'mesos', title: 'An experiment', seed, config, actions }
-  return v.parse(mesosFormat.schema, document) as Scenario
+  return v.parse(mesosScenarioFormat.schema, document) as Scenario
 }
 
 export interface TimedTaskAttempt {
@@ -38,10 +38,10 @@ export interface TimedTaskAttempt {
 const STEPS_PER_YIELD = 500
 
 /** Runs a scenario with `tasks` tasks to the end, and returns their attempts in the order in which they started. */
-export async function runAndCollectAttempts(
+export async function runAndCollectTaskAttempts(
   scenario: Scenario,
   tasks: number,
-  yieldControl: YieldControl,
+  yieldControl: YieldToEventLoop,
 ): Promise<readonly TimedTaskAttempt[]> {
   const run = new ScenarioRun(mesosProtocol, scenario)
   while (!run.toEnd(run.kernel.steps + STEPS_PER_YIELD))
@@ -49,7 +49,7 @@ export async function runAndCollectAttempts(
   return collectAttempts(run.kernel)
 }
 
-function collectAttempts({ operations }: World<MesosState>): TimedTaskAttempt[] {
+function collectAttempts({ operations }: World<MesosNodeState>): TimedTaskAttempt[] {
   return operations.flatMap(({ description, invoked_us, returned_us }) => {
     const operation = description as MesosOperationDescription
     if (operation.of !== 'task') return []

@@ -6,7 +6,7 @@ import type { MesosConfig, SchedulerArchitecture } from '../../protocols/mesos/s
 import { toAgentSpecs } from '../../protocols/mesos/scenario/specs.ts'
 import type { FrameworkState } from '../../protocols/mesos/state.ts'
 import {
-  getSchedulerLoad,
+  getSchedulerJobMix,
   jobArrivalTimes,
   type SchedulerWorkload,
   schedulerWorkloadScenario,
@@ -28,7 +28,7 @@ interface MachineInterval {
   readonly to_us: Microseconds
 }
 
-export interface ScheduledTaskRun extends MachineInterval {
+export interface TaskExecutionInterval extends MachineInterval {
   /** The time at which the task arrived and began to wait. */
   readonly arrived_us: Microseconds
 }
@@ -45,9 +45,9 @@ export interface SchedulerRunResult {
   readonly scheduler: SchedulerArchitecture
   readonly load: SchedulerWorkload['load']
   readonly machines: readonly string[]
-  readonly tasks: readonly ScheduledTaskRun[]
+  readonly tasks: readonly TaskExecutionInterval[]
   /** The tasks that count toward the mean waiting time. */
-  readonly awaited: readonly ScheduledTaskRun[]
+  readonly awaited: readonly TaskExecutionInterval[]
   /** The intervals during which a machine is in an offer and unavailable to other frameworks. */
   readonly locked: readonly MachineInterval[]
   readonly conflicts: readonly PlacementConflict[]
@@ -77,7 +77,7 @@ export function runSchedulerWorkload(
   const run = new ScenarioRun(mesosProtocol, scenario)
   run.toEnd()
   const arrivals = jobArrivalTimes(workload)
-  const tasks: ScheduledTaskRun[] = []
+  const tasks: TaskExecutionInterval[] = []
   const locked: MachineInterval[] = []
   const conflicts: PlacementConflict[] = []
   let answers = 0
@@ -100,7 +100,7 @@ export function runSchedulerWorkload(
   }
   const jobs = new Set(tasks.map(({ framework, arrived_us }) => `${framework} ${arrived_us}`)).size
   const decisions = { static: jobs, global: 1, mesos: answers, sharedState: answers }[scheduler]
-  const { batch } = getSchedulerLoad(workload.load)
+  const { batch } = getSchedulerJobMix(workload.load)
   const awaited = tasks.filter(({ framework }) => framework !== batch)
   const machines = toAgentSpecs((scenario.config as MesosConfig).agents).map(({ name }) => name)
   return {
@@ -115,8 +115,8 @@ export function runSchedulerWorkload(
   }
 }
 
-function measure(tasks: readonly ScheduledTaskRun[], awaited: readonly ScheduledTaskRun[], machines: number) {
-  const sum = (all: readonly ScheduledTaskRun[], of: (task: ScheduledTaskRun) => number) =>
+function measure(tasks: readonly TaskExecutionInterval[], awaited: readonly TaskExecutionInterval[], machines: number) {
+  const sum = (all: readonly TaskExecutionInterval[], of: (task: TaskExecutionInterval) => number) =>
     all.reduce((total, task) => total + of(task), 0)
   const makespan_us = Math.max(...tasks.map(({ to_us }) => to_us))
   return {

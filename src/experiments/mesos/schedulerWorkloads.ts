@@ -2,7 +2,7 @@ import { RandomStream } from '../../engine/kernel/random.ts'
 import { validateScenario } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { SchedulerArchitecture } from '../../protocols/mesos/scenario/config.ts'
-import { mesosFormat } from '../../protocols/mesos/scenario/format.ts'
+import { mesosScenarioFormat } from '../../protocols/mesos/scenario/format.ts'
 
 /** The frameworks that share the cluster. */
 export const WORKLOAD_FRAMEWORKS = ['Hadoop', 'MPI'] as const
@@ -40,7 +40,7 @@ const burst = (at_s: number, tasks: readonly [number, number], least_s: readonly
 const BURSTS = [burst(0, [5, 3], [5, 4]), burst(8, [11, 2], [3, 7]), burst(17, [2, 6], [2, 6])]
 
 /** The workloads on which the four scheduler architectures are compared. */
-export const SCHEDULER_LOADS = {
+export const SCHEDULER_JOB_MIXES = {
   /** The two frameworks are busy at different times. */
   bursts: { varies_s: 3, thinks_s: { Hadoop: 1, MPI: 2 }, bursts: BURSTS },
   /** Each framework always has enough work for half of the cluster. */
@@ -53,8 +53,8 @@ export const SCHEDULER_LOADS = {
   slow: { varies_s: 3, thinks_s: { Hadoop: 1, MPI: 8 }, bursts: BURSTS },
 } as const satisfies Readonly<Record<string, Load>>
 
-export type SchedulerLoadName = keyof typeof SCHEDULER_LOADS
-export const SCHEDULER_LOAD_NAMES = Object.keys(SCHEDULER_LOADS) as SchedulerLoadName[]
+export type SchedulerJobMixName = keyof typeof SCHEDULER_JOB_MIXES
+export const SCHEDULER_JOB_MIX_NAMES = Object.keys(SCHEDULER_JOB_MIXES) as SchedulerJobMixName[]
 
 /** A fixed amount of Hadoop work divided into `tasks` equal tasks, plus occasional small MPI jobs (CS162 slide 52). */
 const loadWithTaskCount = (tasks: number): Load => ({
@@ -63,18 +63,18 @@ const loadWithTaskCount = (tasks: number): Load => ({
   thinks_s: { Hadoop: 0, MPI: 0 },
   bursts: [burst(0, [tasks, 0], [1000 / tasks, 0]), ...[45, 75, 105].map((at_s) => burst(at_s, [0, 2], [0, 10]))],
 })
-export const GRANULARITY_LOADS = { coarse: loadWithTaskCount(10), fine: loadWithTaskCount(100) }
-export type TaskGranularity = keyof typeof GRANULARITY_LOADS
+export const JOB_MIXES_BY_GRANULARITY = { coarse: loadWithTaskCount(10), fine: loadWithTaskCount(100) }
+export type TaskGranularity = keyof typeof JOB_MIXES_BY_GRANULARITY
 
 /** A load, with the size of the cluster and the random seed. */
 export interface SchedulerWorkload {
-  readonly load: SchedulerLoadName | TaskGranularity
+  readonly load: SchedulerJobMixName | TaskGranularity
   readonly nodes: number
   readonly seed: number
 }
 
-export const getSchedulerLoad = (load: SchedulerWorkload['load']): Load =>
-  ({ ...SCHEDULER_LOADS, ...GRANULARITY_LOADS })[load]
+export const getSchedulerJobMix = (load: SchedulerWorkload['load']): Load =>
+  ({ ...SCHEDULER_JOB_MIXES, ...JOB_MIXES_BY_GRANULARITY })[load]
 
 const LOAD_TITLES: Readonly<Record<SchedulerWorkload['load'], string>> = {
   coarse: 'A few long tasks',
@@ -94,7 +94,7 @@ const jobName = (burst: number) => `job ${burst + 1}`
 
 /** Returns the arrival time of each job, in microseconds. */
 export const jobArrivalTimes = ({ load }: SchedulerWorkload): ReadonlyMap<string, number> =>
-  new Map(getSchedulerLoad(load).bursts.map(({ at_s }, i) => [jobName(i), at_s * 1e6]))
+  new Map(getSchedulerJobMix(load).bursts.map(({ at_s }, i) => [jobName(i), at_s * 1e6]))
 
 /**
  * Returns the workload as a scenario. Only the scheduler differs between the architectures. Each task occupies a whole
@@ -104,7 +104,7 @@ export function schedulerWorkloadScenario(
   scheduler: SchedulerArchitecture,
   { load, nodes, seed }: SchedulerWorkload,
 ): Scenario {
-  const { thinks_s, bursts, varies_s } = getSchedulerLoad(load)
+  const { thinks_s, bursts, varies_s } = getSchedulerJobMix(load)
   const random = new RandomStream(seed, 'workload')
   const jobs = bursts.flatMap(({ at_s, tasks, least_s }, i) =>
     WORKLOAD_FRAMEWORKS.filter((framework) => tasks[framework] > 0).map((framework) => ({
@@ -139,7 +139,7 @@ export function schedulerWorkloadScenario(
       .filter(({ at_s }) => at_s > 0)
       .map(({ at_s, framework, task }) => ({ at_ms: at_s * 1000, do: 'submit', framework, task })),
   }
-  const checked = validateScenario(document, { mesos: mesosFormat })
+  const checked = validateScenario(document, { mesos: mesosScenarioFormat })
   if (!checked.ok) throw new Error(checked.faults.map(({ path, text }) => `${path}: ${text}`).join('; '))
   return checked.scenario
 }

@@ -3,7 +3,7 @@ import { defineExperiment } from '../defineExperiment.ts'
 import type { ExperimentSeries } from '../experiment.ts'
 import { choiceParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { runSchedulerWorkload, SCHEDULER_ARCHITECTURES, type SchedulerRunResult } from './runScheduler.ts'
-import { SCHEDULER_LOAD_NAMES } from './schedulerWorkloads.ts'
+import { SCHEDULER_JOB_MIX_NAMES } from './schedulerWorkloads.ts'
 
 /**
  * Compares static partitioning, a global scheduler, resource offers and shared state on the same workload (CS162 slides
@@ -26,7 +26,7 @@ export const utilizationExperiment = defineExperiment({
       'load',
       'bursts: the two frameworks are busy at different times. even: both have the same load all the time. slow: like bursts, but MPI needs 8 s per scheduling decision instead of 2 s.',
       'bursts',
-      SCHEDULER_LOAD_NAMES,
+      SCHEDULER_JOB_MIX_NAMES,
     ),
     SEED_PARAMETER,
   ],

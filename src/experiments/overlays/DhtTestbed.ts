@@ -1,6 +1,6 @@
 import { noopObserver } from '../../engine/kernel/observer.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import { drawNodesToCrash, liveDhtNodes } from '../../protocols/dht/liveNodes.ts'
+import { liveDhtNodes, pickRandomNodesToCrash } from '../../protocols/dht/liveNodes.ts'
 import { countLookupHops, type DhtLookupResult } from '../../protocols/dht/lookupResults.ts'
 import { createDhtKernel, type DhtNodeStates, runCommandsInSequence } from './buildTables.ts'
 import type { AnyDhtKernel, DhtAdapter, DhtNodeCommand } from './dhtAdapters.ts'
@@ -46,7 +46,7 @@ export class DhtTestbed {
     this.adapter = adapter
     this.tables = tables
     this.#kernel = createDhtKernel(adapter, tables)
-    this.failed = new Set(percent === 0 ? [] : drawNodesToCrash(this.#kernel, percent, adapter.scenario.seed))
+    this.failed = new Set(percent === 0 ? [] : pickRandomNodesToCrash(this.#kernel, percent, adapter.scenario.seed))
     for (const node of this.failed) this.#kernel.execute({ do: 'crash', node })
     this.live = liveDhtNodes(this.#kernel)
     this.#groundTruth = adapter.groundTruth(new Map([...tables].filter(([id]) => !this.failed.has(id))))

@@ -1,7 +1,7 @@
 import { Kernel } from '../../engine/kernel/kernel.ts'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import type { YieldControl } from '../experiment.ts'
+import type { YieldToEventLoop } from '../experiment.ts'
 import type { AnyDhtKernel, DhtAdapter, DhtNodeCommand } from './dhtAdapters.ts'
 import type { DhtWorkload } from './workload.ts'
 
@@ -29,7 +29,7 @@ export async function buildDhtNodeStates(
   adapter: DhtAdapter,
   ids: readonly DhtId[],
   workload: DhtWorkload,
-  yieldControl: YieldControl,
+  yieldControl: YieldToEventLoop,
 ): Promise<DhtNodeStates> {
   const tables = new Map<DhtId, object>()
   const members =

@@ -3,7 +3,7 @@ import { RandomStream } from '../../engine/kernel/random.ts'
 import type { Behavior } from '../../engine/kernel/role.ts'
 import { DEFAULT_NETWORK } from '../../engine/network/network.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
-import { chordRouter } from '../../protocols/chord/checks/lookupStatistics.ts'
+import { createChordRouter } from '../../protocols/chord/checks/lookupStatistics.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import { chordInitialNodes } from '../../protocols/chord/initialNodes.ts'
 import type { ChordCommand, ChordState } from '../../protocols/chord/messages.ts'
@@ -74,7 +74,7 @@ function chordAdapter({ nodes: count, placement, bits, successors, seed }: DhtWo
     name: 'chord',
     scenario,
     behavior: chordProtocol.behavior(scenario),
-    router: chordRouter(chordSettingsOf(scenario)),
+    router: createChordRouter(chordSettingsOf(scenario)),
     computeTables: (ids) => chordInitialNodes({ ...config, nodes: [...ids] }, new RandomStream(seed, 'workload')),
     *join(id, via, members) {
       const sorted = sortIdsAscending(members)

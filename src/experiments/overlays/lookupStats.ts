@@ -1,4 +1,4 @@
-import type { YieldControl } from '../experiment.ts'
+import type { YieldToEventLoop } from '../experiment.ts'
 import { arithmeticMean } from '../statistics.ts'
 import type { DhtTestbed } from './DhtTestbed.ts'
 import type { DhtLookupRequest } from './workload.ts'
@@ -20,7 +20,7 @@ export interface DhtLookupStats {
 export async function collectLookupStats(
   testbed: DhtTestbed,
   lookups: readonly DhtLookupRequest[],
-  yieldControl: YieldControl,
+  yieldControl: YieldToEventLoop,
 ): Promise<DhtLookupStats> {
   const paths: number[] = []
   const rightPaths: number[] = []

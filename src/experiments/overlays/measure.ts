@@ -1,5 +1,5 @@
 import type { ExperimentMeasurement } from '../defineExperiment.ts'
-import type { ExperimentSeries, ParameterValues, YieldControl } from '../experiment.ts'
+import type { ExperimentSeries, ParameterValues, YieldToEventLoop } from '../experiment.ts'
 import { buildDhtNodeStates } from './buildTables.ts'
 import { DhtTestbed } from './DhtTestbed.ts'
 import { COMPARED_DHTS, comparedDhtTitle, createDhtAdapter } from './dhtAdapters.ts'
@@ -17,11 +17,11 @@ export interface DhtMeasurement {
 export async function measureEachDht(
   values: ParameterValues,
   { lookups: count = 0, failedPercent = 0 }: { readonly lookups?: number; readonly failedPercent?: number },
-  yieldControl: YieldControl,
+  yieldControl: YieldToEventLoop,
   measure: (
     testbed: DhtTestbed,
     lookups: readonly DhtLookupRequest[],
-    yieldControl: YieldControl,
+    yieldControl: YieldToEventLoop,
   ) => Promise<DhtMeasurement>,
 ): Promise<ExperimentMeasurement> {
   const workload = toDhtWorkload(values)
@@ -32,7 +32,7 @@ export async function measureEachDht(
   let lookups: readonly DhtLookupRequest[] | undefined
   for (const [i, name] of names.entries()) {
     const half =
-      (which: number): YieldControl =>
+      (which: number): YieldToEventLoop =>
       (share) =>
         yieldControl((i + (which + share) / 2) / names.length)
     const adapter = createDhtAdapter(name, workload)

@@ -1,9 +1,9 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
-import { binomialAtLeast } from './probability.ts'
-import { logarithmicallySpaced, tabulateFunction } from './samplePoints.ts'
-import { labeledQuorumSeries, QUORUM_SERIES } from './seriesNames.ts'
+import { probabilityOfAtLeastKSuccesses } from './probability.ts'
+import { logarithmicallySpacedValues, tabulateFunction } from './samplePoints.ts'
+import { labeledQuorumSeries, QUORUM_SERIES_NAMES } from './seriesNames.ts'
 import { validateParameterLimit } from './sizeParameters.ts'
 
 const TRIALS_PER_YIELD = 5000
@@ -35,14 +35,14 @@ export const quorumAvailabilityExperiment = defineExperiment({
       x: { label: 'Quorum size, q', scale: 'linear', from: 1 },
       y: { label: 'Availability or load', scale: 'linear', from: 0, to: 1 },
       kind: 'line',
-      shows: [QUORUM_SERIES.availability, QUORUM_SERIES.load, QUORUM_SERIES.simulated],
+      shows: [QUORUM_SERIES_NAMES.availability, QUORUM_SERIES_NAMES.load, QUORUM_SERIES_NAMES.simulated],
     },
     {
       title: 'Unavailability vs. failure probability',
       x: { label: 'Probability that a replica is down, p', scale: 'log10' },
       y: { label: 'Probability that no quorum is up', scale: 'log10', from: 1e-9, to: 1 },
       kind: 'line',
-      shows: [QUORUM_SERIES.unavailability, QUORUM_SERIES.oneReplica],
+      shows: [QUORUM_SERIES_NAMES.unavailability, QUORUM_SERIES_NAMES.oneReplica],
     },
   ],
   sweeps: [
@@ -72,7 +72,7 @@ export const quorumAvailabilityExperiment = defineExperiment({
     const sizes = Array.from({ length: n }, (_, i) => i + 1)
     return {
       summary: {
-        probability: binomialAtLeast(q, n, 1 - p),
+        probability: probabilityOfAtLeastKSuccesses(q, n, 1 - p),
         simulated: simulated[q] as number,
         unavailability: unavailable(q, n, p),
         majority: unavailable(Math.floor(n / 2) + 1, n, p),
@@ -81,19 +81,19 @@ export const quorumAvailabilityExperiment = defineExperiment({
       },
       series: [
         {
-          name: QUORUM_SERIES.availability,
-          points: tabulateFunction(sizes, (size) => binomialAtLeast(size, n, 1 - p)),
+          name: QUORUM_SERIES_NAMES.availability,
+          points: tabulateFunction(sizes, (size) => probabilityOfAtLeastKSuccesses(size, n, 1 - p)),
         },
-        { name: QUORUM_SERIES.load, points: tabulateFunction(sizes, (size) => size / n) },
+        { name: QUORUM_SERIES_NAMES.load, points: tabulateFunction(sizes, (size) => size / n) },
         { ...labeledQuorumSeries('simulated'), points: tabulateFunction(sizes, (size) => simulated[size] as number) },
         {
-          name: QUORUM_SERIES.unavailability,
+          name: QUORUM_SERIES_NAMES.unavailability,
           points: tabulateFunction(PROBABILITIES, (down) => unavailable(q, n, down)),
         },
       ],
       reference: [
         {
-          name: QUORUM_SERIES.oneReplica,
+          name: QUORUM_SERIES_NAMES.oneReplica,
           source: 'a system with one replica is down whenever that replica is down',
           points: [
             [0.001, 0.001],
@@ -105,13 +105,13 @@ export const quorumAvailabilityExperiment = defineExperiment({
   },
 })
 
-const PROBABILITIES = logarithmicallySpaced(0.001, 0.5)
+const PROBABILITIES = logarithmicallySpacedValues(0.001, 0.5)
 
 /**
  * Returns the probability that more than n − q replicas are down. Unlike 1 − availability, this stays precise for very
  * small values.
  */
-const unavailable = (q: number, n: number, p: number) => binomialAtLeast(n - q + 1, n, p)
+const unavailable = (q: number, n: number, p: number) => probabilityOfAtLeastKSuccesses(n - q + 1, n, p)
 
 /** Returns, for each i, the fraction of trials in which at least i replicas were up. */
 function fractionsWithAtLeast(counts: readonly number[], trials: number): number[] {

@@ -1,11 +1,11 @@
 import { binomialCoefficient, quorumMissProbability } from '../../protocols/quorum/combinatorics.ts'
-import { type IntegrandScales, integrateToInfinity } from '../integrate.ts'
-import type { WarsLegRates } from './latencyFits.ts'
-import { binomialAtLeast, exponentialRoundTrip } from './probability.ts'
+import { type IntegrationScaleRange, integrateToInfinity } from '../integrate.ts'
+import type { QuorumMessageDelayRates } from './latencyFits.ts'
+import { exponentialRoundTripDistribution, probabilityOfAtLeastKSuccesses } from './probability.ts'
 import type { QuorumSystemSizes } from './wars.ts'
 
 /** The distributions of the WARS model, computed without simulation. */
-export interface ExactWarsDistributions {
+export interface ExactStalenessDistributions {
   /** Returns the probability that a get is fresh if it starts t milliseconds after the put returned. */
   fresh(t_ms: number): number
   /** Returns the fraction of gets that take at most x milliseconds. */
@@ -24,16 +24,22 @@ export interface ExactWarsDistributions {
  * time of the W-th acknowledgment, and an integral over the time of the R-th response. Staleness therefore decays
  * exponentially with t. Both integrals are computed numerically, to within 1e-9.
  */
-export function computeExactWars({ n, w, r }: QuorumSystemSizes, rates: WarsLegRates): ExactWarsDistributions {
+export function computeExactStaleness(
+  { n, w, r }: QuorumSystemSizes,
+  rates: QuorumMessageDelayRates,
+): ExactStalenessDistributions {
   const scales = scalesOf(rates)
-  const [write, read] = [exponentialRoundTrip(rates.W, rates.A), exponentialRoundTrip(rates.R, rates.S)]
+  const [write, read] = [
+    exponentialRoundTripDistribution(rates.W, rates.A),
+    exponentialRoundTripDistribution(rates.R, rates.S),
+  ]
   const missChance = quorumMissProbability(n, w, r)
   const staleAt0 =
     missChance === 0 ? 0 : missChance * afterTheAcks({ n, w, r }, rates, scales) * beforeTheWrite(n, r, rates, scales)
   return {
     fresh: (t_ms) => 1 - staleAt0 * Math.exp(-r * rates.W * t_ms),
-    read: (x_ms) => binomialAtLeast(r, n, 1 - read.longerThan(x_ms)),
-    write: (x_ms) => binomialAtLeast(w, n, 1 - write.longerThan(x_ms)),
+    read: (x_ms) => probabilityOfAtLeastKSuccesses(r, n, 1 - read.longerThan(x_ms)),
+    write: (x_ms) => probabilityOfAtLeastKSuccesses(w, n, 1 - write.longerThan(x_ms)),
   }
 }
 
@@ -41,8 +47,12 @@ export function computeExactWars({ n, w, r }: QuorumSystemSizes, rates: WarsLegR
  * Returns the probability that the write is still in flight to R given replicas at the W-th acknowledgment, given that
  * they have not acknowledged. For each replica, this is exp(−rateW put) / P(round trip > put).
  */
-function afterTheAcks({ n, w, r }: QuorumSystemSizes, rates: WarsLegRates, scales: IntegrandScales): number {
-  const { longerThan, density } = exponentialRoundTrip(rates.W, rates.A)
+function afterTheAcks(
+  { n, w, r }: QuorumSystemSizes,
+  rates: QuorumMessageDelayRates,
+  scales: IntegrationScaleRange,
+): number {
+  const { longerThan, density } = exponentialRoundTripDistribution(rates.W, rates.A)
   const chance = (put: number) => {
     const later = longerThan(put)
     return density(put) * (1 - later) ** (w - 1) * later ** (n - w - r) * Math.exp(-rates.W * r * put)
@@ -55,16 +65,16 @@ function afterTheAcks({ n, w, r }: QuorumSystemSizes, rates: WarsLegRates, scale
  * are in flight when the get starts. The read wins at one replica with probability rateR / (rateR + rateW), and its
  * delay is then exponential with rate rateR + rateW.
  */
-function beforeTheWrite(n: number, r: number, rates: WarsLegRates, scales: IntegrandScales): number {
-  const all = exponentialRoundTrip(rates.R, rates.S)
-  const overtaking = exponentialRoundTrip(rates.R + rates.W, rates.S)
+function beforeTheWrite(n: number, r: number, rates: QuorumMessageDelayRates, scales: IntegrationScaleRange): number {
+  const all = exponentialRoundTripDistribution(rates.R, rates.S)
+  const overtaking = exponentialRoundTripDistribution(rates.R + rates.W, rates.S)
   const share = rates.R / (rates.R + rates.W)
   const chance = (get: number) =>
     overtaking.density(get) * (1 - overtaking.longerThan(get)) ** (r - 1) * all.longerThan(get) ** (n - r)
   return share ** r * r * binomialCoefficient(n, r) * integrateToInfinity(chance, scales)
 }
 
-function scalesOf(rates: WarsLegRates): IntegrandScales {
+function scalesOf(rates: QuorumMessageDelayRates): IntegrationScaleRange {
   const all = Object.values(rates)
   return { shortest: 1 / (2 * Math.max(...all)), longest: 1 / Math.min(...all) }
 }

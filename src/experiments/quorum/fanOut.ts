@@ -1,11 +1,11 @@
 import { defineExperiment } from '../defineExperiment.ts'
 import type { ReferenceSeries } from '../experiment.ts'
-import { aboveLimitError } from '../parameterErrors.ts'
+import { valueAboveLimitError } from '../parameterErrors.ts'
 import { choiceParameter, decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { FAN_OUT_CHARTS, FAN_OUT_SWEEPS } from './fanOutCharts.ts'
 import { type FanOutSamples, SHARD_LATENCY_MODELS, simulateFanOut } from './fanOutTrials.ts'
-import { logarithmicallySpaced, tabulateFunction } from './samplePoints.ts'
-import { labeledQuorumSeries, QUORUM_SERIES } from './seriesNames.ts'
+import { logarithmicallySpacedValues, tabulateFunction } from './samplePoints.ts'
+import { labeledQuorumSeries, QUORUM_SERIES_NAMES } from './seriesNames.ts'
 
 /** The limit for the number of shards times the number of trials. */
 const MAX_WORK = 1e8
@@ -63,13 +63,13 @@ export const fanOutExperiment = defineExperiment({
   validate(values) {
     const { shards, trials } = values
     const maxTrials = Math.floor(MAX_WORK / shards)
-    return trials > maxTrials ? [aboveLimitError('trials', `${maxTrials} with ${shards} shards`, trials)] : []
+    return trials > maxTrials ? [valueAboveLimitError('trials', `${maxTrials} with ${shards} shards`, trials)] : []
   },
   async run(values, yieldControl) {
     const { shards, rate, hedge } = values
     const model = { shards, service: values.fit, rate, hedge }
     const samples = await simulateFanOut(model, values.trials, values.seed, yieldControl)
-    const xs = logarithmicallySpaced(samples.shard_ms.percentile(0.01), samples.plain_ms.percentile(0.9995))
+    const xs = logarithmicallySpacedValues(samples.shard_ms.percentile(0.01), samples.plain_ms.percentile(0.9995))
     const exponential = values.fit === 'exponential'
     return {
       summary: {
@@ -77,8 +77,11 @@ export const fanOutExperiment = defineExperiment({
         ...(exponential ? { theory_ms: meanSlowestShardLatency(shards, rate, hedge) } : {}),
       },
       series: [
-        { name: QUORUM_SERIES.oneShard, points: tabulateFunction(xs, (x) => samples.shard_ms.fractionAtMost(x)) },
-        { name: QUORUM_SERIES.slowestShard, points: tabulateFunction(xs, (x) => samples.plain_ms.fractionAtMost(x)) },
+        { name: QUORUM_SERIES_NAMES.oneShard, points: tabulateFunction(xs, (x) => samples.shard_ms.fractionAtMost(x)) },
+        {
+          name: QUORUM_SERIES_NAMES.slowestShard,
+          points: tabulateFunction(xs, (x) => samples.plain_ms.fractionAtMost(x)),
+        },
         {
           ...labeledQuorumSeries('slowestHedged'),
           points: tabulateFunction(xs, (x) => samples.hedged_ms.fractionAtMost(x)),

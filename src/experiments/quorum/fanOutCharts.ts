@@ -1,5 +1,5 @@
 import type { ExperimentChartSpec, ParameterSweep } from '../experiment.ts'
-import { QUORUM_SERIES } from './seriesNames.ts'
+import { QUORUM_SERIES_NAMES } from './seriesNames.ts'
 
 /** The charts for a single run of the fan-out experiment. */
 export const FAN_OUT_CHARTS: readonly ExperimentChartSpec[] = [
@@ -9,10 +9,10 @@ export const FAN_OUT_CHARTS: readonly ExperimentChartSpec[] = [
     y: { label: 'Fraction of requests', scale: 'linear', from: 0, to: 1 },
     kind: 'line',
     shows: [
-      QUORUM_SERIES.oneShard,
-      QUORUM_SERIES.slowestShard,
-      QUORUM_SERIES.slowestHedged,
-      QUORUM_SERIES.exactSlowestShard,
+      QUORUM_SERIES_NAMES.oneShard,
+      QUORUM_SERIES_NAMES.slowestShard,
+      QUORUM_SERIES_NAMES.slowestHedged,
+      QUORUM_SERIES_NAMES.exactSlowestShard,
     ],
   },
 ]

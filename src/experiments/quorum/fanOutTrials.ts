@@ -1,8 +1,8 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { delaySampler } from '../../engine/network/latency.ts'
+import { createUnroundedDelaySampler } from '../../engine/network/latency.ts'
 import { EmpiricalDistribution } from '../EmpiricalDistribution.ts'
-import type { YieldControl } from '../experiment.ts'
-import { warsDelaysForFit } from './latencyFits.ts'
+import type { YieldToEventLoop } from '../experiment.ts'
+import { quorumDelayModelForPreset } from './latencyFits.ts'
 
 export const SHARD_LATENCY_MODELS = ['exponential', 'SSD', 'YMMR'] as const
 type ShardLatencyModel = (typeof SHARD_LATENCY_MODELS)[number]
@@ -45,7 +45,7 @@ export async function simulateFanOut(
   model: FanOutModel,
   trials: number,
   seed: number,
-  yieldControl: YieldControl,
+  yieldControl: YieldToEventLoop,
 ): Promise<FanOutSamples> {
   const { shards, hedge } = model
   const drawLatency = shardLatencySampler(model)
@@ -91,9 +91,9 @@ export async function simulateFanOut(
 
 /** Returns a function that draws the latency of one shard. */
 function shardLatencySampler({ service, rate }: FanOutModel): (random: RandomStream) => number {
-  if (service === 'exponential') return delaySampler({ kind: 'exponential', mean: 1 / rate })
-  const { legs } = warsDelaysForFit(service, { W: rate, A: rate, R: rate, S: rate })
-  const [request, reply] = [delaySampler(legs.R), delaySampler(legs.S)]
+  if (service === 'exponential') return createUnroundedDelaySampler({ kind: 'exponential', mean: 1 / rate })
+  const { legs } = quorumDelayModelForPreset(service, { W: rate, A: rate, R: rate, S: rate })
+  const [request, reply] = [createUnroundedDelaySampler(legs.R), createUnroundedDelaySampler(legs.S)]
   return (random) => request(random) + reply(random)
 }
 
@@ -101,7 +101,7 @@ async function sampleOf(
   count: number,
   draw: (random: RandomStream) => number,
   random: RandomStream,
-  yieldControl: YieldControl,
+  yieldControl: YieldToEventLoop,
 ): Promise<EmpiricalDistribution> {
   return EmpiricalDistribution.of(
     Float64Array.from({ length: count }, () => draw(random)),

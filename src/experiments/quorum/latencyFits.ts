@@ -1,7 +1,7 @@
 import type { LatencyDistribution } from '../../engine/network/latency.ts'
 
 /** The one-way delays in milliseconds: W for a write, A for its acknowledgment, R for a read and S for its response. */
-export interface WarsLegLatencies {
+export interface QuorumMessageLatencies {
   readonly W: LatencyDistribution
   readonly A: LatencyDistribution
   readonly R: LatencyDistribution
@@ -9,7 +9,7 @@ export interface WarsLegLatencies {
 }
 
 /** The rates of the four delays if they are exponential, per millisecond. */
-export interface WarsLegRates {
+export interface QuorumMessageDelayRates {
   readonly W: number
   readonly A: number
   readonly R: number
@@ -31,16 +31,16 @@ const SSD_LEG = fitted(0.9122, 0.235, 10, 1.66)
 const DISK_WRITE = fitted(0.38, 1.05, 1.51, 0.183)
 const YMMR_READ = fitted(0.982, 1.5, 3.8, 0.0217)
 
-const SSD: WarsLegLatencies = { W: SSD_LEG, A: SSD_LEG, R: SSD_LEG, S: SSD_LEG }
-const DISK: WarsLegLatencies = { ...SSD, W: DISK_WRITE }
-const YMMR: WarsLegLatencies = { W: fitted(0.939, 3, 3.35, 0.0028), A: YMMR_READ, R: YMMR_READ, S: YMMR_READ }
+const SSD: QuorumMessageLatencies = { W: SSD_LEG, A: SSD_LEG, R: SSD_LEG, S: SSD_LEG }
+const DISK: QuorumMessageLatencies = { ...SSD, W: DISK_WRITE }
+const YMMR: QuorumMessageLatencies = { W: fitted(0.939, 3, 3.35, 0.0028), A: YMMR_READ, R: YMMR_READ, S: YMMR_READ }
 
-export const LATENCY_FITS = ['exponential', 'SSD', 'DISK', 'YMMR', 'WAN'] as const
-export type LatencyFit = (typeof LATENCY_FITS)[number]
+export const LATENCY_PRESETS = ['exponential', 'SSD', 'DISK', 'YMMR', 'WAN'] as const
+export type LatencyPreset = (typeof LATENCY_PRESETS)[number]
 
 /** The message delays of the WARS model. */
-export interface WarsDelays {
-  readonly legs: WarsLegLatencies
+export interface QuorumDelayModel {
+  readonly legs: QuorumMessageLatencies
   /** The extra one-way delay of a message between two sites, in milliseconds. */
   readonly remote_ms: number
 }
@@ -50,7 +50,7 @@ export interface WarsDelays {
  * Yammer. In WAN, each replica is at its own site, 75 ms from the others, with the delays of DISK within a site (Bailis
  * et al. 2012, section 5).
  */
-export function warsDelaysForFit(fit: LatencyFit, rates: WarsLegRates): WarsDelays {
+export function quorumDelayModelForPreset(fit: LatencyPreset, rates: QuorumMessageDelayRates): QuorumDelayModel {
   switch (fit) {
     case 'exponential':
       return { legs: exponentialLegs(rates), remote_ms: 0 }
@@ -65,7 +65,7 @@ export function warsDelaysForFit(fit: LatencyFit, rates: WarsLegRates): WarsDela
   }
 }
 
-const exponentialLegs = ({ W, A, R, S }: WarsLegRates): WarsLegLatencies => ({
+const exponentialLegs = ({ W, A, R, S }: QuorumMessageDelayRates): QuorumMessageLatencies => ({
   W: exponential(W),
   A: exponential(A),
   R: exponential(R),

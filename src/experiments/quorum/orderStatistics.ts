@@ -2,9 +2,9 @@ import { RandomStream } from '../../engine/kernel/random.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import { integrateToInfinity } from '../integrate.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
-import { binomialAtLeast } from './probability.ts'
+import { probabilityOfAtLeastKSuccesses } from './probability.ts'
 import { tabulateFunction } from './samplePoints.ts'
-import { labeledQuorumSeries, QUORUM_SERIES } from './seriesNames.ts'
+import { labeledQuorumSeries, QUORUM_SERIES_NAMES } from './seriesNames.ts'
 import { validateParameterLimit } from './sizeParameters.ts'
 
 const TRIALS_PER_YIELD = 2000
@@ -37,7 +37,7 @@ export const orderStatisticsExperiment = defineExperiment({
       x: { label: 'Replies to wait for, k', scale: 'linear', from: 1 },
       y: { label: 'Mean wait (one-way delays)', scale: 'linear', from: 0 },
       kind: 'line',
-      shows: [QUORUM_SERIES.simulated, QUORUM_SERIES.exact],
+      shows: [QUORUM_SERIES_NAMES.simulated, QUORUM_SERIES_NAMES.exact],
     },
   ],
   sweeps: [
@@ -78,7 +78,7 @@ export const orderStatisticsExperiment = defineExperiment({
       ],
       reference: [
         {
-          name: QUORUM_SERIES.exact,
+          name: QUORUM_SERIES_NAMES.exact,
           source: 'the integral of the probability that fewer than k replies have arrived',
           points: tabulateFunction(ranks, (rank) => meanTimeOfKthReply(rank, n, legs)),
         },
@@ -99,7 +99,7 @@ function drawRoundTrip(legs: number, random: RandomStream): number {
  */
 export function meanTimeOfKthReply(k: number, n: number, legs: number): number {
   // Fewer than k replicas have replied if at least n − k + 1 have not.
-  return integrateToInfinity((x) => binomialAtLeast(n - k + 1, n, erlangTail(legs, x)), {
+  return integrateToInfinity((x) => probabilityOfAtLeastKSuccesses(n - k + 1, n, erlangTail(legs, x)), {
     shortest: 1 / n,
     longest: legs,
   })

@@ -2,12 +2,12 @@ import { RandomStream } from '../../engine/kernel/random.ts'
 import { binomialCoefficient, quorumMissProbability } from '../../protocols/quorum/combinatorics.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
-import { wilsonInterval95 } from '../statistics.ts'
+import { wilsonConfidenceInterval95 } from '../statistics.ts'
 import { QUORUM_OVERLAP_CHARTS, QUORUM_OVERLAP_SWEEPS } from './overlapCharts.ts'
-import { labeledQuorumSeries, QUORUM_SERIES } from './seriesNames.ts'
+import { labeledQuorumSeries, QUORUM_SERIES_NAMES } from './seriesNames.ts'
 import { quorumSizeParameters, validateParameterLimit } from './sizeParameters.ts'
-import { countStaleQuorumPairs, estimateMissStepwise, simulateQuorumMisses } from './staleReads.ts'
-import { probabilityWithinVersions } from './versionStaleness.ts'
+import { countStaleQuorumPairs, estimateRareMissProbability, simulateQuorumMisses } from './staleReads.ts'
+import { probabilityOfReadingLastKVersions } from './versionStaleness.ts'
 
 /** Up to this N, all pairs of quorums are enumerated. */
 const MAX_ENUMERATED_N = 7
@@ -59,8 +59,10 @@ export const quorumOverlapExperiment = defineExperiment({
     const pairs = binomialCoefficient(n, w) * binomialCoefficient(n, r)
     const stale = n <= MAX_ENUMERATED_N ? countStaleQuorumPairs(n, w, r, lost) : pairs * probability
     const misses = await simulateQuorumMisses(n, held, r, trials, random, (share) => yieldControl(0.5 * share))
-    const [simulatedLow, simulatedHigh] = wilsonInterval95(misses, trials)
-    const stepwise = await estimateMissStepwise(n, held, r, trials, random, (share) => yieldControl(0.5 + 0.3 * share))
+    const [simulatedLow, simulatedHigh] = wilsonConfidenceInterval95(misses, trials)
+    const stepwise = await estimateRareMissProbability(n, held, r, trials, random, (share) =>
+      yieldControl(0.5 + 0.3 * share),
+    )
     const losses = Array.from({ length: Math.min(w, MAX_CHARTED_LOSSES) + 1 }, (_, k) => k)
     const drawn: [number, number][] = []
     const draws = Math.ceil(trials / losses.length)
@@ -80,21 +82,21 @@ export const quorumOverlapExperiment = defineExperiment({
         simulatedHigh,
         stepwise: stepwise.probability,
         stepwiseError: stepwise.error,
-        within2: probabilityWithinVersions({ n, w: held, r }, 2),
-        within3: probabilityWithinVersions({ n, w: held, r }, 3),
-        within5: probabilityWithinVersions({ n, w: held, r }, 5),
-        within10: probabilityWithinVersions({ n, w: held, r }, 10),
+        within2: probabilityOfReadingLastKVersions({ n, w: held, r }, 2),
+        within3: probabilityOfReadingLastKVersions({ n, w: held, r }, 3),
+        within5: probabilityOfReadingLastKVersions({ n, w: held, r }, 5),
+        within10: probabilityOfReadingLastKVersions({ n, w: held, r }, 10),
       },
       series: [
         { ...labeledQuorumSeries('simulated'), points: drawn },
         {
           ...labeledQuorumSeries('withinVersions'),
-          points: versionsOf((k) => probabilityWithinVersions({ n, w: held, r }, k)),
+          points: versionsOf((k) => probabilityOfReadingLastKVersions({ n, w: held, r }, k)),
         },
       ],
       reference: [
         {
-          name: QUORUM_SERIES.staleFormula,
+          name: QUORUM_SERIES_NAMES.staleFormula,
           source: 'Bailis et al. 2012, section 3.1, with W − k replicas',
           points: losses.map((k) => [k, quorumMissProbability(n, w - k, r)]),
         },

@@ -1,5 +1,5 @@
 import type { ExperimentAxis, ExperimentChartSpec, ParameterSweep } from '../experiment.ts'
-import { QUORUM_SERIES } from './seriesNames.ts'
+import { QUORUM_SERIES_NAMES } from './seriesNames.ts'
 
 const CHANCE: ExperimentAxis = { label: 'Probability of a stale read', scale: 'linear', from: 0, to: 1 }
 
@@ -10,14 +10,14 @@ export const QUORUM_OVERLAP_CHARTS: readonly ExperimentChartSpec[] = [
     x: { label: 'Replicas that lose the write, k', scale: 'linear', from: 0 },
     y: CHANCE,
     kind: 'line',
-    shows: [QUORUM_SERIES.simulated, QUORUM_SERIES.staleFormula],
+    shows: [QUORUM_SERIES_NAMES.simulated, QUORUM_SERIES_NAMES.staleFormula],
   },
   {
     title: 'Reads that return one of the last k versions',
     x: { label: 'Number of versions, k', scale: 'linear', from: 1 },
     y: { label: 'Fraction of reads', scale: 'linear', from: 0, to: 1 },
     kind: 'line',
-    shows: [QUORUM_SERIES.withinVersions],
+    shows: [QUORUM_SERIES_NAMES.withinVersions],
   },
 ]
 

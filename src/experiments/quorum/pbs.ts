@@ -1,17 +1,17 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { defineExperiment, type ParameterValuesOf } from '../defineExperiment.ts'
 import type { ExperimentSeries, ReferenceSeries } from '../experiment.ts'
-import { aboveLimitError } from '../parameterErrors.ts'
+import { valueAboveLimitError } from '../parameterErrors.ts'
 import { choiceParameter, decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
-import { computeExactWars, type ExactWarsDistributions } from './exactWars.ts'
-import { LATENCY_FITS, type WarsLegRates, warsDelaysForFit } from './latencyFits.ts'
-import { PBS_CHARTS, PBS_SWEEPS } from './pbsCharts.ts'
-import { PBS_METRIC_DESCRIPTIONS, PBS_PUBLISHED_METRICS } from './pbsMetrics.ts'
-import { logarithmicallySpaced, quadraticallySpaced, tabulateFunction } from './samplePoints.ts'
-import { labeledQuorumSeries, QUORUM_SERIES } from './seriesNames.ts'
+import { computeExactStaleness, type ExactStalenessDistributions } from './exactWars.ts'
+import { LATENCY_PRESETS, type QuorumMessageDelayRates, quorumDelayModelForPreset } from './latencyFits.ts'
+import { BOUNDED_STALENESS_CHARTS, BOUNDED_STALENESS_SWEEPS } from './pbsCharts.ts'
+import { PUBLISHED_STALENESS_METRICS, STALENESS_METRIC_DESCRIPTIONS } from './pbsMetrics.ts'
+import { logarithmicallySpacedValues, quadraticallySpacedValues, tabulateFunction } from './samplePoints.ts'
+import { labeledQuorumSeries, QUORUM_SERIES_NAMES } from './seriesNames.ts'
 import { quorumSizeParameters, validateParameterLimit } from './sizeParameters.ts'
-import { probabilityWithinVersions, simulateVersionStaleness } from './versionStaleness.ts'
-import { simulateWars, type WarsSamples } from './wars.ts'
+import { probabilityOfReadingLastKVersions, simulateVersionStaleness } from './versionStaleness.ts'
+import { type QuorumStalenessSamples, simulateQuorumStaleness } from './wars.ts'
 
 /** The limit for the number of replicas times the number of trials. This much work takes minutes. */
 const MAX_WORK = 2e8
@@ -36,7 +36,7 @@ const PARAMETERS = [
     'fit',
     'Distribution of message delays. SSD and DISK are based on measurements at the company LinkedIn, and YMMR at the company Yammer. WAN is DISK plus a 75 ms wide-area network delay.',
     'exponential',
-    LATENCY_FITS,
+    LATENCY_PRESETS,
   ),
   rateParameter('rateW', 'Speed of write requests'),
   rateParameter('rateA', 'Speed of write acknowledgments'),
@@ -57,26 +57,27 @@ export const boundedStalenessExperiment = defineExperiment({
   summary:
     'How likely is a read to see a write that returned t ms earlier? The experiment also measures latency. It uses the WARS model, named after four message delays: write, acknowledgment, read and response.',
   parameters: PARAMETERS,
-  figures: PBS_METRIC_DESCRIPTIONS,
-  published: PBS_PUBLISHED_METRICS,
-  charts: PBS_CHARTS,
-  sweeps: PBS_SWEEPS,
+  figures: STALENESS_METRIC_DESCRIPTIONS,
+  published: PUBLISHED_STALENESS_METRICS,
+  charts: BOUNDED_STALENESS_CHARTS,
+  sweeps: BOUNDED_STALENESS_SWEEPS,
   validate(values) {
     const { n, trials } = values
     const maxTrials = Math.floor(MAX_WORK / n)
-    const tooMany = trials > maxTrials ? [aboveLimitError('trials', `${maxTrials} with ${n} replicas`, trials)] : []
+    const tooMany =
+      trials > maxTrials ? [valueAboveLimitError('trials', `${maxTrials} with ${n} replicas`, trials)] : []
     return [...validateParameterLimit(values, ['w', 'r'], 'n'), ...tooMany]
   },
   async run(values, yieldControl) {
     const { n, w, r, seed } = values
     const sizes = { n, w, r }
-    const model = { ...sizes, ...warsDelaysForFit(values.fit, ratesOf(values)) }
-    const samples = await simulateWars(model, values.trials, seed, (share) => yieldControl(0.9 * share))
+    const model = { ...sizes, ...quorumDelayModelForPreset(values.fit, ratesOf(values)) }
+    const samples = await simulateQuorumStaleness(model, values.trials, seed, (share) => yieldControl(0.9 * share))
     const random = new RandomStream(seed, 'choices')
     const versions = await simulateVersionStaleness(sizes, MAX_VERSIONS, VERSION_TRIALS, random, (share) =>
       yieldControl(0.9 + 0.1 * share),
     )
-    const exact = values.fit === 'exponential' ? computeExactWars(sizes, ratesOf(values)) : undefined
+    const exact = values.fit === 'exponential' ? computeExactStaleness(sizes, ratesOf(values)) : undefined
     const grids = gridsOf(samples)
     return {
       summary: { ...summaryOf(samples), ...(exact ? { exactFreshAt0: exact.fresh(0) } : {}) },
@@ -89,18 +90,18 @@ export const boundedStalenessExperiment = defineExperiment({
         {
           ...labeledQuorumSeries('withinVersionsFormula'),
           source: 'Bailis et al. 2012, section 3.1',
-          points: versions.map((_, i) => toVersionPoint(probabilityWithinVersions(sizes, i + 1), i)),
+          points: versions.map((_, i) => toVersionPoint(probabilityOfReadingLastKVersions(sizes, i + 1), i)),
         },
       ],
     }
   },
 })
 
-function ratesOf(values: Values): WarsLegRates {
+function ratesOf(values: Values): QuorumMessageDelayRates {
   return { W: values.rateW, A: values.rateA, R: values.rateR, S: values.rateS }
 }
 
-function summaryOf({ freshAfter_ms, read_ms, write_ms }: WarsSamples) {
+function summaryOf({ freshAfter_ms, read_ms, write_ms }: QuorumStalenessSamples) {
   return {
     freshAt0: freshAfter_ms.fractionAtMost(0),
     t99_ms: freshAfter_ms.percentile(0.99),
@@ -120,29 +121,38 @@ interface Grids {
   readonly latency_ms: readonly number[]
 }
 
-function gridsOf({ freshAfter_ms, read_ms, write_ms }: WarsSamples): Grids {
+function gridsOf({ freshAfter_ms, read_ms, write_ms }: QuorumStalenessSamples): Grids {
   const last = 1.25 * freshAfter_ms.percentile(0.999)
   return {
-    t_ms: quadraticallySpaced(last > 0 ? last : write_ms.percentile(0.999)),
-    latency_ms: logarithmicallySpaced(
+    t_ms: quadraticallySpacedValues(last > 0 ? last : write_ms.percentile(0.999)),
+    latency_ms: logarithmicallySpacedValues(
       Math.min(read_ms.percentile(0.001), write_ms.percentile(0.001)),
       Math.max(read_ms.percentile(0.9995), write_ms.percentile(0.9995)),
     ),
   }
 }
 
-const measuredSeries = ({ t_ms, latency_ms }: Grids, samples: WarsSamples): ExperimentSeries[] => [
-  { name: QUORUM_SERIES.freshness, points: tabulateFunction(t_ms, (t) => samples.freshAfter_ms.fractionAtMost(t)) },
-  { name: QUORUM_SERIES.readLatency, points: tabulateFunction(latency_ms, (x) => samples.read_ms.fractionAtMost(x)) },
-  { name: QUORUM_SERIES.writeLatency, points: tabulateFunction(latency_ms, (x) => samples.write_ms.fractionAtMost(x)) },
+const measuredSeries = ({ t_ms, latency_ms }: Grids, samples: QuorumStalenessSamples): ExperimentSeries[] => [
+  {
+    name: QUORUM_SERIES_NAMES.freshness,
+    points: tabulateFunction(t_ms, (t) => samples.freshAfter_ms.fractionAtMost(t)),
+  },
+  {
+    name: QUORUM_SERIES_NAMES.readLatency,
+    points: tabulateFunction(latency_ms, (x) => samples.read_ms.fractionAtMost(x)),
+  },
+  {
+    name: QUORUM_SERIES_NAMES.writeLatency,
+    points: tabulateFunction(latency_ms, (x) => samples.write_ms.fractionAtMost(x)),
+  },
 ]
 
-function exactReferences({ t_ms, latency_ms }: Grids, exact: ExactWarsDistributions): ReferenceSeries[] {
+function exactReferences({ t_ms, latency_ms }: Grids, exact: ExactStalenessDistributions): ReferenceSeries[] {
   const source = 'derived from the WARS model with exponential delays (Bailis et al. 2012, section 4)'
   return [
-    { name: QUORUM_SERIES.exactFreshness, source, points: tabulateFunction(t_ms, exact.fresh) },
-    { name: QUORUM_SERIES.exactReadLatency, source, points: tabulateFunction(latency_ms, exact.read) },
-    { name: QUORUM_SERIES.exactWriteLatency, source, points: tabulateFunction(latency_ms, exact.write) },
+    { name: QUORUM_SERIES_NAMES.exactFreshness, source, points: tabulateFunction(t_ms, exact.fresh) },
+    { name: QUORUM_SERIES_NAMES.exactReadLatency, source, points: tabulateFunction(latency_ms, exact.read) },
+    { name: QUORUM_SERIES_NAMES.exactWriteLatency, source, points: tabulateFunction(latency_ms, exact.write) },
   ]
 }
 

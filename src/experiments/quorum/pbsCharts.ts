@@ -1,16 +1,16 @@
 import type { ExperimentAxis, ExperimentChartSpec, ParameterSweep } from '../experiment.ts'
-import { QUORUM_SERIES } from './seriesNames.ts'
+import { QUORUM_SERIES_NAMES } from './seriesNames.ts'
 
 const SHARE_OF_GETS: ExperimentAxis = { label: 'Fraction of reads', scale: 'linear', to: 1 }
 
 /** The charts for a single run of the PBS (probabilistically bounded staleness) experiment. */
-export const PBS_CHARTS: readonly ExperimentChartSpec[] = [
+export const BOUNDED_STALENESS_CHARTS: readonly ExperimentChartSpec[] = [
   {
     title: 'Fresh reads t ms after a write returns',
     x: { label: 'Time after the write, t (ms)', scale: 'linear', from: 0 },
     y: SHARE_OF_GETS,
     kind: 'line',
-    shows: [QUORUM_SERIES.freshness, QUORUM_SERIES.exactFreshness],
+    shows: [QUORUM_SERIES_NAMES.freshness, QUORUM_SERIES_NAMES.exactFreshness],
   },
   {
     title: 'Reads and writes completed within x ms',
@@ -18,10 +18,10 @@ export const PBS_CHARTS: readonly ExperimentChartSpec[] = [
     y: { label: 'Fraction of operations', scale: 'linear', from: 0, to: 1 },
     kind: 'line',
     shows: [
-      QUORUM_SERIES.readLatency,
-      QUORUM_SERIES.writeLatency,
-      QUORUM_SERIES.exactReadLatency,
-      QUORUM_SERIES.exactWriteLatency,
+      QUORUM_SERIES_NAMES.readLatency,
+      QUORUM_SERIES_NAMES.writeLatency,
+      QUORUM_SERIES_NAMES.exactReadLatency,
+      QUORUM_SERIES_NAMES.exactWriteLatency,
     ],
   },
   {
@@ -29,14 +29,14 @@ export const PBS_CHARTS: readonly ExperimentChartSpec[] = [
     x: { label: 'Number of versions, k', scale: 'linear', from: 1 },
     y: { ...SHARE_OF_GETS, from: 0 },
     kind: 'line',
-    shows: [QUORUM_SERIES.withinVersions, QUORUM_SERIES.withinVersionsFormula],
+    shows: [QUORUM_SERIES_NAMES.withinVersions, QUORUM_SERIES_NAMES.withinVersionsFormula],
   },
 ]
 
 const UNIT_RATES = { fit: 'exponential', rateA: 1, rateR: 1, rateS: 1, trials: 100_000 }
 
 /** Sweeps over the write rate, over N and over R. */
-export const PBS_SWEEPS: readonly ParameterSweep[] = [
+export const BOUNDED_STALENESS_SWEEPS: readonly ParameterSweep[] = [
   {
     title: 'Fresh reads right after a write vs. write speed',
     parameter: 'rateW',

@@ -1,6 +1,6 @@
 import type { PublishedMetric } from '../experiment.ts'
 
-export const PBS_METRIC_DESCRIPTIONS: Readonly<Record<string, string>> = {
+export const STALENESS_METRIC_DESCRIPTIONS: Readonly<Record<string, string>> = {
   freshAt0: 'Fraction of reads that are fresh if they start as soon as the write returns.',
   exactFreshAt0: 'Exact probability that a read is fresh if it starts as soon as the write returns.',
   t99_ms: 'Time after a write until 99% of reads are fresh.',
@@ -37,7 +37,7 @@ const timeUntilFresh = (fit: string, w: number, value: number): PublishedMetric 
 })
 
 /** The paper's results for the delays of production systems. */
-export const PBS_PUBLISHED_METRICS: readonly PublishedMetric[] = [
+export const PUBLISHED_STALENESS_METRICS: readonly PublishedMetric[] = [
   fresh('SSD', 0.974),
   fresh('DISK', 0.439),
   fresh('YMMR', 0.893),

@@ -5,7 +5,7 @@ export interface RoundTripDistribution {
   density(x: number): number
 }
 
-export function exponentialRoundTrip(a: number, b: number): RoundTripDistribution {
+export function exponentialRoundTripDistribution(a: number, b: number): RoundTripDistribution {
   return {
     // At time x, either the first message is still in flight, or the second message started at some earlier time and is
     // still in flight.
@@ -22,7 +22,7 @@ function exponentialConvolution(a: number, b: number, x: number): number {
 }
 
 /** Returns the probability that at least k of n independent events occur, each with probability p. */
-export function binomialAtLeast(k: number, n: number, p: number): number {
+export function probabilityOfAtLeastKSuccesses(k: number, n: number, p: number): number {
   // chances[i] is the probability that exactly i of the events so far occurred. The last entry means k or more.
   const chances = new Float64Array(k + 1)
   chances[0] = 1

@@ -2,12 +2,12 @@
 const POINTS = 240
 
 /** Returns x values from 0 to `end`. They are denser near 0, where the staleness curves are steep. */
-export function quadraticallySpaced(end: number): number[] {
+export function quadraticallySpacedValues(end: number): number[] {
   return Array.from({ length: POINTS + 1 }, (_, i) => end * (i / POINTS) ** 2)
 }
 
 /** Returns x values from `from` to `to` with a constant ratio, for a logarithmic axis. Both bounds must be positive. */
-export function logarithmicallySpaced(from: number, to: number): number[] {
+export function logarithmicallySpacedValues(from: number, to: number): number[] {
   return Array.from({ length: POINTS + 1 }, (_, i) => from * (to / from) ** (i / POINTS))
 }
 

@@ -1,7 +1,7 @@
 /**
  * Charts and other programs select series by these names. To reword a legend, change `QUORUM_SERIES_LABELS` instead.
  */
-export const QUORUM_SERIES = {
+export const QUORUM_SERIES_NAMES = {
   freshness: 'freshness',
   exactFreshness: 'exact freshness',
   readLatency: 'read latency',
@@ -33,4 +33,7 @@ const LABELS = {
 } as const
 
 /** Returns the name and the label of a series that has both. */
-export const labeledQuorumSeries = (key: keyof typeof LABELS) => ({ name: QUORUM_SERIES[key], label: LABELS[key] })
+export const labeledQuorumSeries = (key: keyof typeof LABELS) => ({
+  name: QUORUM_SERIES_NAMES[key],
+  label: LABELS[key],
+})

@@ -1,5 +1,5 @@
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
-import { aboveParameterError } from '../parameterErrors.ts'
+import { exceedsOtherParameterError } from '../parameterErrors.ts'
 import { integerParameter } from '../parameters.ts'
 
 /** Defines the parameters N, W and R, each at most `max`. */
@@ -16,5 +16,7 @@ export function validateParameterLimit<Name extends string>(
   limit: Name,
 ): ValidationError[] {
   const max = values[limit]
-  return names.filter((name) => values[name] > max).map((name) => aboveParameterError(name, max, limit, values[name]))
+  return names
+    .filter((name) => values[name] > max)
+    .map((name) => exceedsOtherParameterError(name, max, limit, values[name]))
 }

@@ -1,6 +1,6 @@
 import type { RandomStream } from '../../engine/kernel/random.ts'
-import { listSubsetMasks } from '../../protocols/quorum/combinatorics.ts'
-import type { YieldControl } from '../experiment.ts'
+import { listSubsetsAsBitMasks } from '../../protocols/quorum/combinatorics.ts'
+import type { YieldToEventLoop } from '../experiment.ts'
 import { doesRandomQuorumMiss } from './versionStaleness.ts'
 
 const TRIALS_PER_YIELD = 10_000
@@ -13,9 +13,9 @@ const MAX_DRAWS = 20_000_000
  * for any other choice of replicas.
  */
 export function countStaleQuorumPairs(n: number, w: number, r: number, lost: number): number {
-  const readQuorums = listSubsetMasks(n, r)
+  const readQuorums = listSubsetsAsBitMasks(n, r)
   let stale = 0
-  for (const write of listSubsetMasks(n, w)) {
+  for (const write of listSubsetsAsBitMasks(n, w)) {
     let held = write
     for (let i = 0; i < lost; i++) held &= held - 1
     for (const read of readQuorums) if ((held & read) === 0) stale++
@@ -30,7 +30,7 @@ export async function simulateQuorumMisses(
   r: number,
   trials: number,
   random: RandomStream,
-  yieldControl: YieldControl,
+  yieldControl: YieldToEventLoop,
 ): Promise<number> {
   let misses = 0
   for (let trial = 0; trial < trials; trial++) {
@@ -45,13 +45,13 @@ export async function simulateQuorumMisses(
  * rare. The quorum is drawn one replica at a time. Each step is simulated separately, given that all earlier steps
  * missed, and the estimate is the product of the miss rates. `error` is its standard error.
  */
-export async function estimateMissStepwise(
+export async function estimateRareMissProbability(
   n: number,
   held: number,
   r: number,
   trials: number,
   random: RandomStream,
-  yieldControl: YieldControl,
+  yieldControl: YieldToEventLoop,
 ): Promise<{ readonly probability: number; readonly error: number }> {
   const draws = Math.min(trials, Math.floor(MAX_DRAWS / r))
   let probability = 1

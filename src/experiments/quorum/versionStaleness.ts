@@ -1,6 +1,6 @@
 import type { RandomStream } from '../../engine/kernel/random.ts'
 import { quorumMissProbability } from '../../protocols/quorum/combinatorics.ts'
-import type { YieldControl } from '../experiment.ts'
+import type { YieldToEventLoop } from '../experiment.ts'
 import type { QuorumSystemSizes } from './wars.ts'
 
 const TRIALS_PER_YIELD = 10_000
@@ -8,7 +8,7 @@ const TRIALS_PER_YIELD = 10_000
 /**
  * Returns the probability that a get returns one of the last k versions: 1 − miss^k (Bailis et al. 2012, section 3.1).
  */
-export function probabilityWithinVersions({ n, w, r }: QuorumSystemSizes, k: number): number {
+export function probabilityOfReadingLastKVersions({ n, w, r }: QuorumSystemSizes, k: number): number {
   return 1 - quorumMissProbability(n, w, r) ** k
 }
 
@@ -30,7 +30,7 @@ export async function simulateVersionStaleness(
   maxVersions: number,
   gets: number,
   random: RandomStream,
-  yieldControl: YieldControl,
+  yieldControl: YieldToEventLoop,
 ): Promise<number[]> {
   const foundAt = Array.from({ length: maxVersions }, () => 0)
   for (let get = 0; get < gets; get++) {

@@ -1,8 +1,8 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
-import { delaySampler } from '../../engine/network/latency.ts'
+import { createUnroundedDelaySampler } from '../../engine/network/latency.ts'
 import { EmpiricalDistribution } from '../EmpiricalDistribution.ts'
-import type { YieldControl } from '../experiment.ts'
-import type { WarsDelays } from './latencyFits.ts'
+import type { YieldToEventLoop } from '../experiment.ts'
+import type { QuorumDelayModel } from './latencyFits.ts'
 
 /** The number of replicas, and the sizes of the write quorum and the read quorum. */
 export interface QuorumSystemSizes {
@@ -12,10 +12,10 @@ export interface QuorumSystemSizes {
 }
 
 /** The inputs of a trial: N, W, R and the message delays. */
-export type WarsModel = QuorumSystemSizes & WarsDelays
+export type QuorumStalenessModel = QuorumSystemSizes & QuorumDelayModel
 
 /** The results of many trials. */
-export interface WarsSamples {
+export interface QuorumStalenessSamples {
   /** The earliest time after the put returns at which a get can start and be fresh, in milliseconds. */
   readonly freshAfter_ms: EmpiricalDistribution
   /** The latency of the gets, in milliseconds. */
@@ -33,12 +33,12 @@ const SIMULATION_SHARE = 0.8
  * Runs a Monte Carlo simulation of the WARS model (Bailis et al. 2012, section 4). `yieldControl` is called regularly
  * with the progress. If it throws, the simulation stops.
  */
-export async function simulateWars(
-  model: WarsModel,
+export async function simulateQuorumStaleness(
+  model: QuorumStalenessModel,
   trials: number,
   seed: number,
-  yieldControl: YieldControl,
-): Promise<WarsSamples> {
+  yieldControl: YieldToEventLoop,
+): Promise<QuorumStalenessSamples> {
   const drawn = {
     freshAfter_ms: new Float64Array(trials),
     read_ms: new Float64Array(trials),
@@ -76,9 +76,13 @@ interface TrialArrays {
  * therefore stale up to some t and fresh afterward. That t is the smallest W[i] − R[i] − put among the first R
  * responders, or 0. One trial thus covers all values of t.
  */
-function createTrialRunner({ n, w, r, legs, remote_ms }: WarsModel, random: RandomStream, into: TrialArrays) {
-  const [drawW, drawA] = [delaySampler(legs.W), delaySampler(legs.A)]
-  const [drawR, drawS] = [delaySampler(legs.R), delaySampler(legs.S)]
+function createTrialRunner(
+  { n, w, r, legs, remote_ms }: QuorumStalenessModel,
+  random: RandomStream,
+  into: TrialArrays,
+) {
+  const [drawW, drawA] = [createUnroundedDelaySampler(legs.W), createUnroundedDelaySampler(legs.A)]
+  const [drawR, drawS] = [createUnroundedDelaySampler(legs.R), createUnroundedDelaySampler(legs.S)]
   const { freshAfter_ms, read_ms, write_ms } = into
   /** Holds W[i] at first, and later W[i] − R[i]. */
   const gap = new Float64Array(n)

@@ -2,8 +2,8 @@ import { MAX_RAFT_SERVERS } from '../../protocols/raft/config.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import type { ParameterSweep } from '../experiment.ts'
 import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
-import { binomialAtLeast } from '../quorum/probability.ts'
-import { wilsonInterval95 } from '../statistics.ts'
+import { probabilityOfAtLeastKSuccesses } from '../quorum/probability.ts'
+import { wilsonConfidenceInterval95 } from '../statistics.ts'
 import { raftTimingParameters } from './cluster.ts'
 import { trialCompletionCurve } from './completionCurve.ts'
 import { type AvailabilityTrialResult, createAvailabilityTrial } from './outages.ts'
@@ -84,8 +84,8 @@ export const raftAvailabilityExperiment = defineExperiment({
     const all: AvailabilityTrialResult[] = []
     while (all.length < values.requests) await yieldControl(all.push(probe()) / values.requests)
     const times = all.flatMap(({ time_ms }) => time_ms ?? [])
-    const [servedLow, servedHigh] = wilsonInterval95(times.length, all.length)
-    const formula = binomialAtLeast(Math.floor(values.servers / 2) + 1, values.servers, 1 - values.down)
+    const [servedLow, servedHigh] = wilsonConfidenceInterval95(times.length, all.length)
+    const formula = probabilityOfAtLeastKSuccesses(Math.floor(values.servers / 2) + 1, values.servers, 1 - values.down)
     return {
       summary: {
         served: times.length / all.length,

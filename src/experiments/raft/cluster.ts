@@ -4,16 +4,16 @@ import type { Microseconds } from '../../engine/kernel/time.ts'
 import { type RaftConfig, raftConfigSchema } from '../../protocols/raft/config.ts'
 import { raftInitialNodes } from '../../protocols/raft/initialNodes.ts'
 import { raftBehavior } from '../../protocols/raft/protocol.ts'
-import type { RaftCommand, RaftMessage, RaftState, RaftTimer } from '../../protocols/raft/state.ts'
+import type { RaftCommand, RaftMessage, RaftNodeState, RaftTimer } from '../../protocols/raft/state.ts'
 import type { ParameterValuesOf } from '../defineExperiment.ts'
 import { decimalParameter } from '../parameters.ts'
 
-export type RaftTestCluster = Kernel<RaftState, RaftMessage, RaftTimer, RaftCommand>
+export type RaftTestCluster = Kernel<RaftNodeState, RaftMessage, RaftTimer, RaftCommand>
 
 /**
  * The paper gives only the total, a broadcast time of about 15 ms. This breakdown was chosen to match its figure 16.
  */
-export const FITTED_RAFT_TIMING = { delay_ms: 2.25, jitter_ms: 0.5, disk_ms: 10 } as const
+export const RAFT_TIMING_MATCHING_PAPER = { delay_ms: 2.25, jitter_ms: 0.5, disk_ms: 10 } as const
 
 export const raftTimingParameters = (spread_ms: number) => [
   decimalParameter(
@@ -24,37 +24,37 @@ export const raftTimingParameters = (spread_ms: number) => [
     5,
   ),
   decimalParameter('spread_ms', 'Maximum random time that is added to each election timeout.', spread_ms, 1000),
-  decimalParameter('delay_ms', 'Minimum one-way message delay.', FITTED_RAFT_TIMING.delay_ms, 100, 0.01),
+  decimalParameter('delay_ms', 'Minimum one-way message delay.', RAFT_TIMING_MATCHING_PAPER.delay_ms, 100, 0.01),
   decimalParameter(
     'jitter_ms',
     'Maximum random time that is added to each message delay.',
-    FITTED_RAFT_TIMING.jitter_ms,
+    RAFT_TIMING_MATCHING_PAPER.jitter_ms,
     100,
   ),
   decimalParameter(
     'disk_ms',
     'Time to write a vote or log entries to disk before replying.',
-    FITTED_RAFT_TIMING.disk_ms,
+    RAFT_TIMING_MATCHING_PAPER.disk_ms,
     100,
   ),
 ]
 
 /** The parameter values that every Raft experiment has. */
-export type RaftClusterValues = ParameterValuesOf<ReturnType<typeof raftTimingParameters>> & {
+export type RaftExperimentParameterValues = ParameterValuesOf<ReturnType<typeof raftTimingParameters>> & {
   readonly servers: number
 }
 
-export const raftExperimentServers = (values: RaftClusterValues): string[] =>
+export const raftExperimentServerNames = (values: RaftExperimentParameterValues): string[] =>
   Array.from({ length: values.servers }, (_, i) => `S${i + 1}`)
 
 /** Returns a function that creates a running cluster for a seed. The cluster uses the same roles as the Raft lab. */
 export function raftClusterFactory(
-  values: RaftClusterValues,
+  values: RaftExperimentParameterValues,
   more: Partial<RaftConfig>,
 ): (seed: number) => RaftTestCluster {
   const { timeout_ms, spread_ms, disk_ms } = values
   const config = v.parse(raftConfigSchema, {
-    servers: raftExperimentServers(values),
+    servers: raftExperimentServerNames(values),
     timeout_ms,
     spread_ms,
     disk_ms,

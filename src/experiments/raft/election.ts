@@ -7,9 +7,9 @@ import type { ParameterSweep } from '../experiment.ts'
 import { choiceParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean, percentileOfSorted, sortSamples } from '../statistics.ts'
 import {
-  FITTED_RAFT_TIMING,
+  RAFT_TIMING_MATCHING_PAPER,
   raftClusterFactory,
-  raftExperimentServers,
+  raftExperimentServerNames,
   raftTimingParameters,
   runClusterUntil,
 } from './cluster.ts'
@@ -29,7 +29,7 @@ interface LeaderCrashResult {
  * before its next heartbeat.
  */
 function createLeaderCrashTrial(values: Values): () => LeaderCrashResult {
-  const names = raftExperimentServers(values)
+  const names = raftExperimentServerNames(values)
   const [leader, ...followers] = names as [string, ...string[]]
   const logs = Object.fromEntries(
     names.map((name, i) => [name, Array<number>(values.logs === 'equal' ? 1 : names.length - i).fill(1)]),
@@ -56,7 +56,7 @@ function createLeaderCrashTrial(values: Values): () => LeaderCrashResult {
 }
 
 const source = 'Ongaro and Ousterhout 2014, section 9.3'
-const PAPER_SETTINGS = { servers: 5, logs: 'different', ...FITTED_RAFT_TIMING }
+const PAPER_SETTINGS = { servers: 5, logs: 'different', ...RAFT_TIMING_MATCHING_PAPER }
 const TIME = { label: 'Time without a leader (ms)', scale: 'log10' } as const
 const CURVES = {
   figures: [

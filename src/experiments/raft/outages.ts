@@ -3,10 +3,10 @@ import { fromMilliseconds, fromSeconds, type Microseconds } from '../../engine/k
 import { findRaftLeader, serversReachingMajority } from '../../protocols/raft/cluster.ts'
 import type { RaftRequestOutcome } from '../../protocols/raft/state.ts'
 import {
-  type RaftClusterValues,
+  type RaftExperimentParameterValues,
   type RaftTestCluster,
   raftClusterFactory,
-  raftExperimentServers,
+  raftExperimentServerNames,
   runClusterUntil,
 } from './cluster.ts'
 
@@ -17,7 +17,8 @@ const CLIENT_ATTEMPTS = 10
 /** The request is sent after this many maximum election timeouts, so that the initial election is not measured. */
 const WARM_UP_TIMEOUTS = 5
 
-type OutageValues = RaftClusterValues & Readonly<Record<'down' | 'repair_s' | 'patience_ms' | 'seed', number>>
+type OutageValues = RaftExperimentParameterValues &
+  Readonly<Record<'down' | 'repair_s' | 'patience_ms' | 'seed', number>>
 
 /** The state of the cluster when a request was sent, and the request's latency if it was served. */
 export interface AvailabilityTrialResult {
@@ -63,7 +64,7 @@ function withOutages(
     const mean_s = isUp(node) ? (repair_s * (1 - down)) / down : repair_s
     return down === 0 ? Number.POSITIVE_INFINITY : cluster.now_us + fromSeconds(-mean_s * Math.log(1 - random.float()))
   }
-  const changes = raftExperimentServers(values).map((node) => {
+  const changes = raftExperimentServerNames(values).map((node) => {
     if (random.float() < down) cluster.execute({ do: 'crash', node })
     return { node, at_us: nextChangeTime(node) }
   })

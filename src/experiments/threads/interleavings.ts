@@ -2,7 +2,7 @@ import { type ScenarioParseResult, validateScenario } from '../../engine/scenari
 import { SCENARIO_SCHEMA_VERSION } from '../../engine/scenario/scenario.ts'
 import { THREAD_PROGRAMS } from '../../protocols/threads/code.ts'
 import { MAX_THREAD_ROUNDS, THREAD_PROGRAM_NAMES, type ThreadProgramName } from '../../protocols/threads/config.ts'
-import { formatThreadRange, threadsFormat } from '../../protocols/threads/format.ts'
+import { formatThreadRange, threadsScenarioFormat } from '../../protocols/threads/format.ts'
 import { threadInterleavingsOf } from '../../protocols/threads/interleavings.ts'
 import { formatThreadsOutcome } from '../../protocols/threads/outcomeText.ts'
 import { defineExperiment } from '../defineExperiment.ts'
@@ -18,7 +18,7 @@ function scenarioOf({ program: both, threads, rounds }: ParameterValues): Scenar
   const config = { program, variant, rounds, ...(threads !== 0 && { threads }) }
   return validateScenario(
     { schema: SCENARIO_SCHEMA_VERSION, lab: 'threads', title: 'All interleavings', config, actions: [] },
-    { threads: threadsFormat },
+    { threads: threadsScenarioFormat },
   )
 }
 

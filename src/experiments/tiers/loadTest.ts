@@ -4,7 +4,7 @@ import type { Address } from '../../engine/kernel/role.ts'
 import type { UserOperation } from '../../engine/kernel/world.ts'
 import type { NetworkConfig } from '../../engine/network/network.ts'
 import { TIERS_USERS, type TiersConfig } from '../../protocols/tiers/config.ts'
-import { SLOW_REPLY_ms } from '../../protocols/tiers/latencies.ts'
+import { SLOW_REPLY_THRESHOLD_ms } from '../../protocols/tiers/latencies.ts'
 import { rangeFromOne } from '../../protocols/tiers/names.ts'
 import { createInitialTiersNodes } from '../../protocols/tiers/population.ts'
 import { getTiersResponse } from '../../protocols/tiers/properties.ts'
@@ -13,7 +13,7 @@ import { getTiersCacheStats, getTiersLatency, type TiersCacheStats } from '../..
 import { percentileOfSorted, sortSamples } from '../statistics.ts'
 
 /** The settings for sending many requests to one cloud service. */
-export interface TiersLoadTestConfig {
+export interface MultiTierLoadTestConfig {
   readonly config: TiersConfig
   readonly network: NetworkConfig
   readonly seed: number
@@ -24,7 +24,7 @@ export interface TiersLoadTestConfig {
 }
 
 /** The results of the requests so far. */
-export interface TiersLoadTestStats extends TiersCacheStats {
+export interface MultiTierLoadTestStats extends TiersCacheStats {
   readonly sent: number
   readonly answered: number
   /** The number of requests that were never answered. It is 0 until all requests have ended. */
@@ -45,9 +45,9 @@ export const slowRequestProbability = ({ slow, fanOut }: Pick<TiersConfig, 'slow
   1 - (1 - slow) ** fanOut
 
 /** Starts a load test in the simulation kernel, with the same roles as the lab uses. */
-export function startTiersLoadTest(loadTest: TiersLoadTestConfig): {
+export function startMultiTierLoadTest(loadTest: MultiTierLoadTestConfig): {
   /** Sends the next request. Returns false once all requests have ended. */ next(): boolean
-  tally(): TiersLoadTestStats
+  tally(): MultiTierLoadTestStats
 } {
   const kernel = new Kernel(createTiersBehavior(loadTest), loadTest.network, loadTest.seed)
   for (const [name, state] of createInitialTiersNodes(loadTest.config)) kernel.addNode(name, state)
@@ -78,18 +78,18 @@ export function startTiersLoadTest(loadTest: TiersLoadTestConfig): {
 
 function latencyStats(
   operations: readonly UserOperation[],
-): Omit<TiersLoadTestStats, keyof TiersCacheStats | 'sent' | 'lost'> {
+): Omit<MultiTierLoadTestStats, keyof TiersCacheStats | 'sent' | 'lost'> {
   const times = sortSamples(operations.flatMap((operation) => getTiersLatency(operation) ?? []))
   return {
     answered: times.length,
-    slow: times.filter((ms) => ms >= SLOW_REPLY_ms).length,
+    slow: times.filter((ms) => ms >= SLOW_REPLY_THRESHOLD_ms).length,
     incomplete: operations.filter((operation) => getTiersResponse(operation)?.missing).length,
     percentiles_ms: times.length === 0 ? [] : rangeFromOne(100).map((i) => percentileOfSorted(times, i / 100)),
   }
 }
 
 /** Returns a function that draws keys according to Zipf's law. */
-function zipfKeySampler({ config: { keys, skew }, seed }: TiersLoadTestConfig): () => number {
+function zipfKeySampler({ config: { keys, skew }, seed }: MultiTierLoadTestConfig): () => number {
   const random = new RandomStream(seed, 'workload')
   let total = 0
   const sums = rangeFromOne(keys).map((key) => {

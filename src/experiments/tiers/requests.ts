@@ -1,9 +1,9 @@
 import { createTiersConfig, TIERS_LIMITS } from '../../protocols/tiers/config.ts'
-import { SLOW_REPLY_ms } from '../../protocols/tiers/latencies.ts'
+import { SLOW_REPLY_THRESHOLD_ms } from '../../protocols/tiers/latencies.ts'
 import { defineExperiment } from '../defineExperiment.ts'
-import { aboveLimitError } from '../parameterErrors.ts'
+import { valueAboveLimitError } from '../parameterErrors.ts'
 import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
-import { DATA_CENTER_NETWORK, slowRequestProbability, startTiersLoadTest } from './loadTest.ts'
+import { DATA_CENTER_NETWORK, slowRequestProbability, startMultiTierLoadTest } from './loadTest.ts'
 
 /** The limit for the fan-out times the number of requests. */
 const MAX_WORK = 5e7
@@ -11,7 +11,7 @@ const source = 'Dean and Barroso 2013, The Tail at Scale'
 const FAN_OUTS = [1, 3, 10, 30, 100, 300]
 const SHARE = { label: 'Fraction of requests', scale: 'linear', from: 0, to: 1 } as const
 
-export const tiersRequestsExperiment = defineExperiment({
+export const multiTierRequestsExperiment = defineExperiment({
   name: 'tiers/requests',
   title: 'Tail latency, cache hits and shard load',
   summary:
@@ -54,7 +54,7 @@ export const tiersRequestsExperiment = defineExperiment({
     SEED_PARAMETER,
   ],
   figures: {
-    slowShare: `The fraction of requests that take ${SLOW_REPLY_ms} ms or more.`,
+    slowShare: `The fraction of requests that take ${SLOW_REPLY_THRESHOLD_ms} ms or more.`,
     formula: 'The predicted fraction of slow requests, 1 − (1 − slow)^k. The formula ignores cache misses and hedging.',
     p50_ms: 'The median request latency.',
     p99_ms: 'The 99th percentile of the request latency.',
@@ -86,7 +86,7 @@ export const tiersRequestsExperiment = defineExperiment({
   ],
   sweeps: [
     {
-      title: `Requests that take ${SLOW_REPLY_ms} ms or more, by fan-out`,
+      title: `Requests that take ${SLOW_REPLY_THRESHOLD_ms} ms or more, by fan-out`,
       parameter: 'k',
       values: FAN_OUTS,
       fixed: { requests: 2000 },
@@ -115,7 +115,7 @@ export const tiersRequestsExperiment = defineExperiment({
   validate(values) {
     const maxRequests = Math.floor(MAX_WORK / values.k)
     return values.requests > maxRequests
-      ? [aboveLimitError('requests', `${maxRequests} with k = ${values.k}`, values.requests)]
+      ? [valueAboveLimitError('requests', `${maxRequests} with k = ${values.k}`, values.requests)]
       : []
   },
   async run(values, yieldControl) {
@@ -128,7 +128,7 @@ export const tiersRequestsExperiment = defineExperiment({
       slow: values.slow,
       hedge_ms: values.hedge,
     })
-    const loadTest = startTiersLoadTest({
+    const loadTest = startMultiTierLoadTest({
       config,
       network: DATA_CENTER_NETWORK,
       seed: values.seed,

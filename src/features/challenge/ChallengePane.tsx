@@ -2,8 +2,8 @@ import { useEffect } from 'react'
 import { create } from 'zustand'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { usePlayer } from '../../store/player/player.ts'
-import { describeAllowedMoves } from '../../store/session/allowedMoves.ts'
-import type { OpenRun } from '../../store/session/openRun.ts'
+import { describeAllowedChallengeActions } from '../../store/session/allowedMoves.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
@@ -73,7 +73,7 @@ function AllowedMoves({ allowed = [], presenting }: { allowed?: Scenario['allowe
   const items = allowed.flatMap(({ do: verb }) => MESSAGE_ACTIONS[verb] ?? []).map((item) => `“${item}”`)
   return (
     <>
-      <p className={styles.allowed}>You may {describeAllowedMoves(allowed)}.</p>
+      <p className={styles.allowed}>You may {describeAllowedChallengeActions(allowed)}.</p>
       {items.length > 0 && !presenting && (
         <>
           <p className={styles.allowed}>
@@ -102,7 +102,7 @@ function describeSolution({ moves, isSampleSolution }: ChallengeAttempt, { solut
 }
 
 /** Shows the hints one at a time, and the buttons that restart the challenge or show a solution. */
-function ChallengeHelp({ opened, attempts }: { opened: OpenRun; attempts: readonly ChallengeAttempt[] }) {
+function ChallengeHelp({ opened, attempts }: { opened: LoadedRun; attempts: readonly ChallengeAttempt[] }) {
   const { goal, hints = [], solution } = opened.scenario
   const name = goal?.says ?? ''
   const taken = useRevealedHints((counts) => counts[name] ?? 0)
@@ -163,7 +163,7 @@ function tryAgain(): void {
 /**
  * Lists the attempts at a challenge, with a bar for the number of conditions met. Clicking an attempt opens its branch.
  */
-function ChallengeAttemptList({ opened, attempts }: { opened: OpenRun; attempts: readonly ChallengeAttempt[] }) {
+function ChallengeAttemptList({ opened, attempts }: { opened: LoadedRun; attempts: readonly ChallengeAttempt[] }) {
   const switchTo = useSession((session) => session.switchTo)
   return (
     <div className={styles.part}>

@@ -1,8 +1,8 @@
-import type { Feature } from '../../ui/slots.tsx'
+import type { RunPageFeature } from '../../ui/slots.tsx'
 import { ChallengePane } from './ChallengePane.tsx'
 
 /** Challenges: scenarios with a goal. The session enforces their allowed moves (`allowedMoves.ts`). */
-export const challengeFeature: Feature = {
+export const challengeFeature: RunPageFeature = {
   pane: {
     id: 'Goal',
     label: 'Goal',

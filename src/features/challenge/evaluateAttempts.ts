@@ -1,12 +1,12 @@
-import { evaluateChallengeGoal, type GoalVerdict } from '../../engine/run/goal.ts'
+import { type ChallengeGoalVerdict, evaluateChallengeGoal } from '../../engine/run/goal.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { countMovesLeft, userActionsInBranch } from '../../store/session/allowedMoves.ts'
+import { countChallengeActionsLeft, userActionsInBranch } from '../../store/session/allowedMoves.ts'
 import type { Branch, BranchId } from '../../store/session/branchTree.ts'
 import type { SessionSnapshot } from '../../store/session/openRun.ts'
 import { recordingStepLimit } from '../../store/session/session.ts'
 
 /** A branch, evaluated as an attempt to reach the goal of a challenge. */
-export interface ChallengeAttempt extends GoalVerdict {
+export interface ChallengeAttempt extends ChallengeGoalVerdict {
   readonly branch: BranchId
   readonly moves: readonly ScenarioAction[]
   /** Whether the attempt has no moves left. */
@@ -16,7 +16,7 @@ export interface ChallengeAttempt extends GoalVerdict {
 }
 
 /** Extending a branch creates a new object, so a cached verdict never becomes stale. */
-const verdictCache = new WeakMap<Branch, GoalVerdict>()
+const verdictCache = new WeakMap<Branch, ChallengeGoalVerdict>()
 
 /** Evaluates a branch against the goal. Returns undefined if the scenario is not a challenge. */
 export function evaluateChallengeAttempt(
@@ -31,7 +31,7 @@ export function evaluateChallengeAttempt(
   const moves = userActionsInBranch(tree, id)
   const { allowed, solution } = scenario
   // Check the moves again, because a branch from a link or from the model checker bypasses the challenge's limits.
-  const left = allowed === undefined ? Number.POSITIVE_INFINITY : countMovesLeft(allowed, moves)
+  const left = allowed === undefined ? Number.POSITIVE_INFINITY : countChallengeActionsLeft(allowed, moves)
   const isSampleSolution = id !== 0 && moves[0] === solution?.[0]
   return {
     ...verdict,

@@ -1,6 +1,6 @@
 import { Play } from 'lucide-react'
 import { useEffect, useRef } from 'react'
-import { defaultSearchSettings } from '../../engine/checker/createQuery.ts'
+import { defaultModelCheckSettings } from '../../engine/checker/createQuery.ts'
 import type { Property } from '../../engine/checker/property.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { useSession } from '../../store/session/session.ts'
@@ -62,7 +62,7 @@ export function ModelCheckPanel() {
   const found = report?.kind === 'failed' ? undefined : report?.found
   const isWorking = report === undefined || report.kind === 'working'
   const canContinue = found?.outcome === 'unfinished' || found?.limit === 'states' || found?.limit === 'depth'
-  const { settles } = defaultSearchSettings(opened.protocol, opened.scenario, property.name)
+  const { settles } = defaultModelCheckSettings(opened.protocol, opened.scenario, property.name)
   const isOffered = ({ key, isMessageLevel }: FaultControl) =>
     !(settles && isMessageLevel) &&
     !(key === 'crashes' && opened.protocol.script?.hasMachines) &&

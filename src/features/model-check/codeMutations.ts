@@ -1,24 +1,24 @@
 import { eventNames } from '../../engine/run/eventNames.ts'
-import { traceScenario } from '../../engine/run/runTrace.ts'
+import { runAndTraceEvents } from '../../engine/run/runTrace.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { editScenario } from '../../store/session/editScenario.ts'
-import type { OpenRun } from '../../store/session/openRun.ts'
-import { currentBranchScenario } from '../../store/session/openRun.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
+import { scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
-import type { LineVariant } from '../../ui/panes/lineVariant.ts'
+import type { PseudocodeLineVariant } from '../../ui/panes/lineVariant.ts'
 
 /** Switches a line to another variant and recomputes the run. The view stays at the same event. */
-export function setLineVariant(line: string, text: string, variant: LineVariant): void {
+export function setPseudocodeLineVariant(line: string, text: string, variant: PseudocodeLineVariant): void {
   const { opened } = useSession.getState()
   if (opened === undefined) return
-  const change = (scenario: Scenario) => withLineVariant(scenario, line, variant)
-  editScenario(`“${text}”`, change, stepOfSameEvent(opened, change(currentBranchScenario(opened))))
+  const change = (scenario: Scenario) => withPseudocodeLineVariant(scenario, line, variant)
+  editScenario(`“${text}”`, change, stepOfSameEvent(opened, change(scenarioOfCurrentBranch(opened))))
 }
 
-export function withLineVariant(
+export function withPseudocodeLineVariant(
   { without = [], instead = {}, ...rest }: Scenario,
   line: string,
-  variant: LineVariant,
+  variant: PseudocodeLineVariant,
 ): Scenario {
   const disabled = without.filter((item) => item !== line)
   if (variant === 'out') disabled.push(line)
@@ -38,11 +38,11 @@ const MAX_EXTRA_STEPS = 1000
  * Returns the step of the current event in the changed run. If the event no longer happens, uses the last earlier event
  * that does.
  */
-function stepOfSameEvent({ protocol, recording, cursor }: OpenRun, changed: Scenario): number {
+function stepOfSameEvent({ protocol, recording, cursor }: LoadedRun, changed: Scenario): number {
   const { steps, messages } = recording
   const before = eventNames({ steps: steps.slice(0, cursor), messages })
   const after = new Map(
-    eventNames(traceScenario(protocol, changed, cursor + MAX_EXTRA_STEPS)).map((name, i) => [name, i + 1]),
+    eventNames(runAndTraceEvents(protocol, changed, cursor + MAX_EXTRA_STEPS)).map((name, i) => [name, i + 1]),
   )
   return after.get(before.findLast((name) => after.has(name)) ?? '') ?? 0
 }

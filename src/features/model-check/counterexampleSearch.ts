@@ -1,12 +1,12 @@
-import { createModelCheckQuery, defaultSearchSettings } from '../../engine/checker/createQuery.ts'
+import { createModelCheckQuery, defaultModelCheckSettings } from '../../engine/checker/createQuery.ts'
 import { ModelChecker, type ModelCheckResult } from '../../engine/checker/modelChecker.ts'
 import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from '../../engine/checker/modelCheckSpec.ts'
-import { describeSearchBounds, type ReportedSearchBounds } from '../../engine/checker/reportedBounds.ts'
-import { describeSearchRules } from '../../engine/checker/runModelCheck.ts'
+import { describeModelCheckBounds, type ReportedModelCheckBounds } from '../../engine/checker/reportedBounds.ts'
+import { describeModelCheckAssumptions } from '../../engine/checker/runModelCheck.ts'
 import type { ModelCheckQuery } from '../../engine/checker/stateSpace.ts'
-import { traceToScenario } from '../../engine/checker/traceToScenario.ts'
+import { convertTraceToScenario } from '../../engine/checker/traceToScenario.ts'
 import type { Sentence } from '../../engine/kernel/role.ts'
-import { narrateArrival, narrateStep } from '../../engine/record/narrate.ts'
+import { narrateStep, narrateStepDecision } from '../../engine/record/narrate.ts'
 import { Recorder } from '../../engine/record/recorder.ts'
 import { isRoutineStep } from '../../engine/record/step.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
@@ -23,7 +23,7 @@ export interface ModelCheckRequest {
 
 /** The result of the search so far. The outcome is `unfinished` while the search is running or after it was stopped. */
 export interface ModelCheckProgress extends ModelCheckResult {
-  readonly bounds: ReportedSearchBounds
+  readonly bounds: ReportedModelCheckBounds
   /** The assumptions of the search, one sentence each: which events were tried and which were excluded. */
   readonly rules: readonly string[]
   readonly counterexample?: NarratedCounterexample
@@ -55,9 +55,9 @@ export class CounterexampleSearch {
   constructor(protocol: AnyProtocol, { scenario, step, property, bounds }: ModelCheckRequest) {
     this.#query = createModelCheckQuery(protocol, scenario, step, { property, bounds })
     this.#step = step
-    this.#move = defaultSearchSettings(protocol, scenario, property).move
+    this.#move = defaultModelCheckSettings(protocol, scenario, property).move
     this.#checker = new ModelChecker(this.#query)
-    this.#rules = describeSearchRules(this.#query)
+    this.#rules = describeModelCheckAssumptions(this.#query)
     this.#bounds = { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }
   }
 
@@ -65,7 +65,7 @@ export class CounterexampleSearch {
   runFor(milliseconds: number): ModelCheckProgress {
     const end = performance.now() + milliseconds
     const result = this.#checker.search(() => performance.now() >= end)
-    const bounds = describeSearchBounds({ ...this.#query, bounds: this.#bounds })
+    const bounds = describeModelCheckBounds({ ...this.#query, bounds: this.#bounds })
     const found = { ...result, bounds, rules: this.#rules }
     return result.outcome === 'violated' && result.depth > 0
       ? { ...found, counterexample: this.#buildCounterexample() }
@@ -81,7 +81,7 @@ export class CounterexampleSearch {
 
   #buildCounterexample(): NarratedCounterexample {
     const { protocol, run, scenario: original } = this.#query
-    const { scenario, steps } = traceToScenario(this.#query, this.#checker.counterexampleTrace())
+    const { scenario, steps } = convertTraceToScenario(this.#query, this.#checker.counterexampleTrace())
     const from = run.kernel.steps
     const [action, ...later] = scenario.actions.filter(({ at_step = -1 }) => at_step >= this.#step) as [
       ScenarioAction,
@@ -105,7 +105,7 @@ export class CounterexampleSearch {
         .filter((step) => this.#move === undefined || !isRoutineStep(step))
         .map((step) => ({
           step: step.index,
-          says: narrateArrival(step, protocol) ?? narrateStep(step, protocol),
+          says: narrateStepDecision(step, protocol) ?? narrateStep(step, protocol),
         })),
     }
   }

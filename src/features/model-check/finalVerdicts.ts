@@ -1,5 +1,5 @@
 import type { PropertyVerdict } from '../../engine/checker/property.ts'
-import { realignUserActions } from '../../engine/run/realignActions.ts'
+import { remapUserActionsByEventName } from '../../engine/run/realignActions.ts'
 import { ScenarioRun } from '../../engine/run/run.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../protocols/registry.ts'
@@ -8,7 +8,7 @@ import type { AnyProtocol } from '../../protocols/registry.ts'
  * The verdict of each property at the end of a run, with the original code (`written`) and with the modified code
  * (`changed`).
  */
-export interface FinalVerdicts {
+export interface VerdictsWithAndWithoutMutation {
   readonly written: readonly PropertyVerdict[]
   readonly changed: readonly PropertyVerdict[]
 }
@@ -16,12 +16,12 @@ export interface FinalVerdicts {
 /** A run that never ends is checked after this many steps. */
 const MAX_STEPS = 200_000
 
-export function computeFinalVerdicts(protocol: AnyProtocol, mutated: Scenario): FinalVerdicts {
+export function computeMutationVerdicts(protocol: AnyProtocol, mutated: Scenario): VerdictsWithAndWithoutMutation {
   const { without: _without, instead: _instead, ...whole } = mutated
   const checkAtEnd = (scenario: Scenario) => {
     const run = new ScenarioRun(protocol, scenario)
     run.toEnd(MAX_STEPS)
     return protocol.suite.check(run.kernel)
   }
-  return { written: checkAtEnd(realignUserActions(protocol, whole).scenario), changed: checkAtEnd(mutated) }
+  return { written: checkAtEnd(remapUserActionsByEventName(protocol, whole).scenario), changed: checkAtEnd(mutated) }
 }

@@ -1,27 +1,27 @@
 import { InvariantRow } from '../../ui/invariants/InvariantRow.tsx'
 import { InvariantStatusIcon } from '../../ui/invariants/InvariantStatusIcon.tsx'
 import { InvariantSummary } from '../../ui/invariants/InvariantSummary.tsx'
-import type { Feature, InvariantListProps } from '../../ui/slots.tsx'
+import type { InvariantListProps, RunPageFeature } from '../../ui/slots.tsx'
 import styles from './FinalVerdictIcons.module.css'
-import { LineMutationMenu } from './LineMutationMenu.tsx'
 import { ModelCheckButton } from './ModelCheckButton.tsx'
 import { ModelCheckPanel } from './ModelCheckPanel.tsx'
 import { useModelCheckStore } from './modelCheckStore.ts'
-import { MODEL_CHECK_TRY_IT } from './tryItEntries.ts'
-import type { FinalVerdictChange } from './useFinalVerdictChanges.ts'
-import { useFinalVerdictChanges } from './useFinalVerdictChanges.ts'
+import { PseudocodeMutationMenu } from './PseudocodeMutationMenu.tsx'
+import { MODEL_CHECK_TRY_IT_ENTRIES } from './tryItEntries.ts'
+import type { VerdictChangedByMutation } from './useVerdictsChangedByMutation.ts'
+import { useVerdictsChangedByMutation } from './useVerdictsChangedByMutation.ts'
 
 /** "Can this break?" searches for a violation of an invariant, and mutations show why a line of code is needed. */
-export const modelCheckFeature: Feature = {
+export const modelCheckFeature: RunPageFeature = {
   InvariantList: CheckableInvariantList,
-  ListingLineMenu: LineMutationMenu,
-  tryIt: MODEL_CHECK_TRY_IT,
+  ListingLineMenu: PseudocodeMutationMenu,
+  tryIt: MODEL_CHECK_TRY_IT_ENTRIES,
 }
 
 /** While the user model-checks an invariant, the list shows only that invariant and the result of the check. */
 function CheckableInvariantList({ opened, rows }: InvariantListProps) {
   const checked = useModelCheckStore(({ target }) => target?.property)
-  const changes = useFinalVerdictChanges(opened)
+  const changes = useVerdictsChangedByMutation(opened)
   const ends = checked === undefined ? changes : undefined
   // Invariants that the user's changes to the code affect come first.
   const sorted = rows
@@ -68,7 +68,7 @@ function FinalVerdictHeader({ isSame }: { isSame: boolean }) {
 }
 
 /** Shows whether a property holds at the end of the run, with the original code and with the modified code. */
-function FinalVerdictIcons({ end }: { end: FinalVerdictChange }) {
+function FinalVerdictIcons({ end }: { end: VerdictChangedByMutation }) {
   return (
     <span className={styles.marks}>
       {(

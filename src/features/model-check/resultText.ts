@@ -1,19 +1,19 @@
-import { formatNoViolation } from '../../engine/checker/formatResult.ts'
+import { formatNoViolationMessage } from '../../engine/checker/formatResult.ts'
 import type { Property } from '../../engine/checker/property.ts'
-import { formatGroupedCount } from '../../engine/text/plural.ts'
+import { formatCountWithSeparators } from '../../engine/text/plural.ts'
 import type { ModelCheckProgress } from './counterexampleSearch.ts'
 
 /** Formats the answer to "Can this break?", based on the search so far. */
 export function formatModelCheckAnswer(found: ModelCheckProgress, { kind }: Property): string {
   const { outcome, depth, counterexample } = found
-  if (outcome !== 'violated') return formatNoViolation(found)
+  if (outcome !== 'violated') return formatNoViolationMessage(found)
   if (counterexample === undefined)
     return kind === 'always'
       ? 'Yes, it is already violated at this step.'
       : 'Yes, it is false at this step and can never hold again.'
   const length = counterexample.move
-    ? formatGroupedCount(depth, counterexample.move)
-    : formatGroupedCount(counterexample.steps.length, 'step')
+    ? formatCountWithSeparators(depth, counterexample.move)
+    : formatCountWithSeparators(counterexample.steps.length, 'step')
   return kind === 'always'
     ? `Yes, it can be violated in ${length}.`
     : `Yes, it can become permanently false in ${length}.`
@@ -22,4 +22,4 @@ export function formatModelCheckAnswer(found: ModelCheckProgress, { kind }: Prop
 export const formatModelCheckProgress = (found: ModelCheckProgress | undefined): string =>
   found === undefined
     ? 'Searching for a counterexample…'
-    : `Searching… Checked ${formatGroupedCount(found.states, 'state')}, up to ${formatGroupedCount(found.depth, 'event')} after this step`
+    : `Searching… Checked ${formatCountWithSeparators(found.states, 'state')}, up to ${formatCountWithSeparators(found.depth, 'event')} after this step`

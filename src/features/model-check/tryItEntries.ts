@@ -1,13 +1,13 @@
 import { ListX, Search } from 'lucide-react'
-import { findFromCursor, suggestLineToDisable, suggestStepForFault } from '../../scene/startingPoints.ts'
-import { requestMenu } from '../../store/menuRequest.ts'
+import { findInFramesFromCurrentStep, suggestLineToDisable, suggestStepForFault } from '../../scene/startingPoints.ts'
+import { sendRequestToOpenMenu } from '../../store/menuRequest.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { useSidebar } from '../../store/sidebar.ts'
 import { useView } from '../../store/view.ts'
-import type { TryItContext, TryItFeature, TryItPlan } from '../../ui/tryIt.ts'
+import type { TryItActionOrObstacle, TryItEntryDefinition, TryItTabContext } from '../../ui/tryIt.ts'
 import { useModelCheckStore } from './modelCheckStore.ts'
 
-export const MODEL_CHECK_TRY_IT: readonly TryItFeature[] = [
+export const MODEL_CHECK_TRY_IT_ENTRIES: readonly TryItEntryDefinition[] = [
   {
     id: 'disable',
     title: 'Disable a line of code',
@@ -24,17 +24,17 @@ export const MODEL_CHECK_TRY_IT: readonly TryItFeature[] = [
   },
 ]
 
-function planDisableLine({ opened: { recording, cursor, protocol, listing } }: TryItContext): TryItPlan {
+function planDisableLine({ opened: { recording, cursor, protocol, listing } }: TryItTabContext): TryItActionOrObstacle {
   const lines = (protocol.format.mutations ?? []).filter(({ canDisable }) => canDisable).map(({ line }) => line)
   if (lines.length === 0) return undefined
-  const point = findFromCursor(recording, cursor, (frame) => suggestLineToDisable(frame, listing, lines))
+  const point = findInFramesFromCurrentStep(recording, cursor, (frame) => suggestLineToDisable(frame, listing, lines))
   if (point === undefined) return { obstacle: 'This run uses no line that can be disabled.' }
   return {
     start() {
       usePlayer.getState().seek(point.step)
       useView.getState().showPane('Code')
       useSidebar.getState().reveal('Code')
-      requestMenu({
+      sendRequestToOpenMenu({
         line: point.found,
         instruction:
           'Choose “Disable this line”, then step forward to see the effect. Every line marked ⋮ has this menu.',
@@ -43,7 +43,10 @@ function planDisableLine({ opened: { recording, cursor, protocol, listing } }: T
   }
 }
 
-function planModelCheck({ opened: { recording, cursor, protocol, scenario }, views }: TryItContext): TryItPlan {
+function planModelCheck({
+  opened: { recording, cursor, protocol, scenario },
+  views,
+}: TryItTabContext): TryItActionOrObstacle {
   const step = suggestStepForFault(recording, cursor)
   const { verdicts } = recording.frame(step)
   const hidden = views.hiddenProperties?.(scenario.config) ?? []

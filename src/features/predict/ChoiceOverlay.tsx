@@ -1,8 +1,8 @@
 import styles from './ChoiceOverlay.module.css'
 import type { QuizQuestion } from './question.ts'
 import { CHOICE_LETTERS } from './quizControls.ts'
-import { useChoiceOutlines } from './useChoiceOutlines.ts'
 import type { QuizState } from './useQuiz.ts'
+import { useQuizChoiceOutlines } from './useQuizChoiceOutlines.ts'
 
 type Props = { quiz: QuizState; question: QuizQuestion; figure: HTMLElement }
 
@@ -12,7 +12,7 @@ type Props = { quiz: QuizState; question: QuizQuestion; figure: HTMLElement }
  */
 export function QuizChoiceOverlay({ quiz, question, figure }: Props) {
   const { choices, guess, highlighted, highlight, choose } = quiz
-  const outlines = useChoiceOutlines(figure, question.choices)
+  const outlines = useQuizChoiceOutlines(figure, question.choices)
   const shown = guess ? [...new Set([guess, question.right])] : choices
   return (
     <svg className={styles.targets} aria-hidden="true">

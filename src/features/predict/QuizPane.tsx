@@ -2,14 +2,14 @@ import { ArrowRight } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { Button } from '../../ui/controls/Button.tsx'
-import { SpoilerCover } from '../../ui/controls/SpoilerCover.tsx'
+import { HiddenAnswerPlaceholder } from '../../ui/controls/HiddenAnswerPlaceholder.tsx'
 import { downloadFile } from '../../ui/dom/download.ts'
-import { poseQuestion, setQuizAnswers } from './answerStore.ts'
+import { askQuizQuestion, setQuizAnswers } from './answerStore.ts'
 import { formatAnswersCsv } from './answers.ts'
 import styles from './Quiz.module.css'
 import { QuizChoiceList } from './QuizChoiceList.tsx'
-import { QuizCode } from './QuizCode.tsx'
 import { QuizFeedback } from './QuizFeedback.tsx'
+import { QuizPseudocode } from './QuizPseudocode.tsx'
 import { CHOICE_LETTERS } from './quizControls.ts'
 import { StopPredictingButton } from './StopPredictingButton.tsx'
 import type { QuizState } from './useQuiz.ts'
@@ -22,7 +22,7 @@ function QuizResults({ quiz: { answers, steps, context }, title }: { quiz: QuizS
     downloadFile('predictions.csv', 'text/csv', BYTE_ORDER_MARK, formatAnswersCsv(title, answers, context))
   const startOver = () => {
     setQuizAnswers(context.recording, [])
-    if (steps[0] !== undefined) poseQuestion(context.recording, steps[0])
+    if (steps[0] !== undefined) askQuizQuestion(context.recording, steps[0])
   }
   return (
     <div className={styles.results}>
@@ -95,7 +95,7 @@ export function QuizPane({ quiz, title }: { quiz: QuizState; title: string }) {
             </Button>
           )}
           {question && guess && (
-            <Button onClick={() => poseQuestion(context.recording, question.step)}>Replay this step</Button>
+            <Button onClick={() => askQuizQuestion(context.recording, question.step)}>Replay this step</Button>
           )}
           {isOpen && question.choices.length > CHOICE_LETTERS.length && (
             <Button weight="quiet" onClick={() => quiz.setNarrowed(!isNarrowed)}>
@@ -104,9 +104,9 @@ export function QuizPane({ quiz, title }: { quiz: QuizState; title: string }) {
           )}
         </div>
       </div>
-      <QuizCode quiz={quiz} />
+      <QuizPseudocode quiz={quiz} />
       {isOpen || answers.length === 0 ? (
-        <SpoilerCover className={styles.cover}>Details are hidden while you predict</SpoilerCover>
+        <HiddenAnswerPlaceholder className={styles.cover}>Details are hidden while you predict</HiddenAnswerPlaceholder>
       ) : (
         <QuizResults quiz={quiz} title={title} />
       )}
@@ -140,7 +140,7 @@ function QuizProgress({ quiz: { steps, answers, question, context } }: { quiz: Q
               data-state={state}
               aria-current={step === question?.step}
               aria-label={`Question ${i + 1}: ${{ open: 'not answered', right: 'correct', wrong: 'incorrect' }[state]}`}
-              onClick={() => poseQuestion(context.recording, step)}
+              onClick={() => askQuizQuestion(context.recording, step)}
             >
               {{ open: i + 1, right: '✓', wrong: '✕' }[state]}
             </button>

@@ -18,7 +18,7 @@ export function setQuizAnswers(run: Run, all: readonly QuizAnswer[]): void {
 }
 
 /** Moves to the point just before a step and asks the question about that step. */
-export function poseQuestion(run: Run, step: number): void {
+export function askQuizQuestion(run: Run, step: number): void {
   usePlayer.getState().seek(run.stopBefore(step))
   useView.setState({ posedQuestion: { step } })
 }
@@ -41,7 +41,7 @@ export function submitQuizAnswer(run: Run, answer: QuizAnswer): void {
 }
 
 /** Asks the question about the next step. */
-export function poseNextStepQuestion(): void {
+export function askQuizQuestionAboutNextStep(): void {
   const step = getVisibleRun()?.frame.next?.index
   // Keep an existing question, because the speaker window's mirror receives its question from the main window.
   if (step !== undefined) useView.setState(({ posedQuestion }) => ({ posedQuestion: posedQuestion ?? { step } }))

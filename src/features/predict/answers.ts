@@ -1,5 +1,5 @@
 import { sentenceToText } from '../../engine/kernel/role.ts'
-import { findListingLine } from '../../engine/record/narrate.ts'
+import { findPseudocodeLine } from '../../engine/record/narrate.ts'
 import type { QuizChoice, QuizContext, QuizQuestion } from './question.ts'
 
 export interface QuizAnswer {
@@ -21,7 +21,7 @@ export function explainCorrectAnswer(
   if (kind === 'receiver' && step.sent.some((id) => recording.message(id)?.to === step.from)) return ''
   const condition = step.notes.findLast(({ outcome, value }) => outcome !== undefined && value !== undefined)
   if (condition === undefined) return ''
-  const line = findListingLine(listing, condition.line ?? '')?.line.text
+  const line = findPseudocodeLine(listing, condition.line ?? '')?.line.text
   return `${line === undefined ? '' : `“${line}”: `}${condition.value}? ${condition.outcome ? 'Yes' : 'No'}.`
 }
 

@@ -1,16 +1,16 @@
 import { use, useEffect, useState } from 'react'
-import type { LaneSource } from '../../scene/timeline/spaceTimeLayout.ts'
+import type { TimelineLaneProvider } from '../../scene/timeline/spaceTimeLayout.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
-import { useOpenPanel } from '../../store/panel.ts'
+import { useCurrentPanel } from '../../store/panel.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
-import { LaneSourceContext } from '../../ui/narration/useNodeChipStyle.ts'
-import type { Feature, SlotProps } from '../../ui/slots.tsx'
-import type { PredictView } from './PredictView.tsx'
-import type { LabQuestions, QuestionGenerator } from './question.ts'
+import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
+import type { FeatureSlotProps, RunPageFeature } from '../../ui/slots.tsx'
+import type { PredictionQuizView } from './PredictionQuizView.tsx'
+import type { LabQuizQuestions, QuestionGenerator } from './question.ts'
 
 /** Predict mode: hides the future of the run and asks the user what the next step does. */
-export const predictFeature: Feature = {
+export const predictionQuizFeature: RunPageFeature = {
   PageOverlay: (props) => !props.opened.frame.revealsFuture && <LazyPredictView {...props} />,
 }
 
@@ -18,15 +18,17 @@ export const predictFeature: Feature = {
  * Loads Predict mode on demand. React.lazy is not used because it caches a failed load, so pressing Q again would not
  * retry.
  */
-function LazyPredictView(props: SlotProps['PageOverlay']) {
-  const loadQuestions = (use(LaneSourceContext) as (LaneSource & LabQuestions) | undefined)?.loadQuestions
-  const isCovered = useOpenPanel(({ id }) => id !== undefined)
+function LazyPredictView(props: FeatureSlotProps['PageOverlay']) {
+  const loadQuestions = (use(TimelineLaneProviderContext) as (TimelineLaneProvider & LabQuizQuestions) | undefined)
+    ?.loadQuestions
+  const isCovered = useCurrentPanel(({ id }) => id !== undefined)
   const [loaded, setLoaded] = useState<
-    { View: typeof PredictView; generators: readonly QuestionGenerator[] } | 'failed'
+    { View: typeof PredictionQuizView; generators: readonly QuestionGenerator[] } | 'failed'
   >()
   useEffect(() => {
-    Promise.all([import('./PredictView.tsx'), loadQuestions?.()]).then(
-      ([module, labQuestions]) => setLoaded({ View: module.PredictView, generators: labQuestions?.default ?? [] }),
+    Promise.all([import('./PredictionQuizView.tsx'), loadQuestions?.()]).then(
+      ([module, labQuestions]) =>
+        setLoaded({ View: module.PredictionQuizView, generators: labQuestions?.default ?? [] }),
       () => setLoaded('failed'),
     )
   }, [loadQuestions])

@@ -1,8 +1,8 @@
-import { type Address, callSegment, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
-import { findListingLine, type NarrationLabels } from '../../engine/record/narrate.ts'
+import { type Address, messageInSentence, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
+import { findPseudocodeLine, type NarrationLabels } from '../../engine/record/narrate.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { Step } from '../../engine/record/step.ts'
-import type { ListingProcedure } from '../../engine/run/protocol.ts'
+import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import type { FieldLabels } from '../../scene/fieldNames.ts'
 
 /** One possible answer to a Predict question. */
@@ -43,34 +43,37 @@ export interface QuizQuestion extends QuizQuestionDraft {
 export interface QuizContext {
   readonly recording: Recording<unknown>
   readonly names: NarrationLabels & { readonly display?: { readonly fieldLabels?: FieldLabels } }
-  readonly listing: readonly ListingProcedure[]
+  readonly listing: readonly PseudocodeProcedure[]
   readonly config: unknown
 }
 
 /** A step that runs on a node. */
-export type NodeStep = Step<unknown> & { readonly node: Address }
+export type StepOnNode = Step<unknown> & { readonly node: Address }
 
 /** Generates one kind of question about a step. Returns undefined if that kind does not apply to the step. */
-export type QuestionGenerator = (step: NodeStep, context: QuizContext) => QuizQuestionDraft | undefined
+export type QuestionGenerator = (step: StepOnNode, context: QuizContext) => QuizQuestionDraft | undefined
 
-export function createNodeChoice(address: Address, isRight: boolean): QuizChoice {
+export function createQuizChoiceForNode(address: Address, isRight: boolean): QuizChoice {
   const label = String(address)
   return { label, isRight, figureSelector: `[data-node=${JSON.stringify(label)}]` }
 }
 
 /** Returns the procedure in which a step begins. Showing the procedure in which it ends could reveal the answer. */
-export function findStartingProcedure(step: Step<unknown>, { listing }: QuizContext): ListingProcedure | undefined {
-  return findListingLine(listing, step.notes.find(({ line }) => line !== undefined)?.line ?? '')?.procedure
+export function findProcedureWhereStepBegins(
+  step: Step<unknown>,
+  { listing }: QuizContext,
+): PseudocodeProcedure | undefined {
+  return findPseudocodeLine(listing, step.notes.find(({ line }) => line !== undefined)?.line ?? '')?.procedure
 }
 
 /** Describes the event that triggers a step, without revealing the step's result. */
-export function describeStepTrigger(step: NodeStep, context: QuizContext): Sentence {
+export function describeStepTrigger(step: StepOnNode, context: QuizContext): Sentence {
   if (step.kind === 'message' && step.from !== null && step.from !== step.node)
-    return say`${nodeSegment(step.node)} receives ${callSegment(context.names.label(step.input))} from ${nodeSegment(step.from)}.`
-  const procedure = findStartingProcedure(step, context)
+    return say`${nodeInSentence(step.node)} receives ${messageInSentence(context.names.label(step.input))} from ${nodeInSentence(step.from)}.`
+  const procedure = findProcedureWhereStepBegins(step, context)
   return procedure
-    ? say`${nodeSegment(step.node)} runs ${callSegment(procedure.signature)}.`
-    : say`${nodeSegment(step.node)} takes the next step.`
+    ? say`${nodeInSentence(step.node)} runs ${messageInSentence(procedure.signature)}.`
+    : say`${nodeInSentence(step.node)} takes the next step.`
 }
 
 export function messagesSentByStep(step: Step<unknown>, { recording }: QuizContext) {
@@ -81,7 +84,7 @@ export function messagesSentByStep(step: Step<unknown>, { recording }: QuizConte
  * Returns at most `max` choices, including the correct choice, in their original order. The selection is deterministic,
  * so every window shows the same choices.
  */
-export function limitChoices(choices: readonly QuizChoice[], max: number, step: number): readonly QuizChoice[] {
+export function limitQuizChoices(choices: readonly QuizChoice[], max: number, step: number): readonly QuizChoice[] {
   if (choices.length <= max) return choices
   // Neighbors in the list are the most plausible wrong answers. Hashing the step number keeps the position of the
   // correct choice unpredictable.
@@ -91,7 +94,7 @@ export function limitChoices(choices: readonly QuizChoice[], max: number, step: 
 }
 
 /** The lab-specific part of Predict. */
-export interface LabQuestions {
+export interface LabQuizQuestions {
   /** Loads the lab's own questions, which take precedence over the generic questions. */
   readonly loadQuestions?: () => Promise<{ default: readonly QuestionGenerator[] }>
 }

@@ -1,13 +1,13 @@
-import { callSegment, say, sentenceToText } from '../../engine/kernel/role.ts'
-import { findListingLine } from '../../engine/record/narrate.ts'
-import { runningLine, type Step } from '../../engine/record/step.ts'
+import { messageInSentence, say, sentenceToText } from '../../engine/kernel/role.ts'
+import { findPseudocodeLine } from '../../engine/record/narrate.ts'
+import { lastPseudocodeLineId, type Step } from '../../engine/record/step.ts'
 import { formatFieldName } from '../../scene/fieldNames.ts'
-import { visibleChanges } from '../../scene/frameFocus.ts'
-import { parseCondition } from './parseCondition.ts'
+import { visibleStateChanges } from '../../scene/frameFocus.ts'
+import { parsePseudocodeCondition } from './parseCondition.ts'
 import {
-  createNodeChoice,
+  createQuizChoiceForNode,
   describeStepTrigger,
-  findStartingProcedure,
+  findProcedureWhereStepBegins,
   messagesSentByStep,
   type QuestionGenerator,
   type QuizContext,
@@ -30,7 +30,7 @@ export const generateReceiverQuestion: QuestionGenerator = (step, context) => {
   const others = context.recording
     .addressesAt(step.index - 1)
     .filter((address) => address !== step.node)
-    .map((address) => createNodeChoice(address, receivers.has(address)))
+    .map((address) => createQuizChoiceForNode(address, receivers.has(address)))
     .sort((a, b) => byName.compare(a.label, b.label))
   return {
     kind: 'receiver',
@@ -41,13 +41,13 @@ export const generateReceiverQuestion: QuestionGenerator = (step, context) => {
 
 export const generateConditionQuestion: QuestionGenerator = (step, context) => {
   const id = step.notes.findLast(({ outcome }) => outcome !== undefined)?.line
-  const line = findListingLine(context.listing, id ?? '')?.line
-  const condition = line && parseCondition(line.text)
+  const line = findPseudocodeLine(context.listing, id ?? '')?.line
+  const condition = line && parsePseudocodeCondition(line.text)
   if (condition === undefined) return undefined
   const evaluatesTo = (outcome: boolean) => step.notes.some((note) => note.line === id && note.outcome === outcome)
   return {
     kind: 'condition',
-    prompt: say`${describeStepTrigger(step, context)} ${condition.keyword === 'wait' ? 'Is this wait condition now true' : 'Is this condition true'}: ${callSegment(condition.text)}?`,
+    prompt: say`${describeStepTrigger(step, context)} ${condition.keyword === 'wait' ? 'Is this wait condition now true' : 'Is this condition true'}: ${messageInSentence(condition.text)}?`,
     choices: [
       { label: 'Yes', isRight: evaluatesTo(true) },
       { label: 'No', isRight: evaluatesTo(false) },
@@ -55,14 +55,14 @@ export const generateConditionQuestion: QuestionGenerator = (step, context) => {
   }
 }
 
-export const generateLineQuestion: QuestionGenerator = (step, context) => {
-  const lines = findStartingProcedure(step, context)?.lines ?? []
-  const last = lines.findIndex(({ id }) => id === runningLine(step))
+export const generateCodeLineQuestion: QuestionGenerator = (step, context) => {
+  const lines = findProcedureWhereStepBegins(step, context)?.lines ?? []
+  const last = lines.findIndex(({ id }) => id === lastPseudocodeLineId(step))
   const outermost = lines[0]?.indent ?? 0
   const ran = new Set(step.notes.map(({ line }) => line))
   // A line can run without leaving a note. A wrong choice must therefore be a line at which a nearby step ends and that
   // this step could have skipped.
-  const ends = new Set(stepsNear(step, context).map(runningLine))
+  const ends = new Set(stepsNear(step, context).map(lastPseudocodeLineId))
   const offered = lines.filter(
     ({ id, indent }, i) => i === last || (ends.has(id) && !ran.has(id) && (i > last || indent > outermost)),
   )
@@ -74,7 +74,7 @@ export const generateLineQuestion: QuestionGenerator = (step, context) => {
 }
 
 export const generateValueQuestion: QuestionGenerator = (step, context) => {
-  const line = findListingLine(context.listing, runningLine(step) ?? '')?.line
+  const line = findPseudocodeLine(context.listing, lastPseudocodeLineId(step) ?? '')?.line
   if (line === undefined) return undefined
   const valuesOf = ({ notes }: Step<unknown>) =>
     notes.flatMap((note) => (note.line === line.id && note.outcome === undefined ? (note.value ?? []) : []))
@@ -84,14 +84,14 @@ export const generateValueQuestion: QuestionGenerator = (step, context) => {
   const seen = [...new Set(stepsNear(step, context).flatMap(valuesOf))].sort(byName.compare)
   return {
     kind: 'value',
-    prompt: say`${describeStepTrigger(step, context)} What is the result of ${callSegment(line.text)}?`,
+    prompt: say`${describeStepTrigger(step, context)} What is the result of ${messageInSentence(line.text)}?`,
     choices: seen.map((label) => ({ label, isRight: found.includes(label) })),
   }
 }
 
-export const generateChangeQuestion: QuestionGenerator = (step, context) => {
+export const generateStateChangeQuestion: QuestionGenerator = (step, context) => {
   const fieldsOf = (one: Step<unknown>) =>
-    visibleChanges(one, context.recording).map(({ field }) =>
+    visibleStateChanges(one, context.recording).map(({ field }) =>
       formatFieldName(field, context.names.display?.fieldLabels),
     )
   const changed = fieldsOf(step)

@@ -23,7 +23,7 @@ export function setPredicting(on: boolean): void {
   useView.setState({ revealsFuture: !on })
 }
 
-export const TOGGLE_PREDICT_COMMAND: FeatureCommand = {
+export const TOGGLE_QUIZ_MODE_COMMAND: FeatureCommand = {
   id: 'predict',
   title: 'Turn Predict on or off',
   group: 'view',

@@ -1,9 +1,15 @@
-import { limitChoices, type NodeStep, type QuestionGenerator, type QuizContext, type QuizQuestion } from './question.ts'
 import {
-  generateChangeQuestion,
+  limitQuizChoices,
+  type QuestionGenerator,
+  type QuizContext,
+  type QuizQuestion,
+  type StepOnNode,
+} from './question.ts'
+import {
+  generateCodeLineQuestion,
   generateConditionQuestion,
-  generateLineQuestion,
   generateReceiverQuestion,
+  generateStateChangeQuestion,
   generateValueQuestion,
 } from './questionGenerators.ts'
 
@@ -17,25 +23,25 @@ const MAX_SCANNED_STEPS = 300
 /** The orders are used in rotation, so that similar steps get different kinds of questions. */
 const GENERATOR_ORDERS = [
   [
-    generateLineQuestion,
+    generateCodeLineQuestion,
     generateConditionQuestion,
     generateValueQuestion,
     generateReceiverQuestion,
-    generateChangeQuestion,
+    generateStateChangeQuestion,
   ],
   [
     generateConditionQuestion,
     generateValueQuestion,
-    generateLineQuestion,
-    generateChangeQuestion,
+    generateCodeLineQuestion,
+    generateStateChangeQuestion,
     generateReceiverQuestion,
   ],
   [
     generateReceiverQuestion,
     generateValueQuestion,
-    generateLineQuestion,
+    generateCodeLineQuestion,
     generateConditionQuestion,
-    generateChangeQuestion,
+    generateStateChangeQuestion,
   ],
 ]
 
@@ -47,13 +53,13 @@ function firstValidQuestion(
   const step = context.recording.step(index)
   if (step === undefined || step.node === null) return undefined
   for (const generate of generators) {
-    const draft = generate(step as NodeStep, context)
+    const draft = generate(step as StepOnNode, context)
     if (draft === undefined) continue
     const { choices } = draft
     const [right, second] = choices.filter(({ isRight }) => isRight)
     const areDistinct = new Set(choices.map(({ label }) => label)).size === choices.length
     if (right && !second && areDistinct && choices.length > 1)
-      return { ...draft, step: index, right, choices: limitChoices(choices, MAX_CHOICES, index) }
+      return { ...draft, step: index, right, choices: limitQuizChoices(choices, MAX_CHOICES, index) }
   }
   return undefined
 }

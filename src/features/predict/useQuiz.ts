@@ -1,11 +1,11 @@
 import { useLayoutEffect, useMemo, useState } from 'react'
 import { narrateStep } from '../../engine/record/narrate.ts'
-import { currentKeyStepClaim } from '../../store/player/keySteps.ts'
+import { currentKeyStepHeadline } from '../../store/player/keySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
-import type { OpenRun } from '../../store/session/openRun.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useView } from '../../store/view.ts'
-import { poseNextStepQuestion, poseQuestion, submitQuizAnswer, useQuizAnswers } from './answerStore.ts'
-import { limitChoices, type QuestionGenerator, type QuizChoice, type QuizContext } from './question.ts'
+import { askQuizQuestion, askQuizQuestionAboutNextStep, submitQuizAnswer, useQuizAnswers } from './answerStore.ts'
+import { limitQuizChoices, type QuestionGenerator, type QuizChoice, type QuizContext } from './question.ts'
 import { CHOICE_LETTERS, useQuizControls } from './quizControls.ts'
 import { generateQuestion, selectQuizSteps } from './selectQuestions.ts'
 
@@ -13,7 +13,7 @@ import { generateQuestion, selectQuizSteps } from './selectQuestions.ts'
 export type QuizState = ReturnType<typeof useQuiz>
 
 function useQuestions(
-  { recording, protocol, listing, tree, branch, isRecording }: OpenRun,
+  { recording, protocol, listing, tree, branch, isRecording }: LoadedRun,
   labGenerators: readonly QuestionGenerator[],
 ) {
   const { config } = tree.branch(branch).scenario
@@ -29,7 +29,7 @@ function useQuestions(
   return { context, quizSteps }
 }
 
-export function useQuiz(opened: OpenRun, labGenerators: readonly QuestionGenerator[]) {
+export function useQuiz(opened: LoadedRun, labGenerators: readonly QuestionGenerator[]) {
   const { recording, cursor, frame } = opened
   const { context, quizSteps } = useQuestions(opened, labGenerators)
   const posed = useView((view) => view.posedQuestion)
@@ -38,16 +38,16 @@ export function useQuiz(opened: OpenRun, labGenerators: readonly QuestionGenerat
   const answers = useQuizAnswers(recording)
   const [isNarrowed, setNarrowed] = useState(false)
   const [highlighted, highlight] = useState<QuizChoice>()
-  useLayoutEffect(poseNextStepQuestion, [])
+  useLayoutEffect(askQuizQuestionAboutNextStep, [])
 
   // A key step's claim may reveal the next step, so no question is shown with a claim.
-  const step = posed?.step ?? (isKeyStepMode && currentKeyStepClaim(opened) ? undefined : frame.next?.index)
+  const step = posed?.step ?? (isKeyStepMode && currentKeyStepHeadline(opened) ? undefined : frame.next?.index)
   const question = useMemo(
     () => (step === undefined ? undefined : generateQuestion(step, context, labGenerators)),
     [step, context, labGenerators],
   )
   const all = question?.choices ?? []
-  const choices = presenting || isNarrowed ? limitChoices(all, CHOICE_LETTERS.length, step ?? 0) : all
+  const choices = presenting || isNarrowed ? limitQuizChoices(all, CHOICE_LETTERS.length, step ?? 0) : all
   const guess = step === cursor ? all.find(({ label }) => label === posed?.guess) : undefined
   const isOpen = question !== undefined && guess === undefined
   const isPosed = posed !== undefined
@@ -59,7 +59,7 @@ export function useQuiz(opened: OpenRun, labGenerators: readonly QuestionGenerat
   const answered = answers.map((answer) => answer.question.step)
   const unanswered = quizSteps.filter((item) => !answered.includes(item) && !(isPosed && item === step))
   const next = unanswered.find((item) => item > cursor) ?? unanswered[0]
-  const goToNextQuestion = next === undefined ? undefined : () => poseQuestion(recording, next)
+  const goToNextQuestion = next === undefined ? undefined : () => askQuizQuestion(recording, next)
   const choose = (choice: QuizChoice | undefined) => {
     if (isOpen && choice) submitQuizAnswer(recording, { question, choice })
     highlight(undefined)

@@ -6,7 +6,7 @@ import { closePanel } from '../../store/panel.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { LabeledSelect } from '../../ui/controls/LabeledSelect.tsx'
 import styles from './OutcomeCard.module.css'
-import { formatOrderCount, formatOutcomeHeading, type WhatIfOutcome } from './outcomes.ts'
+import { formatDeliveryOrderCount, formatOutcomeHeading, type WhatIfOutcome } from './outcomes.ts'
 import { previewDeliveryOrder } from './whatIfStore.ts'
 
 interface Props {
@@ -44,7 +44,7 @@ export function WhatIfOutcomeCard({ outcome, all, messages, onWatch }: Props) {
       onKeyDown={onKeyDown}
     >
       <h3>{formatOutcomeHeading(outcome, all)}</h3>
-      <p>{formatOrderCount(results.length, total)}</p>
+      <p>{formatDeliveryOrderCount(results.length, total)}</p>
       {violated.map((label) => (
         <p key={label} className={styles.violation}>
           The invariant “{label}” is violated.

@@ -1,13 +1,13 @@
 import { use, useEffect, useMemo, useRef } from 'react'
 import type { DeliveryOrderOutcome } from '../../engine/checker/whatIfOrders.ts'
 import { usePlayer } from '../../store/player/player.ts'
-import type { OpenRun } from '../../store/session/openRun.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
-import { useFocusWhileOpen } from '../../ui/hooks/useFocusWhileOpen.ts'
-import { LaneSourceContext } from '../../ui/narration/useNodeChipStyle.ts'
+import { useKeyboardFocusWhileOpen } from '../../ui/hooks/useKeyboardFocusWhileOpen.ts'
+import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
 import { PanelCloseButton } from '../PanelCloseButton.tsx'
-import { branchOriginForOrder } from './deliveryOrderBranch.ts'
+import { branchOriginForDeliveryOrder } from './deliveryOrderBranch.ts'
 import { WhatIfOutcomeCard } from './OutcomeCard.tsx'
 import { WhatIfOutcomeTable } from './OutcomeTable.tsx'
 import { groupByOutcome, summarizeOutcomes, type WhatIfOutcome } from './outcomes.ts'
@@ -23,12 +23,12 @@ export function WhatIfPanel() {
   return opened && <WhatIfContent opened={opened} />
 }
 
-function WhatIfContent({ opened }: { opened: OpenRun }) {
+function WhatIfContent({ opened }: { opened: LoadedRun }) {
   const { tree, branch, cursor, protocol } = opened
   const { scenario } = tree.branch(branch)
   const simulation = useWhatIfSimulation(scenario, cursor)
   const { reordering, results, state } = simulation
-  const lab = use(LaneSourceContext)
+  const lab = use(TimelineLaneProviderContext)
   const outcomes = useMemo(
     () => groupByOutcome(results, protocol.suite.properties, lab?.hiddenProperties?.(scenario.config)),
     [results, protocol, lab, scenario],
@@ -36,13 +36,13 @@ function WhatIfContent({ opened }: { opened: OpenRun }) {
   useOutcomeNarration(state === 'done' ? reordering : undefined, outcomes)
   const presenting = useView((view) => view.presenting)
   const box = useRef<HTMLElement>(null)
-  useFocusWhileOpen(box, '[data-asks-futures]')
+  useKeyboardFocusWhileOpen(box, '[data-asks-futures]')
   useEffect(() => () => previewDeliveryOrder([]), [])
   const watch = (result: DeliveryOrderOutcome) => {
     const player = usePlayer.getState()
     player.seek(cursor)
     player.setSteppingMode('events')
-    useSession.getState().addBranch(branchOriginForOrder(opened, result.order))
+    useSession.getState().addBranch(branchOriginForDeliveryOrder(opened, result.order))
     player.play()
   }
   return (

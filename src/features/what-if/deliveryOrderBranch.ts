@@ -3,14 +3,14 @@ import { messageName } from '../../engine/run/eventNames.ts'
 import { withEventNames } from '../../engine/run/realignActions.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { BranchOrigin } from '../../store/session/branchTree.ts'
-import type { OpenRun } from '../../store/session/openRun.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 
 /**
  * Returns the origin of a branch that delivers in-flight messages in the given order, in consecutive steps after the
  * cursor.
  */
-export function branchOriginForOrder(
-  { branch, cursor, recording }: Pick<OpenRun, 'branch' | 'cursor' | 'recording'>,
+export function branchOriginForDeliveryOrder(
+  { branch, cursor, recording }: Pick<LoadedRun, 'branch' | 'cursor' | 'recording'>,
   order: readonly MessageId[],
 ): BranchOrigin {
   const [action, ...later] = order.map((message, i): ScenarioAction => {

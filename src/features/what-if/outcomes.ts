@@ -1,6 +1,6 @@
 import type { Property } from '../../engine/checker/property.ts'
 import type { DeliveryOrderOutcome } from '../../engine/checker/whatIfOrders.ts'
-import { errorSegment, type Sentence, type SentenceSegment } from '../../engine/kernel/role.ts'
+import { errorInSentence, type Sentence, type SentenceSegment } from '../../engine/kernel/role.ts'
 
 /** A group of delivery orders that reach the same milestones and violate the same properties. */
 export interface WhatIfOutcome {
@@ -74,7 +74,7 @@ export function formatOutcomeHeading(outcome: WhatIfOutcome, all: readonly WhatI
   return missing === undefined ? 'No invariant is violated' : `“${missing}” does not happen`
 }
 
-export function formatOrderCount(count: number, total: number): string {
+export function formatDeliveryOrderCount(count: number, total: number): string {
   if (count === total) return `${total === 2 ? 'Both' : `All ${total}`} delivery orders lead to this outcome.`
   return `${count} of the ${total} delivery orders ${count === 1 ? 'leads' : 'lead'} to this outcome.`
 }
@@ -97,7 +97,7 @@ export function summarizeOutcomes(
       : `${capitalize(spellNumber(moved))} of the ${moved + others} messages in flight are reordered. `
   const [first, second, ...more] = outcomes.map((outcome): SentenceSegment => {
     const name = formatOutcomeName(outcome, outcomes)
-    return outcome.violated.length > 0 ? errorSegment(name) : name
+    return outcome.violated.length > 0 ? errorInSentence(name) : name
   })
   if (first === undefined) return [opening]
   if (second === undefined) {

@@ -1,6 +1,6 @@
 import {
+  DeliveryOrderEnumerator,
   type DeliveryOrderOutcome,
-  DeliveryOrderSearch,
   type ReorderedMessage,
 } from '../../engine/checker/whatIfOrders.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
@@ -39,7 +39,7 @@ export async function simulateDeliveryOrders(
 ): Promise<void> {
   try {
     await prepareScenario(scenario)
-    const simulation = new DeliveryOrderSearch(getLoadedProtocol(scenario.lab), scenario, step)
+    const simulation = new DeliveryOrderEnumerator(getLoadedProtocol(scenario.lab), scenario, step)
     const { messages, others, total } = simulation
     report({ kind: 'begun', reordering: { messages, others, total } })
     let found: DeliveryOrderOutcome[] = []

@@ -1,15 +1,15 @@
 import { Split } from 'lucide-react'
-import { findFromCursor } from '../../scene/startingPoints.ts'
+import { findInFramesFromCurrentStep } from '../../scene/startingPoints.ts'
 import { usePlayer } from '../../store/player/player.ts'
-import type { Feature, SlotProps } from '../../ui/slots.tsx'
-import type { TryItContext, TryItPlan } from '../../ui/tryIt.ts'
+import type { FeatureSlotProps, RunPageFeature } from '../../ui/slots.tsx'
+import type { TryItActionOrObstacle, TryItTabContext } from '../../ui/tryIt.ts'
 import { ArrivalOrderBadge } from './ArrivalOrderBadge.tsx'
-import { OrderPreviewOverlay } from './OrderPreviewOverlay.tsx'
+import { DeliveryOrderPreviewOverlay } from './DeliveryOrderPreviewOverlay.tsx'
 import { WhatIfPanel } from './WhatIfPanel.tsx'
-import { isWhatIfAvailable, openWhatIfPanel, usePreviewedOrder } from './whatIfStore.ts'
+import { isWhatIfAvailable, openWhatIfPanel, usePreviewedDeliveryOrder } from './whatIfStore.ts'
 
 /** "What if?": simulates every order in which the messages in flight can arrive. */
-export const whatIfFeature: Feature = {
+export const whatIfFeature: RunPageFeature = {
   panel: { id: 'Futures', label: 'What if?', Content: WhatIfPanel, kind: 'state' },
   tryIt: [
     {
@@ -26,7 +26,7 @@ export const whatIfFeature: Feature = {
       plan: planDeliveryOrders,
     },
   ],
-  TimelineOverlay: OrderPreviewOverlay,
+  TimelineOverlay: DeliveryOrderPreviewOverlay,
   MessageBadge: PreviewedPositionBadge,
   InFlightAction: ({ opened, className }) =>
     isWhatIfAvailable(opened) && (
@@ -44,14 +44,14 @@ export const whatIfFeature: Feature = {
     ),
 }
 
-function PreviewedPositionBadge({ message, ...position }: SlotProps['MessageBadge']) {
-  const number = usePreviewedOrder(({ order }) => order.indexOf(message) + 1)
+function PreviewedPositionBadge({ message, ...position }: FeatureSlotProps['MessageBadge']) {
+  const number = usePreviewedDeliveryOrder(({ order }) => order.indexOf(message) + 1)
   return number > 0 && <ArrivalOrderBadge {...position} number={number} />
 }
 
-function planDeliveryOrders({ opened: { recording, cursor }, views }: TryItContext): TryItPlan {
+function planDeliveryOrders({ opened: { recording, cursor }, views }: TryItTabContext): TryItActionOrObstacle {
   if (views.tryIt?.hasNoNetwork) return undefined
-  const point = findFromCursor(recording, cursor, (frame) => isWhatIfAvailable({ frame }) || undefined)
+  const point = findInFramesFromCurrentStep(recording, cursor, (frame) => isWhatIfAvailable({ frame }) || undefined)
   if (point === undefined) return { obstacle: 'This run sends only one message at a time.' }
   return {
     start() {

@@ -3,17 +3,17 @@ import { sentenceToText } from '../../engine/kernel/role.ts'
 import { formatFieldPath } from '../../scene/fieldNames.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
-import type { OpenRun } from '../../store/session/openRun.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { useStepNumberFormatter } from '../../ui/hooks/useStepNumberFormatter.ts'
 import { StaticNarration } from '../../ui/narration/Narration.tsx'
-import type { CausalChain, CausalLink } from './causalChain.ts'
+import type { CausalChain, CausalChainEntry } from './causalChain.ts'
 import { traceCauses, traceEffects } from './causalChain.ts'
 import { useLabExplanations } from './labExplanations.ts'
 import { useCauseAnalyzer } from './useCauseAnalyzer.ts'
 import styles from './WhyPanel.module.css'
-import type { WhyQuestion } from './whyStore.ts'
-import { askWhy, useWhyStore, visitCausalStep } from './whyStore.ts'
+import type { WhyPanelQuestion } from './whyStore.ts'
+import { goToStepInCausalChain, openQuestionInWhyPanel, useWhyPanelStore } from './whyStore.ts'
 
 const SLICE_ms = 25
 
@@ -25,7 +25,7 @@ function useCausalChain(createChain: () => CausalChain, limit: number) {
   const [state, setState] = useState<'searching' | 'more' | 'whole'>('searching')
   useEffect(() => {
     const chain = createChain()[Symbol.iterator]()
-    const links: CausalLink[] = []
+    const links: CausalChainEntry[] = []
     let timer: ReturnType<typeof setTimeout> | undefined
     const search = () => {
       const until = performance.now() + SLICE_ms
@@ -36,23 +36,23 @@ function useCausalChain(createChain: () => CausalChain, limit: number) {
         else if (next.value && links.length === limit) now = 'more'
         else if (next.value) links.push(next.value)
       }
-      useWhyStore.setState({ links: [...links] })
+      useWhyPanelStore.setState({ links: [...links] })
       setState(now)
       if (now === 'searching') timer = setTimeout(search)
     }
     search()
     return () => {
       clearTimeout(timer)
-      useWhyStore.setState({ links: [] })
+      useWhyPanelStore.setState({ links: [] })
     }
   }, [createChain, limit])
-  return { links: useWhyStore((why) => why.links), state }
+  return { links: useWhyPanelStore((why) => why.links), state }
 }
 
 const PAGE_SIZE = 8
 
 /** Lists the causes or effects of the step or value in question. */
-export function CausalChainList({ opened, question }: { opened: OpenRun; question: WhyQuestion }) {
+export function CausalChainList({ opened, question }: { opened: LoadedRun; question: WhyPanelQuestion }) {
   const { recording, protocol, listing, cursor, length } = opened
   const { tab, value } = question
   const { wordTracing } = useLabExplanations()
@@ -122,7 +122,7 @@ export function CausalChainList({ opened, question }: { opened: OpenRun; questio
  * Shows one step of a causal chain. Clicking its number moves to the step, and its "Why?" button shows the step's own
  * causes.
  */
-function CausalLinkRow({ link, isShown, isAsked }: { link: CausalLink; isShown: boolean; isAsked: boolean }) {
+function CausalLinkRow({ link, isShown, isAsked }: { link: CausalChainEntry; isShown: boolean; isAsked: boolean }) {
   const { step, kind, relation, sentence, lineResults, counterfactual } = link
   const number = useStepNumberFormatter()(step)
   return (
@@ -133,14 +133,14 @@ function CausalLinkRow({ link, isShown, isAsked }: { link: CausalLink; isShown: 
         aria-label={`Show step ${number}`}
         title={`Show step ${number}`}
         aria-current={isShown ? 'step' : undefined}
-        onClick={() => visitCausalStep(step)}
+        onClick={() => goToStepInCausalChain(step)}
       >
         {number}
       </button>
       <div className={styles.how}>
         <span>{relation || 'The step that you asked about'}</span>
         {!isAsked && (
-          <Button weight="quiet" aria-label={`Why? Step ${number}`} onClick={() => askWhy({ step })}>
+          <Button weight="quiet" aria-label={`Why? Step ${number}`} onClick={() => openQuestionInWhyPanel({ step })}>
             Why?
           </Button>
         )}

@@ -3,10 +3,10 @@ import { formatSvgPoint } from '../../scene/graphics/geometry.ts'
 import { laneOfNode } from '../../scene/timeline/spaceTimeLayout.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useStepNumberFormatter } from '../../ui/hooks/useStepNumberFormatter.ts'
-import { LaneSourceContext } from '../../ui/narration/useNodeChipStyle.ts'
-import type { SlotProps } from '../../ui/slots.tsx'
+import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
+import type { FeatureSlotProps } from '../../ui/slots.tsx'
 import styles from './CausalChainOverlay.module.css'
-import { useWhyStore } from './whyStore.ts'
+import { useWhyPanelStore } from './whyStore.ts'
 
 const LABEL_HEIGHT = 18
 
@@ -14,10 +14,10 @@ const LABEL_HEIGHT = 18
  * Draws the steps of the causal chain on their timeline lanes and connects them. Steps of a node without a lane are
  * drawn on the track.
  */
-export function CausalChainOverlay({ axis, layout: { lanes }, trackY }: SlotProps['TimelineOverlay']) {
+export function CausalChainOverlay({ axis, layout: { lanes }, trackY }: FeatureSlotProps['TimelineOverlay']) {
   const recording = useSession((session) => session.opened?.recording)
-  const source = use(LaneSourceContext)
-  const links = useWhyStore((why) => why.links)
+  const source = use(TimelineLaneProviderContext)
+  const links = useWhyPanelStore((why) => why.links)
   const numberOf = useStepNumberFormatter()
   if (links.length === 0) return null
   const widthOf = (step: number) => 9 + 8 * numberOf(step).length

@@ -1,41 +1,41 @@
 import { type ReactNode, useState } from 'react'
 import { valueAtStatePath } from '../../engine/causes/readTracking.ts'
-import { frameCaption } from '../../scene/caption.ts'
+import { captionForFrame } from '../../scene/caption.ts'
 import { formatFieldPath } from '../../scene/fieldNames.ts'
-import { listMentions } from '../../scene/mention.ts'
+import { listMentionedItems } from '../../scene/mention.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
-import type { OpenRun } from '../../store/session/openRun.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useView } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
-import { askWhyAboutMention } from './askWhyAbout.ts'
+import { showCausesOfMentionedItem } from './askWhyAbout.ts'
 import { useLabExplanations } from './labExplanations.ts'
 import { findChangedStatePaths, formatShortValue } from './stateValues.ts'
 import styles from './WhyPanel.module.css'
-import { askWhy } from './whyStore.ts'
+import { openQuestionInWhyPanel } from './whyStore.ts'
 
 const PAGE_SIZE = 16
 
 /**
  * Lists the values that the user can ask about. It also gives keyboard access to the items that the narration mentions.
  */
-export function WhyValuesTab({ opened }: { opened: OpenRun }) {
+export function WhyPanelValuesTab({ opened }: { opened: LoadedRun }) {
   const { frame, protocol } = opened
   const { wordTracing } = useLabExplanations()
   const selected = useView((view) => view.selected)
   const node = (selected !== undefined && frame.status(selected) ? selected : frame.last?.node) ?? undefined
   const follow = (word: string) => {
     useView.getState().followWord(word)
-    askWhy({ word })
+    openQuestionInWhyPanel({ word })
   }
   return (
     <>
       <ButtonGroup title="Mentioned in this step">
-        {listMentions(frameCaption(frame, protocol, '')).map((mention, i) => (
+        {listMentionedItems(captionForFrame(frame, protocol, '')).map((mention, i) => (
           <Button
             key={i}
             data-mention={mention.kind}
             data-text={mention.text}
-            onClick={() => askWhyAboutMention(mention, opened)}
+            onClick={() => showCausesOfMentionedItem(mention, opened)}
           >
             {mention.text}
           </Button>
@@ -51,7 +51,7 @@ export function WhyValuesTab({ opened }: { opened: OpenRun }) {
       {node !== undefined && (
         <ButtonGroup title={`Values that have changed at ${formatNodeName(node)}`}>
           {findChangedStatePaths(frame, node).map((path, i) => (
-            <Button key={i} onClick={() => askWhy({ value: { node, path } })}>
+            <Button key={i} onClick={() => openQuestionInWhyPanel({ value: { node, path } })}>
               {formatFieldPath(path, protocol.display?.fieldLabels)}{' '}
               <b>{formatShortValue(valueAtStatePath(frame.state(node), path))}</b>
             </Button>

@@ -1,19 +1,19 @@
 import { ArrowLeft } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import { sentenceToText } from '../../engine/kernel/role.ts'
-import { frameCaption } from '../../scene/caption.ts'
+import { captionForFrame } from '../../scene/caption.ts'
 import { glossaryTermName, splitAtGlossaryTerms } from '../../scene/glossary/terms.ts'
-import type { OpenRun } from '../../store/session/openRun.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
-import { useFocusWhileOpen } from '../../ui/hooks/useFocusWhileOpen.ts'
+import { useKeyboardFocusWhileOpen } from '../../ui/hooks/useKeyboardFocusWhileOpen.ts'
 import { PanelCloseButton } from '../PanelCloseButton.tsx'
 import { CausalChainList } from './CausalChainList.tsx'
 import { useLabExplanations } from './labExplanations.ts'
-import { WhyValuesTab } from './ValuesTab.tsx'
+import { WhyPanelValuesTab } from './ValuesTab.tsx'
 import styles from './WhyPanel.module.css'
-import { selectWhyTab, showPreviousWhyQuestion, useWhyStore } from './whyStore.ts'
+import { selectWhyPanelTab, showPreviousWhyPanelQuestion, useWhyPanelStore } from './whyStore.ts'
 
 const TABS = [
   ['causes', 'Causes'],
@@ -25,11 +25,11 @@ const TABS = [
 /** The "Why?" panel, with tabs for a step's causes, its effects, state values and the glossary. */
 export function WhyPanel() {
   const opened = useSession((session) => session.opened)
-  const questions = useWhyStore((why) => why.questions)
+  const questions = useWhyPanelStore((why) => why.questions)
   const presenting = useView((view) => view.presenting)
   const box = useRef<HTMLElement>(null)
   const question = questions.at(-1)
-  useFocusWhileOpen(box, '[data-asks-why]')
+  useKeyboardFocusWhileOpen(box, '[data-asks-why]')
   useEffect(() => {
     if (question === undefined) return
     // The clicked button was unmounted with the previous answer, so move the focus to the panel.
@@ -48,7 +48,7 @@ export function WhyPanel() {
             type="button"
             className={styles.side}
             aria-pressed={name === tab}
-            onClick={() => selectWhyTab(name)}
+            onClick={() => selectWhyPanelTab(name)}
           >
             {title}
           </button>
@@ -56,11 +56,11 @@ export function WhyPanel() {
         <PanelCloseButton />
       </header>
       {questions.length > 1 && (
-        <Button weight="quiet" onClick={showPreviousWhyQuestion}>
+        <Button weight="quiet" onClick={showPreviousWhyPanelQuestion}>
           <ArrowLeft size={16} aria-hidden="true" /> Back to the previous question
         </Button>
       )}
-      {tab === 'values' && <WhyValuesTab opened={opened} />}
+      {tab === 'values' && <WhyPanelValuesTab opened={opened} />}
       {tab === 'terms' && <GlossaryTab opened={opened} />}
       {(tab === 'causes' || tab === 'effects') && (
         <CausalChainList key={`${tab} ${questions.length}`} opened={opened} question={question} />
@@ -70,11 +70,12 @@ export function WhyPanel() {
 }
 
 /** Shows the lab's glossary, starting with the terms in the current narration. */
-function GlossaryTab({ opened }: { opened: OpenRun }) {
+function GlossaryTab({ opened }: { opened: LoadedRun }) {
   const { glossary } = useLabExplanations()
-  const mentioned = splitAtGlossaryTerms(sentenceToText(frameCaption(opened.frame, opened.protocol, '')), glossary).map(
-    ({ term }) => term,
-  )
+  const mentioned = splitAtGlossaryTerms(
+    sentenceToText(captionForFrame(opened.frame, opened.protocol, '')),
+    glossary,
+  ).map(({ term }) => term)
   const all = Object.keys(glossary).sort((a, b) => a.localeCompare(b, 'en'))
   const parts = {
     'Terms in this step': all.filter((term) => mentioned.includes(term)),

@@ -1,26 +1,26 @@
-import { type Mention, resolveMention } from '../../scene/mention.ts'
+import { findHighlightTargetsOfMention, type MentionedItem } from '../../scene/mention.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
-import type { OpenRun } from '../../store/session/openRun.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useView } from '../../store/view.ts'
 import { findStatePathOfField } from './stateValues.ts'
-import { askWhy } from './whyStore.ts'
+import { openQuestionInWhyPanel } from './whyStore.ts'
 
 /** Opens the causes of an item that the narration mentions. For a node, opens the list of its values instead. */
-export function askWhyAboutMention(mention: Mention, { frame, protocol }: OpenRun): void {
-  if (mention.kind === 'node') askWhyAboutField(mention.text, '')
-  else askWhy({ step: resolveMention(mention, frame, protocol).origin ?? 0 })
+export function showCausesOfMentionedItem(mention: MentionedItem, { frame, protocol }: LoadedRun): void {
+  if (mention.kind === 'node') showCausesOfNodeField(mention.text, '')
+  else openQuestionInWhyPanel({ step: findHighlightTargetsOfMention(mention, frame, protocol).origin ?? 0 })
 }
 
 /**
  * Opens the causes of a node's field. If the field combines several state values, opens the list of the node's values
  * instead.
  */
-export function askWhyAboutField(address: string | undefined, name: string): void {
+export function showCausesOfNodeField(address: string | undefined, name: string): void {
   const frame = getVisibleRun()?.frame
   const node = frame?.addresses.find((candidate) => String(candidate) === address)
   const path = node === undefined ? undefined : findStatePathOfField(frame?.state(node), name)
   if (node !== undefined && path === undefined) useView.getState().select(node)
-  askWhy(
+  openQuestionInWhyPanel(
     node === undefined || path === undefined
       ? { tab: 'values' }
       : { value: { node: useView.getState().lens?.part.toGlobal(node) ?? node, path } },

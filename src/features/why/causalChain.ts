@@ -1,16 +1,16 @@
-import type { CausalWrite, CauseAnalyzer } from '../../engine/causes/causeAnalyzer.ts'
+import type { CauseAnalyzer, OutcomeChangingWrite } from '../../engine/causes/causeAnalyzer.ts'
 import { valueAtStatePath } from '../../engine/causes/readTracking.ts'
-import { errorSegment, type Sentence, type StepNote, say, sentenceToText } from '../../engine/kernel/role.ts'
+import { errorInSentence, type Sentence, type StepNote, say, sentenceToText } from '../../engine/kernel/role.ts'
 import {
-  describeMessage,
-  findListingLine,
+  findPseudocodeLine,
+  messageNounPhrase,
   type NarrationLabels,
   narrateStep,
-  nodeWithNoun,
+  nodeNounPhrase,
 } from '../../engine/record/narrate.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep, type Step } from '../../engine/record/step.ts'
-import type { ListingProcedure } from '../../engine/run/protocol.ts'
+import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import { type FieldLabels, formatFieldPath } from '../../scene/fieldNames.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
@@ -19,7 +19,7 @@ import { formatShortValue } from './stateValues.ts'
 type AnyStep = Step<unknown>
 
 /** One step in a chain of causes or effects in the "Why?" panel. */
-export interface CausalLink {
+export interface CausalChainEntry {
   readonly step: number
   /** The step in the chain that this step is attached to. */
   readonly parentStep?: number | undefined
@@ -38,18 +38,18 @@ export interface CausalLink {
 }
 
 /** The run data needed to trace causes and effects. */
-export interface CausalContext {
+export interface CausalAnalysisContext {
   readonly causes: CauseAnalyzer
   readonly recording: Recording<unknown>
   readonly names: NarrationLabels
   readonly fieldLabels?: FieldLabels | undefined
-  readonly listing: readonly ListingProcedure[]
+  readonly listing: readonly PseudocodeProcedure[]
   /** The last step that may be revealed while the user is predicting. */
   readonly horizon?: number | undefined
 }
 
 /** A lazy sequence of links. An `undefined` entry lets the consumer pause during a long search. */
-export type CausalChain = Iterable<CausalLink | undefined>
+export type CausalChain = Iterable<CausalChainEntry | undefined>
 
 const MAX_LINE_RESULTS = 2
 /**
@@ -61,7 +61,11 @@ const MAX_WRITERS = 3
  * Yields the chain of messages that led to a step, latest first. Each step is followed by the other steps that
  * influenced it.
  */
-export function* traceCauses(run: CausalContext, target: AnyStep, attachment: Partial<CausalLink> = {}): CausalChain {
+export function* traceCauses(
+  run: CausalAnalysisContext,
+  target: AnyStep,
+  attachment: Partial<CausalChainEntry> = {},
+): CausalChain {
   const { causes } = run
   const chain: AnyStep[] = []
   for (let step: AnyStep | undefined = target; step !== undefined; step = causes.trigger(step)) chain.push(step)
@@ -109,7 +113,7 @@ export function* traceCauses(run: CausalContext, target: AnyStep, attachment: Pa
 }
 
 /** Yields the later steps that a step triggers or influences, directly or indirectly. */
-export function* traceEffects(run: CausalContext, target: AnyStep): CausalChain {
+export function* traceEffects(run: CausalAnalysisContext, target: AnyStep): CausalChain {
   const { causes, recording } = run
   const reached = new Set<AnyStep | undefined>([target])
   yield createLink(run, target)
@@ -144,28 +148,28 @@ export function* traceEffects(run: CausalContext, target: AnyStep): CausalChain 
   }
 }
 
-function* missedMessageLinks(run: CausalContext, step: AnyStep): CausalChain {
+function* missedMessageLinks(run: CausalAnalysisContext, step: AnyStep): CausalChain {
   for (const { record, otherwise: notes } of run.causes.missed(step)) {
     const otherwise = describeAlternative(run, step, notes, 'If this message had arrived first: ')
     // Do not reveal the effect of an in-flight message that the user may be about to predict.
     if (otherwise === undefined || record.endStep > (run.horizon ?? Infinity)) continue
-    const fate = errorSegment(record.endStep < step.index ? 'was lost' : 'is still in flight')
+    const fate = errorInSentence(record.endStep < step.index ? 'was lost' : 'is still in flight')
     yield {
       step: record.sentStep,
       parentStep: step.index,
       kind: 'missed',
       relation: 'Sent a message that did not arrive in time',
-      sentence: say`${describeMessage(run.names.label(record.message), record.from)} to ${nodeWithNoun(record.to)} ${fate}.`,
+      sentence: say`${messageNounPhrase(run.names.label(record.message), record.from)} to ${nodeNounPhrase(record.to)} ${fate}.`,
       counterfactual: otherwise,
     }
   }
 }
 
-function createLink({ names, listing }: CausalContext, step: AnyStep): CausalLink {
+function createLink({ names, listing }: CausalAnalysisContext, step: AnyStep): CausalChainEntry {
   const valued = step.notes.filter(({ value }) => value !== undefined)
   const conditions = valued.filter(({ outcome }) => outcome !== undefined)
   const found = (conditions.length > 0 ? conditions : valued.slice(0, 1)).map(({ line = '', value, outcome }) => ({
-    line: findListingLine(listing, line)?.line.text ?? '',
+    line: findPseudocodeLine(listing, line)?.line.text ?? '',
     result: outcome === undefined ? `${value}` : `${value}: ${outcome ? 'yes' : 'no'}`,
   }))
   return {
@@ -177,7 +181,7 @@ function createLink({ names, listing }: CausalContext, step: AnyStep): CausalLin
   }
 }
 
-function describeTrigger({ names, recording }: CausalContext, cause: AnyStep, effect: AnyStep): string {
+function describeTrigger({ names, recording }: CausalAnalysisContext, cause: AnyStep, effect: AnyStep): string {
   if (effect.causedBy !== cause.index) return `Triggered step ${formatStepNumber(recording, effect.index)}`
   return effect.kind === 'timer'
     ? `Set the timer that fired in step ${formatStepNumber(recording, effect.index)}`
@@ -185,8 +189,8 @@ function describeTrigger({ names, recording }: CausalContext, cause: AnyStep, ef
 }
 
 function describeWrittenFields(
-  { recording, fieldLabels }: CausalContext,
-  { paths, state }: CausalWrite,
+  { recording, fieldLabels }: CausalAnalysisContext,
+  { paths, state }: OutcomeChangingWrite,
   reader: AnyStep,
 ): string {
   const shown = paths.filter(([field = '']) => !recording.bookkeeping.includes(field))
@@ -201,7 +205,7 @@ function describeWrittenFields(
 
 /** Narrates a step with alternative notes. Returns undefined if the result equals the actual narration. */
 function describeAlternative(
-  { names }: CausalContext,
+  { names }: CausalAnalysisContext,
   step: AnyStep,
   notes: readonly StepNote[] | undefined,
   prefix: string,

@@ -1,10 +1,10 @@
 import { type Sentence, say } from '../../engine/kernel/role.ts'
-import { narrateStep, nodeWithNoun } from '../../engine/record/narrate.ts'
+import { narrateStep, nodeNounPhrase } from '../../engine/record/narrate.ts'
 import type { Step } from '../../engine/record/step.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import type { CausalContext } from './causalChain.ts'
+import type { CausalAnalysisContext } from './causalChain.ts'
 
-type DirectCauseContext = Pick<CausalContext, 'causes' | 'recording' | 'names'> & {
+type DirectCauseContext = Pick<CausalAnalysisContext, 'causes' | 'recording' | 'names'> & {
   readonly actions: Scenario['actions']
 }
 
@@ -39,7 +39,7 @@ const TIMER_NAMES: ReadonlyMap<unknown, string> = new Map([
 function timerFired({ node, input }: Step<unknown>): Sentence {
   const name = TIMER_NAMES.get((input as { readonly kind?: unknown } | null | undefined)?.kind)
   const timer = name === undefined ? 'A timer' : `The ${name} timer`
-  return node === null ? [`${timer} fired.`] : say`${timer} fired at ${nodeWithNoun(node)}.`
+  return node === null ? [`${timer} fired.`] : say`${timer} fired at ${nodeNounPhrase(node)}.`
 }
 
 /**

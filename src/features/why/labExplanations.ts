@@ -1,8 +1,8 @@
 import { use } from 'react'
 import type { Glossary } from '../../scene/glossary/terms.ts'
-import type { OpenRun } from '../../store/session/openRun.ts'
-import { LaneSourceContext } from '../../ui/narration/useNodeChipStyle.ts'
-import type { CausalLink } from './causalChain.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
+import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
+import type { CausalChainEntry } from './causalChain.ts'
 
 /** The lab-specific content of the "Why?" panel. */
 export interface LabExplanations {
@@ -12,12 +12,12 @@ export interface LabExplanations {
    * processed a word up to a given step, latest first.
    */
   readonly wordTracing?: {
-    listWords(opened: OpenRun): readonly string[]
-    traceWord(opened: OpenRun, word: string, until: number): readonly CausalLink[]
+    listWords(opened: LoadedRun): readonly string[]
+    traceWord(opened: LoadedRun, word: string, until: number): readonly CausalChainEntry[]
   }
 }
 
 /** Returns the current lab's explanations. */
 export function useLabExplanations(): LabExplanations {
-  return { glossary: {}, ...use(LaneSourceContext) }
+  return { glossary: {}, ...use(TimelineLaneProviderContext) }
 }

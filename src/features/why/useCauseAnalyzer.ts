@@ -1,9 +1,9 @@
 import { useMemo } from 'react'
 import { CauseAnalyzer } from '../../engine/causes/causeAnalyzer.ts'
-import { currentBranchScenario, type OpenRun } from '../../store/session/openRun.ts'
+import { type LoadedRun, scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
 
-export function useCauseAnalyzer(opened: OpenRun): CauseAnalyzer {
+export function useCauseAnalyzer(opened: LoadedRun): CauseAnalyzer {
   const { recording, protocol } = opened
-  const scenario = currentBranchScenario(opened)
+  const scenario = scenarioOfCurrentBranch(opened)
   return useMemo(() => new CauseAnalyzer(recording, protocol.behavior(scenario)), [recording, protocol, scenario])
 }

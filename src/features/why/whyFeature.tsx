@@ -1,29 +1,35 @@
-import { resolveMention } from '../../scene/mention.ts'
+import { findHighlightTargetsOfMention } from '../../scene/mention.ts'
 import { Button } from '../../ui/controls/Button.tsx'
-import type { Feature, SlotProps } from '../../ui/slots.tsx'
-import { askWhyAboutField, askWhyAboutMention } from './askWhyAbout.ts'
+import type { FeatureSlotProps, RunPageFeature } from '../../ui/slots.tsx'
+import { showCausesOfMentionedItem, showCausesOfNodeField } from './askWhyAbout.ts'
 import { CausalChainOverlay } from './CausalChainOverlay.tsx'
+import { DirectCauseSection, WhyButton } from './DirectCauseSection.tsx'
 import { WhyPanel } from './WhyPanel.tsx'
-import { WhyButton, WhyThisStep } from './WhyThisStep.tsx'
-import { askWhy } from './whyStore.ts'
+import { openQuestionInWhyPanel } from './whyStore.ts'
 
 /** "Why?": shows the causes and effects of a step, a message or a value. */
-export const whyFeature: Feature = {
+export const whyPanelFeature: RunPageFeature = {
   panel: { id: 'Why', label: 'Why?', Content: WhyPanel, kind: 'state' },
   NarrationAction: () => <WhyButton label="Why this step?" />,
-  SidebarFooter: WhyThisStep,
+  SidebarFooter: DirectCauseSection,
   TimelineOverlay: CausalChainOverlay,
   HoverActions: WhyHoverActions,
-  messageMenuItems: ({ sentStep }) => [{ label: 'Why was it sent?', run: () => askWhy({ step: sentStep }) }],
-  onFieldClick: askWhyAboutField,
+  messageMenuItems: ({ sentStep }) => [
+    { label: 'Why was it sent?', run: () => openQuestionInWhyPanel({ step: sentStep }) },
+  ],
+  onFieldClick: showCausesOfNodeField,
 }
 
-function WhyHoverActions({ opened, mention }: SlotProps['HoverActions']) {
-  if (mention === undefined) return <Button onClick={() => askWhy({ tab: 'terms' })}>Open the glossary</Button>
-  const askCauses = () => askWhyAboutMention(mention, opened)
+function WhyHoverActions({ opened, mention }: FeatureSlotProps['HoverActions']) {
+  if (mention === undefined)
+    return <Button onClick={() => openQuestionInWhyPanel({ tab: 'terms' })}>Open the glossary</Button>
+  const askCauses = () => showCausesOfMentionedItem(mention, opened)
   if (mention.kind === 'node') return <Button onClick={askCauses}>Explain this node’s state</Button>
   const askEffects = () =>
-    askWhy({ tab: 'effects', step: resolveMention(mention, opened.frame, opened.protocol).origin ?? 0 })
+    openQuestionInWhyPanel({
+      tab: 'effects',
+      step: findHighlightTargetsOfMention(mention, opened.frame, opened.protocol).origin ?? 0,
+    })
   return (
     <>
       <Button onClick={askCauses}>Show causes</Button>

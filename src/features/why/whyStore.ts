@@ -7,10 +7,10 @@ import { usePlayer } from '../../store/player/player.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import type { FeatureCommand } from '../featureCommand.ts'
-import type { CausalLink } from './causalChain.ts'
+import type { CausalChainEntry } from './causalChain.ts'
 
 /** A question that the user asks about a step in the "Why?" panel. */
-export interface WhyQuestion {
+export interface WhyPanelQuestion {
   readonly tab: 'causes' | 'effects' | 'values' | 'terms'
   readonly step: number
   /** If set, the question is about the last step up to `step` that wrote this state value. */
@@ -21,48 +21,48 @@ export interface WhyQuestion {
 
 interface WhyState {
   /** The history of questions. The last question is shown, and the Back button returns to the earlier ones. */
-  readonly questions: readonly WhyQuestion[]
+  readonly questions: readonly WhyPanelQuestion[]
   /** The links of the current answer, which the timeline highlights. */
-  readonly links: readonly CausalLink[]
+  readonly links: readonly CausalChainEntry[]
 }
 
-export const useWhyStore = create<WhyState>()(() => ({ questions: [], links: [] }))
+export const useWhyPanelStore = create<WhyState>()(() => ({ questions: [], links: [] }))
 
 /** Opens a question in the "Why?" panel. By default, it asks for the causes of the current step. */
-export function askWhy(question: Partial<WhyQuestion> = {}): void {
+export function openQuestionInWhyPanel(question: Partial<WhyPanelQuestion> = {}): void {
   const step = useSession.getState().opened?.cursor ?? 0
-  const earlier = isPanelOpen('Why') ? useWhyStore.getState().questions : []
-  useWhyStore.setState({ questions: [...earlier, { tab: 'causes', step, ...question }] })
+  const earlier = isPanelOpen('Why') ? useWhyPanelStore.getState().questions : []
+  useWhyPanelStore.setState({ questions: [...earlier, { tab: 'causes', step, ...question }] })
   openPanel('Why', repeatQuestionAt)
 }
 
-export const showPreviousWhyQuestion = (): void =>
-  useWhyStore.setState(({ questions }) => ({ questions: questions.slice(0, -1) }))
+export const showPreviousWhyPanelQuestion = (): void =>
+  useWhyPanelStore.setState(({ questions }) => ({ questions: questions.slice(0, -1) }))
 
-export const selectWhyTab = (tab: WhyQuestion['tab']): void =>
-  useWhyStore.setState(({ questions }) => ({
+export const selectWhyPanelTab = (tab: WhyPanelQuestion['tab']): void =>
+  useWhyPanelStore.setState(({ questions }) => ({
     questions: questions.map((question) => (question === questions.at(-1) ? { ...question, tab } : question)),
   }))
 
 export const toggleWhyPanel = (): void =>
-  isPanelOpen('Why') ? closePanel() : askWhy({ word: useView.getState().followedWord })
+  isPanelOpen('Why') ? closePanel() : openQuestionInWhyPanel({ word: useView.getState().followedWord })
 
 let visitedStep: number | undefined
 
 /** Moves to a step of the answer without changing the question. */
-export function visitCausalStep(step: number): void {
+export function goToStepInCausalChain(step: number): void {
   visitedStep = step
   usePlayer.getState().seek(step)
 }
 
 /** Asks the current question about the step that the user has moved to. */
 function repeatQuestionAt(step: number): void {
-  const question = useWhyStore.getState().questions.at(-1)
-  if (question && step !== visitedStep) useWhyStore.setState({ questions: [{ ...question, step }] })
+  const question = useWhyPanelStore.getState().questions.at(-1)
+  if (question && step !== visitedStep) useWhyPanelStore.setState({ questions: [{ ...question, step }] })
   visitedStep = undefined
 }
 
-export const WHY_COMMANDS: readonly FeatureCommand[] = [
+export const WHY_PANEL_COMMANDS: readonly FeatureCommand[] = [
   {
     id: 'why',
     title: 'Why? Show causes, effects and glossary',

@@ -1,6 +1,6 @@
 import type { ChordConfig } from '../../protocols/chord/config.ts'
-import { frameFocus } from '../../scene/frameFocus.ts'
-import { ThumbnailMessages, WithoutLabels } from '../../ui/stage/ThumbnailParts.tsx'
+import { getDisplayedStepDetails } from '../../scene/frameFocus.ts'
+import { SvgGroupWithHiddenText, ThumbnailMessages } from '../../ui/stage/ThumbnailParts.tsx'
 import type { LabThumbnail, LabThumbnailProps } from '../lab.ts'
 import { RingFigure } from './components/ring/RingFigure.tsx'
 import { layOutChordRing } from './layout/ringShapes.ts'
@@ -21,7 +21,7 @@ function RingThumbnail({ frame, config, width, height }: LabThumbnailProps<unkno
   }
   const stride = Math.ceil(frame.addresses.length / MAX_NODES)
   const isComplete = stride === 1
-  const all = layOutChordRing(frame, frameFocus(frame), layout, undefined, {
+  const all = layOutChordRing(frame, getDisplayedStepDetails(frame), layout, undefined, {
     ...LAYERS,
     keys: isComplete,
     ownership: isComplete,
@@ -31,9 +31,9 @@ function RingThumbnail({ frame, config, width, height }: LabThumbnailProps<unkno
     : { ...all, nodes: all.nodes.filter(({ active }, i) => active || i % stride === 0), names: [] }
   return (
     <>
-      <WithoutLabels>
+      <SvgGroupWithHiddenText>
         <RingFigure marks={shapes} />
-      </WithoutLabels>
+      </SvgGroupWithHiddenText>
       <ThumbnailMessages messages={shapes.messages} />
     </>
   )

@@ -111,7 +111,7 @@ export const chordContents = (experiments: (hint: string) => LabPageEntry): LabC
       title: 'Which node has the key?',
       hint: 'From a central directory to consistent hashing',
       load: async () => (await import('./pages/directory/DirectoryPage.tsx')).DirectoryPage,
-      loadKeySteps: async () => (await import('./pages/directory/keySteps.ts')).directoryKeySteps,
+      loadKeySteps: async () => (await import('./pages/directory/keySteps.ts')).directoryPageKeySteps,
     },
     {
       id: 'variants',

@@ -4,7 +4,7 @@ import { usePlayer } from '../../store/player/player.ts'
 import { editScenario } from '../../store/session/editScenario.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import type { LabLessons, LessonLink } from '../lesson.ts'
-import { showOutcomeWithConfig } from '../showOutcome.ts'
+import { editConfigAndShowOutcome } from '../showOutcome.ts'
 
 const scenario = (title: string, name: string): LessonLink => ({ title, path: `/chord/chord-${name}` })
 const FINGER_TABLES = scenario('Finger tables', 'fingers-80')
@@ -138,7 +138,7 @@ export const chordLessons: LabLessons = {
       suggestion: {
         question: 'How many lookups still succeed if each node keeps only 2 successors?',
         label: 'Use 2 successors',
-        run: () => showOutcomeWithConfig<ChordConfig>('the successor list', { successors: 2 }),
+        run: () => editConfigAndShowOutcome<ChordConfig>('the successor list', { successors: 2 }),
       },
       next: scenario('Replication', 'replicas-15'),
     },

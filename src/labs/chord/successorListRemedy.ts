@@ -4,12 +4,12 @@ import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { usePlayer } from '../../store/player/player.ts'
-import { whenRecorded } from '../../store/player/steppingMode.ts'
-import type { OpenRun } from '../../store/session/openRun.ts'
+import { whenRunIsFullyRecorded } from '../../store/player/steppingMode.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { useSession } from '../../store/session/session.ts'
-import type { LabRemedy } from '../lab.ts'
-import { showOutcomeWithConfig } from '../showOutcome.ts'
+import type { StuckRunFix } from '../lab.ts'
+import { editConfigAndShowOutcome } from '../showOutcome.ts'
 import { listJoinedChordNodes } from './model/contacts.ts'
 
 /** A larger ring takes too long to run again and repair. */
@@ -19,7 +19,7 @@ const MAX_NODES = 64
  * A node with only one successor pointer cannot route past a crashed successor. This fix runs the scenario again with
  * successor lists, then lets the ring repair itself while the crashed nodes stay down.
  */
-export function successorListRemedy({ frame, scenario }: OpenRun): LabRemedy | undefined {
+export function suggestSuccessorListFix({ frame, scenario }: LoadedRun): StuckRunFix | undefined {
   const { successors } = scenario.config as ChordConfig
   if (successors > 1 || scenario.goal !== undefined || frame.addresses.length > MAX_NODES) return undefined
   const isCutOff = (id: DhtId) => pointsToCrashed(frame, id, 'successor')
@@ -30,13 +30,13 @@ export function successorListRemedy({ frame, scenario }: OpenRun): LabRemedy | u
 
 function repair(successors: number): void {
   const before = useSession.getState().opened?.tree
-  showOutcomeWithConfig<ChordConfig>('the successor list', { successors })
+  editConfigAndShowOutcome<ChordConfig>('the successor list', { successors })
   const edited = useSession.getState().opened?.tree
   if (edited === before) return
-  void whenRecorded((opened) => opened.tree === edited && stabilizeAtEnd(opened))
+  void whenRunIsFullyRecorded((opened) => opened.tree === edited && stabilizeAtEnd(opened))
 }
 
-function stabilizeAtEnd({ recording, length, scenario }: OpenRun): void {
+function stabilizeAtEnd({ recording, length, scenario }: LoadedRun): void {
   const actions = repairActions(recording.frame(length), scenario.config as ChordConfig)
   if (performAction(actions)) usePlayer.getState().play()
 }

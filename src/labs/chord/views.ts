@@ -4,18 +4,23 @@ import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { createDhtCommands } from '../dht/commands.ts'
 import { dhtTimelineLanes } from '../dht/lanes.ts'
 import type { LabViews } from '../lab.ts'
-import { codePane, invariantsExcept, invariantsPane, statePane } from '../sidebarPanes.tsx'
+import {
+  createCodePane,
+  createFilteredInvariantList,
+  createInvariantsPane,
+  createSidebarPane,
+} from '../sidebarPanes.tsx'
 import { ChordStage } from './components/ChordStage.tsx'
 import { chordGlossary } from './glossary.ts'
 import { chordLegend } from './legend.tsx'
 import { chordLessons } from './lessons.ts'
-import { hiddenChordProperties } from './model/hiddenProperties.ts'
+import { inapplicableChordProperties } from './model/hiddenProperties.ts'
 import { getRingNodeStatuses } from './model/ringSnapshot.ts'
 import { ChordCodePane } from './panes/ChordCodePane.tsx'
 import { ChordInspector } from './panes/ChordInspector.tsx'
 import { ChordParameters } from './settings/ChordParameters.tsx'
 import { RingSettings } from './settings/RingSettings.tsx'
-import { successorListRemedy } from './successorListRemedy.ts'
+import { suggestSuccessorListFix } from './successorListRemedy.ts'
 
 /** The components and hooks that the Chord lab provides to the run page. */
 export const chordViews: LabViews = {
@@ -23,19 +28,19 @@ export const chordViews: LabViews = {
   Parameters: ChordParameters,
   QuickSettings: RingSettings,
   lessons: chordLessons,
-  remedy: successorListRemedy,
+  remedy: suggestSuccessorListFix,
   loadQuestions: () => import('./questions.ts'),
   panes: [
-    codePane(ChordCodePane),
-    statePane('State', ChordInspector),
-    invariantsPane(invariantsExcept(hiddenChordProperties)),
+    createCodePane(ChordCodePane),
+    createSidebarPane('State', ChordInspector),
+    createInvariantsPane(createFilteredInvariantList(inapplicableChordProperties)),
   ],
   glossary: chordGlossary,
   tryIt: { examples: { disable: 'chord-join-50' } },
   legend: chordLegend,
   commands: createDhtCommands('chord', 'Run stabilization on all nodes'),
   lanes: dhtTimelineLanes,
-  hiddenProperties: hiddenChordProperties,
+  hiddenProperties: inapplicableChordProperties,
   laneState(frame: Frame<unknown>, address: Address) {
     if (frame.status(address) === undefined) return 'absent'
     const status = getRingNodeStatuses(frame, [address as DhtId]).get(address as DhtId)

@@ -10,8 +10,8 @@ import { crashRandomNodes } from './crashRandomNodes.ts'
 import {
   createIdentifierField,
   findHashedNodeName,
+  hashNamesAndPerformAction,
   parseIdentifierOrName,
-  performWithHashedNames,
   useHashedNames,
 } from './hashedNames.ts'
 
@@ -68,7 +68,7 @@ export function DhtActionForms({
     initial: String(node),
   })
   const sendRequest = (verb: string, { key, value, from, routing }: Readonly<Record<string, string>>) =>
-    performWithHashedNames(
+    hashNamesAndPerformAction(
       {
         do: verb,
         key: parseIdentifierOrName(key),
@@ -101,7 +101,7 @@ export function DhtActionForms({
           { name: 'via', label: 'Join through node', ...nodeField, initial: String(first) },
         ]}
         onSubmit={({ node, via }) =>
-          performWithHashedNames(
+          hashNamesAndPerformAction(
             { do: 'join', node: parseIdentifierOrName(node), via: parseIdentifierOrName(via) },
             bits,
             node,

@@ -1,6 +1,6 @@
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import type { FrameFocus } from '../../scene/frameFocus.ts'
-import { findFocusedChange } from '../../scene/frameFocus.ts'
+import type { DisplayedStepDetails } from '../../scene/frameFocus.ts'
+import { findFieldChangeInDisplayedStep } from '../../scene/frameFocus.ts'
 import pane from '../../ui/panes/NodeInspector.module.css'
 
 /** Up to this many keys are always shown in full. A longer list is limited by its total number of digits. */
@@ -16,10 +16,10 @@ export function StoredKeyList<K extends object>({
 }: {
   id: DhtId
   keys: K
-  focus: FrameFocus
+  focus: DisplayedStepDetails
   formatTooltip(keys: K): string
 }) {
-  const change = findFocusedChange(focus, id, 'keys')
+  const change = findFieldChangeInDisplayedStep(focus, id, 'keys')
   const before = (change?.before ?? keys) as K
   const after = (change?.after ?? keys) as K
   const all = [...new Set([...Object.keys(before), ...Object.keys(after)])]

@@ -1,4 +1,4 @@
-import { drawNodesToCrash } from '../../protocols/dht/liveNodes.ts'
+import { pickRandomNodesToCrash } from '../../protocols/dht/liveNodes.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { useSession } from '../../store/session/session.ts'
 
@@ -7,5 +7,5 @@ export function crashRandomNodes(percent: number, seed: number): boolean {
   const frame = useSession.getState().opened?.frame
   if (frame === undefined) return false
   // Each node crashes in its own step. Go to the last of these steps, when all of the nodes are down.
-  return performAction({ do: 'failPart', percent, seed }, drawNodesToCrash(frame, percent, seed).length)
+  return performAction({ do: 'failPart', percent, seed }, pickRandomNodesToCrash(frame, percent, seed).length)
 }

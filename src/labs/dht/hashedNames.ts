@@ -1,17 +1,21 @@
 import { useMemo } from 'react'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { hashNamesInPart, listNamedIdentifiers, type NamedIdentifier } from '../../protocols/dht/hashedNames.ts'
-import { findIdentifierLookalike, type IdentifierNotation } from '../../protocols/dht/identifierLookalikes.ts'
+import {
+  listNamedIdentifiers,
+  type NamedIdentifier,
+  replaceNamesWithHashedIds,
+} from '../../protocols/dht/hashedNames.ts'
+import { detectNameResemblingId, type IdentifierNotation } from '../../protocols/dht/identifierLookalikes.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import { hashNameToId, isNumeral, isPrefixedNumber } from '../../protocols/dht/nameHashing.ts'
-import { currentBranchScenario } from '../../store/session/openRun.ts'
+import { hashNameToId, isHexOrBinaryNumber, isNumeral } from '../../protocols/dht/nameHashing.ts'
+import { scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { useSession } from '../../store/session/session.ts'
-import type { FieldClarification } from '../../ui/controls/actionFields.ts'
+import type { QuestionAboutFieldText } from '../../ui/controls/actionFields.ts'
 
 /** Returns the names of the nodes and keys in the current branch. */
 export function useHashedNames(): readonly NamedIdentifier[] {
-  const scenario: Scenario | undefined = useSession(({ opened }) => opened && currentBranchScenario(opened))
+  const scenario: Scenario | undefined = useSession(({ opened }) => opened && scenarioOfCurrentBranch(opened))
   return useMemo(() => (scenario === undefined ? [] : listNamedIdentifiers(scenario)), [scenario])
 }
 
@@ -27,9 +31,9 @@ export const createIdentifierField = (bits: number) =>
   }) as const
 
 /** A name that the scenario already uses was confirmed before, or caused a warning when its file was opened. */
-function confirmUnlessKnown(text: string, bits: number): FieldClarification | undefined {
+function confirmUnlessKnown(text: string, bits: number): QuestionAboutFieldText | undefined {
   const { opened } = useSession.getState()
-  const scenario = opened && currentBranchScenario(opened)
+  const scenario = opened && scenarioOfCurrentBranch(opened)
   if (scenario !== undefined && listNamedIdentifiers(scenario).some(({ name }) => name === text)) return undefined
   return createIdentifierQuestion(text, { ...(scenario?.config as object | undefined), bits })
 }
@@ -39,9 +43,9 @@ export const parseIdentifierOrName = (text = ''): DhtId | string =>
   isNumeral(text.trim()) ? Number(text) : text.trim()
 
 /** Error messages name nodes in decimal, so a node that was typed as "0x2c" needs this explanation. */
-export function describeTypedNumber(text = ''): string[] {
+export function explainNonDecimalIdentifier(text = ''): string[] {
   const input = text.trim()
-  return isPrefixedNumber(input) ? [`“${input}” is identifier ${Number(input)}.`] : []
+  return isHexOrBinaryNumber(input) ? [`“${input}” is identifier ${Number(input)}.`] : []
 }
 
 /**
@@ -49,12 +53,12 @@ export function describeTypedNumber(text = ''): string[] {
  *
  * @param typedNode the action's node as the user typed it.
  */
-export const performWithHashedNames = (action: ScenarioAction, bits: number, typedNode?: string): boolean =>
-  performAction(hashNamesInPart(action, bits), 1, describeTypedNumber(typedNode))
+export const hashNamesAndPerformAction = (action: ScenarioAction, bits: number, typedNode?: string): boolean =>
+  performAction(replaceNamesWithHashedIds(action, bits), 1, explainNonDecimalIdentifier(typedNode))
 
 /** Returns the confirmation that a form shows before it hashes a name that looks like an identifier. */
-function createIdentifierQuestion(text: string, notation: IdentifierNotation): FieldClarification | undefined {
-  const lookalike = isNumeral(text) ? undefined : findIdentifierLookalike(text, notation)
+function createIdentifierQuestion(text: string, notation: IdentifierNotation): QuestionAboutFieldText | undefined {
+  const lookalike = isNumeral(text) ? undefined : detectNameResemblingId(text, notation)
   if (lookalike === undefined) return undefined
   const { isList, intended } = lookalike
   const asName = { label: 'Use it as a name', value: text }

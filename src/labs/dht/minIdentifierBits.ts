@@ -1,5 +1,5 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { restoreScenarioNames } from '../../protocols/dht/hashedNames.ts'
+import { restoreNodeAndKeyNames } from '../../protocols/dht/hashedNames.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 
 /**
@@ -7,7 +7,7 @@ import type { DhtId } from '../../protocols/dht/identifiers.ts'
  * number of bits.
  */
 export function minIdentifierBits(scenario: Scenario): number {
-  const { config, actions } = restoreScenarioNames(scenario)
+  const { config, actions } = restoreNodeAndKeyNames(scenario)
   const { nodes, keys } = config as {
     nodes: readonly DhtId[] | { count: number }
     keys: Record<string, unknown>

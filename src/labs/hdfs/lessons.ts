@@ -1,9 +1,9 @@
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
-import { builtInNameOf, type OpenRun } from '../../store/session/openRun.ts'
+import { builtInScenarioNameOf, type LoadedRun } from '../../store/session/openRun.ts'
 import type { LabLessons, LessonLink } from '../lesson.ts'
 import {
+  createRerunButtonWithConfig,
   mapReduceScenarioLink,
-  rerunWithConfigButton,
   suggestMapReduceScenario,
 } from '../mapreduce/text/lessonLinks.ts'
 import { findTopic } from '../topics.ts'
@@ -17,9 +17,10 @@ const LOSE_A_BLOCK = suggestMapReduceScenario(
 )
 
 /** The fallback for a run that has no job or is based on an HDFS lesson. */
-export function hdfsFallbackLesson(opened: OpenRun): LabLessons['fallback'] | undefined {
+export function defaultHdfsLesson(opened: LoadedRun): LabLessons['fallback'] | undefined {
   const { lab, config } = opened.scenario
-  const isHdfs = (config as MapReduceConfig).input === undefined || findTopic(lab, builtInNameOf(opened))?.id === 'hdfs'
+  const isHdfs =
+    (config as MapReduceConfig).input === undefined || findTopic(lab, builtInScenarioNameOf(opened))?.id === 'hdfs'
   return isHdfs ? { suggestion: LOSE_A_BLOCK, next: OTHER_DHTS } : undefined
 }
 
@@ -31,7 +32,7 @@ export const hdfsLessons: LabLessons['byScenario'] = {
       'HDFS stores each block on three datanodes in two racks. The namenode only chooses the datanodes; the data flows through them in a pipeline.',
     suggestion: {
       question: 'With only two replicas, does each block still survive a rack failure?',
-      ...rerunWithConfigButton('Use two replicas', 'replicas', { replication: 2 }),
+      ...createRerunButtonWithConfig('Use two replicas', 'replicas', { replication: 2 }),
     },
     next: mapReduceScenarioLink('hdfs-read', 'HDFS: reading a file'),
   },
@@ -42,7 +43,7 @@ export const hdfsLessons: LabLessons['byScenario'] = {
       'A client asks the namenode where a block is, then reads the data directly from a datanode. If that datanode is down, the client tries the next replica.',
     suggestion: {
       question: 'What happens to the last read if each block has only one replica?',
-      ...rerunWithConfigButton('Use one replica', 'replicas', { replication: 1 }),
+      ...createRerunButtonWithConfig('Use one replica', 'replicas', { replication: 1 }),
     },
     next: mapReduceScenarioLink('hdfs-silent', 'HDFS: two datanodes crash'),
   },
@@ -61,7 +62,7 @@ export const hdfsLessons: LabLessons['byScenario'] = {
       'Every machine runs both a tasktracker and a datanode. The jobtracker starts each map task where its block is stored, so the input is read locally.',
     suggestion: {
       question: 'With one replica of each block, can every map task still read locally?',
-      ...rerunWithConfigButton('Use one replica', 'replicas', { replication: 1 }),
+      ...createRerunButtonWithConfig('Use one replica', 'replicas', { replication: 1 }),
     },
     next: mapReduceScenarioLink('hdfs-append', 'HDFS: record append'),
   },
@@ -72,7 +73,7 @@ export const hdfsLessons: LabLessons['byScenario'] = {
       'The primary replica decides where each record goes. After a failure the client retries, so a record is stored at least once and may appear twice.',
     suggestion: {
       question: 'With two replicas, w4 is not involved. Is there still a duplicate?',
-      ...rerunWithConfigButton('Use two replicas', 'replicas', { replication: 2 }),
+      ...createRerunButtonWithConfig('Use two replicas', 'replicas', { replication: 2 }),
     },
     next: mapReduceScenarioLink('hdfs-rebalance', 'HDFS: rebalancing'),
   },
@@ -83,7 +84,7 @@ export const hdfsLessons: LabLessons['byScenario'] = {
       'Rebalancing moves replicas from full datanodes to empty ones. Each replica is copied before it is deleted, so no block is ever short of replicas.',
     suggestion: {
       question: 'How many blocks move to w5 if each block has only two replicas?',
-      ...rerunWithConfigButton('Use two replicas', 'replicas', { replication: 2 }),
+      ...createRerunButtonWithConfig('Use two replicas', 'replicas', { replication: 2 }),
     },
     next: OTHER_DHTS,
   },

@@ -1,10 +1,10 @@
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
-import { frameFocus } from '../../scene/frameFocus.ts'
+import { getDisplayedStepDetails } from '../../scene/frameFocus.ts'
 import { curveToSvgPath, type PixelRect, pointOnCurve } from '../../scene/graphics/geometry.ts'
 import { HdfsPreview } from '../hdfs/components/HdfsPreview.tsx'
 import type { LabThumbnail, LabThumbnailProps } from '../lab.ts'
 import boxes from './components/boxes/boxes.module.css'
-import { DocumentShape, reducerFill } from './components/shapes.tsx'
+import { DocumentShape, reducerFillStyle } from './components/shapes.tsx'
 import styles from './JobThumbnail.module.css'
 import { layOutJobThumbnail, type ThumbnailShuffleLine } from './layout/thumbnailLayout.ts'
 import { buildJobViewModel } from './model/jobViewModel.ts'
@@ -17,7 +17,7 @@ function JobThumbnail(props: ThumbnailProps) {
 }
 
 function JobPreview({ frame, config, width, height }: ThumbnailProps) {
-  const model = buildJobViewModel(frame, frameFocus(frame), config, true)
+  const model = buildJobViewModel(frame, getDisplayedStepDetails(frame), config, true)
   const job = layOutJobThumbnail(model, frame, width, height)
   return (
     <g>
@@ -39,7 +39,7 @@ function JobPreview({ frame, config, width, height }: ThumbnailProps) {
                 records > 0 && (
                   <rect
                     key={reducer}
-                    fill={reducerFill(reducer)}
+                    fill={reducerFillStyle(reducer)}
                     x={partition.x + 5}
                     y={partition.y + 3 + reducer * part + part * 0.15}
                     width={partition.width * Math.min(0.7, 0.3 + 0.1 * records)}
@@ -60,7 +60,7 @@ function JobPreview({ frame, config, width, height }: ThumbnailProps) {
         return (
           <g key={index}>
             <RoundedBox box={box} look={index === job.active ? 'active' : pale ? 'pale' : ''} />
-            <rect fill={reducerFill(index)} x={box.x + 7} y={box.y + 7} width={11} height={11} rx={2} />
+            <rect fill={reducerFillStyle(index)} x={box.x + 7} y={box.y + 7} width={11} height={11} rx={2} />
             <PlaceholderLines
               box={{ ...box, x: box.x + 4, y: box.y + 12 }}
               widths={rows.slice(0, 2).map((row) => (row.values.length > 0 ? 0.62 : 0.25))}

@@ -1,8 +1,8 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../protocols/mapreduce/config.ts'
 import { countInputSplits, inputSplitRanges } from '../../protocols/mapreduce/data/inputSplits.ts'
-import { splitLines } from '../../protocols/mapreduce/data/lineEndings.ts'
-import { rangeReadBySplit } from '../../protocols/mapreduce/data/recordReader.ts'
+import { splitTextIntoLines } from '../../protocols/mapreduce/data/lineEndings.ts'
+import { byteRangeReadForSplit } from '../../protocols/mapreduce/data/recordReader.ts'
 import type { ByteString } from '../../protocols/mapreduce/state.ts'
 
 /** Returns the total number of splits that the files are divided into. */
@@ -15,13 +15,13 @@ export function countSplitsOfFiles(files: readonly ByteString[], splitBytes: num
  * each file is divided into equal parts. In that case the next larger or smaller count is used, as `otherwise` says.
  * Returns undefined if there is no such count.
  */
-export function findSplitSize(
+export function findSplitSizeForMapCount(
   files: readonly ByteString[],
   maps: number,
   otherwise: 'more' | 'fewer',
 ): number | undefined {
   const bytes = files.reduce((sum, { length }) => sum + length, 0)
-  const lines = files.reduce((sum, data) => sum + splitLines(data).length, 0)
+  const lines = files.reduce((sum, data) => sum + splitTextIntoLines(data).length, 0)
   const maxSplits = Math.min(MAPREDUCE_LIMITS.splits, lines)
   const [first, step] = otherwise === 'more' ? [maps, 1] : [Math.min(maps, maxSplits), -1]
   for (let count = first; count >= files.length && count <= maxSplits; count += step) {
@@ -47,7 +47,7 @@ function smallestSplitSize(files: readonly ByteString[], count: number): number 
 /** Whether every map task of the file gets at least one line. Always true for a file with a single split. */
 function hasLineInEverySplit(data: ByteString, splitBytes: number): boolean {
   const splits = inputSplitRanges(data.length, splitBytes)
-  return splits.length === 1 || splits.every((split) => rangeReadBySplit(split, data).length > 0)
+  return splits.length === 1 || splits.every((split) => byteRangeReadForSplit(split, data).length > 0)
 }
 
 /** Returns the split size of a scenario, which defaults to the block size. */

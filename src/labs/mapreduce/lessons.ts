@@ -1,11 +1,11 @@
-import { hdfsFallbackLesson, hdfsLessons } from '../hdfs/lessons.ts'
+import { defaultHdfsLesson, hdfsLessons } from '../hdfs/lessons.ts'
 import type { LabLessons } from '../lesson.ts'
-import { mapReduceScenarioLink, rerunWithConfigButton, suggestMapReduceScenario } from './text/lessonLinks.ts'
+import { createRerunButtonWithConfig, mapReduceScenarioLink, suggestMapReduceScenario } from './text/lessonLinks.ts'
 
 const LECTURE = 'Lecture 2'
 const PAPER = 'MapReduce paper'
 
-const WITHOUT_COMBINER = rerunWithConfigButton('Turn off the combiner', 'combiner', { combiner: false })
+const WITHOUT_COMBINER = createRerunButtonWithConfig('Turn off the combiner', 'combiner', { combiner: false })
 const HDFS = mapReduceScenarioLink('hdfs-write', 'HDFS: the write pipeline')
 const BARRIER = mapReduceScenarioLink('text-file', 'Early fetching and the barrier')
 const CRASH = mapReduceScenarioLink('worker-crash', 'Re-execution after a worker crash')
@@ -44,7 +44,7 @@ export const mapReduceLessons: LabLessons = {
         'The partitioner sends equal keys to the same reducer. Each reducer sorts by key, so reduce gets one key with all its values. The values can be in any order.',
       suggestion: {
         question: 'With only two reducers, which keys share a reducer?',
-        ...rerunWithConfigButton('Use two reducers', 'reducers', { reducers: 2 }),
+        ...createRerunButtonWithConfig('Use two reducers', 'reducers', { reducers: 2 }),
       },
       next: mapReduceScenarioLink('pairs-combined', 'Shuffle with a combiner'),
     },
@@ -65,7 +65,7 @@ export const mapReduceLessons: LabLessons = {
         'One slow task delays the whole job. The master runs a backup of that task on another worker and uses the output of whichever finishes first.',
       suggestion: {
         question: 'How long do the reducers wait without the backup task?',
-        ...rerunWithConfigButton('Turn off backup tasks', 'backups', { speculative: false }),
+        ...createRerunButtonWithConfig('Turn off backup tasks', 'backups', { speculative: false }),
       },
       next: BARRIER,
     },
@@ -76,7 +76,7 @@ export const mapReduceLessons: LabLessons = {
         'Reducers can fetch map output while other map tasks still run. But reduce must wait for the last map task, which may emit another value for any key.',
       suggestion: {
         question: 'How does the timeline change if the reducers start only after the last map task?',
-        ...rerunWithConfigButton('Start the reducers late', 'slowstart', { slowstart: 1 }),
+        ...createRerunButtonWithConfig('Start the reducers late', 'slowstart', { slowstart: 1 }),
       },
       next: mapReduceScenarioLink('overview', 'Execution overview'),
     },
@@ -87,7 +87,7 @@ export const mapReduceLessons: LabLessons = {
         'The master only schedules tasks. Map tasks read and write their local disks, reducers fetch that data over the network, and the output goes to HDFS.',
       suggestion: {
         question: 'How many output files does the job write with three reducers?',
-        ...rerunWithConfigButton('Use three reducers', 'reducers', { reducers: 3 }),
+        ...createRerunButtonWithConfig('Use three reducers', 'reducers', { reducers: 3 }),
       },
       next: HDFS,
     },
@@ -106,7 +106,7 @@ export const mapReduceLessons: LabLessons = {
         'HDFS may end a block in the middle of a word. Each map task reads the whole lines that start in its split, so every word is counted exactly once.',
       suggestion: {
         question: 'With blocks of 16 bytes, how many map tasks get no line at all?',
-        ...rerunWithConfigButton('Use 16-byte blocks', 'block size', { block_bytes: 16 }),
+        ...createRerunButtonWithConfig('Use 16-byte blocks', 'block size', { block_bytes: 16 }),
       },
       next: mapReduceScenarioLink('inverted-index', 'Inverted index'),
     },
@@ -125,7 +125,7 @@ export const mapReduceLessons: LabLessons = {
         'Map acts as a filter: it emits only the matching lines. Only 4 of the 8 lines reach the shuffle, and reduce has little left to do.',
       suggestion: {
         question: 'With two reducers, do all matches still end up in one file?',
-        ...rerunWithConfigButton('Use two reducers', 'reducers', { reducers: 2 }),
+        ...createRerunButtonWithConfig('Use two reducers', 'reducers', { reducers: 2 }),
       },
       next: mapReduceScenarioLink('average', 'A combiner that changes the result'),
     },
@@ -139,7 +139,7 @@ export const mapReduceLessons: LabLessons = {
     },
     ...hdfsLessons,
   },
-  fallbackFor: hdfsFallbackLesson,
+  fallbackFor: defaultHdfsLesson,
   fallback: {
     suggestion: suggestMapReduceScenario(
       'What happens when a worker crashes during a job?',

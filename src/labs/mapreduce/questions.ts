@@ -1,16 +1,16 @@
-import { nodeSegment, say } from '../../engine/kernel/role.ts'
+import { nodeInSentence, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { QuestionGenerator } from '../../features/predict/question.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { decodeUtf8 } from '../../protocols/mapreduce/data/byteStrings.ts'
 import { parsePairs } from '../../protocols/mapreduce/data/pairs.ts'
 import {
-  firstLetterIndex,
+  alphabetIndexOfFirstLetter,
   formatReducerLetterRange,
   hadoopTextHash,
   javaStringHash,
 } from '../../protocols/mapreduce/data/partitioners.ts'
-import type { JobPipeline } from '../../protocols/mapreduce/data/taskExecution.ts'
+import type { JobProcessingOptions } from '../../protocols/mapreduce/data/taskExecution.ts'
 import { mapReduceSettingsOf } from '../../protocols/mapreduce/settings.ts'
 import type { ByteString, MapAttempt, MapReduceState } from '../../protocols/mapreduce/state.ts'
 import { findValuesForKey } from './follow-word/wordEvents.ts'
@@ -40,13 +40,13 @@ function keysByWeight(maps: readonly MapAttempt[]): ByteString[] {
 function explainPartitioner(
   key: ByteString,
   reducer: number,
-  { partitioner, reducers }: JobPipeline,
+  { partitioner, reducers }: JobProcessingOptions,
 ): [string, string] {
   const word = decodeUtf8(key)
   if (partitioner === 'firstLetter')
     return [
       `The partitioner divides the alphabet into ${reducers} equal ranges and uses the key’s first letter.`,
-      firstLetterIndex(key) === undefined
+      alphabetIndexOfFirstLetter(key) === undefined
         ? 'Keys that do not start with a letter from a to z go to reducer 0'
         : `“${word}” starts with ${word[0]}, and reducer ${reducer} gets the letters ${formatReducerLetterRange(reducer, reducers)}`,
     ]
@@ -73,7 +73,7 @@ const askReducer: QuestionGenerator = (step, { recording, config }) => {
   const [given, why] = explainPartitioner(key, has.indexOf(true), mapReduceSettingsOf(config as MapReduceConfig).shape)
   return {
     kind: 'reducer',
-    prompt: say`Worker ${nodeSegment(step.node)} partitions the output of map task ${map.task}. Which reducer gets the key “${decodeUtf8(key)}”?`,
+    prompt: say`Worker ${nodeInSentence(step.node)} partitions the output of map task ${map.task}. Which reducer gets the key “${decodeUtf8(key)}”?`,
     given,
     choices: has.map((isRight, i) => ({ label: `r${i}`, isRight, figureSelector: `[data-task=r${i}]` })),
     reason: `${why}. Every map task uses the same partitioner, so all pairs with this key reach the same reducer.`,

@@ -3,7 +3,7 @@ import { SCENARIO_SCHEMA_VERSION } from '../../engine/scenario/scenario.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { decodeUtf8, encodeUtf8 } from '../../protocols/mapreduce/data/byteStrings.ts'
 import { jobInputFiles } from '../../protocols/mapreduce/data/inputFiles.ts'
-import { configuredSplitBytes, countSplitsOfFiles, findSplitSize } from './jobSizes.ts'
+import { configuredSplitBytes, countSplitsOfFiles, findSplitSizeForMapCount } from './jobSizes.ts'
 
 /** A sample text that ships with the app. */
 export interface BuiltInText {
@@ -54,7 +54,7 @@ export function createScenarioFromText(name: string, text: string, open: Scenari
   const base = current?.config as MapReduceConfig | undefined
   const files = base === undefined ? [] : jobInputFiles(base, current?.files).map(({ data }) => data)
   const splits = base === undefined ? DEFAULT_MAPPERS : countSplitsOfFiles(files, configuredSplitBytes(base))
-  const part = findSplitSize([data], Math.min(splits, DEFAULT_MAPPERS * 2), 'fewer')
+  const part = findSplitSizeForMapCount([data], Math.min(splits, DEFAULT_MAPPERS * 2), 'fewer')
   const before = files.reduce((sum, { length }) => sum + length, 0) || DEFAULT_INPUT_BYTES
   const config = {
     ...(base ?? DEFAULT_CONFIG),

@@ -4,10 +4,15 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { HdfsBlockPane } from '../hdfs/panes/HdfsBlockPane.tsx'
 import type { LabViews } from '../lab.ts'
-import { codePane, invariantsExcept, invariantsPane, statePane } from '../sidebarPanes.tsx'
+import {
+  createCodePane,
+  createFilteredInvariantList,
+  createInvariantsPane,
+  createSidebarPane,
+} from '../sidebarPanes.tsx'
 import { MapReduceStage } from './components/MapReduceStage.tsx'
 import { MapReduceParameters } from './controls/MapReduceParameters.tsx'
-import { FollowWordPane } from './follow-word/FollowWordPane.tsx'
+import { FollowedWordPane } from './follow-word/FollowedWordPane.tsx'
 import { followedWordExplainer } from './follow-word/wordExplainer.ts'
 import { mapReduceLessons } from './lessons.ts'
 import { JobCodePane } from './panes/JobCodePane.tsx'
@@ -32,13 +37,13 @@ export const mapReduceViews: LabViews = {
   Parameters: MapReduceParameters,
   loadQuestions: () => import('./questions.ts'),
   panes: [
-    codePane(JobCodePane),
-    statePane('Word', FollowWordPane, { appliesTo: hasJob }),
-    statePane('Master', JobStatePane, { label: 'Job', appliesTo: hasJob }),
-    statePane('Block', HdfsBlockPane, { appliesTo: hasNoJob }),
-    invariantsPane(JobInvariants, { appliesTo: hasJob }),
-    invariantsPane(
-      invariantsExcept(() => JOB_INVARIANTS),
+    createCodePane(JobCodePane),
+    createSidebarPane('Word', FollowedWordPane, { appliesTo: hasJob }),
+    createSidebarPane('Master', JobStatePane, { label: 'Job', appliesTo: hasJob }),
+    createSidebarPane('Block', HdfsBlockPane, { appliesTo: hasNoJob }),
+    createInvariantsPane(JobInvariants, { appliesTo: hasJob }),
+    createInvariantsPane(
+      createFilteredInvariantList(() => JOB_INVARIANTS),
       { appliesTo: hasNoJob },
     ),
   ],

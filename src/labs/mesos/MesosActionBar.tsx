@@ -2,7 +2,7 @@ import { Fragment, type ReactNode } from 'react'
 import type { World } from '../../engine/kernel/world.ts'
 import { mesosLeaderOf } from '../../protocols/mesos/leader.ts'
 import { MESOS_LIMITS } from '../../protocols/mesos/scenario/config.ts'
-import type { MesosState } from '../../protocols/mesos/state.ts'
+import type { MesosNodeState } from '../../protocols/mesos/state.ts'
 import { useNotices } from '../../store/notices.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { useSession } from '../../store/session/session.ts'
@@ -22,7 +22,7 @@ import { ActionBar } from '../../ui/stage/ActionBar.tsx'
 import { startOfferAnswer } from './answer/draft.ts'
 import { MESOS_LAYERS } from './layers.ts'
 import styles from './MesosActionBar.module.css'
-import { createDeclineAction, findOpenManualOffers } from './model/openOffers.ts'
+import { createDeclineAction, findOffersAwaitingUser } from './model/openOffers.ts'
 import { getMesosParticipants } from './model/participants.ts'
 
 /** The suggested names for frameworks that the user adds. */
@@ -58,8 +58,8 @@ const MAX_LISTED_AGENTS = 8
 type Values = Readonly<Record<string, string>>
 
 /** An Answer and a Decline button for each manual framework that has an open offer. */
-export function OfferAnswerButtons({ world }: { world: World<MesosState> }) {
-  return findOpenManualOffers(world).map((answer) => (
+export function OfferAnswerButtons({ world }: { world: World<MesosNodeState> }) {
+  return findOffersAwaitingUser(world).map((answer) => (
     <Fragment key={answer.framework}>
       <Button weight="solid" onClick={() => startOfferAnswer(answer)}>
         Answer for {answer.framework}
@@ -81,12 +81,12 @@ export function OfferAnswerButtons({ world }: { world: World<MesosState> }) {
 export function MesosActionBar({ children }: { children?: ReactNode }) {
   const opened = useSession((session) => session.opened)
   if (opened === undefined) return null
-  const world = opened.frame as World<MesosState>
+  const world = opened.frame as World<MesosNodeState>
   const { agents, frameworks } = getMesosParticipants(world)
   const live = frameworks.filter((name) => world.status(name) === 'up')
   const names = agents.map(({ name }) => name)
   // While an offer is open, its two buttons replace the agent actions among the primary actions.
-  const isAnswering = children !== undefined && findOpenManualOffers(world).length > 0
+  const isAnswering = children !== undefined && findOffersAwaitingUser(world).length > 0
   const agentActions = (
     <>
       <ActionForm

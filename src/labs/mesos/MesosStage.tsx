@@ -3,16 +3,17 @@ import type { MessageId } from '../../engine/kernel/instruction.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { Frame } from '../../engine/record/frame.ts'
 import { mesosLeaderOf } from '../../protocols/mesos/leader.ts'
-import type { FrameworkState, MesosState } from '../../protocols/mesos/state.ts'
-import { frameFocus } from '../../scene/frameFocus.ts'
+import type { FrameworkState, MesosNodeState } from '../../protocols/mesos/state.ts'
+import { getDisplayedStepDetails } from '../../scene/frameFocus.ts'
 import { useSession } from '../../store/session/session.ts'
-import { PHONE_STAGE_WIDTH } from '../../ui/stage/fitFigure.ts'
+import { STAGE_PHONE_BREAKPOINT_px } from '../../ui/stage/fitFigure.ts'
 import { MessageMenu } from '../../ui/stage/MessageMenu.tsx'
 import { StageFigure } from '../../ui/stage/StageFigure.tsx'
-import { SummarySlot } from '../../ui/stage/SummarySlot.tsx'
+import { SummaryCardContainer } from '../../ui/stage/SummaryCardContainer.tsx'
 import { useStage } from '../../ui/stage/useStage.ts'
-import { findOfferForDraft, startOfferAnswer, useOfferAnswerDraft } from './answer/draft.ts'
-import { OfferAnswerSheet } from './answer/OfferAnswerSheet.tsx'
+import { findOfferAnsweredByDraft, startOfferAnswer, useOfferAnswerDraft } from './answer/draft.ts'
+import { OfferAnswerEditor } from './answer/OfferAnswerEditor.tsx'
+import { AnimatedOfferCards } from './components/AnimatedOfferCards.tsx'
 import {
   AgentMapBackground,
   AgentMapOutlines,
@@ -21,13 +22,12 @@ import {
 } from './components/agent-map/stageLayers.tsx'
 import { MesosFigure } from './components/MesosFigure.tsx'
 import { MesosTableView } from './components/MesosTableView.tsx'
-import { OfferCardLayer } from './components/OfferCardLayer.tsx'
 import { MESOS_LAYERS } from './layers.ts'
 import { buildMesosShapes } from './layout/shapes.ts'
 import { layOutMesosStage } from './layout/stageLayout.ts'
 import bar from './MesosActionBar.module.css'
 import { MesosActionBar, OfferAnswerButtons } from './MesosActionBar.tsx'
-import { findOpenManualOffers } from './model/openOffers.ts'
+import { findOffersAwaitingUser } from './model/openOffers.ts'
 import { getMesosParticipants } from './model/participants.ts'
 import { getMesosNodeMenu } from './nodeActions.ts'
 
@@ -40,19 +40,19 @@ const ANSWER_BAR_HEIGHT = 60
 export function MesosStage() {
   const frame = useSession((session) => session.opened?.frame)
   const draft = useOfferAnswerDraft((answering) => answering.draft)
-  const answer = useMemo(() => frame && findOfferForDraft(draft, frame as World<MesosState>), [draft, frame])
-  const isWaitingForUser = frame !== undefined && findOpenManualOffers(frame as World<MesosState>).length > 0
+  const answer = useMemo(() => frame && findOfferAnsweredByDraft(draft, frame as World<MesosNodeState>), [draft, frame])
+  const isWaitingForUser = frame !== undefined && findOffersAwaitingUser(frame as World<MesosNodeState>).length > 0
   return (
     <>
       {answer && draft ? (
-        <OfferAnswerSheet world={frame as World<MesosState>} answer={answer} draft={draft} />
+        <OfferAnswerEditor world={frame as World<MesosNodeState>} answer={answer} draft={draft} />
       ) : (
         frame && <ClusterStage frame={frame} />
       )}
       {/* A run that waits for an answer is not over, so its summary must not displace the goal. */}
       {isWaitingForUser && (
         <div hidden>
-          <SummarySlot className={undefined} />
+          <SummaryCardContainer className={undefined} />
         </div>
       )}
     </>
@@ -66,11 +66,11 @@ function ClusterStage({ frame }: { frame: Frame<unknown> }) {
   const stage = useStage(MESOS_LAYERS)
   const { size, zoom, presenting, chosen, layers } = stage
   const [menu, setMenu] = useState<{ message: MessageId; at: { x: number; y: number } }>()
-  const focus = useMemo(() => frameFocus(frame), [frame])
+  const focus = useMemo(() => getDisplayedStepDetails(frame), [frame])
   const layout = useMemo(() => {
     if (size === undefined) return undefined
-    const narrow = size.width < PHONE_STAGE_WIDTH
-    const participants = getMesosParticipants(frame as World<MesosState>)
+    const narrow = size.width < STAGE_PHONE_BREAKPOINT_px
+    const participants = getMesosParticipants(frame as World<MesosNodeState>)
     // If any framework is manual, reserve space for the answer buttons at every step.
     const hasManualFrameworks = participants.frameworks.some(
       (name) => (frame.state(name) as FrameworkState).policy === 'manual',
@@ -83,7 +83,7 @@ function ClusterStage({ frame }: { frame: Frame<unknown> }) {
     [frame, focus, layout, chosen, layers],
   )
 
-  const world = frame as World<MesosState>
+  const world = frame as World<MesosNodeState>
   const { frameworks, agents } = getMesosParticipants(world)
   const leader = mesosLeaderOf(world)
   const ids = [...frameworks, leader, ...agents.map(({ name }) => name)]
@@ -106,12 +106,12 @@ function ClusterStage({ frame }: { frame: Frame<unknown> }) {
               <AgentMapSummary world={world} squares={squares} zoom={layout.zoom} undrawn={shapes.undrawnMessages} />
             )}
             {squares && <AgentMapOutlines world={world} squares={squares} active={focus.nodes} selected={chosen} />}
-            <OfferCardLayer
+            <AnimatedOfferCards
               tickets={shapes.tickets}
               zoom={layout.zoom}
               onOpen={(message, at) => setMenu({ message, at })}
               onAnswer={(framework) => {
-                const open = findOpenManualOffers(world).find((item) => item.framework === framework)
+                const open = findOffersAwaitingUser(world).find((item) => item.framework === framework)
                 if (open) startOfferAnswer(open)
               }}
             />

@@ -1,11 +1,11 @@
-import type { MesosState } from '../../protocols/mesos/state.ts'
-import { frameFocus } from '../../scene/frameFocus.ts'
-import { WithoutLabels } from '../../ui/stage/ThumbnailParts.tsx'
+import type { MesosNodeState } from '../../protocols/mesos/state.ts'
+import { getDisplayedStepDetails } from '../../scene/frameFocus.ts'
+import { SvgGroupWithHiddenText } from '../../ui/stage/ThumbnailParts.tsx'
 import type { LabThumbnail, LabThumbnailProps } from '../lab.ts'
 import { AgentBars } from './components/AgentBars.tsx'
 import { getOfferCardOutline } from './layout/offerCardOutline.ts'
 import { buildMesosShapes } from './layout/shapes.ts'
-import { layOutLargeAgents, type MesosParticipants, type MesosStageLayout } from './layout/stageLayout.ts'
+import { layOutAgentsWithLargeBars, type MesosParticipants, type MesosStageLayout } from './layout/stageLayout.ts'
 import styles from './MesosThumbnail.module.css'
 import { getFrameworkFill } from './model/frameworkStyle.ts'
 import { getMesosParticipants } from './model/participants.ts'
@@ -30,7 +30,7 @@ function layOutMesosThumbnail(
     rows: participants.frameworks.length,
     ticket: { x: x + 4, y: 26, width: side - 8, height: 64 },
     ticketRows: 0,
-    agents: layOutLargeAgents(agents, area, zoom, 'none'),
+    agents: layOutAgentsWithLargeBars(agents, area, zoom, 'none'),
     map: undefined,
     shareTable: undefined,
     large: true,
@@ -45,22 +45,22 @@ const ZOOM = 0.75
 const LINES = [0, 1, 2] as const
 
 /** A small drawing of the agents, the master and an offer, without text. */
-function MesosThumbnail({ frame, width, height }: LabThumbnailProps<MesosState>) {
+function MesosThumbnail({ frame, width, height }: LabThumbnailProps<MesosNodeState>) {
   const layout = layOutMesosThumbnail(getMesosParticipants(frame), width, height, ZOOM)
-  const shapes = buildMesosShapes(frame, frameFocus(frame), layout, undefined, { files: false })
+  const shapes = buildMesosShapes(frame, getDisplayedStepDetails(frame), layout, undefined, { files: false })
   const { master, ticket } = layout
   const middle = ticket.x + ticket.width / 2
   const fold = ticket.height * 0.36
   const track = { x: master.x + 26, width: master.width - 40, height: 7 }
   return (
     <>
-      <WithoutLabels>
+      <SvgGroupWithHiddenText>
         <g className={styles.tagless}>
           {shapes.agents.map((agent) => (
             <AgentBars key={agent.name} mark={agent} layout={layout} />
           ))}
         </g>
-      </WithoutLabels>
+      </SvgGroupWithHiddenText>
       <rect className={styles.master} {...master} rx={6} />
       {shapes.rows.slice(0, 2).map(({ identity, share }, i) => {
         const y = master.y + 13 + i * 17
@@ -98,4 +98,4 @@ function MesosThumbnail({ frame, width, height }: LabThumbnailProps<MesosState>)
 export default {
   lab: 'mesos',
   Drawing: MesosThumbnail,
-} satisfies LabThumbnail<MesosState>
+} satisfies LabThumbnail<MesosNodeState>

@@ -89,7 +89,7 @@ export const mesosContents = (experiments: (hint: string) => LabPageEntry): LabC
       title: 'Sharing 100 nodes',
       hint: 'Hadoop gets too few machines; try three ways to fix this',
       load: async () => (await import('./pages/sharing/ClusterSharingPage.tsx')).ClusterSharingPage,
-      loadKeySteps: async () => (await import('./pages/sharing/keySteps.ts')).sharingKeySteps,
+      loadKeySteps: async () => (await import('./pages/sharing/keySteps.ts')).clusterSharingKeySteps,
     },
     experiments('Utilization, data locality and task granularity'),
   ],

@@ -1,5 +1,5 @@
-import { commonTerms } from '../../scene/glossary/common.ts'
-import { mesosTerms } from '../../scene/glossary/mesos.ts'
+import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
+import { mesosGlossaryTerms } from '../../scene/glossary/mesos.ts'
 import type { Glossary } from '../../scene/glossary/terms.ts'
 
-export const mesosGlossary: Glossary = { ...commonTerms, ...mesosTerms }
+export const mesosGlossary: Glossary = { ...commonGlossaryTerms, ...mesosGlossaryTerms }

@@ -1,6 +1,6 @@
 import type { LabLessons, LessonLink, LessonSuggestion } from '../lesson.ts'
 import { withAgentCount } from './parameters/resizeCluster.ts'
-import { answerOpenOffer, performAtMesosKeyStep, rerunWithMesosConfig } from './suggestions.ts'
+import { performAtMesosKeyStep, rerunWithMesosConfig, startAnsweringFirstOffer } from './suggestions.ts'
 
 const scenario = (title: string, name: string): LessonLink => ({ title, path: `/mesos/${name}` })
 
@@ -135,7 +135,7 @@ export const mesosLessons: LabLessons = {
       source: 'slides 60 and 61',
       summary:
         'The master leaves the placement of tasks to the framework. Until you answer, no other framework can use the offered resources.',
-      suggestion: { question: ANSWER_YOURSELF.question, label: 'Place the tasks', run: answerOpenOffer },
+      suggestion: { question: ANSWER_YOURSELF.question, label: 'Place the tasks', run: startAnsweringFirstOffer },
       next: MAPREDUCE,
     },
     'mesos-drf': {
@@ -157,7 +157,7 @@ export const mesosLessons: LabLessons = {
       suggestion: {
         question: 'Which agents will you choose for Hadoop’s two tasks?',
         label: 'Place the tasks',
-        run: answerOpenOffer,
+        run: startAnsweringFirstOffer,
       },
       next: MAPREDUCE,
     },

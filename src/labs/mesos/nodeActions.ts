@@ -1,36 +1,36 @@
 import type { World } from '../../engine/kernel/world.ts'
-import type { FrameworkState, MesosState } from '../../protocols/mesos/state.ts'
+import type { FrameworkState, MesosNodeState } from '../../protocols/mesos/state.ts'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
-import { buildNodeMenu, createActionItem } from '../../ui/stage/nodeMenu.ts'
+import { buildNodeMenu, createActionMenuItem } from '../../ui/stage/nodeMenu.ts'
 import { editFrameworkSettings } from './parameters/frameworkSettings.ts'
 
 /** Returns the menu items that are currently available for a node. */
-export function getMesosNodeMenu(node: string, world: World<MesosState>): MenuItem[] {
+export function getMesosNodeMenu(node: string, world: World<MesosNodeState>): MenuItem[] {
   const state = world.status(node) === 'up' ? world.state(node) : undefined
   const buttons = getMesosNodeButtons(node, world)
   if (state?.role === 'framework') return [...getOfferItems(node, state), ...buttons]
   return state?.role === 'master' ? [ALLOCATE, ...buttons] : buttons
 }
 
-const ALLOCATE: MenuItem = createActionItem(
+const ALLOCATE: MenuItem = createActionMenuItem(
   'Allocate now',
   'Offer the free resources without waiting for the next allocation round',
   { do: 'allocate' },
 )
 
 /** Returns the inspector's buttons for a node: its menu items without those that also appear below the figure. */
-export function getMesosNodeButtons(node: string, world: World<MesosState>): MenuItem[] {
+export function getMesosNodeButtons(node: string, world: World<MesosNodeState>): MenuItem[] {
   const state = world.state(node)
   if (state === undefined) return []
   return buildNodeMenu(world, node, NODE_HINTS[state.role], (crash) => {
     if (state.role === 'master') return [crash]
     const remove =
       state.role === 'agent'
-        ? createActionItem('Remove', 'Remove this agent from the cluster; its tasks are lost', {
+        ? createActionMenuItem('Remove', 'Remove this agent from the cluster; its tasks are lost', {
             do: 'removeAgent',
             agent: node,
           })
-        : createActionItem('Remove', 'Remove this framework from the cluster and kill its tasks', {
+        : createActionMenuItem('Remove', 'Remove this framework from the cluster and kill its tasks', {
             do: 'removeFramework',
             framework: node,
           })
@@ -55,7 +55,9 @@ const NODE_HINTS = {
 
 function getOfferItems(framework: string, { offers }: FrameworkState): MenuItem[] {
   if (offers.length === 0) return []
-  return [createActionItem('Decline offer', 'Return all offered resources to the master', { do: 'decline', framework })]
+  return [
+    createActionMenuItem('Decline offer', 'Return all offered resources to the master', { do: 'decline', framework }),
+  ]
 }
 
 /**

@@ -1,24 +1,24 @@
-import { nodeSegment, say, sentenceToText } from '../../engine/kernel/role.ts'
-import { narrateArrival } from '../../engine/record/narrate.ts'
-import { createNodeChoice, messagesSentByStep, type QuestionGenerator } from '../../features/predict/question.ts'
-import { masterAsSubject } from '../../protocols/mesos/masterSubject.ts'
+import { nodeInSentence, say, sentenceToText } from '../../engine/kernel/role.ts'
+import { narrateStepDecision } from '../../engine/record/narrate.ts'
+import { createQuizChoiceForNode, messagesSentByStep, type QuestionGenerator } from '../../features/predict/question.ts'
+import { masterAsSentenceSubject } from '../../protocols/mesos/masterSubject.ts'
 import { formatShortList, type MesosMessage } from '../../protocols/mesos/messages.ts'
-import { addResources, formatResources, isOfferable } from '../../protocols/mesos/resources.ts'
-import type { MesosState } from '../../protocols/mesos/state.ts'
+import { addResources, formatResources, isLargeEnoughToOffer } from '../../protocols/mesos/resources.ts'
+import type { MesosNodeState } from '../../protocols/mesos/state.ts'
 
 const askWhichFramework: QuestionGenerator = (step, trace) => {
-  const master = step.before as MesosState | undefined
+  const master = step.before as MesosNodeState | undefined
   const offer = messagesSentByStep(step, trace).find(({ message }) => (message as MesosMessage).kind === 'offer')
   if (master?.role !== 'master' || offer === undefined) return undefined
   return {
     kind: 'offered',
-    reason: sentenceToText(narrateArrival(step, trace.names) ?? []),
-    prompt: say`${masterAsSubject(step.node)} has free resources. Which framework gets the next offer?`,
+    reason: sentenceToText(narrateStepDecision(step, trace.names) ?? []),
+    prompt: say`${masterAsSentenceSubject(step.node)} has free resources. Which framework gets the next offer?`,
     choices: Object.entries(master.frameworks).map(([name, { allocated, offered, suppressed }]) => {
       const held = addResources(allocated, offered)
       return {
-        ...createNodeChoice(name, name === offer.to),
-        detail: `holds ${isOfferable(held) ? formatResources(held) : 'nothing'}`,
+        ...createQuizChoiceForNode(name, name === offer.to),
+        detail: `holds ${isLargeEnoughToOffer(held) ? formatResources(held) : 'nothing'}`,
         ...(suppressed && { whyNot: `${name} has asked not to receive offers, so the master skips it.` }),
       }
     }),
@@ -33,16 +33,16 @@ const askWhichAgent: QuestionGenerator = (step, trace) => {
     .flatMap((message) => (message.kind === 'accept' ? message.launches : []))
   const chosenPart = offer.parts.find(({ agent }) => agent === launch?.agent)
   if (launch === undefined || chosenPart === undefined) return undefined
-  const framework = step.before as MesosState
+  const framework = step.before as MesosNodeState
   const prefers = (framework.role === 'framework' && framework.tasks[launch.task]?.prefers) || []
   const preferenceText =
     prefers.length > 0 ? `The task prefers ${formatShortList(prefers)}` : 'The task has no preferred agent'
   return {
     kind: 'agent',
     given: `${preferenceText}. The framework picks the first agent with enough resources.`,
-    prompt: say`Framework ${nodeSegment(step.node)} receives an offer. On which agent does it place ${launch.task}, which needs ${formatResources(launch)}?`,
+    prompt: say`Framework ${nodeInSentence(step.node)} receives an offer. On which agent does it place ${launch.task}, which needs ${formatResources(launch)}?`,
     choices: offer.parts.map((part) => ({
-      ...createNodeChoice(part.agent, part === chosenPart),
+      ...createQuizChoiceForNode(part.agent, part === chosenPart),
       detail: formatResources(part),
     })),
     reason: `The framework chooses the agent, not the master. ${chosenPart.agent} is the first ${prefers.includes(chosenPart.agent) ? 'preferred agent' : 'agent in the offer'} with at least ${formatResources(launch)} available.`,

@@ -1,18 +1,18 @@
 import type { World } from '../../engine/kernel/world.ts'
 import type { Recording } from '../../engine/record/recording.ts'
-import { inputKindOf } from '../../engine/run/eventNames.ts'
+import { kindOfHandlerInput } from '../../engine/run/eventNames.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { MesosConfig } from '../../protocols/mesos/scenario/config.ts'
-import type { MesosState } from '../../protocols/mesos/state.ts'
+import type { MesosNodeState } from '../../protocols/mesos/state.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
-import { whenRecorded } from '../../store/player/steppingMode.ts'
+import { whenRunIsFullyRecorded } from '../../store/player/steppingMode.ts'
 import { editScenarioConfig } from '../../store/session/editConfig.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { useSession } from '../../store/session/session.ts'
 import { LAST_STEP } from '../showOutcome.ts'
 import { startOfferAnswer } from './answer/draft.ts'
-import { findOpenManualOffers } from './model/openOffers.ts'
+import { findOffersAwaitingUser } from './model/openOffers.ts'
 
 function keySteps() {
   const { opened } = useSession.getState()
@@ -25,12 +25,12 @@ function keySteps() {
  */
 export function rerunWithMesosConfig(description: string, change: (config: MesosConfig) => MesosConfig): void {
   editScenarioConfig(description, change, LAST_STEP)
-  void whenRecorded(({ recording }) => usePlayer.getState().seek(firstTasksPlacedStep(recording)))
+  void whenRunIsFullyRecorded(({ recording }) => usePlayer.getState().seek(firstTasksPlacedStep(recording)))
 }
 
 /** The last step at which a task reaches its agent before any task has finished. */
 function firstTasksPlacedStep({ steps }: Recording<unknown>): number {
-  const kinds = steps.map(({ input }) => inputKindOf(input))
+  const kinds = steps.map(({ input }) => kindOfHandlerInput(input))
   return kinds.lastIndexOf('runTask', kinds.indexOf('taskEnds')) + 1 || LAST_STEP
 }
 
@@ -43,8 +43,8 @@ export function performAtMesosKeyStep(at: string, action: ScenarioAction): void 
 }
 
 /** Opens the answer sheet for the first offer that waits for the user. */
-export function answerOpenOffer(): void {
+export function startAnsweringFirstOffer(): void {
   const frame = useSession.getState().opened?.frame
-  const [answer] = frame === undefined ? [] : findOpenManualOffers(frame as World<MesosState>)
+  const [answer] = frame === undefined ? [] : findOffersAwaitingUser(frame as World<MesosNodeState>)
   if (answer !== undefined) startOfferAnswer(answer)
 }

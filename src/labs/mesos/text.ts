@@ -125,7 +125,7 @@ export function formatFrameworkTaskCounts(tasks: FrameworkState['tasks']): strin
 }
 
 /** The labels for the reasons why the master skipped a framework, as shown in the offer log. */
-export const SKIP_REASON_LABELS = {
+export const FRAMEWORK_SKIP_REASON_LABELS = {
   suppressed: 'suppressed',
   filtered: 'declined',
   quota: 'at quota limit',
@@ -148,7 +148,7 @@ export function describeOfferDecision(
     .filter(({ framework }) => framework !== picked)
     .map((standing) => {
       const because = passed.find(({ framework }) => framework === standing.framework)?.because
-      return `${standing.framework} ${because === undefined ? module.formatSortKey(standing.figure) : SKIP_REASON_LABELS[because]}`
+      return `${standing.framework} ${because === undefined ? module.formatSortKey(standing.figure) : FRAMEWORK_SKIP_REASON_LABELS[because]}`
     })
   const to = [`to ${picked}`, ...own.map((share) => `(${share})`)].join(' ')
   return others.length === 0 ? to : `${to}; ${formatShortList(others)}`

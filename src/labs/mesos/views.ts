@@ -3,10 +3,10 @@ import type { World } from '../../engine/kernel/world.ts'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { leadingMasterState } from '../../protocols/mesos/leader.ts'
-import type { MesosState } from '../../protocols/mesos/state.ts'
+import type { MesosNodeState } from '../../protocols/mesos/state.ts'
 import { nodeOfStep } from '../../scene/timeline/laneFolding.ts'
 import type { LabViews } from '../lab.ts'
-import { codePane, invariantsPane, statePane } from '../sidebarPanes.tsx'
+import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { mesosGlossary } from './glossary.ts'
 import { mesosLegend } from './legend.tsx'
 import { mesosLessons } from './lessons.ts'
@@ -15,7 +15,7 @@ import { FrameworkSharesPane } from './panes/FrameworkSharesPane.tsx'
 import { MesosCodePane } from './panes/MesosCodePane.tsx'
 import { MesosInspector } from './panes/MesosInspector.tsx'
 import { PlacementGoalPane } from './panes/PlacementGoalPane.tsx'
-import { hasManualFramework } from './parameters/frameworkSettings.ts'
+import { hasUserControlledFramework } from './parameters/frameworkSettings.ts'
 import { MesosParameters } from './parameters/MesosParameters.tsx'
 
 /** The components and settings of the Mesos lab's page. */
@@ -26,16 +26,16 @@ export const mesosViews: LabViews = {
   hasOpenEndedOperations: true,
   loadQuestions: () => import('./questions.ts'),
   panes: [
-    codePane(MesosCodePane),
-    statePane('Answer', PlacementGoalPane, {
+    createCodePane(MesosCodePane),
+    createSidebarPane('Answer', PlacementGoalPane, {
       label: 'Goal',
       tabbed: true,
       // A challenge has its own goal.
-      appliesTo: (scenario) => scenario.goal === undefined && hasManualFramework(scenario),
+      appliesTo: (scenario) => scenario.goal === undefined && hasUserControlledFramework(scenario),
     }),
-    statePane('Shares', FrameworkSharesPane, { tabbed: true }),
-    statePane('State', MesosInspector, { tabbed: true }),
-    invariantsPane(),
+    createSidebarPane('Shares', FrameworkSharesPane, { tabbed: true }),
+    createSidebarPane('State', MesosInspector, { tabbed: true }),
+    createInvariantsPane(),
   ],
   glossary: mesosGlossary,
   legend: mesosLegend,
@@ -44,15 +44,15 @@ export const mesosViews: LabViews = {
     const status = frame.status(address)
     if (status === undefined || status === 'stopped') return 'absent'
     if (status === 'crashed') return 'down'
-    const { agents, frameworks, masters } = leadingMasterState(frame as World<MesosState>)
+    const { agents, frameworks, masters } = leadingMasterState(frame as World<MesosNodeState>)
     if (masters.includes(String(address))) return 'member'
     const isKnown = (agents[address] ?? frameworks[address])?.state === 'active'
     return isKnown ? 'member' : 'joining'
   },
 }
 
-function addressesOf(frame: Frame<unknown>, role: MesosState['role']): Address[] {
-  const world = frame as World<MesosState>
+function addressesOf(frame: Frame<unknown>, role: MesosNodeState['role']): Address[] {
+  const world = frame as World<MesosNodeState>
   return world.addresses.filter((address) => world.state(address)?.role === role)
 }
 

@@ -1,18 +1,18 @@
 import type { OverlayPeer } from '../../protocols/overlays/peer.ts'
 import { type PixelRect, rectCenter } from '../../scene/graphics/geometry.ts'
-import { ThumbnailMessages, WithoutLabels } from '../../ui/stage/ThumbnailParts.tsx'
+import { SvgGroupWithHiddenText, ThumbnailMessages } from '../../ui/stage/ThumbnailParts.tsx'
 import type { LabThumbnail, LabThumbnailProps } from '../lab.ts'
-import { CanKeys } from './components/can/CanKeys.tsx'
+import { CanKeyMarkers } from './components/can/CanKeyMarkers.tsx'
 import { CanZones } from './components/can/CanZones.tsx'
 import type { OverlayFigureParts } from './components/composeFigure.tsx'
-import { KademliaBucketBands, KademliaTree } from './components/KademliaTree.tsx'
+import { KademliaBucketAreas, KademliaTree } from './components/KademliaTree.tsx'
 import { OverlayHopArrows } from './components/OverlayHopArrows.tsx'
 import { OverlayNodes } from './components/OverlayNodes.tsx'
-import { PrefixRing } from './components/prefix/PrefixRing.tsx'
-import { layOutCan } from './layout/canLayout.ts'
+import { PrefixRoutingRing } from './components/prefix/PrefixRoutingRing.tsx'
+import { layOutCanFigure } from './layout/canLayout.ts'
 import { layOutKademlia } from './layout/kademliaLayout.ts'
 import { layOutOverlayHops, layOutOverlayMessages } from './layout/messageLayout.ts'
-import { layOutPrefixRing } from './layout/prefixLayout.ts'
+import { layOutPrefixRoutingRing } from './layout/prefixLayout.ts'
 import type { OverlayViewModel } from './model/overlayViewModel.ts'
 import { buildOverlayViewModel } from './model/overlayViewModel.ts'
 
@@ -24,7 +24,7 @@ function composeBareFigure(picture: OverlayViewModel, bounds: PixelRect): Overla
   if (rules.overlay === 'can') {
     const side = Math.min(bounds.width, bounds.height)
     const { x, y } = rectCenter(bounds)
-    const plan = layOutCan(
+    const plan = layOutCanFigure(
       picture,
       { x: x - side / 2, y: y - side / 2, width: side, height: side },
       { ...bounds, width: 0 },
@@ -34,7 +34,7 @@ function composeBareFigure(picture: OverlayViewModel, bounds: PixelRect): Overla
       background: (
         <>
           <CanZones picture={picture} plan={plan} neighbours />
-          <CanKeys picture={picture} plan={plan} stored covered={[]} />
+          <CanKeyMarkers picture={picture} plan={plan} stored covered={[]} />
         </>
       ),
     }
@@ -50,14 +50,14 @@ function composeBareFigure(picture: OverlayViewModel, bounds: PixelRect): Overla
       plan,
       background: (
         <>
-          <KademliaBucketBands bands={plan.bands} bits={rules.bits} labelWidth={0} />
+          <KademliaBucketAreas bands={plan.bands} bits={rules.bits} labelWidth={0} />
           <KademliaTree tree={{ ...plan.tree, level: 0 }} request={request} />
         </>
       ),
     }
   }
-  const plan = layOutPrefixRing(picture, bounds, 12)
-  return { plan, background: <PrefixRing picture={picture} plan={plan} leaves /> }
+  const plan = layOutPrefixRoutingRing(picture, bounds, 12)
+  return { plan, background: <PrefixRoutingRing picture={picture} plan={plan} leaves /> }
 }
 
 /** Draws a frame at a small size and without text. */
@@ -71,13 +71,13 @@ function OverlayThumbnail({ frame, width, height }: LabThumbnailProps<OverlayPee
   })
   return (
     <>
-      <WithoutLabels>
+      <SvgGroupWithHiddenText>
         <g transform={`scale(${ZOOM})`}>
           {background}
           <OverlayHopArrows hops={layOutOverlayHops(picture, plan).map((hop) => ({ ...hop, at: undefined }))} />
           <OverlayNodes picture={picture} plan={plan} badges={picture.rules.overlay !== 'can'} />
         </g>
-      </WithoutLabels>
+      </SvgGroupWithHiddenText>
       <ThumbnailMessages
         messages={layOutOverlayMessages(picture, plan, [], ZOOM).filter(({ tone }) => tone === 'told')}
       />

@@ -1,6 +1,6 @@
-import { commonTerms } from '../../scene/glossary/common.ts'
-import { dhtTerms } from '../../scene/glossary/dht.ts'
-import { otherDhtTerms } from '../../scene/glossary/otherDhts.ts'
+import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
+import { dhtGlossaryTerms } from '../../scene/glossary/dht.ts'
+import { otherDhtGlossaryTerms } from '../../scene/glossary/otherDhts.ts'
 import type { Glossary } from '../../scene/glossary/terms.ts'
 
-export const overlayGlossary: Glossary = { ...commonTerms, ...dhtTerms, ...otherDhtTerms }
+export const overlayGlossary: Glossary = { ...commonGlossaryTerms, ...dhtGlossaryTerms, ...otherDhtGlossaryTerms }

@@ -1,29 +1,34 @@
 import type { OverlayConfig } from '../../protocols/overlays/config.ts'
-import { getOtherOverlayProperties } from '../../protocols/overlays/properties.ts'
+import { inapplicableOverlayProperties } from '../../protocols/overlays/properties.ts'
 import { createDhtCommands } from '../dht/commands.ts'
 import { dhtTimelineLanes } from '../dht/lanes.ts'
 import type { LabViews } from '../lab.ts'
-import { codePane, invariantsExcept, invariantsPane, statePane } from '../sidebarPanes.tsx'
+import {
+  createCodePane,
+  createFilteredInvariantList,
+  createInvariantsPane,
+  createSidebarPane,
+} from '../sidebarPanes.tsx'
 import { OverlayParameters } from './components/OverlayParameters.tsx'
 import { OverlayStage } from './components/OverlayStage.tsx'
 import { overlayGlossary } from './glossary.ts'
 import { overlayLegend } from './legend.tsx'
 import { overlayLessons } from './lessons.ts'
 import { getOverlayNodeStatus } from './model/nodeStatus.ts'
-import { OverlayCode } from './panes/OverlayCode.tsx'
+import { OverlayCodePane } from './panes/OverlayCodePane.tsx'
 import { OverlayInspector } from './panes/OverlayInspector.tsx'
 
 /** Returns the invariants of the other overlays. */
-const hiddenProperties = (config: unknown) => getOtherOverlayProperties((config as OverlayConfig).overlay)
+const hiddenProperties = (config: unknown) => inapplicableOverlayProperties((config as OverlayConfig).overlay)
 
 /** The views of the lab for CAN, Pastry, Tapestry and Kademlia. */
 export const overlayViews: LabViews = {
   Stage: OverlayStage,
   Parameters: OverlayParameters,
   panes: [
-    codePane(OverlayCode),
-    statePane('State', OverlayInspector),
-    invariantsPane(invariantsExcept(hiddenProperties)),
+    createCodePane(OverlayCodePane),
+    createSidebarPane('State', OverlayInspector),
+    createInvariantsPane(createFilteredInvariantList(hiddenProperties)),
   ],
   lessons: overlayLessons,
   glossary: overlayGlossary,

@@ -1,6 +1,6 @@
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
-import { frameFocus } from '../../scene/frameFocus.ts'
-import { ThumbnailMessages, WithoutLabels } from '../../ui/stage/ThumbnailParts.tsx'
+import { getDisplayedStepDetails } from '../../scene/frameFocus.ts'
+import { SvgGroupWithHiddenText, ThumbnailMessages } from '../../ui/stage/ThumbnailParts.tsx'
 import type { LabThumbnail, LabThumbnailProps } from '../lab.ts'
 import { QuorumFigure } from './components/QuorumFigure.tsx'
 import { layOutQuorumShapes } from './layout/quorumShapes.ts'
@@ -18,13 +18,13 @@ function QuorumThumbnail({ frame, config, width, height }: LabThumbnailProps<unk
   const allParticipants = quorumParticipantsOf(frame, config, [], shown.key)
   const participants = { ...allParticipants, others: [], order: allParticipants.replicas }
   const layout = layOutQuorumStage(participants, width, height, ZOOM)
-  const focus = frameFocus(frame)
+  const focus = getDisplayedStepDetails(frame)
   const shapes = layOutQuorumShapes({ frame, focus, shown, cast: participants, layout, selected: undefined }, LAYERS)
   return (
     <>
-      <WithoutLabels>
+      <SvgGroupWithHiddenText>
         <QuorumFigure marks={shapes} zoom={ZOOM} />
-      </WithoutLabels>
+      </SvgGroupWithHiddenText>
       <ThumbnailMessages messages={shapes.messages} />
     </>
   )

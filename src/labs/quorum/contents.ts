@@ -169,13 +169,13 @@ export const quorumContents = (experiments: (hint: string) => LabPageEntry): Lab
       id: 'explore',
       title: 'Explore N, W and R',
       hint: 'Calculate overlap, staleness and availability',
-      load: async () => (await import('./pages/explore/QuorumExplorePage.tsx')).QuorumExplorePage,
+      load: async () => (await import('./pages/explore/QuorumCalculatorPage.tsx')).QuorumCalculatorPage,
     },
     {
       id: 'history',
       title: 'Check your own history',
       hint: 'Test a log of reads and writes for linearizability',
-      load: async () => (await import('./pages/history/HistoryCheckPage.tsx')).HistoryCheckPage,
+      load: async () => (await import('./pages/history/LinearizabilityCheckPage.tsx')).LinearizabilityCheckPage,
       urlStateForText: async (name, text) =>
         (await import('./pages/history/userHistoryUrl.ts')).historyUrlStateForText(name, text),
     },

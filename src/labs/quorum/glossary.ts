@@ -1,5 +1,5 @@
-import { commonTerms } from '../../scene/glossary/common.ts'
-import { quorumTerms } from '../../scene/glossary/quorums.ts'
+import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
+import { quorumGlossaryTerms } from '../../scene/glossary/quorums.ts'
 import type { Glossary } from '../../scene/glossary/terms.ts'
 
-export const quorumGlossary: Glossary = { ...commonTerms, ...quorumTerms }
+export const quorumGlossary: Glossary = { ...commonGlossaryTerms, ...quorumGlossaryTerms }

@@ -1,7 +1,7 @@
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import { usePlayer } from '../../store/player/player.ts'
-import { whenRecorded } from '../../store/player/steppingMode.ts'
+import { whenRunIsFullyRecorded } from '../../store/player/steppingMode.ts'
 import type { LabLessons, LessonLink } from '../lesson.ts'
 import { editAndShowOutcome, LAST_STEP } from '../showOutcome.ts'
 import { withQuorumConfig } from './actions/scenarioEdits.ts'
@@ -16,7 +16,7 @@ import { isQuorumSliderRun } from './sliders/sliderRun.ts'
 function rerun(change: (scenario: Scenario) => Scenario, operation?: number): void {
   editAndShowOutcome('the scenario', change)
   if (operation === undefined) return
-  void whenRecorded(({ recording }) =>
+  void whenRunIsFullyRecorded(({ recording }) =>
     usePlayer.getState().seek(recording.operationRecords[operation]?.returnedStep ?? LAST_STEP),
   )
 }

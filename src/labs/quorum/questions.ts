@@ -1,14 +1,14 @@
-import { callSegment, say } from '../../engine/kernel/role.ts'
+import { messageInSentence, say } from '../../engine/kernel/role.ts'
 import {
-  createNodeChoice,
+  createQuizChoiceForNode,
   describeStepTrigger,
   messagesSentByStep,
   type QuestionGenerator,
 } from '../../features/predict/question.ts'
 import {
+  didOperationSucceed,
   findNewestPut,
   findPutByVersion,
-  hasReturnedOk,
   type QuorumOperationVerdict,
 } from '../../protocols/quorum/invariants/checkOperation.ts'
 import {
@@ -17,7 +17,7 @@ import {
   type QuorumPutResult,
   type QuorumRequest,
 } from '../../protocols/quorum/messages.ts'
-import { mentionClientAtStart } from '../../protocols/quorum/narrationText.ts'
+import { mentionClientAtSentenceStart } from '../../protocols/quorum/narrationText.ts'
 
 const askOverlap: QuestionGenerator = (step, trace) => {
   const { recording } = trace
@@ -27,7 +27,7 @@ const askOverlap: QuestionGenerator = (step, trace) => {
   const put = findNewestPut(
     recording.operationsAt(step.index).filter((operation) => {
       const { do: verb, key } = operation.description as QuorumRequest
-      return verb === 'put' && key === get.key && hasReturnedOk(operation)
+      return verb === 'put' && key === get.key && didOperationSucceed(operation)
     }),
   )
   const read = [...new Set(messagesSentByStep(step, trace).map(({ to }) => String(to)))].sort()
@@ -37,9 +37,9 @@ const askOverlap: QuestionGenerator = (step, trace) => {
   const both = read.filter((name) => acks.includes(name))
   return {
     kind: 'overlap',
-    prompt: say`${mentionClientAtStart(step.node)} will read from ${read.join(', ')}. Which of these replicas is in the write quorum of ${callSegment(`put(${get.key}, ${value})`)}?`,
+    prompt: say`${mentionClientAtSentenceStart(step.node)} will read from ${read.join(', ')}. Which of these replicas is in the write quorum of ${messageInSentence(`put(${get.key}, ${value})`)}?`,
     choices: [
-      ...read.map((name) => createNodeChoice(name, both.includes(name))),
+      ...read.map((name) => createQuizChoiceForNode(name, both.includes(name))),
       { label: 'None of them', isRight: both.length === 0 },
     ],
     reason: `The write quorum is ${acks.join(', ')}. ${both.length === 0 ? `The quorums do not overlap, so the read can miss the value ${value}.` : `A response from ${both.join(' or ')} makes the quorums overlap.`}`,

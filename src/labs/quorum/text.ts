@@ -15,10 +15,10 @@ const RULES = new Intl.PluralRules('en', { type: 'ordinal' })
 export const formatOrdinal = (position: number) => `${position}${SUFFIXES[RULES.select(position)]}`
 
 /** The read repair policy. It determines the label of the messages that a get writes to outdated replicas. */
-export type ReadPolicy = QuorumConfig['read']
+export type ReadRepairPolicy = QuorumConfig['read']
 
 /** Returns a label that is short enough for a message capsule. */
-export function shortQuorumMessageLabel(message: QuorumMessage, read: ReadPolicy = 'none'): string {
+export function shortQuorumMessageLabel(message: QuorumMessage, read: ReadRepairPolicy = 'none'): string {
   const text = truncateLabel(formatQuorumMessage(message), 10)
   if (message.kind === 'repair') return `${read === 'writeBack' ? 'write back' : 'repair'} ${text}`
   if (message.kind === 'write' && message.home !== undefined) return `${text} for ${truncateLabel(message.home, 8)}`

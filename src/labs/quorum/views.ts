@@ -1,12 +1,12 @@
-import { defaultLaneSource } from '../../scene/timeline/defaultLanes.ts'
+import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.ts'
 import type { LabViews } from '../lab.ts'
-import { codePane, invariantsPane, statePane } from '../sidebarPanes.tsx'
+import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { QuorumStage } from './components/QuorumStage.tsx'
 import { quorumGlossary } from './glossary.ts'
 import { QuorumHistoryPane } from './history/QuorumHistoryPane.tsx'
 import { quorumLegend } from './legend.tsx'
 import { quorumLessons } from './lessons.ts'
-import { QuorumCode } from './panes/QuorumCode.tsx'
+import { QuorumCodePane } from './panes/QuorumCodePane.tsx'
 import { QuorumInspector } from './panes/QuorumInspector.tsx'
 import { QuorumInvariantsPane } from './panes/QuorumInvariantsPane.tsx'
 import { QuorumParameters } from './panes/QuorumParameters.tsx'
@@ -23,18 +23,18 @@ export const quorumViews: LabViews = {
   compareView: { Sliders: QuorumSizesPane },
   loadQuestions: () => import('./questions.ts'),
   panes: [
-    statePane('Sizes', QuorumSizesPane),
-    codePane(QuorumCode, { onlyNarrow: true }),
-    statePane('State', QuorumInspector, { tabbed: true }),
-    statePane('History', QuorumHistoryPane, {
+    createSidebarPane('Sizes', QuorumSizesPane),
+    createCodePane(QuorumCodePane, { onlyNarrow: true }),
+    createSidebarPane('State', QuorumInspector, { tabbed: true }),
+    createSidebarPane('History', QuorumHistoryPane, {
       collapsedLabel: 'Show history and staleness',
       tabbed: true,
       showsInPresenterMode: true,
     }),
-    statePane('Odds', StalenessPane, { label: 'Staleness', tabbed: true, showsInPresenterMode: true }),
-    invariantsPane(QuorumInvariantsPane),
+    createSidebarPane('Odds', StalenessPane, { label: 'Staleness', tabbed: true, showsInPresenterMode: true }),
+    createInvariantsPane(QuorumInvariantsPane),
   ],
   glossary: quorumGlossary,
   legend: quorumLegend,
-  ...defaultLaneSource,
+  ...defaultTimelineLaneProvider,
 }

@@ -1,6 +1,6 @@
 import type { RaftConfig } from '../../protocols/raft/config.ts'
-import type { RaftState } from '../../protocols/raft/state.ts'
-import { ThumbnailMessages, WithoutLabels } from '../../ui/stage/ThumbnailParts.tsx'
+import type { RaftNodeState } from '../../protocols/raft/state.ts'
+import { SvgGroupWithHiddenText, ThumbnailMessages } from '../../ui/stage/ThumbnailParts.tsx'
 import type { LabThumbnail } from '../lab.ts'
 import { RaftLogs } from './components/RaftLogs.tsx'
 import { RaftNodes } from './components/RaftNodes.tsx'
@@ -20,14 +20,14 @@ export default {
     const plan = layOutRaftStage(picture.config, { entries, term: 1 }, width / zoom + 70, HEIGHT)
     return (
       <g transform={`scale(${zoom})`}>
-        <WithoutLabels>
+        <SvgGroupWithHiddenText>
           <g transform="translate(-70 0)">
             <RaftLogs picture={picture} plan={plan} />
           </g>
           <RaftNodes picture={{ ...picture, config: { ...picture.config, clients: [] } }} plan={plan} />
-        </WithoutLabels>
+        </SvgGroupWithHiddenText>
         <ThumbnailMessages messages={layOutRaftMessages(picture, plan, false)} />
       </g>
     )
   },
-} satisfies LabThumbnail<RaftState, RaftConfig>
+} satisfies LabThumbnail<RaftNodeState, RaftConfig>

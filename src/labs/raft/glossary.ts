@@ -1,5 +1,5 @@
-import { commonTerms } from '../../scene/glossary/common.ts'
-import { raftTerms } from '../../scene/glossary/raft.ts'
+import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
+import { raftGlossaryTerms } from '../../scene/glossary/raft.ts'
 import type { Glossary } from '../../scene/glossary/terms.ts'
 
-export const raftGlossary: Glossary = { ...commonTerms, ...raftTerms }
+export const raftGlossary: Glossary = { ...commonGlossaryTerms, ...raftGlossaryTerms }

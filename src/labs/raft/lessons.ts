@@ -1,15 +1,15 @@
 import type { RaftConfig } from '../../protocols/raft/config.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import type { LabLessons, LessonLink } from '../lesson.ts'
-import { linkLessons } from '../lessonSequence.ts'
-import { editAndShowOutcome, showOutcomeWithConfig, showOutcomeWithoutLines } from '../showOutcome.ts'
+import { addNextLessonLinks } from '../lessonSequence.ts'
+import { disableLinesAndShowOutcome, editAndShowOutcome, editConfigAndShowOutcome } from '../showOutcome.ts'
 
 const CONCURRENCY: LessonLink = { title: 'Concurrency', path: '/threads' }
 
-const changeConfig = showOutcomeWithConfig<RaftConfig>
+const changeConfig = editConfigAndShowOutcome<RaftConfig>
 
 export const raftLessons: LabLessons = {
-  byScenario: linkLessons(
+  byScenario: addNextLessonLinks(
     'raft',
     {
       'raft-election': {
@@ -83,7 +83,7 @@ export const raftLessons: LabLessons = {
         suggestion: {
           question: 'Do the logs still match if followers accept entries without checking the previous entry?',
           label: 'Disable the check',
-          run: () => showOutcomeWithoutLines('append.match'),
+          run: () => disableLinesAndShowOutcome('append.match'),
         },
       },
       'raft-figure-8': {
@@ -105,7 +105,7 @@ export const raftLessons: LabLessons = {
         suggestion: {
           question: 'Could S5 win if servers voted without comparing logs?',
           label: 'Disable the log comparison',
-          run: () => showOutcomeWithoutLines('vote.complete'),
+          run: () => disableLinesAndShowOutcome('vote.complete'),
         },
       },
       'raft-figure-8-lost': {
@@ -116,7 +116,7 @@ export const raftLessons: LabLessons = {
         suggestion: {
           question: 'With the rule, does client A still receive ok for the write that is lost?',
           label: 'Restore the rule',
-          run: () => showOutcomeWithoutLines(),
+          run: () => disableLinesAndShowOutcome(),
         },
       },
       'raft-two-leaders': {
@@ -160,7 +160,7 @@ export const raftLessons: LabLessons = {
         suggestion: {
           question: 'Which value does the last read return if the servers do not detect duplicates?',
           label: 'Disable duplicate detection',
-          run: () => showOutcomeWithoutLines('serve.known', 'commit.once'),
+          run: () => disableLinesAndShowOutcome('serve.known', 'commit.once'),
         },
       },
       'raft-snapshot': {
@@ -193,7 +193,7 @@ export const raftLessons: LabLessons = {
         suggestion: {
           question: 'Which value does client A read if S1 answers without that confirmation?',
           label: 'Skip the confirmation',
-          run: () => showOutcomeWithoutLines('serve.confirm'),
+          run: () => disableLinesAndShowOutcome('serve.confirm'),
         },
       },
     },

@@ -1,23 +1,27 @@
-import { defaultLaneSource } from '../../scene/timeline/defaultLanes.ts'
+import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.ts'
 import type { LabViews } from '../lab.ts'
-import { codePane, invariantsPane, statePane } from '../sidebarPanes.tsx'
+import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { RaftParameters } from './components/RaftParameters.tsx'
 import { RaftStage } from './components/RaftStage.tsx'
 import { raftGlossary } from './glossary.ts'
 import { raftLegend } from './legend.tsx'
 import { raftLessons } from './lessons.ts'
 import { describeRaftViolation } from './model/describeViolation.ts'
-import { RaftCode } from './panes/RaftCode.tsx'
+import { RaftCodePane } from './panes/RaftCodePane.tsx'
 import { RaftInvariants } from './panes/RaftInvariants.tsx'
 import { RaftStatePane } from './panes/RaftStatePane.tsx'
 
 export const raftViews: LabViews = {
   Stage: RaftStage,
   Parameters: RaftParameters,
-  panes: [codePane(RaftCode), statePane('State', RaftStatePane), invariantsPane(RaftInvariants)],
+  panes: [
+    createCodePane(RaftCodePane),
+    createSidebarPane('State', RaftStatePane),
+    createInvariantsPane(RaftInvariants),
+  ],
   lessons: raftLessons,
   describeViolation: describeRaftViolation,
   glossary: raftGlossary,
   legend: raftLegend,
-  ...defaultLaneSource,
+  ...defaultTimelineLaneProvider,
 }

@@ -1,5 +1,5 @@
 import type { StackConfig } from '../../protocols/stack/config.ts'
-import { WithoutLabels } from '../../ui/stage/ThumbnailParts.tsx'
+import { SvgGroupWithHiddenText } from '../../ui/stage/ThumbnailParts.tsx'
 import type { LabThumbnail } from '../lab.ts'
 import { StackMachineColumns } from './components/StackMachineColumns.tsx'
 import { layOutStack } from './layout/stackLayout.ts'
@@ -15,13 +15,13 @@ export default {
     const { left } = layOutStack(model.config, width / zoom, HEIGHT)
     return (
       <g transform={`scale(${zoom}) translate(${-left} 0)`}>
-        <WithoutLabels>
+        <SvgGroupWithHiddenText>
           <StackMachineColumns
             picture={model}
             plan={layOutStack(model.config, width / zoom + left, HEIGHT)}
             extent={{ tasks: 2, blocks: 3 }}
           />
-        </WithoutLabels>
+        </SvgGroupWithHiddenText>
       </g>
     )
   },

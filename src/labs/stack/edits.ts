@@ -26,7 +26,7 @@ export function withStackMachineCount(scenario: Scenario, count: number): Scenar
   return withValidSizes(scenario, { machines: { ...machines, count }, parts })
 }
 
-export function withStackPartConfig<P extends keyof Parts>(
+export function withStackSubprotocolConfig<P extends keyof Parts>(
   scenario: Scenario,
   part: P,
   values: Partial<Parts[P]>,

@@ -1,6 +1,6 @@
 import { STACK_LAYERS } from '../../protocols/stack/layers.ts'
-import { defaultLaneSource } from '../../scene/timeline/defaultLanes.ts'
-import type { LaneSource } from '../../scene/timeline/spaceTimeLayout.ts'
+import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.ts'
+import type { TimelineLaneProvider } from '../../scene/timeline/spaceTimeLayout.ts'
 import { STACK_LAYER_TITLES, stackLayerOfNode } from './model/layerNodes.ts'
 import { isOutageUndetected, machineOutagesOf } from './model/outages.ts'
 
@@ -8,8 +8,8 @@ import { isOutageUndetected, machineOutagesOf } from './model/outages.ts'
 const LANES = { ...STACK_LAYER_TITLES, mapreduce: 'Job' }
 
 /** One timeline lane per layer. A lane is red while its layer has not yet detected a machine's crash. */
-export const stackLayerLanes: LaneSource = {
-  ...defaultLaneSource,
+export const stackTimelineLanes: TimelineLaneProvider = {
+  ...defaultTimelineLaneProvider,
   lanes: () => STACK_LAYERS.map((layer) => LANES[layer]),
   shared: {
     laneOf: (node, input) => LANES[stackLayerOfNode(node, input)],

@@ -1,12 +1,12 @@
 import { performAction } from '../../store/session/performAction.ts'
 import type { LabLessons, LessonLink } from '../lesson.ts'
-import { linkLessons } from '../lessonSequence.ts'
+import { addNextLessonLinks } from '../lessonSequence.ts'
 import { crashOrRecoverMachine } from './nodeActions.ts'
 
 const REVIEW: LessonLink = { title: 'Review quorums', path: '/quorum' }
 
 export const stackLessons: LabLessons = {
-  byScenario: linkLessons(
+  byScenario: addNextLessonLinks(
     'stack',
     {
       'stack-word-count': {

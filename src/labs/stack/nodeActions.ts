@@ -1,10 +1,10 @@
 import type { Address } from '../../engine/kernel/role.ts'
-import { isStackMachineUp, mapReduceClusterIn, writtenWordCounts } from '../../protocols/stack/layers.ts'
+import { getMapReduceClusterOfStack, isStackMachineUp, wordCountsWrittenToStore } from '../../protocols/stack/layers.ts'
 import { nodesOnMachine } from '../../protocols/stack/parts.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
-import { createActionItem } from '../../ui/stage/nodeMenu.ts'
-import { STACK_LAYER_TITLES, stackLayerOfNode, stackMachineOfNode } from './model/layerNodes.ts'
+import { createActionMenuItem } from '../../ui/stage/nodeMenu.ts'
+import { machineHostingNode, STACK_LAYER_TITLES, stackLayerOfNode } from './model/layerNodes.ts'
 import type { StackViewModel } from './model/stackViewModel.ts'
 import { openLayerInLab } from './zoom/openLayerInLab.ts'
 
@@ -13,14 +13,14 @@ export const crashOrRecoverMachine = (verb: 'crash' | 'recover', node: string): 
   performAction({ do: verb, node }, nodesOnMachine(node).length)
 
 export const canSubmitStackJob = ({ frame }: StackViewModel): boolean =>
-  mapReduceClusterIn(frame).client.phase === 'idle'
+  getMapReduceClusterOfStack(frame).client.phase === 'idle'
 
 const MAX_READ_ITEMS = 4
 
 /** Returns the menu items for a node, with the most common action first. */
 export function stackNodeActions(node: Address, model: StackViewModel): MenuItem[] {
   const { frame, config, machines } = model
-  const [name, layer] = [stackMachineOfNode(node, config), stackLayerOfNode(node)]
+  const [name, layer] = [machineHostingNode(node, config), stackLayerOfNode(node)]
   const items: MenuItem[] = []
   if (name !== undefined)
     items.push(
@@ -37,11 +37,11 @@ export function stackNodeActions(node: Address, model: StackViewModel): MenuItem
           },
     )
   else if (layer === 'mapreduce' && canSubmitStackJob(model))
-    items.push(createActionItem('Submit', 'The client submits its MapReduce job', { do: 'submit' }))
+    items.push(createActionMenuItem('Submit', 'The client submits its MapReduce job', { do: 'submit' }))
   if (layer === 'quorum') {
-    const words = machines.find((machine) => machine.name === name)?.words ?? writtenWordCounts(frame)
+    const words = machines.find((machine) => machine.name === name)?.words ?? wordCountsWrittenToStore(frame)
     for (const key of [...words.keys()].slice(0, MAX_READ_ITEMS))
-      items.push(createActionItem(`Read “${key}”`, '', { do: 'get', key }))
+      items.push(createActionMenuItem(`Read “${key}”`, '', { do: 'get', key }))
   }
   return [
     ...items,

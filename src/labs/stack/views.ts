@@ -2,17 +2,17 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { InvariantsPane } from '../../ui/invariants/InvariantsPane.tsx'
 import { CodePane } from '../../ui/panes/CodePane.tsx'
 import type { LabViews } from '../lab.ts'
-import { codePane, invariantsPane, statePane } from '../sidebarPanes.tsx'
+import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { StackStage } from './components/StackStage.tsx'
 import { stackGlossary } from './glossary.ts'
-import { stackLayerLanes } from './lanes.ts'
+import { stackTimelineLanes } from './lanes.ts'
 import { stackLegend } from './legend.tsx'
 import { stackLessons } from './lessons.ts'
 import { StackLayersPane } from './panes/StackLayersPane.tsx'
 import { StackParameters } from './panes/StackParameters.tsx'
 import { StackStatePane } from './panes/StackStatePane.tsx'
 
-const LAYERS_PANE = statePane('Layers', StackLayersPane, { showsInPresenterMode: true })
+const LAYERS_PANE = createSidebarPane('Layers', StackLayersPane, { showsInPresenterMode: true })
 
 const hasCrash = ({ actions }: Scenario) => actions.some((action) => action.do === 'crash')
 const hasNoCrash = (scenario: Scenario) => !hasCrash(scenario)
@@ -21,17 +21,17 @@ export const stackViews: LabViews = {
   Stage: StackStage,
   Parameters: StackParameters,
   panes: [
-    codePane(CodePane, { appliesTo: hasNoCrash }),
+    createCodePane(CodePane, { appliesTo: hasNoCrash }),
     { ...LAYERS_PANE, appliesTo: hasNoCrash },
     // The table of crash effects needs the whole height, so the code moves to a tab.
     { ...LAYERS_PANE, tabbed: true, appliesTo: hasCrash },
-    codePane(CodePane, { tabbed: true, appliesTo: hasCrash }),
-    statePane('State', StackStatePane, { onlyNarrow: true }),
-    invariantsPane(InvariantsPane, { tabbed: true }),
+    createCodePane(CodePane, { tabbed: true, appliesTo: hasCrash }),
+    createSidebarPane('State', StackStatePane, { onlyNarrow: true }),
+    createInvariantsPane(InvariantsPane, { tabbed: true }),
   ],
   lessons: stackLessons,
   hasOpenEndedOperations: true,
   glossary: stackGlossary,
   legend: stackLegend,
-  ...stackLayerLanes,
+  ...stackTimelineLanes,
 }

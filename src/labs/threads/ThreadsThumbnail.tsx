@@ -1,5 +1,5 @@
 import type { ThreadsNodeState } from '../../protocols/threads/state.ts'
-import { WithoutLabels } from '../../ui/stage/ThumbnailParts.tsx'
+import { SvgGroupWithHiddenText } from '../../ui/stage/ThumbnailParts.tsx'
 import type { LabThumbnail, LabThumbnailProps } from '../lab.ts'
 import { DiningPhilosophers } from './components/DiningPhilosophers.tsx'
 import { SharedMemoryFigure } from './components/SharedMemoryFigure.tsx'
@@ -13,7 +13,7 @@ function ThreadsThumbnail({ frame, width, height }: LabThumbnailProps<ThreadsNod
   const area = { x: 12, y: 12, width: width / zoom - 24, height: height / zoom - 24 }
   const layout = layOutThreads(model.survey, area)
   return (
-    <WithoutLabels>
+    <SvgGroupWithHiddenText>
       <g transform={`scale(${zoom})`}>
         {layout.table ? (
           <DiningPhilosophers picture={model} table={layout.table} />
@@ -21,7 +21,7 @@ function ThreadsThumbnail({ frame, width, height }: LabThumbnailProps<ThreadsNod
           <SharedMemoryFigure picture={model} plan={layout} room={area} />
         )}
       </g>
-    </WithoutLabels>
+    </SvgGroupWithHiddenText>
   )
 }
 

@@ -1,5 +1,5 @@
-import { commonTerms } from '../../scene/glossary/common.ts'
-import { concurrencyTerms } from '../../scene/glossary/concurrency.ts'
+import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
+import { concurrencyGlossaryTerms } from '../../scene/glossary/concurrency.ts'
 import type { Glossary } from '../../scene/glossary/terms.ts'
 
-export const threadsGlossary: Glossary = { ...commonTerms, ...concurrencyTerms }
+export const threadsGlossary: Glossary = { ...commonGlossaryTerms, ...concurrencyGlossaryTerms }

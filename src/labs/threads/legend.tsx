@@ -1,8 +1,8 @@
 import type { LegendEntry } from '../lab.ts'
 import styles from './components/figure.module.css'
-import { WaitForArrow } from './components/threadShapes.tsx'
+import { WaitForGraphArrow } from './components/threadShapes.tsx'
 
-const arrow = (isDead: boolean) => <WaitForArrow from="A" to="B" d="M6 26Q32 -6 58 26" isDead={isDead} />
+const arrow = (isDead: boolean) => <WaitForGraphArrow from="A" to="B" d="M6 26Q32 -6 58 26" isDead={isDead} />
 
 export const threadsLegend: readonly LegendEntry[] = [
   {

@@ -1,7 +1,7 @@
 import type { ThreadsConfig } from '../../protocols/threads/config.ts'
 import type { LabLessons, LessonLink, LessonSuggestion } from '../lesson.ts'
-import { linkLessons } from '../lessonSequence.ts'
-import { editAndShowOutcome, showOutcomeWithConfig } from '../showOutcome.ts'
+import { addNextLessonLinks } from '../lessonSequence.ts'
+import { editAndShowOutcome, editConfigAndShowOutcome } from '../showOutcome.ts'
 
 const CLOUD: LessonLink = { title: 'Cloud tiers', path: '/tiers/slowest' }
 
@@ -12,7 +12,7 @@ const runInOrder = (order: string) => order.split('').map((node) => ({ do: 'run'
 const tryVariant = (question: string, label: string, variant: string): LessonSuggestion => ({
   question,
   label,
-  run: () => showOutcomeWithConfig<ThreadsConfig>('the variant', { variant }),
+  run: () => editConfigAndShowOutcome<ThreadsConfig>('the variant', { variant }),
 })
 
 const DEADLOCK_CHALLENGE: LessonSuggestion = {
@@ -22,7 +22,7 @@ const DEADLOCK_CHALLENGE: LessonSuggestion = {
 }
 
 export const threadsLessons: LabLessons = {
-  byScenario: linkLessons(
+  byScenario: addNextLessonLinks(
     'threads',
     {
       'threads-counter': {
@@ -48,7 +48,7 @@ export const threadsLessons: LabLessons = {
         suggestion: {
           question: 'Is the result still correct in every interleaving of three threads?',
           label: 'Add a third thread',
-          run: () => showOutcomeWithConfig<ThreadsConfig>('threads', { threads: 3 }),
+          run: () => editConfigAndShowOutcome<ThreadsConfig>('threads', { threads: 3 }),
         },
       },
       'threads-semaphore': {

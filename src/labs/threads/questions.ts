@@ -1,26 +1,26 @@
-import { callSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
-import { runningLine } from '../../engine/record/step.ts'
-import { findStartingProcedure, type QuestionGenerator } from '../../features/predict/question.ts'
+import { messageInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
+import { lastPseudocodeLineId } from '../../engine/record/step.ts'
+import { findProcedureWhereStepBegins, type QuestionGenerator } from '../../features/predict/question.ts'
 import { generateValueQuestion } from '../../features/predict/questionGenerators.ts'
 
 // The page shows each line as one step, so questions do not mention the messages between a thread and the memory.
 
 const askResult: QuestionGenerator = (step, trace) => {
   const draft = generateValueQuestion(step, trace)
-  const line = findStartingProcedure(step, trace)?.lines.find(({ id }) => id === runningLine(step))
+  const line = findProcedureWhereStepBegins(step, trace)?.lines.find(({ id }) => id === lastPseudocodeLineId(step))
   return (
     draft &&
     line && {
       ...draft,
-      prompt: say`Thread ${nodeSegment(step.node)} runs ${callSegment(line.text)}. What is the result?`,
+      prompt: say`Thread ${nodeInSentence(step.node)} runs ${messageInSentence(line.text)}. What is the result?`,
     }
   )
 }
 
 const askTurn: QuestionGenerator = (step, trace) => ({
   kind: 'line',
-  prompt: say`Thread ${nodeSegment(step.node)} is scheduled next. Which line does it run?`,
-  choices: (findStartingProcedure(step, trace)?.lines ?? []).map(({ id, text }, i) => ({
+  prompt: say`Thread ${nodeInSentence(step.node)} is scheduled next. Which line does it run?`,
+  choices: (findProcedureWhereStepBegins(step, trace)?.lines ?? []).map(({ id, text }, i) => ({
     label: `${i + 1}: ${text}`,
     line: id,
     isRight: step.notes.some(({ line }) => line === id),

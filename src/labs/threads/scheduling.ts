@@ -8,7 +8,7 @@ import { performAction } from '../../store/session/performAction.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
-import { lastStepOfLine } from './model/threadsViewModel.ts'
+import { lastStepOfCodeLine } from './model/threadsViewModel.ts'
 
 /** Performs an action between two lines, after all threads have started, and moves the cursor to its result. */
 function performBetweenLines(action: ScenarioAction): boolean {
@@ -16,7 +16,7 @@ function performBetweenLines(action: ScenarioAction): boolean {
   if (opened === undefined) return false
   const { recording, cursor, scenario } = opened
   const started = ThreadProgramCode.of(programSetupOf(scenario)).threads.length
-  const at_step = lastStepOfLine(recording, Math.max(started, cursor))
+  const at_step = lastStepOfCodeLine(recording, Math.max(started, cursor))
   usePlayer.getState().seek(at_step)
   if (!performAction({ ...action, at_step })) return false
   // The new branch may not be fully recorded yet.
@@ -24,14 +24,15 @@ function performBetweenLines(action: ScenarioAction): boolean {
     const now = useSession.getState().opened
     if (now?.isRecording) return
     stop()
-    if (now !== undefined) useSession.getState().goTo(lastStepOfLine(now.recording, now.recording.stopAfter(at_step)))
+    if (now !== undefined)
+      useSession.getState().goTo(lastStepOfCodeLine(now.recording, now.recording.stopAfter(at_step)))
   }
   const stop = useSession.subscribe(show)
   show()
   return true
 }
 
-export const runThreadOneLine = (node: string): boolean => performBetweenLines({ do: 'run', node })
+export const runNextLineOfThread = (node: string): boolean => performBetweenLines({ do: 'run', node })
 
 export const scheduleThreadsRandomly = (): boolean => performBetweenLines({ do: 'chance' })
 
@@ -49,7 +50,7 @@ export function threadMenuItems({ threads }: ThreadsSnapshot, name: string): Men
       label: `Run thread ${name}`,
       hint: 'The thread runs one line. Then you choose again.',
       disabled: phase !== 'ready',
-      run: () => runThreadOneLine(name),
+      run: () => runNextLineOfThread(name),
     },
     {
       label: 'Kill thread',

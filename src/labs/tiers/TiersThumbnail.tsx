@@ -1,6 +1,6 @@
 import type { TiersConfig } from '../../protocols/tiers/config.ts'
-import type { TiersState } from '../../protocols/tiers/messages.ts'
-import { ThumbnailMessages, WithoutLabels } from '../../ui/stage/ThumbnailParts.tsx'
+import type { TiersNodeState } from '../../protocols/tiers/messages.ts'
+import { SvgGroupWithHiddenText, ThumbnailMessages } from '../../ui/stage/ThumbnailParts.tsx'
 import type { LabThumbnail } from '../lab.ts'
 import { ReplyTimeBars } from './components/ReplyTimeBars.tsx'
 import { TiersNodes } from './components/TiersNodes.tsx'
@@ -19,12 +19,12 @@ export default {
     const perMs = (layout.width - layout.x.waits - 20) / Math.max(60, model.elapsed_ms)
     return (
       <g transform={`scale(${zoom})`}>
-        <WithoutLabels>
+        <SvgGroupWithHiddenText>
           <TiersNodes picture={model} plan={layout} />
           <ReplyTimeBars picture={model} plan={layout} xOf={(ms) => layout.x.waits + ms * perMs} />
-        </WithoutLabels>
+        </SvgGroupWithHiddenText>
         <ThumbnailMessages messages={layOutTiersMessages(model, layout)} />
       </g>
     )
   },
-} satisfies LabThumbnail<TiersState, TiersConfig>
+} satisfies LabThumbnail<TiersNodeState, TiersConfig>

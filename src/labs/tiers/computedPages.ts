@@ -1,7 +1,7 @@
 import type { LabPageEntry } from '../lab.ts'
 
 /** The pages of the tiers lab that use formulas instead of a run. */
-export const tiersComputedPages: readonly LabPageEntry[] = [
+export const tiersCalculatorPages: readonly LabPageEntry[] = [
   {
     id: 'rent',
     title: 'Own or rent',

@@ -1,5 +1,5 @@
 import type { LabContents, LabPageEntry } from '../lab.ts'
-import { tiersComputedPages } from './computedPages.ts'
+import { tiersCalculatorPages } from './computedPages.ts'
 
 export const tiersContents = (experiments: (hint: string) => LabPageEntry): LabContents => ({
   scenarios: [
@@ -69,7 +69,7 @@ export const tiersContents = (experiments: (hint: string) => LabPageEntry): LabC
       hint: 'Tail latency: the more servers a request needs, the more often it is slow',
       load: async () => (await import('./pages/slowest/SlowestServerPage.tsx')).SlowestServerPage,
     },
-    ...tiersComputedPages,
+    ...tiersCalculatorPages,
     experiments('Measure tail latency, hit rate and load over thousands of requests'),
   ],
   firstInEmbed: 'tiers-request',

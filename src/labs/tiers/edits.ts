@@ -18,7 +18,7 @@ export function withTiersConfig(scenario: Scenario, values: Partial<TiersConfig>
 }
 
 /** Returns the smallest shard and replica counts that include every replica named by the scenario's actions. */
-export function minTiersSizes({ actions }: Scenario): Partial<TiersConfig> {
+export function minShardAndReplicaCounts({ actions }: Scenario): Partial<TiersConfig> {
   const named = actions
     .flatMap(({ node, groups }) => [node, groups].flat(2))
     .map(String)

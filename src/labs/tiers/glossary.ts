@@ -1,5 +1,5 @@
-import { cloudTerms } from '../../scene/glossary/cloud.ts'
-import { commonTerms } from '../../scene/glossary/common.ts'
+import { cloudGlossaryTerms } from '../../scene/glossary/cloud.ts'
+import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
 import type { Glossary } from '../../scene/glossary/terms.ts'
 
-export const tiersGlossary: Glossary = { ...commonTerms, ...cloudTerms }
+export const tiersGlossary: Glossary = { ...commonGlossaryTerms, ...cloudGlossaryTerms }

@@ -1,12 +1,12 @@
 import type { TiersConfig } from '../../protocols/tiers/config.ts'
 import type { LabLessons, LessonLink, LessonSuggestion } from '../lesson.ts'
-import { linkLessons } from '../lessonSequence.ts'
-import { showOutcomeWithConfig } from '../showOutcome.ts'
+import { addNextLessonLinks } from '../lessonSequence.ts'
+import { editConfigAndShowOutcome } from '../showOutcome.ts'
 
 const STACK: LessonLink = { title: 'The whole stack', path: '/stack' }
 const TAIL_PAPER = 'Dean and Barroso, The Tail at Scale'
 
-const changeConfig = showOutcomeWithConfig<TiersConfig>
+const changeConfig = editConfigAndShowOutcome<TiersConfig>
 
 const VARY_FAN_OUT: LessonSuggestion = {
   question: 'How many servers can a request use before most requests are slow?',
@@ -15,7 +15,7 @@ const VARY_FAN_OUT: LessonSuggestion = {
 }
 
 export const tiersLessons: LabLessons = {
-  byScenario: linkLessons(
+  byScenario: addNextLessonLinks(
     'tiers',
     {
       'tiers-fan-out': {

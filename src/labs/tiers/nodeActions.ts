@@ -1,8 +1,8 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import type { TiersState } from '../../protocols/tiers/messages.ts'
+import type { TiersNodeState } from '../../protocols/tiers/messages.ts'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
-import { buildNodeMenu, createActionItem } from '../../ui/stage/nodeMenu.ts'
+import { buildNodeMenu, createActionMenuItem } from '../../ui/stage/nodeMenu.ts'
 
 const HINTS = {
   crash: 'Stop the node without notifying the others',
@@ -10,17 +10,17 @@ const HINTS = {
 }
 
 /** Returns the menu items for a node in its current state. */
-export function tiersNodeActions(node: Address, world: World<TiersState>): MenuItem[] {
+export function tiersNodeActions(node: Address, world: World<TiersNodeState>): MenuItem[] {
   return buildNodeMenu(world, node, HINTS, (crash) => {
     if (node === 'jobs')
       return [
-        createActionItem('Rebuild index', 'Start a background job that builds a new index', { do: 'rebuild' }),
+        createActionMenuItem('Rebuild index', 'Start a background job that builds a new index', { do: 'rebuild' }),
         crash,
       ]
     if (world.state(node)?.role !== 'copy') return [crash]
     return [
-      createActionItem('Stall', 'Make the replica’s next reply slow', { do: 'stall', node }),
-      createActionItem('Clear cache', 'Remove all keys from the replica’s cache', { do: 'clear', node }),
+      createActionMenuItem('Stall', 'Make the replica’s next reply slow', { do: 'stall', node }),
+      createActionMenuItem('Clear cache', 'Remove all keys from the replica’s cache', { do: 'clear', node }),
       crash,
     ]
   })

@@ -20,7 +20,7 @@ export type DirectoryMessage =
   | { readonly kind: 'query'; readonly query: DirectoryQuery }
   | { readonly kind: 'answer'; readonly query: DirectoryQuery; readonly owner: DhtId }
 
-export interface DirectoryCommand {
+export interface DirectoryLookupCommand {
   readonly do: 'lookup'
   readonly key: DhtId
 }
@@ -29,7 +29,12 @@ export interface DirectoryCommand {
  * The design that Chord replaces (CS162 slide 11): nodes store the keys, and every lookup goes through one central
  * directory. If the directory fails, all lookups fail.
  */
-export const centralDirectoryBehavior: Behavior<CentralDirectoryState, DirectoryMessage, never, DirectoryCommand> = {
+export const centralDirectoryBehavior: Behavior<
+  CentralDirectoryState,
+  DirectoryMessage,
+  never,
+  DirectoryLookupCommand
+> = {
   role: () => ({
     onCommand(_, { key }, ctx) {
       const operation = ctx.begin({ do: 'lookup', key, from: ctx.self })

@@ -3,13 +3,14 @@ import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } 
 import {
   isObject,
   optionalField,
+  shapeBasedUnionSchema,
   strictObjectSchema,
-  unionByShape,
   withDescription,
 } from '../../engine/scenario/schemaHelpers.ts'
 import {
-  type AllNodesFaultAction,
-  addNamesToActionSchemas,
+  addNamesFieldToActionSchemas,
+  type CrashOrRecoverAllAction,
+  crashRandomNodesActionSchema,
   dhtGetActionSchema,
   dhtIdSchema,
   dhtJoinActionSchema,
@@ -17,9 +18,8 @@ import {
   dhtKeysSchema,
   dhtNodesSchema,
   dhtPutActionSchema,
-  failPartActionSchema,
-  hashedNamesSchema,
-  keyTextSchema,
+  keyAsStringSchema,
+  nodeAndKeyNamesSchema,
   nodeOrAllSchema,
   numericIdSchema,
   startNodeSchema,
@@ -41,7 +41,7 @@ const nodeState = strictObjectSchema({
 })
 
 const ms = numberSchema(1, 1e9)
-const interval = unionByShape(
+const interval = shapeBasedUnionSchema(
   [
     withDescription('A fixed interval, in milliseconds.', ms),
     withDescription(
@@ -56,7 +56,7 @@ const interval = unionByShape(
   (value) => (typeof value === 'number' ? 0 : isObject(value) ? 1 : undefined),
 )
 
-const maintenance = unionByShape(
+const maintenance = shapeBasedUnionSchema(
   [
     withDescription(
       'Nodes run maintenance, such as stabilize(), only when an action in the scenario starts it.',
@@ -93,10 +93,10 @@ export const chordConfigSchema = strictObjectSchema({
     dhtNodesSchema,
   ),
   keys: optionalField('The keys that the ring stores at the start.', dhtKeysSchema, {}),
-  names: hashedNamesSchema,
+  names: nodeAndKeyNamesSchema,
   state: optionalField(
     'Maps the identifier of a node to its initial successors and predecessor. Use it to start with a ring whose pointers are wrong.',
-    v.record(keyTextSchema, nodeState),
+    v.record(keyAsStringSchema, nodeState),
   ),
   successors: optionalField(
     'How many of the next nodes on the ring each node remembers (its successor list). The paper calls this number r.',
@@ -166,7 +166,7 @@ const ownActions = [
     'The node transfers its keys to its successor and leaves the ring permanently.',
     nodeOrAll,
   ),
-  failPartActionSchema,
+  crashRandomNodesActionSchema,
   defineActionSchema(
     'maintain',
     'Every live node runs stabilize() and its other maintenance procedures. The nodes take turns in identifier order.',
@@ -188,8 +188,8 @@ const ownActions = [
 
 export const chordActionSchema = v.variant(
   'do',
-  addNamesToActionSchemas([...ownActions, ...commonActionSchemas(dhtIdSchema, nodeOrAllSchema)]),
+  addNamesFieldToActionSchemas([...ownActions, ...commonActionSchemas(dhtIdSchema, nodeOrAllSchema)]),
 )
 
 export type ChordConfig = v.InferOutput<typeof chordConfigSchema>
-export type ChordAction = v.InferOutput<(typeof ownActions)[number]> | AllNodesFaultAction
+export type ChordAction = v.InferOutput<(typeof ownActions)[number]> | CrashOrRecoverAllAction

@@ -9,8 +9,8 @@ import {
   validationError,
 } from '../../engine/scenario/validationError.ts'
 import type { DhtId } from '../dht/identifiers.ts'
-import { identifierNameWarnings } from '../dht/nameWarnings.ts'
-import { resolveIdentifiers } from '../dht/resolveIdentifiers.ts'
+import { warningsForNamesResemblingIds } from '../dht/nameWarnings.ts'
+import { convertIdentifiersToNumbers } from '../dht/resolveIdentifiers.ts'
 import { validateDhtActions, validateDhtKeys, validateDhtNodes, validateIdRange } from '../dht/validation.ts'
 import { chordProperties } from './checks/properties.ts'
 import { type ChordConfig, chordActionSchema, chordConfigSchema } from './config.ts'
@@ -34,10 +34,10 @@ const chordMutations: readonly CodeMutation[] = [
 ]
 
 /** The format of Chord scenarios: the schema, and the constraints between fields. */
-export const chordFormat: ScenarioFormat = {
+export const chordScenarioFormat: ScenarioFormat = {
   schema: scenarioSchema('chord', chordConfigSchema, chordActionSchema),
-  resolve: resolveIdentifiers,
-  warnings: identifierNameWarnings,
+  resolve: convertIdentifiersToNumbers,
+  warnings: warningsForNamesResemblingIds,
   mutations: chordMutations,
   properties: chordProperties.properties.map((property) => property.name),
   nodeCount({ config }) {

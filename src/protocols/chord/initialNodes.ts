@@ -1,9 +1,9 @@
 import type { RandomStream } from '../../engine/kernel/random.ts'
-import { drawDistinctIntegersInSlices, ITEMS_PER_SLICE, runAllSlices } from '../dht/distinctIntegers.ts'
+import { ITEMS_PER_BATCH, pickDistinctIntegersInBatches, runGeneratorToCompletion } from '../dht/distinctIntegers.ts'
 import { type DhtId, findKeyOwnerIndex, sortIdsAscending } from '../dht/identifiers.ts'
 import { initialDhtKeys } from '../dht/initialKeys.ts'
-import { hashMachineIdentifiers } from '../dht/nameHashing.ts'
-import { FingerTableSweep } from './checks/fingerSweep.ts'
+import { generateHashedMachineIds } from '../dht/nameHashing.ts'
+import { CorrectFingerCalculator } from './checks/fingerSweep.ts'
 import type { ChordConfig } from './config.ts'
 import type { ChordState } from './messages.ts'
 import { emptyChordState, setSuccessorList, storeChordKeys } from './state.ts'
@@ -14,20 +14,20 @@ import { emptyChordState, setSuccessorList, storeChordKeys } from './state.ts'
  * individual nodes.
  */
 export function* chordInitialNodes(config: ChordConfig, workload: RandomStream): Generator<[DhtId, ChordState]> {
-  for (const member of chordInitialNodesInSlices(config, workload)) if (member !== undefined) yield member
+  for (const member of chordInitialNodesInBatches(config, workload)) if (member !== undefined) yield member
 }
 
 /**
- * Like `chordInitialNodes`, for callers that must not block. Yields `undefined` after every `ITEMS_PER_SLICE` random
+ * Like `chordInitialNodes`, for callers that must not block. Yields `undefined` after every `ITEMS_PER_BATCH` random
  * numbers or keys, until the first node is ready.
  */
-export function* chordInitialNodesInSlices(
+export function* chordInitialNodesInBatches(
   config: ChordConfig,
   workload: RandomStream,
 ): Generator<[DhtId, ChordState] | undefined> {
   const ids = yield* identifiersInSlices(config, workload)
   const stores = yield* keyStores(config, ids, workload)
-  const fingers = new FingerTableSweep(ids, config.bits)
+  const fingers = new CorrectFingerCalculator(ids, config.bits)
   for (let i = 0; i < ids.length; i++) {
     const id = ids[i] as DhtId
     const state = emptyChordState()
@@ -54,7 +54,7 @@ export function initialRingIdentifiers(
   config: Pick<ChordConfig, 'nodes' | 'bits'> & { readonly virtualNodes?: number },
   workload: RandomStream,
 ): DhtId[] {
-  return runAllSlices(identifiersInSlices(config, workload))
+  return runGeneratorToCompletion(identifiersInSlices(config, workload))
 }
 
 function* identifiersInSlices(
@@ -68,7 +68,7 @@ function* identifiersInSlices(
   const wanted = count * virtualNodes
   if (placement === 'even') return Array.from({ length: wanted }, (_, i) => Math.floor((i * size) / wanted))
   if (placement === 'hash') return hashed(count, virtualNodes, bits)
-  return sortIdsAscending(yield* drawDistinctIntegersInSlices(wanted, size, workload))
+  return sortIdsAscending(yield* pickDistinctIntegersInBatches(wanted, size, workload))
 }
 
 /** Caches the last hashed ring, because every branch and edit of a run starts with the same nodes. */
@@ -79,7 +79,7 @@ function hashed(count: number, virtualNodes: number, bits: number): DhtId[] {
   if (lastHashed?.name !== name) {
     lastHashed = {
       name,
-      ids: sortIdsAscending([...hashMachineIdentifiers(count, virtualNodes, bits)].map(([, id]) => id)),
+      ids: sortIdsAscending([...generateHashedMachineIds(count, virtualNodes, bits)].map(([, id]) => id)),
     }
   }
   return lastHashed.ids
@@ -101,7 +101,7 @@ function* keyStores(
       if (store === undefined) stores.set(holder, { [key]: value })
       else store[key] = value
     }
-    if (++stored % ITEMS_PER_SLICE === 0) yield
+    if (++stored % ITEMS_PER_BATCH === 0) yield
   }
   return stores
 }

@@ -1,4 +1,4 @@
-import type { ListingLine, ListingProcedure } from '../../engine/run/protocol.ts'
+import type { PseudocodeLine, PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { defineProcedure } from '../defineProcedure.ts'
 import type { ChordSettings } from './settings.ts'
@@ -7,7 +7,7 @@ import type { ChordSettings } from './settings.ts'
  * The pseudocode of the lecture. `stabilize` and `notify` are from CS162 slide 14. `join` and `lookup` restate slides
  * 13 and 16 in the same style.
  */
-const LECTURE: readonly ListingProcedure[] = [
+const LECTURE: readonly PseudocodeProcedure[] = [
   defineProcedure('join', 'n.join(n′)', {
     clear: 'pred = nil',
     ask: 'succ = n′.find_successor(n)',
@@ -56,7 +56,7 @@ const LECTURE: readonly ListingProcedure[] = [
 /**
  * Stoica et al. 2003, figure 5: finds the closest node that precedes a key, using the fingers and the successor list.
  */
-const FINGER_LOOKUP: readonly ListingProcedure[] = [
+const FINGER_LOOKUP: readonly PseudocodeProcedure[] = [
   defineProcedure('lookup', 'n.lookup(key)', {
     own: 'if key ∈ (pred, n]',
     answer: '  return n',
@@ -74,7 +74,7 @@ const FINGER_LOOKUP: readonly ListingProcedure[] = [
 ]
 
 /** An extra line for scenarios in which some lookups follow successors and others use fingers. */
-const BY_SUCCESSORS: ListingLine = {
+const BY_SUCCESSORS: PseudocodeLine = {
   id: 'lookup.successor',
   indent: 1,
   text: 'if not using fingers: n′ = succ',
@@ -97,7 +97,7 @@ const UPDATE = defineProcedure('update', 'n.update()', {
   drop: '  remove succ from succ_list',
 })
 
-const RECONCILE: readonly ListingProcedure[] = [
+const RECONCILE: readonly PseudocodeProcedure[] = [
   defineProcedure('reconcile', 'n.reconcile()', {
     ask: 's = succ.get_succ_list()',
     copy: 'succ_list = [succ] + s[0 .. r−2]',
@@ -129,7 +129,7 @@ const REPLICATE = defineProcedure('replicate', 'n.replicate()', {
 })
 
 /** Zave 2017: the operations of the version that she proves correct. */
-const CORRECTED: readonly ListingProcedure[] = [
+const CORRECTED: readonly PseudocodeProcedure[] = [
   defineProcedure('join', 'n.join(n′)', {
     clear: 'p = n′.find_predecessor(n)',
     ask: 'succ_list = p.succ_list; pred = p',
@@ -181,10 +181,10 @@ const NOTHING: ChordFeaturesUsed = { verbs: new Set(), routings: new Set() }
 export function chordListing(
   settings: ChordSettings,
   { verbs, routings }: ChordFeaturesUsed = NOTHING,
-): readonly ListingProcedure[] {
+): readonly PseudocodeProcedure[] {
   const { variant, routing, successors, waits, replicas, looksAtItself } = settings
-  const shown = new Map<string, ListingProcedure>(LECTURE.map((procedure) => [procedure.name, procedure]))
-  const add = (...procedures: readonly ListingProcedure[]) => {
+  const shown = new Map<string, PseudocodeProcedure>(LECTURE.map((procedure) => [procedure.name, procedure]))
+  const add = (...procedures: readonly PseudocodeProcedure[]) => {
     for (const procedure of procedures) shown.set(procedure.name, procedure)
   }
   const usesLists = waits && successors > 1
@@ -194,14 +194,14 @@ export function chordListing(
     add(...CORRECTED)
   } else {
     if (usesLists && variant === 'lecture')
-      add(withLine(shown.get('stabilize') as ListingProcedure, LIST_OF_SUCCESSOR, 1))
+      add(withLine(shown.get('stabilize') as PseudocodeProcedure, LIST_OF_SUCCESSOR, 1))
     if (waits || verbs.has('checkPredecessor')) add(CHECK_PREDECESSOR)
     if (waits || verbs.has('update')) add(UPDATE)
     if (usesLists || verbs.has('reconcile')) add(...RECONCILE)
   }
   const fixesFingers = routing === 'finger' || verbs.has('fixFingers') || verbs.has('maintain')
   if (fixesFingers || routings.has('finger')) {
-    const [lookup, closest] = FINGER_LOOKUP as readonly [ListingProcedure, ListingProcedure]
+    const [lookup, closest] = FINGER_LOOKUP as readonly [PseudocodeProcedure, PseudocodeProcedure]
     const hasBothRoutings = routings.has('successor') || routing === 'successor'
     add(hasBothRoutings ? withLine(lookup, BY_SUCCESSORS, 1) : lookup)
     add(usesLists ? withList(closest) : closest)
@@ -209,30 +209,30 @@ export function chordListing(
   if (fixesFingers) add(FIX_FINGERS)
   if (waits) add(TIMEOUT)
   if (replicas > 1) add(REPLICATE)
-  if (!looksAtItself) add(withoutOwnKeyCheck(shown.get('lookup') as ListingProcedure))
+  if (!looksAtItself) add(withoutOwnKeyCheck(shown.get('lookup') as PseudocodeProcedure))
   return [...shown.values()]
 }
 
 /** find_successor in Stoica et al. (figure 5) does not check whether the node itself owns the key. */
-function withoutOwnKeyCheck(lookup: ListingProcedure): ListingProcedure {
+function withoutOwnKeyCheck(lookup: PseudocodeProcedure): PseudocodeProcedure {
   const lines = lookup.lines.filter(({ id }) => id !== 'lookup.own' && id !== 'lookup.answer')
   return { ...lookup, lines }
 }
 
 /** Slide 30: the reply to stabilize also carries the successor's list. */
-const LIST_OF_SUCCESSOR: ListingLine = {
+const LIST_OF_SUCCESSOR: PseudocodeLine = {
   id: 'stabilize.list',
   indent: 1,
   text: 'succ_list = [succ] + succ.succ_list',
 }
 
 /** A node in the successor list may be closer to the key than any finger (section IV-E.3). */
-function withList(closest: ListingProcedure): ListingProcedure {
+function withList(closest: PseudocodeProcedure): PseudocodeProcedure {
   return withLine(closest, { id: 'closest.list', indent: 1, text: 'or a closer node from succ_list' }, 1)
 }
 
 /** Returns a procedure with `line` inserted before its last `after` lines. */
-function withLine(procedure: ListingProcedure, line: ListingLine, after: number): ListingProcedure {
+function withLine(procedure: PseudocodeProcedure, line: PseudocodeLine, after: number): PseudocodeProcedure {
   const at = procedure.lines.length - after
   return { ...procedure, lines: [...procedure.lines.slice(0, at), line, ...procedure.lines.slice(at)] }
 }

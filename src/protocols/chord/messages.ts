@@ -1,18 +1,18 @@
 import type { OperationId, TimerId } from '../../engine/kernel/role.ts'
-import type { SequencedMessage, SequenceState } from '../dht/duplicateSuppression.ts'
+import type { MessageWithSequenceNumber, SequenceNumberState } from '../dht/duplicateSuppression.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import type { DhtOperation } from '../dht/lookupResults.ts'
-import type { DhtRequestState, PendingDhtRequest } from '../dht/pendingRequests.ts'
+import type { PendingDhtRequest, PendingDhtRequestsState } from '../dht/pendingRequests.ts'
 import type { ChordConfig } from './config.ts'
 
 /** Whether a query follows successor pointers or fingers. */
-export type ChordRouting = ChordConfig['routing']
+export type ChordRoutingMethod = ChordConfig['routing']
 
 /** The key-value pairs that one node stores. */
-export type ChordKeyStore = Readonly<Record<DhtId, string>>
+export type ChordKeyValueStore = Readonly<Record<DhtId, string>>
 
 /** The state of a Chord node (CS162 slides 13 to 15, 29 and 30). `null` is the slides' nil. */
-export interface ChordState extends DhtRequestState<PendingChordRequest>, SequenceState {
+export interface ChordState extends PendingDhtRequestsState<PendingChordRequest>, SequenceNumberState {
   /** The head of the successor list; `null` while the node is not in a ring. */
   successor: DhtId | null
   predecessor: DhtId | null
@@ -53,9 +53,9 @@ export type ChordRequestPurpose =
   /** A joining node requests its successor's list. If the request times out, the join fails (`paper` variant). */
   | { readonly for: 'takeOver' }
   /** Keys were sent to their owner. This node deletes them when the transfer is acknowledged. */
-  | { readonly for: 'handOver'; readonly keys: ChordKeyStore }
+  | { readonly for: 'handOver'; readonly keys: ChordKeyValueStore }
   /** A leaving node has sent its keys. It stops when the transfer is acknowledged. */
-  | { readonly for: 'leave'; readonly keys: ChordKeyStore }
+  | { readonly for: 'leave'; readonly keys: ChordKeyValueStore }
   /** `tries` is set if stabilize removed a dead successor and continues after it gets the next successor's list. */
   | { readonly for: 'reconcile'; readonly tries?: number }
   | { readonly for: 'update' }
@@ -97,7 +97,7 @@ export interface ChordQuery {
   readonly finger?: number
   readonly pass?: boolean
   /** Overrides the scenario's routing mode for this query. */
-  readonly routing?: ChordRouting
+  readonly routing?: ChordRoutingMethod
   /** The number of timeouts before the query reached the current node, and the number at the current node. */
   readonly timeouts?: number
   readonly lastTimeouts?: number
@@ -111,7 +111,7 @@ interface Numbered {
   readonly request?: number
 }
 
-export type ChordMessage = MessageBody & SequencedMessage & Awaitable
+export type ChordMessage = MessageBody & MessageWithSequenceNumber & Awaitable
 
 type MessageBody =
   | { readonly kind: 'join'; readonly node: DhtId }
@@ -143,9 +143,9 @@ type MessageBody =
   /** Confirms that the sender is alive, but will reply later (`corrected` variant). */
   | ({ readonly kind: 'wait' } & Numbered)
   /** Transfers keys to their new owner. */
-  | ({ readonly kind: 'transfer'; readonly keys: ChordKeyStore } & Numbered)
+  | ({ readonly kind: 'transfer'; readonly keys: ChordKeyValueStore } & Numbered)
   /** Sends replicas of keys from their owner to one of its successors. */
-  | { readonly kind: 'replicate'; readonly keys: ChordKeyStore }
+  | { readonly kind: 'replicate'; readonly keys: ChordKeyValueStore }
   /** Tells a node to delete its replicas, because it is now too far from the keys' owner. */
   | { readonly kind: 'release'; readonly keys: readonly DhtId[] }
   /** A forwarded query. `owner` is true if the sender has determined that the receiver owns the key. */
@@ -163,7 +163,7 @@ type MessageBody =
       readonly predecessor: DhtId | null
       readonly successor: DhtId | null
       readonly backups?: readonly DhtId[]
-      readonly keys: ChordKeyStore
+      readonly keys: ChordKeyValueStore
     } & Numbered)
 
 /** The maintenance procedures that an action or a timer can start. */
@@ -194,14 +194,14 @@ export type ChordCommand =
   /** Starts periodic maintenance. */
   | { readonly do: 'start' }
   | { readonly do: 'leave' }
-  | { readonly do: 'lookup'; readonly key: DhtId; readonly routing?: ChordRouting }
+  | { readonly do: 'lookup'; readonly key: DhtId; readonly routing?: ChordRoutingMethod }
   | { readonly do: 'get'; readonly key: DhtId }
   | { readonly do: 'put'; readonly key: DhtId; readonly value: string }
 
 /** The description of a user's operation. */
 export interface ChordOperation extends DhtOperation {
   /** Set if the user chose a routing mode for this lookup. */
-  readonly routing?: ChordRouting
+  readonly routing?: ChordRoutingMethod
 }
 
 /** Returns the text that a message capsule shows. */
@@ -226,7 +226,7 @@ export function chordMessageLabel(message: ChordMessage): string {
     case 'wait':
       return message.kind
     case 'transfer':
-      return formatKeysLabel(message.keys)
+      return formatKeysForLabel(message.keys)
     case 'replicate':
       return `replicate ${Object.keys(message.keys).slice(0, 3).join(', ')}`
     case 'release':
@@ -288,14 +288,14 @@ export function formatNodeIds(ids: readonly DhtId[]): string {
 }
 
 /** Formats at most three keys for a label: "keys 46, 48". */
-export function formatKeysLabel(keys: ChordKeyStore): string {
+export function formatKeysForLabel(keys: ChordKeyValueStore): string {
   const all = Object.keys(keys)
   const shown = all.slice(0, 3).join(', ')
   return `${all.length === 1 ? 'key' : 'keys'} ${shown}${all.length > 3 ? ` and ${all.length - 3} more` : ''}`
 }
 
-/** Like `formatKeysLabel`, but for a sentence: "keys 46 and 48". */
-export const formatKeysPhrase = (keys: ChordKeyStore): string => {
-  const list = formatKeysLabel(keys)
+/** Like `formatKeysForLabel`, but for a sentence: "keys 46 and 48". */
+export const formatKeysForSentence = (keys: ChordKeyValueStore): string => {
+  const list = formatKeysForLabel(keys)
   return Object.keys(keys).length > 3 ? list : list.replace(/, (\d+)$/, ' and $1')
 }

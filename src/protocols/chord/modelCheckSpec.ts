@@ -3,7 +3,7 @@ import type { World } from '../../engine/kernel/world.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import type { ChordMessage, ChordState, ChordTimer } from './messages.ts'
-import { chordSettingsOf, maintenanceRoundOf } from './settings.ts'
+import { chordSettingsOf, phasesOfMaintenanceRound } from './settings.ts'
 import { successorListOf } from './state.ts'
 
 /**
@@ -15,7 +15,7 @@ export function chordModelCheckSpec(
   property?: string,
 ): ModelCheckSpec<ChordState, ChordMessage, ChordTimer> {
   // Fingers only shorten lookups. No other pointer depends on them.
-  const verbs = new Set(maintenanceRoundOf(chordSettingsOf(scenario)).flat())
+  const verbs = new Set(phasesOfMaintenanceRound(chordSettingsOf(scenario)).flat())
   if (property !== 'FingersCorrect') verbs.delete('fixFingers')
   const may = [...verbs].map((verb) => ({ do: verb, node: 'all' }))
   return { canonicalState: withoutRequestCounter, allows, may, settles: true }

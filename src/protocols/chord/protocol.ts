@@ -1,23 +1,23 @@
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
-import { commandTo } from '../../engine/kernel/instruction.ts'
-import { type Address, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
+import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
+import { type Address, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { SEQUENCE_FIELDS, withDuplicateSuppression } from '../dht/duplicateSuppression.ts'
-import { namedIdentifiersLegend } from '../dht/hashedNames.ts'
+import { SEQUENCE_NUMBER_FIELDS, withDuplicateSuppression } from '../dht/duplicateSuppression.ts'
+import { namesFieldForRunResult } from '../dht/hashedNames.ts'
 import type { DhtId } from '../dht/identifiers.ts'
-import { actionTargetNodes, bulkFaultInstructions, liveDhtNodes } from '../dht/liveNodes.ts'
+import { actionTargetNodes, bulkCrashOrRecoverInstructions, liveDhtNodes } from '../dht/liveNodes.ts'
 import { toCheckedDhtLookup } from '../dht/lookupResults.ts'
 import { dhtPreconditionErrors } from '../dht/preconditions.ts'
-import { skipsMaintenance } from '../dht/skipsMaintenance.ts'
-import { createDhtTrialRun } from '../dht/trialRun.ts'
-import { isCorrectChordOwner } from './checks/lookupCorrectness.ts'
+import { shouldSkipMaintenanceAction } from '../dht/skipsMaintenance.ts'
+import { createDhtWhatIfSimulator } from '../dht/trialRun.ts'
+import { isAnsweredByCorrectOwner } from './checks/lookupCorrectness.ts'
 import { chordProperties } from './checks/properties.ts'
-import { chordStuckWork } from './checks/stuckWork.ts'
+import { findChordStuckWork } from './checks/stuckWork.ts'
 import type { ChordAction, ChordConfig } from './config.ts'
 import { chordFieldLabels } from './fieldLabels.ts'
-import { chordFormat } from './format.ts'
+import { chordScenarioFormat } from './format.ts'
 import { chordInitialNodes } from './initialNodes.ts'
 import { chordFeaturesUsedBy, chordListing } from './listing.ts'
 import {
@@ -28,11 +28,11 @@ import {
   chordMessageLabel,
 } from './messages.ts'
 import { chordModelCheckSpec } from './modelCheckSpec.ts'
-import { withAwaitedMaintenance } from './node/awaitedMaintenance.ts'
-import { clearChordRequests, isPeriodicMaintenance, isRelayedChordMessage } from './node/requests.ts'
+import { withWaitingForManualMaintenance } from './node/awaitedMaintenance.ts'
+import { clearChordRequests, isPeriodicMaintenanceMessage, isRelayedChordMessage } from './node/requests.ts'
 import { chordNodeRole } from './node/role.ts'
 import { describeChordParameters } from './parameters.ts'
-import { chordSettingsOf, maintenanceRoundOf } from './settings.ts'
+import { chordSettingsOf, phasesOfMaintenanceRound } from './settings.ts'
 import { emptyChordState, successorListOf } from './state.ts'
 
 export type ChordProtocol = LabProtocol<ChordState, ChordMessage, ChordTimer, ChordCommand>
@@ -40,18 +40,18 @@ export type ChordProtocol = LabProtocol<ChordState, ChordMessage, ChordTimer, Ch
 /** The protocol definition of Chord. */
 export const chordProtocol: ChordProtocol = {
   lab: 'chord',
-  format: chordFormat,
+  format: chordScenarioFormat,
   recordedSteps: 600_000,
   suite: chordProperties,
   listing: (scenario) => chordListing(chordSettingsOf(scenario), chordFeaturesUsedBy(scenario.actions)),
   behavior(scenario) {
     const settings = chordSettingsOf(scenario)
     let role = chordNodeRole(settings)
-    if (settings.periods !== undefined) role = withAwaitedMaintenance(role)
+    if (settings.periods !== undefined) role = withWaitingForManualMaintenance(role)
     if (scenario.network.duplication > 0) role = withDuplicateSuppression(role, isRelayedChordMessage)
     return {
       role: () => role,
-      ...(settings.periods === undefined ? {} : { isBackground: isPeriodicMaintenance }),
+      ...(settings.periods === undefined ? {} : { isBackground: isPeriodicMaintenanceMessage }),
       spawn: (_, { do: verb }) => (verb === 'join' || verb === 'create' ? emptyChordState() : undefined),
     }
   },
@@ -62,28 +62,32 @@ export const chordProtocol: ChordProtocol = {
   script: {
     *startupInstructions(scenario, world) {
       if (chordSettingsOf(scenario).periods === undefined) return
-      for (const node of world.addresses) yield commandTo(node, { do: 'start' })
+      for (const node of world.addresses) yield createCommandInstruction(node, { do: 'start' })
     },
     checkPreconditions: (action, world) => dhtPreconditionErrors(action, world, (n) => n.successor !== null, 'ring'),
-    skipsAction: (action, world) => skipsMaintenance(action, world, (n) => n.successor !== null),
+    skipsAction: (action, world) => shouldSkipMaintenanceAction(action, world, (n) => n.successor !== null),
   },
   progress: {
     stuck(world, scenario) {
       const config = scenario.config as ChordConfig
       const onCommand = { ...scenario, config: { ...config, maintenance: 'manual' } }
-      return chordStuckWork(world, config, createDhtTrialRun(chordProtocol, world, onCommand, clearChordRequests))
+      return findChordStuckWork(
+        world,
+        config,
+        createDhtWhatIfSimulator(chordProtocol, world, onCommand, clearChordRequests),
+      )
     },
   },
   checking: {
-    evaluateResult: (operation, world) => ({ ok: isCorrectChordOwner(operation, world) }),
+    evaluateResult: (operation, world) => ({ ok: isAnsweredByCorrectOwner(operation, world) }),
     modelCheckSpec: chordModelCheckSpec,
   },
   narration: { explainLoss: explainChordMessageLoss },
   display: {
-    bookkeeping: ['waiting', 'unanswered', 'requests', 'deferred', 'periodic', 'nextFinger', ...SEQUENCE_FIELDS],
+    bookkeeping: ['waiting', 'unanswered', 'requests', 'deferred', 'periodic', 'nextFinger', ...SEQUENCE_NUMBER_FIELDS],
     fieldLabels: chordFieldLabels,
     parameters: describeChordParameters,
-    legend: namedIdentifiersLegend,
+    legend: namesFieldForRunResult,
   },
 }
 
@@ -96,7 +100,10 @@ function* instructions(
     case 'join':
     case 'create': {
       if (world.status(action.node) === 'crashed') yield { do: 'recover', node: action.node }
-      yield commandTo(action.node, action.do === 'join' ? { do: 'join', via: action.via } : { do: 'create' })
+      yield createCommandInstruction(
+        action.node,
+        action.do === 'join' ? { do: 'join', via: action.via } : { do: 'create' },
+      )
       return
     }
     case 'stabilize':
@@ -105,20 +112,20 @@ function* instructions(
     case 'fixFingers':
     case 'checkPredecessor':
     case 'leave':
-      for (const node of actionTargetNodes(action.node, world)) yield commandTo(node, { do: action.do })
+      for (const node of actionTargetNodes(action.node, world)) yield createCommandInstruction(node, { do: action.do })
       return
     case 'crash':
     case 'fail':
     case 'recover':
     case 'failPart':
-      yield* bulkFaultInstructions(action, world)
+      yield* bulkCrashOrRecoverInstructions(action, world)
       return
     case 'maintain': {
-      const parts = maintenanceRoundOf(chordSettingsOf(scenario))
+      const parts = phasesOfMaintenanceRound(chordSettingsOf(scenario))
       for (let i = 0; i < action.rounds; i++) {
         for (const part of parts) {
           for (const node of liveDhtNodes(world)) {
-            for (const verb of part) yield commandTo(node, { do: verb })
+            for (const verb of part) yield createCommandInstruction(node, { do: verb })
           }
         }
       }
@@ -126,14 +133,14 @@ function* instructions(
     }
     case 'lookup': {
       const { key, routing } = action
-      yield commandTo(action.from, { do: 'lookup', key, ...(routing === undefined ? {} : { routing }) })
+      yield createCommandInstruction(action.from, { do: 'lookup', key, ...(routing === undefined ? {} : { routing }) })
       return
     }
     case 'get':
-      yield commandTo(action.from, { do: 'get', key: action.key })
+      yield createCommandInstruction(action.from, { do: 'get', key: action.key })
       return
     case 'put':
-      yield commandTo(action.from, { do: 'put', key: action.key, value: action.value })
+      yield createCommandInstruction(action.from, { do: 'put', key: action.key, value: action.value })
   }
 }
 
@@ -165,5 +172,5 @@ function result(world: World<ChordState>): Record<string, unknown> {
 function explainChordMessageLoss(message: ChordMessage, from: Address): Sentence | undefined {
   const isForUser = message.kind === 'query' && message.query.operation !== 0
   if (!isForUser || message.request !== undefined) return undefined
-  return say`Without successor lists, this protocol has no timeouts, so node ${nodeSegment(from)} will not retry`
+  return say`Without successor lists, this protocol has no timeouts, so node ${nodeInSentence(from)} will not retry`
 }

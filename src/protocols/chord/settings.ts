@@ -69,7 +69,7 @@ export function chordSettingsOf(scenario: Pick<Scenario, 'config' | 'network' | 
  * Returns the phases of one maintenance round, as `maintain` runs it. All nodes run a phase in turn before the next
  * phase begins.
  */
-export function maintenanceRoundOf({
+export function phasesOfMaintenanceRound({
   variant,
   successors,
 }: ChordSettings): readonly (readonly ChordMaintenanceProcedure[])[] {

@@ -1,5 +1,5 @@
 import type { DhtId } from '../dht/identifiers.ts'
-import type { ChordKeyStore, ChordState } from './messages.ts'
+import type { ChordKeyValueStore, ChordState } from './messages.ts'
 
 /** The part of a node's state that holds its successor list. */
 export type SuccessorPointers = Readonly<Pick<ChordState, 'successor' | 'backups'>>
@@ -35,12 +35,12 @@ export function setSuccessorList(n: ChordState, list: readonly DhtId[], length: 
 }
 
 /** Stores key-value pairs, overwriting any existing values. */
-export function storeChordKeys(n: ChordState, keys: ChordKeyStore): void {
-  if (isKeyStoreEmpty(n.keys)) n.keys = { ...keys }
+export function storeChordKeys(n: ChordState, keys: ChordKeyValueStore): void {
+  if (isKeyValueStoreEmpty(n.keys)) n.keys = { ...keys }
   else Object.assign(n.keys, keys)
 }
 
-export function isKeyStoreEmpty(keys: ChordKeyStore): boolean {
+export function isKeyValueStoreEmpty(keys: ChordKeyValueStore): boolean {
   for (const _ in keys) return false
   return true
 }

@@ -1,7 +1,7 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { DhtId } from '../dht/identifiers.ts'
-import { hashMachineIdentifiers } from '../dht/nameHashing.ts'
+import { generateHashedMachineIds } from '../dht/nameHashing.ts'
 import type { ChordConfig } from './config.ts'
 import { initialRingIdentifiers } from './initialNodes.ts'
 
@@ -19,7 +19,7 @@ export function machinesOfVirtualNodes({
   if (virtualNodes === 1 || !('count' in nodes)) return machines
   const { count, placement } = nodes
   if (placement === 'hash') {
-    for (const [machine, id] of hashMachineIdentifiers(count, virtualNodes, bits)) machines.set(id, machine)
+    for (const [machine, id] of generateHashedMachineIds(count, virtualNodes, bits)) machines.set(id, machine)
     return machines
   }
   initialRingIdentifiers(config as ChordConfig, new RandomStream(seed, 'workload')).forEach((id, i) => {

@@ -1,14 +1,14 @@
 import type { RandomStream } from '../../engine/kernel/random.ts'
 
 /** The number of random numbers or keys that a generator processes before it yields. */
-export const ITEMS_PER_SLICE = 1024
+export const ITEMS_PER_BATCH = 1024
 
 /** Draws `count` distinct integers below `size`. `count` must be at most `size`. */
-export function drawDistinctIntegers(count: number, size: number, random: RandomStream): Set<number> {
-  return runAllSlices(drawDistinctIntegersInSlices(count, size, random))
+export function pickDistinctRandomIntegers(count: number, size: number, random: RandomStream): Set<number> {
+  return runGeneratorToCompletion(pickDistinctIntegersInBatches(count, size, random))
 }
 
-export function* drawDistinctIntegersInSlices(
+export function* pickDistinctIntegersInBatches(
   count: number,
   size: number,
   random: RandomStream,
@@ -18,13 +18,13 @@ export function* drawDistinctIntegersInSlices(
   for (let limit = size - count; limit < size; limit++) {
     const candidate = random.below(limit + 1)
     drawn.add(drawn.has(candidate) ? limit : candidate)
-    if (drawn.size % ITEMS_PER_SLICE === 0) yield
+    if (drawn.size % ITEMS_PER_BATCH === 0) yield
   }
   return drawn
 }
 
 /** Runs a generator to completion without pausing, and returns its result. */
-export function runAllSlices<T>(slices: Generator<undefined, T>): T {
+export function runGeneratorToCompletion<T>(slices: Generator<undefined, T>): T {
   for (;;) {
     const { done, value } = slices.next()
     if (done) return value

@@ -1,9 +1,9 @@
-import { type HandlerContext, nodeSegment, type Role, type StepNote, say } from '../../engine/kernel/role.ts'
-import { forwardingContext } from './forwardingContext.ts'
+import { type HandlerContext, nodeInSentence, type Role, type StepNote, say } from '../../engine/kernel/role.ts'
+import { createDelegatingContext } from './forwardingContext.ts'
 import type { DhtId } from './identifiers.ts'
 
 /** A message with an optional sequence number, counted from 1 for each pair of sender and receiver. */
-export interface SequencedMessage {
+export interface MessageWithSequenceNumber {
   readonly sequence?: number
 }
 
@@ -14,13 +14,13 @@ interface ReceivedSequences {
 }
 
 /** The state that duplicate suppression adds to a node, for each peer. */
-export interface SequenceState {
+export interface SequenceNumberState {
   sentSequences?: Record<DhtId, number>
   receivedSequences?: Record<DhtId, ReceivedSequences>
 }
 
-/** The fields of `SequenceState`, for `Protocol.display.bookkeeping`. */
-export const SEQUENCE_FIELDS: readonly (keyof SequenceState)[] = ['sentSequences', 'receivedSequences']
+/** The fields of `SequenceNumberState`, for `Protocol.display.bookkeeping`. */
+export const SEQUENCE_NUMBER_FIELDS: readonly (keyof SequenceNumberState)[] = ['sentSequences', 'receivedSequences']
 
 const NOTHING_RECEIVED: ReceivedSequences = { highest: 0, missing: [] }
 
@@ -31,13 +31,13 @@ const NOTHING_RECEIVED: ReceivedSequences = { highest: 0, missing: [] }
  * @param isRelayed whether a message can be one link of a long chain. Only these messages are numbered.
  * @param discardNote added to a step that discards a duplicate, for example to name a line of the listing.
  */
-export function withDuplicateSuppression<S extends SequenceState, M extends SequencedMessage, T, C>(
+export function withDuplicateSuppression<S extends SequenceNumberState, M extends MessageWithSequenceNumber, T, C>(
   role: Role<S, M, T, C>,
   isRelayed: (message: M) => boolean,
   discardNote?: StepNote,
 ): Role<S, M, T, C> {
   const withSequenceNumbers = (n: S, ctx: HandlerContext<M, T>): HandlerContext<M, T> => ({
-    ...forwardingContext(ctx),
+    ...createDelegatingContext(ctx),
     send: (to, message) =>
       ctx.send(to, isRelayed(message) ? { ...message, sequence: nextSequence(n, to as DhtId) } : message),
   })
@@ -48,7 +48,7 @@ export function withDuplicateSuppression<S extends SequenceState, M extends Sequ
       }
       if (discardNote !== undefined) ctx.announce?.(discardNote)
       ctx.explain?.({
-        says: say`Node ${nodeSegment(ctx.self)} discards the duplicate, because it has already received this message from node ${nodeSegment(from)}`,
+        says: say`Node ${nodeInSentence(ctx.self)} discards the duplicate, because it has already received this message from node ${nodeInSentence(from)}`,
       })
     },
     onTimer: (n, timer, ctx) => role.onTimer(n, timer, withSequenceNumbers(n, ctx)),
@@ -57,7 +57,7 @@ export function withDuplicateSuppression<S extends SequenceState, M extends Sequ
   }
 }
 
-function nextSequence(n: SequenceState, to: DhtId): number {
+function nextSequence(n: SequenceNumberState, to: DhtId): number {
   n.sentSequences ??= {}
   const sequence = (n.sentSequences[to] ?? 0) + 1
   n.sentSequences[to] = sequence
@@ -65,14 +65,14 @@ function nextSequence(n: SequenceState, to: DhtId): number {
 }
 
 /** Whether a node has already received the message with this sequence number. */
-export function hasReceivedSequence(n: SequenceState, from: DhtId, sequence: number): boolean {
+export function hasReceivedSequenceNumber(n: SequenceNumberState, from: DhtId, sequence: number): boolean {
   const { highest, missing } = n.receivedSequences?.[from] ?? NOTHING_RECEIVED
   return sequence <= highest && !missing.includes(sequence)
 }
 
 /** Records a sequence number. Returns false if it has been received before. */
-function acceptSequence(n: SequenceState, from: DhtId, sequence: number): boolean {
-  if (hasReceivedSequence(n, from, sequence)) return false
+function acceptSequence(n: SequenceNumberState, from: DhtId, sequence: number): boolean {
+  if (hasReceivedSequenceNumber(n, from, sequence)) return false
   const { highest, missing } = n.receivedSequences?.[from] ?? NOTHING_RECEIVED
   const stillMissing = missing.filter((other) => other !== sequence)
   for (let skipped = highest + 1; skipped < sequence; skipped++) stillMissing.push(skipped)

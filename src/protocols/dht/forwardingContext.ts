@@ -1,7 +1,7 @@
 import type { HandlerContext } from '../../engine/kernel/role.ts'
 
 /** A context that forwards every call to `ctx`. Spread it to override single methods. */
-export function forwardingContext<M, T>(ctx: HandlerContext<M, T>): HandlerContext<M, T> {
+export function createDelegatingContext<M, T>(ctx: HandlerContext<M, T>): HandlerContext<M, T> {
   return {
     self: ctx.self,
     send: (to, message) => ctx.send(to, message),

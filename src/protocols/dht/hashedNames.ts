@@ -2,21 +2,21 @@ import type { ResolvedScenarioDocument } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import type { DhtId } from './identifiers.ts'
-import { hashNameToId, isDhtName, isPrefixedNumber, MAX_HASHED_NAMES } from './nameHashing.ts'
-import { type NamedScenarioPart, validateHashedNames } from './nameValidation.ts'
+import { hashNameToId, isHexOrBinaryNumber, isValidNodeOrKeyName, MAX_HASHED_NAMES } from './nameHashing.ts'
+import { type ScenarioSectionWithNames, validateHashedNames } from './nameValidation.ts'
 
 /** The names from which identifiers were hashed. A configuration or an action stores the names that appeared in it. */
-export interface HashedNames {
+export interface NodeAndKeyNames {
   readonly nodes?: readonly string[]
   readonly keys?: readonly string[]
 }
 
-type Kind = keyof HashedNames
+type Kind = keyof NodeAndKeyNames
 type Fields = Record<string, unknown>
 /** Returns the replacement for a node or a key. */
 type Replace = (found: unknown, kind: Kind) => unknown
 
-export const NAMEABLE_FIELDS: Readonly<Record<string, Kind>> = {
+export const FIELDS_THAT_ACCEPT_NAMES: Readonly<Record<string, Kind>> = {
   nodes: 'nodes',
   node: 'nodes',
   via: 'nodes',
@@ -30,11 +30,11 @@ const SCRIPTS = ['actions', 'may', 'solution'] as const
  * Returns a configuration or an action with every node and key replaced. The input has not been validated, so it may
  * have any shape.
  */
-export function mapNodesAndKeys(part: Fields, replace: Replace): Fields {
+export function replaceNodesAndKeys(part: Fields, replace: Replace): Fields {
   const replaceAll = (found: unknown, kind: Kind): unknown =>
     Array.isArray(found) ? found.map((item) => replaceAll(item, kind)) : replace(found, kind)
   const result = { ...part }
-  for (const [field, kind] of Object.entries(NAMEABLE_FIELDS))
+  for (const [field, kind] of Object.entries(FIELDS_THAT_ACCEPT_NAMES))
     if (field === 'nodes' || field === 'groups' ? Array.isArray(part[field]) : field in part)
       result[field] = replaceAll(part[field], kind)
   if (isObject(part.keys)) {
@@ -44,7 +44,7 @@ export function mapNodesAndKeys(part: Fields, replace: Replace): Fields {
 }
 
 /** Applies a function to a scenario's configuration and to each of its actions. */
-export function mapConfigAndActions(document: Fields, changed: (part: Fields, path: string) => Fields): Fields {
+export function transformConfigAndActions(document: Fields, changed: (part: Fields, path: string) => Fields): Fields {
   const result: Fields = { ...document, config: changed(document.config as Fields, 'config') }
   for (const script of SCRIPTS) {
     const actions: unknown = document[script]
@@ -54,17 +54,17 @@ export function mapConfigAndActions(document: Fields, changed: (part: Fields, pa
   return result
 }
 
-export function savedNamesOf({ names }: Fields, kind: Kind): string[] {
+export function savedNodeOrKeyNames({ names }: Fields, kind: Kind): string[] {
   const list: unknown = isObject(names) ? names[kind] : undefined
-  return Array.isArray(list) ? list.slice(0, MAX_HASHED_NAMES + 1).filter(isDhtName) : []
+  return Array.isArray(list) ? list.slice(0, MAX_HASHED_NAMES + 1).filter(isValidNodeOrKeyName) : []
 }
 
 /** Replaces the names in a configuration or an action with identifiers, and stores the names under `names`. */
-export function hashNamesInPart<Part extends Fields>(part: Part, bits: number): Part {
+export function replaceNamesWithHashedIds<Part extends Fields>(part: Part, bits: number): Part {
   const found: Partial<Record<Kind, Set<string>>> = {}
-  const result = mapNodesAndKeys(part, (name, kind) => {
-    if (!isDhtName(name)) return name
-    found[kind] ??= new Set(savedNamesOf(part, kind))
+  const result = replaceNodesAndKeys(part, (name, kind) => {
+    if (!isValidNodeOrKeyName(name)) return name
+    found[kind] ??= new Set(savedNodeOrKeyNames(part, kind))
     if (found[kind].size > MAX_HASHED_NAMES) return name
     found[kind].add(name.normalize())
     return hashNameToId(name, bits)
@@ -72,19 +72,19 @@ export function hashNamesInPart<Part extends Fields>(part: Part, bits: number): 
   const lists = Object.entries(found).map(([kind, names]) => [kind, [...names]])
   return lists.length === 0
     ? part
-    : ({ ...result, names: { ...(part.names as HashedNames), ...Object.fromEntries(lists) } } as Fields as Part)
+    : ({ ...result, names: { ...(part.names as NodeAndKeyNames), ...Object.fromEntries(lists) } } as Fields as Part)
 }
 
 /** Hashes the names in a scenario document, and reports collisions and unknown names. */
-export function resolveScenarioNames(document: Fields): ResolvedScenarioDocument {
+export function hashNodeAndKeyNames(document: Fields): ResolvedScenarioDocument {
   const { config } = document
   if (!isObject(config) || !isBits(config.bits)) return { document, faults: [] }
   const { bits } = config
-  const named: NamedScenarioPart[] = []
-  const resolved = mapConfigAndActions(document, (written, path) => {
-    const part = hashNamesInPart(written, bits)
+  const named: ScenarioSectionWithNames[] = []
+  const resolved = transformConfigAndActions(document, (written, path) => {
+    const part = replaceNamesWithHashedIds(written, bits)
     if (part.names !== undefined)
-      named.push({ path, part, nodes: savedNamesOf(part, 'nodes'), keys: savedNamesOf(part, 'keys') })
+      named.push({ path, part, nodes: savedNodeOrKeyNames(part, 'nodes'), keys: savedNodeOrKeyNames(part, 'keys') })
     return part
   })
   return { document: resolved, faults: named.length === 0 ? [] : validateHashedNames(named, config, bits) }
@@ -103,24 +103,24 @@ export interface NamedIdentifier {
 export function listNamedIdentifiers({ config, actions }: Pick<Scenario, 'config' | 'actions'>): NamedIdentifier[] {
   const { bits } = config as { readonly bits: number }
   return (['node', 'key'] as const).flatMap((kind) => {
-    const names = new Set([config as Fields, ...actions].flatMap((part) => savedNamesOf(part, `${kind}s`)))
+    const names = new Set([config as Fields, ...actions].flatMap((part) => savedNodeOrKeyNames(part, `${kind}s`)))
     return Array.from(names, (name) => ({ kind, name, identifier: hashNameToId(name, bits) }))
   })
 }
 
 /** Returns the `names` field of a run's result, or an empty object if the scenario has no names. */
-export function namedIdentifiersLegend(scenario: Scenario): Fields {
+export function namesFieldForRunResult(scenario: Scenario): Fields {
   const names = listNamedIdentifiers(scenario)
   return names.length === 0 ? {} : { names }
 }
 
 /** Replaces a scenario's identifiers with their names, so that the names are hashed again if `bits` changes. */
-export function restoreScenarioNames(scenario: Scenario): Scenario {
+export function restoreNodeAndKeyNames(scenario: Scenario): Scenario {
   // Older files contain hashed names such as "0x2c". If they were restored, they would be read as numbers.
   const byIdentifier = (names: readonly NamedIdentifier[]) =>
     new Map(
       names
-        .filter(({ name }) => !isPrefixedNumber(name))
+        .filter(({ name }) => !isHexOrBinaryNumber(name))
         .map(({ kind, name, identifier }) => [`${kind}s ${identifier}`, name]),
     )
   if (listNamedIdentifiers(scenario).length === 0) return scenario
@@ -132,9 +132,9 @@ export function restoreScenarioNames(scenario: Scenario): Scenario {
     }),
   )
   const { bits } = scenario.config as Fields
-  return mapConfigAndActions({ ...scenario }, ({ names, ...part }) => {
+  return transformConfigAndActions({ ...scenario }, ({ names, ...part }) => {
     const own = byIdentifier(listNamedIdentifiers({ config: { bits, names }, actions: [] }))
-    return mapNodesAndKeys(
+    return replaceNodesAndKeys(
       part,
       (found, kind) => own.get(`${kind} ${found as DhtId}`) ?? all.get(`${kind} ${found as DhtId}`) ?? found,
     )
@@ -143,7 +143,7 @@ export function restoreScenarioNames(scenario: Scenario): Scenario {
 
 /** Returns a scenario with a different identifier length. Its names are hashed again when it is parsed. */
 export function withIdentifierBits(scenario: Scenario, bits: number): Scenario {
-  const written = restoreScenarioNames(scenario)
+  const written = restoreNodeAndKeyNames(scenario)
   return { ...written, config: { ...(written.config as object), bits } }
 }
 
@@ -151,10 +151,10 @@ export function withIdentifierBits(scenario: Scenario, bits: number): Scenario {
  * Appends bits to every identifier without moving it on the ring. Numbers get zeros, and names get more bits of their
  * hash.
  */
-export function widenIdentifiers(scenario: Scenario, bits: number): Scenario {
+export function appendBitsToIdentifiers(scenario: Scenario, bits: number): Scenario {
   const factor = 2 ** (bits - (scenario.config as { readonly bits: number }).bits)
   const wider: Replace = (found) => (/^\d+$/.test(found as string) ? Number(found) * factor : found)
-  return mapConfigAndActions({ ...withIdentifierBits(scenario, bits) }, (part) =>
-    hashNamesInPart(mapNodesAndKeys(part, wider), bits),
+  return transformConfigAndActions({ ...withIdentifierBits(scenario, bits) }, (part) =>
+    replaceNamesWithHashedIds(replaceNodesAndKeys(part, wider), bits),
   ) as unknown as Scenario
 }

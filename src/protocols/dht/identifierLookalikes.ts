@@ -9,7 +9,7 @@ export interface IdentifierNotation {
 }
 
 /** A name that its author probably meant as an identifier, or as a list of identifiers. */
-export interface IdentifierLookalike {
+export interface NameResemblingId {
   readonly isList: boolean
   /** The identifier that the name resembles, if it is in range, and the text that means this identifier. */
   readonly intended?: { readonly id: DhtId; readonly text: string }
@@ -21,9 +21,9 @@ const HEXADECIMAL = /^(?:0x)?([\da-f]+)$/i
 const LIST_ITEM = /^(?:[nk]?\d+|(?:0x)?[a-f]*\d[\da-f]*)$/i
 
 /** Detects a name that resembles an identifier. Returns undefined for an ordinary name, such as "ada" or "10.0.0.2". */
-export function findIdentifierLookalike(name: string, notation: IdentifierNotation): IdentifierLookalike | undefined {
+export function detectNameResemblingId(name: string, notation: IdentifierNotation): NameResemblingId | undefined {
   const text = name.trim()
-  const single = (written: string): IdentifierLookalike => {
+  const single = (written: string): NameResemblingId => {
     const id = Number(written)
     return id < 2 ** notation.bits ? { isList: false, intended: { id, text: written } } : { isList: false }
   }

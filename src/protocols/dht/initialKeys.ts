@@ -1,5 +1,5 @@
 import type { RandomStream } from '../../engine/kernel/random.ts'
-import { drawDistinctIntegersInSlices } from './distinctIntegers.ts'
+import { pickDistinctIntegersInBatches } from './distinctIntegers.ts'
 import { type DhtId, sortIdsAscending } from './identifiers.ts'
 
 /** Returns a scenario's initial keys with their values. Yields periodically while it draws random keys. */
@@ -8,7 +8,7 @@ export function* initialDhtKeys(
   workload: RandomStream,
 ): Generator<undefined, Iterable<readonly [DhtId, string]>> {
   if ('count' in config.keys && typeof config.keys.count === 'number') {
-    const drawn = yield* drawDistinctIntegersInSlices(config.keys.count, 2 ** config.bits, workload)
+    const drawn = yield* pickDistinctIntegersInBatches(config.keys.count, 2 ** config.bits, workload)
     return numbered(sortIdsAscending(drawn))
   }
   return Object.entries(config.keys as Record<string, string>).map(([key, value]) => [Number(key), value])

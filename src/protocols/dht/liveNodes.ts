@@ -2,16 +2,16 @@ import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { type StepNote, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import { drawDistinctIntegers } from './distinctIntegers.ts'
+import { pickDistinctRandomIntegers } from './distinctIntegers.ts'
 import type { DhtId } from './identifiers.ts'
 import { dhtMilestones } from './milestones.ts'
-import type { AllNodesFaultAction } from './schema.ts'
+import type { CrashOrRecoverAllAction } from './schema.ts'
 
 /** Randomly chooses `percent` of the live nodes, and at least one. The same seed chooses the same nodes. */
-export function drawNodesToCrash(world: World<unknown>, percent: number, seed: number): DhtId[] {
+export function pickRandomNodesToCrash(world: World<unknown>, percent: number, seed: number): DhtId[] {
   const live = liveDhtNodes(world)
   const count = Math.min(live.length, Math.max(1, Math.round((live.length * percent) / 100)))
-  const drawn = drawDistinctIntegers(count, live.length, new RandomStream(seed, 'choices'))
+  const drawn = pickDistinctRandomIntegers(count, live.length, new RandomStream(seed, 'choices'))
   return live.filter((_, i) => drawn.has(i))
 }
 
@@ -41,13 +41,13 @@ export function liveDhtNodes(world: World<unknown>): DhtId[] {
 }
 
 /** Returns the instructions that crash all or some of the nodes, or recover all of them. */
-export function bulkFaultInstructions(
-  action: AllNodesFaultAction | { readonly do: 'failPart'; readonly percent: number; readonly seed: number },
+export function bulkCrashOrRecoverInstructions(
+  action: CrashOrRecoverAllAction | { readonly do: 'failPart'; readonly percent: number; readonly seed: number },
   world: World<unknown>,
 ): Iterable<KernelInstruction<never>> {
   if (action.do === 'recover') return world.addresses.map((node) => ({ do: 'recover', node }))
   return crashInstructions(
-    action.do === 'failPart' ? drawNodesToCrash(world, action.percent, action.seed) : liveDhtNodes(world),
+    action.do === 'failPart' ? pickRandomNodesToCrash(world, action.percent, action.seed) : liveDhtNodes(world),
     world,
   )
 }

@@ -44,7 +44,7 @@ export function toCheckedDhtLookup({ description, result, judgement }: UserOpera
   return {
     ...question,
     owner,
-    path: isFound ? lookupPathToOwner(owner, answer.path) : [question.from],
+    path: isFound ? pathIncludingOwner(owner, answer.path) : [question.from],
     hops: isFound ? countLookupHops(owner, answer) : null,
     ...(timeouts > 0 ? { timeouts } : {}),
     value: answer?.value ?? null,
@@ -55,14 +55,14 @@ export function toCheckedDhtLookup({ description, result, judgement }: UserOpera
 type LookupPath = Pick<DhtLookupResult, 'path' | 'skipped'>
 
 /** Returns the path from the start node to the owner, including both. */
-export function lookupPathToOwner(owner: DhtId, path: readonly DhtId[]): readonly DhtId[] {
+export function pathIncludingOwner(owner: DhtId, path: readonly DhtId[]): readonly DhtId[] {
   return path[path.length - 1] === owner ? path : [...path, owner]
 }
 
 /** Returns the number of hops, including the last hop to the owner. */
 export function countLookupHops(owner: DhtId, { path, skipped }: LookupPath): number {
   // If the path was truncated, the owner is among the omitted nodes.
-  return skipped === undefined ? lookupPathToOwner(owner, path).length - 1 : path.length - 1 + skipped
+  return skipped === undefined ? pathIncludingOwner(owner, path).length - 1 : path.length - 1 + skipped
 }
 
 /** "3 hops", "1 hop". */

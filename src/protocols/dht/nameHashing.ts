@@ -22,7 +22,7 @@ function nameOfVirtualNode(machine: string, number: number): string {
  * Yields `count` × `virtualNodes` distinct identifiers of the machines "node 0", "node 1", …, each with its machine.
  * After a hash collision, a machine with virtual nodes uses its next name, and a machine without them is skipped.
  */
-export function* hashMachineIdentifiers(
+export function* generateHashedMachineIds(
   count: number,
   virtualNodes: number,
   bits: number,
@@ -41,18 +41,19 @@ export function* hashMachineIdentifiers(
 }
 
 /** Matches a valid name. Excludes the format's reserved words, and numbers in quotes, which are probably mistakes. */
-export const DHT_NAME_PATTERN = /^(?=.{1,100}$)(?!(?:all|count|\s*[-+]?\d*(?:\.\d*)?\s*)$)/
+export const NODE_OR_KEY_NAME_PATTERN = /^(?=.{1,100}$)(?!(?:all|count|\s*[-+]?\d*(?:\.\d*)?\s*)$)/
 
-export const isDhtName = (found: unknown): found is string => typeof found === 'string' && DHT_NAME_PATTERN.test(found)
+export const isValidNodeOrKeyName = (found: unknown): found is string =>
+  typeof found === 'string' && NODE_OR_KEY_NAME_PATTERN.test(found)
 
 /** More names would take too long to hash each time that a scenario is validated. */
 export const MAX_HASHED_NAMES = 10_000
 
 /** A hexadecimal or binary identifier. `0B…` is not binary: the page shows hexadecimal identifiers such as 0B10. */
-export const PREFIXED_NUMBER_PATTERN = /^(?:0[xX][\da-fA-F]{1,64}|0b[01]{1,64})$/
+export const HEX_OR_BINARY_PATTERN = /^(?:0[xX][\da-fA-F]{1,64}|0b[01]{1,64})$/
 
-export const isPrefixedNumber = (found: unknown): found is string =>
-  typeof found === 'string' && PREFIXED_NUMBER_PATTERN.test(found)
+export const isHexOrBinaryNumber = (found: unknown): found is string =>
+  typeof found === 'string' && HEX_OR_BINARY_PATTERN.test(found)
 
 /** Whether the text that a user typed is a number instead of a name. */
-export const isNumeral = (text: string): boolean => /^[-+]?\d+(\.\d*)?$/.test(text) || isPrefixedNumber(text)
+export const isNumeral = (text: string): boolean => /^[-+]?\d+(\.\d*)?$/.test(text) || isHexOrBinaryNumber(text)

@@ -1,13 +1,13 @@
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { formatValueForError, type ValidationError } from '../../engine/scenario/validationError.ts'
-import { findIdentifierLookalike } from './identifierLookalikes.ts'
+import { detectNameResemblingId } from './identifierLookalikes.ts'
 import type { DhtId } from './identifiers.ts'
-import { hashNameToId, isDhtName, MAX_HASHED_NAMES } from './nameHashing.ts'
+import { hashNameToId, isValidNodeOrKeyName, MAX_HASHED_NAMES } from './nameHashing.ts'
 
 type Fields = Record<string, unknown>
 
 /** A configuration or an action after hashing, with the names that it contained. */
-export interface NamedScenarioPart {
+export interface ScenarioSectionWithNames {
   readonly path: string
   readonly part: Fields
   readonly nodes: readonly string[]
@@ -16,7 +16,7 @@ export interface NamedScenarioPart {
 
 /** @param config the configuration before hashing. */
 export function validateHashedNames(
-  parts: readonly NamedScenarioPart[],
+  parts: readonly ScenarioSectionWithNames[],
   config: Fields,
   bits: number,
 ): ValidationError[] {
@@ -45,7 +45,7 @@ const collisionError = (path: string, kind: string, other: string, name: string,
  * Reports a name that matches no node or key. A saved file contains numbers, which do not change when its `bits` are
  * edited.
  */
-function validateSavedNames([first]: readonly NamedScenarioPart[], bits: number): ValidationError[] {
+function validateSavedNames([first]: readonly ScenarioSectionWithNames[], bits: number): ValidationError[] {
   if (first?.path !== 'config') return []
   const nodes = new Set([first.part.nodes].flat())
   const lost =
@@ -64,7 +64,11 @@ function validateSavedNames([first]: readonly NamedScenarioPart[], bits: number)
  * Reports hash collisions between nodes, and names that no listed or joined node has. A misspelled name could otherwise
  * hash to any other node.
  */
-function validateNodeNames(parts: readonly NamedScenarioPart[], config: Fields, bits: number): ValidationError[] {
+function validateNodeNames(
+  parts: readonly ScenarioSectionWithNames[],
+  config: Fields,
+  bits: number,
+): ValidationError[] {
   const nameById = new Map<DhtId, string>()
   const clashes = parts.flatMap(({ path, part, nodes }) =>
     nodes.flatMap((name) => {
@@ -86,7 +90,7 @@ function validateNodeNames(parts: readonly NamedScenarioPart[], config: Fields, 
 
 function unknownNode(path: string, name: string, known: Iterable<string>, bits: number): ValidationError {
   const text = `there is no node named ${formatValueForError(name)}`
-  const intended = findIdentifierLookalike(name, { bits })?.intended?.text
+  const intended = detectNameResemblingId(name, { bits })?.intended?.text
   if (intended === undefined) return { path, text, spelling: { given: name, known } }
   return { path, text: `${text}. Did you mean the identifier ${intended}?`, suggestions: [intended] }
 }
@@ -95,11 +99,13 @@ function unknownNode(path: string, name: string, known: Iterable<string>, bits: 
  * Reports hash collisions that would overwrite a value or read another key's value. Keys that are only looked up may
  * share an identifier.
  */
-function validateKeyNames(parts: readonly NamedScenarioPart[], config: Fields, bits: number): ValidationError[] {
+function validateKeyNames(parts: readonly ScenarioSectionWithNames[], config: Fields, bits: number): ValidationError[] {
   const written = Object.keys(isObject(config.keys) ? config.keys : {})
-  const stored = new Map<DhtId, string>(written.filter((item) => !isDhtName(item)).map((item) => [Number(item), item]))
+  const stored = new Map<DhtId, string>(
+    written.filter((item) => !isValidNodeOrKeyName(item)).map((item) => [Number(item), item]),
+  )
   const errors: ValidationError[] = []
-  for (const name of written.filter(isDhtName)) {
+  for (const name of written.filter(isValidNodeOrKeyName)) {
     const other = stored.get(hashNameToId(name, bits))
     if (other !== undefined) errors.push(collisionError('config', 'keys', other, name, bits))
     stored.set(hashNameToId(name, bits), name)

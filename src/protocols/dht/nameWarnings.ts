@@ -1,19 +1,24 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { formatValueForError } from '../../engine/scenario/validationError.ts'
 import type { ScenarioLintWarning } from '../../engine/scenario/warning.ts'
-import { type HashedNames, mapConfigAndActions, NAMEABLE_FIELDS, savedNamesOf } from './hashedNames.ts'
-import { findIdentifierLookalike, type IdentifierLookalike, type IdentifierNotation } from './identifierLookalikes.ts'
+import {
+  FIELDS_THAT_ACCEPT_NAMES,
+  type NodeAndKeyNames,
+  savedNodeOrKeyNames,
+  transformConfigAndActions,
+} from './hashedNames.ts'
+import { detectNameResemblingId, type IdentifierNotation, type NameResemblingId } from './identifierLookalikes.ts'
 import type { DhtId } from './identifiers.ts'
 import { hashNameToId } from './nameHashing.ts'
 
 /** Warns once about each hashed name that looks like an identifier, at its first use. */
-export function identifierNameWarnings(scenario: Scenario): ScenarioLintWarning[] {
+export function warningsForNamesResemblingIds(scenario: Scenario): ScenarioLintWarning[] {
   const notation = scenario.config as IdentifierNotation
   const warnings = new Map<string, ScenarioLintWarning>()
-  mapConfigAndActions({ ...scenario }, (part, path) => {
+  transformConfigAndActions({ ...scenario }, (part, path) => {
     for (const kind of ['nodes', 'keys'] as const) {
-      for (const name of savedNamesOf(part, kind)) {
-        const lookalike = findIdentifierLookalike(name, notation)
+      for (const name of savedNodeOrKeyNames(part, kind)) {
+        const lookalike = detectNameResemblingId(name, notation)
         if (lookalike === undefined || warnings.has(name)) continue
         const hash = hashNameToId(name, notation.bits)
         const field = path === 'config' ? kind : fieldWith(part, kind, hash)
@@ -31,11 +36,13 @@ export function identifierNameWarnings(scenario: Scenario): ScenarioLintWarning[
   return [...warnings.values()]
 }
 
-function fieldWith(action: Record<string, unknown>, kind: keyof HashedNames, id: DhtId): string | undefined {
-  return Object.keys(action).find((field) => NAMEABLE_FIELDS[field] === kind && [action[field]].flat(2).includes(id))
+function fieldWith(action: Record<string, unknown>, kind: keyof NodeAndKeyNames, id: DhtId): string | undefined {
+  return Object.keys(action).find(
+    (field) => FIELDS_THAT_ACCEPT_NAMES[field] === kind && [action[field]].flat(2).includes(id),
+  )
 }
 
-function formatWarning(name: string, hash: DhtId, { isList, intended }: IdentifierLookalike, bits: number): string {
+function formatWarning(name: string, hash: DhtId, { isList, intended }: NameResemblingId, bits: number): string {
   const hashing = `and is hashed to identifier ${hash}.`
   if (isList)
     return `${formatValueForError(name)} is one name, not a list, ${hashing} Write each identifier as a separate number.`

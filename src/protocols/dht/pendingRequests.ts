@@ -11,7 +11,7 @@ export interface PendingDhtRequest {
   readonly to: DhtId
 }
 
-export interface DhtRequestState<W extends PendingDhtRequest> {
+export interface PendingDhtRequestsState<W extends PendingDhtRequest> {
   /** The number of requests that the node has sent, used to number them. */
   requests?: number
   /**
@@ -28,11 +28,11 @@ export interface DhtRequestTimeout {
 
 type Timers = HandlerContext<never, DhtRequestTimeout>
 
-export const ownDhtId = (ctx: Timers): DhtId => ctx.self as DhtId
+export const dhtIdOfCurrentNode = (ctx: Timers): DhtId => ctx.self as DhtId
 
 /** Records a request to `to` and starts its timeout. Returns the number that the request and its reply carry. */
 export function beginDhtRequest<R extends object>(
-  n: DhtRequestState<PendingDhtRequest & NoInfer<R>>,
+  n: PendingDhtRequestsState<PendingDhtRequest & NoInfer<R>>,
   to: DhtId,
   purpose: R,
   timeout_us: Microseconds,
@@ -51,7 +51,7 @@ export function beginDhtRequest<R extends object>(
 
 /** Returns the pending request with this number, or undefined if it is no longer pending. */
 export function findPendingRequest<W extends PendingDhtRequest>(
-  n: Readonly<DhtRequestState<W>>,
+  n: Readonly<PendingDhtRequestsState<W>>,
   number: number | undefined,
 ): W | undefined {
   return number === undefined ? undefined : n.waiting?.find(({ request }) => request === number)
@@ -59,7 +59,7 @@ export function findPendingRequest<W extends PendingDhtRequest>(
 
 /** Removes a pending request and cancels its timer. Returns the request, or undefined if it was no longer pending. */
 export function endDhtRequest<W extends PendingDhtRequest>(
-  n: DhtRequestState<W>,
+  n: PendingDhtRequestsState<W>,
   number: number | undefined,
   ctx: Timers,
 ): W | undefined {

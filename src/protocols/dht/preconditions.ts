@@ -1,7 +1,7 @@
 import type { World } from '../../engine/kernel/world.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
-import type { HashedNames } from './hashedNames.ts'
+import type { NodeAndKeyNames } from './hashedNames.ts'
 
 /**
  * Returns the reasons why a user action is not possible in the current state. `overlayName` is used in the messages,
@@ -21,7 +21,7 @@ export function dhtPreconditionErrors<S>(
     const isNew = joins && field === 'node'
     // A lost join may be retried: the node is running, but is not a member yet.
     if (isNew && live && !isMember(world.state(found) as S)) return []
-    const name = (action.names as HashedNames | undefined)?.nodes?.[0]
+    const name = (action.names as NodeAndKeyNames | undefined)?.nodes?.[0]
     const subject = name === undefined ? `Node ${found}` : `“${name}” hashes to identifier ${found}. Node ${found}`
     if (isNew && live)
       return [{ path: '', text: `${subject} is already in the ${overlayName}. Choose another identifier.` }]

@@ -1,16 +1,16 @@
 import type { ResolvedScenarioDocument } from '../../engine/scenario/parse.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { formatDocumentPath, formatValueForError, type ValidationError } from '../../engine/scenario/validationError.ts'
-import { mapConfigAndActions, mapNodesAndKeys, resolveScenarioNames } from './hashedNames.ts'
-import { isPrefixedNumber } from './nameHashing.ts'
+import { hashNodeAndKeyNames, replaceNodesAndKeys, transformConfigAndActions } from './hashedNames.ts'
+import { isHexOrBinaryNumber } from './nameHashing.ts'
 
 type Fields = Record<string, unknown>
 
 /** Replaces `0x…`, `0b…` and names with numbers. The document has not been validated yet, so it may have any shape. */
-export function resolveIdentifiers(document: Fields): ResolvedScenarioDocument {
+export function convertIdentifiersToNumbers(document: Fields): ResolvedScenarioDocument {
   const { config, allowed } = document
   if (!isObject(config)) return { document, faults: [] }
-  const numeric = mapConfigAndActions(document, (part) => mapNodesAndKeys(part, toNumber))
+  const numeric = transformConfigAndActions(document, (part) => replaceNodesAndKeys(part, toNumber))
   if (isObject(config.state)) {
     const pointers = Object.entries(config.state).map(([node, state]) => [
       toNumber(node),
@@ -19,7 +19,7 @@ export function resolveIdentifiers(document: Fields): ResolvedScenarioDocument {
     numeric.config = { ...(numeric.config as Fields), state: Object.fromEntries(pointers) }
   }
   if (Array.isArray(allowed)) numeric.allowed = allowed.map((item: unknown) => withNumbersIn(item, ['nodes']))
-  const named = resolveScenarioNames(numeric)
+  const named = hashNodeAndKeyNames(numeric)
   return {
     ...named,
     faults: [...collisions(config, 'keys'), ...collisions(config, 'state'), ...named.faults],
@@ -28,7 +28,7 @@ export function resolveIdentifiers(document: Fields): ResolvedScenarioDocument {
 
 function toNumber(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(toNumber)
-  return isPrefixedNumber(value) ? Number(value) : value
+  return isHexOrBinaryNumber(value) ? Number(value) : value
 }
 
 function withNumbersIn(object: unknown, fields: readonly string[]): unknown {
@@ -43,7 +43,7 @@ function collisions(config: Fields, field: string): ValidationError[] {
   if (!isObject(record)) return []
   const spellings = new Map<string, string>()
   return Object.keys(record)
-    .filter(isPrefixedNumber)
+    .filter(isHexOrBinaryNumber)
     .flatMap((written) => {
       const decimal = String(Number(written))
       const other = Object.hasOwn(record, decimal) ? decimal : spellings.get(decimal)

@@ -3,12 +3,17 @@ import { defineActionSchema, integerSchema, SCENARIO_LIMITS } from '../../engine
 import {
   isObject,
   optionalField,
+  shapeBasedUnionSchema,
   strictObjectSchema,
-  unionByShape,
   withDescription,
 } from '../../engine/scenario/schemaHelpers.ts'
-import { NAMEABLE_FIELDS } from './hashedNames.ts'
-import { DHT_NAME_PATTERN, isDhtName, MAX_HASHED_NAMES, PREFIXED_NUMBER_PATTERN } from './nameHashing.ts'
+import { FIELDS_THAT_ACCEPT_NAMES } from './hashedNames.ts'
+import {
+  HEX_OR_BINARY_PATTERN,
+  isValidNodeOrKeyName,
+  MAX_HASHED_NAMES,
+  NODE_OR_KEY_NAME_PATTERN,
+} from './nameHashing.ts'
 
 const MAX_ID = 2 ** 32 - 1
 const idNumber = integerSchema(0, MAX_ID, 'an identifier')
@@ -16,23 +21,23 @@ const idNumber = integerSchema(0, MAX_ID, 'an identifier')
  * An identifier that cannot be a name. The string form is listed only for editors, because it is converted to a number
  * before validation.
  */
-export const numericIdSchema = unionByShape(
+export const numericIdSchema = shapeBasedUnionSchema(
   [
     idNumber,
     withDescription(
       'A hexadecimal or binary number, such as "0x2c" or "0b101".',
-      v.pipe(v.string(), v.regex(PREFIXED_NUMBER_PATTERN)),
+      v.pipe(v.string(), v.regex(HEX_OR_BINARY_PATTERN)),
     ),
   ],
   `an identifier from 0 to ${MAX_ID}`,
   () => 0,
 ) as v.GenericSchema<number>
-const name = v.pipe(v.string(), v.regex(DHT_NAME_PATTERN, 'a name'))
+const name = v.pipe(v.string(), v.regex(NODE_OR_KEY_NAME_PATTERN, 'a name'))
 /**
  * An identifier or a name. The name form is listed only for editors, because names are hashed to numbers before
  * validation.
  */
-export const dhtIdSchema = unionByShape(
+export const dhtIdSchema = shapeBasedUnionSchema(
   [
     idNumber,
     withDescription(
@@ -41,11 +46,11 @@ export const dhtIdSchema = unionByShape(
     ),
   ],
   `an identifier from 0 to ${MAX_ID}`,
-  (value) => (isDhtName(value) ? 1 : 0),
+  (value) => (isValidNodeOrKeyName(value) ? 1 : 0),
 ) as v.GenericSchema<number>
 
 const nameList = v.pipe(v.array(name), v.maxLength(MAX_HASHED_NAMES, `at most ${MAX_HASHED_NAMES} names`))
-export const hashedNamesSchema = optionalField(
+export const nodeAndKeyNamesSchema = optionalField(
   'If you gave names to nodes or keys, this field remembers them, because the saved file has only their hashes (identifiers). The app adds it when you save.',
   strictObjectSchema({
     nodes: optionalField('The node names that were hashed to produce identifiers.', nameList),
@@ -54,39 +59,42 @@ export const hashedNamesSchema = optionalField(
 )
 
 /** Adds the `names` field to each action that refers to nodes or keys. */
-export function addNamesToActionSchemas<
+export function addNamesFieldToActionSchemas<
   const Actions extends readonly (v.GenericSchema & { readonly entries: v.ObjectEntries })[],
 >(actions: Actions): Actions {
   return actions.map((action) =>
-    Object.keys(action.entries).some((field) => field in NAMEABLE_FIELDS)
+    Object.keys(action.entries).some((field) => field in FIELDS_THAT_ACCEPT_NAMES)
       ? withDescription(
           v.getDescription(action) ?? '',
-          strictObjectSchema({ ...action.entries, names: hashedNamesSchema }),
+          strictObjectSchema({ ...action.entries, names: nodeAndKeyNamesSchema }),
         )
       : action,
   ) as unknown as Actions
 }
 
-export const nodeOrAllSchema = unionByShape(
+export const nodeOrAllSchema = shapeBasedUnionSchema(
   [
     withDescription('The node that performs the action.', dhtIdSchema),
     withDescription('Every live node performs it, lowest identifier first.', v.literal('all')),
   ],
   'an identifier, or "all"',
-  (value) => (typeof value === 'number' || isDhtName(value) ? 0 : value === 'all' ? 1 : undefined),
+  (value) => (typeof value === 'number' || isValidNodeOrKeyName(value) ? 0 : value === 'all' ? 1 : undefined),
 )
 const INTEGER = /^(0|[1-9]\d{0,9})$/
-export const keyTextSchema = v.pipe(
+export const keyAsStringSchema = v.pipe(
   v.string(),
-  v.regex(new RegExp(`${INTEGER.source}|${PREFIXED_NUMBER_PATTERN.source}`), 'a key (an integer in quotes)'),
+  v.regex(new RegExp(`${INTEGER.source}|${HEX_OR_BINARY_PATTERN.source}`), 'a key (an integer in quotes)'),
 )
 const keyOrName = v.pipe(
   v.string(),
-  v.regex(new RegExp(`${INTEGER.source}|${DHT_NAME_PATTERN.source}`), 'a key (an integer in quotes, or a name)'),
+  v.regex(
+    new RegExp(`${INTEGER.source}|${NODE_OR_KEY_NAME_PATTERN.source}`),
+    'a key (an integer in quotes, or a name)',
+  ),
 )
 const value = v.pipe(v.string(), v.maxLength(200, 'at most 200 characters'))
 
-export const dhtNodesSchema = unionByShape(
+export const dhtNodesSchema = shapeBasedUnionSchema(
   [
     withDescription(
       'The identifiers of the nodes.',
@@ -108,7 +116,7 @@ export const dhtNodesSchema = unionByShape(
   (value) => (Array.isArray(value) ? 0 : isObject(value) ? 1 : undefined),
 )
 
-export const dhtKeysSchema = unionByShape(
+export const dhtKeysSchema = shapeBasedUnionSchema(
   [
     strictObjectSchema({
       count: withDescription(
@@ -130,7 +138,7 @@ export const dhtJoinActionSchema = defineActionSchema('join', 'A new node joins 
   via: withDescription('The existing node that the new node contacts.', dhtIdSchema),
 })
 
-export const failPartActionSchema = defineActionSchema(
+export const crashRandomNodesActionSchema = defineActionSchema(
   'failPart',
   'Crashes a random fraction of the live nodes at the same time.',
   {
@@ -151,7 +159,7 @@ export const dhtPutActionSchema = defineActionSchema('put', 'Stores a value unde
 })
 
 /** A crash or recover action that applies to all nodes at once. */
-export interface AllNodesFaultAction {
+export interface CrashOrRecoverAllAction {
   readonly do: 'crash' | 'fail' | 'recover'
   readonly node: 'all'
 }

@@ -4,7 +4,7 @@ import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 const MAINTENANCE = new Set(['stabilize', 'reconcile', 'update', 'fixFingers', 'checkPredecessor', 'repair'])
 
 /** A node that has not joined has no routing state to maintain. See `Protocol.script.skipsAction`. */
-export function skipsMaintenance<S>(
+export function shouldSkipMaintenanceAction<S>(
   action: ScenarioAction,
   world: World<S>,
   isMember: (state: S) => boolean,

@@ -13,7 +13,7 @@ const MAX_STEPS = 40_000
  *
  * @param forgetRequests clears a node's pending requests, because the copy has no timers.
  */
-export function createDhtTrialRun<S, M, T, C>(
+export function createDhtWhatIfSimulator<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
   world: World<S>,
   scenario: Scenario,

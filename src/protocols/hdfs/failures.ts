@@ -1,6 +1,6 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import { MAX_REQUEST_TRIES } from '../mapreduce/constants.ts'
-import { formatBlockOrdinal } from './text/blockOrdinal.ts'
+import { formatBlockPositionInFile } from './text/blockOrdinal.ts'
 
 /** The reason why a file operation failed. */
 export type HdfsFailure =
@@ -25,11 +25,11 @@ export function formatHdfsFailure(failure: HdfsFailure): string {
     case 'lastBlockUnavailable':
       return `no live datanode has the last block of ${failure.file}`
     case 'blockUnavailable':
-      return `no live datanode has the ${formatBlockOrdinal(failure.index)} of ${failure.file}`
+      return `no live datanode has the ${formatBlockPositionInFile(failure.index)} of ${failure.file}`
     case 'blockUnreadable':
-      return `the ${formatBlockOrdinal(failure.index)} of ${failure.file} cannot be read`
+      return `the ${formatBlockPositionInFile(failure.index)} of ${failure.file} cannot be read`
     case 'noDatanode':
-      return `no datanode can store the ${formatBlockOrdinal(failure.index)} of ${failure.file}`
+      return `no datanode can store the ${formatBlockPositionInFile(failure.index)} of ${failure.file}`
     case 'noAnswer':
       return `${failure.node} does not respond`
     case 'crashed':

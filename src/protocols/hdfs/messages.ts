@@ -2,7 +2,7 @@ import type { Address, OperationId, TimerId } from '../../engine/kernel/role.ts'
 import { formatTruncatedList } from '../mapreduce/text/phrases.ts'
 import type { HdfsFailure } from './failures.ts'
 import type { BlockId, BlockInfo, BlockSegment } from './state.ts'
-import { formatBlockOrdinal } from './text/blockOrdinal.ts'
+import { formatBlockPositionInFile } from './text/blockOrdinal.ts'
 
 /** The messages of HDFS. Messages that carry file data never pass through the namenode (H2). */
 export type HdfsMessage =
@@ -277,7 +277,7 @@ export type HdfsTimer =
 export function hdfsMessageLabel(message: HdfsMessage): string {
   switch (message.kind) {
     case 'allocate':
-      return `add ${formatBlockOrdinal(message.index)} of ${message.file}`
+      return `add ${formatBlockPositionInFile(message.index)} of ${message.file}`
     case 'allocated':
       return `pipeline ${message.pipeline.join(' → ') || 'empty'}`
     case 'refused':
@@ -291,7 +291,7 @@ export function hdfsMessageLabel(message: HdfsMessage): string {
     case 'completed':
       return 'closed'
     case 'locate':
-      return `locate ${formatBlockOrdinal(message.index)} of ${message.file}`
+      return `locate ${formatBlockPositionInFile(message.index)} of ${message.file}`
     case 'located':
       return message.block === null
         ? 'no such block'

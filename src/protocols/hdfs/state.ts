@@ -18,7 +18,7 @@ export interface NamenodeState {
    * The files that are being written, keyed by writer: a user's `write 1`, a job's `client`, or the id of a reduce
    * attempt.
    */
-  open: Record<string, OpenHdfsFile>
+  open: Record<string, HdfsFileBeingWritten>
   datanodes: Record<string, TrackedDatanode>
   /** The namenode's clock, in units of `heartbeat_s`. It runs only while heartbeats arrive. */
   tick: number
@@ -83,7 +83,7 @@ export type PlacementReason =
   | { readonly kind: 'sameRack'; readonly node: Address }
 
 /** The rule that chose a surplus replica for deletion. */
-export type SurplusReason = 'overdue' | 'leastFreeSpace' | 'tie'
+export type ReplicaDeletionReason = 'overdue' | 'leastFreeSpace' | 'tie'
 
 /** The move of a block between two datanodes. The block is copied first, and then the source deletes its replica. */
 export interface BlockMove {
@@ -142,7 +142,7 @@ export interface BlockInfo {
   readonly stamp?: number
 }
 
-export interface OpenHdfsFile {
+export interface HdfsFileBeingWritten {
   readonly file: string
   /** The blocks allocated so far, by index. */
   blocks: BlockId[]
@@ -234,7 +234,7 @@ export interface PendingAppend {
 }
 
 /** A forwarded block for which a datanode is awaiting the acknowledgment. */
-export interface PipelineRelay {
+export interface BlockAwaitingPipelineAck {
   readonly writer: string
   /** The writer's address, then the datanodes of the pipeline. */
   readonly route: readonly Address[]
@@ -249,17 +249,17 @@ export interface PipelineRelay {
  */
 export interface HdfsClientState {
   /** The reads, keyed by `read 1`, `read 2`, … */
-  reads?: Record<string, FileRead>
+  reads?: Record<string, FileReadProgress>
   /** The writes, keyed by `write 1`, … */
-  writes?: Record<string, FileWrite>
+  writes?: Record<string, FileWriteProgress>
   /** The deletions that the namenode has not confirmed yet, keyed by `delete 1`, … */
   deletes?: Record<string, FileDeletion>
   /** The appends, keyed by `append 1`, … */
-  appends?: Record<string, FileAppend>
+  appends?: Record<string, RecordAppendProgress>
 }
 
 /** The client-side state of a record append, which has at-least-once semantics (GFS, section 3.3). */
-export interface FileAppend {
+export interface RecordAppendProgress {
   readonly writer: string
   readonly file: string
   /** The id of the append operation, which identifies the record. */
@@ -298,7 +298,7 @@ interface FileDeletion {
 }
 
 /** The client-side state of a file that is written block by block. */
-export interface FileWrite {
+export interface FileWriteProgress {
   readonly writer: string
   readonly file: string
   readonly data: string
@@ -322,7 +322,7 @@ export interface FileWrite {
 }
 
 /** The client-side state of a byte range that is read block by block. */
-export interface FileRead {
+export interface FileReadProgress {
   /** The id of the map attempt or user request that performs the read. */
   readonly reader: string
   readonly file: string

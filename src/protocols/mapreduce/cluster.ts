@@ -10,7 +10,7 @@ import {
   type MapReduceState,
   type MapReduceWorkerState,
   NAMENODE,
-  outputFileName,
+  nameOfOutputFile,
 } from './state.ts'
 
 /** The states of all nodes, grouped by role. */
@@ -55,7 +55,7 @@ export function readHdfsFileContent(
 }
 
 /** Returns the blocks of a reduce task's output file, or undefined until the file is complete. */
-export function outputFileBlocks({ files }: NamenodeState, reduce: number): readonly BlockInfo[] | undefined {
-  const name = outputFileName(reduce)
+export function blocksOfOutputFile({ files }: NamenodeState, reduce: number): readonly BlockInfo[] | undefined {
+  const name = nameOfOutputFile(reduce)
   return Object.hasOwn(files, name) ? files[name] : undefined
 }

@@ -3,8 +3,8 @@ import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } 
 import {
   isObject,
   optionalField,
+  shapeBasedUnionSchema,
   strictObjectSchema,
-  unionByShape,
   withDescription,
 } from '../../engine/scenario/schemaHelpers.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from './state.ts'
@@ -73,7 +73,7 @@ const pair = v.strictTuple(
   'a pair [key, value]',
 )
 
-const input = unionByShape(
+const input = shapeBasedUnionSchema(
   [
     withDescription(
       'A single input file, given as text.',
@@ -127,7 +127,7 @@ const source = v.pipe(
   v.maxLength(MAPREDUCE_LIMITS.source, `at most ${MAPREDUCE_LIMITS.source} characters`),
 )
 
-const job = unionByShape(
+const job = shapeBasedUnionSchema(
   [
     withDescription(
       'The built-in job. It counts words or, if the input is pairs, sums the values of each key.',
@@ -164,7 +164,7 @@ const worker = strictObjectSchema({
   disk_mb: optionalField('The disk capacity in MB. Unlimited by default.', numberSchema(0.000_001, 1e6)),
 })
 
-const workers = unionByShape(
+const workers = shapeBasedUnionSchema(
   [
     withDescription('The number of workers. They are named w1, w2, …', integerSchema(1, MAPREDUCE_LIMITS.workers)),
     withDescription(

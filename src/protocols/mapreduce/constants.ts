@@ -7,4 +7,4 @@ export const MAX_REQUEST_TRIES = 4
  * How many of a split's first lines are passed to map again: to draw them in the figure, and to count pairs for the
  * narration.
  */
-export const PREVIEW_LINES = { drawn: 12, counted: 2000 } as const
+export const PREVIEW_LINE_LIMITS = { drawn: 12, counted: 2000 } as const

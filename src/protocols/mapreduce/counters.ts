@@ -1,7 +1,7 @@
-import type { MapReport, ReduceReport } from './state.ts'
+import type { MapTaskReport, ReduceTaskReport } from './state.ts'
 
 /** Returns Hadoop's record and byte counters, computed from the reports of the successful attempts. */
-export function hadoopTaskCounters(maps: readonly MapReport[], reduces: readonly ReduceReport[]) {
+export function hadoopTaskCounters(maps: readonly MapTaskReport[], reduces: readonly ReduceTaskReport[]) {
   return {
     MAP_INPUT_RECORDS: sum(maps, ({ inputRecords }) => inputRecords),
     MAP_OUTPUT_RECORDS: sum(maps, ({ outputRecords }) => outputRecords),

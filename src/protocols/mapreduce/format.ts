@@ -6,7 +6,7 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { latencySchema, scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { type IsValidAtPath, type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
-import { acceptedActionsOf, validateAtMost, validateUnique } from '../formatChecks.ts'
+import { actionsAcceptedBySchema, validateAtMost, validateUnique } from '../formatChecks.ts'
 import { validatePartitionGroups } from '../validatePartitionGroups.ts'
 import {
   MAPREDUCE_LIMITS,
@@ -19,7 +19,7 @@ import { jobInputFiles } from './data/inputFiles.ts'
 import { countInputSplits } from './data/inputSplits.ts'
 import { mapReduceProperties } from './properties.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from './state.ts'
-import { mapReduceUserCode } from './user-functions/precompute.ts'
+import { mapReduceUserCodeRunner } from './user-functions/precompute.ts'
 import { loadSandbox } from './user-functions/sandbox.ts'
 
 /** The lines of the MapReduce and HDFS pseudocode that the user can disable or replace. */
@@ -38,7 +38,7 @@ type Fields = Record<string, unknown>
 type Sizes = Pick<MapReduceConfig, 'workers'> & Partial<Pick<MapReduceConfig, 'block_bytes'>>
 
 /** The format of MapReduce scenarios: the schema, and the constraints between fields. */
-export const mapReduceFormat: ScenarioFormat = {
+export const mapReduceScenarioFormat: ScenarioFormat = {
   schema: scenarioSchema('mapreduce', mapReduceConfigSchema, mapReduceActionSchema),
   properties: mapReduceProperties.properties.map((property) => property.name),
   mutations: mapReduceMutations,
@@ -49,7 +49,7 @@ export const mapReduceFormat: ScenarioFormat = {
   async prepare(scenario: Scenario, now) {
     if ((scenario.config as MapReduceConfig).job !== 'wordcount') await loadSandbox(now)
   },
-  userCode: mapReduceUserCode,
+  userCode: mapReduceUserCodeRunner,
   check(document, isValid) {
     const config = readConfig(document)
     if (config !== undefined) {
@@ -183,7 +183,7 @@ function validateActions(document: Fields, config: Sizes, isValid: IsValidAtPath
   const workers = names(workerConfigsOf(config))
   const nodes = [MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE, ...workers]
   let submitted = false
-  return acceptedActionsOf(document, isValid).flatMap(({ action, path }) => {
+  return actionsAcceptedBySchema(document, isValid).flatMap(({ action, path }) => {
     const errors: ValidationError[] = []
     if (action.do === 'submit') {
       if (submitted) errors.push(validationError([...path, 'do'], 'at most one submit action', 'submit'))

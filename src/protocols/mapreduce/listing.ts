@@ -1,8 +1,8 @@
-import type { ListingProcedure } from '../../engine/run/protocol.ts'
+import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import { defineProcedure } from '../defineProcedure.ts'
 
 /** HDFS reads and writes as shown on the lecture slides, with Hadoop's names. */
-const HDFS: readonly ListingProcedure[] = [
+const HDFS: readonly PseudocodeProcedure[] = [
   defineProcedure('write', 'client.write(file)', {
     allocate: 'pipeline = namenode.addBlock()',
     send: 'send the block to pipeline[0]',
@@ -39,7 +39,7 @@ const HDFS: readonly ListingProcedure[] = [
 ]
 
 /** Record append: GFS (SOSP 2003), sections 3.1 to 3.3. */
-const APPEND: readonly ListingProcedure[] = [
+const APPEND: readonly PseudocodeProcedure[] = [
   defineProcedure('append', 'client.append(file, record)', {
     locate: 'primary = namenode.findPrimary()',
     push: 'push the record to all replicas',
@@ -74,7 +74,7 @@ const APPEND: readonly ListingProcedure[] = [
 ]
 
 /** Hadoop's balancer. */
-const BALANCE: readonly ListingProcedure[] = [
+const BALANCE: readonly PseudocodeProcedure[] = [
   defineProcedure('balance', 'namenode.rebalance()', {
     pair: 'pair full and empty datanodes',
     racks: 'never reduce a block’s rack count',
@@ -85,7 +85,7 @@ const BALANCE: readonly ListingProcedure[] = [
 ]
 
 /** HDFS block maintenance: GFS (SOSP 2003), sections 4.3 and 4.4, with Hadoop's names. */
-const MAINTENANCE: readonly ListingProcedure[] = [
+const MAINTENANCE: readonly PseudocodeProcedure[] = [
   defineProcedure('repair', 'namenode.reReplicate()', {
     block: 'pick block with fewest replicas',
     lease: 'if it is leased: revoke the lease',
@@ -115,7 +115,7 @@ const MAINTENANCE: readonly ListingProcedure[] = [
  * The pseudocode of a job, following "MapReduce: Simplified Data Processing on Large Clusters" (OSDI 2004), section 3.
  * The numbers before the lines refer to the paper's figure 1. The HDFS procedures come last.
  */
-export const MAPREDUCE_LISTING: readonly ListingProcedure[] = [
+export const MAPREDUCE_LISTING: readonly PseudocodeProcedure[] = [
   defineProcedure('submit', 'client.submit(job)', {
     write: 'for each input file f: write(f)',
     job: '(1) master.run(job)',
@@ -171,4 +171,4 @@ export const MAPREDUCE_LISTING: readonly ListingProcedure[] = [
 ]
 
 /** The pseudocode for scenarios without a job. */
-export const HDFS_LISTING: readonly ListingProcedure[] = [...HDFS, ...APPEND, ...MAINTENANCE, ...BALANCE]
+export const HDFS_LISTING: readonly PseudocodeProcedure[] = [...HDFS, ...APPEND, ...MAINTENANCE, ...BALANCE]

@@ -3,11 +3,11 @@ import type {
   InputSplit,
   MapOutputLocation,
   MapOutputPartition,
-  MapReport,
-  ReduceReport,
+  MapTaskReport,
+  ReduceTaskReport,
   TaskAttemptId,
 } from './state.ts'
-import type { JobFailureCode } from './text/failureCodes.ts'
+import type { EncodedJobFailure } from './text/failureCodes.ts'
 import { formatPartitionPreview } from './text/phrases.ts'
 
 /** The size and the datanodes of each block of a file. The master builds input splits from this. */
@@ -80,15 +80,15 @@ export type JobMessage =
       readonly kind: 'mapDone'
       readonly task: number
       readonly attempt: number
-      readonly report: MapReport
+      readonly report: MapTaskReport
     }
   | {
       readonly kind: 'reduceDone'
       readonly task: number
       readonly attempt: number
-      readonly report: ReduceReport
+      readonly report: ReduceTaskReport
     }
-  | { readonly kind: 'attemptFailed'; readonly attempt: TaskAttemptId; readonly why: JobFailureCode }
+  | { readonly kind: 'attemptFailed'; readonly attempt: TaskAttemptId; readonly why: EncodedJobFailure }
   /** Master to worker: stop an attempt that is no longer needed. */
   | { readonly kind: 'kill'; readonly attempt: TaskAttemptId }
   /** Reducer to the worker of a map task: step (5). Answered by `piece`. */
@@ -121,7 +121,7 @@ export type JobMessage =
   /** Reducer to master: the reducer has fetched all its input. */
   | { readonly kind: 'copied'; readonly attempt: TaskAttemptId }
   /** Master to client: the job is over. Answered by `noted`. */
-  | { readonly kind: 'jobEnded'; readonly run: number; readonly why: JobFailureCode | null }
+  | { readonly kind: 'jobEnded'; readonly run: number; readonly why: EncodedJobFailure | null }
   | { readonly kind: 'noted' }
 
 export type MapReduceMessage = JobMessage | HdfsMessage

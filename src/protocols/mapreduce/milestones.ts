@@ -1,5 +1,5 @@
 import { defineMilestones } from '../../engine/kernel/milestone.ts'
-import { MAPREDUCE_RELEASED_LABELS } from './releasedLabels.ts'
+import { LEGACY_MAPREDUCE_MILESTONE_LABELS } from './releasedLabels.ts'
 
 /** The milestones of MapReduce and HDFS. */
 export const mapReduceMilestones = defineMilestones(
@@ -26,5 +26,5 @@ export const mapReduceMilestones = defineMilestones(
     balanced: () => 'Balanced',
     nothingToBalance: () => 'Already balanced',
   },
-  MAPREDUCE_RELEASED_LABELS,
+  LEGACY_MAPREDUCE_MILESTONE_LABELS,
 )

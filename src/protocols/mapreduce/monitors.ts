@@ -1,11 +1,11 @@
 import type { World } from '../../engine/kernel/world.ts'
 import type { InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
 import { isViolation } from '../../engine/run/violations.ts'
-import { checkAppendedAtLeastOnce, findIncorrectReads } from '../hdfs/checks/invariants.ts'
+import { checkAppendedAtLeastOnce, findFilesReadIncorrectly } from '../hdfs/checks/invariants.ts'
 import { mapReduceClusterOf } from './cluster.ts'
 import type { MapReduceMessage, MapReduceOperation } from './messages.ts'
-import { findDuplicateFetch } from './properties.ts'
-import { messageDataBytes } from './settings.ts'
+import { attemptIdsWithDuplicateFetch } from './properties.ts'
+import { fileDataBytesInMessage } from './settings.ts'
 import { type MapReduceState, NAMENODE } from './state.ts'
 
 /**
@@ -20,18 +20,19 @@ export function mapReduceMonitors(world: World<MapReduceState>): InvariantMonito
       afterStep(node) {
         const state = world.state(node)
         return (
-          state?.role === 'worker' && Object.values(state.reduces).some((item) => findDuplicateFetch(item).length > 0)
+          state?.role === 'worker' &&
+          Object.values(state.reduces).some((item) => attemptIdsWithDuplicateFetch(item).length > 0)
         )
       },
     },
     NoDataThroughNamenode: {
       onSend: (message, from, to) =>
-        (from === NAMENODE || to === NAMENODE) && messageDataBytes(message as MapReduceMessage) > 0,
+        (from === NAMENODE || to === NAMENODE) && fileDataBytesInMessage(message as MapReduceMessage) > 0,
     },
     ReadsReturnWhatWasWritten: {
       afterReturn: ({ description }) =>
         (description as MapReduceOperation).do === 'read' &&
-        findIncorrectReads(world, mapReduceClusterOf(world)).length > 0,
+        findFilesReadIncorrectly(world, mapReduceClusterOf(world)).length > 0,
     },
     AppendedAtLeastOnce: {
       afterStep: isRecordMissing,

@@ -1,25 +1,25 @@
 import {
   createPropertySuite,
-  holdsUnless,
+  nothingToCheckVerdict,
   type PropertyVerdict,
   undecidedVerdict,
   VERDICT_HOLDS,
-  vacuousVerdict,
+  verdictFromOffenders,
 } from '../../engine/checker/property.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import {
   checkAppendedAtLeastOnce,
   checkBlocksReplicated,
-  findIncorrectReads,
-  isDataAtNamenode,
+  findFilesReadIncorrectly,
+  isFileDataSentViaNamenode,
 } from '../hdfs/checks/invariants.ts'
 import type { BlockInfo } from '../hdfs/state.ts'
-import { type MapReduceCluster, mapReduceClusterOf, outputFileBlocks, readHdfsFileContent } from './cluster.ts'
+import { blocksOfOutputFile, type MapReduceCluster, mapReduceClusterOf, readHdfsFileContent } from './cluster.ts'
 import { decodeUtf8 } from './data/byteStrings.ts'
-import { normalizeWords } from './data/normalizeWords.ts'
+import { splitIntoNormalizedWords } from './data/normalizeWords.ts'
 import { formatOutputFile } from './data/outputFile.ts'
 import { parsePairs } from './data/pairs.ts'
-import { readSplitRecords } from './data/recordReader.ts'
+import { readRecordsOfSplit } from './data/recordReader.ts'
 import { executeMapTask, executeReduceTask } from './data/taskExecution.ts'
 import {
   type KeyValuePair,
@@ -27,16 +27,16 @@ import {
   type MapReduceClientState,
   type MapReduceState,
   NAMENODE,
-  type PairValue,
   type ReduceAttempt,
   type UserJobFunctions,
+  type ValueOfPair,
 } from './state.ts'
 import { checkMapOutputSize } from './user-functions/outputLimit.ts'
 import { catchUserFunctionError, UserFunctionError } from './user-functions/sandbox.ts'
 
 /** The expected result of a job, computed sequentially without tasks. */
 interface SequentialResult {
-  readonly counts: ReadonlyMap<string, PairValue>
+  readonly counts: ReadonlyMap<string, ValueOfPair>
   readonly sum: number
   /** A user function failed on the whole input, so there is nothing to compare the output with. */
   readonly hasFailed?: boolean
@@ -70,7 +70,8 @@ function runSequentially(
   const done = catchUserFunctionError(() => {
     const pieces = input.flatMap(({ name, data }) => {
       const whole = { offset: 0, length: data.length, fileBytes: data.length }
-      return checkMapOutputSize(executeMapTask(readSplitRecords(whole, data, map), shape, name), whole, unsplit).output
+      return checkMapOutputSize(executeMapTask(readRecordsOfSplit(whole, data, map), shape, name), whole, unsplit)
+        .output
     })
     return executeReduceTask(pieces, pieces.length, own).output
   })
@@ -105,7 +106,7 @@ function countWords(input: MapReduceClientState['input'], map: MapInputMode): Se
 function directPairs(text: string, map: MapInputMode): (readonly [string, number])[] {
   if (map !== 'pairs') {
     const words = text.split(/[ \t\n\r\f]/).filter((word) => word !== '')
-    return (map === 'words' ? words : words.flatMap(normalizeWords)).map((word) => [word, 1])
+    return (map === 'words' ? words : words.flatMap(splitIntoNormalizedWords)).map((word) => [word, 1])
   }
   const lines = text.split('\n').filter((line) => line !== '')
   return lines.map((line) => {
@@ -171,7 +172,7 @@ function checkOutput(cluster: MapReduceCluster): OutputCheck {
   const expected = sequentialJobResult(cluster.client)
   const reduces = cluster.master.job?.reduces ?? []
   const found = reduces.flatMap((_, reduce) => {
-    const blocks = outputFileBlocks(cluster.namenode, reduce)
+    const blocks = blocksOfOutputFile(cluster.namenode, reduce)
     return blocks === undefined ? [] : [checkOutputFile(blocks, cluster, expected)]
   })
   return {
@@ -201,7 +202,7 @@ const repeated = new WeakMap<readonly number[], { readonly length: number; reado
  * Returns the reduce attempt's id if it has fetched a map output twice, or else an empty list. `copied` only grows, so
  * the result is cached by its length.
  */
-export function findDuplicateFetch({ copied, id }: ReduceAttempt): readonly string[] {
+export function attemptIdsWithDuplicateFetch({ copied, id }: ReduceAttempt): readonly string[] {
   const known = repeated.get(copied)
   if (known?.length === copied.length) return known.where
   const where = new Set(copied).size === copied.length ? [] : [id]
@@ -210,7 +211,7 @@ export function findDuplicateFetch({ copied, id }: ReduceAttempt): readonly stri
 }
 
 const NO_JOB = undecidedVerdict('no job yet')
-const FAILED = vacuousVerdict('the job has failed')
+const FAILED = nothingToCheckVerdict('the job has failed')
 
 const NO_SEQUENTIAL_RESULT = undecidedVerdict('your functions fail even on one machine')
 
@@ -231,9 +232,11 @@ export const mapReduceProperties = createPropertySuite<MapReduceState, Survey>(s
     kind: 'always',
     check({ cluster }) {
       const { job } = cluster.master
-      if (job === null) return vacuousVerdict('no job yet')
-      const where = cluster.workers.flatMap(({ state }) => Object.values(state.reduces).flatMap(findDuplicateFetch))
-      return where.length === 0 && job.phase === 'failed' ? FAILED : holdsUnless(where)
+      if (job === null) return nothingToCheckVerdict('no job yet')
+      const where = cluster.workers.flatMap(({ state }) =>
+        Object.values(state.reduces).flatMap(attemptIdsWithDuplicateFetch),
+      )
+      return where.length === 0 && job.phase === 'failed' ? FAILED : verdictFromOffenders(where)
     },
   },
   {
@@ -266,7 +269,7 @@ export const mapReduceProperties = createPropertySuite<MapReduceState, Survey>(s
     meaning:
       'File data moves only between clients and datanodes; the namenode handles only metadata (GFS, section 2.3).',
     kind: 'always',
-    check: ({ world }) => holdsUnless(isDataAtNamenode(world) ? [NAMENODE] : []),
+    check: ({ world }) => verdictFromOffenders(isFileDataSentViaNamenode(world) ? [NAMENODE] : []),
   },
   {
     name: 'ReadsReturnWhatWasWritten',
@@ -274,7 +277,7 @@ export const mapReduceProperties = createPropertySuite<MapReduceState, Survey>(s
     meaning:
       'A read returns the bytes that were written at that position. After appends, it returns only whole records and padding.',
     kind: 'always',
-    check: ({ world, cluster }) => holdsUnless(findIncorrectReads(world, cluster)),
+    check: ({ world, cluster }) => verdictFromOffenders(findFilesReadIncorrectly(world, cluster)),
   },
   {
     name: 'AppendedAtLeastOnce',

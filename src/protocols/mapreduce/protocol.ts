@@ -1,5 +1,5 @@
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
-import { commandTo } from '../../engine/kernel/instruction.ts'
+import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
 import type { Address, Role } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
@@ -8,13 +8,13 @@ import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { namenodeRole } from '../hdfs/namenode/namenode.ts'
 import {
   isMaintenancePending,
-  isRepairBlocked,
-  startMaintenanceOnDemand,
+  isRepairBlockedByPartition,
+  nextCommandToStartMaintenance,
 } from '../hdfs/namenode/onDemandMaintenance.ts'
 import { isJobRunning, mapReduceClusterOf } from './cluster.ts'
 import { type MapReduceAction, type MapReduceConfig, workerConfigsOf } from './config.ts'
 import { mapReduceFieldLabels } from './fieldLabels.ts'
-import { mapReduceFormat } from './format.ts'
+import { mapReduceScenarioFormat } from './format.ts'
 import { mapReduceInitialNodes } from './initialNodes.ts'
 import { HDFS_LISTING, MAPREDUCE_LISTING } from './listing.ts'
 import {
@@ -35,12 +35,12 @@ import { mapReduceMasterRole } from './roles/master.ts'
 import { mapReduceWorkerRole } from './roles/workerRole.ts'
 import { mapReduceSettingsOf } from './settings.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, type MapReduceState, NAMENODE } from './state.ts'
-import { findUserFunctionFailure, mapReduceStuckWork } from './stuckWork.ts'
+import { findMapReduceStuckWork, findUserFunctionFailure } from './stuckWork.ts'
 
 export type MapReduceProtocol = LabProtocol<MapReduceState, MapReduceMessage, MapReduceTimer, MapReduceCommand>
 
 const userInstruction = (user: string | undefined, command: HdfsUserCommand): KernelInstruction<MapReduceCommand> =>
-  commandTo(user ?? MAPREDUCE_CLIENT, command)
+  createCommandInstruction(user ?? MAPREDUCE_CLIENT, command)
 
 type AnyRole = Role<MapReduceState, MapReduceMessage, MapReduceTimer, MapReduceCommand>
 
@@ -50,7 +50,7 @@ type AnyRole = Role<MapReduceState, MapReduceMessage, MapReduceTimer, MapReduceC
  */
 export const mapReduceProtocol: MapReduceProtocol = {
   lab: 'mapreduce',
-  format: mapReduceFormat,
+  format: mapReduceScenarioFormat,
   suite: mapReduceProperties,
   listing: ({ config }) => ((config as MapReduceConfig).input === undefined ? HDFS_LISTING : MAPREDUCE_LISTING),
   behavior: (scenario) => {
@@ -77,9 +77,9 @@ export const mapReduceProtocol: MapReduceProtocol = {
     switch (own.do) {
       case 'submit':
       case 'resubmit':
-        return [commandTo(MAPREDUCE_CLIENT, { do: own.do })]
+        return [createCommandInstruction(MAPREDUCE_CLIENT, { do: own.do })]
       case 'slow':
-        return [commandTo(own.node, { do: 'slow', factor: own.factor })]
+        return [createCommandInstruction(own.node, { do: 'slow', factor: own.factor })]
       case 'read': {
         // A user action comes directly from the UI, so fields with defaults may be missing.
         const { file, length } = own
@@ -93,7 +93,7 @@ export const mapReduceProtocol: MapReduceProtocol = {
       case 'append':
         return [userInstruction(own.client, { do: 'append', file: own.file, bytes: own.bytes })]
       case 'rebalance':
-        return [commandTo(NAMENODE, { do: 'rebalance' })]
+        return [createCommandInstruction(NAMENODE, { do: 'rebalance' })]
     }
   },
   label: mapReduceMessageLabel,
@@ -105,7 +105,7 @@ export const mapReduceProtocol: MapReduceProtocol = {
     startupInstructions: ({ config }) => {
       const { input, workers } = config as MapReduceConfig
       if (input !== undefined) return []
-      return workerConfigsOf({ workers }).map(({ name }) => commandTo(name, { do: 'beat' }))
+      return workerConfigsOf({ workers }).map(({ name }) => createCommandInstruction(name, { do: 'beat' }))
     },
     checkPreconditions: mapReducePreconditionErrors,
     isTimerAddedAfterRelease: ({ kind }) => kind === 'mapped',
@@ -115,9 +115,9 @@ export const mapReduceProtocol: MapReduceProtocol = {
       const cluster = mapReduceClusterOf(world)
       return (world.status(MAPREDUCE_MASTER) === 'up' && isJobRunning(cluster)) || isMaintenancePending(world, cluster)
     },
-    whenSettled: startMaintenanceOnDemand,
-    shouldStopWaiting: isRepairBlocked,
-    stuck: mapReduceStuckWork,
+    whenSettled: nextCommandToStartMaintenance,
+    shouldStopWaiting: isRepairBlockedByPartition,
+    stuck: findMapReduceStuckWork,
     userCodeFailure: findUserFunctionFailure,
   },
   checking: { monitors: mapReduceMonitors, modelCheckSpec: mapReduceModelCheckSpec },

@@ -1,5 +1,5 @@
 /** The milestone labels of release c050a76. Stored key steps contain them, so they never change. */
-export const MAPREDUCE_RELEASED_LABELS = {
+export const LEGACY_MAPREDUCE_MILESTONE_LABELS = {
   inputWritten: () => 'written to HDFS',
   backupTask: (task: string) => `backup of ${task}`,
   rerunTask: (task: string) => `${task} runs again`,

@@ -1,34 +1,34 @@
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import { findOperationById } from '../../engine/kernel/world.ts'
 import { hdfsWriteResultOf } from '../hdfs/checks/writeOutcomes.ts'
-import { type MapReduceCluster, mapReduceClusterOf, outputFileBlocks, readHdfsFileContent } from './cluster.ts'
+import { blocksOfOutputFile, type MapReduceCluster, mapReduceClusterOf, readHdfsFileContent } from './cluster.ts'
 import { hadoopTaskCounters } from './counters.ts'
 import { decodePairValue, decodeUtf8 } from './data/byteStrings.ts'
-import { parseOutputFile, reduceReportOf } from './data/outputFile.ts'
-import { parseKeyGroups } from './data/pairs.ts'
+import { findReportOfReduceTask, parseOutputFile } from './data/outputFile.ts'
+import { parseKeysWithValues } from './data/pairs.ts'
 import {
-  type AttemptRecord,
   formatAttemptId,
   type MapReduceJob,
   type MapReduceState,
   type MapReduceTask,
   type MapReduceTaskKind,
-  type PairValue,
   type TaskAttemptId,
+  type TrackedTaskAttempt,
+  type ValueOfPair,
 } from './state.ts'
-import { formatFailureCode } from './text/failureCodes.ts'
-import { findCombinerMismatch } from './user-functions/combinerMismatch.ts'
+import { formatEncodedFailure } from './text/failureCodes.ts'
+import { findResultChangeByCombiner } from './user-functions/combinerMismatch.ts'
 
 /** Returns the result of a run as the command-line tool prints it. The field names are part of the result format. */
 export function mapReduceResult(world: World<MapReduceState>): Record<string, unknown> {
   const cluster = mapReduceClusterOf(world)
   const { job } = cluster.master
-  const mismatch = findCombinerMismatch(cluster)
+  const mismatch = findResultChangeByCombiner(cluster)
   const jobOperation = job === null ? undefined : findOperationById(world.operations, job.operation)
   const failure = job?.why ?? cluster.client.why
   return {
     status: statusOf(cluster),
-    why: failure ? formatFailureCode(failure) : mismatch ? `${mismatch.change}. ${mismatch.reason}` : null,
+    why: failure ? formatEncodedFailure(failure) : mismatch ? `${mismatch.change}. ${mismatch.reason}` : null,
     output: readJobOutput(world),
     grouped: job === null ? {} : grouped(job, cluster),
     counters: hadoopJobCounters(job),
@@ -72,21 +72,21 @@ function statusOf({ client, master }: MapReduceCluster): 'waiting' | 'running' |
 export function readJobOutput(world: World<MapReduceState>) {
   const { master, namenode, workers } = mapReduceClusterOf(world)
   return (master.job?.reduces ?? []).flatMap((_, reducer) => {
-    const blocks = outputFileBlocks(namenode, reducer)
+    const blocks = blocksOfOutputFile(namenode, reducer)
     const content = blocks && readHdfsFileContent(blocks, workers)
     if (content === undefined) return []
-    const pairs = parseOutputFile(content, reduceReportOf(world, reducer)?.stringLines)
+    const pairs = parseOutputFile(content, findReportOfReduceTask(world, reducer)?.stringLines)
     return [{ reducer, pairs: pairs.map(([key, value]) => [decodeUtf8(key), decodePairValue(value)] as const) }]
   })
 }
 
 /** Each key with its values in the order in which they were reduced. */
-function grouped({ reduces }: MapReduceJob, { workers }: MapReduceCluster): Record<string, readonly PairValue[]> {
+function grouped({ reduces }: MapReduceJob, { workers }: MapReduceCluster): Record<string, readonly ValueOfPair[]> {
   const groups = reduces.flatMap(({ winner }, task) => {
     if (winner === null) return []
     const { state } = workers.find(({ name }) => name === winner.worker) ?? {}
     const data = state?.reduces[formatAttemptId('reduce', task, winner.attempt)]?.grouped ?? ''
-    return parseKeyGroups(data)
+    return parseKeysWithValues(data)
   })
   return Object.fromEntries(groups.map(([key, values]) => [decodeUtf8(key), values.map(decodePairValue)]))
 }
@@ -113,7 +113,7 @@ export function hadoopJobCounters(job: MapReduceJob | null): Record<string, numb
   }
 }
 
-function countAttemptsInState(tasks: readonly MapReduceTask[], ...states: AttemptRecord['state'][]): number {
+function countAttemptsInState(tasks: readonly MapReduceTask[], ...states: TrackedTaskAttempt['state'][]): number {
   return tasks.flatMap(({ attempts }) => attempts.filter(({ state }) => states.includes(state))).length
 }
 
@@ -125,7 +125,7 @@ function attempts({ maps, reduces }: MapReduceJob, world: World<MapReduceState>)
   return [...all(maps, 'map'), ...all(reduces, 'reduce')]
 }
 
-function attempt(task: string, id: TaskAttemptId, record: AttemptRecord, world: World<MapReduceState>) {
+function attempt(task: string, id: TaskAttemptId, record: TrackedTaskAttempt, world: World<MapReduceState>) {
   const { attempt, worker, state, locality, backup, operation, why } = record
   const times = findOperationById(world.operations, operation)
   return {
@@ -138,6 +138,6 @@ function attempt(task: string, id: TaskAttemptId, record: AttemptRecord, world: 
     ended_us: times?.returned_us ?? null,
     locality,
     backup,
-    why: why && formatFailureCode(why),
+    why: why && formatEncodedFailure(why),
   }
 }

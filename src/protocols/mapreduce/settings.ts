@@ -1,10 +1,10 @@
 import type { Address, HandlerContext } from '../../engine/kernel/role.ts'
 import { fromSeconds, type Microseconds } from '../../engine/kernel/time.ts'
-import type { TransitDelays } from '../../engine/network/transit.ts'
+import type { MessageDelaySource } from '../../engine/network/transit.ts'
 import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
 import { type MapReduceConfig, workerConfigsOf } from './config.ts'
 import { countInputFiles } from './data/inputFiles.ts'
-import type { JobPipeline } from './data/taskExecution.ts'
+import type { JobProcessingOptions } from './data/taskExecution.ts'
 import type { MapReduceMessage, MapReduceTimer } from './messages.ts'
 import type { MapInputMode } from './state.ts'
 
@@ -14,7 +14,7 @@ export { MAX_REQUEST_TRIES } from './constants.ts'
 
 /** The parameters of a scenario, in the form that the roles use. */
 export interface MapReduceSettings {
-  readonly shape: JobPipeline
+  readonly shape: JobProcessingOptions
   /** The number of input files. */
   readonly fileCount: number
   readonly blockBytes: number
@@ -31,11 +31,11 @@ export interface MapReduceSettings {
   /** Returns the time to sort and reduce `bytes` on a worker of this speed. */
   reduceTime(bytes: number, speed: number): Microseconds
   /** Returns the transit time of a message: the network delay plus the time to transfer its data at `net_mb_s`. */
-  transit(message: MapReduceMessage, network: TransitDelays, from: Address, to: Address): Microseconds
+  transit(message: MapReduceMessage, network: MessageDelaySource, from: Address, to: Address): Microseconds
   readonly isHdfsOnly: boolean
   /**
    * Whether block reports and re-replication run from the start. In the MapReduce lab's jobs, they start on demand
-   * (`startMaintenanceOnDemand`).
+   * (`nextCommandToStartMaintenance`).
    */
   readonly keepsBlocks: boolean
   /** Whether the master chooses the workers for its tasks. On Mesos, the resource offers determine the workers. */
@@ -93,7 +93,7 @@ export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantO
     mapTime: (bytes, speed) => work_us(bytes / read_mb_s + bytes / map_mb_s, speed),
     reduceTime: (bytes, speed) => work_us(bytes / reduce_mb_s, speed),
     transit(message, network, from, to) {
-      if (!hdfsAlone) return network.delay() + transfer_us(messageDataBytes(message))
+      if (!hdfsAlone) return network.delay() + transfer_us(fileDataBytesInMessage(message))
       // A path between racks has twice as many links as a path within a rack (Hadoop's NetworkTopology).
       const delay_us = network.delay() + (crossesRacks(from, to) ? network.delay() : 0)
       // A datanode forwards each packet while it receives the next, so each further hop adds only the time for one
@@ -101,7 +101,9 @@ export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantO
       const isForwarded =
         (message.kind === 'write' || message.kind === 'push') &&
         message.at > (message.route[0] === message.route[1] ? 2 : 1)
-      const bytes = isForwarded ? Math.min(PACKET_BYTES, messageDataBytes(message)) : messageDataBytes(message)
+      const bytes = isForwarded
+        ? Math.min(PACKET_BYTES, fileDataBytesInMessage(message))
+        : fileDataBytesInMessage(message)
       // The balancer is throttled to leave bandwidth for other traffic.
       const isMove = message.kind === 'replica' && message.moves === true
       return delay_us + (isMove ? Math.ceil(bytes / Math.min(net_mb_s, BALANCER_mb_s)) : transfer_us(bytes))
@@ -120,7 +122,7 @@ export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantO
 }
 
 /** Returns the bytes of file data in a message. Requests and reports count as 0. */
-export function messageDataBytes(message: MapReduceMessage): number {
+export function fileDataBytesInMessage(message: MapReduceMessage): number {
   switch (message.kind) {
     case 'write':
     case 'push':

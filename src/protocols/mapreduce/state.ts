@@ -1,14 +1,14 @@
 import type { OperationId, TimerId } from '../../engine/kernel/role.ts'
 import type {
+  BlockAwaitingPipelineAck,
   DatanodeAppendState,
-  FileRead,
-  FileWrite,
+  FileReadProgress,
+  FileWriteProgress,
   HdfsClientState,
   NamenodeState,
-  PipelineRelay,
   StoredBlock,
 } from '../hdfs/state.ts'
-import type { JobFailureCode } from './text/failureCodes.ts'
+import type { EncodedJobFailure } from './text/failureCodes.ts'
 
 /**
  * The addresses of the nodes other than the workers. The master is Hadoop's jobtracker, and the client is the paper's
@@ -34,10 +34,10 @@ export type DataLocality = 'node' | 'rack' | 'remote'
  */
 export type ByteString = string
 
-/** A number, a string, or a list or object as JSON. A string that looks like a number or JSON begins with `STRING_MARK`. */
-export type PairValue = number | ByteString
+/** A number, a string, or a list or object as JSON. A string that looks like a number or JSON begins with `STRING_TYPE_PREFIX`. */
+export type ValueOfPair = number | ByteString
 
-export type KeyValuePair = readonly [key: ByteString, value: PairValue]
+export type KeyValuePair = readonly [key: ByteString, value: ValueOfPair]
 
 // ---- The client
 
@@ -48,7 +48,7 @@ export interface JobInputFile {
 
 /**
  * How map treats a record: count the words of a line as they are (`words`), count them without case and punctuation
- * (`normalizeWords`), or parse the line as a pair (`pairs`).
+ * (`splitIntoNormalizedWords`), or parse the line as a pair (`pairs`).
  */
 export type MapInputMode = 'words' | 'plainWords' | 'pairs'
 
@@ -71,16 +71,16 @@ export interface MapReduceClientState extends HdfsClientState {
   /** The number of input files already written to HDFS. */
   written: number
   /** The file that is being written. */
-  write: FileWrite | null
+  write: FileWriteProgress | null
   /** Users' HDFS reads, keyed by `read 1`, `read 2`, … */
-  reads: Record<string, FileRead>
+  reads: Record<string, FileReadProgress>
   /** The run number of the job, starting at 1. It increases when a failed job is resubmitted. */
   run: number
   /** The number of job submissions that timed out. */
   tries: number
   timer: TimerId | null
   /** The reason why the job failed, or null. */
-  why: JobFailureCode | null
+  why: EncodedJobFailure | null
 }
 
 // ---- The master (OSDI 2004, section 3.2)
@@ -112,7 +112,7 @@ export interface TrackedWorker {
 export interface MapReduceJob {
   /** In the `splitting` phase, the master is waiting for the input's block locations from the namenode. */
   phase: 'splitting' | 'running' | 'done' | 'failed'
-  why: JobFailureCode | null
+  why: EncodedJobFailure | null
   /** The run number of the client's job, starting at 1. */
   readonly run: number
   readonly files: readonly string[]
@@ -159,7 +159,7 @@ export interface InputSplit {
 export interface MapReduceTask {
   readonly id: MapReduceTaskId
   state: 'waiting' | 'running' | 'done'
-  attempts: AttemptRecord[]
+  attempts: TrackedTaskAttempt[]
   /** The number of attempts that belong to earlier, failed runs of the job. */
   readonly earlier: number
 }
@@ -169,18 +169,18 @@ export interface MapTask extends MapReduceTask {
   /** The location of the winning attempt's output, or null if there is no output. */
   output: { worker: string; attempt: number } | null
   /** The winning attempt's report. If the output is lost, the report remains until the task has been re-executed. */
-  report: MapReport | null
+  report: MapTaskReport | null
   /** The number of failed fetches of the current output. */
   fetchFailures: number
 }
 
 export interface ReduceTask extends MapReduceTask {
   /** The winning attempt and its report, or null until the task is done. */
-  winner: { worker: string; attempt: number; report: ReduceReport } | null
+  winner: { worker: string; attempt: number; report: ReduceTaskReport } | null
 }
 
 /** The master's record of one execution of a task. */
-export interface AttemptRecord {
+export interface TrackedTaskAttempt {
   readonly attempt: number
   readonly worker: string
   /**
@@ -198,11 +198,11 @@ export interface AttemptRecord {
   /** Whether a reduce attempt has fetched all its input and no longer needs the map outputs. */
   copied: boolean
   /** The reason why the attempt failed, or null. */
-  why: JobFailureCode | null
+  why: EncodedJobFailure | null
 }
 
 /** The record counts and partition sizes that a finished map task reports. */
-export interface MapReport {
+export interface MapTaskReport {
   readonly inputRecords: number
   readonly outputRecords: number
   readonly outputBytes: number
@@ -214,7 +214,7 @@ export interface MapReport {
   readonly partitions: readonly Omit<MapOutputPartition, 'data'>[]
 }
 
-export interface ReduceReport {
+export interface ReduceTaskReport {
   readonly inputGroups: number
   readonly inputRecords: number
   readonly outputRecords: number
@@ -239,7 +239,7 @@ export interface MapReduceWorkerState extends HdfsClientState, DatanodeAppendSta
   /** The blocks on the datanode's disk, by block id. They survive a crash. */
   blocks: Record<string, StoredBlock>
   /** The blocks forwarded down a write pipeline that the next datanode has not acknowledged yet. */
-  relays: Record<string, PipelineRelay>
+  relays: Record<string, BlockAwaitingPipelineAck>
   /** Whether it has started to send block reports on demand, in a scenario with a job. */
   reportsBlocks?: true
   /** The tasktracker's map attempts, with their output on the local disk. A crash loses them. */
@@ -260,13 +260,13 @@ export interface MapAttempt {
   /** `writing`: map has emitted its pairs, which are combined, partitioned and written next. */
   phase: 'reading' | 'mapping' | 'writing' | 'done' | 'failed' | 'killed'
   /** The read of the input split, including the bytes received so far. */
-  read: FileRead
+  read: FileReadProgress
   /** The output partitions on the local disk. Empty until the attempt is done. */
   output: MapOutputPartition[]
-  report: MapReport | null
+  report: MapTaskReport | null
   /** The timers for the attempt's two steps: `mapped` and `worked`. */
   timers: TimerId[]
-  why: JobFailureCode | null
+  why: EncodedJobFailure | null
 }
 
 /** The sorted pairs of one partition, as `key\tvalue\n` lines. `parsePairs` reads them. */
@@ -298,15 +298,15 @@ export interface ReduceAttempt {
   copied: number[]
   /** The fetched partitions in order of arrival. Empty partitions are not included. */
   pieces: FetchedPartition[]
-  /** The sorted groups, as one `key\tvalue value …\n` line per key (see `parseKeyGroups`). Null before the sort. */
+  /** The sorted groups, as one `key\tvalue value …\n` line per key (see `parseKeysWithValues`). Null before the sort. */
   grouped: ByteString | null
   /** The output pairs, `key\tvalue\n` each. They are written to HDFS without their string marks. */
   output: ByteString | null
   /** The write of the output file to HDFS. */
-  write: FileWrite | null
-  report: ReduceReport | null
+  write: FileWriteProgress | null
+  report: ReduceTaskReport | null
   timer: TimerId | null
-  why: JobFailureCode | null
+  why: EncodedJobFailure | null
 }
 
 /**
@@ -343,6 +343,6 @@ export function parseAttemptId(id: TaskAttemptId): { kind: MapReduceTaskKind; ta
 }
 
 /** Returns the name of a reduce task's output file, such as `part-r-00000`. */
-export function outputFileName(task: number): string {
+export function nameOfOutputFile(task: number): string {
   return `part-r-${String(task).padStart(5, '0')}`
 }

@@ -1,5 +1,5 @@
 import type { Address } from '../../engine/kernel/role.ts'
-import { nodeSegment, say } from '../../engine/kernel/role.ts'
+import { nodeInSentence, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { partitionSeparates } from '../../engine/network/partition.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
@@ -8,13 +8,13 @@ import { describeUnavailableBlocks } from '../hdfs/checks/unavailableBlocks.ts'
 import { isBlockMaintenanceActive } from '../hdfs/namenode/reReplication.ts'
 import { isJobRunning, mapReduceClusterOf } from './cluster.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, type MapReduceState } from './state.ts'
-import { decodeFailure, formatFailureCode } from './text/failureCodes.ts'
+import { decodeFailure, formatEncodedFailure } from './text/failureCodes.ts'
 import { rootCauseOfFailure } from './text/failures.ts'
 import { formatTruncatedList } from './text/phrases.ts'
-import { findCombinerMismatch } from './user-functions/combinerMismatch.ts'
+import { findResultChangeByCombiner } from './user-functions/combinerMismatch.ts'
 
 /** Returns the work that is unfinished when the run can make no more progress, with possible remedies. */
-export function mapReduceStuckWork(world: World<MapReduceState>, { actions, until_ms }: Scenario): StuckWork[] {
+export function findMapReduceStuckWork(world: World<MapReduceState>, { actions, until_ms }: Scenario): StuckWork[] {
   const cluster = mapReduceClusterOf(world)
   const { client, master, namenode } = cluster
   // A scenario with only HDFS has no job to wait for.
@@ -30,16 +30,16 @@ export function mapReduceStuckWork(world: World<MapReduceState>, { actions, unti
   }
   const isOver = client.phase === 'idle' || client.phase === 'done'
   if (isOver && !isReading) {
-    const mismatch = findCombinerMismatch(cluster)
+    const mismatch = findResultChangeByCombiner(cluster)
     return mismatch === undefined ? describeUnavailableBlocks(cluster) : [{ says: say`${mismatch.change}` }]
   }
   if (isDown(MAPREDUCE_CLIENT)) return [waitsForClient]
-  if (client.phase === 'failed') return [failedJob(formatFailureCode(client.why ?? master.job?.why ?? null), world)]
+  if (client.phase === 'failed') return [failedJob(formatEncodedFailure(client.why ?? master.job?.why ?? null), world)]
   if (client.phase !== 'waiting') return []
   if (isDown(MAPREDUCE_MASTER)) return [waitsForMaster]
   return [
     {
-      says: say`The job has ended, but the ${nodeSegment(MAPREDUCE_CLIENT)} never received the master’s notification`,
+      says: say`The job has ended, but the ${nodeInSentence(MAPREDUCE_CLIENT)} never received the master’s notification`,
       remedy: { label: 'Ask the master again', actions: [...healActions(world), { do: 'resubmit' }] },
     },
   ]
@@ -51,14 +51,14 @@ export function findUserFunctionFailure(end: World<MapReduceState>): StuckWork |
   if (job?.phase !== 'failed' || job.why === null) return undefined
   const { kind } = rootCauseOfFailure(decodeFailure(job.why))
   if (kind !== 'functionThrew' && kind !== 'functionStopped') return undefined
-  return { says: say`The job has failed: ${formatFailureCode(job.why)}` }
+  return { says: say`The job has failed: ${formatEncodedFailure(job.why)}` }
 }
 
 /** Describes a job that was submitted while the client was down. */
 const neverSubmitted = (isDown: boolean): StuckWork => ({
   says: isDown
-    ? say`The job has not started, because the ${nodeSegment(MAPREDUCE_CLIENT)} is down`
-    : say`The job has not started, because the ${nodeSegment(MAPREDUCE_CLIENT)} was down when it should have submitted the job`,
+    ? say`The job has not started, because the ${nodeInSentence(MAPREDUCE_CLIENT)} is down`
+    : say`The job has not started, because the ${nodeInSentence(MAPREDUCE_CLIENT)} was down when it should have submitted the job`,
   remedy: {
     label: isDown ? 'Recover the client and run the job' : 'Run the job',
     actions: [...(isDown ? [{ do: 'recover', node: MAPREDUCE_CLIENT }] : []), { do: 'resubmit' }],
@@ -66,13 +66,13 @@ const neverSubmitted = (isDown: boolean): StuckWork => ({
 })
 
 const waitsForClient: StuckWork = {
-  says: say`The job cannot finish, because the ${nodeSegment(MAPREDUCE_CLIENT)} is down`,
+  says: say`The job cannot finish, because the ${nodeInSentence(MAPREDUCE_CLIENT)} is down`,
   remedy: { label: 'Recover the client', actions: [{ do: 'recover', node: MAPREDUCE_CLIENT }] },
 }
 
 /** A recovered master aborts its job, so the job must be run again (Dean and Ghemawat, OSDI 2004). */
 const waitsForMaster: StuckWork = {
-  says: say`The job cannot finish, because the ${nodeSegment(MAPREDUCE_MASTER)} is down`,
+  says: say`The job cannot finish, because the ${nodeInSentence(MAPREDUCE_MASTER)} is down`,
   remedy: {
     label: 'Recover the master and rerun the job',
     actions: [{ do: 'recover', node: MAPREDUCE_MASTER }, { do: 'resubmit' }],

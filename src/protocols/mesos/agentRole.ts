@@ -1,4 +1,4 @@
-import { callSegment, changeSegment, nodeSegment, type Role, say } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, type Role, say } from '../../engine/kernel/role.ts'
 import {
   formatMesosTask,
   formatShortList,
@@ -40,7 +40,7 @@ export const mesosAgentRole: Role<AgentState, MesosMessage, MesosTimer, MesosCom
     if (message.kind === 'newMaster') return followNewLeader(a, String(from), message.epoch, ctx)
     if (from !== a.master) {
       ctx.announce?.({
-        says: say`Agent ${nodeSegment(ctx.self)} ignores the message, because it accepts messages only from its current leader, ${nodeSegment(a.master)}`,
+        says: say`Agent ${nodeInSentence(ctx.self)} ignores the message, because it accepts messages only from its current leader, ${nodeInSentence(a.master)}`,
         routine: true,
       })
       return
@@ -106,7 +106,7 @@ function register(a: AgentState, ctx: MesosContext, isRoutine = true): void {
   ctx.announce?.({
     line: 'register.send',
     value: formatResources(a.total),
-    says: say`Agent ${nodeSegment(ctx.self)} has ${formatResources(a.total)} and is running ${formatTaskCount(a.tasks)}`,
+    says: say`Agent ${nodeInSentence(ctx.self)} has ${formatResources(a.total)} and is running ${formatTaskCount(a.tasks)}`,
     sends: say`registers with the master`,
     ...(isRoutine ? { routine: true as const } : {}),
   })
@@ -128,7 +128,7 @@ function onRegistered(a: AgentState, session: number, ctx: MesosContext): void {
     scheduleReport(a, ctx)
   }
   ctx.announce?.({
-    says: say`Agent ${nodeSegment(ctx.self)} receives the master’s confirmation that it is registered`,
+    says: say`Agent ${nodeInSentence(ctx.self)} receives the master’s confirmation that it is registered`,
     routine: true,
   })
 }
@@ -152,7 +152,7 @@ function sendReport(a: AgentState, ctx: MesosContext): void {
   ctx.announce?.({
     line: 'report.send',
     value: formatTaskCount(a.tasks),
-    says: say`Agent ${nodeSegment(ctx.self)} is running ${formatTaskCount(a.tasks)}`,
+    says: say`Agent ${nodeInSentence(ctx.self)} is running ${formatTaskCount(a.tasks)}`,
     sends: say`sends its periodic report to the master`,
     routine: true,
   })
@@ -170,7 +170,7 @@ function runTask(
   const { framework, task, job, attempt, duration_us } = launch
   if (session !== a.session || (a.started[framework]?.[task] ?? 0) >= attempt) {
     ctx.explain?.({
-      says: say`Agent ${nodeSegment(ctx.self)} ignores a duplicate or outdated request to run ${nodeSegment(framework)}’s ${callSegment(task)}`,
+      says: say`Agent ${nodeInSentence(ctx.self)} ignores a duplicate or outdated request to run ${nodeInSentence(framework)}’s ${messageInSentence(task)}`,
     })
     return
   }
@@ -202,8 +202,8 @@ function runTask(
     line: 'run.start',
     value: `${framework}, ${task}`,
     says: isFirst
-      ? say`Agent ${nodeSegment(ctx.self)} starts an executor for ${nodeSegment(framework)}, which ${changeSegment(`runs ${formatTaskWithJob({ ...launch, task: formatMesosTask(task) })}`)} with ${formatResources(launch)}`
-      : say`Agent ${nodeSegment(ctx.self)} ${changeSegment(`runs ${formatTaskWithJob({ ...launch, task: formatMesosTask(task) })}`)} with ${formatResources(launch)} in ${nodeSegment(framework)}’s existing executor`,
+      ? say`Agent ${nodeInSentence(ctx.self)} starts an executor for ${nodeInSentence(framework)}, which ${changedValueInSentence(`runs ${formatTaskWithJob({ ...launch, task: formatMesosTask(task) })}`)} with ${formatResources(launch)}`
+      : say`Agent ${nodeInSentence(ctx.self)} ${changedValueInSentence(`runs ${formatTaskWithJob({ ...launch, task: formatMesosTask(task) })}`)} with ${formatResources(launch)} in ${nodeInSentence(framework)}’s existing executor`,
     sends: say`sends a status update to the master`,
   })
 }
@@ -217,7 +217,7 @@ function finishTask(a: AgentState, task: AgentTask, ctx: MesosContext): void {
   ctx.announce?.({
     line: 'ends.send',
     value: `${task.task} finished`,
-    says: say`Agent ${nodeSegment(ctx.self)} ${changeSegment(`finishes ${name}`)}, which used ${formatResources(task)}`,
+    says: say`Agent ${nodeInSentence(ctx.self)} ${changedValueInSentence(`finishes ${name}`)}, which used ${formatResources(task)}`,
     sends: say`sends a status update to the master`,
     milestone: mesosMilestones.finishTask(task.framework, task.task),
   })
@@ -240,7 +240,7 @@ function onAcknowledged(a: AgentState, update: TaskStatusUpdate, session: number
   if (session === a.session) a.updates = a.updates.filter((candidate) => !isSameAttempt(candidate, update))
   ctx.announce?.({
     line: 'report.send',
-    says: say`Agent ${nodeSegment(ctx.self)} learns that ${nodeSegment(update.framework)} received the status update for ${formatMesosTask(update.task)} (${update.state}), so the agent need not resend it`,
+    says: say`Agent ${nodeInSentence(ctx.self)} learns that ${nodeInSentence(update.framework)} received the status update for ${formatMesosTask(update.task)} (${update.state}), so the agent need not resend it`,
     routine: true,
   })
 }
@@ -253,7 +253,7 @@ function shutdownFramework(a: AgentState, framework: string, ctx: MesosContext):
   ctx.announce?.({
     line: 'shutdown.kill',
     value: formatShortList(tasks.map(({ task }) => task)),
-    says: say`Agent ${nodeSegment(ctx.self)} stops ${nodeSegment(framework)}’s executor and ${changeSegment(`kills ${formatTaskCount(tasks)}`)}`,
+    says: say`Agent ${nodeInSentence(ctx.self)} stops ${nodeInSentence(framework)}’s executor and ${changedValueInSentence(`kills ${formatTaskCount(tasks)}`)}`,
     ...(tasks.length === 0 ? { routine: true as const } : { sends: say`sends status updates to the master` }),
   })
 }
@@ -269,14 +269,14 @@ function shutdown(
 ): void {
   if (session !== a.session) {
     ctx.announce?.({
-      says: say`Agent ${nodeSegment(ctx.self)} ignores an outdated shutdown message, because it has registered again since then`,
+      says: say`Agent ${nodeInSentence(ctx.self)} ignores an outdated shutdown message, because it has registered again since then`,
       routine: true,
     })
     return
   }
   ctx.explain?.({
     line: 'shutdown.kill',
-    says: say`Agent ${nodeSegment(ctx.self)} was removed from the cluster by the master, so it ${changeSegment(`kills ${formatTaskCount(a.tasks)}`)}`,
+    says: say`Agent ${nodeInSentence(ctx.self)} was removed from the cluster by the master, so it ${changedValueInSentence(`kills ${formatTaskCount(a.tasks)}`)}`,
   })
   if (!stop && a.session < MAX_AGENT_SESSIONS) return beginSession(a, ctx, false)
   for (const task of a.tasks) ctx.reply(task.operation, { state: 'lost' })

@@ -1,8 +1,8 @@
 import type { World } from '../../engine/kernel/world.ts'
-import { FIRST_MESOS_MASTER, MAX_MASTER_EPOCH, type MesosMasterState, type MesosState } from './state.ts'
+import { FIRST_MESOS_MASTER, MAX_MASTER_EPOCH, type MesosMasterState, type MesosNodeState } from './state.ts'
 
 /** Returns the name of the most recent leader: the leading master with the highest epoch, even if it has crashed. */
-export function mesosLeaderOf(world: World<MesosState>): string {
+export function mesosLeaderOf(world: World<MesosNodeState>): string {
   const { masters } = world.state(FIRST_MESOS_MASTER) as MesosMasterState
   const epochOf = (name: string) => {
     const { leading, epoch } = world.state(name) as MesosMasterState
@@ -12,12 +12,12 @@ export function mesosLeaderOf(world: World<MesosState>): string {
 }
 
 /** Returns the state of the leading master, which holds the allocation state of the cluster. */
-export function leadingMasterState(world: World<MesosState>): MesosMasterState {
+export function leadingMasterState(world: World<MesosNodeState>): MesosMasterState {
   return world.state(mesosLeaderOf(world)) as MesosMasterState
 }
 
 /** Returns whether a live standby master can take over when the leader fails. */
-export function hasStandbyMaster(world: World<MesosState>): boolean {
+export function hasStandbyMaster(world: World<MesosNodeState>): boolean {
   const { masters } = world.state(FIRST_MESOS_MASTER) as MesosMasterState
   return masters.some((name) => {
     const { leading, epoch } = world.state(name) as MesosMasterState

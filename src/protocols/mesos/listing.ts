@@ -1,12 +1,12 @@
-import type { ListingProcedure } from '../../engine/run/protocol.ts'
+import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import { defineProcedure } from '../defineProcedure.ts'
 import type { MesosConfig } from './scenario/config.ts'
-import { schedulingListing } from './schedulers/listing.ts'
+import { schedulerPseudocode } from './schedulers/listing.ts'
 
 /** Returns the pseudocode for the lecture's figures (CS162 slides 57 to 61), using the terms of the Mesos paper. */
-export function mesosListing(config: MesosConfig): readonly ListingProcedure[] {
+export function mesosListing(config: MesosConfig): readonly PseudocodeProcedure[] {
   return [
-    ...schedulingListing(config),
+    ...schedulerPseudocode(config),
     defineProcedure('decline', 'master.decline(f, resources)', {
       back: 'mark the resources as free',
       filter: 'don’t offer them to f for a while',

@@ -16,7 +16,7 @@ import type {
 } from './state.ts'
 
 /** A task launch that the user requests. The resource amounts are optional if the task is already queued. */
-export interface ManualLaunch extends Partial<Resources> {
+export interface UserRequestedTaskLaunch extends Partial<Resources> {
   readonly task: string
   readonly agent: string
   readonly duration_us: Microseconds | null
@@ -28,7 +28,7 @@ export interface TaskStatusUpdate extends MesosTaskAttempt {
 }
 
 /** A task that its framework considers staging or running, with the offer that was used to launch it. */
-export interface ExpectedTask extends MesosTaskAttempt {
+export interface TaskAssumedActive extends MesosTaskAttempt {
   readonly agent: string
   readonly offer: number
   /** Whether the framework has received the status update "running". */
@@ -114,7 +114,7 @@ export type MesosMessage =
       readonly suppressed: boolean
       readonly instructed: boolean
       readonly wishes: number
-      readonly tasks: readonly ExpectedTask[]
+      readonly tasks: readonly TaskAssumedActive[]
     }
   | ({ readonly kind: 'offer' } & OfferPayload)
   | OfferReply
@@ -170,7 +170,7 @@ export type MesosCommand =
   | { readonly do: 'submit'; readonly tasks: readonly MesosTaskSpec[] }
   | {
       readonly do: 'accept'
-      readonly launches: readonly ManualLaunch[]
+      readonly launches: readonly UserRequestedTaskLaunch[]
       readonly refuse_us: Microseconds | null
     }
   | {
@@ -236,7 +236,7 @@ export function formatMesosMessage(message: MesosMessage): string {
 }
 
 /** Formats launches briefly enough to fit beside a line of the listing: "task 1 on S1, task 2 on S2", or "7 tasks". */
-export function formatLaunches(launches: readonly { readonly task: string; readonly agent: string }[]): string {
+export function formatTaskLaunches(launches: readonly { readonly task: string; readonly agent: string }[]): string {
   return launches.length > 2
     ? `${launches.length} tasks`
     : launches.map(({ task, agent }) => `${task} on ${agent}`).join(', ')

@@ -1,6 +1,6 @@
 import { defineMilestones } from '../../engine/kernel/milestone.ts'
 import type { Address } from '../../engine/kernel/role.ts'
-import { MESOS_RELEASED_LABELS } from './releasedLabels.ts'
+import { LEGACY_MESOS_MILESTONE_LABELS } from './releasedLabels.ts'
 
 export const mesosMilestones = defineMilestones(
   {
@@ -21,5 +21,5 @@ export const mesosMilestones = defineMilestones(
     shareState: (count: number, ...firstFrameworks: string[]) =>
       `Cluster state sent to ${firstFrameworks.join(', ')}${count > firstFrameworks.length ? ` and ${count - firstFrameworks.length} more` : ''}`,
   },
-  MESOS_RELEASED_LABELS,
+  LEGACY_MESOS_MILESTONE_LABELS,
 )

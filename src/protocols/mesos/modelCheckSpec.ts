@@ -1,7 +1,14 @@
 import type { ModelCheckBounds, ModelCheckSpec, TimerCategory } from '../../engine/checker/modelCheckSpec.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { MesosMessage, MesosTimer } from './messages.ts'
-import type { AgentEntry, AgentState, FrameworkState, FrameworkTask, MesosMasterState, MesosState } from './state.ts'
+import type {
+  AgentState,
+  AgentTrackedByMaster,
+  FrameworkState,
+  FrameworkTask,
+  MesosMasterState,
+  MesosNodeState,
+} from './state.ts'
 
 const TIMINGS: Readonly<Record<MesosTimer['kind'], TimerCategory>> = {
   taskEnds: 'work',
@@ -25,7 +32,7 @@ export function mesosModelCheckSpec(
   _: Scenario,
   __: string | undefined,
   { losses, duplicates }: ModelCheckBounds,
-): ModelCheckSpec<MesosState, MesosMessage, MesosTimer> {
+): ModelCheckSpec<MesosNodeState, MesosMessage, MesosTimer> {
   const isReliable = losses + duplicates === 0
   return {
     ignoresOperations: true,
@@ -56,7 +63,7 @@ function isConfirmation(message: MesosMessage): boolean {
   }
 }
 
-function canonicalState(state: MesosState, isReliable: boolean): MesosState {
+function canonicalState(state: MesosNodeState, isReliable: boolean): MesosNodeState {
   switch (state.role) {
     case 'master':
       return canonicalMaster(state, isReliable)
@@ -69,7 +76,7 @@ function canonicalState(state: MesosState, isReliable: boolean): MesosState {
 
 /** Clears the fields that the master keeps only for narration and for deciding when a run ends. */
 function canonicalMaster(m: MesosMasterState, isReliable: boolean): MesosMasterState {
-  const agents = Object.entries(m.agents).map(([name, entry], index): [string, AgentEntry] => [
+  const agents = Object.entries(m.agents).map(([name, entry], index): [string, AgentTrackedByMaster] => [
     name,
     // The order of agent registration affects behavior, and no other field records it.
     {

@@ -12,7 +12,7 @@ export const mesosMutations: readonly CodeMutation[] = [
 ]
 
 /** The behavior that remains after a scenario's mutations, as flags that the roles read. */
-export interface MesosCodeFlags {
+export interface MesosMutationFlags {
   readonly countsTwice: boolean
   readonly recordsAllocations: boolean
   readonly freesDeclined: boolean
@@ -22,7 +22,7 @@ export interface MesosCodeFlags {
   readonly rescindsOffers: boolean
 }
 
-export const mesosCodeFlagsOf = (code: CodeVariant): MesosCodeFlags => ({
+export const mesosMutationFlagsOf = (code: CodeVariant): MesosMutationFlags => ({
   countsTwice: code.formOf('register.agent') === 'twice',
   recordsAllocations: code.has('accept.book'),
   freesDeclined: code.has('decline.back'),

@@ -7,18 +7,18 @@ import {
   formatResources,
   NO_RESOURCES,
   type Resources,
-  resourceDemandOf,
   resourcesFit,
+  resourcesNeededForLaunch,
 } from './resources.ts'
 import type { MesosAction } from './scenario/config.ts'
 import { parseMesosAction } from './scenario/parseAction.ts'
 import { toMesosTaskSpecs } from './scenario/specs.ts'
-import type { FrameworkState, MesosState } from './state.ts'
+import type { FrameworkState, MesosNodeState } from './state.ts'
 
 const preconditionError = (text: string): ValidationError[] => [{ path: '', text }]
 
 /** Returns the reasons why a user action cannot be performed in the current state of the cluster. */
-export function checkMesosPreconditions(action: ScenarioAction, world: World<MesosState>): ValidationError[] {
+export function checkMesosPreconditions(action: ScenarioAction, world: World<MesosNodeState>): ValidationError[] {
   if (action.do === 'recover') {
     return world.status(String(action.node)) === 'crashed'
       ? []
@@ -33,7 +33,7 @@ export function checkMesosPreconditions(action: ScenarioAction, world: World<Mes
   return mesosAction === undefined ? [] : checkMesosAction(mesosAction, world)
 }
 
-function checkMesosAction(action: MesosAction, world: World<MesosState>): ValidationError[] {
+function checkMesosAction(action: MesosAction, world: World<MesosNodeState>): ValidationError[] {
   switch (action.do) {
     case 'addAgent':
       return requireUnusedName(action.agent.name, world)
@@ -68,17 +68,17 @@ function checkMesosAction(action: MesosAction, world: World<MesosState>): Valida
   }
 }
 
-function requireUnusedName(name: string, world: World<MesosState>): ValidationError[] {
+function requireUnusedName(name: string, world: World<MesosNodeState>): ValidationError[] {
   return world.status(name) === undefined
     ? []
     : preconditionError(`The name ${name} is already in use. Choose another name.`)
 }
 
-function requireMaster(world: World<MesosState>): ValidationError[] {
+function requireMaster(world: World<MesosNodeState>): ValidationError[] {
   return world.status(mesosLeaderOf(world)) === 'up' ? [] : preconditionError('The master is down at this step.')
 }
 
-function requireNode(role: MesosState['role'], name: string, world: World<MesosState>): ValidationError[] {
+function requireNode(role: MesosNodeState['role'], name: string, world: World<MesosNodeState>): ValidationError[] {
   const isPresent = world.state(name)?.role === role && world.status(name) !== 'stopped'
   return isPresent ? [] : preconditionError(`There is no ${role} named ${name} at this step.`)
 }
@@ -88,7 +88,7 @@ type FrameworkAction = Extract<
   { do: 'submit' | 'accept' | 'decline' | 'revive' | 'suppress' | 'configure' }
 >
 
-function checkFrameworkAction(action: FrameworkAction, world: World<MesosState>): ValidationError[] {
+function checkFrameworkAction(action: FrameworkAction, world: World<MesosNodeState>): ValidationError[] {
   const state = world.state(action.framework)
   if (state?.role !== 'framework' || world.status(action.framework) !== 'up') {
     return preconditionError(`No framework named ${action.framework} is running at this step.`)
@@ -128,7 +128,7 @@ function checkLaunches(
       return preconditionError(`${framework}’s ${task} is not waiting to be launched at this step.`)
     }
     named.add(task)
-    const demand = resourceDemandOf(given, known)
+    const demand = resourcesNeededForLaunch(given, known)
     if (demand === undefined) {
       return preconditionError(`“${task}” is a new task, so you must specify its CPUs and memory.`)
     }

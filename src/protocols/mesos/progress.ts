@@ -1,12 +1,12 @@
 import type { World } from '../../engine/kernel/world.ts'
 import { partitionSeparates } from '../../engine/network/partition.ts'
 import { isWaitingForLocality } from './framework/delayScheduling.ts'
-import { expectedTasksOf } from './framework/heartbeat.ts'
+import { tasksAssumedActive } from './framework/heartbeat.ts'
 import { hasStandbyMaster, leadingMasterState, mesosLeaderOf } from './leader.ts'
 import { activeAgents, frameworksWantingOffers, isFrameworkRemoved } from './master/allocationState.ts'
-import { hasMissedRunningUpdate, isTaskAccountedFor } from './master/frameworks.ts'
-import { areOffersFutile } from './master/offers.ts'
-import { isOfferable } from './resources.ts'
+import { didFrameworkMissTaskStart, isTaskPossiblyRunning } from './master/frameworks.ts'
+import { haveTooManyOffersFailed } from './master/offers.ts'
+import { isLargeEnoughToOffer } from './resources.ts'
 import { canOfferAgentTo } from './schedulers/allocate.ts'
 import { hasAllWaitingTasksOf } from './schedulers/global.ts'
 import {
@@ -15,7 +15,7 @@ import {
   type FrameworkTask,
   MAX_MESOS_SEND_ATTEMPTS,
   type MesosMasterState,
-  type MesosState,
+  type MesosNodeState,
 } from './state.ts'
 
 /** Number of unanswered heartbeats or missed reports after which the run stops waiting for a node. */
@@ -26,12 +26,12 @@ const MAX_SILENT_ROUNDS = 2 * MAX_MESOS_SEND_ATTEMPTS
  * placed, a failure being detected, or a lost message being resent. Every such condition is bounded: retries are
  * counted, and the run stops waiting for offers that repeatedly go unused, although the master keeps making them.
  */
-export function mesosHasPendingWork(world: World<MesosState>): boolean {
+export function mesosHasPendingWork(world: World<MesosNodeState>): boolean {
   const master = leadingMasterState(world)
   const hasLeader = master.leading && world.status(mesosLeaderOf(world)) === 'up'
   const isWaiting = hasWaitingTasks(world)
   for (const address of world.addresses) {
-    const state = world.state(address) as MesosState
+    const state = world.state(address) as MesosNodeState
     const isUp = world.status(address) === 'up'
     // A node that still follows an earlier leader will learn about the current leader.
     if (hasLeader && isUp && state.role !== 'master' && willLearnOfLeader(state, String(address), world)) return true
@@ -48,7 +48,11 @@ export function mesosHasPendingWork(world: World<MesosState>): boolean {
 }
 
 /** Returns whether a node still follows an earlier leader and will be notified of the current one. */
-function willLearnOfLeader({ epoch }: AgentState | FrameworkState, name: string, world: World<MesosState>): boolean {
+function willLearnOfLeader(
+  { epoch }: AgentState | FrameworkState,
+  name: string,
+  world: World<MesosNodeState>,
+): boolean {
   const master = leadingMasterState(world)
   const isPartitioned = partitionSeparates(world.networkPartition, name, mesosLeaderOf(world))
   return epoch < master.epoch && master.calls < MAX_SILENT_ROUNDS && !isPartitioned
@@ -60,7 +64,7 @@ function agentIsUnsettled(
   state: AgentState,
   isUp: boolean,
   isWaiting: boolean,
-  world: World<MesosState>,
+  world: World<MesosNodeState>,
   master: MesosMasterState,
 ): boolean {
   const entry = master.agents[name]
@@ -86,7 +90,7 @@ function frameworkIsUnsettled(
   state: FrameworkState,
   isUp: boolean,
   isWaiting: boolean,
-  world: World<MesosState>,
+  world: World<MesosNodeState>,
   master: MesosMasterState,
 ): boolean {
   const entry = master.frameworks[name]
@@ -102,20 +106,20 @@ function frameworkIsUnsettled(
   if (!state.registered && state.tries < MAX_MESOS_SEND_ATTEMPTS) return true
   if (isWaitingForLocality(state)) return true
   if (entry?.state !== 'active' || entry.silent >= MAX_SILENT_ROUNDS) return false
-  const expected = expectedTasksOf(state, name)
+  const expected = tasksAssumedActive(state, name)
   if (!isWaiting && expected.length === 0) return false
   const hasUndeliveredOffer = open.some(({ id }) => !state.offers.some((held) => held.id === id))
   return (
     !entry.connected ||
     entry.wishes !== state.wishes ||
     (hasUndeliveredOffer && offersMayHelp(world, master)) ||
-    expected.some((task) => !isTaskAccountedFor(master, task) || hasMissedRunningUpdate(master, task)) ||
+    expected.some((task) => !isTaskPossiblyRunning(master, task) || didFrameworkMissTaskStart(master, task)) ||
     (master.scheduler?.kind === 'global' && !hasAllWaitingTasksOf(master, master.scheduler, name, state))
   )
 }
 
 /** Returns whether a live framework has tasks that are waiting for resources. */
-function hasWaitingTasks(world: World<MesosState>): boolean {
+function hasWaitingTasks(world: World<MesosNodeState>): boolean {
   return world.addresses.some((address) => {
     const state = world.state(address)
     return state?.role === 'framework' && state.queue.length > 0 && world.status(address) === 'up'
@@ -133,7 +137,7 @@ export function unfinishedMesosTasks({ tasks }: FrameworkState): [string, Framew
 }
 
 /** Returns whether a live framework has unfinished tasks. If `agent` is given, only tasks on that agent count. */
-function hasUnfinishedTasks(world: World<MesosState>, agent?: string): boolean {
+function hasUnfinishedTasks(world: World<MesosNodeState>, agent?: string): boolean {
   return world.addresses.some((address) => {
     const state = world.state(address)
     if (state?.role !== 'framework' || world.status(address) !== 'up') return false
@@ -145,9 +149,9 @@ function hasUnfinishedTasks(world: World<MesosState>, agent?: string): boolean {
  * Returns whether more offers could lead to a launch: offers have not gone unused too often, or the user has just sent
  * a command to a framework.
  */
-function offersMayHelp(world: World<MesosState>, master: MesosMasterState): boolean {
+function offersMayHelp(world: World<MesosNodeState>, master: MesosMasterState): boolean {
   const isInstructed = (name: string) => (world.state(name) as FrameworkState).instructed
-  return !areOffersFutile(master) || frameworksWantingOffers(master).some(isInstructed)
+  return !haveTooManyOffersFailed(master) || frameworksWantingOffers(master).some(isInstructed)
 }
 
 /**
@@ -159,6 +163,6 @@ function mayOfferAgain(master: MesosMasterState): boolean {
   if (master.offers.some(({ timer }) => timer !== null)) return true
   return activeAgents(master).some(
     ([agent, { free }]) =>
-      isOfferable(free) && frameworks.some((framework) => canOfferAgentTo(master, framework, agent)),
+      isLargeEnoughToOffer(free) && frameworks.some((framework) => canOfferAgentTo(master, framework, agent)),
   )
 }

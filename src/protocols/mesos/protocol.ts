@@ -1,7 +1,7 @@
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
-import { commandTo } from '../../engine/kernel/instruction.ts'
+import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
 import type { Role } from '../../engine/kernel/role.ts'
-import { nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
+import { nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
 import { fromSeconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
@@ -14,19 +14,19 @@ import { createMesosMonitors } from './invariants/monitors.ts'
 import { mesosProperties } from './invariants/properties.ts'
 import { hasStandbyMaster, leadingMasterState, mesosLeaderOf } from './leader.ts'
 import { mesosListing } from './listing.ts'
-import { MAX_MISSED_REPORTS } from './master/agents.ts'
+import { MAX_MISSED_AGENT_REPORTS } from './master/agents.ts'
 import { MAX_UNANSWERED_HEARTBEATS } from './master/frameworks.ts'
-import { ZOOKEEPER_SESSION_us } from './master/leadership.ts'
+import { ZOOKEEPER_SESSION_TIMEOUT_us } from './master/leadership.ts'
 import { createMesosMasterRole } from './master/role.ts'
-import { masterAsSubject } from './masterSubject.ts'
+import { masterAsSentenceSubject } from './masterSubject.ts'
 import { formatMesosMessage, type MesosCommand, type MesosMessage, type MesosTimer } from './messages.ts'
 import { mesosModelCheckSpec } from './modelCheckSpec.ts'
-import { mesosCodeFlagsOf } from './mutations.ts'
+import { mesosMutationFlagsOf } from './mutations.ts'
 import { checkMesosPreconditions } from './preconditions.ts'
 import { mesosHasPendingWork } from './progress.ts'
 import { buildMesosResult } from './result.ts'
 import type { MesosAction, MesosConfig } from './scenario/config.ts'
-import { mesosFormat } from './scenario/format.ts'
+import { mesosScenarioFormat } from './scenario/format.ts'
 import { createMesosNodes } from './scenario/initialNodes.ts'
 import { describeMesosParameters } from './scenario/parameters.ts'
 import { parseMesosAction } from './scenario/parseAction.ts'
@@ -38,12 +38,12 @@ import {
   toMesosTaskSpecs,
   toRoleQuota,
 } from './scenario/specs.ts'
-import { skipsMesosAction } from './skipsAction.ts'
-import type { MesosState } from './state.ts'
-import { diagnoseMesosStuck } from './stuck.ts'
+import { shouldSkipMesosAction } from './skipsAction.ts'
+import type { MesosNodeState } from './state.ts'
+import { findMesosStuckWork } from './stuck.ts'
 
-export type MesosProtocol = LabProtocol<MesosState, MesosMessage, MesosTimer, MesosCommand>
-type MesosRole = Role<MesosState, MesosMessage, MesosTimer, MesosCommand>
+export type MesosProtocol = LabProtocol<MesosNodeState, MesosMessage, MesosTimer, MesosCommand>
+type MesosRole = Role<MesosNodeState, MesosMessage, MesosTimer, MesosCommand>
 /** Periodic messages. The run does not wait for them, because they never stop. */
 const MAINTENANCE_KINDS: ReadonlySet<MesosMessage['kind']> = new Set(['report', 'heartbeat', 'alive', 'registry'])
 const MAX_DELAY_us = fromSeconds(60)
@@ -55,7 +55,7 @@ type MesosInstruction = KernelInstruction<MesosCommand>
  * may join under any name.
  */
 function createDispatchingRole(scenario: Scenario): MesosRole {
-  const flags = mesosCodeFlagsOf(codeVariantOf(scenario))
+  const flags = mesosMutationFlagsOf(codeVariantOf(scenario))
   const roles = {
     master: createMesosMasterRole(flags) as MesosRole,
     agent: mesosAgentRole as MesosRole,
@@ -72,7 +72,7 @@ function createDispatchingRole(scenario: Scenario): MesosRole {
 /** The Mesos protocol definition that the engine runs. */
 export const mesosProtocol: MesosProtocol = {
   lab: 'mesos',
-  format: mesosFormat,
+  format: mesosScenarioFormat,
   suite: mesosProperties,
   listing: (scenario) => mesosListing(scenario.config as MesosConfig),
   behavior: (scenario) => {
@@ -93,12 +93,12 @@ export const mesosProtocol: MesosProtocol = {
   label: formatMesosMessage,
   result: buildMesosResult,
   script: {
-    skipsAction: skipsMesosAction,
+    skipsAction: shouldSkipMesosAction,
     startupInstructions: (scenario) =>
-      createMesosNodes(scenario).map(([address]) => commandTo(String(address), { do: 'start' })),
+      createMesosNodes(scenario).map(([address]) => createCommandInstruction(String(address), { do: 'start' })),
     checkPreconditions: checkMesosPreconditions,
   },
-  progress: { hasUnfinishedWork: mesosHasPendingWork, stuck: diagnoseMesosStuck },
+  progress: { hasUnfinishedWork: mesosHasPendingWork, stuck: findMesosStuckWork },
   checking: { monitors: createMesosMonitors, modelCheckSpec: mesosModelCheckSpec },
   narration: {
     lessonStartsAt: 'offer',
@@ -113,13 +113,13 @@ function isMaintenance(message: MesosMessage): boolean {
   return MAINTENANCE_KINDS.has(message.kind) || ('again' in message && message.again)
 }
 
-function spawn(_: unknown, { ...given }: MesosCommand): MesosState | undefined {
+function spawn(_: unknown, { ...given }: MesosCommand): MesosNodeState | undefined {
   if (given.do !== 'start') return undefined
   if (given.agent !== undefined) return createAgentState(given.agent, given.report_us as number)
   return given.framework && createFrameworkState(given.framework)
 }
 
-function instructions(action: MesosAction, world: World<MesosState>, config: MesosConfig): MesosInstruction[] {
+function instructions(action: MesosAction, world: World<MesosNodeState>, config: MesosConfig): MesosInstruction[] {
   switch (action.do) {
     case 'addAgent': {
       const { name } = action.agent
@@ -133,15 +133,23 @@ function instructions(action: MesosAction, world: World<MesosState>, config: Mes
         world,
       )
     case 'removeAgent':
-      return [commandTo(mesosLeaderOf(world), { do: 'removeAgent', agent: action.agent })]
+      return [createCommandInstruction(mesosLeaderOf(world), { do: 'removeAgent', agent: action.agent })]
     case 'removeFramework':
-      return [commandTo(mesosLeaderOf(world), { do: 'removeFramework', framework: action.framework })]
+      return [createCommandInstruction(mesosLeaderOf(world), { do: 'removeFramework', framework: action.framework })]
     case 'setWeight':
-      return [commandTo(mesosLeaderOf(world), { do: 'setWeight', role: action.role, weight: action.weight })]
+      return [
+        createCommandInstruction(mesosLeaderOf(world), { do: 'setWeight', role: action.role, weight: action.weight }),
+      ]
     case 'setQuota':
-      return [commandTo(mesosLeaderOf(world), { do: 'setQuota', role: action.role, quota: toRoleQuota(action) })]
+      return [
+        createCommandInstruction(mesosLeaderOf(world), {
+          do: 'setQuota',
+          role: action.role,
+          quota: toRoleQuota(action),
+        }),
+      ]
     case 'allocate':
-      return [commandTo(mesosLeaderOf(world), { do: 'allocate' })]
+      return [createCommandInstruction(mesosLeaderOf(world), { do: 'allocate' })]
     case 'failMaster':
       return [
         { do: 'crash', node: mesosLeaderOf(world), note: { says: describeMesosCrash(mesosLeaderOf(world), world) } },
@@ -154,15 +162,15 @@ function instructions(action: MesosAction, world: World<MesosState>, config: Mes
 }
 
 /** Starts a new node. Does nothing if a node with that name already exists. */
-function startNewNode(name: string, start: MesosCommand, world: World<MesosState>): MesosInstruction[] {
-  return world.status(name) === undefined ? [commandTo(name, start)] : []
+function startNewNode(name: string, start: MesosCommand, world: World<MesosNodeState>): MesosInstruction[] {
+  return world.status(name) === undefined ? [createCommandInstruction(name, start)] : []
 }
 
 /**
  * Tells the agent that runs the task to finish it. If several agents run the task, picks the agent with the latest
  * attempt.
  */
-function finishTask(framework: string, task: string, world: World<MesosState>): MesosInstruction[] {
+function finishTask(framework: string, task: string, world: World<MesosNodeState>): MesosInstruction[] {
   const runs = world.addresses.flatMap((address) => {
     const state = world.state(address)
     if (state?.role !== 'agent' || world.status(address) !== 'up') return []
@@ -170,7 +178,7 @@ function finishTask(framework: string, task: string, world: World<MesosState>): 
     return run === undefined ? [] : [{ agent: String(address), attempt: run.attempt }]
   })
   const [last] = runs.sort((a, b) => b.attempt - a.attempt)
-  return last === undefined ? [] : [commandTo(last.agent, { do: 'finish', framework, task })]
+  return last === undefined ? [] : [createCommandInstruction(last.agent, { do: 'finish', framework, task })]
 }
 
 type FrameworkAction = Extract<
@@ -178,45 +186,51 @@ type FrameworkAction = Extract<
   { do: 'submit' | 'accept' | 'decline' | 'revive' | 'suppress' | 'configure' }
 >
 
-function frameworkInstructions(action: FrameworkAction, world: World<MesosState>): MesosInstruction[] {
+function frameworkInstructions(action: FrameworkAction, world: World<MesosNodeState>): MesosInstruction[] {
   const state = world.state(action.framework)
   if (state?.role !== 'framework') return []
   const refuse_us = 'refuse_s' in action && action.refuse_s !== undefined ? fromSeconds(action.refuse_s) : null
   switch (action.do) {
     case 'submit': {
       const tasks = toMesosTaskSpecs([action.task], Object.keys(state.tasks).length)
-      return [commandTo(action.framework, { do: 'submit', tasks })]
+      return [createCommandInstruction(action.framework, { do: 'submit', tasks })]
     }
     case 'accept': {
       const launches = action.launches.map(({ duration_s, ...launch }) => ({
         ...launch,
         duration_us: duration_s === undefined ? null : fromSeconds(duration_s),
       }))
-      return [commandTo(action.framework, { do: 'accept', launches, refuse_us })]
+      return [createCommandInstruction(action.framework, { do: 'accept', launches, refuse_us })]
     }
     case 'configure':
-      return [commandTo(action.framework, { do: 'configure', refuse_us, suppresses: action.suppresses ?? null })]
+      return [
+        createCommandInstruction(action.framework, {
+          do: 'configure',
+          refuse_us,
+          suppresses: action.suppresses ?? null,
+        }),
+      ]
     case 'decline':
-      return [commandTo(action.framework, { do: 'decline', agents: action.agents ?? null, refuse_us })]
+      return [createCommandInstruction(action.framework, { do: 'decline', agents: action.agents ?? null, refuse_us })]
     default:
-      return [commandTo(action.framework, { do: action.do })]
+      return [createCommandInstruction(action.framework, { do: action.do })]
   }
 }
 
 /** Returns a sentence that says which node crashes, which node will detect the crash, and when. */
-function describeMesosCrash(name: string, world: World<MesosState>): Sentence {
-  const crashes = say`${nodeSegment(name)} crashes`
+function describeMesosCrash(name: string, world: World<MesosNodeState>): Sentence {
+  const crashes = say`${nodeInSentence(name)} crashes`
   const leader = mesosLeaderOf(world)
   const seconds = (missing: number) => ((missing + 1) * leadingMasterState(world).report_us) / 1e6
   switch (world.state(name)?.role) {
     case 'agent':
-      return say`Agent ${crashes}. ${masterAsSubject(leader)} will mark it dead after ${MAX_MISSED_REPORTS} missed reports, within ${seconds(MAX_MISSED_REPORTS)} s`
+      return say`Agent ${crashes}. ${masterAsSentenceSubject(leader)} will mark it dead after ${MAX_MISSED_AGENT_REPORTS} missed reports, within ${seconds(MAX_MISSED_AGENT_REPORTS)} s`
     case 'framework':
-      return say`The scheduler of framework ${crashes}. ${masterAsSubject(leader)} will notice after ${MAX_UNANSWERED_HEARTBEATS} unanswered heartbeats, within ${seconds(MAX_UNANSWERED_HEARTBEATS)} s`
+      return say`The scheduler of framework ${crashes}. ${masterAsSentenceSubject(leader)} will notice after ${MAX_UNANSWERED_HEARTBEATS} unanswered heartbeats, within ${seconds(MAX_UNANSWERED_HEARTBEATS)} s`
     default:
       if (name !== leader) return say`Standby ${crashes}. The leader is not affected`
       return hasStandbyMaster(world)
-        ? say`${masterAsSubject(name)} crashes. Running tasks continue, and a standby master will take over after ${ZOOKEEPER_SESSION_us / 1e6} s`
-        : say`${masterAsSubject(name)} crashes. Running tasks continue, but no offers are made until it recovers`
+        ? say`${masterAsSentenceSubject(name)} crashes. Running tasks continue, and a standby master will take over after ${ZOOKEEPER_SESSION_TIMEOUT_us / 1e6} s`
+        : say`${masterAsSentenceSubject(name)} crashes. Running tasks continue, but no offers are made until it recovers`
   }
 }

@@ -1,7 +1,7 @@
 import type { Address } from '../../engine/kernel/role.ts'
 
 /** The milestone labels of release c050a76. Stored key steps contain them, so they must never change. */
-export const MESOS_RELEASED_LABELS = {
+export const LEGACY_MESOS_MILESTONE_LABELS = {
   offer: (framework: Address) => `offer to ${framework}`,
   rescindOffer: (framework: Address) => `offer to ${framework} rescinded`,
   awaitUser: (framework: Address) => `${framework} is offered resources`,

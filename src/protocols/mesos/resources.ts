@@ -62,7 +62,10 @@ export function copyResources(of: Resources): Resources {
  * Returns the resources that a launch needs: the amounts it specifies, with the task's amounts as defaults. Returns
  * undefined if CPU or memory is missing.
  */
-export function resourceDemandOf(given: Partial<Resources>, task: Resources | undefined): Resources | undefined {
+export function resourcesNeededForLaunch(
+  given: Partial<Resources>,
+  task: Resources | undefined,
+): Resources | undefined {
   const specified = RESOURCE_KINDS.filter((kind) => given[kind] !== undefined).map((kind) => [kind, given[kind]])
   const demand: Partial<Resources> = { ...(task && copyResources(task)), ...Object.fromEntries(specified) }
   return demand.cpus === undefined || demand.mem_gb === undefined ? undefined : (demand as Resources)
@@ -104,7 +107,7 @@ export function resourcesEqual(a: Resources, b: Resources): boolean {
  * Returns whether the resources are large enough to be offered: at least 0.01 CPU and 32 MB. Current Mesos requires
  * only one of the two. Its first allocator required both, and row M8 of the lecture depends on that.
  */
-export function isOfferable({ cpus, mem_gb }: Resources): boolean {
+export function isLargeEnoughToOffer({ cpus, mem_gb }: Resources): boolean {
   return cpus >= 0.01 && mem_gb >= 0.032
 }
 

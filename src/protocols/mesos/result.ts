@@ -13,7 +13,7 @@ import {
   resourceKindsOf,
   sumResources,
 } from './resources.ts'
-import type { MesosMasterState, MesosState, MesosTaskAttempt } from './state.ts'
+import type { MesosMasterState, MesosNodeState, MesosTaskAttempt } from './state.ts'
 
 // Roles cannot read the clock, so all times in the result come from operations. An operation spans an offer from
 // creation to outcome, a task from start to end, or an agent from registration to loss.
@@ -31,7 +31,7 @@ export type MesosOperationDescription =
 type OperationWith<D> = Omit<UserOperation, 'description'> & { readonly description: D }
 
 function operationsOf<K extends MesosOperationDescription['of']>(
-  world: World<MesosState>,
+  world: World<MesosNodeState>,
   of: K,
 ): OperationWith<Extract<MesosOperationDescription, { of: K }>>[] {
   const all = world.operations as readonly OperationWith<MesosOperationDescription>[]
@@ -41,7 +41,7 @@ function operationsOf<K extends MesosOperationDescription['of']>(
 }
 
 /** Returns the result that the command line prints. The fields are documented in docs/mesos.md. */
-export function buildMesosResult(world: World<MesosState>): Record<string, unknown> {
+export function buildMesosResult(world: World<MesosNodeState>): Record<string, unknown> {
   const master = leadingMasterState(world)
   // Only the current leader's offers are open. Unanswered offers of earlier leaders count as rescinded.
   const open = new Set(master.offers.map(({ operation }) => operation))
@@ -59,7 +59,7 @@ export function buildMesosResult(world: World<MesosState>): Record<string, unkno
   }
 }
 
-function taskRows(world: World<MesosState>) {
+function taskRows(world: World<MesosNodeState>) {
   const runs = new Map<string, OperationWith<Extract<MesosOperationDescription, { of: 'task' }>>>()
   const key = ({ framework, task, attempt }: MesosTaskAttempt) => JSON.stringify([framework, task, attempt])
   for (const operation of operationsOf(world, 'task')) runs.set(key(operation.description), operation)
@@ -85,7 +85,7 @@ function taskRows(world: World<MesosState>) {
   })
 }
 
-function agentRows(world: World<MesosState>, master: MesosMasterState) {
+function agentRows(world: World<MesosNodeState>, master: MesosMasterState) {
   return world.addresses.flatMap((address) => {
     const state = world.state(address)
     if (state?.role !== 'agent') return []
@@ -122,7 +122,7 @@ function dominantSharesOf(master: MesosMasterState): Record<string, { dominant: 
  * Returns the fraction of each resource that tasks used, averaged over the run: the time integral of the resources in
  * use, divided by the time integral of the registered agents' capacity. The fraction is 0 if there was no capacity.
  */
-function utilization(world: World<MesosState>): Partial<Record<ResourceKind, number>> {
+function utilization(world: World<MesosNodeState>): Partial<Record<ResourceKind, number>> {
   const memberships = operationsOf(world, 'agent')
   const leftAt = new Map(
     memberships.map(({ description: { agent, session }, returned_us }) => [`${agent} ${session}`, returned_us]),

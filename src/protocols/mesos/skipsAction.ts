@@ -3,18 +3,18 @@ import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { leadingMasterState } from './leader.ts'
 import type { MesosAction } from './scenario/config.ts'
 import { parseMesosAction } from './scenario/parseAction.ts'
-import type { MesosState } from './state.ts'
+import type { MesosNodeState } from './state.ts'
 
 /**
  * Skips an accept or decline without an open offer, and the removal of a node that is not registered. See
  * `Protocol.script.skipsAction`.
  */
-export function skipsMesosAction(action: ScenarioAction, world: World<MesosState>): true | undefined {
+export function shouldSkipMesosAction(action: ScenarioAction, world: World<MesosNodeState>): true | undefined {
   const mesosAction = parseMesosAction(action)
   return mesosAction === undefined || hasTarget(mesosAction, world) ? undefined : true
 }
 
-function hasTarget(action: MesosAction, world: World<MesosState>): boolean {
+function hasTarget(action: MesosAction, world: World<MesosNodeState>): boolean {
   const isRegistered = (entry: { readonly state: string } | undefined) =>
     entry !== undefined && entry.state !== 'removed'
   switch (action.do) {
@@ -31,7 +31,7 @@ function hasTarget(action: MesosAction, world: World<MesosState>): boolean {
   }
 }
 
-function offeredAgents(framework: string, world: World<MesosState>): string[] {
+function offeredAgents(framework: string, world: World<MesosNodeState>): string[] {
   const state = world.state(framework)
   return state?.role === 'framework' ? state.offers.flatMap(({ parts }) => parts.map(({ agent }) => agent)) : []
 }

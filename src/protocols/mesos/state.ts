@@ -205,7 +205,7 @@ export interface AllocatedTask extends MesosTaskAttempt, Resources {
 }
 
 /** An agent in the master's allocation state. Invariant: total = allocated + offered + free. */
-export interface AgentEntry {
+export interface AgentTrackedByMaster {
   total: Resources
   rack: string | null
   session: number
@@ -226,7 +226,7 @@ export interface AgentEntry {
   operation: OperationId
 }
 
-export interface FrameworkEntry extends FrameworkInfo {
+export interface FrameworkTrackedByMaster extends FrameworkInfo {
   /**
    * `recovering`: agents have told a new master about the framework's executors, and the master waits for the framework
    * to re-register.
@@ -260,7 +260,7 @@ export interface FrameworkEntry extends FrameworkInfo {
 }
 
 /** An offer that has not been answered. */
-export interface OpenOffer {
+export interface UnansweredOffer {
   readonly id: number
   readonly framework: string
   readonly operation: OperationId
@@ -293,11 +293,11 @@ export interface AllocationDecision {
   /** The frameworks that ranked higher but received no offer. */
   readonly passed: readonly SkippedFramework[]
   /** Why the picked framework ranked above the next one. Null if there was no next framework. */
-  readonly reason: AllocationReason | null
+  readonly reason: AllocationOrderReason | null
 }
 
 /** The criterion that ordered two frameworks, or their roles if they belong to different roles. */
-export interface AllocationReason {
+export interface AllocationOrderReason {
   readonly by: 'figure' | 'allocations' | 'name'
   readonly first: AllocationCandidate
   readonly second: AllocationCandidate
@@ -346,10 +346,10 @@ export interface MesosMasterState {
   report_us: Microseconds
   /** The frameworks in the order of the scenario's list. The `priority` allocator uses this order. */
   order: string[]
-  agents: Record<string, AgentEntry>
+  agents: Record<string, AgentTrackedByMaster>
   /** In the order of registration. */
-  frameworks: Record<string, FrameworkEntry>
-  offers: OpenOffer[]
+  frameworks: Record<string, FrameworkTrackedByMaster>
+  offers: UnansweredOffer[]
   /** The ID of the next offer or filter. */
   nextId: number
   /** IDs of the most recently accepted offers, used to ignore duplicate replies. */
@@ -368,10 +368,10 @@ export interface MesosMasterState {
   scheduler: SchedulerState | undefined
 }
 
-export type MesosState = MesosMasterState | AgentState | FrameworkState
+export type MesosNodeState = MesosMasterState | AgentState | FrameworkState
 
 /** Maximum number of allocation decisions that the master keeps in `ledger`. */
-export const MAX_LEDGER_LENGTH = 12
+export const MAX_REMEMBERED_ALLOCATIONS = 12
 /** Maximum number of offer IDs that a node remembers in order to detect duplicates. */
 export const MAX_REMEMBERED_OFFERS = 50
 /** Maximum number of attempts per task. (Hadoop abandons a map task after four failures.) */
@@ -386,7 +386,7 @@ export const MAX_MASTER_EPOCH = 20
 export const MAX_AGENT_SESSIONS = 10
 
 /** Appends an item, then trims the list to its last `length` items. */
-export function pushBounded<T>(list: T[], item: T, length: number): void {
+export function pushAndDropOldest<T>(list: T[], item: T, length: number): void {
   list.push(item)
   if (list.length > length) list.splice(0, list.length - length)
 }

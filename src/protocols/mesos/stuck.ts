@@ -1,12 +1,12 @@
-import { nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
+import { nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { partitionSeparates } from '../../engine/network/partition.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { remainingQuotaLimit, unmetGuarantee } from './allocator/quota.ts'
-import { planLaunches } from './framework/placement.ts'
+import { resourcesLeftUnderQuotaLimit, resourcesMissingForGuarantee } from './allocator/quota.ts'
+import { planTaskLaunches } from './framework/placement.ts'
 import { leadingMasterState, mesosLeaderOf } from './leader.ts'
-import { MAX_MISSED_REPORTS } from './master/agents.ts'
+import { MAX_MISSED_AGENT_REPORTS } from './master/agents.ts'
 import { activeAgents } from './master/allocationState.ts'
 import { formatShortList } from './messages.ts'
 import { mesosHasPendingWork, unfinishedMesosTasks } from './progress.ts'
@@ -25,18 +25,18 @@ import {
   type FrameworkState,
   type FrameworkTask,
   isSameAttempt,
-  type MesosState,
+  type MesosNodeState,
   type MesosTaskAttempt,
 } from './state.ts'
 
-type Cluster = World<MesosState>
+type Cluster = World<MesosNodeState>
 
 /** The statement that a diagnosis makes about tasks, in a form that can be checked against the run. */
 type StuckTaskClaim =
   | { readonly kind: 'tasksWait'; readonly framework: string }
   | { readonly kind: 'taskWaits' | 'finishedUnnoticed'; readonly framework: string; readonly task: string }
 
-export interface MesosStuckDiagnosis extends StuckWork {
+export interface MesosStuckWork extends StuckWork {
   readonly claim?: StuckTaskClaim | undefined
 }
 
@@ -44,7 +44,7 @@ export interface MesosStuckDiagnosis extends StuckWork {
  * When the run can make no more progress, returns why each framework's tasks are still waiting and which actions would
  * help.
  */
-export function diagnoseMesosStuck(world: Cluster): MesosStuckDiagnosis[] {
+export function findMesosStuckWork(world: Cluster): MesosStuckWork[] {
   if (mesosHasPendingWork(world)) return []
   const waiting = world.addresses.map(String).filter((name) => {
     const state = world.state(name)
@@ -82,8 +82,8 @@ function claimAbout(framework: string, world: Cluster): StuckTaskClaim {
 
 function formatClaim(claim: StuckTaskClaim): Sentence {
   return claim.kind === 'finishedUnnoticed'
-    ? say`${nodeSegment(claim.framework)} does not know that ${claim.task} has finished`
-    : say`${nodeSegment(claim.framework)}’s tasks are waiting`
+    ? say`${nodeInSentence(claim.framework)} does not know that ${claim.task} has finished`
+    : say`${nodeInSentence(claim.framework)}’s tasks are waiting`
 }
 
 /**
@@ -101,7 +101,7 @@ function diagnoseUnreachable(
     : undefined
 }
 
-function diagnoseFramework(name: string, world: Cluster): MesosStuckDiagnosis {
+function diagnoseFramework(name: string, world: Cluster): MesosStuckWork {
   const f = world.state(name) as FrameworkState
   const master = leadingMasterState(world)
   const unreachable = diagnoseUnreachable(name, world)
@@ -109,7 +109,7 @@ function diagnoseFramework(name: string, world: Cluster): MesosStuckDiagnosis {
     const claim = claimAbout(name, world)
     return {
       ...withRemedy(
-        say`${formatClaim(claim)}, because ${nodeSegment(name)} ${unreachable.why}`,
+        say`${formatClaim(claim)}, because ${nodeInSentence(name)} ${unreachable.why}`,
         unreachable.label,
         unreachable.action,
       ),
@@ -124,11 +124,11 @@ function diagnoseFramework(name: string, world: Cluster): MesosStuckDiagnosis {
   const offer = master.offers.find(({ framework }) => framework === name) ?? master.offers[0]
   if (offer !== undefined) return diagnoseOpenOffer(offer.framework, offer.id, world)
   if (state !== 'waiting') {
-    const says = say`${nodeSegment(name)} has received no status update for ${task} on agent ${nodeSegment(agent ?? '')}`
+    const says = say`${nodeInSentence(name)} has received no status update for ${task} on agent ${nodeInSentence(agent ?? '')}`
     const host = diagnoseUnreachable(agent ?? '', world)
     if (host !== undefined) return withRemedy(say`${says}, which ${host.why}`, host.label, host.action)
     // Wait long enough for the agent to report or to be marked dead. Either outcome tells the master the task's status.
-    const seconds = ((MAX_MISSED_REPORTS + 2) * master.report_us) / 1e6
+    const seconds = ((MAX_MISSED_AGENT_REPORTS + 2) * master.report_us) / 1e6
     return withRemedy(says, 'Wait, then request offers', { do: 'advance', seconds }, { do: 'revive', framework: name })
   }
   if (!f.registered || f.suppressed || master.frameworks[name]?.suppressed !== false) return suggestRevive(name)
@@ -140,7 +140,7 @@ function diagnoseFramework(name: string, world: Cluster): MesosStuckDiagnosis {
   if (endless === undefined) return suggestRevive(name)
   const { framework } = endless
   const blocked = withRemedy(
-    say`${nodeSegment(name)}’s ${task} is waiting, because ${nodeSegment(framework)}’s ${endless.task} holds the resources and never ends`,
+    say`${nodeInSentence(name)}’s ${task} is waiting, because ${nodeInSentence(framework)}’s ${endless.task} holds the resources and never ends`,
     `Finish ${endless.task}`,
     { do: 'finish', framework, task: endless.task },
   )
@@ -160,11 +160,11 @@ function diagnoseQuota(name: string, task: string, world: Cluster): StuckWork | 
   const quotas = Object.entries(master.registry.quotas).map(([role, quota]) => {
     const members = Object.values(master.frameworks).filter((item) => isIn(item.group, role))
     const held = sumResources(members.map(({ allocated }) => allocated))
-    return { role, quota, held, missing: unmetGuarantee(quota, held) }
+    return { role, quota, held, missing: resourcesMissingForGuarantee(quota, held) }
   })
   const own = quotas.find(({ role }) => isIn(group, role))
-  if (own !== undefined && !resourcesFit(needs, remainingQuotaLimit(own.quota, own.held))) {
-    const says = say`${nodeSegment(name)}’s ${task} would exceed the quota limit of role ${own.role}`
+  if (own !== undefined && !resourcesFit(needs, resourcesLeftUnderQuotaLimit(own.quota, own.held))) {
+    const says = say`${nodeInSentence(name)}’s ${task} would exceed the quota limit of role ${own.role}`
     const { role, quota } = own
     return withRemedy(says, `Remove the limit for ${role}`, { do: 'setQuota', role, ...quota.guarantee })
   }
@@ -181,7 +181,7 @@ function diagnoseQuota(name: string, task: string, world: Cluster): StuckWork | 
   )
   const roles = formatShortList(reservingRoles.map(({ role }) => role))
   return withRemedy(
-    say`${nodeSegment(name)}’s ${task} is waiting, because ${kept.join(', ')} is reserved by the quota for ${roles}`,
+    say`${nodeInSentence(name)}’s ${task} is waiting, because ${kept.join(', ')} is reserved by the quota for ${roles}`,
     `Remove the guarantee for ${roles}`,
     ...reservingRoles.map(({ role, quota }) => ({ do: 'setQuota', role, limit: quota.limit })),
   )
@@ -192,19 +192,19 @@ function diagnoseOpenOffer(framework: string, id: number, world: Cluster): Stuck
   const unreachable = diagnoseUnreachable(framework, world)
   if (unreachable !== undefined)
     return withRemedy(
-      say`${nodeSegment(framework)} ${unreachable.why}, so the resources offered to it stay locked`,
+      say`${nodeInSentence(framework)} ${unreachable.why}, so the resources offered to it stay locked`,
       unreachable.label,
       unreachable.action,
     )
   const f = world.state(framework) as FrameworkState
   const held = f.offers.find((offer) => offer.id === id)
   if (held === undefined) {
-    const says = say`An offer to ${nodeSegment(framework)}, or the reply to it, was lost`
+    const says = say`An offer to ${nodeInSentence(framework)}, or the reply to it, was lost`
     return withRemedy(says, 'Request offers again', { do: 'revive', framework })
   }
-  const planned = planLaunches({ ...f, policy: 'greedy' }, held.parts)
+  const planned = planTaskLaunches({ ...f, policy: 'greedy' }, held.parts)
   const launches = planned.launches.map(({ task, agent }) => ({ task, agent }))
-  const says = say`${nodeSegment(framework)} has not answered its offer`
+  const says = say`${nodeInSentence(framework)} has not answered its offer`
   return launches.length > 0
     ? withRemedy(says, 'Launch tasks that fit', { do: 'accept', framework, launches })
     : withRemedy(says, 'Decline the offer', { do: 'decline', framework })
@@ -218,8 +218,8 @@ function diagnoseOversizedTask(name: string, task: string, world: Cluster): Stuc
     return state?.role === 'agent' && !isActive && resourcesFit(needs, state.total)
   })
   if (unreachable === undefined || world.status(unreachable) === 'stopped')
-    return { says: say`${nodeSegment(name)}’s ${task} is too large for every available agent` }
-  const waits = say`${nodeSegment(name)}’s ${task} is waiting for agent ${nodeSegment(unreachable)}, which`
+    return { says: say`${nodeInSentence(name)}’s ${task} is too large for every available agent` }
+  const waits = say`${nodeInSentence(name)}’s ${task} is waiting for agent ${nodeInSentence(unreachable)}, which`
   const why = diagnoseUnreachable(unreachable, world)
   if (world.status(unreachable) === 'crashed' && why !== undefined)
     return withRemedy(say`${waits} ${why.why}`, why.label, why.action)
@@ -244,12 +244,12 @@ function diagnoseStarvation(name: string, world: Cluster): StuckWork {
   )
   if (others.length === 0) return suggestRevive(name)
   const suppress = others.map((framework) => ({ do: 'suppress', framework }))
-  const says = say`${nodeSegment(name)} is starving, because the offers go to other frameworks, which decline them`
+  const says = say`${nodeInSentence(name)} is starving, because the offers go to other frameworks, which decline them`
   return withRemedy(says, `Offer only to ${name}`, ...suppress, { do: 'revive', framework: name })
 }
 
 function suggestRevive(framework: string): StuckWork {
-  const says = say`${nodeSegment(framework)} has waiting tasks but receives no offers`
+  const says = say`${nodeInSentence(framework)} has waiting tasks but receives no offers`
   return withRemedy(says, 'Request offers again', { do: 'revive', framework })
 }
 

@@ -1,5 +1,5 @@
-import { errorSegment, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
-import type { LiveWorld, UserOperation } from '../../engine/kernel/world.ts'
+import { errorInSentence, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
+import type { RunningWorld, UserOperation } from '../../engine/kernel/world.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import type { DhtLookupResult, DhtLookupVerdict, DhtOperation } from '../dht/lookupResults.ts'
 import { getOverlayGlobalView } from './globalView.ts'
@@ -14,7 +14,7 @@ export interface OverlayAnswerVerdict extends DhtLookupVerdict {
 
 export function checkOverlayAnswer(
   { description, result }: UserOperation,
-  world: LiveWorld<OverlayPeer>,
+  world: RunningWorld<OverlayPeer>,
 ): OverlayAnswerVerdict {
   const { owner, value } = result as DhtLookupResult
   const { groundTruth, overlay } = getOverlayGlobalView(world)
@@ -32,5 +32,5 @@ export const isWrongOverlayAnswer = ({ result, judgement }: UserOperation): bool
 export function explainWrongOverlayAnswer(operation: UserOperation): Sentence | undefined {
   if (!isWrongOverlayAnswer(operation)) return undefined
   const { responsible } = operation.judgement as OverlayAnswerVerdict
-  return say`, which is ${errorSegment('wrong')}: ${responsible === null ? 'no live node' : say`node ${nodeSegment(responsible)}`} is responsible`
+  return say`, which is ${errorInSentence('wrong')}: ${responsible === null ? 'no live node' : say`node ${nodeInSentence(responsible)}`} is responsible`
 }

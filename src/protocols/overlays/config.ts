@@ -2,8 +2,9 @@ import * as v from 'valibot'
 import { commonActionSchemas, defineActionSchema, integerSchema } from '../../engine/scenario/schema.ts'
 import { optionalField, strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
 import {
-  type AllNodesFaultAction,
-  addNamesToActionSchemas,
+  addNamesFieldToActionSchemas,
+  type CrashOrRecoverAllAction,
+  crashRandomNodesActionSchema,
   dhtGetActionSchema,
   dhtIdSchema,
   dhtJoinActionSchema,
@@ -11,8 +12,7 @@ import {
   dhtKeysSchema,
   dhtNodesSchema,
   dhtPutActionSchema,
-  failPartActionSchema,
-  hashedNamesSchema,
+  nodeAndKeyNamesSchema,
   nodeOrAllSchema,
   startNodeSchema,
 } from '../dht/schema.ts'
@@ -37,7 +37,7 @@ export const overlayConfigSchema = strictObjectSchema({
     dhtKeysSchema,
     {},
   ),
-  names: hashedNamesSchema,
+  names: nodeAndKeyNamesSchema,
   tables: optionalField(
     `How the initial routing tables are built: "joined" simulates every join, and "computed" calculates them from the list of nodes. The default is "joined" for up to ${MAX_SIMULATED_JOINS} nodes.`,
     v.picklist(['joined', 'computed']),
@@ -93,7 +93,7 @@ const ownActions = [
   defineActionSchema('maintain', 'Every live node performs the "repair" action, lowest identifier first.', {
     rounds: withDescription('How many times each node performs the repair.', integerSchema(1, 20)),
   }),
-  failPartActionSchema,
+  crashRandomNodesActionSchema,
   defineActionSchema('lookup', 'Finds the node that is responsible for a key.', {
     from: startNodeSchema,
     key: dhtKeySchema,
@@ -104,8 +104,8 @@ const ownActions = [
 
 export const overlayActionSchema = v.variant(
   'do',
-  addNamesToActionSchemas([...ownActions, ...commonActionSchemas(dhtIdSchema, nodeOrAllSchema)]),
+  addNamesFieldToActionSchemas([...ownActions, ...commonActionSchemas(dhtIdSchema, nodeOrAllSchema)]),
 )
 
 export type OverlayConfig = v.InferOutput<typeof overlayConfigSchema>
-export type OverlayAction = v.InferOutput<(typeof ownActions)[number]> | AllNodesFaultAction
+export type OverlayAction = v.InferOutput<(typeof ownActions)[number]> | CrashOrRecoverAllAction

@@ -3,24 +3,24 @@ import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
-import { identifierNameWarnings } from '../dht/nameWarnings.ts'
-import { resolveIdentifiers } from '../dht/resolveIdentifiers.ts'
+import { warningsForNamesResemblingIds } from '../dht/nameWarnings.ts'
+import { convertIdentifiersToNumbers } from '../dht/resolveIdentifiers.ts'
 import { validateDhtActions, validateDhtKeys, validateDhtNodes } from '../dht/validation.ts'
 import { MAX_SIMULATED_JOINS, type OverlayConfig, overlayActionSchema, overlayConfigSchema } from './config.ts'
 import { getOverlayJoinOrder } from './population.ts'
 import { overlayProperties } from './properties.ts'
-import { OVERLAY_OPTIONAL_LINES } from './settings.ts'
+import { OPTIONAL_OVERLAY_CODE_LINES } from './settings.ts'
 
 const MAX_OVERLAY_NODES = 4096
 /** Limited because Tapestry publishes each initial key with simulated messages before the run starts. */
 const MAX_KEYS = 1000
 
 /** The scenario format of the overlays lab: the schema and the checks that involve several fields. */
-export const overlayFormat: ScenarioFormat = {
+export const overlayScenarioFormat: ScenarioFormat = {
   schema: scenarioSchema('overlays', overlayConfigSchema, overlayActionSchema),
-  resolve: resolveIdentifiers,
-  warnings: identifierNameWarnings,
-  mutations: OVERLAY_OPTIONAL_LINES.map((line) => ({ line, canDisable: true })),
+  resolve: convertIdentifiersToNumbers,
+  warnings: warningsForNamesResemblingIds,
+  mutations: OPTIONAL_OVERLAY_CODE_LINES.map((line) => ({ line, canDisable: true })),
   properties: overlayProperties.properties.map(({ name }) => name),
   check(document, isValidAt) {
     if (!isObject(document.config) || !isValidAt(['config', 'bits'])) return []

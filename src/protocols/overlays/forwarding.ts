@@ -1,32 +1,39 @@
-import { callSegment, changeSegment, errorSegment, keySegment, nodeSegment, say } from '../../engine/kernel/role.ts'
-import type { ListingProcedure } from '../../engine/run/protocol.ts'
+import {
+  changedValueInSentence,
+  errorInSentence,
+  keyInSentence,
+  messageInSentence,
+  nodeInSentence,
+  say,
+} from '../../engine/kernel/role.ts'
+import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import { defineProcedure } from '../defineProcedure.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import { type DhtLookupResult, FAILED_DHT_LOOKUP } from '../dht/lookupResults.ts'
-import { endDhtRequest, ownDhtId } from '../dht/pendingRequests.ts'
+import { dhtIdOfCurrentNode, endDhtRequest } from '../dht/pendingRequests.ts'
 import type { DhtNextHop } from '../dht/simulateLookup.ts'
-import { getOverlayAnswerMilestone } from './answerMilestone.ts'
+import { milestoneForOverlayAnswer } from './answerMilestone.ts'
 import {
+  formatOverlayKeyOperation,
   formatOverlayMessage,
-  formatOverlayTask,
   type OverlayContext,
   type OverlayMessage,
   type OverlayMessageOf,
 } from './messages.ts'
 import { overlayMilestones } from './milestones.ts'
-import { explainLateReply, mentionOverlayKeys, mentionSelf, withoutNarration } from './narrationText.ts'
+import { contextWithoutNarration, explainLateReply, mentionCurrentNode, mentionOverlayKeys } from './narrationText.ts'
 import {
   awaitOverlayReply,
+  deleteKeyAfterTransfer,
   EMPTY_LIST,
-  getPeerKeys,
+  getKeysStoredOnPeer,
+  type OverlayKeyOperation,
   type OverlayPeer,
   type OverlayQuery,
-  type OverlayTask,
   type PendingOverlayRequest,
-  releaseOverlayKey,
   storeOverlayKey,
 } from './peer.ts'
-import { isOverlayLineEnabled } from './settings.ts'
+import { isOverlayCodeLineEnabled } from './settings.ts'
 
 /** The protocol-specific part of recursive routing, in which nodes forward a query hop by hop. */
 export interface QueryForwarder<S> {
@@ -49,13 +56,16 @@ const ANSWER_TIMEOUT_FACTOR = 2000
  * The last pseudocode lines of `route`. These lines and the two procedures below are the same in CAN, Pastry and
  * Tapestry.
  */
-export const QUERY_FORWARD_LINES = { forward: 'next.route(key, msg)', retry: 'if next times out: try another node' }
-export const QUERY_DELIVER_PROCEDURE: ListingProcedure = defineProcedure('deliver', 'n.deliver(key, msg)', {
+export const QUERY_FORWARDING_PSEUDOCODE = {
+  forward: 'next.route(key, msg)',
+  retry: 'if next times out: try another node',
+}
+export const QUERY_DELIVERY_PSEUDOCODE: PseudocodeProcedure = defineProcedure('deliver', 'n.deliver(key, msg)', {
   serve: 'store or read the key',
   answer: 'reply to the origin of msg',
 })
 
-export const QUERY_ANSWERED_PROCEDURE: ListingProcedure = defineProcedure('answered', 'on reply (key, owner, value)', {
+export const QUERY_REPLY_PSEUDOCODE: PseudocodeProcedure = defineProcedure('answered', 'on reply (key, owner, value)', {
   return: 'return owner and value',
   drop: 'delete a key that was handed over',
 })
@@ -64,7 +74,7 @@ export const QUERY_ANSWERED_PROCEDURE: ListingProcedure = defineProcedure('answe
 export function startOverlayQuery<S extends OverlayPeer>(
   forwarder: QueryForwarder<S>,
   n: S,
-  task: OverlayTask,
+  task: OverlayKeyOperation,
   ctx: OverlayContext,
 ): void {
   route(forwarder, n, createQuery(n, task, EMPTY_LIST, ctx), ctx)
@@ -75,19 +85,24 @@ export function startOverlayQuery<S extends OverlayPeer>(
  * routing tables may still contain it from an earlier membership.
  */
 export function sendOverlayJoinQuery(n: OverlayPeer, via: DhtId, ctx: OverlayContext): void {
-  const query = createQuery(n, { do: 'join', key: ownDhtId(ctx) }, [ownDhtId(ctx)], ctx)
+  const query = createQuery(n, { do: 'join', key: dhtIdOfCurrentNode(ctx) }, [dhtIdOfCurrentNode(ctx)], ctx)
   ctx.send(via, { kind: 'route', query, request: awaitOverlayReply(n, via, { for: 'hop', query }, ctx) })
   ctx.announce?.({
     line: 'join.ask',
     value: `via ${via}`,
-    says: say`${mentionSelf(ctx)} runs join()`,
-    sends: say`sends ${callSegment(formatOverlayTask(query.errand))} to node ${nodeSegment(via)}, the only member that it knows`,
-    milestone: overlayMilestones.sendJoin(ownDhtId(ctx), via),
+    says: say`${mentionCurrentNode(ctx)} runs join()`,
+    sends: say`sends ${messageInSentence(formatOverlayKeyOperation(query.errand))} to node ${nodeInSentence(via)}, the only member that it knows`,
+    milestone: overlayMilestones.sendJoin(dhtIdOfCurrentNode(ctx), via),
   })
 }
 
-function createQuery(n: OverlayPeer, task: OverlayTask, dead: readonly DhtId[], ctx: OverlayContext): OverlayQuery {
-  const origin = ownDhtId(ctx)
+function createQuery(
+  n: OverlayPeer,
+  task: OverlayKeyOperation,
+  dead: readonly DhtId[],
+  ctx: OverlayContext,
+): OverlayQuery {
+  const origin = dhtIdOfCurrentNode(ctx)
   return {
     errand: task,
     origin,
@@ -107,11 +122,11 @@ function route<S extends OverlayPeer>(
   if (hop === null) return respond(n, query, FAILED_DHT_LOOKUP, ctx)
   if (hop.owner) return forwarder.deliver(n, query, ctx)
   const request = awaitOverlayReply(n, hop.next, { for: 'hop', query }, ctx)
-  ctx.send(hop.next, { kind: 'route', query: { ...query, path: [...query.path, ownDhtId(ctx)] }, request })
+  ctx.send(hop.next, { kind: 'route', query: { ...query, path: [...query.path, dhtIdOfCurrentNode(ctx)] }, request })
   ctx.explain?.({
     line: 'route.forward',
     value: `to ${hop.next}`,
-    sends: say`forwards ${callSegment(formatOverlayTask(query.errand))} to node ${nodeSegment(hop.next)}`,
+    sends: say`forwards ${messageInSentence(formatOverlayKeyOperation(query.errand))} to node ${nodeInSentence(hop.next)}`,
   })
 }
 
@@ -122,12 +137,12 @@ export function serveOverlayQuery(n: OverlayPeer, query: OverlayQuery, ctx: Over
     ctx.explain?.({
       line: 'deliver.serve',
       value: errand.item.value,
-      says: say`It ${changeSegment('stores the value')}`,
+      says: say`It ${changedValueInSentence('stores the value')}`,
     })
   }
   const value = errand.do === 'get' ? (n.keys[errand.key]?.value ?? null) : null
   if (errand.do === 'get') ctx.explain?.({ line: 'deliver.serve', value: value ?? 'nil' })
-  respond(n, query, { owner: ownDhtId(ctx), value }, ctx)
+  respond(n, query, { owner: dhtIdOfCurrentNode(ctx), value }, ctx)
 }
 
 function respond(
@@ -138,14 +153,14 @@ function respond(
 ): void {
   const message: OverlayMessageOf<'answer'> = {
     kind: 'answer',
-    answer: { owner, value, path: [...path, ownDhtId(ctx)], timeouts: dead.length },
+    answer: { owner, value, path: [...path, dhtIdOfCurrentNode(ctx)], timeouts: dead.length },
     request,
   }
   if (origin === ctx.self) return handleAnswer(n, message, origin, ctx)
   ctx.send(origin, message)
   ctx.explain?.({
     line: owner === null ? undefined : 'deliver.answer',
-    sends: say`sends ${callSegment(formatOverlayMessage(message))} to node ${nodeSegment(origin)}`,
+    sends: say`sends ${messageInSentence(formatOverlayMessage(message))} to node ${nodeInSentence(origin)}`,
   })
 }
 
@@ -160,28 +175,31 @@ function handleAnswer(
   else if (from !== ctx.self) explainLateReply(from, 'answered.return', ctx)
 }
 
-function finish(n: OverlayPeer, task: OverlayTask, answer: DhtLookupResult, ctx: OverlayContext): void {
+function finish(n: OverlayPeer, task: OverlayKeyOperation, answer: DhtLookupResult, ctx: OverlayContext): void {
   const { owner } = answer
   if (task.operation !== undefined) {
     ctx.reply(task.operation, answer)
-    ctx.announce?.({ milestone: getOverlayAnswerMilestone(task, answer) })
+    ctx.announce?.({ milestone: milestoneForOverlayAnswer(task, answer) })
   }
   if (owner === null)
     return ctx.explain?.({
       line: 'route.retry',
-      says: say`${mentionSelf(ctx)} reports that ${callSegment(formatOverlayTask(task))} ${errorSegment('failed')}`,
+      says: say`${mentionCurrentNode(ctx)} reports that ${messageInSentence(formatOverlayKeyOperation(task))} ${errorInSentence('failed')}`,
     })
   if (owner === ctx.self && task.do !== 'get') return
   ctx.explain?.({
     line: 'answered.return',
     value: `${owner}`,
-    says: say`${mentionSelf(ctx)} learns that node ${nodeSegment(owner)} ${describeResult(task, answer)} ${keySegment(task.key)}`,
+    says: say`${mentionCurrentNode(ctx)} learns that node ${nodeInSentence(owner)} ${describeResult(task, answer)} ${keyInSentence(task.key)}`,
   })
-  if (task.do === 'move' && releaseOverlayKey(n, task))
-    ctx.explain?.({ line: 'answered.drop', says: say`It ${changeSegment('deletes the key')} from its own store` })
+  if (task.do === 'move' && deleteKeyAfterTransfer(n, task))
+    ctx.explain?.({
+      line: 'answered.drop',
+      says: say`It ${changedValueInSentence('deletes the key')} from its own store`,
+    })
 }
 
-function describeResult({ do: verb, item }: OverlayTask, { value }: DhtLookupResult): string {
+function describeResult({ do: verb, item }: OverlayKeyOperation, { value }: DhtLookupResult): string {
   if (verb === 'get') return value === null ? 'has no value for' : `has the value ${value} for`
   if (verb === 'lookup') return 'is responsible for'
   return item === undefined ? 'is the root of' : 'stores'
@@ -197,9 +215,9 @@ export function transferKeysToOwners<S extends OverlayPeer>(
   const moving = new Set(
     n.waiting?.map((item) => item.for === 'answer' && item.errand.do === 'move' && item.errand.key),
   )
-  const foreign = getPeerKeys(n).filter((item) => isForeign(item) && !moving.has(item))
+  const foreign = getKeysStoredOnPeer(n).filter((item) => isForeign(item) && !moving.has(item))
   for (const one of foreign)
-    startOverlayQuery(forwarder, n, { do: 'move', key: one, item: n.keys[one] }, withoutNarration(ctx))
+    startOverlayQuery(forwarder, n, { do: 'move', key: one, item: n.keys[one] }, contextWithoutNarration(ctx))
   if (foreign.length > 0) ctx.explain?.({ sends: say`hands over ${mentionOverlayKeys(foreign)}` })
 }
 
@@ -219,7 +237,7 @@ export function handleQueryMessage<S extends OverlayPeer>(
       endDhtRequest(n, message.request, ctx)
       return ctx.announce?.({
         line: 'route.forward',
-        says: say`${mentionSelf(ctx)} receives an acknowledgment from node ${nodeSegment(from)}, so it knows that the request has arrived`,
+        says: say`${mentionCurrentNode(ctx)} receives an acknowledgment from node ${nodeInSentence(from)}, so it knows that the request has arrived`,
         routine: true,
       })
     case 'answer':
@@ -243,10 +261,10 @@ export function handleQueryTimeout<S extends OverlayPeer>(
   ctx.announce?.({
     line: 'route.retry',
     value: `${waiting.to} timed out`,
-    says: say`The request to node ${nodeSegment(waiting.to)} ${errorSegment('times out')}`,
+    says: say`The request to node ${nodeInSentence(waiting.to)} ${errorInSentence('times out')}`,
     milestone: overlayMilestones.hopTimeout(waiting.to),
   })
   const isOwnJoin = query.errand.do === 'join' && query.origin === ctx.self
-  if (!isOwnJoin && isOverlayLineEnabled(n.rules, 'route.retry')) route(forwarder, n, query, ctx)
+  if (!isOwnJoin && isOverlayCodeLineEnabled(n.rules, 'route.retry')) route(forwarder, n, query, ctx)
   else respond(n, query, FAILED_DHT_LOOKUP, ctx)
 }

@@ -1,11 +1,11 @@
-import type { LiveWorld, World } from '../../engine/kernel/world.ts'
+import type { RunningWorld, World } from '../../engine/kernel/world.ts'
 import type { DhtId } from '../dht/identifiers.ts'
-import type { OverlayAlgorithm, OverlayGroundTruth, RoutingTableProperty } from './overlay.ts'
+import type { OverlayAlgorithm, OverlayGroundTruth, RoutingTableInvariantName } from './overlay.ts'
 import { OVERLAYS_BY_NAME } from './overlaysByName.ts'
-import { getPeerKeys, type OverlayPeer, type OverlayStoredValue } from './peer.ts'
+import { getKeysStoredOnPeer, type OverlayPeer, type OverlayStoredValue } from './peer.ts'
 import type { OverlaySettings } from './settings.ts'
 
-export type OverlayNodeProperty = RoutingTableProperty | 'NoDeadEntries'
+export type OverlayNodeInvariantName = RoutingTableInvariantName | 'NoDeadEntries'
 
 interface KeyStatus {
   /** Whether any member stores a key. */
@@ -26,7 +26,7 @@ export class OverlayGlobalView {
   /** Shallow copies of the node states, because the simulation mutates states in place. */
   readonly #members = new Map<DhtId, OverlayPeer>()
   #groundTruth: OverlayGroundTruth<OverlayPeer> | undefined
-  readonly #violators = new Map<OverlayNodeProperty, Set<DhtId>>()
+  readonly #violators = new Map<OverlayNodeInvariantName, Set<DhtId>>()
   #unchecked: Set<DhtId> | 'all' = 'all'
   #keyStatus: KeyStatus | undefined
   #steps: number
@@ -41,7 +41,7 @@ export class OverlayGlobalView {
   }
 
   /** Refreshes the nodes that have acted since the last update. */
-  catchUp(world: LiveWorld<OverlayPeer>): this {
+  catchUp(world: RunningWorld<OverlayPeer>): this {
     for (const id of world.touchedSince(this.#steps)) this.#refreshNode(id as DhtId)
     this.#steps = world.steps
     return this
@@ -78,7 +78,7 @@ export class OverlayGlobalView {
   }
 
   /** Returns the members that violate a property. */
-  violatorsOf(property: OverlayNodeProperty): ReadonlySet<DhtId> {
+  violatorsOf(property: OverlayNodeInvariantName): ReadonlySet<DhtId> {
     if (this.#unchecked === 'all') this.#violators.clear()
     for (const id of this.#unchecked === 'all' ? this.#members.keys() : this.#unchecked) {
       const n = this.#members.get(id) as OverlayPeer
@@ -94,13 +94,15 @@ export class OverlayGlobalView {
 
   get keyStatus(): KeyStatus {
     if (this.#keyStatus !== undefined) return this.#keyStatus
-    const holders = [...this.#members].filter(([, n]) => getPeerKeys(n).length > 0)
+    const holders = [...this.#members].filter(([, n]) => getKeysStoredOnPeer(n).length > 0)
     const misplacedKeyHolders = holders.flatMap(([id, n]) =>
-      getPeerKeys(n).every((key) => this.#isKnownToOwner(key, n, id)) ? [] : [id],
+      getKeysStoredOnPeer(n).every((key) => this.#isKnownToOwner(key, n, id)) ? [] : [id],
     )
-    const held = new Set(holders.flatMap(([, n]) => getPeerKeys(n)))
+    const held = new Set(holders.flatMap(([, n]) => getKeysStoredOnPeer(n)))
     const lostKeyHolders = (this.world.addresses as readonly DhtId[]).filter(
-      (id) => !this.#members.has(id) && getPeerKeys(this.world.state(id) as OverlayPeer).some((key) => !held.has(key)),
+      (id) =>
+        !this.#members.has(id) &&
+        getKeysStoredOnPeer(this.world.state(id) as OverlayPeer).some((key) => !held.has(key)),
     )
     this.#keyStatus = {
       hasKeys: holders.length > 0,
@@ -116,7 +118,7 @@ export class OverlayGlobalView {
     if (holdersOf === undefined) return []
     const latestVersions = new Map<DhtId, number>()
     for (const n of this.#members.values())
-      for (const key of getPeerKeys(n))
+      for (const key of getKeysStoredOnPeer(n))
         latestVersions.set(key, Math.max(latestVersions.get(key) ?? 0, (n.keys[key] as OverlayStoredValue).version))
     return [...latestVersions].flatMap(([key, version]) =>
       holdersOf(key).filter((id) => this.#members.get(id)?.keys[key]?.version !== version),
@@ -133,10 +135,10 @@ export class OverlayGlobalView {
   }
 }
 
-const viewsByWorld = new WeakMap<LiveWorld<OverlayPeer>, OverlayGlobalView>()
+const viewsByWorld = new WeakMap<RunningWorld<OverlayPeer>, OverlayGlobalView>()
 
 /** Returns the up-to-date global view of a running world. The view is cached per world. */
-export function getOverlayGlobalView(world: LiveWorld<OverlayPeer>): OverlayGlobalView {
+export function getOverlayGlobalView(world: RunningWorld<OverlayPeer>): OverlayGlobalView {
   const view = viewsByWorld.get(world)?.catchUp(world) ?? new OverlayGlobalView(world, world.steps)
   viewsByWorld.set(world, view)
   return view

@@ -1,5 +1,5 @@
 import type { RandomStream } from '../../engine/kernel/random.ts'
-import { drawDistinctIntegers } from '../dht/distinctIntegers.ts'
+import { pickDistinctRandomIntegers } from '../dht/distinctIntegers.ts'
 import { type DhtId, findKeyOwnerIndex } from '../dht/identifiers.ts'
 
 /** A range of `size` consecutive IDs that starts at `low`. */
@@ -29,5 +29,5 @@ export function sampleIdsInRange(
   const first = countBelow(sorted, range.low)
   const count = countIdsInRange(sorted, range)
   if (count <= maxCount) return sorted.slice(first, first + count)
-  return Array.from(drawDistinctIntegers(maxCount, count, random), (i) => sorted[first + i] as DhtId)
+  return Array.from(pickDistinctRandomIntegers(maxCount, count, random), (i) => sorted[first + i] as DhtId)
 }

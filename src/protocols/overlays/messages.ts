@@ -1,13 +1,13 @@
 import type { HandlerContext } from '../../engine/kernel/role.ts'
-import type { SequencedMessage } from '../dht/duplicateSuppression.ts'
+import type { MessageWithSequenceNumber } from '../dht/duplicateSuppression.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import type { DhtLookupResult } from '../dht/lookupResults.ts'
 import type { DhtRequestTimeout } from '../dht/pendingRequests.ts'
-import type { CanNeighbor, CanNodeView, CanVacantZone } from './can/state.ts'
+import type { AdvertisedCanNodeInfo, CanNeighbor, CanVacantZone } from './can/state.ts'
 import type { CanZone } from './can/zones.ts'
-import type { OverlayQuery, OverlayStoredValue, OverlayTask } from './peer.ts'
+import type { OverlayKeyOperation, OverlayQuery, OverlayStoredValue } from './peer.ts'
 
-export type OverlayMessage = MessageBody & SequencedMessage
+export type OverlayMessage = MessageBody & MessageWithSequenceNumber
 
 /** A `request` number means that the sender waits for a reply, which carries the same number. */
 type MessageBody =
@@ -26,9 +26,19 @@ type MessageBody =
    * `dead` lists the nodes whose zones the sender has taken over. `corrects` means that the receiver had outdated
    * information about the sender.
    */
-  | { readonly kind: 'update'; readonly view: CanNodeView; readonly dead?: readonly DhtId[]; readonly corrects?: true }
-  | { readonly kind: 'survey'; readonly view: CanNodeView; readonly request: number }
-  | { readonly kind: 'view'; readonly view: CanNodeView; readonly isRepairing: boolean; readonly request: number }
+  | {
+      readonly kind: 'update'
+      readonly view: AdvertisedCanNodeInfo
+      readonly dead?: readonly DhtId[]
+      readonly corrects?: true
+    }
+  | { readonly kind: 'survey'; readonly view: AdvertisedCanNodeInfo; readonly request: number }
+  | {
+      readonly kind: 'view'
+      readonly view: AdvertisedCanNodeInfo
+      readonly isRepairing: boolean
+      readonly request: number
+    }
   | { readonly kind: 'takeover'; readonly vacancy: CanVacantZone; readonly request: number }
   // Pastry and Tapestry
   | { readonly kind: 'state'; readonly nodes: readonly DhtId[] }
@@ -64,7 +74,7 @@ export type OverlayCommand =
 
 export type OverlayContext = HandlerContext<OverlayMessage, DhtRequestTimeout>
 
-export const formatOverlayTask = (task: OverlayTask): string => `${task.do}(${task.key})`
+export const formatOverlayKeyOperation = (task: OverlayKeyOperation): string => `${task.do}(${task.key})`
 
 /** A label counts the nodes of a longer list instead of naming them. */
 const MAX_LISTED_NODES = 3
@@ -73,7 +83,7 @@ const MAX_LISTED_NODES = 3
 export function formatOverlayMessage(message: OverlayMessage): string {
   switch (message.kind) {
     case 'route':
-      return formatOverlayTask(message.query.errand)
+      return formatOverlayKeyOperation(message.query.errand)
     case 'answer': {
       const { owner, value } = message.answer
       return owner === null ? 'no route' : value === null ? `owner = ${owner}` : `value = ${value}`

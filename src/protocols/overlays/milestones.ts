@@ -1,6 +1,6 @@
 import { defineMilestones } from '../../engine/kernel/milestone.ts'
 import { formatHopCount } from '../dht/lookupResults.ts'
-import { RELEASED_OVERLAY_LABELS } from './releasedLabels.ts'
+import { LEGACY_OVERLAY_MILESTONE_LABELS } from './releasedLabels.ts'
 
 /** The milestones of CAN, Pastry, Tapestry and Kademlia. */
 export const overlayMilestones = defineMilestones(
@@ -25,5 +25,5 @@ export const overlayMilestones = defineMilestones(
     tablesRepaired: () => 'Routing tables updated',
     bucketsRepaired: () => 'Buckets filled',
   },
-  RELEASED_OVERLAY_LABELS,
+  LEGACY_OVERLAY_MILESTONE_LABELS,
 )

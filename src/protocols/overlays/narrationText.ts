@@ -1,17 +1,17 @@
-import { keySegment, nodeSegment, type Sentence, type SentenceSegment, say } from '../../engine/kernel/role.ts'
+import { keyInSentence, nodeInSentence, type Sentence, type SentenceSegment, say } from '../../engine/kernel/role.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import type { OverlayContext } from './messages.ts'
-import type { OverlayTask } from './peer.ts'
+import type { OverlayKeyOperation } from './peer.ts'
 
 /** Returns "Node 4" for the node that runs the handler, as the subject of a sentence. */
-export const mentionSelf = (ctx: OverlayContext): Sentence => say`Node ${nodeSegment(ctx.self)}`
+export const mentionCurrentNode = (ctx: OverlayContext): Sentence => say`Node ${nodeInSentence(ctx.self)}`
 
 /** Returns "node 4", "nodes 4 and 8" or "nodes 4, 8 and 12". For more than three nodes, returns only their count. */
 export function mentionOverlayNodes(ids: readonly DhtId[]): Sentence {
   if (ids.length === 0) return ['no nodes']
   if (ids.length > 3) return [`${ids.length} nodes`]
   const list = ids.flatMap((id, i) =>
-    i === 0 ? [nodeSegment(id)] : [i + 1 < ids.length ? ', ' : ' and ', nodeSegment(id)],
+    i === 0 ? [nodeInSentence(id)] : [i + 1 < ids.length ? ', ' : ' and ', nodeInSentence(id)],
   )
   return [ids.length === 1 ? 'node ' : 'nodes ', ...list]
 }
@@ -21,25 +21,25 @@ export const formatShortNodeList = (ids: readonly DhtId[]): string =>
   ids.length > 3 ? `${ids.length} nodes` : ids.join(', ') || 'none'
 
 /** Returns the target of a task for a sentence: a key, or an ID for a join or a refresh. */
-export const mentionTaskTarget = (task: OverlayTask): SentenceSegment =>
-  task.do === 'join' || task.do === 'refresh' ? `ID ${task.key}` : keySegment(task.key)
+export const mentionTargetKeyOrId = (task: OverlayKeyOperation): SentenceSegment =>
+  task.do === 'join' || task.do === 'refresh' ? `ID ${task.key}` : keyInSentence(task.key)
 
 export const describeNoReply = (of: DhtId, ctx: OverlayContext): Sentence =>
-  say`${mentionSelf(ctx)} gets no reply from node ${nodeSegment(of)}`
+  say`${mentionCurrentNode(ctx)} gets no reply from node ${nodeInSentence(of)}`
 
 export function explainLateReply(from: DhtId, line: string, ctx: OverlayContext): void {
   ctx.announce?.({
     line,
-    says: say`${mentionSelf(ctx)} ignores the reply from node ${nodeSegment(from)}, because the reply is no longer needed`,
+    says: say`${mentionCurrentNode(ctx)} ignores the reply from node ${nodeInSentence(from)}, because the reply is no longer needed`,
     routine: true,
   })
 }
 
 export const mentionOverlayKeys = (ids: readonly DhtId[]): SentenceSegment =>
-  ids.length === 1 ? keySegment(ids[0] as DhtId) : `${ids.length} keys`
+  ids.length === 1 ? keyInSentence(ids[0] as DhtId) : `${ids.length} keys`
 
 /** Returns a context without `explain` and `announce`, for a part of a step that the caller summarizes itself. */
-export function withoutNarration(ctx: OverlayContext): OverlayContext {
+export function contextWithoutNarration(ctx: OverlayContext): OverlayContext {
   return {
     self: ctx.self,
     send: (to, message) => ctx.send(to, message),

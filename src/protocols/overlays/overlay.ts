@@ -1,12 +1,12 @@
 import type { RandomStream } from '../../engine/kernel/random.ts'
-import type { ListingProcedure } from '../../engine/run/protocol.ts'
+import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import type { OverlayRouter } from '../dht/simulateLookup.ts'
 import type { OverlayContext, OverlayMessage } from './messages.ts'
-import type { OverlayPeer, OverlayTask, PendingOverlayRequest } from './peer.ts'
+import type { OverlayKeyOperation, OverlayPeer, PendingOverlayRequest } from './peer.ts'
 import type { OverlaySettings } from './settings.ts'
 
-export type RoutingTableProperty =
+export type RoutingTableInvariantName =
   | 'ZonesTile'
   | 'NeighboursAgree'
   | 'LeafSetsRight'
@@ -23,14 +23,14 @@ export interface OverlayGroundTruth<S> {
   /** Returns all nodes that should store a key. Only for overlays that replicate keys. */
   holdersOf?(key: DhtId): readonly DhtId[]
   /** Returns the properties that a node violates. `false` entries are ignored. */
-  violationsAt(n: S, self: DhtId): readonly (RoutingTableProperty | false)[]
+  violationsAt(n: S, self: DhtId): readonly (RoutingTableInvariantName | false)[]
 }
 
 /** The interface that CAN, Pastry, Tapestry and Kademlia implement. `S` is the state of a node. */
 export interface OverlayAlgorithm<S extends OverlayPeer> {
   readonly title: string
-  readonly listing: readonly ListingProcedure[]
-  readonly properties: readonly RoutingTableProperty[]
+  readonly listing: readonly PseudocodeProcedure[]
+  readonly properties: readonly RoutingTableInvariantName[]
   readonly router: OverlayRouter<S>
   /** Returns the display text of each parameter that the user can set. */
   parameters(rules: OverlaySettings): Record<string, string>
@@ -40,7 +40,7 @@ export interface OverlayAlgorithm<S extends OverlayPeer> {
   /** Computes members with correct routing tables, without simulating any messages. `ids` is in join order. */
   computeStates(ids: readonly DhtId[], rules: OverlaySettings, random: RandomStream): Iterable<readonly [DhtId, S]>
 
-  startTask(n: S, task: OverlayTask, ctx: OverlayContext): void
+  startTask(n: S, task: OverlayKeyOperation, ctx: OverlayContext): void
   join(n: S, via: DhtId, ctx: OverlayContext): void
   /** Starts a repair. `extraContacts` are additional nodes to contact, which this node may not know yet. */
   repair(n: S, extraContacts: readonly DhtId[], ctx: OverlayContext): void

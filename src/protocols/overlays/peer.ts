@@ -1,12 +1,12 @@
 import type { HandlerContext, OperationId } from '../../engine/kernel/role.ts'
-import type { SequenceState } from '../dht/duplicateSuppression.ts'
+import type { SequenceNumberState } from '../dht/duplicateSuppression.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import type { DhtOperation } from '../dht/lookupResults.ts'
 import {
   beginDhtRequest,
-  type DhtRequestState,
   type DhtRequestTimeout,
   type PendingDhtRequest,
+  type PendingDhtRequestsState,
 } from '../dht/pendingRequests.ts'
 import type { OverlaySettings } from './settings.ts'
 
@@ -20,7 +20,7 @@ export interface OverlayStoredValue {
  * An operation on a key. Users start `lookup`, `get` and `put`. The overlay itself starts `join`, `move` (transfer a
  * key to its owner), `republish` and `refresh`.
  */
-export interface OverlayTask {
+export interface OverlayKeyOperation {
   readonly do: DhtOperation['do'] | 'join' | 'move' | 'republish' | 'refresh'
   readonly key: DhtId
   readonly item?: OverlayStoredValue
@@ -30,7 +30,7 @@ export interface OverlayTask {
 
 /** A task that is being forwarded from node to node. */
 export interface OverlayQuery {
-  readonly errand: OverlayTask
+  readonly errand: OverlayKeyOperation
   readonly origin: DhtId
   /** The request number under which the origin waits for the answer. */
   readonly request: number
@@ -42,7 +42,7 @@ export interface OverlayQuery {
 
 /** The reason why a node is waiting for a reply or a timeout. */
 export type OverlayRequestPurpose =
-  | { readonly for: 'answer'; readonly errand: OverlayTask }
+  | { readonly for: 'answer'; readonly errand: OverlayKeyOperation }
   /** `query` is the query as this node received it, so that the node can retry with another next hop. */
   | { readonly for: 'hop'; readonly query: OverlayQuery }
   | { readonly for: 'probe' | 'takeover' | 'turn' }
@@ -56,7 +56,7 @@ export type PendingOverlayRequest = PendingDhtRequest & OverlayRequestPurpose
  * The state that nodes of all overlays have. Every array and record in a state is frozen and replaced as a whole, so
  * messages can share it and changes can be detected by reference.
  */
-export interface OverlayPeer extends DhtRequestState<PendingOverlayRequest>, SequenceState {
+export interface OverlayPeer extends PendingDhtRequestsState<PendingOverlayRequest>, SequenceNumberState {
   readonly rules: OverlaySettings
   /** False until its join is answered. */
   isMember: boolean
@@ -96,7 +96,7 @@ export function clearPendingOverlayWork(n: OverlayPeer): void {
   delete n.underWay
 }
 
-export const getPeerKeys = (n: OverlayPeer): DhtId[] => Object.keys(n.keys).map(Number)
+export const getKeysStoredOnPeer = (n: OverlayPeer): DhtId[] => Object.keys(n.keys).map(Number)
 
 /** Stores a value unless the node has the same or a newer version. Returns whether the value was stored. */
 export function storeOverlayKey(n: OverlayPeer, key: DhtId, item: OverlayStoredValue): boolean {
@@ -109,7 +109,7 @@ export function storeOverlayKey(n: OverlayPeer, key: DhtId, item: OverlayStoredV
  * Deletes a key after other nodes have stored it, unless a newer value has arrived since. Returns whether the key was
  * deleted.
  */
-export function releaseOverlayKey(n: OverlayPeer, { key, item }: OverlayTask): boolean {
+export function deleteKeyAfterTransfer(n: OverlayPeer, { key, item }: OverlayKeyOperation): boolean {
   const { [key]: current, ...others } = n.keys
   if (current?.version !== item?.version) return false
   n.keys = Object.freeze(others)

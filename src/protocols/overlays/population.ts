@@ -2,10 +2,10 @@ import { Kernel } from '../../engine/kernel/kernel.ts'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { DEFAULT_NETWORK } from '../../engine/network/network.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { drawDistinctIntegers, runAllSlices } from '../dht/distinctIntegers.ts'
+import { pickDistinctRandomIntegers, runGeneratorToCompletion } from '../dht/distinctIntegers.ts'
 import { type DhtId, sortIdsAscending } from '../dht/identifiers.ts'
 import { initialDhtKeys } from '../dht/initialKeys.ts'
-import { hashMachineIdentifiers } from '../dht/nameHashing.ts'
+import { generateHashedMachineIds } from '../dht/nameHashing.ts'
 import type { DhtRequestTimeout } from '../dht/pendingRequests.ts'
 import { MAX_SIMULATED_JOINS, type OverlayConfig } from './config.ts'
 import { OverlayGlobalView } from './globalView.ts'
@@ -25,8 +25,8 @@ export function getOverlayJoinOrder(
 ): readonly DhtId[] {
   if (Array.isArray(nodes)) return nodes
   const { count, placement } = nodes
-  if (placement === 'hash') return Array.from(hashMachineIdentifiers(count, 1, bits), ([, id]) => id)
-  if (placement !== 'even') return [...drawDistinctIntegers(count, 2 ** bits, workload)]
+  if (placement === 'hash') return Array.from(generateHashedMachineIds(count, 1, bits), ([, id]) => id)
+  if (placement !== 'even') return [...pickDistinctRandomIntegers(count, 2 ** bits, workload)]
   // IDs at 0, 1/2, 1/4, 3/4, … of the ID space. Each ID halves a largest gap, so a CAN of 2^i nodes has equal zones.
   return Array.from({ length: count }, (_, i) =>
     Number.parseInt(i.toString(2).padStart(bits, '0').split('').reverse().join(''), 2),
@@ -81,7 +81,7 @@ function buildOverlay(config: OverlayConfig, seed: number, workload: RandomStrea
   for (let i = kernel.addresses.length; i < ids.length; i++)
     runToCompletion(kernel, ids[i] as DhtId, { do: 'join', via: ids[workload.below(i)] as DhtId })
   const { groundTruth, overlay } = new OverlayGlobalView(kernel)
-  for (const [key, value] of runAllSlices(initialDhtKeys(config, workload))) {
+  for (const [key, value] of runGeneratorToCompletion(initialDhtKeys(config, workload))) {
     // Simulate the put only if it leaves pointers along its route (Tapestry). Otherwise store the key directly.
     if (overlay.pointers !== undefined)
       runToCompletion(kernel, ids[workload.below(ids.length)] as DhtId, { do: 'put', key, value, version: 0 })

@@ -1,11 +1,11 @@
 import {
   createPropertySuite,
-  holdsUnless,
+  nothingToCheckVerdict,
   type Property,
   type PropertySuite,
   type PropertyVerdict,
   VERDICT_NOT_APPLICABLE,
-  vacuousVerdict,
+  verdictFromOffenders,
 } from '../../engine/checker/property.ts'
 import { type DhtId, sortIdsAscending } from '../dht/identifiers.ts'
 import type { DhtLookupResult } from '../dht/lookupResults.ts'
@@ -13,11 +13,11 @@ import { isWrongOverlayAnswer } from './checkAnswer.ts'
 import type { OverlayName } from './config.ts'
 import { getOverlayGlobalView, OverlayGlobalView } from './globalView.ts'
 import { overlayMilestones } from './milestones.ts'
-import type { RoutingTableProperty } from './overlay.ts'
+import type { RoutingTableInvariantName } from './overlay.ts'
 import { OVERLAYS_BY_NAME } from './overlaysByName.ts'
 import type { OverlayPeer } from './peer.ts'
 
-const TABLE_PROPERTIES: readonly (Property & { readonly name: RoutingTableProperty })[] = [
+const TABLE_PROPERTIES: readonly (Property & { readonly name: RoutingTableInvariantName })[] = [
   {
     name: 'ZonesTile',
     label: 'Each point has one owner',
@@ -86,7 +86,7 @@ type CheckedProperty = Property & {
   readonly checkView: (view: OverlayGlobalView) => ReadonlySet<DhtId> | PropertyVerdict
 }
 
-const NO_LIVE_NODES = vacuousVerdict('no live nodes')
+const NO_LIVE_NODES = nothingToCheckVerdict('no live nodes')
 
 const PROPERTIES: readonly CheckedProperty[] = [
   ...TABLE_PROPERTIES.map(
@@ -94,7 +94,7 @@ const PROPERTIES: readonly CheckedProperty[] = [
       ...property,
       checkView(view) {
         if (!view.overlay.properties.includes(property.name)) return VERDICT_NOT_APPLICABLE
-        if (property.name === 'OneRoot' && !view.keyStatus.hasKeys) return vacuousVerdict('no objects')
+        if (property.name === 'OneRoot' && !view.keyStatus.hasKeys) return nothingToCheckVerdict('no objects')
         return view.members.size === 0 ? NO_LIVE_NODES : view.violatorsOf(property.name)
       },
     }),
@@ -113,7 +113,7 @@ const PROPERTIES: readonly CheckedProperty[] = [
     meaning: 'If a key exists on any live node, the node responsible for that key has the key or a pointer to it.',
     kind: 'eventually',
     checkView: (view) =>
-      view.keyStatus.hasKeys ? new Set(view.keyStatus.misplacedKeyHolders) : vacuousVerdict('no keys'),
+      view.keyStatus.hasKeys ? new Set(view.keyStatus.misplacedKeyHolders) : nothingToCheckVerdict('no keys'),
   },
   {
     name: 'KeysReplicated',
@@ -124,7 +124,7 @@ const PROPERTIES: readonly CheckedProperty[] = [
     kind: 'eventually',
     checkView({ groundTruth, keyStatus }) {
       if (groundTruth.holdersOf === undefined) return VERDICT_NOT_APPLICABLE
-      return keyStatus.hasKeys ? new Set(keyStatus.missingReplicas) : vacuousVerdict('no keys')
+      return keyStatus.hasKeys ? new Set(keyStatus.missingReplicas) : nothingToCheckVerdict('no keys')
     },
   },
   {
@@ -135,7 +135,7 @@ const PROPERTIES: readonly CheckedProperty[] = [
       'Every stored key is still on at least one live node. If all nodes with a key crash, repair cannot restore it.',
     kind: 'eventually',
     checkView: ({ keyStatus: { hasKeys, lostKeyHolders } }) =>
-      hasKeys || lostKeyHolders.length > 0 ? new Set(lostKeyHolders) : vacuousVerdict('no keys'),
+      hasKeys || lostKeyHolders.length > 0 ? new Set(lostKeyHolders) : nothingToCheckVerdict('no keys'),
   },
   {
     name: 'AnswersRight',
@@ -150,7 +150,7 @@ const PROPERTIES: readonly CheckedProperty[] = [
       )
       return hasAnswers
         ? new Set(operations.filter(isWrongOverlayAnswer).map((operation) => operation.node as DhtId))
-        : vacuousVerdict('no lookups yet')
+        : nothingToCheckVerdict('no lookups yet')
     },
   },
 ]
@@ -161,7 +161,7 @@ export const overlayProperties: PropertySuite<OverlayPeer> = createPropertySuite
     ...property,
     check(view: OverlayGlobalView) {
       const found = checkView(view)
-      return 'holds' in found ? found : holdsUnless(sortIdsAscending(found))
+      return 'holds' in found ? found : verdictFromOffenders(sortIdsAscending(found))
     },
   })),
   (world) => ({
@@ -177,7 +177,7 @@ export const overlayProperties: PropertySuite<OverlayPeer> = createPropertySuite
 )
 
 /** Returns the names of the properties that apply only to other overlays. */
-export const getOtherOverlayProperties = (overlay: OverlayName): string[] => [
+export const inapplicableOverlayProperties = (overlay: OverlayName): string[] => [
   ...TABLE_PROPERTIES.map(({ name }) => name).filter((name) => !OVERLAYS_BY_NAME[overlay].properties.includes(name)),
   ...(overlay === 'kademlia' ? [] : ['KeysReplicated']),
 ]

@@ -1,27 +1,27 @@
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
-import { commandTo } from '../../engine/kernel/instruction.ts'
+import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
 import type { Behavior } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
-import type { LabProtocol, ListingProcedure } from '../../engine/run/protocol.ts'
+import type { LabProtocol, PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { defineProcedure } from '../defineProcedure.ts'
-import { SEQUENCE_FIELDS, withDuplicateSuppression } from '../dht/duplicateSuppression.ts'
-import { namedIdentifiersLegend } from '../dht/hashedNames.ts'
+import { SEQUENCE_NUMBER_FIELDS, withDuplicateSuppression } from '../dht/duplicateSuppression.ts'
+import { namesFieldForRunResult } from '../dht/hashedNames.ts'
 import { type DhtId, sortIdsAscending } from '../dht/identifiers.ts'
-import { actionTargetNodes, bulkFaultInstructions } from '../dht/liveNodes.ts'
+import { actionTargetNodes, bulkCrashOrRecoverInstructions } from '../dht/liveNodes.ts'
 import { toCheckedDhtLookup } from '../dht/lookupResults.ts'
 import type { DhtRequestTimeout } from '../dht/pendingRequests.ts'
 import { dhtPreconditionErrors } from '../dht/preconditions.ts'
-import { skipsMaintenance } from '../dht/skipsMaintenance.ts'
-import { createDhtTrialRun } from '../dht/trialRun.ts'
+import { shouldSkipMaintenanceAction } from '../dht/skipsMaintenance.ts'
+import { createDhtWhatIfSimulator } from '../dht/trialRun.ts'
 import { checkOverlayAnswer, explainWrongOverlayAnswer } from './checkAnswer.ts'
 import type { OverlayAction, OverlayConfig } from './config.ts'
 import { OVERLAY_FIELD_LABELS } from './fieldLabels.ts'
-import { overlayFormat } from './format.ts'
-import type { KademliaState } from './kademlia/buckets.ts'
-import { hasBucketOutOfRange } from './kademlia/kademlia.ts'
+import { overlayScenarioFormat } from './format.ts'
+import type { KademliaNodeState } from './kademlia/buckets.ts'
+import { hasContactInWrongBucket } from './kademlia/kademlia.ts'
 import { formatOverlayMessage, type OverlayCommand, type OverlayMessage } from './messages.ts'
 import { OVERLAYS_BY_NAME } from './overlaysByName.ts'
 import { clearPendingOverlayWork, type OverlayPeer } from './peer.ts'
@@ -33,7 +33,7 @@ import { findOverlayStuckWork } from './stuckWork.ts'
 
 type OverlayBehavior = Behavior<OverlayPeer, OverlayMessage, DhtRequestTimeout, OverlayCommand>
 
-const OVERLAY_RECEIVE_PROCEDURE: ListingProcedure = defineProcedure('receive', 'n.receive(msg)', {
+const OVERLAY_RECEIVE_PROCEDURE: PseudocodeProcedure = defineProcedure('receive', 'n.receive(msg)', {
   duplicate: 'discard msg if it is a duplicate',
 })
 
@@ -63,7 +63,7 @@ export type OverlayProtocol = LabProtocol<OverlayPeer, OverlayMessage, DhtReques
 /** The protocol definition for CAN, Pastry, Tapestry and Kademlia. `config.overlay` selects which one runs. */
 export const overlayProtocol: OverlayProtocol = {
   lab: 'overlays',
-  format: overlayFormat,
+  format: overlayScenarioFormat,
   suite: overlayProperties,
   listing(scenario) {
     const { listing } = OVERLAYS_BY_NAME[getOverlaySettings(scenario).overlay]
@@ -79,11 +79,11 @@ export const overlayProtocol: OverlayProtocol = {
   result,
   script: {
     checkPreconditions: (action, world) => dhtPreconditionErrors(action, world, (n) => n.isMember, 'overlay'),
-    skipsAction: (action, world) => skipsMaintenance(action, world, (n) => n.isMember),
+    skipsAction: (action, world) => shouldSkipMaintenanceAction(action, world, (n) => n.isMember),
   },
   progress: {
     stuck: (world, scenario) =>
-      findOverlayStuckWork(world, createDhtTrialRun(overlayProtocol, world, scenario, clearPendingOverlayWork)),
+      findOverlayStuckWork(world, createDhtWhatIfSimulator(overlayProtocol, world, scenario, clearPendingOverlayWork)),
   },
   checking: {
     monitors: createOverlayMonitors,
@@ -98,7 +98,7 @@ export const overlayProtocol: OverlayProtocol = {
   },
   display: {
     fieldLabels: OVERLAY_FIELD_LABELS,
-    bookkeeping: ['rules', 'requests', 'waiting', 'upkeep', 'underWay', 'version', 'spares', ...SEQUENCE_FIELDS],
+    bookkeeping: ['rules', 'requests', 'waiting', 'upkeep', 'underWay', 'version', 'spares', ...SEQUENCE_NUMBER_FIELDS],
     parameters(scenario) {
       const rules = getOverlaySettings(scenario)
       const overlay = OVERLAYS_BY_NAME[rules.overlay]
@@ -111,7 +111,7 @@ export const overlayProtocol: OverlayProtocol = {
         ...overlay.parameters(rules),
       }
     },
-    legend: namedIdentifiersLegend,
+    legend: namesFieldForRunResult,
   },
 }
 
@@ -121,20 +121,21 @@ function* instructions(action: OverlayAction, world: World<OverlayPeer>): Genera
       if (world.status(action.node) === 'crashed') yield { do: 'recover', node: action.node }
       // A script may retry a join that turns out to have succeeded.
       else if (world.state(action.node)?.isMember) return
-      return yield commandTo(action.node, { do: 'join', via: action.via })
+      return yield createCommandInstruction(action.node, { do: 'join', via: action.via })
     case 'repair':
-      for (const node of actionTargetNodes(action.node, world)) yield commandTo(node, { do: 'repair', via: action.via })
+      for (const node of actionTargetNodes(action.node, world))
+        yield createCommandInstruction(node, { do: 'repair', via: action.via })
       return
     case 'maintain':
       for (let i = 0; i < action.rounds; i++) yield* instructions({ do: 'repair', node: 'all' }, world)
       return
     case 'lookup':
     case 'get':
-      return yield commandTo(action.from, { do: action.do, key: action.key })
+      return yield createCommandInstruction(action.from, { do: action.do, key: action.key })
     case 'put':
-      return yield commandTo(action.from, { do: 'put', key: action.key, value: action.value })
+      return yield createCommandInstruction(action.from, { do: 'put', key: action.key, value: action.value })
     default:
-      yield* bulkFaultInstructions(action, world)
+      yield* bulkCrashOrRecoverInstructions(action, world)
   }
 }
 
@@ -161,8 +162,8 @@ function createOverlayMonitors(world: World<OverlayPeer>): InvariantMonitors {
   return {
     BucketsInRange: {
       afterStep(node) {
-        const peer = world.state(node) as KademliaState
-        return peer.isMember && world.status(node) === 'up' && hasBucketOutOfRange(peer, node as DhtId)
+        const peer = world.state(node) as KademliaNodeState
+        return peer.isMember && world.status(node) === 'up' && hasContactInWrongBucket(peer, node as DhtId)
       },
     },
   }

@@ -1,7 +1,7 @@
 import { formatCount } from '../../engine/text/plural.ts'
 
 /** The milestone labels of release c050a76. Stored key steps contain them, so they must never change. */
-export const RELEASED_OVERLAY_LABELS = {
+export const LEGACY_OVERLAY_MILESTONE_LABELS = {
   sendJoin: (node: number, via: number) => `${node} asks ${via}`,
   hopTimeout: (node: number) => `${node} is silent`,
   findOwner: (owner: number, hops: number) => `${owner} found, ${formatCount(hops, 'hop')}`,

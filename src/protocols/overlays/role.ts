@@ -1,18 +1,18 @@
-import { type Behavior, callSegment, type Role, say } from '../../engine/kernel/role.ts'
+import { type Behavior, messageInSentence, type Role, say } from '../../engine/kernel/role.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import { type DhtOperation, FAILED_DHT_LOOKUP } from '../dht/lookupResults.ts'
-import { type DhtRequestTimeout, endDhtRequest, ownDhtId } from '../dht/pendingRequests.ts'
+import { type DhtRequestTimeout, dhtIdOfCurrentNode, endDhtRequest } from '../dht/pendingRequests.ts'
 import {
+  formatOverlayKeyOperation,
   formatOverlayMessage,
-  formatOverlayTask,
   type OverlayCommand,
   type OverlayContext,
   type OverlayMessage,
 } from './messages.ts'
-import { mentionSelf } from './narrationText.ts'
+import { mentionCurrentNode } from './narrationText.ts'
 import type { OverlayAlgorithm } from './overlay.ts'
 import { OVERLAYS_BY_NAME } from './overlaysByName.ts'
-import { clearPendingOverlayWork, EMPTY_LIST, type OverlayPeer, type OverlayTask } from './peer.ts'
+import { clearPendingOverlayWork, EMPTY_LIST, type OverlayKeyOperation, type OverlayPeer } from './peer.ts'
 import type { OverlaySettings } from './settings.ts'
 
 /** A node that has not joined ignores these messages, so their sender times out. */
@@ -71,7 +71,7 @@ function repair(
   else
     ctx.announce?.({
       line: 'repair.probe',
-      says: say`${mentionSelf(ctx)} is already running repair()`,
+      says: say`${mentionCurrentNode(ctx)} is already running repair()`,
       routine: true,
     })
 }
@@ -82,18 +82,18 @@ function startUserOperation(
   command: Extract<OverlayCommand, { key: DhtId }>,
   ctx: OverlayContext,
 ): void {
-  const question: DhtOperation = { do: command.do, key: command.key, from: ownDhtId(ctx) }
+  const question: DhtOperation = { do: command.do, key: command.key, from: dhtIdOfCurrentNode(ctx) }
   const operation = ctx.begin(question)
   const item = command.do === 'put' ? { value: command.value, version: command.version ?? operation } : undefined
-  const task: OverlayTask = { do: command.do, key: command.key, item, operation }
+  const task: OverlayKeyOperation = { do: command.do, key: command.key, item, operation }
   if (n.isMember) return overlay.startTask(n, task, ctx)
   ctx.reply(operation, FAILED_DHT_LOOKUP)
-  explainNotJoined(formatOverlayTask(task), ctx)
+  explainNotJoined(formatOverlayKeyOperation(task), ctx)
 }
 
 function explainNotJoined(operationName: string, ctx: OverlayContext): void {
   ctx.explain?.({
     line: 'join.ask',
-    says: say`${mentionSelf(ctx)} cannot run ${callSegment(operationName)}, because it has not joined yet`,
+    says: say`${mentionCurrentNode(ctx)} cannot run ${messageInSentence(operationName)}, because it has not joined yet`,
   })
 }

@@ -33,7 +33,7 @@ export function getOverlaySettings({
 }
 
 /** The lines of the listing that the user can disable. */
-export const OVERLAY_OPTIONAL_LINES = [
+export const OPTIONAL_OVERLAY_CODE_LINES = [
   'route.retry',
   'repair.forget',
   'split.update',
@@ -45,7 +45,7 @@ export const OVERLAY_OPTIONAL_LINES = [
   'seen.relax',
 ] as const
 
-export const isOverlayLineEnabled = (
+export const isOverlayCodeLineEnabled = (
   { without }: OverlaySettings,
-  line: (typeof OVERLAY_OPTIONAL_LINES)[number],
+  line: (typeof OPTIONAL_OVERLAY_CODE_LINES)[number],
 ): boolean => !without.includes(line)

@@ -1,4 +1,4 @@
-import { callSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
+import { messageInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
@@ -33,7 +33,7 @@ export function findOverlayStuckWork(world: World<OverlayPeer>, trial: TrialRun)
   const found: StuckWork[] = [
     ...(outdated.length === 0 ? [] : [suggestRepair(view, outdated, member, trial)]),
     ...nonMembers.map((id) => ({
-      says: say`Node ${nodeSegment(id)} has not joined`,
+      says: say`Node ${nodeInSentence(id)} has not joined`,
       remedy: { label: `Retry the join of node ${id}`, actions: [{ do: 'join', node: id, via: member }] },
     })),
     ...findUnansweredRequests(view, member),
@@ -84,7 +84,7 @@ function findUnansweredRequests({ world, members }: OverlayGlobalView, member: D
   const latest = new Map(world.operations.map(toCheckedDhtLookup).map((item) => [`${item.do}(${item.key})`, item]))
   return [...latest].flatMap(([requestText, { do: verb, key: asked, from, owner }]) => {
     if (owner !== null) return []
-    const says = say`${callSegment(requestText)} from node ${nodeSegment(from)} got no reply`
+    const says = say`${messageInSentence(requestText)} from node ${nodeInSentence(from)} got no reply`
     // Offer no retry for a put, because the user must enter the value again.
     return verb === 'put'
       ? { says }

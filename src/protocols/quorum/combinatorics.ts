@@ -17,15 +17,15 @@ export interface QuorumPairCounts {
 
 /** Counts the pairs by enumerating every write quorum and every read quorum. Intended for n ≤ 7, where this is fast. */
 export function countQuorumPairs(n: number, w: number, r: number): QuorumPairCounts {
-  const writeQuorums = listSubsetMasks(n, w)
-  const readQuorums = listSubsetMasks(n, r)
+  const writeQuorums = listSubsetsAsBitMasks(n, w)
+  const readQuorums = listSubsetsAsBitMasks(n, r)
   let apart = 0
   for (const write of writeQuorums) for (const read of readQuorums) if ((write & read) === 0) apart++
   return { pairs: writeQuorums.length * readQuorums.length, apart }
 }
 
 /** Returns all subsets of n replicas that have `size` members, as bit masks. */
-export function listSubsetMasks(n: number, size: number): number[] {
+export function listSubsetsAsBitMasks(n: number, size: number): number[] {
   return Array.from({ length: 2 ** n }, (_, bits) => bits).filter((bits) => countBits(bits) === size)
 }
 
@@ -44,12 +44,12 @@ export function quorumMissProbability(n: number, w: number, r: number): number {
 }
 
 /** Returns how many replicas can be down while an operation that waits for `need` of n replies still completes. */
-export function toleratedFailures(n: number, need: number): number {
+export function countToleratedFailures(n: number, need: number): number {
   return n - need
 }
 
 /** Returns the indices of the set bits in a mask. */
-export function maskToIndices(bits: number): number[] {
+export function bitMaskToIndices(bits: number): number[] {
   return Array.from({ length: 32 - Math.clz32(bits) }, (_, i) => i).filter((i) => (bits & (1 << i)) !== 0)
 }
 
@@ -71,8 +71,8 @@ export interface QuorumOverlapMatrix {
  * the value. The choice of members does not affect the number of stale pairs.
  */
 export function computeQuorumOverlapMatrix(n: number, w: number, r: number, lost: number): QuorumOverlapMatrix {
-  const writeQuorums = listSubsetMasks(n, w)
-  const readQuorums = listSubsetMasks(n, r)
+  const writeQuorums = listSubsetsAsBitMasks(n, w)
+  const readQuorums = listSubsetsAsBitMasks(n, r)
   const held = writeQuorums.map((bits) => clearHighestBits(bits, lost))
   const stale = held.reduce((sum, copies) => sum + readQuorums.filter((read) => (copies & read) === 0).length, 0)
   return { writeSets: writeQuorums, held, readSets: readQuorums, stale }
@@ -89,17 +89,17 @@ export function clearHighestBits(bits: number, count: number): number {
  * Returns the probability that a read quorum misses the last put after `lost` of its W replicas lose the value: C(N − W
  * + lost, R) / C(N, R). This is the worst case for that number of losses.
  */
-export function worstMissProbability(n: number, w: number, r: number, lost: number): number {
+export function worstQuorumMissProbability(n: number, w: number, r: number, lost: number): number {
   return quorumMissProbability(n, w - lost, r)
 }
 
-/** Like `worstMissProbability`, but averaged over all choices of `lost` of the N replicas, each equally likely. */
-export function meanMissProbability(n: number, w: number, r: number, lost: number): number {
+/** Like `worstQuorumMissProbability`, but averaged over all choices of `lost` of the N replicas, each equally likely. */
+export function meanQuorumMissProbability(n: number, w: number, r: number, lost: number): number {
   let mean = 0
   for (let hit = Math.max(0, lost - (n - w)); hit <= Math.min(w, lost); hit++) {
     mean +=
       ((binomialCoefficient(w, hit) * binomialCoefficient(n - w, lost - hit)) / binomialCoefficient(n, lost)) *
-      worstMissProbability(n, w, r, hit)
+      worstQuorumMissProbability(n, w, r, hit)
   }
   return mean
 }

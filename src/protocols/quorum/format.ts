@@ -36,7 +36,7 @@ const DEFAULTS = {
 } as const
 
 /** The scenario format of the quorum lab: the schema and the checks that involve several fields. */
-export const quorumFormat: ScenarioFormat = {
+export const quorumScenarioFormat: ScenarioFormat = {
   schema: scenarioSchema('quorum', quorumConfigSchema, quorumActionSchema),
   properties: quorumProperties.properties.map((property) => property.name),
   mutations: quorumMutations,

@@ -1,9 +1,9 @@
 import {
-  callSegment,
-  changeSegment,
+  changedValueInSentence,
   type HandlerContext,
-  keySegment,
-  nodeSegment,
+  keyInSentence,
+  messageInSentence,
+  nodeInSentence,
   say,
 } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
@@ -14,8 +14,8 @@ import {
   type HandoffHint,
   type QuorumMessage,
   type QuorumNodeName,
+  type QuorumNodeState,
   type QuorumReplicaState,
-  type QuorumState,
   type QuorumTimer,
 } from './messages.ts'
 import { quorumMilestones } from './milestones.ts'
@@ -43,7 +43,7 @@ const hasAttemptsLeft = ({ tries }: HandoffHint) => tries < MAX_TRIES
  * Stores a write for the unreachable replica `home` as a hint, separately from this node's own data (Dynamo 2007,
  * section 4.6).
  */
-export function storeHint(
+export function storeHandoffHint(
   n: QuorumReplicaState,
   home: QuorumNodeName,
   k: string,
@@ -58,9 +58,9 @@ export function storeHint(
     value: `${formatReplicaValue(copy)} for ${home}`,
     says: isNewValue
       ? quorum.sloppy
-        ? say`Fallback node ${nodeSegment(ctx.self)} ${changeSegment(`stores ${k} = ${formatReplicaValue(copy)} as a hint`)}, to deliver it to replica ${nodeSegment(home)} later`
-        : say`Replica ${nodeSegment(ctx.self)} ${changeSegment(`stores ${k} = ${formatReplicaValue(copy)} as a hint`)}, to deliver it to replica ${nodeSegment(home)} later`
-      : say`Node ${nodeSegment(ctx.self)} already has a hint for replica ${nodeSegment(home)} with this or a newer value of ${keySegment(k)}`,
+        ? say`Fallback node ${nodeInSentence(ctx.self)} ${changedValueInSentence(`stores ${k} = ${formatReplicaValue(copy)} as a hint`)}, to deliver it to replica ${nodeInSentence(home)} later`
+        : say`Replica ${nodeInSentence(ctx.self)} ${changedValueInSentence(`stores ${k} = ${formatReplicaValue(copy)} as a hint`)}, to deliver it to replica ${nodeInSentence(home)} later`
+      : say`Node ${nodeInSentence(ctx.self)} already has a hint for replica ${nodeInSentence(home)} with this or a newer value of ${keyInSentence(k)}`,
     ...(isNewValue
       ? { milestone: quorum.sloppy ? quorumMilestones.standIn(ctx.self, home) : quorumMilestones.storeHint(ctx.self) }
       : {}),
@@ -103,15 +103,15 @@ export function attemptHintedHandoff(n: QuorumReplicaState, quorum: QuorumSettin
   if (exhausted.length > 0) {
     const homes = [...new Set(exhausted.map(({ home }) => home))]
     ctx.explain?.({
-      says: say`Node ${nodeSegment(ctx.self)} makes the ${changeSegment(`last of ${MAX_TRIES} attempts`)} to reach ${mentionReplicas(homes)}`,
+      says: say`Node ${nodeInSentence(ctx.self)} makes the ${changedValueInSentence(`last of ${MAX_TRIES} attempts`)} to reach ${mentionReplicas(homes)}`,
     })
-  } else ctx.explain?.({ says: say`Node ${nodeSegment(ctx.self)} tries to deliver its hints (hinted handoff)` })
+  } else ctx.explain?.({ says: say`Node ${nodeInSentence(ctx.self)} tries to deliver its hints (hinted handoff)` })
   ctx.announce?.({
     line: 'handoff.send',
     value: formatCount(pending.length, 'hint'),
     sends:
       pending.length === 1
-        ? say`sends the stored value ${callSegment(formatReplicaValue(first.copy))} to replica ${nodeSegment(first.home)}`
+        ? say`sends the stored value ${messageInSentence(formatReplicaValue(first.copy))} to replica ${nodeInSentence(first.home)}`
         : say`sends ${formatCount(pending.length, 'hint')} to the intended replicas`,
     ...getHandoffAnnouncement(ctx.self as QuorumNodeName, first, exhausted.length),
   })
@@ -135,7 +135,7 @@ export function deleteDeliveredHint(
   if (index < 0) {
     ctx.explain?.({
       line: 'handoff.delete',
-      says: say`Node ${nodeSegment(ctx.self)} ignores the acknowledgment from replica ${nodeSegment(home)}, because it no longer has a hint with the value ${formatReplicaValue(copy)}`,
+      says: say`Node ${nodeInSentence(ctx.self)} ignores the acknowledgment from replica ${nodeInSentence(home)}, because it no longer has a hint with the value ${formatReplicaValue(copy)}`,
     })
     return
   }
@@ -147,13 +147,13 @@ export function deleteDeliveredHint(
   ctx.announce?.({
     line: 'handoff.delete',
     value: `${formatReplicaValue(copy)} for ${home}`,
-    says: say`Node ${nodeSegment(ctx.self)} ${changeSegment('deletes the hint')}, because replica ${nodeSegment(home)} has acknowledged the value ${formatReplicaValue(copy)}. The hinted handoff is complete`,
+    says: say`Node ${nodeInSentence(ctx.self)} ${changedValueInSentence('deletes the hint')}, because replica ${nodeInSentence(home)} has acknowledged the value ${formatReplicaValue(copy)}. The hinted handoff is complete`,
     milestone: quorumMilestones.handoffDone(home),
   })
 }
 
 /** Whether some live node has a hint that it can still deliver to the intended replica. */
-export function hasHintToDeliver(world: World<QuorumState>): boolean {
+export function hasHintToDeliver(world: World<QuorumNodeState>): boolean {
   return world.addresses.some((address) => {
     const state = world.state(address)
     if (state?.role !== 'replica' || state.handoffTimer === null || world.status(address) !== 'up') return false

@@ -1,8 +1,8 @@
-import type { ListingProcedure } from '../../engine/run/protocol.ts'
+import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import { defineProcedure } from '../defineProcedure.ts'
 import type { QuorumConfig } from './config.ts'
-import { createLeaderSchemeListing } from './scheme/leaderListing.ts'
-import { UNORDERED_SCHEME_LISTING } from './scheme/unordered.ts'
+import { createLeaderBasedPseudocode } from './scheme/leaderListing.ts'
+import { UNORDERED_REPLICATION_PSEUDOCODE } from './scheme/unordered.ts'
 
 type Options = Pick<
   QuorumConfig,
@@ -13,13 +13,13 @@ type Options = Pick<
  * Returns the pseudocode of quorum consensus as in CS162 slide 3, with the coordinator in the client library (Dynamo
  * 2007, section 6.4). `verbs` holds the `do` values of the scenario's actions.
  */
-export function createQuorumListing(
+export function createQuorumPseudocode(
   options: Options,
   verbs: ReadonlySet<string> = new Set(),
-): readonly ListingProcedure[] {
+): readonly PseudocodeProcedure[] {
   const { scheme, ackAfter, hintedHandoff, antiEntropy_s } = options
-  if (scheme === 'leader') return createLeaderSchemeListing(ackAfter)
-  if (scheme === 'everyone') return UNORDERED_SCHEME_LISTING
+  if (scheme === 'leader') return createLeaderBasedPseudocode(ackAfter)
+  if (scheme === 'everyone') return UNORDERED_REPLICATION_PSEUDOCODE
   return [
     putProcedure(options),
     writeProcedure(options),
@@ -30,7 +30,7 @@ export function createQuorumListing(
   ]
 }
 
-function putProcedure({ versions, sloppy, hintedHandoff, unreachable }: Options): ListingProcedure {
+function putProcedure({ versions, sloppy, hintedHandoff, unreachable }: Options): PseudocodeProcedure {
   const version = versions === 'timestamp' ? 'now' : 'context + 1'
   return defineProcedure('put', 'client.put(k, v)', {
     send: `send write(k, v, ${version}) to all N`,
@@ -44,7 +44,7 @@ function putProcedure({ versions, sloppy, hintedHandoff, unreachable }: Options)
   })
 }
 
-function writeProcedure({ versions, sloppy, hintedHandoff }: Options): ListingProcedure {
+function writeProcedure({ versions, sloppy, hintedHandoff }: Options): PseudocodeProcedure {
   const isByClock = versions === 'vectorClock'
   return defineProcedure('write', 'replica.write(k, v, t)', {
     refuse: 'if write fails: return refused',
@@ -55,7 +55,7 @@ function writeProcedure({ versions, sloppy, hintedHandoff }: Options): ListingPr
   })
 }
 
-function getProcedure({ read, versions, sloppy, unreachable }: Options): ListingProcedure {
+function getProcedure({ read, versions, sloppy, unreachable }: Options): PseudocodeProcedure {
   const found = versions === 'timestamp' ? 'the newest version' : 'all concurrent versions'
   return defineProcedure('get', 'client.get(k)', {
     send: 'send read(k) to replicas',
@@ -86,7 +86,7 @@ const HANDOFF = defineProcedure('handoff', 'node.handoff(), periodically', {
 })
 
 /** Anti-entropy with Merkle trees (Dynamo 2007, section 4.7). */
-const SYNC: readonly ListingProcedure[] = [
+const SYNC: readonly PseudocodeProcedure[] = [
   defineProcedure('antiEntropy', 'n.antiEntropy(m)', { 'sync.start': 'm.compare(root hash)' }),
   defineProcedure('compare', 'n.compare(hashes)', {
     'sync.if': 'if hashes[x] ≠ tree[x] for some x',

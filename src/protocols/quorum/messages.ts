@@ -2,7 +2,7 @@ import type { OperationId, TimerId } from '../../engine/kernel/role.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { AntiEntropyCommand, AntiEntropyMessage, MerkleComparison } from './anti-entropy/messages.ts'
 import { truncateQuorumLabel } from './narrationText.ts'
-import type { KeyLeaderState, LeaderSchemeMessage } from './scheme/messages.ts'
+import type { LeaderBasedReplicationMessage, PerKeyLeaderState } from './scheme/messages.ts'
 import { listVersions, type ReplicaValue, type WriteVersion } from './versions.ts'
 
 /** The name of a replica or a client in a scenario. */
@@ -43,7 +43,7 @@ export interface QuorumReplicaState {
   /** The number of anti-entropy rounds that this replica has started or skipped. */
   rounds: number
   /** The leader-based replication state of each key. Empty in the other schemes. */
-  orders: Record<string, KeyLeaderState>
+  orders: Record<string, PerKeyLeaderState>
 }
 
 /** A fallback `node` that replaces the unresponsive replica `home` in a sloppy quorum. */
@@ -153,7 +153,7 @@ export interface QuorumClientState {
   returned: OperationId[]
 }
 
-export type QuorumState = QuorumClientState | QuorumReplicaState
+export type QuorumNodeState = QuorumClientState | QuorumReplicaState
 
 /**
  * The messages of puts and gets. They form the four legs of the WARS model: W and A for a put, R and S for a get
@@ -199,7 +199,7 @@ type HandoffMessage =
       readonly copy: ReplicaValue
     }
 
-export type QuorumMessage = OperationMessage | HandoffMessage | AntiEntropyMessage | LeaderSchemeMessage
+export type QuorumMessage = OperationMessage | HandoffMessage | AntiEntropyMessage | LeaderBasedReplicationMessage
 
 export type QuorumTimer =
   /** The operation times out. */

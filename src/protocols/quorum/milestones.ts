@@ -2,7 +2,7 @@ import { defineMilestones } from '../../engine/kernel/milestone.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { formatReplyProgress, truncateQuorumLabel } from './narrationText.ts'
-import { RELEASED_LEADER_LABELS, RELEASED_QUORUM_LABELS } from './releasedLabels.ts'
+import { LEGACY_LEADER_MILESTONE_LABELS, LEGACY_QUORUM_MILESTONE_LABELS } from './releasedLabels.ts'
 
 /** A get returns no value (NIL), one value, or several siblings. */
 const formatValues = (values: readonly string[]) => (values.length === 0 ? 'NIL' : values.join(' | '))
@@ -46,7 +46,7 @@ export const quorumMilestones = defineMilestones(
     stepDown: (node: Address) => `${node} steps down`,
     ackPut: (leader: Address) => `${leader} acknowledges the write`,
   },
-  RELEASED_QUORUM_LABELS,
+  LEGACY_QUORUM_MILESTONE_LABELS,
 )
 
 /** A get through a leader has the same id as any other get, but its released label truncates long values earlier. */
@@ -54,5 +54,5 @@ export const quorumLeaderMilestones = defineMilestones(
   {
     getOk: (...values: string[]) => `Read returns ${truncateQuorumLabel(formatValues(values))}`,
   },
-  RELEASED_LEADER_LABELS,
+  LEGACY_LEADER_MILESTONE_LABELS,
 )

@@ -7,14 +7,14 @@ import type {
   QuorumGetResult,
   QuorumGetState,
   QuorumMessage,
+  QuorumNodeState,
   QuorumPutResult,
   QuorumRequest,
-  QuorumState,
   QuorumTimer,
 } from './messages.ts'
 import { includesAllVersions } from './versions.ts'
 
-type QuorumModelCheckSpec = ModelCheckSpec<QuorumState, QuorumMessage, QuorumTimer>
+type QuorumModelCheckSpec = ModelCheckSpec<QuorumNodeState, QuorumMessage, QuorumTimer>
 
 /**
  * Defines what the model checker may ignore: finished operations, messages to finished operations, and the identity of
@@ -61,8 +61,8 @@ function withSortedAnswers(op: QuorumGetState): QuorumGetState {
 /** Whether an operation is waiting for the message, or the message can change a replica's state. */
 function isRelevant(
   message: QuorumMessage,
-  sender: QuorumState,
-  receiver: QuorumState,
+  sender: QuorumNodeState,
+  receiver: QuorumNodeState,
   isDone: (operation: OperationId) => boolean,
 ): boolean {
   switch (message.kind) {
@@ -85,7 +85,7 @@ function isRelevant(
 }
 
 /** Whether a client is still waiting for responses to a get. */
-function needsMoreResponses(client: QuorumState, operation: OperationId): boolean {
+function needsMoreResponses(client: QuorumNodeState, operation: OperationId): boolean {
   const op = client.role === 'client' ? client.operations.find(({ id }) => id === operation) : undefined
   return op?.do === 'get' && op.status === 'pending' && op.repair === null
 }

@@ -1,4 +1,4 @@
-import { type Address, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
+import { type Address, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 
 /** More names than these make a sentence too long. */
@@ -9,7 +9,7 @@ export function mentionReplicas(names: readonly Address[]): Sentence {
   if (names.length > MAX_NAMES) return [`${names.length} replicas`]
   return names.flatMap((name, i): Sentence => {
     const before = i === 0 ? '' : i === names.length - 1 ? ' and ' : ', '
-    return before === '' ? [nodeSegment(name)] : [before, nodeSegment(name)]
+    return before === '' ? [nodeInSentence(name)] : [before, nodeInSentence(name)]
   })
 }
 
@@ -19,15 +19,15 @@ const ROLE_NAMES: ReadonlySet<Address> = new Set(['writer', 'reader', 'client'])
 const STORE_CLIENT = 'store'
 
 /** Names a client at the start of a sentence: "The writer", "The store client", "Client alice". */
-export function mentionClientAtStart(name: Address): Sentence {
-  if (name === STORE_CLIENT) return say`The ${nodeSegment(name)} client`
-  return ROLE_NAMES.has(name) ? say`The ${nodeSegment(name)}` : say`Client ${nodeSegment(name)}`
+export function mentionClientAtSentenceStart(name: Address): Sentence {
+  if (name === STORE_CLIENT) return say`The ${nodeInSentence(name)} client`
+  return ROLE_NAMES.has(name) ? say`The ${nodeInSentence(name)}` : say`Client ${nodeInSentence(name)}`
 }
 
 /** Names a client inside a sentence: "the writer", "client alice". */
 export function mentionClient(name: Address): Sentence {
-  if (name === STORE_CLIENT) return say`the ${nodeSegment(name)} client`
-  return ROLE_NAMES.has(name) ? say`the ${nodeSegment(name)}` : say`client ${nodeSegment(name)}`
+  if (name === STORE_CLIENT) return say`the ${nodeInSentence(name)} client`
+  return ROLE_NAMES.has(name) ? say`the ${nodeInSentence(name)}` : say`client ${nodeInSentence(name)}`
 }
 
 /** Formats progress toward a quorum: "1 of 2 acks". */

@@ -1,6 +1,6 @@
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from './config.ts'
-import type { QuorumClientState, QuorumNodeName, QuorumReplicaState, QuorumState } from './messages.ts'
+import type { QuorumClientState, QuorumNodeName, QuorumNodeState, QuorumReplicaState } from './messages.ts'
 
 /**
  * Returns the initial nodes: first the clients that put, then the replicas, then the other clients. Clients are ordered
@@ -9,12 +9,12 @@ import type { QuorumClientState, QuorumNodeName, QuorumReplicaState, QuorumState
 export function createInitialQuorumNodes(
   config: QuorumConfig,
   actions: readonly ScenarioAction[],
-): [QuorumNodeName, QuorumState][] {
-  const { writers, others } = getPlannedQuorumClients(actions)
+): [QuorumNodeName, QuorumNodeState][] {
+  const { writers, others } = getClientsOfScriptedActions(actions)
   return [
-    ...writers.map((name): [QuorumNodeName, QuorumState] => [name, createQuorumClientState()]),
-    ...config.nodes.map((name): [QuorumNodeName, QuorumState] => [name, newReplica()]),
-    ...others.map((name): [QuorumNodeName, QuorumState] => [name, createQuorumClientState()]),
+    ...writers.map((name): [QuorumNodeName, QuorumNodeState] => [name, createQuorumClientState()]),
+    ...config.nodes.map((name): [QuorumNodeName, QuorumNodeState] => [name, newReplica()]),
+    ...others.map((name): [QuorumNodeName, QuorumNodeState] => [name, createQuorumClientState()]),
   ]
 }
 
@@ -36,7 +36,7 @@ function newReplica(): QuorumReplicaState {
 }
 
 /** Returns the clients that appear in planned (not manual) actions. */
-export function getPlannedQuorumClients(actions: readonly ScenarioAction[]): {
+export function getClientsOfScriptedActions(actions: readonly ScenarioAction[]): {
   writers: QuorumNodeName[]
   others: QuorumNodeName[]
 } {

@@ -1,10 +1,10 @@
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
-import { commandTo } from '../../engine/kernel/instruction.ts'
+import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
 import type { Behavior } from '../../engine/kernel/role.ts'
-import { errorSegment, type Sentence, say } from '../../engine/kernel/role.ts'
+import { errorInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
-import { latencySampler } from '../../engine/network/latency.ts'
+import { createLatencySampler } from '../../engine/network/latency.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
@@ -12,19 +12,19 @@ import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import { createQuorumClientRole } from './client/clientRole.ts'
 import type { QuorumAction, QuorumConfig } from './config.ts'
 import { quorumFieldLabels } from './fieldLabels.ts'
-import { quorumFormat } from './format.ts'
+import { quorumScenarioFormat } from './format.ts'
 import { hasHintToDeliver } from './hintedHandoff.ts'
 import { checkQuorumOperation, findPutByVersion, type QuorumOperationVerdict } from './invariants/checkOperation.ts'
-import { lastReturnBrokeLinearizability } from './invariants/linearizability.ts'
-import { createQuorumMonitors } from './invariants/monitors.ts'
+import { didLastResultBreakLinearizability } from './invariants/linearizability.ts'
+import { createQuorumInvariantMonitors } from './invariants/monitors.ts'
 import { quorumProperties } from './invariants/properties.ts'
-import { createQuorumListing } from './listing.ts'
+import { createQuorumPseudocode } from './listing.ts'
 import type { QuorumRequest } from './messages.ts'
 import {
   formatQuorumMessage,
   type QuorumCommand,
   type QuorumMessage,
-  type QuorumState,
+  type QuorumNodeState,
   type QuorumTimer,
 } from './messages.ts'
 import { createQuorumModelCheckSpec } from './modelCheckSpec.ts'
@@ -36,15 +36,15 @@ import { createLeaderReplicaRole } from './scheme/leader.ts'
 import { createQuorumSettings } from './settings.ts'
 import { findQuorumStuckWork } from './stuckWork.ts'
 
-export type QuorumProtocol = LabProtocol<QuorumState, QuorumMessage, QuorumTimer, QuorumCommand>
+export type QuorumProtocol = LabProtocol<QuorumNodeState, QuorumMessage, QuorumTimer, QuorumCommand>
 
 /** The protocol definition of the quorum lab. */
 export const quorumProtocol: QuorumProtocol = {
   lab: 'quorum',
-  format: quorumFormat,
+  format: quorumScenarioFormat,
   suite: quorumProperties,
   listing: ({ config, actions }) =>
-    createQuorumListing(config as QuorumConfig, new Set(actions.map((action) => action.do))),
+    createQuorumPseudocode(config as QuorumConfig, new Set(actions.map((action) => action.do))),
   behavior: createBehavior,
   initialNodes: (scenario) => createInitialQuorumNodes(scenario.config as QuorumConfig, scenario.actions),
   instructions: (action, world) => instructions(action as unknown as QuorumAction, world),
@@ -53,7 +53,7 @@ export const quorumProtocol: QuorumProtocol = {
   script: { startupInstructions: opening, checkPreconditions: checkQuorumPreconditions },
   progress: { hasUnfinishedWork: hasHintToDeliver, stuck: findQuorumStuckWork },
   checking: {
-    monitors: createQuorumMonitors,
+    monitors: createQuorumInvariantMonitors,
     modelCheckSpec: createQuorumModelCheckSpec,
     evaluateResult: checkQuorumOperation,
   },
@@ -61,7 +61,7 @@ export const quorumProtocol: QuorumProtocol = {
   display: { fieldLabels: quorumFieldLabels, parameters: describeQuorumParameters },
 }
 
-type QuorumBehavior = Behavior<QuorumState, QuorumMessage, QuorumTimer, QuorumCommand>
+type QuorumBehavior = Behavior<QuorumNodeState, QuorumMessage, QuorumTimer, QuorumCommand>
 
 function createBehavior(scenario: Scenario): QuorumBehavior {
   const config = scenario.config as QuorumConfig
@@ -81,7 +81,7 @@ function createBehavior(scenario: Scenario): QuorumBehavior {
 /** If periodic anti-entropy is enabled, every replica schedules it at the start of the run. */
 function opening({ config }: Scenario): KernelInstruction<QuorumCommand>[] {
   const { antiEntropy_s, nodes } = config as QuorumConfig
-  return antiEntropy_s === undefined ? [] : nodes.map((node) => commandTo(node, { do: 'schedule' }))
+  return antiEntropy_s === undefined ? [] : nodes.map((node) => createCommandInstruction(node, { do: 'schedule' }))
 }
 
 /** Whether a message is background traffic between replicas, which no client waits for. */
@@ -113,7 +113,7 @@ const LEGS: Readonly<Partial<Record<QuorumMessage['kind'], keyof QuorumConfig['l
 function createMessageDelay({ legs }: QuorumConfig): NonNullable<QuorumBehavior['transit']> {
   const samplers = new Map(
     Object.entries(legs).flatMap(([leg, latency]) =>
-      latency === undefined ? [] : [[leg, latencySampler(latency)] as const],
+      latency === undefined ? [] : [[leg, createLatencySampler(latency)] as const],
     ),
   )
   return ({ kind }, network) => {
@@ -122,7 +122,7 @@ function createMessageDelay({ legs }: QuorumConfig): NonNullable<QuorumBehavior[
   }
 }
 
-function instructions(action: QuorumAction, world: World<QuorumState>): KernelInstruction<QuorumCommand>[] {
+function instructions(action: QuorumAction, world: World<QuorumNodeState>): KernelInstruction<QuorumCommand>[] {
   switch (action.do) {
     case 'put': {
       const { client, key, value, beside } = action
@@ -139,20 +139,20 @@ function instructions(action: QuorumAction, world: World<QuorumState>): KernelIn
         },
       ]
     case 'refuse':
-      return [commandTo(action.node, { do: 'refuse', count: action.count })]
+      return [createCommandInstruction(action.node, { do: 'refuse', count: action.count })]
     case 'wipe':
-      return [commandTo(action.node, { do: 'wipe' })]
+      return [createCommandInstruction(action.node, { do: 'wipe' })]
     case 'antiEntropy':
-      return [commandTo(action.node, { do: 'antiEntropy', with: action.with })]
+      return [createCommandInstruction(action.node, { do: 'antiEntropy', with: action.with })]
     case 'clockSkew': {
       const skew_us = fromMilliseconds(action.ms)
-      return [commandTo(action.node, { do: 'skew', skew_us })]
+      return [createCommandInstruction(action.node, { do: 'skew', skew_us })]
     }
   }
 }
 
 /** Returns the reasons why a manual action cannot be performed in the current state. */
-function checkQuorumPreconditions(action: ScenarioAction, world: World<QuorumState>): ValidationError[] {
+function checkQuorumPreconditions(action: ScenarioAction, world: World<QuorumNodeState>): ValidationError[] {
   const [client] = getClientOfAction(action)
   const name = client ?? action.node
   if (name === undefined) return []
@@ -177,10 +177,10 @@ function explainWrongQuorumRead(operation: UserOperation, world: World<unknown>)
   if (readVerdict === undefined) return undefined
   if (!readVerdict.fresh) {
     const missed = findPutByVersion(readVerdict.newest, world.operations)
-    return say`: ${errorSegment('a stale read')}, because it misses the write of ${missed?.value ?? 'a newer value'}`
+    return say`: ${errorInSentence('a stale read')}, because it misses the write of ${missed?.value ?? 'a newer value'}`
   }
   const { key } = description as QuorumRequest
-  return lastReturnBrokeLinearizability(world, key)
-    ? say`. This result makes the history ${errorSegment('not linearizable')}`
+  return didLastResultBreakLinearizability(world, key)
+    ? say`. This result makes the history ${errorInSentence('not linearizable')}`
     : undefined
 }

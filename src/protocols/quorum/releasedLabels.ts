@@ -5,7 +5,7 @@ import { formatCount } from '../../engine/text/plural.ts'
 const brief = (text: string) => (text.length <= 24 ? text : `${text.slice(0, 23)}…`)
 const formatValues = (values: readonly string[]) => (values.length === 0 ? 'NIL' : values.join(' | '))
 
-export const RELEASED_QUORUM_LABELS = {
+export const LEGACY_QUORUM_MILESTONE_LABELS = {
   putSent: (value: string) => `put(${brief(value)}) sent`,
   putOk: (value: string, acks: number) => `${brief(value)} put, ${formatCount(acks, 'ack')}`,
   putOkBelowQuorum: (value: string, acks: number, needed: number) =>
@@ -44,6 +44,6 @@ export const RELEASED_QUORUM_LABELS = {
   ackPut: (leader: Address) => `${leader} answers the put`,
 }
 
-export const RELEASED_LEADER_LABELS = {
+export const LEGACY_LEADER_MILESTONE_LABELS = {
   getOk: (...values: string[]) => `get ${brief(`returns ${formatValues(values)}`)}`,
 }

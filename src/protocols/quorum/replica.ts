@@ -1,9 +1,9 @@
 import {
-  callSegment,
-  changeSegment,
+  changedValueInSentence,
   type HandlerContext,
-  keySegment,
-  nodeSegment,
+  keyInSentence,
+  messageInSentence,
+  nodeInSentence,
   type Role,
   say,
 } from '../../engine/kernel/role.ts'
@@ -15,7 +15,7 @@ import {
   startAntiEntropy,
 } from './anti-entropy/antiEntropy.ts'
 import { runAntiEntropyRound, scheduleAntiEntropy } from './anti-entropy/schedule.ts'
-import { attemptHintedHandoff, deleteDeliveredHint, restartHintedHandoff, storeHint } from './hintedHandoff.ts'
+import { attemptHintedHandoff, deleteDeliveredHint, restartHintedHandoff, storeHandoffHint } from './hintedHandoff.ts'
 import {
   formatReplicaValue,
   type QuorumCommand,
@@ -84,8 +84,8 @@ export function refuseNextWrites(n: QuorumReplicaState, count: number, ctx: Repl
     line: 'write.refuse',
     says:
       count === 0
-        ? say`Replica ${nodeSegment(ctx.self)} accepts writes again`
-        : say`Replica ${nodeSegment(ctx.self)} is set to ${changeSegment(`refuse its next ${count === 1 ? 'write' : formatCount(count, 'write')}`)}, to simulate a storage failure`,
+        ? say`Replica ${nodeInSentence(ctx.self)} accepts writes again`
+        : say`Replica ${nodeInSentence(ctx.self)} is set to ${changedValueInSentence(`refuse its next ${count === 1 ? 'write' : formatCount(count, 'write')}`)}, to simulate a storage failure`,
     milestone: count === 0 ? quorumMilestones.acceptWrites(ctx.self) : quorumMilestones.startRefusing(ctx.self),
   })
 }
@@ -100,7 +100,7 @@ export function wipeReplicaDisk(n: QuorumReplicaState, ctx: ReplicaContext): voi
   if (n.handoffTimer !== null) ctx.cancelTimer(n.handoffTimer)
   n.handoffTimer = null
   ctx.announce?.({
-    says: say`Replica ${nodeSegment(ctx.self)} loses its disk, and with it ${changeSegment(formatCount(count, 'stored value'))}`,
+    says: say`Replica ${nodeInSentence(ctx.self)} loses its disk, and with it ${changedValueInSentence(formatCount(count, 'stored value'))}`,
     milestone: quorumMilestones.wipe(ctx.self),
   })
 }
@@ -117,13 +117,13 @@ function write(
   ctx: ReplicaContext,
 ): void {
   const { operation, key: k, copy } = message
-  if (simulateWriteFailure(n, k, copy, ctx)) {
+  if (failWriteIfSetToRefuse(n, k, copy, ctx)) {
     ctx.send(from, { kind: 'refused', operation })
-    ctx.explain?.({ sends: say`sends a ${callSegment('refusal')} to ${mentionClient(from)}` })
+    ctx.explain?.({ sends: say`sends a ${messageInSentence('refusal')} to ${mentionClient(from)}` })
     return
   }
   const home = message.kind === 'write' ? message.home : undefined
-  if (home !== undefined) storeHint(n, home, k, copy, quorum, ctx)
+  if (home !== undefined) storeHandoffHint(n, home, k, copy, quorum, ctx)
   else if (quorum.scheme === 'everyone') applyUnorderedUpdate(n, k, copy, ctx)
   else store(n, k, copy, quorum, ctx)
   const isKept = home !== undefined || quorum.scheme === 'everyone' || includesAllVersions(n.copies[k], copy)
@@ -134,13 +134,13 @@ function write(
     ...(isKept ? {} : { hasNewer: true as const }),
     ...(isHint ? { hintFor: home } : {}),
   })
-  ctx.explain?.({ line: 'write.ack', sends: say`sends an ${callSegment('ack')} to ${mentionClient(from)}` })
+  ctx.explain?.({ line: 'write.ack', sends: say`sends an ${messageInSentence('ack')} to ${mentionClient(from)}` })
 }
 
 /**
  * Fails this write if the replica was set to refuse writes, and counts the refusal. Returns whether the write failed.
  */
-export function simulateWriteFailure(
+export function failWriteIfSetToRefuse(
   n: QuorumReplicaState,
   k: string,
   copy: ReplicaValue,
@@ -151,7 +151,7 @@ export function simulateWriteFailure(
   if (!isRefused) return false
   n.refusing--
   ctx.announce?.({
-    says: say`Replica ${nodeSegment(ctx.self)} fails to store the value ${formatReplicaValue(copy)}, so ${keySegment(k)} ${changeSegment(`stays ${formatReplicaValue(n.copies[k])}`)}`,
+    says: say`Replica ${nodeInSentence(ctx.self)} fails to store the value ${formatReplicaValue(copy)}, so ${keyInSentence(k)} ${changedValueInSentence(`stays ${formatReplicaValue(n.copies[k])}`)}`,
     milestone: quorumMilestones.refuseWrite(ctx.self),
   })
   return true
@@ -183,16 +183,16 @@ function store(
     ctx.explain?.({
       line: 'write.store',
       says: hasSiblings
-        ? say`Replica ${nodeSegment(ctx.self)} keeps ${changeSegment(formatReplicaValue(next))} as siblings for ${keySegment(k)}, because the writes are concurrent`
-        : say`Replica ${nodeSegment(ctx.self)} updates ${keySegment(k)} ${changeSegment(`from ${formatReplicaValue(old)} to ${formatReplicaValue(next)}`)}`,
+        ? say`Replica ${nodeInSentence(ctx.self)} keeps ${changedValueInSentence(formatReplicaValue(next))} as siblings for ${keyInSentence(k)}, because the writes are concurrent`
+        : say`Replica ${nodeInSentence(ctx.self)} updates ${keyInSentence(k)} ${changedValueInSentence(`from ${formatReplicaValue(old)} to ${formatReplicaValue(next)}`)}`,
     })
     n.copies[k] = next
     return
   }
   ctx.explain?.({
     says: haveSameVersions(old, copy)
-      ? say`Replica ${nodeSegment(ctx.self)} already stores this version of ${keySegment(k)}, so nothing changes`
-      : say`Replica ${nodeSegment(ctx.self)} keeps the value ${formatReplicaValue(old)} for ${keySegment(k)}, because the incoming value ${formatReplicaValue(copy)} has an older version`,
+      ? say`Replica ${nodeInSentence(ctx.self)} already stores this version of ${keyInSentence(k)}, so nothing changes`
+      : say`Replica ${nodeInSentence(ctx.self)} keeps the value ${formatReplicaValue(old)} for ${keyInSentence(k)}, because the incoming value ${formatReplicaValue(copy)} has an older version`,
   })
 }
 
@@ -211,9 +211,9 @@ function read(
     value: formatReplicaValue(copy),
     says:
       copy === null
-        ? say`Replica ${nodeSegment(ctx.self)} has no value for ${keySegment(k)}`
-        : say`Replica ${nodeSegment(ctx.self)} reads the value ${formatReplicaValue(copy)} for ${keySegment(k)}`,
-    sends: say`responds to ${mentionClient(from)} with ${callSegment(formatReplicaValue(copy))}`,
+        ? say`Replica ${nodeInSentence(ctx.self)} has no value for ${keyInSentence(k)}`
+        : say`Replica ${nodeInSentence(ctx.self)} reads the value ${formatReplicaValue(copy)} for ${keyInSentence(k)}`,
+    sends: say`responds to ${mentionClient(from)} with ${messageInSentence(formatReplicaValue(copy))}`,
   })
 }
 
@@ -225,11 +225,11 @@ function handleHandoff(
   quorum: QuorumSettings,
   ctx: ReplicaContext,
 ): void {
-  if (simulateWriteFailure(n, k, copy, ctx)) return
+  if (failWriteIfSetToRefuse(n, k, copy, ctx)) return
   store(n, k, copy, quorum, ctx)
   ctx.send(from, { kind: 'handedOff', key: k, copy: cloneReplicaValue(copy) })
   ctx.explain?.({
     line: 'handoff.ack',
-    sends: say`sends an ${callSegment('ack')} to node ${nodeSegment(from)}, which held the hint`,
+    sends: say`sends an ${messageInSentence('ack')} to node ${nodeInSentence(from)}, which held the hint`,
   })
 }

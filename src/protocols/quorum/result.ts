@@ -1,11 +1,11 @@
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
-import { hasReturnedOk, type QuorumOperationVerdict } from './invariants/checkOperation.ts'
-import { checkQuorumHistory } from './invariants/linearizability.ts'
-import type { QuorumGetResult, QuorumPutResult, QuorumRequest, QuorumState } from './messages.ts'
+import { didOperationSucceed, type QuorumOperationVerdict } from './invariants/checkOperation.ts'
+import { checkQuorumLinearizability } from './invariants/linearizability.ts'
+import type { QuorumGetResult, QuorumNodeState, QuorumPutResult, QuorumRequest } from './messages.ts'
 import { listVersions, type ReplicaValue } from './versions.ts'
 
 /** Returns the result that the command line prints: the replicas' data and the results of the clients' operations. */
-export function buildQuorumResult(world: World<QuorumState>): Record<string, unknown> {
+export function buildQuorumResult(world: World<QuorumNodeState>): Record<string, unknown> {
   return {
     replicas: replicasByKey(world),
     hints: listHints(world),
@@ -14,7 +14,7 @@ export function buildQuorumResult(world: World<QuorumState>): Record<string, unk
   }
 }
 
-function replicasByKey(world: World<QuorumState>): Record<string, unknown> {
+function replicasByKey(world: World<QuorumNodeState>): Record<string, unknown> {
   const placed = new Map(
     world.operations.map(({ description }) => {
       const { key, replicas } = description as QuorumRequest
@@ -35,7 +35,7 @@ function replicasByKey(world: World<QuorumState>): Record<string, unknown> {
 }
 
 /** Returns the hints that have not been delivered. */
-function listHints(world: World<QuorumState>) {
+function listHints(world: World<QuorumNodeState>) {
   return world.addresses.flatMap((node) => {
     const state = world.state(node)
     if (state?.role !== 'replica') return []
@@ -55,7 +55,7 @@ function operationResult(operation: UserOperation) {
     value: getOperationValue(operation),
     ...siblingsOf(get?.copy),
     status: put?.status ?? get?.status ?? 'pending',
-    outcome: getQuorumOutcome(operation),
+    outcome: classifyQuorumOperationResult(operation),
     acks: put?.acks ?? [],
     answers: get?.answers.map(({ from, copy }) => ({ from, value: copy?.value ?? null })) ?? [],
     invoked_us,
@@ -73,13 +73,13 @@ function siblingsOf(copy: ReplicaValue | null | undefined): { siblings?: string[
  * Classifies an operation's result and whether it was up to date (CAP). Returns null while the client is waiting. A put
  * without enough acks is `unknown`: the replicas that it reached keep the value, and a later get may return it.
  */
-export function getQuorumOutcome(
+export function classifyQuorumOperationResult(
   operation: UserOperation,
 ): 'fresh' | 'stale' | 'NIL' | 'stored' | 'refused' | 'unknown' | null {
   const { description, result: found, returned_us, judgement } = operation
   if (returned_us === undefined) return null
   const isPut = (description as QuorumRequest).do === 'put'
-  if (!hasReturnedOk(operation)) return isPut ? 'unknown' : 'refused'
+  if (!didOperationSucceed(operation)) return isPut ? 'unknown' : 'refused'
   if (isPut) return 'stored'
   if ((found as QuorumGetResult).copy === null) return 'NIL'
   return (judgement as QuorumOperationVerdict).get?.fresh === false ? 'stale' : 'fresh'
@@ -90,10 +90,10 @@ export function getQuorumOutcome(
  * points.
  */
 function buildLinearizabilityResult(operations: readonly UserOperation[]) {
-  const { verdict, witness } = checkQuorumHistory(operations)
+  const { verdict, witness } = checkQuorumLinearizability(operations)
   return {
     // If no operation returned ok, there is nothing to check.
-    verdict: operations.some(hasReturnedOk) ? verdict : null,
+    verdict: operations.some(didOperationSucceed) ? verdict : null,
     witness: witness.map(({ operation, at_us }) => {
       const { node, description, invoked_us, returned_us } = operation
       const { do: verb, key } = description as QuorumRequest

@@ -1,24 +1,37 @@
-import { type Address, callSegment, keySegment, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
+import {
+  type Address,
+  keyInSentence,
+  messageInSentence,
+  nodeInSentence,
+  type Sentence,
+  say,
+} from '../../engine/kernel/role.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import { partitionSeparates } from '../../engine/network/partition.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from './config.ts'
-import { hasReturnedOk } from './invariants/checkOperation.ts'
+import { didOperationSucceed } from './invariants/checkOperation.ts'
 import type {
   HandoffHint,
   QuorumGetResult,
   QuorumNodeName,
+  QuorumNodeState,
   QuorumPutResult,
   QuorumReplicaState,
   QuorumRequest,
-  QuorumState,
 } from './messages.ts'
 import { formatReplicaValue } from './messages.ts'
 import { mentionClient, mentionReplicas } from './narrationText.ts'
-import { coversVersion, haveSameVersions, listVersions, mergeNewestVersions, type ReplicaValue } from './versions.ts'
+import {
+  hasVersionOrNewer,
+  haveSameVersions,
+  listVersions,
+  mergeNewestVersions,
+  type ReplicaValue,
+} from './versions.ts'
 
-type QuorumWorld = World<QuorumState>
+type QuorumWorld = World<QuorumNodeState>
 
 /** A reason why work cannot finish, and the action that removes it. */
 interface Obstacle {
@@ -50,11 +63,11 @@ function findUnsuccessfulOperations({ operations }: QuorumWorld): UserOperation[
   return operations.filter((one, i) => {
     const request = one.description as QuorumRequest
     return (
-      !hasReturnedOk(one) &&
+      !didOperationSucceed(one) &&
       !operations.slice(i + 1).some((later) => {
         const { do: verb, key } = later.description as QuorumRequest
         const isSame = verb === request.do && key === request.key
-        return isSame && (later.node === one.node || (verb === 'put' && hasReturnedOk(later)))
+        return isSame && (later.node === one.node || (verb === 'put' && didOperationSucceed(later)))
       })
     )
   })
@@ -68,7 +81,7 @@ function suggestRetry(operation: UserOperation, world: QuorumWorld, { read }: Qu
   const findObstacles = isWriting ? obstaclesToWrites : obstaclesBetween
   const clientObstacles = world.status(client) === 'up' ? [] : [crashObstacle(client)]
   const obstacles = [...clientObstacles, ...request.replicas.flatMap((home) => findObstacles(client, home, world))]
-  const text = callSegment(request.do === 'put' ? `put(${request.key}, ${request.value})` : `get(${request.key})`)
+  const text = messageInSentence(request.do === 'put' ? `put(${request.key}, ${request.value})` : `get(${request.key})`)
   // A replica that replied and went down later is not the cause.
   const unresponsive = request.replicas.filter((home) => !hasReplied(operation, home, isWriting))
   const [first] = [...clientObstacles, ...unresponsive.flatMap((home) => findObstacles(client, home, world))]
@@ -107,7 +120,7 @@ function findUndeliveredHints(world: QuorumWorld): HeldHint[] {
     if (state?.role !== 'replica') return []
     return state.hints
       .filter(({ home, key, copy }) =>
-        listVersions(copy).some(({ version }) => !coversVersion(copyOf(world, home, key), version)),
+        listVersions(copy).some(({ version }) => !hasVersionOrNewer(copyOf(world, home, key), version)),
       )
       .map((hint) => ({ holder: holder as QuorumNodeName, hint }))
   })
@@ -122,10 +135,10 @@ function suggestHintDelivery(
   const obstacles = obstaclesToWrites(holder, home, world)
   const [first] = obstacles
   const why = !hintedHandoff ? say`hinted handoff is off` : (first?.why ?? say`all delivery attempts failed`)
-  const says = say`Node ${nodeSegment(holder)} still holds the value ${callSegment(formatReplicaValue(copy))} as a hint for replica ${nodeSegment(home)}, because ${why}`
+  const says = say`Node ${nodeInSentence(holder)} still holds the value ${messageInSentence(formatReplicaValue(copy))} as a hint for replica ${nodeInSentence(home)}, because ${why}`
   if (hintedHandoff && first !== undefined) return { says, remedy: createRemedy(obstacles, '', []) }
   // If no handoff will deliver the value, suggest that its original writers put it again.
-  const lacking = listVersions(copy).filter(({ version }) => !coversVersion(copyOf(world, home, key), version))
+  const lacking = listVersions(copy).filter(({ version }) => !hasVersionOrNewer(copyOf(world, home, key), version))
   const writers = lacking.flatMap(({ version: { writer } }) => [
     ...(world.status(writer) === 'up' ? [] : [crashObstacle(writer)]),
     ...obstaclesToWrites(writer, home, world),
@@ -156,7 +169,7 @@ function findDivergedReplicas(world: QuorumWorld): StuckWork[] {
     if (outdated.length === 0 || source === undefined) return []
     const others = outdated.filter((name) => name !== source)
     const has = outdated.length === 1 ? 'has' : 'have'
-    const says = say`${mentionReplicas(outdated)} ${has} not yet received the latest value of ${keySegment(key)}, ${callSegment(formatReplicaValue(best))}`
+    const says = say`${mentionReplicas(outdated)} ${has} not yet received the latest value of ${keyInSentence(key)}, ${messageInSentence(formatReplicaValue(best))}`
     const obstacles = others.flatMap((name) => obstaclesBetween(source, name, world))
     const comparisons = others.map((name): ScenarioAction => ({ do: 'antiEntropy', node: source, with: name }))
     return [{ says, remedy: createRemedy(obstacles, `run anti-entropy with ${source}`, comparisons) }]
@@ -167,7 +180,7 @@ const copyOf = (world: QuorumWorld, name: QuorumNodeName, key: string): ReplicaV
   (world.state(name) as QuorumReplicaState | undefined)?.copies[key]
 
 const crashObstacle = (name: Address): Obstacle => ({
-  why: say`${nodeSegment(name)} is down`,
+  why: say`${nodeInSentence(name)} is down`,
   label: `recover ${name}`,
   action: { do: 'recover', node: name },
 })
@@ -187,7 +200,7 @@ function obstaclesToWrites(from: Address, home: QuorumNodeName, world: QuorumWor
   const before = obstaclesBetween(from, home, world)
   if (((world.state(home) as QuorumReplicaState | undefined)?.refusing ?? 0) === 0) return before
   const accept: Obstacle = {
-    why: say`${nodeSegment(home)} refuses writes`,
+    why: say`${nodeInSentence(home)} refuses writes`,
     label: `let ${home} accept writes`,
     action: { do: 'refuse', node: home, count: 0 },
   }

@@ -73,7 +73,7 @@ export function listSiblingValues(copy: OptionalValue): string[] {
 }
 
 /** Whether a stored value contains the version or a version that supersedes it. */
-export function coversVersion(copy: OptionalValue, version: WriteVersion): boolean {
+export function hasVersionOrNewer(copy: OptionalValue, version: WriteVersion): boolean {
   return listVersions(copy).some((held) => isSamePut(held.version, version) || versionSupersedes(held.version, version))
 }
 
@@ -84,7 +84,7 @@ export function includesAllVersions(copy: OptionalValue, other: ReplicaValue): b
 
 /** Whether `copy` has a version that `than` neither contains nor supersedes. Any value is newer than NIL. */
 export function hasNewerVersion(copy: ReplicaValue, than: OptionalValue): boolean {
-  return listVersions(copy).some(({ version }) => !coversVersion(than, version))
+  return listVersions(copy).some(({ version }) => !hasVersionOrNewer(than, version))
 }
 
 export function haveSameVersions(a: OptionalValue, b: OptionalValue): boolean {

@@ -1,32 +1,38 @@
 import type { World } from '../../engine/kernel/world.ts'
 import { partitionSeparates } from '../../engine/network/partition.ts'
-import { configurationVoters, isConfigurationMajority, lastLogIndex, latestConfiguration, logTermAt } from './log.ts'
-import type { RaftServerState, RaftState } from './state.ts'
+import {
+  hasMajorityInConfiguration,
+  lastLogIndex,
+  latestConfiguration,
+  logTermAt,
+  votersInConfiguration,
+} from './log.ts'
+import type { RaftNodeState, RaftServerState } from './state.ts'
 
 export type NamedRaftServer = readonly [name: string, s: RaftServerState]
 
-export function raftServersOf(world: World<RaftState>): NamedRaftServer[] {
+export function raftServersOf(world: World<RaftNodeState>): NamedRaftServer[] {
   return world.addresses.flatMap((name): NamedRaftServer[] => {
-    const s = world.state(name) as RaftState
+    const s = world.state(name) as RaftNodeState
     return s.role === 'client' ? [] : [[name as string, s]]
   })
 }
 
-const reaches = (world: World<RaftState>, from: string) => (to: string) =>
+const reaches = (world: World<RaftNodeState>, from: string) => (to: string) =>
   world.status(to) === 'up' && !partitionSeparates(world.networkPartition, from, to)
 
 /** Returns the live servers that can reach a majority of the members in their own configuration. */
-export function serversReachingMajority(world: World<RaftState>): NamedRaftServer[] {
+export function serversReachingMajority(world: World<RaftNodeState>): NamedRaftServer[] {
   const servers = raftServersOf(world)
   const names = servers.map(([name]) => name)
   return servers.filter(
     ([name, s]) =>
-      world.status(name) === 'up' && isConfigurationMajority(latestConfiguration(s, names), reaches(world, name)),
+      world.status(name) === 'up' && hasMajorityInConfiguration(latestConfiguration(s, names), reaches(world, name)),
   )
 }
 
 /** Returns the leader with the highest term among the leaders that can reach a majority. */
-export function findRaftLeader(world: World<RaftState>): NamedRaftServer | undefined {
+export function findRaftLeader(world: World<RaftNodeState>): NamedRaftServer | undefined {
   return serversReachingMajority(world)
     .filter(([, s]) => s.role === 'leader')
     .sort(([, a], [, b]) => b.currentTerm - a.currentTerm)[0]
@@ -36,9 +42,9 @@ export function findRaftLeader(world: World<RaftState>): NamedRaftServer | undef
  * Returns the reachable members that have not caught up with the leader, or whose progress the leader does not know
  * yet.
  */
-export function laggingRaftMembers(world: World<RaftState>, [leader, l]: NamedRaftServer): string[] {
+export function laggingRaftMembers(world: World<RaftNodeState>, [leader, l]: NamedRaftServer): string[] {
   const last = lastLogIndex(l)
-  const voters = configurationVoters(
+  const voters = votersInConfiguration(
     latestConfiguration(
       l,
       raftServersOf(world).map(([name]) => name),
@@ -51,5 +57,5 @@ export function laggingRaftMembers(world: World<RaftState>, [leader, l]: NamedRa
   })
 }
 
-export const areRaftTimersFrozen = (world: World<RaftState>): boolean =>
+export const areRaftTimersFrozen = (world: World<RaftNodeState>): boolean =>
   world.addresses.some((name) => world.status(name) === 'up' && world.state(name)?.isHeld)

@@ -3,7 +3,7 @@ import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { type DocumentPath, type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
-import { acceptedActionsOf } from '../formatChecks.ts'
+import { actionsAcceptedBySchema } from '../formatChecks.ts'
 import { validatePartitionGroups } from '../validatePartitionGroups.ts'
 import { type RaftConfig, raftActionSchema, raftConfigSchema } from './config.ts'
 import { highestInitialTerm } from './initialNodes.ts'
@@ -12,7 +12,7 @@ import { raftProperties } from './properties.ts'
 import { raftInitialStateWarnings } from './startWarnings.ts'
 
 /** The format of Raft scenarios: the schema, and the constraints between fields. */
-export const raftFormat: ScenarioFormat = {
+export const raftScenarioFormat: ScenarioFormat = {
   schema: scenarioSchema('raft', raftConfigSchema, raftActionSchema),
   mutations: raftMutations,
   warnings: raftInitialStateWarnings,
@@ -20,7 +20,7 @@ export const raftFormat: ScenarioFormat = {
   check(document, isValid) {
     const { success, output: config } = v.safeParse(raftConfigSchema, document.config)
     if (!success) return []
-    const actionErrors = acceptedActionsOf(document, isValid, ['actions', 'may', 'solution']).flatMap(
+    const actionErrors = actionsAcceptedBySchema(document, isValid, ['actions', 'may', 'solution']).flatMap(
       ({ action, path }) => validateAction(action, path, config),
     )
     return [...validateConfig(config), ...validateInitialLogs(config), ...actionErrors]

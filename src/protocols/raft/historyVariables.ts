@@ -6,7 +6,7 @@ export const isSameLogEntry = (a: RaftLogEntry | undefined, b: RaftLogEntry | un
   a === b || (a?.term === b?.term && isSameData(a, b))
 
 /** Runs a server's step, and then updates `past`: the history variables that the safety properties need. */
-export function runAndRecordHistory(s: RaftServerState, step: () => void): void {
+export function runAndUpdateHistoryVariables(s: RaftServerState, step: () => void): void {
   const { role, currentTerm, commitIndex, log, snapshot } = s
   step()
   const staysLeader = role === 'leader' && s.role === 'leader' && s.currentTerm === currentTerm

@@ -1,14 +1,14 @@
 import type { RaftConfig } from './config.ts'
 import { initialLeaderProgress } from './node/election.ts'
 import { initialFollowerFields } from './node/termsAndTimers.ts'
-import type { RaftLogEntry, RaftServerState, RaftState, RaftStateMachine } from './state.ts'
+import type { RaftLogEntry, RaftNodeState, RaftServerState, RaftStateMachine } from './state.ts'
 
 const EMPTY: RaftStateMachine = Object.freeze({ values: [], sessions: {} })
 
 export const highestInitialTerm = ({ logs }: Pick<RaftConfig, 'logs'>): number =>
   Math.max(0, ...Object.values(logs).flat())
 
-export function* raftInitialNodes(config: RaftConfig): Generator<[string, RaftState]> {
+export function* raftInitialNodes(config: RaftConfig): Generator<[string, RaftNodeState]> {
   const { servers, clients, leader, held } = config
   for (const name of servers) yield [name, serverAtStart(name, config)]
   for (const name of clients)

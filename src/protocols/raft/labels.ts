@@ -1,4 +1,4 @@
-import type { RaftClientRequest, RaftConfiguration, RaftLogEntry, RaftMessage } from './state.ts'
+import type { RaftClientRequest, RaftClusterMembership, RaftLogEntry, RaftMessage } from './state.ts'
 
 /** Returns the short form of a request or a log entry: `x=9`, `x?`, `C(old,new)`. */
 export function encodeRaftCommand(command: RaftClientRequest | RaftLogEntry['command']): string {
@@ -30,7 +30,10 @@ export function formatRaftRequest(asked: RaftClientRequest): string {
 }
 
 /** `3 of 5 servers`; in a joint configuration, `1 of 3 old and 3 of 5 new servers`. */
-export function describeMajorityTally({ members, old }: RaftConfiguration, counts: (name: string) => boolean): string {
+export function describeCountTowardMajority(
+  { members, old }: RaftClusterMembership,
+  counts: (name: string) => boolean,
+): string {
   const formatFraction = (group: readonly string[]) => `${group.filter(counts).length} of ${group.length}`
   return old
     ? `${formatFraction(old)} old and ${formatFraction(members)} new servers`

@@ -1,4 +1,4 @@
-import type { ListingProcedure } from '../../engine/run/protocol.ts'
+import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import type { CodeMutation } from '../../engine/scenario/codeMutations.ts'
 import { defineProcedure } from '../defineProcedure.ts'
 import type { RaftConfig } from './config.ts'
@@ -14,7 +14,7 @@ const NEXT_CONFIGURATION = {
 } as const
 
 /** Returns the pseudocode for figure 2 of the paper, plus the rules from sections 6 to 8 and figure 13. */
-export function raftListing({ preVote, readIndex, noop, membership }: RaftConfig): ListingProcedure[] {
+export function createRaftPseudocode({ preVote, readIndex, noop, membership }: RaftConfig): PseudocodeProcedure[] {
   return [
     defineProcedure('timeout', 'on election timeout', {
       ...(preVote && { probe: 'collect pre-votes from a majority' }),

@@ -1,4 +1,4 @@
-import type { RaftConfiguration, RaftLogEntry, RaftServerState } from './state.ts'
+import type { RaftClusterMembership, RaftLogEntry, RaftServerState } from './state.ts'
 
 export const lastLogIndex = (s: RaftServerState): number => s.snapshot.lastIncludedIndex + s.log.length
 
@@ -37,7 +37,7 @@ export function latestConfiguration(
   s: RaftServerState,
   servers: readonly string[],
   upTo = lastLogIndex(s),
-): RaftConfiguration & { readonly index: number } {
+): RaftClusterMembership & { readonly index: number } {
   const { log, snapshot } = s
   for (let index = upTo; index > snapshot.lastIncludedIndex; index--) {
     const command = log[index - snapshot.lastIncludedIndex - 1]?.command
@@ -47,17 +47,19 @@ export function latestConfiguration(
   return { ...(snapshot.configuration ?? { members: servers }), index: 0 }
 }
 
-export const configurationVoters = ({ members, old }: RaftConfiguration): readonly string[] =>
+export const votersInConfiguration = ({ members, old }: RaftClusterMembership): readonly string[] =>
   old ? [...new Set([...old, ...members])] : members
 
-const groupsOf = ({ members, old }: RaftConfiguration) => (old ? [old, members] : [members])
+const groupsOf = ({ members, old }: RaftClusterMembership) => (old ? [old, members] : [members])
 
-export const isConfigurationMajority = (configuration: RaftConfiguration, counts: (name: string) => boolean): boolean =>
-  groupsOf(configuration).every((group) => 2 * group.filter(counts).length > group.length)
+export const hasMajorityInConfiguration = (
+  configuration: RaftClusterMembership,
+  counts: (name: string) => boolean,
+): boolean => groupsOf(configuration).every((group) => 2 * group.filter(counts).length > group.length)
 
 /** Returns "3 of 5", or "1 of 3 and 3 of 5" for a joint configuration. */
-export const formatMajorityTally = (
-  configuration: RaftConfiguration,
+export const formatCountTowardMajority = (
+  configuration: RaftClusterMembership,
   counts: (name: string) => boolean,
   separator = ' and ',
 ): string =>

@@ -1,6 +1,6 @@
 import { defineMilestones } from '../../engine/kernel/milestone.ts'
 import { formatCount } from '../../engine/text/plural.ts'
-import { RAFT_RELEASED_LABELS } from './releasedLabels.ts'
+import { LEGACY_RAFT_MILESTONE_LABELS } from './releasedLabels.ts'
 
 export const raftMilestones = defineMilestones(
   {
@@ -17,5 +17,5 @@ export const raftMilestones = defineMilestones(
     changeOk: (members: number) => `Cluster has ${formatCount(members, 'member')}`,
     abandonRequest: (client: string) => `Client ${client} gives up`,
   },
-  RAFT_RELEASED_LABELS,
+  LEGACY_RAFT_MILESTONE_LABELS,
 )

@@ -2,7 +2,7 @@ import type { ModelCheckBounds, ModelCheckSpec } from '../../engine/checker/mode
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { raftServersOf } from './cluster.ts'
 import type { RaftConfig } from './config.ts'
-import type { RaftMessage, RaftState, RaftTimer } from './state.ts'
+import type { RaftMessage, RaftNodeState, RaftTimer } from './state.ts'
 
 /** Figure 8 of the paper needs four successive leaders. */
 const DEFAULT_TERMS = 4
@@ -23,7 +23,7 @@ export function raftModelCheckSpec(
   { config, actions, without = [] }: Scenario,
   property: string | undefined,
   { rounds }: ModelCheckBounds,
-): ModelCheckSpec<RaftState, RaftMessage, RaftTimer> {
+): ModelCheckSpec<RaftNodeState, RaftMessage, RaftTimer> {
   const { servers, members, leader } = config as RaftConfig
   const changesMembers = members !== undefined || actions.some((action) => action.do === 'change')
   const checksClients = property === 'Linearizable'

@@ -10,7 +10,7 @@ import {
   serversReachingMajority,
 } from './cluster.ts'
 import type { RaftConfig } from './config.ts'
-import type { RaftState } from './state.ts'
+import type { RaftNodeState } from './state.ts'
 
 const MAX_ELECTION_TIMEOUTS = 100
 
@@ -19,7 +19,7 @@ const MAX_ELECTION_TIMEOUTS = 100
  * election timeout. Clients have their own retry limit.
  */
 export function hasRaftWaitedTooLong(
-  world: World<RaftState>,
+  world: World<RaftNodeState>,
   waited_us: number,
   { timeout_ms, spread_ms }: RaftConfig,
 ): boolean {
@@ -31,14 +31,14 @@ export function hasRaftWaitedTooLong(
 }
 
 /** Whether the timers can still make progress, by electing a leader or by bringing followers up to date. */
-export function hasRaftPendingWork(world: World<RaftState>): boolean {
+export function hasRaftPendingWork(world: World<RaftNodeState>): boolean {
   if (areRaftTimersFrozen(world)) return world.messagesInFlight().length > 0
   const leader = findRaftLeader(world)
   return leader ? laggingRaftMembers(world, leader).length > 0 : serversReachingMajority(world).length > 0
 }
 
 /** Explains why a run ended without a leader, and suggests a remedy. */
-export function raftStuckWork(world: World<RaftState>): StuckWork[] {
+export function findRaftStuckWork(world: World<RaftNodeState>): StuckWork[] {
   if (findRaftLeader(world)) return []
   const down = raftServersOf(world).filter(([name]) => world.status(name) !== 'up')
   if (serversReachingMajority(world).length > 0) {

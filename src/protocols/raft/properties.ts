@@ -1,23 +1,23 @@
 import {
   createPropertySuite,
-  holdsUnless,
   type PropertyVerdict,
   VERDICT_HOLDS,
   VERDICT_UNDECIDED,
+  verdictFromOffenders,
 } from '../../engine/checker/property.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { findRaftLeader, raftServersOf } from './cluster.ts'
 import { isSameLogEntry } from './historyVariables.ts'
 import { checkRaftLinearizability } from './linearizability.ts'
 import { logIncludingSnapshot } from './log.ts'
-import type { RaftServerState, RaftState } from './state.ts'
+import type { RaftNodeState, RaftServerState } from './state.ts'
 
 /** Builds a check that is violated at each server that conflicts with any server, including itself. */
 const noServer =
   (conflicts: (s: RaftServerState, other: RaftServerState, isSelf: boolean) => boolean) =>
-  (world: World<RaftState>): PropertyVerdict => {
+  (world: World<RaftNodeState>): PropertyVerdict => {
     const servers = raftServersOf(world)
-    return holdsUnless(
+    return verdictFromOffenders(
       servers
         .filter(([name, s]) => servers.some(([another, other]) => conflicts(s, other, name === another)))
         .map(([name]) => name),
@@ -26,7 +26,7 @@ const noServer =
 
 /** The safety properties in figure 3 of the paper, plus linearizability and the existence of a leader. */
 export const raftProperties = createPropertySuite(
-  (world: World<RaftState>) => world,
+  (world: World<RaftNodeState>) => world,
   [
     {
       name: 'ElectionSafety',

@@ -1,6 +1,6 @@
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
-import { commandTo } from '../../engine/kernel/instruction.ts'
-import { type Address, type Behavior, nodeSegment, type Role, say } from '../../engine/kernel/role.ts'
+import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
+import { type Address, type Behavior, nodeInSentence, type Role, say } from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { InvariantMonitor, InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
@@ -12,23 +12,23 @@ import { formatCount } from '../../engine/text/plural.ts'
 import { areRaftTimersFrozen, findRaftLeader, raftServersOf } from './cluster.ts'
 import type { RaftAction, RaftConfig } from './config.ts'
 import { raftFieldLabels } from './fieldLabels.ts'
-import { raftFormat } from './format.ts'
+import { raftScenarioFormat } from './format.ts'
 import { raftInitialNodes } from './initialNodes.ts'
 import { encodeRaftCommand, raftMessageLabel } from './labels.ts'
-import { raftListing } from './listing.ts'
+import { createRaftPseudocode } from './listing.ts'
 import { latestConfiguration, logIncludingSnapshot } from './log.ts'
 import { raftModelCheckSpec } from './modelCheckSpec.ts'
 import { raftClientRole } from './node/client.ts'
 import { raftServerRole } from './node/server.ts'
-import { hasRaftPendingWork, hasRaftWaitedTooLong, raftStuckWork } from './progress.ts'
+import { findRaftStuckWork, hasRaftPendingWork, hasRaftWaitedTooLong } from './progress.ts'
 import { raftProperties } from './properties.ts'
 import type {
   RaftClientRequest,
   RaftCommand,
   RaftMessage,
+  RaftNodeState,
   RaftRequestOutcome,
   RaftServerState,
-  RaftState,
   RaftTimer,
 } from './state.ts'
 
@@ -39,11 +39,11 @@ const followsWrite = (message: RaftMessage) =>
   (message.kind === 'appended' && message.success && !message.isBeat)
 
 /** The protocol definition of Raft. */
-export const raftProtocol: LabProtocol<RaftState, RaftMessage, RaftTimer, RaftCommand> = {
+export const raftProtocol: LabProtocol<RaftNodeState, RaftMessage, RaftTimer, RaftCommand> = {
   lab: 'raft',
-  format: raftFormat,
+  format: raftScenarioFormat,
   suite: raftProperties,
-  listing: (scenario) => raftListing(configOf(scenario)),
+  listing: (scenario) => createRaftPseudocode(configOf(scenario)),
   behavior: (scenario) => raftBehavior(configOf(scenario), codeVariantOf(scenario)),
   initialNodes: (scenario) => raftInitialNodes(configOf(scenario)),
   instructions: (action, world, scenario) => instructions(action as RaftAction, world, configOf(scenario)),
@@ -52,7 +52,9 @@ export const raftProtocol: LabProtocol<RaftState, RaftMessage, RaftTimer, RaftCo
   script: {
     skipsAction: raftSkipsAction,
     startupInstructions: (scenario) =>
-      configOf(scenario).held ? [] : configOf(scenario).servers.map((name) => commandTo(name, { do: 'start' })),
+      configOf(scenario).held
+        ? []
+        : configOf(scenario).servers.map((name) => createCommandInstruction(name, { do: 'start' })),
     checkPreconditions: ({ do: verb, node: name, client = name }, world) =>
       verb !== 'recover' && world.status(client as Address) === 'crashed'
         ? [{ path: '', text: `${client as string} has crashed or is paused. Recover it first.` }]
@@ -60,12 +62,12 @@ export const raftProtocol: LabProtocol<RaftState, RaftMessage, RaftTimer, RaftCo
     missedWhileDown: (name, world) =>
       world.state(name)?.isHeld === areRaftTimersFrozen(world)
         ? []
-        : [commandTo(name, { do: areRaftTimersFrozen(world) ? 'hold' : 'release' })],
+        : [createCommandInstruction(name, { do: areRaftTimersFrozen(world) ? 'hold' : 'release' })],
   },
   progress: {
     hasUnfinishedWork: hasRaftPendingWork,
     shouldStopWaiting: (world, waited_us, scenario) => hasRaftWaitedTooLong(world, waited_us, configOf(scenario)),
-    stuck: raftStuckWork,
+    stuck: findRaftStuckWork,
   },
   checking: {
     monitors: raftMonitors,
@@ -76,7 +78,7 @@ export const raftProtocol: LabProtocol<RaftState, RaftMessage, RaftTimer, RaftCo
     isLossRoutine: isBeat,
     explainCrash: (name, world) =>
       world.state(name)?.role === 'leader'
-        ? say`Leader ${nodeSegment(name)} crashes. The other servers are not told; they can only notice that its heartbeats stop`
+        ? say`Leader ${nodeInSentence(name)} crashes. The other servers are not told; they can only notice that its heartbeats stop`
         : undefined,
   },
   display: {
@@ -89,13 +91,13 @@ export const raftProtocol: LabProtocol<RaftState, RaftMessage, RaftTimer, RaftCo
 export function raftBehavior(
   config: RaftConfig,
   code = codeVariantOf({}),
-): Behavior<RaftState, RaftMessage, RaftTimer, RaftCommand> {
+): Behavior<RaftNodeState, RaftMessage, RaftTimer, RaftCommand> {
   const settings = { ...config, code }
   const [server, client] = [raftServerRole(settings), raftClientRole(settings)]
   return {
     role: (name) =>
       (settings.clients.includes(name as string) ? client : server) as Role<
-        RaftState,
+        RaftNodeState,
         RaftMessage,
         RaftTimer,
         RaftCommand
@@ -108,13 +110,13 @@ export function raftBehavior(
 
 function instructions(
   action: RaftAction,
-  world: World<RaftState>,
+  world: World<RaftNodeState>,
   { clients }: RaftConfig,
 ): KernelInstruction<RaftCommand>[] {
   const request = (
     { client, via }: { client?: string | undefined; via?: string | undefined },
     asked: RaftClientRequest,
-  ) => [commandTo(client ?? (clients[0] as string), { do: 'request', asked, via: via ?? null })]
+  ) => [createCommandInstruction(client ?? (clients[0] as string), { do: 'request', asked, via: via ?? null })]
   switch (action.do) {
     case 'put':
       return request(action, { do: 'put', key: action.key, value: action.value })
@@ -124,24 +126,24 @@ function instructions(
       return request(action, { do: 'change', members: action.members })
     case 'timeout':
       return [
-        commandTo(action.node, {
+        createCommandInstruction(action.node, {
           do: 'timeout',
           ...(action.reaches && { reaches: action.reaches }),
           ...(action.noop && { noop: true }),
         }),
       ]
     case 'replicate':
-      return [commandTo(action.node, { do: 'replicate', to: action.to })]
+      return [createCommandInstruction(action.node, { do: 'replicate', to: action.to })]
     case 'snapshot':
-      return [commandTo(action.node, { do: 'snapshot' })]
+      return [createCommandInstruction(action.node, { do: 'snapshot' })]
     case 'pause':
       return [
-        commandTo(action.node, { do: 'pause' }),
+        createCommandInstruction(action.node, { do: 'pause' }),
         {
           do: 'crash',
           node: action.node,
           note: {
-            says: say`Server ${nodeSegment(action.node)} is paused. It receives no messages, but keeps its whole state`,
+            says: say`Server ${nodeInSentence(action.node)} is paused. It receives no messages, but keeps its whole state`,
           },
         },
       ]
@@ -149,7 +151,7 @@ function instructions(
     case 'release':
       return world.addresses
         .filter((name) => world.state(name)?.isHeld !== (action.do === 'hold'))
-        .map((name) => commandTo(name, { do: action.do }))
+        .map((name) => createCommandInstruction(name, { do: action.do }))
     default:
       return []
   }
@@ -184,7 +186,7 @@ function parameters({
   }
 }
 
-function result(world: World<RaftState>): Record<string, unknown> {
+function result(world: World<RaftNodeState>): Record<string, unknown> {
   const servers = raftServersOf(world)
   return {
     leader: findRaftLeader(world)?.[0] ?? null,
@@ -223,7 +225,7 @@ function result(world: World<RaftState>): Record<string, unknown> {
 }
 
 /** A leader has no election timeout, and only a leader replicates. See `Protocol.script.skipsAction`. */
-function raftSkipsAction({ do: verb, node }: ScenarioAction, world: World<RaftState>): true | undefined {
+function raftSkipsAction({ do: verb, node }: ScenarioAction, world: World<RaftNodeState>): true | undefined {
   const isLeader = node !== undefined && world.state(node)?.role === 'leader'
   return verb === (isLeader ? 'timeout' : 'replicate') ? true : undefined
 }
@@ -232,7 +234,7 @@ function raftSkipsAction({ do: verb, node }: ScenarioAction, world: World<RaftSt
  * Checks these invariants only when their inputs change. Most steps are heartbeats and timers, which change nothing
  * that they read.
  */
-function raftMonitors(world: World<RaftState>): InvariantMonitors {
+function raftMonitors(world: World<RaftNodeState>): InvariantMonitors {
   /** @param inputs the fields that the invariant reads. Servers replace them and never change them in place. */
   function checkOnChange(property: string, inputs: (server: RaftServerState) => readonly unknown[]): InvariantMonitor {
     const lastInputs = new Map<Address, readonly unknown[]>()

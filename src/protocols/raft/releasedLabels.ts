@@ -1,5 +1,5 @@
 // The milestone labels of release c050a76. Stored key steps contain them, so they must never change.
-export const RAFT_RELEASED_LABELS = {
+export const LEGACY_RAFT_MILESTONE_LABELS = {
   becomeCandidate: (server: string, term: number) => `${server} stands for ${term}`,
   becomeLeader: (server: string, term: number) => `${server} leads term ${term}`,
   stepDown: (server: string) => `${server} steps down`,

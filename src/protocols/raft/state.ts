@@ -6,7 +6,7 @@ import type { RaftConfig } from './config.ts'
  * The voting members. If `old` is present, this is a joint configuration, and a decision needs a majority of both
  * groups.
  */
-export interface RaftConfiguration {
+export interface RaftClusterMembership {
   readonly members: readonly string[]
   readonly old?: readonly string[]
 }
@@ -27,7 +27,7 @@ export interface RaftLogEntry {
   readonly command:
     | Exclude<RaftClientRequest, { do: 'change' }>
     | { readonly do: 'noop' }
-    | ({ readonly do: 'configure' } & RaftConfiguration)
+    | ({ readonly do: 'configure' } & RaftClusterMembership)
   readonly serial?: RaftRequestId
 }
 
@@ -42,7 +42,7 @@ interface RaftSnapshot {
   readonly lastIncludedTerm: number
   readonly machine: RaftStateMachine
   /** Null means that all servers are voting members. */
-  readonly configuration: RaftConfiguration | null
+  readonly configuration: RaftClusterMembership | null
   /** The entries that the snapshot replaced. Only views and property checks read them. */
   readonly covers: readonly RaftLogEntry[]
 }
@@ -116,7 +116,7 @@ export interface RaftClientState {
   isHeld: boolean
 }
 
-export type RaftState = RaftServerState | RaftClientState
+export type RaftNodeState = RaftServerState | RaftClientState
 
 /** The status is `unknown` if the client gave up. The request may still take effect. */
 export interface RaftRequestOutcome {

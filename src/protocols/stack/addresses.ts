@@ -1,9 +1,9 @@
-import type { ProtocolPart } from '../../engine/compose/protocolPart.ts'
+import type { Subprotocol } from '../../engine/compose/protocolPart.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 
 /** The Mesos framework through which MapReduce requests resources. */
-export const HADOOP_FRAMEWORK = 'Hadoop'
-export const STORE_CLIENT = 'store'
+export const HADOOP_FRAMEWORK_NAME = 'Hadoop'
+export const STORE_CLIENT_ADDRESS = 'store'
 
 export const isStackMachineName = (name: unknown): boolean => /^w\d$/.test(String(name))
 
@@ -11,7 +11,7 @@ export const isStackMachineName = (name: unknown): boolean => /^w\d$/.test(Strin
  * Defines a part's addresses in the kernel. Nodes on machines get a prefix, as in `agent w1`, and `others` maps the
  * remaining nodes to their addresses.
  */
-function definePart(name: string, nodePrefix: string, others: Readonly<Record<string, string>>): ProtocolPart {
+function definePart(name: string, nodePrefix: string, others: Readonly<Record<string, string>>): Subprotocol {
   const inners = new Map<Address, string>(Object.entries(others).map(([local, outer]) => [outer, local]))
   const prefix = `${nodePrefix} `
   return {
@@ -23,15 +23,15 @@ function definePart(name: string, nodePrefix: string, others: Readonly<Record<st
   }
 }
 
-export const MAPREDUCE_PART = definePart('mapreduce', 'worker', {
+export const MAPREDUCE_SUBPROTOCOL = definePart('mapreduce', 'worker', {
   master: 'jobtracker',
   client: 'client',
   namenode: 'namenode',
 })
-export const QUORUM_PART = definePart('quorum', 'replica', { [STORE_CLIENT]: STORE_CLIENT })
+export const QUORUM_SUBPROTOCOL = definePart('quorum', 'replica', { [STORE_CLIENT_ADDRESS]: STORE_CLIENT_ADDRESS })
 
 /** Chord IDs need no prefix, because no other part uses numeric addresses. */
-export const CHORD_PART: ProtocolPart = {
+export const CHORD_SUBPROTOCOL: Subprotocol = {
   name: 'chord',
   toGlobal: (id) => id,
   toLocal: (address) => (typeof address === 'number' ? address : undefined),
@@ -46,20 +46,22 @@ const AGENTS = definePart('mesos', 'agent', { master: 'Mesos' })
 export const isValidFrameworkName = (name: Address): boolean =>
   name !== 'master' &&
   !isStackMachineName(name) &&
-  [MAPREDUCE_PART, QUORUM_PART, CHORD_PART, AGENTS].every((part) => part.toLocal(name) === undefined)
+  [MAPREDUCE_SUBPROTOCOL, QUORUM_SUBPROTOCOL, CHORD_SUBPROTOCOL, AGENTS].every(
+    (part) => part.toLocal(name) === undefined,
+  )
 
-export const MESOS_PART: ProtocolPart = {
+export const MESOS_SUBPROTOCOL: Subprotocol = {
   name: 'mesos',
   toGlobal: (local) => (local === 'master' || isStackMachineName(local) ? AGENTS.toGlobal(local) : local),
   labelOf: (local) => (local === 'master' ? 'Mesos master' : String(local)),
   toLocal: (address) => AGENTS.toLocal(address) ?? (isValidFrameworkName(address) ? address : undefined),
 }
 
-export const STACK_PARTS = {
-  mapreduce: MAPREDUCE_PART,
-  mesos: MESOS_PART,
-  chord: CHORD_PART,
-  quorum: QUORUM_PART,
+export const STACK_SUBPROTOCOLS = {
+  mapreduce: MAPREDUCE_SUBPROTOCOL,
+  mesos: MESOS_SUBPROTOCOL,
+  chord: CHORD_SUBPROTOCOL,
+  quorum: QUORUM_SUBPROTOCOL,
 } as const
-export type StackPartName = keyof typeof STACK_PARTS
-export const STACK_PART_NAMES = Object.keys(STACK_PARTS) as readonly StackPartName[]
+export type StackSubprotocolName = keyof typeof STACK_SUBPROTOCOLS
+export const STACK_SUBPROTOCOL_NAMES = Object.keys(STACK_SUBPROTOCOLS) as readonly StackSubprotocolName[]

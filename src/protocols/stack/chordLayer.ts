@@ -1,16 +1,16 @@
-import { keySegment, nodeSegment, say } from '../../engine/kernel/role.ts'
+import { keyInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
 import { isSameData } from '../../engine/record/difference.ts'
 import type { ChordState } from '../chord/messages.ts'
 import { successorListOf } from '../chord/state.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import type { DhtLookupResult } from '../dht/lookupResults.ts'
-import { CHORD_PART, QUORUM_PART, STORE_CLIENT } from './addresses.ts'
+import { CHORD_SUBPROTOCOL, QUORUM_SUBPROTOCOL, STORE_CLIENT_ADDRESS } from './addresses.ts'
 import {
   type AnyRole,
+  contextWithoutMilestones,
   type RingNeighbors,
   type StackContext,
-  withoutMilestones,
-  wrapLayerRole,
+  wrapRoleForStackLayer,
 } from './layerRequests.ts'
 
 export const ringNeighborsOf = (n: ChordState): RingNeighbors =>
@@ -21,33 +21,33 @@ export const ringNeighborsOf = (n: ChordState): RingNeighbors =>
  * replicas: itself and its successors.
  */
 export function createChordLayerRole(lab: AnyRole, replicaCount: number, machineOf: (id: DhtId) => string): AnyRole {
-  return wrapLayerRole<ChordState>(lab, (n, { input, request, runOriginal }, ctx) => {
+  return wrapRoleForStackLayer<ChordState>(lab, (n, { input, request, runOriginal }, ctx) => {
     if (request?.do === 'introduce') return sendReplicaList(n, request.key, replicaCount, ctx)
     const before = ringNeighborsOf(n)
     const lookupKey: DhtId | undefined = request?.do === 'lookup' ? request.key : Object(input).query?.key
     runOriginal({
-      ...withoutMilestones(ctx),
+      ...contextWithoutMilestones(ctx),
       reply(operation, answer) {
         const { owner } = answer as DhtLookupResult
         ctx.reply(operation, answer)
         if (owner !== null && lookupKey !== undefined)
-          ctx.handOver(CHORD_PART, owner, { do: 'introduce', key: lookupKey })
+          ctx.handOver(CHORD_SUBPROTOCOL, owner, { do: 'introduce', key: lookupKey })
       },
     })
     const after = ringNeighborsOf(n)
     if (!isSameData(before, after))
-      ctx.handOver(QUORUM_PART, machineOf(ctx.self as DhtId), { do: 'neighbours', ...after })
+      ctx.handOver(QUORUM_SUBPROTOCOL, machineOf(ctx.self as DhtId), { do: 'neighbours', ...after })
     else if (lookupKey === undefined) ctx.announce?.({ routine: true })
   })
 }
 
 function sendReplicaList(n: ChordState, id: DhtId, replicaCount: number, ctx: StackContext): void {
   const nodes = [...new Set([ctx.self as DhtId, ...successorListOf(n)])].slice(0, replicaCount)
-  ctx.handOver(QUORUM_PART, STORE_CLIENT, { do: 'placed', key: id, nodes })
+  ctx.handOver(QUORUM_SUBPROTOCOL, STORE_CLIENT_ADDRESS, { do: 'placed', key: id, nodes })
   ctx.explain?.({
     line: 'introduce.name',
     value: nodes.join(', '),
-    says: say`Node ${nodeSegment(ctx.self)} is responsible for ${keySegment(id)}`,
+    says: say`Node ${nodeInSentence(ctx.self)} is responsible for ${keyInSentence(id)}`,
     sends: say`tells the store client that the replicas are on ${nodes.join(', ')}`,
   })
 }

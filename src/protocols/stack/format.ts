@@ -6,10 +6,10 @@ import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { formatDocumentPath, type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
 import { dhtRequestTimeoutFor } from '../dht/pendingRequests.ts'
-import { acceptedActionsOf, validateAtMost } from '../formatChecks.ts'
-import { HADOOP_FRAMEWORK, isValidFrameworkName, STACK_PART_NAMES } from './addresses.ts'
+import { actionsAcceptedBySchema, validateAtMost } from '../formatChecks.ts'
+import { HADOOP_FRAMEWORK_NAME, isValidFrameworkName, STACK_SUBPROTOCOL_NAMES } from './addresses.ts'
 import { type StackConfig, stackActionSchema, stackConfigSchema } from './config.ts'
-import { parseStackPart, stackMachineNames } from './parts.ts'
+import { parseSubprotocolScenario, stackMachineNames } from './parts.ts'
 import { stackProperties } from './properties.ts'
 
 /** The limits are low because each word costs a lookup and a put, and each split and each reducer is a Mesos task. */
@@ -17,7 +17,7 @@ const LIMITS = { characters: 20_000, words: 200, blocks: 24, reducers: 8, tasks:
 const JOB_PATH = 'config.parts.mapreduce'
 
 /** The format of stack scenarios. Each lab validates its own part, and this format adds the checks that span parts. */
-export const stackFormat: ScenarioFormat = {
+export const stackScenarioFormat: ScenarioFormat = {
   schema: scenarioSchema('stack', stackConfigSchema, stackActionSchema),
   properties: stackProperties.properties.map(({ name }) => name),
   check({ config: given, actions, network }, isValidAt) {
@@ -32,7 +32,7 @@ export const stackFormat: ScenarioFormat = {
       ...(isObject(network) && isValidAt(['network'])
         ? validateLatency(network.latency_ms as LatencyDistribution | undefined)
         : []),
-      ...acceptedActionsOf({ actions }, isValidAt).flatMap(({ action, path }) =>
+      ...actionsAcceptedBySchema({ actions }, isValidAt).flatMap(({ action, path }) =>
         validateAction(action, formatDocumentPath(path), config),
       ),
     ]
@@ -51,8 +51,8 @@ const validateLatency = (latency: LatencyDistribution = 0): ValidationError[] =>
     : []
 
 function validateParts(config: StackConfig): ValidationError[] {
-  return STACK_PART_NAMES.flatMap((part) => {
-    const read = parseStackPart(config, part)
+  return STACK_SUBPROTOCOL_NAMES.flatMap((part) => {
+    const read = parseSubprotocolScenario(config, part)
     const prefixPath = (text: string) => text.replace(/^config/, `config.parts.${part}`)
     return read.ok
       ? []
@@ -103,7 +103,7 @@ function validateFrameworks({
       frameworks.flatMap(({ tasks }) => tasks).reduce((sum, { count }) => sum + count, 0),
     ),
     ...frameworks.flatMap(({ name, policy }, i) => [
-      ...(isValidFrameworkName(name) && name !== HADOOP_FRAMEWORK
+      ...(isValidFrameworkName(name) && name !== HADOOP_FRAMEWORK_NAME
         ? []
         : [validationError(`${path}[${i}].name`, 'a name that no other node in the stack uses', name)]),
       ...(policy === 'manual' ? [validationError(`${path}[${i}].policy`, 'greedy or delay', policy)] : []),

@@ -1,4 +1,4 @@
-import { changeSegment, nodeSegment, type StepNote, say } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, type StepNote, say } from '../../engine/kernel/role.ts'
 import { assignMapTask, assignReduceTask } from '../mapreduce/roles/assignTasks.ts'
 import { mapReduceMasterRole } from '../mapreduce/roles/master.ts'
 import { canStartReducers } from '../mapreduce/roles/scheduler.ts'
@@ -12,8 +12,8 @@ import {
   parseAttemptId,
 } from '../mapreduce/state.ts'
 import { formatShortList } from '../mesos/messages.ts'
-import { HADOOP_FRAMEWORK, MESOS_PART } from './addresses.ts'
-import { type AnyRole, type StackContext, wrapLayerRole } from './layerRequests.ts'
+import { HADOOP_FRAMEWORK_NAME, MESOS_SUBPROTOCOL } from './addresses.ts'
+import { type AnyRole, type StackContext, wrapRoleForStackLayer } from './layerRequests.ts'
 import { stackMilestones } from './milestones.ts'
 
 interface StackJobtrackerState extends MapReduceMasterState {
@@ -38,7 +38,7 @@ function taskIn(job: MapReduceJob, slot: string): MapReduceTask {
  * each task where Mesos has allocated resources.
  */
 export function createStackJobtracker(settings: MapReduceSettings): AnyRole {
-  return wrapLayerRole<StackJobtrackerState>(
+  return wrapRoleForStackLayer<StackJobtrackerState>(
     mapReduceMasterRole(settings),
     (m, { kind, request, runOriginal }, ctx) => {
       if (request?.do === 'launched') onSlotLaunched(m, request.slot, request.machine, ctx)
@@ -46,7 +46,7 @@ export function createStackJobtracker(settings: MapReduceSettings): AnyRole {
       else if (kind === 'timer' && (m.job?.phase === 'done' || m.job?.phase === 'failed'))
         ctx.announce?.({
           routine: true,
-          says: say`The ${nodeSegment(ctx.self)} stops pinging the workers, because the job has ended`,
+          says: say`The ${nodeInSentence(ctx.self)} stops pinging the workers, because the job has ended`,
         })
       else runOriginal(ctx)
       if (m.job === null) return
@@ -63,7 +63,7 @@ function onSlotLaunched(m: StackJobtrackerState, slot: string, worker: string, c
   const isUseful = job.phase === 'running' && state === 'waiting' && m.workers[worker]?.alive === true
   if (!isUseful)
     return ctx.explain?.({
-      says: say`The ${nodeSegment(ctx.self)} cannot use the resources that Mesos allocated for task ${id} on ${worker}`,
+      says: say`The ${nodeInSentence(ctx.self)} cannot use the resources that Mesos allocated for task ${id} on ${worker}`,
     })
   const { kind, task } = parseAttemptId(slot)
   const isLocal = kind === 'map' && (job.maps[task] as MapTask).split.hosts.includes(worker)
@@ -77,8 +77,8 @@ function onSlotLaunched(m: StackJobtrackerState, slot: string, worker: string, c
   ctx.explain?.({
     line: 'slots.launched',
     value: `${id} on ${worker}`,
-    says: say`The ${nodeSegment(ctx.self)} gets ${changeSegment(`resources on ${worker}`)}${kind === 'map' ? `, which ${isLocal ? 'stores' : 'must fetch'} the input block` : ''}`,
-    sends: say`assigns task ${id} to ${nodeSegment(worker)}`,
+    says: say`The ${nodeInSentence(ctx.self)} gets ${changedValueInSentence(`resources on ${worker}`)}${kind === 'map' ? `, which ${isLocal ? 'stores' : 'must fetch'} the input block` : ''}`,
+    sends: say`assigns task ${id} to ${nodeInSentence(worker)}`,
   })
 }
 
@@ -94,14 +94,14 @@ function onSlotLost(
   if (slot in m.slots) m.slots[slot] = null
   ctx.explain?.({
     line: 'slots.lost',
-    says: say`The ${nodeSegment(ctx.self)} learns from Mesos that task ${slot} was lost`,
+    says: say`The ${nodeInSentence(ctx.self)} learns from Mesos that task ${slot} was lost`,
   })
   // The MapReduce lab's narration says that the worker timed out. Replace it, because here Mesos reported the loss.
   const { announce } = ctx
   const lostNote: StepNote = {
     line: 'slots.lost',
     value: machine,
-    says: say`It ${changeSegment(`marks ${machine} dead`)}`,
+    says: say`It ${changedValueInSentence(`marks ${machine} dead`)}`,
     milestone: stackMilestones.jobLosesMachine(machine),
   }
   const narratingContext = announce
@@ -119,7 +119,7 @@ function releaseUnusedSlots(m: StackJobtrackerState, job: MapReduceJob, ctx: Sta
     const isUsed = attempts.some(({ worker, state }) => worker === machine && state === 'running')
     if (isUsed) continue
     delete m.slots[slot]
-    ctx.handOver(MESOS_PART, machine, { do: 'finish', framework: HADOOP_FRAMEWORK, task: slot })
+    ctx.handOver(MESOS_SUBPROTOCOL, machine, { do: 'finish', framework: HADOOP_FRAMEWORK_NAME, task: slot })
     if (m.workers[machine]?.alive) ctx.explain?.({ sends: say`releases the resources of ${id}` })
   }
 }
@@ -150,6 +150,6 @@ function requestSlots(
       prefers: hosts.filter((host) => m.workers[host]?.alive),
     }
   })
-  ctx.handOver(MESOS_PART, HADOOP_FRAMEWORK, { do: 'submit', tasks })
+  ctx.handOver(MESOS_SUBPROTOCOL, HADOOP_FRAMEWORK_NAME, { do: 'submit', tasks })
   ctx.explain?.({ line: 'slots.ask', sends: say`requests resources for ${formatShortList(unplaced)}` })
 }

@@ -1,4 +1,4 @@
-import type { PartContext, ProtocolPart } from '../../engine/compose/protocolPart.ts'
+import type { Subprotocol, SubprotocolContext } from '../../engine/compose/protocolPart.ts'
 import type { Address, Role, StepNote } from '../../engine/kernel/role.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import { formatShortList } from '../mesos/messages.ts'
@@ -15,7 +15,7 @@ export interface RingNeighbors {
  * A request from one layer of the stack to another. `submit`, `finish` and `lookup` are existing commands of the
  * receiving labs.
  */
-export type LayerRequest =
+export type RequestBetweenLayers =
   // `submit`: from the jobtracker to Hadoop's scheduler. `finish`: from the jobtracker to a Mesos agent.
   | { readonly do: 'submit'; readonly tasks: readonly MesosTaskSpec[] }
   | { readonly do: 'finish'; readonly framework: string; readonly task: string }
@@ -41,7 +41,7 @@ export type LayerRequest =
       readonly copies: readonly (readonly [string, ReplicaValue])[]
     }
 
-export function formatLayerRequest(request: LayerRequest): string {
+export function formatRequestBetweenLayers(request: RequestBetweenLayers): string {
   switch (request.do) {
     case 'submit':
       return `request resources for ${formatShortList(request.tasks.map(({ name }) => name))}`
@@ -69,37 +69,37 @@ export function formatLayerRequest(request: LayerRequest): string {
 
 export type AnyRole<S = unknown> = Role<S, unknown, unknown, unknown>
 
-export interface StackContext extends PartContext<unknown, unknown> {
-  handOver(part: ProtocolPart, to: Address, request: LayerRequest): void
+export interface StackContext extends SubprotocolContext<unknown, unknown> {
+  handOver(part: Subprotocol, to: Address, request: RequestBetweenLayers): void
 }
 
 /** An input to a node, together with a function that runs the original lab's handler for that input. */
-export interface LayerEvent {
+export interface LayerHandlerInput {
   readonly kind: 'message' | 'timer' | 'command' | 'recover'
   readonly input: unknown
   /** Undefined if the input is not a command. */
-  readonly request: LayerRequest | undefined
+  readonly request: RequestBetweenLayers | undefined
   runOriginal(ctx: StackContext): void
 }
 
 /**
  * Wraps a lab's role so that every input goes to `step`, which decides whether and when to run the original handler.
  */
-export function wrapLayerRole<S>(
+export function wrapRoleForStackLayer<S>(
   lab: unknown,
-  step: (state: S, event: LayerEvent, ctx: StackContext) => void,
+  step: (state: S, event: LayerHandlerInput, ctx: StackContext) => void,
 ): AnyRole {
   const role = lab as AnyRole
   const run = (
     state: unknown,
-    kind: LayerEvent['kind'],
+    kind: LayerHandlerInput['kind'],
     input: unknown,
     ctx: unknown,
-    runOriginal: LayerEvent['runOriginal'],
+    runOriginal: LayerHandlerInput['runOriginal'],
   ) =>
     step(
       state as S,
-      { kind, input, request: kind === 'command' ? (input as LayerRequest) : undefined, runOriginal },
+      { kind, input, request: kind === 'command' ? (input as RequestBetweenLayers) : undefined, runOriginal },
       ctx as StackContext,
     )
   return {
@@ -117,7 +117,7 @@ export function wrapLayerRole<S>(
 /**
  * Drops a layer's milestones, except the kinds in `kept`, because showing all of them would crowd the stack's timeline.
  */
-export function withoutMilestones(ctx: StackContext, kept: readonly string[] = []): StackContext {
+export function contextWithoutMilestones(ctx: StackContext, kept: readonly string[] = []): StackContext {
   const { announce } = ctx
   if (announce === undefined) return ctx
   return {

@@ -1,4 +1,4 @@
-import { worldOfPart } from '../../engine/compose/protocolPart.ts'
+import { worldOfSubprotocol } from '../../engine/compose/protocolPart.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { ChordState } from '../chord/messages.ts'
 import { successorListOf } from '../chord/state.ts'
@@ -7,40 +7,47 @@ import { type MapReduceCluster, mapReduceClusterOf } from '../mapreduce/cluster.
 import type { MapReduceState } from '../mapreduce/state.ts'
 import type { MesosMasterState } from '../mesos/state.ts'
 import type { QuorumRequest } from '../quorum/messages.ts'
-import { isStackMachineName, MAPREDUCE_PART, MESOS_PART, QUORUM_PART, STORE_CLIENT } from './addresses.ts'
-import { stackRingId } from './parts.ts'
-import type { StoreClientState } from './storeClient.ts'
-import type { StoreReplicaState } from './storeReplica.ts'
+import {
+  isStackMachineName,
+  MAPREDUCE_SUBPROTOCOL,
+  MESOS_SUBPROTOCOL,
+  QUORUM_SUBPROTOCOL,
+  STORE_CLIENT_ADDRESS,
+} from './addresses.ts'
+import { ringIdOfMachineOrWord } from './parts.ts'
+import type { KeyValueStoreClientState } from './storeClient.ts'
+import type { KeyValueStoreReplicaState } from './storeReplica.ts'
 
 /** The layers from top to bottom. HDFS belongs to the part `mapreduce`. */
 export const STACK_LAYERS = ['mapreduce', 'mesos', 'hdfs', 'chord', 'quorum'] as const
 export type StackLayer = (typeof STACK_LAYERS)[number]
 
-export const stackMachinesIn = ({ addresses }: World<unknown>): string[] =>
-  addresses.map((address) => QUORUM_PART.toLocal(address)).filter(isStackMachineName) as string[]
+export const getStackMachinesInWorld = ({ addresses }: World<unknown>): string[] =>
+  addresses.map((address) => QUORUM_SUBPROTOCOL.toLocal(address)).filter(isStackMachineName) as string[]
 export const isStackMachineUp = (world: World<unknown>, machine: string): boolean =>
-  world.status(MAPREDUCE_PART.toGlobal(machine)) === 'up'
-export const mapReduceClusterIn = (world: World<unknown>): MapReduceCluster =>
-  mapReduceClusterOf(worldOfPart<MapReduceState>(MAPREDUCE_PART, world))
-export const storeReplicaOn = (world: World<unknown>, machine: string): StoreReplicaState =>
-  world.state(QUORUM_PART.toGlobal(machine)) as StoreReplicaState
-export const storeClientIn = (world: World<unknown>): StoreClientState => world.state(STORE_CLIENT) as StoreClientState
+  world.status(MAPREDUCE_SUBPROTOCOL.toGlobal(machine)) === 'up'
+export const getMapReduceClusterOfStack = (world: World<unknown>): MapReduceCluster =>
+  mapReduceClusterOf(worldOfSubprotocol<MapReduceState>(MAPREDUCE_SUBPROTOCOL, world))
+export const getStoreReplicaOnMachine = (world: World<unknown>, machine: string): KeyValueStoreReplicaState =>
+  world.state(QUORUM_SUBPROTOCOL.toGlobal(machine)) as KeyValueStoreReplicaState
+export const getStoreClientState = (world: World<unknown>): KeyValueStoreClientState =>
+  world.state(STORE_CLIENT_ADDRESS) as KeyValueStoreClientState
 
 export const liveMachinesInRingOrder = (world: World<unknown>): string[] =>
-  stackMachinesIn(world)
+  getStackMachinesInWorld(world)
     .filter((name) => isStackMachineUp(world, name))
-    .sort((a, b) => stackRingId(a) - stackRingId(b))
+    .sort((a, b) => ringIdOfMachineOrWord(a) - ringIdOfMachineOrWord(b))
 
 /** Returns the machines that should store a word: its owner among the live machines, and the owner's successors. */
-export function replicaMachinesOf(ring: readonly string[], word: string, copies: number): string[] {
-  const first = ring.length === 0 ? 0 : findKeyOwnerIndex(stackRingId(word), ring.map(stackRingId))
+export function replicaMachinesForWord(ring: readonly string[], word: string, copies: number): string[] {
+  const first = ring.length === 0 ? 0 : findKeyOwnerIndex(ringIdOfMachineOrWord(word), ring.map(ringIdOfMachineOrWord))
   return [...ring, ...ring].slice(first, first + Math.min(copies, ring.length))
 }
 
 /** Returns the words for which a put has been issued, with their counts. */
-export function writtenWordCounts(world: World<unknown>): Map<string, string> {
+export function wordCountsWrittenToStore(world: World<unknown>): Map<string, string> {
   const requests = world.operations.flatMap(({ node, description }) =>
-    node === STORE_CLIENT ? (description as QuorumRequest) : [],
+    node === STORE_CLIENT_ADDRESS ? (description as QuorumRequest) : [],
   )
   return new Map(
     requests.flatMap((request): [string, string][] => (request.do === 'put' ? [[request.key, request.value]] : [])),
@@ -50,33 +57,36 @@ export function writtenWordCounts(world: World<unknown>): Map<string, string> {
 /** Returns the words that are missing from at least one machine that should store them. */
 export function underReplicatedWords(world: World<unknown>): string[] {
   const ring = liveMachinesInRingOrder(world)
-  const { copies } = storeClientIn(world)
-  return [...writtenWordCounts(world).keys()].filter(
+  const { copies } = getStoreClientState(world)
+  return [...wordCountsWrittenToStore(world).keys()].filter(
     (word) =>
       ring.length === 0 ||
-      replicaMachinesOf(ring, word, copies).some((name) => storeReplicaOn(world, name).copies[word] === undefined),
+      replicaMachinesForWord(ring, word, copies).some(
+        (name) => getStoreReplicaOnMachine(world, name).copies[word] === undefined,
+      ),
   )
 }
 
 /** Returns whether a layer still considers a machine alive. */
-export function layerConsidersAlive(world: World<unknown>, layer: StackLayer, machine: string): boolean {
+export function isMachineAliveForLayer(world: World<unknown>, layer: StackLayer, machine: string): boolean {
   const others = liveMachinesInRingOrder(world).filter((name) => name !== machine)
   switch (layer) {
     case 'mapreduce':
-      return mapReduceClusterIn(world).master.workers[machine]?.alive === true
+      return getMapReduceClusterOfStack(world).master.workers[machine]?.alive === true
     case 'mesos':
-      return (world.state(MESOS_PART.toGlobal('master')) as MesosMasterState).agents[machine]?.state === 'active'
+      return (world.state(MESOS_SUBPROTOCOL.toGlobal('master')) as MesosMasterState).agents[machine]?.state === 'active'
     case 'hdfs':
-      return mapReduceClusterIn(world).namenode.datanodes[machine]?.alive === true
+      return getMapReduceClusterOfStack(world).namenode.datanodes[machine]?.alive === true
     case 'chord':
       return others.some(
-        (name) => successorListOf(world.state(stackRingId(name)) as ChordState)[0] === stackRingId(machine),
+        (name) =>
+          successorListOf(world.state(ringIdOfMachineOrWord(name)) as ChordState)[0] === ringIdOfMachineOrWord(machine),
       )
     case 'quorum':
       return others.some((name) =>
-        storeReplicaOn(world, name)
-          .neighbours.successors.slice(0, storeClientIn(world).copies - 1)
-          .includes(stackRingId(machine)),
+        getStoreReplicaOnMachine(world, name)
+          .neighbours.successors.slice(0, getStoreClientState(world).copies - 1)
+          .includes(ringIdOfMachineOrWord(machine)),
       )
   }
 }

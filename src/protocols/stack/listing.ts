@@ -1,10 +1,10 @@
-import type { ListingProcedure } from '../../engine/run/protocol.ts'
+import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { defineProcedure } from '../defineProcedure.ts'
-import type { StackPartName } from './addresses.ts'
-import { STACK_PART_PROTOCOLS, stackPartScenario } from './parts.ts'
+import type { StackSubprotocolName } from './addresses.ts'
+import { LAB_PROTOCOLS_IN_STACK, scenarioForSubprotocol } from './parts.ts'
 
-const ADDED_PROCEDURES: Readonly<Record<StackPartName, readonly ListingProcedure[]>> = {
+const ADDED_PROCEDURES: Readonly<Record<StackSubprotocolName, readonly PseudocodeProcedure[]>> = {
   mapreduce: [
     defineProcedure('slots', 'jobtracker on Mesos', {
       ask: 'if a task waits: request resources',
@@ -32,10 +32,10 @@ const ADDED_PROCEDURES: Readonly<Record<StackPartName, readonly ListingProcedure
  * Returns a lab's listing plus the procedures that the stack adds. Dummy actions are passed because some labs list only
  * the procedures that their actions use.
  */
-export function stackPartListing(scenario: Scenario, part: StackPartName): ListingProcedure[] {
+export function pseudocodeForSubprotocol(scenario: Scenario, part: StackSubprotocolName): PseudocodeProcedure[] {
   const actions = ['lookup', 'put', 'get', 'crash'].map((verb) => ({ do: verb }))
   return [
-    ...STACK_PART_PROTOCOLS[part].listing({ ...stackPartScenario(scenario, part), actions }),
+    ...LAB_PROTOCOLS_IN_STACK[part].listing({ ...scenarioForSubprotocol(scenario, part), actions }),
     ...ADDED_PROCEDURES[part],
   ]
 }

@@ -1,4 +1,4 @@
-import { type Address, nodeSegment, say, type TimerId } from '../../engine/kernel/role.ts'
+import { type Address, nodeInSentence, say, type TimerId } from '../../engine/kernel/role.ts'
 import { fromSeconds } from '../../engine/kernel/time.ts'
 import { namenodeRole } from '../hdfs/namenode/namenode.ts'
 import type { MapReduceConfig } from '../mapreduce/config.ts'
@@ -14,9 +14,9 @@ import {
   type MapReduceWorkerState,
   NAMENODE,
 } from '../mapreduce/state.ts'
-import { QUORUM_PART, STORE_CLIENT } from './addresses.ts'
+import { QUORUM_SUBPROTOCOL, STORE_CLIENT_ADDRESS } from './addresses.ts'
 import { createStackJobtracker } from './jobtracker.ts'
-import { type AnyRole, wrapLayerRole } from './layerRequests.ts'
+import { type AnyRole, wrapRoleForStackLayer } from './layerRequests.ts'
 
 /**
  * Returns how many seconds the client waits for its job before the scenario continues with the actions after `submit`.
@@ -54,14 +54,14 @@ export function createMapReduceLayerRoles(
 }
 
 function clientWithTimeout(settings: MapReduceSettings, timeout_s: number): AnyRole {
-  return wrapLayerRole<MapReduceClientState & { patience?: TimerId }>(
+  return wrapRoleForStackLayer<MapReduceClientState & { patience?: TimerId }>(
     mapReduceClientRole(settings),
     (c, { input, runOriginal }, ctx) => {
       const wasIdle = c.phase === 'idle'
       const hasTimedOut = Object(input).kind === 'patience'
       if (hasTimedOut)
         ctx.explain?.({
-          says: say`The ${nodeSegment(ctx.self)} stops waiting, because the job has not finished after ${timeout_s} s`,
+          says: say`The ${nodeInSentence(ctx.self)} stops waiting, because the job has not finished after ${timeout_s} s`,
         })
       else runOriginal(ctx)
       if (wasIdle && c.phase !== 'idle')
@@ -78,16 +78,16 @@ function clientWithTimeout(settings: MapReduceSettings, timeout_s: number): AnyR
  * no crash can occur between the two.
  */
 function storingWorker(settings: MapReduceSettings): AnyRole {
-  return wrapLayerRole<MapReduceWorkerState>(mapReduceWorkerRole(settings), (w, { kind, runOriginal }, ctx) => {
+  return wrapRoleForStackLayer<MapReduceWorkerState>(mapReduceWorkerRole(settings), (w, { kind, runOriginal }, ctx) => {
     // The worker is the last node on a machine to restart, so the replica is already up.
-    if (kind === 'recover') ctx.handOver(QUORUM_PART, STORE_CLIENT, { do: 'back' })
+    if (kind === 'recover') ctx.handOver(QUORUM_SUBPROTOCOL, STORE_CLIENT_ADDRESS, { do: 'back' })
     const open = Object.keys(w.reduces).filter((id) => w.reduces[id]?.phase !== 'done')
     runOriginal(ctx)
     for (const id of open) {
       const attempt = w.reduces[id]
       if (attempt?.phase !== 'done') continue
       const pairs = parsePairs(attempt.output ?? '').map(([word, count]) => [decodeUtf8(word), String(count)] as const)
-      ctx.handOver(QUORUM_PART, STORE_CLIENT, { do: 'results', reduce: attempt.task, pairs })
+      ctx.handOver(QUORUM_SUBPROTOCOL, STORE_CLIENT_ADDRESS, { do: 'results', reduce: attempt.task, pairs })
       ctx.explain?.({ sends: say`passes its counts to the key-value store` })
     }
   })

@@ -2,9 +2,9 @@ import { type Sentence, say } from '../../engine/kernel/role.ts'
 import { MAPREDUCE_MASTER } from '../mapreduce/state.ts'
 import type { MesosMessage } from '../mesos/messages.ts'
 import type { mesosMilestones } from '../mesos/milestones.ts'
-import type { MesosState } from '../mesos/state.ts'
-import { HADOOP_FRAMEWORK, MAPREDUCE_PART } from './addresses.ts'
-import { type AnyRole, type StackContext, withoutMilestones, wrapLayerRole } from './layerRequests.ts'
+import type { MesosNodeState } from '../mesos/state.ts'
+import { HADOOP_FRAMEWORK_NAME, MAPREDUCE_SUBPROTOCOL } from './addresses.ts'
+import { type AnyRole, contextWithoutMilestones, type StackContext, wrapRoleForStackLayer } from './layerRequests.ts'
 
 const KEPT_MILESTONES: readonly (keyof typeof mesosMilestones)[] = ['markDead']
 
@@ -13,24 +13,28 @@ const KEPT_MILESTONES: readonly (keyof typeof mesosMilestones)[] = ['markDead']
  * scheduler notifies it when a task is lost.
  */
 export function createMesosLayerRole(lab: AnyRole): AnyRole {
-  return wrapLayerRole<MesosState>(lab, (state, { kind, input, runOriginal }, ctx) => {
+  return wrapRoleForStackLayer<MesosNodeState>(lab, (state, { kind, input, runOriginal }, ctx) => {
     const message = kind === 'message' ? (input as MesosMessage) : undefined
     const count = () =>
       state.role === 'agent' ? state.tasks.length : state.role === 'framework' ? state.queue.length : 0
     const before = count()
-    const layerContext = withoutMilestones(ctx, KEPT_MILESTONES)
+    const layerContext = contextWithoutMilestones(ctx, KEPT_MILESTONES)
     if (message?.kind === 'revive') withBriefRevive(layerContext, runOriginal)
     else runOriginal(layerContext)
     // A duplicate or outdated message adds no task, so there is nothing to report.
     if (count() <= before) return
-    if (message?.kind === 'runTask' && message.launch.framework === HADOOP_FRAMEWORK)
-      ctx.handOver(MAPREDUCE_PART, MAPREDUCE_MASTER, {
+    if (message?.kind === 'runTask' && message.launch.framework === HADOOP_FRAMEWORK_NAME)
+      ctx.handOver(MAPREDUCE_SUBPROTOCOL, MAPREDUCE_MASTER, {
         do: 'launched',
         slot: message.launch.task,
         machine: ctx.self as string,
       })
-    else if (message?.kind === 'statusUpdate' && ctx.self === HADOOP_FRAMEWORK)
-      ctx.handOver(MAPREDUCE_PART, MAPREDUCE_MASTER, { do: 'lost', slot: message.update.task, machine: message.agent })
+    else if (message?.kind === 'statusUpdate' && ctx.self === HADOOP_FRAMEWORK_NAME)
+      ctx.handOver(MAPREDUCE_SUBPROTOCOL, MAPREDUCE_MASTER, {
+        do: 'lost',
+        slot: message.update.task,
+        machine: message.agent,
+      })
     else return
     ctx.explain?.({ sends: say`notifies the jobtracker` })
   })

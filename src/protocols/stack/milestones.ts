@@ -1,5 +1,5 @@
 import { defineMilestones } from '../../engine/kernel/milestone.ts'
-import { STACK_RELEASED_LABELS } from './releasedLabels.ts'
+import { LEGACY_STACK_MILESTONE_LABELS } from './releasedLabels.ts'
 
 /** The milestones that the stack adds to those of its layers. */
 export const stackMilestones = defineMilestones(
@@ -8,5 +8,5 @@ export const stackMilestones = defineMilestones(
     jobLosesMachine: (machine: string) => `Jobtracker marks ${machine} dead`,
     storeUnavailable: () => 'Store unavailable',
   },
-  STACK_RELEASED_LABELS,
+  LEGACY_STACK_MILESTONE_LABELS,
 )

@@ -1,5 +1,5 @@
 import { composeBehaviors } from '../../engine/compose/composeBehaviors.ts'
-import { type PartEnvelope, worldOfPart } from '../../engine/compose/protocolPart.ts'
+import { type SubprotocolEnvelope, worldOfSubprotocol } from '../../engine/compose/protocolPart.ts'
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { RandomStream } from '../../engine/kernel/random.ts'
 import type { Address, Behavior } from '../../engine/kernel/role.ts'
@@ -15,50 +15,59 @@ import type { QuorumConfig } from '../quorum/config.ts'
 import { createQuorumClientState } from '../quorum/population.ts'
 import { createQuorumSettings } from '../quorum/settings.ts'
 import {
-  MAPREDUCE_PART,
-  QUORUM_PART,
-  STACK_PART_NAMES,
-  STACK_PARTS,
-  STORE_CLIENT,
-  type StackPartName,
+  MAPREDUCE_SUBPROTOCOL,
+  QUORUM_SUBPROTOCOL,
+  STACK_SUBPROTOCOL_NAMES,
+  STACK_SUBPROTOCOLS,
+  STORE_CLIENT_ADDRESS,
+  type StackSubprotocolName,
 } from './addresses.ts'
 import { createChordLayerRole, ringNeighborsOf } from './chordLayer.ts'
 import type { StackConfig } from './config.ts'
-import type { AnyRole, LayerRequest } from './layerRequests.ts'
+import type { AnyRole, RequestBetweenLayers } from './layerRequests.ts'
 import { createMapReduceLayerRoles } from './mapReduceLayer.ts'
 import { createMesosLayerRole } from './mesosLayer.ts'
-import { STACK_PART_PROTOCOLS, stackMachineNames, stackPartScenario, stackRingId } from './parts.ts'
-import { createStoreClientRole, type StoreClientState } from './storeClient.ts'
-import { createStoreReplicaRole } from './storeReplica.ts'
+import { LAB_PROTOCOLS_IN_STACK, ringIdOfMachineOrWord, scenarioForSubprotocol, stackMachineNames } from './parts.ts'
+import { createKeyValueStoreClientRole, type KeyValueStoreClientState } from './storeClient.ts'
+import { createKeyValueStoreReplicaRole } from './storeReplica.ts'
 
 export const isMaintenanceRequest = (request: unknown): boolean =>
-  ['share', 'neighbours'].includes((request as LayerRequest).do)
+  ['share', 'neighbours'].includes((request as RequestBetweenLayers).do)
 
 /** Combines the roles of the four labs, each wrapped in the code that connects it to the other layers. */
-export function createStackBehavior(scenario: Scenario): Behavior<unknown, PartEnvelope, unknown, unknown> {
+export function createStackBehavior(scenario: Scenario): Behavior<unknown, SubprotocolEnvelope, unknown, unknown> {
   const config = scenario.config as StackConfig
   const { parts } = config
-  const standaloneBehavior = (part: StackPartName) =>
-    STACK_PART_PROTOCOLS[part].behavior(stackPartScenario(scenario, part))
-  const machineOf = (id: DhtId) => stackMachineNames(config).find((name) => stackRingId(name) === id) as string
-  const quorum = createQuorumSettings(stackPartScenario(scenario, 'quorum').config as QuorumConfig, codeVariantOf({}))
+  const standaloneBehavior = (part: StackSubprotocolName) =>
+    LAB_PROTOCOLS_IN_STACK[part].behavior(scenarioForSubprotocol(scenario, part))
+  const machineOf = (id: DhtId) =>
+    stackMachineNames(config).find((name) => ringIdOfMachineOrWord(name) === id) as string
+  const quorum = createQuorumSettings(
+    scenarioForSubprotocol(scenario, 'quorum').config as QuorumConfig,
+    codeVariantOf({}),
+  )
   const [client, replica] = [
-    createStoreClientRole(quorum, machineOf),
-    createStoreReplicaRole(quorum, fromSeconds(parts.chord.stabilize_s), machineOf),
+    createKeyValueStoreClientRole(quorum, machineOf),
+    createKeyValueStoreReplicaRole(quorum, fromSeconds(parts.chord.stabilize_s), machineOf),
   ]
   const mesos = createMesosLayerRole(standaloneBehavior('mesos').role(MAPREDUCE_MASTER))
   const ring = createChordLayerRole(standaloneBehavior('chord').role(0), quorum.n, machineOf)
-  const roles: Readonly<Record<StackPartName, (address: Address) => AnyRole>> = {
+  const roles: Readonly<Record<StackSubprotocolName, (address: Address) => AnyRole>> = {
     mapreduce: createMapReduceLayerRoles(
-      stackPartScenario(scenario, 'mapreduce').config as MapReduceConfig,
+      scenarioForSubprotocol(scenario, 'mapreduce').config as MapReduceConfig,
       parts.mapreduce.datanode_timeout_s,
     ),
     mesos: () => mesos,
     chord: () => ring,
-    quorum: (address) => (address === STORE_CLIENT ? client : replica),
+    quorum: (address) => (address === STORE_CLIENT_ADDRESS ? client : replica),
   }
   return composeBehaviors(
-    new Map(STACK_PART_NAMES.map((part) => [STACK_PARTS[part], { ...standaloneBehavior(part), role: roles[part] }])),
+    new Map(
+      STACK_SUBPROTOCOL_NAMES.map((part) => [
+        STACK_SUBPROTOCOLS[part],
+        { ...standaloneBehavior(part), role: roles[part] },
+      ]),
+    ),
     isMaintenanceRequest,
   )
 }
@@ -67,36 +76,41 @@ export function createStackBehavior(scenario: Scenario): Behavior<unknown, PartE
 export function createStackNodes(scenario: Scenario, workload: RandomStream): Map<Address, unknown> {
   const config = scenario.config as StackConfig
   const nodes = new Map<Address, unknown>()
-  for (const part of STACK_PART_NAMES)
-    for (const [local, state] of STACK_PART_PROTOCOLS[part].initialNodes(stackPartScenario(scenario, part), workload))
-      nodes.set(STACK_PARTS[part].toGlobal(local), state)
+  for (const part of STACK_SUBPROTOCOL_NAMES)
+    for (const [local, state] of LAB_PROTOCOLS_IN_STACK[part].initialNodes(
+      scenarioForSubprotocol(scenario, part),
+      workload,
+    ))
+      nodes.set(STACK_SUBPROTOCOLS[part].toGlobal(local), state)
   const add = (address: Address, more: object) => nodes.set(address, { ...(nodes.get(address) as object), ...more })
-  add(MAPREDUCE_PART.toGlobal(MAPREDUCE_MASTER), { slots: {}, slotsAsked: {} })
+  add(MAPREDUCE_SUBPROTOCOL.toGlobal(MAPREDUCE_MASTER), { slots: {}, slotsAsked: {} })
   add(NAMENODE, { lacking: [] })
   for (const name of stackMachineNames(config))
-    add(QUORUM_PART.toGlobal(name), { neighbours: ringNeighborsOf(nodes.get(stackRingId(name)) as ChordState) })
-  return nodes.set(STORE_CLIENT, {
+    add(QUORUM_SUBPROTOCOL.toGlobal(name), {
+      neighbours: ringNeighborsOf(nodes.get(ringIdOfMachineOrWord(name)) as ChordState),
+    })
+  return nodes.set(STORE_CLIENT_ADDRESS, {
     ...createQuorumClientState(),
     copies: config.parts.quorum.n,
     errands: [],
     postponed: [],
     lookupTimer: null,
     entry: 0,
-  } satisfies StoreClientState)
+  } satisfies KeyValueStoreClientState)
 }
 
-export function* stackStartInstructions(
+export function* initialInstructionsForStack(
   scenario: Scenario,
   world: World<unknown>,
 ): Generator<KernelInstruction<unknown>> {
-  for (const part of STACK_PART_NAMES)
-    for (const one of STACK_PART_PROTOCOLS[part].script?.startupInstructions?.(
-      stackPartScenario(scenario, part),
-      worldOfPart(STACK_PARTS[part], world),
+  for (const part of STACK_SUBPROTOCOL_NAMES)
+    for (const one of LAB_PROTOCOLS_IN_STACK[part].script?.startupInstructions?.(
+      scenarioForSubprotocol(scenario, part),
+      worldOfSubprotocol(STACK_SUBPROTOCOLS[part], world),
     ) ?? [])
-      if (one.do === 'command') yield { ...one, node: STACK_PARTS[part].toGlobal(one.node) }
+      if (one.do === 'command') yield { ...one, node: STACK_SUBPROTOCOLS[part].toGlobal(one.node) }
   for (const name of stackMachineNames(scenario.config as StackConfig)) {
-    yield { do: 'command', node: MAPREDUCE_PART.toGlobal(name), command: { do: 'beat' } }
-    yield { do: 'command', node: QUORUM_PART.toGlobal(name), command: { do: 'round' } }
+    yield { do: 'command', node: MAPREDUCE_SUBPROTOCOL.toGlobal(name), command: { do: 'beat' } }
+    yield { do: 'command', node: QUORUM_SUBPROTOCOL.toGlobal(name), command: { do: 'round' } }
   }
 }

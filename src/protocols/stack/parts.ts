@@ -9,21 +9,21 @@ import { mapReduceProtocol } from '../mapreduce/protocol.ts'
 import { mesosProtocol } from '../mesos/protocol.ts'
 import { quorumProtocol } from '../quorum/protocol.ts'
 import {
-  HADOOP_FRAMEWORK,
-  MAPREDUCE_PART,
-  MESOS_PART,
-  QUORUM_PART,
-  STACK_PART_NAMES,
-  type StackPartName,
+  HADOOP_FRAMEWORK_NAME,
+  MAPREDUCE_SUBPROTOCOL,
+  MESOS_SUBPROTOCOL,
+  QUORUM_SUBPROTOCOL,
+  STACK_SUBPROTOCOL_NAMES,
+  type StackSubprotocolName,
 } from './addresses.ts'
 import type { StackConfig } from './config.ts'
 
-export const STACK_PART_PROTOCOLS = {
+export const LAB_PROTOCOLS_IN_STACK = {
   mapreduce: mapReduceProtocol,
   mesos: mesosProtocol,
   chord: chordProtocol,
   quorum: quorumProtocol,
-} as unknown as Readonly<Record<StackPartName, LabProtocol<unknown, unknown, unknown, unknown>>>
+} as unknown as Readonly<Record<StackSubprotocolName, LabProtocol<unknown, unknown, unknown, unknown>>>
 
 const STACK_RING_BITS = 8
 
@@ -31,7 +31,7 @@ const STACK_RING_BITS = 8
 const ringIds = new Map<string, DhtId>([20, 50, 80, 110, 140, 170, 200, 230].map((id, i) => [`w${i + 1}`, id]))
 
 /** Returns the ring ID of a machine or a word. The ID of a word is its hash. */
-export function stackRingId(name: string): DhtId {
+export function ringIdOfMachineOrWord(name: string): DhtId {
   const id = ringIds.get(name) ?? hashNameToId(name, STACK_RING_BITS)
   ringIds.set(name, id)
   return id
@@ -42,13 +42,13 @@ export const stackMachineNames = ({ machines }: StackConfig): string[] =>
 
 /** Returns the addresses of the nodes on a machine, from the bottom layer to the top. */
 export const nodesOnMachine = (machine: string): Address[] => [
-  QUORUM_PART.toGlobal(machine),
-  stackRingId(machine),
-  MESOS_PART.toGlobal(machine),
-  MAPREDUCE_PART.toGlobal(machine),
+  QUORUM_SUBPROTOCOL.toGlobal(machine),
+  ringIdOfMachineOrWord(machine),
+  MESOS_SUBPROTOCOL.toGlobal(machine),
+  MAPREDUCE_SUBPROTOCOL.toGlobal(machine),
 ]
 
-function configsOf(config: StackConfig): Record<StackPartName, object> {
+function configsOf(config: StackConfig): Record<StackSubprotocolName, object> {
   const {
     machines: { cpus, mem_gb },
     parts,
@@ -61,11 +61,11 @@ function configsOf(config: StackConfig): Record<StackPartName, object> {
     mesos: {
       ...parts.mesos,
       agents: names.map((name) => ({ name, cpus, mem_gb })),
-      frameworks: [...parts.mesos.frameworks, { name: HADOOP_FRAMEWORK, policy: 'delay', wait_s: 2, refuse_s: 1 }],
+      frameworks: [...parts.mesos.frameworks, { name: HADOOP_FRAMEWORK_NAME, policy: 'delay', wait_s: 2, refuse_s: 1 }],
     },
     chord: {
       bits: STACK_RING_BITS,
-      nodes: names.map(stackRingId),
+      nodes: names.map(ringIdOfMachineOrWord),
       variant: 'paper',
       successors: Math.max(3, parts.quorum.n - 1),
       maintenance: { stabilize_ms: period_ms, checkPredecessor_ms: period_ms },
@@ -75,23 +75,29 @@ function configsOf(config: StackConfig): Record<StackPartName, object> {
 }
 
 /** Builds a standalone scenario for one part and validates it with that lab's format. */
-export function parseStackPart(config: StackConfig, lab: StackPartName): ScenarioParseResult {
+export function parseSubprotocolScenario(config: StackConfig, lab: StackSubprotocolName): ScenarioParseResult {
   return validateScenario(
     { schema: SCENARIO_SCHEMA_VERSION, lab, title: lab, config: configsOf(config)[lab], actions: [] },
-    { [lab]: STACK_PART_PROTOCOLS[lab].format },
+    { [lab]: LAB_PROTOCOLS_IN_STACK[lab].format },
   )
 }
 
-const partScenarioCache = new WeakMap<object, Readonly<Record<StackPartName, Scenario>>>()
+const partScenarioCache = new WeakMap<object, Readonly<Record<StackSubprotocolName, Scenario>>>()
 
 /** Returns the standalone scenario of one part of an already validated stack scenario. The result has no actions. */
-export function stackPartScenario({ config, network, seed, title }: Scenario, part: StackPartName): Scenario {
+export function scenarioForSubprotocol(
+  { config, network, seed, title }: Scenario,
+  part: StackSubprotocolName,
+): Scenario {
   const stackConfig = config as StackConfig
   const all =
     partScenarioCache.get(stackConfig) ??
     (Object.fromEntries(
-      STACK_PART_NAMES.map((name) => [name, (parseStackPart(stackConfig, name) as { scenario: Scenario }).scenario]),
-    ) as Record<StackPartName, Scenario>)
+      STACK_SUBPROTOCOL_NAMES.map((name) => [
+        name,
+        (parseSubprotocolScenario(stackConfig, name) as { scenario: Scenario }).scenario,
+      ]),
+    ) as Record<StackSubprotocolName, Scenario>)
   partScenarioCache.set(stackConfig, all)
   return { ...all[part], network, seed, title }
 }

@@ -1,20 +1,20 @@
-import { worldOfPart } from '../../engine/compose/protocolPart.ts'
+import { worldOfSubprotocol } from '../../engine/compose/protocolPart.ts'
 import { say } from '../../engine/kernel/role.ts'
 import { fromSeconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
-import { formatFailureCode } from '../mapreduce/text/failureCodes.ts'
-import { STACK_PARTS, STORE_CLIENT } from './addresses.ts'
+import { formatEncodedFailure } from '../mapreduce/text/failureCodes.ts'
+import { STACK_SUBPROTOCOLS, STORE_CLIENT_ADDRESS } from './addresses.ts'
 import {
+  getMapReduceClusterOfStack,
+  getStackMachinesInWorld,
+  getStoreClientState,
+  isMachineAliveForLayer,
   isStackMachineUp,
-  layerConsidersAlive,
-  mapReduceClusterIn,
   STACK_LAYERS,
-  stackMachinesIn,
-  storeClientIn,
   underReplicatedWords,
 } from './layers.ts'
-import { STACK_PART_PROTOCOLS } from './parts.ts'
+import { LAB_PROTOCOLS_IN_STACK } from './parts.ts'
 import { LAYER_HEALTH_PROPERTIES, stackProperties } from './properties.ts'
 
 const MAX_REPAIR_WAIT_us = fromSeconds(180)
@@ -25,34 +25,34 @@ const MAX_REPAIR_WAIT_us = fromSeconds(180)
  */
 export const shouldStopAwaitingRepairs = (world: World<unknown>, waited_us: number): boolean =>
   waited_us > MAX_REPAIR_WAIT_us &&
-  !('patience' in mapReduceClusterIn(world).client) &&
-  storeClientIn(world).errands.length === 0 &&
-  world.messagesInFlight(STORE_CLIENT).length === 0
+  !('patience' in getMapReduceClusterOfStack(world).client) &&
+  getStoreClientState(world).errands.length === 0 &&
+  world.messagesInFlight(STORE_CLIENT_ADDRESS).length === 0
 
 /** Returns whether any layer still has work to finish, a failure to detect, or a repair to make. */
 export function stackHasPendingWork(world: World<unknown>): boolean {
-  const live = stackMachinesIn(world).filter((name) => isStackMachineUp(world, name))
+  const live = getStackMachinesInWorld(world).filter((name) => isStackMachineUp(world, name))
   if (live.length === 0) return false
   return (
     (['mapreduce', 'mesos'] as const).some((part) =>
-      STACK_PART_PROTOCOLS[part].progress?.hasUnfinishedWork?.(worldOfPart(STACK_PARTS[part], world)),
+      LAB_PROTOCOLS_IN_STACK[part].progress?.hasUnfinishedWork?.(worldOfSubprotocol(STACK_SUBPROTOCOLS[part], world)),
     ) ||
-    live.some((name) => !layerConsidersAlive(world, 'hdfs', name)) ||
+    live.some((name) => !isMachineAliveForLayer(world, 'hdfs', name)) ||
     !stackProperties.checkProperty(world, LAYER_HEALTH_PROPERTIES.chord).holds ||
     underReplicatedWords(world).length > 0
   )
 }
 
-export function diagnoseStackStuck(world: World<unknown>): StuckWork[] {
-  const { phase, why } = mapReduceClusterIn(world).client
+export function findStackStuckWork(world: World<unknown>): StuckWork[] {
+  const { phase, why } = getMapReduceClusterOfStack(world).client
   if (phase === 'idle') return []
-  if (phase === 'failed') return [{ says: say`The job has failed: ${formatFailureCode(why)}` }]
+  if (phase === 'failed') return [{ says: say`The job has failed: ${formatEncodedFailure(why)}` }]
   const broken = STACK_LAYERS.find(
     (layer) => !stackProperties.checkProperty(world, LAYER_HEALTH_PROPERTIES[layer]).holds,
   )
   const label = stackProperties.properties.find(({ name }) => broken && name === LAYER_HEALTH_PROPERTIES[broken])?.label
   if (label === undefined) return []
-  const down = stackMachinesIn(world).filter((name) => !isStackMachineUp(world, name))
+  const down = getStackMachinesInWorld(world).filter((name) => !isStackMachineUp(world, name))
   if (down.length === 0)
     return [
       {

@@ -1,34 +1,34 @@
 import {
   createPropertySuite,
-  holdsUnless,
   type Property,
   type PropertyVerdict,
   undecidedVerdict,
+  verdictFromOffenders,
 } from '../../engine/checker/property.ts'
-import { worldOfPart } from '../../engine/compose/protocolPart.ts'
+import { worldOfSubprotocol } from '../../engine/compose/protocolPart.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { ChordState } from '../chord/messages.ts'
 import { successorListOf } from '../chord/state.ts'
 import { sequentialJobResult } from '../mapreduce/properties.ts'
-import { STACK_PARTS, type StackPartName } from './addresses.ts'
+import { STACK_SUBPROTOCOLS, type StackSubprotocolName } from './addresses.ts'
 import {
+  getMapReduceClusterOfStack,
+  getStackMachinesInWorld,
+  isMachineAliveForLayer,
   isStackMachineUp,
-  layerConsidersAlive,
   liveMachinesInRingOrder,
-  mapReduceClusterIn,
   type StackLayer,
-  stackMachinesIn,
   underReplicatedWords,
-  writtenWordCounts,
+  wordCountsWrittenToStore,
 } from './layers.ts'
-import { STACK_PART_PROTOCOLS, stackRingId } from './parts.ts'
+import { LAB_PROTOCOLS_IN_STACK, ringIdOfMachineOrWord } from './parts.ts'
 
 /** Returns a lab's property, evaluated by that lab on its own part of the world. */
 function propertyOfPart(
-  part: StackPartName,
+  part: StackSubprotocolName,
   name: string,
 ): Property & { check(world: World<unknown>): PropertyVerdict } {
-  const { suite } = STACK_PART_PROTOCOLS[part]
+  const { suite } = LAB_PROTOCOLS_IN_STACK[part]
   const { label, meaning, kind, isViolationPermanent } = suite.properties.find(
     (property) => property.name === name,
   ) as Property
@@ -38,7 +38,7 @@ function propertyOfPart(
     meaning,
     kind,
     ...(isViolationPermanent && { isViolationPermanent }),
-    check: (world) => suite.checkProperty(worldOfPart(STACK_PARTS[part], world), name),
+    check: (world) => suite.checkProperty(worldOfSubprotocol(STACK_SUBPROTOCOLS[part], world), name),
   }
 }
 
@@ -60,10 +60,10 @@ export const stackProperties = createPropertySuite(
     {
       ...masterMatchesAgents,
       check(world) {
-        const mistaken = stackMachinesIn(world).filter(
-          (name) => isStackMachineUp(world, name) !== layerConsidersAlive(world, 'mesos', name),
+        const mistaken = getStackMachinesInWorld(world).filter(
+          (name) => isStackMachineUp(world, name) !== isMachineAliveForLayer(world, 'mesos', name),
         )
-        return mistaken.length > 0 ? holdsUnless(mistaken) : masterMatchesAgents.check(world)
+        return mistaken.length > 0 ? verdictFromOffenders(mistaken) : masterMatchesAgents.check(world)
       },
     },
     propertyOfPart('mapreduce', 'BlocksReplicated'),
@@ -73,8 +73,8 @@ export const stackProperties = createPropertySuite(
       kind: 'eventually',
       meaning: 'Every live Chord node has the correct predecessor and the correct successors.',
       check(world) {
-        const ids = liveMachinesInRingOrder(world).map(stackRingId)
-        return holdsUnless(
+        const ids = liveMachinesInRingOrder(world).map(ringIdOfMachineOrWord)
+        return verdictFromOffenders(
           ids.filter((id, i) => {
             const n = world.state(id) as ChordState
             return (
@@ -92,13 +92,13 @@ export const stackProperties = createPropertySuite(
       meaning:
         'The correct count of every word is stored on N machines: the machine responsible for the word, and the next N − 1 live machines on the ring.',
       check(world) {
-        const put = writtenWordCounts(world)
-        if (put.size === 0 && mapReduceClusterIn(world).client.phase !== 'done')
+        const put = wordCountsWrittenToStore(world)
+        if (put.size === 0 && getMapReduceClusterOfStack(world).client.phase !== 'done')
           return undecidedVerdict('no results yet')
-        const wrong = [...sequentialJobResult(mapReduceClusterIn(world).client).counts].filter(
+        const wrong = [...sequentialJobResult(getMapReduceClusterOfStack(world).client).counts].filter(
           ([word, count]) => put.get(word) !== String(count),
         )
-        return holdsUnless([...underReplicatedWords(world), ...wrong.map(([word]) => word)])
+        return verdictFromOffenders([...underReplicatedWords(world), ...wrong.map(([word]) => word)])
       },
     },
     propertyOfPart('mesos', 'NoAgentOverCapacity'),

@@ -1,9 +1,13 @@
-import { prefixListing } from '../../engine/compose/composeBehaviors.ts'
-import { type PartEnvelope, toPartOperation, worldOfPart } from '../../engine/compose/protocolPart.ts'
+import { prefixListingWithSubprotocol } from '../../engine/compose/composeBehaviors.ts'
+import {
+  type SubprotocolEnvelope,
+  toSubprotocolOperation,
+  worldOfSubprotocol,
+} from '../../engine/compose/protocolPart.ts'
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
-import { commandTo } from '../../engine/kernel/instruction.ts'
-import { errorSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
-import type { LiveWorld, UserOperation, World } from '../../engine/kernel/world.ts'
+import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
+import { errorInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
+import type { RunningWorld, UserOperation, World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { findKeyOwner } from '../dht/identifiers.ts'
@@ -12,34 +16,34 @@ import { MAPREDUCE_CLIENT } from '../mapreduce/state.ts'
 import { checkQuorumOperation } from '../quorum/invariants/checkOperation.ts'
 import type { QuorumGetResult, QuorumRequest } from '../quorum/messages.ts'
 import {
-  MAPREDUCE_PART,
-  QUORUM_PART,
-  STACK_PART_NAMES,
-  STACK_PARTS,
-  STORE_CLIENT,
-  type StackPartName,
+  MAPREDUCE_SUBPROTOCOL,
+  QUORUM_SUBPROTOCOL,
+  STACK_SUBPROTOCOL_NAMES,
+  STACK_SUBPROTOCOLS,
+  STORE_CLIENT_ADDRESS,
+  type StackSubprotocolName,
 } from './addresses.ts'
 import type { StackConfig } from './config.ts'
-import { stackFormat } from './format.ts'
-import { formatLayerRequest, type LayerRequest } from './layerRequests.ts'
+import { stackScenarioFormat } from './format.ts'
+import { formatRequestBetweenLayers, type RequestBetweenLayers } from './layerRequests.ts'
 import {
+  getStackMachinesInWorld,
+  isMachineAliveForLayer,
   isStackMachineUp,
-  layerConsidersAlive,
   liveMachinesInRingOrder,
   STACK_LAYERS,
-  stackMachinesIn,
 } from './layers.ts'
-import { stackPartListing } from './listing.ts'
+import { pseudocodeForSubprotocol } from './listing.ts'
 import { stackMilestones } from './milestones.ts'
-import { createStackBehavior, createStackNodes, isMaintenanceRequest, stackStartInstructions } from './nodes.ts'
-import { nodesOnMachine, STACK_PART_PROTOCOLS, stackRingId } from './parts.ts'
-import { diagnoseStackStuck, shouldStopAwaitingRepairs, stackHasPendingWork } from './progress.ts'
+import { createStackBehavior, createStackNodes, initialInstructionsForStack, isMaintenanceRequest } from './nodes.ts'
+import { LAB_PROTOCOLS_IN_STACK, nodesOnMachine, ringIdOfMachineOrWord } from './parts.ts'
+import { findStackStuckWork, shouldStopAwaitingRepairs, stackHasPendingWork } from './progress.ts'
 import { stackProperties } from './properties.ts'
 
 /** Display names of the state fields of all layers, and of the fields that the stack adds. */
 const stackFieldLabels: Readonly<Record<string, string>> = {
   ...Object.fromEntries(
-    STACK_PART_NAMES.flatMap((part) => Object.entries(STACK_PART_PROTOCOLS[part].display?.fieldLabels ?? {})),
+    STACK_SUBPROTOCOL_NAMES.flatMap((part) => Object.entries(LAB_PROTOCOLS_IN_STACK[part].display?.fieldLabels ?? {})),
   ),
   slots: 'Mesos allocations',
   slotsAsked: 'resource requests',
@@ -52,25 +56,32 @@ const stackFieldLabels: Readonly<Record<string, string>> = {
 }
 
 /** Runs MapReduce, HDFS, Mesos, Chord and a quorum store in one kernel, on the same machines. */
-export const stackProtocol: LabProtocol<unknown, PartEnvelope, unknown, unknown> = {
+export const stackProtocol: LabProtocol<unknown, SubprotocolEnvelope, unknown, unknown> = {
   lab: 'stack',
-  format: stackFormat,
+  format: stackScenarioFormat,
   suite: stackProperties,
   listing: (scenario) =>
-    STACK_PART_NAMES.flatMap((part) => prefixListing(STACK_PARTS[part], stackPartListing(scenario, part))),
+    STACK_SUBPROTOCOL_NAMES.flatMap((part) =>
+      prefixListingWithSubprotocol(STACK_SUBPROTOCOLS[part], pseudocodeForSubprotocol(scenario, part)),
+    ),
   behavior: createStackBehavior,
   initialNodes: createStackNodes,
   instructions,
   label: ({ part, body, isHandover }) =>
-    isHandover ? formatLayerRequest(body as LayerRequest) : STACK_PART_PROTOCOLS[part as StackPartName].label(body),
+    isHandover
+      ? formatRequestBetweenLayers(body as RequestBetweenLayers)
+      : LAB_PROTOCOLS_IN_STACK[part as StackSubprotocolName].label(body),
   result,
   script: {
     hasMachines: true,
-    startupInstructions: stackStartInstructions,
+    startupInstructions: initialInstructionsForStack,
     checkPreconditions(action, world) {
       if (action.do === 'submit')
         return (
-          STACK_PART_PROTOCOLS.mapreduce.script?.checkPreconditions?.(action, worldOfPart(MAPREDUCE_PART, world)) ?? []
+          LAB_PROTOCOLS_IN_STACK.mapreduce.script?.checkPreconditions?.(
+            action,
+            worldOfSubprotocol(MAPREDUCE_SUBPROTOCOL, world),
+          ) ?? []
         )
       const isRedundant =
         ['crash', 'fail', 'recover'].includes(action.do) &&
@@ -86,13 +97,16 @@ export const stackProtocol: LabProtocol<unknown, PartEnvelope, unknown, unknown>
     },
     skipsAction: (action, world) =>
       action.do === 'submit'
-        ? STACK_PART_PROTOCOLS.mapreduce.script?.skipsAction?.(action, worldOfPart(MAPREDUCE_PART, world))
+        ? LAB_PROTOCOLS_IN_STACK.mapreduce.script?.skipsAction?.(
+            action,
+            worldOfSubprotocol(MAPREDUCE_SUBPROTOCOL, world),
+          )
         : undefined,
   },
   progress: {
     hasUnfinishedWork: stackHasPendingWork,
     shouldStopWaiting: shouldStopAwaitingRepairs,
-    stuck: diagnoseStackStuck,
+    stuck: findStackStuckWork,
   },
   checking: {
     evaluateResult: checkOperation,
@@ -111,11 +125,11 @@ export const stackProtocol: LabProtocol<unknown, PartEnvelope, unknown, unknown>
         ? isMaintenanceRequest(body)
         : kind === 'ping' ||
           (part === 'chord' && kind !== 'query' && kind !== 'notify') ||
-          STACK_PART_PROTOCOLS[part as StackPartName].narration?.isLossRoutine?.(body) === true,
+          LAB_PROTOCOLS_IN_STACK[part as StackSubprotocolName].narration?.isLossRoutine?.(body) === true,
   },
   display: {
     bookkeeping: [
-      ...STACK_PART_NAMES.flatMap((part) => STACK_PART_PROTOCOLS[part].display?.bookkeeping ?? []),
+      ...STACK_SUBPROTOCOL_NAMES.flatMap((part) => LAB_PROTOCOLS_IN_STACK[part].display?.bookkeeping ?? []),
       'slotsAsked',
       'patience',
       'lookupTimer',
@@ -141,13 +155,13 @@ export const stackProtocol: LabProtocol<unknown, PartEnvelope, unknown, unknown>
 }
 
 function instructions(action: ScenarioAction): KernelInstruction<unknown>[] {
-  if (action.do === 'submit') return [commandTo(MAPREDUCE_CLIENT, { do: 'submit' })]
-  if (action.do === 'get') return [commandTo(STORE_CLIENT, { do: 'get', key: action.key })]
+  if (action.do === 'submit') return [createCommandInstruction(MAPREDUCE_CLIENT, { do: 'submit' })]
+  if (action.do === 'get') return [createCommandInstruction(STORE_CLIENT_ADDRESS, { do: 'get', key: action.key })]
   const machine = action.node as string
   const nodes = nodesOnMachine(machine)
   if (action.do === 'recover') return nodes.map((node) => ({ do: 'recover', node }))
   const crashNote = {
-    says: say`${errorSegment(`Machine ${machine} crashes`)}, with its worker, datanode, Mesos agent, Chord node and replica. No layer has detected the crash yet`,
+    says: say`${errorInSentence(`Machine ${machine} crashes`)}, with its worker, datanode, Mesos agent, Chord node and replica. No layer has detected the crash yet`,
     milestone: stackMilestones.crashMachine(machine),
   }
   return nodes.map((node) => ({
@@ -158,43 +172,52 @@ function instructions(action: ScenarioAction): KernelInstruction<unknown>[] {
         ? crashNote
         : {
             routine: true,
-            says: say`The crash of machine ${machine} stops ${typeof node === 'number' ? 'Chord node ' : ''}${nodeSegment(node)}`,
+            says: say`The crash of machine ${machine} stops ${typeof node === 'number' ? 'Chord node ' : ''}${nodeInSentence(node)}`,
           },
   }))
 }
 
-function checkOperation(operation: UserOperation, world: LiveWorld<unknown>): unknown {
+function checkOperation(operation: UserOperation, world: RunningWorld<unknown>): unknown {
   // The quorum checker orders operations by their IDs, so `invoked` must count all operations of the kernel.
-  if (operation.node === STORE_CLIENT)
+  if (operation.node === STORE_CLIENT_ADDRESS)
     return {
-      ...checkQuorumOperation(toPartOperation(QUORUM_PART, operation), worldOfPart(QUORUM_PART, world)),
+      ...checkQuorumOperation(
+        toSubprotocolOperation(QUORUM_SUBPROTOCOL, operation),
+        worldOfSubprotocol(QUORUM_SUBPROTOCOL, world),
+      ),
       invoked: world.operations.length,
     }
   if (typeof operation.node !== 'number') return undefined
   return {
     ok:
       (operation.result as DhtLookupResult).owner ===
-      findKeyOwner((operation.description as DhtOperation).key, liveMachinesInRingOrder(world).map(stackRingId)),
+      findKeyOwner(
+        (operation.description as DhtOperation).key,
+        liveMachinesInRingOrder(world).map(ringIdOfMachineOrWord),
+      ),
   }
 }
 
 function result(world: World<unknown>): Record<string, unknown> {
   return {
-    machines: stackMachinesIn(world).map((name) => ({
+    machines: getStackMachinesInWorld(world).map((name) => ({
       name,
-      ringId: stackRingId(name),
+      ringId: ringIdOfMachineOrWord(name),
       alive: isStackMachineUp(world, name),
-      countedOnBy: STACK_LAYERS.filter((layer) => layerConsidersAlive(world, layer, name)),
+      countedOnBy: STACK_LAYERS.filter((layer) => isMachineAliveForLayer(world, layer, name)),
     })),
     gets: world.operations.flatMap(({ node: client, description, result: answer }) => {
       const request = description as QuorumRequest
       const { status, copy } = (answer ?? {}) as Partial<QuorumGetResult>
-      return client === STORE_CLIENT && request.do === 'get' && status === 'ok'
+      return client === STORE_CLIENT_ADDRESS && request.do === 'get' && status === 'ok'
         ? { key: request.key, count: copy ? Number(copy.value) : null, replicas: request.replicas }
         : []
     }),
     parts: Object.fromEntries(
-      STACK_PART_NAMES.map((part) => [part, STACK_PART_PROTOCOLS[part].result(worldOfPart(STACK_PARTS[part], world))]),
+      STACK_SUBPROTOCOL_NAMES.map((part) => [
+        part,
+        LAB_PROTOCOLS_IN_STACK[part].result(worldOfSubprotocol(STACK_SUBPROTOCOLS[part], world)),
+      ]),
     ),
   }
 }

@@ -1,14 +1,14 @@
-import { callSegment, errorSegment, keySegment, say, type TimerId } from '../../engine/kernel/role.ts'
+import { errorInSentence, keyInSentence, messageInSentence, say, type TimerId } from '../../engine/kernel/role.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import { createQuorumClientRole } from '../quorum/client/clientRole.ts'
 import type { QuorumClientState, QuorumGetResult, QuorumPutResult } from '../quorum/messages.ts'
 import type { quorumMilestones } from '../quorum/milestones.ts'
-import { mentionClientAtStart } from '../quorum/narrationText.ts'
+import { mentionClientAtSentenceStart } from '../quorum/narrationText.ts'
 import type { QuorumSettings } from '../quorum/settings.ts'
-import { CHORD_PART } from './addresses.ts'
-import { type AnyRole, type StackContext, withoutMilestones, wrapLayerRole } from './layerRequests.ts'
+import { CHORD_SUBPROTOCOL } from './addresses.ts'
+import { type AnyRole, contextWithoutMilestones, type StackContext, wrapRoleForStackLayer } from './layerRequests.ts'
 import { stackMilestones } from './milestones.ts'
-import { stackRingId } from './parts.ts'
+import { ringIdOfMachineOrWord } from './parts.ts'
 
 /** A put or a get that has not succeeded yet. A get has the value null. */
 interface StoreRequest {
@@ -17,7 +17,7 @@ interface StoreRequest {
   tries: number
 }
 
-export interface StoreClientState extends QuorumClientState {
+export interface KeyValueStoreClientState extends QuorumClientState {
   /** The replication factor N. */
   readonly copies: number
   /**
@@ -50,45 +50,49 @@ const MAX_LOOKUP_ATTEMPTS = 30
  * Creates the store client. It looks up a word's replicas in the Chord ring, then runs the quorum lab's client against
  * those replicas.
  */
-export function createStoreClientRole(quorum: QuorumSettings, machineOf: (id: DhtId) => string): AnyRole {
-  function lookUp(c: StoreClientState, ctx: StackContext): void {
+export function createKeyValueStoreClientRole(quorum: QuorumSettings, machineOf: (id: DhtId) => string): AnyRole {
+  function lookUp(c: KeyValueStoreClientState, ctx: StackContext): void {
     const [request] = c.errands
     if (request === undefined) return
     if (request.tries++ === MAX_LOOKUP_ATTEMPTS) {
       c.postponed.push(...c.errands.filter(({ value }) => value !== null).map((put) => ({ ...put })))
       c.errands = c.errands.slice(1).filter(({ value }) => value === null)
       ctx.announce?.({
-        sends: say`${errorSegment('abandons the request')}, because too few replicas respond`,
+        sends: say`${errorInSentence('abandons the request')}, because too few replicas respond`,
         milestone: stackMilestones.storeUnavailable(),
       })
       return lookUp(c, ctx)
     }
-    const id = stackRingId(request.word)
-    ctx.handOver(CHORD_PART, stackRingId(quorum.nodes[c.entry] as string), { do: 'lookup', key: id })
+    const id = ringIdOfMachineOrWord(request.word)
+    ctx.handOver(CHORD_SUBPROTOCOL, ringIdOfMachineOrWord(quorum.nodes[c.entry] as string), { do: 'lookup', key: id })
     c.lookupTimer = ctx.setTimer({ do: 'noPlace' }, quorum.timeout_us, 'foreground')
     ctx.explain?.({
       line: 'place.lookup',
       value: String(id),
-      sends: say`starts ${callSegment(`lookup(${id})`)} for ${keySegment(request.word)}`,
+      sends: say`starts ${messageInSentence(`lookup(${id})`)} for ${keyInSentence(request.word)}`,
     })
   }
 
-  function enqueue(c: StoreClientState, pairs: readonly (readonly [string, string | null])[], ctx: StackContext): void {
+  function enqueue(
+    c: KeyValueStoreClientState,
+    pairs: readonly (readonly [string, string | null])[],
+    ctx: StackContext,
+  ): void {
     const isIdle = c.errands.length === 0
     c.errands.push(...pairs.map(([word, value]) => ({ word, value, tries: 0 })))
     if (isIdle) lookUp(c, ctx)
   }
 
-  function onReplicasFound(c: StoreClientState, id: DhtId, nodes: readonly DhtId[], ctx: StackContext): void {
+  function onReplicasFound(c: KeyValueStoreClientState, id: DhtId, nodes: readonly DhtId[], ctx: StackContext): void {
     const [request] = c.errands
-    if (request === undefined || c.lookupTimer === null || stackRingId(request.word) !== id)
+    if (request === undefined || c.lookupTimer === null || ringIdOfMachineOrWord(request.word) !== id)
       return ctx.announce?.({
         routine: true,
-        says: say`${mentionClientAtStart(ctx.self)} ignores this late lookup result`,
+        says: say`${mentionClientAtSentenceStart(ctx.self)} ignores this late lookup result`,
       })
     if (nodes.length < (request.value === null ? quorum.r : quorum.w))
       return ctx.explain?.({
-        says: say`${mentionClientAtStart(ctx.self)} finds too few replicas for a quorum, so it waits for more nodes to rejoin the ring`,
+        says: say`${mentionClientAtSentenceStart(ctx.self)} finds too few replicas for a quorum, so it waits for more nodes to rejoin the ring`,
       })
     ctx.cancelTimer(c.lookupTimer)
     c.lookupTimer = null
@@ -101,18 +105,18 @@ export function createStoreClientRole(quorum: QuorumSettings, machineOf: (id: Dh
     createQuorumClientRole({ ...quorum, replicasOf: () => nodes.map(machineOf) }).onCommand(
       c,
       command,
-      withoutMilestones(ctx),
+      contextWithoutMilestones(ctx),
     )
   }
 
-  return wrapLayerRole<StoreClientState>(
+  return wrapRoleForStackLayer<KeyValueStoreClientState>(
     createQuorumClientRole(quorum),
     (c, { kind, input, request, runOriginal }, ctx) => {
       const received: { do?: string; key: string } = Object(input)
       if (request?.do === 'placed') return onReplicasFound(c, request.key, request.nodes, ctx)
       if (request?.do === 'results') {
         ctx.explain?.({
-          says: say`${mentionClientAtStart(ctx.self)} receives ${request.pairs.length} word ${request.pairs.length === 1 ? 'count' : 'counts'} from reducer ${request.reduce}`,
+          says: say`${mentionClientAtSentenceStart(ctx.self)} receives ${request.pairs.length} word ${request.pairs.length === 1 ? 'count' : 'counts'} from reducer ${request.reduce}`,
         })
         return enqueue(c, request.pairs, ctx)
       }
@@ -120,25 +124,25 @@ export function createStoreClientRole(quorum: QuorumSettings, machineOf: (id: Dh
         const pairs = c.postponed.splice(0).map(({ word, value }) => [word, value] as const)
         ctx.announce?.({
           ...(pairs.length === 0 && { routine: true }),
-          says: say`${mentionClientAtStart(ctx.self)} learns that a replica has recovered`,
+          says: say`${mentionClientAtSentenceStart(ctx.self)} learns that a replica has recovered`,
         })
         return enqueue(c, pairs, ctx)
       }
       if (received.do === 'get') {
-        ctx.explain?.({ says: say`${mentionClientAtStart(ctx.self)} receives a read request` })
+        ctx.explain?.({ says: say`${mentionClientAtSentenceStart(ctx.self)} receives a read request` })
         return enqueue(c, [[received.key, null]], ctx)
       }
       if (received.do === 'noPlace') {
         c.lookupTimer = null
         c.entry = (c.entry + 1) % quorum.nodes.length
         ctx.explain?.({
-          says: say`${mentionClientAtStart(ctx.self)} gets no usable lookup result, so it starts the lookup again at machine ${quorum.nodes[c.entry] as string}`,
+          says: say`${mentionClientAtSentenceStart(ctx.self)} gets no usable lookup result, so it starts the lookup again at machine ${quorum.nodes[c.entry] as string}`,
         })
         return lookUp(c, ctx)
       }
       let shouldContinue = kind === 'recover'
       runOriginal({
-        ...withoutMilestones(ctx, KEPT_MILESTONES),
+        ...contextWithoutMilestones(ctx, KEPT_MILESTONES),
         reply(operation, result) {
           ctx.reply(operation, result)
           shouldContinue = true

@@ -1,4 +1,4 @@
-import { changeSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import { type DhtId, inHalfOpenInterval } from '../dht/identifiers.ts'
 import { formatShortList } from '../mesos/messages.ts'
@@ -6,25 +6,27 @@ import type { QuorumReplicaState } from '../quorum/messages.ts'
 import { createQuorumReplicaRole } from '../quorum/replica.ts'
 import type { QuorumSettings } from '../quorum/settings.ts'
 import { cloneReplicaValue, includesAllVersions, type ReplicaValue } from '../quorum/versions.ts'
-import { QUORUM_PART } from './addresses.ts'
+import { QUORUM_SUBPROTOCOL } from './addresses.ts'
 import {
   type AnyRole,
-  type LayerRequest,
+  type RequestBetweenLayers,
   type RingNeighbors,
   type StackContext,
-  wrapLayerRole,
+  wrapRoleForStackLayer,
 } from './layerRequests.ts'
-import { stackRingId } from './parts.ts'
+import { ringIdOfMachineOrWord } from './parts.ts'
 
-export interface StoreReplicaState extends QuorumReplicaState {
+export interface KeyValueStoreReplicaState extends QuorumReplicaState {
   /** The neighbors most recently reported by the Chord node on the same machine. */
   neighbours: RingNeighbors
 }
 
 /** Returns the stored entries whose ring IDs are in the interval (`after`, `owner`]. */
-function entriesOwnedBy({ copies }: StoreReplicaState, after: DhtId, owner: string): [string, ReplicaValue][] {
+function entriesOwnedBy({ copies }: KeyValueStoreReplicaState, after: DhtId, owner: string): [string, ReplicaValue][] {
   return Object.entries(copies).flatMap(([word, copy]): [string, ReplicaValue][] =>
-    inHalfOpenInterval(stackRingId(word), after, stackRingId(owner)) ? [[word, cloneReplicaValue(copy)]] : [],
+    inHalfOpenInterval(ringIdOfMachineOrWord(word), after, ringIdOfMachineOrWord(owner))
+      ? [[word, cloneReplicaValue(copy)]]
+      : [],
   )
 }
 
@@ -33,12 +35,12 @@ function entriesOwnedBy({ copies }: StoreReplicaState, after: DhtId, owner: stri
  * which store the entries that they lack and reply with the entries that the owner lacks. Surplus replicas are never
  * deleted.
  */
-export function createStoreReplicaRole(
+export function createKeyValueStoreReplicaRole(
   quorum: QuorumSettings,
   period_us: Microseconds,
   machineOf: (id: DhtId) => string,
 ): AnyRole {
-  return wrapLayerRole<StoreReplicaState>(
+  return wrapRoleForStackLayer<KeyValueStoreReplicaState>(
     createQuorumReplicaRole(quorum),
     (n, { kind, input, request, runOriginal }, ctx) => {
       const self = ctx.self as string
@@ -47,7 +49,7 @@ export function createStoreReplicaRole(
         n.neighbours = Object.freeze({ predecessor: request.predecessor, successors: request.successors })
         return ctx.announce?.({
           routine: true,
-          says: say`Replica ${nodeSegment(self)} learns its new neighbors on the Chord ring`,
+          says: say`Replica ${nodeInSentence(self)} learns its new neighbors on the Chord ring`,
         })
       }
       if (kind !== 'recover' && Object(input).do !== 'round') return runOriginal(ctx)
@@ -56,7 +58,7 @@ export function createStoreReplicaRole(
       // was down.
       if (after !== null)
         for (const id of successors.slice(0, Math.max(1, quorum.n - 1)))
-          ctx.handOver(QUORUM_PART, machineOf(id), {
+          ctx.handOver(QUORUM_SUBPROTOCOL, machineOf(id), {
             do: 'share',
             from: self,
             after,
@@ -66,15 +68,15 @@ export function createStoreReplicaRole(
       ctx.announce?.({
         routine: true,
         line: 'share.send',
-        says: say`Replica ${nodeSegment(self)} sends its keys to its successors, so that they can restore any missing ones`,
+        says: say`Replica ${nodeInSentence(self)} sends its keys to its successors, so that they can restore any missing ones`,
       })
     },
   )
 }
 
 function mergeSharedKeys(
-  n: StoreReplicaState,
-  { from, after, copies }: LayerRequest & { do: 'share' },
+  n: KeyValueStoreReplicaState,
+  { from, after, copies }: RequestBetweenLayers & { do: 'share' },
   ctx: StackContext,
 ): void {
   const theirs = new Map(copies)
@@ -85,14 +87,14 @@ function mergeSharedKeys(
       ? []
       : entriesOwnedBy(n, after, from).filter(([word, copy]) => !includesAllVersions(theirs.get(word), copy))
   if (extra.length > 0)
-    ctx.handOver(QUORUM_PART, from, { do: 'share', from: ctx.self as string, after: null, copies: extra })
+    ctx.handOver(QUORUM_SUBPROTOCOL, from, { do: 'share', from: ctx.self as string, after: null, copies: extra })
   if (missing.length === 0)
     return ctx.announce?.({
       routine: true,
-      says: say`Replica ${nodeSegment(ctx.self)} already has every key that ${nodeSegment(from)} sent`,
+      says: say`Replica ${nodeInSentence(ctx.self)} already has every key that ${nodeInSentence(from)} sent`,
     })
   ctx.explain?.({
     line: 'share.keep',
-    says: say`Replica ${nodeSegment(ctx.self)} ${changeSegment(`copies the missing keys ${formatShortList(missing.map(([word]) => word))}`)} from ${nodeSegment(from)}`,
+    says: say`Replica ${nodeInSentence(ctx.self)} ${changedValueInSentence(`copies the missing keys ${formatShortList(missing.map(([word]) => word))}`)} from ${nodeInSentence(from)}`,
   })
 }

@@ -1,7 +1,7 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { ThreadProgramName, ThreadsConfig } from './config.ts'
 import type { ProgramLine, SharedObjectSpec, ThreadLocalContext, ThreadProgram, ThreadRoutine } from './program.ts'
-import { barberProgram } from './programs/barber.ts'
+import { sleepingBarberProgram } from './programs/barber.ts'
 import { barrierProgram } from './programs/barrier.ts'
 import { boundedBufferProgram } from './programs/buffer.ts'
 import { conditionVariableProgram } from './programs/condition.ts'
@@ -9,7 +9,7 @@ import { sharedCounterProgram } from './programs/counter.ts'
 import { masterWorkerProgram } from './programs/masterWorker.ts'
 import { philosophersProgram } from './programs/philosophers.ts'
 import { semaphoreProgram } from './programs/semaphore.ts'
-import { smokersProgram } from './programs/smokers.ts'
+import { cigaretteSmokersProgram } from './programs/smokers.ts'
 import { workQueueProgram } from './programs/workQueue.ts'
 import type { MemoryAccess, ThreadProgramSetup, ThreadState } from './state.ts'
 
@@ -19,8 +19,8 @@ export const THREAD_PROGRAMS: Readonly<Record<ThreadProgramName, ThreadProgram>>
   condition: conditionVariableProgram,
   barrier: barrierProgram,
   philosophers: philosophersProgram,
-  barber: barberProgram,
-  smokers: smokersProgram,
+  barber: sleepingBarberProgram,
+  smokers: cigaretteSmokersProgram,
   buffer: boundedBufferProgram,
   master: masterWorkerProgram,
   queue: workQueueProgram,
@@ -39,7 +39,7 @@ export function programSetupOf({ config, without = [] }: Pick<Scenario, 'config'
 }
 
 /** Returns the name and definition of each line that a routine has in this variant. */
-export const routineLinesOf = ({ lines }: ThreadRoutine): [string, ProgramLine][] =>
+export const codeLinesOfRoutine = ({ lines }: ThreadRoutine): [string, ProgramLine][] =>
   Object.entries(lines).filter((entry): entry is [string, ProgramLine] => entry[1] !== false)
 
 const codeCache = new WeakMap<ThreadProgramSetup, ThreadProgramCode>()
@@ -66,7 +66,9 @@ export class ThreadProgramCode {
     this.threads = this.routines.flatMap(({ threads }) => threads)
     this.lines = new Map(
       this.routines
-        .flatMap((routine) => routineLinesOf(routine).map(([name, line]) => [`${routine.name}.${name}`, line] as const))
+        .flatMap((routine) =>
+          codeLinesOfRoutine(routine).map(([name, line]) => [`${routine.name}.${name}`, line] as const),
+        )
         .filter(([id]) => !setup.without.includes(id)),
     )
   }

@@ -2,7 +2,7 @@ import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
-import { acceptedActionsOf } from '../formatChecks.ts'
+import { actionsAcceptedBySchema } from '../formatChecks.ts'
 import { programSetupOf, THREAD_PROGRAMS, ThreadProgramCode } from './code.ts'
 import {
   MAX_THREAD_ROUNDS,
@@ -23,7 +23,7 @@ const OPTIONAL_LINES = THREAD_PROGRAM_NAMES.flatMap((program) =>
 )
 
 /** The format of threads scenarios: the schema and the checks that involve several fields. */
-export const threadsFormat: ScenarioFormat = {
+export const threadsScenarioFormat: ScenarioFormat = {
   schema: scenarioSchema('threads', threadsConfigSchema, threadsActionSchema),
   mutations: [...new Set(OPTIONAL_LINES)].map((line) => ({ line, canDisable: true })),
   properties: threadsProperties.properties.map(({ name }) => name),
@@ -38,7 +38,7 @@ export const threadsFormat: ScenarioFormat = {
           ? validationError(`network.${field}`, '0, because all threads run on one machine', network[field])
           : [],
       ),
-      ...acceptedActionsOf({ actions }, isValidAt).flatMap(({ action: { node }, path }) =>
+      ...actionsAcceptedBySchema({ actions }, isValidAt).flatMap(({ action: { node }, path }) =>
         node !== undefined && !threads.includes(node as string)
           ? validationError([...path, 'node'], `one of ${threads.join(', ')}`, node, threads)
           : [],

@@ -1,4 +1,4 @@
-import { callSegment, nodeSegment, type Role, say } from '../../engine/kernel/role.ts'
+import { messageInSentence, nodeInSentence, type Role, say } from '../../engine/kernel/role.ts'
 import type { ThreadProgramCode } from './code.ts'
 import type {
   MemoryAccess,
@@ -21,11 +21,11 @@ export function createSharedMemoryRole(
       const answer = performAccess(code, memory, access, from as string)
       // Wake the other threads first, so that the line has had all its effects when the calling thread gets its answer.
       for (const name of answer.woken)
-        if (findBlockingObject(memory, name) === undefined) ctx.send(name, { kind: 'wake' })
+        if (findObjectBlockingThread(memory, name) === undefined) ctx.send(name, { kind: 'wake' })
       ctx.send(from, answer)
       ctx.announce?.({
         routine: true,
-        says: say`Shared memory performs ${callSegment(formatThreadsMessage(access))} for thread ${nodeSegment(from)}`,
+        says: say`Shared memory performs ${messageInSentence(formatThreadsMessage(access))} for thread ${nodeInSentence(from)}`,
       })
     },
     onTimer() {},
@@ -117,7 +117,7 @@ function release(lock: SharedObjectState, thread: string): string[] {
 }
 
 /** Returns the name of the shared object on which a thread is blocked, if any. */
-export function findBlockingObject({ cells }: SharedMemoryState, thread: string): string | undefined {
+export function findObjectBlockingThread({ cells }: SharedMemoryState, thread: string): string | undefined {
   return Object.keys(cells).find((name) => cells[name]?.queue.includes(thread))
 }
 
@@ -130,7 +130,7 @@ export function isInDeadlockCycle(memory: SharedMemoryState, thread: string): bo
   let current: string | null | undefined = thread
   while (current != null && !visited.has(current)) {
     visited.add(current)
-    current = memory.cells[findBlockingObject(memory, current) ?? '']?.holder
+    current = memory.cells[findObjectBlockingThread(memory, current) ?? '']?.holder
   }
   return current === thread
 }

@@ -2,7 +2,7 @@ import { defineMilestones } from '../../engine/kernel/milestone.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import { THREADS_OUTCOME_TEXTS } from './outcomeText.ts'
 import type { ThreadViolation } from './releasedCodes.ts'
-import { THREADS_RELEASED_LABELS } from './releasedLabels.ts'
+import { LEGACY_THREADS_MILESTONE_LABELS } from './releasedLabels.ts'
 
 export const threadsMilestones = defineMilestones(
   {
@@ -10,5 +10,5 @@ export const threadsMilestones = defineMilestones(
     violation: (violation: ThreadViolation) =>
       THREADS_OUTCOME_TEXTS[violation].replace(/^./, (first) => first.toUpperCase()),
   },
-  THREADS_RELEASED_LABELS,
+  LEGACY_THREADS_MILESTONE_LABELS,
 )

@@ -1,7 +1,7 @@
 import { formatCount } from '../../engine/text/plural.ts'
-import { type FixedThreadsOutcome, parseThreadsOutcome } from './releasedCodes.ts'
+import { parseThreadsOutcome, type ThreadsOutcomeWithoutCount } from './releasedCodes.ts'
 
-export const THREADS_OUTCOME_TEXTS: Readonly<Record<FixedThreadsOutcome, string>> = {
+export const THREADS_OUTCOME_TEXTS: Readonly<Record<ThreadsOutcomeWithoutCount, string>> = {
   lostUpdate: 'an update is lost',
   tooManyInside: 'too many threads are in the critical section',
   missingItem: 'there was no item to take',

@@ -96,19 +96,19 @@ export interface ThreadProgram {
 }
 
 /** Returns a line that makes one call on a shared object, such as `lock(m)`. */
-export const syncCallLine = (op: MemoryAccess['op'], on: string): ProgramLine => ({
+export const createSynchronizationCallLine = (op: MemoryAccess['op'], on: string): ProgramLine => ({
   text: `${op}(${on})`,
   access: () => ({ op, on }),
   canDisable: true,
 })
 
-export const readAccess =
+export const createMemoryReadAccess =
   (on: string): ProgramLine['access'] & {} =>
   () => ({ op: 'read', on })
-export const addAccess =
+export const createAtomicAddAccess =
   (on: string, value: number): ProgramLine['access'] & {} =>
   () => ({ op: 'add', on, value })
 
-export const letteredNames = (count: number): string[] => 'ABCDEFG'.split('').slice(0, count)
-export const numberedNames = (letter: string, count: number): string[] =>
+export const alphabeticThreadNames = (count: number): string[] => 'ABCDEFG'.split('').slice(0, count)
+export const numberedThreadNames = (letter: string, count: number): string[] =>
   Array.from({ length: count }, (_, i) => `${letter}${i + 1}`)

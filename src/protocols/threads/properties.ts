@@ -1,4 +1,4 @@
-import { createPropertySuite, holdsUnless, VERDICT_NOT_APPLICABLE } from '../../engine/checker/property.ts'
+import { createPropertySuite, VERDICT_NOT_APPLICABLE, verdictFromOffenders } from '../../engine/checker/property.ts'
 import { THREAD_PROGRAMS } from './code.ts'
 import type { ThreadProgramName } from './config.ts'
 import { ThreadsSnapshot } from './snapshot.ts'
@@ -13,7 +13,9 @@ export const threadsProperties = createPropertySuite<ThreadsNodeState, ThreadsSn
       ...invariant,
       kind: 'always' as const,
       check: (snapshot: ThreadsSnapshot) =>
-        snapshot.code.program.invariant === invariant ? holdsUnless(snapshot.violators) : VERDICT_NOT_APPLICABLE,
+        snapshot.code.program.invariant === invariant
+          ? verdictFromOffenders(snapshot.violators)
+          : VERDICT_NOT_APPLICABLE,
     })),
     {
       name: 'NoDeadlock',
@@ -21,7 +23,7 @@ export const threadsProperties = createPropertySuite<ThreadsNodeState, ThreadsSn
       kind: 'always',
       meaning:
         'Threads never wait in a cycle for each other’s locks. While there is work to do, at least one thread can run.',
-      check: ({ deadlocked }) => holdsUnless(deadlocked),
+      check: ({ deadlocked }) => verdictFromOffenders(deadlocked),
     },
     {
       name: 'NoLivelock',
@@ -29,25 +31,25 @@ export const threadsProperties = createPropertySuite<ThreadsNodeState, ThreadsSn
       kind: 'always',
       meaning:
         'The threads never get stuck in a loop in which they all release their locks and retry without making progress.',
-      check: ({ livelocked }) => holdsUnless(livelocked),
+      check: ({ livelocked }) => verdictFromOffenders(livelocked),
     },
     {
       name: 'NoRace',
       label: 'No data race',
       kind: 'always',
       meaning: 'Two threads are never about to access the same shared variable at once, unless both only read it.',
-      check: ({ race }) => holdsUnless(race?.threads ?? []),
+      check: ({ race }) => verdictFromOffenders(race?.threads ?? []),
     },
     {
       name: 'AllFinish',
       label: 'All threads finish',
       kind: 'eventually',
       meaning: 'Every thread has finished or has no work left to do. Killed threads are not counted.',
-      check: ({ busy }) => holdsUnless(busy),
+      check: ({ busy }) => verdictFromOffenders(busy),
     },
   ],
 )
 
 /** Returns the names of the invariants that belong to other programs and do not apply to this one. */
-export const invariantsOfOtherPrograms = (program: ThreadProgramName): string[] =>
+export const inapplicableThreadInvariants = (program: ThreadProgramName): string[] =>
   PROGRAM_INVARIANTS.filter((invariant) => invariant !== THREAD_PROGRAMS[program].invariant).map(({ name }) => name)

@@ -1,29 +1,29 @@
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
-import { commandTo } from '../../engine/kernel/instruction.ts'
-import { nodeSegment, type Role, say } from '../../engine/kernel/role.ts'
+import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
+import { nodeInSentence, type Role, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { defineProcedure } from '../defineProcedure.ts'
-import { programSetupOf, routineLinesOf, THREAD_PROGRAMS, ThreadProgramCode } from './code.ts'
+import { codeLinesOfRoutine, programSetupOf, THREAD_PROGRAMS, ThreadProgramCode } from './code.ts'
 import type { ThreadsConfig } from './config.ts'
-import { threadsFormat } from './format.ts'
+import { threadsScenarioFormat } from './format.ts'
 import { createSharedMemoryRole } from './memory.ts'
 import { threadsProperties } from './properties.ts'
 import { ThreadsSnapshot } from './snapshot.ts'
 import {
   SHARED_MEMORY_ADDRESS,
   type SharedMemoryState,
-  THREAD_TURN_TIMER,
+  THREAD_SCHEDULING_TIMER,
   type ThreadsCommand,
   type ThreadsMessage,
   type ThreadsNodeState,
   type ThreadsTimer,
 } from './state.ts'
-import { diagnoseThreadsStuck } from './stuck.ts'
+import { findThreadsStuckWork } from './stuck.ts'
 import { formatThreadsMessage } from './text.ts'
-import { createThreadRole, MEAN_TURN_DELAY_us } from './thread.ts'
+import { createThreadRole, MEAN_SCHEDULING_DELAY_us } from './thread.ts'
 
 /** Display names of the state fields of threads and shared memory. */
 const threadsFieldLabels: Readonly<Record<string, string>> = {
@@ -45,19 +45,19 @@ const threadsFieldLabels: Readonly<Record<string, string>> = {
  * Random scheduling stops at this time, because a livelock may never end. The longest program needs only a fraction of
  * it.
  */
-const MAX_RUN_TIME_us = 2000 * MEAN_TURN_DELAY_us
+const MAX_RUN_TIME_us = 2000 * MEAN_SCHEDULING_DELAY_us
 
 /** The protocol definition for threads on one machine. `config.program` selects the program that they run. */
 export const threadsProtocol: LabProtocol<ThreadsNodeState, ThreadsMessage, ThreadsTimer, ThreadsCommand> = {
   lab: 'threads',
-  format: threadsFormat,
+  format: threadsScenarioFormat,
   suite: threadsProperties,
   listing: (scenario) =>
     ThreadProgramCode.of(programSetupOf(scenario)).routines.map((routine) =>
       defineProcedure(
         routine.name,
         routine.signature,
-        Object.fromEntries(routineLinesOf(routine).map(([name, { text }]) => [name, text])),
+        Object.fromEntries(codeLinesOfRoutine(routine).map(([name, { text }]) => [name, text])),
       ),
     ),
   behavior(scenario) {
@@ -82,7 +82,9 @@ export const threadsProtocol: LabProtocol<ThreadsNodeState, ThreadsMessage, Thre
   script: {
     skipsAction: skipsThreadsAction,
     startupInstructions: (scenario) =>
-      ThreadProgramCode.of(programSetupOf(scenario)).threads.map((name) => commandTo(name, { do: 'start' })),
+      ThreadProgramCode.of(programSetupOf(scenario)).threads.map((name) =>
+        createCommandInstruction(name, { do: 'start' }),
+      ),
     checkPreconditions: ({ do: verb, node: name }, world) =>
       verb === 'run' && !new ThreadsSnapshot(world).ready.includes(name as string)
         ? [{ path: '', text: `Thread ${name} cannot run now.` }]
@@ -93,7 +95,7 @@ export const threadsProtocol: LabProtocol<ThreadsNodeState, ThreadsMessage, Thre
       const { memory, ready } = new ThreadsSnapshot(world)
       return memory.scheduler === 'chance' && ready.length > 0 && world.now_us < MAX_RUN_TIME_us
     },
-    stuck: diagnoseThreadsStuck,
+    stuck: findThreadsStuckWork,
   },
   checking: {
     modelCheckSpec: () => ({
@@ -109,7 +111,7 @@ export const threadsProtocol: LabProtocol<ThreadsNodeState, ThreadsMessage, Thre
     }),
   },
   narration: {
-    explainCrash: (name) => say`Thread ${nodeSegment(name)} is killed. Any locks that it holds are never released`,
+    explainCrash: (name) => say`Thread ${nodeInSentence(name)} is killed. Any locks that it holds are never released`,
     describeEvent: ({ kind, node: name, from }) =>
       kind === 'timer' || (kind === 'message' && from === SHARED_MEMORY_ADDRESS) ? `${name} runs a line` : undefined,
   },
@@ -164,10 +166,11 @@ function* instructions(
   const { scheduler, isTakenOver } = world.state(SHARED_MEMORY_ADDRESS) as SharedMemoryState
   const isUserAction = action.at_step !== undefined
   if (isTakenOver && !isUserAction) return
-  if (action.do === 'chance') return yield commandTo(SHARED_MEMORY_ADDRESS, { do: 'schedule', by: 'chance' })
+  if (action.do === 'chance')
+    return yield createCommandInstruction(SHARED_MEMORY_ADDRESS, { do: 'schedule', by: 'chance' })
   if (isUserAction && !(isTakenOver && scheduler === 'hand'))
-    yield commandTo(SHARED_MEMORY_ADDRESS, { do: 'schedule', by: 'hand' })
-  yield { do: 'fire', node: action.node as string, timer: THREAD_TURN_TIMER }
+    yield createCommandInstruction(SHARED_MEMORY_ADDRESS, { do: 'schedule', by: 'hand' })
+  yield { do: 'fire', node: action.node as string, timer: THREAD_SCHEDULING_TIMER }
 }
 
 function result(world: World<ThreadsNodeState>): Record<string, unknown> {

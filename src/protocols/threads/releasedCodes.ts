@@ -36,21 +36,21 @@ export const THREADS_OUTCOME_CODES = {
   eachJobOnce: 'each job is done once',
 } as const
 
-export type FixedThreadsOutcome = keyof typeof THREADS_OUTCOME_CODES
+export type ThreadsOutcomeWithoutCount = keyof typeof THREADS_OUTCOME_CODES
 
-export const counterOutcomeCode = (count: number): string => `counter is ${count}`
+export const outcomeCodeForCounterValue = (count: number): string => `counter is ${count}`
 
-export const haircutsOutcomeCode = (count: number): string => formatCount(count, 'haircut')
+export const outcomeCodeForHaircutCount = (count: number): string => formatCount(count, 'haircut')
 
 export type ThreadsOutcome =
-  | { readonly kind: FixedThreadsOutcome }
+  | { readonly kind: ThreadsOutcomeWithoutCount }
   | { readonly kind: 'counter' | 'haircuts'; readonly count: number }
 
 export function parseThreadsOutcome(code: string): ThreadsOutcome {
-  const kind = (Object.keys(THREADS_OUTCOME_CODES) as FixedThreadsOutcome[]).find(
+  const kind = (Object.keys(THREADS_OUTCOME_CODES) as ThreadsOutcomeWithoutCount[]).find(
     (item) => THREADS_OUTCOME_CODES[item] === code,
   )
   if (kind !== undefined) return { kind }
   const count = Number(/\d+/.exec(code)?.[0])
-  return { kind: code === counterOutcomeCode(count) ? 'counter' : 'haircuts', count }
+  return { kind: code === outcomeCodeForCounterValue(count) ? 'counter' : 'haircuts', count }
 }

@@ -1,6 +1,6 @@
 import type { World } from '../../engine/kernel/world.ts'
 import { ThreadProgramCode } from './code.ts'
-import { findBlockingObject, isInDeadlockCycle } from './memory.ts'
+import { findObjectBlockingThread, isInDeadlockCycle } from './memory.ts'
 import { THREADS_OUTCOME_CODES } from './releasedCodes.ts'
 import { SHARED_MEMORY_ADDRESS, type SharedMemoryState, type ThreadState, type ThreadsNodeState } from './state.ts'
 
@@ -37,7 +37,7 @@ export class ThreadsSnapshot {
         state,
         phase,
         holds: Object.keys(memory.cells).filter((cell) => memory.cells[cell]?.holder === name),
-        waitsAt: findBlockingObject(memory, name),
+        waitsAt: findObjectBlockingThread(memory, name),
         isBusy: phase !== 'done' && phase !== 'killed' && !isIdle,
       }
     })

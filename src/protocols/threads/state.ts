@@ -51,8 +51,8 @@ export type ThreadsMessage =
   | { readonly kind: 'wake' }
   | { readonly kind: 'mail'; readonly name: string; readonly value: number }
 
-export const THREAD_TURN_TIMER = { kind: 'turn' } as const
-export type ThreadsTimer = typeof THREAD_TURN_TIMER
+export const THREAD_SCHEDULING_TIMER = { kind: 'turn' } as const
+export type ThreadsTimer = typeof THREAD_SCHEDULING_TIMER
 
 export type ThreadsCommand =
   | { readonly do: 'start' }

@@ -1,4 +1,4 @@
-import { nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
+import { nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import { type ThreadStatus, ThreadsSnapshot } from './snapshot.ts'
@@ -6,14 +6,14 @@ import type { ThreadsNodeState } from './state.ts'
 import { formatThreadList } from './text.ts'
 
 /** Describes the object or message that a thread is waiting for: "fork 2 (held by P2)". */
-export function describeThreadWait({ memory }: ThreadsSnapshot, { waitsAt }: ThreadStatus): string {
+export function describeWhatThreadWaitsFor({ memory }: ThreadsSnapshot, { waitsAt }: ThreadStatus): string {
   if (waitsAt === undefined) return 'a message'
   const holder = memory.cells[waitsAt]?.holder
   return holder == null ? `“${waitsAt}”` : `${waitsAt} (held by ${holder})`
 }
 
 /** Returns why a run ended with work left. A run that is only waiting for the user to pick a thread is not stuck. */
-export function diagnoseThreadsStuck(world: World<ThreadsNodeState>): StuckWork[] {
+export function findThreadsStuckWork(world: World<ThreadsNodeState>): StuckWork[] {
   const snapshot = new ThreadsSnapshot(world)
   const { deadlocked, deadlockCycle, ready } = snapshot
   if (deadlockCycle.length > 1)
@@ -23,7 +23,7 @@ export function diagnoseThreadsStuck(world: World<ThreadsNodeState>): StuckWork[
       .filter(({ name }) => deadlocked.includes(name))
       .flatMap(
         (thread, i): Sentence =>
-          say`${i === 0 ? '' : ', '}${nodeSegment(thread.name)} ${i === 0 ? 'waits ' : ''}for ${describeThreadWait(snapshot, thread)}`,
+          say`${i === 0 ? '' : ', '}${nodeInSentence(thread.name)} ${i === 0 ? 'waits ' : ''}for ${describeWhatThreadWaitsFor(snapshot, thread)}`,
       )
     return [{ says: say`Deadlock: ${waits}` }]
   }

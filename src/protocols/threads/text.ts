@@ -1,4 +1,10 @@
-import { changeSegment, errorSegment, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
+import {
+  changedValueInSentence,
+  errorInSentence,
+  nodeInSentence,
+  type Sentence,
+  say,
+} from '../../engine/kernel/role.ts'
 import type { ThreadProgramCode } from './code.ts'
 import type { MemoryAccess, MemoryAccessResult, ThreadsMessage } from './state.ts'
 
@@ -17,7 +23,10 @@ export function formatThreadsMessage(message: ThreadsMessage): string {
 
 /** Lists thread names as "A, B and C". */
 export function formatThreadList(names: readonly string[]): Sentence {
-  return names.flatMap((name, i) => [...(i === 0 ? [] : [i === names.length - 1 ? ' and ' : ', ']), nodeSegment(name)])
+  return names.flatMap((name, i) => [
+    ...(i === 0 ? [] : [i === names.length - 1 ? ' and ' : ', ']),
+    nodeInSentence(name),
+  ])
 }
 
 const describeDeadlockCycle = ({ program }: ThreadProgramCode): string =>
@@ -36,44 +45,44 @@ export function describeMemoryAccess(
   const others = formatThreadList(woken)
   switch (op) {
     case 'read':
-      return say`reads ${changeSegment(String(value))} from the shared variable “${on}”`
+      return say`reads ${changedValueInSentence(String(value))} from the shared variable “${on}”`
     case 'write':
-      return say`${changeSegment(`writes ${value}`)} to the shared variable “${on}”, which was ${before}`
+      return say`${changedValueInSentence(`writes ${value}`)} to the shared variable “${on}”, which was ${before}`
     case 'add':
-      return say`changes the shared variable “${on}” ${changeSegment(`from ${before} to ${value}`)}`
+      return say`changes the shared variable “${on}” ${changedValueInSentence(`from ${before} to ${value}`)}`
     case 'lock':
-      if (!waits) return say`${changeSegment(`acquires ${lock}`)}`
+      if (!waits) return say`${changedValueInSentence(`acquires ${lock}`)}`
       if (holder === thread)
-        return say`requests ${lock}, which it already holds, so ${errorSegment('it blocks forever')}`
-      return say`requests ${lock} and blocks, because ${nodeSegment(holder as string)} holds it${answer.closesRing ? say`. Deadlock: ${errorSegment(describeDeadlockCycle(code))}` : ''}`
+        return say`requests ${lock}, which it already holds, so ${errorInSentence('it blocks forever')}`
+      return say`requests ${lock} and blocks, because ${nodeInSentence(holder as string)} holds it${answer.closesRing ? say`. Deadlock: ${errorInSentence(describeDeadlockCycle(code))}` : ''}`
     case 'try':
       return value === 1
-        ? say`tries to acquire ${lock} and ${changeSegment('succeeds')}`
-        : say`fails to acquire ${lock}, because ${nodeSegment(holder as string)} holds it`
+        ? say`tries to acquire ${lock} and ${changedValueInSentence('succeeds')}`
+        : say`fails to acquire ${lock}, because ${nodeInSentence(holder as string)} holds it`
     case 'unlock':
       if (woken.length > 0)
-        return say`releases ${lock}. Thread ${others} is first in the queue and ${changeSegment('acquires it')}`
+        return say`releases ${lock}. Thread ${others} is first in the queue and ${changedValueInSentence('acquires it')}`
       return holder === null
-        ? say`${changeSegment(`releases ${lock}`)}`
-        : say`cannot release ${lock}, because ${nodeSegment(holder)} holds it`
+        ? say`${changedValueInSentence(`releases ${lock}`)}`
+        : say`cannot release ${lock}, because ${nodeInSentence(holder)} holds it`
     case 'down':
       return waits
         ? say`blocks, because the semaphore “${on}” is 0`
-        : say`decrements the semaphore “${on}” ${changeSegment(`from ${before} to ${value}`)} and continues`
+        : say`decrements the semaphore “${on}” ${changedValueInSentence(`from ${before} to ${value}`)} and continues`
     case 'up':
       return woken.length > 0
-        ? say`signals the semaphore “${on}”, which ${changeSegment('unblocks')} thread ${others}`
-        : say`increments the semaphore “${on}” ${changeSegment(`from ${before} to ${value}`)}`
+        ? say`signals the semaphore “${on}”, which ${changedValueInSentence('unblocks')} thread ${others}`
+        : say`increments the semaphore “${on}” ${changedValueInSentence(`from ${before} to ${value}`)}`
     case 'wait':
       return say`${guard ? `releases lock ${guard} and ` : ''}waits on the condition variable “${on}”${woken.length > 0 ? say`. Thread ${others} acquires the lock` : ''}`
     case 'notify':
     case 'broadcast':
       if (woken.length === 0)
         return say`notifies the condition variable “${on}”. No thread is waiting, so the notification has no effect`
-      return say`notifies the condition variable “${on}” and ${changeSegment('wakes')} ${others}${guard ? `, which must acquire lock ${guard} again` : ''}`
+      return say`notifies the condition variable “${on}” and ${changedValueInSentence('wakes')} ${others}${guard ? `, which must acquire lock ${guard} again` : ''}`
     case 'arrive':
       return waits
         ? say`reaches the barrier and waits for the other threads`
-        : say`is the last to reach the barrier, so ${changeSegment('the barrier opens')} and ${others} can continue`
+        : say`is the last to reach the barrier, so ${changedValueInSentence('the barrier opens')} and ${others} can continue`
   }
 }

@@ -1,4 +1,11 @@
-import { callSegment, errorSegment, nodeSegment, type Role, type Sentence, say } from '../../engine/kernel/role.ts'
+import {
+  errorInSentence,
+  messageInSentence,
+  nodeInSentence,
+  type Role,
+  type Sentence,
+  say,
+} from '../../engine/kernel/role.ts'
 import type { ThreadProgramCode } from './code.ts'
 import { threadsMilestones } from './milestones.ts'
 import { THREADS_OUTCOME_TEXTS } from './outcomeText.ts'
@@ -8,7 +15,7 @@ import {
   type MemoryAccess,
   type MemoryAccessResult,
   SHARED_MEMORY_ADDRESS,
-  THREAD_TURN_TIMER,
+  THREAD_SCHEDULING_TIMER,
   type ThreadState,
   type ThreadsCommand,
   type ThreadsContext,
@@ -21,7 +28,7 @@ import { describeMemoryAccess, formatThreadsMessage } from './text.ts'
  * The mean delay before a ready thread runs. Delays are exponentially distributed, so every ready thread is equally
  * likely to run next, regardless of history.
  */
-export const MEAN_TURN_DELAY_us = 1000
+export const MEAN_SCHEDULING_DELAY_us = 1000
 const RANDOM_RESOLUTION = 4096
 
 const NO_VALUE: ReceivedValue = { value: 0, before: 0 }
@@ -37,7 +44,7 @@ export function createThreadRole(
   return {
     onCommand(thread, _start, ctx) {
       scheduleTurn(thread, ctx)
-      ctx.announce?.({ routine: true, says: say`Thread ${nodeSegment(ctx.self)} is ready to run` })
+      ctx.announce?.({ routine: true, says: say`Thread ${nodeInSentence(ctx.self)} is ready to run` })
     },
     onRecover(thread, ctx) {
       if (thread.phase === 'ready') scheduleTurn(thread, ctx)
@@ -53,7 +60,7 @@ export function createThreadRole(
         if (thread.phase === 'waiting') receive(code, thread, ctx)
         else
           ctx.explain?.({
-            says: say`Thread ${nodeSegment(ctx.self)} is not receiving yet, so the message ${callSegment(formatThreadsMessage(message))} waits in its inbox`,
+            says: say`Thread ${nodeInSentence(ctx.self)} is not receiving yet, so the message ${messageInSentence(formatThreadsMessage(message))} waits in its inbox`,
           })
       }
     },
@@ -63,8 +70,8 @@ export function createThreadRole(
 function scheduleTurn(thread: ThreadState, ctx: ThreadsContext): void {
   thread.phase = 'ready'
   ctx.setTimer(
-    THREAD_TURN_TIMER,
-    Math.ceil(-MEAN_TURN_DELAY_us * Math.log((ctx.choose(RANDOM_RESOLUTION) + 0.5) / RANDOM_RESOLUTION)),
+    THREAD_SCHEDULING_TIMER,
+    Math.ceil(-MEAN_SCHEDULING_DELAY_us * Math.log((ctx.choose(RANDOM_RESOLUTION) + 0.5) / RANDOM_RESOLUTION)),
     'background',
   )
 }
@@ -79,15 +86,15 @@ function takeTurn(code: ThreadProgramCode, thread: ThreadState, ctx: ThreadsCont
     ctx.send(SHARED_MEMORY_ADDRESS, access)
     ctx.announce?.({
       routine: true,
-      says: say`Thread ${nodeSegment(ctx.self)} is scheduled and starts ${callSegment(formatThreadsMessage(access))} on shared memory`,
+      says: say`Thread ${nodeInSentence(ctx.self)} is scheduled and starts ${messageInSentence(formatThreadsMessage(access))} on shared memory`,
     })
   } else if (line.send) {
     const { to, ...content } = line.send(local)
     const mail = { kind: 'mail', ...content } as const
     ctx.send(to, mail)
     ctx.explain?.({
-      says: say`Thread ${nodeSegment(ctx.self)} calls send()`,
-      sends: say`sends the message ${callSegment(formatThreadsMessage(mail))} to ${nodeSegment(to)}`,
+      says: say`Thread ${nodeInSentence(ctx.self)} calls send()`,
+      sends: say`sends the message ${messageInSentence(formatThreadsMessage(mail))} to ${nodeInSentence(to)}`,
     })
     finishLine(code, thread, NO_VALUE, [], ctx)
   } else if (line.receives) receive(code, thread, ctx)
@@ -102,7 +109,7 @@ function receive(code: ThreadProgramCode, thread: ThreadState, ctx: ThreadsConte
       code,
       thread,
       { ...NO_VALUE, ...message },
-      say`receives the value ${message.value} from ${nodeSegment(message.from)}`,
+      say`receives the value ${message.value} from ${nodeInSentence(message.from)}`,
       ctx,
     )
 }
@@ -126,7 +133,7 @@ function block(thread: ThreadState, description: Sentence, ctx: ThreadsContext):
   ctx.announce?.({
     line: thread.line as string,
     value: 'blocked',
-    says: say`Thread ${nodeSegment(ctx.self)} ${description}`,
+    says: say`Thread ${nodeInSentence(ctx.self)} ${description}`,
     milestone: threadsMilestones.block(ctx.self),
   })
 }
@@ -150,7 +157,7 @@ function finishLine(
     ...(set && { value: Object.values(set).join(', ') }),
     ...(outcome !== undefined && { value: outcome ? 'yes' : 'no' }),
     ...(!line.send && {
-      says: say`Thread ${nodeSegment(name)} ${line.says?.(local, received) ?? description}${violation ? say`. Error: ${errorSegment(THREADS_OUTCOME_TEXTS[violation])}` : ''}`,
+      says: say`Thread ${nodeInSentence(name)} ${line.says?.(local, received) ?? description}${violation ? say`. Error: ${errorInSentence(THREADS_OUTCOME_TEXTS[violation])}` : ''}`,
     }),
   })
   if (violation) {

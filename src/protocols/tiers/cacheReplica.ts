@@ -1,4 +1,11 @@
-import { type Address, callSegment, changeSegment, keySegment, nodeSegment, say } from '../../engine/kernel/role.ts'
+import {
+  type Address,
+  changedValueInSentence,
+  keyInSentence,
+  messageInSentence,
+  nodeInSentence,
+  say,
+} from '../../engine/kernel/role.ts'
 import type { CodeVariant } from '../../engine/scenario/codeMutations.ts'
 import type { TiersConfig } from './config.ts'
 import {
@@ -6,7 +13,7 @@ import {
   formatTiersMessage,
   NO_OP_TIERS_HANDLERS,
   type TiersContext,
-  type TiersRequestRef,
+  type TiersRequestIdAndKey,
   type TiersRole,
 } from './messages.ts'
 import { tiersMilestones } from './milestones.ts'
@@ -18,7 +25,7 @@ export function createCacheReplicaRole({ cacheSize }: TiersConfig, code: CodeVar
     if (version < (replica.versions[key] ?? 0) && code.has('keep.if')) {
       ctx.explain?.({
         line: 'keep.if',
-        says: say`Replica ${nodeSegment(ctx.self)} does not cache version ${version}, because it already has a newer version`,
+        says: say`Replica ${nodeInSentence(ctx.self)} does not cache version ${version}, because it already has a newer version`,
       })
       return
     }
@@ -30,8 +37,8 @@ export function createCacheReplicaRole({ cacheSize }: TiersConfig, code: CodeVar
       line: evicted === undefined ? 'keep.store' : 'keep.evict',
       says:
         evicted === key
-          ? say`Replica ${nodeSegment(ctx.self)} cannot cache ${keySegment(key)}, because its cache size is 0`
-          : say`Replica ${nodeSegment(ctx.self)} ${changeSegment(`caches version ${version}`)} of ${keySegment(key)}${evicted === undefined ? '' : say` and evicts the least recently used entry, ${keySegment(evicted)}`}`,
+          ? say`Replica ${nodeInSentence(ctx.self)} cannot cache ${keyInSentence(key)}, because its cache size is 0`
+          : say`Replica ${nodeInSentence(ctx.self)} ${changedValueInSentence(`caches version ${version}`)} of ${keyInSentence(key)}${evicted === undefined ? '' : say` and evicts the least recently used entry, ${keyInSentence(evicted)}`}`,
     })
   }
   return {
@@ -51,11 +58,11 @@ export function createCacheReplicaRole({ cacheSize }: TiersConfig, code: CodeVar
         return clearCache(
           replica,
           ctx,
-          say`Replica ${nodeSegment(ctx.self)} is cleared, so ${changeSegment('its cache is now empty')}`,
+          say`Replica ${nodeInSentence(ctx.self)} is cleared, so ${changedValueInSentence('its cache is now empty')}`,
         )
       replica.isStalled = true
       ctx.announce?.({
-        says: say`Replica ${nodeSegment(ctx.self)} is busy with other work, so ${changeSegment('its next reply will be slow')}`,
+        says: say`Replica ${nodeInSentence(ctx.self)} is busy with other work, so ${changedValueInSentence('its next reply will be slow')}`,
         milestone: tiersMilestones.stall(ctx.self),
       })
     },
@@ -63,7 +70,7 @@ export function createCacheReplicaRole({ cacheSize }: TiersConfig, code: CodeVar
       clearCache(
         replica,
         ctx,
-        say`Replica ${nodeSegment(ctx.self)} recovers from its crash with ${changeSegment('an empty cache')}`,
+        say`Replica ${nodeInSentence(ctx.self)} recovers from its crash with ${changedValueInSentence('an empty cache')}`,
       ),
   }
 }
@@ -87,7 +94,7 @@ function touch({ cache }: CacheReplicaState, key: number): boolean {
   return index >= 0
 }
 
-function handleGet(replica: CacheReplicaState, request: TiersRequestRef, web: Address, ctx: TiersContext): void {
+function handleGet(replica: CacheReplicaState, request: TiersRequestIdAndKey, web: Address, ctx: TiersContext): void {
   const { op, key } = request
   if (touch(replica, key)) {
     replica.hits++
@@ -95,7 +102,7 @@ function handleGet(replica: CacheReplicaState, request: TiersRequestRef, web: Ad
       line: 'ask.if',
       value: 'hit',
       outcome: false,
-      says: say`Cache hit: replica ${nodeSegment(ctx.self)} finds ${keySegment(key)} in memory`,
+      says: say`Cache hit: replica ${nodeInSentence(ctx.self)} finds ${keyInSentence(key)} in memory`,
     })
     sendReply(replica, 'part', request, replica.versions[key] ?? 0, web, ctx)
     return
@@ -104,8 +111,8 @@ function handleGet(replica: CacheReplicaState, request: TiersRequestRef, web: Ad
   ctx.send(INDEX_NODE, { kind: 'find', op, key, shard: replica.shard, web, asker: ctx.self })
   ctx.announce?.({
     line: 'ask.find',
-    says: say`Cache miss: replica ${nodeSegment(ctx.self)} does not have ${keySegment(key)}`,
-    sends: say`sends ${callSegment(`find(${key})`)} to the index in the second tier`,
+    says: say`Cache miss: replica ${nodeInSentence(ctx.self)} does not have ${keyInSentence(key)}`,
+    sends: say`sends ${messageInSentence(`find(${key})`)} to the index in the second tier`,
     milestone: tiersMilestones.cacheMiss(ctx.self),
   })
 }
@@ -113,7 +120,7 @@ function handleGet(replica: CacheReplicaState, request: TiersRequestRef, web: Ad
 function sendReply(
   replica: CacheReplicaState,
   kind: 'part' | 'ack',
-  { op, key }: TiersRequestRef,
+  { op, key }: TiersRequestIdAndKey,
   version: number,
   web: Address,
   ctx: TiersContext,
@@ -123,6 +130,6 @@ function sendReply(
   ctx.send(web, message)
   ctx.explain?.({
     line: kind === 'part' ? 'ask.return' : 'put.return',
-    sends: say`sends ${callSegment(formatTiersMessage(message))} to web server ${nodeSegment(web)}${message.isStalled ? ', but this reply will be slow' : ''}`,
+    sends: say`sends ${messageInSentence(formatTiersMessage(message))} to web server ${nodeInSentence(web)}${message.isStalled ? ', but this reply will be slow' : ''}`,
   })
 }

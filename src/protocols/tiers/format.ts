@@ -3,7 +3,7 @@ import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { validationError } from '../../engine/scenario/validationError.ts'
-import { acceptedActionsOf } from '../formatChecks.ts'
+import { actionsAcceptedBySchema } from '../formatChecks.ts'
 import { validatePartitionGroups } from '../validatePartitionGroups.ts'
 import { createTiersConfig, type TiersConfig, tiersActionSchema, tiersConfigSchema } from './config.ts'
 import { getAllCacheReplicas, getAllTiersNodes } from './names.ts'
@@ -14,7 +14,7 @@ const LINES = ['answer.hedge', 'answer.retry', 'answer.index', 'update.wait', 'a
 /** The lines that the user can disable. Disabling some makes pages incorrect, and disabling others makes them slow. */
 const tiersMutations: readonly CodeMutation[] = LINES.map((line) => ({ line, canDisable: true }))
 
-export const tiersFormat: ScenarioFormat = {
+export const tiersScenarioFormat: ScenarioFormat = {
   schema: scenarioSchema('tiers', tiersConfigSchema, tiersActionSchema),
   mutations: tiersMutations,
   properties: tiersProperties.properties.map(({ name }) => name),
@@ -31,7 +31,7 @@ export const tiersFormat: ScenarioFormat = {
     const replicaNames = new Set<unknown>(getAllCacheReplicas(config))
     const expectedReplica = `a replica from 1a to ${getAllCacheReplicas(config).at(-1)}`
     const expectedNode = `u1 to u3, lb, w1 to w3, index, db, jobs or ${expectedReplica}`
-    const actionErrors = acceptedActionsOf(document, isValidAt, ['actions', 'may', 'solution']).flatMap(
+    const actionErrors = actionsAcceptedBySchema(document, isValidAt, ['actions', 'may', 'solution']).flatMap(
       ({ action, path }) => {
         const { do: verb, node, key, groups } = action
         if (verb === 'partition')

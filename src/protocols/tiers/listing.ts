@@ -1,8 +1,8 @@
-import type { ListingProcedure } from '../../engine/run/protocol.ts'
+import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import { defineProcedure } from '../defineProcedure.ts'
 import type { TiersConfig } from './config.ts'
 
-export const createTiersListing = ({ hedge_ms, replicas, updates }: TiersConfig): ListingProcedure[] => [
+export const createTiersPseudocode = ({ hedge_ms, replicas, updates }: TiersConfig): PseudocodeProcedure[] => [
   defineProcedure('answer', 'web.request(key)', {
     ask: 'send get(key) to each of k shards',
     wait: 'wait for all k parts',

@@ -12,13 +12,13 @@ export interface TiersResponse {
   readonly missing: number
 }
 
-export interface TiersRequestRef {
+export interface TiersRequestIdAndKey {
   readonly op: OperationId
   readonly key: number
 }
 
 /** A cache miss that travels through the second tier and back. */
-interface CacheMiss extends TiersRequestRef {
+interface CacheMiss extends TiersRequestIdAndKey {
   readonly shard: number
   readonly web: Address
   /** The node that gets the row: a replica or the web server itself. */
@@ -26,26 +26,26 @@ interface CacheMiss extends TiersRequestRef {
 }
 
 /** The version of each key. A key that was never updated has version 0. */
-export type PageVersions = Record<number, number>
+export type VersionsByPageKey = Record<number, number>
 
 export type TiersMessage = Readonly<
-  | (TiersRequestRef & { kind: 'request' | 'update'; user: Address; turn: number })
-  | (TiersRequestRef & TiersResponse & { kind: 'page' | 'ok'; user: Address })
-  | (TiersRequestRef & { kind: 'ask' | 'write' })
-  | (TiersRequestRef & { kind: 'put' | 'written'; version: number })
-  | (TiersRequestRef & { kind: 'part' | 'ack'; shard: number; version: number; isStalled: boolean })
+  | (TiersRequestIdAndKey & { kind: 'request' | 'update'; user: Address; turn: number })
+  | (TiersRequestIdAndKey & TiersResponse & { kind: 'page' | 'ok'; user: Address })
+  | (TiersRequestIdAndKey & { kind: 'ask' | 'write' })
+  | (TiersRequestIdAndKey & { kind: 'put' | 'written'; version: number })
+  | (TiersRequestIdAndKey & { kind: 'part' | 'ack'; shard: number; version: number; isStalled: boolean })
   | (CacheMiss & { kind: 'find' })
   | (CacheMiss & { kind: 'read'; indexed: number })
   | (CacheMiss & { kind: 'row'; version: number; seeks: number })
   | { kind: 'scan' }
-  | { kind: 'table' | 'publish'; versions: PageVersions }
+  | { kind: 'table' | 'publish'; versions: VersionsByPageKey }
 >
 
 export type TiersTimer = Readonly<{ do: 'hedge' | 'timeout'; op: OperationId } | { do: 'work' }>
 export type TiersCommand = TiersRequest | { readonly do: 'stall' | 'clear' | 'rebuild' }
 
 /** A request that a web server has received and not answered yet. */
-export interface PendingWebRequest extends TiersRequest, TiersRequestRef {
+export interface PendingWebRequest extends TiersRequest, TiersRequestIdAndKey {
   readonly user: Address
   /** The request's sequence number at the load balancer. It determines which replica is asked first. */
   readonly turn: number
@@ -64,15 +64,20 @@ export interface CacheReplicaState {
   readonly shard: number
   /** The cached keys, least recently used first. */
   cache: number[]
-  versions: PageVersions
+  versions: VersionsByPageKey
   hits: number
   misses: number
   isStalled: boolean
 }
-export type IndexServerState = { readonly role: 'index'; line: CacheMiss[]; versions: PageVersions; refused: number }
-export type TiersDatabaseState = { readonly role: 'database'; versions: PageVersions; reads: number }
-export type BackgroundJobsState = { readonly role: 'jobs'; input: PageVersions | null }
-export type TiersState =
+export type IndexServerState = {
+  readonly role: 'index'
+  line: CacheMiss[]
+  versions: VersionsByPageKey
+  refused: number
+}
+export type TiersDatabaseState = { readonly role: 'database'; versions: VersionsByPageKey; reads: number }
+export type BackgroundJobsState = { readonly role: 'jobs'; input: VersionsByPageKey | null }
+export type TiersNodeState =
   | TiersUserState
   | LoadBalancerState
   | WebServerState

@@ -1,6 +1,6 @@
 import { defineMilestones } from '../../engine/kernel/milestone.ts'
 import type { Address } from '../../engine/kernel/role.ts'
-import { RELEASED_TIERS_LABELS } from './releasedLabels.ts'
+import { LEGACY_TIERS_MILESTONE_LABELS } from './releasedLabels.ts'
 
 export const tiersMilestones = defineMilestones(
   {
@@ -21,5 +21,5 @@ export const tiersMilestones = defineMilestones(
     startRebuild: () => 'Batch job starts',
     publishIndex: () => 'Index rebuilt',
   },
-  RELEASED_TIERS_LABELS,
+  LEGACY_TIERS_MILESTONE_LABELS,
 )

@@ -1,11 +1,11 @@
 import type { ModelCheckSpec } from '../../engine/checker/modelCheckSpec.ts'
-import type { TiersMessage, TiersState, TiersTimer } from './messages.ts'
+import type { TiersMessage, TiersNodeState, TiersTimer } from './messages.ts'
 
 /**
  * For the model checker, the hedge timer races with the replies. Statistics counters are ignored, because they do not
  * affect a page.
  */
-export const tiersModelCheckSpec: ModelCheckSpec<TiersState, TiersMessage, TiersTimer> = {
+export const tiersModelCheckSpec: ModelCheckSpec<TiersNodeState, TiersMessage, TiersTimer> = {
   classifyTimer: (timer) => (timer.do === 'timeout' ? 'timeout' : 'work'),
   canonicalState(state) {
     if (state.role === 'copy') return { ...state, hits: 0, misses: 0 }

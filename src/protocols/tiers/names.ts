@@ -4,7 +4,7 @@ export const LOAD_BALANCER_NODE = 'lb'
 export const WEB_SERVER_NODES = ['w1', 'w2', 'w3'] as const
 export const INDEX_NODE = 'index'
 export const DATABASE_NODE = 'db'
-export const JOBS_NODE = 'jobs'
+export const BACKGROUND_JOBS_NODE = 'jobs'
 
 export const rangeFromOne = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1)
 
@@ -28,14 +28,14 @@ export const getAllTiersNodes = (config: TiersConfig): string[] => [
   ...getAllCacheReplicas(config),
   INDEX_NODE,
   DATABASE_NODE,
-  JOBS_NODE,
+  BACKGROUND_JOBS_NODE,
 ]
 
 /** Returns the shards that store the parts of a page: k consecutive shards, starting at shard i for page i. */
-export function getPageShards(key: number, { shards, fanOut }: TiersConfig): number[] {
+export function getShardsStoringPage(key: number, { shards, fanOut }: TiersConfig): number[] {
   return rangeFromOne(fanOut).map((i) => ((key + i - 2) % shards) + 1)
 }
 
-export function shardHasPagePart(shard: number, key: number, { shards, fanOut }: TiersConfig): boolean {
+export function doesShardStorePartOfPage(shard: number, key: number, { shards, fanOut }: TiersConfig): boolean {
   return (((shard - key) % shards) + shards) % shards < fanOut
 }

@@ -3,7 +3,7 @@ import { formatCount } from '../../engine/text/plural.ts'
 import type { TiersConfig } from './config.ts'
 
 /** Formats a probability as `1 in 100`. */
-export const formatOneInN = (share: number): string =>
+export const formatProbabilityAsOneInN = (share: number): string =>
   share === 0 ? 'none' : `1 in ${(1 / share).toLocaleString('en', { maximumFractionDigits: 1 })}`
 
 export function describeTiersParameters({ config }: Scenario): Record<string, string> {
@@ -15,7 +15,7 @@ export function describeTiersParameters({ config }: Scenario): Record<string, st
     cacheSize: `a cache size of ${cacheSize}`,
     warm: warm ? 'warm caches' : 'cold caches',
     skew: `a popularity skew of ${skew}`,
-    slow: slow === 0 ? 'no slow replies' : `slow replies (${formatOneInN(slow)})`,
+    slow: slow === 0 ? 'no slow replies' : `slow replies (${formatProbabilityAsOneInN(slow)})`,
     hedge: hedge_ms > 0 ? `hedging after ${hedge_ms} ms` : 'no hedging',
     updates: updates === 'wait' ? 'updates that wait for all replicas' : 'background updates',
   }

@@ -1,23 +1,23 @@
 import { TIERS_USERS, type TiersConfig } from './config.ts'
-import type { TiersState } from './messages.ts'
+import type { TiersNodeState } from './messages.ts'
 import {
+  BACKGROUND_JOBS_NODE,
   DATABASE_NODE,
+  doesShardStorePartOfPage,
   getShardReplicas,
   INDEX_NODE,
-  JOBS_NODE,
   LOAD_BALANCER_NODE,
   rangeFromOne,
-  shardHasPagePart,
   WEB_SERVER_NODES,
 } from './names.ts'
 
-export function* createInitialTiersNodes(config: TiersConfig): Generator<[string, TiersState]> {
+export function* createInitialTiersNodes(config: TiersConfig): Generator<[string, TiersNodeState]> {
   for (const name of TIERS_USERS) yield [name, { role: 'user' }]
   yield [LOAD_BALANCER_NODE, { role: 'balancer', turn: 0 }]
   for (const name of WEB_SERVER_NODES) yield [name, { role: 'web', open: [] }]
   const keys = config.warm ? rangeFromOne(config.keys) : []
   for (const shard of rangeFromOne(config.shards)) {
-    const popular = keys.filter((key) => shardHasPagePart(shard, key, config)).slice(0, config.cacheSize)
+    const popular = keys.filter((key) => doesShardStorePartOfPage(shard, key, config)).slice(0, config.cacheSize)
     for (const name of getShardReplicas(shard, config))
       yield [
         name,
@@ -34,5 +34,5 @@ export function* createInitialTiersNodes(config: TiersConfig): Generator<[string
   }
   yield [INDEX_NODE, { role: 'index', line: [], versions: {}, refused: 0 }]
   yield [DATABASE_NODE, { role: 'database', versions: {}, reads: 0 }]
-  yield [JOBS_NODE, { role: 'jobs', input: null }]
+  yield [BACKGROUND_JOBS_NODE, { role: 'jobs', input: null }]
 }

@@ -1,18 +1,18 @@
 import {
   createPropertySuite,
-  holdsUnless,
   type PropertySuite,
   type PropertyVerdict,
+  verdictFromOffenders,
 } from '../../engine/checker/property.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
-import type { TiersRequest, TiersResponse, TiersState } from './messages.ts'
+import type { TiersNodeState, TiersRequest, TiersResponse } from './messages.ts'
 
 export const getTiersRequest = ({ description }: UserOperation): TiersRequest => description as TiersRequest
 export const getTiersResponse = ({ result }: UserOperation): TiersResponse | undefined =>
   result as TiersResponse | undefined
 
 /** Whether a page has a part that is older than an update that was confirmed before the page was requested. */
-export function checkPageIsStale(page: UserOperation, { operations }: World<TiersState>): boolean {
+export function didPageMissConfirmedUpdate(page: UserOperation, { operations }: World<TiersNodeState>): boolean {
   const { do: verb, key } = getTiersRequest(page)
   const version = getTiersResponse(page)?.version ?? null
   if (verb !== 'request' || version === null) return false
@@ -27,15 +27,15 @@ export function checkPageIsStale(page: UserOperation, { operations }: World<Tier
   )
 }
 
-export const isStalePage = ({ judgement }: UserOperation): boolean => judgement === true
+export const wasPageJudgedStale = ({ judgement }: UserOperation): boolean => judgement === true
 
 const holdsIfNone =
   (isViolation: (one: UserOperation) => boolean) =>
   (operations: readonly UserOperation[]): PropertyVerdict =>
-    holdsUnless([...new Set(operations.filter(isViolation).map(({ node }) => node))])
+    verdictFromOffenders([...new Set(operations.filter(isViolation).map(({ node }) => node))])
 
-export const tiersProperties: PropertySuite<TiersState> = createPropertySuite(
-  (world: World<TiersState>) => world.operations,
+export const tiersProperties: PropertySuite<TiersNodeState> = createPropertySuite(
+  (world: World<TiersNodeState>) => world.operations,
   [
     {
       name: 'AllAnswered',
@@ -58,7 +58,7 @@ export const tiersProperties: PropertySuite<TiersState> = createPropertySuite(
       meaning: 'A page always includes every update that was confirmed before the page was requested.',
       kind: 'always',
       isViolationPermanent: true,
-      check: holdsIfNone(isStalePage),
+      check: holdsIfNone(wasPageJudgedStale),
     },
   ],
 )

@@ -1,6 +1,13 @@
 import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
-import { commandTo } from '../../engine/kernel/instruction.ts'
-import { type Address, type Behavior, callSegment, errorSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
+import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
+import {
+  type Address,
+  type Behavior,
+  errorInSentence,
+  messageInSentence,
+  nodeInSentence,
+  say,
+} from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol, StuckWork } from '../../engine/run/protocol.ts'
 import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
@@ -8,22 +15,22 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { validationError } from '../../engine/scenario/validationError.ts'
 import { createCacheReplicaRole } from './cacheReplica.ts'
 import { TIERS_USERS, type TiersAction, type TiersConfig } from './config.ts'
-import { tiersFormat } from './format.ts'
-import { createTiersMessageDelay } from './latencies.ts'
-import { createTiersListing } from './listing.ts'
+import { tiersScenarioFormat } from './format.ts'
+import { createTiersMessageDelaySampler } from './latencies.ts'
+import { createTiersPseudocode } from './listing.ts'
 import {
   formatTiersMessage,
   type TiersCommand,
   type TiersMessage,
+  type TiersNodeState,
   type TiersRole,
-  type TiersState,
   type TiersTimer,
 } from './messages.ts'
 import { tiersModelCheckSpec } from './modelCheckSpec.ts'
-import { DATABASE_NODE, INDEX_NODE, JOBS_NODE, LOAD_BALANCER_NODE, WEB_SERVER_NODES } from './names.ts'
+import { BACKGROUND_JOBS_NODE, DATABASE_NODE, INDEX_NODE, LOAD_BALANCER_NODE, WEB_SERVER_NODES } from './names.ts'
 import { describeTiersParameters } from './parameters.ts'
 import { createInitialTiersNodes } from './population.ts'
-import { checkPageIsStale, getTiersRequest, isStalePage, tiersProperties } from './properties.ts'
+import { didPageMissConfirmedUpdate, getTiersRequest, tiersProperties, wasPageJudgedStale } from './properties.ts'
 import { buildTiersResult, getTiersLatency } from './result.ts'
 import { backgroundJobsRole, indexServerRole, tiersDatabaseRole } from './secondTier.ts'
 import { loadBalancerRole, tiersUserRole } from './userAndBalancer.ts'
@@ -51,11 +58,11 @@ const tiersFieldLabels: Readonly<Record<string, string>> = {
 }
 
 /** The protocol definition of the cloud tiers lab. */
-export const tiersProtocol: LabProtocol<TiersState, TiersMessage, TiersTimer, TiersCommand> = {
+export const tiersProtocol: LabProtocol<TiersNodeState, TiersMessage, TiersTimer, TiersCommand> = {
   lab: 'tiers',
-  format: tiersFormat,
+  format: tiersScenarioFormat,
   suite: tiersProperties,
-  listing: ({ config }) => createTiersListing(config as TiersConfig),
+  listing: ({ config }) => createTiersPseudocode(config as TiersConfig),
   behavior: createTiersBehavior,
   initialNodes: ({ config }) => createInitialTiersNodes(config as TiersConfig),
   instructions: (action) => instructions(action as TiersAction),
@@ -63,7 +70,8 @@ export const tiersProtocol: LabProtocol<TiersState, TiersMessage, TiersTimer, Ti
   result: buildTiersResult,
   script: {
     checkPreconditions(action, world) {
-      const target = action.do === 'rebuild' ? JOBS_NODE : ((action.user as Address | undefined) ?? action.node)
+      const target =
+        action.do === 'rebuild' ? BACKGROUND_JOBS_NODE : ((action.user as Address | undefined) ?? action.node)
       const needed = action.do === 'recover' ? 'crashed' : 'up'
       return target === undefined || world.status(target) === needed
         ? []
@@ -71,43 +79,43 @@ export const tiersProtocol: LabProtocol<TiersState, TiersMessage, TiersTimer, Ti
     },
   },
   progress: { stuck: findTiersStuckWork },
-  checking: { evaluateResult: checkPageIsStale, modelCheckSpec: () => tiersModelCheckSpec },
+  checking: { evaluateResult: didPageMissConfirmedUpdate, modelCheckSpec: () => tiersModelCheckSpec },
   narration: {
     remark: (one) =>
-      say` after ${Math.round(getTiersLatency(one) ?? 0)} ms${isStalePage(one) ? say`. This is ${errorSegment('a stale read')}: a newer version was confirmed before the request` : ''}`,
+      say` after ${Math.round(getTiersLatency(one) ?? 0)} ms${wasPageJudgedStale(one) ? say`. This is ${errorInSentence('a stale read')}: a newer version was confirmed before the request` : ''}`,
   },
   display: { fieldLabels: tiersFieldLabels, parameters: describeTiersParameters },
 }
 
 export function createTiersBehavior(
   scenario: Pick<Scenario, 'config' | 'without'>,
-): Behavior<TiersState, TiersMessage, TiersTimer, TiersCommand> {
+): Behavior<TiersNodeState, TiersMessage, TiersTimer, TiersCommand> {
   const config = scenario.config as TiersConfig
   const code = codeVariantOf(scenario)
   const [web, replica] = [createWebServerRole(config, code), createCacheReplicaRole(config, code)]
-  const roles = new Map<Address, TiersRole<TiersState>>([
+  const roles = new Map<Address, TiersRole<TiersNodeState>>([
     ...TIERS_USERS.map((name) => [name, tiersUserRole] as const),
     ...WEB_SERVER_NODES.map((name) => [name, web] as const),
     [LOAD_BALANCER_NODE, loadBalancerRole],
     [INDEX_NODE, indexServerRole],
     [DATABASE_NODE, tiersDatabaseRole],
-    [JOBS_NODE, backgroundJobsRole],
+    [BACKGROUND_JOBS_NODE, backgroundJobsRole],
   ])
   return {
     role: (address) => roles.get(address) ?? replica,
     spawn: () => undefined,
-    transit: createTiersMessageDelay(config),
+    transit: createTiersMessageDelaySampler(config),
   }
 }
 
 function instructions(action: TiersAction): KernelInstruction<TiersCommand>[] {
   if (action.do === 'request' || action.do === 'update')
-    return [commandTo(action.user, { do: action.do, key: action.key })]
-  return [commandTo(action.do === 'rebuild' ? JOBS_NODE : action.node, { do: action.do })]
+    return [createCommandInstruction(action.user, { do: action.do, key: action.key })]
+  return [createCommandInstruction(action.do === 'rebuild' ? BACKGROUND_JOBS_NODE : action.node, { do: action.do })]
 }
 
 /** Returns the requests that got no reply, except those that the user repeated later. */
-function findTiersStuckWork(world: World<TiersState>): StuckWork[] {
+function findTiersStuckWork(world: World<TiersNodeState>): StuckWork[] {
   const repairActions = [
     ...(world.networkPartition === undefined ? [] : [{ do: 'heal' }]),
     ...world.addresses
@@ -120,7 +128,7 @@ function findTiersStuckWork(world: World<TiersState>): StuckWork[] {
   return [...latest.values()]
     .filter((item) => item.returned_us === undefined)
     .map((item) => ({
-      says: say`User ${nodeSegment(item.node)} has received no reply to ${callSegment(`${getTiersRequest(item).do}(${getTiersRequest(item).key})`)}`,
+      says: say`User ${nodeInSentence(item.node)} has received no reply to ${messageInSentence(`${getTiersRequest(item).do}(${getTiersRequest(item).key})`)}`,
       remedy: {
         label: repairActions.length > 0 ? 'Repair all failures and retry' : 'Retry the request',
         actions: [...repairActions, { ...getTiersRequest(item), user: item.node }],

@@ -1,7 +1,7 @@
 import type { Address } from '../../engine/kernel/role.ts'
 
 /** The milestone labels of release c050a76. Stored key steps contain them, so they never change. */
-export const RELEASED_TIERS_LABELS = {
+export const LEGACY_TIERS_MILESTONE_LABELS = {
   askShard: (web: Address, shard: Address) => `${web} asks shard ${shard}`,
   fanOut: (web: Address, shards: number) => `${web} asks ${shards} shards`,
   hedge: (web: Address) => `${web} hedges`,

@@ -1,7 +1,7 @@
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
-import type { CacheReplicaState, IndexServerState, TiersDatabaseState, TiersState } from './messages.ts'
+import type { CacheReplicaState, IndexServerState, TiersDatabaseState, TiersNodeState } from './messages.ts'
 import { DATABASE_NODE, INDEX_NODE } from './names.ts'
-import { getTiersRequest, getTiersResponse, isStalePage } from './properties.ts'
+import { getTiersRequest, getTiersResponse, wasPageJudgedStale } from './properties.ts'
 
 export function getTiersLatency({ invoked_us, returned_us }: UserOperation): number | null {
   return returned_us === undefined ? null : (returned_us - invoked_us) / 1000
@@ -16,7 +16,7 @@ export interface TiersCacheStats {
   readonly refused: number
 }
 
-export function getTiersCacheStats(world: World<TiersState>): TiersCacheStats {
+export function getTiersCacheStats(world: World<TiersNodeState>): TiersCacheStats {
   const counts = { hits: 0, misses: 0, load: [] as number[] }
   for (const { shard, hits, misses } of listReplicas(world)) {
     counts.hits += hits
@@ -30,14 +30,14 @@ export function getTiersCacheStats(world: World<TiersState>): TiersCacheStats {
   }
 }
 
-function listReplicas(world: World<TiersState>): (CacheReplicaState & { name: string })[] {
+function listReplicas(world: World<TiersNodeState>): (CacheReplicaState & { name: string })[] {
   return world.addresses.flatMap((name) => {
     const state = world.state(name)
     return state?.role === 'copy' ? { ...state, name: String(name) } : []
   })
 }
 
-export function buildTiersResult(world: World<TiersState>): Record<string, unknown> {
+export function buildTiersResult(world: World<TiersNodeState>): Record<string, unknown> {
   return {
     ...getTiersCacheStats(world),
     copies: listReplicas(world).map(({ name, cache, versions, hits, misses }) => ({
@@ -55,7 +55,7 @@ export function buildTiersResult(world: World<TiersState>): Record<string, unkno
       missing: null,
       ...getTiersResponse(operation),
       latency_ms: getTiersLatency(operation),
-      stale: isStalePage(operation),
+      stale: wasPageJudgedStale(operation),
     })),
   }
 }

@@ -1,4 +1,11 @@
-import { callSegment, changeSegment, errorSegment, keySegment, nodeSegment, say } from '../../engine/kernel/role.ts'
+import {
+  changedValueInSentence,
+  errorInSentence,
+  keyInSentence,
+  messageInSentence,
+  nodeInSentence,
+  say,
+} from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
 import { INDEX_LOOKUP_ms, INDEX_REBUILD_ms } from './latencies.ts'
 import {
@@ -30,26 +37,26 @@ export const indexServerRole: TiersRole<IndexServerState> = {
       state.versions = { ...message.versions }
       ctx.announce?.({
         line: 'rebuild.publish',
-        says: say`The ${nodeSegment(INDEX_NODE)} ${changeSegment('switches to its new version')}, which the background job has built`,
+        says: say`The ${nodeInSentence(INDEX_NODE)} ${changedValueInSentence('switches to its new version')}, which the background job has built`,
         milestone: tiersMilestones.publishIndex(),
       })
     } else if (message.kind === 'row') {
       ctx.send(message.asker, { ...message, seeks: 0 })
       ctx.explain?.({
         line: 'find.return',
-        says: say`The ${nodeSegment(INDEX_NODE)} forwards ${callSegment(formatTiersMessage(message))} from the database to ${message.asker === message.web ? 'web server' : 'replica'} ${nodeSegment(message.asker)}`,
+        says: say`The ${nodeInSentence(INDEX_NODE)} forwards ${messageInSentence(formatTiersMessage(message))} from the database to ${message.asker === message.web ? 'web server' : 'replica'} ${nodeInSentence(message.asker)}`,
       })
     } else if (state.line.length >= MAX_QUEUE_LENGTH) {
       state.refused++
       ctx.explain?.({
         line: 'find.line',
-        says: say`The ${nodeSegment(INDEX_NODE)} ${errorSegment('drops')} ${callSegment(formatTiersMessage(message))}, because its queue is full`,
+        says: say`The ${nodeInSentence(INDEX_NODE)} ${errorInSentence('drops')} ${messageInSentence(formatTiersMessage(message))}, because its queue is full`,
       })
     } else if (message.kind === 'find') {
       if (state.line.push({ ...message }) === 1) startWorkTimer(INDEX_LOOKUP_ms, ctx)
       ctx.explain?.({
         line: 'find.line',
-        says: say`The ${nodeSegment(INDEX_NODE)} adds ${callSegment(formatTiersMessage(message))} to its queue, at position ${state.line.length}`,
+        says: say`The ${nodeInSentence(INDEX_NODE)} adds ${messageInSentence(formatTiersMessage(message))} to its queue, at position ${state.line.length}`,
       })
     }
   },
@@ -60,13 +67,13 @@ export const indexServerRole: TiersRole<IndexServerState> = {
     if (state.line.length > 0) startWorkTimer(INDEX_LOOKUP_ms, ctx)
     ctx.explain?.({
       line: 'find.place',
-      says: say`The ${nodeSegment(INDEX_NODE)} looks up where ${keySegment(miss.key)} is stored`,
-      sends: say`sends ${callSegment(`read(${miss.key})`)} to the database`,
+      says: say`The ${nodeInSentence(INDEX_NODE)} looks up where ${keyInSentence(miss.key)} is stored`,
+      sends: say`sends ${messageInSentence(`read(${miss.key})`)} to the database`,
     })
   },
   onRecover(state, ctx) {
     state.line = []
-    ctx.explain?.({ says: say`The ${nodeSegment(INDEX_NODE)} recovers with an empty queue` })
+    ctx.explain?.({ says: say`The ${nodeInSentence(INDEX_NODE)} recovers with an empty queue` })
   },
 }
 
@@ -81,8 +88,8 @@ export const tiersDatabaseRole: TiersRole<TiersDatabaseState> = {
       ctx.send(from, row)
       ctx.explain?.({
         line: 'db.read',
-        says: say`Database ${nodeSegment(DATABASE_NODE)} reads ${keySegment(miss.key)} from disk${row.seeks > 1 ? ' with two seeks, because the index is out of date' : ''}`,
-        sends: say`returns ${callSegment(formatTiersMessage(row))} to the index`,
+        says: say`Database ${nodeInSentence(DATABASE_NODE)} reads ${keyInSentence(miss.key)} from disk${row.seeks > 1 ? ' with two seeks, because the index is out of date' : ''}`,
+        sends: say`returns ${messageInSentence(formatTiersMessage(row))} to the index`,
       })
     } else if (message.kind === 'write') {
       const version = (state.versions[message.key] ?? 0) + 1
@@ -90,15 +97,15 @@ export const tiersDatabaseRole: TiersRole<TiersDatabaseState> = {
       ctx.send(from, { ...message, kind: 'written', version })
       ctx.announce?.({
         line: 'db.write',
-        says: say`Database ${nodeSegment(DATABASE_NODE)} ${changeSegment(`writes version ${version}`)} of ${keySegment(message.key)}`,
-        sends: say`confirms the write to web server ${nodeSegment(from)}`,
+        says: say`Database ${nodeInSentence(DATABASE_NODE)} ${changedValueInSentence(`writes version ${version}`)} of ${keyInSentence(message.key)}`,
+        sends: say`confirms the write to web server ${nodeInSentence(from)}`,
         milestone: tiersMilestones.writeDatabase(version),
       })
     } else {
       ctx.send(from, { kind: 'table', versions: { ...state.versions } })
       ctx.explain?.({
         line: 'db.scan',
-        says: say`Database ${nodeSegment(DATABASE_NODE)} sends its whole ${callSegment('table')} to the ${nodeSegment(from)} node`,
+        says: say`Database ${nodeInSentence(DATABASE_NODE)} sends its whole ${messageInSentence('table')} to the ${nodeInSentence(from)} node`,
       })
     }
   },
@@ -109,8 +116,8 @@ export const backgroundJobsRole: TiersRole<BackgroundJobsState> = {
     ctx.send(DATABASE_NODE, { kind: 'scan' })
     ctx.explain?.({
       line: 'rebuild.scan',
-      says: say`The ${nodeSegment(ctx.self)} node starts a background job to rebuild the index`,
-      sends: say`sends a ${callSegment('scan')} request to the database to read all rows`,
+      says: say`The ${nodeInSentence(ctx.self)} node starts a background job to rebuild the index`,
+      sends: say`sends a ${messageInSentence('scan')} request to the database to read all rows`,
     })
   },
   onMessage(state, message, _, ctx) {
@@ -119,7 +126,7 @@ export const backgroundJobsRole: TiersRole<BackgroundJobsState> = {
     state.input = { ...message.versions }
     ctx.announce?.({
       line: 'rebuild.work',
-      says: say`The ${nodeSegment(ctx.self)} node processes all rows. This takes ${INDEX_REBUILD_ms / 1000} s, but no user is waiting for it`,
+      says: say`The ${nodeInSentence(ctx.self)} node processes all rows. This takes ${INDEX_REBUILD_ms / 1000} s, but no user is waiting for it`,
       milestone: tiersMilestones.startRebuild(),
     })
   },
@@ -128,12 +135,12 @@ export const backgroundJobsRole: TiersRole<BackgroundJobsState> = {
     state.input = null
     ctx.explain?.({
       line: 'rebuild.publish',
-      says: say`The ${nodeSegment(ctx.self)} node finishes the background job`,
-      sends: say`sends the rebuilt index to the ${nodeSegment(INDEX_NODE)} node in a ${callSegment('publish')} message`,
+      says: say`The ${nodeInSentence(ctx.self)} node finishes the background job`,
+      sends: say`sends the rebuilt index to the ${nodeInSentence(INDEX_NODE)} node in a ${messageInSentence('publish')} message`,
     })
   },
   onRecover(state, ctx) {
     state.input = null
-    ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} node recovers. Any job that was running is lost` })
+    ctx.explain?.({ says: say`The ${nodeInSentence(ctx.self)} node recovers. Any job that was running is lost` })
   },
 }

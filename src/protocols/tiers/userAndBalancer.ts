@@ -1,4 +1,4 @@
-import { callSegment, errorSegment, nodeSegment, say } from '../../engine/kernel/role.ts'
+import { errorInSentence, messageInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
 import {
   formatTiersMessage,
   type LoadBalancerState,
@@ -17,7 +17,7 @@ export const tiersUserRole: TiersRole<TiersUserState> = {
     ctx.send(LOAD_BALANCER_NODE, message)
     ctx.explain?.({
       line: 'user.send',
-      says: say`User ${nodeSegment(ctx.self)} sends ${callSegment(formatTiersMessage(message))} to the load balancer, to ${command.do === 'update' ? 'write a new version of' : 'read'} page ${command.key}`,
+      says: say`User ${nodeInSentence(ctx.self)} sends ${messageInSentence(formatTiersMessage(message))} to the load balancer, to ${command.do === 'update' ? 'write a new version of' : 'read'} page ${command.key}`,
     })
   },
   onMessage(_, message, __, ctx) {
@@ -25,10 +25,10 @@ export const tiersUserRole: TiersRole<TiersUserState> = {
     const { op, kind, version, missing } = message
     ctx.reply(op, { version, missing })
     const noun = kind === 'page' ? 'part' : 'acknowledgment'
-    const gaps = missing > 0 ? say` (${errorSegment(`${missing} ${noun}${missing === 1 ? '' : 's'} missing`)})` : ''
+    const gaps = missing > 0 ? say` (${errorInSentence(`${missing} ${noun}${missing === 1 ? '' : 's'} missing`)})` : ''
     ctx.announce?.({
       line: 'user.wait',
-      says: say`User ${nodeSegment(ctx.self)} receives ${callSegment(formatTiersMessage(message))}${gaps}`,
+      says: say`User ${nodeInSentence(ctx.self)} receives ${messageInSentence(formatTiersMessage(message))}${gaps}`,
       milestone:
         kind === 'page'
           ? tiersMilestones.receivePage(ctx.self, message.key)
@@ -49,13 +49,13 @@ export const loadBalancerRole: TiersRole<LoadBalancerState> = {
       ctx.explain?.({
         line: 'balance.pass',
         value: web,
-        says: say`Load balancer ${nodeSegment(ctx.self)} uses the web servers in turn, so it forwards ${callSegment(formatTiersMessage(message))} to web server ${nodeSegment(web)}`,
+        says: say`Load balancer ${nodeInSentence(ctx.self)} uses the web servers in turn, so it forwards ${messageInSentence(formatTiersMessage(message))} to web server ${nodeInSentence(web)}`,
       })
     } else if ('user' in message) {
       ctx.send(message.user, message)
       ctx.explain?.({
         line: 'balance.back',
-        says: say`Load balancer ${nodeSegment(ctx.self)} forwards the reply ${callSegment(formatTiersMessage(message))} to user ${nodeSegment(message.user)}`,
+        says: say`Load balancer ${nodeInSentence(ctx.self)} forwards the reply ${messageInSentence(formatTiersMessage(message))} to user ${nodeInSentence(message.user)}`,
       })
     }
   },

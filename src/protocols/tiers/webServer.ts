@@ -1,4 +1,11 @@
-import { type Address, callSegment, errorSegment, nodeSegment, type Sentence, say } from '../../engine/kernel/role.ts'
+import {
+  type Address,
+  errorInSentence,
+  messageInSentence,
+  nodeInSentence,
+  type Sentence,
+  say,
+} from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
 import type { CodeVariant } from '../../engine/scenario/codeMutations.ts'
 import type { TiersConfig } from './config.ts'
@@ -14,9 +21,9 @@ import {
 import { tiersMilestones } from './milestones.ts'
 import {
   DATABASE_NODE,
-  getPageShards,
   getShardReplicaName,
   getShardReplicas,
+  getShardsStoringPage,
   INDEX_NODE,
   LOAD_BALANCER_NODE,
 } from './names.ts'
@@ -45,7 +52,7 @@ export function createWebServerRole(config: TiersConfig, code: CodeVariant): Tie
       if (pending === undefined || index < 0 || !('version' in message) || message.version === null) {
         ctx.explain?.({
           line: isPart ? 'answer.reply' : 'update.reply',
-          says: say`Web server ${nodeSegment(ctx.self)} ignores ${callSegment(formatTiersMessage(message))} from ${nodeSegment(from)}, because it is no longer waiting for this reply`,
+          says: say`Web server ${nodeInSentence(ctx.self)} ignores ${messageInSentence(formatTiersMessage(message))} from ${nodeInSentence(from)}, because it is no longer waiting for this reply`,
         })
         return
       }
@@ -71,7 +78,7 @@ export function createWebServerRole(config: TiersConfig, code: CodeVariant): Tie
         queryReplicas(pending, 'answer.hedge', config, ctx)
         return
       }
-      ctx.explain?.({ says: say`${errorSegment('Timeout')}: web server ${describeWaiting(pending, ctx)}` })
+      ctx.explain?.({ says: say`${errorInSentence('Timeout')}: web server ${describeWaiting(pending, ctx)}` })
       if (isRequest && pending.tries < config.replicas && code.has('answer.retry')) {
         ctx.announce?.({ milestone: tiersMilestones.retry(ctx.self) })
         queryReplicas(pending, 'answer.retry', config, ctx)
@@ -83,7 +90,7 @@ export function createWebServerRole(config: TiersConfig, code: CodeVariant): Tie
     onRecover(web, ctx) {
       web.open = []
       ctx.explain?.({
-        says: say`Web server ${nodeSegment(ctx.self)} recovers. Any requests that it was handling are lost`,
+        says: say`Web server ${nodeInSentence(ctx.self)} recovers. Any requests that it was handling are lost`,
       })
     },
   }
@@ -99,12 +106,12 @@ function startTimer(
 }
 
 function fanOut(pending: PendingWebRequest, config: TiersConfig, ctx: TiersContext): void {
-  pending.missing = getPageShards(pending.key, config)
+  pending.missing = getShardsStoringPage(pending.key, config)
   ctx.announce?.({
     says:
       pending.missing.length > 1
-        ? say`Web server ${nodeSegment(ctx.self)} reads the page from ${pending.missing.length} shards in parallel`
-        : say`Web server ${nodeSegment(ctx.self)} finds that page ${pending.key} belongs to shard ${pending.missing[0] as number}`,
+        ? say`Web server ${nodeInSentence(ctx.self)} reads the page from ${pending.missing.length} shards in parallel`
+        : say`Web server ${nodeInSentence(ctx.self)} finds that page ${pending.key} belongs to shard ${pending.missing[0] as number}`,
     milestone:
       pending.missing.length > 1
         ? tiersMilestones.fanOut(ctx.self, pending.missing.length)
@@ -121,7 +128,7 @@ function queryReplicas(pending: PendingWebRequest, line: string, { replicas }: T
   ctx.explain?.({
     line,
     value: `${asked.length} sent`,
-    sends: say`sends ${callSegment(formatTiersMessage(message))} to ${asked.length > 1 ? `${pending.tries > 1 ? 'another' : 'one'} replica of each shard` : say`replica ${nodeSegment(asked[0] as string)}`}`,
+    sends: say`sends ${messageInSentence(formatTiersMessage(message))} to ${asked.length > 1 ? `${pending.tries > 1 ? 'another' : 'one'} replica of each shard` : say`replica ${nodeInSentence(asked[0] as string)}`}`,
   })
 }
 
@@ -132,7 +139,7 @@ function queryIndex(pending: PendingWebRequest, { replicas }: TiersConfig, ctx: 
     ctx.send(INDEX_NODE, { kind: 'find', op, key, shard: shard as number, web: ctx.self, asker: ctx.self })
   ctx.announce?.({
     line: 'answer.index',
-    sends: say`sends ${callSegment(`find(${key})`)} directly to the index in the second tier`,
+    sends: say`sends ${messageInSentence(`find(${key})`)} directly to the index in the second tier`,
     milestone: tiersMilestones.askIndex(ctx.self),
   })
 }
@@ -142,7 +149,7 @@ function write(pending: PendingWebRequest, ctx: TiersContext): void {
   ctx.send(DATABASE_NODE, { kind: 'write', op: pending.op, key: pending.key })
   ctx.explain?.({
     line: 'update.write',
-    says: say`Web server ${nodeSegment(ctx.self)} starts the update by sending ${callSegment(`write(${pending.key})`)} to the database`,
+    says: say`Web server ${nodeInSentence(ctx.self)} starts the update by sending ${messageInSentence(`write(${pending.key})`)} to the database`,
   })
 }
 
@@ -153,14 +160,14 @@ function propagateUpdate(
   config: TiersConfig,
   ctx: TiersContext,
 ): string[] {
-  const replicaNames = getPageShards(key, config).flatMap((shard) => getShardReplicas(shard, config))
+  const replicaNames = getShardsStoringPage(key, config).flatMap((shard) => getShardReplicas(shard, config))
   const message = { kind: 'put', op, key, version } as const
   for (const replica of replicaNames) ctx.send(replica, message)
   ctx.announce?.({
     line: 'update.put',
     value: `${replicaNames.length} sent`,
-    says: say`Web server ${nodeSegment(ctx.self)} updates the caches`,
-    sends: say`sends ${callSegment(formatTiersMessage(message))} to every replica of the page`,
+    says: say`Web server ${nodeInSentence(ctx.self)} updates the caches`,
+    sends: say`sends ${messageInSentence(formatTiersMessage(message))} to every replica of the page`,
     milestone: tiersMilestones.propagate(ctx.self, version),
   })
   return replicaNames
@@ -173,8 +180,8 @@ function explainReply(pending: PendingWebRequest, from: Address, ctx: TiersConte
     value: `${left} left`,
     says:
       left > 0
-        ? say`Web server ${nodeSegment(ctx.self)} receives the reply from ${nodeSegment(from)} and is still waiting for ${describePendingReplies(pending)}`
-        : say`Web server ${nodeSegment(ctx.self)} receives the reply from ${nodeSegment(from)} and now has all the replies that it needs`,
+        ? say`Web server ${nodeInSentence(ctx.self)} receives the reply from ${nodeInSentence(from)} and is still waiting for ${describePendingReplies(pending)}`
+        : say`Web server ${nodeInSentence(ctx.self)} receives the reply from ${nodeInSentence(from)} and now has all the replies that it needs`,
   })
   if (left === 1) ctx.announce?.({ milestone: tiersMilestones.awaitLastReply() })
 }
@@ -188,7 +195,7 @@ function reply(web: WebServerState, pending: PendingWebRequest, ctx: TiersContex
   ctx.send(LOAD_BALANCER_NODE, message)
   ctx.explain?.({
     line: isPage ? 'answer.reply' : 'update.reply',
-    sends: say`sends ${callSegment(formatTiersMessage(message))} back to the user`,
+    sends: say`sends ${messageInSentence(formatTiersMessage(message))} back to the user`,
   })
 }
 
@@ -199,4 +206,4 @@ function describePendingReplies({ do: verb, missing }: PendingWebRequest): strin
 }
 
 const describeWaiting = (pending: PendingWebRequest, ctx: TiersContext): Sentence =>
-  say`${nodeSegment(ctx.self)} is still waiting for ${describePendingReplies(pending)}`
+  say`${nodeInSentence(ctx.self)} is still waiting for ${describePendingReplies(pending)}`

@@ -1,6 +1,6 @@
 import type { Glossary } from './terms.ts'
 
-export const chordTerms: Glossary = {
+export const chordGlossaryTerms: Glossary = {
   'consistent hashing':
     'A way to assign keys to nodes by placing both on a ring. When a node joins or leaves, only the keys next to that node move.',
   successor: 'The next node clockwise on the ring. A key is stored on the first node at or after its identifier.',

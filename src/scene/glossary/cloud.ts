@@ -1,6 +1,6 @@
 import type { Glossary } from './terms.ts'
 
-export const cloudTerms: Glossary = {
+export const cloudGlossaryTerms: Glossary = {
   'load balancer': 'A server that receives all requests and distributes them among the web servers.',
   'web server': 'A server in the first tier. It stores no data of its own, so any web server can handle any request.',
   shard: 'One part of the data, stored on a few replicas. The key of an item decides which shard holds it.',

@@ -1,6 +1,6 @@
 import type { Glossary } from './terms.ts'
 
-export const clusterscopeTerms: Glossary = {
+export const clusterscopeGlossaryTerms: Glossary = {
   lab: 'The part of Clusterscope that simulates one system, such as Chord or Mesos.',
   scenario:
     'The input of a simulation: an initial configuration, network settings, a random seed and a list of actions.',

@@ -1,6 +1,6 @@
 import type { Glossary } from './terms.ts'
 
-export const commonTerms: Glossary = {
+export const commonGlossaryTerms: Glossary = {
   replica: 'One of several copies of the same data, or the node that stores such a copy.',
   timeout:
     'The time that a node waits for a reply before it retries or assumes a failure. A timeout cannot tell a crashed node from a slow one.',

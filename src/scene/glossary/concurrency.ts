@@ -1,6 +1,6 @@
 import type { Glossary } from './terms.ts'
 
-export const concurrencyTerms: Glossary = {
+export const concurrencyGlossaryTerms: Glossary = {
   thread:
     'A sequence of instructions that shares memory with other threads and can be interrupted between any two steps.',
   interleaving: 'One possible order of the steps of several threads. A correct program works for every interleaving.',

@@ -1,6 +1,6 @@
 import type { Glossary } from './terms.ts'
 
-export const dhtTerms: Glossary = {
+export const dhtGlossaryTerms: Glossary = {
   'DHT|distributed hash table':
     'A distributed hash table: a key-value store in which any node can find the node responsible for a key in a few hops.',
   identifier:

@@ -1,6 +1,6 @@
 import type { Glossary } from './terms.ts'
 
-export const hdfsTerms: Glossary = {
+export const hdfsGlossaryTerms: Glossary = {
   HDFS: 'The Hadoop Distributed File System. It divides files into blocks and stores each block on several machines.',
   block: 'A fixed-size piece of a file that is stored and replicated as a unit. GFS calls it a chunk.',
   namenode:

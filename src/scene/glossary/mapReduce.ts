@@ -1,6 +1,6 @@
 import type { Glossary } from './terms.ts'
 
-export const mapReduceTerms: Glossary = {
+export const mapReduceGlossaryTerms: Glossary = {
   'input split|split': 'The part of the input that one map task reads, usually one HDFS block.',
   'map task|mapper': 'A task that reads one input split and emits intermediate key-value pairs.',
   combiner:

@@ -1,6 +1,6 @@
 import type { Glossary } from './terms.ts'
 
-export const mesosTerms: Glossary = {
+export const mesosGlossaryTerms: Glossary = {
   framework:
     'A system such as Hadoop or MPI that runs on Mesos. Its own scheduler decides which tasks to launch on the offered resources.',
   agent: 'A machine that reports its resources to the Mesos master and runs tasks. The slides call it a slave.',

@@ -1,6 +1,6 @@
 import type { Glossary } from './terms.ts'
 
-export const otherDhtTerms: Glossary = {
+export const otherDhtGlossaryTerms: Glossary = {
   overlay: 'A logical network of nodes and their routing links, built on top of the physical network.',
   zone: 'In CAN, the region of the coordinate space that one node owns. The node stores the keys whose points lie in its zone.',
   neighbor: 'In CAN, a node whose zone shares a border with another node’s zone.',

@@ -1,6 +1,6 @@
 import type { Glossary } from './terms.ts'
 
-export const quorumTerms: Glossary = {
+export const quorumGlossaryTerms: Glossary = {
   'replica set': 'The N nodes that store a key.',
   NIL: 'The reply of a replica that has no value for the key.',
   quorum: 'A set of replicas that is large enough to complete an operation.',

@@ -1,6 +1,6 @@
 import type { Glossary } from './terms.ts'
 
-export const raftTerms: Glossary = {
+export const raftGlossaryTerms: Glossary = {
   term: 'A numbered period of time in Raft. Each term begins with an election and has at most one leader.',
   follower: 'A server that only responds to leaders and candidates.',
   candidate: 'A server whose election timeout has expired and that is asking the others for votes.',

@@ -27,7 +27,7 @@ export function viewportBounds({ width, height }: { width: number; height: numbe
   return { left: -margin, top: -margin, right: width + margin, bottom: height + margin }
 }
 
-export function boundsContain({ left, top, right, bottom }: PixelBounds, { x, y }: Point): boolean {
+export function isPointInBounds({ left, top, right, bottom }: PixelBounds, { x, y }: Point): boolean {
   return x >= left && x <= right && y >= top && y <= bottom
 }
 
@@ -45,7 +45,7 @@ export function clipCurve(curve: BezierCurve, box: PixelBounds): BezierCurve | u
   const ts = [0, ...cuts, 1]
   const inside = ts.flatMap((t, i) => {
     const next = ts[i + 1]
-    return next !== undefined && boundsContain(box, pointOnCurve(curve, (t + next) / 2)) ? [[t, next] as const] : []
+    return next !== undefined && isPointInBounds(box, pointOnCurve(curve, (t + next) / 2)) ? [[t, next] as const] : []
   })
   const [first, last] = [inside[0], inside.at(-1)]
   if (first === undefined || last === undefined) return undefined

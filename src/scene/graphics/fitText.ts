@@ -48,7 +48,7 @@ export function estimateTextWidth(text: string, fontSize: number, font: FigureFo
 }
 
 /** Returns how many characters of the code font fit into `width` pixels, at least one. */
-export function monoCharsThatFit(width: number, fontSize: number): number {
+export function countMonospaceCharsThatFit(width: number, fontSize: number): number {
   return Math.max(1, Math.floor(width / estimateTextWidth('0', fontSize, 'code') + 0.01))
 }
 
@@ -65,12 +65,12 @@ function fittingPrefix(text: string, width: number, fontSize: number, font: Figu
 }
 
 /** Truncates a text with an ellipsis so that it fits into `width` pixels. */
-export function fitText(text: string, width: number, fontSize: number, font: FigureFont = 'ui'): string {
+export function truncateTextToWidth(text: string, width: number, fontSize: number, font: FigureFont = 'ui'): string {
   if (fittingPrefix(text, width, fontSize, font) === text) return text
   return `${fittingPrefix(text, width - estimateTextWidth('…', fontSize, font), fontSize, font).trimEnd()}…`
 }
 
-/** Truncates a text to `maxLength` characters, including the ellipsis. Use `fitText` if the limit is in pixels. */
+/** Truncates a text to `maxLength` characters, including the ellipsis. Use `truncateTextToWidth` if the limit is in pixels. */
 export function truncateLabel(text: string, maxLength: number): string {
   const characters = Array.from(text)
   return characters.length <= maxLength ? text : `${characters.slice(0, Math.max(1, maxLength - 1)).join('')}…`
@@ -91,7 +91,7 @@ export function wrapText(
   for (let rest of text.replace(/\n+$/, '').split('\n')) {
     do {
       if (lines.length >= maxLines) {
-        const last = fitText(`${lines.at(-1)}…`, width, fontSize, font)
+        const last = truncateTextToWidth(`${lines.at(-1)}…`, width, fontSize, font)
         return lines.with(-1, fittingPrefix(last, width, fontSize, font) === last ? last : '…')
       }
       const prefix = fittingPrefix(rest, width, fontSize, font)

@@ -22,7 +22,7 @@ export interface BezierCurve {
   readonly to: Point
 }
 
-export function lerp(a: Point, b: Point, t: number): Point {
+export function interpolatePoints(a: Point, b: Point, t: number): Point {
   return { x: a.x + (b.x - a.x) * t, y: a.y + (b.y - a.y) * t }
 }
 
@@ -32,9 +32,14 @@ export function distance(a: Point, b: Point): number {
 
 /** Returns the point of `curve` at `t` in 0..1. */
 export function pointOnCurve({ from, control, control2, to }: BezierCurve, t: number): Point {
-  if (control2 === undefined) return lerp(lerp(from, control, t), lerp(control, to, t), t)
-  const [a, b, c] = [lerp(from, control, t), lerp(control, control2, t), lerp(control2, to, t)]
-  return lerp(lerp(a, b, t), lerp(b, c, t), t)
+  if (control2 === undefined)
+    return interpolatePoints(interpolatePoints(from, control, t), interpolatePoints(control, to, t), t)
+  const [a, b, c] = [
+    interpolatePoints(from, control, t),
+    interpolatePoints(control, control2, t),
+    interpolatePoints(control2, to, t),
+  ]
+  return interpolatePoints(interpolatePoints(a, b, t), interpolatePoints(b, c, t), t)
 }
 
 /** Returns the part of `curve` between `start` and `end`, both in 0..1 (de Casteljau's algorithm). */
@@ -42,7 +47,11 @@ export function curveSection(curve: BezierCurve, start: number, end: number): Be
   if (curve.control2 !== undefined) return cubicSection(curve, curve.control2, start, end)
   const from = pointOnCurve(curve, start)
   const to = pointOnCurve(curve, end)
-  const control = lerp(lerp(curve.from, curve.control, start), lerp(curve.control, curve.to, start), end)
+  const control = interpolatePoints(
+    interpolatePoints(curve.from, curve.control, start),
+    interpolatePoints(curve.control, curve.to, start),
+    end,
+  )
   return { from, control, to }
 }
 
@@ -56,9 +65,9 @@ function cubicSection(curve: BezierCurve, control2: Point, start: number, end: n
   const to = pointOnCurve(curve, end)
   const third = (end - start) / 3
   const slopeAt = (t: number): Point => {
-    const [a, b] = [lerp(curve.from, control, t), lerp(control, control2, t)]
-    const c = lerp(control2, curve.to, t)
-    const [p, q] = [lerp(a, b, t), lerp(b, c, t)]
+    const [a, b] = [interpolatePoints(curve.from, control, t), interpolatePoints(control, control2, t)]
+    const c = interpolatePoints(control2, curve.to, t)
+    const [p, q] = [interpolatePoints(a, b, t), interpolatePoints(b, c, t)]
     return { x: 3 * (q.x - p.x), y: 3 * (q.y - p.y) }
   }
   const [leaving, meeting] = [slopeAt(start), slopeAt(end)]
@@ -87,9 +96,9 @@ export function roundToTenth(value: number): number {
 }
 
 /** Returns the point on the line from `from` to `to` that is `by` pixels before `to`. */
-export function pointBeforeEnd(from: Point, to: Point, by: number): Point {
+export function pointAtDistanceBeforeEnd(from: Point, to: Point, by: number): Point {
   const length = distance(from, to)
-  return length <= by ? from : lerp(from, to, 1 - by / length)
+  return length <= by ? from : interpolatePoints(from, to, 1 - by / length)
 }
 
 /** The easing of a moving message: slow at both ends. `t` and the result are in 0..1. */

@@ -1,5 +1,5 @@
 import type { MessageId } from '../../engine/kernel/instruction.ts'
-import { byMessageImportance, type MessageAppearance, type VisibleMessage } from '../visibleMessages.ts'
+import { compareMessageImportance, type MessageAppearance, type VisibleMessage } from '../visibleMessages.ts'
 import type { PixelBounds } from './camera.ts'
 import { estimateTextWidth, truncateLabel } from './fitText.ts'
 import {
@@ -21,10 +21,17 @@ import {
 } from './travelPath.ts'
 
 /** Sizes in pixels before zoom. `cross` is the width of the cross before the label of a lost message. */
-export const MESSAGE_CAPSULE_SIZE = { height: 28, fontSize: 15, padding: 22, cross: 18, dot: 11, margin: 2 } as const
+export const MESSAGE_LABEL_DIMENSIONS = {
+  height: 28,
+  fontSize: 15,
+  padding: 22,
+  cross: 18,
+  dot: 11,
+  margin: 2,
+} as const
 
 /** Where a message waits between steps. */
-export interface RestPosition<Path extends TravelPath = BezierCurve> {
+export interface MessagePositionOnPath<Path extends TravelPath = BezierCurve> {
   readonly curve: Path
   /** The position along the curve, from 0 to 1. */
   readonly rest: number
@@ -47,7 +54,7 @@ interface MessageContent {
 export interface DrawnMessage<Path extends TravelPath = BezierCurve>
   extends MessageAppearance,
     MessageContent,
-    RestPosition<Path> {
+    MessagePositionOnPath<Path> {
   readonly id: MessageId
   readonly width: number
 }
@@ -58,16 +65,16 @@ interface MessageObstacle extends PixelRect {
 }
 
 /** A lab's description of one message. */
-export interface MessageRoute<Path extends TravelPath = BezierCurve> extends VisibleMessage, MessageContent {
+export interface MessageToPlace<Path extends TravelPath = BezierCurve> extends VisibleMessage, MessageContent {
   /** Returns the positions that the message may take as a dot or as a capsule, best first. A dot needs at least one. */
-  candidates(isDot: boolean): Iterable<RestPosition<Path>>
+  candidates(isDot: boolean): Iterable<MessagePositionOnPath<Path>>
   /** Obstacles that only this message avoids. */
   readonly obstacles?: readonly MessageObstacle[]
   /** If no position is free, the capsule takes the one that covers least instead of becoming a dot. */
   readonly mayOverlap?: boolean
 }
 
-export interface MessageConstraints {
+export interface MessagePlacementConstraints {
   readonly zoom?: number
   readonly obstacles?: readonly MessageObstacle[]
   /** The edges that capsules must not cross. */
@@ -83,7 +90,7 @@ export interface MessageConstraints {
 const MIDDLE_FRACTIONS = [0.5, 0.42, 0.58, 0.34, 0.66]
 const OUTER_FRACTIONS = [0.26, 0.74, 0.18, 0.82, 0.9, 0.1]
 /** The default positions along a path, best first. */
-export const REST_FRACTIONS = [...MIDDLE_FRACTIONS, ...OUTER_FRACTIONS]
+export const MESSAGE_POSITION_FRACTIONS = [...MIDDLE_FRACTIONS, ...OUTER_FRACTIONS]
 
 /** Covering another message is worse than covering the same area of an obstacle. */
 const MESSAGE_WEIGHT = 10
@@ -93,16 +100,19 @@ const UNPREFERRED_COST = 0.01
 const MAX_SEPARATED_DOTS = 120
 
 /** Lists the `fractions` of each path in turn. By default, it tries the middles of all paths before their ends. */
-export function* positionsAlong<Path extends TravelPath>(
+export function* candidatePositionsAlongPaths<Path extends TravelPath>(
   paths: readonly Path[],
   fractions?: readonly number[],
-): Generator<RestPosition<Path>> {
+): Generator<MessagePositionOnPath<Path>> {
   for (const group of fractions ? [fractions] : [MIDDLE_FRACTIONS, OUTER_FRACTIONS])
     for (const curve of paths) for (const rest of group) yield { curve, rest }
 }
 
 /** Returns the position at the last point of `behind`, on a polyline that continues through `ahead`. */
-export function positionBetween(behind: readonly Point[], ahead: readonly Point[]): RestPosition<RoundedPolyline> {
+export function positionAtJunctionOfPaths(
+  behind: readonly Point[],
+  ahead: readonly Point[],
+): MessagePositionOnPath<RoundedPolyline> {
   const corners = [...behind, ...ahead].filter((at, i, all) => i === 0 || distance(all[i - 1] as Point, at) > 0.01)
   return { curve: { corners }, rest: polylineLength(behind) / Math.max(1, polylineLength(corners)) }
 }
@@ -113,13 +123,13 @@ export function positionBetween(behind: readonly Point[], ahead: readonly Point[
  * important message last.
  */
 export function placeMessages<Path extends TravelPath>(
-  routes: readonly MessageRoute<Path>[],
-  constraints: MessageConstraints = {},
+  routes: readonly MessageToPlace<Path>[],
+  constraints: MessagePlacementConstraints = {},
 ): DrawnMessage<Path>[] {
   const { zoom = 1, obstacles = [], area = {}, maxLabels = routes.length, maxLabelLength = Infinity } = constraints
   const placed: MessageObstacle[] = []
 
-  function place(route: MessageRoute<Path>, message: Omit<DrawnMessage<Path>, keyof RestPosition>) {
+  function place(route: MessageToPlace<Path>, message: Omit<DrawnMessage<Path>, keyof MessagePositionOnPath>) {
     const mayOverlap = message.small || route.mayOverlap
     const avoided = [...placed, ...obstacles, ...(route.obstacles ?? [])]
     const blocking = mayOverlap ? [] : [...placed, ...avoided.filter(({ weight }) => weight === undefined)]
@@ -128,7 +138,7 @@ export function placeMessages<Path extends TravelPath>(
       const box = messageRect(
         message,
         zoom,
-        MESSAGE_CAPSULE_SIZE.margin,
+        MESSAGE_LABEL_DIMENSIONS.margin,
         pointOnTravelPath(position.curve, position.rest),
       )
       let cost = areaOutside(box, area)
@@ -145,11 +155,18 @@ export function placeMessages<Path extends TravelPath>(
 
   let [labelCount, dotCount] = [0, 0]
   return routes
-    .toSorted((a, b) => byMessageImportance(a.look, b.look))
+    .toSorted((a, b) => compareMessageImportance(a.look, b.look))
     .map((route) => {
       const { record, look, candidates, obstacles, mayOverlap, ...content } = route
       const label = truncateLabel(content.label, maxLabelLength)
-      const message = { ...look, ...content, id: record.id, label, width: capsuleWidth(label) * zoom, small: false }
+      const message = {
+        ...look,
+        ...content,
+        id: record.id,
+        label,
+        width: messageLabelWidth(label) * zoom,
+        small: false,
+      }
       const hasLabel = !route.small && labelCount++ < maxLabels
       return { route, dot: { ...message, small: true }, capsule: hasLabel ? place(route, message) : undefined }
     })
@@ -157,34 +174,35 @@ export function placeMessages<Path extends TravelPath>(
       const separated = capsule ?? (dotCount++ < MAX_SEPARATED_DOTS ? place(route, dot) : undefined)
       if (separated) return separated
       const [first] = route.candidates(true)
-      return { ...dot, ...(first as RestPosition<Path>) }
+      return { ...dot, ...(first as MessagePositionOnPath<Path>) }
     })
     .reverse()
 }
 
 /** Returns the width of the capsule around a label, in pixels before zoom. */
-export const capsuleWidth = (label: string): number =>
-  estimateTextWidth(label, MESSAGE_CAPSULE_SIZE.fontSize, 'code') + MESSAGE_CAPSULE_SIZE.padding
+export const messageLabelWidth = (label: string): number =>
+  estimateTextWidth(label, MESSAGE_LABEL_DIMENSIONS.fontSize, 'code') + MESSAGE_LABEL_DIMENSIONS.padding
 
 /** Whether a cross precedes the label. A message that was lost at its receiver has its cross there instead. */
-export const hasLossCross = ({ tone, lostAtReceiver }: MessageAppearance) => tone === 'lost' && !lostAtReceiver
+export const showsLostIconBeforeLabel = ({ tone, lostAtReceiver }: MessageAppearance) =>
+  tone === 'lost' && !lostAtReceiver
 
 /** Returns the rectangle that a message's capsule or dot covers at `center`, extended by `margin` on each side. */
 export function messageRect(
-  message: Omit<DrawnMessage, keyof RestPosition>,
+  message: Omit<DrawnMessage, keyof MessagePositionOnPath>,
   zoom: number,
   margin: number,
   center: Point,
 ): PixelRect {
-  const { height, cross, dot } = MESSAGE_CAPSULE_SIZE
+  const { height, cross, dot } = MESSAGE_LABEL_DIMENSIONS
   if (message.small) return rectAround(center, (dot + 2 * margin) * zoom)
-  const width = message.width + ((hasLossCross(message) ? cross : 0) + 2 * margin) * zoom
+  const width = message.width + ((showsLostIconBeforeLabel(message) ? cross : 0) + 2 * margin) * zoom
   return rectAround(center, width, (height + 2 * margin) * zoom)
 }
 
 /** Returns the rectangle that a message covers between steps, with its margin. */
-export const restingMessageRect = (message: DrawnMessage<TravelPath>, zoom: number): PixelRect =>
-  messageRect(message, zoom, MESSAGE_CAPSULE_SIZE.margin, pointOnTravelPath(message.curve, message.rest))
+export const messageRectBetweenSteps = (message: DrawnMessage<TravelPath>, zoom: number): PixelRect =>
+  messageRect(message, zoom, MESSAGE_LABEL_DIMENSIONS.margin, pointOnTravelPath(message.curve, message.rest))
 
 /** Converts messages from the units of a figure to screen pixels. `origin` is the figure's corner on screen. */
 export function scaleMessages(

@@ -4,9 +4,9 @@ import {
   curveToSvgPath,
   distance,
   formatSvgPoint,
-  lerp,
+  interpolatePoints,
   type Point,
-  pointBeforeEnd,
+  pointAtDistanceBeforeEnd,
   pointOnCurve,
   transformCurve,
 } from './geometry.ts'
@@ -17,13 +17,13 @@ export interface RoundedPolyline {
 }
 
 /** A curve that leaves the figure at one edge and re-enters at the opposite edge. */
-export interface WrappedCurve {
+export interface WraparoundCurve {
   /** Copies of the whole curve, each shifted so that its part from `start` to `end` is visible. */
   readonly pieces: readonly { readonly curve: BezierCurve; readonly start: number; readonly end: number }[]
 }
 
 /** The path that a drawn message follows. */
-export type TravelPath = BezierCurve | RoundedPolyline | WrappedCurve
+export type TravelPath = BezierCurve | RoundedPolyline | WraparoundCurve
 
 const CORNER_RADIUS = 14
 
@@ -54,7 +54,7 @@ function polylineSection(corners: readonly Point[], start: number, end: number):
   let done = 0
   lengths.forEach((length, i) => {
     const [a, b] = [corners[i] as Point, corners[i + 1] as Point]
-    const at = (offset: number) => lerp(a, b, length === 0 ? 0 : (offset - done) / length)
+    const at = (offset: number) => interpolatePoints(a, b, length === 0 ? 0 : (offset - done) / length)
     if (points.length === 0 && (from <= done + length || i === lengths.length - 1)) points.push(at(from))
     if (points.length > 0 && to > done) points.push(at(Math.min(to, done + length)))
     done += length
@@ -73,7 +73,7 @@ function polylineToSvg(corners: readonly Point[]): string {
       return
     }
     const rounding = Math.min(CORNER_RADIUS, distance(before, corner) / 2, distance(corner, after) / 2)
-    path += `L${formatSvgPoint(pointBeforeEnd(before, corner, rounding))}Q${formatSvgPoint(corner)} ${formatSvgPoint(pointBeforeEnd(after, corner, rounding))}`
+    path += `L${formatSvgPoint(pointAtDistanceBeforeEnd(before, corner, rounding))}Q${formatSvgPoint(corner)} ${formatSvgPoint(pointAtDistanceBeforeEnd(after, corner, rounding))}`
   })
   return path
 }

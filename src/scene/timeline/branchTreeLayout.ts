@@ -1,9 +1,9 @@
-import { branchTreeRows, type ForkedBranch } from './forks.ts'
+import { type BranchWithOrigin, branchTreeRows } from './forks.ts'
 
 /**
  * A branch, drawn as a horizontal line in its own row. Horizontal positions are in 0..1, with forks ordered by step.
  */
-export interface BranchLine {
+export interface BranchTreeLine {
   readonly id: number
   /** The position at which the line begins. */
   readonly from: number
@@ -16,8 +16,8 @@ export interface BranchLine {
 /**
  * Lays out the branch tree, one row per branch. The latest fork is placed next to its parent so that no lines cross.
  */
-export function layOutBranchTree(branches: readonly ForkedBranch[]): BranchLine[] {
-  const stepOf = ({ origin }: ForkedBranch) => (origin ? (origin.action.at_step ?? 0) : -1)
+export function layOutBranchTree(branches: readonly BranchWithOrigin[]): BranchTreeLine[] {
+  const stepOf = ({ origin }: BranchWithOrigin) => (origin ? (origin.action.at_step ?? 0) : -1)
   // A branch that forks before its parent begins is attached to an ancestor instead.
   const reparented = branches.map((branch) => {
     let parent = branches[branch.origin?.parent ?? -1]
@@ -26,7 +26,7 @@ export function layOutBranchTree(branches: readonly ForkedBranch[]): BranchLine[
   })
   const steps = [...new Set(reparented.map(stepOf))].sort((a, b) => a - b)
   const rows = branchTreeRows(reparented.toSorted((a, b) => stepOf(b) - stepOf(a))).map(({ id }, _, all) => {
-    const branch = reparented[id] as ForkedBranch
+    const branch = reparented[id] as BranchWithOrigin
     const parentRow = all.findIndex((row) => row.id === branch.origin?.parent)
     return { id, from: steps.indexOf(stepOf(branch)) / steps.length, parentRow }
   })

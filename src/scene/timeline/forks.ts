@@ -1,5 +1,5 @@
 /** The data needed to lay out a branch: its id, and the step at which it forks from its parent. */
-export interface ForkedBranch {
+export interface BranchWithOrigin {
   readonly id: number
   readonly origin: { readonly parent: number; readonly action: { readonly at_step?: number } } | undefined
 }
@@ -14,7 +14,7 @@ export interface ForkPoint {
 /**
  * Returns the fork points of a branch in step order, including those in the history that it shares with its ancestors.
  */
-export function findForkPoints(branches: readonly ForkedBranch[], current: number): ForkPoint[] {
+export function findForkPoints(branches: readonly BranchWithOrigin[], current: number): ForkPoint[] {
   const sharedUntil = new Map<number, number>()
   let until = Number.POSITIVE_INFINITY
   for (let branch = branches[current]; branch !== undefined; ) {
@@ -41,7 +41,7 @@ export interface BranchRow {
 }
 
 /** Returns the branches in depth-first order, with siblings in order of creation. */
-export function branchTreeRows(branches: readonly ForkedBranch[]): BranchRow[] {
+export function branchTreeRows(branches: readonly BranchWithOrigin[]): BranchRow[] {
   const children = new Map<number | undefined, number[]>()
   for (const { id, origin } of branches) {
     const siblings = children.get(origin?.parent)
@@ -57,6 +57,6 @@ export function branchTreeRows(branches: readonly ForkedBranch[]): BranchRow[] {
   return rows
 }
 
-function forkStep({ origin }: ForkedBranch): number {
+function forkStep({ origin }: BranchWithOrigin): number {
   return origin?.action.at_step ?? 0
 }

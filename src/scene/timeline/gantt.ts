@@ -1,9 +1,9 @@
 import type { Address } from '../../engine/kernel/role.ts'
-import { type LaneBand, laneYPositions, type TaskBar } from './spaceTimeLayout.ts'
+import { type GanttTaskBar, laneYPositions, type VerticalRangeOfLanes } from './spaceTimeLayout.ts'
 import type { StepAxis } from './stepAxis.ts'
 
 /** A task bar with its position in the timeline's Gantt chart. */
-export interface GanttBarShape extends TaskBar {
+export interface GanttBarShape extends GanttTaskBar {
   readonly x1: number
   readonly x2: number
   readonly y: number
@@ -21,10 +21,10 @@ const MIN_BAR_WIDTH = 3
  * lane; any other bar uses the full height.
  */
 export function layOutGanttBars(
-  bars: readonly TaskBar[],
+  bars: readonly GanttTaskBar[],
   addresses: readonly Address[],
   axis: StepAxis,
-  band: LaneBand,
+  band: VerticalRangeOfLanes,
   recorded: number,
 ): GanttBarShape[] {
   const heights = laneYPositions(addresses.length, band)
@@ -57,14 +57,14 @@ export interface BarRowAssignment {
  * Assigns each bar the first row that is free when the bar begins. `count` is the number of rows that its group of
  * overlapping bars needs.
  */
-export function assignBarRows(bars: readonly Pick<TaskBar, 'from' | 'to'>[]): BarRowAssignment[] {
+export function assignBarRows(bars: readonly Pick<GanttTaskBar, 'from' | 'to'>[]): BarRowAssignment[] {
   const rows: BarRowAssignment[] = []
   const order = bars.map((_, i) => i).sort((a, b) => (bars[a]?.from ?? 0) - (bars[b]?.from ?? 0))
   // The current group of overlapping bars, and the point at which each row becomes free again.
   let group: BarRowAssignment[] = []
   let freeFrom: number[] = []
   for (const i of order) {
-    const bar = bars[i] as Pick<TaskBar, 'from' | 'to'>
+    const bar = bars[i] as Pick<GanttTaskBar, 'from' | 'to'>
     if (freeFrom.every((free) => free <= bar.from)) {
       group = []
       freeFrom = []

@@ -1,11 +1,15 @@
-import type { StepAxis, StepPositions } from './stepAxis.ts'
+import type { StepAxis, StepToPositionMapping } from './stepAxis.ts'
 
 /**
  * An axis on which the key steps are evenly spaced. The steps between two key steps share that interval.
  *
  * @param stops at least two steps, ascending.
  */
-export function keyStepAxis(stops: readonly number[], width: number, recording: StepPositions): StepAxis {
+export function createAxisOfKeySteps(
+  stops: readonly number[],
+  width: number,
+  recording: StepToPositionMapping,
+): StepAxis {
   const positions = stops.map((step) => recording.timelinePositionOf(step))
   const intervals = stops.length - 1
   const interval = width / intervals

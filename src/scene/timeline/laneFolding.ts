@@ -1,7 +1,7 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { Step } from '../../engine/record/step.ts'
-import type { StepWindow } from './stepAxis.ts'
+import type { VisibleStepRange } from './stepAxis.ts'
 
 /** The timeline lanes that are drawn, from top to bottom. */
 export interface VisibleLanes {
@@ -13,7 +13,7 @@ export interface VisibleLanes {
 }
 
 /** The maximum number of lanes, and the rules for choosing them. */
-export interface LaneFoldingOptions {
+export interface LaneVisibilityOptions {
   readonly lanes: number
   /** Whether to hide idle lanes even if they would fit. */
   readonly hideIdle: boolean
@@ -36,7 +36,7 @@ function nodesOf(recording: Recording<unknown>, index: number): Address[] {
 }
 
 /** Returns the nodes involved in a window's steps, starting with the steps nearest to `cursor`. */
-function participants(recording: Recording<unknown>, window: StepWindow, cursor: number): Set<Address> {
+function participants(recording: Recording<unknown>, window: VisibleStepRange, cursor: number): Set<Address> {
   const found = new Set<Address>()
   const add = (index: number) => {
     if (index < window.first || index > window.last) return
@@ -64,13 +64,13 @@ function nodesAtCursor(recording: Recording<unknown>, cursor: number): Set<Addre
  * @param lanes all lanes, from top to bottom.
  * @param previous the lanes shown so far. The same object is returned if they are still suitable.
  */
-export function foldLanes(
+export function chooseVisibleLanes(
   previous: VisibleLanes | undefined,
   lanes: readonly Address[],
   recording: Recording<unknown>,
-  window: StepWindow,
+  window: VisibleStepRange,
   cursor: number,
-  limit: LaneFoldingOptions,
+  limit: LaneVisibilityOptions,
 ): VisibleLanes {
   const hasContent = (address: Address) => limit.nodesWithContent?.has(address) ?? true
   const involved = new Set([...participants(recording, window, cursor)].filter(hasContent))
@@ -108,7 +108,7 @@ function canKeepLanes(
   previous: VisibleLanes,
   lanes: readonly Address[],
   needed: readonly Address[],
-  limit: LaneFoldingOptions,
+  limit: LaneVisibilityOptions,
 ): boolean {
   if (previous.addresses.length !== limit.lanes || previous.folded + limit.lanes !== lanes.length) return false
   const known = new Set(lanes)

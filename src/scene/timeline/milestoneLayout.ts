@@ -1,4 +1,4 @@
-import { numberMilestones } from '../../engine/record/milestoneNames.ts'
+import { numberRepeatedMilestones } from '../../engine/record/milestoneNames.ts'
 import type { RecordedMilestone } from '../../engine/record/recording.ts'
 import { type StepAxis, sliceByKeyRange } from './stepAxis.ts'
 
@@ -31,11 +31,11 @@ const OVERHANG = 2
  * Returns the milestones in a window of the trace, numbered so that their names are unique. `milestones` must be
  * ordered by step.
  */
-export function milestonesInWindow(
+export function milestonesInStepRange(
   milestones: readonly RecordedMilestone[],
   { first, last }: { readonly first: number; readonly last: number },
 ): readonly RecordedMilestone[] {
-  return sliceByKeyRange(numberMilestones(milestones), first, last, (milestone) => milestone.step)
+  return sliceByKeyRange(numberRepeatedMilestones(milestones), first, last, (milestone) => milestone.step)
 }
 
 /**

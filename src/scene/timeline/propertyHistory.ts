@@ -15,7 +15,7 @@ export interface PropertyStatusChange {
 }
 
 /** Returns all verdict changes of property number `index` in a recording, in order. */
-export function findPropertyChanges(
+export function findPropertyStatusChanges(
   recording: Recording<unknown>,
   { kind }: Property,
   index: number,
@@ -39,7 +39,7 @@ export function findPropertyChanges(
 }
 
 /** Returns the change that a property's badge jumps to: the next change after `cursor`, or else the first. */
-export function nextPropertyChange(
+export function nextPropertyStatusChange(
   changes: readonly PropertyStatusChange[],
   cursor: number,
 ): PropertyStatusChange | undefined {

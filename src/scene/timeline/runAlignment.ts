@@ -6,13 +6,16 @@ import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
  * A run, split at its scripted actions. Part 0 precedes the first action, and part k begins with the k-th action. Each
  * part lists its stops (the steps that are not background events) in order.
  */
-export type RunParts = readonly (readonly number[])[]
+export type StepsGroupedByAction = readonly (readonly number[])[]
 
 /**
  * Splits a run at its scripted actions. User actions (`at_step`) do not begin a part, because they occur at different
  * points in each run. An action that causes no step has an empty part.
  */
-export function splitRunByActions(recording: Recording<unknown>, actions: readonly ScenarioAction[]): RunParts {
+export function splitRunByActions(
+  recording: Recording<unknown>,
+  actions: readonly ScenarioAction[],
+): StepsGroupedByAction {
   const partOf = new Map<number, number>()
   actions.forEach((action, index) => {
     if (action.at_step === undefined) partOf.set(index, partOf.size + 1)
@@ -31,7 +34,7 @@ export function splitRunByActions(recording: Recording<unknown>, actions: readon
  * A shared timeline for several runs of the same script. A position identifies an action and a number of stops within
  * that action. A run that finishes an action first waits for the other runs. Position 0 is the start.
  */
-export interface RunAlignment {
+export interface SharedTimelineOfRuns {
   /** The last position. */
   readonly length: number
   /** For each part, the position just before the part begins. */
@@ -54,7 +57,7 @@ export interface RunAlignment {
 }
 
 /** Aligns runs of the same script on one timeline. All runs must have the same number of parts. */
-export function alignRuns(runs: readonly RunParts[]): RunAlignment {
+export function alignRuns(runs: readonly StepsGroupedByAction[]): SharedTimelineOfRuns {
   const parts = Math.max(0, ...runs.map((run) => run.length))
   const widths = Array.from({ length: parts }, (_, part) =>
     runs.reduce((max, run) => Math.max(max, run[part]?.length ?? 0), 0),
@@ -89,7 +92,7 @@ export function alignRuns(runs: readonly RunParts[]): RunAlignment {
 }
 
 /** Returns the last stop before each part, or 0 (the start) if there is no earlier stop. */
-function lastStopsBeforeParts(run: RunParts): number[] {
+function lastStopsBeforeParts(run: StepsGroupedByAction): number[] {
   let last = 0
   return run.map((stops) => {
     const found = last

@@ -3,15 +3,15 @@ import type { Address } from '../../engine/kernel/role.ts'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep, type MessageRecord, type Step } from '../../engine/record/step.ts'
-import { visibleChanges } from '../frameFocus.ts'
-import { crossPath, distance, formatSvgPoint, type Point, pointBeforeEnd } from '../graphics/geometry.ts'
-import { type StepAxis, type StepWindow, sliceByKeyRange } from './stepAxis.ts'
+import { visibleStateChanges } from '../frameFocus.ts'
+import { crossPath, distance, formatSvgPoint, type Point, pointAtDistanceBeforeEnd } from '../graphics/geometry.ts'
+import { type StepAxis, sliceByKeyRange, type VisibleStepRange } from './stepAxis.ts'
 
 /** The status of a node, which determines how its lane is drawn. */
 type LaneState = 'member' | 'joining' | 'down' | 'absent'
 
 /** A period of work on a node's lane, for labs whose timeline is a Gantt chart. */
-export interface TaskBar {
+export interface GanttTaskBar {
   /** Unique within a recording. */
   readonly id: string
   /** The lane that contains the bar. */
@@ -28,7 +28,7 @@ export interface TaskBar {
 }
 
 /** A step that involves the word that the user is following. */
-export interface FollowedWordStep {
+export interface StepInvolvingFollowedWord {
   readonly step: number
   readonly address: Address
   /** The step and lane that the word came from, and the width of the connecting line. */
@@ -36,7 +36,7 @@ export interface FollowedWordStep {
 }
 
 /** Defines the timeline lanes of a lab. */
-export interface LaneSource {
+export interface TimelineLaneProvider {
   /** Returns the lanes of the space-time diagram, from top to bottom. */
   lanes(recording: Recording<unknown>, length: number): readonly Address[]
   /** Returns the status of a node in a frame. */
@@ -49,9 +49,14 @@ export interface LaneSource {
     stateAt(recording: Recording<unknown>, step: number, lane: Address): LaneState
   }
   /** Returns the task bars. A run that has bars is drawn as a Gantt chart instead of with message arrows. */
-  bars?(recording: Recording<unknown>, length: number): readonly TaskBar[] | undefined
+  bars?(recording: Recording<unknown>, length: number): readonly GanttTaskBar[] | undefined
   /** Returns the steps that involve the word that the user is following. */
-  touches?(recording: Recording<unknown>, length: number, config: unknown, word: string): readonly FollowedWordStep[]
+  touches?(
+    recording: Recording<unknown>,
+    length: number,
+    config: unknown,
+    word: string,
+  ): readonly StepInvolvingFollowedWord[]
   /**
    * Returns the names of the properties that do not apply to a configuration. The track does not show their violations.
    */
@@ -60,7 +65,7 @@ export interface LaneSource {
 
 /** Returns the lane on which a node handles a message, timer or command. */
 export function laneOfNode(
-  source: Pick<LaneSource, 'shared'> | undefined,
+  source: Pick<TimelineLaneProvider, 'shared'> | undefined,
   node: Address | null | undefined,
   input: unknown,
 ): Address | null {
@@ -71,7 +76,7 @@ export function laneOfNode(
  * The time of an item relative to the cursor. Past items use the text color, current items are highlighted, and future
  * items are pale.
  */
-export type CursorTense = 'past' | 'now' | 'future'
+export type TimeRelativeToCursor = 'past' | 'now' | 'future'
 
 /** The horizontal line of one node in the space-time diagram. */
 export interface SpaceTimeLane {
@@ -125,7 +130,7 @@ export interface MessageArrow {
 }
 
 /**
- * The space-time diagram of a window of the trace. The layout does not depend on the cursor; only the `CursorTense` of
+ * The space-time diagram of a window of the trace. The layout does not depend on the cursor; only the `TimeRelativeToCursor` of
  * each item does.
  */
 export interface SpaceTimeLayout {
@@ -138,13 +143,13 @@ export interface SpaceTimeLayout {
 }
 
 /** The vertical range that the lanes occupy, measured from the top of the diagram. */
-export interface LaneBand {
+export interface VerticalRangeOfLanes {
   readonly top: number
   readonly bottom: number
 }
 
 /** How much of the run has been recorded. */
-export interface RecordingExtent {
+export interface RecordedLengthAndStatus {
   /** The last recorded step. */
   readonly recorded: number
   /** Whether recording is still in progress. If so, message arrivals after `recorded` are not known yet. */
@@ -166,20 +171,20 @@ const LOSS_POSITION = 0.7
  * Returns the y coordinate of each lane. Lanes are evenly spaced, centered in the band, and on half pixels so that the
  * lines are sharp.
  */
-export function laneYPositions(count: number, { top, bottom }: LaneBand): number[] {
+export function laneYPositions(count: number, { top, bottom }: VerticalRangeOfLanes): number[] {
   const spacing = count > 1 ? Math.min(MAX_LANE_SPACING, (bottom - top) / (count - 1)) : 0
   const first = (top + bottom - spacing * (count - 1)) / 2
   return Array.from({ length: count }, (_, i) => Math.floor(first + i * spacing) + 0.5)
 }
 
 /** Lays out the events and messages in the axis window on the given lanes. Omits those that need a hidden lane. */
-export function layOutSpaceTime(
+export function layOutSpaceTimeDiagram(
   recording: Recording<unknown>,
-  extent: RecordingExtent,
+  extent: RecordedLengthAndStatus,
   addresses: readonly Address[],
   axis: StepAxis,
-  band: LaneBand,
-  source: Pick<LaneSource, 'laneState' | 'shared'>,
+  band: VerticalRangeOfLanes,
+  source: Pick<TimelineLaneProvider, 'laneState' | 'shared'>,
 ): SpaceTimeLayout {
   const heights = laneYPositions(addresses.length, band)
   const levels = new Map<Address | null, number>(addresses.map((address, i) => [address, heights[i] as number]))
@@ -187,7 +192,7 @@ export function layOutSpaceTime(
   const spacing = heights.length > 1 ? (heights[1] as number) - (heights[0] as number) : MAX_LANE_SPACING
   const last = Math.min(axis.last, extent.recorded)
   const scale = axis.spacing < MIN_FULL_SIZE_SPACING ? DENSE_SCALE : 1
-  const messages = messagesInWindow(recording, axis)
+  const messages = messagesInStepRange(recording, axis)
     .filter(({ sentStep, endStep }) => sentStep <= extent.recorded && !isRoutineAt(recording, endStep))
     .flatMap((record) => layOutMessageArrow(record, extent, heightOf, axis, spacing, scale) ?? [])
     // Messages within a shared lane would hide the lane's events.
@@ -222,7 +227,7 @@ export function layOutSpaceTime(
  * glyphs.
  */
 function isChange(step: Step<unknown>, recording: Recording<unknown>): boolean {
-  return step.before !== step.after && visibleChanges(step, recording).some(({ field }) => field !== 'status')
+  return step.before !== step.after && visibleStateChanges(step, recording).some(({ field }) => field !== 'status')
 }
 
 /** Whether a step is a background event. Messages that arrive in such steps are not drawn. */
@@ -232,13 +237,13 @@ function isRoutineAt(recording: Recording<unknown>, index: number): boolean {
 }
 
 /** Returns the messages that overlap a window: those in flight at its start, followed by those sent within it. */
-export function messagesInWindow(recording: Recording<unknown>, { first, last }: StepWindow): MessageRecord[] {
+export function messagesInStepRange(recording: Recording<unknown>, { first, last }: VisibleStepRange): MessageRecord[] {
   const before = recording.inFlightAt(Math.min(first, recording.length)).filter(({ sentStep }) => sentStep < first)
   return [...before, ...sliceByKeyRange(recording.messages, first, last, ({ sentStep }) => sentStep)]
 }
 
 /** Returns whether a message has ended, is in flight, or has not been sent yet at `cursor`. */
-export function messageTense({ sentStep, endStep }: MessageArrow, cursor: number): CursorTense {
+export function messageTimeRelativeToCursor({ sentStep, endStep }: MessageArrow, cursor: number): TimeRelativeToCursor {
   if (sentStep > cursor) return 'future'
   return endStep <= cursor ? 'past' : 'now'
 }
@@ -250,15 +255,15 @@ export function pointOnMessageArrow({ from, to, bump }: MessageArrow, x: number)
 }
 
 /** The event or message under the mouse pointer in the space-time diagram. */
-export type SpaceTimeTarget = { readonly event: number } | { readonly message: MessageId }
+export type DiagramHoverTarget = { readonly event: number } | { readonly message: MessageId }
 
 /** Returns the event or message nearest to a point, within `reach` pixels. Events take priority over messages. */
-export function findSpaceTimeTarget(
+export function findDiagramHoverTarget(
   { events, messages }: SpaceTimeLayout,
   at: Point,
   reach: number,
-): SpaceTimeTarget | undefined {
-  let nearest: SpaceTimeTarget | undefined
+): DiagramHoverTarget | undefined {
+  let nearest: DiagramHoverTarget | undefined
   let minDistance = reach
   for (const event of events) {
     const gap = distance(event, at)
@@ -320,7 +325,7 @@ function heightOnLine(
 
 function layOutMessageArrow(
   record: MessageRecord,
-  { recorded, isRecording }: RecordingExtent,
+  { recorded, isRecording }: RecordedLengthAndStatus,
   heightOf: (node: Address, input: unknown) => number | undefined,
   axis: StepAxis,
   spacing: number,
@@ -364,7 +369,7 @@ function linePath(
   if (bump > 0) {
     return `M${formatSvgPoint(from)}Q${formatSvgPoint({ x: (from.x + to.x) / 2, y: from.y - 2 * bump })} ${formatSvgPoint(to)}`
   }
-  return `M${formatSvgPoint(from)}L${formatSvgPoint(lost ? to : pointBeforeEnd(from, to, (ARROW_GAP + 3) * scale))}`
+  return `M${formatSvgPoint(from)}L${formatSvgPoint(lost ? to : pointAtDistanceBeforeEnd(from, to, (ARROW_GAP + 3) * scale))}`
 }
 
 /** Returns the SVG path of an arrowhead whose tip touches the arrival dot. */
@@ -372,7 +377,7 @@ function headPath({ from, to, bump }: Pick<MessageArrow, 'from' | 'to' | 'bump'>
   const origin = bump > 0 ? { x: (from.x + to.x) / 2, y: from.y - 2 * bump } : from
   const length = distance(origin, to)
   if (length <= 2 * ARROW_GAP * scale) return ''
-  const tip = pointBeforeEnd(origin, to, (ARROW_GAP - 1) * scale)
+  const tip = pointAtDistanceBeforeEnd(origin, to, (ARROW_GAP - 1) * scale)
   const ux = (to.x - origin.x) / length
   const uy = (to.y - origin.y) / length
   const wing = (side: number) =>
@@ -386,9 +391,9 @@ function headPath({ from, to, bump }: Pick<MessageArrow, 'from' | 'to' | 'bump'>
 function laneSegments(
   recording: Recording<unknown>,
   address: Address,
-  window: StepWindow,
+  window: VisibleStepRange,
   axis: StepAxis,
-  source: Pick<LaneSource, 'laneState' | 'shared'>,
+  source: Pick<TimelineLaneProvider, 'laneState' | 'shared'>,
 ): LaneSegment[] {
   const found: LaneSegment[] = []
   let from = window.first

@@ -1,11 +1,11 @@
 /** The range of steps that an axis shows, including both ends. Step 0 is the start. */
-export interface StepWindow {
+export interface VisibleStepRange {
   readonly first: number
   readonly last: number
 }
 
 /** With more steps on one axis, the steps would be too close together to distinguish. */
-export const MAX_WINDOW_STEPS = 120
+export const MAX_VISIBLE_STEPS = 120
 /** The window moves when the cursor is fewer than this many steps from one of its ends. */
 const MARGIN = 8
 /** The number of steps between the cursor and the trailing edge of the window after the window moves. */
@@ -17,20 +17,24 @@ const LEAD = 20
  *
  * @param previous the current window. The same object is returned if it is still suitable.
  */
-export function stepWindowForCursor(previous: StepWindow | undefined, cursor: number, length: number): StepWindow {
-  if (length <= MAX_WINDOW_STEPS) return reuseIfEqual(previous, { first: 0, last: length })
+export function visibleStepRangeForCursor(
+  previous: VisibleStepRange | undefined,
+  cursor: number,
+  length: number,
+): VisibleStepRange {
+  if (length <= MAX_VISIBLE_STEPS) return reuseIfEqual(previous, { first: 0, last: length })
   if (previous !== undefined && canKeepWindow(previous, cursor, length)) return previous
   return reuseIfEqual(previous, windowFrom(firstOfPage(previous, cursor), length))
 }
 
 /** Returns the full-size window that begins at `first`, shifted to stay within the trace. */
-function windowFrom(first: number, length: number): StepWindow {
-  const start = Math.max(0, Math.min(first, length - MAX_WINDOW_STEPS))
-  return { first: start, last: Math.min(length, start + MAX_WINDOW_STEPS) }
+function windowFrom(first: number, length: number): VisibleStepRange {
+  const start = Math.max(0, Math.min(first, length - MAX_VISIBLE_STEPS))
+  return { first: start, last: Math.min(length, start + MAX_VISIBLE_STEPS) }
 }
 
-function canKeepWindow({ first, last }: StepWindow, cursor: number, length: number): boolean {
-  if (last - first !== MAX_WINDOW_STEPS || last > length) return false
+function canKeepWindow({ first, last }: VisibleStepRange, cursor: number, length: number): boolean {
+  if (last - first !== MAX_VISIBLE_STEPS || last > length) return false
   const low = first === 0 ? 0 : first + MARGIN
   const high = last === length ? last : last - MARGIN
   return cursor >= low && cursor <= high
@@ -40,14 +44,14 @@ function canKeepWindow({ first, last }: StepWindow, cursor: number, length: numb
  * Returns the first step of a new window. The window extends mostly in the direction of stepping, or is centered on the
  * cursor after a long jump.
  */
-function firstOfPage(previous: StepWindow | undefined, cursor: number): number {
+function firstOfPage(previous: VisibleStepRange | undefined, cursor: number): number {
   if (previous === undefined || cursor > previous.last + MARGIN || cursor < previous.first - MARGIN) {
-    return cursor - MAX_WINDOW_STEPS / 2
+    return cursor - MAX_VISIBLE_STEPS / 2
   }
-  return cursor > (previous.first + previous.last) / 2 ? cursor - LEAD : cursor - MAX_WINDOW_STEPS + LEAD
+  return cursor > (previous.first + previous.last) / 2 ? cursor - LEAD : cursor - MAX_VISIBLE_STEPS + LEAD
 }
 
-function reuseIfEqual(previous: StepWindow | undefined, wanted: StepWindow): StepWindow {
+function reuseIfEqual(previous: VisibleStepRange | undefined, wanted: VisibleStepRange): VisibleStepRange {
   return previous?.first === wanted.first && previous.last === wanted.last ? previous : wanted
 }
 
@@ -55,14 +59,14 @@ function reuseIfEqual(previous: StepWindow | undefined, wanted: StepWindow): Ste
  * Maps steps to axis positions. Stops (the steps that → visits) are one unit apart, and background events fall between
  * them. `Recording` implements this interface.
  */
-export interface StepPositions {
+export interface StepToPositionMapping {
   timelinePositionOf(step: number): number
   /** Returns the step of stop number `number`. */
   stopAt(number: number): number
 }
 
 /** Maps steps to pixels. The axis counts steps instead of time, so that simultaneous steps do not overlap. */
-export interface StepAxis extends StepWindow {
+export interface StepAxis extends VisibleStepRange {
   readonly width: number
   /** Pixels between two key steps, if the axis spaces them evenly. */
   readonly keyStepInterval?: number
@@ -76,14 +80,14 @@ export interface StepAxis extends StepWindow {
 }
 
 /** Treats every step as a stop. */
-const EVERY_STEP: StepPositions = { timelinePositionOf: (step) => step, stopAt: (number) => number }
+const EVERY_STEP: StepToPositionMapping = { timelinePositionOf: (step) => step, stopAt: (number) => number }
 
 /** @param openEnd whether to leave space for one more step, for messages that are still in flight at the end. */
 export function createStepAxis(
-  { first, last }: StepWindow,
+  { first, last }: VisibleStepRange,
   width: number,
   openEnd = false,
-  positions: StepPositions = EVERY_STEP,
+  positions: StepToPositionMapping = EVERY_STEP,
   /** The position of the last step, which changes while background events are recorded after it. */
   lastPosition = positions.timelinePositionOf(last),
 ): StepAxis {

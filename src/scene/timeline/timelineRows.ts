@@ -1,4 +1,4 @@
-import type { LaneBand } from './spaceTimeLayout.ts'
+import type { VerticalRangeOfLanes } from './spaceTimeLayout.ts'
 
 /** The height of the timeline, and the optional parts that it shows besides the lanes and the track. */
 export interface TimelineRowOptions {
@@ -15,7 +15,7 @@ export interface TimelineRowOptions {
 
 /** The vertical positions of the timeline's parts, measured from its top. */
 export interface TimelineRows {
-  readonly lanes: LaneBand
+  readonly lanes: VerticalRangeOfLanes
   readonly hintY: number
   readonly overviewY: number
   readonly trackY: number

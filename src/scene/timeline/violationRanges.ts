@@ -1,6 +1,6 @@
 import { isPropertyViolated, type Property, type PropertyVerdict } from '../../engine/checker/property.ts'
 import type { Recording } from '../../engine/record/recording.ts'
-import type { StepWindow } from './stepAxis.ts'
+import type { VisibleStepRange } from './stepAxis.ts'
 
 /** A range of consecutive steps in which a safety property is violated. */
 export interface ViolationRange {
@@ -17,7 +17,7 @@ export interface ViolationRange {
 export function findViolationRanges(
   recording: Recording<unknown>,
   properties: readonly Property[],
-  { first, last }: StepWindow,
+  { first, last }: VisibleStepRange,
   config: unknown,
   hidden: readonly string[] = [],
 ): ViolationRange[] {

@@ -17,12 +17,12 @@ export async function loadBuiltInScenario(name: string): Promise<ScenarioLoadRes
 }
 
 /** Returns a built-in scenario if it is already loaded. Used to find the original (`basedOn`) of an edited scenario. */
-export const getCachedBuiltIn = (name: string | undefined): Scenario | undefined =>
+export const getCachedBuiltInScenario = (name: string | undefined): Scenario | undefined =>
   name === undefined ? undefined : loaded.get(name)
 
 /** Whether a scenario has the key steps of the built-in scenario that it was edited from. */
-export const inheritsKeySteps = ({ beats, basedOn }: Pick<Scenario, 'beats' | 'basedOn'>): boolean =>
-  JSON.stringify(beats) === JSON.stringify(getCachedBuiltIn(basedOn)?.beats)
+export const hasKeyStepsOfOriginal = ({ beats, basedOn }: Pick<Scenario, 'beats' | 'basedOn'>): boolean =>
+  JSON.stringify(beats) === JSON.stringify(getCachedBuiltInScenario(basedOn)?.beats)
 
 /** The names of the built-in scenarios for which some edits generate new key steps. */
 export const scenariosWithGeneratedKeySteps = new Set<string | undefined>()

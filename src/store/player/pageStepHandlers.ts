@@ -1,25 +1,25 @@
 import { useView } from '../view.ts'
 
 /** The moves on a timeline. Each has a keyboard shortcut. */
-export type TimelineMove = 'forward' | 'back' | 'toStart' | 'toEnd' | 'previousMilestone' | 'nextMilestone'
+export type TimelineNavigationAction = 'forward' | 'back' | 'toStart' | 'toEnd' | 'previousMilestone' | 'nextMilestone'
 
 /**
  * The handlers for timeline moves on a page that has its own timeline or leads to one. An unavailable move is
  * undefined.
  */
-export type PageStepHandlers = Readonly<Record<TimelineMove, (() => void) | undefined>> & {
+export type PageNavigationHandlers = Readonly<Record<TimelineNavigationAction, (() => void) | undefined>> & {
   /** Toggles playback. Omitted if the page has no playback. */
   readonly play?: () => void
 }
 
-let current: Partial<PageStepHandlers> | undefined
+let current: Partial<PageNavigationHandlers> | undefined
 
 /**
  * Routes the stepping shortcuts to a lab page's own timeline while the page is shown.
  *
  * @returns a function that unregisters the handlers.
  */
-export function registerPageStepHandlers(steps: Partial<PageStepHandlers>): () => void {
+export function registerPageNavigationHandlers(steps: Partial<PageNavigationHandlers>): () => void {
   current = steps
   return () => {
     if (current === steps) current = undefined
@@ -27,6 +27,6 @@ export function registerPageStepHandlers(steps: Partial<PageStepHandlers>): () =
 }
 
 /** Returns the handlers of the current page. Returns undefined if the page has no timeline or a run is shown. */
-export function getPageStepHandlers(): Partial<PageStepHandlers> | undefined {
+export function getPageNavigationHandlers(): Partial<PageNavigationHandlers> | undefined {
   return useView.getState().page === undefined ? undefined : current
 }

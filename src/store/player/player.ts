@@ -1,13 +1,13 @@
 import { create } from 'zustand'
-import { visibleChanges } from '../../scene/frameFocus.ts'
+import { visibleStateChanges } from '../../scene/frameFocus.ts'
 import { nextArrivingMessage } from '../../scene/visibleMessages.ts'
 import { getVisibleRun } from '../activeLayer.ts'
 import { isEmbedded } from '../embedded.ts'
-import type { OpenRun } from '../session/openRun.ts'
+import type { LoadedRun } from '../session/openRun.ts'
 import { useSession } from '../session/session.ts'
 import { hasKeySteps, keyStepsOfRun } from './keySteps.ts'
 import { currentStepAnimation, endStepAnimation, runAnimationPhase } from './stepAnimation.ts'
-import { firstPlaybackStop, keyStepStops, nextPlaybackStop, type SteppingMode } from './stops.ts'
+import { firstPlaybackStop, nextPlaybackStop, playbackStopsInKeyStepMode, type SteppingMode } from './stops.ts'
 
 /**
  * The durations of a step's three phases at speed 1: a message arrives, the node's state changes, and new messages
@@ -68,7 +68,7 @@ function stopMotion(): void {
 }
 
 /** Returns the stops to animate up to and including a key step. Skips some stops if there are too many. */
-function stopsUpToKeyStep({ recording, cursor }: OpenRun, keyStep: number): number[] {
+function stopsUpToKeyStep({ recording, cursor }: LoadedRun, keyStep: number): number[] {
   const [from, to] = [recording.timelinePositionOf(cursor), recording.timelinePositionOf(keyStep)]
   const count = Math.max(1, Math.min(MAX_MOVES_BETWEEN_KEY_STEPS, Math.floor(to - from)))
   const stops = Array.from({ length: count - 1 }, (_, i) =>
@@ -111,7 +111,7 @@ export const usePlayer = create<Player>()((set, get) => {
   }
 
   /** Animates one stop: the arriving message, then the state changes, then the departing messages. */
-  function move(opened: OpenRun, next: number, speed: number, after: () => void): void {
+  function move(opened: LoadedRun, next: number, speed: number, after: () => void): void {
     // A message that was sent in a skipped background event is not on screen yet.
     const arriving = next === opened.recording.stopAfter(opened.cursor) ? nextArrivingMessage(opened.frame) : null
     const lands = opened.frame.inFlight.some(({ id }) => id === arriving)
@@ -120,7 +120,7 @@ export const usePlayer = create<Player>()((set, get) => {
       step?.sent.length ? runAnimationPhase('settingOut', DEPARTURE_ms / speed, after) : after()
     const change = () => {
       commit(next)
-      if (step && visibleChanges(step, opened.recording).length > 0)
+      if (step && visibleStateChanges(step, opened.recording).length > 0)
         runAnimationPhase('changing', CHANGING_ms / speed, animateDeparture)
       else animateDeparture()
     }
@@ -129,7 +129,7 @@ export const usePlayer = create<Player>()((set, get) => {
   }
 
   /** Quickly animates the steps from the cursor to a key step. */
-  function animateToKeyStep(opened: OpenRun, keyStep: number): void {
+  function animateToKeyStep(opened: LoadedRun, keyStep: number): void {
     if (shouldSkipAnimation()) {
       commit(keyStep)
       return afterStep()
@@ -161,7 +161,7 @@ export const usePlayer = create<Player>()((set, get) => {
   function adjacentKeyStep(direction: -1 | 1, mode: SteppingMode): number | undefined {
     const opened = getVisibleRun()
     if (opened === undefined || mode === 'events') return undefined
-    const steps = keyStepStops(opened)
+    const steps = playbackStopsInKeyStepMode(opened)
     return direction > 0 ? steps.find((step) => step > opened.cursor) : steps.findLast((step) => step < opened.cursor)
   }
 

@@ -1,35 +1,44 @@
 import { isEmbedded } from '../embedded.ts'
-import { builtInNameOf, type OpenRun } from '../session/openRun.ts'
+import { builtInScenarioNameOf, type LoadedRun } from '../session/openRun.ts'
 import { useSession } from '../session/session.ts'
 import { hasKeySteps, keyStepsOfRun, MAX_SHORT_RUN_STEPS } from './keySteps.ts'
 import { usePlayer } from './player.ts'
-import { keyStepStops, type SteppingMode } from './stops.ts'
+import { playbackStopsInKeyStepMode, type SteppingMode } from './stops.ts'
 
 /** The names of the built-in scenarios that open in key steps even if their run is short. */
-export const scenariosAlwaysInKeySteps = new Set<string | undefined>()
+export const scenariosOpeningInKeyStepMode = new Set<string | undefined>()
 
 /** The mode in which a run opens. */
-function defaultSteppingMode(opened: OpenRun): SteppingMode {
+function defaultSteppingMode(opened: LoadedRun): SteppingMode {
   const { scenario, source, length } = opened
   // A built-in scenario without key steps is a challenge, a blank scenario, or a scenario that waits for the user's
   // answers.
   if (!hasKeySteps(opened) || (source.builtIn !== undefined && !scenario.beats)) return 'events'
-  return length > MAX_SHORT_RUN_STEPS || scenariosAlwaysInKeySteps.has(builtInNameOf(opened)) ? 'beats' : 'events'
+  return length > MAX_SHORT_RUN_STEPS || scenariosOpeningInKeyStepMode.has(builtInScenarioNameOf(opened))
+    ? 'beats'
+    : 'events'
 }
 
 /** The mode of a link to the current step, if the link names no mode. */
-export function impliedSteppingMode(opened: OpenRun): SteppingMode {
-  return defaultSteppingMode(opened) === 'beats' && keyStepStops(opened).includes(opened.cursor) ? 'beats' : 'events'
+export function steppingModeImpliedByLink(opened: LoadedRun): SteppingMode {
+  return defaultSteppingMode(opened) === 'beats' && playbackStopsInKeyStepMode(opened).includes(opened.cursor)
+    ? 'beats'
+    : 'events'
 }
 
 /** The mode that a link to the current step must name. Undefined if the step implies it. */
-export function steppingModeForLink(opened: OpenRun): SteppingMode | undefined {
+export function steppingModeForLink(opened: LoadedRun): SteppingMode | undefined {
   const { steppingMode } = usePlayer.getState()
-  return isEmbedded || !hasKeySteps(opened) || steppingMode === impliedSteppingMode(opened) ? undefined : steppingMode
+  return isEmbedded || !hasKeySteps(opened) || steppingMode === steppingModeImpliedByLink(opened)
+    ? undefined
+    : steppingMode
 }
 
 /** Calls `then` with the run on screen as soon as that run meets a condition. */
-export function whenRunMatches(isMet: (opened: OpenRun) => boolean, then?: (opened: OpenRun) => void): Promise<void> {
+export function whenRunMeetsCondition(
+  isMet: (opened: LoadedRun) => boolean,
+  then?: (opened: LoadedRun) => void,
+): Promise<void> {
   return new Promise((resolve) => {
     const check = () => {
       const { opened } = useSession.getState()
@@ -44,17 +53,17 @@ export function whenRunMatches(isMet: (opened: OpenRun) => boolean, then?: (open
 }
 
 /** Sets the mode for a link to the current step. Some key steps are known only when the run is fully recorded. */
-export function applyLinkedSteppingMode(named: SteppingMode | undefined): void {
+export function applySteppingModeFromLink(named: SteppingMode | undefined): void {
   const linked = useSession.getState().opened
   if (linked === undefined || isEmbedded) return
-  const pace = named ?? impliedSteppingMode(linked)
+  const pace = named ?? steppingModeImpliedByLink(linked)
   usePlayer.getState().setSteppingMode(pace)
   if (named !== undefined || !linked.isRecording) return
-  const isUntouched = ({ recording, cursor }: OpenRun) =>
+  const isUntouched = ({ recording, cursor }: LoadedRun) =>
     recording === linked.recording && cursor === linked.cursor && usePlayer.getState().steppingMode === pace
-  void whenRunMatches(
+  void whenRunMeetsCondition(
     (opened) => !opened.isRecording || !isUntouched(opened),
-    (opened) => isUntouched(opened) && usePlayer.getState().setSteppingMode(impliedSteppingMode(opened)),
+    (opened) => isUntouched(opened) && usePlayer.getState().setSteppingMode(steppingModeImpliedByLink(opened)),
   )
 }
 
@@ -63,25 +72,26 @@ export function applyLinkedSteppingMode(named: SteppingMode | undefined): void {
  *
  * @param replaced a run that is still on screen while its edited version is prepared.
  */
-export function goToLessonStart(replaced?: OpenRun): Promise<void> {
-  const isWanted = ({ cursor }: OpenRun) => cursor === 0 && usePlayer.getState().steppingMode === 'beats' && !isEmbedded
-  const isKnown = (opened: OpenRun) => {
+export function goToFirstKeyStepWhenReady(replaced?: LoadedRun): Promise<void> {
+  const isWanted = ({ cursor }: LoadedRun) =>
+    cursor === 0 && usePlayer.getState().steppingMode === 'beats' && !isEmbedded
+  const isKnown = (opened: LoadedRun) => {
     const first = keyStepsOfRun(opened)[0]
     return !opened.isRecording || (first !== undefined && first.beat.at === opened.scenario.beats?.[0]?.at)
   }
-  return whenRunMatches(
+  return whenRunMeetsCondition(
     (opened) => opened.tree !== replaced?.tree && (!isWanted(opened) || isKnown(opened)),
     (opened) => isWanted(opened) && useSession.getState().goTo(keyStepsOfRun(opened)[0]?.step ?? 0),
   )
 }
 
 /** Calls `then` as soon as the open run has been recorded. */
-export const whenRecorded = (then: (opened: OpenRun) => void): Promise<void> =>
-  whenRunMatches((opened) => !opened.isRecording, then)
+export const whenRunIsFullyRecorded = (then: (opened: LoadedRun) => void): Promise<void> =>
+  whenRunMeetsCondition((opened) => !opened.isRecording, then)
 
 /** Shows the run that was just opened in its default mode, from the start of its lesson. */
-export function openLesson(): Promise<void> {
+export function showRunInDefaultSteppingMode(): Promise<void> {
   const { opened } = useSession.getState()
   if (opened !== undefined && !isEmbedded) usePlayer.getState().setSteppingMode(defaultSteppingMode(opened))
-  return goToLessonStart()
+  return goToFirstKeyStepWhenReady()
 }

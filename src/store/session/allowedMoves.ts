@@ -1,4 +1,4 @@
-import type { AllowedMove, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { AllowedChallengeAction, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import type { BranchId, BranchTree } from './branchTree.ts'
 import type { SessionSnapshot } from './openRun.ts'
@@ -12,7 +12,7 @@ export function userActionsInBranch(tree: BranchTree, branch: BranchId): readonl
 /**
  * Returns the reasons why the challenge forbids these actions at the current step. Empty if the actions are allowed.
  */
-export function validateChallengeMoves(
+export function validateChallengeActions(
   { scenario, tree, branch, cursor }: SessionSnapshot,
   actions: readonly ScenarioAction[],
 ): ValidationError[] {
@@ -20,10 +20,10 @@ export function validateChallengeMoves(
   if (allowed === undefined) return []
   // Moves at later steps do not count, because the new branch will not contain them.
   const done = userActionsInBranch(tree, branch).filter(({ at_step = 0 }) => at_step < cursor)
-  const left = countMovesLeft(allowed, [...done, ...actions])
+  const left = countChallengeActionsLeft(allowed, [...done, ...actions])
   if (left !== undefined) return []
-  const isUsedUp = countMovesLeft(allowed, actions) !== undefined
-  const text = `In this challenge, you may only ${describeAllowedMoves(allowed)}.`
+  const isUsedUp = countChallengeActionsLeft(allowed, actions) !== undefined
+  const text = `In this challenge, you may only ${describeAllowedChallengeActions(allowed)}.`
   return [
     {
       path: '',
@@ -33,7 +33,10 @@ export function validateChallengeMoves(
 }
 
 /** Returns how many moves remain after the given moves, or undefined if the given moves are not allowed. */
-export function countMovesLeft(allowed: readonly AllowedMove[], moves: readonly ScenarioAction[]): number | undefined {
+export function countChallengeActionsLeft(
+  allowed: readonly AllowedChallengeAction[],
+  moves: readonly ScenarioAction[],
+): number | undefined {
   const left = allowed.map(({ times }) => times)
   for (const move of moves) {
     const at = allowed.findIndex((one, i) => matchesAllowance(one, move) && (left[i] as number) > 0)
@@ -45,7 +48,7 @@ export function countMovesLeft(allowed: readonly AllowedMove[], moves: readonly 
 
 const normalizeVerb = (verb: string) => (verb === 'fail' ? 'crash' : verb)
 
-function matchesAllowance({ do: verb, nodes }: AllowedMove, action: ScenarioAction): boolean {
+function matchesAllowance({ do: verb, nodes }: AllowedChallengeAction, action: ScenarioAction): boolean {
   if (normalizeVerb(verb) !== normalizeVerb(action.do)) return false
   return nodes === undefined || (action.node !== undefined && nodes.includes(action.node))
 }
@@ -69,11 +72,11 @@ const MOVE_PHRASES: Readonly<Record<string, readonly [one: string, thing: string
 }
 
 /** Describes the allowed moves in a phrase that follows "you may", such as `drop one message and crash 10`. */
-export function describeAllowedMoves(allowed: readonly AllowedMove[]): string {
+export function describeAllowedChallengeActions(allowed: readonly AllowedChallengeAction[]): string {
   return LIST.format(allowed.map(describeAllowance))
 }
 
-function describeAllowance({ do: verb, times, nodes }: AllowedMove): string {
+function describeAllowance({ do: verb, times, nodes }: AllowedChallengeAction): string {
   const count = NUMBER_WORDS[times] ?? String(times)
   const spaced = verb.replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
   const [text, thing, things] = MOVE_PHRASES[normalizeVerb(verb)] ?? [`${spaced} …`, 'time', 'times']

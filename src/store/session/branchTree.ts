@@ -1,6 +1,6 @@
 import { Recorder } from '../../engine/record/recorder.ts'
 import type { Recording } from '../../engine/record/recording.ts'
-import { actionsUpTo, type Scenario, type ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { actionsBeforeStep, type Scenario, type ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../protocols/registry.ts'
 
 /** The index of a branch in its tree. Branch 0 is the original run of the opened scenario. */
@@ -49,8 +49,8 @@ type AnyRecorder = Recorder<unknown, unknown, unknown, unknown>
  *
  * @param begun the number of scripted actions to keep. Defaults to all.
  */
-export function branchedActions(parent: Scenario, intervention: ScenarioAction, begun?: number): ScenarioAction[] {
-  return [...actionsUpTo(parent, intervention.at_step ?? 0, begun), intervention]
+export function actionsForNewBranch(parent: Scenario, intervention: ScenarioAction, begun?: number): ScenarioAction[] {
+  return [...actionsBeforeStep(parent, intervention.at_step ?? 0, begun), intervention]
 }
 
 /**
@@ -81,7 +81,7 @@ export class BranchTree {
   addBranch(origin: BranchOrigin): BranchTree {
     const parent = this.branch(origin.parent)
     const { action, later = [], way } = origin
-    const actions = [...branchedActions(parent.scenario, action, way?.begun), ...later]
+    const actions = [...actionsForNewBranch(parent.scenario, action, way?.begun), ...later]
     const { choices, until_ms } = way ?? {}
     const branch: Branch = {
       id: this.branches.length,

@@ -24,7 +24,7 @@ export function editScenarioConfig<Config extends object>(
  *
  * @param edit applies a change, for a lab that must adjust other parts of the scenario too.
  */
-export function bindConfigFields<Config extends object>(
+export function createConfigFieldBinder<Config extends object>(
   config: Config,
   edit: (parameterName: string, values: Partial<Config>) => void = editScenarioConfig,
 ) {

@@ -1,4 +1,4 @@
-import { findListingLine } from '../../engine/record/narrate.ts'
+import { findPseudocodeLine } from '../../engine/record/narrate.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../protocols/registry.ts'
 
@@ -51,7 +51,7 @@ function restoredLines(protocol: AnyProtocol, edited: Scenario, original: Scenar
     .filter((line) => !(line in mutated))
     .map((line) => ({
       name: line,
-      now: `“${findListingLine(protocol.listing(edited), line)?.line.text ?? line}” restored`,
+      now: `“${findPseudocodeLine(protocol.listing(edited), line)?.line.text ?? line}” restored`,
       before: undefined,
     }))
 }

@@ -1,17 +1,17 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { formatErrorSentences, type ValidationError } from '../../engine/scenario/validationError.ts'
-import { showErrorNotice, UNTIL_NAVIGATION } from '../notices.ts'
+import { SHOW_UNTIL_NAVIGATION, showErrorNotice } from '../notices.ts'
 import { hasKeySteps } from '../player/keySteps.ts'
 import { stopPlayback, usePlayer } from '../player/player.ts'
-import { goToLessonStart } from '../player/steppingMode.ts'
-import { describeAllowedMoves } from './allowedMoves.ts'
-import type { OpenRun, SessionSnapshot } from './openRun.ts'
+import { goToFirstKeyStepWhenReady } from '../player/steppingMode.ts'
+import { describeAllowedChallengeActions } from './allowedMoves.ts'
+import type { LoadedRun, SessionSnapshot } from './openRun.ts'
 import { showRemovedActionsNotice, useSession } from './session.ts'
 import { applyScenarioEdit } from './userEdits.ts'
 
 /** A run outside the session, with a callback that receives its edited version. */
 interface EditTarget {
-  readonly opened: OpenRun
+  readonly opened: LoadedRun
   onEdited(next: SessionSnapshot): void
 }
 
@@ -20,7 +20,7 @@ let editTarget: EditTarget | undefined
 /**
  * Applies parameter edits to another run instead of the session's run. Returns a function that ends the redirection.
  */
-export function redirectEdits(to: EditTarget): () => void {
+export function redirectEditsToOtherRun(to: EditTarget): () => void {
   editTarget = to
   return () => {
     if (editTarget === to) editTarget = undefined
@@ -28,7 +28,7 @@ export function redirectEdits(to: EditTarget): () => void {
 }
 
 /** Returns the run that parameter edits currently apply to. */
-export const getRunBeingEdited = (): OpenRun | undefined => (editTarget ?? useSession.getState()).opened
+export const getRunBeingEdited = (): LoadedRun | undefined => (editTarget ?? useSession.getState()).opened
 
 function editRedirected(
   { opened, onEdited }: EditTarget,
@@ -52,8 +52,8 @@ export function editScenario(parameterName: string, change: (scenario: Scenario)
   const opened = getRunBeingEdited()
   if (opened?.scenario.goal !== undefined) {
     const { allowed } = opened.scenario
-    const lines = allowed === undefined ? [] : [`You may ${describeAllowedMoves(allowed)}.`]
-    showErrorNotice(`You cannot change ${parameterName} in a challenge`, lines, UNTIL_NAVIGATION)
+    const lines = allowed === undefined ? [] : [`You may ${describeAllowedChallengeActions(allowed)}.`]
+    showErrorNotice(`You cannot change ${parameterName} in a challenge`, lines, SHOW_UNTIL_NAVIGATION)
     return
   }
   if (editTarget === undefined) stopPlayback()
@@ -64,12 +64,12 @@ export function editScenario(parameterName: string, change: (scenario: Scenario)
   const errors = editTarget
     ? editRedirected(editTarget, edited)
     : useSession.getState().edit(edited, restarts ? 0 : cursor, parameterName)
-  if (restarts && errors.length === 0) void goToLessonStart(opened)
+  if (restarts && errors.length === 0) void goToFirstKeyStepWhenReady(opened)
   if (errors.length === 0) return
   showErrorNotice(
     `This value for ${parameterName} is not valid in this scenario`,
     formatErrorSentences(errors),
-    UNTIL_NAVIGATION,
+    SHOW_UNTIL_NAVIGATION,
   )
 }
 

@@ -1,6 +1,6 @@
 import type { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
-import type { ListingProcedure } from '../../engine/run/protocol.ts'
+import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../protocols/registry.ts'
 import type { BranchId, BranchTree } from './branchTree.ts'
@@ -19,8 +19,8 @@ export interface SessionSnapshot {
 }
 
 /** The run that a session shows, with its recording and current frame. */
-export interface OpenRun extends SessionSnapshot {
-  readonly listing: readonly ListingProcedure[]
+export interface LoadedRun extends SessionSnapshot {
+  readonly listing: readonly PseudocodeProcedure[]
   readonly recording: Recording<unknown>
   /** Number of steps recorded so far. */
   readonly length: number
@@ -30,7 +30,7 @@ export interface OpenRun extends SessionSnapshot {
 }
 
 /** The name of the built-in scenario that is open, or that the open scenario was edited from. */
-export const builtInNameOf = ({ source, scenario }: SessionSnapshot): string | undefined =>
+export const builtInScenarioNameOf = ({ source, scenario }: SessionSnapshot): string | undefined =>
   source.builtIn ?? scenario.basedOn
 
-export const currentBranchScenario = ({ tree, branch }: OpenRun): Scenario => tree.branch(branch).scenario
+export const scenarioOfCurrentBranch = ({ tree, branch }: LoadedRun): Scenario => tree.branch(branch).scenario

@@ -6,7 +6,7 @@ import { performAction } from './performAction.ts'
  * Partitions the nodes in `side` (a comma-separated list from a form) from all other nodes. Returns whether it
  * succeeded.
  */
-export function partitionNodes(all: readonly Address[], side = ''): boolean {
+export function performNetworkPartition(all: readonly Address[], side = ''): boolean {
   const chosen = side === '' ? [] : side.split(',')
   const rest = all.filter((name) => !chosen.includes(String(name)))
   if (chosen.length > 0 && rest.length > 0) return performAction({ do: 'partition', groups: [rest, chosen] })

@@ -34,7 +34,7 @@ export interface RecordingListener {
  *
  * @returns a function that stops the recording.
  */
-export function recordInSlices(
+export function recordRunIncrementally(
   recorder: Recorder<unknown, unknown, unknown, unknown>,
   maxSteps: number,
   listener: RecordingListener,

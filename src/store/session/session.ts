@@ -5,23 +5,23 @@ import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { type AnyProtocol, getLoadedProtocol } from '../../protocols/registry.ts'
-import { getCachedBuiltIn, loadBuiltInScenario } from '../loading/builtInScenarios.ts'
-import { showErrorNotice, showInfoNotice, UNTIL_NAVIGATION } from '../notices.ts'
-import { type RunStore, useRunStore } from '../runStore.ts'
+import { getCachedBuiltInScenario, loadBuiltInScenario } from '../loading/builtInScenarios.ts'
+import { SHOW_UNTIL_NAVIGATION, showErrorNotice, showInfoNotice } from '../notices.ts'
+import { type ReadableRunStore, useRunStore } from '../runStore.ts'
 import { showSkippedActions } from '../skippedActionNotice.ts'
 import { precomputeUserFunctions } from '../user-code/precompute.ts'
 import { useView } from '../view.ts'
 import { type BranchId, type BranchOrigin, BranchTree } from './branchTree.ts'
-import type { OpenRun, ScenarioSource, SessionSnapshot } from './openRun.ts'
-import { recordInSlices } from './recordInSlices.ts'
+import type { LoadedRun, ScenarioSource, SessionSnapshot } from './openRun.ts'
+import { recordRunIncrementally } from './recordInSlices.ts'
 import {
   EMPTY_UNDO_HISTORY,
   entryToRedo,
   entryToUndo,
   pushUndoEntry,
+  snapshotsInUndoHistory,
   type UndoEntry,
   type UndoHistory,
-  undoSnapshots,
 } from './undoHistory.ts'
 import {
   applyScenarioEdit,
@@ -43,7 +43,7 @@ export function recordingStepLimit({ recordedSteps = 200_000 }: AnyProtocol): nu
 const MAX_NODES = 100_000
 
 /** Throws a RangeError with a user-facing message if the scenario has too many nodes for the page. */
-export function assertScenarioFitsPage({ format }: AnyProtocol, scenario: Scenario): void {
+export function assertNodeCountFitsInBrowser({ format }: AnyProtocol, scenario: Scenario): void {
   const count = format.nodeCount?.(scenario) ?? 0
   if (count <= MAX_NODES) return
   const [found, limit] = [count, MAX_NODES].map((number) => number.toLocaleString('en'))
@@ -63,7 +63,7 @@ export interface SessionPosition {
 }
 
 export interface SessionState {
-  readonly opened: OpenRun | undefined
+  readonly opened: LoadedRun | undefined
   /** The user's actions and edits in the open scenario. */
   readonly undoHistory: UndoHistory
   /** Opens a scenario at a position. Resolves once that position is recorded, and reports whether the step exists. */
@@ -124,12 +124,12 @@ export function showRemovedActionsNotice(
   showInfoNotice(
     REMOVED_ACTIONS_TITLES[leftOut],
     [`These actions applied to messages that are never sent with the new settings. ${undoHint}`],
-    UNTIL_NAVIGATION,
+    SHOW_UNTIL_NAVIGATION,
   )
 }
 
 /** Creates the session store of one open run. */
-export const createSessionStore = (initial?: OpenRun) =>
+export const createSessionStore = (initial?: LoadedRun) =>
   createStore<SessionState>()((set, get) => {
     let cancel: (() => void) | undefined
     /** Cancels the loading of the original scenario, or the evaluation of user functions, when another run is requested. */
@@ -154,7 +154,7 @@ export const createSessionStore = (initial?: OpenRun) =>
       undoHistory: UndoHistory,
       maxSteps = recordingStepLimit(shown.protocol),
     ): Promise<boolean> {
-      assertScenarioFitsPage(shown.protocol, shown.scenario)
+      assertNodeCountFitsInBrowser(shown.protocol, shown.scenario)
       const controller = restartWaiting()
       const pending = precomputeUserFunctions(shown.scenario, controller)
       if (pending !== undefined) await pending
@@ -181,7 +181,7 @@ export const createSessionStore = (initial?: OpenRun) =>
       }
       const isStepRecorded = () => recording.length >= shown.cursor
       return new Promise((resolve, reject) => {
-        const stop = recordInSlices(recorder, maxSteps, {
+        const stop = recordRunIncrementally(recorder, maxSteps, {
           awaitedStep: () => requestedStep,
           onProgress(inProgress) {
             publish(inProgress)
@@ -237,7 +237,7 @@ export const createSessionStore = (initial?: OpenRun) =>
         const protocol = getLoadedProtocol(scenario.lab)
         // An edited scenario takes its key steps and description from its original. It still runs if the original fails
         // to load.
-        if (scenario.basedOn !== undefined && !getCachedBuiltIn(scenario.basedOn)) {
+        if (scenario.basedOn !== undefined && !getCachedBuiltInScenario(scenario.basedOn)) {
           const { signal } = restartWaiting()
           await loadBuiltInScenario(scenario.basedOn).catch(() => {})
           if (signal.aborted) return { stepExists: false }
@@ -298,7 +298,7 @@ export const createSessionStore = (initial?: OpenRun) =>
 
       restoreSnapshot(matches) {
         const { undoHistory } = get()
-        const states = undoSnapshots(undoHistory)
+        const states = snapshotsInUndoHistory(undoHistory)
         const at = states.findLastIndex(matches)
         const state = states[at]
         if (state !== undefined) show(state, { ...undoHistory, position: at }).catch(showSimulationError)
@@ -334,7 +334,7 @@ export const createSessionStore = (initial?: OpenRun) =>
 export const mainSession = createSessionStore()
 
 /** Provides the session of another open run: one side of a comparison, or a layer that is opened in its own lab. */
-export const SessionStoreContext = createContext<RunStore<SessionState>>(mainSession)
+export const SessionStoreContext = createContext<ReadableRunStore<SessionState>>(mainSession)
 
 /** Selects from the session of the run that the component belongs to. `useSession.getState()` reads the main run. */
 export const useSession = Object.assign(

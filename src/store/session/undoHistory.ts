@@ -49,7 +49,7 @@ export function pushUndoEntry(history: UndoHistory, entry: UndoEntry): UndoHisto
 }
 
 /** Returns the state before the first entry, followed by the state after each entry. */
-export function undoSnapshots({ entries }: UndoHistory): readonly SessionSnapshot[] {
+export function snapshotsInUndoHistory({ entries }: UndoHistory): readonly SessionSnapshot[] {
   const [first] = entries
   return first === undefined ? [] : [first.before, ...entries.map(({ after }) => after)]
 }

@@ -1,7 +1,7 @@
 import type { StepKind } from '../../engine/kernel/observer.ts'
-import { realignUserActions, withEventNames } from '../../engine/run/realignActions.ts'
+import { remapUserActionsByEventName, withEventNames } from '../../engine/run/realignActions.ts'
 import { ScenarioRun } from '../../engine/run/run.ts'
-import { attachRunTrace, traceScenario } from '../../engine/run/runTrace.ts'
+import { attachEventTraceToRun, runAndTraceEvents } from '../../engine/run/runTrace.ts'
 import { validateScenario } from '../../engine/scenario/parse.ts'
 import {
   type Scenario,
@@ -12,11 +12,11 @@ import {
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import type { AnyProtocol } from '../../protocols/registry.ts'
 import { scenarioFormats } from '../../protocols/registry.ts'
-import { getCachedBuiltIn, scenariosWithGeneratedKeySteps } from '../loading/builtInScenarios.ts'
-import { validateChallengeMoves } from './allowedMoves.ts'
-import { BranchTree, branchedActions } from './branchTree.ts'
+import { getCachedBuiltInScenario, scenariosWithGeneratedKeySteps } from '../loading/builtInScenarios.ts'
+import { validateChallengeActions } from './allowedMoves.ts'
+import { actionsForNewBranch, BranchTree } from './branchTree.ts'
 import { producesSameRun, serializeRunParameters, withEditDescription } from './editDescription.ts'
-import type { OpenRun, ScenarioSource, SessionSnapshot } from './openRun.ts'
+import type { LoadedRun, ScenarioSource, SessionSnapshot } from './openRun.ts'
 
 /**
  * Returns the actions of a built-in scenario. Actions with `at_step` get their event names from the original run, not
@@ -26,7 +26,7 @@ function scriptedActionsOf(protocol: AnyProtocol, original: Scenario | undefined
   if (original === undefined) return []
   const last = Math.max(-1, ...original.actions.map(({ at_step = -1 }) => at_step))
   if (last < 0) return original.actions
-  const run = traceScenario(protocol, original, last + 1)
+  const run = runAndTraceEvents(protocol, original, last + 1)
   return original.actions.map((action) => (action.at_step === undefined ? action : withEventNames(action, run)))
 }
 
@@ -75,14 +75,14 @@ export type RemovedActionsKind = 'byHand' | 'allOfScript' | 'someOfScript'
  * @param steps the number of steps that the first action takes. The last of these steps is shown.
  */
 export function applyUserActions(
-  opened: OpenRun,
+  opened: LoadedRun,
   actions: readonly ScenarioAction[],
   steps: number,
 ): SessionChangeResult {
   const { protocol, frame, cursor } = opened
   const [first, ...others] = actions
   if (first === undefined) return { ok: true, next: opened }
-  const refused = validateChallengeMoves(opened, actions)
+  const refused = validateChallengeActions(opened, actions)
   if (refused.length > 0) return { ok: false, faults: refused }
   const preconditionErrors = protocol.script?.checkPreconditions?.(first, frame) ?? []
   if (isAtEndOfScenario(opened)) {
@@ -94,7 +94,11 @@ export function applyUserActions(
   const { scenario } = opened.tree.branch(opened.branch)
   const placed = withEventNames({ ...first, at_step: cursor }, opened.recording)
   // Validate the action as if it were in a scenario file, and run the parsed version, which includes defaults.
-  const checked = validateAction(scenario, extendsBranch ? scenario.actions : branchedActions(scenario, placed), placed)
+  const checked = validateAction(
+    scenario,
+    extendsBranch ? scenario.actions : actionsForNewBranch(scenario, placed),
+    placed,
+  )
   if (!checked.ok) return checked
   if (preconditionErrors.length > 0) return { ok: false, faults: preconditionErrors }
   const { action } = checked
@@ -112,7 +116,7 @@ function actWhenSettled(next: SessionSnapshot, actions: readonly ScenarioAction[
   let { tree } = next
   const { scenario } = tree.branch(branch)
   const run = new ScenarioRun(protocol, scenario)
-  const outline = attachRunTrace(run)
+  const outline = attachEventTraceToRun(run)
   run.toEnd((scenario.actions.at(-1)?.at_step ?? 0) + 1)
   for (const action of actions) {
     while (!run.isSettled && run.step());
@@ -147,7 +151,7 @@ function validateAction(
  * @param cursor the step to show. Defaults to the current step number.
  */
 export function applyScenarioEdit(
-  opened: OpenRun,
+  opened: LoadedRun,
   change: (scenario: Scenario) => Scenario,
   cursor?: number,
 ): SessionChangeResult {
@@ -156,11 +160,11 @@ export function applyScenarioEdit(
   const actions = shown.actions.map((action) =>
     action.at_step === undefined || action.at_event !== undefined ? action : withEventNames(action, recording),
   )
-  const script = scriptedActionsOf(protocol, getCachedBuiltIn(source.builtIn ?? shown.basedOn))
+  const script = scriptedActionsOf(protocol, getCachedBuiltInScenario(source.builtIn ?? shown.basedOn))
   const changed = change(restoreScriptedActions({ ...shown, actions }, script))
   const checked = validateScenario(toScenarioDocument(changed), scenarioFormats)
   if (!checked.ok) return checked
-  const { scenario: placed, strays } = realignUserActions(
+  const { scenario: placed, strays } = remapUserActionsByEventName(
     protocol,
     withScenarioFiles(checked.scenario, changed.files),
     shown,
@@ -184,7 +188,7 @@ export function applyScenarioEdit(
   const leftOut =
     removed.length > 0 && shouldNotify ? classifyRemovedActions(removed, scenario, script, tree) : undefined
   const { basedOn } = scenario
-  const original = getCachedBuiltIn(basedOn)
+  const original = getCachedBuiltInScenario(basedOn)
   if (original === undefined) return { ok: true, next: next(scenario, { builtIn: undefined }), removedActions: leftOut }
   // If all values match the original again, restore the original with its title and summary.
   if (producesSameRun(scenario, original)) return { ok: true, next: next(original, { builtIn: basedOn }) }
@@ -234,7 +238,7 @@ export function toSessionSnapshot({
  * Whether the scenario is the user's own and the cursor is at or after its last action. Always false for a challenge,
  * which must not change.
  */
-function isAtEndOfScenario({ source, tree, recording, isRecording, cursor, scenario }: OpenRun): boolean {
+function isAtEndOfScenario({ source, tree, recording, isRecording, cursor, scenario }: LoadedRun): boolean {
   const isOwn = source.builtIn === undefined && scenario.until_ms === undefined && scenario.goal === undefined
   if (!isOwn || tree.branches.length > 1 || isRecording || !recording.complete) return false
   const lastAction = recording.steps.findLastIndex(({ kind }) => !AUTOMATIC_STEP_KINDS.includes(kind)) + 1
@@ -245,7 +249,7 @@ function isAtEndOfScenario({ source, tree, recording, isRecording, cursor, scena
 const AUTOMATIC_STEP_KINDS: readonly StepKind[] = ['message', 'lost', 'timer']
 
 /** Whether the cursor is at the last stop of a branch, so that appending an action discards nothing. */
-function isAtEndOfBranch({ branch, recording, cursor }: OpenRun): boolean {
+function isAtEndOfBranch({ branch, recording, cursor }: LoadedRun): boolean {
   return branch !== 0 && recording.complete && recording.stopAfter(cursor) <= cursor
 }
 
@@ -253,7 +257,7 @@ function isAtEndOfBranch({ branch, recording, cursor }: OpenRun): boolean {
  * Schedules an action at the current point after all other actions. If timers keep the clock running, the previous
  * action may have settled much earlier, so the time is set explicitly.
  */
-function scheduleAtEnd(action: ScenarioAction, { protocol, frame, cursor, recording }: OpenRun): ScenarioAction {
+function scheduleAtEnd(action: ScenarioAction, { protocol, frame, cursor, recording }: LoadedRun): ScenarioAction {
   if (cursor < recording.length) return withEventNames({ ...action, at_step: cursor }, recording)
   return protocol.progress?.hasUnfinishedWork === undefined
     ? action

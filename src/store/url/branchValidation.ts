@@ -14,7 +14,7 @@ const MAX_FORK_STEP = 600_000
 const MAX_CHECKED_ACTIONS = 400_000
 
 /** Whether there are few enough branches and actions to validate them quickly for this scenario. */
-export function isWithinBranchLimits(scenario: Scenario, branches: readonly BranchOrigin[]): boolean {
+export function areBranchesWithinSizeLimits(scenario: Scenario, branches: readonly BranchOrigin[]): boolean {
   const userActionCount = branches.reduce((sum, { later = [] }) => sum + 1 + later.length, 0)
   const longest = scenario.actions.length + userActionCount
   return branches.length <= MAX_BRANCHES && branches.length * longest <= MAX_CHECKED_ACTIONS

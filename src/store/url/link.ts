@@ -1,14 +1,14 @@
-import type { RunTrace } from '../../engine/run/eventNames.ts'
+import type { RunEventTrace } from '../../engine/run/eventNames.ts'
 import { MAX_SCENARIO_CHARACTERS, validateScenario } from '../../engine/scenario/parse.ts'
 import { type Scenario, toScenarioDocument } from '../../engine/scenario/scenario.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { formatErrorLines } from '../../engine/scenario/validationError.ts'
 import { scenarioFormats } from '../../protocols/registry.ts'
-import { inheritsKeySteps } from '../loading/builtInScenarios.ts'
+import { hasKeyStepsOfOriginal } from '../loading/builtInScenarios.ts'
 import type { SteppingMode } from '../player/stops.ts'
 import type { BranchId, BranchOrigin } from '../session/branchTree.ts'
 import type { ScenarioSource } from '../session/openRun.ts'
-import { isWithinBranchLimits, parseBranchOrigins } from './branchValidation.ts'
+import { areBranchesWithinSizeLimits, parseBranchOrigins } from './branchValidation.ts'
 import { eventHashOfStep, isEventHash } from './eventHash.ts'
 import { compressForUrl, decompressFromUrl } from './urlCompression.ts'
 
@@ -74,23 +74,23 @@ export type LinkParseResult =
   | { readonly ok: false; readonly problem: LinkError }
 
 /** The parts of a session that are stored in a link. */
-export interface LinkableState {
+export interface SessionStateInLink {
   readonly source: ScenarioSource
   readonly scenario: Scenario
   readonly tree: { readonly branches: readonly { readonly origin: BranchOrigin | undefined }[] }
   readonly branch: BranchId
   readonly cursor: number
   /** The run that contains the step. If omitted, the link has a step number but no event hash. */
-  readonly recording?: RunTrace | undefined
+  readonly recording?: RunEventTrace | undefined
 }
 
 /** Returns the URL path for a session state, or undefined if the scenario or the branches are too large for a link. */
-export function formatLink(place: LinkableState, layer?: string, pace?: SteppingMode): string | undefined {
+export function formatLink(place: SessionStateInLink, layer?: string, pace?: SteppingMode): string | undefined {
   const { source, scenario, tree, branch, cursor, recording } = place
   const name = source.builtIn ?? packedScenario(scenario)
   if (name === undefined) return undefined
   const origins = tree.branches.flatMap(({ origin }) => (origin === undefined ? [] : [origin]))
-  if (!isWithinBranchLimits(scenario, origins)) return undefined
+  if (!areBranchesWithinSizeLimits(scenario, origins)) return undefined
   const event = recording && eventHashOfStep(recording, cursor)
   const rest = origins.length === 0 ? event : compressForUrl({ v: VERSION, branches: origins, current: branch, event })
   const parts = [scenario.lab, name, cursor, rest, layer && `in-${layer}`, pace && STEPPING_MODE_SEGMENTS[pace]]
@@ -277,7 +277,7 @@ function packedScenario(scenario: Scenario): string | undefined {
   if (known !== undefined) return known.name
   // Omit key steps that are inherited from the original scenario, to keep the link short enough for a QR code.
   const { beats: _, ...rest } = toScenarioDocument(scenario)
-  const document = inheritsKeySteps(scenario) ? rest : toScenarioDocument(scenario)
+  const document = hasKeyStepsOfOriginal(scenario) ? rest : toScenarioDocument(scenario)
   const isLarge = JSON.stringify(document).length > MAX_PACKED_LENGTH
   const name = isLarge ? undefined : `~${compressForUrl({ v: VERSION, scenario: document })}`
   packedScenarios.set(scenario, { name })

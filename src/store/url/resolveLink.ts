@@ -1,4 +1,4 @@
-import { realignUserActions } from '../../engine/run/realignActions.ts'
+import { remapUserActionsByEventName } from '../../engine/run/realignActions.ts'
 import { ScenarioRun } from '../../engine/run/run.ts'
 import { validateScenario } from '../../engine/scenario/parse.ts'
 import {
@@ -8,10 +8,10 @@ import {
   withScenarioFiles,
 } from '../../engine/scenario/scenario.ts'
 import { formatErrorLines } from '../../engine/scenario/validationError.ts'
-import { deriveFirstReleaseNames, loadFirstReleaseNames } from '../../protocols/firstReleaseNames.ts'
+import { deriveLegacyLinkNameLookup, loadLegacyLinkNameLookup } from '../../protocols/firstReleaseNames.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../protocols/registry.ts'
 import { type BranchId, type BranchOrigin, BranchTree } from '../session/branchTree.ts'
-import { isWithinBranchLimits } from './branchValidation.ts'
+import { areBranchesWithinSizeLimits } from './branchValidation.ts'
 import { hashEventName } from './eventHash.ts'
 import { createLinkError, type LinkError, type ParsedLink } from './link.ts'
 
@@ -22,7 +22,7 @@ import { createLinkError, type LinkError, type ParsedLink } from './link.ts'
 const MAX_STEPS = 1_000_000
 
 /** The position that a link refers to, in the run that the current code produces. */
-export interface ResolvedLink {
+export interface ResolvedLinkTarget {
   /** The link's scenario, with each user action placed after the same event as when the link was created. */
   readonly scenario: Scenario
   readonly tree: BranchTree
@@ -45,13 +45,13 @@ export async function resolveLink(
   link: ParsedLink,
   written: Scenario,
   builtIn: string | undefined,
-): Promise<ResolvedLink | LinkError> {
-  if (!isWithinBranchLimits(written, link.branches)) {
+): Promise<ResolvedLinkTarget | LinkError> {
+  if (!areBranchesWithinSizeLimits(written, link.branches)) {
     return createLinkError('tooLarge', 'The link has too many branches (alternative runs) for such a long scenario.')
   }
-  const { branches, cursor, event } = await upgradeV1Link(link, builtIn, written)
+  const { branches, cursor, event } = await upgradeLegacyLink(link, builtIn, written)
   try {
-    const { scenario, strays } = realignUserActions(getLoadedProtocol(written.lab), written)
+    const { scenario, strays } = remapUserActionsByEventName(getLoadedProtocol(written.lab), written)
     const built = buildBranchTree(scenario, branches)
     if ('kind' in built) return built
     const hasStrays = built.hasUnmatchedActions || strays.length > 0
@@ -66,7 +66,7 @@ export async function resolveLink(
  * Adds event names to a link from the first release, which has only step numbers. Only events of the original run can
  * be named.
  */
-export async function upgradeV1Link(
+export async function upgradeLegacyLink(
   link: ParsedLink,
   builtIn: string | undefined,
   scenario: Scenario,
@@ -77,8 +77,8 @@ export async function upgradeV1Link(
   const last = Math.max(cursor, ...branches.map(({ action }) => action.at_step as number))
   const names =
     builtIn === undefined
-      ? deriveFirstReleaseNames(scenario, Math.min(last, MAX_STEPS))
-      : await loadFirstReleaseNames(builtIn)
+      ? deriveLegacyLinkNameLookup(scenario, Math.min(last, MAX_STEPS))
+      : await loadLegacyLinkNameLookup(builtIn)
   if (names === undefined) return link
   const withName = (action: ScenarioAction): ScenarioAction => {
     const at_event = names.event(action.at_step as number)
@@ -129,7 +129,7 @@ function buildBranchTree(
     if (!checked.ok) return createLinkError('invalid', ...formatErrorLines(checked.faults))
     const whole = withScenarioFiles(checked.scenario, scenario.files)
     budget -= at_step
-    const placed = budget < 0 ? { scenario: whole, strays: [] } : realignUserActions(protocol, whole)
+    const placed = budget < 0 ? { scenario: whole, strays: [] } : remapUserActionsByEventName(protocol, whole)
     const [first, ...others] = placed.scenario.actions.slice(-1 - later.length) as [ScenarioAction, ...ScenarioAction[]]
     const end = budget < 0 ? at_step : countSteps(tree.branch(parent).scenario, first.at_step as number)
     const isBeyond = end < (first.at_step as number)

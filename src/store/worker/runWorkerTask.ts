@@ -1,12 +1,12 @@
 import type { WorkerTaskMessage } from './serveWorkerTask.ts'
 
 /** The function that a worker passes to `serveWorkerTask`. The page imports only its type. */
-export type WorkerTask = (request: never, reportProgress: (progress: unknown) => void) => unknown
+export type WebWorkerTask = (request: never, reportProgress: (progress: unknown) => void) => unknown
 
-type ResultOf<Task extends WorkerTask> = Awaited<ReturnType<Task>>
-type ProgressOf<Task extends WorkerTask> = Parameters<Task>[1] extends (progress: infer P) => void ? P : never
+type ResultOf<Task extends WebWorkerTask> = Awaited<ReturnType<Task>>
+type ProgressOf<Task extends WebWorkerTask> = Parameters<Task>[1] extends (progress: infer P) => void ? P : never
 
-export interface WorkerTaskListeners<Task extends WorkerTask> {
+export interface WorkerTaskListeners<Task extends WebWorkerTask> {
   onProgress?(progress: ProgressOf<Task>): void
   onResult?(result: ResultOf<Task>): void
   /** `message` is undefined if the worker's script could not be loaded. */
@@ -19,7 +19,7 @@ export interface WorkerTaskListeners<Task extends WorkerTask> {
  *
  * @returns a function that cancels the task by terminating the worker. Unlike a message, this also stops a busy worker.
  */
-export function runWorkerTask<Task extends WorkerTask>(
+export function runWorkerTask<Task extends WebWorkerTask>(
   worker: Worker,
   request: Parameters<Task>[0],
   { onProgress, onResult, onError }: WorkerTaskListeners<Task>,

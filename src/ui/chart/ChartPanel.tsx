@@ -6,7 +6,7 @@ import styles from './ChartPanel.module.css'
 import { ChartTable } from './ChartTable.tsx'
 import { type ChartModel, formatChartSources } from './chartModel.ts'
 import { exportChartSvg } from './exportChartSvg.tsx'
-import { type ChartSelection, InteractiveChart } from './InteractiveChart.tsx'
+import { InteractiveChart, type SelectableChartX } from './InteractiveChart.tsx'
 
 /** A chart with its title, its sources, a table view and an SVG download button. */
 export function ChartPanel({
@@ -19,7 +19,7 @@ export function ChartPanel({
   height: number
   /** The name of the downloaded file, without the extension. */
   fileName: string
-  choice?: ChartSelection
+  choice?: SelectableChartX
 }) {
   const [asTable, setAsTable] = useState(false)
   const isEmpty = chart.curves.every(({ points }) => points.length === 0)

@@ -1,14 +1,14 @@
 import { DataTable } from '../stage/TableView.tsx'
 import styles from './ChartPanel.module.css'
 import { type ChartModel, formatAxisValue, formatChartNumber, isVerticalLine } from './chartModel.ts'
-import { getChartReadings } from './readings.ts'
+import { getChartValuesByX } from './readings.ts'
 
 /** More rows would slow down the page, and nobody would read them. */
 const MAX_ROWS = 300
 
 /** A chart's data as a table, with a row for each x value and a column for each curve. */
 export function ChartTable({ chart }: { chart: ChartModel }) {
-  const readings = getChartReadings(chart)
+  const readings = getChartValuesByX(chart)
   const curves = chart.curves.filter((curve) => !isVerticalLine(curve))
   const verticalLines = chart.curves.filter(isVerticalLine)
   const omittedRows = readings.length - MAX_ROWS

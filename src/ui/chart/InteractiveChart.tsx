@@ -10,18 +10,18 @@ import { layOutChart } from './layOutChart.ts'
 import type { ChartLayout } from './layoutTypes.ts'
 import { THEMED_CHART_PALETTE } from './palette.ts'
 import {
-  type ChartReading,
-  findNearestReading,
-  formatChartReading,
-  getChartReadings,
-  getReadingIndexForKey,
+  type ChartValuesAtX,
+  chartIndexAfterKeyPress,
+  findIndexOfNearestX,
+  formatChartValuesAtX,
+  getChartValuesByX,
 } from './readings.ts'
 
 /** A chart at least this wide uses a larger font, so that it is readable from the back of a lecture hall. */
 const LARGE_FONT_MIN_WIDTH_px = 940
 
 /** An x value that the user selects on the chart by dragging or with the arrow keys. */
-export interface ChartSelection {
+export interface SelectableChartX {
   /** The selected value. Must be the x of a point on a curve. */
   readonly x: number
   choose(x: number): void
@@ -42,7 +42,7 @@ export function InteractiveChart({
   chart: ChartModel
   height: number
   small?: boolean
-  choice?: ChartSelection | undefined
+  choice?: SelectableChartX | undefined
 }) {
   const box = useRef<HTMLDivElement>(null)
   const width = useElementSize(box)?.width || 640
@@ -79,27 +79,27 @@ function ChartCrosshair({
   chart: ChartModel
   layout: ChartLayout
   width: number
-  choice: ChartSelection | undefined
+  choice: SelectableChartX | undefined
 }) {
   const [at, setAt] = useState<number>()
-  const readings = useMemo(() => getChartReadings(chart), [chart])
+  const readings = useMemo(() => getChartValuesByX(chart), [chart])
   const { area, x } = layout
   if (readings.length === 0) return null
   // Clamp the index, because the chart may have fewer points than when the index was set.
-  const index = choice ? findNearestReading(readings, x.at(choice.x), x.at) : Math.min(at ?? 0, readings.length - 1)
-  const reading = readings[index] as ChartReading
+  const index = choice ? findIndexOfNearestX(readings, x.at(choice.x), x.at) : Math.min(at ?? 0, readings.length - 1)
+  const reading = readings[index] as ChartValuesAtX
   const crosshairX = x.at(reading.x)
 
   const selectReading = (to: number) => {
-    if (choice) choice.choose((readings[to] as ChartReading).x)
+    if (choice) choice.choose((readings[to] as ChartValuesAtX).x)
     else setAt(to)
   }
   const handlePointer = (event: PointerEvent<HTMLElement>) => {
     if (choice && event.buttons === 0) return
-    selectReading(findNearestReading(readings, getPointerPosition(event).x + area.left, x.at))
+    selectReading(findIndexOfNearestX(readings, getPointerPosition(event).x + area.left, x.at))
   }
   const handleKeyDown = (event: KeyboardEvent) => {
-    const to = getReadingIndexForKey(event.key, index, readings.length)
+    const to = chartIndexAfterKeyPress(event.key, index, readings.length)
     if (to === undefined || event.ctrlKey || event.altKey || event.metaKey) return
     event.preventDefault()
     selectReading(to)
@@ -120,7 +120,7 @@ function ChartCrosshair({
         aria-valuemin={0}
         aria-valuemax={readings.length - 1}
         aria-valuenow={index}
-        aria-valuetext={formatChartReading(chart, reading)}
+        aria-valuetext={formatChartValuesAtX(chart, reading)}
         onPointerMove={handlePointer}
         onPointerDown={handlePointer}
         onPointerLeave={() => setAt(undefined)}

@@ -18,17 +18,17 @@ export type ChartPoint = readonly [x: number, y: number]
  * The color of a curve: `now` is the accent color, `plain` is gray, and `reference` is dark and dashed. The category
  * colors are also distinguished by markers.
  */
-export type CurveTone = 'now' | 'plain' | 'cat-2' | 'cat-3' | 'cat-4' | 'cat-5' | 'reference'
+export type CurveColor = 'now' | 'plain' | 'cat-2' | 'cat-3' | 'cat-4' | 'cat-5' | 'reference'
 
 /** The tones to assign, in order, to curves that are compared in one chart. */
-export const CURVE_TONES: readonly CurveTone[] = ['now', 'cat-2', 'cat-3', 'cat-4', 'cat-5']
+export const CURVE_COLORS: readonly CurveColor[] = ['now', 'cat-2', 'cat-3', 'cat-4', 'cat-5']
 
 export interface ChartCurve {
   /** The curve's label. Must be unique within the chart. */
   readonly name: string
   readonly points: readonly ChartPoint[]
   readonly shape: 'line' | 'bars'
-  readonly tone: CurveTone
+  readonly tone: CurveColor
   /** Selects the marker shape and, for a reference curve, the dash pattern. Can be the curve's index in the chart. */
   readonly mark: number
   /** Whether the curve comes from an earlier run and is drawn faded for comparison. */

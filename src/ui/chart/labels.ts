@@ -92,7 +92,7 @@ function placeLabelsAtEnds(placed: readonly PlacedChartCurve[], area: PlotArea, 
       return last === undefined ? [] : [{ curve, x: last.x + 10, y: last.y }]
     })
     .sort((a, b) => a.y - b.y)
-  const ys = spreadPositions(
+  const ys = spreadPositionsApart(
     ends.map(({ y }) => y),
     row,
     area.bottom,
@@ -110,7 +110,7 @@ function placeLabelsAtEnds(placed: readonly PlacedChartCurve[], area: PlotArea, 
 }
 
 /** Moves sorted positions until they are at least `gap` apart and none is greater than `lowest`, the bottom edge. */
-export function spreadPositions(positions: readonly number[], gap: number, lowest: number): number[] {
+export function spreadPositionsApart(positions: readonly number[], gap: number, lowest: number): number[] {
   const result: number[] = []
   for (const position of positions) result.push(Math.max(position, (result.at(-1) ?? Number.NEGATIVE_INFINITY) + gap))
   for (let i = result.length - 1, limit = lowest; i >= 0 && (result[i] as number) > limit; i--) {

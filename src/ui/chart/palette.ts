@@ -1,4 +1,4 @@
-import type { CurveTone } from './chartModel.ts'
+import type { CurveColor } from './chartModel.ts'
 
 /** The colors of a chart, as SVG attribute values. */
 export interface ChartPalette {
@@ -9,10 +9,10 @@ export interface ChartPalette {
   readonly quiet: string
   readonly ink: string
   /** The stroke color of a curve, by tone. `fill` is the color of its bars. */
-  readonly line: Readonly<Record<CurveTone, string>>
-  readonly fill: Readonly<Record<CurveTone, string>>
+  readonly line: Readonly<Record<CurveColor, string>>
+  readonly fill: Readonly<Record<CurveColor, string>>
   /** The color of a curve's label, by tone. */
-  readonly text: Readonly<Record<CurveTone, string>>
+  readonly text: Readonly<Record<CurveColor, string>>
 }
 
 /** Builds a palette from the tokens in `tokens.css`. */

@@ -2,13 +2,13 @@ import { bisectCenter } from 'd3-array'
 import { type ChartModel, filterPlottablePoints, formatAxisValue, isVerticalLine } from './chartModel.ts'
 
 /** The values of all curves at one x. */
-export interface ChartReading {
+export interface ChartValuesAtX {
   readonly x: number
   readonly values: readonly { readonly name: string; readonly y: number }[]
 }
 
 /** Returns a reading for each x at which a curve has a point, in ascending order. */
-export function getChartReadings({ x, y, curves }: ChartModel): readonly ChartReading[] {
+export function getChartValuesByX({ x, y, curves }: ChartModel): readonly ChartValuesAtX[] {
   const byX = new Map<number, { name: string; y: number }[]>()
   for (const curve of curves) {
     if (isVerticalLine(curve)) continue
@@ -22,8 +22,8 @@ export function getChartReadings({ x, y, curves }: ChartModel): readonly ChartRe
 }
 
 /** Returns the index of the reading nearest to a pixel position, or -1 if there are no readings. */
-export function findNearestReading(
-  readings: readonly ChartReading[],
+export function findIndexOfNearestX(
+  readings: readonly ChartValuesAtX[],
   pixelX: number,
   at: (x: number) => number,
 ): number {
@@ -36,13 +36,13 @@ export function findNearestReading(
 }
 
 /** Formats a reading for screen readers. */
-export function formatChartReading({ x, y }: ChartModel, reading: ChartReading): string {
+export function formatChartValuesAtX({ x, y }: ChartModel, reading: ChartValuesAtX): string {
   const values = reading.values.map(({ name, y: value }) => `${name} ${formatAxisValue(y, value)}`)
   return `${x.label} ${formatAxisValue(x, reading.x)}: ${values.join(', ')} (${y.label})`
 }
 
 /** Returns the index of the reading that a key press moves to, or undefined if the key is not a navigation key. */
-export function getReadingIndexForKey(key: string, index: number, count: number): number | undefined {
+export function chartIndexAfterKeyPress(key: string, index: number, count: number): number | undefined {
   const page = Math.max(1, Math.round(count / 10))
   const moves: Readonly<Record<string, number>> = {
     ArrowRight: index + 1,

@@ -2,12 +2,12 @@ import { type FormEvent, Fragment, use, useId, useRef, useState } from 'react'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { useNotices } from '../../store/notices.ts'
 import { performAction } from '../../store/session/performAction.ts'
-import { CloseMoreActionsContext } from '../menus/MoreActionsMenu.tsx'
+import { CloseMoreActionsMenuContext } from '../menus/MoreActionsMenu.tsx'
 import { Popup } from '../menus/Popup.tsx'
 import styles from './ActionForm.module.css'
-import { type ActionFormField, type FieldClarification, toActionArguments } from './actionFields.ts'
+import { type ActionFormField, type QuestionAboutFieldText, toActionArguments } from './actionFields.ts'
 import { Button } from './Button.tsx'
-import { useActionFormOpen } from './openActionForm.ts'
+import { useActionFormOpenState } from './openActionForm.ts'
 
 export interface ActionFormProps {
   label: string
@@ -26,13 +26,13 @@ export interface ActionFormProps {
 
 /** A button that opens a form for an action's arguments. The form stays open if the action is rejected. */
 export function ActionForm({ label, fields, submitLabel = () => label, onSubmit, ...controlled }: ActionFormProps) {
-  const { open, onOpenChange } = { ...useActionFormOpen(label), ...controlled }
+  const { open, onOpenChange } = { ...useActionFormOpenState(label), ...controlled }
   const id = useId()
-  const closeMenu = use(CloseMoreActionsContext)
+  const closeMenu = use(CloseMoreActionsMenuContext)
   const initial = submitLabel(Object.fromEntries(fields.map((field) => [field.name, field.initial])))
   const [submitText, setSubmitText] = useState(initial)
   const [refusal, setRefusal] = useState<readonly string[]>([])
-  const [question, setQuestion] = useState<FieldClarification & { readonly field: string }>()
+  const [question, setQuestion] = useState<QuestionAboutFieldText & { readonly field: string }>()
   /** The answer that the user chose for each field. */
   const answers = useRef(new Map<string, string>())
   const setOpen = (isOpen: boolean) => {

@@ -2,7 +2,7 @@ import { Pause, Play } from 'lucide-react'
 import { Button } from './Button.tsx'
 import styles from './PlayButton.module.css'
 
-/** The play/pause button in the middle of `StepButtons`, for pages that can play automatically. */
+/** The play/pause button in the middle of `TimelineNavigationButtons`, for pages that can play automatically. */
 export function PlayButton({ playing, onClick }: { playing: boolean; onClick(): void }) {
   const [label, Icon] = playing ? ['Pause', Pause] : ['Play', Play]
   return (

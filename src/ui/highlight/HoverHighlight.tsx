@@ -1,26 +1,26 @@
 import { type ReactNode, useEffect } from 'react'
 import { glossaryTermName, splitAtGlossaryTerms } from '../../scene/glossary/terms.ts'
-import type { OpenRun } from '../../store/session/openRun.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { getViewportRect } from '../dom/cssZoom.ts'
-import { Slot } from '../slots.tsx'
-import { useLabGlossary } from './GlossaryText.tsx'
+import { FeatureSlot } from '../slots.tsx'
 import styles from './HoverHighlight.module.css'
-import { getElementMention, type HighlightElement, highlightRelated } from './highlightRelated.ts'
+import { getMentionedItemOfElement, type HighlightableElement, highlightRelatedElements } from './highlightRelated.ts'
+import { useLabGlossary } from './TextWithGlossaryTerms.tsx'
 import { useHoveredElement } from './useHoveredElement.ts'
 
 /**
  * Highlights the hovered item everywhere on the page, shows the definition of a glossary term, and offers actions
  * on the item.
  */
-export function HoverHighlight({ opened }: { opened: OpenRun }) {
+export function HoverHighlight({ opened }: { opened: LoadedRun }) {
   const glossary = useLabGlossary()
   const { mark, isHeld } = useHoveredElement(opened.frame.last ?? opened.recording)
   useEffect(() => {
     const page = mark?.closest('main')
-    return mark && page ? highlightRelated(page, mark, opened) : undefined
+    return mark && page ? highlightRelatedElements(page, mark, opened) : undefined
   }, [mark, opened])
   if (!mark?.isConnected) return null
-  const mention = isHeld ? getElementMention(mark) : undefined
+  const mention = isHeld ? getMentionedItemOfElement(mark) : undefined
   const term = mark.dataset.term ?? splitAtGlossaryTerms(mention?.text ?? '', glossary).find((item) => item.term)?.term
   if (term === undefined && mention === undefined) return null
   return (
@@ -30,13 +30,13 @@ export function HoverHighlight({ opened }: { opened: OpenRun }) {
           <b>{glossaryTermName(term)}</b> {glossary[term]}
         </p>
       )}
-      {isHeld && <Slot name="HoverActions" opened={opened} mention={mention} />}
+      {isHeld && <FeatureSlot name="HoverActions" opened={opened} mention={mention} />}
     </ExplanationCard>
   )
 }
 
 /** A card below the hovered text, or above it if the text is in the lower half of the screen. */
-function ExplanationCard({ beside, children }: { beside: HighlightElement; children: ReactNode }) {
+function ExplanationCard({ beside, children }: { beside: HighlightableElement; children: ReactNode }) {
   const { left, top, bottom } = getViewportRect(beside)
   const height = top < window.innerHeight / 2 ? { top: bottom + 6 } : { bottom: window.innerHeight - top + 6 }
   return (

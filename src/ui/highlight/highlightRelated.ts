@@ -1,24 +1,30 @@
-import { type Mention, type MentionTargets, resolveMention } from '../../scene/mention.ts'
-import type { OpenRun } from '../../store/session/openRun.ts'
+import {
+  findHighlightTargetsOfMention,
+  type HighlightTargetsOfMention,
+  type MentionedItem,
+} from '../../scene/mention.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 
-export type HighlightElement = HTMLElement | SVGElement
+export type HighlightableElement = HTMLElement | SVGElement
 
 /**
  * Matches the elements that represent something the narration can mention, such as a node, a message or a line of code.
  */
-export const MENTIONABLE_SELECTOR =
+export const HIGHLIGHTABLE_ELEMENT_SELECTOR =
   '[data-node], [data-card], [data-lane-of], [data-message], [data-flying], [data-event], [data-line], [data-field], [data-key]'
-const HIGHLIGHTABLE_SELECTOR = `${MENTIONABLE_SELECTOR}, [data-lane], [data-flight], [data-pointer]`
+const HIGHLIGHTABLE_SELECTOR = `${HIGHLIGHTABLE_ELEMENT_SELECTOR}, [data-lane], [data-flight], [data-pointer]`
 
-export const getElementMention = ({ dataset }: HighlightElement): Mention | undefined =>
-  dataset.mention === undefined ? undefined : { kind: dataset.mention as Mention['kind'], text: dataset.text ?? '' }
+export const getMentionedItemOfElement = ({ dataset }: HighlightableElement): MentionedItem | undefined =>
+  dataset.mention === undefined
+    ? undefined
+    : { kind: dataset.mention as MentionedItem['kind'], text: dataset.text ?? '' }
 
-const nodeOf = ({ dataset }: HighlightElement) => dataset.node ?? dataset.card ?? dataset.lane ?? dataset.laneOf
+const nodeOf = ({ dataset }: HighlightableElement) => dataset.node ?? dataset.card ?? dataset.lane ?? dataset.laneOf
 
 function matchesMention(
-  element: HighlightElement,
-  { kind, text }: Mention,
-  { nodes, messages, steps, lines, fields }: MentionTargets,
+  element: HighlightableElement,
+  { kind, text }: MentionedItem,
+  { nodes, messages, steps, lines, fields }: HighlightTargetsOfMention,
 ): boolean {
   const { message, flight, flying, event, line, field, key, pointer } = element.dataset
   if (key !== undefined) return kind !== 'node' && key === text
@@ -43,22 +49,23 @@ function matchesMention(
  * Highlights all elements that represent the same thing as `source`, and returns a function that removes the highlight.
  * It works through the data attributes that all labs set, so no figure has to re-render.
  */
-export function highlightRelated(
+export function highlightRelatedElements(
   page: HTMLElement,
-  source: HighlightElement,
-  { frame, protocol }: OpenRun,
+  source: HighlightableElement,
+  { frame, protocol }: LoadedRun,
 ): () => void {
-  const pieces = [...page.querySelectorAll<HighlightElement>('[data-testid="narration"] [data-mention]')]
+  const pieces = [...page.querySelectorAll<HighlightableElement>('[data-testid="narration"] [data-mention]')]
   const node = nodeOf(source)
-  const own = getElementMention(source) ?? (node === undefined ? undefined : { kind: 'node' as const, text: node })
-  const mentions = (own ? [own] : pieces.flatMap((piece) => getElementMention(piece) ?? []))
-    .map((mention) => [mention, resolveMention(mention, frame, protocol)] as const)
+  const own =
+    getMentionedItemOfElement(source) ?? (node === undefined ? undefined : { kind: 'node' as const, text: node })
+  const mentions = (own ? [own] : pieces.flatMap((piece) => getMentionedItemOfElement(piece) ?? []))
+    .map((mention) => [mention, findHighlightTargetsOfMention(mention, frame, protocol)] as const)
     .filter((pair) => own !== undefined || matchesMention(source, ...pair))
   const highlighted = [
     ...pieces.filter(({ dataset }) =>
       mentions.some(([{ kind, text }]) => kind === dataset.mention && text === dataset.text),
     ),
-    ...[...page.querySelectorAll<HighlightElement>(HIGHLIGHTABLE_SELECTOR)].filter((element) =>
+    ...[...page.querySelectorAll<HighlightableElement>(HIGHLIGHTABLE_SELECTOR)].filter((element) =>
       mentions.some((pair) => matchesMention(element, ...pair)),
     ),
   ]

@@ -1,19 +1,19 @@
 import { useEffect, useState } from 'react'
-import { type HighlightElement, MENTIONABLE_SELECTOR } from './highlightRelated.ts'
+import { HIGHLIGHTABLE_ELEMENT_SELECTOR, type HighlightableElement } from './highlightRelated.ts'
 
 const PINNABLE_SELECTOR = '[data-term], [data-testid="narration"] [data-mention]'
-const HOVERABLE_SELECTOR = `${PINNABLE_SELECTOR}, button[data-mention], ${MENTIONABLE_SELECTOR}`
+const HOVERABLE_SELECTOR = `${PINNABLE_SELECTOR}, button[data-mention], ${HIGHLIGHTABLE_ELEMENT_SELECTOR}`
 
 const findClosest = ({ target }: Event, selector: string) =>
-  (target instanceof Element && target.closest<HighlightElement>(selector)) || undefined
+  (target instanceof Element && target.closest<HighlightableElement>(selector)) || undefined
 
 /**
  * Returns the hovered or focused element, or the text that the user pinned with a click or tap. Resets when `resetKey`
  * changes.
  */
 export function useHoveredElement(resetKey: unknown) {
-  const [hovered, setHovered] = useState<HighlightElement>()
-  const [pinned, setPinned] = useState<HighlightElement>()
+  const [hovered, setHovered] = useState<HighlightableElement>()
+  const [pinned, setPinned] = useState<HighlightableElement>()
   // biome-ignore lint/correctness/useExhaustiveDependencies: another sentence stands under the pointer then
   useEffect(() => {
     const controller = new AbortController()

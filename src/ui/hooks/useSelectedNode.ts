@@ -1,5 +1,5 @@
 import type { Address } from '../../engine/kernel/role.ts'
-import { frameFocus } from '../../scene/frameFocus.ts'
+import { getDisplayedStepDetails } from '../../scene/frameFocus.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 
@@ -11,7 +11,7 @@ export function useSelectedNode(): Address | undefined {
   const frame = useSession((session) => session.opened?.frame)
   const chosen = useView((view) => view.selected)
   if (frame === undefined) return undefined
-  const { nodes } = frameFocus(frame)
+  const { nodes } = getDisplayedStepDetails(frame)
   const status = chosen === undefined ? undefined : frame.status(chosen)
   // A node that has left stays selected only while the current event involves it.
   const canBeSeen = status !== undefined && (status !== 'stopped' || nodes.includes(chosen as Address))

@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent } from 'react'
-import { runWorkerTask, type WorkerTask, type WorkerTaskListeners } from '../../store/worker/runWorkerTask.ts'
+import { runWorkerTask, type WebWorkerTask, type WorkerTaskListeners } from '../../store/worker/runWorkerTask.ts'
 
 /**
  * Runs a task in a new worker whenever `request` changes identity. The task is canceled when the request changes or
@@ -7,7 +7,7 @@ import { runWorkerTask, type WorkerTask, type WorkerTaskListeners } from '../../
  *
  * @param debounce_ms how long the request must stay unchanged before the worker starts.
  */
-export function useWorkerTask<Task extends WorkerTask>(
+export function useWorkerTask<Task extends WebWorkerTask>(
   createWorker: () => Worker,
   request: Parameters<Task>[0] | undefined,
   listeners: WorkerTaskListeners<Task>,

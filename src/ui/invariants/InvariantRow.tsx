@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
 import type { Property, PropertyVerdict } from '../../engine/checker/property.ts'
 import { formatInvariantStatus, type InvariantStatus } from '../../scene/invariantStatus.ts'
-import { nextPropertyChange, type PropertyStatusChange } from '../../scene/timeline/propertyHistory.ts'
+import { nextPropertyStatusChange, type PropertyStatusChange } from '../../scene/timeline/propertyHistory.ts'
 import type { PaneId } from '../../store/paneId.ts'
 import { usePlayer } from '../../store/player/player.ts'
-import type { OpenRun } from '../../store/session/openRun.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useSidebar } from '../../store/sidebar.ts'
 import { useView } from '../../store/view.ts'
 import { useStepNumberFormatter } from '../hooks/useStepNumberFormatter.ts'
@@ -31,7 +31,7 @@ export interface InvariantRowModel {
 }
 
 interface Props extends InvariantRowModel {
-  readonly opened: OpenRun
+  readonly opened: LoadedRun
   /** Replaces the text of the status. */
   readonly statusContent?: ReactNode
   /** Buttons beside the row. */
@@ -51,7 +51,7 @@ export function InvariantRow({
   children,
 }: Props) {
   const numberOf = useStepNumberFormatter()
-  const target = nextPropertyChange(turns, opened.cursor)
+  const target = nextPropertyStatusChange(turns, opened.cursor)
   const unchanging = verdict.isUndecided ? 'This invariant has nothing to check in this run.' : UNCHANGING[status]
   const hint = target === undefined ? unchanging : formatTurn(target, turns, numberOf(target.step))
   return (

@@ -1,13 +1,17 @@
 import { createContext, use } from 'react'
 import { createPortal } from 'react-dom'
 import type { PropertyVerdict } from '../../engine/checker/property.ts'
-import { countWorstStatus, type InvariantCount, type InvariantStatus } from '../../scene/invariantStatus.ts'
+import {
+  countInvariantsWithWorstStatus,
+  type InvariantStatus,
+  type InvariantStatusCount,
+} from '../../scene/invariantStatus.ts'
 import { useSidebar } from '../../store/sidebar.ts'
 import { INVARIANT_STATUS_ICONS } from './InvariantStatusIcon.tsx'
 import styles from './InvariantSummary.module.css'
 
 /** The sidebar elements that show the status of the invariants while the Invariants tab is closed. */
-export const InvariantSlotsContext = createContext<{
+export const InvariantSummaryContainersContext = createContext<{
   readonly badge: HTMLElement | null
   readonly alert: HTMLElement | null
 }>({ badge: null, alert: null })
@@ -22,9 +26,9 @@ interface Row {
 
 /** The count on the Invariants tab, and a warning on the other tabs while an invariant is violated. */
 export function InvariantSummary({ rows }: { rows: readonly Row[] }) {
-  const { badge, alert } = use(InvariantSlotsContext)
+  const { badge, alert } = use(InvariantSummaryContainersContext)
   const violated = rows.filter(({ status }) => status === 'violated')
-  const worst = countWorstStatus(rows)
+  const worst = countInvariantsWithWorstStatus(rows)
   const reported = violated.length > 0 ? violated : rows.filter((row) => row.failsWithChangedCode)
   const [first] = reported
   return (
@@ -51,7 +55,7 @@ export function InvariantSummary({ rows }: { rows: readonly Row[] }) {
   )
 }
 
-function Badge({ status, count }: InvariantCount) {
+function Badge({ status, count }: InvariantStatusCount) {
   const Icon = INVARIANT_STATUS_ICONS[status]
   const statusLabels = { holds: count === 1 ? 'holds' : 'hold', violated: 'violated', pending: 'temporarily false' }
   return (

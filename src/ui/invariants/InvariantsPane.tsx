@@ -3,10 +3,10 @@ import type { PropertyVerdict } from '../../engine/checker/property.ts'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Frame } from '../../engine/record/frame.ts'
 import { invariantStatus } from '../../scene/invariantStatus.ts'
-import { findPropertyChanges } from '../../scene/timeline/propertyHistory.ts'
+import { findPropertyStatusChanges } from '../../scene/timeline/propertyHistory.ts'
 import type { PaneId } from '../../store/paneId.ts'
 import { useSession } from '../../store/session/session.ts'
-import { type InvariantListProps, useSlot } from '../slots.tsx'
+import { type InvariantListProps, useFeatureSlotContents } from '../slots.tsx'
 import { InvariantRow, type InvariantRowModel } from './InvariantRow.tsx'
 import { InvariantSummary } from './InvariantSummary.tsx'
 import styles from './InvariantsPane.module.css'
@@ -39,10 +39,10 @@ export function InvariantsPane({
     () =>
       recording === undefined || suite === undefined || length < 0
         ? []
-        : suite.properties.map((property, i) => findPropertyChanges(recording, property, i)),
+        : suite.properties.map((property, i) => findPropertyStatusChanges(recording, property, i)),
     [recording, length, suite],
   )
-  const [List = PlainInvariantList] = useSlot('InvariantList')
+  const [List = PlainInvariantList] = useFeatureSlotContents('InvariantList')
   if (opened === undefined) return null
   const rows = properties.map((property, i): InvariantRowModel => {
     const verdict = opened.frame.verdicts[i] as PropertyVerdict

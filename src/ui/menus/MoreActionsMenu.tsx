@@ -26,10 +26,10 @@ export function MoreActionsMenu({ children }: { children: ReactNode }) {
       aria-label="More actions"
       onClick={closeAfterAction}
     >
-      <CloseMoreActionsContext value={() => setOpen(false)}>{children}</CloseMoreActionsContext>
+      <CloseMoreActionsMenuContext value={() => setOpen(false)}>{children}</CloseMoreActionsMenuContext>
     </Popup>
   )
 }
 
 /** Lets a form inside the menu close it once its action has been accepted. */
-export const CloseMoreActionsContext = createContext<(() => void) | undefined>(undefined)
+export const CloseMoreActionsMenuContext = createContext<(() => void) | undefined>(undefined)

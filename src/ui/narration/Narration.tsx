@@ -1,9 +1,9 @@
 import { useContext } from 'react'
 import { type Address, type Sentence, type SentenceSegment, sentenceToText } from '../../engine/kernel/role.ts'
 import { truncateLabel } from '../../scene/graphics/fitText.ts'
-import { segmentToMention } from '../../scene/mention.ts'
-import { GlossaryText } from '../highlight/GlossaryText.tsx'
-import { LectureClaimContext } from './lectureClaimContext.ts'
+import { sentenceSegmentToMentionedItem } from '../../scene/mention.ts'
+import { TextWithGlossaryTerms } from '../highlight/TextWithGlossaryTerms.tsx'
+import { LectureHeadlineContext } from './lectureClaimContext.ts'
 import styles from './Narration.module.css'
 import { NodeChip, type NodeChipStyle } from './NodeChip.tsx'
 import { useNodeChipStyle } from './useNodeChipStyle.ts'
@@ -28,7 +28,9 @@ export function Narration({ sentence, isLive = true }: { sentence: Sentence; isL
 
 /** The narration of a lab page. During a lecture, the lecture's headline replaces it. */
 export function PageNarration({ sentence, isLive }: { sentence: Sentence; isLive?: boolean }) {
-  return <Narration sentence={useContext(LectureClaimContext) ?? sentence} {...(isLive !== undefined && { isLive })} />
+  return (
+    <Narration sentence={useContext(LectureHeadlineContext) ?? sentence} {...(isLive !== undefined && { isLive })} />
+  )
 }
 
 /** Narration without a live region, for a sentence that never changes or is one of several. */
@@ -58,7 +60,7 @@ function SentenceSegments({ sentence, toneOf }: { sentence: Sentence; toneOf: (a
     const first = isFirstMention(segment, mentioned)
     if (typeof segment === 'string')
       return (
-        <GlossaryText
+        <TextWithGlossaryTerms
           key={i}
           text={truncateLongWords(isNode(sentence[i - 1]) ? segment.replace(LEADING_PUNCTUATION, '') : segment)}
         />
@@ -103,7 +105,7 @@ function Piece({
   first: boolean
   toneOf: (address: Address) => NodeChipStyle
 }) {
-  const { kind, text } = segmentToMention(segment)
+  const { kind, text } = sentenceSegmentToMentionedItem(segment)
   const mention = { 'data-mention': kind, 'data-text': text }
   if ('node' in segment)
     return first ? (

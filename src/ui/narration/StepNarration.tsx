@@ -1,7 +1,7 @@
-import { frameCaption, openingCaption } from '../../scene/caption.ts'
-import { currentKeyStepClaim, finalKeyStepClaim } from '../../store/player/keySteps.ts'
+import { captionBeforeFirstStep, captionForFrame } from '../../scene/caption.ts'
+import { currentKeyStepHeadline, finalKeyStepHeadline } from '../../store/player/keySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
-import type { OpenRun } from '../../store/session/openRun.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useView } from '../../store/view.ts'
 import { Narration } from './Narration.tsx'
 
@@ -9,21 +9,23 @@ import { Narration } from './Narration.tsx'
  * The narration of the current step. In order of priority: a preview of the user's pending action, a question to the
  * user, the key step's headline, or a description of the event.
  */
-export function StepNarration({ opened }: { opened: OpenRun }) {
+export function StepNarration({ opened }: { opened: LoadedRun }) {
   const said = useView((view) => view.narrationOverride)
   const asked = useView((view) => view.narrationPrompt)
   const isKeyStepMode = usePlayer((player) => player.steppingMode === 'beats')
   const heading = usePlayer((player) => player.targetKeyStep)
   // While the player advances to a key step, the sentences of the steps in between would change too fast to read.
   const shown = heading === undefined || heading > opened.recording.length ? opened : atStep(opened, heading)
-  const claim = isKeyStepMode ? (currentKeyStepClaim(shown) ?? finalKeyStepClaim(shown)) : undefined
+  const claim = isKeyStepMode ? (currentKeyStepHeadline(shown) ?? finalKeyStepHeadline(shown)) : undefined
   return (
     <Narration
-      sentence={said ?? asked ?? claim ?? frameCaption(shown.frame, opened.protocol, openingCaption(opened.scenario))}
+      sentence={
+        said ?? asked ?? claim ?? captionForFrame(shown.frame, opened.protocol, captionBeforeFirstStep(opened.scenario))
+      }
     />
   )
 }
 
-function atStep(opened: OpenRun, cursor: number): OpenRun {
+function atStep(opened: LoadedRun, cursor: number): LoadedRun {
   return { ...opened, cursor, frame: opened.recording.frame(cursor, opened.frame.revealsFuture) }
 }

@@ -1,5 +1,5 @@
 import { type ReactNode, useRef, useState } from 'react'
-import { parseClaim } from '../../scene/keyStepClaims.ts'
+import { parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
 import { type ElementSize, useElementSize } from '../hooks/useElementSize.ts'
 import { InvariantStatusIcon } from '../invariants/InvariantStatusIcon.tsx'
 import { PageNarration } from '../narration/Narration.tsx'
@@ -37,7 +37,7 @@ export function CalculatorPage({
     <div className={styles.sheet} data-projected>
       <h1 className="visually-hidden">{title}</h1>
       <div className={styles.narration}>
-        <PageNarration sentence={parseClaim(sentence, nodes)} />
+        <PageNarration sentence={parseKeyStepHeadline(sentence, nodes)} />
       </div>
       <div ref={box} className={styles.figure}>
         {asTable ? (
@@ -85,7 +85,11 @@ export function CalculatorSection({
 }
 
 /** A list of named values. A value that indicates a problem is marked with a cross. */
-export function StatList({ rows }: { rows: readonly (readonly [name: string, value: string, isTrouble?: boolean])[] }) {
+export function LabeledValueList({
+  rows,
+}: {
+  rows: readonly (readonly [name: string, value: string, isTrouble?: boolean])[]
+}) {
   return (
     <dl className={styles.figures}>
       {rows.map(([name, value, isProblem]) => (

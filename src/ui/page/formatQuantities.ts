@@ -11,7 +11,7 @@ const TWO_DIGIT_FORMAT = new Intl.NumberFormat('en', { maximumSignificantDigits:
 const LARGE_NUMBER_FORMAT = new Intl.NumberFormat('en', { notation: 'compact', compactDisplay: 'long' })
 
 /** Formats a duration with two significant digits: `35 days`, `5.6 hours`. */
-export function formatHumanDuration(seconds: number): string {
+export function formatReadableDuration(seconds: number): string {
   const [unit, size] = UNITS.find(([, one]) => seconds >= one) ?? (['millisecond', 0.001] as const)
   const count = TWO_DIGIT_FORMAT.format(seconds / size)
   return `${count} ${unit}${count === '1' ? '' : 's'}`
@@ -27,4 +27,4 @@ export function formatByteSize(bytes: number): string {
 }
 
 /** Formats a number with two significant digits: `150`, `0.0067`. */
-export const formatTwoDigits = (value: number): string => TWO_DIGIT_FORMAT.format(value)
+export const formatTwoSignificantDigits = (value: number): string => TWO_DIGIT_FORMAT.format(value)

@@ -39,7 +39,7 @@ const MAX_QUOTED_LENGTH = 30
 const describeInvalidValue = (text: string, name: string) => `“${text}” is not a valid value for “${name}”.`
 
 /** Declares a page's URL state. The layout is a query such as `part=d&line=out`, or a path such as `bursts/10`. */
-export function defineUrlState<State extends object>(
+export function createUrlCodecFromFields<State extends object>(
   fields: UrlFields<State>,
   layout: 'query' | 'path' = 'query',
 ): UrlCodec<State> {

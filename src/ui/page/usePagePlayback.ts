@@ -1,7 +1,7 @@
-import type { PageStepHandlers } from '../../store/player/pageStepHandlers.ts'
-import { createTimelineMoves } from './timelineMoves.ts'
+import type { PageNavigationHandlers } from '../../store/player/pageStepHandlers.ts'
+import { createPageNavigationHandlers } from './timelineMoves.ts'
 import { useAutoplay } from './useAutoplay.ts'
-import { useStepKeys } from './useStepKeys.ts'
+import { useTimelineKeyboardShortcuts } from './useTimelineKeyboardShortcuts.ts'
 
 /** The timeline of a page, from 0 to `last`. `stops` and `milestones` are in ascending order. */
 interface PageTimeline {
@@ -19,7 +19,7 @@ export function usePagePlayback(
   { stops, milestones, now, last }: PageTimeline,
   interval_ms: number,
   onGo: (to: number) => void,
-): { moves: Required<PageStepHandlers>; playing: boolean; goTo(target: number): void } {
+): { moves: Required<PageNavigationHandlers>; playing: boolean; goTo(target: number): void } {
   const next = stops.find((stop) => stop > now)
   const [playing, play] = useAutoplay(interval_ms, () => {
     if (next !== undefined) onGo(next)
@@ -30,12 +30,12 @@ export function usePagePlayback(
     onGo(target)
   }
   const moves = {
-    ...createTimelineMoves(last, milestones, now, goTo, [stops.findLast((stop) => stop < now), next]),
+    ...createPageNavigationHandlers(last, milestones, now, goTo, [stops.findLast((stop) => stop < now), next]),
     play() {
       if (next === undefined) onGo(0)
       play(!playing)
     },
   }
-  useStepKeys(moves)
+  useTimelineKeyboardShortcuts(moves)
   return { moves, playing, goTo }
 }

@@ -4,7 +4,7 @@ import type { UrlCodec } from './urlCodec.ts'
 import { useUrlState } from './useUrlState.ts'
 
 /** Merges changes into the state of a page. */
-export type UpdatePageState<State> = (changes: Partial<State> | ((old: State) => Partial<State>)) => void
+export type PageStateUpdater<State> = (changes: Partial<State> | ((old: State) => Partial<State>)) => void
 
 /** The notice for an invalid URL. `advice` follows the error messages. */
 interface InvalidUrlNotice {
@@ -23,7 +23,7 @@ export function usePageState<State>(
   { urlState, saveUrlState }: { readonly urlState: string; saveUrlState(text: string): void },
   codec: UrlCodec<State>,
   notice: InvalidUrlNotice | 'silent' = DEFAULT_NOTICE,
-): [State, UpdatePageState<State>] {
+): [State, PageStateUpdater<State>] {
   const [state, setState] = useUrlState(urlState, saveUrlState, codec.read, codec.format)
   useEffect(() => {
     const { errors } = codec.parse(urlState)

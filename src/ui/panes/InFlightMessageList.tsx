@@ -1,9 +1,9 @@
 import { useState } from 'react'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
-import { byMessageImportance, visibleMessages } from '../../scene/visibleMessages.ts'
+import { compareMessageImportance, visibleMessages } from '../../scene/visibleMessages.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
-import { Slot } from '../slots.tsx'
+import { FeatureSlot } from '../slots.tsx'
 import { MessageMenu } from '../stage/MessageMenu.tsx'
 import styles from './InFlightMessageList.module.css'
 
@@ -22,7 +22,7 @@ export function InFlightMessageList() {
   if (opened === undefined) return null
   const inFlight = visibleMessages(opened.frame)
     .filter(({ look }) => look.tone !== 'lost')
-    .sort((a, b) => byMessageImportance(a.look, b.look))
+    .sort((a, b) => compareMessageImportance(a.look, b.look))
   if (inFlight.length === 0) return <span className={styles.none}>no messages</span>
   const firstTwoLabels = inFlight.slice(0, 2).map(({ record }) => opened.protocol.label(record.message))
   const shown = firstTwoLabels.join('').length <= MAX_ROW_CHARACTERS ? 2 : 1
@@ -59,7 +59,7 @@ export function InFlightMessageList() {
           {isExpanded ? 'Show fewer' : `+${inFlight.length - shown}`}
         </button>
       )}
-      <Slot name="InFlightAction" opened={opened} className={styles.whatIf} />
+      <FeatureSlot name="InFlightAction" opened={opened} className={styles.whatIf} />
       {menu && <MessageMenu {...menu} onClose={() => setMenu(undefined)} />}
     </span>
   )

@@ -5,7 +5,7 @@ import { useView } from '../../store/view.ts'
 import { Button } from '../controls/Button.tsx'
 import type { MenuItem } from '../menus/ContextMenu.tsx'
 import { NodeChip, type NodeChipStyle } from '../narration/NodeChip.tsx'
-import { useSlot } from '../slots.tsx'
+import { useFeatureSlotContents } from '../slots.tsx'
 import { StackLayerContext } from '../stage/stackLayerContext.ts'
 import { InFlightMessageList } from './InFlightMessageList.tsx'
 import styles from './NodeInspector.module.css'
@@ -114,7 +114,7 @@ export function InspectorField({
   wraps?: boolean
   children: ReactNode
 }) {
-  const [onFieldClick] = useSlot('onFieldClick')
+  const [onFieldClick] = useFeatureSlotContents('onFieldClick')
   return (
     <>
       {name === 'flying' || onFieldClick === undefined ? (

@@ -1,20 +1,20 @@
 import { memo, useEffect, useRef } from 'react'
 import type { Address, StepNote } from '../../engine/kernel/role.ts'
-import { runningLine, type Step } from '../../engine/record/step.ts'
-import type { ListingLine, ListingProcedure } from '../../engine/run/protocol.ts'
+import { lastPseudocodeLineId, type Step } from '../../engine/record/step.ts'
+import type { PseudocodeLine, PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { useElementSize } from '../hooks/useElementSize.ts'
 import { NodeChip, type NodeChipStyle } from '../narration/NodeChip.tsx'
-import { Slot } from '../slots.tsx'
-import { useLineMutation } from './lineVariant.ts'
+import { FeatureSlot } from '../slots.tsx'
+import { usePseudocodeLineMutation } from './lineVariant.ts'
 import styles from './PseudocodeListing.module.css'
 
 type ListedStep = Pick<Step<unknown>, 'node' | 'notes'>
 
 /** A procedure to display, with the step that ran it. The step's `notes` say which lines ran. */
 interface ShownProcedure {
-  readonly procedure: ListingProcedure
+  readonly procedure: PseudocodeProcedure
   /** Undefined if the procedure is displayed but did not run in this step. */
   readonly step: ListedStep | undefined
 }
@@ -23,7 +23,7 @@ interface ShownProcedure {
  * Maps a line id to the nodes that are paused at that line. Used by labs whose nodes pause in the middle of their code;
  * the listing then shows all procedures.
  */
-export type NodesAtLine = ReadonlyMap<string, readonly Address[]>
+export type NodesByCodeLine = ReadonlyMap<string, readonly Address[]>
 
 /** Space above the first line, in pixels. Must match the style sheet. */
 const PADDING = 12
@@ -37,13 +37,13 @@ export function PseudocodeListing({
   idleProcedure,
 }: {
   lastStep: ListedStep | undefined
-  listing: readonly ListingProcedure[]
+  listing: readonly PseudocodeProcedure[]
   toneOf: (address: Address) => NodeChipStyle
-  nodesAtLine?: NodesAtLine | undefined
+  nodesAtLine?: NodesByCodeLine | undefined
   /** The name of the procedure to show in a step that runs no code. */
   idleProcedure?: string | undefined
 }) {
-  const lineId = lastStep && runningLine(lastStep)
+  const lineId = lastStep && lastPseudocodeLineId(lastStep)
   const running = lineId === undefined ? undefined : findProcedure(listing, lineId)
   const shown = listing
     .filter((procedure) => nodesAtLine !== undefined || procedure.name === (running?.name ?? idleProcedure))
@@ -90,15 +90,15 @@ const Line = memo(function Line({
   step,
   nodesHere,
 }: {
-  line: ListingLine
+  line: PseudocodeLine
   step: ListedStep | undefined
   nodesHere: readonly Address[] | undefined
 }) {
   const notes = step?.notes.filter((note) => note.line === line.id) ?? []
-  const running = step !== undefined && runningLine(step) === line.id
+  const running = step !== undefined && lastPseudocodeLineId(step) === line.id
   const skipped = notes.length === 0 && nodesHere === undefined
   const tone = running ? styles.running : skipped ? styles.skipped : ''
-  const lineMutation = useLineMutation(line.id)
+  const lineMutation = usePseudocodeLineMutation(line.id)
   const { mutation, variant = 'own' } = lineMutation ?? {}
   const text = typeof variant === 'string' ? line.text : (mutation?.instead?.[variant.as] ?? line.text)
   const isDisabled = variant === 'out'
@@ -126,7 +126,7 @@ const Line = memo(function Line({
           </span>
         )}
       </button>
-      {lineMutation && <Slot name="ListingLineMenu" {...lineMutation} text={line.text} />}
+      {lineMutation && <FeatureSlot name="ListingLineMenu" {...lineMutation} text={line.text} />}
     </div>
   )
 })
@@ -156,7 +156,7 @@ function shortenValue(value: string, lineText: string): string {
   return !fits(value) && fits(short) ? short : value
 }
 
-function findProcedure(listing: readonly ListingProcedure[], line: string): ListingProcedure | undefined {
+function findProcedure(listing: readonly PseudocodeProcedure[], line: string): PseudocodeProcedure | undefined {
   return listing.find((procedure) => procedure.lines.some((candidate) => candidate.id === line))
 }
 

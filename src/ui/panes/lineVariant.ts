@@ -1,11 +1,14 @@
 import { type CodeMutation, codeVariantOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { currentBranchScenario } from '../../store/session/openRun.ts'
+import { scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 /** The state of a pseudocode line: original (`own`), disabled (`out`), or replaced by a named alternative. */
-export type LineVariant = 'own' | 'out' | { readonly as: string }
+export type PseudocodeLineVariant = 'own' | 'out' | { readonly as: string }
 
-export function getLineVariant(scenario: Pick<Scenario, 'without' | 'instead'>, line: string): LineVariant {
+export function getPseudocodeLineVariant(
+  scenario: Pick<Scenario, 'without' | 'instead'>,
+  line: string,
+): PseudocodeLineVariant {
   const code = codeVariantOf(scenario)
   const variant = code.formOf(line)
   if (!code.has(line)) return 'out'
@@ -16,8 +19,10 @@ export function getLineVariant(scenario: Pick<Scenario, 'without' | 'instead'>, 
  * Returns the possible mutations of a pseudocode line and its current variant, or undefined if the line cannot be
  * changed.
  */
-export function useLineMutation(line: string): { mutation: CodeMutation; variant: LineVariant } | undefined {
+export function usePseudocodeLineMutation(
+  line: string,
+): { mutation: CodeMutation; variant: PseudocodeLineVariant } | undefined {
   const mutation = useSession(({ opened }) => opened?.protocol.format.mutations?.find((item) => item.line === line))
-  const scenario = useSession(({ opened }) => opened && currentBranchScenario(opened))
-  return mutation && scenario && { mutation, variant: getLineVariant(scenario, line) }
+  const scenario = useSession(({ opened }) => opened && scenarioOfCurrentBranch(opened))
+  return mutation && scenario && { mutation, variant: getPseudocodeLineVariant(scenario, line) }
 }

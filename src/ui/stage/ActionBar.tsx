@@ -1,14 +1,14 @@
 import { type ReactNode, use, useState } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import { partitionNodes } from '../../store/session/partitionNodes.ts'
+import { performNetworkPartition } from '../../store/session/partitionNodes.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { ActionForm, type ActionFormProps } from '../controls/ActionForm.tsx'
 import { checkboxesField } from '../controls/actionFields.ts'
 import { Button } from '../controls/Button.tsx'
-import { OpenActionFormContext } from '../controls/openActionForm.ts'
+import { ExpandedActionFormContext } from '../controls/openActionForm.ts'
 import { StackLayerContext } from './stackLayerContext.ts'
-import { type FigureLayer, PhoneViewMenu } from './ViewMenu.tsx'
+import { PhoneViewMenu, type ToggleableFigureLayer } from './ViewMenu.tsx'
 
 /**
  * A lab's buttons and forms, followed by the View menu on a phone. A layer of another lab's run does not support these
@@ -19,7 +19,7 @@ export function ActionBar({
   className,
   children,
 }: {
-  layers: readonly FigureLayer[]
+  layers: readonly ToggleableFigureLayer[]
   className: string | undefined
   children: ReactNode
 }) {
@@ -27,7 +27,7 @@ export function ActionBar({
   if (use(StackLayerContext)) return <PhoneViewMenu layers={layers} />
   return (
     <div className={className}>
-      <OpenActionFormContext value={openForm}>{children}</OpenActionFormContext>
+      <ExpandedActionFormContext value={openForm}>{children}</ExpandedActionFormContext>
       <PhoneViewMenu layers={layers} />
     </div>
   )
@@ -58,7 +58,7 @@ export function NetworkPartitionForm({
       {...form}
       label={PARTITION_FORM_LABEL}
       fields={[checkboxesField('side', prompt, world.addresses.map(String), initialSide.join(','))]}
-      onSubmit={({ side }) => partitionNodes(world.addresses, side)}
+      onSubmit={({ side }) => performNetworkPartition(world.addresses, side)}
     />
   )
 }

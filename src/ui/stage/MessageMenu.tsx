@@ -4,7 +4,7 @@ import { performAction } from '../../store/session/performAction.ts'
 import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { ContextMenu } from '../menus/ContextMenu.tsx'
-import { useSlot } from '../slots.tsx'
+import { useFeatureSlotContents } from '../slots.tsx'
 
 /** The time that the "Delay" item adds to a message's arrival. */
 const DELAY_ms = 100
@@ -26,7 +26,7 @@ export function MessageMenu({
 }) {
   const opened = useSession((session) => session.opened)
   const follow = useView((view) => view.followWord)
-  const featureItems = useSlot('messageMenuItems')
+  const featureItems = useFeatureSlotContents('messageMenuItems')
   const record = opened?.recording.message(message)
   if (opened === undefined || record === undefined) return null
   const isInFlight = opened.frame.inFlight.includes(record)

@@ -18,10 +18,10 @@ import { useView } from '../../store/view.ts'
 import { getViewportRect } from '../dom/cssZoom.ts'
 import { getPointerPosition } from '../dom/pointerPosition.ts'
 import { ContextMenu, type MenuItem } from '../menus/ContextMenu.tsx'
-import { useRequestedMenu } from '../menus/useRequestedMenu.ts'
+import { useMenuRequestHandler } from '../menus/useMenuRequestHandler.ts'
+import { AnimatedMessagesLayer } from './AnimatedMessagesLayer.tsx'
 import { DragLayer } from './drag/DragLayer.tsx'
 import type { DragBehaviorFactory } from './drag/dragBehavior.ts'
-import { MessageLayer } from './MessageLayer.tsx'
 import { MessageMenu } from './MessageMenu.tsx'
 import styles from './StageFigure.module.css'
 import { StackLayerContext } from './stackLayerContext.ts'
@@ -130,7 +130,7 @@ export function StageFigure({
     return text === undefined ? undefined : ids.find((id) => String(id) === text)
   }
   const press = useLongPress(nodeAt, openNode)
-  useRequestedMenu((request) => {
+  useMenuRequestHandler((request) => {
     if (box.current === null || 'line' in request) return false
     const { instruction } = request
     if ('message' in request) {
@@ -188,7 +188,7 @@ export function StageFigure({
               {staticLayer}
             </svg>
             <svg className={styles.moving} width={size.width} height={size.height} aria-hidden="true">
-              <MessageLayer messages={messages} zoom={zoom} onOpen={openMessage} />
+              <AnimatedMessagesLayer messages={messages} zoom={zoom} onOpen={openMessage} />
             </svg>
           </>
         )}

@@ -4,7 +4,7 @@ import { pointOnTravelPath, type TravelPath, travelPathToSvg } from '../../scene
 import styles from './ThumbnailParts.module.css'
 
 /** Hides the text of a figure, which would be unreadable at thumbnail size. */
-export function WithoutLabels({ children }: { children: ReactNode }) {
+export function SvgGroupWithHiddenText({ children }: { children: ReactNode }) {
   return <g className={styles.wordless}>{children}</g>
 }
 

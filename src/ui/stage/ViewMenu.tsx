@@ -5,7 +5,7 @@ import { Popup } from '../menus/Popup.tsx'
 import styles from './ViewMenu.module.css'
 
 /** A part of a figure that the user can show or hide. */
-export interface FigureLayer<Name extends string = string> {
+export interface ToggleableFigureLayer<Name extends string = string> {
   readonly name: Name
   readonly label: string
   /** Whether the layer is visible by default. */
@@ -13,19 +13,25 @@ export interface FigureLayer<Name extends string = string> {
 }
 
 /** Every View menu ends with this entry, which replaces the figure with tables. */
-export const TABLE_VIEW_LAYER: FigureLayer = { name: 'table', label: 'Table view', on: false }
+export const TABLE_VIEW_LAYER: ToggleableFigureLayer = { name: 'table', label: 'Table view', on: false }
 
 /** The View menu in the corner of a figure. */
-export function ViewMenu({ layers }: { layers: readonly FigureLayer[] }) {
+export function ViewMenu({ layers }: { layers: readonly ToggleableFigureLayer[] }) {
   return <ViewMenuPopup layers={layers} className={styles.corner} />
 }
 
 /** The View menu among a lab's actions. It appears only on a phone, whose figure has no free corner. */
-export function PhoneViewMenu({ layers }: { layers: readonly FigureLayer[] }) {
+export function PhoneViewMenu({ layers }: { layers: readonly ToggleableFigureLayer[] }) {
   return <ViewMenuPopup layers={layers} className={styles.amongActions} />
 }
 
-function ViewMenuPopup({ layers, className }: { layers: readonly FigureLayer[]; className: string | undefined }) {
+function ViewMenuPopup({
+  layers,
+  className,
+}: {
+  layers: readonly ToggleableFigureLayer[]
+  className: string | undefined
+}) {
   return (
     <Popup
       trigger={
@@ -41,7 +47,7 @@ function ViewMenuPopup({ layers, className }: { layers: readonly FigureLayer[]; 
   )
 }
 
-function LayerCheckboxes({ layers }: { layers: readonly FigureLayer[] }) {
+function LayerCheckboxes({ layers }: { layers: readonly ToggleableFigureLayer[] }) {
   const switches = useView((view) => view.layers)
   const setLayer = useView((view) => view.setLayer)
   return (

@@ -4,9 +4,9 @@ import type { ElementSize } from '../hooks/useElementSize.ts'
 import type { StageState } from './useStage.ts'
 
 /** A narrower stage has the phone layout, in which the actions move to the inspector. */
-export const PHONE_STAGE_WIDTH = 560
+export const STAGE_PHONE_BREAKPOINT_px = 560
 /** A narrower stage has smaller margins. */
-export const WIDE_STAGE_WIDTH = 860
+export const STAGE_WIDE_BREAKPOINT_px = 860
 
 /** The size that is assumed until the stage has been measured. */
 const UNMEASURED_SIZE = { width: 900, height: 500 }
@@ -26,7 +26,7 @@ interface StageConditions extends ElementSize {
 }
 
 /** Describes how a figure uses the stage. Margins are in screen pixels, and minimum sizes in figure units. */
-export type FigureSizing = (stage: StageConditions) => {
+export type FigureSizingRule = (stage: StageConditions) => {
   readonly normal: ZoomLimits
   readonly presenter: ZoomLimits
   readonly left?: number
@@ -49,9 +49,9 @@ export interface FigureSpace extends ElementSize {
 }
 
 /** Returns a figure's zoom, and the space that remains after the margins and the action bar. */
-function fitFigure(size: ElementSize, presenting: boolean, pageZoom: number, sizing: FigureSizing): FigureSpace {
-  const isPhone = size.width < PHONE_STAGE_WIDTH
-  const margin = isPhone ? 12 : size.width < WIDE_STAGE_WIDTH ? 20 : 32
+function fitFigure(size: ElementSize, presenting: boolean, pageZoom: number, sizing: FigureSizingRule): FigureSpace {
+  const isPhone = size.width < STAGE_PHONE_BREAKPOINT_px
+  const margin = isPhone ? 12 : size.width < STAGE_WIDE_BREAKPOINT_px ? 20 : 32
   const rules = sizing({ ...size, presenting, pageZoom, isPhone, margin })
   const { left = margin, right = left, top = 0, bottom = presenting || isPhone ? 6 : 72, minWidth = 0 } = rules
   const limits = presenting ? rules.presenter : rules.normal
@@ -66,6 +66,6 @@ function fitFigure(size: ElementSize, presenting: boolean, pageZoom: number, siz
 }
 
 /** Fits a figure into the stage. The result changes only when the stage is resized or its mode changes. */
-export function useFigureSpace({ size, presenting, zoom }: StageState, sizing: FigureSizing): FigureSpace {
+export function useFigureSpace({ size, presenting, zoom }: StageState, sizing: FigureSizingRule): FigureSpace {
   return useMemo(() => fitFigure(size ?? UNMEASURED_SIZE, presenting, zoom, sizing), [size, presenting, zoom, sizing])
 }

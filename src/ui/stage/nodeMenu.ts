@@ -14,7 +14,7 @@ export interface ActionMenuItem extends MenuItem {
  *
  * @param steps the number of steps that the action takes.
  */
-export function createActionItem(label: string, hint: string, action: ScenarioAction, steps = 1): ActionMenuItem {
+export function createActionMenuItem(label: string, hint: string, action: ScenarioAction, steps = 1): ActionMenuItem {
   return { label, hint, run: () => performAction(action, steps) }
 }
 
@@ -30,6 +30,6 @@ export function buildNodeMenu(
   withLabItems = (crash: MenuItem): MenuItem[] => [crash],
 ): MenuItem[] {
   const status = world.status(node)
-  if (status === 'up') return withLabItems(createActionItem('Crash', hints.crash, { do: 'crash', node }))
-  return status === 'stopped' ? [] : [createActionItem('Recover', hints.recover, { do: 'recover', node })]
+  if (status === 'up') return withLabItems(createActionMenuItem('Crash', hints.crash, { do: 'crash', node }))
+  return status === 'stopped' ? [] : [createActionMenuItem('Recover', hints.recover, { do: 'recover', node })]
 }

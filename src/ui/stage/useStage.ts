@@ -3,7 +3,7 @@ import type { Address } from '../../engine/kernel/role.ts'
 import { useView } from '../../store/view.ts'
 import { type ElementSize, useElementSize } from '../hooks/useElementSize.ts'
 import { useSelectedNode } from '../hooks/useSelectedNode.ts'
-import { type FigureLayer, TABLE_VIEW_LAYER } from './ViewMenu.tsx'
+import { TABLE_VIEW_LAYER, type ToggleableFigureLayer } from './ViewMenu.tsx'
 import { useFigureZoom } from './zoom/figureZoom.ts'
 
 /** Everything that a lab needs to know about the stage to lay out its figure. */
@@ -20,14 +20,14 @@ export interface StageState<LayerName extends string = never> {
   /** The node in the inspector: the user's selection, or else the first node of the current event. */
   readonly selected: Address | undefined
   /** The lab's entries in the View menu. */
-  readonly layerOptions: readonly FigureLayer[]
+  readonly layerOptions: readonly ToggleableFigureLayer[]
   /** Whether each layer is visible: the user's setting, or else the layer's default. */
   readonly layers: Readonly<Record<LayerName | 'table', boolean>>
 }
 
 /** Measures the stage and reads its view settings. Pass the result to `StageFigure`. */
 export function useStage<LayerName extends string>(
-  layerOptions: readonly FigureLayer<LayerName>[],
+  layerOptions: readonly ToggleableFigureLayer<LayerName>[],
 ): StageState<LayerName> {
   const box = useRef<HTMLDivElement>(null)
   const switches = useView((view) => view.layers)

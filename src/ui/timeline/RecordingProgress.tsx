@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react'
-import type { OpenRun } from '../../store/session/openRun.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import styles from './Timeline.module.css'
-import { formatGroupedNumber } from './timelineText.ts'
+import { formatNumberWithSeparators } from './timelineText.ts'
 
 /** A recording that finishes within this time shows no progress indicator, which would only flicker. */
 const SHOW_DELAY_ms = 200
@@ -11,7 +11,7 @@ const SHOW_DELAY_ms = 200
  * Shows the progress of a long recording, with a Stop button. At the end of a stopped recording, shows a Continue
  * button.
  */
-export function RecordingProgress({ opened }: { opened: OpenRun }) {
+export function RecordingProgress({ opened }: { opened: LoadedRun }) {
   const cancelRecording = useSession((session) => session.cancelRecording)
   const resumeRecording = useSession((session) => session.resumeRecording)
   const { recording, isRecording, length, cursor } = opened
@@ -35,7 +35,7 @@ export function RecordingProgress({ opened }: { opened: OpenRun }) {
   return (
     <div className={styles.progress}>
       <span role="status">Simulating…</span>
-      <span>{formatGroupedNumber(length)} steps</span>
+      <span>{formatNumberWithSeparators(length)} steps</span>
       <button
         type="button"
         className={styles.cancel}

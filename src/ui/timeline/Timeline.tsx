@@ -1,8 +1,8 @@
 import { Undo2 } from 'lucide-react'
-import type { LaneSource } from '../../scene/timeline/spaceTimeLayout.ts'
+import type { TimelineLaneProvider } from '../../scene/timeline/spaceTimeLayout.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { firstPlaybackStop, nextPlaybackStop } from '../../store/player/stops.ts'
-import type { OpenRun } from '../../store/session/openRun.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import { entryToUndo } from '../../store/session/undoHistory.ts'
 import { BranchPicker } from './controls/BranchPicker.tsx'
@@ -20,7 +20,7 @@ import { formatInFlightCount, formatShortSimulatedTime } from './timelineText.ts
 const MAX_CHARACTERS = 17
 
 /** "Key step 6 of 8", "Step 8 of 16" or "End of run", and the simulated time. */
-function StepCounter({ opened }: { opened: OpenRun }) {
+function StepCounter({ opened }: { opened: LoadedRun }) {
   const { cursor, frame } = opened
   const mode = usePlayer((player) => player.steppingMode)
   const targetKeyStep = usePlayer((player) => player.targetKeyStep)
@@ -46,9 +46,9 @@ function StepCounter({ opened }: { opened: OpenRun }) {
  * The bar at the bottom of the page. The step counter and the playback controls are on the left. The space-time diagram
  * and the scrubber are on the right and share one axis.
  *
- * @param lab Provides the lanes. Every `Lab` is a `LaneSource`.
+ * @param lab Provides the lanes. Every `Lab` is a `TimelineLaneProvider`.
  */
-export function Timeline({ lab }: { lab: LaneSource }) {
+export function Timeline({ lab }: { lab: TimelineLaneProvider }) {
   const opened = useSession((session) => session.opened)
   const mode = usePlayer((player) => player.steppingMode)
   if (opened === undefined) return <section className={styles.timeline} aria-label="Timeline" />

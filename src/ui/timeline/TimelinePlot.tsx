@@ -3,32 +3,32 @@ import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { findForkPoints } from '../../scene/timeline/forks.ts'
 import { layOutGanttBars } from '../../scene/timeline/gantt.ts'
 import {
-  type LaneSource,
-  layOutSpaceTime,
+  type DiagramHoverTarget,
+  layOutSpaceTimeDiagram,
   pointOnMessageArrow,
   type SpaceTimeLayout,
-  type SpaceTimeTarget,
+  type TimelineLaneProvider,
 } from '../../scene/timeline/spaceTimeLayout.ts'
 import { layOutTimelineRows } from '../../scene/timeline/timelineRows.ts'
 import { findViolationRanges } from '../../scene/timeline/violationRanges.ts'
-import type { OpenRun } from '../../store/session/openRun.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useView } from '../../store/view.ts'
-import { SpoilerCover } from '../controls/SpoilerCover.tsx'
+import { HiddenAnswerPlaceholder } from '../controls/HiddenAnswerPlaceholder.tsx'
 import { useElementSize } from '../hooks/useElementSize.ts'
 import { useFontsLoaded } from '../hooks/useFontsLoaded.ts'
 import { COMPACT_MEDIA_QUERY, PHONE_MEDIA_QUERY, TOUCH_MEDIA_QUERY, useMediaQuery } from '../hooks/useMediaQuery.ts'
-import { Slot } from '../slots.tsx'
+import { FeatureSlot } from '../slots.tsx'
 import { DEFAULT_PLOT_SIZE, usePlacedMilestones } from './axisHooks.ts'
+import { CurrentStepDetailsButton } from './diagram/CurrentStepDetailsButton.tsx'
 import { DiagramTable } from './diagram/DiagramTable.tsx'
 import { DiagramTooltip, type DiagramTooltipAnchor } from './diagram/DiagramTooltip.tsx'
 import { SpaceTimeDiagram } from './diagram/SpaceTimeDiagram.tsx'
-import { StepDetailsButton } from './diagram/StepDetailsButton.tsx'
 import { useDiagramHover } from './diagram/useDiagramHover.ts'
 import { useVisibleLanes } from './diagram/useVisibleLanes.ts'
-import { getCursorPosition, getPlayheadStep } from './scrubber/playhead.ts'
-import { Scrubber } from './scrubber/Scrubber.tsx'
-import { getOverviewLength, TimelineOverview } from './scrubber/TimelineOverview.tsx'
-import { useOverviewDrag } from './scrubber/useScrubbing.ts'
+import { getCursorPosition, getFractionalStepOfPlayhead } from './scrubber/playhead.ts'
+import { countStepsInTimelineOverview, TimelineOverview } from './scrubber/TimelineOverview.tsx'
+import { TimelineSlider } from './scrubber/TimelineSlider.tsx'
+import { useOverviewDrag } from './scrubber/useTimelineSliderDrag.ts'
 import styles from './TimelinePlot.module.css'
 import { usePlotAxis } from './usePlotAxis.ts'
 
@@ -38,7 +38,7 @@ const PHONE_TRACK_SIZES = { height: 5, dot: 5, thumb: 10 }
 const MIN_DOT_GAP = 13
 
 /** The right part of the timeline: the space-time diagram, the overview and the scrubber on a shared axis. */
-export function TimelinePlot({ opened, lab }: { opened: OpenRun; lab: LaneSource }) {
+export function TimelinePlot({ opened, lab }: { opened: LoadedRun; lab: TimelineLaneProvider }) {
   const { recording, isRecording, length, protocol, tree, branch } = opened
   const { config } = tree.branch(branch).scenario
   const box = useRef<HTMLDivElement>(null)
@@ -72,7 +72,7 @@ export function TimelinePlot({ opened, lab }: { opened: OpenRun; lab: LaneSource
         ? EMPTY_LAYOUT
         : withoutMessages(
             isGantt,
-            layOutSpaceTime(
+            layOutSpaceTimeDiagram(
               recording,
               { recorded, isRecording },
               shown.addresses,
@@ -101,12 +101,12 @@ export function TimelinePlot({ opened, lab }: { opened: OpenRun; lab: LaneSource
   const shownForks = forks.filter(({ step }) => step >= axis.first && step <= axis.last)
 
   const hover = useDiagramHover(box, layout, recording)
-  const overviewDrag = useOverviewDrag(box, getOverviewLength(opened), width, length)
+  const overviewDrag = useOverviewDrag(box, countStepsInTimelineOverview(opened), width, length)
   const tipAt = hover.target && getTooltipAnchor(hover.target, layout, width)
 
   return (
     <div className={styles.plot} ref={box}>
-      <Scrubber
+      <TimelineSlider
         opened={opened}
         axis={axis}
         rows={{ ...rows, lineTop: phone ? undefined : rows.lanes.top - (isCompact ? 8 : 10) }}
@@ -142,20 +142,23 @@ export function TimelinePlot({ opened, lab }: { opened: OpenRun; lab: LaneSource
             hint={hint}
           />
         )}
-        <Slot name="TimelineOverlay" axis={axis} layout={layout} trackY={rows.trackY} />
-      </Scrubber>
+        <FeatureSlot name="TimelineOverlay" axis={axis} layout={layout} trackY={rows.trackY} />
+      </TimelineSlider>
       {!phone && lastRevealedStep < length && (
-        <SpoilerCover
+        <HiddenAnswerPlaceholder
           className={styles.cover}
-          style={{ left: axis.x(getPlayheadStep(getCursorPosition(opened))) + 10, height: rows.lanes.bottom + 4 }}
+          style={{
+            left: axis.x(getFractionalStepOfPlayhead(getCursorPosition(opened))) + 10,
+            height: rows.lanes.bottom + 4,
+          }}
         >
           Hidden while you predict
-        </SpoilerCover>
+        </HiddenAnswerPlaceholder>
       )}
       {!phone && (
-        <StepDetailsButton
+        <CurrentStepDetailsButton
           opened={opened}
-          x={axis.x(getPlayheadStep(getCursorPosition(opened)))}
+          x={axis.x(getFractionalStepOfPlayhead(getCursorPosition(opened)))}
           tipId={tipId}
           onTargetChange={hover.point}
         />
@@ -179,7 +182,7 @@ function withoutMessages(isGantt: boolean, layout: SpaceTimeLayout): SpaceTimeLa
 
 /** Returns the extent of an event or message in the diagram, so that its tooltip can be placed next to it. */
 function getTooltipAnchor(
-  target: SpaceTimeTarget,
+  target: DiagramHoverTarget,
   { events, world, messages }: SpaceTimeLayout,
   width: number,
 ): DiagramTooltipAnchor | undefined {

@@ -1,10 +1,10 @@
 import { useMemo } from 'react'
-import { milestonesInWindow, type PlacedMilestone, placeMilestones } from '../../scene/timeline/milestoneLayout.ts'
-import { createStepAxis, type StepAxis, type StepWindow, sliceByKeyRange } from '../../scene/timeline/stepAxis.ts'
+import { milestonesInStepRange, type PlacedMilestone, placeMilestones } from '../../scene/timeline/milestoneLayout.ts'
+import { createStepAxis, type StepAxis, sliceByKeyRange, type VisibleStepRange } from '../../scene/timeline/stepAxis.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
-import type { OpenRun } from '../../store/session/openRun.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { measureTextWidth } from '../dom/measureText.ts'
-import { buildKeyStepMarkers, getSummaryStep } from './scrubber/trackMarkers.ts'
+import { buildKeyStepMarkers, getStepShowingSummary } from './scrubber/trackMarkers.ts'
 
 /** The font of the current mark's label, which is the widest, as in Scrubber.module.css. */
 const LABEL_FONT = '650 13.5px Inter, system-ui, sans-serif'
@@ -15,7 +15,7 @@ export const DEFAULT_PLOT_SIZE = { width: 1064, height: 176 }
  * Returns the axis for a window of steps. It has space for one more step if messages are still in flight at the end of
  * the run.
  */
-export function useStepAxis(opened: OpenRun, { first, last }: StepWindow, width: number): StepAxis {
+export function useStepAxis(opened: LoadedRun, { first, last }: VisibleStepRange, width: number): StepAxis {
   const { recording, isRecording, length } = opened
   const openEnd = useMemo(
     () => !isRecording && last === length && recording.inFlightAt(length).length > 0,
@@ -37,20 +37,20 @@ const LABEL_GAP = 10
  * by.
  */
 export function usePlacedMilestones(
-  opened: OpenRun,
+  opened: LoadedRun,
   axis: StepAxis,
   { labels, dotGap, fonts }: { labels: boolean; dotGap: number; fonts: boolean },
 ): readonly PlacedMilestone[] {
   const { recording, protocol, length } = opened
   const recorded = Math.min(length, axis.last)
   const keySteps = keyStepsOfRun(opened)
-  const summaryAt = getSummaryStep(opened)
+  const summaryAt = getStepShowingSummary(opened)
   return useMemo(() => {
     const isWhole = axis.first === 0 && axis.last >= length
     const keyStepsOnly = axis.keyStepInterval !== undefined || (labels && isWhole && keySteps.length > 0)
     const milestones = keyStepsOnly
       ? []
-      : milestonesInWindow(recording.milestones, { first: axis.first, last: recorded })
+      : milestonesInStepRange(recording.milestones, { first: axis.first, last: recorded })
     // An embed and the presenter bar draw only the milestones of a run in All messages mode.
     const keyStepMarkers =
       keyStepsOnly || labels

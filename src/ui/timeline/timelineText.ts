@@ -12,28 +12,28 @@ import { describeUserAction, getActionParts } from './actionText.ts'
 const NUMBER = new Intl.NumberFormat('en', { maximumFractionDigits: 3 })
 
 /** Formats a number with thousands separators: 12,000. */
-export function formatGroupedNumber(value: number): string {
+export function formatNumberWithSeparators(value: number): string {
   return NUMBER.format(value)
 }
 
 /** Formats a simulated time in milliseconds or seconds: `90 ms`, `1.25 s`. */
 export function formatSimulatedTime(time_us: Microseconds): string {
   return time_us >= 1_000_000
-    ? `${formatGroupedNumber(time_us / 1_000_000)} s`
-    : `${formatGroupedNumber(time_us / 1_000)} ms`
+    ? `${formatNumberWithSeparators(time_us / 1_000_000)} s`
+    : `${formatNumberWithSeparators(time_us / 1_000)} ms`
 }
 
 /** Formats a simulated time with four significant digits, for use where space is limited. */
 export function formatShortSimulatedTime(time_us: Microseconds): string {
   const [value, unit] = time_us >= 1_000_000 ? [time_us / 1_000_000, 's'] : [time_us / 1_000, 'ms']
-  return `${value >= 1000 ? formatGroupedNumber(Math.round(value)) : FOUR_DIGITS.format(value)} ${unit}`
+  return `${value >= 1000 ? formatNumberWithSeparators(Math.round(value)) : FOUR_DIGITS.format(value)} ${unit}`
 }
 
 const FOUR_DIGITS = new Intl.NumberFormat('en', { maximumSignificantDigits: 4 })
 
 export function formatInFlightCount(inFlight: number): string {
   if (inFlight === 0) return 'Nothing in flight'
-  return inFlight === 1 ? '1 message in flight' : `${formatGroupedNumber(inFlight)} messages in flight`
+  return inFlight === 1 ? '1 message in flight' : `${formatNumberWithSeparators(inFlight)} messages in flight`
 }
 
 /** Returns a short description of a step: its milestone, its narration if that is short enough, or else its event. */
@@ -106,7 +106,7 @@ function describeCommand(command: ScenarioAction): string {
 export function describeMessageTiming(
   record: MessageRecord,
   time: (step: number) => Microseconds | undefined,
-  numberOf: (step: number) => string = formatGroupedNumber,
+  numberOf: (step: number) => string = formatNumberWithSeparators,
 ): string {
   const { sentStep, endStep, sentAt_us, dueAt_us, lost } = record
   const sent = `sent in step ${numberOf(sentStep)} (${formatSimulatedTime(sentAt_us)})`
@@ -130,5 +130,5 @@ export function describeBranchOrigin(
   const { origin } = branch
   if (origin === undefined) return 'the original scenario'
   const step = origin.action.at_step ?? 0
-  return `after step ${recording ? formatStepNumber(recording, step) : formatGroupedNumber(step)}: ${describeUserAction(origin.action, names, recording)}`
+  return `after step ${recording ? formatStepNumber(recording, step) : formatNumberWithSeparators(step)}: ${describeUserAction(origin.action, names, recording)}`
 }

@@ -3,14 +3,14 @@ import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
-import { builtPageFolder } from '../../../src/cli/installation.ts'
+import { builtWebAppFolder } from '../../../src/cli/installation.ts'
 import { createStaticFileHandler } from '../../../src/cli/page.ts'
 import { installProbe } from './probe.ts'
 
 /** Serves the built site on a free local port, with the probe as the page's first script. */
 export async function startProbeServer(): Promise<{ url: URL; close(): void }> {
-  const serveFile = createStaticFileHandler(builtPageFolder)
-  const html = await readFile(join(builtPageFolder, 'index.html'), 'utf8')
+  const serveFile = createStaticFileHandler(builtWebAppFolder)
+  const html = await readFile(join(builtWebAppFolder, 'index.html'), 'utf8')
   const page = html.replace('<script', '<script src="probe.js"></script><script')
   const server = createServer((request, response) => {
     const [path = ''] = (request.url ?? '').split('?')

@@ -1,8 +1,8 @@
 import { experimentNames, loadExperiment } from '../../../src/experiments/registry.ts'
-import { directoryUrl } from '../../../src/labs/chord/pages/directory/directoryState.ts'
+import { directoryPageUrlCodec } from '../../../src/labs/chord/pages/directory/directoryState.ts'
 import { parseExperimentUrl } from '../../../src/labs/experiments/model/urlState.ts'
 import { schedulersUrl } from '../../../src/labs/mesos/pages/schedulers/urlState.ts'
-import { dhtCompareUrl } from '../../../src/labs/overlays/pages/compare/urlState.ts'
+import { dhtComparisonUrl } from '../../../src/labs/overlays/pages/compare/urlState.ts'
 import { figure8Url } from '../../../src/labs/raft/pages/figure-8/urlState.ts'
 import { dataGrowthUrl } from '../../../src/labs/tiers/pages/data-growth/urlState.ts'
 import { ownOrRentUrl } from '../../../src/labs/tiers/pages/own-or-rent/urlState.ts'
@@ -12,9 +12,9 @@ import { TOPICS } from '../../../src/labs/topics.ts'
 
 /** The parsers that report invalid settings in a URL. For other pages, only the page id is checked. */
 const PARSERS: Readonly<Record<string, (rest: string) => { readonly errors: readonly string[] }>> = {
-  'chord/directory': directoryUrl.parse,
+  'chord/directory': directoryPageUrlCodec.parse,
   'mesos/four': schedulersUrl.parse,
-  'overlays/compare': dhtCompareUrl.parse,
+  'overlays/compare': dhtComparisonUrl.parse,
   'raft/figure-8': figure8Url.parse,
   'tiers/deluge': dataGrowthUrl.parse,
   'tiers/rent': ownOrRentUrl.parse,

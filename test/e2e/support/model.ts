@@ -6,9 +6,9 @@ import type { Step } from '../../../src/engine/record/step.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
 import { type AnyProtocol, getLoadedProtocol, loadProtocol } from '../../../src/protocols/registry.ts'
-import { frameCaption, openingCaption } from '../../../src/scene/caption.ts'
-import { locateKeySteps, stripClaimMarkup } from '../../../src/scene/keyStepClaims.ts'
-import { milestonesInWindow } from '../../../src/scene/timeline/milestoneLayout.ts'
+import { captionBeforeFirstStep, captionForFrame } from '../../../src/scene/caption.ts'
+import { locateKeySteps, stripHeadlineMarkup } from '../../../src/scene/keyStepClaims.ts'
+import { milestonesInStepRange } from '../../../src/scene/timeline/milestoneLayout.ts'
 import { publicScenario, read, recorded } from '../../support/scenarios.ts'
 import { expect } from './fixtures.ts'
 
@@ -30,13 +30,13 @@ export class RunModel {
   /** Returns the narration at a step, as plain text. During prediction, the narration must not reveal the next step. */
   narrationAt(step: number, revealsFuture = true): string {
     return sentenceToText(
-      frameCaption(this.recording.frame(step, revealsFuture), this.protocol, openingCaption(this.scenario)),
+      captionForFrame(this.recording.frame(step, revealsFuture), this.protocol, captionBeforeFirstStep(this.scenario)),
     )
   }
 
   /** Returns a milestone by its ID, such as `adopt(58, 50)`. The second occurrence is `adopt(58, 50) #2`. */
   milestone(id: string) {
-    const all = milestonesInWindow(this.recording.milestones, { first: 0, last: this.lastStep })
+    const all = milestonesInStepRange(this.recording.milestones, { first: 0, last: this.lastStep })
     const found = all.find((milestone) => milestone.id === id)
     if (found === undefined) throw new Error(`No milestone ${id} among: ${all.map((item) => item.id).join('; ')}`)
     return found
@@ -58,7 +58,7 @@ export class RunModel {
     return locateKeySteps(this.recording, this.scenario.beats ?? [], true).map(({ step, beat }) => ({
       step,
       beat,
-      claim: stripClaimMarkup(beat.claim),
+      claim: stripHeadlineMarkup(beat.claim),
     }))
   }
 

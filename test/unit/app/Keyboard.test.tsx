@@ -2,7 +2,10 @@ import { fireEvent, render } from '@testing-library/react'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { KeyboardShortcuts } from '../../../src/app/commands/KeyboardShortcuts.tsx'
 import { useDialogs } from '../../../src/app/dialogs/dialogStore.ts'
-import { registerPageStepHandlers, type TimelineMove } from '../../../src/store/player/pageStepHandlers.ts'
+import {
+  registerPageNavigationHandlers,
+  type TimelineNavigationAction,
+} from '../../../src/store/player/pageStepHandlers.ts'
 import { usePlayer } from '../../../src/store/player/player.ts'
 import { usePreferences } from '../../../src/store/preferences.ts'
 import { useSession } from '../../../src/store/session/session.ts'
@@ -308,9 +311,9 @@ describe('with single-key shortcuts disabled', () => {
 })
 
 describe('on a lab page with its own timeline', () => {
-  const moves: TimelineMove[] = []
+  const moves: TimelineNavigationAction[] = []
   const registerKeys = () =>
-    registerPageStepHandlers({
+    registerPageNavigationHandlers({
       forward: () => moves.push('forward'),
       back: () => moves.push('back'),
       toStart: () => moves.push('toStart'),

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { CauseAnalyzer } from '../../../src/engine/causes/causeAnalyzer.ts'
 import { sentenceToText } from '../../../src/engine/kernel/role.ts'
 import { narrateStepAsText } from '../../../src/engine/record/narrate.ts'
-import { withLineVariant } from '../../../src/features/model-check/codeMutations.ts'
+import { withPseudocodeLineVariant } from '../../../src/features/model-check/codeMutations.ts'
 import { CounterexampleSearch } from '../../../src/features/model-check/counterexampleSearch.ts'
 import { formatModelCheckAnswer } from '../../../src/features/model-check/resultText.ts'
 import { explainCorrectAnswer } from '../../../src/features/predict/answers.ts'
@@ -13,7 +13,7 @@ import { traceCauses, traceEffects } from '../../../src/features/why/causalChain
 import { findKeyOwnerChanges, narrateNodeMove } from '../../../src/labs/chord/model/nodeMove.ts'
 import { buildRingSnapshot } from '../../../src/labs/chord/model/ringSnapshot.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
-import { frameFocus } from '../../../src/scene/frameFocus.ts'
+import { getDisplayedStepDetails } from '../../../src/scene/frameFocus.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
 
 function traceOf(name: string, ...actions) {
@@ -38,7 +38,7 @@ function explain(name: string, traceLinks: typeof traceCauses, step: number) {
 
 test('dragging node 32 previews the keys that would move', () => {
   const frame = traceOf('chord-join-50').recording.frame(16)
-  const ground = buildRingSnapshot(frame, frameFocus(frame))
+  const ground = buildRingSnapshot(frame, getDisplayedStepDetails(frame))
   const [backward, forward] = [26, 41].map((place) => findKeyOwnerChanges(ground, 32, place))
   expect(backward).toMatchObject([28, 30].map((key) => ({ key, from: 32, to: 35 })))
   expect(forward).toContainEqual(expect.objectContaining({ key: 40, from: 44, to: 41 }))
@@ -137,7 +137,7 @@ test('the shortest counterexamples have 3 steps without notify, and 12 steps for
   }
   const join = publicScenario('chord-join-50')
   const results = [
-    check(withLineVariant(join, 'stabilize.notify', 'out'), 'Ideal', 10),
+    check(withPseudocodeLineVariant(join, 'stabilize.notify', 'out'), 'Ideal', 10),
     check(publicScenario('quorum-new-then-old'), 'Linearizable', 0),
     check(join, 'Ideal', 10),
   ]

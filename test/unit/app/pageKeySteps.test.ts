@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { lectures } from '../../../src/app/lecture/lectures.ts'
 import { loadLabsWithContents } from '../../../src/app/shell/labLoaders.ts'
-import { claimChecksPass } from '../../../src/engine/run/runFacts.ts'
+import { doAllResultChecksPass } from '../../../src/engine/run/runFacts.ts'
 import { LABS } from '../../../src/labs/registry.ts'
 
 const listed = await loadLabsWithContents(LABS)
@@ -10,7 +10,9 @@ const pagesWithKeySteps = pages.filter(({ loadKeySteps }) => loadKeySteps !== un
 
 async function checkClaims({ loadKeySteps: loadBeats }) {
   const { beats, facts } = await loadBeats()
-  const results = await Promise.all(beats.map(async (keyStep) => claimChecksPass(keyStep, await facts(keyStep.rest))))
+  const results = await Promise.all(
+    beats.map(async (keyStep) => doAllResultChecksPass(keyStep, await facts(keyStep.rest))),
+  )
   expect(beats.filter((_, i) => !results[i])).toEqual([])
   expect(new Set(beats.map(({ rest }) => rest)).size).toBe(beats.length)
 }

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import {
   buildSpeakerOutline,
-  findUpcomingItem,
+  findNextKeyStepOrLectureItem,
   type PresentationState,
 } from '../../../src/app/lecture/speaker/presentationState.ts'
 import {
   computeKeyStepProgress,
-  computeScheduleLead,
+  computeTimeAheadOfSchedule,
   formatElapsedTime,
-  formatScheduleLead,
+  formatTimeAheadOfSchedule,
 } from '../../../src/app/lecture/speaker/schedule.ts'
 
 const keyStep = (step: number, claim: string) => ({ step, beat: { at: claim, claim, check: [] } })
@@ -39,7 +39,7 @@ describe('the preview in the speaker window', () => {
     [9, inLecture(2), undefined],
     [9, undefined, undefined],
   ])('shows the next item at step %i', (cursor, lecture, next) => {
-    expect(findUpcomingItem(shown(cursor, lecture))).toEqual(next)
+    expect(findNextKeyStepOrLectureItem(shown(cursor, lecture))).toEqual(next)
   })
 
   test('the outline lists short names of the key steps, followed by the next stop', () => {
@@ -72,12 +72,12 @@ describe('the schedule', () => {
   ])(
     '$done of 100 key steps after $after of 90 minutes, starting at $first, is $ahead minutes ahead',
     ({ after, done, first, ahead }) => {
-      expect(computeScheduleLead(minutes(after), minutes(90), { done, all: 100 }, first)).toBe(minutes(ahead))
+      expect(computeTimeAheadOfSchedule(minutes(after), minutes(90), { done, all: 100 }, first)).toBe(minutes(ahead))
     },
   )
 
   test('the text gives whole minutes, and distinguishes ahead from behind', () => {
-    const texts = [0, 5, -1, 1].map(minutes).map(formatScheduleLead)
+    const texts = [0, 5, -1, 1].map(minutes).map(formatTimeAheadOfSchedule)
     expect(texts.map((text) => text.match(/\d+/)?.[0])).toEqual([undefined, '5', '1', '1'])
     expect(new Set(texts).size).toBe(4)
     expect(texts).toMatchInlineSnapshot(`

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { getSummaryContent } from '../../../src/app/summary/summaryContent.ts'
 import { mapReduceLessons } from '../../../src/labs/mapreduce/lessons.ts'
-import type { OpenRun } from '../../../src/store/session/openRun.ts'
+import type { LoadedRun } from '../../../src/store/session/openRun.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 
 const contentOf = (name: string, { builtIn, basedOn, branch = 0 } = {}) =>
   getSummaryContent(
-    { source: { builtIn }, scenario: { ...publicScenario(name), basedOn }, branch } as OpenRun,
+    { source: { builtIn }, scenario: { ...publicScenario(name), basedOn }, branch } as LoadedRun,
     mapReduceLessons,
   )
 

@@ -4,7 +4,7 @@ import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
 import type { Lab, LabContents, LabViews } from '../../../src/labs/lab.ts'
 import { scenarioFormats } from '../../../src/protocols/registry.ts'
 import { useNotices } from '../../../src/store/notices.ts'
-import type { OpenRun } from '../../../src/store/session/openRun.ts'
+import type { LoadedRun } from '../../../src/store/session/openRun.ts'
 import { useSession } from '../../../src/store/session/session.ts'
 
 const nothing = () => null
@@ -46,7 +46,7 @@ export function scenarioOf(name: string): Scenario {
   return parsed.scenario
 }
 
-export function opened(): OpenRun {
+export function opened(): LoadedRun {
   const found = useSession.getState().opened
   if (found === undefined) throw new Error('nothing is open')
   return found

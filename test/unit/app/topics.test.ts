@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { buildPickerSections } from '../../../src/app/header/pickerSections.ts'
+import { buildScenarioPickerSections } from '../../../src/app/header/pickerSections.ts'
 import { TOPIC_CARDS, TOPIC_SUBTITLES } from '../../../src/app/home/homeContent.ts'
 import { loadLabsWithContents } from '../../../src/app/shell/labLoaders.ts'
 import { DHT_DESCRIPTIONS } from '../../../src/labs/overlays/pages/compare/model/dhtDescriptions.ts'
@@ -36,7 +36,7 @@ describe.each(TOPICS)('the topic $id', (topic) => {
   })
 
   test('comes first in the picker, which lists each scenario and page of the lab once', () => {
-    const sections = buildPickerSections(labOf(topic.lab), topic)
+    const sections = buildScenarioPickerSections(labOf(topic.lab), topic)
     const names = sections.flatMap(({ entries }) => entries.map(({ name }) => name))
     expect(names.toSorted()).toEqual(namesIn(topic.lab).toSorted())
     expect(names[0]).toBe(resolve(topic.path)[1])

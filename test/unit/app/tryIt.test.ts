@@ -1,13 +1,13 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 import { loadLabWithContents } from '../../../src/app/shell/labLoaders.ts'
-import { planTryItEntry } from '../../../src/app/try-it/planTryItEntry.ts'
+import { buildTryItEntry } from '../../../src/app/try-it/planTryItEntry.ts'
 import { TRY_IT_FEATURES } from '../../../src/app/try-it/tryItFeatures.ts'
-import { DeliveryOrderSearch } from '../../../src/engine/checker/whatIfOrders.ts'
+import { DeliveryOrderEnumerator } from '../../../src/engine/checker/whatIfOrders.ts'
 import { groupByOutcome } from '../../../src/features/what-if/outcomes.ts'
 import { isWhatIfAvailable } from '../../../src/features/what-if/whatIfStore.ts'
 import type { Lab } from '../../../src/labs/lab.ts'
 import { LABS } from '../../../src/labs/registry.ts'
-import { useMenuRequest } from '../../../src/store/menuRequest.ts'
+import { useRequestToOpenMenu } from '../../../src/store/menuRequest.ts'
 import { isPanelOpen } from '../../../src/store/panel.ts'
 import { useSession } from '../../../src/store/session/session.ts'
 import { publicScenario } from '../../support/scenarios.ts'
@@ -25,11 +25,11 @@ async function entriesAtEnd(name: string) {
   const context = { opened: opened(), views: await lab.load(), scenarios: lab.scenarios }
   return {
     context,
-    entries: Object.fromEntries(TRY_IT_FEATURES.map((feature) => [feature.id, planTryItEntry(feature, context)])),
+    entries: Object.fromEntries(TRY_IT_FEATURES.map((feature) => [feature.id, buildTryItEntry(feature, context)])),
   }
 }
 
-const request = () => useMenuRequest.getState().request
+const request = () => useRequestToOpenMenu.getState().request
 
 test('from the end of a run, Drop goes to a step at which its message is in flight', async () => {
   const { entries } = await entriesAtEnd('chord-join-50')
@@ -66,7 +66,7 @@ test('in the example of Try all delivery orders, the orders give different outco
   const planned = plan({ ...context, opened: { ...context.opened, cursor: example.step } })
   if ('start' in planned) planned.start()
   const { protocol, scenario, cursor } = opened()
-  const search = new DeliveryOrderSearch(protocol, scenario, cursor)
+  const search = new DeliveryOrderEnumerator(protocol, scenario, cursor)
   const futures = Array.from({ length: search.total }, () => search.next())
   expect(scenario.lab).toBe(example.lab)
   expect(groupByOutcome(futures, protocol.suite.properties).map(({ violated }) => violated.length)).toEqual([0, 1])

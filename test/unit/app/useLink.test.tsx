@@ -2,7 +2,7 @@ import { act, render, renderHook, waitFor } from '@testing-library/react'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { isRunActive } from '../../../src/app/commands/appCommand.ts'
 import {
-  copyStepLink,
+  copyLinkToCurrentStep,
   getCurrentLink,
   openBuiltInScenario,
   savePageStateInUrl,
@@ -410,7 +410,7 @@ describe('the link to copy', () => {
     expect(getCurrentLink()).toMatch(/#\/chord\/chord-join-50\/8\/x\w+$/)
     const writeText = vi.fn(async () => {})
     vi.stubGlobal('navigator', { clipboard: { writeText } })
-    await act(copyStepLink)
+    await act(copyLinkToCurrentStep)
     expect(writeText).toHaveBeenCalledWith(getCurrentLink())
     expect(notice()).toMatchObject({
       kind: 'info',
@@ -424,7 +424,7 @@ describe('the link to copy', () => {
       ]
     `)
     vi.stubGlobal('navigator', {})
-    await act(copyStepLink)
+    await act(copyLinkToCurrentStep)
     expect(notice()).toMatchObject({ kind: 'error', lines: [expect.any(String), getCurrentLink()] })
     expect(notice()?.lines[0]).toMatchInlineSnapshot(`"Select the link below and copy it:"`)
     vi.unstubAllGlobals()

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, inject, test } from 'vitest'
-import { findListingLine } from '../../../src/engine/record/narrate.ts'
+import { findPseudocodeLine } from '../../../src/engine/record/narrate.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import { chordProtocol } from '../../../src/protocols/chord/protocol.ts'
 import { removeAccents } from '../../reword/removeAccents.ts'
@@ -115,7 +115,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
       ])
     }
     const lostNotify = publicScenario('chord-lost-notify')
-    const lineText = (id: string) => findListingLine(chordProtocol.listing(lostNotify), id).line.text
+    const lineText = (id: string) => findPseudocodeLine(chordProtocol.listing(lostNotify), id).line.text
     expect(objects[10]).toMatchObject({
       index: 11,
       kind: 'drop',

@@ -3,7 +3,7 @@ import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, inject, onTestFinished, test } from 'vitest'
-import { type CliProgressReporter, withSetupProgress } from '../../../src/cli/progress.ts'
+import { type CliProgressReporter, withNodeCreationProgress } from '../../../src/cli/progress.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { record, run } from '../../../src/index.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
@@ -51,7 +51,7 @@ test('the library checks a large ring only on request', async () => {
 test('building a large ring reports progress before the first step', () => {
   const lines: string[] = []
   const progress = { report: (format) => void lines.push(format()) } as CliProgressReporter
-  const { kernel } = new ScenarioRun(withSetupProgress(getLoadedProtocol('chord'), progress), read(ringOf(9000)))
+  const { kernel } = new ScenarioRun(withNodeCreationProgress(getLoadedProtocol('chord'), progress), read(ringOf(9000)))
   expect(kernel.addresses).toHaveLength(9000)
   expect(lines).toEqual([expect.stringContaining('4,096'), expect.stringContaining('8,192')])
 })

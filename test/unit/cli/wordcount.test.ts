@@ -6,7 +6,10 @@ import { fileURLToPath } from 'node:url'
 import fc from 'fast-check'
 import { describe, expect, inject, test } from 'vitest'
 import { countInputSplits } from '../../../src/protocols/mapreduce/data/inputSplits.ts'
-import { countWordsInChunks, createInlineWordCounter } from '../../../src/protocols/mapreduce/data/parallelWordCount.ts'
+import {
+  countWordsInChunks,
+  createSameThreadWordCounter,
+} from '../../../src/protocols/mapreduce/data/parallelWordCount.ts'
 import type { WordCountTable } from '../../../src/protocols/mapreduce/data/wordCountTable.ts'
 import { countWords } from '../../support/referenceWordCount.ts'
 
@@ -131,7 +134,7 @@ describe('wordcount FILE (docs/command-line.md)', { timeout: 0 }, () => {
           const splits = countInputSplits(data.length, splitBytes)
           const read = (target: Uint8Array, offset: number) => target.set(data.subarray(offset, offset + target.length))
           const source = { size: data.length, isText: true, read }
-          const here = createInlineWordCounter({ splitBytes, splits, words })
+          const here = createSameThreadWordCounter({ splitBytes, splits, words })
           const table = (await countWordsInChunks(source, [here], undefined, pieceBytes)) as WordCountTable
           expect({
             bytes: data.length,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { eventName, eventNames, messageName, messageNames } from '../../../src/engine/run/eventNames.ts'
-import { realignUserActions, withEventNames } from '../../../src/engine/run/realignActions.ts'
-import { traceScenario } from '../../../src/engine/run/runTrace.ts'
+import { remapUserActionsByEventName, withEventNames } from '../../../src/engine/run/realignActions.ts'
+import { runAndTraceEvents } from '../../../src/engine/run/runTrace.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { chordScenario, publicScenario } from '../../support/scenarios.ts'
 
@@ -9,7 +9,7 @@ const chord = getLoadedProtocol('chord')
 
 describe('event names', () => {
   test('are unique, and are the same whether computed one at a time or all together', () => {
-    const run = traceScenario(chord, publicScenario('chord-join-50'), 1000)
+    const run = runAndTraceEvents(chord, publicScenario('chord-join-50'), 1000)
     expect(eventNames(run)).toContain('notify 50>58')
     expect(eventNames(run)).toEqual(run.steps.map((_, i) => eventName(run, i + 1)))
     expect(messageNames(run)).toEqual(run.messages.map(({ id }) => messageName(run, id)))
@@ -19,17 +19,17 @@ describe('event names', () => {
 
 describe('an action that is anchored to an event', () => {
   const lookup = { do: 'lookup', from: 4, key: 37 }
-  const run = traceScenario(chord, chordScenario([lookup]), 1000)
+  const run = runAndTraceEvents(chord, chordScenario([lookup]), 1000)
   const inFlight = run.messages[2]
   const drop = withEventNames({ do: 'drop', message: inFlight?.id, at_step: inFlight?.sentStep }, run)
 
   test('keeps its step if the run is unchanged', () => {
     const scenario = chordScenario([lookup, drop])
-    expect(realignUserActions(chord, scenario)).toEqual({ scenario, strays: [] })
+    expect(remapUserActionsByEventName(chord, scenario)).toEqual({ scenario, strays: [] })
   })
 
   test('moves with its event and its message if earlier steps are inserted', () => {
-    const { scenario, strays } = realignUserActions(
+    const { scenario, strays } = remapUserActionsByEventName(
       chord,
       chordScenario([{ do: 'lookup', from: 44, key: 50 }, lookup, drop]),
     )
@@ -42,7 +42,7 @@ describe('an action that is anchored to an event', () => {
 
   test('keeps its step number, and is reported, if the event no longer occurs', () => {
     const crash = { do: 'crash', node: 58, at_step: 2, at_event: 'notify 1>2' }
-    const { scenario, strays } = realignUserActions(chord, chordScenario([lookup, crash]))
+    const { scenario, strays } = remapUserActionsByEventName(chord, chordScenario([lookup, crash]))
     expect(scenario.actions.at(-1)).toMatchObject({ do: 'crash', at_step: 2 })
     expect(strays).toHaveLength(1)
   })

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { looksLikeHistory, readHistory } from '../../../src/engine/linearizability/readHistory.ts'
+import { looksLikeHistory, parseOperationHistory } from '../../../src/engine/linearizability/readHistory.ts'
 import { linearizability } from '../../../src/index.ts'
 
 const maelstrom = readFileSync('test/cases/lin-maelstrom-history.txt', 'utf8')
@@ -29,10 +29,10 @@ test('a table gives the same operations as its EDN form', () => {
     [0, ':ok', ':write', '"a b"'],
     [1, ':info', ':cas', '["a b" 2]'],
   ]
-  const table = readHistory(events.map((event) => event.join('\t')).join('\n'))
+  const table = parseOperationHistory(events.map((event) => event.join('\t')).join('\n'))
   const edn = events.map(([process, type, f, value]) => `{:process ${process} :type ${type} :f ${f} :value ${value}}`)
   expect(table.operations).toHaveLength(2)
-  expect(table).toEqual(readHistory(edn.join('\n')))
+  expect(table).toEqual(parseOperationHistory(edn.join('\n')))
 })
 
 test('damaged rows are reported by line, also after an error column', () => {
@@ -44,7 +44,7 @@ test('damaged rows are reported by line, also after an error column', () => {
     '2\t:invoke\t:write\t[7',
     '3\t:invoke\t:txn\t[]',
   ]
-  const { faults } = readHistory(rows.join('\n'))
+  const { faults } = parseOperationHistory(rows.join('\n'))
   expect(faults.map(({ path }) => Number(/\d+/.exec(path)[0]))).toEqual([2, 4, 5, 6])
   expect(faults.map(({ text }) => text)).toMatchInlineSnapshot(`
     [

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readHistory } from '../../../src/engine/linearizability/readHistory.ts'
+import { parseOperationHistory } from '../../../src/engine/linearizability/readHistory.ts'
 import { describeJsonSyntaxError } from '../../../src/engine/scenario/jsonSyntaxError.ts'
 import { formatJsonErrorCause } from '../../../src/engine/text/jsonErrorCause.ts'
 
@@ -46,5 +46,5 @@ test.each(['[1▸}', '{"a": "say “hi”" ▸"b": 1}', '{"a": ▸}'])('no cause
 })
 
 test.each(['[\n// first\n{"do": "get"}]', '// first'])('an error in a history names its cause: %j', (text) => {
-  expect(readHistory(text).faults[0].text).toContain(causeOf(MISTAKES.comment[0]))
+  expect(parseOperationHistory(text).faults[0].text).toContain(causeOf(MISTAKES.comment[0]))
 })

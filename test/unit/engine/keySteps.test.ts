@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { defineMilestones } from '../../../src/engine/kernel/milestone.ts'
-import { resolveKeySteps, unresolvedKeyStepWarnings } from '../../../src/engine/record/keySteps.ts'
+import { findStepNumbersOfKeySteps, unreachedKeyStepWarnings } from '../../../src/engine/record/keySteps.ts'
 import { chordScenario, publicScenario, recordedChord } from '../../support/scenarios.ts'
 
 const keySteps = (...positions: string[]) => positions.map((at) => ({ at, claim: '', check: [] }))
@@ -22,24 +22,24 @@ describe('a key step', () => {
   test('resolves by milestone id, released label, event name, start and end', () => {
     const recording = recordedChord(publicScenario('chord-join-50'))
     const positions = keySteps('adopt(58, 50)', '58 adopts 50', 'notify 50>58', 'start', 'end')
-    expect(resolveKeySteps(recording, positions, true)).toEqual([11, 11, 11, 0, 16])
+    expect(findStepNumbersOfKeySteps(recording, positions, true)).toEqual([11, 11, 11, 0, 16])
   })
 
   test('resolves to a repeated milestone by its number', () => {
     const heal = { do: 'heal', mark: 'again' }
     const recording = recordedChord(chordScenario([heal, heal]))
-    expect(resolveKeySteps(recording, keySteps('again', 'again #2', 'again (2)'), true)).toEqual([1, 2, 2])
+    expect(findStepNumbersOfKeySteps(recording, keySteps('again', 'again #2', 'again (2)'), true)).toEqual([1, 2, 2])
   })
 
   test('resolves to a reworded mark by its mark_id', () => {
     const recording = recordedChord(chordScenario([{ do: 'heal', mark: 'New label', mark_id: 'old label' }]))
-    expect(resolveKeySteps(recording, keySteps('old label', 'New label'), true)).toEqual([1, undefined])
+    expect(findStepNumbersOfKeySteps(recording, keySteps('old label', 'New label'), true)).toEqual([1, undefined])
     expect(recording.milestones[0].label).toBe('New label')
   })
 
   test('that does not occur in the run is reported with its position', () => {
     const recording = recordedChord(publicScenario('chord-join-50'))
-    const warnings = unresolvedKeyStepWarnings(recording, keySteps('start', 'adopt(58, 51)'))
+    const warnings = unreachedKeyStepWarnings(recording, keySteps('start', 'adopt(58, 51)'))
     expect(warnings).toEqual([expect.stringContaining('"adopt(58, 51)"')])
     expect(warnings).toMatchInlineSnapshot(`
       [

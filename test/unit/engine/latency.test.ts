@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { RandomStream } from '../../../src/engine/kernel/random.ts'
-import { type LatencyDistribution, latencySampler } from '../../../src/engine/network/latency.ts'
+import { createLatencySampler, type LatencyDistribution } from '../../../src/engine/network/latency.ts'
 
 function delays(latency: LatencyDistribution, count = 100_000): Float64Array {
-  const sample = latencySampler(latency)
+  const sample = createLatencySampler(latency)
   const stream = new RandomStream(5, 'latency')
   return Float64Array.from({ length: count }, () => sample(stream))
 }
@@ -16,7 +16,7 @@ const above = (values: Float64Array, limit: number) => values.filter((x) => x > 
 describe('latency distributions', () => {
   test('a constant latency is converted to microseconds and draws no random number', () => {
     const stream = new RandomStream(1, 'latency')
-    const sample = latencySampler(12.3456)
+    const sample = createLatencySampler(12.3456)
     expect([sample(stream), sample(stream)]).toEqual([12_346, 12_346])
     expect(stream.float()).toBe(new RandomStream(1, 'latency').float())
   })

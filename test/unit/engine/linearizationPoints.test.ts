@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { checkLinearizability } from '../../../src/engine/linearizability/checkLinearizability.ts'
 import { linearizationPoints } from '../../../src/engine/linearizability/linearizationPoints.ts'
-import { minimizeHistoryViolation } from '../../../src/engine/linearizability/minimizeViolation.ts'
+import { shrinkNonLinearizableHistory } from '../../../src/engine/linearizability/minimizeViolation.ts'
 import { LinearizationSearch } from '../../../src/engine/linearizability/registerSearch.ts'
 import { histories } from '../../property/quorumArbitraries.ts'
 
@@ -83,7 +83,7 @@ describe('the smallest violation', () => {
         const search = new LinearizationSearch(history, 50_000)
         if (search.run() !== false) return
         violations++
-        const kept = minimizeHistoryViolation(history, search.blocked, 50_000).map(
+        const kept = shrinkNonLinearizableHistory(history, search.blocked, 50_000).map(
           (i) => history[i] as (typeof history)[number],
         )
         expect(violates(kept)).toBe(true)

@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest'
 import {
-  callSegment,
-  changeSegment,
-  keySegment,
-  nodeSegment,
+  changedValueInSentence,
+  keyInSentence,
+  messageInSentence,
+  nodeInSentence,
   say,
   sentenceToText,
 } from '../../../src/engine/kernel/role.ts'
 import {
   describeMessageLoss,
-  findListingLine,
-  narrateArrival,
+  findPseudocodeLine,
   narrateStep,
   narrateStepAsText,
+  narrateStepDecision,
 } from '../../../src/engine/record/narrate.ts'
 import type { Step } from '../../../src/engine/record/step.ts'
 import type { ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
@@ -34,9 +34,9 @@ function explained(notes: Step<RelayState>['notes']): Step<RelayState> {
 
 describe('sentences', () => {
   test('say joins text, nodes, calls, keys, changes, numbers and whole sentences', () => {
-    const clause = say`hands ${keySegment(46)} to ${nodeSegment(50)}`
+    const clause = say`hands ${keyInSentence(46)} to ${nodeInSentence(50)}`
     expect(
-      say`${nodeSegment(58)} ${changeSegment('from 44 to 50')} after ${3} ${callSegment('notify(50)')} and ${clause}`,
+      say`${nodeInSentence(58)} ${changedValueInSentence('from 44 to 50')} after ${3} ${messageInSentence('notify(50)')} and ${clause}`,
     ).toEqual([
       { node: 58 },
       ' ',
@@ -56,15 +56,15 @@ describe('sentences', () => {
   test('plain text puts the word "key" before a key', () => {
     expect(
       sentenceToText(
-        say`${nodeSegment('N1')} stores ${keySegment('K14')} by ${callSegment('put')}: ${changeSegment('new')}`,
+        say`${nodeInSentence('N1')} stores ${keyInSentence('K14')} by ${messageInSentence('put')}: ${changedValueInSentence('new')}`,
       ),
     ).toBe('N1 stores key K14 by put: new')
   })
 })
 
 describe('narration of a step that a role explains', () => {
-  const says = say`${nodeSegment(58)} changes its predecessor`
-  const sends = say`sends ${callSegment('notify(58)')} to ${nodeSegment(4)}`
+  const says = say`${nodeInSentence(58)} changes its predecessor`
+  const sends = say`sends ${messageInSentence('notify(58)')} to ${nodeInSentence(4)}`
 
   test('gives the decision first, then the messages sent', () => {
     expect(narrateStepAsText(explained([{ says }, { sends }]), names)).toBe(
@@ -78,17 +78,17 @@ describe('narration of a step that a role explains', () => {
   })
 
   test('joins several decisions and several sent messages', () => {
-    const more = say`tells ${nodeSegment(8)}`
+    const more = say`tells ${nodeInSentence(8)}`
     expect(narrateStepAsText(explained([{ says }, { sends }, { says: say`it rests` }, { sends: more }]), names)).toBe(
       '58 changes its predecessor. it rests. It sends notify(58) to 4 and tells 8.',
     )
   })
 
   test('a decision can be narrated without the messages that it sends', () => {
-    expect(sentenceToText(narrateArrival(explained([{ says }, { sends }]), names) ?? [])).toBe(
+    expect(sentenceToText(narrateStepDecision(explained([{ says }, { sends }]), names) ?? [])).toBe(
       '58 changes its predecessor',
     )
-    expect(narrateArrival(explained([]), names)).toBeUndefined()
+    expect(narrateStepDecision(explained([]), names)).toBeUndefined()
   })
 })
 
@@ -184,7 +184,7 @@ describe('loss descriptions and line lookup', () => {
 
   test("a line and its procedure are found by the line's ID", () => {
     const listing = relay.listing(relayScenario([]))
-    expect(findListingLine(listing, 'hear.note')).toEqual({ procedure: listing[0], line: listing[0]?.lines[0] })
-    expect(findListingLine(listing, 'hear.nothing')).toBeUndefined()
+    expect(findPseudocodeLine(listing, 'hear.note')).toEqual({ procedure: listing[0], line: listing[0]?.lines[0] })
+    expect(findPseudocodeLine(listing, 'hear.nothing')).toBeUndefined()
   })
 })

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
-import { checkRegisterHistory, serializeHistoryScalar } from '../../../src/engine/linearizability/checkHistory.ts'
-import { looksLikeHistory, readHistory } from '../../../src/engine/linearizability/readHistory.ts'
+import { checkHistoryLinearizability, serializeHistoryValue } from '../../../src/engine/linearizability/checkHistory.ts'
+import { looksLikeHistory, parseOperationHistory } from '../../../src/engine/linearizability/readHistory.ts'
 import { expectErrors } from '../protocols/quorum/validationErrors.ts'
 
 /** Returns the verdict for a history text followed by the line numbers of its witness, or the validation errors. */
 function checkText(text, initial = null) {
-  const read = readHistory(text)
+  const read = parseOperationHistory(text)
   if (!read.ok) return read.faults
-  const { verdict, witness } = checkRegisterHistory(read.operations, initial, 10_000)
+  const { verdict, witness } = checkHistoryLinearizability(read.operations, initial, 10_000)
   return [verdict, ...witness.map(({ line }) => line)]
 }
 
@@ -31,8 +31,8 @@ describe('histories with one record per operation', () => {
     const record = (verb, value, at) => `{"do":"${verb}","value":${value},"call":${at},"return":${at + 1}}`
     const text = lines(record('put', '9007199254740993', 0), record('get', '9007199254740992', 2))
     expect(checkText(text)[0]).toBe(false)
-    const { operations } = readHistory(text)
-    expect(serializeHistoryScalar(operations[0].given.value)).toBe('9007199254740993')
+    const { operations } = parseOperationHistory(text)
+    expect(serializeHistoryValue(operations[0].given.value)).toBe('9007199254740993')
   })
 
   test('a put with ok: false had no effect if it returned, and may have had an effect otherwise', () => {
@@ -57,7 +57,7 @@ describe('histories with one record per operation', () => {
 
   test('a history without effective operations gets a reason instead of a verdict', () => {
     const failed = lines({ do: 'put', value: 1, call: 1, return: 2, ok: false })
-    const check = (text) => checkRegisterHistory(readHistory(text).operations, null, 10)
+    const check = (text) => checkHistoryLinearizability(parseOperationHistory(text).operations, null, 10)
     const verdicts = [check('\n'), check(failed)]
     expect(verdicts).toEqual(Array(2).fill({ verdict: null, witness: [], why: expect.any(String) }))
     expect(verdicts[0].why).not.toBe(verdicts[1].why)

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { Recorder } from '../../../src/engine/record/recorder.ts'
 import { Recording } from '../../../src/engine/record/recording.ts'
-import { runningLine, type Step, stateChangesOf } from '../../../src/engine/record/step.ts'
+import { lastPseudocodeLineId, type Step, stateChangesOf } from '../../../src/engine/record/step.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import type { ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
 import { type RelayProtocol, type RelayState, relay, relayScenario } from '../../support/relay.ts'
@@ -53,10 +53,10 @@ describe('steps', () => {
   test('notes are kept in order, and the last line that they name is the running line', () => {
     const recording = record([sendWord('A', 'B', 'one')])
     expect(stepOf(recording, 2).notes.map((note) => note.line)).toEqual(['hear.note'])
-    expect(runningLine(stepOf(recording, 2))).toBe('hear.note')
-    expect(runningLine(stepOf(recording, 1))).toBeUndefined()
+    expect(lastPseudocodeLineId(stepOf(recording, 2))).toBe('hear.note')
+    expect(lastPseudocodeLineId(stepOf(recording, 1))).toBeUndefined()
     const twoLines = { ...stepOf(recording, 2), notes: [{ line: 'a' }, { line: 'b' }, { value: 'c' }] }
-    expect(runningLine(twoLines)).toBe('b')
+    expect(lastPseudocodeLineId(twoLines)).toBe('b')
   })
 
   test('changes list only the modified fields, with their old and new values', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { readHistory } from '../../../src/engine/linearizability/readHistory.ts'
+import { parseOperationHistory } from '../../../src/engine/linearizability/readHistory.ts'
 import { validateScenario } from '../../../src/engine/scenario/parse.ts'
 import { formatErrorLines, formatErrorSentences } from '../../../src/engine/scenario/validationError.ts'
 import { LABS } from '../../../src/labs/registry.ts'
@@ -90,7 +90,7 @@ test('a misspelled line of the listing gets a suggestion', () => {
 })
 
 test('a misspelling in a history gets a suggestion', () => {
-  const suggestions = (text) => readHistory(text).faults.map((error) => error.suggestions)
+  const suggestions = (text) => parseOperationHistory(text).faults.map((error) => error.suggestions)
   expect(suggestions('{"do": "put", "value": 1, "call": 0, "return": 1, "clinet": 1}')).toEqual([['client']])
   expect(suggestions('{:process 0, :type :invoke, :f :wirte, :value 1}')).toEqual([['write']])
 })

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { CHORD_SERIES } from '../../../src/experiments/chord/seriesNames.ts'
+import { CHORD_SERIES_NAMES } from '../../../src/experiments/chord/seriesNames.ts'
 import {
+  type ExperimentCallbacks,
   ExperimentCanceledError,
-  type ExperimentControl,
   type ParameterValues,
 } from '../../../src/experiments/experiment.ts'
 import { validateCliParameters } from '../../../src/experiments/parameterValues.ts'
@@ -16,7 +16,7 @@ import { experimentErrors } from '../../support/experiments.ts'
 import { forceCancellationChecks } from '../../support/forceCancellationChecks.ts'
 import { LECTURE_NODES } from '../../support/scenarios.ts'
 
-const QUIET: ExperimentControl = { progress: () => {}, cancelled: () => false }
+const QUIET: ExperimentCallbacks = { progress: () => {}, cancelled: () => false }
 
 async function run(name: string, given: ParameterValues, control = QUIET) {
   const experiment = await loadExperiment(name)
@@ -189,7 +189,7 @@ test('chord/failures: the 0.60 timeouts of table II at p = 0.1 are within the ra
   expect(summary.highestRing).toBeGreaterThan(0.6)
   // 60 rings with 10,000 lookups each had a standard deviation of 0.054.
   expect(Math.abs((summary.ringDeviation as number) - 0.054)).toBeLessThan(0.02)
-  expect(series.find(({ name }) => name === CHORD_SERIES.singleRings)?.points).toHaveLength(60)
+  expect(series.find(({ name }) => name === CHORD_SERIES_NAMES.singleRings)?.points).toHaveLength(60)
 })
 
 describe('edge cases with nothing to measure', () => {

@@ -9,7 +9,11 @@ import {
 } from '../../../src/experiments/experimentJob.ts'
 import { validateCliParameters } from '../../../src/experiments/parameterValues.ts'
 import { experimentNames, loadExperiment } from '../../../src/experiments/registry.ts'
-import { sweepCurves, sweepPoints, validateSweepPoints } from '../../../src/experiments/sweeps.ts'
+import {
+  buildSweepSeries,
+  parameterValuesOfSweep,
+  validateSweepParameterValues,
+} from '../../../src/experiments/sweeps.ts'
 import { startExperimentWorker } from '../../../src/labs/startExperimentWorker.ts'
 import type { WorkerTaskMessage } from '../../../src/store/worker/serveWorkerTask.ts'
 import { COIN_VALUES, coinExperiment, coinResult } from '../../support/coin.ts'
@@ -40,7 +44,10 @@ describe('an experiment job', () => {
   })
 
   test('with several points reports each result as it is ready, and the overall progress', async () => {
-    const reports = await reportsOf({ experiment: coinExperiment.name, points: sweepPoints(sweep, COIN_VALUES) })
+    const reports = await reportsOf({
+      experiment: coinExperiment.name,
+      points: parameterValuesOfSweep(sweep, COIN_VALUES),
+    })
     const shares = reports.flatMap((report) => (report.kind === 'progress' ? [Number(report.share.toFixed(3))] : []))
     expect(shares).toEqual([0.167, 0.333, 0.5, 0.667, 0.833, 1])
     const means = reports.flatMap((report) => (report.kind === 'result' ? [report.result.summary.mean] : []))
@@ -114,14 +121,14 @@ describe('the worker of a job', () => {
 
 describe('a sweep', () => {
   test("combines the user's values, its fixed values and its swept values", () => {
-    expect(sweepPoints(sweep, { ...COIN_VALUES, fairCoin: false, seed: 9 })).toEqual(
+    expect(parameterValuesOfSweep(sweep, { ...COIN_VALUES, fairCoin: false, seed: 9 })).toEqual(
       [2, 4, 8].map((tosses) => ({ tosses, side: 'heads', fairCoin: true, seed: 9 })),
     )
   })
 
   test('is plotted from the results so far', () => {
-    const results = sweepPoints(sweep, COIN_VALUES).slice(0, 2).map(coinResult)
-    expect(sweepCurves(sweep, results)).toEqual([
+    const results = parameterValuesOfSweep(sweep, COIN_VALUES).slice(0, 2).map(coinResult)
+    expect(buildSweepSeries(sweep, results)).toEqual([
       {
         name: 'heads',
         points: [
@@ -134,21 +141,21 @@ describe('a sweep', () => {
 
   test('reports validation errors for its points', () => {
     const wide = { ...sweep, values: [8, 2000] }
-    const errors = validateSweepPoints(coinExperiment, wide, COIN_VALUES)
+    const errors = validateSweepParameterValues(coinExperiment, wide, COIN_VALUES)
     expect(errors).toMatchObject([
       { path: 'tosses', requirement: { kind: 'domain', parameter: { min: 1, max: 1000 } } },
     ])
     expect(errors[0].text).toMatchInlineSnapshot(`"expected an integer 1..1000, got 2000"`)
-    expect(validateSweepPoints(coinExperiment, sweep, COIN_VALUES)).toEqual([])
+    expect(validateSweepParameterValues(coinExperiment, sweep, COIN_VALUES)).toEqual([])
   })
 
   test.each(experimentNames)('%s: every sweep is valid with the default values', async (name) => {
     const experiment = (await loadExperiment(name)) as Experiment
     const checked = validateCliParameters(experiment, {})
     if (!('values' in checked)) throw new Error('The standard values do not fit')
-    expect((experiment.sweeps ?? []).flatMap((item) => validateSweepPoints(experiment, item, checked.values))).toEqual(
-      [],
-    )
+    expect(
+      (experiment.sweeps ?? []).flatMap((item) => validateSweepParameterValues(experiment, item, checked.values)),
+    ).toEqual([])
   })
 })
 
@@ -166,7 +173,7 @@ describe('a result as CSV', () => {
   })
 
   test('a sweep has its finished points with their parameters, and the published points without parameters', () => {
-    const results = sweepPoints(sweep, COIN_VALUES).slice(0, 2).map(coinResult)
+    const results = parameterValuesOfSweep(sweep, COIN_VALUES).slice(0, 2).map(coinResult)
     const lines = formatSweepCsv(sweep, results).split('\r\n')
     expect(lines.slice(1, 4)).toEqual([
       '"chord/coin",2,"heads",true,1,"series","heads",,2,1',

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { allocateAllAgents, createEqualAgents } from '../../../src/experiments/mesos/allocatorScale.ts'
+import { createIdenticalAgents, runOneAllocationRound } from '../../../src/experiments/mesos/allocatorScale.ts'
 import { experimentErrors, pointsNamed, runExperiment } from '../../support/experiments.ts'
 
 const SCHEDULERS = ['static', 'global', 'mesos', 'sharedState'] as const
@@ -43,13 +43,13 @@ describe('mesos/allocator-scale', () => {
   afterEach(() => vi.restoreAllMocks())
 
   test('sorting 1,000 frameworks takes about ten comparisons per agent, and they get equal shares', () => {
-    const { comparisons, shares } = allocateAllAgents(createEqualAgents(4000), 1000)
+    const { comparisons, shares } = runOneAllocationRound(createIdenticalAgents(4000), 1000)
     expect(shares).toEqual(Array(1000).fill(4))
     expect(comparisons / 4000).toBeLessThan(15)
   })
 
   test('M10 (CS162 slide 53): an allocation takes more comparisons with more agents', () => {
-    const [few, many] = [100, 1000].map((count) => allocateAllAgents(createEqualAgents(count), 20).comparisons)
+    const [few, many] = [100, 1000].map((count) => runOneAllocationRound(createIdenticalAgents(count), 20).comparisons)
     expect(many).toBeGreaterThan(5 * few)
   })
 

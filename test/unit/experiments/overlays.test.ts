@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { NEVER_YIELD } from '../../../src/experiments/chord/ChordTestRing.ts'
+import { NO_OP_YIELD } from '../../../src/experiments/chord/ChordTestRing.ts'
 import { ExperimentCanceledError } from '../../../src/experiments/experiment.ts'
 import { buildDhtNodeStates } from '../../../src/experiments/overlays/buildTables.ts'
 import { DhtTestbed } from '../../../src/experiments/overlays/DhtTestbed.ts'
@@ -92,7 +92,7 @@ test.each(COMPARED_DHTS)(
   async (name) => {
     const workload = toDhtWorkload({ ...defaultParameterValues(dhtPathLengthExperiment), nodes: 16, k: 2 })
     const contender = createDhtAdapter(name, workload)
-    const tables = await buildDhtNodeStates(contender, workloadNodeIds(workload), workload, NEVER_YIELD)
+    const tables = await buildDhtNodeStates(contender, workloadNodeIds(workload), workload, NO_OP_YIELD)
     const before = JSON.stringify([...tables])
     const broken = new DhtTestbed(contender, tables, 50)
     for (const lookup of generateLookupRequests(workload, broken.live, 10)) broken.lookup(lookup)

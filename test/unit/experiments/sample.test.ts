@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { EmpiricalDistribution } from '../../../src/experiments/EmpiricalDistribution.ts'
 import { integrateToInfinity } from '../../../src/experiments/integrate.ts'
-import { percentileOfSorted, wilsonInterval95 } from '../../../src/experiments/statistics.ts'
+import { percentileOfSorted, wilsonConfidenceInterval95 } from '../../../src/experiments/statistics.ts'
 
 const ignoreProgress = async () => {}
 
@@ -44,10 +44,10 @@ test('integrals over 0..∞ are accurate for widely different scales and for a f
 })
 
 test('the 95% confidence interval matches known values, including no successes and all successes', () => {
-  const [low, high] = wilsonInterval95(5, 10)
+  const [low, high] = wilsonConfidenceInterval95(5, 10)
   expect(low).toBeCloseTo(0.2366, 4)
   expect(high).toBeCloseTo(0.7634, 4)
-  expect(wilsonInterval95(0, 100)[0]).toBe(0)
-  expect(wilsonInterval95(0, 100)[1]).toBeCloseTo(0.037, 3)
-  expect(wilsonInterval95(100, 100)[1]).toBe(1)
+  expect(wilsonConfidenceInterval95(0, 100)[0]).toBe(0)
+  expect(wilsonConfidenceInterval95(0, 100)[1]).toBeCloseTo(0.037, 3)
+  expect(wilsonConfidenceInterval95(100, 100)[1]).toBe(1)
 })

@@ -5,10 +5,10 @@ import { withAgentCount, withFrameworkCount } from '../../../src/labs/mesos/para
 import { withOverlayConfig, withOverlayNodeCount } from '../../../src/labs/overlays/model/scenarioEdits.ts'
 import { withQuorumConfig, withReplicaCount } from '../../../src/labs/quorum/actions/scenarioEdits.ts'
 import { withRaftServerCount } from '../../../src/labs/raft/model/scenarioEdits.ts'
-import { withStackMachineCount, withStackPartConfig } from '../../../src/labs/stack/edits.ts'
+import { withStackMachineCount, withStackSubprotocolConfig } from '../../../src/labs/stack/edits.ts'
 import { toAgentSpecs } from '../../../src/protocols/mesos/scenario/specs.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
-import { openingCaption } from '../../../src/scene/caption.ts'
+import { captionBeforeFirstStep } from '../../../src/scene/caption.ts'
 import {
   findParameterChanges,
   producesSameRun,
@@ -56,8 +56,8 @@ const CHANGES = {
   ],
   stack: (old) => [
     ...upTo(8, 5).map((count) => withStackMachineCount(old, count)),
-    withStackPartConfig(old, 'quorum', { n: 1 }),
-    withStackPartConfig(old, 'mapreduce', { replication: 2 }),
+    withStackSubprotocolConfig(old, 'quorum', { n: 1 }),
+    withStackSubprotocolConfig(old, 'mapreduce', { replication: 2 }),
   ],
   tiers: configs([
     { shards: 200 },
@@ -133,7 +133,7 @@ describe('the title and summary of a built-in scenario after any edit', () => {
         expect(Number(/\d+/.exec(now)?.[0]), parameter).toBe(VALUES[parameter](edited))
         checkedValues++
       }
-      const opening = openingCaption(described)
+      const opening = captionBeforeFirstStep(described)
       for (const sentence of original.summary.split(/(?<=[.!?])\s+/)) expect(opening).not.toContain(sentence)
       expect(validationErrors(toScenarioDocument(described))).toEqual([])
     }

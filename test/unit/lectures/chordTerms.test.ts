@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { directoryKeySteps } from '../../../src/labs/chord/pages/directory/keySteps.ts'
+import { directoryPageKeySteps } from '../../../src/labs/chord/pages/directory/keySteps.ts'
 import { removeAccents } from '../../reword/removeAccents.ts'
 
 const scenarioHeadlines = readdirSync('public/scenarios')
@@ -9,7 +9,7 @@ const scenarioHeadlines = readdirSync('public/scenarios')
     const { beats = [] } = JSON.parse(readFileSync(`public/scenarios/${file}`, 'utf8'))
     return beats.map(({ claim }) => claim)
   })
-const pageHeadlines = directoryKeySteps.beats.map(({ claim }) => removeAccents(claim))
+const pageHeadlines = directoryPageKeySteps.beats.map(({ claim }) => removeAccents(claim))
 const headlines = [...scenarioHeadlines, ...pageHeadlines].join('\n').toLowerCase()
 
 test.each([

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { granularityKeySteps, schedulersKeySteps } from '../../../src/labs/mesos/pages/schedulers/keySteps.ts'
-import { sharingKeySteps } from '../../../src/labs/mesos/pages/sharing/keySteps.ts'
+import { clusterSharingKeySteps } from '../../../src/labs/mesos/pages/sharing/keySteps.ts'
 
 /** The terms of CS162 lecture 24 (fall 2017) by slide, and the standard terms that the slides omit. */
 const TERMS = {
@@ -34,7 +34,7 @@ test('every Mesos term of the lecture appears in a headline', () => {
   const scenarios = readdirSync('public/scenarios')
     .filter((file) => file.startsWith('mesos-'))
     .map((file): { beats?: { claim: string }[] } => JSON.parse(readFileSync(`public/scenarios/${file}`, 'utf8')))
-  const headlines = [...scenarios, schedulersKeySteps, granularityKeySteps, sharingKeySteps]
+  const headlines = [...scenarios, schedulersKeySteps, granularityKeySteps, clusterSharingKeySteps]
     .flatMap(({ beats = [] }) => beats.map(({ claim }) => claim))
     .join('\n')
     .replaceAll('*', '')

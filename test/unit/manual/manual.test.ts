@@ -3,7 +3,7 @@ import { buildManual } from '../../../scripts/manual/build.ts'
 import { resolveLink } from '../../../scripts/manual/links.ts'
 import { renderArticle } from '../../../scripts/manual/markdown.ts'
 import { parseNavigation } from '../../../scripts/manual/navigation.ts'
-import { topicManualUrl } from '../../../src/app/topicManualUrl.ts'
+import { userManualUrlForTopic } from '../../../src/app/topicManualUrl.ts'
 import { TOPICS } from '../../../src/labs/topics.ts'
 
 const published = new Set([
@@ -111,7 +111,7 @@ describe('the built manual', () => {
 
   test('has the page that Help links to for each topic', () => {
     const urls = pages.map(({ path }) => `manual/${path}`)
-    expect(TOPICS.map(topicManualUrl).filter((url) => !urls.includes(url))).toEqual([])
+    expect(TOPICS.map(userManualUrlForTopic).filter((url) => !urls.includes(url))).toEqual([])
   })
 
   test('lists every page in the navigation', () => {

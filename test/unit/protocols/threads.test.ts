@@ -12,8 +12,8 @@ import { threadInterleavingsOf } from '../../../src/protocols/threads/interleavi
 import { formatThreadsOutcome } from '../../../src/protocols/threads/outcomeText.ts'
 import { threadsProtocol } from '../../../src/protocols/threads/protocol.ts'
 import {
-  counterOutcomeCode,
-  haircutsOutcomeCode,
+  outcomeCodeForCounterValue,
+  outcomeCodeForHaircutCount,
   parseThreadsOutcome,
   THREADS_OUTCOME_CODES,
 } from '../../../src/protocols/threads/releasedCodes.ts'
@@ -248,7 +248,7 @@ test('the line that loses an update is a milestone, and the narration names the 
 
 test('every outcome code can be parsed and formatted', () => {
   for (const [kind, code] of Object.entries(THREADS_OUTCOME_CODES)) expect(parseThreadsOutcome(code)).toEqual({ kind })
-  const counted = [counterOutcomeCode(12), haircutsOutcomeCode(1), haircutsOutcomeCode(3)]
+  const counted = [outcomeCodeForCounterValue(12), outcomeCodeForHaircutCount(1), outcomeCodeForHaircutCount(3)]
   expect(counted.map(parseThreadsOutcome)).toEqual([
     { kind: 'counter', count: 12 },
     { kind: 'haircuts', count: 1 },

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../../src/engine/run/simulation.ts'
-import { DATA_CENTER_NETWORK, startTiersLoadTest } from '../../../src/experiments/tiers/loadTest.ts'
+import { DATA_CENTER_NETWORK, startMultiTierLoadTest } from '../../../src/experiments/tiers/loadTest.ts'
 import { createTiersConfig } from '../../../src/protocols/tiers/config.ts'
 import { tiersProtocol } from '../../../src/protocols/tiers/protocol.ts'
 import { runExperiment } from '../../support/experiments.ts'
@@ -16,7 +16,7 @@ const measured = async (values) => (await runExperiment('tiers/requests', { requ
 
 describe('K4, Dean and Barroso 2013', { timeout: 0 }, () => {
   function expectSlowShare(fanOut, slow, share, requests) {
-    const loadTest = startTiersLoadTest({
+    const loadTest = startMultiTierLoadTest({
       config: createTiersConfig({ fanOut, shards: fanOut, slow, keys: 1 }),
       network: DATA_CENTER_NETWORK,
       seed: 1,

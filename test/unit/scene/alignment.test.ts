@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { alignRuns, type RunParts, splitRunByActions } from '../../../src/scene/timeline/runAlignment.ts'
+import { alignRuns, type StepsGroupedByAction, splitRunByActions } from '../../../src/scene/timeline/runAlignment.ts'
 import { chordScenario, publicScenario, recordedChord } from '../../support/scenarios.ts'
 
 /**
@@ -20,7 +20,7 @@ const runs = fc
   )
   .map((all) => all.map(numbered))
 
-function numbered(gaps: readonly (readonly number[])[]): RunParts {
+function numbered(gaps: readonly (readonly number[])[]): StepsGroupedByAction {
   let step = 0
   return gaps.map((part) =>
     part.map((gap) => {

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { boundsContain, clipCurve, viewportBounds } from '../../../src/scene/graphics/camera.ts'
+import { clipCurve, isPointInBounds, viewportBounds } from '../../../src/scene/graphics/camera.ts'
 import { pointOnCurve } from '../../../src/scene/graphics/geometry.ts'
 
 const box = viewportBounds({ width: 400, height: 300 })
@@ -33,13 +33,13 @@ describe('clipping a curve to the screen', () => {
         const part = clipCurve(whole, box)
         // A curve that only touches the edge need not be drawn.
         const inner = viewportBounds({ width: 400, height: 300 }, -1e-3)
-        const inside = samples.map((t) => pointOnCurve(whole, t)).filter((at) => boundsContain(inner, at))
+        const inside = samples.map((t) => pointOnCurve(whole, t)).filter((at) => isPointInBounds(inner, at))
         if (part === undefined) {
           expect(inside).toEqual([])
           return
         }
         const near = viewportBounds({ width: 400, height: 300 }, 1e-6)
-        expect(boundsContain(near, part.from) && boundsContain(near, part.to)).toBe(true)
+        expect(isPointInBounds(near, part.from) && isPointInBounds(near, part.to)).toBe(true)
         const onPart = samples.map((t) => pointOnCurve(part, t))
         // The tolerance is the largest distance between two consecutive samples of the clipped curve.
         const gap = Math.max(

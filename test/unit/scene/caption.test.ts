@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../src/engine/kernel/role.ts'
 import { narrateStep } from '../../../src/engine/record/narrate.ts'
 import { chordProtocol } from '../../../src/protocols/chord/protocol.ts'
-import { frameCaption, openingCaption } from '../../../src/scene/caption.ts'
-import { frameFocus } from '../../../src/scene/frameFocus.ts'
+import { captionBeforeFirstStep, captionForFrame } from '../../../src/scene/caption.ts'
+import { getDisplayedStepDetails } from '../../../src/scene/frameFocus.ts'
 import { publicScenario, publicScenarioNames, recordedChord } from '../../support/scenarios.ts'
 
 describe('the sentence before the first step', () => {
@@ -11,24 +11,24 @@ describe('the sentence before the first step', () => {
 
   test('is as many whole sentences of the summary as fit in two lines', () => {
     const long = 'b'.repeat(100)
-    expect(openingCaption({ title, summary: `Short. ${long}. ${long}.` })).toBe(`Short. ${long}.`)
+    expect(captionBeforeFirstStep({ title, summary: `Short. ${long}. ${long}.` })).toBe(`Short. ${long}.`)
   })
 
   test('is the title if the summary is missing or too long', () => {
-    expect(openingCaption({ title, summary: '' })).toBe(title)
-    expect(openingCaption({ title, summary: 'a'.repeat(200) })).toBe(title)
+    expect(captionBeforeFirstStep({ title, summary: '' })).toBe(title)
+    expect(captionBeforeFirstStep({ title, summary: 'a'.repeat(200) })).toBe(title)
   })
 
   test.each(publicScenarioNames)('contains the whole summary of %s', (name) => {
     const scenario = publicScenario(name)
-    expect(openingCaption(scenario)).toBe(scenario.summary || scenario.title)
+    expect(captionBeforeFirstStep(scenario)).toBe(scenario.summary || scenario.title)
   })
 })
 
 describe('while the user is predicting the next step', () => {
   const recording = recordedChord(publicScenario('chord-join-50'))
   const captionAt = (cursor: number, revealsFuture: boolean) =>
-    sentenceToText(frameCaption(recording.frame(cursor, revealsFuture), chordProtocol as never, ''))
+    sentenceToText(captionForFrame(recording.frame(cursor, revealsFuture), chordProtocol as never, ''))
 
   test('the narration ends with a question about the next step', () => {
     const narration = (step: number) => sentenceToText(narrateStep(recording.step(step), chordProtocol))
@@ -42,8 +42,11 @@ describe('while the user is predicting the next step', () => {
   })
 
   test('the frame does not reveal the next step', () => {
-    expect(frameFocus(recording.frame(10, true))).toMatchObject({ nextArrival: { index: 11 }, changes: [] })
-    expect(frameFocus(recording.frame(10, false))).toMatchObject({
+    expect(getDisplayedStepDetails(recording.frame(10, true))).toMatchObject({
+      nextArrival: { index: 11 },
+      changes: [],
+    })
+    expect(getDisplayedStepDetails(recording.frame(10, false))).toMatchObject({
       nextArrival: undefined,
       changes: [],
     })

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { summarizeComparison } from '../../../src/app/compare/compareText.ts'
-import { formatCompareUrlState, parseCompareUrlState } from '../../../src/app/compare/compareUrlState.ts'
+import { formatComparisonUrlState, parseComparisonUrlState } from '../../../src/app/compare/compareUrlState.ts'
 import { diffFrames } from '../../../src/app/compare/frameDifferences.ts'
-import { type ComparedRun, mapBothSides, pairRuns } from '../../../src/app/compare/runPairing.ts'
-import type { CompareSide } from '../../../src/app/compare/useCompareSide.ts'
+import { alignRunPair, type ComparedRun, mapBothSides } from '../../../src/app/compare/runPairing.ts'
+import type { LoadedComparedRun } from '../../../src/app/compare/useLoadedComparedRun.ts'
 import type { ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { layOutBranchTree } from '../../../src/scene/timeline/branchTreeLayout.ts'
@@ -32,9 +32,9 @@ test.each([
   ['threads-counter', 'threads-counter-lock'],
 ])('%s has no differences from itself, and comparing it with %s skips no stop of either run', (first, second) => {
   const [a, again, b] = [run(first), run(first), run(second)]
-  expect(pairRuns([a, again]).divergences).toEqual([])
+  expect(alignRunPair([a, again]).divergences).toEqual([])
   expect(atEnd(a, again)).toMatchObject({ nodes: [], checks: [] })
-  const { alignment, divergences } = pairRuns([a, b])
+  const { alignment, divergences } = alignRunPair([a, b])
   expect(divergences).not.toEqual([])
   mapBothSides([a, b], ({ recording }, side) => {
     let cursor = 0
@@ -49,20 +49,20 @@ test.each([
 test('an unnoticed crash makes the runs differ in one step and one value', () => {
   const a = run('chord-join-50')
   const b = run('chord-join-50', (actions) => [...actions, { do: 'crash', node: 8, at_step: 2 }])
-  expect(pairRuns([a, b]).divergences).toEqual([{ from: 3, to: 3 }])
+  expect(alignRunPair([a, b]).divergences).toEqual([{ from: 3, to: 3 }])
   expect(atEnd(a, b).values).toMatchObject([{ node: 8, what: 'status' }])
 })
 
 test('states that differ before the events do are reported as such, with one row for a key store', () => {
   const sides = mapBothSides(
     ['chord-join-50', 'chord-lost-notify'],
-    (name) => ({ ...run(name), lab: { id: 'chord' } }) as CompareSide,
+    (name) => ({ ...run(name), lab: { id: 'chord' } }) as LoadedComparedRun,
   )
   const differences = diffFrames(
     sides,
     mapBothSides(sides, ({ recording }) => recording.frame(3)),
   )
-  expect(summarizeComparison(sides, pairRuns(sides), 3, differences, true)).toMatchInlineSnapshot(
+  expect(summarizeComparison(sides, alignRunPair(sides), 3, differences, true)).toMatchInlineSnapshot(
     `"Both runs have the same events before step 11, but their states are not the same: 1 invariant and 7 nodes already differ."`,
   )
   expect(differences.values[0]).toMatchInlineSnapshot(`
@@ -86,7 +86,7 @@ test('runs of two labs are aligned at the marks that they share', () => {
       actions.map((action, i) => ({ ...action, mark: marks[i] ?? 'later', mark_id: undefined })),
     ),
   ] as const
-  const { actions, alignment } = pairRuns(runs)
+  const { actions, alignment } = alignRunPair(runs)
   const met = actions.map(({ position }) =>
     mapBothSides(runs, ({ recording }, side) => recording.step(alignment.cursorAt(side, position))?.milestone?.id),
   )
@@ -101,7 +101,7 @@ test.each(['', 'at/4', 'a/b/0/eNq/vs/c/~eNq/2', 'a/b/vs/c/d/at/0'])(
   'the URL state "%s" survives a round trip',
   (rest) => {
     const own = ['/x/y', '/x/z'] as const
-    expect(formatCompareUrlState(parseCompareUrlState(rest, own), own)).toBe(rest)
+    expect(formatComparisonUrlState(parseComparisonUrlState(rest, own), own)).toBe(rest)
   },
 )
 

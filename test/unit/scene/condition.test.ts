@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { parseCondition } from '../../../src/features/predict/parseCondition.ts'
+import { parsePseudocodeCondition } from '../../../src/features/predict/parseCondition.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { removeAccents } from '../../reword/removeAccents.ts'
 import { publicScenario, publicScenarioNames } from '../../support/scenarios.ts'
@@ -10,7 +10,7 @@ test.each([
   ['wait for W acks', { keyword: 'wait', text: 'wait for W acks' }],
   ['return succ', undefined],
 ])('parses the condition of "%s"', (line, condition) => {
-  expect(parseCondition(line)).toEqual(condition)
+  expect(parsePseudocodeCondition(line)).toEqual(condition)
 })
 
 test('the lines of the listings keep the keywords that quiz questions depend on', () => {
@@ -18,7 +18,7 @@ test('the lines of the listings keep the keywords that quiz questions depend on'
   for (const scenario of publicScenarioNames.map(publicScenario)) {
     const listing = getLoadedProtocol(scenario.lab).listing(scenario)
     for (const { id, text } of listing.flatMap(({ lines }) => lines)) {
-      const keyword = parseCondition(removeAccents(text))?.keyword
+      const keyword = parsePseudocodeCondition(removeAccents(text))?.keyword
       if (keyword === undefined) continue
       const ids = found[`${scenario.lab}.${keyword}`] ?? new Set()
       found[`${scenario.lab}.${keyword}`] = ids.add(id)

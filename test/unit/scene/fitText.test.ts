@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { estimateTextWidth, fitText, wrapText } from '../../../src/scene/graphics/fitText.ts'
+import { estimateTextWidth, truncateTextToWidth, wrapText } from '../../../src/scene/graphics/fitText.ts'
 
 describe('fitting text into a box', () => {
   it.each([
@@ -9,16 +9,16 @@ describe('fitting text into a box', () => {
     'مفتاح طويل جدا',
     '很长的名字很长的名字',
   ])('%s is truncated to the box and ends in an ellipsis', (text) => {
-    const truncated = fitText(text, 90, 15)
+    const truncated = truncateTextToWidth(text, 90, 15)
     expect(truncated).toMatch(/.…$/)
     expect(text.startsWith(truncated.slice(0, -1))).toBe(true)
     expect(estimateTextWidth(truncated, 15)).toBeLessThanOrEqual(90)
   })
 
   it('keeps text that fits, and never splits a character', () => {
-    expect(fitText('Hadoop', 90, 15)).toBe('Hadoop')
-    expect(fitText('🌹🌹🌹🌹', 46, 15)).toBe('🌹🌹…')
-    expect(fitText('name', 1, 15)).toBe('n…')
+    expect(truncateTextToWidth('Hadoop', 90, 15)).toBe('Hadoop')
+    expect(truncateTextToWidth('🌹🌹🌹🌹', 46, 15)).toBe('🌹🌹…')
+    expect(truncateTextToWidth('name', 1, 15)).toBe('n…')
   })
 
   it('measures the UI font by character and the code font by length', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { stateChangesOf } from '../../../src/engine/record/step.ts'
-import { frameFocus } from '../../../src/scene/frameFocus.ts'
+import { getDisplayedStepDetails } from '../../../src/scene/frameFocus.ts'
 import { chordScenario, recordedChord } from '../../support/scenarios.ts'
 
 describe('the focus of a frame', () => {
@@ -10,13 +10,13 @@ describe('the focus of a frame', () => {
   test('recording a pending request does not count as a state change', () => {
     const asks = recording.frame(1)
     expect(stateChangesOf(recording.steps[0] as never).map(({ field }) => field)).toContain('waiting')
-    expect(frameFocus(asks)).toMatchObject({ changes: [], nodes: [8, 15] })
+    expect(getDisplayedStepDetails(asks)).toMatchObject({ changes: [], nodes: [8, 15] })
   })
 
   test('bookkeeping fields are never shown as changes, even in a branch', () => {
     for (const one of [recording, recording.prefix(recording.length)]) {
       for (let cursor = 0; cursor <= one.length; cursor++) {
-        const fields = frameFocus(one.frame(cursor)).changes.map(({ field }) => field)
+        const fields = getDisplayedStepDetails(one.frame(cursor)).changes.map(({ field }) => field)
         expect(fields.filter((field) => ['waiting', 'requests'].includes(field))).toEqual([])
       }
     }

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { branchTreeRows, type ForkedBranch, findForkPoints } from '../../../src/scene/timeline/forks.ts'
+import { type BranchWithOrigin, branchTreeRows, findForkPoints } from '../../../src/scene/timeline/forks.ts'
 
-const trunk: ForkedBranch = { id: 0, origin: undefined }
-const fork = (id: number, parent: number, at_step: number): ForkedBranch => ({
+const trunk: BranchWithOrigin = { id: 0, origin: undefined }
+const fork = (id: number, parent: number, at_step: number): BranchWithOrigin => ({
   id,
   origin: { parent, action: { at_step } },
 })

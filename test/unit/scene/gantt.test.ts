@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { layOutGanttBars } from '../../../src/scene/timeline/gantt.ts'
-import type { TaskBar } from '../../../src/scene/timeline/spaceTimeLayout.ts'
+import type { GanttTaskBar } from '../../../src/scene/timeline/spaceTimeLayout.ts'
 import { createStepAxis } from '../../../src/scene/timeline/stepAxis.ts'
 
-const bar = (id: string, address: string, from: number, to: number): TaskBar => ({
+const bar = (id: string, address: string, from: number, to: number): GanttTaskBar => ({
   id,
   address,
   from,

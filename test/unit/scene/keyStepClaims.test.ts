@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../src/engine/kernel/role.ts'
-import { claimChecksPass, factsOfFrame, valueAtResultPath } from '../../../src/engine/run/runFacts.ts'
+import { checkableValuesOfFrame, doAllResultChecksPass, valueAtResultPath } from '../../../src/engine/run/runFacts.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
-import { locateKeySteps, parseClaim, shortenClaim } from '../../../src/scene/keyStepClaims.ts'
+import { locateKeySteps, parseKeyStepHeadline, shortenKeyStepHeadline } from '../../../src/scene/keyStepClaims.ts'
 import { publicScenario, publicScenarioNames, recorded, recordedChord } from '../../support/scenarios.ts'
 
 describe('the key steps of a scenario', () => {
@@ -20,7 +20,8 @@ describe('the key steps of a scenario', () => {
     expect(new Set(placed.map(({ step }) => step)).size).toBe(beats.length)
     const protocol = getLoadedProtocol(scenario.lab)
     const wrong = placed.filter(
-      ({ step, beat }) => !claimChecksPass(beat, factsOfFrame(protocol, recording.frame(step) as never)),
+      ({ step, beat }) =>
+        !doAllResultChecksPass(beat, checkableValuesOfFrame(protocol, recording.frame(step) as never)),
     )
     expect(wrong.map(({ beat }) => beat.claim)).toEqual([])
     expect(beats.at(-1)?.question).toBeDefined()
@@ -69,13 +70,13 @@ describe('a claim', () => {
     ['nodes.50.successors', [58], false],
     ['nodes.51', null, true],
   ])('checking %s = %j gives %s', (path, equals, holds) => {
-    expect(claimChecksPass({ at: 'end', claim: '', check: [{ path, equals }] }, facts)).toBe(holds)
+    expect(doAllResultChecksPass({ at: 'end', claim: '', check: [{ path, equals }] }, facts)).toBe(holds)
   })
 
   test('renders node chips and emphasis, and keeps other brackets as text', () => {
-    const sentence = parseClaim('[50] asks [x]: *why*?', [50])
+    const sentence = parseKeyStepHeadline('[50] asks [x]: *why*?', [50])
     expect(sentence).toEqual([{ node: 50 }, ' asks ', '[x]', ': ', { change: 'why' }, '?'])
     expect(sentenceToText(sentence)).toBe('50 asks [x]: why?')
-    expect(shortenClaim('Both hold *67 %*: A through memory.')).toBe('Both hold 67 %')
+    expect(shortenKeyStepHeadline('Both hold *67 %*: A through memory.')).toBe('Both hold 67 %')
   })
 })

@@ -2,21 +2,21 @@ import { describe, expect, it } from 'vitest'
 import type { MessageRecord } from '../../../src/engine/record/step.ts'
 import { rectAround, rectsOverlap } from '../../../src/scene/graphics/geometry.ts'
 import {
-  type MessageRoute,
+  candidatePositionsAlongPaths,
+  type MessageToPlace,
+  messageRectBetweenSteps,
   placeMessages,
-  positionsAlong,
-  restingMessageRect,
 } from '../../../src/scene/graphics/messagePlacement.ts'
-import type { MessageTone } from '../../../src/scene/visibleMessages.ts'
+import type { MessageEmphasis } from '../../../src/scene/visibleMessages.ts'
 
 const LINE = { from: { x: 0, y: 0 }, control: { x: 200, y: 0 }, to: { x: 400, y: 0 } }
 const WALL = rectAround({ x: 200, y: 0 }, 400)
 
-const route = (id: number, tone: MessageTone, changes: Partial<MessageRoute> = {}): MessageRoute => ({
+const route = (id: number, tone: MessageEmphasis, changes: Partial<MessageToPlace> = {}): MessageToPlace => ({
   record: { id } as MessageRecord,
   look: { tone, arrives: false, sentNow: false, lostAtReceiver: false },
   label: 'ping',
-  candidates: () => positionsAlong([LINE]),
+  candidates: () => candidatePositionsAlongPaths([LINE]),
   ...changes,
 })
 
@@ -32,7 +32,7 @@ describe('placeMessages', () => {
   it('draws messages beyond the label limit as dots beside the capsules', () => {
     const messages = placeMessages([route(1, 'told'), route(2, 'next')], { maxLabels: 1 })
     expect(messages.map(({ small }) => small)).toEqual([true, false])
-    const [dot, capsule] = messages.map((message) => restingMessageRect(message, 1))
+    const [dot, capsule] = messages.map((message) => messageRectBetweenSteps(message, 1))
     expect(dot && capsule && rectsOverlap(dot, capsule)).toBe(false)
   })
 

@@ -3,7 +3,7 @@ import { sentenceToText } from '../../../src/engine/kernel/role.ts'
 import type { Recording } from '../../../src/engine/record/recording.ts'
 import type { AnyProtocol } from '../../../src/protocols/registry.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
-import { frameCaption } from '../../../src/scene/caption.ts'
+import { captionForFrame } from '../../../src/scene/caption.ts'
 import { visibleMessages } from '../../../src/scene/visibleMessages.ts'
 import { publicScenario, recorded, shortScenarioNames } from '../../support/scenarios.ts'
 import { testScenarios } from '../../support/testScenarios.ts'
@@ -37,7 +37,7 @@ function checkTones(name: string) {
   let quotedMessages = 0
   for (let cursor = recording.stopAfter(0); cursor > 0; ) {
     const frame = recording.frame(cursor)
-    const sentence = frameCaption(frame, protocol, '')
+    const sentence = captionForFrame(frame, protocol, '')
     const quoted = new Set(sentence.flatMap((part) => part.call ?? []))
     const named = new Set(sentence.flatMap((part) => part.node ?? []))
     const isQuoted = ({ record }) => quoted.has(protocol.label(record.message))

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   type MilestoneLabelSpace,
-  milestonesInWindow,
+  milestonesInStepRange,
   placeMilestones,
 } from '../../../src/scene/timeline/milestoneLayout.ts'
 import { createStepAxis } from '../../../src/scene/timeline/stepAxis.ts'
@@ -108,13 +108,13 @@ describe('the dots of milestones', () => {
 
 test('a window includes the milestones at both of its ends', () => {
   const all = [0, 3, 7, 7, 9].map((step, i) => ({ step, label: `${step}-${i}` }))
-  expect(milestonesInWindow(all, { first: 3, last: 7 }).map(({ label }) => label)).toEqual(['3-1', '7-2', '7-3'])
-  expect(milestonesInWindow(all, { first: 4, last: 6 })).toEqual([])
+  expect(milestonesInStepRange(all, { first: 3, last: 7 }).map(({ label }) => label)).toEqual(['3-1', '7-2', '7-3'])
+  expect(milestonesInStepRange(all, { first: 4, last: 6 })).toEqual([])
 })
 
 test('a repeated milestone is numbered, even while the recording grows', () => {
   const all = ['get sent', 'get returns 1', 'get sent'].map((label, step) => ({ step, label }))
-  const labels = () => milestonesInWindow(all, { first: 0, last: 9 }).map(({ label }) => label)
+  const labels = () => milestonesInStepRange(all, { first: 0, last: 9 }).map(({ label }) => label)
   expect(labels()).toEqual(['get sent', 'get returns 1', 'get sent (2)'])
   all.push({ step: 3, label: 'get sent' })
   expect(labels().at(-1)).toBe('get sent (3)')

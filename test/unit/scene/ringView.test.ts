@@ -1,19 +1,23 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { type RingLayout, ringIdAtPoint, ringPointOf } from '../../../src/labs/dht/ring/ringGeometry.ts'
-import { ringLabelPosition, ringLabelsOverlap, selectRingLabels } from '../../../src/labs/dht/ring/ringLabels.ts'
+import {
+  ringLabelPosition,
+  ringLabelsOverlap,
+  selectNodesToLabelOnRing,
+} from '../../../src/labs/dht/ring/ringLabels.ts'
 import { successorPointerPath } from '../../../src/labs/dht/ring/ringPointers.ts'
 import { layOutRingTicks } from '../../../src/labs/dht/ring/ringTicks.ts'
 import {
+  convertCameraToNewRingLayout,
   findNearestRingNode,
   keepRingVisible,
   maxRingZoom,
   nodeIndicesOnArcs,
-  transferRingCamera,
   visibleRingArcs,
   zoomRingLayout,
 } from '../../../src/labs/dht/ring/ringViewport.ts'
-import { boundsContain, DEFAULT_CAMERA, viewportBounds } from '../../../src/scene/graphics/camera.ts'
+import { DEFAULT_CAMERA, isPointInBounds, viewportBounds } from '../../../src/scene/graphics/camera.ts'
 import { distance, type Point, pointOnCurve } from '../../../src/scene/graphics/geometry.ts'
 
 const size = 2 ** 20
@@ -57,7 +61,7 @@ describe('a zoomed ring', () => {
     }
     fc.assert(
       fc.property(camera, (seen) => {
-        const moved = transferRingCamera(seen, before, after)
+        const moved = convertCameraToNewRingLayout(seen, before, after)
         expect(moved.k).toBe(seen.k)
         // Returns a point's offset from the center of the ring, in units of the radius.
         const middleOf = ({ centre, radius }: RingLayout, { x, y }: { x: number; y: number }) => [
@@ -86,7 +90,7 @@ describe('a zoomed ring', () => {
         const pieces = visibleRingArcs(zoomed, box)
         for (const id of some) {
           const isIn = pieces.some(({ from, to }) => (id >= from && id <= to) || id + size <= to)
-          expect(isIn).toBe(boundsContain(box, ringPointOf(zoomed, id)))
+          expect(isIn).toBe(isPointInBounds(box, ringPointOf(zoomed, id)))
         }
       }),
     )
@@ -157,7 +161,7 @@ describe('node labels', () => {
     fc.assert(
       fc.property(ids, fc.double({ min: 1, max: 60, noNaN: true }), (sorted, k) => {
         const zoomed = zoomRingLayout(layout, { k, x: 0, y: 0 })
-        const showsLabel = selectRingLabels(zoomed, sorted)
+        const showsLabel = selectNodesToLabelOnRing(zoomed, sorted)
         expect(showsLabel(0)).toBe(true)
         const labels = sorted.flatMap((id, i) => (showsLabel(i) ? [{ id, at: ringLabelPosition(zoomed, id, 8) }] : []))
         for (const [i, label] of labels.entries()) {
@@ -174,7 +178,7 @@ describe('node labels', () => {
   test('do not change while the ring is panned', () => {
     const sorted = Array.from({ length: 500 }, (_, i) => (i * 7919 * 7919) % size).sort((a, b) => a - b)
     const shown = [0, -900].map((x) => {
-      const showsLabel = selectRingLabels(zoomRingLayout(layout, { k: 12, x, y: x / 2 }), sorted)
+      const showsLabel = selectNodesToLabelOnRing(zoomRingLayout(layout, { k: 12, x, y: x / 2 }), sorted)
       return sorted.map((_, i) => showsLabel(i))
     })
     expect(shown[0]).toEqual(shown[1])

@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest'
 import type { Recording } from '../../../src/engine/record/recording.ts'
 import { dhtTimelineLanes } from '../../../src/labs/dht/lanes.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
-import { foldLanes } from '../../../src/scene/timeline/laneFolding.ts'
+import { chooseVisibleLanes } from '../../../src/scene/timeline/laneFolding.ts'
 import {
-  findSpaceTimeTarget,
+  findDiagramHoverTarget,
   laneYPositions,
-  layOutSpaceTime,
-  messagesInWindow,
-  messageTense,
+  layOutSpaceTimeDiagram,
+  messagesInStepRange,
+  messageTimeRelativeToCursor,
   pointOnMessageArrow,
 } from '../../../src/scene/timeline/spaceTimeLayout.ts'
 import { createStepAxis } from '../../../src/scene/timeline/stepAxis.ts'
@@ -30,7 +30,7 @@ function record(name: string, ...actions: Document[]): Recording<unknown> {
 function layOut(recording: Recording<unknown>, first = 0, last = recording.length, lanes = LANES) {
   const axis = createStepAxis({ first, last }, 1064)
   const extent = { recorded: recording.length, isRecording: false }
-  return layOutSpaceTime(recording, extent, lanes, axis, BAND, MEMBERS)
+  return layOutSpaceTimeDiagram(recording, extent, lanes, axis, BAND, MEMBERS)
 }
 
 const join = record('chord-join-50')
@@ -56,7 +56,7 @@ describe('the lanes', () => {
     const recording = record('chord-join-50', { do: 'crash', node: 8 }, { do: 'recover', node: 8 })
     const [crash, recovery] = recording.steps.filter(({ kind }) => kind === 'crash' || kind === 'recover')
     const axis = createStepAxis({ first: 0, last: recording.length }, 1064)
-    const { lanes, events } = layOutSpaceTime(
+    const { lanes, events } = layOutSpaceTimeDiagram(
       recording,
       { recorded: recording.length, isRecording: false },
       [8, ...LANES],
@@ -74,7 +74,7 @@ describe('collapsing lanes', () => {
   const window = { first: 0, last: join.length }
 
   test('keeps all lanes if there is enough space', () => {
-    const shown = foldLanes(undefined, LANES, join, window, 8, LANE_SPACE)
+    const shown = chooseVisibleLanes(undefined, LANES, join, window, 8, LANE_SPACE)
     expect(shown).toEqual({ addresses: LANES, folded: 0, foldedAreIdle: true })
   })
 
@@ -83,31 +83,31 @@ describe('collapsing lanes', () => {
     const run = record('chord-join-50', { do: 'drop', message: id, at_step: 3 })
     const all = dhtTimelineLanes(run, run.length)
     const whole = { first: 0, last: run.length }
-    const { addresses } = foldLanes(undefined, all, run, whole, 4, { ...LANE_SPACE, hideIdle: true })
+    const { addresses } = chooseVisibleLanes(undefined, all, run, whole, 4, { ...LANE_SPACE, hideIdle: true })
     const { messages } = layOut(run, 0, run.length, [...addresses] as number[])
     expect(messages.filter(({ lost }) => lost)).toMatchObject([{ id }])
   })
 
   test('collapses idle nodes first', () => {
     const all = [4, 8, ...LANES]
-    const shown = foldLanes(undefined, all, join, window, 8, LANE_SPACE)
+    const shown = chooseVisibleLanes(undefined, all, join, window, 8, LANE_SPACE)
     expect(shown).toEqual({ addresses: LANES, folded: 2, foldedAreIdle: true })
   })
 
   test('keeps the nodes that are active nearest to the cursor, in their original order', () => {
-    const shown = foldLanes(undefined, LANES, join, window, 14, { ...LANE_SPACE, lanes: 3 })
+    const shown = chooseVisibleLanes(undefined, LANES, join, window, 14, { ...LANE_SPACE, lanes: 3 })
     expect(shown).toEqual({ addresses: [44, 50, 58], folded: 4, foldedAreIdle: false })
   })
 
   test('keeps the same lanes as long as they show the current steps', () => {
     const space = { ...LANE_SPACE, lanes: 4 }
-    let shown = foldLanes(undefined, LANES, join, window, 0, space)
+    let shown = chooseVisibleLanes(undefined, LANES, join, window, 0, space)
     let changes = 0
     for (let cursor = 1; cursor <= join.length; cursor++) {
-      const next = foldLanes(shown, LANES, join, window, cursor, space)
+      const next = chooseVisibleLanes(shown, LANES, join, window, cursor, space)
       const present = join.step(cursor)?.node
       expect(next.addresses).toContain(present)
-      expect(foldLanes(next, LANES, join, window, cursor, space)).toBe(next)
+      expect(chooseVisibleLanes(next, LANES, join, window, cursor, space)).toBe(next)
       if (next !== shown) changes++
       shown = next
     }
@@ -116,14 +116,14 @@ describe('collapsing lanes', () => {
 
   test('keeps the same lanes throughout if only a few nodes have relevant events', () => {
     const space = { lanes: 3, hideIdle: false, nodesWithContent: new Set([44, 58]) }
-    const first = foldLanes(undefined, LANES, join, window, 0, space)
+    const first = chooseVisibleLanes(undefined, LANES, join, window, 0, space)
     expect(first.addresses).toEqual(expect.arrayContaining([44, 58]))
     for (let cursor = 1; cursor <= join.length; cursor++)
-      expect(foldLanes(first, LANES, join, window, cursor, space)).toBe(first)
+      expect(chooseVisibleLanes(first, LANES, join, window, cursor, space)).toBe(first)
   })
 
   test('hides idle nodes if there is little height', () => {
-    const shown = foldLanes(undefined, [4, 8, 44, 50, 58], join, { first: 8, last: 16 }, 8, {
+    const shown = chooseVisibleLanes(undefined, [4, 8, 44, 50, 58], join, { first: 8, last: 16 }, 8, {
       lanes: 5,
       hideIdle: true,
     })
@@ -166,7 +166,11 @@ describe('the markers', () => {
 
   test('a message is in the future, in flight or in the past, depending on the cursor', () => {
     const mark = layout.messages.find(({ sentStep }) => sentStep === 10)
-    expect([9, 10, 11].map((cursor) => mark && messageTense(mark, cursor))).toEqual(['future', 'now', 'past'])
+    expect([9, 10, 11].map((cursor) => mark && messageTimeRelativeToCursor(mark, cursor))).toEqual([
+      'future',
+      'now',
+      'past',
+    ])
   })
 
   test('all messages are within the axis', () => {
@@ -187,7 +191,7 @@ describe('the markers', () => {
     expect(layout.scale).toBe(1)
     const axis = createStepAxis({ first: 0, last: 100 }, 600)
     const extent = { recorded: join.length, isRecording: false }
-    expect(layOutSpaceTime(join, extent, LANES, axis, BAND, MEMBERS).scale).toBeLessThan(1)
+    expect(layOutSpaceTimeDiagram(join, extent, LANES, axis, BAND, MEMBERS).scale).toBeLessThan(1)
   })
 })
 
@@ -204,20 +208,20 @@ describe('a message that does not arrive', () => {
   test('is not shown as lost until the recording reaches that step', () => {
     const lost = record('chord-lost-notify')
     const axis = createStepAxis({ first: 0, last: 10 }, 1064)
-    const layout = layOutSpaceTime(lost, { recorded: 10, isRecording: true }, LANES, axis, BAND, MEMBERS)
+    const layout = layOutSpaceTimeDiagram(lost, { recorded: 10, isRecording: true }, LANES, axis, BAND, MEMBERS)
     expect(layout.messages.find(({ id }) => id === 9)).toMatchObject({ lost: false, endStep: Infinity })
   })
 })
 
 describe('a window of a trace', () => {
   test('includes the messages that were in flight at its start', () => {
-    expect(messagesInWindow(join, { first: 3, last: 5 }).map(({ sentStep }) => sentStep)).toEqual([3, 4, 5])
+    expect(messagesInStepRange(join, { first: 3, last: 5 }).map(({ sentStep }) => sentStep)).toEqual([3, 4, 5])
     const long = record('chord-join-50', { do: 'maintain', rounds: 1 })
     for (let first = 0; first < long.length; first++) {
       const expected = long.messages.filter(
         ({ sentStep, endStep }) => sentStep <= first + 2 && (endStep > first || sentStep >= first),
       )
-      expect(messagesInWindow(long, { first, last: first + 2 })).toEqual(expected)
+      expect(messagesInStepRange(long, { first, last: first + 2 })).toEqual(expected)
     }
   })
 })
@@ -227,18 +231,18 @@ describe('the marker under the pointer', () => {
 
   test('is an event in preference to a message line', () => {
     const event = layout.events[4] ?? { x: 0, y: 0, step: 0 }
-    expect(findSpaceTimeTarget(layout, { x: event.x + 2, y: event.y + 2 }, 9)).toEqual({ event: event.step })
+    expect(findDiagramHoverTarget(layout, { x: event.x + 2, y: event.y + 2 }, 9)).toEqual({ event: event.step })
   })
 
   test('is the nearest message line if no event is near', () => {
     const mark = layout.messages[0]
     if (mark === undefined) throw new Error('there is no message')
     const middle = pointOnMessageArrow(mark, (mark.from.x + mark.to.x) / 2)
-    expect(findSpaceTimeTarget(layout, { ...middle, y: middle.y + 3 }, 9)).toEqual({ message: mark.id })
+    expect(findDiagramHoverTarget(layout, { ...middle, y: middle.y + 3 }, 9)).toEqual({ message: mark.id })
   })
 
   test('is undefined in an empty area', () => {
-    expect(findSpaceTimeTarget(layout, { x: 1000, y: 25 }, 9)).toBeUndefined()
+    expect(findDiagramHoverTarget(layout, { x: 1000, y: 25 }, 9)).toBeUndefined()
   })
 })
 

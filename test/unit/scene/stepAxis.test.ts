@@ -2,9 +2,9 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   createStepAxis,
-  MAX_WINDOW_STEPS,
+  MAX_VISIBLE_STEPS,
   sliceByKeyRange,
-  stepWindowForCursor,
+  visibleStepRangeForCursor,
 } from '../../../src/scene/timeline/stepAxis.ts'
 
 const trace = fc.integer({ min: 0, max: 200_000 })
@@ -14,15 +14,15 @@ describe('the window of steps', () => {
   test('always shows the cursor, lies within the trace and is never too long', () => {
     fc.assert(
       fc.property(walk, ([length, fractions]) => {
-        let window = stepWindowForCursor(undefined, 0, length)
+        let window = visibleStepRangeForCursor(undefined, 0, length)
         for (const fraction of fractions) {
           const cursor = Math.round(fraction * length)
-          window = stepWindowForCursor(window, cursor, length)
+          window = visibleStepRangeForCursor(window, cursor, length)
           expect(window.first).toBeGreaterThanOrEqual(0)
           expect(window.first).toBeLessThanOrEqual(cursor)
           expect(window.last).toBeGreaterThanOrEqual(cursor)
           expect(window.last).toBeLessThanOrEqual(length)
-          expect(window.last - window.first).toBe(Math.min(length, MAX_WINDOW_STEPS))
+          expect(window.last - window.first).toBe(Math.min(length, MAX_VISIBLE_STEPS))
         }
       }),
     )
@@ -31,31 +31,31 @@ describe('the window of steps', () => {
   test('is reused if the cursor has not moved', () => {
     fc.assert(
       fc.property(walk, ([length, fractions]) => {
-        let window = stepWindowForCursor(undefined, 0, length)
+        let window = visibleStepRangeForCursor(undefined, 0, length)
         for (const fraction of fractions) {
           const cursor = Math.round(fraction * length)
-          window = stepWindowForCursor(window, cursor, length)
-          expect(stepWindowForCursor(window, cursor, length)).toBe(window)
+          window = visibleStepRangeForCursor(window, cursor, length)
+          expect(visibleStepRangeForCursor(window, cursor, length)).toBe(window)
         }
       }),
     )
   })
 
   test('shifts only rarely while stepping through a long trace', () => {
-    let window = stepWindowForCursor(undefined, 0, 2000)
+    let window = visibleStepRangeForCursor(undefined, 0, 2000)
     let shifts = 0
     for (let cursor = 1; cursor <= 2000; cursor++) {
-      const next = stepWindowForCursor(window, cursor, 2000)
+      const next = visibleStepRangeForCursor(window, cursor, 2000)
       if (next !== window) shifts++
       window = next
     }
-    expect(shifts).toBeLessThan(2000 / (MAX_WINDOW_STEPS / 2))
+    expect(shifts).toBeLessThan(2000 / (MAX_VISIBLE_STEPS / 2))
   })
 
   test('does not shift again when stepping back and forth at its edge', () => {
-    const window = stepWindowForCursor(stepWindowForCursor(undefined, 0, 2000), MAX_WINDOW_STEPS - 1, 2000)
+    const window = visibleStepRangeForCursor(visibleStepRangeForCursor(undefined, 0, 2000), MAX_VISIBLE_STEPS - 1, 2000)
     for (const cursor of [-1, 1, 0]) {
-      expect(stepWindowForCursor(window, MAX_WINDOW_STEPS - 1 + cursor, 2000)).toBe(window)
+      expect(visibleStepRangeForCursor(window, MAX_VISIBLE_STEPS - 1 + cursor, 2000)).toBe(window)
     }
   })
 })

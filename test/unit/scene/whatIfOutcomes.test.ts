@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { markMilestone } from '../../../src/engine/kernel/milestone.ts'
+import { createScenarioMilestone } from '../../../src/engine/kernel/milestone.ts'
 import { sentenceToText } from '../../../src/engine/kernel/role.ts'
 import {
-  formatOrderCount,
+  formatDeliveryOrderCount,
   formatOutcomeHeading,
   formatOutcomeName,
   groupByOutcome,
@@ -13,7 +13,7 @@ const properties = [{ name: 'Fresh', label: 'Gets are fresh' }]
 const orderResult = (milestones, broken = []) => ({
   order: [],
   finds: [],
-  milestones: milestones.map((id) => markMilestone(id)),
+  milestones: milestones.map((id) => createScenarioMilestone(id)),
   broken,
 })
 const reordering = { moved: 3, others: 0, total: 6 }
@@ -70,8 +70,8 @@ test('the heading of an outcome names its own events, or else the event that it 
   expect([
     ...headings([orderResult([]), orderResult([], ['Fresh'])]),
     ...headings([orderResult([]), orderResult(['old'])]),
-    formatOrderCount(1, 6),
-    formatOrderCount(6, 6),
+    formatDeliveryOrderCount(1, 6),
+    formatDeliveryOrderCount(6, 6),
   ]).toMatchInlineSnapshot(`
     [
       "No invariant is violated",

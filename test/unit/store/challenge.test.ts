@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from 'vitest'
 import type { Scenario, ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
 import { evaluateChallengeAttempt, listChallengeAttempts } from '../../../src/features/challenge/evaluateAttempts.ts'
-import { describeAllowedMoves } from '../../../src/store/session/allowedMoves.ts'
+import { describeAllowedChallengeActions } from '../../../src/store/session/allowedMoves.ts'
 import { useSession } from '../../../src/store/session/session.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 
@@ -21,7 +21,7 @@ beforeEach(async () => {
 })
 
 test('a forbidden move is rejected with a description of the allowed moves', () => {
-  const refusal = { path: '', text: expect.stringContaining(describeAllowedMoves(scenario.allowed)) }
+  const refusal = { path: '', text: expect.stringContaining(describeAllowedChallengeActions(scenario.allowed)) }
   const notAllowed = session().act({ do: 'crash', node: 50 })
   expect(notAllowed).toEqual([refusal])
   expect(notAllowed[0].text).toMatchInlineSnapshot(`"In this challenge, you may only drop one message."`)
@@ -72,9 +72,9 @@ test('for a sequence of moves, only the last branch counts as an attempt', async
 })
 
 test('the allowed moves are described in a phrase', () => {
-  expect(describeAllowedMoves([{ do: 'drop', times: 2 }])).toMatchInlineSnapshot(`"drop two messages"`)
+  expect(describeAllowedChallengeActions([{ do: 'drop', times: 2 }])).toMatchInlineSnapshot(`"drop two messages"`)
   expect(
-    describeAllowedMoves([
+    describeAllowedChallengeActions([
       { do: 'crash', times: 1, nodes: [10] },
       { do: 'clockSkew', times: 1 },
       { do: 'crash', times: 2, nodes: ['a', 'b', 'c'] },

@@ -2,20 +2,20 @@ import { expect, test } from 'vitest'
 import type { ScenarioAction } from '../../../src/engine/scenario/scenario.ts'
 import { createNodeMoveActions, findKeyOwnerChanges } from '../../../src/labs/chord/model/nodeMove.ts'
 import { buildRingSnapshot } from '../../../src/labs/chord/model/ringSnapshot.ts'
-import { adjacentReadQuorum, draggedReadQuorum } from '../../../src/labs/quorum/components/moveReadQuorum.ts'
-import { frameFocus } from '../../../src/scene/frameFocus.ts'
-import type { OpenRun } from '../../../src/store/session/openRun.ts'
+import { nextOrPreviousReadQuorum, readQuorumAfterDrag } from '../../../src/labs/quorum/components/moveReadQuorum.ts'
+import { getDisplayedStepDetails } from '../../../src/scene/frameFocus.ts'
+import type { LoadedRun } from '../../../src/store/session/openRun.ts'
 import { useSession } from '../../../src/store/session/session.ts'
 import { applyUserActions } from '../../../src/store/session/userEdits.ts'
 import { previewMessageDrop } from '../../../src/ui/stage/drag/messageDropTargets.ts'
 import { chordResult, publicScenario, recorded } from '../../support/scenarios.ts'
 
-async function openAt(name: string, cursor: number): Promise<OpenRun> {
+async function openAt(name: string, cursor: number): Promise<LoadedRun> {
   await useSession.getState().open(publicScenario(name), { builtIn: name }, { cursor })
-  return useSession.getState().opened as OpenRun
+  return useSession.getState().opened as LoadedRun
 }
 
-function branchOf(opened: OpenRun, actions: readonly ScenarioAction[]) {
+function branchOf(opened: LoadedRun, actions: readonly ScenarioAction[]) {
   const outcome = applyUserActions(opened, actions, 1)
   if (!outcome.ok) throw new Error(JSON.stringify(outcome.faults))
   return outcome.next.tree.branch(outcome.next.branch).scenario
@@ -25,7 +25,7 @@ const changeIn = (sentence) => sentence.find((part) => part.change !== undefined
 
 test('wherever a node is dropped, exactly the previewed keys move', async () => {
   const opened = await openAt('chord-join-50', 16)
-  const ground = buildRingSnapshot(opened.frame, frameFocus(opened.frame))
+  const ground = buildRingSnapshot(opened.frame, getDisplayedStepDetails(opened.frame))
   const holders = ({ nodes }: ReturnType<typeof chordResult>) =>
     new Map(nodes.flatMap(({ id, keys }) => Object.keys(keys).map((key) => [Number(key), id] as const)))
   const before = holders(chordResult(opened.scenario))
@@ -75,13 +75,13 @@ test('the arrow keys move through every read quorum in both directions', () => {
   const row = 'abcd'.split('')
   const sets = ['ab', 'ac', 'ad', 'bc', 'bd', 'cd']
   for (const side of [-1, 1] as const)
-    expect(sets.map((set) => adjacentReadQuorum(row, set.split(''), side).join(''))).toEqual(
+    expect(sets.map((set) => nextOrPreviousReadQuorum(row, set.split(''), side).join(''))).toEqual(
       sets.map((set, i) => sets[i + side] ?? set),
     )
 })
 
 test('a dragged read quorum takes in the replicas that it passes, and keeps its size', () => {
   const row = 'abcde'.split('')
-  const pulled = (to: number) => draggedReadQuorum(row, 'ac'.split(''), (name) => row.indexOf(name), 2.5, to).join('')
+  const pulled = (to: number) => readQuorumAfterDrag(row, 'ac'.split(''), (name) => row.indexOf(name), 2.5, to).join('')
   expect([2.7, 3, 4, 0].map(pulled)).toEqual(['ac', 'cd', 'de', 'ab'])
 })

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import { withShownKeySteps } from '../../../src/app/export/shownKeySteps.ts'
+import { scenarioWithShownKeySteps } from '../../../src/app/export/shownKeySteps.ts'
 import { validateScenario } from '../../../src/engine/scenario/parse.ts'
 import { toScenarioDocument } from '../../../src/engine/scenario/scenario.ts'
 import { mesosLessons } from '../../../src/labs/mesos/lessons.ts'
@@ -7,11 +7,15 @@ import { editQuorumSizes } from '../../../src/labs/quorum/actions/editSizes.ts'
 import { scenarioFormats } from '../../../src/protocols/registry.ts'
 import { locateKeySteps } from '../../../src/scene/keyStepClaims.ts'
 import { formatStepNumber } from '../../../src/scene/stepNumber.ts'
-import { keyStepAxis } from '../../../src/scene/timeline/keyStepAxis.ts'
+import { createAxisOfKeySteps } from '../../../src/scene/timeline/keyStepAxis.ts'
 import { loadBuiltInScenario } from '../../../src/store/loading/builtInScenarios.ts'
-import { currentKeyStepClaim, keyStepsOfRun } from '../../../src/store/player/keySteps.ts'
+import { currentKeyStepHeadline, keyStepsOfRun } from '../../../src/store/player/keySteps.ts'
 import { usePlayer } from '../../../src/store/player/player.ts'
-import { impliedSteppingMode, openLesson, steppingModeForLink } from '../../../src/store/player/steppingMode.ts'
+import {
+  showRunInDefaultSteppingMode,
+  steppingModeForLink,
+  steppingModeImpliedByLink,
+} from '../../../src/store/player/steppingMode.ts'
 import { editScenario } from '../../../src/store/session/editScenario.ts'
 import { performAction } from '../../../src/store/session/performAction.ts'
 import { useSession } from '../../../src/store/session/session.ts'
@@ -34,7 +38,7 @@ const recorded = () => vi.waitFor(() => expect(opened().isRecording).toBe(false)
 
 async function open(scenario, builtIn?: string) {
   await useSession.getState().open(scenario, { builtIn })
-  await openLesson()
+  await showRunInDefaultSteppingMode()
   await recorded()
 }
 
@@ -69,9 +73,9 @@ describe('opening a run', () => {
 
 test('a link includes its mode only if the step does not imply it', async () => {
   await openBuiltIn('mesos-drf')
-  expect([impliedSteppingMode(opened()), steppingModeForLink(opened())]).toEqual(['beats', undefined])
+  expect([steppingModeImpliedByLink(opened()), steppingModeForLink(opened())]).toEqual(['beats', undefined])
   player().seek(1)
-  expect([impliedSteppingMode(opened()), steppingModeForLink(opened())]).toEqual(['events', 'beats'])
+  expect([steppingModeImpliedByLink(opened()), steppingModeForLink(opened())]).toEqual(['events', 'beats'])
   for (const pace of ['beats', 'events'] as const) {
     expect(parseLink(formatLink(opened(), 'hdfs', pace)).link).toMatchObject({
       cursor: 1,
@@ -89,7 +93,7 @@ describe('the user’s own input', () => {
     expect(keySteps().length).toBeLessThanOrEqual(10)
     const kinds = keySteps().map((step) => opened().recording.step(step).milestone?.kind)
     expect(kinds).toEqual(expect.arrayContaining(['mapsDone', 'shuffleDone', 'jobDone']))
-    expect(currentKeyStepClaim(opened())).toBeUndefined()
+    expect(currentKeyStepHeadline(opened())).toBeUndefined()
   })
 
   test('a file’s own key steps are used as they are', async () => {
@@ -112,7 +116,7 @@ describe('the user’s own input', () => {
     performAction({ do: 'crash', node: 50 })
     await recorded()
     expect(keySteps()).toContain(11)
-    expect(currentKeyStepClaim(opened())).toBeUndefined()
+    expect(currentKeyStepHeadline(opened())).toBeUndefined()
   })
 
   test('→ stops at the result of a lookup that the user starts', async () => {
@@ -128,7 +132,7 @@ describe('the user’s own input', () => {
 })
 
 describe('an edited built-in scenario', () => {
-  const headlines = () => keySteps().flatMap((cursor) => currentKeyStepClaim(atStep(cursor)) ?? [])
+  const headlines = () => keySteps().flatMap((cursor) => currentKeyStepHeadline(atStep(cursor)) ?? [])
   const atStep = (cursor: number) => ({ ...opened(), cursor, frame: opened().recording.frame(cursor) })
   const configured = (old, values) => ({ ...old, config: { ...old.config, ...values } })
   const setDelay = () => editScenario('delay', (old) => ({ ...old, network: { ...old.network, latency_ms: 20 } }))
@@ -177,7 +181,10 @@ describe('an edited built-in scenario', () => {
     await openBuiltIn('mapreduce-word-count')
     editScenario('reducers', (old) => configured(old, { reducers: 1 }))
     await recorded()
-    const { beats } = validateScenario(toScenarioDocument(withShownKeySteps(opened())), scenarioFormats).scenario
+    const { beats } = validateScenario(
+      toScenarioDocument(scenarioWithShownKeySteps(opened())),
+      scenarioFormats,
+    ).scenario
     const placed = locateKeySteps(opened().recording, beats, true)
     expect(placed.map(({ step, beat }) => [step, beat.claim])).toEqual(
       keyStepsOfRun(opened()).map(({ step, beat }) => [step, beat.claim]),
@@ -223,7 +230,10 @@ test('the counter labels key steps, the steps between them and the end', async (
 })
 
 test('the axis of Key steps mode spaces them evenly and snaps to them', () => {
-  const axis = keyStepAxis([10, 12, 52], 200, { timelinePositionOf: (step) => step, stopAt: (number) => number })
+  const axis = createAxisOfKeySteps([10, 12, 52], 200, {
+    timelinePositionOf: (step) => step,
+    stopAt: (number) => number,
+  })
   expect([10, 11, 12, 32, 52, 53].map(axis.x)).toEqual([0, 50, 100, 150, 200, 200])
   expect([-30, 60, 170].map(axis.stepAt)).toEqual([10, 12, 52])
 })

@@ -3,7 +3,7 @@ import zlib from 'node:zlib'
 import { deflateSync, zlibSync } from 'fflate'
 import { describe, expect, test } from 'vitest'
 import { eventName } from '../../../src/engine/run/eventNames.ts'
-import { traceScenario } from '../../../src/engine/run/runTrace.ts'
+import { runAndTraceEvents } from '../../../src/engine/run/runTrace.ts'
 import { parseScenario } from '../../../src/engine/scenario/parse.ts'
 import { type Scenario, toScenarioDocument } from '../../../src/engine/scenario/scenario.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../../src/protocols/registry.ts'
@@ -282,7 +282,7 @@ describe('the branches of a link', () => {
       return resolveLink(result.link, { ...join50, actions }, undefined)
     }
     // The event was step 5 when the link was created, and is step 1 in the current run.
-    const event = eventName(traceScenario(getLoadedProtocol('chord'), join50, 1), 1) as string
+    const event = eventName(runAndTraceEvents(getLoadedProtocol('chord'), join50, 1), 1) as string
     const moved = await withUserAction(5, event)
     if ('kind' in moved) throw new Error(moved.title)
     expect(moved.scenario.actions.at(-1)).toMatchObject({ do: 'crash', at_step: 1, at_event: event })
@@ -293,7 +293,7 @@ describe('the branches of a link', () => {
 
   test('from the first release keep their event and message in a user’s job, although each map task now takes one more step', async () => {
     const own = load('mapreduce-word-count')
-    const run = traceScenario(getLoadedProtocol('mapreduce'), own, 1000)
+    const run = runAndTraceEvents(getLoadedProtocol('mapreduce'), own, 1000)
     const later = run.steps.flatMap(({ input }, i) => (input?.kind === 'mapped' ? [i + 1] : []))
     const rose = run.messages.find(({ message }) => message.piece?.data === 'rose\t3\n')
     expect(later).toHaveLength(4)

@@ -1,9 +1,9 @@
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
-import { DeliveryOrderSearch } from '../../../src/engine/checker/whatIfOrders.ts'
+import { DeliveryOrderEnumerator } from '../../../src/engine/checker/whatIfOrders.ts'
 import { withEventNames } from '../../../src/engine/run/realignActions.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
-import { branchOriginForOrder } from '../../../src/features/what-if/deliveryOrderBranch.ts'
+import { branchOriginForDeliveryOrder } from '../../../src/features/what-if/deliveryOrderBranch.ts'
 import { chordProtocol } from '../../../src/protocols/chord/protocol.ts'
 import { useNotices } from '../../../src/store/notices.ts'
 import { useSession } from '../../../src/store/session/session.ts'
@@ -229,10 +229,10 @@ test('a ring that is too large for the page is rejected before it is built, and 
 test('a delivery order becomes a branch with one step per message, and has the predicted outcome', async () => {
   const quorumRun = publicScenario('quorum-new-then-old')
   await session().open(quorumRun, { builtIn: 'quorum-new-then-old' }, { cursor: 12 })
-  const simulation = new DeliveryOrderSearch(opened().protocol, quorumRun, 12)
+  const simulation = new DeliveryOrderEnumerator(opened().protocol, quorumRun, 12)
   for (let orderResult = simulation.next(); orderResult !== undefined; orderResult = simulation.next()) {
     const { order, milestones } = orderResult
-    session().addBranch(branchOriginForOrder(opened(), order))
+    session().addBranch(branchOriginForDeliveryOrder(opened(), order))
     const { recording, cursor, branch, tree } = opened()
     expect([cursor, branch]).toEqual([12, tree.branches.length - 1])
     expect(order.map((_, i) => recording.step(13 + i)?.messageId)).toEqual(order)

@@ -1,15 +1,15 @@
 import { fireEvent, render, screen } from '@testing-library/react'
 import { describe, expect, test, vi } from 'vitest'
-import { bindConfigFields } from '../../../src/store/session/editConfig.ts'
+import { createConfigFieldBinder } from '../../../src/store/session/editConfig.ts'
 import { ActionForm } from '../../../src/ui/controls/ActionForm.tsx'
 import { choiceField, integerField, textField, toActionArguments } from '../../../src/ui/controls/actionFields.ts'
 import { ActionBar } from '../../../src/ui/stage/ActionBar.tsx'
-import { type FigureSizing, fitFigure } from '../../../src/ui/stage/fitFigure.ts'
-import { buildNodeMenu, createActionItem } from '../../../src/ui/stage/nodeMenu.ts'
+import { type FigureSizingRule, fitFigure } from '../../../src/ui/stage/fitFigure.ts'
+import { buildNodeMenu, createActionMenuItem } from '../../../src/ui/stage/nodeMenu.ts'
 import { DataTable } from '../../../src/ui/stage/TableView.tsx'
 
 describe('fitFigure', () => {
-  const sizing: FigureSizing = ({ pageZoom }) => ({
+  const sizing: FigureSizingRule = ({ pageZoom }) => ({
     normal: { maxZoom: 1.5, width: 800, height: 400 },
     presenter: { maxZoom: pageZoom, width: 400, height: 200 },
     minHeight: 100,
@@ -30,7 +30,7 @@ test.each([
   ['crashed', ['Recover']],
   ['stopped', []],
 ] as const)('the menu of a node that is %s has the items %j', (status, labels) => {
-  const stall = createActionItem('Stall', '', { do: 'stall' })
+  const stall = createActionMenuItem('Stall', '', { do: 'stall' })
   const menu = buildNodeMenu({ status: () => status }, 'a', { crash: '', recover: '' }, (crash) => [stall, crash])
   expect(menu.map(({ label }) => label)).toEqual(labels)
 })
@@ -80,7 +80,7 @@ describe('action forms', () => {
 
 test('a bound control shows and edits only its own configuration field', () => {
   const edit = vi.fn()
-  const { value, onChange } = bindConfigFields({ n: 3, w: 2 }, edit)('w', 'the write quorum')
+  const { value, onChange } = createConfigFieldBinder({ n: 3, w: 2 }, edit)('w', 'the write quorum')
   onChange(value + 1)
   expect(edit).toHaveBeenCalledWith('the write quorum', { w: 3 })
 })

@@ -5,7 +5,7 @@ import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { PresenterBar } from '../../../src/app/run-page/PresenterBar.tsx'
 import { parseScenario } from '../../../src/engine/scenario/parse.ts'
 import { scenarioFormats } from '../../../src/protocols/registry.ts'
-import type { LaneSource } from '../../../src/scene/timeline/spaceTimeLayout.ts'
+import type { TimelineLaneProvider } from '../../../src/scene/timeline/spaceTimeLayout.ts'
 import { usePlayer } from '../../../src/store/player/player.ts'
 import { useSession } from '../../../src/store/session/session.ts'
 import { useView } from '../../../src/store/view.ts'
@@ -13,7 +13,7 @@ import { Timeline } from '../../../src/ui/timeline/Timeline.tsx'
 import { describeStepEvent, formatInFlightCount } from '../../../src/ui/timeline/timelineText.ts'
 import { timeline } from '../locators/shell.ts'
 
-const lab: LaneSource = {
+const lab: TimelineLaneProvider = {
   lanes: () => [15, 20, 32, 35, 44, 50, 58],
   laneState: () => 'member',
 }

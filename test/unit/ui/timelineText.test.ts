@@ -4,8 +4,8 @@ import { describeUserAction } from '../../../src/ui/timeline/actionText.ts'
 import {
   describeMessageTiming,
   describeStepEvent,
-  formatGroupedNumber,
   formatInFlightCount,
+  formatNumberWithSeparators,
   formatSimulatedTime,
 } from '../../../src/ui/timeline/timelineText.ts'
 
@@ -13,7 +13,7 @@ const names = { label: (message: unknown) => String(message) }
 const numbersIn = (text: string) => text.match(/\d+/g)?.map(Number) ?? []
 
 test('large numbers have thousands separators', () => {
-  expect(formatGroupedNumber(200_000)).toBe('200,000')
+  expect(formatNumberWithSeparators(200_000)).toBe('200,000')
 })
 
 test('virtual time is shown in the most readable unit', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { defineUrlState, urlChoiceField } from '../../../src/ui/page/urlCodec.ts'
+import { createUrlCodecFromFields, urlChoiceField } from '../../../src/ui/page/urlCodec.ts'
 
 interface Settings {
   readonly size: number
@@ -7,7 +7,7 @@ interface Settings {
 }
 
 const defineSettings = (layout: 'query' | 'path') =>
-  defineUrlState<Settings>(
+  createUrlCodecFromFields<Settings>(
     {
       size: urlChoiceField([1, 2, 3], 2, { urlName: 'n' }),
       index: ({ size }) => urlChoiceField([0, 1, 2].slice(0, size), 0),

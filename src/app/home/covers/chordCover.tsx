@@ -2,8 +2,8 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
-import { CoverLabel, CoverMessagePath } from './coverShapes.tsx'
-import type { TopicCover } from './topicCover.ts'
+import { ThumbnailLabel, ThumbnailMessagePath } from './coverShapes.tsx'
+import type { TopicThumbnail } from './topicCover.ts'
 
 const CENTER = { x: 112, y: 66 }
 const RADIUS = 54
@@ -40,7 +40,7 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
       />
       {frame.inFlight.map(({ id, from, to }) => (
         <g key={id}>
-          <CoverMessagePath
+          <ThumbnailMessagePath
             behind={`M${xy(pointOf(Number(from), RADIUS - 15))}L${xy(message)}`}
             ahead={`M${xy(message)}L${xy(pointOf(Number(to), RADIUS - 16))}`}
           />
@@ -62,9 +62,9 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
               strokeDasharray={isJoining ? '3.5 2.5' : undefined}
             />
             {labeled.includes(id) && (
-              <CoverLabel at={at} fontWeight={650} fill={isJoining ? 'var(--join-ink)' : 'var(--ink)'}>
+              <ThumbnailLabel at={at} fontWeight={650} fill={isJoining ? 'var(--join-ink)' : 'var(--ink)'}>
                 {id}
-              </CoverLabel>
+              </ThumbnailLabel>
             )}
           </g>
         )
@@ -74,4 +74,4 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
 }
 
 /** Node 50 has found its successor and sends it a notify message. */
-export const chordCover: TopicCover = { scenario: 'chord-join-50', step: 10, Drawing }
+export const chordTopicThumbnail: TopicThumbnail = { scenario: 'chord-join-50', step: 10, Drawing }

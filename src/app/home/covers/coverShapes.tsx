@@ -5,7 +5,7 @@ import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
 const BASELINE_OFFSET = 4.6
 
 /** Text that is centered on a point. */
-export function CoverLabel({ at, ...text }: { at: Point } & SVGProps<SVGTextElement>) {
+export function ThumbnailLabel({ at, ...text }: { at: Point } & SVGProps<SVGTextElement>) {
   return (
     <text
       x={at.x}
@@ -19,7 +19,7 @@ export function CoverLabel({ at, ...text }: { at: Point } & SVGProps<SVGTextElem
   )
 }
 
-export function CoverLabeledBox({
+export function ThumbnailLabeledBox({
   box,
   label,
   fill = 'var(--paper)',
@@ -31,13 +31,13 @@ export function CoverLabeledBox({
   return (
     <>
       <rect {...box} rx={7} fill={fill} stroke="var(--ink-2)" strokeWidth={1.5} />
-      <CoverLabel at={{ x: box.x + box.width / 2, y: box.y + box.height / 2 }}>{label}</CoverLabel>
+      <ThumbnailLabel at={{ x: box.x + box.width / 2, y: box.y + box.height / 2 }}>{label}</ThumbnailLabel>
     </>
   )
 }
 
 /** A file or block: a square with one corner cut off. `at` is its top left corner. */
-export function CoverFileIcon({ at, side, ...path }: { at: Point; side: number } & SVGProps<SVGPathElement>) {
+export function ThumbnailFileIcon({ at, side, ...path }: { at: Point; side: number } & SVGProps<SVGPathElement>) {
   const corner = Math.round(side * 0.3)
   const edge = side - corner
   return (
@@ -51,7 +51,7 @@ export function CoverFileIcon({ at, side, ...path }: { at: Point; side: number }
 }
 
 /** The path of a message in flight: solid behind the message, dotted ahead of it. */
-export function CoverMessagePath({ behind, ahead }: { behind: string; ahead: string }) {
+export function ThumbnailMessagePath({ behind, ahead }: { behind: string; ahead: string }) {
   return (
     <g fill="none" stroke="var(--msg)" strokeWidth={2.2} strokeLinecap="round">
       <path d={behind} />

@@ -1,8 +1,8 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import { buildHdfsViewModel } from '../../../labs/hdfs/model/hdfsViewModel.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { CoverFileIcon, CoverLabeledBox, CoverMessagePath } from './coverShapes.tsx'
-import type { TopicCover } from './topicCover.ts'
+import { ThumbnailFileIcon, ThumbnailLabeledBox, ThumbnailMessagePath } from './coverShapes.tsx'
+import type { TopicThumbnail } from './topicCover.ts'
 
 const RACK_PITCH = 71
 const STORED = { fill: 'var(--key)' }
@@ -25,7 +25,7 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
   })
   return (
     <>
-      <CoverLabeledBox box={{ x: 124, y: 4, width: 84, height: 26 }} label="namenode" />
+      <ThumbnailLabeledBox box={{ x: 124, y: 4, width: 84, height: 26 }} label="namenode" />
       {racks.map(({ name }, column) => (
         <rect key={name} x={1 + RACK_PITCH * column} y={48} width={66} height={78} rx={7} fill="var(--sunken)" />
       ))}
@@ -36,7 +36,7 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
             <circle cx={x + 13} cy={y + 16} r={6} stroke="var(--ink-2)" />
           </g>
           {block && (
-            <CoverFileIcon
+            <ThumbnailFileIcon
               at={{ x: x + 28, y: y + 6 }}
               side={20}
               {...(block.status === 'stored' ? STORED : EXPECTED)}
@@ -46,11 +46,11 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
       ))}
       {transfers.map(({ id, from, to, middle }) => (
         <g key={id}>
-          <CoverMessagePath
+          <ThumbnailMessagePath
             behind={`M${from.x + 38} ${from.y + 6}V42q0-6 6-6H${middle}`}
             ahead={`M${middle} 36H${to.x + 32}q6 0 6 6V${to.y + 4}`}
           />
-          <CoverFileIcon at={{ x: middle - 10, y: 26 }} side={20} fill="var(--msg)" />
+          <ThumbnailFileIcon at={{ x: middle - 10, y: 26 }} side={20} fill="var(--msg)" />
         </g>
       ))}
     </>
@@ -58,4 +58,4 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
 }
 
 /** The first datanode has stored the first block and forwards it. */
-export const hdfsCover: TopicCover = { scenario: 'mapreduce-hdfs-write', step: 16, Drawing }
+export const hdfsTopicThumbnail: TopicThumbnail = { scenario: 'mapreduce-hdfs-write', step: 16, Drawing }

@@ -1,16 +1,21 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import { buildJobViewModel } from '../../../labs/mapreduce/model/jobViewModel.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { frameFocus } from '../../../scene/frameFocus.ts'
-import { CoverFileIcon, CoverLabeledBox } from './coverShapes.tsx'
-import type { TopicCover } from './topicCover.ts'
+import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
+import { ThumbnailFileIcon, ThumbnailLabeledBox } from './coverShapes.tsx'
+import type { TopicThumbnail } from './topicCover.ts'
 
 const mapTop = (index: number) => 5 + 31 * index
 const reduceTop = (index: number) => 7 + 41 * index
 
 /** Input splits, map tasks and reducers, with a curve for each partition that has pairs. */
 function Drawing({ frame }: { frame: Frame<unknown> }) {
-  const { maps, reduces } = buildJobViewModel(frame, frameFocus(frame), frame.config as MapReduceConfig, true)
+  const { maps, reduces } = buildJobViewModel(
+    frame,
+    getDisplayedStepDetails(frame),
+    frame.config as MapReduceConfig,
+    true,
+  )
   return (
     <>
       {maps.map(({ index, partitions }) => {
@@ -31,15 +36,15 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
                 )
               )
             })}
-            <CoverFileIcon at={{ x: 2, y: top }} side={25} fill="var(--paper)" stroke="var(--ink-2)" />
+            <ThumbnailFileIcon at={{ x: 2, y: top }} side={25} fill="var(--paper)" stroke="var(--ink-2)" />
             <path d={`M7 ${top + 11}h11M7 ${top + 17}h15`} stroke="var(--key)" strokeWidth={2} />
             <path d={`M28 ${top + 12.5}h12`} stroke="var(--ink-3)" markerEnd="url(#head-route)" />
-            <CoverLabeledBox box={{ x: 42, y: top, width: 46, height: 25 }} label="map" />
+            <ThumbnailLabeledBox box={{ x: 42, y: top, width: 46, height: 25 }} label="map" />
           </g>
         )
       })}
       {reduces.map(({ index }) => (
-        <CoverLabeledBox
+        <ThumbnailLabeledBox
           key={index}
           box={{ x: 150, y: reduceTop(index), width: 58, height: 32 }}
           label="reduce"
@@ -51,7 +56,7 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
 }
 
 /** The finished word count. */
-export const mapReduceCover: TopicCover = {
+export const mapReduceTopicThumbnail: TopicThumbnail = {
   scenario: 'mapreduce-word-count',
   step: Number.POSITIVE_INFINITY,
   Drawing,

@@ -1,8 +1,8 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import { getActiveFrameworkStyles, getFrameworkFill } from '../../../labs/mesos/model/frameworkStyle.ts'
-import type { AgentState, MesosState } from '../../../protocols/mesos/state.ts'
-import { CoverLabel } from './coverShapes.tsx'
-import type { TopicCover } from './topicCover.ts'
+import type { AgentState, MesosNodeState } from '../../../protocols/mesos/state.ts'
+import { ThumbnailLabel } from './coverShapes.tsx'
+import type { TopicThumbnail } from './topicCover.ts'
 
 const RESOURCES = ['cpus', 'mem_gb'] as const
 const BOTTOM = 107
@@ -11,7 +11,7 @@ const BAR_WIDTH = 24
 
 /** Each agent's CPU and memory as two bars, filled by the tasks that run there. */
 function Drawing({ frame }: { frame: Frame<unknown> }) {
-  const world = frame as Frame<MesosState>
+  const world = frame as Frame<MesosNodeState>
   const identities = getActiveFrameworkStyles(world)
   const agents = world.addresses.flatMap((name): [string, AgentState][] => {
     const state = world.state(name)
@@ -43,9 +43,9 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
               </g>
             )
           })}
-          <CoverLabel at={{ x: 26, y: 119 }} fontWeight={600}>
+          <ThumbnailLabel at={{ x: 26, y: 119 }} fontWeight={600}>
             {name}
-          </CoverLabel>
+          </ThumbnailLabel>
         </g>
       ))}
       <path
@@ -55,12 +55,12 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
         strokeWidth={1.75}
         strokeLinejoin="round"
       />
-      <CoverLabel at={{ x: 43, y: 22 }} fontFamily="var(--font-code)" fontWeight={700} fill="var(--msg-ink)">
+      <ThumbnailLabel at={{ x: 43, y: 22 }} fontFamily="var(--font-code)" fontWeight={700} fill="var(--msg-ink)">
         offer
-      </CoverLabel>
+      </ThumbnailLabel>
     </>
   )
 }
 
 /** Both frameworks have accepted an offer and run tasks. */
-export const mesosCover: TopicCover = { scenario: 'mesos-two-frameworks', step: 32, Drawing }
+export const mesosTopicThumbnail: TopicThumbnail = { scenario: 'mesos-two-frameworks', step: 32, Drawing }

@@ -1,8 +1,8 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import { displayedOperationsAt, readQuorumOf, writeQuorumOf } from '../../../labs/quorum/model/displayedOperations.ts'
-import type { QuorumState } from '../../../protocols/quorum/messages.ts'
-import { CoverLabel } from './coverShapes.tsx'
-import type { TopicCover } from './topicCover.ts'
+import type { QuorumNodeState } from '../../../protocols/quorum/messages.ts'
+import { ThumbnailLabel } from './coverShapes.tsx'
+import type { TopicThumbnail } from './topicCover.ts'
 
 const MARGIN = 6
 const WIDTH = 198
@@ -12,7 +12,7 @@ const HEIGHT = 52
 function Drawing({ frame }: { frame: Frame<unknown> }) {
   const { key = '', put, get } = displayedOperationsAt(frame)
   const replicas = frame.addresses.flatMap((address) => {
-    const state = frame.state(address) as QuorumState
+    const state = frame.state(address) as QuorumNodeState
     return state.role === 'replica' ? [{ name: String(address), value: state.copies[key]?.value }] : []
   })
   const pitch = WIDTH / replicas.length
@@ -44,17 +44,17 @@ function Drawing({ frame }: { frame: Frame<unknown> }) {
               stroke={isLatest ? 'var(--ink)' : 'var(--ink-3)'}
               strokeWidth={1.6}
             />
-            <CoverLabel at={at} fontWeight={650} fill={isLatest ? 'var(--key-ink)' : 'var(--ink-3)'}>
+            <ThumbnailLabel at={at} fontWeight={650} fill={isLatest ? 'var(--key-ink)' : 'var(--ink-3)'}>
               {value}
-            </CoverLabel>
+            </ThumbnailLabel>
           </g>
         )
       })}
-      <CoverLabel at={{ x: writeSpan.x + writeSpan.width / 2, y: 21 }}>write quorum</CoverLabel>
-      <CoverLabel at={{ x: readSpan.x + readSpan.width / 2, y: 107 }}>read quorum</CoverLabel>
+      <ThumbnailLabel at={{ x: writeSpan.x + writeSpan.width / 2, y: 21 }}>write quorum</ThumbnailLabel>
+      <ThumbnailLabel at={{ x: readSpan.x + readSpan.width / 2, y: 107 }}>read quorum</ThumbnailLabel>
     </>
   )
 }
 
 /** A read has reached one stale replica and one replica that has the latest write. */
-export const quorumCover: TopicCover = { scenario: 'quorum-overlap', step: 59, Drawing }
+export const quorumTopicThumbnail: TopicThumbnail = { scenario: 'quorum-overlap', step: 59, Drawing }

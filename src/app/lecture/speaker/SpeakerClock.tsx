@@ -6,9 +6,9 @@ import type { PresentationState } from './presentationState.ts'
 import styles from './SpeakerView.module.css'
 import {
   computeKeyStepProgress,
-  computeScheduleLead,
+  computeTimeAheadOfSchedule,
   formatElapsedTime,
-  formatScheduleLead,
+  formatTimeAheadOfSchedule,
   formatTimeOfDay,
 } from './schedule.ts'
 
@@ -34,7 +34,7 @@ export function SpeakerClock({ shown }: { shown: PresentationState | undefined }
   const { minutes } = usePlannedDuration()
   const planned_ms = minutes * MINUTE_ms
   const elapsed_ms = now - start.at_ms
-  const ahead_ms = progress && computeScheduleLead(elapsed_ms, planned_ms, progress, start.done ?? 0)
+  const ahead_ms = progress && computeTimeAheadOfSchedule(elapsed_ms, planned_ms, progress, start.done ?? 0)
   const end_ms = start.at_ms + planned_ms
   return (
     <section className={styles.clock} aria-label="Clock">
@@ -54,8 +54,8 @@ export function SpeakerClock({ shown }: { shown: PresentationState | undefined }
       <p className={styles.pacing}>
         {ahead_ms !== undefined && (
           <>
-            <b>{formatScheduleLead(ahead_ms)}.</b> At this pace, you will finish at {formatTimeOfDay(end_ms - ahead_ms)}
-            .
+            <b>{formatTimeAheadOfSchedule(ahead_ms)}.</b> At this pace, you will finish at{' '}
+            {formatTimeOfDay(end_ms - ahead_ms)}.
           </>
         )}
       </p>

@@ -1,17 +1,17 @@
 import { useEffect, useRef, useState } from 'react'
-import { parseClaim } from '../../../scene/keyStepClaims.ts'
+import { parseKeyStepHeadline } from '../../../scene/keyStepClaims.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { StaticNarration } from '../../../ui/narration/Narration.tsx'
 import { KeyCaps } from '../../commands/KeyCaps.tsx'
-import { findCommandForKeyEvent, trackInputModality } from '../../commands/keyEvents.ts'
+import { findCommandForKeyEvent, trackPointerOrKeyboardUse } from '../../commands/keyEvents.ts'
 import { QrCode } from '../../dialogs/QrCode.tsx'
 import { useApplyTheme } from '../../shell/useTheme.ts'
 import { LECTURE_END_TITLE } from '../lectureStore.ts'
 import {
   buildSpeakerOutline,
   countReachedKeySteps,
-  findUpcomingItem,
+  findNextKeyStepOrLectureItem,
   type PresentationState,
 } from './presentationState.ts'
 import { SpeakerClock } from './SpeakerClock.tsx'
@@ -102,7 +102,7 @@ const SHORTCUT_HINTS = [
 /** Forwards the step shortcuts and the QR code shortcut to the presentation window. */
 function useForwardedKeys(run: PresentationWindow['run']): void {
   useEffect(() => {
-    const unwatch = trackInputModality()
+    const unwatch = trackPointerOrKeyboardUse()
     const press = (event: KeyboardEvent) => {
       const command = findCommandForKeyEvent(event)
       if (command === undefined || (command.group !== 'steps' && command.id !== 'qr')) return
@@ -153,7 +153,7 @@ const plainTone = () => 'plain' as const
 /** The headline of an upcoming key step. */
 function Headline({ words }: { words: string }) {
   const nodes = Array.from(words.matchAll(/\[([^\]]+)\]/g), ([, node = '']) => node)
-  return <StaticNarration sentence={parseClaim(words, nodes)} toneOf={plainTone} />
+  return <StaticNarration sentence={parseKeyStepHeadline(words, nodes)} toneOf={plainTone} />
 }
 
 function Notes({ shown }: { shown: PresentationState }) {
@@ -181,7 +181,7 @@ function KeyStepOutline({ shown }: { shown: PresentationState }) {
 }
 
 function NextPreview({ shown, name }: { shown: PresentationState; name: string | undefined }) {
-  const next = findUpcomingItem(shown)
+  const next = findNextKeyStepOrLectureItem(shown)
   return (
     <section className={styles.next} aria-label="Next">
       <h2>{next?.kind === 'stop' ? 'Next in the lecture' : 'Next key step'}</h2>

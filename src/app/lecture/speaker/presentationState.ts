@@ -1,6 +1,6 @@
 import type { Sentence } from '../../../engine/kernel/role.ts'
 import type { ScenarioKeyStep } from '../../../engine/scenario/scenario.ts'
-import { shortenClaim } from '../../../scene/keyStepClaims.ts'
+import { shortenKeyStepHeadline } from '../../../scene/keyStepClaims.ts'
 import type { SteppingMode } from '../../../store/player/stops.ts'
 import type { LectureProgress } from '../lectureStore.ts'
 
@@ -40,7 +40,7 @@ export function countReachedKeySteps({ beats, cursor }: Pick<PresentationState, 
 const nextStop = ({ lecture }: PresentationState) => lecture?.stops[lecture.at + 1]
 
 /** Returns the target of →: the next key step or, after the last one, the next lecture stop. */
-export function findUpcomingItem(
+export function findNextKeyStepOrLectureItem(
   shown: PresentationState,
 ): { readonly kind: 'beat' | 'stop'; readonly words: string } | undefined {
   const beat = shown.beats[countReachedKeySteps(shown)]?.beat
@@ -50,18 +50,18 @@ export function findUpcomingItem(
 }
 
 /** An entry in the speaker view's row of key steps. */
-export interface OutlineItem {
+export interface SpeakerOutlineItem {
   readonly name: string
   readonly tense: 'past' | 'now' | 'future'
   /** True if the entry is the next lecture stop instead of a key step of this run. */
   readonly isStop: boolean
 }
 
-export function buildSpeakerOutline(shown: PresentationState): readonly OutlineItem[] {
+export function buildSpeakerOutline(shown: PresentationState): readonly SpeakerOutlineItem[] {
   const now = countReachedKeySteps(shown) - 1
-  const items = shown.beats.map(({ beat }, i): OutlineItem => {
+  const items = shown.beats.map(({ beat }, i): SpeakerOutlineItem => {
     const tense = i < now ? 'past' : i === now ? 'now' : 'future'
-    return { name: shortenClaim(beat.claim), tense, isStop: false }
+    return { name: shortenKeyStepHeadline(beat.claim), tense, isStop: false }
   })
   const stop = nextStop(shown)
   return stop ? [...items, { name: stop.question, tense: 'future', isStop: true }] : items

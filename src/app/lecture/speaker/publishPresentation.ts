@@ -1,43 +1,48 @@
 import { getVisibleRun } from '../../../store/activeLayer.ts'
-import { currentKeyStepClaim, keyStepsOfRun } from '../../../store/player/keySteps.ts'
+import { currentKeyStepHeadline, keyStepsOfRun } from '../../../store/player/keySteps.ts'
 import { usePlayer } from '../../../store/player/player.ts'
-import type { OpenRun } from '../../../store/session/openRun.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { formatLink } from '../../../store/url/link.ts'
 import { useView } from '../../../store/view.ts'
 import { combineCleanups, listenToWindow } from '../../../ui/dom/listenToWindow.ts'
-import { keyCommands } from '../../commands/keyCommands.ts'
+import { keyboardCommands } from '../../commands/keyCommands.ts'
 import { useDialogs } from '../../dialogs/dialogStore.ts'
-import { useCaptureState } from '../../export/useCaptureState.ts'
+import { useImageCaptureStatus } from '../../export/useImageCaptureStatus.ts'
 import { getCurrentLink, toAbsoluteLink } from '../../routing/links.ts'
-import { adjacentLectureStop, adjacentPageKeyStep, currentPageKeySteps, useLecture } from '../lectureStore.ts'
-import { WINDOW_ID } from './openSpeakerView.ts'
+import { adjacentLectureItem, adjacentPageKeyStep, currentPageKeySteps, useLecture } from '../lectureStore.ts'
+import { BROWSER_WINDOW_ID } from './openSpeakerView.ts'
 import type { PresentationState } from './presentationState.ts'
-import { type MirroredViewState, openSpeakerChannel } from './speakerChannel.ts'
+import { type MirroredViewState, openSpeakerViewChannel } from './speakerChannel.ts'
 
 /**
  * Sends this window's state to the speaker view once that view requests it, and runs the commands that it forwards.
  * Returns a cleanup function.
  */
-export function publishPresentation(): () => void {
+export function syncPresentationToSpeakerView(): () => void {
   let hasSubscriber = false
   const publish = () => {
-    if (hasSubscriber && !useCaptureState.getState().isCapturing)
-      channel.send({ kind: 'shown', from: WINDOW_ID, shown: getPresentationState(), look: getMirroredViewState() })
+    if (hasSubscriber && !useImageCaptureStatus.getState().isCapturing)
+      channel.send({
+        kind: 'shown',
+        from: BROWSER_WINDOW_ID,
+        shown: getPresentationState(),
+        look: getMirroredViewState(),
+      })
   }
-  const channel = openSpeakerChannel((message) => {
+  const channel = openSpeakerViewChannel((message) => {
     if (!('to' in message)) return
-    if (message.kind === 'who' && message.to === '') return channel.send({ kind: 'here', from: WINDOW_ID })
-    if (message.to !== WINDOW_ID) return
+    if (message.kind === 'who' && message.to === '') return channel.send({ kind: 'here', from: BROWSER_WINDOW_ID })
+    if (message.to !== BROWSER_WINDOW_ID) return
     if (message.kind === 'run') return runForwardedCommand(message.command)
     hasSubscriber = true
     if (message.kind === 'present' && useView.getState().page === undefined) useView.getState().present(true)
     publish()
   })
-  const leave = () => channel.send({ kind: 'left', from: WINDOW_ID })
-  const arrive = () => channel.send({ kind: 'here', from: WINDOW_ID })
+  const leave = () => channel.send({ kind: 'left', from: BROWSER_WINDOW_ID })
+  const arrive = () => channel.send({ kind: 'here', from: BROWSER_WINDOW_ID })
   arrive()
-  const stores = [useSession, usePlayer, useView, useLecture, useDialogs, useCaptureState]
+  const stores = [useSession, usePlayer, useView, useLecture, useDialogs, useImageCaptureStatus]
   return combineCleanups(
     ...stores.map((store) => store.subscribe(publish)),
     listenToWindow({ pagehide: leave, pageshow: arrive }),
@@ -47,14 +52,16 @@ export function publishPresentation(): () => void {
 
 function runForwardedCommand(id: string): void {
   // Ignore commands during an export, or a step would be missing from the captured images.
-  if (useCaptureState.getState().isCapturing) return
+  if (useImageCaptureStatus.getState().isCapturing) return
   const { open, close } = useDialogs.getState()
   close()
   // A second press closes the QR code.
   if (id === open) return
-  const command = keyCommands.find((command) => command.id === id)
+  const command = keyboardCommands.find((command) => command.id === id)
   // Only this window knows whether B answers a question or switches the mode.
-  const sameKeyCommands = keyCommands.filter(({ group, keys }) => group === 'steps' && keys[0] === command?.keys[0])
+  const sameKeyCommands = keyboardCommands.filter(
+    ({ group, keys }) => group === 'steps' && keys[0] === command?.keys[0],
+  )
   const enabledCommand = [command, ...sameKeyCommands].find((item) => item?.enabled())
   enabledCommand?.run()
 }
@@ -72,16 +79,16 @@ function getPresentationState(): PresentationState {
     pace: usePlayer.getState().steppingMode,
     cursor: opened?.cursor ?? pageKeySteps?.now ?? 0,
     beats: opened ? keyStepsOfRun(opened) : (pageKeySteps?.beats.map((beat, step) => ({ step, beat })) ?? []),
-    claim: opened && currentKeyStepClaim(opened),
-    lecture: adjacentLectureStop(-1) || adjacentLectureStop(1) ? useLecture.getState() : undefined,
+    claim: opened && currentKeyStepHeadline(opened),
+    lecture: adjacentLectureItem(-1) || adjacentLectureItem(1) ? useLecture.getState() : undefined,
   }
 }
 
 /** Returns the path of the next key step of the run or page, or else of the next lecture stop. */
-function findNextPath(run: OpenRun | undefined): string | undefined {
+function findNextPath(run: LoadedRun | undefined): string | undefined {
   const beat = run && keyStepsOfRun(run).find(({ step }) => step > run.cursor)
   if (beat) return formatLink({ ...run, cursor: beat.step }, undefined, usePlayer.getState().steppingMode)
-  const stop = adjacentLectureStop(1)
+  const stop = adjacentLectureItem(1)
   return adjacentPageKeyStep(1)?.path ?? stop?.beats?.[0]?.path ?? stop?.path
 }
 

@@ -32,7 +32,7 @@ export function computeKeyStepProgress(
  *
  * @param doneAtStart the key steps completed when the timer started, because a lecture may resume in the middle.
  */
-export function computeScheduleLead(
+export function computeTimeAheadOfSchedule(
   elapsed_ms: number,
   planned_ms: number,
   { done, all }: KeyStepProgress,
@@ -43,7 +43,7 @@ export function computeScheduleLead(
 }
 
 /** A difference of less than a minute counts as on schedule. */
-export function formatScheduleLead(ahead_ms: number): string {
+export function formatTimeAheadOfSchedule(ahead_ms: number): string {
   const minutes = Math.trunc(ahead_ms / MINUTE_ms)
   if (minutes === 0) return 'On schedule'
   const count = Math.abs(minutes)

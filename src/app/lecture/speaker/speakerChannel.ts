@@ -18,7 +18,7 @@ export type MirroredViewState = Pick<
  * A message between windows of this app. It never leaves the origin. Each presentation window has an ID, so that it is
  * not confused with another open window.
  */
-export type SpeakerMessage =
+export type SpeakerViewMessage =
   /** "here" announces a newly opened window or answers `who`. "left" announces that a window is closing. */
   | { readonly kind: 'here' | 'left'; readonly from: string }
   | {
@@ -33,13 +33,13 @@ export type SpeakerMessage =
 
 const CHANNEL_NAME = 'clusterscope.speaker'
 
-export interface SpeakerChannel {
-  send: (message: SpeakerMessage) => void
+export interface SpeakerViewChannel {
+  send: (message: SpeakerViewMessage) => void
   close: () => void
 }
 
-export function openSpeakerChannel(onMessage: (message: SpeakerMessage) => void): SpeakerChannel {
+export function openSpeakerViewChannel(onMessage: (message: SpeakerViewMessage) => void): SpeakerViewChannel {
   const channel = new BroadcastChannel(CHANNEL_NAME)
-  channel.onmessage = ({ data }: MessageEvent<SpeakerMessage>) => onMessage(data)
+  channel.onmessage = ({ data }: MessageEvent<SpeakerViewMessage>) => onMessage(data)
   return { send: (message) => channel.postMessage(message), close: () => channel.close() }
 }

@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import type { PresentationState } from './presentationState.ts'
-import { openSpeakerChannel, type SpeakerChannel } from './speakerChannel.ts'
+import { openSpeakerViewChannel, type SpeakerViewChannel } from './speakerChannel.ts'
 
 /** The speaker view's connection to the presentation window. */
 export interface PresentationWindow {
@@ -16,7 +16,7 @@ export interface PresentationWindow {
 export function usePresentationWindow(): PresentationWindow {
   const [name, setName] = useState<string>()
   const [shown, setShown] = useState<PresentationState>()
-  const channel = useRef<SpeakerChannel>(undefined)
+  const channel = useRef<SpeakerViewChannel>(undefined)
   useEffect(() => {
     let followed: string | undefined
     const follow = (next: string | undefined) => {
@@ -25,7 +25,7 @@ export function usePresentationWindow(): PresentationWindow {
       if (next !== undefined) history.replaceState(null, '', `?speaker=${next}`)
       setName(next)
     }
-    const opened = openSpeakerChannel((message) => {
+    const opened = openSpeakerViewChannel((message) => {
       if (message.kind === 'here' && followed === undefined) {
         follow(message.from)
         opened.send({ kind: 'present', to: message.from })

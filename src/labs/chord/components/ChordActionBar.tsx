@@ -8,7 +8,7 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { useStableValue } from '../../../ui/hooks/useStableValue.ts'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
 import { DhtActionForms, findLatestLookup } from '../../dht/DhtActionForms.tsx'
-import { createIdentifierField, parseIdentifierOrName, performWithHashedNames } from '../../dht/hashedNames.ts'
+import { createIdentifierField, hashNamesAndPerformAction, parseIdentifierOrName } from '../../dht/hashedNames.ts'
 import { runMaintenanceOnAllNodes } from '../../dht/maintenance.ts'
 import { defaultContactNode, listJoinedChordNodes } from '../model/contacts.ts'
 import { getChordLayerOptions } from '../model/ringLayers.ts'
@@ -38,7 +38,7 @@ export function ChordActionBar({
           label="Add a node"
           fields={[{ name: 'node', label: 'Identifier', ...createIdentifierField(config.bits), initial: '0' }]}
           onSubmit={({ node }) =>
-            performWithHashedNames({ do: 'create', node: parseIdentifierOrName(node) }, config.bits, node)
+            hashNamesAndPerformAction({ do: 'create', node: parseIdentifierOrName(node) }, config.bits, node)
           }
         />
       ) : (

@@ -1,17 +1,17 @@
 import { useMemo } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import { type ChordState, formatKeysLabel } from '../../../protocols/chord/messages.ts'
+import { type ChordState, formatKeysForLabel } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { type FrameFocus, findFocusedChange } from '../../../scene/frameFocus.ts'
+import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
 import { useView } from '../../../store/view.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import { StoredKeyList } from '../../dht/StoredKeyList.tsx'
 import { formatIdList } from '../layout/formatIdList.ts'
 import { MAX_RING_SIZE_FOR_NARROW_CARDS } from '../layout/stageLayout.ts'
-import { assignNodeCardSlots, SLOTS_IN_COLUMN, slotsAroundRing } from '../model/cardSlots.ts'
-import { formatOwnedKeyRange, formatPointer, toneOfRingNodeStatus } from '../model/nodeText.ts'
+import { assignNodeCardSlots, CARD_SLOTS_IN_COLUMN, cardSlotsAroundRing } from '../model/cardSlots.ts'
+import { chipStyleForRingNodeStatus, formatOwnedKeyRange, formatPointer } from '../model/nodeText.ts'
 import { getRingNodeStatuses } from '../model/ringSnapshot.ts'
 import { getSuccessorListChange } from '../model/successorLists.ts'
 import styles from './ChordNodeCards.module.css'
@@ -34,7 +34,7 @@ export function ChordNodeCards({
   showsKeys,
 }: {
   frame: Frame<unknown>
-  focus: FrameFocus
+  focus: DisplayedStepDetails
   /** The number of identifiers in the ring. */
   size: number
   hasTwoColumns: boolean
@@ -47,7 +47,7 @@ export function ChordNodeCards({
   const select = useView((view) => view.select)
   const selected = useView((view) => view.selected) as DhtId | undefined
   const slots = useMemo(
-    () => assignNodeCardSlots(frame, selected, hasTwoColumns ? slotsAroundRing(size) : SLOTS_IN_COLUMN, focus),
+    () => assignNodeCardSlots(frame, selected, hasTwoColumns ? cardSlotsAroundRing(size) : CARD_SLOTS_IN_COLUMN, focus),
     [frame, selected, hasTwoColumns, size, focus],
   )
   const statuses = getRingNodeStatuses(
@@ -75,11 +75,11 @@ export function ChordNodeCards({
             data-card={id}
           >
             <span className={styles.head}>
-              <NodeChip address={id} tone={toneOfRingNodeStatus(status)} selected={chosen} />
+              <NodeChip address={id} tone={chipStyleForRingNodeStatus(status)} selected={chosen} />
               {keyCount > 0 && keyCount <= MAX_LISTED_KEYS ? (
                 <small className={styles.keys}>
                   {keyCount === 1 ? 'key' : 'keys'}
-                  <StoredKeyList id={id} keys={state.keys} formatTooltip={formatKeysLabel} focus={focus} />
+                  <StoredKeyList id={id} keys={state.keys} formatTooltip={formatKeysForLabel} focus={focus} />
                 </small>
               ) : (
                 <small className={status === 'member' ? styles.owned : undefined}>
@@ -121,9 +121,9 @@ function PointerRow({
   name: string
   id: DhtId
   state: ChordState
-  focus: FrameFocus
+  focus: DisplayedStepDetails
 }) {
-  const change = findFocusedChange(focus, id, kind)
+  const change = findFieldChangeInDisplayedStep(focus, id, kind)
   return (
     <span className={styles.pointer} data-field={kind}>
       <svg width="34" height="12" viewBox="0 0 34 12" aria-hidden="true">
@@ -145,12 +145,12 @@ function PointerRow({
 }
 
 /** The successor list after its first entry. It is highlighted if the event changes it. */
-function FurtherSuccessors({ id, state, focus }: { id: DhtId; state: ChordState; focus: FrameFocus }) {
+function FurtherSuccessors({ id, state, focus }: { id: DhtId; state: ChordState; focus: DisplayedStepDetails }) {
   const { before, after } = getSuccessorListChange(id, state, focus)
   const [old, rest] = [before.slice(1), after.slice(1)]
   if (rest.length === 0) return null
   // An old and a new successor leave space for only two more digits.
-  if (findFocusedChange(focus, id, 'successor') !== undefined && String(rest[0]).length > 2) return null
+  if (findFieldChangeInDisplayedStep(focus, id, 'successor') !== undefined && String(rest[0]).length > 2) return null
   const changed = rest.length !== old.length || rest.some((one, i) => one !== old[i])
   const maxLength = MAX_LIST_LENGTH - String(after[0]).length
   return <small className={`${styles.rest} ${changed ? styles.changed : ''}`}>{formatIdList(rest, maxLength)}</small>

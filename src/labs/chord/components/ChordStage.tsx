@@ -3,24 +3,24 @@ import type { World } from '../../../engine/kernel/world.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { frameFocus } from '../../../scene/frameFocus.ts'
-import type { OpenRun } from '../../../store/session/openRun.ts'
-import { currentBranchScenario } from '../../../store/session/openRun.ts'
+import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
+import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
-import { isAtEndOfRun, SummarySlot } from '../../../ui/stage/SummarySlot.tsx'
+import { isAtEndOfRun, SummaryCardContainer } from '../../../ui/stage/SummaryCardContainer.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { ZoomButtons } from '../../../ui/stage/zoom/ZoomButtons.tsx'
-import { hitTestRingNode } from '../layout/ringShapes.ts'
+import { findRingNodeAtPoint } from '../layout/ringShapes.ts'
 import {
   hasFullWidthNodeCards,
   hasTwoCardColumns,
-  MEDIUM_RING_STAGE_px,
-  WIDE_RING_STAGE_px,
+  RING_STAGE_MEDIUM_BREAKPOINT_px,
+  RING_STAGE_WIDE_BREAKPOINT_px,
 } from '../layout/stageLayout.ts'
-import { buildChordStageShapes, isRingOutsideFree } from '../layout/stageShapes.ts'
-import { findCurrentWrongLookup, findVisibleLookupComparison } from '../model/lookupComparison.ts'
-import { findRunPointerChanges } from '../model/pointerChanges.ts'
+import { buildChordStageShapes, isSpaceAroundRingEmpty } from '../layout/stageShapes.ts'
+import { findCurrentWrongLookupResult, findVisibleLookupComparison } from '../model/lookupComparison.ts'
+import { findPointerChangesDuringRun } from '../model/pointerChanges.ts'
 import { isRingBroken } from '../model/ringCycles.ts'
 import { getChordLayerOptions } from '../model/ringLayers.ts'
 import { describeWrongLookup } from '../model/wrongLookupResult.ts'
@@ -32,11 +32,11 @@ import { FingerIntervals } from './finger-table/FingerIntervals.tsx'
 import { FingerTablePanel } from './finger-table/FingerTablePanel.tsx'
 import { useFingerTable } from './finger-table/useFingerTable.ts'
 import { LookupComparisonPanel } from './LookupComparisonPanel.tsx'
-import { LookupSuccessNotice } from './LookupSuccessNotice.tsx'
+import { LookupSuccessRateNotice } from './LookupSuccessRateNotice.tsx'
 import { getChordNodeMenuItems } from './nodeMenuItems.ts'
 import { ChangedPointersNote } from './ring/ChangedPointersNote.tsx'
-import { MachineArcs } from './ring/MachineArcs.tsx'
-import { createRingNodeDrag, getMoveNodeMenuItems } from './ring/nodeDrag.tsx'
+import { MachineKeyRangeArcs } from './ring/MachineKeyRangeArcs.tsx'
+import { createRingNodeDragBehavior, getMoveNodeMenuItems } from './ring/nodeDrag.tsx'
 import { RingCanvas } from './ring/RingCanvas.tsx'
 import { RingFigure } from './ring/RingFigure.tsx'
 import { RingOverlay } from './ring/RingOverlay.tsx'
@@ -57,10 +57,10 @@ export function ChordStage() {
   return opened === undefined ? null : <Stage opened={opened} />
 }
 
-function Stage({ opened }: { opened: OpenRun }) {
+function Stage({ opened }: { opened: LoadedRun }) {
   const { frame } = opened
   const world = frame as World<ChordState>
-  const scenario = currentBranchScenario(opened)
+  const scenario = scenarioOfCurrentBranch(opened)
   const config = opened.scenario.config as ChordConfig
   const identifiers = 2 ** config.bits
   const inspected = useInspectedChordNode()
@@ -69,7 +69,7 @@ function Stage({ opened }: { opened: OpenRun }) {
   const clicked = stage.chosen as DhtId | undefined
   const [shownPaths] = useShownLookupPaths()
   const comparison = useMemo(() => findVisibleLookupComparison(frame, config), [frame, config])
-  const wrongAnswer = useMemo(() => findCurrentWrongLookup(frame), [frame])
+  const wrongAnswer = useMemo(() => findCurrentWrongLookupResult(frame), [frame])
   const broken = useMemo(() => frame.addresses.length <= MAX_NODES_FOR_SPLIT_CHECK && isRingBroken(frame), [frame])
 
   const candidate = useFingerTable(frame, clicked, config.bits)
@@ -86,11 +86,11 @@ function Stage({ opened }: { opened: OpenRun }) {
 
   const isAtEnd = isAtEndOfRun(opened)
   const runChanges = useMemo(
-    () => (isAtEnd && !hasSidePanel ? findRunPointerChanges(frame) : undefined),
+    () => (isAtEnd && !hasSidePanel ? findPointerChangesDuringRun(frame) : undefined),
     [isAtEnd, hasSidePanel, frame],
   )
   const showsWholeRun = runChanges !== undefined
-  const stepFocus = useMemo(() => frameFocus(frame), [frame])
+  const stepFocus = useMemo(() => getDisplayedStepDetails(frame), [frame])
   const focus = useMemo(() => {
     if (runChanges === undefined) return stepFocus
     const { changes } = runChanges
@@ -152,19 +152,19 @@ function Stage({ opened }: { opened: OpenRun }) {
   const zoom = layout?.zoom ?? 1
   const width = size?.width ?? 0
   const columns = size && !side && hasTwoCardColumns(size, zoom, presenting) ? 'two' : undefined
-  const hasOuterIntervals = hasFingerTable && shapes !== undefined && isRingOutsideFree(shapes)
+  const hasOuterIntervals = hasFingerTable && shapes !== undefined && isSpaceAroundRingEmpty(shapes)
   // On a phone, the statistics of the whole ring appear in the State pane instead.
   const hasSurvivors =
     !layers.table &&
-    width >= MEDIUM_RING_STAGE_px &&
-    (side !== undefined || !presenting || width >= WIDE_RING_STAGE_px) &&
+    width >= RING_STAGE_MEDIUM_BREAKPOINT_px &&
+    (side !== undefined || !presenting || width >= RING_STAGE_WIDE_BREAKPOINT_px) &&
     frame.addresses.some((id) => frame.status(id) === 'crashed')
   const notice = wrongAnswer ? (
     <p className={styles.wrong} role="status" data-wrong-answer={wrongAnswer.key}>
       {describeWrongLookup(wrongAnswer)}
     </p>
   ) : (
-    hasSurvivors && <LookupSuccessNotice frame={frame} scenario={opened.scenario} broken={broken} />
+    hasSurvivors && <LookupSuccessRateNotice frame={frame} scenario={opened.scenario} broken={broken} />
   )
   const panelNotice = side !== undefined && !side.panel.isBelowRing && notice
   const lookups = comparison && (
@@ -172,7 +172,7 @@ function Stage({ opened }: { opened: OpenRun }) {
       comparison={comparison}
       frame={frame}
       scenario={opened.scenario}
-      plot={width < MEDIUM_RING_STAGE_px ? undefined : PLOT_WIDTH}
+      plot={width < RING_STAGE_MEDIUM_BREAKPOINT_px ? undefined : PLOT_WIDTH}
     />
   )
   const rightOfRing = side ? width - side.bounds.right : 0
@@ -189,11 +189,11 @@ function Stage({ opened }: { opened: OpenRun }) {
       getDragBehavior={(target) =>
         // If dragging pans the camera, only the selected node can be dragged.
         visibleShapes && 'node' in target && (!ring.movable || target.node === clicked)
-          ? createRingNodeDrag(visibleShapes, target.node as DhtId)
+          ? createRingNodeDragBehavior(visibleShapes, target.node as DhtId)
           : undefined
       }
       background={size && scene?.usesCanvas && <RingCanvas scene={scene} size={size} layers={layers} />}
-      nodeUnder={ring.movable && shapes ? (at) => hitTestRingNode(shapes, at) : undefined}
+      nodeUnder={ring.movable && shapes ? (at) => findRingNodeAtPoint(shapes, at) : undefined}
       onHover={ring.hover}
       staticLayer={
         shapes && (
@@ -205,7 +205,7 @@ function Stage({ opened }: { opened: OpenRun }) {
               beneath={
                 // A ring that is drawn on a canvas has too many machines to tell apart.
                 shapes.scene.usesCanvas || (
-                  <MachineArcs world={world} marks={shapes} ids={ids} scenario={opened.scenario} />
+                  <MachineKeyRangeArcs world={world} marks={shapes} ids={ids} scenario={opened.scenario} />
                 )
               }
               above={
@@ -290,7 +290,7 @@ function Stage({ opened }: { opened: OpenRun }) {
       )}
       {stageLayoutResult?.summary !== undefined && !layers.table && (
         <div className={styles.summary} style={{ width: stageLayoutResult.summary }}>
-          <SummarySlot className={styles.slot} />
+          <SummaryCardContainer className={styles.slot} />
         </div>
       )}
       {!presenting && (

@@ -3,12 +3,12 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { type FrameFocus, findFocusedChange } from '../../../scene/frameFocus.ts'
+import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { renderValueChange, ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { selectRingTableRows } from '../../dht/selectRingTableRows.ts'
-import { buildFingerRows, formatFingerStart } from '../model/fingerRows.ts'
+import { buildFingerRows, formatFingerStartFormula } from '../model/fingerRows.ts'
 import { formatOwnedKeyRange, formatPointer } from '../model/nodeText.ts'
 import { getRingNodeStatuses } from '../model/ringSnapshot.ts'
 import { getSuccessorListChange } from '../model/successorLists.ts'
@@ -25,7 +25,7 @@ export function ChordTableView({
   size,
 }: {
   frame: Frame<unknown>
-  focus: FrameFocus
+  focus: DisplayedStepDetails
   ids: readonly DhtId[]
   size: number
 }) {
@@ -73,7 +73,7 @@ export function ChordTableView({
               'data-twin-finger': i,
               cells: [
                 i,
-                `${formatFingerStart(selected, i, config.bits)} = ${start}`,
+                `${formatFingerStartFormula(selected, i, config.bits)} = ${start}`,
                 `[${start}, ${end})`,
                 before === after ? (after ?? 'not set') : renderValueChange(before ?? 'none', after ?? 'none'),
               ],
@@ -92,14 +92,14 @@ function formatCaption(shown: number, all: number): string {
 }
 
 /** Renders the successor list without its first entry. */
-function renderFurtherSuccessors(id: DhtId, state: ChordState, focus: FrameFocus) {
+function renderFurtherSuccessors(id: DhtId, state: ChordState, focus: DisplayedStepDetails) {
   const { before, after } = getSuccessorListChange(id, state, focus)
   const [old, now] = [before.slice(1).join(', '), after.slice(1).join(', ')]
   return old === now ? now : <ValueDiff before={old || 'nil'} after={now || 'nil'} />
 }
 
-function renderPointer(state: ChordState, focus: FrameFocus, id: DhtId, field: 'successor' | 'predecessor') {
-  const change = findFocusedChange(focus, id, field)
+function renderPointer(state: ChordState, focus: DisplayedStepDetails, id: DhtId, field: 'successor' | 'predecessor') {
+  const change = findFieldChangeInDisplayedStep(focus, id, field)
   if (change === undefined) return state[field] ?? 'nil'
   return <ValueDiff before={formatPointer(change.before)} after={formatPointer(change.after)} />
 }

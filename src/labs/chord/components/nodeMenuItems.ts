@@ -3,15 +3,15 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type {
   ChordMaintenanceProcedure,
   ChordOperation,
-  ChordRouting,
+  ChordRoutingMethod,
   ChordState,
 } from '../../../protocols/chord/messages.ts'
-import { chordSettingsOf, maintenanceRoundOf } from '../../../protocols/chord/settings.ts'
+import { chordSettingsOf, phasesOfMaintenanceRound } from '../../../protocols/chord/settings.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { useView } from '../../../store/view.ts'
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
-import { buildNodeMenu, createActionItem } from '../../../ui/stage/nodeMenu.ts'
+import { buildNodeMenu, createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
 
 const HINTS = {
   crash: 'Stop the node without warning its neighbors',
@@ -39,7 +39,7 @@ export function getChordNodeMenuItems(node: DhtId, world: World<ChordState>, sce
   const buttons = getChordNodeButtons(node, world)
   if (world.status(node) !== 'up') return buttons
   const hasNoSuccessor = world.state(node)?.successor === null
-  const maintenanceItems = [...new Set(maintenanceRoundOf(chordSettingsOf(scenario)).flat())].flatMap(
+  const maintenanceItems = [...new Set(phasesOfMaintenanceRound(chordSettingsOf(scenario)).flat())].flatMap(
     (verb): MenuItem[] => {
       const item = MAINTENANCE_ITEMS[verb]
       if (item === undefined) return []
@@ -61,7 +61,7 @@ function repeatLookupItems(node: DhtId, world: World<ChordState>, scenario: Scen
     | undefined
   if (latest?.do !== 'lookup') return []
   const { key, routing = chordSettingsOf(scenario).routing } = latest
-  const other: ChordRouting = routing === 'finger' ? 'successor' : 'finger'
+  const other: ChordRoutingMethod = routing === 'finger' ? 'successor' : 'finger'
   return [
     {
       label: `Look up key ${key} with ${other}s`,
@@ -82,11 +82,15 @@ export function getChordNodeButtons(node: DhtId, world: World<ChordState>): Menu
     ? 'This node has no successor yet'
     : 'Check for a closer successor, then notify the successor'
   return buildNodeMenu(world, node, HINTS, (crash) => [
-    { ...createActionItem('Stabilize', stabilizeHint, { do: 'stabilize', node }), disabled: hasNoSuccessor },
-    createActionItem('Leave', 'Transfer this node’s keys to its successor, inform its neighbors and leave the ring', {
-      do: 'leave',
-      node,
-    }),
+    { ...createActionMenuItem('Stabilize', stabilizeHint, { do: 'stabilize', node }), disabled: hasNoSuccessor },
+    createActionMenuItem(
+      'Leave',
+      'Transfer this node’s keys to its successor, inform its neighbors and leave the ring',
+      {
+        do: 'leave',
+        node,
+      },
+    ),
     crash,
   ])
 }

@@ -1,23 +1,23 @@
 import { use, useMemo } from 'react'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { PixelBounds } from '../../../scene/graphics/camera.ts'
-import { CompareSideContext } from '../../../store/compareSide.ts'
+import { ComparedRunNameContext } from '../../../store/compareSide.ts'
 import { StackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
 import type { StageState } from '../../../ui/stage/useStage.ts'
 import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
 import { isRingDense } from '../../dht/ring/ringNodes.ts'
-import { layOutRingWithSidePanel, type RingSidePanel } from '../layout/sidePanelLayout.ts'
+import { layOutRingWithSidePanel, type RingSidePanelLayout } from '../layout/sidePanelLayout.ts'
 import {
   layOutRingWithCards,
-  MEDIUM_RING_STAGE_px,
-  ringSummaryWidth,
-  withSpaceForLetters,
+  RING_STAGE_MEDIUM_BREAKPOINT_px,
+  summaryCardWidthBesideRing,
+  withSpaceForMachineLabels,
 } from '../layout/stageLayout.ts'
 
 /** The division of the stage. Beside the ring there is either a side panel, or node cards and space for the summary. */
 export interface ChordStageLayout {
   readonly ring: RingLayout
-  readonly side?: { readonly panel: RingSidePanel; readonly bounds: PixelBounds }
+  readonly side?: { readonly panel: RingSidePanelLayout; readonly bounds: PixelBounds }
   /** The width of the summary card, if it fits beside the ring. */
   readonly summary?: number | undefined
 }
@@ -34,18 +34,18 @@ export function useChordStageLayout(
   // A dense ring needs the width for its zoom buttons.
   const hasSummary =
     !isRingDense(nodeCount) &&
-    use(CompareSideContext) === undefined &&
+    use(ComparedRunNameContext) === undefined &&
     use(StackLayerContext) === undefined &&
     !presenting
   return useMemo(() => {
     if (size === undefined) return undefined
-    const zoom = size.width < MEDIUM_RING_STAGE_px ? Math.min(PHONE_ZOOM, pageZoom) : pageZoom
-    const lettered = (ring: RingLayout) => (virtualNodes > 1 ? withSpaceForLetters(ring) : ring)
+    const zoom = size.width < RING_STAGE_MEDIUM_BREAKPOINT_px ? Math.min(PHONE_ZOOM, pageZoom) : pageZoom
+    const lettered = (ring: RingLayout) => (virtualNodes > 1 ? withSpaceForMachineLabels(ring) : ring)
     if (hasSidePanel) {
       const { ring, ...side } = layOutRingWithSidePanel(size, 2 ** bits, zoom, presenting)
       return { ring: lettered(ring), side }
     }
-    const summary = hasSummary ? ringSummaryWidth(size, 2 ** bits) : undefined
+    const summary = hasSummary ? summaryCardWidthBesideRing(size, 2 ** bits) : undefined
     return { ring: lettered(layOutRingWithCards(size, 2 ** bits, zoom, presenting, summary)), summary }
   }, [size, bits, virtualNodes, hasSidePanel, hasSummary, pageZoom, presenting])
 }

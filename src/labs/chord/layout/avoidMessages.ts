@@ -1,7 +1,7 @@
 import { isRectFree, type PixelRect, type Point, pointOnCurve, rectAround } from '../../../scene/graphics/geometry.ts'
-import { MESSAGE_CAPSULE_SIZE } from '../../../scene/graphics/messagePlacement.ts'
+import { MESSAGE_LABEL_DIMENSIONS } from '../../../scene/graphics/messagePlacement.ts'
 import { FINGER_LABEL_SIZE, type FingerArrow, fingerLabelWidth } from './fingerArrows.ts'
-import { fingerLabelCandidates } from './fingerLabelPositions.ts'
+import { candidateFingerLabelPositions } from './fingerLabelPositions.ts'
 import type { ChordMessageShape } from './messageShapes.ts'
 
 /** The number of segments into which a message's path is divided for collision tests. */
@@ -10,7 +10,7 @@ const PATH_SAMPLES = 40
 /** Returns the capsules of the messages, and small squares along their paths. */
 export function rectsCoveredByMessages(messages: readonly ChordMessageShape[], zoom: number): PixelRect[] {
   return messages.flatMap(({ curve, rest, width }) => [
-    rectAround(pointOnCurve(curve, rest), width, MESSAGE_CAPSULE_SIZE.height * zoom),
+    rectAround(pointOnCurve(curve, rest), width, MESSAGE_LABEL_DIMENSIONS.height * zoom),
     ...Array.from({ length: PATH_SAMPLES + 1 }, (_, i) => rectAround(pointOnCurve(curve, i / PATH_SAMPLES), 2 * zoom)),
   ])
 }
@@ -39,7 +39,7 @@ export function moveFingerLabelsOffMessages(
       ...labels.filter((other) => other !== own).map(({ at, width }) => rectAround(at, width, height)),
       ...nodes.map(({ at, radius }) => rectAround(at, 2 * radius)),
     ]
-    const position = fingerLabelCandidates(finger.curve, own.width, height).find((at) =>
+    const position = candidateFingerLabelPositions(finger.curve, own.width, height).find((at) =>
       isRectFree(rectAround(at, own.width, height), taken),
     )
     if (position === undefined) return finger

@@ -1,6 +1,6 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import { surveyRing } from '../../../protocols/chord/checks/ringSurvey.ts'
+import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { isRingDense } from '../../dht/ring/ringNodes.ts'
@@ -14,9 +14,9 @@ import type { ChordRingShapes } from './ringShapes.ts'
  * Rings are counted by best successors, the first live entry of each successor list (Zave 2017). If a node's successor
  * is down, the pointer to it is therefore drawn as old, and a pointer to the best successor is added.
  */
-export function withBestSuccessorArrows(shapes: ChordRingShapes, frame: Frame<unknown>): ChordRingShapes {
+export function withFirstLiveSuccessorArrows(shapes: ChordRingShapes, frame: Frame<unknown>): ChordRingShapes {
   const dense = isRingDense(shapes.nodes.length)
-  const { best } = surveyRing(frame as World<ChordState>)
+  const { best } = analyzeChordRing(frame as World<ChordState>)
   const { layout } = shapes.scene
   const radii = new Map(shapes.nodes.map(({ id, radius }) => [id, radius]))
   const radiusOf = (id: DhtId) => radii.get(id) ?? 18 * layout.zoom
@@ -33,8 +33,8 @@ export function withBestSuccessorArrows(shapes: ChordRingShapes, frame: Frame<un
 }
 
 /** Describes the nodes whose successor is down: "Node 60’s first live successor is node 25". */
-export function describeBestSuccessors(frame: Frame<unknown>): string {
-  const { best, states } = surveyRing(frame as World<ChordState>)
+export function describeFirstLiveSuccessors(frame: Frame<unknown>): string {
+  const { best, states } = analyzeChordRing(frame as World<ChordState>)
   return [...best]
     .flatMap(([id, next]) =>
       next === null || next === states.get(id)?.successor ? [] : [`Node ${id}’s first live successor is node ${next}`],

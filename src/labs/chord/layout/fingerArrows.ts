@@ -1,18 +1,18 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { FrameFocus } from '../../../scene/frameFocus.ts'
+import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { type BezierCurve, isRectFree, type Point, rectAround } from '../../../scene/graphics/geometry.ts'
-import { RING_BAND_WIDTH, type RingLayout } from '../../dht/ring/ringGeometry.ts'
+import { KEY_RANGE_BAND_WIDTH, type RingLayout } from '../../dht/ring/ringGeometry.ts'
 import { fingerCurve } from '../../dht/ring/ringPointers.ts'
 import {
   buildFingerRows,
   findReplacedFingerTargets,
-  formatFingerGroup,
+  formatFingerIndexRange,
   groupFingersByTarget,
 } from '../model/fingerRows.ts'
-import { fingerLabelCandidates } from './fingerLabelPositions.ts'
+import { candidateFingerLabelPositions } from './fingerLabelPositions.ts'
 
 /** An arrow across the ring from a node to the target of one or more of its fingers. */
 export interface FingerArrow {
@@ -42,7 +42,7 @@ export function fingerLabelWidth(label: string, zoom: number): number {
  */
 export function layOutFingerArrows(
   world: World<ChordState>,
-  focus: FrameFocus,
+  focus: DisplayedStepDetails,
   layout: RingLayout,
   id: DhtId,
   nodes: readonly { readonly at: Point; readonly radius: number }[],
@@ -66,7 +66,7 @@ export function layOutFingerArrows(
       const arrow = { from: id, to: group.to, curve, tone: group.changed ? 'new' : 'plain' } as const
       // With machine letters and identifiers on the ring, finger labels would be too much text. The inspector lists the
       // fingers.
-      const label = layout.lettered ? '' : formatFingerGroup(group)
+      const label = layout.lettered ? '' : formatFingerIndexRange(group)
       const width = fingerLabelWidth(label, layout.zoom)
       const labelAt = placeLabel(curve, width, layout, nodes, labels)
       if (labelAt === undefined) return { ...arrow, label: '', labelAt: curve.from }
@@ -91,8 +91,8 @@ function placeLabel(
   ]
   const isClearOfBand = ({ x, y }: Point) =>
     Math.hypot(Math.abs(x - centre.x) + width / 2, Math.abs(y - centre.y) + height / 2) <
-    radius - (RING_BAND_WIDTH / 2) * zoom
-  const free = fingerLabelCandidates(curve, width, height).filter((at) =>
+    radius - (KEY_RANGE_BAND_WIDTH / 2) * zoom
+  const free = candidateFingerLabelPositions(curve, width, height).filter((at) =>
     isRectFree(rectAround(at, width, height), taken),
   )
   return free.find(isClearOfBand) ?? free[0]

@@ -40,7 +40,7 @@ export function fingerIntervalPath(layout: RingLayout, start: DhtId, end: DhtId,
 /**
  * Places labels for the highlighted interval and for as many starts as fit. No label covers another or leaves `bounds`.
  */
-export function layOutIntervalLabels(
+export function layOutFingerIntervalLabels(
   layout: RingLayout,
   rows: readonly FingerRow[],
   highlighted: FingerRange | undefined,

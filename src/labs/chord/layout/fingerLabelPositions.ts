@@ -9,7 +9,7 @@ const SIDE_OFFSETS = [0.8, -0.8, 1.3, -1.3] as const
  * Returns the candidate positions for a finger's label, best first: the middle of its curve, elsewhere on the curve,
  * then beside it.
  */
-export function fingerLabelCandidates(curve: BezierCurve, width: number, height: number): Point[] {
+export function candidateFingerLabelPositions(curve: BezierCurve, width: number, height: number): Point[] {
   return [
     ...CURVE_FRACTIONS.map((t) => pointOnCurve(curve, t)),
     ...SIDE_OFFSETS.flatMap((offset) => CURVE_FRACTIONS.map((t) => besideCurve(curve, t, offset, width, height))),

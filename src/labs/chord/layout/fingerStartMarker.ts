@@ -1,10 +1,10 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { FingerNote } from '../../../protocols/chord/narration/fingerNote.ts'
+import type { FingerTableExplanation } from '../../../protocols/chord/narration/fingerNote.ts'
 import { fingerStart } from '../../../protocols/chord/node/fixFingers.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { distance, isRectFree, type PixelRect, type Point, rectAround } from '../../../scene/graphics/geometry.ts'
-import { RING_BAND_WIDTH, type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
+import { KEY_RANGE_BAND_WIDTH, type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
 import { rectsCoveredByMessages } from './avoidMessages.ts'
 import { FINGER_LABEL_SIZE, fingerLabelWidth } from './fingerArrows.ts'
 import type { ChordRingShapes } from './ringShapes.ts'
@@ -36,7 +36,7 @@ const FONT_SIZE = 15
  *
  * @param shapes the other shapes on the ring. The label avoids their nodes, finger labels and messages.
  */
-export function layOutFingerStart(
+export function layOutFingerStartMarker(
   frame: Frame<unknown>,
   layout: RingLayout,
   shapes?: Pick<ChordRingShapes, 'nodes' | 'fingers' | 'messages'>,
@@ -66,7 +66,7 @@ function placeLabel(
       const middle = { x: at.x + (anchor === 'start' ? width / 2 : -width / 2), y: at.y }
       const height = FINGER_LABEL_SIZE.height * layout.zoom
       const end = { x: 2 * middle.x - at.x, y: at.y }
-      const isInside = distance(end, layout.centre) < layout.radius - (RING_BAND_WIDTH / 2) * layout.zoom
+      const isInside = distance(end, layout.centre) < layout.radius - (KEY_RANGE_BAND_WIDTH / 2) * layout.zoom
       if (isInside && isRectFree(rectAround(middle, width, height), obstacles))
         return { at, anchor, hasSum: text === sum }
     }
@@ -90,7 +90,7 @@ function collectObstacles(
 /**
  * Returns the index of the finger that fix_fingers looks up, or else of the finger that closest_preceding_node selects.
  */
-function findActiveFinger(notes: readonly FingerNote[]): number | undefined {
+function findActiveFinger(notes: readonly FingerTableExplanation[]): number | undefined {
   const indexAt = (line: string) => notes.findLast((note) => note.line === line)?.fingerIndex
   return indexAt('fix.ask') ?? indexAt('closest.for')
 }

@@ -3,17 +3,17 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { isFingerChanged } from '../model/fingerRows.ts'
-import type { FingerCheckResult } from '../model/fingerSearch.ts'
+import type { NextHopCheckResult } from '../model/fingerSearch.ts'
 import { type FingerRange, type FingerTableModel, fingerRangesOverlap } from '../model/fingerTable.ts'
 
 /** One displayed row: one finger, or consecutive fingers that point to the same node. */
-export interface FingerTableLine extends FingerRange {
+export interface DisplayedFingerRow extends FingerRange {
   readonly start: DhtId
   readonly end: DhtId
   readonly before: DhtId | undefined
   readonly after: DhtId | undefined
   readonly isStale: boolean
-  readonly result: FingerCheckResult | undefined
+  readonly result: NextHopCheckResult | undefined
 }
 
 export type FingerColumn = 'index' | 'start' | 'interval' | 'node' | 'result'
@@ -22,7 +22,7 @@ export type FingerColumn = 'index' | 'start' | 'interval' | 'node' | 'result'
 export interface FingerTableLayout {
   /** A strip shows the fingers side by side and wraps like text. */
   readonly shape: 'rows' | 'strip'
-  readonly lines: readonly FingerTableLine[]
+  readonly lines: readonly DisplayedFingerRow[]
   readonly columns: readonly { readonly name: FingerColumn; readonly width: number }[]
   /** Whether each start is shown with its calculation. */
   readonly hasSums: boolean
@@ -62,7 +62,7 @@ export function layOutFingerTable(table: FingerTableModel, { width, height }: El
  * Lays out the table for presenter mode, where columns and rows do not move between steps. The search results use the
  * space that is otherwise reserved for a changed entry.
  */
-export function layOutFixedFingerTable(table: FingerTableModel, size: ElementSize): FingerTableLayout {
+export function layOutPresenterFingerTable(table: FingerTableModel, size: ElementSize): FingerTableLayout {
   const bits = table.rows.length
   const number = String(2 ** bits - 1).length * DIGIT_WIDTH
   const space = size.height - FINGER_TABLE_HEADING_HEIGHT
@@ -110,9 +110,9 @@ function stripLayout(table: FingerTableModel, width: number, cellWidth: number):
 }
 
 /** Merges equal neighbors, from finger 0 onward, until at most `max` lines remain or no neighbors are equal. */
-function mergeRows({ rows, stale, search, highlight }: FingerTableModel, max: number): FingerTableLine[] {
+function mergeRows({ rows, stale, search, highlight }: FingerTableModel, max: number): DisplayedFingerRow[] {
   const isHighlighted = (range: FingerRange) => highlight !== undefined && fingerRangesOverlap(range, highlight)
-  const lines: FingerTableLine[] = []
+  const lines: DisplayedFingerRow[] = []
   for (const { i, ...row } of rows) {
     const line = { ...row, first: i, last: i, isStale: stale.has(i), result: search?.results.get(i) }
     const previous = lines.at(-1)

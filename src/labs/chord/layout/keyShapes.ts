@@ -1,8 +1,8 @@
 import type { ChordMessage } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { FrameFocus } from '../../../scene/frameFocus.ts'
+import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { distance, type Point } from '../../../scene/graphics/geometry.ts'
-import { type RingLayout, ringBandPath, ringPointOf } from '../../dht/ring/ringGeometry.ts'
+import { keyRangeBandSvgPath, type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
 import { isRingDense, ringNodeRadius } from '../../dht/ring/ringNodes.ts'
 import { findRingNodeIndex, getKeyRangeStart, listStoredRingKeys, type RingSnapshot } from '../model/ringSnapshot.ts'
 import type { RingViewport } from './ringViewport.ts'
@@ -36,7 +36,7 @@ export interface RingKeyShape {
  */
 export function layOutKeyRangeArcs(
   { snapshot, layout, visible, usesCanvas }: RingViewport,
-  focus: FrameFocus,
+  focus: DisplayedStepDetails,
   selected: DhtId | undefined,
 ): KeyRangeArc[] {
   const { ids, predecessors } = snapshot
@@ -45,7 +45,7 @@ export function layOutKeyRangeArcs(
     const predecessor = index === undefined ? undefined : getKeyRangeStart(snapshot, index)
     if (index === undefined || predecessor === undefined) return
     const owner = ids[index] as DhtId
-    arcs.push({ owner, path: ringBandPath(layout, predecessor, owner), tone })
+    arcs.push({ owner, path: keyRangeBandSvgPath(layout, predecessor, owner), tone })
   }
   if (usesCanvas) add(selected === undefined ? undefined : findRingNodeIndex(snapshot, selected), 'selected')
   else {
@@ -63,7 +63,7 @@ export function layOutKeyRangeArcs(
   if (change !== undefined && typeof change.before === 'number' && typeof change.after === 'number') {
     arcs.push({
       owner: change.node as DhtId,
-      path: ringBandPath(layout, change.before, change.after),
+      path: keyRangeBandSvgPath(layout, change.before, change.after),
       tone: 'moving',
     })
   }
@@ -78,7 +78,7 @@ export interface ChordLookupTarget {
 }
 
 /** Returns the target of the query in the next or last message, or undefined if that message has no query. */
-export function findChordLookupTarget({ nextArrival, lastStep }: FrameFocus): ChordLookupTarget | undefined {
+export function findChordLookupTarget({ nextArrival, lastStep }: DisplayedStepDetails): ChordLookupTarget | undefined {
   const message = [nextArrival, lastStep].find((step) => step?.messageId != null)?.input as ChordMessage | undefined
   if (message === undefined || !('query' in message)) return undefined
   const { key, do: verb } = message.query

@@ -1,8 +1,8 @@
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
-import type { ChordRouting } from '../../../protocols/chord/messages.ts'
+import type { ChordRoutingMethod } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { curveToSvgPath, type Point, pointOnCurve } from '../../../scene/graphics/geometry.ts'
-import { layOutOuterHop } from '../../dht/ring/outerHop.ts'
+import { layOutHopArcOutsideRing } from '../../dht/ring/outerHop.ts'
 import { clockwiseAngle, type RingLayout } from '../../dht/ring/ringGeometry.ts'
 import { fingerCurve, ringMessageCurve } from '../../dht/ring/ringPointers.ts'
 import type { ShownLookupPaths } from '../components/useShownLookupPaths.ts'
@@ -16,7 +16,7 @@ export interface LookupHopShape {
   readonly numberAt: Point
   readonly side: 'inside' | 'outside'
   /** The routing method. Each method has its own line style, which the list and the plot beside the ring also use. */
-  readonly routing: ChordRouting
+  readonly routing: ChordRoutingMethod
 }
 
 /** Further hops are not drawn, because their numbers would cover the ring. */
@@ -49,7 +49,7 @@ export function layOutLookupPaths(
       }
       const [rFrom, rTo] = [radiusOf(start), radiusOf(to)]
       if (!isInside) {
-        const { path: arc, crest } = layOutOuterHop(layout, start, to, rFrom, rTo)
+        const { path: arc, crest } = layOutHopArcOutsideRing(layout, start, to, rFrom, rTo)
         return { ...common, side: 'outside', path: arc, numberAt: crest }
       }
       const curve =

@@ -3,19 +3,19 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import { type ChordMessage, chordMessageLabel, shortChordMessageLabel } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { monoCharsThatFit } from '../../../scene/graphics/fitText.ts'
+import { countMonospaceCharsThatFit } from '../../../scene/graphics/fitText.ts'
 import { type BezierCurve, type PixelRect, rectAround } from '../../../scene/graphics/geometry.ts'
 import {
+  candidatePositionsAlongPaths,
   type DrawnMessage,
-  MESSAGE_CAPSULE_SIZE,
-  type MessageRoute,
+  MESSAGE_LABEL_DIMENSIONS,
+  type MessageToPlace,
   placeMessages,
-  positionsAlong,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import type { RouteHop } from '../../dht/ring/requestRoute.ts'
-import { clockwiseAngle, RING_BAND_WIDTH, type RingLayout } from '../../dht/ring/ringGeometry.ts'
-import { MESSAGE_CURVE_DEPTHS, ringMessageCurve } from '../../dht/ring/ringPointers.ts'
+import { clockwiseAngle, KEY_RANGE_BAND_WIDTH, type RingLayout } from '../../dht/ring/ringGeometry.ts'
+import { RING_MESSAGE_CURVATURES, ringMessageCurve } from '../../dht/ring/ringPointers.ts'
 import { FINGER_LABEL_SIZE, type FingerArrow, fingerLabelWidth } from './fingerArrows.ts'
 import type { RingNodeShape } from './nodeShapes.ts'
 import type { CurveClipper, RingViewport } from './ringViewport.ts'
@@ -73,9 +73,9 @@ export function layOutChordMessages(
   const radii = new Map(nodes.map((node) => [node.id, node.radius]))
   const { zoom, centre } = layout
   const maxWidth = MAX_CAPSULE_WIDTH[nodes.some((node) => node.hasLabelInside) ? 'betweenCircles' : 'betweenDots']
-  const labelWidth = (maxWidth * (layout.unzoomedRadius ?? layout.radius)) / zoom - MESSAGE_CAPSULE_SIZE.padding
-  const maxLabelLength = Math.max(4, monoCharsThatFit(labelWidth, MESSAGE_CAPSULE_SIZE.fontSize))
-  const routes = messagesByImportance(frame).map(({ record, look }, rank): MessageRoute => {
+  const labelWidth = (maxWidth * (layout.unzoomedRadius ?? layout.radius)) / zoom - MESSAGE_LABEL_DIMENSIONS.padding
+  const maxLabelLength = Math.max(4, countMonospaceCharsThatFit(labelWidth, MESSAGE_LABEL_DIMENSIONS.fontSize))
+  const routes = messagesByImportance(frame).map(({ record, look }, rank): MessageToPlace => {
     const [from, to, message] = [record.from as DhtId, record.to as DhtId, record.message as ChordMessage]
     const curveAt = (depth: number) => {
       const curve = ringMessageCurve(layout, from, to, radii.get(from) ?? 18, radii.get(to) ?? 18, depth)
@@ -87,11 +87,12 @@ export function layOutChordMessages(
       look,
       label: fullLabel.length <= maxLabelLength ? fullLabel : shortChordMessageLabel(message),
       mayOverlap: rank === 0,
-      candidates: (isDot) => positionsAlong(MESSAGE_CURVE_DEPTHS.slice(0, isDot ? 1 : undefined).map(curveAt)),
+      candidates: (isDot) =>
+        candidatePositionsAlongPaths(RING_MESSAGE_CURVATURES.slice(0, isDot ? 1 : undefined).map(curveAt)),
     }
   })
   // The box includes the capsule's margin, which may overlap the ring.
-  const innerRadius = layout.radius - (RING_BAND_WIDTH / 2 - MESSAGE_CAPSULE_SIZE.margin) * zoom
+  const innerRadius = layout.radius - (KEY_RANGE_BAND_WIDTH / 2 - MESSAGE_LABEL_DIMENSIONS.margin) * zoom
   const isInsideRing = ({ x, y, width, height }: PixelRect) =>
     Math.hypot(Math.max(centre.x - x, x + width - centre.x), Math.max(centre.y - y, y + height - centre.y)) <
     innerRadius

@@ -1,6 +1,6 @@
 import { range } from 'd3-array'
 import { isRectFree, pointOnCurve, rectAround } from '../../../scene/graphics/geometry.ts'
-import { MESSAGE_CAPSULE_SIZE } from '../../../scene/graphics/messagePlacement.ts'
+import { MESSAGE_LABEL_DIMENSIONS } from '../../../scene/graphics/messagePlacement.ts'
 import type { ChordRingShapes } from './ringShapes.ts'
 
 /** Half of the note's size, in pixels before zoom. */
@@ -9,7 +9,13 @@ const HALF_SIZE = { width: 72, height: 22 } as const
 const CANDIDATE_OFFSETS = [0, 0.3, -0.3] as const
 
 /** Returns a y coordinate at which a note inside the ring covers no arrow or message, or undefined if there is none. */
-export function placeRingNote({ scene, pointers, route, fingers, messages }: ChordRingShapes): number | undefined {
+export function findFreeYForRingNote({
+  scene,
+  pointers,
+  route,
+  fingers,
+  messages,
+}: ChordRingShapes): number | undefined {
   const { centre, radius, zoom } = scene.layout
   const scale = Math.max(1, zoom)
   if (radius < 1.4 * HALF_SIZE.width * scale) return undefined
@@ -18,7 +24,7 @@ export function placeRingNote({ scene, pointers, route, fingers, messages }: Cho
       curve === undefined ? [] : range(0, 1, 0.05).map((t) => rectAround(pointOnCurve(curve, t), 0)),
     ),
     ...messages.map(({ curve, rest, width }) =>
-      rectAround(pointOnCurve(curve, rest), width, MESSAGE_CAPSULE_SIZE.height * zoom),
+      rectAround(pointOnCurve(curve, rest), width, MESSAGE_LABEL_DIMENSIONS.height * zoom),
     ),
   ]
   return CANDIDATE_OFFSETS.map((offset) => centre.y + offset * radius).find((y) =>

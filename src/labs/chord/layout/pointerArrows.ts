@@ -1,12 +1,12 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { type FrameFocus, findFocusedChange } from '../../../scene/frameFocus.ts'
+import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
 import { type BezierCurve, curveToSvgPath, distance } from '../../../scene/graphics/geometry.ts'
 import { ringPointOf } from '../../dht/ring/ringGeometry.ts'
 import { isRingDense } from '../../dht/ring/ringNodes.ts'
 import { predecessorCurve, successorPointerPath } from '../../dht/ring/ringPointers.ts'
-import type { ChordLayers } from '../model/ringLayers.ts'
+import type { ChordLayerVisibility } from '../model/ringLayers.ts'
 import { interpolatePointerTarget } from './changeAnimation.ts'
 import type { RingNodeShape } from './nodeShapes.ts'
 import type { CurveClipper, RingViewport } from './ringViewport.ts'
@@ -37,10 +37,10 @@ const MIN_POINTER_LENGTH = 12
  */
 export function layOutPointerArrows(
   world: World<ChordState>,
-  focus: FrameFocus,
+  focus: DisplayedStepDetails,
   { layout, usesCanvas, snapshot }: RingViewport,
   nodes: readonly RingNodeShape[],
-  layers: ChordLayers,
+  layers: ChordLayerVisibility,
   radiusOf: ReadonlyMap<DhtId, number>,
   clip: CurveClipper,
 ): RingPointerArrow[] {
@@ -55,7 +55,7 @@ export function layOutPointerArrows(
       kind === 'predecessor' ? clip(predecessorCurve(layout, from, to, radius(from), radius(to))) : undefined
     if (kind === 'predecessor' && curve === undefined) return
     const swing = (t: number) => {
-      const old = findFocusedChange(focus, from, kind)?.before as DhtId | null
+      const old = findFieldChangeInDisplayedStep(focus, from, kind)?.before as DhtId | null
       const at = interpolatePointerTarget(layout, from, old ?? undefined, to, kind === 'successor', t)
       const ends = [layout, from, at, radius(from), radius(to)] as const
       return kind === 'successor' ? successorPointerPath(...ends) : curveToSvgPath(predecessorCurve(...ends))
@@ -77,7 +77,7 @@ export function layOutPointerArrows(
     const state = world.state(id) as ChordState
     if (!(shown || (!usesCanvas && (layers.pointers || state.successor === id)))) continue
     for (const kind of ['successor', 'predecessor'] as const) {
-      const change = findFocusedChange(focus, id, kind)
+      const change = findFieldChangeInDisplayedStep(focus, id, kind)
       if (change !== undefined) {
         add(kind, 'old', id, change.before)
         add(kind, 'new', id, change.after)

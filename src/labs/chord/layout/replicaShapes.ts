@@ -1,7 +1,7 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { type DhtId, inHalfOpenInterval } from '../../../protocols/dht/identifiers.ts'
-import { type FrameFocus, findFocusedChange } from '../../../scene/frameFocus.ts'
+import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import { type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
 
@@ -39,7 +39,7 @@ const SIDE_ZONE = 0.68
  */
 export function layOutRingReplicas(
   world: World<ChordState>,
-  focus: FrameFocus,
+  focus: DisplayedStepDetails,
   layout: RingLayout,
   ids: readonly DhtId[],
   replicas: number,
@@ -52,17 +52,17 @@ export function layOutRingReplicas(
 
 function layOutNodeKeys(
   world: World<ChordState>,
-  focus: FrameFocus,
+  focus: DisplayedStepDetails,
   layout: RingLayout,
   id: DhtId,
   isShown: (key: DhtId) => boolean,
 ): RingReplicaShape[] {
   const state = world.state(id)
   if (state === undefined || world.status(id) !== 'up') return []
-  const change = findFocusedChange(focus, id, 'keys')
+  const change = findFieldChangeInDisplayedStep(focus, id, 'keys')
   const before = (change?.before ?? state.keys) as ChordState['keys']
   const after = (change?.after ?? state.keys) as ChordState['keys']
-  const moved = findFocusedChange(focus, id, 'predecessor')
+  const moved = findFieldChangeInDisplayedStep(focus, id, 'predecessor')
   const oldPredecessor = moved === undefined ? state.predecessor : (moved.before as DhtId | null)
   const keys = [...new Set([...Object.keys(before), ...Object.keys(after)])]
   const shapes = keys.flatMap((text): Omit<RingReplicaShape, 'at' | 'side'>[] => {

@@ -3,8 +3,8 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import { type ChordMessage, type ChordState, chordMessageLabel } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { FrameFocus } from '../../../scene/frameFocus.ts'
-import { boundsContain, clipCurve } from '../../../scene/graphics/camera.ts'
+import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
+import { clipCurve, isPointInBounds } from '../../../scene/graphics/camera.ts'
 import { type BezierCurve, distance, type Point, pointOnCurve } from '../../../scene/graphics/geometry.ts'
 import { findRequestRoute, type RouteHop } from '../../dht/ring/requestRoute.ts'
 import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
@@ -13,7 +13,7 @@ import { isRingDense } from '../../dht/ring/ringNodes.ts'
 import { findNearestRingNode } from '../../dht/ring/ringViewport.ts'
 import type { ShownLookupPaths } from '../components/useShownLookupPaths.ts'
 import type { LookupComparison } from '../model/lookupComparison.ts'
-import type { ChordLayers } from '../model/ringLayers.ts'
+import type { ChordLayerVisibility } from '../model/ringLayers.ts'
 import { buildRingSnapshot, findNextJoiningNode } from '../model/ringSnapshot.ts'
 import { moveFingerLabelsOffMessages } from './avoidMessages.ts'
 import { findKeyTransfer, type RingKeyTransfer } from './changeAnimation.ts'
@@ -52,7 +52,7 @@ function clipFingerArrows(
   const { zoom } = layout
   const taken: { at: Point; width: number }[] = []
   const isFree = (at: Point, width: number) =>
-    (area === undefined || boundsContain(area, at)) &&
+    (area === undefined || isPointInBounds(area, at)) &&
     taken.every(
       (o) =>
         Math.abs(o.at.x - at.x) > (o.width + width) / 2 || Math.abs(o.at.y - at.y) > FINGER_LABEL_SIZE.height * zoom,
@@ -99,10 +99,10 @@ export interface ChordRingShapes {
  */
 export function layOutChordRing(
   frame: Frame<unknown>,
-  focus: FrameFocus,
+  focus: DisplayedStepDetails,
   baseLayout: RingLayout,
   selected: DhtId | undefined,
-  layers: ChordLayers,
+  layers: ChordLayerVisibility,
   scene: RingViewport = computeRingViewport(buildRingSnapshot(frame, focus), baseLayout),
   hovered?: DhtId,
 ): ChordRingShapes {
@@ -173,7 +173,7 @@ const HIT_RADIUS = 14
  * Returns the node at a point of a ring that is drawn on a canvas. An active or selected node has priority over the
  * nearest node.
  */
-export function hitTestRingNode({ nodes, scene }: ChordRingShapes, at: Point): DhtId | undefined {
+export function findRingNodeAtPoint({ nodes, scene }: ChordRingShapes, at: Point): DhtId | undefined {
   const hit = nodes.findLast((node) => (node.active || node.selected) && distance(at, node.at) <= node.radius)
   return hit?.id ?? findNearestRingNode(scene.layout, scene.snapshot.ids, at, HIT_RADIUS)
 }

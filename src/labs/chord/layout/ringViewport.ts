@@ -2,7 +2,7 @@ import { type Camera, DEFAULT_CAMERA, type PixelBounds, viewportBounds } from '.
 import type { BezierCurve } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
-import { selectRingLabels } from '../../dht/ring/ringLabels.ts'
+import { selectNodesToLabelOnRing } from '../../dht/ring/ringLabels.ts'
 import {
   idFitsInsideNode,
   isRingDense,
@@ -81,7 +81,7 @@ export function computeRingViewport(
 function findLabeledNodes(layout: RingLayout, ids: readonly number[], visible: readonly number[]): number[] {
   const isDotted = layout.lettered || isRingDense(ids.length)
   if (!isDotted || meanNodeSpacing(layout, ids.length) < MIN_LABELED_NODE_SPACING * layout.zoom) return []
-  const hasLabelSpace = selectRingLabels(layout, ids)
+  const hasLabelSpace = selectNodesToLabelOnRing(layout, ids)
   const fitsInside = (i: number) => idFitsInsideNode(layout, ringNodeRadius(layout, ids, i), ids.length)
   return visible.filter((i) => hasLabelSpace(i) && !fitsInside(i))
 }

@@ -1,11 +1,11 @@
 import type { PixelBounds } from '../../../scene/graphics/camera.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
-import { tickLabelExtent } from '../../dht/ring/ringTicks.ts'
-import { MEDIUM_RING_STAGE_px, RING_ACTION_BAR_HEIGHT } from './stageLayout.ts'
+import { spaceNeededForTickLabels } from '../../dht/ring/ringTicks.ts'
+import { RING_ACTION_BAR_HEIGHT, RING_STAGE_MEDIUM_BREAKPOINT_px } from './stageLayout.ts'
 
 /** The space for the finger table or for compared lookups, in pixels. */
-export interface RingSidePanel extends ElementSize {
+export interface RingSidePanelLayout extends ElementSize {
   /** The distance from the right edge of the stage. */
   readonly right: number
   /** The scale factor of the panel's content. */
@@ -37,20 +37,25 @@ export function layOutRingWithSidePanel(
   size: number,
   zoom: number,
   presenting: boolean,
-): { readonly ring: RingLayout; readonly panel: RingSidePanel; readonly bounds: PixelBounds } {
+): { readonly ring: RingLayout; readonly panel: RingSidePanelLayout; readonly bounds: PixelBounds } {
   const panel = layOutPanel(stage, size, zoom, presenting)
   const bounds = panel.isBelowRing
     ? { left: 0, top: 0, right: stage.width, bottom: stage.height - panel.height }
     : { left: 8, top: 0, right: stage.width - panel.right - panel.width - 8, bottom: panel.height }
   const halfWidth = (bounds.right - bounds.left) / 2
-  const beside = Math.max(AROUND_RING.x, tickLabelExtent(size)) * zoom
+  const beside = Math.max(AROUND_RING.x, spaceNeededForTickLabels(size)) * zoom
   const radius = Math.max(44, Math.min(halfWidth - beside, bounds.bottom / 2 - AROUND_RING.y * zoom))
   const centre = { x: bounds.left + halfWidth, y: bounds.bottom / 2 }
   return { ring: { centre, radius, size, zoom, height: bounds.bottom }, panel, bounds }
 }
 
-function layOutPanel({ width, height }: ElementSize, size: number, zoom: number, presenting: boolean): RingSidePanel {
-  const isPhone = width < MEDIUM_RING_STAGE_px
+function layOutPanel(
+  { width, height }: ElementSize,
+  size: number,
+  zoom: number,
+  presenting: boolean,
+): RingSidePanelLayout {
+  const isPhone = width < RING_STAGE_MEDIUM_BREAKPOINT_px
   if (isPhone && width < 1.7 * height)
     return {
       width: width - 24,

@@ -1,20 +1,20 @@
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
-import { tickLabelExtent } from '../../dht/ring/ringTicks.ts'
+import { spaceNeededForTickLabels } from '../../dht/ring/ringTicks.ts'
 
 /**
  * From the wide breakpoint, the node cards have their full size. Below the medium breakpoint, they appear under the
  * ring.
  */
-export const WIDE_RING_STAGE_px = 860
-export const MEDIUM_RING_STAGE_px = 560
+export const RING_STAGE_WIDE_BREAKPOINT_px = 860
+export const RING_STAGE_MEDIUM_BREAKPOINT_px = 560
 const FULL_CARDS_PRESENTER_px = 780
 /**
  * Returns whether the cards beside the ring get their full width. Presenter mode needs less width, because it has no
  * action bar.
  */
 export const hasFullWidthNodeCards = (width: number, presenting: boolean) =>
-  width >= (presenting ? FULL_CARDS_PRESENTER_px : WIDE_RING_STAGE_px)
+  width >= (presenting ? FULL_CARDS_PRESENTER_px : RING_STAGE_WIDE_BREAKPOINT_px)
 /**
  * The width of a card column including its gap to the ring, in pixels before zoom. `MARGIN` is the page's margin around
  * a wide stage.
@@ -49,8 +49,8 @@ const SUMMARY = {
 const cardsRight = (size: number) => (size > MAX_RING_SIZE_FOR_NARROW_CARDS ? CARDS_RIGHT.long : CARDS_RIGHT.full)
 
 /** Returns the width of the summary card on the right of the ring, or undefined if the ring would become too small. */
-export function ringSummaryWidth(stage: ElementSize, size: number): number | undefined {
-  if (stage.width < WIDE_RING_STAGE_px || stage.height < SUMMARY.minHeight) return undefined
+export function summaryCardWidthBesideRing(stage: ElementSize, size: number): number | undefined {
+  if (stage.width < RING_STAGE_WIDE_BREAKPOINT_px || stage.height < SUMMARY.minHeight) return undefined
   const width = Math.min(SUMMARY.maxWidth, Math.max(SUMMARY.minWidth, Math.round(SUMMARY.share * stage.width)))
   return layOutRingWithCards(stage, size, 1, false, width).radius >= SUMMARY.minRadius ? width : undefined
 }
@@ -72,11 +72,12 @@ export function layOutRingWithCards(
     const x = (MARGIN.left + width - MARGIN.right) / 2
     return { centre: { x, y: height / 2 }, radius: height / 2 - RING_MARGIN * zoom, size, zoom, height }
   }
-  const narrow = width < MEDIUM_RING_STAGE_px
-  const ticks = tickLabelExtent(size) * zoom
+  const narrow = width < RING_STAGE_MEDIUM_BREAKPOINT_px
+  const ticks = spaceNeededForTickLabels(size) * zoom
   const cards = narrow ? 0 : (hasFullWidthNodeCards(width, presenting) ? cardsRight(size) : CARDS_RIGHT.small) * zoom
   const margin = narrow ? 0 : summary === undefined ? 24 : summary + SUMMARY.margin
-  const left = cards + Math.max(ticks, narrow ? 56 : (width >= WIDE_RING_STAGE_px ? BESIDE_RING.left : 60) * zoom)
+  const left =
+    cards + Math.max(ticks, narrow ? 56 : (width >= RING_STAGE_WIDE_BREAKPOINT_px ? BESIDE_RING.left : 60) * zoom)
   const right = width - margin - Math.max(ticks, narrow ? 56 : BESIDE_RING.right * zoom)
   // Space for the pointers outside the ring, and for the labels of a large ring's nodes.
   const above = narrow ? 44 : (presenting ? 58 : 44) * zoom
@@ -95,6 +96,6 @@ export function layOutRingWithCards(
 }
 
 /** Shrinks a ring, so that the machine letters around it fit in the same area. */
-export function withSpaceForLetters(layout: RingLayout): RingLayout {
+export function withSpaceForMachineLabels(layout: RingLayout): RingLayout {
   return { ...layout, radius: layout.radius - 16 * layout.zoom, lettered: true }
 }

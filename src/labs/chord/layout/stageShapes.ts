@@ -1,17 +1,17 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import { surveyRing } from '../../../protocols/chord/checks/ringSurvey.ts'
+import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { FrameFocus } from '../../../scene/frameFocus.ts'
+import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { isRingDense } from '../../dht/ring/ringNodes.ts'
 import { successorPointerPath } from '../../dht/ring/ringPointers.ts'
 import type { ShownLookupPaths } from '../components/useShownLookupPaths.ts'
 import type { LookupComparison } from '../model/lookupComparison.ts'
-import type { ChordLayers } from '../model/ringLayers.ts'
-import { withBestSuccessorArrows } from './bestSuccessors.ts'
+import type { ChordLayerVisibility } from '../model/ringLayers.ts'
+import { withFirstLiveSuccessorArrows } from './bestSuccessors.ts'
 import type { RingPointerArrow } from './pointerArrows.ts'
 import { type ChordRingShapes, layOutChordRing, withLookupPaths } from './ringShapes.ts'
 import type { RingViewport } from './ringViewport.ts'
@@ -20,8 +20,8 @@ import type { RingViewport } from './ringViewport.ts'
 export interface ChordStageContent {
   readonly frame: Frame<unknown>
   readonly scenario: Scenario
-  readonly focus: FrameFocus
-  readonly layers: ChordLayers
+  readonly focus: DisplayedStepDetails
+  readonly layers: ChordLayerVisibility
   readonly selected: DhtId | undefined
   readonly hovered: DhtId | undefined
   readonly comparison: LookupComparison | undefined
@@ -45,20 +45,20 @@ export function buildChordStageShapes(scene: RingViewport, content: ChordStageCo
   const all = layOutChordRing(frame, focus, scene.layout, selected, shown, scene, hovered)
   if (comparison) return withLookupPaths(all, comparison, (scenario.config as ChordConfig).mode, content.shownPaths)
   // Unchanged pointers would cross the finger arrows and intervals.
-  const hidesUnchanged = content.hasFingerTable && !shown.pointers && isRingOutsideFree(all)
+  const hidesUnchanged = content.hasFingerTable && !shown.pointers && isSpaceAroundRingEmpty(all)
   const pointers = all.pointers.filter(
     ({ tone }) => !(tone === 'old' && content.showsWholeRun) && !(tone === 'plain' && hidesUnchanged),
   )
   // The hatched key range means that keys are moving now, so hide it in the overview of the whole run.
   const arcs = all.arcs.filter(({ tone }) => !(tone === 'moving' && content.showsWholeRun))
   const filtered = { ...all, pointers, arcs }
-  const shapes = broken ? withBestSuccessorArrows(filtered, frame) : filtered
+  const shapes = broken ? withFirstLiveSuccessorArrows(filtered, frame) : filtered
   const isMutated = scenario.without !== undefined || scenario.instead !== undefined
   return isMutated && frame.next === undefined ? withWrongSuccessorArrows(shapes, frame) : shapes
 }
 
 /** Returns whether the space around the ring is free of node labels and lookup paths. */
-export function isRingOutsideFree({ scene: { snapshot, layout }, paths = [] }: ChordRingShapes): boolean {
+export function isSpaceAroundRingEmpty({ scene: { snapshot, layout }, paths = [] }: ChordRingShapes): boolean {
   return !isRingDense(snapshot.ids.length) && !layout.lettered && paths.every(({ side }) => side === 'inside')
 }
 
@@ -67,7 +67,7 @@ export function isRingOutsideFree({ scene: { snapshot, layout }, paths = [] }: C
  * a dotted arrow shows the correct successor.
  */
 function withWrongSuccessorArrows(shapes: ChordRingShapes, frame: Frame<unknown>): ChordRingShapes {
-  const { live, states } = surveyRing(frame as World<ChordState>)
+  const { live, states } = analyzeChordRing(frame as World<ChordState>)
   const { layout } = shapes.scene
   const radii = new Map(shapes.nodes.map(({ id, radius }) => [id, radius]))
   const radiusOf = (id: DhtId) => radii.get(id) ?? 18 * layout.zoom

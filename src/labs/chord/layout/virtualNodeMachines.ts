@@ -4,7 +4,7 @@ import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import {
-  RING_LETTER_SPACING,
+  RING_MACHINE_LABEL_SPACING,
   type RingLayout,
   ringAngleOf,
   ringPointAtAngle,
@@ -12,7 +12,7 @@ import {
 } from '../../dht/ring/ringGeometry.ts'
 
 /** A physical machine in a ring with virtual nodes. */
-export interface RingMachine {
+export interface PhysicalMachineOnRing {
   readonly number: number
   /** A, B, … Z, then AA, AB, … */
   readonly letter: string
@@ -26,7 +26,10 @@ export interface RingMachine {
 }
 
 /** Returns the machines with their nodes and load, sorted by machine number. */
-export function listRingMachines(world: World<ChordState>, machineByNode: ReadonlyMap<DhtId, number>): RingMachine[] {
+export function listPhysicalMachinesOnRing(
+  world: World<ChordState>,
+  machineByNode: ReadonlyMap<DhtId, number>,
+): PhysicalMachineOnRing[] {
   const ids = new Map<number, DhtId[]>()
   for (const [id, machine] of machineByNode) ids.set(machine, [...(ids.get(machine) ?? []), id])
   const owned = countOwnedKeys(world)
@@ -37,7 +40,7 @@ export function listRingMachines(world: World<ChordState>, machineByNode: Readon
       const keys = sum(nodeIds, (id) => owned.get(id) ?? 0)
       return {
         number,
-        letter: formatMachineLetter(number),
+        letter: formatMachineLabel(number),
         colorIndex: machineColorIndex(number),
         ids: nodeIds.toSorted((a, b) => a - b),
         keys,
@@ -59,7 +62,7 @@ function countOwnedKeys(world: World<ChordState>): Map<DhtId, number> {
 }
 
 /** The letter of a node's machine, drawn beside the node. */
-export interface MachineLetterShape {
+export interface MachineLabelShape {
   readonly id: DhtId
   readonly machine: number
   readonly at: Point
@@ -74,16 +77,16 @@ const LEADER_LINE = { from: 6, to: 18 } as const
 const SPREAD_ITERATIONS = 60
 
 /** Places the machine letters around the ring, and spreads out the letters of nodes that are close together. */
-export function layOutMachineLetters(
+export function layOutMachineLabels(
   ids: readonly DhtId[],
   machines: ReadonlyMap<DhtId, number>,
   layout: RingLayout,
-): MachineLetterShape[] {
+): MachineLabelShape[] {
   const { radius, zoom } = layout
   const lettered = ids.filter((id) => machines.has(id))
   const angles = lettered.map((id) => ringAngleOf(layout, id))
   const minAngle = Math.min(
-    (LETTER_SPACING * zoom) / (radius + RING_LETTER_SPACING.outside * zoom),
+    (LETTER_SPACING * zoom) / (radius + RING_MACHINE_LABEL_SPACING.outside * zoom),
     (2 * Math.PI) / angles.length,
   )
   for (let round = 0; round < SPREAD_ITERATIONS; round++) {
@@ -105,22 +108,22 @@ export function layOutMachineLetters(
     return {
       id,
       machine: machines.get(id) as number,
-      at: ringPointAtAngle(layout, angle, RING_LETTER_SPACING.outside * zoom),
+      at: ringPointAtAngle(layout, angle, RING_MACHINE_LABEL_SPACING.outside * zoom),
       leaderLine: lead,
     }
   })
 }
 
-export function formatMachineLetter(machine: number): string {
+export function formatMachineLabel(machine: number): string {
   const rest = Math.floor(machine / 26)
-  return (rest === 0 ? '' : formatMachineLetter(rest - 1)) + String.fromCharCode(65 + (machine % 26))
+  return (rest === 0 ? '' : formatMachineLabel(rest - 1)) + String.fromCharCode(65 + (machine % 26))
 }
 
-export function machineColorIndex(machine: number): RingMachine['colorIndex'] {
-  return ((machine % 5) + 1) as RingMachine['colorIndex']
+export function machineColorIndex(machine: number): PhysicalMachineOnRing['colorIndex'] {
+  return ((machine % 5) + 1) as PhysicalMachineOnRing['colorIndex']
 }
 
 /** Formats a machine's load, such as "60 keys, 30%". */
-export function formatRingMachineLoad({ keys, share }: RingMachine): string {
+export function formatPhysicalMachineLoad({ keys, share }: PhysicalMachineOnRing): string {
   return `${keys} ${keys === 1 ? 'key' : 'keys'}, ${Math.round(100 * share)}%`
 }

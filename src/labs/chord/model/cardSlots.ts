@@ -1,7 +1,7 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { type FrameFocus, frameFocus } from '../../../scene/frameFocus.ts'
+import { type DisplayedStepDetails, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 
 const MAX_CARDS = 3
 
@@ -9,7 +9,7 @@ const MAX_CARDS = 3
 export type CardSlotPreference = (id: DhtId) => readonly number[]
 
 /** One column, filled from the top. */
-export const SLOTS_IN_COLUMN: CardSlotPreference = () => [0, 1, 2]
+export const CARD_SLOTS_IN_COLUMN: CardSlotPreference = () => [0, 1, 2]
 
 /**
  * The positions of the four slots around the ring, in turns from the top: upper left, lower left, upper right, lower
@@ -18,7 +18,7 @@ export const SLOTS_IN_COLUMN: CardSlotPreference = () => [0, 1, 2]
 const SLOT_TURNS = [0.875, 0.625, 0.125, 0.375] as const
 
 /** Four slots around a ring of `size` identifiers. A node prefers the nearest slot. */
-export function slotsAroundRing(size: number): CardSlotPreference {
+export function cardSlotsAroundRing(size: number): CardSlotPreference {
   return (id) => {
     const distances = SLOT_TURNS.map((turn) => {
       const gap = Math.abs(id / size - turn)
@@ -32,7 +32,7 @@ export function slotsAroundRing(size: number): CardSlotPreference {
  * Slots are computed by replaying from the last multiple of this many steps. The result therefore does not depend on
  * how the user reached a step.
  */
-export const MAX_CARD_LOOKBACK_STEPS = 256
+export const MAX_STEPS_REPLAYED_FOR_CARDS = 256
 
 /** The node in each card slot, or undefined for an empty slot. */
 export type NodeCardSlots = readonly (DhtId | undefined)[]
@@ -44,12 +44,12 @@ export type NodeCardSlots = readonly (DhtId | undefined)[]
 export function assignNodeCardSlots(
   frame: Frame<unknown>,
   chosen: DhtId | undefined,
-  preferredSlots: CardSlotPreference = SLOTS_IN_COLUMN,
-  focus: FrameFocus = frameFocus(frame),
+  preferredSlots: CardSlotPreference = CARD_SLOTS_IN_COLUMN,
+  focus: DisplayedStepDetails = getDisplayedStepDetails(frame),
 ): NodeCardSlots {
   const recording = frame.recording as Recording<unknown>
   const number = Math.floor(recording.timelinePositionOf(frame.cursor))
-  const first = number - (number % MAX_CARD_LOOKBACK_STEPS)
+  const first = number - (number % MAX_STEPS_REPLAYED_FOR_CARDS)
   let owners: NodeCardSlots = preferredSlots(0).map(() => undefined)
   const lastSlot = new Map<DhtId | undefined, number>()
   for (let stop = first; stop < number; stop++) {
@@ -63,7 +63,7 @@ export function assignNodeCardSlots(
   )
 }
 
-function nodesOf(frame: Frame<unknown>, chosen: DhtId | undefined, focus = frameFocus(frame)): DhtId[] {
+function nodesOf(frame: Frame<unknown>, chosen: DhtId | undefined, focus = getDisplayedStepDetails(frame)): DhtId[] {
   const inEvent = focus.nodes as readonly DhtId[]
   const hasChosen = chosen !== undefined && frame.status(chosen) !== undefined
   return [...new Set(hasChosen ? [chosen, ...inEvent] : inEvent)].slice(0, MAX_CARDS)

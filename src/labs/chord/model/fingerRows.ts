@@ -1,7 +1,7 @@
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { fingerStart } from '../../../protocols/chord/node/fixFingers.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { type FrameFocus, findFocusedChange } from '../../../scene/frameFocus.ts'
+import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
 
 /** One entry of a node's finger table. */
 export interface FingerRow {
@@ -21,10 +21,10 @@ export interface FingerRow {
 export function buildFingerRows(
   id: DhtId,
   state: Pick<ChordState, 'fingers'>,
-  focus: FrameFocus,
+  focus: DisplayedStepDetails,
   bits: number,
 ): FingerRow[] {
-  const change = findFocusedChange(focus, id, 'fingers')
+  const change = findFieldChangeInDisplayedStep(focus, id, 'fingers')
   const before = (change === undefined ? state.fingers : (change.before ?? [])) as readonly DhtId[]
   const after = (change === undefined ? state.fingers : (change.after ?? [])) as readonly DhtId[]
   const size = 2 ** bits
@@ -67,12 +67,12 @@ export function findReplacedFingerTargets(rows: readonly FingerRow[]): DhtId[] {
 }
 
 /** Formats a group's indexes, such as "i = 5" or "i = 0 to 4". */
-export function formatFingerGroup({ first, last }: FingerGroup): string {
+export function formatFingerIndexRange({ first, last }: FingerGroup): string {
   return first === last ? `i = ${first}` : `i = ${first} to ${last}`
 }
 
 /** Formats the calculation of a finger's start: "80 + 16", or "144 mod 128" if the sum wraps around. */
-export function formatFingerStart(id: DhtId, i: number, bits: number): string {
+export function formatFingerStartFormula(id: DhtId, i: number, bits: number): string {
   const sum = id + 2 ** i
   return sum < 2 ** bits ? `${id} + ${2 ** i}` : `${sum} mod ${2 ** bits}`
 }

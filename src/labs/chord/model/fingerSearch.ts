@@ -1,26 +1,26 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { FingerNote } from '../../../protocols/chord/narration/fingerNote.ts'
+import type { FingerTableExplanation } from '../../../protocols/chord/narration/fingerNote.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { FingerRow } from './fingerRows.ts'
 
 /** The result of checking one finger in `closest_preceding_node`. */
-export type FingerCheckResult = 'yes' | 'no' | 'dead' | 'untried'
+export type NextHopCheckResult = 'yes' | 'no' | 'dead' | 'untried'
 
 /** A node's search for the next hop in the last step, reconstructed from the step's notes. */
-export interface FingerSearch {
+export interface FingersTriedForNextHop {
   /** The interval in which a finger must lie, such as "(80, 42)". */
   readonly interval: string
   /** The result for each distinct node that was checked, starting with the furthest finger. */
-  readonly tries: ReadonlyMap<DhtId, Exclude<FingerCheckResult, 'untried'>>
+  readonly tries: ReadonlyMap<DhtId, Exclude<NextHopCheckResult, 'untried'>>
 }
 
 /** Returns the search that the node performed in the frame's last step, or undefined if it performed none. */
-export function findFingerSearch(frame: Frame<unknown>, id: DhtId): FingerSearch | undefined {
+export function getFingersTriedForNextHop(frame: Frame<unknown>, id: DhtId): FingersTriedForNextHop | undefined {
   const { last } = frame
   if (last?.node !== id) return undefined
-  const tries = new Map<DhtId, Exclude<FingerCheckResult, 'untried'>>()
+  const tries = new Map<DhtId, Exclude<NextHopCheckResult, 'untried'>>()
   let interval: string | undefined
-  for (const { candidate, outcome } of last.notes as readonly FingerNote[]) {
+  for (const { candidate, outcome } of last.notes as readonly FingerTableExplanation[]) {
     if (candidate === undefined) continue
     if (!candidate.isDead) interval ??= `(${id}, ${candidate.key})`
     tries.set(candidate.node, candidate.isDead ? 'dead' : outcome ? 'yes' : 'no')
@@ -29,22 +29,22 @@ export function findFingerSearch(frame: Frame<unknown>, id: DhtId): FingerSearch
 }
 
 /** Returns the result for each finger. The search starts at the last finger and stops at the first match. */
-export function getFingerCheckResults(
+export function getNextHopCheckResults(
   rows: readonly FingerRow[],
-  { tries }: FingerSearch,
-): Map<number, FingerCheckResult> {
-  const found = new Map<number, FingerCheckResult>()
+  { tries }: FingersTriedForNextHop,
+): Map<number, NextHopCheckResult> {
+  const found = new Map<number, NextHopCheckResult>()
   let stopped = false
   for (const { i, after: finger } of rows.toSorted((a, b) => b.i - a.i)) {
     // Use the finger's new value, because the step changed the table before searching it.
-    const tried: FingerCheckResult | undefined = stopped || finger === undefined ? undefined : tries.get(finger)
+    const tried: NextHopCheckResult | undefined = stopped || finger === undefined ? undefined : tries.get(finger)
     found.set(i, tried ?? 'untried')
     stopped ||= tried === 'yes'
   }
   return found
 }
 
-export const FINGER_CHECK_LABELS: Readonly<Record<FingerCheckResult, string>> = {
+export const NEXT_HOP_CHECK_LABELS: Readonly<Record<NextHopCheckResult, string>> = {
   yes: 'yes, chosen',
   no: 'no',
   dead: 'no reply',

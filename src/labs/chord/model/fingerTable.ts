@@ -1,11 +1,11 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
-import type { FingerNote } from '../../../protocols/chord/narration/fingerNote.ts'
+import type { FingerTableExplanation } from '../../../protocols/chord/narration/fingerNote.ts'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
-import type { FrameFocus } from '../../../scene/frameFocus.ts'
+import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { listJoinedChordNodes } from './contacts.ts'
 import { buildFingerRows, type FingerRow, isFingerChanged } from './fingerRows.ts'
-import { type FingerCheckResult, findFingerSearch, getFingerCheckResults } from './fingerSearch.ts'
+import { getFingersTriedForNextHop, getNextHopCheckResults, type NextHopCheckResult } from './fingerSearch.ts'
 
 /** Consecutive fingers, by index. Both ends are included. */
 export interface FingerRange {
@@ -29,27 +29,27 @@ export interface FingerTableModel {
   /** The fingers that point to a live node, but no longer to the first node at or after their start. */
   readonly stale: ReadonlySet<number>
   /** Present if the node searches the table at this step: the interval, and the result for each finger. */
-  readonly search: { readonly interval: string; readonly results: ReadonlyMap<number, FingerCheckResult> } | undefined
+  readonly search: { readonly interval: string; readonly results: ReadonlyMap<number, NextHopCheckResult> } | undefined
   /** The fingers that this step is about. */
   readonly highlight: FingerHighlight | undefined
 }
 
 export function buildFingerTableModel(
   frame: Frame<unknown>,
-  focus: FrameFocus,
+  focus: DisplayedStepDetails,
   owner: DhtId,
   bits: number,
 ): FingerTableModel {
   const fingers = (frame.state(owner) as ChordState | undefined)?.fingers ?? []
   const rows = buildFingerRows(owner, { fingers }, focus, bits)
   // A step that fills the table also searches it, to look up the next finger. The new entries matter more.
-  const decision = rows.some(isFingerChanged) ? undefined : findFingerSearch(frame, owner)
-  const search = decision && { interval: decision.interval, results: getFingerCheckResults(rows, decision) }
+  const decision = rows.some(isFingerChanged) ? undefined : getFingersTriedForNextHop(frame, owner)
+  const search = decision && { interval: decision.interval, results: getNextHopCheckResults(rows, decision) }
   const joined = listJoinedChordNodes(frame)
   const isStale = ({ start, after }: FingerRow) =>
     after !== undefined && frame.status(after) === 'up' && after !== findKeyOwner(start, joined)
   const stale = new Set(rows.filter(isStale).map(({ i }) => i))
-  const notes: readonly FingerNote[] = frame.last?.node === owner ? frame.last.notes : []
+  const notes: readonly FingerTableExplanation[] = frame.last?.node === owner ? frame.last.notes : []
   const used =
     notes.findLast(({ line }) => line === 'fix.ask')?.fingerIndex ??
     rows.find(({ i }) => search?.results.get(i) === 'yes')?.i
@@ -64,7 +64,7 @@ export const fingerRangesOverlap = (a: FingerRange, b: FingerRange): boolean => 
 const MAX_STEPS_AHEAD = 5000
 
 /** Returns the later step at which a node's incomplete finger table becomes complete, if there is one. */
-export function findFingerTableCompletion(
+export function findStepWhenFingerTableIsFull(
   { recording, cursor }: Frame<unknown>,
   { owner, rows }: FingerTableModel,
 ): number | undefined {

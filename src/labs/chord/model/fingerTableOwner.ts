@@ -2,7 +2,7 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { ChordCommand, ChordMessage } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { FrameFocus } from '../../../scene/frameFocus.ts'
+import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 
 /** The pseudocode lines in which a node chooses a next hop or sets a finger. */
 const FINGER_LINES = /^(closest\.|fix\.|find\.forward$|lookup\.last$|timeout\.retry$)/
@@ -13,9 +13,9 @@ const MAX_STEPS_BACK = 256
  * Returns the node whose finger table is shown: the clicked node, or else the node that uses its table at this step.
  * Between such steps, the table stays with the node that started the latest join or lookup.
  */
-export function findFingerTableOwner(
+export function findNodeOfShownFingerTable(
   frame: Frame<unknown>,
-  focus: FrameFocus,
+  focus: DisplayedStepDetails,
   clicked: DhtId | undefined,
 ): DhtId | undefined {
   if (clicked !== undefined && isPresent(frame, clicked)) return clicked

@@ -8,19 +8,19 @@ import type {
   ChordMessage,
   ChordOperation,
   ChordQuery,
-  ChordRouting,
+  ChordRoutingMethod,
   ChordState,
 } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { DhtLookupResult } from '../../../protocols/dht/lookupResults.ts'
-import { countLookupHops, formatHopCount, lookupPathToOwner } from '../../../protocols/dht/lookupResults.ts'
+import { countLookupHops, formatHopCount, pathIncludingOwner } from '../../../protocols/dht/lookupResults.ts'
 import { MAX_SVG_RING_ITEMS } from '../layout/ringViewport.ts'
 import { findWrongLookupResult, type WrongLookupResult } from './wrongLookupResult.ts'
 
 /** The progress of a lookup at a frame. */
 export interface ChordLookupProgress {
   readonly operation: OperationId
-  readonly routing: ChordRouting
+  readonly routing: ChordRoutingMethod
   /** The nodes visited so far, beginning with the starting node. A finished lookup ends with the owner. */
   readonly path: readonly DhtId[]
   readonly hops: number
@@ -99,7 +99,7 @@ export function findVisibleLookupComparison(frame: Frame<unknown>, config: Chord
 const MAX_CAUSE_DEPTH = 64
 
 /** Returns the wrong result of the lookup that the last step belongs to. Later, unrelated steps do not show it. */
-export function findCurrentWrongLookup(frame: Frame<unknown>): WrongLookupResult | undefined {
+export function findCurrentWrongLookupResult(frame: Frame<unknown>): WrongLookupResult | undefined {
   const id = findCausingOperation(frame, frame.last)
   const operation = frame.operations.find((operation) => operation.id === id)
   return operation && findWrongLookupResult(frame, operation)
@@ -138,12 +138,12 @@ function queryIn(message: ChordMessage): ChordQuery | undefined {
 function getLookupProgress(
   frame: Frame<unknown>,
   operation: UserOperation,
-  routing: ChordRouting,
+  routing: ChordRoutingMethod,
 ): ChordLookupProgress {
   const { id } = operation
   const answer = operation.result as DhtLookupResult | undefined
   if (answer !== undefined && answer.owner !== null) {
-    const path = lookupPathToOwner(answer.owner, answer.path)
+    const path = pathIncludingOwner(answer.owner, answer.path)
     const wrong = findWrongLookupResult(frame, operation)
     return { operation: id, routing, path, hops: countLookupHops(answer.owner, answer), state: 'found', wrong }
   }

@@ -1,4 +1,4 @@
-import type { Frame, FrameSource } from '../../../engine/record/frame.ts'
+import type { Frame, FrameDataSource } from '../../../engine/record/frame.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 
@@ -14,7 +14,7 @@ interface Memberships {
   readonly changes: Map<DhtId, MembershipChange[]>
 }
 
-const cache = new WeakMap<FrameSource<unknown>, Memberships>()
+const cache = new WeakMap<FrameDataSource<unknown>, Memberships>()
 
 /**
  * Returns whether a node is a member of the ring. A node becomes a member once it has both neighbors, and stays a
@@ -25,7 +25,7 @@ export function isRingMember({ recording, cursor }: Frame<unknown>, id: DhtId): 
   return membershipAt(membershipsOf(recording, cursor), id, cursor) ?? wasInitialMember(recording, id)
 }
 
-function membershipsOf(recording: FrameSource<unknown>, cursor: number): Memberships {
+function membershipsOf(recording: FrameDataSource<unknown>, cursor: number): Memberships {
   const memberships = cache.get(recording) ?? { scannedSteps: 0, changes: new Map<DhtId, MembershipChange[]>() }
   cache.set(recording, memberships)
   const { changes } = memberships
@@ -50,7 +50,7 @@ function membershipAt({ changes }: Memberships, id: DhtId, cursor: number): bool
 }
 
 /** The nodes of the initial ring are members. */
-function wasInitialMember(recording: FrameSource<unknown>, id: DhtId): boolean {
+function wasInitialMember(recording: FrameDataSource<unknown>, id: DhtId): boolean {
   const state = recording.stateAt(id, 0) as ChordState | undefined
   return state !== undefined && state.successor !== null
 }

@@ -1,5 +1,5 @@
 import { groups } from 'd3-array'
-import { changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import { listStoredRingKeys, type RingSnapshot } from './ringSnapshot.ts'
@@ -52,7 +52,7 @@ export function narrateNodeMove(id: DhtId, newId: DhtId, moves: readonly KeyMove
         : group.length > MAX_NAMED_KEYS
           ? `${group.length} keys move`
           : `keys ${keys} move`
-    return say`${changeSegment(clause)} from node ${group[0]?.from ?? id} to node ${to}`
+    return say`${changedValueInSentence(clause)} from node ${group[0]?.from ?? id} to node ${to}`
   })
-  return say`Release to move node ${nodeSegment(id)} to identifier ${newId}: ${first ?? 'no keys move'}${second ? say`, and ${second}` : ''}.`
+  return say`Release to move node ${nodeInSentence(id)} to identifier ${newId}: ${first ?? 'no keys move'}${second ? say`, and ${second}` : ''}.`
 }

@@ -11,7 +11,7 @@ export function formatOwnedKeyRange(id: DhtId, state: ChordState, size: number):
   return first === id ? `${id}` : `${first} to ${id}`
 }
 
-export function toneOfRingNodeStatus(status: RingNodeStatus): NodeChipStyle {
+export function chipStyleForRingNodeStatus(status: RingNodeStatus): NodeChipStyle {
   if (status === 'left') return 'faint'
   return status === 'member' ? 'plain' : status
 }

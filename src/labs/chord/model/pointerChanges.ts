@@ -7,7 +7,7 @@ import { isRingDense } from '../../dht/ring/ringNodes.ts'
 const POINTERS = ['successor', 'predecessor'] as const
 
 /** The pointers that are highlighted at the end of a run. */
-export interface RunPointerChanges {
+export interface PointerChangesDuringRun {
   /**
    * The baseline for the changes. After a crash, the baseline is the crash, because the repair may restore the initial
    * pointers.
@@ -17,7 +17,7 @@ export interface RunPointerChanges {
 }
 
 /** Returns undefined if no pointer of a live node has changed, or if the ring is too dense to draw all changes. */
-export function findRunPointerChanges(frame: Frame<unknown>): RunPointerChanges | undefined {
+export function findPointerChangesDuringRun(frame: Frame<unknown>): PointerChangesDuringRun | undefined {
   if (isRingDense(frame.addresses.length)) return undefined
   const { recording } = frame
   let baseline = frame.cursor

@@ -1,13 +1,13 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import { surveyRing } from '../../../protocols/chord/checks/ringSurvey.ts'
+import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 
 const COUNTS = ['no ring', 'one ring', 'two rings', 'three rings'] as const
 
 /** Formats the number of cycles that the best successors form, such as "two rings". */
 export function formatRingCount(frame: Frame<unknown>): string {
-  const { live, cycles } = surveyRing(frame as World<ChordState>)
+  const { live, cycles } = analyzeChordRing(frame as World<ChordState>)
   if (live.length === 0) return 'no live nodes'
   return COUNTS[cycles.length] ?? `${cycles.length} rings`
 }
@@ -17,7 +17,7 @@ const MAX_LISTED_MEMBERS = 12
 
 /** Lists the members of each ring, such as "25 → 60 → 25". */
 export function formatRingMembers(frame: Frame<unknown>): string {
-  const { cycles } = surveyRing(frame as World<ChordState>)
+  const { cycles } = analyzeChordRing(frame as World<ChordState>)
   return cycles
     .map((cycle) => {
       const more = cycle.length > MAX_LISTED_MEMBERS ? ['…'] : []
@@ -28,6 +28,6 @@ export function formatRingMembers(frame: Frame<unknown>): string {
 
 /** Returns whether the nodes that have joined form no ring, or more than one. */
 export function isRingBroken(frame: Frame<unknown>): boolean {
-  const { members, cycles } = surveyRing(frame as World<ChordState>)
+  const { members, cycles } = analyzeChordRing(frame as World<ChordState>)
   return members.length > 0 && cycles.length !== 1
 }

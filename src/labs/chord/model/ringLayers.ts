@@ -1,7 +1,7 @@
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 
 /** The optional parts of the ring figure that are switched on. */
-export interface ChordLayers {
+export interface ChordLayerVisibility {
   readonly keys: boolean
   readonly ownership: boolean
   /** Show the successor pointers of all nodes, not only of the nodes in the current event. */

@@ -4,7 +4,7 @@ import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { FrameFocus } from '../../../scene/frameFocus.ts'
+import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { isRingMember } from './membership.ts'
 
 export type RingNodeStatus = 'member' | 'joining' | 'down' | 'left'
@@ -26,7 +26,7 @@ export interface RingSnapshot {
  * Builds the snapshot of a frame. A node that has left is included while it is in the current event or has a message in
  * flight.
  */
-export function buildRingSnapshot(frame: Frame<unknown>, focus: FrameFocus): RingSnapshot {
+export function buildRingSnapshot(frame: Frame<unknown>, focus: DisplayedStepDetails): RingSnapshot {
   const world = frame as World<ChordState>
   const kept = new Set<Address>([...focus.nodes, ...frame.inFlight.map((record) => record.from)])
   const ids = (world.addresses as readonly DhtId[]).filter((id) => world.status(id) !== 'stopped' || kept.has(id))

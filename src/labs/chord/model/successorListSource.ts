@@ -1,13 +1,13 @@
 import type { Step } from '../../../engine/record/step.ts'
 import type { ChordMessage } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { FrameFocus } from '../../../scene/frameFocus.ts'
+import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 
 /**
  * The parts from which a node builds its new successor list: nodes that it already has pointers to, and the list in a
  * reply.
  */
-export interface SuccessorListSource {
+export interface SuccessorListInputs {
   readonly own: readonly DhtId[]
   readonly from: DhtId
   readonly list: readonly DhtId[]
@@ -19,11 +19,11 @@ export interface SuccessorListSource {
  *
  * @param after the node's successor list after the step.
  */
-export function findSuccessorListSource(
-  focus: FrameFocus,
+export function findSuccessorListInputs(
+  focus: DisplayedStepDetails,
   id: DhtId,
   after: readonly DhtId[],
-): SuccessorListSource | undefined {
+): SuccessorListInputs | undefined {
   const step = focus.lastStep
   const list = step && receivedSuccessors(step)
   if (step === undefined || list === undefined || step.node !== id) return undefined

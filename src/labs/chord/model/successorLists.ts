@@ -1,7 +1,7 @@
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { successorListOf } from '../../../protocols/chord/state.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { type FrameFocus, findFocusedChange } from '../../../scene/frameFocus.ts'
+import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
 
 /**
  * Returns a node's successor list before and after the event, nearest first. The two lists are equal if the event does
@@ -10,10 +10,10 @@ import { type FrameFocus, findFocusedChange } from '../../../scene/frameFocus.ts
 export function getSuccessorListChange(
   id: DhtId,
   state: ChordState,
-  focus: FrameFocus,
+  focus: DisplayedStepDetails,
 ): { readonly before: readonly DhtId[]; readonly after: readonly DhtId[]; readonly changed: boolean } {
-  const head = findFocusedChange(focus, id, 'successor')
-  const rest = findFocusedChange(focus, id, 'backups')
+  const head = findFieldChangeInDisplayedStep(focus, id, 'successor')
+  const rest = findFieldChangeInDisplayedStep(focus, id, 'backups')
   const at = (end: 'before' | 'after') =>
     successorListOf({
       ...state,

@@ -1,6 +1,6 @@
 import type { UserOperation, World } from '../../../engine/kernel/world.ts'
 import { Frame } from '../../../engine/record/frame.ts'
-import { surveyRing } from '../../../protocols/chord/checks/ringSurvey.ts'
+import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
 import type { ChordOperation, ChordState } from '../../../protocols/chord/messages.ts'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import type { DhtLookupResult } from '../../../protocols/dht/lookupResults.ts'
@@ -21,7 +21,7 @@ export function findWrongLookupResult(frame: Frame<unknown>, operation: UserOper
   const { key } = description as ChordOperation
   // Use the frame at which the reply arrived, because the key's owner may have changed since.
   const frameAtReply = new Frame(frame.recording, frame.recording.returnedStep(id)) as World<unknown>
-  const { ring, members } = surveyRing(frameAtReply as World<ChordState>)
+  const { ring, members } = analyzeChordRing(frameAtReply as World<ChordState>)
   // If the pointers form no ring, find the owner among the live members by identifier.
   const owner = findKeyOwner(key, ring.length > 0 ? ring : members)
   return owner === undefined || owner === answered ? undefined : { key, answered, owner }

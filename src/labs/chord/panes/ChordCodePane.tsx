@@ -1,6 +1,6 @@
-import { findListingLine } from '../../../engine/record/narrate.ts'
-import { runningLine } from '../../../engine/record/step.ts'
-import type { OpenRun } from '../../../store/session/openRun.ts'
+import { findPseudocodeLine } from '../../../engine/record/narrate.ts'
+import { lastPseudocodeLineId } from '../../../engine/record/step.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { CodePane } from '../../../ui/panes/CodePane.tsx'
 
@@ -11,7 +11,7 @@ export function ChordCodePane() {
 }
 
 /** Falls back to lookup() if the run begins with a crash, has no steps, or is in Predict mode. */
-function firstProcedure({ frame, listing }: OpenRun): string {
-  const line = frame.revealsFuture && frame.next ? runningLine(frame.next) : undefined
-  return findListingLine(listing, line ?? '')?.procedure.name ?? 'lookup'
+function firstProcedure({ frame, listing }: LoadedRun): string {
+  const line = frame.revealsFuture && frame.next ? lastPseudocodeLineId(frame.next) : undefined
+  return findPseudocodeLine(listing, line ?? '')?.procedure.name ?? 'lookup'
 }

@@ -1,28 +1,32 @@
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
-import { type ChordState, formatKeysLabel } from '../../../protocols/chord/messages.ts'
+import { type ChordState, formatKeysForLabel } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { type FrameFocus, findFocusedChange, frameFocus } from '../../../scene/frameFocus.ts'
-import { type LabRun, useLabRun } from '../../../ui/hooks/useLabRun.ts'
+import {
+  type DisplayedStepDetails,
+  findFieldChangeInDisplayedStep,
+  getDisplayedStepDetails,
+} from '../../../scene/frameFocus.ts'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
+import { type TypedLabRun, useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import { HashedNameList } from '../../dht/HashedNameList.tsx'
 import { StoredKeyList } from '../../dht/StoredKeyList.tsx'
 import { ChordActionBar } from '../components/ChordActionBar.tsx'
-import { LookupSuccessNotice } from '../components/LookupSuccessNotice.tsx'
+import { LookupSuccessRateNotice } from '../components/LookupSuccessRateNotice.tsx'
 import { MeanHopsPlot } from '../components/MeanHopsPlot.tsx'
 import { getChordNodeButtons } from '../components/nodeMenuItems.ts'
 import { useInspectedChordNode } from '../components/useInspectedNode.ts'
 import { findVisibleLookupComparison } from '../model/lookupComparison.ts'
-import { formatOwnedKeyRange, toneOfRingNodeStatus } from '../model/nodeText.ts'
+import { chipStyleForRingNodeStatus, formatOwnedKeyRange } from '../model/nodeText.ts'
 import { getRingNodeStatuses } from '../model/ringSnapshot.ts'
 import { KeysPerMachineChart } from './KeysPerMachineChart.tsx'
 import { SuccessorListFields } from './SuccessorListFields.tsx'
 
 /** Shows the state of one node and, in a ring with virtual nodes, the number of keys per machine. */
 export function ChordInspector() {
-  const run = useLabRun<ChordState, ChordConfig>()
+  const run = useTypedLabRun<ChordState, ChordConfig>()
   if (run === undefined) return null
   return (
     <>
@@ -36,7 +40,7 @@ export function ChordInspector() {
 const PHONE_MEDIA_QUERY = '(max-width: 559px)'
 
 /** The state of one node, before and after the event. */
-function NodePane({ frame, scenario, config }: LabRun<ChordState, ChordConfig>) {
+function NodePane({ frame, scenario, config }: TypedLabRun<ChordState, ChordConfig>) {
   const onPhone = useMediaQuery(PHONE_MEDIA_QUERY)
   const id = useInspectedChordNode()
   const state = id === undefined ? undefined : frame.state(id)
@@ -53,19 +57,19 @@ function NodePane({ frame, scenario, config }: LabRun<ChordState, ChordConfig>) 
       />
     )
   }
-  const focus = frameFocus(frame)
+  const focus = getDisplayedStepDetails(frame)
   const status = getRingNodeStatuses(frame, [id]).get(id) ?? 'down'
   return (
     <NodeInspector
       address={id}
-      tone={toneOfRingNodeStatus(status)}
+      tone={chipStyleForRingNodeStatus(status)}
       title={`Node ${id}`}
       actions={getChordNodeButtons(id, frame)}
       smallScreenActions={actionBar}
       below={
         onPhone && (
           <>
-            <LookupSuccessNotice frame={frame} scenario={scenario} />
+            <LookupSuccessRateNotice frame={frame} scenario={scenario} />
             {findVisibleLookupComparison(frame, config) && <MeanHopsPlot frame={frame} scenario={scenario} />}
           </>
         )
@@ -81,7 +85,7 @@ function NodePane({ frame, scenario, config }: LabRun<ChordState, ChordConfig>) 
         </InspectorField>
       )}
       <InspectorField title="Stored keys" name="keys">
-        <StoredKeyList id={id} keys={state.keys} formatTooltip={formatKeysLabel} focus={focus} />
+        <StoredKeyList id={id} keys={state.keys} formatTooltip={formatKeysForLabel} focus={focus} />
       </InspectorField>
     </NodeInspector>
   )
@@ -96,9 +100,9 @@ function PointerField({
   name: 'successor' | 'predecessor'
   id: DhtId
   state: ChordState
-  focus: FrameFocus
+  focus: DisplayedStepDetails
 }) {
-  const change = findFocusedChange(focus, id, name)
+  const change = findFieldChangeInDisplayedStep(focus, id, name)
   const shown = (value: unknown) => (typeof value === 'number' ? <NodeChip address={value} /> : 'nil')
   return (
     <InspectorField title={name === 'successor' ? 'Successor' : 'Predecessor'} name={name}>

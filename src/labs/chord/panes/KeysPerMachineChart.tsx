@@ -4,7 +4,11 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { machinesOfVirtualNodes } from '../../../protocols/chord/virtualNodes.ts'
 import pane from '../../../ui/panes/NodeInspector.module.css'
-import { formatRingMachineLoad, listRingMachines, type RingMachine } from '../layout/virtualNodeMachines.ts'
+import {
+  formatPhysicalMachineLoad,
+  listPhysicalMachinesOnRing,
+  type PhysicalMachineOnRing,
+} from '../layout/virtualNodeMachines.ts'
 import styles from './KeysPerMachineChart.module.css'
 
 /** With more machines, only the most and the least loaded machines get a bar. */
@@ -16,7 +20,7 @@ const MAX_BARS = 8
  */
 export function KeysPerMachineChart({ world, scenario }: { world: World<ChordState>; scenario: Scenario }) {
   const machineByNode = useMemo(() => machinesOfVirtualNodes(scenario), [scenario])
-  const all = useMemo(() => listRingMachines(world, machineByNode), [world, machineByNode])
+  const all = useMemo(() => listPhysicalMachinesOnRing(world, machineByNode), [world, machineByNode])
   if (all.length === 0) return null
   const keys = all.reduce((sum, machine) => sum + machine.keys, 0)
   const maxKeys = Math.max(...all.map((machine) => machine.keys), 1)
@@ -41,7 +45,7 @@ export function KeysPerMachineChart({ world, scenario }: { world: World<ChordSta
               />
               <path className={styles.mean} d={`M${(100 * mean) / maxKeys} 0V12`} vectorEffect="non-scaling-stroke" />
             </svg>
-            <span>{formatRingMachineLoad(machine)}</span>
+            <span>{formatPhysicalMachineLoad(machine)}</span>
           </li>
         ))}
       </ul>
@@ -49,7 +53,7 @@ export function KeysPerMachineChart({ world, scenario }: { world: World<ChordSta
   )
 }
 
-function selectShownMachines(all: readonly RingMachine[]): readonly RingMachine[] {
+function selectShownMachines(all: readonly PhysicalMachineOnRing[]): readonly PhysicalMachineOnRing[] {
   if (all.length <= MAX_BARS) return all
   const byLoad = all.toSorted((a, b) => b.keys - a.keys || a.number - b.number)
   return [...byLoad.slice(0, MAX_BARS / 2), ...byLoad.slice(-MAX_BARS / 2)]

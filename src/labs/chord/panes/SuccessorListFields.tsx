@@ -1,12 +1,12 @@
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { FrameFocus } from '../../../scene/frameFocus.ts'
+import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import pane from '../../../ui/panes/NodeInspector.module.css'
 import { InspectorField } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import { countFittingEntries, formatIdList } from '../layout/formatIdList.ts'
-import { findSuccessorListSource } from '../model/successorListSource.ts'
+import { findSuccessorListInputs } from '../model/successorListSource.ts'
 import { getSuccessorListChange } from '../model/successorLists.ts'
 
 /** The pane's width for one list in pixels, and the length of each list in an old → new pair in characters. */
@@ -16,9 +16,17 @@ const MAX_DIFF_LENGTH = 12
 const OVERFLOW_WIDTH_px = 80
 
 /** Shows a node's successor list (nearest first) with its changes, and the parts from which stabilize() built it. */
-export function SuccessorListFields({ id, state, focus }: { id: DhtId; state: ChordState; focus: FrameFocus }) {
+export function SuccessorListFields({
+  id,
+  state,
+  focus,
+}: {
+  id: DhtId
+  state: ChordState
+  focus: DisplayedStepDetails
+}) {
   const { before, after, changed } = getSuccessorListChange(id, state, focus)
-  const pieces = findSuccessorListSource(focus, id, after)
+  const pieces = findSuccessorListInputs(focus, id, after)
   const shown = countFittingEntries(after.map(chipWidth), LIST_WIDTH_px, OVERFLOW_WIDTH_px)
   return (
     <>

@@ -1,6 +1,6 @@
 import { use } from 'react'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
-import { CompareSideContext } from '../../../store/compareSide.ts'
+import { ComparedRunNameContext } from '../../../store/compareSide.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { DelayAndSeedFields } from '../../dht/DelayAndSeedFields.tsx'
 import { ChordProtocolFields } from './ChordProtocolFields.tsx'
@@ -10,7 +10,7 @@ import { IdentifierBitsStepper } from './IdentifierBitsStepper.tsx'
 export function ChordParameters() {
   const scenario = useSession((session) => session.opened?.scenario)
   // The comparison page has no quick settings, where m is normally set, so show the stepper here.
-  const isCompared = use(CompareSideContext) !== undefined
+  const isCompared = use(ComparedRunNameContext) !== undefined
   if (scenario === undefined) return null
   return (
     <>

@@ -1,5 +1,5 @@
 import { type ChordConfig, MAX_SUCCESSOR_LIST_LENGTH } from '../../../protocols/chord/config.ts'
-import { bindConfigFields, editScenarioConfig } from '../../../store/session/editConfig.ts'
+import { createConfigFieldBinder, editScenarioConfig } from '../../../store/session/editConfig.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 
@@ -16,7 +16,7 @@ const editConfig = editScenarioConfig<ChordConfig>
 /** Controls for the protocol variant, routing and replication. Each change immediately runs the scenario again. */
 export function ChordProtocolFields({ config }: { config: ChordConfig }) {
   const { successors, variant, nodes, bits } = config
-  const bind = bindConfigFields(config)
+  const bind = createConfigFieldBinder(config)
   const minSuccessors = variant === 'corrected' ? 2 : 1
   return (
     <>

@@ -2,7 +2,7 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import { editScenario } from '../../../store/session/editScenario.ts'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
-import { MAX_CUSTOM_RING_BITS, minRingBits, resizeRing } from './customRing.ts'
+import { MAX_CUSTOM_RING_BITS, minRingIdentifierBits, resizeRing } from './customRing.ts'
 
 /** Sets m, the number of bits in an identifier. */
 export function IdentifierBitsStepper({
@@ -17,7 +17,7 @@ export function IdentifierBitsStepper({
       label="m"
       title="Number of bits in an identifier. Identifiers range from 0 to 2^m − 1."
       value={(scenario.config as ChordConfig).bits}
-      min={minRingBits(scenario)}
+      min={minRingIdentifierBits(scenario)}
       max={MAX_CUSTOM_RING_BITS}
       onChange={(bits) => {
         editScenario('m', (old) => resizeRing(old, bits))

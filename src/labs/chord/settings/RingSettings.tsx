@@ -2,7 +2,7 @@ import { useId, useState } from 'react'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { editScenario } from '../../../store/session/editScenario.ts'
-import { builtInNameOf, type OpenRun } from '../../../store/session/openRun.ts'
+import { builtInScenarioNameOf, type LoadedRun } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { sortRingIds } from '../model/ringSnapshot.ts'
 import { createStableRingScenario, parseNodeList } from './customRing.ts'
@@ -27,10 +27,10 @@ interface Draft {
 export function RingSettings() {
   const opened = useSession((session) => session.opened)
   // Opening another scenario discards the text that was being typed.
-  return opened === undefined ? null : <Fields key={builtInNameOf(opened)} opened={opened} />
+  return opened === undefined ? null : <Fields key={builtInScenarioNameOf(opened)} opened={opened} />
 }
 
-function Fields({ opened: { scenario, frame } }: { opened: OpenRun }) {
+function Fields({ opened: { scenario, frame } }: { opened: LoadedRun }) {
   const id = useId()
   const [draft, setDraft] = useState<Draft>()
   const live = (frame.addresses as readonly DhtId[]).filter((node) => frame.status(node) === 'up')

@@ -2,7 +2,7 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import { listNamedIdentifiers, withIdentifierBits } from '../../../protocols/dht/hashedNames.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { isPrefixedNumber } from '../../../protocols/dht/nameHashing.ts'
+import { isHexOrBinaryNumber } from '../../../protocols/dht/nameHashing.ts'
 import { minIdentifierBits } from '../../dht/minIdentifierBits.ts'
 
 export const MAX_CUSTOM_RING_BITS = 32
@@ -17,7 +17,8 @@ export function parseNodeList(text: string, bits: number): { readonly nodes: Dht
   const nodes = new Set<DhtId>()
   for (const token of tokens) {
     const quoted = token.length > 20 ? `${token.slice(0, 20)}…` : token
-    if (!/^\d+$/.test(token) && !isPrefixedNumber(token)) return { error: `“${quoted}” is not an identifier. ${range}` }
+    if (!/^\d+$/.test(token) && !isHexOrBinaryNumber(token))
+      return { error: `“${quoted}” is not an identifier. ${range}` }
     const id = Number(token)
     if (id >= 2 ** bits) {
       const advice = id < 2 ** MAX_CUSTOM_RING_BITS ? ` Increase m to ${id.toString(2).length}.` : ''
@@ -66,7 +67,7 @@ export function createStableRingScenario(scenario: Scenario, nodes: readonly Dht
  * Returns the smallest m that fits all identifiers of the nodes and actions. Stored keys do not count, because
  * `resizeRing` drops them.
  */
-export const minRingBits = (scenario: Scenario): number =>
+export const minRingIdentifierBits = (scenario: Scenario): number =>
   minIdentifierBits({ ...scenario, config: { ...(scenario.config as ChordConfig), keys: {} } })
 
 /** Changes m, and drops the stored keys that no longer fit. */

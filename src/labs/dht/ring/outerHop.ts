@@ -14,13 +14,19 @@ const SAMPLES = 24
 const HOP_NUMBER_HALF_HEIGHT = 11
 
 /** A hop drawn clockwise outside the ring. `crest` is its outermost point, where the hop's number appears. */
-export interface OuterHop {
+export interface HopArcOutsideRing {
   readonly path: string
   readonly crest: Point
 }
 
 /** Lays out a hop outside the ring between nodes of radius `rFrom` and `rTo`. Longer hops arch higher. */
-export function layOutOuterHop(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number): OuterHop {
+export function layOutHopArcOutsideRing(
+  layout: RingLayout,
+  from: number,
+  to: number,
+  rFrom: number,
+  rTo: number,
+): HopArcOutsideRing {
   const { radius, size, zoom } = layout
   const span = clockwiseAngle(layout, from, to)
   const steps = (span / (2 * Math.PI)) * size

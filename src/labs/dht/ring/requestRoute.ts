@@ -2,7 +2,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { NarrationLabels } from '../../../engine/record/narrate.ts'
 import type { Step } from '../../../engine/record/step.ts'
-import { narratedMessages } from '../../../scene/visibleMessages.ts'
+import { messagesMentionedInNarration } from '../../../scene/visibleMessages.ts'
 
 /** One delivered message on the route of a request. */
 export interface RouteHop {
@@ -20,7 +20,7 @@ const MAX_HOPS = 64
  */
 export function findRequestRoute(frame: Frame<unknown>, names: NarrationLabels): RouteHop[] {
   const { last } = frame
-  const inFlight = narratedMessages(frame)[0]
+  const inFlight = messagesMentionedInNarration(frame)[0]
   const arrived = last !== undefined && isMessage(last) ? last : undefined
   const head = inFlight?.message ?? arrived?.input
   if (head === undefined) return []

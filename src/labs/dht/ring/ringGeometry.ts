@@ -18,10 +18,10 @@ export interface RingLayout {
 }
 
 /** The distance of node letters from the ring and the space that they need, in pixels before zoom. */
-export const RING_LETTER_SPACING = { outside: 27, space: 36 } as const
+export const RING_MACHINE_LABEL_SPACING = { outside: 27, space: 36 } as const
 
 /** The width of the band that shows which node owns which keys, in pixels before zoom. */
-export const RING_BAND_WIDTH = 15
+export const KEY_RANGE_BAND_WIDTH = 15
 
 /** Returns the angle of an identifier in radians, clockwise from the top. */
 export function ringAngleOf({ size }: RingLayout, id: number): number {
@@ -67,8 +67,8 @@ const band = arc<{ inner: number; outer: number; start: number; end: number }>()
  * Returns the SVG path of the band from identifier `from` (exclusive) to `to` (inclusive), relative to the ring's
  * center.
  */
-export function ringBandPath(layout: RingLayout, from: number, to: number): string {
-  const half = (RING_BAND_WIDTH * layout.zoom) / 2
+export function keyRangeBandSvgPath(layout: RingLayout, from: number, to: number): string {
+  const half = (KEY_RANGE_BAND_WIDTH * layout.zoom) / 2
   const start = ringAngleOf(layout, from)
   const span = clockwiseAngle(layout, from, to)
   return band({ inner: layout.radius - half, outer: layout.radius + half, start, end: start + span }) ?? ''

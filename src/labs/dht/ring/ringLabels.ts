@@ -1,6 +1,12 @@
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
-import { clockwiseAngle, RING_LETTER_SPACING, type RingLayout, ringDirectionOf, ringPointOf } from './ringGeometry.ts'
+import {
+  clockwiseAngle,
+  RING_MACHINE_LABEL_SPACING,
+  type RingLayout,
+  ringDirectionOf,
+  ringPointOf,
+} from './ringGeometry.ts'
 
 /** The font size, height and spacing of a node's identifier label, in pixels before zoom. */
 const LABEL = { fontSize: 15, height: 17, gap: 6 } as const
@@ -17,7 +23,7 @@ function ringLabelWidth(id: number, zoom: number): number {
 export function ringLabelPosition(layout: RingLayout, id: number, r: number): Point {
   const { zoom, lettered } = layout
   const { x, y } = ringDirectionOf(layout, id)
-  if (lettered) r = RING_LETTER_SPACING.space * zoom
+  if (lettered) r = RING_MACHINE_LABEL_SPACING.space * zoom
   const reach = (Math.abs(x) * ringLabelWidth(id, zoom)) / 2 + (Math.abs(y) * LABEL.height * zoom) / 2
   return ringPointOf(layout, id, Math.max(30 * zoom, r + LABEL.gap * zoom + reach))
 }
@@ -39,7 +45,7 @@ export function ringLabelsOverlap(
  * previous label. The choice depends only on the zoom, so labels do not change during panning. `sorted` holds the
  * identifiers in ascending order. Returns a predicate on its indices.
  */
-export function selectRingLabels(layout: RingLayout, sorted: readonly number[]): (index: number) => boolean {
+export function selectNodesToLabelOnRing(layout: RingLayout, sorted: readonly number[]): (index: number) => boolean {
   const { radius, zoom } = layout
   const kept = new Uint8Array(sorted.length)
   let last: number | undefined

@@ -3,9 +3,9 @@ import {
   type BezierCurve,
   curveToSvgPath,
   distance,
-  lerp,
+  interpolatePoints,
   type Point,
-  pointBeforeEnd,
+  pointAtDistanceBeforeEnd,
   roundToTenth,
 } from '../../../scene/graphics/geometry.ts'
 import { clockwiseAngle, type RingLayout, ringAngleOf, ringPointAtAngle, ringPointOf } from './ringGeometry.ts'
@@ -129,7 +129,7 @@ export function fingerCurve(layout: RingLayout, from: number, to: number, rFrom:
  * How far message paths curve toward the center of the ring. The next depth is tried if a message capsule would overlap
  * something.
  */
-export const MESSAGE_CURVE_DEPTHS = [0.72, 0.9, 1.1, 1.3] as const
+export const RING_MESSAGE_CURVATURES = [0.72, 0.9, 1.1, 1.3] as const
 
 /**
  * Returns the path of a message, which runs deeper inside the ring than any pointer. A node's message to itself loops
@@ -141,7 +141,7 @@ export function ringMessageCurve(
   to: number,
   rFrom: number,
   rTo: number,
-  depth: number = MESSAGE_CURVE_DEPTHS[0],
+  depth: number = RING_MESSAGE_CURVATURES[0],
 ): BezierCurve {
   if (from !== to) return curveBetween(layout, from, to, rFrom + 2, rTo + 6 * layout.zoom, depth)
   const angle = ringAngleOf(layout, from)
@@ -171,6 +171,10 @@ function curveBetween(
   const to = ringPointOf(layout, b)
   const { centre, radius, unzoomedRadius = radius } = layout
   const max = Math.min(1, Math.max(unzoomedRadius, distance(from, to)) / radius)
-  const control = lerp(lerp(from, to, 0.5), centre, depth * max)
-  return { from: pointBeforeEnd(control, from, cutFrom), control, to: pointBeforeEnd(control, to, cutTo) }
+  const control = interpolatePoints(interpolatePoints(from, to, 0.5), centre, depth * max)
+  return {
+    from: pointAtDistanceBeforeEnd(control, from, cutFrom),
+    control,
+    to: pointAtDistanceBeforeEnd(control, to, cutTo),
+  }
 }

@@ -3,7 +3,7 @@ import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { formatSvgPoint, type Point } from '../../../scene/graphics/geometry.ts'
 import {
   clockwiseAngle,
-  RING_BAND_WIDTH,
+  KEY_RANGE_BAND_WIDTH,
   type RingLayout,
   ringAngleOf,
   ringDirectionOf,
@@ -51,7 +51,7 @@ export function layOutRingTicks(
   pieces: readonly { readonly from: number; readonly to: number }[] = [{ from: 0, to: layout.size }],
 ): { path: string; labels: { id: number; at: Point }[] } {
   const { count, step, labelled } = ticksOf(layout)
-  const inner = (RING_BAND_WIDTH / 2 + 4) * layout.zoom
+  const inner = (KEY_RANGE_BAND_WIDTH / 2 + 4) * layout.zoom
   let path = ''
   const labels: { id: number; at: Point }[] = []
   // A label needs about 52 pixels of the circumference, or more for long identifiers.
@@ -79,8 +79,8 @@ export function layOutRingTicks(
 }
 
 /** Returns how far the tick labels extend beyond a ring with `size` identifiers, in pixels before zoom. */
-export function tickLabelExtent(size: number): number {
-  return RING_BAND_WIDTH / 2 + 4 + TICK_GAP + estimateTextWidth(String(size - 1), TICK_FONT_SIZE)
+export function spaceNeededForTickLabels(size: number): number {
+  return KEY_RANGE_BAND_WIDTH / 2 + 4 + TICK_GAP + estimateTextWidth(String(size - 1), TICK_FONT_SIZE)
 }
 
 /** Whether the successor pointer between two nodes crosses a label at `id`, `offset` pixels outside the ring. */

@@ -1,7 +1,7 @@
 import { bisectLeft, bisector } from 'd3-array'
-import { boundsContain, type Camera, type PixelBounds } from '../../../scene/graphics/camera.ts'
+import { type Camera, isPointInBounds, type PixelBounds } from '../../../scene/graphics/camera.ts'
 import { distance, type Point } from '../../../scene/graphics/geometry.ts'
-import { RING_BAND_WIDTH, type RingLayout, ringIdAtPoint, ringPointOf } from './ringGeometry.ts'
+import { KEY_RANGE_BAND_WIDTH, type RingLayout, ringIdAtPoint, ringPointOf } from './ringGeometry.ts'
 
 /** Applies a camera to a ring layout. The circle grows, but nodes and labels keep their size. */
 export function zoomRingLayout(layout: RingLayout, { k, x, y }: Camera): RingLayout {
@@ -12,7 +12,7 @@ export function zoomRingLayout(layout: RingLayout, { k, x, y }: Camera): RingLay
 }
 
 /** Converts a camera from one layout to another so that the same point stays in the middle of the viewport. */
-export function transferRingCamera(
+export function convertCameraToNewRingLayout(
   { k, x, y }: Camera,
   before: { readonly layout: RingLayout; readonly middle: Point },
   after: { readonly layout: RingLayout; readonly middle: Point },
@@ -81,11 +81,11 @@ export function visibleRingArcs(layout: RingLayout, box: PixelBounds): RingArc[]
     cut(-x, y)
   }
   cuts.sort((a, b) => a - b)
-  if (cuts.length === 0) return boundsContain(box, ringPointOf(layout, 0)) ? [{ from: 0, to: size }] : []
+  if (cuts.length === 0) return isPointInBounds(box, ringPointOf(layout, 0)) ? [{ from: 0, to: size }] : []
   const arcs: RingArc[] = []
   cuts.forEach((from, i) => {
     const to = cuts[i + 1] ?? (cuts[0] as number) + size
-    if (to <= from || !boundsContain(box, ringPointOf(layout, (from + to) / 2))) return
+    if (to <= from || !isPointInBounds(box, ringPointOf(layout, (from + to) / 2))) return
     const last = arcs.at(-1)
     if (last?.to === from) arcs[arcs.length - 1] = { from: last.from, to }
     else arcs.push({ from, to })
@@ -119,7 +119,7 @@ export function findNearestRingNode(
   reach: number,
 ): number | undefined {
   const away = Math.abs(distance(at, layout.centre) - layout.radius)
-  if (sorted.length === 0 || away > Math.max(reach, (RING_BAND_WIDTH / 2) * layout.zoom)) return undefined
+  if (sorted.length === 0 || away > Math.max(reach, (KEY_RANGE_BAND_WIDTH / 2) * layout.zoom)) return undefined
   const id = ringIdAtPoint(layout, at)
   const near = [sorted[nearestIndex(sorted, id)], sorted[0], sorted[sorted.length - 1]] as number[]
   const gap = (other: number) => {

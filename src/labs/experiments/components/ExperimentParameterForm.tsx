@@ -7,7 +7,7 @@ import type {
   ParameterValues,
 } from '../../../experiments/experiment.ts'
 import { defaultParameterValues, validateParameters } from '../../../experiments/parameterValues.ts'
-import { validateSweepPoints } from '../../../experiments/sweeps.ts'
+import { validateSweepParameterValues } from '../../../experiments/sweeps.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import {
@@ -79,7 +79,7 @@ export function ExperimentParameterForm({
         </Button>
       </div>
       {(experiment.sweeps ?? []).map((sweep, i) => {
-        const [error] = 'values' in checked ? validateSweepPoints(experiment, sweep, checked.values) : []
+        const [error] = 'values' in checked ? validateSweepParameterValues(experiment, sweep, checked.values) : []
         return (
           <div key={sweep.title} className={styles.sweep} data-aside>
             <Button

@@ -11,8 +11,8 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { downloadFile } from '../../../ui/dom/download.ts'
 import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
-import { createTimelineMoves } from '../../../ui/page/timelineMoves.ts'
-import { useStepKeys } from '../../../ui/page/useStepKeys.ts'
+import { createPageNavigationHandlers } from '../../../ui/page/timelineMoves.ts'
+import { useTimelineKeyboardShortcuts } from '../../../ui/page/useTimelineKeyboardShortcuts.ts'
 import { buildExperimentCharts } from '../model/charts.ts'
 import type { ExperimentRunEntry } from '../model/experimentRunsStore.ts'
 import { ExperimentMetricsTable } from './ExperimentMetricsTable.tsx'
@@ -99,8 +99,8 @@ function ChartPager({
   count: number
   onTurn: (at: number) => void
 }) {
-  const { back, forward } = createTimelineMoves(count - 1, [], at, onTurn)
-  useStepKeys({ back, forward })
+  const { back, forward } = createPageNavigationHandlers(count - 1, [], at, onTurn)
+  useTimelineKeyboardShortcuts({ back, forward })
   return (
     <div className={styles.turn} role="group" aria-label="Charts">
       <Button aria-label="Previous chart" disabled={back === undefined} onClick={back}>

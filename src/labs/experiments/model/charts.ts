@@ -6,8 +6,8 @@ import {
   type ReferenceSeries,
   seriesLabel,
 } from '../../../experiments/experiment.ts'
-import { sweepCurves } from '../../../experiments/sweeps.ts'
-import { type ChartCurve, type ChartModel, CURVE_TONES } from '../../../ui/chart/chartModel.ts'
+import { buildSweepSeries } from '../../../experiments/sweeps.ts'
+import { type ChartCurve, type ChartModel, CURVE_COLORS } from '../../../ui/chart/chartModel.ts'
 import type { ExperimentRunEntry } from './experimentRunsStore.ts'
 
 /** At most this many earlier runs are drawn behind the current run. */
@@ -49,7 +49,7 @@ function chartOfSweep(
   // Fix the range of the axis, so that it does not change while points are added.
   const x = { ...sweep.x, from: sweep.x.from ?? Math.min(...xs), to: sweep.x.to ?? Math.max(...xs) }
   const measured = ({ results }: ExperimentRunEntry) =>
-    sweepCurves(sweep, results).map((curve) => ({
+    buildSweepSeries(sweep, results).map((curve) => ({
       ...curve,
       points: curve.points.filter(([, y]) => !(sweep.cutOff && y >= sweep.cutOff.at)),
     }))
@@ -69,7 +69,7 @@ function chartOfSweep(
 function cutOffLine(sweep: ParameterSweep, { results }: ExperimentRunEntry): ReferenceSeries[] {
   if (sweep.cutOff === undefined) return []
   const { at, means } = sweep.cutOff
-  const beyond = sweepCurves(sweep, results).flatMap((curve) => {
+  const beyond = buildSweepSeries(sweep, results).flatMap((curve) => {
     const xs = curve.points.filter(([, y]) => y >= at).map(([x]) => x)
     return xs.length > 0 ? `the ${seriesLabel(curve)} at ${xs.join(', ')}` : []
   })
@@ -90,7 +90,7 @@ function assembleChart(
   earlier: readonly { readonly entry: ExperimentRunEntry; readonly series: readonly ExperimentSeries[] }[],
   shape: ChartCurve['shape'],
 ): ChartModel {
-  const toneOf = (i: number) => CURVE_TONES[i % CURVE_TONES.length] as ChartCurve['tone']
+  const toneOf = (i: number) => CURVE_COLORS[i % CURVE_COLORS.length] as ChartCurve['tone']
   const measured = series
     .map(labeled)
     .map(({ name, points }, i): ChartCurve => ({ name, points, shape, tone: toneOf(i), mark: i }))

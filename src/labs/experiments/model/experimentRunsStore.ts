@@ -1,8 +1,8 @@
 import { create } from 'zustand'
-import { canonicalText } from '../../../engine/text/canonical.ts'
+import { toCanonicalJson } from '../../../engine/text/canonical.ts'
 import type { Experiment, ExperimentResult, ParameterValues } from '../../../experiments/experiment.ts'
 import { defaultParameterValues } from '../../../experiments/parameterValues.ts'
-import { sweepPoints } from '../../../experiments/sweeps.ts'
+import { parameterValuesOfSweep } from '../../../experiments/sweeps.ts'
 import { startExperimentWorker } from '../../startExperimentWorker.ts'
 
 /** One run or sweep that was started on the page, with its results. */
@@ -74,7 +74,7 @@ export const useExperimentRuns = create<ExperimentRunsState>()((set, get) => {
       cancelWorker()
     }
     const definition = sweep === undefined ? undefined : experiment.sweeps?.[sweep]
-    const points = definition === undefined ? [values] : sweepPoints(definition, values)
+    const points = definition === undefined ? [values] : parameterValuesOfSweep(definition, values)
     const { name } = experiment
     const before = findShownRunEntry(get(), name)
     let entry: ExperimentRunEntry = {
@@ -123,7 +123,7 @@ export const useExperimentRuns = create<ExperimentRunsState>()((set, get) => {
               isFirst &&
               before !== undefined &&
               before.sweep === sweep &&
-              canonicalText(before.values) !== canonicalText(values)
+              toCanonicalJson(before.values) !== toCanonicalJson(values)
                 ? [...compared, experimentRunKey(before)]
                 : compared,
           })

@@ -6,7 +6,7 @@ import {
 } from '../../../experiments/experiment.ts'
 
 /** A published or theoretical value of a metric, for the parameter values of a run. */
-export interface PublishedComparison {
+export interface PublishedValueToCompare {
   readonly value: number
   readonly name: string
   readonly source: string
@@ -24,12 +24,12 @@ export function findPublishedValues(
   experiment: Experiment,
   values: ParameterValues,
   figure: string,
-): readonly PublishedComparison[] {
+): readonly PublishedValueToCompare[] {
   const given = (experiment.published ?? [])
     .filter((item) => item.figure === figure)
     .filter(({ when }) => Object.entries(when).every(([name, value]) => values[name] === value))
     .map(
-      ({ value, source, note }): PublishedComparison => ({
+      ({ value, source, note }): PublishedValueToCompare => ({
         value,
         name: source,
         source,
@@ -51,7 +51,7 @@ export function findPublishedValues(
           : [{ value: point[1], name: seriesLabel(reference), source, differingParameters: differs }]
       })
   })
-  const isGiven = (one: PublishedComparison) =>
+  const isGiven = (one: PublishedValueToCompare) =>
     given.some(({ value, source }) => value === one.value && source === one.source)
   return [...given, ...swept.filter((item) => !isGiven(item))]
 }

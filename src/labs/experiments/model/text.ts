@@ -6,7 +6,7 @@ import type {
   ParameterValues,
 } from '../../../experiments/experiment.ts'
 import { describeAllowedValues } from '../../../experiments/parameterValues.ts'
-import { isLeftFreeBySweep } from '../../../experiments/sweeps.ts'
+import { isParameterUnchangedBySweep } from '../../../experiments/sweeps.ts'
 import type { ExperimentJobStatus, ExperimentRunEntry } from './experimentRunsStore.ts'
 
 const GROUPED = new Intl.NumberFormat('en', { maximumSignificantDigits: 12 })
@@ -72,7 +72,7 @@ export function describeRunParameters(
   const differ = (name: string) => others.some(({ values }) => values[name] !== entry.values[name])
   const sweep = entry.sweep === undefined ? undefined : experiment.sweeps?.[entry.sweep]
   const words = experiment.parameters
-    .filter((parameter) => sweep === undefined || isLeftFreeBySweep(sweep, parameter.name))
+    .filter((parameter) => sweep === undefined || isParameterUnchangedBySweep(sweep, parameter.name))
     .filter((parameter) => differ(parameter.name) || entry.values[parameter.name] !== parameter.default)
     .map(({ name }) => formatParameterSetting(name, entry.values))
   return words.length === 0 ? 'default values' : words.join(', ')

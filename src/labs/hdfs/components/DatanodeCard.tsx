@@ -1,14 +1,14 @@
-import { formatGroupedCount } from '../../../engine/text/plural.ts'
-import { fitText } from '../../../scene/graphics/fitText.ts'
+import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
+import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { DatanodeShape, DiskBlockShape } from '../layout/diskBlocks.ts'
-import type { HdfsFrameLayout } from '../layout/hdfsFrameLayout.ts'
+import type { HdfsFigureShapes } from '../layout/hdfsFrameLayout.ts'
 import { DatanodeHeartbeats } from './DatanodeHeartbeats.tsx'
 import styles from './figure.module.css'
 import { HadoopDaemonBoxes } from './HadoopDaemonBoxes.tsx'
 import { type BlockIconStyle, HdfsBlockIcon } from './HdfsBlockIcon.tsx'
 
 /** A datanode with the blocks on its disk. */
-export function DatanodeCard({ mark, drawing }: { mark: DatanodeShape; drawing: HdfsFrameLayout }) {
+export function DatanodeCard({ mark, drawing }: { mark: DatanodeShape; drawing: HdfsFigureShapes }) {
   const { viewModel, x, y, width, height, id, blockShapes, free, count, disk } = mark
   const { layout, block, viewModel: hdfs } = drawing
   const { zoom, fontSizes } = layout
@@ -34,7 +34,7 @@ export function DatanodeCard({ mark, drawing }: { mark: DatanodeShape; drawing: 
         dy="0.35em"
         fontSize={mark.fontSize}
       >
-        {fitText(viewModel.name, id.width, mark.fontSize)}
+        {truncateTextToWidth(viewModel.name, id.width, mark.fontSize)}
       </text>
       {mark.fill && viewModel.disk !== undefined && (
         <text className={styles.fill} {...mark.fill} dy="0.7em" fontSize={fontSizes.small}>
@@ -59,7 +59,7 @@ export function DatanodeCard({ mark, drawing }: { mark: DatanodeShape; drawing: 
       ))}
       {count !== undefined && (
         <text className={styles.plain} x={disk.x} y={disk.y + disk.height / 2} dy="0.35em" fontSize={fontSizes.text}>
-          {mark.isTiny || disk.width < 70 * zoom ? count : formatGroupedCount(count, 'block')}
+          {mark.isTiny || disk.width < 70 * zoom ? count : formatCountWithSeparators(count, 'block')}
         </text>
       )}
       {mark.heartbeatY !== undefined && (

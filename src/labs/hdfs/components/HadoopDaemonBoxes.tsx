@@ -1,4 +1,4 @@
-import { fitText } from '../../../scene/graphics/fitText.ts'
+import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { DaemonBoxesLayout } from '../layout/datanodeCard.ts'
 import styles from './figure.module.css'
 
@@ -26,7 +26,7 @@ export function HadoopDaemonBoxes({
         <g key={name} className={isBusy && box === tasktracker ? styles.busy : undefined}>
           <rect {...box} rx={5 * zoom} />
           <text x={box.x + box.width / 2} y={box.y + box.height / 2} dy="0.35em" fontSize={size}>
-            {fitText(name, box.width * 1.1, size)}
+            {truncateTextToWidth(name, box.width * 1.1, size)}
           </text>
         </g>
       ))}

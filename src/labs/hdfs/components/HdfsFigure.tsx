@@ -3,7 +3,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { type PixelRect, padRect } from '../../../scene/graphics/geometry.ts'
 import { layOutClientCard } from '../layout/clientCard.ts'
-import type { HdfsFrameLayout } from '../layout/hdfsFrameLayout.ts'
+import type { HdfsFigureShapes } from '../layout/hdfsFrameLayout.ts'
 import { formatRackName } from '../model/placementReasons.ts'
 import { DatanodeCard } from './DatanodeCard.tsx'
 import styles from './figure.module.css'
@@ -18,7 +18,7 @@ export const HdfsFigure = memo(function HdfsFigure({
   selected,
   down,
 }: {
-  drawing: HdfsFrameLayout
+  drawing: HdfsFigureShapes
   selected: Address | undefined
   /** Contains the client's and the namenode's address if that node is down. */
   down: readonly Address[]
@@ -59,7 +59,7 @@ function SelectionOutline({ box, zoom }: { box: PixelRect; zoom: number }) {
 }
 
 /** Draws the client with the latest request and the data that a read returned. */
-function HdfsClientCard({ drawing, isUp }: { drawing: HdfsFrameLayout; isUp: boolean }) {
+function HdfsClientCard({ drawing, isUp }: { drawing: HdfsFigureShapes; isUp: boolean }) {
   const { layout, viewModel } = drawing
   const { client, zoom } = layout
   const looks = [styles.card, !isUp && styles.down, viewModel.active.has(MAPREDUCE_CLIENT) && styles.active]

@@ -2,14 +2,14 @@ import { useMemo } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
-import type { OpenRun } from '../../../store/session/openRun.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { JobActionBar } from '../../mapreduce/controls/JobActionBar.tsx'
 import { useMapReduceLayers } from '../../mapreduce/controls/useMapReduceLayers.ts'
 import { HdfsActionBar } from '../controls/HdfsActionBar.tsx'
 import { hdfsMenuItems } from '../controls/menuItems.ts'
-import { layOutHdfsFrame } from '../layout/hdfsFrameLayout.ts'
+import { layOutHdfsFigureShapes } from '../layout/hdfsFrameLayout.ts'
 import { layOutHdfs } from '../layout/hdfsLayout.ts'
 import { buildHdfsViewModel } from '../model/hdfsViewModel.ts'
 import { reserveBlockSlots } from '../model/reservedSlots.ts'
@@ -17,7 +17,7 @@ import { HdfsFigure } from './HdfsFigure.tsx'
 import { HdfsTable } from './HdfsTable.tsx'
 
 /** The HDFS stage. It shows the namenode's metadata above the racks and their datanodes. */
-export function HdfsStage({ opened }: { opened: OpenRun }) {
+export function HdfsStage({ opened }: { opened: LoadedRun }) {
   const { frame, scenario, recording, isRecording } = opened
   const config = scenario.config as MapReduceConfig
   const stage = useStage(useMapReduceLayers().layers)
@@ -44,7 +44,14 @@ export function HdfsStage({ opened }: { opened: OpenRun }) {
   const frameLayout = useMemo(() => {
     if (size === undefined) return undefined
     const block = blocks.find((id) => id === chosen) ?? viewModel.block
-    return layOutHdfsFrame(frame, viewModel, layOutHdfs(size, zoom, viewModel.racks, presenting), layers, block, slots)
+    return layOutHdfsFigureShapes(
+      frame,
+      viewModel,
+      layOutHdfs(size, zoom, viewModel.racks, presenting),
+      layers,
+      block,
+      slots,
+    )
   }, [frame, viewModel, blocks, chosen, size, zoom, presenting, layers, slots])
   const world = frame as World<MapReduceState>
   const datanodes = viewModel.racks.flatMap((rack) => rack.datanodes.map(({ name }) => name))

@@ -1,4 +1,4 @@
-import { formatBlockOrdinal } from '../../../protocols/hdfs/text/blockOrdinal.ts'
+import { formatBlockPositionInFile } from '../../../protocols/hdfs/text/blockOrdinal.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import type { HdfsBlockViewModel, HdfsViewModel } from '../model/hdfsViewModel.ts'
 
@@ -18,7 +18,7 @@ export function HdfsTable({ model }: { model: HdfsViewModel }) {
           const queueIndex = lacking.findIndex((lack) => lack.block === block.id)
           const file = [
             block.file,
-            formatBlockOrdinal(block.index),
+            formatBlockPositionInFile(block.index),
             isOpen && 'being written',
             leaseHolder && `leased to ${leaseHolder}`,
           ]

@@ -1,12 +1,12 @@
 import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
-import type { HdfsFrameLayout } from '../layout/hdfsFrameLayout.ts'
+import type { HdfsFigureShapes } from '../layout/hdfsFrameLayout.ts'
 import { type NamenodeBlockShape, type NamenodeFileShape, namenodePadding } from '../layout/namenodeFiles.ts'
 import styles from './figure.module.css'
 import { HdfsBlockIcon } from './HdfsBlockIcon.tsx'
 import { ReReplicationQueue } from './ReReplicationQueue.tsx'
 
 /** Draws the namenode's metadata: the location of every replica, and the re-replication queue. */
-export function NamenodeBox({ drawing, isUp }: { drawing: HdfsFrameLayout; isUp: boolean }) {
+export function NamenodeBox({ drawing, isUp }: { drawing: HdfsFigureShapes; isUp: boolean }) {
   const { layout, map, viewModel } = drawing
   const { namenode, queue, fontSizes, zoom } = layout
   const inset = namenodePadding(layout)
@@ -51,13 +51,13 @@ export function NamenodeBox({ drawing, isUp }: { drawing: HdfsFrameLayout; isUp:
 /** Smaller blocks are scaled down for teaching, and the subtitle says so. */
 const MIN_REALISTIC_BLOCK_BYTES = 2 ** 20
 
-function subtitleOf({ layers, viewModel }: HdfsFrameLayout): string {
+function subtitleOf({ layers, viewModel }: HdfsFigureShapes): string {
   if (layers.daemons) return 'and jobtracker (master), on one machine'
   if (viewModel.blockBytes >= MIN_REALISTIC_BLOCK_BYTES) return 'files and block locations'
   return `Here ${viewModel.blockBytes} bytes stand in for 64 MB`
 }
 
-function FileRow({ mark, drawing }: { mark: NamenodeFileShape; drawing: HdfsFrameLayout }) {
+function FileRow({ mark, drawing }: { mark: NamenodeFileShape; drawing: HdfsFigureShapes }) {
   const { fontSizes } = drawing.layout
   return (
     <g data-file={mark.file.name}>
@@ -76,7 +76,7 @@ function FileRow({ mark, drawing }: { mark: NamenodeFileShape; drawing: HdfsFram
   )
 }
 
-function Block({ mark, drawing, isOpen }: { mark: NamenodeBlockShape; drawing: HdfsFrameLayout; isOpen: boolean }) {
+function Block({ mark, drawing, isOpen }: { mark: NamenodeBlockShape; drawing: HdfsFigureShapes; isOpen: boolean }) {
   const { layout, block: chosen } = drawing
   const { block, label, replicas } = mark
   const { zoom, fontSizes } = layout

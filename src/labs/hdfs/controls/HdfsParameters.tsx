@@ -1,6 +1,6 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
-import { bindConfigFields, editScenarioConfig } from '../../../store/session/editConfig.ts'
+import { createConfigFieldBinder, editScenarioConfig } from '../../../store/session/editConfig.ts'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { minWorkerCount, withWorkerCount } from '../../mapreduce/jobSizes.ts'
 import { listRackNames, withRackCount } from '../racks.ts'
@@ -13,7 +13,7 @@ export function HdfsParameters({ scenario }: { scenario: Scenario }) {
   const datanodes = workerConfigsOf(config).length
   const racks = listRackNames(config).length
   const edit = editScenarioConfig<MapReduceConfig>
-  const bind = bindConfigFields(config)
+  const bind = createConfigFieldBinder(config)
   return (
     <>
       <NumberStepper

@@ -1,19 +1,19 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import { type MapReduceMessage, mapReduceMessageLabel } from '../../../protocols/mapreduce/messages.ts'
-import { monoCharsThatFit } from '../../../scene/graphics/fitText.ts'
+import { countMonospaceCharsThatFit } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import {
   type DrawnMessage,
-  MESSAGE_CAPSULE_SIZE,
+  MESSAGE_LABEL_DIMENSIONS,
   placeMessages,
-  positionBetween,
+  positionAtJunctionOfPaths,
 } from '../../../scene/graphics/messagePlacement.ts'
 import type { RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import { blockIdOfMessage } from '../model/currentBlock.ts'
 import type { DatanodeShape } from './diskBlocks.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
-import { findHdfsRouteEnds } from './messageRoutes.ts'
+import { findHdfsMessageWaypoints } from './messageRoutes.ts'
 
 /** The minimum height of a lane of the corridor, in pixels before zoom. */
 const LANE_HEIGHT = 33
@@ -36,7 +36,7 @@ export function layOutHdfsMessages(
   const inFlight = messagesByImportance(frame).map(({ record, look }) => {
     const message = record.message as MapReduceMessage
     const ends = { from: record.from, to: record.to, block: blockIdOfMessage(message) }
-    const { from, to } = findHdfsRouteEnds(ends, layout, datanodes, busy)
+    const { from, to } = findHdfsMessageWaypoints(ends, layout, datanodes, busy)
     const route = {
       record,
       look,
@@ -57,7 +57,7 @@ export function layOutHdfsMessages(
       *candidates() {
         for (const y of ys)
           for (const t of CANDIDATE_POSITIONS)
-            yield positionBetween(
+            yield positionAtJunctionOfPaths(
               [...from, { x: start, y }, { x: start + (end - start) * t, y }],
               [{ x: end, y }, ...to],
             )
@@ -69,7 +69,7 @@ export function layOutHdfsMessages(
             .flatMap((other) => (other.route === route ? [] : other.xs))
             .map((x) => ({ x, y: corridor.top, width: 1, height, weight: 1 })),
     }))
-    const maxLabelLength = monoCharsThatFit(size.width / zoom - 60, MESSAGE_CAPSULE_SIZE.fontSize)
+    const maxLabelLength = countMonospaceCharsThatFit(size.width / zoom - 60, MESSAGE_LABEL_DIMENSIONS.fontSize)
     return placeMessages(routes, { zoom, area: { left: 2, right: size.width - 2 }, maxLabelLength })
   }
   // Pick the arrangement that shows the most labels. On a tie, fewer lanes look less cluttered.

@@ -1,7 +1,7 @@
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
 
-export interface HdfsLayers {
+export interface HdfsLayerVisibility {
   readonly heartbeats: boolean
   readonly daemons: boolean
 }
@@ -48,7 +48,7 @@ export function layOutDatanodeCard(
   card: PixelRect,
   longest: string,
   zoom: number,
-  layers: HdfsLayers,
+  layers: HdfsLayerVisibility,
 ): DatanodeCardLayout {
   const isTiny = card.width < 80 * zoom
   const isSmall = card.width < 150 * zoom

@@ -3,7 +3,7 @@ import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { DatanodeViewModel, DiskBlockViewModel } from '../model/hdfsViewModel.ts'
 import type { ReservedBlockSlots } from '../model/reservedSlots.ts'
-import { type DatanodeCardLayout, type HdfsLayers, layOutDatanodeCard } from './datanodeCard.ts'
+import { type DatanodeCardLayout, type HdfsLayerVisibility, layOutDatanodeCard } from './datanodeCard.ts'
 import type { DatanodeCardBox, HdfsLayout } from './hdfsLayout.ts'
 
 /** A block drawn on a disk. It has no label if it is too small for one. */
@@ -44,7 +44,7 @@ const MAX_FREE_SLOTS = 24
 export function layOutDatanodes(
   { cards, zoom }: HdfsLayout,
   datanodes: readonly DatanodeViewModel[],
-  layers: HdfsLayers,
+  layers: HdfsLayerVisibility,
   reserved?: ReservedBlockSlots,
 ): DatanodeShape[] {
   const slotsOn = ({ blocks, freeBlocks }: DatanodeViewModel) =>

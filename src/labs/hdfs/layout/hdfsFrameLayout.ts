@@ -5,10 +5,10 @@ import type { RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
 import type { HdfsViewModel } from '../model/hdfsViewModel.ts'
 import type { ReservedBlockSlots } from '../model/reservedSlots.ts'
 import { layOutHdfsMessages } from './capsules.ts'
-import type { HdfsLayers } from './datanodeCard.ts'
+import type { HdfsLayerVisibility } from './datanodeCard.ts'
 import { type DatanodeShape, layOutDatanodes } from './diskBlocks.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
-import { layOutFilesInSlots, layOutNamenodeFiles, type NamenodeFilesLayout } from './namenodeFiles.ts'
+import { layOutFilesInReservedSlots, layOutNamenodeFiles, type NamenodeFilesLayout } from './namenodeFiles.ts'
 
 /** One row of the re-replication queue. */
 interface ReplicationQueueRow {
@@ -17,10 +17,10 @@ interface ReplicationQueueRow {
 }
 
 /** Everything that the HDFS figure draws for one frame. */
-export interface HdfsFrameLayout {
+export interface HdfsFigureShapes {
   readonly viewModel: HdfsViewModel
   readonly layout: HdfsLayout
-  readonly layers: HdfsLayers
+  readonly layers: HdfsLayerVisibility
   /** The highlighted block: the block that the user selected, or else the block in the current event. */
   readonly block: string | undefined
   readonly map: NamenodeFilesLayout
@@ -29,14 +29,14 @@ export interface HdfsFrameLayout {
   readonly messages: readonly DrawnMessage<RoundedPolyline>[]
 }
 
-export function layOutHdfsFrame(
+export function layOutHdfsFigureShapes(
   frame: Frame<unknown>,
   viewModel: HdfsViewModel,
   layout: HdfsLayout,
-  layers: HdfsLayers,
+  layers: HdfsLayerVisibility,
   block: string | undefined,
   slots?: ReservedBlockSlots,
-): HdfsFrameLayout {
+): HdfsFigureShapes {
   const datanodes = layOutDatanodes(
     layout,
     viewModel.racks.flatMap((rack) => rack.datanodes),
@@ -49,7 +49,7 @@ export function layOutHdfsFrame(
     layers,
     block,
     map:
-      (slots && layOutFilesInSlots(layout, viewModel, slots)) ??
+      (slots && layOutFilesInReservedSlots(layout, viewModel, slots)) ??
       layOutNamenodeFiles(layout, viewModel.files, viewModel.targetReplicas),
     queue: layOutQueue(viewModel.lacking, layout),
     datanodes,
@@ -60,7 +60,7 @@ export function layOutHdfsFrame(
 function layOutQueue(
   lacking: readonly UnderReplicatedBlock[],
   { queue, fontSizes, zoom, isShort }: HdfsLayout,
-): HdfsFrameLayout['queue'] {
+): HdfsFigureShapes['queue'] {
   const rowHeight = isShort ? fontSizes.text + 6 * zoom : 31 * zoom
   const top = queue.y + fontSizes.text + (isShort ? 9 : 22) * zoom
   const fits = Math.max(1, Math.floor((queue.y + queue.height - top - (isShort ? 0 : 4 * zoom)) / rowHeight))

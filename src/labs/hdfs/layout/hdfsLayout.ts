@@ -1,7 +1,7 @@
 import { sum } from 'd3-array'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { GAP_BEFORE_CODE_PX } from '../../mapreduce/layout/jobLayout.ts'
+import { GAP_BEFORE_CODE_PANE_PX } from '../../mapreduce/layout/jobLayout.ts'
 import type { RackViewModel } from '../model/hdfsViewModel.ts'
 
 /**
@@ -58,7 +58,7 @@ export function layOutHdfs(
     160,
     size.height - top - (presenting ? 8 : isPhone ? ACTION_BAR_HEIGHT_PX.phone : ACTION_BAR_HEIGHT_PX.other),
   )
-  const width = size.width - 2 * margin - (presenting && !isPhone ? GAP_BEFORE_CODE_PX : 0)
+  const width = size.width - 2 * margin - (presenting && !isPhone ? GAP_BEFORE_CODE_PANE_PX : 0)
   const isLow = height < 330 * zoom
   const headHeight = Math.min((isPhone ? 0.4 : 0.36) * height, 152 * zoom)
   const corridor = clamp(0.18 * height, 38 * zoom, 100 * zoom)

@@ -8,7 +8,7 @@ import type { HdfsLayout } from './hdfsLayout.ts'
  * The corners of a message's path outside the corridor: from the sender to the corridor, and from the corridor to the
  * receiver.
  */
-export interface HdfsRouteEnds {
+export interface HdfsMessageWaypoints {
   readonly from: readonly Point[]
   readonly to: readonly Point[]
 }
@@ -30,12 +30,12 @@ const MAX_DETOUR_PX = 100
  * @param busy the x coordinates of the gaps that other messages already use. This function adds the gaps of this
  * message.
  */
-export function findHdfsRouteEnds(
+export function findHdfsMessageWaypoints(
   { block, ...ends }: { from: Address; to: Address; block: string | undefined },
   layout: HdfsLayout,
   datanodes: readonly DatanodeShape[],
   busy: number[],
-): HdfsRouteEnds {
+): HdfsMessageWaypoints {
   // The jobtracker shares the namenode's box.
   const boxOf = (address: Address) => (address === MAPREDUCE_MASTER ? NAMENODE : address)
   const [from, to] = [boxOf(ends.from), boxOf(ends.to)]

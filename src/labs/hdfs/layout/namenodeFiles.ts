@@ -1,6 +1,6 @@
 import { sum } from 'd3-array'
-import { formatGroupedCount } from '../../../engine/text/plural.ts'
-import { estimateTextWidth, fitText } from '../../../scene/graphics/fitText.ts'
+import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
+import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
 import type {
   BlockReplicaLocation,
@@ -73,7 +73,7 @@ export function layOutNamenodeFiles(
 }
 
 /** Lays out the current files in slots that stay fixed for the whole run. Returns undefined if a block has no slot. */
-export function layOutFilesInSlots(
+export function layOutFilesInReservedSlots(
   layout: HdfsLayout,
   { files, targetReplicas }: HdfsViewModel,
   slots: ReservedBlockSlots,
@@ -267,8 +267,8 @@ function layOutInLines(
   const shapes = shown.map((file, i): NamenodeFileShape => {
     const top = y
     y += square?.heights[i] ?? textHeight
-    const name = fitText(file.name, nameWidth, fontSizes.text)
-    const caption = square === undefined ? formatGroupedCount(file.blocks.length, 'block') : ''
+    const name = truncateTextToWidth(file.name, nameWidth, fontSizes.text)
+    const caption = square === undefined ? formatCountWithSeparators(file.blocks.length, 'block') : ''
     const at = {
       file,
       name,
@@ -302,7 +302,7 @@ function fileCaption({ isOpen, leaseHolder, blocks }: HdfsFileViewModel, wanted:
 }
 
 function layOutFileLabel(file: HdfsFileViewModel, at: Point, width: number, size: number, caption: string) {
-  const name = fitText(file.name, width, size)
+  const name = truncateTextToWidth(file.name, width, size)
   const wordsX = at.x + estimateTextWidth(name, size) + 8
   return {
     file,

@@ -1,8 +1,8 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { HdfsMessage } from '../../../protocols/hdfs/messages.ts'
 import type { BlockId } from '../../../protocols/hdfs/state.ts'
-import type { FrameFocus } from '../../../scene/frameFocus.ts'
-import { narratedMessages } from '../../../scene/visibleMessages.ts'
+import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
+import { messagesMentionedInNarration } from '../../../scene/visibleMessages.ts'
 
 /** Returns the block that a message concerns, if any. */
 export function blockIdOfMessage(message: unknown): BlockId | undefined {
@@ -18,8 +18,11 @@ const MAX_LOOKBACK_STEPS = 500
  * Returns the block of the current event. It checks the messages just sent, then the message just delivered, then
  * earlier steps.
  */
-export function findCurrentBlock(frame: Frame<unknown>, { lastStep }: FrameFocus): BlockId | undefined {
-  const narrated = narratedMessages(frame).map(({ message }) => blockIdOfMessage(message))
+export function findBlockOfCurrentEvent(
+  frame: Frame<unknown>,
+  { lastStep }: DisplayedStepDetails,
+): BlockId | undefined {
+  const narrated = messagesMentionedInNarration(frame).map(({ message }) => blockIdOfMessage(message))
   const arrived = lastStep?.kind === 'message' ? blockIdOfMessage(lastStep.input) : undefined
   const found = [...narrated, arrived].find((block) => block !== undefined)
   if (found !== undefined) return found

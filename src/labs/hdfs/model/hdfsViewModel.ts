@@ -6,9 +6,9 @@ import type { BlockId, NamenodeState, UnderReplicatedBlock } from '../../../prot
 import { type MapReduceCluster, mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapAttempt, MapReduceState, ReduceAttempt } from '../../../protocols/mapreduce/state.ts'
-import { type FrameFocus, frameFocus } from '../../../scene/frameFocus.ts'
+import { type DisplayedStepDetails, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { hasAttemptEnded } from '../../mapreduce/model/attempts.ts'
-import { findCurrentBlock } from './currentBlock.ts'
+import { findBlockOfCurrentEvent } from './currentBlock.ts'
 import { findLastHdfsRequest, type HdfsRequestSummary } from './lastRequest.ts'
 
 /**
@@ -95,7 +95,7 @@ export interface HdfsViewModel {
 export function buildHdfsViewModel(
   frame: Frame<unknown>,
   config: Sizes,
-  focus: FrameFocus = frameFocus(frame),
+  focus: DisplayedStepDetails = getDisplayedStepDetails(frame),
 ): HdfsViewModel {
   const cluster = mapReduceClusterOf(frame as World<MapReduceState>)
   const { namenode } = cluster
@@ -113,7 +113,7 @@ export function buildHdfsViewModel(
     lacking: namenode.lacking ?? [],
     racks: [...racks].map(([name, datanodes]) => ({ name, datanodes })),
     lastRequest: findLastHdfsRequest(cluster, frame.operations),
-    block: findCurrentBlock(frame, focus),
+    block: findBlockOfCurrentEvent(frame, focus),
     active: new Set(focus.nodes),
   }
 }

@@ -29,7 +29,7 @@ const STATUS_TEXTS: Readonly<Record<Exclude<PlacementCandidateStatus, 'wrongRack
   full: 'disk full',
 }
 
-export const formatCandidateStatus = ({ status, rack }: PlacementCandidate): string =>
+export const formatPlacementCandidateStatus = ({ status, rack }: PlacementCandidate): string =>
   status === 'wrongRack' ? formatRackName(rack) : STATUS_TEXTS[status]
 
 /**

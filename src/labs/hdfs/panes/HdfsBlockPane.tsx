@@ -1,10 +1,10 @@
-import { formatGroupedCount } from '../../../engine/text/plural.ts'
+import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { blockLeaseHolder } from '../../../protocols/hdfs/namenode/blockMetadata.ts'
 import type { NamenodeState } from '../../../protocols/hdfs/state.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { useView } from '../../../store/view.ts'
-import { useLabRun } from '../../../ui/hooks/useLabRun.ts'
+import { useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import shared from '../../../ui/panes/NodeInspector.module.css'
 import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
@@ -21,7 +21,7 @@ import { PlacementExplanation } from './PlacementExplanation.tsx'
  * goes. If a node is selected, shows that node instead.
  */
 export function HdfsBlockPane() {
-  const opened = useLabRun<MapReduceState, MapReduceConfig>()
+  const opened = useTypedLabRun<MapReduceState, MapReduceConfig>()
   const chosen = useView((view) => view.selected)
   if (opened === undefined) return null
   const { frame: world, config } = opened
@@ -92,7 +92,7 @@ function BlockDetails({
         <h2>Block {id}</h2>
         <span>
           {file}
-          {bytes !== undefined && `, ${formatGroupedCount(bytes, 'byte')}`}
+          {bytes !== undefined && `, ${formatCountWithSeparators(bytes, 'byte')}`}
         </span>
       </header>
       <dl className={shared.fields}>

@@ -5,7 +5,7 @@ import type { HdfsViewModel } from '../model/hdfsViewModel.ts'
 import {
   evaluatePlacementCandidates,
   explainPlacementRule,
-  formatCandidateStatus,
+  formatPlacementCandidateStatus,
   type PlacementCandidate,
   type PlacementCandidateStatus,
 } from '../model/placementReasons.ts'
@@ -68,7 +68,7 @@ function CandidateList({ reasons }: { reasons: readonly PlacementCandidate[] }) 
           className={reason.status === 'chosen' ? styles.chosen : ''}
         >
           <NodeChip address={reason.datanode} tone={toneOf(reason.status)} />
-          <span>{formatCandidateStatus(reason)}</span>
+          <span>{formatPlacementCandidateStatus(reason)}</span>
         </li>
       ))}
     </ul>
@@ -83,7 +83,7 @@ function GroupedCandidates({ reasons }: { reasons: readonly PlacementCandidate[]
     <dl className={styles.groups}>
       {[...groups].map(([group, member]) => (
         <div key={group}>
-          <dt>{formatCandidateStatus(member)}</dt>
+          <dt>{formatPlacementCandidateStatus(member)}</dt>
           <dd>
             {reasons
               .filter((reason) => groupOf(reason) === group)

@@ -1,27 +1,27 @@
 import { memo, useMemo } from 'react'
 import { sentenceToText } from '../../../engine/kernel/role.ts'
-import { currentKeyStepClaim } from '../../../store/player/keySteps.ts'
+import { currentKeyStepHeadline } from '../../../store/player/keySteps.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
-import { FeaturedKeyContext, FollowableWords, FollowedWordContext } from '../follow-word/FollowableWords.tsx'
-import { useWordEventNarration, useWordEvents } from '../follow-word/useWordEvents.ts'
-import { WordPathLines } from '../follow-word/WordPathLines.tsx'
-import type { WordEvent } from '../follow-word/wordEvents.ts'
-import { layOutWordPath } from '../follow-word/wordPath.ts'
-import type { JobFrameLayout } from '../layout/jobFrameLayout.ts'
+import { FollowableWords, FollowedWordContext, KeyInHeadlineContext } from '../follow-word/FollowableWords.tsx'
+import { FollowedWordPathLines } from '../follow-word/FollowedWordPathLines.tsx'
+import { useFollowedWordEvents, useFollowedWordNarration } from '../follow-word/useFollowedWordEvents.ts'
+import type { FollowedWordEvent } from '../follow-word/wordEvents.ts'
+import { layOutFollowedWordPath } from '../follow-word/wordPath.ts'
+import type { JobFigureShapes } from '../layout/jobFrameLayout.ts'
 import { jobCellBox } from '../layout/jobLayout.ts'
 import { layOutTaskTextRow } from '../layout/text/boxText.ts'
+import { BackupReduceAttempts } from './boxes/BackupReduceAttempts.tsx'
 import styles from './boxes/boxes.module.css'
-import { InputReplicas } from './boxes/InputReplicas.tsx'
+import { InputBlockReplicas } from './boxes/InputBlockReplicas.tsx'
 import { InputSplitBox } from './boxes/InputSplitBox.tsx'
 import { MapOutputBox } from './boxes/MapOutputBox.tsx'
 import { MapTaskBox } from './boxes/MapTaskBox.tsx'
 import { OutputFileBox } from './boxes/OutputFileBox.tsx'
-import { ReducerBackups } from './boxes/ReducerBackups.tsx'
 import { ReduceTaskBox } from './boxes/ReduceTaskBox.tsx'
-import { JobNodeRow } from './JobNodeRow.tsx'
 import { JobPhaseHeadings } from './JobPhaseHeadings.tsx'
+import { MapReduceNodeRow } from './MapReduceNodeRow.tsx'
 import { ShuffleLines } from './ShuffleLines.tsx'
 import { TaskTiles } from './TaskTiles.tsx'
 import ink from './textStyles.module.css'
@@ -30,7 +30,7 @@ import ink from './textStyles.module.css'
  * Draws the static part of a job: the nodes, and the columns from the splits to the output. Messages are drawn
  * separately.
  */
-export const JobFigure = memo(function JobFigure({ drawing }: { drawing: JobFrameLayout }) {
+export const JobFigure = memo(function JobFigure({ drawing }: { drawing: JobFigureShapes }) {
   const { layout, chips, titles } = drawing
   return (
     <>
@@ -42,7 +42,7 @@ export const JobFigure = memo(function JobFigure({ drawing }: { drawing: JobFram
         width={layout.right - layout.margin}
         height={Math.max(0, layout.bottom - layout.headings.y)}
       />
-      <JobNodeRow chips={chips} layout={layout} />
+      <MapReduceNodeRow chips={chips} layout={layout} />
       <JobPhaseHeadings layout={layout} titles={titles} />
       {layout.usesTextRows ? (
         <TaskTextRows drawing={drawing} />
@@ -55,7 +55,7 @@ export const JobFigure = memo(function JobFigure({ drawing }: { drawing: JobFram
   )
 })
 
-function JobColumns({ drawing }: { drawing: JobFrameLayout }) {
+function JobColumns({ drawing }: { drawing: JobFigureShapes }) {
   const { layout, viewModel, active, shuffle, replicas } = drawing
   const reducers = viewModel.reduces.length
   const writing = new Set(viewModel.pipelines.map(({ split }) => split))
@@ -64,11 +64,11 @@ function JobColumns({ drawing }: { drawing: JobFrameLayout }) {
   const featured = useFeaturedKey()
   const cursor = useSession((session) => session.opened?.cursor)
   const wordPath = useMemo(
-    () => (followed === undefined ? undefined : layOutWordPath(viewModel, layout, followed)),
+    () => (followed === undefined ? undefined : layOutFollowedWordPath(viewModel, layout, followed)),
     [viewModel, layout, followed],
   )
-  const events = useWordEvents()
-  useWordEventNarration(events)
+  const events = useFollowedWordEvents()
+  useFollowedWordNarration(events)
   const changedBoxes = events.filter(({ step }) => step === cursor).map(boxKeyOfEvent)
   const look = (name: string) => {
     if (wordPath === undefined) return ''
@@ -79,7 +79,7 @@ function JobColumns({ drawing }: { drawing: JobFrameLayout }) {
     reducer === wordPath?.reducer && wordPath.segments.some(({ name }) => name === `shuffle ${map}`)
   return (
     <FollowedWordContext value={followed}>
-      <FeaturedKeyContext value={followed === undefined ? featured : undefined}>
+      <KeyInHeadlineContext value={followed === undefined ? featured : undefined}>
         {/* biome-ignore lint/a11y/noStaticElementInteractions: the sidebar has a button for each word, and a search field */}
         <g
           className={wordPath && styles.following}
@@ -128,7 +128,7 @@ function JobColumns({ drawing }: { drawing: JobFrameLayout }) {
               </g>
             )
           })}
-          <InputReplicas marks={replicas} layout={layout} look={(split) => look(`split ${split}`)} />
+          <InputBlockReplicas marks={replicas} layout={layout} look={(split) => look(`split ${split}`)} />
           {viewModel.reduces.map((reduce) => {
             const box = jobCellBox(layout, 'reduce', reduce.index)
             const output = jobCellBox(layout, 'output', reduce.index)
@@ -151,23 +151,23 @@ function JobColumns({ drawing }: { drawing: JobFrameLayout }) {
               </g>
             )
           })}
-          <ReducerBackups reduces={viewModel.reduces} layout={layout} active={active} />
-          {wordPath && <WordPathLines path={wordPath} />}
+          <BackupReduceAttempts reduces={viewModel.reduces} layout={layout} active={active} />
+          {wordPath && <FollowedWordPathLines path={wordPath} />}
         </g>
-      </FeaturedKeyContext>
+      </KeyInHeadlineContext>
     </FollowedWordContext>
   )
 }
 
 /** Returns the key of the box in which a step affects the followed word. */
-function boxKeyOfEvent({ kind, map, reducer }: WordEvent): string {
+function boxKeyOfEvent({ kind, map, reducer }: FollowedWordEvent): string {
   if (kind === 'map') return `map ${map}`
   if (kind === 'combine') return `partition ${map}`
   return `${kind === 'output' ? 'output' : 'reduce'} ${reducer}`
 }
 
 /** Draws a small job on a phone, with one row of text for each task in the visible section. */
-function TaskTextRows({ drawing: { tiles, layout, viewModel } }: { drawing: JobFrameLayout }) {
+function TaskTextRows({ drawing: { tiles, layout, viewModel } }: { drawing: JobFigureShapes }) {
   const follow = useView((view) => view.followWord)
   const { part, fontSizes } = layout
   const [grid, tasks, letter] =
@@ -201,7 +201,7 @@ function useFeaturedKey(): string | undefined {
   const opened = useSession((session) => session.opened)
   const isInKeySteps = usePlayer((player) => player.steppingMode === 'beats')
   return useMemo(() => {
-    const claim = opened && isInKeySteps ? currentKeyStepClaim(opened) : undefined
+    const claim = opened && isInKeySteps ? currentKeyStepHeadline(opened) : undefined
     return claim && /"([^"]+)"/.exec(sentenceToText(claim))?.[1]
   }, [opened, isInKeySteps])
 }

@@ -7,19 +7,19 @@ import {
   type MapReduceState,
   NAMENODE,
 } from '../../../protocols/mapreduce/state.ts'
-import { frameFocus } from '../../../scene/frameFocus.ts'
-import type { OpenRun } from '../../../store/session/openRun.ts'
+import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { JobActionBar } from '../controls/JobActionBar.tsx'
 import { mapReduceNodeActions } from '../controls/nodeActions.ts'
 import { useMapReduceLayers } from '../controls/useMapReduceLayers.ts'
-import { useFollowedWord } from '../follow-word/useWordEvents.ts'
+import { useFollowedWord } from '../follow-word/useFollowedWordEvents.ts'
 import type { JobContentKind } from '../layout/columnWidths.ts'
-import { layOutJobFrame } from '../layout/jobFrameLayout.ts'
-import { type JobSection, layOutJob, NARROW_JOB_STAGE_PX } from '../layout/jobLayout.ts'
-import { findCurrentJobSection } from '../layout/visibleSection.ts'
-import { buildJobViewModel, countJobTasks, findMasterJob, listWorkerNames } from '../model/jobViewModel.ts'
+import { layOutJobFigureShapes } from '../layout/jobFrameLayout.ts'
+import { JOB_STAGE_NARROW_BREAKPOINT_PX, type JobColumnGroup, layOutJob } from '../layout/jobLayout.ts'
+import { findCurrentJobColumnGroup } from '../layout/visibleSection.ts'
+import { buildJobViewModel, countJobTasks, findJobOnMaster, listWorkerNames } from '../model/jobViewModel.ts'
 import { JobFigure } from './JobFigure.tsx'
 import styles from './JobStage.module.css'
 import { JobTable } from './JobTable.tsx'
@@ -36,22 +36,22 @@ function contentKindOf({ job, input }: MapReduceConfig): JobContentKind {
 }
 
 /** Shows a job as columns, from the input splits to the output files. */
-export function JobStage({ opened: { frame, scenario, recording, length } }: { opened: OpenRun }) {
+export function JobStage({ opened: { frame, scenario, recording, length } }: { opened: LoadedRun }) {
   const stage = useStage(useMapReduceLayers().layers)
   const { size, zoom, presenting, selected, chosen: selectedByUser, layers } = stage
   const hasNodes = layers.nodes
   const world = frame as World<MapReduceState>
   const config = scenario.config as MapReduceConfig
   // On a narrow stage, the section that the user picks stays selected until the step changes.
-  const [chosen, setChosen] = useState<{ cursor: number; part: JobSection }>()
+  const [chosen, setChosen] = useState<{ cursor: number; part: JobColumnGroup }>()
 
-  const focus = useMemo(() => frameFocus(frame), [frame])
-  const followed = useMemo(() => findCurrentJobSection(frame), [frame])
+  const focus = useMemo(() => getDisplayedStepDetails(frame), [frame])
+  const followed = useMemo(() => findCurrentJobColumnGroup(frame), [frame])
   const part = chosen?.cursor === frame.cursor ? chosen.part : followed
   const { maps, reducers } = useMemo(() => countJobTasks(world, config), [world, config])
   // Each reducer's box has its final height from the start, so that nothing moves during the run.
   const keys = useMemo(() => {
-    const job = findMasterJob(recording.frame(length) as World<MapReduceState>)
+    const job = findJobOnMaster(recording.frame(length) as World<MapReduceState>)
     return job?.reduces.map(({ winner }) => winner?.report.inputGroups ?? 0)
   }, [recording, length])
   const content = contentKindOf(config)
@@ -66,7 +66,10 @@ export function JobStage({ opened: { frame, scenario, recording, length } }: { o
   )
   const word = useFollowedWord()
   const frameLayout = useMemo(
-    () => viewModel && layout && layOutJobFrame(frame, focus, viewModel, layout, selectedByUser, config.combiner, word),
+    () =>
+      viewModel &&
+      layout &&
+      layOutJobFigureShapes(frame, focus, viewModel, layout, selectedByUser, config.combiner, word),
     [frame, focus, config, viewModel, layout, selectedByUser, word],
   )
   const ids = [MAPREDUCE_CLIENT, NAMENODE, MAPREDUCE_MASTER, ...listWorkerNames(world)].filter(
@@ -85,7 +88,7 @@ export function JobStage({ opened: { frame, scenario, recording, length } }: { o
       tableView={viewModel && <JobTable model={viewModel} />}
       actions={<JobActionBar world={world} selected={selected} />}
     >
-      {size !== undefined && size.width < NARROW_JOB_STAGE_PX && !layers.table && (
+      {size !== undefined && size.width < JOB_STAGE_NARROW_BREAKPOINT_PX && !layers.table && (
         <div className={styles.parts} role="group" aria-label="Phase to show">
           {SECTION_BUTTONS.map(({ part: name, label }) => (
             <button

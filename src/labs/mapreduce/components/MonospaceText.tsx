@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { KeyValuePair } from '../../../protocols/mapreduce/state.ts'
-import { punctuationKerning } from '../layout/text/flowTokens.ts'
+import { punctuationLetterOffsets } from '../layout/text/flowTokens.ts'
 import ink from './textStyles.module.css'
 
 /** Monospaced text with narrow punctuation. `children` may color the same characters as `text`. */
@@ -20,7 +20,7 @@ export function MonospaceText({
   children?: ReactNode
 }) {
   return (
-    <text className={className} x={x} y={y} dx={punctuationKerning(text, size)} fontSize={size}>
+    <text className={className} x={x} y={y} dx={punctuationLetterOffsets(text, size)} fontSize={size}>
       {children}
     </text>
   )

@@ -1,11 +1,11 @@
-import type { JobFrameLayout } from '../layout/jobFrameLayout.ts'
+import type { JobFigureShapes } from '../layout/jobFrameLayout.ts'
 import type { TaskTileGrid } from '../layout/taskTiles.ts'
-import { reducerFill } from './shapes.tsx'
+import { reducerFillStyle } from './shapes.tsx'
 import styles from './TaskTiles.module.css'
 import ink from './textStyles.module.css'
 
 /** Draws a job that has too many tasks for boxes, with one tile per task and the number of tasks in each state. */
-export function TaskTiles({ drawing: { tiles, layout, viewModel } }: { drawing: JobFrameLayout }) {
+export function TaskTiles({ drawing: { tiles, layout, viewModel } }: { drawing: JobFigureShapes }) {
   if (tiles === undefined) return null
   const { maps, reduces, copied } = tiles
   const y = layout.top + 12 * layout.zoom
@@ -32,7 +32,7 @@ export function TaskTiles({ drawing: { tiles, layout, viewModel } }: { drawing: 
           return (
             <rect
               key={i}
-              fill={reducerFill(i)}
+              fill={reducerFillStyle(i)}
               x={box.x}
               y={box.y + box.height - height}
               width={box.width}

@@ -15,14 +15,14 @@ export function DocumentShape({ box, zoom, className = '' }: { box: PixelRect; z
 }
 
 /** Returns the fill color or pattern that identifies a reducer. */
-export function reducerFill(reducer: number): string {
+export function reducerFillStyle(reducer: number): string {
   return categoryFill(categoryStyleOf(reducer))
 }
 
 /**
  * A square in a reducer's pattern: solid, striped or dotted. It is only an outline if there is no data for the reducer.
  */
-export function ReducerSwatch({
+export function ReducerColorSquare({
   reducer,
   x,
   y,
@@ -43,7 +43,7 @@ export function ReducerSwatch({
       width={side}
       height={side}
       rx={side / 5}
-      fill={empty ? 'none' : reducerFill(reducer)}
+      fill={empty ? 'none' : reducerFillStyle(reducer)}
     />
   )
 }

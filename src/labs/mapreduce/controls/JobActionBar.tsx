@@ -18,7 +18,7 @@ import { Popup } from '../../../ui/menus/Popup.tsx'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
 import { StackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
 import { PhoneViewMenu } from '../../../ui/stage/ViewMenu.tsx'
-import { FollowWordPicker } from '../follow-word/FollowWordPane.tsx'
+import { FollowedWordPicker } from '../follow-word/FollowedWordPane.tsx'
 import { JobFunctionsMenu } from '../functions/JobFunctionsMenu.tsx'
 import { listWorkerNames } from '../model/jobViewModel.ts'
 import { isWordCountJob, urlSegmentForJob, urlSegmentForOutput } from '../pages/word-counts/inputUrl.ts'
@@ -137,7 +137,7 @@ function FollowWordMenu() {
       aria-label="Choose a word to follow"
       trigger={<Button>Follow a word</Button>}
     >
-      <FollowWordPicker />
+      <FollowedWordPicker />
     </Popup>
   )
 }

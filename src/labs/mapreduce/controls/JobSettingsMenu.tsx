@@ -1,5 +1,5 @@
 import type { MapReduceConfig, Partitioner } from '../../../protocols/mapreduce/config.ts'
-import { bindConfigFields, editScenarioConfig } from '../../../store/session/editConfig.ts'
+import { createConfigFieldBinder, editScenarioConfig } from '../../../store/session/editConfig.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { Popup } from '../../../ui/menus/Popup.tsx'
@@ -26,7 +26,7 @@ const PARTITIONERS: readonly { value: Partitioner; label: string; hint: string }
 /** A popup with the job's settings. Every change reruns the job immediately. */
 export function JobSettingsMenu({ config }: { config: MapReduceConfig }) {
   const edit = editScenarioConfig<MapReduceConfig>
-  const bind = bindConfigFields(config)
+  const bind = createConfigFieldBinder(config)
   return (
     <Popup trigger={<Button>Job settings…</Button>} side="bottom" aria-label="Job settings">
       <div className={styles.form}>

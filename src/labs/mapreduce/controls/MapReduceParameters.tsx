@@ -1,15 +1,15 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
 import { jobInputFiles } from '../../../protocols/mapreduce/data/inputFiles.ts'
-import { getCachedBuiltIn } from '../../../store/loading/builtInScenarios.ts'
-import { bindConfigFields, editScenarioConfig } from '../../../store/session/editConfig.ts'
+import { getCachedBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
+import { createConfigFieldBinder, editScenarioConfig } from '../../../store/session/editConfig.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { HdfsParameters } from '../../hdfs/controls/HdfsParameters.tsx'
 import {
   configuredSplitBytes,
   countSplitsOfFiles,
-  findSplitSize,
+  findSplitSizeForMapCount,
   minWorkerCount,
   withWorkerCount,
 } from '../jobSizes.ts'
@@ -21,7 +21,7 @@ export function MapReduceParameters() {
   if (scenario === undefined) return null
   const config = scenario.config as MapReduceConfig
   if (config.input === undefined) return <HdfsParameters scenario={scenario} />
-  const bind = bindConfigFields(config)
+  const bind = createConfigFieldBinder(config)
   return (
     <>
       <MappersStepper scenario={scenario} />
@@ -53,8 +53,8 @@ function MappersStepper({ scenario }: { scenario: Scenario }) {
   const mappers = countSplitsOfFiles(files, bytes)
   // Each list of pairs goes to exactly one mapper, regardless of its size.
   const fixed = config.input !== undefined && 'pairs' in config.input
-  const more = fixed ? undefined : findSplitSize(files, mappers + 1, 'more')
-  const fewer = fixed ? undefined : findSplitSize(files, mappers - 1, 'fewer')
+  const more = fixed ? undefined : findSplitSizeForMapCount(files, mappers + 1, 'more')
+  const fewer = fixed ? undefined : findSplitSizeForMapCount(files, mappers - 1, 'fewer')
   return (
     <NumberStepper
       label="Mappers"
@@ -71,7 +71,7 @@ function MappersStepper({ scenario }: { scenario: Scenario }) {
         if (split_bytes === undefined) return
         // Several sizes give the same number of splits. Prefer the built-in scenario's size, so that stepping back
         // restores that scenario.
-        const original = getCachedBuiltIn(scenario.basedOn)?.config as MapReduceConfig | undefined
+        const original = getCachedBuiltInScenario(scenario.basedOn)?.config as MapReduceConfig | undefined
         const isBack =
           original &&
           countSplitsOfFiles(files, configuredSplitBytes(original)) === countSplitsOfFiles(files, split_bytes)

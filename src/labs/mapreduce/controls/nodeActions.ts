@@ -1,7 +1,7 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
-import { buildNodeMenu, createActionItem } from '../../../ui/stage/nodeMenu.ts'
+import { buildNodeMenu, createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
 
 /** The "Slow down" action makes a worker this many times slower. */
 export const DEFAULT_SLOWDOWN_FACTOR = 4
@@ -21,6 +21,6 @@ export function mapReduceNodeActions(node: string, world: World<MapReduceState>,
       state.slow > 1
         ? ['Normal speed', 'runs new work at normal speed', 1]
         : ['Slow down', `takes ${DEFAULT_SLOWDOWN_FACTOR} times as long for new work`, DEFAULT_SLOWDOWN_FACTOR]
-    return [createActionItem(label, `From now on, this worker ${effect}`, { do: 'slow', node, factor }), crash]
+    return [createActionMenuItem(label, `From now on, this worker ${effect}`, { do: 'slow', node, factor }), crash]
   })
 }

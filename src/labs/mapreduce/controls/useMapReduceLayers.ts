@@ -3,9 +3,9 @@ import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
-import type { FigureLayer } from '../../../ui/stage/ViewMenu.tsx'
+import type { ToggleableFigureLayer } from '../../../ui/stage/ViewMenu.tsx'
 
-type StageLayer = FigureLayer<'nodes' | 'machines' | 'heartbeats' | 'daemons'>
+type StageLayer = ToggleableFigureLayer<'nodes' | 'machines' | 'heartbeats' | 'daemons'>
 
 /** The built-in job that teaches the structure of the cluster. It opens with the machines view. */
 const CLUSTER_SCENARIO = 'mapreduce-hdfs-cluster'

@@ -1,7 +1,7 @@
 import { createContext, useContext } from 'react'
 import { KeyValuePairSpans, MonospaceText } from '../components/MonospaceText.tsx'
 import ink from '../components/textStyles.module.css'
-import type { PositionedToken } from '../layout/text/boxText.ts'
+import type { TextTokenAtPixel } from '../layout/text/boxText.ts'
 import type { FigureTextToken } from '../layout/text/flowTokens.ts'
 import styles from './FollowableWords.module.css'
 
@@ -9,7 +9,7 @@ import styles from './FollowableWords.module.css'
 export const FollowedWordContext = createContext<string | undefined>(undefined)
 
 /** The key that the headline quotes. */
-export const FeaturedKeyContext = createContext<string | undefined>(undefined)
+export const KeyInHeadlineContext = createContext<string | undefined>(undefined)
 
 /** Returns whether the keys of a piece of text include the followed word. */
 function useHasFollowedWord(keys: readonly string[]): boolean {
@@ -23,28 +23,31 @@ export function FollowableWords({
   tone,
   size,
 }: {
-  words: readonly PositionedToken[]
+  words: readonly TextTokenAtPixel[]
   tone: string
   size: number
 }) {
   return words.map((word, i) => <FollowableWord key={i} word={word} tone={tone} size={size} />)
 }
 
-function FollowableWord({ word, tone, size }: { word: PositionedToken; tone: string; size: number }) {
+function FollowableWord({ word, tone, size }: { word: TextTokenAtPixel; tone: string; size: number }) {
   const { text, keys, pair, x, y, width } = word
   return (
-    <FollowWordTarget keys={keys} highlightBox={{ x: x - 2, y: y - size * 0.9, width: width + 4, height: size * 1.16 }}>
+    <FollowableWordClickArea
+      keys={keys}
+      highlightBox={{ x: x - 2, y: y - size * 0.9, width: width + 4, height: size * 1.16 }}
+    >
       <MonospaceText text={text} className={pair ? ink.faintMono : tone} x={x} y={y} size={size}>
         {pair && <KeyValuePairSpans pair={pair} />}
       </MonospaceText>
-    </FollowWordTarget>
+    </FollowableWordClickArea>
   )
 }
 
 /**
  * Wraps content that represents a word. Clicking it follows the word, and it is highlighted while the word is followed.
  */
-export function FollowWordTarget({
+export function FollowableWordClickArea({
   keys,
   highlightBox,
   children,
@@ -55,7 +58,7 @@ export function FollowWordTarget({
   children: React.ReactNode
 }) {
   const isFollowed = useHasFollowedWord(keys)
-  const featured = useContext(FeaturedKeyContext)
+  const featured = useContext(KeyInHeadlineContext)
   const isFeatured = keys.length === 1 && keys[0] === featured
   return (
     <g

@@ -1,7 +1,7 @@
-import type { PairValue } from '../../../protocols/mapreduce/state.ts'
+import type { ValueOfPair } from '../../../protocols/mapreduce/state.ts'
 
 /** Returns how often a word occurs: the sum of its values if they are counts, and otherwise the number of values. */
-export function countOccurrences(values: readonly PairValue[]): number {
+export function countOccurrences(values: readonly ValueOfPair[]): number {
   const areCounts = values.every((value) => typeof value === 'number' && value > 0)
   return areCounts ? values.reduce<number>((sum, value) => sum + Number(value), 0) : values.length
 }

@@ -1,17 +1,17 @@
-import { changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
-import type { PairValue } from '../../../protocols/mapreduce/state.ts'
+import { changedValueInSentence, nodeInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
+import type { ValueOfPair } from '../../../protocols/mapreduce/state.ts'
 import { formatKeyValuePair, formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
 import { spellOutCount } from './phaseSummaries.ts'
-import type { WordEvent } from './wordEvents.ts'
+import type { FollowedWordEvent } from './wordEvents.ts'
 
 /**
  * Returns the narration for a step that affects the followed word, such as "Map task 0 on worker w1 emits ("rose", 1)
  * twice."
  */
-export function describeWordEvent(
-  event: WordEvent,
+export function describeFollowedWordEvent(
+  event: FollowedWordEvent,
   word: string,
-  events: readonly WordEvent[],
+  events: readonly FollowedWordEvent[],
   combiner: boolean,
 ): Sentence {
   const { address, kind, map, reducer, values } = event
@@ -25,32 +25,32 @@ export function describeWordEvent(
   const sum = formatTruncatedList([...parts.values()], 4)
   switch (kind) {
     case 'map':
-      return say`Map task ${map ?? ''} on worker ${nodeSegment(address)} emits ${changeSegment(own)}.`
+      return say`Map task ${map ?? ''} on worker ${nodeInSentence(address)} emits ${changedValueInSentence(own)}.`
     case 'combine':
       return combiner
-        ? say`Map task ${map ?? ''} on worker ${nodeSegment(address)} combines its pairs for this key into ${changeSegment(own)}, for reducer ${reducer ?? ''}.`
-        : say`Map task ${map ?? ''} on worker ${nodeSegment(address)} writes ${changeSegment(own)} to its local disk, for reducer ${reducer ?? ''}.`
+        ? say`Map task ${map ?? ''} on worker ${nodeInSentence(address)} combines its pairs for this key into ${changedValueInSentence(own)}, for reducer ${reducer ?? ''}.`
+        : say`Map task ${map ?? ''} on worker ${nodeInSentence(address)} writes ${changedValueInSentence(own)} to its local disk, for reducer ${reducer ?? ''}.`
     case 'shuffle': {
       const source = before.findLast((item) => item.kind === 'combine' && item.map === map)?.address
       const from =
-        source === undefined || source === address ? say`the same worker` : say`worker ${nodeSegment(source)}`
-      return say`Reducer ${reducer ?? ''} on worker ${nodeSegment(address)} fetches ${changeSegment(own)} from map task ${map ?? ''} on ${from}.`
+        source === undefined || source === address ? say`the same worker` : say`worker ${nodeInSentence(source)}`
+      return say`Reducer ${reducer ?? ''} on worker ${nodeInSentence(address)} fetches ${changedValueInSentence(own)} from map task ${map ?? ''} on ${from}.`
     }
     case 'reduce':
-      return say`Reducer ${reducer ?? ''} on worker ${nodeSegment(address)} computes ${changeSegment(own)} from its input: ${sum}.`
+      return say`Reducer ${reducer ?? ''} on worker ${nodeInSentence(address)} computes ${changedValueInSentence(own)} from its input: ${sum}.`
     case 'output':
-      return say`Reducer ${reducer ?? ''} on worker ${nodeSegment(address)} writes ${changeSegment(own)} to its output file. The input was ${sum}.`
+      return say`Reducer ${reducer ?? ''} on worker ${nodeInSentence(address)} writes ${changedValueInSentence(own)} to its output file. The input was ${sum}.`
   }
 }
 
 const MAX_SHOWN_VALUES = 6
 
-const formatFirstValues = (values: readonly PairValue[]) =>
+const formatFirstValues = (values: readonly ValueOfPair[]) =>
   `${values.slice(0, MAX_SHOWN_VALUES).join(', ')}${values.length > MAX_SHOWN_VALUES ? `, … (${values.length} values)` : ''}`
 
 /** Returns a text such as `("rose", 1) three times` or `("c", 3) and ("c", 6)`. */
-function formatPairCounts(word: string, values: readonly PairValue[]): string {
-  const counts = new Map<PairValue, number>()
+function formatPairCounts(word: string, values: readonly ValueOfPair[]): string {
+  const counts = new Map<ValueOfPair, number>()
   for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1)
   const pairs = [...counts].map(([value, count]) => `${formatKeyValuePair(word, value)}${formatTimes(count)}`)
   return formatTruncatedList(pairs, 4)

@@ -1,10 +1,10 @@
-import type { JobPipeline } from '../../../protocols/mapreduce/data/taskExecution.ts'
+import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
 import { formatKeyValuePair } from '../../../protocols/mapreduce/text/phrases.ts'
-import type { WordEvent, WordEventKind } from './wordEvents.ts'
+import type { FollowedWordEvent, FollowedWordEventKind } from './wordEvents.ts'
 
 /** A summary of the followed word in one phase of the job. */
-export interface WordPhaseSummary {
-  readonly kind: WordEventKind | 'text'
+export interface WordSummaryForPhase {
+  readonly kind: FollowedWordEventKind | 'text'
   /** The number of occurrences, pairs or lines. Undefined while there are none. */
   readonly count: number | undefined
   /** The noun for the count, such as "pairs emitted". */
@@ -16,26 +16,26 @@ export interface WordPhaseSummary {
 /** Returns the counts for a word in each phase, from its occurrences in the text to its line in the output. */
 export function summarizeWordByPhase(
   word: string,
-  events: readonly WordEvent[],
-  { own, map, combiner }: JobPipeline,
-): readonly WordPhaseSummary[] {
+  events: readonly FollowedWordEvent[],
+  { own, map, combiner }: JobProcessingOptions,
+): readonly WordSummaryForPhase[] {
   const emitted = latestPerMapTask(events, 'map')
   const left = latestPerMapTask(events, 'combine')
   const shuffled = latestPerMapTask(events, 'shuffle')
   const [written] = latestPerMapTask(events, 'output')
   const stage = (
-    kind: WordPhaseSummary['kind'],
+    kind: WordSummaryForPhase['kind'],
     count: number,
     one: string,
     detail: string,
     many = `${one}s`,
-  ): WordPhaseSummary => ({
+  ): WordSummaryForPhase => ({
     kind,
     count: count === 0 ? undefined : count,
     label: count === 1 ? one : many,
     detail: count === 0 ? 'not yet' : detail,
   })
-  const pairs = (found: readonly WordEvent[]) => found.reduce((sum, { values }) => sum + values.length, 0)
+  const pairs = (found: readonly FollowedWordEvent[]) => found.reduce((sum, { values }) => sum + values.length, 0)
   const times = pairs(emitted)
   const bytes = shuffled.reduce((sum, event) => sum + event.bytes, 0)
   const perMap = formatShortList(
@@ -75,18 +75,21 @@ export function summarizeWordByPhase(
 }
 
 /** Estimates the bytes that the shuffle would send for this word without a combiner. */
-function uncombinedBytes(shuffled: readonly WordEvent[], times: number): number {
+function uncombinedBytes(shuffled: readonly FollowedWordEvent[], times: number): number {
   const [first] = shuffled
   return first === undefined ? 0 : (first.bytes / first.values.length) * times
 }
 
 /** Returns the last event of a kind for each map task, so that a re-executed task counts only once. */
-function latestPerMapTask(events: readonly WordEvent[], kind: WordEventKind): readonly WordEvent[] {
+function latestPerMapTask(
+  events: readonly FollowedWordEvent[],
+  kind: FollowedWordEventKind,
+): readonly FollowedWordEvent[] {
   const found = new Map(events.filter((event) => event.kind === kind).map((event) => [event.map, event]))
   return [...found.values()].sort((a, b) => (a.map ?? 0) - (b.map ?? 0))
 }
 
-const valuesText = ({ values }: WordEvent) => values.join(' and ')
+const valuesText = ({ values }: FollowedWordEvent) => values.join(' and ')
 
 const splits = (indexes: readonly string[]) => `split${indexes.length === 1 ? '' : 's'} ${formatShortList(indexes)}`
 

@@ -1,40 +1,40 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { Step } from '../../../engine/record/step.ts'
-import { displayPairValue, encodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
-import { pairPayloadBytes, parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
-import type { JobPipeline } from '../../../protocols/mapreduce/data/taskExecution.ts'
+import { encodeUtf8, pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import { parsePairs, payloadSizeOfPair } from '../../../protocols/mapreduce/data/pairs.ts'
+import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
 import {
   type ByteString,
   type MapAttempt,
   type MapReduceState,
-  outputFileName,
-  type PairValue,
+  nameOfOutputFile,
   type ReduceAttempt,
+  type ValueOfPair,
 } from '../../../protocols/mapreduce/state.ts'
 import { emittedValuesForKey } from '../model/emittedPairs.ts'
 
 /** The phase in which a step processes a word. */
-export type WordEventKind = 'map' | 'combine' | 'shuffle' | 'reduce' | 'output'
+export type FollowedWordEventKind = 'map' | 'combine' | 'shuffle' | 'reduce' | 'output'
 
 /** A step that affects the followed word. */
-export interface WordEvent {
+export interface FollowedWordEvent {
   readonly step: number
-  readonly kind: WordEventKind
+  readonly kind: FollowedWordEventKind
   /** The timeline lane on which the event is marked. An output event is marked on the reducer's worker. */
   readonly address: Address
   /** The map task that produced the pairs. */
   readonly map?: number
   readonly reducer?: number
   /** The values of the pairs. */
-  readonly values: readonly PairValue[]
+  readonly values: readonly ValueOfPair[]
   /** The size of the pairs in bytes. */
   readonly bytes: number
 }
 
 interface ScanProgress {
   read: number
-  readonly touches: WordEvent[]
+  readonly touches: FollowedWordEvent[]
 }
 
 const scanCache = new WeakMap<Recording<unknown>, Map<string, ScanProgress>>()
@@ -43,12 +43,12 @@ const scanCache = new WeakMap<Recording<unknown>, Map<string, ScanProgress>>()
  * Returns the steps that affect a word, in order, among the first `length` steps of a run. The run can still grow, so
  * each call scans only the new steps.
  */
-export function findWordEvents(
+export function findFollowedWordEvents(
   recording: Recording<unknown>,
   length: number,
   word: string,
-  shape: JobPipeline,
-): readonly WordEvent[] {
+  shape: JobProcessingOptions,
+): readonly FollowedWordEvent[] {
   const scansByWord = scanCache.get(recording) ?? new Map<string, ScanProgress>()
   scanCache.set(recording, scansByWord)
   const scan = scansByWord.get(word) ?? { read: 0, touches: [] }
@@ -65,21 +65,21 @@ export function findWordEvents(
 function eventsInStep(
   { index: step, node, before, after }: Step<MapReduceState>,
   key: ByteString,
-  shape: JobPipeline,
-  events: readonly WordEvent[],
-): WordEvent[] {
+  shape: JobProcessingOptions,
+  events: readonly FollowedWordEvent[],
+): FollowedWordEvent[] {
   if (node === null || after === undefined || before === undefined) return []
   if (after.role === 'namenode' && before.role === 'namenode') {
     if (after.files === before.files) return []
     const reduced = events.findLast(
-      ({ kind, reducer = 0 }) => kind === 'reduce' && Object.hasOwn(after.files, outputFileName(reducer)),
+      ({ kind, reducer = 0 }) => kind === 'reduce' && Object.hasOwn(after.files, nameOfOutputFile(reducer)),
     )
-    const isNew = reduced !== undefined && !Object.hasOwn(before.files, outputFileName(reduced.reducer ?? 0))
+    const isNew = reduced !== undefined && !Object.hasOwn(before.files, nameOfOutputFile(reduced.reducer ?? 0))
     return isNew ? [{ ...reduced, step, kind: 'output' }] : []
   }
   if (after.role !== 'worker' || before.role !== 'worker') return []
   const at = { step, address: node }
-  const found: WordEvent[] = []
+  const found: FollowedWordEvent[] = []
   for (const [id, map] of changed(before.maps, after.maps)) {
     found.push(...eventsOfMap(before.maps[id], map, key, shape).map((event) => ({ ...at, ...event })))
   }
@@ -93,13 +93,13 @@ function changed<T>(before: Readonly<Record<string, T>>, after: Readonly<Record<
   return before === after ? [] : Object.entries(after).filter(([id, attempt]) => before[id] !== attempt)
 }
 
-type PartialWordEvent = Omit<WordEvent, 'step' | 'address'>
+type PartialWordEvent = Omit<FollowedWordEvent, 'step' | 'address'>
 
 function eventsOfMap(
   before: MapAttempt | undefined,
   after: MapAttempt,
   key: ByteString,
-  shape: JobPipeline,
+  shape: JobProcessingOptions,
 ): PartialWordEvent[] {
   if (before?.phase === after.phase) return []
   const map = after.task
@@ -127,13 +127,13 @@ function eventsOfReduce(before: ReduceAttempt | undefined, after: ReduceAttempt,
   return sum === undefined ? [] : [{ kind: 'reduce', reducer, ...withByteSize(key, [sum]) }]
 }
 
-function withByteSize(key: ByteString, values: readonly PairValue[]): Pick<WordEvent, 'values' | 'bytes'> {
-  const bytes = values.reduce<number>((sum, value) => sum + pairPayloadBytes([key, value]), 0)
-  return { values: values.map(displayPairValue), bytes }
+function withByteSize(key: ByteString, values: readonly ValueOfPair[]): Pick<FollowedWordEvent, 'values' | 'bytes'> {
+  const bytes = values.reduce<number>((sum, value) => sum + payloadSizeOfPair([key, value]), 0)
+  return { values: values.map(pairValueForDisplay), bytes }
 }
 
 /** Returns the values of a key in sorted pairs, each serialized as `key\tvalue\n`. */
-export function findValuesForKey(data: ByteString, key: ByteString): PairValue[] {
+export function findValuesForKey(data: ByteString, key: ByteString): ValueOfPair[] {
   const head = `${key}\t`
   const start = data.startsWith(head) ? 0 : data.indexOf(`\n${head}`) + 1
   if (start === 0 && !data.startsWith(head)) return []

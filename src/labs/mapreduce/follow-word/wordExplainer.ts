@@ -1,23 +1,23 @@
 import type { World } from '../../../engine/kernel/world.ts'
-import type { CausalLink } from '../../../features/why/causalChain.ts'
+import type { CausalChainEntry } from '../../../features/why/causalChain.ts'
 import type { LabExplanations } from '../../../features/why/labExplanations.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { encodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import {
-  firstLetterIndex,
+  alphabetIndexOfFirstLetter,
   formatReducerLetterRange,
   hadoopTextHash,
   javaStringHash,
 } from '../../../protocols/mapreduce/data/partitioners.ts'
-import type { JobPipeline } from '../../../protocols/mapreduce/data/taskExecution.ts'
+import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
 import { mapReduceSettingsOf } from '../../../protocols/mapreduce/settings.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
-import { outputPairsByCount } from '../model/outputKeys.ts'
-import { describeWordEvent } from './describeWordEvent.ts'
-import { findWordEvents, type WordEventKind } from './wordEvents.ts'
+import { outputPairsSortedByCount } from '../model/outputKeys.ts'
+import { describeFollowedWordEvent } from './describeWordEvent.ts'
+import { type FollowedWordEventKind, findFollowedWordEvents } from './wordEvents.ts'
 
 const MAX_SUGGESTED_WORDS = 60
-const NEXT_EVENT_KIND: Partial<Record<WordEventKind, WordEventKind>> = {
+const NEXT_EVENT_KIND: Partial<Record<FollowedWordEventKind, FollowedWordEventKind>> = {
   map: 'combine',
   combine: 'shuffle',
   shuffle: 'reduce',
@@ -33,16 +33,16 @@ export const followedWordExplainer: NonNullable<LabExplanations['wordTracing']> 
     const config = scenario.config as MapReduceConfig
     if (config.input === undefined) return []
     const world = (frame.revealsFuture ? recording.frame(length) : frame) as World<MapReduceState>
-    return outputPairsByCount(world, config)
+    return outputPairsSortedByCount(world, config)
       .slice(0, MAX_SUGGESTED_WORDS)
       .map(([word]) => word)
   },
   traceWord({ recording, length, scenario }, word, until) {
     const { shape } = mapReduceSettingsOf(scenario.config as MapReduceConfig)
-    const events = findWordEvents(recording, length, word, shape).filter(({ step }) => step <= until)
+    const events = findFollowedWordEvents(recording, length, word, shape).filter(({ step }) => step <= until)
     const chain = events
       .map(
-        (event): CausalLink => ({
+        (event): CausalChainEntry => ({
           step: event.step,
           parentStep: events.find(
             ({ step, kind, map = event.map }) =>
@@ -50,7 +50,7 @@ export const followedWordExplainer: NonNullable<LabExplanations['wordTracing']> 
           )?.step,
           kind: 'chain',
           relation: event.kind === 'combine' && !shape.combiner ? 'partition' : event.kind,
-          sentence: describeWordEvent(event, word, events, shape.combiner),
+          sentence: describeFollowedWordEvent(event, word, events, shape.combiner),
         }),
       )
       .reverse()
@@ -61,11 +61,11 @@ export const followedWordExplainer: NonNullable<LabExplanations['wordTracing']> 
   },
 }
 
-function explainReducerChoice(word: string, reducer: number, { partitioner, reducers }: JobPipeline): string {
+function explainReducerChoice(word: string, reducer: number, { partitioner, reducers }: JobProcessingOptions): string {
   const key = encodeUtf8(word)
   if (reducers === 1) return 'there is only one reducer'
   if (partitioner === 'firstLetter') {
-    return firstLetterIndex(key) === undefined
+    return alphabetIndexOfFirstLetter(key) === undefined
       ? 'it does not start with a letter from a to z'
       : `it starts with ${word[0]} and this reducer gets the letters ${formatReducerLetterRange(reducer, reducers)}`
   }

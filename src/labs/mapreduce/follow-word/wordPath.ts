@@ -3,9 +3,9 @@ import { reducerForKey } from '../../../protocols/mapreduce/data/partitioners.ts
 import { curveToSvgPath, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
 import { type JobLayout, jobCellBox } from '../layout/jobLayout.ts'
 import { layOutOutputRows, layOutReducerRows } from '../layout/keyRows.ts'
-import { reducerEntryPoint, shuffleCurve } from '../layout/messageCurves.ts'
+import { shuffleCurve, shuffleLineEndAtReducer } from '../layout/messageCurves.ts'
 import { findPartitionRowBox } from '../layout/partitionRows.ts'
-import { layOutEmittedPairs, layOutSplitText, type PositionedToken } from '../layout/text/boxText.ts'
+import { layOutEmittedPairs, layOutInputSplitText, type TextTokenAtPixel } from '../layout/text/boxText.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
 import { countOccurrences } from './countOccurrences.ts'
 import { findValuesForKey } from './wordEvents.ts'
@@ -33,11 +33,11 @@ export interface FollowedWordPath {
 const THICKNESS = { each: 2.4, all: 16, least: 1.75 } as const
 
 /** Computes the path of a word through the boxes of the figure. */
-export function layOutWordPath(viewModel: JobViewModel, layout: JobLayout, word: string): FollowedWordPath {
+export function layOutFollowedWordPath(viewModel: JobViewModel, layout: JobLayout, word: string): FollowedWordPath {
   const { splits, maps, reduces, outputs, shape } = viewModel
   const key = encodeUtf8(word)
   const reducer = reducerForKey(key, shape.partitioner, Math.max(1, reduces.length))
-  const hasWord = ({ keys }: PositionedToken) => keys.includes(word)
+  const hasWord = ({ keys }: TextTokenAtPixel) => keys.includes(word)
   const combined = maps.map(({ partitions }) => findValuesForKey(partitions?.[reducer]?.data ?? '', key))
   const counts = combined.map(countOccurrences)
   const total = counts.reduce((sum, count) => sum + count, 0)
@@ -47,7 +47,7 @@ export function layOutWordPath(viewModel: JobViewModel, layout: JobLayout, word:
   const segments: WordPathSegment[] = []
   maps.forEach((map, i) => {
     const split = splits[i]
-    const inText = split === undefined ? [] : layOutSplitText(split, shape.map, layout).filter(hasWord)
+    const inText = split === undefined ? [] : layOutInputSplitText(split, shape.map, layout).filter(hasWord)
     const emitted = layOutEmittedPairs(map, layout).filter(hasWord)
     const row = findPartitionRowBox(map, reducer, layout)
     const isThere = (combined[i] ?? []).length > 0
@@ -69,7 +69,7 @@ export function layOutWordPath(viewModel: JobViewModel, layout: JobLayout, word:
     const width = thickness(count)
     const end =
       rowOf === undefined || y === undefined
-        ? reducerEntryPoint(box, i, maps.length, layout.zoom)
+        ? shuffleLineEndAtReducer(box, i, maps.length, layout.zoom)
         : { x: rowOf.x - mono * 0.5 + 5 * layout.zoom, y: y + width / 2 }
     if (y !== undefined) y += width
     const line = curveToSvgPath(shuffleCurve(row, end, layout.zoom))
@@ -90,8 +90,8 @@ export function layOutWordPath(viewModel: JobViewModel, layout: JobLayout, word:
  * combined pairs.
  */
 function pathThroughMap(
-  inText: readonly PositionedToken[],
-  emitted: readonly PositionedToken[],
+  inText: readonly TextTokenAtPixel[],
+  emitted: readonly TextTokenAtPixel[],
   box: PixelRect | undefined,
   row: PixelRect | undefined,
   { fontSizes, zoom }: JobLayout,

@@ -3,17 +3,17 @@ import { useState } from 'react'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { mapInputModeOf } from '../../../protocols/mapreduce/settings.ts'
 import type { UserJobFunctions } from '../../../protocols/mapreduce/state.ts'
-import { createStreamingBundle } from '../../../protocols/mapreduce/streaming/bundle.ts'
+import { createHadoopStreamingFiles } from '../../../protocols/mapreduce/streaming/bundle.ts'
 import type { JobFunctionName } from '../../../protocols/mapreduce/text/failures.ts'
 import { EXAMPLE_JOBS, exampleJobFunctions } from '../../../protocols/mapreduce/user-functions/exampleJobs.ts'
 import {
-  applyInSandbox,
   catchUserFunctionError,
-  finishesWithinFuel,
+  finishesWithinWorkLimit,
   loadSandbox,
+  runFunctionInSandbox,
   UserFunctionError,
 } from '../../../protocols/mapreduce/user-functions/sandbox.ts'
-import { MAX_MAIN_THREAD_FUEL } from '../../../sandbox/limits.ts'
+import { MAX_WORK_UNITS_ON_MAIN_THREAD } from '../../../sandbox/limits.ts'
 import { editScenarioConfig } from '../../../store/session/editConfig.ts'
 import { getRunBeingEdited } from '../../../store/session/editScenario.ts'
 import { useSession } from '../../../store/session/session.ts'
@@ -23,7 +23,7 @@ import menu from '../controls/Menus.module.css'
 import { createJavaScriptEditor } from './codeEditor.ts'
 import { JavaScriptField } from './JavaScriptField.tsx'
 import styles from './JobFunctionsForm.module.css'
-import { type JobFunctionsDraft, useFunctionsDraft } from './useFunctionsDraft.ts'
+import { type JobFunctionsDraft, useJobFunctionsDraft } from './useJobFunctionsDraft.ts'
 
 const NAMES = ['map', 'combine', 'reduce'] as const
 
@@ -40,7 +40,7 @@ export function JobFunctionsForm({ onDone }: { onDone(): void }) {
     config === undefined || config.job === 'wordcount'
       ? exampleJobFunctions(EXAMPLE_JOBS[0] as (typeof EXAMPLE_JOBS)[0], inputKind)
       : { combine: '', ...config.job }
-  const { draft, replaced, update, forget } = useFunctionsDraft(config?.job ?? 'wordcount', running)
+  const { draft, replaced, update, forget } = useJobFunctionsDraft(config?.job ?? 'wordcount', running)
   const [combiner, setCombiner] = useState(config?.combiner ?? false)
   const [errors, setErrors] = useState<readonly string[]>([])
   if (config === undefined) return null
@@ -134,7 +134,7 @@ export function JobFunctionsForm({ onDone }: { onDone(): void }) {
 function downloadHadoopBundle(): void {
   const scenario = getRunBeingEdited()?.scenario
   if (scenario === undefined) return
-  const { texts, input } = createStreamingBundle(scenario)
+  const { texts, input } = createHadoopStreamingFiles(scenario)
   const files = {
     ...Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, strToU8(text)])),
     // The input data is already a byte string, so it must not be encoded again.
@@ -162,8 +162,8 @@ function validateFunctions(job: UserJobFunctions): string[] {
     if (source === undefined) return []
     let read: unknown
     // A source that is slow to evaluate is left to the run, which evaluates it in a worker.
-    finishesWithinFuel(MAX_MAIN_THREAD_FUEL, () => {
-      read = catchUserFunctionError(() => applyInSandbox(name, source, []))
+    finishesWithinWorkLimit(MAX_WORK_UNITS_ON_MAIN_THREAD, () => {
+      read = catchUserFunctionError(() => runFunctionInSandbox(name, source, []))
     })
     return read instanceof UserFunctionError ? [read.message] : []
   })

@@ -1,6 +1,6 @@
 import { lazy, Suspense, use, useState } from 'react'
 import { Button } from '../../../ui/controls/Button.tsx'
-import { CloseMoreActionsContext } from '../../../ui/menus/MoreActionsMenu.tsx'
+import { CloseMoreActionsMenuContext } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { Popup } from '../../../ui/menus/Popup.tsx'
 
 // Loaded on demand, because the editor is larger than the rest of the lab.
@@ -9,7 +9,7 @@ const FunctionsForm = lazy(async () => ({ default: (await import('./JobFunctions
 /** A popup for choosing map, combine and reduce, either from an example job or as the user's own code. */
 export function JobFunctionsMenu() {
   const [open, setOpen] = useState(false)
-  const closeMoreActions = use(CloseMoreActionsContext)
+  const closeMoreActions = use(CloseMoreActionsMenuContext)
   const close = () => {
     setOpen(false)
     closeMoreActions?.()

@@ -1,22 +1,22 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { decodeUtf8, displayPairValue, encodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import { decodeUtf8, encodeUtf8, pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
 import { type MapReduceMessage, mapReduceMessageLabel } from '../../../protocols/mapreduce/messages.ts'
 import { formatKeyValuePair } from '../../../protocols/mapreduce/text/phrases.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import {
+  candidatePositionsAlongPaths,
   type DrawnMessage,
-  type MessageRoute,
+  MESSAGE_POSITION_FRACTIONS,
+  type MessageToPlace,
   placeMessages,
-  positionsAlong,
-  REST_FRACTIONS,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import { findValuesForKey } from '../follow-word/wordEvents.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
 import { type JobLayout, jobCellBox } from './jobLayout.ts'
-import { type JobMessageAnchors, jobMessageCurve } from './messageCurves.ts'
+import { type JobMessageEndpointPositions, jobMessageCurve } from './messageCurves.ts'
 import { findJobMessagePath, shortJobMessageLabel } from './messageEndpoints.ts'
 import { layOutPartitionPairs, layOutPartitionRows } from './partitionRows.ts'
 
@@ -31,7 +31,7 @@ const MAX_LABELED_MESSAGES = 10
 export function layOutJobMessages(
   frame: Frame<unknown>,
   viewModel: JobViewModel,
-  anchors: JobMessageAnchors,
+  anchors: JobMessageEndpointPositions,
   followed?: FollowedWord,
 ): DrawnMessage[] {
   const { layout, chips, titles } = anchors
@@ -40,7 +40,7 @@ export function layOutJobMessages(
   )
   const crowded =
     shown.filter(({ record }) => !isHeartbeat(record.message as MapReduceMessage)).length > MAX_LABELED_MESSAGES
-  const routes = shown.map(({ record, look: defaultLook }, i): MessageRoute => {
+  const routes = shown.map(({ record, look: defaultLook }, i): MessageToPlace => {
     const message = record.message as MapReduceMessage
     const own = followed && labelForFollowedWord(message, followed.word)
     const look = followed?.isNarrated && own === undefined ? { ...defaultLook, tone: 'waiting' as const } : defaultLook
@@ -53,7 +53,7 @@ export function layOutJobMessages(
       words: own === undefined ? keysIn(message) : [...new Set([followed?.word ?? '', ...keysIn(message)])],
       small: !keepsLabel && (crowded || layout.scale === 'tiles' || isHeartbeat(message)),
       mayOverlap: true,
-      candidates: () => positionsAlong([curve], CANDIDATE_POSITIONS),
+      candidates: () => candidatePositionsAlongPaths([curve], CANDIDATE_POSITIONS),
     }
   })
   const weighted = (weight: number, boxes: readonly PixelRect[]) => boxes.map((box) => ({ ...box, weight }))
@@ -87,7 +87,7 @@ function keysIn(message: MapReduceMessage): readonly string[] {
 function labelForFollowedWord(message: MapReduceMessage, word: string): string | undefined {
   if (message.kind !== 'piece' || message.piece === null) return undefined
   const values = findValuesForKey(message.piece.data, encodeUtf8(word))
-  return values.length === 0 ? undefined : `${word} ${values.map(displayPairValue).join(', ')}`
+  return values.length === 0 ? undefined : `${word} ${values.map(pairValueForDisplay).join(', ')}`
 }
 
 /** Returns the label of a message. A shuffle message lists its pairs if they fit, and otherwise gives their number. */
@@ -96,7 +96,7 @@ function capsuleLabel(message: MapReduceMessage): string {
     return shortJobMessageLabel(message, mapReduceMessageLabel(message))
   if (message.piece.records > 3) return `${message.piece.records.toLocaleString('en')} pairs`
   const words = parsePairs(message.piece.data).map(([word, value]) =>
-    formatKeyValuePair(decodeUtf8(word), displayPairValue(value)),
+    formatKeyValuePair(decodeUtf8(word), pairValueForDisplay(value)),
   )
   const all = words.join(', ')
   return all.length <= MAX_LABEL_LENGTH ? all : formatCount(message.piece.records, 'pair')
@@ -135,4 +135,4 @@ export interface FollowedWord {
 }
 
 /** The positions that a capsule may take, as fractions of its path, best first. */
-const CANDIDATE_POSITIONS = [...REST_FRACTIONS, 0.22, 0.78, 0.14, 0.86, 0.3, 0.7, 0.38, 0.62, 0.46, 0.54]
+const CANDIDATE_POSITIONS = [...MESSAGE_POSITION_FRACTIONS, 0.22, 0.78, 0.14, 0.86, 0.3, 0.7, 0.38, 0.62, 0.46, 0.54]

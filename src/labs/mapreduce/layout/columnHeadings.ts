@@ -1,6 +1,6 @@
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
-import type { CursorTense } from '../../../scene/timeline/spaceTimeLayout.ts'
+import type { TimeRelativeToCursor } from '../../../scene/timeline/spaceTimeLayout.ts'
 import { JOB_DISPLAY_PHASES, type JobDisplayPhase } from '../model/jobPhase.ts'
 import type { HorizontalExtent, JobLayout } from './jobLayout.ts'
 
@@ -9,7 +9,7 @@ export interface JobColumnHeading extends PixelRect {
   readonly name: string
   /** The extent of the arrow-shaped band behind the text. */
   readonly band: HorizontalExtent
-  readonly tense: CursorTense
+  readonly tense: TimeRelativeToCursor
 }
 
 /** Returns the font size in pixels. */

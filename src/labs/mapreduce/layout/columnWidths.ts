@@ -10,7 +10,7 @@ export type JobColumnWidths = Readonly<Record<JobColumn, { readonly width: numbe
 export type JobContentKind = 'words' | 'pairs' | 'custom'
 
 /** Each set of widths for a wide stage adds up to this total, at which 13 px text fits. */
-export const BASE_JOB_WIDTH_PX = 784
+export const NOMINAL_JOB_FIGURE_WIDTH_PX = 784
 
 function widths(
   [split, map, partition, reduce, output]: readonly [number, number, number, number, number],

@@ -6,7 +6,7 @@ import {
   type MapReduceState,
   NAMENODE,
 } from '../../../protocols/mapreduce/state.ts'
-import type { FrameFocus } from '../../../scene/frameFocus.ts'
+import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { DrawnMessage } from '../../../scene/graphics/messagePlacement.ts'
 import { currentJobPhase } from '../model/jobPhase.ts'
@@ -14,15 +14,15 @@ import { type JobViewModel, listWorkerNames } from '../model/jobViewModel.ts'
 import { type FollowedWord, layOutJobMessages } from './capsules.ts'
 import { type JobColumnHeading, layOutColumnHeadings } from './columnHeadings.ts'
 import { type JobLayout, jobCellBox } from './jobLayout.ts'
-import type { JobMessageAnchors } from './messageCurves.ts'
-import { findJobMessagePath, type JobEndpoint } from './messageEndpoints.ts'
+import type { JobMessageEndpointPositions } from './messageCurves.ts'
+import { findJobMessagePath, type JobMessageEndpoint } from './messageEndpoints.ts'
 import { layOutNodeChips, type NodeChipBox } from './nodeChips.ts'
 import { findPartitionRowBox } from './partitionRows.ts'
 import { layOutShuffleLines, type ShuffleLineShape } from './shuffleLines.ts'
-import { type JobTiles, layOutJobTiles } from './taskTiles.ts'
+import { type JobTaskTileGrids, layOutJobTaskTileGrids } from './taskTiles.ts'
 
 /** A node in the row above the columns. */
-export interface JobNodeChip extends NodeChipBox {
+export interface MapReduceNodeChip extends NodeChipBox {
   readonly status: 'up' | 'down'
   /** The slowdown factor. 1 means normal speed. */
   readonly slow: number
@@ -38,38 +38,38 @@ export interface InputReplicaShape extends PixelRect {
 }
 
 /** Everything that the job figure draws for one frame. */
-export interface JobFrameLayout {
+export interface JobFigureShapes {
   readonly viewModel: JobViewModel
   readonly layout: JobLayout
-  readonly chips: readonly JobNodeChip[]
+  readonly chips: readonly MapReduceNodeChip[]
   /** The column headings. */
   readonly titles: readonly JobColumnHeading[]
   readonly replicas: readonly InputReplicaShape[]
   readonly shuffle: readonly ShuffleLineShape[]
   /** Undefined if the tasks are drawn as boxes. */
-  readonly tiles: JobTiles | undefined
+  readonly tiles: JobTaskTileGrids | undefined
   /** The elements that the current event involves, keyed by `jobEndpointKey`. */
   readonly active: ReadonlySet<string>
   readonly messages: readonly DrawnMessage[]
 }
 
 /** Positions the contents of one frame within the job's column layout. */
-export function layOutJobFrame(
+export function layOutJobFigureShapes(
   frame: Frame<unknown>,
-  focus: FrameFocus,
+  focus: DisplayedStepDetails,
   viewModel: JobViewModel,
   layout: JobLayout,
   selected: Address | undefined,
   combiner = false,
   followed?: FollowedWord,
-): JobFrameLayout {
+): JobFigureShapes {
   const world = frame as Frame<MapReduceState>
   const services = [MAPREDUCE_CLIENT, NAMENODE, MAPREDUCE_MASTER].filter(
     (address) => world.status(address) !== undefined,
   )
   const chipPositions = layout.hasNodes ? layOutNodeChips(layout, services, listWorkerNames(world)) : []
   const inFocus = new Set(focus.nodes)
-  const chips = chipPositions.map((place): JobNodeChip => {
+  const chips = chipPositions.map((place): MapReduceNodeChip => {
     const state = world.state(place.address)
     return {
       ...place,
@@ -80,9 +80,9 @@ export function layOutJobFrame(
     }
   })
   const replicas = layOutReplicas(viewModel, layout)
-  const tiles = layout.scale === 'tiles' ? layOutJobTiles(viewModel, layout) : undefined
+  const tiles = layout.scale === 'tiles' ? layOutJobTaskTileGrids(viewModel, layout) : undefined
   const titles = layOutColumnHeadings(layout, combiner, replicas.length > 0, currentJobPhase(viewModel, frame.last))
-  const anchors: JobMessageAnchors = {
+  const anchors: JobMessageEndpointPositions = {
     layout,
     chips: new Map(chipPositions.map((place) => [place.address, place])),
     partition: (map, reducer) => findPartitionRowBox(viewModel.maps[map], reducer, layout),
@@ -129,7 +129,7 @@ function layOutReplicas({ pipelines }: JobViewModel, layout: JobLayout): InputRe
 }
 
 /** Returns a string that identifies an endpoint, for use in sets. */
-function jobEndpointKey(place: JobEndpoint): string {
+function jobEndpointKey(place: JobMessageEndpoint): string {
   switch (place.at) {
     case 'node':
       return `node ${place.address}`
@@ -147,7 +147,7 @@ function jobEndpointKey(place: JobEndpoint): string {
 /**
  * Returns the keys of the elements to highlight: the endpoints of the delivered message, or the task whose timer fired.
  */
-function activeEndpoints(focus: FrameFocus, viewModel: JobViewModel): Set<string> {
+function activeEndpoints(focus: DisplayedStepDetails, viewModel: JobViewModel): Set<string> {
   const step = focus.lastStep
   const active = new Set<string>()
   if (step?.kind === 'message' && step.from !== null && step.node !== null) {

@@ -2,13 +2,13 @@ import { sum } from 'd3-array'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import {
-  BASE_JOB_WIDTH_PX,
   COMPACT_COLUMN_WIDTHS,
   columnWidthsFor,
   JOB_COLUMNS,
   type JobColumn,
   type JobColumnWidths,
   type JobContentKind,
+  NOMINAL_JOB_FIGURE_WIDTH_PX,
 } from './columnWidths.ts'
 
 /** A horizontal range in pixels. */
@@ -18,7 +18,7 @@ export interface HorizontalExtent {
 }
 
 /** The group of columns that a narrow stage shows at one time. */
-export type JobSection = 'map' | 'shuffle' | 'output'
+export type JobColumnGroup = 'map' | 'shuffle' | 'output'
 
 /** Whether each task is drawn as a box, or as a small tile because boxes do not fit. */
 type TaskDisplayMode = 'boxes' | 'tiles'
@@ -39,7 +39,7 @@ export interface JobLayout {
   /** Whether each task is drawn as a row of text, because the stage is narrow and boxes do not fit. */
   readonly usesTextRows: boolean
   /** The section that a narrow stage shows. Undefined if all columns are visible. */
-  readonly part: JobSection | undefined
+  readonly part: JobColumnGroup | undefined
   readonly margin: number
   /** The right edge of the nodes and the columns. */
   readonly right: number
@@ -66,7 +66,7 @@ export interface JobLayout {
 }
 
 /** The properties of a job that determine its layout. */
-export interface JobDimensions {
+export interface JobLayoutInputs {
   readonly maps: number
   readonly reducers: number
   /** The number of keys that each reducer has at the end of the run, if known. */
@@ -80,20 +80,20 @@ export interface JobDimensions {
 const MIN_SIZE_FOR_PAIRS = { width: 840, row: 50 } as const
 
 /** The line height as a multiple of the font size. */
-export const JOB_LINE_HEIGHT = { high: 1.35, low: 1.14 } as const
+export const JOB_TEXT_LINE_HEIGHT = { high: 1.35, low: 1.14 } as const
 /** The height that the title of a box and its padding take, in lines. */
 const TITLE_LINES = 1.55
 /** A reducer with more keys than this gets no extra height for them. */
 const MAX_WEIGHTED_KEYS = 10
 
 /** The first and last column of each section on a narrow stage. */
-const SECTION_COLUMNS: Readonly<Record<JobSection, readonly [JobColumn, JobColumn]>> = {
+const SECTION_COLUMNS: Readonly<Record<JobColumnGroup, readonly [JobColumn, JobColumn]>> = {
   map: ['split', 'partition'],
   shuffle: ['partition', 'reduce'],
   output: ['reduce', 'output'],
 }
 /** A stage narrower than this shows only one section of the columns at a time. */
-export const NARROW_JOB_STAGE_PX = 600
+export const JOB_STAGE_NARROW_BREAKPOINT_PX = 600
 /** A stage shorter than this, such as on a 1280 x 720 projector, uses tighter spacing. */
 const SHORT_STAGE_PX = 460
 /** A stage shorter than this has space for only one line of nodes. */
@@ -107,7 +107,7 @@ const PHONE_WIDTH_PX = 560
 const TEXT_ROW_HEIGHT_PX = 18
 
 /** The gap after the last column in presenter mode, where the code pane may be directly to the right. */
-export const GAP_BEFORE_CODE_PX = 32
+export const GAP_BEFORE_CODE_PANE_PX = 32
 
 /** A job with more tasks than this is drawn as tiles. */
 const MAX_MAP_BOXES = 12
@@ -119,11 +119,11 @@ const MAX_REDUCER_BOXES = 8
 export function layOutJob(
   size: ElementSize,
   zoom: number,
-  shape: JobDimensions,
-  part: JobSection,
+  shape: JobLayoutInputs,
+  part: JobColumnGroup,
   { presenting = false, hasNodes = true } = {},
 ): JobLayout {
-  const narrow = size.width < NARROW_JOB_STAGE_PX
+  const narrow = size.width < JOB_STAGE_NARROW_BREAKPOINT_PX
   const phone = size.width < PHONE_WIDTH_PX
   const isShort = size.height < SHORT_STAGE_PX * Math.max(1, zoom)
   const margin = phone ? 12 : narrow ? 20 : 32
@@ -141,7 +141,7 @@ export function layOutJob(
   const bottom = size.height - spaceBelowColumns(size, phone, presenting, zoom, shape.hasBackups ?? true)
   const shown = narrow ? SECTION_COLUMNS[part] : (['split', 'output'] as const)
   // In presenter mode, the code pane may be directly to the right of the figure.
-  const right = size.width - margin - (presenting && !narrow ? GAP_BEFORE_CODE_PX : 0)
+  const right = size.width - margin - (presenting && !narrow ? GAP_BEFORE_CODE_PANE_PX : 0)
   // In presenter mode, the map rows extend to the bottom edge, because a reducer's backup task is in another column.
   const mapBottom = presenting ? size.height - 8 : bottom
   const gap = (isShort || presenting ? 6 : 12) * zoom
@@ -170,9 +170,9 @@ export function layOutJob(
     (reduceRow * keys.length) / reduceLines / 1.25 || Number.POSITIVE_INFINITY,
   )
   const grown = (base: number) =>
-    Math.max(smallest, withPairs ? Math.min(fitting, (base * (right - margin)) / BASE_JOB_WIDTH_PX) : 0)
+    Math.max(smallest, withPairs ? Math.min(fitting, (base * (right - margin)) / NOMINAL_JOB_FIGURE_WIDTH_PX) : 0)
   const letters = { text: grown(12.4), mono: grown(content === 'pairs' ? 15 : 12.6) }
-  const line = letters.mono * JOB_LINE_HEIGHT.low
+  const line = letters.mono * JOB_TEXT_LINE_HEIGHT.low
   const reduceRows = weightRowsByKeys(evenRows, keys, (1 + TITLE_LINES) * line)
   const lastRow = reduceRows.at(-1)
   return {
@@ -291,7 +291,7 @@ function layOutRows(
 }
 
 function chooseDisplayMode(
-  { maps, reducers }: JobDimensions,
+  { maps, reducers }: JobLayoutInputs,
   row: number,
   reduceRow: number,
   zoom: number,

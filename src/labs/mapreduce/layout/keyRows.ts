@@ -1,7 +1,7 @@
 import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
-import type { ReducerKeyGroup, ReduceTaskViewModel } from '../model/reduceTasks.ts'
+import type { ReducerKeyWithValues, ReduceTaskViewModel } from '../model/reduceTasks.ts'
 import { type JobLayout, jobCellBox } from './jobLayout.ts'
-import { boxPadding, boxTitleBaseline, measureBoxLines } from './text/boxText.ts'
+import { boxPadding, boxTitleBaseline, measureTextLinesInBox } from './text/boxText.ts'
 
 /** One row of a box, with its position. */
 interface PlacedKeyRow<T> {
@@ -31,7 +31,7 @@ function placeRows<T>(
   layout: JobLayout,
   isWanted: (row: T) => boolean,
 ): KeyRowsLayout<T> {
-  const { maxLines, lineHeight } = measureBoxLines(box, layout, all.length)
+  const { maxLines, lineHeight } = measureTextLinesInBox(box, layout, all.length)
   const shown = takeIncludingWanted(all, all.length > maxLines ? Math.max(0, maxLines - 1) : all.length, isWanted)
   const pad = boxPadding(box, layout)
   const startOf = (line: number) => ({ x: box.x + pad, y: boxTitleBaseline(box, layout) + lineHeight * (line + 1) })
@@ -56,10 +56,11 @@ export function layOutReducerRows(
   { index, rows }: Pick<ReduceTaskViewModel, 'index' | 'rows'>,
   layout: JobLayout,
   followed: string | undefined,
-): KeyRowsLayout<ReducerKeyGroup> | undefined {
+): KeyRowsLayout<ReducerKeyWithValues> | undefined {
   const box = jobCellBox(layout, 'reduce', index)
   if (box === undefined || !layout.detailed.reduces) return undefined
-  const isWanted = ({ word, fresh }: ReducerKeyGroup) => (followed === undefined ? fresh.length > 0 : word === followed)
+  const isWanted = ({ word, fresh }: ReducerKeyWithValues) =>
+    followed === undefined ? fresh.length > 0 : word === followed
   return placeRows(rows, box, layout, isWanted)
 }
 

@@ -1,11 +1,11 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { type BezierCurve, type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { type JobLayout, jobCellBox } from './jobLayout.ts'
-import type { JobEndpoint, JobMessagePath } from './messageEndpoints.ts'
+import type { JobMessageEndpoint, JobMessagePath } from './messageEndpoints.ts'
 import type { NodeChipBox } from './nodeChips.ts'
 
 /** The positions of the elements that messages travel between. */
-export interface JobMessageAnchors {
+export interface JobMessageEndpointPositions {
   readonly layout: JobLayout
   readonly chips: ReadonlyMap<Address, NodeChipBox>
   /** The row of a map task's output for one reducer. */
@@ -26,7 +26,7 @@ const SIDE_OFFSET_PX = 64
 const HEADING_OFFSET_PX = 6
 
 /** Returns the curve of a message between its two endpoints. */
-export function jobMessageCurve({ from, to }: JobMessagePath, anchors: JobMessageAnchors): BezierCurve {
+export function jobMessageCurve({ from, to }: JobMessagePath, anchors: JobMessageEndpointPositions): BezierCurve {
   if (from.at === 'node' && to.at === 'node') return curveBetweenNodes(from.address, to.address, anchors)
   if (from.at === 'node') return curveFromNode(from.address, to, anchors)
   if (to.at === 'node') return reversed(curveFromNode(to.address, from, anchors))
@@ -44,7 +44,7 @@ function reversed({ from, control, control2, to }: BezierCurve): BezierCurve {
 }
 
 /** Returns the box of an endpoint. Falls back to the top left corner of the columns if the endpoint is not drawn. */
-function endpointBox(endpoint: JobEndpoint, anchors: JobMessageAnchors): PixelRect {
+function endpointBox(endpoint: JobMessageEndpoint, anchors: JobMessageEndpointPositions): PixelRect {
   const { layout } = anchors
   const fallback: PixelRect = { x: layout.margin, y: layout.top, width: 0, height: 0 }
   switch (endpoint.at) {
@@ -69,7 +69,7 @@ function endpointBox(endpoint: JobEndpoint, anchors: JobMessageAnchors): PixelRe
  * Returns the curve between two nodes. It is straight between neighbors, and otherwise passes under the nodes in
  * between.
  */
-function curveBetweenNodes(from: Address, to: Address, { chips, layout }: JobMessageAnchors): BezierCurve {
+function curveBetweenNodes(from: Address, to: Address, { chips, layout }: JobMessageEndpointPositions): BezierCurve {
   const [a, b] = [chips.get(from), chips.get(to)]
   if (a === undefined || b === undefined) return straight({ x: 0, y: 0 }, { x: 0, y: 0 })
   const right = b.x > a.x
@@ -103,7 +103,11 @@ function straight(from: Point, to: Point): BezierCurve {
  * Returns a curve from a node, down a gap between the columns, to the side of a box near its top. It enters a reducer
  * from the left.
  */
-function curveFromNode(address: Address, endpoint: JobEndpoint, anchors: JobMessageAnchors): BezierCurve {
+function curveFromNode(
+  address: Address,
+  endpoint: JobMessageEndpoint,
+  anchors: JobMessageEndpointPositions,
+): BezierCurve {
   const { layout, chips } = anchors
   const chip = chips.get(address)
   const box = endpointBox(endpoint, anchors)
@@ -190,19 +194,19 @@ export function shuffleCurve(from: PixelRect, to: Point, zoom: number): BezierCu
  * Returns the point on a reducer's left edge where a map task's data arrives. The points lie below the title, in the
  * order of the map tasks.
  */
-export function reducerEntryPoint(box: PixelRect, map: number, maps: number, zoom: number): Point {
+export function shuffleLineEndAtReducer(box: PixelRect, map: number, maps: number, zoom: number): Point {
   const above = Math.min(30 * zoom, box.height * 0.3)
   const availableHeight = box.height - above - Math.min(14 * zoom, box.height * 0.15)
   return { x: box.x, y: box.y + above + availableHeight * ((map + 0.5) / maps) }
 }
 
 function shuffleEndPoint(
-  reduce: JobEndpoint,
-  partition: JobEndpoint,
+  reduce: JobMessageEndpoint,
+  partition: JobMessageEndpoint,
   box: PixelRect,
-  { layout }: JobMessageAnchors,
+  { layout }: JobMessageEndpointPositions,
 ): Point {
   const isTile = layout.scale === 'tiles'
   if (isTile || partition.at !== 'partition' || reduce.at !== 'reduce') return { x: box.x, y: rectCenter(box).y }
-  return reducerEntryPoint(box, partition.map, layout.rows.length, layout.zoom)
+  return shuffleLineEndAtReducer(box, partition.map, layout.rows.length, layout.zoom)
 }

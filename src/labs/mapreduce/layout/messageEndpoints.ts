@@ -1,5 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { formatBlockOrdinal } from '../../../protocols/hdfs/text/blockOrdinal.ts'
+import { formatBlockPositionInFile } from '../../../protocols/hdfs/text/blockOrdinal.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import { MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { tryParseAttemptId } from '../model/attempts.ts'
@@ -7,7 +7,7 @@ import { fileBlockKey } from '../model/inputSplits.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
 
 /** An element of the job figure at which a message can start or end. */
-export type JobEndpoint =
+export type JobMessageEndpoint =
   | { readonly at: 'node'; readonly address: Address }
   | { readonly at: 'split'; readonly index: number }
   /** A replica of a split's block, drawn while the input is being written. */
@@ -20,8 +20,8 @@ export type JobEndpoint =
 
 /** The two endpoints of a message in the job figure. */
 export interface JobMessagePath {
-  readonly from: JobEndpoint
-  readonly to: JobEndpoint
+  readonly from: JobMessageEndpoint
+  readonly to: JobMessageEndpoint
 }
 
 interface SentMessage {
@@ -36,8 +36,8 @@ interface SentMessage {
  */
 export function findJobMessagePath({ from, to, message }: SentMessage, viewModel: JobViewModel): JobMessagePath {
   const nodes: JobMessagePath = { from: { at: 'node', address: from }, to: { at: 'node', address: to } }
-  const master: JobEndpoint = { at: 'node', address: MAPREDUCE_MASTER }
-  const namenode: JobEndpoint = { at: 'node', address: NAMENODE }
+  const master: JobMessageEndpoint = { at: 'node', address: MAPREDUCE_MASTER }
+  const namenode: JobMessageEndpoint = { at: 'node', address: NAMENODE }
   switch (message.kind) {
     case 'assignMap':
       return { from: master, to: { at: 'map', index: message.task } }
@@ -95,7 +95,7 @@ export function findJobMessagePath({ from, to, message }: SentMessage, viewModel
 }
 
 /** Returns the box of a task attempt, or the node itself if the reader or writer is not an attempt. */
-function attemptEndpoint(id: string, node: Address, viewModel: JobViewModel): JobEndpoint {
+function attemptEndpoint(id: string, node: Address, viewModel: JobViewModel): JobMessageEndpoint {
   const name = tryParseAttemptId(id)
   if (name === undefined) return { at: 'node', address: node }
   if (name.kind === 'map') return { at: 'map', index: name.task }
@@ -103,11 +103,11 @@ function attemptEndpoint(id: string, node: Address, viewModel: JobViewModel): Jo
   return { at: 'reduce', index: name.task }
 }
 
-function partitionEndpoint(message: Extract<MapReduceMessage, { kind: 'fetch' | 'piece' }>): JobEndpoint {
+function partitionEndpoint(message: Extract<MapReduceMessage, { kind: 'fetch' | 'piece' }>): JobMessageEndpoint {
   return { at: 'partition', map: message.map, reducer: tryParseAttemptId(message.reducer)?.task ?? 0 }
 }
 
-function readSourceEndpoint(reader: string, node: Address): JobEndpoint {
+function readSourceEndpoint(reader: string, node: Address): JobMessageEndpoint {
   const name = tryParseAttemptId(reader)
   return name?.kind === 'map' ? { at: 'split', index: name.task } : { at: 'node', address: node }
 }
@@ -138,7 +138,7 @@ function pipelineEndpoint(
   writer: string,
   target: WriteTarget,
   viewModel: JobViewModel,
-): JobEndpoint {
+): JobMessageEndpoint {
   if (at === 0) return attemptEndpoint(writer, node, viewModel)
   if (target === undefined) return { at: 'node', address: node }
   if ('split' in target) return { at: 'replica', split: target.split, worker: String(node) }
@@ -150,7 +150,7 @@ export function shortJobMessageLabel(message: MapReduceMessage, fallback: string
   switch (message.kind) {
     case 'allocate':
     case 'locate':
-      return `${formatBlockOrdinal(message.index)}?`
+      return `${formatBlockPositionInFile(message.index)}?`
     case 'allocated':
       return message.pipeline.join(', ')
     case 'located':

@@ -1,11 +1,11 @@
-import { displayPairValue, encodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import { encodeUtf8, pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { findValuesForKey } from '../follow-word/wordEvents.ts'
 import type { MapPartitionViewModel, MapTaskViewModel } from '../model/mapTasks.ts'
-import { JOB_LINE_HEIGHT, type JobLayout, jobCellBox } from './jobLayout.ts'
-import { type PositionedToken, positionTokenLines } from './text/boxText.ts'
-import { ELLIPSIS_TOKEN, type FigureTextToken, flowTextTokens, tokenOfPair } from './text/flowTokens.ts'
+import { JOB_TEXT_LINE_HEIGHT, type JobLayout, jobCellBox } from './jobLayout.ts'
+import { positionTokenLines, type TextTokenAtPixel } from './text/boxText.ts'
+import { ELLIPSIS_TOKEN, type FigureTextToken, tokenOfPair, wrapTextTokensIntoLines } from './text/flowTokens.ts'
 
 /** The lines of a map task's output that go to one reducer. */
 export interface PartitionRow extends PixelRect {
@@ -16,10 +16,10 @@ export interface PartitionRow extends PixelRect {
 const MAX_LINE_HEIGHT = 1.6
 
 /** The distance from the left edge of the box to the pairs, which leaves space for the reducer's swatch. */
-export const partitionIndent = ({ fontSizes }: JobLayout) => fontSizes.mono * 2
+export const partitionRowIndent = ({ fontSizes }: JobLayout) => fontSizes.mono * 2
 
 const columnsIn = (layout: JobLayout) =>
-  (layout.columns.partition.width - partitionIndent(layout) - 4 * layout.zoom) /
+  (layout.columns.partition.width - partitionRowIndent(layout) - 4 * layout.zoom) /
   estimateTextWidth('0', layout.fontSizes.mono, 'code')
 
 function tokensOf({ pairs, records }: MapPartitionViewModel): FigureTextToken[] {
@@ -32,11 +32,15 @@ export function layOutPartitionRows({ index, partitions = [] }: MapTaskViewModel
   if (box === undefined || !layout.detailed.maps) return []
   const { mono } = layout.fontSizes
   const space = box.height - 4 * layout.zoom
-  const capacity = Math.floor(space / (mono * JOB_LINE_HEIGHT.low))
+  const capacity = Math.floor(space / (mono * JOB_TEXT_LINE_HEIGHT.low))
   const rows = partitions.flatMap((partition, reducer) =>
     partition.records === 0
       ? []
-      : { reducer, lines: 1, wanted: flowTextTokens([tokensOf(partition)], columnsIn(layout), capacity).length },
+      : {
+          reducer,
+          lines: 1,
+          wanted: wrapTextTokensIntoLines([tokensOf(partition)], columnsIn(layout), capacity).length,
+        },
   )
   let used = rows.length
   for (let lines = 2; lines <= capacity; lines++) {
@@ -72,19 +76,19 @@ export function layOutPartitionPairs(
   row: PartitionRow,
   layout: JobLayout,
   followed?: string,
-): PositionedToken[] {
+): TextTokenAtPixel[] {
   const { mono } = layout.fontSizes
-  const set = (tokens: readonly FigureTextToken[]) => flowTextTokens([tokens], columnsIn(layout), row.lines)
+  const set = (tokens: readonly FigureTextToken[]) => wrapTextTokensIntoLines([tokens], columnsIn(layout), row.lines)
   let lines = set(tokensOf(partition))
   if (followed !== undefined && !lines.flat().some(({ pair }) => pair?.[0] === followed)) {
     const values = findValuesForKey(partition.data, encodeUtf8(followed)).slice(0, partition.pairs.length)
-    const own = values.map((value) => tokenOfPair([followed, displayPairValue(value)]))
+    const own = values.map((value) => tokenOfPair([followed, pairValueForDisplay(value)]))
     lines = set([...own, ...tokensOf(partition).filter(({ keys }) => keys[0] !== followed)])
   }
   const lineHeight = row.height / row.lines
   return positionTokenLines(
     lines,
-    { x: row.x + partitionIndent(layout), y: row.y + lineHeight / 2 + mono * 0.35 },
+    { x: row.x + partitionRowIndent(layout), y: row.y + lineHeight / 2 + mono * 0.35 },
     lineHeight,
     mono,
   )

@@ -2,7 +2,7 @@ import type { BezierCurve, Point } from '../../../scene/graphics/geometry.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
 import type { PartitionFetchStatus, ReduceTaskViewModel } from '../model/reduceTasks.ts'
 import { type JobLayout, jobCellBox } from './jobLayout.ts'
-import { reducerEntryPoint, shuffleCurve } from './messageCurves.ts'
+import { shuffleCurve, shuffleLineEndAtReducer } from './messageCurves.ts'
 import { findPartitionRowBox } from './partitionRows.ts'
 
 /** The line from one partition of a map task's output to its reducer. */
@@ -26,7 +26,7 @@ export function layOutShuffleLines({ maps, reduces }: JobViewModel, layout: JobL
     return reduce.pieces.flatMap((status, map): ShuffleLineShape[] => {
       const row = findPartitionRowBox(maps[map], reduce.index, layout)
       if (status === 'none' || row === undefined) return []
-      const entryPoint = reducerEntryPoint(box, map, maps.length, layout.zoom)
+      const entryPoint = shuffleLineEndAtReducer(box, map, maps.length, layout.zoom)
       const records = maps[map]?.partitions?.[reduce.index]?.records ?? 1
       return [
         {

@@ -18,7 +18,7 @@ export interface TaskTileGrid {
 }
 
 /** The tiles for the tasks of a large job. */
-export interface JobTiles {
+export interface JobTaskTileGrids {
   readonly maps: TaskTileGrid
   readonly reduces: TaskTileGrid
   /** The fraction of each reducer's input that has arrived, from 0 to 1. */
@@ -30,7 +30,7 @@ const MAX_TILE_PX = 52
 /** The width reserved for messages beside the rows of text. */
 const MESSAGE_AREA_PX = 128
 
-export function layOutJobTiles(viewModel: JobViewModel, layout: JobLayout): JobTiles {
+export function layOutJobTaskTileGrids(viewModel: JobViewModel, layout: JobLayout): JobTaskTileGrids {
   const tiles = layOutGrids(viewModel, layout)
   if (!layout.usesTextRows) return tiles
   const { top, bottom, margin, right, part } = layout
@@ -50,7 +50,7 @@ export function layOutJobTiles(viewModel: JobViewModel, layout: JobLayout): JobT
     : { ...tiles, reduces: { ...tiles.reduces, boxOf: lines(viewModel.reduces.length) } }
 }
 
-function layOutGrids(viewModel: JobViewModel, layout: JobLayout): JobTiles {
+function layOutGrids(viewModel: JobViewModel, layout: JobLayout): JobTaskTileGrids {
   const { columns, bottom, zoom } = layout
   // Leave space above the tiles for the task counts.
   const top = layout.top + 30 * zoom

@@ -4,7 +4,7 @@ import type { BezierCurve, PixelRect } from '../../../scene/graphics/geometry.ts
 import { tryParseAttemptId } from '../model/attempts.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
 import type { PartitionFetchStatus } from '../model/reduceTasks.ts'
-import { reducerEntryPoint, shuffleCurve } from './messageCurves.ts'
+import { shuffleCurve, shuffleLineEndAtReducer } from './messageCurves.ts'
 
 /** The line from a partition to its reducer in the thumbnail. */
 export interface ThumbnailShuffleLine {
@@ -78,7 +78,7 @@ export function layOutJobThumbnail(
             reducer: index,
             status,
             isNext: flying?.map === map && flying.to === index,
-            curve: shuffleCurve(start, reducerEntryPoint(to, map, maps.length, unit), 0),
+            curve: shuffleCurve(start, shuffleLineEndAtReducer(to, map, maps.length, unit), 0),
           },
         ]
       }),

@@ -2,7 +2,7 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { MapReduceMessage, MapReduceTimer } from '../../../protocols/mapreduce/messages.ts'
 import { tryParseAttemptId } from '../model/attempts.ts'
-import type { JobSection } from './jobLayout.ts'
+import type { JobColumnGroup } from './jobLayout.ts'
 
 /** How many steps to search backward. In a large cluster, many heartbeats can lie between two relevant steps. */
 const MAX_LOOKBACK_STEPS = 500
@@ -11,7 +11,7 @@ const MAX_LOOKBACK_STEPS = 500
  * Returns the section of columns in which the current event happens, for a narrow stage to show. If the event involves
  * only nodes, such as a heartbeat, the most recent event within the columns decides.
  */
-export function findCurrentJobSection(frame: Frame<unknown>): JobSection {
+export function findCurrentJobColumnGroup(frame: Frame<unknown>): JobColumnGroup {
   for (let index = frame.cursor; index > 0 && index > frame.cursor - MAX_LOOKBACK_STEPS; index--) {
     const found = sectionOfStep(frame.recording.step(index) as Step<unknown>)
     if (found !== undefined) return found
@@ -19,12 +19,12 @@ export function findCurrentJobSection(frame: Frame<unknown>): JobSection {
   return 'map'
 }
 
-function sectionOfStep({ kind, input }: Step<unknown>): JobSection | undefined {
+function sectionOfStep({ kind, input }: Step<unknown>): JobColumnGroup | undefined {
   if (kind === 'message') return sectionOfMessage(input as MapReduceMessage)
   return kind === 'timer' ? sectionOfTimer(input as MapReduceTimer) : undefined
 }
 
-function sectionOfMessage(message: MapReduceMessage): JobSection | undefined {
+function sectionOfMessage(message: MapReduceMessage): JobColumnGroup | undefined {
   switch (message.kind) {
     case 'assignMap':
     case 'mapDone':
@@ -61,12 +61,12 @@ function sectionOfMessage(message: MapReduceMessage): JobSection | undefined {
   }
 }
 
-function sectionOfTimer(timer: MapReduceTimer): JobSection | undefined {
+function sectionOfTimer(timer: MapReduceTimer): JobColumnGroup | undefined {
   if (timer.kind === 'noPiece') return 'shuffle'
   if (timer.kind !== 'mapped' && timer.kind !== 'worked') return undefined
   return tryParseAttemptId(timer.attempt)?.kind === 'map' ? 'map' : 'output'
 }
 
-function sectionOfAttempt(id: string): JobSection {
+function sectionOfAttempt(id: string): JobColumnGroup {
   return tryParseAttemptId(id)?.kind === 'map' ? 'map' : 'shuffle'
 }

@@ -1,11 +1,11 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type {
-  AttemptRecord,
   MapAttempt,
   MapReduceState,
   MapReduceTaskKind,
   ReduceAttempt,
   TaskAttemptId,
+  TrackedTaskAttempt,
 } from '../../../protocols/mapreduce/state.ts'
 
 /** The parts of an attempt ID. For example, `m2.1` is the second attempt of map task 2. */
@@ -28,9 +28,9 @@ export const hasAttemptEnded = ({ phase }: MapAttempt | ReduceAttempt): boolean 
 /** The status of a task, derived from the master's records of its attempts. */
 export interface TaskAttemptSummary {
   /** The attempt whose output was accepted, or else the first running attempt. Undefined if there is neither. */
-  readonly main: AttemptRecord | undefined
+  readonly main: TrackedTaskAttempt | undefined
   /** The backup attempt that runs in addition to a slow attempt. */
-  readonly backup: AttemptRecord | undefined
+  readonly backup: TrackedTaskAttempt | undefined
   /** The workers on which an attempt or its output was lost, in order. */
   readonly lost: readonly string[]
   /** Whether `main` is a retry after a failure. */
@@ -39,7 +39,7 @@ export interface TaskAttemptSummary {
 
 /** @param acceptedAttempt the number of the attempt whose output was accepted, if any. */
 export function summarizeAttempts(
-  attempts: readonly AttemptRecord[],
+  attempts: readonly TrackedTaskAttempt[],
   acceptedAttempt: number | undefined,
 ): TaskAttemptSummary {
   const running = attempts.filter((attempt) => attempt.state === 'running')

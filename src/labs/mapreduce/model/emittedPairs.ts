@@ -1,14 +1,18 @@
-import type { FileRead } from '../../../protocols/hdfs/state.ts'
-import { PREVIEW_LINES } from '../../../protocols/mapreduce/constants.ts'
-import { decodeUtf8, displayPairValue } from '../../../protocols/mapreduce/data/byteStrings.ts'
-import { readSplitRecords } from '../../../protocols/mapreduce/data/recordReader.ts'
-import { type JobPipeline, mapEachRecord, wordCountMap } from '../../../protocols/mapreduce/data/taskExecution.ts'
+import type { FileReadProgress } from '../../../protocols/hdfs/state.ts'
+import { PREVIEW_LINE_LIMITS } from '../../../protocols/mapreduce/constants.ts'
+import { decodeUtf8, pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import { readRecordsOfSplit } from '../../../protocols/mapreduce/data/recordReader.ts'
+import {
+  type JobProcessingOptions,
+  mapEachRecord,
+  wordCountMap,
+} from '../../../protocols/mapreduce/data/taskExecution.ts'
 import type {
   ByteString,
   KeyValuePair,
   MapAttempt,
   MapInputMode,
-  PairValue,
+  ValueOfPair,
 } from '../../../protocols/mapreduce/state.ts'
 import { catchUserFunctionError, UserFunctionError } from '../../../protocols/mapreduce/user-functions/sandbox.ts'
 
@@ -20,9 +24,9 @@ export interface EmittedPairs {
   readonly count: number | undefined
 }
 
-type Functions = Pick<JobPipeline, 'own' | 'map'>
+type Functions = Pick<JobProcessingOptions, 'own' | 'map'>
 
-const emissionCache = new WeakMap<FileRead, EmittedPairs>()
+const emissionCache = new WeakMap<FileReadProgress, EmittedPairs>()
 
 /**
  * Returns the pairs that an attempt has emitted, or undefined if it has not emitted yet. No node stores them, so they
@@ -32,11 +36,11 @@ export function computeEmittedPairs(attempt: MapAttempt | undefined, functions: 
   if (attempt?.phase !== 'writing' && attempt?.phase !== 'done') return undefined
   let emission = emissionCache.get(attempt.read)
   if (emission === undefined) {
-    const records = readSplitRecords(attempt.split, attempt.read.data, functions.map)
-    const pairs = runMap(records.slice(0, PREVIEW_LINES.drawn), attempt, functions)
+    const records = readRecordsOfSplit(attempt.split, attempt.read.data, functions.map)
+    const pairs = runMap(records.slice(0, PREVIEW_LINE_LIMITS.drawn), attempt, functions)
     emission = {
-      lines: pairs.map((line) => line.map(([key, value]) => [decodeUtf8(key), displayPairValue(value)])),
-      count: records.length > PREVIEW_LINES.drawn ? undefined : pairs.flat().length,
+      lines: pairs.map((line) => line.map(([key, value]) => [decodeUtf8(key), pairValueForDisplay(value)])),
+      count: records.length > PREVIEW_LINE_LIMITS.drawn ? undefined : pairs.flat().length,
     }
     emissionCache.set(attempt.read, emission)
   }
@@ -44,14 +48,14 @@ export function computeEmittedPairs(attempt: MapAttempt | undefined, functions: 
 }
 
 /** Returns the values that an attempt has emitted for a key. */
-export function emittedValuesForKey({ split, read }: MapAttempt, key: ByteString, functions: Functions): PairValue[] {
-  const records = readSplitRecords(split, read.data, functions.map)
+export function emittedValuesForKey({ split, read }: MapAttempt, key: ByteString, functions: Functions): ValueOfPair[] {
+  const records = readRecordsOfSplit(split, read.data, functions.map)
   // A custom map function can emit any key for any line, so the lines cannot be filtered first.
   const wanted = functions.own === undefined ? records.flatMap(partsContainingKey(key, functions.map)) : records
   return runMap(wanted, { split }, functions)
     .flat()
     .filter(([emitted]) => emitted === key)
-    .map(([, value]) => displayPairValue(value))
+    .map(([, value]) => pairValueForDisplay(value))
 }
 
 /**

@@ -14,7 +14,7 @@ export interface InputWritePipeline {
 }
 
 /** Returns the pipelines that are known so far: those of the stored input blocks and of the block being written. */
-export function findInputPipelines(
+export function findInputWritePipelines(
   world: World<MapReduceState>,
   client: MapReduceClientState,
   splits: readonly InputSplitViewModel[],

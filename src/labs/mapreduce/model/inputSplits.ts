@@ -2,8 +2,12 @@ import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { decodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { inputSplitRanges } from '../../../protocols/mapreduce/data/inputSplits.ts'
-import { splitLines } from '../../../protocols/mapreduce/data/lineEndings.ts'
-import { findLineStart, firstRecordOffset, rangeReadBySplit } from '../../../protocols/mapreduce/data/recordReader.ts'
+import { splitTextIntoLines } from '../../../protocols/mapreduce/data/lineEndings.ts'
+import {
+  byteRangeReadForSplit,
+  findLineStart,
+  firstRecordOffset,
+} from '../../../protocols/mapreduce/data/recordReader.ts'
 import type {
   InputSplit,
   JobInputFile,
@@ -74,7 +78,7 @@ export function buildSplitViewModels(
       hosts: hosts.get(block) ?? [],
       lostHosts: lostHosts.get(block) ?? [],
       lineOf: findReadingSplit(data, ranges, index),
-      text: textOf(data, rangeReadBySplit({ offset, length }, data)),
+      text: textOf(data, byteRangeReadForSplit({ offset, length }, data)),
     }
   })
 }
@@ -92,7 +96,7 @@ export function formatSplitHosts({ hosts, lostHosts }: Pick<InputSplitViewModel,
 
 /**
  * Returns the earlier split that reads this split's text, if no line starts here. A line belongs to the split in which
- * it starts, or at whose end it starts (see `readSplitRecords`).
+ * it starts, or at whose end it starts (see `readRecordsOfSplit`).
  */
 function findReadingSplit(data: string, ranges: readonly InputSplitRange[], index: number): number | undefined {
   const { file, offset, length } = ranges[index] as InputSplitRange
@@ -135,7 +139,7 @@ function hostsOfBlocks(world: World<MapReduceState>, areUp: boolean): Map<string
 function textOf(data: string, { offset, length }: Pick<InputSplitRange, 'offset' | 'length'>): string {
   const end = nextCharacterStart(data, offset + Math.min(length, MAX_SHOWN_BYTES))
   // A tab separates the key of a pair from its value. The figure shows a space instead.
-  return splitLines(decodeUtf8(data.slice(offset, end)))
+  return splitTextIntoLines(decodeUtf8(data.slice(offset, end)))
     .join('\n')
     .replaceAll('\t', ' ')
 }

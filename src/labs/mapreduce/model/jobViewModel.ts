@@ -1,7 +1,7 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import type { JobPipeline } from '../../../protocols/mapreduce/data/taskExecution.ts'
+import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
 import { mapReduceSettingsOf } from '../../../protocols/mapreduce/settings.ts'
 import {
   MAPREDUCE_CLIENT,
@@ -10,8 +10,8 @@ import {
   type MapReduceJob,
   type MapReduceState,
 } from '../../../protocols/mapreduce/state.ts'
-import type { FrameFocus } from '../../../scene/frameFocus.ts'
-import { findInputPipelines, type InputWritePipeline } from './inputPipelines.ts'
+import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
+import { findInputWritePipelines, type InputWritePipeline } from './inputPipelines.ts'
 import { buildSplitViewModels, type InputSplitViewModel, planInputSplits } from './inputSplits.ts'
 import { buildMapTaskViewModels, type MapTaskViewModel } from './mapTasks.ts'
 import { buildOutputFileViewModels, type OutputFileViewModel } from './outputFiles.ts'
@@ -21,7 +21,7 @@ import { buildReduceTaskViewModels, type ReduceTaskViewModel } from './reduceTas
 export interface JobViewModel {
   readonly job: MapReduceJob | null
   /** The job's functions and partitioning settings. */
-  readonly shape: JobPipeline
+  readonly shape: JobProcessingOptions
   readonly splits: readonly InputSplitViewModel[]
   /** The write pipeline of each block, while the input is being written to HDFS. */
   readonly pipelines: readonly InputWritePipeline[]
@@ -37,12 +37,12 @@ export interface JobViewModel {
  */
 export function buildJobViewModel(
   frame: Frame<unknown>,
-  focus: FrameFocus,
+  focus: DisplayedStepDetails,
   config: MapReduceConfig,
   detailed: boolean,
 ): JobViewModel {
   const world = frame as World<MapReduceState>
-  const job = findMasterJob(world)
+  const job = findJobOnMaster(world)
   const client = findJobClient(world)
   const { shape } = mapReduceSettingsOf(config)
   const splits = buildSplitViewModels(world, client?.input ?? [], job, config, detailed)
@@ -54,7 +54,7 @@ export function buildJobViewModel(
     job,
     shape,
     splits,
-    pipelines: job === null && client !== undefined ? findInputPipelines(world, client, splits, config) : [],
+    pipelines: job === null && client !== undefined ? findInputWritePipelines(world, client, splits, config) : [],
     maps,
     reduces,
     outputs: buildOutputFileViewModels(
@@ -66,7 +66,7 @@ export function buildJobViewModel(
 }
 
 /** Returns the master's job, or null before it is submitted. */
-export function findMasterJob(world: World<MapReduceState>): MapReduceJob | null {
+export function findJobOnMaster(world: World<MapReduceState>): MapReduceJob | null {
   const master = world.state(MAPREDUCE_MASTER)
   return master?.role === 'master' ? master.job : null
 }
@@ -86,7 +86,7 @@ export function countJobTasks(
   world: World<MapReduceState>,
   config: MapReduceConfig,
 ): { readonly maps: number; readonly reducers: number } {
-  const job = findMasterJob(world)
+  const job = findJobOnMaster(world)
   if (job !== null && job.maps.length > 0) return { maps: job.maps.length, reducers: job.reduces.length }
   const reducers = config.input === undefined ? 0 : config.reducers
   return { maps: planInputSplits(findJobClient(world)?.input ?? [], config).length, reducers }

@@ -1,7 +1,7 @@
 import type { World } from '../../../engine/kernel/world.ts'
-import { decodeUtf8, displayPairValue } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import { decodeUtf8, pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
-import type { JobPipeline } from '../../../protocols/mapreduce/data/taskExecution.ts'
+import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
 import {
   type ByteString,
   formatAttemptId,
@@ -64,7 +64,7 @@ export function buildMapTaskViewModels(
   job: MapReduceJob | null,
   splits: readonly InputSplitViewModel[],
   /** The job's functions. Pass undefined to skip computing the pairs. */
-  functions: JobPipeline | undefined,
+  functions: JobProcessingOptions | undefined,
 ): MapTaskViewModel[] {
   if (job === null || job.maps.length === 0) return splits.map(({ index }) => plannedMapTask(index))
   return job.maps.map((task, index) => {
@@ -95,7 +95,7 @@ function buildMapTask(
   world: World<MapReduceState>,
   task: MapTask,
   index: number,
-  functions: JobPipeline | undefined,
+  functions: JobProcessingOptions | undefined,
 ): MapTaskViewModel {
   const { main, backup, lost, again } = summarizeAttempts(task.attempts, task.output?.attempt)
   const attempt = main && findMapAttempt(world, main.worker, formatAttemptId('map', index, main.attempt))
@@ -141,7 +141,7 @@ function buildPartition(partition: MapOutputPartition, withPairs: boolean): MapP
   if (pairs === undefined) {
     pairs = parsePairs(firstLines(partition.data, MAX_SHOWN_PAIRS)).map(([key, value]) => [
       decodeUtf8(key),
-      displayPairValue(value),
+      pairValueForDisplay(value),
     ])
     shownPairs.set(partition, pairs)
   }

@@ -1,12 +1,12 @@
 import type { World } from '../../../engine/kernel/world.ts'
-import { decodeUtf8, displayPairValue } from '../../../protocols/mapreduce/data/byteStrings.ts'
-import { parseOutputFile, reduceReportOf } from '../../../protocols/mapreduce/data/outputFile.ts'
+import { decodeUtf8, pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import { findReportOfReduceTask, parseOutputFile } from '../../../protocols/mapreduce/data/outputFile.ts'
 import {
   type ByteString,
   type KeyValuePair,
   type MapReduceState,
   NAMENODE,
-  outputFileName,
+  nameOfOutputFile,
 } from '../../../protocols/mapreduce/state.ts'
 import { readFromLiveReplicas } from './inputSplits.ts'
 
@@ -27,14 +27,14 @@ export function buildOutputFileViewModels(
   const namenode = world.state(NAMENODE)
   const files = namenode?.role === 'namenode' ? namenode.files : {}
   return writing.map((isWriting, index) => {
-    const name = outputFileName(index)
+    const name = nameOfOutputFile(index)
     if (!Object.hasOwn(files, name)) {
       return { index, status: isWriting ? 'writing' : 'none', pairs: [] }
     }
     if (!withPairs) return { index, status: 'stored', pairs: [] }
     const content = readFromLiveReplicas(world, name)
     if (content === undefined) return { index, status: 'gone', pairs: [] }
-    return { index, status: 'stored', pairs: pairsOf(content, reduceReportOf(world, index)?.stringLines) }
+    return { index, status: 'stored', pairs: pairsOf(content, findReportOfReduceTask(world, index)?.stringLines) }
   })
 }
 
@@ -46,7 +46,7 @@ function pairsOf(content: ByteString, stringLines: string | undefined): readonly
   const id = stringLines === undefined ? content : content + stringLines
   let pairs = parsedFileCache.get(id)
   if (pairs === undefined) {
-    pairs = parseOutputFile(content, stringLines).map(([word, count]) => [decodeUtf8(word), displayPairValue(count)])
+    pairs = parseOutputFile(content, stringLines).map(([word, count]) => [decodeUtf8(word), pairValueForDisplay(count)])
     if (parsedFileCache.size >= MAX_CACHED_FILES) parsedFileCache.clear()
     parsedFileCache.set(id, pairs)
   }

@@ -5,7 +5,10 @@ import { countJobTasks } from './jobViewModel.ts'
 import { buildOutputFileViewModels } from './outputFiles.ts'
 
 /** Returns the words in the output with their counts, most frequent first. Empty until there is output. */
-export function outputPairsByCount(world: World<MapReduceState>, config: MapReduceConfig): readonly KeyValuePair[] {
+export function outputPairsSortedByCount(
+  world: World<MapReduceState>,
+  config: MapReduceConfig,
+): readonly KeyValuePair[] {
   const { reducers } = countJobTasks(world, config)
   const outputs = buildOutputFileViewModels(world, Array(reducers).fill(false), true)
   return outputs

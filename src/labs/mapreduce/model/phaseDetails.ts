@@ -1,5 +1,5 @@
 import type { Step } from '../../../engine/record/step.ts'
-import { formatGroupedCount } from '../../../engine/text/plural.ts'
+import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { formatKeyValuePair } from '../../../protocols/mapreduce/text/phrases.ts'
 import { formatSplitLocation } from './inputSplits.ts'
 import type { JobDisplayPhase } from './jobPhase.ts'
@@ -40,7 +40,7 @@ export function buildPhaseDetails(
     note: 'Each split is the input of one map task.',
     rows: toLimitedRows(splits, (split) => ({
       name: `Split ${split.index}`,
-      text: `${formatGroupedCount(split.length, 'byte')}, ${formatSplitLocation(split)}`,
+      text: `${formatCountWithSeparators(split.length, 'byte')}, ${formatSplitLocation(split)}`,
     })),
   }
 }
@@ -61,7 +61,7 @@ function mapDetails(
   { index, worker, pairs, partitions }: MapTaskViewModel,
   { reduces }: JobViewModel,
 ): JobPhaseDetails {
-  const emitted = pairs === undefined ? '' : ` It has emitted ${formatGroupedCount(pairs, 'pair')}.`
+  const emitted = pairs === undefined ? '' : ` It has emitted ${formatCountWithSeparators(pairs, 'pair')}.`
   return {
     title: `Map task ${index}`,
     note: `${formatWorker(worker)}${emitted}`,
@@ -97,7 +97,7 @@ const formatWorker = (worker: string | undefined) =>
 
 function formatPartition({ pairs, records }: MapPartitionViewModel): Omit<DetailRow, 'name'> {
   if (records === 0) return { text: 'no pairs' }
-  if (records > Math.min(pairs.length, MAX_LISTED_PAIRS)) return { text: formatGroupedCount(records, 'pair') }
+  if (records > Math.min(pairs.length, MAX_LISTED_PAIRS)) return { text: formatCountWithSeparators(records, 'pair') }
   return { text: pairs.map(([key, value]) => formatKeyValuePair(key, value)).join(' '), isData: true }
 }
 

@@ -1,13 +1,13 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { decodeUtf8, displayPairValue } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import { decodeUtf8, pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import {
   comparePairKeys,
   comparePairValues,
-  parseKeyGroups,
+  parseKeysWithValues,
   parsePairs,
 } from '../../../protocols/mapreduce/data/pairs.ts'
-import { firstLetterIndex, formatReducerLetterRange } from '../../../protocols/mapreduce/data/partitioners.ts'
+import { alphabetIndexOfFirstLetter, formatReducerLetterRange } from '../../../protocols/mapreduce/data/partitioners.ts'
 import {
   type ByteString,
   type FetchedPartition,
@@ -18,31 +18,31 @@ import {
   type MapReduceClientState,
   type MapReduceJob,
   type MapReduceState,
-  type PairValue,
   type ReduceAttempt,
   type ReduceTask,
   type TaskAttemptId,
+  type ValueOfPair,
 } from '../../../protocols/mapreduce/state.ts'
-import type { FrameFocus } from '../../../scene/frameFocus.ts'
+import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { findReduceAttempt, summarizeAttempts } from './attempts.ts'
 import type { MapTaskViewModel } from './mapTasks.ts'
 
 /** One key at its reducer, with its values. */
-export interface ReducerKeyGroup {
+export interface ReducerKeyWithValues {
   readonly word: string
   /** The values that arrived in earlier steps. Empty if the word has not arrived yet. */
-  readonly values: readonly PairValue[]
+  readonly values: readonly ValueOfPair[]
   /** The values that arrived in the current step. */
-  readonly fresh: readonly PairValue[]
+  readonly fresh: readonly ValueOfPair[]
   /** The result of reduce. Undefined until reduce has run. */
-  readonly sum: PairValue | undefined
+  readonly sum: ValueOfPair | undefined
 }
 
 /**
  * Returns the values of a row in the order in which reduce gets them. The simulator fixes that order to make runs
  * repeatable.
  */
-export function valuesInReduceOrder({ values, fresh, sum }: ReducerKeyGroup): readonly PairValue[] {
+export function valuesInReduceOrder({ values, fresh, sum }: ReducerKeyWithValues): readonly ValueOfPair[] {
   return sum === undefined ? [...values, ...fresh].sort(comparePairValues) : values
 }
 
@@ -63,7 +63,7 @@ export interface ReduceTaskViewModel {
   readonly byBackup: boolean
   /** A description of the reducer's keys: "a to i", "a–i, others", or "hash mod 3". */
   readonly keys: string
-  readonly rows: readonly ReducerKeyGroup[]
+  readonly rows: readonly ReducerKeyWithValues[]
   /** The fetch status for each map task. */
   readonly pieces: readonly PartitionFetchStatus[]
   /** Whether any data arrived in the current step. */
@@ -76,7 +76,7 @@ export function buildReduceTaskViewModels(
   job: MapReduceJob | null,
   maps: readonly MapTaskViewModel[],
   config: Pick<MapReduceConfig, 'reducers' | 'partitioner'>,
-  focus: FrameFocus,
+  focus: DisplayedStepDetails,
   withRows: boolean,
 ): ReduceTaskViewModel[] {
   const tasks: readonly (ReduceTask | undefined)[] =
@@ -127,7 +127,7 @@ function hasNonLetterKeys({ input, map }: MapReduceClientState): boolean {
     // A word starts after whitespace. The key of a pair starts at the beginning of its line.
     const starts = map === 'words' ? /[^ \t\n\r\f]+/g : /^[^\t\n]+/gm
     found = input.some(({ data }) => {
-      for (const [key] of data.matchAll(starts)) if (firstLetterIndex(key) === undefined) return true
+      for (const [key] of data.matchAll(starts)) if (alphabetIndexOfFirstLetter(key) === undefined) return true
       return false
     })
     nonLetterKeyCache.set(input, found)
@@ -141,7 +141,7 @@ function buildReduceTask(
   index: number,
   keys: string,
   maps: readonly MapTaskViewModel[],
-  focus: FrameFocus,
+  focus: DisplayedStepDetails,
   withRows: boolean,
 ): ReduceTaskViewModel {
   const { main, backup, lost, again } = summarizeAttempts(task.attempts, task.winner?.attempt)
@@ -193,7 +193,7 @@ function fetchStatusesOf(
 }
 
 /** Returns the partitions that the last step added to an attempt. */
-function freshPieces(focus: FrameFocus, id: TaskAttemptId): readonly FetchedPartition[] {
+function freshPieces(focus: DisplayedStepDetails, id: TaskAttemptId): readonly FetchedPartition[] {
   const step = focus.lastStep
   const before = piecesIn(step?.before, id)
   const after = piecesIn(step?.after, id)
@@ -212,7 +212,7 @@ const parsed = new WeakMap<object, readonly KeyValuePair[]>()
 function pairsOf(piece: { readonly data: ByteString }): readonly KeyValuePair[] {
   let pairs = parsed.get(piece)
   if (pairs === undefined) {
-    pairs = parsePairs(piece.data).map(([key, value]) => [key, displayPairValue(value)])
+    pairs = parsePairs(piece.data).map(([key, value]) => [key, pairValueForDisplay(value)])
     parsed.set(piece, pairs)
   }
   return pairs
@@ -230,17 +230,17 @@ function rowsOf(
   attempt: ReduceAttempt | undefined,
   fresh: readonly FetchedPartition[],
   toCome: readonly string[],
-): ReducerKeyGroup[] {
+): ReducerKeyWithValues[] {
   if (attempt?.grouped != null) return sortedRows(attempt.grouped, attempt.output)
-  const values = new Map<ByteString, PairValue[]>()
-  const freshOf = new Map<ByteString, PairValue[]>()
+  const values = new Map<ByteString, ValueOfPair[]>()
+  const freshOf = new Map<ByteString, ValueOfPair[]>()
   const pieces = attempt?.pieces ?? []
   const before = pieces.slice(0, pieces.length - fresh.length)
   for (const piece of before) for (const pair of pairsOf(piece)) append(values, pair)
   for (const piece of fresh) for (const pair of pairsOf(piece)) append(freshOf, pair)
   const words = new Set([...values.keys(), ...freshOf.keys()])
   const known = new Set([...words].map(decodeUtf8))
-  const rows: [ByteString, ReducerKeyGroup][] = [...words].map((word) => [
+  const rows: [ByteString, ReducerKeyWithValues][] = [...words].map((word) => [
     word,
     { word: decodeUtf8(word), values: values.get(word) ?? [], fresh: freshOf.get(word) ?? [], sum: undefined },
   ])
@@ -250,17 +250,17 @@ function rowsOf(
   return rows.sort(comparePairKeys).map(([, row]) => row)
 }
 
-function append(values: Map<ByteString, PairValue[]>, [key, value]: KeyValuePair): void {
+function append(values: Map<ByteString, ValueOfPair[]>, [key, value]: KeyValuePair): void {
   const known = values.get(key)
   if (known === undefined) values.set(key, [value])
   else known.push(value)
 }
 
-function sortedRows(grouped: ByteString, output: ByteString | null): ReducerKeyGroup[] {
+function sortedRows(grouped: ByteString, output: ByteString | null): ReducerKeyWithValues[] {
   const sums = new Map(output === null ? [] : pairsOf({ data: output }))
-  return parseKeyGroups(grouped).map(([word, values]) => ({
+  return parseKeysWithValues(grouped).map(([word, values]) => ({
     word: decodeUtf8(word),
-    values: values.map(displayPairValue),
+    values: values.map(pairValueForDisplay),
     fresh: [],
     sum: sums.get(word),
   }))

@@ -1,5 +1,5 @@
 import type { World } from '../../../engine/kernel/world.ts'
-import { pairPayloadBytes, parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
+import { parsePairs, payloadSizeOfPair } from '../../../protocols/mapreduce/data/pairs.ts'
 import {
   formatAttemptId,
   type MapOutputPartition,
@@ -9,29 +9,29 @@ import {
 import { findMapAttempt } from './attempts.ts'
 
 /** The size of the finished map tasks' output, with and without the combiner. */
-export interface ShuffleVolume {
+export interface ShuffleSizeComparison {
   /** The bytes and pairs with the combiner, and without it. */
-  readonly with: ShuffleAmount
-  readonly without: ShuffleAmount
+  readonly with: ShuffleDataSize
+  readonly without: ShuffleDataSize
   /** Whether the combiner is on. The amount for the other setting is derived from the map tasks' reports or output. */
   readonly combiner: boolean
   /** The bytes that the reducers have fetched so far. */
   readonly fetched: number
 }
 
-export interface ShuffleAmount {
+export interface ShuffleDataSize {
   readonly bytes: number
   readonly pairs: number
 }
 
 /** Adds up the output sizes that the finished map tasks have reported. */
-export function measureShuffleVolume(
+export function compareShuffleSizes(
   world: World<MapReduceState>,
   job: MapReduceJob | null,
   combiner: boolean,
-): ShuffleVolume {
-  let combined: ShuffleAmount = { bytes: 0, pairs: 0 }
-  let emitted: ShuffleAmount = { bytes: 0, pairs: 0 }
+): ShuffleSizeComparison {
+  let combined: ShuffleDataSize = { bytes: 0, pairs: 0 }
+  let emitted: ShuffleDataSize = { bytes: 0, pairs: 0 }
   job?.maps.forEach((task, index) => {
     const { report, output } = task
     if (report === null) return
@@ -46,18 +46,18 @@ export function measureShuffleVolume(
   return { with: combined, without: emitted, combiner, fetched: fetchedBytes(world, job) }
 }
 
-function sum(a: ShuffleAmount, b: ShuffleAmount): ShuffleAmount {
+function sum(a: ShuffleDataSize, b: ShuffleDataSize): ShuffleDataSize {
   return { bytes: a.bytes + b.bytes, pairs: a.pairs + b.pairs }
 }
 
-const combinedSizeCache = new WeakMap<MapOutputPartition, ShuffleAmount>()
+const combinedSizeCache = new WeakMap<MapOutputPartition, ShuffleDataSize>()
 
 /** Estimates the size of a partition after a combiner, which would leave one pair per key. */
-function estimateCombinedSize(partition: MapOutputPartition): ShuffleAmount {
+function estimateCombinedSize(partition: MapOutputPartition): ShuffleDataSize {
   let amount = combinedSizeCache.get(partition)
   if (amount === undefined) {
     const pairs = [...new Map(parsePairs(partition.data)).entries()]
-    amount = { bytes: pairs.reduce((all, pair) => all + pairPayloadBytes(pair), 0), pairs: pairs.length }
+    amount = { bytes: pairs.reduce((all, pair) => all + payloadSizeOfPair(pair), 0), pairs: pairs.length }
     combinedSizeCache.set(partition, amount)
   }
   return amount

@@ -2,9 +2,9 @@ import { useMemo, useState } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
-import { frameFocus } from '../../../scene/frameFocus.ts'
+import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { useView } from '../../../store/view.ts'
-import { type LabRun, useLabRun } from '../../../ui/hooks/useLabRun.ts'
+import { type TypedLabRun, useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
 import shared from '../../../ui/panes/NodeInspector.module.css'
 import { NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { JobActionBar } from '../controls/JobActionBar.tsx'
@@ -25,18 +25,23 @@ const MAX_DETAILED_TASKS = 20
 
 /** The state that matters in the current phase: one task's data, the workers, or the bytes shuffled. */
 export function JobStatePane() {
-  const opened = useLabRun<MapReduceState, MapReduceConfig>()
+  const opened = useTypedLabRun<MapReduceState, MapReduceConfig>()
   return opened && <Sections key={opened.scenario.title} opened={opened} />
 }
 
-function Sections({ opened }: { opened: LabRun<MapReduceState, MapReduceConfig> }) {
+function Sections({ opened }: { opened: TypedLabRun<MapReduceState, MapReduceConfig> }) {
   const selected = useView((view) => view.selected)
   const isFollowing = useView((view) => view.followedWord !== undefined)
   const [chosen, setChosen] = useState<Section>()
   const { frame: world, config } = opened
   const { details, suggested } = useMemo(() => {
     const { maps, reducers } = countJobTasks(world, config)
-    const viewModel = buildJobViewModel(world, frameFocus(world), config, maps + reducers <= MAX_DETAILED_TASKS)
+    const viewModel = buildJobViewModel(
+      world,
+      getDisplayedStepDetails(world),
+      config,
+      maps + reducers <= MAX_DETAILED_TASKS,
+    )
     const phase = currentJobPhase(viewModel, world.last)
     return { details: buildPhaseDetails(viewModel, phase, world.last), suggested: sectionFor(phase, viewModel, world) }
   }, [world, config])

@@ -3,12 +3,12 @@ import type { World } from '../../../engine/kernel/world.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
-import { findCombinerMismatch } from '../../../protocols/mapreduce/user-functions/combinerMismatch.ts'
+import { findResultChangeByCombiner } from '../../../protocols/mapreduce/user-functions/combinerMismatch.ts'
 import { editScenarioConfig } from '../../../store/session/editConfig.ts'
-import type { OpenRun } from '../../../store/session/openRun.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { StackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
-import { findMasterJob } from '../model/jobViewModel.ts'
-import { measureShuffleVolume, type ShuffleAmount, type ShuffleVolume } from '../model/shuffleVolume.ts'
+import { findJobOnMaster } from '../model/jobViewModel.ts'
+import { compareShuffleSizes, type ShuffleDataSize, type ShuffleSizeComparison } from '../model/shuffleVolume.ts'
 import { JobCountersPopup } from './JobCountersPopup.tsx'
 import styles from './ShuffleBytesChart.module.css'
 
@@ -16,11 +16,11 @@ import styles from './ShuffleBytesChart.module.css'
  * Compares the bytes that the shuffle sends with and without the combiner. It also has the button for Hadoop's
  * counters.
  */
-export function ShuffleBytesChart({ opened }: { opened: OpenRun }) {
+export function ShuffleBytesChart({ opened }: { opened: LoadedRun }) {
   const world = opened.frame as World<MapReduceState>
   const config = opened.scenario.config as MapReduceConfig
-  const job = findMasterJob(world)
-  const bytes = measureShuffleVolume(world, job, config.combiner)
+  const job = findJobOnMaster(world)
+  const bytes = compareShuffleSizes(world, job, config.combiner)
   return (
     <>
       <header className={styles.head}>
@@ -32,7 +32,7 @@ export function ShuffleBytesChart({ opened }: { opened: OpenRun }) {
         <Bar name="without" amount={bytes.without} bytes={bytes} counted={!bytes.combiner} />
       </div>
       <p className={styles.note}>
-        <span>{findCombinerMismatch(mapReduceClusterOf(world))?.reason ?? describeCombinerEffect(bytes)}</span>
+        <span>{findResultChangeByCombiner(mapReduceClusterOf(world))?.reason ?? describeCombinerEffect(bytes)}</span>
         <JobCountersPopup job={job} />
       </p>
     </>
@@ -69,8 +69,8 @@ function Bar({
   counted,
 }: {
   name: 'with' | 'without'
-  amount: ShuffleAmount
-  bytes: ShuffleVolume
+  amount: ShuffleDataSize
+  bytes: ShuffleSizeComparison
   counted: boolean
 }) {
   const maxBytes = Math.max(1, bytes.with.bytes, bytes.without.bytes)
@@ -92,7 +92,7 @@ function Bar({
 }
 
 /** Returns a note such as "The combiner merges 25 pairs into 13." */
-function describeCombinerEffect({ with: combined, without, combiner, fetched }: ShuffleVolume): string {
+function describeCombinerEffect({ with: combined, without, combiner, fetched }: ShuffleSizeComparison): string {
   if (without.pairs === 0) return 'No map task has finished yet.'
   const number = (value: number) => value.toLocaleString('en')
   const counted = combiner ? combined : without

@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
-import type { OpenRun } from '../../../store/session/openRun.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useView } from '../../../store/view.ts'
 import { listWorkerNames } from '../model/jobViewModel.ts'
 import { describeWorkerActivity, formatSecondsOneDecimal } from '../text/statusText.ts'
@@ -14,7 +14,7 @@ const SHOWN_HEARTBEATS = 5
 const LINE_WIDTH = 84
 
 /** The task of each worker, and the heartbeats that the master has received from it. */
-export function WorkerStatusTable({ opened }: { opened: OpenRun }) {
+export function WorkerStatusTable({ opened }: { opened: LoadedRun }) {
   const world = opened.frame as World<MapReduceState>
   const { heartbeat_s } = opened.scenario.config as MapReduceConfig
   const selected = useView((view) => view.selected)

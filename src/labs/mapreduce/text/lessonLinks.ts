@@ -1,6 +1,6 @@
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { LessonLink, LessonSuggestion } from '../../lesson.ts'
-import { showOutcomeWithConfig } from '../../showOutcome.ts'
+import { editConfigAndShowOutcome } from '../../showOutcome.ts'
 
 const pathOf = (name: string) => `/mapreduce/mapreduce-${name}`
 
@@ -14,6 +14,6 @@ export const suggestMapReduceScenario = (question: string, label: string, name: 
 })
 
 /** Creates a suggestion button that reruns the scenario with other settings and shows the end of the new run. */
-export function rerunWithConfigButton(label: string, setting: string, change: Partial<MapReduceConfig>) {
-  return { label, run: () => showOutcomeWithConfig(setting, change) }
+export function createRerunButtonWithConfig(label: string, setting: string, change: Partial<MapReduceConfig>) {
+  return { label, run: () => editConfigAndShowOutcome(setting, change) }
 }

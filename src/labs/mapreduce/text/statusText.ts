@@ -1,5 +1,5 @@
 import type { World } from '../../../engine/kernel/world.ts'
-import { formatGroupedCount } from '../../../engine/text/plural.ts'
+import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import {
   MAPREDUCE_MASTER,
   type MapReduceMasterState,
@@ -7,11 +7,11 @@ import {
   type MapReduceWorkerState,
   type TaskAttemptId,
 } from '../../../protocols/mapreduce/state.ts'
-import { formatFailureCode } from '../../../protocols/mapreduce/text/failureCodes.ts'
+import { formatEncodedFailure } from '../../../protocols/mapreduce/text/failureCodes.ts'
 import { tryParseAttemptId } from '../model/attempts.ts'
 
 /** A short description of a worker's current activity, and whether the worker has failed. */
-export interface WorkerActivity {
+export interface WorkerActivitySummary {
   readonly text: string
   readonly status: 'fine' | 'failed'
 }
@@ -25,7 +25,7 @@ const PHASE_LABELS = {
 } as const
 
 /** Returns a text such as "reducer 1 fetching", "map task 0 done", "idle", "crashed" or "marked dead". */
-export function describeWorkerActivity(world: World<MapReduceState>, worker: string): WorkerActivity {
+export function describeWorkerActivity(world: World<MapReduceState>, worker: string): WorkerActivitySummary {
   const master = world.state(MAPREDUCE_MASTER) as MapReduceMasterState | undefined
   if (world.status(worker) !== 'up') {
     const known = master?.workers[worker]?.alive === false
@@ -63,19 +63,19 @@ export function describeMapReduceNode(world: World<MapReduceState>, address: str
       const blocks = Object.keys(state.blocks).length
       const outputs = Object.values(state.maps).filter(({ phase }) => phase === 'done').length
       const slow = state.slow > 1 ? `, ${state.slow}× slower` : ''
-      return `${formatGroupedCount(blocks, 'block')}, ${formatGroupedCount(outputs, 'map output')}${slow}`
+      return `${formatCountWithSeparators(blocks, 'block')}, ${formatCountWithSeparators(outputs, 'map output')}${slow}`
     }
     case 'master': {
       const { job } = state
       if (job === null) return 'no job yet'
-      if (job.phase === 'failed') return `the job has failed: ${formatFailureCode(job.why)}`
+      if (job.phase === 'failed') return `the job has failed: ${formatEncodedFailure(job.why)}`
       if (job.phase === 'splitting') return 'looking up the input blocks'
       return `${job.mapsDone}/${job.maps.length} maps, ${job.reducesDone}/${job.reduces.length} reducers done`
     }
     case 'namenode': {
       const files = Object.values(state.files)
       const blocks = files.reduce((sum, list) => sum + list.length, 0)
-      return `metadata for ${formatGroupedCount(files.length, 'file')} and ${formatGroupedCount(blocks, 'block')}`
+      return `metadata for ${formatCountWithSeparators(files.length, 'file')} and ${formatCountWithSeparators(blocks, 'block')}`
     }
     case 'client':
       return state.input.length === 0 ? 'reads and writes HDFS files' : CLIENT_PHASE_LABELS[state.phase]

@@ -10,11 +10,11 @@ import type {
 } from '../../../protocols/mapreduce/state.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { categoryStyleOf } from '../../../scene/graphics/categoryStyle.ts'
-import type { TaskBar } from '../../../scene/timeline/spaceTimeLayout.ts'
+import type { GanttTaskBar } from '../../../scene/timeline/spaceTimeLayout.ts'
 import { hasAttemptEnded, tryParseAttemptId } from '../model/attempts.ts'
 
 type Attempt = MapAttempt | ReduceAttempt
-type MutableTaskBar = { -readonly [K in keyof TaskBar]: TaskBar[K] }
+type MutableTaskBar = { -readonly [K in keyof GanttTaskBar]: GanttTaskBar[K] }
 
 /** The results of scanning a recording so far. A recording can still grow, so the scan is incremental. */
 interface ScanProgress {
@@ -31,7 +31,7 @@ const scanCache = new WeakMap<Recording<unknown>, ScanProgress>()
  * step in which the attempt ends, is killed, or is lost in a crash. Returns undefined if there is no job, and the
  * timeline then shows messages.
  */
-export function mapReduceTaskBars(recording: Recording<unknown>, length: number): readonly TaskBar[] | undefined {
+export function mapReduceTaskBars(recording: Recording<unknown>, length: number): readonly GanttTaskBar[] | undefined {
   if (!hasJob(recording)) return undefined
   let reading = scanCache.get(recording)
   if (reading === undefined) {

@@ -1,9 +1,9 @@
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { mapReduceSettingsOf } from '../../../protocols/mapreduce/settings.ts'
-import type { FollowedWordStep } from '../../../scene/timeline/spaceTimeLayout.ts'
+import type { StepInvolvingFollowedWord } from '../../../scene/timeline/spaceTimeLayout.ts'
 import { countOccurrences } from '../follow-word/countOccurrences.ts'
-import { findWordEvents } from '../follow-word/wordEvents.ts'
+import { findFollowedWordEvents } from '../follow-word/wordEvents.ts'
 
 /** The maximum stroke width of a line between two lanes. */
 const MAX_STROKE_PX = 5
@@ -14,8 +14,8 @@ export function wordTimelineMarkers(
   length: number,
   config: unknown,
   word: string,
-): readonly FollowedWordStep[] {
-  const events = findWordEvents(recording, length, word, mapReduceSettingsOf(config as MapReduceConfig).shape)
+): readonly StepInvolvingFollowedWord[] {
+  const events = findFollowedWordEvents(recording, length, word, mapReduceSettingsOf(config as MapReduceConfig).shape)
   return events.map(({ step, address, kind, map, values }) => {
     if (kind !== 'shuffle') return { step, address }
     const source = events.findLast((event) => event.kind === 'combine' && event.map === map && event.step < step)

@@ -1,7 +1,7 @@
 import { formatResources, NO_RESOURCES, resourcesEqual, sumResources } from '../../../protocols/mesos/resources.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import type { OpenManualOffer } from '../model/openOffers.ts'
+import type { OfferAwaitingUser } from '../model/openOffers.ts'
 import {
   closeOfferAnswer,
   getRemainingResources,
@@ -10,7 +10,7 @@ import {
   previewTaskPlacement,
   updateOfferAnswerDraft,
 } from './draft.ts'
-import styles from './OfferAnswerSheet.module.css'
+import styles from './OfferAnswerEditor.module.css'
 
 /** With more agents, the table shows only their total. */
 const MAX_ROWS = 4
@@ -24,7 +24,7 @@ export function OfferAnswerSummary({
   draft,
   labelOf,
 }: {
-  answer: OpenManualOffer
+  answer: OfferAwaitingUser
   draft: OfferAnswerDraft
   labelOf(task: string): string
 }) {

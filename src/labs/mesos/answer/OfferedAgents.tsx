@@ -2,13 +2,13 @@ import { useLayoutEffect, useMemo, useRef } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { formatResources, NO_RESOURCES, sumResources } from '../../../protocols/mesos/resources.ts'
-import type { MesosState } from '../../../protocols/mesos/state.ts'
+import type { MesosNodeState } from '../../../protocols/mesos/state.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { AgentBars } from '../components/AgentBars.tsx'
-import { layOutLargeAgents } from '../layout/stageLayout.ts'
+import { layOutAgentsWithLargeBars } from '../layout/stageLayout.ts'
 import { getAllFrameworkStyles } from '../model/frameworkStyle.ts'
-import type { OpenManualOffer } from '../model/openOffers.ts'
+import type { OfferAwaitingUser } from '../model/openOffers.ts'
 import {
   closeOfferAnswer,
   getRemainingResources,
@@ -16,7 +16,7 @@ import {
   previewTaskPlacement,
   updateOfferAnswerDraft,
 } from './draft.ts'
-import styles from './OfferAnswerSheet.module.css'
+import styles from './OfferAnswerEditor.module.css'
 import { buildOfferedAgentShapes, getResourceBarScale, type ResourceBarScale } from './previewShapes.ts'
 
 /** The minimum width per agent, in pixels. If the agents do not fit, the row scrolls. */
@@ -35,8 +35,8 @@ export function OfferedAgents({
   onPlace,
   onScale,
 }: {
-  world: World<MesosState>
-  answer: OpenManualOffer
+  world: World<MesosNodeState>
+  answer: OfferAwaitingUser
   draft: OfferAnswerDraft
   zoom: number
   onPlace(task: string, agent: string): void
@@ -51,7 +51,7 @@ export function OfferedAgents({
   const total = (agent: string) => leadingMasterState(world).agents[agent]?.total ?? NO_RESOURCES
   const width = Math.max(size?.width ?? 0, names.length * MIN_COLUMN_WIDTH * zoom)
   const height = size?.height ?? 0
-  const positions = layOutLargeAgents(
+  const positions = layOutAgentsWithLargeBars(
     names.map((name) => ({ name, total: total(name) })),
     { x: 2 * AGENT_PADDING, y: 10 * zoom, width: width - 2 * AGENT_PADDING, height: height - 14 * zoom },
     zoom,

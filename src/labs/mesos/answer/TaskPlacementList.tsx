@@ -1,6 +1,6 @@
 import { formatResources } from '../../../protocols/mesos/resources.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import type { OpenManualOffer } from '../model/openOffers.ts'
+import type { OfferAwaitingUser } from '../model/openOffers.ts'
 import { closeOfferAnswer, type OfferAnswerDraft, previewTaskPlacement, updateOfferAnswerDraft } from './draft.ts'
 import styles from './TaskPlacementList.module.css'
 
@@ -13,7 +13,7 @@ export function TaskPlacementList({
   draft,
   labelOf,
 }: {
-  answer: OpenManualOffer
+  answer: OfferAwaitingUser
   draft: OfferAnswerDraft
   labelOf(task: string): string
 }) {

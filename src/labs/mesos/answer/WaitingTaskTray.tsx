@@ -5,7 +5,7 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { ResourceSegment } from '../components/AgentBars.tsx'
 import type { FrameworkStyle } from '../model/frameworkStyle.ts'
 import { formatMesosTaskLabel } from '../model/frameworkStyle.ts'
-import type { OpenManualOffer } from '../model/openOffers.ts'
+import type { OfferAwaitingUser } from '../model/openOffers.ts'
 import {
   findAgentsThatFit,
   getRemainingResources,
@@ -13,8 +13,8 @@ import {
   previewTaskPlacement,
   updateOfferAnswerDraft,
 } from './draft.ts'
-import styles from './OfferAnswerSheet.module.css'
-import { layOutTaskSegments, type ResourceBarScale } from './previewShapes.ts'
+import styles from './OfferAnswerEditor.module.css'
+import { layOutTaskResourceBars, type ResourceBarScale } from './previewShapes.ts'
 import type { useTaskDrag } from './useTaskDrag.ts'
 
 /** The maximum number of unplaced tasks to show. More appear as these are placed. */
@@ -32,7 +32,7 @@ export function WaitingTaskTray({
   drag,
   onPlaceRemaining,
 }: {
-  answer: OpenManualOffer
+  answer: OfferAwaitingUser
   draft: OfferAnswerDraft
   identity: FrameworkStyle
   scale: ResourceBarScale
@@ -100,7 +100,7 @@ export function WaitingTaskTray({
 
 /** Returns a hint about where a task is placed or could be placed. */
 function describePlacement(
-  answer: OpenManualOffer,
+  answer: OfferAwaitingUser,
   { places, held, over }: OfferAnswerDraft,
   name: string,
   task: FrameworkTask,
@@ -139,7 +139,7 @@ export function TaskResourceBars({
   zoom: number
 }) {
   const bar = { width: BAR.width * zoom, most: BAR.most * zoom }
-  const { segments, width, height } = layOutTaskSegments(task, name, identity, scale, bar)
+  const { segments, width, height } = layOutTaskResourceBars(task, name, identity, scale, bar)
   return (
     <svg width={width} height={height} aria-hidden="true">
       {segments.map((segment) => (

@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
-import { planLaunches } from '../../../protocols/mesos/framework/placement.ts'
+import { planTaskLaunches } from '../../../protocols/mesos/framework/placement.ts'
 import {
   NO_RESOURCES,
   type ResourceKind,
@@ -11,8 +11,8 @@ import {
   resourcesFit,
   subtractResources,
 } from '../../../protocols/mesos/resources.ts'
-import type { FrameworkState, FrameworkTask, MesosState } from '../../../protocols/mesos/state.ts'
-import { createDeclineAction, findOpenManualOffers, type OpenManualOffer } from '../model/openOffers.ts'
+import type { FrameworkState, FrameworkTask, MesosNodeState } from '../../../protocols/mesos/state.ts'
+import { createDeclineAction, findOffersAwaitingUser, type OfferAwaitingUser } from '../model/openOffers.ts'
 
 /** The answer to an offer that the user is composing. It does not affect the run until it is sent. */
 export interface OfferAnswerDraft {
@@ -34,7 +34,7 @@ export const useOfferAnswerDraft = create<{ readonly draft: OfferAnswerDraft | u
 }))
 
 /** Starts an empty draft for a framework's open offers. */
-export function startOfferAnswer({ framework, offers, refuse_s }: OpenManualOffer): void {
+export function startOfferAnswer({ framework, offers, refuse_s }: OfferAwaitingUser): void {
   const draft = { framework, offers, places: {}, held: undefined, over: undefined, refuse_s }
   useOfferAnswerDraft.setState({ draft })
 }
@@ -48,19 +48,19 @@ export function closeOfferAnswer(): void {
 }
 
 /** Returns the offers that a draft answers, or undefined if they are not open in this world. */
-export function findOfferForDraft(
+export function findOfferAnsweredByDraft(
   draft: OfferAnswerDraft | undefined,
-  world: World<MesosState>,
-): OpenManualOffer | undefined {
+  world: World<MesosNodeState>,
+): OfferAwaitingUser | undefined {
   if (draft === undefined) return undefined
-  return findOpenManualOffers(world).find(
+  return findOffersAwaitingUser(world).find(
     ({ framework, offers }) => framework === draft.framework && offers === draft.offers,
   )
 }
 
 /** Returns each agent's offered resources minus the placed tasks. These resources go back to the master. */
 export function getRemainingResources(
-  { offered, waiting }: OpenManualOffer,
+  { offered, waiting }: OfferAwaitingUser,
   placements: OfferAnswerDraft['places'],
 ): Map<string, Resources> {
   const left = new Map(offered)
@@ -85,7 +85,7 @@ export interface TaskPlacementEffect {
 }
 
 export function previewTaskPlacement(
-  answer: OpenManualOffer,
+  answer: OfferAwaitingUser,
   placements: OfferAnswerDraft['places'],
   name: string,
   agent: string,
@@ -111,7 +111,7 @@ export function previewTaskPlacement(
   }
 }
 
-export const getWaitingTask = ({ waiting }: OpenManualOffer, name: string): FrameworkTask =>
+export const getWaitingTask = ({ waiting }: OfferAwaitingUser, name: string): FrameworkTask =>
   (waiting.find(([one]) => one === name) as (typeof waiting)[number])[1]
 
 export function findAgentsThatFit(task: Resources, left: ReadonlyMap<string, Resources>): string[] {
@@ -120,18 +120,18 @@ export function findAgentsThatFit(task: Resources, left: ReadonlyMap<string, Res
 
 /** Places the remaining tasks greedily, keeping the user's placements. */
 export function placeRemainingTasks(
-  answer: OpenManualOffer,
+  answer: OfferAwaitingUser,
   placements: OfferAnswerDraft['places'],
   state: FrameworkState,
 ): OfferAnswerDraft['places'] {
   const parts = [...getRemainingResources(answer, placements)].map(([agent, available]) => ({ agent, ...available }))
   const queue = state.queue.filter((name) => placements[name] === undefined)
-  const { launches } = planLaunches({ ...state, queue, policy: 'greedy', tasksPerOffer: null }, parts)
+  const { launches } = planTaskLaunches({ ...state, queue, policy: 'greedy', tasksPerOffer: null }, parts)
   return { ...placements, ...Object.fromEntries(launches.map(({ task, agent }) => [task, agent])) }
 }
 
 /** Converts the draft to a scenario action: `accept` with its launches, or `decline` if no task is placed. */
-export function offerDraftToAction(answer: OpenManualOffer, { places, refuse_s }: OfferAnswerDraft): ScenarioAction {
+export function offerDraftToAction(answer: OfferAwaitingUser, { places, refuse_s }: OfferAnswerDraft): ScenarioAction {
   const launches = Object.entries(places).map(([task, agent]) => ({ task, agent }))
   return launches.length === 0
     ? { ...createDeclineAction(answer), refuse_s }

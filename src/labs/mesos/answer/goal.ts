@@ -2,14 +2,14 @@ import type { World } from '../../../engine/kernel/world.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { formatShortList } from '../../../protocols/mesos/messages.ts'
 import { formatResources, resourcesFit, subtractResources } from '../../../protocols/mesos/resources.ts'
-import type { FrameworkState, FrameworkTask, MesosState } from '../../../protocols/mesos/state.ts'
+import type { FrameworkState, FrameworkTask, MesosNodeState } from '../../../protocols/mesos/state.ts'
 import type { InvariantStatus } from '../../../scene/invariantStatus.ts'
 import { formatMesosTaskLabel, getActiveFrameworkStyles } from '../model/frameworkStyle.ts'
 import { getMesosParticipants } from '../model/participants.ts'
 import { findAgentsThatFit, type OfferAnswerDraft } from './draft.ts'
 
 /** One condition of a good answer to an offer, with feedback on the user's placement. */
-export interface PlacementGoalPart {
+export interface PlacementGoalCondition {
   readonly id: 'launch' | 'locality' | 'room'
   readonly label: string
   readonly status: InvariantStatus
@@ -24,17 +24,17 @@ interface PlacedTask {
   readonly isDrafted: boolean
 }
 
-const tasksOf = (world: World<MesosState>, framework: string) => (world.state(framework) as FrameworkState).tasks
+const tasksOf = (world: World<MesosNodeState>, framework: string) => (world.state(framework) as FrameworkState).tasks
 
 /**
  * Checks the tasks that a framework has launched together with those in the user's draft. A condition that does not
  * apply to the cluster is left out.
  */
-export function checkPlacementGoal(
-  world: World<MesosState>,
+export function checkPlacementConditions(
+  world: World<MesosNodeState>,
   framework: string,
   placements: OfferAnswerDraft['places'],
-): PlacementGoalPart[] {
+): PlacementGoalCondition[] {
   const style = getActiveFrameworkStyles(world).get(framework)
   const tasks = Object.entries(tasksOf(world, framework)).map(([name, task]) => ({
     label: formatMesosTaskLabel(style, name, task.job),
@@ -48,11 +48,11 @@ export function checkPlacementGoal(
   )
 }
 
-export const isPlacementGoalMet = (parts: readonly PlacementGoalPart[]): boolean =>
+export const isPlacementGoalMet = (parts: readonly PlacementGoalCondition[]): boolean =>
   parts.length > 0 && parts.every(({ status }) => status === 'holds')
 
 /** One sentence about the first mistake or about success; undefined while neither is certain. */
-export function formatPlacementFeedback(parts: readonly PlacementGoalPart[]): string | undefined {
+export function formatPlacementFeedback(parts: readonly PlacementGoalCondition[]): string | undefined {
   if (isPlacementGoalMet(parts)) return 'This answer meets the goal.'
   return parts.find(({ status }) => status === 'violated')?.feedback
 }
@@ -60,7 +60,7 @@ export function formatPlacementFeedback(parts: readonly PlacementGoalPart[]): st
 const countPlaced = (tasks: readonly PlacedTask[]) => tasks.filter(({ agent }) => agent !== undefined).length
 const statusOfProgress = (tasks: readonly PlacedTask[]) => (countPlaced(tasks) === tasks.length ? 'holds' : 'pending')
 
-function checkLaunches(tasks: readonly PlacedTask[]): PlacementGoalPart {
+function checkLaunches(tasks: readonly PlacedTask[]): PlacementGoalCondition {
   return {
     id: 'launch',
     label: 'Place all your tasks',
@@ -69,7 +69,7 @@ function checkLaunches(tasks: readonly PlacedTask[]): PlacementGoalPart {
   }
 }
 
-function checkLocality(tasks: readonly PlacedTask[]): PlacementGoalPart | undefined {
+function checkLocality(tasks: readonly PlacedTask[]): PlacementGoalCondition | undefined {
   const readers = tasks.filter(({ task }) => task.prefers.length > 0)
   if (readers.length === 0) return undefined
   const part = { id: 'locality', label: 'Run each task where its input is stored' } as const
@@ -86,10 +86,10 @@ function checkLocality(tasks: readonly PlacedTask[]): PlacementGoalPart | undefi
 
 /** Whether the next waiting task of another framework still fits on an agent. */
 function checkSpaceForOthers(
-  world: World<MesosState>,
+  world: World<MesosNodeState>,
   framework: string,
   tasks: readonly PlacedTask[],
-): PlacementGoalPart | undefined {
+): PlacementGoalCondition | undefined {
   const { agents, frameworks } = getMesosParticipants(world)
   const [competitor] = frameworks.flatMap((name) => {
     const next = Object.values(tasksOf(world, name)).find(

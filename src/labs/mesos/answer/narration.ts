@@ -1,7 +1,7 @@
-import { changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
 import { formatShortList } from '../../../protocols/mesos/messages.ts'
 import { formatResources, RESOURCE_LABELS } from '../../../protocols/mesos/resources.ts'
-import type { OpenManualOffer } from '../model/openOffers.ts'
+import type { OfferAwaitingUser } from '../model/openOffers.ts'
 import {
   findAgentsThatFit,
   getRemainingResources,
@@ -12,19 +12,19 @@ import {
 
 /** Returns the narration while the user composes an answer. It previews the effect of the next placement. */
 export function narrateOfferDraft(
-  answer: OpenManualOffer,
+  answer: OfferAwaitingUser,
   draft: OfferAnswerDraft,
   labelOf: (task: string) => string,
   feedback?: string,
 ): Sentence {
   const { places, held, over } = draft
-  const you = say`You are ${nodeSegment(answer.framework)}’s scheduler.`
+  const you = say`You are ${nodeInSentence(answer.framework)}’s scheduler.`
   if (held === undefined) {
     const placed = Object.entries(places).map(([task, agent]) => `${labelOf(task)} on ${agent}`)
     if (placed.length > 0 && feedback !== undefined)
-      return say`You will launch ${formatShortList(placed)}. ${changeSegment(feedback)}`
+      return say`You will launch ${formatShortList(placed)}. ${changedValueInSentence(feedback)}`
     if (placed.length > 0)
-      return say`${you} You will launch ${changeSegment(formatShortList(placed))} and decline the rest of the offer.`
+      return say`${you} You will launch ${changedValueInSentence(formatShortList(placed))} and decline the rest of the offer.`
     return answer.waiting.length === 0
       ? say`${you} You have no waiting tasks, so decline the offer and let other frameworks use the resources.`
       : say`${you} Place tasks on the offered agents. Resources that you do not use return to the master.`
@@ -35,18 +35,18 @@ export function narrateOfferDraft(
     const { [held]: _, ...others } = places
     const agents = findAgentsThatFit(task, getRemainingResources(answer, others))
     return agents.length === 0
-      ? say`${you} ${name} needs ${formatResources(task)} and ${changeSegment('fits on none of the offered agents')}.`
+      ? say`${you} ${name} needs ${formatResources(task)} and ${changedValueInSentence('fits on none of the offered agents')}.`
       : say`${you} ${name} needs ${formatResources(task)} and fits on ${formatShortList(agents)}.`
   }
   const { isPossible, left, spent, stranded, others } = previewTaskPlacement(answer, places, held, over)
   if (!isPossible)
-    return say`${you} ${name} needs ${formatResources(task)}, but agent ${over} has only ${changeSegment(formatResources(left))} left.`
+    return say`${you} ${name} needs ${formatResources(task)}, but agent ${over} has only ${changedValueInSentence(formatResources(left))} left.`
   const remainderText =
     spent.length === 0
       ? `that agent has ${formatResources(left)} left`
       : `that agent has no ${spent.map((kind) => RESOURCE_LABELS[kind]).join(' or ')} left`
   if (stranded.length === 0) return say`${you} If you place ${name} on ${over}, ${remainderText}.`
   const verb = stranded.length === 1 ? 'fits' : 'fit'
-  const loss = say`${you} If you place ${name} on ${over}, ${remainderText}, and ${changeSegment(`${formatShortList(stranded.map(labelOf))} no longer ${verb} anywhere`)}.`
+  const loss = say`${you} If you place ${name} on ${over}, ${remainderText}, and ${changedValueInSentence(`${formatShortList(stranded.map(labelOf))} no longer ${verb} anywhere`)}.`
   return others.length === 0 ? loss : say`${loss} You could use ${formatShortList(others)} instead.`
 }

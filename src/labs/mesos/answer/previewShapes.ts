@@ -9,7 +9,12 @@ import {
   resourceAmount,
   resourceKindsOf,
 } from '../../../protocols/mesos/resources.ts'
-import type { AgentEntry, AllocatedTask, FrameworkTask, MesosState } from '../../../protocols/mesos/state.ts'
+import type {
+  AgentTrackedByMaster,
+  AllocatedTask,
+  FrameworkTask,
+  MesosNodeState,
+} from '../../../protocols/mesos/state.ts'
 import {
   type AgentShape,
   buildResourceBar,
@@ -18,7 +23,7 @@ import {
 } from '../layout/agentShapes.ts'
 import type { AgentLayout } from '../layout/stageLayout.ts'
 import { type FrameworkStyle, formatMesosTaskLabel, getFrameworkFill } from '../model/frameworkStyle.ts'
-import type { OpenManualOffer } from '../model/openOffers.ts'
+import type { OfferAwaitingUser } from '../model/openOffers.ts'
 import { getRemainingResources, getWaitingTask, type OfferAnswerDraft, previewTaskPlacement } from './draft.ts'
 
 /**
@@ -26,8 +31,8 @@ import { getRemainingResources, getWaitingTask, type OfferAnswerDraft, previewTa
  * user is dragging over an agent.
  */
 export function buildOfferedAgentShapes(
-  world: World<MesosState>,
-  answer: OpenManualOffer,
+  world: World<MesosNodeState>,
+  answer: OfferAwaitingUser,
   draft: OfferAnswerDraft,
   positions: readonly AgentLayout[],
   identities: ReadonlyMap<string, FrameworkStyle>,
@@ -42,11 +47,11 @@ export function buildOfferedAgentShapes(
   const { agents } = leadingMasterState(world)
   return positions.map((place) => {
     const { name } = place
-    const entry = agents[name] as AgentEntry
+    const entry = agents[name] as AgentTrackedByMaster
     const launched = Object.keys(placed).filter((task) => placed[task] === name)
     const tasks = launched.map((task) => toAllocatedTask(answer, task))
     const offered = left.get(name) ?? NO_RESOURCES
-    const previewEntry: AgentEntry = {
+    const previewEntry: AgentTrackedByMaster = {
       ...entry,
       tasks: [...entry.tasks, ...tasks],
       allocated: tasks.reduce<Resources>(addResources, entry.allocated),
@@ -74,7 +79,7 @@ export function buildOfferedAgentShapes(
   })
 }
 
-function toAllocatedTask(answer: OpenManualOffer, name: string): AllocatedTask {
+function toAllocatedTask(answer: OfferAwaitingUser, name: string): AllocatedTask {
   const { framework } = answer
   return { ...getWaitingTask(answer, name), framework, task: name, attempt: 0, state: 'staging', missing: 0 }
 }
@@ -101,7 +106,7 @@ export function getResourceBarScale(
 const GAP = 6
 
 /** Lays out a task on its own, with one bar per resource at the same scale as the agents' bars. */
-export function layOutTaskSegments(
+export function layOutTaskResourceBars(
   task: FrameworkTask,
   name: string,
   style: FrameworkStyle,

@@ -1,10 +1,10 @@
 import { memo } from 'react'
 import { RESOURCE_UNITS } from '../../../protocols/mesos/resources.ts'
-import { estimateTextWidth, fitText } from '../../../scene/graphics/fitText.ts'
+import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { AgentShape, ResourceBarSegment, ResourceBarShape } from '../layout/agentShapes.ts'
 import type { MesosStageLayout } from '../layout/stageLayout.ts'
-import { ExecutorBoxes, ExecutorTags } from './Executors.tsx'
+import { CompactExecutorBoxes, ExecutorBoxes } from './Executors.tsx'
 import styles from './MesosFigure.module.css'
 import { MesosSelectionRing } from './MesosSelectionRing.tsx'
 
@@ -18,7 +18,7 @@ export const AgentBars = memo(function AgentBars({ mark, layout }: { mark: Agent
   const floor = place.frame.y + place.frame.height
   const target = getClickTarget(place)
   const nameSize = Math.max(13, (large ? 15 : 13) * zoom)
-  const shortName = fitText(name, place.maxTextWidth, nameSize)
+  const shortName = truncateTextToWidth(name, place.maxTextWidth, nameSize)
   return (
     <g
       className={`${styles.agent} ${large ? '' : styles.small} ${styles[status]} ${active ? styles.active : ''} ${selected ? styles.selected : ''}`}
@@ -44,7 +44,7 @@ export const AgentBars = memo(function AgentBars({ mark, layout }: { mark: Agent
         </text>
       )}
       {place.tagsAt && (
-        <ExecutorTags executors={mark.executors} center={place.tagsAt} width={place.maxTextWidth} zoom={zoom} />
+        <CompactExecutorBoxes executors={mark.executors} center={place.tagsAt} width={place.maxTextWidth} zoom={zoom} />
       )}
       {mark.file !== undefined && place.nameAt && large && (
         <FileIcon at={getFileIconPosition(shortName, place.nameAt, zoom)} zoom={0.75 * zoom} />
@@ -171,11 +171,11 @@ function AgentText({ mark, area, zoom }: { mark: AgentShape; area: PixelRect; zo
   return (
     <g>
       <text className={styles.agentTitle} x={x} y={first - 6 * zoom} fontSize={19 * zoom}>
-        {fitText(mark.name, mark.file === undefined ? width : 31 * zoom, 19 * zoom)}
+        {truncateTextToWidth(mark.name, mark.file === undefined ? width : 31 * zoom, 19 * zoom)}
       </text>
       {mark.lines.map((line, i) => (
         <text key={line} className={styles.text} x={x} y={first + (i + 1) * step - 6 * zoom} fontSize={14 * zoom}>
-          {fitText(line, width, 14 * zoom)}
+          {truncateTextToWidth(line, width, 14 * zoom)}
         </text>
       ))}
       <ExecutorBoxes

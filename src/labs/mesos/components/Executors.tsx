@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { estimateTextWidth, fitText } from '../../../scene/graphics/fitText.ts'
+import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
 import type { ExecutorShape } from '../layout/executorShapes.ts'
 import styles from './MesosFigure.module.css'
@@ -37,7 +37,7 @@ export function ExecutorBoxes({
             </text>
             {hasTwoLines && (
               <text className={styles.text} x={textX} y={box.y + 29.5 * zoom}>
-                {fitText(executor.tasks, maxTextWidth, size)}
+                {truncateTextToWidth(executor.tasks, maxTextWidth, size)}
               </text>
             )}
           </Executor>
@@ -53,7 +53,7 @@ export function ExecutorBoxes({
 }
 
 /** Draws an agent's executors as a centered row of small boxes, for an agent with no space next to its bars. */
-export function ExecutorTags({
+export function CompactExecutorBoxes({
   executors,
   center,
   width,

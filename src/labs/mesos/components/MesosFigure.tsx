@@ -1,11 +1,11 @@
 import { memo } from 'react'
-import { estimateTextWidth, fitText } from '../../../scene/graphics/fitText.ts'
+import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { FrameworkShape, MesosShapes } from '../layout/shapes.ts'
 import type { MesosStageLayout } from '../layout/stageLayout.ts'
 import { getFrameworkFill } from '../model/frameworkStyle.ts'
 import { AgentBars } from './AgentBars.tsx'
-import { DominantShares } from './DominantShares.tsx'
-import { getMesosBoxClass } from './frameClass.ts'
+import { DominantShareChart } from './DominantShareChart.tsx'
+import { getMesosNodeCssClasses } from './frameClass.ts'
 import styles from './MesosFigure.module.css'
 import { MesosMasterBox } from './MesosMasterBox.tsx'
 import { MesosSelectionRing } from './MesosSelectionRing.tsx'
@@ -29,7 +29,7 @@ export const MesosFigure = memo(function MesosFigure({
         <AgentBars key={agent.name} mark={agent} layout={layout} />
       ))}
       {layout.shareTable && shapes.shareTable && (
-        <DominantShares table={shapes.shareTable} box={layout.shareTable} zoom={layout.zoom} />
+        <DominantShareChart table={shapes.shareTable} box={layout.shareTable} zoom={layout.zoom} />
       )}
     </>
   )
@@ -67,13 +67,13 @@ const FrameworkBox = memo(function Framework({ mark, layout }: { mark: Framework
   const size = (wordy ? 18 : 14.5) * zoom
   const first = box.x + pad + swatch + 8 * zoom
   const last = box.x + box.width - pad
-  const title = fitText(name, last - first, size)
+  const title = truncateTextToWidth(name, last - first, size)
   // The width that remains next to the title.
   const remainingWidth = last - first - estimateTextWidth(title, size) - 16 * zoom
   return (
     <g className={styles.box} data-node={name} data-standing={status}>
       <title>{name}</title>
-      <rect className={getMesosBoxClass(status, active, selected)} {...box} rx={8 * zoom} />
+      <rect className={getMesosNodeCssClasses(status, active, selected)} {...box} rx={8 * zoom} />
       {selected && <MesosSelectionRing box={box} zoom={zoom} />}
       <rect
         className={styles.swatch}
@@ -94,12 +94,12 @@ const FrameworkBox = memo(function Framework({ mark, layout }: { mark: Framework
       )}
       {!wordy && remainingWidth > MIN_STATUS_WIDTH * zoom && (
         <text className={styles.kind} x={last} y={line} dy="0.34em" fontSize={13.5 * zoom}>
-          {fitText(mark.words, remainingWidth, 13.5 * zoom)}
+          {truncateTextToWidth(mark.words, remainingWidth, 13.5 * zoom)}
         </text>
       )}
       {wordy && (
         <text className={styles.text} x={box.x + pad} y={box.y + 56 * zoom} dy="0.34em" fontSize={14.5 * zoom}>
-          {fitText(mark.words, box.width - 2 * pad, 14.5 * zoom)}
+          {truncateTextToWidth(mark.words, box.width - 2 * pad, 14.5 * zoom)}
         </text>
       )}
     </g>

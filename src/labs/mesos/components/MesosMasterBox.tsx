@@ -1,9 +1,9 @@
 import { memo } from 'react'
-import { estimateTextWidth, fitText } from '../../../scene/graphics/fitText.ts'
+import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { FrameworkShareRow, MesosShapes } from '../layout/shapes.ts'
 import type { MesosStageLayout } from '../layout/stageLayout.ts'
 import { getFrameworkFill } from '../model/frameworkStyle.ts'
-import { getMesosBoxClass } from './frameClass.ts'
+import { getMesosNodeCssClasses } from './frameClass.ts'
 import styles from './MesosFigure.module.css'
 import { MesosSelectionRing } from './MesosSelectionRing.tsx'
 
@@ -27,7 +27,7 @@ export const MesosMasterBox = memo(function MasterBox({
   const caption = box.width > 330 * zoom ? shapes.scheduling : isShortCaptionShown && shapes.shortScheduling
   return (
     <g className={styles.box} data-node={name} data-standing={down ? 'down' : 'member'}>
-      <rect className={getMesosBoxClass(down ? 'down' : 'member', active, selected)} {...box} rx={8 * zoom} />
+      <rect className={getMesosNodeCssClasses(down ? 'down' : 'member', active, selected)} {...box} rx={8 * zoom} />
       {selected && <MesosSelectionRing box={box} zoom={zoom} />}
       <text className={styles.title} x={box.x + pad} y={head} dy="0.34em" fontSize={(narrow ? 14.5 : 16) * zoom}>
         {title}
@@ -113,7 +113,7 @@ function Share({
         fill={getFrameworkFill(identity)}
       />
       <text className={styles.name} x={x + 20 * zoom} y={y} dy="0.34em" fontSize={text}>
-        {fitText(identity.name, names - 16 * zoom, text)}
+        {truncateTextToWidth(identity.name, names - 16 * zoom, text)}
       </text>
       {track.width > 20 && (
         <>

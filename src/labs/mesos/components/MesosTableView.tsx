@@ -1,12 +1,12 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { formatResources, NO_RESOURCES } from '../../../protocols/mesos/resources.ts'
-import type { MesosState } from '../../../protocols/mesos/state.ts'
+import type { MesosNodeState } from '../../../protocols/mesos/state.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { getMesosParticipants } from '../model/participants.ts'
 
 /** The cluster as tables, for screen readers and for reading exact values. */
-export function MesosTableView({ world }: { world: World<MesosState> }) {
+export function MesosTableView({ world }: { world: World<MesosNodeState> }) {
   const master = leadingMasterState(world)
   const { agents, frameworks } = getMesosParticipants(world)
   const hasJobs = frameworks.some((name) => {

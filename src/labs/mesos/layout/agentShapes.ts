@@ -10,15 +10,15 @@ import {
   resourceAmount,
 } from '../../../protocols/mesos/resources.ts'
 import {
-  type AgentEntry,
   type AgentState,
+  type AgentTrackedByMaster,
   type AllocatedTask,
   type FrameworkState,
   isSameAttempt,
   type MesosMasterState,
-  type MesosState,
+  type MesosNodeState,
 } from '../../../protocols/mesos/state.ts'
-import { type FrameFocus, findFocusedChange } from '../../../scene/frameFocus.ts'
+import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import {
   type FrameworkStyle,
@@ -75,15 +75,15 @@ export interface AgentShape {
  */
 export function buildAgentShapes(
   frame: Frame<unknown>,
-  focus: FrameFocus,
+  focus: DisplayedStepDetails,
   layout: MesosStageLayout,
   identities: ReadonlyMap<string, FrameworkStyle>,
   selected: Address | undefined,
   withFiles: boolean,
 ): AgentShape[] {
-  const world = frame as World<MesosState>
+  const world = frame as World<MesosNodeState>
   const master = leadingMasterState(world)
-  const change = findFocusedChange(focus, mesosLeaderOf(world), 'agents')
+  const change = findFieldChangeInDisplayedStep(focus, mesosLeaderOf(world), 'agents')
   const before = (change?.before ?? master.agents) as MesosMasterState['agents']
   const files = withFiles ? getAgentInputFiles(world) : new Map<string, string>()
   const inFocus = new Set(focus.nodes)
@@ -95,7 +95,7 @@ export function buildAgentShapes(
     const isFresh = (task: AllocatedTask) =>
       before[name]?.tasks.some((candidate) => isSameAttempt(candidate, task) && candidate.state === task.state) !== true
     const isUp = world.status(name) === 'up'
-    const earlierExecutors = findFocusedChange(focus, name, 'executors')?.before ?? state.executors
+    const earlierExecutors = findFieldChangeInDisplayedStep(focus, name, 'executors')?.before ?? state.executors
     const executors = isUp ? buildExecutorShapes(state, earlierExecutors as AgentState['executors'], identities) : []
     return {
       name,
@@ -118,7 +118,7 @@ export function buildResourceBar(
   kind: ResourceKind,
   box: PixelRect,
   total: Resources,
-  entry: AgentEntry | undefined,
+  entry: AgentTrackedByMaster | undefined,
   identities: ReadonlyMap<string, FrameworkStyle>,
   layout: Pick<MesosStageLayout, 'large' | 'zoom'>,
   isFresh: (task: AllocatedTask) => boolean,
@@ -173,7 +173,7 @@ export function buildResourceBar(
 }
 
 /** The status of an agent that has no executor. */
-function formatStatus(entry: AgentEntry | undefined, isUp: boolean): string {
+function formatStatus(entry: AgentTrackedByMaster | undefined, isUp: boolean): string {
   if (!isUp) return 'down'
   return entry === undefined ? 'not registered' : 'no tasks running'
 }
@@ -182,7 +182,7 @@ function formatStatus(entry: AgentEntry | undefined, isUp: boolean): string {
  * Maps each agent to the input files on its disk, named after the jobs that read them. Files remain after their tasks
  * and frameworks are gone.
  */
-export function getAgentInputFiles(world: World<MesosState>): Map<string, string> {
+export function getAgentInputFiles(world: World<MesosNodeState>): Map<string, string> {
   const jobs = new Map<string, Set<string>>()
   for (const framework of getAllFrameworkStyles(world).keys()) {
     for (const { prefers, job } of Object.values((world.state(framework) as FrameworkState).tasks)) {

@@ -3,14 +3,14 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { MesosMessage } from '../../../protocols/mesos/messages.ts'
-import type { MesosState } from '../../../protocols/mesos/state.ts'
-import { type BezierCurve, clamp, lerp, type Point } from '../../../scene/graphics/geometry.ts'
+import type { MesosNodeState } from '../../../protocols/mesos/state.ts'
+import { type BezierCurve, clamp, interpolatePoints, type Point } from '../../../scene/graphics/geometry.ts'
 import {
+  candidatePositionsAlongPaths,
   type DrawnMessage,
-  MESSAGE_CAPSULE_SIZE,
-  type MessageRoute,
+  MESSAGE_LABEL_DIMENSIONS,
+  type MessageToPlace,
   placeMessages,
-  positionsAlong,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { visibleMessages } from '../../../scene/visibleMessages.ts'
 import { getAgentCellBox } from '../components/agent-map/grid.ts'
@@ -41,11 +41,11 @@ const MAX_LABEL_LENGTH = { wide: 20, narrow: 14 } as const
 const MAX_AGENT_MESSAGES = 12
 
 function involvesAgent({ from, to }: MessageRecord, frame: Frame<unknown>): boolean {
-  return [from, to].some((address) => (frame.state(address) as MesosState | undefined)?.role === 'agent')
+  return [from, to].some((address) => (frame.state(address) as MesosNodeState | undefined)?.role === 'agent')
 }
 
 /** The number of messages in flight to and from agents, if there are too many to draw; otherwise 0. */
-export function countUndrawnMessages(frame: Frame<unknown>, layout: MesosStageLayout): number {
+export function countHiddenAgentMessages(frame: Frame<unknown>, layout: MesosStageLayout): number {
   const count = layout.large ? 0 : frame.inFlight.filter((record) => involvesAgent(record, frame)).length
   return count > MAX_AGENT_MESSAGES ? count : 0
 }
@@ -66,7 +66,7 @@ export function layOutMesosMessages(
     !layout.large &&
     shown.filter(({ record, look }) => look.tone !== 'waiting' && involvesAgent(record, frame)).length >
       MAX_AGENT_MESSAGES
-  const routes = shown.flatMap(({ record, look }): MessageRoute[] => {
+  const routes = shown.flatMap(({ record, look }): MessageToPlace[] => {
     // Thousands of agents send thousands of messages, so the agent map shows only the messages of the current step.
     const isHidden =
       offerCards.has(record.id) ||
@@ -77,11 +77,11 @@ export function layOutMesosMessages(
     const message = record.message as MesosMessage
     // A framework that is still registering must not distract from an offer.
     const isMinor = offerCards.size > 0 && look.tone !== 'told' && message.kind === 'registerFramework'
-    const isShort = Math.abs(path.to.y - path.from.y) < (MESSAGE_CAPSULE_SIZE.height + 4) * layout.zoom
+    const isShort = Math.abs(path.to.y - path.from.y) < (MESSAGE_LABEL_DIMENSIONS.height + 4) * layout.zoom
     const candidates = (isDot: boolean) =>
       isDot
-        ? positionsAlong(getOffsetPaths(record, path, layout), REST_POSITIONS.dot)
-        : positionsAlong([path], isShort ? [0.5] : REST_POSITIONS.capsule)
+        ? candidatePositionsAlongPaths(getOffsetPaths(record, path, layout), REST_POSITIONS.dot)
+        : candidatePositionsAlongPaths([path], isShort ? [0.5] : REST_POSITIONS.capsule)
     const small = !layout.large || isRoutine(message) || isMinor
     const obstacles = isShort ? [] : [...layout.frameworks.values(), layout.master]
     return [{ record, look, label: formatShortMesosMessage(message), small, candidates, obstacles }]
@@ -115,7 +115,7 @@ function getMessagePath(from: Address, to: Address, layout: MesosStageLayout, of
   if (ends === undefined) return undefined
   const isDown = toMaster === undefined
   const [start, end] = isDown ? [ends.master, ends.other] : [ends.other, ends.master]
-  return { from: start, control: lerp(start, end, 0.5), to: end }
+  return { from: start, control: interpolatePoints(start, end, 0.5), to: end }
 }
 
 function getEndpoints(

@@ -3,10 +3,10 @@ import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MesosMessage } from '../../../protocols/mesos/messages.ts'
 import type { AgentResources } from '../../../protocols/mesos/resources.ts'
-import type { MesosState } from '../../../protocols/mesos/state.ts'
+import type { MesosNodeState } from '../../../protocols/mesos/state.ts'
 import { clamp, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
 import { type MessageAppearance, type VisibleMessage, visibleMessages } from '../../../scene/visibleMessages.ts'
-import { getHeldOffers } from '../model/openOffers.ts'
+import { getUnansweredOffers } from '../model/openOffers.ts'
 import type { MesosStageLayout } from './stageLayout.ts'
 
 /**
@@ -39,13 +39,13 @@ const MAX_OFFER_CARDS = 2
 
 const isOffer = ({ record }: VisibleMessage) => (record.message as MesosMessage).kind === 'offer'
 
-const isManual = (state: MesosState | undefined) => state?.role === 'framework' && state.policy === 'manual'
+const isManual = (state: MesosNodeState | undefined) => state?.role === 'framework' && state.policy === 'manual'
 
 /** Returns cards for the offers in flight, followed by the offers that are waiting for an answer. */
 export function buildOfferCardShapes(frame: Frame<unknown>, layout: MesosStageLayout): OfferCardShape[] {
   const cards: Omit<OfferCardShape, 'box' | 'start' | 'end' | 'rows' | 'more'>[] = []
   const parts: (readonly AgentResources[])[] = []
-  const world = frame as World<MesosState>
+  const world = frame as World<MesosNodeState>
   for (const { record, look } of visibleMessages(frame).filter(isOffer)) {
     const message = record.message as Extract<MesosMessage, { kind: 'offer' }>
     cards.push({
@@ -58,7 +58,7 @@ export function buildOfferCardShapes(frame: Frame<unknown>, layout: MesosStageLa
     parts.push(message.parts)
   }
   for (const framework of layout.frameworks.keys()) {
-    for (const offer of getHeldOffers(world, framework)) {
+    for (const offer of getUnansweredOffers(world, framework)) {
       cards.push({
         id: `offer ${offer.id}`,
         message: undefined,

@@ -4,17 +4,17 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import { ALLOCATION_MODULES } from '../../../protocols/mesos/allocator/modules.ts'
 import { mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
 import { rankFrameworks } from '../../../protocols/mesos/master/allocation.ts'
-import type { FrameworkState, MesosMasterState, MesosState } from '../../../protocols/mesos/state.ts'
-import type { FrameFocus } from '../../../scene/frameFocus.ts'
+import type { FrameworkState, MesosMasterState, MesosNodeState } from '../../../protocols/mesos/state.ts'
+import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { DrawnMessage } from '../../../scene/graphics/messagePlacement.ts'
 import { type FrameworkStyle, getActiveFrameworkStyles } from '../model/frameworkStyle.ts'
-import { getHeldOffers } from '../model/openOffers.ts'
+import { getUnansweredOffers } from '../model/openOffers.ts'
 import { getPreviousFrameworkRanking } from '../model/previousRanking.ts'
 import { SCHEDULER_RUN_LABELS } from '../pages/schedulers/labels.ts'
 import { describeFrameworkStatus } from '../text.ts'
 import { type AgentShape, buildAgentShapes } from './agentShapes.ts'
-import { countUndrawnMessages, layOutMesosMessages } from './capsules.ts'
+import { countHiddenAgentMessages, layOutMesosMessages } from './capsules.ts'
 import { buildOfferCardShapes, type OfferCardShape } from './offerCards.ts'
 import { buildDominantShareTable, type DominantShareTable } from './shareTable.ts'
 import type { MesosStageLayout } from './stageLayout.ts'
@@ -67,12 +67,12 @@ export interface MesosShapes {
 /** Returns everything that the stage draws for a frame. */
 export function buildMesosShapes(
   frame: Frame<unknown>,
-  focus: FrameFocus,
+  focus: DisplayedStepDetails,
   layout: MesosStageLayout,
   selected: Address | undefined,
   layers: { readonly files: boolean },
 ): MesosShapes {
-  const world = frame as World<MesosState>
+  const world = frame as World<MesosNodeState>
   const leader = mesosLeaderOf(world)
   const master = world.state(leader) as MesosMasterState
   const identities = getActiveFrameworkStyles(world)
@@ -91,7 +91,7 @@ export function buildMesosShapes(
         name,
         identity: identities.get(name) as FrameworkStyle,
         box,
-        words: describeFrameworkStatus(state, getHeldOffers(world, name), identities.get(name) as FrameworkStyle),
+        words: describeFrameworkStatus(state, getUnansweredOffers(world, name), identities.get(name) as FrameworkStyle),
         status: isDown ? 'down' : master.frameworks[name] === undefined ? 'joining' : 'member',
         active: inFocus.has(name),
         selected: name === selected,
@@ -111,7 +111,7 @@ export function buildMesosShapes(
     },
     tickets,
     messages: layOutMesosMessages(frame, layout, new Set(tickets.map(({ message }) => message))),
-    undrawnMessages: countUndrawnMessages(frame, layout),
+    undrawnMessages: countHiddenAgentMessages(frame, layout),
   }
 }
 
@@ -127,7 +127,7 @@ function limitRows(rows: readonly FrameworkShareRow[], maxRows: number): readonl
  */
 function buildShareRows(
   master: MesosMasterState,
-  focus: FrameFocus,
+  focus: DisplayedStepDetails,
   identities: ReadonlyMap<string, FrameworkStyle>,
 ): FrameworkShareRow[] {
   const module = ALLOCATION_MODULES[master.allocator]

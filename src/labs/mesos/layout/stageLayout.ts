@@ -123,7 +123,9 @@ export function layOutMesosStage(
     rows,
     ticket,
     ticketRows,
-    agents: large ? layOutLargeAgents(participants.agents, agentArea, zoom, narrow ? 'narrow' : 'wide') : (small ?? []),
+    agents: large
+      ? layOutAgentsWithLargeBars(participants.agents, agentArea, zoom, narrow ? 'narrow' : 'wide')
+      : (small ?? []),
     map: large || small !== undefined ? undefined : layOutAgentMap(participants.agents, area, zoom),
     shareTable,
     large,
@@ -200,7 +202,7 @@ const SIDE_TEXT_MIN_WIDTH = { tight: 215, roomy: 250 } as const
 const SIDE_TEXT_HEIGHT = 156
 
 /** Lays out agents with bars to scale. For each resource, the agent with the largest amount gets the full height. */
-export function layOutLargeAgents(
+export function layOutAgentsWithLargeBars(
   agents: MesosParticipants['agents'],
   area: PixelRect,
   zoom: number,

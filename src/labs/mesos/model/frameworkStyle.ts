@@ -1,5 +1,5 @@
 import type { World } from '../../../engine/kernel/world.ts'
-import type { MesosState } from '../../../protocols/mesos/state.ts'
+import type { MesosNodeState } from '../../../protocols/mesos/state.ts'
 
 /** Five colors, each solid, striped and dotted. */
 const [COLOR_COUNT, STYLE_COUNT] = [5, 15]
@@ -58,7 +58,7 @@ function assignStyles(names: readonly string[]): number[] {
 }
 
 /** Returns the style of each framework that has not been removed, in the order in which the frameworks were added. */
-export function getActiveFrameworkStyles(world: World<MesosState>): ReadonlyMap<string, FrameworkStyle> {
+export function getActiveFrameworkStyles(world: World<MesosNodeState>): ReadonlyMap<string, FrameworkStyle> {
   return new Map([...getAllFrameworkStyles(world)].filter(([name]) => world.status(name) !== 'stopped'))
 }
 
@@ -66,7 +66,7 @@ export function getActiveFrameworkStyles(world: World<MesosState>): ReadonlyMap<
  * Returns the styles of all frameworks, including removed ones, so that removing a framework does not change the other
  * styles.
  */
-export function getAllFrameworkStyles(world: World<MesosState>): ReadonlyMap<string, FrameworkStyle> {
+export function getAllFrameworkStyles(world: World<MesosNodeState>): ReadonlyMap<string, FrameworkStyle> {
   const names = world.addresses.filter((address) => world.state(address)?.role === 'framework').map(String)
   const looks = assignStyles(names)
   return new Map(

@@ -1,10 +1,10 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { addResources, type Resources } from '../../../protocols/mesos/resources.ts'
-import type { FrameworkTask, MesosState, ReceivedOffer } from '../../../protocols/mesos/state.ts'
+import type { FrameworkTask, MesosNodeState, ReceivedOffer } from '../../../protocols/mesos/state.ts'
 
 /** The open offers of a manual framework, which the user can answer. */
-export interface OpenManualOffer {
+export interface OfferAwaitingUser {
   readonly framework: string
   /** The ids of the offers, joined into one string. */
   readonly offers: string
@@ -17,17 +17,17 @@ export interface OpenManualOffer {
 }
 
 /** Returns a framework's unanswered offers. A framework that is down has none, regardless of its saved state. */
-export function getHeldOffers(world: World<MesosState>, framework: string): readonly ReceivedOffer[] {
+export function getUnansweredOffers(world: World<MesosNodeState>, framework: string): readonly ReceivedOffer[] {
   const state = world.state(framework)
   return state?.role === 'framework' && world.status(framework) === 'up' ? state.offers : []
 }
 
 /** Returns the open offers of each manual framework. */
-export function findOpenManualOffers(world: World<MesosState>): OpenManualOffer[] {
+export function findOffersAwaitingUser(world: World<MesosNodeState>): OfferAwaitingUser[] {
   return world.addresses.flatMap((address) => {
     const state = world.state(address)
     if (state?.role !== 'framework' || state.policy !== 'manual') return []
-    const offers = getHeldOffers(world, String(address))
+    const offers = getUnansweredOffers(world, String(address))
     if (offers.length === 0) return []
     const offered = new Map<string, Resources>()
     for (const { agent, ...part } of offers.flatMap(({ parts }) => parts)) {
@@ -47,6 +47,6 @@ export function findOpenManualOffers(world: World<MesosState>): OpenManualOffer[
 }
 
 /** Returns the action that declines all offers to a framework. */
-export function createDeclineAction({ framework }: OpenManualOffer): ScenarioAction {
+export function createDeclineAction({ framework }: OfferAwaitingUser): ScenarioAction {
   return { do: 'decline', framework }
 }

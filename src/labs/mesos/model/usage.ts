@@ -1,7 +1,7 @@
 import type { Recording } from '../../../engine/record/recording.ts'
 import { totalClusterResources } from '../../../protocols/mesos/master/allocationState.ts'
 import { RESOURCE_KINDS, type ResourceKind, resourceAmount } from '../../../protocols/mesos/resources.ts'
-import type { MesosMasterState, MesosState } from '../../../protocols/mesos/state.ts'
+import type { MesosMasterState, MesosNodeState } from '../../../protocols/mesos/state.ts'
 
 /** Each framework's share of the cluster, from 0 to 1, starting at one step. */
 export interface ClusterUsagePoint {
@@ -18,7 +18,7 @@ interface UsageCache {
 const usageCaches = new WeakMap<Recording<unknown>, UsageCache>()
 
 /** Returns the frameworks' allocations after each step that changes them, up to step `length`. */
-export function getClusterUsage(recording: Recording<unknown>, length: number): readonly ClusterUsagePoint[] {
+export function getClusterUsageHistory(recording: Recording<unknown>, length: number): readonly ClusterUsagePoint[] {
   const cache = usageCaches.get(recording) ?? {
     scanned: 0,
     points: [{ step: 0, shares: sharesOf(undefined) }],
@@ -28,7 +28,7 @@ export function getClusterUsage(recording: Recording<unknown>, length: number): 
   let last = cache.points.at(-1)?.shares
   for (; cache.scanned < length; cache.scanned++) {
     const step = recording.step(cache.scanned + 1)
-    const master = step?.after as MesosState | undefined
+    const master = step?.after as MesosNodeState | undefined
     if (step === undefined || master?.role !== 'master' || !master.leading || master === step.before) continue
     const shares = sharesOf(master)
     if (isSame(shares, last)) continue

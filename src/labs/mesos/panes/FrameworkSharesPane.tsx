@@ -12,8 +12,8 @@ import {
   resourceAmount,
   resourceKindsOf,
 } from '../../../protocols/mesos/resources.ts'
-import type { MesosMasterState, MesosState } from '../../../protocols/mesos/state.ts'
-import { type FrameFocus, frameFocus } from '../../../scene/frameFocus.ts'
+import type { MesosMasterState, MesosNodeState } from '../../../protocols/mesos/state.ts'
+import { type DisplayedStepDetails, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
@@ -24,7 +24,7 @@ import {
   getFrameworkFill,
 } from '../model/frameworkStyle.ts'
 import { getPreviousFrameworkRanking } from '../model/previousRanking.ts'
-import { getClusterUsage } from '../model/usage.ts'
+import { getClusterUsageHistory } from '../model/usage.ts'
 import { ClusterUsageChart } from './ClusterUsageChart.tsx'
 import styles from './FrameworkSharesPane.module.css'
 
@@ -35,15 +35,18 @@ export function FrameworkSharesPane() {
   const recording = opened?.recording
   const length = opened?.length ?? 0
   // Recompute only when the recording grows, not on every cursor move.
-  const points = useMemo(() => (recording === undefined ? [] : getClusterUsage(recording, length)), [recording, length])
+  const points = useMemo(
+    () => (recording === undefined ? [] : getClusterUsageHistory(recording, length)),
+    [recording, length],
+  )
   // The last frame contains every framework that ever existed.
   const identities = useMemo(
-    () => recording && getAllFrameworkStyles(recording.frame(length) as World<MesosState>),
+    () => recording && getAllFrameworkStyles(recording.frame(length) as World<MesosNodeState>),
     [recording, length],
   )
   if (opened === undefined || recording === undefined || identities === undefined) return null
   const { frame, cursor } = opened
-  const master = leadingMasterState(frame as World<MesosState>)
+  const master = leadingMasterState(frame as World<MesosNodeState>)
   const total = totalClusterResources(master)
   const chart = { points, places: recording, length, cursor, identities }
   return (
@@ -51,8 +54,8 @@ export function FrameworkSharesPane() {
       <Shares
         master={master}
         total={total}
-        focus={frameFocus(frame)}
-        identities={getActiveFrameworkStyles(frame as World<MesosState>)}
+        focus={getDisplayedStepDetails(frame)}
+        identities={getActiveFrameworkStyles(frame as World<MesosNodeState>)}
       />
       <Button
         weight="quiet"
@@ -88,7 +91,7 @@ function Shares({
 }: {
   master: MesosMasterState
   total: Resources
-  focus: FrameFocus
+  focus: DisplayedStepDetails
   identities: ReadonlyMap<string, FrameworkStyle>
 }) {
   const byName = (all: readonly FrameworkShare[]) => new Map(all.map((item) => [item.framework, item]))

@@ -1,12 +1,12 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
-import type { MesosState } from '../../../protocols/mesos/state.ts'
+import type { MesosNodeState } from '../../../protocols/mesos/state.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { CodePane } from '../../../ui/panes/CodePane.tsx'
-import { findOfferForDraft, useOfferAnswerDraft } from '../answer/draft.ts'
+import { findOfferAnsweredByDraft, useOfferAnswerDraft } from '../answer/draft.ts'
 import { getActiveFrameworkStyles } from '../model/frameworkStyle.ts'
 import styles from './MesosCodePane.module.css'
-import { OfferDecisionTable } from './OfferDecisionTable.tsx'
+import { OfferRankingTable } from './OfferRankingTable.tsx'
 
 /**
  * Shows the step's pseudocode. While the user answers an offer, no code runs, so the pane explains why the master made
@@ -15,8 +15,8 @@ import { OfferDecisionTable } from './OfferDecisionTable.tsx'
 export function MesosCodePane() {
   const frame = useSession((session) => session.opened?.frame)
   const draft = useOfferAnswerDraft((answering) => answering.draft)
-  const world = frame as World<MesosState> | undefined
-  const answer = world && findOfferForDraft(draft, world)
+  const world = frame as World<MesosNodeState> | undefined
+  const answer = world && findOfferAnsweredByDraft(draft, world)
   if (world === undefined || answer === undefined) return <CodePane />
   const { ledger, allocator } = leadingMasterState(world)
   const decision = ledger.findLast(({ picked }) => picked === answer.framework)
@@ -24,7 +24,7 @@ export function MesosCodePane() {
   return (
     <section className={styles.pane} aria-label="Why you received this offer">
       <h2>Why you received this offer</h2>
-      <OfferDecisionTable decision={decision} allocator={allocator} identities={getActiveFrameworkStyles(world)} />
+      <OfferRankingTable decision={decision} allocator={allocator} identities={getActiveFrameworkStyles(world)} />
     </section>
   )
 }

@@ -1,7 +1,7 @@
-import type { MesosState } from '../../../protocols/mesos/state.ts'
-import { frameFocus } from '../../../scene/frameFocus.ts'
-import { useLabRun } from '../../../ui/hooks/useLabRun.ts'
+import type { MesosNodeState } from '../../../protocols/mesos/state.ts'
+import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
+import { useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
 import { EmptyInspector, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { MesosActionBar } from '../MesosActionBar.tsx'
 import { getActiveFrameworkStyles } from '../model/frameworkStyle.ts'
@@ -10,7 +10,7 @@ import { MesosAgentFields, MesosFrameworkFields, MesosMasterFields } from './nod
 
 /** Shows the state and the actions of the selected node. */
 export function MesosInspector() {
-  const world = useLabRun<MesosState>()?.frame
+  const world = useTypedLabRun<MesosNodeState>()?.frame
   const name = useSelectedNode()
   if (world === undefined) return null
   const state = name === undefined ? undefined : world.state(name)
@@ -22,7 +22,7 @@ export function MesosInspector() {
       />
     )
   }
-  const focus = frameFocus(world)
+  const focus = getDisplayedStepDetails(world)
   return (
     <NodeInspector
       address={name}

@@ -1,16 +1,16 @@
 import type { World } from '../../../engine/kernel/world.ts'
-import { inputKindOf } from '../../../engine/run/eventNames.ts'
-import type { FrameworkState, MesosState } from '../../../protocols/mesos/state.ts'
+import { kindOfHandlerInput } from '../../../engine/run/eventNames.ts'
+import type { FrameworkState, MesosNodeState } from '../../../protocols/mesos/state.ts'
 import { usePlayer } from '../../../store/player/player.ts'
-import type { OpenRun } from '../../../store/session/openRun.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { InvariantStatusIcon } from '../../../ui/invariants/InvariantStatusIcon.tsx'
-import { findOfferForDraft, useOfferAnswerDraft } from '../answer/draft.ts'
-import { checkPlacementGoal, isPlacementGoalMet } from '../answer/goal.ts'
-import { findOpenManualOffers } from '../model/openOffers.ts'
+import { findOfferAnsweredByDraft, useOfferAnswerDraft } from '../answer/draft.ts'
+import { checkPlacementConditions, isPlacementGoalMet } from '../answer/goal.ts'
+import { findOffersAwaitingUser } from '../model/openOffers.ts'
 import { getMesosParticipants } from '../model/participants.ts'
-import { answerOpenOffer } from '../suggestions.ts'
+import { startAnsweringFirstOffer } from '../suggestions.ts'
 import styles from './PlacementGoalPane.module.css'
 
 const STATUS_LABELS = { holds: 'Met', violated: 'Missed', pending: 'Open' } as const
@@ -23,24 +23,24 @@ export function PlacementGoalPane() {
   const opened = useSession((session) => session.opened)
   const draft = useOfferAnswerDraft((answering) => answering.draft)
   if (opened === undefined) return null
-  const world = opened.frame as World<MesosState>
-  const answer = findOfferForDraft(draft, world)
+  const world = opened.frame as World<MesosNodeState>
+  const answer = findOfferAnsweredByDraft(draft, world)
   const framework =
     answer?.framework ??
     getMesosParticipants(world).frameworks.find((name) => (world.state(name) as FrameworkState).policy === 'manual')
   if (framework === undefined) return null
-  const canPlaceTasks = findOpenManualOffers(world).some(
+  const canPlaceTasks = findOffersAwaitingUser(world).some(
     (open) => open.framework === framework && open.waiting.length > 0,
   )
   // Checked at the step of the answer: later, finished tasks free the resources that the answer took from others.
   const answerStep = canPlaceTasks ? undefined : lastAnswerStep(opened, framework)
-  const checkedWorld = answerStep === undefined ? world : (opened.recording.frame(answerStep) as World<MesosState>)
-  const parts = checkPlacementGoal(checkedWorld, framework, (answer && draft?.places) ?? {})
+  const checkedWorld = answerStep === undefined ? world : (opened.recording.frame(answerStep) as World<MesosNodeState>)
+  const parts = checkPlacementConditions(checkedWorld, framework, (answer && draft?.places) ?? {})
   const isMet = isPlacementGoalMet(parts)
   const verdict = isMet ? 'Your answer met the goal' : 'Your answer missed the goal'
   const retry = (step: number) => {
     usePlayer.getState().seek(step - 1)
-    answerOpenOffer()
+    startAnsweringFirstOffer()
   }
   return (
     <section className={styles.pane} aria-label="Your goal" data-goal-met={answerStep && isMet}>
@@ -67,9 +67,12 @@ export function PlacementGoalPane() {
   )
 }
 
-function lastAnswerStep({ recording, cursor }: OpenRun, framework: string): number | undefined {
+function lastAnswerStep({ recording, cursor }: LoadedRun, framework: string): number | undefined {
   return recording.steps.findLast(
     ({ index, kind, node, input }) =>
-      index <= cursor && kind === 'command' && node === framework && ['accept', 'decline'].includes(inputKindOf(input)),
+      index <= cursor &&
+      kind === 'command' &&
+      node === framework &&
+      ['accept', 'decline'].includes(kindOfHandlerInput(input)),
   )?.index
 }

@@ -7,7 +7,7 @@ import type {
   FrameworkState,
   MesosMasterState,
 } from '../../../protocols/mesos/state.ts'
-import { type FrameFocus, findFocusedChange } from '../../../scene/frameFocus.ts'
+import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { InspectorField } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
@@ -21,11 +21,19 @@ import {
 } from '../text.ts'
 import { FrameworkControls } from './FrameworkControls.tsx'
 import styles from './nodeFields.module.css'
-import { OfferDecisionTable } from './OfferDecisionTable.tsx'
+import { OfferRankingTable } from './OfferRankingTable.tsx'
 
 /** The inspector fields for an agent's executors and running tasks. */
-export function MesosAgentFields({ name, state, focus }: { name: Address; state: AgentState; focus: FrameFocus }) {
-  const change = findFocusedChange(focus, name, 'tasks')
+export function MesosAgentFields({
+  name,
+  state,
+  focus,
+}: {
+  name: Address
+  state: AgentState
+  focus: DisplayedStepDetails
+}) {
+  const change = findFieldChangeInDisplayedStep(focus, name, 'tasks')
   const [before, after] = [change?.before ?? state.tasks, change?.after ?? state.tasks].map((tasks) =>
     describeRunningTasks(tasks as AgentState['tasks']),
   )
@@ -57,9 +65,9 @@ export function MesosFrameworkFields({
 }: {
   name: Address
   state: FrameworkState
-  focus: FrameFocus
+  focus: DisplayedStepDetails
 }) {
-  const change = findFocusedChange(focus, name, 'tasks')
+  const change = findFieldChangeInDisplayedStep(focus, name, 'tasks')
   const formatCounts = (tasks: unknown) => formatFrameworkTaskCounts(tasks as FrameworkState['tasks'])
   return (
     <>
@@ -105,7 +113,7 @@ export function MesosMasterFields({
       </InspectorField>
       {open && last && (
         <dd ref={scrollIntoView} className={styles.ledger}>
-          <OfferDecisionTable decision={last} allocator={state.allocator} identities={identities} />
+          <OfferRankingTable decision={last} allocator={state.allocator} identities={identities} />
           {earlier.length > 0 && <span>Earlier offers, newest first:</span>}
           <ol className={styles.ledger} aria-label="Earlier offers, newest first">
             {earlier.map((decision) => (
@@ -138,7 +146,7 @@ function EarlierOffer(offer: {
       <button type="button" className={styles.earlier} aria-expanded={open} onClick={() => setOpen(!open)}>
         {describeOfferDecision(offer.decision, offer.allocator)}
       </button>
-      {open && <OfferDecisionTable {...offer} />}
+      {open && <OfferRankingTable {...offer} />}
     </li>
   )
 }

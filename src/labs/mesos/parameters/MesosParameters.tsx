@@ -2,7 +2,7 @@ import { fromSeconds } from '../../../engine/kernel/time.ts'
 import { ALLOCATION_MODULES } from '../../../protocols/mesos/allocator/modules.ts'
 import { type AllocatorName, MESOS_LIMITS, type MesosConfig } from '../../../protocols/mesos/scenario/config.ts'
 import { toAgentSpecs } from '../../../protocols/mesos/scenario/specs.ts'
-import { bindConfigFields, editScenarioConfig } from '../../../store/session/editConfig.ts'
+import { createConfigFieldBinder, editScenarioConfig } from '../../../store/session/editConfig.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
@@ -43,7 +43,7 @@ export function MesosParameters() {
 
 /** The controls for the allocation module, the allocation interval and the quotas. */
 function MasterParameters({ config }: { config: MesosConfig }) {
-  const bind = bindConfigFields(config)
+  const bind = createConfigFieldBinder(config)
   // The stepper edits whole seconds only, so it is hidden if the scenario has a fractional interval.
   const hasWholeInterval = fromSeconds(config.allocation_interval_s) % fromSeconds(1) === 0
   return (

@@ -14,7 +14,7 @@ export function findFrameworkSettings(scenario: Scenario, name: string): Framewo
 }
 
 /** Whether the user answers the offers of at least one framework. */
-export const hasManualFramework = (scenario: Scenario): boolean =>
+export const hasUserControlledFramework = (scenario: Scenario): boolean =>
   allSettings(scenario).some(({ policy }) => policy === 'manual')
 
 function allSettings({ config, actions }: Scenario): FrameworkSettings[] {

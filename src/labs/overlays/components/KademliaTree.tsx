@@ -1,8 +1,8 @@
 import type { IdTreeLayout } from '../layout/idTree.ts'
-import type { KademliaBucketBand } from '../layout/kademliaLayout.ts'
+import type { KademliaBucketArea } from '../layout/kademliaLayout.ts'
 import type { OverlayRequestProgress } from '../model/requestProgress.ts'
 import styles from './figure.module.css'
-import { OverlayLabel, pickFittingOverlayLabel } from './OverlayLabel.tsx'
+import { OverlayLabel, pickFirstLabelThatFits } from './OverlayLabel.tsx'
 import { OverlayTargetMarker } from './OverlayTargetMarker.tsx'
 
 /** Draws the binary tree of IDs and highlights the path to the key. */
@@ -32,12 +32,12 @@ export function KademliaTree({
 }
 
 /** Shades the part of the tree that each k-bucket of the focused node covers. Labels must fit in `labelWidth`. */
-export function KademliaBucketBands({
+export function KademliaBucketAreas({
   bands,
   bits,
   labelWidth,
 }: {
-  bands: readonly KademliaBucketBand[]
+  bands: readonly KademliaBucketArea[]
   bits: number
   labelWidth: number
 }) {
@@ -50,7 +50,7 @@ export function KademliaBucketBands({
       <g key={bucket} data-bucket={bucket}>
         <rect className={isChanged ? styles.changed : styles.band} {...box} rx={5} />
         <OverlayLabel {...at} tone="strong">
-          {pickFittingOverlayLabel(
+          {pickFirstLabelThatFits(
             labelWidth,
             isHigh ? `${name}: 1/${2 ** (bits - bucket)} of IDs` : `${name}: ${count}`,
             name,
@@ -58,7 +58,7 @@ export function KademliaBucketBands({
         </OverlayLabel>
         {isHigh && (
           <OverlayLabel x={at.x} y={at.y + 17}>
-            {pickFittingOverlayLabel(labelWidth, `knows ${count} live nodes`, `knows ${count} nodes`, count)}
+            {pickFirstLabelThatFits(labelWidth, `knows ${count} live nodes`, `knows ${count} nodes`, count)}
           </OverlayLabel>
         )}
       </g>

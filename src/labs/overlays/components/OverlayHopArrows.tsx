@@ -1,10 +1,10 @@
-import type { OverlayHopShape } from '../layout/messageLayout.ts'
+import type { OverlayHopArrowShape } from '../layout/messageLayout.ts'
 import { HOP_BADGE_RADIUS } from '../layout/messageLayout.ts'
 import styles from './figure.module.css'
 import { OverlayLabel } from './OverlayLabel.tsx'
 
 /** Draws the path of a query so far, as numbered arrows. */
-export function OverlayHopArrows({ hops }: { hops: readonly OverlayHopShape[] }) {
+export function OverlayHopArrows({ hops }: { hops: readonly OverlayHopArrowShape[] }) {
   return (
     <g className={styles.hops}>
       {hops.map(({ number, path }) => (

@@ -1,4 +1,4 @@
-import { estimateTextWidth, fitText } from '../../../scene/graphics/fitText.ts'
+import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import { OVERLAY_FONT_SIZE } from '../layout/overlayLayout.ts'
 import styles from './figure.module.css'
@@ -21,12 +21,16 @@ export function OverlayLabel({
     <text className={`${styles.text} ${styles[tone] ?? ''}`} x={x} y={y} dy="0.35em" textAnchor={anchor}>
       {maxWidth === undefined
         ? children
-        : fitText(String(children), maxWidth, OVERLAY_FONT_SIZE * (tone === 'plain' || tone === 'faint' ? 0.93 : 1))}
+        : truncateTextToWidth(
+            String(children),
+            maxWidth,
+            OVERLAY_FONT_SIZE * (tone === 'plain' || tone === 'faint' ? 0.93 : 1),
+          )}
     </text>
   )
 }
 
 /** Returns the first alternative that fits in `maxWidth`, or the last alternative if none fits. */
-export const pickFittingOverlayLabel = (maxWidth: number, ...alternatives: string[]): string =>
+export const pickFirstLabelThatFits = (maxWidth: number, ...alternatives: string[]): string =>
   alternatives.find((alternative) => estimateTextWidth(alternative, OVERLAY_FONT_SIZE) <= maxWidth) ??
   (alternatives.at(-1) as string)

@@ -1,5 +1,5 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { TapestryState } from '../../../protocols/overlays/tapestry/routing.ts'
+import type { TapestryNodeState } from '../../../protocols/overlays/tapestry/routing.ts'
 import { crossPath, formatSvgPoint } from '../../../scene/graphics/geometry.ts'
 import { svgDiamondPath } from '../layout/curves.ts'
 import type { OverlayLayout, OverlayNodeShape } from '../layout/overlayLayout.ts'
@@ -7,7 +7,7 @@ import { getOverlayNodeFontSize } from '../layout/overlayLayout.ts'
 import type { OverlayNodeStatus } from '../model/nodeStatus.ts'
 import { getOverlayNodeStatus } from '../model/nodeStatus.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
-import { isRequestForKey } from '../model/requestProgress.ts'
+import { isRequestTargetAKey } from '../model/requestProgress.ts'
 import styles from './figure.module.css'
 
 /** Draws the nodes. If `badges` is true, a badge marks each node that stores the target key or a pointer to it. */
@@ -37,9 +37,9 @@ export function OverlayNodes({
 type Badge = 'stored' | 'pointer' | undefined
 
 function badgeOf({ frame, request }: OverlayViewModel, id: DhtId): Badge {
-  const { keys = {}, pointers = {} } = (frame.state(id) ?? {}) as Partial<TapestryState>
+  const { keys = {}, pointers = {} } = (frame.state(id) ?? {}) as Partial<TapestryNodeState>
   const has = (record: object) =>
-    request && isRequestForKey(request) ? request.task.key in record : Object.keys(record).length > 0
+    request && isRequestTargetAKey(request) ? request.task.key in record : Object.keys(record).length > 0
   return has(keys) ? 'stored' : has(pointers) ? 'pointer' : undefined
 }
 

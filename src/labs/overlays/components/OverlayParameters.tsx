@@ -1,7 +1,7 @@
 import type { OverlayConfig, OverlayName } from '../../../protocols/overlays/config.ts'
 import { OVERLAY_NAMES } from '../../../protocols/overlays/config.ts'
 import { OVERLAYS_BY_NAME } from '../../../protocols/overlays/overlaysByName.ts'
-import { bindConfigFields } from '../../../store/session/editConfig.ts'
+import { createConfigFieldBinder } from '../../../store/session/editConfig.ts'
 import { editScenario } from '../../../store/session/editScenario.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
@@ -53,7 +53,7 @@ export function OverlayParameters() {
   if (scenario?.lab !== 'overlays') return null
   const config = scenario.config as OverlayConfig
   const count = countOverlayNodes(config)
-  const bind = bindConfigFields(config, editConfig)
+  const bind = createConfigFieldBinder(config, editConfig)
   const [first, ...others] = PARAMETERS_BY_OVERLAY[config.overlay].map((name) => (
     <NumberStepper key={name} {...NUMERIC_PARAMETERS[name]} {...bind(name, NUMERIC_PARAMETERS[name].label)} />
   ))

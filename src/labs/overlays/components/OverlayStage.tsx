@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { OVERLAYS_BY_NAME } from '../../../protocols/overlays/overlaysByName.ts'
-import { type FigureSizing, useFigureSpace, WIDE_STAGE_WIDTH } from '../../../ui/stage/fitFigure.ts'
+import { type FigureSizingRule, STAGE_WIDE_BREAKPOINT_px, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { getBoxesCoveredByMessages, layOutOverlayHops, layOutOverlayMessages } from '../layout/messageLayout.ts'
@@ -9,7 +9,7 @@ import { findOverlayNodeAt } from '../layout/overlayLayout.ts'
 import { OVERLAY_LAYERS } from '../model/layers.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import { useOverlayViewModel } from '../model/useOverlayViewModel.ts'
-import { OVERLAY_FIGURE_COMPOSERS } from './composeFigure.tsx'
+import { FIGURE_BUILDERS_BY_OVERLAY } from './composeFigure.tsx'
 import { getOverlayNodeActions } from './nodeMenuItems.ts'
 import { OverlayActions } from './OverlayActions.tsx'
 import { OverlayHopArrows } from './OverlayHopArrows.tsx'
@@ -23,11 +23,11 @@ export function OverlayStage() {
 }
 
 /** On a small stage, showing the whole figure matters more than large text. A large stage has space for both. */
-const SIZING: FigureSizing = ({ width, presenting, pageZoom, isPhone, margin }) => ({
+const SIZING: FigureSizingRule = ({ width, presenting, pageZoom, isPhone, margin }) => ({
   normal: { maxZoom: 1.3, width: 930, height: 520 },
   presenter: { maxZoom: pageZoom, width: 600, height: 340 },
   left: presenting && !isPhone ? 32 : margin,
-  right: presenting && width >= WIDE_STAGE_WIDTH ? 64 : undefined,
+  right: presenting && width >= STAGE_WIDE_BREAKPOINT_px ? 64 : undefined,
   minHeight: 88,
 })
 
@@ -43,7 +43,7 @@ function Stage({ picture }: { picture: OverlayViewModel }) {
   const drawn = useMemo(() => {
     if (size === undefined || layers.table) return undefined
     const bounds = { x: origin.x / zoom, y: TOP, width, height: height - TOP }
-    const figure = OVERLAY_FIGURE_COMPOSERS[picture.rules.overlay](picture, bounds, layers)
+    const figure = FIGURE_BUILDERS_BY_OVERLAY[picture.rules.overlay](picture, bounds, layers)
     const hops = layers.route ? layOutOverlayHops(picture, figure.plan) : []
     return { ...figure, hops, messages: layOutOverlayMessages(picture, figure.plan, hops, zoom) }
   }, [picture, size, zoom, origin, width, height, layers])

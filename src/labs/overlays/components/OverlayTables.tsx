@@ -1,15 +1,15 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
-import { formatOverlayTask } from '../../../protocols/overlays/messages.ts'
+import { formatOverlayKeyOperation } from '../../../protocols/overlays/messages.ts'
 import { OVERLAYS_BY_NAME } from '../../../protocols/overlays/overlaysByName.ts'
 import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
-import { getPeerKeys } from '../../../protocols/overlays/peer.ts'
+import { getKeysStoredOnPeer } from '../../../protocols/overlays/peer.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { selectRingTableRows } from '../../dht/selectRingTableRows.ts'
 import { getOverlayNodeStatus } from '../model/nodeStatus.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import { buildOverlayProgressTable } from '../model/progressTable.ts'
-import { describeOverlayPosition, listOverlayRoutingEntries } from '../model/routingEntries.ts'
+import { describePositionInOverlay, listOverlayRoutingEntries } from '../model/routingEntries.ts'
 
 /**
  * A row with more contacts than this shows only their count. The selected node's contacts are always listed in full.
@@ -29,7 +29,7 @@ export function OverlayTables({
     <TableView>
       {request && progress && (
         <DataTable
-          caption={`Progress of ${formatOverlayTask(request.task)}, started by node ${request.origin}`}
+          caption={`Progress of ${formatOverlayKeyOperation(request.task)}, started by node ${request.origin}`}
           omitIfEmpty
           {...progress}
         />
@@ -46,16 +46,16 @@ export function OverlayTables({
             ? 'All nodes'
             : `${shown.length} of the ${ids.length.toLocaleString('en')} nodes: the nodes involved in this step, and the nodes with the next higher IDs`
         }
-        titles={['Node', 'Status', describeOverlayPosition(focusedNode, own).label, 'Known nodes', 'Stored keys']}
+        titles={['Node', 'Status', describePositionInOverlay(focusedNode, own).label, 'Known nodes', 'Stored keys']}
         rows={shown.map((id) => {
           const state = frame.state(id) as OverlayPeer
           const known = sortIdsAscending(OVERLAYS_BY_NAME[rules.overlay].contacts(state))
           return [
             id,
             getOverlayNodeStatus(frame, id),
-            describeOverlayPosition(id, state).text,
+            describePositionInOverlay(id, state).text,
             known.length > MAX_LISTED_CONTACTS ? `${known.length} nodes` : known.join(', '),
-            getPeerKeys(state).join(', '),
+            getKeysStoredOnPeer(state).join(', '),
           ]
         })}
       />

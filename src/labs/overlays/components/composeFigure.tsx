@@ -2,52 +2,52 @@ import type { ReactNode } from 'react'
 import type { OverlayName } from '../../../protocols/overlays/config.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
-import { getCanRegions, layOutCan } from '../layout/canLayout.ts'
+import { getCanFigureAreas, layOutCanFigure } from '../layout/canLayout.ts'
 import { getKademliaColumns, layOutKademlia } from '../layout/kademliaLayout.ts'
-import type { OverlayCenteredBox, OverlayLayout } from '../layout/overlayLayout.ts'
+import type { CenterAndSize, OverlayLayout } from '../layout/overlayLayout.ts'
 import { OVERLAY_FONT_SIZE } from '../layout/overlayLayout.ts'
-import { getPrefixFigureRegions, layOutPrefixRing } from '../layout/prefixLayout.ts'
+import { getPrefixRoutingFigureAreas, layOutPrefixRoutingRing } from '../layout/prefixLayout.ts'
 import type { OverlayLayers } from '../model/layers.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
-import { CanBorder, CanMarginNote } from './can/CanBorder.tsx'
-import { CanDistances } from './can/CanDistances.tsx'
-import { CanKeys } from './can/CanKeys.tsx'
+import { CanDistanceChart } from './can/CanDistanceChart.tsx'
+import { CanKeyMarkers } from './can/CanKeyMarkers.tsx'
+import { CanFigureSideNote, CanSpaceBorder } from './can/CanSpaceBorder.tsx'
 import { CanExtraZoneLabels, CanZones } from './can/CanZones.tsx'
 import { KademliaDistances } from './KademliaDistances.tsx'
-import { KademliaBucketBands, KademliaTree } from './KademliaTree.tsx'
-import { OverlayLabel, pickFittingOverlayLabel } from './OverlayLabel.tsx'
-import { PrefixLookupPath } from './prefix/PrefixLookupPath.tsx'
-import { PrefixRing } from './prefix/PrefixRing.tsx'
-import { PrefixTableGrid } from './prefix/PrefixTableGrid.tsx'
+import { KademliaBucketAreas, KademliaTree } from './KademliaTree.tsx'
+import { OverlayLabel, pickFirstLabelThatFits } from './OverlayLabel.tsx'
+import { PrefixRoutingPath } from './prefix/PrefixRoutingPath.tsx'
+import { PrefixRoutingRing } from './prefix/PrefixRoutingRing.tsx'
+import { PrefixRoutingTableGrid } from './prefix/PrefixRoutingTableGrid.tsx'
 
 /** The parts of an overlay's figure: the node layout, and the layers below and above the nodes. */
 export interface OverlayFigureParts {
   readonly plan: OverlayLayout
   readonly background: ReactNode
   /** Draws the content that nodes must not hide. Its labels avoid the `covered` boxes. */
-  foreground?(covered: readonly OverlayCenteredBox[]): ReactNode
+  foreground?(covered: readonly CenterAndSize[]): ReactNode
 }
 
 type FigureComposer = (picture: OverlayViewModel, bounds: PixelRect, layers: OverlayLayers) => OverlayFigureParts
 
 const composeCanFigure: FigureComposer = (picture, bounds, layers) => {
   const { rules, request } = picture
-  const regions = getCanRegions(bounds, rules.dimensions)
-  const plan = layOutCan(picture, regions.square, regions.margin)
+  const regions = getCanFigureAreas(bounds, rules.dimensions)
+  const plan = layOutCanFigure(picture, regions.square, regions.margin)
   return {
     plan,
     background: (
       <>
-        <CanBorder plan={plan} dimensions={rules.dimensions} />
+        <CanSpaceBorder plan={plan} dimensions={rules.dimensions} />
         <CanZones picture={picture} plan={plan} neighbours={layers.contacts} />
         <CanExtraZoneLabels plan={plan} />
-        <CanMarginNote plan={plan} box={regions.margin} />
+        <CanFigureSideNote plan={plan} box={regions.margin} />
         {request && regions.panel && layers.route && (
-          <CanDistances request={request} rules={rules} box={regions.panel} />
+          <CanDistanceChart request={request} rules={rules} box={regions.panel} />
         )}
       </>
     ),
-    foreground: (covered) => <CanKeys covered={covered} picture={picture} plan={plan} stored={layers.keys} />,
+    foreground: (covered) => <CanKeyMarkers covered={covered} picture={picture} plan={plan} stored={layers.keys} />,
   }
 }
 
@@ -73,13 +73,13 @@ const composeKademliaFigure: FigureComposer = (picture, bounds, layers) => {
     background: (
       <>
         <OverlayLabel x={bounds.x} y={y}>
-          {pickFittingOverlayLabel(
+          {pickFirstLabelThatFits(
             end - bounds.x - estimateTextWidth(`key ${2 ** rules.bits}`, OVERLAY_FONT_SIZE) - 16,
             ...alternatives,
           )}
         </OverlayLabel>
         {layers.contacts && (
-          <KademliaBucketBands bands={plan.bands} bits={rules.bits} labelWidth={root - bounds.x - 10} />
+          <KademliaBucketAreas bands={plan.bands} bits={rules.bits} labelWidth={root - bounds.x - 10} />
         )}
         <KademliaTree tree={plan.tree} request={request} />
         {request && layers.route && (
@@ -97,8 +97,8 @@ const composeKademliaFigure: FigureComposer = (picture, bounds, layers) => {
 
 const composePrefixFigure: FigureComposer = (picture, bounds, layers) => {
   const { rules, request, chosen, focus } = picture
-  const regions = getPrefixFigureRegions(bounds)
-  const plan = layOutPrefixRing(picture, regions.ring)
+  const regions = getPrefixRoutingFigureAreas(bounds)
+  const plan = layOutPrefixRoutingRing(picture, regions.ring)
   const hasBoth = regions.table !== regions.way
   const isAboutTable =
     chosen !== undefined || focus.changes.some(({ field }) => field === 'table' || field === 'leaves')
@@ -107,15 +107,15 @@ const composePrefixFigure: FigureComposer = (picture, bounds, layers) => {
     plan,
     background: (
       <>
-        <PrefixRing picture={picture} plan={plan} leaves={layers.contacts} />
-        {(hasBoth || !showsPath) && <PrefixTableGrid picture={picture} box={regions.table} />}
-        {showsPath && <PrefixLookupPath request={request} rules={rules} box={regions.way} />}
+        <PrefixRoutingRing picture={picture} plan={plan} leaves={layers.contacts} />
+        {(hasBoth || !showsPath) && <PrefixRoutingTableGrid picture={picture} box={regions.table} />}
+        {showsPath && <PrefixRoutingPath request={request} rules={rules} box={regions.way} />}
       </>
     ),
   }
 }
 
-export const OVERLAY_FIGURE_COMPOSERS: Readonly<Record<OverlayName, FigureComposer>> = {
+export const FIGURE_BUILDERS_BY_OVERLAY: Readonly<Record<OverlayName, FigureComposer>> = {
   can: composeCanFigure,
   pastry: composePrefixFigure,
   tapestry: composePrefixFigure,

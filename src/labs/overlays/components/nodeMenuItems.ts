@@ -2,7 +2,7 @@ import type { World } from '../../../engine/kernel/world.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
-import { buildNodeMenu, createActionItem } from '../../../ui/stage/nodeMenu.ts'
+import { buildNodeMenu, createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
 import { getOverlayNodeStatus } from '../model/nodeStatus.ts'
 
 const HINTS = {
@@ -14,6 +14,6 @@ const HINTS = {
 export function getOverlayNodeActions(node: DhtId, world: World<OverlayPeer>): MenuItem[] {
   const isMember = getOverlayNodeStatus(world, node) === 'member'
   const hint = isMember ? 'Detect crashed nodes and repair this node’s routing tables' : 'This node has not joined yet'
-  const repair = { ...createActionItem('Repair', hint, { do: 'repair', node }), disabled: !isMember }
+  const repair = { ...createActionMenuItem('Repair', hint, { do: 'repair', node }), disabled: !isMember }
   return buildNodeMenu(world, node, HINTS, (crash) => [repair, crash])
 }

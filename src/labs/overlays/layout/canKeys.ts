@@ -1,14 +1,14 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { CanZone } from '../../../protocols/overlays/can/zones.ts'
-import { CAN_SIDE_LENGTH, getCanPoint, zoneContains } from '../../../protocols/overlays/can/zones.ts'
+import { CAN_SPACE_SIDE_LENGTH, idToCanPoint, zoneContains } from '../../../protocols/overlays/can/zones.ts'
 import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
-import { getPeerKeys } from '../../../protocols/overlays/peer.ts'
+import { getKeysStoredOnPeer } from '../../../protocols/overlays/peer.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, type Point, rectContains } from '../../../scene/graphics/geometry.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
-import type { OverlayCenteredBox } from './overlayLayout.ts'
+import type { CenterAndSize } from './overlayLayout.ts'
 import { OVERLAY_FONT_SIZE, OVERLAY_LINE_HEIGHT } from './overlayLayout.ts'
-import { projectCanPoint } from './torus.ts'
+import { canPointToPixels } from './torus.ts'
 
 export interface CanKeyPosition {
   readonly key: DhtId
@@ -23,13 +23,13 @@ export function layOutCanKeys(
   square: PixelRect,
   tiles: readonly { id: DhtId; zone: CanZone; isDead: boolean }[],
 ): CanKeyPosition[] {
-  const stored = tiles.flatMap(({ id, isDead }) => (isDead ? [] : getPeerKeys(frame.state(id) as OverlayPeer)))
+  const stored = tiles.flatMap(({ id, isDead }) => (isDead ? [] : getKeysStoredOnPeer(frame.state(id) as OverlayPeer)))
   return [...new Set(request ? [request.task.key, ...stored] : stored)].flatMap((key) => {
-    const point = getCanPoint(key, rules)
+    const point = idToCanPoint(key, rules)
     // In one dimension the nodes occupy the center line, so keys are drawn below it.
-    const [x = 0, y = CAN_SIDE_LENGTH / 10] = point
+    const [x = 0, y = CAN_SPACE_SIDE_LENGTH / 10] = point
     return rules.dimensions <= 2 || tiles.some(({ zone }) => zoneContains(zone, point))
-      ? { key, at: projectCanPoint(square, [x, y]) }
+      ? { key, at: canPointToPixels(square, [x, y]) }
       : []
   })
 }
@@ -38,7 +38,7 @@ export function layOutCanKeys(
 export function layOutCanKeyLabels(
   spots: readonly CanKeyPosition[],
   zones: readonly PixelRect[],
-  covered: readonly OverlayCenteredBox[],
+  covered: readonly CenterAndSize[],
 ): CanKeyPosition[] {
   const taken = [...covered, ...spots.map(({ at }) => ({ at, width: 12, height: 12 }))]
   return (spots.length > MAX_LABELED_KEYS ? [] : spots).flatMap(({ key, at: { x, y } }) => {

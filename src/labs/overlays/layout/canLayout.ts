@@ -1,8 +1,8 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { CanState } from '../../../protocols/overlays/can/state.ts'
+import type { CanNodeState } from '../../../protocols/overlays/can/state.ts'
 import type { CanZone } from '../../../protocols/overlays/can/zones.ts'
-import { anyZonesTouch, getCanPoint, zoneFromCode } from '../../../protocols/overlays/can/zones.ts'
+import { anyZonesTouch, idToCanPoint, zoneFromBinaryCode } from '../../../protocols/overlays/can/zones.ts'
 import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
 import {
   type BezierCurve,
@@ -13,11 +13,11 @@ import {
   rectCenter,
   rectContains,
 } from '../../../scene/graphics/geometry.ts'
-import { pointOnTravelPath, type TravelPath, type WrappedCurve } from '../../../scene/graphics/travelPath.ts'
+import { pointOnTravelPath, type TravelPath, type WraparoundCurve } from '../../../scene/graphics/travelPath.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import type { CanKeyPosition } from './canKeys.ts'
 import { layOutCanKeys } from './canKeys.ts'
-import { createBowedCurve, trimCurveEnds } from './curves.ts'
+import { createArcBetween, trimCurveAtNodeEdges } from './curves.ts'
 import type { OverlayLayout, OverlayNodeShape } from './overlayLayout.ts'
 import {
   createOverlayNodeShape,
@@ -25,7 +25,7 @@ import {
   OVERLAY_NARROW_WIDTH,
   shrinkOverlappingNodes,
 } from './overlayLayout.ts'
-import { projectCanZone, routeAroundTorus } from './torus.ts'
+import { canZoneToPixelRect, shortestCurveOnTorus } from './torus.ts'
 
 export interface CanZoneTile {
   readonly id: DhtId
@@ -55,20 +55,20 @@ const STRIP_CURVE_OFFSETS = [26, 36, 46, -36] as const
 const SAMPLES = 24
 
 export const getCanZones = (state: OverlayPeer | undefined): readonly CanZone[] =>
-  (state as CanState | undefined)?.zones ?? []
+  (state as CanNodeState | undefined)?.zones ?? []
 
-export const isZoneInSlice = ({ low, high }: CanZone, slice: readonly number[]): boolean =>
+export const isZoneInDrawnPlane = ({ low, high }: CanZone, slice: readonly number[]): boolean =>
   slice.every((at, i) => at >= (low[i + 2] as number) && at < (high[i + 2] as number))
 
 /** @param margin The area beside the square, for nodes that have no zone in it. */
-export function layOutCan(picture: OverlayViewModel, square: PixelRect, margin: PixelRect): CanLayout {
+export function layOutCanFigure(picture: OverlayViewModel, square: PixelRect, margin: PixelRect): CanLayout {
   const { frame, ids, allIds, featured, request, rules } = picture
   const slice = chooseSlice(picture)
   const tiles = ids
     .flatMap((id) =>
       getCanZones(frame.state(id))
-        .filter((zone) => isZoneInSlice(zone, slice))
-        .map((zone) => ({ id, zone, box: projectCanZone(square, zone), isDead: frame.status(id) !== 'up' })),
+        .filter((zone) => isZoneInDrawnPlane(zone, slice))
+        .map((zone) => ({ id, zone, box: canZoneToPixelRect(square, zone), isDead: frame.status(id) !== 'up' })),
     )
     .sort((a, b) => Number(b.isDead) - Number(a.isDead))
   const height = allIds.length > 40 || square.width < 300 ? 22 : square.width < 400 ? 28 : 32
@@ -83,7 +83,7 @@ export function layOutCan(picture: OverlayViewModel, square: PixelRect, margin: 
       return []
     }
     usedZones.add(anchorZone.code)
-    const box = projectCanZone(square, anchorZone)
+    const box = canZoneToPixelRect(square, anchorZone)
     const mark = createOverlayNodeShape(id, rectCenter(box), Math.max(22, Math.min(height, box.width - 4)))
     // A label much larger than its zone would hide the lookup path.
     const slack = important.has(id) ? 2 : 1
@@ -108,12 +108,12 @@ export function layOutCan(picture: OverlayViewModel, square: PixelRect, margin: 
         request?.hops.some(({ id, forwarded }) => id === from.id && forwarded?.to === to.id)
       const wraps = abut && rectContains(square, from.at) && rectContains(square, to.at)
       const paths = (rules.dimensions === 1 ? STRIP_CURVE_OFFSETS : CURVE_OFFSETS).map((bow) => {
-        const curveTo = (end: Point) => trimCurveEnds(createBowedCurve(from.at, end, bow), from, to)
-        return wraps ? routeAroundTorus(square, from.at, to.at, curveTo) : curveTo(to.at)
+        const curveTo = (end: Point) => trimCurveAtNodeEdges(createArcBetween(from.at, end, bow), from, to)
+        return wraps ? shortestCurveOnTorus(square, from.at, to.at, curveTo) : curveTo(to.at)
       })
       const others = marks.filter(({ id, isNamed }) => isNamed && id !== from.id && id !== to.id)
       const clear = paths.filter((path) => !crosses(path, others))
-      return [...clear, ...paths][variant] as BezierCurve | WrappedCurve
+      return [...clear, ...paths][variant] as BezierCurve | WraparoundCurve
     },
     nodeAt: (point) => tiles.findLast(({ box }) => rectContains(box, point))?.id,
   }
@@ -130,8 +130,8 @@ function crosses(path: TravelPath, marks: readonly OverlayNodeShape[]): boolean 
  * the zone includes that point.
  */
 function chooseSlice({ after, focusedNode, request, rules }: OverlayViewModel): number[] {
-  const [zone = zoneFromCode('', rules.dimensions)] = getCanZones(after)
-  return getCanPoint(request?.task.key ?? focusedNode, rules)
+  const [zone = zoneFromBinaryCode('', rules.dimensions)] = getCanZones(after)
+  return idToCanPoint(request?.task.key ?? focusedNode, rules)
     .map((at, axis) => {
       const [low, high] = [zone.low[axis] as number, zone.high[axis] as number]
       return at >= low && at < high ? at : low + (3 / 8) * (high - low)
@@ -147,7 +147,8 @@ function findAnchorZone(frame: Frame<OverlayPeer>, id: DhtId, slice: readonly nu
   const at = (cursor: number) => getCanZones(frame.recording.stateAt(id, cursor))
   const now = at(frame.cursor)
   const ever = [...at(0), ...(frame.revealsFuture ? at(Number.POSITIVE_INFINITY) : []), ...now].filter(
-    (zone) => isZoneInSlice(zone, slice) && (now.length === 0 || now.some(({ code }) => zone.code.startsWith(code))),
+    (zone) =>
+      isZoneInDrawnPlane(zone, slice) && (now.length === 0 || now.some(({ code }) => zone.code.startsWith(code))),
   )
   return ever.reduce(
     (anchorZone: CanZone | undefined, zone) => (zone.code.startsWith(anchorZone?.code ?? '') ? zone : anchorZone),
@@ -177,7 +178,7 @@ function layOutInMargin(ids: readonly DhtId[], margin: PixelRect): OverlayNodeSh
 export const CAN_BORDER_WIDTH = 21
 
 /** Divides the available space into the square, the distance panel and the margin. */
-export function getCanRegions(
+export function getCanFigureAreas(
   bounds: PixelRect,
   dimensions: number,
 ): { square: PixelRect; panel: PixelRect | undefined; margin: PixelRect } {

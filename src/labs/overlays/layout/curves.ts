@@ -3,7 +3,7 @@ import {
   curveSection,
   distance,
   formatSvgPoint,
-  lerp,
+  interpolatePoints,
   type PixelRect,
   type Point,
   pointOnCurve,
@@ -11,8 +11,8 @@ import {
 } from '../../../scene/graphics/geometry.ts'
 
 /** Returns a curve whose midpoint is `bow` pixels to the left of the straight line. */
-export function createBowedCurve(from: Point, to: Point, bow: number): BezierCurve {
-  const middle = lerp(from, to, 0.5)
+export function createArcBetween(from: Point, to: Point, bow: number): BezierCurve {
+  const middle = interpolatePoints(from, to, 0.5)
   const part = (2 * bow) / (distance(from, to) || 1)
   return { from, control: { x: middle.x + (to.y - from.y) * part, y: middle.y - (to.x - from.x) * part }, to }
 }
@@ -27,7 +27,7 @@ export function bisectUnitInterval(predicate: (t: number) => boolean): number {
 type Extent = Pick<PixelRect, 'width' | 'height'>
 
 /** Returns the curve without the parts that are covered by the round or pill-shaped nodes at its ends. */
-export function trimCurveEnds(curve: BezierCurve, first: Extent, last: Extent): BezierCurve {
+export function trimCurveAtNodeEdges(curve: BezierCurve, first: Extent, last: Extent): BezierCurve {
   const isClear = (t: number, centre: Point, { width, height }: Extent) => {
     const { x, y } = pointOnCurve(curve, t)
     return Math.hypot(Math.max(0, Math.abs(x - centre.x) - (width - height) / 2), y - centre.y) > height / 2 + 3

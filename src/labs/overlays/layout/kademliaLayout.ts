@@ -1,7 +1,7 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import { countIdsInRange, isInIdRange } from '../../../protocols/overlays/idRanges.ts'
-import type { KademliaState } from '../../../protocols/overlays/kademlia/buckets.ts'
+import type { KademliaNodeState } from '../../../protocols/overlays/kademlia/buckets.ts'
 import { getBucketRange } from '../../../protocols/overlays/kademlia/buckets.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
@@ -11,7 +11,7 @@ import type { OverlayLayout, OverlayNodeShape } from './overlayLayout.ts'
 import { createOverlayNodeShape, OVERLAY_NARROW_WIDTH } from './overlayLayout.ts'
 
 /** The part of the tree that one k-bucket of the focused node covers. */
-export interface KademliaBucketBand {
+export interface KademliaBucketArea {
   readonly bucket: number
   readonly box: PixelRect
   /** The number of live contacts in the bucket. `live` counts all live nodes in the bucket's range. */
@@ -22,7 +22,7 @@ export interface KademliaBucketBand {
 
 export interface KademliaLayout extends OverlayLayout {
   readonly tree: IdTreeLayout
-  readonly bands: readonly KademliaBucketBand[]
+  readonly bands: readonly KademliaBucketArea[]
 }
 
 /**
@@ -36,7 +36,7 @@ export function layOutKademlia(
   pitch = 18,
 ): KademliaLayout {
   const { frame, rules, focusedNode, request, ids } = picture
-  const { buckets } = picture.after as KademliaState
+  const { buckets } = picture.after as KademliaNodeState
   const rows = chooseRows(picture, Math.max(2, Math.floor(bounds.height / pitch)))
   const box = { x: root, y: bounds.y, width: leaf - root, height: Math.min(bounds.height, rows.length * 56) }
   const tree = layOutIdTree(
@@ -59,7 +59,7 @@ export function layOutKademlia(
     const range = getBucketRange(focusedNode, bucket)
     const first = rows.findIndex((id) => isInIdRange(id, range))
     if (first < 0) return []
-    const old = (picture.before as KademliaState).buckets[bucket] ?? []
+    const old = (picture.before as KademliaNodeState).buckets[bucket] ?? []
     return {
       bucket,
       box: { ...bounds, y: bounds.y + first * tree.pitch + 1, height: countIdsInRange(rows, range) * tree.pitch - 2 },
@@ -90,7 +90,7 @@ export function layOutKademlia(
  */
 function chooseRows({ allIds, featured, after, frame }: OverlayViewModel, maxRows: number): readonly DhtId[] {
   if (allIds.length <= maxRows) return allIds
-  const buckets = (after as KademliaState).buckets.toReversed()
+  const buckets = (after as KademliaNodeState).buckets.toReversed()
   const wanted = new Set([
     ...featured.slice(0, 3),
     ...frame.inFlight.slice(0, maxRows >> 2).flatMap(({ from, to }) => [from, to] as DhtId[]),

@@ -4,21 +4,21 @@ import { formatOverlayMessage, formatShortOverlayMessage } from '../../../protoc
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { type BezierCurve, distance, type Point, rectAround } from '../../../scene/graphics/geometry.ts'
 import {
+  candidatePositionsAlongPaths,
   type DrawnMessage,
-  MESSAGE_CAPSULE_SIZE,
-  type MessageRoute,
+  MESSAGE_LABEL_DIMENSIONS,
+  MESSAGE_POSITION_FRACTIONS,
+  type MessageToPlace,
   placeMessages,
-  positionsAlong,
-  REST_FRACTIONS,
   scaleMessages,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { pointOnTravelPath, type TravelPath, travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
-import type { OverlayCenteredBox, OverlayLayout, OverlayNodeShape } from './overlayLayout.ts'
+import type { CenterAndSize, OverlayLayout, OverlayNodeShape } from './overlayLayout.ts'
 
 /** The numbered arrow for one hop of a query. */
-export interface OverlayHopShape {
+export interface OverlayHopArrowShape {
   readonly number: number
   readonly path: string
   /** The position of the hop number. Undefined if there is no space for it. */
@@ -35,7 +35,7 @@ const MAX_LABELED_MESSAGES = 3
 /** If capsules had to avoid more points than this, there would be no space left for them. */
 const MAX_AVOIDED_POINTS = 6
 
-export function layOutOverlayHops({ request }: OverlayViewModel, layout: OverlayLayout): OverlayHopShape[] {
+export function layOutOverlayHops({ request }: OverlayViewModel, layout: OverlayLayout): OverlayHopArrowShape[] {
   const ends = (request?.hops ?? []).map(({ id }) => layout.marks.get(id))
   const taken = getObstacles(layout)
   return ends.flatMap((to, number) => {
@@ -68,22 +68,22 @@ function getObstacles({ marks }: OverlayLayout): { at: Point; radius: number }[]
 export function layOutOverlayMessages(
   { frame }: OverlayViewModel,
   layout: OverlayLayout,
-  hops: readonly OverlayHopShape[],
+  hops: readonly OverlayHopArrowShape[],
   zoom: number,
 ): DrawnMessage<TravelPath>[] {
   const routes = messagesByImportance(frame)
     .slice(0, MAX_DRAWN_ITEMS)
-    .flatMap(({ record, look }): MessageRoute<TravelPath>[] => {
+    .flatMap(({ record, look }): MessageToPlace<TravelPath>[] => {
       const [from, to] = [layout.marks.get(record.from as DhtId), layout.marks.get(record.to as DhtId)]
       if (from === undefined || to === undefined) return []
       const message = record.message as OverlayMessage
       const isAck = message.kind === 'ack' && look.tone !== 'lost'
       const pathOf = (variant: number) => (from === to ? loopAt(from) : layout.pathBetween(from, to, variant))
       const candidates = (isDot: boolean) => {
-        if (!isDot) return positionsAlong([0, 1, 2, 3].map(pathOf), REST_FRACTIONS)
+        if (!isDot) return candidatePositionsAlongPaths([0, 1, 2, 3].map(pathOf), MESSAGE_POSITION_FRACTIONS)
         const path = pathOf(isAck ? 1 : 0)
         // A dot stays away from the edge where its path wraps around.
-        return positionsAlong(
+        return candidatePositionsAlongPaths(
           [path],
           'pieces' in path && path.pieces.length > 1 ? [0.3, 0.7, 0.8] : [0.5, 0.7, 0.3, 0.8],
         )
@@ -92,7 +92,7 @@ export function layOutOverlayMessages(
     })
   // If there are many messages, only the first message with each text gets a label.
   const labeled = routes.filter(({ small }) => !small)
-  const isRepeated = (route: MessageRoute<TravelPath>) =>
+  const isRepeated = (route: MessageToPlace<TravelPath>) =>
     labeled.length > MAX_LABELED_MESSAGES && labeled.find(({ label }) => label === route.label) !== route
   const { x, y, width, height } = layout.area
   const messages = placeMessages(
@@ -112,10 +112,10 @@ export function layOutOverlayMessages(
 
 /** Returns the boxes that hop numbers and message capsules cover, in pixels before zoom. */
 export function getBoxesCoveredByMessages(
-  hops: readonly OverlayHopShape[],
+  hops: readonly OverlayHopArrowShape[],
   messages: readonly DrawnMessage<TravelPath>[],
   zoom: number,
-): OverlayCenteredBox[] {
+): CenterAndSize[] {
   const disc = { width: 2 * HOP_BADGE_RADIUS, height: 2 * HOP_BADGE_RADIUS }
   return [
     ...hops.flatMap(({ at }) => (at ? { at, ...disc } : [])),
@@ -123,7 +123,7 @@ export function getBoxesCoveredByMessages(
       const { x, y } = pointOnTravelPath(curve, rest)
       return {
         at: { x: x / zoom, y: y / zoom },
-        ...(small ? disc : { width: width / zoom, height: MESSAGE_CAPSULE_SIZE.height }),
+        ...(small ? disc : { width: width / zoom, height: MESSAGE_LABEL_DIMENSIONS.height }),
       }
     }),
   ]
@@ -135,7 +135,7 @@ export function getBoxesCoveredByMessages(
  */
 function chooseLabel(message: OverlayMessage, availableWidth: number): string {
   const text = formatOverlayMessage(message)
-  return estimateTextWidth(text, MESSAGE_CAPSULE_SIZE.fontSize, 'code') < Math.min(150, availableWidth / 5)
+  return estimateTextWidth(text, MESSAGE_LABEL_DIMENSIONS.fontSize, 'code') < Math.min(150, availableWidth / 5)
     ? text
     : formatShortOverlayMessage(message)
 }

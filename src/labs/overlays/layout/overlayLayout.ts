@@ -1,16 +1,16 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { BezierCurve, PixelRect, Point } from '../../../scene/graphics/geometry.ts'
-import type { WrappedCurve } from '../../../scene/graphics/travelPath.ts'
+import type { WraparoundCurve } from '../../../scene/graphics/travelPath.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 
 /** A rectangle, given by its center and its size. */
-export interface OverlayCenteredBox extends ElementSize {
+export interface CenterAndSize extends ElementSize {
   readonly at: Point
 }
 
 /** The shape of a node: a circle, a pill if its ID is long, or a dot if there is no space for its ID. */
-export interface OverlayNodeShape extends OverlayCenteredBox {
+export interface OverlayNodeShape extends CenterAndSize {
   readonly id: DhtId
   readonly isNamed: boolean
   /** Whether the node is missing from the focused node's routing table. */
@@ -25,7 +25,7 @@ export interface OverlayLayout {
   /** The area in which message capsules may be placed. */
   readonly area: PixelRect
   /** @param variant 0 for the most direct path, or 1 to 3 for detours that make space for a message capsule. */
-  pathBetween(from: OverlayNodeShape, to: OverlayNodeShape, variant: number): BezierCurve | WrappedCurve
+  pathBetween(from: OverlayNodeShape, to: OverlayNodeShape, variant: number): BezierCurve | WraparoundCurve
   /** Returns the node to select when the user points outside all node shapes. */
   nodeAt?(point: Point): DhtId | undefined
 }
@@ -78,7 +78,7 @@ export function findOverlayNodeAt(layout: OverlayLayout, point: Point): DhtId | 
  * Returns the last items that fit in the given number of lines, and the number of omitted items. If any are omitted,
  * one line is reserved for their count.
  */
-export function takeLastThatFit<T>(items: readonly T[], lines: number): { shown: readonly T[]; earlier: number } {
+export function takeLastItemsThatFit<T>(items: readonly T[], lines: number): { shown: readonly T[]; earlier: number } {
   const earlier = items.length <= lines ? 0 : Math.max(0, items.length - Math.max(1, Math.floor(lines) - 1))
   return { shown: items.slice(earlier), earlier }
 }

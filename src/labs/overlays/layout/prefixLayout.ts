@@ -1,14 +1,14 @@
 import { least } from 'd3-array'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { distance, lerp, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { distance, interpolatePoints, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
 import { ringAngleOf, ringPointAtAngle } from '../../dht/ring/ringGeometry.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
-import { trimCurveEnds } from './curves.ts'
+import { trimCurveAtNodeEdges } from './curves.ts'
 import type { OverlayLayout, OverlayNodeShape } from './overlayLayout.ts'
 import { createOverlayNodeShape, OVERLAY_NARROW_WIDTH, shrinkOverlappingNodes } from './overlayLayout.ts'
 
-export interface PrefixRingLayout extends OverlayLayout {
+export interface PrefixRoutingRingLayout extends OverlayLayout {
   readonly ring: RingLayout
   /**
    * Maps an ID to its drawn position on the ring. Nodes that would touch are moved apart, and the IDs between them
@@ -20,11 +20,11 @@ export interface PrefixRingLayout extends OverlayLayout {
 }
 
 /** @param inset The margin around the ring, in pixels. */
-export function layOutPrefixRing(
+export function layOutPrefixRoutingRing(
   { allIds, ids, featured, rules, frame, focusedNode, request }: OverlayViewModel,
   bounds: PixelRect,
   inset = 36,
-): PrefixRingLayout {
+): PrefixRoutingRingLayout {
   const size = 2 ** rules.bits
   const isLong = rules.bits > 16
   const radius = Math.max(30, Math.min(bounds.width - (isLong ? 36 : 0), bounds.height) / 2 - inset)
@@ -51,14 +51,14 @@ export function layOutPrefixRing(
     crowd: ids.filter((id) => !marks.has(id)),
     area: { x: ring.centre.x - radius, y: ring.centre.y - radius, width: 2 * radius, height: 2 * radius },
     pathBetween(from, to, variant) {
-      const inward = ({ at }: OverlayNodeShape) => lerp(at, ring.centre, 0.42 + 0.32 * variant)
+      const inward = ({ at }: OverlayNodeShape) => interpolatePoints(at, ring.centre, 0.42 + 0.32 * variant)
       // Between adjacent nodes the curve would be a narrow spike, so widen it into a loop.
       const apart = Math.max(0, (40 / Math.max(1, distance(inward(from), inward(to))) - 1) / 2)
-      return trimCurveEnds(
+      return trimCurveAtNodeEdges(
         {
           from: from.at,
-          control: lerp(inward(from), inward(to), -apart),
-          control2: lerp(inward(to), inward(from), -apart),
+          control: interpolatePoints(inward(from), inward(to), -apart),
+          control2: interpolatePoints(inward(to), inward(from), -apart),
           to: to.at,
         },
         from,
@@ -95,7 +95,7 @@ function createSpreadFunction(sorted: readonly DhtId[], gap: number, size: numbe
  * Divides the available space into the ring, the routing table and the query path. If space is short, the table and the
  * path share one box.
  */
-export function getPrefixFigureRegions(bounds: PixelRect): { ring: PixelRect; table: PixelRect; way: PixelRect } {
+export function getPrefixRoutingFigureAreas(bounds: PixelRect): { ring: PixelRect; table: PixelRect; way: PixelRect } {
   const { x, y, width, height } = bounds
   if (width < OVERLAY_NARROW_WIDTH && height > width * 0.7) {
     const under = { x, y: y + height - 136, width, height: 136 }

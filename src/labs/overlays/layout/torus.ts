@@ -1,5 +1,5 @@
 import type { CanZone } from '../../../protocols/overlays/can/zones.ts'
-import { CAN_SIDE_LENGTH } from '../../../protocols/overlays/can/zones.ts'
+import { CAN_SPACE_SIDE_LENGTH } from '../../../protocols/overlays/can/zones.ts'
 import {
   type BezierCurve,
   type PixelRect,
@@ -7,26 +7,26 @@ import {
   pointOnCurve,
   transformCurve,
 } from '../../../scene/graphics/geometry.ts'
-import type { WrappedCurve } from '../../../scene/graphics/travelPath.ts'
+import type { WraparoundCurve } from '../../../scene/graphics/travelPath.ts'
 import { bisectUnitInterval } from './curves.ts'
 
 /**
  * Maps a point in CAN's coordinate space into a box, with x to the right and y upward. A one-dimensional point lies on
  * the center line.
  */
-export function projectCanPoint(box: PixelRect, [x = 0, y = CAN_SIDE_LENGTH / 2]: readonly number[]): Point {
-  return { x: box.x + (x / CAN_SIDE_LENGTH) * box.width, y: box.y + (1 - y / CAN_SIDE_LENGTH) * box.height }
+export function canPointToPixels(box: PixelRect, [x = 0, y = CAN_SPACE_SIDE_LENGTH / 2]: readonly number[]): Point {
+  return { x: box.x + (x / CAN_SPACE_SIDE_LENGTH) * box.width, y: box.y + (1 - y / CAN_SPACE_SIDE_LENGTH) * box.height }
 }
 
 /** Maps the first two axes of a zone into a box. A one-dimensional zone takes the full height. */
-export function projectCanZone(
+export function canZoneToPixelRect(
   box: PixelRect,
-  { low: [left = 0, bottom = 0], high: [right = CAN_SIDE_LENGTH, top = CAN_SIDE_LENGTH] }: CanZone,
+  { low: [left = 0, bottom = 0], high: [right = CAN_SPACE_SIDE_LENGTH, top = CAN_SPACE_SIDE_LENGTH] }: CanZone,
 ): PixelRect {
   return {
-    ...projectCanPoint(box, [left, top]),
-    width: ((right - left) / CAN_SIDE_LENGTH) * box.width,
-    height: ((top - bottom) / CAN_SIDE_LENGTH) * box.height,
+    ...canPointToPixels(box, [left, top]),
+    width: ((right - left) / CAN_SPACE_SIDE_LENGTH) * box.width,
+    height: ((top - bottom) / CAN_SPACE_SIDE_LENGTH) * box.height,
   }
 }
 
@@ -35,12 +35,12 @@ export function projectCanZone(
  *
  * @param curveTo Returns the unwrapped curve to an end point, which may lie in a copy of the box beyond an edge.
  */
-export function routeAroundTorus(
+export function shortestCurveOnTorus(
   box: PixelRect,
   from: Point,
   to: Point,
   curveTo: (end: Point) => BezierCurve,
-): WrappedCurve {
+): WraparoundCurve {
   const turn = (gap: number, side: number) => (Math.abs(gap) > side / 2 + 0.01 ? -Math.sign(gap) * side : 0)
   const shift = { x: turn(to.x - from.x, box.width), y: turn(to.y - from.y, box.height) }
   let curve = curveTo({ x: to.x + shift.x, y: to.y + shift.y })

@@ -1,10 +1,10 @@
 import type { OverlayName } from '../../../protocols/overlays/config.ts'
-import type { FigureLayer } from '../../../ui/stage/ViewMenu.tsx'
+import type { ToggleableFigureLayer } from '../../../ui/stage/ViewMenu.tsx'
 
 /** The visibility of each optional layer of the figure. `contacts` shows the nodes that the focused node knows. */
 export type OverlayLayers = Readonly<Record<'contacts' | 'keys' | 'route', boolean>>
 
-type LayerSwitch = FigureLayer<keyof OverlayLayers>
+type LayerSwitch = ToggleableFigureLayer<keyof OverlayLayers>
 
 const createLayerSwitches = (route: string, contacts?: string): readonly LayerSwitch[] => [
   ...(contacts === undefined ? [] : [{ name: 'contacts', label: contacts, on: true } as const]),

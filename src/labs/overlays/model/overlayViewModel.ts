@@ -3,19 +3,19 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
-import type { KademliaState } from '../../../protocols/overlays/kademlia/buckets.ts'
+import type { KademliaNodeState } from '../../../protocols/overlays/kademlia/buckets.ts'
 import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
 import type { OverlaySettings } from '../../../protocols/overlays/settings.ts'
-import type { FrameFocus } from '../../../scene/frameFocus.ts'
-import { frameFocus } from '../../../scene/frameFocus.ts'
+import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
+import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import type { OverlayRequestProgress } from './requestProgress.ts'
-import { findOverlayRequest } from './requestProgress.ts'
+import { findDisplayedOverlayRequest } from './requestProgress.ts'
 
 /** The data needed to draw one frame of any of the four overlays. */
 export interface OverlayViewModel {
   readonly frame: Frame<OverlayPeer>
   readonly rules: OverlaySettings
-  readonly focus: FrameFocus
+  readonly focus: DisplayedStepDetails
   /** The nodes that exist in this frame, in ascending order. */
   readonly ids: readonly DhtId[]
   /**
@@ -37,8 +37,8 @@ export interface OverlayViewModel {
 export function buildOverlayViewModel(frame: Frame<OverlayPeer>, selected?: Address): OverlayViewModel {
   const ids = sortIdsAscending(frame.addresses as DhtId[])
   const { rules } = frame.state(ids[0] as DhtId) as OverlayPeer
-  const focus = frameFocus(frame)
-  const request = findOverlayRequest(frame, rules)
+  const focus = getDisplayedStepDetails(frame)
+  const request = findDisplayedOverlayRequest(frame, rules)
   const exists = (id: Address | null | undefined): id is DhtId => id != null && frame.status(id) !== undefined
   const chosen = exists(selected) ? selected : undefined
   const focusedNode = [chosen, findActingNode(focus, request, rules), ...focus.nodes, ids[0]].find(exists) as DhtId
@@ -66,7 +66,7 @@ export function buildOverlayViewModel(frame: Frame<OverlayPeer>, selected?: Addr
  * state changed.
  */
 function findActingNode(
-  { lastStep, changes }: FrameFocus,
+  { lastStep, changes }: DisplayedStepDetails,
   request: OverlayRequestProgress | undefined,
   { overlay }: OverlaySettings,
 ): Address | null | undefined {
@@ -83,7 +83,7 @@ function findActingNode(
 export function getOverlayInspectorModel(picture: OverlayViewModel): OverlayViewModel {
   const { frame, focus, chosen, rules } = picture
   if (chosen !== undefined || rules.overlay !== 'kademlia') return picture
-  const count = (buckets: unknown) => (buckets as KademliaState['buckets'] | null)?.flat().length
+  const count = (buckets: unknown) => (buckets as KademliaNodeState['buckets'] | null)?.flat().length
   const change = focus.changes.find(({ field, before, after }) => field !== 'buckets' || count(before) !== count(after))
   return change === undefined ? picture : buildOverlayViewModel(frame, change.node)
 }

@@ -1,12 +1,17 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { PastryState } from '../../../protocols/overlays/pastry/routing.ts'
-import { formatIdDigits, getDigitBase, getIdDigit, getIdDigitCount } from '../../../protocols/overlays/prefix/digits.ts'
+import type { PastryNodeState } from '../../../protocols/overlays/pastry/routing.ts'
+import {
+  formatIdDigits,
+  getIdDigit,
+  getIdDigitCount,
+  getRadixOfIdDigits,
+} from '../../../protocols/overlays/prefix/digits.ts'
 import type { PrefixRoutingPeer } from '../../../protocols/overlays/prefix/repair.ts'
-import { getPrefixEntry } from '../../../protocols/overlays/prefix/table.ts'
-import type { TapestryState } from '../../../protocols/overlays/tapestry/routing.ts'
+import { getRoutingTableEntry } from '../../../protocols/overlays/prefix/table.ts'
+import type { TapestryNodeState } from '../../../protocols/overlays/tapestry/routing.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
 import type { OverlayViewModel } from './overlayViewModel.ts'
-import { orderLeafSet } from './routingEntries.ts'
+import { sortLeafSetClockwise } from './routingEntries.ts'
 import type { PrefixRoutingReason } from './routingReason.ts'
 import { getPrefixRoutingReason } from './routingReason.ts'
 
@@ -17,7 +22,7 @@ interface PrefixTableCell {
   readonly isDead: boolean
 }
 
-export interface PrefixTableRow {
+export interface PrefixRoutingTableRow {
   readonly id: string
   readonly label: string
   readonly cells: readonly PrefixTableCell[]
@@ -26,9 +31,17 @@ export interface PrefixTableRow {
 }
 
 /** Returns the focused node's routing table, plus one more row for its leaf set (Pastry) or its pointers (Tapestry). */
-export function buildPrefixTableModel({ frame, rules, focusedNode, before, after, request, focus }: OverlayViewModel): {
-  rows: PrefixTableRow[]
-  more: PrefixTableRow
+export function buildPrefixRoutingTableModel({
+  frame,
+  rules,
+  focusedNode,
+  before,
+  after,
+  request,
+  focus,
+}: OverlayViewModel): {
+  rows: PrefixRoutingTableRow[]
+  more: PrefixRoutingTableRow
 } {
   const hop = request?.hops.findLast(({ id }) => id === focusedNode)
   const isDeciding = hop === request?.hops.at(-1) || focus.lastStep?.node !== focusedNode
@@ -53,11 +66,11 @@ export function buildPrefixTableModel({ frame, rules, focusedNode, before, after
     id: `${row}`,
     label: `row ${row}`,
     isUsed: row === source,
-    cells: Array.from({ length: getDigitBase(rules) }, (_, digit): PrefixTableCell => {
+    cells: Array.from({ length: getRadixOfIdDigits(rules) }, (_, digit): PrefixTableCell => {
       if (digit === getIdDigit(focusedNode, row, rules))
         return { labels: ['itself', ''], look: 'itself', isDead: false }
-      const entry = getPrefixEntry(table, row, digit)
-      return cell(row, entry, getPrefixEntry((before as PrefixRoutingPeer).table, row, digit), (id) => {
+      const entry = getRoutingTableEntry(table, row, digit)
+      return cell(row, entry, getRoutingTableEntry((before as PrefixRoutingPeer).table, row, digit), (id) => {
         const digits = formatIdDigits(id, rules)
         if (rules.bits > 16) return [`${digits.slice(0, row + 3)}…`, `${digits.slice(0, row + 1)}…`]
         const backups = entry.filter((other) => other !== id)
@@ -67,8 +80,8 @@ export function buildPrefixTableModel({ frame, rules, focusedNode, before, after
     }),
   }))
   if (rules.overlay === 'pastry') {
-    const old = (before as PastryState).leaves
-    const cells = orderLeafSet((after as PastryState).leaves).map((id) =>
+    const old = (before as PastryNodeState).leaves
+    const cells = sortLeafSetClockwise((after as PastryNodeState).leaves).map((id) =>
       cell(
         'leaves',
         [id],
@@ -78,7 +91,7 @@ export function buildPrefixTableModel({ frame, rules, focusedNode, before, after
     )
     return { rows, more: { id: 'leaves', label: 'leaf set', cells, isUsed: source === 'leaves' } }
   }
-  const { pointers } = after as TapestryState
+  const { pointers } = after as TapestryNodeState
   const isSought = (key: DhtId) => key === request?.task.key
   const cells = Object.keys(pointers)
     .map(Number)
@@ -87,7 +100,7 @@ export function buildPrefixTableModel({ frame, rules, focusedNode, before, after
       cell(
         isSought(key) ? 'pointers' : undefined,
         pointers[key] ?? [],
-        (before as TapestryState).pointers[key] ?? [],
+        (before as TapestryNodeState).pointers[key] ?? [],
         (id) => [`key ${key} → ${id}`, `${key} → ${id}`, `→ ${id}`],
       ),
     )

@@ -1,11 +1,11 @@
-import type { CanState } from '../../../protocols/overlays/can/state.ts'
-import { distanceToZones, getCanPoint } from '../../../protocols/overlays/can/zones.ts'
+import type { CanNodeState } from '../../../protocols/overlays/can/state.ts'
+import { distanceToZones, idToCanPoint } from '../../../protocols/overlays/can/zones.ts'
 import type { KademliaCandidate } from '../../../protocols/overlays/kademlia/buckets.ts'
 import { xorDistance } from '../../../protocols/overlays/kademlia/buckets.ts'
-import type { OverlayTask } from '../../../protocols/overlays/peer.ts'
+import type { OverlayKeyOperation } from '../../../protocols/overlays/peer.ts'
 import { sharedPrefixLength } from '../../../protocols/overlays/prefix/digits.ts'
 import type { OverlaySettings } from '../../../protocols/overlays/settings.ts'
-import type { OverlayRequestHop, OverlayRequestProgress } from './requestProgress.ts'
+import type { OverlayRequestProgress, VisitedOverlayNode } from './requestProgress.ts'
 import { getPrefixRoutingReason } from './routingReason.ts'
 
 export const CANDIDATE_STATUS_LABELS: Readonly<Record<KademliaCandidate['status'], string>> = {
@@ -16,8 +16,8 @@ export const CANDIDATE_STATUS_LABELS: Readonly<Record<KademliaCandidate['status'
 }
 
 /** Returns the distance from the zones of a node on the path to the target point. */
-export const getRemainingCanDistance = ({ state }: OverlayRequestHop, { key }: OverlayTask): number =>
-  distanceToZones((state as CanState).zones, getCanPoint(key, state.rules))
+export const getCanDistanceToTarget = ({ state }: VisitedOverlayNode, { key }: OverlayKeyOperation): number =>
+  distanceToZones((state as CanNodeState).zones, idToCanPoint(key, state.rules))
 
 export const formatCanDistance = (distance: number): string =>
   distance >= 1 ? distance.toFixed(1) : String(Number(distance.toPrecision(1)))
@@ -40,7 +40,7 @@ export function buildOverlayProgressTable(
   if (rules.overlay === 'can')
     return {
       titles: ['Node', 'Distance', 'Next hop'],
-      rows: hops.map((hop) => [hop.id, formatCanDistance(getRemainingCanDistance(hop, task)), hop.forwarded?.to ?? '']),
+      rows: hops.map((hop) => [hop.id, formatCanDistance(getCanDistanceToTarget(hop, task)), hop.forwarded?.to ?? '']),
     }
   return {
     titles: ['Node', 'Shared digits', 'Reason', 'Next hop'],

@@ -1,14 +1,14 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
-import { hasReceivedSequence } from '../../../protocols/dht/duplicateSuppression.ts'
+import { hasReceivedSequenceNumber } from '../../../protocols/dht/duplicateSuppression.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { KademliaCandidate, KademliaState } from '../../../protocols/overlays/kademlia/buckets.ts'
+import type { KademliaCandidate, KademliaNodeState } from '../../../protocols/overlays/kademlia/buckets.ts'
 import type { OverlayCommand, OverlayMessage, OverlayMessageOf } from '../../../protocols/overlays/messages.ts'
-import type { OverlayPeer, OverlayQuery, OverlayTask } from '../../../protocols/overlays/peer.ts'
+import type { OverlayKeyOperation, OverlayPeer, OverlayQuery } from '../../../protocols/overlays/peer.ts'
 import type { OverlaySettings } from '../../../protocols/overlays/settings.ts'
 
 /** A node that a query has visited. */
-export interface OverlayRequestHop {
+export interface VisitedOverlayNode {
   readonly id: DhtId
   /** The node's state when it made its routing decision. */
   readonly state: OverlayPeer
@@ -18,10 +18,10 @@ export interface OverlayRequestHop {
 
 /** The request that a frame shows, and its progress up to that frame. */
 export interface OverlayRequestProgress {
-  readonly task: OverlayTask
+  readonly task: OverlayKeyOperation
   readonly origin: DhtId
   /** The nodes visited by a query that is forwarded from node to node. Empty for Kademlia. */
-  readonly hops: readonly OverlayRequestHop[]
+  readonly hops: readonly VisitedOverlayNode[]
   /** The candidates of a Kademlia lookup, the closest first. */
   readonly candidates: readonly KademliaCandidate[]
 }
@@ -29,7 +29,7 @@ export interface OverlayRequestProgress {
 /** The effects of a request follow within this many steps. Searching further back would slow down every step. */
 const MAX_LOOK_BACK_STEPS = 64
 
-export function findOverlayRequest(
+export function findDisplayedOverlayRequest(
   frame: Frame<OverlayPeer>,
   { overlay }: OverlaySettings,
 ): OverlayRequestProgress | undefined {
@@ -61,7 +61,7 @@ function findForwardedQuery(
   { recording }: Frame<OverlayPeer>,
   { sent }: Step<OverlayPeer>,
   origin?: OverlayQuery,
-): OverlayRequestHop['forwarded'] {
+): VisitedOverlayNode['forwarded'] {
   for (const id of sent) {
     const record = recording.message(id)
     const query = queryIn(record?.message)
@@ -85,14 +85,14 @@ function* causalChain(
 function discardsDuplicate({ kind, before, input, from }: Step<OverlayPeer>): boolean {
   if (kind !== 'message' || before === undefined) return false
   const { sequence } = input as OverlayMessage
-  return sequence !== undefined && hasReceivedSequence(before, from as DhtId, sequence)
+  return sequence !== undefined && hasReceivedSequenceNumber(before, from as DhtId, sequence)
 }
 
 function traceRoutedQuery(
   frame: Frame<OverlayPeer>,
   last: Step<OverlayPeer> | undefined,
 ): OverlayRequestProgress | undefined {
-  const hops: OverlayRequestHop[] = []
+  const hops: VisitedOverlayNode[] = []
   let query: OverlayQuery | undefined
   for (const step of causalChain(frame, last)) {
     // A node that discards a duplicate forwards nothing, and would otherwise be drawn as the owner of the key.
@@ -115,7 +115,7 @@ function traceRoutedQuery(
 }
 
 function findKademliaLookup({ recording, cursor }: Frame<OverlayPeer>): OverlayRequestProgress | undefined {
-  const latest = (state: OverlayPeer | undefined) => (state as KademliaState | undefined)?.underWay?.at(-1)
+  const latest = (state: OverlayPeer | undefined) => (state as KademliaNodeState | undefined)?.underWay?.at(-1)
   for (let index = cursor; index > Math.max(0, cursor - MAX_LOOK_BACK_STEPS); index--) {
     const step = recording.step(index) as Step<OverlayPeer>
     const running = latest(step.after)
@@ -139,8 +139,8 @@ function findKademliaLookup({ recording, cursor }: Frame<OverlayPeer>): OverlayR
 }
 
 /** Returns whether the request's target is a key, as opposed to the ID of a join or a refresh. */
-export const isRequestForKey = ({ task }: OverlayRequestProgress): boolean =>
+export const isRequestTargetAKey = ({ task }: OverlayRequestProgress): boolean =>
   task.do !== 'join' && task.do !== 'refresh'
 
 export const formatRequestTarget = (request: OverlayRequestProgress): string =>
-  `${isRequestForKey(request) ? 'key ' : ''}${request.task.key}`
+  `${isRequestTargetAKey(request) ? 'key ' : ''}${request.task.key}`

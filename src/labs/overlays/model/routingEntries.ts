@@ -1,11 +1,11 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { CanState } from '../../../protocols/overlays/can/state.ts'
+import type { CanNodeState } from '../../../protocols/overlays/can/state.ts'
 import { formatCanZone } from '../../../protocols/overlays/can/zones.ts'
-import type { KademliaState } from '../../../protocols/overlays/kademlia/buckets.ts'
-import type { PastryState } from '../../../protocols/overlays/pastry/routing.ts'
+import type { KademliaNodeState } from '../../../protocols/overlays/kademlia/buckets.ts'
+import type { PastryNodeState } from '../../../protocols/overlays/pastry/routing.ts'
 import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
 import { formatIdDigits } from '../../../protocols/overlays/prefix/digits.ts'
-import type { TapestryState } from '../../../protocols/overlays/tapestry/routing.ts'
+import type { TapestryNodeState } from '../../../protocols/overlays/tapestry/routing.ts'
 
 /** One line of a node's routing state, such as a k-bucket, a table row or the leaf set. */
 export interface OverlayRoutingEntry {
@@ -22,11 +22,14 @@ export function listOverlayRoutingEntries(state: OverlayPeer): OverlayRoutingEnt
     leaves = [],
     table = [],
     pointers = {},
-  } = state as Partial<CanState> & Partial<KademliaState> & Partial<PastryState> & Partial<TapestryState>
+  } = state as Partial<CanNodeState> &
+    Partial<KademliaNodeState> &
+    Partial<PastryNodeState> &
+    Partial<TapestryNodeState>
   return [
     { id: 'neighbors', label: 'neighbors', nodes: neighbours.map(({ id }) => id) },
     ...buckets.map((nodes, i) => ({ id: `bucket-${i}`, label: `bucket ${i}`, nodes })).reverse(),
-    { id: 'leaves', label: 'leaf set', nodes: orderLeafSet(leaves) },
+    { id: 'leaves', label: 'leaf set', nodes: sortLeafSetClockwise(leaves) },
     ...table.map((row, i) => ({ id: `row-${i}`, label: `row ${i}`, nodes: row.flat() })),
     ...Object.entries(pointers).map(([key, nodes]) => ({
       id: `pointer-${key}`,
@@ -37,19 +40,19 @@ export function listOverlayRoutingEntries(state: OverlayPeer): OverlayRoutingEnt
 }
 
 /** Orders a leaf set clockwise from the farthest smaller leaf, as in the Pastry paper. */
-export function orderLeafSet(leaves: readonly DhtId[]): DhtId[] {
+export function sortLeafSetClockwise(leaves: readonly DhtId[]): DhtId[] {
   const half = Math.ceil(leaves.length / 2)
   return [...leaves.slice(half), ...leaves.slice(0, half)]
 }
 
 /** Describes a node's position in its overlay: its zones, or its ID in digits or bits. */
-export function describeOverlayPosition(
+export function describePositionInOverlay(
   id: DhtId,
   state: OverlayPeer,
 ): { readonly label: string; readonly text: string } {
   const { overlay, bits } = state.rules
   if (overlay === 'can')
-    return { label: 'zone', text: (state as CanState).zones.map(formatCanZone).join('; ') || 'none' }
+    return { label: 'zone', text: (state as CanNodeState).zones.map(formatCanZone).join('; ') || 'none' }
   if (overlay === 'kademlia') return { label: 'binary ID', text: formatIdDigits(id, { bits, digitBits: 1 }) }
   return { label: `base-${2 ** state.rules.digitBits} ID`, text: formatIdDigits(id, state.rules) }
 }

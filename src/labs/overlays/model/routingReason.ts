@@ -1,10 +1,10 @@
-import type { PastryState } from '../../../protocols/overlays/pastry/routing.ts'
+import type { PastryNodeState } from '../../../protocols/overlays/pastry/routing.ts'
 import { getPastryNextHop } from '../../../protocols/overlays/pastry/routing.ts'
-import type { OverlayTask } from '../../../protocols/overlays/peer.ts'
+import type { OverlayKeyOperation } from '../../../protocols/overlays/peer.ts'
 import { getIdDigit } from '../../../protocols/overlays/prefix/digits.ts'
-import { getPrefixSlot } from '../../../protocols/overlays/prefix/table.ts'
-import type { TapestryState } from '../../../protocols/overlays/tapestry/routing.ts'
-import type { OverlayRequestHop } from './requestProgress.ts'
+import { findRoutingTablePosition } from '../../../protocols/overlays/prefix/table.ts'
+import type { TapestryNodeState } from '../../../protocols/overlays/tapestry/routing.ts'
+import type { VisitedOverlayNode } from './requestProgress.ts'
 
 /** The reason why a Pastry or Tapestry node chose its next hop. */
 export interface PrefixRoutingReason {
@@ -14,8 +14,8 @@ export interface PrefixRoutingReason {
 }
 
 export function getPrefixRoutingReason(
-  { id, state, forwarded }: OverlayRequestHop,
-  errand: OverlayTask,
+  { id, state, forwarded }: VisitedOverlayNode,
+  errand: OverlayKeyOperation,
 ): PrefixRoutingReason {
   const { rules } = state
   const isPastry = rules.overlay === 'pastry'
@@ -25,14 +25,14 @@ export function getPrefixRoutingReason(
     return { label: errand.do === 'join' ? 'the surrogate' : 'the root' }
   }
   const { to, query } = forwarded
-  const { row, digit } = getPrefixSlot(id, to, rules)
+  const { row, digit } = findRoutingTablePosition(id, to, rules)
   if (isPastry) {
-    const { by } = getPastryNextHop(state as PastryState, id, errand.key, query.dead, query.path)
+    const { by } = getPastryNextHop(state as PastryNodeState, id, errand.key, query.dead, query.path)
     if (by === 'table') return { label: `row ${row}`, source: row }
     if (by === 'leaves') return { label: 'leaf set', source: 'leaves' }
-    return { label: 'closer node', source: (state as PastryState).leaves.includes(to) ? 'leaves' : row }
+    return { label: 'closer node', source: (state as PastryNodeState).leaves.includes(to) ? 'leaves' : row }
   }
-  if (errand.do === 'get' && (state as TapestryState).pointers[errand.key]?.includes(to))
+  if (errand.do === 'get' && (state as TapestryNodeState).pointers[errand.key]?.includes(to))
     return { label: 'pointer', source: 'pointers' }
   return {
     label: digit === getIdDigit(errand.key, row, rules) ? `row ${row}` : `row ${row}, next digit`,

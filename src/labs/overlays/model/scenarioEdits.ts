@@ -1,7 +1,11 @@
 import { RandomStream } from '../../../engine/kernel/random.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import { restoreScenarioNames, widenIdentifiers, withIdentifierBits } from '../../../protocols/dht/hashedNames.ts'
-import { hashMachineIdentifiers } from '../../../protocols/dht/nameHashing.ts'
+import {
+  appendBitsToIdentifiers,
+  restoreNodeAndKeyNames,
+  withIdentifierBits,
+} from '../../../protocols/dht/hashedNames.ts'
+import { generateHashedMachineIds } from '../../../protocols/dht/nameHashing.ts'
 import type { OverlayConfig, OverlayName } from '../../../protocols/overlays/config.ts'
 import { getOverlayJoinOrder } from '../../../protocols/overlays/population.ts'
 
@@ -32,12 +36,12 @@ export function withOverlayNodeCount(scenario: Scenario, count: number): Scenari
     bits: 2 * count > 2 ** old.bits ? Math.ceil(Math.log2(count)) + 3 : old.bits,
   }).config as OverlayConfig
   const listed = { ...old, nodes: getOverlayJoinOrder(old, new RandomStream(scenario.seed, 'workload')) }
-  const wide = widenIdentifiers({ ...scenario, config: listed }, bits)
+  const wide = appendBitsToIdentifiers({ ...scenario, config: listed }, bits)
   const { tables: _tables, nodes: first, ...config } = wide.config as typeof listed
   const named = new Set(wide.actions.flatMap(({ node, via, from, groups }) => [node, via, from, groups].flat(2)))
   const nodes = new Set(first)
   for (const id of first.toReversed()) if (nodes.size > count && !named.has(id)) nodes.delete(id)
-  for (const [, id] of hashMachineIdentifiers(Math.min(2 ** bits, count + named.size), 1, bits))
+  for (const [, id] of generateHashedMachineIds(Math.min(2 ** bits, count + named.size), 1, bits))
     if (nodes.size < count && !named.has(id)) nodes.add(id)
-  return restoreScenarioNames({ ...wide, config: { ...config, nodes: [...nodes] } })
+  return restoreNodeAndKeyNames({ ...wide, config: { ...config, nodes: [...nodes] } })
 }

@@ -12,7 +12,7 @@ import { getOverlayNodeActions } from '../components/nodeMenuItems.ts'
 import { OverlayActions } from '../components/OverlayActions.tsx'
 import { getOverlayInspectorModel } from '../model/overlayViewModel.ts'
 import type { OverlayRoutingEntry } from '../model/routingEntries.ts'
-import { describeOverlayPosition, listOverlayRoutingEntries } from '../model/routingEntries.ts'
+import { describePositionInOverlay, listOverlayRoutingEntries } from '../model/routingEntries.ts'
 import { useOverlayViewModel } from '../model/useOverlayViewModel.ts'
 import styles from './OverlayInspector.module.css'
 
@@ -35,7 +35,7 @@ export function OverlayInspector() {
   const isSelected = useView((view) => view.selected !== undefined)
   if (model === undefined) return null
   const { frame, focusedNode, before, after, focus } = getOverlayInspectorModel(model)
-  const [was, is] = [describeOverlayPosition(focusedNode, before), describeOverlayPosition(focusedNode, after)]
+  const [was, is] = [describePositionInOverlay(focusedNode, before), describePositionInOverlay(focusedNode, after)]
   const [old, now] = [listOverlayRoutingEntries(before), listOverlayRoutingEntries(after)]
   const nodesOf = (entries: readonly OverlayRoutingEntry[], id: string) =>
     entries.find((entry) => entry.id === id)?.nodes ?? []

@@ -10,14 +10,14 @@ import { performAction } from '../../../store/session/performAction.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { type ActionFormField, checkboxesField, choiceField, textField } from '../../../ui/controls/actionFields.ts'
-import { useActionFormOpen } from '../../../ui/controls/openActionForm.ts'
+import { useActionFormOpenState } from '../../../ui/controls/openActionForm.ts'
 import { ActionBar, NetworkPartitionForm, PARTITION_FORM_LABEL } from '../../../ui/stage/ActionBar.tsx'
 import { QUORUM_LAYERS } from '../layers.ts'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
 import { findWriterClients, initialDisplayedKey } from '../model/participants.ts'
-import { letteredPartitionSides } from '../model/partitionSides.ts'
+import { getLabeledPartitionSides } from '../model/partitionSides.ts'
 import styles from './QuorumActionBar.module.css'
-import { usePartitionGesture } from './usePartitionGesture.ts'
+import { usePartitionDrawingMode } from './usePartitionDrawingMode.ts'
 
 /** Further names are shown only as a count. */
 const MAX_LISTED_NAMES = 4
@@ -28,7 +28,7 @@ const MAX_LISTED_NAMES = 4
  * because only a new client can send requests there.
  */
 function partitionSideFields(frame: Frame<unknown>, { nodes }: QuorumConfig): ActionFormField[] {
-  const sides = letteredPartitionSides(frame).flatMap(({ letter, members }) => {
+  const sides = getLabeledPartitionSides(frame).flatMap(({ letter, members }) => {
     const replicas = members.filter((name) => nodes.includes(name))
     const [first] = replicas
     if (first === undefined) return []
@@ -100,8 +100,8 @@ export function QuorumActionBar() {
 
 /** Splits the network in two, using a form or a line drawn across the figure. */
 function PartitionAction({ frame, config }: { frame: Frame<unknown>; config: QuorumConfig }) {
-  const { armed, arm } = usePartitionGesture()
-  const { open, onOpenChange } = useActionFormOpen(PARTITION_FORM_LABEL)
+  const { armed, arm } = usePartitionDrawingMode()
+  const { open, onOpenChange } = useActionFormOpenState(PARTITION_FORM_LABEL)
   return (
     <NetworkPartitionForm
       world={frame}

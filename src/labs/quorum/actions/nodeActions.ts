@@ -3,7 +3,7 @@ import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import type { QuorumClientState, QuorumNodeName, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
-import { buildNodeMenu, createActionItem } from '../../../ui/stage/nodeMenu.ts'
+import { buildNodeMenu, createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
 
 /** The maximum number of "Compare with" items in a replica's menu. */
 const MAX_PEERS = 4
@@ -35,15 +35,15 @@ function replicaActions(
   const state = frame.state(node) as QuorumReplicaState | undefined
   const isRefusing = (state?.refusing ?? 0) > 0
   return [
-    createActionItem(
+    createActionMenuItem(
       isRefusing ? 'Accept writes' : 'Refuse next write',
       isRefusing ? 'Let this replica store writes again' : 'Make the next write fail on this replica',
       { do: 'refuse', node, count: isRefusing ? 0 : 1 },
     ),
     crash,
-    createActionItem('Erase disk', 'Delete all data on this replica', { do: 'wipe', node }),
+    createActionMenuItem('Erase disk', 'Delete all data on this replica', { do: 'wipe', node }),
     ...(config.scheme === 'quorum' ? peersOf(node, frame, config) : []).map((peer) =>
-      createActionItem(
+      createActionMenuItem(
         `Compare with ${peer}`,
         'Run anti-entropy: compare Merkle trees and exchange the values that differ',
         { do: 'antiEntropy', node, with: peer },
@@ -66,7 +66,7 @@ function peersOf(node: QuorumNodeName, frame: Frame<unknown>, config: QuorumConf
 function clockActions(node: QuorumNodeName, frame: Frame<unknown>): MenuItem[] {
   const skew_us = (frame.state(node) as QuorumClientState | undefined)?.skew_us ?? 0
   const clock = (label: string, hint: string, ms: number) =>
-    createActionItem(label, hint, { do: 'clockSkew', node, ms })
+    createActionMenuItem(label, hint, { do: 'clockSkew', node, ms })
   if (skew_us !== 0) return [clock('Reset clock', 'The client’s writes will get correct timestamps again', 0)]
   return [
     clock(`Set clock ${SKEW_ms} ms ahead`, 'The client’s writes will look newer than they are', SKEW_ms),

@@ -3,17 +3,17 @@ import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 
 /** The largest N that a slider offers, unless the scenario has more nodes. The W by R table is complete up to it. */
-export const MAX_SLIDER_N = 12
+export const MAX_REPLICAS_ON_SLIDER = 12
 
 /** Returns the sizes 1 to n, or only `maxCount` of them centered on the chosen size. */
-export function sizesAround(chosen: number, n: number, maxCount: number): number[] {
+export function quorumSizesCenteredOn(chosen: number, n: number, maxCount: number): number[] {
   const count = Math.min(n, maxCount)
   const first = Math.max(1, Math.min(chosen - Math.floor(maxCount / 2), n - count + 1))
   return Array.from({ length: count }, (_, i) => first + i)
 }
 
 /** Names the sizes that an edit changes, such as "W and R", for the Undo label. */
-export const formatSizeNames = (change: object): string =>
+export const formatChangedSizeNames = (change: object): string =>
   Object.keys(change)
     .map((name) => name.toUpperCase())
     .join(' and ')

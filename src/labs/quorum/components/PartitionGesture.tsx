@@ -3,7 +3,7 @@ import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { formatSvgPoint, type Point } from '../../../scene/graphics/geometry.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { useSession } from '../../../store/session/session.ts'
-import { usePartitionGesture } from '../actions/usePartitionGesture.ts'
+import { usePartitionDrawingMode } from '../actions/usePartitionDrawingMode.ts'
 import { splitNodesByLine } from '../layout/splitByLine.ts'
 import type { QuorumStageLayout } from '../layout/stageLayout.ts'
 import styles from './PartitionGesture.module.css'
@@ -11,9 +11,9 @@ import styles from './PartitionGesture.module.css'
 /**
  * An overlay on which the user draws a line to partition the network. It is active while the partition form is open.
  */
-export function PartitionGestureOverlay({ layout }: { layout: QuorumStageLayout }) {
-  const armed = usePartitionGesture((gesture) => gesture.armed)
-  const arm = usePartitionGesture((gesture) => gesture.arm)
+export function PartitionDrawingOverlay({ layout }: { layout: QuorumStageLayout }) {
+  const armed = usePartitionDrawingMode((gesture) => gesture.armed)
+  const arm = usePartitionDrawingMode((gesture) => gesture.arm)
   const [line, setLine] = useState<{ from: Point; to: Point }>()
   if (!armed && line === undefined) return null
   const pointOf = ({ currentTarget, clientX, clientY }: PointerEvent): Point => {

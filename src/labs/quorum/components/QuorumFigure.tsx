@@ -11,13 +11,13 @@ import {
 import { useView } from '../../../store/view.ts'
 import type { QuorumClientShape } from '../layout/clientShapes.ts'
 import type { PastMessageShape } from '../layout/pastMessages.ts'
-import type { QuorumOverlapShape, QuorumSetShape } from '../layout/quorumSetShapes.ts'
+import type { LabeledQuorumOutline, QuorumOverlapShape } from '../layout/quorumSetShapes.ts'
 import type { QuorumShapes } from '../layout/quorumShapes.ts'
 import { OUTCOME_BADGE_SYMBOLS, OUTCOME_BADGE_TEXTS, type OutcomeBadgeKind } from '../model/outcomeBadge.ts'
 import { QuorumPartitionLine } from './PartitionLine.tsx'
 import styles from './QuorumFigure.module.css'
 import { QuorumReplica } from './QuorumReplica.tsx'
-import { ReadQuorumHandles } from './ReadQuorumHandles.tsx'
+import { ReadQuorumDragHandles } from './ReadQuorumDragHandles.tsx'
 
 /** Draws the static parts of the figure: clients, replicas, quorum outlines and past messages. */
 export const QuorumFigure = memo(function QuorumFigure({
@@ -54,7 +54,7 @@ export const QuorumFigure = memo(function QuorumFigure({
       {marks.sets.map((set) => (
         <QuorumLabel key={set.kind} set={set} size={small} zoom={zoom} />
       ))}
-      {hasGrips && <ReadQuorumHandles marks={marks} />}
+      {hasGrips && <ReadQuorumDragHandles marks={marks} />}
       <g>
         {marks.replicas.map((replica) => (
           <QuorumReplica key={replica.name} replica={replica} zoom={zoom} />
@@ -99,7 +99,7 @@ function Overlap({ overlap, zoom }: { overlap: QuorumOverlapShape; zoom: number 
   )
 }
 
-function QuorumLabel({ set, size, zoom }: { set: QuorumSetShape; size: number; zoom: number }) {
+function QuorumLabel({ set, size, zoom }: { set: LabeledQuorumOutline; size: number; zoom: number }) {
   return (
     <text
       className={styles.setLabel}

@@ -1,38 +1,38 @@
 import { use, useMemo } from 'react'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
-import { frameFocus } from '../../../scene/frameFocus.ts'
+import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { estimateTextWidth, truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { findViolationRanges } from '../../../scene/timeline/violationRanges.ts'
-import { CompareSideContext } from '../../../store/compareSide.ts'
+import { ComparedRunNameContext } from '../../../store/compareSide.ts'
 import { isEmbedded } from '../../../store/embedded.ts'
-import type { OpenRun } from '../../../store/session/openRun.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
-import { PHONE_STAGE_WIDTH } from '../../../ui/stage/fitFigure.ts'
+import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigure.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { StackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { quorumNodeActions } from '../actions/nodeActions.ts'
 import { QuorumActionBar } from '../actions/QuorumActionBar.tsx'
 import { QUORUM_LAYERS } from '../layers.ts'
-import { layOutQuorumPresenter, presenterTreesSize } from '../layout/presenterLayout.ts'
+import { layOutQuorumForPresenterMode, merkleTreesSizeInPresenterMode } from '../layout/presenterLayout.ts'
 import { layOutQuorumShapes } from '../layout/quorumShapes.ts'
-import { layOutQuorumStage, type QuorumStageLayout, SHORT_SCREEN_QUERY } from '../layout/stageLayout.ts'
+import { layOutQuorumStage, type QuorumStageLayout, SHORT_SCREEN_MEDIA_QUERY } from '../layout/stageLayout.ts'
 import { MerkleTrees } from '../merkle/MerkleTrees.tsx'
-import { createSharedKeyTest, merkleComparisonAt } from '../merkle/merkleComparison.ts'
+import { createStoredByBothPredicate, merkleComparisonAt } from '../merkle/merkleComparison.ts'
 import { positionMerkleTrees } from '../merkle/treesPosition.ts'
 import { consistencyAnomalyAt } from '../model/consistencyAnomaly.ts'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
 import { initialDisplayedKey, quorumParticipantsOf } from '../model/participants.ts'
-import { QuorumCode } from '../panes/QuorumCode.tsx'
-import { PartitionGestureOverlay } from './PartitionGesture.tsx'
+import { QuorumCodePane } from '../panes/QuorumCodePane.tsx'
+import { PartitionDrawingOverlay } from './PartitionGesture.tsx'
 import { QuorumFigure } from './QuorumFigure.tsx'
 import styles from './QuorumStage.module.css'
 import { QuorumTable } from './QuorumTable.tsx'
 import { QuorumRepliesTable } from './RepliesTable.tsx'
-import { createReadQuorumDrag, MOVE_READ_QUORUM_ITEM } from './readQuorumDrag.tsx'
+import { createReadQuorumDragBehavior, MOVE_READ_QUORUM_MENU_ITEM } from './readQuorumDrag.tsx'
 
 /** Shows the replicas of a key with the clients above and below them, and the code and replies at the bottom. */
 export function QuorumStage() {
@@ -40,15 +40,15 @@ export function QuorumStage() {
   return opened && <Stage opened={opened} />
 }
 
-function Stage({ opened }: { opened: OpenRun }) {
+function Stage({ opened }: { opened: LoadedRun }) {
   const { frame, scenario, recording, length, protocol } = opened
   const config = scenario.config as QuorumConfig
   const stage = useStage(QUORUM_LAYERS)
   // Only the `chosen` node gets a double ring. The `selected` node also follows the current event.
   const { size, zoom, presenting, selected, chosen, layers } = stage
   const asTabs = useMediaQuery(TABBED_SIDEBAR_QUERY)
-  const isLow = useMediaQuery(SHORT_SCREEN_QUERY)
-  const focus = useMemo(() => frameFocus(frame), [frame])
+  const isLow = useMediaQuery(SHORT_SCREEN_MEDIA_QUERY)
+  const focus = useMemo(() => getDisplayedStepDetails(frame), [frame])
   const shown = useMemo(() => {
     const found = displayedOperationsAt(frame)
     return { ...found, key: found.key ?? initialDisplayedKey(config, scenario.actions) }
@@ -68,16 +68,16 @@ function Stage({ opened }: { opened: OpenRun }) {
   const hasPartition = hasAction('partition')
   const hasAntiEntropy = hasAction('antiEntropy') || config.antiEntropy_s !== undefined
   const presenterLayout = useMemo(
-    () => (presenting && size ? layOutQuorumPresenter(participants, size, zoom, hasAntiEntropy) : undefined),
+    () => (presenting && size ? layOutQuorumForPresenterMode(participants, size, zoom, hasAntiEntropy) : undefined),
     [presenting, participants, size, zoom, hasAntiEntropy],
   )
   // In a side-by-side comparison, the figure also uses the space of the replies table.
-  const fills = use(CompareSideContext) !== undefined && !hasAntiEntropy
+  const fills = use(ComparedRunNameContext) !== undefined && !hasAntiEntropy
   const drawnHeight = size ? (fills ? size.height - 8 : figureHeight(size, zoom, presenting, asTabs)) : 0
   // If the run has a violation, reserve the space for its explanation from the first step.
   const strip = hasViolation && size && !isLow && !presenterLayout ? stripHeight(size) : 0
   const comparison = useMemo(
-    () => merkleComparisonAt(frame, selected as QuorumNodeName | undefined, createSharedKeyTest(config)),
+    () => merkleComparisonAt(frame, selected as QuorumNodeName | undefined, createStoredByBothPredicate(config)),
     [frame, config, selected],
   )
   const trees = useMemo(
@@ -156,7 +156,7 @@ function Stage({ opened }: { opened: OpenRun }) {
   )
   const drag =
     shapes && placed && config.scheme !== 'leader' && !layers.table && !use(StackLayerContext)
-      ? createReadQuorumDrag(shown, placed, shapes.layout)
+      ? createReadQuorumDragBehavior(shown, placed, shapes.layout)
       : undefined
   const answers = (
     <div className={styles.answers}>
@@ -171,7 +171,7 @@ function Stage({ opened }: { opened: OpenRun }) {
       menuTitle={String}
       menuOf={(id) => [
         ...quorumNodeActions(id as QuorumNodeName, frame, config),
-        ...(drag && id === shown.get?.client ? [MOVE_READ_QUORUM_ITEM] : []),
+        ...(drag && id === shown.get?.client ? [MOVE_READ_QUORUM_MENU_ITEM] : []),
       ]}
       getDragBehavior={(thing) => ('grip' in thing ? drag : undefined)}
       staticLayer={shapes && <QuorumFigure marks={shapes} zoom={zoom} hasGrips={drag !== undefined && !isEmbedded} />}
@@ -200,7 +200,11 @@ function Stage({ opened }: { opened: OpenRun }) {
         >
           {subject}
           {hasTrees && comparison ? (
-            <MerkleTrees shown={comparison} zoom={zoom} {...presenterTreesSize(presenterLayout, size, zoom)} />
+            <MerkleTrees
+              shown={comparison}
+              zoom={zoom}
+              {...merkleTreesSizeInPresenterMode(presenterLayout, size, zoom)}
+            />
           ) : (
             answers
           )}
@@ -214,7 +218,7 @@ function Stage({ opened }: { opened: OpenRun }) {
       )}
       {!presenting && (
         <div className={styles.code}>
-          <QuorumCode />
+          <QuorumCodePane />
         </div>
       )}
       {!presenterLayout && !fills && trees === undefined && answers}
@@ -223,7 +227,7 @@ function Stage({ opened }: { opened: OpenRun }) {
           <MerkleTrees shown={trees.shown} zoom={zoom} width={trees.width} height={trees.height} />
         </div>
       )}
-      {shapes && !layers.table && <PartitionGestureOverlay layout={shapes.layout} />}
+      {shapes && !layers.table && <PartitionDrawingOverlay layout={shapes.layout} />}
     </StageFigure>
   )
 }
@@ -252,12 +256,12 @@ function isCornerFree({ boxes, height }: QuorumStageLayout, { width }: ElementSi
 /** Returns the height reserved below the figure for the explanation of a wrong result. */
 function stripHeight({ width }: ElementSize): number {
   if (width >= MIN_SIDE_EXPLANATION_WIDTH) return 0
-  return width < PHONE_STAGE_WIDTH ? 70 : 44
+  return width < STAGE_PHONE_BREAKPOINT_px ? 70 : 44
 }
 
 /** Returns the height of the figure: the space above the code, or above the replies in presenter mode. */
 function figureHeight({ width, height }: ElementSize, zoom: number, presenting: boolean, asTabs: boolean): number {
-  if (width < PHONE_STAGE_WIDTH) return height
+  if (width < STAGE_PHONE_BREAKPOINT_px) return height
   if (presenting) return height - 110 * zoom
   if (asTabs) return height - 70
   if (height >= MIN_FULL_FOOTER_HEIGHT) return height - 178

@@ -4,8 +4,8 @@ import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import {
   formatReplicaValue,
   type QuorumNodeName,
+  type QuorumNodeState,
   type QuorumReplicaState,
-  type QuorumState,
 } from '../../../protocols/quorum/messages.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { MerkleComparisonTable } from '../merkle/MerkleComparisonTable.tsx'
@@ -18,9 +18,9 @@ import {
   replicaFreshnessOf,
   writeQuorumOf,
 } from '../model/displayedOperations.ts'
-import { findMissedPut, summarizeMissedPut } from '../model/missedPut.ts'
-import { findPartitionSide, letteredPartitionSides } from '../model/partitionSides.ts'
-import { replicationSchemeNotes } from '../model/schemeNotes.ts'
+import { findPutMissedByGet, summarizeMissedPut } from '../model/missedPut.ts'
+import { findPartitionSide, getLabeledPartitionSides } from '../model/partitionSides.ts'
+import { replicaCaptionsForScheme } from '../model/schemeNotes.ts'
 import { formatGetResult, formatPutStatus } from '../text.ts'
 import styles from './QuorumTable.module.css'
 
@@ -45,9 +45,9 @@ export function QuorumTable({
 }) {
   const { key, put, get } = shown
   const latest = latestVersionsOfKey(frame, key)
-  const missed = findMissedPut(frame, get)
-  const sides = letteredPartitionSides(frame)
-  const notes = replicationSchemeNotes(frame, scheme, placed ?? [], key)
+  const missed = findPutMissedByGet(frame, get)
+  const sides = getLabeledPartitionSides(frame)
+  const notes = replicaCaptionsForScheme(frame, scheme, placed ?? [], key)
   const hasHints = replicas.some((name) => hintsOf(frame.state(name)).length > 0)
   const [inWrite, inRead] = [writeQuorumOf(put), readQuorumOf(get)]
   const putRow = put && [
@@ -80,7 +80,7 @@ export function QuorumTable({
           notes.size > 0 && 'Order of writes',
         ]}
         rows={replicas.map((name) => {
-          const state = frame.state(name) as QuorumState | undefined
+          const state = frame.state(name) as QuorumNodeState | undefined
           const isOther = placed !== undefined && !placed.includes(name)
           const copy = state?.role === 'replica' && key !== undefined ? state.copies[key] : undefined
           const hints = hintsOf(state).map(({ home, copy }) => `${formatReplicaValue(copy)} for ${home}`)

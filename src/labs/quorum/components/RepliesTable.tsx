@@ -7,7 +7,7 @@ import { mergeNewestVersions } from '../../../protocols/quorum/versions.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import type { DisplayedGet, DisplayedOperations, DisplayedPut } from '../model/displayedOperations.ts'
-import { findMissedPut } from '../model/missedPut.ts'
+import { findPutMissedByGet } from '../model/missedPut.ts'
 import { messagesOfQuorumOperation } from '../model/operationMessages.ts'
 import { formatPutStatus } from '../text.ts'
 import styles from './RepliesTable.module.css'
@@ -44,7 +44,7 @@ function GetReplies({
   const best = formatReplicaValue(mergeNewestVersions(copies))
   const before = formatReplicaValue(mergeNewestVersions(copies.slice(0, -1)))
   const hasJustChanged = arrivedNow(frame, get.id) && copies.length > 1 && best !== before
-  const missed = findMissedPut(frame, get)
+  const missed = findPutMissedByGet(frame, get)
   // The get is writing the newest value to outdated replicas before it returns.
   const isRepairing = get.status === 'pending' && (get.repair?.need ?? 0) > 0
   const outcome = get.status === 'unavailable' ? 'unavailable' : copies.length === 0 ? 'waiting' : best

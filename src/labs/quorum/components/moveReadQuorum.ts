@@ -4,7 +4,7 @@ import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
  * Returns the next or previous quorum of the same size. Repeated calls visit each quorum once, from leftmost to
  * rightmost.
  */
-export function adjacentReadQuorum(
+export function nextOrPreviousReadQuorum(
   row: readonly QuorumNodeName[],
   set: readonly QuorumNodeName[],
   side: -1 | 1,
@@ -21,7 +21,7 @@ export function adjacentReadQuorum(
  * Adds the replicas that the outline is dragged across, and removes the members farthest from the pointer to keep the
  * size.
  */
-export function draggedReadQuorum(
+export function readQuorumAfterDrag(
   row: readonly QuorumNodeName[],
   set: readonly QuorumNodeName[],
   xOf: (name: QuorumNodeName) => number,

@@ -1,8 +1,8 @@
 import {
-  changeSegment,
-  errorSegment,
-  keySegment,
-  nodeSegment,
+  changedValueInSentence,
+  errorInSentence,
+  keyInSentence,
+  nodeInSentence,
   type Sentence,
   say,
 } from '../../../engine/kernel/role.ts'
@@ -10,12 +10,12 @@ import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import { startDrag } from '../../../store/dragStore.ts'
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
-import { DragGhostLine, DragGhostRing } from '../../../ui/stage/drag/DragGhost.tsx'
+import { DragPreviewLine, DropTargetOutline } from '../../../ui/stage/drag/DragGhost.tsx'
 import type { DragBehavior } from '../../../ui/stage/drag/dragBehavior.ts'
 import { layOutQuorumOutline } from '../layout/quorumOutline.ts'
 import type { QuorumStageLayout } from '../layout/stageLayout.ts'
 import { type DisplayedOperations, readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
-import { adjacentReadQuorum, draggedReadQuorum } from './moveReadQuorum.ts'
+import { nextOrPreviousReadQuorum, readQuorumAfterDrag } from './moveReadQuorum.ts'
 
 /** More replicas than this are shown as a count instead of by name. */
 const MAX_LISTED_NAMES = 5
@@ -24,7 +24,7 @@ const formatNames = (names: readonly QuorumNodeName[]) =>
   names.length > MAX_LISTED_NAMES ? `${names.length} replicas` : LIST.format(names)
 
 /** The item in the reader's menu that starts moving the read quorum. */
-export const MOVE_READ_QUORUM_ITEM: MenuItem = {
+export const MOVE_READ_QUORUM_MENU_ITEM: MenuItem = {
   label: 'Move the read quorum',
   hint: 'Repeat the read on other replicas. You can also drag the dashed outline',
   run: () => startDrag({ grip: 'read' }),
@@ -34,7 +34,7 @@ export const MOVE_READ_QUORUM_ITEM: MenuItem = {
  * Returns the drag behavior of a complete read quorum, or undefined if no other quorum of that size exists. Dropping
  * repeats the read on the new quorum.
  */
-export function createReadQuorumDrag(
+export function createReadQuorumDragBehavior(
   { get, put }: DisplayedOperations,
   replicas: readonly QuorumNodeName[],
   layout: QuorumStageLayout,
@@ -45,19 +45,19 @@ export function createReadQuorumDrag(
   const { zoom, radius } = layout
   const at = (name: QuorumNodeName) => layout.positions.get(name) as Point
   return {
-    title: MOVE_READ_QUORUM_ITEM.label,
+    title: MOVE_READ_QUORUM_MENU_ITEM.label,
     start,
     targetAt: ({ from, to }) =>
-      draggedReadQuorum(row, start, (name) => at(name).x, from.x, to.x + (Math.sign(to.x - from.x) * radius) / 2),
-    adjacentTarget: (set, side) => adjacentReadQuorum(row, set, side),
+      readQuorumAfterDrag(row, start, (name) => at(name).x, from.x, to.x + (Math.sign(to.x - from.x) * radius) / 2),
+    adjacentTarget: (set, side) => nextOrPreviousReadQuorum(row, set, side),
     preview(set) {
       const isMember = (i: number) => set.includes(layout.row[i] as QuorumNodeName)
       const outline = layout.dense ? undefined : layOutQuorumOutline('read', layout.row.map(at), isMember, layout)
       const ghost = (
         <>
-          {outline && <DragGhostLine path={outline.path} zoom={zoom} />}
+          {outline && <DragPreviewLine path={outline.path} zoom={zoom} />}
           {set.map((name) => (
-            <DragGhostRing key={name} at={at(name)} width={2 * radius + 8 * zoom} zoom={zoom} />
+            <DropTargetOutline key={name} at={at(name)} width={2 * radius + 8 * zoom} zoom={zoom} />
           ))}
         </>
       )
@@ -68,7 +68,7 @@ export function createReadQuorumDrag(
           ghost,
         }
       return {
-        description: say`Release to make ${nodeSegment(get.client)} repeat the read of ${keySegment(get.key)} ${changeSegment(`from ${formatNames(set)}`)}.${describeOverlap(set, writeQuorumOf(put))}`,
+        description: say`Release to make ${nodeInSentence(get.client)} repeat the read of ${keyInSentence(get.key)} ${changedValueInSentence(`from ${formatNames(set)}`)}.${describeOverlap(set, writeQuorumOf(put))}`,
         actions: [{ do: 'get', client: get.client, key: get.key, from: set }],
         ghost,
       }
@@ -80,6 +80,6 @@ function describeOverlap(read: readonly QuorumNodeName[], write: readonly Quorum
   if (write.length === 0) return []
   const both = read.filter((name) => write.includes(name))
   return both.length === 0
-    ? say` This quorum ${errorSegment('does not overlap the write quorum')}.`
+    ? say` This quorum ${errorInSentence('does not overlap the write quorum')}.`
     : say` This quorum overlaps the write quorum in ${formatNames(both)}.`
 }

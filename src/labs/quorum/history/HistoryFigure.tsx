@@ -2,7 +2,7 @@ import { type KeyboardEvent, useEffect, useRef } from 'react'
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import styles from './HistoryFigure.module.css'
-import { HISTORY_ROW, type HistoryOperationShape, type KeyHistoryShapes } from './historyShapes.ts'
+import { HISTORY_ROW_DIMENSIONS, type HistoryOperationShape, type KeyHistoryShapes } from './historyShapes.ts'
 
 /** The minimum distance between the cursor and the edges of the visible area when the figure scrolls, in pixels. */
 const SCROLL_MARGIN = 60
@@ -55,7 +55,7 @@ export function OperationHistoryFigure({
             key={name}
             className={styles.name}
             x={CLIENT_COLUMN_WIDTH - 8}
-            y={y + HISTORY_ROW.bar + HISTORY_ROW.barHeight / 2}
+            y={y + HISTORY_ROW_DIMENSIONS.bar + HISTORY_ROW_DIMENSIONS.barHeight / 2}
           >
             {truncateLabel(name, 9)}
           </text>
@@ -87,8 +87,8 @@ export function OperationHistoryFigure({
             ({ id, point, y }) =>
               point && (
                 <g key={id} className={styles.point} transform={`translate(${point.x.toFixed(1)} ${y})`}>
-                  <circle cy={HISTORY_ROW.bar + HISTORY_ROW.barHeight / 2} r={9} />
-                  <text y={HISTORY_ROW.bar + HISTORY_ROW.barHeight / 2}>{point.number}</text>
+                  <circle cy={HISTORY_ROW_DIMENSIONS.bar + HISTORY_ROW_DIMENSIONS.barHeight / 2} r={9} />
+                  <text y={HISTORY_ROW_DIMENSIONS.bar + HISTORY_ROW_DIMENSIONS.barHeight / 2}>{point.number}</text>
                 </g>
               ),
           )}
@@ -105,7 +105,7 @@ function scrollRowIntoView(figure: Element, y: number): void {
   if (pane === null) return
   const viewport = pane.getBoundingClientRect()
   const top = figure.getBoundingClientRect().top + y
-  const below = top + HISTORY_ROW.height - viewport.bottom
+  const below = top + HISTORY_ROW_DIMENSIONS.height - viewport.bottom
   if (below > 0) pane.scrollTop += below
   else if (top < viewport.top) pane.scrollTop += top - viewport.top
 }
@@ -128,7 +128,7 @@ function OperationBar({
 }) {
   const { id, x1, x2, labelX: wordsAt, y, status, label, title, tailTo, violates, isNow, point } = mark
   const description = violates ? `${title}, part of the linearizability violation` : title
-  const middle = y + HISTORY_ROW.bar + HISTORY_ROW.barHeight / 2
+  const middle = y + HISTORY_ROW_DIMENSIONS.bar + HISTORY_ROW_DIMENSIONS.barHeight / 2
   return (
     <g
       role="button"
@@ -147,8 +147,14 @@ function OperationBar({
       onFocus={() => onPoint(id)}
       onBlur={() => onPoint(undefined)}
     >
-      <rect className={styles.target} x={x1} y={y} width={Math.max(24, x2 - x1)} height={HISTORY_ROW.height} />
-      <text className={styles.text} x={wordsAt + 1} y={y + HISTORY_ROW.words}>
+      <rect
+        className={styles.target}
+        x={x1}
+        y={y}
+        width={Math.max(24, x2 - x1)}
+        height={HISTORY_ROW_DIMENSIONS.height}
+      />
+      <text className={styles.text} x={wordsAt + 1} y={y + HISTORY_ROW_DIMENSIONS.words}>
         {label}
       </text>
       {tailTo !== undefined && tailTo > x2 && (
@@ -156,7 +162,11 @@ function OperationBar({
       )}
       <path
         className={styles.bar}
-        d={status === 'pending' ? openBar(x1, x2, y + HISTORY_ROW.bar) : closedBar(x1, x2, y + HISTORY_ROW.bar)}
+        d={
+          status === 'pending'
+            ? openBar(x1, x2, y + HISTORY_ROW_DIMENSIONS.bar)
+            : closedBar(x1, x2, y + HISTORY_ROW_DIMENSIONS.bar)
+        }
       />
     </g>
   )
@@ -165,13 +175,13 @@ function OperationBar({
 const CORNER = 3
 
 function closedBar(x1: number, x2: number, y: number): string {
-  const [c, h] = [CORNER, HISTORY_ROW.barHeight]
+  const [c, h] = [CORNER, HISTORY_ROW_DIMENSIONS.barHeight]
   return `M${x1 + c} ${y}H${x2 - c}q${c} 0 ${c} ${c}V${y + h - c}q0 ${c} ${-c} ${c}H${x1 + c}q${-c} 0 ${-c} ${-c}V${y + c}q0 ${-c} ${c} ${-c}Z`
 }
 
 /** The bar of a pending operation is open on the right. */
 function openBar(x1: number, x2: number, y: number): string {
-  const [c, h] = [CORNER, HISTORY_ROW.barHeight]
+  const [c, h] = [CORNER, HISTORY_ROW_DIMENSIONS.barHeight]
   return `M${x2} ${y}H${x1 + c}q${-c} 0 ${-c} ${c}V${y + h - c}q0 ${c} ${c} ${c}H${x2}`
 }
 

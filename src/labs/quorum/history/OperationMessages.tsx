@@ -46,7 +46,7 @@ export function OperationMessagesTable({
               {truncateLabel(String(record.from), 9)} → {truncateLabel(String(record.to), 9)}
             </td>
             <td>
-              <SeekStepButton step={record.sentStep} what="where the message is sent" />
+              <GoToStepButton step={record.sentStep} what="where the message is sent" />
             </td>
             <td>
               <MessageOutcome record={record} />
@@ -62,7 +62,7 @@ function MessageOutcome({ record: { endStep, lost } }: { record: MessageRecord }
   if (!Number.isFinite(endStep)) return <span className={styles.none}>in flight</span>
   return (
     <>
-      <SeekStepButton
+      <GoToStepButton
         step={endStep}
         what={lost === undefined ? 'where the message arrives' : 'where the message is lost'}
       />
@@ -72,7 +72,7 @@ function MessageOutcome({ record: { endStep, lost } }: { record: MessageRecord }
 }
 
 /** A button that moves the player to a step. */
-export function SeekStepButton({ step, what }: { step: number; what: string }) {
+export function GoToStepButton({ step, what }: { step: number; what: string }) {
   const number = useStepNumberFormatter()(step)
   return (
     <button

@@ -3,7 +3,7 @@ import type { OperationId } from '../../../engine/kernel/role.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import type { InvariantStatus } from '../../../scene/invariantStatus.ts'
-import type { OpenRun } from '../../../store/session/openRun.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import { measureTextWidth } from '../../../ui/dom/measureText.ts'
@@ -15,15 +15,15 @@ import { messagesOfQuorumOperation } from '../model/operationMessages.ts'
 import { CLIENT_COLUMN_WIDTH, OperationHistoryFigure } from './HistoryFigure.tsx'
 import {
   historyOperationsOfKey,
-  type KeyHistoryOperation,
-  keysOfRecording,
+  keysUsedInRecording,
+  type OperationOnKey,
   operationStatusAt,
 } from './historyOperations.ts'
-import { keyHistoryShapes, layOutKeyHistory, selectVisibleOperations } from './historyShapes.ts'
+import { buildKeyHistoryShapes, layOutKeyHistory, selectVisibleOperations } from './historyShapes.ts'
 import { describeHistoryInterval, explainHistoryViolation } from './historyText.ts'
 import { maxIntervalsInWidth } from './intervalLayout.ts'
-import { type KeyLinearizabilityVerdict, keyVerdictAt } from './keyVerdict.ts'
-import { OperationMessagesTable, SeekStepButton } from './OperationMessages.tsx'
+import { type KeyLinearizabilityVerdict, linearizabilityVerdictAt } from './keyVerdict.ts'
+import { GoToStepButton, OperationMessagesTable } from './OperationMessages.tsx'
 import styles from './QuorumHistoryPane.module.css'
 
 /** Shows the run's operations for each key, and whether they are linearizable. */
@@ -33,11 +33,11 @@ export function QuorumHistoryPane() {
   return <Histories opened={opened} />
 }
 
-function Histories({ opened }: { opened: OpenRun }) {
+function Histories({ opened }: { opened: LoadedRun }) {
   const { recording, length, frame, cursor } = opened
   const [chosen, setChosen] = useState<string>()
   // Recomputed when the recording grows, not at every step.
-  const keys = useMemo(() => (length < 0 ? [] : keysOfRecording(recording)), [recording, length])
+  const keys = useMemo(() => (length < 0 ? [] : keysUsedInRecording(recording)), [recording, length])
   if (keys.length === 0) {
     return (
       <section className={styles.pane} aria-label="History">
@@ -46,7 +46,7 @@ function Histories({ opened }: { opened: OpenRun }) {
     )
   }
   const key = keys.find((key) => key === chosen) ?? displayedOperationsAt(frame).key ?? (keys[0] as string)
-  const isViolated = (one: string) => keyVerdictAt(recording, one, cursor).linearizable === false
+  const isViolated = (one: string) => linearizabilityVerdictAt(recording, one, cursor).linearizable === false
   return (
     <section className={styles.pane} aria-label="History">
       {keys.length > 1 && (
@@ -58,7 +58,7 @@ function Histories({ opened }: { opened: OpenRun }) {
               aria-pressed={item === key}
               onClick={() => setChosen(item === chosen ? undefined : item)}
             >
-              <InvariantStatusIcon state={invariantStatusOf(keyVerdictAt(recording, item, cursor))} />
+              <InvariantStatusIcon state={invariantStatusOf(linearizabilityVerdictAt(recording, item, cursor))} />
               {truncateLabel(item, 12)}
             </button>
           ))}
@@ -80,7 +80,7 @@ function listedKeys(keys: readonly string[], shown: string, isViolated: (key: st
 const FONT = '600 13px "JetBrains Mono"'
 const LABEL_PADDING = 10
 
-function KeyHistoryView({ opened, historyKey: key }: { opened: OpenRun; historyKey: string }) {
+function KeyHistoryView({ opened, historyKey: key }: { opened: LoadedRun; historyKey: string }) {
   const { recording, length, cursor, scenario } = opened
   const [selection, select] = useState<{ of: Scenario; id: OperationId }>()
   // An operation id stays valid across branches, but not across scenarios.
@@ -90,14 +90,14 @@ function KeyHistoryView({ opened, historyKey: key }: { opened: OpenRun; historyK
   const available = Math.max(0, (useElementSize(box)?.width ?? 0) - CLIENT_COLUMN_WIDTH)
   const fontsReady = useFontsLoaded()
   const all = useMemo(() => (length < 0 ? [] : historyOperationsOfKey(recording, key)), [recording, length, key])
-  const verdict = keyVerdictAt(recording, key, cursor)
+  const verdict = linearizabilityVerdictAt(recording, key, cursor)
   const fit = maxIntervalsInWidth(available)
   const drawn = useMemo(() => selectVisibleOperations(all, verdict, cursor, fit), [all, verdict, cursor, fit])
   const layout = useMemo(
     () => layOutKeyHistory(drawn, available, (text) => measureTextWidth(text, FONT, fontsReady) + LABEL_PADDING),
     [drawn, available, fontsReady],
   )
-  const shapes = keyHistoryShapes(drawn, layout, verdict, cursor, (one, status) =>
+  const shapes = buildKeyHistoryShapes(drawn, layout, verdict, cursor, (one, status) =>
     describeHistoryInterval(one, status, recording),
   )
   const one = all.find(({ id }) => id === selected)
@@ -131,7 +131,7 @@ function KeyHistoryView({ opened, historyKey: key }: { opened: OpenRun; historyK
 }
 
 /** Highlights the messages of the hovered operation on the stage and the timeline. */
-function useMessageHighlight({ recording }: OpenRun): (id: OperationId | undefined) => void {
+function useMessageHighlight({ recording }: LoadedRun): (id: OperationId | undefined) => void {
   const mark = useView((view) => view.markMessages)
   // Clear the highlight when the operations are no longer shown.
   // biome-ignore lint/correctness/useExhaustiveDependencies: with the recording its operations go
@@ -151,7 +151,7 @@ function VerdictSummary({
   operations,
 }: {
   verdict: KeyLinearizabilityVerdict
-  operations: readonly KeyHistoryOperation[]
+  operations: readonly OperationOnKey[]
 }) {
   return (
     <div className={styles.verdict} data-linearizable={String(verdict.linearizable)}>
@@ -160,7 +160,7 @@ function VerdictSummary({
         {verdict.linearizable === null ? 'Undecided' : verdict.linearizable ? 'Linearizable' : 'Not linearizable'}{' '}
         {verdict.linearizable === false && (
           <span>
-            since step <SeekStepButton step={verdict.since} what="where linearizability is first violated" />
+            since step <GoToStepButton step={verdict.since} what="where linearizability is first violated" />
           </span>
         )}
       </h2>
@@ -169,7 +169,7 @@ function VerdictSummary({
   )
 }
 
-function verdictText(verdict: KeyLinearizabilityVerdict, operations: readonly KeyHistoryOperation[]): string {
+function verdictText(verdict: KeyLinearizabilityVerdict, operations: readonly OperationOnKey[]): string {
   switch (verdict.linearizable) {
     case true:
       return orderText(verdict.order.length)

@@ -1,19 +1,19 @@
-import type { KeyHistoryOperation } from './historyOperations.ts'
+import type { OperationOnKey } from './historyOperations.ts'
 
 /** The fields needed to explain a violation. A put that did not return ok has an infinite `end`. */
-export type ConflictOperation = Pick<
-  KeyHistoryOperation,
+export type ConflictingOperation = Pick<
+  OperationOnKey,
   'client' | 'verb' | 'place' | 'value' | 'valueText' | 'call' | 'end'
 >
 
 /** The reason why some operations on one key are not linearizable. */
 export type LinearizabilityConflict =
   /** A get returned a value that was never written. */
-  | { readonly kind: 'invented'; readonly get: ConflictOperation }
+  | { readonly kind: 'invented'; readonly get: ConflictingOperation }
   /** A get returned a value before its put began. */
-  | { readonly kind: 'early'; readonly get: ConflictOperation; readonly put: ConflictOperation }
+  | { readonly kind: 'early'; readonly get: ConflictingOperation; readonly put: ConflictingOperation }
   /** A put or get of some value completed, but a later get returned NIL. */
-  | { readonly kind: 'nil'; readonly done: ConflictOperation; readonly get: ConflictOperation }
+  | { readonly kind: 'nil'; readonly done: ConflictingOperation; readonly get: ConflictingOperation }
   /**
    * For two values, an operation on each value returned before an operation on the other began. So each value would
    * have to precede the other.
@@ -22,17 +22,17 @@ export type LinearizabilityConflict =
 
 /** A pair of operations in which `done` returned before `next` began. */
 export interface RealTimePrecedence {
-  readonly done: ConflictOperation
-  readonly next: ConflictOperation
+  readonly done: ConflictingOperation
+  readonly next: ConflictingOperation
 }
 
 /** The put of a value and the gets that returned it. They are adjacent in every linearization. */
 interface ValueCluster {
-  readonly put: ConflictOperation | undefined
-  readonly gets: readonly ConflictOperation[]
+  readonly put: ConflictingOperation | undefined
+  readonly gets: readonly ConflictingOperation[]
   /** The operation that returns first. `last` is the operation that is called last. */
-  readonly first: ConflictOperation
-  readonly last: ConflictOperation
+  readonly first: ConflictingOperation
+  readonly last: ConflictingOperation
 }
 
 /**
@@ -42,10 +42,10 @@ interface ValueCluster {
  * is no conflict, a value was written twice, or the history has a compare-and-set.
  */
 export function findLinearizabilityConflict(
-  operations: readonly ConflictOperation[],
+  operations: readonly ConflictingOperation[],
 ): LinearizabilityConflict | undefined {
   if (operations.some(({ verb }) => verb === 'cas')) return undefined
-  const values = new Map<string | null, ConflictOperation[]>()
+  const values = new Map<string | null, ConflictingOperation[]>()
   for (const one of operations) {
     const others = values.get(one.value)
     if (others === undefined) values.set(one.value, [one])
@@ -83,11 +83,11 @@ export function findLinearizabilityConflict(
   return undefined
 }
 
-function clusterOf(members: readonly ConflictOperation[]): ValueCluster {
+function clusterOf(members: readonly ConflictingOperation[]): ValueCluster {
   return {
     put: members.find(({ verb }) => verb === 'put'),
     gets: members.filter(({ verb }) => verb === 'get'),
-    first: firstToReturn(members) as ConflictOperation,
+    first: firstToReturn(members) as ConflictingOperation,
     last: members.reduce((late, one) => (one.call > late.call ? one : late)),
   }
 }
@@ -99,8 +99,8 @@ function findReadWithoutWrite({ put, gets }: ValueCluster): LinearizabilityConfl
   return get.end < put.call ? { kind: 'early', get, put } : undefined
 }
 
-function firstToReturn(members: readonly ConflictOperation[]): ConflictOperation | undefined {
-  return members.reduce<ConflictOperation | undefined>(
+function firstToReturn(members: readonly ConflictingOperation[]): ConflictingOperation | undefined {
+  return members.reduce<ConflictingOperation | undefined>(
     (first, one) => (first === undefined || one.end < first.end ? one : first),
     undefined,
   )

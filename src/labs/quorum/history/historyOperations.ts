@@ -1,7 +1,7 @@
 import type { Address, OperationId } from '../../../engine/kernel/role.ts'
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { OperationRecord, Recording } from '../../../engine/record/recording.ts'
-import { getRegisterValue, hasReturnedOk } from '../../../protocols/quorum/invariants/checkOperation.ts'
+import { didOperationSucceed, readResultAsSingleValue } from '../../../protocols/quorum/invariants/checkOperation.ts'
 import {
   formatReplicaValue,
   type QuorumGetResult,
@@ -12,7 +12,7 @@ import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { formatOrdinal } from '../text.ts'
 
 /** An operation of a recording, as an interval in the history of its key. */
-export interface KeyHistoryOperation {
+export interface OperationOnKey {
   readonly id: OperationId
   readonly client: QuorumNodeName
   readonly key: string
@@ -70,13 +70,13 @@ export function operationRecordsOfKey(recording: Recording<unknown>, key: string
 }
 
 /** Returns the operations on one key as history intervals, in call order. */
-export function historyOperationsOfKey(recording: Recording<unknown>, key: string): KeyHistoryOperation[] {
+export function historyOperationsOfKey(recording: Recording<unknown>, key: string): OperationOnKey[] {
   const records = operationRecordsOfKey(recording, key)
   const all = records.map(({ operation }) => operation)
   const ordinals = ordinalsOfGets(all)
   return records.map(({ operation, invokedStep, returnedStep }) => {
     const request = operation.description as QuorumRequest
-    const ok = hasReturnedOk(operation)
+    const ok = didOperationSucceed(operation)
     const copy = (operation.result as Partial<QuorumGetResult> | undefined)?.copy
     const call = request.do === 'put' ? `put ${truncateLabel(request.value, MAX_VALUE_LENGTH)}` : 'get'
     return {
@@ -85,7 +85,7 @@ export function historyOperationsOfKey(recording: Recording<unknown>, key: strin
       key,
       verb: request.do,
       place: ordinals.get(operation.id),
-      value: request.do === 'put' ? request.value : getRegisterValue(copy ?? null, all),
+      value: request.do === 'put' ? request.value : readResultAsSingleValue(copy ?? null, all),
       call: invokedStep,
       end: returnedStep,
       ok,
@@ -121,14 +121,14 @@ function labelOf(call: string, operation: UserOperation, ok: boolean, answer: st
 }
 
 /** Returns the keys of a recording's operations, in order of first use. */
-export function keysOfRecording(recording: Recording<unknown>): string[] {
+export function keysUsedInRecording(recording: Recording<unknown>): string[] {
   return [...indexOf(recording).keys()]
 }
 
 /** The status of an operation at a given step. */
 export type HistoryOperationStatus = 'future' | 'pending' | 'ok' | 'unknown'
 
-export function operationStatusAt({ call, end, ok }: KeyHistoryOperation, cursor: number): HistoryOperationStatus {
+export function operationStatusAt({ call, end, ok }: OperationOnKey, cursor: number): HistoryOperationStatus {
   if (call > cursor) return 'future'
   if (end > cursor) return 'pending'
   return ok ? 'ok' : 'unknown'

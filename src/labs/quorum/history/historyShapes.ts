@@ -1,7 +1,7 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import { linearizationPoints } from '../../../engine/linearizability/linearizationPoints.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
-import { type HistoryOperationStatus, type KeyHistoryOperation, operationStatusAt } from './historyOperations.ts'
+import { type HistoryOperationStatus, type OperationOnKey, operationStatusAt } from './historyOperations.ts'
 import { type IntervalLayout, layOutIntervals } from './intervalLayout.ts'
 import type { KeyLinearizabilityVerdict } from './keyVerdict.ts'
 
@@ -39,7 +39,7 @@ export interface KeyHistoryShapes extends Pick<IntervalLayout, 'width' | 'height
 }
 
 /** The height of a row, and the vertical offsets of its label and its bar. */
-export const HISTORY_ROW = { height: 38, words: 12, bar: 17, barHeight: 17 } as const
+export const HISTORY_ROW_DIMENSIONS = { height: 38, words: 12, bar: 17, barHeight: 17 } as const
 
 /** The maximum number of operations that are drawn, and how many of them may be in the future. */
 const MAX_OPERATIONS = { drawn: 60, ahead: 12 } as const
@@ -55,11 +55,11 @@ const MIN_CONTEXT_OPERATIONS = 8
  * sorted by call time.
  */
 export function selectVisibleOperations(
-  operations: readonly KeyHistoryOperation[],
+  operations: readonly OperationOnKey[],
   verdict: KeyLinearizabilityVerdict,
   cursor: number,
   fit: number = MAX_OPERATIONS.drawn,
-): readonly KeyHistoryOperation[] {
+): readonly OperationOnKey[] {
   const kept = new Set(verdict.linearizable === false ? verdict.violation : [])
   const near =
     kept.size > 0 && fit < operations.length ? Math.max(MIN_CONTEXT_OPERATIONS, fit - kept.size) : MAX_OPERATIONS.drawn
@@ -77,7 +77,7 @@ export function selectVisibleOperations(
  * @param widthOf Returns the width of a label, in pixels.
  */
 export function layOutKeyHistory(
-  operations: readonly KeyHistoryOperation[],
+  operations: readonly OperationOnKey[],
   available: number,
   widthOf: (text: string) => number,
 ): IntervalLayout {
@@ -89,16 +89,16 @@ export function layOutKeyHistory(
     labelWidth: widthOf(label),
   }))
   const clients = [...new Set(operations.map(({ client }) => client))]
-  return layOutIntervals(intervals, clients, { available, rowHeight: HISTORY_ROW.height })
+  return layOutIntervals(intervals, clients, { available, rowHeight: HISTORY_ROW_DIMENSIONS.height })
 }
 
 /** Returns the shapes of a history after `cursor` steps. */
-export function keyHistoryShapes(
-  operations: readonly KeyHistoryOperation[],
+export function buildKeyHistoryShapes(
+  operations: readonly OperationOnKey[],
   layout: IntervalLayout,
   verdict: KeyLinearizabilityVerdict,
   cursor: number,
-  describe: (operation: KeyHistoryOperation, status: HistoryOperationStatus) => string,
+  describe: (operation: OperationOnKey, status: HistoryOperationStatus) => string,
 ): KeyHistoryShapes {
   const now = layout.x(cursor)
   const points = layOutLinearizationPoints(operations, layout, verdict)
@@ -131,7 +131,7 @@ export function keyHistoryShapes(
 
 /** Returns the linearization point of each operation, numbered in linearization order. */
 function layOutLinearizationPoints(
-  operations: readonly KeyHistoryOperation[],
+  operations: readonly OperationOnKey[],
   layout: IntervalLayout,
   verdict: KeyLinearizabilityVerdict,
 ): Map<OperationId, { x: number; number: number }> {

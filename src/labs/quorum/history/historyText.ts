@@ -3,9 +3,9 @@ import { sentenceToText } from '../../../engine/kernel/role.ts'
 import { mentionClient } from '../../../protocols/quorum/narrationText.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
-import type { StepPositions } from '../../../scene/timeline/stepAxis.ts'
-import { type ConflictOperation, findLinearizabilityConflict, type RealTimePrecedence } from './conflict.ts'
-import type { HistoryOperationStatus, KeyHistoryOperation } from './historyOperations.ts'
+import type { StepToPositionMapping } from '../../../scene/timeline/stepAxis.ts'
+import { type ConflictingOperation, findLinearizabilityConflict, type RealTimePrecedence } from './conflict.ts'
+import type { HistoryOperationStatus, OperationOnKey } from './historyOperations.ts'
 
 /** Longer names and values are truncated in a sentence. */
 const MAX_NAME_LENGTH = 14
@@ -15,7 +15,7 @@ const textOf = ({ value, valueText }: DescribedOperation) => truncateLabel(value
 const clientText = ({ client }: DescribedOperation) =>
   sentenceToText(mentionClient(truncateLabel(client, MAX_NAME_LENGTH)))
 
-type DescribedOperation = Pick<ConflictOperation, 'client' | 'verb' | 'place' | 'value' | 'valueText'>
+type DescribedOperation = Pick<ConflictingOperation, 'client' | 'verb' | 'place' | 'value' | 'valueText'>
 
 /**
  * An operation in a sentence: "the write of 1 by client alice", "the 2nd read by client bob". If the reads are not numbered and the
@@ -38,7 +38,7 @@ const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.slice(1
 /** Explains why the operations with the ids in `violation` are not linearizable. */
 export function explainHistoryViolation(
   violation: readonly OperationId[],
-  operations: readonly KeyHistoryOperation[],
+  operations: readonly OperationOnKey[],
 ): string {
   const set = new Set(violation)
   return explainConflictingOperations(
@@ -50,7 +50,7 @@ export function explainHistoryViolation(
 }
 
 /** Explains in a few sentences why some operations on one key are not linearizable. */
-export function explainConflictingOperations(operations: readonly ConflictOperation[]): string {
+export function explainConflictingOperations(operations: readonly ConflictingOperation[]): string {
   const conflict = findLinearizabilityConflict(operations)
   switch (conflict?.kind) {
     case 'invented':
@@ -93,9 +93,9 @@ function explainValueOrder({ done: before, next }: RealTimePrecedence): string {
 
 /** Describes an operation for screen readers: "bob: get → NIL, called at step 10, returned at step 16". */
 export function describeHistoryInterval(
-  one: KeyHistoryOperation,
+  one: OperationOnKey,
   status: HistoryOperationStatus,
-  places: StepPositions,
+  places: StepToPositionMapping,
 ): string {
   const call = formatStepNumber(places, one.call)
   const asked = `${one.client}: ${status === 'ok' || status === 'unknown' ? one.label : one.asked}`

@@ -1,6 +1,9 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
-import { checkQuorumHistory, MAX_LIVE_SEARCH_STATES } from '../../../protocols/quorum/invariants/linearizability.ts'
+import {
+  checkQuorumLinearizability,
+  MAX_LINEARIZABILITY_STATES_PER_KEY,
+} from '../../../protocols/quorum/invariants/linearizability.ts'
 import type { QuorumRequest } from '../../../protocols/quorum/messages.ts'
 import { operationRecordsOfKey } from './historyOperations.ts'
 
@@ -39,7 +42,11 @@ const EMPTY_HISTORY_VERDICT: KeyLinearizabilityVerdict = { linearizable: true, o
  * Returns the verdict on the operations of a key after `cursor` steps. Only returns can change the verdict, because a
  * new put cannot explain an earlier response. After a violation, the verdict always reports that first violation.
  */
-export function keyVerdictAt(recording: Recording<unknown>, key: string, cursor: number): KeyLinearizabilityVerdict {
+export function linearizabilityVerdictAt(
+  recording: Recording<unknown>,
+  key: string,
+  cursor: number,
+): KeyLinearizabilityVerdict {
   const known = verdictCacheOf(recording).broken.get(key)
   if (known !== undefined && known.since <= cursor) return known
   const returns = operationRecordsOfKey(recording, key)
@@ -69,9 +76,9 @@ function checkKey(recording: Recording<unknown>, key: string, step: number): Key
   const operations = recording
     .operationsAt(step)
     .filter(({ description }) => (description as QuorumRequest).key === key)
-  const { verdict, witness } = checkQuorumHistory(operations, MAX_LIVE_SEARCH_STATES)
+  const { verdict, witness } = checkQuorumLinearizability(operations, MAX_LINEARIZABILITY_STATES_PER_KEY)
   const ids = witness.map(({ operation }) => operation.id)
-  if (verdict === null) return { linearizable: null, bound: MAX_LIVE_SEARCH_STATES }
+  if (verdict === null) return { linearizable: null, bound: MAX_LINEARIZABILITY_STATES_PER_KEY }
   return verdict ? { linearizable: true, order: ids } : { linearizable: false, violation: ids, since: step }
 }
 

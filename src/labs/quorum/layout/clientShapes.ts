@@ -2,13 +2,13 @@ import type { OperationId } from '../../../engine/kernel/role.ts'
 import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { QuorumClientState, QuorumNodeName } from '../../../protocols/quorum/messages.ts'
-import { getQuorumOutcome } from '../../../protocols/quorum/result.ts'
+import { classifyQuorumOperationResult } from '../../../protocols/quorum/result.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { type DisplayedGet, type DisplayedPut, lastOperationOfClient } from '../model/displayedOperations.ts'
-import { findMissedPut, summarizeMissedPut } from '../model/missedPut.ts'
+import { findPutMissedByGet, summarizeMissedPut } from '../model/missedPut.ts'
 import type { OutcomeBadgeKind } from '../model/outcomeBadge.ts'
 import { formatGetResult, formatPutStatus } from '../text.ts'
-import type { QuorumScene } from './replicaShapes.ts'
+import type { QuorumDrawingContext } from './replicaShapes.ts'
 import type { ClientBoxBounds } from './stageLayout.ts'
 
 /** A client's box, showing its latest operation. */
@@ -33,17 +33,21 @@ export interface QuorumClientShape extends ClientBoxBounds {
   readonly selected: boolean
 }
 
-export function layOutQuorumClient(name: QuorumNodeName, box: ClientBoxBounds, scene: QuorumScene): QuorumClientShape {
+export function layOutQuorumClient(
+  name: QuorumNodeName,
+  box: ClientBoxBounds,
+  scene: QuorumDrawingContext,
+): QuorumClientShape {
   const { frame, shown, focus, selected, cast, labelled = false } = scene
   const isDown = frame.status(name) === 'crashed'
   const lastOperation = lastOperationOfClient(frame, name, shown.key)
   // In a run with a partition, keep an old result, because it is the latest result on the client's side.
   const last =
     lastOperation !== undefined && precedesShownPut(lastOperation, scene) && !labelled ? undefined : lastOperation
-  const missed = last === undefined || isPut(last) ? undefined : findMissedPut(frame, last)
+  const missed = last === undefined || isPut(last) ? undefined : findPutMissedByGet(frame, last)
   const isStale = missed !== undefined
   const operation = last && findOperationById(frame.operations, last.id)
-  const label = (labelled && operation && getQuorumOutcome(operation)) || undefined
+  const label = (labelled && operation && classifyQuorumOperationResult(operation)) || undefined
   const maxChars = maxCharsIn(box)
   const maxNameChars = last === undefined ? maxChars : Math.max(MIN_NAME_CHARS, Math.floor(maxChars / 2))
   const shortName = truncateLabel(name, Math.min(maxChars, maxNameChars))
@@ -79,7 +83,7 @@ export function layOutQuorumClient(name: QuorumNodeName, box: ClientBoxBounds, s
 }
 
 /** Whether a get returned before the displayed put started, which makes the get irrelevant to that put. */
-function precedesShownPut(lastOperation: ShownOperation, { frame, shown }: QuorumScene): boolean {
+function precedesShownPut(lastOperation: ShownOperation, { frame, shown }: QuorumDrawingContext): boolean {
   if (isPut(lastOperation) || lastOperation.id === shown.get?.id || shown.put === undefined) return false
   const returned_us = findOperationById(frame.operations, lastOperation.id)?.returned_us
   const begun_us = findOperationById(frame.operations, shown.put.id)?.invoked_us ?? 0

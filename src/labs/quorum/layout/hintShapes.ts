@@ -1,6 +1,6 @@
 import type { HandoffHint } from '../../../protocols/quorum/messages.ts'
 import { formatReplicaValue } from '../../../protocols/quorum/messages.ts'
-import { estimateTextWidth, fitText } from '../../../scene/graphics/fitText.ts'
+import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
 
 /** The writes that a fallback node stores for hinted handoff, drawn as a ticket with a dashed outline. */
@@ -28,7 +28,7 @@ export function layOutHandoffHint(
   const more = hints.length > 1 ? ` +${hints.length - 1}` : ''
   const maxWidth = spacing / zoom - PADDING - estimateTextWidth(more, FONT_SIZE)
   const isSmall = dense || spacing < MIN_TICKET_SPACING * zoom
-  const text = isSmall ? '◇' : `${fitText(all[0] as string, Math.max(36, maxWidth), FONT_SIZE)}${more}`
+  const text = isSmall ? '◇' : `${truncateTextToWidth(all[0] as string, Math.max(36, maxWidth), FONT_SIZE)}${more}`
   return {
     text,
     title: `stores hints: ${all.join(', ')}`,

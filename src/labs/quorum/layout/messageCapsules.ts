@@ -3,22 +3,22 @@ import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { QuorumMessage, QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import type { BezierCurve, PixelRect } from '../../../scene/graphics/geometry.ts'
 import {
-  capsuleWidth,
+  candidatePositionsAlongPaths,
   type DrawnMessage,
-  MESSAGE_CAPSULE_SIZE,
-  type MessageRoute,
+  MESSAGE_LABEL_DIMENSIONS,
+  type MessageToPlace,
+  messageLabelWidth,
   placeMessages,
-  positionsAlong,
 } from '../../../scene/graphics/messagePlacement.ts'
-import { byMessageImportance, visibleMessages } from '../../../scene/visibleMessages.ts'
-import { type ReadPolicy, shortQuorumMessageLabel } from '../text.ts'
+import { compareMessageImportance, visibleMessages } from '../../../scene/visibleMessages.ts'
+import { type ReadRepairPolicy, shortQuorumMessageLabel } from '../text.ts'
 import { quorumMessagePath } from './messagePath.ts'
 import {
-  fractionClearOfOutlines,
   isClientMessage,
   partitionCrossingX,
-  replicaEndOfMessage,
-  undirectedLinkKey,
+  pathFractionOutsideOutlines,
+  replicaInvolvedInMessage,
+  undirectedLinkId,
 } from './pastMessages.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
 
@@ -39,31 +39,33 @@ export function layOutQuorumMessages(
   frame: Frame<unknown>,
   layout: QuorumStageLayout,
   obstacles: readonly PixelRect[],
-  read: ReadPolicy = 'none',
+  read: ReadRepairPolicy = 'none',
 ): DrawnMessage[] {
   const countByLink = new Map<string, number>()
   const shown = visibleMessages(frame)
-  const first = shown.map(({ look }) => look).sort(byMessageImportance)[0]
-  const routes = shown.flatMap(({ record, look }): MessageRoute[] => {
+  const first = shown.map(({ look }) => look).sort(compareMessageImportance)[0]
+  const routes = shown.flatMap(({ record, look }): MessageToPlace[] => {
     const curve = quorumMessagePath(record.from as QuorumNodeName, record.to as QuorumNodeName, layout)
     if (curve === undefined) return []
     const label = shortQuorumMessageLabel(record.message as QuorumMessage, read)
     const keepsLabel = look === first || look.tone === 'next'
-    const small = !keepsLabel && capsuleWidth(label) * layout.zoom > layout.spacing * 0.72
-    const link = undirectedLinkKey(record)
+    const small = !keepsLabel && messageLabelWidth(label) * layout.zoom > layout.spacing * 0.72
+    const link = undirectedLinkId(record)
     const isCutOff = look.tone === 'lost' && record.lost === 'partition'
     const before = countByLink.get(link) ?? 0
     countByLink.set(link, before + 1)
     const rest =
       (isCutOff ? partitionCrossingFraction(curve, layout) : undefined) ??
       restingPosition(layout, record, curve, before)
-    return [{ record, look, label, small, candidates: () => positionsAlong([curve], candidatePositions(rest)) }]
+    return [
+      { record, look, label, small, candidates: () => candidatePositionsAlongPaths([curve], candidatePositions(rest)) },
+    ]
   })
   return placeMessages(routes, { zoom: layout.zoom, obstacles })
 }
 
 /** The distance from the center of a capsule to the nearest outline or box, in pixels before zoom. */
-const CLEARANCE = MESSAGE_CAPSULE_SIZE.height / 2 + 1
+const CLEARANCE = MESSAGE_LABEL_DIMENSIONS.height / 2 + 1
 /** The distance between candidate positions, as a fraction of the path. */
 const POSITION_STEP = 0.05
 
@@ -92,7 +94,7 @@ function restingPosition(layout: QuorumStageLayout, record: MessageRecord, curve
   // A dense layout has no quorum outlines to avoid.
   const clearOfLabel = layout.dense
     ? part
-    : fractionClearOfOutlines(curve, part, replicaEndOfMessage(record, layout), layout, CLEARANCE)
+    : pathFractionOutsideOutlines(curve, part, replicaInvolvedInMessage(record, layout), layout, CLEARANCE)
   const off = clientClearance(curve, layout.zoom)
   const rest = isSent ? Math.max(off, clearOfLabel) : Math.min(1 - off, clearOfLabel)
   return isSent ? Math.max(MIN_POSITION, rest - back) : Math.min(1 - MIN_POSITION, rest + back)

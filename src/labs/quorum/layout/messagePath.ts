@@ -1,5 +1,11 @@
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
-import { type BezierCurve, clamp, lerp, type Point, pointBeforeEnd } from '../../../scene/graphics/geometry.ts'
+import {
+  type BezierCurve,
+  clamp,
+  interpolatePoints,
+  type Point,
+  pointAtDistanceBeforeEnd,
+} from '../../../scene/graphics/geometry.ts'
 import type { ClientBoxBounds, QuorumStageLayout } from './stageLayout.ts'
 
 /**
@@ -21,7 +27,7 @@ export function quorumMessagePath(
   const clientPoint = clientAnchor(box, replica)
   const replicaPoint = replicaAnchor(replica, clientPoint, layout)
   const [first, last] = fromClient ? [clientPoint, replicaPoint] : [replicaPoint, clientPoint]
-  return { from: first, control: lerp(first, last, 0.5), to: last }
+  return { from: first, control: interpolatePoints(first, last, 0.5), to: last }
 }
 
 /** The height of an arc between neighboring replicas, and the extra height for each replica in between. */
@@ -50,9 +56,9 @@ function arcBetween(from: Point, to: Point, { radius, spacing, clientGap, zoom }
 
 /** Returns the point at which a path meets a replica. A path from below ends under the replica's name. */
 function replicaAnchor(replica: Point, clientPoint: Point, { radius, below, zoom }: QuorumStageLayout): Point {
-  if (clientPoint.y < replica.y) return pointBeforeEnd(clientPoint, replica, radius + 4 * zoom)
+  if (clientPoint.y < replica.y) return pointAtDistanceBeforeEnd(clientPoint, replica, radius + 4 * zoom)
   const under = { x: replica.x, y: replica.y + radius + below }
-  return pointBeforeEnd(clientPoint, under, 2 * zoom)
+  return pointAtDistanceBeforeEnd(clientPoint, under, 2 * zoom)
 }
 
 /**

@@ -15,7 +15,7 @@ const COMPACT_PADDING = {
 export const quorumOutlinePadding = (low: boolean) => (low ? COMPACT_PADDING : DEFAULT_PADDING)
 
 /** Returns the distance to the outermost outline above a circle and below its name. */
-export function maxOutlinePadding(low: boolean): { readonly above: number; readonly below: number } {
+export function maxQuorumOutlinePadding(low: boolean): { readonly above: number; readonly below: number } {
   const { write, read } = quorumOutlinePadding(low)
   return { above: write.above, below: read.below }
 }

@@ -1,5 +1,5 @@
 import { formatSvgPoint, type Point } from '../../../scene/graphics/geometry.ts'
-import type { LetteredPartitionSide } from '../model/partitionSides.ts'
+import type { LabeledPartitionSide } from '../model/partitionSides.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
 
 /** The line that marks a network partition on the stage. */
@@ -19,7 +19,7 @@ const LABEL_GAP = 16
 
 /** Returns one line between each pair of neighboring sides of the partition. */
 export function layOutPartitionLines(
-  sides: readonly LetteredPartitionSide[],
+  sides: readonly LabeledPartitionSide[],
   { partitionXs, height, boxes, row, positions, zoom }: QuorumStageLayout,
 ): PartitionLineShape[] {
   const middle = positions.get(row[0] ?? '')?.y ?? height / 2
@@ -33,7 +33,7 @@ export function layOutPartitionLines(
   }))
 }
 
-const nameOf = (side: LetteredPartitionSide | undefined): string => (side === undefined ? '' : `Side ${side.letter}`)
+const nameOf = (side: LabeledPartitionSide | undefined): string => (side === undefined ? '' : `Side ${side.letter}`)
 
 function zigzagPath(x: number, height: number, zoom: number): string {
   const teeth = Math.max(2, Math.round(height / (TOOTH.height * zoom)))

@@ -14,9 +14,9 @@ import {
 } from '../../../scene/graphics/geometry.ts'
 import type { DisplayedOperations } from '../model/displayedOperations.ts'
 import { messagesOfQuorumOperation } from '../model/operationMessages.ts'
-import { type ReadPolicy, shortQuorumMessageLabel } from '../text.ts'
+import { type ReadRepairPolicy, shortQuorumMessageLabel } from '../text.ts'
 import { quorumMessagePath } from './messagePath.ts'
-import { maxOutlinePadding } from './outlinePadding.ts'
+import { maxQuorumOutlinePadding } from './outlinePadding.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
 
 /** The arrow of a message that has arrived or was lost. */
@@ -56,7 +56,7 @@ export function layOutPastMessages(
   frame: Frame<unknown>,
   { put, get }: DisplayedOperations,
   layout: QuorumStageLayout,
-  read: ReadPolicy,
+  read: ReadRepairPolicy,
   taken: readonly PixelRect[],
 ): PastMessageShape[] {
   const showsText =
@@ -67,7 +67,7 @@ export function layOutPastMessages(
   const isOver = put !== undefined && put.status !== 'pending' && put.client === get?.client
   const hidden = isOver && put.id < get.id ? put.id : undefined
   // A message in flight draws its own line, so skip its path.
-  const busy = new Set(frame.inFlight.map(undirectedLinkKey))
+  const busy = new Set(frame.inFlight.map(undirectedLinkId))
   const shapes = new Map<string, PastMessageShape>()
   for (const record of records) {
     const name = `${record.from} ${record.to} ${(record.message as QuorumMessage).kind}`
@@ -75,7 +75,7 @@ export function layOutPastMessages(
     if (
       curve === undefined ||
       shapes.has(name) ||
-      busy.has(undirectedLinkKey(record)) ||
+      busy.has(undirectedLinkId(record)) ||
       !isClientMessage(record, layout)
     )
       continue
@@ -136,7 +136,7 @@ export const isClientMessage = ({ from, to }: MessageRecord, { boxes }: QuorumSt
   boxes.has(from as QuorumNodeName) || boxes.has(to as QuorumNodeName)
 
 /** Returns a key for the two ends of a message that is the same in both directions. */
-export const undirectedLinkKey = ({ from, to }: MessageRecord): string => [from, to].map(String).sort().join(' ')
+export const undirectedLinkId = ({ from, to }: MessageRecord): string => [from, to].map(String).sort().join(' ')
 
 /** Returns each replica's ack or refusal, if the client has received it. */
 function repliesTo(records: readonly MessageRecord[], frame: Frame<unknown>): Map<string, 'acked' | 'refused'> {
@@ -177,25 +177,25 @@ function lostMessageShape(
   const message = record.message as QuorumMessage
   const text = message.kind === 'request' ? 'request' : shortQuorumMessageLabel(message)
   const label = showsText ? `${text} lost` : ''
-  const labelAt = clearOfOutline(curve, LOST_AFTER, replicaEndOfMessage(record, layout), layout)
+  const labelAt = clearOfOutline(curve, LOST_AFTER, replicaInvolvedInMessage(record, layout), layout)
   return { tone: 'lost', label, labelAt, labelTone: 'lost' }
 }
 
-/** Returns the point on the path at the fraction that `fractionClearOfOutlines` computes. */
+/** Returns the point on the path at the fraction that `pathFractionOutsideOutlines` computes. */
 function clearOfOutline(
   curve: BezierCurve,
   fraction: number,
   replica: QuorumNodeName,
   layout: QuorumStageLayout,
 ): Point {
-  return pointOnCurve(curve, fractionClearOfOutlines(curve, fraction, replica, layout))
+  return pointOnCurve(curve, pathFractionOutsideOutlines(curve, fraction, replica, layout))
 }
 
 /**
  * Adjusts a position on a path between a client and a replica. The position moves toward the client until an item there
  * is clear of the quorum outlines. `half` is half the item's height.
  */
-export function fractionClearOfOutlines(
+export function pathFractionOutsideOutlines(
   { from, to }: BezierCurve,
   fraction: number,
   replica: QuorumNodeName,
@@ -203,7 +203,7 @@ export function fractionClearOfOutlines(
   half: number = LABEL_CLEARANCE,
 ): number {
   const { y } = positions.get(replica) as Point
-  const outline = maxOutlinePadding(low)
+  const outline = maxQuorumOutlinePadding(low)
   const isBelow = Math.max(from.y, to.y) > y + radius
   const edge = isBelow ? y + radius + below + (outline.below + half) * zoom : y - radius - (outline.above + half) * zoom
   const limit = (edge - from.y) / (to.y - from.y || 1)
@@ -211,7 +211,7 @@ export function fractionClearOfOutlines(
   return isFromReplica ? Math.min(0.9, Math.max(fraction, limit)) : Math.max(0.1, Math.min(fraction, limit))
 }
 
-export const replicaEndOfMessage = ({ from, to }: MessageRecord, { positions }: QuorumStageLayout) =>
+export const replicaInvolvedInMessage = ({ from, to }: MessageRecord, { positions }: QuorumStageLayout) =>
   (positions.has(to as QuorumNodeName) ? to : from) as QuorumNodeName
 
 /**
@@ -224,7 +224,7 @@ function deliveredMessageShape(
   layout: QuorumStageLayout,
   showsText: boolean,
   reply: 'acked' | 'refused' | undefined,
-  read: ReadPolicy,
+  read: ReadRepairPolicy,
 ): ShapeDetails | undefined {
   const message = record.message as QuorumMessage
   if (message.kind === 'write' || message.kind === 'repair') {

@@ -2,7 +2,7 @@ import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import type { QuorumParticipants } from './replicaRow.ts'
 
 /** The division of a wide, short stage in presenter mode. It is the same at every step of a run. */
-export interface QuorumPresenterLayout {
+export interface QuorumPresenterModeLayout {
   /** The size of the area for clients and replicas, which starts in the upper left corner. */
   readonly figure: ElementSize
   /**
@@ -24,12 +24,12 @@ const FIGURE_FRACTION_WITH_TREES = 0.5
 const MAX_NODES_WITH_TREES = 4
 
 /** @param isCompared Whether replicas compare Merkle trees at any time in the run. */
-export function layOutQuorumPresenter(
+export function layOutQuorumForPresenterMode(
   { replicas, others, bottom }: Pick<QuorumParticipants, 'replicas' | 'others' | 'bottom'>,
   { width, height }: ElementSize,
   zoom: number,
   isCompared: boolean,
-): QuorumPresenterLayout | undefined {
+): QuorumPresenterModeLayout | undefined {
   if (width < MIN_WIDTH * zoom || height >= MAX_HEIGHT * zoom) return undefined
   if (isCompared && replicas.length + others.length <= MAX_NODES_WITH_TREES)
     return { figure: { width: width * FIGURE_FRACTION_WITH_TREES, height }, notes: 'beside', trees: true }
@@ -43,8 +43,8 @@ const TREES_HEADER_HEIGHT = 66
 const NOTES_MARGIN = 32
 
 /** Returns the size of the two Merkle trees beside the figure. */
-export function presenterTreesSize(
-  { figure }: QuorumPresenterLayout,
+export function merkleTreesSizeInPresenterMode(
+  { figure }: QuorumPresenterModeLayout,
   { width }: ElementSize,
   zoom: number,
 ): ElementSize {

@@ -11,7 +11,7 @@ import { quorumMessagePath } from './messagePath.ts'
 import { contiguousMemberRanges, layOutQuorumOutline, type QuorumOutline } from './quorumOutline.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
 
-export interface QuorumSetShape extends QuorumOutline {
+export interface LabeledQuorumOutline extends QuorumOutline {
   readonly kind: 'write' | 'read'
   /** The number of replicas that have replied or were asked. `needed` is the quorum size, W or R. */
   readonly members: number
@@ -33,15 +33,15 @@ export interface QuorumOverlapShape {
 }
 
 /** Returns the outlines of the write quorum and the read quorum. A quorum without members is omitted. */
-export function layOutQuorumSets(
+export function layOutWriteAndReadQuorums(
   { put, get }: DisplayedOperations,
   inWrite: ReadonlySet<QuorumNodeName>,
   inRead: ReadonlySet<QuorumNodeName>,
   layout: QuorumStageLayout,
-): QuorumSetShape[] {
+): LabeledQuorumOutline[] {
   // Fallback nodes can be members too, so the row includes all storage nodes.
   const row = layout.row.map((name) => layout.positions.get(name) as Point)
-  const outline = (kind: QuorumSetShape['kind'], members: ReadonlySet<QuorumNodeName>) =>
+  const outline = (kind: LabeledQuorumOutline['kind'], members: ReadonlySet<QuorumNodeName>) =>
     layOutQuorumOutline(kind, row, (i) => members.has(layout.row[i] as QuorumNodeName), layout)
   const write = outline('write', inWrite)
   const read = outline('read', inRead)
@@ -98,7 +98,7 @@ function positionLabel(
   label: string,
   end: 'left' | 'right',
   layout: QuorumStageLayout,
-): Pick<QuorumSetShape, 'label' | 'labelAt'> {
+): Pick<LabeledQuorumOutline, 'label' | 'labelAt'> {
   const { zoom } = layout
   const [width, height] = [(estimateTextWidth(label, FONT_SIZE) + GAP) * zoom, LABEL_HEIGHT * zoom]
   const [y, edge, inwards] = end === 'left' ? [bottom, left, 1] : [top, right, -1]
@@ -152,7 +152,7 @@ function labelOf(
 
 /** Returns the shaded areas: the replicas of the write quorum at which the get has seen the put or may still see it. */
 export function layOutQuorumOverlaps(
-  sets: readonly QuorumSetShape[],
+  sets: readonly LabeledQuorumOutline[],
   inWrite: ReadonlySet<QuorumNodeName>,
   effectiveReadQuorum: ReadonlySet<QuorumNodeName>,
   layout: QuorumStageLayout,

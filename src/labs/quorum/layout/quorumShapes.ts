@@ -1,26 +1,26 @@
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { rectAround } from '../../../scene/graphics/geometry.ts'
-import { type DrawnMessage, restingMessageRect } from '../../../scene/graphics/messagePlacement.ts'
+import { type DrawnMessage, messageRectBetweenSteps } from '../../../scene/graphics/messagePlacement.ts'
 import { latestVersionsOfKey, readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
-import { findMissedPut } from '../model/missedPut.ts'
-import { replicationSchemeNotes } from '../model/schemeNotes.ts'
+import { findPutMissedByGet } from '../model/missedPut.ts'
+import { replicaCaptionsForScheme } from '../model/schemeNotes.ts'
 import { layOutQuorumClient, type QuorumClientShape } from './clientShapes.ts'
 import { layOutQuorumMessages } from './messageCapsules.ts'
 import { layOutPartitionLines, type PartitionLineShape } from './partitionLines.ts'
 import { layOutPastMessages, type PastMessageShape } from './pastMessages.ts'
 import {
+  type LabeledQuorumOutline,
   layOutQuorumOverlaps,
-  layOutQuorumSets,
+  layOutWriteAndReadQuorums,
   type QuorumOverlapShape,
-  type QuorumSetShape,
 } from './quorumSetShapes.ts'
-import { layOutQuorumReplica, type QuorumReplicaShape, type QuorumScene } from './replicaShapes.ts'
+import { layOutQuorumReplica, type QuorumDrawingContext, type QuorumReplicaShape } from './replicaShapes.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
 
 export interface QuorumShapes {
   readonly replicas: readonly QuorumReplicaShape[]
   readonly boxes: readonly QuorumClientShape[]
-  readonly sets: readonly QuorumSetShape[]
+  readonly sets: readonly LabeledQuorumOutline[]
   readonly overlaps: readonly QuorumOverlapShape[]
   readonly pastMessages: readonly PastMessageShape[]
   readonly messages: readonly DrawnMessage[]
@@ -37,11 +37,11 @@ export interface QuorumFigureLayers {
 const BORDER = 4
 
 /** Returns all shapes on the stage for one frame. */
-export function layOutQuorumShapes(scene: QuorumScene, layers: QuorumFigureLayers): QuorumShapes {
+export function layOutQuorumShapes(scene: QuorumDrawingContext, layers: QuorumFigureLayers): QuorumShapes {
   const { frame, shown, cast, layout, read = 'none', scheme = 'quorum' } = scene
   const inWrite = new Set(writeQuorumOf(shown.put))
   const inRead = new Set(readQuorumOf(shown.get))
-  const sets = layers.sets && !layout.dense ? layOutQuorumSets(shown, inWrite, inRead, layout) : []
+  const sets = layers.sets && !layout.dense ? layOutWriteAndReadQuorums(shown, inWrite, inRead, layout) : []
   // Messages and their labels must avoid the quorum labels and the client boxes.
   const taken = [
     ...sets.map(({ labelAt }) => rectAround(labelAt, labelAt.width, labelAt.height)),
@@ -49,8 +49,8 @@ export function layOutQuorumShapes(scene: QuorumScene, layers: QuorumFigureLayer
   ]
   const messages = layOutQuorumMessages(frame, layout, taken, read)
   const latest = latestVersionsOfKey(frame, shown.key)
-  const missed = findMissedPut(frame, shown.get)
-  const notes = replicationSchemeNotes(frame, scheme, cast.replicas, shown.key)
+  const missed = findPutMissedByGet(frame, shown.get)
+  const notes = replicaCaptionsForScheme(frame, scheme, cast.replicas, shown.key)
   const ringsOf = (name: QuorumNodeName): QuorumReplicaShape['rings'] => {
     if (!layers.sets || !layout.dense) return []
     return [...(inWrite.has(name) ? (['write'] as const) : []), ...(inRead.has(name) ? (['read'] as const) : [])]
@@ -71,7 +71,7 @@ export function layOutQuorumShapes(scene: QuorumScene, layers: QuorumFigureLayer
     pastMessages: layers.ways
       ? layOutPastMessages(frame, shown, layout, read, [
           ...taken,
-          ...messages.map((message) => restingMessageRect(message, layout.zoom)),
+          ...messages.map((message) => messageRectBetweenSteps(message, layout.zoom)),
         ])
       : [],
     messages,

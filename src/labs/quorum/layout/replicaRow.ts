@@ -1,6 +1,6 @@
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
-import { findPartitionSide, type LetteredPartitionSide } from '../model/partitionSides.ts'
+import { findPartitionSide, type LabeledPartitionSide } from '../model/partitionSides.ts'
 
 /** The nodes shown on the stage. */
 export interface QuorumParticipants {
@@ -23,7 +23,7 @@ export interface QuorumParticipants {
    * The sides of the current partition, from left to right. Without a current partition, the sides of a past or future
    * one are used, so that no node moves when the partition starts. Empty if the run has no partition.
    */
-  readonly sides: readonly LetteredPartitionSide[]
+  readonly sides: readonly LabeledPartitionSide[]
   readonly isPartitioned: boolean
 }
 
@@ -68,26 +68,26 @@ export function layOutReplicaRow({ replicas, order, sides }: QuorumParticipants)
 }
 
 /** Returns the x coordinate of a slot's left edge. */
-export const replicaSlotX = (slot: number, { slots }: ReplicaRow, spacing: number, middle: Point): number =>
+export const replicaSlotLeftEdge = (slot: number, { slots }: ReplicaRow, spacing: number, middle: Point): number =>
   middle.x + (slot - slots / 2) * spacing
 
 /** A horizontal range of the stage, and the clients that belong in it. */
-export interface ClientZone {
+export interface ClientPlacementArea {
   readonly left: number
   readonly right: number
   holds(name: QuorumNodeName): boolean
 }
 
 /** Returns one zone for each side of a partition, or a single full-width zone if there is no partition. */
-export function layOutClientZones(
+export function layOutClientPlacementAreas(
   { sides }: QuorumParticipants,
   row: ReplicaRow,
   geometry: { readonly spacing: number; readonly middle: Point } | undefined,
   width: number,
-): ClientZone[] {
+): ClientPlacementArea[] {
   if (geometry === undefined || sides.length === 0) return [{ left: 0, right: width, holds: () => true }]
   const edges = [0, ...row.partitionSlots, row.slots].map((slot) =>
-    replicaSlotX(slot, row, geometry.spacing, geometry.middle),
+    replicaSlotLeftEdge(slot, row, geometry.spacing, geometry.middle),
   )
   return sides.map((side, i) => ({
     left: i === 0 ? Math.max(0, (edges[0] as number) - PARTITION_GAP * geometry.spacing) : (edges[i] as number),
@@ -104,7 +104,7 @@ export function replicaRowPositions(row: ReplicaRow, spacing: number, middle: Po
   return new Map(
     row.names.map((name) => [
       name,
-      { x: replicaSlotX((row.slotOf.get(name) as number) + 0.5, row, spacing, middle), y: middle.y },
+      { x: replicaSlotLeftEdge((row.slotOf.get(name) as number) + 0.5, row, spacing, middle), y: middle.y },
     ]),
   )
 }

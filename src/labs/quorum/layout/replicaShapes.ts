@@ -3,8 +3,8 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { formatReplicaValue, type QuorumNodeName, type QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
 import { listVersions, type ReplicaValue, type WriteVersion } from '../../../protocols/quorum/versions.ts'
-import { type FrameFocus, findFocusedChange } from '../../../scene/frameFocus.ts'
-import { fitText } from '../../../scene/graphics/fitText.ts'
+import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
+import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import {
   type DisplayedOperations,
@@ -12,10 +12,14 @@ import {
   type ReplicaFreshness,
   replicaFreshnessOf,
 } from '../model/displayedOperations.ts'
-import type { MissedPut } from '../model/missedPut.ts'
-import { REPLICA_READ_STATUS_LABELS, type ReplicaReadStatus, replicaReadStatusOf } from '../model/replicaReadStatus.ts'
-import type { ReplicationSchemeNote } from '../model/schemeNotes.ts'
-import type { ReadPolicy } from '../text.ts'
+import type { PutMissedByGet } from '../model/missedPut.ts'
+import {
+  findWhyReplicaWasNotRead,
+  NOT_READ_REASON_LABELS,
+  type ReplicaNotReadReason,
+} from '../model/replicaReadStatus.ts'
+import type { ReplicaCaption } from '../model/schemeNotes.ts'
+import type { ReadRepairPolicy } from '../text.ts'
 import { type HandoffHintShape, layOutHandoffHint } from './hintShapes.ts'
 import type { QuorumParticipants } from './replicaRow.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
@@ -31,7 +35,7 @@ export interface QuorumReplicaShape {
   /** The text in the circle: the value, or one line per sibling. */
   readonly lines: readonly string[]
   /** The replica's role and the updates that it has applied. Used only in the leader and unordered schemes. */
-  readonly note: ReplicationSchemeNote | undefined
+  readonly note: ReplicaCaption | undefined
   /** The writes that the node stores for hinted handoff. */
   readonly hint: HandoffHintShape | undefined
   /** The value before the last step, if that step changed it. */
@@ -43,7 +47,7 @@ export interface QuorumReplicaShape {
   readonly word: string
   readonly age: ReplicaFreshness['kind'] | undefined
   /** Why the displayed get did not return this replica's value. */
-  readonly readStatus: ReplicaReadStatus['kind'] | undefined
+  readonly readStatus: ReplicaNotReadReason['kind'] | undefined
   /** Whether the replica had the value that the get should have returned, but no response from it arrived in time. */
   readonly missed: boolean
   readonly words: QuorumStageLayout['statusPosition']
@@ -56,21 +60,21 @@ export interface QuorumReplicaShape {
 
 /** The smallest font size of a value, and the value's maximum width as a multiple of the circle's radius. */
 const MIN_FONT_SIZE = 13
-export const VALUE_WIDTH_PER_RADIUS = 1.8
+export const TEXT_WIDTH_TO_RADIUS_RATIO = 1.8
 /** The maximum width of a name, as a fraction of the spacing between replicas. */
 const NAME_WIDTH = 0.86
 const NOTE_FONT_SIZE = 13
 
 /** A frame with the derived data that all shapes need. */
-export interface QuorumScene {
+export interface QuorumDrawingContext {
   readonly frame: Frame<unknown>
-  readonly focus: FrameFocus
+  readonly focus: DisplayedStepDetails
   readonly shown: DisplayedOperations
   readonly cast: QuorumParticipants
   readonly layout: QuorumStageLayout
   readonly selected: Address | undefined
   /** The read repair policy, which determines the labels of repair messages. */
-  readonly read?: ReadPolicy
+  readonly read?: ReadRepairPolicy
   /** The replication scheme. */
   readonly scheme?: QuorumConfig['scheme']
   /** Whether outcomes get a badge such as fresh, stale, NIL or refused. True if the run has a network partition. */
@@ -79,27 +83,27 @@ export interface QuorumScene {
 
 export function layOutQuorumReplica(
   name: QuorumNodeName,
-  { frame, focus, shown, cast, layout, selected, scheme }: QuorumScene,
+  { frame, focus, shown, cast, layout, selected, scheme }: QuorumDrawingContext,
   latest: readonly WriteVersion[],
-  missed: MissedPut | undefined,
-  note: ReplicationSchemeNote | undefined,
+  missed: PutMissedByGet | undefined,
+  note: ReplicaCaption | undefined,
 ): Omit<QuorumReplicaShape, 'rings'> {
   const { key } = shown
   const state = frame.state(name) as QuorumReplicaState | undefined
   const isOther = !cast.replicas.includes(name)
   const isDown = frame.status(name) === 'crashed'
   const copy = key === undefined ? undefined : state?.copies[key]
-  const readStatus = isDown || isOther ? undefined : replicaReadStatusOf(frame, shown.get, missed, name, copy)
+  const readStatus = isDown || isOther ? undefined : findWhyReplicaWasNotRead(frame, shown.get, missed, name, copy)
   const age = replicaFreshnessOf(copy, latest)
   const isMissed = readStatus?.isMissed ?? false
-  const change = isOther ? undefined : findFocusedChange(focus, name, 'copies')
+  const change = isOther ? undefined : findFieldChangeInDisplayedStep(focus, name, 'copies')
   const old = key === undefined ? undefined : (change?.before as Record<string, ReplicaValue> | undefined)?.[key]
   const hint = layOutHandoffHint(state?.hints ?? [], layout)
   const fitted = (value: string) =>
-    fitText(value, VALUE_WIDTH_PER_RADIUS * layout.radius, MIN_FONT_SIZE * Math.max(1, layout.zoom))
+    truncateTextToWidth(value, TEXT_WIDTH_TO_RADIUS_RATIO * layout.radius, MIN_FONT_SIZE * Math.max(1, layout.zoom))
   return {
     name,
-    label: fitText(name, NAME_WIDTH * layout.spacing, 16 * Math.max(1, layout.zoom)),
+    label: truncateTextToWidth(name, NAME_WIDTH * layout.spacing, 16 * Math.max(1, layout.zoom)),
     title: [
       `${name}: ${isDown ? 'down, ' : ''}${isOther ? 'not in the replica set of this key' : formatReplicaValue(copy)}`,
       ...(isMissed ? ['not in the read quorum'] : []),
@@ -113,7 +117,7 @@ export function layOutQuorumReplica(
     hint,
     note:
       note && !layout.dense && !isDown
-        ? { ...note, text: fitText(note.text, Math.max(44, layout.spacing / layout.zoom), NOTE_FONT_SIZE) }
+        ? { ...note, text: truncateTextToWidth(note.text, Math.max(44, layout.spacing / layout.zoom), NOTE_FONT_SIZE) }
         : undefined,
     before: change && listVersions(copy).length < 2 ? fitted(formatReplicaValue(old)) : undefined,
     changed: change !== undefined,
@@ -125,7 +129,7 @@ export function layOutQuorumReplica(
           ? 'fallback'
           : 'other keys'
         : readStatus
-          ? REPLICA_READ_STATUS_LABELS[readStatus.kind]
+          ? NOT_READ_REASON_LABELS[readStatus.kind]
           : note?.differs
             ? 'differs'
             : scheme === 'everyone'

@@ -1,18 +1,18 @@
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, type Point } from '../../../scene/graphics/geometry.ts'
-import { maxOutlinePadding } from './outlinePadding.ts'
+import { maxQuorumOutlinePadding } from './outlinePadding.ts'
 import {
-  type ClientZone,
-  layOutClientZones,
+  type ClientPlacementArea,
+  layOutClientPlacementAreas,
   layOutReplicaRow,
   type QuorumParticipants,
   replicaRowPositions,
-  replicaSlotX,
+  replicaSlotLeftEdge,
 } from './replicaRow.ts'
 
 /** Matches screens so short that the explanation of a wrong result moves from the stage to the sidebar. */
-export const SHORT_SCREEN_QUERY = 'screen and (max-height: 599px)'
+export const SHORT_SCREEN_MEDIA_QUERY = 'screen and (max-height: 599px)'
 
 /** The center and size of a client's box. */
 export interface ClientBoxBounds {
@@ -118,7 +118,7 @@ export function layOutQuorumStage(
       : 'under'
   const name = ((statusPosition === 'under' ? LABEL.two : LABEL.one) + (participants.hasNotes ? LABEL.note : 0)) * zoom
   // Shift the circles up, because the names below them need more height than the rings above them.
-  const { above, below: under } = maxOutlinePadding(low)
+  const { above, below: under } = maxQuorumOutlinePadding(low)
   const lift = dense ? (label - RINGS) / 2 : low ? (name + (under - above - SLACK) * zoom) / 2 : 8 * zoom
   const middle = { x: width / 2, y: edge + boxHeight + availableHeight / 2 - lift }
   return {
@@ -135,7 +135,7 @@ export function layOutQuorumStage(
     partitionXs:
       dense || !participants.isPartitioned
         ? []
-        : row.partitionSlots.map((slot) => replicaSlotX(slot, row, oneRow, middle)),
+        : row.partitionSlots.map((slot) => replicaSlotLeftEdge(slot, row, oneRow, middle)),
     positions: dense ? gridPositions(names, grid, middle) : replicaRowPositions(row, oneRow, middle),
     boxes: new Map(
       (
@@ -144,14 +144,15 @@ export function layOutQuorumStage(
           ['bottom', height - edge - boxHeight / 2],
         ] as const
       ).flatMap(([which, y]) =>
-        layOutClientZones(participants, row, dense ? undefined : { spacing: oneRow, middle }, width).flatMap((zone) =>
-          boxRow(
-            participants[which].filter((name) => zone.holds(name)),
-            zone,
-            y,
-            boxHeight,
-            zoom,
-          ),
+        layOutClientPlacementAreas(participants, row, dense ? undefined : { spacing: oneRow, middle }, width).flatMap(
+          (zone) =>
+            boxRow(
+              participants[which].filter((name) => zone.holds(name)),
+              zone,
+              y,
+              boxHeight,
+              zoom,
+            ),
         ),
       ),
     ),
@@ -206,7 +207,7 @@ function gridPositions(
 
 function boxRow(
   names: readonly QuorumNodeName[],
-  { left, right }: Pick<ClientZone, 'left' | 'right'>,
+  { left, right }: Pick<ClientPlacementArea, 'left' | 'right'>,
   y: number,
   height: number,
   zoom: number,

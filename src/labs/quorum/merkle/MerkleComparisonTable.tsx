@@ -1,6 +1,6 @@
 import { getMerkleLevel } from '../../../protocols/quorum/anti-entropy/merkle.ts'
 import { DataTable } from '../../../ui/stage/TableView.tsx'
-import { formatAntiEntropyCost, formatFullExchangeCost } from './costText.ts'
+import { formatAntiEntropyCost, formatCostOfSendingAllValues } from './costText.ts'
 import type { MerkleComparisonView } from './merkleComparison.ts'
 import { layOutMerkleTrees } from './treeShapes.ts'
 
@@ -19,7 +19,7 @@ export function MerkleComparisonTable({ shown }: { shown: MerkleComparisonView }
   )
   return (
     <DataTable
-      caption={`Merkle trees of ${shown.by} and ${shown.other}. Sent: ${formatAntiEntropyCost(shown)}, ${formatFullExchangeCost(shown)}`}
+      caption={`Merkle trees of ${shown.by} and ${shown.other}. Sent: ${formatAntiEntropyCost(shown)}, ${formatCostOfSendingAllValues(shown)}`}
       titles={['Tree node', shown.by, shown.other, 'Result', 'Keys']}
       rows={ordered.map(({ path, outcome }) => [
         path,

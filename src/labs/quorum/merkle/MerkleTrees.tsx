@@ -1,6 +1,6 @@
 import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
-import { formatAntiEntropyCost, formatFullExchangeCost } from './costText.ts'
+import { formatAntiEntropyCost, formatCostOfSendingAllValues } from './costText.ts'
 import styles from './MerkleTrees.module.css'
 import type { MerkleComparisonView } from './merkleComparison.ts'
 import { layOutMerkleTrees, type MerkleNodeShape } from './treeShapes.ts'
@@ -27,7 +27,7 @@ export function MerkleTrees({
       <figcaption className={styles.head}>
         <NodeChip address={shown.by} tone="plain" />
         <span className={styles.cost}>
-          <b>{formatAntiEntropyCost(shown)}</b>, {formatFullExchangeCost(shown)}
+          <b>{formatAntiEntropyCost(shown)}</b>, {formatCostOfSendingAllValues(shown)}
         </span>
         <NodeChip address={shown.other} tone="plain" />
       </figcaption>

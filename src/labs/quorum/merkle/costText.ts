@@ -7,5 +7,5 @@ export function formatAntiEntropyCost({ hashes, copies, messages }: MerkleCompar
 }
 
 /** Describes the number of values that a full exchange would send. */
-export const formatFullExchangeCost = ({ keys }: MerkleComparisonView): string =>
+export const formatCostOfSendingAllValues = ({ keys }: MerkleComparisonView): string =>
   `instead of ${formatCount(keys, 'value')}`

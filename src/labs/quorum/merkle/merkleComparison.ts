@@ -1,12 +1,12 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import { getMerkleLeaf } from '../../../protocols/quorum/anti-entropy/merkle.ts'
+import { getMerkleLeafPathForKey } from '../../../protocols/quorum/anti-entropy/merkle.ts'
 import type { MerkleComparison } from '../../../protocols/quorum/anti-entropy/messages.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import type { QuorumNodeName, QuorumReplicaState, QuorumState } from '../../../protocols/quorum/messages.ts'
+import type { QuorumNodeName, QuorumNodeState, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 
 /** The result of comparing one tree node. `asked`: its hash is in flight. `unseen`: it has not been compared. */
-export type MerkleNodeOutcome = 'same' | 'different' | 'asked' | 'unseen'
+export type MerkleNodeComparisonStatus = 'same' | 'different' | 'asked' | 'unseen'
 
 /** A key in a leaf, and whether the two replicas had different values for it. */
 interface MerkleLeafKey {
@@ -26,7 +26,7 @@ export interface MerkleComparisonView {
   readonly messages: number
   /** The number of values that a full exchange would send. */
   readonly keys: number
-  outcome(path: string): MerkleNodeOutcome
+  outcome(path: string): MerkleNodeComparisonStatus
   /** Returns a replica's hash for a tree node, or undefined if the replica has not joined the comparison yet. */
   hash(path: string, of: QuorumNodeName): string | undefined
   keysOf(leaf: string): readonly MerkleLeafKey[]
@@ -35,7 +35,7 @@ export interface MerkleComparisonView {
 type StoredByBoth = (key: string, a: QuorumNodeName, b: QuorumNodeName) => boolean
 
 /** Returns a function that tests whether two replicas both store a key. Only such keys are compared. */
-export function createSharedKeyTest(config: QuorumConfig): StoredByBoth {
+export function createStoredByBothPredicate(config: QuorumConfig): StoredByBoth {
   const replicasOf = createReplicaPlacement(config)
   return (key, a, b) => [a, b].every((name) => replicasOf(key).includes(name))
 }
@@ -72,13 +72,13 @@ function buildComparisonView(
   const latest = sides.reduce((a, b) => (b.spent.messages > a.spent.messages ? b : a))
   const by = mine.by
   const other = mine.by === name ? mine.with : name
-  const copies = (of: QuorumNodeName) => (frame.state(of) as QuorumState as QuorumReplicaState).copies
+  const copies = (of: QuorumNodeName) => (frame.state(of) as QuorumNodeState as QuorumReplicaState).copies
   const [left, right] = [copies(by), copies(other)]
   const keys = [...new Set([...Object.keys(left), ...Object.keys(right)])].filter((key) => storeBoth(key, by, other))
   const done = sides.every((side) => side.done)
   const leaves = new Map<string, string[]>()
   for (const key of keys.sort()) {
-    const leaf = getMerkleLeaf(key, mine.depth)
+    const leaf = getMerkleLeafPathForKey(key, mine.depth)
     leaves.set(leaf, [...(leaves.get(leaf) ?? []), key])
   }
   return {

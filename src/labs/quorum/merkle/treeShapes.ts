@@ -1,14 +1,14 @@
 import { sum } from 'd3-array'
 import { getMerkleChildren, getMerkleLevel, MERKLE_ROOT_PATH } from '../../../protocols/quorum/anti-entropy/merkle.ts'
-import { fitText } from '../../../scene/graphics/fitText.ts'
+import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, type Point } from '../../../scene/graphics/geometry.ts'
-import type { MerkleComparisonView, MerkleNodeOutcome } from './merkleComparison.ts'
+import type { MerkleComparisonView, MerkleNodeComparisonStatus } from './merkleComparison.ts'
 
 /** A node of one of the two trees. */
 export interface MerkleNodeShape {
   readonly path: string
   readonly at: Point
-  readonly outcome: MerkleNodeOutcome
+  readonly outcome: MerkleNodeComparisonStatus
   readonly hash: string | undefined
 }
 
@@ -83,7 +83,7 @@ export function layOutMerkleTrees(shown: MerkleComparisonView, width: number, he
     keys: rows.flatMap((path) => {
       const keys = pitch < MIN_PITCH_FOR_LABELS ? [] : shown.keysOf(path)
       if (keys.length === 0 || getMerkleLevel(path) < shown.depth) return []
-      const text = fitText(keys.map(({ key }) => key).join(', '), keysWidth, FONT_SIZE)
+      const text = truncateTextToWidth(keys.map(({ key }) => key).join(', '), keysWidth, FONT_SIZE)
       return [
         {
           path,

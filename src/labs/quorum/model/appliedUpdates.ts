@@ -59,7 +59,7 @@ export function appliedValuesByReplica(
  * Returns the replicas that applied updates in a different order from most other replicas. Returns all of them if there
  * is no majority.
  */
-export function findOutOfOrderReplicas(
+export function replicasWithOtherUpdateOrder(
   applied: ReadonlyMap<QuorumNodeName, readonly string[]>,
 ): ReadonlySet<QuorumNodeName> {
   const all = [...applied]

@@ -1,9 +1,9 @@
-import type { OpenRun } from '../../../store/session/openRun.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { historyOperationsOfKey } from '../history/historyOperations.ts'
 import { explainHistoryViolation } from '../history/historyText.ts'
-import { keyVerdictAt } from '../history/keyVerdict.ts'
+import { linearizabilityVerdictAt } from '../history/keyVerdict.ts'
 import type { DisplayedOperations } from './displayedOperations.ts'
-import { explainStaleRead, findMissedPut } from './missedPut.ts'
+import { explainStaleRead, findPutMissedByGet } from './missedPut.ts'
 
 /** A wrong result in the figure, with its explanation. */
 export interface ConsistencyAnomaly {
@@ -14,13 +14,13 @@ export interface ConsistencyAnomaly {
 
 /** Reports that the displayed get is stale, or else that the history of its key is not linearizable. */
 export function consistencyAnomalyAt(
-  { frame, recording, cursor }: OpenRun,
+  { frame, recording, cursor }: LoadedRun,
   { key, get }: DisplayedOperations,
 ): ConsistencyAnomaly | undefined {
-  const missed = findMissedPut(frame, get)
+  const missed = findPutMissedByGet(frame, get)
   if (missed !== undefined && get !== undefined)
     return { kind: 'stale', label: 'Stale read', why: explainStaleRead(get, missed, recording) }
-  const verdict = key === undefined ? undefined : keyVerdictAt(recording, key, cursor)
+  const verdict = key === undefined ? undefined : linearizabilityVerdictAt(recording, key, cursor)
   if (key === undefined || verdict?.linearizable !== false) return undefined
   return {
     kind: 'notLinearizable',

@@ -2,23 +2,23 @@ import type { OperationId } from '../../../engine/kernel/role.ts'
 import { findOperationById, type UserOperation } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
-import { findLatestPuts, getPutVersion } from '../../../protocols/quorum/invariants/checkOperation.ts'
+import { findPutsNotSuperseded, versionWrittenByPut } from '../../../protocols/quorum/invariants/checkOperation.ts'
 import type {
   QuorumGetResult,
   QuorumGetState,
   QuorumMessage,
   QuorumNodeName,
+  QuorumNodeState,
   QuorumOperationStatus,
   QuorumPutResult,
   QuorumPutState,
   QuorumReadResponse,
   QuorumRequest,
-  QuorumState,
   QuorumTimer,
   ReadRepairState,
 } from '../../../protocols/quorum/messages.ts'
 import {
-  coversVersion,
+  hasVersionOrNewer,
   listVersions,
   type ReplicaValue,
   type WriteVersion,
@@ -91,7 +91,7 @@ function eventOperation(frame: Frame<unknown>): UserOperation | undefined {
   if (step === undefined) return undefined
   const id = operationOfStep(step)
   if (id !== undefined) return findOperationById(frame.operations, id)
-  const newKey = step.kind === 'command' ? gainedKey(step as Step<QuorumState>) : undefined
+  const newKey = step.kind === 'command' ? gainedKey(step as Step<QuorumNodeState>) : undefined
   if (newKey !== undefined)
     return frame.operations.find(({ description }) => (description as QuorumRequest).key === newKey)
   const begun = step.kind === 'command' ? frame.operations.at(-1) : undefined
@@ -99,7 +99,7 @@ function eventOperation(frame: Frame<unknown>): UserOperation | undefined {
 }
 
 /** Returns a key that the step added to its replica, if any. */
-function gainedKey({ before, after }: Step<QuorumState>): string | undefined {
+function gainedKey({ before, after }: Step<QuorumNodeState>): string | undefined {
   if (before?.role !== 'replica' || after?.role !== 'replica') return undefined
   return Object.keys(after.copies).find((key) => !Object.hasOwn(before.copies, key))
 }
@@ -113,7 +113,7 @@ function clientStateOf(
   frame: Frame<unknown>,
   { id, node }: UserOperation,
 ): QuorumPutState | QuorumGetState | undefined {
-  const state = frame.state(node) as QuorumState | undefined
+  const state = frame.state(node) as QuorumNodeState | undefined
   return state?.role === 'client' ? state.operations.find((operation) => operation.id === id) : undefined
 }
 
@@ -180,7 +180,7 @@ export function replicaFreshnessOf(
 ): ReplicaFreshness | undefined {
   if (latest.length === 0) return undefined
   if (copy === undefined) return { kind: 'missing' }
-  const held = latest.filter((version) => coversVersion(copy, version)).length
+  const held = latest.filter((version) => hasVersionOrNewer(copy, version)).length
   if (held === 0) return { kind: 'old' }
   if (held < latest.length) return { kind: 'partial', held, latest: latest.length }
   return { kind: 'current', siblings: listVersions(copy).length }
@@ -207,7 +207,7 @@ export function latestVersionsOfKey(frame: Frame<unknown>, key: string | undefin
     const request = description as QuorumRequest
     return request.do === 'put' && request.key === key
   })
-  return findLatestPuts(puts).map(getPutVersion)
+  return findPutsNotSuperseded(puts).map(versionWrittenByPut)
 }
 
 /** Returns the view model of a client's latest operation on a key. */

@@ -2,7 +2,10 @@ import { findOperationById, type UserOperation } from '../../../engine/kernel/wo
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import { getPutVersion, type QuorumOperationVerdict } from '../../../protocols/quorum/invariants/checkOperation.ts'
+import {
+  type QuorumOperationVerdict,
+  versionWrittenByPut,
+} from '../../../protocols/quorum/invariants/checkOperation.ts'
 import type { QuorumPutResult, QuorumReadResponse, QuorumRequest } from '../../../protocols/quorum/messages.ts'
 import { isSamePut } from '../../../protocols/quorum/versions.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
@@ -71,7 +74,7 @@ export function quorumOverlapOutcome(
   const evaluation = (operation?.judgement as QuorumOperationVerdict | undefined)?.get
   if (get === undefined || evaluation === undefined || evaluation.newest === null) return undefined
   const { newest } = evaluation
-  const put = operations.find((operation) => isPut(operation) && isSamePut(getPutVersion(operation), newest))
+  const put = operations.find((operation) => isPut(operation) && isSamePut(versionWrittenByPut(operation), newest))
   if (put === undefined) return undefined
   const { acks } = put.result as QuorumPutResult
   const { value } = put.description as QuorumRequest & { do: 'put' }
@@ -117,7 +120,7 @@ function leaderGuarantee(n: number, followers: number): ReplicationGuarantee {
 }
 
 /** Explains why the chance of a stale read does not apply to a scheme. Returns undefined for quorums. */
-export function explainNoStalenessTable(scheme: QuorumConfig['scheme']): string | undefined {
+export function explainWhyNoStalenessTable(scheme: QuorumConfig['scheme']): string | undefined {
   if (scheme === 'leader')
     return 'This table applies only to quorums. Here the leader handles every read and write of a key, so there are no read or write quorums.'
   if (scheme === 'everyone')

@@ -2,7 +2,7 @@ import type { OperationId } from '../../../engine/kernel/role.ts'
 import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { QuorumOperationVerdict } from '../../../protocols/quorum/invariants/checkOperation.ts'
-import { getPutVersion, hasReturnedOk } from '../../../protocols/quorum/invariants/checkOperation.ts'
+import { didOperationSucceed, versionWrittenByPut } from '../../../protocols/quorum/invariants/checkOperation.ts'
 import {
   formatReplicaValue,
   type QuorumGetResult,
@@ -13,7 +13,7 @@ import {
 } from '../../../protocols/quorum/messages.ts'
 import { compareVersions, type ReplicaValue, type WriteVersion } from '../../../protocols/quorum/versions.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
-import type { StepPositions } from '../../../scene/timeline/stepAxis.ts'
+import type { StepToPositionMapping } from '../../../scene/timeline/stepAxis.ts'
 import type { DisplayedGet } from './displayedOperations.ts'
 import { messagesOfQuorumOperation } from './operationMessages.ts'
 
@@ -21,7 +21,7 @@ import { messagesOfQuorumOperation } from './operationMessages.ts'
  * A put that a get should have seen: it returned ok before the get began, and it is more recent than the value that the
  * get returned.
  */
-export interface MissedPut {
+export interface PutMissedByGet {
   readonly id: OperationId
   readonly value: string
   readonly version: WriteVersion
@@ -42,10 +42,10 @@ const REPLIES: ReadonlySet<QuorumMessage['kind']> = new Set(['ack', 'reply'])
  * Returns the put that a stale get missed, or undefined if the get is fresh or has not returned ok. This needs global
  * knowledge, because each client sees only its own messages.
  */
-export function findMissedPut(
+export function findPutMissedByGet(
   frame: Frame<unknown>,
   get: Pick<DisplayedGet, 'id' | 'key'> | undefined,
-): MissedPut | undefined {
+): PutMissedByGet | undefined {
   const operation = get && findOperationById(frame.operations, get.id)
   const evaluation = (operation?.judgement as QuorumOperationVerdict | undefined)?.get
   if (get === undefined || operation === undefined) return undefined
@@ -57,8 +57,8 @@ export function findMissedPut(
       request.do === 'put' &&
       request.key === get.key &&
       newest !== null &&
-      hasReturnedOk(operation) &&
-      compareVersions(getPutVersion(operation), newest) === 0
+      didOperationSucceed(operation) &&
+      compareVersions(versionWrittenByPut(operation), newest) === 0
     )
   })
   if (put === undefined) return undefined
@@ -69,10 +69,10 @@ export function findMissedPut(
   return {
     id: put.id,
     value: (put.description as QuorumRequest & { do: 'put' }).value,
-    version: getPutVersion(put),
+    version: versionWrittenByPut(put),
     acks,
     returnedStep: Math.max(...ends),
-    isDropped: isOlder(getPutVersion(put), (operation.result as QuorumGetResult).copy),
+    isDropped: isOlder(versionWrittenByPut(put), (operation.result as QuorumGetResult).copy),
   }
 }
 
@@ -81,7 +81,7 @@ const isOlder = (version: WriteVersion, than: ReplicaValue | null) =>
   than !== null && version.clock === undefined && compareVersions(version, than.version) < 0
 
 /** Explains in two sentences why a get is stale. */
-export function explainStaleRead(get: DisplayedGet, missed: MissedPut, places: StepPositions): string {
+export function explainStaleRead(get: DisplayedGet, missed: PutMissedByGet, places: StepToPositionMapping): string {
   const { value, acks, returnedStep, isDropped } = missed
   const step = formatStepNumber(places, returnedStep)
   const answer = formatReplicaValue(get.copy ?? undefined)
@@ -94,7 +94,7 @@ export function explainStaleRead(get: DisplayedGet, missed: MissedPut, places: S
 }
 
 /** Explains in a few words why a get is stale. */
-export const summarizeMissedPut = ({ value, isDropped }: MissedPut): string =>
+export const summarizeMissedPut = ({ value, isDropped }: PutMissedByGet): string =>
   isDropped ? `${value} has an older timestamp` : `missed the write of ${value}`
 
 /** Further names are shown only as a count. */

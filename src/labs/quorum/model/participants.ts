@@ -3,9 +3,9 @@ import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import type { QuorumNodeName, QuorumReplicaState, QuorumRequest } from '../../../protocols/quorum/messages.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
-import { getPlannedQuorumClients } from '../../../protocols/quorum/population.ts'
+import { getClientsOfScriptedActions } from '../../../protocols/quorum/population.ts'
 import type { QuorumParticipants } from '../layout/replicaRow.ts'
-import { letteredPartitionSides } from './partitionSides.ts'
+import { getLabeledPartitionSides } from './partitionSides.ts'
 
 const MAX_CLIENTS_PER_ROW = 4
 
@@ -37,7 +37,7 @@ export function quorumParticipantsOf(
       clients.filter((name) => !writers.has(name)),
     ),
     hasNotes: config.scheme !== 'quorum',
-    sides: letteredPartitionSides({
+    sides: getLabeledPartitionSides({
       networkPartition: frame.networkPartition ?? plannedPartition(actions),
       addresses: frame.addresses,
     }),
@@ -67,7 +67,7 @@ export function findWriterClients(
   const actualWriters = frame.operations.flatMap(({ node, description }) =>
     isPut(description) ? [node as QuorumNodeName] : [],
   )
-  return new Set([...getPlannedQuorumClients(actions).writers, ...actualWriters])
+  return new Set([...getClientsOfScriptedActions(actions).writers, ...actualWriters])
 }
 
 const isPut = (description: unknown) => (description as { do: string }).do === 'put'

@@ -3,7 +3,7 @@ import { connectedComponents } from '../../../engine/network/partition.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 
 /** One side of a network partition. */
-export interface LetteredPartitionSide {
+export interface LabeledPartitionSide {
   /** "A", "B" and so on, in the order of the partition's groups. */
   readonly letter: string
   readonly members: readonly QuorumNodeName[]
@@ -13,10 +13,10 @@ export interface LetteredPartitionSide {
  * Returns the sides of the current partition, or an empty list if there is none. Overlapping groups form one side. A
  * node that is in no group forms its own side.
  */
-export function letteredPartitionSides({
+export function getLabeledPartitionSides({
   networkPartition,
   addresses,
-}: Pick<World<unknown>, 'networkPartition' | 'addresses'>): LetteredPartitionSide[] {
+}: Pick<World<unknown>, 'networkPartition' | 'addresses'>): LabeledPartitionSide[] {
   if (networkPartition === undefined) return []
   const names = addresses as readonly QuorumNodeName[]
   const named = new Set(networkPartition.flat())
@@ -32,6 +32,6 @@ const letterOf = (index: number): string => (index < 26 ? String.fromCharCode(65
 
 /** Returns the side that contains a node, or undefined if there is no partition. */
 export const findPartitionSide = (
-  sides: readonly LetteredPartitionSide[],
+  sides: readonly LabeledPartitionSide[],
   name: QuorumNodeName,
-): LetteredPartitionSide | undefined => sides.find(({ members }) => members.includes(name))
+): LabeledPartitionSide | undefined => sides.find(({ members }) => members.includes(name))

@@ -2,36 +2,36 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { QuorumMessage, QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { compareVersions, type ReplicaValue } from '../../../protocols/quorum/versions.ts'
 import type { DisplayedGet } from './displayedOperations.ts'
-import type { MissedPut } from './missedPut.ts'
+import type { PutMissedByGet } from './missedPut.ts'
 import { messagesOfQuorumOperation } from './operationMessages.ts'
 
 /** The reason why a completed get did not return the value that a replica now holds. */
-export interface ReplicaReadStatus {
+export interface ReplicaNotReadReason {
   readonly kind: 'notAsked' | 'messageLost' | 'answeredLate' | 'updatedSince'
   /** Whether the replica had the value that the get should have returned. */
   readonly isMissed: boolean
 }
 
-export const REPLICA_READ_STATUS_LABELS: Readonly<Record<ReplicaReadStatus['kind'], string>> = {
+export const NOT_READ_REASON_LABELS: Readonly<Record<ReplicaNotReadReason['kind'], string>> = {
   notAsked: 'not asked',
   messageLost: 'no reply',
   answeredLate: 'too late',
   updatedSince: 'updated',
 }
 
-const UPDATED_SINCE: ReplicaReadStatus = { kind: 'updatedSince', isMissed: false }
+const UPDATED_SINCE: ReplicaNotReadReason = { kind: 'updatedSince', isMissed: false }
 
 /**
  * Determines why a get did not return a replica's current value: the get never asked the replica, the response was lost
  * or too late, or the replica received the value afterward. Returns undefined if there is nothing to explain.
  */
-export function replicaReadStatusOf(
+export function findWhyReplicaWasNotRead(
   frame: Frame<unknown>,
   get: DisplayedGet | undefined,
-  missed: MissedPut | undefined,
+  missed: PutMissedByGet | undefined,
   name: QuorumNodeName,
   copy: ReplicaValue | undefined,
-): ReplicaReadStatus | undefined {
+): ReplicaNotReadReason | undefined {
   if (get?.status !== 'ok' || copy === undefined) return undefined
   const counted = get.answers.find(({ from }) => from === name)
   if (counted !== undefined) return isNewer(copy, counted.copy) ? UPDATED_SINCE : undefined
@@ -53,7 +53,12 @@ const isNewer = (copy: ReplicaValue, than: ReplicaValue | null) =>
   than === null || compareVersions(copy.version, than.version) > 0
 
 /** Whether a put's write had reached a replica by the given step. */
-function hadReceivedWriteBy(step: number, frame: Frame<unknown>, { id }: MissedPut, name: QuorumNodeName): boolean {
+function hadReceivedWriteBy(
+  step: number,
+  frame: Frame<unknown>,
+  { id }: PutMissedByGet,
+  name: QuorumNodeName,
+): boolean {
   return messagesOfQuorumOperation(frame, id).some(
     ({ to, message, endStep, lost }) =>
       to === name && kindOf(message) === 'write' && endStep <= step && lost === undefined,

@@ -1,10 +1,10 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import type { QuorumNodeName, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
-import { appliedValuesByReplica, findOutOfOrderReplicas } from './appliedUpdates.ts'
+import { appliedValuesByReplica, replicasWithOtherUpdateOrder } from './appliedUpdates.ts'
 
 /** The note below a replica in the leader and unordered schemes. */
-export interface ReplicationSchemeNote {
+export interface ReplicaCaption {
   readonly text: string
   readonly leads: boolean
   /** Whether the replica applied updates in a different order from the others. */
@@ -26,15 +26,15 @@ export function leaderOfKeyAt(
 }
 
 /** Returns the notes below the replicas of a key. The quorum scheme has none, because versions determine the order. */
-export function replicationSchemeNotes(
+export function replicaCaptionsForScheme(
   frame: Frame<unknown>,
   scheme: QuorumConfig['scheme'],
   replicas: readonly QuorumNodeName[],
   key: string | undefined,
-): ReadonlyMap<QuorumNodeName, ReplicationSchemeNote> {
+): ReadonlyMap<QuorumNodeName, ReplicaCaption> {
   if (scheme === 'quorum') return new Map()
   const applied = appliedValuesByReplica(frame, key)
-  const differing = scheme === 'everyone' ? findOutOfOrderReplicas(applied) : new Set<QuorumNodeName>()
+  const differing = scheme === 'everyone' ? replicasWithOtherUpdateOrder(applied) : new Set<QuorumNodeName>()
   const leader = scheme === 'leader' ? leaderOfKeyAt(frame, replicas, key) : undefined
   return new Map(
     replicas.map((name) => {

@@ -19,7 +19,7 @@ export function quorumViolationLabel(
 ): string | undefined {
   switch (property) {
     case 'FreshReads':
-      return staleReadsText(violatingGets(property, frame))
+      return staleReadsText(positionsOfViolatingGets(property, frame))
     case 'SetsOverlap':
       return 'Quorums do not overlap'
     case 'NoInventedValues':
@@ -38,7 +38,10 @@ export function quorumViolationLabel(
 const CHECKED_FIELDS = { FreshReads: 'fresh', SetsOverlap: 'overlaps', NoInventedValues: 'known' } as const
 
 /** Returns the positions of the gets that violate a property, counted from 1 among all gets of the run. */
-export function violatingGets(property: keyof typeof CHECKED_FIELDS, { operations }: Frame<unknown>): number[] {
+export function positionsOfViolatingGets(
+  property: keyof typeof CHECKED_FIELDS,
+  { operations }: Frame<unknown>,
+): number[] {
   const gets = operations.filter(({ description }) => (description as QuorumRequest).do === 'get')
   return gets.flatMap(({ judgement }, i) => {
     const checked = (judgement as QuorumOperationVerdict | undefined)?.get

@@ -1,5 +1,5 @@
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import { bindConfigFields } from '../../../store/session/editConfig.ts'
+import { createConfigFieldBinder } from '../../../store/session/editConfig.ts'
 import { editScenario } from '../../../store/session/editScenario.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { withQuorumConfig } from '../actions/scenarioEdits.ts'
@@ -35,7 +35,7 @@ const NON_QUORUM_POLICIES = {
 /** Form fields for the policies of a quorum scenario. A change reruns the scenario immediately. */
 export function QuorumPolicyFields({ config }: { config: QuorumConfig }) {
   const { scheme, sloppy, hintedHandoff } = config
-  const bind = bindConfigFields(config, edit)
+  const bind = createConfigFieldBinder(config, edit)
   return (
     <>
       <LabeledSelect

@@ -7,17 +7,21 @@ import {
   type QuorumClientState,
   type QuorumGetState,
   type QuorumNodeName,
+  type QuorumNodeState,
   type QuorumPutState,
   type QuorumReplicaState,
-  type QuorumState,
 } from '../../../protocols/quorum/messages.ts'
 import { formatReplyProgress } from '../../../protocols/quorum/narrationText.ts'
 import { haveSameVersions, listVersions, type ReplicaValue } from '../../../protocols/quorum/versions.ts'
-import { type FrameFocus, findFocusedChange, frameFocus } from '../../../scene/frameFocus.ts'
+import {
+  type DisplayedStepDetails,
+  findFieldChangeInDisplayedStep,
+  getDisplayedStepDetails,
+} from '../../../scene/frameFocus.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { useView } from '../../../store/view.ts'
-import { useLabRun } from '../../../ui/hooks/useLabRun.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
+import { useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
 import pane from '../../../ui/panes/NodeInspector.module.css'
 import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
@@ -25,14 +29,14 @@ import { quorumNodeActions } from '../actions/nodeActions.ts'
 import { QuorumActionBar } from '../actions/QuorumActionBar.tsx'
 import { QuorumRepliesTable } from '../components/RepliesTable.tsx'
 import { MerkleTrees } from '../merkle/MerkleTrees.tsx'
-import { createSharedKeyTest, merkleComparisonAt } from '../merkle/merkleComparison.ts'
+import { createStoredByBothPredicate, merkleComparisonAt } from '../merkle/merkleComparison.ts'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
-import { findMissedPut, summarizeMissedPut } from '../model/missedPut.ts'
+import { findPutMissedByGet, summarizeMissedPut } from '../model/missedPut.ts'
 import { formatGetResult, formatPutStatus, formatVersion } from '../text.ts'
 
 /** Shows the state of one replica or client before and after the current event. */
 export function QuorumInspector() {
-  const opened = useLabRun<QuorumState, QuorumConfig>()
+  const opened = useTypedLabRun<QuorumNodeState, QuorumConfig>()
   const name = useSelectedNode() as QuorumNodeName | undefined
   // The inspector also follows the current event. Its buttons appear only for a node that the user has selected.
   const isChosen = useView((view) => view.selected !== undefined)
@@ -44,7 +48,7 @@ export function QuorumInspector() {
       <EmptyInspector hint="Click a replica or a client to see its state." smallScreenActions={<QuorumActionBar />} />
     )
   }
-  const focus = frameFocus(frame)
+  const focus = getDisplayedStepDetails(frame)
   return (
     <NodeInspector
       address={name}
@@ -72,7 +76,7 @@ const TREES_SIZE = { width: 330, height: 150 } as const
 
 /** Shows a replica's latest Merkle tree comparison when the stage is too narrow for it. */
 function NarrowTrees({ frame, config, name }: { frame: Frame<unknown>; config: QuorumConfig; name: QuorumNodeName }) {
-  const found = merkleComparisonAt(frame, name, createSharedKeyTest(config))
+  const found = merkleComparisonAt(frame, name, createStoredByBothPredicate(config))
   return found && <MerkleTrees shown={found} zoom={1} {...TREES_SIZE} />
 }
 
@@ -81,8 +85,16 @@ const MAX_BUTTONS = 2
 /** More keys or operations than this would make the pane too tall. */
 const MAX_LISTED_ITEMS = 2
 
-function ReplicaFields({ name, state, focus }: { name: QuorumNodeName; state: QuorumReplicaState; focus: FrameFocus }) {
-  const change = findFocusedChange(focus, name, 'copies')
+function ReplicaFields({
+  name,
+  state,
+  focus,
+}: {
+  name: QuorumNodeName
+  state: QuorumReplicaState
+  focus: DisplayedStepDetails
+}) {
+  const change = findFieldChangeInDisplayedStep(focus, name, 'copies')
   const before = (change?.before ?? state.copies) as Record<string, ReplicaValue>
   const after = (change?.after ?? state.copies) as Record<string, ReplicaValue>
   const keys = Object.keys(after)
@@ -175,7 +187,7 @@ function OperationOutcome({ operation, frame }: { operation: QuorumPutState | Qu
   if (operation.status === 'pending') return <span>{waiting}</span>
   const result = findOperationById(frame.operations, operation.id)?.result as { copy?: ReplicaValue | null } | undefined
   const text = isPut ? formatPutStatus(operation.status) : formatGetResult(operation.status, result?.copy)
-  const missed = isPut ? undefined : findMissedPut(frame, operation)
+  const missed = isPut ? undefined : findPutMissedByGet(frame, operation)
   return (
     <>
       <b>{truncateLabel(text, 14)}</b>

@@ -1,6 +1,6 @@
 import { type CSSProperties, type KeyboardEvent, useId } from 'react'
-import { sizesAround } from '../actions/scenarioEdits.ts'
-import { gridCellAfterKey } from '../pages/explore/gridNavigation.ts'
+import { quorumSizesCenteredOn } from '../actions/scenarioEdits.ts'
+import { gridCellAfterKeyPress } from '../pages/explore/gridNavigation.ts'
 import type { QuorumSizes } from '../sliders/worstCase.ts'
 import styles from './QuorumSizesGrid.module.css'
 
@@ -13,7 +13,7 @@ export interface QuorumSizesCell {
 }
 
 /** More columns than this leave no space for "R = " in every heading, or for a unit in every cell. */
-export const MAX_WIDE_COLUMNS = 7
+export const MAX_COLUMNS_WITH_FULL_LABELS = 7
 
 /**
  * Shows one value for each W (rows) and R (columns). The whole table is one control: a click or an arrow key sets both
@@ -35,11 +35,12 @@ export function QuorumSizesGrid({
   onChoose(sizes: Pick<QuorumSizes, 'w' | 'r'>): void
 }) {
   const id = useId()
-  const rows = sizesAround(w, n, maxSize)
-  const columns = sizesAround(r, n, maxSize)
-  const isDense = columns.length > MAX_WIDE_COLUMNS
+  const rows = quorumSizesCenteredOn(w, n, maxSize)
+  const columns = quorumSizesCenteredOn(r, n, maxSize)
+  const isDense = columns.length > MAX_COLUMNS_WITH_FULL_LABELS
   const move = (event: KeyboardEvent) => {
-    const to = event.altKey || event.metaKey ? undefined : gridCellAfterKey(event, { row: w - 1, column: r - 1 }, n, n)
+    const to =
+      event.altKey || event.metaKey ? undefined : gridCellAfterKeyPress(event, { row: w - 1, column: r - 1 }, n, n)
     if (to === undefined) return
     event.preventDefault()
     event.stopPropagation()

@@ -1,7 +1,7 @@
 import { ArrowLeft } from 'lucide-react'
 import { use } from 'react'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
-import { CompareSideContext } from '../../../store/compareSide.ts'
+import { ComparedRunNameContext } from '../../../store/compareSide.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { editScenario } from '../../../store/session/editScenario.ts'
 import { useSession } from '../../../store/session/session.ts'
@@ -9,8 +9,8 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { ParameterSlider } from '../../../ui/controls/ParameterSlider.tsx'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { editQuorumSizes } from '../actions/editSizes.ts'
-import { MAX_SLIDER_N, withQuorumConfig } from '../actions/scenarioEdits.ts'
-import { SHORT_SCREEN_QUERY } from '../layout/stageLayout.ts'
+import { MAX_REPLICAS_ON_SLIDER, withQuorumConfig } from '../actions/scenarioEdits.ts'
+import { SHORT_SCREEN_MEDIA_QUERY } from '../layout/stageLayout.ts'
 import { consistencyAnomalyAt } from '../model/consistencyAnomaly.ts'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
 import {
@@ -30,14 +30,14 @@ import box from './Verdict.module.css'
  */
 export function QuorumSizesPane() {
   const opened = useSession((session) => session.opened)
-  const isLow = useMediaQuery(SHORT_SCREEN_QUERY)
-  const isCompared = use(CompareSideContext) !== undefined
+  const isLow = useMediaQuery(SHORT_SCREEN_MEDIA_QUERY)
+  const isCompared = use(ComparedRunNameContext) !== undefined
   if (opened === undefined) return null
   const { scenario, frame } = opened
   const anomaly = isLow ? consistencyAnomalyAt(opened, displayedOperationsAt(frame)) : undefined
   const config = scenario.config as QuorumConfig
   const { n, scheme } = config
-  const maxN = Math.max(MAX_SLIDER_N, config.nodes.length)
+  const maxN = Math.max(MAX_REPLICAS_ON_SLIDER, config.nodes.length)
   const { on, text, kept } = replicationGuaranteeOf(config, overlapGuaranteeConditions(scenario))
   const overlap = scheme === 'quorum' ? quorumOverlapOutcome(frame, displayedOperationsAt(frame), kept) : undefined
   const slider = (size: 'n' | 'w' | 'r', description: string, max: number) => (

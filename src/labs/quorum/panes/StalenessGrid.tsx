@@ -1,8 +1,8 @@
 import { quorumMissProbability } from '../../../protocols/quorum/combinatorics.ts'
-import { MAX_SLIDER_N } from '../actions/scenarioEdits.ts'
+import { MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
 import { formatWholePercent } from '../model/stalenessText.ts'
 import type { QuorumSizes } from '../sliders/worstCase.ts'
-import { MAX_WIDE_COLUMNS, type QuorumSizesCell, QuorumSizesGrid } from './QuorumSizesGrid.tsx'
+import { MAX_COLUMNS_WITH_FULL_LABELS, type QuorumSizesCell, QuorumSizesGrid } from './QuorumSizesGrid.tsx'
 
 /** The chance of a stale read for each W and R. A dense table omits the percent signs. */
 export function StalenessGrid({
@@ -15,13 +15,13 @@ export function StalenessGrid({
   const cellOf = (w: number, r: number): QuorumSizesCell => {
     const risk = quorumMissProbability(sizes.n, w, r)
     const label = formatWholePercent(risk)
-    return { text: sizes.n > MAX_WIDE_COLUMNS ? label.replace('%', '') : label, label, risk }
+    return { text: sizes.n > MAX_COLUMNS_WITH_FULL_LABELS ? label.replace('%', '') : label, label, risk }
   }
   return (
     <QuorumSizesGrid
       name="Chance of a stale read"
       sizes={sizes}
-      maxSize={MAX_SLIDER_N}
+      maxSize={MAX_REPLICAS_ON_SLIDER}
       cellOf={cellOf}
       onChoose={onChoose}
     />

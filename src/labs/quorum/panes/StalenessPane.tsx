@@ -1,11 +1,11 @@
 import { formatCount } from '../../../engine/text/plural.ts'
-import { toleratedFailures } from '../../../protocols/quorum/combinatorics.ts'
+import { countToleratedFailures } from '../../../protocols/quorum/combinatorics.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { editQuorumSizes } from '../actions/editSizes.ts'
-import { explainNoStalenessTable } from '../model/guarantee.ts'
+import { explainWhyNoStalenessTable } from '../model/guarantee.ts'
 import { explainStaleReadChance } from '../model/stalenessText.ts'
-import { WarsPlots } from './plots/WarsPlots.tsx'
+import { LatencyAndFreshnessCharts } from './plots/LatencyAndFreshnessCharts.tsx'
 import { StalenessGrid } from './StalenessGrid.tsx'
 import styles from './StalenessPane.module.css'
 
@@ -15,7 +15,7 @@ export function StalenessPane() {
   if (scenario === undefined) return null
   const config = scenario.config as QuorumConfig
   const { n, w, r, scheme } = config
-  const why = explainNoStalenessTable(scheme)
+  const why = explainWhyNoStalenessTable(scheme)
   return (
     <section className={styles.pane} aria-label="Chance of a stale read">
       <header className={styles.head}>
@@ -28,12 +28,12 @@ export function StalenessPane() {
             <StalenessGrid sizes={config} onChoose={editQuorumSizes} />
             <p className={styles.caption}>{explainStaleReadChance(n, w, r)}</p>
             <p className={styles.caption}>
-              Writes tolerate {formatCount(toleratedFailures(n, w), 'failure')}, and reads tolerate{' '}
-              {toleratedFailures(n, r)}.
+              Writes tolerate {formatCount(countToleratedFailures(n, w), 'failure')}, and reads tolerate{' '}
+              {countToleratedFailures(n, r)}.
             </p>
             <p className={`${styles.caption} ${styles.more}`}>Scroll down for latency and freshness charts</p>
           </div>
-          <WarsPlots config={config} network={scenario.network} />
+          <LatencyAndFreshnessCharts config={config} network={scenario.network} />
         </>
       ) : (
         <p className={styles.caption}>{why}</p>

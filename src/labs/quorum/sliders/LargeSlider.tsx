@@ -1,5 +1,5 @@
 import type { CSSProperties, KeyboardEvent } from 'react'
-import { MAX_SLIDER_N } from '../actions/scenarioEdits.ts'
+import { MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
 import styles from './LargeSlider.module.css'
 
 const OWN_KEYS = /^(Arrow|Home$|End$)/
@@ -23,7 +23,7 @@ export function LargeQuorumSlider({
   max: number
   onChange(value: number): void
 }) {
-  const position = (at: number) => (at - 1) / (MAX_SLIDER_N - 1)
+  const position = (at: number) => (at - 1) / (MAX_REPLICAS_ON_SLIDER - 1)
   return (
     <label className={styles.slider}>
       <b>{letter}</b>

@@ -1,6 +1,6 @@
 import styles from './OverlapRule.module.css'
 import { QuorumRuleVerdict } from './RuleVerdict.tsx'
-import { describeOppositeSizes } from './sliderText.ts'
+import { describeOppositeOutcome } from './sliderText.ts'
 import { type QuorumSizes, sizesWithOppositeOutcome, worstCaseQuorums } from './worstCase.ts'
 
 /** The rule W + R > N, and a sketch of the nearest sizes with the opposite outcome. */
@@ -15,7 +15,7 @@ export function QuorumOverlapRule({ sizes }: { sizes: QuorumSizes }) {
       </div>
       <div className={styles.opposite}>
         <Sketch sizes={sizesWithOppositeOutcome(sizes)} />
-        <p>{describeOppositeSizes(sizes)}</p>
+        <p>{describeOppositeOutcome(sizes)}</p>
       </div>
     </section>
   )

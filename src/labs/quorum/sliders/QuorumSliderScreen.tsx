@@ -4,12 +4,12 @@ import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { Narration } from '../../../ui/narration/Narration.tsx'
-import { MAX_SLIDER_N } from '../actions/scenarioEdits.ts'
+import { MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
 import { LargeQuorumSlider } from './LargeSlider.tsx'
 import { QuorumOverlapRule } from './OverlapRule.tsx'
-import { QuorumSizeResults } from './QuorumSizeResults.tsx'
+import { QuorumSizeConsequences } from './QuorumSizeConsequences.tsx'
 import styles from './QuorumSliderScreen.module.css'
-import { setSliderSizes, watchSliderRun } from './sliderRun.ts'
+import { playQuorumSliderRun, setQuorumSizesFromSliders } from './sliderRun.ts'
 import { formatWorstCaseHeadline } from './sliderText.ts'
 import { WorstCaseFigure } from './WorstCaseFigure.tsx'
 import type { QuorumSizes } from './worstCase.ts'
@@ -20,12 +20,12 @@ const SLIDERS = [
   ['r', 'replicas that must answer a read'],
 ] as const
 
-const choose = (change: Partial<QuorumSizes>) => setSliderSizes(change, 0)
+const choose = (change: Partial<QuorumSizes>) => setQuorumSizesFromSliders(change, 0)
 
 function watch({ currentTarget }: MouseEvent<HTMLElement>): void {
   // The button is about to be unmounted.
   currentTarget.closest('main')?.focus({ preventScroll: true })
-  watchSliderRun()
+  playQuorumSliderRun()
 }
 
 /** The first screen of the lab: N, W and R on sliders, their worst case, and a button that plays it. */
@@ -49,7 +49,7 @@ export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
                   letter={name.toUpperCase()}
                   meaning={meaning}
                   value={sizes[name]}
-                  max={name === 'n' ? MAX_SLIDER_N : sizes.n}
+                  max={name === 'n' ? MAX_REPLICAS_ON_SLIDER : sizes.n}
                   onChange={(to) => choose({ [name]: to })}
                 />
               ))}
@@ -64,7 +64,7 @@ export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
             </div>
           </div>
         </section>
-        <QuorumSizeResults sizes={sizes} onChoose={choose} />
+        <QuorumSizeConsequences sizes={sizes} onChoose={choose} />
       </div>
     </div>
   )

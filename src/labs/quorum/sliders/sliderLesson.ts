@@ -1,5 +1,5 @@
 import type { Lesson } from '../../lesson.ts'
-import { setSliderSizes, watchSliderRun } from './sliderRun.ts'
+import { playQuorumSliderRun, setQuorumSizesFromSliders } from './sliderRun.ts'
 import { formatSizeChange } from './sliderText.ts'
 import { type QuorumSizes, sizesWithOppositeOutcome, WORST_CASE_NEW_VALUE, worstCaseQuorums } from './worstCase.ts'
 
@@ -17,8 +17,8 @@ export function quorumSliderLesson(sizes: QuorumSizes): Lesson {
       question: `Does the read ${isStale ? '' : 'still '}return ${WORST_CASE_NEW_VALUE} with ${change}?`,
       label: `Set ${change}`,
       run: () => {
-        setSliderSizes(sizesWithOppositeOutcome(sizes))
-        watchSliderRun()
+        setQuorumSizesFromSliders(sizesWithOppositeOutcome(sizes))
+        playQuorumSliderRun()
       },
     },
     next: { title: 'All quorum pairs', path: '/quorum/quorum-overlap' },

@@ -1,22 +1,22 @@
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { scenariosWithGeneratedKeySteps } from '../../../store/loading/builtInScenarios.ts'
 import { usePlayer } from '../../../store/player/player.ts'
-import { whenRecorded } from '../../../store/player/steppingMode.ts'
+import { whenRunIsFullyRecorded } from '../../../store/player/steppingMode.ts'
 import { producesSameRun } from '../../../store/session/editDescription.ts'
 import { editScenario } from '../../../store/session/editScenario.ts'
-import { builtInNameOf, type OpenRun } from '../../../store/session/openRun.ts'
-import { formatSizeNames, MAX_SLIDER_N } from '../actions/scenarioEdits.ts'
-import { buildSliderScenario, QUORUM_SLIDER_SCENARIO, sliderSetupEndStep } from './sliderScenario.ts'
+import { builtInScenarioNameOf, type LoadedRun } from '../../../store/session/openRun.ts'
+import { formatChangedSizeNames, MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
+import { buildWorstCaseScenario, lastStepOfInitialWrite, QUORUM_SLIDER_SCENARIO } from './sliderScenario.ts'
 import type { QuorumSizes } from './worstCase.ts'
 
 scenariosWithGeneratedKeySteps.add(QUORUM_SLIDER_SCENARIO)
 
 /** Whether the open run is the worst case for its sizes. Any other edit or any user action makes this false. */
-export function isQuorumSliderRun(opened: OpenRun): boolean {
+export function isQuorumSliderRun(opened: LoadedRun): boolean {
   const { scenario, branch } = opened
-  if (builtInNameOf(opened) !== QUORUM_SLIDER_SCENARIO || branch !== 0) return false
+  if (builtInScenarioNameOf(opened) !== QUORUM_SLIDER_SCENARIO || branch !== 0) return false
   const config = scenario.config as QuorumConfig
-  return config.n <= MAX_SLIDER_N && producesSameRun(scenario, buildSliderScenario(config))
+  return config.n <= MAX_REPLICAS_ON_SLIDER && producesSameRun(scenario, buildWorstCaseScenario(config))
 }
 
 /**
@@ -24,12 +24,12 @@ export function isQuorumSliderRun(opened: OpenRun): boolean {
  *
  * @param cursor The step to show. By default, the step number does not change.
  */
-export function setSliderSizes(change: Partial<QuorumSizes>, cursor?: number): void {
+export function setQuorumSizesFromSliders(change: Partial<QuorumSizes>, cursor?: number): void {
   editScenario(
-    formatSizeNames(change),
+    formatChangedSizeNames(change),
     (old) => {
       const { n, w, r } = { ...(old.config as QuorumConfig), ...change }
-      const { config, actions, beats = [] } = buildSliderScenario({ n, w: Math.min(w, n), r: Math.min(r, n) })
+      const { config, actions, beats = [] } = buildWorstCaseScenario({ n, w: Math.min(w, n), r: Math.min(r, n) })
       return { ...old, config, actions, beats }
     },
     cursor,
@@ -37,11 +37,11 @@ export function setSliderSizes(change: Partial<QuorumSizes>, cursor?: number): v
 }
 
 /** Plays the write and the read of the open slider run, one message at a time. */
-export function watchSliderRun(): void {
-  void whenRecorded(({ scenario }) => {
+export function playQuorumSliderRun(): void {
+  void whenRunIsFullyRecorded(({ scenario }) => {
     const { setSteppingMode, seek, play } = usePlayer.getState()
     setSteppingMode('events')
-    seek(sliderSetupEndStep((scenario.config as QuorumConfig).n))
+    seek(lastStepOfInitialWrite((scenario.config as QuorumConfig).n))
     play()
   })
 }

@@ -7,7 +7,7 @@ import {
 } from '../../../engine/scenario/scenario.ts'
 import { formatErrorLines } from '../../../engine/scenario/validationError.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { quorumFormat } from '../../../protocols/quorum/format.ts'
+import { quorumScenarioFormat } from '../../../protocols/quorum/format.ts'
 import { formatReplicaIndices, replicaNameAt } from '../pages/explore/quorumPair.ts'
 import {
   type QuorumSizes,
@@ -18,18 +18,18 @@ import {
 } from './worstCase.ts'
 
 /**
- * The built-in scenario that opens on the sliders. Its file equals `buildSliderScenario` for N = 3, W = 2 and R = 2.
+ * The built-in scenario that opens on the sliders. Its file equals `buildWorstCaseScenario` for N = 3, W = 2 and R = 2.
  */
 export const QUORUM_SLIDER_SCENARIO = 'quorum-sliders'
 
 /** The step after which every replica stores the old value: one call, N writes and N acknowledgments. */
-export const sliderSetupEndStep = (n: number): number => 2 * n + 1
+export const lastStepOfInitialWrite = (n: number): number => 2 * n + 1
 
 /**
  * Builds the worst case: every replica has the old value, the new value reaches only the write quorum, and the read
  * quorum overlaps the write quorum as little as possible.
  */
-export function buildSliderScenario(sizes: QuorumSizes): Scenario {
+export function buildWorstCaseScenario(sizes: QuorumSizes): Scenario {
   const { n, w, r } = sizes
   const nodes = Array.from({ length: n }, (_, i) => replicaNameAt(i))
   const document = {
@@ -42,14 +42,14 @@ export function buildSliderScenario(sizes: QuorumSizes): Scenario {
     actions: actionsFor(sizes),
     beats: keyStepsFor(sizes),
   }
-  const checked = validateScenario(document, { quorum: quorumFormat })
+  const checked = validateScenario(document, { quorum: quorumScenarioFormat })
   if (!checked.ok) throw new RangeError(formatErrorLines(checked.faults).join('\n'))
   return checked.scenario
 }
 
 function actionsFor(sizes: QuorumSizes): ScenarioAction[] {
   const { n, w } = sizes
-  const writeStep = sliderSetupEndStep(n) + 1
+  const writeStep = lastStepOfInitialWrite(n) + 1
   // The first put uses the ids up to 2N + 1: N writes, one timer and N acknowledgments.
   const firstWriteId = 2 * n + 2
   return [

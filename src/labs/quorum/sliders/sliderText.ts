@@ -1,4 +1,4 @@
-import { changeSegment, errorSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, errorInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { binomialCoefficient } from '../../../protocols/quorum/combinatorics.ts'
 import { formatReplicaIndices } from '../pages/explore/quorumPair.ts'
@@ -10,11 +10,11 @@ export function formatWorstCaseHeadline(sizes: QuorumSizes): Sentence {
   if (isStale) {
     const others = n - w
     const asked = r < others ? `${r} of the other ${others}` : `the other ${others === 1 ? 'one' : others}`
-    return say`${errorSegment('A read can be stale')}, because the quorums need not overlap. The write reaches ${w} of the ${n} replicas, and the read may ask only ${asked}.`
+    return say`${errorInSentence('A read can be stale')}, because the quorums need not overlap. The write reaches ${w} of the ${n} replicas, and the read may ask only ${asked}.`
   }
   const asked =
     overlap.length === 1 ? `${formatReplicaIndices(overlap)}, which has` : `${overlap.length} replicas that have`
-  return say`${changeSegment('A read cannot be stale')}, because the quorums always overlap. Even in the worst case, the read asks ${asked} the new value.`
+  return say`${changedValueInSentence('A read cannot be stale')}, because the quorums always overlap. Even in the worst case, the read asks ${asked} the new value.`
 }
 
 /** Formats the sizes that differ, such as "W = 2 and R = 1". */
@@ -25,7 +25,7 @@ export const formatSizeChange = (from: QuorumSizes, to: QuorumSizes): string =>
     .join(' and ')
 
 /** Describes the effect of a small change to the sizes. */
-export function describeOppositeSizes(sizes: QuorumSizes): string {
+export function describeOppositeOutcome(sizes: QuorumSizes): string {
   const opposite = sizesWithOppositeOutcome(sizes)
   const changes = formatSizeChange(sizes, opposite)
   const { isStale, overlap } = worstCaseQuorums(opposite)
@@ -35,7 +35,7 @@ export function describeOppositeSizes(sizes: QuorumSizes): string {
 }
 
 /** Describes the count behind the chance of a stale read: C(N − W, R) of the C(N, R) read quorums. */
-export function formatStaleQuorumCount({ n, w, r }: QuorumSizes): string {
+export function formatCountOfStaleQuorums({ n, w, r }: QuorumSizes): string {
   const [misses, all] = [binomialCoefficient(n - w, r), binomialCoefficient(n, r)]
   if (all === 1) return 'The read asks every replica, so it cannot miss the write.'
   if (misses === 0) return `Each of the ${all} possible read quorums includes a replica with the new value.`

@@ -1,4 +1,4 @@
-import { sharedReplicas, smallestOverlapPair } from '../pages/explore/quorumPair.ts'
+import { quorumPairWithLeastOverlap, replicasInBothQuorums } from '../pages/explore/quorumPair.ts'
 
 export interface QuorumSizes {
   readonly n: number
@@ -21,8 +21,8 @@ export interface WorstCaseQuorums {
 }
 
 export function worstCaseQuorums(sizes: QuorumSizes): WorstCaseQuorums {
-  const pair = smallestOverlapPair({ ...sizes, lost: 0 })
-  const overlap = sharedReplicas(pair)
+  const pair = quorumPairWithLeastOverlap({ ...sizes, lost: 0 })
+  const overlap = replicasInBothQuorums(pair)
   const isStale = overlap.length === 0
   return {
     write: pair.write,

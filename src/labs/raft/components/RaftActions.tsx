@@ -6,9 +6,9 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar, NetworkPartitionForm } from '../../../ui/stage/ActionBar.tsx'
 import { RAFT_LAYERS } from '../model/layers.ts'
-import type { RaftServerView, RaftViewModel } from '../model/raftViewModel.ts'
+import type { RaftServerViewModel, RaftViewModel } from '../model/raftViewModel.ts'
 import styles from '../panes/panes.module.css'
-import { getNextRaftPutValue, getRaftPauseAction, getRaftRecoverAction, getRaftTimerActions } from './menuItems.ts'
+import { getRaftPauseAction, getRaftRecoverAction, getRaftTimerActions, getValueForNextRaftPut } from './menuItems.ts'
 
 const MEMBERS_HINT =
   'Select the servers that will be voting members. The other servers keep running, but do not vote. To add servers, use the “Servers” setting.'
@@ -22,7 +22,7 @@ export function RaftActions({ model }: { model: RaftViewModel }) {
   const leader =
     servers.find(({ name }) => name === findRaftLeader(frame)?.[0]) ??
     servers.find(({ isUp }) => isUp) ??
-    (servers[0] as RaftServerView)
+    (servers[0] as RaftServerViewModel)
   const down = servers.find(({ isUp }) => !isUp) ?? leader
   const follower = servers.find(({ s, isUp }) => isUp && s.role !== 'leader')
   const requestFields = [choiceField('client', 'Client', config.clients), textField('key', 'Key', 'x')]
@@ -34,7 +34,7 @@ export function RaftActions({ model }: { model: RaftViewModel }) {
     <ActionBar className={styles.actions} layers={RAFT_LAYERS}>
       <ActionForm
         label="Write a value"
-        fields={[...requestFields, textField('value', 'Value', getNextRaftPutValue(model))]}
+        fields={[...requestFields, textField('value', 'Value', getValueForNextRaftPut(model))]}
         onSubmit={{ do: 'put' }}
       />
       <ActionForm label="Crash a server" fields={serverFields(leader.name)} onSubmit={{ do: 'crash' }} />

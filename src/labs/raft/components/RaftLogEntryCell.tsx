@@ -1,6 +1,6 @@
 import { formatRaftCommand } from '../../../protocols/raft/labels.ts'
 import type { RaftLogEntry } from '../../../protocols/raft/state.ts'
-import { estimateTextWidth, fitText } from '../../../scene/graphics/fitText.ts'
+import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { formatSvgPoint, type Point } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { formatRaftMembers } from '../model/text.ts'
@@ -21,7 +21,8 @@ export function RaftLogEntryCell({
   const isBeside = width >= 66
   const isUnder = !isBeside && width >= 38 && height >= 32
   const commandWidth = isBeside ? width - band - 2 : width
-  const short = command.do === 'configure' ? (command.old ? 'joint' : 'new') : fitText(whole, commandWidth, 13)
+  const short =
+    command.do === 'configure' ? (command.old ? 'joint' : 'new') : truncateTextToWidth(whole, commandWidth, 13)
   const label = estimateTextWidth(whole, 13) <= commandWidth ? whole : short
   const rx = Math.min(5, width / 5)
   return (

@@ -1,13 +1,13 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { estimateTextWidth, fitText } from '../../../scene/graphics/fitText.ts'
+import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { getVisibleLogIndices, type RaftLayout } from '../layout/raftLayout.ts'
-import type { RaftServerView, RaftViewModel } from '../model/raftViewModel.ts'
-import { describeRaftMajority, formatRaftServerStatus, formatRaftStateMachine } from '../model/text.ts'
+import type { RaftServerViewModel, RaftViewModel } from '../model/raftViewModel.ts'
+import { describeProgressToMajority, formatRaftServerStatus, formatRaftStateMachine } from '../model/text.ts'
 import styles from './figure.module.css'
 import { RaftLogEntryCell } from './RaftLogEntryCell.tsx'
 
 interface RowProps {
-  readonly server: RaftServerView
+  readonly server: RaftServerViewModel
   readonly plan: RaftLayout
   readonly indices: readonly number[]
 }
@@ -42,7 +42,7 @@ export function RaftLogs({
           ),
       )}
       {servers.map((server, row) => {
-        const counted = x.counts === undefined ? undefined : describeRaftMajority(server, picture)
+        const counted = x.counts === undefined ? undefined : describeProgressToMajority(server, picture)
         return (
           <g key={server.name} transform={`translate(0 ${top + (row + 0.5) * rowHeight})`} data-log={server.name}>
             <RowHeader server={server} plan={plan} />
@@ -69,7 +69,9 @@ function RowHeader({ server, plan: { x, rowHeight, isNarrow } }: Omit<RowProps, 
   return (
     <g transform={`translate(${x.heads} 0)`}>
       <text y={hasRole ? -3 : 4.5}>
-        <tspan className={styles.strong}>{fitText(server.name, headerWidth - estimateTextWidth(term, 13), 13)}</tspan>{' '}
+        <tspan className={styles.strong}>
+          {truncateTextToWidth(server.name, headerWidth - estimateTextWidth(term, 13), 13)}
+        </tspan>{' '}
         {term}
       </text>
       {hasRole && (
@@ -77,7 +79,7 @@ function RowHeader({ server, plan: { x, rowHeight, isNarrow } }: Omit<RowProps, 
           y={12}
           className={server.isUp ? (server.s.role === 'follower' ? styles.quiet : styles.strong) : styles.failed}
         >
-          {fitText(formatRaftServerStatus(server), headerWidth, 13)}
+          {truncateTextToWidth(formatRaftServerStatus(server), headerWidth, 13)}
         </text>
       )}
     </g>

@@ -1,9 +1,9 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { configurationVoters } from '../../../protocols/raft/log.ts'
-import { estimateTextWidth, fitText } from '../../../scene/graphics/fitText.ts'
+import { votersInConfiguration } from '../../../protocols/raft/log.ts'
+import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
 import type { RaftLayout, RaftNodeBox } from '../layout/raftLayout.ts'
-import { getRaftDisplayedRole, type RaftServerView, type RaftViewModel } from '../model/raftViewModel.ts'
+import { getRaftDisplayedRole, type RaftServerViewModel, type RaftViewModel } from '../model/raftViewModel.ts'
 import { isCampaigning, listRaftClientRequests } from '../model/text.ts'
 import styles from './figure.module.css'
 
@@ -51,7 +51,7 @@ export function RaftNodes({
             </text>
             <text className={last && styles.asked} x={width - 8} y={4.5} textAnchor="end">
               {alternatives.find((text) => estimateTextWidth(text, 13) <= availableWidth) ??
-                fitText(alternatives.at(-1) as string, availableWidth, 13)}
+                truncateTextToWidth(alternatives.at(-1) as string, availableWidth, 13)}
             </text>
           </g>
         )
@@ -75,7 +75,7 @@ export function ElectionTimerArc({ radius, part }: { radius: number; part: numbe
   )
 }
 
-function ServerShape({ server, box, isChosen }: { server: RaftServerView; box: RaftNodeBox; isChosen: boolean }) {
+function ServerShape({ server, box, isChosen }: { server: RaftServerViewModel; box: RaftNodeBox; isChosen: boolean }) {
   const { name, s, isUp, timeLeft } = server
   const { radius } = box
   const role = getRaftDisplayedRole(server)
@@ -96,7 +96,7 @@ function ServerShape({ server, box, isChosen }: { server: RaftServerView; box: R
       {timeLeft && <ElectionTimerArc radius={radius + 2} part={timeLeft.part} />}
       <circle className={styles.body} r={radius - 2} />
       <text className={styles.strong} fontSize={size} y={hasTwoLines ? -3 : size * 0.35}>
-        {fitText(name, 2 * radius, size)}
+        {truncateTextToWidth(name, 2 * radius, size)}
       </text>
       {below && <text y={13}>{below}</text>}
       {!isUp && (
@@ -106,7 +106,7 @@ function ServerShape({ server, box, isChosen }: { server: RaftServerView; box: R
         />
       )}
       {isCampaigning(server) &&
-        configurationVoters(server.configuration).map((voter, i, { length }) => (
+        votersInConfiguration(server.configuration).map((voter, i, { length }) => (
           <circle
             key={voter}
             className={s.votes.includes(voter) ? styles.vote : styles.noVote}

@@ -1,7 +1,7 @@
 import { MAX_RAFT_SERVERS, type RaftConfig } from '../../../protocols/raft/config.ts'
-import { bindConfigFields, editScenarioConfig } from '../../../store/session/editConfig.ts'
+import { createConfigFieldBinder, editScenarioConfig } from '../../../store/session/editConfig.ts'
 import { editScenario } from '../../../store/session/editScenario.ts'
-import { currentBranchScenario } from '../../../store/session/openRun.ts'
+import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
@@ -28,10 +28,10 @@ const SWITCHES = [
 
 /** The controls for Raft's parameters. Each change reruns the scenario immediately. */
 export function RaftParameters() {
-  const scenario = useSession(({ opened }) => opened && currentBranchScenario(opened))
+  const scenario = useSession(({ opened }) => opened && scenarioOfCurrentBranch(opened))
   if (scenario?.lab !== 'raft') return null
   const config = scenario.config as RaftConfig
-  const bind = bindConfigFields(config)
+  const bind = createConfigFieldBinder(config)
   return (
     <>
       <NumberStepper

@@ -1,24 +1,24 @@
 import { useMemo } from 'react'
 import type { NetworkPartition } from '../../../engine/network/partition.ts'
 import { lastLogIndex } from '../../../protocols/raft/log.ts'
-import type { RaftState } from '../../../protocols/raft/state.ts'
+import type { RaftNodeState } from '../../../protocols/raft/state.ts'
 import { scaleMessages } from '../../../scene/graphics/messagePlacement.ts'
 import { usePresenterZoom } from '../../../store/presenterZoom.ts'
 import { useSession } from '../../../store/session/session.ts'
-import { type FigureSizing, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
+import { type FigureSizingRule, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { layOutRaftMessages } from '../layout/messageLayout.ts'
-import { layOutRaftStage, type RaftRunExtent } from '../layout/raftLayout.ts'
+import { layOutRaftStage, type MaxLogLengthAndTerm } from '../layout/raftLayout.ts'
 import { RAFT_LAYERS } from '../model/layers.ts'
 import type { RaftViewModel } from '../model/raftViewModel.ts'
 import { useRaftViewModel } from '../model/useRaftViewModel.ts'
 import styles from './figure.module.css'
 import { getRaftNodeActions } from './menuItems.ts'
 import { RaftActions } from './RaftActions.tsx'
+import { RaftClusterAnnotations } from './RaftClusterAnnotations.tsx'
 import { RaftLogs } from './RaftLogs.tsx'
 import { RaftNodes } from './RaftNodes.tsx'
-import { RaftStageAnnotations } from './RaftStageAnnotations.tsx'
 import { RaftTables } from './RaftTables.tsx'
 
 /** The Raft figure, which shows each server beside its log. */
@@ -27,7 +27,7 @@ export function RaftStage() {
   return picture && <Stage picture={picture} />
 }
 
-function useRunExtent(): RaftRunExtent {
+function useRunExtent(): MaxLogLengthAndTerm {
   const { recording, length, scenario } = useSession(({ opened }) => opened) ?? {}
   return useMemo(() => {
     const states = recording
@@ -36,7 +36,7 @@ function useRunExtent(): RaftRunExtent {
           ...recording.steps.slice(0, length).map(({ after }) => after),
         ]
       : []
-    const servers = (states as (RaftState | undefined)[]).filter((s) => s !== undefined && s.role !== 'client')
+    const servers = (states as (RaftNodeState | undefined)[]).filter((s) => s !== undefined && s.role !== 'client')
     return {
       entries: servers.reduce((most, s) => Math.max(most, lastLogIndex(s)), 0),
       term: servers.reduce((most, s) => Math.max(most, s.currentTerm), 0),
@@ -46,7 +46,7 @@ function useRunExtent(): RaftRunExtent {
 }
 
 /** At a zoom of 2.1, the smallest text in presenter mode is 27 px. */
-const SIZING: FigureSizing = ({ width, presenting, pageZoom, isPhone, margin }) => ({
+const SIZING: FigureSizingRule = ({ width, presenting, pageZoom, isPhone, margin }) => ({
   normal: { maxZoom: 1.4, width: 900, height: 500 },
   presenter: { maxZoom: Math.min(2.1, 1.45 * pageZoom), width: 400, height: 260 },
   left: isPhone ? 10 : margin,
@@ -77,7 +77,7 @@ function Stage({ picture }: { picture: RaftViewModel }) {
         <g className={styles.figure} transform={space.transform} data-key-object>
           <RaftLogs picture={picture} plan={plan} focusedServer={selected} />
           <RaftNodes picture={picture} plan={plan} chosen={chosen} />
-          <RaftStageAnnotations picture={picture} plan={plan} />
+          <RaftClusterAnnotations picture={picture} plan={plan} />
         </g>
       }
       messages={messages}

@@ -1,6 +1,6 @@
 import { formatRaftCommand } from '../../../protocols/raft/labels.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
-import type { RaftServerView, RaftViewModel } from '../model/raftViewModel.ts'
+import type { RaftServerViewModel, RaftViewModel } from '../model/raftViewModel.ts'
 import { formatRaftMembers, formatRaftRole, formatRaftStateMachine, listRaftClientRequests } from '../model/text.ts'
 
 /** The table view of the figure. */
@@ -43,7 +43,7 @@ export function RaftTables({ model: { servers, frame } }: { model: RaftViewModel
   )
 }
 
-function describeEntry({ s, log }: RaftServerView, i: number): string {
+function describeEntry({ s, log }: RaftServerViewModel, i: number): string {
   const entry = log[i]
   if (i < s.snapshot.lastIncludedIndex) return 'in the snapshot'
   return entry

@@ -1,13 +1,13 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { areRaftTimersFrozen } from '../../../protocols/raft/cluster.ts'
-import type { RaftState } from '../../../protocols/raft/state.ts'
+import type { RaftNodeState } from '../../../protocols/raft/state.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
-import { type ActionMenuItem, createActionItem } from '../../../ui/stage/nodeMenu.ts'
+import { type ActionMenuItem, createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
 import type { RaftViewModel } from '../model/raftViewModel.ts'
 
 /** Returns a value that distinguishes the next put from earlier puts. */
-export const getNextRaftPutValue = ({ frame, servers }: RaftViewModel): string =>
+export const getValueForNextRaftPut = ({ frame, servers }: RaftViewModel): string =>
   String(Math.max(frame.operations.length, ...servers.map(({ log }) => log.length)) + 1)
 
 /**
@@ -15,7 +15,7 @@ export const getNextRaftPutValue = ({ frame, servers }: RaftViewModel): string =
  * running.
  */
 export function getRaftRecoverAction(node: Address, { frame }: RaftViewModel): ActionMenuItem {
-  const s = frame.state(node) as RaftState
+  const s = frame.state(node) as RaftNodeState
   if (frame.status(node) === 'up')
     return {
       label: 'Restart',
@@ -25,38 +25,38 @@ export function getRaftRecoverAction(node: Address, { frame }: RaftViewModel): A
       run: () => performAction({ do: 'crash', node }) && performAction({ do: 'recover', node }),
     }
   return s.role !== 'client' && s.isPaused
-    ? createActionItem('Resume', 'Let the paused server continue with its state unchanged', { do: 'recover', node })
-    : createActionItem('Recover', 'Start again with the state saved on disk', { do: 'recover', node })
+    ? createActionMenuItem('Resume', 'Let the paused server continue with its state unchanged', { do: 'recover', node })
+    : createActionMenuItem('Recover', 'Start again with the state saved on disk', { do: 'recover', node })
 }
 
 export const getRaftPauseAction = (node: Address): ActionMenuItem =>
-  createActionItem('Pause', 'Stop the server but keep its whole state', { do: 'pause', node }, 2)
+  createActionMenuItem('Pause', 'Stop the server but keep its whole state', { do: 'pause', node }, 2)
 
 /** Returns the actions currently available for a node, the most common first. */
 export function getRaftNodeActions(node: Address, model: RaftViewModel): MenuItem[] {
-  const s = model.frame.state(node) as RaftState
+  const s = model.frame.state(node) as RaftNodeState
   if (model.frame.status(node) !== 'up') return [getRaftRecoverAction(node, model)]
-  const crash = createActionItem('Crash', 'Stop the node; a server loses all state that is not saved on disk', {
+  const crash = createActionMenuItem('Crash', 'Stop the node; a server loses all state that is not saved on disk', {
     do: 'crash',
     node,
   })
   const sender = s.role === 'client' ? { client: node } : { via: node }
-  const value = getNextRaftPutValue(model)
-  const put = createActionItem('Put', `Write x = ${value}`, { do: 'put', key: 'x', value, ...sender })
-  const get = createActionItem('Get', 'Read the value of x', { do: 'get', key: 'x', ...sender })
+  const value = getValueForNextRaftPut(model)
+  const put = createActionMenuItem('Put', `Write x = ${value}`, { do: 'put', key: 'x', value, ...sender })
+  const get = createActionMenuItem('Get', 'Read the value of x', { do: 'get', key: 'x', ...sender })
   if (s.role === 'client') return [put, get, crash]
   const isLeader = s.role === 'leader'
   const followers = isLeader && s.isHeld ? model.config.servers.filter((name) => name !== node) : []
   return [
     ...(isLeader
       ? [put, crash]
-      : [createActionItem('Time out', 'Start an election now', { do: 'timeout', node }), crash, put]),
+      : [createActionMenuItem('Time out', 'Start an election now', { do: 'timeout', node }), crash, put]),
     get,
-    ...followers.map((to) => createActionItem(`Replicate to ${to}`, '', { do: 'replicate', node, to })),
+    ...followers.map((to) => createActionMenuItem(`Replicate to ${to}`, '', { do: 'replicate', node, to })),
     getRaftPauseAction(node),
     getRaftRecoverAction(node, model),
     {
-      ...createActionItem('Take a snapshot', 'Replace the applied log entries with a snapshot', {
+      ...createActionMenuItem('Take a snapshot', 'Replace the applied log entries with a snapshot', {
         do: 'snapshot',
         node,
       }),
@@ -69,16 +69,18 @@ export function getRaftNodeActions(node: Address, model: RaftViewModel): MenuIte
 export function getRaftTimerActions({ frame, config }: RaftViewModel): MenuItem[] {
   const steps = frame.addresses.length
   if (areRaftTimersFrozen(frame))
-    return [createActionItem('Unfreeze timers', 'Resume heartbeats and election timeouts', { do: 'release' }, steps)]
+    return [
+      createActionMenuItem('Unfreeze timers', 'Resume heartbeats and election timeouts', { do: 'release' }, steps),
+    ]
   const ms = config.timeout_ms + config.spread_ms
   return [
-    createActionItem(
+    createActionMenuItem(
       'Freeze timers',
       'Stop all heartbeats and timeouts. Then use each server’s menu to start elections and send entries.',
       { do: 'hold' },
       steps,
     ),
-    createActionItem(`Extend the run by ${ms} ms`, 'Extend the run by at least this time, then step or play', {
+    createActionMenuItem(`Extend the run by ${ms} ms`, 'Extend the run by at least this time, then step or play', {
       do: 'advance',
       seconds: ms / 1000,
     }),

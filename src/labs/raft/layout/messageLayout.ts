@@ -6,18 +6,18 @@ import {
   type BezierCurve,
   curveSection,
   distance,
-  lerp,
+  interpolatePoints,
   type Point,
-  pointBeforeEnd,
+  pointAtDistanceBeforeEnd,
   pointOnCurve,
   rectAround,
 } from '../../../scene/graphics/geometry.ts'
 import {
+  candidatePositionsAlongPaths,
   type DrawnMessage,
-  hasLossCross,
-  type MessageRoute,
+  type MessageToPlace,
   placeMessages,
-  positionsAlong,
+  showsLostIconBeforeLabel,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { visibleMessages } from '../../../scene/visibleMessages.ts'
 import type { RaftViewModel } from '../model/raftViewModel.ts'
@@ -34,10 +34,14 @@ function findMessagePath({ nodes, x: { heads } }: RaftLayout, sender: Address, r
   // Messages connect to the left end of a client, away from the logs.
   const [a, b] = ends.map((box) => ({ ...box, x: box.x - box.width / 2 + box.radius })) as [RaftNodeBox, RaftNodeBox]
   const others = [...nodes.values()].filter((box) => !ends.includes(box))
-  const [middle, length] = [lerp(a, b, 0.5), distance(a, b) || 1]
+  const [middle, length] = [interpolatePoints(a, b, 0.5), distance(a, b) || 1]
   const paths = CURVE_OFFSETS.map((bow) => {
     const control = { x: middle.x - (bow * (b.y - a.y)) / length, y: middle.y + (bow * (b.x - a.x)) / length }
-    return { from: pointBeforeEnd(control, a, a.radius + 5), control, to: pointBeforeEnd(control, b, b.radius + 7) }
+    return {
+      from: pointAtDistanceBeforeEnd(control, a, a.radius + 5),
+      control,
+      to: pointAtDistanceBeforeEnd(control, b, b.radius + 7),
+    }
   })
   const isFree = (at: Point) => at.x > 0 && at.x < heads && others.every((box) => distance(box, at) > box.radius + 8)
   return paths.find((path) => PROBES.every((t) => isFree(pointOnCurve(path, t)))) ?? (paths[0] as BezierCurve)
@@ -59,14 +63,16 @@ export function layOutRaftMessages(
   showsHeartbeats: boolean,
 ): DrawnMessage[] {
   const { lines } = layOutRaftPartition(frame.networkPartition, layout)
-  const routes = visibleMessages(frame).flatMap(({ record, look }): MessageRoute[] => {
+  const routes = visibleMessages(frame).flatMap(({ record, look }): MessageToPlace[] => {
     const { from, to } = record
     const message = record.message as RaftMessage
     const small = 'isBeat' in message && message.isBeat && look.tone !== 'told' && !look.arrives
     if (small && !showsHeartbeats) return []
-    const isPartitioned = hasLossCross(look) && partitionSeparates(frame.networkPartition, from, to)
+    const isPartitioned = showsLostIconBeforeLabel(look) && partitionSeparates(frame.networkPartition, from, to)
     const path = truncateAtLines(isPartitioned ? lines : [], findMessagePath(layout, from, to))
-    return [{ record, look, small, label: raftMessageLabel(message), candidates: () => positionsAlong([path]) }]
+    return [
+      { record, look, small, label: raftMessageLabel(message), candidates: () => candidatePositionsAlongPaths([path]) },
+    ]
   })
   return placeMessages(routes, {
     obstacles: [...layout.nodes.values()].map((node) => rectAround(node, 1.6 * node.radius)),

@@ -1,8 +1,8 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import {
-  groupsByNode,
   hasOverlappingGroups,
   type NetworkPartition,
+  partitionGroupsByNode,
   partitionSeparates,
 } from '../../../engine/network/partition.ts'
 import type { RaftLayout, RaftNodeBox } from './raftLayout.ts'
@@ -19,7 +19,7 @@ export function layOutRaftPartition(
   if (partition !== undefined && hasOverlappingGroups(partition)) {
     // No line can show overlapping groups, so each node shows the numbers of its groups.
     const numbersOf = (name: Address) =>
-      groupsByNode(partition)
+      partitionGroupsByNode(partition)
         .get(name)
         ?.map((group) => group + 1)
         .join(',') ?? '✕'

@@ -7,7 +7,7 @@ import type { Point } from '../../../scene/graphics/geometry.ts'
  * The longest log and the highest term in a run. The layout reserves space for them from the start, so that nothing
  * moves later.
  */
-export interface RaftRunExtent {
+export interface MaxLogLengthAndTerm {
   readonly entries: number
   readonly term: number
   /** The run's first network partition. Each client is drawn on its own side of the partition. */
@@ -43,7 +43,7 @@ const TALLY_WIDTH = 112
  */
 export function layOutRaftStage(
   config: RaftConfig,
-  extent: RaftRunExtent,
+  extent: MaxLogLengthAndTerm,
   width: number,
   availableHeight: number,
 ): RaftLayout {

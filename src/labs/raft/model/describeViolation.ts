@@ -6,9 +6,9 @@ import { checkRaftLinearizability } from '../../../protocols/raft/linearizabilit
 import { logIncludingSnapshot } from '../../../protocols/raft/log.ts'
 import type {
   RaftClientRequest,
+  RaftNodeState,
   RaftRequestOutcome,
   RaftServerState,
-  RaftState,
 } from '../../../protocols/raft/state.ts'
 import { listRaftClientRequests } from './text.ts'
 
@@ -53,7 +53,7 @@ const isAnsweredGet = ({ description, result }: UserOperation): boolean =>
 
 /** Describes how a frame violates a property, as a clause in the past tense. */
 export function describeRaftViolation(property: string, shown: Frame<unknown>): string | undefined {
-  const frame = shown as Frame<RaftState>
+  const frame = shown as Frame<RaftNodeState>
   if (property === 'Linearizable') {
     const { witness } = checkRaftLinearizability(frame.operations)
     const read = listRaftClientRequests(frame).findLast(

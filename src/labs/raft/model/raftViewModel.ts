@@ -2,17 +2,17 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import { raftServersOf } from '../../../protocols/raft/cluster.ts'
 import type { RaftConfig } from '../../../protocols/raft/config.ts'
 import { isSameLogEntry } from '../../../protocols/raft/historyVariables.ts'
-import { configurationVoters, latestConfiguration, logIncludingSnapshot } from '../../../protocols/raft/log.ts'
+import { latestConfiguration, logIncludingSnapshot, votersInConfiguration } from '../../../protocols/raft/log.ts'
 import type {
-  RaftConfiguration,
+  RaftClusterMembership,
   RaftLogEntry,
+  RaftNodeState,
   RaftServerState,
-  RaftState,
   RaftTimer,
 } from '../../../protocols/raft/state.ts'
 
 /** The data needed to draw one server. */
-export interface RaftServerView {
+export interface RaftServerViewModel {
   readonly name: string
   readonly s: RaftServerState
   readonly isUp: boolean
@@ -22,7 +22,7 @@ export interface RaftServerView {
   readonly unchangedCount: number
   readonly deleted: readonly RaftLogEntry[]
   readonly committedBefore: number
-  readonly configuration: RaftConfiguration
+  readonly configuration: RaftClusterMembership
   readonly isMember: boolean
   /**
    * The time until the election timeout, or undefined if no election timer is running. `part` is a fraction of the
@@ -34,20 +34,20 @@ export interface RaftServerView {
 /** A server's role, or the reason why it does not participate. */
 export type RaftDisplayedRole = RaftServerState['role'] | 'nonmember' | 'stopped' | 'crashed'
 
-export function getRaftDisplayedRole({ s, isUp, isMember }: RaftServerView): RaftDisplayedRole {
+export function getRaftDisplayedRole({ s, isUp, isMember }: RaftServerViewModel): RaftDisplayedRole {
   if (!isUp) return s.isPaused ? 'stopped' : 'crashed'
   return s.role === 'follower' && !isMember ? 'nonmember' : s.role
 }
 
 export interface RaftViewModel {
-  readonly frame: Frame<RaftState>
+  readonly frame: Frame<RaftNodeState>
   readonly config: RaftConfig
-  readonly servers: readonly RaftServerView[]
+  readonly servers: readonly RaftServerViewModel[]
 }
 
-export function buildRaftViewModel(frame: Frame<RaftState>, config: RaftConfig): RaftViewModel {
+export function buildRaftViewModel(frame: Frame<RaftNodeState>, config: RaftConfig): RaftViewModel {
   const { last, timers, now_us } = frame
-  const servers = raftServersOf(frame).map(([name, s]): RaftServerView => {
+  const servers = raftServersOf(frame).map(([name, s]): RaftServerViewModel => {
     const before = last?.node === name ? ((last.before as RaftServerState | undefined) ?? s) : s
     const [log, old] = [logIncludingSnapshot(s), logIncludingSnapshot(before)]
     const differs = old.findIndex((entry, i) => !isSameLogEntry(entry, log[i]))
@@ -65,7 +65,7 @@ export function buildRaftViewModel(frame: Frame<RaftState>, config: RaftConfig):
       deleted: old.slice(unchangedCount),
       committedBefore: before.commitIndex,
       configuration,
-      isMember: configurationVoters(configuration).includes(name),
+      isMember: votersInConfiguration(configuration).includes(name),
       timeLeft: due && { ms: Math.ceil(ms), part: ms / (config.timeout_ms + config.spread_ms) },
     }
   })

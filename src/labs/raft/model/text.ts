@@ -1,18 +1,18 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import { isSameLogEntry } from '../../../protocols/raft/historyVariables.ts'
 import { formatRaftCommand } from '../../../protocols/raft/labels.ts'
-import { formatMajorityTally } from '../../../protocols/raft/log.ts'
+import { formatCountTowardMajority } from '../../../protocols/raft/log.ts'
 import type {
   RaftClientRequest,
-  RaftConfiguration,
+  RaftClusterMembership,
+  RaftNodeState,
   RaftRequestOutcome,
   RaftServerState,
-  RaftState,
 } from '../../../protocols/raft/state.ts'
 import {
   getRaftDisplayedRole,
   type RaftDisplayedRole,
-  type RaftServerView,
+  type RaftServerViewModel,
   type RaftViewModel,
 } from './raftViewModel.ts'
 
@@ -26,20 +26,20 @@ const ROLE_LABELS: Readonly<Record<RaftDisplayedRole, string>> = {
   crashed: 'crashed',
 }
 
-export const formatRaftRole = (server: RaftServerView): string => ROLE_LABELS[getRaftDisplayedRole(server)]
+export const formatRaftRole = (server: RaftServerViewModel): string => ROLE_LABELS[getRaftDisplayedRole(server)]
 
-export const isCampaigning = ({ s, isUp }: RaftServerView): boolean =>
+export const isCampaigning = ({ s, isUp }: RaftServerViewModel): boolean =>
   isUp && (s.role === 'candidate' || s.role === 'precandidate')
 
 /** Returns a server's role. For a follower that has voted and does not know the leader yet, returns its vote. */
-export function formatRaftServerStatus(server: RaftServerView): string {
+export function formatRaftServerStatus(server: RaftServerViewModel): string {
   const { role, leaderId, votedFor } = server.s
   return server.isUp && role === 'follower' && leaderId === null && votedFor !== null
     ? `vote: ${votedFor}`
     : formatRaftRole(server)
 }
 
-export const formatRaftMembers = ({ members, old }: RaftConfiguration): string =>
+export const formatRaftMembers = ({ members, old }: RaftClusterMembership): string =>
   `${old ? `${old.join(' ')} and ` : ''}${members.join(' ')}`
 
 export const formatRaftStateMachine = ({ machine }: RaftServerState): string =>
@@ -48,25 +48,25 @@ export const formatRaftStateMachine = ({ machine }: RaftServerState): string =>
 /**
  * Describes a server's progress toward a majority: the votes for a candidate, or the replicas of a leader's last entry.
  */
-export function describeRaftMajority(
-  server: RaftServerView,
+export function describeProgressToMajority(
+  server: RaftServerViewModel,
   { servers }: RaftViewModel,
 ): { count: string; of: string } | undefined {
   const { s, log, configuration, isUp } = server
   if (isCampaigning(server))
     return {
-      count: formatMajorityTally(configuration, (name) => s.votes.includes(name), ', '),
+      count: formatCountTowardMajority(configuration, (name) => s.votes.includes(name), ', '),
       of: s.role === 'candidate' ? 'votes' : 'pre-votes',
     }
   const last = log.at(-1)
   if (!isUp || s.role !== 'leader' || last === undefined) return undefined
   const holds = (name: string) =>
     servers.some((server) => server.name === name && isSameLogEntry(last, server.log[log.length - 1]))
-  return { count: formatMajorityTally(configuration, holds, ', '), of: `have entry ${log.length}` }
+  return { count: formatCountTowardMajority(configuration, holds, ', '), of: `have entry ${log.length}` }
 }
 
 /** Returns the clients' requests and their replies, in the order in which the requests were sent. */
-export function listRaftClientRequests({ operations }: Frame<RaftState>) {
+export function listRaftClientRequests({ operations }: Frame<RaftNodeState>) {
   return operations.map((operation) => {
     const { node, description, result, invoked_us, returned_us } = operation
     return {

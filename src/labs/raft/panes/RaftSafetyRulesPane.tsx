@@ -1,9 +1,9 @@
-import { setLineVariant } from '../../../features/model-check/codeMutations.ts'
+import { setPseudocodeLineVariant } from '../../../features/model-check/codeMutations.ts'
 import { useModelCheckStore } from '../../../features/model-check/modelCheckStore.ts'
-import { currentBranchScenario } from '../../../store/session/openRun.ts'
+import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import { getLineVariant } from '../../../ui/panes/lineVariant.ts'
+import { getPseudocodeLineVariant } from '../../../ui/panes/lineVariant.ts'
 import styles from './panes.module.css'
 
 const RULES = [
@@ -23,14 +23,14 @@ export function RaftSafetyRulesPane() {
   const rules = RULES.map((rule) => ({
     ...rule,
     text: lines.find(({ id }) => id === rule.line)?.text ?? rule.label,
-    isEnabled: getLineVariant(currentBranchScenario(opened), rule.line) === 'own',
+    isEnabled: getPseudocodeLineVariant(scenarioOfCurrentBranch(opened), rule.line) === 'own',
   }))
   const checkWithout = (disabledLine: string, property: string) => {
     const { startCheck, close } = useModelCheckStore.getState()
     close()
     // Re-enable the other rules. Otherwise the counterexample might be caused by one of them.
     for (const { line, text, isEnabled } of rules)
-      if (isEnabled === (line === disabledLine)) setLineVariant(line, text, isEnabled ? 'out' : 'own')
+      if (isEnabled === (line === disabledLine)) setPseudocodeLineVariant(line, text, isEnabled ? 'out' : 'own')
     startCheck(property)
   }
   return (
@@ -43,7 +43,7 @@ export function RaftSafetyRulesPane() {
             <input
               type="checkbox"
               checked={isEnabled}
-              onChange={() => setLineVariant(line, text, isEnabled ? 'out' : 'own')}
+              onChange={() => setPseudocodeLineVariant(line, text, isEnabled ? 'out' : 'own')}
             />
             <span>{label}</span>
           </label>

@@ -1,6 +1,6 @@
 import { latestConfiguration } from '../../../protocols/raft/log.ts'
 import type { RaftClientState, RaftServerState } from '../../../protocols/raft/state.ts'
-import { frameFocus } from '../../../scene/frameFocus.ts'
+import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { useNodeChipStyle } from '../../../ui/narration/useNodeChipStyle.ts'
 import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
@@ -20,7 +20,7 @@ export function RaftStatePane() {
   const { frame, servers, config } = model
   const name = selected ?? (config.servers[0] as string)
   const server = servers.find((server) => server.name === name)
-  const focus = frameFocus(frame)
+  const focus = getDisplayedStepDetails(frame)
   const step = focus.lastStep
   const now = frame.state(name)
   const [before, after] = (step?.node === name ? [step.before ?? now, step.after ?? now] : [now, now]) as [

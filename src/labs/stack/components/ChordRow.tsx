@@ -1,4 +1,4 @@
-import { stackRingId } from '../../../protocols/stack/parts.ts'
+import { ringIdOfMachineOrWord } from '../../../protocols/stack/parts.ts'
 import { clamp, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
 import { type StackLayout, stackCellRect } from '../layout/stackLayout.ts'
@@ -22,7 +22,7 @@ export function StackChordCell({ cell, machine: { name, isUp, ring, before }, pi
     >
       <ellipse {...ellipse} />
       <text x={ellipse.cx} y={ellipse.cy + 4.7}>
-        {stackRingId(name)}
+        {ringIdOfMachineOrWord(name)}
       </text>
     </g>
   )
@@ -32,7 +32,7 @@ export function StackChordCell({ cell, machine: { name, isUp, ring, before }, pi
 export function StackSuccessorArrows({ picture: { machines }, plan }: { picture: StackViewModel; plan: StackLayout }) {
   const top = plan.rows.chord.y
   return machines.map(({ name, isUp, ring, before }, i) => {
-    const k = machines.findIndex((machine) => stackRingId(machine.name) === ring.successor)
+    const k = machines.findIndex((machine) => ringIdOfMachineOrWord(machine.name) === ring.successor)
     const next = machines[k]
     if (!isUp || next === undefined) return null
     const [a, b] = [ellipseIn(stackCellRect(plan, 'chord', name)), ellipseIn(stackCellRect(plan, 'chord', next.name))]
@@ -54,7 +54,7 @@ export function StackSuccessorArrows({ picture: { machines }, plan }: { picture:
         key={name}
         className={styles.pointer}
         data-is={is}
-        data-pointer={`successor ${stackRingId(name)} ${ring.successor}`}
+        data-pointer={`successor ${ringIdOfMachineOrWord(name)} ${ring.successor}`}
         markerEnd={`url(#head-${is})`}
         d={travelPathToSvg({ corners: [{ x: start, y: a.cy }, ...detour, { x: end, y: b.cy }] })}
       />

@@ -1,18 +1,18 @@
-import { HADOOP_FRAMEWORK } from '../../../protocols/stack/addresses.ts'
-import { estimateTextWidth, fitText } from '../../../scene/graphics/fitText.ts'
+import { HADOOP_FRAMEWORK_NAME } from '../../../protocols/stack/addresses.ts'
+import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
-import { layOutCellTiles, type StackCellCapacity } from '../layout/tiles.ts'
+import { layOutCellTiles, type MaxItemsPerMachine } from '../layout/tiles.ts'
 import { taskOfAttemptId } from '../model/machineContents.ts'
-import type { StackMachineView, StackViewModel } from '../model/stackViewModel.ts'
+import type { StackMachineViewModel, StackViewModel } from '../model/stackViewModel.ts'
 import { roundedSumBy } from '../model/statusText.ts'
 import styles from './figure.module.css'
-import { StackTile, type StackTileTone } from './StackTile.tsx'
+import { StackTile, type StackTileStyle } from './StackTile.tsx'
 
 export interface StackCellProps {
   readonly picture: StackViewModel
-  readonly machine: StackMachineView
+  readonly machine: StackMachineViewModel
   readonly cell: PixelRect
-  readonly extent: StackCellCapacity
+  readonly extent: MaxItemsPerMachine
 }
 
 export const taskTileRects = ({ cell, extent, machine }: StackCellProps): PixelRect[] =>
@@ -71,13 +71,17 @@ export function StackResourcesCell(props: StackCellProps) {
               box={part(used(k), amount)}
               round={3}
               tone={
-                framework !== HADOOP_FRAMEWORK
+                framework !== HADOOP_FRAMEWORK_NAME
                   ? 'other'
                   : isCurrentTask(props, taskOfAttemptId(task))
                     ? 'lit'
                     : 'running'
               }
-              wordings={[framework === HADOOP_FRAMEWORK ? taskOfAttemptId(task) : fitText(framework, width - 2, 13)]}
+              wordings={[
+                framework === HADOOP_FRAMEWORK_NAME
+                  ? taskOfAttemptId(task)
+                  : truncateTextToWidth(framework, width - 2, 13),
+              ]}
             />
           ))}
         {isUp && onOffer > 0 && (
@@ -104,7 +108,7 @@ export function StackBlocksCell(props: StackCellProps) {
     picture: { currentTask },
   } = props
   const rects = blockTileRects(props)
-  const toneOf = (id: string): StackTileTone => {
+  const toneOf = (id: string): StackTileStyle => {
     if (!isUp) return 'lost'
     if (incomingBlocks.includes(id)) return 'due'
     if (!before.blocks.includes(id)) return 'new'
@@ -127,7 +131,7 @@ export function StackWordCountsCell({
   const count = words.get(word)
   const height = Math.min(cell.height, cell.height > 50 ? 30 : 20)
   const box = { ...cell, y: cell.y + cell.height - height, height }
-  const toneOf = (): StackTileTone => {
+  const toneOf = (): StackTileStyle => {
     if (!isUp) return 'lost'
     if (count === undefined) return 'due'
     if (!before.words.has(word)) return 'new'
@@ -147,10 +151,10 @@ export function StackWordCountsCell({
           tone={toneOf()}
           wordings={
             count === undefined
-              ? [fitText(word, cell.width - 2, 13)]
+              ? [truncateTextToWidth(word, cell.width - 2, 13)]
               : [
                   `${word} ${count}`,
-                  `${fitText(word, cell.width - estimateTextWidth(` ${count} `, 13), 13)} ${count}`,
+                  `${truncateTextToWidth(word, cell.width - estimateTextWidth(` ${count} `, 13), 13)} ${count}`,
                   count,
                 ]
           }

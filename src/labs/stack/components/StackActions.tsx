@@ -1,4 +1,4 @@
-import { writtenWordCounts } from '../../../protocols/stack/layers.ts'
+import { wordCountsWrittenToStore } from '../../../protocols/stack/layers.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { choiceField, textField } from '../../../ui/controls/actionFields.ts'
@@ -27,7 +27,7 @@ export function StackActions({ model }: { model: StackViewModel }) {
       />
     )
   }
-  const [word = ''] = writtenWordCounts(frame).keys()
+  const [word = ''] = wordCountsWrittenToStore(frame).keys()
   return (
     <ActionBar className={styles.actions} layers={STACK_VIEW_OPTIONS}>
       {machineAction('Crash a machine', 'crash')}

@@ -2,7 +2,7 @@ import { ZoomIn } from 'lucide-react'
 import { use } from 'react'
 import { STACK_LAYERS } from '../../../protocols/stack/layers.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
-import { CompareSideContext } from '../../../store/compareSide.ts'
+import { ComparedRunNameContext } from '../../../store/compareSide.ts'
 import { isEmbedded } from '../../../store/embedded.ts'
 import type { StackLayout } from '../layout/stackLayout.ts'
 import { STACK_LAYER_TITLES } from '../model/layerNodes.ts'
@@ -21,7 +21,7 @@ export function StackLayerTitles({
   corner: Point
   zoom: number
 }) {
-  const isClickable = use(CompareSideContext) === undefined && !isEmbedded
+  const isClickable = use(ComparedRunNameContext) === undefined && !isEmbedded
   return STACK_LAYERS.map((layer) => {
     const { head, height } = rows[layer]
     const top = head + { none: height / 2 - 12, above: -1, beside: height < 46 ? -1 : 2 }[masterPlacement]

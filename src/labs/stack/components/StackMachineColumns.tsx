@@ -2,8 +2,8 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { STACK_LAYERS, type StackLayer } from '../../../protocols/stack/layers.ts'
 import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { type StackLayout, stackCellRect } from '../layout/stackLayout.ts'
-import type { StackCellCapacity } from '../layout/tiles.ts'
-import { stackNodeOnMachine } from '../model/layerNodes.ts'
+import type { MaxItemsPerMachine } from '../layout/tiles.ts'
+import { nodeOfLayerOnMachine } from '../model/layerNodes.ts'
 import type { StackViewModel } from '../model/stackViewModel.ts'
 import { StackChordCell, StackSuccessorArrows } from './ChordRow.tsx'
 import styles from './figure.module.css'
@@ -47,7 +47,7 @@ const CELLS = {
 interface Props {
   readonly picture: StackViewModel
   readonly plan: StackLayout
-  readonly extent: StackCellCapacity
+  readonly extent: MaxItemsPerMachine
   readonly chosen?: Address | undefined
 }
 
@@ -62,7 +62,7 @@ export function StackMachineColumns({ picture, plan, extent, chosen }: Props) {
           <g
             key={name}
             className={styles.machine}
-            data-node={stackNodeOnMachine('mapreduce', name)}
+            data-node={nodeOfLayerOnMachine('mapreduce', name)}
             data-machine={name}
             data-is={!isUp ? 'dead' : name === active.machine ? 'active' : 'up'}
           >
@@ -91,7 +91,7 @@ export function StackMachineColumns({ picture, plan, extent, chosen }: Props) {
           const [Cell, cell, node] = [
             CELLS[layer],
             stackCellRect(plan, layer, machine.name),
-            stackNodeOnMachine(layer, machine.name),
+            nodeOfLayerOnMachine(layer, machine.name),
           ]
           return (
             <g

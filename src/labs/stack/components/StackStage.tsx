@@ -2,13 +2,13 @@ import { useMemo } from 'react'
 import { nodesOnMachine } from '../../../protocols/stack/parts.ts'
 import { scaleMessages } from '../../../scene/graphics/messagePlacement.ts'
 import { useSession } from '../../../store/session/session.ts'
-import { type FigureSizing, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
+import { type FigureSizingRule, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
-import { layOutStackMessages, STACK_CAPSULE_ZOOM } from '../layout/messages.ts'
+import { layOutStackMessages, STACK_MESSAGE_LABEL_SCALE } from '../layout/messages.ts'
 import { layOutStack } from '../layout/stackLayout.ts'
-import { stackCellCapacityOf } from '../layout/tiles.ts'
-import { stackMachineOfNode } from '../model/layerNodes.ts'
+import { findMaxItemsPerMachine } from '../layout/tiles.ts'
+import { machineHostingNode } from '../model/layerNodes.ts'
 import { useStackViewModel } from '../model/useStackViewModel.ts'
 import { stackNodeActions } from '../nodeActions.ts'
 import { STACK_VIEW_OPTIONS } from '../viewOptions.ts'
@@ -16,11 +16,11 @@ import styles from './figure.module.css'
 import { StackActions } from './StackActions.tsx'
 import { StackLayerTitles } from './StackLayerTitles.tsx'
 import { StackMachineColumns } from './StackMachineColumns.tsx'
-import { StackMargins } from './StackMargins.tsx'
+import { StackSideItems } from './StackSideItems.tsx'
 import { StackTables } from './StackTables.tsx'
 
 /** At a zoom of 2.08, the smallest text in presenter mode is 27 px. */
-const SIZING: FigureSizing = ({ presenting, isPhone, margin }) => ({
+const SIZING: FigureSizingRule = ({ presenting, isPhone, margin }) => ({
   normal: { maxZoom: 1.4, width: 1010, height: 570 },
   presenter: { maxZoom: 2.08, width: 570, height: 345 },
   left: isPhone ? 10 : margin,
@@ -35,7 +35,7 @@ const SIZING: FigureSizing = ({ presenting, isPhone, margin }) => ({
 export function StackStage() {
   const model = useStackViewModel()
   const { recording, length } = useSession(({ opened }) => opened) ?? {}
-  const capacity = useMemo(() => stackCellCapacityOf(recording?.steps.slice(0, length) ?? []), [recording, length])
+  const capacity = useMemo(() => findMaxItemsPerMachine(recording?.steps.slice(0, length) ?? []), [recording, length])
   const stage = useStage(STACK_VIEW_OPTIONS)
   const { chosen, layers } = stage
   const { zoom, origin: corner, width, height, transform } = useFigureSpace(stage, SIZING)
@@ -47,16 +47,16 @@ export function StackStage() {
       label={`${machines.length} machines as columns, five layers as rows`}
       stage={stage}
       ids={[...new Set([...machines.flatMap(({ name }) => nodesOnMachine(name).reverse()), ...frame.addresses])]}
-      menuTitle={(node) => stackMachineOfNode(node, config) ?? String(node)}
+      menuTitle={(node) => machineHostingNode(node, config) ?? String(node)}
       menuOf={(node) => stackNodeActions(node, model)}
       staticLayer={
         <g className={styles.figure} transform={transform} data-key-object>
           <StackMachineColumns picture={model} plan={layout} extent={capacity} chosen={chosen} />
-          <StackMargins picture={model} plan={layout} chosen={chosen} />
+          <StackSideItems picture={model} plan={layout} chosen={chosen} />
         </g>
       }
       messages={scaleMessages(layOutStackMessages(model, layout, layers.upkeep), zoom, corner)}
-      zoom={zoom * STACK_CAPSULE_ZOOM}
+      zoom={zoom * STACK_MESSAGE_LABEL_SCALE}
       tableView={<StackTables model={model} />}
       actions={<StackActions model={model} />}
     >

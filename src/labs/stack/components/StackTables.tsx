@@ -1,6 +1,6 @@
 import { STACK_LAYERS } from '../../../protocols/stack/layers.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
-import { layerCrashEffects } from '../model/crashEffects.ts'
+import { getCrashEffectsOnLayers } from '../model/crashEffects.ts'
 import { STACK_LAYER_TITLES } from '../model/layerNodes.ts'
 import type { StackViewModel } from '../model/stackViewModel.ts'
 import { describeLayerStatuses, describeStackCell } from '../model/statusText.ts'
@@ -23,7 +23,7 @@ export function StackTables({ model }: { model: StackViewModel }) {
           caption={`Effects of the crash of ${model.failure.machine}`}
           omitIfEmpty
           titles={['Layer', 'Detected after', 'Failure detection', 'Lost', 'Repair', 'Recovered after']}
-          rows={layerCrashEffects(model).map(
+          rows={getCrashEffectsOnLayers(model).map(
             ({ layer, when, why, lost = 'nothing', repair = '–', recoveryTime = '–' }) => [
               STACK_LAYER_TITLES[layer],
               when,

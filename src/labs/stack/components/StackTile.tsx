@@ -2,7 +2,7 @@ import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import styles from './figure.module.css'
 
-export type StackTileTone =
+export type StackTileStyle =
   | 'plain'
   | 'running'
   | 'done'
@@ -27,7 +27,7 @@ export function StackTile({
   wordings,
 }: {
   box: PixelRect
-  tone: StackTileTone
+  tone: StackTileStyle
   round?: number
   wordings: readonly string[]
 }) {

@@ -1,22 +1,22 @@
-import type { PartEnvelope } from '../../../engine/compose/protocolPart.ts'
+import type { SubprotocolEnvelope } from '../../../engine/compose/protocolPart.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isRoutineStep, type MessageRecord } from '../../../engine/record/step.ts'
 import { stackProtocol } from '../../../protocols/stack/protocol.ts'
-import { lerp, type Point, rectAround, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { interpolatePoints, type Point, rectAround, rectCenter } from '../../../scene/graphics/geometry.ts'
 import {
   type DrawnMessage,
-  type MessageRoute,
+  type MessageToPlace,
   placeMessages,
-  positionBetween,
+  positionAtJunctionOfPaths,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { polylineLength, type RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
-import { STACK_LAYER_MASTERS, stackLayerOfNode, stackMachineOfNode } from '../model/layerNodes.ts'
+import { machineHostingNode, STACK_LAYER_MASTERS, stackLayerOfNode } from '../model/layerNodes.ts'
 import type { StackViewModel } from '../model/stackViewModel.ts'
-import { COLUMN_GUTTER, type StackLayerRow, type StackLayout, stackCellRect } from './stackLayout.ts'
+import { GAP_BESIDE_MACHINE_COLUMNS, type StackLayerRow, type StackLayout, stackCellRect } from './stackLayout.ts'
 
 /** Scales capsules to the font size of the figure, so that they fit between two rows. */
-export const STACK_CAPSULE_ZOOM = 13 / 15
+export const STACK_MESSAGE_LABEL_SCALE = 13 / 15
 const MAX_LABELED_MESSAGES = 3
 /** The distance that a capsule may extend beyond the columns toward the masters. */
 const OVERHANG = 38
@@ -33,7 +33,7 @@ function connectorPath(
   messageY: number,
   offsetX: number,
 ): Point[] {
-  const machine = stackMachineOfNode(node, config)
+  const machine = machineHostingNode(node, config)
   const nodeBox = row.nodeBoxes.find((box) => box.node === node)
   const box = machine ? stackCellRect(layout, row.layer, machine) : layout.masterPlacement === 'above' && nodeBox
   if (box) {
@@ -50,7 +50,7 @@ function connectorPath(
       { x: edge, y: row.street },
       { x: edge, y: messageY },
     ]
-  const [x, y] = [edge + (isMaster ? -COLUMN_GUTTER / 2 : 4), nodeBox.y + nodeBox.height / 2]
+  const [x, y] = [edge + (isMaster ? -GAP_BESIDE_MACHINE_COLUMNS / 2 : 4), nodeBox.y + nodeBox.height / 2]
   return [
     { x: isMaster ? nodeBox.x + nodeBox.width : nodeBox.x, y },
     { x, y },
@@ -85,7 +85,7 @@ export function layOutStackMessages(
   showsHeartbeats: boolean,
 ): DrawnMessage<RoundedPolyline>[] {
   const { frame } = model
-  const routes = messagesByImportance(frame).flatMap(({ record, look }, rank): MessageRoute<RoundedPolyline>[] => {
+  const routes = messagesByImportance(frame).flatMap(({ record, look }, rank): MessageToPlace<RoundedPolyline>[] => {
     const arrival = frame.recording.step(record.endStep)
     const small = look.tone === 'waiting' && (arrival === undefined || isRoutineStep(arrival))
     if (small && !showsHeartbeats) return []
@@ -96,16 +96,16 @@ export function layOutStackMessages(
       // Only the most important capsule may lie beyond the ends of its path.
       const reach = rank === 0 ? layout.right : Math.abs(end.x - start.x) / 2
       const xs = isDot
-        ? [0.7, 0.5, 0.3].map((t) => lerp(start, end, t).x)
+        ? [0.7, 0.5, 0.3].map((t) => interpolatePoints(start, end, t).x)
         : coordinatesAround((start.x + end.x) / 2, reach)
-      for (const x of xs) yield positionBetween([...out, { x, y: start.y }], into)
+      for (const x of xs) yield positionAtJunctionOfPaths([...out, { x, y: start.y }], into)
     }
-    const label = stackProtocol.label(record.message as PartEnvelope)
+    const label = stackProtocol.label(record.message as SubprotocolEnvelope)
     // The obstacle keeps the arrowhead visible.
     return [{ record, look, small, label, candidates, obstacles: [rectAround(end, 18)] }]
   })
   return placeMessages(routes, {
-    zoom: STACK_CAPSULE_ZOOM,
+    zoom: STACK_MESSAGE_LABEL_SCALE,
     area: { left: layout.left - OVERHANG - 2, right: layout.right + 2 },
     maxLabels: layout.masterPlacement === 'beside' ? MAX_LABELED_MESSAGES : 0,
     maxLabelLength: 25,

@@ -38,7 +38,7 @@ export interface StackLayout {
 
 const NODE_BOX_HEIGHT = 22
 /** The gap between the columns and the master or client boxes. Messages between layers travel through it. */
-export const COLUMN_GUTTER = 18
+export const GAP_BESIDE_MACHINE_COLUMNS = 18
 
 const SPACES = {
   beside: { left: 132, right: 106, above: 0, street: 27 },
@@ -93,7 +93,7 @@ export function layOutStack(config: StackConfig, width: number, availableHeight:
 }
 
 const nodeBoxWidth = (node: Address) =>
-  Math.min(SPACES.beside.right - COLUMN_GUTTER, estimateTextWidth(String(node), 13) + 14)
+  Math.min(SPACES.beside.right - GAP_BESIDE_MACHINE_COLUMNS, estimateTextWidth(String(node), 13) + 14)
 
 function nodeBoxesBeside(
   { layer, head, street, height }: Omit<StackLayerRow, 'nodeBoxes'>,
@@ -101,7 +101,7 @@ function nodeBoxesBeside(
   width: number,
 ): StackNodeBox[] {
   const master = STACK_LAYER_MASTERS[layer]
-  const wide = SPACES.beside.right - COLUMN_GUTTER
+  const wide = SPACES.beside.right - GAP_BESIDE_MACHINE_COLUMNS
   const first = { y: street - NODE_BOX_HEIGHT / 2, width: wide, height: NODE_BOX_HEIGHT }
   return [
     ...(master ? [{ ...first, node: master, x: 0, y: Math.min(first.y, head + 48) }] : []),

@@ -6,12 +6,12 @@ import type { PixelRect } from '../../../scene/graphics/geometry.ts'
  * The largest number of tasks and blocks on any one machine during the run. Cells reserve space for them from the
  * start, so that nothing moves.
  */
-export interface StackCellCapacity {
+export interface MaxItemsPerMachine {
   readonly tasks: number
   readonly blocks: number
 }
 
-export function stackCellCapacityOf(steps: readonly Step<unknown>[]): StackCellCapacity {
+export function findMaxItemsPerMachine(steps: readonly Step<unknown>[]): MaxItemsPerMachine {
   const workers = steps.flatMap(({ after }) => (Object(after).role === 'worker' ? (after as MapReduceWorkerState) : []))
   const maxCount = (held: (w: MapReduceWorkerState) => object) =>
     workers.reduce((count, w) => Math.max(count, Object.keys(held(w)).length), 2)

@@ -4,12 +4,12 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import { isJobRunning } from '../../../protocols/mapreduce/cluster.ts'
 import { formatShortList } from '../../../protocols/mesos/messages.ts'
 import {
-  layerConsidersAlive,
-  mapReduceClusterIn,
+  getMapReduceClusterOfStack,
+  isMachineAliveForLayer,
   STACK_LAYERS,
   type StackLayer,
 } from '../../../protocols/stack/layers.ts'
-import { stackRingId } from '../../../protocols/stack/parts.ts'
+import { ringIdOfMachineOrWord } from '../../../protocols/stack/parts.ts'
 import { LAYER_HEALTH_PROPERTIES, stackProperties } from '../../../protocols/stack/properties.ts'
 import { stepIfReached } from './outages.ts'
 import { buildStackViewModel, type StackViewModel } from './stackViewModel.ts'
@@ -18,7 +18,7 @@ import { roundedSumBy } from './statusText.ts'
 type Failure = NonNullable<StackViewModel['failure']>
 
 /** The effect of a crash on one layer up to the current step. It reveals nothing about later steps. */
-export interface LayerCrashEffect {
+export interface CrashEffectOnLayer {
   readonly layer: StackLayer
   readonly detectionStep: Step<unknown> | undefined
   /** The time for which the layer has considered the crashed machine alive, in seconds. */
@@ -36,7 +36,7 @@ const secondsBetween = (died: Step<unknown>, time_us: number) => (time_us - died
 export const formatSecondsSince = (died: Step<unknown>, time_us: number): string =>
   `${secondsBetween(died, time_us).toFixed(1)} s`
 
-export function layerCrashEffects(model: StackViewModel): LayerCrashEffect[] {
+export function getCrashEffectsOnLayers(model: StackViewModel): CrashEffectOnLayer[] {
   const { frame, failure } = model
   if (failure === undefined) return []
   const { crashStep, machine } = failure
@@ -60,7 +60,7 @@ export function layerCrashEffects(model: StackViewModel): LayerCrashEffect[] {
       lost: lost[layer] || undefined,
       repair:
         repair[layer] ||
-        (back && recoveryStep && layerConsidersAlive(frame, layer, machine) ? 'machine recovered' : undefined),
+        (back && recoveryStep && isMachineAliveForLayer(frame, layer, machine) ? 'machine recovered' : undefined),
       recoveryTime: recoveryStep && formatSecondsSince(crashStep, recoveryStep.time_us),
     }
   })
@@ -84,7 +84,7 @@ function detectionReasons(
 ): Record<StackLayer, string> {
   const step = stepIfReached(detectionSteps.get('mapreduce'), frame.cursor)
   const pings = `${parts.mapreduce.timeout_s} s`
-  const waiting = isJobRunning(mapReduceClusterIn(frame))
+  const waiting = isJobRunning(getMapReduceClusterOfStack(frame))
     ? `Needs a Mesos report or ${pings} timeout`
     : 'Pings workers only during a job'
   return {
@@ -105,7 +105,7 @@ function losses(
   { config: { machines } }: StackViewModel,
   { lost, world }: Failure,
 ): Record<StackLayer, string | false> {
-  const job = mapReduceClusterIn(world)
+  const job = getMapReduceClusterOfStack(world)
   const copies = roundedSumBy(
     job.workers.filter(({ name, isUp }) => isUp || name === lost.name),
     ({ state }) => Object.keys(state.blocks).length,
@@ -115,7 +115,7 @@ function losses(
       isJobRunning(job) && formatShortList(lost.tasks.filter(({ is }) => is === 'lost').map(({ task }) => task)),
     mesos: `${machines.cpus} of ${machines.count * machines.cpus} CPUs`,
     hdfs: lost.blocks.length > 0 && `${lost.blocks.length} of ${copies} replicas`,
-    chord: `node ${stackRingId(lost.name)}`,
+    chord: `node ${ringIdOfMachineOrWord(lost.name)}`,
     quorum: lost.words.size > 0 && `a replica of ${formatCount(lost.words.size, 'key')}`,
   }
 }
@@ -123,7 +123,7 @@ function losses(
 function repairs({ frame, config }: StackViewModel, failure: Failure): Record<StackLayer, string | false> {
   const { machine, crashStep, detectionSteps, recoveryStep, world } = failure
   const tasksAt = (at: Frame<unknown>) => {
-    const { job } = mapReduceClusterIn(at).master
+    const { job } = getMapReduceClusterOfStack(at).master
     return [...(job?.maps ?? []), ...(job?.reduces ?? [])]
   }
   const then = tasksAt(world)

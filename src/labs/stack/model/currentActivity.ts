@@ -7,15 +7,15 @@ import {
   type QuorumPutResult,
   type QuorumRequest,
 } from '../../../protocols/quorum/messages.ts'
-import { HADOOP_FRAMEWORK, STORE_CLIENT } from '../../../protocols/stack/addresses.ts'
+import { HADOOP_FRAMEWORK_NAME, STORE_CLIENT_ADDRESS } from '../../../protocols/stack/addresses.ts'
 import type { StackConfig } from '../../../protocols/stack/config.ts'
 import {
+  getMapReduceClusterOfStack,
+  getStoreClientState,
   liveMachinesInRingOrder,
-  mapReduceClusterIn,
-  replicaMachinesOf,
-  storeClientIn,
+  replicaMachinesForWord,
 } from '../../../protocols/stack/layers.ts'
-import { stackMachineOfNode } from './layerNodes.ts'
+import { machineHostingNode } from './layerNodes.ts'
 import { taskOfAttemptId } from './machineContents.ts'
 
 /** The task that a step concerns, with the machine and the block that it uses in the lower layers. */
@@ -30,7 +30,7 @@ export function currentStackTask(frame: Frame<unknown>, config: StackConfig): St
   const { last } = frame
   const {
     slot,
-    machine = stackMachineOfNode(last?.node, config),
+    machine = machineHostingNode(last?.node, config),
     launch,
   }: { slot?: string; machine?: string; launch?: { framework: string; task: string } } = Object(
     Object(last?.input).body,
@@ -41,12 +41,12 @@ export function currentStackTask(frame: Frame<unknown>, config: StackConfig): St
   }
   const [old, now] = [attemptsIn(last?.before), attemptsIn(last?.after)]
   const id =
-    launch?.framework === HADOOP_FRAMEWORK
+    launch?.framework === HADOOP_FRAMEWORK_NAME
       ? launch.task
       : (slot ?? Object.keys(now).find((item) => now[item] !== old[item]))
   if (id === undefined || machine === undefined || Object(last?.input).kind === 'lost' || last?.kind === 'lost')
     return undefined
-  const { master, namenode } = mapReduceClusterIn(frame)
+  const { master, namenode } = getMapReduceClusterOfStack(frame)
   const task = taskOfAttemptId(id)
   const split = master.job?.maps.find((map) => map.id === task)?.split
   return {
@@ -57,7 +57,7 @@ export function currentStackTask(frame: Frame<unknown>, config: StackConfig): St
 }
 
 /** The put or get that a step concerns. If there is none, the request in progress or the latest request. */
-export interface StackStoreRequest {
+export interface KeyValueStoreRequest {
   readonly verb: 'put' | 'get'
   readonly word: string
   /** The machines that should currently store the word, starting with its owner. */
@@ -68,26 +68,26 @@ export interface StackStoreRequest {
   readonly answer: string | undefined
 }
 
-export function currentStoreRequest(
+export function currentKeyValueStoreRequest(
   frame: Frame<unknown>,
   { parts: { quorum } }: StackConfig,
-): StackStoreRequest | undefined {
+): KeyValueStoreRequest | undefined {
   const {
     errands: [errand],
     lookupTimer,
     operations,
-  } = storeClientIn(frame)
-  const describeRequest = (verb: StackStoreRequest['verb'], word: string) => ({
+  } = getStoreClientState(frame)
+  const describeRequest = (verb: KeyValueStoreRequest['verb'], word: string) => ({
     verb,
     word,
-    replicas: replicaMachinesOf(liveMachinesInRingOrder(frame), word, quorum.n),
+    replicas: replicaMachinesForWord(liveMachinesInRingOrder(frame), word, quorum.n),
     need: verb === 'put' ? quorum.w : quorum.r,
   })
   const { part, body } = Object(frame.last?.input)
   const touched = part === 'quorum' ? findOperationById(frame.operations, body.operation ?? 0) : undefined
   if (touched === undefined && errand !== undefined && lookupTimer !== null)
     return { ...describeRequest(errand.value === null ? 'get' : 'put', errand.word), responders: [], answer: undefined }
-  const operation = touched ?? frame.operations.findLast(({ node }) => node === STORE_CLIENT)
+  const operation = touched ?? frame.operations.findLast(({ node }) => node === STORE_CLIENT_ADDRESS)
   if (operation === undefined) return undefined
   const description = operation.description as QuorumRequest
   const result = operation.result as QuorumPutResult | QuorumGetResult | undefined

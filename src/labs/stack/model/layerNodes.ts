@@ -2,15 +2,15 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { HdfsMessage, HdfsTimer } from '../../../protocols/hdfs/messages.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import {
-  HADOOP_FRAMEWORK,
-  MAPREDUCE_PART,
-  MESOS_PART,
-  QUORUM_PART,
-  STORE_CLIENT,
+  HADOOP_FRAMEWORK_NAME,
+  MAPREDUCE_SUBPROTOCOL,
+  MESOS_SUBPROTOCOL,
+  QUORUM_SUBPROTOCOL,
+  STORE_CLIENT_ADDRESS,
 } from '../../../protocols/stack/addresses.ts'
 import type { StackConfig } from '../../../protocols/stack/config.ts'
 import type { StackLayer } from '../../../protocols/stack/layers.ts'
-import { nodesOnMachine, stackMachineNames, stackRingId } from '../../../protocols/stack/parts.ts'
+import { nodesOnMachine, ringIdOfMachineOrWord, stackMachineNames } from '../../../protocols/stack/parts.ts'
 
 export const STACK_LAYER_TITLES: Readonly<Record<StackLayer, string>> = {
   mapreduce: 'MapReduce',
@@ -21,31 +21,34 @@ export const STACK_LAYER_TITLES: Readonly<Record<StackLayer, string>> = {
 }
 
 export const STACK_LAYER_MASTERS: Readonly<Partial<Record<StackLayer, Address>>> = {
-  mapreduce: MAPREDUCE_PART.toGlobal(MAPREDUCE_MASTER),
-  mesos: MESOS_PART.toGlobal(MAPREDUCE_MASTER),
+  mapreduce: MAPREDUCE_SUBPROTOCOL.toGlobal(MAPREDUCE_MASTER),
+  mesos: MESOS_SUBPROTOCOL.toGlobal(MAPREDUCE_MASTER),
   hdfs: NAMENODE,
 }
 
 export function clientsOfStackLayer(layer: StackLayer, { parts }: StackConfig): string[] {
-  const frameworks = [HADOOP_FRAMEWORK, ...parts.mesos.frameworks.map(({ name }) => name)]
+  const frameworks = [HADOOP_FRAMEWORK_NAME, ...parts.mesos.frameworks.map(({ name }) => name)]
   return {
     mapreduce: [MAPREDUCE_CLIENT],
     mesos: frameworks,
     hdfs: [MAPREDUCE_CLIENT],
     chord: [],
-    quorum: [STORE_CLIENT],
+    quorum: [STORE_CLIENT_ADDRESS],
   }[layer]
 }
 
-export const stackMachineOfNode = (node: Address | null | undefined, config: StackConfig): string | undefined =>
+export const machineHostingNode = (node: Address | null | undefined, config: StackConfig): string | undefined =>
   stackMachineNames(config).find((name) => nodesOnMachine(name).some((item) => item === node))
 
-export const stackNodeOnMachine = (layer: StackLayer, machine: string): Address =>
+export const nodeOfLayerOnMachine = (layer: StackLayer, machine: string): Address =>
   layer === 'chord'
-    ? stackRingId(machine)
-    : { mapreduce: MAPREDUCE_PART, mesos: MESOS_PART, hdfs: MAPREDUCE_PART, quorum: QUORUM_PART }[layer].toGlobal(
-        machine,
-      )
+    ? ringIdOfMachineOrWord(machine)
+    : {
+        mapreduce: MAPREDUCE_SUBPROTOCOL,
+        mesos: MESOS_SUBPROTOCOL,
+        hdfs: MAPREDUCE_SUBPROTOCOL,
+        quorum: QUORUM_SUBPROTOCOL,
+      }[layer].toGlobal(machine)
 
 const HDFS_EVENT_KINDS = new Set<(HdfsMessage | HdfsTimer)['kind']>([
   'allocate',
@@ -72,7 +75,7 @@ const HDFS_EVENT_KINDS = new Set<(HdfsMessage | HdfsTimer)['kind']>([
 /** Workers and the client belong to both MapReduce and HDFS, so the message or timer determines the layer. */
 export function stackLayerOfNode(node: Address, input?: unknown): StackLayer {
   if (typeof node === 'number') return 'chord'
-  if (QUORUM_PART.toLocal(node) !== undefined) return 'quorum'
-  if (MAPREDUCE_PART.toLocal(node) === undefined) return 'mesos'
+  if (QUORUM_SUBPROTOCOL.toLocal(node) !== undefined) return 'quorum'
+  if (MAPREDUCE_SUBPROTOCOL.toLocal(node) === undefined) return 'mesos'
   return node === NAMENODE || HDFS_EVENT_KINDS.has(Object(input).kind) ? 'hdfs' : 'mapreduce'
 }

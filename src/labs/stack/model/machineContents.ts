@@ -4,9 +4,9 @@ import type { NamenodeState } from '../../../protocols/hdfs/state.ts'
 import { MAPREDUCE_MASTER, type MapReduceWorkerState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import type { Resources } from '../../../protocols/mesos/resources.ts'
 import type { AgentState, AgentTask, MesosMasterState } from '../../../protocols/mesos/state.ts'
-import { MAPREDUCE_PART, MESOS_PART } from '../../../protocols/stack/addresses.ts'
-import { isStackMachineUp, storeReplicaOn } from '../../../protocols/stack/layers.ts'
-import { stackRingId } from '../../../protocols/stack/parts.ts'
+import { MAPREDUCE_SUBPROTOCOL, MESOS_SUBPROTOCOL } from '../../../protocols/stack/addresses.ts'
+import { getStoreReplicaOnMachine, isStackMachineUp } from '../../../protocols/stack/layers.ts'
+import { ringIdOfMachineOrWord } from '../../../protocols/stack/parts.ts'
 
 interface StackTaskAttempt {
   /** The attempt's id. For example, `m0.1` is an attempt at the task `m0`. */
@@ -33,7 +33,7 @@ export interface StackMachineContents {
 export const taskOfAttemptId = (id: string): string => id.replace(/\.\d+$/, '')
 
 export function stackMachineContentsOf(world: World<unknown>, name: string): StackMachineContents {
-  const { maps, reduces, blocks } = world.state(MAPREDUCE_PART.toGlobal(name)) as MapReduceWorkerState
+  const { maps, reduces, blocks } = world.state(MAPREDUCE_SUBPROTOCOL.toGlobal(name)) as MapReduceWorkerState
   const { lacking = [] } = world.state(NAMENODE) as NamenodeState
   const isAlive = isStackMachineUp(world, name)
   return {
@@ -49,8 +49,8 @@ export function stackMachineContentsOf(world: World<unknown>, name: string): Sta
         is: isDone ? 'done' : isLost ? 'lost' : attempt > 0 ? 'again' : 'running',
       }
     }),
-    mesosTasks: (world.state(MESOS_PART.toGlobal(name)) as AgentState).tasks,
-    offered: (world.state(MESOS_PART.toGlobal(MAPREDUCE_MASTER)) as MesosMasterState).agents[name]?.offered ?? {
+    mesosTasks: (world.state(MESOS_SUBPROTOCOL.toGlobal(name)) as AgentState).tasks,
+    offered: (world.state(MESOS_SUBPROTOCOL.toGlobal(MAPREDUCE_MASTER)) as MesosMasterState).agents[name]?.offered ?? {
       cpus: 0,
       mem_gb: 0,
     },
@@ -58,7 +58,9 @@ export function stackMachineContentsOf(world: World<unknown>, name: string): Sta
     incomingBlocks: lacking
       .filter(({ block, copy }) => copy?.to === name && !(block in blocks))
       .map(({ block }) => block),
-    ring: world.state(stackRingId(name)) as ChordState,
-    words: new Map(Object.entries(storeReplicaOn(world, name).copies).map(([word, { value }]) => [word, value])),
+    ring: world.state(ringIdOfMachineOrWord(name)) as ChordState,
+    words: new Map(
+      Object.entries(getStoreReplicaOnMachine(world, name).copies).map(([word, { value }]) => [word, value]),
+    ),
   }
 }

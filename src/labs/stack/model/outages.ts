@@ -1,7 +1,7 @@
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { Step } from '../../../engine/record/step.ts'
-import { isStackMachineName, MAPREDUCE_PART } from '../../../protocols/stack/addresses.ts'
-import { layerConsidersAlive, STACK_LAYERS, type StackLayer } from '../../../protocols/stack/layers.ts'
+import { isStackMachineName, MAPREDUCE_SUBPROTOCOL } from '../../../protocols/stack/addresses.ts'
+import { isMachineAliveForLayer, STACK_LAYERS, type StackLayer } from '../../../protocols/stack/layers.ts'
 import { STACK_LAYER_MASTERS, stackLayerOfNode } from './layerNodes.ts'
 
 /** A period during which a machine is down. */
@@ -24,7 +24,7 @@ export function machineOutagesOf(recording: Recording<unknown>): readonly Machin
   known.set(recording, found)
   while (found.read < recording.length) {
     const step = recording.step(++found.read) as Step<unknown>
-    const machine = String(MAPREDUCE_PART.toLocal(step.node ?? ''))
+    const machine = String(MAPREDUCE_SUBPROTOCOL.toLocal(step.node ?? ''))
     if (step.kind === 'crash' && isStackMachineName(machine))
       found.outages.push({ machine, crashStep: step, recoveryStep: undefined, detectionSteps: new Map() })
     for (const outage of found.outages.filter(({ recoveryStep }) => recoveryStep === undefined))
@@ -46,7 +46,7 @@ function updateDetection(
     (STACK_LAYER_MASTERS[layer] ?? node) === node &&
     stackLayerOfNode(node) === layer
   for (const layer of step === crashStep ? STACK_LAYERS : STACK_LAYERS.filter(mayLearn))
-    if (layerConsidersAlive(recording.frame(index), layer, machine)) detectionSteps.delete(layer)
+    if (isMachineAliveForLayer(recording.frame(index), layer, machine)) detectionSteps.delete(layer)
     else if (!detectionSteps.has(layer)) detectionSteps.set(layer, step)
 }
 

@@ -3,16 +3,16 @@ import type { StackConfig } from '../../../protocols/stack/config.ts'
 import type { StackLayer } from '../../../protocols/stack/layers.ts'
 import { stackMachineNames } from '../../../protocols/stack/parts.ts'
 import {
+  currentKeyValueStoreRequest,
   currentStackTask,
-  currentStoreRequest,
-  type StackStoreRequest,
+  type KeyValueStoreRequest,
   type StackTaskPlacement,
 } from './currentActivity.ts'
-import { stackLayerOfNode, stackMachineOfNode } from './layerNodes.ts'
+import { machineHostingNode, stackLayerOfNode } from './layerNodes.ts'
 import { type StackMachineContents, stackMachineContentsOf } from './machineContents.ts'
 import type { MachineOutage } from './outages.ts'
 
-export interface StackMachineView extends StackMachineContents {
+export interface StackMachineViewModel extends StackMachineContents {
   /** The machine's contents before the last step. */
   readonly before: StackMachineContents
   /** The blocks and words that this machine has taken over from the crashed machine. */
@@ -22,11 +22,11 @@ export interface StackMachineView extends StackMachineContents {
 export interface StackViewModel {
   readonly frame: Frame<unknown>
   readonly config: StackConfig
-  readonly machines: readonly StackMachineView[]
+  readonly machines: readonly StackMachineViewModel[]
   /** The layer and machine on which the last step happened. */
   readonly active: { readonly layer: StackLayer | undefined; readonly machine: string | undefined }
   readonly currentTask: StackTaskPlacement | undefined
-  readonly request: StackStoreRequest | undefined
+  readonly request: KeyValueStoreRequest | undefined
   /** The crash that is being described, with the world at the time of the crash. */
   readonly failure:
     | (MachineOutage & { readonly world: Frame<unknown>; readonly lost: StackMachineContents })
@@ -66,8 +66,8 @@ export function buildStackViewModel(
         last?.node == null || last.kind === 'crash' || last.kind === 'recover'
           ? undefined
           : stackLayerOfNode(last.node, last.input),
-      machine: currentTask?.machine ?? stackMachineOfNode(last?.node, config),
+      machine: currentTask?.machine ?? machineHostingNode(last?.node, config),
     },
-    request: currentStoreRequest(frame, config),
+    request: currentKeyValueStoreRequest(frame, config),
   }
 }

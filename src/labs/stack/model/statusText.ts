@@ -1,17 +1,21 @@
 import { sum } from 'd3-array'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { formatShortList } from '../../../protocols/mesos/messages.ts'
-import { mapReduceClusterIn, type StackLayer, writtenWordCounts } from '../../../protocols/stack/layers.ts'
-import { stackRingId } from '../../../protocols/stack/parts.ts'
-import type { StackStoreRequest } from './currentActivity.ts'
+import {
+  getMapReduceClusterOfStack,
+  type StackLayer,
+  wordCountsWrittenToStore,
+} from '../../../protocols/stack/layers.ts'
+import { ringIdOfMachineOrWord } from '../../../protocols/stack/parts.ts'
+import type { KeyValueStoreRequest } from './currentActivity.ts'
 import type { StackMachineContents } from './machineContents.ts'
 import type { StackViewModel } from './stackViewModel.ts'
 
 export const roundedSumBy = <T>(items: readonly T[], amount: (one: T) => number): number =>
   Number(sum(items, amount).toFixed(3))
 
-export const formatStoreCall = ({ verb, word }: StackStoreRequest): string => `${verb}("${word}")`
-export const formatStoreResult = ({ answer, responders, need }: StackStoreRequest): string =>
+export const formatKeyValueStoreCall = ({ verb, word }: KeyValueStoreRequest): string => `${verb}("${word}")`
+export const formatKeyValueStoreResult = ({ answer, responders, need }: KeyValueStoreRequest): string =>
   answer === undefined ? `${responders.length} of ${need}` : `→ ${answer}`
 
 /** Describes the data that one layer has on a machine. */
@@ -26,7 +30,11 @@ export function describeStackCell(
       ...(offered.cpus > 0 ? [`${offered.cpus} CPU offered`] : []),
     ],
     hdfs: [...blocks, ...incomingBlocks.map((id) => `${id} (in transfer)`)],
-    chord: [`${stackRingId(name)}`, `predecessor ${ring.predecessor ?? 'nil'}`, `successor ${ring.successor ?? 'nil'}`],
+    chord: [
+      `${ringIdOfMachineOrWord(name)}`,
+      `predecessor ${ring.predecessor ?? 'nil'}`,
+      `successor ${ring.successor ?? 'nil'}`,
+    ],
     quorum: [...words].map(([word, count]) => `${word}: ${count}`),
   }
   return items[layer].join(', ') || '–'
@@ -40,7 +48,7 @@ export function describeLayerStatuses(model: StackViewModel): Readonly<Record<St
   const {
     master: { job },
     client,
-  } = mapReduceClusterIn(frame)
+  } = getMapReduceClusterOfStack(frame)
   const live = machines.filter(({ isUp }) => isUp)
   const copies = live.flatMap(({ blocks }) => blocks)
   const rooms = live.flatMap((item) => item.mesosTasks)
@@ -64,16 +72,16 @@ export function describeLayerStatuses(model: StackViewModel): Readonly<Record<St
     hdfs: [formatCount(new Set(copies).size, 'block'), `${formatCount(copies.length, 'replica')} on live machines`],
     chord: request
       ? [
-          `“${request.word}” hashes to ${stackRingId(request.word)}`,
+          `“${request.word}” hashes to ${ringIdOfMachineOrWord(request.word)}`,
           `so its replicas are on ${request.replicas.join(', ') || 'no machine'}`,
         ]
       : [`A ring of ${formatCount(live.length, 'node')}`, 'the columns are in ring order'],
     quorum: request
       ? [
-          `${formatStoreCall(request)} ${formatStoreResult(request)}`,
+          `${formatKeyValueStoreCall(request)} ${formatKeyValueStoreResult(request)}`,
           request.responders.length > 0
             ? `replies from ${request.responders.join(', ')}; quorum is ${request.need} of ${n}`
-            : `${formatCount(writtenWordCounts(frame).size, 'word')} written so far`,
+            : `${formatCount(wordCountsWrittenToStore(frame).size, 'word')} written so far`,
         ]
       : ['No counts yet', `N = ${n}, W = ${w}, R = ${r}`],
     ...describeCurrentTask(model),

@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import type { StackConfig } from '../../../protocols/stack/config.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
-import { stackMachineOfNode } from './layerNodes.ts'
+import { machineHostingNode } from './layerNodes.ts'
 import { machineOutagesOf } from './outages.ts'
 import { buildStackViewModel, type StackViewModel } from './stackViewModel.ts'
 
@@ -20,7 +20,7 @@ export function useStackViewModel(): StackViewModel | undefined {
     return buildStackViewModel(
       frame,
       config,
-      past.findLast(({ machine }) => machine === stackMachineOfNode(chosen, config)) ?? past.at(-1),
+      past.findLast(({ machine }) => machine === machineHostingNode(chosen, config)) ?? past.at(-1),
     )
   }, [frame, scenario, recording, chosen])
 }

@@ -2,7 +2,7 @@ import { STACK_LAYERS } from '../../../protocols/stack/layers.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { useView } from '../../../store/view.ts'
 import { useStepNumberFormatter } from '../../../ui/hooks/useStepNumberFormatter.ts'
-import { formatSecondsSince, type LayerCrashEffect, layerCrashEffects } from '../model/crashEffects.ts'
+import { type CrashEffectOnLayer, formatSecondsSince, getCrashEffectsOnLayers } from '../model/crashEffects.ts'
 import { STACK_LAYER_TITLES } from '../model/layerNodes.ts'
 import { stepIfReached } from '../model/outages.ts'
 import type { StackViewModel } from '../model/stackViewModel.ts'
@@ -20,7 +20,7 @@ export function StackLayersPane() {
   const showsNode = useView(({ selected, presenting }) => selected !== undefined && !presenting)
   if (model === undefined) return null
   const { failure, frame, config, active } = model
-  const effects = layerCrashEffects(model)
+  const effects = getCrashEffectsOnLayers(model)
   const back = stepIfReached(failure?.recoveryStep, frame.cursor)
   const span_s = Math.max(config.parts.mapreduce.datanode_timeout_s, ...effects.map(({ undetected_s }) => undetected_s))
   return (
@@ -74,7 +74,7 @@ function CrashEffectRow({
   span_s,
   isActive,
 }: {
-  effect: LayerCrashEffect
+  effect: CrashEffectOnLayer
   span_s: number
   isActive: boolean
 }) {

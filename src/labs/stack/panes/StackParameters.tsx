@@ -1,14 +1,14 @@
-import type { StackPartName } from '../../../protocols/stack/addresses.ts'
+import type { StackSubprotocolName } from '../../../protocols/stack/addresses.ts'
 import type { StackConfig } from '../../../protocols/stack/config.ts'
 import { editScenario } from '../../../store/session/editScenario.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { SeedStepper } from '../../../ui/controls/SeedStepper.tsx'
-import { minStackMachineCount, withStackMachineCount, withStackPartConfig } from '../edits.ts'
+import { minStackMachineCount, withStackMachineCount, withStackSubprotocolConfig } from '../edits.ts'
 
-const setting = (label: string, part: StackPartName, field: string) => (value: number | string) =>
-  editScenario(`“${label}”`, (old) => withStackPartConfig(old, part, { [field]: Number(value) }))
+const setting = (label: string, part: StackSubprotocolName, field: string) => (value: number | string) =>
+  editScenario(`“${label}”`, (old) => withStackSubprotocolConfig(old, part, { [field]: Number(value) }))
 
 /** Form fields for the stack's parameters. A change reruns the scenario immediately. */
 export function StackParameters() {

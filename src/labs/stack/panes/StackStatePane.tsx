@@ -1,15 +1,15 @@
 import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
-import { layerConsidersAlive, STACK_LAYERS, type StackLayer } from '../../../protocols/stack/layers.ts'
+import { isMachineAliveForLayer, STACK_LAYERS, type StackLayer } from '../../../protocols/stack/layers.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import { StackActions } from '../components/StackActions.tsx'
 import {
+  machineHostingNode,
+  nodeOfLayerOnMachine,
   STACK_LAYER_MASTERS,
   STACK_LAYER_TITLES,
   stackLayerOfNode,
-  stackMachineOfNode,
-  stackNodeOnMachine,
 } from '../model/layerNodes.ts'
 import { describeLayerStatuses, describeStackCell } from '../model/statusText.ts'
 import { useStackViewModel } from '../model/useStackViewModel.ts'
@@ -32,7 +32,7 @@ export function StackStatePane() {
   const node = useSelectedNode() ?? MAPREDUCE_CLIENT
   if (model === undefined) return null
   const { frame, config, machines } = model
-  const machine = machines.find(({ name }) => name === stackMachineOfNode(node, config))
+  const machine = machines.find(({ name }) => name === machineHostingNode(node, config))
   const layer = stackLayerOfNode(node)
   return (
     <NodeInspector
@@ -44,7 +44,7 @@ export function StackStatePane() {
       below={!machine && <p>{describeLayerStatuses({ ...model, currentTask: undefined })[layer].join(', ')}.</p>}
     >
       {machine &&
-        STACK_LAYERS.filter((layer) => stackNodeOnMachine(layer, machine.name) === node).map((layer) => {
+        STACK_LAYERS.filter((layer) => nodeOfLayerOnMachine(layer, machine.name) === node).map((layer) => {
           const [before, after] = [describeStackCell(layer, machine.before), describeStackCell(layer, machine)]
           return (
             <InspectorField key={layer} title={FIELDS[layer][0]} name={FIELDS[layer][1]} wraps>
@@ -59,7 +59,7 @@ export function StackStatePane() {
       {node === STACK_LAYER_MASTERS[layer] && (
         <InspectorField title="Believed alive" name={FIELDS[layer][2] ?? ''} wraps>
           {machines
-            .filter(({ name }) => layerConsidersAlive(frame, layer, name))
+            .filter(({ name }) => isMachineAliveForLayer(frame, layer, name))
             .map(({ name, isUp }) => (isUp ? name : `${name} (crashed)`))
             .join(', ') || 'none'}
         </InspectorField>

@@ -1,4 +1,4 @@
-import { isOtherPartEvent, PartProjection } from '../../../engine/compose/partProjection.ts'
+import { isEventOfOtherSubprotocol, SubprotocolProjection } from '../../../engine/compose/partProjection.ts'
 import type { StepEvent } from '../../../engine/kernel/observer.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
@@ -6,18 +6,23 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { HDFS_LISTING } from '../../../protocols/mapreduce/listing.ts'
 import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
 import type { AnyProtocol } from '../../../protocols/registry.ts'
-import { STACK_PARTS, STORE_CLIENT, type StackPartName } from '../../../protocols/stack/addresses.ts'
+import {
+  STACK_SUBPROTOCOLS,
+  STORE_CLIENT_ADDRESS,
+  type StackSubprotocolName,
+} from '../../../protocols/stack/addresses.ts'
 import type { StackConfig } from '../../../protocols/stack/config.ts'
-import { formatLayerRequest, type LayerRequest } from '../../../protocols/stack/layerRequests.ts'
+import { formatRequestBetweenLayers, type RequestBetweenLayers } from '../../../protocols/stack/layerRequests.ts'
 import type { StackLayer } from '../../../protocols/stack/layers.ts'
-import { stackPartListing } from '../../../protocols/stack/listing.ts'
-import { STACK_PART_PROTOCOLS, stackPartScenario } from '../../../protocols/stack/parts.ts'
+import { pseudocodeForSubprotocol } from '../../../protocols/stack/listing.ts'
+import { LAB_PROTOCOLS_IN_STACK, scenarioForSubprotocol } from '../../../protocols/stack/parts.ts'
 import { stackProtocol } from '../../../protocols/stack/protocol.ts'
 import type { BranchTree } from '../../../store/session/branchTree.ts'
-import type { OpenRun } from '../../../store/session/openRun.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { stackLayerOfNode } from '../model/layerNodes.ts'
 
-export const partOfStackLayer = (layer: StackLayer): StackPartName => (layer === 'hdfs' ? 'mapreduce' : layer)
+export const subprotocolOfStackLayer = (layer: StackLayer): StackSubprotocolName =>
+  layer === 'hdfs' ? 'mapreduce' : layer
 
 /** Whether a message or timer of the MapReduce part belongs to HDFS. */
 const isHdfsInput = (input: unknown): boolean =>
@@ -27,11 +32,11 @@ const isHdfsInput = (input: unknown): boolean =>
  * Returns a function that converts the stack's run to a run that one layer's lab can draw. Views memoize by object
  * identity, so each unchanged part is created only once.
  */
-export function createLayerProjector(layer: StackLayer): (full: OpenRun) => OpenRun {
-  const name = partOfStackLayer(layer)
-  const lab = STACK_PART_PROTOCOLS[name]
+export function createLayerRunExtractor(layer: StackLayer): (full: LoadedRun) => LoadedRun {
+  const name = subprotocolOfStackLayer(layer)
+  const lab = LAB_PROTOCOLS_IN_STACK[name]
   const share = {
-    part: STACK_PARTS[name],
+    part: STACK_SUBPROTOCOLS[name],
     ...(layer === 'hdfs' && { has: isHdfsInput }),
   }
   const protocol: AnyProtocol = {
@@ -40,13 +45,15 @@ export function createLayerProjector(layer: StackLayer): (full: OpenRun) => Open
     narration: {
       ...stackProtocol.narration,
       describeEvent: (event) =>
-        isOtherPartEvent(event)
+        isEventOfOtherSubprotocol(event)
           ? 'event in another layer'
           : (describeHandover(event) ?? lab.narration?.describeEvent?.(event)),
     },
     progress: { ...stackProtocol.progress, stuck: () => [] },
   }
-  const projectionOf = memoizeByIdentity((full: Recording<unknown>) => new PartProjection(full, share, stackProtocol))
+  const projectionOf = memoizeByIdentity(
+    (full: Recording<unknown>) => new SubprotocolProjection(full, share, stackProtocol),
+  )
   const recordingOf = (full: Recording<unknown>) => projectionOf(full).recording()
   const frameOf = memoizeByIdentity(({ recording, cursor, revealsFuture }: Frame<unknown>) =>
     recordingOf(recording as Recording<unknown>).frame(cursor, revealsFuture),
@@ -54,9 +61,9 @@ export function createLayerProjector(layer: StackLayer): (full: OpenRun) => Open
   const scenarioOf = memoizeByIdentity((full: Scenario) => layerScenario(full, layer))
   const treeOf = memoizeByIdentity((full: BranchTree) => full.mapScenarios(scenarioOf))
   const listingOf = memoizeByIdentity((full: Scenario) => [
-    ...new Set([...stackPartListing(full, name), ...(name === 'mapreduce' ? HDFS_LISTING : [])]),
+    ...new Set([...pseudocodeForSubprotocol(full, name), ...(name === 'mapreduce' ? HDFS_LISTING : [])]),
   ])
-  return memoizeByIdentity((full: OpenRun) => ({
+  return memoizeByIdentity((full: LoadedRun) => ({
     ...full,
     protocol,
     scenario: scenarioOf(full.scenario),
@@ -69,19 +76,22 @@ export function createLayerProjector(layer: StackLayer): (full: OpenRun) => Open
 
 /** The client's `submit` command is a user action, not the handover with the same name. */
 function describeHandover({ kind, node, input }: StepEvent): string | undefined {
-  const label = kind === 'command' && node !== MAPREDUCE_CLIENT ? formatLayerRequest(input as LayerRequest) : undefined
+  const label =
+    kind === 'command' && node !== MAPREDUCE_CLIENT
+      ? formatRequestBetweenLayers(input as RequestBetweenLayers)
+      : undefined
   return label && `${node} receives “${label}”`
 }
 
 /** Returns the scenario that the layer's lab views read. It is never run, and its `lab` is still the stack. */
 function layerScenario(full: Scenario, layer: StackLayer): Scenario {
-  const own = { ...stackPartScenario(full, partOfStackLayer(layer)), lab: full.lab, summary: full.summary }
+  const own = { ...scenarioForSubprotocol(full, subprotocolOfStackLayer(layer)), lab: full.lab, summary: full.summary }
   if (layer === 'hdfs') {
     const timeout_s = (full.config as StackConfig).parts.mapreduce.datanode_timeout_s
     return { ...own, config: { ...(own.config as object), input: undefined, timeout_s } }
   }
   // A placeholder put makes the quorum figure show the store as a writer from the start.
-  return layer === 'quorum' ? { ...own, actions: [{ do: 'put', client: STORE_CLIENT }] } : own
+  return layer === 'quorum' ? { ...own, actions: [{ do: 'put', client: STORE_CLIENT_ADDRESS }] } : own
 }
 
 function memoizeByIdentity<Key extends object, Value>(make: (key: Key) => Value): (key: Key) => Value {

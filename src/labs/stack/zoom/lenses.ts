@@ -1,44 +1,50 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { STACK_PARTS } from '../../../protocols/stack/addresses.ts'
-import { isStackMachineUp, STACK_LAYERS, type StackLayer, stackMachinesIn } from '../../../protocols/stack/layers.ts'
+import { STACK_SUBPROTOCOLS } from '../../../protocols/stack/addresses.ts'
+import {
+  getStackMachinesInWorld,
+  isStackMachineUp,
+  STACK_LAYERS,
+  type StackLayer,
+} from '../../../protocols/stack/layers.ts'
 import { nodesOnMachine } from '../../../protocols/stack/parts.ts'
 import { LAYER_HEALTH_PROPERTIES, stackProperties } from '../../../protocols/stack/properties.ts'
-import type { LayerLens } from '../../../store/layerLens.ts'
-import type { OpenRun } from '../../../store/session/openRun.ts'
+import type { ProtocolLayerView } from '../../../store/layerLens.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { STACK_LAYER_TITLES } from '../model/layerNodes.ts'
-import { createLayerProjector, partOfStackLayer } from './layerProjector.ts'
+import { createLayerRunExtractor, subprotocolOfStackLayer } from './layerProjector.ts'
 
 /** The quorum lab's Sizes and Staleness panes are omitted, because they configure and simulate a standalone store. */
-const LENS_CONTENTS: Readonly<Record<StackLayer, Pick<LayerLens, 'panes'> & { readonly alsoChecks?: string }>> = {
-  mapreduce: { panes: ['Code', 'Word', 'Master'] },
-  mesos: { panes: ['Code', 'Shares', 'State'], alsoChecks: 'NoAgentOverCapacity' },
-  hdfs: { panes: ['Code', 'Block'] },
-  chord: { panes: ['Code', 'State'] },
-  quorum: { panes: ['Code', 'State', 'History'], alsoChecks: 'FreshReads' },
-}
+const LENS_CONTENTS: Readonly<Record<StackLayer, Pick<ProtocolLayerView, 'panes'> & { readonly alsoChecks?: string }>> =
+  {
+    mapreduce: { panes: ['Code', 'Word', 'Master'] },
+    mesos: { panes: ['Code', 'Shares', 'State'], alsoChecks: 'NoAgentOverCapacity' },
+    hdfs: { panes: ['Code', 'Block'] },
+    chord: { panes: ['Code', 'State'] },
+    quorum: { panes: ['Code', 'State', 'History'], alsoChecks: 'FreshReads' },
+  }
 
-export const STACK_LAYER_LENSES: readonly LayerLens[] = STACK_LAYERS.map((id): LayerLens => {
+export const STACK_LAYER_LENSES: readonly ProtocolLayerView[] = STACK_LAYERS.map((id): ProtocolLayerView => {
   const { alsoChecks, ...shown } = LENS_CONTENTS[id]
-  const lab = partOfStackLayer(id)
+  const lab = subprotocolOfStackLayer(id)
   return {
     ...shown,
     id,
     title: STACK_LAYER_TITLES[id],
     lab,
-    part: STACK_PARTS[lab],
+    part: STACK_SUBPROTOCOLS[lab],
     hidden: stackProperties.properties
       .map(({ name }) => name)
       .filter((name) => name !== LAYER_HEALTH_PROPERTIES[id] && name !== alsoChecks),
     hasBars: id === 'mapreduce',
     all: () => STACK_LAYER_LENSES,
-    project: createLayerProjector(id),
-    actionsAt: (node, whole) => actionsAt(STACK_PARTS[lab].toGlobal(node), whole),
+    project: createLayerRunExtractor(id),
+    actionsAt: (node, whole) => actionsAt(STACK_SUBPROTOCOLS[lab].toGlobal(node), whole),
   }
 })
 
 /** A node crashes and recovers together with its machine. */
-function actionsAt(address: Address, { frame }: OpenRun): ReturnType<LayerLens['actionsAt']> {
-  const node = stackMachinesIn(frame).find((machine) => nodesOnMachine(machine).includes(address))
+function actionsAt(address: Address, { frame }: LoadedRun): ReturnType<ProtocolLayerView['actionsAt']> {
+  const node = getStackMachinesInWorld(frame).find((machine) => nodesOnMachine(machine).includes(address))
   if (node === undefined) return []
   const steps = nodesOnMachine(node).length
   return isStackMachineUp(frame, node)

@@ -1,7 +1,7 @@
 import type { StackLayer } from '../../../protocols/stack/layers.ts'
-import { setActiveLayer } from '../../../store/activeLayer.ts'
+import { setActiveProtocolLayer } from '../../../store/activeLayer.ts'
 import { STACK_LAYER_LENSES } from './lenses.ts'
 
 /** Opens a layer in its own lab, at the same step. */
 export const openLayerInLab = (layer: StackLayer): void =>
-  setActiveLayer(STACK_LAYER_LENSES.find(({ id }) => id === layer))
+  setActiveProtocolLayer(STACK_LAYER_LENSES.find(({ id }) => id === layer))

@@ -1,10 +1,10 @@
 import { formatThreadsOutcome } from '../../../protocols/threads/outcomeText.ts'
 import type { ThreadsSnapshot } from '../../../protocols/threads/snapshot.ts'
 import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
-import { type DiningTableLayout, diningTablePoint, PHILOSOPHER_RADIUS } from '../layout/threadsLayout.ts'
+import { type DiningTableLayout, PHILOSOPHER_RADIUS, pointAtDiningSeat } from '../layout/threadsLayout.ts'
 import type { ThreadsViewModel } from '../model/threadsViewModel.ts'
 import styles from './figure.module.css'
-import { threadClassName, WaitForArrow } from './threadShapes.tsx'
+import { threadCssClasses, WaitForGraphArrow } from './threadShapes.tsx'
 
 /** The path of a fork that points down and is 40 units long. */
 const FORK = 'M0 -20V20M-6 20V9a6 6 0 0 1 12 0V20'
@@ -37,12 +37,12 @@ export function DiningPhilosophers({
         const holder = survey.memory.cells[fork]?.holder
         const handOffset = arcToSeats(30 * scale, top - 24 * scale)
         const forkSeat = holder == null ? i - 0.5 : holder === name ? i - handOffset : i - 1 + handOffset
-        const forkAt = diningTablePoint(table, forkSeat, top - (holder == null ? 30 : 12) * scale)
-        const plate = diningTablePoint(table, i, top - 26 * scale)
+        const forkAt = pointAtDiningSeat(table, forkSeat, top - (holder == null ? 30 : 12) * scale)
+        const plate = pointAtDiningSeat(table, i, top - 26 * scale)
         const side = waitsAt === fork ? -1 : 1
         const gap = arcToSeats(PHILOSOPHER_RADIUS + 6, radius)
         const [from, to] = [gap, 1 - gap].map((part) =>
-          formatSvgPoint(diningTablePoint(table, i + side * part, radius)),
+          formatSvgPoint(pointAtDiningSeat(table, i + side * part, radius)),
         )
         const [awaited] = survey.waitsFor(thread)
         const isDead = deadlocked.includes(name)
@@ -65,14 +65,14 @@ export function DiningPhilosophers({
               <text
                 className={styles.strong}
                 dy="0.35em"
-                {...diningTablePoint(table, forkSeat, top - (holder == null ? 50 : 34) * scale - 11)}
+                {...pointAtDiningSeat(table, forkSeat, top - (holder == null ? 50 : 34) * scale - 11)}
               >
                 {i + 1}
               </text>
             </g>
             {awaited !== undefined && awaited !== name && (
               <>
-                <WaitForArrow
+                <WaitForGraphArrow
                   from={name}
                   to={awaited}
                   d={`M${from}A${radius} ${radius} 0 0 ${side > 0 ? 0 : 1} ${to}`}
@@ -81,15 +81,15 @@ export function DiningPhilosophers({
                 <text
                   className={`${isDead ? styles.failed : styles.text} ${styles.onLine}`}
                   dy="0.35em"
-                  {...diningTablePoint(table, i + side / 2, radius)}
+                  {...pointAtDiningSeat(table, i + side / 2, radius)}
                 >
                   {waitsAt}
                 </text>
               </>
             )}
             <g
-              className={threadClassName(picture, thread)}
-              transform={`translate(${formatSvgPoint(diningTablePoint(table, names.indexOf(name), radius))})`}
+              className={threadCssClasses(picture, thread)}
+              transform={`translate(${formatSvgPoint(pointAtDiningSeat(table, names.indexOf(name), radius))})`}
               data-node={name}
               data-phase={thread.phase}
             >

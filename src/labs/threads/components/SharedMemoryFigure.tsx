@@ -1,6 +1,6 @@
 import type { ThreadStatus } from '../../../protocols/threads/snapshot.ts'
 import { SHARED_MEMORY_ADDRESS } from '../../../protocols/threads/state.ts'
-import { estimateTextWidth, fitText } from '../../../scene/graphics/fitText.ts'
+import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import {
   type BezierCurve,
   curveToSvgPath,
@@ -12,10 +12,10 @@ import {
   rectAround,
 } from '../../../scene/graphics/geometry.ts'
 import {
+  curveBetweenShapes,
+  curveOfWaitForGraphEdge,
   type ThreadsLayout,
   type ThreadsShapeBounds,
-  threadsConnectorPath,
-  waitForEdgePath,
 } from '../layout/threadsLayout.ts'
 import {
   formatSharedValue,
@@ -24,7 +24,7 @@ import {
   type ThreadsViewModel,
 } from '../model/threadsViewModel.ts'
 import styles from './figure.module.css'
-import { threadClassName, WaitForArrow } from './threadShapes.tsx'
+import { threadCssClasses, WaitForGraphArrow } from './threadShapes.tsx'
 
 const centeredRect = ({ width, height }: ThreadsShapeBounds, padding = 0) =>
   padRect(rectAround(ORIGIN_POINT, width, height), padding)
@@ -63,35 +63,30 @@ export function SharedMemoryFigure({
         return (
           <g key={name}>
             {survey.waitsFor(seen).map((other) => (
-              <WaitForArrow
+              <WaitForGraphArrow
                 key={other}
                 from={name}
                 to={other}
-                d={curveToSvgPath(waitForEdgePath(at(name), at(other), room))}
+                d={curveToSvgPath(curveOfWaitForGraphEdge(at(name), at(other), room))}
                 isDead={isDead}
               />
             ))}
             {holds.map(
               (on) =>
                 !isLastAccess(name, on) && (
-                  <Connector
-                    key={on}
-                    way={threadsConnectorPath(at(name), cell(on))}
-                    look={styles.holds}
-                    words="holds"
-                  />
+                  <Connector key={on} way={curveBetweenShapes(at(name), cell(on))} look={styles.holds} words="holds" />
                 ),
             )}
             {waitsAt && !isLastAccess(name, waitsAt) && (
               <Connector
-                way={threadsConnectorPath(at(name), cell(waitsAt))}
+                way={curveBetweenShapes(at(name), cell(waitsAt))}
                 look={isDead ? styles.waitsForever : styles.waitsAt}
               />
             )}
             <ThreadCard
               seen={seen}
               spot={at(name)}
-              className={threadClassName(picture, seen)}
+              className={threadCssClasses(picture, seen)}
               isChosen={name === chosen}
             />
           </g>
@@ -122,7 +117,7 @@ export function SharedMemoryFigure({
               {name}
             </text>
             <text className={isRaced ? styles.failed : styles.text} y={55}>
-              {isRaced ? 'race' : kind === 'tally' ? 'count' : fitText(kind, spot.width + 14, 12)}
+              {isRaced ? 'race' : kind === 'tally' ? 'count' : truncateTextToWidth(kind, spot.width + 14, 12)}
             </text>
           </g>
         )
@@ -131,8 +126,8 @@ export function SharedMemoryFigure({
         <AccessArrow
           way={
             lastAccess.op === 'read'
-              ? threadsConnectorPath(cell(lastAccess.on), at(actor))
-              : threadsConnectorPath(at(actor), cell(lastAccess.on))
+              ? curveBetweenShapes(cell(lastAccess.on), at(actor))
+              : curveBetweenShapes(at(actor), cell(lastAccess.on))
           }
           used={lastAccess}
         />

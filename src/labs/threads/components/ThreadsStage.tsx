@@ -2,32 +2,36 @@ import { useMemo } from 'react'
 import type { ThreadsSnapshot } from '../../../protocols/threads/snapshot.ts'
 import type { ThreadsMessage } from '../../../protocols/threads/state.ts'
 import { formatThreadsMessage } from '../../../protocols/threads/text.ts'
-import { type DrawnMessage, placeMessages, positionsAlong } from '../../../scene/graphics/messagePlacement.ts'
+import {
+  candidatePositionsAlongPaths,
+  type DrawnMessage,
+  placeMessages,
+} from '../../../scene/graphics/messagePlacement.ts'
 import { visibleMessages } from '../../../scene/visibleMessages.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import { type FigureSizing, type FigureSpace, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
+import { type FigureSizingRule, type FigureSpace, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
-import { isAtEndOfRun } from '../../../ui/stage/SummarySlot.tsx'
+import { isAtEndOfRun } from '../../../ui/stage/SummaryCardContainer.tsx'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { PhoneViewMenu } from '../../../ui/stage/ViewMenu.tsx'
 import { InterleavingList } from '../interleavings/InterleavingList.tsx'
 import {
+  curveBetweenShapes,
   layOutThreads,
   type ThreadsLayout,
   type ThreadsShapeBounds,
-  threadsConnectorPath,
 } from '../layout/threadsLayout.ts'
 import type { ThreadsViewModel } from '../model/threadsViewModel.ts'
 import { describeThreadStatus, formatSharedValue, formatThreadLocals } from '../model/threadsViewModel.ts'
 import { useThreadsViewModel } from '../model/useThreadsViewModel.ts'
-import { runThreadOneLine, scheduleThreadsRandomly, threadMenuItems } from '../scheduling.ts'
+import { runNextLineOfThread, scheduleThreadsRandomly, threadMenuItems } from '../scheduling.ts'
 import { DiningPhilosophers } from './DiningPhilosophers.tsx'
+import { ExecutedLinesList } from './ExecutedLinesList.tsx'
 import { SharedMemoryFigure } from './SharedMemoryFigure.tsx'
 import styles from './ThreadsStage.module.css'
-import { ThreadTrace } from './ThreadTrace.tsx'
 
 /**
  * The list of all interleavings reveals the result, so it is off unless `showsInterleavings` is true. It replaces the
@@ -46,7 +50,7 @@ export function ThreadsStage() {
 }
 
 /** The action bar stays on the stage on a phone. */
-const SIZING: FigureSizing = ({ presenting, pageZoom, isPhone, margin }) => ({
+const SIZING: FigureSizingRule = ({ presenting, pageZoom, isPhone, margin }) => ({
   normal: { maxZoom: 1.25, width: 1000, height: 540 },
   presenter: { maxZoom: pageZoom, width: 400, height: 320 },
   left: isPhone ? 8 : margin,
@@ -122,7 +126,7 @@ function Stage({ picture }: { picture: ThreadsViewModel }) {
               key={name}
               aria-label={`Run thread ${name}`}
               aria-disabled={!ready.includes(name)}
-              onClick={() => ready.includes(name) && runThreadOneLine(name)}
+              onClick={() => ready.includes(name) && runNextLineOfThread(name)}
             >
               {name}
             </Button>
@@ -147,7 +151,7 @@ function Stage({ picture }: { picture: ThreadsViewModel }) {
     >
       {drawn?.side && (
         <div className={styles.side} style={drawn.side}>
-          {showsInterleavings ? <InterleavingList /> : <ThreadTrace picture={picture} />}
+          {showsInterleavings ? <InterleavingList /> : <ExecutedLinesList picture={picture} />}
         </div>
       )}
     </StageFigure>
@@ -195,7 +199,7 @@ function layOutThreadMessages({ frame }: ThreadsViewModel, { nodes }: ThreadsLay
     label: formatThreadsMessage(record.message as ThreadsMessage),
     mayOverlap: true,
     candidates: () =>
-      positionsAlong([threadsConnectorPath(onScreen(String(record.from)), onScreen(String(record.to)))]),
+      candidatePositionsAlongPaths([curveBetweenShapes(onScreen(String(record.from)), onScreen(String(record.to)))]),
   }))
   return placeMessages(routes, { zoom })
 }

@@ -1,15 +1,15 @@
 import type { InterleavingGroup, InterleavingSummary } from '../../../engine/checker/interleavings.ts'
 import { formatThreadsOutcome } from '../../../protocols/threads/outcomeText.ts'
-import type { OpenRun } from '../../../store/session/openRun.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import { threadTurnsOf } from '../model/threadsViewModel.ts'
+import { scheduledThreadStepsOf } from '../model/threadsViewModel.ts'
 import { applyInterleaving } from '../scheduling.ts'
 import styles from './InterleavingList.module.css'
 import { InterleavingRow } from './InterleavingRow.tsx'
-import { ReachableStateDots } from './ReachableStateDots.tsx'
-import { MAX_INTERLEAVING_STATES, useInterleavings } from './useInterleavings.ts'
+import { ReachableStatesChart } from './ReachableStatesChart.tsx'
+import { MAX_THREAD_STATES_TO_EXPLORE, useInterleavings } from './useInterleavings.ts'
 
 const PERCENT = new Intl.NumberFormat('en', { style: 'percent', maximumSignificantDigits: 3 })
 
@@ -23,17 +23,17 @@ export function InterleavingList() {
   return opened?.scenario.lab === 'threads' && <InterleavingCounts opened={opened} />
 }
 
-function InterleavingCounts({ opened }: { opened: OpenRun }) {
+function InterleavingCounts({ opened }: { opened: LoadedRun }) {
   const { all, states } = useInterleavings(opened.scenario)
-  const isTooLarge = states > MAX_INTERLEAVING_STATES
+  const isTooLarge = states > MAX_THREAD_STATES_TO_EXPLORE
   return (
     <section className={styles.orders} aria-label="All interleavings" aria-busy={all === undefined && !isTooLarge}>
       {all ? (
         <Results all={all} opened={opened} />
       ) : isTooLarge ? (
         <p>
-          This program has more than {MAX_INTERLEAVING_STATES.toLocaleString('en')} states. Use fewer threads or rounds,
-          or open “Experiments”, which has a higher limit.
+          This program has more than {MAX_THREAD_STATES_TO_EXPLORE.toLocaleString('en')} states. Use fewer threads or
+          rounds, or open “Experiments”, which has a higher limit.
         </p>
       ) : (
         <p className={styles.head}>
@@ -50,9 +50,9 @@ function Results({
   opened: { scenario, recording, frame, cursor },
 }: {
   all: InterleavingSummary
-  opened: OpenRun
+  opened: LoadedRun
 }) {
-  const turns = threadTurnsOf(recording.steps)
+  const turns = scheduledThreadStepsOf(recording.steps)
   const taken = turns.filter(({ step }) => step <= cursor).map(({ name }) => name)
   const currentOrder = frame.revealsFuture ? turns.map(({ name }) => name).join() : undefined
   return (
@@ -88,7 +88,7 @@ function Results({
       {!all.isListed && all.count !== undefined && all.results.length > 1 && (
         <p>With a random scheduler, some interleavings are more likely than others.</p>
       )}
-      {!all.isListed && <ReachableStateDots all={all} />}
+      {!all.isListed && <ReachableStatesChart all={all} />}
     </>
   )
 }

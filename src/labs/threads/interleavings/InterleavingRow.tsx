@@ -4,7 +4,7 @@ import { Recorder } from '../../../engine/record/recorder.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { programSetupOf, ThreadProgramCode } from '../../../protocols/threads/code.ts'
 import { threadsProtocol } from '../../../protocols/threads/protocol.ts'
-import { threadTurnsOf } from '../model/threadsViewModel.ts'
+import { scheduledThreadStepsOf } from '../model/threadsViewModel.ts'
 import { applyInterleaving } from '../scheduling.ts'
 import styles from './InterleavingList.module.css'
 
@@ -13,7 +13,7 @@ function tilesOf(scenario: Scenario, order: readonly Address[]) {
   const code = ThreadProgramCode.of(programSetupOf(scenario))
   const recorder = new Recorder(threadsProtocol, { ...scenario, actions: order.map((node) => ({ do: 'run', node })) })
   while (!recorder.advance(100));
-  return threadTurnsOf(recorder.recording.steps).map(({ name, line }) => {
+  return scheduledThreadStepsOf(recorder.recording.steps).map(({ name, line }) => {
     const verb = line.slice(line.indexOf('.') + 1)
     return { name, verb, thread: code.threads.indexOf(name) % 2 }
   })

@@ -7,7 +7,7 @@ import { threadInterleavingsOf } from '../../../protocols/threads/interleavings.
 /** With more interleavings than this, they are only counted, and one example of each result is offered. */
 const MAX_LISTED = 24
 /** This many states take a few seconds. The experiment has a higher limit. */
-export const MAX_INTERLEAVING_STATES = 80_000
+export const MAX_THREAD_STATES_TO_EXPLORE = 80_000
 /** This many states are searched immediately, so that small programs finish before the first render. */
 const INITIAL_STATES = 150
 const SLICE_ms = 12
@@ -40,7 +40,7 @@ export function useInterleavings(scenario: Scenario): {
   const all = resultCache.get(key)
   // biome-ignore lint/correctness/useExhaustiveDependencies: each slice asks for the next
   useEffect(() => {
-    if (search === undefined || all !== undefined || search.states > MAX_INTERLEAVING_STATES) return
+    if (search === undefined || all !== undefined || search.states > MAX_THREAD_STATES_TO_EXPLORE) return
     const timer = setTimeout(() => {
       for (const end = performance.now() + SLICE_ms; performance.now() < end && !resultCache.has(key); )
         if (search.search(10)) resultCache.set(key, search.all(MAX_LISTED))

@@ -1,6 +1,12 @@
 import type { ThreadsSnapshot } from '../../../protocols/threads/snapshot.ts'
 import { SHARED_MEMORY_ADDRESS } from '../../../protocols/threads/state.ts'
-import { type BezierCurve, lerp, type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
+import {
+  type BezierCurve,
+  interpolatePoints,
+  type PixelRect,
+  type Point,
+  rectCenter,
+} from '../../../scene/graphics/geometry.ts'
 
 /** The center and size of a shape. */
 export interface ThreadsShapeBounds extends Point {
@@ -29,7 +35,7 @@ export const PHILOSOPHER_RADIUS = 22
  * Returns a point at a seat's angle. Seat 0 is at the top and the others follow counterclockwise, so the next seat is
  * on each philosopher's right.
  */
-export function diningTablePoint({ x, y, seats }: DiningTableLayout, seat: number, radius: number): Point {
+export function pointAtDiningSeat({ x, y, seats }: DiningTableLayout, seat: number, radius: number): Point {
   const angle = (2 * Math.PI * seat) / seats
   return { x: x - radius * Math.sin(angle), y: y - radius * Math.cos(angle) }
 }
@@ -44,7 +50,7 @@ export function layOutThreads({ code, memory }: ThreadsSnapshot, area: PixelRect
     }
     const seats = code.threads.map((name, i): [string, ThreadsShapeBounds] => [
       name,
-      { ...diningTablePoint(table, i, table.radius), width: 2 * PHILOSOPHER_RADIUS, height: 2 * PHILOSOPHER_RADIUS },
+      { ...pointAtDiningSeat(table, i, table.radius), width: 2 * PHILOSOPHER_RADIUS, height: 2 * PHILOSOPHER_RADIUS },
     ])
     return {
       table,
@@ -87,22 +93,22 @@ export function layOutThreads({ code, memory }: ThreadsSnapshot, area: PixelRect
  * Returns a line between the edges of two shapes in different rows. Lines in opposite directions are offset from each
  * other.
  */
-export function threadsConnectorPath(a: ThreadsShapeBounds, b: ThreadsShapeBounds): BezierCurve {
+export function curveBetweenShapes(a: ThreadsShapeBounds, b: ThreadsShapeBounds): BezierCurve {
   const down = Math.sign(b.y - a.y)
   const port = (own: ThreadsShapeBounds, other: ThreadsShapeBounds, side: number) => ({
     x: own.x + Math.max(-own.width / 3, Math.min(own.width / 3, (other.x - own.x) / 7)) + 5 * down,
     y: own.y + side * (own.height / 2 + 3),
   })
   const [from, to] = [port(a, b, down), port(b, a, -down)]
-  return { from, control: lerp(from, to, 0.5), to }
+  return { from, control: interpolatePoints(from, to, 0.5), to }
 }
 
 /**
  * Returns an edge of the wait-for graph. Within a row, it is an arc whose height grows with its length. Between rows,
  * it is straight.
  */
-export function waitForEdgePath(a: ThreadsShapeBounds, b: ThreadsShapeBounds, area: PixelRect): BezierCurve {
-  if (a.y !== b.y) return threadsConnectorPath(a, b)
+export function curveOfWaitForGraphEdge(a: ThreadsShapeBounds, b: ThreadsShapeBounds, area: PixelRect): BezierCurve {
+  if (a.y !== b.y) return curveBetweenShapes(a, b)
   const y = a.y - a.height / 2 - 2
   const span = Math.abs(b.x - a.x) / area.width
   const side = Math.sign(b.x - a.x) || 1

@@ -8,7 +8,7 @@ import type {
   ThreadState,
   ThreadsNodeState,
 } from '../../../protocols/threads/state.ts'
-import { describeThreadWait } from '../../../protocols/threads/stuck.ts'
+import { describeWhatThreadWaitsFor } from '../../../protocols/threads/stuck.ts'
 
 /** The view model of one frame in the threads lab. */
 export interface ThreadsViewModel {
@@ -32,22 +32,22 @@ export function buildThreadsViewModel(frame: Frame<ThreadsNodeState>): ThreadsVi
 }
 
 /** A step in which a thread is scheduled, with the line that it runs. */
-export interface ThreadTurn {
+export interface ScheduledThreadStep {
   readonly step: number
   readonly name: string
   readonly line: string
 }
 
-export function threadTurnsOf(steps: readonly Step<unknown>[]): ThreadTurn[] {
+export function scheduledThreadStepsOf(steps: readonly Step<unknown>[]): ScheduledThreadStep[] {
   return steps.flatMap(({ kind, index, node, before }) =>
     kind === 'timer' ? { step: index, name: node as string, line: (before as ThreadState).line as string } : [],
   )
 }
 
 /** Returns the last step of a line, after the memory has replied and all messages have arrived. */
-export function lastStepOfLine(recording: Pick<Recording<unknown>, 'step'>, step: number): number {
+export function lastStepOfCodeLine(recording: Pick<Recording<unknown>, 'step'>, step: number): number {
   const kind = recording.step(step + 1)?.kind
-  return kind === 'message' || kind === 'lost' ? lastStepOfLine(recording, step + 1) : step
+  return kind === 'message' || kind === 'lost' ? lastStepOfCodeLine(recording, step + 1) : step
 }
 
 export const THREAD_PHASE_LABELS = {
@@ -60,7 +60,7 @@ export const THREAD_PHASE_LABELS = {
 
 /** Describes a thread's status, such as "waits for fork 2 (held by P2)". For a ready thread, returns its next line. */
 export function describeThreadStatus(survey: ThreadsSnapshot, thread: ThreadStatus): string {
-  if (thread.phase === 'waiting') return `waits for ${describeThreadWait(survey, thread)}`
+  if (thread.phase === 'waiting') return `waits for ${describeWhatThreadWaitsFor(survey, thread)}`
   return thread.phase === 'ready'
     ? (survey.code.lineAt(thread.state)?.text.trim() ?? '')
     : THREAD_PHASE_LABELS[thread.phase]

@@ -4,7 +4,7 @@ import {
   type SharedMemoryState,
   type ThreadsNodeState,
 } from '../../../protocols/threads/state.ts'
-import { lastStepOfLine, type ThreadsViewModel, threadTurnsOf } from './threadsViewModel.ts'
+import { lastStepOfCodeLine, scheduledThreadStepsOf, type ThreadsViewModel } from './threadsViewModel.ts'
 
 /** A line that a thread has run. */
 export interface ThreadTraceRow {
@@ -19,7 +19,7 @@ export interface ThreadTraceRow {
 }
 
 /** Returns the name of the program's shared variable, if it has exactly one. */
-export function soleSharedVariable({ survey }: ThreadsViewModel): string | undefined {
+export function findOnlySharedVariable({ survey }: ThreadsViewModel): string | undefined {
   const variables = Object.entries(survey.code.shared).filter(([, { kind }]) => kind === 'variable')
   return variables.length === 1 ? variables[0]?.[0] : undefined
 }
@@ -27,12 +27,12 @@ export function soleSharedVariable({ survey }: ThreadsViewModel): string | undef
 /** Returns the last `count` lines that the threads have run up to the frame. */
 export function threadTraceRows(model: ThreadsViewModel, count: number): ThreadTraceRow[] {
   const { recording, cursor } = model.frame
-  const variable = soleSharedVariable(model)
+  const variable = findOnlySharedVariable(model)
   const steps = Array.from({ length: cursor }, (_, i) => recording.step(i + 1) as Step<ThreadsNodeState>)
-  const turns = threadTurnsOf(steps)
+  const turns = scheduledThreadStepsOf(steps)
   const skipped = Math.max(0, turns.length - count)
   return turns.slice(skipped).map(({ step, name, line }, i) => {
-    const end = Math.min(cursor, lastStepOfLine(recording, step))
+    const end = Math.min(cursor, lastStepOfCodeLine(recording, step))
     const notes = steps.slice(step - 1, end).flatMap((step) => (step.node === name ? step.notes : []))
     const { cells } = recording.stateAt(SHARED_MEMORY_ADDRESS, end) as SharedMemoryState
     return {

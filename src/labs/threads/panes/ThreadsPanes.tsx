@@ -1,5 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { invariantsOfOtherPrograms } from '../../../protocols/threads/properties.ts'
+import { inapplicableThreadInvariants } from '../../../protocols/threads/properties.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { InvariantsPane } from '../../../ui/invariants/InvariantsPane.tsx'
@@ -8,7 +8,7 @@ import { InterleavingList } from '../interleavings/InterleavingList.tsx'
 import { useThreadsViewModel } from '../model/useThreadsViewModel.ts'
 
 /** Shows the whole program, and marks the line that each thread will run next. */
-export function ThreadsCode() {
+export function ThreadsCodePane() {
   const model = useThreadsViewModel()
   const threadsByLine = new Map<string, Address[]>()
   for (const {
@@ -30,7 +30,7 @@ export function ThreadsInvariantsPane() {
   }
   return (
     <InvariantsPane
-      hidden={invariantsOfOtherPrograms(survey.memory.setup.program)}
+      hidden={inapplicableThreadInvariants(survey.memory.setup.program)}
       formatViolation={(property) => violationLabels[property]}
     />
   )

@@ -1,9 +1,9 @@
 import { group } from 'd3-array'
-import { slowRequestProbability, type TiersLoadTestStats } from '../../../experiments/tiers/loadTest.ts'
-import { SLOW_REPLY_ms } from '../../../protocols/tiers/latencies.ts'
+import { type MultiTierLoadTestStats, slowRequestProbability } from '../../../experiments/tiers/loadTest.ts'
+import { SLOW_REPLY_THRESHOLD_ms } from '../../../protocols/tiers/latencies.ts'
 import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
 import type { TiersLayout } from '../layout/tiersLayout.ts'
-import { useLoadTestSlot, useLoadTests } from '../load-test/loadTestStore.ts'
+import { useLoadTestGroupId, useLoadTests } from '../load-test/loadTestStore.ts'
 import { formatPercentOneDecimal } from '../model/text.ts'
 import type { TiersViewModel } from '../model/tiersViewModel.ts'
 import styles from './figure.module.css'
@@ -19,13 +19,13 @@ interface Scale {
 /**
  * Draws the latencies of the load test, without and with hedging, on the same time axis as the single request above.
  */
-export function LoadTestDistribution({
+export function LoadTestLatencyDistribution({
   picture: { config, frame },
   plan,
   hasDots,
   ...scale
 }: { picture: TiersViewModel; plan: TiersLayout; hasDots: boolean } & Scale) {
-  const slot = useLoadTestSlot()
+  const slot = useLoadTestGroupId()
   const tallies = useLoadTests((all) => all[slot].tallies)
   const { xOf, span_ms } = scale
   const axisY = plan.height - 20
@@ -80,7 +80,7 @@ export function LoadTestDistribution({
 
 /** Returns the summary lines, with the most important line first. */
 function summaryLines(
-  { slow, answered, lost, hits, misses }: TiersLoadTestStats,
+  { slow, answered, lost, hits, misses }: MultiTierLoadTestStats,
   name: string,
   note: string,
   { isTiny }: TiersLayout,
@@ -88,7 +88,7 @@ function summaryLines(
   const share =
     lost > 0
       ? `${formatPercentOneDecimal(lost / (lost + answered))} unanswered`
-      : `${formatPercentOneDecimal(slow / answered)} ${isTiny || name ? '' : 'took '}≥ ${SLOW_REPLY_ms} ms`
+      : `${formatPercentOneDecimal(slow / answered)} ${isTiny || name ? '' : 'took '}≥ ${SLOW_REPLY_THRESHOLD_ms} ms`
   if (isTiny) return [share, `${formatChartNumber(answered + lost)} requests`]
   return [
     name + share,
@@ -108,7 +108,7 @@ function Dots({
   isHedged,
   xOf,
   span_ms,
-}: { tally: TiersLoadTestStats; height: number; below: number; isHedged: boolean } & Scale) {
+}: { tally: MultiTierLoadTestStats; height: number; below: number; isHedged: boolean } & Scale) {
   const width = (xOf(span_ms) - xOf(0)) / BINS
   const across = Math.max(1, Math.round(width / DOT))
   const bins = [
@@ -120,7 +120,7 @@ function Dots({
     dots.map((ms, i) => (
       <circle
         key={`${bin} ${i}`}
-        className={ms >= SLOW_REPLY_ms ? styles.longest : isHedged ? styles.hedged : styles.dot}
+        className={ms >= SLOW_REPLY_THRESHOLD_ms ? styles.longest : isHedged ? styles.hedged : styles.dot}
         cx={xOf(0) + (bin + ((i % across) + 0.5) / across) * width}
         cy={-3 - Math.floor(i / across) * rise}
         r={1.9}

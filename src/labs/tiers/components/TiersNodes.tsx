@@ -1,10 +1,10 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { TIERS_USERS } from '../../../protocols/tiers/config.ts'
-import type { TiersState } from '../../../protocols/tiers/messages.ts'
+import type { TiersNodeState } from '../../../protocols/tiers/messages.ts'
 import {
+  BACKGROUND_JOBS_NODE,
   DATABASE_NODE,
   INDEX_NODE,
-  JOBS_NODE,
   LOAD_BALANCER_NODE,
   WEB_SERVER_NODES,
 } from '../../../protocols/tiers/names.ts'
@@ -17,9 +17,9 @@ import styles from './figure.module.css'
 
 const WIRES = [
   ...[...TIERS_USERS, ...WEB_SERVER_NODES].map((from) => ({ from, to: LOAD_BALANCER_NODE })),
-  { from: JOBS_NODE, to: DATABASE_NODE },
+  { from: BACKGROUND_JOBS_NODE, to: DATABASE_NODE },
   { from: DATABASE_NODE, to: INDEX_NODE },
-  { from: JOBS_NODE, to: INDEX_NODE },
+  { from: BACKGROUND_JOBS_NODE, to: INDEX_NODE },
 ]
 
 /** Draws the nodes of both tiers, and the paths that the current request has taken between them. */
@@ -79,7 +79,7 @@ export function TiersNodes({
   )
 }
 
-function describeActivity(state: TiersState | undefined): string | undefined {
+function describeActivity(state: TiersNodeState | undefined): string | undefined {
   if (state?.role === 'index') return `queue length: ${state.line.length}`
   if (state?.role === 'database') return `disk reads: ${state.reads}`
   if (state?.role === 'jobs') return state.input ? 'rebuilding index' : 'idle'

@@ -1,21 +1,21 @@
 import { useEffect, useMemo } from 'react'
 import { getTiersLatency } from '../../../protocols/tiers/result.ts'
 import { scaleMessages } from '../../../scene/graphics/messagePlacement.ts'
-import { type FigureSizing, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
+import { type FigureSizingRule, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { TIERS_VIEW_LAYERS } from '../layers.ts'
 import { layOutTiersMessages } from '../layout/messages.ts'
 import { layOutTiers } from '../layout/tiersLayout.ts'
 import { loadTestsForScenario } from '../load-test/loadTestConfigs.ts'
-import { startLoadTests, stopLoadTests, useLoadTestSlot } from '../load-test/loadTestStore.ts'
+import { startLoadTests, stopLoadTests, useLoadTestGroupId } from '../load-test/loadTestStore.ts'
 import { buildTiersViewModel } from '../model/tiersViewModel.ts'
-import { type OpenTiersRun, useTiersRun } from '../model/useTiersRun.ts'
+import { type CurrentTiersRun, useTiersRun } from '../model/useTiersRun.ts'
 import { tiersNodeActions } from '../nodeActions.ts'
 import styles from './figure.module.css'
-import { LoadTestDistribution } from './LatencyDistribution.tsx'
+import { LoadTestLatencyDistribution } from './LatencyDistribution.tsx'
 import { ReplyTimeBars } from './ReplyTimeBars.tsx'
-import { ShardCaches } from './ShardCaches.tsx'
+import { ShardCacheIndicators } from './ShardCacheIndicators.tsx'
 import { TiersActions } from './TiersActions.tsx'
 import { TiersHeadings } from './TiersHeadings.tsx'
 import { TiersNodes } from './TiersNodes.tsx'
@@ -28,7 +28,7 @@ export function TiersStage() {
 }
 
 /** At a zoom of 2.1, the smallest text in presenter mode is 27 px. */
-const SIZING: FigureSizing = ({ presenting, margin }) => ({
+const SIZING: FigureSizingRule = ({ presenting, margin }) => ({
   normal: { maxZoom: 1.3, width: 930, height: 500 },
   presenter: { maxZoom: 2.1, width: 520, height: 300 },
   right: presenting ? 2 * margin : margin,
@@ -40,11 +40,11 @@ const SIZING: FigureSizing = ({ presenting, margin }) => ({
 const BAR_LABEL_WIDTH = 32
 
 /** Returns the end of the time axis for the whole run, rounded up to a multiple of 120 ms. */
-function getTimeAxisEnd(operations: OpenTiersRun['frame']['operations']): number {
+function getTimeAxisEnd(operations: CurrentTiersRun['frame']['operations']): number {
   return 120 * Math.ceil(Math.max(1, ...operations.map((item) => getTiersLatency(item) ?? 0)) / 120)
 }
 
-function Stage({ scenario, config, frame, recording, length }: OpenTiersRun) {
+function Stage({ scenario, config, frame, recording, length }: CurrentTiersRun) {
   const stage = useStage(TIERS_VIEW_LAYERS)
   const { chosen, layers } = stage
   const { zoom, origin, width, height, transform } = useFigureSpace(stage, SIZING)
@@ -54,7 +54,7 @@ function Stage({ scenario, config, frame, recording, length }: OpenTiersRun) {
     () => scaleMessages(layOutTiersMessages(model, layout), zoom, origin),
     [model, layout, origin, zoom],
   )
-  const slot = useLoadTestSlot()
+  const slot = useLoadTestGroupId()
   const loadTests = JSON.stringify(loadTestsForScenario(scenario, frame))
   useEffect(() => {
     startLoadTests(slot, JSON.parse(loadTests))
@@ -72,10 +72,16 @@ function Stage({ scenario, config, frame, recording, length }: OpenTiersRun) {
       staticLayer={
         <g className={styles.figure} transform={transform} data-key-object>
           <TiersHeadings plan={layout} shards={config.shards} />
-          {!layout.isTiny && <ShardCaches picture={model} plan={layout} />}
+          {!layout.isTiny && <ShardCacheIndicators picture={model} plan={layout} />}
           <TiersNodes picture={model} plan={layout} chosen={chosen} />
           <ReplyTimeBars picture={model} plan={layout} xOf={xOf} />
-          <LoadTestDistribution picture={model} plan={layout} xOf={xOf} span_ms={span_ms} hasDots={layers.crowd} />
+          <LoadTestLatencyDistribution
+            picture={model}
+            plan={layout}
+            xOf={xOf}
+            span_ms={span_ms}
+            hasDots={layers.crowd}
+          />
         </g>
       }
       messages={messages}

@@ -1,9 +1,14 @@
-import { SLOW_REPLY_ms } from '../../../protocols/tiers/latencies.ts'
-import type { TiersState } from '../../../protocols/tiers/messages.ts'
+import { SLOW_REPLY_THRESHOLD_ms } from '../../../protocols/tiers/latencies.ts'
+import type { TiersNodeState } from '../../../protocols/tiers/messages.ts'
 import { getTiersRequest } from '../../../protocols/tiers/properties.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { useLoadTests } from '../load-test/loadTestStore.ts'
-import { CACHE_RESULT_LABELS, formatPercentOneDecimal, TIERS_ROLE_TITLES, tiersStateFields } from '../model/text.ts'
+import {
+  CACHE_RESULT_LABELS,
+  formatPercentOneDecimal,
+  getTiersInspectorFields,
+  TIERS_ROLE_TITLES,
+} from '../model/text.ts'
 import type { TiersViewModel } from '../model/tiersViewModel.ts'
 
 /** The table view of the tiers figure. */
@@ -28,8 +33,8 @@ export function TiersTables({ model: { frame, config, waits, operation } }: { mo
         caption="Nodes"
         titles={['Node', 'Role', 'Status', 'State']}
         rows={frame.addresses.map((name) => {
-          const state = frame.state(name) as TiersState
-          const fields = tiersStateFields(state, config).map(({ label, value }) => `${label}: ${value}`)
+          const state = frame.state(name) as TiersNodeState
+          const fields = getTiersInspectorFields(state, config).map(({ label, value }) => `${label}: ${value}`)
           return [name, TIERS_ROLE_TITLES[state.role], frame.status(name), fields.join('; ') || '–']
         })}
       />
@@ -39,7 +44,7 @@ export function TiersTables({ model: { frame, config, waits, operation } }: { mo
           titles={[
             'Requests',
             'Completed',
-            `Took ≥ ${SLOW_REPLY_ms} ms`,
+            `Took ≥ ${SLOW_REPLY_THRESHOLD_ms} ms`,
             'Median (ms)',
             '90th percentile (ms)',
             '99th percentile (ms)',

@@ -1,7 +1,11 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { formatTiersMessage, type TiersMessage } from '../../../protocols/tiers/messages.ts'
 import { type Point, rectAround } from '../../../scene/graphics/geometry.ts'
-import { type DrawnMessage, placeMessages, positionsAlong } from '../../../scene/graphics/messagePlacement.ts'
+import {
+  candidatePositionsAlongPaths,
+  type DrawnMessage,
+  placeMessages,
+} from '../../../scene/graphics/messagePlacement.ts'
 import type { RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import type { TiersViewModel } from '../model/tiersViewModel.ts'
@@ -66,7 +70,7 @@ export function layOutTiersMessages({ frame }: TiersViewModel, layout: TiersLayo
       record,
       look,
       label: formatTiersMessage(record.message as TiersMessage),
-      candidates: () => positionsAlong([tiersMessagePath(layout, record.from, record.to)]),
+      candidates: () => candidatePositionsAlongPaths([tiersMessagePath(layout, record.from, record.to)]),
     }))
   const obstacles = [...layout.nodeBoxes.values()].map((box) => rectAround(box, box.width, box.height))
   return placeMessages(routes, { obstacles, maxLabels: 1 })

@@ -1,10 +1,10 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { TIERS_USERS, type TiersConfig } from '../../../protocols/tiers/config.ts'
 import {
+  BACKGROUND_JOBS_NODE,
   DATABASE_NODE,
   getShardReplicas,
   INDEX_NODE,
-  JOBS_NODE,
   LOAD_BALANCER_NODE,
   rangeFromOne,
   WEB_SERVER_NODES,
@@ -78,7 +78,7 @@ export function layOutTiers(config: TiersConfig, width: number, height: number):
         depth: 3,
       })
   const box = Math.min(132, shaft / 3.9)
-  for (const [i, name] of [JOBS_NODE, DATABASE_NODE, INDEX_NODE].entries())
+  for (const [i, name] of [BACKGROUND_JOBS_NODE, DATABASE_NODE, INDEX_NODE].entries())
     nodeBoxes.set(name, {
       x: box / 2 + (i * (shaft + 12 - box)) / 2,
       y: (border + height) / 2 + 5,

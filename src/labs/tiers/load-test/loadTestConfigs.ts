@@ -1,6 +1,6 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import { DATA_CENTER_NETWORK, type TiersLoadTestConfig } from '../../../experiments/tiers/loadTest.ts'
+import { DATA_CENTER_NETWORK, type MultiTierLoadTestConfig } from '../../../experiments/tiers/loadTest.ts'
 import { createTiersConfig, TIERS_USERS, type TiersConfig } from '../../../protocols/tiers/config.ts'
 
 /** The maximum number of shard reads in one load test. They take one or two seconds. */
@@ -13,7 +13,7 @@ const MAX_SHARD_READS = 500_000
 export function loadTestsForScenario(
   { network, seed, without = [], ...scenario }: Scenario,
   world: World<unknown>,
-): TiersLoadTestConfig[] {
+): MultiTierLoadTestConfig[] {
   const config = scenario.config as TiersConfig
   const down = world.addresses.filter(
     (name) => world.status(name) !== 'up' && !TIERS_USERS.some((user) => user === name),
@@ -31,7 +31,7 @@ export function loadTestsForScenario(
 }
 
 /** The two examples from Dean and Barroso 2013, "The Tail at Scale". */
-export const tailAtScaleLoadTests = (seed: number): TiersLoadTestConfig[] =>
+export const tailAtScaleLoadTests = (seed: number): MultiTierLoadTestConfig[] =>
   [
     { fanOut: 100, slow: 0.01, requests: 10_000 },
     { fanOut: 2000, slow: 0.0001, requests: 3000 },

@@ -1,21 +1,21 @@
 import { use } from 'react'
 import { create } from 'zustand'
-import type { TiersLoadTestConfig } from '../../../experiments/tiers/loadTest.ts'
-import { CompareSideContext, type CompareSideName } from '../../../store/compareSide.ts'
+import type { MultiTierLoadTestConfig } from '../../../experiments/tiers/loadTest.ts'
+import { type ComparedRunName, ComparedRunNameContext } from '../../../store/compareSide.ts'
 import { isEmbedded } from '../../../store/embedded.ts'
 import { runWorkerTask } from '../../../store/worker/runWorkerTask.ts'
-import { type LoadTestProgress, runLoadTestsInSlices } from './runLoadTests.ts'
+import { type LoadTestProgress, runLoadTestsIncrementally } from './runLoadTests.ts'
 import type { loadTestWorkerTask } from './worker.ts'
 
 /** Identifies a set of load tests: for the open run, for the published examples, or for one side of a comparison. */
-export type LoadTestSlot = 'own' | 'published' | CompareSideName
+export type LoadTestGroupId = 'own' | 'published' | ComparedRunName
 
 /** Returns the set of load tests that the figure shows. */
-export const useLoadTestSlot = (): LoadTestSlot => use(CompareSideContext) ?? 'own'
+export const useLoadTestGroupId = (): LoadTestGroupId => use(ComparedRunNameContext) ?? 'own'
 
 const NONE: LoadTestProgress = { state: 'stopped', tallies: [] }
 
-export const useLoadTests = create<Record<LoadTestSlot, LoadTestProgress>>(() => ({
+export const useLoadTests = create<Record<LoadTestGroupId, LoadTestProgress>>(() => ({
   own: NONE,
   published: NONE,
   A: NONE,
@@ -25,21 +25,21 @@ export const useLoadTests = create<Record<LoadTestSlot, LoadTestProgress>>(() =>
 /** Waits briefly, because the user may still be moving a slider. */
 const DEBOUNCE_ms = 120
 const SLICE_ms = 12
-const cancelCallbacks = new Map<LoadTestSlot, () => void>()
+const cancelCallbacks = new Map<LoadTestGroupId, () => void>()
 
 /** Runs load tests in a worker, replacing any earlier load tests in this slot. */
-export function startLoadTests(slot: LoadTestSlot, loadTests: readonly TiersLoadTestConfig[]): void {
+export function startLoadTests(slot: LoadTestGroupId, loadTests: readonly MultiTierLoadTestConfig[]): void {
   stopLoadTests(slot)
   useLoadTests.setState({ [slot]: { state: 'playing', tallies: [] } })
   const timer = setTimeout(() => {
-    if (isEmbedded) runOnMainThread(slot, runLoadTestsInSlices(loadTests, SLICE_ms))
+    if (isEmbedded) runOnMainThread(slot, runLoadTestsIncrementally(loadTests, SLICE_ms))
     else runInWorker(slot, loadTests)
   }, DEBOUNCE_ms)
   cancelCallbacks.set(slot, () => clearTimeout(timer))
 }
 
 /** Runs in short time slices, because a run exported as one HTML file has no script from which to start a worker. */
-function runOnMainThread(slot: LoadTestSlot, updates: Iterator<LoadTestProgress, undefined>): void {
+function runOnMainThread(slot: LoadTestGroupId, updates: Iterator<LoadTestProgress, undefined>): void {
   const { value } = updates.next()
   if (value === undefined) return
   useLoadTests.setState({ [slot]: value })
@@ -47,7 +47,7 @@ function runOnMainThread(slot: LoadTestSlot, updates: Iterator<LoadTestProgress,
   cancelCallbacks.set(slot, () => clearTimeout(timer))
 }
 
-function runInWorker(slot: LoadTestSlot, loadTests: readonly TiersLoadTestConfig[]): void {
+function runInWorker(slot: LoadTestGroupId, loadTests: readonly MultiTierLoadTestConfig[]): void {
   const worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })
   const cancel = runWorkerTask<typeof loadTestWorkerTask>(worker, loadTests, {
     onProgress: (progress) => useLoadTests.setState({ [slot]: progress }),
@@ -57,7 +57,7 @@ function runInWorker(slot: LoadTestSlot, loadTests: readonly TiersLoadTestConfig
 }
 
 /** Stops the load tests and keeps their results so far. */
-export function stopLoadTests(slot: LoadTestSlot, state: LoadTestProgress['state'] = 'stopped'): void {
+export function stopLoadTests(slot: LoadTestGroupId, state: LoadTestProgress['state'] = 'stopped'): void {
   cancelCallbacks.get(slot)?.()
   useLoadTests.setState((old) => (old[slot].state === 'playing' ? { [slot]: { ...old[slot], state } } : old))
 }

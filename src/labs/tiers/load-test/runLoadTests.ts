@@ -1,20 +1,20 @@
 import {
-  startTiersLoadTest,
-  type TiersLoadTestConfig,
-  type TiersLoadTestStats,
+  type MultiTierLoadTestConfig,
+  type MultiTierLoadTestStats,
+  startMultiTierLoadTest,
 } from '../../../experiments/tiers/loadTest.ts'
 
 export interface LoadTestProgress {
   readonly state: 'stopped' | 'playing' | 'done' | 'failed'
-  readonly tallies: readonly TiersLoadTestStats[]
+  readonly tallies: readonly MultiTierLoadTestStats[]
 }
 
 /** Runs several load tests together, and yields their results so far after each slice of real time. */
-export function* runLoadTestsInSlices(
-  loadTests: readonly TiersLoadTestConfig[],
+export function* runLoadTestsIncrementally(
+  loadTests: readonly MultiTierLoadTestConfig[],
   slice_ms: number,
 ): Generator<LoadTestProgress, undefined> {
-  const running = loadTests.map(startTiersLoadTest)
+  const running = loadTests.map(startMultiTierLoadTest)
   const tallies = () => running.map((item) => item.tally())
   let lastReportTime = performance.now()
   while (running.filter((item) => item.next()).length > 0) {

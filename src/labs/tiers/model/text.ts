@@ -1,7 +1,7 @@
 import type { TiersConfig } from '../../../protocols/tiers/config.ts'
-import type { PageVersions, TiersState } from '../../../protocols/tiers/messages.ts'
+import type { TiersNodeState, VersionsByPageKey } from '../../../protocols/tiers/messages.ts'
 
-export const TIERS_ROLE_TITLES: Readonly<Record<TiersState['role'], string>> = {
+export const TIERS_ROLE_TITLES: Readonly<Record<TiersNodeState['role'], string>> = {
   user: 'User',
   balancer: 'Load balancer',
   web: 'Web server',
@@ -17,7 +17,7 @@ export const CACHE_RESULT_LABELS = { hit: 'hit', old: 'stale', miss: 'miss', put
 export const formatPercentOneDecimal = (fraction: number): string =>
   Number.isFinite(fraction) ? `${(100 * fraction).toFixed(1)}%` : '–'
 
-const updatedField = (versions: PageVersions): TiersStateField => ({
+const updatedField = (versions: VersionsByPageKey): TiersInspectorField => ({
   id: 'updated',
   label: 'updated keys',
   value:
@@ -26,14 +26,17 @@ const updatedField = (versions: PageVersions): TiersStateField => ({
       .join(', ') || 'none',
 })
 
-export interface TiersStateField {
+export interface TiersInspectorField {
   readonly id: string
   readonly label: string
   readonly value: string | number
 }
 
 /** Returns the fields that the inspector shows for a node. */
-export function tiersStateFields(state: TiersState, { cacheSize }: TiersConfig): readonly TiersStateField[] {
+export function getTiersInspectorFields(
+  state: TiersNodeState,
+  { cacheSize }: TiersConfig,
+): readonly TiersInspectorField[] {
   switch (state.role) {
     case 'user':
       return []

@@ -4,9 +4,9 @@ import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { TiersConfig } from '../../../protocols/tiers/config.ts'
-import type { TiersDatabaseState, TiersMessage, TiersState } from '../../../protocols/tiers/messages.ts'
+import type { TiersDatabaseState, TiersMessage, TiersNodeState } from '../../../protocols/tiers/messages.ts'
 import { getTiersCacheStats } from '../../../protocols/tiers/result.ts'
-import { frameFocus } from '../../../scene/frameFocus.ts'
+import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 
 /** The period during which a web server waits for one reply. Times are measured from the user's request. */
 interface ShardReplyWait {
@@ -24,7 +24,7 @@ interface ShardReplyWait {
 
 /** The view model of a frame. It covers the one request or update that the current step belongs to. */
 export interface TiersViewModel {
-  readonly frame: Frame<TiersState>
+  readonly frame: Frame<TiersNodeState>
   readonly config: TiersConfig
   readonly active: readonly Address[]
   readonly operation: UserOperation | undefined
@@ -36,7 +36,7 @@ export interface TiersViewModel {
 
 const operationIdOf = (input: unknown): unknown => Object(input).op
 
-export function buildTiersViewModel(frame: Frame<TiersState>, config: TiersConfig): TiersViewModel {
+export function buildTiersViewModel(frame: Frame<TiersNodeState>, config: TiersConfig): TiersViewModel {
   const { operations, recording, cursor, last } = frame
   const operation = operations.find(({ id }) => id === operationIdOf(last?.input)) ?? operations.at(-1)
   const sent = recording.messages.filter(
@@ -48,14 +48,14 @@ export function buildTiersViewModel(frame: Frame<TiersState>, config: TiersConfi
     config,
     operation,
     sent,
-    active: frameFocus(frame).nodes.filter((name) => typeof name === 'string'),
+    active: getDisplayedStepDetails(frame).nodes.filter((name) => typeof name === 'string'),
     elapsed_ms: operation ? ((operation.returned_us ?? frame.now_us) - operation.invoked_us) / 1000 : 0,
     waits: waitsOf(frame, sent, operation?.invoked_us ?? 0),
     load: getTiersCacheStats(frame).load,
   }
 }
 
-function waitsOf(frame: Frame<TiersState>, sent: readonly MessageRecord[], start_us: number): ShardReplyWait[] {
+function waitsOf(frame: Frame<TiersNodeState>, sent: readonly MessageRecord[], start_us: number): ShardReplyWait[] {
   const kindOf = ({ message }: MessageRecord) => (message as TiersMessage).kind
   const shardOf = ({ message, to }: MessageRecord): number => Object(message).shard ?? Number.parseInt(String(to), 10)
   const reply = sent.find((item) => kindOf(item) === 'page' || kindOf(item) === 'ok')
@@ -89,7 +89,7 @@ function waitsOf(frame: Frame<TiersState>, sent: readonly MessageRecord[], start
   })
 }
 
-function cacheResultOf({ recording }: Frame<TiersState>, record: MessageRecord): ShardReplyWait['found'] {
+function cacheResultOf({ recording }: Frame<TiersNodeState>, record: MessageRecord): ShardReplyWait['found'] {
   const message = record.message as TiersMessage
   const { versions } = recording.stateAt('db', record.sentStep) as TiersDatabaseState
   return message.kind === 'part' && message.version < (versions[message.key] ?? 0)

@@ -1,8 +1,8 @@
 import type { TiersConfig } from '../../../protocols/tiers/config.ts'
-import type { TiersState } from '../../../protocols/tiers/messages.ts'
-import { type LabRun, useLabRun } from '../../../ui/hooks/useLabRun.ts'
+import type { TiersNodeState } from '../../../protocols/tiers/messages.ts'
+import { type TypedLabRun, useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
 
-export type OpenTiersRun = LabRun<TiersState, TiersConfig>
+export type CurrentTiersRun = TypedLabRun<TiersNodeState, TiersConfig>
 
 /** Returns the open run, or undefined if it is from another lab. */
-export const useTiersRun = (): OpenTiersRun | undefined => useLabRun('tiers')
+export const useTiersRun = (): CurrentTiersRun | undefined => useTypedLabRun('tiers')

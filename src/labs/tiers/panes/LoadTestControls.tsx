@@ -1,7 +1,7 @@
-import type { TiersLoadTestConfig } from '../../../experiments/tiers/loadTest.ts'
+import type { MultiTierLoadTestConfig } from '../../../experiments/tiers/loadTest.ts'
 import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import { type LoadTestSlot, startLoadTests, stopLoadTests, useLoadTests } from '../load-test/loadTestStore.ts'
+import { type LoadTestGroupId, startLoadTests, stopLoadTests, useLoadTests } from '../load-test/loadTestStore.ts'
 import styles from './panes.module.css'
 
 /** A button that starts or stops load tests, with their progress. */
@@ -10,8 +10,8 @@ export function LoadTestControls({
   configs,
   label,
 }: {
-  slot: LoadTestSlot
-  configs: readonly TiersLoadTestConfig[]
+  slot: LoadTestGroupId
+  configs: readonly MultiTierLoadTestConfig[]
   label: string
 }) {
   const { state, tallies } = useLoadTests((all) => all[slot])

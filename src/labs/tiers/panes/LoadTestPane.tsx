@@ -1,4 +1,4 @@
-import type { TiersLoadTestStats } from '../../../experiments/tiers/loadTest.ts'
+import type { MultiTierLoadTestStats } from '../../../experiments/tiers/loadTest.ts'
 import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
 import { loadTestsForScenario } from '../load-test/loadTestConfigs.ts'
 import { useLoadTests } from '../load-test/loadTestStore.ts'
@@ -27,7 +27,7 @@ export function LoadTestPane() {
 function LoadTestResults({
   tally: { hits, misses, load, databaseReads, sent, answered, incomplete, refused, percentiles_ms },
 }: {
-  tally: TiersLoadTestStats
+  tally: MultiTierLoadTestStats
 }) {
   const totalReads = hits + misses
   const maxLoad = Math.max(...load)

@@ -1,7 +1,7 @@
-import { wilsonInterval95 } from '../../../experiments/statistics.ts'
-import { slowRequestProbability, type TiersLoadTestStats } from '../../../experiments/tiers/loadTest.ts'
-import { SLOW_REPLY_ms } from '../../../protocols/tiers/latencies.ts'
-import { formatOneInN } from '../../../protocols/tiers/parameters.ts'
+import { wilsonConfidenceInterval95 } from '../../../experiments/statistics.ts'
+import { type MultiTierLoadTestStats, slowRequestProbability } from '../../../experiments/tiers/loadTest.ts'
+import { SLOW_REPLY_THRESHOLD_ms } from '../../../protocols/tiers/latencies.ts'
+import { formatProbabilityAsOneInN } from '../../../protocols/tiers/parameters.ts'
 import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
 import { DataTable } from '../../../ui/stage/TableView.tsx'
 import { tailAtScaleLoadTests } from '../load-test/loadTestConfigs.ts'
@@ -23,11 +23,11 @@ export function TailLatencyPane() {
   return (
     <section className={styles.pane} aria-label="Tail latency">
       <DataTable
-        caption={`Requests that take ≥ ${SLOW_REPLY_ms} ms, without hedging`}
+        caption={`Requests that take ≥ ${SLOW_REPLY_THRESHOLD_ms} ms, without hedging`}
         titles={['k', 'p', 'Predicted', 'Measured']}
         rows={[run, ...examples].map(({ config }, i) => [
           `${formatChartNumber(config.fanOut)}${i === 0 ? ' (this run)' : ''}`,
-          formatOneInN(config.slow),
+          formatProbabilityAsOneInN(config.slow),
           formatPercentOneDecimal(slowRequestProbability(config)),
           formatMeasuredRate(tallies[i]),
         ])}
@@ -42,8 +42,8 @@ export function TailLatencyPane() {
   )
 }
 
-function formatMeasuredRate(tally: TiersLoadTestStats | undefined): string {
+function formatMeasuredRate(tally: MultiTierLoadTestStats | undefined): string {
   if (!tally?.answered) return '–'
-  const [low, high] = wilsonInterval95(tally.slow, tally.answered)
+  const [low, high] = wilsonConfidenceInterval95(tally.slow, tally.answered)
   return `${((100 * tally.slow) / tally.answered).toFixed(1)} ± ${formatPercentOneDecimal((high - low) / 2)}`
 }

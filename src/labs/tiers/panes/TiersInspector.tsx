@@ -2,7 +2,7 @@ import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { useNodeChipStyle } from '../../../ui/narration/useNodeChipStyle.ts'
 import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { TiersActions } from '../components/TiersActions.tsx'
-import { TIERS_ROLE_TITLES, tiersStateFields } from '../model/text.ts'
+import { getTiersInspectorFields, TIERS_ROLE_TITLES } from '../model/text.ts'
 import { useTiersRun } from '../model/useTiersRun.ts'
 import { tiersNodeActions } from '../nodeActions.ts'
 
@@ -22,7 +22,7 @@ export function TiersInspector() {
       actions={tiersNodeActions(name, run.frame)}
       smallScreenActions={narrow}
     >
-      {tiersStateFields(state, run.config).map(({ id, label, value }) => (
+      {getTiersInspectorFields(state, run.config).map(({ id, label, value }) => (
         <InspectorField key={id} title={label} name={id} wraps>
           {value}
         </InspectorField>

@@ -1,7 +1,7 @@
-import { formatOneInN } from '../../../protocols/tiers/parameters.ts'
+import { formatProbabilityAsOneInN } from '../../../protocols/tiers/parameters.ts'
 import { editScenario } from '../../../store/session/editScenario.ts'
 import { ParameterSlider } from '../../../ui/controls/ParameterSlider.tsx'
-import { minTiersSizes, withTiersConfig } from '../edits.ts'
+import { minShardAndReplicaCounts, withTiersConfig } from '../edits.ts'
 import { useTiersRun } from '../model/useTiersRun.ts'
 import styles from './panes.module.css'
 
@@ -23,7 +23,7 @@ const OTHER_SETTINGS: readonly Setting[] = [
     letter: 'p',
     description: 'Slow replies',
     stops: [0, 0.0001, 0.001, 0.01, 0.02, 0.05, 0.1, 0.25],
-    text: formatOneInN,
+    text: formatProbabilityAsOneInN,
   },
   {
     name: 'hedge_ms',
@@ -47,7 +47,7 @@ export const TiersSettingSliders = () => <Sliders settings={OTHER_SETTINGS} />
 function Sliders({ settings }: { settings: readonly Setting[] }) {
   const run = useTiersRun()
   if (run === undefined) return null
-  const minimums = minTiersSizes(run.scenario)
+  const minimums = minShardAndReplicaCounts(run.scenario)
   return (
     <div className={styles.sliders}>
       {settings.map(({ name, letter, description, stops, text }) => {

@@ -4,7 +4,7 @@ import type { DhtId } from '../../dht/identifiers.ts'
  * Computes the correct finger tables of all nodes, in ascending order. Finger i only moves forward as n increases, so
  * all tables together need one sweep around the ring for each i.
  */
-export class FingerTableSweep {
+export class CorrectFingerCalculator {
   readonly #ids: readonly DhtId[]
   readonly #size: number
   /** For each i, the node index that finger i has reached. Indexes keep increasing after a full turn. */
@@ -50,6 +50,6 @@ export function nodesWithWrongFingers(
   bits: number,
   fingersOf: (id: DhtId) => readonly DhtId[],
 ): DhtId[] {
-  const sweep = new FingerTableSweep(live, bits)
+  const sweep = new CorrectFingerCalculator(live, bits)
   return live.filter((id) => !sweep.matches(id, fingersOf(id)))
 }

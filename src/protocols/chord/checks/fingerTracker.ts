@@ -8,7 +8,7 @@ import type { CircularIdSet } from './idCircle.ts'
  * Checks `FingersCorrect` incrementally. A step that changes a table rechecks that table. A node that appears or
  * disappears rechecks the tables with an entry that starts in its range: O(log n) tables on average.
  */
-export class FingerTracker {
+export class FingerCorrectnessTracker {
   readonly #world: World<ChordState>
   readonly #live: CircularIdSet
   readonly #bits: number

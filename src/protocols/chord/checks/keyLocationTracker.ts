@@ -1,5 +1,5 @@
 import type { DhtId } from '../../dht/identifiers.ts'
-import type { ChordKeyStore, ChordMessage } from '../messages.ts'
+import type { ChordKeyValueStore, ChordMessage } from '../messages.ts'
 import type { ChordRingTopology } from './ringTopology.ts'
 
 /**
@@ -9,13 +9,13 @@ import type { ChordRingTopology } from './ringTopology.ts'
 export class KeyLocationTracker {
   readonly #ring: ChordRingTopology
   /** Returns the keys that a node stores. */
-  readonly #storeOf: (id: DhtId) => ChordKeyStore | undefined
+  readonly #storeOf: (id: DhtId) => ChordKeyValueStore | undefined
   /** For each key, the number of nodes and messages that hold it. */
   readonly #copies = new Map<DhtId, number>()
   readonly #unreachable = new Set<DhtId>()
   #signature = ''
 
-  constructor(ring: ChordRingTopology, storeOf: (id: DhtId) => ChordKeyStore | undefined) {
+  constructor(ring: ChordRingTopology, storeOf: (id: DhtId) => ChordKeyValueStore | undefined) {
     this.#ring = ring
     this.#storeOf = storeOf
   }
@@ -34,7 +34,7 @@ export class KeyLocationTracker {
   }
 
   /** Records that the keys of one node or message changed from `before` to `after`. */
-  replace(before: ChordKeyStore, after: ChordKeyStore): void {
+  replace(before: ChordKeyValueStore, after: ChordKeyValueStore): void {
     if (before === after) return
     for (const key in after) if (!(key in before)) this.#count(Number(key), 1)
     for (const key in before) if (!(key in after)) this.#count(Number(key), -1)
@@ -58,9 +58,9 @@ export class KeyLocationTracker {
   }
 }
 
-const NO_KEYS: ChordKeyStore = {}
+const NO_KEYS: ChordKeyValueStore = {}
 
 /** Returns the keys that a message transfers to a new owner. */
-export function keysInMessage(message: ChordMessage): ChordKeyStore {
+export function keysInMessage(message: ChordMessage): ChordKeyValueStore {
   return message.kind === 'transfer' || message.kind === 'leaving' ? message.keys : NO_KEYS
 }

@@ -1,4 +1,4 @@
-import type { LiveWorld, UserOperation, World } from '../../../engine/kernel/world.ts'
+import type { RunningWorld, UserOperation, World } from '../../../engine/kernel/world.ts'
 import { type DhtId, inHalfOpenInterval } from '../../dht/identifiers.ts'
 import type { DhtLookupResult } from '../../dht/lookupResults.ts'
 import type { ChordQuery, ChordState } from '../messages.ts'
@@ -11,7 +11,7 @@ const MAX_NODES_FOR_FULL_CHECK = 2048
  * Whether the node that answered owns the key (slide 9). The first live member at or after the key is always correct,
  * even if a crash has broken the ring. While that member is still joining, the first node on the ring is also correct.
  */
-export function isCorrectChordOwner(operation: UserOperation, world: LiveWorld<ChordState>): boolean {
+export function isAnsweredByCorrectOwner(operation: UserOperation, world: RunningWorld<ChordState>): boolean {
   const { key } = operation.description as Pick<ChordQuery, 'key'>
   const { owner } = operation.result as DhtLookupResult
   if (owner === null) return false
@@ -31,10 +31,10 @@ function ownsByLocalPointers(owner: DhtId, key: DhtId, world: World<ChordState>)
 }
 
 /** The cached ring of each run, and the step count at which it was last updated. */
-const rings = new WeakMap<LiveWorld<ChordState>, { readonly ring: ChordRingTopology; steps: number }>()
+const rings = new WeakMap<RunningWorld<ChordState>, { readonly ring: ChordRingTopology; steps: number }>()
 
 /** Returns the current ring. Updates only the nodes that have taken a step since the last check. */
-function ringOf(world: LiveWorld<ChordState>): ChordRingTopology {
+function ringOf(world: RunningWorld<ChordState>): ChordRingTopology {
   const known = rings.get(world)
   if (known === undefined) {
     const ring = ChordRingTopology.of(world)

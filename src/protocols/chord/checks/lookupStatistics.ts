@@ -32,14 +32,14 @@ const MAX_TOTAL_HOPS = 200_000
  */
 export function measureChordLookups(world: World<ChordState>, rules: Rules): ChordLookupStatistics | undefined {
   const all = (world.addresses as readonly DhtId[]).toSorted((a, b) => a - b)
-  const ring = new Map(all.map((id) => [id, liveChordMemberState(world, id)]))
+  const ring = new Map(all.map((id) => [id, stateIfLiveRingMember(world, id)]))
   const live = all.filter((id) => ring.get(id) !== undefined)
   if (live.length === 0) return undefined
   const expected = rules.routing === 'finger' ? Math.log2(live.length) : live.length / 2
   const limit = Math.min(MAX_SAMPLES, Math.floor(Math.sqrt(MAX_TOTAL_HOPS / Math.max(1, expected))))
   const starts = sampleEvenly(live, limit)
   const ends = sampleEvenly(all, limit)
-  const router = chordRouter(rules)
+  const router = createChordRouter(rules)
   let walks = 0
   let ended = 0
   let hops = 0
@@ -65,13 +65,13 @@ export function measureChordLookups(world: World<ChordState>, rules: Rules): Cho
 }
 
 /** Returns the state of a node if it is running and has joined a ring. */
-export function liveChordMemberState(world: World<ChordState>, id: DhtId): ChordState | undefined {
+export function stateIfLiveRingMember(world: World<ChordState>, id: DhtId): ChordState | undefined {
   const state = world.status(id) === 'up' ? world.state(id) : undefined
   return state?.successor == null ? undefined : state
 }
 
 /** Adapts Chord's routing step to the router interface that all overlays share. */
-export function chordRouter(rules: Rules): OverlayRouter<ChordState> {
+export function createChordRouter(rules: Rules): OverlayRouter<ChordState> {
   return {
     nextHop(n, self, key, dead) {
       const owns = rules.looksAtItself && n.predecessor !== null && inHalfOpenInterval(key, n.predecessor, self)

@@ -1,36 +1,36 @@
 import {
   createPropertySuite,
-  holdsUnless,
+  nothingToCheckVerdict,
   type Property,
   type PropertyVerdict,
   VERDICT_HOLDS,
   VERDICT_UNDECIDED,
-  vacuousVerdict,
+  verdictFromOffenders,
 } from '../../../engine/checker/property.ts'
 import { type DhtId, findKeyOwner } from '../../dht/identifiers.ts'
 import type { ChordConfig } from '../config.ts'
 import type { ChordMessage, ChordState } from '../messages.ts'
 import {
-  fingersLostMilestone,
-  fingersRestoredMilestone,
-  idealRingLostMilestone,
+  fingersBecameStaleMilestone,
+  fingersCorrectAgainMilestone,
   idealRingRestoredMilestone,
+  ringNoLongerIdealMilestone,
 } from '../narration/repairMilestones.ts'
-import { isKeyStoreEmpty, successorListOf } from '../state.ts'
+import { isKeyValueStoreEmpty, successorListOf } from '../state.ts'
 import { nodesWithWrongFingers } from './fingerSweep.ts'
 import { RingPropertyTracker } from './ringPropertyTracker.ts'
 import {
-  type ChordRingSurvey,
+  analyzeChordRing,
+  type ChordRingAnalysis,
   extendedSuccessorList,
   findPrincipalNodes,
-  isSkippedByList,
-  surveyRing,
+  isSkippedBySuccessorList,
 } from './ringSurvey.ts'
 
 /** Wraps a check so that it holds vacuously if no node is alive. */
 function requireLiveNodes(
-  check: (survey: ChordRingSurvey) => PropertyVerdict,
-): (survey: ChordRingSurvey) => PropertyVerdict {
+  check: (survey: ChordRingAnalysis) => PropertyVerdict,
+): (survey: ChordRingAnalysis) => PropertyVerdict {
   return (survey) => (survey.live.length === 0 ? NO_LIVE_NODE : check(survey))
 }
 
@@ -38,17 +38,17 @@ function requireLiveNodes(
  * Returns the ring members whose best successor skips another ring member. A node that forms a ring by itself is not
  * included.
  */
-function disordered({ ring, best }: ChordRingSurvey): DhtId[] {
+function disordered({ ring, best }: ChordRingAnalysis): DhtId[] {
   return ring.filter((id, i) => best.get(id) !== id && best.get(id) !== ring[(i + 1) % ring.length])
 }
 
 /** Returns the live nodes whose successor is not the next live node. */
-function wrongSuccessors({ live, states }: ChordRingSurvey): DhtId[] {
+function wrongSuccessors({ live, states }: ChordRingAnalysis): DhtId[] {
   return live.filter((id, i) => states.get(id)?.successor !== live[(i + 1) % live.length])
 }
 
 /** Returns the live nodes whose predecessor is not the previous live node. A single node may have a nil predecessor. */
-function wrongPredecessors({ live, states }: ChordRingSurvey): DhtId[] {
+function wrongPredecessors({ live, states }: ChordRingAnalysis): DhtId[] {
   return live.filter((id, i) => {
     const predecessor = states.get(id)?.predecessor ?? null
     if (live.length === 1 && predecessor === null) return false
@@ -57,7 +57,7 @@ function wrongPredecessors({ live, states }: ChordRingSurvey): DhtId[] {
 }
 
 /** Returns the live nodes whose successor list is wrong, or shorter than the longest list. */
-function wrongLists({ live, states, listLength }: ChordRingSurvey): DhtId[] {
+function wrongLists({ live, states, listLength }: ChordRingAnalysis): DhtId[] {
   if (listLength <= 1) return []
   return live.filter((id, i) => {
     const list = successorListOf(states.get(id) as ChordState)
@@ -66,7 +66,7 @@ function wrongLists({ live, states, listLength }: ChordRingSurvey): DhtId[] {
 }
 
 /** Returns the members outside the ring whose pointers do not lead to the ring. */
-function lostAppendages({ members, best, ring }: ChordRingSurvey): DhtId[] {
+function lostAppendages({ members, best, ring }: ChordRingAnalysis): DhtId[] {
   const reaches = new Map<DhtId, boolean>(ring.map((id) => [id, true]))
   const lost: DhtId[] = []
   for (const start of members) {
@@ -88,7 +88,7 @@ function lostAppendages({ members, best, ring }: ChordRingSurvey): DhtId[] {
  * Returns the ring members whose best successor skips another ring member, and the members whose list skips a live node
  * that is in the list of a node directly before them.
  */
-function skippingLists(survey: ChordRingSurvey): DhtId[] {
+function skippingLists(survey: ChordRingAnalysis): DhtId[] {
   const { ring, members, states, best } = survey
   const skipping = new Set<DhtId>(ring.filter((id, i) => best.get(id) !== ring[(i + 1) % ring.length]))
   if (survey.listLength > 1) {
@@ -97,18 +97,18 @@ function skippingLists(survey: ChordRingSurvey): DhtId[] {
       if (id === null) continue
       const list = extendedSuccessorList(id, survey)
       const known = successorListOf(states.get(before) as ChordState)
-      if (known.some((entry) => isMember(entry, survey) && isSkippedByList(entry, list))) skipping.add(id)
+      if (known.some((entry) => isMember(entry, survey) && isSkippedBySuccessorList(entry, list))) skipping.add(id)
     }
   }
   return [...skipping].sort((a, b) => a - b)
 }
 
-function isMember(id: DhtId, { states }: ChordRingSurvey): boolean {
+function isMember(id: DhtId, { states }: ChordRingAnalysis): boolean {
   return (states.get(id)?.successor ?? null) !== null
 }
 
 /** Returns the members that have no live member in their successor list. */
-function withoutLiveSuccessor({ members, best }: ChordRingSurvey): DhtId[] {
+function withoutLiveSuccessor({ members, best }: ChordRingAnalysis): DhtId[] {
   return members.filter((id) => (best.get(id) ?? null) === null)
 }
 
@@ -116,7 +116,7 @@ function withoutLiveSuccessor({ members, best }: ChordRingSurvey): DhtId[] {
  * Checks Zave's stable base: with lists of length r > 1, at least r + 1 members are skipped by no list. If the ring has
  * never had that many members, the verdict says that her assumption does not apply.
  */
-function checkPrincipals(survey: ChordRingSurvey): PropertyVerdict {
+function checkPrincipals(survey: ChordRingAnalysis): PropertyVerdict {
   const { listLength, joined } = survey
   if (listLength <= 1) return VERDICT_HOLDS
   const where = findPrincipalNodes(survey)
@@ -138,18 +138,20 @@ function beginsWithBase({ variant, nodes, virtualNodes, successors }: ChordConfi
 /** The text shown if the ring is too small for Zave's assumption. */
 const TOO_FEW = 'too few nodes for Zave’s proof'
 
-const NO_KEYS = vacuousVerdict('no keys stored')
-const NO_LIVE_NODE = vacuousVerdict('no live nodes')
+const NO_KEYS = nothingToCheckVerdict('no keys stored')
+const NO_LIVE_NODE = nothingToCheckVerdict('no live nodes')
 
-function keysFound(survey: ChordRingSurvey): PropertyVerdict {
+function keysFound(survey: ChordRingAnalysis): PropertyVerdict {
   const { live, states, moving, leftBehind } = survey
   const hasKeys =
-    moving.length > 0 || leftBehind.size > 0 || live.some((id) => !isKeyStoreEmpty((states.get(id) as ChordState).keys))
-  return hasKeys ? holdsUnless(misplacedKeys(survey)) : NO_KEYS
+    moving.length > 0 ||
+    leftBehind.size > 0 ||
+    live.some((id) => !isKeyValueStoreEmpty((states.get(id) as ChordState).keys))
+  return hasKeys ? verdictFromOffenders(misplacedKeys(survey)) : NO_KEYS
 }
 
 /** Returns the keys that a lookup around the ring would not find. */
-function misplacedKeys({ live, states, ring, moving, leftBehind }: ChordRingSurvey): DhtId[] {
+function misplacedKeys({ live, states, ring, moving, leftBehind }: ChordRingAnalysis): DhtId[] {
   const misplaced = new Set<DhtId>(
     [...moving, ...leftBehind].filter((key) => states.get(findKeyOwner(key, ring) ?? -1)?.keys[key] === undefined),
   )
@@ -163,13 +165,13 @@ function misplacedKeys({ live, states, ring, moving, leftBehind }: ChordRingSurv
   return [...misplaced].sort((a, b) => a - b)
 }
 
-function fingersCorrect({ live, states, bits }: ChordRingSurvey): PropertyVerdict {
+function fingersCorrect({ live, states, bits }: ChordRingAnalysis): PropertyVerdict {
   if (bits === undefined) return VERDICT_UNDECIDED
-  return holdsUnless(nodesWithWrongFingers(live, bits, (id) => (states.get(id) as ChordState).fingers))
+  return verdictFromOffenders(nodesWithWrongFingers(live, bits, (id) => (states.get(id) as ChordState).fingers))
 }
 
 /** Returns the live nodes with a wrong successor, predecessor or successor list. */
-export function nodesWithWrongPointers(survey: ChordRingSurvey): DhtId[] {
+export function nodesWithWrongPointers(survey: ChordRingAnalysis): DhtId[] {
   return [...new Set([...wrongSuccessors(survey), ...wrongPredecessors(survey), ...wrongLists(survey)])]
 }
 
@@ -177,7 +179,7 @@ export function nodesWithWrongPointers(survey: ChordRingSurvey): DhtId[] {
  * A property with two equivalent checks: one on a full survey of the ring, and an incremental one for use during a run.
  */
 interface ChordProperty extends Property {
-  readonly check: (survey: ChordRingSurvey) => PropertyVerdict
+  readonly check: (survey: ChordRingAnalysis) => PropertyVerdict
   readonly checkIncrementally: (tracker: RingPropertyTracker) => PropertyVerdict
 }
 
@@ -209,7 +211,7 @@ const properties: readonly ChordProperty[] = [
     label: 'At most one ring exists',
     meaning: 'The successor pointers form no more than one cycle (Zave 2017).',
     kind: 'always',
-    check: requireLiveNodes(({ cycles }) => holdsUnless(cycles.slice(1).flat())),
+    check: requireLiveNodes(({ cycles }) => verdictFromOffenders(cycles.slice(1).flat())),
     checkIncrementally: incrementalCheck(({ ring }) => ring.cycles <= 1),
   },
   {
@@ -218,7 +220,7 @@ const properties: readonly ChordProperty[] = [
     meaning:
       'On the ring, the pointer from a node to its first live successor never skips another ring member (Zave 2017).',
     kind: 'always',
-    check: requireLiveNodes((survey) => holdsUnless(disordered(survey))),
+    check: requireLiveNodes((survey) => verdictFromOffenders(disordered(survey))),
     checkIncrementally: incrementalCheck(({ ring }) => ring.isOrdered(true)),
   },
   {
@@ -226,7 +228,7 @@ const properties: readonly ChordProperty[] = [
     label: 'Every joined node can reach the ring',
     meaning: 'From any node that has joined, the successor pointers lead to the ring (Zave 2017).',
     kind: 'always',
-    check: requireLiveNodes((survey) => holdsUnless(lostAppendages(survey))),
+    check: requireLiveNodes((survey) => verdictFromOffenders(lostAppendages(survey))),
     // A path that does not lead to a ring must end at a node without a live successor.
     checkIncrementally: incrementalCheck(({ ring }) => ring.cutOff === 0),
   },
@@ -236,7 +238,7 @@ const properties: readonly ChordProperty[] = [
     meaning:
       'No successor pointer skips a ring member. Also, no node’s successor list skips a live node that is in the previous node’s list (Zave 2012).',
     kind: 'always',
-    check: requireLiveNodes((survey) => holdsUnless(skippingLists(survey))),
+    check: requireLiveNodes((survey) => verdictFromOffenders(skippingLists(survey))),
     checkIncrementally: incrementalCheck(({ ring, skipsKnownNodes }) => ring.isOrdered(false) && !skipsKnownNodes),
   },
   {
@@ -244,7 +246,7 @@ const properties: readonly ChordProperty[] = [
     label: 'Every node has a live successor',
     meaning: 'Every member’s successor list contains at least one live node (Zave 2017).',
     kind: 'always',
-    check: requireLiveNodes((survey) => holdsUnless(withoutLiveSuccessor(survey))),
+    check: requireLiveNodes((survey) => verdictFromOffenders(withoutLiveSuccessor(survey))),
     checkIncrementally: incrementalCheck(({ ring }) => ring.cutOff === 0),
   },
   {
@@ -273,7 +275,7 @@ const properties: readonly ChordProperty[] = [
     label: 'All successors are correct',
     meaning: 'Every live node’s successor is the next live node clockwise.',
     kind: 'eventually',
-    check: requireLiveNodes((survey) => holdsUnless(wrongSuccessors(survey))),
+    check: requireLiveNodes((survey) => verdictFromOffenders(wrongSuccessors(survey))),
     checkIncrementally: incrementalCheck(({ wrongSuccessors }) => wrongSuccessors.size === 0),
   },
   {
@@ -281,7 +283,7 @@ const properties: readonly ChordProperty[] = [
     label: 'All predecessors are correct',
     meaning: 'Every live node’s predecessor is the next live node counterclockwise.',
     kind: 'eventually',
-    check: requireLiveNodes((survey) => holdsUnless(wrongPredecessors(survey))),
+    check: requireLiveNodes((survey) => verdictFromOffenders(wrongPredecessors(survey))),
     checkIncrementally: incrementalCheck(({ wrongPredecessors }) => wrongPredecessors.size === 0),
   },
   {
@@ -291,8 +293,8 @@ const properties: readonly ChordProperty[] = [
       'Every successor list and every predecessor is correct. This is called the ideal state (Liben-Nowell et al. 2002; Zave 2017).',
     kind: 'eventually',
     restored: idealRingRestoredMilestone,
-    lost: idealRingLostMilestone,
-    check: requireLiveNodes((survey) => holdsUnless(nodesWithWrongPointers(survey))),
+    lost: ringNoLongerIdealMilestone,
+    check: requireLiveNodes((survey) => verdictFromOffenders(nodesWithWrongPointers(survey))),
     checkIncrementally: incrementalCheck(({ hasWrongPointers }) => !hasWrongPointers),
   },
   {
@@ -301,21 +303,25 @@ const properties: readonly ChordProperty[] = [
     meaning:
       'For every live node n, finger i points to the first live node at or after identifier n + 2^i (Stoica et al. 2003).',
     kind: 'eventually',
-    restored: fingersRestoredMilestone,
-    lost: fingersLostMilestone,
+    restored: fingersCorrectAgainMilestone,
+    lost: fingersBecameStaleMilestone,
     check: requireLiveNodes(fingersCorrect),
     checkIncrementally: (tracker) => (tracker.fingers === undefined ? VERDICT_UNDECIDED : followFingers(tracker)),
   },
 ]
 
-export const chordProperties = createPropertySuite<ChordState, ChordRingSurvey>(surveyRing, properties, (world) => {
-  const tracker = new RingPropertyTracker(world)
-  return {
-    sent: (message) => tracker.sent(message as ChordMessage),
-    ended: (message) => tracker.ended(message as ChordMessage),
-    verdicts() {
-      tracker.update()
-      return properties.map(({ checkIncrementally }) => checkIncrementally(tracker))
-    },
-  }
-})
+export const chordProperties = createPropertySuite<ChordState, ChordRingAnalysis>(
+  analyzeChordRing,
+  properties,
+  (world) => {
+    const tracker = new RingPropertyTracker(world)
+    return {
+      sent: (message) => tracker.sent(message as ChordMessage),
+      ended: (message) => tracker.ended(message as ChordMessage),
+      verdicts() {
+        tracker.update()
+        return properties.map(({ checkIncrementally }) => checkIncrementally(tracker))
+      },
+    }
+  },
+)

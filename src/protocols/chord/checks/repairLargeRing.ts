@@ -1,9 +1,9 @@
 import type { StuckWork } from '../../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
-import { type ChordSettings, maintenanceRoundOf } from '../settings.ts'
+import { type ChordSettings, phasesOfMaintenanceRound } from '../settings.ts'
 import { nodesWithWrongPointers } from './properties.ts'
-import type { ChordRingSurvey } from './ringSurvey.ts'
+import type { ChordRingAnalysis } from './ringSurvey.ts'
 
 type Remedy = NonNullable<StuckWork['remedy']>
 
@@ -19,11 +19,11 @@ const ROUNDS = [1, 3] as const
  *
  * @param after returns the ring after some actions, or undefined if simulating them would take too long.
  */
-export function findLargeRingRemedy(
+export function findRepairForLargeRing(
   label: string,
   actions: readonly ScenarioAction[],
   settings: Pick<ChordSettings, 'variant' | 'successors'>,
-  after: (actions: readonly ScenarioAction[]) => ChordRingSurvey | undefined,
+  after: (actions: readonly ScenarioAction[]) => ChordRingAnalysis | undefined,
 ): Remedy | undefined {
   const view = after(actions)
   if (view === undefined) return undefined
@@ -47,7 +47,7 @@ export function findLargeRingRemedy(
  * Returns the nodes and their neighbors in descending order, so that each node runs maintenance after its successor and
  * learns correct information.
  */
-function withNeighbors(nodes: readonly DhtId[], { live }: ChordRingSurvey): DhtId[] {
+function withNeighbors(nodes: readonly DhtId[], { live }: ChordRingAnalysis): DhtId[] {
   const [chosen, count] = [new Set(nodes), live.length]
   return live
     .filter((id, i) =>
@@ -57,7 +57,7 @@ function withNeighbors(nodes: readonly DhtId[], { live }: ChordRingSurvey): DhtI
 }
 
 /** Whether each node's first live successor is the next live node. If so, maintenance can repair everything else. */
-function hasCorrectBestSuccessors({ live, best }: ChordRingSurvey): boolean {
+function hasCorrectBestSuccessors({ live, best }: ChordRingAnalysis): boolean {
   return live.every((id, i) => best.get(id) === live[(i + 1) % live.length])
 }
 
@@ -69,7 +69,7 @@ function maintenanceActions(
   rounds: number,
   settings: Pick<ChordSettings, 'variant' | 'successors'>,
 ): ScenarioAction[] {
-  const round = maintenanceRoundOf(settings as ChordSettings).flatMap((part) =>
+  const round = phasesOfMaintenanceRound(settings as ChordSettings).flatMap((part) =>
     nodes.flatMap((node) =>
       part.filter((verb) => verb !== 'fixFingers').map((verb): ScenarioAction => ({ do: verb, node })),
     ),

@@ -1,12 +1,12 @@
-import type { LiveWorld } from '../../../engine/kernel/world.ts'
+import type { RunningWorld } from '../../../engine/kernel/world.ts'
 import { type DhtId, inOpenInterval } from '../../dht/identifiers.ts'
 import type { ChordConfig } from '../config.ts'
-import type { ChordKeyStore, ChordMessage, ChordState } from '../messages.ts'
+import type { ChordKeyValueStore, ChordMessage, ChordState } from '../messages.ts'
 import { emptyChordState, type SuccessorPointers, successorListOf } from '../state.ts'
-import { FingerTracker } from './fingerTracker.ts'
+import { FingerCorrectnessTracker } from './fingerTracker.ts'
 import { CircularIdSet } from './idCircle.ts'
 import { KeyLocationTracker, keysInMessage } from './keyLocationTracker.ts'
-import { findPrincipalNodes, isSkippedByList } from './ringSurvey.ts'
+import { findPrincipalNodes, isSkippedBySuccessorList } from './ringSurvey.ts'
 import { ChordRingTopology } from './ringTopology.ts'
 
 /** The last observed state of a node. */
@@ -16,7 +16,7 @@ interface NodeSnapshot {
 }
 
 const UNSEEN: NodeSnapshot = { state: emptyChordState(), isLive: false }
-const NO_KEYS: ChordKeyStore = {}
+const NO_KEYS: ChordKeyValueStore = {}
 
 /**
  * Incrementally tracks everything that Chord's properties need. The cost of a step depends only on the neighborhood of
@@ -27,7 +27,7 @@ const NO_KEYS: ChordKeyStore = {}
 export class RingPropertyTracker {
   readonly ring: ChordRingTopology
   /** Undefined if the world has no configuration, which gives the size of the identifier space. */
-  readonly fingers: FingerTracker | undefined
+  readonly fingers: FingerCorrectnessTracker | undefined
   /** The live nodes whose pointers differ from those of an ideal ring. */
   readonly wrongSuccessors = new Set<DhtId>()
   readonly wrongPredecessors = new Set<DhtId>()
@@ -35,7 +35,7 @@ export class RingPropertyTracker {
   joined = 0
   /** The length of the longest successor list (r). */
   listLength = 0
-  readonly #world: LiveWorld<ChordState>
+  readonly #world: RunningWorld<ChordState>
   #steps: number
   readonly #seen = new Map<DhtId, NodeSnapshot>()
   readonly #keys: KeyLocationTracker
@@ -50,12 +50,12 @@ export class RingPropertyTracker {
    */
   #base = new CircularIdSet()
 
-  constructor(world: LiveWorld<ChordState>) {
+  constructor(world: RunningWorld<ChordState>) {
     this.#world = world
     this.#steps = world.steps
     this.ring = ChordRingTopology.of(world)
     const config = world.config as ChordConfig | undefined
-    this.fingers = config && new FingerTracker(world, this.ring.live, config.bits)
+    this.fingers = config && new FingerCorrectnessTracker(world, this.ring.live, config.bits)
     this.#keys = new KeyLocationTracker(this.ring, (id) => this.#seen.get(id)?.state.keys)
     this.#applyChanges(world.addresses as readonly DhtId[])
     for (const message of world.messagesInFlight()) this.sent(message as ChordMessage)
@@ -122,7 +122,7 @@ export class RingPropertyTracker {
 
   #applyChanges(touched: Iterable<DhtId>): void {
     const isFirst = this.#seen.size === 0
-    const stores: (readonly [ChordKeyStore, ChordKeyStore])[] = []
+    const stores: (readonly [ChordKeyValueStore, ChordKeyValueStore])[] = []
     /** The nodes whose pointers may have become wrong or correct. */
     const toRecheck = new Set<DhtId>()
     /** The nodes whose successor list or membership has changed. */
@@ -192,7 +192,7 @@ export class RingPropertyTracker {
     if (best === null) return false
     const list = [best, ...successorListOf(pointers.get(best) as SuccessorPointers)]
     const known = successorListOf(pointers.get(id) as SuccessorPointers)
-    return known.some((entry) => pointers.has(entry) && isSkippedByList(entry, list))
+    return known.some((entry) => pointers.has(entry) && isSkippedBySuccessorList(entry, list))
   }
 
   /** Whether a node was in the base and is no longer a member, or its list skips a node of the base. */

@@ -5,7 +5,7 @@ import type { ChordMessage, ChordState } from '../messages.ts'
 import { type SuccessorPointers, successorListOf } from '../state.ts'
 
 /** A snapshot of the ring's structure: the live nodes, their pointers, and the cycles that the pointers form. */
-export interface ChordRingSurvey {
+export interface ChordRingAnalysis {
   /** The number of bits of an identifier; undefined if the world has no configuration. */
   readonly bits: number | undefined
   /** Live nodes in ascending order of identifier. */
@@ -30,7 +30,7 @@ export interface ChordRingSurvey {
 }
 
 /** Analyzes the whole ring in O(n log n) time. */
-export function surveyRing(world: World<ChordState>): ChordRingSurvey {
+export function analyzeChordRing(world: World<ChordState>): ChordRingAnalysis {
   const states = new Map<DhtId, ChordState>()
   const leftBehind = new Set<DhtId>()
   let joined = 0
@@ -96,7 +96,7 @@ interface Lists {
 }
 
 /** Whether `id` lies strictly between two consecutive entries of the list. */
-export function isSkippedByList(id: DhtId, list: readonly DhtId[]): boolean {
+export function isSkippedBySuccessorList(id: DhtId, list: readonly DhtId[]): boolean {
   for (let i = 0; i + 1 < list.length; i++) {
     const [a, b] = [list[i] as DhtId, list[i + 1] as DhtId]
     if (a !== b && inOpenInterval(id, a, b)) return true

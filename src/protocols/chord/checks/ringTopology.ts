@@ -18,7 +18,7 @@ const NOBODY: readonly DhtId[] = []
 
 /**
  * Incrementally tracks which nodes are alive, which are members, and which members form a ring. It gives the same
- * results as `surveyRing`, which inspects all nodes.
+ * results as `analyzeChordRing`, which inspects all nodes.
  *
  * For almost every member, the best successor is the next member. The exceptions (`#irregular`) divide the members into
  * segments, so the cycle search needs to visit only the exceptions.

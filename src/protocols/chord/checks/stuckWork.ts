@@ -1,4 +1,4 @@
-import { keySegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { keyInSentence, nodeInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
 import type { UserOperation, World } from '../../../engine/kernel/world.ts'
 import type { StuckWork } from '../../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
@@ -7,8 +7,8 @@ import type { DhtLookupResult } from '../../dht/lookupResults.ts'
 import type { ChordConfig } from '../config.ts'
 import type { ChordOperation, ChordState } from '../messages.ts'
 import { nodesWithWrongPointers } from './properties.ts'
-import { findLargeRingRemedy } from './repairLargeRing.ts'
-import { type ChordRingSurvey, surveyRing } from './ringSurvey.ts'
+import { findRepairForLargeRing } from './repairLargeRing.ts'
+import { analyzeChordRing, type ChordRingAnalysis } from './ringSurvey.ts'
 
 /** Repeated trials of full maintenance on a larger ring would block the page. */
 const MAX_NODES_FOR_FULL_TRIAL = 64
@@ -16,7 +16,7 @@ const MAX_NODES_FOR_FULL_TRIAL = 64
 type Remedy = NonNullable<StuckWork['remedy']>
 
 /** Returns the world after these actions, or undefined if simulating them would take too long. */
-export type ChordTrialRun = (actions: readonly ScenarioAction[]) => World<ChordState> | undefined
+export type ChordWhatIfSimulator = (actions: readonly ScenarioAction[]) => World<ChordState> | undefined
 
 /**
  * Returns the smallest remedy that starts with these actions and makes the ring ideal, or undefined if there is none.
@@ -34,12 +34,12 @@ const MAX_NODES_FOR_PAIR_TRIALS = 4
  * Returns the problems left at the end of a run: a network partition, incomplete joins, wrong pointers and unanswered
  * operations. Each suggested repair is first tested on a copy of the ring.
  */
-export function chordStuckWork(
+export function findChordStuckWork(
   world: World<ChordState>,
   config: ChordConfig,
-  trial: ChordTrialRun,
+  trial: ChordWhatIfSimulator,
 ): readonly StuckWork[] {
-  const view = surveyRing(world)
+  const view = analyzeChordRing(world)
   const waiting = unanswered(world)
   const wrong = nodesWithWrongPointers(view)
   const allDown = view.live.length === 0 && world.addresses.some((id) => world.status(id) === 'crashed')
@@ -98,17 +98,17 @@ const nameOf = ({ description }: UserOperation) => {
 
 function whyUnanswered(operation: UserOperation, world: World<ChordState>): Sentence {
   const { do: verb, key: sought } = operation.description as ChordOperation
-  const what = say`The ${verb === 'get' ? 'read' : verb === 'put' ? 'write' : verb} of ${keySegment(sought)} got no reply`
+  const what = say`The ${verb === 'get' ? 'read' : verb === 'put' ? 'write' : verb} of ${keyInSentence(sought)} got no reply`
   const asked = operation.node
   return world.status(asked) === 'up'
-    ? say`${what}: a message was lost, and node ${nodeSegment(asked)} does not retry`
-    : say`${what}, because node ${nodeSegment(asked)}, where it started, is down`
+    ? say`${what}: a message was lost, and node ${nodeInSentence(asked)} does not retry`
+    : say`${what}, because node ${nodeInSentence(asked)}, where it started, is down`
 }
 
 /** Suggests repairing the ring and retrying an operation, from the same node if that node is alive. */
 function retryRemedy(
   { description }: UserOperation,
-  { members }: ChordRingSurvey,
+  { members }: ChordRingAnalysis,
   before: readonly ScenarioAction[] | undefined,
 ): Remedy | undefined {
   const { do: verb, key: sought, from, ...rest } = description as ChordOperation & { value?: string }
@@ -121,7 +121,7 @@ function retryRemedy(
 /** Describes the first problem of the ring, naming the nodes involved. */
 function describeWrongPointers(
   world: World<ChordState>,
-  view: ChordRingSurvey,
+  view: ChordRingAnalysis,
   wrong: readonly DhtId[],
   { successors }: ChordConfig,
 ): Sentence {
@@ -132,8 +132,8 @@ function describeWrongPointers(
   if (lost !== undefined) {
     const dead = states.get(lost)?.successor as DhtId
     return successors === 1
-      ? say`Node ${nodeSegment(lost)}’s only successor, node ${nodeSegment(dead)}, is down. The ring needs successor lists to survive this`
-      : say`Every node in node ${nodeSegment(lost)}’s successor list is down`
+      ? say`Node ${nodeInSentence(lost)}’s only successor, node ${nodeInSentence(dead)}, is down. The ring needs successor lists to survive this`
+      : say`Every node in node ${nodeInSentence(lost)}’s successor list is down`
   }
   if (cycles.length > 1) return say`The nodes have split into ${String(cycles.length)} separate rings`
   if (wrong.length > MAX_SINGLE_NODE_TRIALS) return say`${String(wrong.length)} nodes still have incorrect pointers`
@@ -142,38 +142,38 @@ function describeWrongPointers(
     const { successor } = states.get(id) as ChordState
     if (successor === next) continue
     return world.status(successor as DhtId) === 'up'
-      ? say`Node ${nodeSegment(id)} does not yet point to its correct successor, node ${nodeSegment(next)}`
-      : say`Node ${nodeSegment(id)} still points to node ${nodeSegment(successor as DhtId)}, which is down`
+      ? say`Node ${nodeInSentence(id)} does not yet point to its correct successor, node ${nodeInSentence(next)}`
+      : say`Node ${nodeInSentence(id)} still points to node ${nodeInSentence(successor as DhtId)}, which is down`
   }
   for (const [i, id] of live.entries()) {
     const before = live[(i - 1 + live.length) % live.length] as DhtId
     if (live.length > 1 && states.get(id)?.predecessor !== before)
-      return say`Node ${nodeSegment(id)} does not yet point to its correct predecessor, node ${nodeSegment(before)}`
+      return say`Node ${nodeInSentence(id)} does not yet point to its correct predecessor, node ${nodeInSentence(before)}`
   }
-  return say`Node ${nodeSegment(wrong[0] as DhtId)}’s successor list is still out of date`
+  return say`Node ${nodeInSentence(wrong[0] as DhtId)}’s successor list is still out of date`
 }
 
 /**
  * Explains why a node has not joined. It gets its successor from the preceding node, which may still point to a dead
  * node.
  */
-function explainFailedJoin(outside: DhtId, world: World<ChordState>, { members, states }: ChordRingSurvey): Sentence {
+function explainFailedJoin(outside: DhtId, world: World<ChordState>, { members, states }: ChordRingAnalysis): Sentence {
   const before = members.findLast((id) => id < outside) ?? members.at(-1)
   const successor = before === undefined ? null : (states.get(before)?.successor ?? null)
   return successor === null || world.status(successor) === 'up'
-    ? say`Node ${nodeSegment(outside)} has not joined, because its join request got no reply`
-    : say`Node ${nodeSegment(outside)} has not joined, because node ${nodeSegment(before as DhtId)} still points to node ${nodeSegment(successor)}, which is down`
+    ? say`Node ${nodeInSentence(outside)} has not joined, because its join request got no reply`
+    : say`Node ${nodeInSentence(outside)} has not joined, because node ${nodeInSentence(before as DhtId)} still points to node ${nodeInSentence(successor)}, which is down`
 }
 
 /**
  * Returns a function that appends maintenance to some actions. A large ring gets only the maintenance that it needs.
  */
-function createRepair(world: World<ChordState>, config: ChordConfig, trial: ChordTrialRun): Repair {
+function createRepair(world: World<ChordState>, config: ChordConfig, trial: ChordWhatIfSimulator): Repair {
   const after = (actions: readonly ScenarioAction[]) => {
     const tried = actions.length === 0 ? world : trial(actions)
-    return tried && surveyRing(tried)
+    return tried && analyzeChordRing(tried)
   }
-  if (isLarge(world)) return (label, actions) => findLargeRingRemedy(label, actions, config, after)
+  if (isLarge(world)) return (label, actions) => findRepairForLargeRing(label, actions, config, after)
   return (label, actions) =>
     ROUNDS.map((rounds): Remedy => ({ label, actions: [...actions, { do: 'maintain', rounds }] })).find((remedy) =>
       isIdeal(after(remedy.actions)),
@@ -181,20 +181,20 @@ function createRepair(world: World<ChordState>, config: ChordConfig, trial: Chor
 }
 
 const isLarge = (world: World<ChordState>) => world.addresses.length > MAX_NODES_FOR_FULL_TRIAL
-const isIdeal = (view: ChordRingSurvey | undefined) => view !== undefined && nodesWithWrongPointers(view).length === 0
+const isIdeal = (view: ChordRingAnalysis | undefined) => view !== undefined && nodesWithWrongPointers(view).length === 0
 
 /** Returns the smallest remedy that makes the ring ideal, or undefined if there is none. */
 function findSmallestRemedy(
   world: World<ChordState>,
-  view: ChordRingSurvey,
+  view: ChordRingAnalysis,
   wrong: readonly DhtId[],
-  trial: ChordTrialRun,
+  trial: ChordWhatIfSimulator,
   repaired: Repair,
 ): Remedy | undefined {
   const { live, states, members } = view
   const isEffective = ({ actions }: Remedy) => {
     const after = trial(actions)
-    return after !== undefined && isIdeal(surveyRing(after))
+    return after !== undefined && isIdeal(analyzeChordRing(after))
   }
   const outside = live.filter((id) => states.get(id)?.successor === null)
   const [first] = outside
@@ -251,7 +251,7 @@ function recovery(
  * The last resort: all nodes outside the largest ring rejoin it with their keys. If there is no ring, one node creates
  * a new ring.
  */
-function rejoinActions({ live, cycles }: ChordRingSurvey): ScenarioAction[] {
+function rejoinActions({ live, cycles }: ChordRingAnalysis): ScenarioAction[] {
   const [largest = []] = cycles.toSorted((a, b) => b.length - a.length)
   const others = live.filter((id) => !largest.includes(id))
   const via = largest[0] ?? (others.shift() as DhtId)

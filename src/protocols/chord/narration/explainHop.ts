@@ -1,24 +1,24 @@
 import {
-  callSegment,
-  keySegment,
-  nodeSegment,
+  keyInSentence,
+  messageInSentence,
+  nodeInSentence,
   type Sentence,
   type SentenceSegment,
   say,
 } from '../../../engine/kernel/role.ts'
 import { type DhtId, inOpenInterval } from '../../dht/identifiers.ts'
 import type { DhtNextHop } from '../../dht/simulateLookup.ts'
-import { type ChordQuery, type ChordRouting, type ChordState, chordQueryLabel } from '../messages.ts'
+import { type ChordQuery, type ChordRoutingMethod, type ChordState, chordQueryLabel } from '../messages.ts'
 import type { ChordContext } from '../node/requests.ts'
-import { asFingerNote } from './fingerNote.ts'
+import { asFingerTableExplanation } from './fingerNote.ts'
 
 /** The inputs to the choice of a hop, other than the node's state and the query. */
-export interface HopContext {
+export interface HopChoiceInputs {
   /** Whether the next node is only asked for the following hop (iterative lookup) instead of receiving the query. */
   readonly asks: boolean
   /** The nodes that did not answer. */
   readonly dead: readonly DhtId[]
-  readonly routing: ChordRouting
+  readonly routing: ChordRoutingMethod
 }
 
 /** Narrates which node a query goes to next, and why. */
@@ -26,7 +26,7 @@ export function explainChordHop(
   n: Readonly<ChordState>,
   query: ChordQuery,
   { next, owner }: DhtNextHop,
-  { asks, dead, routing }: HopContext,
+  { asks, dead, routing }: HopChoiceInputs,
   ctx: ChordContext,
 ): void {
   if (ctx.explain === undefined) return
@@ -39,7 +39,7 @@ export function explainChordHop(
   const isInternal = query.do === 'finger' || query.do === 'join'
   if (owner && isInternal) return
   if (!owner) explainClosestPrecedingNode(n, query, next, { dead, routing }, ctx)
-  const sought: SentenceSegment = isInternal ? `identifier ${k}` : keySegment(k)
+  const sought: SentenceSegment = isInternal ? `identifier ${k}` : keyInSentence(k)
   const verb = query.path.length > 1 ? 'forwards' : 'sends'
   ctx.explain({
     line: owner ? 'lookup.last' : `${procedure}.forward`,
@@ -47,8 +47,8 @@ export function explainChordHop(
     // fix_fingers has already narrated which identifier it looks up.
     ...(query.do === 'finger' && query.origin === self ? {} : { says: reason() }),
     sends: asks
-      ? say`asks node ${nodeSegment(next)} for the next hop`
-      : say`${verb} ${callSegment(chordQueryLabel(query))} to node ${nodeSegment(next)}${owner && dead.length === 0 ? ', the key’s owner' : ''}`,
+      ? say`asks node ${nodeInSentence(next)} for the next hop`
+      : say`${verb} ${messageInSentence(chordQueryLabel(query))} to node ${nodeInSentence(next)}${owner && dead.length === 0 ? ', the key’s owner' : ''}`,
   })
 
   function reason(): Sentence {
@@ -57,20 +57,22 @@ export function explainChordHop(
       return owner || routing === 'successor'
         ? say`It tries its next successor`
         : say`It tries the next closest preceding node`
-    const subject = say`Node ${nodeSegment(self)}`
+    const subject = say`Node ${nodeInSentence(self)}`
     if (owner)
-      return say`${subject} finds that ${sought} lies between itself and its successor, node ${nodeSegment(next)}`
+      return say`${subject} finds that ${sought} lies between itself and its successor, node ${nodeInSentence(next)}`
     if (routing === 'successor')
-      return say`${subject} finds that ${sought} lies beyond its successor, node ${nodeSegment(next)}`
+      return say`${subject} finds that ${sought} lies beyond its successor, node ${nodeInSentence(next)}`
     return say`${subject} finds that its closest preceding node for ${sought} is ${describeNextHop(n, next)}`
   }
 }
 
 /** Describes a next hop and the pointer that it comes from: "node 20 (finger 6)" or "node 96 (its successor)". */
 export function describeNextHop(n: Readonly<ChordState>, next: DhtId): Sentence {
-  if (next === n.successor) return say`node ${nodeSegment(next)} (its successor)`
+  if (next === n.successor) return say`node ${nodeInSentence(next)} (its successor)`
   const i = n.fingers.lastIndexOf(next)
-  return i < 0 ? say`node ${nodeSegment(next)} (from its successor list)` : say`node ${nodeSegment(next)} (finger ${i})`
+  return i < 0
+    ? say`node ${nodeInSentence(next)} (from its successor list)`
+    : say`node ${nodeInSentence(next)} (finger ${i})`
 }
 
 /**
@@ -82,7 +84,7 @@ export function explainClosestPrecedingNode(
   { fingers, successor }: Readonly<ChordState>,
   query: ChordQuery,
   next: DhtId,
-  { dead, routing }: Pick<HopContext, 'dead' | 'routing'>,
+  { dead, routing }: Pick<HopChoiceInputs, 'dead' | 'routing'>,
   ctx: ChordContext,
 ): void {
   if (ctx.explain === undefined) return
@@ -101,14 +103,14 @@ export function explainClosestPrecedingNode(
     const value = isDead ? `${finger} is alive` : `${finger} ∈ (${self}, ${query.key})`
     if (outcome) stopped = i
     const candidate = { node: finger, key: query.key, isDead }
-    ctx.explain(asFingerNote({ line: 'closest.if', value, outcome, candidate }))
+    ctx.explain(asFingerTableExplanation({ line: 'closest.if', value, outcome, candidate }))
   }
   if (stopped !== undefined)
-    ctx.explain(asFingerNote({ line: 'closest.for', value: `i = ${stopped}`, fingerIndex: stopped }))
+    ctx.explain(asFingerTableExplanation({ line: 'closest.for', value: `i = ${stopped}`, fingerIndex: stopped }))
   if (stopped === undefined && next === successor) {
     const value = `${next} ∈ (${self}, ${query.key})`
     const candidate = { node: next, key: query.key, isDead: false }
-    ctx.explain(asFingerNote({ line: 'closest.if', value, outcome: true, candidate }))
+    ctx.explain(asFingerTableExplanation({ line: 'closest.if', value, outcome: true, candidate }))
   }
   const byFinger = next === successor || (stopped !== undefined && fingers[stopped] === next)
   ctx.explain({ line: byFinger ? 'closest.return' : 'closest.list', value: `${next}` })

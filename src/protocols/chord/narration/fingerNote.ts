@@ -2,12 +2,12 @@ import type { StepExplanation } from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 
 /** A note about a finger table. Views read these fields, because the text in `value` may be reworded. */
-export interface FingerNote extends StepExplanation {
+export interface FingerTableExplanation extends StepExplanation {
   /** The index of the finger that the node looks up or selects. */
   readonly fingerIndex?: number
   /** A node that `closest_preceding_node(key)` considers as the next hop. */
   readonly candidate?: { readonly node: DhtId; readonly key: DhtId; readonly isDead: boolean }
 }
 
-/** Lets an explanation carry the extra fields of a `FingerNote`. */
-export const asFingerNote = (note: FingerNote): StepExplanation => note
+/** Lets an explanation carry the extra fields of a `FingerTableExplanation`. */
+export const asFingerTableExplanation = (note: FingerTableExplanation): StepExplanation => note

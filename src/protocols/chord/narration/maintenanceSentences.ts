@@ -1,4 +1,4 @@
-import { changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { formatSuccessorList } from '../messages.ts'
 
@@ -21,16 +21,16 @@ export function describePredecessorReply(
   predecessor: DhtId | null,
   successors: readonly DhtId[] | undefined,
 ): Sentence {
-  const receiver = to === self ? say`itself` : say`node ${nodeSegment(to)}`
+  const receiver = to === self ? say`itself` : say`node ${nodeInSentence(to)}`
   const list = successors ? `, and sends its successor list ${formatSuccessorList(successors)}` : ''
   if (predecessor === null) return say`replies to ${receiver} that it has no predecessor${list}`
-  return say`replies to ${receiver} that its predecessor is node ${nodeSegment(predecessor)}${list}`
+  return say`replies to ${receiver} that its predecessor is node ${nodeInSentence(predecessor)}${list}`
 }
 
 export function describeNewPredecessor(self: DhtId, old: DhtId | null, next: DhtId, isOldDead: boolean): Sentence {
   if (old === null)
-    return say`Node ${nodeSegment(self)} has no predecessor when node ${nodeSegment(next)} notifies it, so it ${changeSegment(`sets its predecessor to node ${next}`)}`
-  const fromTo = changeSegment(`from ${old} to ${next}`)
+    return say`Node ${nodeInSentence(self)} has no predecessor when node ${nodeInSentence(next)} notifies it, so it ${changedValueInSentence(`sets its predecessor to node ${next}`)}`
+  const fromTo = changedValueInSentence(`from ${old} to ${next}`)
   if (isOldDead) return say`It marks that node dead and changes its predecessor ${fromTo}`
-  return say`Node ${nodeSegment(self)} changes its predecessor ${fromTo}${explainIdLiesBetween(next, old, self)}`
+  return say`Node ${nodeInSentence(self)} changes its predecessor ${fromTo}${explainIdLiesBetween(next, old, self)}`
 }

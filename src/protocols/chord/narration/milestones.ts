@@ -1,6 +1,6 @@
 import { defineMilestones, type Milestone } from '../../../engine/kernel/milestone.ts'
 import { formatHopCount } from '../../dht/lookupResults.ts'
-import { CHORD_RELEASED_LABELS } from './releasedLabels.ts'
+import { LEGACY_CHORD_MILESTONE_LABELS } from './releasedLabels.ts'
 
 export const chordMilestones = defineMilestones(
   {
@@ -23,7 +23,7 @@ export const chordMilestones = defineMilestones(
     lookupFailed: (key: number) => `Lookup of key ${key} fails`,
     lookupTimeout: () => 'Lookup times out',
   },
-  CHORD_RELEASED_LABELS,
+  LEGACY_CHORD_MILESTONE_LABELS,
 )
 
 // The milestones below differ from an entry of the table only in their label, because stored key steps contain the id.
@@ -39,18 +39,18 @@ export const predecessorChangedMilestone = (node: number, predecessor: number): 
 })
 
 /** The ring is ideal again, and no crash made a repair necessary. */
-export const RING_STABILIZED: Milestone = { ...chordMilestones.ringRepaired(), label: 'Ring stabilized' }
+export const RING_STABILIZED_MILESTONE: Milestone = { ...chordMilestones.ringRepaired(), label: 'Ring stabilized' }
 
 /** The ring is ideal again after a join. */
-export const JOIN_COMPLETE: Milestone = { ...chordMilestones.ringRepaired(), label: 'Join complete' }
+export const JOIN_COMPLETE_MILESTONE: Milestone = { ...chordMilestones.ringRepaired(), label: 'Join complete' }
 
-export const JOIN_COMPLETE_WITH_STALE_FINGERS: Milestone = {
-  ...JOIN_COMPLETE,
+export const JOINED_WITH_STALE_FINGERS_MILESTONE: Milestone = {
+  ...JOIN_COMPLETE_MILESTONE,
   label: 'Join complete, fingers stale',
 }
 
 /** The ring is ideal again after a failure or a departure, but lookups use stale fingers. */
-export const IDEAL_WITH_STALE_FINGERS: Milestone = {
+export const ONLY_FINGERS_STALE_MILESTONE: Milestone = {
   ...chordMilestones.ringRepaired(),
   label: 'Ring correct, fingers stale',
 }

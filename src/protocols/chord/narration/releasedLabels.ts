@@ -1,7 +1,7 @@
 import { formatCount } from '../../../engine/text/plural.ts'
 
 /** The milestone labels of release c050a76. Stored key steps contain them, so they must never change. */
-export const CHORD_RELEASED_LABELS = {
+export const LEGACY_CHORD_MILESTONE_LABELS = {
   createRing: (node: number) => `${node} starts a ring`,
   sendJoin: () => 'join sent',
   findSuccessor: (node: number, successor: number) => `${node} finds ${successor}`,

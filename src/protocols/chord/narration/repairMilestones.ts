@@ -4,10 +4,10 @@ import type { ChordConfig } from '../config.ts'
 import type { ChordCommand } from '../messages.ts'
 import {
   chordMilestones,
-  IDEAL_WITH_STALE_FINGERS,
-  JOIN_COMPLETE,
-  JOIN_COMPLETE_WITH_STALE_FINGERS,
-  RING_STABILIZED,
+  JOIN_COMPLETE_MILESTONE,
+  JOINED_WITH_STALE_FINGERS_MILESTONE,
+  ONLY_FINGERS_STALE_MILESTONE,
+  RING_STABILIZED_MILESTONE,
 } from './milestones.ts'
 
 // The timeline calls a ring repaired only if `Ideal` holds and, where lookups use fingers, `FingersCorrect` holds too.
@@ -17,17 +17,17 @@ const usesFingers = (config: unknown): boolean => (config as ChordConfig).routin
 export const idealRingRestoredMilestone: MilestoneRule = ({ config, holds, topologyChange: cause }) => {
   const isJoin = cause?.kind === 'command' && (cause.input as ChordCommand).do === 'join'
   if (usesFingers(config) && !holds('FingersCorrect'))
-    return isJoin ? JOIN_COMPLETE_WITH_STALE_FINGERS : IDEAL_WITH_STALE_FINGERS
-  if (isJoin) return JOIN_COMPLETE
-  return cause?.kind === 'crash' ? chordMilestones.ringRepaired() : RING_STABILIZED
+    return isJoin ? JOINED_WITH_STALE_FINGERS_MILESTONE : ONLY_FINGERS_STALE_MILESTONE
+  if (isJoin) return JOIN_COMPLETE_MILESTONE
+  return cause?.kind === 'crash' ? chordMilestones.ringRepaired() : RING_STABILIZED_MILESTONE
 }
 
 /** Without this milestone, "Ring repaired" would remain the last label of a ring that has broken again. */
-export const idealRingLostMilestone: MilestoneRule = ({ event }) =>
+export const ringNoLongerIdealMilestone: MilestoneRule = ({ event }) =>
   event.kind === 'crash' ? chordMilestones.crash(event.node as DhtId) : chordMilestones.repairNeeded()
 
-export const fingersRestoredMilestone: MilestoneRule = ({ config, holds }) =>
+export const fingersCorrectAgainMilestone: MilestoneRule = ({ config, holds }) =>
   usesFingers(config) && holds('Ideal') ? chordMilestones.fingersRepaired() : undefined
 
-export const fingersLostMilestone: MilestoneRule = ({ config, holds }) =>
+export const fingersBecameStaleMilestone: MilestoneRule = ({ config, holds }) =>
   usesFingers(config) && holds('Ideal') ? chordMilestones.repairNeeded() : undefined

@@ -1,6 +1,6 @@
-import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { type DhtId, inOpenInterval } from '../../dht/identifiers.ts'
-import { endDhtRequest, ownDhtId } from '../../dht/pendingRequests.ts'
+import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
 import {
   type ChordState,
   type DeferredChordRequest,
@@ -11,7 +11,7 @@ import {
 import { chordMilestones, successorChangedMilestone } from '../narration/milestones.ts'
 import type { ChordSettings } from '../settings.ts'
 import { setSuccessorList, successorListOf } from '../state.ts'
-import { contextAwaitedIf, isAwaitedContext } from './awaitedMaintenance.ts'
+import { isManualMaintenanceContext, markContextAsAwaitedIf } from './awaitedMaintenance.ts'
 import { beginChordRequest, type ChordContext, hasPendingChordRequest } from './requests.ts'
 import type { ChordMaintenanceRules } from './stabilization.ts'
 import { replicateOwnedKeys } from './storage.ts'
@@ -19,7 +19,7 @@ import { replicateOwnedKeys } from './storage.ts'
 /** The requests of the two phases of stabilize. */
 const STABILIZE_REQUESTS: readonly PendingChordRequest['for'][] = ['stabilize', 'better']
 
-export interface CorrectedMaintenanceRules extends ChordMaintenanceRules {
+export interface ZaveMaintenanceRules extends ChordMaintenanceRules {
   /**
    * Whether the node is in the middle of stabilize. If so, it must `defer` requests for its state until it has
    * finished.
@@ -41,11 +41,11 @@ export interface CorrectedMaintenanceRules extends ChordMaintenanceRules {
  * While a node waits for another node's state, it defers requests for its own state. This makes reading and updating a
  * list appear atomic.
  */
-export function createCorrectedMaintenance(
+export function createZaveMaintenanceRules(
   rules: ChordMaintenanceRules,
   settings: ChordSettings,
   resumeJoin: (n: ChordState, joining: DhtId, ctx: ChordContext) => void,
-): CorrectedMaintenanceRules {
+): ZaveMaintenanceRules {
   const { successors: length, size } = settings
   const notifies = settings.code.has('stabilize.notify')
   const checksPredecessor = settings.code.has('rectify.query')
@@ -55,16 +55,16 @@ export function createCorrectedMaintenance(
 
   /** Stabilize from the successor: requests the successor's list and predecessor. */
   function stabilize(n: ChordState, ctx: ChordContext): void {
-    if (isAwaitedContext(ctx)) cancelStabilize(n, ctx)
+    if (isManualMaintenanceContext(ctx)) cancelStabilize(n, ctx)
     if (n.successor === null || isBusy(n)) {
       const why = n.successor === null ? 'it has no successor' : 'it is still waiting for a reply to an earlier request'
       ctx.explain?.({
         line: 'sfs.query',
-        says: say`Node ${nodeSegment(ctx.self)} cannot run stabilize(), because ${why}`,
+        says: say`Node ${nodeInSentence(ctx.self)} cannot run stabilize(), because ${why}`,
       })
       return
     }
-    ctx.announce?.({ says: say`Node ${nodeSegment(ctx.self)} runs stabilize()`, ...routine })
+    ctx.announce?.({ says: say`Node ${nodeInSentence(ctx.self)} runs stabilize()`, ...routine })
     query(n, n.successor, 0, ctx)
   }
 
@@ -79,7 +79,7 @@ export function createCorrectedMaintenance(
     ctx.send(successor, { kind: 'askPredecessor', request })
     ctx.explain?.({
       line: 'sfs.query',
-      sends: say`asks its successor, node ${nodeSegment(successor)}, to send its predecessor and its successor list`,
+      sends: say`asks its successor, node ${nodeInSentence(successor)}, to send its predecessor and its successor list`,
     })
   }
 
@@ -87,15 +87,15 @@ export function createCorrectedMaintenance(
     if (endDhtRequest(n, message.request, ctx) === undefined) return
     const x = message.predecessor
     adoptList(n, [from, ...(message.successors ?? [])], 'sfs.copy', ctx)
-    const closer = x !== null && inOpenInterval(x, ownDhtId(ctx), from)
+    const closer = x !== null && inOpenInterval(x, dhtIdOfCurrentNode(ctx), from)
     ctx.explain?.({ line: 'sfs.if', value: `${x ?? 'nil'} ∈ (${ctx.self}, ${from})`, outcome: closer })
     if (!closer) return finish(n, ctx)
     const request = beginChordRequest(n, x, { for: 'better' }, settings, ctx)
     ctx.send(x, { kind: 'askSuccessors', request })
     ctx.explain?.({
       line: 'sfp.query',
-      says: say`It learns of a closer successor, node ${nodeSegment(x)}`,
-      sends: say`first asks node ${nodeSegment(x)} for a successor list`,
+      says: say`It learns of a closer successor, node ${nodeInSentence(x)}`,
+      sends: say`first asks node ${nodeInSentence(x)} for a successor list`,
     })
   }
 
@@ -117,9 +117,9 @@ export function createCorrectedMaintenance(
       line,
       value: formatNodeIds(after),
       says: changed
-        ? say`Node ${nodeSegment(ctx.self)} changes its successor list ${changeSegment(`to ${formatSuccessorList(after)}`)}`
-        : say`Node ${nodeSegment(ctx.self)} keeps its successor list ${formatSuccessorList(after)}`,
-      ...(adopted ? { milestone: successorChangedMilestone(ownDhtId(ctx), after[0] as DhtId) } : {}),
+        ? say`Node ${nodeInSentence(ctx.self)} changes its successor list ${changedValueInSentence(`to ${formatSuccessorList(after)}`)}`
+        : say`Node ${nodeInSentence(ctx.self)} keeps its successor list ${formatSuccessorList(after)}`,
+      ...(adopted ? { milestone: successorChangedMilestone(dhtIdOfCurrentNode(ctx), after[0] as DhtId) } : {}),
       ...(changed ? {} : routine),
     })
     if (changed) replicateOwnedKeys(n, settings, ctx)
@@ -129,11 +129,11 @@ export function createCorrectedMaintenance(
   function finish(n: ChordState, ctx: ChordContext): void {
     const successor = n.successor as DhtId
     if (notifies) {
-      ctx.send(successor, { kind: 'notify', node: ownDhtId(ctx) })
+      ctx.send(successor, { kind: 'notify', node: dhtIdOfCurrentNode(ctx) })
       ctx.explain?.({
         line: 'stabilize.notify',
         value: `${successor}.rectify(${ctx.self})`,
-        sends: say`sends ${callSegment(`notify(${ctx.self})`)} to announce itself to node ${nodeSegment(successor)}`,
+        sends: say`sends ${messageInSentence(`notify(${ctx.self})`)} to announce itself to node ${nodeInSentence(successor)}`,
       })
     }
     answerDeferred(n, ctx)
@@ -145,7 +145,7 @@ export function createCorrectedMaintenance(
     n.deferred = []
     for (const { from, about, request, isAwaited } of waiting) {
       // A reply belongs to the operation that sent the request, not to the operation that has just ended.
-      const answering = contextAwaitedIf(isAwaited, ctx)
+      const answering = markContextAsAwaitedIf(isAwaited, ctx)
       if (about === 'predecessor') rules.sendPredecessor(n, from, request, answering)
       else if (about === 'successors') rules.sendSuccessorList(n, from, request, answering)
       else resumeJoin(n, from, answering)
@@ -153,20 +153,20 @@ export function createCorrectedMaintenance(
   }
 
   function defer(n: ChordState, question: DeferredChordRequest, ctx: ChordContext): void {
-    const deferred = isAwaitedContext(ctx) ? { ...question, isAwaited: true } : question
+    const deferred = isManualMaintenanceContext(ctx) ? { ...question, isAwaited: true } : question
     n.deferred = [...(n.deferred ?? []).map((item) => ({ ...item })), deferred]
     ctx.explain?.({
       line: 'defer.wait',
-      says: say`Node ${nodeSegment(ctx.self)} is still waiting for a reply to its own request, so it will answer node ${nodeSegment(question.from)} later`,
+      says: say`Node ${nodeInSentence(ctx.self)} is still waiting for a reply to its own request, so it will answer node ${nodeInSentence(question.from)} later`,
     })
     if (question.request === undefined) return
     ctx.send(question.from, { kind: 'wait', request: question.request })
-    ctx.explain?.({ sends: say`asks node ${nodeSegment(question.from)} to wait` })
+    ctx.explain?.({ sends: say`asks node ${nodeInSentence(question.from)} to wait` })
   }
 
   function abandon(n: ChordState, waiting: PendingChordRequest, ctx: ChordContext): void {
     ctx.explain?.({
-      says: say`Node ${nodeSegment(ctx.self)} stops waiting for node ${nodeSegment(waiting.to)} and will try again later`,
+      says: say`Node ${nodeInSentence(ctx.self)} stops waiting for node ${nodeInSentence(waiting.to)} and will try again later`,
     })
     answerDeferred(n, ctx)
   }
@@ -184,7 +184,7 @@ export function createCorrectedMaintenance(
   /** Rectify: adopts the candidate as predecessor if it is closer, or if the current predecessor is dead. */
   function rectify(n: ChordState, candidate: DhtId, ctx: ChordContext): void {
     const old = n.predecessor
-    const closer = old === null || inOpenInterval(candidate, old, ownDhtId(ctx))
+    const closer = old === null || inOpenInterval(candidate, old, dhtIdOfCurrentNode(ctx))
     ctx.explain?.({
       line: 'rectify.if',
       value: `${candidate} ∈ (${old ?? 'nil'}, ${ctx.self})`,
@@ -193,7 +193,7 @@ export function createCorrectedMaintenance(
     if (closer) return rules.adoptPredecessor(n, candidate, ctx)
     if (old === candidate || old === ctx.self || !checksPredecessor) {
       ctx.announce?.({
-        says: say`Node ${nodeSegment(ctx.self)} keeps node ${nodeSegment(old)} as its predecessor, because the notify message did not come from a closer node`,
+        says: say`Node ${nodeInSentence(ctx.self)} keeps node ${nodeInSentence(old)} as its predecessor, because the notify message did not come from a closer node`,
         ...routine,
       })
       return
@@ -201,14 +201,14 @@ export function createCorrectedMaintenance(
     rules.ping(n, old, { for: 'rectify', candidate }, ctx)
     ctx.explain?.({
       line: 'rectify.query',
-      says: say`Node ${nodeSegment(ctx.self)} will accept node ${nodeSegment(candidate)} as its predecessor only if the current one, node ${nodeSegment(old)}, is dead`,
-      sends: say`pings node ${nodeSegment(old)} to find out`,
+      says: say`Node ${nodeInSentence(ctx.self)} will accept node ${nodeInSentence(candidate)} as its predecessor only if the current one, node ${nodeInSentence(old)}, is dead`,
+      sends: say`pings node ${nodeInSentence(old)} to find out`,
     })
   }
 
   function onTimeout(n: ChordState, waiting: PendingChordRequest, ctx: ChordContext): void {
     const { to } = waiting
-    const says = say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(to)}`
+    const says = say`Node ${nodeInSentence(ctx.self)} gets no reply from node ${nodeInSentence(to)}`
     switch (waiting.for) {
       case 'stabilize':
         return dropSuccessor(n, waiting.tries + 1, ctx)
@@ -236,8 +236,8 @@ export function createCorrectedMaintenance(
     ctx.announce?.({
       line: 'sfs.dead',
       value: formatNodeIds(next),
-      says: say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(list[0] as DhtId)}, so its successor list ${changeSegment(`becomes ${formatSuccessorList(next)}`)}`,
-      milestone: chordMilestones.drop(ownDhtId(ctx), list[0] as DhtId),
+      says: say`Node ${nodeInSentence(ctx.self)} gets no reply from node ${nodeInSentence(list[0] as DhtId)}, so its successor list ${changedValueInSentence(`becomes ${formatSuccessorList(next)}`)}`,
+      milestone: chordMilestones.drop(dhtIdOfCurrentNode(ctx), list[0] as DhtId),
     })
     // If the list contains a live node, it is found within `length` tries. Further tries could not succeed.
     if (tries < length) query(n, next[0] as DhtId, tries, ctx)
@@ -259,13 +259,13 @@ export function createCorrectedMaintenance(
     for (let i = 0; i < dead; i++) dropHead(n)
     ctx.explain?.({
       line: 'sfs.dead',
-      says: say`Node ${nodeSegment(ctx.self)} removes dead nodes from its successor list, which ${changeSegment(`becomes ${formatSuccessorList(successorListOf(n))}`)}`,
+      says: say`Node ${nodeInSentence(ctx.self)} removes dead nodes from its successor list, which ${changedValueInSentence(`becomes ${formatSuccessorList(successorListOf(n))}`)}`,
     })
   }
 
   const skipProcedure = (procedure: string) => (_: ChordState, ctx: ChordContext) => {
     ctx.announce?.({
-      says: say`Node ${nodeSegment(ctx.self)} skips ${procedure}, because in the corrected protocol stabilize() does this work`,
+      says: say`Node ${nodeInSentence(ctx.self)} skips ${procedure}, because in the corrected protocol stabilize() does this work`,
       ...routine,
     })
   }

@@ -1,8 +1,8 @@
-import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { type DhtId, inHalfOpenInterval } from '../../dht/identifiers.ts'
-import { ownDhtId } from '../../dht/pendingRequests.ts'
+import { dhtIdOfCurrentNode } from '../../dht/pendingRequests.ts'
 import type { ChordQuery, ChordState } from '../messages.ts'
-import { asFingerNote } from '../narration/fingerNote.ts'
+import { asFingerTableExplanation } from '../narration/fingerNote.ts'
 import type { ChordSettings } from '../settings.ts'
 import type { ChordContext } from './requests.ts'
 
@@ -15,7 +15,7 @@ export function fingerStart(id: DhtId, i: number, size: number): DhtId {
  * `n.fix_fingers()` (Stoica et al. 2003, figure 6): sets finger[i] = find_successor(n + 2^i), one entry at a time. If
  * an entry starts at or before the previous entry's node, it gets the same node without a lookup.
  */
-export function createFingerMaintenance(
+export function createFixFingersHandlers(
   { bits, size, routing }: ChordSettings,
   find: (n: ChordState, query: ChordQuery, ctx: ChordContext) => void,
 ) {
@@ -33,21 +33,21 @@ export function createFingerMaintenance(
     const { successor } = n
     if (successor === null) {
       ctx.explain?.({
-        says: say`Node ${nodeSegment(ctx.self)} cannot build its finger table, because it has no successor yet`,
+        says: say`Node ${nodeInSentence(ctx.self)} cannot build its finger table, because it has no successor yet`,
       })
       return
     }
     const i = first === 0 ? setFingerRun(n, 0, successor, ctx) : Math.min(first, n.fingers.length)
     n.nextFinger = (i + 1) % bits
     if (i >= bits) return
-    const start = fingerStart(ownDhtId(ctx), i, size)
+    const start = fingerStart(dhtIdOfCurrentNode(ctx), i, size)
     ctx.explain?.(
-      asFingerNote({
+      asFingerTableExplanation({
         line: 'fix.ask',
         fingerIndex: i,
         value: `find_successor(${ctx.self} + 2^${i} = ${start})`,
         // During a full rebuild, the sentence has already named this node for the entries that needed no lookup.
-        says: say`${pass || first === 0 ? 'It' : say`Node ${nodeSegment(ctx.self)}`} looks up identifier ${start} to find finger ${i}`,
+        says: say`${pass || first === 0 ? 'It' : say`Node ${nodeInSentence(ctx.self)}`} looks up identifier ${start} to find finger ${i}`,
       }),
     )
     const query: ChordQuery = {
@@ -55,7 +55,7 @@ export function createFingerMaintenance(
       key: start,
       finger: i,
       pass,
-      origin: ownDhtId(ctx),
+      origin: dhtIdOfCurrentNode(ctx),
       operation: 0,
       path: [],
     }
@@ -69,7 +69,7 @@ export function createFingerMaintenance(
    * first finger that was not set.
    */
   function setFingerRun(n: ChordState, i: number, finger: DhtId, ctx: ChordContext): number {
-    const self = ownDhtId(ctx)
+    const self = dhtIdOfCurrentNode(ctx)
     const table = [...n.fingers]
     let next = i
     do table[next++] = finger
@@ -83,8 +83,8 @@ export function createFingerMaintenance(
       line: 'fix.set',
       value: `${finger}`,
       says: changed
-        ? say`Node ${nodeSegment(self)} points ${changeSegment(`${which} to node ${finger}`)}${from}`
-        : say`Node ${nodeSegment(self)} keeps node ${nodeSegment(finger)} as ${which}`,
+        ? say`Node ${nodeInSentence(self)} points ${changedValueInSentence(`${which} to node ${finger}`)}${from}`
+        : say`Node ${nodeInSentence(self)} keeps node ${nodeInSentence(finger)} as ${which}`,
       ...(changed ? {} : { routine: true }),
     })
     return next
@@ -95,7 +95,7 @@ export function createFingerMaintenance(
     const i = query.finger as number
     if (i > n.fingers.length) {
       ctx.explain?.({
-        says: say`Node ${nodeSegment(ctx.self)} ignores the late reply for finger ${i}, because it has started to rebuild its finger table`,
+        says: say`Node ${nodeInSentence(ctx.self)} ignores the late reply for finger ${i}, because it has started to rebuild its finger table`,
       })
       return
     }

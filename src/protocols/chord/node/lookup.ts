@@ -1,15 +1,15 @@
 import type { Milestone } from '../../../engine/kernel/milestone.ts'
 import {
-  callSegment,
-  keySegment,
-  nodeSegment,
+  keyInSentence,
+  messageInSentence,
+  nodeInSentence,
   type OperationId,
   type Sentence,
   say,
 } from '../../../engine/kernel/role.ts'
 import { type DhtId, inHalfOpenInterval, inOpenInterval } from '../../dht/identifiers.ts'
 import { countLookupHops, type DhtLookupResult } from '../../dht/lookupResults.ts'
-import { endDhtRequest, ownDhtId } from '../../dht/pendingRequests.ts'
+import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
 import type { DhtNextHop } from '../../dht/simulateLookup.ts'
 import {
   type ChordCommand,
@@ -24,10 +24,10 @@ import {
 import { describeNextHop, explainChordHop, explainClosestPrecedingNode } from '../narration/explainHop.ts'
 import {
   describeChordAck,
-  describeFingerResult,
+  describeFingerLookupResult,
+  describeHowOwnerServesQuery,
   describeKeyOwnership,
   describeQueryResult,
-  describeServedQuery,
 } from '../narration/lookupSentences.ts'
 import { chordMilestones } from '../narration/milestones.ts'
 import type { ChordSettings } from '../settings.ts'
@@ -66,11 +66,16 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
   function startUserQuery(n: ChordState, command: UserCommand, ctx: ChordContext): void {
     const { do: verb, key: sought } = command
     const routing = command.do === 'lookup' ? command.routing : undefined
-    const asked: ChordOperation = { do: verb, key: sought, from: ownDhtId(ctx), ...(routing ? { routing } : {}) }
+    const asked: ChordOperation = {
+      do: verb,
+      key: sought,
+      from: dhtIdOfCurrentNode(ctx),
+      ...(routing ? { routing } : {}),
+    }
     const operation = ctx.begin(asked)
     startChordOperationTimeout(n, operation, routing ?? settings.routing, settings, ctx)
     const value = command.do === 'put' ? command.value : undefined
-    start(n, { do: verb, key: sought, value, routing, origin: ownDhtId(ctx), operation, path: [] }, ctx)
+    start(n, { do: verb, key: sought, value, routing, origin: dhtIdOfCurrentNode(ctx), operation, path: [] }, ctx)
   }
 
   /** Starts a query at this node. */
@@ -85,20 +90,20 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
 
   /** `n.lookup(key)`: answers the query, or forwards it toward the key's owner. */
   function lookup(n: ChordState, query: ChordQuery, told: boolean, ctx: ChordContext): void {
-    const here = addNodeToQueryPath(query, ownDhtId(ctx), told)
+    const here = addNodeToQueryPath(query, dhtIdOfCurrentNode(ctx), told)
     const k = query.key
     const isOwner = told || (query.do !== 'join' && owns(n, k, ctx))
     if (told) ctx.explain?.({ line: 'answer.return', value: `${ctx.self}` })
     else if (isOwner) ctx.explain?.({ line: 'lookup.answer', value: `${ctx.self}` })
     if (!isOwner) forwardQuery(n, here, NONE, ctx)
-    else if (query.do === 'finger') replyWithFinger(n, here, ownDhtId(ctx), ctx)
+    else if (query.do === 'finger') replyWithFinger(n, here, dhtIdOfCurrentNode(ctx), ctx)
     else serve(n, here, ctx)
   }
 
   /** Whether the key lies between this node's predecessor and the node itself. */
   function owns(n: ChordState, k: DhtId, ctx: ChordContext): boolean {
     if (!settings.looksAtItself) return false
-    const isOwner = n.predecessor !== null && inHalfOpenInterval(k, n.predecessor, ownDhtId(ctx))
+    const isOwner = n.predecessor !== null && inHalfOpenInterval(k, n.predecessor, dhtIdOfCurrentNode(ctx))
     ctx.explain?.({
       line: 'lookup.own',
       value: `${k} ∈ (${n.predecessor ?? 'nil'}, ${ctx.self}]`,
@@ -114,7 +119,7 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
 
   /** Sends the query to the best next hop that is not known to be dead. */
   function forwardQuery(n: ChordState, query: ChordQuery, dead: readonly DhtId[], ctx: ChordContext): void {
-    const hop = chordNextHop(n, ownDhtId(ctx), query.key, routingOf(query), dead)
+    const hop = chordNextHop(n, dhtIdOfCurrentNode(ctx), query.key, routingOf(query), dead)
     if (hop === null) return dead.length === 0 ? discardQuery(query, ctx) : reportNoRoute(n, query, ctx)
     const iterative = settings.mode === 'iterative' && query.origin === ctx.self && query.do !== 'join'
     const asks = iterative && !hop.owner
@@ -123,8 +128,8 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
     }
     if (hop.owner && query.do === 'finger') return replyWithFinger(n, query, hop.next, ctx)
     if (hop.owner && query.do === 'join') return internalQueries.answerJoin(n, query, hop.next, ctx)
-    if (asks) askNext(n, query, hop, ownDhtId(ctx), dead, ctx)
-    else send(n, query, hop, ownDhtId(ctx), dead, ctx)
+    if (asks) askNext(n, query, hop, dhtIdOfCurrentNode(ctx), dead, ctx)
+    else send(n, query, hop, dhtIdOfCurrentNode(ctx), dead, ctx)
   }
 
   function send(
@@ -174,10 +179,12 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
     const k = query.key
     const isOwner = owns(n, k, ctx)
     const ways = routingOf(query)
-    const hop = isOwner ? { next: ownDhtId(ctx), owner: true } : chordNextHop(n, ownDhtId(ctx), k, ways, dead)
+    const hop = isOwner
+      ? { next: dhtIdOfCurrentNode(ctx), owner: true }
+      : chordNextHop(n, dhtIdOfCurrentNode(ctx), k, ways, dead)
     if (hop === null) {
       ctx.explain?.({
-        says: say`Node ${nodeSegment(ctx.self)} knows no live node on the route to ${keySegment(k)}, so it reports a failure to node ${nodeSegment(from)}`,
+        says: say`Node ${nodeInSentence(ctx.self)} knows no live node on the route to ${keyInSentence(k)}, so it reports a failure to node ${nodeInSentence(from)}`,
       })
       ctx.send(from, { kind: 'failed', query, request })
       return
@@ -190,11 +197,11 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
       line: 'lookup.forward',
       value: `${hop.next}`,
       says: hop.owner
-        ? say`Node ${nodeSegment(ctx.self)} finds that node ${nodeSegment(hop.next)} is responsible for ${keySegment(k)}`
+        ? say`Node ${nodeInSentence(ctx.self)} finds that node ${nodeInSentence(hop.next)} is responsible for ${keyInSentence(k)}`
         : ways.routing === 'successor'
-          ? say`Node ${nodeSegment(ctx.self)} finds that ${keySegment(k)} lies beyond its successor, node ${nodeSegment(hop.next)}`
-          : say`Node ${nodeSegment(ctx.self)} finds that its closest preceding node for ${keySegment(k)} is ${describeNextHop(n, hop.next)}`,
-      sends: say`replies to node ${nodeSegment(from)} with ${callSegment(`next = ${hop.next}`)}`,
+          ? say`Node ${nodeInSentence(ctx.self)} finds that ${keyInSentence(k)} lies beyond its successor, node ${nodeInSentence(hop.next)}`
+          : say`Node ${nodeInSentence(ctx.self)} finds that its closest preceding node for ${keyInSentence(k)} is ${describeNextHop(n, hop.next)}`,
+      sends: say`replies to node ${nodeInSentence(from)} with ${messageInSentence(`next = ${hop.next}`)}`,
     })
   }
 
@@ -209,7 +216,7 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
     // Keep the full list of dead nodes while asking the same node again, or it could alternate between two dead nodes
     // forever. After moving on, drop the dead nodes that the lookup has already passed.
     const told = asked?.dead ?? NONE
-    const dead = isAskedAgain ? told : told.filter((id) => inOpenInterval(id, from, ownDhtId(ctx)))
+    const dead = isAskedAgain ? told : told.filter((id) => inOpenInterval(id, from, dhtIdOfCurrentNode(ctx)))
     if (owner && query.do === 'finger') {
       internalQueries.onFingerFound(n, query, next, ctx)
       return
@@ -219,10 +226,10 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
     ctx.explain?.({
       line: owner ? 'lookup.last' : 'lookup.forward',
       value: `${next}`,
-      says: say`Node ${nodeSegment(ctx.self)} learns from node ${nodeSegment(from)} that node ${nodeSegment(next)} ${owner ? 'is responsible for' : 'is the next hop for'} ${keySegment(query.key)}`,
+      says: say`Node ${nodeInSentence(ctx.self)} learns from node ${nodeInSentence(from)} that node ${nodeInSentence(next)} ${owner ? 'is responsible for' : 'is the next hop for'} ${keyInSentence(query.key)}`,
       sends: owner
-        ? say`sends ${callSegment(chordQueryLabel(query))} to node ${nodeSegment(next)}`
-        : say`asks node ${nodeSegment(next)} for the next hop`,
+        ? say`sends ${messageInSentence(chordQueryLabel(query))} to node ${nodeInSentence(next)}`
+        : say`asks node ${nodeInSentence(next)} for the next hop`,
     })
   }
 
@@ -249,21 +256,21 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
     ctx.explain?.({
       line: 'timeout.retry',
       value: `no reply from ${to}`,
-      says: say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(to)} within ${String(settings.timeout_us / 1000)} ms`,
+      says: say`Node ${nodeInSentence(ctx.self)} gets no reply from node ${nodeInSentence(to)} within ${String(settings.timeout_us / 1000)} ms`,
     })
     // If the node that suggested the hop is the one that timed out, choose another hop locally.
     if (via === ctx.self || via === to) return forwardQuery(n, counted, dead, ctx)
     askNext(n, counted, { next: via, owner: false }, via, dead, ctx)
-    ctx.explain?.({ sends: say`asks node ${nodeSegment(via)} for a different next hop` })
+    ctx.explain?.({ sends: say`asks node ${nodeInSentence(via)} for a different next hop` })
   }
 
   /** Fails a query for which no next hop is left. */
   function reportNoRoute(n: ChordState, query: ChordQuery, ctx: ChordContext): void {
     ctx.explain?.({ line: 'timeout.fail', says: say`It has no other node to try` })
-    if (query.origin === ctx.self) return fail(n, query, say`The request for ${keySegment(query.key)} fails`, ctx)
+    if (query.origin === ctx.self) return fail(n, query, say`The request for ${keyInSentence(query.key)} fails`, ctx)
     ctx.send(query.origin, { kind: 'failed', query })
     ctx.explain?.({
-      sends: say`tells node ${nodeSegment(query.origin)} that the request for ${keySegment(query.key)} has failed`,
+      sends: say`tells node ${nodeInSentence(query.origin)} that the request for ${keyInSentence(query.key)} has failed`,
     })
   }
 
@@ -271,9 +278,9 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
   function onOperationTimeout(n: ChordState, operation: OperationId, ctx: ChordContext): void {
     if (n.unanswered?.[operation] === undefined) return
     cancelChordOperationTimeout(n, operation, ctx)
-    ctx.reply(operation, { owner: null, path: [ownDhtId(ctx)], value: null } satisfies DhtLookupResult)
+    ctx.reply(operation, { owner: null, path: [dhtIdOfCurrentNode(ctx)], value: null } satisfies DhtLookupResult)
     ctx.announce?.({
-      says: say`Node ${nodeSegment(ctx.self)} gets no result before the timeout. Another node may have crashed before it could forward the request`,
+      says: say`Node ${nodeInSentence(ctx.self)} gets no result before the timeout. Another node may have crashed before it could forward the request`,
       milestone: chordMilestones.lookupTimeout(),
     })
   }
@@ -281,8 +288,13 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
   function onFailed(n: ChordState, { query, request }: Message<'failed'>, from: DhtId, ctx: ChordContext): void {
     const isLate = request !== undefined && endDhtRequest(n, request, ctx) === undefined
     if (isLate) return ignoreLateReply(from, ctx)
-    const k = query.do === 'join' ? `identifier ${query.key}` : keySegment(query.key)
-    fail(n, query, say`Node ${nodeSegment(ctx.self)} learns that there is no route to ${k}, so its request fails`, ctx)
+    const k = query.do === 'join' ? `identifier ${query.key}` : keyInSentence(query.key)
+    fail(
+      n,
+      query,
+      say`Node ${nodeInSentence(ctx.self)} learns that there is no route to ${k}, so its request fails`,
+      ctx,
+    )
   }
 
   function fail(n: ChordState, query: ChordQuery, says: Sentence, ctx: ChordContext): void {
@@ -299,9 +311,9 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
     const old = n.keys[k]
     if (query.do === 'put') storeChordKeys(n, { [k]: query.value as string })
     const value = n.keys[k] ?? null
-    const answer: ChordMessage = { kind: 'answer', query, owner: ownDhtId(ctx), value }
+    const answer: ChordMessage = { kind: 'answer', query, owner: dhtIdOfCurrentNode(ctx), value }
     ctx.explain?.({
-      says: say`Node ${nodeSegment(ctx.self)} ${describeKeyOwnership(n, query, ctx)} ${keySegment(k)}${describeServedQuery(query, old)}`,
+      says: say`Node ${nodeInSentence(ctx.self)} ${describeKeyOwnership(n, query, ctx)} ${keyInSentence(k)}${describeHowOwnerServesQuery(query, old)}`,
     })
     if (query.origin === ctx.self) finish(n, query, answer, ctx)
     else {
@@ -309,8 +321,8 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
       ctx.explain?.({
         sends:
           query.do === 'put'
-            ? say`confirms the write to node ${nodeSegment(query.origin)}`
-            : say`replies with ${callSegment(chordMessageLabel(answer))} to node ${nodeSegment(query.origin)}, where the request started`,
+            ? say`confirms the write to node ${nodeInSentence(query.origin)}`
+            : say`replies with ${messageInSentence(chordMessageLabel(answer))} to node ${nodeInSentence(query.origin)}, where the request started`,
       })
     }
     if (query.do !== 'put') return
@@ -324,8 +336,8 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
     ctx.explain?.({
       line: 'lookup.last',
       value: `${finger}`,
-      says: say`Node ${nodeSegment(ctx.self)} finds that ${describeFingerResult(finger, query)}`,
-      sends: say`replies to node ${nodeSegment(query.origin)} with ${callSegment(`succ = ${finger}`)}`,
+      says: say`Node ${nodeInSentence(ctx.self)} finds that ${describeFingerLookupResult(finger, query)}`,
+      sends: say`replies to node ${nodeInSentence(query.origin)} with ${messageInSentence(`succ = ${finger}`)}`,
     })
   }
 
@@ -335,14 +347,14 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
     ctx.explain?.({
       line: 'lookup.forward',
       value: `${owner}`,
-      says: say`Node ${nodeSegment(ctx.self)} ${describeQueryResult(query, owner, value)}`,
+      says: say`Node ${nodeInSentence(ctx.self)} ${describeQueryResult(query, owner, value)}`,
     })
     finish(n, query, answer, ctx)
   }
 
   function ignoreLateReply(from: DhtId, ctx: ChordContext): void {
     ctx.announce?.({
-      says: say`Node ${nodeSegment(ctx.self)} ignores the reply from node ${nodeSegment(from)}, because the reply arrived too late`,
+      says: say`Node ${nodeInSentence(ctx.self)} ignores the reply from node ${nodeInSentence(from)}, because the reply arrived too late`,
       routine: true,
     })
   }
@@ -382,6 +394,6 @@ function answerOf(query: ChordQuery, owner: DhtId | null, value: string | null):
 
 function discardQuery(query: ChordQuery, ctx: ChordContext): void {
   ctx.explain?.({
-    says: say`Node ${nodeSegment(ctx.self)} discards ${callSegment(chordQueryLabel(query))}, because it has no successor yet`,
+    says: say`Node ${nodeInSentence(ctx.self)} discards ${messageInSentence(chordQueryLabel(query))}, because it has no successor yet`,
   })
 }

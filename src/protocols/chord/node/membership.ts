@@ -1,20 +1,32 @@
-import { callSegment, changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
-import type { DhtId } from '../../dht/identifiers.ts'
-import { ownDhtId } from '../../dht/pendingRequests.ts'
 import {
-  type ChordKeyStore,
+  changedValueInSentence,
+  messageInSentence,
+  nodeInSentence,
+  type Sentence,
+  say,
+} from '../../../engine/kernel/role.ts'
+import type { DhtId } from '../../dht/identifiers.ts'
+import { dhtIdOfCurrentNode } from '../../dht/pendingRequests.ts'
+import {
+  type ChordKeyValueStore,
   type ChordMessage,
   type ChordQuery,
   type ChordState,
-  formatKeysPhrase,
+  formatKeysForSentence,
   formatNodeIds,
   formatSuccessorList,
 } from '../messages.ts'
 import { describeNextHop } from '../narration/explainHop.ts'
 import { chordMilestones } from '../narration/milestones.ts'
 import type { ChordSettings } from '../settings.ts'
-import { clearChordPointers, isKeyStoreEmpty, setSuccessorList, storeChordKeys, successorListOf } from '../state.ts'
-import type { CorrectedMaintenanceRules } from './correctedMaintenance.ts'
+import {
+  clearChordPointers,
+  isKeyValueStoreEmpty,
+  setSuccessorList,
+  storeChordKeys,
+  successorListOf,
+} from '../state.ts'
+import type { ZaveMaintenanceRules } from './correctedMaintenance.ts'
 import { beginChordRequest, type ChordContext, hasPendingChordRequest } from './requests.ts'
 import { chordNextHop } from './routing.ts'
 import { deleteTransferredKeys, replicateOwnedKeys, transferKeysToPredecessor } from './storage.ts'
@@ -30,7 +42,7 @@ function successorForJoiner(n: ChordState, joining: DhtId, self: DhtId): DhtId {
 }
 
 /** Membership changes: create, join (slides 15 and 16) and leave (Stoica et al. 2003, section IV-E.4). */
-export function createChordMembership(settings: ChordSettings, corrected: CorrectedMaintenanceRules | undefined) {
+export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: ZaveMaintenanceRules | undefined) {
   const { successors: length, size } = settings
 
   function create(n: ChordState, ctx: ChordContext): void {
@@ -39,21 +51,21 @@ export function createChordMembership(settings: ChordSettings, corrected: Correc
     const entries = corrected === undefined ? 1 : length
     setSuccessorList(
       n,
-      Array.from({ length: entries }, () => ownDhtId(ctx)),
+      Array.from({ length: entries }, () => dhtIdOfCurrentNode(ctx)),
       length,
     )
-    if (corrected !== undefined) n.predecessor = ownDhtId(ctx)
+    if (corrected !== undefined) n.predecessor = dhtIdOfCurrentNode(ctx)
     ctx.announce?.({
       line: 'create.succ',
-      says: say`Node ${nodeSegment(ctx.self)} runs create() and starts a new ring in which it is its own successor`,
-      milestone: chordMilestones.createRing(ownDhtId(ctx)),
+      says: say`Node ${nodeInSentence(ctx.self)} runs create() and starts a new ring in which it is its own successor`,
+      milestone: chordMilestones.createRing(dhtIdOfCurrentNode(ctx)),
     })
   }
 
   /** `n.join(n′)` (slides 15 and 16): the joining node asks a known node to find its successor. */
   function join(n: ChordState, via: DhtId, ctx: ChordContext): void {
     clearChordPointers(n)
-    const id = ownDhtId(ctx)
+    const id = dhtIdOfCurrentNode(ctx)
     if (settings.waits) {
       const query: ChordQuery = { do: 'join', key: id, origin: id, operation: 0, path: [id] }
       const request = beginChordRequest(n, via, { for: 'join' }, settings, ctx)
@@ -62,21 +74,21 @@ export function createChordMembership(settings: ChordSettings, corrected: Correc
     ctx.announce?.({
       line: 'join.ask',
       value: `n′ = ${via}`,
-      says: say`Node ${nodeSegment(ctx.self)} runs join() to find its successor`,
-      sends: say`sends ${callSegment(`join(${ctx.self})`)} to node ${nodeSegment(via)}, the only ring member that it knows`,
+      says: say`Node ${nodeInSentence(ctx.self)} runs join() to find its successor`,
+      sends: say`sends ${messageInSentence(`join(${ctx.self})`)} to node ${nodeInSentence(via)}, the only ring member that it knows`,
       milestone: chordMilestones.sendJoin(),
     })
   }
 
   /** `n.find_successor(id)`: routes a join request to the node that precedes the new node. */
   function find(n: ChordState, joining: DhtId, ctx: ChordContext): void {
-    const hop = chordNextHop(n, ownDhtId(ctx), joining, settings)
+    const hop = chordNextHop(n, dhtIdOfCurrentNode(ctx), joining, settings)
     if (hop === null) {
-      const label = callSegment(`join(${joining})`)
-      ctx.explain?.({ says: say`Node ${nodeSegment(ctx.self)} discards ${label}, because it has no successor yet` })
+      const label = messageInSentence(`join(${joining})`)
+      ctx.explain?.({ says: say`Node ${nodeInSentence(ctx.self)} discards ${label}, because it has no successor yet` })
       return
     }
-    const successor = hop.owner ? successorForJoiner(n, joining, ownDhtId(ctx)) : (n.successor as DhtId)
+    const successor = hop.owner ? successorForJoiner(n, joining, dhtIdOfCurrentNode(ctx)) : (n.successor as DhtId)
     ctx.explain?.({
       line: 'find.if',
       value: `${joining} ∈ (${ctx.self}, ${successor}]`,
@@ -87,22 +99,22 @@ export function createChordMembership(settings: ChordSettings, corrected: Correc
       ctx.explain?.({
         line: 'find.return',
         value: `${successor}`,
-        says: say`Node ${nodeSegment(ctx.self)} finds that identifier ${joining} lies between itself and its successor, node ${nodeSegment(successor)}`,
-        sends: say`replies to node ${nodeSegment(joining)} with ${callSegment(`succ = ${successor}`)}`,
+        says: say`Node ${nodeInSentence(ctx.self)} finds that identifier ${joining} lies between itself and its successor, node ${nodeInSentence(successor)}`,
+        sends: say`replies to node ${nodeInSentence(joining)} with ${messageInSentence(`succ = ${successor}`)}`,
       })
       return
     }
     const { next } = hop
     ctx.send(next, { kind: 'join', node: joining })
-    const label = callSegment(`join(${joining})`)
+    const label = messageInSentence(`join(${joining})`)
     ctx.explain?.({
       line: 'find.forward',
       value: `${next}.find_successor(${joining})`,
       says:
         next === successor
-          ? say`Node ${nodeSegment(ctx.self)} runs find_successor(${joining}), but identifier ${joining} lies beyond its successor, node ${nodeSegment(next)}`
-          : say`Node ${nodeSegment(ctx.self)} finds that its closest preceding node for identifier ${joining} is ${describeNextHop(n, next)}`,
-      sends: say`forwards ${label} to node ${nodeSegment(next)}`,
+          ? say`Node ${nodeInSentence(ctx.self)} runs find_successor(${joining}), but identifier ${joining} lies beyond its successor, node ${nodeInSentence(next)}`
+          : say`Node ${nodeInSentence(ctx.self)} finds that its closest preceding node for identifier ${joining} is ${describeNextHop(n, next)}`,
+      sends: say`forwards ${label} to node ${nodeInSentence(next)}`,
     })
   }
 
@@ -114,19 +126,19 @@ export function createChordMembership(settings: ChordSettings, corrected: Correc
     if (corrected?.isBusy(n)) return corrected.defer(n, { from: joining, about: 'join' }, ctx)
     if (corrected !== undefined) corrected.dropUntil(n, found, ctx)
     const list = successorListOf(n).filter((id) => id !== joining)
-    const successor = found === joining ? successorForJoiner(n, joining, ownDhtId(ctx)) : found
+    const successor = found === joining ? successorForJoiner(n, joining, dhtIdOfCurrentNode(ctx)) : found
     if (corrected === undefined) ctx.send(joining, { kind: 'joined', successor })
     else {
       const full = list.length === 0 ? [successor] : list
       while (full.length < length) full.push(((full[full.length - 1] as DhtId) + 1) % size)
       const [first, ...backups] = full as [DhtId, ...DhtId[]]
-      ctx.send(joining, { kind: 'joined', successor: first, backups, predecessor: ownDhtId(ctx) })
+      ctx.send(joining, { kind: 'joined', successor: first, backups, predecessor: dhtIdOfCurrentNode(ctx) })
     }
     ctx.explain?.({
       line: 'find.return',
       value: `${successor}`,
-      says: say`Node ${nodeSegment(ctx.self)} finds that identifier ${joining} lies between itself and its successor, node ${nodeSegment(successor)}`,
-      sends: say`replies to node ${nodeSegment(joining)} with ${callSegment(`succ = ${successor}`)}${corrected ? ' and its successor list' : ''}`,
+      says: say`Node ${nodeInSentence(ctx.self)} finds that identifier ${joining} lies between itself and its successor, node ${nodeInSentence(successor)}`,
+      sends: say`replies to node ${nodeInSentence(joining)} with ${messageInSentence(`succ = ${successor}`)}${corrected ? ' and its successor list' : ''}`,
     })
   }
 
@@ -135,7 +147,7 @@ export function createChordMembership(settings: ChordSettings, corrected: Correc
     const { successor, backups = [], predecessor } = message
     if (n.successor !== null || hasPendingChordRequest(n, ['takeOver'])) {
       ctx.explain?.({
-        says: say`Node ${nodeSegment(ctx.self)} ignores this reply, because its join request has already been answered`,
+        says: say`Node ${nodeInSentence(ctx.self)} ignores this reply, because its join request has already been answered`,
       })
       return false
     }
@@ -145,9 +157,9 @@ export function createChordMembership(settings: ChordSettings, corrected: Correc
       ctx.explain?.({ line: 'join.ask', value: `${successor}` })
       ctx.announce?.({
         line: 'join.list',
-        says: say`Node ${nodeSegment(ctx.self)} learns that its successor is node ${nodeSegment(successor)}`,
-        sends: say`asks node ${nodeSegment(successor)} to send its successor list`,
-        milestone: chordMilestones.findSuccessor(ownDhtId(ctx), successor),
+        says: say`Node ${nodeInSentence(ctx.self)} learns that its successor is node ${nodeInSentence(successor)}`,
+        sends: say`asks node ${nodeInSentence(successor)} to send its successor list`,
+        milestone: chordMilestones.findSuccessor(dhtIdOfCurrentNode(ctx), successor),
       })
       return false
     }
@@ -156,8 +168,8 @@ export function createChordMembership(settings: ChordSettings, corrected: Correc
     ctx.announce?.({
       line: 'join.ask',
       value: `${successor}`,
-      says: say`Node ${nodeSegment(ctx.self)} receives the reply to its join request and ${changeSegment(`changes its successor from nil to node ${successor}`)}`,
-      milestone: chordMilestones.findSuccessor(ownDhtId(ctx), successor),
+      says: say`Node ${nodeInSentence(ctx.self)} receives the reply to its join request and ${changedValueInSentence(`changes its successor from nil to node ${successor}`)}`,
+      milestone: chordMilestones.findSuccessor(dhtIdOfCurrentNode(ctx), successor),
     })
     return true
   }
@@ -177,9 +189,9 @@ export function createChordMembership(settings: ChordSettings, corrected: Correc
       value: formatNodeIds(list),
       says:
         list.length === 1
-          ? say`Node ${nodeSegment(ctx.self)} ${changeSegment(`sets its successor to node ${successor}`)}`
-          : say`Node ${nodeSegment(ctx.self)} ${changeSegment(`sets its successor list to ${formatSuccessorList(list)}`)}`,
-      milestone: chordMilestones.join(ownDhtId(ctx)),
+          ? say`Node ${nodeInSentence(ctx.self)} ${changedValueInSentence(`sets its successor to node ${successor}`)}`
+          : say`Node ${nodeInSentence(ctx.self)} ${changedValueInSentence(`sets its successor list to ${formatSuccessorList(list)}`)}`,
+      milestone: chordMilestones.join(dhtIdOfCurrentNode(ctx)),
     })
   }
 
@@ -187,7 +199,7 @@ export function createChordMembership(settings: ChordSettings, corrected: Correc
   function failJoin(successor: DhtId, ctx: ChordContext): void {
     ctx.announce?.({
       line: 'join.list',
-      says: say`Node ${nodeSegment(ctx.self)} gets no reply from its successor, node ${nodeSegment(successor)}, so the join fails`,
+      says: say`Node ${nodeInSentence(ctx.self)} gets no reply from its successor, node ${nodeInSentence(successor)}, so the join fails`,
       milestone: chordMilestones.joinFailed(),
     })
     ctx.explain?.({ says: say`It can try again after the ring has stabilized` })
@@ -199,8 +211,8 @@ export function createChordMembership(settings: ChordSettings, corrected: Correc
    */
   function leave(n: ChordState, ctx: ChordContext): void {
     ctx.announce?.({
-      says: say`Node ${nodeSegment(ctx.self)} leaves the ring`,
-      milestone: chordMilestones.leave(ownDhtId(ctx)),
+      says: say`Node ${nodeInSentence(ctx.self)} leaves the ring`,
+      milestone: chordMilestones.leave(dhtIdOfCurrentNode(ctx)),
     })
     if (n.successor === null || n.successor === ctx.self) return depart(n, ctx)
     transferAllKeys(n, n.successor, ctx)
@@ -215,22 +227,22 @@ export function createChordMembership(settings: ChordSettings, corrected: Correc
     // transferred.
     if (corrected === undefined) ctx.send(successor, { ...leaveMessage(n, ctx), keys, request })
     else ctx.send(successor, { kind: 'transfer', keys, request })
-    const label = callSegment(`leave(${ctx.self})`)
+    const label = messageInSentence(`leave(${ctx.self})`)
     ctx.explain?.({
       line: 'leave.successor',
       value: `${successor}`,
-      sends: say`sends ${corrected === undefined ? label : 'its keys'} to its successor (node ${nodeSegment(successor)})`,
+      sends: say`sends ${corrected === undefined ? label : 'its keys'} to its successor (node ${nodeInSentence(successor)})`,
     })
   }
 
   function leaveMessage({ predecessor, successor, backups }: ChordState, ctx: ChordContext) {
     const others = length > 1 ? [...backups] : undefined
-    return { kind: 'leaving', node: ownDhtId(ctx), predecessor, successor, backups: others } as const
+    return { kind: 'leaving', node: dhtIdOfCurrentNode(ctx), predecessor, successor, backups: others } as const
   }
 
   /** Retries the transfer with the next successor, because the first one is dead or is also leaving. */
   function retryLeave(n: ChordState, dead: DhtId, ctx: ChordContext): void {
-    ctx.explain?.({ says: say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(dead)}` })
+    ctx.explain?.({ says: say`Node ${nodeInSentence(ctx.self)} gets no reply from node ${nodeInSentence(dead)}` })
     const next = successorListOf(n).find((id, i, list) => i > list.indexOf(dead) && id !== ctx.self)
     if (next === undefined) return depart(n, ctx)
     const list = successorListOf(n)
@@ -239,9 +251,9 @@ export function createChordMembership(settings: ChordSettings, corrected: Correc
   }
 
   /** Departs after a key transfer. Keys that users have written since then are transferred first. */
-  function departAfter(n: ChordState, transferred: ChordKeyStore, ctx: ChordContext): void {
+  function departAfter(n: ChordState, transferred: ChordKeyValueStore, ctx: ChordContext): void {
     deleteTransferredKeys(n, transferred)
-    if (isKeyStoreEmpty(n.keys) || n.successor === null) depart(n, ctx)
+    if (isKeyValueStoreEmpty(n.keys) || n.successor === null) depart(n, ctx)
     else transferAllKeys(n, n.successor, ctx)
   }
 
@@ -253,7 +265,7 @@ export function createChordMembership(settings: ChordSettings, corrected: Correc
       ctx.explain?.({
         line: 'leave.predecessor',
         value: `${predecessor}`,
-        sends: say`sends ${callSegment(`leave(${ctx.self})`)} to its predecessor (node ${nodeSegment(predecessor)})`,
+        sends: say`sends ${messageInSentence(`leave(${ctx.self})`)} to its predecessor (node ${nodeInSentence(predecessor)})`,
       })
     }
     if (n.periodic) n.periodic = false
@@ -265,32 +277,32 @@ export function createChordMembership(settings: ChordSettings, corrected: Correc
     const { node: gone, backups = [] } = message
     if (gone === n.predecessor) {
       n.predecessor = message.predecessor
-      changes.push(say`predecessor ${changeSegment(`from ${gone} to ${n.predecessor ?? 'nil'}`)}`)
+      changes.push(say`predecessor ${changedValueInSentence(`from ${gone} to ${n.predecessor ?? 'nil'}`)}`)
       ctx.explain?.({ line: 'left.predecessor' })
     }
     if (gone === n.successor && settings.code.has('left.successor')) {
       if (message.successor === null) n.successor = null
       else setSuccessorList(n, [message.successor, ...backups], length)
-      changes.push(say`successor ${changeSegment(`from ${gone} to ${n.successor ?? 'nil'}`)}`)
+      changes.push(say`successor ${changedValueInSentence(`from ${gone} to ${n.successor ?? 'nil'}`)}`)
       ctx.explain?.({ line: 'left.successor' })
     } else if (n.backups.includes(gone)) {
       n.backups = Object.freeze(n.backups.filter((id) => id !== gone))
-      changes.push(say`successor list ${changeSegment(`to ${formatSuccessorList(successorListOf(n))}`)}`)
+      changes.push(say`successor list ${changedValueInSentence(`to ${formatSuccessorList(successorListOf(n))}`)}`)
     }
     const [first, second] = changes
     if (first === undefined)
       ctx.explain?.({
-        says: say`Node ${nodeSegment(ctx.self)} learns that node ${nodeSegment(gone)} is leaving, but changes no pointer`,
+        says: say`Node ${nodeInSentence(ctx.self)} learns that node ${nodeInSentence(gone)} is leaving, but changes no pointer`,
       })
     else
       ctx.explain?.({
-        says: say`Node ${nodeSegment(ctx.self)} learns that node ${nodeSegment(gone)} is leaving, so it changes its ${first}${second ? say` and its ${second}` : ''}`,
+        says: say`Node ${nodeInSentence(ctx.self)} learns that node ${nodeInSentence(gone)} is leaving, so it changes its ${first}${second ? say` and its ${second}` : ''}`,
       })
-    if (!isKeyStoreEmpty(message.keys)) {
+    if (!isKeyValueStoreEmpty(message.keys)) {
       storeChordKeys(n, message.keys)
       ctx.explain?.({
         line: 'left.keys',
-        says: say`It ${changeSegment(`takes over ${formatKeysPhrase(message.keys)}`)}`,
+        says: say`It ${changedValueInSentence(`takes over ${formatKeysForSentence(message.keys)}`)}`,
       })
       // These keys arrive here even if a closer predecessor has joined, so pass on the keys that it owns.
       if (settings.replicas === 1 && n.predecessor !== null) transferKeysToPredecessor(n, n.predecessor, settings, ctx)

@@ -1,5 +1,5 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
-import type { ChordRouting, ChordState } from '../messages.ts'
+import type { ChordRoutingMethod, ChordState } from '../messages.ts'
 import type { ChordSettings } from '../settings.ts'
 import type { ChordContext } from './requests.ts'
 
@@ -15,7 +15,7 @@ const MAX_SUCCESSOR_HOPS = 20_000
  * Returns the worst-case duration of a lookup, in request timeouts. A lookup by fingers takes at most one hop per
  * identifier bit.
  */
-function maxTimeouts(routing: ChordRouting, { bits, size }: ChordSettings): number {
+function maxTimeouts(routing: ChordRoutingMethod, { bits, size }: ChordSettings): number {
   return routing === 'finger' ? MAX_TIMEOUTS_PER_HOP * bits : Math.min(size, MAX_SUCCESSOR_HOPS)
 }
 
@@ -23,7 +23,7 @@ function maxTimeouts(routing: ChordRouting, { bits, size }: ChordSettings): numb
 export function startChordOperationTimeout(
   n: ChordState,
   operation: OperationId,
-  routing: ChordRouting,
+  routing: ChordRoutingMethod,
   settings: ChordSettings,
   ctx: ChordContext,
 ): void {

@@ -1,4 +1,4 @@
-import { nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../../engine/kernel/time.ts'
 import type { ChordState } from '../messages.ts'
 import type { ChordSettings, MaintenanceInterval } from '../settings.ts'
@@ -14,7 +14,7 @@ const TIMERS = {
 } as const
 
 /** Manages the timers that repeat each maintenance procedure (the scenario's `config.maintenance`). */
-export function createPeriodicMaintenance({ periods }: ChordSettings) {
+export function createMaintenanceTimers({ periods }: ChordSettings) {
   const kinds = Object.keys(periods ?? {}) as Kind[]
 
   return {
@@ -27,7 +27,7 @@ export function createPeriodicMaintenance({ periods }: ChordSettings) {
         ctx.setTimer(TIMERS[kind], fromMilliseconds(1 + ctx.choose(Math.ceil(period_ms))), 'background')
       }
       ctx.announce?.({
-        says: say`Node ${nodeSegment(ctx.self)} starts the timers that make it check its pointers at regular intervals`,
+        says: say`Node ${nodeInSentence(ctx.self)} starts the timers that make it check its pointers at regular intervals`,
         routine: true,
       })
     },

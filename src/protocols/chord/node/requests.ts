@@ -14,14 +14,14 @@ export function beginChordRequest(
   settings: ChordSettings,
   ctx: ChordContext,
 ): number {
-  return beginDhtRequest(n, to, request, settings.timeout_us, requestTimerKind(request, settings), ctx)
+  return beginDhtRequest(n, to, request, settings.timeout_us, timerKindForRequest(request, settings), ctx)
 }
 
 /**
  * Returns `background` for requests of periodic maintenance, which the run does not wait for, and otherwise
  * `foreground`.
  */
-export function requestTimerKind(
+export function timerKindForRequest(
   request: ChordRequestPurpose,
   { periods }: ChordSettings,
 ): 'foreground' | 'background' {
@@ -31,7 +31,7 @@ export function requestTimerKind(
 }
 
 /** Whether a message belongs to periodic maintenance. No user, joining node or action waits for such a message. */
-export function isPeriodicMaintenance(message: ChordMessage): boolean {
+export function isPeriodicMaintenanceMessage(message: ChordMessage): boolean {
   if (message.isAwaited) return false
   switch (message.kind) {
     case 'query':

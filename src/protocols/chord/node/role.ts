@@ -1,6 +1,6 @@
-import { callSegment, nodeSegment, type Role, say } from '../../../engine/kernel/role.ts'
+import { messageInSentence, nodeInSentence, type Role, say } from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
-import { endDhtRequest, findPendingRequest, ownDhtId } from '../../dht/pendingRequests.ts'
+import { dhtIdOfCurrentNode, endDhtRequest, findPendingRequest } from '../../dht/pendingRequests.ts'
 import {
   type ChordCommand,
   type ChordMessage,
@@ -10,20 +10,20 @@ import {
   type PendingChordRequest,
 } from '../messages.ts'
 import type { ChordSettings } from '../settings.ts'
-import { createCorrectedMaintenance } from './correctedMaintenance.ts'
-import { createFingerMaintenance } from './fixFingers.ts'
+import { createZaveMaintenanceRules } from './correctedMaintenance.ts'
+import { createFixFingersHandlers } from './fixFingers.ts'
 import { createLookupHandlers } from './lookup.ts'
-import { createChordMembership } from './membership.ts'
-import { createPeriodicMaintenance } from './periodicMaintenance.ts'
+import { createJoinAndLeaveHandlers } from './membership.ts'
+import { createMaintenanceTimers } from './periodicMaintenance.ts'
 import {
   type ChordContext,
   clearChordRequests,
   hasPendingChordRequest,
   replaceRequestTimer,
-  requestTimerKind,
+  timerKindForRequest,
 } from './requests.ts'
-import { createChordMaintenance } from './stabilization.ts'
-import { deleteTransferredKeys, receiveTransferredKeys, releaseKeyReplicas, storeKeyReplicas } from './storage.ts'
+import { createChordMaintenanceRules } from './stabilization.ts'
+import { deleteReplicasOfKeys, deleteTransferredKeys, receiveTransferredKeys, storeReplicasOfKeys } from './storage.ts'
 
 export type ChordRole = Role<ChordState, ChordMessage, ChordTimer, ChordCommand>
 
@@ -36,17 +36,17 @@ const DEFERRED_REPLY_TIMEOUTS = 10
  * not retried until the next stabilize.
  */
 export function chordNodeRole(settings: ChordSettings): ChordRole {
-  const standardRules = createChordMaintenance(settings)
+  const standardRules = createChordMaintenanceRules(settings)
   const corrected =
-    settings.variant === 'corrected' ? createCorrectedMaintenance(standardRules, settings, resumeJoin) : undefined
+    settings.variant === 'corrected' ? createZaveMaintenanceRules(standardRules, settings, resumeJoin) : undefined
   const rules = corrected ?? standardRules
-  const members = createChordMembership(settings, corrected)
+  const members = createJoinAndLeaveHandlers(settings, corrected)
   const lookup = createLookupHandlers(settings, {
     answerJoin: members.answerJoin,
     onFingerFound: (n, query, id, ctx) => fingers.onFingerFound(n, query, id, ctx),
   })
-  const fingers = createFingerMaintenance(settings, lookup.start)
-  const periodic = createPeriodicMaintenance(settings)
+  const fingers = createFixFingersHandlers(settings, lookup.start)
+  const periodic = createMaintenanceTimers(settings)
 
   function resumeJoin(n: ChordState, joining: DhtId, ctx: ChordContext): void {
     lookup.start(n, { do: 'join', key: joining, origin: joining, operation: 0, path: [] }, ctx)
@@ -66,7 +66,7 @@ export function chordNodeRole(settings: ChordSettings): ChordRole {
     const leaves = hasPendingChordRequest(n, ['leave'])
     if (leaves)
       ctx.explain?.({
-        says: say`Node ${nodeSegment(ownDhtId(ctx))} does not accept the keys, because it is leaving the ring too`,
+        says: say`Node ${nodeInSentence(dhtIdOfCurrentNode(ctx))} does not accept the keys, because it is leaving the ring too`,
       })
     else ctx.send(from, { kind: 'ack', request })
     return !leaves
@@ -93,11 +93,11 @@ export function chordNodeRole(settings: ChordSettings): ChordRole {
     ctx.cancelTimer(waiting.timer)
     // Randomize the delay, so that nodes that wait for each other in a cycle do not all give up at once.
     const delay_us = settings.timeout_us * (DEFERRED_REPLY_TIMEOUTS + ctx.choose(DEFERRED_REPLY_TIMEOUTS))
-    const kind = requestTimerKind(waiting, settings)
+    const kind = timerKindForRequest(waiting, settings)
     const timer = ctx.setTimer({ kind: 'patience', request: request as number }, delay_us, kind)
     replaceRequestTimer(n, waiting, timer)
     ctx.announce?.({
-      says: say`Node ${nodeSegment(ctx.self)} extends its timeout, because node ${nodeSegment(from)} has asked it to wait`,
+      says: say`Node ${nodeInSentence(ctx.self)} extends its timeout, because node ${nodeInSentence(from)} has asked it to wait`,
       routine: true,
     })
   }
@@ -198,9 +198,9 @@ export function chordNodeRole(settings: ChordSettings): ChordRole {
           if (!acceptKeys(n, message, from, ctx)) return
           return receiveTransferredKeys(n, message.keys, from, settings, ctx)
         case 'replicate':
-          return storeKeyReplicas(n, message.keys, from, ctx)
+          return storeReplicasOfKeys(n, message.keys, from, ctx)
         case 'release':
-          return releaseKeyReplicas(n, message.keys, from, ctx)
+          return deleteReplicasOfKeys(n, message.keys, from, ctx)
         case 'leaving':
           if (!acceptKeys(n, message, from, ctx)) return
           return members.onNeighborLeave(n, message, ctx)
@@ -229,9 +229,9 @@ export function chordNodeRole(settings: ChordSettings): ChordRole {
   }
 
   function ignoreMessage(message: ChordMessage, ctx: ChordContext): void {
-    const subject = callSegment(chordMessageLabel(message))
+    const subject = messageInSentence(chordMessageLabel(message))
     ctx.explain?.({
-      says: say`Node ${nodeSegment(ownDhtId(ctx))} ignores ${subject}, because it has not joined a ring`,
+      says: say`Node ${nodeInSentence(dhtIdOfCurrentNode(ctx))} ignores ${subject}, because it has not joined a ring`,
     })
   }
 }

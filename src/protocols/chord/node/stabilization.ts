@@ -1,6 +1,6 @@
-import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { type DhtId, inOpenInterval } from '../../dht/identifiers.ts'
-import { endDhtRequest, ownDhtId } from '../../dht/pendingRequests.ts'
+import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
 import {
   type ChordRequestPurpose,
   type ChordState,
@@ -28,7 +28,7 @@ import { replicateOwnedKeys, transferKeysToPredecessor } from './storage.ts'
  * 2012 reading: stabilize replaces at most the head of the list, reconcile copies the rest, and update removes dead
  * heads.
  */
-export function createChordMaintenance(settings: ChordSettings) {
+export function createChordMaintenanceRules(settings: ChordSettings) {
   const { variant, successors: length, waits, code } = settings
   const adopts = code.has('stabilize.adopt')
   const notifies = code.has('stabilize.notify')
@@ -43,11 +43,11 @@ export function createChordMaintenance(settings: ChordSettings) {
     if (n.successor === null) {
       ctx.explain?.({
         line: 'stabilize.ask',
-        says: say`Node ${nodeSegment(ctx.self)} cannot run stabilize(), because it has no successor`,
+        says: say`Node ${nodeInSentence(ctx.self)} cannot run stabilize(), because it has no successor`,
       })
       return
     }
-    ctx.announce?.({ says: say`Node ${nodeSegment(ctx.self)} runs stabilize()`, ...routine })
+    ctx.announce?.({ says: say`Node ${nodeInSentence(ctx.self)} runs stabilize()`, ...routine })
     askSuccessor(n, n.successor, 0, ctx)
   }
 
@@ -56,7 +56,7 @@ export function createChordMaintenance(settings: ChordSettings) {
     ctx.send(successor, { kind: 'askPredecessor', request })
     ctx.explain?.({
       line: 'stabilize.ask',
-      sends: say`asks its successor, node ${nodeSegment(successor)}, for ${successor}’s predecessor`,
+      sends: say`asks its successor, node ${nodeInSentence(successor)}, for ${successor}’s predecessor`,
     })
   }
 
@@ -67,8 +67,8 @@ export function createChordMaintenance(settings: ChordSettings) {
     ctx.announce?.({
       line: 'pred.return',
       value: `${pred}`,
-      says: say`Node ${nodeSegment(ctx.self)} runs pred()`,
-      sends: describePredecessorReply(ownDhtId(ctx), to, n.predecessor, list),
+      says: say`Node ${nodeInSentence(ctx.self)} runs pred()`,
+      sends: describePredecessorReply(dhtIdOfCurrentNode(ctx), to, n.predecessor, list),
       ...routine,
     })
   }
@@ -77,7 +77,8 @@ export function createChordMaintenance(settings: ChordSettings) {
   function adoptSuccessor(n: ChordState, x: DhtId | null, successorsList: readonly DhtId[], ctx: ChordContext): void {
     const old = n.successor
     if (old === null) return
-    const isBetween = x !== null && (inOpenInterval(x, ownDhtId(ctx), old) || (adoptsItself && x === ctx.self))
+    const isBetween =
+      x !== null && (inOpenInterval(x, dhtIdOfCurrentNode(ctx), old) || (adoptsItself && x === ctx.self))
     const closer = isBetween && adopts
     ctx.explain?.({ line: 'stabilize.ask', value: `x = ${x ?? 'nil'}` })
     ctx.explain?.({
@@ -93,12 +94,12 @@ export function createChordMaintenance(settings: ChordSettings) {
     if (closer) {
       ctx.announce?.({
         line: 'stabilize.adopt',
-        says: say`Node ${nodeSegment(ctx.self)} changes its successor ${changeSegment(`from ${old} to ${x}`)}${listChanged ? '' : explainIdLiesBetween(x, ownDhtId(ctx), old)}`,
-        milestone: successorChangedMilestone(ownDhtId(ctx), x),
+        says: say`Node ${nodeInSentence(ctx.self)} changes its successor ${changedValueInSentence(`from ${old} to ${x}`)}${listChanged ? '' : explainIdLiesBetween(x, dhtIdOfCurrentNode(ctx), old)}`,
+        milestone: successorChangedMilestone(dhtIdOfCurrentNode(ctx), x),
       })
     } else {
       ctx.announce?.({
-        says: say`Node ${nodeSegment(ctx.self)} keeps node ${nodeSegment(old)} as its successor${listChanged ? '' : explainUnchangedSuccessor(x, ownDhtId(ctx), isBetween)}`,
+        says: say`Node ${nodeInSentence(ctx.self)} keeps node ${nodeInSentence(old)} as its successor${listChanged ? '' : explainUnchangedSuccessor(x, dhtIdOfCurrentNode(ctx), isBetween)}`,
         ...(listChanged ? {} : routine),
       })
     }
@@ -109,16 +110,16 @@ export function createChordMaintenance(settings: ChordSettings) {
     }
     if (listChanged) {
       ctx.explain?.({
-        says: say`It updates its successor list ${changeSegment(`to ${formatSuccessorList(after)}`)}`,
+        says: say`It updates its successor list ${changedValueInSentence(`to ${formatSuccessorList(after)}`)}`,
       })
     }
     const successor = n.successor as DhtId
     if (notifies) {
-      ctx.send(successor, { kind: 'notify', node: ownDhtId(ctx) })
+      ctx.send(successor, { kind: 'notify', node: dhtIdOfCurrentNode(ctx) })
       ctx.explain?.({
         line: 'stabilize.notify',
         value: `${successor}.notify(${ctx.self})`,
-        sends: say`sends ${callSegment(`notify(${ctx.self})`)} to ${listChanged ? '' : 'announce itself to '}node ${nodeSegment(successor)}`,
+        sends: say`sends ${messageInSentence(`notify(${ctx.self})`)} to ${listChanged ? '' : 'announce itself to '}node ${nodeInSentence(successor)}`,
       })
     }
     if (closer || listChanged) replicateOwnedKeys(n, settings, ctx)
@@ -127,7 +128,7 @@ export function createChordMaintenance(settings: ChordSettings) {
   /** `n.notify(n′)` (slide 14). A new predecessor receives the keys that it now owns. */
   function notify(n: ChordState, candidate: DhtId, ctx: ChordContext): void {
     const old = n.predecessor
-    const closer = old === null || (!adoptsOnlyIfNil && inOpenInterval(candidate, old, ownDhtId(ctx)))
+    const closer = old === null || (!adoptsOnlyIfNil && inOpenInterval(candidate, old, dhtIdOfCurrentNode(ctx)))
     ctx.explain?.({
       line: 'notify.if',
       value: old === null ? 'pred = nil' : adoptsOnlyIfNil ? `pred = ${old}` : `${candidate} ∈ (${old}, ${ctx.self})`,
@@ -142,7 +143,7 @@ export function createChordMaintenance(settings: ChordSettings) {
             ? 'the edited code never replaces an existing predecessor'
             : `node ${candidate} does not lie between them`
       ctx.announce?.({
-        says: say`Node ${nodeSegment(ctx.self)} keeps node ${nodeSegment(old as DhtId)} as its predecessor, because ${reason}`,
+        says: say`Node ${nodeInSentence(ctx.self)} keeps node ${nodeInSentence(old as DhtId)} as its predecessor, because ${reason}`,
         ...routine,
       })
     }
@@ -154,8 +155,8 @@ export function createChordMaintenance(settings: ChordSettings) {
     n.predecessor = candidate
     ctx.announce?.({
       line: 'notify.adopt',
-      says: describeNewPredecessor(ownDhtId(ctx), old, candidate, isOldDead),
-      milestone: predecessorChangedMilestone(ownDhtId(ctx), candidate),
+      says: describeNewPredecessor(dhtIdOfCurrentNode(ctx), old, candidate, isOldDead),
+      milestone: predecessorChangedMilestone(dhtIdOfCurrentNode(ctx), candidate),
     })
     transferKeysToPredecessor(n, candidate, settings, ctx)
     replicateOwnedKeys(n, settings, ctx)
@@ -164,7 +165,7 @@ export function createChordMaintenance(settings: ChordSettings) {
   /** `n.reconcile()`: copies the successor's list, shifted by one (Zave 2012). */
   function reconcile(n: ChordState, ctx: ChordContext): void {
     if (n.successor === null || length === 1) return skipProcedure('reconcile', ctx)
-    ctx.announce?.({ says: say`Node ${nodeSegment(ctx.self)} runs reconcile()`, ...routine })
+    ctx.announce?.({ says: say`Node ${nodeInSentence(ctx.self)} runs reconcile()`, ...routine })
     requestSuccessorList(n, n.successor, { for: 'reconcile' }, ctx)
   }
 
@@ -180,7 +181,7 @@ export function createChordMaintenance(settings: ChordSettings) {
     })
     ctx.explain?.({
       line: 'reconcile.ask',
-      sends: say`asks for node ${nodeSegment(successor)}’s successor list`,
+      sends: say`asks for node ${nodeInSentence(successor)}’s successor list`,
     })
   }
 
@@ -190,8 +191,8 @@ export function createChordMaintenance(settings: ChordSettings) {
     ctx.announce?.({
       line: 'list.return',
       value: formatNodeIds(list),
-      says: say`Node ${nodeSegment(ctx.self)} runs get_succ_list()`,
-      sends: say`replies to node ${nodeSegment(to)} with its successor list, ${formatSuccessorList(list)}`,
+      says: say`Node ${nodeInSentence(ctx.self)} runs get_succ_list()`,
+      sends: say`replies to node ${nodeInSentence(to)} with its successor list, ${formatSuccessorList(list)}`,
 
       ...routine,
     })
@@ -200,7 +201,7 @@ export function createChordMaintenance(settings: ChordSettings) {
   function copyList(n: ChordState, from: DhtId, successorsList: readonly DhtId[], ctx: ChordContext): void {
     if (n.successor !== from) {
       ctx.explain?.({
-        says: say`Node ${nodeSegment(ctx.self)} ignores the list from node ${nodeSegment(from)}, because that node is no longer its successor`,
+        says: say`Node ${nodeInSentence(ctx.self)} ignores the list from node ${nodeInSentence(from)}, because that node is no longer its successor`,
       })
       return
     }
@@ -210,14 +211,14 @@ export function createChordMaintenance(settings: ChordSettings) {
     if (after.length === before.length && after.every((id, i) => id === before[i])) {
       ctx.announce?.({
         line: 'reconcile.copy',
-        says: say`Node ${nodeSegment(ctx.self)} keeps its successor list, because the list is already up to date`,
+        says: say`Node ${nodeInSentence(ctx.self)} keeps its successor list, because the list is already up to date`,
         ...routine,
       })
       return
     }
     ctx.explain?.({
       line: 'reconcile.copy',
-      says: say`Node ${nodeSegment(ctx.self)} updates its successor list ${changeSegment(`from ${formatSuccessorList(before)} to ${formatSuccessorList(after)}`)}`,
+      says: say`Node ${nodeInSentence(ctx.self)} updates its successor list ${changedValueInSentence(`from ${formatSuccessorList(before)} to ${formatSuccessorList(after)}`)}`,
     })
     replicateOwnedKeys(n, settings, ctx)
   }
@@ -225,7 +226,7 @@ export function createChordMaintenance(settings: ChordSettings) {
   /** `n.update()`: drops dead successors from the head of the list (Zave 2012). */
   function update(n: ChordState, ctx: ChordContext): void {
     if (n.successor === null) return skipProcedure('update', ctx)
-    ctx.announce?.({ says: say`Node ${nodeSegment(ctx.self)} runs update()`, ...routine })
+    ctx.announce?.({ says: say`Node ${nodeInSentence(ctx.self)} runs update()`, ...routine })
     pingSuccessor(n, n.successor, ctx)
   }
 
@@ -236,7 +237,7 @@ export function createChordMaintenance(settings: ChordSettings) {
       sends:
         successor === ctx.self
           ? say`pings itself, because it is its own successor`
-          : say`pings its successor, node ${nodeSegment(successor)}, to check that it is alive`,
+          : say`pings its successor, node ${nodeInSentence(successor)}, to check that it is alive`,
     })
   }
 
@@ -246,8 +247,8 @@ export function createChordMaintenance(settings: ChordSettings) {
     ping(n, n.predecessor, { for: 'checkPredecessor' }, ctx)
     ctx.announce?.({
       line: 'check.if',
-      says: say`Node ${nodeSegment(ctx.self)} runs check_predecessor()`,
-      sends: say`pings its predecessor, node ${nodeSegment(n.predecessor)}, to check that it is alive`,
+      says: say`Node ${nodeInSentence(ctx.self)} runs check_predecessor()`,
+      sends: say`pings its predecessor, node ${nodeInSentence(n.predecessor)}, to check that it is alive`,
       ...routine,
     })
   }
@@ -264,7 +265,7 @@ export function createChordMaintenance(settings: ChordSettings) {
   function pong(from: DhtId, request: number | undefined, ctx: ChordContext): void {
     ctx.send(from, { kind: 'ack', request })
     ctx.announce?.({
-      says: say`Node ${nodeSegment(ctx.self)} receives a ping from ${from === ctx.self ? 'itself' : say`node ${nodeSegment(from)}`}`,
+      says: say`Node ${nodeInSentence(ctx.self)} receives a ping from ${from === ctx.self ? 'itself' : say`node ${nodeInSentence(from)}`}`,
       sends: say`replies to show that it is alive`,
       routine: true,
     })
@@ -273,7 +274,7 @@ export function createChordMaintenance(settings: ChordSettings) {
   /** Replaces a successor that timed out with the next entry in the list. Returns whether the successor changed. */
   function dropHead(n: ChordState, dead: DhtId, ctx: ChordContext): boolean {
     const [next, ...rest] = n.backups
-    const says = say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(dead)}`
+    const says = say`Node ${nodeInSentence(ctx.self)} gets no reply from node ${nodeInSentence(dead)}`
     if (n.successor !== dead) {
       ctx.explain?.({ says: say`${says}, but that node is no longer its successor, so nothing changes` })
       return false
@@ -285,8 +286,8 @@ export function createChordMaintenance(settings: ChordSettings) {
     setSuccessorList(n, [next, ...rest], length)
     ctx.announce?.({
       line: 'update.drop',
-      says: say`${says}, so it ${changeSegment(`makes node ${next} its successor`)}`,
-      milestone: chordMilestones.drop(ownDhtId(ctx), dead),
+      says: say`${says}, so it ${changedValueInSentence(`makes node ${next} its successor`)}`,
+      milestone: chordMilestones.drop(dhtIdOfCurrentNode(ctx), dead),
     })
     return true
   }
@@ -295,21 +296,21 @@ export function createChordMaintenance(settings: ChordSettings) {
   function dropPredecessor(n: ChordState, dead: DhtId, ctx: ChordContext): void {
     if (n.predecessor !== dead) {
       ctx.explain?.({
-        says: say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(dead)}, but that node is no longer its predecessor, so nothing changes`,
+        says: say`Node ${nodeInSentence(ctx.self)} gets no reply from node ${nodeInSentence(dead)}, but that node is no longer its predecessor, so nothing changes`,
       })
       return
     }
     if (!clearsDeadPredecessor) {
       ctx.explain?.({
-        says: say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(dead)}, but keeps it as its predecessor`,
+        says: say`Node ${nodeInSentence(ctx.self)} gets no reply from node ${nodeInSentence(dead)}, but keeps it as its predecessor`,
       })
       return
     }
     n.predecessor = null
     ctx.announce?.({
       line: 'check.nil',
-      says: say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(dead)}, so it marks that node dead and ${changeSegment('sets its predecessor to nil')}`,
-      milestone: chordMilestones.drop(ownDhtId(ctx), dead),
+      says: say`Node ${nodeInSentence(ctx.self)} gets no reply from node ${nodeInSentence(dead)}, so it marks that node dead and ${changedValueInSentence('sets its predecessor to nil')}`,
+      milestone: chordMilestones.drop(dhtIdOfCurrentNode(ctx), dead),
     })
   }
 
@@ -334,7 +335,7 @@ export function createChordMaintenance(settings: ChordSettings) {
   }
 
   function explainNoReply({ to }: PendingChordRequest, ctx: ChordContext): void {
-    ctx.explain?.({ says: say`Node ${nodeSegment(ctx.self)} gets no reply from node ${nodeSegment(to)}` })
+    ctx.explain?.({ says: say`Node ${nodeInSentence(ctx.self)} gets no reply from node ${nodeInSentence(to)}` })
   }
 
   /**
@@ -362,7 +363,7 @@ export function createChordMaintenance(settings: ChordSettings) {
     if (message.request !== undefined && endDhtRequest(n, message.request, ctx) === undefined) return
     if (waits && from !== n.successor) {
       ctx.explain?.({
-        says: say`Node ${nodeSegment(ctx.self)} ignores the reply from node ${nodeSegment(from)}, because that node is no longer its successor`,
+        says: say`Node ${nodeInSentence(ctx.self)} ignores the reply from node ${nodeInSentence(from)}, because that node is no longer its successor`,
       })
       return
     }
@@ -385,7 +386,7 @@ export function createChordMaintenance(settings: ChordSettings) {
 
   function skipProcedure(procedure: string, ctx: ChordContext): void {
     ctx.announce?.({
-      says: say`Node ${nodeSegment(ctx.self)} skips ${procedure}(), because it has no other node to check`,
+      says: say`Node ${nodeInSentence(ctx.self)} skips ${procedure}(), because it has no other node to check`,
       ...routine,
     })
   }
@@ -407,4 +408,4 @@ export function createChordMaintenance(settings: ChordSettings) {
   }
 }
 
-export type ChordMaintenanceRules = ReturnType<typeof createChordMaintenance>
+export type ChordMaintenanceRules = ReturnType<typeof createChordMaintenanceRules>

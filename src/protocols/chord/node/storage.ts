@@ -1,9 +1,9 @@
-import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { type DhtId, inHalfOpenInterval } from '../../dht/identifiers.ts'
-import { ownDhtId } from '../../dht/pendingRequests.ts'
-import { type ChordKeyStore, type ChordState, formatKeysLabel, formatKeysPhrase } from '../messages.ts'
+import { dhtIdOfCurrentNode } from '../../dht/pendingRequests.ts'
+import { type ChordKeyValueStore, type ChordState, formatKeysForLabel, formatKeysForSentence } from '../messages.ts'
 import type { ChordSettings } from '../settings.ts'
-import { isKeyStoreEmpty, storeChordKeys, successorListOf } from '../state.ts'
+import { isKeyValueStoreEmpty, storeChordKeys, successorListOf } from '../state.ts'
 import { beginChordRequest, type ChordContext } from './requests.ts'
 
 /**
@@ -20,14 +20,14 @@ export function transferKeysToPredecessor(
   const transferred: Record<DhtId, string> = {}
   for (const text in n.keys) {
     const k = Number(text)
-    if (!inHalfOpenInterval(k, predecessor, ownDhtId(ctx))) transferred[k] = n.keys[k] as string
+    if (!inHalfOpenInterval(k, predecessor, dhtIdOfCurrentNode(ctx))) transferred[k] = n.keys[k] as string
   }
-  if (isKeyStoreEmpty(transferred)) return
+  if (isKeyValueStoreEmpty(transferred)) return
   transferKeys(n, predecessor, transferred, settings, ctx)
   ctx.explain?.({
     line: 'notify.transfer',
-    value: formatKeysLabel(transferred),
-    sends: say`transfers ${callSegment(formatKeysPhrase(transferred))} to the new owner, node ${nodeSegment(predecessor)}`,
+    value: formatKeysForLabel(transferred),
+    sends: say`transfers ${messageInSentence(formatKeysForSentence(transferred))} to the new owner, node ${nodeInSentence(predecessor)}`,
   })
 }
 
@@ -35,7 +35,7 @@ export function transferKeysToPredecessor(
 function transferKeys(
   n: ChordState,
   owner: DhtId,
-  keys: ChordKeyStore,
+  keys: ChordKeyValueStore,
   settings: ChordSettings,
   ctx: ChordContext,
 ): void {
@@ -47,7 +47,7 @@ function transferKeys(
 }
 
 /** Deletes keys that were transferred, except those whose values have changed since. */
-export function deleteTransferredKeys(n: ChordState, keys: ChordKeyStore): void {
+export function deleteTransferredKeys(n: ChordState, keys: ChordKeyValueStore): void {
   for (const text in keys) if (n.keys[Number(text)] === keys[Number(text)]) delete n.keys[Number(text)]
 }
 
@@ -57,19 +57,20 @@ export function deleteTransferredKeys(n: ChordState, keys: ChordKeyStore): void 
  */
 export function forwardKeyToOwner(n: ChordState, k: DhtId, settings: ChordSettings, ctx: ChordContext): void {
   const { predecessor } = n
-  if (predecessor === null || predecessor === ctx.self || inHalfOpenInterval(k, predecessor, ownDhtId(ctx))) return
+  if (predecessor === null || predecessor === ctx.self || inHalfOpenInterval(k, predecessor, dhtIdOfCurrentNode(ctx)))
+    return
   const keys = { [k]: n.keys[k] as string }
   transferKeys(n, predecessor, keys, settings, ctx)
   ctx.explain?.({
     line: 'notify.transfer',
-    value: formatKeysLabel(keys),
-    sends: say`transfers ${callSegment(formatKeysPhrase(keys))} to the owner, node ${nodeSegment(predecessor)}`,
+    value: formatKeysForLabel(keys),
+    sends: say`transfers ${messageInSentence(formatKeysForSentence(keys))} to the owner, node ${nodeInSentence(predecessor)}`,
   })
 }
 
 export function receiveTransferredKeys(
   n: ChordState,
-  keys: ChordKeyStore,
+  keys: ChordKeyValueStore,
   from: DhtId,
   settings: ChordSettings,
   ctx: ChordContext,
@@ -77,7 +78,7 @@ export function receiveTransferredKeys(
   storeChordKeys(n, keys)
   ctx.explain?.({
     line: 'take.store',
-    says: say`Node ${nodeSegment(ctx.self)} receives and stores ${changeSegment(formatKeysPhrase(keys))}, which node ${nodeSegment(from)} has transferred to it`,
+    says: say`Node ${nodeInSentence(ctx.self)} receives and stores ${changedValueInSentence(formatKeysForSentence(keys))}, which node ${nodeInSentence(from)} has transferred to it`,
   })
   if (settings.replicas > 1) return replicateOwnedKeys(n, settings, ctx)
   // A closer predecessor may have joined while the keys were in flight. If the predecessor sent them, it is leaving.
@@ -98,7 +99,7 @@ export function replicateOwnedKeys(n: ChordState, settings: ChordSettings, ctx: 
   if (settings.replicas === 1 || n.predecessor === null) return
   const own: Record<DhtId, string> = {}
   for (const text in n.keys) {
-    if (inHalfOpenInterval(Number(text), n.predecessor, ownDhtId(ctx)))
+    if (inHalfOpenInterval(Number(text), n.predecessor, dhtIdOfCurrentNode(ctx)))
       own[Number(text)] = n.keys[Number(text)] as string
   }
   replicateChordKeys(n, own, settings, ctx)
@@ -107,13 +108,13 @@ export function replicateOwnedKeys(n: ChordState, settings: ChordSettings, ctx: 
 /** Sends `keys`, which this node owns, to the replica holders. */
 export function replicateChordKeys(
   n: ChordState,
-  keys: ChordKeyStore,
+  keys: ChordKeyValueStore,
   settings: ChordSettings,
   ctx: ChordContext,
 ): void {
   const names = Object.keys(keys)
   if (names.length === 0 || settings.replicas === 1) return
-  const to = replicaHolders(n, settings, ownDhtId(ctx))
+  const to = replicaHolders(n, settings, dhtIdOfCurrentNode(ctx))
   for (const holder of to) ctx.send(holder, { kind: 'replicate', keys: { ...keys } })
   const beyond = successorListOf(n)[settings.replicas - 1]
   if (beyond !== undefined && beyond !== ctx.self && !to.includes(beyond)) {
@@ -123,27 +124,28 @@ export function replicateChordKeys(
   ctx.explain?.({
     line: 'replicate.send',
     value: to.join(', '),
-    sends: say`replicates ${callSegment(formatKeysPhrase(keys))} to ${to.length === 1 ? 'node' : 'nodes'} ${to.flatMap((id, i) => (i === 0 ? [nodeSegment(id)] : [i === to.length - 1 ? ' and ' : ', ', nodeSegment(id)]))}`,
+    sends: say`replicates ${messageInSentence(formatKeysForSentence(keys))} to ${to.length === 1 ? 'node' : 'nodes'} ${to.flatMap((id, i) => (i === 0 ? [nodeInSentence(id)] : [i === to.length - 1 ? ' and ' : ', ', nodeInSentence(id)]))}`,
   })
 }
 
-export function storeKeyReplicas(n: ChordState, keys: ChordKeyStore, from: DhtId, ctx: ChordContext): void {
+export function storeReplicasOfKeys(n: ChordState, keys: ChordKeyValueStore, from: DhtId, ctx: ChordContext): void {
   const isNew = Object.keys(keys).some((key) => n.keys[Number(key)] !== keys[Number(key)])
   if (isNew) storeChordKeys(n, keys)
   ctx.announce?.({
     line: 'replicate.keep',
     says: isNew
-      ? say`Node ${nodeSegment(ctx.self)} ${changeSegment(`stores a replica of ${formatKeysPhrase(keys)}`)} for the owner, node ${nodeSegment(from)}`
-      : say`Node ${nodeSegment(ctx.self)} already has the replica of ${formatKeysPhrase(keys)} that node ${nodeSegment(from)} sent, so nothing changes`,
+      ? say`Node ${nodeInSentence(ctx.self)} ${changedValueInSentence(`stores a replica of ${formatKeysForSentence(keys)}`)} for the owner, node ${nodeInSentence(from)}`
+      : say`Node ${nodeInSentence(ctx.self)} already has the replica of ${formatKeysForSentence(keys)} that node ${nodeInSentence(from)} sent, so nothing changes`,
     ...(isNew ? {} : { routine: true }),
   })
 }
 
 /** Deletes replicas that their owner no longer needs on this node. */
-export function releaseKeyReplicas(n: ChordState, keys: readonly DhtId[], from: DhtId, ctx: ChordContext): void {
+export function deleteReplicasOfKeys(n: ChordState, keys: readonly DhtId[], from: DhtId, ctx: ChordContext): void {
   const dropped = keys.filter(
     (key) =>
-      n.keys[key] !== undefined && !(n.predecessor !== null && inHalfOpenInterval(key, n.predecessor, ownDhtId(ctx))),
+      n.keys[key] !== undefined &&
+      !(n.predecessor !== null && inHalfOpenInterval(key, n.predecessor, dhtIdOfCurrentNode(ctx))),
   )
   for (const key of dropped) delete n.keys[key]
   const label = `${dropped.length === 1 ? 'key' : 'keys'} ${dropped.slice(0, 3).join(', ')}`
@@ -151,8 +153,8 @@ export function releaseKeyReplicas(n: ChordState, keys: readonly DhtId[], from: 
     line: 'replicate.release',
     says:
       dropped.length > 0
-        ? say`Node ${nodeSegment(ctx.self)} ${changeSegment(`deletes its replica of ${label}`)}, because the owner, node ${nodeSegment(from)}, now keeps its replicas on other nodes`
-        : say`Node ${nodeSegment(ctx.self)} receives a request from node ${nodeSegment(from)} to delete extra replicas, but it has none`,
+        ? say`Node ${nodeInSentence(ctx.self)} ${changedValueInSentence(`deletes its replica of ${label}`)}, because the owner, node ${nodeInSentence(from)}, now keeps its replicas on other nodes`
+        : say`Node ${nodeInSentence(ctx.self)} receives a request from node ${nodeInSentence(from)} to delete extra replicas, but it has none`,
     ...(dropped.length > 0 ? {} : { routine: true }),
   })
 }

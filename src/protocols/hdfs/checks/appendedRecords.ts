@@ -1,4 +1,4 @@
-import { BLOCK_PADDING } from '../datanode/blockRecords.ts'
+import { BLOCK_PADDING_BYTE } from '../datanode/blockRecords.ts'
 
 export interface AppendedRecord {
   readonly text: string
@@ -35,7 +35,7 @@ export function consistsOfWholeRecords(
   // loop.
   for (const end of ends) {
     let next = end
-    while (text[next] === BLOCK_PADDING) next++
+    while (text[next] === BLOCK_PADDING_BYTE) next++
     if (next === text.length) return true
     for (const { text: record } of records) {
       if (text.startsWith(record, next)) ends.add(next + record.length)

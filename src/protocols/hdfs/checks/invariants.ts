@@ -1,22 +1,22 @@
 import {
-  holdsUnless,
+  nothingToCheckVerdict,
   type PropertyVerdict,
   undecidedVerdict,
   VERDICT_HOLDS,
-  vacuousVerdict,
+  verdictFromOffenders,
 } from '../../../engine/checker/property.ts'
 import type { UserOperation, World } from '../../../engine/kernel/world.ts'
 import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
 import { decodeUtf8 } from '../../mapreduce/data/byteStrings.ts'
 import type { MapReduceMessage, MapReduceOperation } from '../../mapreduce/messages.ts'
-import { messageDataBytes } from '../../mapreduce/settings.ts'
+import { fileDataBytesInMessage } from '../../mapreduce/settings.ts'
 import { type MapReduceState, NAMENODE } from '../../mapreduce/state.ts'
-import { sampleFileText, sampleRecordText } from '../client/userOperations.ts'
+import { generateSampleFileText, generateSampleRecordText } from '../client/userOperations.ts'
 import { isMaintenancePending, needsBlockMaintenance } from '../namenode/onDemandMaintenance.ts'
 import { isBlockMaintenanceActive } from '../namenode/reReplication.ts'
 import type { BlockInfo, BlockSegment } from '../state.ts'
 import { type AppendedRecord, consistsOfWholeRecords } from './appendedRecords.ts'
-import { writtenFileLengths } from './writeOutcomes.ts'
+import { lengthsOfFilesWritten } from './writeOutcomes.ts'
 
 interface ReplicationCacheEntry {
   /**
@@ -52,17 +52,17 @@ function isRepairComing(world: World<MapReduceState>, cluster: MapReduceCluster)
 
 /** Checks that every block is fully replicated. The verdict is undecided while re-replication is pending. */
 export function checkBlocksReplicated(world: World<MapReduceState>, cluster: MapReduceCluster): PropertyVerdict {
-  if (Object.keys(cluster.namenode.files).length === 0) return vacuousVerdict('no complete file yet')
+  if (Object.keys(cluster.namenode.files).length === 0) return nothingToCheckVerdict('no complete file yet')
   const where = underReplicated(cluster)
   if (where.length > 0 && isRepairComing(world, cluster)) {
     return { ...undecidedVerdict('awaiting re-replication'), where }
   }
-  return holdsUnless(where)
+  return verdictFromOffenders(where)
 }
 
 /** Whether a message with file data is in flight to or from the namenode. */
-export function isDataAtNamenode(world: World<MapReduceState>): boolean {
-  return world.messagesInFlight(NAMENODE).some((message) => messageDataBytes(message as MapReduceMessage) > 0)
+export function isFileDataSentViaNamenode(world: World<MapReduceState>): boolean {
+  return world.messagesInFlight(NAMENODE).some((message) => fileDataBytesInMessage(message as MapReduceMessage) > 0)
 }
 
 const readCheckCache = new WeakMap<object, boolean>()
@@ -71,7 +71,7 @@ const readCheckCache = new WeakMap<object, boolean>()
  * Returns the files for which a user's read returned something other than the written data. Results never change, so
  * each read is checked only once.
  */
-export function findIncorrectReads(world: World<MapReduceState>, cluster: MapReduceCluster): readonly string[] {
+export function findFilesReadIncorrectly(world: World<MapReduceState>, cluster: MapReduceCluster): readonly string[] {
   const { client, workers } = cluster
   // Return early if there are no reads, because a job has thousands of other operations.
   const users = [client, ...workers.map(({ state }) => state)]
@@ -101,7 +101,7 @@ function isWhatWasWritten(
     ...input.flatMap(({ name, data }) => (name === file ? [data] : [])),
     ...fileOperations.flatMap(({ operation, asked }) => {
       if (asked.do !== 'write') return []
-      return writtenFileLengths(operation, asked.bytes, namenode).map((bytes) => sampleFileText(file, bytes))
+      return lengthsOfFilesWritten(operation, asked.bytes, namenode).map((bytes) => generateSampleFileText(file, bytes))
     }),
   ]
   // A job's output files are checked by comparing them with the sequential result instead.
@@ -111,7 +111,7 @@ function isWhatWasWritten(
     if (asked.do !== 'append') return []
     const { offset = null } = (operation.result ?? {}) as { offset?: number }
     const isBefore = !wasDeleted && (operation.returned_us ?? Number.POSITIVE_INFINITY) <= read.invoked_us
-    return [{ text: sampleRecordText(operation.id, asked.bytes), at: isBefore ? offset : null }]
+    return [{ text: generateSampleRecordText(operation.id, asked.bytes), at: isBefore ? offset : null }]
   })
   return written.some((all) => {
     const start = decodeUtf8(all.slice(offset, offset + length))
@@ -155,5 +155,5 @@ export function checkAppendedAtLeastOnce(
       recordOffsetsIn(disks.get(datanode)?.[info.id]?.parts ?? []).has(`${id} at ${from}`)
     return info.replicas.every(has) ? [] : [info.id]
   })
-  return holdsUnless([...new Set(lost)])
+  return verdictFromOffenders([...new Set(lost)])
 }

@@ -1,9 +1,9 @@
-import { nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { nodeInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
 import type { StuckWork } from '../../../engine/run/protocol.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
 import { formatTruncatedList } from '../../mapreduce/text/phrases.ts'
-import { formatBlockOrdinal } from '../text/blockOrdinal.ts'
+import { formatBlockPositionInFile } from '../text/blockOrdinal.ts'
 
 /** Describes the blocks whose replicas are all on crashed datanodes, and suggests which datanodes to recover. */
 export function describeUnavailableBlocks({ namenode, workers }: MapReduceCluster): StuckWork[] {
@@ -22,7 +22,7 @@ export function describeUnavailableBlocks({ namenode, workers }: MapReduceCluste
   const others = lost.length > 1 ? `. The same is true of ${formatCount(lost.length - 1, 'other block')}` : ''
   return [
     {
-      says: say`The ${formatBlockOrdinal(first.index)} of ${first.file} is unavailable: it is stored only on ${nodes(first.replicas)}, which ${first.replicas.length > 1 ? 'are' : 'is'} down${others}`,
+      says: say`The ${formatBlockPositionInFile(first.index)} of ${first.file} is unavailable: it is stored only on ${nodes(first.replicas)}, which ${first.replicas.length > 1 ? 'are' : 'is'} down${others}`,
       remedy: {
         label: `Recover ${formatTruncatedList(needed)}`,
         actions: needed.map((name) => ({ do: 'recover', node: name })),
@@ -32,4 +32,4 @@ export function describeUnavailableBlocks({ namenode, workers }: MapReduceCluste
 }
 
 const nodes = (names: readonly string[]): Sentence =>
-  names.flatMap((name, i) => [...(i === 0 ? [] : [i === names.length - 1 ? ' and ' : ', ']), nodeSegment(name)])
+  names.flatMap((name, i) => [...(i === 0 ? [] : [i === names.length - 1 ? ' and ' : ', ']), nodeInSentence(name)])

@@ -1,5 +1,5 @@
 import type { UserOperation } from '../../../engine/kernel/world.ts'
-import { acknowledgedBlocks, userWriterId } from '../namenode/writeLeases.ts'
+import { acknowledgedBlocks, writerIdForUserOperation } from '../namenode/writeLeases.ts'
 import type { NamenodeState } from '../state.ts'
 
 /**
@@ -19,9 +19,9 @@ export interface HdfsWriteResult {
 export function hdfsWriteResultOf({ id, result }: UserOperation, n: NamenodeState): HdfsWriteResult {
   const reply = result as { bytes?: number; outcome?: HdfsWriteOutcome } | undefined
   if (reply?.bytes !== undefined) return { outcome: 'written', stored_bytes: reply.bytes }
-  const revoked = n.revokedLeases?.[userWriterId(id)]
+  const revoked = n.revokedLeases?.[writerIdForUserOperation(id)]
   if (revoked?.cause === 'expired') return { outcome: 'recovered', stored_bytes: revoked.bytes }
-  const open = n.open[userWriterId(id)]
+  const open = n.open[writerIdForUserOperation(id)]
   if (open?.lease !== undefined) {
     const blocks = acknowledgedBlocks({ ...open, lease: open.lease })
     return { outcome: 'open', stored_bytes: blocks.reduce((sum, { bytes }) => sum + bytes, 0) }
@@ -31,9 +31,9 @@ export function hdfsWriteResultOf({ id, result }: UserOperation, n: NamenodeStat
 }
 
 /** The lengths of the files that a write of `bytes` has created. A late duplicate of its first request may create a second file. */
-export function writtenFileLengths(write: UserOperation, bytes: number, n: NamenodeState): number[] {
+export function lengthsOfFilesWritten(write: UserOperation, bytes: number, n: NamenodeState): number[] {
   const { outcome } = hdfsWriteResultOf(write, n)
-  const revoked = n.revokedLeases?.[userWriterId(write.id)]
+  const revoked = n.revokedLeases?.[writerIdForUserOperation(write.id)]
   return [
     ...(outcome === 'refused' || outcome === 'recovered' ? [] : [bytes]),
     ...(revoked?.cause === 'expired' ? [revoked.bytes] : []),

@@ -1,10 +1,10 @@
-import { callSegment, nodeSegment, type OperationId, say } from '../../../engine/kernel/role.ts'
+import { messageInSentence, nodeInSentence, type OperationId, say } from '../../../engine/kernel/role.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
 import { NAMENODE } from '../../mapreduce/state.ts'
 import type { HdfsFailure } from '../failures.ts'
 import type { HdfsMessage } from '../messages.ts'
-import type { FileAppend } from '../state.ts'
-import { nodeAsObject, nodeAsSubject } from '../text/nodePhrases.ts'
+import type { RecordAppendProgress } from '../state.ts'
+import { nodeAsSentenceObject, nodeAsSentenceSubject } from '../text/nodePhrases.ts'
 
 type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 
@@ -15,8 +15,8 @@ export function startRecordAppend(
   data: string,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
-): FileAppend {
-  const append: FileAppend = {
+): RecordAppendProgress {
+  const append: RecordAppendProgress = {
     writer: `append ${record}`,
     file,
     record,
@@ -40,8 +40,8 @@ export function startRecordAppend(
 }
 
 /** Handles the namenode's list of replicas, with the primary first. Pushes the record to all of them. */
-export function onPrimaryFound(
-  append: FileAppend,
+export function onPrimaryReplicaLocated(
+  append: RecordAppendProgress,
   message: Received<'primary'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
@@ -51,7 +51,7 @@ export function onPrimaryFound(
   if (append.phase !== 'locate') return
   if (wait_us !== null) {
     append.phase = 'wait'
-    ctx.explain?.({ says: say`${nodeAsSubject(ctx.self)} waits until the old primary’s lease expires` })
+    ctx.explain?.({ says: say`${nodeAsSentenceSubject(ctx.self)} waits until the old primary’s lease expires` })
     return restartTimer(append, wait_us, ctx)
   }
   if (leaseHolder !== undefined) return fail(append, { kind: 'fileLeased', file, node: leaseHolder }, ctx)
@@ -67,8 +67,8 @@ export function onPrimaryFound(
   ctx.explain?.({
     line: 'append.push',
     value: `${data.length} B`,
-    says: say`${nodeAsSubject(ctx.self)} learns that ${nodeSegment(first)} is the primary replica of ${block}`,
-    sends: say`pushes the record (${callSegment(`${data.length} B`)}) ${others.length > 0 ? `down the pipeline ${replicas.join(' → ')}` : `to ${first}`}`,
+    says: say`${nodeAsSentenceSubject(ctx.self)} learns that ${nodeInSentence(first)} is the primary replica of ${block}`,
+    sends: say`pushes the record (${messageInSentence(`${data.length} B`)}) ${others.length > 0 ? `down the pipeline ${replicas.join(' → ')}` : `to ${first}`}`,
   })
 }
 
@@ -76,8 +76,8 @@ export function onPrimaryFound(
  * Handles a replica's confirmation that it has buffered the record. Once all replicas have, asks the primary to append
  * the record.
  */
-export function onRecordPushed(
-  append: FileAppend,
+export function onReplicaBufferedRecord(
+  append: RecordAppendProgress,
   from: string,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
@@ -88,7 +88,7 @@ export function onRecordPushed(
   if (pushed.length < replicas.length) {
     ctx.announce?.({
       routine: true,
-      says: say`${nodeAsSubject(ctx.self)} learns that ${nodeSegment(from)} has buffered the record, and waits for the other replicas`,
+      says: say`${nodeAsSentenceSubject(ctx.self)} learns that ${nodeInSentence(from)} has buffered the record, and waits for the other replicas`,
     })
     return
   }
@@ -100,14 +100,14 @@ export function onRecordPushed(
   ctx.explain?.({
     line: 'append.order',
     value: `${block}`,
-    says: say`${nodeAsSubject(ctx.self)} learns that every replica has buffered the record`,
-    sends: say`asks the primary ${nodeSegment(primary)} to ${callSegment(`append it to ${block as string}`)}`,
+    says: say`${nodeAsSentenceSubject(ctx.self)} learns that every replica has buffered the record`,
+    sends: say`asks the primary ${nodeInSentence(primary)} to ${messageInSentence(`append it to ${block as string}`)}`,
   })
 }
 
 /** Handles the primary's reply, which gives the record's offset or requires a retry. */
 export function onRecordAppendReply(
-  append: FileAppend,
+  append: RecordAppendProgress,
   message: Received<'appended'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
@@ -115,8 +115,8 @@ export function onRecordAppendReply(
   const { block, offset, isFull, failed } = message
   if (append.phase !== 'append' || block !== append.block) return
   if (offset === null) {
-    const why = failed === null ? '' : say`, because ${nodeSegment(failed)} did not confirm it`
-    ctx.explain?.({ says: say`${nodeAsSubject(ctx.self)} learns that the append failed${why}` })
+    const why = failed === null ? '' : say`, because ${nodeInSentence(failed)} did not confirm it`
+    ctx.explain?.({ says: say`${nodeAsSentenceSubject(ctx.self)} learns that the append failed${why}` })
     return retry(append, failed, settings, ctx)
   }
   if (!isFull) {
@@ -133,13 +133,17 @@ export function onRecordAppendReply(
     line: 'append.full',
     value: block,
     outcome: true,
-    says: say`${nodeAsSubject(ctx.self)} learns that the record does not fit into ${block}`,
+    says: say`${nodeAsSentenceSubject(ctx.self)} learns that the record does not fit into ${block}`,
   })
   requestPrimary(append, settings, ctx)
 }
 
 /** Handles a request timeout, or the end of the wait for an old lease to expire. */
-export function onRecordAppendTimeout(append: FileAppend, settings: MapReduceSettings, ctx: MapReduceContext): void {
+export function onRecordAppendTimeout(
+  append: RecordAppendProgress,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
   append.timer = null
   const { phase, replicas, pushed } = append
   if (phase === 'wait') {
@@ -149,13 +153,18 @@ export function onRecordAppendTimeout(append: FileAppend, settings: MapReduceSet
   }
   const silent = phase === 'push' ? replicas.find((replica) => !pushed.includes(replica)) : replicas[0]
   ctx.explain?.({
-    says: say`${nodeAsSubject(ctx.self)} times out waiting for ${nodeAsObject(phase === 'locate' ? NAMENODE : (silent as string))}`,
+    says: say`${nodeAsSentenceSubject(ctx.self)} times out waiting for ${nodeAsSentenceObject(phase === 'locate' ? NAMENODE : (silent as string))}`,
   })
   retry(append, phase === 'locate' ? append.failed : (silent ?? null), settings, ctx)
 }
 
 /** Retries the append. The guarantee is at-least-once: replicas that already have the record will store it twice. */
-function retry(append: FileAppend, failed: string | null, settings: MapReduceSettings, ctx: MapReduceContext): void {
+function retry(
+  append: RecordAppendProgress,
+  failed: string | null,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
   append.failed = failed
   append.tries++
   if (append.tries >= MAX_REQUEST_TRIES) return giveUp(append, ctx)
@@ -168,10 +177,10 @@ function retry(append: FileAppend, failed: string | null, settings: MapReduceSet
   requestPrimary(append, settings, ctx)
 }
 
-const giveUp = (append: FileAppend, ctx: MapReduceContext) => fail(append, { kind: 'tooManyTries' }, ctx)
+const giveUp = (append: RecordAppendProgress, ctx: MapReduceContext) => fail(append, { kind: 'tooManyTries' }, ctx)
 
 /** Asks the namenode for the last block and its primary. */
-function requestPrimary(append: FileAppend, settings: MapReduceSettings, ctx: MapReduceContext): void {
+function requestPrimary(append: RecordAppendProgress, settings: MapReduceSettings, ctx: MapReduceContext): void {
   const { writer, file, isFull, block, failed, stamp } = append
   ctx.send(NAMENODE, { kind: 'findPrimary', writer, file, full: isFull ? block : null, failed, stamp })
   restartTimer(append, settings.replyTimeout(0), ctx)
@@ -179,22 +188,22 @@ function requestPrimary(append: FileAppend, settings: MapReduceSettings, ctx: Ma
     line: 'append.locate',
     value: file,
     sends: isFull
-      ? say`asks the ${nodeSegment(NAMENODE)} for a new block after ${block ?? ''}`
-      : say`asks the ${nodeSegment(NAMENODE)} for the primary of the last block`,
+      ? say`asks the ${nodeInSentence(NAMENODE)} for a new block after ${block ?? ''}`
+      : say`asks the ${nodeInSentence(NAMENODE)} for the primary of the last block`,
   })
 }
 
-function restartTimer(append: FileAppend, delay_us: number, ctx: MapReduceContext): void {
+function restartTimer(append: RecordAppendProgress, delay_us: number, ctx: MapReduceContext): void {
   if (append.timer !== null) ctx.cancelTimer(append.timer)
   append.timer = ctx.setTimer({ kind: 'noAppend', writer: append.writer }, delay_us, 'foreground')
 }
 
-function stopAppend(append: FileAppend, ctx: MapReduceContext): void {
+function stopAppend(append: RecordAppendProgress, ctx: MapReduceContext): void {
   if (append.timer !== null) ctx.cancelTimer(append.timer)
   append.timer = null
 }
 
-function fail(append: FileAppend, why: HdfsFailure, ctx: MapReduceContext): void {
+function fail(append: RecordAppendProgress, why: HdfsFailure, ctx: MapReduceContext): void {
   stopAppend(append, ctx)
   append.phase = 'failed'
   append.why = why

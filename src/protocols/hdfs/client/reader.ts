@@ -1,11 +1,11 @@
-import { nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
 import { NAMENODE } from '../../mapreduce/state.ts'
 import type { HdfsFailure } from '../failures.ts'
 import type { HdfsMessage } from '../messages.ts'
-import type { BlockId, FileRead, StoredBlock } from '../state.ts'
-import { formatBlockOrdinal } from '../text/blockOrdinal.ts'
-import { nodeAsObject, nodeAsSubject } from '../text/nodePhrases.ts'
+import type { BlockId, FileReadProgress, StoredBlock } from '../state.ts'
+import { formatBlockPositionInFile } from '../text/blockOrdinal.ts'
+import { nodeAsSentenceObject, nodeAsSentenceSubject } from '../text/nodePhrases.ts'
 
 type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 
@@ -20,8 +20,8 @@ export function startFileRead(
   to: number,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
-): FileRead {
-  const read: FileRead = {
+): FileReadProgress {
+  const read: FileReadProgress = {
     reader,
     file,
     from,
@@ -41,12 +41,17 @@ export function startFileRead(
 }
 
 /** Continues a read up to the new end offset `to`. */
-export function extendFileRead(read: FileRead, to: number, settings: MapReduceSettings, ctx: MapReduceContext): void {
+export function extendFileRead(
+  read: FileReadProgress,
+  to: number,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
   read.to = to
   readNextBlock(read, settings, ctx)
 }
 
-export function stopFileRead(read: FileRead, ctx: MapReduceContext): void {
+export function stopFileRead(read: FileReadProgress, ctx: MapReduceContext): void {
   if (read.timer !== null) ctx.cancelTimer(read.timer)
   read.timer = null
   read.phase = 'failed'
@@ -54,7 +59,7 @@ export function stopFileRead(read: FileRead, ctx: MapReduceContext): void {
 
 /** Handles the namenode's reply with a block's locations. A local replica is read without a message. */
 export function onBlockLocated(
-  read: FileRead,
+  read: FileReadProgress,
   message: Received<'located'>,
   disk: Disk,
   settings: MapReduceSettings,
@@ -78,7 +83,7 @@ export function onBlockLocated(
       line: 'read.local',
       value: `${block} is local`,
       outcome: true,
-      says: say`${nodeAsSubject(ctx.self)} reads ${data.length} bytes of ${block} locally`,
+      says: say`${nodeAsSentenceSubject(ctx.self)} reads ${data.length} bytes of ${block} locally`,
     })
     return acceptData(read, data, settings, ctx)
   }
@@ -89,14 +94,14 @@ export function onBlockLocated(
     line: 'read.local',
     value: `${block} is local`,
     outcome: false,
-    says: say`${nodeAsSubject(ctx.self)} learns that ${block} has replicas on ${locations.join(', ')}`,
+    says: say`${nodeAsSentenceSubject(ctx.self)} learns that ${block} has replicas on ${locations.join(', ')}`,
   })
   sendRequest(read, settings, ctx)
 }
 
 /** Handles a datanode's reply to a read request. */
 export function onBlockData(
-  read: FileRead,
+  read: FileReadProgress,
   message: Received<'data'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
@@ -104,23 +109,23 @@ export function onBlockData(
   const { block, from, data } = message
   if (read.phase !== 'fetch' || block !== read.block || from !== rangeInBlock(read, settings)[0]) return
   if (data === null) {
-    ctx.explain?.({ says: say`${nodeAsSubject(ctx.self)} learns that the datanode has no replica of ${block}` })
+    ctx.explain?.({ says: say`${nodeAsSentenceSubject(ctx.self)} learns that the datanode has no replica of ${block}` })
     return tryNextReplica(read, settings, ctx)
   }
-  ctx.explain?.({ says: say`${nodeAsSubject(ctx.self)} receives ${data.length} bytes of ${block}` })
+  ctx.explain?.({ says: say`${nodeAsSentenceSubject(ctx.self)} receives ${data.length} bytes of ${block}` })
   acceptData(read, data, settings, ctx)
 }
 
 /** Handles a timeout: retries a request to the namenode, or skips a silent datanode. */
-export function onFileReadTimeout(read: FileRead, settings: MapReduceSettings, ctx: MapReduceContext): void {
+export function onFileReadTimeout(read: FileReadProgress, settings: MapReduceSettings, ctx: MapReduceContext): void {
   read.timer = null
   const asked = read.phase === 'fetch' ? (read.locations[0] as string) : NAMENODE
-  ctx.explain?.({ says: say`${nodeAsSubject(ctx.self)} times out waiting for ${nodeAsObject(asked)}` })
+  ctx.explain?.({ says: say`${nodeAsSentenceSubject(ctx.self)} times out waiting for ${nodeAsSentenceObject(asked)}` })
   if (read.phase === 'fetch') return tryNextReplica(read, settings, ctx)
   retryLocate(read, settings, ctx)
 }
 
-function tryNextReplica(read: FileRead, settings: MapReduceSettings, ctx: MapReduceContext): void {
+function tryNextReplica(read: FileReadProgress, settings: MapReduceSettings, ctx: MapReduceContext): void {
   const silent = read.locations.shift()
   ctx.explain?.({ line: 'read.next', value: `skip ${silent}` })
   if (read.locations.length > 0) return sendRequest(read, settings, ctx)
@@ -129,14 +134,14 @@ function tryNextReplica(read: FileRead, settings: MapReduceSettings, ctx: MapRed
   retryLocate(read, settings, ctx)
 }
 
-function retryLocate(read: FileRead, settings: MapReduceSettings, ctx: MapReduceContext): void {
+function retryLocate(read: FileReadProgress, settings: MapReduceSettings, ctx: MapReduceContext): void {
   read.tries++
   if (read.tries >= MAX_REQUEST_TRIES)
     return fail(read, { kind: 'blockUnreadable', file: read.file, index: read.index }, ctx)
   sendRequest(read, settings, ctx)
 }
 
-function acceptData(read: FileRead, data: string, settings: MapReduceSettings, ctx: MapReduceContext): void {
+function acceptData(read: FileReadProgress, data: string, settings: MapReduceSettings, ctx: MapReduceContext): void {
   const [from, to] = rangeInBlock(read, settings)
   read.data += data
   // A short reply marks the end of the file. Only datanodes know the current length of a file with appends.
@@ -144,7 +149,7 @@ function acceptData(read: FileRead, data: string, settings: MapReduceSettings, c
   readNextBlock(read, settings, ctx)
 }
 
-function readNextBlock(read: FileRead, settings: MapReduceSettings, ctx: MapReduceContext): void {
+function readNextBlock(read: FileReadProgress, settings: MapReduceSettings, ctx: MapReduceContext): void {
   const position = read.from + read.data.length
   if (position >= read.to) return finish(read, ctx)
   read.phase = 'locate'
@@ -154,7 +159,7 @@ function readNextBlock(read: FileRead, settings: MapReduceSettings, ctx: MapRedu
 }
 
 /** Sends the request for the current phase, and starts its timeout. */
-function sendRequest(read: FileRead, settings: MapReduceSettings, ctx: MapReduceContext): void {
+function sendRequest(read: FileReadProgress, settings: MapReduceSettings, ctx: MapReduceContext): void {
   if (read.timer !== null) ctx.cancelTimer(read.timer)
   const { reader, file, index, block } = read
   const timer = { kind: 'noRead', reader } as const
@@ -163,8 +168,8 @@ function sendRequest(read: FileRead, settings: MapReduceSettings, ctx: MapReduce
     read.timer = ctx.setTimer(timer, settings.replyTimeout(0), 'foreground')
     ctx.explain?.({
       line: 'read.locate',
-      value: `${formatBlockOrdinal(index)}`,
-      sends: say`asks the ${nodeSegment(NAMENODE)} to locate the ${formatBlockOrdinal(index)} of ${file}`,
+      value: `${formatBlockPositionInFile(index)}`,
+      sends: say`asks the ${nodeInSentence(NAMENODE)} to locate the ${formatBlockPositionInFile(index)} of ${file}`,
     })
     return
   }
@@ -175,22 +180,25 @@ function sendRequest(read: FileRead, settings: MapReduceSettings, ctx: MapReduce
   ctx.explain?.({
     line: 'read.remote',
     value: `bytes ${from}–${to - 1}`,
-    sends: say`asks datanode ${nodeSegment(datanode)} for bytes ${from} to ${to - 1} of ${block as string}`,
+    sends: say`asks datanode ${nodeInSentence(datanode)} for bytes ${from} to ${to - 1} of ${block as string}`,
   })
 }
 
 /** Returns the range that is still needed from the current block, relative to the block's start. */
-function rangeInBlock({ from, data, to, index, blockBytes }: FileRead, settings: MapReduceSettings): [number, number] {
+function rangeInBlock(
+  { from, data, to, index, blockBytes }: FileReadProgress,
+  settings: MapReduceSettings,
+): [number, number] {
   const start = index * settings.blockBytes
   return [from + data.length - start, Math.min(to - start, blockBytes)]
 }
 
-function finish(read: FileRead, ctx: MapReduceContext): void {
+function finish(read: FileReadProgress, ctx: MapReduceContext): void {
   stopFileRead(read, ctx)
   read.phase = 'done'
 }
 
-function fail(read: FileRead, why: HdfsFailure, ctx: MapReduceContext): void {
+function fail(read: FileReadProgress, why: HdfsFailure, ctx: MapReduceContext): void {
   stopFileRead(read, ctx)
   read.why = why
 }

@@ -1,4 +1,4 @@
-import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { decodeUtf8 } from '../../mapreduce/data/byteStrings.ts'
 import type { HdfsUserCommand, MapReduceMessage, MapReduceOperation, MapReduceTimer } from '../../mapreduce/messages.ts'
@@ -6,14 +6,21 @@ import { mapReduceMilestones } from '../../mapreduce/milestones.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
 import { NAMENODE } from '../../mapreduce/state.ts'
 import { formatHdfsFailure, type HdfsFailure } from '../failures.ts'
-import { userWriterId } from '../namenode/writeLeases.ts'
-import type { BlockId, FileAppend, FileRead, FileWrite, HdfsClientState, StoredBlock } from '../state.ts'
-import { nodeAsSubject } from '../text/nodePhrases.ts'
+import { writerIdForUserOperation } from '../namenode/writeLeases.ts'
+import type {
+  BlockId,
+  FileReadProgress,
+  FileWriteProgress,
+  HdfsClientState,
+  RecordAppendProgress,
+  StoredBlock,
+} from '../state.ts'
+import { nodeAsSentenceSubject } from '../text/nodePhrases.ts'
 import {
-  onPrimaryFound,
+  onPrimaryReplicaLocated,
   onRecordAppendReply,
   onRecordAppendTimeout,
-  onRecordPushed,
+  onReplicaBufferedRecord,
   startRecordAppend,
 } from './appender.ts'
 import { onBlockData, onBlockLocated, onFileReadTimeout, startFileRead } from './reader.ts'
@@ -32,7 +39,7 @@ type Disk = Readonly<Record<BlockId, StoredBlock>>
 const SAMPLE_LINE_BYTES = 16
 
 /** Generates the contents of a user's file, as lines such as "log.txt 0000016". */
-export function sampleFileText(file: string, bytes: number): string {
+export function generateSampleFileText(file: string, bytes: number): string {
   const name = file.slice(0, 7).padEnd(7)
   const lines = Array.from(
     { length: Math.ceil(bytes / SAMPLE_LINE_BYTES) },
@@ -42,7 +49,8 @@ export function sampleFileText(file: string, bytes: number): string {
 }
 
 /** Generates the record that an operation appends, as lines such as "rec 3   0000016". */
-export const sampleRecordText = (operation: number, bytes: number) => sampleFileText(`rec ${operation}`, bytes)
+export const generateSampleRecordText = (operation: number, bytes: number) =>
+  generateSampleFileText(`rec ${operation}`, bytes)
 
 /**
  * Starts a user's HDFS operation. Metadata requests go to the namenode, and file data goes directly to or from
@@ -61,7 +69,7 @@ export function startHdfsOperation(
       const { offset, length } = command
       const reader = `read ${operation}`
       ctx.explain?.({
-        says: say`${nodeAsSubject(ctx.self)} starts to read ${formatCount(length, 'byte')} at offset ${offset}`,
+        says: say`${nodeAsSentenceSubject(ctx.self)} starts to read ${formatCount(length, 'byte')} at offset ${offset}`,
       })
       u.reads ??= {}
       u.reads[reader] = startFileRead(reader, file, offset, offset + length, settings, ctx)
@@ -69,29 +77,29 @@ export function startHdfsOperation(
     }
     case 'write': {
       const { bytes } = command
-      const writer = userWriterId(operation)
+      const writer = writerIdForUserOperation(operation)
       ctx.explain?.({
-        says: say`${nodeAsSubject(ctx.self)} starts to write a new file of ${formatCount(bytes, 'byte')}`,
+        says: say`${nodeAsSentenceSubject(ctx.self)} starts to write a new file of ${formatCount(bytes, 'byte')}`,
       })
       u.writes ??= {}
-      u.writes[writer] = startFileWrite(writer, file, sampleFileText(file, bytes), settings, ctx)
+      u.writes[writer] = startFileWrite(writer, file, generateSampleFileText(file, bytes), settings, ctx)
       return
     }
     case 'append': {
       const { bytes } = command
-      ctx.explain?.({ says: say`${nodeAsSubject(ctx.self)} starts to append a record (${bytes} B) to ${file}` })
+      ctx.explain?.({ says: say`${nodeAsSentenceSubject(ctx.self)} starts to append a record (${bytes} B) to ${file}` })
       u.appends ??= {}
       u.appends[`append ${operation}`] = startRecordAppend(
         operation,
         file,
-        sampleRecordText(operation, bytes),
+        generateSampleRecordText(operation, bytes),
         settings,
         ctx,
       )
       return
     }
     case 'delete':
-      ctx.explain?.({ says: say`${nodeAsSubject(ctx.self)} no longer needs ${file}` })
+      ctx.explain?.({ says: say`${nodeAsSentenceSubject(ctx.self)} no longer needs ${file}` })
       return requestDelete(u, `delete ${operation}`, file, 0, settings, ctx)
   }
 }
@@ -122,9 +130,11 @@ export function handleHdfsClientEvent(
     case 'noWrite':
       return updateWrite(u, event.writer, ctx, (write) => onFileWriteTimeout(write, settings, ctx))
     case 'primary':
-      return updateAppend(u, event.writer, ctx, (append) => onPrimaryFound(append, event, settings, ctx))
+      return updateAppend(u, event.writer, ctx, (append) => onPrimaryReplicaLocated(append, event, settings, ctx))
     case 'pushed':
-      return updateAppend(u, event.writer, ctx, (append) => onRecordPushed(append, event.datanode, settings, ctx))
+      return updateAppend(u, event.writer, ctx, (append) =>
+        onReplicaBufferedRecord(append, event.datanode, settings, ctx),
+      )
     case 'appended':
       return updateAppend(u, event.writer, ctx, (append) => onRecordAppendReply(append, event, settings, ctx))
     case 'noAppend':
@@ -168,7 +178,8 @@ export function abortHdfsOperations(u: HdfsClientState, ctx: MapReduceContext): 
 
 const failedReply = (failure: HdfsFailure | null) => ({ why: failure && formatHdfsFailure(failure) })
 
-const isOver = ({ phase }: FileRead | FileWrite | FileAppend) => phase === 'done' || phase === 'failed'
+const isOver = ({ phase }: FileReadProgress | FileWriteProgress | RecordAppendProgress) =>
+  phase === 'done' || phase === 'failed'
 
 /** Extracts the operation id from a key such as `read 3`. */
 const operationOf = (user: string) => Number(user.slice(user.indexOf(' ') + 1))
@@ -177,7 +188,7 @@ function updateRead(
   u: HdfsClientState,
   reader: string,
   ctx: MapReduceContext,
-  handle: (read: FileRead) => void,
+  handle: (read: FileReadProgress) => void,
 ): boolean {
   const read = u.reads?.[reader]
   if (read === undefined) return false
@@ -187,7 +198,7 @@ function updateRead(
   return true
 }
 
-function replyIfReadEnded(read: FileRead, ctx: MapReduceContext): void {
+function replyIfReadEnded(read: FileReadProgress, ctx: MapReduceContext): void {
   if (!isOver(read)) return
   const { phase, reader, file, data, why } = read
   const partial = read.isPartial ? { being_written: true } : {}
@@ -198,8 +209,8 @@ function replyIfReadEnded(read: FileRead, ctx: MapReduceContext): void {
   ctx.explain?.({
     says:
       phase === 'done'
-        ? say`${changeSegment('The read is complete')}: it returned ${formatCount(data.length, 'byte')} of ${file}${read.isPartial ? ', which is still being written' : ''}`
-        : say`${nodeAsSubject(ctx.self)} cannot read ${file}: ${why ? formatHdfsFailure(why) : ''}`,
+        ? say`${changedValueInSentence('The read is complete')}: it returned ${formatCount(data.length, 'byte')} of ${file}${read.isPartial ? ', which is still being written' : ''}`
+        : say`${nodeAsSentenceSubject(ctx.self)} cannot read ${file}: ${why ? formatHdfsFailure(why) : ''}`,
   })
 }
 
@@ -207,7 +218,7 @@ function updateWrite(
   u: HdfsClientState,
   writer: string,
   ctx: MapReduceContext,
-  handle: (write: FileWrite) => void,
+  handle: (write: FileWriteProgress) => void,
 ): boolean {
   const write = u.writes?.[writer]
   if (write === undefined) return false
@@ -217,17 +228,17 @@ function updateWrite(
   return true
 }
 
-function replyIfWriteEnded(write: FileWrite, ctx: MapReduceContext): void {
+function replyIfWriteEnded(write: FileWriteProgress, ctx: MapReduceContext): void {
   if (!isOver(write)) return
   const { phase, writer, file, data, why } = write
   const refusal = why?.kind === 'fileExists' || why?.kind === 'fileLeased' ? { outcome: 'refused' } : {}
   ctx.reply(operationOf(writer), phase === 'done' ? { bytes: data.length } : { ...failedReply(why), ...refusal })
   if (phase === 'done') {
-    const says = say`${nodeAsSubject(ctx.self)} has ${changeSegment(`finished writing ${file}`)}`
+    const says = say`${nodeAsSentenceSubject(ctx.self)} has ${changedValueInSentence(`finished writing ${file}`)}`
     ctx.announce?.({ says, milestone: mapReduceMilestones.fileWritten(file) })
   } else
     ctx.explain?.({
-      says: say`${nodeAsSubject(ctx.self)} cannot write ${file}: ${why ? formatHdfsFailure(why) : ''}`,
+      says: say`${nodeAsSentenceSubject(ctx.self)} cannot write ${file}: ${why ? formatHdfsFailure(why) : ''}`,
     })
 }
 
@@ -235,7 +246,7 @@ function updateAppend(
   u: HdfsClientState,
   writer: string,
   ctx: MapReduceContext,
-  handle: (append: FileAppend) => void,
+  handle: (append: RecordAppendProgress) => void,
 ): boolean {
   const append = u.appends?.[writer]
   if (append === undefined) return false
@@ -245,13 +256,13 @@ function updateAppend(
   return true
 }
 
-function replyIfAppendEnded(append: FileAppend, ctx: MapReduceContext): void {
+function replyIfAppendEnded(append: RecordAppendProgress, ctx: MapReduceContext): void {
   if (!isOver(append)) return
   const { phase, record, file, block, offset, tries, why } = append
   ctx.reply(record, phase === 'done' ? { block, from: append.from, offset } : failedReply(why))
   if (phase === 'done') {
     const again = tries > 0 ? '. Because of the retry, the file may contain it twice' : ''
-    const says = say`${nodeAsSubject(ctx.self)} learns that ${changeSegment('the record was appended')} at offset ${offset ?? 0} of ${file}${again}`
+    const says = say`${nodeAsSentenceSubject(ctx.self)} learns that ${changedValueInSentence('the record was appended')} at offset ${offset ?? 0} of ${file}${again}`
     ctx.announce?.({
       line: 'append.done',
       value: `${offset}`,
@@ -260,7 +271,7 @@ function replyIfAppendEnded(append: FileAppend, ctx: MapReduceContext): void {
     })
   } else
     ctx.explain?.({
-      says: say`${nodeAsSubject(ctx.self)} cannot append to ${file}: ${why ? formatHdfsFailure(why) : ''}`,
+      says: say`${nodeAsSentenceSubject(ctx.self)} cannot append to ${file}: ${why ? formatHdfsFailure(why) : ''}`,
     })
 }
 
@@ -276,7 +287,7 @@ function requestDelete(
   const timer = ctx.setTimer({ kind: 'noDelete', user }, settings.replyTimeout(0), 'foreground')
   u.deletes ??= {}
   u.deletes[user] = { file, tries, timer }
-  ctx.explain?.({ sends: say`asks the ${nodeSegment(NAMENODE)} to ${callSegment(`delete ${file}`)}` })
+  ctx.explain?.({ sends: say`asks the ${nodeInSentence(NAMENODE)} to ${messageInSentence(`delete ${file}`)}` })
 }
 
 function onDeleted(u: HdfsClientState, user: string, ctx: MapReduceContext): boolean {
@@ -286,7 +297,7 @@ function onDeleted(u: HdfsClientState, user: string, ctx: MapReduceContext): boo
   delete u.deletes[user]
   ctx.reply(operationOf(user), {})
   ctx.explain?.({
-    says: say`${nodeAsSubject(ctx.self)} learns that ${changeSegment(`${deletion.file} has been deleted`)}`,
+    says: say`${nodeAsSentenceSubject(ctx.self)} learns that ${changedValueInSentence(`${deletion.file} has been deleted`)}`,
   })
   return true
 }
@@ -300,7 +311,7 @@ function onDeleteTimeout(
   const deletion = u.deletes?.[user]
   if (u.deletes === undefined || deletion === undefined) return false
   const { file, tries } = deletion
-  ctx.explain?.({ says: say`${nodeAsSubject(ctx.self)} times out waiting for the ${nodeSegment(NAMENODE)}` })
+  ctx.explain?.({ says: say`${nodeAsSentenceSubject(ctx.self)} times out waiting for the ${nodeInSentence(NAMENODE)}` })
   if (tries + 1 < MAX_REQUEST_TRIES) requestDelete(u, user, file, tries + 1, settings, ctx)
   else {
     delete u.deletes[user]

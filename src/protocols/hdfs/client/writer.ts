@@ -1,12 +1,12 @@
-import { callSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
 import { NAMENODE } from '../../mapreduce/state.ts'
 import type { HdfsFailure } from '../failures.ts'
 import type { HdfsMessage } from '../messages.ts'
-import { isUserWriter } from '../namenode/writeLeases.ts'
-import type { FileWrite } from '../state.ts'
-import { formatBlockOrdinal } from '../text/blockOrdinal.ts'
-import { nodeAsObject, nodeAsSubject } from '../text/nodePhrases.ts'
+import { isWriterIdOfUser } from '../namenode/writeLeases.ts'
+import type { FileWriteProgress } from '../state.ts'
+import { formatBlockPositionInFile } from '../text/blockOrdinal.ts'
+import { nodeAsSentenceObject, nodeAsSentenceSubject } from '../text/nodePhrases.ts'
 
 type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 
@@ -17,8 +17,8 @@ export function startFileWrite(
   data: string,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
-): FileWrite {
-  const write: FileWrite = {
+): FileWriteProgress {
+  const write: FileWriteProgress = {
     writer,
     file,
     data,
@@ -37,7 +37,7 @@ export function startFileWrite(
 }
 
 /** Stops a write. The blocks already stored remain on the datanodes. */
-export function stopFileWrite(write: FileWrite, ctx: MapReduceContext): void {
+export function stopFileWrite(write: FileWriteProgress, ctx: MapReduceContext): void {
   if (write.timer !== null) ctx.cancelTimer(write.timer)
   write.timer = null
   write.phase = 'failed'
@@ -45,7 +45,7 @@ export function stopFileWrite(write: FileWrite, ctx: MapReduceContext): void {
 
 /** Handles the namenode's reply with a new block and its pipeline. */
 export function onBlockAllocated(
-  write: FileWrite,
+  write: FileWriteProgress,
   message: Received<'allocated'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
@@ -58,14 +58,14 @@ export function onBlockAllocated(
   write.pipeline = [...pipeline]
   write.tries = 0
   ctx.explain?.({
-    says: say`${nodeAsSubject(ctx.self)} learns which datanodes will store ${block}`,
+    says: say`${nodeAsSentenceSubject(ctx.self)} learns which datanodes will store ${block}`,
   })
   sendRequest(write, settings, ctx)
 }
 
 /** Handles the pipeline's acknowledgment, which may report a failed datanode. */
 export function onBlockStored(
-  write: FileWrite,
+  write: FileWriteProgress,
   message: Received<'stored'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
@@ -74,7 +74,7 @@ export function onBlockStored(
   if (write.phase !== 'send' || block !== write.block) return
   if (failed !== null) {
     ctx.explain?.({
-      says: say`${nodeAsSubject(ctx.self)} learns that datanode ${nodeSegment(failed)} does not respond`,
+      says: say`${nodeAsSentenceSubject(ctx.self)} learns that datanode ${nodeInSentence(failed)} does not respond`,
     })
     return exclude(write, failed, settings, ctx)
   }
@@ -83,13 +83,13 @@ export function onBlockStored(
   write.tries = 0
   write.phase = write.index * settings.blockBytes < write.data.length ? 'allocate' : 'complete'
   ctx.explain?.({
-    says: say`${nodeAsSubject(ctx.self)} learns that ${block} is stored on ${replicas.join(', ')}`,
+    says: say`${nodeAsSentenceSubject(ctx.self)} learns that ${block} is stored on ${replicas.join(', ')}`,
   })
   sendRequest(write, settings, ctx)
 }
 
 /** Handles the namenode's reply to the request to close the file. */
-export function onFileCompleted(write: FileWrite, message: Received<'completed'>, ctx: MapReduceContext): void {
+export function onFileCompleted(write: FileWriteProgress, message: Received<'completed'>, ctx: MapReduceContext): void {
   if (write.phase !== 'complete' || message.file !== write.file) return
   if (message.late) return fail(write, { kind: 'leaseExpired' }, ctx)
   if (message.taken) return fail(write, { kind: 'fileExists', file: message.file }, ctx)
@@ -101,17 +101,21 @@ export function onFileCompleted(write: FileWrite, message: Received<'completed'>
 /**
  * Handles the namenode's refusal of a write. The refusal of a duplicated request must not fail a file that is complete.
  */
-export function onFileWriteRefused(write: FileWrite, { why }: Received<'refused'>, ctx: MapReduceContext): void {
+export function onFileWriteRefused(
+  write: FileWriteProgress,
+  { why }: Received<'refused'>,
+  ctx: MapReduceContext,
+): void {
   if (write.phase === 'complete' && why.kind === 'fileExists') return
   fail(write, { ...why }, ctx)
 }
 
 /** Handles a timeout: retries the request and, if that fails too, excludes the first datanode of the pipeline. */
-export function onFileWriteTimeout(write: FileWrite, settings: MapReduceSettings, ctx: MapReduceContext): void {
+export function onFileWriteTimeout(write: FileWriteProgress, settings: MapReduceSettings, ctx: MapReduceContext): void {
   write.timer = null
   write.tries++
   const asked = write.phase === 'send' ? (write.pipeline[0] as string) : NAMENODE
-  ctx.explain?.({ says: say`${nodeAsSubject(ctx.self)} times out waiting for ${nodeAsObject(asked)}` })
+  ctx.explain?.({ says: say`${nodeAsSentenceSubject(ctx.self)} times out waiting for ${nodeAsSentenceObject(asked)}` })
   if (settings.isHdfsOnly && write.phase === 'send' && write.pipeline.length > 1) {
     // Continue with the remaining datanodes. The namenode replaces the missing replica later.
     write.pipeline.shift()
@@ -122,7 +126,7 @@ export function onFileWriteTimeout(write: FileWrite, settings: MapReduceSettings
   sendRequest(write, settings, ctx)
 }
 
-function exclude(write: FileWrite, datanode: string, settings: MapReduceSettings, ctx: MapReduceContext): void {
+function exclude(write: FileWriteProgress, datanode: string, settings: MapReduceSettings, ctx: MapReduceContext): void {
   write.excluded.push(datanode)
   write.phase = 'allocate'
   write.tries = 0
@@ -130,13 +134,13 @@ function exclude(write: FileWrite, datanode: string, settings: MapReduceSettings
   sendRequest(write, settings, ctx)
 }
 
-function fail(write: FileWrite, why: HdfsFailure, ctx: MapReduceContext): void {
+function fail(write: FileWriteProgress, why: HdfsFailure, ctx: MapReduceContext): void {
   stopFileWrite(write, ctx)
   write.why = why
 }
 
 /** Sends the request for the current phase, and starts its timeout. */
-function sendRequest(write: FileWrite, settings: MapReduceSettings, ctx: MapReduceContext): void {
+function sendRequest(write: FileWriteProgress, settings: MapReduceSettings, ctx: MapReduceContext): void {
   if (write.timer !== null) ctx.cancelTimer(write.timer)
   const { writer, file, index, block, pipeline } = write
   const timer = { kind: 'noWrite', writer } as const
@@ -146,8 +150,8 @@ function sendRequest(write: FileWrite, settings: MapReduceSettings, ctx: MapRedu
     const route = [ctx.self, ...pipeline]
     ctx.send(first, { kind: 'write', writer, file, index, block: block as string, data, route, at: 1 })
     write.timer = ctx.setTimer(timer, settings.replyTimeout(data.length, pipeline.length), 'foreground')
-    const label = callSegment(`${block}: ${data.length} B`)
-    const target = first === ctx.self ? say`its local datanode` : nodeSegment(first)
+    const label = messageInSentence(`${block}: ${data.length} B`)
+    const target = first === ctx.self ? say`its local datanode` : nodeInSentence(first)
     ctx.explain?.({
       line: 'write.send',
       value: `${data.length} B`,
@@ -160,12 +164,12 @@ function sendRequest(write: FileWrite, settings: MapReduceSettings, ctx: MapRedu
   }
   write.timer = ctx.setTimer(timer, settings.replyTimeout(0), 'foreground')
   if (write.phase === 'allocate') {
-    const bytes = isUserWriter(writer) ? { bytes: blockData(write, settings).length } : {}
+    const bytes = isWriterIdOfUser(writer) ? { bytes: blockData(write, settings).length } : {}
     ctx.send(NAMENODE, { kind: 'allocate', writer, file, index, excluded: [...write.excluded], ...bytes })
     ctx.explain?.({
       line: 'write.allocate',
-      value: `${formatBlockOrdinal(index)}`,
-      sends: say`asks the ${nodeSegment(NAMENODE)} where to store the ${formatBlockOrdinal(index)} of ${file}`,
+      value: `${formatBlockPositionInFile(index)}`,
+      sends: say`asks the ${nodeInSentence(NAMENODE)} where to store the ${formatBlockPositionInFile(index)} of ${file}`,
     })
   } else {
     const blocks = write.stored.map((info) => ({ ...info, replicas: [...info.replicas] }))
@@ -173,11 +177,11 @@ function sendRequest(write: FileWrite, settings: MapReduceSettings, ctx: MapRedu
     ctx.explain?.({
       line: 'write.complete',
       value: file,
-      sends: say`asks the ${nodeSegment(NAMENODE)} to close ${file}`,
+      sends: say`asks the ${nodeInSentence(NAMENODE)} to close ${file}`,
     })
   }
 }
 
-function blockData({ data, index }: FileWrite, { blockBytes }: MapReduceSettings): string {
+function blockData({ data, index }: FileWriteProgress, { blockBytes }: MapReduceSettings): string {
   return data.slice(index * blockBytes, (index + 1) * blockBytes)
 }

@@ -2,7 +2,7 @@ import type { OperationId } from '../../../engine/kernel/role.ts'
 import type { BlockSegment, StoredBlock } from '../state.ts'
 
 /** The byte that fills the parts of a block that hold no record. */
-export const BLOCK_PADDING = '\0'
+export const BLOCK_PADDING_BYTE = '\0'
 
 interface Record {
   readonly from: number
@@ -29,7 +29,7 @@ export function rebuildBlock(block: StoredBlock, bytes: number, added?: Record):
   const parts: BlockSegment[] = []
   const padTo = (to: number) => {
     if (to > data.length) parts.push({ from: data.length, bytes: to - data.length, record: null })
-    data = data.padEnd(to, BLOCK_PADDING)
+    data = data.padEnd(to, BLOCK_PADDING_BYTE)
   }
   for (const { from, record, data: text } of records.sort((a, b) => a.from - b.from)) {
     padTo(from)

@@ -1,9 +1,9 @@
-import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
 import { type MapReduceWorkerState, NAMENODE } from '../../mapreduce/state.ts'
 import type { HdfsMessage } from '../messages.ts'
 import type { BlockId } from '../state.ts'
-import { nodeAsObject } from '../text/nodePhrases.ts'
+import { nodeAsSentenceObject } from '../text/nodePhrases.ts'
 
 /** The part of a worker's state that belongs to its datanode. */
 type Datanode = Pick<MapReduceWorkerState, 'blocks' | 'relays'>
@@ -22,7 +22,7 @@ export function storeAndForwardBlock(
   if (relay?.at === at && relay.route.join() === route.join()) {
     ctx.announce?.({
       routine: true,
-      says: say`Datanode ${nodeSegment(ctx.self)} ignores this duplicate message, because it is already forwarding ${block}`,
+      says: say`Datanode ${nodeInSentence(ctx.self)} ignores this duplicate message, because it is already forwarding ${block}`,
     })
     return
   }
@@ -30,7 +30,7 @@ export function storeAndForwardBlock(
   ctx.explain?.({
     line: 'store.disk',
     value: `${block}: ${data.length} B`,
-    says: say`Datanode ${nodeSegment(ctx.self)} ${changeSegment(`stores a replica of ${block}`)}, which belongs to ${file}`,
+    says: say`Datanode ${nodeInSentence(ctx.self)} ${changedValueInSentence(`stores a replica of ${block}`)}, which belongs to ${file}`,
   })
   if (route[at + 1] === undefined || !settings.lines.forwards) {
     return acknowledge(block, writer, [ctx.self as string], null, route, at, ctx)
@@ -50,7 +50,7 @@ function forward(d: Datanode, message: Received<'write'>, settings: MapReduceSet
   ctx.explain?.({
     line: 'store.forward',
     value: `${next}`,
-    sends: say`forwards ${callSegment(`${block}: ${data.length} B`)} to ${nodeSegment(next)}, the next datanode in the pipeline`,
+    sends: say`forwards ${messageInSentence(`${block}: ${data.length} B`)} to ${nodeInSentence(next)}, the next datanode in the pipeline`,
   })
 }
 
@@ -64,7 +64,7 @@ export function onPipelineAck(d: Datanode, message: Received<'stored'>, ctx: Map
   clearRelay(d, block, ctx)
   ctx.announce?.({
     routine: true,
-    says: say`Datanode ${nodeSegment(ctx.self)} learns that the rest of the pipeline has ${failed === null ? 'stored' : 'failed to store'} ${block}`,
+    says: say`Datanode ${nodeInSentence(ctx.self)} learns that the rest of the pipeline has ${failed === null ? 'stored' : 'failed to store'} ${block}`,
   })
   acknowledge(block, writer, [ctx.self as string, ...replicas], failed, route, at, ctx)
 }
@@ -86,7 +86,7 @@ export function onPipelineTimeout(
   const next = route[at + 1] as string
   delete d.relays[block]
   ctx.explain?.({
-    says: say`Datanode ${nodeSegment(ctx.self)} times out waiting for an acknowledgment from ${nodeSegment(next)}`,
+    says: say`Datanode ${nodeInSentence(ctx.self)} times out waiting for an acknowledgment from ${nodeInSentence(next)}`,
   })
   // The block is gone if its file was deleted meanwhile. The writer learns that when it asks for a new pipeline.
   const stored = d.blocks[block]
@@ -117,8 +117,8 @@ export function sendDatanodeHeartbeat(
   if (!isBack)
     ctx.announce?.({
       routine: true,
-      says: say`Datanode ${nodeSegment(ctx.self)} reports that it is alive`,
-      sends: say`sends the ${nodeSegment(NAMENODE)} a heartbeat with its list of blocks`,
+      says: say`Datanode ${nodeInSentence(ctx.self)} reports that it is alive`,
+      sends: say`sends the ${nodeInSentence(NAMENODE)} a heartbeat with its list of blocks`,
     })
 }
 
@@ -134,8 +134,8 @@ export function sendReplica(d: Datanode, { block, to, stamp, moves }: Received<'
   ctx.explain?.({
     line: 'copy.send',
     value: `${block}: ${stored.data.length} B`,
-    says: say`Datanode ${nodeSegment(ctx.self)} reads ${block} from its disk, because the ${nodeSegment(NAMENODE)} asked for a new replica`,
-    sends: say`sends ${callSegment(`${block}: ${stored.data.length} B`)} to ${nodeSegment(to)}`,
+    says: say`Datanode ${nodeInSentence(ctx.self)} reads ${block} from its disk, because the ${nodeInSentence(NAMENODE)} asked for a new replica`,
+    sends: say`sends ${messageInSentence(`${block}: ${stored.data.length} B`)} to ${nodeInSentence(to)}`,
   })
 }
 
@@ -144,7 +144,7 @@ export function storeBlockReplica(d: Datanode, message: Received<'replica'>, ctx
   const { block, file, index, data, parts, stamp } = message
   if (stamp !== undefined && (d.blocks[block]?.stamp ?? 0) > stamp) {
     ctx.explain?.({
-      says: say`Datanode ${nodeSegment(ctx.self)} ignores the transfer, because it already has a newer version of ${block}`,
+      says: say`Datanode ${nodeInSentence(ctx.self)} ignores the transfer, because it already has a newer version of ${block}`,
     })
     return
   }
@@ -155,8 +155,8 @@ export function storeBlockReplica(d: Datanode, message: Received<'replica'>, ctx
   ctx.explain?.({
     line: 'keep.tell',
     value: block,
-    says: say`Datanode ${nodeSegment(ctx.self)} ${changeSegment(`stores a new replica of ${block}`)}, which belongs to ${file}`,
-    sends: say`reports the replica to the ${nodeSegment(NAMENODE)}`,
+    says: say`Datanode ${nodeInSentence(ctx.self)} ${changedValueInSentence(`stores a new replica of ${block}`)}, which belongs to ${file}`,
+    sends: say`reports the replica to the ${nodeInSentence(NAMENODE)}`,
   })
 }
 
@@ -172,7 +172,7 @@ export function discardReplicas(
   ctx.explain?.({
     line: 'discard.disk',
     value: blocks.join(', '),
-    says: say`Datanode ${nodeSegment(ctx.self)} ${changeSegment(`deletes ${blocks.join(', ')}`)} from its disk`,
+    says: say`Datanode ${nodeInSentence(ctx.self)} ${changedValueInSentence(`deletes ${blocks.join(', ')}`)} from its disk`,
   })
 }
 
@@ -192,12 +192,12 @@ export function serveBlockRead(
     value: block,
     says:
       data === null
-        ? say`Datanode ${nodeSegment(ctx.self)} has no replica of ${block}`
-        : say`Datanode ${nodeSegment(ctx.self)} reads ${block} from its disk`,
+        ? say`Datanode ${nodeInSentence(ctx.self)} has no replica of ${block}`
+        : say`Datanode ${nodeInSentence(ctx.self)} reads ${block} from its disk`,
     sends:
       data === null
-        ? say`returns an error to ${nodeAsObject(from)}`
-        : say`sends the data (${callSegment(`${data.length} B`)}) directly to ${nodeAsObject(from)}`,
+        ? say`returns an error to ${nodeAsSentenceObject(from)}`
+        : say`sends the data (${messageInSentence(`${data.length} B`)}) directly to ${nodeAsSentenceObject(from)}`,
   })
 }
 
@@ -218,8 +218,8 @@ function acknowledge(
     value: failed === null ? 'stored' : `${failed} timed out`,
     sends:
       failed !== null
-        ? say`reports the failure to ${isLocal ? 'the writer on the same machine' : nodeAsObject(before)}`
-        : say`sends an acknowledgment to ${isLocal ? 'the writer on the same machine' : nodeAsObject(before)}`,
+        ? say`reports the failure to ${isLocal ? 'the writer on the same machine' : nodeAsSentenceObject(before)}`
+        : say`sends an acknowledgment to ${isLocal ? 'the writer on the same machine' : nodeAsSentenceObject(before)}`,
   })
 }
 

@@ -1,11 +1,17 @@
-import { type Address, callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import {
+  type Address,
+  changedValueInSentence,
+  messageInSentence,
+  nodeInSentence,
+  say,
+} from '../../../engine/kernel/role.ts'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
 import { type MapReduceWorkerState, NAMENODE } from '../../mapreduce/state.ts'
 import { formatTruncatedList } from '../../mapreduce/text/phrases.ts'
 import type { HdfsMessage } from '../messages.ts'
 import type { BlockId, DatanodeAppendState, HeldPrimaryLease, PendingAppend, StoredBlock } from '../state.ts'
-import { nodeAsObject } from '../text/nodePhrases.ts'
+import { nodeAsSentenceObject } from '../text/nodePhrases.ts'
 import { rebuildBlock } from './blockRecords.ts'
 
 /** The part of a datanode's state that record append uses. */
@@ -14,7 +20,7 @@ type Datanode = Pick<MapReduceWorkerState, 'blocks'> & DatanodeAppendState
 type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 
 /** The duration of a primary's lease on a block (GFS, SOSP 2003, section 3.1). */
-export const HDFS_LEASE_s = 60
+export const PRIMARY_LEASE_DURATION_s = 60
 
 /** Buffers a record in memory and forwards it to the next replica. The primary chooses its offset later. */
 export function bufferPushedRecord(d: Datanode, message: Received<'push'>, ctx: MapReduceContext): void {
@@ -24,15 +30,15 @@ export function bufferPushedRecord(d: Datanode, message: Received<'push'>, ctx: 
   d.buffers[writer] = data
   if (next !== undefined) ctx.send(next, { ...message, route: [...route], at: at + 1 })
   ctx.send(route[0] as Address, { kind: 'pushed', writer, datanode: ctx.self as string })
-  const user = nodeAsObject(route[0] as Address)
+  const user = nodeAsSentenceObject(route[0] as Address)
   ctx.explain?.({
     line: next === undefined ? 'push.tell' : 'push.forward',
     value: `${data.length} B`,
-    says: say`Datanode ${nodeSegment(ctx.self)} ${changeSegment('buffers the record')} (${data.length} B) in memory`,
+    says: say`Datanode ${nodeInSentence(ctx.self)} ${changedValueInSentence('buffers the record')} (${data.length} B) in memory`,
     sends:
       next === undefined
         ? say`sends an acknowledgment to ${user}`
-        : say`forwards the record to ${nodeSegment(next)} and sends an acknowledgment to ${user}`,
+        : say`forwards the record to ${nodeInSentence(next)} and sends an acknowledgment to ${user}`,
   })
 }
 
@@ -52,7 +58,7 @@ export function onRecordAppendRequest(
   if (known !== undefined && known.offset !== null) {
     ctx.announce?.({
       routine: true,
-      says: say`Datanode ${nodeSegment(ctx.self)} ignores the duplicate request, because it is already appending this record`,
+      says: say`Datanode ${nodeInSentence(ctx.self)} ignores the duplicate request, because it is already appending this record`,
     })
     return
   }
@@ -68,7 +74,7 @@ export function onRecordAppendRequest(
     timer: null,
   }
   if (d.buffers?.[writer] === undefined) {
-    ctx.explain?.({ says: say`Datanode ${nodeSegment(ctx.self)} no longer has the record in its buffer` })
+    ctx.explain?.({ says: say`Datanode ${nodeInSentence(ctx.self)} no longer has the record in its buffer` })
     return answer(d, d.ordered[writer], null, ctx)
   }
   const lease = d.primaryOf?.[block]
@@ -85,7 +91,7 @@ export function onRecordAppendRequest(
 function requestLease(d: Datanode, block: BlockId, ctx: MapReduceContext): void {
   const isOld = d.primaryOf?.[block] !== undefined
   dropLease(d, block, true, ctx)
-  const timer = ctx.setTimer({ kind: 'leaseEnds', block }, fromSeconds(HDFS_LEASE_s), 'background')
+  const timer = ctx.setTimer({ kind: 'leaseEnds', block }, fromSeconds(PRIMARY_LEASE_DURATION_s), 'background')
   d.primaryOf ??= {}
   d.primaryOf[block] = { timer, stamp: null, secondaries: [], base: 0 }
   const bytes = d.blocks[block]?.data.length ?? 0
@@ -94,9 +100,9 @@ function requestLease(d: Datanode, block: BlockId, ctx: MapReduceContext): void 
     line: 'order.lease',
     value: block,
     says: isOld
-      ? say`Datanode ${nodeSegment(ctx.self)} cannot use its old lease on ${block}, because the set of replicas has changed`
-      : say`Datanode ${nodeSegment(ctx.self)} needs a lease on ${block} to act as its primary`,
-    sends: say`asks the ${nodeSegment(NAMENODE)} for ${isOld ? 'a new lease' : 'the lease'}`,
+      ? say`Datanode ${nodeInSentence(ctx.self)} cannot use its old lease on ${block}, because the set of replicas has changed`
+      : say`Datanode ${nodeInSentence(ctx.self)} needs a lease on ${block} to act as its primary`,
+    sends: say`asks the ${nodeInSentence(NAMENODE)} for ${isOld ? 'a new lease' : 'the lease'}`,
   })
 }
 
@@ -111,14 +117,14 @@ export function onLeaseGranted(
   const lease = d.primaryOf?.[block]
   if (lease?.timer !== asked || lease.stamp !== null) {
     ctx.explain?.({
-      says: say`Datanode ${nodeSegment(ctx.self)} ignores the lease, because its request has already timed out`,
+      says: say`Datanode ${nodeInSentence(ctx.self)} ignores the lease, because its request has already timed out`,
     })
     return
   }
   const stored = d.blocks[block] ?? (isFirst ? { file, index, data: '', parts: [] } : undefined)
   if (stored === undefined) {
     ctx.explain?.({
-      says: say`Datanode ${nodeSegment(ctx.self)} cannot use the lease, because it has no replica of ${block}`,
+      says: say`Datanode ${nodeInSentence(ctx.self)} cannot use the lease, because it has no replica of ${block}`,
     })
     return dropLease(d, block, false, ctx)
   }
@@ -127,7 +133,7 @@ export function onLeaseGranted(
   lease.secondaries = [...secondaries]
   lease.base = stored.data.length
   ctx.explain?.({
-    says: say`Datanode ${nodeSegment(ctx.self)} ${changeSegment('gets the lease')} for ${HDFS_LEASE_s} s`,
+    says: say`Datanode ${nodeInSentence(ctx.self)} ${changedValueInSentence('gets the lease')} for ${PRIMARY_LEASE_DURATION_s} s`,
   })
   for (const { writer, block: other, offset } of Object.values(d.ordered ?? {})) {
     if (other === block && offset === null) appendAsPrimary(d, writer, lease, settings, ctx)
@@ -161,8 +167,8 @@ function appendAsPrimary(
     line: isFull ? 'order.pad' : 'order.offset',
     value: `${offset}`,
     says: isFull
-      ? say`The record does not fit, so the primary ${nodeSegment(ctx.self)} ${changeSegment(`pads ${block}`)} from offset ${offset} to its end`
-      : say`The primary ${nodeSegment(ctx.self)} ${changeSegment(`writes the record at offset ${offset}`)} of ${block}`,
+      ? say`The record does not fit, so the primary ${nodeInSentence(ctx.self)} ${changedValueInSentence(`pads ${block}`)} from offset ${offset} to its end`
+      : say`The primary ${nodeInSentence(ctx.self)} ${changedValueInSentence(`writes the record at offset ${offset}`)} of ${block}`,
     ...(secondaries.length > 0 ? { sends: say`tells ${formatTruncatedList(secondaries)} to do the same` } : {}),
   })
   if (secondaries.length === 0) return answer(d, ordered, null, ctx)
@@ -200,7 +206,7 @@ function writeRecord(
 }
 
 /** Applies the primary's write to this secondary's replica. */
-export function applyAsSecondary(
+export function applyWriteAsSecondary(
   d: Datanode,
   message: Received<'apply'>,
   from: Address,
@@ -226,9 +232,9 @@ export function applyAsSecondary(
     line: 'apply.put',
     value: `${offset}`,
     says: ok
-      ? say`The secondary ${nodeSegment(ctx.self)} ${changeSegment(done)}`
-      : say`The secondary ${nodeSegment(ctx.self)} cannot apply the write to its replica of ${block}`,
-    sends: say`replies to the primary ${nodeSegment(from)}`,
+      ? say`The secondary ${nodeInSentence(ctx.self)} ${changedValueInSentence(done)}`
+      : say`The secondary ${nodeInSentence(ctx.self)} cannot apply the write to its replica of ${block}`,
+    sends: say`replies to the primary ${nodeInSentence(from)}`,
   })
 }
 
@@ -238,19 +244,19 @@ export function onSecondaryReply(d: Datanode, message: Received<'applied'>, from
   if (ordered?.waitsFor.includes(from) !== true) return
   if (!message.ok) {
     ctx.explain?.({
-      says: say`The primary ${nodeSegment(ctx.self)} learns that the write failed on ${nodeSegment(from)}`,
+      says: say`The primary ${nodeInSentence(ctx.self)} learns that the write failed on ${nodeInSentence(from)}`,
     })
     return answer(d, ordered, from, ctx)
   }
   ordered.waitsFor = ordered.waitsFor.filter((datanode) => datanode !== from)
   const left = ordered.waitsFor.join(', ')
   if (left === '') {
-    ctx.explain?.({ says: say`The primary ${nodeSegment(ctx.self)} has an acknowledgment from every secondary` })
+    ctx.explain?.({ says: say`The primary ${nodeInSentence(ctx.self)} has an acknowledgment from every secondary` })
     return answer(d, ordered, null, ctx)
   }
   ctx.announce?.({
     routine: true,
-    says: say`The primary ${nodeSegment(ctx.self)} receives an acknowledgment from ${nodeSegment(from)} and still waits for ${left}`,
+    says: say`The primary ${nodeInSentence(ctx.self)} receives an acknowledgment from ${nodeInSentence(from)} and still waits for ${left}`,
   })
 }
 
@@ -259,31 +265,31 @@ export function onSecondaryTimeout(d: Datanode, writer: string, ctx: MapReduceCo
   const ordered = d.ordered?.[writer]
   if (ordered === undefined) return
   const silent = ordered.waitsFor[0] as string
-  ctx.explain?.({ says: say`The primary ${nodeSegment(ctx.self)} times out waiting for ${nodeSegment(silent)}` })
+  ctx.explain?.({ says: say`The primary ${nodeInSentence(ctx.self)} times out waiting for ${nodeInSentence(silent)}` })
   answer(d, ordered, silent, ctx)
 }
 
 /** Returns the lease on the namenode's request, unless an append is in progress. */
-export function returnPrimaryLease(d: Datanode, { block }: Received<'revoke'>, ctx: MapReduceContext): void {
+export function giveBackPrimaryLease(d: Datanode, { block }: Received<'revoke'>, ctx: MapReduceContext): void {
   const stamp = d.primaryOf?.[block]?.stamp ?? null
   if (stamp === null || Object.values(d.ordered ?? {}).some((ordered) => ordered.block === block)) {
     ctx.announce?.({
       routine: true,
-      says: say`Datanode ${nodeSegment(ctx.self)} cannot return the lease on ${block}, because ${stamp === null ? 'it does not hold the lease' : 'an append is still in progress'}`,
+      says: say`Datanode ${nodeInSentence(ctx.self)} cannot return the lease on ${block}, because ${stamp === null ? 'it does not hold the lease' : 'an append is still in progress'}`,
     })
     return
   }
   dropLease(d, block, false, ctx)
   ctx.send(NAMENODE, { kind: 'returned', block, stamp })
   ctx.explain?.({
-    says: say`Datanode ${nodeSegment(ctx.self)} ${changeSegment(`stops being the primary of ${block}`)}`,
-    sends: say`returns the lease to the ${nodeSegment(NAMENODE)}`,
+    says: say`Datanode ${nodeInSentence(ctx.self)} ${changedValueInSentence(`stops being the primary of ${block}`)}`,
+    sends: say`returns the lease to the ${nodeInSentence(NAMENODE)}`,
   })
 }
 
 export function onPrimaryLeaseExpired(d: Datanode, block: BlockId, ctx: MapReduceContext): void {
   ctx.explain?.({
-    says: say`Datanode ${nodeSegment(ctx.self)} ${changeSegment(`is no longer the primary of ${block}`)}, because its lease has expired`,
+    says: say`Datanode ${nodeInSentence(ctx.self)} ${changedValueInSentence(`is no longer the primary of ${block}`)}, because its lease has expired`,
   })
   dropLease(d, block, false, ctx)
 }
@@ -326,8 +332,8 @@ function answer(
     line: 'order.return',
     value: isDone ? (isFull ? 'full' : `${offset}`) : 'failed',
     sends: isDone
-      ? say`tells ${nodeAsObject(user)} that ${isFull ? '' : 'the record was '}${callSegment(isFull ? `${block} is full` : `appended at offset ${offset ?? 0}`)}`
-      : say`tells ${nodeAsObject(user)} that the append failed`,
+      ? say`tells ${nodeAsSentenceObject(user)} that ${isFull ? '' : 'the record was '}${messageInSentence(isFull ? `${block} is full` : `appended at offset ${offset ?? 0}`)}`
+      : say`tells ${nodeAsSentenceObject(user)} that the append failed`,
   })
   delete d.ordered?.[writer]
 }

@@ -1,11 +1,17 @@
-import { type Address, callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import {
+  type Address,
+  changedValueInSentence,
+  messageInSentence,
+  nodeInSentence,
+  say,
+} from '../../../engine/kernel/role.ts'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
 import { formatTruncatedList } from '../../mapreduce/text/phrases.ts'
-import { HDFS_LEASE_s } from '../datanode/recordAppend.ts'
+import { PRIMARY_LEASE_DURATION_s } from '../datanode/recordAppend.ts'
 import type { HdfsMessage } from '../messages.ts'
 import type { BlockInfo, NamenodeState } from '../state.ts'
-import { nodeAsObject } from '../text/nodePhrases.ts'
+import { nodeAsSentenceObject } from '../text/nodePhrases.ts'
 import { blockLeaseHolder, freezeBlockInfo, liveReplicasOf, updateBlockInfos } from './blockMetadata.ts'
 import { chooseReplicaTargets } from './replicaPlacement.ts'
 import { findLeasedFile } from './writeLeases.ts'
@@ -16,10 +22,10 @@ type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
  * Returns the number of ticks after which a new lease has certainly expired, even if it starts in the middle of a tick.
  */
 export const leaseDurationInTicks = ({ heartbeat_us }: MapReduceSettings, more_us = 0) =>
-  Math.ceil((fromSeconds(HDFS_LEASE_s) + more_us) / heartbeat_us) + 1
+  Math.ceil((fromSeconds(PRIMARY_LEASE_DURATION_s) + more_us) / heartbeat_us) + 1
 
 /** Answers an append request with the last block of the file and its replicas, with the primary first. */
-export function onFindPrimary(
+export function onFindPrimaryRequest(
   n: NamenodeState,
   message: Received<'findPrimary'>,
   from: Address,
@@ -46,15 +52,15 @@ export function onFindPrimary(
       leaseHolder,
     })
     ctx.explain?.({
-      says: say`The ${nodeSegment(ctx.self)} refuses the append, because ${nodeAsObject(leaseHolder)} holds the lease on ${file}`,
-      sends: say`returns an error to ${nodeAsObject(from)}`,
+      says: say`The ${nodeInSentence(ctx.self)} refuses the append, because ${nodeAsSentenceObject(leaseHolder)} holds the lease on ${file}`,
+      sends: say`returns an error to ${nodeAsSentenceObject(from)}`,
     })
     return
   }
   if (!Object.hasOwn(n.files, file)) {
     ctx.explain?.({
-      says: say`The ${nodeSegment(ctx.self)} cannot find ${file} in its namespace`,
-      sends: say`returns an error to ${nodeAsObject(from)}`,
+      says: say`The ${nodeInSentence(ctx.self)} cannot find ${file} in its namespace`,
+      sends: say`returns an error to ${nodeAsSentenceObject(from)}`,
     })
     return answer({}, [], null)
   }
@@ -63,8 +69,8 @@ export function onFindPrimary(
   const isNew = (isEmpty || lastBlockOf(n, file).id === full) && addBlock(n, file, from, settings, ctx)
   if (isEmpty && !isNew) {
     ctx.explain?.({
-      says: say`The ${nodeSegment(ctx.self)} finds no datanode that can store the first block of ${file}`,
-      sends: say`returns an error to ${nodeAsObject(from)}`,
+      says: say`The ${nodeInSentence(ctx.self)} finds no datanode that can store the first block of ${file}`,
+      sends: say`returns an error to ${nodeAsSentenceObject(from)}`,
     })
     return answer({}, [], null)
   }
@@ -78,16 +84,16 @@ export function onFindPrimary(
       line: 'findPrimary.wait',
       value: `${holder} is unavailable`,
       outcome: true,
-      says: say`The ${nodeSegment(ctx.self)} must wait until the lease on ${info.id}, held by ${nodeSegment(holder)}, expires`,
-      sends: say`tells ${nodeAsObject(from)} to retry in ${Math.round(left_us / 1e6)} s`,
+      says: say`The ${nodeInSentence(ctx.self)} must wait until the lease on ${info.id}, held by ${nodeInSentence(holder)}, expires`,
+      sends: say`tells ${nodeAsSentenceObject(from)} to retry in ${Math.round(left_us / 1e6)} s`,
     })
     return answer(info, [], left_us)
   }
   const primary = holder ?? live[0]
   if (primary === undefined) {
     ctx.explain?.({
-      says: say`The ${nodeSegment(ctx.self)} finds no live replica of ${info.id}, the last block of ${file}`,
-      sends: say`returns an error to ${nodeAsObject(from)}`,
+      says: say`The ${nodeInSentence(ctx.self)} finds no live replica of ${info.id}, the last block of ${file}`,
+      sends: say`returns an error to ${nodeAsSentenceObject(from)}`,
     })
     return answer(info, [], null)
   }
@@ -99,10 +105,10 @@ export function onFindPrimary(
     ...(!isNew && {
       says:
         holder === undefined
-          ? say`The ${nodeSegment(ctx.self)} chooses ${nodeSegment(primary)} as the primary of ${info.id}`
-          : say`The ${nodeSegment(ctx.self)} finds that ${nodeSegment(primary)} holds the lease on ${info.id}`,
+          ? say`The ${nodeInSentence(ctx.self)} chooses ${nodeInSentence(primary)} as the primary of ${info.id}`
+          : say`The ${nodeInSentence(ctx.self)} finds that ${nodeInSentence(primary)} holds the lease on ${info.id}`,
     }),
-    sends: say`replies with the block ID and its primary: ${callSegment(`${info.id}, primary ${primary}`)}`,
+    sends: say`replies with the block ID and its primary: ${messageInSentence(`${info.id}, primary ${primary}`)}`,
   })
 }
 
@@ -133,7 +139,7 @@ function addBlock(
   ctx.explain?.({
     line: 'findPrimary.add',
     value: id,
-    says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`adds ${id} to ${file}`)} and places its replicas on ${formatTruncatedList(replicas)}`,
+    says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`adds ${id} to ${file}`)} and places its replicas on ${formatTruncatedList(replicas)}`,
   })
   return true
 }
@@ -153,7 +159,7 @@ function excludeReplica(n: NamenodeState, file: string, failed: string, stamp: n
     line: 'findPrimary.leave',
     value: failed,
     outcome: true,
-    says: say`Datanode ${failed} missed a record, so ${changeSegment(`its replica of ${id} is stale`)}`,
+    says: say`Datanode ${failed} missed a record, so ${changedValueInSentence(`its replica of ${id} is stale`)}`,
   })
 }
 
@@ -173,7 +179,7 @@ export function grantPrimaryLease(
   const holder = blockLeaseHolder(n, block)
   if (!replicas.includes(from) || (holder !== undefined && holder !== from)) {
     ctx.explain?.({
-      says: say`The ${nodeSegment(ctx.self)} refuses to grant ${nodeSegment(from)} the lease on ${block}`,
+      says: say`The ${nodeInSentence(ctx.self)} refuses to grant ${nodeInSentence(from)} the lease on ${block}`,
     })
     return
   }
@@ -195,13 +201,13 @@ export function grantPrimaryLease(
   ctx.explain?.({
     line: 'lease.grant',
     value: from,
-    says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`grants ${from} the lease on ${block}`)} for ${HDFS_LEASE_s} s`,
+    says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`grants ${from} the lease on ${block}`)} for ${PRIMARY_LEASE_DURATION_s} s`,
     sends: say`${secondaries.length > 0 ? `replies with the list of secondary replicas: ${formatTruncatedList(secondaries)}` : 'replies that there are no secondary replicas'}`,
   })
 }
 
 /** Ends a lease that the primary has returned early. From now on, a new replica cannot miss an acknowledged append. */
-export function onLeaseReturned(
+export function onLeaseGivenBack(
   n: NamenodeState,
   { block, stamp }: Received<'returned'>,
   from: string,
@@ -213,6 +219,6 @@ export function onLeaseReturned(
   ctx.explain?.({
     line: 'lease.back',
     value: block,
-    says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`gets the lease on ${block} back`)}, so it can now re-replicate the block`,
+    says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`gets the lease on ${block} back`)}, so it can now re-replicate the block`,
   })
 }

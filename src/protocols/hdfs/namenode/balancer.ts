@@ -1,11 +1,11 @@
-import { type Address, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { type Address, changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { MapReduceOperation } from '../../mapreduce/messages.ts'
 import { mapReduceMilestones } from '../../mapreduce/milestones.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
 import type { BalancerOutcome, BalancerRun, BlockId, BlockInfo, BlockMove, NamenodeState } from '../state.ts'
 import { formatBalancerOutcome, formatBlockMoveReason, formatDiskUsage } from '../text/reasonTexts.ts'
-import { blockLeaseHolder, blockStampsField, liveReplicasOf, updateBlockInfos } from './blockMetadata.ts'
+import { blockLeaseHolder, blockVersionsForDiscard, liveReplicasOf, updateBlockInfos } from './blockMetadata.ts'
 import { datanodeCapacity, datanodeFreeBytes } from './replicaPlacement.ts'
 
 /**
@@ -49,7 +49,7 @@ export function startBalancer(n: NamenodeState, ctx: MapReduceContext): void {
   const operation = ctx.begin({ do: 'rebalance' } satisfies MapReduceOperation)
   if (n.balancing?.phase === 'running') {
     ctx.reply(operation, { moves: [], why: 'the balancer is already running' })
-    ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} ignores the request, because it is already rebalancing` })
+    ctx.explain?.({ says: say`The ${nodeInSentence(ctx.self)} ignores the request, because it is already rebalancing` })
     return
   }
   n.balancing = { operation, phase: 'running', round: 0, idle: 0, moves: [], outcome: null }
@@ -154,7 +154,7 @@ function nextRound(n: NamenodeState, b: BalancerRun, ctx: MapReduceContext): voi
     line: 'balance.pair',
     value: `round ${b.round}`,
     ...(b.round === 1 && {
-      says: say`The ${nodeSegment(ctx.self)} ${changeSegment('starts rebalancing')}, with ${formatCount(moves.length, 'block')} to move in the first round`,
+      says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence('starts rebalancing')}, with ${formatCount(moves.length, 'block')} to move in the first round`,
     }),
   })
   startMoves(n, b, ctx)
@@ -178,7 +178,7 @@ function startMoves(n: NamenodeState, b: BalancerRun, ctx: MapReduceContext): vo
     ctx.explain?.({
       line: 'balance.copy',
       value: `${block} to ${to}`,
-      sends: say`moves ${block} from ${nodeSegment(from)} (${formatDiskUsage(move.reason.sourceUse)} full) to ${nodeSegment(to)} (${formatDiskUsage(move.reason.targetUse)} full)`,
+      sends: say`moves ${block} from ${nodeInSentence(from)} (${formatDiskUsage(move.reason.sourceUse)} full) to ${nodeInSentence(to)} (${formatDiskUsage(move.reason.targetUse)} full)`,
     })
   }
   if (others > 1) ctx.explain?.({ sends: say`starts ${formatCount(others - 1, 'more move')}` })
@@ -203,12 +203,12 @@ export function completeBlockMove(n: NamenodeState, block: BlockId, from: Addres
   move.phase = isSafe && others.includes(move.to) ? 'done' : 'failed'
   if (move.phase === 'done') {
     updateBlockInfos(n, move.file, ({ id }) => (id === block ? { replicas: others } : undefined))
-    ctx.send(move.from, { kind: 'discard', blocks: [block], ...blockStampsField([block], () => info?.stamp) })
+    ctx.send(move.from, { kind: 'discard', blocks: [block], ...blockVersionsForDiscard([block], () => info?.stamp) })
     ctx.explain?.({
       line: 'balance.delete',
       value: move.from,
-      says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`has moved ${block} to ${move.to}`)}`,
-      sends: say`tells ${nodeSegment(move.from)} to delete ${block}`,
+      says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`has moved ${block} to ${move.to}`)}`,
+      sends: say`tells ${nodeInSentence(move.from)} to delete ${block}`,
     })
   }
   continueBalancing(n, b, ctx)
@@ -247,7 +247,7 @@ function end(b: BalancerRun, outcome: BalancerOutcome, ctx: MapReduceContext): v
   ctx.announce?.({
     line: 'balance.end',
     value: formatCount(moves.length, 'move'),
-    says: say`The ${nodeSegment(ctx.self)} ${changeSegment('stops rebalancing')}: ${why}`,
+    says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence('stops rebalancing')}: ${why}`,
     milestone: moves.length > 0 ? mapReduceMilestones.balanced() : mapReduceMilestones.nothingToBalance(),
   })
 }

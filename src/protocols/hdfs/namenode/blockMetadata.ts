@@ -31,7 +31,7 @@ export function updateBlockInfos(
 }
 
 /** Records that a datanode has replicas of these blocks. */
-export function recordReplicas(n: NamenodeState, datanode: string, blocks: ReadonlySet<BlockId>): void {
+export function registerReplicasOnDatanode(n: NamenodeState, datanode: string, blocks: ReadonlySet<BlockId>): void {
   const isNew = ({ id, replicas }: BlockInfo) => blocks.has(id) && !replicas.includes(datanode)
   for (const [file, infos] of Object.entries(n.files)) {
     if (!infos.some(isNew)) continue
@@ -43,7 +43,7 @@ export function recordReplicas(n: NamenodeState, datanode: string, blocks: Reado
  * Returns the `stamps` field of a `discard` message, which limits the deletion to the current versions of blocks with
  * appends.
  */
-export function blockStampsField(
+export function blockVersionsForDiscard(
   blocks: readonly BlockId[],
   stampOf: (block: BlockId) => number | undefined,
 ): { readonly stamps?: Readonly<Record<BlockId, number>> } {

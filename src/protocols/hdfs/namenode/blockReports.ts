@@ -1,20 +1,20 @@
-import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
 import type { MapReduceContext } from '../../mapreduce/settings.ts'
 import type { MapReduceWorkerState } from '../../mapreduce/state.ts'
 import { formatTruncatedList } from '../../mapreduce/text/phrases.ts'
 import type { HdfsMessage } from '../messages.ts'
-import type { BlockId, BlockInfo, NamenodeState, SurplusReason } from '../state.ts'
-import { SURPLUS_REASON_TEXTS } from '../text/reasonTexts.ts'
+import type { BlockId, BlockInfo, NamenodeState, ReplicaDeletionReason } from '../state.ts'
+import { REPLICA_DELETION_REASON_TEXTS } from '../text/reasonTexts.ts'
 import {
   blockLeaseHolder,
-  blockStampsField,
+  blockVersionsForDiscard,
   liveReplicasOf,
-  recordReplicas,
+  registerReplicasOnDatanode,
   updateBlockInfos,
 } from './blockMetadata.ts'
 import { chooseSurplusReplicas, datanodeFreeBytes } from './replicaPlacement.ts'
-import { recordOpenFileReplicas } from './writeLeases.ts'
+import { rememberReplicasOfOpenFiles } from './writeLeases.ts'
 
 type Report = Required<Pick<Extract<HdfsMessage, { kind: 'heartbeat' }>, 'blocks'>> &
   Pick<Extract<HdfsMessage, { kind: 'heartbeat' }>, 'grown'>
@@ -33,10 +33,10 @@ export function processBlockReport(
   reconcileReplicas(n, from, blocks, grown)
   const stale = findStaleReplicas(n, from, blocks, grown)
   const onDisk = new Set(blocks.filter((block) => !stale.includes(block)))
-  recordReplicas(n, from, onDisk)
-  recordOpenFileReplicas(n, from, onDisk)
+  registerReplicasOnDatanode(n, from, onDisk)
+  rememberReplicasOfOpenFiles(n, from, onDisk)
   const used = new Set(Object.values(n.open).flatMap((open) => open.blocks))
-  const surplus = new Map<BlockId, SurplusReason>()
+  const surplus = new Map<BlockId, ReplicaDeletionReason>()
   for (const [file, infos] of Object.entries(n.files)) {
     const tooMany = infos.filter((info) => {
       used.add(info.id)
@@ -56,19 +56,23 @@ export function processBlockReport(
   const garbage = blocks.filter((block) => !used.has(block))
   if (surplus.size + garbage.length + stale.length === 0) return false
   const discarded = [...garbage, ...stale, ...surplus.keys()]
-  ctx.send(from, { kind: 'discard', blocks: discarded, ...blockStampsField(discarded, (id) => grown[id]?.stamp) })
+  ctx.send(from, {
+    kind: 'discard',
+    blocks: discarded,
+    ...blockVersionsForDiscard(discarded, (id) => grown[id]?.stamp),
+  })
   if (garbage.length > 0) {
     ctx.explain?.({
       line: 'report.garbage',
       value: garbage.join(', '),
-      says: say`The ${nodeSegment(ctx.self)} finds that ${formatTruncatedList(garbage)} on ${nodeSegment(from)} ${garbage.length === 1 ? 'belongs' : 'belong'} to no file`,
+      says: say`The ${nodeInSentence(ctx.self)} finds that ${formatTruncatedList(garbage)} on ${nodeInSentence(from)} ${garbage.length === 1 ? 'belongs' : 'belong'} to no file`,
     })
   }
   if (stale.length > 0) {
     ctx.explain?.({
       line: 'report.stale',
       value: stale.join(', '),
-      says: say`The ${nodeSegment(ctx.self)} finds that ${nodeSegment(from)} has an outdated replica of ${formatTruncatedList(stale)}`,
+      says: say`The ${nodeInSentence(ctx.self)} finds that ${nodeInSentence(from)} has an outdated replica of ${formatTruncatedList(stale)}`,
     })
   }
   for (const [block, reason] of surplus) {
@@ -77,12 +81,12 @@ export function processBlockReport(
       line: 'report.surplus',
       value: block,
       ...(block === sameReason[0] && {
-        says: say`The ${nodeSegment(ctx.self)} finds a surplus replica of ${formatTruncatedList(sameReason)} on ${nodeSegment(from)}, ${SURPLUS_REASON_TEXTS[reason]}`,
+        says: say`The ${nodeInSentence(ctx.self)} finds a surplus replica of ${formatTruncatedList(sameReason)} on ${nodeInSentence(from)}, ${REPLICA_DELETION_REASON_TEXTS[reason]}`,
       }),
     })
   }
   ctx.explain?.({
-    sends: say`tells ${nodeSegment(from)} to ${changeSegment(`delete ${discarded.length === 1 ? 'that replica' : 'those replicas'}`)}`,
+    sends: say`tells ${nodeInSentence(from)} to ${changedValueInSentence(`delete ${discarded.length === 1 ? 'that replica' : 'those replicas'}`)}`,
   })
   return true
 }

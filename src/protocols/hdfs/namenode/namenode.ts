@@ -1,5 +1,5 @@
 import type { Address, Role } from '../../../engine/kernel/role.ts'
-import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { MapReduceCommand, MapReduceMessage, MapReduceTimer } from '../../mapreduce/messages.ts'
 import { mapReduceMilestones } from '../../mapreduce/milestones.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
@@ -7,10 +7,10 @@ import { formatTruncatedList } from '../../mapreduce/text/phrases.ts'
 import { formatHdfsFailure, type HdfsFailure } from '../failures.ts'
 import type { HdfsMessage } from '../messages.ts'
 import type { NamenodeState } from '../state.ts'
-import { formatBlockOrdinal } from '../text/blockOrdinal.ts'
-import { nodeAsObject } from '../text/nodePhrases.ts'
+import { formatBlockPositionInFile } from '../text/blockOrdinal.ts'
+import { nodeAsSentenceObject } from '../text/nodePhrases.ts'
 import { formatPlacementReason } from '../text/reasonTexts.ts'
-import { grantPrimaryLease, leaseDurationInTicks, onFindPrimary, onLeaseReturned } from './appendLeases.ts'
+import { grantPrimaryLease, leaseDurationInTicks, onFindPrimaryRequest, onLeaseGivenBack } from './appendLeases.ts'
 import { abortBalancer, expireBlockMoves, startBalancer } from './balancer.ts'
 import { freezeBlockInfo, liveReplicasOf } from './blockMetadata.ts'
 import { processBlockReport } from './blockReports.ts'
@@ -29,9 +29,9 @@ import {
   expireWriteLeases,
   findLeasedFile,
   grantWriteLease,
-  isUserWriter,
+  isWriterIdOfUser,
   leaseRevocationReason,
-  recordWritePipeline,
+  rememberWritePipeline,
 } from './writeLeases.ts'
 
 type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
@@ -58,11 +58,11 @@ export function namenodeRole(
         case 'delete':
           return deleteFile(n, message, from, ctx)
         case 'findPrimary':
-          return onFindPrimary(n, message, from, settings, ctx)
+          return onFindPrimaryRequest(n, message, from, settings, ctx)
         case 'askLease':
           return grantPrimaryLease(n, message, from as string, settings, ctx)
         case 'returned':
-          return onLeaseReturned(n, message, from as string, ctx)
+          return onLeaseGivenBack(n, message, from as string, ctx)
       }
     },
     onTimer(n, _timer, ctx) {
@@ -88,14 +88,14 @@ function allocate(
 ): void {
   const { blockBytes, isHdfsOnly } = settings
   const { writer, file, index, excluded, bytes = blockBytes } = message
-  const refusal = isUserWriter(writer) ? allocationRefusalReason(n, message) : undefined
+  const refusal = isWriterIdOfUser(writer) ? allocationRefusalReason(n, message) : undefined
   if (refusal !== undefined) return refuse(writer, refusal, 'allocate.refuse', from, ctx)
   let open = n.open[writer]
-  const isCreated = open?.file !== file && isUserWriter(writer)
+  const isCreated = open?.file !== file && isWriterIdOfUser(writer)
   if (open?.file !== file) {
     open = { file, blocks: [] }
     n.open[writer] = open
-    if (isUserWriter(writer)) grantWriteLease(open, from, ctx)
+    if (isWriterIdOfUser(writer)) grantWriteLease(open, from, ctx)
   }
   if (settings.keepsBlocks || open.lease !== undefined)
     open.until = n.tick + leaseDurationInTicks(settings, settings.replyTimeout(bytes, n.replication + 1))
@@ -107,7 +107,7 @@ function allocate(
   }
   const placements = chooseReplicaTargets(n, { source: from, has: [], count: n.replication, bytes, excluded })
   const pipeline = placements.map(({ datanode }) => datanode)
-  if (open.lease !== undefined) recordWritePipeline(open.lease, index, bytes, pipeline)
+  if (open.lease !== undefined) rememberWritePipeline(open.lease, index, bytes, pipeline)
   // Omit the placement reasons in a job, where the narration focuses on other things.
   const targets = isHdfsOnly
     ? placements.map(({ datanode, reason }) => `${datanode} (${formatPlacementReason(reason)})`)
@@ -115,7 +115,7 @@ function allocate(
   const placement =
     pipeline.length === 0
       ? say`finds no datanode that can store ${block}`
-      : say`${changeSegment(`places ${block}`)} on ${formatTruncatedList(targets)}`
+      : say`${changedValueInSentence(`places ${block}`)} on ${formatTruncatedList(targets)}`
   ctx.send(from, { kind: 'allocated', writer, file, index, block, pipeline })
   ctx.explain?.({ line: 'allocate.choose', value: pipeline.join(', ') || 'none' })
   ctx.explain?.({
@@ -124,7 +124,10 @@ function allocate(
     // `grantWriteLease` has already made the namenode the subject of the sentence.
     ...(isCreated
       ? { sends: placement }
-      : { says: say`The ${nodeSegment(ctx.self)} ${placement}`, sends: say`replies to ${nodeAsObject(from)}` }),
+      : {
+          says: say`The ${nodeInSentence(ctx.self)} ${placement}`,
+          sends: say`replies to ${nodeAsSentenceObject(from)}`,
+        }),
   })
 }
 
@@ -133,8 +136,8 @@ function refuse(writer: string, why: HdfsFailure, line: string, to: Address, ctx
   ctx.explain?.({
     line,
     outcome: true,
-    says: say`The ${nodeSegment(ctx.self)} refuses the write, because ${formatHdfsFailure(why)}`,
-    sends: say`returns an error to ${nodeAsObject(to)}`,
+    says: say`The ${nodeInSentence(ctx.self)} refuses the write, because ${formatHdfsFailure(why)}`,
+    sends: say`returns an error to ${nodeAsSentenceObject(to)}`,
   })
 }
 
@@ -148,14 +151,14 @@ function complete(n: NamenodeState, message: Received<'complete'>, from: Address
     ctx.send(from, { kind: 'completed', writer, file, late: true })
     ctx.explain?.({
       line: 'complete.keep',
-      says: say`The ${nodeSegment(ctx.self)} cannot close ${file}: the writer took too long, so its blocks were discarded`,
-      sends: say`returns an error to ${nodeAsObject(from)}`,
+      says: say`The ${nodeInSentence(ctx.self)} cannot close ${file}: the writer took too long, so its blocks were discarded`,
+      sends: say`returns an error to ${nodeAsSentenceObject(from)}`,
     })
     return
   }
   // If several reduce attempts write the same file, the first one wins. Only a user is told that the name is taken, and
   // a repeated request for the same blocks is not a conflict.
-  const isTaken = isUserWriter(writer) && !isFirst && n.files[file]?.[0]?.id !== blocks[0]?.id
+  const isTaken = isWriterIdOfUser(writer) && !isFirst && n.files[file]?.[0]?.id !== blocks[0]?.id
   if (isFirst) n.files[file] = Object.freeze(blocks.map(freezeBlockInfo))
   delete n.open[writer]
   ctx.send(from, { kind: 'completed', writer, file, ...(isTaken ? { taken: true } : {}) })
@@ -163,9 +166,9 @@ function complete(n: NamenodeState, message: Received<'complete'>, from: Address
     line: 'complete.keep',
     value: isFirst ? file : `${file} exists`,
     says: isFirst
-      ? say`The ${nodeSegment(ctx.self)} ${changeSegment(`closes ${file}`)} and records its blocks in the metadata`
-      : say`The ${nodeSegment(ctx.self)} has already closed ${file}, so it leaves the file unchanged`,
-    sends: say`replies to ${nodeAsObject(from)}`,
+      ? say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`closes ${file}`)} and records its blocks in the metadata`
+      : say`The ${nodeInSentence(ctx.self)} has already closed ${file}, so it leaves the file unchanged`,
+    sends: say`replies to ${nodeAsSentenceObject(from)}`,
   })
 }
 
@@ -198,12 +201,12 @@ function locate(
     value: block === null ? 'no such block' : `${block} on ${locations.join(', ') || 'none'}`,
     says:
       block === null
-        ? say`The ${nodeSegment(ctx.self)} finds no ${isGone ? 'file named' : `${formatBlockOrdinal(index)} in`} ${file}`
-        : say`The ${nodeSegment(ctx.self)} looks up the ${formatBlockOrdinal(index)} of ${file} in its metadata`,
+        ? say`The ${nodeInSentence(ctx.self)} finds no ${isGone ? 'file named' : `${formatBlockPositionInFile(index)} in`} ${file}`
+        : say`The ${nodeInSentence(ctx.self)} looks up the ${formatBlockPositionInFile(index)} of ${file} in its metadata`,
     sends:
       block === null
-        ? say`tells ${nodeAsObject(from)} that the ${isGone ? 'file' : 'block'} does not exist`
-        : say`replies with the block ID and locations: ${callSegment(`${block} on ${locations.join(', ') || 'no live datanode'}`)}`,
+        ? say`tells ${nodeAsSentenceObject(from)} that the ${isGone ? 'file' : 'block'} does not exist`
+        : say`replies with the block ID and locations: ${messageInSentence(`${block} on ${locations.join(', ') || 'no live datanode'}`)}`,
   })
 }
 
@@ -226,8 +229,8 @@ function listBlocks(n: NamenodeState, files: readonly string[], from: Address, c
   ctx.explain?.({
     line: 'locate.return',
     value: known ? `${count} blocks` : 'no such file',
-    says: say`The ${nodeSegment(ctx.self)} looks up the job’s input and finds ${count === 1 ? '1 block' : `${count} blocks`}`,
-    sends: say`sends the block locations to ${nodeAsObject(from)}`,
+    says: say`The ${nodeInSentence(ctx.self)} looks up the job’s input and finds ${count === 1 ? '1 block' : `${count} blocks`}`,
+    sends: say`sends the block locations to ${nodeAsSentenceObject(from)}`,
   })
 }
 
@@ -241,9 +244,9 @@ function deleteFile(n: NamenodeState, message: Received<'delete'>, from: Address
     line: 'delete.name',
     value: isKnown ? file : 'no such file',
     says: isKnown
-      ? say`The ${nodeSegment(ctx.self)} ${changeSegment(`removes ${file} from the namespace`)}, but leaves its blocks for garbage collection`
-      : say`The ${nodeSegment(ctx.self)} cannot find ${file} in its namespace`,
-    sends: say`replies to ${nodeAsObject(from)}`,
+      ? say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`removes ${file} from the namespace`)}, but leaves its blocks for garbage collection`
+      : say`The ${nodeInSentence(ctx.self)} cannot find ${file} in its namespace`,
+    sends: say`replies to ${nodeAsSentenceObject(from)}`,
   })
 }
 
@@ -255,7 +258,7 @@ function startClock(n: NamenodeState, settings: MapReduceSettings, ctx: MapReduc
   ctx.setTimer({ kind: 'datanodeTick' }, settings.heartbeat_us, 'background')
 }
 
-/** Starts re-replication and lease recovery in a scenario with a job. See `startMaintenanceOnDemand`. */
+/** Starts re-replication and lease recovery in a scenario with a job. See `nextCommandToStartMaintenance`. */
 function startMaintenance(n: NamenodeState, settings: MapReduceSettings, ctx: MapReduceContext): void {
   n.isOnDemand = true
   n.lacking = []
@@ -267,7 +270,7 @@ function startMaintenance(n: NamenodeState, settings: MapReduceSettings, ctx: Ma
   }
   startClock(n, settings, ctx)
   ctx.explain?.({
-    says: say`The ${nodeSegment(ctx.self)} ${changeSegment('checks the datanodes’ block lists')} to find lost replicas and unfinished files`,
+    says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence('checks the datanodes’ block lists')} to find lost replicas and unfinished files`,
   })
 }
 
@@ -290,7 +293,7 @@ function onHeartbeat(
       ...(isBlockMaintenanceActive(n) ? { milestone: mapReduceMilestones.markAlive(from) } : {}),
       line: 'watch.back',
       value: from,
-      says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`marks datanode ${from} alive`)} again`,
+      says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`marks datanode ${from} alive`)} again`,
     })
   }
   const hasDiscarded =
@@ -299,7 +302,7 @@ function onHeartbeat(
   if (hasDiscarded) return
   ctx.announce?.({
     routine: true,
-    says: say`The ${nodeSegment(ctx.self)} receives a heartbeat from datanode ${nodeSegment(from)}`,
+    says: say`The ${nodeInSentence(ctx.self)} receives a heartbeat from datanode ${nodeInSentence(from)}`,
   })
 }
 
@@ -314,7 +317,7 @@ function checkDatanodes(n: NamenodeState, settings: MapReduceSettings, ctx: MapR
     n.ticking = false
     ctx.announce?.({
       routine: true,
-      says: say`The ${nodeSegment(ctx.self)} receives no heartbeats at all, so it stops checking the datanodes for now`,
+      says: say`The ${nodeInSentence(ctx.self)} receives no heartbeats at all, so it stops checking the datanodes for now`,
     })
     return
   }
@@ -325,11 +328,11 @@ function checkDatanodes(n: NamenodeState, settings: MapReduceSettings, ctx: MapR
   expireBlockMoves(n, settings, ctx)
   const abandoned = isBlockMaintenanceActive(n) ? expireWriteLeases(n, ctx) : 0
   if (silent.length === 0) {
-    if (orders > 0) ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} finds that replicas are missing` })
+    if (orders > 0) ctx.explain?.({ says: say`The ${nodeInSentence(ctx.self)} finds that replicas are missing` })
     if (orders + abandoned > 0) return
     ctx.announce?.({
       routine: true,
-      says: say`The ${nodeSegment(ctx.self)} checks the heartbeats and detects no new failure`,
+      says: say`The ${nodeInSentence(ctx.self)} checks the heartbeats and detects no new failure`,
     })
     return
   }
@@ -338,6 +341,6 @@ function checkDatanodes(n: NamenodeState, settings: MapReduceSettings, ctx: MapR
     line: 'watch.lost',
     value: silent.join(', '),
     outcome: true,
-    says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`marks ${formatTruncatedList(silent)} dead`)} after missed heartbeats`,
+    says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`marks ${formatTruncatedList(silent)} dead`)} after missed heartbeats`,
   })
 }

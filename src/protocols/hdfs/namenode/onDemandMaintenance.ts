@@ -53,7 +53,7 @@ function shouldStart(world: World<MapReduceState>, cluster: MapReduceCluster, sc
 }
 
 /** The next command that starts maintenance: first to the namenode, then to each datanode that sends no block reports. */
-export function startMaintenanceOnDemand(
+export function nextCommandToStartMaintenance(
   world: World<MapReduceState>,
   scenario: Scenario,
 ): KernelInstruction<MapReduceCommand> | undefined {
@@ -77,7 +77,11 @@ export function isMaintenancePending(world: World<MapReduceState>, cluster: MapR
  * Whether a network partition has blocked re-replication for too long. If two datanodes can reach the namenode but not
  * each other, the namenode retries the same transfer forever.
  */
-export function isRepairBlocked(world: World<MapReduceState>, waited_us: number, { config }: Scenario): boolean {
+export function isRepairBlockedByPartition(
+  world: World<MapReduceState>,
+  waited_us: number,
+  { config }: Scenario,
+): boolean {
   if (world.networkPartition === undefined) return false
   const { heartbeat_s, timeout_s } = config as MapReduceConfig
   if (waited_us / 1e6 <= MAX_BLOCKED.heartbeats * heartbeat_s + MAX_BLOCKED.timeouts * timeout_s) return false

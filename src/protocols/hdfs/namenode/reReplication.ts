@@ -1,4 +1,4 @@
-import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
 import { mapReduceMilestones } from '../../mapreduce/milestones.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
@@ -6,7 +6,7 @@ import { formatTruncatedList } from '../../mapreduce/text/phrases.ts'
 import type { HdfsMessage } from '../messages.ts'
 import type { BlockId, BlockInfo, NamenodeState, UnderReplicatedBlock } from '../state.ts'
 import { completeBlockMove } from './balancer.ts'
-import { blockLeaseHolder, liveReplicasOf, recordReplicas } from './blockMetadata.ts'
+import { blockLeaseHolder, liveReplicasOf, registerReplicasOnDatanode } from './blockMetadata.ts'
 import { hasUnreportedBlockChanges } from './blockReports.ts'
 import { chooseReplicaTargets, datanodeFreeBytes } from './replicaPlacement.ts'
 
@@ -127,7 +127,7 @@ export function reReplicateBlocks(n: NamenodeState, settings: MapReduceSettings,
     ctx.explain?.({
       sends:
         transfers === 1
-          ? say`re-replicates ${block} from ${nodeSegment(from)} to ${nodeSegment(to)}`
+          ? say`re-replicates ${block} from ${nodeInSentence(from)} to ${nodeInSentence(to)}`
           : say`re-replicates ${transfers} blocks, starting with ${block}`,
     })
   }
@@ -156,15 +156,15 @@ export function onReplicaReceived(
     .find(({ id }) => id === block)
   if (stamp < (info?.stamp ?? 0)) {
     ctx.explain?.({
-      says: say`The ${nodeSegment(ctx.self)} ignores the new replica on ${nodeSegment(from)}, because a record was appended to ${block} during the transfer`,
+      says: say`The ${nodeInSentence(ctx.self)} ignores the new replica on ${nodeInSentence(from)}, because a record was appended to ${block} during the transfer`,
     })
     return
   }
-  recordReplicas(n, from, new Set([block]))
+  registerReplicasOnDatanode(n, from, new Set([block]))
   if (completeBlockMove(n, block, from, ctx)) return
   updateUnderReplicatedBlocks(n, settings)
   const lack = n.lacking?.find((item) => item.block === block)
-  const says = say`The ${nodeSegment(ctx.self)} records ${changeSegment(`the new replica of ${block} on ${from}`)}`
+  const says = say`The ${nodeInSentence(ctx.self)} records ${changedValueInSentence(`the new replica of ${block} on ${from}`)}`
   if (n.lacking?.length === 0)
     ctx.announce?.({
       line: 'received.note',

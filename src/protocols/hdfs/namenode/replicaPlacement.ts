@@ -1,5 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import type { NamenodeState, PlacementReason, SurplusReason } from '../state.ts'
+import type { NamenodeState, PlacementReason, ReplicaDeletionReason } from '../state.ts'
 
 /** A datanode chosen to receive or to delete a replica, and the rule that chose it. */
 export interface ReplicaChoice<Reason = PlacementReason> {
@@ -124,11 +124,11 @@ export function chooseSurplusReplicas(
   replicas: readonly string[],
   wanted: number,
   free: (datanode: string) => number,
-): ReplicaChoice<SurplusReason>[] {
+): ReplicaChoice<ReplicaDeletionReason>[] {
   const rack = (name: string) => n.datanodes[name]?.rack
   const isOverdue = (name: string) => n.tick - (n.datanodes[name]?.heard ?? 0) > OVERDUE_HEARTBEATS
   const remaining = [...replicas]
-  const surplus: ReplicaChoice<SurplusReason>[] = []
+  const surplus: ReplicaChoice<ReplicaDeletionReason>[] = []
   while (remaining.length > wanted) {
     const isAlone = (name: string) => remaining.filter((other) => rack(other) === rack(name)).length === 1
     const among = new Set(remaining.map(rack)).size === 2 ? remaining.filter((name) => !isAlone(name)) : remaining

@@ -1,22 +1,22 @@
 // A file exists from its first block request on, and its writer holds a lease on it (Shvachko et al., MSST 2010, section
 // III.A). Only users' writes have leases. A job writes temporary files, which get their names when they are complete.
-import { type Address, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { type Address, changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { mapReduceMilestones } from '../../mapreduce/milestones.ts'
 import type { MapReduceContext } from '../../mapreduce/settings.ts'
 import type { HdfsFailure } from '../failures.ts'
 import type { HdfsMessage } from '../messages.ts'
-import type { BlockId, BlockInfo, NamenodeState, OpenHdfsFile, WriteLease } from '../state.ts'
-import { nodeAsObject } from '../text/nodePhrases.ts'
+import type { BlockId, BlockInfo, HdfsFileBeingWritten, NamenodeState, WriteLease } from '../state.ts'
+import { nodeAsSentenceObject } from '../text/nodePhrases.ts'
 import { freezeBlockInfo } from './blockMetadata.ts'
 
 type Allocate = Extract<HdfsMessage, { kind: 'allocate' }>
-type LeasedFile = OpenHdfsFile & { lease: WriteLease }
+type LeasedFile = HdfsFileBeingWritten & { lease: WriteLease }
 
 /** Returns the writer id for a user's write operation. */
-export const userWriterId = (operation: number): string => `write ${operation}`
+export const writerIdForUserOperation = (operation: number): string => `write ${operation}`
 
-export const isUserWriter = (writer: string): boolean => writer.startsWith('write ')
+export const isWriterIdOfUser = (writer: string): boolean => writer.startsWith('write ')
 
 /** The open file with this name, if a user holds its lease. */
 export function findLeasedFile(n: NamenodeState, file: string): LeasedFile | undefined {
@@ -48,17 +48,17 @@ export function allocationRefusalReason(n: NamenodeState, { writer, file, index 
   return index > 0 ? { kind: 'noSuchFile', file } : undefined
 }
 
-export function grantWriteLease(open: OpenHdfsFile, holder: Address, ctx: MapReduceContext): void {
+export function grantWriteLease(open: HdfsFileBeingWritten, holder: Address, ctx: MapReduceContext): void {
   open.lease = { holder, blocks: [] }
   ctx.explain?.({
     line: 'allocate.lease',
     value: `${holder}`,
-    says: say`The ${nodeSegment(ctx.self)} creates ${open.file} and ${changeSegment('grants the writer a lease')}`,
+    says: say`The ${nodeInSentence(ctx.self)} creates ${open.file} and ${changedValueInSentence('grants the writer a lease')}`,
   })
 }
 
 /** Remembers the size and the pipeline of a block, because the writer may never report them. */
-export function recordWritePipeline(
+export function rememberWritePipeline(
   lease: WriteLease,
   index: number,
   bytes: number,
@@ -73,7 +73,7 @@ export function recordWritePipeline(
 }
 
 /** Records which blocks of open files a datanode has reported. */
-export function recordOpenFileReplicas(n: NamenodeState, datanode: string, onDisk: ReadonlySet<BlockId>): void {
+export function rememberReplicasOfOpenFiles(n: NamenodeState, datanode: string, onDisk: ReadonlySet<BlockId>): void {
   for (const { blocks, lease } of Object.values(n.open)) {
     lease?.blocks.forEach(({ reportedBy }, index) => {
       if (onDisk.has(blocks[index] as BlockId) && !reportedBy.includes(datanode)) reportedBy.push(datanode)
@@ -101,7 +101,7 @@ function recoverableBlocks({ blocks, lease }: LeasedFile): BlockInfo[] {
 
 /** Deleting an open file ends its lease, so that its writer cannot complete it. Returns whether the file was open. */
 export function deleteOpenFile(n: NamenodeState, file: string): boolean {
-  const writer = Object.keys(n.open).find((item) => isUserWriter(item) && n.open[item]?.file === file)
+  const writer = Object.keys(n.open).find((item) => isWriterIdOfUser(item) && n.open[item]?.file === file)
   if (writer === undefined) return false
   delete n.open[writer]
   n.revokedLeases ??= {}
@@ -120,7 +120,7 @@ export function expireWriteLeases(n: NamenodeState, ctx: MapReduceContext): numb
         line: 'expire.writer',
         value: writer,
         outcome: true,
-        says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`discards ${blocks.join(', ')}`)}, because the writer never closed ${file}`,
+        says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`discards ${blocks.join(', ')}`)}, because the writer never closed ${file}`,
       })
     }
     delete n.open[writer]
@@ -139,7 +139,7 @@ function recoverLease(n: NamenodeState, writer: string, open: LeasedFile, ctx: M
   ctx.announce?.({
     line: 'expire.close',
     value: formatCount(blocks.length, 'block'),
-    says: say`The lease of ${nodeAsObject(open.lease.holder)} on ${open.file} has expired, so the ${nodeSegment(ctx.self)} ${changeSegment(`closes the file with its ${stored}`)} (${formatCount(bytes, 'byte')})`,
+    says: say`The lease of ${nodeAsSentenceObject(open.lease.holder)} on ${open.file} has expired, so the ${nodeInSentence(ctx.self)} ${changedValueInSentence(`closes the file with its ${stored}`)} (${formatCount(bytes, 'byte')})`,
     milestone: mapReduceMilestones.leaseRecovered(open.file),
   })
 }

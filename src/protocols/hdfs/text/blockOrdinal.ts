@@ -1,5 +1,5 @@
 /** A block by its position in a file: "1st block" for index 0. A plain number would be mistaken for a block ID. */
-export function formatBlockOrdinal(index: number): string {
+export function formatBlockPositionInFile(index: number): string {
   const position = index + 1
   const isTeen = Math.floor(position / 10) % 10 === 1
   const suffix = (isTeen ? undefined : ['th', 'st', 'nd', 'rd'][position % 10]) ?? 'th'

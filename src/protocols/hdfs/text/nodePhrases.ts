@@ -1,13 +1,13 @@
-import { type Address, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { type Address, nodeInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from '../../mapreduce/state.ts'
 
 const isRoleName = (address: Address) =>
   address === MAPREDUCE_CLIENT || address === MAPREDUCE_MASTER || address === NAMENODE
 
 /** A node at the start of a sentence: "The client", "Node w1". */
-export const nodeAsSubject = (address: Address): Sentence =>
-  isRoleName(address) ? say`The ${nodeSegment(address)}` : say`Node ${nodeSegment(address)}`
+export const nodeAsSentenceSubject = (address: Address): Sentence =>
+  isRoleName(address) ? say`The ${nodeInSentence(address)}` : say`Node ${nodeInSentence(address)}`
 
 /** A node inside a sentence: "the client", "w1". */
-export const nodeAsObject = (address: Address): Sentence =>
-  isRoleName(address) ? say`the ${nodeSegment(address)}` : [nodeSegment(address)]
+export const nodeAsSentenceObject = (address: Address): Sentence =>
+  isRoleName(address) ? say`the ${nodeInSentence(address)}` : [nodeInSentence(address)]

@@ -1,5 +1,5 @@
 import { formatHdfsFailure } from '../failures.ts'
-import type { BalancerOutcome, BlockMove, PlacementReason, SurplusReason } from '../state.ts'
+import type { BalancerOutcome, BlockMove, PlacementReason, ReplicaDeletionReason } from '../state.ts'
 
 export const formatDiskUsage = (fraction: number) => `${Math.round(fraction * 100)}%`
 
@@ -22,7 +22,7 @@ export function formatPlacementReason(reason: PlacementReason): string {
 }
 
 /** Phrases that follow the name of the datanode that deletes its replica. */
-export const SURPLUS_REASON_TEXTS: Readonly<Record<SurplusReason, string>> = {
+export const REPLICA_DELETION_REASON_TEXTS: Readonly<Record<ReplicaDeletionReason, string>> = {
   overdue: 'whose heartbeat is overdue',
   leastFreeSpace: 'which has the least free space',
   tie: 'chosen from several equally suitable datanodes',

@@ -1,4 +1,4 @@
-import type { ByteString, PairValue } from '../state.ts'
+import type { ByteString, ValueOfPair } from '../state.ts'
 
 const encoder = new TextEncoder()
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
@@ -33,21 +33,21 @@ export function decodeUtf8(bytes: ByteString): string {
 
 /**
  * Pairs are transferred as lines of text, which have no types. This prefix distinguishes the string "3" from the number
- * 3, and the string "[1]" from the list [1]. Values contain no other tabs. `VALUE_CONVERSION_SOURCE` adds and removes
+ * 3, and the string "[1]" from the list [1]. Values contain no other tabs. `VALUE_CONVERSION_SCRIPT` adds and removes
  * the prefix.
  */
-export const STRING_MARK = '\t'
+export const STRING_TYPE_PREFIX = '\t'
 
-export function withoutStringMark(value: ByteString): ByteString {
-  return value.startsWith(STRING_MARK) ? value.slice(STRING_MARK.length) : value
+export function withoutStringTypePrefix(value: ByteString): ByteString {
+  return value.startsWith(STRING_TYPE_PREFIX) ? value.slice(STRING_TYPE_PREFIX.length) : value
 }
 
-/** Decodes a string value and removes its `STRING_MARK`. Numbers are returned unchanged. */
-export function decodePairValue(value: PairValue): PairValue {
-  return typeof value === 'number' ? value : decodeUtf8(withoutStringMark(value))
+/** Decodes a string value and removes its `STRING_TYPE_PREFIX`. Numbers are returned unchanged. */
+export function decodePairValue(value: ValueOfPair): ValueOfPair {
+  return typeof value === 'number' ? value : decodeUtf8(withoutStringTypePrefix(value))
 }
 
 /** Returns a value for figures and narration. Numbers are rounded to three decimals. */
-export function displayPairValue(value: PairValue): PairValue {
+export function pairValueForDisplay(value: ValueOfPair): ValueOfPair {
   return typeof value === 'number' ? Math.round(value * 1000) / 1000 : decodePairValue(value)
 }

@@ -1,5 +1,5 @@
 /** The part of a file that one map task reads. */
-export interface SplitRange {
+export interface InputSplitByteRange {
   readonly offset: number
   readonly length: number
 }
@@ -15,7 +15,7 @@ export function countInputSplits(bytes: number, splitBytes: number): number {
 }
 
 /** Returns the splits for a file of this size, like Hadoop's `FileInputFormat.getSplits`. */
-export function inputSplitRanges(bytes: number, splitBytes: number): SplitRange[] {
+export function inputSplitRanges(bytes: number, splitBytes: number): InputSplitByteRange[] {
   const count = countInputSplits(bytes, splitBytes)
   return Array.from({ length: count }, (_, i) => {
     const offset = i * splitBytes

@@ -8,7 +8,7 @@ const LINE_ENDING = /\r\n?|\n/
 export const isLineEnding = (byte: number | undefined): boolean => byte === LINE_FEED || byte === CARRIAGE_RETURN
 
 /** The lines of a text. Like `String.split`, it returns an empty last line if the text ends with a line ending. */
-export const splitLines = (text: string): string[] => text.split(LINE_ENDING)
+export const splitTextIntoLines = (text: string): string[] => text.split(LINE_ENDING)
 
 /** The index of the first CR or LF at or after `from`; -1 if there is none. */
 export function findLineEnding(bytes: Uint8Array, from: number): number {
@@ -24,5 +24,5 @@ export function findLastLineEnding(bytes: Uint8Array): number {
 }
 
 /** The index at which the next line starts, given the index of a CR or LF. */
-export const skipLineEnding = (bytes: Uint8Array, at: number): number =>
+export const indexAfterLineEnding = (bytes: Uint8Array, at: number): number =>
   at + (bytes[at] === CARRIAGE_RETURN && bytes[at + 1] === LINE_FEED ? 2 : 1)

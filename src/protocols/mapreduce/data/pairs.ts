@@ -1,32 +1,32 @@
-import type { ByteString, KeyValuePair, PairValue } from '../state.ts'
-import { withoutStringMark } from './byteStrings.ts'
+import type { ByteString, KeyValuePair, ValueOfPair } from '../state.ts'
+import { withoutStringTypePrefix } from './byteStrings.ts'
 
 /** A key with all the values that a reducer received for it, in ascending order. */
-export type KeyGroup = readonly [key: ByteString, values: readonly PairValue[]]
+export type KeyWithValues = readonly [key: ByteString, values: readonly ValueOfPair[]]
 
 /** Returns the size of a value as a Hadoop IntWritable, DoubleWritable or length-prefixed Text. */
-function valueBytes(value: PairValue): number {
+function valueBytes(value: ValueOfPair): number {
   if (typeof value === 'number') return Number.isInteger(value) ? 4 : 8
-  const { length } = withoutStringMark(value)
+  const { length } = withoutStringTypePrefix(value)
   return lengthBytes(length) + length
 }
 
 /** Returns the size of a key and its value without framing. Transfer and sort times are based on this size. */
-export function pairPayloadBytes([key, value]: KeyValuePair): number {
+export function payloadSizeOfPair([key, value]: KeyValuePair): number {
   return key.length + valueBytes(value)
 }
 
 /** Returns the size of a pair in Hadoop's serialization, where the key is a length-prefixed Text. */
-export function pairWritableBytes(pair: KeyValuePair): number {
-  return lengthBytes(pair[0].length) + pairPayloadBytes(pair)
+export function serializedSizeOfPair(pair: KeyValuePair): number {
+  return lengthBytes(pair[0].length) + payloadSizeOfPair(pair)
 }
 
 /** The overhead of Hadoop's uncompressed partition file (IFile): two end markers and a checksum. */
-export const EMPTY_IFILE_BYTES = 2 + 4
+export const PARTITION_FILE_OVERHEAD_BYTES = 2 + 4
 
 /** Returns the size of a pair in an IFile, where the lengths of its key and value precede it. */
-export function pairIFileBytes(pair: KeyValuePair): number {
-  const bytes = pairWritableBytes(pair)
+export function sizeOfPairInPartitionFile(pair: KeyValuePair): number {
+  const bytes = serializedSizeOfPair(pair)
   const value = valueBytes(pair[1])
   return lengthBytes(bytes - value) + lengthBytes(value) + bytes
 }
@@ -63,34 +63,34 @@ export function parsePair(line: ByteString): KeyValuePair {
   return [line.slice(0, tab), parseValue(line.slice(tab + 1))]
 }
 
-/** Parses a value. A string that looks like a number has `STRING_MARK`, so it stays a string. */
-function parseValue(text: ByteString): PairValue {
+/** Parses a value. A string that looks like a number has `STRING_TYPE_PREFIX`, so it stays a string. */
+function parseValue(text: ByteString): ValueOfPair {
   const number = Number(text)
   return Number.isFinite(number) && String(number) === text ? number : text
 }
 
 /** Sorts numbers first, in ascending order, and then strings by their bytes. */
-export function comparePairValues(a: PairValue, b: PairValue): number {
+export function comparePairValues(a: ValueOfPair, b: ValueOfPair): number {
   if (typeof a === 'number') return typeof b === 'number' ? a - b : -1
   if (typeof b === 'number') return 1
-  return compareBytes(withoutStringMark(a), withoutStringMark(b)) || compareBytes(a, b)
+  return compareBytes(withoutStringTypePrefix(a), withoutStringTypePrefix(b)) || compareBytes(a, b)
 }
 
 const compareBytes = (a: ByteString, b: ByteString) => (a < b ? -1 : a > b ? 1 : 0)
 
 /** Spaces separate the values of a group, so spaces inside a value must be escaped. */
 const ESCAPES = { ' ': '%20', '%': '%25' } as const
-const escaped = (value: PairValue) =>
+const escaped = (value: ValueOfPair) =>
   typeof value === 'number' ? value : value.replace(/[ %]/g, (character) => ESCAPES[character as ' ' | '%'])
 const unescaped = (text: ByteString) => text.replaceAll('%20', ' ').replaceAll('%25', '%')
 
 /** Serializes groups as one `key\tvalue value …\n` line each. */
-export function serializeKeyGroups(groups: readonly KeyGroup[]): ByteString {
+export function serializeKeysWithValues(groups: readonly KeyWithValues[]): ByteString {
   return groups.map(([key, values]) => `${key}\t${values.map(escaped).join(' ')}\n`).join('')
 }
 
-/** Parses the output of `serializeKeyGroups`. */
-export function parseKeyGroups(data: ByteString): KeyGroup[] {
+/** Parses the output of `serializeKeysWithValues`. */
+export function parseKeysWithValues(data: ByteString): KeyWithValues[] {
   return linesOf(data).map((line) => {
     const tab = line.indexOf('\t')
     return [

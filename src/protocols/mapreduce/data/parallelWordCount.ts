@@ -1,9 +1,9 @@
 import type { MapReduceConfig } from '../config.ts'
-import { CARRIAGE_RETURN, findLastLineEnding, findLineEnding, LINE_FEED, skipLineEnding } from './lineEndings.ts'
+import { CARRIAGE_RETURN, findLastLineEnding, findLineEnding, indexAfterLineEnding, LINE_FEED } from './lineEndings.ts'
 import {
-  type InputSplitLayout,
+  type InputSplitSizeAndCount,
+  indexOfSplitContainingLine,
   isWordSeparator,
-  splitIndexOfLine,
   type TextChunk,
   WordCountTable,
   type WordCountTableData,
@@ -19,22 +19,22 @@ export interface TextSource {
 }
 
 /** The options for counting the words of a text. */
-export interface WordCountOptions extends InputSplitLayout {
+export interface WordCountOptions extends InputSplitSizeAndCount {
   /** How the text is divided into words. */
   readonly words?: MapReduceConfig['words']
 }
 
 /** A chunk of text for a worker to process. Its buffer is transferred to the worker. */
-export interface ChunkTask {
+export interface TextChunkTask {
   readonly index: number
   readonly piece: TextChunk
 }
 
 /** A worker's result. It returns the chunk's buffer for reuse. */
-export type ChunkResult<R> = ChunkTask & R
+export type ChunkResult<R> = TextChunkTask & R
 
 /** Processes chunks one at a time, usually in a worker. */
-export type ChunkProcessor<R> = (task: ChunkTask) => Promise<ChunkResult<R>>
+export type ChunkProcessor<R> = (task: TextChunkTask) => Promise<ChunkResult<R>>
 
 /**
  * Wraps a worker's messages in promises. `send` posts a task, and the replies must be passed to `onReply` in the same
@@ -62,7 +62,7 @@ export class WorkerRequestQueue<T, R> {
 }
 
 /** Returns the buffers to transfer to a worker together with a task. */
-export function transferablesOfCountTask({ piece, spent }: WordCountTask): ArrayBuffer[] {
+export function buffersToTransferWithTask({ piece, spent }: WordCountTask): ArrayBuffer[] {
   return [piece.bytes.buffer, ...(spent ? [spent.records.buffer, spent.letters.buffer] : [])]
 }
 
@@ -91,7 +91,7 @@ class ChunkReader {
   }
 
   /** Returns the next chunk, or undefined at the end of the text. Reuses `memory` if it is large enough. */
-  async next(memory?: ArrayBuffer): Promise<ChunkTask | undefined> {
+  async next(memory?: ArrayBuffer): Promise<TextChunkTask | undefined> {
     const [offset, line] = [this.#offset, this.#line]
     const remaining = this.#source.size - offset
     if (remaining <= 0) return undefined
@@ -185,21 +185,21 @@ export class ChunkWordCounter {
 }
 
 /** Divides a chunk into parts that each belong to a single input split. */
-function* divideAtSplits({ bytes, offset, line }: TextChunk, options: InputSplitLayout): Generator<TextChunk> {
+function* divideAtSplits({ bytes, offset, line }: TextChunk, options: InputSplitSizeAndCount): Generator<TextChunk> {
   let from = 0
   while (from < bytes.length) {
     const start = from === 0 ? line : offset + from
-    const split = splitIndexOfLine(start, options)
+    const split = indexOfSplitContainingLine(start, options)
     const boundary = Math.max(from, (split + 1) * options.splitBytes - offset)
     const lastBreak = split === options.splits - 1 ? -1 : findLineEnding(bytes, boundary)
-    const end = lastBreak < 0 ? bytes.length : skipLineEnding(bytes, lastBreak)
+    const end = lastBreak < 0 ? bytes.length : indexAfterLineEnding(bytes, lastBreak)
     yield { bytes: bytes.subarray(from, end), offset: offset + from, line: start }
     from = end
   }
 }
 
 /** A chunk whose words are to be counted. */
-export interface WordCountTask extends ChunkTask {
+export interface WordCountTask extends TextChunkTask {
   /** The buffers of a table that is no longer needed. They are reused because allocation is slow. */
   readonly spent?: WordCountTableData | undefined
 }
@@ -231,12 +231,12 @@ export async function countWordsInChunks(
     progress(fractionDone)
     return true
   }
-  const counting = processors.map((processor) => (task: ChunkTask) => processor({ ...task, spent: spent.pop() }))
+  const counting = processors.map((processor) => (task: TextChunkTask) => processor({ ...task, spent: spent.pop() }))
   return (await processTextInChunks(source, counting, add, pieceBytes)) ? all : undefined
 }
 
 /** Returns a chunk processor that counts on the current thread, without a worker. */
-export function createInlineWordCounter(
+export function createSameThreadWordCounter(
   options: WordCountOptions,
 ): (task: WordCountTask) => Promise<ChunkResult<ChunkWordCounts>> {
   const counter = new ChunkWordCounter()

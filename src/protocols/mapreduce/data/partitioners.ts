@@ -50,14 +50,14 @@ function rangeStart(reducer: number, reducers: number): number {
  * as a digit, a quotation mark or é, go to the first reducer.
  */
 function reducerForFirstLetter(key: ByteString, reducers: number): number {
-  const letter = firstLetterIndex(key)
+  const letter = alphabetIndexOfFirstLetter(key)
   if (letter === undefined) return 0
   // The last reducer whose range starts at or before the letter: `rangeStart` solved for the reducer.
   return Math.ceil(((2 * letter + 1) * reducers) / (2 * LETTERS)) - 1
 }
 
 /** Returns the alphabet index of a key's first letter, with 0 for "a". Returns undefined for any other character. */
-export function firstLetterIndex(key: ByteString): number | undefined {
+export function alphabetIndexOfFirstLetter(key: ByteString): number | undefined {
   const letter = (key.charCodeAt(0) | 0x20) - CODE_OF_A
   return letter >= 0 && letter < LETTERS ? letter : undefined
 }

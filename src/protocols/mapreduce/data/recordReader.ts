@@ -1,5 +1,5 @@
 import type { ByteString, InputSplit, MapInputMode } from '../state.ts'
-import type { SplitRange } from './inputSplits.ts'
+import type { InputSplitByteRange } from './inputSplits.ts'
 import { isLineEnding } from './lineEndings.ts'
 
 /** The fields of a split that the record reader needs. */
@@ -10,7 +10,7 @@ type SplitBounds = Pick<InputSplit, 'offset' | 'length' | 'fileBytes'>
  * end of its split to finish the last line. As in Hadoop's LineRecordReader, every split except the first discards its
  * first line. A line that begins exactly at a boundary therefore belongs to the preceding split.
  */
-export function readSplitRecords(split: SplitBounds, data: ByteString, map?: MapInputMode): ByteString[] {
+export function readRecordsOfSplit(split: SplitBounds, data: ByteString, map?: MapInputMode): ByteString[] {
   const records: ByteString[] = []
   const bom = bomLength(split.offset, data)
   let start = firstRecordOffset(split.offset, data, 0, map)
@@ -23,7 +23,7 @@ export function readSplitRecords(split: SplitBounds, data: ByteString, map?: Map
 }
 
 /** Whether the split's last record continues after `data`, which holds the file's bytes starting at `split.offset`. */
-export function endsWithinRecord(split: SplitBounds, data: ByteString, map?: MapInputMode): boolean {
+export function isLastRecordIncomplete(split: SplitBounds, data: ByteString, map?: MapInputMode): boolean {
   if (split.offset + data.length >= split.fileBytes) return false
   return firstRecordOffset(split.offset, data, 0, map) <= split.length && lineEnd(data, split.length, map) < 0
 }
@@ -32,7 +32,7 @@ export function endsWithinRecord(split: SplitBounds, data: ByteString, map?: Map
  * Returns the byte range of the lines that a split's map task reads. The range may start and end later than the split.
  * It is empty if the task reads no lines.
  */
-export function rangeReadBySplit({ offset, length }: SplitRange, file: ByteString): SplitRange {
+export function byteRangeReadForSplit({ offset, length }: InputSplitByteRange, file: ByteString): InputSplitByteRange {
   const first = firstRecordOffset(offset, file, offset)
   const start = Math.max(first, bomLength(offset, file))
   if (first > offset + length || start >= file.length) return { offset: offset + length, length: 0 }

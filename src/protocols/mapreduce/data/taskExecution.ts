@@ -4,30 +4,30 @@ import type {
   KeyValuePair,
   MapInputMode,
   MapOutputPartition,
-  MapReport,
-  PairValue,
-  ReduceReport,
+  MapTaskReport,
+  ReduceTaskReport,
   UserJobFunctions,
+  ValueOfPair,
 } from '../state.ts'
 import { applyUserMap, applyUserReduce } from '../user-functions/applyUserFunctions.ts'
 import { decodeUtf8, encodeUtf8 } from './byteStrings.ts'
-import { normalizeWords } from './normalizeWords.ts'
+import { splitIntoNormalizedWords } from './normalizeWords.ts'
 import {
   comparePairKeys,
   comparePairValues,
-  EMPTY_IFILE_BYTES,
-  type KeyGroup,
-  pairIFileBytes,
-  pairPayloadBytes,
-  pairWritableBytes,
+  type KeyWithValues,
+  PARTITION_FILE_OVERHEAD_BYTES,
   parsePair,
   parsePairs,
+  payloadSizeOfPair,
+  serializedSizeOfPair,
   serializePairs,
+  sizeOfPairInPartitionFile,
 } from './pairs.ts'
 import { reducerForKey } from './partitioners.ts'
 
 /** How a job maps, combines, partitions and reduces its pairs. */
-export interface JobPipeline {
+export interface JobProcessingOptions {
   readonly map: MapInputMode
   /** User-defined functions that replace those of word count. */
   readonly own?: UserJobFunctions
@@ -47,19 +47,20 @@ const WORD = /[^ \t\n\r\f]+/g
 export function wordCountMap(record: ByteString, mode: MapInputMode): KeyValuePair[] {
   if (mode === 'pairs') return [parsePair(record)]
   const words = record.match(WORD) ?? []
-  const keys = mode === 'words' ? words : words.flatMap((word) => normalizeWords(decodeUtf8(word)).map(encodeUtf8))
+  const keys =
+    mode === 'words' ? words : words.flatMap((word) => splitIntoNormalizedWords(decodeUtf8(word)).map(encodeUtf8))
   return keys.map((word) => [word, 1])
 }
 
 /** `reduce(k2, [v2])`: adds up the values. Also serves as the combiner. */
-function wordCountReduce(values: readonly PairValue[]): number {
+function wordCountReduce(values: readonly ValueOfPair[]): number {
   return values.reduce<number>((sum, value) => sum + Number(value), 0)
 }
 
 /** Applies `combine` or `reduce` to each group, which yields at most one pair per group. */
 function fold(
   name: 'combine' | 'reduce',
-  groups: readonly KeyGroup[],
+  groups: readonly KeyWithValues[],
   own: UserJobFunctions | undefined,
 ): KeyValuePair[] {
   if (own !== undefined) return applyUserReduce(own, name, groups)
@@ -69,7 +70,7 @@ function fold(
 /** Returns the pairs that map emits for each record. Throws a `UserFunctionError` if a user function fails. */
 export function mapEachRecord(
   records: readonly ByteString[],
-  { own, map: mode }: Pick<JobPipeline, 'own' | 'map'>,
+  { own, map: mode }: Pick<JobProcessingOptions, 'own' | 'map'>,
   file = '',
 ): readonly (readonly KeyValuePair[])[] {
   return own === undefined
@@ -83,18 +84,18 @@ export function mapEachRecord(
  */
 export function executeMapTask(
   records: readonly ByteString[],
-  shape: JobPipeline,
+  shape: JobProcessingOptions,
   file = '',
-): { readonly output: MapOutputPartition[]; readonly report: MapReport } {
+): { readonly output: MapOutputPartition[]; readonly report: MapTaskReport } {
   const { combiner, averages, own, partitioner, reducers } = shape
-  const valuesOf = new Map<ByteString, PairValue[]>()
+  const valuesOf = new Map<ByteString, ValueOfPair[]>()
   let outputRecords = 0
   let outputBytes = 0
   let pairBytes = 0
   const emit = (pair: KeyValuePair) => {
     outputRecords++
-    outputBytes += pairWritableBytes(pair)
-    pairBytes += pairPayloadBytes(pair)
+    outputBytes += serializedSizeOfPair(pair)
+    pairBytes += payloadSizeOfPair(pair)
     const values = valuesOf.get(pair[0])
     if (values === undefined) valuesOf.set(pair[0], [pair[1]])
     else values.push(pair[1])
@@ -111,7 +112,7 @@ export function executeMapTask(
     : groups.flatMap(([key, values]) => values.map((value): KeyValuePair => [key, value]))
   for (const pair of outputPairs) pairs[reducerForKey(pair[0], partitioner, reducers)]?.push(pair)
   const output = pairs.map(partitionFrom)
-  const report: MapReport = {
+  const report: MapTaskReport = {
     inputRecords: records.length,
     outputRecords,
     outputBytes,
@@ -126,8 +127,8 @@ export function executeMapTask(
 function partitionFrom(pairs: readonly KeyValuePair[]): MapOutputPartition {
   return {
     records: pairs.length,
-    bytes: pairs.reduce((sum, pair) => sum + pairPayloadBytes(pair), 0),
-    fileBytes: pairs.reduce((sum, pair) => sum + pairIFileBytes(pair), EMPTY_IFILE_BYTES),
+    bytes: pairs.reduce((sum, pair) => sum + payloadSizeOfPair(pair), 0),
+    fileBytes: pairs.reduce((sum, pair) => sum + sizeOfPairInPartitionFile(pair), PARTITION_FILE_OVERHEAD_BYTES),
     data: serializePairs(pairs),
   }
 }
@@ -136,8 +137,8 @@ function partitionFrom(pairs: readonly KeyValuePair[]): MapOutputPartition {
  * Groups a reducer's input by key. Keys are sorted by their bytes, and values in ascending order, so that the result
  * does not depend on the order of the fetches.
  */
-export function sortAndGroupByKey(pieces: readonly Pick<MapOutputPartition, 'data'>[]): KeyGroup[] {
-  const valuesOf = new Map<ByteString, PairValue[]>()
+export function sortAndGroupByKey(pieces: readonly Pick<MapOutputPartition, 'data'>[]): KeyWithValues[] {
+  const valuesOf = new Map<ByteString, ValueOfPair[]>()
   for (const { data } of pieces) {
     for (const [key, value] of parsePairs(data)) {
       const values = valuesOf.get(key)
@@ -158,18 +159,21 @@ export function executeReduceTask(
   maps = pieces.length,
   own?: UserJobFunctions,
 ): {
-  readonly groups: readonly KeyGroup[]
+  readonly groups: readonly KeyWithValues[]
   readonly output: readonly KeyValuePair[]
-  readonly report: ReduceReport
+  readonly report: ReduceTaskReport
 } {
   const groups = sortAndGroupByKey(pieces)
   const output = fold('reduce', groups, own)
-  const report: ReduceReport = {
+  const report: ReduceTaskReport = {
     inputGroups: groups.length,
     inputRecords: pieces.reduce((sum, { records }) => sum + records, 0),
     outputRecords: output.length,
     // Hadoop fetches empty partitions, too.
-    shuffledBytes: pieces.reduce((sum, { fileBytes }) => sum + fileBytes, (maps - pieces.length) * EMPTY_IFILE_BYTES),
+    shuffledBytes: pieces.reduce(
+      (sum, { fileBytes }) => sum + fileBytes,
+      (maps - pieces.length) * PARTITION_FILE_OVERHEAD_BYTES,
+    ),
     pairBytes: pieces.reduce((sum, { bytes }) => sum + bytes, 0),
   }
   return { groups, output, report }

@@ -1,7 +1,12 @@
 import type { ByteString, KeyValuePair } from '../state.ts'
-import { CARRIAGE_RETURN, isLineEnding, LINE_FEED, skipLineEnding } from './lineEndings.ts'
-import { normalizeWords } from './normalizeWords.ts'
-import { EMPTY_IFILE_BYTES, pairIFileBytes, pairPayloadBytes, pairWritableBytes } from './pairs.ts'
+import { CARRIAGE_RETURN, indexAfterLineEnding, isLineEnding, LINE_FEED } from './lineEndings.ts'
+import { splitIntoNormalizedWords } from './normalizeWords.ts'
+import {
+  PARTITION_FILE_OVERHEAD_BYTES,
+  payloadSizeOfPair,
+  serializedSizeOfPair,
+  sizeOfPairInPartitionFile,
+} from './pairs.ts'
 
 /** A chunk of a text. It begins and ends between words, possibly in the middle of a line, but never inside a CRLF. */
 export interface TextChunk {
@@ -13,7 +18,7 @@ export interface TextChunk {
 }
 
 /** The size and number of a text's input splits. */
-export interface InputSplitLayout {
+export interface InputSplitSizeAndCount {
   readonly splitBytes: number
   readonly splits: number
 }
@@ -45,7 +50,7 @@ export function isWordSeparator(byte: number | undefined): boolean {
  * Returns the split that reads the line beginning at `start`. A line that begins exactly at a boundary belongs to the
  * preceding split.
  */
-export function splitIndexOfLine(start: number, { splitBytes, splits }: InputSplitLayout): number {
+export function indexOfSplitContainingLine(start: number, { splitBytes, splits }: InputSplitSizeAndCount): number {
   return Math.min(splits - 1, Math.max(0, Math.ceil(start / splitBytes) - 1))
 }
 
@@ -63,13 +68,13 @@ export class WordCountTable {
   /** The number of lines started so far. */
   #lines = 0
 
-  count({ bytes, offset, line }: TextChunk, layout: InputSplitLayout): void {
+  count({ bytes, offset, line }: TextChunk, layout: InputSplitSizeAndCount): void {
     const hasBom = offset === 0 && UTF8_BOM.every((byte, i) => bytes[i] === byte)
     let at = hasBom ? UTF8_BOM.length : 0
-    if (line < offset && at < bytes.length) at = this.#countLine(bytes, at, splitIndexOfLine(line, layout))
+    if (line < offset && at < bytes.length) at = this.#countLine(bytes, at, indexOfSplitContainingLine(line, layout))
     while (at < bytes.length) {
       this.#lines++
-      at = this.#countLine(bytes, at, splitIndexOfLine(offset + at, layout))
+      at = this.#countLine(bytes, at, indexOfSplitContainingLine(offset + at, layout))
     }
   }
 
@@ -80,7 +85,7 @@ export class WordCountTable {
     while (at < end) {
       let byte = bytes[at] as number
       if (byte <= SPACE && isWordSeparator(byte)) {
-        if (isLineEnding(byte)) return skipLineEnding(bytes, at)
+        if (isLineEnding(byte)) return indexAfterLineEnding(bytes, at)
         at++
         continue
       }
@@ -122,7 +127,7 @@ export class WordCountTable {
       const [start, length] = [records[at + START] as number, records[at + LENGTH] as number]
       if (length === 0) continue
       const [count, split] = [records[at + COUNT] as number, records[at + FIRST] as number]
-      for (const word of normalizeWords(decoder.decode(letters.subarray(start, start + length)))) {
+      for (const word of splitIntoNormalizedWords(decoder.decode(letters.subarray(start, start + length)))) {
         this.#add(this.#findOrInsertWord(encoder.encode(word)), count, 1, split, split)
       }
     }
@@ -154,16 +159,16 @@ export class WordCountTable {
 
   /** Returns Hadoop's counters for the whole job. */
   counters(splits: number, reducers: number) {
-    let [words, written, pairs, inFiles, bytes] = [0, 0, 0, splits * reducers * EMPTY_IFILE_BYTES, 0]
+    let [words, written, pairs, inFiles, bytes] = [0, 0, 0, splits * reducers * PARTITION_FILE_OVERHEAD_BYTES, 0]
     for (const slot of this.#usedSlots()) {
       // Only the key's length is needed to compute the size of a pair.
       const pair: KeyValuePair = [{ length: this.#field(slot, LENGTH) } as ByteString, 1]
       const [count, ofSplits] = [this.#field(slot, COUNT), this.#field(slot, SPLITS)]
       words += count
-      written += count * pairWritableBytes(pair)
+      written += count * serializedSizeOfPair(pair)
       pairs += ofSplits
-      inFiles += ofSplits * pairIFileBytes(pair)
-      bytes += ofSplits * pairPayloadBytes(pair)
+      inFiles += ofSplits * sizeOfPairInPartitionFile(pair)
+      bytes += ofSplits * payloadSizeOfPair(pair)
     }
     return {
       MAP_INPUT_RECORDS: this.#lines,

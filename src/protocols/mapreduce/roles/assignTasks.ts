@@ -1,9 +1,8 @@
-import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { MapReduceOperation } from '../messages.ts'
 import { mapReduceMilestones } from '../milestones.ts'
 import type { MapReduceContext } from '../settings.ts'
 import {
-  type AttemptRecord,
   type DataLocality,
   formatAttemptId,
   type InputSplit,
@@ -16,6 +15,7 @@ import {
   parseAttemptId,
   type ReduceTask,
   type TaskAttemptId,
+  type TrackedTaskAttempt,
 } from '../state.ts'
 import { formatMapReduceTask } from '../text/taskNames.ts'
 
@@ -101,8 +101,8 @@ export function resendAssignment(job: MapReduceJob, id: TaskAttemptId, worker: s
     ctx.send(worker, { kind: 'assignMap', task, attempt, split: cloneSplit(split) })
   }
   ctx.explain?.({
-    says: say`The ${nodeSegment(ctx.self)} learns that worker ${nodeSegment(worker)} never received ${formatMapReduceTask(id)}`,
-    sends: say`${changeSegment('resends the task')}`,
+    says: say`The ${nodeInSentence(ctx.self)} learns that worker ${nodeInSentence(worker)} never received ${formatMapReduceTask(id)}`,
+    sends: say`${changedValueInSentence('resends the task')}`,
   })
 }
 
@@ -125,7 +125,7 @@ function recordAttempt(
   ctx: MapReduceContext,
 ): number {
   const attempt = task.attempts.length
-  const started: AttemptRecord = {
+  const started: TrackedTaskAttempt = {
     attempt,
     worker,
     state: 'running',

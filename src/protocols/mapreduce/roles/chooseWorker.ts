@@ -1,14 +1,18 @@
 import type {
-  AttemptRecord,
   DataLocality,
   MapReduceJob,
   MapReduceMasterState,
   MapReduceTaskKind,
   MapTask,
+  TrackedTaskAttempt,
   TrackedWorker,
 } from '../state.ts'
 
-export function attemptsOfTask(job: MapReduceJob, kind: MapReduceTaskKind, task: number): readonly AttemptRecord[] {
+export function attemptsOfTask(
+  job: MapReduceJob,
+  kind: MapReduceTaskKind,
+  task: number,
+): readonly TrackedTaskAttempt[] {
   return (kind === 'map' ? job.maps[task] : job.reduces[task])?.attempts ?? []
 }
 
@@ -63,7 +67,7 @@ function eligibleWorkers(
   if (free.length === 0) return free
   const attempts = attemptsOfTask(job, kind, task)
   if (attempts.length === 0) return free
-  const hasAttempt = (name: string, ...states: AttemptRecord['state'][]) =>
+  const hasAttempt = (name: string, ...states: TrackedTaskAttempt['state'][]) =>
     attempts.some(({ worker, state }) => worker === name && states.includes(state))
   const fresh = free.filter((name) => !hasAttempt(name, 'running', 'failed'))
   const live = Object.keys(m.workers).filter((name) => m.workers[name]?.alive)
@@ -73,7 +77,7 @@ function eligibleWorkers(
 }
 
 /** Removes a worker from `free` if its last slot has just been filled. */
-export function removeWorkerIfFull(
+export function removeFromFreeSetIfFull(
   m: MapReduceMasterState,
   worker: string,
   kind: MapReduceTaskKind,

@@ -1,4 +1,4 @@
-import { changeSegment, nodeSegment, type Role, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, type Role, say } from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { abortHdfsOperations, handleHdfsClientEvent, startHdfsOperation } from '../../hdfs/client/userOperations.ts'
 import {
@@ -9,12 +9,12 @@ import {
   startFileWrite,
   stopFileWrite,
 } from '../../hdfs/client/writer.ts'
-import type { FileWrite } from '../../hdfs/state.ts'
+import type { FileWriteProgress } from '../../hdfs/state.ts'
 import type { MapReduceCommand, MapReduceMessage, MapReduceTimer } from '../messages.ts'
 import { mapReduceMilestones } from '../milestones.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../settings.ts'
 import { type JobInputFile, MAPREDUCE_CLIENT, MAPREDUCE_MASTER, type MapReduceClientState } from '../state.ts'
-import { decodeFailure, encodeFailure, formatFailureCode } from '../text/failureCodes.ts'
+import { decodeFailure, encodeFailure, formatEncodedFailure } from '../text/failureCodes.ts'
 import { formatJobFailure, type JobFailure, rootCauseOfFailure } from '../text/failures.ts'
 
 /**
@@ -24,7 +24,7 @@ import { formatJobFailure, type JobFailure, rootCauseOfFailure } from '../text/f
 export function mapReduceClientRole(
   settings: MapReduceSettings,
 ): Role<MapReduceClientState, MapReduceMessage, MapReduceTimer, MapReduceCommand> {
-  const updateWrite = (c: MapReduceClientState, ctx: MapReduceContext, handle: (write: FileWrite) => void) => {
+  const updateWrite = (c: MapReduceClientState, ctx: MapReduceContext, handle: (write: FileWriteProgress) => void) => {
     if (c.write === null) return
     handle(c.write)
     continueInputWrite(c, settings, ctx)
@@ -74,13 +74,13 @@ export function mapReduceClientRole(
 
 function run(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapReduceContext): void {
   if (c.phase !== 'idle') {
-    ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} has already submitted its job` })
+    ctx.explain?.({ says: say`The ${nodeInSentence(ctx.self)} has already submitted its job` })
     return
   }
   ctx.explain?.({
     line: 'submit.write',
     value: formatCount(c.input.length, 'file'),
-    says: say`The ${nodeSegment(ctx.self)} starts to ${changeSegment('write the input to HDFS')}`,
+    says: say`The ${nodeInSentence(ctx.self)} starts to ${changedValueInSentence('write the input to HDFS')}`,
   })
   c.phase = 'writing'
   writeNext(c, settings, ctx)
@@ -98,18 +98,18 @@ function resubmit(c: MapReduceClientState, settings: MapReduceSettings, ctx: Map
   if (c.phase === 'idle') return run(c, settings, ctx)
   c.tries = 0
   if (c.phase === 'waiting') {
-    ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} does not know whether its job has succeeded` })
+    ctx.explain?.({ says: say`The ${nodeInSentence(ctx.self)} does not know whether its job has succeeded` })
     return submit(c, settings, ctx)
   }
   if (c.phase !== 'failed') {
-    ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} has no failed job to run again` })
+    ctx.explain?.({ says: say`The ${nodeInSentence(ctx.self)} has no failed job to run again` })
     return
   }
   c.run++
   if (isInputGone(c)) c.written = 0
   c.why = null
   ctx.announce?.({
-    says: say`The ${nodeSegment(ctx.self)} ${changeSegment('runs the failed job again')}`,
+    says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence('runs the failed job again')}`,
     milestone: mapReduceMilestones.rerunJob(),
   })
   if (c.written === c.input.length) return submit(c, settings, ctx)
@@ -131,11 +131,13 @@ function continueInputWrite(c: MapReduceClientState, settings: MapReduceSettings
   c.written++
   c.write = null
   if (c.written < c.input.length) {
-    ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} has ${changeSegment(`written file ${write.file}`)}` })
+    ctx.explain?.({
+      says: say`The ${nodeInSentence(ctx.self)} has ${changedValueInSentence(`written file ${write.file}`)}`,
+    })
     return writeNext(c, settings, ctx)
   }
   ctx.announce?.({
-    says: say`The ${nodeSegment(ctx.self)} has ${changeSegment('written all the input')} to HDFS`,
+    says: say`The ${nodeInSentence(ctx.self)} has ${changedValueInSentence('written all the input')} to HDFS`,
     milestone: mapReduceMilestones.inputWritten(),
   })
   c.tries = 0
@@ -150,7 +152,7 @@ function submit(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapRe
   ctx.explain?.({
     line: 'submit.job',
     value: 'job',
-    sends: say`submits the job to the ${nodeSegment(MAPREDUCE_MASTER)}`,
+    sends: say`submits the job to the ${nodeInSentence(MAPREDUCE_MASTER)}`,
   })
 }
 
@@ -160,7 +162,7 @@ function onSubmitted(c: MapReduceClientState, run: number, ctx: MapReduceContext
   c.phase = 'waiting'
   ctx.explain?.({
     line: 'submit.wait',
-    says: say`The ${nodeSegment(ctx.self)} learns that the master has accepted the job, and waits for the job to finish`,
+    says: say`The ${nodeInSentence(ctx.self)} learns that the master has accepted the job, and waits for the job to finish`,
   })
 }
 
@@ -168,7 +170,9 @@ function onSubmitTimeout(c: MapReduceClientState, settings: MapReduceSettings, c
   c.timer = null
   c.tries++
   if (c.phase !== 'submitting') return
-  ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} times out waiting for the ${nodeSegment(MAPREDUCE_MASTER)}` })
+  ctx.explain?.({
+    says: say`The ${nodeInSentence(ctx.self)} times out waiting for the ${nodeInSentence(MAPREDUCE_MASTER)}`,
+  })
   if (c.tries >= MAX_REQUEST_TRIES) return fail(c, { kind: 'noAnswer', node: MAPREDUCE_MASTER }, ctx)
   submit(c, settings, ctx)
 }
@@ -188,8 +192,8 @@ function onJobEnded(
     value: why === null ? 'done' : 'failed',
     says:
       why === null
-        ? say`The ${nodeSegment(ctx.self)} learns that ${changeSegment('the job is done')}. The output files are in HDFS`
-        : say`The ${nodeSegment(ctx.self)} learns that ${changeSegment('the job has failed')}: ${formatFailureCode(why)}`,
+        ? say`The ${nodeInSentence(ctx.self)} learns that ${changedValueInSentence('the job is done')}. The output files are in HDFS`
+        : say`The ${nodeInSentence(ctx.self)} learns that ${changedValueInSentence('the job has failed')}: ${formatEncodedFailure(why)}`,
   })
 }
 
@@ -200,7 +204,7 @@ function fail(c: MapReduceClientState, failure: JobFailure, ctx: MapReduceContex
   c.phase = 'failed'
   c.why = encodeFailure(failure)
   ctx.announce?.({
-    says: say`The ${nodeSegment(ctx.self)} ${changeSegment('aborts the job')}: ${formatJobFailure(failure)}`,
+    says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence('aborts the job')}: ${formatJobFailure(failure)}`,
     milestone: mapReduceMilestones.jobFailed(),
   })
 }

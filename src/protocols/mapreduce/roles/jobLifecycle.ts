@@ -1,4 +1,4 @@
-import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { hadoopTaskCounters } from '../counters.ts'
 import { inputSplitRanges } from '../data/inputSplits.ts'
@@ -17,7 +17,7 @@ import {
   type ReduceTask,
   type TrackedWorker,
 } from '../state.ts'
-import { encodeFailure, formatFailureCode } from '../text/failureCodes.ts'
+import { encodeFailure, formatEncodedFailure } from '../text/failureCodes.ts'
 import type { JobFailure } from '../text/failures.ts'
 
 /** Accepts a submitted job, and asks the namenode for the blocks of its input. */
@@ -33,10 +33,10 @@ export function onJobSubmitted(
     const isOver = previous.phase === 'done' || previous.phase === 'failed'
     if (isOver) ctx.send(MAPREDUCE_CLIENT, { kind: 'jobEnded', run: previous.run, why: previous.why })
     ctx.explain?.({
-      says: say`The ${nodeSegment(ctx.self)} has already accepted this job`,
+      says: say`The ${nodeInSentence(ctx.self)} has already accepted this job`,
       sends: isOver
-        ? say`tells the ${nodeSegment(MAPREDUCE_CLIENT)} how the job ended`
-        : say`sends the ${nodeSegment(MAPREDUCE_CLIENT)} another confirmation`,
+        ? say`tells the ${nodeInSentence(MAPREDUCE_CLIENT)} how the job ended`
+        : say`sends the ${nodeInSentence(MAPREDUCE_CLIENT)} another confirmation`,
     })
     return
   }
@@ -65,8 +65,8 @@ export function onJobSubmitted(
   ctx.explain?.({
     line: 'run.splits',
     value: formatCount(files.length, 'file'),
-    says: say`The ${nodeSegment(ctx.self)} ${changeSegment('accepts the job')}`,
-    sends: say`asks the ${nodeSegment(NAMENODE)} where the input blocks are stored`,
+    says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence('accepts the job')}`,
+    sends: say`asks the ${nodeInSentence(NAMENODE)} where the input blocks are stored`,
   })
 }
 
@@ -103,7 +103,7 @@ export function createJobTasks(
   ctx.explain?.({
     line: 'run.tasks',
     value: `M = ${job.maps.length}, R = ${reducers}`,
-    says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`creates ${formatCount(job.maps.length, 'map task')}`)}, one per input split, and ${formatCount(reducers, 'reducer')}`,
+    says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`creates ${formatCount(job.maps.length, 'map task')}`)}, one per input split, and ${formatCount(reducers, 'reducer')}`,
   })
 }
 
@@ -160,8 +160,10 @@ export function endJob(
     value: job.phase,
     ...(why === null
       ? {}
-      : { says: say`The ${nodeSegment(ctx.self)} ${changeSegment('aborts the job')}: ${formatFailureCode(why)}` }),
-    sends: say`tells the ${nodeSegment(MAPREDUCE_CLIENT)} that the job ${why === null ? 'is done' : 'has failed'}`,
+      : {
+          says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence('aborts the job')}: ${formatEncodedFailure(why)}`,
+        }),
+    sends: say`tells the ${nodeInSentence(MAPREDUCE_CLIENT)} that the job ${why === null ? 'is done' : 'has failed'}`,
     milestone: failure === null ? mapReduceMilestones.jobDone() : mapReduceMilestones.jobFailed(),
   })
 }
@@ -178,8 +180,8 @@ export function onJobEndAcknowledged(job: MapReduceJob, ctx: MapReduceContext): 
     ...(isLate ? { routine: true } : {}),
     says:
       job.why === null
-        ? say`The ${nodeSegment(ctx.self)} has finished the job. The shuffle moved ${formatCount(SHUFFLED_BYTES, 'byte')}, and the output has ${formatCount(REDUCE_OUTPUT_RECORDS, 'key')}`
-        : say`The ${nodeSegment(ctx.self)} has ended the job, which failed: ${formatFailureCode(job.why)}`,
+        ? say`The ${nodeInSentence(ctx.self)} has finished the job. The shuffle moved ${formatCount(SHUFFLED_BYTES, 'byte')}, and the output has ${formatCount(REDUCE_OUTPUT_RECORDS, 'key')}`
+        : say`The ${nodeInSentence(ctx.self)} has ended the job, which failed: ${formatEncodedFailure(job.why)}`,
   })
 }
 

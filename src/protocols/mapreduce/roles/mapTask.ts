@@ -1,8 +1,14 @@
-import { changeSegment, nodeSegment, type Sentence, type StepExplanation, say } from '../../../engine/kernel/role.ts'
+import {
+  changedValueInSentence,
+  nodeInSentence,
+  type Sentence,
+  type StepExplanation,
+  say,
+} from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { extendFileRead, startFileRead, stopFileRead } from '../../hdfs/client/reader.ts'
-import { PREVIEW_LINES } from '../constants.ts'
-import { endsWithinRecord, readSplitRecords } from '../data/recordReader.ts'
+import { PREVIEW_LINE_LIMITS } from '../constants.ts'
+import { isLastRecordIncomplete, readRecordsOfSplit } from '../data/recordReader.ts'
 import { executeMapTask, mapEachRecord } from '../data/taskExecution.ts'
 import type { MapReduceMessage } from '../messages.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
@@ -11,7 +17,7 @@ import {
   MAPREDUCE_MASTER,
   type MapAttempt,
   type MapReduceWorkerState,
-  type MapReport,
+  type MapTaskReport,
 } from '../state.ts'
 import { encodeFailure } from '../text/failureCodes.ts'
 import type { JobFailure } from '../text/failures.ts'
@@ -35,14 +41,14 @@ export function startMapAttempt(
   if (Object.hasOwn(w.maps, id)) {
     ctx.announce?.({
       routine: true,
-      says: say`Worker ${nodeSegment(ctx.self)} ignores the assignment, because it has already started map task ${task}`,
+      says: say`Worker ${nodeInSentence(ctx.self)} ignores the assignment, because it has already started map task ${task}`,
     })
     return
   }
   ctx.explain?.({
     line: 'map.read',
     value: `${split.length} B of ${split.file}`,
-    says: say`Worker ${nodeSegment(ctx.self)} ${changeSegment(`starts map task ${task}`)} on an input split of ${split.length} ${split.length === 1 ? 'byte' : 'bytes'}`,
+    says: say`Worker ${nodeInSentence(ctx.self)} ${changedValueInSentence(`starts map task ${task}`)} on an input split of ${split.length} ${split.length === 1 ? 'byte' : 'bytes'}`,
   })
   const read = startFileRead(id, split.file, split.offset, split.offset + split.length, settings, ctx)
   const started: MapAttempt = {
@@ -76,7 +82,7 @@ export function continueMapAttempt(
   if (a.read.phase !== 'done') return
   const { split } = a
   const end = split.offset + a.read.data.length
-  const needsMoreData = settings.lines.finishesRecords && endsWithinRecord(split, a.read.data, settings.shape.map)
+  const needsMoreData = settings.lines.finishesRecords && isLastRecordIncomplete(split, a.read.data, settings.shape.map)
   if (needsMoreData) {
     ctx.explain?.({
       line: 'map.finish',
@@ -100,41 +106,41 @@ export function continueMapAttempt(
  * Narrates the pairs that map emits, before they are combined. The pairs are not stored, because they can be recomputed
  * from the input. A large text therefore needs no extra memory.
  */
-export function emitMapPairs(a: MapAttempt, settings: MapReduceSettings, ctx: MapReduceContext): void {
+export function narratePairsEmittedByMap(a: MapAttempt, settings: MapReduceSettings, ctx: MapReduceContext): void {
   a.phase = 'writing'
   ctx.explain?.(explainEmittedPairs(a, settings, ctx))
 }
 
 function explainEmittedPairs(a: MapAttempt, { shape }: MapReduceSettings, ctx: MapReduceContext): StepExplanation {
-  const records = readSplitRecords(a.split, a.read.data, shape.map)
+  const records = readRecordsOfSplit(a.split, a.read.data, shape.map)
   const pairs = catchUserFunctionError(() =>
-    mapEachRecord(records.slice(0, PREVIEW_LINES.counted), shape, a.split.file).flat(),
+    mapEachRecord(records.slice(0, PREVIEW_LINE_LIMITS.counted), shape, a.split.file).flat(),
   )
   if (pairs instanceof UserFunctionError) {
     return {
       line: 'map.map',
-      says: say`Worker ${nodeSegment(ctx.self)} runs map task ${a.task}, but ${changeSegment('map() fails')}`,
+      says: say`Worker ${nodeInSentence(ctx.self)} runs map task ${a.task}, but ${changedValueInSentence('map() fails')}`,
     }
   }
-  if (records.length > PREVIEW_LINES.counted) {
+  if (records.length > PREVIEW_LINE_LIMITS.counted) {
     const lines = formatCount(records.length, 'line')
     const first = formatEmittedPairs(pairs.slice(0, 3))
     return {
       line: 'map.map',
       value: lines,
-      says: say`Worker ${nodeSegment(ctx.self)} ${changeSegment(`runs map() on ${lines}`)} for map task ${a.task} and emits ${first} …`,
+      says: say`Worker ${nodeInSentence(ctx.self)} ${changedValueInSentence(`runs map() on ${lines}`)} for map task ${a.task} and emits ${first} …`,
     }
   }
   const says =
     pairs.length === 0
-      ? say`Worker ${nodeSegment(ctx.self)} runs map task ${a.task}, which ${changeSegment('emits no pairs')}${records.length === 0 ? ', because no line starts in its input split' : ''}`
-      : say`Map task ${a.task} on worker ${nodeSegment(ctx.self)} ${changeSegment(`emits ${formatCount(pairs.length, 'pair')}`)}: ${formatEmittedPairs(pairs)}`
+      ? say`Worker ${nodeInSentence(ctx.self)} runs map task ${a.task}, which ${changedValueInSentence('emits no pairs')}${records.length === 0 ? ', because no line starts in its input split' : ''}`
+      : say`Map task ${a.task} on worker ${nodeInSentence(ctx.self)} ${changedValueInSentence(`emits ${formatCount(pairs.length, 'pair')}`)}: ${formatEmittedPairs(pairs)}`
   return { line: 'map.map', value: formatCount(pairs.length, 'pair'), says }
 }
 
 /** Combines, partitions and sorts the pairs, and performs step (4), the local write. */
 export function finishMapAttempt(a: MapAttempt, settings: MapReduceSettings, ctx: MapReduceContext): void {
-  const records = readSplitRecords(a.split, a.read.data, settings.shape.map)
+  const records = readRecordsOfSplit(a.split, a.read.data, settings.shape.map)
   const done = catchUserFunctionError(() =>
     checkMapOutputSize(executeMapTask(records, settings.shape, a.split.file), a.split, settings),
   )
@@ -162,24 +168,24 @@ function describeLocalWrite(
   ctx: MapReduceContext,
 ): Sentence {
   if (emitted === 0)
-    return say`Worker ${nodeSegment(ctx.self)} has no pairs, so it ${changeSegment('writes empty partitions')} to its local disk`
+    return say`Worker ${nodeInSentence(ctx.self)} has no pairs, so it ${changedValueInSentence('writes empty partitions')} to its local disk`
   if (!settings.shape.combiner) {
-    return say`Worker ${nodeSegment(ctx.self)} partitions ${formatCount(written, 'pair')} by key and ${changeSegment('writes the partitions')} to its local disk`
+    return say`Worker ${nodeInSentence(ctx.self)} partitions ${formatCount(written, 'pair')} by key and ${changedValueInSentence('writes the partitions')} to its local disk`
   }
   if (written === emitted) {
-    return say`Worker ${nodeSegment(ctx.self)} has no repeated keys to combine and ${changeSegment(`writes ${formatCount(written, 'pair')}`)} to its local disk`
+    return say`Worker ${nodeInSentence(ctx.self)} has no repeated keys to combine and ${changedValueInSentence(`writes ${formatCount(written, 'pair')}`)} to its local disk`
   }
-  return say`Worker ${nodeSegment(ctx.self)} ${changeSegment(`combines ${formatCount(emitted, 'pair')} into ${written}`)} and writes the result to its local disk`
+  return say`Worker ${nodeInSentence(ctx.self)} ${changedValueInSentence(`combines ${formatCount(emitted, 'pair')} into ${written}`)} and writes the result to its local disk`
 }
 
 /** Reports to the master that the map task is done. The report is repeated if a ping still lists the attempt. */
 export function reportMapDone(a: MapAttempt, ctx: MapReduceContext): void {
   const { task, attempt } = a
-  ctx.send(MAPREDUCE_MASTER, { kind: 'mapDone', task, attempt, report: cloneReport(a.report as MapReport) })
+  ctx.send(MAPREDUCE_MASTER, { kind: 'mapDone', task, attempt, report: cloneReport(a.report as MapTaskReport) })
   ctx.explain?.({
     line: 'map.done',
     value: `m${task}`,
-    sends: say`tells the ${nodeSegment(MAPREDUCE_MASTER)} that map task ${task} is done`,
+    sends: say`tells the ${nodeInSentence(MAPREDUCE_MASTER)} that map task ${task} is done`,
   })
 }
 
@@ -202,6 +208,6 @@ function stopMap(a: MapAttempt, ctx: MapReduceContext): void {
   for (const timer of a.timers) ctx.cancelTimer(timer)
 }
 
-function cloneReport(report: MapReport): MapReport {
+function cloneReport(report: MapTaskReport): MapTaskReport {
   return { ...report, partitions: report.partitions.map((partition) => ({ ...partition })) }
 }

@@ -1,4 +1,4 @@
-import { changeSegment, nodeSegment, type Role, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, type Role, say } from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { JobMessage, MapReduceCommand, MapReduceMessage, MapReduceTimer } from '../messages.ts'
 import { mapReduceMilestones } from '../milestones.ts'
@@ -77,7 +77,7 @@ export function mapReduceMasterRole(
       else
         ctx.announce?.({
           routine: true,
-          says: say`The ${nodeSegment(ctx.self)} stops pinging the workers, because the job is over`,
+          says: say`The ${nodeInSentence(ctx.self)} stops pinging the workers, because the job is over`,
         })
     },
 
@@ -125,7 +125,7 @@ function checkWorkers(
   ctx.announce?.({
     line: 'tick.ping',
     routine: true,
-    says: say`The ${nodeSegment(ctx.self)} checks that its workers are alive`,
+    says: say`The ${nodeInSentence(ctx.self)} checks that its workers are alive`,
     sends: say`pings ${formatCount(live.length, 'worker')}`,
   })
 }
@@ -157,7 +157,7 @@ function onHeartbeat(
       ? {}
       : {
           routine: true,
-          says: say`The ${nodeSegment(ctx.self)} receives a heartbeat from worker ${nodeSegment(from)}`,
+          says: say`The ${nodeInSentence(ctx.self)} receives a heartbeat from worker ${nodeInSentence(from)}`,
         }),
   })
 }
@@ -166,7 +166,7 @@ function onHeartbeat(
 function resendOutputLocations(job: MapReduceJob, attempt: TaskAttemptId, worker: string, ctx: MapReduceContext): void {
   const sources = mapOutputLocations(job, parseAttemptId(attempt).task).filter((source) => source !== null)
   ctx.send(worker, { kind: 'outputs', attempt, version: job.version, complete: true, sources })
-  ctx.explain?.({ sends: say`resends the map output locations to worker ${nodeSegment(worker)}` })
+  ctx.explain?.({ sends: say`resends the map output locations to worker ${nodeInSentence(worker)}` })
 }
 
 /** Handles a worker that registers again. The tasks that ran there before are lost. */
@@ -189,7 +189,7 @@ function onRegister(
   ctx.explain?.({
     line: 'tick.ping',
     value: from,
-    says: say`The ${nodeSegment(ctx.self)} ${changeSegment(`registers worker ${from}`)} as alive`,
+    says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`registers worker ${from}`)} as alive`,
     sends: say`confirms the registration`,
   })
   if (job?.phase === 'running') scheduleWaitingTasks(m, job, settings, ctx)
@@ -202,7 +202,7 @@ function onReducerCopied(job: MapReduceJob, id: string, ctx: MapReduceContext): 
   if (record === undefined || record.copied) return
   record.copied = true
   ctx.explain?.({
-    says: say`The ${nodeSegment(ctx.self)} learns that reducer ${task} has fetched all its input${isShuffleComplete(job) ? ', which ends the shuffle' : ''}`,
+    says: say`The ${nodeInSentence(ctx.self)} learns that reducer ${task} has fetched all its input${isShuffleComplete(job) ? ', which ends the shuffle' : ''}`,
   })
   if (isShuffleComplete(job)) ctx.announce?.({ milestone: mapReduceMilestones.shuffleDone() })
 }
@@ -217,17 +217,17 @@ function onRequestTimeout(
   job.timer = null
   job.tries++
   const asked = job.phase === 'splitting' ? NAMENODE : MAPREDUCE_CLIENT
-  ctx.explain?.({ says: say`The ${nodeSegment(ctx.self)} times out waiting for the ${nodeSegment(asked)}` })
+  ctx.explain?.({ says: say`The ${nodeInSentence(ctx.self)} times out waiting for the ${nodeInSentence(asked)}` })
   if (job.phase === 'splitting') {
     if (job.tries >= MAX_REQUEST_TRIES) return endJob(m, job, { kind: 'noAnswer', node: NAMENODE }, settings, ctx)
     ctx.send(NAMENODE, { kind: 'listBlocks', files: [...job.files] })
     ctx.explain?.({
-      sends: say`asks the ${nodeSegment(NAMENODE)} again for the blocks of ${formatTruncatedList([...job.files])}`,
+      sends: say`asks the ${nodeInSentence(NAMENODE)} again for the blocks of ${formatTruncatedList([...job.files])}`,
     })
   } else {
     if (job.tries >= MAX_REQUEST_TRIES) return
     ctx.send(MAPREDUCE_CLIENT, { kind: 'jobEnded', run: job.run, why: job.why })
-    ctx.explain?.({ sends: say`tells the ${nodeSegment(MAPREDUCE_CLIENT)} again that the job has ended` })
+    ctx.explain?.({ sends: say`tells the ${nodeInSentence(MAPREDUCE_CLIENT)} again that the job has ended` })
   }
   job.timer = ctx.setTimer({ kind: 'noAnswer' }, settings.replyTimeout(0), 'foreground')
 }

@@ -1,8 +1,8 @@
-import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { startFileWrite, stopFileWrite } from '../../hdfs/client/writer.ts'
-import { formatOutputFile, numericStringLines } from '../data/outputFile.ts'
-import { serializeKeyGroups, serializePairs } from '../data/pairs.ts'
+import { formatOutputFile, linesWithNumberLikeStrings } from '../data/outputFile.ts'
+import { serializeKeysWithValues, serializePairs } from '../data/pairs.ts'
 import { executeReduceTask } from '../data/taskExecution.ts'
 import type { JobMessage } from '../messages.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
@@ -13,9 +13,9 @@ import {
   type MapOutputLocation,
   type MapOutputPartition,
   type MapReduceWorkerState,
-  outputFileName,
+  nameOfOutputFile,
   type ReduceAttempt,
-  type ReduceReport,
+  type ReduceTaskReport,
 } from '../state.ts'
 import { encodeFailure } from '../text/failureCodes.ts'
 import type { JobFailure } from '../text/failures.ts'
@@ -38,14 +38,14 @@ export function startReduceAttempt(
   if (Object.hasOwn(w.reduces, id)) {
     ctx.announce?.({
       routine: true,
-      says: say`Worker ${nodeSegment(ctx.self)} ignores the assignment, because it has already started reducer ${task}`,
+      says: say`Worker ${nodeInSentence(ctx.self)} ignores the assignment, because it has already started reducer ${task}`,
     })
     return
   }
   ctx.explain?.({
     line: 'reduce.for',
     value: formatCount(sources.length, 'map task'),
-    says: say`Worker ${nodeSegment(ctx.self)} ${changeSegment(`starts reducer ${task}`)}`,
+    says: say`Worker ${nodeInSentence(ctx.self)} ${changedValueInSentence(`starts reducer ${task}`)}`,
   })
   const started: ReduceAttempt = {
     id,
@@ -84,7 +84,7 @@ export function onMapOutputLocations(
     // location again.
     ctx.announce?.({
       routine: true,
-      says: say`Reducer ${a.task} on ${nodeSegment(ctx.self)} ignores these map output locations, because it already has newer ones`,
+      says: say`Reducer ${a.task} on ${nodeInSentence(ctx.self)} ignores these map output locations, because it already has newer ones`,
     })
     return
   }
@@ -101,8 +101,8 @@ export function onMapOutputLocations(
       .join(', '),
     says:
       available.length > 0
-        ? say`Reducer ${a.task} on ${nodeSegment(ctx.self)} learns where to fetch the output of ${formatMapReduceTasks(available)}`
-        : say`Reducer ${a.task} on ${nodeSegment(ctx.self)} learns that the output of ${formatMapReduceTasks(lost)} is lost`,
+        ? say`Reducer ${a.task} on ${nodeInSentence(ctx.self)} learns where to fetch the output of ${formatMapReduceTasks(available)}`
+        : say`Reducer ${a.task} on ${nodeInSentence(ctx.self)} learns that the output of ${formatMapReduceTasks(lost)} is lost`,
   })
   fetchNextPartition(w, a, settings, ctx)
 }
@@ -151,14 +151,14 @@ function fetchNextPartition(
       ctx.explain?.({
         line: 'reduce.fetch',
         value: `m${map} on ${worker}`,
-        sends: say`asks ${nodeSegment(worker)} for partition ${a.task} of map task ${map}`,
+        sends: say`asks ${nodeInSentence(worker)} for partition ${a.task} of map task ${map}`,
       })
     }
   }
   const [first] = localPieces
   if (first !== undefined)
     ctx.explain?.({
-      says: say`It reads ${changeSegment(localPieces.length === 1 ? formatPartitionBriefly(first) : `${localPieces.length} map outputs`)} from its local disk`,
+      says: say`It reads ${changedValueInSentence(localPieces.length === 1 ? formatPartitionBriefly(first) : `${localPieces.length} map outputs`)} from its local disk`,
     })
   const needed = settings.lines.skipsBarrier ? 1 : a.sources.length
   if (a.phase !== 'copying' || a.fetching !== null || a.copied.length < needed) return
@@ -170,7 +170,7 @@ function fetchNextPartition(
   ctx.explain?.({
     line: 'reduce.sort',
     value: formatCount(bytes, 'byte'),
-    says: say`It ${changeSegment('has all its input')} and starts to sort`,
+    says: say`It ${changedValueInSentence('has all its input')} and starts to sort`,
   })
 }
 
@@ -207,12 +207,12 @@ export function serveMapOutput(
     value: piece === null ? 'none' : formatCount(piece.records, 'pair'),
     says:
       piece === null
-        ? say`Worker ${nodeSegment(ctx.self)} no longer has the output of map task ${map}`
-        : say`Worker ${nodeSegment(ctx.self)} reads partition ${partition} of map task ${map}’s output from its local disk`,
+        ? say`Worker ${nodeInSentence(ctx.self)} no longer has the output of map task ${map}`
+        : say`Worker ${nodeInSentence(ctx.self)} reads partition ${partition} of map task ${map}’s output from its local disk`,
     sends:
       piece === null
-        ? say`reports this to reducer ${partition} on ${nodeSegment(from)}`
-        : say`sends ${callSegment(formatPartitionBriefly(piece))} to reducer ${partition} on ${nodeSegment(from)}`,
+        ? say`reports this to reducer ${partition} on ${nodeInSentence(from)}`
+        : say`sends ${messageInSentence(formatPartitionBriefly(piece))} to reducer ${partition} on ${nodeInSentence(from)}`,
   })
 }
 
@@ -227,7 +227,7 @@ export function onPartitionFetched(
   const { fetching } = a
   if (fetching?.map !== map || fetching.attempt !== attempt) {
     ctx.explain?.({
-      says: say`Reducer ${a.task} on ${nodeSegment(ctx.self)} ignores the output of map task ${map}, because this reply arrived too late`,
+      says: say`Reducer ${a.task} on ${nodeInSentence(ctx.self)} ignores the output of map task ${map}, because this reply arrived too late`,
     })
     return
   }
@@ -236,7 +236,7 @@ export function onPartitionFetched(
   if (piece === null) {
     a.stalled.push(map)
     ctx.explain?.({
-      says: say`Reducer ${a.task} on ${nodeSegment(ctx.self)} learns that worker ${nodeSegment(worker)} has lost its map output`,
+      says: say`Reducer ${a.task} on ${nodeInSentence(ctx.self)} learns that worker ${nodeInSentence(worker)} has lost its map output`,
     })
     reportFetchFailure(a, map, attempt, true, ctx)
   } else {
@@ -244,7 +244,7 @@ export function onPartitionFetched(
     ctx.explain?.({
       line: 'reduce.fetch',
       value: formatCount(piece.records, 'pair'),
-      says: say`Reducer ${a.task} on ${nodeSegment(ctx.self)} receives ${changeSegment(formatPartitionBriefly(piece))} from map task ${map}`,
+      says: say`Reducer ${a.task} on ${nodeInSentence(ctx.self)} receives ${changedValueInSentence(formatPartitionBriefly(piece))} from map task ${map}`,
     })
   }
   fetchNextPartition(w, a, settings, ctx)
@@ -263,7 +263,7 @@ export function onFetchTimeout(
   a.timer = null
   a.stalled.push(map)
   ctx.explain?.({
-    says: say`Reducer ${a.task} on ${nodeSegment(ctx.self)} times out waiting for ${nodeSegment(worker)}`,
+    says: say`Reducer ${a.task} on ${nodeInSentence(ctx.self)} times out waiting for ${nodeInSentence(worker)}`,
   })
   reportFetchFailure(a, map, attempt, false, ctx)
   fetchNextPartition(w, a, settings, ctx)
@@ -293,7 +293,7 @@ function reportFetchFailure(
   ctx.explain?.({
     line: 'reduce.wait',
     value: `m${map} failed`,
-    sends: say`reports to the ${nodeSegment(MAPREDUCE_MASTER)} that the fetch from map task ${map} failed`,
+    sends: say`reports to the ${nodeInSentence(MAPREDUCE_MASTER)} that the fetch from map task ${map} failed`,
   })
 }
 
@@ -323,16 +323,16 @@ export function sortAndReduce(a: ReduceAttempt, settings: MapReduceSettings, ctx
   if (done instanceof UserFunctionError) return failReduce(a, done.failure, ctx)
   const { groups, output, report } = done
   a.phase = 'writing'
-  a.grouped = serializeKeyGroups(groups)
+  a.grouped = serializeKeysWithValues(groups)
   a.output = serializePairs(output)
-  a.report = { ...report, ...numericStringLines(output) }
+  a.report = { ...report, ...linesWithNumberLikeStrings(output) }
   ctx.explain?.({ line: 'reduce.sort', value: formatCount(groups.length, 'key') })
   ctx.explain?.({
     line: 'reduce.emit',
     value: formatPartitionBriefly({ data: a.output, records: output.length }),
-    says: say`Reducer ${a.task} on ${nodeSegment(ctx.self)} groups ${formatCount(report.inputRecords, 'pair')} by key and ${changeSegment(`reduces them to ${formatCount(output.length, 'pair')}`)}`,
+    says: say`Reducer ${a.task} on ${nodeInSentence(ctx.self)} groups ${formatCount(report.inputRecords, 'pair')} by key and ${changedValueInSentence(`reduces them to ${formatCount(output.length, 'pair')}`)}`,
   })
-  a.write = startFileWrite(a.id, outputFileName(a.task), formatOutputFile(output), settings, ctx)
+  a.write = startFileWrite(a.id, nameOfOutputFile(a.task), formatOutputFile(output), settings, ctx)
 }
 
 /** Called after each event of the output write. Finishes or fails the attempt when the write ends. */
@@ -342,7 +342,7 @@ export function continueReduceAttempt(a: ReduceAttempt, ctx: MapReduceContext): 
   if (a.write.phase !== 'done') return
   a.phase = 'done'
   ctx.explain?.({
-    says: say`Worker ${nodeSegment(ctx.self)} has ${changeSegment(`written output file ${outputFileName(a.task)}`)} to HDFS`,
+    says: say`Worker ${nodeInSentence(ctx.self)} has ${changedValueInSentence(`written output file ${nameOfOutputFile(a.task)}`)} to HDFS`,
   })
   reportReduceDone(a, ctx)
 }
@@ -350,11 +350,11 @@ export function continueReduceAttempt(a: ReduceAttempt, ctx: MapReduceContext): 
 /** Reports to the master that the reduce task is done. The report is repeated if a ping still lists the attempt. */
 export function reportReduceDone(a: ReduceAttempt, ctx: MapReduceContext): void {
   const { task, attempt } = a
-  ctx.send(MAPREDUCE_MASTER, { kind: 'reduceDone', task, attempt, report: { ...(a.report as ReduceReport) } })
+  ctx.send(MAPREDUCE_MASTER, { kind: 'reduceDone', task, attempt, report: { ...(a.report as ReduceTaskReport) } })
   ctx.explain?.({
     line: 'reduce.done',
     value: `r${task}`,
-    sends: say`tells the ${nodeSegment(MAPREDUCE_MASTER)} that reducer ${task} is done`,
+    sends: say`tells the ${nodeInSentence(MAPREDUCE_MASTER)} that reducer ${task} is done`,
   })
 }
 

@@ -1,4 +1,4 @@
-import { changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
 import {
   type DataLocality,
@@ -13,7 +13,7 @@ import {
   attemptsOfTask,
   chooseWorkerForMap,
   chooseWorkerForReduce,
-  removeWorkerIfFull,
+  removeFromFreeSetIfFull,
   workersWithFreeSlot,
 } from './chooseWorker.ts'
 
@@ -56,7 +56,7 @@ function scheduleMaps(m: MapReduceMasterState, job: MapReduceJob, ctx: MapReduce
         continue
       }
       assigned.push(assignMapTask(m, job, { task, worker, locality, backup: false }, ctx))
-      removeWorkerIfFull(m, worker, 'map', free)
+      removeFromFreeSetIfFull(m, worker, 'map', free)
     }
     if (left.length < waiting.length) job.waitingMaps = left
   }
@@ -84,7 +84,7 @@ function scheduleReduces(
     if (worker === undefined) break
     job.waitingReduces.shift()
     assigned.push(assignReduceTask(m, job, { task, worker, locality: null, backup: false }, ctx))
-    removeWorkerIfFull(m, worker, 'reduce', free)
+    removeFromFreeSetIfFull(m, worker, 'reduce', free)
   }
   return assigned
 }
@@ -99,7 +99,7 @@ export function startBackupTasks(m: MapReduceMasterState, job: MapReduceJob, ctx
   )
   if (assigned.length > 0) {
     ctx.explain?.({
-      says: say`The ${nodeSegment(ctx.self)} detects ${changeSegment(assigned.length === 1 ? 'a straggler' : 'stragglers')}`,
+      says: say`The ${nodeInSentence(ctx.self)} detects ${changedValueInSentence(assigned.length === 1 ? 'a straggler' : 'stragglers')}`,
       sends: say`assigns ${assigned.length === 1 ? 'a backup' : 'backups'} of ${formatAssignments(assigned)}`,
     })
   }
@@ -146,7 +146,7 @@ function formatAssignments(assigned: readonly TaskAssignment[]): Sentence {
   if (assigned.length > MAX_NAMED_ASSIGNMENTS) return say`${assigned.length} tasks to idle workers`
   const workers = assigned.flatMap(({ worker }, i) => {
     const separator = i === 0 ? '' : i === assigned.length - 1 ? ' and ' : ', '
-    return say`${separator}${nodeSegment(worker)}`
+    return say`${separator}${nodeInSentence(worker)}`
   })
   const tasks = formatMapReduceTasks(
     assigned.map(({ task }) => task),

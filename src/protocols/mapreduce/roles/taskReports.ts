@@ -1,9 +1,8 @@
-import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { JobMessage } from '../messages.ts'
 import { mapReduceMilestones } from '../milestones.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
 import type {
-  AttemptRecord,
   MapOutputLocation,
   MapReduceJob,
   MapReduceMasterState,
@@ -11,10 +10,11 @@ import type {
   MapTask,
   ReduceTask,
   TaskAttemptId,
+  TrackedTaskAttempt,
   TrackedWorker,
 } from '../state.ts'
 import { formatAttemptId, parseAttemptId } from '../state.ts'
-import { decodeFailure, encodeFailure, formatFailureCode } from '../text/failureCodes.ts'
+import { decodeFailure, encodeFailure, formatEncodedFailure } from '../text/failureCodes.ts'
 import { formatMapReduceTasks } from '../text/phrases.ts'
 import { formatMapReduceTask } from '../text/taskNames.ts'
 import { endJob } from './jobLifecycle.ts'
@@ -53,8 +53,8 @@ export function onMapDone(
     line: 'done.keep',
     value: `m${task} on ${record.worker}`,
     says: isLast
-      ? say`The ${nodeSegment(ctx.self)} learns that map task ${task} is done, ${changeSegment('ending the map phase')}`
-      : say`The ${nodeSegment(ctx.self)} records that ${changeSegment(`map task ${task} is done`)} and that its output is on worker ${nodeSegment(record.worker)}`,
+      ? say`The ${nodeInSentence(ctx.self)} learns that map task ${task} is done, ${changedValueInSentence('ending the map phase')}`
+      : say`The ${nodeInSentence(ctx.self)} records that ${changedValueInSentence(`map task ${task} is done`)} and that its output is on worker ${nodeInSentence(record.worker)}`,
     ...(isLast
       ? { milestone: job.barriers > 1 ? mapReduceMilestones.mapsDoneAgain() : mapReduceMilestones.mapsDone() }
       : {}),
@@ -87,8 +87,8 @@ export function onReduceDone(
     line: 'done.keep',
     value: `r${task}`,
     says: isLast
-      ? say`The ${nodeSegment(ctx.self)} learns that reducer ${task} is done, ${changeSegment('ending the reduce phase')}`
-      : say`The ${nodeSegment(ctx.self)} records that ${changeSegment(`reducer ${task} is done`)}`,
+      ? say`The ${nodeInSentence(ctx.self)} learns that reducer ${task} is done, ${changedValueInSentence('ending the reduce phase')}`
+      : say`The ${nodeInSentence(ctx.self)} records that ${changedValueInSentence(`reducer ${task} is done`)}`,
     ...(isLast ? {} : { milestone: mapReduceMilestones.reduceDone(task) }),
   })
   killOtherAttempts(m, found, 'reduce', task, ctx)
@@ -112,7 +112,7 @@ export function onAttemptFailed(
   ctx.explain?.({
     line: 'tick.rerun',
     value: message.attempt,
-    says: say`The ${nodeSegment(ctx.self)} learns that ${changeSegment(`an attempt at ${formatMapReduceTask(message.attempt)} has failed`)}: ${formatFailureCode(message.why)}`,
+    says: say`The ${nodeInSentence(ctx.self)} learns that ${changedValueInSentence(`an attempt at ${formatMapReduceTask(message.attempt)} has failed`)}: ${formatEncodedFailure(message.why)}`,
   })
   if (countFailures(found) >= MAX_FAILURES) {
     const cause = decodeFailure(message.why)
@@ -135,10 +135,10 @@ export function onFetchFailed(
   if (found === undefined || found.output?.attempt !== attempt || job.phase !== 'running') return ignoreReport(ctx)
   found.fetchFailures++
   ctx.explain?.({
-    says: say`The ${nodeSegment(ctx.self)} learns that the output of map task ${map} cannot be fetched from worker ${nodeSegment(found.output.worker)}`,
+    says: say`The ${nodeInSentence(ctx.self)} learns that the output of map task ${map} cannot be fetched from worker ${nodeInSentence(found.output.worker)}`,
   })
   if (!gone && found.fetchFailures < MAX_FETCH_FAILURES) return
-  const record = found.attempts[attempt] as AttemptRecord
+  const record = found.attempts[attempt] as TrackedTaskAttempt
   record.state = 'failed'
   const cause = { kind: 'outputUnavailable' } as const
   record.why = encodeFailure(cause)
@@ -146,7 +146,11 @@ export function onFetchFailed(
     return endJob(m, job, { kind: 'taskFailed', task: found.id, times: MAX_FAILURES, cause }, settings, ctx)
   }
   loseOutput(job, map)
-  ctx.explain?.({ line: 'tick.rerun', value: `m${map}`, says: say`It must ${changeSegment('re-execute')} the task` })
+  ctx.explain?.({
+    line: 'tick.rerun',
+    value: `m${map}`,
+    says: say`It must ${changedValueInSentence('re-execute')} the task`,
+  })
   notifyReducers(job, [map], ctx)
 }
 
@@ -178,8 +182,8 @@ export function handleWorkerFailure(
     value: name,
     outcome: true,
     says: hasTimedOut
-      ? say`The ${nodeSegment(ctx.self)} ${changeSegment(`marks worker ${name} dead`)} after missed heartbeats`
-      : say`The ${nodeSegment(ctx.self)} learns that ${changeSegment(`worker ${name} has restarted`)}`,
+      ? say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`marks worker ${name} dead`)} after missed heartbeats`
+      : say`The ${nodeInSentence(ctx.self)} learns that ${changedValueInSentence(`worker ${name} has restarted`)}`,
     milestone: mapReduceMilestones.workerFailed(name),
   })
   if (lines.reexecutesTasks) requeued.push(...requeueLostMaps(m, job, ctx))
@@ -187,7 +191,7 @@ export function handleWorkerFailure(
   ctx.explain?.({
     line: 'tick.rerun',
     value: requeued.join(', '),
-    says: say`It must ${changeSegment('re-execute')} ${formatMapReduceTasks(requeued)}`,
+    says: say`It must ${changedValueInSentence('re-execute')} ${formatMapReduceTasks(requeued)}`,
   })
 }
 
@@ -280,7 +284,7 @@ function killOtherAttempts(
     ctx.explain?.({
       line: 'done.kill',
       value: attempt,
-      sends: say`kills the attempt on ${nodeSegment(record.worker)}`,
+      sends: say`kills the attempt on ${nodeInSentence(record.worker)}`,
     })
   }
 }
@@ -288,9 +292,9 @@ function killOtherAttempts(
 /** Records the end of an attempt and frees its slot. */
 function endAttempt(
   m: MapReduceMasterState,
-  record: AttemptRecord,
+  record: TrackedTaskAttempt,
   id: TaskAttemptId,
-  state: Exclude<AttemptRecord['state'], 'running'>,
+  state: Exclude<TrackedTaskAttempt['state'], 'running'>,
   ctx: MapReduceContext,
 ): void {
   record.state = state
@@ -311,6 +315,6 @@ function ignoreReport(ctx: MapReduceContext): void {
     outcome: false,
     value: 'first',
     routine: true,
-    says: say`The ${nodeSegment(ctx.self)} ignores this task report, because it is a duplicate or out of date`,
+    says: say`The ${nodeInSentence(ctx.self)} ignores this task report, because it is a duplicate or out of date`,
   })
 }

@@ -1,4 +1,4 @@
-import { changeSegment, nodeSegment, type Role, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, type Role, say } from '../../../engine/kernel/role.ts'
 import { onBlockData, onBlockLocated, onFileReadTimeout } from '../../hdfs/client/reader.ts'
 import { abortHdfsOperations, handleHdfsClientEvent, startHdfsOperation } from '../../hdfs/client/userOperations.ts'
 import { onBlockAllocated, onBlockStored, onFileCompleted, onFileWriteTimeout } from '../../hdfs/client/writer.ts'
@@ -13,17 +13,17 @@ import {
   storeBlockReplica,
 } from '../../hdfs/datanode/datanode.ts'
 import {
-  applyAsSecondary,
+  applyWriteAsSecondary,
   bufferPushedRecord,
   clearAppendState,
+  giveBackPrimaryLease,
   onLeaseGranted,
   onPrimaryLeaseExpired,
   onRecordAppendRequest,
   onSecondaryReply,
   onSecondaryTimeout,
-  returnPrimaryLease,
 } from '../../hdfs/datanode/recordAppend.ts'
-import type { FileRead, FileWrite } from '../../hdfs/state.ts'
+import type { FileReadProgress, FileWriteProgress } from '../../hdfs/state.ts'
 import type { JobMessage, MapReduceCommand, MapReduceMessage, MapReduceTimer } from '../messages.ts'
 import { mapReduceMilestones } from '../milestones.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
@@ -35,13 +35,13 @@ import {
   type ReduceAttempt,
   type TaskAttemptId,
 } from '../state.ts'
-import type { JobFailureCode } from '../text/failureCodes.ts'
+import type { EncodedJobFailure } from '../text/failureCodes.ts'
 import { formatMapReduceTask } from '../text/taskNames.ts'
 import {
   continueMapAttempt,
-  emitMapPairs,
   finishMapAttempt,
   killMapAttempt,
+  narratePairsEmittedByMap,
   reportMapDone,
   startMapAttempt,
 } from './mapTask.ts'
@@ -100,9 +100,9 @@ export function mapReduceWorkerRole(
         case 'lease':
           return onLeaseGranted(w, message, settings, ctx)
         case 'revoke':
-          return returnPrimaryLease(w, message, ctx)
+          return giveBackPrimaryLease(w, message, ctx)
         case 'apply':
-          return applyAsSecondary(w, message, from, settings, ctx)
+          return applyWriteAsSecondary(w, message, from, settings, ctx)
         case 'applied':
           return onSecondaryReply(w, message, from as string, ctx)
         case 'assignMap':
@@ -128,7 +128,7 @@ export function mapReduceWorkerRole(
       if (handleHdfsClientEvent(w, timer, w.blocks, settings, ctx)) return
       switch (timer.kind) {
         case 'mapped':
-          return emitMapPairs(w.maps[timer.attempt] as MapAttempt, settings, ctx)
+          return narratePairsEmittedByMap(w.maps[timer.attempt] as MapAttempt, settings, ctx)
         case 'worked':
           return onWorkDone(w, timer.attempt, settings, ctx)
         case 'noRead':
@@ -148,7 +148,7 @@ export function mapReduceWorkerRole(
         case 'silence':
           w.watchdog = null
           ctx.explain?.({
-            says: say`Worker ${nodeSegment(ctx.self)} times out waiting for a ping from the ${nodeSegment(MAPREDUCE_MASTER)}`,
+            says: say`Worker ${nodeInSentence(ctx.self)} times out waiting for a ping from the ${nodeInSentence(MAPREDUCE_MASTER)}`,
           })
           return register(w, settings, ctx)
       }
@@ -166,8 +166,8 @@ export function mapReduceWorkerRole(
       ctx.announce?.({
         says:
           w.slow === 1
-            ? say`Worker ${nodeSegment(ctx.self)} ${changeSegment('runs at normal speed')} from now on`
-            : say`Worker ${nodeSegment(ctx.self)} changes speed: any work that it starts from now on ${changeSegment(`takes ${w.slow} times as long`)} as normal`,
+            ? say`Worker ${nodeInSentence(ctx.self)} ${changedValueInSentence('runs at normal speed')} from now on`
+            : say`Worker ${nodeInSentence(ctx.self)} changes speed: any work that it starts from now on ${changedValueInSentence(`takes ${w.slow} times as long`)} as normal`,
         milestone:
           w.slow > before
             ? mapReduceMilestones.slowDown(String(ctx.self))
@@ -184,8 +184,8 @@ export function mapReduceWorkerRole(
       forgetTasks(w)
       ctx.explain?.({
         says: settings.isHdfsOnly
-          ? say`Datanode ${nodeSegment(ctx.self)} ${changeSegment('recovers')}, and its blocks are still on its disk`
-          : say`Worker ${nodeSegment(ctx.self)} recovers with its HDFS blocks, but ${changeSegment('has lost its tasks and map output')}`,
+          ? say`Datanode ${nodeInSentence(ctx.self)} ${changedValueInSentence('recovers')}, and its blocks are still on its disk`
+          : say`Worker ${nodeInSentence(ctx.self)} recovers with its HDFS blocks, but ${changedValueInSentence('has lost its tasks and map output')}`,
       })
       abortHdfsOperations(w, ctx)
       if (settings.keepsBlocks || w.reportsBlocks) sendDatanodeHeartbeat(w, true, settings, ctx)
@@ -209,7 +209,7 @@ function register(w: MapReduceWorkerState, settings: MapReduceSettings, ctx: Map
   w.registrations++
   resetWatchdog(w, settings, ctx)
   ctx.send(MAPREDUCE_MASTER, { kind: 'register', epoch: w.epoch })
-  ctx.explain?.({ line: 'ping.register', sends: say`registers with the ${nodeSegment(MAPREDUCE_MASTER)}` })
+  ctx.explain?.({ line: 'ping.register', sends: say`registers with the ${nodeInSentence(MAPREDUCE_MASTER)}` })
 }
 
 /** Restarts the timer that waits for the master's next message. */
@@ -236,8 +236,8 @@ function onRegistered(
   }
   ctx.explain?.({
     says: forget
-      ? say`Worker ${nodeSegment(ctx.self)} learns that the master had marked it dead, so it ${changeSegment('discards its tasks')}`
-      : say`Worker ${nodeSegment(ctx.self)} learns that it is registered with the ${nodeSegment(MAPREDUCE_MASTER)} again`,
+      ? say`Worker ${nodeInSentence(ctx.self)} learns that the master had marked it dead, so it ${changedValueInSentence('discards its tasks')}`
+      : say`Worker ${nodeInSentence(ctx.self)} learns that it is registered with the ${nodeInSentence(MAPREDUCE_MASTER)} again`,
   })
 }
 
@@ -253,7 +253,7 @@ function answerPing(
   ctx.announce?.({
     line: 'ping.answer',
     routine: true,
-    says: say`Worker ${nodeSegment(ctx.self)} answers the master’s ping with a heartbeat`,
+    says: say`Worker ${nodeInSentence(ctx.self)} answers the master’s ping with a heartbeat`,
   })
   const unknown: TaskAttemptId[] = []
   const versions: { attempt: TaskAttemptId; version: number; copied: boolean }[] = []
@@ -262,7 +262,7 @@ function answerPing(
     const reduce = findReduceAttempt(w, id)
     const phase = map?.phase ?? reduce?.phase
     if (phase === undefined) unknown.push(id)
-    if (phase === 'failed') reportAttemptFailure(id, (map?.why ?? reduce?.why) as JobFailureCode, ctx)
+    if (phase === 'failed') reportAttemptFailure(id, (map?.why ?? reduce?.why) as EncodedJobFailure, ctx)
     if (map?.phase === 'done') reportMapDone(map, ctx)
     if (reduce?.phase === 'done') reportReduceDone(reduce, ctx)
     else if (reduce !== undefined && phase !== 'failed') {
@@ -280,7 +280,7 @@ function kill(w: MapReduceWorkerState, id: TaskAttemptId, ctx: MapReduceContext)
   if (map !== undefined) killMapAttempt(map, ctx)
   if (reduce !== undefined) killReduceAttempt(reduce, ctx)
   ctx.explain?.({
-    says: say`Worker ${nodeSegment(ctx.self)} ${changeSegment(`stops running ${formatMapReduceTask(id)}`)}, because the master no longer needs this attempt`,
+    says: say`Worker ${nodeInSentence(ctx.self)} ${changedValueInSentence(`stops running ${formatMapReduceTask(id)}`)}, because the master no longer needs this attempt`,
   })
 }
 
@@ -304,7 +304,7 @@ function updateMapRead(
   reader: TaskAttemptId,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
-  handle: (read: FileRead) => void,
+  handle: (read: FileReadProgress) => void,
 ): void {
   const a = findMapAttempt(w, reader)
   if (a === undefined || a.phase !== 'reading') return
@@ -317,7 +317,7 @@ function updateReduceWrite(
   w: MapReduceWorkerState,
   writer: TaskAttemptId,
   ctx: MapReduceContext,
-  handle: (write: FileWrite) => void,
+  handle: (write: FileWriteProgress) => void,
 ): void {
   withReduceAttempt(w, writer, (a) => {
     if (a.write === null) return

@@ -1,7 +1,7 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../config.ts'
 import { jobInputFiles } from '../data/inputFiles.ts'
-import { MAX_SEGMENTED_LENGTH, SEGMENTER_WINDOWS, SIMPLE_WORD_PATTERN } from '../data/normalizeWords.ts'
+import { MAX_SEGMENTER_INPUT_LENGTH, SEGMENTER_CHUNK_PATTERN, SIMPLE_WORD_PATTERN } from '../data/normalizeWords.ts'
 import { mapInputModeOf } from '../settings.ts'
 import type { UserJobFunctions } from '../state.ts'
 import { EXAMPLE_JOBS, type ExampleJob, exampleJobFunctions } from '../user-functions/exampleJobs.ts'
@@ -10,14 +10,14 @@ import { formatExportedJobReadme } from './readme.ts'
 import { hadoopStreamingScript, localPipelineScript } from './shellScripts.ts'
 
 /** The files of a job for Hadoop Streaming, by path. */
-export interface StreamingBundle {
+export interface HadoopStreamingFiles {
   readonly texts: Readonly<Record<string, string>>
   /** The input files, as byte strings. */
   readonly input: Readonly<Record<string, string>>
 }
 
 /** Exports a job as Node.js scripts that read and write lines, with shell scripts to run them locally or on Hadoop. */
-export function createStreamingBundle(scenario: Scenario): StreamingBundle {
+export function createHadoopStreamingFiles(scenario: Scenario): HadoopStreamingFiles {
   const config = scenario.config as MapReduceConfig
   const { map, combine, reduce } = sourcesOf(config)
   const inputs = jobInputFiles(config, scenario.files)
@@ -50,7 +50,7 @@ function sourcesOf(config: MapReduceConfig): UserJobFunctions {
   return mode === 'plainWords' ? { ...wordCount, map: PLAIN_WORDS_MAP } : wordCount
 }
 
-/** The same algorithm as `normalizeWords`. */
+/** The same algorithm as `splitIntoNormalizedWords`. */
 const PLAIN_WORDS_MAP = String.raw`const segmenter = new Intl.Segmenter('en', { granularity: 'word' })
 
 // Splits a token into lowercase words without punctuation.
@@ -58,7 +58,7 @@ function wordsOf(token) {
   const simple = ${SIMPLE_WORD_PATTERN}.exec(token)
   if (simple) return [simple[1].toLowerCase()]
   // The segmenter is slow on long strings.
-  const parts = token.length > ${MAX_SEGMENTED_LENGTH} ? token.match(${SEGMENTER_WINDOWS}) : [token]
+  const parts = token.length > ${MAX_SEGMENTER_INPUT_LENGTH} ? token.match(${SEGMENTER_CHUNK_PATTERN}) : [token]
   return parts
     .flatMap((part) => Array.from(segmenter.segment(part)))
     .filter(({ isWordLike }) => isWordLike)

@@ -1,8 +1,8 @@
 import type { MapReduceConfig, Partitioner } from '../config.ts'
 import type { MapInputMode } from '../state.ts'
 import type { JobFunctionName } from '../text/failures.ts'
-import { VALUE_CONVERSION_SOURCE } from '../user-functions/prelude.ts'
-import { SANDBOX_BUILT_INS } from './sandboxBuiltIns.ts'
+import { VALUE_CONVERSION_SCRIPT } from '../user-functions/prelude.ts'
+import { SANDBOX_POLYFILL_SOURCE } from './sandboxBuiltIns.ts'
 
 // Hadoop links each file of a job into the task's folder from a different place, so the scripts cannot require each other.
 
@@ -59,7 +59,7 @@ function load(name) {
 function createWrappers() {
   'use strict'
   const { Array, Number, String } = globalThis
-${indent(VALUE_CONVERSION_SOURCE)}
+${indent(VALUE_CONVERSION_SCRIPT)}
   return (userFunction) => ({
     map(key, value) {
       const pairs = userFunction(key, value)
@@ -78,7 +78,7 @@ ${indent(VALUE_CONVERSION_SOURCE)}
 
 // Makes the standard library of Node.js match that of the page's interpreter (QuickJS).
 function addBuiltIns() {
-${indent(SANDBOX_BUILT_INS)}
+${indent(SANDBOX_POLYFILL_SOURCE)}
 }`
 
 const GROUPING = String.raw`// Calls onGroup once for each key. The input must be sorted by key.

@@ -2,7 +2,7 @@
  * JavaScript that runs before an exported function. It adds the methods that QuickJS has and Node.js 20 lacks, and
  * replaces the locale methods, because QuickJS has no locales.
  */
-export const SANDBOX_BUILT_INS = String.raw`const define = (target, methods) => {
+export const SANDBOX_POLYFILL_SOURCE = String.raw`const define = (target, methods) => {
   for (const [name, value] of Object.entries(methods))
     Object.defineProperty(target, name, { value, writable: true, configurable: true })
 }

@@ -1,6 +1,6 @@
 import type { MapReduceConfig } from '../config.ts'
 import { inputSplitRanges } from '../data/inputSplits.ts'
-import { readSplitRecords } from '../data/recordReader.ts'
+import { readRecordsOfSplit } from '../data/recordReader.ts'
 import { mapInputModeOf } from '../settings.ts'
 import type { JobInputFile } from '../state.ts'
 
@@ -18,7 +18,8 @@ function mapCommands({ name, data }: JobInputFile, config: MapReduceConfig): str
   const lineCounts = inputSplitRanges(data.length, config.split_bytes ?? config.block_bytes)
     .map(
       (range) =>
-        readSplitRecords({ ...range, fileBytes: data.length }, data.slice(range.offset), mapInputModeOf(config)).length,
+        readRecordsOfSplit({ ...range, fileBytes: data.length }, data.slice(range.offset), mapInputModeOf(config))
+          .length,
     )
     .filter((count) => count > 0)
   if (lineCounts.length <= 1) return [command]

@@ -3,7 +3,7 @@
 import { formatJobFailure, type JobFailure, type JobFunctionName, type SandboxLimit } from './failures.ts'
 
 /** An encoded `JobFailure`. */
-export type JobFailureCode = string & { readonly brand: 'FailureCode' }
+export type EncodedJobFailure = string & { readonly brand: 'FailureCode' }
 
 const LIMIT_CODES: Readonly<Record<SandboxLimit, string>> = {
   steps: 'stopped, because it does not come to an end',
@@ -44,19 +44,19 @@ const PATTERNS = Object.entries(TEMPLATES).map(([kind, template]) => {
   return { kind, pattern: new RegExp(`^${source}$`, 's') }
 })
 
-export function encodeFailure(failure: JobFailure): JobFailureCode {
+export function encodeFailure(failure: JobFailure): EncodedJobFailure {
   if (failure.kind === 'functionThrew' || failure.kind === 'functionStopped') {
     const { name, line } = failure
     const reason = failure.kind === 'functionThrew' ? failure.message : LIMIT_CODES[failure.limit]
     const location = line === null ? '' : reason === LIMIT_CODES.steps ? `, from line ${line} on` : `, line ${line}`
-    return `${name}${location}: ${reason}` as JobFailureCode
+    return `${name}${location}: ${reason}` as EncodedJobFailure
   }
   const fields: Readonly<Record<string, unknown>> =
     failure.kind === 'taskFailed' ? { ...failure, cause: encodeFailure(failure.cause) } : failure
-  return TEMPLATES[failure.kind].replace(FIELD, (_, field: string) => String(fields[field])) as JobFailureCode
+  return TEMPLATES[failure.kind].replace(FIELD, (_, field: string) => String(fields[field])) as EncodedJobFailure
 }
 
-export function decodeFailure(code: JobFailureCode): JobFailure {
+export function decodeFailure(code: EncodedJobFailure): JobFailure {
   const [, name, line, message = ''] = FUNCTION_CODE.exec(code) ?? []
   if (name !== undefined) {
     const location = { name: name as JobFunctionName, line: line === undefined ? null : Number(line) }
@@ -71,12 +71,12 @@ export function decodeFailure(code: JobFailureCode): JobFailure {
       kind,
       ...fields,
       ...(index !== undefined && { index: Number(index) }),
-      ...(cause !== undefined && { times: Number(times), cause: decodeFailure(cause as JobFailureCode) }),
+      ...(cause !== undefined && { times: Number(times), cause: decodeFailure(cause as EncodedJobFailure) }),
     } as JobFailure
   }
   throw new Error(`Unknown failure code: ${code}`)
 }
 
 /** Returns the user-facing text of a failure code, or an empty string for null. */
-export const formatFailureCode = (code: JobFailureCode | null): string =>
+export const formatEncodedFailure = (code: EncodedJobFailure | null): string =>
   code === null ? '' : formatJobFailure(decodeFailure(code))

@@ -1,5 +1,5 @@
 import { formatCount } from '../../../engine/text/plural.ts'
-import { decodeUtf8, displayPairValue } from '../data/byteStrings.ts'
+import { decodeUtf8, pairValueForDisplay } from '../data/byteStrings.ts'
 import { parsePairs } from '../data/pairs.ts'
 import type { KeyValuePair, MapOutputPartition } from '../state.ts'
 import { mapReduceTaskNoun, mapReduceTaskNumber } from './taskNames.ts'
@@ -18,7 +18,7 @@ export function formatPartitionPreview({ data, records }: Pick<MapOutputPartitio
   if (records === 0) return 'no pairs'
   const lines = data.split('\n', MAX_SHOWN_PAIRS).filter((line) => line !== '')
   const shown = parsePairs(`${lines.join('\n')}\n`).map(([key, value]) =>
-    formatKeyValuePair(decodeUtf8(key), displayPairValue(value)),
+    formatKeyValuePair(decodeUtf8(key), pairValueForDisplay(value)),
   )
   return records > MAX_SHOWN_PAIRS ? `${shown.join(', ')} and ${records - MAX_SHOWN_PAIRS} more` : shown.join(', ')
 }
@@ -27,7 +27,7 @@ export function formatPartitionPreview({ data, records }: Pick<MapOutputPartitio
 export function formatEmittedPairs(pairs: readonly KeyValuePair[]): string {
   const shown = pairs
     .slice(0, MAX_SHOWN_PAIRS)
-    .map(([key, value]) => formatKeyValuePair(decodeUtf8(key), displayPairValue(value)))
+    .map(([key, value]) => formatKeyValuePair(decodeUtf8(key), pairValueForDisplay(value)))
   return `${shown.join(', ')}${pairs.length > MAX_SHOWN_PAIRS ? ` and ${pairs.length - MAX_SHOWN_PAIRS} more` : ''}`
 }
 

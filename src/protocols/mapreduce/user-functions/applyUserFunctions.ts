@@ -1,7 +1,7 @@
 import { decodeUtf8, encodeUtf8 } from '../data/byteStrings.ts'
-import { type KeyGroup, parsePair } from '../data/pairs.ts'
-import type { ByteString, KeyValuePair, MapInputMode, PairValue, UserJobFunctions } from '../state.ts'
-import { applyInSandboxCached } from './resultCache.ts'
+import { type KeyWithValues, parsePair } from '../data/pairs.ts'
+import type { ByteString, KeyValuePair, MapInputMode, UserJobFunctions, ValueOfPair } from '../state.ts'
+import { runFunctionInSandboxCached } from './resultCache.ts'
 
 /**
  * Returns the pairs that the user's map function emits for each record. It is called as `map(fileName, line)` for text,
@@ -18,7 +18,7 @@ export function applyUserMap(
     const [key, value] = parsePair(record)
     return [decodeUtf8(key), value]
   })
-  const pairs = applyInSandboxCached('map', job.map, inputs) as (readonly [string, PairValue][])[]
+  const pairs = runFunctionInSandboxCached('map', job.map, inputs) as (readonly [string, ValueOfPair][])[]
   return pairs.map((emitted) => emitted.map(([key, value]) => [encodeUtf8(key), bytesOf(value)]))
 }
 
@@ -28,18 +28,18 @@ export function applyUserMap(
 export function applyUserReduce(
   job: UserJobFunctions,
   name: 'combine' | 'reduce',
-  groups: readonly KeyGroup[],
+  groups: readonly KeyWithValues[],
 ): KeyValuePair[] {
   const isCombine = name === 'combine' && job.combine !== undefined
   const inputs = groups.map(([key, values]) => [decodeUtf8(key), values.map(textOf)])
   const source = isCombine ? (job.combine as string) : job.reduce
-  const results = applyInSandboxCached(isCombine ? 'combine' : 'reduce', source, inputs) as (PairValue | null)[]
+  const results = runFunctionInSandboxCached(isCombine ? 'combine' : 'reduce', source, inputs) as (ValueOfPair | null)[]
   return groups.flatMap(([key], i) => {
     const value = results[i] ?? null
     return value === null ? [] : [[key, bytesOf(value)] as const]
   })
 }
 
-// Both conversions keep a value's `STRING_MARK`, which only the sandbox removes.
-const textOf = (value: PairValue): PairValue => (typeof value === 'number' ? value : decodeUtf8(value))
-const bytesOf = (value: PairValue): PairValue => (typeof value === 'number' ? value : encodeUtf8(value))
+// Both conversions keep a value's `STRING_TYPE_PREFIX`, which only the sandbox removes.
+const textOf = (value: ValueOfPair): ValueOfPair => (typeof value === 'number' ? value : decodeUtf8(value))
+const bytesOf = (value: ValueOfPair): ValueOfPair => (typeof value === 'number' ? value : encodeUtf8(value))

@@ -1,11 +1,11 @@
-import { type MapReduceCluster, outputFileBlocks, readHdfsFileContent } from '../cluster.ts'
-import { decodeUtf8, displayPairValue } from '../data/byteStrings.ts'
+import { blocksOfOutputFile, type MapReduceCluster, readHdfsFileContent } from '../cluster.ts'
+import { decodeUtf8, pairValueForDisplay } from '../data/byteStrings.ts'
 import { parsePairs } from '../data/pairs.ts'
 import { sequentialJobResult } from '../properties.ts'
 import type { KeyValuePair } from '../state.ts'
 
 /** Describes how a user-defined combiner changed the result of a job, and why that is wrong. */
-export interface CombinerMismatch {
+export interface ResultChangeByCombiner {
   readonly change: string
   readonly reason: string
 }
@@ -16,19 +16,19 @@ const REASON =
 /**
  * Compares the job's output with a run without the combiner. Returns undefined if they match or the job is not done.
  */
-export function findCombinerMismatch({
+export function findResultChangeByCombiner({
   client,
   master,
   namenode,
   workers,
-}: MapReduceCluster): CombinerMismatch | undefined {
+}: MapReduceCluster): ResultChangeByCombiner | undefined {
   const { job } = master
   if (client.own === undefined || job?.phase !== 'done') return undefined
   if (!job.maps.some(({ report }) => report !== null && report.combineInputRecords > 0)) return undefined
   const { counts, hasFailed } = sequentialJobResult(client)
   if (hasFailed) return undefined
   const pairs = job.reduces.flatMap((_, reduce): KeyValuePair[] => {
-    const blocks = outputFileBlocks(namenode, reduce)
+    const blocks = blocksOfOutputFile(namenode, reduce)
     return parsePairs((blocks && readHdfsFileContent(blocks, workers)) ?? '')
   })
   const changed = pairs.filter(([key, value]) => counts.get(decodeUtf8(key)) !== value)
@@ -37,9 +37,9 @@ export function findCombinerMismatch({
   const others = changed.length - 1
   const key = decodeUtf8(first[0])
   const more = others === 0 ? '' : `. The result also differs for ${others} other ${others === 1 ? 'key' : 'keys'}`
-  const expected = displayPairValue(counts.get(key) ?? 'nothing')
+  const expected = pairValueForDisplay(counts.get(key) ?? 'nothing')
   return {
-    change: `The combiner changes the result: key "${key}" gets ${displayPairValue(first[1])} with the combiner and ${expected} without it${more}`,
+    change: `The combiner changes the result: key "${key}" gets ${pairValueForDisplay(first[1])} with the combiner and ${expected} without it${more}`,
     reason: REASON,
   }
 }

@@ -1,8 +1,8 @@
 import variant from '@jitl/quickjs-wasmfile-release-sync'
 import loadModule from '@jitl/quickjs-wasmfile-release-sync/emscripten-module'
 import { newQuickJSWASMModuleFromVariant, type QuickJSContext } from 'quickjs-emscripten-core'
-import { readInterpreterFile } from '../../../sandbox/interpreterFile.ts'
-import { addWasmMeters, type WasmMeters } from '../../../sandbox/metering.ts'
+import { readQuickJsBinary } from '../../../sandbox/interpreterFile.ts'
+import { addWasmUsageCounters, type WasmUsageCounters } from '../../../sandbox/metering.ts'
 import type { SandboxLimit } from '../text/failures.ts'
 
 const PAGE_BYTES = 65_536
@@ -33,7 +33,7 @@ export interface SandboxInterpreter {
 
 /** Loads the interpreter and runs the prelude in it. */
 export async function loadInterpreter(prelude: string): Promise<SandboxInterpreter> {
-  const compiled = await WebAssembly.compile(addWasmMeters(await readInterpreterFile()))
+  const compiled = await WebAssembly.compile(addWasmUsageCounters(await readQuickJsBinary()))
   const memory = new WebAssembly.Memory({ initial: INITIAL_PAGES, maximum: MAX_PAGES })
   let exports: WebAssembly.Exports = {}
   const module = await loadModule({
@@ -120,9 +120,9 @@ export async function loadInterpreter(prelude: string): Promise<SandboxInterpret
   }
 }
 
-const metersOf = (exports: WebAssembly.Exports) => exports as unknown as WasmMeters
+const metersOf = (exports: WebAssembly.Exports) => exports as unknown as WasmUsageCounters
 
-function refill(meters: WasmMeters, pages: number): void {
+function refill(meters: WasmUsageCounters, pages: number): void {
   meters.fuel.value = RESERVE.fuel
   meters.frames.value = MAX_FRAMES
   meters.pages.value = pages

@@ -4,7 +4,7 @@
 import { JOB_OUTPUT_LIMIT_BYTES } from '../../../sandbox/limits.ts'
 import { countInputSplits } from '../data/inputSplits.ts'
 import type { MapReduceSettings } from '../settings.ts'
-import type { InputSplit, KeyValuePair, MapOutputPartition, ReduceReport } from '../state.ts'
+import type { InputSplit, KeyValuePair, MapOutputPartition, ReduceTaskReport } from '../state.ts'
 import type { JobFunctionName } from '../text/failures.ts'
 import { UserFunctionError } from './sandbox.ts'
 
@@ -27,7 +27,7 @@ export function checkMapOutputSize<T extends { readonly output: readonly MapOutp
 
 /** Returns the result of a reduce task, or throws a `UserFunctionError` if user functions made it too large. */
 export function checkReduceOutputSize<
-  T extends { readonly output: readonly KeyValuePair[]; readonly report: ReduceReport },
+  T extends { readonly output: readonly KeyValuePair[]; readonly report: ReduceTaskReport },
 >(result: T, { shape }: Pick<MapReduceSettings, 'shape'>): T {
   if (shape.own === undefined) return result
   // Keys are copied from the input, so only values can grow.

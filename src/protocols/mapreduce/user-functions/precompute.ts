@@ -1,19 +1,19 @@
 import { codeVariantOf } from '../../../engine/scenario/codeMutations.ts'
 import type { UserCodeRunner } from '../../../engine/scenario/parse.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import { MAX_MAIN_THREAD_FUEL } from '../../../sandbox/limits.ts'
+import { MAX_WORK_UNITS_ON_MAIN_THREAD } from '../../../sandbox/limits.ts'
 import type { MapReduceConfig } from '../config.ts'
-import { PREVIEW_LINES } from '../constants.ts'
+import { PREVIEW_LINE_LIMITS } from '../constants.ts'
 import { jobInputFiles } from '../data/inputFiles.ts'
 import { inputSplitRanges } from '../data/inputSplits.ts'
-import { readSplitRecords } from '../data/recordReader.ts'
+import { readRecordsOfSplit } from '../data/recordReader.ts'
 import { executeMapTask, executeReduceTask, mapEachRecord } from '../data/taskExecution.ts'
 import { sequentialJobResult } from '../properties.ts'
 import { mapReduceSettingsOf } from '../settings.ts'
 import type { JobInputFile, MapOutputPartition } from '../state.ts'
 import { checkMapOutputSize, checkReduceOutputSize } from './outputLimit.ts'
 import { cachedFunctionOutcomes, isJobCached, markJobCached, type UserFunctionOutcomes } from './resultCache.ts'
-import { catchUserFunctionError, finishesWithinFuel, UserFunctionError } from './sandbox.ts'
+import { catchUserFunctionError, finishesWithinWorkLimit, UserFunctionError } from './sandbox.ts'
 
 /** A job with more input always runs in a worker, without a trial on the main thread. */
 const MAX_QUICK_INPUT_BYTES = 50_000
@@ -29,11 +29,11 @@ function callFunctions(scenario: Scenario, input: readonly JobInputFile[]): void
   const outputs = input.flatMap(({ name, data }) =>
     inputSplitRanges(data.length, splitBytes).map((range) => {
       const split = { ...range, fileBytes: data.length }
-      const records = readSplitRecords(split, data.slice(range.offset), shape.map)
+      const records = readRecordsOfSplit(split, data.slice(range.offset), shape.map)
       const output = catchUserFunctionError(
         () => checkMapOutputSize(executeMapTask(records, shape, name), split, settings).output,
       )
-      for (const count of Object.values(PREVIEW_LINES)) {
+      for (const count of Object.values(PREVIEW_LINE_LIMITS)) {
         if (count < records.length) catchUserFunctionError(() => mapEachRecord(records.slice(0, count), shape, name))
       }
       return output
@@ -49,14 +49,15 @@ function callFunctions(scenario: Scenario, input: readonly JobInputFile[]): void
 }
 
 /** Precomputes and caches the results of a scenario's map, combine and reduce functions. */
-export const mapReduceUserCode: UserCodeRunner = {
+export const mapReduceUserCodeRunner: UserCodeRunner = {
   isReady(scenario) {
     if (configOf(scenario).job === 'wordcount') return true
     const key = keyOf(scenario)
     if (isJobCached(key)) return true
     const input = filesOf(scenario)
     const isSmall = input.reduce((sum, { data }) => sum + data.length, 0) <= MAX_QUICK_INPUT_BYTES
-    const isQuick = isSmall && finishesWithinFuel(MAX_MAIN_THREAD_FUEL, () => callFunctions(scenario, input))
+    const isQuick =
+      isSmall && finishesWithinWorkLimit(MAX_WORK_UNITS_ON_MAIN_THREAD, () => callFunctions(scenario, input))
     if (isQuick) markJobCached(key)
     return isQuick
   },

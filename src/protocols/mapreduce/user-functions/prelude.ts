@@ -1,5 +1,5 @@
 /** JavaScript source that validates, serializes and parses keys and values. The sandbox and exported jobs share it. */
-export const VALUE_CONVERSION_SOURCE = `const { parse, stringify } = JSON
+export const VALUE_CONVERSION_SCRIPT = `const { parse, stringify } = JSON
 const shown = (value) => (typeof value === 'function' ? 'a function' : String(stringify(value)).slice(0, 60))
 const keyOf = (key) => {
   if (typeof key !== 'string' && typeof key !== 'number') throw new TypeError('a key is a text, not ' + shown(key))
@@ -24,15 +24,15 @@ const read = (value) => {
 `
 
 /** Values are transferred as JSON, which has no BigInt. This message is part of the hash of a run. */
-export const NO_BIGINT_MESSAGE = 'a function of a job has numbers, whose arithmetic takes no time'
+export const BIGINT_UNSUPPORTED_MESSAGE = 'a function of a job has numbers, whose arithmetic takes no time'
 
 /**
  * JavaScript source that runs in the interpreter before a job's functions. It removes the globals that would make a
  * result depend on anything but the input. Accessing one of them throws an error that explains why.
  */
-export const SANDBOX_PRELUDE = `'use strict'
+export const SANDBOX_SETUP_SCRIPT = `'use strict'
 const applyEach = (() => {
-${VALUE_CONVERSION_SOURCE}  return (name, own, given) => {
+${VALUE_CONVERSION_SCRIPT}  return (name, own, given) => {
     const results = []
     for (const [key, value] of parse(given)) {
       if (name !== 'map') {
@@ -57,7 +57,7 @@ ${VALUE_CONVERSION_SOURCE}  return (name, own, given) => {
     deny(globalThis, name, 'a function of a job has no clock')
   for (const name of ['window', 'document', 'localStorage'])
     deny(globalThis, name, 'a function of a job runs on a worker, not in the page')
-  for (const name of ['BigInt', 'BigInt64Array', 'BigUint64Array']) deny(globalThis, name, '${NO_BIGINT_MESSAGE}')
+  for (const name of ['BigInt', 'BigInt64Array', 'BigUint64Array']) deny(globalThis, name, '${BIGINT_UNSUPPORTED_MESSAGE}')
   deny(Math, 'random', 'a task that runs again must give the same result')
 }
 const __stackTrace = ((Error) => () => new Error().stack)(Error)

@@ -1,6 +1,6 @@
 // Retries, replays and the narration call a function with the same inputs again. They get the cached outcome.
 import type { JobFunctionName, UserFunctionFailure } from '../text/failures.ts'
-import { applyInSandbox, catchUserFunctionError, UserFunctionError } from './sandbox.ts'
+import { catchUserFunctionError, runFunctionInSandbox, UserFunctionError } from './sandbox.ts'
 
 /** Results are kept as JSON, which takes a fraction of their memory and passes quickly between threads. */
 type Outcome = { readonly json: string } | { readonly failure: UserFunctionFailure }
@@ -28,15 +28,19 @@ function store(key: string, outcome: Outcome): void {
   characters += key.length + ('json' in outcome ? outcome.json.length : 0)
 }
 
-/** `applyInSandbox` with a cache. Throws a `UserFunctionError`. */
-export function applyInSandboxCached(name: JobFunctionName, source: string, inputs: readonly unknown[]): unknown[] {
+/** `runFunctionInSandbox` with a cache. Throws a `UserFunctionError`. */
+export function runFunctionInSandboxCached(
+  name: JobFunctionName,
+  source: string,
+  inputs: readonly unknown[],
+): unknown[] {
   const key = `${name}\n${source}\n${JSON.stringify(inputs)}`
   const known = outcomes.get(key)
   if (known !== undefined) {
     if ('failure' in known) throw new UserFunctionError(known.failure)
     return JSON.parse(known.json) as unknown[]
   }
-  const results = catchUserFunctionError(() => applyInSandbox(name, source, inputs))
+  const results = catchUserFunctionError(() => runFunctionInSandbox(name, source, inputs))
   clearIfFull()
   if (results instanceof UserFunctionError) {
     store(key, { failure: results.failure })

@@ -1,13 +1,13 @@
 import {
-  FUEL_PER_RESET,
   limitForInputSize,
   MAX_EXCEPTION_MESSAGE_LENGTH,
-  SANDBOX_FUEL_LIMIT,
   SANDBOX_MEMORY_LIMIT_BYTES,
   SANDBOX_OUTPUT_LIMIT,
   SANDBOX_STEP_LIMIT,
+  SANDBOX_STEPS_PER_INTERRUPT,
   SANDBOX_TIME_LIMIT_ms,
-  STEPS_PER_INTERRUPT,
+  SANDBOX_WORK_LIMIT,
+  WORK_UNITS_PER_SANDBOX_RESET,
 } from '../../../sandbox/limits.ts'
 import {
   formatJobFailure,
@@ -16,7 +16,7 @@ import {
   type UserFunctionFailure,
 } from '../text/failures.ts'
 import type { SandboxInterpreter } from './interpreter.ts'
-import { NO_BIGINT_MESSAGE, SANDBOX_PRELUDE } from './prelude.ts'
+import { BIGINT_UNSUPPORTED_MESSAGE, SANDBOX_SETUP_SCRIPT } from './prelude.ts'
 
 /** Consecutive inputs of a task as a JSON array. The interpreter holds one batch and its results at a time. */
 interface SandboxInputBatch {
@@ -80,7 +80,7 @@ let loading: Promise<SandboxInterpreter> | undefined
 let clock: (() => number) | undefined
 /** The milliseconds that each function has left, by its source. */
 const timeLeft = new Map<string, number>()
-/** The fuel that is left for all calls within `finishesWithinFuel`; infinite outside it. */
+/** The fuel that is left for all calls within `finishesWithinWorkLimit`; infinite outside it. */
 let trialFuel = Number.POSITIVE_INFINITY
 
 /**
@@ -90,7 +90,7 @@ let trialFuel = Number.POSITIVE_INFINITY
  */
 export async function loadSandbox(now?: () => number): Promise<void> {
   clock = now ?? clock
-  loading ??= import('./interpreter.ts').then(({ loadInterpreter }) => loadInterpreter(SANDBOX_PRELUDE))
+  loading ??= import('./interpreter.ts').then(({ loadInterpreter }) => loadInterpreter(SANDBOX_SETUP_SCRIPT))
   try {
     interpreter = await loading
   } catch (error) {
@@ -102,7 +102,7 @@ export async function loadSandbox(now?: () => number): Promise<void> {
 class TrialExceeded extends Error {}
 
 /** Runs `work`, but abandons it as soon as its calls of user functions have used `fuel` in total. */
-export function finishesWithinFuel(fuel: number, work: () => void): boolean {
+export function finishesWithinWorkLimit(fuel: number, work: () => void): boolean {
   trialFuel = fuel
   try {
     work()
@@ -119,7 +119,7 @@ export function finishesWithinFuel(fuel: number, work: () => void): boolean {
  * Applies a function to each of a task's inputs. The interpreter is reset first, so the results depend on the inputs
  * alone. Throws a `UserFunctionError`.
  */
-export function applyInSandbox(name: JobFunctionName, source: string, inputs: readonly unknown[]): unknown[] {
+export function runFunctionInSandbox(name: JobFunctionName, source: string, inputs: readonly unknown[]): unknown[] {
   if (interpreter === undefined) throw new Error('The JavaScript interpreter is not loaded')
   refuseBigInts(name, source)
   const batches = toSandboxBatches(inputs)
@@ -171,10 +171,10 @@ function runTask(interpreter: SandboxInterpreter, { name, source, batches, chara
 
   if (isLate()) throw stopped('time')
   interpreter.reset(limitForInputSize(SANDBOX_MEMORY_LIMIT_BYTES, characters))
-  grantFuel(SANDBOX_FUEL_LIMIT.base)
+  grantFuel(SANDBOX_WORK_LIMIT.base)
   try {
     context.runtime.setInterruptHandler(() => {
-      stepsLeft -= STEPS_PER_INTERRUPT
+      stepsLeft -= SANDBOX_STEPS_PER_INTERRUPT
       return stepsLeft < 0 || isLate()
     })
     // If the source is an expression, the script's value is the function. A declared function is looked up by name.
@@ -184,7 +184,7 @@ function runTask(interpreter: SandboxInterpreter, { name, source, batches, chara
       // The budget grows as the input is consumed, so an infinite loop on the first line of a long text is stopped
       // early.
       stepsLeft += SANDBOX_STEP_LIMIT.perCharacter * json.length
-      grantFuel(SANDBOX_FUEL_LIMIT.perCharacter * json.length)
+      grantFuel(SANDBOX_WORK_LIMIT.perCharacter * json.length)
       context.newString(json).consume((given) => context.setProp(context.global, 'given', given))
       const output = evaluate(call, 'prelude').consume(context.getString)
       outputLeft -= output.length
@@ -202,7 +202,7 @@ function runTask(interpreter: SandboxInterpreter, { name, source, batches, chara
     const isRecursion = limit === 'nesting' && stack.split('\n').length > MAX_FRAMES_WITHOUT_RECURSION
     throw stopped(isRecursion ? 'stack' : limit, stack)
   } finally {
-    trialFuel = Math.max(0, trialFuel - FUEL_PER_RESET - (fuelGranted - interpreter.fuel()))
+    trialFuel = Math.max(0, trialFuel - WORK_UNITS_PER_SANDBOX_RESET - (fuelGranted - interpreter.fuel()))
   }
 }
 
@@ -217,7 +217,7 @@ function refuseBigInts(name: JobFunctionName, source: string): void {
       kind: 'functionThrew',
       name,
       line,
-      message: `${number} is not there: ${NO_BIGINT_MESSAGE}`,
+      message: `${number} is not there: ${BIGINT_UNSUPPORTED_MESSAGE}`,
     })
   }
 }

@@ -15,13 +15,16 @@ export const quotaOfRole = (quotas: Readonly<Record<string, RoleQuota>>, role: s
   quotas[role] ?? NO_QUOTA
 
 /** Returns how much of each resource a role still needs to reach its guarantee. */
-export function unmetGuarantee({ guarantee }: RoleQuota, consumed: Resources): Record<ResourceKind, number> {
-  return mapResourceKinds((kind) => Math.max(0, (guarantee[kind] ?? 0) - resourceAmount(consumed, kind)))
+export function resourcesMissingForGuarantee(
+  { guarantee }: RoleQuota,
+  consumed: Resources,
+): Record<ResourceKind, number> {
+  return computeForEachResourceKind((kind) => Math.max(0, (guarantee[kind] ?? 0) - resourceAmount(consumed, kind)))
 }
 
 /** Returns how much more of each resource a role may hold before it reaches its limit. */
-export function remainingQuotaLimit({ limit }: RoleQuota, consumed: Resources): Resources {
-  return mapResourceKinds((kind) =>
+export function resourcesLeftUnderQuotaLimit({ limit }: RoleQuota, consumed: Resources): Resources {
+  return computeForEachResourceKind((kind) =>
     Math.max(0, (limit[kind] ?? Number.POSITIVE_INFINITY) - resourceAmount(consumed, kind)),
   )
 }
@@ -32,7 +35,7 @@ export function minResources(first: Resources, ...others: readonly Resources[]):
   return Object.fromEntries(resourceKindsOf(first).map((kind) => [kind, smallest(kind)])) as unknown as Resources
 }
 
-export function mapResourceKinds(amount: (kind: ResourceKind) => number): Record<ResourceKind, number> {
+export function computeForEachResourceKind(amount: (kind: ResourceKind) => number): Record<ResourceKind, number> {
   const found = { cpus: 0, mem_gb: 0, gpus: 0, net_mbps: 0 }
   for (const kind of RESOURCE_KINDS) found[kind] = Math.round(amount(kind) * 1000) / 1000
   return found

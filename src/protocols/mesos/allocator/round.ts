@@ -2,7 +2,7 @@ import {
   type AgentResources,
   addResources,
   copyResources,
-  isOfferable,
+  isLargeEnoughToOffer,
   NO_RESOURCES,
   RESOURCE_KINDS,
   type Resources,
@@ -11,14 +11,14 @@ import {
 } from '../resources.ts'
 import type { FrameworkShare } from './modules.ts'
 import {
-  mapResourceKinds,
+  computeForEachResourceKind,
   minResources,
   quotaOfRole,
   type RoleQuota,
-  remainingQuotaLimit,
-  unmetGuarantee,
+  resourcesLeftUnderQuotaLimit,
+  resourcesMissingForGuarantee,
 } from './quota.ts'
-import type { AllocationSorter, SorterPrecedence } from './sorter.ts'
+import type { AllocationSorter, RankingReason } from './sorter.ts'
 
 /**
  * A framework that was skipped in an allocation round. `suppressed`: it wants no offers. `filtered`: it has declined
@@ -31,7 +31,7 @@ export interface SkippedFramework {
 }
 
 /** The resources that one framework receives in a round, and why it was picked for the first of those agents. */
-export interface AllocationGrant {
+export interface ResourcesGrantedInRound {
   readonly framework: string
   readonly parts: AgentResources[]
   /** The shares of all frameworks when this framework was first picked, in allocation order. */
@@ -39,7 +39,7 @@ export interface AllocationGrant {
   /** The frameworks that ranked higher but were skipped. */
   readonly passed: readonly SkippedFramework[]
   /** Why this framework ranks above the next one. Undefined if there is no next framework. */
-  readonly precedence: SorterPrecedence | undefined
+  readonly precedence: RankingReason | undefined
 }
 
 export interface AllocationRoundInput {
@@ -59,8 +59,8 @@ export interface AllocationRoundInput {
  * free resources, and its share is updated before the next agent is considered. Roles with an unmet guarantee go first.
  * Then all roles get resources, up to their limits, as long as enough stays free for the guarantees of other roles.
  */
-export function runAllocationRound(round: AllocationRoundInput): AllocationGrant[] {
-  const grants = new Map<string, AllocationGrant>()
+export function runAllocationRound(round: AllocationRoundInput): ResourcesGrantedInRound[] {
+  const grants = new Map<string, ResourcesGrantedInRound>()
   const left = round.agents.map((part) => ({ ...part }))
   const state = { free: round.free }
   if (Object.keys(round.quotas).length > 0) allocateGuarantees(round, left, state, grants)
@@ -74,7 +74,7 @@ function allocateGuarantees(
   round: AllocationRoundInput,
   left: readonly MutableAgentResources[],
   state: { free: Resources },
-  grants: Map<string, AllocationGrant>,
+  grants: Map<string, ResourcesGrantedInRound>,
 ): void {
   const { sorter, quotas } = round
   for (const part of left) {
@@ -82,16 +82,16 @@ function allocateGuarantees(
     for (const [role, members] of sorter.orderByRole()) {
       const quota = quotaOfRole(quotas, role.name)
       for (const framework of members) {
-        const missing = unmetGuarantee(quota, role.allocated)
-        if (!RESOURCE_KINDS.some((kind) => missing[kind] > 0) || !isOfferable(part)) break
+        const missing = resourcesMissingForGuarantee(quota, role.allocated)
+        if (!RESOURCE_KINDS.some((kind) => missing[kind] > 0) || !isLargeEnoughToOffer(part)) break
         // The role gets its unmet guarantee, the resource kinds for which it has no guarantee, and any surplus that is
         // not reserved for other roles, all up to its limit.
         const spare = subtractResources(state.free, totalUnmetGuarantees(round))
-        const beyond = mapResourceKinds((kind) => {
+        const beyond = computeForEachResourceKind((kind) => {
           const wanted = quota.guarantee[kind] === undefined ? resourceAmount(part, kind) : missing[kind]
           return wanted + Math.max(0, resourceAmount(spare, kind))
         })
-        const amount = minResources(part, beyond, remainingQuotaLimit(quota, role.allocated))
+        const amount = minResources(part, beyond, resourcesLeftUnderQuotaLimit(quota, role.allocated))
         if (round.skipReason(framework, { agent: part.agent, ...amount }) !== undefined) continue
         grantResources(round, framework, part, amount, state, grants)
       }
@@ -107,9 +107,9 @@ function allocateInOrder(
   round: AllocationRoundInput,
   part: MutableAgentResources,
   state: { free: Resources },
-  grants: Map<string, AllocationGrant>,
+  grants: Map<string, ResourcesGrantedInRound>,
 ): void {
-  if (!isOfferable(part)) return
+  if (!isLargeEnoughToOffer(part)) return
   const { sorter, quotas } = round
   const hasQuotas = Object.keys(quotas).length > 0
   // Without quotas, the order need not be copied: the first eligible framework takes everything, so the loop ends as
@@ -118,15 +118,15 @@ function allocateInOrder(
     let amount: Resources = part
     if (hasQuotas) {
       const role = sorter.topLevelRoleOf(framework)
-      const spare = mapResourceKinds((kind) =>
+      const spare = computeForEachResourceKind((kind) =>
         Math.max(0, resourceAmount(state.free, kind) - resourceAmount(totalUnmetGuarantees(round), kind)),
       )
-      amount = minResources(part, spare, remainingQuotaLimit(quotaOfRole(quotas, role.name), role.allocated))
+      amount = minResources(part, spare, resourcesLeftUnderQuotaLimit(quotaOfRole(quotas, role.name), role.allocated))
     }
     // Filters are checked against the amount that would be offered, which a quota may have reduced.
     if (round.skipReason(framework, { agent: part.agent, ...amount }) !== undefined) continue
     grantResources(round, framework, part, amount, state, grants)
-    if (!isOfferable(part)) return
+    if (!isLargeEnoughToOffer(part)) return
   }
 }
 
@@ -134,7 +134,7 @@ function allocateInOrder(
 function totalUnmetGuarantees({ sorter, quotas }: AllocationRoundInput): Resources {
   const held = new Map(sorter.topLevelRoles.map(({ name, allocated }) => [name, allocated]))
   return Object.entries(quotas)
-    .map(([role, quota]) => unmetGuarantee(quota, held.get(role) ?? NO_RESOURCES))
+    .map(([role, quota]) => resourcesMissingForGuarantee(quota, held.get(role) ?? NO_RESOURCES))
     .reduce(addResources, NO_RESOURCES)
 }
 
@@ -144,10 +144,10 @@ function grantResources(
   part: MutableAgentResources,
   amount: Resources,
   state: { free: Resources },
-  grants: Map<string, AllocationGrant>,
+  grants: Map<string, ResourcesGrantedInRound>,
 ): void {
   const given = copyResources(amount)
-  if (!isOfferable(given)) return
+  if (!isLargeEnoughToOffer(given)) return
   const known = grants.get(framework)
   if (known === undefined) grants.set(framework, firstGrant(round, framework, { ...part, ...given }))
   else known.parts.push({ agent: part.agent, ...given })
@@ -160,12 +160,12 @@ function firstGrant(
   { sorter, skipReason, quotas }: AllocationRoundInput,
   framework: string,
   part: AgentResources,
-): AllocationGrant {
+): ResourcesGrantedInRound {
   const standings = sorter.shares()
   const index = standings.findIndex((standing) => standing.framework === framework)
   const isFull = (one: string) => {
     const { name, allocated } = sorter.topLevelRoleOf(one)
-    return !isOfferable(minResources(part, remainingQuotaLimit(quotaOfRole(quotas, name), allocated)))
+    return !isLargeEnoughToOffer(minResources(part, resourcesLeftUnderQuotaLimit(quotaOfRole(quotas, name), allocated)))
   }
   const passed = standings.slice(0, index).map((standing) => ({
     framework: standing.framework,

@@ -2,7 +2,7 @@ import { addResources, NO_RESOURCES, type Resources } from '../resources.ts'
 import { type AllocationCandidate, type AllocationModule, dominantShare, type FrameworkShare } from './modules.ts'
 
 /** The sorter's input for one framework. */
-export interface SorterEntry {
+export interface FrameworkToRank {
   readonly framework: string
   /** The framework's role. `a/b` is a role nested in the role `a`. */
   readonly role: string
@@ -19,9 +19,9 @@ export interface SorterEntry {
 }
 
 /** A node of the sorter's tree: a role or a framework. Its totals include all its descendants. */
-export interface SorterClient {
+export interface SorterTreeNode {
   readonly name: string
-  readonly parent: SorterClient | undefined
+  readonly parent: SorterTreeNode | undefined
   readonly weight: number
   readonly rank: number
   allocated: Resources
@@ -29,7 +29,7 @@ export interface SorterClient {
   /** The sort key. The sibling with the smallest key gets the next offer. */
   figure: number
   /** Sorted in allocation order. */
-  readonly children: SorterClient[]
+  readonly children: SorterTreeNode[]
   /** True for a framework, false for a role. */
   readonly isFramework: boolean
 }
@@ -41,10 +41,10 @@ export interface TopLevelRole {
 }
 
 /** Why one client ranks above another: `by` names the first criterion in which they differ. */
-export interface SorterPrecedence {
+export interface RankingReason {
   readonly by: 'figure' | 'allocations' | 'name'
-  readonly first: SorterClient
-  readonly second: SorterClient
+  readonly first: SorterTreeNode
+  readonly second: SorterTreeNode
 }
 
 /**
@@ -54,8 +54,8 @@ export interface SorterPrecedence {
 export class AllocationSorter {
   readonly #module: AllocationModule
   readonly #total: Resources
-  readonly #root: SorterClient
-  readonly #frameworks = new Map<string, SorterClient>()
+  readonly #root: SorterTreeNode
+  readonly #frameworks = new Map<string, SorterTreeNode>()
   readonly topLevelRoles: readonly TopLevelRole[]
   /** The top-level role of each framework, by framework name. */
   readonly #topLevelRoleOf = new Map<string, TopLevelRole>()
@@ -64,14 +64,14 @@ export class AllocationSorter {
 
   constructor(
     module: AllocationModule,
-    claims: readonly SorterEntry[],
+    claims: readonly FrameworkToRank[],
     weightOf: (role: string) => number,
     total: Resources,
   ) {
     this.#module = module
     this.#total = total
     this.#root = createClient('', undefined, 1, 0)
-    const roles = new Map<string, SorterClient>()
+    const roles = new Map<string, SorterTreeNode>()
     for (const { role } of claims) this.#role(role, roles, weightOf)
     const topRoles = new Map<string, TopLevelRole>()
     for (const claim of claims) {
@@ -79,14 +79,14 @@ export class AllocationSorter {
       topRoles.set(claim.topRole, topRole)
       topRole.allocated = addResources(topRole.allocated, claim.allocated)
       this.#topLevelRoleOf.set(claim.framework, topRole)
-      const role = roles.get(claim.role) as SorterClient
+      const role = roles.get(claim.role) as SorterTreeNode
       // If a role has subroles, its own frameworks go into a virtual subrole "." that competes with the other subroles.
       const hasRoles = role.children.some(({ isFramework }) => !isFramework)
       const parent = hasRoles ? this.#role(`${claim.role}/.`, roles, () => 1) : role
       const client = createClient(claim.framework, parent, claim.weight, claim.rank, true)
       parent.children.push(client)
       this.#frameworks.set(claim.framework, client)
-      for (let one: SorterClient | undefined = client; one !== undefined; one = one.parent) {
+      for (let one: SorterTreeNode | undefined = client; one !== undefined; one = one.parent) {
         one.allocated = addResources(one.allocated, claim.allocated)
         one.allocations += claim.allocations
       }
@@ -113,7 +113,7 @@ export class AllocationSorter {
    * Yields all frameworks, or those under `from`, in allocation order. Do not call `charge` while iterating; copy the
    * result first.
    */
-  *order(from: SorterClient = this.#root): Generator<string> {
+  *order(from: SorterTreeNode = this.#root): Generator<string> {
     for (const child of from.children) {
       if (child.isFramework) yield child.name
       else yield* this.order(child)
@@ -124,7 +124,7 @@ export class AllocationSorter {
   charge(framework: string, resources: Resources): void {
     const topRole = this.topLevelRoleOf(framework)
     topRole.allocated = addResources(topRole.allocated, resources)
-    let client = this.#frameworks.get(framework) as SorterClient
+    let client = this.#frameworks.get(framework) as SorterTreeNode
     while (client.parent !== undefined) {
       const { children } = client.parent
       client.allocated = addResources(client.allocated, resources)
@@ -136,7 +136,7 @@ export class AllocationSorter {
   }
 
   /** Returns the current shares of all frameworks, in allocation order. */
-  shares(from: SorterClient = this.#root, roles: readonly AllocationCandidate[] = []): FrameworkShare[] {
+  shares(from: SorterTreeNode = this.#root, roles: readonly AllocationCandidate[] = []): FrameworkShare[] {
     return from.children.flatMap((child) => {
       const { name, allocated, figure, weight, allocations } = child
       if (!child.isFramework) return this.shares(child, [...roles, { name, figure, weight, allocations }])
@@ -149,23 +149,23 @@ export class AllocationSorter {
    * Returns why `first` ranks above `second`. If they belong to different roles, compares the highest roles that
    * differ.
    */
-  precedence(first: string, second: string): SorterPrecedence {
+  precedence(first: string, second: string): RankingReason {
     const [a, b] = [this.#pathTo(first), this.#pathTo(second)]
     const level = a.findIndex((one, i) => one !== b[i])
-    const [x, y] = [a[level] as SorterClient, b[level] as SorterClient]
+    const [x, y] = [a[level] as SorterTreeNode, b[level] as SorterTreeNode]
     const by = x.figure !== y.figure ? 'figure' : x.allocations !== y.allocations ? 'allocations' : 'name'
     return { by, first: { ...x }, second: { ...y } }
   }
 
   /** Returns the path from the root of the tree down to the framework. */
-  #pathTo(framework: string): SorterClient[] {
-    const path: SorterClient[] = []
+  #pathTo(framework: string): SorterTreeNode[] {
+    const path: SorterTreeNode[] = []
     for (let client = this.#frameworks.get(framework); client !== undefined; client = client.parent)
       path.unshift(client)
     return path
   }
 
-  #role(path: string, roles: Map<string, SorterClient>, weightOf: (role: string) => number): SorterClient {
+  #role(path: string, roles: Map<string, SorterTreeNode>, weightOf: (role: string) => number): SorterTreeNode {
     const known = roles.get(path)
     if (known !== undefined) return known
     const lastSlash = path.lastIndexOf('/')
@@ -176,11 +176,11 @@ export class AllocationSorter {
     return client
   }
 
-  #sortKeyOf(one: SorterClient): number {
+  #sortKeyOf(one: SorterTreeNode): number {
     return this.#module.sortKey(one.allocated, one.weight, one.rank, this.#total)
   }
 
-  #sort(from: SorterClient): void {
+  #sort(from: SorterTreeNode): void {
     for (const child of from.children) {
       this.#sort(child)
       child.figure = this.#sortKeyOf(child)
@@ -189,19 +189,19 @@ export class AllocationSorter {
   }
 
   /** Orders by sort key, then by number of allocations, then by name, like the Mesos sorter. */
-  #compare(a: SorterClient, b: SorterClient): number {
+  #compare(a: SorterTreeNode, b: SorterTreeNode): number {
     this.comparisons++
     return a.figure - b.figure || a.allocations - b.allocations || (a.name < b.name ? -1 : 1)
   }
 
   /** Moves a client whose sort key has changed to its new position. */
-  #reinsert(siblings: SorterClient[], moved: SorterClient): void {
+  #reinsert(siblings: SorterTreeNode[], moved: SorterTreeNode): void {
     if (siblings.length === 1) return
     siblings.splice(siblings.indexOf(moved), 1)
     let [from, to] = [0, siblings.length]
     while (from < to) {
       const middle = (from + to) >> 1
-      if (this.#compare(siblings[middle] as SorterClient, moved) < 0) from = middle + 1
+      if (this.#compare(siblings[middle] as SorterTreeNode, moved) < 0) from = middle + 1
       else to = middle
     }
     siblings.splice(from, 0, moved)
@@ -210,11 +210,11 @@ export class AllocationSorter {
 
 function createClient(
   name: string,
-  parent: SorterClient | undefined,
+  parent: SorterTreeNode | undefined,
   weight: number,
   rank: number,
   isFramework = false,
-): SorterClient {
+): SorterTreeNode {
   const counts = { allocated: NO_RESOURCES, allocations: 0, figure: 0 }
   return { name, parent, weight, rank, ...counts, children: [], isFramework }
 }

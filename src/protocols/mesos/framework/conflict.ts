@@ -1,4 +1,4 @@
-import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { formatShortList, type MesosContext, type MesosMessage } from '../messages.ts'
 import type { FrameworkState, FrameworkTask } from '../state.ts'
 import { reviveOffers } from './queue.ts'
@@ -7,7 +7,7 @@ import { reviveOffers } from './queue.ts'
  * Shared state only: requeues tasks whose resources another framework took first. The tasks never ran, so the attempt
  * does not count.
  */
-export function onCommitConflict(
+export function onSharedStateConflict(
   f: FrameworkState,
   { offer, tasks }: Extract<MesosMessage, { kind: 'conflict' }>,
   ctx: MesosContext,
@@ -19,10 +19,10 @@ export function onCommitConflict(
     task.attempt--
   }
   f.queue.unshift(...requeued)
-  const says = say`Framework ${nodeSegment(ctx.self)} chose resources that were already taken, so it ${changeSegment(`puts ${formatShortList(requeued)} back in its queue`)}`
+  const says = say`Framework ${nodeInSentence(ctx.self)} chose resources that were already taken, so it ${changedValueInSentence(`puts ${formatShortList(requeued)} back in its queue`)}`
   if (requeued.length > 0) return reviveOffers(f, says, ctx)
   ctx.announce?.({
-    says: say`Framework ${nodeSegment(ctx.self)} has already handled this conflict and ignores the message`,
+    says: say`Framework ${nodeInSentence(ctx.self)} has already handled this conflict and ignores the message`,
     routine: true,
   })
 }

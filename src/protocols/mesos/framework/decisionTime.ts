@@ -2,11 +2,13 @@ import type { Microseconds } from '../../../engine/kernel/time.ts'
 import type { MesosContext } from '../messages.ts'
 import type { AgentResources } from '../resources.ts'
 import type { FrameworkState, FrameworkTask, ReceivedOffer } from '../state.ts'
-import { jobNameOfTask, planLaunches } from './placement.ts'
+import { jobNameOfTask, planTaskLaunches } from './placement.ts'
 
 /** Returns the jobs that would launch a task on these resources and have not been planned yet. */
 function unplannedJobsFor(f: FrameworkState, parts: readonly AgentResources[]): string[] {
-  const jobs = new Set(planLaunches(f, parts).launches.map(({ task }) => jobNameOfTask(f.tasks[task] as FrameworkTask)))
+  const jobs = new Set(
+    planTaskLaunches(f, parts).launches.map(({ task }) => jobNameOfTask(f.tasks[task] as FrameworkTask)),
+  )
   return [...jobs].filter((job) => f.thinking?.planned?.includes(job) !== true)
 }
 

@@ -1,7 +1,7 @@
-import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { formatShortList, type MesosContext } from '../messages.ts'
 import type { FrameworkState, FrameworkTask } from '../state.ts'
-import { jobNameOfTask, type LaunchPlan } from './placement.ts'
+import { jobNameOfTask, type TaskLaunchPlan } from './placement.ts'
 import { reviveOffers } from './queue.ts'
 
 // Delay scheduling (Zaharia et al., EuroSys 2010): a job is skipped, for a limited time, while it is offered only
@@ -12,7 +12,11 @@ export const isWaitingForLocality = ({ queue, tasks, waits }: FrameworkState): b
   queue.some((name) => (waits[jobNameOfTask(tasks[name] as FrameworkTask)]?.timer ?? null) !== null)
 
 /** Resets the wait of each job that launched a local task, and starts the wait of each job that was skipped. */
-export function updateLocalityWaits(f: FrameworkState, { launches, waiting }: LaunchPlan, ctx: MesosContext): void {
+export function updateLocalityWaitTimers(
+  f: FrameworkState,
+  { launches, waiting }: TaskLaunchPlan,
+  ctx: MesosContext,
+): void {
   const jobsOf = (names: readonly string[]) =>
     new Set(names.map((name) => jobNameOfTask(f.tasks[name] as FrameworkTask)))
   for (const job of jobsOf(launches.filter(({ isLocal }) => isLocal).map(({ task }) => task))) {
@@ -31,12 +35,12 @@ export function onLocalityWaitExpired(f: FrameworkState, job: string, ctx: Mesos
   if (late.length === 0) {
     delete f.waits[job]
     ctx.announce?.({
-      says: say`Framework ${nodeSegment(ctx.self)} stops waiting for data locality, because all tasks of the job are already placed`,
+      says: say`Framework ${nodeInSentence(ctx.self)} stops waiting for data locality, because all tasks of the job are already placed`,
       routine: true,
     })
     return
   }
   f.waits[job] = { timer: null }
-  const says = say`Framework ${nodeSegment(ctx.self)} has waited ${f.wait_us / 1e6} s for data locality and now lets ${formatShortList(late)} run ${changeSegment('on any agent')}`
+  const says = say`Framework ${nodeInSentence(ctx.self)} has waited ${f.wait_us / 1e6} s for data locality and now lets ${formatShortList(late)} run ${changedValueInSentence('on any agent')}`
   reviveOffers(f, says, ctx)
 }

@@ -1,5 +1,5 @@
-import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
-import type { ExpectedTask, MesosContext, MesosMessage, OfferPayload } from '../messages.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
+import type { MesosContext, MesosMessage, OfferPayload, TaskAssumedActive } from '../messages.ts'
 import type { FrameworkState } from '../state.ts'
 import { discardOffers } from './decisionTime.ts'
 import { onResourceOffer } from './offers.ts'
@@ -26,15 +26,15 @@ export function onMasterHeartbeat(
   if (lost.length > 0) {
     ctx.explain?.({
       line: 'offer.reply',
-      says: say`Framework ${nodeSegment(ctx.self)} learns from a heartbeat that the master has not received its reply to an offer`,
-      sends: say`${changeSegment('resends the reply')}`,
+      says: say`Framework ${nodeInSentence(ctx.self)} learns from a heartbeat that the master has not received its reply to an offer`,
+      sends: say`${changedValueInSentence('resends the reply')}`,
     })
   } else if (missed.length === 0) {
-    ctx.announce?.({ says: say`Framework ${nodeSegment(ctx.self)} answers the master’s heartbeat`, routine: true })
+    ctx.announce?.({ says: say`Framework ${nodeInSentence(ctx.self)} answers the master’s heartbeat`, routine: true })
   }
   if (missed.length > 0)
     ctx.explain?.({
-      says: say`Framework ${nodeSegment(ctx.self)} learns from a heartbeat about ${changeSegment('an offer that it had missed')}`,
+      says: say`Framework ${nodeInSentence(ctx.self)} learns from a heartbeat about ${changedValueInSentence('an offer that it had missed')}`,
     })
   for (const offer of missed) onResourceOffer(f, copyOffer(offer), ctx)
   if (f.queue.length > 0) submitToGlobalScheduler(f, ctx)
@@ -45,7 +45,7 @@ export function onMasterHeartbeat(
     suppressed,
     wishes,
     instructed,
-    tasks: expectedTasksOf(f, String(ctx.self)),
+    tasks: tasksAssumedActive(f, String(ctx.self)),
   })
 }
 
@@ -57,7 +57,7 @@ const copyOffer = ({ offer, parts, tasks, again }: OfferPayload): OfferPayload =
 })
 
 /** Returns the tasks that the framework considers staging or running. */
-export function expectedTasksOf(f: FrameworkState, framework: string): ExpectedTask[] {
+export function tasksAssumedActive(f: FrameworkState, framework: string): TaskAssumedActive[] {
   return Object.entries(f.tasks).flatMap(([task, { state, attempt, agent, offer }]) =>
     state === 'staging' || state === 'running'
       ? [{ framework, task, attempt, agent: agent ?? '', offer: offer ?? 0, runs: state === 'running' }]

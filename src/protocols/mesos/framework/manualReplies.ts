@@ -1,11 +1,11 @@
-import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
-import { formatShortList, type ManualLaunch, type MesosCommand, type MesosContext } from '../messages.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
+import { formatShortList, type MesosCommand, type MesosContext, type UserRequestedTaskLaunch } from '../messages.ts'
 import { mesosMilestones } from '../milestones.ts'
-import { type AgentResources, resourceDemandOf } from '../resources.ts'
+import { type AgentResources, resourcesNeededForLaunch } from '../resources.ts'
 import { createFrameworkTask } from '../scenario/specs.ts'
 import type { FrameworkState } from '../state.ts'
 import { discardOffers } from './decisionTime.ts'
-import { explainLaunches, markTaskLaunched } from './queue.ts'
+import { markTaskLaunched, narrateTaskLaunches } from './queue.ts'
 import { sendOfferReply } from './replies.ts'
 
 /** Launches the tasks that the user chose on the open offers, and declines the remaining resources. */
@@ -21,10 +21,10 @@ export function acceptOffersManually(
   const offers = f.offers.map(({ id }) => id)
   sendOfferReply(f, { kind: 'accept', offers, launches: sent, refuse_us: refuse_us ?? f.refuse_us }, ctx)
   discardOffers(f, () => true, ctx)
-  if (sent.length > 0) return explainLaunches(sent, false, ctx)
+  if (sent.length > 0) return narrateTaskLaunches(sent, false, ctx)
   ctx.explain?.({
     line: 'offer.reply',
-    says: say`You chose no tasks, so framework ${nodeSegment(ctx.self)} launches nothing`,
+    says: say`You chose no tasks, so framework ${nodeInSentence(ctx.self)} launches nothing`,
     sends: say`declines the offer`,
   })
 }
@@ -33,9 +33,9 @@ export function acceptOffersManually(
  * Creates or updates the task for a manual launch. Returns false unless the task is waiting, or is new and has resource
  * amounts.
  */
-function prepareTask(f: FrameworkState, { task: name, duration_us, ...given }: ManualLaunch): boolean {
+function prepareTask(f: FrameworkState, { task: name, duration_us, ...given }: UserRequestedTaskLaunch): boolean {
   const known = f.tasks[name]
-  const needs = resourceDemandOf(given, known)
+  const needs = resourcesNeededForLaunch(given, known)
   if (needs === undefined) return false
   if (known !== undefined) {
     if (known.state !== 'waiting') return false
@@ -74,12 +74,12 @@ export function declineOffersManually(
   const what = agents === null ? 'decline' : `decline(${formatShortList(agents)})`
   ctx.announce?.({
     line: 'offer.reply',
-    says: say`Framework ${nodeSegment(ctx.self)} declines ${changeSegment(agents === null ? 'the offer' : `the resources on ${formatShortList(agents)}`)} at your request`,
-    sends: say`sends ${callSegment(what)} to the master`,
+    says: say`Framework ${nodeInSentence(ctx.self)} declines ${changedValueInSentence(agents === null ? 'the offer' : `the resources on ${formatShortList(agents)}`)} at your request`,
+    sends: say`sends ${messageInSentence(what)} to the master`,
     milestone: mesosMilestones.decline(ctx.self),
   })
 }
 
 function explainNoOpenOffer(ctx: MesosContext): void {
-  ctx.explain?.({ says: say`Framework ${nodeSegment(ctx.self)} has no open offer to answer` })
+  ctx.explain?.({ says: say`Framework ${nodeInSentence(ctx.self)} has no open offer to answer` })
 }

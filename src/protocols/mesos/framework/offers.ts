@@ -1,4 +1,4 @@
-import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { formatShortList, type MesosContext, type OfferPayload } from '../messages.ts'
 import { mesosMilestones } from '../milestones.ts'
 import { type AgentResources, formatResources, sumResources } from '../resources.ts'
@@ -6,13 +6,13 @@ import {
   type FrameworkState,
   MAX_REMEMBERED_OFFERS,
   type MesosTaskPlacement,
-  pushBounded,
+  pushAndDropOldest,
   type ReceivedOffer,
 } from '../state.ts'
 import { decisionTimeForOffer, markJobsPlanned, startOfferDecision } from './decisionTime.ts'
-import { updateLocalityWaits } from './delayScheduling.ts'
-import { planLaunches } from './placement.ts'
-import { explainLaunches, markTaskLaunched, shouldSuppressOffers, suppressOffers } from './queue.ts'
+import { updateLocalityWaitTimers } from './delayScheduling.ts'
+import { planTaskLaunches } from './placement.ts'
+import { markTaskLaunched, narrateTaskLaunches, shouldSuppressOffers, suppressOffers } from './queue.ts'
 import { sendOfferReply } from './replies.ts'
 
 /**
@@ -22,19 +22,19 @@ export function onResourceOffer(f: FrameworkState, offered: OfferPayload, ctx: M
   const { offer, parts, tasks } = offered
   if (f.seen.includes(offer)) {
     ctx.announce?.({
-      says: say`Framework ${nodeSegment(ctx.self)} ignores a duplicate of an earlier offer`,
+      says: say`Framework ${nodeInSentence(ctx.self)} ignores a duplicate of an earlier offer`,
       routine: true,
     })
     return
   }
-  pushBounded(f.seen, offer, MAX_REMEMBERED_OFFERS)
+  pushAndDropOldest(f.seen, offer, MAX_REMEMBERED_OFFERS)
   if (tasks !== undefined) return launchAssignedTasks(f, offer, tasks, ctx)
   if (f.policy === 'manual') {
     f.offers.push({ id: offer, parts: parts.map((part) => ({ ...part })) })
     ctx.announce?.({
       line: 'offer.pick',
       value: 'you decide',
-      says: say`Framework ${nodeSegment(ctx.self)} is offered ${changeSegment(formatResources(sumResources(parts)))} on ${formatAgents(parts)}. You are its scheduler, so you decide how to answer`,
+      says: say`Framework ${nodeInSentence(ctx.self)} is offered ${changedValueInSentence(formatResources(sumResources(parts)))} on ${formatAgents(parts)}. You are its scheduler, so you decide how to answer`,
       milestone: mesosMilestones.awaitUser(ctx.self),
     })
     return
@@ -45,7 +45,7 @@ export function onResourceOffer(f: FrameworkState, offered: OfferPayload, ctx: M
   ctx.explain?.({
     line: 'offer.think',
     value: `${think_us / 1e6} s`,
-    says: say`Framework ${nodeSegment(ctx.self)} sees ${formatResources(sumResources(parts))} available on ${formatAgents(parts)} and ${changeSegment(`needs ${think_us / 1e6} s to decide`)}`,
+    says: say`Framework ${nodeInSentence(ctx.self)} sees ${formatResources(sumResources(parts))} available on ${formatAgents(parts)} and ${changedValueInSentence(`needs ${think_us / 1e6} s to decide`)}`,
   })
   if (f.offers.length === 1) startOfferDecision(f, ctx)
 }
@@ -61,18 +61,18 @@ export function onOfferDecided(f: FrameworkState, offer: number, ctx: MesosConte
 }
 
 function answerOffer(f: FrameworkState, { offer, parts, again }: OfferPayload, ctx: MesosContext): void {
-  const decision = planLaunches(f, parts)
+  const decision = planTaskLaunches(f, parts)
   const { launches, waiting, atLimit } = decision
   const refuse_us = atLimit && launches.length > 0 ? 0 : f.refuse_us
   if (launches.length > 0) {
     const sent = launches.map(({ task, agent }) => markTaskLaunched(f, task, agent, offer, ctx))
     sendOfferReply(f, { kind: 'accept', offers: [offer], launches: sent, refuse_us }, ctx)
-    explainLaunches(launches, shouldSuppressOffers(f) && !f.suppressed, ctx, f.scheduler)
+    narrateTaskLaunches(launches, shouldSuppressOffers(f) && !f.suppressed, ctx, f.scheduler)
   } else {
     sendOfferReply(f, { kind: 'decline', offers: [offer], agents: null, refuse_us, again }, ctx)
     explainDecline(f, parts, waiting, ctx)
   }
-  updateLocalityWaits(f, decision, ctx)
+  updateLocalityWaitTimers(f, decision, ctx)
   if (shouldSuppressOffers(f)) suppressOffers(f, ctx)
 }
 
@@ -86,7 +86,7 @@ function launchAssignedTasks(
   const launches = tasks.filter(({ task }) => f.tasks[task]?.state === 'waiting')
   const sent = launches.map(({ task, agent }) => markTaskLaunched(f, task, agent, offer, ctx))
   sendOfferReply(f, { kind: 'accept', offers: [offer], launches: sent, refuse_us: 0 }, ctx)
-  explainLaunches(launches, shouldSuppressOffers(f) && !f.suppressed, ctx, f.scheduler)
+  narrateTaskLaunches(launches, shouldSuppressOffers(f) && !f.suppressed, ctx, f.scheduler)
   if (shouldSuppressOffers(f)) suppressOffers(f, ctx)
 }
 
@@ -97,17 +97,17 @@ function explainDecline(
   ctx: MesosContext,
 ): void {
   if (ctx.announce === undefined) return
-  const refused = say`${callSegment(`decline(${formatAgents(parts)})`)}`
+  const refused = say`${messageInSentence(`decline(${formatAgents(parts)})`)}`
   const first = f.tasks[waiting[0] ?? '']
   ctx.announce({
     line: 'offer.pick',
     value: waiting.length > 0 ? 'no preferred agent' : 'no task fits',
     says:
       first !== undefined
-        ? say`Framework ${nodeSegment(ctx.self)} waits for agent ${first.prefers.join(' or ')}, where the input of ${waiting[0] as string} is stored`
+        ? say`Framework ${nodeInSentence(ctx.self)} waits for agent ${first.prefers.join(' or ')}, where the input of ${waiting[0] as string} is stored`
         : f.queue.length === 0
-          ? say`Framework ${nodeSegment(ctx.self)} has no waiting tasks`
-          : say`Framework ${nodeSegment(ctx.self)} has no task that fits the offer of ${formatResources(sumResources(parts))} on ${formatAgents(parts)}`,
+          ? say`Framework ${nodeInSentence(ctx.self)} has no waiting tasks`
+          : say`Framework ${nodeInSentence(ctx.self)} has no task that fits the offer of ${formatResources(sumResources(parts))} on ${formatAgents(parts)}`,
     sends: say`replies with ${refused}`,
     milestone: mesosMilestones.decline(ctx.self),
   })

@@ -2,7 +2,7 @@ import { type AgentResources, type Resources, resourcesFit, subtractResources } 
 import type { FrameworkState, FrameworkTask } from '../state.ts'
 
 /** The tasks that a scheduler chooses for an offer. */
-export interface LaunchPlan {
+export interface TaskLaunchPlan {
   readonly launches: readonly {
     readonly task: string
     readonly agent: string
@@ -21,8 +21,8 @@ export const jobNameOfTask = ({ job }: Pick<FrameworkTask, 'job'>): string => jo
 /** Returns whether a job has waited long enough to run on any agent. */
 const hasWaited = ({ waits }: Pick<FrameworkState, 'waits'>, job: string): boolean => waits[job]?.timer === null
 
-/** The part of a framework's state that `planLaunches` reads. */
-export type LaunchPlanInput = Pick<FrameworkState, 'policy' | 'tasksPerOffer' | 'queue' | 'tasks' | 'waits'>
+/** The part of a framework's state that `planTaskLaunches` reads. */
+export type TaskLaunchPlanInput = Pick<FrameworkState, 'policy' | 'tasksPerOffer' | 'queue' | 'tasks' | 'waits'>
 
 /**
  * Picks tasks that fit the offer, one job at a time, as Zaharia et al. do for a node n with a free slot (EuroSys 2010,
@@ -34,10 +34,10 @@ export type LaunchPlanInput = Pick<FrameworkState, 'policy' | 'tasksPerOffer' | 
  *
  * Tasks that can run anywhere are spread over the agents round-robin.
  */
-export function planLaunches(planner: LaunchPlanInput, parts: readonly AgentResources[]): LaunchPlan {
+export function planTaskLaunches(planner: TaskLaunchPlanInput, parts: readonly AgentResources[]): TaskLaunchPlan {
   const { policy, tasksPerOffer, tasks } = planner
   const offer = new RemainingOffer(parts)
-  const launches: LaunchPlan['launches'][number][] = []
+  const launches: TaskLaunchPlan['launches'][number][] = []
   const waiting: string[] = []
   const limit = tasksPerOffer ?? Number.POSITIVE_INFINITY
   for (const [job, names] of waitingTasksByJob(planner)) {
@@ -65,7 +65,7 @@ export function planLaunches(planner: LaunchPlanInput, parts: readonly AgentReso
 }
 
 /** Groups the waiting tasks by job, in queue order. */
-function waitingTasksByJob({ queue, tasks }: LaunchPlanInput): Map<string, string[]> {
+function waitingTasksByJob({ queue, tasks }: TaskLaunchPlanInput): Map<string, string[]> {
   const jobs = new Map<string, string[]>()
   for (const name of queue) {
     const job = jobNameOfTask(tasks[name] as FrameworkTask)

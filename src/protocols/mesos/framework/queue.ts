@@ -1,5 +1,5 @@
-import { changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
-import { formatLaunches, formatMesosTask, formatShortList, type MesosContext } from '../messages.ts'
+import { changedValueInSentence, nodeInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { formatMesosTask, formatShortList, formatTaskLaunches, type MesosContext } from '../messages.ts'
 import { mesosMilestones } from '../milestones.ts'
 import { copyResources } from '../resources.ts'
 import { type FrameworkState, type FrameworkTask, MAX_LAUNCH_ATTEMPTS, type TaskLaunch } from '../state.ts'
@@ -23,7 +23,7 @@ export function markTaskLaunched(
 }
 
 /** Narrates the launches. `willSuppress` means that the framework suppresses offers later in the same step. */
-export function explainLaunches(
+export function narrateTaskLaunches(
   launches: readonly { readonly task: string; readonly agent: string }[],
   willSuppress: boolean,
   ctx: MesosContext,
@@ -33,12 +33,12 @@ export function explainLaunches(
     launches.length > 2
       ? `${launches.length} tasks on ${formatShortList([...new Set(launches.map(({ agent }) => agent))])}`
       : launches.map(({ task, agent }) => `${formatMesosTask(task)} on ${agent}`).join(' and ')
-  const value = formatLaunches(launches)
+  const value = formatTaskLaunches(launches)
   ctx.explain?.({ line: 'offer.pick', value })
   ctx.announce?.({
     line: 'offer.reply',
     value,
-    says: say`Framework ${nodeSegment(ctx.self)} places ${changeSegment(list)}`,
+    says: say`Framework ${nodeInSentence(ctx.self)} places ${changedValueInSentence(list)}`,
     sends: describeAccept(launches.length === 1 ? 'the task' : 'the tasks', willSuppress, scheduler),
     milestone: mesosMilestones.accept(ctx.self),
   })
@@ -92,7 +92,7 @@ export function submitToGlobalScheduler(f: FrameworkState, ctx: MesosContext): v
 }
 
 /** Called when tasks have been queued. Resumes offers if the framework has suppressed them. */
-export function reviveIfSuppressed(f: FrameworkState, ctx: MesosContext): void {
+export function reviveOffersIfSuppressed(f: FrameworkState, ctx: MesosContext): void {
   submitToGlobalScheduler(f, ctx)
   if (!f.suppressed) return
   f.suppressed = false

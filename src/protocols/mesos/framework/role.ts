@@ -1,4 +1,4 @@
-import { changeSegment, nodeSegment, type Role, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, type Role, say } from '../../../engine/kernel/role.ts'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
 import {
   formatShortList,
@@ -7,7 +7,7 @@ import {
   type MesosMessage,
   type MesosTimer,
 } from '../messages.ts'
-import type { MesosCodeFlags } from '../mutations.ts'
+import type { MesosMutationFlags } from '../mutations.ts'
 import { createFrameworkTask, type MesosTaskSpec } from '../scenario/specs.ts'
 import {
   copyFrameworkInfo,
@@ -16,7 +16,7 @@ import {
   MAX_LAUNCH_ATTEMPTS,
   MAX_MESOS_SEND_ATTEMPTS,
 } from '../state.ts'
-import { onCommitConflict } from './conflict.ts'
+import { onSharedStateConflict } from './conflict.ts'
 import { discardOffers } from './decisionTime.ts'
 import { onLocalityWaitExpired } from './delayScheduling.ts'
 import { onMasterHeartbeat } from './heartbeat.ts'
@@ -24,13 +24,13 @@ import { acceptOffersManually, declineOffersManually } from './manualReplies.ts'
 import { onOfferDecided, onResourceOffer } from './offers.ts'
 import {
   requeueTask,
-  reviveIfSuppressed,
   reviveOffers,
+  reviveOffersIfSuppressed,
   shouldSuppressOffers,
   submitToGlobalScheduler,
   suppressOffers,
 } from './queue.ts'
-import { onFrameworkStatusUpdate } from './statusUpdates.ts'
+import { onTaskStatusAtFramework } from './statusUpdates.ts'
 
 const REGISTRATION_RETRY_us = fromSeconds(1)
 
@@ -40,7 +40,7 @@ const REGISTRATION_RETRY_us = fromSeconds(1)
  */
 export const createFrameworkRole = ({
   requeuesLostTasks,
-}: MesosCodeFlags): Role<FrameworkState, MesosMessage, MesosTimer, MesosCommand> => ({
+}: MesosMutationFlags): Role<FrameworkState, MesosMessage, MesosTimer, MesosCommand> => ({
   onCommand(f, command, ctx) {
     f.instructed = command.do !== 'start'
     switch (command.do) {
@@ -56,12 +56,12 @@ export const createFrameworkRole = ({
         if (!f.registered) return registerAgain(f, ctx)
         return reviveOffers(
           f,
-          say`Framework ${nodeSegment(ctx.self)} wants offers again, including resources that it declined earlier`,
+          say`Framework ${nodeInSentence(ctx.self)} wants offers again, including resources that it declined earlier`,
           ctx,
         )
       case 'suppress':
         suppressOffers(f, ctx)
-        ctx.explain?.({ says: say`Framework ${nodeSegment(ctx.self)} does not need resources for now` })
+        ctx.explain?.({ says: say`Framework ${nodeInSentence(ctx.self)} does not need resources for now` })
         return
       case 'configure':
         return configure(f, command, ctx)
@@ -73,7 +73,7 @@ export const createFrameworkRole = ({
     if (message.kind === 'teardown' && message.epoch >= f.epoch) return teardown(f, String(from), ctx)
     if (from !== f.master) {
       ctx.announce?.({
-        says: say`Framework ${nodeSegment(ctx.self)} ignores the message, because it accepts messages only from its current leader, ${nodeSegment(f.master)}`,
+        says: say`Framework ${nodeInSentence(ctx.self)} ignores the message, because it accepts messages only from its current leader, ${nodeInSentence(f.master)}`,
         routine: true,
       })
       return
@@ -88,9 +88,9 @@ export const createFrameworkRole = ({
       case 'rescind':
         return onOfferRescinded(f, message.offer, ctx)
       case 'conflict':
-        return onCommitConflict(f, message, ctx)
+        return onSharedStateConflict(f, message, ctx)
       case 'statusUpdate':
-        return onFrameworkStatusUpdate(f, message, requeuesLostTasks, ctx)
+        return onTaskStatusAtFramework(f, message, requeuesLostTasks, ctx)
     }
   },
 
@@ -127,7 +127,7 @@ function register(f: FrameworkState, failover: boolean, ctx: MesosContext): void
     f.tries < MAX_MESOS_SEND_ATTEMPTS ? ctx.setTimer({ kind: 'register' }, REGISTRATION_RETRY_us, 'background') : null
   ctx.announce?.({
     line: 'register.framework',
-    says: say`Framework ${nodeSegment(ctx.self)} has ${formatTaskCount(f.queue)} waiting to run`,
+    says: say`Framework ${nodeInSentence(ctx.self)} has ${formatTaskCount(f.queue)} waiting to run`,
     sends: say`registers with the master`,
     routine: true,
   })
@@ -162,7 +162,7 @@ function onRegistered(f: FrameworkState, scheduler: FrameworkState['scheduler'],
   if (f.retry !== null) ctx.cancelTimer(f.retry)
   f.retry = null
   ctx.announce?.({
-    says: say`Framework ${nodeSegment(ctx.self)} receives the master’s confirmation that it is registered`,
+    says: say`Framework ${nodeInSentence(ctx.self)} receives the master’s confirmation that it is registered`,
     routine: true,
   })
 }
@@ -177,7 +177,7 @@ function configure(
   f.suppresses = suppresses ?? f.suppresses
   const idle = f.suppresses ? 'wants no offers while idle' : 'receives offers even while idle'
   ctx.explain?.({
-    says: say`Framework ${nodeSegment(ctx.self)} now ${changeSegment(`blocks new offers of declined resources for ${f.refuse_us / 1e6} s`)} and ${idle}`,
+    says: say`Framework ${nodeInSentence(ctx.self)} now ${changedValueInSentence(`blocks new offers of declined resources for ${f.refuse_us / 1e6} s`)} and ${idle}`,
   })
   if (shouldSuppressOffers(f)) suppressOffers(f, ctx)
 }
@@ -192,9 +192,9 @@ function submit(f: FrameworkState, tasks: readonly MesosTaskSpec[], ctx: MesosCo
   ctx.explain?.({
     line: 'submit.queue',
     value: formatShortList(names),
-    says: say`Framework ${nodeSegment(ctx.self)} adds ${changeSegment(names.length === 0 ? 'no new tasks' : formatShortList(names))} to its queue`,
+    says: say`Framework ${nodeInSentence(ctx.self)} adds ${changedValueInSentence(names.length === 0 ? 'no new tasks' : formatShortList(names))} to its queue`,
   })
-  if (names.length > 0) reviveIfSuppressed(f, ctx)
+  if (names.length > 0) reviveOffersIfSuppressed(f, ctx)
 }
 
 /** Discards an offer that the master has rescinded, and requeues the tasks that are still staging on that offer. */
@@ -210,15 +210,15 @@ function onOfferRescinded(f: FrameworkState, offer: number, ctx: MesosContext): 
     line: 'offer.rescinded',
     says:
       requeued.length === 0
-        ? say`Framework ${nodeSegment(ctx.self)} discards the offer, because the master has withdrawn it`
-        : say`Framework ${nodeSegment(ctx.self)} discards the withdrawn offer and ${changeSegment(`puts ${formatShortList(requeued)} back in its queue`)}`,
+        ? say`Framework ${nodeInSentence(ctx.self)} discards the offer, because the master has withdrawn it`
+        : say`Framework ${nodeInSentence(ctx.self)} discards the withdrawn offer and ${changedValueInSentence(`puts ${formatShortList(requeued)} back in its queue`)}`,
   })
   if (failed.length > 0) {
     ctx.explain?.({
-      says: say`It abandons ${changeSegment(formatShortList(failed))}, because ${MAX_LAUNCH_ATTEMPTS} attempts to launch used offers that were no longer open`,
+      says: say`It abandons ${changedValueInSentence(formatShortList(failed))}, because ${MAX_LAUNCH_ATTEMPTS} attempts to launch used offers that were no longer open`,
     })
   }
-  if (requeued.length > 0 || f.scheduler === 'global') reviveIfSuppressed(f, ctx)
+  if (requeued.length > 0 || f.scheduler === 'global') reviveOffersIfSuppressed(f, ctx)
 }
 
 function teardown(f: FrameworkState, master: string, ctx: MesosContext): void {
@@ -229,7 +229,7 @@ function teardown(f: FrameworkState, master: string, ctx: MesosContext): void {
   f.offers = []
   ctx.send(master, { kind: 'stopped' })
   ctx.explain?.({
-    says: say`Framework ${nodeSegment(ctx.self)} has been removed from the cluster, so its scheduler stops`,
+    says: say`Framework ${nodeInSentence(ctx.self)} has been removed from the cluster, so its scheduler stops`,
   })
   ctx.stop()
 }

@@ -1,13 +1,13 @@
-import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { formatMesosTask, formatTaskWithJob, type MesosContext, type MesosMessage } from '../messages.ts'
 import { mesosMilestones } from '../milestones.ts'
 import { type FrameworkState, type FrameworkTask, MAX_LAUNCH_ATTEMPTS } from '../state.ts'
-import { requeueTask, reviveIfSuppressed } from './queue.ts'
+import { requeueTask, reviveOffersIfSuppressed } from './queue.ts'
 
 type StatusUpdate = Extract<MesosMessage, { kind: 'statusUpdate' }>
 
 /** `f.statusUpdate(task)`: updates the framework's record of a task that it launched. */
-export function onFrameworkStatusUpdate(
+export function onTaskStatusAtFramework(
   f: FrameworkState,
   message: StatusUpdate,
   requeues: boolean,
@@ -19,7 +19,7 @@ export function onFrameworkStatusUpdate(
   if (isNew) applyStatusUpdate(f, task, update, requeues, ctx)
   else {
     ctx.announce?.({
-      says: say`Framework ${nodeSegment(ctx.self)} ignores a duplicate or outdated status update for ${formatMesosTask(update.task)} on agent ${nodeSegment(agent)} (${update.state})`,
+      says: say`Framework ${nodeInSentence(ctx.self)} ignores a duplicate or outdated status update for ${formatMesosTask(update.task)} on agent ${nodeInSentence(agent)} (${update.state})`,
       routine: true,
     })
   }
@@ -44,13 +44,13 @@ function applyStatusUpdate(
   ctx: MesosContext,
 ): void {
   const name = update.task
-  const where = nodeSegment(task.agent as string)
+  const where = nodeInSentence(task.agent as string)
   if (update.state === 'running') {
     task.state = 'running'
     ctx.announce?.({
       line: 'update.state',
       value: 'running',
-      says: say`Framework ${nodeSegment(ctx.self)} learns that ${changeSegment(`${formatMesosTask(name)} is running`)} on agent ${where}`,
+      says: say`Framework ${nodeInSentence(ctx.self)} learns that ${changedValueInSentence(`${formatMesosTask(name)} is running`)} on agent ${where}`,
       routine: true,
     })
     return
@@ -61,7 +61,7 @@ function applyStatusUpdate(
     ctx.explain?.({
       line: 'update.state',
       value: update.state,
-      says: say`Framework ${nodeSegment(ctx.self)} learns that ${formatTaskWithJob({ task: formatMesosTask(name), job: task.job })} on agent ${where} ${update.state === 'finished' ? 'has' : 'was'} ${changeSegment(update.state)}`,
+      says: say`Framework ${nodeInSentence(ctx.self)} learns that ${formatTaskWithJob({ task: formatMesosTask(name), job: task.job })} on agent ${where} ${update.state === 'finished' ? 'has' : 'was'} ${changedValueInSentence(update.state)}`,
       sends: say`acknowledges the status update`,
     })
     return
@@ -73,15 +73,15 @@ function applyStatusUpdate(
   if (!requeueTask(f, name)) {
     ctx.explain?.({
       line: 'update.requeue',
-      says: say`Framework ${nodeSegment(ctx.self)} abandons ${changeSegment(formatMesosTask(name))} after ${MAX_LAUNCH_ATTEMPTS} failed attempts`,
+      says: say`Framework ${nodeInSentence(ctx.self)} abandons ${changedValueInSentence(formatMesosTask(name))} after ${MAX_LAUNCH_ATTEMPTS} failed attempts`,
     })
     return
   }
   ctx.announce?.({
     line: 'update.requeue',
     value: name,
-    says: say`Framework ${nodeSegment(ctx.self)} learns that ${formatMesosTask(name)} was lost on agent ${where}, so it ${changeSegment('queues the task again')}`,
+    says: say`Framework ${nodeInSentence(ctx.self)} learns that ${formatMesosTask(name)} was lost on agent ${where}, so it ${changedValueInSentence('queues the task again')}`,
     milestone: mesosMilestones.loseTask(ctx.self, name),
   })
-  reviveIfSuppressed(f, ctx)
+  reviveOffersIfSuppressed(f, ctx)
 }

@@ -1,8 +1,8 @@
-import type { LiveWorld } from '../../../engine/kernel/world.ts'
+import type { RunningWorld } from '../../../engine/kernel/world.ts'
 import type { InvariantMonitors } from '../../../engine/run/invariantMonitor.ts'
 import { leadingMasterState } from '../leader.ts'
 import { NO_RESOURCES, type Resources } from '../resources.ts'
-import type { AgentEntry, MesosMasterState, MesosState } from '../state.ts'
+import type { AgentTrackedByMaster, MesosMasterState, MesosNodeState } from '../state.ts'
 import { checkAgentEntry, isAgentOverloaded, offeredResourcesByAgent } from './violations.ts'
 
 /**
@@ -10,15 +10,15 @@ import { checkAgentEntry, isAgentOverloaded, offeredResourcesByAgent } from './v
  * the master's state at every step takes several times as long as the run itself. These monitors keep shallow copies
  * instead, which is safe because the master replaces resource amounts and never changes them in place.
  */
-export function createMesosMonitors(world: LiveWorld<MesosState>): InvariantMonitors {
-  const lastEntries = new Map<string, AgentEntry & { readonly taskCount: number }>()
+export function createMesosMonitors(world: RunningWorld<MesosNodeState>): InvariantMonitors {
+  const lastEntries = new Map<string, AgentTrackedByMaster & { readonly taskCount: number }>()
   let lastOffers: readonly unknown[] = []
   let offered: ReadonlyMap<string, Resources> = new Map()
   let checkedStep = -1
   let isUnbalanced = false
   let isOfferedTwice = false
 
-  function checkAgent(name: string, entry: AgentEntry | undefined): void {
+  function checkAgent(name: string, entry: AgentTrackedByMaster | undefined): void {
     if (entry === undefined) return
     lastEntries.set(name, { ...entry, taskCount: entry.tasks.length })
     if (entry.state !== 'active') return
@@ -27,7 +27,7 @@ export function createMesosMonitors(world: LiveWorld<MesosState>): InvariantMoni
     isOfferedTwice ||= !isOfferedOnce
   }
 
-  function hasChanged(name: string, entry: AgentEntry): boolean {
+  function hasChanged(name: string, entry: AgentTrackedByMaster): boolean {
     const last = lastEntries.get(name)
     return (
       last?.free !== entry.free ||
@@ -49,13 +49,13 @@ export function createMesosMonitors(world: LiveWorld<MesosState>): InvariantMoni
       for (const name of new Set([...before.keys(), ...offered.keys()])) checkAgent(name, master.agents[name])
     }
     for (const name in master.agents) {
-      const entry = master.agents[name] as AgentEntry
+      const entry = master.agents[name] as AgentTrackedByMaster
       if (hasChanged(name, entry)) checkAgent(name, entry)
     }
   }
 
   /** Checks the allocation state at most once per step, for both monitors. */
-  function update(state: MesosState | undefined): void {
+  function update(state: MesosNodeState | undefined): void {
     if (state?.role !== 'master' || checkedStep === world.steps) return
     checkedStep = world.steps
     checkAllocationState(leadingMasterState(world))

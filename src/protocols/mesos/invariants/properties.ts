@@ -1,16 +1,16 @@
 import {
   createPropertySuite,
-  holdsUnless,
+  nothingToCheckVerdict,
   type Property,
   type PropertyVerdict,
-  vacuousVerdict,
+  verdictFromOffenders,
 } from '../../../engine/checker/property.ts'
-import type { MesosState } from '../state.ts'
+import type { MesosNodeState } from '../state.ts'
 import { findMesosViolations, type MesosViolations } from './violations.ts'
 import { MesosViolationTracker } from './violationTracker.ts'
 
 const agentVerdict = ({ hasAgents }: MesosViolations, ...violators: ReadonlySet<string>[]): PropertyVerdict =>
-  hasAgents ? holdsUnless(violators.flatMap((names) => [...names])) : vacuousVerdict('no agents yet')
+  hasAgents ? verdictFromOffenders(violators.flatMap((names) => [...names])) : nothingToCheckVerdict('no agents yet')
 
 /** The invariants of a Mesos cluster. */
 const properties: readonly (Property & { readonly check: (found: MesosViolations) => PropertyVerdict })[] = [
@@ -43,7 +43,8 @@ const properties: readonly (Property & { readonly check: (found: MesosViolations
     label: 'Every task has started',
     meaning: 'Every task of a live framework has been launched, so no task is still waiting for resources.',
     kind: 'eventually',
-    check: ({ hasTasks, waiting }) => (hasTasks ? holdsUnless([...waiting]) : vacuousVerdict('no tasks yet')),
+    check: ({ hasTasks, waiting }) =>
+      hasTasks ? verdictFromOffenders([...waiting]) : nothingToCheckVerdict('no tasks yet'),
   },
 ]
 
@@ -54,7 +55,7 @@ function withoutViolators(verdict: PropertyVerdict): PropertyVerdict {
 
 const VIOLATED: PropertyVerdict = { holds: false }
 
-export const mesosProperties = createPropertySuite<MesosState, MesosViolations>(
+export const mesosProperties = createPropertySuite<MesosNodeState, MesosViolations>(
   findMesosViolations,
   properties,
   (world) => {

@@ -1,14 +1,14 @@
-import type { LiveWorld } from '../../../engine/kernel/world.ts'
+import type { RunningWorld } from '../../../engine/kernel/world.ts'
 import { leadingMasterState } from '../leader.ts'
 import { NO_RESOURCES, type Resources } from '../resources.ts'
-import type { FrameworkState, MesosMasterState, MesosState } from '../state.ts'
+import type { FrameworkState, MesosMasterState, MesosNodeState } from '../state.ts'
 import {
+  agentStateIfLive,
   checkAgentEntry,
   findMesosViolations,
   hasEntries,
-  hasTaskNotRun,
   isAgentOverloaded,
-  liveAgentState,
+  isTaskUnstartedOrFailed,
   type MesosViolations,
   offeredResourcesByAgent,
 } from './violations.ts'
@@ -26,14 +26,14 @@ export class MesosViolationTracker implements MesosViolations {
   readonly offeredTwice: Set<string>
   readonly outOfSync: Set<string>
   readonly waiting: Set<string>
-  readonly #world: LiveWorld<MesosState>
+  readonly #world: RunningWorld<MesosNodeState>
   #steps: number
   #master: MesosMasterState
   #offered: ReadonlyMap<string, Resources>
   /** For each framework, the task that was most recently found to have never run. */
   readonly #unstartedTask = new Map<string, string>()
 
-  constructor(world: LiveWorld<MesosState>) {
+  constructor(world: RunningWorld<MesosNodeState>) {
     this.#world = world
     this.#steps = world.steps
     this.#master = leadingMasterState(world)
@@ -93,7 +93,7 @@ export class MesosViolationTracker implements MesosViolations {
     const entry = this.#master.agents[name]
     const checks =
       entry?.state === 'active'
-        ? checkAgentEntry(entry, this.#offered.get(name) ?? NO_RESOURCES, liveAgentState(this.#world, name, entry))
+        ? checkAgentEntry(entry, this.#offered.get(name) ?? NO_RESOURCES, agentStateIfLive(this.#world, name, entry))
         : undefined
     setMembership(this.unbalanced, name, checks?.isBalanced === false)
     setMembership(this.offeredTwice, name, checks?.isOfferedOnce === false)
@@ -106,9 +106,9 @@ export class MesosViolationTracker implements MesosViolations {
    */
   #hasUnstartedTask(framework: string, tasks: FrameworkState['tasks']): boolean {
     const known = this.#unstartedTask.get(framework)
-    if (known !== undefined && hasTaskNotRun(tasks[known]?.state)) return true
+    if (known !== undefined && isTaskUnstartedOrFailed(tasks[known]?.state)) return true
     for (const name in tasks) {
-      if (!hasTaskNotRun(tasks[name]?.state)) continue
+      if (!isTaskUnstartedOrFailed(tasks[name]?.state)) continue
       this.#unstartedTask.set(framework, name)
       return true
     }

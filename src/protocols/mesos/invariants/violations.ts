@@ -1,13 +1,13 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import { leadingMasterState } from '../leader.ts'
-import { offersLockResources } from '../master/allocationState.ts'
+import { doOffersLockResources } from '../master/allocationState.ts'
 import { addResources, NO_RESOURCES, type Resources, resourcesEqual, resourcesFit, sumResources } from '../resources.ts'
 import type {
-  AgentEntry,
   AgentState,
+  AgentTrackedByMaster,
   FrameworkState,
   MesosMasterState,
-  MesosState,
+  MesosNodeState,
   MesosTaskAttempt,
 } from '../state.ts'
 
@@ -37,7 +37,7 @@ export interface MesosViolations {
  */
 export function offeredResourcesByAgent(master: MesosMasterState): Map<string, Resources> {
   const offered = new Map<string, Resources>()
-  if (!offersLockResources(master)) return offered
+  if (!doOffersLockResources(master)) return offered
   for (const { parts } of master.offers) {
     for (const { agent, ...part } of parts) offered.set(agent, addResources(offered.get(agent) ?? NO_RESOURCES, part))
   }
@@ -52,12 +52,12 @@ export function hasEntries(record: Readonly<Record<string, unknown>>): boolean {
 export const isAgentOverloaded = ({ tasks, total }: AgentState): boolean => !resourcesFit(sumResources(tasks), total)
 
 /** Returns whether a task is waiting for resources, is still being launched, or has failed. */
-export const hasTaskNotRun = (state: FrameworkState['tasks'][string]['state'] | undefined): boolean =>
+export const isTaskUnstartedOrFailed = (state: FrameworkState['tasks'][string]['state'] | undefined): boolean =>
   state === 'waiting' || state === 'staging' || state === 'failed'
 
 /** Checks an agent's entry in the master's allocation state. Callers pass only active agents. */
 export function checkAgentEntry(
-  entry: AgentEntry,
+  entry: AgentTrackedByMaster,
   offered: Resources,
   agentState: AgentState | undefined,
 ): { isBalanced: boolean; isOfferedOnce: boolean; isInSync: boolean } {
@@ -81,14 +81,14 @@ const attemptsKey = (tasks: readonly MesosTaskAttempt[]) =>
     .join()
 
 /** Returns the agent's own state, or undefined if the agent is down or its session differs from the master's entry. */
-export function liveAgentState(world: World<MesosState>, name: string, { session }: AgentEntry) {
+export function agentStateIfLive(world: World<MesosNodeState>, name: string, { session }: AgentTrackedByMaster) {
   const state = world.state(name)
   const isSameSession = world.status(name) === 'up' && state?.role === 'agent' && state.session === session
   return isSameSession ? state : undefined
 }
 
 /** Checks the whole cluster, in time proportional to the number of agents, tasks and offer parts. */
-export function findMesosViolations(world: World<MesosState>): MesosViolations {
+export function findMesosViolations(world: World<MesosNodeState>): MesosViolations {
   const master = leadingMasterState(world)
   const found = {
     hasAgents: hasEntries(master.agents),
@@ -102,7 +102,7 @@ export function findMesosViolations(world: World<MesosState>): MesosViolations {
   const offered = offeredResourcesByAgent(master)
   for (const [name, entry] of Object.entries(master.agents)) {
     if (entry.state !== 'active') continue
-    const checks = checkAgentEntry(entry, offered.get(name) ?? NO_RESOURCES, liveAgentState(world, name, entry))
+    const checks = checkAgentEntry(entry, offered.get(name) ?? NO_RESOURCES, agentStateIfLive(world, name, entry))
     if (!checks.isBalanced) found.unbalanced.add(name)
     if (!checks.isOfferedOnce) found.offeredTwice.add(name)
     if (!checks.isInSync) found.outOfSync.add(name)
@@ -112,7 +112,7 @@ export function findMesosViolations(world: World<MesosState>): MesosViolations {
     if (state?.role === 'framework' && hasEntries(state.tasks)) found.hasTasks = true
     if (world.status(address) !== 'up') continue
     if (state?.role === 'agent' && isAgentOverloaded(state)) found.overloaded.add(String(address))
-    if (state?.role === 'framework' && Object.values(state.tasks).some((task) => hasTaskNotRun(task.state)))
+    if (state?.role === 'framework' && Object.values(state.tasks).some((task) => isTaskUnstartedOrFailed(task.state)))
       found.waiting.add(String(address))
   }
   return found

@@ -1,20 +1,25 @@
-import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
-import { masterAsSubject } from '../masterSubject.ts'
+import { masterAsSentenceSubject } from '../masterSubject.ts'
 import { formatTaskWithJob, type MesosContext, type MesosMessage, type TaskStatusUpdate } from '../messages.ts'
 import { mesosMilestones } from '../milestones.ts'
-import type { MesosCodeFlags } from '../mutations.ts'
+import type { MesosMutationFlags } from '../mutations.ts'
 import { addResources, copyResources, formatResources, NO_RESOURCES } from '../resources.ts'
 import {
-  type AgentEntry,
+  type AgentTrackedByMaster,
   copyFrameworkInfo,
-  type FrameworkEntry,
+  type FrameworkTrackedByMaster,
   isSameAttempt,
   type MesosMasterState,
   type TaskLaunch,
 } from '../state.ts'
 import { allocateResources, onClusterChanged, rescindOffer } from './allocation.ts'
-import { freeTaskResources, isFrameworkActive, isFrameworkRemoved, recordTaskAllocation } from './allocationState.ts'
+import {
+  isFrameworkActive,
+  isFrameworkRemoved,
+  markTaskResourcesFree,
+  recordTaskAllocation,
+} from './allocationState.ts'
 import { addRecoveringFramework, sendFrameworkHeartbeats } from './frameworks.ts'
 import { announceNewMaster, emptyAgentEntry } from './leadership.ts'
 
@@ -24,7 +29,7 @@ type MessageOfKind<K extends MesosMessage['kind']> = Extract<MesosMessage, { kin
  * Number of missed reports after which the master marks an agent dead. At one report every 15 s, that is 75 s, as in
  * Apache Mesos.
  */
-export const MAX_MISSED_REPORTS = 5
+export const MAX_MISSED_AGENT_REPORTS = 5
 /** Agents have so long to come back to a new master (Apache Mesos docs, "High Availability"). */
 const REREGISTER_TIMEOUT_us = fromSeconds(600)
 /**
@@ -37,7 +42,7 @@ export function registerAgent(
   m: MesosMasterState,
   agent: string,
   message: MessageOfKind<'registerAgent'>,
-  { countsTwice }: MesosCodeFlags,
+  { countsTwice }: MesosMutationFlags,
   ctx: MesosContext,
 ): void {
   const known = m.agents[agent]
@@ -49,7 +54,7 @@ export function registerAgent(
   ctx.send(agent, { kind: 'agentRegistered', session })
   if (known?.session === session && known.state === 'active') {
     ctx.announce?.({
-      says: say`${masterAsSubject(ctx.self)} has already registered agent ${nodeSegment(agent)}`,
+      says: say`${masterAsSentenceSubject(ctx.self)} has already registered agent ${nodeInSentence(agent)}`,
       sends: say`confirms the registration again`,
       routine: true,
     })
@@ -76,9 +81,9 @@ export function registerAgent(
     line: 'register.agent',
     value: formatResources(total),
     says: isBack
-      ? say`${masterAsSubject(ctx.self)} re-registers agent ${nodeSegment(agent)}, which has ${changeSegment(formatResources((m.agents[agent] as AgentEntry).free))} free`
-      : say`${masterAsSubject(ctx.self)} registers agent ${nodeSegment(agent)}, which has ${changeSegment(formatResources(total))} free`,
-    sends: say`sends ${nodeSegment(agent)} a confirmation`,
+      ? say`${masterAsSentenceSubject(ctx.self)} re-registers agent ${nodeInSentence(agent)}, which has ${changedValueInSentence(formatResources((m.agents[agent] as AgentTrackedByMaster).free))} free`
+      : say`${masterAsSentenceSubject(ctx.self)} registers agent ${nodeInSentence(agent)}, which has ${changedValueInSentence(formatResources(total))} free`,
+    sends: say`sends ${nodeInSentence(agent)} a confirmation`,
     ...(isLarge ? { routine: true as const } : {}),
   })
   onClusterChanged(m, ctx)
@@ -90,8 +95,10 @@ function rejectAgent(m: MesosMasterState, agent: string, session: number, ctx: M
   const stop = m.agents[agent]?.state === 'removed'
   ctx.send(agent, { kind: 'shutdownAgent', session, stop })
   ctx.explain?.({
-    says: say`${masterAsSubject(ctx.self)} has already removed agent ${nodeSegment(agent)} from the cluster`,
-    sends: stop ? say`tells ${nodeSegment(agent)} to shut down` : say`tells ${nodeSegment(agent)} to register again`,
+    says: say`${masterAsSentenceSubject(ctx.self)} has already removed agent ${nodeInSentence(agent)} from the cluster`,
+    sends: stop
+      ? say`tells ${nodeInSentence(agent)} to shut down`
+      : say`tells ${nodeInSentence(agent)} to register again`,
   })
 }
 
@@ -103,49 +110,49 @@ export function onAgentReport(
   m: MesosMasterState,
   agent: string,
   message: MessageOfKind<'report'>,
-  flags: MesosCodeFlags,
+  flags: MesosMutationFlags,
   ctx: MesosContext,
 ): void {
   const entry = m.agents[agent]
   if (entry === undefined || entry.state === 'recovering') {
     ctx.send(agent, { kind: 'newMaster', epoch: m.epoch, again: true })
     ctx.explain?.({
-      says: say`${masterAsSubject(ctx.self)} receives a report from agent ${nodeSegment(agent)}, which has not registered with it yet`,
-      sends: say`asks ${nodeSegment(agent)} to register`,
+      says: say`${masterAsSentenceSubject(ctx.self)} receives a report from agent ${nodeInSentence(agent)}, which has not registered with it yet`,
+      sends: say`asks ${nodeInSentence(agent)} to register`,
     })
     return
   }
   if (message.session < entry.session) {
     ctx.announce?.({
-      says: say`${masterAsSubject(ctx.self)} ignores an outdated report, because agent ${nodeSegment(agent)} has registered again since then`,
+      says: say`${masterAsSentenceSubject(ctx.self)} ignores an outdated report, because agent ${nodeInSentence(agent)} has registered again since then`,
       routine: true,
     })
     return
   }
   if (entry.state !== 'active') return rejectAgent(m, agent, message.session, ctx)
   if (entry.silent !== 0) entry.silent = 0
-  for (const update of message.updates) onMasterStatusUpdate(m, agent, message.session, update, flags, ctx, true)
+  for (const update of message.updates) onTaskStatusAtMaster(m, agent, message.session, update, flags, ctx, true)
   const hasRepeated = resendLostLaunches(m, agent, message, ctx)
   const gone = new Set(
     message.tasks.filter(({ framework }) => isFrameworkRemoved(m, framework)).map(({ framework }) => framework),
   )
   for (const framework of gone) {
     ctx.send(agent, { kind: 'shutdownFramework', framework })
-    ctx.explain?.({ sends: say`again tells agent ${nodeSegment(agent)} to stop ${framework}’s executor` })
+    ctx.explain?.({ sends: say`again tells agent ${nodeInSentence(agent)} to stop ${framework}’s executor` })
   }
   if (message.updates.length > 0 || hasRepeated || gone.size > 0) return
   ctx.announce?.({
     line: 'report.note',
     value: agent,
-    says: say`${masterAsSubject(ctx.self)} receives a report from agent ${nodeSegment(agent)}, so it knows that the agent is alive`,
+    says: say`${masterAsSentenceSubject(ctx.self)} receives a report from agent ${nodeInSentence(agent)}, so it knows that the agent is alive`,
     routine: true,
   })
 }
 
 /** Tells an agent to run a task. */
 export function sendTaskLaunch(m: MesosMasterState, launch: TaskLaunch, ctx: MesosContext): void {
-  const { session } = m.agents[launch.agent] as AgentEntry
-  const info = copyFrameworkInfo(m.frameworks[launch.framework] as FrameworkEntry)
+  const { session } = m.agents[launch.agent] as AgentTrackedByMaster
+  const info = copyFrameworkInfo(m.frameworks[launch.framework] as FrameworkTrackedByMaster)
   ctx.send(launch.agent, { kind: 'runTask', session, launch, info })
 }
 
@@ -160,7 +167,7 @@ function resendLostLaunches(
   ctx: MesosContext,
 ): boolean {
   let hasRepeated = false
-  for (const task of (m.agents[agent] as AgentEntry).tasks) {
+  for (const task of (m.agents[agent] as AgentTrackedByMaster).tasks) {
     const isKnown = message.tasks.some((candidate) => isSameAttempt(candidate, task))
     if (task.state !== 'staging') continue
     if (isKnown) {
@@ -175,7 +182,7 @@ function resendLostLaunches(
     hasRepeated = true
     ctx.explain?.({
       line: 'accept.run',
-      sends: say`resends ${nodeSegment(framework)}’s ${name} to agent ${nodeSegment(agent)}`,
+      sends: say`resends ${nodeInSentence(framework)}’s ${name} to agent ${nodeInSentence(agent)}`,
     })
   }
   return hasRepeated
@@ -185,19 +192,19 @@ function resendLostLaunches(
  * `master.statusUpdate(task)`: frees the resources of a task that has ended and forwards the update. An update repeated
  * in a report is not a routine step, because it shows that the original or its acknowledgment was lost.
  */
-export function onMasterStatusUpdate(
+export function onTaskStatusAtMaster(
   m: MesosMasterState,
   agent: string,
   session: number,
   update: TaskStatusUpdate,
-  { freesEndedTasks }: MesosCodeFlags,
+  { freesEndedTasks }: MesosMutationFlags,
   ctx: MesosContext,
   isRepeated = false,
 ): void {
   const entry = m.agents[agent]
   if (entry?.state !== 'active' || entry.session !== session) {
     ctx.announce?.({
-      says: say`${masterAsSubject(ctx.self)} ignores the status update, because the earlier registration of agent ${nodeSegment(agent)} is no longer valid`,
+      says: say`${masterAsSentenceSubject(ctx.self)} ignores the status update, because the earlier registration of agent ${nodeInSentence(agent)} is no longer valid`,
       routine: true,
     })
     return
@@ -208,8 +215,8 @@ export function onMasterStatusUpdate(
   // The master itself acknowledges updates for a removed framework. A framework that has yet to re-register gets the
   // update when the agent repeats it.
   const forwardText = isFrameworkGone
-    ? say`acknowledges the update to agent ${nodeSegment(agent)}`
-    : say`forwards the status update to ${nodeSegment(framework)}`
+    ? say`acknowledges the update to agent ${nodeInSentence(agent)}`
+    : say`forwards the status update to ${nodeInSentence(framework)}`
   if (isFrameworkGone) ctx.send(agent, { kind: 'acknowledge', session, agent, update })
   else if (isFrameworkActive(m, framework)) ctx.send(framework, { kind: 'statusUpdate', session, agent, update })
   if (allocatedTask === undefined || state === 'running') {
@@ -217,19 +224,19 @@ export function onMasterStatusUpdate(
     ctx.announce?.({
       line: 'status.forward',
       value: `${task} ${state}`,
-      says: say`${masterAsSubject(ctx.self)} learns that ${nodeSegment(framework)}’s ${task} on agent ${nodeSegment(agent)} is ${state}`,
+      says: say`${masterAsSentenceSubject(ctx.self)} learns that ${nodeInSentence(framework)}’s ${task} on agent ${nodeInSentence(agent)} is ${state}`,
       sends: forwardText,
       ...(isRepeated ? {} : { routine: true as const }),
     })
     return
   }
   const name = formatTaskWithJob(allocatedTask)
-  if (freesEndedTasks) freeTaskResources(m, agent, allocatedTask)
+  if (freesEndedTasks) markTaskResourcesFree(m, agent, allocatedTask)
   ctx.explain?.({ line: 'status.ended', value: state, outcome: true })
   ctx.explain?.({
     line: 'status.free',
     value: formatResources(allocatedTask),
-    says: say`${masterAsSubject(ctx.self)} frees ${changeSegment(formatResources(allocatedTask))} on agent ${nodeSegment(agent)}, because ${nodeSegment(framework)}’s ${name} ${state === 'finished' ? 'has' : 'was'} ${state}`,
+    says: say`${masterAsSentenceSubject(ctx.self)} frees ${changedValueInSentence(formatResources(allocatedTask))} on agent ${nodeInSentence(agent)}, because ${nodeInSentence(framework)}’s ${name} ${state === 'finished' ? 'has' : 'was'} ${state}`,
     sends: forwardText,
   })
   onClusterChanged(m, ctx)
@@ -240,10 +247,10 @@ export function detectClusterFailures(m: MesosMasterState, ctx: MesosContext): v
   ctx.setTimer({ kind: 'watch', epoch: m.epoch }, m.report_us, 'background')
   const silent: string[] = []
   for (const name of Object.keys(m.agents)) {
-    const entry = m.agents[name] as AgentEntry
+    const entry = m.agents[name] as AgentTrackedByMaster
     if (entry.state === 'removed') continue
     entry.silent++
-    if (entry.state === 'active' && entry.silent > MAX_MISSED_REPORTS) silent.push(name)
+    if (entry.state === 'active' && entry.silent > MAX_MISSED_AGENT_REPORTS) silent.push(name)
     if (entry.state === 'recovering' && entry.silent * m.report_us > REREGISTER_TIMEOUT_us) silent.push(name)
   }
   if (m.epoch > 1) announceNewMaster(m, ctx)
@@ -251,7 +258,7 @@ export function detectClusterFailures(m: MesosMasterState, ctx: MesosContext): v
   if (silent.length === 0) {
     ctx.announce?.({
       line: 'watch.if',
-      says: say`${masterAsSubject(ctx.self)} checks for failed agents. No agent has missed ${MAX_MISSED_REPORTS} reports, so none is marked dead`,
+      says: say`${masterAsSentenceSubject(ctx.self)} checks for failed agents. No agent has missed ${MAX_MISSED_AGENT_REPORTS} reports, so none is marked dead`,
       routine: true,
     })
     return
@@ -260,7 +267,7 @@ export function detectClusterFailures(m: MesosMasterState, ctx: MesosContext): v
   for (const agent of silent) {
     ctx.announce?.({
       line: 'watch.drop',
-      says: say`${masterAsSubject(ctx.self)} ${changeSegment('marks')} agent ${nodeSegment(agent)} ${changeSegment('dead')} after ${MAX_MISSED_REPORTS} missed reports`,
+      says: say`${masterAsSentenceSubject(ctx.self)} ${changedValueInSentence('marks')} agent ${nodeInSentence(agent)} ${changedValueInSentence('dead')} after ${MAX_MISSED_AGENT_REPORTS} missed reports`,
       milestone: mesosMilestones.markDead(agent),
     })
     dropAgent(m, agent, 'lost', ctx)
@@ -269,17 +276,17 @@ export function detectClusterFailures(m: MesosMasterState, ctx: MesosContext): v
 
 /** Marks an agent as lost or removed, rescinds the offers that include it, and reports its tasks as lost. */
 function dropAgent(m: MesosMasterState, agent: string, state: 'lost' | 'removed', ctx: MesosContext): void {
-  const entry = m.agents[agent] as AgentEntry
+  const entry = m.agents[agent] as AgentTrackedByMaster
   for (const offer of m.offers.filter(({ parts }) => parts.some((part) => part.agent === agent)))
     rescindOffer(m, offer, ctx)
   const lost = [...entry.tasks]
   for (const allocatedTask of lost) {
     const { framework, task, attempt } = allocatedTask
-    freeTaskResources(m, agent, allocatedTask)
+    markTaskResourcesFree(m, agent, allocatedTask)
     if (!isFrameworkActive(m, framework)) continue
     const update = { framework, task, attempt, state: 'lost' } as const
     ctx.send(framework, { kind: 'statusUpdate', session: null, agent, update })
-    ctx.explain?.({ sends: say`tells ${nodeSegment(framework)} that ${task} was lost` })
+    ctx.explain?.({ sends: say`tells ${nodeInSentence(framework)} that ${task} was lost` })
   }
   ctx.reply(entry.operation, { state })
   m.registry.agents[agent] = { session: entry.session, state, operation: entry.operation }
@@ -296,13 +303,13 @@ export function removeAgent(m: MesosMasterState, agent: string, ctx: MesosContex
   const entry = m.agents[agent]
   if (entry === undefined || entry.state === 'removed') {
     ctx.explain?.({
-      says: say`${masterAsSubject(ctx.self)} cannot remove agent ${agent}, because no such agent is registered`,
+      says: say`${masterAsSentenceSubject(ctx.self)} cannot remove agent ${agent}, because no such agent is registered`,
     })
     return
   }
   ctx.announce?.({
-    says: say`${masterAsSubject(ctx.self)} ${changeSegment('removes')} agent ${nodeSegment(agent)} from the cluster`,
-    sends: say`tells ${nodeSegment(agent)} to shut down`,
+    says: say`${masterAsSentenceSubject(ctx.self)} ${changedValueInSentence('removes')} agent ${nodeInSentence(agent)} from the cluster`,
+    sends: say`tells ${nodeInSentence(agent)} to shut down`,
     milestone: mesosMilestones.remove(agent),
   })
   ctx.send(agent, { kind: 'shutdownAgent', session: entry.session, stop: true })

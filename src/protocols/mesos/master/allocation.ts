@@ -1,8 +1,8 @@
-import { changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
 import { ALLOCATION_MODULES, type AllocationModule, type FrameworkShare } from '../allocator/modules.ts'
-import { type AllocationGrant, runAllocationRound, type SkippedFramework } from '../allocator/round.ts'
-import { AllocationSorter, type SorterEntry, type SorterPrecedence } from '../allocator/sorter.ts'
-import { masterAsSubject } from '../masterSubject.ts'
+import { type ResourcesGrantedInRound, runAllocationRound, type SkippedFramework } from '../allocator/round.ts'
+import { AllocationSorter, type FrameworkToRank, type RankingReason } from '../allocator/sorter.ts'
+import { masterAsSentenceSubject } from '../masterSubject.ts'
 import { formatAgentList, formatShortList, type MesosContext } from '../messages.ts'
 import { mesosMilestones } from '../milestones.ts'
 import {
@@ -10,27 +10,27 @@ import {
   addResources,
   copyResources,
   formatResources,
-  isOfferable,
+  isLargeEnoughToOffer,
   sumResources,
 } from '../resources.ts'
 import { runAlternativeScheduler } from '../schedulers/allocate.ts'
 import {
-  type AllocationReason,
-  type FrameworkEntry,
-  MAX_LEDGER_LENGTH,
+  type AllocationOrderReason,
+  type FrameworkTrackedByMaster,
+  MAX_REMEMBERED_ALLOCATIONS,
   type MesosMasterState,
   type OfferFilter,
-  type OpenOffer,
-  pushBounded,
+  pushAndDropOldest,
   type TaskLaunch,
+  type UnansweredOffer,
 } from '../state.ts'
 import {
   activeAgents,
   frameworksWantingOffers,
-  freeOfferedResources,
+  markOfferedResourcesFree,
   totalClusterResources,
 } from './allocationState.ts'
-import { hasOfferFilters, offerSkipReason, sendResourceOffer } from './offers.ts'
+import { hasOfferFilters, reasonNotToOffer, sendResourceOffer } from './offers.ts'
 
 /**
  * `master.allocateResources()`: for each agent, the allocation module picks a framework, and the master offers it all of the
@@ -42,14 +42,14 @@ import { hasOfferFilters, offerSkipReason, sendResourceOffer } from './offers.ts
 export function allocateResources(m: MesosMasterState, ctx: MesosContext, only?: string): boolean {
   if (m.scheduler !== undefined) return runAlternativeScheduler(m, m.scheduler, ctx)
   if (countAwaitedAgents(m) > 0) return false
-  const all = activeAgents(m).flatMap(([agent, { free }]) => (isOfferable(free) ? [{ agent, ...free }] : []))
+  const all = activeAgents(m).flatMap(([agent, { free }]) => (isLargeEnoughToOffer(free) ? [{ agent, ...free }] : []))
   const agents = only === undefined ? shuffled(all, ctx) : all.filter(({ agent }) => agent === only)
   const grants = runAllocationRound({
     sorter: sorterOf(m, 'tasksAndOffers'),
     agents,
     free: sumResources(all),
     quotas: m.registry.quotas,
-    skipReason: (framework, part) => offerSkipReason(m, framework, part),
+    skipReason: (framework, part) => reasonNotToOffer(m, framework, part),
   })
   const inOrder = new Map(all.map(({ agent }, i) => [agent, i]))
   const indexOf = ({ agent }: AgentResources) => inOrder.get(agent) as number
@@ -74,19 +74,19 @@ function countAwaitedAgents(m: MesosMasterState): number {
 }
 
 /** Returns a sentence that says the master is waiting for agents to re-register, or undefined if it is not waiting. */
-export function describeAllocationPause(m: MesosMasterState, ctx: MesosContext): Sentence | undefined {
+export function describeWhyAllocationIsPaused(m: MesosMasterState, ctx: MesosContext): Sentence | undefined {
   const missing = countAwaitedAgents(m)
   const agents = missing === 1 ? '1 more agent has' : `${missing} more agents have`
   return missing === 0
     ? undefined
-    : say`${masterAsSubject(ctx.self)} makes no offers until ${changeSegment(`${agents} re-registered`)}, so that it does not violate a quota`
+    : say`${masterAsSentenceSubject(ctx.self)} makes no offers until ${changedValueInSentence(`${agents} re-registered`)}, so that it does not violate a quota`
 }
 
 /**
  * Runs an allocation round as a step of its own, and explains why if no offer is made. That step is routine unless the
  * user requested the round.
  */
-export function allocateOrExplain(m: MesosMasterState, ctx: MesosContext, isUserRequest = false): void {
+export function allocateOrExplainWhyNot(m: MesosMasterState, ctx: MesosContext, isUserRequest = false): void {
   if (allocateResources(m, ctx)) return
   ctx.announce?.({
     line: 'allocate.offer',
@@ -97,15 +97,15 @@ export function allocateOrExplain(m: MesosMasterState, ctx: MesosContext, isUser
 }
 
 function describeNoOffer(m: MesosMasterState, ctx: MesosContext): Sentence {
-  const pause = describeAllocationPause(m, ctx)
+  const pause = describeWhyAllocationIsPaused(m, ctx)
   if (pause !== undefined) return pause
   const kept = Object.keys(m.registry.quotas).length > 0 ? ' that are not reserved by a quota' : ''
-  if (activeAgents(m).some(([, { free }]) => isOfferable(free)))
-    return say`${masterAsSubject(ctx.self)} makes no offer in this round, because no framework currently wants the free resources${kept}`
+  if (activeAgents(m).some(([, { free }]) => isLargeEnoughToOffer(free)))
+    return say`${masterAsSentenceSubject(ctx.self)} makes no offer in this round, because no framework currently wants the free resources${kept}`
   const holders = [...new Set(m.offers.map(({ framework }) => framework))]
   return holders.length === 0
-    ? say`${masterAsSubject(ctx.self)} has no free resources to offer`
-    : say`${masterAsSubject(ctx.self)} has no free resources to offer, because ${formatShortList(holders)} ${holders.length === 1 ? 'has not answered its offer' : 'have not answered their offers'}`
+    ? say`${masterAsSentenceSubject(ctx.self)} has no free resources to offer`
+    : say`${masterAsSentenceSubject(ctx.self)} has no free resources to offer, because ${formatShortList(holders)} ${holders.length === 1 ? 'has not answered its offer' : 'have not answered their offers'}`
 }
 
 /** Shuffles the agents, as Mesos does, so that a framework does not always get the same machines. */
@@ -124,7 +124,7 @@ function shuffled<T>(agents: readonly T[], ctx: MesosContext): T[] {
  */
 function sorterOf(m: MesosMasterState, counting: 'tasksAndOffers' | 'tasks'): AllocationSorter {
   const active = Object.entries(m.frameworks).filter(([, { state }]) => state === 'active')
-  const claims = active.map(([framework, entry]): SorterEntry => {
+  const claims = active.map(([framework, entry]): FrameworkToRank => {
     const { allocated, offered, allocations, weight, group } = entry
     return {
       framework,
@@ -161,7 +161,7 @@ export function rankFrameworks(m: MesosMasterState): FrameworkShare[] {
 /**
  * @param isFirst Whether this is the first offer of the round. Only that offer explains why its framework was picked.
  */
-function makeOffer(m: MesosMasterState, grant: AllocationGrant, isFirst: boolean, ctx: MesosContext): void {
+function makeOffer(m: MesosMasterState, grant: ResourcesGrantedInRound, isFirst: boolean, ctx: MesosContext): void {
   const { framework, parts, standings, passed, precedence } = grant
   const id = sendResourceOffer(m, framework, parts, ctx)
   const decision = {
@@ -172,13 +172,13 @@ function makeOffer(m: MesosMasterState, grant: AllocationGrant, isFirst: boolean
     passed,
     reason: precedence === undefined ? null : reasonOf(precedence),
   }
-  pushBounded(m.ledger, decision, MAX_LEDGER_LENGTH)
+  pushAndDropOldest(m.ledger, decision, MAX_REMEMBERED_ALLOCATIONS)
   explainOffer(m, grant, isFirst, ctx)
 }
 
 /** Converts the sorter's comparison into the plain data that the ledger stores. */
-function reasonOf({ by, first, second }: SorterPrecedence): AllocationReason {
-  const of = ({ name, figure, allocations, weight }: SorterPrecedence['first']) => ({
+function reasonOf({ by, first, second }: RankingReason): AllocationOrderReason {
+  const of = ({ name, figure, allocations, weight }: RankingReason['first']) => ({
     name,
     figure,
     allocations,
@@ -189,7 +189,7 @@ function reasonOf({ by, first, second }: SorterPrecedence): AllocationReason {
 
 function explainOffer(
   m: MesosMasterState,
-  { framework, parts, standings, passed, precedence }: AllocationGrant,
+  { framework, parts, standings, passed, precedence }: ResourcesGrantedInRound,
   isFirst: boolean,
   ctx: MesosContext,
 ): void {
@@ -202,19 +202,19 @@ function explainOffer(
     ctx.explain?.({
       line: 'allocate.offer',
       value: all,
-      says: say`${masterAsSubject(ctx.self)} picks ${nodeSegment(framework)}${passed.length > 0 ? describeSkipped(passed) : describePrecedence(module, precedence)}`,
+      says: say`${masterAsSentenceSubject(ctx.self)} picks ${nodeInSentence(framework)}${passed.length > 0 ? describeSkipped(passed) : describePrecedence(module, precedence)}`,
     })
   }
   ctx.announce({
     line: 'allocate.send',
     value: `to ${framework}`,
-    sends: say`offers ${nodeSegment(framework)} ${changeSegment(all)} on ${formatAgentList(parts)}`,
+    sends: say`offers ${nodeInSentence(framework)} ${changedValueInSentence(all)} on ${formatAgentList(parts)}`,
     milestone: mesosMilestones.offer(framework),
   })
 }
 
 /** Explains why a framework ranks above the next one: ", which has the lowest dominant share (0% vs. Hadoop’s 20%)". */
-function describePrecedence(module: AllocationModule, precedence: SorterPrecedence | undefined): string {
+function describePrecedence(module: AllocationModule, precedence: RankingReason | undefined): string {
   if (precedence === undefined) return ', the only framework'
   const { by, first, second } = precedence
   const isWeighted = module !== ALLOCATION_MODULES.priority && (first.weight !== 1 || second.weight !== 1)
@@ -248,9 +248,9 @@ function describeSkipped(passed: readonly SkippedFramework[]): string {
  */
 export function runPeriodicAllocation(m: MesosMasterState, ctx: MesosContext): void {
   ctx.setTimer({ kind: 'allocate', epoch: m.epoch }, m.interval_us, 'background')
-  if (frameworksWantingOffers(m).length > 0) return allocateOrExplain(m, ctx)
+  if (frameworksWantingOffers(m).length > 0) return allocateOrExplainWhyNot(m, ctx)
   ctx.announce?.({
-    says: say`${masterAsSubject(ctx.self)} makes no offer in this round, because no framework is asking for offers`,
+    says: say`${masterAsSentenceSubject(ctx.self)} makes no offer in this round, because no framework is asking for offers`,
     routine: true,
   })
 }
@@ -269,7 +269,7 @@ export function scheduleImmediateAllocation(m: MesosMasterState, ctx: MesosConte
 /** Closes an offer that was answered or withdrawn. The caller must already have allocated or freed its resources. */
 export function closeOffer(
   m: MesosMasterState,
-  offer: OpenOffer,
+  offer: UnansweredOffer,
   outcome: 'accepted' | 'declined' | 'rescinded' | 'conflict',
   ctx: MesosContext,
   conflicts: readonly TaskLaunch[] = [],
@@ -281,16 +281,16 @@ export function closeOffer(
 }
 
 /** Frees an offer's resources and closes the offer, without notifying the framework. */
-export function withdrawOffer(m: MesosMasterState, offer: OpenOffer, ctx: MesosContext): void {
-  for (const part of offer.parts) freeOfferedResources(m, offer.framework, part)
+export function withdrawOffer(m: MesosMasterState, offer: UnansweredOffer, ctx: MesosContext): void {
+  for (const part of offer.parts) markOfferedResourcesFree(m, offer.framework, part)
   closeOffer(m, offer, 'rescinded', ctx)
 }
 
 /** Withdraws an offer that is no longer valid and notifies the framework. */
-export function rescindOffer(m: MesosMasterState, offer: OpenOffer, ctx: MesosContext): void {
+export function rescindOffer(m: MesosMasterState, offer: UnansweredOffer, ctx: MesosContext): void {
   withdrawOffer(m, offer, ctx)
   ctx.send(offer.framework, { kind: 'rescind', offer: offer.id, again: false })
-  ctx.explain?.({ sends: say`withdraws its offer to ${nodeSegment(offer.framework)}` })
+  ctx.explain?.({ sends: say`withdraws its offer to ${nodeInSentence(offer.framework)}` })
 }
 
 /** Stops offering these resources to the framework for `refuse_us`. Each decline creates its own filter. */
@@ -301,7 +301,7 @@ export function addOfferFilter(
   refuse_us: number,
   ctx: MesosContext,
 ): void {
-  const entry = m.frameworks[framework] as FrameworkEntry
+  const entry = m.frameworks[framework] as FrameworkTrackedByMaster
   if (refuse_us === 0 || parts.length === 0) return
   const id = m.nextId++
   for (const { agent, ...part } of parts) {
@@ -332,8 +332,8 @@ export function onOfferFilterExpired(m: MesosMasterState, framework: string, fil
     value: framework,
     says:
       open.length === 0
-        ? say`${masterAsSubject(ctx.self)} stops blocking offers of resources that ${nodeSegment(framework)} declined, but has nothing new to offer ${framework}`
-        : say`${masterAsSubject(ctx.self)} has waited long enough and may again offer ${nodeSegment(framework)} the resources that ${framework} declined on ${open.length === 1 ? `agent ${open[0]}` : `${open.length} agents`}`,
+        ? say`${masterAsSentenceSubject(ctx.self)} stops blocking offers of resources that ${nodeInSentence(framework)} declined, but has nothing new to offer ${framework}`
+        : say`${masterAsSentenceSubject(ctx.self)} has waited long enough and may again offer ${nodeInSentence(framework)} the resources that ${framework} declined on ${open.length === 1 ? `agent ${open[0]}` : `${open.length} agents`}`,
     ...(isIdle ? { routine: true as const } : {}),
   })
 }

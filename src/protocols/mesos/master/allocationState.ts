@@ -7,9 +7,9 @@ import {
   sumResources,
 } from '../resources.ts'
 import {
-  type AgentEntry,
+  type AgentTrackedByMaster,
   type AllocatedTask,
-  type FrameworkEntry,
+  type FrameworkTrackedByMaster,
   isSameAttempt,
   type MesosMasterState,
 } from '../state.ts'
@@ -18,7 +18,7 @@ import {
 // between those three amounts.
 
 /** Returns the active agents, in the order of registration. */
-export function activeAgents(m: MesosMasterState): [string, AgentEntry][] {
+export function activeAgents(m: MesosMasterState): [string, AgentTrackedByMaster][] {
   return Object.entries(m.agents).filter(([, { state }]) => state === 'active')
 }
 
@@ -45,23 +45,27 @@ export function frameworksWantingOffers(m: MesosMasterState): string[] {
 }
 
 /** False only with shared state, where the resources shown to a framework stay free until it commits. */
-export const offersLockResources = (m: MesosMasterState): boolean => m.scheduler?.kind !== 'sharedState'
+export const doOffersLockResources = (m: MesosMasterState): boolean => m.scheduler?.kind !== 'sharedState'
 
 /** Moves resources from free to offered. */
 export function markResourcesOffered(m: MesosMasterState, framework: string, { agent, ...part }: AgentResources): void {
-  if (!offersLockResources(m)) return
-  const entry = m.agents[agent] as AgentEntry
-  const frameworkEntry = m.frameworks[framework] as FrameworkEntry
+  if (!doOffersLockResources(m)) return
+  const entry = m.agents[agent] as AgentTrackedByMaster
+  const frameworkEntry = m.frameworks[framework] as FrameworkTrackedByMaster
   frameworkEntry.offered = addResources(frameworkEntry.offered, part)
   entry.free = subtractResources(entry.free, part)
   entry.offered = addResources(entry.offered, part)
 }
 
 /** Moves resources from offered to free. */
-export function freeOfferedResources(m: MesosMasterState, framework: string, { agent, ...part }: AgentResources): void {
-  if (!offersLockResources(m)) return
+export function markOfferedResourcesFree(
+  m: MesosMasterState,
+  framework: string,
+  { agent, ...part }: AgentResources,
+): void {
+  if (!doOffersLockResources(m)) return
   const entry = m.agents[agent]
-  const frameworkEntry = m.frameworks[framework] as FrameworkEntry
+  const frameworkEntry = m.frameworks[framework] as FrameworkTrackedByMaster
   frameworkEntry.offered = subtractResources(frameworkEntry.offered, part)
   if (entry?.state !== 'active') return
   entry.offered = subtractResources(entry.offered, part)
@@ -70,13 +74,13 @@ export function freeOfferedResources(m: MesosMasterState, framework: string, { a
 
 /** Moves a task's resources from offered to allocated. */
 export function allocateTaskFromOffer(m: MesosMasterState, agent: string, task: AllocatedTask): void {
-  freeOfferedResources(m, task.framework, { agent, ...copyResources(task) })
+  markOfferedResourcesFree(m, task.framework, { agent, ...copyResources(task) })
   recordTaskAllocation(m, agent, task)
 }
 
 /** Moves a task's resources from free to allocated. Also used for the tasks that a re-registering agent reports. */
 export function recordTaskAllocation(m: MesosMasterState, agent: string, task: AllocatedTask): void {
-  const entry = m.agents[agent] as AgentEntry
+  const entry = m.agents[agent] as AgentTrackedByMaster
   entry.free = subtractResources(entry.free, task)
   entry.allocated = addResources(entry.allocated, task)
   entry.tasks.push(task)
@@ -86,8 +90,8 @@ export function recordTaskAllocation(m: MesosMasterState, agent: string, task: A
 }
 
 /** Moves the resources of a task that has ended from allocated to free. */
-export function freeTaskResources(m: MesosMasterState, agent: string, task: AllocatedTask): void {
-  const entry = m.agents[agent] as AgentEntry
+export function markTaskResourcesFree(m: MesosMasterState, agent: string, task: AllocatedTask): void {
+  const entry = m.agents[agent] as AgentTrackedByMaster
   entry.tasks = entry.tasks.filter((candidate) => !isSameAttempt(candidate, task))
   entry.allocated = subtractResources(entry.allocated, task)
   entry.free = addResources(entry.free, task)

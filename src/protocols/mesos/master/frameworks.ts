@@ -1,12 +1,12 @@
-import { changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
-import { masterAsSubject } from '../masterSubject.ts'
-import { type ExpectedTask, formatShortList, type MesosContext, type MesosMessage } from '../messages.ts'
+import { changedValueInSentence, nodeInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
+import { masterAsSentenceSubject } from '../masterSubject.ts'
+import { formatShortList, type MesosContext, type MesosMessage, type TaskAssumedActive } from '../messages.ts'
 import { mesosMilestones } from '../milestones.ts'
 import { NO_RESOURCES, sumResources } from '../resources.ts'
 import {
   copyFrameworkInfo,
-  type FrameworkEntry,
   type FrameworkInfo,
+  type FrameworkTrackedByMaster,
   isSameAttempt,
   type MesosMasterState,
 } from '../state.ts'
@@ -19,7 +19,7 @@ type MessageOfKind<K extends MesosMessage['kind']> = Extract<MesosMessage, { kin
 export const MAX_UNANSWERED_HEARTBEATS = 3
 
 /** Handles a message from a removed framework: records that the framework has stopped, or tells it again to stop. */
-export function onRemovedFrameworkMessage(
+export function onMessageFromRemovedFramework(
   m: MesosMasterState,
   framework: string,
   { kind }: MesosMessage,
@@ -28,15 +28,15 @@ export function onRemovedFrameworkMessage(
   if (kind === 'stopped') {
     m.registry.frameworks[framework] = 'stopped'
     ctx.announce?.({
-      says: say`${masterAsSubject(ctx.self)} learns that framework ${nodeSegment(framework)} has stopped`,
+      says: say`${masterAsSentenceSubject(ctx.self)} learns that framework ${nodeInSentence(framework)} has stopped`,
       routine: true,
     })
     return
   }
   ctx.send(framework, { kind: 'teardown', epoch: m.epoch, again: false })
   ctx.explain?.({
-    says: say`${masterAsSubject(ctx.self)} has already removed framework ${nodeSegment(framework)}`,
-    sends: say`tells ${nodeSegment(framework)} to stop`,
+    says: say`${masterAsSentenceSubject(ctx.self)} has already removed framework ${nodeInSentence(framework)}`,
+    sends: say`tells ${nodeInSentence(framework)} to stop`,
   })
 }
 
@@ -55,7 +55,7 @@ export function registerFramework(
   if (known?.connected && !message.failover) {
     if (applySuppressOrRevive(known, message)) onClusterChanged(m, ctx)
     ctx.announce?.({
-      says: say`${masterAsSubject(ctx.self)} has already registered framework ${nodeSegment(framework)}`,
+      says: say`${masterAsSentenceSubject(ctx.self)} has already registered framework ${nodeInSentence(framework)}`,
       routine: true,
     })
     return
@@ -77,14 +77,14 @@ export function registerFramework(
     value: framework,
     says:
       known === undefined
-        ? say`${masterAsSubject(ctx.self)} registers framework ${changeSegment(framework)}`
-        : say`${masterAsSubject(ctx.self)} ${changeSegment('re-registers')} framework ${nodeSegment(framework)}`,
+        ? say`${masterAsSentenceSubject(ctx.self)} registers framework ${changedValueInSentence(framework)}`
+        : say`${masterAsSentenceSubject(ctx.self)} ${changedValueInSentence('re-registers')} framework ${nodeInSentence(framework)}`,
   })
   onClusterChanged(m, ctx)
   allocateResources(m, ctx)
 }
 
-const newEntry = (info: FrameworkInfo): FrameworkEntry => ({
+const newEntry = (info: FrameworkInfo): FrameworkTrackedByMaster => ({
   ...copyFrameworkInfo(info),
   state: 'active',
   suppressed: false,
@@ -110,19 +110,19 @@ export function addRecoveringFramework(
   ctx: MesosContext,
 ): void {
   if (m.frameworks[framework] !== undefined || isFrameworkRemoved(m, framework)) return
-  const entry: FrameworkEntry = { ...newEntry(info), state: 'recovering', connected: false }
+  const entry: FrameworkTrackedByMaster = { ...newEntry(info), state: 'recovering', connected: false }
   m.frameworks[framework] = entry
   startFailoverTimer(framework, entry, ctx)
 }
 
 /** Starts the framework's failover timeout, during which its tasks keep running. */
-function startFailoverTimer(framework: string, entry: FrameworkEntry, ctx: MesosContext): void {
+function startFailoverTimer(framework: string, entry: FrameworkTrackedByMaster, ctx: MesosContext): void {
   if (entry.failover_us !== null)
     entry.failover = ctx.setTimer({ kind: 'failoverEnds', framework }, entry.failover_us, 'background')
 }
 
 /** Cancels the failover timeout, for example because the framework has reconnected or was removed. */
-export function cancelFailoverTimer(entry: FrameworkEntry, ctx: MesosContext): void {
+export function cancelFailoverTimer(entry: FrameworkTrackedByMaster, ctx: MesosContext): void {
   if (entry.failover !== null) ctx.cancelTimer(entry.failover)
   entry.failover = null
 }
@@ -132,8 +132,8 @@ export function cancelFailoverTimer(entry: FrameworkEntry, ctx: MesosContext): v
  * Returns true for a new revive request, which also clears the framework's filters.
  */
 export function applySuppressOrRevive(
-  entry: FrameworkEntry,
-  { suppressed, wishes }: Pick<FrameworkEntry, 'suppressed' | 'wishes'>,
+  entry: FrameworkTrackedByMaster,
+  { suppressed, wishes }: Pick<FrameworkTrackedByMaster, 'suppressed' | 'wishes'>,
 ): boolean {
   if (wishes <= entry.wishes) return false
   entry.wishes = wishes
@@ -168,7 +168,7 @@ export function sendFrameworkHeartbeats(m: MesosMasterState, ctx: MesosContext):
  * Marks a framework as disconnected and withdraws its offers. Its tasks keep running until its failover timeout
  * expires.
  */
-function disconnect(m: MesosMasterState, framework: string, entry: FrameworkEntry, ctx: MesosContext): void {
+function disconnect(m: MesosMasterState, framework: string, entry: FrameworkTrackedByMaster, ctx: MesosContext): void {
   entry.connected = false
   startFailoverTimer(framework, entry, ctx)
   const open = m.offers.filter((offer) => offer.framework === framework)
@@ -176,7 +176,7 @@ function disconnect(m: MesosMasterState, framework: string, entry: FrameworkEntr
   ctx.announce?.({
     line: 'watch.away',
     value: framework,
-    says: say`${masterAsSubject(ctx.self)} ${changeSegment(open.length > 0 ? 'withdraws its offer' : 'stops making offers')} to ${nodeSegment(framework)}, because ${nodeSegment(framework)} no longer answers heartbeats`,
+    says: say`${masterAsSentenceSubject(ctx.self)} ${changedValueInSentence(open.length > 0 ? 'withdraws its offer' : 'stops making offers')} to ${nodeInSentence(framework)}, because ${nodeInSentence(framework)} no longer answers heartbeats`,
     milestone: mesosMilestones.disconnect(framework),
   })
   onClusterChanged(m, ctx)
@@ -184,7 +184,7 @@ function disconnect(m: MesosMasterState, framework: string, entry: FrameworkEntr
 
 /** Removes a framework that has not reconnected within its failover timeout. */
 export function onFailoverTimeout(m: MesosMasterState, framework: string, ctx: MesosContext): void {
-  const seconds = ((m.frameworks[framework] as FrameworkEntry).failover_us as number) / 1e6
+  const seconds = ((m.frameworks[framework] as FrameworkTrackedByMaster).failover_us as number) / 1e6
   removeFramework(m, framework, say`because the framework did not reconnect within ${seconds} s`, ctx)
 }
 
@@ -192,7 +192,7 @@ export function onFailoverTimeout(m: MesosMasterState, framework: string, ctx: M
  * Handles a heartbeat reply. It repeats whether the framework wants offers and which tasks it expects to be running, so
  * the master can detect lost requests and lost tasks.
  */
-export function onFrameworkAlive(
+export function onFrameworkHeartbeatReply(
   m: MesosMasterState,
   framework: string,
   message: MessageOfKind<'alive'>,
@@ -202,15 +202,15 @@ export function onFrameworkAlive(
   if (entry?.state !== 'active') {
     ctx.send(framework, { kind: 'newMaster', epoch: m.epoch, again: true })
     ctx.announce?.({
-      says: say`${masterAsSubject(ctx.self)} has no registration for framework ${nodeSegment(framework)}`,
-      sends: say`asks ${nodeSegment(framework)} to register`,
+      says: say`${masterAsSentenceSubject(ctx.self)} has no registration for framework ${nodeInSentence(framework)}`,
+      sends: say`asks ${nodeInSentence(framework)} to register`,
       routine: true,
     })
     return
   }
   entry.silent = 0
   if (message.instructed) onClusterChanged(m, ctx)
-  const unknown = message.tasks.filter((task) => !isTaskAccountedFor(m, task))
+  const unknown = message.tasks.filter((task) => !isTaskPossiblyRunning(m, task))
   const names = unknown.map(({ task, attempt }) => `${task} ${attempt}`)
   // A launch or a status update may still be in flight, so a task counts as lost only if it is unknown in two
   // consecutive replies.
@@ -223,10 +223,10 @@ export function onFrameworkAlive(
   if (lost.length > 0)
     ctx.explain?.({
       line: 'status.forward',
-      says: say`${masterAsSubject(ctx.self)} finds that no agent is running ${nodeSegment(framework)}’s ${formatShortList(lost.map(({ task }) => task))}`,
-      sends: say`tells ${nodeSegment(framework)} that ${lost.length === 1 ? 'the task was' : 'the tasks were'} ${changeSegment('lost')}`,
+      says: say`${masterAsSentenceSubject(ctx.self)} finds that no agent is running ${nodeInSentence(framework)}’s ${formatShortList(lost.map(({ task }) => task))}`,
+      sends: say`tells ${nodeInSentence(framework)} that ${lost.length === 1 ? 'the task was' : 'the tasks were'} ${changedValueInSentence('lost')}`,
     })
-  for (const { agent, task, attempt } of message.tasks.filter((task) => hasMissedRunningUpdate(m, task))) {
+  for (const { agent, task, attempt } of message.tasks.filter((task) => didFrameworkMissTaskStart(m, task))) {
     const update = { framework, task, attempt, state: 'running' } as const
     ctx.send(framework, { kind: 'statusUpdate', session: null, agent, update })
   }
@@ -238,13 +238,13 @@ export function onFrameworkAlive(
     ctx.explain?.({
       line: 'revive.note',
       value: framework,
-      says: say`${masterAsSubject(ctx.self)} learns that ${nodeSegment(framework)} ${changeSegment(hasReconnected ? 'has reconnected' : 'wants offers')}`,
+      says: say`${masterAsSentenceSubject(ctx.self)} learns that ${nodeInSentence(framework)} ${changedValueInSentence(hasReconnected ? 'has reconnected' : 'wants offers')}`,
     })
     onClusterChanged(m, ctx)
     allocateResources(m, ctx)
   } else if (lost.length === 0)
     ctx.announce?.({
-      says: say`${masterAsSubject(ctx.self)} receives a heartbeat reply, so it knows that framework ${nodeSegment(framework)} is alive`,
+      says: say`${masterAsSentenceSubject(ctx.self)} receives a heartbeat reply, so it knows that framework ${nodeInSentence(framework)} is alive`,
       routine: true,
     })
 }
@@ -253,14 +253,14 @@ export function onFrameworkAlive(
  * Returns whether the task is or may be running: the master has recorded it, its launch is in flight, or its agent has
  * not re-registered yet.
  */
-export function isTaskAccountedFor(m: MesosMasterState, task: ExpectedTask): boolean {
+export function isTaskPossiblyRunning(m: MesosMasterState, task: TaskAssumedActive): boolean {
   if (m.offers.some(({ id }) => id === task.offer)) return true
   const agent = m.agents[task.agent]
   return agent?.state === 'recovering' || agent?.tasks.some((booked) => isSameAttempt(booked, task)) === true
 }
 
 /** Returns whether the task is running but its framework has not received that status update. */
-export function hasMissedRunningUpdate(m: MesosMasterState, task: ExpectedTask): boolean {
+export function didFrameworkMissTaskStart(m: MesosMasterState, task: TaskAssumedActive): boolean {
   const booked = m.agents[task.agent]?.tasks.find((candidate) => isSameAttempt(candidate, task))
   return !task.runs && booked?.state === 'running'
 }
@@ -270,7 +270,7 @@ export function removeFramework(m: MesosMasterState, framework: string, why: Sen
   const entry = m.frameworks[framework]
   if (entry === undefined || entry.state === 'removed') {
     ctx.explain?.({
-      says: say`${masterAsSubject(ctx.self)} cannot remove framework ${framework}, because no such framework is registered`,
+      says: say`${masterAsSentenceSubject(ctx.self)} cannot remove framework ${framework}, because no such framework is registered`,
     })
     return
   }
@@ -285,11 +285,11 @@ export function removeFramework(m: MesosMasterState, framework: string, why: Sen
   for (const [agent] of hosts) ctx.send(agent, { kind: 'shutdownFramework', framework })
   const agents = formatShortList(hosts.map(([agent]) => agent))
   ctx.announce?.({
-    says: say`${masterAsSubject(ctx.self)} ${changeSegment(`removes framework ${framework}`)} ${why}`,
+    says: say`${masterAsSentenceSubject(ctx.self)} ${changedValueInSentence(`removes framework ${framework}`)} ${why}`,
     sends:
       hosts.length === 0
-        ? say`tells ${nodeSegment(framework)} to stop`
-        : say`tells ${nodeSegment(framework)} to stop and tells ${agents} to kill ${nodeSegment(framework)}’s tasks`,
+        ? say`tells ${nodeInSentence(framework)} to stop`
+        : say`tells ${nodeInSentence(framework)} to stop and tells ${agents} to kill ${nodeInSentence(framework)}’s tasks`,
     milestone: mesosMilestones.remove(framework),
   })
   onClusterChanged(m, ctx)

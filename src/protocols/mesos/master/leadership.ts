@@ -1,12 +1,12 @@
-import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
-import { masterAsSubject } from '../masterSubject.ts'
+import { masterAsSentenceSubject } from '../masterSubject.ts'
 import type { MesosContext, MesosMessage } from '../messages.ts'
 import { mesosMilestones } from '../milestones.ts'
 import { NO_RESOURCES } from '../resources.ts'
 import { resetSchedulerQueue } from '../schedulers/initialState.ts'
-import { type AgentEntry, MAX_MASTER_EPOCH, type MasterRegistry, type MesosMasterState } from '../state.ts'
-import { closeOffer, describeAllocationPause } from './allocation.ts'
+import { type AgentTrackedByMaster, MAX_MASTER_EPOCH, type MasterRegistry, type MesosMasterState } from '../state.ts'
+import { closeOffer, describeWhyAllocationIsPaused } from './allocation.ts'
 import { isFrameworkRemoved } from './allocationState.ts'
 import { cancelFailoverTimer } from './frameworks.ts'
 
@@ -18,14 +18,14 @@ import { cancelFailoverTimer } from './frameworks.ts'
 const LEADER_HEARTBEAT_us = fromSeconds(2.5)
 /** Length of a ZooKeeper session: after this many missed heartbeats, the leader is considered dead. */
 const HEARTBEATS_PER_SESSION = 4
-export const ZOOKEEPER_SESSION_us = HEARTBEATS_PER_SESSION * LEADER_HEARTBEAT_us
+export const ZOOKEEPER_SESSION_TIMEOUT_us = HEARTBEATS_PER_SESSION * LEADER_HEARTBEAT_us
 
 /** Starts this master as the leader at the beginning of a run. */
 export function startAsInitialLeader(m: MesosMasterState, ctx: MesosContext): void {
   startTimers(m, ctx)
   if (m.masters.length > 1) ctx.setTimer({ kind: 'session' }, LEADER_HEARTBEAT_us, 'background')
   ctx.announce?.({
-    says: say`${masterAsSubject(ctx.self)} starts and waits for agents and frameworks to register`,
+    says: say`${masterAsSentenceSubject(ctx.self)} starts and waits for agents and frameworks to register`,
     routine: true,
   })
 }
@@ -40,7 +40,7 @@ export function startOrRecoverMaster(m: MesosMasterState, ctx: MesosContext): vo
   m.missed = 0
   ctx.setTimer({ kind: 'session' }, LEADER_HEARTBEAT_us, 'background')
   ctx.announce?.({
-    says: say`${masterAsSubject(ctx.self)} starts as a standby, ready to take over if the leader fails`,
+    says: say`${masterAsSentenceSubject(ctx.self)} starts as a standby, ready to take over if the leader fails`,
     routine: true,
   })
 }
@@ -72,11 +72,11 @@ function becomeLeadingMaster(m: MesosMasterState, ctx: MesosContext): void {
   startTimers(m, ctx)
   ctx.announce?.({
     line: 'lead.ask',
-    says: say`${masterAsSubject(ctx.self)} ${changeSegment('becomes the leader')}. It has a list of the agents, but not of their tasks`,
+    says: say`${masterAsSentenceSubject(ctx.self)} ${changedValueInSentence('becomes the leader')}. It has a list of the agents, but not of their tasks`,
     sends: say`asks all agents and frameworks to register again`,
     milestone: mesosMilestones.becomeLeader(ctx.self),
   })
-  const pause = describeAllocationPause(m, ctx)
+  const pause = describeWhyAllocationIsPaused(m, ctx)
   if (pause !== undefined) ctx.explain?.({ says: pause })
 }
 
@@ -105,14 +105,14 @@ function startTimers(m: MesosMasterState, ctx: MesosContext): void {
 /**
  * The leader sends the registry to the standbys as its heartbeat. A standby counts missed heartbeats and may take over.
  */
-export function onMasterSessionTimer(m: MesosMasterState, ctx: MesosContext): void {
+export function onLeaderHeartbeatTimer(m: MesosMasterState, ctx: MesosContext): void {
   ctx.setTimer({ kind: 'session' }, LEADER_HEARTBEAT_us, 'background')
   if (m.leading) {
     for (const other of m.masters) {
       if (other !== ctx.self) ctx.send(other, { kind: 'registry', epoch: m.epoch, registry: copyRegistry(m.registry) })
     }
     ctx.announce?.({
-      says: say`${masterAsSubject(ctx.self)} sends its list of agents to the standby masters. This tells them that the leader is still alive`,
+      says: say`${masterAsSentenceSubject(ctx.self)} sends its list of agents to the standby masters. This tells them that the leader is still alive`,
       routine: true,
     })
     return
@@ -123,13 +123,13 @@ export function onMasterSessionTimer(m: MesosMasterState, ctx: MesosContext): vo
   if (m.missed >= HEARTBEATS_PER_SESSION * successionRank && m.epoch < MAX_MASTER_EPOCH)
     return becomeLeadingMaster(m, ctx)
   ctx.announce?.({
-    says: say`${masterAsSubject(ctx.self)} checks whether it should replace the leader, and decides to remain a standby`,
+    says: say`${masterAsSentenceSubject(ctx.self)} checks whether it should replace the leader, and decides to remain a standby`,
     routine: true,
   })
 }
 
 /** Handles a leader's heartbeat. An old leader that was presumed dead steps down when it sees a newer epoch. */
-export function onRegistryMessage(
+export function onRegistryFromLeader(
   m: MesosMasterState,
   from: string,
   { epoch, registry }: Extract<MesosMessage, { kind: 'registry' }>,
@@ -138,8 +138,8 @@ export function onRegistryMessage(
   if (epoch < m.epoch) {
     ctx.send(from, { kind: 'registry', epoch: m.epoch, registry: copyRegistry(m.registry) })
     ctx.announce?.({
-      says: say`${masterAsSubject(ctx.self)} receives a message from an outdated leader`,
-      sends: say`tells ${nodeSegment(from)} that there is a newer leader`,
+      says: say`${masterAsSentenceSubject(ctx.self)} receives a message from an outdated leader`,
+      sends: say`tells ${nodeInSentence(from)} that there is a newer leader`,
       routine: true,
     })
     return
@@ -152,16 +152,21 @@ export function onRegistryMessage(
   for (const offer of m.offers) closeOffer(m, offer, 'rescinded', ctx)
   ctx.announce?.(
     stepsDown
-      ? { says: say`${masterAsSubject(ctx.self)} learns of a newer leader and ${changeSegment('becomes a standby')}` }
+      ? {
+          says: say`${masterAsSentenceSubject(ctx.self)} learns of a newer leader and ${changedValueInSentence('becomes a standby')}`,
+        }
       : {
-          says: say`${masterAsSubject(ctx.self)} receives the list of agents from the leader, so it knows that the leader is alive`,
+          says: say`${masterAsSentenceSubject(ctx.self)} receives the list of agents from the leader, so it knows that the leader is alive`,
           routine: true,
         },
   )
 }
 
 /** Returns an agent entry without resources or tasks. */
-export function emptyAgentEntry(session: number, operation: AgentEntry['operation']): Omit<AgentEntry, 'state'> {
+export function emptyAgentEntry(
+  session: number,
+  operation: AgentTrackedByMaster['operation'],
+): Omit<AgentTrackedByMaster, 'state'> {
   return {
     total: NO_RESOURCES,
     rack: null,

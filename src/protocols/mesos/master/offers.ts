@@ -1,6 +1,6 @@
 import type { MesosContext } from '../messages.ts'
-import { type AgentResources, copyResources, isOfferable, resourcesFit } from '../resources.ts'
-import type { FrameworkEntry, MesosMasterState, MesosTaskPlacement } from '../state.ts'
+import { type AgentResources, copyResources, isLargeEnoughToOffer, resourcesFit } from '../resources.ts'
+import type { FrameworkTrackedByMaster, MesosMasterState, MesosTaskPlacement } from '../state.ts'
 import { activeAgents, frameworksWantingOffers, markResourcesOffered } from './allocationState.ts'
 
 /**
@@ -18,7 +18,7 @@ export function sendResourceOffer(
 ): number {
   const id = m.nextId++
   for (const part of parts) markResourcesOffered(m, framework, part)
-  const entry = m.frameworks[framework] as FrameworkEntry
+  const entry = m.frameworks[framework] as FrameworkTrackedByMaster
   entry.allocations += parts.length
   const resources = Object.fromEntries(parts.map(({ agent, ...part }) => [agent, copyResources(part)]))
   const operation = ctx.begin({ of: 'offer', offer: id, framework, resources })
@@ -27,7 +27,7 @@ export function sendResourceOffer(
       ? null
       : ctx.setTimer({ kind: 'offerTimeout', offer: id }, m.offerTimeout_us, 'background')
   const copyParts = () => parts.map((part) => ({ ...part }))
-  const again = areOffersFutile(m)
+  const again = haveTooManyOffersFailed(m)
   m.offers.push({ id, framework, operation, parts: copyParts(), timer, tasks, again })
   const placements = tasks?.map((task) => ({ ...task }))
   ctx.send(framework, { kind: 'offer', offer: id, parts: copyParts(), tasks: placements, again })
@@ -38,7 +38,7 @@ export function sendResourceOffer(
  * Returns whether so many offers or rounds have launched nothing that the run need not wait for another. A top-ranked
  * framework that always declines can starve the others forever, so the run would otherwise never end.
  */
-export function areOffersFutile(m: MesosMasterState): boolean {
+export function haveTooManyOffersFailed(m: MesosMasterState): boolean {
   const frameworkCount = frameworksWantingOffers(m).length
   return frameworkCount > 0 && m.fruitless >= 3 * frameworkCount
 }
@@ -47,7 +47,7 @@ export function areOffersFutile(m: MesosMasterState): boolean {
  * Returns why a framework must not be offered these resources, or undefined if it may be. As in Mesos, a filter blocks
  * only amounts up to the declined amount, so an agent with more free resources is offered again.
  */
-export function offerSkipReason(
+export function reasonNotToOffer(
   m: MesosMasterState,
   framework: string,
   part: AgentResources,
@@ -64,6 +64,6 @@ export const hasOfferFilters = (m: MesosMasterState): boolean =>
 export function offerableResourcesFor(m: MesosMasterState, framework: string): AgentResources[] {
   return activeAgents(m).flatMap(([agent, { free }]) => {
     const part = { agent, ...free }
-    return isOfferable(free) && offerSkipReason(m, framework, part) === undefined ? [part] : []
+    return isLargeEnoughToOffer(free) && reasonNotToOffer(m, framework, part) === undefined ? [part] : []
   })
 }

@@ -1,21 +1,33 @@
-import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
-import { masterAsSubject } from '../masterSubject.ts'
-import { formatLaunches, formatMesosTask, formatShortList, type MesosContext, type MesosMessage } from '../messages.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
+import { masterAsSentenceSubject } from '../masterSubject.ts'
+import {
+  formatMesosTask,
+  formatShortList,
+  formatTaskLaunches,
+  type MesosContext,
+  type MesosMessage,
+} from '../messages.ts'
 import { mesosMilestones } from '../milestones.ts'
-import type { MesosCodeFlags } from '../mutations.ts'
+import type { MesosMutationFlags } from '../mutations.ts'
 import {
   type AgentResources,
   copyResources,
   formatResources,
-  isOfferable,
+  isLargeEnoughToOffer,
   NO_RESOURCES,
   resourcesEqual,
   resourcesFit,
   subtractResources,
   sumResources,
 } from '../resources.ts'
-import { launchStillFits, reportCommitConflicts } from '../schedulers/sharedState.ts'
-import { MAX_REMEMBERED_OFFERS, type MesosMasterState, type OpenOffer, pushBounded, type TaskLaunch } from '../state.ts'
+import { doesTaskStillFitOnAgent, reportSharedStateConflicts } from '../schedulers/sharedState.ts'
+import {
+  MAX_REMEMBERED_OFFERS,
+  type MesosMasterState,
+  pushAndDropOldest,
+  type TaskLaunch,
+  type UnansweredOffer,
+} from '../state.ts'
 import { sendTaskLaunch } from './agents.ts'
 import {
   addOfferFilter,
@@ -27,11 +39,11 @@ import {
 } from './allocation.ts'
 import {
   allocateTaskFromOffer,
-  freeOfferedResources,
+  doOffersLockResources,
   isFrameworkActive,
-  offersLockResources,
+  markOfferedResourcesFree,
 } from './allocationState.ts'
-import { describeEqualShares, describeExcessShare } from './fairness.ts'
+import { describeEqualShares, describeShareAboveFairShare } from './fairness.ts'
 import { applySuppressOrRevive } from './frameworks.ts'
 
 type ReplyOfKind<K extends 'accept' | 'decline'> = Extract<MesosMessage, { kind: K }>
@@ -44,7 +56,7 @@ export function onOfferAccepted(
   m: MesosMasterState,
   framework: string,
   answer: ReplyOfKind<'accept'>,
-  { recordsAllocations }: MesosCodeFlags,
+  { recordsAllocations }: MesosMutationFlags,
   ctx: MesosContext,
 ): void {
   const open = openOffers(m, framework, answer.offers)
@@ -52,25 +64,25 @@ export function onOfferAccepted(
   const pool = mergeOffersByAgent(open)
   const launched = answer.launches.filter((launch) => tryLaunch(m, pool, launch, recordsAllocations, ctx))
   const rest = [...pool.values()].filter((part) => !resourcesEqual(part, NO_RESOURCES))
-  for (const part of rest) freeOfferedResources(m, framework, part)
+  for (const part of rest) markOfferedResourcesFree(m, framework, part)
   const refused = answer.launches.filter((launch) => !launched.includes(launch))
-  const conflicts = offersLockResources(m) ? [] : refused
+  const conflicts = doOffersLockResources(m) ? [] : refused
   for (const offer of open) {
     closeOffer(m, offer, outcomeOf(launched, conflicts), ctx, conflicts)
-    pushBounded(m.accepted, offer.id, MAX_REMEMBERED_OFFERS)
+    pushAndDropOldest(m.accepted, offer.id, MAX_REMEMBERED_OFFERS)
   }
-  if (conflicts.length === 0) addOfferFilter(m, framework, rest.filter(isOfferable), answer.refuse_us, ctx)
+  if (conflicts.length === 0) addOfferFilter(m, framework, rest.filter(isLargeEnoughToOffer), answer.refuse_us, ctx)
   m.fruitless = launched.length > 0 ? 0 : m.fruitless + 1
   ctx.explain?.({ line: 'accept.book', value: formatResources(sumResources(launched)) })
   ctx.explain?.({
     line: 'accept.run',
-    value: formatLaunches(launched),
+    value: formatTaskLaunches(launched),
     says:
       launched.length === 0
-        ? refused.length > 0 && !offersLockResources(m)
-          ? say`${masterAsSubject(ctx.self)} rejects ${nodeSegment(framework)}’s tasks, because the chosen resources are no longer free`
-          : say`${masterAsSubject(ctx.self)} frees the offered resources, because ${nodeSegment(framework)} launched no tasks`
-        : say`${masterAsSubject(ctx.self)} allocates ${changeSegment(formatResources(sumResources(launched)))} to ${nodeSegment(framework)}${describeAllocationEffect(m, framework, launched, rest)}`,
+        ? refused.length > 0 && !doOffersLockResources(m)
+          ? say`${masterAsSentenceSubject(ctx.self)} rejects ${nodeInSentence(framework)}’s tasks, because the chosen resources are no longer free`
+          : say`${masterAsSentenceSubject(ctx.self)} frees the offered resources, because ${nodeInSentence(framework)} launched no tasks`
+        : say`${masterAsSentenceSubject(ctx.self)} allocates ${changedValueInSentence(formatResources(sumResources(launched)))} to ${nodeInSentence(framework)}${describeAllocationEffect(m, framework, launched, rest)}`,
     ...(launched.length > 0
       ? {
           sends:
@@ -80,8 +92,8 @@ export function onOfferAccepted(
         }
       : {}),
   })
-  if (offersLockResources(m)) refuseLaunches(m, refused, ctx)
-  else reportCommitConflicts(framework, answer.offers[0] as number, refused, ctx)
+  if (doOffersLockResources(m)) refuseLaunches(m, refused, ctx)
+  else reportSharedStateConflicts(framework, answer.offers[0] as number, refused, ctx)
   scheduleImmediateAllocation(m, ctx)
 }
 
@@ -102,17 +114,17 @@ function describeAllocationEffect(
   if (m.scheduler !== undefined) return ''
   return (
     describeEqualShares(m, framework) ??
-    describeExcessShare(m, framework, launched) ??
+    describeShareAboveFairShare(m, framework, launched) ??
     (rest.length === 0 ? '' : ` and frees the remaining ${formatResources(sumResources(rest))}`)
   )
 }
 
-function openOffers(m: MesosMasterState, framework: string, ids: readonly number[]): OpenOffer[] {
+function openOffers(m: MesosMasterState, framework: string, ids: readonly number[]): UnansweredOffer[] {
   return m.offers.filter((offer) => offer.framework === framework && ids.includes(offer.id))
 }
 
 /** Returns the total resources of the offers, by agent. */
-function mergeOffersByAgent(offers: readonly OpenOffer[]): Map<string, AgentResources> {
+function mergeOffersByAgent(offers: readonly UnansweredOffer[]): Map<string, AgentResources> {
   const pool = new Map<string, AgentResources>()
   for (const { agent, ...part } of offers.flatMap(({ parts }) => parts)) {
     const before = pool.get(agent)
@@ -133,7 +145,11 @@ function tryLaunch(
   ctx: MesosContext,
 ): boolean {
   const part = pool.get(launch.agent)
-  if (part === undefined || !resourcesFit(launch, part) || (!offersLockResources(m) && !launchStillFits(m, launch)))
+  if (
+    part === undefined ||
+    !resourcesFit(launch, part) ||
+    (!doOffersLockResources(m) && !doesTaskStillFitOnAgent(m, launch))
+  )
     return false
   if (!recordsAllocations) {
     sendTaskLaunch(m, launch, ctx)
@@ -164,7 +180,7 @@ function rejectLateAccept(
 ): void {
   if (!isFrameworkActive(m, framework) || offers.every((id) => m.accepted.includes(id))) {
     ctx.announce?.({
-      says: say`${masterAsSubject(ctx.self)} ignores a duplicate or outdated reply from ${nodeSegment(framework)}`,
+      says: say`${masterAsSentenceSubject(ctx.self)} ignores a duplicate or outdated reply from ${nodeInSentence(framework)}`,
       routine: true,
     })
     return
@@ -173,7 +189,7 @@ function rejectLateAccept(
     line: 'accept.book',
     value: 'offer still open',
     outcome: false,
-    says: say`${masterAsSubject(ctx.self)} rejects ${nodeSegment(framework)}’s reply, because the offer is no longer open`,
+    says: say`${masterAsSentenceSubject(ctx.self)} rejects ${nodeInSentence(framework)}’s reply, because the offer is no longer open`,
   })
   refuseLaunches(m, launches, ctx)
 }
@@ -187,7 +203,7 @@ function refuseLaunches(m: MesosMasterState, launches: readonly TaskLaunch[], ct
   const [first] = launches
   if (first === undefined || !isFrameworkActive(m, first.framework)) return
   ctx.explain?.({
-    sends: say`tells ${nodeSegment(first.framework)} that ${formatShortList(launches.map(({ task }) => task))} cannot run`,
+    sends: say`tells ${nodeInSentence(first.framework)} that ${formatShortList(launches.map(({ task }) => task))} cannot run`,
   })
 }
 
@@ -199,7 +215,7 @@ export function onOfferDeclined(
   m: MesosMasterState,
   framework: string,
   answer: ReplyOfKind<'decline'>,
-  { freesDeclined }: MesosCodeFlags,
+  { freesDeclined }: MesosMutationFlags,
   ctx: MesosContext,
 ): void {
   const refused: AgentResources[] = []
@@ -211,12 +227,12 @@ export function onOfferDeclined(
   }
   if (refused.length === 0) {
     ctx.announce?.({
-      says: say`${masterAsSubject(ctx.self)} ignores the decline message, because the offer is no longer open`,
+      says: say`${masterAsSentenceSubject(ctx.self)} ignores the decline message, because the offer is no longer open`,
       routine: true,
     })
     return
   }
-  if (freesDeclined) for (const part of refused) freeOfferedResources(m, framework, part)
+  if (freesDeclined) for (const part of refused) markOfferedResourcesFree(m, framework, part)
   addOfferFilter(
     m,
     framework,
@@ -232,8 +248,8 @@ export function onOfferDeclined(
     value: answer.refuse_us === 0 ? 'none' : `${answer.refuse_us / 1e6} s`,
     says:
       answer.refuse_us === 0
-        ? say`${masterAsSubject(ctx.self)} ${changeSegment('frees the resources')} that ${nodeSegment(framework)} declined on ${where}`
-        : say`${masterAsSubject(ctx.self)} ${changeSegment('frees the declined resources')} on ${where} and sets a filter: it will not offer them to ${nodeSegment(framework)} for ${answer.refuse_us / 1e6} s`,
+        ? say`${masterAsSentenceSubject(ctx.self)} ${changedValueInSentence('frees the resources')} that ${nodeInSentence(framework)} declined on ${where}`
+        : say`${masterAsSentenceSubject(ctx.self)} ${changedValueInSentence('frees the declined resources')} on ${where} and sets a filter: it will not offer them to ${nodeInSentence(framework)} for ${answer.refuse_us / 1e6} s`,
   })
 }
 
@@ -252,8 +268,8 @@ export function onOfferTimeout(m: MesosMasterState, id: number, ctx: MesosContex
   ctx.announce?.({
     line: 'rescind.back',
     value: framework,
-    says: say`${masterAsSubject(ctx.self)} ${changeSegment('withdraws the offer')}, because ${nodeSegment(framework)} did not answer in time`,
-    sends: say`notifies ${nodeSegment(framework)}`,
+    says: say`${masterAsSentenceSubject(ctx.self)} ${changedValueInSentence('withdraws the offer')}, because ${nodeInSentence(framework)} did not answer in time`,
+    sends: say`notifies ${nodeInSentence(framework)}`,
     milestone: mesosMilestones.rescindOffer(framework),
   })
 }
@@ -271,7 +287,7 @@ export function onSuppressOffers(
   ctx.announce?.({
     line: 'suppress.note',
     value: framework,
-    says: say`${masterAsSubject(ctx.self)} ${changeSegment('stops making offers')} to ${nodeSegment(framework)}, because ${nodeSegment(framework)} asked it to stop`,
+    says: say`${masterAsSentenceSubject(ctx.self)} ${changedValueInSentence('stops making offers')} to ${nodeInSentence(framework)}, because ${nodeInSentence(framework)} asked it to stop`,
     routine: true,
   })
 }
@@ -291,7 +307,7 @@ export function onReviveOffers(
   ctx.explain?.({
     line: 'revive.note',
     value: framework,
-    says: say`Offers to ${nodeSegment(framework)} ${changeSegment('resume')}`,
+    says: say`Offers to ${nodeInSentence(framework)} ${changedValueInSentence('resume')}`,
   })
   onClusterChanged(m, ctx)
   allocateResources(m, ctx)
@@ -299,7 +315,7 @@ export function onReviveOffers(
 
 function explainOutdatedRequest(framework: string, ctx: MesosContext): void {
   ctx.announce?.({
-    says: say`${masterAsSubject(ctx.self)} ignores an outdated request from ${nodeSegment(framework)}, because it already has newer information from that framework`,
+    says: say`${masterAsSentenceSubject(ctx.self)} ignores an outdated request from ${nodeInSentence(framework)}, because it already has newer information from that framework`,
     routine: true,
   })
 }

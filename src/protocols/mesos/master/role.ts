@@ -1,8 +1,8 @@
-import { changeSegment, nodeSegment, type Role, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, type Role, say } from '../../../engine/kernel/role.ts'
 import type { RoleQuota } from '../allocator/quota.ts'
-import { masterAsSubject } from '../masterSubject.ts'
+import { masterAsSentenceSubject } from '../masterSubject.ts'
 import type { MesosCommand, MesosContext, MesosMessage, MesosTimer } from '../messages.ts'
-import type { MesosCodeFlags } from '../mutations.ts'
+import type { MesosMutationFlags } from '../mutations.ts'
 import {
   formatResourceAmount,
   formatResources,
@@ -11,11 +11,11 @@ import {
   resourceAmount,
   sumResources,
 } from '../resources.ts'
-import { onGlobalJobDecided, onGlobalTasksSubmitted } from '../schedulers/global.ts'
+import { onGlobalSchedulerDecided, onTasksSentToGlobalScheduler } from '../schedulers/global.ts'
 import type { MesosMasterState } from '../state.ts'
-import { detectClusterFailures, onAgentReport, onMasterStatusUpdate, registerAgent, removeAgent } from './agents.ts'
+import { detectClusterFailures, onAgentReport, onTaskStatusAtMaster, registerAgent, removeAgent } from './agents.ts'
 import {
-  allocateOrExplain,
+  allocateOrExplainWhyNot,
   onClusterChanged,
   onOfferFilterExpired,
   rescindOffer,
@@ -24,12 +24,17 @@ import {
 import { isFrameworkRemoved } from './allocationState.ts'
 import {
   onFailoverTimeout,
-  onFrameworkAlive,
-  onRemovedFrameworkMessage,
+  onFrameworkHeartbeatReply,
+  onMessageFromRemovedFramework,
   registerFramework,
   removeFramework,
 } from './frameworks.ts'
-import { onMasterSessionTimer, onRegistryMessage, startAsInitialLeader, startOrRecoverMaster } from './leadership.ts'
+import {
+  onLeaderHeartbeatTimer,
+  onRegistryFromLeader,
+  startAsInitialLeader,
+  startOrRecoverMaster,
+} from './leadership.ts'
 import { onOfferAccepted, onOfferDeclined, onOfferTimeout, onReviveOffers, onSuppressOffers } from './replies.ts'
 
 /**
@@ -38,14 +43,14 @@ import { onOfferAccepted, onOfferDeclined, onOfferTimeout, onReviveOffers, onSup
  * agent.
  */
 export const createMesosMasterRole = (
-  flags: MesosCodeFlags,
+  flags: MesosMutationFlags,
 ): Role<MesosMasterState, MesosMessage, MesosTimer, MesosCommand> => ({
   onCommand(m, command, ctx) {
     switch (command.do) {
       case 'start':
         return m.leading ? startAsInitialLeader(m, ctx) : startOrRecoverMaster(m, ctx)
       case 'allocate':
-        return allocateOrExplain(m, ctx, true)
+        return allocateOrExplainWhyNot(m, ctx, true)
       case 'setWeight':
         return setWeight(m, command.role, command.weight, ctx)
       case 'setQuota':
@@ -59,27 +64,27 @@ export const createMesosMasterRole = (
 
   onMessage(m, message, from, ctx) {
     const sender = String(from)
-    if (message.kind === 'registry') return onRegistryMessage(m, sender, message, ctx)
+    if (message.kind === 'registry') return onRegistryFromLeader(m, sender, message, ctx)
     if (!m.leading) {
       ctx.announce?.({
-        says: say`${masterAsSubject(ctx.self)} ignores the message, because it is only a standby`,
+        says: say`${masterAsSentenceSubject(ctx.self)} ignores the message, because it is only a standby`,
         routine: true,
       })
       return
     }
-    if (isFrameworkRemoved(m, sender)) return onRemovedFrameworkMessage(m, sender, message, ctx)
+    if (isFrameworkRemoved(m, sender)) return onMessageFromRemovedFramework(m, sender, message, ctx)
     switch (message.kind) {
       case 'registerAgent':
         return registerAgent(m, sender, message, flags, ctx)
       case 'report':
         return onAgentReport(m, sender, message, flags, ctx)
       case 'statusUpdate':
-        return onMasterStatusUpdate(m, sender, message.session ?? 0, message.update, flags, ctx)
+        return onTaskStatusAtMaster(m, sender, message.session ?? 0, message.update, flags, ctx)
       case 'acknowledge':
         ctx.send(message.agent, message)
         ctx.announce?.({
           line: 'status.forward',
-          says: say`${masterAsSubject(ctx.self)} forwards ${nodeSegment(message.update.framework)}’s acknowledgment to agent ${nodeSegment(message.agent)}`,
+          says: say`${masterAsSentenceSubject(ctx.self)} forwards ${nodeInSentence(message.update.framework)}’s acknowledgment to agent ${nodeInSentence(message.agent)}`,
           routine: true,
         })
         return
@@ -94,17 +99,17 @@ export const createMesosMasterRole = (
       case 'revive':
         return onReviveOffers(m, sender, message.wishes, ctx)
       case 'alive':
-        return onFrameworkAlive(m, sender, message, ctx)
+        return onFrameworkHeartbeatReply(m, sender, message, ctx)
       case 'handOver':
-        if (m.scheduler?.kind === 'global') onGlobalTasksSubmitted(m, m.scheduler, sender, message.tasks, ctx)
+        if (m.scheduler?.kind === 'global') onTasksSentToGlobalScheduler(m, m.scheduler, sender, message.tasks, ctx)
     }
   },
 
   onTimer(m, timer, ctx) {
-    if (timer.kind === 'session') return onMasterSessionTimer(m, ctx)
+    if (timer.kind === 'session') return onLeaderHeartbeatTimer(m, ctx)
     if (!m.leading || ('epoch' in timer && timer.epoch !== m.epoch)) {
       ctx.announce?.({
-        says: say`${masterAsSubject(ctx.self)} ignores a timer left over from its earlier time as the leader`,
+        says: say`${masterAsSentenceSubject(ctx.self)} ignores a timer left over from its earlier time as the leader`,
         routine: true,
       })
       return
@@ -113,9 +118,9 @@ export const createMesosMasterRole = (
       case 'allocate':
         return runPeriodicAllocation(m, ctx)
       case 'allocateNow':
-        return allocateOrExplain(m, ctx)
+        return allocateOrExplainWhyNot(m, ctx)
       case 'decided':
-        if (m.scheduler?.kind === 'global') onGlobalJobDecided(m, m.scheduler, timer.tasks, ctx)
+        if (m.scheduler?.kind === 'global') onGlobalSchedulerDecided(m, m.scheduler, timer.tasks, ctx)
         return
       case 'watch':
         return detectClusterFailures(m, ctx)
@@ -138,7 +143,7 @@ export const createMesosMasterRole = (
 function setWeight(m: MesosMasterState, role: string, weight: number, ctx: MesosContext): void {
   m.registry.weights[role] = weight
   ctx.explain?.({
-    says: say`${masterAsSubject(ctx.self)} gives role ${role} ${changeSegment(`a weight of ${weight}`)}, starting with the next allocation round`,
+    says: say`${masterAsSentenceSubject(ctx.self)} gives role ${role} ${changedValueInSentence(`a weight of ${weight}`)}, starting with the next allocation round`,
   })
   onClusterChanged(m, ctx)
 }
@@ -154,13 +159,13 @@ function setQuota(m: MesosMasterState, role: string, quota: RoleQuota, ctx: Meso
   const held = sumResources(members.map(([, { allocated }]) => allocated))
   if (exceedsLimit(held)) {
     ctx.explain?.({
-      says: say`${masterAsSubject(ctx.self)} ${changeSegment('rejects the quota')}, because role ${role} already holds ${formatResources(held)}, which exceeds the limit`,
+      says: say`${masterAsSentenceSubject(ctx.self)} ${changedValueInSentence('rejects the quota')}, because role ${role} already holds ${formatResources(held)}, which exceeds the limit`,
     })
     return
   }
   m.registry.quotas[role] = { guarantee: { ...quota.guarantee }, limit: { ...quota.limit } }
   ctx.explain?.({
-    says: say`${masterAsSubject(ctx.self)} gives role ${role} ${changeSegment(formatQuota(quota))} for future allocations`,
+    says: say`${masterAsSentenceSubject(ctx.self)} gives role ${role} ${changedValueInSentence(formatQuota(quota))} for future allocations`,
   })
   for (const offer of m.offers.filter((offer) => members.some(([name]) => name === offer.framework)))
     if (exceedsLimit(sumResources(members.flatMap(([, { allocated, offered }]) => [allocated, offered]))))

@@ -8,8 +8,8 @@ import {
 import {
   isObject,
   optionalField,
+  shapeBasedUnionSchema,
   strictObjectSchema,
-  unionByShape,
   withDescription,
 } from '../../../engine/scenario/schemaHelpers.ts'
 
@@ -121,7 +121,7 @@ const agent = strictObjectSchema({
   rack: optionalField('The rack that contains the agent.', nodeName),
 })
 
-const agents = unionByShape(
+const agents = shapeBasedUnionSchema(
   [
     withDescription(
       'A list of agents.',

@@ -11,18 +11,18 @@ import { mesosProperties } from '../invariants/properties.ts'
 import { mesosMutations } from '../mutations.ts'
 import { MESOS_LIMITS, mesosActionSchema, mesosConfigSchema } from './config.ts'
 import { validateReportInterval } from './reportInterval.ts'
-import { ClusterRoster, objectListAt, type RawScenarioObject } from './roster.ts'
+import { DeclaredClusterMembers, objectListInField, type RawScenarioObject } from './roster.ts'
 import { validateMesosActions } from './validateActions.ts'
 
 /** The format of Mesos scenarios: the schema and the checks that involve several fields. */
-export const mesosFormat: ScenarioFormat = {
+export const mesosScenarioFormat: ScenarioFormat = {
   schema: scenarioSchema('mesos', mesosConfigSchema, mesosActionSchema),
   properties: mesosProperties.properties.map((property) => property.name),
   mutations: mesosMutations,
   check(document, isValidAt) {
     if (typeof document.config !== 'object' || document.config === null) return []
     const config = document.config as RawScenarioObject
-    const roster = new ClusterRoster(isValidAt(['config', 'masters']) ? Number(config.masters ?? 1) : 1)
+    const roster = new DeclaredClusterMembers(isValidAt(['config', 'masters']) ? Number(config.masters ?? 1) : 1)
     const errors = [
       ...validateAgents(config, roster, isValidAt),
       ...validateFrameworks(config, roster, isValidAt),
@@ -39,7 +39,11 @@ export const mesosFormat: ScenarioFormat = {
   },
 }
 
-function validateAgents(config: RawScenarioObject, roster: ClusterRoster, isValidAt: IsValidAtPath): ValidationError[] {
+function validateAgents(
+  config: RawScenarioObject,
+  roster: DeclaredClusterMembers,
+  isValidAt: IsValidAtPath,
+): ValidationError[] {
   if (!isValidAt(['config', 'agents'])) roster.isIncomplete = true
   const { agents } = config
   if (!Array.isArray(agents)) {
@@ -56,11 +60,11 @@ function validateAgents(config: RawScenarioObject, roster: ClusterRoster, isVali
 
 function validateFrameworks(
   config: RawScenarioObject,
-  roster: ClusterRoster,
+  roster: DeclaredClusterMembers,
   isValidAt: IsValidAtPath,
 ): ValidationError[] {
   if (!isValidAt(['config', 'frameworks'])) roster.isIncomplete = true
-  return objectListAt(config, 'frameworks').flatMap((framework, i) => {
+  return objectListInField(config, 'frameworks').flatMap((framework, i) => {
     const path = ['config', 'frameworks', i]
     if (!isValidAt(path)) return []
     return [...roster.addNode(framework.name, 'framework', [...path, 'name']), ...roster.addTasks(framework, path)]
@@ -71,8 +75,10 @@ function validateFrameworks(
 function validateQuotas(document: RawScenarioObject, isValidAt: IsValidAtPath): ValidationError[] {
   const validQuotas = (quotas: RawScenarioObject[], path: DocumentPath) =>
     quotas.map((quota, i) => ({ quota, path: [...path, i] })).filter((item) => isValidAt(item.path))
-  const given = validQuotas(objectListAt(document.config as RawScenarioObject, 'quota'), ['config', 'quota'])
-  const set = validQuotas(objectListAt(document, 'actions'), ['actions']).filter(({ quota }) => quota.do === 'setQuota')
+  const given = validQuotas(objectListInField(document.config as RawScenarioObject, 'quota'), ['config', 'quota'])
+  const set = validQuotas(objectListInField(document, 'actions'), ['actions']).filter(
+    ({ quota }) => quota.do === 'setQuota',
+  )
   const roles = given.map(({ quota }) => quota.role)
   const repeated = given.flatMap(({ quota: { role }, path }, i) =>
     roles.indexOf(role) < i
@@ -94,18 +100,18 @@ function validateGuarantee(quota: RawScenarioObject, path: DocumentPath): Valida
 /** Checks that every preferred agent of a task exists at the start or is added later. */
 function validatePreferredAgents(
   config: RawScenarioObject,
-  roster: ClusterRoster,
+  roster: DeclaredClusterMembers,
   isValidAt: IsValidAtPath,
 ): ValidationError[] {
-  return objectListAt(config, 'frameworks').flatMap((framework, f) =>
-    objectListAt(framework, 'tasks').flatMap((task, t) => {
+  return objectListInField(config, 'frameworks').flatMap((framework, f) =>
+    objectListInField(framework, 'tasks').flatMap((task, t) => {
       const path = ['config', 'frameworks', f, 'tasks', t, 'prefers']
       return isValidAt(path) && isValidAt(path.slice(0, 5)) ? roster.validateAgentNames(task.prefers, path) : []
     }),
   )
 }
 
-function validateTotals(roster: ClusterRoster): ValidationError[] {
+function validateTotals(roster: DeclaredClusterMembers): ValidationError[] {
   return [
     ...validateAtMost('config.agents', MESOS_LIMITS.agents, 'agents in total', roster.count('agent')),
     ...validateAtMost('config.frameworks', MESOS_LIMITS.frameworks, 'frameworks in total', roster.count('framework')),

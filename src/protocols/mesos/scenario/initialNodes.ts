@@ -2,21 +2,27 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { createSchedulerState } from '../schedulers/initialState.ts'
-import { FIRST_MESOS_MASTER, type MesosMasterState, type MesosState, mesosMasterNames } from '../state.ts'
+import { FIRST_MESOS_MASTER, type MesosMasterState, type MesosNodeState, mesosMasterNames } from '../state.ts'
 import type { MesosConfig } from './config.ts'
 import { createAgentState, createFrameworkState, toAgentSpecs, toFrameworkSpec, toRoleQuota } from './specs.ts'
 
 /** Returns the initial states of a scenario's masters, agents and frameworks, before any node has registered. */
-export function createMesosNodes(scenario: Scenario): [Address, MesosState][] {
+export function createMesosNodes(scenario: Scenario): [Address, MesosNodeState][] {
   const config = scenario.config as MesosConfig
   const report_us = fromSeconds(config.report_interval_s)
   const masters = mesosMasterNames(config.masters)
   return [
-    ...masters.map((name): [Address, MesosState] => [name, newMaster(scenario, masters, name === FIRST_MESOS_MASTER)]),
-    ...toAgentSpecs(config.agents).map((spec): [Address, MesosState] => [spec.name, createAgentState(spec, report_us)]),
+    ...masters.map((name): [Address, MesosNodeState] => [
+      name,
+      newMaster(scenario, masters, name === FIRST_MESOS_MASTER),
+    ]),
+    ...toAgentSpecs(config.agents).map((spec): [Address, MesosNodeState] => [
+      spec.name,
+      createAgentState(spec, report_us),
+    ]),
     ...config.frameworks
       .map((framework) => toFrameworkSpec(framework, config))
-      .map((spec): [Address, MesosState] => [spec.name, createFrameworkState(spec)]),
+      .map((spec): [Address, MesosNodeState] => [spec.name, createFrameworkState(spec)]),
   ]
 }
 

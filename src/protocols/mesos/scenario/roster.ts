@@ -1,17 +1,17 @@
 import { type DocumentPath, type ValidationError, validationError } from '../../../engine/scenario/validationError.ts'
 import { mesosMasterNames } from '../state.ts'
-import { expandTaskNames } from './specs.ts'
+import { generateTaskNames } from './specs.ts'
 
 export type RawScenarioObject = Record<string, unknown>
 
 /** Returns the list of objects in the field `name`, or an empty list if that field is not an array. */
-export function objectListAt(fields: RawScenarioObject, name: string): RawScenarioObject[] {
+export function objectListInField(fields: RawScenarioObject, name: string): RawScenarioObject[] {
   const found = fields?.[name]
   return Array.isArray(found) ? found : []
 }
 
 /** The participants found so far while a scenario is validated: node names, their roles, and each framework's tasks. */
-export class ClusterRoster {
+export class DeclaredClusterMembers {
   /** Whether some names could not be parsed. If so, an unknown name is not necessarily an error. */
   isIncomplete = false
   /** Total number of tasks. */
@@ -65,7 +65,7 @@ export class ClusterRoster {
 
   /** Adds the tasks of a framework. Returns validation errors for duplicate task names. */
   addTasks(framework: RawScenarioObject, path: DocumentPath): ValidationError[] {
-    return objectListAt(framework, 'tasks').flatMap((task, i) =>
+    return objectListInField(framework, 'tasks').flatMap((task, i) =>
       this.addTask(framework.name, task, [...path, 'tasks', i]),
     )
   }
@@ -75,7 +75,7 @@ export class ClusterRoster {
     const known = this.#tasksOf.get(framework) ?? new Set<string>()
     this.#tasksOf.set(framework, known)
     this.tasks += count
-    const names = expandTaskNames(task.name as string | undefined, count, known.size)
+    const names = generateTaskNames(task.name as string | undefined, count, known.size)
     const duplicate = names.find((name) => known.has(name))
     for (const name of names) known.add(name)
     return duplicate === undefined

@@ -101,7 +101,7 @@ export function decisionTimeOf({
 export function toMesosTaskSpecs(tasks: readonly MesosTaskConfig[], before = 0): MesosTaskSpec[] {
   const specs: MesosTaskSpec[] = []
   for (const { name, job, duration_s, prefers, count, ...needs } of tasks) {
-    for (const numbered of expandTaskNames(name, count, before + specs.length)) {
+    for (const numbered of generateTaskNames(name, count, before + specs.length)) {
       const duration_us = duration_s === undefined ? null : fromSeconds(duration_s)
       specs.push({ name: numbered, job: job ?? null, ...copyResources(needs), duration_us, prefers: [...prefers] })
     }
@@ -113,7 +113,7 @@ export function toMesosTaskSpecs(tasks: readonly MesosTaskConfig[], before = 0):
  * Returns `count` consecutive names. "task 4" continues with "task 5", and a repeated name without a number is numbered
  * from 1. Without a name, the names start at "task N", where N is `before` + 1.
  */
-export function expandTaskNames(name: string | undefined, count: number, before: number): string[] {
+export function generateTaskNames(name: string | undefined, count: number, before: number): string[] {
   if (name !== undefined && count === 1) return [name]
   const [, stem, first] = /^(.*?)(\d{1,6})?$/.exec(name ?? `task ${before + 1}`) as RegExpExecArray
   const spaced = first === undefined ? `${stem} ` : (stem as string)

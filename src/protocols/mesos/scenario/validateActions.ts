@@ -6,7 +6,7 @@ import {
 } from '../../../engine/scenario/validationError.ts'
 import { DownNodeTracker } from '../../downNodes.ts'
 import { validatePartitionGroups } from '../../validatePartitionGroups.ts'
-import { type ClusterRoster, objectListAt, type RawScenarioObject } from './roster.ts'
+import { type DeclaredClusterMembers, objectListInField, type RawScenarioObject } from './roster.ts'
 
 /**
  * Validates the actions in order and tracks which nodes are in the cluster after each one. Interventions (`at_step`)
@@ -15,7 +15,7 @@ import { type ClusterRoster, objectListAt, type RawScenarioObject } from './rost
  */
 export function validateMesosActions(
   document: RawScenarioObject,
-  roster: ClusterRoster,
+  roster: DeclaredClusterMembers,
   isValidAt: IsValidAtPath,
 ): ValidationError[] {
   if (!Array.isArray(document.actions)) return []
@@ -44,7 +44,7 @@ export function validateMesosActions(
 function validateAndApplyAction(
   action: RawScenarioObject,
   path: DocumentPath,
-  roster: ClusterRoster,
+  roster: DeclaredClusterMembers,
   down: DownNodeTracker,
 ): ValidationError[] {
   const currentRoleOf = (name: unknown) => (roster.isPresent(name) ? roster.roleOf(name) : undefined)
@@ -59,7 +59,11 @@ function validateAndApplyAction(
 }
 
 /** Records the agent, framework or tasks that an action adds. Returns errors for duplicate names. */
-function registerAdditions(action: RawScenarioObject, path: DocumentPath, roster: ClusterRoster): ValidationError[] {
+function registerAdditions(
+  action: RawScenarioObject,
+  path: DocumentPath,
+  roster: DeclaredClusterMembers,
+): ValidationError[] {
   if (action.do === 'addAgent') {
     return roster.addNode((action.agent as RawScenarioObject).name, 'agent', [...path, 'agent', 'name'])
   }
@@ -81,7 +85,7 @@ type RoleOf = (name: unknown) => 'agent' | 'framework' | undefined
 function validateNames(
   action: RawScenarioObject,
   path: DocumentPath,
-  roster: ClusterRoster,
+  roster: DeclaredClusterMembers,
   roleOf: RoleOf,
 ): ValidationError[] {
   if (roster.isIncomplete) return []
@@ -103,7 +107,7 @@ function validateNames(
     ...requireRole(action.node, 'node', ['node']),
     ...requireRole(action.agent, 'agent', ['agent']),
     ...requireRole(action.framework, 'framework', ['framework']),
-    ...objectListAt(action, 'launches').flatMap(({ agent }, i) =>
+    ...objectListInField(action, 'launches').flatMap(({ agent }, i) =>
       requireRole(agent, 'agent', ['launches', i, 'agent']),
     ),
     ...agents.flatMap((agent, i) => requireRole(agent, 'agent', ['agents', i])),

@@ -1,10 +1,10 @@
 import { activeAgents } from '../master/allocationState.ts'
 import { hasOfferFilters } from '../master/offers.ts'
 import type { MesosContext } from '../messages.ts'
-import { isOfferable } from '../resources.ts'
+import { isLargeEnoughToOffer } from '../resources.ts'
 import type { MesosMasterState } from '../state.ts'
 import { assignPlannedTasks } from './assign.ts'
-import { sendClusterState } from './sharedState.ts'
+import { sendFreeResourcesToFrameworks } from './sharedState.ts'
 import type { SchedulerState } from './state.ts'
 import { offerStaticPartitions } from './staticPartition.ts'
 
@@ -13,7 +13,7 @@ export function runAlternativeScheduler(m: MesosMasterState, scheduler: Schedule
   const hasOffered = allocateByArchitecture(m, scheduler, ctx)
   // While a framework is still deciding or has an active filter, more offers can follow without any other change.
   const isQuiet = m.offers.length === 0 && !hasOfferFilters(m)
-  if (!hasOffered && isQuiet && activeAgents(m).some(([, { free }]) => isOfferable(free))) m.fruitless++
+  if (!hasOffered && isQuiet && activeAgents(m).some(([, { free }]) => isLargeEnoughToOffer(free))) m.fruitless++
   return hasOffered
 }
 
@@ -24,7 +24,7 @@ function allocateByArchitecture(m: MesosMasterState, scheduler: SchedulerState, 
     case 'global':
       return assignPlannedTasks(m, scheduler, ctx)
     case 'sharedState':
-      return sendClusterState(m, ctx)
+      return sendFreeResourcesToFrameworks(m, ctx)
   }
 }
 

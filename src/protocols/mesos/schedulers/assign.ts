@@ -1,8 +1,8 @@
-import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { activeAgents, frameworksWantingOffers } from '../master/allocationState.ts'
 import { sendResourceOffer } from '../master/offers.ts'
-import { masterAsSubject } from '../masterSubject.ts'
-import { formatLaunches, type MesosContext } from '../messages.ts'
+import { masterAsSentenceSubject } from '../masterSubject.ts'
+import { formatTaskLaunches, type MesosContext } from '../messages.ts'
 import { mesosMilestones } from '../milestones.ts'
 import {
   type AgentResources,
@@ -16,7 +16,7 @@ import {
 import type { MesosMasterState, MesosTaskPlacement } from '../state.ts'
 import type { GlobalQueueTask, GlobalSchedulerState } from './state.ts'
 
-export const frameworkTaskKey = (framework: string, task: string) => `${framework}/${task}`
+export const taskIdWithFramework = (framework: string, task: string) => `${framework}/${task}`
 
 /**
  * Returns the waiting tasks whose decision time has elapsed, in the order of the plan. Tasks that are not in the plan
@@ -25,7 +25,7 @@ export const frameworkTaskKey = (framework: string, task: string) => `${framewor
 function tasksInPlanOrder({ order, waiting }: GlobalSchedulerState): GlobalQueueTask[] {
   const positions = new Map(order.map((key, i) => [key, i]))
   const positionOf = ({ framework, name }: GlobalQueueTask) =>
-    positions.get(frameworkTaskKey(framework, name)) ?? order.length
+    positions.get(taskIdWithFramework(framework, name)) ?? order.length
   const length = ({ duration_us }: GlobalQueueTask) => duration_us ?? Number.MAX_SAFE_INTEGER
   return waiting.filter(({ decided }) => decided).sort((a, b) => positionOf(a) - positionOf(b) || length(b) - length(a))
 }
@@ -51,11 +51,11 @@ export function assignPlannedTasks(m: MesosMasterState, scheduler: GlobalSchedul
   scheduler.waiting = scheduler.waiting.filter((item) => left.has(item))
   for (const [framework, { parts, tasks }] of assigned) {
     sendResourceOffer(m, framework, mergeByAgent(parts), ctx, tasks)
-    ctx.explain?.({ line: 'allocate.pick', value: formatLaunches(tasks) })
+    ctx.explain?.({ line: 'allocate.pick', value: formatTaskLaunches(tasks) })
     ctx.announce?.({
       line: 'allocate.send',
       value: `to ${framework}`,
-      says: say`${masterAsSubject(ctx.self)} tells ${nodeSegment(framework)} to launch ${changeSegment(formatLaunches(tasks))}, following its own plan`,
+      says: say`${masterAsSentenceSubject(ctx.self)} tells ${nodeInSentence(framework)} to launch ${changedValueInSentence(formatTaskLaunches(tasks))}, following its own plan`,
       milestone: mesosMilestones.assignTasks(framework),
     })
   }

@@ -1,12 +1,12 @@
-import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { onClusterChanged } from '../master/allocation.ts'
 import { isFrameworkActive } from '../master/allocationState.ts'
-import { masterAsSubject } from '../masterSubject.ts'
+import { masterAsSentenceSubject } from '../masterSubject.ts'
 import type { MesosContext } from '../messages.ts'
 import type { MesosTaskSpec } from '../scenario/specs.ts'
 import type { FrameworkState, MesosMasterState } from '../state.ts'
-import { frameworkTaskKey } from './assign.ts'
+import { taskIdWithFramework } from './assign.ts'
 import type { GlobalSchedulerState } from './state.ts'
 
 // A monolithic scheduler (Schwarzkopf et al., EuroSys 2013, section 3.1): it has one queue and plans one job at a time.
@@ -14,7 +14,7 @@ import type { GlobalSchedulerState } from './state.ts'
 /**
  * Replaces a framework's entries in the global queue with its current waiting tasks. A repeated message has no effect.
  */
-export function onGlobalTasksSubmitted(
+export function onTasksSentToGlobalScheduler(
   m: MesosMasterState,
   scheduler: GlobalSchedulerState,
   framework: string,
@@ -23,7 +23,7 @@ export function onGlobalTasksSubmitted(
 ): void {
   if (!isFrameworkActive(m, framework)) {
     ctx.announce?.({
-      says: say`${masterAsSubject(ctx.self)} ignores the tasks, because framework ${nodeSegment(framework)} has not registered yet`,
+      says: say`${masterAsSentenceSubject(ctx.self)} ignores the tasks, because framework ${nodeInSentence(framework)} has not registered yet`,
       routine: true,
     })
     return
@@ -46,7 +46,7 @@ export function onGlobalTasksSubmitted(
   ctx.announce?.({
     line: 'handOver.queue',
     value: `${fresh.length} from ${framework}`,
-    says: say`${masterAsSubject(ctx.self)} adds ${changeSegment(`${fresh.length} new task${fresh.length === 1 ? '' : 's'}`)} from ${nodeSegment(framework)} to the global queue`,
+    says: say`${masterAsSentenceSubject(ctx.self)} adds ${changedValueInSentence(`${fresh.length} new task${fresh.length === 1 ? '' : 's'}`)} from ${nodeInSentence(framework)} to the global queue`,
     ...(fresh.length === 0 ? { routine: true as const } : {}),
   })
   if (fresh.length === 0) return
@@ -79,23 +79,24 @@ function startNextDecision(scheduler: GlobalSchedulerState, ctx: MesosContext): 
   const { decision_us, perTask_us } = scheduler.thinking
   const tasks = scheduler.waiting
     .filter(({ framework, job, decided }) => !decided && framework === next.framework && job === next.job)
-    .map(({ framework, name }) => frameworkTaskKey(framework, name))
+    .map(({ framework, name }) => taskIdWithFramework(framework, name))
   scheduler.busy = true
   ctx.setTimer({ kind: 'decided', tasks }, decision_us + perTask_us * tasks.length, 'foreground')
 }
 
-export function onGlobalJobDecided(
+export function onGlobalSchedulerDecided(
   m: MesosMasterState,
   scheduler: GlobalSchedulerState,
   tasks: readonly string[],
   ctx: MesosContext,
 ): void {
   scheduler.busy = false
-  for (const one of scheduler.waiting) if (tasks.includes(frameworkTaskKey(one.framework, one.name))) one.decided = true
+  for (const one of scheduler.waiting)
+    if (tasks.includes(taskIdWithFramework(one.framework, one.name))) one.decided = true
   ctx.explain?.({
     line: 'handOver.decide',
     value: formatCount(tasks.length, 'task'),
-    says: say`${masterAsSubject(ctx.self)} has ${changeSegment(`finished planning ${tasks.length === 1 ? (tasks[0] as string) : `${tasks.length} tasks`}`)}`,
+    says: say`${masterAsSentenceSubject(ctx.self)} has ${changedValueInSentence(`finished planning ${tasks.length === 1 ? (tasks[0] as string) : `${tasks.length} tasks`}`)}`,
   })
   startNextDecision(scheduler, ctx)
   onClusterChanged(m, ctx)

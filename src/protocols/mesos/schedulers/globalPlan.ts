@@ -4,7 +4,7 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { addResources, copyResources, type Resources, resourcesFit, subtractResources } from '../resources.ts'
 import type { FrameworkConfig, MesosConfig, MesosTaskConfig } from '../scenario/config.ts'
 import { type MesosTaskSpec, toAgentSpecs, toMesosTaskSpecs } from '../scenario/specs.ts'
-import { frameworkTaskKey } from './assign.ts'
+import { taskIdWithFramework } from './assign.ts'
 
 /** A task that the global scheduler knows in advance, with its arrival time. */
 export interface PlannedTask extends Resources {
@@ -25,7 +25,7 @@ const planCache = new WeakMap<Scenario, readonly string[]>()
  * Returns the start order for all tasks of a scenario, including tasks that its actions submit later (CS162 slides 54
  * to 56).
  */
-export function globalPlanFor(scenario: Scenario): readonly string[] {
+export function planGlobalTaskOrder(scenario: Scenario): readonly string[] {
   const known = planCache.get(scenario)
   if (known !== undefined) return known
   const plan = optimizeTaskOrder(collectPlannedTasks(scenario), toAgentSpecs((scenario.config as MesosConfig).agents))
@@ -59,7 +59,7 @@ function toPlannedTask(
 ): PlannedTask {
   // A task without a duration holds its resources forever.
   const length_us = duration_us ?? Number.MAX_SAFE_INTEGER / 4
-  return { key: frameworkTaskKey(framework, name), ...copyResources(task), arrives_us, duration_us: length_us }
+  return { key: taskIdWithFramework(framework, name), ...copyResources(task), arrives_us, duration_us: length_us }
 }
 
 /**

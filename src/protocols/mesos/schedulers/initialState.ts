@@ -1,7 +1,7 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { MesosConfig } from '../scenario/config.ts'
 import { decisionTimeOf, toAgentSpecs } from '../scenario/specs.ts'
-import { globalPlanFor } from './globalPlan.ts'
+import { planGlobalTaskOrder } from './globalPlan.ts'
 import type { SchedulerState } from './state.ts'
 import { partitionAgents } from './staticPartition.ts'
 
@@ -21,7 +21,7 @@ export function createSchedulerState(scenario: Scenario): SchedulerState | undef
     case 'global':
       return {
         kind: 'global',
-        order: globalPlanFor(scenario),
+        order: planGlobalTaskOrder(scenario),
         thinking: decisionTimeOf(config),
         waiting: [],
         busy: false,

@@ -1,10 +1,10 @@
-import type { ListingProcedure } from '../../../engine/run/protocol.ts'
+import type { PseudocodeProcedure } from '../../../engine/run/protocol.ts'
 import { defineProcedure } from '../../defineProcedure.ts'
 import { ALLOCATION_MODULES } from '../allocator/modules.ts'
 import type { MesosConfig } from '../scenario/config.ts'
 
 /** Returns the procedures of the listing that differ between the scheduler architectures. */
-export function schedulingListing(config: MesosConfig): readonly ListingProcedure[] {
+export function schedulerPseudocode(config: MesosConfig): readonly PseudocodeProcedure[] {
   const think = hasDecisionTime(config) && { think: 'plan the jobs (takes time)' }
   switch (config.scheduler) {
     case 'mesos':

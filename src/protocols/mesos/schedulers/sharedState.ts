@@ -1,7 +1,7 @@
-import { changeSegment, errorSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, errorInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { frameworksWantingOffers } from '../master/allocationState.ts'
 import { offerableResourcesFor, sendResourceOffer } from '../master/offers.ts'
-import { masterAsSubject } from '../masterSubject.ts'
+import { masterAsSentenceSubject } from '../masterSubject.ts'
 import { formatShortList, type MesosContext } from '../messages.ts'
 import { mesosMilestones } from '../milestones.ts'
 import { formatResources, resourcesFit, sumResources } from '../resources.ts'
@@ -21,7 +21,7 @@ const FRAMEWORKS_IN_MILESTONE = 3
  * Sends a copy of all free resources to every framework that wants resources and is not already deciding. Nothing is
  * locked.
  */
-export function sendClusterState(m: MesosMasterState, ctx: MesosContext): boolean {
+export function sendFreeResourcesToFrameworks(m: MesosMasterState, ctx: MesosContext): boolean {
   const shown: string[] = []
   for (const framework of frameworksWantingOffers(m)) {
     if (m.offers.some((copy) => copy.framework === framework)) continue
@@ -35,20 +35,20 @@ export function sendClusterState(m: MesosMasterState, ctx: MesosContext): boolea
   ctx.announce?.({
     line: 'allocate.send',
     value: `to ${formatShortList(shown)}`,
-    says: say`${masterAsSubject(ctx.self)} shows ${changeSegment('all free resources')} to ${formatShortList(shown)} without locking them`,
+    says: say`${masterAsSentenceSubject(ctx.self)} shows ${changedValueInSentence('all free resources')} to ${formatShortList(shown)} without locking them`,
     milestone: mesosMilestones.shareState(shown.length, ...shown.slice(0, FRAMEWORKS_IN_MILESTONE)),
   })
   return true
 }
 
 /** Returns whether the task fits the agent's current free resources, which may differ from the scheduler's copy. */
-export function launchStillFits(m: MesosMasterState, launch: TaskLaunch): boolean {
+export function doesTaskStillFitOnAgent(m: MesosMasterState, launch: TaskLaunch): boolean {
   const agent = m.agents[launch.agent]
   return agent?.state === 'active' && resourcesFit(launch, agent.free)
 }
 
 /** Tells a framework which of its tasks were rejected because their resources were no longer free. */
-export function reportCommitConflicts(
+export function reportSharedStateConflicts(
   framework: string,
   offer: number,
   refused: readonly TaskLaunch[],
@@ -60,7 +60,7 @@ export function reportCommitConflicts(
     line: 'accept.conflict',
     value: formatShortList(refused.map(({ task }) => task)),
     outcome: true,
-    sends: say`reports ${errorSegment(formatConflicts(refused))} to ${nodeSegment(framework)}`,
+    sends: say`reports ${errorInSentence(formatConflicts(refused))} to ${nodeInSentence(framework)}`,
     milestone: mesosMilestones.conflict(framework),
   })
 }

@@ -1,7 +1,7 @@
-import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { frameworksWantingOffers } from '../master/allocationState.ts'
 import { offerableResourcesFor, sendResourceOffer } from '../master/offers.ts'
-import { masterAsSubject } from '../masterSubject.ts'
+import { masterAsSentenceSubject } from '../masterSubject.ts'
 import type { MesosContext } from '../messages.ts'
 import { mesosMilestones } from '../milestones.ts'
 import { formatResources, sumResources } from '../resources.ts'
@@ -49,7 +49,7 @@ export function offerStaticPartitions(
     ctx.announce?.({
       line: 'allocate.send',
       value: `to ${framework}`,
-      says: say`${masterAsSubject(ctx.self)} gives ${nodeSegment(framework)} ${changeSegment(formatResources(sumResources(parts)))} from ${framework}’s own partition`,
+      says: say`${masterAsSentenceSubject(ctx.self)} gives ${nodeInSentence(framework)} ${changedValueInSentence(formatResources(sumResources(parts)))} from ${framework}’s own partition`,
       milestone: mesosMilestones.offerPartition(framework),
     })
     hasOffered = true

@@ -4,44 +4,44 @@ import { handleQueryMessage, handleQueryTimeout, sendOverlayJoinQuery, startOver
 import type { OverlayAlgorithm } from '../overlay.ts'
 import { createOverlayPeer, EMPTY_LIST } from '../peer.ts'
 import type { OverlaySettings } from '../settings.ts'
-import { canForwarder, handleCanZoneGrant, transferCanKeys } from './join.ts'
-import { canListing } from './listing.ts'
-import { getCanNeighborIds, handleCanUpdate } from './neighbors.ts'
+import { handleZoneGrantedOnJoin, queryForwarderForCan, transferKeysToZoneOwners } from './join.ts'
+import { pseudocodeForCan } from './listing.ts'
+import { getCanNeighborIds, handleCanZoneUpdate } from './neighbors.ts'
 import {
   handleCanProbe,
   handleCanProbeReply,
-  handleCanRepairTimeout,
   handleCanTakeover,
-  startCanRepair,
+  handleCanZoneRepairTimeout,
+  startCanZoneRepair,
 } from './repair.ts'
 import { getCanNextHop } from './routing.ts'
-import type { CanNeighbor, CanState, CanZoneOwner } from './state.ts'
-import { anyZonesOverlap, areZonesEqual, type CanZone, getCanPoint, splitZoneAroundPoint } from './zones.ts'
+import type { CanNeighbor, CanNodeState, CanZoneOwner } from './state.ts'
+import { anyZonesOverlap, areZonesEqual, type CanZone, idToCanPoint, splitZoneAroundPoint } from './zones.ts'
 import { CanZoneTree } from './zoneTree.ts'
 
 /**
  * CAN (Ratnasamy et al. 2001): a key is a point in a coordinate space and belongs to the node whose zone contains that
  * point.
  */
-export const canOverlay: OverlayAlgorithm<CanState> = {
+export const canOverlayAlgorithm: OverlayAlgorithm<CanNodeState> = {
   title: 'CAN',
-  listing: canListing,
+  listing: pseudocodeForCan,
   properties: ['ZonesTile', 'NeighboursAgree'],
   router: { nextHop: getCanNextHop, waits: true, remembersDead: true },
   readsAnyReplica: false,
   parameters: ({ dimensions }) => ({ dimensions: `d = ${dimensions}` }),
   initialState: (rules) => ({ ...createOverlayPeer(rules), zones: EMPTY_LIST, neighbours: EMPTY_LIST }),
   computeStates,
-  startTask: (n, task, ctx) => startOverlayQuery(canForwarder, n, task, ctx),
+  startTask: (n, task, ctx) => startOverlayQuery(queryForwarderForCan, n, task, ctx),
   join: sendOverlayJoinQuery,
-  repair: startCanRepair,
+  repair: startCanZoneRepair,
   receive(n, message, from, ctx) {
     switch (message.kind) {
       case 'zone':
-        return handleCanZoneGrant(n, message, from, ctx)
+        return handleZoneGrantedOnJoin(n, message, from, ctx)
       case 'update':
-        handleCanUpdate(n, message, from, ctx)
-        return transferCanKeys(n, ctx, message.view.zones)
+        handleCanZoneUpdate(n, message, from, ctx)
+        return transferKeysToZoneOwners(n, ctx, message.view.zones)
       case 'survey':
         return handleCanProbe(n, message, from, ctx)
       case 'view':
@@ -49,12 +49,12 @@ export const canOverlay: OverlayAlgorithm<CanState> = {
       case 'takeover':
         return handleCanTakeover(n, message, from, ctx)
       default:
-        return handleQueryMessage(canForwarder, n, message, from, ctx)
+        return handleQueryMessage(queryForwarderForCan, n, message, from, ctx)
     }
   },
   onTimeout(n, waiting, ctx) {
-    if (waiting.for === 'hop' || waiting.for === 'answer') handleQueryTimeout(canForwarder, n, waiting, ctx)
-    else handleCanRepairTimeout(n, waiting, ctx)
+    if (waiting.for === 'hop' || waiting.for === 'answer') handleQueryTimeout(queryForwarderForCan, n, waiting, ctx)
+    else handleCanZoneRepairTimeout(n, waiting, ctx)
   },
   contacts: getCanNeighborIds,
   tables: (n) => ({ zones: n.zones, neighbours: getCanNeighborIds(n) }),
@@ -65,7 +65,7 @@ export const canOverlay: OverlayAlgorithm<CanState> = {
       rules.dimensions,
     )
     return {
-      ownerOf: (key) => sortIdsAscending(tree.findOwnedZone(getCanPoint(key, rules))?.holders ?? EMPTY_LIST)[0],
+      ownerOf: (key) => sortIdsAscending(tree.findOwnedZone(idToCanPoint(key, rules))?.holders ?? EMPTY_LIST)[0],
       violationsAt(n, self) {
         const isUntiled = tree
           .findAdjacent(n.zones)
@@ -83,7 +83,7 @@ export const canOverlay: OverlayAlgorithm<CanState> = {
 }
 
 /** Computes the zones and neighbors that result when the nodes join in the given order. */
-function* computeStates(ids: readonly DhtId[], rules: OverlaySettings): Generator<readonly [DhtId, CanState]> {
+function* computeStates(ids: readonly DhtId[], rules: OverlaySettings): Generator<readonly [DhtId, CanNodeState]> {
   const tree = CanZoneTree.of([], rules.dimensions)
   const holdings = new Map<DhtId, CanZoneOwner>()
   const assignZone = (id: DhtId, zone: CanZone) => {
@@ -91,7 +91,7 @@ function* computeStates(ids: readonly DhtId[], rules: OverlaySettings): Generato
     holdings.set(id, { id, zones: Object.freeze([zone]) })
   }
   for (const id of ids) {
-    const point = getCanPoint(id, rules)
+    const point = idToCanPoint(id, rules)
     const subtree = tree.findOwnedZone(point)
     if (subtree === undefined) assignZone(id, tree.zone)
     else {

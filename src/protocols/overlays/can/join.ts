@@ -1,26 +1,26 @@
-import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
-import { endDhtRequest, ownDhtId } from '../../dht/pendingRequests.ts'
+import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
 import { type QueryForwarder, serveOverlayQuery, transferKeysToOwners } from '../forwarding.ts'
 import type { OverlayContext, OverlayMessageOf } from '../messages.ts'
 import { overlayMilestones } from '../milestones.ts'
-import { explainLateReply, mentionSelf } from '../narrationText.ts'
+import { explainLateReply, mentionCurrentNode } from '../narrationText.ts'
 import type { OverlayQuery } from '../peer.ts'
-import { isOverlayLineEnabled } from '../settings.ts'
-import { getCanNeighborIds, getCanNodeView, sendCanUpdate, setCanZones } from './neighbors.ts'
+import { isOverlayCodeLineEnabled } from '../settings.ts'
+import { getAdvertisedCanNodeInfo, getCanNeighborIds, sendCanZoneUpdate, setCanZones } from './neighbors.ts'
 import { chooseCanNextHop } from './routing.ts'
-import type { CanState } from './state.ts'
+import type { CanNodeState } from './state.ts'
 import {
   anyZoneContains,
   CAN_AXES,
   type CanZone,
   formatCanZone,
-  getCanPoint,
+  idToCanPoint,
   splitZoneAroundPoint,
   zoneContains,
 } from './zones.ts'
 
-export const canForwarder: QueryForwarder<CanState> = {
+export const queryForwarderForCan: QueryForwarder<CanNodeState> = {
   chooseNextHop: chooseCanNextHop,
   deliver: (n, query, ctx) =>
     query.errand.do === 'join' ? splitZone(n, query, ctx) : serveOverlayQuery(n, query, ctx),
@@ -30,8 +30,8 @@ export const canForwarder: QueryForwarder<CanState> = {
  * Handles a join that has reached its point by giving the new node half of the zone. A node with several zones gives
  * away the whole zone instead.
  */
-function splitZone(n: CanState, { origin, request }: OverlayQuery, ctx: OverlayContext): void {
-  const point = getCanPoint(origin, n.rules)
+function splitZone(n: CanNodeState, { origin, request }: OverlayQuery, ctx: OverlayContext): void {
+  const point = idToCanPoint(origin, n.rules)
   const whole = n.zones.find((zone) => zoneContains(zone, point)) as CanZone
   const [zone, ...kept] =
     n.zones.length === 1 ? splitZoneAroundPoint(whole, point) : [whole, ...n.zones.filter((zone) => zone !== whole)]
@@ -43,7 +43,7 @@ function splitZone(n: CanState, { origin, request }: OverlayQuery, ctx: OverlayC
   ctx.send(origin, {
     kind: 'zone',
     zone,
-    neighbours: [...otherNeighbors, { id: ownDhtId(ctx), ...getCanNodeView(n) }],
+    neighbours: [...otherNeighbors, { id: dhtIdOfCurrentNode(ctx), ...getAdvertisedCanNodeInfo(n) }],
     request,
   })
   const actionText = zone === whole ? 'gives up one of its zones' : 'splits its zone in half'
@@ -51,13 +51,15 @@ function splitZone(n: CanState, { origin, request }: OverlayQuery, ctx: OverlayC
   ctx.announce?.({
     line: 'split.give',
     value: `${origin}`,
-    says: say`It ${changeSegment(actionText)}`,
-    sends: say`gives ${zone === whole ? 'that zone' : 'one half'} to node ${nodeSegment(origin)}`,
+    says: say`It ${changedValueInSentence(actionText)}`,
+    sends: say`gives ${zone === whole ? 'that zone' : 'one half'} to node ${nodeInSentence(origin)}`,
     milestone:
-      zone === whole ? overlayMilestones.handOverZone(ownDhtId(ctx)) : overlayMilestones.splitZone(ownDhtId(ctx)),
+      zone === whole
+        ? overlayMilestones.handOverZone(dhtIdOfCurrentNode(ctx))
+        : overlayMilestones.splitZone(dhtIdOfCurrentNode(ctx)),
   })
-  if (isOverlayLineEnabled(n.rules, 'split.update'))
-    sendCanUpdate(
+  if (isOverlayCodeLineEnabled(n.rules, 'split.update'))
+    sendCanZoneUpdate(
       n,
       otherNeighbors.map(({ id }) => id),
       'split.update',
@@ -65,8 +67,8 @@ function splitZone(n: CanState, { origin, request }: OverlayQuery, ctx: OverlayC
     )
 }
 
-export function handleCanZoneGrant(
-  n: CanState,
+export function handleZoneGrantedOnJoin(
+  n: CanNodeState,
   { zone, neighbours, request }: OverlayMessageOf<'zone'>,
   from: DhtId,
   ctx: OverlayContext,
@@ -77,21 +79,21 @@ export function handleCanZoneGrant(
   setCanZones(n, [zone], neighbours)
   ctx.announce?.({
     line: 'join.zone',
-    says: say`${mentionSelf(ctx)} ${changeSegment('now owns the zone')} ${formatCanZone(zone)}`,
-    milestone: overlayMilestones.receiveZone(ownDhtId(ctx)),
+    says: say`${mentionCurrentNode(ctx)} ${changedValueInSentence('now owns the zone')} ${formatCanZone(zone)}`,
+    milestone: overlayMilestones.receiveZone(dhtIdOfCurrentNode(ctx)),
   })
-  if (isOverlayLineEnabled(n.rules, 'join.announce'))
-    sendCanUpdate(n, [...getCanNeighborIds(n), from], 'join.announce', ctx)
+  if (isOverlayCodeLineEnabled(n.rules, 'join.announce'))
+    sendCanZoneUpdate(n, [...getCanNeighborIds(n), from], 'join.announce', ctx)
 }
 
 /**
  * Transfers the keys that lie outside the node's zones to their owners. If `into` is given, transfers only the keys in
  * those zones.
  */
-export function transferCanKeys(n: CanState, ctx: OverlayContext, into?: readonly CanZone[]): void {
+export function transferKeysToZoneOwners(n: CanNodeState, ctx: OverlayContext, into?: readonly CanZone[]): void {
   const isForeign = (one: DhtId) => {
-    const point = getCanPoint(one, n.rules)
+    const point = idToCanPoint(one, n.rules)
     return !anyZoneContains(n.zones, point) && (into === undefined || anyZoneContains(into, point))
   }
-  transferKeysToOwners(canForwarder, n, isForeign, ctx)
+  transferKeysToOwners(queryForwarderForCan, n, isForeign, ctx)
 }

@@ -1,17 +1,17 @@
-import type { ListingProcedure } from '../../../engine/run/protocol.ts'
+import type { PseudocodeProcedure } from '../../../engine/run/protocol.ts'
 import { defineProcedure } from '../../defineProcedure.ts'
-import { QUERY_ANSWERED_PROCEDURE, QUERY_DELIVER_PROCEDURE, QUERY_FORWARD_LINES } from '../forwarding.ts'
+import { QUERY_DELIVERY_PSEUDOCODE, QUERY_FORWARDING_PSEUDOCODE, QUERY_REPLY_PSEUDOCODE } from '../forwarding.ts'
 
 /** Based on Ratnasamy et al. 2001, sections 2.1 to 2.3, which describe the algorithm in prose only. */
-export const canListing: readonly ListingProcedure[] = [
+export const pseudocodeForCan: readonly PseudocodeProcedure[] = [
   defineProcedure('route', 'n.route(key, msg)', {
     if: 'if point(key) ∈ n.zone',
     deliver: '  return n.deliver(key, msg)',
     nearest: 'next = neighbor closest to key',
-    ...QUERY_FORWARD_LINES,
+    ...QUERY_FORWARDING_PSEUDOCODE,
   }),
-  QUERY_DELIVER_PROCEDURE,
-  QUERY_ANSWERED_PROCEDURE,
+  QUERY_DELIVERY_PSEUDOCODE,
+  QUERY_REPLY_PSEUDOCODE,
   defineProcedure('join', 'n.join(a)', {
     ask: 'a.route(n, join)',
     zone: 'n.zone = the zone in the reply',

@@ -1,36 +1,36 @@
-import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
-import { ownDhtId } from '../../dht/pendingRequests.ts'
+import { dhtIdOfCurrentNode } from '../../dht/pendingRequests.ts'
 import type { OverlayContext, OverlayMessage, OverlayMessageOf } from '../messages.ts'
 import { overlayMilestones } from '../milestones.ts'
-import { mentionOverlayNodes, mentionSelf } from '../narrationText.ts'
+import { mentionCurrentNode, mentionOverlayNodes } from '../narrationText.ts'
 import { EMPTY_LIST } from '../peer.ts'
-import type { CanNeighbor, CanNodeView, CanState, CanZoneOwner } from './state.ts'
+import type { AdvertisedCanNodeInfo, CanNeighbor, CanNodeState, CanZoneOwner } from './state.ts'
 import { anyZonesOverlap, anyZonesTouch, areZonesEqual, type CanZone, splitZoneInHalf, subtractZone } from './zones.ts'
 
-export const getCanNeighborIds = (n: CanState): DhtId[] => n.neighbours.map(({ id }) => id)
+export const getCanNeighborIds = (n: CanNodeState): DhtId[] => n.neighbours.map(({ id }) => id)
 
-export const getCanNodeView = ({ zones, version = 0, neighbours }: CanState): CanNodeView => ({
+export const getAdvertisedCanNodeInfo = ({ zones, version = 0, neighbours }: CanNodeState): AdvertisedCanNodeInfo => ({
   zones,
   version,
   neighbours: neighbours.map(({ id, zones }) => ({ id, zones })),
 })
 
 /** Sets the node's neighbors to the candidates whose zones touch its own. */
-export function setCanNeighbors(n: CanState, candidates: readonly CanNeighbor[]): void {
+export function setCanNeighbors(n: CanNodeState, candidates: readonly CanNeighbor[]): void {
   n.neighbours = Object.freeze(
     candidates.filter(({ zones }) => anyZonesTouch(zones, n.zones)).sort((a, b) => a.id - b.id),
   )
 }
 
-export function setCanZones(n: CanState, zones: readonly CanZone[], candidates = n.neighbours): void {
+export function setCanZones(n: CanNodeState, zones: readonly CanZone[], candidates = n.neighbours): void {
   n.zones = Object.freeze(zones)
   n.version = (n.version ?? 0) + 1
   setCanNeighbors(n, candidates)
 }
 
-export function sendCanUpdate(
-  n: CanState,
+export function sendCanZoneUpdate(
+  n: CanNodeState,
   to: readonly DhtId[],
   line: string,
   ctx: OverlayContext,
@@ -38,13 +38,13 @@ export function sendCanUpdate(
 ): void {
   const others = [...new Set(to)].filter((id) => id !== ctx.self)
   if (others.length === 0) return
-  const message: OverlayMessage = { kind: 'update', view: getCanNodeView(n), ...more }
+  const message: OverlayMessage = { kind: 'update', view: getAdvertisedCanNodeInfo(n), ...more }
   for (const id of others) ctx.send(id, message)
-  ctx.explain?.({ line, sends: say`sends an ${callSegment('update')} to ${mentionOverlayNodes(others)}` })
+  ctx.explain?.({ line, sends: say`sends an ${messageInSentence('update')} to ${mentionOverlayNodes(others)}` })
 }
 
 /** Removes the dead neighbors whose zones overlap `zones`, which now have a live owner. */
-export function removeReplacedNeighbors(n: CanState, dead: readonly DhtId[], zones: readonly CanZone[]): void {
+export function removeReplacedNeighbors(n: CanNodeState, dead: readonly DhtId[], zones: readonly CanZone[]): void {
   if (dead.length > 0)
     setCanNeighbors(
       n,
@@ -53,19 +53,24 @@ export function removeReplacedNeighbors(n: CanState, dead: readonly DhtId[], zon
 }
 
 /** Records another node's zones and resolves any overlap with this node's zones. Returns whether anything changed. */
-export function mergeNeighborView(n: CanState, from: DhtId, view: CanNodeView, ctx: OverlayContext): boolean {
+export function mergeAdvertisedNeighborInfo(
+  n: CanNodeState,
+  from: DhtId,
+  view: AdvertisedCanNodeInfo,
+  ctx: OverlayContext,
+): boolean {
   const known = n.neighbours.find(({ id }) => id === from)
   const latest = known !== undefined && known.version > view.version ? known : { id: from, ...view }
   setCanNeighbors(n, [...n.neighbours.filter((neighbour) => neighbour !== known), latest])
-  const kept = resolveZoneConflict({ id: ownDhtId(ctx), zones: n.zones }, latest)
+  const kept = resolveZoneConflict({ id: dhtIdOfCurrentNode(ctx), zones: n.zones }, latest)
   if (!areZonesEqual(kept, n.zones)) {
     const previousNeighbors = getCanNeighborIds(n)
     setCanZones(n, kept)
     ctx.announce?.({
-      says: say`${mentionSelf(ctx)} ${changeSegment('gives up')} the area that node ${nodeSegment(from)} also owns`,
-      milestone: overlayMilestones.yieldZone(ownDhtId(ctx), from),
+      says: say`${mentionCurrentNode(ctx)} ${changedValueInSentence('gives up')} the area that node ${nodeInSentence(from)} also owns`,
+      milestone: overlayMilestones.yieldZone(dhtIdOfCurrentNode(ctx), from),
     })
-    sendCanUpdate(n, previousNeighbors, 'update.yield', ctx)
+    sendCanZoneUpdate(n, previousNeighbors, 'update.yield', ctx)
     return true
   }
   const abuts = n.neighbours.includes(latest)
@@ -77,8 +82,8 @@ export function mergeNeighborView(n: CanState, from: DhtId, view: CanNodeView, c
     value: `${from}`,
     outcome: abuts,
     says: hasChanged
-      ? say`${mentionSelf(ctx)} ${changeSegment(changeText)} node ${nodeSegment(from)}`
-      : say`${mentionSelf(ctx)} checks the zones of node ${nodeSegment(from)}: no change`,
+      ? say`${mentionCurrentNode(ctx)} ${changedValueInSentence(changeText)} node ${nodeInSentence(from)}`
+      : say`${mentionCurrentNode(ctx)} checks the zones of node ${nodeInSentence(from)}: no change`,
   })
   return hasChanged
 }
@@ -106,25 +111,25 @@ function resolveZoneConflict(own: CanZoneOwner, other: CanZoneOwner): readonly C
  * Handles an update from another node. If both nodes changed their zones concurrently, they correct each other's
  * information.
  */
-export function handleCanUpdate(
-  n: CanState,
+export function handleCanZoneUpdate(
+  n: CanNodeState,
   { view, dead = EMPTY_LIST, corrects }: OverlayMessageOf<'update'>,
   from: DhtId,
   ctx: OverlayContext,
 ): void {
   const { version } = n
   removeReplacedNeighbors(n, dead, view.zones)
-  mergeNeighborView(n, from, view, ctx)
+  mergeAdvertisedNeighborInfo(n, from, view, ctx)
   const believed = view.neighbours.find(({ id }) => id === ctx.self)
   const isMistaken =
     believed === undefined ? anyZonesTouch(view.zones, n.zones) : !areZonesEqual(believed.zones, n.zones)
-  if (isMistaken && n.version === version) sendCanUpdate(n, [from], 'update.neighbour', ctx, { corrects: true })
+  if (isMistaken && n.version === version) sendCanZoneUpdate(n, [from], 'update.neighbour', ctx, { corrects: true })
   if (corrects === undefined) return
   const known = getCanNeighborIds(n)
   const unknownNeighbors = view.neighbours.filter(
     ({ id, zones }) => !known.includes(id) && anyZonesTouch(zones, n.zones),
   )
-  sendCanUpdate(
+  sendCanZoneUpdate(
     n,
     unknownNeighbors.map(({ id }) => id),
     'update.neighbour',

@@ -1,29 +1,29 @@
-import { callSegment, changeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, say } from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
-import { endDhtRequest, ownDhtId } from '../../dht/pendingRequests.ts'
+import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
 import type { OverlayContext, OverlayMessageOf } from '../messages.ts'
 import { overlayMilestones } from '../milestones.ts'
 import {
   describeNoReply,
   explainLateReply,
   formatShortNodeList,
+  mentionCurrentNode,
   mentionOverlayNodes,
-  mentionSelf,
 } from '../narrationText.ts'
 import { awaitOverlayReply, EMPTY_LIST, hasPendingRequestFor, type PendingOverlayRequest } from '../peer.ts'
-import { isOverlayLineEnabled } from '../settings.ts'
-import { transferCanKeys } from './join.ts'
+import { isOverlayCodeLineEnabled } from '../settings.ts'
+import { transferKeysToZoneOwners } from './join.ts'
 import {
+  getAdvertisedCanNodeInfo,
   getCanNeighborIds,
-  getCanNodeView,
-  mergeNeighborView,
+  mergeAdvertisedNeighborInfo,
   removeReplacedNeighbors,
-  sendCanUpdate,
+  sendCanZoneUpdate,
   setCanNeighbors,
   setCanZones,
 } from './neighbors.ts'
-import type { CanRepairState, CanState, CanZoneOwner } from './state.ts'
-import { addAndMergeZone, anyZonesOverlap, anyZonesTouch, formatCanZone, getZonesVolume } from './zones.ts'
+import type { CanNodeState, CanZoneOwner, CanZoneRepairProgress } from './state.ts'
+import { addAndMergeZone, anyZonesOverlap, anyZonesTouch, formatCanZone, totalVolumeOfZones } from './zones.ts'
 import { CanZoneTree } from './zoneTree.ts'
 
 /**
@@ -33,10 +33,10 @@ import { CanZoneTree } from './zoneTree.ts'
  * The paper selects that neighbor with timers proportional to volume. Here the searching node knows all volumes and
  * selects the neighbor directly.
  */
-export function startCanRepair(n: CanState, besides: readonly DhtId[], ctx: OverlayContext, turns = 0): void {
+export function startCanZoneRepair(n: CanNodeState, besides: readonly DhtId[], ctx: OverlayContext, turns = 0): void {
   const hearsay = n.neighbours.flatMap(({ neighbours }) => neighbours)
   n.upkeep = Object.freeze({
-    asked: [ownDhtId(ctx)],
+    asked: [dhtIdOfCurrentNode(ctx)],
     alive: EMPTY_LIST,
     dead: EMPTY_LIST,
     hearsay,
@@ -47,49 +47,49 @@ export function startCanRepair(n: CanState, besides: readonly DhtId[], ctx: Over
   })
   ctx.explain?.({
     line: 'repair.probe',
-    says: say`${mentionSelf(ctx)} runs repair() to check that its neighbors are alive`,
+    says: say`${mentionCurrentNode(ctx)} runs repair() to check that its neighbors are alive`,
   })
   probe(n, [...getCanNeighborIds(n), ...besides], 'repair.probe', ctx)
   probeNextRing(n, ctx)
 }
 
-const getRepairState = (n: CanState): CanRepairState => n.upkeep as CanRepairState
+const getRepairState = (n: CanNodeState): CanZoneRepairProgress => n.upkeep as CanZoneRepairProgress
 
-function updateRepairState(n: CanState, found: Partial<CanRepairState>): void {
+function updateRepairState(n: CanNodeState, found: Partial<CanZoneRepairProgress>): void {
   n.upkeep = Object.freeze({ ...getRepairState(n), ...found })
 }
 
-function probe(n: CanState, ids: readonly DhtId[], line: string, ctx: OverlayContext): void {
+function probe(n: CanNodeState, ids: readonly DhtId[], line: string, ctx: OverlayContext): void {
   const ring = [...new Set(ids)]
   if (ring.length === 0) return
-  const view = getCanNodeView(n)
+  const view = getAdvertisedCanNodeInfo(n)
   updateRepairState(n, { asked: [...getRepairState(n).asked, ...ring] })
   for (const id of ring)
     ctx.send(id, { kind: 'survey', view, request: awaitOverlayReply(n, id, { for: 'probe' }, ctx) })
   ctx.explain?.({
     line,
     value: formatShortNodeList(ring),
-    sends: say`sends a ${callSegment('probe')} to ${mentionOverlayNodes(ring)}${line === 'repair.ring' ? ' farther away' : ''}`,
+    sends: say`sends a ${messageInSentence('probe')} to ${mentionOverlayNodes(ring)}${line === 'repair.ring' ? ' farther away' : ''}`,
   })
 }
 
-function reply(n: CanState, to: DhtId, request: number, ctx: OverlayContext): void {
-  ctx.send(to, { kind: 'view', view: getCanNodeView(n), isRepairing: n.upkeep !== undefined, request })
+function reply(n: CanNodeState, to: DhtId, request: number, ctx: OverlayContext): void {
+  ctx.send(to, { kind: 'view', view: getAdvertisedCanNodeInfo(n), isRepairing: n.upkeep !== undefined, request })
 }
 
 export function handleCanProbe(
-  n: CanState,
+  n: CanNodeState,
   { view, request }: OverlayMessageOf<'survey'>,
   from: DhtId,
   ctx: OverlayContext,
 ): void {
-  if (!mergeNeighborView(n, from, view, ctx)) ctx.announce?.({ routine: true })
+  if (!mergeAdvertisedNeighborInfo(n, from, view, ctx)) ctx.announce?.({ routine: true })
   reply(n, from, request, ctx)
   ctx.explain?.({ sends: say`replies with its own zones and neighbors` })
 }
 
 export function handleCanProbeReply(
-  n: CanState,
+  n: CanNodeState,
   { view, isRepairing, request }: OverlayMessageOf<'view'>,
   from: DhtId,
   ctx: OverlayContext,
@@ -98,11 +98,11 @@ export function handleCanProbeReply(
   if (waiting === undefined) return explainLateReply(from, 'repair.probe', ctx)
   const { alive, hearsay, hasRival, dead } = getRepairState(n)
   const { requests, zones } = n
-  const hasChanged = mergeNeighborView(n, from, view, ctx)
+  const hasChanged = mergeAdvertisedNeighborInfo(n, from, view, ctx)
   updateRepairState(n, {
     alive: [...alive.filter(({ id }) => id !== from), { id: from, zones: view.zones }],
     hearsay: [...hearsay, ...view.neighbours],
-    hasRival: hasRival || (isRepairing && from < ownDhtId(ctx)),
+    hasRival: hasRival || (isRepairing && from < dhtIdOfCurrentNode(ctx)),
   })
   if (waiting.for === 'takeover') assignVacantZones(n, ctx)
   else probeNextRing(n, ctx)
@@ -110,16 +110,16 @@ export function handleCanProbeReply(
   if (!hasChanged && !hasRepaired && n.requests === requests) ctx.announce?.({ routine: true })
 }
 
-export function handleCanRepairTimeout(n: CanState, waiting: PendingOverlayRequest, ctx: OverlayContext): void {
+export function handleCanZoneRepairTimeout(n: CanNodeState, waiting: PendingOverlayRequest, ctx: OverlayContext): void {
   const { alive, dead, besides, turns } = getRepairState(n)
-  if (waiting.for === 'turn') return startCanRepair(n, besides, ctx, turns + 1)
+  if (waiting.for === 'turn') return startCanZoneRepair(n, besides, ctx, turns + 1)
   updateRepairState(n, { dead: [...dead, waiting.to], alive: alive.filter(({ id }) => id !== waiting.to) })
   ctx.explain?.({ line: 'repair.probe', value: `${waiting.to} timed out`, says: describeNoReply(waiting.to, ctx) })
   probeNextRing(n, ctx)
 }
 
-const getKnownOwners = (n: CanState, ctx: OverlayContext): CanZoneOwner[] => [
-  { id: ownDhtId(ctx), zones: n.zones },
+const getKnownOwners = (n: CanNodeState, ctx: OverlayContext): CanZoneOwner[] => [
+  { id: dhtIdOfCurrentNode(ctx), zones: n.zones },
   ...getRepairState(n).alive,
 ]
 
@@ -127,14 +127,14 @@ const getKnownOwners = (n: CanState, ctx: OverlayContext): CanZoneOwner[] => [
  * Once all probes of a ring have been answered or timed out, probes the next ring: the reported nodes that border this
  * node or lie in the unowned area.
  */
-function probeNextRing(n: CanState, ctx: OverlayContext): void {
+function probeNextRing(n: CanNodeState, ctx: OverlayContext): void {
   if (hasPendingRequestFor(n, 'probe')) return
   const { asked, besides, hasRival, turns } = getRepairState(n)
   const hole = CanZoneTree.of(getKnownOwners(n, ctx), n.rules.dimensions).findVacantArea(n.zones)
   if (hole.length > 0 && hasRival) {
     // Two nodes that repair the same area would assign its zones twice, so this node waits. Each wait is longer,
     // because repairing a large area takes time.
-    awaitOverlayReply(n, ownDhtId(ctx), { for: 'turn' }, ctx, 4 * (turns + 1) ** 2)
+    awaitOverlayReply(n, dhtIdOfCurrentNode(ctx), { for: 'turn' }, ctx, 4 * (turns + 1) ** 2)
     return ctx.explain?.({
       line: 'repair.wait',
       says: say`It waits, because another node is repairing the same area`,
@@ -147,7 +147,7 @@ function probeNextRing(n: CanState, ctx: OverlayContext): void {
   )
   updateRepairState(n, {
     hearsay,
-    vacant: ring.length === 0 && isOverlayLineEnabled(n.rules, 'repair.takeover') ? hole : EMPTY_LIST,
+    vacant: ring.length === 0 && isOverlayCodeLineEnabled(n.rules, 'repair.takeover') ? hole : EMPTY_LIST,
   })
   if (ring.length > 0)
     probe(
@@ -160,13 +160,13 @@ function probeNextRing(n: CanState, ctx: OverlayContext): void {
 }
 
 /** Assigns the vacant zones one at a time, from the edge of the unowned area inward. */
-function assignVacantZones(n: CanState, ctx: OverlayContext): void {
+function assignVacantZones(n: CanNodeState, ctx: OverlayContext): void {
   const { vacant, dead } = getRepairState(n)
   const [zone, ...later] = vacant
   if (zone === undefined) return finishRepair(n, ctx)
   updateRepairState(n, { vacant: later })
   const around = getKnownOwners(n, ctx).filter(({ zones }) => anyZonesTouch(zones, [zone]))
-  const [newOwner] = around.toSorted((a, b) => getZonesVolume(a.zones) - getZonesVolume(b.zones) || a.id - b.id)
+  const [newOwner] = around.toSorted((a, b) => totalVolumeOfZones(a.zones) - totalVolumeOfZones(b.zones) || a.id - b.id)
   const vacancy = { zone, around: around.map(({ id }) => id), dead }
   if (newOwner === undefined) return assignVacantZones(n, ctx)
   ctx.send(newOwner.id, {
@@ -185,7 +185,7 @@ function assignVacantZones(n: CanState, ctx: OverlayContext): void {
 }
 
 export function handleCanTakeover(
-  n: CanState,
+  n: CanNodeState,
   { vacancy, request }: OverlayMessageOf<'takeover'>,
   from: DhtId,
   ctx: OverlayContext,
@@ -195,27 +195,27 @@ export function handleCanTakeover(
   if ([n, ...live].some(({ zones }) => anyZonesOverlap(zones, [zone]))) {
     ctx.explain?.({
       line: 'takeover.take',
-      says: say`${mentionSelf(ctx)} does not take over zone ${formatCanZone(zone)}, because that zone already has an owner`,
+      says: say`${mentionCurrentNode(ctx)} does not take over zone ${formatCanZone(zone)}, because that zone already has an owner`,
     })
   } else {
     setCanZones(n, addAndMergeZone(n.zones, zone))
     removeReplacedNeighbors(n, dead, [zone])
     ctx.announce?.({
       line: 'takeover.take',
-      says: say`${mentionSelf(ctx)} ${changeSegment('takes over')} the zone ${formatCanZone(zone)}`,
-      milestone: overlayMilestones.takeOverZone(ownDhtId(ctx)),
+      says: say`${mentionCurrentNode(ctx)} ${changedValueInSentence('takes over')} the zone ${formatCanZone(zone)}`,
+      milestone: overlayMilestones.takeOverZone(dhtIdOfCurrentNode(ctx)),
     })
-    sendCanUpdate(n, [...live.map(({ id }) => id), ...around], 'takeover.update', ctx, { dead })
+    sendCanZoneUpdate(n, [...live.map(({ id }) => id), ...around], 'takeover.update', ctx, { dead })
   }
   if (from !== ctx.self) reply(n, from, request, ctx)
   else if (endDhtRequest(n, request, ctx) !== undefined) assignVacantZones(n, ctx)
 }
 
-function finishRepair(n: CanState, ctx: OverlayContext): void {
+function finishRepair(n: CanNodeState, ctx: OverlayContext): void {
   const { dead } = getRepairState(n)
   delete n.upkeep
   const deadNeighbors = getCanNeighborIds(n).filter((id) => dead.includes(id))
-  if (deadNeighbors.length > 0 && isOverlayLineEnabled(n.rules, 'repair.forget')) {
+  if (deadNeighbors.length > 0 && isOverlayCodeLineEnabled(n.rules, 'repair.forget')) {
     setCanNeighbors(
       n,
       n.neighbours.filter(({ id }) => !deadNeighbors.includes(id)),
@@ -223,8 +223,8 @@ function finishRepair(n: CanState, ctx: OverlayContext): void {
     ctx.explain?.({
       line: 'repair.forget',
       value: formatShortNodeList(deadNeighbors),
-      says: say`It ${changeSegment('removes')} ${mentionOverlayNodes(deadNeighbors)} from its neighbors`,
+      says: say`It ${changedValueInSentence('removes')} ${mentionOverlayNodes(deadNeighbors)} from its neighbors`,
     })
   }
-  transferCanKeys(n, ctx)
+  transferKeysToZoneOwners(n, ctx)
 }

@@ -1,12 +1,12 @@
-import { nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
-import { ownDhtId } from '../../dht/pendingRequests.ts'
+import { dhtIdOfCurrentNode } from '../../dht/pendingRequests.ts'
 import type { DhtNextHop } from '../../dht/simulateLookup.ts'
 import type { OverlayContext } from '../messages.ts'
-import { mentionSelf, mentionTaskTarget } from '../narrationText.ts'
+import { mentionCurrentNode, mentionTargetKeyOrId } from '../narrationText.ts'
 import type { OverlayQuery } from '../peer.ts'
-import type { CanState } from './state.ts'
-import { anyZoneContains, distanceToZones, formatCanPoint, getCanPoint } from './zones.ts'
+import type { CanNodeState } from './state.ts'
+import { anyZoneContains, distanceToZones, formatCanPoint, idToCanPoint } from './zones.ts'
 
 /**
  * Greedy forwarding (Ratnasamy et al. 2001, section 2.1): returns the neighbor closest to the key's point. To get
@@ -14,13 +14,13 @@ import { anyZoneContains, distanceToZones, formatCanPoint, getCanPoint } from '.
  * from the point. Returns null at a dead end, or if the point's owner is a dead neighbor.
  */
 export function getCanNextHop(
-  n: CanState,
+  n: CanNodeState,
   self: DhtId,
   key: DhtId,
   dead: readonly DhtId[],
   visited: readonly DhtId[],
 ): DhtNextHop | null {
-  const point = getCanPoint(key, n.rules)
+  const point = idToCanPoint(key, n.rules)
   if (anyZoneContains(n.zones, point)) return { next: self, owner: true }
   const holders = n.neighbours.filter(({ zones }) => anyZoneContains(zones, point))
   let next: DhtId | undefined
@@ -35,28 +35,28 @@ export function getCanNextHop(
 }
 
 export function chooseCanNextHop(
-  n: CanState,
+  n: CanNodeState,
   { errand, dead, path }: OverlayQuery,
   ctx: OverlayContext,
 ): DhtNextHop | null {
-  const hop = getCanNextHop(n, ownDhtId(ctx), errand.key, dead, path)
+  const hop = getCanNextHop(n, dhtIdOfCurrentNode(ctx), errand.key, dead, path)
   if (ctx.explain === undefined) return hop
-  const point = getCanPoint(errand.key, n.rules)
-  const target = mentionTaskTarget(errand)
+  const point = idToCanPoint(errand.key, n.rules)
+  const target = mentionTargetKeyOrId(errand)
   ctx.explain({ line: 'route.if', value: formatCanPoint(point), outcome: hop?.owner === true })
   if (hop?.owner)
-    ctx.explain({ line: 'route.deliver', says: say`${mentionSelf(ctx)} owns the zone that contains ${target}` })
+    ctx.explain({ line: 'route.deliver', says: say`${mentionCurrentNode(ctx)} owns the zone that contains ${target}` })
   else if (hop === null)
     ctx.explain({
       line: 'route.nearest',
       value: 'none',
-      says: say`${mentionSelf(ctx)} has no more neighbors to try on the way to ${target}`,
+      says: say`${mentionCurrentNode(ctx)} has no more neighbors to try on the way to ${target}`,
     })
   else
     ctx.explain({
       line: 'route.nearest',
       value: `${hop.next}`,
-      says: say`${mentionSelf(ctx)} picks its neighbor ${nodeSegment(hop.next)}, whose zone is closest to ${target}`,
+      says: say`${mentionCurrentNode(ctx)} picks its neighbor ${nodeInSentence(hop.next)}, whose zone is closest to ${target}`,
     })
   return hop
 }

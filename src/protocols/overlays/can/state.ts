@@ -12,25 +12,25 @@ export interface CanZoneOwner {
  * The information that a node sends about itself. It includes the zones of the node's neighbors, so that they can find
  * each other if the node fails.
  */
-export interface CanNodeView {
+export interface AdvertisedCanNodeInfo {
   readonly zones: readonly CanZone[]
   /** Incremented whenever the node's zones change. Receivers use it to ignore a view that arrives out of order. */
   readonly version: number
   readonly neighbours: readonly CanZoneOwner[]
 }
 
-export type CanNeighbor = CanZoneOwner & CanNodeView
+export type CanNeighbor = CanZoneOwner & AdvertisedCanNodeInfo
 
-export interface CanState extends OverlayPeer {
+export interface CanNodeState extends OverlayPeer {
   zones: readonly CanZone[]
   /** Sorted by ID. */
   neighbours: readonly CanNeighbor[]
   version?: number
-  upkeep?: CanRepairState
+  upkeep?: CanZoneRepairProgress
 }
 
 /** The progress of a node's repair. */
-export interface CanRepairState {
+export interface CanZoneRepairProgress {
   readonly asked: readonly DhtId[]
   readonly alive: readonly CanZoneOwner[]
   readonly dead: readonly DhtId[]

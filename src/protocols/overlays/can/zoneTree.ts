@@ -1,6 +1,6 @@
 import { type DhtId, sortIdsAscending } from '../../dht/identifiers.ts'
 import type { CanZoneOwner } from './state.ts'
-import { type CanPoint, type CanZone, splitZoneInHalf, zoneContains, zoneFromCode, zonesTouch } from './zones.ts'
+import { type CanPoint, type CanZone, splitZoneInHalf, zoneContains, zoneFromBinaryCode, zonesTouch } from './zones.ts'
 
 /**
  * A binary tree of zone splits. It finds the zone at a point, or the zones next to a zone, without scanning all nodes.
@@ -16,7 +16,7 @@ export class CanZoneTree {
   }
 
   static of(holdings: Iterable<CanZoneOwner>, dimensions: number): CanZoneTree {
-    const root = new CanZoneTree(zoneFromCode('', dimensions))
+    const root = new CanZoneTree(zoneFromBinaryCode('', dimensions))
     for (const { id, zones } of holdings) for (const zone of zones) root.getOrCreateSubtree(zone).holders.push(id)
     return root
   }

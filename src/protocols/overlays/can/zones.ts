@@ -2,7 +2,7 @@ import type { DhtId } from '../../dht/identifiers.ts'
 import type { OverlaySettings } from '../settings.ts'
 
 /** Every coordinate runs from 0 to this value and then wraps around, so the space is a torus. */
-export const CAN_SIDE_LENGTH = 64
+export const CAN_SPACE_SIDE_LENGTH = 64
 export const CAN_AXES = ['x', 'y', 'z', 'w'] as const
 
 export type CanPoint = readonly number[]
@@ -19,9 +19,9 @@ export interface CanZone {
   readonly high: CanPoint
 }
 
-export function zoneFromCode(code: string, dimensions: number): CanZone {
+export function zoneFromBinaryCode(code: string, dimensions: number): CanZone {
   const low = CAN_AXES.slice(0, dimensions).map((): number => 0)
-  const high = low.map((): number => CAN_SIDE_LENGTH)
+  const high = low.map((): number => CAN_SPACE_SIDE_LENGTH)
   for (let i = 0; i < code.length; i++) {
     const axis = i % dimensions
     const moved = code[i] === '1' ? low : high
@@ -34,14 +34,14 @@ export function zoneFromCode(code: string, dimensions: number): CanZone {
  * Maps a key or the ID of a joining node to a point. An ID is already a hash, so its bits are assigned to the axes in
  * turn, which selects a cell. The point lies off-center in that cell, away from the lines that would halve it.
  */
-export function getCanPoint(id: DhtId, { bits, dimensions }: Pick<OverlaySettings, 'bits' | 'dimensions'>): CanPoint {
-  const { low, high } = zoneFromCode(id.toString(2).padStart(bits, '0'), dimensions)
+export function idToCanPoint(id: DhtId, { bits, dimensions }: Pick<OverlaySettings, 'bits' | 'dimensions'>): CanPoint {
+  const { low, high } = zoneFromBinaryCode(id.toString(2).padStart(bits, '0'), dimensions)
   return low.map((from, axis) => from + (3 / 8) * ((high[axis] as number) - from))
 }
 
 export const splitZoneInHalf = ({ code, low }: CanZone): [CanZone, CanZone] => [
-  zoneFromCode(`${code}0`, low.length),
-  zoneFromCode(`${code}1`, low.length),
+  zoneFromBinaryCode(`${code}0`, low.length),
+  zoneFromBinaryCode(`${code}1`, low.length),
 ]
 
 /** Splits a zone and returns the half that contains the point, followed by the other half. */
@@ -57,7 +57,7 @@ export const anyZoneContains = (zones: readonly CanZone[], point: CanPoint): boo
   zones.some((zone) => zoneContains(zone, point))
 
 /** Returns the total volume of the zones as a fraction of the whole space. */
-export const getZonesVolume = (zones: readonly CanZone[]): number =>
+export const totalVolumeOfZones = (zones: readonly CanZone[]): number =>
   zones.reduce((sum, { code }) => sum + 2 ** -code.length, 0)
 
 /** Two zones overlap only if one contains the other, so comparing their codes is enough. */
@@ -72,7 +72,7 @@ export function zonesTouch(a: CanZone, b: CanZone): boolean {
     const bLow = b.low[axis] as number
     const bHigh = b.high[axis] as number
     if (aLow < bHigh && bLow < aHigh) continue
-    if (aHigh % CAN_SIDE_LENGTH !== bLow && bHigh % CAN_SIDE_LENGTH !== aLow) return false
+    if (aHigh % CAN_SPACE_SIDE_LENGTH !== bLow && bHigh % CAN_SPACE_SIDE_LENGTH !== aLow) return false
     abutting++
   }
   return abutting <= 1
@@ -95,7 +95,10 @@ export function distanceToZones(zones: readonly CanZone[], point: CanPoint): num
       const gap =
         below <= 0 && above <= 0
           ? 0
-          : Math.min((below + CAN_SIDE_LENGTH) % CAN_SIDE_LENGTH, (above + CAN_SIDE_LENGTH) % CAN_SIDE_LENGTH)
+          : Math.min(
+              (below + CAN_SPACE_SIDE_LENGTH) % CAN_SPACE_SIDE_LENGTH,
+              (above + CAN_SPACE_SIDE_LENGTH) % CAN_SPACE_SIDE_LENGTH,
+            )
       return sum + gap * gap
     }, 0)
     minSquared = Math.min(minSquared, squares)
@@ -111,7 +114,7 @@ export function addAndMergeZone(zones: readonly CanZone[], zone: CanZone): CanZo
     ? [...zones, zone]
     : addAndMergeZone(
         zones.filter((zone) => zone !== sibling),
-        zoneFromCode(parent, zone.low.length),
+        zoneFromBinaryCode(parent, zone.low.length),
       )
 }
 

@@ -1,10 +1,10 @@
 import type { DhtId } from '../../dht/identifiers.ts'
 import type { DhtNextHop } from '../../dht/simulateLookup.ts'
 import type { IdRange } from '../idRanges.ts'
-import { EMPTY_LIST, type OverlayPeer, type OverlayTask } from '../peer.ts'
-import { isOverlayLineEnabled, type OverlaySettings } from '../settings.ts'
+import { EMPTY_LIST, type OverlayKeyOperation, type OverlayPeer } from '../peer.ts'
+import { isOverlayCodeLineEnabled, type OverlaySettings } from '../settings.ts'
 
-export interface KademliaState extends OverlayPeer {
+export interface KademliaNodeState extends OverlayPeer {
   /**
    * Bucket i holds the contacts at an XOR distance from 2^i up to, but excluding, 2^(i+1), least recently seen first.
    * It holds at most k contacts, unless it is in the nearest subtree (see `nearestSubtreeHeight`).
@@ -26,7 +26,7 @@ export type KademliaMaintenanceTask =
 /** The state of an iterative lookup, kept by the node that started it. */
 export interface KademliaLookup {
   readonly number: number
-  readonly errand: OverlayTask
+  readonly errand: OverlayKeyOperation
   readonly chore?: KademliaMaintenanceTask
   /** All nodes discovered so far, closest to the key first. */
   readonly candidates: readonly KademliaCandidate[]
@@ -69,7 +69,7 @@ export function nearestSubtreeHeight({ k, bits }: OverlaySettings, sizeOf: (i: n
  * The relaxed routing table of section 2.4: a node keeps every contact in its nearest subtree. The paper splits the
  * buckets there; here they grow beyond k, which keeps the same contacts. Returns how many buckets may grow.
  */
-export function relaxedBucketCount({ buckets, rules }: KademliaState): number {
+export function countBucketsWithoutSizeLimit({ buckets, rules }: KademliaNodeState): number {
   return nearestSubtreeHeight(rules, (i) => (buckets[i] as readonly DhtId[]).length)
 }
 
@@ -78,7 +78,7 @@ export const closestByXor = (ids: readonly DhtId[], key: DhtId, count: number): 
 
 /** Returns the k contacts closest to a key, closest first. */
 export function findClosestContacts(
-  { buckets, rules }: KademliaState,
+  { buckets, rules }: KademliaNodeState,
   self: DhtId,
   key: DhtId,
   except: readonly DhtId[] = EMPTY_LIST,
@@ -99,20 +99,20 @@ export function findClosestContacts(
  * Returns the next hop of a simplified lookup that queries one node at a time and follows the closest contact in each
  * reply.
  */
-export function getKademliaNextHop(n: KademliaState, self: DhtId, key: DhtId, dead: readonly DhtId[]): DhtNextHop {
+export function getKademliaNextHop(n: KademliaNodeState, self: DhtId, key: DhtId, dead: readonly DhtId[]): DhtNextHop {
   const [next = self] = findClosestContacts(n, self, key, dead)
   return xorDistance(next, key) < xorDistance(self, key) ? { next, owner: false } : { next: self, owner: true }
 }
 
-const mayGrow = (n: KademliaState, i: number): boolean =>
-  i < relaxedBucketCount(n) && isOverlayLineEnabled(n.rules, 'seen.relax')
+const mayGrow = (n: KademliaNodeState, i: number): boolean =>
+  i < countBucketsWithoutSizeLimit(n) && isOverlayCodeLineEnabled(n.rules, 'seen.relax')
 
 /**
  * Updates the buckets when a message arrives from `other`. Old contacts stay as long as they respond, so a new contact
  * for a full bucket goes into the replacement cache (Maymounkov and Mazières 2002, sections 2.2 and 4.1). Returns
  * whether the contact was added to the bucket.
  */
-export function recordKademliaContact(n: KademliaState, self: DhtId, other: DhtId): boolean {
+export function recordKademliaContact(n: KademliaNodeState, self: DhtId, other: DhtId): boolean {
   const i = getBucketIndex(self, other)
   const bucket = n.buckets[i] as readonly DhtId[]
   const isKnown = bucket.includes(other)
@@ -127,9 +127,9 @@ export function recordKademliaContact(n: KademliaState, self: DhtId, other: DhtI
 }
 
 /** A new contact can shrink the nearest subtree. A bucket that is no longer in it keeps only its first k contacts. */
-function trimBuckets(n: KademliaState): void {
+function trimBuckets(n: KademliaNodeState): void {
   const { k } = n.rules
-  const relaxed = relaxedBucketCount(n)
+  const relaxed = countBucketsWithoutSizeLimit(n)
   const isOverfull = (bucket: readonly DhtId[], i: number) => i >= relaxed && bucket.length > k
   if (n.buckets.some(isOverfull))
     n.buckets = Object.freeze(n.buckets.map((bucket, i) => (isOverfull(bucket, i) ? bucket.slice(0, k) : bucket)))
@@ -138,7 +138,7 @@ function trimBuckets(n: KademliaState): void {
 /**
  * Removes an unresponsive contact and replaces it with the bucket's entry in the replacement cache, if there is one.
  */
-export function evictKademliaContact(n: KademliaState, self: DhtId, deadContact: DhtId): void {
+export function evictKademliaContact(n: KademliaNodeState, self: DhtId, deadContact: DhtId): void {
   const i = getBucketIndex(self, deadContact)
   const { [i]: spare, ...others } = n.spares
   n.buckets = Object.freeze(

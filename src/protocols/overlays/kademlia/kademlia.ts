@@ -1,29 +1,29 @@
-import { callSegment, say } from '../../../engine/kernel/role.ts'
+import { messageInSentence, say } from '../../../engine/kernel/role.ts'
 import { type DhtId, sortIdsAscending } from '../../dht/identifiers.ts'
 import { countIdsInRange, type IdRange, isInIdRange, listIdsInRange, sampleIdsInRange } from '../idRanges.ts'
-import { formatOverlayTask } from '../messages.ts'
-import { mentionSelf } from '../narrationText.ts'
+import { formatOverlayKeyOperation } from '../messages.ts'
+import { mentionCurrentNode } from '../narrationText.ts'
 import type { OverlayAlgorithm } from '../overlay.ts'
 import { createOverlayPeer, EMPTY_LIST } from '../peer.ts'
 import type { OverlaySettings } from '../settings.ts'
 import {
   closestByXor,
+  countBucketsWithoutSizeLimit,
   getBucketRange,
   getKademliaNextHop,
-  type KademliaState,
+  type KademliaNodeState,
   nearestSubtreeHeight,
-  relaxedBucketCount,
   xorDistance,
 } from './buckets.ts'
-import { kademliaListing } from './listing.ts'
+import { kademliaPseudocode } from './listing.ts'
 import { startKademliaLookup } from './lookup.ts'
 import { startKademliaJoin, startKademliaRepair } from './maintenance.ts'
 import { handleKademliaMessage, handleKademliaTimeout } from './node.ts'
 
 /** Kademlia (Maymounkov and Mazières 2002): a key belongs to the k nodes with the smallest XOR distance to it. */
-export const kademliaOverlay: OverlayAlgorithm<KademliaState> = {
+export const kademliaOverlayAlgorithm: OverlayAlgorithm<KademliaNodeState> = {
   title: 'Kademlia',
-  listing: kademliaListing,
+  listing: kademliaPseudocode,
   properties: ['BucketsInRange', 'BucketsCover', 'NearestSubtreeKnown'],
   router: { nextHop: getKademliaNextHop, waits: true, remembersDead: true },
   readsAnyReplica: true,
@@ -35,7 +35,7 @@ export const kademliaOverlay: OverlayAlgorithm<KademliaState> = {
   }),
   *computeStates(ids, rules, random) {
     const sorted = sortIdsAscending(ids)
-    const empty = kademliaOverlay.initialState(rules)
+    const empty = kademliaOverlayAlgorithm.initialState(rules)
     for (const id of ids) {
       const subtree = nearestSubtreeOf(id, sorted, rules)
       const buckets = Object.freeze(
@@ -45,7 +45,7 @@ export const kademliaOverlay: OverlayAlgorithm<KademliaState> = {
     }
   },
   startTask(n, task, ctx) {
-    ctx.explain?.({ says: say`${mentionSelf(ctx)} runs ${callSegment(formatOverlayTask(task))}` })
+    ctx.explain?.({ says: say`${mentionCurrentNode(ctx)} runs ${messageInSentence(formatOverlayKeyOperation(task))}` })
     startKademliaLookup(n, task, undefined, ctx)
   },
   join: startKademliaJoin,
@@ -75,7 +75,7 @@ export const kademliaOverlay: OverlayAlgorithm<KademliaState> = {
         return closestByXor(listIdsInRange(sorted, range), key, k)
       },
       violationsAt: (n, self) => [
-        hasBucketOutOfRange(n, self) && 'BucketsInRange',
+        hasContactInWrongBucket(n, self) && 'BucketsInRange',
         n.buckets.some(
           (bucket, i) => !bucket.some((id) => members.has(id)) && countIdsInRange(sorted, getBucketRange(self, i)) > 0,
         ) && 'BucketsCover',
@@ -87,11 +87,11 @@ export const kademliaOverlay: OverlayAlgorithm<KademliaState> = {
 }
 
 /** Whether a node violates `BucketsInRange`. */
-export function hasBucketOutOfRange(n: KademliaState, self: DhtId): boolean {
+export function hasContactInWrongBucket(n: KademliaNodeState, self: DhtId): boolean {
   return n.buckets.some((bucket, i) => {
     if (bucket.length === 0) return false
     const range = getBucketRange(self, i)
-    const isOverfull = bucket.length > n.rules.k && i >= relaxedBucketCount(n)
+    const isOverfull = bucket.length > n.rules.k && i >= countBucketsWithoutSizeLimit(n)
     return isOverfull || bucket.some((id) => !isInIdRange(id, range))
   })
 }

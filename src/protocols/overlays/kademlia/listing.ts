@@ -1,8 +1,8 @@
-import type { ListingProcedure } from '../../../engine/run/protocol.ts'
+import type { PseudocodeProcedure } from '../../../engine/run/protocol.ts'
 import { defineProcedure } from '../../defineProcedure.ts'
 
 /** Maymounkov and Mazières 2002, sections 2.2 to 2.5, with the replacement cache of section 4.1. */
-export const kademliaListing: readonly ListingProcedure[] = [
+export const kademliaPseudocode: readonly PseudocodeProcedure[] = [
   defineProcedure('lookup', 'n.lookup(key)', {
     best: 'best = k closest contacts of n',
     while: 'until all nodes in best have replied',

@@ -1,24 +1,24 @@
 import {
-  callSegment,
-  changeSegment,
-  errorSegment,
-  keySegment,
-  nodeSegment,
+  changedValueInSentence,
+  errorInSentence,
+  keyInSentence,
+  messageInSentence,
+  nodeInSentence,
   type Sentence,
   say,
 } from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { type DhtLookupResult, FAILED_DHT_LOOKUP } from '../../dht/lookupResults.ts'
-import { ownDhtId } from '../../dht/pendingRequests.ts'
-import { getOverlayAnswerMilestone } from '../answerMilestone.ts'
-import { formatOverlayTask, type OverlayContext, type OverlayMessageOf } from '../messages.ts'
-import { formatShortNodeList, mentionOverlayNodes, mentionSelf } from '../narrationText.ts'
+import { dhtIdOfCurrentNode } from '../../dht/pendingRequests.ts'
+import { milestoneForOverlayAnswer } from '../answerMilestone.ts'
+import { formatOverlayKeyOperation, type OverlayContext, type OverlayMessageOf } from '../messages.ts'
+import { formatShortNodeList, mentionCurrentNode, mentionOverlayNodes } from '../narrationText.ts'
 import {
   awaitOverlayReply,
+  deleteKeyAfterTransfer,
   EMPTY_LIST,
+  type OverlayKeyOperation,
   type OverlayStoredValue,
-  type OverlayTask,
-  releaseOverlayKey,
   storeOverlayKey,
 } from '../peer.ts'
 import {
@@ -27,7 +27,7 @@ import {
   type KademliaCandidate,
   type KademliaLookup,
   type KademliaMaintenanceTask,
-  type KademliaState,
+  type KademliaNodeState,
   xorDistance,
 } from './buckets.ts'
 
@@ -39,7 +39,7 @@ const getClosestCandidates = ({ candidates }: KademliaLookup, k: number): Kademl
 export const isMaintenanceLookup = ({ errand }: KademliaLookup): boolean =>
   errand.do === 'refresh' || errand.do === 'republish'
 
-export const findKademliaLookup = (n: KademliaState, number: number): KademliaLookup | undefined =>
+export const findKademliaLookup = (n: KademliaNodeState, number: number): KademliaLookup | undefined =>
   n.underWay?.find((item) => item.number === number)
 
 const idsOf = (candidates: readonly KademliaCandidate[]): DhtId[] => candidates.map(({ id }) => id)
@@ -49,12 +49,12 @@ const idsOf = (candidates: readonly KademliaCandidate[]): DhtId[] => candidates.
  * undefined.
  */
 export function startKademliaLookup(
-  n: KademliaState,
-  task: OverlayTask,
+  n: KademliaNodeState,
+  task: OverlayKeyOperation,
   chore: KademliaMaintenanceTask | undefined,
   ctx: OverlayContext,
 ): KademliaLookup | undefined {
-  const self = ownDhtId(ctx)
+  const self = dhtIdOfCurrentNode(ctx)
   // A node that looks for contacts is not a candidate itself. A node that looks for a key may be among the closest
   // nodes.
   const seeksOthers = task.do === 'join' || task.do === 'refresh'
@@ -96,11 +96,11 @@ function withCandidateStatus(
   }
 }
 
-function replaceLookup(n: KademliaState, number: number, ...lookup: KademliaLookup[]): undefined {
+function replaceLookup(n: KademliaNodeState, number: number, ...lookup: KademliaLookup[]): undefined {
   n.underWay = Object.freeze([...(n.underWay ?? EMPTY_LIST).filter((item) => item.number !== number), ...lookup])
 }
 
-function advance(n: KademliaState, lookup: KademliaLookup, ctx: OverlayContext): KademliaLookup | undefined {
+function advance(n: KademliaNodeState, lookup: KademliaLookup, ctx: OverlayContext): KademliaLookup | undefined {
   const { errand, number, candidates } = lookup
   const best = getClosestCandidates(lookup, n.rules.k)
   if (best.every(({ status }) => status === 'answered')) {
@@ -123,13 +123,13 @@ function advance(n: KademliaState, lookup: KademliaLookup, ctx: OverlayContext):
     ctx.explain?.({
       line: 'lookup.ask',
       value: formatShortNodeList(next),
-      sends: say`sends ${callSegment(`${kind.toUpperCase()}(${errand.key})`)} to the next closest ${next.length === 1 ? 'candidate' : 'candidates'}, ${mentionOverlayNodes(next)}`,
+      sends: say`sends ${messageInSentence(`${kind.toUpperCase()}(${errand.key})`)} to the next closest ${next.length === 1 ? 'candidate' : 'candidates'}, ${mentionOverlayNodes(next)}`,
     })
   return replaceLookup(n, number, withCandidateStatus(lookup, next, 'asked'))
 }
 
-export function handleKademliaFindReply(
-  n: KademliaState,
+export function handleKademliaLookupReply(
+  n: KademliaNodeState,
   lookup: KademliaLookup,
   message: OverlayMessageOf<'nodes' | 'value'>,
   from: DhtId,
@@ -151,16 +151,16 @@ export function handleKademliaFindReply(
       value: formatShortNodeList(idsOf(best)),
       says:
         nearer.length === 0
-          ? say`${mentionSelf(ctx)} finds no closer nodes in the reply from node ${nodeSegment(from)}`
-          : say`${mentionSelf(ctx)} learns about ${mentionOverlayNodes(nearer)} from node ${nodeSegment(from)}`,
+          ? say`${mentionCurrentNode(ctx)} finds no closer nodes in the reply from node ${nodeInSentence(from)}`
+          : say`${mentionCurrentNode(ctx)} learns about ${mentionOverlayNodes(nearer)} from node ${nodeInSentence(from)}`,
     })
   }
   return advance(n, merged, ctx)
 }
 
 /** Marks a candidate as unresponsive. Contacts that were not among the k closest can take its place. */
-export function handleKademliaFindTimeout(
-  n: KademliaState,
+export function handleKademliaLookupTimeout(
+  n: KademliaNodeState,
   lookup: KademliaLookup,
   unresponsiveId: DhtId,
   ctx: OverlayContext,
@@ -170,8 +170,8 @@ export function handleKademliaFindTimeout(
     n,
     addCandidates(
       without,
-      findClosestContacts(n, ownDhtId(ctx), lookup.errand.key, getUnresponsiveIds(without)),
-      ownDhtId(ctx),
+      findClosestContacts(n, dhtIdOfCurrentNode(ctx), lookup.errand.key, getUnresponsiveIds(without)),
+      dhtIdOfCurrentNode(ctx),
     ),
     ctx,
   )
@@ -181,7 +181,7 @@ const getUnresponsiveIds = ({ candidates }: KademliaLookup): DhtId[] =>
   idsOf(candidates.filter(({ status }) => status === 'silent'))
 
 function storeAt(
-  n: KademliaState,
+  n: KademliaNodeState,
   lookup: KademliaLookup,
   nearest: readonly DhtId[],
   item: OverlayStoredValue,
@@ -191,7 +191,9 @@ function storeAt(
   const others = nearest.filter((id) => id !== ctx.self)
   const isReplicaHolder = others.length < nearest.length
   if ((isReplicaHolder || errand.key in n.keys) && storeOverlayKey(n, errand.key, item))
-    ctx.explain?.({ says: say`${mentionSelf(ctx)} ${changeSegment('stores')} a replica of ${keySegment(errand.key)}` })
+    ctx.explain?.({
+      says: say`${mentionCurrentNode(ctx)} ${changedValueInSentence('stores')} a replica of ${keyInSentence(errand.key)}`,
+    })
   for (const id of others)
     ctx.send(id, {
       kind: 'store',
@@ -203,14 +205,14 @@ function storeAt(
     ctx.explain?.({
       line: 'put.send',
       value: formatShortNodeList(nearest),
-      sends: say`sends ${callSegment(`STORE(${errand.key})`)} to ${mentionOverlayNodes(others)}, which ${others.length === 1 ? 'is among the' : 'are'} closest to the key`,
+      sends: say`sends ${messageInSentence(`STORE(${errand.key})`)} to ${mentionOverlayNodes(others)}, which ${others.length === 1 ? 'is among the' : 'are'} closest to the key`,
     })
-  return handleKademliaStoreResult(n, lookup, isReplicaHolder ? [ownDhtId(ctx)] : EMPTY_LIST, ctx)
+  return handleKademliaStoreResult(n, lookup, isReplicaHolder ? [dhtIdOfCurrentNode(ctx)] : EMPTY_LIST, ctx)
 }
 
 /** Handles the end of a STORE request. `holders` are the nodes that confirmed it, and is empty after a timeout. */
 export function handleKademliaStoreResult(
-  n: KademliaState,
+  n: KademliaNodeState,
   lookup: KademliaLookup,
   holders: readonly DhtId[],
   ctx: OverlayContext,
@@ -220,14 +222,14 @@ export function handleKademliaStoreResult(
   if (n.waiting?.some((item) => item.for === 'store' && item.search === number))
     return replaceLookup(n, number, { ...lookup, stored })
   // Delete the local replica once k closer nodes have the key. In the paper, such a replica expires instead.
-  const isSurplus = stored.length === n.rules.k && !stored.includes(ownDhtId(ctx))
-  if (isSurplus && releaseOverlayKey(n, errand))
-    ctx.explain?.({ says: say`It ${changeSegment('deletes its own replica')}` })
+  const isSurplus = stored.length === n.rules.k && !stored.includes(dhtIdOfCurrentNode(ctx))
+  if (isSurplus && deleteKeyAfterTransfer(n, errand))
+    ctx.explain?.({ says: say`It ${changedValueInSentence('deletes its own replica')}` })
   return finishLookup(n, lookup, closestByXor(stored, errand.key, 1)[0], null, ctx)
 }
 
 function finishLookup(
-  n: KademliaState,
+  n: KademliaNodeState,
   lookup: KademliaLookup,
   owner: DhtId | undefined,
   value: string | null,
@@ -242,7 +244,7 @@ function finishLookup(
       : {
           owner,
           value,
-          path: getReferralPath(owner, lookup, ownDhtId(ctx)),
+          path: getReferralPath(owner, lookup, dhtIdOfCurrentNode(ctx)),
           timeouts: getUnresponsiveIds(lookup).length,
         }
   ctx.reply(errand.operation, answer)
@@ -250,17 +252,17 @@ function finishLookup(
     line: 'lookup.return',
     value: value ?? `${owner ?? 'nobody'}`,
     says: describeOutcome(errand, answer, ctx),
-    milestone: getOverlayAnswerMilestone(errand, answer),
+    milestone: milestoneForOverlayAnswer(errand, answer),
   })
   return lookup
 }
 
-function describeOutcome(task: OverlayTask, { owner, value }: DhtLookupResult, ctx: OverlayContext): Sentence {
+function describeOutcome(task: OverlayKeyOperation, { owner, value }: DhtLookupResult, ctx: OverlayContext): Sentence {
   if (owner === null)
-    return say`${mentionSelf(ctx)} reports that ${callSegment(formatOverlayTask(task))} ${errorSegment('failed')}`
+    return say`${mentionCurrentNode(ctx)} reports that ${messageInSentence(formatOverlayKeyOperation(task))} ${errorInSentence('failed')}`
   if (value !== null)
-    return say`${mentionSelf(ctx)} receives the value ${value} for ${keySegment(task.key)} from node ${nodeSegment(owner)}`
-  return say`${task.do === 'get' ? 'No value was found' : 'The lookup is complete'}: node ${nodeSegment(owner)} is closest to ${keySegment(task.key)}`
+    return say`${mentionCurrentNode(ctx)} receives the value ${value} for ${keyInSentence(task.key)} from node ${nodeInSentence(owner)}`
+  return say`${task.do === 'get' ? 'No value was found' : 'The lookup is complete'}: node ${nodeInSentence(owner)} is closest to ${keyInSentence(task.key)}`
 }
 
 /** Returns the chain of referrals from the searching node to a candidate. Each hop in it is one round trip. */

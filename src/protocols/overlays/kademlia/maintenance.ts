@@ -1,66 +1,76 @@
-import { callSegment, keySegment, say } from '../../../engine/kernel/role.ts'
+import { keyInSentence, messageInSentence, say } from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
-import { ownDhtId } from '../../dht/pendingRequests.ts'
+import { dhtIdOfCurrentNode } from '../../dht/pendingRequests.ts'
 import { isInIdRange } from '../idRanges.ts'
 import type { OverlayContext } from '../messages.ts'
 import { overlayMilestones } from '../milestones.ts'
-import { mentionOverlayNodes, mentionSelf, withoutNarration } from '../narrationText.ts'
-import { awaitOverlayReply, EMPTY_LIST, getPeerKeys, hasPendingRequestFor, type OverlayTask } from '../peer.ts'
-import { isOverlayLineEnabled } from '../settings.ts'
+import { contextWithoutNarration, mentionCurrentNode, mentionOverlayNodes } from '../narrationText.ts'
 import {
+  awaitOverlayReply,
+  EMPTY_LIST,
+  getKeysStoredOnPeer,
+  hasPendingRequestFor,
+  type OverlayKeyOperation,
+} from '../peer.ts'
+import { isOverlayCodeLineEnabled } from '../settings.ts'
+import {
+  countBucketsWithoutSizeLimit,
   getBucketIndex,
   getBucketRange,
   type KademliaLookup,
   type KademliaMaintenanceTask,
-  type KademliaState,
+  type KademliaNodeState,
   recordKademliaContact,
-  relaxedBucketCount,
 } from './buckets.ts'
 import { startKademliaLookup } from './lookup.ts'
 
-export function startKademliaJoin(n: KademliaState, via: DhtId, ctx: OverlayContext): void {
-  recordKademliaContact(n, ownDhtId(ctx), via)
+export function startKademliaJoin(n: KademliaNodeState, via: DhtId, ctx: OverlayContext): void {
+  recordKademliaContact(n, dhtIdOfCurrentNode(ctx), via)
   ctx.announce?.({
     line: 'join.ask',
     value: `w = ${via}`,
-    says: say`${mentionSelf(ctx)} joins by looking up its own ID`,
-    milestone: overlayMilestones.sendJoin(ownDhtId(ctx), via),
+    says: say`${mentionCurrentNode(ctx)} joins by looking up its own ID`,
+    milestone: overlayMilestones.sendJoin(dhtIdOfCurrentNode(ctx), via),
   })
   n.upkeep = Object.freeze([{ do: 'findSelf' }])
   runKademliaMaintenance(n, ctx)
 }
 
-export function startKademliaRepair(n: KademliaState, extraContacts: readonly DhtId[], ctx: OverlayContext): void {
+export function startKademliaRepair(n: KademliaNodeState, extraContacts: readonly DhtId[], ctx: OverlayContext): void {
   const contacts = [...new Set([...n.buckets.flat(), ...extraContacts])]
   n.upkeep = Object.freeze([
     { do: 'findSelf' },
-    ...getPeerKeys(n).map((item): KademliaMaintenanceTask => ({ do: 'republish', key: item })),
+    ...getKeysStoredOnPeer(n).map((item): KademliaMaintenanceTask => ({ do: 'republish', key: item })),
   ])
   ctx.explain?.({
     line: 'repair.probe',
-    says: say`${mentionSelf(ctx)} runs repair() to check that its contacts are alive`,
+    says: say`${mentionCurrentNode(ctx)} runs repair() to check that its contacts are alive`,
   })
   pingKademliaContacts(n, contacts, ctx)
   runKademliaMaintenance(n, ctx)
 }
 
-export function pingKademliaContacts(n: KademliaState, ids: readonly DhtId[], ctx: OverlayContext): void {
+export function pingKademliaContacts(n: KademliaNodeState, ids: readonly DhtId[], ctx: OverlayContext): void {
   for (const id of ids) ctx.send(id, { kind: 'ping', request: awaitOverlayReply(n, id, { for: 'probe' }, ctx) })
-  if (ids.length > 0) ctx.explain?.({ sends: say`sends ${callSegment('PING')} to ${mentionOverlayNodes(ids)}` })
+  if (ids.length > 0) ctx.explain?.({ sends: say`sends ${messageInSentence('PING')} to ${mentionOverlayNodes(ids)}` })
 }
 
 /**
  * If a maintenance lookup has just finished, starts the next maintenance task. `lookup` is undefined if no lookup has
  * finished.
  */
-export function afterKademliaLookup(n: KademliaState, lookup: KademliaLookup | undefined, ctx: OverlayContext): void {
+export function continueMaintenanceAfterLookup(
+  n: KademliaNodeState,
+  lookup: KademliaLookup | undefined,
+  ctx: OverlayContext,
+): void {
   if (lookup?.chore === undefined) return
-  n.upkeep = Object.freeze([...getFollowUpTasks(n, lookup, ownDhtId(ctx)), ...(n.upkeep ?? EMPTY_LIST)])
+  n.upkeep = Object.freeze([...getFollowUpTasks(n, lookup, dhtIdOfCurrentNode(ctx)), ...(n.upkeep ?? EMPTY_LIST)])
   runKademliaMaintenance(n, ctx)
 }
 
 /** Runs the maintenance lookups one at a time, after all pings have been answered or have timed out. */
-export function runKademliaMaintenance(n: KademliaState, ctx: OverlayContext): void {
+export function runKademliaMaintenance(n: KademliaNodeState, ctx: OverlayContext): void {
   if (hasPendingRequestFor(n, 'probe')) return
   const [chore, ...later] = n.upkeep ?? EMPTY_LIST
   if (chore === undefined || n.buckets.every((bucket) => bucket.length === 0)) {
@@ -69,25 +79,33 @@ export function runKademliaMaintenance(n: KademliaState, ctx: OverlayContext): v
   }
   n.upkeep = Object.freeze(later)
   const task = createLookupTask(n, chore, ctx)
-  afterKademliaLookup(n, startKademliaLookup(n, task, chore, task.do === 'join' ? ctx : withoutNarration(ctx)), ctx)
+  continueMaintenanceAfterLookup(
+    n,
+    startKademliaLookup(n, task, chore, task.do === 'join' ? ctx : contextWithoutNarration(ctx)),
+    ctx,
+  )
 }
 
-function createLookupTask(n: KademliaState, chore: KademliaMaintenanceTask, ctx: OverlayContext): OverlayTask {
+function createLookupTask(
+  n: KademliaNodeState,
+  chore: KademliaMaintenanceTask,
+  ctx: OverlayContext,
+): OverlayKeyOperation {
   switch (chore.do) {
     case 'findSelf':
       if (n.isMember) ctx.explain?.({ line: 'repair.refresh', sends: say`looks up its own ID` })
-      return { do: n.isMember ? 'refresh' : 'join', key: ownDhtId(ctx) }
+      return { do: n.isMember ? 'refresh' : 'join', key: dhtIdOfCurrentNode(ctx) }
     case 'refresh': {
       const id = chore.range.low + ctx.choose(chore.range.size)
       ctx.explain?.({
         line: 'join.refresh',
         value: `${id}`,
-        sends: say`looks up ID ${id} to refresh bucket ${getBucketIndex(ownDhtId(ctx), id)}`,
+        sends: say`looks up ID ${id} to refresh bucket ${getBucketIndex(dhtIdOfCurrentNode(ctx), id)}`,
       })
       return { do: 'refresh', key: id }
     }
     case 'republish':
-      ctx.explain?.({ line: 'repair.keys', value: `${chore.key}`, sends: say`republishes ${keySegment(chore.key)}` })
+      ctx.explain?.({ line: 'repair.keys', value: `${chore.key}`, sends: say`republishes ${keyInSentence(chore.key)}` })
       return { do: 'republish', key: chore.key, item: n.keys[chore.key] }
   }
 }
@@ -96,10 +114,10 @@ function createLookupTask(n: KademliaState, chore: KademliaMaintenanceTask, ctx:
  * Refreshes the bucket of the nearest neighbor and all buckets farther away. The node must meet every node of its nearest
  * subtree. One lookup finds only k nodes, so a range there that may have more is split and refreshed again (section 2.4).
  */
-function getFollowUpTasks(n: KademliaState, lookup: KademliaLookup, self: DhtId): KademliaMaintenanceTask[] {
+function getFollowUpTasks(n: KademliaNodeState, lookup: KademliaLookup, self: DhtId): KademliaMaintenanceTask[] {
   const { k, bits } = n.rules
   const { chore } = lookup
-  if (chore?.do === 'findSelf' && isOverlayLineEnabled(n.rules, 'join.refresh')) {
+  if (chore?.do === 'findSelf' && isOverlayCodeLineEnabled(n.rules, 'join.refresh')) {
     const first = n.buckets.findIndex((bucket) => bucket.length > 0)
     return Array.from({ length: first < 0 ? 0 : bits - first }, (_, i) => ({
       do: 'refresh',
@@ -108,7 +126,7 @@ function getFollowUpTasks(n: KademliaState, lookup: KademliaLookup, self: DhtId)
   }
   if (chore?.do !== 'refresh') return []
   const { low, size } = chore.range
-  if (getBucketIndex(self, low) >= relaxedBucketCount(n)) return []
+  if (getBucketIndex(self, low) >= countBucketsWithoutSizeLimit(n)) return []
   const mayHaveMore = size > k && lookup.candidates.filter(({ id }) => isInIdRange(id, chore.range)).length >= k
   return mayHaveMore ? [low, low + size / 2].map((half) => ({ ...chore, range: { low: half, size: size / 2 } })) : []
 }

@@ -1,50 +1,56 @@
-import { callSegment, changeSegment, keySegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import {
+  changedValueInSentence,
+  keyInSentence,
+  messageInSentence,
+  nodeInSentence,
+  say,
+} from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
-import { endDhtRequest, ownDhtId } from '../../dht/pendingRequests.ts'
+import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
 import type { OverlayContext, OverlayMessage, OverlayMessageOf } from '../messages.ts'
 import {
   describeNoReply,
   formatShortNodeList,
+  mentionCurrentNode,
   mentionOverlayKeys,
   mentionOverlayNodes,
-  mentionSelf,
 } from '../narrationText.ts'
 import {
   EMPTY_LIST,
-  getPeerKeys,
+  getKeysStoredOnPeer,
   type OverlayStoredValue,
   type PendingOverlayRequest,
   storeOverlayKey,
 } from '../peer.ts'
-import { isOverlayLineEnabled } from '../settings.ts'
+import { isOverlayCodeLineEnabled } from '../settings.ts'
 import {
   closestByXor,
   evictKademliaContact,
   findClosestContacts,
   getBucketIndex,
   type KademliaLookup,
-  type KademliaState,
+  type KademliaNodeState,
   recordKademliaContact,
 } from './buckets.ts'
 import {
   findKademliaLookup,
-  handleKademliaFindReply,
-  handleKademliaFindTimeout,
+  handleKademliaLookupReply,
+  handleKademliaLookupTimeout,
   handleKademliaStoreResult,
   isMaintenanceLookup,
 } from './lookup.ts'
-import { afterKademliaLookup, pingKademliaContacts, runKademliaMaintenance } from './maintenance.ts'
+import { continueMaintenanceAfterLookup, pingKademliaContacts, runKademliaMaintenance } from './maintenance.ts'
 
 /** Handles a message. Every message also records its sender in a k-bucket. */
 export function handleKademliaMessage(
-  n: KademliaState,
+  n: KademliaNodeState,
   message: OverlayMessage,
   from: DhtId,
   ctx: OverlayContext,
 ): void {
   const { keys, spares, buckets } = n
   n.isMember = true
-  const isNew = recordKademliaContact(n, ownDhtId(ctx), from)
+  const isNew = recordKademliaContact(n, dhtIdOfCurrentNode(ctx), from)
   if (isNew) {
     if (ctx.explain !== undefined) explainNewContact(n, from, buckets, ctx)
     shareKeys(n, from, ctx)
@@ -54,14 +60,14 @@ export function handleKademliaMessage(
 }
 
 function explainNewContact(
-  n: KademliaState,
+  n: KademliaNodeState,
   contact: DhtId,
-  before: KademliaState['buckets'],
+  before: KademliaNodeState['buckets'],
   ctx: OverlayContext,
 ): void {
-  const i = getBucketIndex(ownDhtId(ctx), contact)
+  const i = getBucketIndex(dhtIdOfCurrentNode(ctx), contact)
   const bucket = `bucket ${i}`
-  const takes = say`${mentionSelf(ctx)} ${changeSegment('adds')} node ${nodeSegment(contact)} to ${bucket}`
+  const takes = say`${mentionCurrentNode(ctx)} ${changedValueInSentence('adds')} node ${nodeInSentence(contact)} to ${bucket}`
   const exceedsK = (n.buckets[i] as readonly DhtId[]).length > n.rules.k
   ctx.explain?.({
     line: 'seen.append',
@@ -74,7 +80,7 @@ function explainNewContact(
 }
 
 /** Returns whether playback should stop at this step even if no state changed. */
-function handle(n: KademliaState, message: OverlayMessage, from: DhtId, ctx: OverlayContext): boolean {
+function handle(n: KademliaNodeState, message: OverlayMessage, from: DhtId, ctx: OverlayContext): boolean {
   switch (message.kind) {
     case 'find_node':
     case 'find_value':
@@ -86,7 +92,7 @@ function handle(n: KademliaState, message: OverlayMessage, from: DhtId, ctx: Ove
       ctx.explain?.({
         line: 'put.store',
         value: message.item.value,
-        says: say`${mentionSelf(ctx)} ${isStored ? changeSegment('stores') : 'already has'} a replica of ${keySegment(message.key)}`,
+        says: say`${mentionCurrentNode(ctx)} ${isStored ? changedValueInSentence('stores') : 'already has'} a replica of ${keyInSentence(message.key)}`,
       })
       return false
     }
@@ -94,14 +100,14 @@ function handle(n: KademliaState, message: OverlayMessage, from: DhtId, ctx: Ove
       ctx.send(from, { kind: 'pong', request: message.request })
       ctx.explain?.({
         line: 'repair.probe',
-        says: say`${mentionSelf(ctx)} receives ${callSegment('PING')}`,
-        sends: say`sends ${callSegment('PONG')} to node ${nodeSegment(from)} to show that it is alive`,
+        says: say`${mentionCurrentNode(ctx)} receives ${messageInSentence('PING')}`,
+        sends: say`sends ${messageInSentence('PONG')} to node ${nodeInSentence(from)} to show that it is alive`,
       })
       return false
     case 'pong':
       ctx.explain?.({
         line: 'repair.probe',
-        says: say`${mentionSelf(ctx)} receives ${callSegment('PONG')}, so node ${nodeSegment(from)} is alive`,
+        says: say`${mentionCurrentNode(ctx)} receives ${messageInSentence('PONG')}, so node ${nodeInSentence(from)} is alive`,
       })
       if (endDhtRequest(n, message.request, ctx) !== undefined) runKademliaMaintenance(n, ctx)
       return false
@@ -115,7 +121,7 @@ function handle(n: KademliaState, message: OverlayMessage, from: DhtId, ctx: Ove
 }
 
 function handleFind(
-  n: KademliaState,
+  n: KademliaNodeState,
   { kind, key: target, request }: OverlayMessageOf<'find_node' | 'find_value'>,
   from: DhtId,
   ctx: OverlayContext,
@@ -126,21 +132,21 @@ function handleFind(
     return ctx.explain?.({
       line: 'find.value',
       value,
-      says: say`${mentionSelf(ctx)} has a replica of ${keySegment(target)}`,
-      sends: say`returns the value to node ${nodeSegment(from)}`,
+      says: say`${mentionCurrentNode(ctx)} has a replica of ${keyInSentence(target)}`,
+      sends: say`returns the value to node ${nodeInSentence(from)}`,
     })
   }
-  const nodes = findClosestContacts(n, ownDhtId(ctx), target, [from])
+  const nodes = findClosestContacts(n, dhtIdOfCurrentNode(ctx), target, [from])
   ctx.send(from, { kind: 'nodes', nodes, request })
   ctx.explain?.({
     line: 'find.nodes',
     value: formatShortNodeList(nodes),
-    says: say`${mentionSelf(ctx)} returns its contacts closest to ID ${target}: ${nodes.length === 0 ? 'none' : mentionOverlayNodes(nodes)}`,
+    says: say`${mentionCurrentNode(ctx)} returns its contacts closest to ID ${target}: ${nodes.length === 0 ? 'none' : mentionOverlayNodes(nodes)}`,
   })
 }
 
 function handleLookupReply(
-  n: KademliaState,
+  n: KademliaNodeState,
   message: OverlayMessageOf<'nodes' | 'value' | 'stored'>,
   from: DhtId,
   ctx: OverlayContext,
@@ -154,7 +160,7 @@ function handleLookupReply(
         : 'the reply is no longer needed'
     ctx.explain?.({
       line: 'lookup.return',
-      says: say`${mentionSelf(ctx)} ignores the reply from node ${nodeSegment(from)}, because ${reason}`,
+      says: say`${mentionCurrentNode(ctx)} ignores the reply from node ${nodeInSentence(from)}, because ${reason}`,
     })
     return false
   }
@@ -162,20 +168,23 @@ function handleLookupReply(
   if (message.kind === 'stored')
     ctx.explain?.({
       line: 'put.store',
-      says: say`${mentionSelf(ctx)} learns that node ${nodeSegment(from)} has stored ${keySegment(lookup.errand.key)}`,
+      says: say`${mentionCurrentNode(ctx)} learns that node ${nodeInSentence(from)} has stored ${keyInSentence(lookup.errand.key)}`,
     })
-  afterKademliaLookup(
+  continueMaintenanceAfterLookup(
     n,
     message.kind === 'stored'
       ? handleKademliaStoreResult(n, lookup, [from], ctx)
-      : handleKademliaFindReply(n, lookup, message, from, ctx),
+      : handleKademliaLookupReply(n, lookup, message, from, ctx),
     ctx,
   )
   return !isMaintenanceLookup(lookup) || n.upkeep !== upkeep
 }
 
 /** Returns the lookup that a request belongs to, or undefined if the lookup no longer needs the reply. */
-function findActiveLookup(n: KademliaState, waiting: PendingOverlayRequest | undefined): KademliaLookup | undefined {
+function findActiveLookup(
+  n: KademliaNodeState,
+  waiting: PendingOverlayRequest | undefined,
+): KademliaLookup | undefined {
   if (waiting?.for !== 'find' && waiting?.for !== 'store') return undefined
   const lookup = findKademliaLookup(n, waiting.search)
   return waiting.for === 'find' && lookup?.stored !== undefined ? undefined : lookup
@@ -185,9 +194,9 @@ function findActiveLookup(n: KademliaState, waiting: PendingOverlayRequest | und
  * Sends a new contact each key for which it is among the k closest nodes. Only the closest of the other nodes sends the
  * key (section 2.5).
  */
-function shareKeys(n: KademliaState, newcomer: DhtId, ctx: OverlayContext): void {
-  const self = ownDhtId(ctx)
-  const shared = getPeerKeys(n).filter((item) => {
+function shareKeys(n: KademliaNodeState, newcomer: DhtId, ctx: OverlayContext): void {
+  const self = dhtIdOfCurrentNode(ctx)
+  const shared = getKeysStoredOnPeer(n).filter((item) => {
     const nearest = closestByXor([self, ...findClosestContacts(n, self, item)], item, n.rules.k)
     return nearest.includes(newcomer) && nearest.find((id) => id !== newcomer) === self
   })
@@ -195,24 +204,24 @@ function shareKeys(n: KademliaState, newcomer: DhtId, ctx: OverlayContext): void
   if (shared.length > 0)
     ctx.explain?.({
       line: 'seen.keys',
-      sends: say`sends ${shared.length === 1 ? 'a replica' : 'replicas'} of ${mentionOverlayKeys(shared)} to node ${nodeSegment(newcomer)}`,
+      sends: say`sends ${shared.length === 1 ? 'a replica' : 'replicas'} of ${mentionOverlayKeys(shared)} to node ${nodeInSentence(newcomer)}`,
     })
 }
 
-export function handleKademliaTimeout(n: KademliaState, waiting: PendingOverlayRequest, ctx: OverlayContext): void {
+export function handleKademliaTimeout(n: KademliaNodeState, waiting: PendingOverlayRequest, ctx: OverlayContext): void {
   const { to } = waiting
-  const i = getBucketIndex(ownDhtId(ctx), to)
+  const i = getBucketIndex(dhtIdOfCurrentNode(ctx), to)
   const spare = n.spares[i]
   // A lookup timeout evicts a contact only if there is a replacement, because this node itself may be the one that is
   // disconnected (section 4.1).
   const isConsideredDead = spare !== undefined || waiting.for === 'probe' || !n.isMember
   const evicts =
-    isConsideredDead && n.buckets[i]?.includes(to) === true && isOverlayLineEnabled(n.rules, 'repair.forget')
-  if (evicts) evictKademliaContact(n, ownDhtId(ctx), to)
+    isConsideredDead && n.buckets[i]?.includes(to) === true && isOverlayCodeLineEnabled(n.rules, 'repair.forget')
+  if (evicts) evictKademliaContact(n, dhtIdOfCurrentNode(ctx), to)
   const actionText =
     spare === undefined
-      ? say`${changeSegment(`removes that node from bucket ${i}`)}`
-      : say`${changeSegment('replaces that node')} with node ${nodeSegment(spare)}`
+      ? say`${changedValueInSentence(`removes that node from bucket ${i}`)}`
+      : say`${changedValueInSentence('replaces that node')} with node ${nodeInSentence(spare)}`
   ctx.explain?.({
     line: waiting.for === 'probe' ? 'repair.forget' : 'lookup.silent',
     value: `${to}`,
@@ -224,10 +233,10 @@ export function handleKademliaTimeout(n: KademliaState, waiting: PendingOverlayR
   }
   const lookup = findActiveLookup(n, waiting)
   if (lookup !== undefined)
-    afterKademliaLookup(
+    continueMaintenanceAfterLookup(
       n,
       waiting.for === 'find'
-        ? handleKademliaFindTimeout(n, lookup, to, ctx)
+        ? handleKademliaLookupTimeout(n, lookup, to, ctx)
         : handleKademliaStoreResult(n, lookup, EMPTY_LIST, ctx),
       ctx,
     )

@@ -1,10 +1,10 @@
-import type { ListingProcedure } from '../../../engine/run/protocol.ts'
+import type { PseudocodeProcedure } from '../../../engine/run/protocol.ts'
 import { defineProcedure } from '../../defineProcedure.ts'
-import { QUERY_ANSWERED_PROCEDURE, QUERY_DELIVER_PROCEDURE, QUERY_FORWARD_LINES } from '../forwarding.ts'
-import { createPrefixRepairListing } from '../prefix/repair.ts'
+import { QUERY_DELIVERY_PSEUDOCODE, QUERY_FORWARDING_PSEUDOCODE, QUERY_REPLY_PSEUDOCODE } from '../forwarding.ts'
+import { createTableRepairPseudocode } from '../prefix/repair.ts'
 
 /** Based on Rowstron and Druschel 2001: routing follows table 1, and node arrival and departure follow section 2.4. */
-export const pastryListing: readonly ListingProcedure[] = [
+export const pastryPseudocode: readonly PseudocodeProcedure[] = [
   defineProcedure('route', 'n.route(key, msg)', {
     inLeaves: 'if key in range of leaf set L',
     leaves: '  next = closest to key among L and n',
@@ -12,10 +12,10 @@ export const pastryListing: readonly ListingProcedure[] = [
     table: '  next = R[l][digit l of key]',
     rare: '  if nil: next = any closer node',
     deliver: 'if next = n: deliver(key, msg)',
-    ...QUERY_FORWARD_LINES,
+    ...QUERY_FORWARDING_PSEUDOCODE,
   }),
-  QUERY_DELIVER_PROCEDURE,
-  QUERY_ANSWERED_PROCEDURE,
+  QUERY_DELIVERY_PSEUDOCODE,
+  QUERY_REPLY_PSEUDOCODE,
   defineProcedure('join', 'n.join(a)', {
     ask: 'a.route(n, join)',
     rows: 'R = rows from nodes on the path',
@@ -26,5 +26,5 @@ export const pastryListing: readonly ListingProcedure[] = [
     learn: 'add x to L and R where it fits',
     keys: 'send x the keys closer to x',
   }),
-  ...createPrefixRepairListing('hand over keys to closer nodes'),
+  ...createTableRepairPseudocode('hand over keys to closer nodes'),
 ]

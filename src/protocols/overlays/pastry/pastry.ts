@@ -2,23 +2,23 @@ import { type DhtId, findKeyOwnerIndex, sortIdsAscending } from '../../dht/ident
 import { handleQueryTimeout, sendOverlayJoinQuery, startOverlayQuery } from '../forwarding.ts'
 import type { OverlayAlgorithm } from '../overlay.ts'
 import { createOverlayPeer, EMPTY_LIST } from '../peer.ts'
-import { handlePrefixProbeTimeout, startPrefixRepair } from '../prefix/repair.ts'
-import { computePrefixTable } from '../prefix/table.ts'
+import { handleLivenessProbeTimeout, startRoutingTableRepair } from '../prefix/repair.ts'
+import { computePrefixRoutingTable } from '../prefix/table.ts'
 import type { OverlaySettings } from '../settings.ts'
-import { pastryListing } from './listing.ts'
-import { handlePastryMessage, pastryForwarder, pastryTableMaintainer } from './node.ts'
+import { pastryPseudocode } from './listing.ts'
+import { handlePastryMessage, pastryTableMaintainer, queryForwarderForPastry } from './node.ts'
 import {
-  findNumericallyClosest,
+  findNumericallyClosestId,
   getPastryContacts,
   getPastryNextHop,
-  type PastryState,
+  type PastryNodeState,
   selectLeafSet,
 } from './routing.ts'
 
 /** Pastry (Rowstron and Druschel 2001): a key belongs to the numerically closest node. */
-export const pastryOverlay: OverlayAlgorithm<PastryState> = {
+export const pastryOverlayAlgorithm: OverlayAlgorithm<PastryNodeState> = {
   title: 'Pastry',
-  listing: pastryListing,
+  listing: pastryPseudocode,
   properties: ['LeafSetsRight'],
   router: { nextHop: getPastryNextHop, waits: true, remembersDead: true },
   readsAnyReplica: false,
@@ -32,19 +32,19 @@ export const pastryOverlay: OverlayAlgorithm<PastryState> = {
         {
           ...createOverlayPeer(rules),
           isMember: true,
-          table: computePrefixTable(id, sorted, 1, rules, random),
+          table: computePrefixRoutingTable(id, sorted, 1, rules, random),
           leaves: computeLeafSet(id, sorted, rules),
         },
       ]
     }
   },
-  startTask: (n, task, ctx) => startOverlayQuery(pastryForwarder, n, task, ctx),
+  startTask: (n, task, ctx) => startOverlayQuery(queryForwarderForPastry, n, task, ctx),
   join: sendOverlayJoinQuery,
-  repair: (n, extraContacts, ctx) => startPrefixRepair(pastryTableMaintainer, n, extraContacts, ctx),
+  repair: (n, extraContacts, ctx) => startRoutingTableRepair(pastryTableMaintainer, n, extraContacts, ctx),
   receive: handlePastryMessage,
   onTimeout(n, waiting, ctx) {
-    if (waiting.for === 'probe') handlePrefixProbeTimeout(pastryTableMaintainer, n, waiting.to, ctx)
-    else handleQueryTimeout(pastryForwarder, n, waiting, ctx)
+    if (waiting.for === 'probe') handleLivenessProbeTimeout(pastryTableMaintainer, n, waiting.to, ctx)
+    else handleQueryTimeout(queryForwarderForPastry, n, waiting, ctx)
   },
   contacts: getPastryContacts,
   tables: ({ leaves, table }) => ({ leaves, table }),
@@ -52,7 +52,7 @@ export const pastryOverlay: OverlayAlgorithm<PastryState> = {
     const sorted = sortIdsAscending(members.keys())
     return {
       ownerOf: (key) =>
-        sorted.length === 0 ? undefined : findNumericallyClosest(key, getNodesAround(key, sorted, 1), rules.bits),
+        sorted.length === 0 ? undefined : findNumericallyClosestId(key, getNodesAround(key, sorted, 1), rules.bits),
       violationsAt: (n, self) => [n.leaves.join() !== computeLeafSet(self, sorted, rules).join() && 'LeafSetsRight'],
     }
   },

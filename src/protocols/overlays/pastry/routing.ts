@@ -2,10 +2,10 @@ import { type DhtId, inHalfOpenInterval } from '../../dht/identifiers.ts'
 import type { DhtNextHop } from '../../dht/simulateLookup.ts'
 import { getIdDigit, sharedPrefixLength } from '../prefix/digits.ts'
 import type { PrefixRoutingPeer } from '../prefix/repair.ts'
-import { getPrefixEntry } from '../prefix/table.ts'
+import { getRoutingTableEntry } from '../prefix/table.ts'
 import type { OverlaySettings } from '../settings.ts'
 
-export interface PastryState extends PrefixRoutingPeer {
+export interface PastryNodeState extends PrefixRoutingPeer {
   /**
    * The leaf set L: the closest nodes on each side, in clockwise order from this node. The half with the larger IDs
    * comes first.
@@ -25,7 +25,7 @@ const pastryRingDistance = (a: DhtId, b: DhtId, bits: number): number =>
   Math.min(clockwise(a, b, bits), clockwise(b, a, bits))
 
 /** Returns the ID that is numerically closest to the key. A tie goes to the smaller ID. `ids` must not be empty. */
-export function findNumericallyClosest(key: DhtId, ids: readonly DhtId[], bits: number): DhtId {
+export function findNumericallyClosestId(key: DhtId, ids: readonly DhtId[], bits: number): DhtId {
   return ids.reduce((best, id) =>
     (pastryRingDistance(id, key, bits) - pastryRingDistance(best, key, bits) || id - best) < 0 ? id : best,
   )
@@ -45,16 +45,16 @@ export function selectLeafSet(
  * Returns the farthest leaf on the smaller side and on the larger side. Returns undefined if the leaf set is not full,
  * because it then covers the whole ring.
  */
-export function getLeafSetRange({ leaves, rules }: PastryState): readonly [DhtId, DhtId] | undefined {
+export function getLeafSetRange({ leaves, rules }: PastryNodeState): readonly [DhtId, DhtId] | undefined {
   const half = rules.leaves / 2
   return leaves.length < rules.leaves ? undefined : [leaves[half] as DhtId, leaves[half - 1] as DhtId]
 }
 
-export const getPastryContacts = (n: PastryState): DhtId[] => [...new Set([...n.leaves, ...n.table.flat(2)])]
+export const getPastryContacts = (n: PastryNodeState): DhtId[] => [...new Set([...n.leaves, ...n.table.flat(2)])]
 
 /** Returns the next hop toward a key (Rowstron and Druschel 2001, table 1). */
 export function getPastryNextHop(
-  n: PastryState,
+  n: PastryNodeState,
   self: DhtId,
   key: DhtId,
   dead: readonly DhtId[],
@@ -62,13 +62,13 @@ export function getPastryNextHop(
 ): PastryHop {
   const { rules } = n
   const closest = (ids: readonly DhtId[], by: PastryHop['by']): PastryHop => {
-    const next = findNumericallyClosest(key, [self, ...ids.filter((id) => !dead.includes(id))], rules.bits)
+    const next = findNumericallyClosestId(key, [self, ...ids.filter((id) => !dead.includes(id))], rules.bits)
     return { next, owner: next === self, by }
   }
   const range = getLeafSetRange(n)
   if (range === undefined || key === range[0] || inHalfOpenInterval(key, ...range)) return closest(n.leaves, 'leaves')
   const l = sharedPrefixLength(key, self, rules)
-  const [entry] = getPrefixEntry(n.table, l, getIdDigit(key, l, rules))
+  const [entry] = getRoutingTableEntry(n.table, l, getIdDigit(key, l, rules))
   // A table hop never revisits a node, and every other hop gets numerically closer. So routing cannot loop, even with
   // incorrect tables.
   if (entry !== undefined && !dead.includes(entry) && !visited.includes(entry))

@@ -1,19 +1,19 @@
-import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
-import type { ListingProcedure } from '../../../engine/run/protocol.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
+import type { PseudocodeProcedure } from '../../../engine/run/protocol.ts'
 import { defineProcedure } from '../../defineProcedure.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
-import { endDhtRequest, ownDhtId } from '../../dht/pendingRequests.ts'
+import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
 import type { OverlayContext, OverlayMessageOf } from '../messages.ts'
 import { overlayMilestones } from '../milestones.ts'
 import {
   describeNoReply,
   explainLateReply,
   formatShortNodeList,
+  mentionCurrentNode,
   mentionOverlayNodes,
-  mentionSelf,
 } from '../narrationText.ts'
 import { awaitOverlayReply, EMPTY_LIST, hasPendingRequestFor, type OverlayPeer } from '../peer.ts'
-import { isOverlayLineEnabled } from '../settings.ts'
+import { isOverlayCodeLineEnabled } from '../settings.ts'
 import { sharedPrefixLength } from './digits.ts'
 import type { PrefixRoutingTable } from './table.ts'
 
@@ -45,7 +45,7 @@ export interface RoutingTableMaintainer<S> {
 }
 
 /** @param keys The pseudocode of the last line of `repair`, which handles the stored keys. */
-export const createPrefixRepairListing = (keys: string): ListingProcedure[] => [
+export const createTableRepairPseudocode = (keys: string): PseudocodeProcedure[] => [
   defineProcedure('repair', 'n.repair()', {
     probe: 'probe every known node',
     forget: 'remove nodes that time out',
@@ -63,7 +63,7 @@ export const createPrefixRepairListing = (keys: string): ListingProcedure[] => [
  * Starts a repair as both papers describe it. A node replaces unresponsive entries with nodes that its other contacts
  * know, and adds a node only after that node has replied.
  */
-export function startPrefixRepair<S extends PrefixRoutingPeer>(
+export function startRoutingTableRepair<S extends PrefixRoutingPeer>(
   maintainer: RoutingTableMaintainer<S>,
   n: S,
   extraContacts: readonly DhtId[],
@@ -72,7 +72,7 @@ export function startPrefixRepair<S extends PrefixRoutingPeer>(
   n.upkeep = Object.freeze({ asked: EMPTY_LIST, dead: EMPTY_LIST, hasGaps: false })
   ctx.explain?.({
     line: 'repair.probe',
-    says: say`${mentionSelf(ctx)} runs repair() to check that the nodes in its tables are alive`,
+    says: say`${mentionCurrentNode(ctx)} runs repair() to check that the nodes in its tables are alive`,
   })
   probe(n, [...maintainer.contacts(n), ...extraContacts], 'repair.probe', ctx)
   continueRepair(maintainer, n, ctx)
@@ -87,11 +87,11 @@ function probe(n: PrefixRoutingPeer, ids: readonly DhtId[], line: string, ctx: O
   ctx.explain?.({
     line,
     value: formatShortNodeList(fresh),
-    sends: say`sends a ${callSegment('probe')} to ${mentionOverlayNodes(fresh)}`,
+    sends: say`sends a ${messageInSentence('probe')} to ${mentionOverlayNodes(fresh)}`,
   })
 }
 
-export function handlePrefixProbe<S extends PrefixRoutingPeer>(
+export function handleLivenessProbe<S extends PrefixRoutingPeer>(
   maintainer: RoutingTableMaintainer<S>,
   n: S,
   { request }: OverlayMessageOf<'probe'>,
@@ -105,7 +105,7 @@ export function handlePrefixProbe<S extends PrefixRoutingPeer>(
   ctx.explain?.({ line: 'probe.reply', sends: say`replies with the nodes that it knows` })
 }
 
-export function handlePrefixProbeReply<S extends PrefixRoutingPeer>(
+export function handleLivenessProbeReply<S extends PrefixRoutingPeer>(
   maintainer: RoutingTableMaintainer<S>,
   n: S,
   { nodes, request }: OverlayMessageOf<'alive'>,
@@ -117,7 +117,7 @@ export function handlePrefixProbeReply<S extends PrefixRoutingPeer>(
   const isAdded = addLiveContact(maintainer, n, from, 'repair.learn', ctx)
   probe(
     n,
-    nodes.filter((id) => maintainer.canAdd(n, ownDhtId(ctx), id)),
+    nodes.filter((id) => maintainer.canAdd(n, dhtIdOfCurrentNode(ctx), id)),
     'repair.more',
     ctx,
   )
@@ -125,21 +125,21 @@ export function handlePrefixProbeReply<S extends PrefixRoutingPeer>(
   if (!isAdded && n.requests === requests) ctx.announce?.({ routine: true })
 }
 
-export function handlePrefixProbeTimeout<S extends PrefixRoutingPeer>(
+export function handleLivenessProbeTimeout<S extends PrefixRoutingPeer>(
   maintainer: RoutingTableMaintainer<S>,
   n: S,
   deadNode: DhtId,
   ctx: OverlayContext,
 ): void {
   const { asked, dead, hasGaps } = n.upkeep as RepairState
-  const forgets = maintainer.contacts(n).includes(deadNode) && isOverlayLineEnabled(n.rules, 'repair.forget')
+  const forgets = maintainer.contacts(n).includes(deadNode) && isOverlayCodeLineEnabled(n.rules, 'repair.forget')
   if (forgets) maintainer.remove(n, deadNode)
   n.upkeep = Object.freeze({ asked, dead: [...dead, deadNode], hasGaps: hasGaps || forgets })
   ctx.explain?.({
     line: 'repair.forget',
     value: `${deadNode}`,
     says: forgets
-      ? say`${describeNoReply(deadNode, ctx)} and ${changeSegment('removes it')} from its tables`
+      ? say`${describeNoReply(deadNode, ctx)} and ${changedValueInSentence('removes it')} from its tables`
       : describeNoReply(deadNode, ctx),
   })
   continueRepair(maintainer, n, ctx)
@@ -171,15 +171,15 @@ export function addLiveContact<S extends PrefixRoutingPeer>(
   ctx: OverlayContext,
 ): boolean {
   const { table } = n
-  const isAdded = maintainer.add(n, ownDhtId(ctx), other)
+  const isAdded = maintainer.add(n, dhtIdOfCurrentNode(ctx), other)
   const tableName =
-    n.table === table ? 'its leaf set' : `table row ${sharedPrefixLength(ownDhtId(ctx), other, n.rules)}`
+    n.table === table ? 'its leaf set' : `table row ${sharedPrefixLength(dhtIdOfCurrentNode(ctx), other, n.rules)}`
   ctx.explain?.({
     line,
     value: `${other}`,
     says: isAdded
-      ? say`${mentionSelf(ctx)} ${changeSegment('adds')} node ${nodeSegment(other)} to ${tableName}`
-      : say`${mentionSelf(ctx)} learns that node ${nodeSegment(other)} is alive; its tables do not change`,
+      ? say`${mentionCurrentNode(ctx)} ${changedValueInSentence('adds')} node ${nodeInSentence(other)} to ${tableName}`
+      : say`${mentionCurrentNode(ctx)} learns that node ${nodeInSentence(other)} is alive; its tables do not change`,
   })
   return isAdded
 }
@@ -193,14 +193,14 @@ export function copyTableEntries<S extends PrefixRoutingPeer>(
   line: string,
   ctx: OverlayContext,
 ): void {
-  const added = [from, ...nodes].filter((id) => maintainer.add(n, ownDhtId(ctx), id))
+  const added = [from, ...nodes].filter((id) => maintainer.add(n, dhtIdOfCurrentNode(ctx), id))
   ctx.explain?.({
     line,
     value: formatShortNodeList(added),
     says:
       added.length === 0
-        ? say`${mentionSelf(ctx)} finds no new entries in the list from node ${nodeSegment(from)}`
-        : say`${mentionSelf(ctx)} receives a list from node ${nodeSegment(from)} and ${changeSegment('adds')} ${mentionOverlayNodes(added)} to its tables`,
+        ? say`${mentionCurrentNode(ctx)} finds no new entries in the list from node ${nodeInSentence(from)}`
+        : say`${mentionCurrentNode(ctx)} receives a list from node ${nodeInSentence(from)} and ${changedValueInSentence('adds')} ${mentionOverlayNodes(added)} to its tables`,
   })
 }
 
@@ -211,8 +211,8 @@ export function announcePeerArrival<S extends PrefixRoutingPeer>(
   ctx: OverlayContext,
 ): void {
   n.isMember = true
-  ctx.announce?.({ milestone: overlayMilestones.buildTable(ownDhtId(ctx)) })
-  if (!isOverlayLineEnabled(n.rules, 'join.announce')) return
+  ctx.announce?.({ milestone: overlayMilestones.buildTable(dhtIdOfCurrentNode(ctx)) })
+  if (!isOverlayCodeLineEnabled(n.rules, 'join.announce')) return
   const known = maintainer.contacts(n)
   for (const id of known) ctx.send(id, { kind: 'arrived' })
   ctx.explain?.({

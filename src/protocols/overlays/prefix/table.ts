@@ -2,7 +2,13 @@ import type { RandomStream } from '../../../engine/kernel/random.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 import { countIdsInRange, type IdRange, sampleIdsInRange } from '../idRanges.ts'
 import { EMPTY_LIST } from '../peer.ts'
-import { getDigitBase, getIdDigit, getPrefixRange, type IdDigitFormat, sharedPrefixLength } from './digits.ts'
+import {
+  getIdDigit,
+  getIdRangeWithPrefix,
+  getRadixOfIdDigits,
+  type IdDigitFormat,
+  sharedPrefixLength,
+} from './digits.ts'
 
 /**
  * `table[row][digit]` lists nodes that share `row` leading digits with the table's owner and have `digit` next. The
@@ -11,11 +17,11 @@ import { getDigitBase, getIdDigit, getPrefixRange, type IdDigitFormat, sharedPre
  */
 export type PrefixRoutingTable = readonly (readonly (readonly DhtId[])[])[]
 
-export const getPrefixEntry = (table: PrefixRoutingTable, row: number, digit: number): readonly DhtId[] =>
+export const getRoutingTableEntry = (table: PrefixRoutingTable, row: number, digit: number): readonly DhtId[] =>
   table[row]?.[digit] ?? EMPTY_LIST
 
 /** Returns the row and the digit at which `other` belongs in the routing table of `self`. */
-export function getPrefixSlot(
+export function findRoutingTablePosition(
   self: DhtId,
   other: DhtId,
   digits: IdDigitFormat,
@@ -28,7 +34,7 @@ export function getPrefixSlot(
  * Returns the table with `other` added if its entry has fewer than `capacity` nodes. Otherwise returns the same table
  * object.
  */
-export function withPrefixEntry(
+export function withNodeInRoutingTable(
   table: PrefixRoutingTable,
   self: DhtId,
   other: DhtId,
@@ -36,22 +42,22 @@ export function withPrefixEntry(
   digits: IdDigitFormat,
 ): PrefixRoutingTable {
   if (other === self) return table
-  const { row, digit } = getPrefixSlot(self, other, digits)
-  const entry = getPrefixEntry(table, row, digit)
+  const { row, digit } = findRoutingTablePosition(self, other, digits)
+  const entry = getRoutingTableEntry(table, row, digit)
   if (entry.length >= capacity || entry.includes(other)) return table
   const rows = [...table]
-  while (rows.length <= row) rows.push(Array.from({ length: getDigitBase(digits) }, () => EMPTY_LIST))
+  while (rows.length <= row) rows.push(Array.from({ length: getRadixOfIdDigits(digits) }, () => EMPTY_LIST))
   return Object.freeze(rows.map((entries, i) => (i === row ? entries.with(digit, [...entry, other]) : entries)))
 }
 
-export const withoutPrefixEntry = (table: PrefixRoutingTable, removed: DhtId): PrefixRoutingTable =>
+export const withoutNodeInRoutingTable = (table: PrefixRoutingTable, removed: DhtId): PrefixRoutingTable =>
   Object.freeze(table.map((row) => row.map((entry) => entry.filter((id) => id !== removed))))
 
 /**
  * Returns the ID range of each table entry, down to the last row whose prefix the node shares with another node. The
  * entry for the node's own digit is undefined.
  */
-export function getPrefixEntryRanges(
+export function getIdRangesOfTableEntries(
   self: DhtId,
   sorted: readonly DhtId[],
   digits: IdDigitFormat,
@@ -60,11 +66,11 @@ export function getPrefixEntryRanges(
   for (let row = 0, nodesWithPrefix = sorted.length; nodesWithPrefix > 1; row++) {
     const own = getIdDigit(self, row, digits)
     rows.push(
-      Array.from({ length: getDigitBase(digits) }, (_, digit) =>
-        digit === own ? undefined : getPrefixRange(self, row, digit, digits),
+      Array.from({ length: getRadixOfIdDigits(digits) }, (_, digit) =>
+        digit === own ? undefined : getIdRangeWithPrefix(self, row, digit, digits),
       ),
     )
-    nodesWithPrefix = countIdsInRange(sorted, getPrefixRange(self, row, own, digits))
+    nodesWithPrefix = countIdsInRange(sorted, getIdRangeWithPrefix(self, row, own, digits))
   }
   return rows
 }
@@ -73,7 +79,7 @@ export function getPrefixEntryRanges(
  * Computes a complete table. The papers fill each entry by network proximity. Proximity is independent of IDs, so a
  * random choice models it.
  */
-export function computePrefixTable(
+export function computePrefixRoutingTable(
   self: DhtId,
   sorted: readonly DhtId[],
   capacity: number,
@@ -81,7 +87,7 @@ export function computePrefixTable(
   random: RandomStream,
 ): PrefixRoutingTable {
   return Object.freeze(
-    getPrefixEntryRanges(self, sorted, digits).map((row) =>
+    getIdRangesOfTableEntries(self, sorted, digits).map((row) =>
       row.map((range) => (range === undefined ? EMPTY_LIST : sampleIdsInRange(sorted, range, capacity, random))),
     ),
   )

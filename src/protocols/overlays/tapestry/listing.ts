@@ -1,17 +1,17 @@
-import type { ListingProcedure } from '../../../engine/run/protocol.ts'
+import type { PseudocodeProcedure } from '../../../engine/run/protocol.ts'
 import { defineProcedure } from '../../defineProcedure.ts'
-import { QUERY_ANSWERED_PROCEDURE, QUERY_DELIVER_PROCEDURE, QUERY_FORWARD_LINES } from '../forwarding.ts'
-import { createPrefixRepairListing } from '../prefix/repair.ts'
+import { QUERY_DELIVERY_PSEUDOCODE, QUERY_FORWARDING_PSEUDOCODE, QUERY_REPLY_PSEUDOCODE } from '../forwarding.ts'
+import { createTableRepairPseudocode } from '../prefix/repair.ts'
 
 /** Based on Zhao et al. 2004, section III: NextHop, object publication and location, and node insertion. */
-export const tapestryListing: readonly ListingProcedure[] = [
+export const tapestryPseudocode: readonly PseudocodeProcedure[] = [
   defineProcedure('route', 'n.route(key, msg)', {
     level: 'for each remaining row l',
     digit: '  d = digit l of key',
     surrogate: '  while R[l][d] = nil: d = d + 1',
     table: '  next = R[l][d]; stop if next ≠ n',
     deliver: 'if next = n: n is the root',
-    ...QUERY_FORWARD_LINES,
+    ...QUERY_FORWARDING_PSEUDOCODE,
   }),
   defineProcedure('publish', 'n.publish(key, server)', {
     keep: 'the server stores the object',
@@ -21,8 +21,8 @@ export const tapestryListing: readonly ListingProcedure[] = [
     here: 'if n stores key: deliver(key, get)',
     pointer: 'if n has a pointer: next = server',
   }),
-  QUERY_DELIVER_PROCEDURE,
-  QUERY_ANSWERED_PROCEDURE,
+  QUERY_DELIVERY_PSEUDOCODE,
+  QUERY_REPLY_PSEUDOCODE,
   defineProcedure('join', 'n.join(a)', {
     ask: 'surrogate = a.route(n, join)',
     copy: 'R = the surrogate’s routing table',
@@ -35,5 +35,5 @@ export const tapestryListing: readonly ListingProcedure[] = [
     multicast: 'multicast to each longer prefix',
     ack: 'when all have replied: acknowledge',
   }),
-  ...createPrefixRepairListing('republish the stored objects'),
+  ...createTableRepairPseudocode('republish the stored objects'),
 ]

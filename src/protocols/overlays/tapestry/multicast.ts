@@ -1,48 +1,48 @@
-import { nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
-import { endDhtRequest, ownDhtId } from '../../dht/pendingRequests.ts'
+import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
 import type { OverlayContext, OverlayMessageOf } from '../messages.ts'
 import {
   describeNoReply,
   explainLateReply,
   formatShortNodeList,
+  mentionCurrentNode,
   mentionOverlayNodes,
-  mentionSelf,
 } from '../narrationText.ts'
 import { awaitOverlayReply, EMPTY_LIST } from '../peer.ts'
 import { getIdDigitCount, sharedPrefixLength } from '../prefix/digits.ts'
-import { getPrefixEntry, getPrefixSlot } from '../prefix/table.ts'
-import { isOverlayLineEnabled } from '../settings.ts'
-import type { TapestryMulticast, TapestryState } from './routing.ts'
+import { findRoutingTablePosition, getRoutingTableEntry } from '../prefix/table.ts'
+import { isOverlayCodeLineEnabled } from '../settings.ts'
+import type { TapestryMulticast, TapestryNodeState } from './routing.ts'
 
 /**
  * The acknowledged multicast, which announces a joining node to all nodes that share `level` digits with this node.
  * This node forwards it to one node for each longer prefix, and acknowledges it when all of them have acknowledged.
  */
 export function startTapestryMulticast(
-  n: TapestryState,
+  n: TapestryNodeState,
   newcomer: DhtId,
   level: number,
   parent: TapestryMulticast['parent'],
   ctx: OverlayContext,
 ): void {
   if (findMulticast(n, newcomer) !== undefined) return
-  replaceMulticast(n, newcomer, { newcomer, parent, reached: [ownDhtId(ctx)] })
-  const entries = isOverlayLineEnabled(n.rules, 'insert.multicast') ? n.table.slice(level).flat() : []
+  replaceMulticast(n, newcomer, { newcomer, parent, reached: [dhtIdOfCurrentNode(ctx)] })
+  const entries = isOverlayCodeLineEnabled(n.rules, 'insert.multicast') ? n.table.slice(level).flat() : []
   sendToChildren(n, newcomer, entries, ctx)
   finishIfAcknowledged(n, newcomer, ctx)
 }
 
 /** Sends the multicast to the first node of each entry. */
 function sendToChildren(
-  n: TapestryState,
+  n: TapestryNodeState,
   newcomer: DhtId,
   entries: readonly (readonly DhtId[])[],
   ctx: OverlayContext,
 ): void {
   const children = entries.flatMap((entry) => entry.find((id) => id !== newcomer) ?? [])
   for (const child of children) {
-    const level = sharedPrefixLength(ownDhtId(ctx), child, n.rules) + 1
+    const level = sharedPrefixLength(dhtIdOfCurrentNode(ctx), child, n.rules) + 1
     // Wait longer than the child waits for its own children.
     const timeouts = 2 * (getIdDigitCount(n.rules) - level) + 1
     ctx.send(child, {
@@ -61,7 +61,7 @@ function sendToChildren(
 }
 
 export function handleTapestryMulticastAck(
-  n: TapestryState,
+  n: TapestryNodeState,
   { nodes, request }: OverlayMessageOf<'reached'>,
   from: DhtId,
   ctx: OverlayContext,
@@ -72,44 +72,44 @@ export function handleTapestryMulticastAck(
   replaceMulticast(n, state.newcomer, { ...state, reached: [...state.reached, ...nodes] })
   ctx.explain?.({
     line: 'insert.ack',
-    says: say`${mentionSelf(ctx)} learns that the multicast about node ${nodeSegment(state.newcomer)} has reached ${mentionOverlayNodes(nodes)}`,
+    says: say`${mentionCurrentNode(ctx)} learns that the multicast about node ${nodeInSentence(state.newcomer)} has reached ${mentionOverlayNodes(nodes)}`,
   })
   finishIfAcknowledged(n, state.newcomer, ctx)
 }
 
 /** Resends the multicast to the next node in the same entry when a child times out. */
 export function handleTapestryMulticastTimeout(
-  n: TapestryState,
+  n: TapestryNodeState,
   newcomer: DhtId,
   deadNode: DhtId,
   ctx: OverlayContext,
 ): void {
-  const { row, digit } = getPrefixSlot(ownDhtId(ctx), deadNode, n.rules)
-  const entry = getPrefixEntry(n.table, row, digit)
+  const { row, digit } = findRoutingTablePosition(dhtIdOfCurrentNode(ctx), deadNode, n.rules)
+  const entry = getRoutingTableEntry(n.table, row, digit)
   ctx.explain?.({ line: 'insert.multicast', says: describeNoReply(deadNode, ctx) })
   sendToChildren(n, newcomer, [entry.slice(entry.indexOf(deadNode) + 1)], ctx)
   finishIfAcknowledged(n, newcomer, ctx)
 }
 
-function finishIfAcknowledged(n: TapestryState, newcomer: DhtId, ctx: OverlayContext): void {
+function finishIfAcknowledged(n: TapestryNodeState, newcomer: DhtId, ctx: OverlayContext): void {
   if (n.waiting?.some((item) => item.for === 'multicast' && item.newcomer === newcomer)) return
   const { parent, reached } = findMulticast(n, newcomer) as TapestryMulticast
   replaceMulticast(n, newcomer)
   if (parent !== null) {
     ctx.send(parent.id, { kind: 'reached', nodes: reached, request: parent.request })
-    ctx.explain?.({ line: 'insert.ack', sends: say`acknowledges the multicast to node ${nodeSegment(parent.id)}` })
+    ctx.explain?.({ line: 'insert.ack', sends: say`acknowledges the multicast to node ${nodeInSentence(parent.id)}` })
   } else if (reached.length > 1) {
     ctx.send(newcomer, { kind: 'state', nodes: reached })
     ctx.explain?.({
       line: 'insert.ack',
-      sends: say`tells node ${nodeSegment(newcomer)} which nodes the multicast reached`,
+      sends: say`tells node ${nodeInSentence(newcomer)} which nodes the multicast reached`,
     })
   }
 }
 
-const findMulticast = (n: TapestryState, newcomer: DhtId): TapestryMulticast | undefined =>
+const findMulticast = (n: TapestryNodeState, newcomer: DhtId): TapestryMulticast | undefined =>
   n.underWay?.find((item) => item.newcomer === newcomer)
 
-function replaceMulticast(n: TapestryState, newcomer: DhtId, ...state: TapestryMulticast[]): void {
+function replaceMulticast(n: TapestryNodeState, newcomer: DhtId, ...state: TapestryMulticast[]): void {
   n.underWay = Object.freeze([...(n.underWay ?? EMPTY_LIST).filter((item) => item.newcomer !== newcomer), ...state])
 }

@@ -1,43 +1,43 @@
-import { changeSegment, keySegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, keyInSentence, say } from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
-import { endDhtRequest, ownDhtId } from '../../dht/pendingRequests.ts'
+import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
 import { handleQueryMessage, type QueryForwarder, serveOverlayQuery, startOverlayQuery } from '../forwarding.ts'
 import type { OverlayContext, OverlayMessage } from '../messages.ts'
 import { overlayMilestones } from '../milestones.ts'
-import { mentionOverlayKeys, mentionSelf, withoutNarration } from '../narrationText.ts'
-import { getPeerKeys, type OverlayTask, storeOverlayKey } from '../peer.ts'
+import { contextWithoutNarration, mentionCurrentNode, mentionOverlayKeys } from '../narrationText.ts'
+import { getKeysStoredOnPeer, type OverlayKeyOperation, storeOverlayKey } from '../peer.ts'
 import { sharedPrefixLength } from '../prefix/digits.ts'
 import {
   addLiveContact,
   announcePeerArrival,
   copyTableEntries,
-  handlePrefixProbe,
-  handlePrefixProbeReply,
+  handleLivenessProbe,
+  handleLivenessProbeReply,
   type RoutingTableMaintainer,
 } from '../prefix/repair.ts'
-import { type PrefixRoutingTable, withoutPrefixEntry, withPrefixEntry } from '../prefix/table.ts'
+import { type PrefixRoutingTable, withNodeInRoutingTable, withoutNodeInRoutingTable } from '../prefix/table.ts'
 import { handleTapestryMulticastAck, startTapestryMulticast } from './multicast.ts'
 import { chooseTapestryNextHop, sendTapestryPointers, storeTapestryPointers } from './objects.ts'
-import type { TapestryState } from './routing.ts'
+import type { TapestryNodeState } from './routing.ts'
 
-export const tapestryForwarder: QueryForwarder<TapestryState> = {
+export const queryForwarderForTapestry: QueryForwarder<TapestryNodeState> = {
   chooseNextHop: chooseTapestryNextHop,
   deliver(n, query, ctx) {
     if (query.errand.do !== 'join') return serveOverlayQuery(n, query, ctx)
     const { origin, request } = query
     ctx.send(origin, { kind: 'welcome', nodes: n.table.flat(2), request })
-    ctx.announce?.({ milestone: overlayMilestones.reachSurrogate(ownDhtId(ctx)) })
+    ctx.announce?.({ milestone: overlayMilestones.reachSurrogate(dhtIdOfCurrentNode(ctx)) })
     insert(n, origin, ctx)
     // The nodes that share as many digits with the joining node as its surrogate does have an empty table entry that
     // the joining node fills.
-    startTapestryMulticast(n, origin, sharedPrefixLength(ownDhtId(ctx), origin, n.rules), null, ctx)
+    startTapestryMulticast(n, origin, sharedPrefixLength(dhtIdOfCurrentNode(ctx), origin, n.rules), null, ctx)
   },
 }
 
-const tableWith = (n: TapestryState, self: DhtId, other: DhtId): PrefixRoutingTable =>
-  withPrefixEntry(n.table, self, other, 1 + n.rules.backups, n.rules)
+const tableWith = (n: TapestryNodeState, self: DhtId, other: DhtId): PrefixRoutingTable =>
+  withNodeInRoutingTable(n.table, self, other, 1 + n.rules.backups, n.rules)
 
-export const tapestryTableMaintainer: RoutingTableMaintainer<TapestryState> = {
+export const tapestryTableMaintainer: RoutingTableMaintainer<TapestryNodeState> = {
   contacts: (n) => n.table.flat(2),
   canAdd: (n, self, other) => tableWith(n, self, other) !== n.table,
   add(n, self, other) {
@@ -46,37 +46,41 @@ export const tapestryTableMaintainer: RoutingTableMaintainer<TapestryState> = {
     return n.table !== table
   },
   remove(n, other) {
-    n.table = withoutPrefixEntry(n.table, other)
+    n.table = withoutNodeInRoutingTable(n.table, other)
   },
   repairKeys(n, ctx) {
-    const objects = getPeerKeys(n)
+    const objects = getKeysStoredOnPeer(n)
     for (const object of objects)
-      startOverlayQuery(tapestryForwarder, n, { do: 'republish', key: object }, withoutNarration(ctx))
+      startOverlayQuery(queryForwarderForTapestry, n, { do: 'republish', key: object }, contextWithoutNarration(ctx))
     if (objects.length > 0) ctx.explain?.({ sends: say`republishes ${mentionOverlayKeys(objects)}` })
   },
 }
 
 /** Starts a lookup, get or put. An object stays on the node that puts it, and only its location is published. */
-export function startTapestryTask(n: TapestryState, { item, ...errand }: OverlayTask, ctx: OverlayContext): void {
+export function startTapestryKeyOperation(
+  n: TapestryNodeState,
+  { item, ...errand }: OverlayKeyOperation,
+  ctx: OverlayContext,
+): void {
   if (item !== undefined) {
     storeOverlayKey(n, errand.key, item)
     ctx.explain?.({
       line: 'publish.keep',
       value: item.value,
-      says: say`${mentionSelf(ctx)} ${changeSegment('stores')} ${keySegment(errand.key)} and publishes it`,
+      says: say`${mentionCurrentNode(ctx)} ${changedValueInSentence('stores')} ${keyInSentence(errand.key)} and publishes it`,
     })
   }
-  startOverlayQuery(tapestryForwarder, n, errand, ctx)
+  startOverlayQuery(queryForwarderForTapestry, n, errand, ctx)
 }
 
-function insert(n: TapestryState, newcomer: DhtId, ctx: OverlayContext): boolean {
+function insert(n: TapestryNodeState, newcomer: DhtId, ctx: OverlayContext): boolean {
   const isAdded = addLiveContact(tapestryTableMaintainer, n, newcomer, 'insert.learn', ctx)
   if (isAdded) sendTapestryPointers(n, newcomer, ctx)
   return isAdded
 }
 
 export function handleTapestryMessage(
-  n: TapestryState,
+  n: TapestryNodeState,
   message: OverlayMessage,
   from: DhtId,
   ctx: OverlayContext,
@@ -99,10 +103,10 @@ export function handleTapestryMessage(
     case 'pointers':
       return storeTapestryPointers(n, message, from, ctx)
     case 'probe':
-      return handlePrefixProbe(tapestryTableMaintainer, n, message, from, ctx)
+      return handleLivenessProbe(tapestryTableMaintainer, n, message, from, ctx)
     case 'alive':
-      return handlePrefixProbeReply(tapestryTableMaintainer, n, message, from, ctx)
+      return handleLivenessProbeReply(tapestryTableMaintainer, n, message, from, ctx)
     default:
-      return handleQueryMessage(tapestryForwarder, n, message, from, ctx)
+      return handleQueryMessage(queryForwarderForTapestry, n, message, from, ctx)
   }
 }

@@ -1,11 +1,17 @@
 import { type DhtId, findKeyOwner } from '../../dht/identifiers.ts'
 import type { DhtNextHop } from '../../dht/simulateLookup.ts'
 import { countIdsInRange } from '../idRanges.ts'
-import { getDigitBase, getIdDigit, getPrefixRange, type IdDigitFormat, sharedPrefixLength } from '../prefix/digits.ts'
+import {
+  getIdDigit,
+  getIdRangeWithPrefix,
+  getRadixOfIdDigits,
+  type IdDigitFormat,
+  sharedPrefixLength,
+} from '../prefix/digits.ts'
 import type { PrefixRoutingPeer } from '../prefix/repair.ts'
-import { getPrefixEntry } from '../prefix/table.ts'
+import { getRoutingTableEntry } from '../prefix/table.ts'
 
-export interface TapestryState extends PrefixRoutingPeer {
+export interface TapestryNodeState extends PrefixRoutingPeer {
   /**
    * For each object, the servers that have published it through this node, most recent first. The node's own objects
    * are in `keys`.
@@ -27,7 +33,7 @@ export interface TapestryMulticast {
  * higher digit that some node has (surrogate routing). The entry that was used is `getPrefixSlot(self, next)`.
  */
 export function getTapestryNextHop(
-  { table, rules }: TapestryState,
+  { table, rules }: TapestryNodeState,
   self: DhtId,
   key: DhtId,
   dead: readonly DhtId[],
@@ -40,8 +46,8 @@ export function getTapestryNextHop(
     level++
   ) {
     const own = getIdDigit(self, level, rules)
-    for (let d = getIdDigit(key, level, rules); d !== own; d = (d + 1) % getDigitBase(rules)) {
-      const next = getPrefixEntry(table, level, d).find((id) => !dead.includes(id))
+    for (let d = getIdDigit(key, level, rules); d !== own; d = (d + 1) % getRadixOfIdDigits(rules)) {
+      const next = getRoutingTableEntry(table, level, d).find((id) => !dead.includes(id))
       if (next !== undefined) return { next, owner: false }
     }
   }
@@ -53,8 +59,8 @@ export function findTapestryRoot(key: DhtId, sorted: readonly DhtId[], digits: I
   let prefix = 0
   for (let level = 0, nodesWithPrefix = sorted.length; nodesWithPrefix > 1; level++) {
     nodesWithPrefix = 0
-    for (let d = getIdDigit(key, level, digits); nodesWithPrefix === 0; d = (d + 1) % getDigitBase(digits)) {
-      const range = getPrefixRange(prefix, level, d, digits)
+    for (let d = getIdDigit(key, level, digits); nodesWithPrefix === 0; d = (d + 1) % getRadixOfIdDigits(digits)) {
+      const range = getIdRangeWithPrefix(prefix, level, d, digits)
       nodesWithPrefix = countIdsInRange(sorted, range)
       prefix = range.low
     }

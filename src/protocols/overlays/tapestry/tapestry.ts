@@ -3,22 +3,27 @@ import { type DhtId, sortIdsAscending } from '../../dht/identifiers.ts'
 import { handleQueryTimeout, sendOverlayJoinQuery } from '../forwarding.ts'
 import { countIdsInRange } from '../idRanges.ts'
 import type { OverlayAlgorithm } from '../overlay.ts'
-import { createOverlayPeer, EMPTY_LIST, getPeerKeys } from '../peer.ts'
+import { createOverlayPeer, EMPTY_LIST, getKeysStoredOnPeer } from '../peer.ts'
 import { sharedPrefixLength } from '../prefix/digits.ts'
-import { handlePrefixProbeTimeout, startPrefixRepair } from '../prefix/repair.ts'
-import { computePrefixTable, getPrefixEntry, getPrefixEntryRanges } from '../prefix/table.ts'
-import { tapestryListing } from './listing.ts'
+import { handleLivenessProbeTimeout, startRoutingTableRepair } from '../prefix/repair.ts'
+import { computePrefixRoutingTable, getIdRangesOfTableEntries, getRoutingTableEntry } from '../prefix/table.ts'
+import { tapestryPseudocode } from './listing.ts'
 import { handleTapestryMulticastTimeout } from './multicast.ts'
-import { handleTapestryMessage, startTapestryTask, tapestryForwarder, tapestryTableMaintainer } from './node.ts'
-import { findTapestryRoot, getTapestryNextHop, type TapestryState } from './routing.ts'
+import {
+  handleTapestryMessage,
+  queryForwarderForTapestry,
+  startTapestryKeyOperation,
+  tapestryTableMaintainer,
+} from './node.ts'
+import { findTapestryRoot, getTapestryNextHop, type TapestryNodeState } from './routing.ts'
 
 /**
  * Tapestry (Zhao et al. 2004): an object stays on its server, and each node on the path from the server to the object's
  * root stores a pointer to it.
  */
-export const tapestryOverlay: OverlayAlgorithm<TapestryState> = {
+export const tapestryOverlayAlgorithm: OverlayAlgorithm<TapestryNodeState> = {
   title: 'Tapestry',
-  listing: tapestryListing,
+  listing: tapestryPseudocode,
   properties: ['NoFalseHoles', 'OneRoot'],
   router: { nextHop: getTapestryNextHop, waits: true, remembersDead: true },
   readsAnyReplica: true,
@@ -33,20 +38,20 @@ export const tapestryOverlay: OverlayAlgorithm<TapestryState> = {
       yield [
         id,
         {
-          ...tapestryOverlay.initialState(rules),
+          ...tapestryOverlayAlgorithm.initialState(rules),
           isMember: true,
-          table: computePrefixTable(id, sorted, 1 + rules.backups, rules, random),
+          table: computePrefixRoutingTable(id, sorted, 1 + rules.backups, rules, random),
         },
       ]
   },
-  startTask: startTapestryTask,
+  startTask: startTapestryKeyOperation,
   join: sendOverlayJoinQuery,
-  repair: (n, extraContacts, ctx) => startPrefixRepair(tapestryTableMaintainer, n, extraContacts, ctx),
+  repair: (n, extraContacts, ctx) => startRoutingTableRepair(tapestryTableMaintainer, n, extraContacts, ctx),
   receive: handleTapestryMessage,
   onTimeout(n, waiting, ctx) {
-    if (waiting.for === 'probe') handlePrefixProbeTimeout(tapestryTableMaintainer, n, waiting.to, ctx)
+    if (waiting.for === 'probe') handleLivenessProbeTimeout(tapestryTableMaintainer, n, waiting.to, ctx)
     else if (waiting.for === 'multicast') handleTapestryMulticastTimeout(n, waiting.newcomer, waiting.to, ctx)
-    else handleQueryTimeout(tapestryForwarder, n, waiting, ctx)
+    else handleQueryTimeout(queryForwarderForTapestry, n, waiting, ctx)
   },
   contacts: (n) => tapestryTableMaintainer.contacts(n),
   tables: ({ table, pointers }) => ({ table, pointers }),
@@ -54,21 +59,21 @@ export const tapestryOverlay: OverlayAlgorithm<TapestryState> = {
   pointers: (n) => n.pointers,
   groundTruth(members, rules) {
     const sorted = sortIdsAscending(members.keys())
-    const objects = [...members.values()].flatMap(getPeerKeys)
+    const objects = [...members.values()].flatMap(getKeysStoredOnPeer)
 
-    const hasFalseHole = (n: TapestryState, self: DhtId) =>
-      getPrefixEntryRanges(self, sorted, rules).some((ranges, row) =>
+    const hasFalseHole = (n: TapestryNodeState, self: DhtId) =>
+      getIdRangesOfTableEntries(self, sorted, rules).some((ranges, row) =>
         ranges.some(
           (range, digit) =>
             range !== undefined &&
             countIdsInRange(sorted, range) > 0 &&
-            !getPrefixEntry(n.table, row, digit).some((id) => members.has(id)),
+            !getRoutingTableEntry(n.table, row, digit).some((id) => members.has(id)),
         ),
       )
 
     /** All routes end at the same root if every other node forwards to a node that shares more digits with the root. */
-    function leadsAstray(n: TapestryState, self: DhtId): boolean {
-      const dead = tapestryOverlay.contacts(n).filter((id) => !members.has(id))
+    function leadsAstray(n: TapestryNodeState, self: DhtId): boolean {
+      const dead = tapestryOverlayAlgorithm.contacts(n).filter((id) => !members.has(id))
       return objects.some((object) => {
         const root = findTapestryRoot(object, sorted, rules) as DhtId
         const { next } = getTapestryNextHop(n, self, object, dead, EMPTY_LIST)

@@ -1,4 +1,10 @@
-import { callSegment, changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
+import {
+  changedValueInSentence,
+  messageInSentence,
+  nodeInSentence,
+  type Sentence,
+  say,
+} from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { formatReplicaValue, type QuorumNodeName, type QuorumReplicaState } from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
@@ -13,15 +19,15 @@ import {
 import {
   type AntiEntropyContext,
   type AntiEntropySession,
-  acceptComparisonMessage,
   beginMerkleComparison,
   belongsToComparison,
   countAntiEntropyMessage,
-  getSharedKeyValues,
+  getValuesOfSharedKeys,
   isLaterComparison,
-  recordHashResults,
+  matchMessageToComparison,
+  recordHashComparisonResults,
 } from './comparison.ts'
-import { getMerkleChildren, getMerkleLeaf, getMerkleLevel, MERKLE_ROOT_PATH } from './merkle.ts'
+import { getMerkleChildren, getMerkleLeafPathForKey, getMerkleLevel, MERKLE_ROOT_PATH } from './merkle.ts'
 import type { AntiEntropyMessage, MerkleComparison } from './messages.ts'
 
 type HashesMessage = Extract<AntiEntropyMessage, { kind: 'tree' }>
@@ -45,8 +51,8 @@ export function startAntiEntropy(
   ctx.announce?.({
     line: 'sync.start',
     value: comparison.tree[MERKLE_ROOT_PATH] as string,
-    says: say`Replica ${nodeSegment(ctx.self)} starts anti-entropy with ${nodeSegment(other)} for ${formatCount(comparison.keys, 'key')}`,
-    sends: say`sends the ${callSegment('root hash')} of its Merkle tree`,
+    says: say`Replica ${nodeInSentence(ctx.self)} starts anti-entropy with ${nodeInSentence(other)} for ${formatCount(comparison.keys, 'key')}`,
+    sends: say`sends the ${messageInSentence('root hash')} of its Merkle tree`,
     ...(periodic ? {} : { milestone: quorumMilestones.startSync(ctx.self, other) }),
   })
 }
@@ -67,10 +73,10 @@ export function handleMerkleHashes(
     (comparison) => belongsToComparison(comparison, message, from) || isLaterComparison(comparison, message, from),
   )
   if (message.level === 0 && !isKnown) beginMerkleComparison(n, from, message, message.spent, quorum, ctx)
-  const comparison = acceptComparisonMessage(n, message, from, ctx)
+  const comparison = matchMessageToComparison(n, message, from, ctx)
   if (comparison === undefined) return
   const paths = Object.keys(message.hashes)
-  recordHashResults(
+  recordHashComparisonResults(
     comparison,
     paths.map((path) => path.slice(0, -1)),
   )
@@ -83,7 +89,7 @@ export function handleMerkleHashes(
   })
   if (different.length === 0) return replyInSync(comparison, message, from, ctx)
   const where = message.level === 0 ? 'the root hash' : `${different.length} of ${paths.length} hashes`
-  const says = say`Replica ${nodeSegment(ctx.self)} compares Merkle trees with ${nodeSegment(from)} and finds that ${changeSegment(`${where} ${different.length === 1 ? 'differs' : 'differ'}`)}`
+  const says = say`Replica ${nodeInSentence(ctx.self)} compares Merkle trees with ${nodeInSentence(from)} and finds that ${changedValueInSentence(`${where} ${different.length === 1 ? 'differs' : 'differ'}`)}`
   if (message.level < comparison.depth) {
     const children = different.flatMap(getMerkleChildren)
     sendHashes(comparison, children, message, ctx)
@@ -91,7 +97,7 @@ export function handleMerkleHashes(
       line: 'sync.down',
       value: `${children.length} hashes`,
       says,
-      sends: say`sends the ${callSegment(`${children.length} hashes`)} of the next tree level`,
+      sends: say`sends the ${messageInSentence(`${children.length} hashes`)} of the next tree level`,
     })
     return
   }
@@ -104,7 +110,7 @@ export function handleMerkleHashes(
     says,
     sends:
       copies.length === 0
-        ? say`replies that it has ${callSegment('no values')} in ${leaves}`
+        ? say`replies that it has ${messageInSentence('no values')} in ${leaves}`
         : say`sends its ${formatCount(copies.length, 'value')} in ${leaves}`,
   })
 }
@@ -125,8 +131,8 @@ function replyInSync(
   ctx.send(to, { kind: 'inSync', by, round, periodic, spent: countAntiEntropyMessage(comparison, 0, 0) })
   ctx.announce?.({
     line: 'sync.same',
-    says: say`Replica ${nodeSegment(ctx.self)} finds that its hash matches the hash from ${nodeSegment(to)}, so their data is the same`,
-    sends: say`replies ${callSegment('“in sync”')}`,
+    says: say`Replica ${nodeInSentence(ctx.self)} finds that its hash matches the hash from ${nodeInSentence(to)}, so their data is the same`,
+    sends: say`replies ${messageInSentence('“in sync”')}`,
     ...(periodic ? { routine: true as const } : { milestone: quorumMilestones.inSync(ctx.self, to) }),
   })
 }
@@ -141,14 +147,14 @@ export function handleInSyncReply(
   from: QuorumNodeName,
   ctx: AntiEntropyContext,
 ): void {
-  const comparison = acceptComparisonMessage(n, message, from, ctx)
+  const comparison = matchMessageToComparison(n, message, from, ctx)
   if (comparison === undefined) return
   const isRoot = comparison.asked.length > 0
-  recordHashResults(comparison, [])
+  recordHashComparisonResults(comparison, [])
   comparison.done = true
   ctx.announce?.({
     line: 'sync.same',
-    says: say`Replica ${nodeSegment(ctx.self)} learns that ${nodeSegment(from)} has ${isRoot ? 'the same data' : 'nothing newer'}. ${describeTraffic(comparison)}`,
+    says: say`Replica ${nodeInSentence(ctx.self)} learns that ${nodeInSentence(from)} has ${isRoot ? 'the same data' : 'nothing newer'}. ${describeTraffic(comparison)}`,
     ...(message.periodic ? { routine: true as const } : {}),
   })
 }
@@ -164,9 +170,9 @@ export function handleAntiEntropyValues(
   quorum: QuorumSettings,
   ctx: AntiEntropyContext,
 ): void {
-  const comparison = acceptComparisonMessage(n, message, from, ctx)
+  const comparison = matchMessageToComparison(n, message, from, ctx)
   if (comparison === undefined) return
-  recordHashResults(comparison, message.leaves)
+  recordHashComparisonResults(comparison, message.leaves)
   const changes: string[] = []
   for (const { key, copy } of message.copies) {
     const old = n.copies[key]
@@ -176,7 +182,7 @@ export function handleAntiEntropyValues(
     comparison.repaired.push(key)
     changes.push(`key ${key} from ${formatReplicaValue(old)} to ${formatReplicaValue(next)}`)
   }
-  comparison.keys = Math.max(comparison.keys, getSharedKeyValues(n, ctx.self as QuorumNodeName, from, quorum).length)
+  comparison.keys = Math.max(comparison.keys, getValuesOfSharedKeys(n, ctx.self as QuorumNodeName, from, quorum).length)
   comparison.done = true
   const says = describeUpdates(ctx.self as QuorumNodeName, changes)
   if (message.reply) {
@@ -201,15 +207,16 @@ export function handleAntiEntropyValues(
     says,
     sends:
       missing.length > 0
-        ? say`sends ${callSegment(formatCount(missing.length, 'newer value'))} back to ${nodeSegment(from)}`
-        : say`has no newer values for ${nodeSegment(from)}, so it replies ${callSegment('“in sync”')}`,
+        ? say`sends ${messageInSentence(formatCount(missing.length, 'newer value'))} back to ${nodeInSentence(from)}`
+        : say`has no newer values for ${nodeInSentence(from)}, so it replies ${messageInSentence('“in sync”')}`,
   })
 }
 
 function describeUpdates(self: QuorumNodeName, changes: readonly string[]): Sentence {
-  if (changes.length === 0) return say`Replica ${nodeSegment(self)} finds no newer values to store`
-  if (changes.length === 1) return say`Replica ${nodeSegment(self)} updates ${changeSegment(changes[0] as string)}`
-  return say`Replica ${nodeSegment(self)} updates ${changeSegment(`${changes.length} keys`)}`
+  if (changes.length === 0) return say`Replica ${nodeInSentence(self)} finds no newer values to store`
+  if (changes.length === 1)
+    return say`Replica ${nodeInSentence(self)} updates ${changedValueInSentence(changes[0] as string)}`
+  return say`Replica ${nodeInSentence(self)} updates ${changedValueInSentence(`${changes.length} keys`)}`
 }
 
 function getValuesInLeaves(
@@ -219,8 +226,8 @@ function getValuesInLeaves(
   quorum: QuorumSettings,
   ctx: AntiEntropyContext,
 ): { key: string; copy: ReplicaValue }[] {
-  return getSharedKeyValues(n, ctx.self as QuorumNodeName, other, quorum)
-    .filter(([key]) => leaves.includes(getMerkleLeaf(key, quorum.merkleDepth)))
+  return getValuesOfSharedKeys(n, ctx.self as QuorumNodeName, other, quorum)
+    .filter(([key]) => leaves.includes(getMerkleLeafPathForKey(key, quorum.merkleDepth)))
     .map(([key, copy]) => ({ key, copy: cloneReplicaValue(copy) }))
 }
 

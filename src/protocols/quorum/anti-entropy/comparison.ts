@@ -1,4 +1,4 @@
-import { type HandlerContext, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { type HandlerContext, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { QuorumMessage, QuorumNodeName, QuorumReplicaState, QuorumTimer } from '../messages.ts'
 import type { QuorumSettings } from '../settings.ts'
 import type { ReplicaValue } from '../versions.ts'
@@ -22,8 +22,8 @@ export function beginMerkleComparison(
   quorum: QuorumSettings,
   ctx: AntiEntropyContext,
 ): MerkleComparison {
-  const shared = getSharedKeyValues(n, ctx.self as QuorumNodeName, other, quorum)
-  const replaced = findOpenComparison(n, other, by)
+  const shared = getValuesOfSharedKeys(n, ctx.self as QuorumNodeName, other, quorum)
+  const replaced = findUnfinishedComparison(n, other, by)
   const open = n.comparisons.filter((comparison) => !comparison.done && comparison !== replaced)
   const comparison: MerkleComparison = {
     with: other,
@@ -50,7 +50,7 @@ export function beginMerkleComparison(
  * Returns the unfinished comparison with `other` that was started by `by`. Two replicas have at most one open
  * comparison per initiator.
  */
-export function findOpenComparison(
+export function findUnfinishedComparison(
   n: QuorumReplicaState,
   other: QuorumNodeName,
   by: QuorumNodeName,
@@ -59,7 +59,7 @@ export function findOpenComparison(
 }
 
 /** Returns a replica's values for the keys that both replicas are responsible for. */
-export function getSharedKeyValues(
+export function getValuesOfSharedKeys(
   n: QuorumReplicaState,
   self: QuorumNodeName,
   other: QuorumNodeName,
@@ -74,7 +74,7 @@ export function getSharedKeyValues(
 /**
  * Records the result for the hashes that this replica sent: the tree nodes in `different` differ, and the rest match.
  */
-export function recordHashResults(comparison: MerkleComparison, different: readonly string[]): void {
+export function recordHashComparisonResults(comparison: MerkleComparison, different: readonly string[]): void {
   for (const path of comparison.asked) {
     comparison.compared[path] = different.includes(path) ? 'different' : 'same'
   }
@@ -99,7 +99,7 @@ export function countAntiEntropyMessage(
  * Returns the comparison that a message belongs to and updates its counters. Returns undefined if the comparison has
  * finished or the message is a duplicate.
  */
-export function acceptComparisonMessage(
+export function matchMessageToComparison(
   n: QuorumReplicaState,
   message: AntiEntropyMessage,
   from: QuorumNodeName,
@@ -108,7 +108,7 @@ export function acceptComparisonMessage(
   const found = n.comparisons.find((comparison) => belongsToComparison(comparison, message, from))
   if (found === undefined || found.done || !isExpectedLevel(found, message)) {
     ctx.explain?.({
-      says: say`Replica ${nodeSegment(ctx.self)} ignores a duplicate or outdated anti-entropy message from ${nodeSegment(from)}`,
+      says: say`Replica ${nodeInSentence(ctx.self)} ignores a duplicate or outdated anti-entropy message from ${nodeInSentence(from)}`,
     })
     return undefined
   }

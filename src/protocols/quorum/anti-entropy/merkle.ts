@@ -12,7 +12,7 @@ const HASH_DIGITS = 8
 export type MerkleTree = Record<string, string>
 
 /** Returns the path of a key's leaf. It uses the first bits of the key's SHA-1, so that keys spread evenly. */
-export function getMerkleLeaf(key: string, depth: number): string {
+export function getMerkleLeafPathForKey(key: string, depth: number): string {
   const [first = 0] = sha1(utf8ToBytes(key))
   return MERKLE_ROOT_PATH + first.toString(2).padStart(8, '0').slice(0, depth)
 }
@@ -32,7 +32,7 @@ export function buildMerkleTree(
 ): MerkleTree {
   const leaves = new Map<string, string[]>()
   for (const [key, copy] of copies) {
-    const leaf = getMerkleLeaf(key, depth)
+    const leaf = getMerkleLeafPathForKey(key, depth)
     const held = leaves.get(leaf)
     if (held === undefined) leaves.set(leaf, [serializeKey(key, copy)])
     else held.push(serializeKey(key, copy))

@@ -1,9 +1,9 @@
-import { nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { QUORUM_LIMITS } from '../config.ts'
 import type { QuorumNodeName, QuorumReplicaState } from '../messages.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { startAntiEntropy } from './antiEntropy.ts'
-import { type AntiEntropyContext, findOpenComparison } from './comparison.ts'
+import { type AntiEntropyContext, findUnfinishedComparison } from './comparison.ts'
 import type { MerkleComparison } from './messages.ts'
 
 /** Sets the timer for a replica's next periodic round. The total number of rounds over all replicas is limited. */
@@ -24,7 +24,7 @@ export function runAntiEntropyRound(n: QuorumReplicaState, quorum: QuorumSetting
   const others = quorum.nodes.filter((name) => name !== ctx.self)
   const other = others[n.rounds % Math.max(others.length, 1)]
   if (other === undefined) return
-  const open = findOpenComparison(n, other, ctx.self as QuorumNodeName)
+  const open = findUnfinishedComparison(n, other, ctx.self as QuorumNodeName)
   if (open === undefined || open.waited >= open.patience) startAntiEntropy(n, other, true, quorum, ctx)
   else skipRound(n, open, ctx)
   ctx.announce?.({ routine: true })
@@ -37,6 +37,6 @@ function skipRound(n: QuorumReplicaState, open: MerkleComparison, ctx: AntiEntro
   open.waited++
   ctx.explain?.({
     line: 'sync.start',
-    says: say`Replica ${nodeSegment(ctx.self)} skips this anti-entropy round, because its comparison with ${nodeSegment(open.with)} is still running`,
+    says: say`Replica ${nodeInSentence(ctx.self)} skips this anti-entropy round, because its comparison with ${nodeInSentence(open.with)} is still running`,
   })
 }

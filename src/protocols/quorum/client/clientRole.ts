@@ -1,8 +1,8 @@
 import {
-  callSegment,
-  changeSegment,
+  changedValueInSentence,
   type HandlerContext,
-  nodeSegment,
+  messageInSentence,
+  nodeInSentence,
   type Role,
   say,
 } from '../../../engine/kernel/role.ts'
@@ -16,15 +16,15 @@ import {
   type QuorumTimer,
 } from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
-import { mentionClient, mentionClientAtStart } from '../narrationText.ts'
-import { createLeaderClientHandlers, startLeaderOperation } from '../scheme/leaderClient.ts'
+import { mentionClient, mentionClientAtSentenceStart } from '../narrationText.ts'
+import { createLeaderBasedClientHandlers, startOperationViaLeader } from '../scheme/leaderClient.ts'
 import type { QuorumSettings } from '../settings.ts'
 import {
-  handleGetAck,
-  handleGetRefusal,
   handleGetTimeout,
+  handleReadRepairAck,
+  handleReadRepairRefusal,
   handleReadResponse,
-  sendGetToFallbacks,
+  sendReadToFallbackNodes,
   startQuorumGet,
 } from './getCoordinator.ts'
 import { findClientOperation } from './operations.ts'
@@ -32,10 +32,10 @@ import {
   handlePutAck,
   handlePutRefusal,
   handlePutTimeout,
-  sendPutToFallbacks,
+  sendWriteToFallbackNodes,
   startQuorumPut,
 } from './putCoordinator.ts'
-import { explainHintStored, sendStrictQuorumHints } from './strictQuorumHints.ts'
+import { narrateStoredHandoffHint, sendStrictQuorumHints } from './strictQuorumHints.ts'
 
 type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
 
@@ -46,11 +46,11 @@ type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
 export function createQuorumClientRole(
   quorum: QuorumSettings,
 ): Role<QuorumClientState, QuorumMessage, QuorumTimer, QuorumCommand> {
-  const leaderHandlers = quorum.scheme === 'leader' ? createLeaderClientHandlers(quorum) : undefined
+  const leaderHandlers = quorum.scheme === 'leader' ? createLeaderBasedClientHandlers(quorum) : undefined
   return {
     onCommand(client, command, ctx) {
       const isRequest = command.do === 'put' || command.do === 'get'
-      if (leaderHandlers !== undefined && isRequest) startLeaderOperation(client, command, quorum, ctx)
+      if (leaderHandlers !== undefined && isRequest) startOperationViaLeader(client, command, quorum, ctx)
       else if (command.do === 'put') startQuorumPut(client, command, quorum, ctx)
       else if (command.do === 'get') startQuorumGet(client, command, quorum, ctx)
       else if (command.do === 'skew') setClock(client, command.skew_us, ctx)
@@ -62,18 +62,19 @@ export function createQuorumClientRole(
       const op = findClientOperation(client, message.operation)
       if (op === undefined) {
         ctx.explain?.({
-          says: say`${mentionClientAtStart(ctx.self)} ignores the message ${callSegment(formatQuorumMessage(message))} from ${nodeSegment(from)}, because it no longer tracks that operation`,
+          says: say`${mentionClientAtSentenceStart(ctx.self)} ignores the message ${messageInSentence(formatQuorumMessage(message))} from ${nodeInSentence(from)}, because it no longer tracks that operation`,
         })
       } else if (op.do === 'put') {
         if (message.kind === 'ack' && message.hintFor !== undefined)
-          explainHintStored(op, from as QuorumNodeName, message.hintFor, ctx)
+          narrateStoredHandoffHint(op, from as QuorumNodeName, message.hintFor, ctx)
         else if (message.kind === 'ack')
           handlePutAck(client, op, from as QuorumNodeName, message.hasNewer === true, ctx)
         else if (message.kind === 'refused') handlePutRefusal(client, op, from as QuorumNodeName, quorum, ctx)
       } else if (message.kind === 'answer')
         handleReadResponse(client, op, from as QuorumNodeName, message.copy, quorum, ctx)
-      else if (message.kind === 'ack') handleGetAck(client, op, from as QuorumNodeName, message.hasNewer === true, ctx)
-      else handleGetRefusal(client, op, from as QuorumNodeName, ctx)
+      else if (message.kind === 'ack')
+        handleReadRepairAck(client, op, from as QuorumNodeName, message.hasNewer === true, ctx)
+      else handleReadRepairRefusal(client, op, from as QuorumNodeName, ctx)
     },
 
     onTimer(client, timer, ctx) {
@@ -85,8 +86,8 @@ export function createQuorumClientRole(
       }
       if (op?.status !== 'pending') return
       if (timer.do === 'standIn') {
-        if (op.do === 'put') sendPutToFallbacks(op, quorum, ctx)
-        else sendGetToFallbacks(op, quorum, ctx)
+        if (op.do === 'put') sendWriteToFallbackNodes(op, quorum, ctx)
+        else sendReadToFallbackNodes(op, quorum, ctx)
       } else if (op.do === 'put') handlePutTimeout(client, op, quorum, ctx)
       else handleGetTimeout(client, op, quorum, ctx)
     },
@@ -97,7 +98,7 @@ export function createQuorumClientRole(
       client.returned = []
       if (pending === 0) return
       ctx.explain?.({
-        says: say`${mentionClientAtStart(ctx.self)} recovers, but it ${changeSegment(`has lost track of ${formatCount(pending, 'pending operation')}`)}`,
+        says: say`${mentionClientAtSentenceStart(ctx.self)} recovers, but it ${changedValueInSentence(`has lost track of ${formatCount(pending, 'pending operation')}`)}`,
       })
     },
   }
@@ -108,7 +109,7 @@ function setClock(client: QuorumClientState, skew_us: number, ctx: ClientContext
   const skew_ms = Math.abs(skew_us) / 1000
   const skewText = skew_us === 0 ? 'correct again' : `${skew_ms} ms ${skew_us > 0 ? 'ahead' : 'behind'}`
   ctx.announce?.({
-    says: say`The clock of ${mentionClient(ctx.self)} is now ${changeSegment(skewText)}. The timestamps of its writes come from this clock`,
+    says: say`The clock of ${mentionClient(ctx.self)} is now ${changedValueInSentence(skewText)}. The timestamps of its writes come from this clock`,
     milestone: quorumMilestones.clockSkew(ctx.self, skew_us === 0 ? 'none' : skew_us > 0 ? 'ahead' : 'behind'),
   })
 }

@@ -7,7 +7,7 @@ import type {
   QuorumPutState,
   QuorumTimer,
 } from '../messages.ts'
-import { mentionClientAtStart, mentionReplicas } from '../narrationText.ts'
+import { mentionClientAtSentenceStart, mentionReplicas } from '../narrationText.ts'
 import type { QuorumSettings } from '../settings.ts'
 
 type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
@@ -57,5 +57,5 @@ export function startFallbackTimer(
 
 /** Returns a sentence such as "The writer gets no reply from a and b in time". */
 export function describeMissingReplies(self: QuorumNodeName, unresponsive: readonly QuorumNodeName[]): Sentence {
-  return say`${mentionClientAtStart(self)} gets no reply from ${mentionReplicas(unresponsive)} in time`
+  return say`${mentionClientAtSentenceStart(self)} gets no reply from ${mentionReplicas(unresponsive)} in time`
 }

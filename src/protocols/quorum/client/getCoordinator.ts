@@ -1,9 +1,9 @@
 import {
-  callSegment,
-  changeSegment,
-  errorSegment,
+  changedValueInSentence,
+  errorInSentence,
   type HandlerContext,
-  nodeSegment,
+  messageInSentence,
+  nodeInSentence,
   type Sentence,
   say,
 } from '../../../engine/kernel/role.ts'
@@ -21,7 +21,7 @@ import {
   type QuorumTimer,
 } from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
-import { formatReplyProgress, mentionClientAtStart, mentionReplicas } from '../narrationText.ts'
+import { formatReplyProgress, mentionClientAtSentenceStart, mentionReplicas } from '../narrationText.ts'
 import type { QuorumSettings } from '../settings.ts'
 import {
   cloneReplicaValue,
@@ -39,9 +39,9 @@ import {
   findUnresponsiveReplicas,
   startFallbackTimer,
 } from './fallbackNodes.ts'
-import { recordOperationReturn } from './operations.ts'
+import { markOperationAsReturned } from './operations.ts'
 import {
-  formatRepairValue,
+  formatReadRepairValue,
   type ReadRepairOutcome,
   recordReadRepairAck,
   recordReadRepairRefusal,
@@ -51,7 +51,7 @@ import {
 
 type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
 
-const formatCall = ({ key }: Pick<QuorumGetState, 'key'>) => callSegment(`get(${key})`)
+const formatCall = ({ key }: Pick<QuorumGetState, 'key'>) => messageInSentence(`get(${key})`)
 
 /**
  * `client.get(k)` (CS162 slides 3 and 5): sends a read request to all replicas of the key, or at first only to those in
@@ -93,7 +93,7 @@ export function startQuorumGet(
   ctx.announce?.({
     line: 'get.send',
     value: asked.length <= 4 ? asked.join(', ') : `${asked.length} replicas`,
-    says: say`${mentionClientAtStart(ctx.self)} calls ${callSegment(`get(${key})`)}`,
+    says: say`${mentionClientAtSentenceStart(ctx.self)} calls ${messageInSentence(`get(${key})`)}`,
     sends: say`sends a read request to ${mentionReplicas(asked)} and waits for ${formatCount(answers, 'response')}`,
     milestone: from.length === 0 ? quorumMilestones.getSent(ctx.self) : quorumMilestones.getSentTo(...asked),
   })
@@ -125,7 +125,7 @@ export function handleReadResponse(
   if (op.answers.some((reply) => reply.from === from)) {
     ctx.explain?.({
       line: 'get.wait',
-      says: say`${mentionClientAtStart(ctx.self)} ignores a duplicate response from replica ${nodeSegment(from)}`,
+      says: say`${mentionClientAtSentenceStart(ctx.self)} ignores a duplicate response from replica ${nodeInSentence(from)}`,
     })
     return
   }
@@ -136,7 +136,7 @@ export function handleReadResponse(
   ctx.explain?.({ line: 'get.wait', value: progressText, outcome: done })
   if (!done) {
     ctx.explain?.({
-      says: say`${mentionClientAtStart(ctx.self)} receives the value ${formatReplicaValue(copy)} from replica ${nodeSegment(from)}. It has ${changeSegment(progressText)} for ${formatCall(op)} and keeps waiting`,
+      says: say`${mentionClientAtSentenceStart(ctx.self)} receives the value ${formatReplicaValue(copy)} from replica ${nodeInSentence(from)}. It has ${changedValueInSentence(progressText)} for ${formatCall(op)} and keeps waiting`,
     })
     return
   }
@@ -169,7 +169,7 @@ function handleLateResponse(
   ctx.explain?.({
     line: 'get.wait',
     value: 'late response',
-    says: say`${mentionClientAtStart(ctx.self)} ${lateResponseText(op, from, copy, quorum)}`,
+    says: say`${mentionClientAtSentenceStart(ctx.self)} ${lateResponseText(op, from, copy, quorum)}`,
   })
   if (read === 'asyncRepair' && op.status === 'ok' && code.has('get.repair')) runAsyncReadRepair(op, ctx)
 }
@@ -183,11 +183,11 @@ function lateResponseText(
 ): Sentence {
   // With `answerLocal`, the read may have returned with fewer than R responses.
   if (op.status !== 'ok' || quorum.unreachable === 'answerLocal')
-    return say`receives the value ${formatReplicaValue(copy)} from replica ${nodeSegment(from)} too late to change the result of ${formatCall(op)}`
+    return say`receives the value ${formatReplicaValue(copy)} from replica ${nodeInSentence(from)} too late to change the result of ${formatCall(op)}`
   const result = chooseResult({ answers: op.answers.slice(0, op.need) }, quorum)
   return copy !== null && quorum.scheme === 'quorum' && hasNewerVersion(copy, result)
-    ? say`has already returned ${errorSegment(`the outdated value ${formatReplicaValue(result)}`)}, because the newer value ${formatReplicaValue(copy)} from ${nodeSegment(from)} came too late for its read quorum`
-    : say`has already returned the value ${formatReplicaValue(result)} for ${formatCall(op)}, so the late response from replica ${nodeSegment(from)} does not change the result`
+    ? say`has already returned ${errorInSentence(`the outdated value ${formatReplicaValue(result)}`)}, because the newer value ${formatReplicaValue(copy)} from ${nodeInSentence(from)} came too late for its read quorum`
+    : say`has already returned the value ${formatReplicaValue(result)} for ${formatCall(op)}, so the late response from replica ${nodeInSentence(from)} does not change the result`
 }
 
 /**
@@ -209,7 +209,7 @@ function startRepairIfNeeded(
     if (!differs) return false
   }
   ctx.explain?.({
-    says: say`${mentionClientAtStart(ctx.self)} has ${progressText}, and ${changeSegment(`the newest value is ${formatReplicaValue(best)}`)}`,
+    says: say`${mentionClientAtSentenceStart(ctx.self)} has ${progressText}, and ${changedValueInSentence(`the newest value is ${formatReplicaValue(best)}`)}`,
   })
   ctx.cancelTimer(op.timer)
   cancelFallbackTimer(op, ctx)
@@ -240,7 +240,7 @@ function completeGet(
   ctx.announce?.({
     line: 'get.return',
     value: formatReplicaValue(best),
-    says: say`${mentionClientAtStart(ctx.self)} has ${progressText}${formatResponseValues(op.answers)}, so ${formatCall(op)} ${changeSegment(`returns ${formatReplicaValue(best)}`)}${reason}`,
+    says: say`${mentionClientAtSentenceStart(ctx.self)} has ${progressText}${formatResponseValues(op.answers)}, so ${formatCall(op)} ${changedValueInSentence(`returns ${formatReplicaValue(best)}`)}${reason}`,
     milestone: quorumMilestones.getOk(...listSiblingValues(best)),
   })
   if (read === 'asyncRepair' && code.has('get.repair')) runAsyncReadRepair(op, ctx)
@@ -249,7 +249,7 @@ function completeGet(
 /**
  * Handles an ack for a get's repair: the replica has stored the value or has a newer one. The get returns after W acks.
  */
-export function handleGetAck(
+export function handleReadRepairAck(
   client: QuorumClientState,
   op: QuorumGetState,
   from: QuorumNodeName,
@@ -260,7 +260,7 @@ export function handleGetAck(
 }
 
 /** Handles a replica's refusal to store a get's repair. */
-export function handleGetRefusal(
+export function handleReadRepairRefusal(
   client: QuorumClientState,
   op: QuorumGetState,
   from: QuorumNodeName,
@@ -281,7 +281,7 @@ function afterRepair(
     finish(client, op, 'failed', null, ctx)
     ctx.announce?.({
       line: 'get.acks',
-      says: say`${mentionClientAtStart(ctx.self)} can no longer store the value ${formatReplicaValue(repair.copy)} on ${formatCount(repair.need, 'replica')}, because too many refused it, so ${formatCall(op)} ${errorSegment('fails')}`,
+      says: say`${mentionClientAtSentenceStart(ctx.self)} can no longer store the value ${formatReplicaValue(repair.copy)} on ${formatCount(repair.need, 'replica')}, because too many refused it, so ${formatCall(op)} ${errorInSentence('fails')}`,
       milestone: quorumMilestones.getFailed(op.key),
     })
     return
@@ -290,7 +290,7 @@ function afterRepair(
   ctx.announce?.({
     line: 'get.return',
     value: formatReplicaValue(repair.copy),
-    says: say`${mentionClientAtStart(ctx.self)} now knows that ${mentionReplicas(repair.acks)} ${repair.acks.length === 1 ? 'has' : 'have'} ${formatRepairValue(repair)}. That is a write quorum, so ${formatCall(op)} ${changeSegment(`returns ${formatReplicaValue(repair.copy)}`)}`,
+    says: say`${mentionClientAtSentenceStart(ctx.self)} now knows that ${mentionReplicas(repair.acks)} ${repair.acks.length === 1 ? 'has' : 'have'} ${formatReadRepairValue(repair)}. That is a write quorum, so ${formatCall(op)} ${changedValueInSentence(`returns ${formatReplicaValue(repair.copy)}`)}`,
     milestone: quorumMilestones.getOk(...listSiblingValues(repair.copy)),
   })
 }
@@ -315,7 +315,7 @@ function formatResponseValues(answers: readonly QuorumReadResponse[]): string {
  * Sends the read request to fallback nodes in place of the replicas that have not responded (sloppy quorum, Dynamo
  * 2007, section 4.6).
  */
-export function sendGetToFallbacks(op: QuorumGetState, quorum: QuorumSettings, ctx: ClientContext): void {
+export function sendReadToFallbackNodes(op: QuorumGetState, quorum: QuorumSettings, ctx: ClientContext): void {
   const responders = op.answers.map(({ from }) => from)
   const fallbacks = assignFallbackNodes(op, findUnresponsiveReplicas(op, responders), quorum)
   op.standIns.push(...fallbacks)
@@ -357,7 +357,7 @@ export function handleGetTimeout(
     ctx.announce?.({
       line: 'get.timeout',
       value: progressText,
-      says: say`${mentionClientAtStart(ctx.self)} times out with only ${progressText}`,
+      says: say`${mentionClientAtSentenceStart(ctx.self)} times out with only ${progressText}`,
       sends: say`sends the read request to the rest of the replica set: ${mentionReplicas(others)}`,
       milestone: quorumMilestones.getRetry(),
     })
@@ -369,7 +369,7 @@ export function handleGetTimeout(
     ctx.announce?.({
       line: 'get.local',
       value: formatReplicaValue(best),
-      says: say`${mentionClientAtStart(ctx.self)} reaches only ${mentionReplicas(op.answers.map(({ from }) => from))}. To stay available, ${formatCall(op)} ${changeSegment(`returns ${formatReplicaValue(best)}`)} without a quorum`,
+      says: say`${mentionClientAtSentenceStart(ctx.self)} reaches only ${mentionReplicas(op.answers.map(({ from }) => from))}. To stay available, ${formatCall(op)} ${changedValueInSentence(`returns ${formatReplicaValue(best)}`)} without a quorum`,
       milestone: quorumMilestones.getOk(...listSiblingValues(best)),
     })
     return
@@ -378,7 +378,7 @@ export function handleGetTimeout(
   ctx.announce?.({
     line: 'get.unavailable',
     value: progressText,
-    says: say`${mentionClientAtStart(ctx.self)} times out with only ${progressText}. Without a read quorum, ${formatCall(op)} ${errorSegment('is unavailable')}`,
+    says: say`${mentionClientAtSentenceStart(ctx.self)} times out with only ${progressText}. Without a read quorum, ${formatCall(op)} ${errorInSentence('is unavailable')}`,
     milestone: quorumMilestones.getUnavailable(op.key),
   })
 }
@@ -393,7 +393,7 @@ function handleRepairTimeout(client: QuorumClientState, op: QuorumGetState, ctx:
   ctx.announce?.({
     line: 'get.unavailable',
     value: formatReplyProgress(acks.length, need, 'replica'),
-    says: say`${mentionClientAtStart(ctx.self)} times out before ${formatCount(need, 'replica')} ${need === 1 ? 'confirms' : 'confirm'} the value ${formatReplicaValue(copy)}, so ${formatCall(op)} ${errorSegment('is unavailable')}`,
+    says: say`${mentionClientAtSentenceStart(ctx.self)} times out before ${formatCount(need, 'replica')} ${need === 1 ? 'confirms' : 'confirm'} the value ${formatReplicaValue(copy)}, so ${formatCall(op)} ${errorInSentence('is unavailable')}`,
     milestone: quorumMilestones.getUnavailable(op.key),
   })
 }
@@ -411,7 +411,7 @@ function finish(
   ctx: ClientContext,
 ): void {
   op.status = status
-  recordOperationReturn(client, op.id)
+  markOperationAsReturned(client, op.id)
   ctx.cancelTimer(op.timer)
   cancelFallbackTimer(op, ctx)
   const clocks = listVersions(copy).map(({ version }) => version.clock)

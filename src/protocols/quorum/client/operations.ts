@@ -14,7 +14,7 @@ export function findClientOperation(
 }
 
 /** Records that an operation has returned, and discards the oldest returned operation if there are too many. */
-export function recordOperationReturn(client: QuorumClientState, id: OperationId): void {
+export function markOperationAsReturned(client: QuorumClientState, id: OperationId): void {
   client.returned.push(id)
   if (client.returned.length <= MAX_RETURNED_OPERATIONS) return
   const oldest = client.returned.shift() as OperationId

@@ -1,9 +1,9 @@
 import {
-  callSegment,
-  changeSegment,
-  errorSegment,
+  changedValueInSentence,
+  errorInSentence,
   type HandlerContext,
-  nodeSegment,
+  messageInSentence,
+  nodeInSentence,
   say,
 } from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
@@ -19,7 +19,12 @@ import type {
   QuorumTimer,
 } from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
-import { describePartialWrite, formatReplyProgress, mentionClientAtStart, mentionReplicas } from '../narrationText.ts'
+import {
+  describePartialWrite,
+  formatReplyProgress,
+  mentionClientAtSentenceStart,
+  mentionReplicas,
+} from '../narrationText.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { cloneReplicaValue, formatVectorClock, type ReplicaValue, type WriteVersion } from '../versions.ts'
 import {
@@ -28,12 +33,12 @@ import {
   findUnresponsiveReplicas,
   startFallbackTimer,
 } from './fallbackNodes.ts'
-import { recordOperationReturn } from './operations.ts'
-import { cancelHintTimerIfAllAcked, startHintTimer } from './strictQuorumHints.ts'
+import { markOperationAsReturned } from './operations.ts'
+import { cancelHintTimerIfAllAcked, startHintedHandoffTimer } from './strictQuorumHints.ts'
 
 type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
 
-const formatCall = ({ key, value }: Pick<QuorumPutState, 'key' | 'value'>) => callSegment(`put(${key}, ${value})`)
+const formatCall = ({ key, value }: Pick<QuorumPutState, 'key' | 'value'>) => messageInSentence(`put(${key}, ${value})`)
 
 /** `client.put(k, v)`, CS162 slides 3 and 4: sends the write to all N replicas of the key. */
 export function startQuorumPut(
@@ -73,13 +78,13 @@ export function startQuorumPut(
     standInTimer: null,
   }
   startFallbackTimer(op, quorum, ctx)
-  startHintTimer(op, quorum, ctx)
+  startHintedHandoffTimer(op, quorum, ctx)
   client.operations.push(op)
   const clock = version.clock === undefined ? '' : ` with vector clock ${formatVectorClock(version.clock)}`
   ctx.announce?.({
     line: 'put.send',
     value: replicas.length <= 3 ? replicas.join(', ') : `${replicas.length} replicas`,
-    says: say`${mentionClientAtStart(ctx.self)} calls ${formatCall(command)}${clock}`,
+    says: say`${mentionClientAtSentenceStart(ctx.self)} calls ${formatCall(command)}${clock}`,
     sends: say`sends the write to ${replicas.length > 3 ? `all ${replicas.length} replicas` : mentionReplicas(replicas)} and waits for ${formatCount(acks, version.clock === undefined ? 'acknowledgment' : 'ack')}`,
     milestone: quorumMilestones.putSent(op.value),
   })
@@ -115,7 +120,7 @@ export function handlePutAck(
   if (op.acks.includes(from)) {
     ctx.explain?.({
       line: 'put.wait',
-      says: say`${mentionClientAtStart(ctx.self)} ignores a duplicate acknowledgment from replica ${nodeSegment(from)}`,
+      says: say`${mentionClientAtSentenceStart(ctx.self)} ignores a duplicate acknowledgment from replica ${nodeInSentence(from)}`,
     })
     return
   }
@@ -130,14 +135,14 @@ export function handlePutAck(
   ctx.explain?.({ line: 'put.wait', value: progressText, outcome: done })
   if (!done) {
     ctx.explain?.({
-      says: say`${mentionClientAtStart(ctx.self)} learns that replica ${nodeSegment(from)} ${hasNewer ? 'has a newer version' : 'stored the value'}. It has ${changeSegment(progressText)} for ${formatCall(op)} and keeps waiting`,
+      says: say`${mentionClientAtSentenceStart(ctx.self)} learns that replica ${nodeInSentence(from)} ${hasNewer ? 'has a newer version' : 'stored the value'}. It has ${changedValueInSentence(progressText)} for ${formatCall(op)} and keeps waiting`,
     })
     return
   }
   finish(client, op, 'ok', ctx)
   ctx.announce?.({
     line: 'put.ok',
-    says: say`${mentionClientAtStart(ctx.self)} has ${progressText}, from ${mentionReplicas(op.acks)}. The write quorum is complete, so ${formatCall(op)} ${changeSegment('returns ok')}`,
+    says: say`${mentionClientAtSentenceStart(ctx.self)} has ${progressText}, from ${mentionReplicas(op.acks)}. The write quorum is complete, so ${formatCall(op)} ${changedValueInSentence('returns ok')}`,
     milestone: quorumMilestones.putOk(op.value, op.need),
   })
 }
@@ -158,7 +163,7 @@ export function handlePutRefusal(
   if (hasReplied || op.status !== 'pending') {
     ctx.explain?.({
       line: 'put.wait',
-      says: say`${mentionClientAtStart(ctx.self)} ignores the refusal from replica ${nodeSegment(from)}, because ${formatCall(op)} ${hasReplied ? 'has already counted a reply from it' : 'has already returned'}`,
+      says: say`${mentionClientAtSentenceStart(ctx.self)} ignores the refusal from replica ${nodeInSentence(from)}, because ${formatCall(op)} ${hasReplied ? 'has already counted a reply from it' : 'has already returned'}`,
     })
     return
   }
@@ -175,7 +180,7 @@ export function handlePutRefusal(
     const fallbacks = assignFallbackNodes(op, [home], quorum)
     if (fallbacks.length > 0) {
       ctx.explain?.({
-        says: say`${mentionClientAtStart(ctx.self)} learns that node ${nodeSegment(from)} refused the write`,
+        says: say`${mentionClientAtSentenceStart(ctx.self)} learns that node ${nodeInSentence(from)} refused the write`,
       })
       return sendHintedWrites(op, fallbacks, quorum, ctx)
     }
@@ -184,13 +189,13 @@ export function handlePutRefusal(
     ctx.explain?.({
       line: 'put.wait',
       value: formatReplyProgress(op.acks.length, op.need, 'ack'),
-      says: say`${mentionClientAtStart(ctx.self)} learns that ${nodeSegment(from)} refused the write. It keeps waiting, because ${formatCount(candidateCount - op.refused.length, isSloppy ? 'other node' : 'other replica')} can still form a write quorum`,
+      says: say`${mentionClientAtSentenceStart(ctx.self)} learns that ${nodeInSentence(from)} refused the write. It keeps waiting, because ${formatCount(candidateCount - op.refused.length, isSloppy ? 'other node' : 'other replica')} can still form a write quorum`,
     })
     return
   }
   finish(client, op, 'failed', ctx)
   ctx.announce?.({
-    says: say`${mentionClientAtStart(ctx.self)} can no longer get ${formatCount(op.need, 'acknowledgment')}, so ${formatCall(op)} ${errorSegment('fails')}${describePartialWrite(storedAt(op))}`,
+    says: say`${mentionClientAtSentenceStart(ctx.self)} can no longer get ${formatCount(op.need, 'acknowledgment')}, so ${formatCall(op)} ${errorInSentence('fails')}${describePartialWrite(storedAt(op))}`,
     milestone: quorumMilestones.putFailed(op.value),
   })
 }
@@ -199,7 +204,7 @@ export function handlePutRefusal(
  * Sends the write, with a hint, to fallback nodes in place of the replicas that have not responded (Dynamo 2007,
  * section 4.6).
  */
-export function sendPutToFallbacks(op: QuorumPutState, quorum: QuorumSettings, ctx: ClientContext): void {
+export function sendWriteToFallbackNodes(op: QuorumPutState, quorum: QuorumSettings, ctx: ClientContext): void {
   op.standInTimer = null
   const fallbacks = assignFallbackNodes(op, findUnresponsiveReplicas(op, op.acks), quorum)
   if (fallbacks.length === 0) return
@@ -245,7 +250,7 @@ export function handlePutTimeout(
     ctx.announce?.({
       line: 'put.local',
       value: progressText,
-      says: say`${mentionClientAtStart(ctx.self)} reaches only ${mentionReplicas(op.acks)}. To stay available, ${formatCall(op)} ${changeSegment('returns ok')} with only ${progressText}`,
+      says: say`${mentionClientAtSentenceStart(ctx.self)} reaches only ${mentionReplicas(op.acks)}. To stay available, ${formatCall(op)} ${changedValueInSentence('returns ok')} with only ${progressText}`,
       milestone: quorumMilestones.putOkBelowQuorum(op.value, op.acks.length, op.need),
     })
     return
@@ -254,7 +259,7 @@ export function handlePutTimeout(
   ctx.announce?.({
     line: 'put.timeout',
     value: progressText,
-    says: say`${mentionClientAtStart(ctx.self)} times out with only ${progressText}, so ${formatCall(op)} ${errorSegment('is unavailable')}${describePartialWrite(storedAt(op))}`,
+    says: say`${mentionClientAtSentenceStart(ctx.self)} times out with only ${progressText}, so ${formatCall(op)} ${errorInSentence('is unavailable')}${describePartialWrite(storedAt(op))}`,
     milestone: quorumMilestones.putUnavailable(op.value),
   })
 }
@@ -267,7 +272,7 @@ function explainLateAck(op: QuorumPutState, from: QuorumNodeName, hasNewer: bool
   ctx.explain?.({
     line: 'put.wait',
     value: 'late ack',
-    says: say`${mentionClientAtStart(ctx.self)} ${outcome} ${formatCall(op)}, so the late acknowledgment from ${hasNewer ? say`${nodeSegment(from)}, which keeps a newer version,` : say`replica ${nodeSegment(from)}`} changes nothing`,
+    says: say`${mentionClientAtSentenceStart(ctx.self)} ${outcome} ${formatCall(op)}, so the late acknowledgment from ${hasNewer ? say`${nodeInSentence(from)}, which keeps a newer version,` : say`replica ${nodeInSentence(from)}`} changes nothing`,
   })
 }
 
@@ -278,7 +283,7 @@ function finish(
   ctx: ClientContext,
 ): void {
   op.status = status
-  recordOperationReturn(client, op.id)
+  markOperationAsReturned(client, op.id)
   ctx.cancelTimer(op.timer)
   if (op.standInTimer !== null) ctx.cancelTimer(op.standInTimer)
   op.standInTimer = null

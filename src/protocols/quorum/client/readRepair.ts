@@ -1,8 +1,14 @@
-import { callSegment, changeSegment, type HandlerContext, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import {
+  changedValueInSentence,
+  type HandlerContext,
+  messageInSentence,
+  nodeInSentence,
+  say,
+} from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumGetState, QuorumMessage, QuorumNodeName, QuorumTimer, ReadRepairState } from '../messages.ts'
 import { formatReplicaValue } from '../messages.ts'
-import { formatReplyProgress, mentionClientAtStart, mentionReplicas } from '../narrationText.ts'
+import { formatReplyProgress, mentionClientAtSentenceStart, mentionReplicas } from '../narrationText.ts'
 import {
   cloneReplicaValue,
   hasNewerVersion,
@@ -13,7 +19,7 @@ import {
 
 type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
 
-const formatCall = ({ key }: Pick<QuorumGetState, 'key'>) => callSegment(`get(${key})`)
+const formatCall = ({ key }: Pick<QuorumGetState, 'key'>) => messageInSentence(`get(${key})`)
 
 /**
  * Sends the newest value in the background to the replicas that responded with an older one (Dynamo 2007, section 5).
@@ -38,7 +44,7 @@ export function runAsyncReadRepair(op: QuorumGetState, ctx: ClientContext): void
   ctx.explain?.({
     line: 'get.repair',
     value: stale.join(', '),
-    sends: say`sends ${callSegment(formatReplicaValue(best))} to ${mentionReplicas(stale)} as a read repair`,
+    sends: say`sends ${messageInSentence(formatReplicaValue(best))} to ${mentionReplicas(stale)} as a read repair`,
   })
 }
 
@@ -67,8 +73,8 @@ export function startBlockingReadRepair(
     line: 'get.repair',
     value: formatReplicaValue(copy),
     sends: isWriteBack
-      ? say`writes ${callSegment(formatReplicaValue(copy))} back to ${mentionReplicas(to)}${waits}`
-      : say`sends ${callSegment(formatReplicaValue(copy))} to ${mentionReplicas(to)}${waits}`,
+      ? say`writes ${messageInSentence(formatReplicaValue(copy))} back to ${mentionReplicas(to)}${waits}`
+      : say`sends ${messageInSentence(formatReplicaValue(copy))} to ${mentionReplicas(to)}${waits}`,
   })
   return op.repair
 }
@@ -83,7 +89,7 @@ function sendRepair(
 }
 
 /** Describes the value on the replicas that acked a repair, as far as the client knows. */
-export const formatRepairValue = ({ copy, isSuperseded }: ReadRepairState) =>
+export const formatReadRepairValue = ({ copy, isSuperseded }: ReadRepairState) =>
   `the value ${formatReplicaValue(copy)}${isSuperseded ? ' or a newer one' : ''}`
 
 /** If the repair was sent twice, the ack may belong to the first value, so the text names no value. */
@@ -113,8 +119,8 @@ export function recordReadRepairAck(
       line: repair.need === 0 ? 'get.repair' : 'get.acks',
       value: 'late ack',
       says: isKnown
-        ? say`${mentionClientAtStart(ctx.self)} ignores this acknowledgment, because it already knows that replica ${nodeSegment(from)} has ${formatRepairValue(repair)}`
-        : say`${mentionClientAtStart(ctx.self)} learns that replica ${nodeSegment(from)} has ${repairedText(repair, hasNewer)}. The read ${formatCall(op)} has already returned`,
+        ? say`${mentionClientAtSentenceStart(ctx.self)} ignores this acknowledgment, because it already knows that replica ${nodeInSentence(from)} has ${formatReadRepairValue(repair)}`
+        : say`${mentionClientAtSentenceStart(ctx.self)} learns that replica ${nodeInSentence(from)} has ${repairedText(repair, hasNewer)}. The read ${formatCall(op)} has already returned`,
     })
     return 'waits'
   }
@@ -123,7 +129,7 @@ export function recordReadRepairAck(
   ctx.explain?.({ line: 'get.acks', value: have, outcome: isDone })
   if (isDone) return 'done'
   ctx.explain?.({
-    says: say`${mentionClientAtStart(ctx.self)} learns that replica ${nodeSegment(from)} has ${formatRepairValue(repair)}. Only ${changeSegment(have)} ${repair.acks.length === 1 ? 'has' : 'have'} confirmed it, so ${formatCall(op)} keeps waiting`,
+    says: say`${mentionClientAtSentenceStart(ctx.self)} learns that replica ${nodeInSentence(from)} has ${formatReadRepairValue(repair)}. Only ${changedValueInSentence(have)} ${repair.acks.length === 1 ? 'has' : 'have'} confirmed it, so ${formatCall(op)} keeps waiting`,
   })
   return 'waits'
 }
@@ -137,7 +143,7 @@ export function recordReadRepairRefusal(
   const { repair } = op
   if (repair === null || op.status !== 'pending' || repair.acks.includes(from)) {
     ctx.explain?.({
-      says: say`${mentionClientAtStart(ctx.self)} learns that replica ${nodeSegment(from)} refused the repair. The result of ${formatCall(op)} does not depend on that repair`,
+      says: say`${mentionClientAtSentenceStart(ctx.self)} learns that replica ${nodeInSentence(from)} refused the repair. The result of ${formatCall(op)} does not depend on that repair`,
     })
     return 'waits'
   }
@@ -147,7 +153,7 @@ export function recordReadRepairRefusal(
   ctx.explain?.({
     line: 'get.acks',
     value: formatReplyProgress(repair.acks.length, repair.need, 'replica'),
-    says: say`${mentionClientAtStart(ctx.self)} learns that replica ${nodeSegment(from)} refused the value ${formatReplicaValue(repair.copy)}. It keeps waiting for the other replicas`,
+    says: say`${mentionClientAtSentenceStart(ctx.self)} learns that replica ${nodeInSentence(from)} refused the value ${formatReplicaValue(repair.copy)}. It keeps waiting for the other replicas`,
   })
   return 'waits'
 }

@@ -1,7 +1,7 @@
-import { callSegment, type HandlerContext, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { type HandlerContext, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { QuorumMessage, QuorumNodeName, QuorumPutState, QuorumTimer } from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
-import { formatReplyProgress, mentionClientAtStart } from '../narrationText.ts'
+import { formatReplyProgress, mentionClientAtSentenceStart } from '../narrationText.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { cloneReplicaValue } from '../versions.ts'
 import { describeMissingReplies } from './fallbackNodes.ts'
@@ -13,7 +13,11 @@ type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
  * stores a hint for each replica that has not. A hint does not count as an ack, and may be stored after the put has
  * returned.
  */
-export function startHintTimer(op: QuorumPutState, { sloppy, standIn_us }: QuorumSettings, ctx: ClientContext): void {
+export function startHintedHandoffTimer(
+  op: QuorumPutState,
+  { sloppy, standIn_us }: QuorumSettings,
+  ctx: ClientContext,
+): void {
   if (sloppy || standIn_us === undefined) return
   op.hintTimer = ctx.setTimer({ operation: op.id, do: 'hint' }, standIn_us, 'foreground')
 }
@@ -44,12 +48,12 @@ export function sendStrictQuorumHints(op: QuorumPutState, ctx: ClientContext): v
     line: 'put.hint',
     value: `${hintHolder} for ${unresponsive.join(', ')}`,
     says: describeMissingReplies(ctx.self as QuorumNodeName, unresponsive),
-    sends: say`asks replica ${nodeSegment(hintHolder)} to store the value ${callSegment(value)} as a hint`,
+    sends: say`asks replica ${nodeInSentence(hintHolder)} to store the value ${messageInSentence(value)} as a hint`,
     milestone: quorumMilestones.putHint(),
   })
 }
 
-export function explainHintStored(
+export function narrateStoredHandoffHint(
   op: QuorumPutState,
   from: QuorumNodeName,
   home: QuorumNodeName,
@@ -58,6 +62,6 @@ export function explainHintStored(
   ctx.explain?.({
     line: 'put.hint',
     value: formatReplyProgress(op.acks.length, op.need, 'ack'),
-    says: say`${mentionClientAtStart(ctx.self)} learns that replica ${nodeSegment(from)} stores a hint for ${nodeSegment(home)}. The quorum is not sloppy, so a hint does not count toward W`,
+    says: say`${mentionClientAtSentenceStart(ctx.self)} learns that replica ${nodeInSentence(from)} stores a hint for ${nodeInSentence(home)}. The quorum is not sloppy, so a hint does not count toward W`,
   })
 }

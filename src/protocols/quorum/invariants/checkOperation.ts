@@ -2,7 +2,7 @@ import type { UserOperation, World } from '../../../engine/kernel/world.ts'
 import type { QuorumGetResult, QuorumPutResult, QuorumRequest } from '../messages.ts'
 import {
   compareVersions,
-  coversVersion,
+  hasVersionOrNewer,
   isSamePut,
   listVersions,
   type ReplicaValue,
@@ -38,7 +38,7 @@ export interface QuorumReadVerdict {
 
 export function checkQuorumOperation(operation: UserOperation, world: World<unknown>): QuorumOperationVerdict {
   const { do: verb } = operation.description as QuorumRequest
-  const isGet = verb === 'get' && hasReturnedOk(operation)
+  const isGet = verb === 'get' && didOperationSucceed(operation)
   const invoked = world.operations.length
   return isGet ? { invoked, get: checkGet(operation, world.operations) } : { invoked }
 }
@@ -51,19 +51,19 @@ function checkGet(operation: UserOperation, operations: readonly UserOperation[]
     const request = description as QuorumRequest
     return request.do === 'put' && request.key === key
   })
-  const completed = puts.filter((put) => hasReturnedOk(put) && isBefore(put, operation))
-  const before = findLatestPuts(completed)
-  const byClock = completed.some((put) => getPutVersion(put).clock !== undefined)
+  const completed = puts.filter((put) => didOperationSucceed(put) && isBefore(put, operation))
+  const before = findPutsNotSuperseded(completed)
+  const byClock = completed.some((put) => versionWrittenByPut(put).clock !== undefined)
   const missed = byClock
-    ? before.filter((put) => !coversVersion(copy, getPutVersion(put)))
+    ? before.filter((put) => !hasVersionOrNewer(copy, versionWrittenByPut(put)))
     : findMissedPuts(completed, puts, copy)
   const last = findNewestPut(missed) ?? findNewestPut(before)
   const acks = (last?.result as QuorumPutResult | undefined)?.acks
   return {
-    newest: last === undefined ? null : getPutVersion(last),
+    newest: last === undefined ? null : versionWrittenByPut(last),
     fresh: missed.length === 0,
     overlaps: acks === undefined || answers.some(({ from }) => acks.includes(from)),
-    known: listVersions(copy).every(({ version }) => puts.some((put) => isSamePut(getPutVersion(put), version))),
+    known: listVersions(copy).every(({ version }) => puts.some((put) => isSamePut(versionWrittenByPut(put), version))),
   }
 }
 
@@ -78,23 +78,26 @@ function findMissedPuts(
   copy: ReplicaValue | null,
 ): UserOperation[] {
   if (copy === null) return [...completed]
-  const source = puts.find((put) => isSamePut(getPutVersion(put), copy.version))
+  const source = puts.find((put) => isSamePut(versionWrittenByPut(put), copy.version))
   if (source === undefined) return [...completed]
   // A put that did not return ok may take effect at any later time.
-  return hasReturnedOk(source) ? completed.filter((put) => isBefore(source, put)) : []
+  return didOperationSucceed(source) ? completed.filter((put) => isBefore(source, put)) : []
 }
 
 /**
  * Returns a get's result as the single value of a register. Of several siblings, returns the one that was put last in
  * real time. Null means NIL.
  */
-export function getRegisterValue(copy: ReplicaValue | null, operations: readonly UserOperation[]): string | null {
+export function readResultAsSingleValue(
+  copy: ReplicaValue | null,
+  operations: readonly UserOperation[],
+): string | null {
   const versions = listVersions(copy)
   if (versions.length <= 1) return copy?.value ?? null
   const last = operations.findLast(
     (operation) =>
       (operation.description as QuorumRequest).do === 'put' &&
-      versions.some(({ version }) => isSamePut(version, getPutVersion(operation))),
+      versions.some(({ version }) => isSamePut(version, versionWrittenByPut(operation))),
   )
   return (last?.description as Extract<QuorumRequest, { do: 'put' }> | undefined)?.value ?? null
 }
@@ -102,18 +105,18 @@ export function getRegisterValue(copy: ReplicaValue | null, operations: readonly
 /**
  * Returns the puts that no other put supersedes. There are several only if vector clocks show them to be concurrent.
  */
-export function findLatestPuts(puts: readonly UserOperation[]): UserOperation[] {
+export function findPutsNotSuperseded(puts: readonly UserOperation[]): UserOperation[] {
   const latest: UserOperation[] = []
   for (const put of puts) {
-    const version = getPutVersion(put)
-    if (latest.some((other) => versionSupersedes(getPutVersion(other), version))) continue
-    const left = latest.filter((other) => !versionSupersedes(version, getPutVersion(other)))
+    const version = versionWrittenByPut(put)
+    if (latest.some((other) => versionSupersedes(versionWrittenByPut(other), version))) continue
+    const left = latest.filter((other) => !versionSupersedes(version, versionWrittenByPut(other)))
     latest.splice(0, latest.length, ...left, put)
   }
   return latest
 }
 
-export function hasReturnedOk({ result }: Pick<UserOperation, 'result'>): boolean {
+export function didOperationSucceed({ result }: Pick<UserOperation, 'result'>): boolean {
   return (result as QuorumPutResult | QuorumGetResult | undefined)?.status === 'ok'
 }
 
@@ -124,7 +127,7 @@ function isBefore(a: UserOperation, b: UserOperation): boolean {
 }
 
 /** Returns the version that the leader assigned to a put, or else the version that its client assigned. */
-export const getPutVersion = (put: UserOperation): WriteVersion =>
+export const versionWrittenByPut = (put: UserOperation): WriteVersion =>
   (put.result as QuorumPutResult | undefined)?.version ?? (put.description as QuorumRequest & { do: 'put' }).version
 
 /** Returns the request of the put that created a version. */
@@ -136,7 +139,7 @@ export function findPutByVersion(
     (operation) =>
       version !== null &&
       (operation.description as QuorumRequest).do === 'put' &&
-      isSamePut(getPutVersion(operation), version),
+      isSamePut(versionWrittenByPut(operation), version),
   )
   return put?.description as (QuorumRequest & { do: 'put' }) | undefined
 }
@@ -144,7 +147,8 @@ export function findPutByVersion(
 /** Returns the put with the newest version. */
 export function findNewestPut(puts: readonly UserOperation[]): UserOperation | undefined {
   return puts.reduce<UserOperation | undefined>(
-    (best, put) => (best === undefined || compareVersions(getPutVersion(put), getPutVersion(best)) > 0 ? put : best),
+    (best, put) =>
+      best === undefined || compareVersions(versionWrittenByPut(put), versionWrittenByPut(best)) > 0 ? put : best,
     undefined,
   )
 }

@@ -2,10 +2,10 @@ import type { UserOperation, World } from '../../../engine/kernel/world.ts'
 import { checkLinearizability, type HistoryEntry } from '../../../engine/linearizability/checkLinearizability.ts'
 import { linearizationPoints } from '../../../engine/linearizability/linearizationPoints.ts'
 import type { QuorumGetResult, QuorumRequest } from '../messages.ts'
-import { getRegisterValue, hasReturnedOk, type QuorumOperationVerdict } from './checkOperation.ts'
+import { didOperationSucceed, type QuorumOperationVerdict, readResultAsSingleValue } from './checkOperation.ts'
 
 /** The result of the linearizability check for a whole run. Becomes the `linearizable` field of the run's result. */
-export interface QuorumHistoryVerdict {
+export interface QuorumLinearizabilityVerdict {
   /** Null if the search reached its bound without a decision. */
   readonly verdict: boolean | null
   /**
@@ -29,16 +29,19 @@ interface WitnessOperation {
 function toHistoryEntry(operation: UserOperation, operations: readonly UserOperation[]): HistoryEntry | undefined {
   const { id, description, result, judgement } = operation
   const request = description as QuorumRequest
-  const isOk = hasReturnedOk(operation)
+  const isOk = didOperationSucceed(operation)
   const end = isOk ? (judgement as QuorumOperationVerdict).invoked + 0.5 : null
   if (request.do === 'put') return { do: 'put', key: request.key, value: request.value, call: id, return: end }
   if (end === null) return undefined
-  const value = getRegisterValue((result as QuorumGetResult).copy, operations)
+  const value = readResultAsSingleValue((result as QuorumGetResult).copy, operations)
   return { do: 'get', key: request.key, value, call: id, return: end }
 }
 
 /** Checks whether the operations are linearizable, treating each key as a register. */
-export function checkQuorumHistory(operations: readonly UserOperation[], bound?: number): QuorumHistoryVerdict {
+export function checkQuorumLinearizability(
+  operations: readonly UserOperation[],
+  bound?: number,
+): QuorumLinearizabilityVerdict {
   const checked = operations.flatMap((operation) => {
     const entry = toHistoryEntry(operation, operations)
     return entry === undefined ? [] : [{ operation, entry }]
@@ -54,7 +57,7 @@ export function checkQuorumHistory(operations: readonly UserOperation[], bound?:
     const at = linearizationPoints(
       ofKey.map((item) => ({
         call: item.invoked_us,
-        return: hasReturnedOk(item) ? (item.returned_us as number) : null,
+        return: didOperationSucceed(item) ? (item.returned_us as number) : null,
       })),
     )
     ofKey.forEach(({ id }, i) => {
@@ -86,7 +89,7 @@ interface KeyVerdict {
 }
 
 /** The combined result of the linearizability check for all keys. */
-export interface LinearizabilityViolators {
+export interface ClientsViolatingLinearizability {
   /** The clients involved in the smallest violation of each key. */
   readonly clients: readonly string[]
   /** Whether there may be more violations, because the search reached its bound for some key. */
@@ -97,7 +100,7 @@ export interface LinearizabilityViolators {
  * The maximum number of search states per key for the check after each return. The check for the final result uses a
  * higher bound.
  */
-export const MAX_LIVE_SEARCH_STATES = 2_000
+export const MAX_LINEARIZABILITY_STATES_PER_KEY = 2_000
 
 const verdicts = new WeakMap<World<unknown>, Map<string, KeyVerdict>>()
 
@@ -106,9 +109,9 @@ const verdicts = new WeakMap<World<unknown>, Map<string, KeyVerdict>>()
  * until another operation on that key returns. A violation is cached permanently, because later operations cannot undo
  * it.
  */
-export function findLinearizabilityViolators(world: World<unknown>): LinearizabilityViolators {
+export function findClientsViolatingLinearizability(world: World<unknown>): ClientsViolatingLinearizability {
   // A run at full speed is checked only once, at its end, so the first check uses the same bound as the final result.
-  const bound = verdicts.has(world) ? MAX_LIVE_SEARCH_STATES : undefined
+  const bound = verdicts.has(world) ? MAX_LINEARIZABILITY_STATES_PER_KEY : undefined
   const known = verdicts.get(world) ?? new Map<string, KeyVerdict>()
   verdicts.set(world, known)
   const clients = new Set<string>()
@@ -128,9 +131,9 @@ export function findLinearizabilityViolators(world: World<unknown>): Linearizabi
 
 /**
  * Whether the most recent return on a key made its history non-linearizable. Valid only in a run that is checked at
- * every step, after `findLinearizabilityViolators`.
+ * every step, after `findClientsViolatingLinearizability`.
  */
-export function lastReturnBrokeLinearizability(world: World<unknown>, key: string): boolean {
+export function didLastResultBreakLinearizability(world: World<unknown>, key: string): boolean {
   const checked = verdicts.get(world)?.get(key)
   if (checked === undefined || checked.violators.length === 0) return false
   const returned = groupByKey(world.operations)
@@ -140,7 +143,7 @@ export function lastReturnBrokeLinearizability(world: World<unknown>, key: strin
 }
 
 function checkKey(operations: readonly UserOperation[], returned: number, bound: number | undefined): KeyVerdict {
-  const { verdict, witness } = checkQuorumHistory(operations, bound)
+  const { verdict, witness } = checkQuorumLinearizability(operations, bound)
   const clients = verdict === false ? witness.map(({ operation }) => String(operation.node)) : []
   return { returned, violators: [...new Set(clients)], isUndecided: verdict === null }
 }

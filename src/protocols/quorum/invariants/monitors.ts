@@ -1,10 +1,10 @@
 import type { UserOperation, World } from '../../../engine/kernel/world.ts'
 import type { InvariantMonitors } from '../../../engine/run/invariantMonitor.ts'
-import type { QuorumRequest, QuorumState } from '../messages.ts'
-import { findLatestPuts, hasReturnedOk } from './checkOperation.ts'
-import { isOnWReplicas } from './properties.ts'
+import type { QuorumNodeState, QuorumRequest } from '../messages.ts'
+import { didOperationSucceed, findPutsNotSuperseded } from './checkOperation.ts'
+import { areLatestPutsOnWriteQuorum } from './properties.ts'
 
-export function createQuorumMonitors(world: World<QuorumState>): InvariantMonitors {
+export function createQuorumInvariantMonitors(world: World<QuorumNodeState>): InvariantMonitors {
   /** For each key, the acknowledged puts that no other put supersedes. */
   const latestByKey = new Map<string, UserOperation[]>()
 
@@ -19,16 +19,16 @@ export function createQuorumMonitors(world: World<QuorumState>): InvariantMonito
         copy: state?.role === 'replica' ? state.copies[key] : undefined,
       }
     })
-    return !isOnWReplicas({ latest, copies })
+    return !areLatestPutsOnWriteQuorum({ latest, copies })
   }
 
   return {
     EveryPutOnWReplicas: {
       afterReturn(operation) {
         const { do: verb, key } = operation.description as QuorumRequest
-        if (verb !== 'put' || !hasReturnedOk(operation)) return false
+        if (verb !== 'put' || !didOperationSucceed(operation)) return false
         const puts = [...(latestByKey.get(key) ?? []), operation].sort((a, b) => a.id - b.id)
-        latestByKey.set(key, findLatestPuts(puts))
+        latestByKey.set(key, findPutsNotSuperseded(puts))
         return lacksReplicas(key)
       },
       afterStep(node, input) {

@@ -1,24 +1,24 @@
 import {
   createPropertySuite,
-  holdsUnless,
+  nothingToCheckVerdict,
   type Property,
   type PropertySuite,
   type PropertyVerdict,
   VERDICT_UNDECIDED,
-  vacuousVerdict,
+  verdictFromOffenders,
 } from '../../../engine/checker/property.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { findOperationById, type UserOperation, type World } from '../../../engine/kernel/world.ts'
-import type { QuorumNodeName, QuorumRequest, QuorumState } from '../messages.ts'
-import { coversVersion, haveSameVersions, mergeNewestVersions, type ReplicaValue } from '../versions.ts'
+import type { QuorumNodeName, QuorumNodeState, QuorumRequest } from '../messages.ts'
+import { hasVersionOrNewer, haveSameVersions, mergeNewestVersions, type ReplicaValue } from '../versions.ts'
 import {
-  findLatestPuts,
-  getPutVersion,
-  hasReturnedOk,
+  didOperationSucceed,
+  findPutsNotSuperseded,
   type QuorumOperationVerdict,
   type QuorumReadVerdict,
+  versionWrittenByPut,
 } from './checkOperation.ts'
-import { findLinearizabilityViolators, type LinearizabilityViolators } from './linearizability.ts'
+import { type ClientsViolatingLinearizability, findClientsViolatingLinearizability } from './linearizability.ts'
 
 /** The current state of one key: its latest successful puts and the value on each of its replicas. */
 interface KeyState {
@@ -38,7 +38,7 @@ interface InvariantInput {
   readonly gets: readonly { readonly client: Address; readonly judgement: QuorumReadVerdict }[]
   /** Whether any operation has returned ok. Until then, linearizability holds trivially. */
   readonly isAnswered: boolean
-  readonly violators: LinearizabilityViolators
+  readonly violators: ClientsViolatingLinearizability
 }
 
 /** The part of the input that depends only on the operations and not on the replicas' states. */
@@ -46,9 +46,10 @@ interface OperationSummary extends Pick<InvariantInput, 'gets' | 'isAnswered' | 
   readonly keys: readonly (Pick<KeyState, 'key' | 'latest'> & { readonly replicas: readonly QuorumNodeName[] })[]
 }
 
-const collectInput = (world: World<QuorumState>): InvariantInput => withReplicaStates(summarizeOperations(world), world)
+const collectInput = (world: World<QuorumNodeState>): InvariantInput =>
+  withReplicaStates(summarizeOperations(world), world)
 
-function summarizeOperations(world: World<QuorumState>): OperationSummary {
+function summarizeOperations(world: World<QuorumNodeState>): OperationSummary {
   const gets: { client: Address; judgement: QuorumReadVerdict }[] = []
   const puts = new Map<string, UserOperation[]>()
   const placed = new Map<string, readonly QuorumNodeName[]>()
@@ -58,7 +59,7 @@ function summarizeOperations(world: World<QuorumState>): OperationSummary {
     if (request.do === 'get') {
       const judgement = (operation.judgement as QuorumOperationVerdict | undefined)?.get
       if (judgement !== undefined) gets.push({ client: operation.node, judgement })
-    } else if (hasReturnedOk(operation)) {
+    } else if (didOperationSucceed(operation)) {
       const known = puts.get(request.key)
       if (known === undefined) puts.set(request.key, [operation])
       else known.push(operation)
@@ -67,18 +68,18 @@ function summarizeOperations(world: World<QuorumState>): OperationSummary {
   const keys = [...placed].map(([key, replicas]) => ({
     key,
     replicas,
-    latest: findLatestPuts(puts.get(key) ?? []),
+    latest: findPutsNotSuperseded(puts.get(key) ?? []),
   }))
   return {
     keys,
     gets,
-    isAnswered: world.operations.some(hasReturnedOk),
-    violators: findLinearizabilityViolators(world),
+    isAnswered: world.operations.some(didOperationSucceed),
+    violators: findClientsViolatingLinearizability(world),
   }
 }
 
 /** Adds the replicas' values, which are read lazily on the first access to `keys`. */
-function withReplicaStates({ keys, ...heard }: OperationSummary, world: World<QuorumState>): InvariantInput {
+function withReplicaStates({ keys, ...heard }: OperationSummary, world: World<QuorumNodeState>): InvariantInput {
   let stored: readonly KeyState[] | undefined
   return {
     ...heard,
@@ -89,7 +90,7 @@ function withReplicaStates({ keys, ...heard }: OperationSummary, world: World<Qu
   }
 }
 
-function readReplicas(keys: OperationSummary['keys'], world: World<QuorumState>): KeyState[] {
+function readReplicas(keys: OperationSummary['keys'], world: World<QuorumNodeState>): KeyState[] {
   // Each replica is looked up once, not once for every key.
   const replicaCache = new Map<QuorumNodeName, { up: boolean; copies: Record<string, ReplicaValue> | undefined }>()
   const replicaOf = (name: QuorumNodeName) => {
@@ -116,7 +117,7 @@ function readReplicas(keys: OperationSummary['keys'], world: World<QuorumState>)
  * Returns a function that recomputes the summary only after an operation has started or returned. Most steps do
  * neither.
  */
-function createSummaryCache(world: World<QuorumState>): () => OperationSummary {
+function createSummaryCache(world: World<QuorumNodeState>): () => OperationSummary {
   let summary = summarizeOperations(world)
   let known = 0
   let pending: UserOperation[] = []
@@ -138,11 +139,11 @@ function createSummaryCache(world: World<QuorumState>): () => OperationSummary {
  * Whether each of the latest successful puts, or a newer version, is on W replicas. Older puts need no check, because
  * all puts of a run have the same W and versions only increase.
  */
-export function isOnWReplicas({ latest, copies }: Omit<KeyState, 'key'>): boolean {
+export function areLatestPutsOnWriteQuorum({ latest, copies }: Omit<KeyState, 'key'>): boolean {
   return latest.every((put) => {
     const { need } = put.description as QuorumRequest
-    const version = getPutVersion(put)
-    return copies.filter(({ copy }) => coversVersion(copy, version)).length >= need
+    const version = versionWrittenByPut(put)
+    return copies.filter(({ copy }) => hasVersionOrNewer(copy, version)).length >= need
   })
 }
 
@@ -155,21 +156,23 @@ function findOutdatedReplicas({ copies }: KeyState): QuorumNodeName[] {
 
 /** Checks a condition on every completed get. The verdict is vacuous if there are no gets yet. */
 function checkAllGets({ gets }: InvariantInput, isCorrect: (judgement: QuorumReadVerdict) => boolean): PropertyVerdict {
-  if (gets.length === 0) return vacuousVerdict('no reads yet')
-  return holdsUnless([...new Set(gets.filter(({ judgement }) => !isCorrect(judgement)).map(({ client }) => client))])
+  if (gets.length === 0) return nothingToCheckVerdict('no reads yet')
+  return verdictFromOffenders([
+    ...new Set(gets.filter(({ judgement }) => !isCorrect(judgement)).map(({ client }) => client)),
+  ])
 }
 
 function putsAreStored({ keys }: InvariantInput): PropertyVerdict {
   const put = keys.filter(({ latest }) => latest.length > 0)
-  if (put.length === 0) return vacuousVerdict('no completed writes yet')
-  return holdsUnless(put.filter((item) => !isOnWReplicas(item)).map(({ key }) => key))
+  if (put.length === 0) return nothingToCheckVerdict('no completed writes yet')
+  return verdictFromOffenders(put.filter((item) => !areLatestPutsOnWriteQuorum(item)).map(({ key }) => key))
 }
 
 function replicasAgree({ keys }: InvariantInput): PropertyVerdict {
   const stored = keys.filter(({ copies }) => copies.some(({ copy }) => copy !== undefined))
-  if (stored.length === 0) return vacuousVerdict('no data yet')
-  if (!stored.some(({ copies }) => copies.some(({ up }) => up))) return vacuousVerdict('all replicas are down')
-  return holdsUnless([...new Set(stored.flatMap(findOutdatedReplicas))])
+  if (stored.length === 0) return nothingToCheckVerdict('no data yet')
+  if (!stored.some(({ copies }) => copies.some(({ up }) => up))) return nothingToCheckVerdict('all replicas are down')
+  return verdictFromOffenders([...new Set(stored.flatMap(findOutdatedReplicas))])
 }
 
 /** The invariants of the quorum lab. Some of them hold only in certain configurations. */
@@ -207,8 +210,8 @@ const properties: readonly (Property & { readonly check: (input: InvariantInput)
     kind: 'always',
     isViolationPermanent: true,
     check: ({ isAnswered, violators: { clients, isUndecided } }) => {
-      if (!isAnswered) return vacuousVerdict('no completed operations yet')
-      return clients.length === 0 && isUndecided ? VERDICT_UNDECIDED : holdsUnless(clients)
+      if (!isAnswered) return nothingToCheckVerdict('no completed operations yet')
+      return clients.length === 0 && isUndecided ? VERDICT_UNDECIDED : verdictFromOffenders(clients)
     },
   },
   {
@@ -229,7 +232,7 @@ const properties: readonly (Property & { readonly check: (input: InvariantInput)
   },
 ]
 
-export const quorumProperties: PropertySuite<QuorumState> = createPropertySuite<QuorumState, InvariantInput>(
+export const quorumProperties: PropertySuite<QuorumNodeState> = createPropertySuite<QuorumNodeState, InvariantInput>(
   collectInput,
   properties,
   (world) => {

@@ -1,4 +1,4 @@
-import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { formatReplicaValue, type QuorumMessage, type QuorumNodeName, type QuorumReplicaState } from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
@@ -8,12 +8,12 @@ import { mergeNewestVersions, type ReplicaValue } from '../versions.ts'
 import {
   adoptLeaderTerm,
   forwardToFollowers,
-  getKeyFollowers,
-  getKeyLeaderState,
+  getFollowersForKey,
+  getLeaderStateForKey,
   type LeaderReplicaContext,
 } from './leaderState.ts'
-import type { KeyLeaderState, LeaderSchemeEntry, LeaderSchemeRequest } from './messages.ts'
-import { getTermLeader } from './terms.ts'
+import type { ClientRequestToLeader, PerKeyLeaderState, PutAwaitingReplication } from './messages.ts'
+import { getLeaderOfTerm } from './terms.ts'
 
 /**
  * The number of replicas, including itself, whose values a new leader needs, so that every acknowledged put is on at
@@ -28,8 +28,8 @@ const getFailoverQuorum = ({ n, ackAfter }: QuorumSettings): number => Math.max(
  */
 export function startLeaderFailover(
   n: QuorumReplicaState,
-  order: KeyLeaderState,
-  request: LeaderSchemeRequest,
+  order: PerKeyLeaderState,
+  request: ClientRequestToLeader,
   from: QuorumNodeName,
   quorum: QuorumSettings,
   ctx: LeaderReplicaContext,
@@ -39,25 +39,25 @@ export function startLeaderFailover(
   const isNew = term > order.term || order.heard === null
   adoptLeaderTerm(order, k, term, self, quorum)
   // Ignore a request that was meant for another replica.
-  if (getTermLeader(k, order.term, quorum) !== self) return false
+  if (getLeaderOfTerm(k, order.term, quorum) !== self) return false
   const isKnown = order.waiting.some((item) => item.request.operation === operation)
   const own = put === undefined ? {} : { put: { value: put.value, version: { ...put.version } } }
   if (!isKnown) order.waiting.push({ from, request: { operation, key: k, term, ...own } })
   if (!isNew) {
     ctx.explain?.({
       line: 'take.adopt',
-      says: say`Replica ${nodeSegment(ctx.self)} queues the request from ${mentionClient(from)} until the failover is complete`,
+      says: say`Replica ${nodeInSentence(ctx.self)} queues the request from ${mentionClient(from)} until the failover is complete`,
     })
     resendFailoverMessages(order, k, quorum, ctx)
     return false
   }
   order.heard = []
-  const others = getKeyFollowers(k, self, quorum)
+  const others = getFollowersForKey(k, self, quorum)
   for (const name of others) ctx.send(name, { kind: 'collect', key: k, term })
   ctx.announce?.({
     line: 'take.collect',
     value: `term ${term}`,
-    says: say`Replica ${nodeSegment(ctx.self)} ${changeSegment(`starts the failover`)} to become the leader of term ${term}`,
+    says: say`Replica ${nodeInSentence(ctx.self)} ${changedValueInSentence(`starts the failover`)} to become the leader of term ${term}`,
     ...(others.length > 0 ? { sends: say`asks ${mentionReplicas(others)} for the latest value` } : {}),
     milestone: quorumMilestones.startFailover(self),
   })
@@ -69,12 +69,12 @@ export function startLeaderFailover(
  * leader.
  */
 function resendFailoverMessages(
-  order: KeyLeaderState,
+  order: PerKeyLeaderState,
   k: string,
   quorum: QuorumSettings,
   ctx: LeaderReplicaContext,
 ): void {
-  const others = getKeyFollowers(k, ctx.self as QuorumNodeName, quorum)
+  const others = getFollowersForKey(k, ctx.self as QuorumNodeName, quorum)
   const [found] = order.entries
   if (found !== undefined) {
     const behind = others.filter((name) => !found.acks.includes(name))
@@ -91,19 +91,19 @@ function resendFailoverMessages(
 }
 
 /** Sends the new leader this replica's newest value, including unacknowledged puts, and adopts the new term. */
-export function handleFailoverCollect(
+export function handleFailoverValueRequest(
   n: QuorumReplicaState,
   { key: k, term }: Extract<QuorumMessage, { kind: 'collect' }>,
   from: QuorumNodeName,
   quorum: QuorumSettings,
   ctx: LeaderReplicaContext,
 ): void {
-  const order = getKeyLeaderState(n, k, ctx.self as QuorumNodeName, quorum)
+  const order = getLeaderStateForKey(n, k, ctx.self as QuorumNodeName, quorum)
   if (term < order.term) {
     ctx.send(from, { kind: 'deposed', key: k, term: order.term })
     ctx.explain?.({
       line: 'follow.if',
-      says: say`Replica ${nodeSegment(ctx.self)} rejects the request from ${nodeSegment(from)}, because term ${term} is over`,
+      says: say`Replica ${nodeInSentence(ctx.self)} rejects the request from ${nodeInSentence(from)}, because term ${term} is over`,
       sends: say`replies that the current term is ${order.term}`,
     })
     return
@@ -114,8 +114,8 @@ export function handleFailoverCollect(
   ctx.explain?.({
     line: 'take.collect',
     value: formatReplicaValue(copy),
-    says: say`Replica ${nodeSegment(ctx.self)} accepts ${nodeSegment(from)} as the leader of term ${term}`,
-    sends: say`replies with its latest value, ${callSegment(formatReplicaValue(copy))}`,
+    says: say`Replica ${nodeInSentence(ctx.self)} accepts ${nodeInSentence(from)} as the leader of term ${term}`,
+    sends: say`replies with its latest value, ${messageInSentence(formatReplicaValue(copy))}`,
   })
 }
 
@@ -123,17 +123,17 @@ export function handleFailoverCollect(
  * Handles another replica's value during a failover. Returns the key's leader state if this replica is now ready to
  * lead.
  */
-export function handleFailoverReply(
+export function handleFailoverValueReply(
   n: QuorumReplicaState,
   { key: k, term, copy }: Extract<QuorumMessage, { kind: 'collected' }>,
   from: QuorumNodeName,
   quorum: QuorumSettings,
   ctx: LeaderReplicaContext,
-): KeyLeaderState | undefined {
-  const order = getKeyLeaderState(n, k, ctx.self as QuorumNodeName, quorum)
+): PerKeyLeaderState | undefined {
+  const order = getLeaderStateForKey(n, k, ctx.self as QuorumNodeName, quorum)
   if (order.heard === null || term !== order.term || order.heard.includes(from)) {
     ctx.explain?.({
-      says: say`Replica ${nodeSegment(ctx.self)} ignores the value from ${nodeSegment(from)}, because the failover no longer needs that value`,
+      says: say`Replica ${nodeInSentence(ctx.self)} ignores the value from ${nodeInSentence(from)}, because the failover no longer needs that value`,
     })
     return undefined
   }
@@ -143,7 +143,7 @@ export function handleFailoverReply(
   ctx.explain?.({
     line: 'take.adopt',
     value: `${order.heard.length + 1} of ${formatCount(getFailoverQuorum(quorum), 'replica')}`,
-    says: say`Replica ${nodeSegment(ctx.self)} receives the value ${formatReplicaValue(copy)} from ${nodeSegment(from)} and keeps the newest, ${formatReplicaValue(best)}`,
+    says: say`Replica ${nodeInSentence(ctx.self)} receives the value ${formatReplicaValue(copy)} from ${nodeInSentence(from)} and keeps the newest, ${formatReplicaValue(best)}`,
   })
   return advanceFailover(n, order, k, quorum, ctx) ? order : undefined
 }
@@ -154,7 +154,7 @@ export function handleFailoverReply(
  */
 function advanceFailover(
   n: QuorumReplicaState,
-  order: KeyLeaderState,
+  order: PerKeyLeaderState,
   k: string,
   quorum: QuorumSettings,
   ctx: LeaderReplicaContext,
@@ -164,7 +164,7 @@ function advanceFailover(
   const found: ReplicaValue | null = mergeNewestVersions([n.copies[k]])
   if (found === null || quorum.ackAfter === 0) return true
   const self = ctx.self as QuorumNodeName
-  const entry: LeaderSchemeEntry = {
+  const entry: PutAwaitingReplication = {
     operation: null,
     client: self,
     copy: found,
@@ -172,7 +172,7 @@ function advanceFailover(
     forwarded: false,
     answered: false,
   }
-  forwardToFollowers(order, entry, k, getKeyFollowers(k, self, quorum), ctx)
+  forwardToFollowers(order, entry, k, getFollowersForKey(k, self, quorum), ctx)
   order.entries.push(entry)
   return false
 }

@@ -1,4 +1,11 @@
-import { callSegment, changeSegment, keySegment, nodeSegment, type Role, say } from '../../../engine/kernel/role.ts'
+import {
+  changedValueInSentence,
+  keyInSentence,
+  messageInSentence,
+  nodeInSentence,
+  type Role,
+  say,
+} from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import {
   formatReplicaValue,
@@ -10,18 +17,18 @@ import {
 } from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
 import { mentionClient } from '../narrationText.ts'
-import { refuseNextWrites, simulateWriteFailure, wipeReplicaDisk } from '../replica.ts'
+import { failWriteIfSetToRefuse, refuseNextWrites, wipeReplicaDisk } from '../replica.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { cloneReplicaValue, hasNewerVersion, mergeNewestVersions, type ReplicaValue } from '../versions.ts'
-import { handleFailoverCollect, handleFailoverReply, startLeaderFailover } from './failover.ts'
+import { handleFailoverValueReply, handleFailoverValueRequest, startLeaderFailover } from './failover.ts'
 import {
   adoptLeaderTerm,
   forwardToFollowers,
-  getKeyFollowers,
-  getKeyLeaderState,
+  getFollowersForKey,
+  getLeaderStateForKey,
   type LeaderReplicaContext,
 } from './leaderState.ts'
-import type { KeyLeaderState, LeaderSchemeEntry, LeaderSchemeRequest } from './messages.ts'
+import type { ClientRequestToLeader, PerKeyLeaderState, PutAwaitingReplication } from './messages.ts'
 
 /**
  * Returns the replica role for leader-based replication (primary copy). The leader orders the puts of a key,
@@ -42,9 +49,9 @@ export function createLeaderReplicaRole(
       if (message.kind === 'request') handleRequest(n, message, sender, quorum, ctx)
       else if (message.kind === 'forward') handleForward(n, message, sender, quorum, ctx)
       else if (message.kind === 'stored') handleStored(n, message, sender, quorum, ctx)
-      else if (message.kind === 'collect') handleFailoverCollect(n, message, sender, quorum, ctx)
+      else if (message.kind === 'collect') handleFailoverValueRequest(n, message, sender, quorum, ctx)
       else if (message.kind === 'collected') {
-        const order = handleFailoverReply(n, message, sender, quorum, ctx)
+        const order = handleFailoverValueReply(n, message, sender, quorum, ctx)
         if (order !== undefined) becomeLeader(n, order, quorum, ctx)
       } else if (message.kind === 'deposed') stepDown(n, message.key, message.term, sender, quorum, ctx)
     },
@@ -66,19 +73,19 @@ export function createLeaderReplicaRole(
 /** `leader.request(k, v, t)`. */
 function handleRequest(
   n: QuorumReplicaState,
-  message: LeaderSchemeRequest,
+  message: ClientRequestToLeader,
   from: QuorumNodeName,
   quorum: QuorumSettings,
   ctx: LeaderReplicaContext,
 ): void {
   const { operation, key: k, term } = message
-  const order = getKeyLeaderState(n, k, ctx.self as QuorumNodeName, quorum)
+  const order = getLeaderStateForKey(n, k, ctx.self as QuorumNodeName, quorum)
   const isStaleTerm = term < order.term
   ctx.explain?.({ line: 'lead.if', value: `${term} < ${order.term}`, outcome: isStaleTerm })
   if (isStaleTerm) {
     ctx.send(from, { kind: 'deposed', operation, key: k, term: order.term })
     ctx.explain?.({
-      says: say`Replica ${nodeSegment(ctx.self)} rejects the request, because term ${term} is over`,
+      says: say`Replica ${nodeInSentence(ctx.self)} rejects the request, because term ${term} is over`,
       sends: say`tells ${mentionClient(from)} that the current term is ${order.term}`,
     })
     return
@@ -95,8 +102,8 @@ function handleRequest(
  */
 function serveRequest(
   n: QuorumReplicaState,
-  order: KeyLeaderState,
-  { operation, key: k, put }: LeaderSchemeRequest,
+  order: PerKeyLeaderState,
+  { operation, key: k, put }: ClientRequestToLeader,
   from: QuorumNodeName,
   quorum: QuorumSettings,
   ctx: LeaderReplicaContext,
@@ -111,9 +118,9 @@ function serveRequest(
       ...(wasQueued
         ? {}
         : {
-            says: say`The leader ${nodeSegment(ctx.self)} reads the value ${formatReplicaValue(copy)} for ${keySegment(k)}`,
+            says: say`The leader ${nodeInSentence(ctx.self)} reads the value ${formatReplicaValue(copy)} for ${keyInSentence(k)}`,
           }),
-      sends: say`responds to ${mentionClient(from)} with ${callSegment(formatReplicaValue(copy))}`,
+      sends: say`responds to ${mentionClient(from)} with ${messageInSentence(formatReplicaValue(copy))}`,
     })
     return
   }
@@ -121,7 +128,7 @@ function serveRequest(
   if (order.seen.includes(name)) {
     ctx.explain?.({
       line: 'lead.if',
-      says: say`The leader ${nodeSegment(ctx.self)} ignores a duplicate request to write the value ${put.value}`,
+      says: say`The leader ${nodeInSentence(ctx.self)} ignores a duplicate request to write the value ${put.value}`,
     })
     return
   }
@@ -129,12 +136,12 @@ function serveRequest(
   order.index++
   const version = { ...put.version, term: order.term, index: order.index }
   const copy: ReplicaValue = { value: put.value, version }
-  if (simulateWriteFailure(n, k, copy, ctx)) {
+  if (failWriteIfSetToRefuse(n, k, copy, ctx)) {
     ctx.send(from, { kind: 'refused', operation })
-    ctx.explain?.({ sends: say`sends a ${callSegment('refusal')} to ${mentionClient(from)}` })
+    ctx.explain?.({ sends: say`sends a ${messageInSentence('refusal')} to ${mentionClient(from)}` })
     return
   }
-  const entry: LeaderSchemeEntry = {
+  const entry: PutAwaitingReplication = {
     operation,
     client: from,
     copy,
@@ -143,10 +150,10 @@ function serveRequest(
     answered: false,
   }
   if (quorum.ackAfter > 0) {
-    forwardToFollowers(order, entry, k, getKeyFollowers(k, ctx.self as QuorumNodeName, quorum), ctx)
+    forwardToFollowers(order, entry, k, getFollowersForKey(k, ctx.self as QuorumNodeName, quorum), ctx)
     order.entries.push(entry)
     ctx.explain?.({
-      says: say`The leader ${nodeSegment(ctx.self)} assigns sequence number ${order.index} to the write of ${keySegment(k)} = ${put.value}`,
+      says: say`The leader ${nodeInSentence(ctx.self)} assigns sequence number ${order.index} to the write of ${keyInSentence(k)} = ${put.value}`,
     })
     return
   }
@@ -160,8 +167,8 @@ function serveRequest(
 /** Applies a put at the leader and acknowledges it to the client. */
 function commitEntry(
   n: QuorumReplicaState,
-  order: KeyLeaderState,
-  entry: LeaderSchemeEntry,
+  order: PerKeyLeaderState,
+  entry: PutAwaitingReplication,
   k: string,
   ctx: LeaderReplicaContext,
 ): void {
@@ -171,12 +178,12 @@ function commitEntry(
     n.copies[k] = cloneReplicaValue(entry.copy)
     ctx.explain?.({
       line: 'lead.apply',
-      says: say`The leader ${nodeSegment(ctx.self)} updates ${keySegment(k)} ${changeSegment(`from ${formatReplicaValue(old)} to ${formatReplicaValue(entry.copy)}`)}`,
+      says: say`The leader ${nodeInSentence(ctx.self)} updates ${keyInSentence(k)} ${changedValueInSentence(`from ${formatReplicaValue(old)} to ${formatReplicaValue(entry.copy)}`)}`,
     })
   } else
     ctx.explain?.({
       line: 'lead.apply',
-      says: say`Replica ${nodeSegment(ctx.self)} now knows that enough followers store the value ${formatReplicaValue(entry.copy)}`,
+      says: say`Replica ${nodeInSentence(ctx.self)} now knows that enough followers store the value ${formatReplicaValue(entry.copy)}`,
     })
   const { operation } = entry
   if (operation === null) return
@@ -185,7 +192,7 @@ function commitEntry(
   ctx.announce?.({
     line: 'lead.reply',
     value: 'ok',
-    sends: say`replies ${callSegment('ok')} to ${mentionClient(entry.client)}`,
+    sends: say`replies ${messageInSentence('ok')} to ${mentionClient(entry.client)}`,
     milestone: quorumMilestones.ackPut(ctx.self),
   })
 }
@@ -194,9 +201,9 @@ function commitEntry(
 function forwardAll(n: QuorumReplicaState, k: string, quorum: QuorumSettings, ctx: LeaderReplicaContext): void {
   const order = n.orders[k]
   if (order === undefined) return
-  const followers = getKeyFollowers(k, ctx.self as QuorumNodeName, quorum)
+  const followers = getFollowersForKey(k, ctx.self as QuorumNodeName, quorum)
   ctx.explain?.({
-    says: say`Replica ${nodeSegment(ctx.self)} starts to replicate the writes that it acknowledged as the leader`,
+    says: say`Replica ${nodeInSentence(ctx.self)} starts to replicate the writes that it acknowledged as the leader`,
   })
   for (const entry of order.entries.filter((entry) => !entry.forwarded))
     forwardToFollowers(order, entry, k, followers, ctx)
@@ -210,19 +217,19 @@ function handleForward(
   quorum: QuorumSettings,
   ctx: LeaderReplicaContext,
 ): void {
-  const order = getKeyLeaderState(n, k, ctx.self as QuorumNodeName, quorum)
+  const order = getLeaderStateForKey(n, k, ctx.self as QuorumNodeName, quorum)
   const isStaleTerm = term < order.term
   ctx.explain?.({ line: 'follow.if', value: `${term} < ${order.term}`, outcome: isStaleTerm })
   if (isStaleTerm) {
     ctx.send(from, { kind: 'deposed', key: k, term: order.term })
     ctx.explain?.({
-      says: say`Replica ${nodeSegment(ctx.self)} rejects the value ${formatReplicaValue(copy)}, because it comes from the leader of an old term`,
-      sends: say`tells ${nodeSegment(from)} that the current term is ${order.term}`,
+      says: say`Replica ${nodeInSentence(ctx.self)} rejects the value ${formatReplicaValue(copy)}, because it comes from the leader of an old term`,
+      sends: say`tells ${nodeInSentence(from)} that the current term is ${order.term}`,
     })
     return
   }
   adoptLeaderTerm(order, k, term, ctx.self as QuorumNodeName, quorum)
-  if (simulateWriteFailure(n, k, copy, ctx)) return
+  if (failWriteIfSetToRefuse(n, k, copy, ctx)) return
   const old = n.copies[k]
   const isNewValue = hasNewerVersion(copy, old)
   if (isNewValue) n.copies[k] = cloneReplicaValue(copy)
@@ -233,9 +240,9 @@ function handleForward(
     value: `${formatReplicaValue(copy)} newer than ${formatReplicaValue(old)}`,
     outcome: isNewValue,
     says: isNewValue
-      ? say`Follower ${nodeSegment(ctx.self)} updates ${keySegment(k)} ${changeSegment(`from ${formatReplicaValue(old)} to ${formatReplicaValue(copy)}`)}`
-      : say`Follower ${nodeSegment(ctx.self)} keeps the value ${formatReplicaValue(old)} for ${keySegment(k)}, which is already up to date`,
-    sends: say`sends an ${callSegment('ack')} to the leader ${nodeSegment(from)}`,
+      ? say`Follower ${nodeInSentence(ctx.self)} updates ${keyInSentence(k)} ${changedValueInSentence(`from ${formatReplicaValue(old)} to ${formatReplicaValue(copy)}`)}`
+      : say`Follower ${nodeInSentence(ctx.self)} keeps the value ${formatReplicaValue(old)} for ${keyInSentence(k)}, which is already up to date`,
+    sends: say`sends an ${messageInSentence('ack')} to the leader ${nodeInSentence(from)}`,
   })
 }
 
@@ -247,11 +254,11 @@ function handleStored(
   quorum: QuorumSettings,
   ctx: LeaderReplicaContext,
 ): void {
-  const order = getKeyLeaderState(n, k, ctx.self as QuorumNodeName, quorum)
+  const order = getLeaderStateForKey(n, k, ctx.self as QuorumNodeName, quorum)
   const entry = order.entries.find(({ copy: { version } }) => version.writer === writer && version.seq === seq)
   if (entry === undefined || term !== order.term || entry.acks.includes(from)) {
     ctx.explain?.({
-      says: say`Replica ${nodeSegment(ctx.self)} ignores a late or duplicate acknowledgment from replica ${nodeSegment(from)}`,
+      says: say`Replica ${nodeInSentence(ctx.self)} ignores a late or duplicate acknowledgment from replica ${nodeInSentence(from)}`,
     })
     return
   }
@@ -265,17 +272,18 @@ function handleStored(
       outcome: isEnough,
     })
     if (isEnough) {
-      if (entry.operation !== null) ctx.explain?.({ says: say`Follower ${nodeSegment(from)} has confirmed the write` })
+      if (entry.operation !== null)
+        ctx.explain?.({ says: say`Follower ${nodeInSentence(from)} has confirmed the write` })
       commitEntry(n, order, entry, k, ctx)
       if (entry.operation === null) becomeLeader(n, order, quorum, ctx)
     } else
       ctx.explain?.({
-        says: say`The leader ${nodeSegment(ctx.self)} learns that follower ${nodeSegment(from)} stored the value ${formatReplicaValue(entry.copy)}. It waits for more followers`,
+        says: say`The leader ${nodeInSentence(ctx.self)} learns that follower ${nodeInSentence(from)} stored the value ${formatReplicaValue(entry.copy)}. It waits for more followers`,
       })
   } else {
     ctx.explain?.({
       line: 'lead.forward',
-      says: say`The leader ${nodeSegment(ctx.self)} learns that follower ${nodeSegment(from)} also stored the value ${formatReplicaValue(entry.copy)}. The write is already complete`,
+      says: say`The leader ${nodeInSentence(ctx.self)} learns that follower ${nodeInSentence(from)} also stored the value ${formatReplicaValue(entry.copy)}. The write is already complete`,
     })
   }
   if (entry.acks.length === quorum.n) order.entries = order.entries.filter((candidate) => candidate !== entry)
@@ -284,7 +292,7 @@ function handleStored(
 /** Completes the failover and serves the requests that were queued during it. */
 function becomeLeader(
   n: QuorumReplicaState,
-  order: KeyLeaderState,
+  order: PerKeyLeaderState,
   quorum: QuorumSettings,
   ctx: LeaderReplicaContext,
 ): void {
@@ -295,7 +303,7 @@ function becomeLeader(
   ctx.announce?.({
     line: 'take.lead',
     value: `term ${order.term}`,
-    says: say`It ${changeSegment(`becomes the leader of term ${order.term}`)}`,
+    says: say`It ${changedValueInSentence(`becomes the leader of term ${order.term}`)}`,
     milestone: quorumMilestones.becomeLeader(ctx.self),
   })
   for (const { from, request } of waiting) serveRequest(n, order, request, from, quorum, ctx, true)
@@ -310,7 +318,7 @@ function stepDown(
   quorum: QuorumSettings,
   ctx: LeaderReplicaContext,
 ): void {
-  const order = getKeyLeaderState(n, k, ctx.self as QuorumNodeName, quorum)
+  const order = getLeaderStateForKey(n, k, ctx.self as QuorumNodeName, quorum)
   const isNewTerm = term > order.term
   const wasLeader = order.leads && isNewTerm
   adoptLeaderTerm(order, k, term, ctx.self as QuorumNodeName, quorum)
@@ -318,10 +326,10 @@ function stepDown(
     line: 'follow.if',
     value: `term ${order.term}`,
     says: wasLeader
-      ? say`Replica ${nodeSegment(ctx.self)} learns from ${nodeSegment(from)} that term ${term} has begun with a new leader, so it ${changeSegment('steps down')}`
+      ? say`Replica ${nodeInSentence(ctx.self)} learns from ${nodeInSentence(from)} that term ${term} has begun with a new leader, so it ${changedValueInSentence('steps down')}`
       : isNewTerm
-        ? say`Replica ${nodeSegment(ctx.self)} learns from ${nodeSegment(from)} that term ${term} has begun`
-        : say`Replica ${nodeSegment(ctx.self)} ignores the rejection from ${nodeSegment(from)}, because it already knows that term ${term} has begun`,
+        ? say`Replica ${nodeInSentence(ctx.self)} learns from ${nodeInSentence(from)} that term ${term} has begun`
+        : say`Replica ${nodeInSentence(ctx.self)} ignores the rejection from ${nodeInSentence(from)}, because it already knows that term ${term} has begun`,
     ...(wasLeader ? { milestone: quorumMilestones.stepDown(ctx.self) } : {}),
   })
 }

@@ -1,13 +1,13 @@
 import {
-  callSegment,
-  changeSegment,
-  errorSegment,
+  changedValueInSentence,
+  errorInSentence,
   type HandlerContext,
-  nodeSegment,
+  messageInSentence,
+  nodeInSentence,
   type Role,
   say,
 } from '../../../engine/kernel/role.ts'
-import { findClientOperation, recordOperationReturn } from '../client/operations.ts'
+import { findClientOperation, markOperationAsReturned } from '../client/operations.ts'
 import type {
   QuorumClientState,
   QuorumCommand,
@@ -22,22 +22,22 @@ import type {
 } from '../messages.ts'
 import { formatQuorumMessage, formatReplicaValue } from '../messages.ts'
 import { quorumLeaderMilestones, quorumMilestones } from '../milestones.ts'
-import { mentionClientAtStart, mentionReplicas } from '../narrationText.ts'
+import { mentionClientAtSentenceStart, mentionReplicas } from '../narrationText.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { cloneReplicaValue, listSiblingValues, type ReplicaValue } from '../versions.ts'
-import type { LeaderSchemeRequest } from './messages.ts'
-import { getTermLeader } from './terms.ts'
+import type { ClientRequestToLeader } from './messages.ts'
+import { getLeaderOfTerm } from './terms.ts'
 
 type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
 type Reply = Extract<QuorumMessage, { kind: 'reply' }>
 
 const formatCall = (op: QuorumPutState | QuorumGetState) =>
-  callSegment(op.do === 'put' ? `put(${op.key}, ${op.value})` : `get(${op.key})`)
+  messageInSentence(op.do === 'put' ? `put(${op.key}, ${op.value})` : `get(${op.key})`)
 
 const termOf = (client: QuorumClientState, key: string): number => client.terms[key] ?? 1
 
 /** `client.put(k, v)` and `client.get(k)` in the leader scheme. */
-export function startLeaderOperation(
+export function startOperationViaLeader(
   client: QuorumClientState,
   command: Extract<QuorumCommand, { do: 'put' | 'get' }>,
   quorum: QuorumSettings,
@@ -52,8 +52,8 @@ export function startLeaderOperation(
   ctx.announce?.({
     line: 'ask.send',
     value: `${leader}, term ${termOf(client, key)}`,
-    says: say`${mentionClientAtStart(ctx.self)} calls ${formatCall(op)}`,
-    sends: say`sends the request to the leader ${nodeSegment(leader)}`,
+    says: say`${mentionClientAtSentenceStart(ctx.self)} calls ${formatCall(op)}`,
+    sends: say`sends the request to the leader ${nodeInSentence(leader)}`,
     milestone: op.do === 'put' ? quorumMilestones.putSent(op.value) : quorumMilestones.getSent(ctx.self),
   })
 }
@@ -97,9 +97,9 @@ function sendToLeader(
 ): QuorumNodeName {
   const { id: operation, key } = op
   const term = termOf(client, key)
-  const leader = getTermLeader(key, term, quorum)
+  const leader = getLeaderOfTerm(key, term, quorum)
   const put = op.do === 'put' ? { value: op.value, version: { ...op.version } } : undefined
-  const request: LeaderSchemeRequest = { operation, key, term, ...(put === undefined ? {} : { put }) }
+  const request: ClientRequestToLeader = { operation, key, term, ...(put === undefined ? {} : { put }) }
   ctx.send(leader, { kind: 'request', ...request })
   op.term = term
   if (op.do === 'get') op.asked.push(leader)
@@ -107,7 +107,7 @@ function sendToLeader(
 }
 
 /** Returns the client's message and timeout handlers for the leader scheme. */
-export function createLeaderClientHandlers(
+export function createLeaderBasedClientHandlers(
   quorum: QuorumSettings,
 ): Pick<Role<QuorumClientState, QuorumMessage, QuorumTimer, QuorumCommand>, 'onMessage' | 'onTimer'> {
   return {
@@ -117,7 +117,7 @@ export function createLeaderClientHandlers(
       if (op?.status !== 'pending') {
         ctx.explain?.({
           line: 'ask.return',
-          says: say`${mentionClientAtStart(ctx.self)} ignores the message ${callSegment(formatQuorumMessage(message))} from ${nodeSegment(from)}, because the operation has already ended`,
+          says: say`${mentionClientAtSentenceStart(ctx.self)} ignores the message ${messageInSentence(formatQuorumMessage(message))} from ${nodeInSentence(from)}, because the operation has already ended`,
         })
       } else if (message.kind === 'reply') handleReply(client, op, message, from as QuorumNodeName, ctx)
       else if (message.kind === 'refused') handleRefusal(client, op, from as QuorumNodeName, ctx)
@@ -146,7 +146,7 @@ function handleReply(
   ctx.announce?.({
     line: 'ask.return',
     value: op.do === 'put' ? 'ok' : formatReplicaValue(copy),
-    says: say`${mentionClientAtStart(ctx.self)} receives the reply of the leader ${nodeSegment(from)}, so ${formatCall(op)} ${changeSegment(outcome)}${where}`,
+    says: say`${mentionClientAtSentenceStart(ctx.self)} receives the reply of the leader ${nodeInSentence(from)}, so ${formatCall(op)} ${changedValueInSentence(outcome)}${where}`,
     milestone:
       op.do === 'put'
         ? quorumMilestones.putOkViaLeader(op.value, acks.length)
@@ -164,7 +164,7 @@ function handleRefusal(
   ctx.announce?.({
     line: 'ask.return',
     value: 'refused',
-    says: say`${mentionClientAtStart(ctx.self)} learns that the leader ${nodeSegment(from)} refused the write, so ${formatCall(op)} ${errorSegment('fails')}`,
+    says: say`${mentionClientAtSentenceStart(ctx.self)} learns that the leader ${nodeInSentence(from)} refused the write, so ${formatCall(op)} ${errorInSentence('fails')}`,
     milestone: op.do === 'put' ? quorumMilestones.putFailed(op.value) : quorumMilestones.getFailed(op.key),
   })
 }
@@ -180,8 +180,8 @@ function resendToNewLeader(
   ctx.explain?.({
     line: 'ask.deposed',
     value: `term ${termOf(client, op.key)}`,
-    says: say`${mentionClientAtStart(ctx.self)} learns from ${nodeSegment(from)} that ${changeSegment(`${leader} is the leader`)} of term ${termOf(client, op.key)}`,
-    sends: say`resends ${formatCall(op)} to ${nodeSegment(leader)}`,
+    says: say`${mentionClientAtSentenceStart(ctx.self)} learns from ${nodeInSentence(from)} that ${changedValueInSentence(`${leader} is the leader`)} of term ${termOf(client, op.key)}`,
+    sends: say`resends ${formatCall(op)} to ${nodeInSentence(leader)}`,
   })
 }
 
@@ -199,16 +199,16 @@ function handleTimeout(
   // Another operation may already have moved the client to a later term.
   const term = Math.max(termOf(client, op.key), asked + 1)
   client.terms[op.key] = term
-  const oldLeader = getTermLeader(op.key, asked, quorum)
-  const next = getTermLeader(op.key, term, quorum)
+  const oldLeader = getLeaderOfTerm(op.key, asked, quorum)
+  const next = getLeaderOfTerm(op.key, term, quorum)
   if (op.do === 'get' && op.asked.length < op.replicas.length) {
     op.timer = ctx.setTimer({ operation: op.id }, quorum.timeout_us, 'foreground')
     sendToLeader(client, op, quorum, ctx)
     ctx.announce?.({
       line: 'ask.timeout',
       value: `term ${term}`,
-      says: say`${mentionClientAtStart(ctx.self)} times out waiting for the leader ${nodeSegment(oldLeader)}`,
-      sends: say`asks replica ${nodeSegment(next)} to become the leader of ${changeSegment(`term ${term}`)} and to handle ${formatCall(op)}`,
+      says: say`${mentionClientAtSentenceStart(ctx.self)} times out waiting for the leader ${nodeInSentence(oldLeader)}`,
+      sends: say`asks replica ${nodeInSentence(next)} to become the leader of ${changedValueInSentence(`term ${term}`)} and to handle ${formatCall(op)}`,
       milestone: quorumMilestones.requestFailover(next),
     })
     return
@@ -217,7 +217,7 @@ function handleTimeout(
   ctx.announce?.({
     line: 'ask.timeout',
     value: `term ${term}`,
-    says: say`${mentionClientAtStart(ctx.self)} times out waiting for the leader ${nodeSegment(oldLeader)}, so ${formatCall(op)} ${errorSegment('is unavailable')}. Its next request will go to ${nodeSegment(next)}`,
+    says: say`${mentionClientAtSentenceStart(ctx.self)} times out waiting for the leader ${nodeInSentence(oldLeader)}, so ${formatCall(op)} ${errorInSentence('is unavailable')}. Its next request will go to ${nodeInSentence(next)}`,
     milestone: op.do === 'put' ? quorumMilestones.putUnavailable(op.value) : quorumMilestones.getUnavailable(op.key),
   })
 }
@@ -230,7 +230,7 @@ function finish(
   ctx: ClientContext,
 ): void {
   op.status = status
-  recordOperationReturn(client, op.id)
+  markOperationAsReturned(client, op.id)
   ctx.cancelTimer(op.timer)
   if (op.do === 'put') {
     const result: QuorumPutResult = {

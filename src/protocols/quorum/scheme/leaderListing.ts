@@ -1,4 +1,4 @@
-import type { ListingProcedure } from '../../../engine/run/protocol.ts'
+import type { PseudocodeProcedure } from '../../../engine/run/protocol.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { defineProcedure } from '../../defineProcedure.ts'
 
@@ -6,7 +6,7 @@ import { defineProcedure } from '../../defineProcedure.ts'
  * Returns the pseudocode of the leader scheme, in which `ackAfter` followers store a put before the leader acknowledges
  * it.
  */
-export function createLeaderSchemeListing(ackAfter: number): readonly ListingProcedure[] {
+export function createLeaderBasedPseudocode(ackAfter: number): readonly PseudocodeProcedure[] {
   const followers = formatCount(ackAfter, 'follower')
   return [
     defineProcedure('ask', 'client.put(k, v), get(k)', {

@@ -1,4 +1,4 @@
-import { callSegment, type HandlerContext, say } from '../../../engine/kernel/role.ts'
+import { type HandlerContext, messageInSentence, say } from '../../../engine/kernel/role.ts'
 import {
   formatReplicaValue,
   type QuorumMessage,
@@ -9,21 +9,21 @@ import {
 import { mentionReplicas } from '../narrationText.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { cloneReplicaValue } from '../versions.ts'
-import type { KeyLeaderState, LeaderSchemeEntry } from './messages.ts'
-import { getTermLeader } from './terms.ts'
+import type { PerKeyLeaderState, PutAwaitingReplication } from './messages.ts'
+import { getLeaderOfTerm } from './terms.ts'
 
 export type LeaderReplicaContext = HandlerContext<QuorumMessage, QuorumTimer>
 
 /** Returns a replica's leader state for a key, creating it on first use. The key's first replica leads term 1. */
-export function getKeyLeaderState(
+export function getLeaderStateForKey(
   n: QuorumReplicaState,
   k: string,
   self: QuorumNodeName,
   quorum: QuorumSettings,
-): KeyLeaderState {
+): PerKeyLeaderState {
   n.orders[k] ??= {
     term: 1,
-    leads: getTermLeader(k, 1, quorum) === self,
+    leads: getLeaderOfTerm(k, 1, quorum) === self,
     index: 0,
     seen: [],
     entries: [],
@@ -38,7 +38,7 @@ export function getKeyLeaderState(
  * failover.
  */
 export function adoptLeaderTerm(
-  order: KeyLeaderState,
+  order: PerKeyLeaderState,
   k: string,
   term: number,
   self: QuorumNodeName,
@@ -49,17 +49,17 @@ export function adoptLeaderTerm(
   order.leads = false
   order.heard = null
   order.entries = []
-  if (getTermLeader(k, term, quorum) !== self) order.waiting = []
+  if (getLeaderOfTerm(k, term, quorum) !== self) order.waiting = []
 }
 
 /** Returns the other replicas of a key. */
-export function getKeyFollowers(k: string, self: QuorumNodeName, { replicasOf }: QuorumSettings): QuorumNodeName[] {
+export function getFollowersForKey(k: string, self: QuorumNodeName, { replicasOf }: QuorumSettings): QuorumNodeName[] {
   return replicasOf(k).filter((name) => name !== self)
 }
 
 export function forwardToFollowers(
-  order: KeyLeaderState,
-  entry: LeaderSchemeEntry,
+  order: PerKeyLeaderState,
+  entry: PutAwaitingReplication,
   k: string,
   followers: readonly QuorumNodeName[],
   ctx: LeaderReplicaContext,
@@ -73,6 +73,6 @@ export function forwardToFollowers(
   ctx.explain?.({
     line: 'lead.forward',
     value: formatReplicaValue(entry.copy),
-    sends: say`forwards the value ${callSegment(formatReplicaValue(entry.copy))} to ${mentionReplicas(followers)}`,
+    sends: say`forwards the value ${messageInSentence(formatReplicaValue(entry.copy))} to ${mentionReplicas(followers)}`,
   })
 }

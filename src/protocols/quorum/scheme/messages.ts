@@ -2,7 +2,7 @@ import type { OperationId } from '../../../engine/kernel/role.ts'
 import type { ReplicaValue, WriteVersion } from '../versions.ts'
 
 /** A put that the leader has ordered but that not all followers have stored yet. */
-export interface LeaderSchemeEntry {
+export interface PutAwaitingReplication {
   /** The put's operation. Null for a value that a new leader found during the failover and replicates again. */
   readonly operation: OperationId | null
   readonly client: string
@@ -16,7 +16,7 @@ export interface LeaderSchemeEntry {
 }
 
 /** A client's request to the leader. It is a get if `put` is absent. */
-export interface LeaderSchemeRequest {
+export interface ClientRequestToLeader {
   readonly operation: OperationId
   readonly key: string
   readonly term: number
@@ -27,7 +27,7 @@ export interface LeaderSchemeRequest {
  * A replica's leader-based replication state for one key. The leader of term t is the key's replica number t, wrapping
  * around.
  */
-export interface KeyLeaderState {
+export interface PerKeyLeaderState {
   term: number
   /** Whether this replica is the leader of the term and is ready to serve requests. */
   leads: boolean
@@ -35,15 +35,15 @@ export interface KeyLeaderState {
   index: number
   /** The puts that this replica has ordered, as "writer seq", so that it never orders a put twice. */
   seen: string[]
-  entries: LeaderSchemeEntry[]
+  entries: PutAwaitingReplication[]
   /** The requests that are queued until the failover is complete. */
-  waiting: { readonly from: string; readonly request: LeaderSchemeRequest }[]
+  waiting: { readonly from: string; readonly request: ClientRequestToLeader }[]
   /** The replicas that have sent their values during the failover. Null outside a failover. */
   heard: string[] | null
 }
 
-export type LeaderSchemeMessage =
-  | ({ readonly kind: 'request' } & LeaderSchemeRequest)
+export type LeaderBasedReplicationMessage =
+  | ({ readonly kind: 'request' } & ClientRequestToLeader)
   | {
       readonly kind: 'reply'
       readonly operation: OperationId

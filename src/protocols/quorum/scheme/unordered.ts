@@ -1,5 +1,11 @@
-import { changeSegment, type HandlerContext, keySegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
-import type { ListingProcedure } from '../../../engine/run/protocol.ts'
+import {
+  changedValueInSentence,
+  type HandlerContext,
+  keyInSentence,
+  nodeInSentence,
+  say,
+} from '../../../engine/kernel/role.ts'
+import type { PseudocodeProcedure } from '../../../engine/run/protocol.ts'
 import { defineProcedure } from '../../defineProcedure.ts'
 import { formatReplicaValue, type QuorumMessage, type QuorumReplicaState, type QuorumTimer } from '../messages.ts'
 import { cloneReplicaValue, haveSameVersions, type ReplicaValue } from '../versions.ts'
@@ -20,13 +26,13 @@ export function applyUnorderedUpdate(
   ctx.explain?.({
     line: 'apply.store',
     says: haveSameVersions(old, copy)
-      ? say`Replica ${nodeSegment(ctx.self)} applies the same update to ${keySegment(k)} again, so the value stays ${formatReplicaValue(copy)}`
-      : say`Replica ${nodeSegment(ctx.self)} applies updates in arrival order, so it changes ${keySegment(k)} ${changeSegment(`from ${formatReplicaValue(old)} to ${formatReplicaValue(copy)}`)}`,
+      ? say`Replica ${nodeInSentence(ctx.self)} applies the same update to ${keyInSentence(k)} again, so the value stays ${formatReplicaValue(copy)}`
+      : say`Replica ${nodeInSentence(ctx.self)} applies updates in arrival order, so it changes ${keyInSentence(k)} ${changedValueInSentence(`from ${formatReplicaValue(old)} to ${formatReplicaValue(copy)}`)}`,
   })
 }
 
 /** The pseudocode of the scheme `everyone`. */
-export const UNORDERED_SCHEME_LISTING: readonly ListingProcedure[] = [
+export const UNORDERED_REPLICATION_PSEUDOCODE: readonly PseudocodeProcedure[] = [
   defineProcedure('put', 'client.put(k, v)', {
     send: 'send update(k, v) to all N',
     wait: 'wait for W acks',

@@ -1,5 +1,12 @@
 import type { Milestone } from '../../../engine/kernel/milestone.ts'
-import { callSegment, changeSegment, errorSegment, nodeSegment, type Role, say } from '../../../engine/kernel/role.ts'
+import {
+  changedValueInSentence,
+  errorInSentence,
+  messageInSentence,
+  nodeInSentence,
+  type Role,
+  say,
+} from '../../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../../engine/kernel/time.ts'
 import { formatRaftRequest } from '../labels.ts'
 import { raftMilestones } from '../milestones.ts'
@@ -44,7 +51,7 @@ export function raftClientRole({
     const { asked } = c.requests[0] as RaftClientState['requests'][number]
     if (c.tries++ === MAX_TRIES) {
       ctx.announce?.({
-        sends: say`${errorSegment('gives up')} and cannot know whether ${formatRaftRequest(asked)} took effect`,
+        sends: say`${errorInSentence('gives up')} and cannot know whether ${formatRaftRequest(asked)} took effect`,
         milestone: raftMilestones.abandonRequest(String(ctx.self)),
       })
       return finish(c, { status: 'unknown', value: null }, ctx)
@@ -53,7 +60,7 @@ export function raftClientRole({
     ctx.send(server, { kind: 'request', seq: c.seq, asked })
     resetTimer(c, ctx)
     ctx.explain?.({
-      sends: say`${c.tries > 1 ? 'resends' : 'sends'} ${callSegment(formatRaftRequest(asked))} to server ${nodeSegment(server)} with sequence number ${c.seq}`,
+      sends: say`${c.tries > 1 ? 'resends' : 'sends'} ${messageInSentence(formatRaftRequest(asked))} to server ${nodeInSentence(server)} with sequence number ${c.seq}`,
     })
   }
 
@@ -78,20 +85,20 @@ export function raftClientRole({
         return ctx.announce?.({
           routine: true,
           says: c.isHeld
-            ? say`Client ${nodeSegment(ctx.self)} stops its retry timer`
-            : say`Client ${nodeSegment(ctx.self)} restarts its retry timer`,
+            ? say`Client ${nodeInSentence(ctx.self)} stops its retry timer`
+            : say`Client ${nodeInSentence(ctx.self)} restarts its retry timer`,
         })
       }
       const asked = Object.freeze({ ...command.asked })
       c.requests.push({ operation: ctx.begin(asked), asked, via: command.via })
       if (c.requests.length > 1)
         return ctx.explain?.({
-          says: say`Client ${nodeSegment(ctx.self)} queues ${formatRaftRequest(asked)}, because it is still waiting for the reply to request ${c.seq}`,
+          says: say`Client ${nodeInSentence(ctx.self)} queues ${formatRaftRequest(asked)}, because it is still waiting for the reply to request ${c.seq}`,
         })
       ctx.explain?.({
         line: 'client.send',
         value: String(c.seq + 1),
-        says: say`Client ${nodeSegment(ctx.self)} starts a new request`,
+        says: say`Client ${nodeInSentence(ctx.self)} starts a new request`,
       })
       begin(c, ctx)
     },
@@ -106,7 +113,7 @@ export function raftClientRole({
         c.server = from as string
         ctx.announce?.({
           line: 'client.done',
-          says: say`Client ${nodeSegment(ctx.self)} receives the reply from server ${nodeSegment(from)}: ${changeSegment(description)}`,
+          says: say`Client ${nodeInSentence(ctx.self)} receives the reply from server ${nodeInSentence(from)}: ${changedValueInSentence(description)}`,
           milestone: replyMilestone(asked, message.value),
         })
         finish(c, { status: 'ok', value: message.value }, ctx)
@@ -116,20 +123,20 @@ export function raftClientRole({
           line: 'client.redirect',
           says:
             leaderId === null
-              ? say`Client ${nodeSegment(ctx.self)} waits and will retry, because server ${nodeSegment(from)} knows of no leader`
-              : say`Client ${nodeSegment(ctx.self)} is redirected to server ${nodeSegment(leaderId)}`,
+              ? say`Client ${nodeInSentence(ctx.self)} waits and will retry, because server ${nodeInSentence(from)} knows of no leader`
+              : say`Client ${nodeInSentence(ctx.self)} is redirected to server ${nodeInSentence(leaderId)}`,
         })
         if (leaderId !== null) send(c, leaderId, ctx)
       } else
         ctx.explain?.({
-          says: say`Client ${nodeSegment(ctx.self)} ignores this reply, because it is no longer waiting for the result of that request`,
+          says: say`Client ${nodeInSentence(ctx.self)} ignores this reply, because it is no longer waiting for the result of that request`,
         })
     },
     onTimer(c, _retry, ctx) {
       c.timer = null
       ctx.explain?.({
         line: 'client.retry',
-        says: say`Client ${nodeSegment(ctx.self)} times out after ${retry_ms} ms without a result`,
+        says: say`Client ${nodeInSentence(ctx.self)} times out after ${retry_ms} ms without a result`,
       })
       send(c, servers[(servers.indexOf(c.server) + 1) % servers.length] as string, ctx)
     },

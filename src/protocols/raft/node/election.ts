@@ -1,17 +1,17 @@
-import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
-import { describeMajorityTally, raftMessageLabel } from '../labels.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
+import { describeCountTowardMajority, raftMessageLabel } from '../labels.ts'
 import {
   appendLogEntry,
-  configurationVoters,
-  formatMajorityTally,
-  isConfigurationMajority,
+  formatCountTowardMajority,
+  hasMajorityInConfiguration,
   lastLogIndex,
   lastLogTerm,
   latestConfiguration,
+  votersInConfiguration,
 } from '../log.ts'
 import { raftMilestones } from '../milestones.ts'
 import type { RaftElectionOptions, RaftMessageOfKind, RaftServerState, RaftStepContext } from '../state.ts'
-import { advanceLeader } from './leader.ts'
+import { processPendingLeaderWork } from './leader.ts'
 import { broadcastAppendEntries } from './replication.ts'
 import { expireLeaderLease, isStaleTerm, resetRaftServerTimer, updateTerm } from './termsAndTimers.ts'
 
@@ -24,21 +24,21 @@ type VoteRequest = RaftMessageOfKind<'requestVote' | 'requestPreVote'>
 export function onElectionTimeout(turn: RaftStepContext, campaign: RaftElectionOptions): void {
   const { s, self, ctx, settings } = turn
   const canBeCandidate = [lastLogIndex(s), s.commitIndex].some((index) =>
-    configurationVoters(latestConfiguration(s, settings.servers, index)).includes(self),
+    votersInConfiguration(latestConfiguration(s, settings.servers, index)).includes(self),
   )
   s.leaderId = null
   expireLeaderLease(turn)
   if (!canBeCandidate)
     return ctx.announce?.({
       routine: true,
-      says: say`Server ${nodeSegment(self)} times out but starts no election, because it is not a cluster member`,
+      says: say`Server ${nodeInSentence(self)} times out but starts no election, because it is not a cluster member`,
     })
   s.campaign = campaign
   if (!settings.preVote) return startElection(turn, 'reaches its election timeout')
   s.role = 'precandidate'
   ctx.explain?.({
     line: 'timeout.probe',
-    says: say`Server ${nodeSegment(self)} times out, but stays in term ${s.currentTerm} until it knows that it could win an election`,
+    says: say`Server ${nodeInSentence(self)} times out, but stays in term ${s.currentTerm} until it knows that it could win an election`,
   })
   requestVotes(turn, 'requestPreVote', s.currentTerm + 1)
 }
@@ -55,7 +55,7 @@ function startElection(turn: RaftStepContext, reason: string): void {
   })
   ctx.explain?.({
     line: 'timeout.self',
-    says: say`Server ${nodeSegment(self)} ${reason} and ${changeSegment(`becomes a candidate in term ${s.currentTerm}`)}`,
+    says: say`Server ${nodeInSentence(self)} ${reason} and ${changedValueInSentence(`becomes a candidate in term ${s.currentTerm}`)}`,
   })
   ctx.explain?.({ line: 'timeout.ask' })
   requestVotes(turn, 'requestVote', s.currentTerm)
@@ -67,12 +67,14 @@ function requestVotes(turn: RaftStepContext, kind: VoteRequest['kind'], term: nu
   const { reaches } = s.campaign
   s.votes = [self]
   resetRaftServerTimer(turn)
-  if (isConfigurationMajority(configuration, (name) => name === self)) return winElection(turn, 'is the only member')
+  if (hasMajorityInConfiguration(configuration, (name) => name === self)) return winElection(turn, 'is the only member')
   const request = { kind, term, lastLogIndex: lastLogIndex(s), lastLogTerm: lastLogTerm(s) }
-  const others = configurationVoters(configuration).filter((name) => name !== self && (reaches?.includes(name) ?? true))
+  const others = votersInConfiguration(configuration).filter(
+    (name) => name !== self && (reaches?.includes(name) ?? true),
+  )
   for (const name of others) ctx.send(name, request)
   ctx.explain?.({
-    sends: say`${kind === 'requestVote' ? 'votes for itself and ' : ''}sends ${callSegment(raftMessageLabel(request))} to ${reaches ? others.join(', ') || 'no server' : 'the others'}`,
+    sends: say`${kind === 'requestVote' ? 'votes for itself and ' : ''}sends ${messageInSentence(raftMessageLabel(request))} to ${reaches ? others.join(', ') || 'no server' : 'the others'}`,
   })
 }
 
@@ -94,10 +96,10 @@ export function onRequestVote(turn: RaftStepContext, request: VoteRequest, candi
   if (
     s.leaderId !== null &&
     its <= own &&
-    !configurationVoters(latestConfiguration(s, settings.servers)).includes(candidate)
+    !votersInConfiguration(latestConfiguration(s, settings.servers)).includes(candidate)
   )
     return ctx.explain?.({
-      says: say`Server ${nodeSegment(self)} ignores the RequestVote from ${nodeSegment(candidate)}: it already has a leader and does not know ${nodeSegment(candidate)} as a cluster member`,
+      says: say`Server ${nodeInSentence(self)} ignores the RequestVote from ${nodeInSentence(candidate)}: it already has a leader and does not know ${nodeInSentence(candidate)} as a cluster member`,
     })
   const termChange = updateTerm(turn, request.term, 'vote')
   const refusal = voteRefusalReason(turn, request, candidate)
@@ -111,13 +113,13 @@ export function onRequestVote(turn: RaftStepContext, request: VoteRequest, candi
     refusal === undefined
       ? {
           line: 'vote.grant',
-          says: say`Server ${nodeSegment(self)} receives RequestVote${termChange && `, ${termChange}`} and ${changeSegment(`votes for candidate ${candidate}`)}`,
-          sends: say`replies with ${callSegment(raftMessageLabel(answer))}`,
+          says: say`Server ${nodeInSentence(self)} receives RequestVote${termChange && `, ${termChange}`} and ${changedValueInSentence(`votes for candidate ${candidate}`)}`,
+          sends: say`replies with ${messageInSentence(raftMessageLabel(answer))}`,
         }
       : {
           line: 'vote.refuse',
-          says: say`Server ${nodeSegment(self)} ${termChange && `${termChange} but `}refuses to vote for ${nodeSegment(candidate)}: ${refusal}`,
-          sends: say`replies with ${callSegment(raftMessageLabel(answer))}`,
+          says: say`Server ${nodeInSentence(self)} ${termChange && `${termChange} but `}refuses to vote for ${nodeInSentence(candidate)}: ${refusal}`,
+          sends: say`replies with ${messageInSentence(raftMessageLabel(answer))}`,
         },
   )
 }
@@ -161,11 +163,11 @@ export function onRequestPreVote(
   ctx.explain?.({
     ...(!hasLiveLeader && { line: 'probe.grant' }),
     says: hasLiveLeader
-      ? say`Server ${nodeSegment(self)} refuses the pre-vote for ${nodeSegment(candidate)}, because the current leader is still alive`
+      ? say`Server ${nodeInSentence(self)} refuses the pre-vote for ${nodeInSentence(candidate)}, because the current leader is still alive`
       : isBehind
-        ? say`Server ${nodeSegment(self)} refuses the pre-vote for ${nodeSegment(candidate)}, because its own term or log is newer`
-        : say`Server ${nodeSegment(self)} grants the pre-vote: it would vote for ${nodeSegment(candidate)} in a real election`,
-    sends: say`replies with ${callSegment(raftMessageLabel(answer))}`,
+        ? say`Server ${nodeInSentence(self)} refuses the pre-vote for ${nodeInSentence(candidate)}, because its own term or log is newer`
+        : say`Server ${nodeInSentence(self)} grants the pre-vote: it would vote for ${nodeInSentence(candidate)} in a real election`,
+    sends: say`replies with ${messageInSentence(raftMessageLabel(answer))}`,
   })
 }
 
@@ -180,24 +182,24 @@ export function onVoteReply(
   const termChange = isAhead ? '' : updateTerm(turn, term, 'count')
   if (termChange)
     return ctx.explain?.({
-      says: say`Server ${nodeSegment(self)} receives a reply from ${nodeSegment(voter)} and ${changeSegment(termChange)}`,
+      says: say`Server ${nodeInSentence(self)} receives a reply from ${nodeInSentence(voter)} and ${changedValueInSentence(termChange)}`,
     })
   if (s.role !== (kind === 'vote' ? 'candidate' : 'precandidate') || term !== s.currentTerm + Number(isAhead))
     return ctx.announce?.({
       routine: true,
-      says: say`Server ${nodeSegment(self)} ignores the reply from ${nodeSegment(voter)}, because that round of voting is over`,
+      says: say`Server ${nodeInSentence(self)} ignores the reply from ${nodeInSentence(voter)}, because that round of voting is over`,
     })
   if (voteGranted && !s.votes.includes(voter)) s.votes.push(voter)
   const configuration = latestConfiguration(s, settings.servers)
   const hasVoted = (name: string) => s.votes.includes(name)
-  const wins = isConfigurationMajority(configuration, hasVoted)
+  const wins = hasMajorityInConfiguration(configuration, hasVoted)
   const ballot = kind === 'vote' ? 'vote' : 'pre-vote'
-  const votes = `${ballot}s from ${describeMajorityTally(configuration, hasVoted)}`
-  ctx.explain?.({ line: 'count.majority', value: formatMajorityTally(configuration, hasVoted), outcome: wins })
+  const votes = `${ballot}s from ${describeCountTowardMajority(configuration, hasVoted)}`
+  ctx.explain?.({ line: 'count.majority', value: formatCountTowardMajority(configuration, hasVoted), outcome: wins })
   if (wins) winElection(turn, `has ${votes}`)
   else
     ctx.explain?.({
-      says: say`${kind === 'vote' ? 'Candidate' : 'Server'} ${nodeSegment(self)} ${voteGranted ? 'receives' : 'does not get'} the ${ballot} of ${nodeSegment(voter)}. It has ${voteGranted ? changeSegment(votes) : votes}, which is not enough to win`,
+      says: say`${kind === 'vote' ? 'Candidate' : 'Server'} ${nodeInSentence(self)} ${voteGranted ? 'receives' : 'does not get'} the ${ballot} of ${nodeInSentence(voter)}. It has ${voteGranted ? changedValueInSentence(votes) : votes}, which is not enough to win`,
     })
 }
 
@@ -208,7 +210,7 @@ function winElection(turn: RaftStepContext, reason: string): void {
   s.leaderId = self
   ctx.announce?.({
     line: 'count.lead',
-    says: say`Candidate ${nodeSegment(self)} ${reason} and ${changeSegment(`becomes leader of term ${s.currentTerm}`)}`,
+    says: say`Candidate ${nodeInSentence(self)} ${reason} and ${changedValueInSentence(`becomes leader of term ${s.currentTerm}`)}`,
     milestone: raftMilestones.becomeLeader(self, s.currentTerm),
   })
   Object.assign(s, initialLeaderProgress(s, self, settings.servers))
@@ -219,7 +221,7 @@ function winElection(turn: RaftStepContext, reason: string): void {
   }
   resetRaftServerTimer(turn)
   broadcastAppendEntries(turn, 'count.tell')
-  advanceLeader(turn)
+  processPendingLeaderWork(turn)
 }
 
 /**

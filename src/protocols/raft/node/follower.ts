@@ -1,4 +1,10 @@
-import { callSegment, changeSegment, nodeSegment, type Sentence, say } from '../../../engine/kernel/role.ts'
+import {
+  changedValueInSentence,
+  messageInSentence,
+  nodeInSentence,
+  type Sentence,
+  say,
+} from '../../../engine/kernel/role.ts'
 import { formatLogEntryRange, raftMessageLabel } from '../labels.ts'
 import { lastLogIndex, logEntriesBetween, logTermAt } from '../log.ts'
 import { raftMilestones } from '../milestones.ts'
@@ -58,8 +64,8 @@ export function onLeaderMessage(
   const clauses = all.flatMap((action, i) => [i === 0 ? ' ' : i === all.length - 1 ? ' and ' : ', ', ...action])
   ctx.announce?.({
     ...(actions.length === 0 && message.isBeat && { routine: true }),
-    says: say`Server ${nodeSegment(self)}${clauses}${actions.length === 0 ? ' and has nothing to add to its log' : ''}`,
-    ...(actions.length < 3 && { sends: say`replies with ${callSegment(raftMessageLabel(answer))}` }),
+    says: say`Server ${nodeInSentence(self)}${clauses}${actions.length === 0 ? ' and has nothing to add to its log' : ''}`,
+    ...(actions.length < 3 && { sends: say`replies with ${messageInSentence(raftMessageLabel(answer))}` }),
   })
 }
 
@@ -92,7 +98,7 @@ function appendEntries(
   if (firstNew >= 0) {
     const from = prevLogIndex + 1 + firstNew
     if (from <= last) {
-      effects.push([changeSegment(`deletes conflicting ${formatLogEntryRange(from, last)}`)])
+      effects.push([changedValueInSentence(`deletes conflicting ${formatLogEntryRange(from, last)}`)])
       ctx.announce?.({
         line: 'append.conflict',
         value: `index ${from}`,
@@ -100,7 +106,7 @@ function appendEntries(
       })
     }
     s.log = Object.freeze([...logEntriesBetween(s, 0, from - 1), ...entries.slice(firstNew)])
-    effects.push([changeSegment(`appends ${from <= last ? 'new ' : ''}${formatLogEntryRange(from, index)}`)])
+    effects.push([changedValueInSentence(`appends ${from <= last ? 'new ' : ''}${formatLogEntryRange(from, index)}`)])
   }
   ctx.explain?.({
     line: 'append.commit',
@@ -110,7 +116,7 @@ function appendEntries(
   if (firstNew >= 0) ctx.explain?.({ line: 'append.store', value: `up to index ${index}` })
   const committed = Math.min(leaderCommit, index)
   if (committed > s.commitIndex) {
-    effects.push([changeSegment(`sets commitIndex to ${committed}`)])
+    effects.push([changedValueInSentence(`sets commitIndex to ${committed}`)])
     ctx.explain?.({ line: 'append.apply' })
     commitAndApplyUpTo(turn, committed)
   }
@@ -129,5 +135,9 @@ function installSnapshot(
   s.commitIndex = index
   ctx.explain?.({ line: 'install.keep', value: String(s.log.length) })
   ctx.announce?.({ line: 'install.reset', milestone: raftMilestones.installSnapshot(self) })
-  return { success: true, index, effects: [[changeSegment(`loads the snapshot of ${formatLogEntryRange(1, index)}`)]] }
+  return {
+    success: true,
+    index,
+    effects: [[changedValueInSentence(`loads the snapshot of ${formatLogEntryRange(1, index)}`)]],
+  }
 }

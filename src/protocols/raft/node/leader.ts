@@ -1,6 +1,6 @@
-import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import {
-  describeMajorityTally,
+  describeCountTowardMajority,
   formatLogEntryRange,
   formatRaftCommand,
   formatRaftRequest,
@@ -8,8 +8,8 @@ import {
 } from '../labels.ts'
 import {
   appendLogEntry,
-  formatMajorityTally,
-  isConfigurationMajority,
+  formatCountTowardMajority,
+  hasMajorityInConfiguration,
   lastLogIndex,
   lastLogTerm,
   latestConfiguration,
@@ -41,15 +41,15 @@ export function onRaftClientRequest(
     const redirect = { kind: 'redirect', seq, leaderId: s.leaderId } as const
     ctx.send(client, redirect)
     return ctx.explain?.({
-      says: say`Server ${nodeSegment(self)} is not the leader, so it cannot handle the request`,
-      sends: say`sends ${callSegment(raftMessageLabel(redirect))} to client ${nodeSegment(client)}`,
+      says: say`Server ${nodeInSentence(self)} is not the leader, so it cannot handle the request`,
+      sends: say`sends ${messageInSentence(raftMessageLabel(redirect))} to client ${nodeInSentence(client)}`,
     })
   }
   const isKnown = settings.code.has('serve.known') && isRequestApplied(s.machine, serial)
   if (settings.code.has('serve.known')) ctx.explain?.({ line: 'serve.known', value: `seq ${seq}`, outcome: isKnown })
   if (isKnown) {
     ctx.explain?.({
-      says: say`Leader ${nodeSegment(self)} detects a duplicate: it has already applied request ${seq} of client ${nodeSegment(client)}`,
+      says: say`Leader ${nodeInSentence(self)} detects a duplicate: it has already applied request ${seq} of client ${nodeInSentence(client)}`,
     })
     return sendSavedReply(turn, serial)
   }
@@ -57,26 +57,26 @@ export function onRaftClientRequest(
     s.goal = Object.freeze({ members: Object.freeze([...asked.members]), serial })
     ctx.explain?.({
       line: 'change.catchUp',
-      says: say`Leader ${nodeSegment(self)} is asked to change the membership`,
+      says: say`Leader ${nodeInSentence(self)} is asked to change the membership`,
     })
   } else if (asked.do === 'get' && settings.readIndex) {
     s.reads.push({ ...serial, key: asked.key, round: ++s.round })
     ctx.explain?.({
       line: 'serve.read',
-      says: say`Leader ${nodeSegment(self)} does not add ${callSegment(formatRaftRequest(asked))} to its log, but must check that it is still the leader`,
+      says: say`Leader ${nodeInSentence(self)} does not add ${messageInSentence(formatRaftRequest(asked))} to its log, but must check that it is still the leader`,
     })
   } else {
     appendLogEntry(s, { command: asked, serial })
     ctx.explain?.({
       line: 'serve.append',
       value: `index ${lastLogIndex(s)}`,
-      says: say`Leader ${nodeSegment(self)} ${changeSegment(`appends ${formatRaftCommand(asked)}`)} to its log as entry ${lastLogIndex(s)}`,
+      says: say`Leader ${nodeInSentence(self)} ${changedValueInSentence(`appends ${formatRaftCommand(asked)}`)} to its log as entry ${lastLogIndex(s)}`,
     })
   }
   // A leader learns what is committed only by committing an entry of its own term.
   if (lastLogTerm(s) !== s.currentTerm) appendLogEntry(s, { command: { do: 'noop' } })
   broadcastAppendEntries(turn, asked.do === 'change' ? 'change.catchUp' : 'serve.send')
-  advanceLeader(turn)
+  processPendingLeaderWork(turn)
 }
 
 export function onAppendEntriesReply(
@@ -88,7 +88,7 @@ export function onAppendEntriesReply(
   const termChange = updateTerm(turn, term, 'commit')
   if (termChange)
     return ctx.explain?.({
-      says: say`Server ${nodeSegment(self)} receives a reply from ${nodeSegment(follower)} and ${changeSegment(termChange)}`,
+      says: say`Server ${nodeInSentence(self)} receives a reply from ${nodeInSentence(follower)} and ${changedValueInSentence(termChange)}`,
     })
   const isCurrent = s.role === 'leader' && term === s.currentTerm
   const [match = 0, next = 1] = [s.matchIndex[follower], s.nextIndex[follower]]
@@ -101,18 +101,18 @@ export function onAppendEntriesReply(
       line: 'commit.back',
       value: 'failure',
       outcome: true,
-      says: say`Leader ${nodeSegment(self)} learns that the log of ${nodeSegment(follower)} does not match its own, and ${changeSegment(`lowers nextIndex to ${index + 1}`)}`,
+      says: say`Leader ${nodeInSentence(self)} learns that the log of ${nodeInSentence(follower)} does not match its own, and ${changedValueInSentence(`lowers nextIndex to ${index + 1}`)}`,
     })
     replicateToFollower(turn, follower)
   } else if (confirms && s.reads.length > 0)
     ctx.explain?.({
       line: 'serve.confirm',
-      says: say`Server ${nodeSegment(follower)} confirms that ${nodeSegment(self)} is still the leader, so ${nodeSegment(self)} checks whether it can answer the waiting reads`,
+      says: say`Server ${nodeInSentence(follower)} confirms that ${nodeInSentence(self)} is still the leader, so ${nodeInSentence(self)} checks whether it can answer the waiting reads`,
     })
   else
     return ctx.announce?.({
       routine: true,
-      says: say`Server ${nodeSegment(self)} receives a reply from ${nodeSegment(follower)} that contains no new information`,
+      says: say`Server ${nodeInSentence(self)} receives a reply from ${nodeInSentence(follower)} that contains no new information`,
     })
   serveReads(turn)
 }
@@ -124,11 +124,11 @@ function onMatch(turn: RaftStepContext, follower: string, index: number): void {
   ctx.explain?.({ line: 'commit.match', value: String(index) })
   if (index <= s.commitIndex)
     ctx.explain?.({
-      says: say`Leader ${nodeSegment(self)} records that ${nodeSegment(follower)} now stores entry ${index}, which is already committed`,
+      says: say`Leader ${nodeInSentence(self)} records that ${nodeInSentence(follower)} now stores entry ${index}, which is already committed`,
     })
   else tryCommit(turn, index)
   if (index < lastLogIndex(s) && !s.isHeld) replicateToFollower(turn, follower)
-  advanceLeader(turn)
+  processPendingLeaderWork(turn)
 }
 
 const storesEntry =
@@ -140,7 +140,7 @@ const storesEntry =
 function lastOnMajority(turn: RaftStepContext, upTo: number): number {
   const configuration = latestConfiguration(turn.s, turn.settings.servers)
   let index = upTo
-  while (index > turn.s.commitIndex && !isConfigurationMajority(configuration, storesEntry(turn, index))) index--
+  while (index > turn.s.commitIndex && !hasMajorityInConfiguration(configuration, storesEntry(turn, index))) index--
   return index
 }
 
@@ -154,12 +154,12 @@ function tryCommit(turn: RaftStepContext, upTo: number): void {
   const isOnMajority = found > s.commitIndex
   const n = isOnMajority ? found : upTo
   const replicaCount = ctx.explain
-    ? formatMajorityTally(latestConfiguration(s, settings.servers), storesEntry(turn, n))
+    ? formatCountTowardMajority(latestConfiguration(s, settings.servers), storesEntry(turn, n))
     : ''
   const holders = ctx.explain
-    ? describeMajorityTally(latestConfiguration(s, settings.servers), storesEntry(turn, n))
+    ? describeCountTowardMajority(latestConfiguration(s, settings.servers), storesEntry(turn, n))
     : ''
-  const knows = say`Leader ${nodeSegment(self)} knows that entry ${n} is on ${holders}`
+  const knows = say`Leader ${nodeInSentence(self)} knows that entry ${n} is on ${holders}`
   ctx.explain?.({ line: 'commit.majority', value: replicaCount, outcome: isOnMajority })
   if (!isOnMajority) return ctx.explain?.({ says: say`${knows}, which is not enough to commit it` })
   if (settings.code.has('commit.ownTerm')) {
@@ -176,7 +176,7 @@ function tryCommit(turn: RaftStepContext, upTo: number): void {
   }
   ctx.announce?.({
     line: 'commit.apply',
-    says: say`Leader ${nodeSegment(self)} ${changeSegment(`commits ${formatLogEntryRange(s.commitIndex + 1, n)}`)}, ${n === s.commitIndex + 1 ? 'which' : `because entry ${n}`} is on a majority (${holders})`,
+    says: say`Leader ${nodeInSentence(self)} ${changedValueInSentence(`commits ${formatLogEntryRange(s.commitIndex + 1, n)}`)}, ${n === s.commitIndex + 1 ? 'which' : `because entry ${n}`} is on a majority (${holders})`,
     milestone: raftMilestones.commit(self, n),
   })
   commitAndApplyUpTo(turn, n)
@@ -186,7 +186,7 @@ function tryCommit(turn: RaftStepContext, upTo: number): void {
  * Commits entries, serves reads and continues a membership change as far as possible without another reply. This
  * matters if the leader alone is a majority, or if the configuration has changed.
  */
-export function advanceLeader(turn: RaftStepContext): void {
+export function processPendingLeaderWork(turn: RaftStepContext): void {
   const { s } = turn
   do {
     const n = lastOnMajority(turn, lastLogIndex(s))
@@ -205,7 +205,7 @@ function serveReads(turn: RaftStepContext): void {
   const configuration = latestConfiguration(s, settings.servers)
   const isConfirmed = (round: number) =>
     !settings.code.has('serve.confirm') ||
-    isConfigurationMajority(configuration, (name) => name === self || (s.heardRound[name] ?? 0) >= round)
+    hasMajorityInConfiguration(configuration, (name) => name === self || (s.heardRound[name] ?? 0) >= round)
   for (let read = s.reads[0]; read && isConfirmed(read.round); read = s.reads[0]) {
     replyToRaftClient(turn, read, readStateMachine(s.machine, read.key))
     s.reads.shift()

@@ -1,8 +1,8 @@
-import { changeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, say } from '../../../engine/kernel/role.ts'
 import { encodeRaftCommand } from '../labels.ts'
 import { appendLogEntry, latestConfiguration, logTermAt } from '../log.ts'
 import { raftMilestones } from '../milestones.ts'
-import type { RaftConfiguration, RaftStepContext } from '../state.ts'
+import type { RaftClusterMembership, RaftStepContext } from '../state.ts'
 import { broadcastAppendEntries } from './replication.ts'
 import { isRequestApplied, replyToRaftClient } from './stateMachine.ts'
 import { becomeFollower } from './termsAndTimers.ts'
@@ -29,7 +29,7 @@ export function advanceMembershipChange(turn: RaftStepContext): boolean {
     s.goal = null
   }
   if (!members.includes(self)) {
-    ctx.explain?.({ line: 'change.leave', sends: say`${changeSegment('steps down')}` })
+    ctx.explain?.({ line: 'change.leave', sends: say`${changedValueInSentence('steps down')}` })
     becomeFollower(turn)
   }
   if (s.goal === null) return false
@@ -47,7 +47,7 @@ export function advanceMembershipChange(turn: RaftStepContext): boolean {
   )
 }
 
-function configure(turn: RaftStepContext, configuration: RaftConfiguration, line: string): true {
+function configure(turn: RaftStepContext, configuration: RaftClusterMembership, line: string): true {
   const { s, ctx } = turn
   const { goal } = s
   const command = { do: 'configure', ...configuration } as const
@@ -55,7 +55,7 @@ function configure(turn: RaftStepContext, configuration: RaftConfiguration, line
   appendLogEntry(s, { command, ...(isLast && { serial: goal.serial }) })
   ctx.announce?.({
     line,
-    sends: say`${changeSegment(`appends ${encodeRaftCommand(command)}`)}`,
+    sends: say`${changedValueInSentence(`appends ${encodeRaftCommand(command)}`)}`,
     milestone: configuration.old ? raftMilestones.appendJointConfig() : raftMilestones.appendNewConfig(),
   })
   broadcastAppendEntries(turn, line)

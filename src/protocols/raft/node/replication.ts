@@ -1,6 +1,6 @@
-import { callSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { raftMessageLabel } from '../labels.ts'
-import { configurationVoters, latestConfiguration, logEntriesBetween, logTermAt } from '../log.ts'
+import { latestConfiguration, logEntriesBetween, logTermAt, votersInConfiguration } from '../log.ts'
 import type { RaftMessage, RaftStepContext } from '../state.ts'
 import { resetRaftServerTimer } from './termsAndTimers.ts'
 
@@ -11,8 +11,8 @@ import { resetRaftServerTimer } from './termsAndTimers.ts'
 function followersOf({ s, self, settings: { servers } }: RaftStepContext): string[] {
   const latest = latestConfiguration(s, servers)
   const leaving =
-    latest.index > s.commitIndex ? configurationVoters(latestConfiguration(s, servers, s.commitIndex)) : []
-  const wanted = [...configurationVoters(latest), ...leaving, ...(s.goal?.members ?? [])]
+    latest.index > s.commitIndex ? votersInConfiguration(latestConfiguration(s, servers, s.commitIndex)) : []
+  const wanted = [...votersInConfiguration(latest), ...leaving, ...(s.goal?.members ?? [])]
   return servers.filter((name) => name !== self && wanted.includes(name))
 }
 
@@ -39,12 +39,12 @@ function sendEntries(
   return message
 }
 
-const withArticle = (name: string) => say`${name === 'heartbeat' ? 'a ' : ''}${callSegment(name)}`
+const withArticle = (name: string) => say`${name === 'heartbeat' ? 'a ' : ''}${messageInSentence(name)}`
 
 /** Sends a follower the entries from its `nextIndex`, or the snapshot if those entries were discarded. */
 export function replicateToFollower(turn: RaftStepContext, follower: string, maxEntries?: number): RaftMessage {
   const message = sendEntries(turn, follower, false, maxEntries)
-  turn.ctx.explain?.({ sends: say`sends ${withArticle(raftMessageLabel(message))} to ${nodeSegment(follower)}` })
+  turn.ctx.explain?.({ sends: say`sends ${withArticle(raftMessageLabel(message))} to ${nodeInSentence(follower)}` })
   return message
 }
 
@@ -68,6 +68,6 @@ export function sendLeaderHeartbeats(turn: RaftStepContext): void {
   turn.ctx.announce?.({
     routine: true,
     line: 'send.entries',
-    says: say`Leader ${nodeSegment(turn.self)} sends its periodic heartbeats, so that the followers do not start an election`,
+    says: say`Leader ${nodeInSentence(turn.self)} sends its periodic heartbeats, so that the followers do not start an election`,
   })
 }

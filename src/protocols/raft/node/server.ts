@@ -1,5 +1,5 @@
-import { nodeSegment, type Role, say } from '../../../engine/kernel/role.ts'
-import { runAndRecordHistory } from '../historyVariables.ts'
+import { nodeInSentence, type Role, say } from '../../../engine/kernel/role.ts'
+import { runAndUpdateHistoryVariables } from '../historyVariables.ts'
 import type {
   RaftCommand,
   RaftContext,
@@ -22,7 +22,7 @@ import { expireLeaderLease, initialFollowerFields, resetRaftServerTimer } from '
  */
 export function raftServerRole(settings: RaftSettings): Role<RaftServerState, RaftMessage, RaftTimer, RaftCommand> {
   const step = (s: RaftServerState, ctx: RaftContext, rule: (turn: RaftStepContext) => void) =>
-    runAndRecordHistory(s, () => {
+    runAndUpdateHistoryVariables(s, () => {
       const turn = { s, self: ctx.self as string, ctx, settings }
       const before = s.commitIndex
       rule(turn)
@@ -61,7 +61,7 @@ function onTimer(turn: RaftStepContext, { kind }: RaftTimer): void {
     turn.s.loyalty = null
     return turn.ctx.announce?.({
       routine: true,
-      says: say`Server ${nodeSegment(turn.self)} has not heard from the leader for a while, so it no longer assumes that the leader is alive`,
+      says: say`Server ${nodeInSentence(turn.self)} has not heard from the leader for a while, so it no longer assumes that the leader is alive`,
     })
   }
   turn.s.timer = null
@@ -75,33 +75,33 @@ function onCommand(turn: RaftStepContext, command: RaftCommand): void {
     case 'timeout': {
       const { do: _, ...campaign } = command
       return s.role === 'leader'
-        ? ctx.explain?.({ says: say`Server ${nodeSegment(self)} is the leader, so it has no election timeout` })
+        ? ctx.explain?.({ says: say`Server ${nodeInSentence(self)} is the leader, so it has no election timeout` })
         : onElectionTimeout(turn, campaign)
     }
     case 'replicate': {
       if (s.role !== 'leader')
         return ctx.explain?.({
-          says: say`Server ${nodeSegment(self)} is not the leader, so it cannot send AppendEntries`,
+          says: say`Server ${nodeInSentence(self)} is not the leader, so it cannot send AppendEntries`,
         })
       const { kind } = replicateToFollower(turn, command.to, 1)
       return ctx.explain?.({
         line: kind === 'installSnapshot' ? 'send.snapshot' : 'send.entries',
-        says: say`Leader ${nodeSegment(self)} replicates its log`,
+        says: say`Leader ${nodeInSentence(self)} replicates its log`,
       })
     }
     case 'snapshot':
-      ctx.explain?.({ line: 'compact.save', says: say`Server ${nodeSegment(self)} compacts its log` })
+      ctx.explain?.({ line: 'compact.save', says: say`Server ${nodeInSentence(self)} compacts its log` })
       return takeRaftSnapshot(turn)
     case 'pause':
       s.isPaused = true
-      return ctx.announce?.({ routine: true, says: say`Server ${nodeSegment(self)} is about to be paused` })
+      return ctx.announce?.({ routine: true, says: say`Server ${nodeInSentence(self)} is about to be paused` })
     default:
       if (command.do !== 'start') s.isHeld = command.do === 'hold'
       expireLeaderLease(turn)
       resetRaftServerTimer(turn)
       ctx.announce?.({
         routine: true,
-        says: say`Server ${nodeSegment(self)} ${s.isHeld ? 'freezes' : 'starts'} its ${s.role === 'leader' ? 'heartbeat' : 'election'} timer`,
+        says: say`Server ${nodeInSentence(self)} ${s.isHeld ? 'freezes' : 'starts'} its ${s.role === 'leader' ? 'heartbeat' : 'election'} timer`,
       })
   }
 }
@@ -110,7 +110,7 @@ function onRecover(turn: RaftStepContext): void {
   const { s, self, ctx, settings } = turn
   if (s.isPaused)
     ctx.explain?.({
-      says: say`Server ${nodeSegment(self)} resumes with its state unchanged: it is still a ${s.role} in term ${s.currentTerm}`,
+      says: say`Server ${nodeInSentence(self)} resumes with its state unchanged: it is still a ${s.role} in term ${s.currentTerm}`,
     })
   else {
     Object.assign(s, initialFollowerFields(), {
@@ -122,7 +122,7 @@ function onRecover(turn: RaftStepContext): void {
     else s.votedFor = null
     ctx.explain?.({
       line: 'restart.follow',
-      says: say`Server ${nodeSegment(self)} recovers as a follower. It reads its term and log from disk, but must learn commitIndex again from a leader`,
+      says: say`Server ${nodeInSentence(self)} recovers as a follower. It reads its term and log from disk, but must learn commitIndex again from a leader`,
     })
   }
   Object.assign(s, { timer: null, loyalty: null, isPaused: false })

@@ -1,4 +1,4 @@
-import { callSegment, changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { formatLogEntryRange, raftMessageLabel } from '../labels.ts'
 import { latestConfiguration, logEntriesBetween, logTermAt } from '../log.ts'
 import type { RaftLogEntry, RaftRequestId, RaftStateMachine, RaftStepContext } from '../state.ts'
@@ -16,7 +16,7 @@ export function replyToRaftClient(
 ): void {
   const message = { kind: 'reply', seq, value } as const
   ctx.send(client, message)
-  ctx.explain?.({ sends: say`sends ${callSegment(raftMessageLabel(message))} to ${nodeSegment(client)}` })
+  ctx.explain?.({ sends: say`sends ${messageInSentence(raftMessageLabel(message))} to ${nodeInSentence(client)}` })
 }
 
 /** Sends the saved reply to a request, unless its client has already moved on to a later request. */
@@ -67,5 +67,5 @@ export function takeRaftSnapshot({ s, ctx, settings }: RaftStepContext): void {
     configuration: index > 0 ? configuration : snapshot.configuration,
     covers,
   })
-  ctx.explain?.({ sends: say`${changeSegment(`takes a snapshot of ${formatLogEntryRange(1, commitIndex)}`)}` })
+  ctx.explain?.({ sends: say`${changedValueInSentence(`takes a snapshot of ${formatLogEntryRange(1, commitIndex)}`)}` })
 }

@@ -1,6 +1,12 @@
-import { changeSegment, say } from '../../../engine/kernel/role.ts'
-import { addAccess, numberedNames, readAccess, syncCallLine, type ThreadProgram } from '../program.ts'
-import { haircutsOutcomeCode, THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
+import { changedValueInSentence, say } from '../../../engine/kernel/role.ts'
+import {
+  createAtomicAddAccess,
+  createMemoryReadAccess,
+  createSynchronizationCallLine,
+  numberedThreadNames,
+  type ThreadProgram,
+} from '../program.ts'
+import { outcomeCodeForHaircutCount, THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
 
 const CHAIRS = 2
 
@@ -8,7 +14,7 @@ const CHAIRS = 2
  * Dijkstra's sleeping barber. The barber misses a notification that is sent just before he sleeps, whereas a semaphore
  * stores the signal.
  */
-export const barberProgram: ThreadProgram = {
+export const sleepingBarberProgram: ThreadProgram = {
   title: 'Sleeping barber',
   variants: { bell: 'Bell (notify)', semaphores: 'Semaphores' },
   threads: { noun: 'customers', singular: 'customer', min: 1, defaultCount: 3, max: 4 },
@@ -35,33 +41,34 @@ export const barberProgram: ThreadProgram = {
         lines: {
           look: hasBell && {
             text: 'while seated = 0',
-            access: readAccess('seated'),
+            access: createMemoryReadAccess('seated'),
             test: { holds: (_, { value }) => value === 0, otherwise: 'fetch' },
           },
           sleep: hasBell
             ? { text: '  wait(bell)', access: () => ({ op: 'wait', on: 'bell' }), goto: 'look', isIdle: true }
             : { text: 'down(guests)', access: () => ({ op: 'down', on: 'guests' }), isIdle: true },
-          lock: !hasBell && syncCallLine('lock', 'm'),
-          fetch: { text: 'seated = seated − 1', access: addAccess('seated', -1) },
-          unlock: !hasBell && syncCallLine('unlock', 'm'),
-          call: syncCallLine('up', 'turn'),
+          lock: !hasBell && createSynchronizationCallLine('lock', 'm'),
+          fetch: { text: 'seated = seated − 1', access: createAtomicAddAccess('seated', -1) },
+          unlock: !hasBell && createSynchronizationCallLine('unlock', 'm'),
+          call: createSynchronizationCallLine('up', 'turn'),
           cut: {
             text: 'cut hair',
-            access: addAccess('cuts', 1),
-            says: (_, { value }) => say`cuts a customer’s hair and completes ${changeSegment(`haircut ${value}`)}`,
+            access: createAtomicAddAccess('cuts', 1),
+            says: (_, { value }) =>
+              say`cuts a customer’s hair and completes ${changedValueInSentence(`haircut ${value}`)}`,
           },
         },
       },
       {
         name: 'customer',
         signature: 'customer()',
-        threads: numberedNames('C', threads),
+        threads: numberedThreadNames('C', threads),
         rounds,
         lines: {
-          lock: !hasBell && syncCallLine('lock', 'm'),
+          lock: !hasBell && createSynchronizationCallLine('lock', 'm'),
           look: {
             text: `if seated ≥ ${CHAIRS}`,
-            access: readAccess('seated'),
+            access: createMemoryReadAccess('seated'),
             test: { holds: (_, { value }) => value >= CHAIRS, otherwise: 'sit' },
           },
           leave: hasBell
@@ -69,16 +76,18 @@ export const barberProgram: ThreadProgram = {
             : { text: '  unlock(m); leave', access: () => ({ op: 'unlock', on: 'm' }), goto: 'end' },
           sit: {
             text: 'seated = seated + 1',
-            access: addAccess('seated', 1),
+            access: createAtomicAddAccess('seated', 1),
             violation: (_, { value }) => value > CHAIRS && 'sharedChair',
           },
-          ring: hasBell ? syncCallLine('notify', 'bell') : syncCallLine('up', 'guests'),
-          unlock: !hasBell && syncCallLine('unlock', 'm'),
-          wait: syncCallLine('down', 'turn'),
+          ring: hasBell
+            ? createSynchronizationCallLine('notify', 'bell')
+            : createSynchronizationCallLine('up', 'guests'),
+          unlock: !hasBell && createSynchronizationCallLine('unlock', 'm'),
+          wait: createSynchronizationCallLine('down', 'turn'),
         },
       },
     ]
   },
   leftoverWork: ({ seated }) => seated?.value !== 0 && THREADS_OUTCOME_CODES.unservedCustomer,
-  outcome: ({ cuts }, wrong) => wrong ?? haircutsOutcomeCode(cuts?.value ?? 0),
+  outcome: ({ cuts }, wrong) => wrong ?? outcomeCodeForHaircutCount(cuts?.value ?? 0),
 }

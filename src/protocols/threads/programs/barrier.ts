@@ -1,4 +1,4 @@
-import { numberedNames, syncCallLine, type ThreadProgram } from '../program.ts'
+import { createSynchronizationCallLine, numberedThreadNames, type ThreadProgram } from '../program.ts'
 import { THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
 
 /** A computation in phases: each thread needs the value that its neighbor wrote in the same round. */
@@ -12,16 +12,16 @@ export const barrierProgram: ThreadProgram = {
     meaning: 'Every thread reads the value that its neighbor wrote in the same round.',
   },
   shared: ({ variant, threads }) => ({
-    ...Object.fromEntries(numberedNames('part ', threads).map((name) => [name, { kind: 'variable' }])),
+    ...Object.fromEntries(numberedThreadNames('part ', threads).map((name) => [name, { kind: 'variable' }])),
     ...(variant === 'barrier' && { all: { kind: 'barrier', value: threads, signaledBy: 'phase' } }),
   }),
   routines({ variant, threads, rounds }) {
-    const meet = variant === 'barrier' && { ...syncCallLine('arrive', 'all'), text: 'barrier(all)' }
+    const meet = variant === 'barrier' && { ...createSynchronizationCallLine('arrive', 'all'), text: 'barrier(all)' }
     return [
       {
         name: 'phase',
         signature: 'compute(i)',
-        threads: numberedNames('T', threads),
+        threads: numberedThreadNames('T', threads),
         rounds,
         lines: {
           write: {

@@ -1,5 +1,10 @@
-import { changeSegment, say } from '../../../engine/kernel/role.ts'
-import { addAccess, numberedNames, syncCallLine, type ThreadProgram } from '../program.ts'
+import { changedValueInSentence, say } from '../../../engine/kernel/role.ts'
+import {
+  createAtomicAddAccess,
+  createSynchronizationCallLine,
+  numberedThreadNames,
+  type ThreadProgram,
+} from '../program.ts'
 import { THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
 
 const SLOTS = 2
@@ -21,44 +26,46 @@ export const boundedBufferProgram: ThreadProgram = {
     items: { kind: 'semaphore', signaledBy: 'produce' },
   }),
   routines({ variant, threads, rounds }) {
-    const lock = syncCallLine('lock', 'm')
+    const lock = createSynchronizationCallLine('lock', 'm')
     const entry = (on: string) =>
-      variant === 'lockFirst' ? { lock, down: syncCallLine('down', on) } : { down: syncCallLine('down', on), lock }
+      variant === 'lockFirst'
+        ? { lock, down: createSynchronizationCallLine('down', on) }
+        : { down: createSynchronizationCallLine('down', on), lock }
     return [
       {
         name: 'produce',
         signature: 'producer()',
-        threads: numberedNames('P', threads),
+        threads: numberedThreadNames('P', threads),
         rounds,
         lines: {
           ...entry('slots'),
           put: {
             text: 'add an item to buffer',
-            access: addAccess('buffer', 1),
+            access: createAtomicAddAccess('buffer', 1),
             says: (_, { value }) =>
-              say`adds an item to the buffer, so ${changeSegment(`${value} of its ${SLOTS} slots`)} ${value === 1 ? 'is' : 'are'} full`,
+              say`adds an item to the buffer, so ${changedValueInSentence(`${value} of its ${SLOTS} slots`)} ${value === 1 ? 'is' : 'are'} full`,
             violation: (_, { value }) => value > SLOTS && 'bufferOverflow',
           },
-          unlock: syncCallLine('unlock', 'm'),
-          up: syncCallLine('up', 'items'),
+          unlock: createSynchronizationCallLine('unlock', 'm'),
+          up: createSynchronizationCallLine('up', 'items'),
         },
       },
       {
         name: 'consume',
         signature: 'consumer()',
-        threads: numberedNames('C', threads),
+        threads: numberedThreadNames('C', threads),
         rounds,
         lines: {
           ...entry('items'),
           take: {
             text: 'take an item from buffer',
-            access: addAccess('buffer', -1),
+            access: createAtomicAddAccess('buffer', -1),
             says: (_, { value }) =>
-              say`takes an item from the buffer, so ${changeSegment(`${value} of its ${SLOTS} slots`)} ${value === 1 ? 'is' : 'are'} full`,
+              say`takes an item from the buffer, so ${changedValueInSentence(`${value} of its ${SLOTS} slots`)} ${value === 1 ? 'is' : 'are'} full`,
             violation: (_, { value }) => value < 0 && 'bufferUnderflow',
           },
-          unlock: syncCallLine('unlock', 'm'),
-          up: syncCallLine('up', 'slots'),
+          unlock: createSynchronizationCallLine('unlock', 'm'),
+          up: createSynchronizationCallLine('up', 'slots'),
         },
       },
     ]

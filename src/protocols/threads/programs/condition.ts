@@ -1,4 +1,10 @@
-import { addAccess, numberedNames, readAccess, syncCallLine, type ThreadProgram } from '../program.ts'
+import {
+  createAtomicAddAccess,
+  createMemoryReadAccess,
+  createSynchronizationCallLine,
+  numberedThreadNames,
+  type ThreadProgram,
+} from '../program.ts'
 import { THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
 
 /**
@@ -26,22 +32,22 @@ export const conditionVariableProgram: ThreadProgram = {
       threads: ['G'],
       rounds: threads * rounds,
       lines: {
-        lock: syncCallLine('lock', 'm'),
-        put: { text: 'items = items + 1', access: addAccess('items', 1) },
-        notify: syncCallLine('notify', 'filled'),
-        unlock: syncCallLine('unlock', 'm'),
+        lock: createSynchronizationCallLine('lock', 'm'),
+        put: { text: 'items = items + 1', access: createAtomicAddAccess('items', 1) },
+        notify: createSynchronizationCallLine('notify', 'filled'),
+        unlock: createSynchronizationCallLine('unlock', 'm'),
       },
     },
     {
       name: 'take',
       signature: 'consumer()',
-      threads: numberedNames('T', threads),
+      threads: numberedThreadNames('T', threads),
       rounds,
       lines: {
-        lock: syncCallLine('lock', 'm'),
+        lock: createSynchronizationCallLine('lock', 'm'),
         look: {
           text: `${variant} items ≤ 0`,
-          access: readAccess('items'),
+          access: createMemoryReadAccess('items'),
           test: { holds: (_, { value }) => value <= 0, otherwise: 'take' },
         },
         wait: {
@@ -51,10 +57,10 @@ export const conditionVariableProgram: ThreadProgram = {
         },
         take: {
           text: 'items = items − 1',
-          access: addAccess('items', -1),
+          access: createAtomicAddAccess('items', -1),
           violation: (_, { value }) => value < 0 && 'missingItem',
         },
-        unlock: syncCallLine('unlock', 'm'),
+        unlock: createSynchronizationCallLine('unlock', 'm'),
       },
     },
   ],

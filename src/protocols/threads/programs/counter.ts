@@ -1,6 +1,11 @@
-import { changeSegment, say } from '../../../engine/kernel/role.ts'
-import { letteredNames, readAccess, syncCallLine, type ThreadProgram } from '../program.ts'
-import { counterOutcomeCode } from '../releasedCodes.ts'
+import { changedValueInSentence, say } from '../../../engine/kernel/role.ts'
+import {
+  alphabeticThreadNames,
+  createMemoryReadAccess,
+  createSynchronizationCallLine,
+  type ThreadProgram,
+} from '../program.ts'
+import { outcomeCodeForCounterValue } from '../releasedCodes.ts'
 
 /** Threads increment a shared counter. Without a lock, an update can be lost. */
 export const sharedCounterProgram: ThreadProgram = {
@@ -20,25 +25,29 @@ export const sharedCounterProgram: ThreadProgram = {
     {
       name: 'add',
       signature: 'add_one()',
-      threads: letteredNames(threads),
+      threads: alphabeticThreadNames(threads),
       rounds,
       lines: {
-        lock: variant === 'lock' && syncCallLine('lock', 'm'),
-        read: { text: 'r = counter', access: readAccess('counter'), sets: (_, { value }) => ({ r: value }) },
+        lock: variant === 'lock' && createSynchronizationCallLine('lock', 'm'),
+        read: {
+          text: 'r = counter',
+          access: createMemoryReadAccess('counter'),
+          sets: (_, { value }) => ({ r: value }),
+        },
         add: {
           text: 'r = r + 1',
           sets: ({ locals: { r = 0 } }) => ({ r: r + 1 }),
           says: ({ locals: { r } }) =>
-            say`increments its local variable: ${changeSegment(`r = ${r}`)}. Other threads cannot see this change`,
+            say`increments its local variable: ${changedValueInSentence(`r = ${r}`)}. Other threads cannot see this change`,
         },
         write: {
           text: 'counter = r',
           access: ({ locals: { r = 0 } }) => ({ op: 'write', on: 'counter', value: r }),
           violation: (_, { before, value }) => value <= before && 'lostUpdate',
         },
-        unlock: variant === 'lock' && syncCallLine('unlock', 'm'),
+        unlock: variant === 'lock' && createSynchronizationCallLine('unlock', 'm'),
       },
     },
   ],
-  outcome: (cells) => counterOutcomeCode(cells.counter?.value ?? 0),
+  outcome: (cells) => outcomeCodeForCounterValue(cells.counter?.value ?? 0),
 }

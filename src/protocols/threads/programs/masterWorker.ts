@@ -1,5 +1,5 @@
-import { changeSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
-import { numberedNames, type ProgramLine, type ReceivedValue, type ThreadProgram } from '../program.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
+import { numberedThreadNames, type ProgramLine, type ReceivedValue, type ThreadProgram } from '../program.ts'
 import { THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
 
 /**
@@ -16,7 +16,7 @@ export const masterWorkerProgram: ThreadProgram = {
   },
   shared: () => ({}),
   routines({ variant, threads, rounds }) {
-    const workers = numberedNames('S', threads)
+    const workers = numberedThreadNames('S', threads)
     const send = (to: string, i: number): ProgramLine => ({
       text: `send(${to}, work(${i + 1}))`,
       send: () => ({ to, name: 'work', value: i + 1 }),
@@ -28,7 +28,7 @@ export const masterWorkerProgram: ThreadProgram = {
         receives: true,
         sets: (_, received) => ({ [`r${slotOf(received)}`]: received.value }),
         says: (_, received) =>
-          say`receives the result ${received.value} from ${nodeSegment(received.from as string)} and ${changeSegment(`stores it in r${slotOf(received)}`)}`,
+          say`receives the result ${received.value} from ${nodeInSentence(received.from as string)} and ${changedValueInSentence(`stores it in r${slotOf(received)}`)}`,
         violation: (_, received) => received.value !== (slotOf(received) + 1) ** 2 && 'misplacedResult',
       }
     }

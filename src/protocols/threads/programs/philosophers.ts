@@ -1,5 +1,5 @@
-import { changeSegment, say } from '../../../engine/kernel/role.ts'
-import { numberedNames, type ThreadLocalContext, type ThreadProgram, type ThreadRoutine } from '../program.ts'
+import { changedValueInSentence, say } from '../../../engine/kernel/role.ts'
+import { numberedThreadNames, type ThreadLocalContext, type ThreadProgram, type ThreadRoutine } from '../program.ts'
 import { THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
 
 /** Dijkstra's dining philosophers. Fork i is to the left of philosopher i. */
@@ -8,7 +8,8 @@ export const philosophersProgram: ThreadProgram = {
   variants: { left: 'Left fork first', oneRight: 'Lock ordering', polite: 'Release and retry' },
   threads: { noun: 'philosophers', min: 2, defaultCount: 5, max: 7 },
   lockNoun: 'fork',
-  shared: ({ threads }) => Object.fromEntries(numberedNames('fork ', threads).map((name) => [name, { kind: 'lock' }])),
+  shared: ({ threads }) =>
+    Object.fromEntries(numberedThreadNames('fork ', threads).map((name) => [name, { kind: 'lock' }])),
   routines({ variant, threads, rounds }) {
     const left = { text: 'fork[i]', of: ({ i }: ThreadLocalContext) => `fork ${i}` }
     const right = { text: 'fork[i+1]', of: ({ i }: ThreadLocalContext) => `fork ${(i % threads) + 1}` }
@@ -29,11 +30,11 @@ export const philosophersProgram: ThreadProgram = {
         access: using('unlock', first),
         goto: 'first',
       },
-      eat: { text: 'eat', says: () => say`holds both forks and ${changeSegment('eats')}` },
+      eat: { text: 'eat', says: () => say`holds both forks and ${changedValueInSentence('eats')}` },
       putSecond: { text: `unlock(${second.text})`, access: using('unlock', second), canDisable: true },
       putFirst: { text: `unlock(${first.text})`, access: using('unlock', first), canDisable: true },
     })
-    const names = numberedNames('P', threads)
+    const names = numberedThreadNames('P', threads)
     const leftFirst = {
       name: 'dine',
       signature: 'philosopher(i)',

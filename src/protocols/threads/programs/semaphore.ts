@@ -1,5 +1,11 @@
-import { changeSegment, say } from '../../../engine/kernel/role.ts'
-import { addAccess, letteredNames, readAccess, syncCallLine, type ThreadProgram } from '../program.ts'
+import { changedValueInSentence, say } from '../../../engine/kernel/role.ts'
+import {
+  alphabeticThreadNames,
+  createAtomicAddAccess,
+  createMemoryReadAccess,
+  createSynchronizationCallLine,
+  type ThreadProgram,
+} from '../program.ts'
 import { THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
 
 const CAPACITY = 2
@@ -24,32 +30,32 @@ export const semaphoreProgram: ThreadProgram = {
       {
         name: 'visit',
         signature: 'visit()',
-        threads: letteredNames(threads),
+        threads: alphabeticThreadNames(threads),
         rounds,
         lines: {
           look: isPlain && {
             text: 'if free ≤ 0: return',
-            access: readAccess('free'),
+            access: createMemoryReadAccess('free'),
             test: { holds: (_, { value }) => value <= 0, otherwise: 'take' },
             goto: 'end',
           },
-          take: isPlain && { text: 'free = free − 1', access: addAccess('free', -1) },
-          down: !isPlain && syncCallLine('down', 'free'),
+          take: isPlain && { text: 'free = free − 1', access: createAtomicAddAccess('free', -1) },
+          down: !isPlain && createSynchronizationCallLine('down', 'free'),
           enter: {
             text: 'enter critical section',
-            access: addAccess('inside', 1),
+            access: createAtomicAddAccess('inside', 1),
             says: (_, { value }) =>
-              say`enters the critical section, which now contains ${changeSegment(value === 1 ? '1 thread' : `${value} threads`)}`,
+              say`enters the critical section, which now contains ${changedValueInSentence(value === 1 ? '1 thread' : `${value} threads`)}`,
             violation: (_, { value }) => value > CAPACITY && 'tooManyInside',
           },
           leave: {
             text: 'leave critical section',
-            access: addAccess('inside', -1),
+            access: createAtomicAddAccess('inside', -1),
             says: (_, { value }) =>
-              say`leaves the critical section, which now contains ${changeSegment(value === 1 ? '1 thread' : `${value} threads`)}`,
+              say`leaves the critical section, which now contains ${changedValueInSentence(value === 1 ? '1 thread' : `${value} threads`)}`,
           },
-          give: isPlain && { text: 'free = free + 1', access: addAccess('free', 1) },
-          up: !isPlain && syncCallLine('up', 'free'),
+          give: isPlain && { text: 'free = free + 1', access: createAtomicAddAccess('free', 1) },
+          up: !isPlain && createSynchronizationCallLine('up', 'free'),
         },
       },
     ]

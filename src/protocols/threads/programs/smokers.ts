@@ -1,9 +1,9 @@
-import { changeSegment, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, say } from '../../../engine/kernel/role.ts'
 import {
-  numberedNames,
+  createMemoryReadAccess,
+  createSynchronizationCallLine,
+  numberedThreadNames,
   type ProgramLine,
-  readAccess,
-  syncCallLine,
   type ThreadProgram,
   type ThreadRoutine,
 } from '../program.ts'
@@ -16,7 +16,10 @@ const missingIngredient = (i: number, which: 0 | 1) => INGREDIENTS[(i + which) %
 /** The agent serves the smokers in round-robin order. */
 const smokerInRound = (round: number) => (round % 3) + 1
 
-const smoke: ProgramLine = { text: 'smoke', says: () => say`has all three ingredients and ${changeSegment('smokes')}` }
+const smoke: ProgramLine = {
+  text: 'smoke',
+  says: () => say`has all three ingredients and ${changedValueInSentence('smokes')}`,
+}
 
 const ONE_BY_ONE: Readonly<Record<'agent' | 'smoker', ThreadRoutine['lines']>> = {
   agent: {
@@ -28,7 +31,7 @@ const ONE_BY_ONE: Readonly<Record<'agent' | 'smoker', ThreadRoutine['lines']>> =
       text: 'up(second ingredient)',
       access: ({ round }) => ({ op: 'up', on: missingIngredient(smokerInRound(round), 1) }),
     },
-    wait: syncCallLine('down', 'smoked'),
+    wait: createSynchronizationCallLine('down', 'smoked'),
   },
   smoker: {
     first: { text: 'down(first missing ingredient)', access: ({ i }) => ({ op: 'down', on: missingIngredient(i, 0) }) },
@@ -37,29 +40,29 @@ const ONE_BY_ONE: Readonly<Record<'agent' | 'smoker', ThreadRoutine['lines']>> =
       access: ({ i }) => ({ op: 'down', on: missingIngredient(i, 1) }),
     },
     smoke,
-    tell: syncCallLine('up', 'smoked'),
+    tell: createSynchronizationCallLine('up', 'smoked'),
   },
 }
 
 /** `table` holds the number of the smoker whose two missing ingredients are on the table. */
 const BOTH: typeof ONE_BY_ONE = {
   agent: {
-    lock: syncCallLine('lock', 'm'),
+    lock: createSynchronizationCallLine('lock', 'm'),
     lay: {
       text: 'table = next pair',
       access: ({ round }) => ({ op: 'write', on: 'table', value: smokerInRound(round) }),
       says: (_, { value }) =>
-        say`puts ${changeSegment(`${missingIngredient(value, 0)} and ${missingIngredient(value, 1)}`)} (pair ${value}) on the table`,
+        say`puts ${changedValueInSentence(`${missingIngredient(value, 0)} and ${missingIngredient(value, 1)}`)} (pair ${value}) on the table`,
     },
-    call: syncCallLine('broadcast', 'laid'),
-    unlock: syncCallLine('unlock', 'm'),
-    wait: syncCallLine('down', 'smoked'),
+    call: createSynchronizationCallLine('broadcast', 'laid'),
+    unlock: createSynchronizationCallLine('unlock', 'm'),
+    wait: createSynchronizationCallLine('down', 'smoked'),
   },
   smoker: {
-    lock: syncCallLine('lock', 'm'),
+    lock: createSynchronizationCallLine('lock', 'm'),
     look: {
       text: 'while table ≠ pair i',
-      access: readAccess('table'),
+      access: createMemoryReadAccess('table'),
       test: { holds: ({ i }, { value }) => value !== i, otherwise: 'take' },
     },
     wait: { text: '  wait(laid, m)', access: () => ({ op: 'wait', on: 'laid' }), goto: 'look' },
@@ -67,16 +70,16 @@ const BOTH: typeof ONE_BY_ONE = {
       text: 'table = 0',
       access: () => ({ op: 'write', on: 'table', value: 0 }),
       says: ({ i }) =>
-        say`takes ${changeSegment(`${missingIngredient(i, 0)} and ${missingIngredient(i, 1)}`)} in one atomic step`,
+        say`takes ${changedValueInSentence(`${missingIngredient(i, 0)} and ${missingIngredient(i, 1)}`)} in one atomic step`,
     },
-    unlock: syncCallLine('unlock', 'm'),
+    unlock: createSynchronizationCallLine('unlock', 'm'),
     smoke,
-    tell: syncCallLine('up', 'smoked'),
+    tell: createSynchronizationCallLine('up', 'smoked'),
   },
 }
 
 /** Patil's cigarette smokers. */
-export const smokersProgram: ThreadProgram = {
+export const cigaretteSmokersProgram: ThreadProgram = {
   title: 'Cigarette smokers',
   variants: { oneByOne: 'Take one at a time', both: 'Take both at once' },
   threads: { noun: 'smokers', min: 3, defaultCount: 3, max: 3 },
@@ -94,7 +97,7 @@ export const smokersProgram: ThreadProgram = {
     const { agent, smoker } = variant === 'both' ? BOTH : ONE_BY_ONE
     return [
       { name: 'agent', signature: 'agent()', threads: ['A'], rounds: 3 * rounds, lines: agent },
-      { name: 'smoker', signature: 'smoker(i)', threads: numberedNames('S', 3), rounds, lines: smoker },
+      { name: 'smoker', signature: 'smoker(i)', threads: numberedThreadNames('S', 3), rounds, lines: smoker },
     ]
   },
   outcome: () => THREADS_OUTCOME_CODES.allSmoked,

@@ -1,5 +1,10 @@
-import { changeSegment, say } from '../../../engine/kernel/role.ts'
-import { numberedNames, readAccess, syncCallLine, type ThreadProgram } from '../program.ts'
+import { changedValueInSentence, say } from '../../../engine/kernel/role.ts'
+import {
+  createMemoryReadAccess,
+  createSynchronizationCallLine,
+  numberedThreadNames,
+  type ThreadProgram,
+} from '../program.ts'
 import { THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
 
 const JOBS = 3
@@ -17,21 +22,21 @@ export const workQueueProgram: ThreadProgram = {
   shared: ({ variant }) => ({
     ...(variant === 'lock' && { m: { kind: 'lock' } }),
     next: { kind: 'variable', value: 1 },
-    ...Object.fromEntries(numberedNames('job ', JOBS).map((name) => [name, { kind: 'tally' }])),
+    ...Object.fromEntries(numberedThreadNames('job ', JOBS).map((name) => [name, { kind: 'tally' }])),
   }),
   routines: ({ variant, threads }) => [
     {
       name: 'work',
       signature: 'worker()',
-      threads: numberedNames('W', threads),
+      threads: numberedThreadNames('W', threads),
       lines: {
-        lock: variant === 'lock' && syncCallLine('lock', 'm'),
-        read: { text: 'j = next', access: readAccess('next'), sets: (_, { value }) => ({ j: value }) },
+        lock: variant === 'lock' && createSynchronizationCallLine('lock', 'm'),
+        read: { text: 'j = next', access: createMemoryReadAccess('next'), sets: (_, { value }) => ({ j: value }) },
         write: {
           text: 'next = j + 1',
           access: ({ locals: { j = 0 } }) => ({ op: 'write', on: 'next', value: j + 1 }),
         },
-        unlock: variant === 'lock' && syncCallLine('unlock', 'm'),
+        unlock: variant === 'lock' && createSynchronizationCallLine('unlock', 'm'),
         look: {
           text: `if j > ${JOBS}: stop`,
           test: { holds: ({ locals: { j = 0 } }) => j > JOBS, otherwise: 'job' },
@@ -42,7 +47,7 @@ export const workQueueProgram: ThreadProgram = {
         job: {
           text: 'do job j; repeat',
           access: ({ locals: { j } }) => ({ op: 'add', on: `job ${j}`, value: 1 }),
-          says: ({ locals: { j } }) => say`${changeSegment(`does job ${j}`)}`,
+          says: ({ locals: { j } }) => say`${changedValueInSentence(`does job ${j}`)}`,
           violation: (_, { value }) => value > 1 && 'duplicateJob',
         },
       },

@@ -3,7 +3,7 @@ import type { Point } from '../../../scene/graphics/geometry.ts'
 import styles from './DragGhost.module.css'
 
 /** A dashed preview of a dragged node or message at its new position. */
-export function DragGhostTag({
+export function DragPreviewLabel({
   at,
   text,
   zoom,
@@ -36,12 +36,12 @@ export function DragGhostTag({
 }
 
 /** A dashed preview of a line that the drop would create. */
-export function DragGhostLine({ path, zoom }: { path: string; zoom: number }) {
+export function DragPreviewLine({ path, zoom }: { path: string; zoom: number }) {
   return <path className={styles.line} d={path} strokeWidth={3 * zoom} strokeDasharray={`${7 * zoom} ${4 * zoom}`} />
 }
 
 /** An outline around the item that the drop would affect. */
-export function DragGhostRing({
+export function DropTargetOutline({
   at,
   width,
   height = width,

@@ -5,14 +5,14 @@ import type { DrawnMessage } from '../../../scene/graphics/messagePlacement.ts'
 import type { TravelPath } from '../../../scene/graphics/travelPath.ts'
 import { getVisibleRun } from '../../../store/activeLayer.ts'
 import { cancelDrag, type DraggableItem, useDragStore } from '../../../store/dragStore.ts'
-import { validateChallengeMoves } from '../../../store/session/allowedMoves.ts'
+import { validateChallengeActions } from '../../../store/session/allowedMoves.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import { useStableValue } from '../../hooks/useStableValue.ts'
 import styles from './DragLayer.module.css'
 import type { DragBehavior, DragBehaviorFactory, DropPreview } from './dragBehavior.ts'
-import { MoveToolbar } from './MoveToolbar.tsx'
+import { MoveItemToolbar } from './MoveItemToolbar.tsx'
 import { createMessageDragBehavior } from './messageDragBehavior.tsx'
 import { useFigureDrag } from './useFigureDrag.ts'
 
@@ -100,7 +100,7 @@ function ActiveDrag({ behavior, box }: { behavior: DragBehavior; box: RefObject<
   const say = useView((view) => view.overrideNarration)
   const [target, setTarget] = useState(behavior.start)
   const preview = behavior.preview(pull ? behavior.targetAt(pull) : target, pull?.to)
-  const [refusal] = opened && preview.actions.length > 0 ? validateChallengeMoves(opened, preview.actions) : []
+  const [refusal] = opened && preview.actions.length > 0 ? validateChallengeActions(opened, preview.actions) : []
   const says = useStableValue(refusal ? [refusal.text] : preview.description, isSameData)
   useEffect(() => {
     say(says)
@@ -114,7 +114,7 @@ function ActiveDrag({ behavior, box }: { behavior: DragBehavior; box: RefObject<
         {preview.ghost}
       </svg>
       {pull === undefined && (
-        <MoveToolbar title={behavior.title} box={box} onMove={move} onApply={() => commitDrop(preview)} />
+        <MoveItemToolbar title={behavior.title} box={box} onMove={move} onApply={() => commitDrop(preview)} />
       )}
     </>
   )

@@ -1,11 +1,11 @@
 import { least, range } from 'd3-array'
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
-import { distance, type Point, pointBeforeEnd } from '../../../scene/graphics/geometry.ts'
+import { distance, type Point, pointAtDistanceBeforeEnd } from '../../../scene/graphics/geometry.ts'
 import type { DrawnMessage } from '../../../scene/graphics/messagePlacement.ts'
 import { pointOnTravelPath, type TravelPath } from '../../../scene/graphics/travelPath.ts'
 import type { DragGesture } from '../../../store/dragStore.ts'
-import type { OpenRun } from '../../../store/session/openRun.ts'
-import { DragGhostRing, DragGhostTag } from './DragGhost.tsx'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
+import { DragPreviewLabel, DropTargetOutline } from './DragGhost.tsx'
 import type { DragBehavior } from './dragBehavior.ts'
 import { listMessageDropTargets, type MessageDropTarget, previewMessageDrop } from './messageDropTargets.ts'
 
@@ -28,7 +28,7 @@ const widthOf = ({ small, width }: Drawn) => (small ? 0 : width)
  * Returns the drag behavior of a message in flight. A message that is not drawn can still be moved with the keyboard.
  */
 export function createMessageDragBehavior(
-  opened: OpenRun,
+  opened: LoadedRun,
   id: MessageId,
   messages: readonly Drawn[],
   zoom: number,
@@ -52,14 +52,14 @@ export function createMessageDragBehavior(
       const ghost = drawn && (
         <>
           {passed && (
-            <DragGhostRing
+            <DropTargetOutline
               at={getRestPosition(passed)}
               width={Math.max(28 * zoom, widthOf(passed)) + 8 * zoom}
               height={36 * zoom}
               zoom={zoom}
             />
           )}
-          <DragGhostTag
+          <DragPreviewLabel
             at={above ?? pointer ?? pointOnTravelPath(drawn.curve, target === 'now' ? 1 : drawn.rest)}
             text={target === 'lost' ? `✕ ${drawn.label}` : drawn.label}
             isLost={target === 'lost'}
@@ -88,7 +88,7 @@ function findDropTarget(
   if (on !== undefined) return on
   if (distance(to, pointOnTravelPath(dragged.curve, 1)) <= 2 * SNAP_DISTANCE * zoom) return 'now'
   for (const back of range(0, Math.min(MAX_OVERSHOOT * zoom, length - SNAP_DISTANCE * zoom), SNAP_DISTANCE / 2)) {
-    const passed = findMessageAt(pointBeforeEnd(from, to, back))
+    const passed = findMessageAt(pointAtDistanceBeforeEnd(from, to, back))
     if (passed !== undefined) return passed
   }
   const pathPoints = [from, ...range(PATH_SAMPLES + 1).map((i) => pointOnTravelPath(dragged.curve, i / PATH_SAMPLES))]

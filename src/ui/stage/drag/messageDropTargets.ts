@@ -1,8 +1,14 @@
 import type { MessageId } from '../../../engine/kernel/instruction.ts'
-import { callSegment, changeSegment, errorSegment, nodeSegment, say } from '../../../engine/kernel/role.ts'
+import {
+  changedValueInSentence,
+  errorInSentence,
+  messageInSentence,
+  nodeInSentence,
+  say,
+} from '../../../engine/kernel/role.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
-import { validateChallengeMoves } from '../../../store/session/allowedMoves.ts'
-import type { OpenRun } from '../../../store/session/openRun.ts'
+import { validateChallengeActions } from '../../../store/session/allowedMoves.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
 import type { DropPreview } from './dragBehavior.ts'
 
 /**
@@ -17,28 +23,28 @@ const byArrival = (a: MessageRecord, b: MessageRecord) => (a.dueAt_us ?? 0) - (b
  * Returns the drop targets, from earliest delivery to loss. In Predict mode the messages are not sorted, because that
  * would reveal their arrival order.
  */
-export function listMessageDropTargets({ frame }: OpenRun): MessageDropTarget[] {
+export function listMessageDropTargets({ frame }: LoadedRun): MessageDropTarget[] {
   const inFlight = frame.revealsFuture ? frame.inFlight.toSorted(byArrival) : frame.inFlight
   return ['now', ...inFlight.map(({ id }) => id), 'lost']
 }
 
 export function previewMessageDrop(
-  opened: OpenRun,
+  opened: LoadedRun,
   dragged: MessageRecord,
   target: MessageDropTarget,
 ): Omit<DropPreview, 'ghost'> {
   const { frame, protocol } = opened
   const other = frame.inFlight.find(({ id }) => id === target && id !== dragged.id)
   const name = ({ message, from, to }: MessageRecord) =>
-    say`${callSegment(protocol.label(message))} ${dragged.to === other?.to ? say`from ${nodeSegment(from)}` : say`to ${nodeSegment(to)}`}`
+    say`${messageInSentence(protocol.label(message))} ${dragged.to === other?.to ? say`from ${nodeInSentence(from)}` : say`to ${nodeInSentence(to)}`}`
   const deliverNow = (first: MessageRecord, second?: MessageRecord) => ({
-    description: say`If you release now, ${name(first)} ${changeSegment('arrives immediately')}${second ? say`, before ${name(second)}` : ''}.`,
+    description: say`If you release now, ${name(first)} ${changedValueInSentence('arrives immediately')}${second ? say`, before ${name(second)}` : ''}.`,
     actions: [{ do: 'deliver', message: first.id }],
   })
   if (target === 'now') return deliverNow(dragged)
   if (target === 'lost')
     return {
-      description: say`If you release now, ${name(dragged)} ${errorSegment('is lost')}.`,
+      description: say`If you release now, ${name(dragged)} ${errorInSentence('is lost')}.`,
       actions: [{ do: 'drop', message: dragged.id }],
     }
   if (other === undefined) {
@@ -53,12 +59,12 @@ export function previewMessageDrop(
   const ms = Math.floor(((late.dueAt_us ?? 0) - (early.dueAt_us ?? 0)) / 1000) + 1
   const actions = [{ do: 'delay', message: early.id, ms }]
   // A challenge may forbid the delay but allow an immediate delivery, which gives the same order.
-  if (validateChallengeMoves(opened, actions).length > 0) return deliverNow(late, early)
+  if (validateChallengeActions(opened, actions).length > 0) return deliverNow(late, early)
   return {
     description:
       early === dragged
-        ? say`If you release now, ${name(dragged)} is delayed by ${ms} ms and ${changeSegment('arrives after')} ${name(other)}.`
-        : say`If you release now, ${name(dragged)} ${changeSegment('arrives before')} ${name(other)}, which is delayed by ${ms} ms.`,
+        ? say`If you release now, ${name(dragged)} is delayed by ${ms} ms and ${changedValueInSentence('arrives after')} ${name(other)}.`
+        : say`If you release now, ${name(dragged)} ${changedValueInSentence('arrives before')} ${name(other)}, which is delayed by ${ms} ms.`,
     actions,
   }
 }

@@ -1,7 +1,7 @@
 import { select } from 'd3-selection'
 import { type D3ZoomEvent, type ZoomBehavior, zoom, zoomIdentity, zoomTransform } from 'd3-zoom'
 import { type RefObject, useLayoutEffect, useRef } from 'react'
-import { boundsContain, type Camera, DEFAULT_CAMERA, viewportBounds } from '../../../scene/graphics/camera.ts'
+import { type Camera, DEFAULT_CAMERA, isPointInBounds, viewportBounds } from '../../../scene/graphics/camera.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import { type CameraControls, useCamera } from '../../../store/cameraStore.ts'
 import type { ElementSize } from '../../hooks/useElementSize.ts'
@@ -20,7 +20,7 @@ export interface StageCameraOptions<L> {
   /** The maximum zoom factor. 1 disables zooming. */
   readonly maxZoom: number
   /** Returns the camera that keeps the same content centered after the layout changes. */
-  mapToLayout(camera: Camera, before: SizedLayout<L>, after: SizedLayout<L>): Camera
+  mapToLayout(camera: Camera, before: LayoutWithSize<L>, after: LayoutWithSize<L>): Camera
   /** Keeps the camera on the content. Needed if the content does not fill the whole drawing. */
   constrain?(camera: Camera, layout: L): Camera
   /**
@@ -32,7 +32,7 @@ export interface StageCameraOptions<L> {
   handlesDoubleClick(event: MouseEvent | TouchEvent): boolean
 }
 
-export interface SizedLayout<L> {
+export interface LayoutWithSize<L> {
   readonly layout: L
   readonly size: ElementSize
 }
@@ -47,7 +47,7 @@ export function useStageCamera<L>(
 ): Camera {
   const camera = useCamera((store) => store.camera)
   const latestCallbacks = useRef({ anchor, isTaken: handlesDoubleClick })
-  const shown = useRef<{ readonly subject: unknown; readonly sized: SizedLayout<L> }>(undefined)
+  const shown = useRef<{ readonly subject: unknown; readonly sized: LayoutWithSize<L> }>(undefined)
   const movable = maxZoom > 1 && size !== undefined
 
   useLayoutEffect(() => {
@@ -129,7 +129,7 @@ function createCameraControls(
   const target = select(element)
   const isVisible = ({ x, y }: Point, margin: number) => {
     const [left, top] = zoomTransform(element).apply([x, y])
-    return boundsContain(viewportBounds(size, -margin), { x: left, y: top })
+    return isPointInBounds(viewportBounds(size, -margin), { x: left, y: top })
   }
   const panTo = ({ x, y }: Point, screenPoint: Point) =>
     behavior.translateTo(target, x, y, [screenPoint.x, screenPoint.y])

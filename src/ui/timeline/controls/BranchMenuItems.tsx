@@ -1,13 +1,13 @@
 import { DropdownMenu } from 'radix-ui'
-import { type BranchLine, layOutBranchTree } from '../../../scene/timeline/branchTreeLayout.ts'
+import { type BranchTreeLine, layOutBranchTree } from '../../../scene/timeline/branchTreeLayout.ts'
 import type { BranchId } from '../../../store/session/branchTree.ts'
-import type { OpenRun } from '../../../store/session/openRun.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
 import menu from '../../menus/ContextMenu.module.css'
 import { describeBranchOrigin } from '../timelineText.ts'
 import styles from './BranchMenuItems.module.css'
 
 /** Describes the action that created a branch. */
-export function describeBranch({ tree, protocol, recording }: OpenRun, id: BranchId): string {
+export function describeBranch({ tree, protocol, recording }: LoadedRun, id: BranchId): string {
   const branch = tree.branch(id)
   return describeBranchOrigin(branch, protocol, branch.origin && (tree.recording(branch.origin.parent) ?? recording))
 }
@@ -18,7 +18,7 @@ export function BranchMenuItems({
   chosen,
   onChoose,
 }: {
-  opened: OpenRun
+  opened: LoadedRun
   chosen: BranchId | undefined
   onChoose(id: BranchId): void
 }) {
@@ -45,7 +45,7 @@ const CORNER_RADIUS = 10
 /** Vertical lines extend this many pixels, past the edge of even a multi-line row. The row clips them. */
 const LINE_OVERFLOW = 200
 
-function TreeLines({ line: { id, from, forks, passing } }: { line: BranchLine }) {
+function TreeLines({ line: { id, from, forks, passing } }: { line: BranchTreeLine }) {
   const down = (positions: readonly number[], top: number) =>
     positions.map((x) => `M${x * WIDTH} ${top}V${LINE_OVERFLOW}`).join('')
   const start =

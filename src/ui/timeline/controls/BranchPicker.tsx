@@ -1,14 +1,14 @@
 import { GitBranch } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
-import { openComparePage } from '../../../store/compareSide.ts'
-import type { OpenRun } from '../../../store/session/openRun.ts'
+import { openComparisonPage } from '../../../store/compareSide.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import menu from '../../menus/ContextMenu.module.css'
 import { BranchMenuItems, describeBranch } from './BranchMenuItems.tsx'
 import picker from './pickers.module.css'
 
 /** A menu for switching between the session's branches. Renders nothing if there is only one branch. */
-export function BranchPicker({ opened }: { opened: OpenRun }) {
+export function BranchPicker({ opened }: { opened: LoadedRun }) {
   const switchTo = useSession((session) => session.switchTo)
   const { tree, branch, protocol } = opened
   const { branches } = tree
@@ -37,7 +37,7 @@ export function BranchPicker({ opened }: { opened: OpenRun }) {
         >
           <BranchMenuItems opened={opened} chosen={branch} onChoose={switchTo} />
           <DropdownMenu.Separator className={menu.separator} />
-          <DropdownMenu.Item className={menu.item} onSelect={() => openComparePage(protocol.lab)}>
+          <DropdownMenu.Item className={menu.item} onSelect={() => openComparisonPage(protocol.lab)}>
             Compare branches (D)
           </DropdownMenu.Item>
         </DropdownMenu.Content>

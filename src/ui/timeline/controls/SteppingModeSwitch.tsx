@@ -1,6 +1,6 @@
 import { hasKeySteps } from '../../../store/player/keySteps.ts'
 import { usePlayer } from '../../../store/player/player.ts'
-import type { OpenRun } from '../../../store/session/openRun.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
 import styles from './SteppingModeSwitch.module.css'
 
 const MODES = [
@@ -9,7 +9,7 @@ const MODES = [
 ] as const
 
 /** Chooses whether → goes to the next key step or to the next message. Absent in a run without key steps. */
-export function SteppingModeSwitch({ opened }: { opened: OpenRun }) {
+export function SteppingModeSwitch({ opened }: { opened: LoadedRun }) {
   const current = usePlayer((player) => player.steppingMode)
   if (!hasKeySteps(opened)) return null
   return (

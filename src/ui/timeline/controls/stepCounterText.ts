@@ -1,7 +1,7 @@
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import { hasKeySteps, keyStepsOfRun } from '../../../store/player/keySteps.ts'
 import type { SteppingMode } from '../../../store/player/stops.ts'
-import type { OpenRun } from '../../../store/session/openRun.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
 
 /** The text of the counter, such as "Key step 6" and "of 8". */
 export interface StepCounterText {
@@ -10,12 +10,12 @@ export interface StepCounterText {
 }
 
 /** The position in All messages mode, such as "Step 8 of 16". */
-export function formatStepPosition({ recording, cursor, length }: OpenRun): string {
+export function formatStepPosition({ recording, cursor, length }: LoadedRun): string {
   return `Step ${formatStepNumber(recording, cursor)} of ${formatStepNumber(recording, length)}`
 }
 
 /** Returns the counter text for a step. Counts only the steps at which the → key stops in the given mode. */
-export function getStepCounterText(opened: OpenRun, mode: SteppingMode, step: number): StepCounterText {
+export function getStepCounterText(opened: LoadedRun, mode: SteppingMode, step: number): StepCounterText {
   const { recording, length } = opened
   if (step > 0 && step === length && recording.complete) return { position: 'End of run' }
   const keySteps = mode === 'beats' ? [...new Set(keyStepsOfRun(opened).map((beat) => beat.step))] : []

@@ -1,11 +1,11 @@
 import { memo, use } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
-import { fitText } from '../../../scene/graphics/fitText.ts'
+import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { formatNodeName } from '../../../scene/nodeName.ts'
 import type { SpaceTimeLane } from '../../../scene/timeline/spaceTimeLayout.ts'
 import type { StepAxis } from '../../../scene/timeline/stepAxis.ts'
-import { LaneSourceContext } from '../../narration/useNodeChipStyle.ts'
+import { TimelineLaneProviderContext } from '../../narration/useNodeChipStyle.ts'
 import styles from './SpaceTimeDiagram.module.css'
 
 /** The x offset of the lane names from the start of the axis, in pixels. */
@@ -50,12 +50,12 @@ export function DiagramLaneNames({
   cursor: number
   active: ReadonlySet<Address | null>
 }) {
-  const formatLane = use(LaneSourceContext)?.formatLane ?? formatNodeName
+  const formatLane = use(TimelineLaneProviderContext)?.formatLane ?? formatNodeName
   return (
     <g>
       {lanes.map(({ address, y, stretches }) => {
         const name = formatLane(address, recording)
-        const shorten = (text: string) => fitText(text, NAME_WIDTH, 13.5)
+        const shorten = (text: string) => truncateTextToWidth(text, NAME_WIDTH, 13.5)
         const currentStretch = stretches.find(({ from, to }) => from <= cursor && cursor < to)
         return (
           <text

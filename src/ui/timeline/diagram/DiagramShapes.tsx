@@ -1,9 +1,9 @@
 import { memo } from 'react'
 import { crossPath } from '../../../scene/graphics/geometry.ts'
-import type { CursorTense, EventMarker, MessageArrow } from '../../../scene/timeline/spaceTimeLayout.ts'
+import type { EventMarker, MessageArrow, TimeRelativeToCursor } from '../../../scene/timeline/spaceTimeLayout.ts'
 import styles from './SpaceTimeDiagram.module.css'
 
-type MessageProps = { message: MessageArrow; tense: CursorTense; highlighted: boolean }
+type MessageProps = { message: MessageArrow; tense: TimeRelativeToCursor; highlighted: boolean }
 
 /** Draws a message as an arrow. It re-renders only when its tense (past, now, future) or its highlight changes. */
 export const DiagramMessage = memo(function DiagramMessage({ message, tense, highlighted }: MessageProps) {

@@ -1,7 +1,7 @@
 import { narrateStepAsText } from '../../../engine/record/narrate.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
-import type { SpaceTimeTarget } from '../../../scene/timeline/spaceTimeLayout.ts'
-import type { OpenRun } from '../../../store/session/openRun.ts'
+import type { DiagramHoverTarget } from '../../../scene/timeline/spaceTimeLayout.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { describeMessageTiming, formatSimulatedTime } from '../timelineText.ts'
 import styles from './DiagramTooltip.module.css'
 
@@ -19,8 +19,8 @@ export interface DiagramTooltipAnchor {
 
 interface Props {
   id: string
-  opened: OpenRun
-  target: SpaceTimeTarget
+  opened: LoadedRun
+  target: DiagramHoverTarget
   at: DiagramTooltipAnchor
   /** Width of the diagram. */
   width: number
@@ -45,7 +45,7 @@ export function DiagramTooltip({ id, opened, target, at, width }: Props) {
   )
 }
 
-function describeTarget({ recording, protocol }: OpenRun, target: SpaceTimeTarget) {
+function describeTarget({ recording, protocol }: LoadedRun, target: DiagramHoverTarget) {
   const numberOf = (step: number) => formatStepNumber(recording, step)
   const record = 'message' in target ? recording.message(target.message) : undefined
   if (record !== undefined)

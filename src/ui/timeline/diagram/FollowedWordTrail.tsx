@@ -1,5 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import type { FollowedWordStep, SpaceTimeLane } from '../../../scene/timeline/spaceTimeLayout.ts'
+import type { SpaceTimeLane, StepInvolvingFollowedWord } from '../../../scene/timeline/spaceTimeLayout.ts'
 import type { StepAxis } from '../../../scene/timeline/stepAxis.ts'
 import styles from './FollowedWordTrail.module.css'
 
@@ -12,7 +12,7 @@ export function FollowedWordTrail({
   lanes,
   axis,
 }: {
-  touches: readonly FollowedWordStep[]
+  touches: readonly StepInvolvingFollowedWord[]
   lanes: readonly SpaceTimeLane[]
   axis: StepAxis
 }) {

@@ -2,7 +2,7 @@ import { type ReactNode, useId, useRef } from 'react'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { GanttBarShape } from '../../../scene/timeline/gantt.ts'
 import type { PlayheadPosition } from '../scrubber/playhead.ts'
-import { usePlayhead } from '../scrubber/playhead.ts'
+import { usePlayheadAnimation } from '../scrubber/playhead.ts'
 import styles from './GanttBars.module.css'
 
 /** Narrower bars have no space for a label. In pixels. */
@@ -22,7 +22,7 @@ export function GanttBars({
 }) {
   const clip = useId()
   const covered = useRef<SVGRectElement>(null)
-  usePlayhead(playhead, (x) => covered.current?.setAttribute('width', String(Math.max(0, x + 400))))
+  usePlayheadAnimation(playhead, (x) => covered.current?.setAttribute('width', String(Math.max(0, x + 400))))
   return (
     <g>
       <clipPath id={clip}>

@@ -3,24 +3,24 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { GanttBarShape } from '../../../scene/timeline/gantt.ts'
 import type { VisibleLanes } from '../../../scene/timeline/laneFolding.ts'
 import {
-  type FollowedWordStep,
-  type LaneSource,
   laneOfNode,
-  messageTense,
+  messageTimeRelativeToCursor,
   type SpaceTimeLayout,
+  type StepInvolvingFollowedWord,
+  type TimelineLaneProvider,
 } from '../../../scene/timeline/spaceTimeLayout.ts'
 import type { StepAxis } from '../../../scene/timeline/stepAxis.ts'
 import type { TimelineRows } from '../../../scene/timeline/timelineRows.ts'
 import { visibleMessages } from '../../../scene/visibleMessages.ts'
-import type { OpenRun } from '../../../store/session/openRun.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useView } from '../../../store/view.ts'
-import { LaneSourceContext } from '../../narration/useNodeChipStyle.ts'
-import { getCursorPosition, getThumbPosition } from '../scrubber/playhead.ts'
+import { TimelineLaneProviderContext } from '../../narration/useNodeChipStyle.ts'
+import { getCursorPosition, getSliderThumbPosition } from '../scrubber/playhead.ts'
 import { DiagramLaneNames, DiagramLanes } from './DiagramLanes.tsx'
 import { DiagramEvent, DiagramMessage } from './DiagramShapes.tsx'
 import { FollowedWordTrail } from './FollowedWordTrail.tsx'
 import { GanttBars } from './GanttBars.tsx'
-import { InFlightLines } from './InFlightLines.tsx'
+import { InFlightMessageLines } from './InFlightMessageLines.tsx'
 import styles from './SpaceTimeDiagram.module.css'
 import type { DiagramHover } from './useDiagramHover.ts'
 
@@ -39,24 +39,24 @@ export function SpaceTimeDiagram({
   hover,
   hint,
 }: {
-  opened: OpenRun
+  opened: LoadedRun
   axis: StepAxis
   layout: SpaceTimeLayout
   /** The bars on the lanes. Undefined if the lab has no Gantt chart. */
   gantt: readonly GanttBarShape[] | undefined
-  touches: readonly FollowedWordStep[]
+  touches: readonly StepInvolvingFollowedWord[]
   shown: VisibleLanes
   rows: TimelineRows
   hover: DiagramHover
   hint: boolean
 }) {
   const { cursor, frame } = opened
-  const source = use(LaneSourceContext)
+  const source = use(TimelineLaneProviderContext)
   const clip = useId()
   const hoveredMessage = useView((view) => view.hoveredMessage)
   const marked = useView((view) => view.markedMessages)
   const hoveredEvent = hover.target && 'event' in hover.target ? hover.target.event : undefined
-  const inFlight = layout.messages.filter((message) => messageTense(message, cursor) === 'now')
+  const inFlight = layout.messages.filter((message) => messageTimeRelativeToCursor(message, cursor) === 'now')
   const tones = new Map(visibleMessages(frame).map(({ record, look }) => [record.id, look.tone]))
   const playhead = { axis, ...getCursorPosition(opened) }
   const { top, bottom } = rows.lanes
@@ -94,7 +94,7 @@ export function SpaceTimeDiagram({
       )}
       <g clipPath={`url(#${clip})`}>
         {gantt && (
-          <GanttBars bars={gantt} playhead={getThumbPosition(opened, axis)}>
+          <GanttBars bars={gantt} playhead={getSliderThumbPosition(opened, axis)}>
             <FollowedWordTrail touches={touches} lanes={layout.lanes} axis={axis} />
           </GanttBars>
         )}
@@ -112,7 +112,7 @@ export function SpaceTimeDiagram({
           <DiagramMessage
             key={message.id}
             message={message}
-            tense={messageTense(message, cursor)}
+            tense={messageTimeRelativeToCursor(message, cursor)}
             highlighted={message.id === hoveredMessage || marked.has(message.id)}
           />
         ))}
@@ -125,14 +125,14 @@ export function SpaceTimeDiagram({
             highlighted={event.step === hoveredEvent}
           />
         ))}
-        <InFlightLines messages={inFlight} tones={tones} playhead={playhead} />
+        <InFlightMessageLines messages={inFlight} tones={tones} playhead={playhead} />
       </g>
     </g>
   )
 }
 
 /** Returns the lanes of the node that acted last and of the sender and receiver of the next message. */
-function getActiveLanes({ frame }: OpenRun, source: LaneSource | undefined): ReadonlySet<Address | null> {
+function getActiveLanes({ frame }: LoadedRun, source: TimelineLaneProvider | undefined): ReadonlySet<Address | null> {
   const { last, next } = frame
   const found = new Set<Address | null>([laneOfNode(source, last?.node, last?.input)])
   if (next?.messageId !== null && next?.messageId !== undefined)

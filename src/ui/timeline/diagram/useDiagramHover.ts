@@ -2,9 +2,9 @@ import { type MouseEvent, type RefObject, useCallback, useEffect, useState } fro
 import { isSameData } from '../../../engine/record/difference.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import {
-  findSpaceTimeTarget,
+  type DiagramHoverTarget,
+  findDiagramHoverTarget,
   type SpaceTimeLayout,
-  type SpaceTimeTarget,
 } from '../../../scene/timeline/spaceTimeLayout.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { useView } from '../../../store/view.ts'
@@ -21,9 +21,9 @@ export function useDiagramHover(
   layout: SpaceTimeLayout,
   recording: Recording<unknown>,
 ) {
-  const [target, setTarget] = useState<SpaceTimeTarget>()
+  const [target, setTarget] = useState<DiagramHoverTarget>()
   const point = useCallback(
-    (next: SpaceTimeTarget | undefined) => {
+    (next: DiagramHoverTarget | undefined) => {
       setTarget((old) => (isSameData(old, next) ? old : next))
       useView.getState().hoverMessage(messageOf(next, recording))
     },
@@ -32,13 +32,13 @@ export function useDiagramHover(
   // Clear the highlight on the stage when the diagram unmounts.
   useEffect(() => () => useView.getState().hoverMessage(undefined), [])
 
-  const targetOf = (event: MouseEvent): SpaceTimeTarget | undefined => {
+  const targetOf = (event: MouseEvent): DiagramHoverTarget | undefined => {
     const element = (event.target as Element).closest<SVGElement>('[data-event],[data-message]')
     if (element?.dataset.event !== undefined) return { event: Number(element.dataset.event) }
     if (element?.dataset.message !== undefined) return { message: Number(element.dataset.message) }
     const box = origin.current?.getBoundingClientRect()
     if (box === undefined) return undefined
-    return findSpaceTimeTarget(layout, { x: event.clientX - box.left, y: event.clientY - box.top }, HIT_RADIUS)
+    return findDiagramHoverTarget(layout, { x: event.clientX - box.left, y: event.clientY - box.top }, HIT_RADIUS)
   }
   return {
     target,
@@ -54,7 +54,7 @@ export function useDiagramHover(
   }
 }
 
-function messageOf(target: SpaceTimeTarget | undefined, recording: Recording<unknown>): number | undefined {
+function messageOf(target: DiagramHoverTarget | undefined, recording: Recording<unknown>): number | undefined {
   if (target === undefined) return undefined
   return 'message' in target ? target.message : (recording.step(target.event)?.messageId ?? undefined)
 }

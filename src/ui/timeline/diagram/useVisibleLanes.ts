@@ -1,8 +1,8 @@
 import { useMemo, useState } from 'react'
-import { foldLanes, type VisibleLanes } from '../../../scene/timeline/laneFolding.ts'
-import type { LaneSource } from '../../../scene/timeline/spaceTimeLayout.ts'
-import type { StepWindow } from '../../../scene/timeline/stepAxis.ts'
-import type { OpenRun } from '../../../store/session/openRun.ts'
+import { chooseVisibleLanes, type VisibleLanes } from '../../../scene/timeline/laneFolding.ts'
+import type { TimelineLaneProvider } from '../../../scene/timeline/spaceTimeLayout.ts'
+import type { VisibleStepRange } from '../../../scene/timeline/stepAxis.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
 
 /** More lanes than this would be too close together. The overview of a long trace takes the space of one lane. */
 const MAX_LANES = 7
@@ -12,9 +12,9 @@ const FULL_HEIGHT = 145
 
 /** Returns the lanes to show for the window of steps. If there are too many, some are hidden. */
 export function useVisibleLanes(
-  opened: OpenRun,
-  window: StepWindow,
-  lab: LaneSource,
+  opened: LoadedRun,
+  window: VisibleStepRange,
+  lab: TimelineLaneProvider,
   height: number,
   hideIdle: boolean,
   hasOverview: boolean,
@@ -38,7 +38,7 @@ export function useVisibleLanes(
   const limits = lab.shared
     ? { lanes: lanes.length, hideIdle: false }
     : { lanes: maxLanes, hideIdle, nodesWithContent: relevantLanes }
-  const shown = foldLanes(previous, lanes, recording, recorded, cursor, limits)
+  const shown = chooseVisibleLanes(previous, lanes, recording, recorded, cursor, limits)
   if (shown !== previous) setPrevious(shown)
   return shown
 }

@@ -1,7 +1,7 @@
 import type { StepAxis } from '../../../scene/timeline/stepAxis.ts'
-import type { OpenRun } from '../../../store/session/openRun.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { recordingStepLimit } from '../../../store/session/session.ts'
-import styles from './Scrubber.module.css'
+import styles from './TimelineSlider.module.css'
 
 /** The minimum width of the window indicator, in pixels, so that it stays visible. */
 const MIN_WINDOW_WIDTH = 10
@@ -10,18 +10,18 @@ const MIN_WINDOW_WIDTH = 10
  * Returns the number of steps that the overview spans: the whole trace or, while recording, the length at the end of
  * the current batch.
  */
-export function getOverviewLength({
+export function countStepsInTimelineOverview({
   isRecording,
   length,
   protocol,
-}: Pick<OpenRun, 'isRecording' | 'length' | 'protocol'>): number {
+}: Pick<LoadedRun, 'isRecording' | 'length' | 'protocol'>): number {
   const batchSize = recordingStepLimit(protocol)
   return isRecording ? batchSize * Math.ceil((length + 1) / batchSize) : Math.max(1, length)
 }
 
 /** A thin strip that represents the whole trace and marks the part that the axis shows. */
-export function TimelineOverview({ opened, axis, y }: { opened: OpenRun; axis: StepAxis; y: number }) {
-  const total = getOverviewLength(opened)
+export function TimelineOverview({ opened, axis, y }: { opened: LoadedRun; axis: StepAxis; y: number }) {
+  const total = countStepsInTimelineOverview(opened)
   const x = (step: number) => (step / total) * axis.width
   const width = Math.max(MIN_WINDOW_WIDTH, x(axis.last) - x(axis.first))
   const left = Math.min(axis.width - width, x((axis.first + axis.last) / 2) - width / 2)

@@ -3,7 +3,7 @@ import { easeInOut } from '../../../scene/graphics/geometry.ts'
 import type { StepAxis } from '../../../scene/timeline/stepAxis.ts'
 import type { StepAnimation } from '../../../store/player/stepAnimation.ts'
 import { currentStepAnimation, onStepAnimation } from '../../../store/player/stepAnimation.ts'
-import type { OpenRun } from '../../../store/session/openRun.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
 
 /** While messages are in flight, the playhead waits at this fraction of the distance to the next stop. */
 const IN_FLIGHT_OFFSET = 0.5
@@ -17,7 +17,7 @@ export interface CursorPosition {
   readonly messagesInFlight: boolean
 }
 
-export function getCursorPosition({ cursor, recording, frame }: OpenRun): CursorPosition {
+export function getCursorPosition({ cursor, recording, frame }: LoadedRun): CursorPosition {
   const next = Math.max(cursor + 1, recording.stopAfter(cursor))
   return { cursor, next, messagesInFlight: frame.inFlight.length > 0 }
 }
@@ -26,7 +26,7 @@ export function getCursorPosition({ cursor, recording, frame }: OpenRun): Cursor
  * Returns the position of the scrubber's thumb. When key steps are evenly spaced, the thumb stays on its marker even
  * with messages in flight.
  */
-export function getThumbPosition(opened: OpenRun, axis: StepAxis): PlayheadPosition {
+export function getSliderThumbPosition(opened: LoadedRun, axis: StepAxis): PlayheadPosition {
   const position = { axis, ...getCursorPosition(opened) }
   return axis.keyStepInterval === undefined ? position : { ...position, messagesInFlight: false }
 }
@@ -36,7 +36,7 @@ export function getThumbPosition(opened: OpenRun, axis: StepAxis): PlayheadPosit
  * next stop if messages are in flight. The `landing` phase moves it to the next stop, and the `settingOut` phase moves
  * it from the cursor to its idle position.
  */
-export function getPlayheadStep(
+export function getFractionalStepOfPlayhead(
   { cursor, next, messagesInFlight }: CursorPosition,
   motion: StepAnimation = AT_REST,
 ): number {
@@ -54,9 +54,9 @@ export interface PlayheadPosition extends CursorPosition {
 }
 
 /** Calls `write` with the playhead's x coordinate after every render and on every animation frame, outside React. */
-export function usePlayhead(at: PlayheadPosition, write: (x: number) => void): void {
+export function usePlayheadAnimation(at: PlayheadPosition, write: (x: number) => void): void {
   useLayoutEffect(() => {
-    const update = (motion: StepAnimation) => write(at.axis.x(getPlayheadStep(at, motion)))
+    const update = (motion: StepAnimation) => write(at.axis.x(getFractionalStepOfPlayhead(at, motion)))
     update(currentStepAnimation())
     return onStepAnimation(update)
   })

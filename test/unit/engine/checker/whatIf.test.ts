@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { DeliveryOrderSearch, MAX_REORDERED_MESSAGES } from '../../../../src/engine/checker/whatIfOrders.ts'
+import { DeliveryOrderEnumerator, MAX_REORDERED_MESSAGES } from '../../../../src/engine/checker/whatIfOrders.ts'
 import { mapReduceProtocol } from '../../../../src/protocols/mapreduce/protocol.ts'
 import { quorumProtocol } from '../../../../src/protocols/quorum/protocol.ts'
 import { relay, relayScenario } from '../../../support/relay.ts'
@@ -13,7 +13,7 @@ function collectOutcomes(whatIf) {
 }
 
 test('four messages have 24 delivery orders, and in half of them no replica that answers the get has the put', () => {
-  const whatIf = new DeliveryOrderSearch(quorumProtocol, publicScenario('quorum-new-then-old'), 12)
+  const whatIf = new DeliveryOrderEnumerator(quorumProtocol, publicScenario('quorum-new-then-old'), 12)
   const found = collectOutcomes(whatIf)
   expect([whatIf.messages.length, whatIf.others, whatIf.total]).toEqual([4, 0, 24])
   const old = found.filter(({ milestones }) => milestones.some(({ id }) => id === 'getOk()'))
@@ -45,15 +45,15 @@ test('with too many messages, only the earliest are reordered, and the rest are 
     hops: 0,
     at_ms: 0,
   }))
-  const whatIf = new DeliveryOrderSearch(relay, relayScenario(actions), actions.length)
+  const whatIf = new DeliveryOrderEnumerator(relay, relayScenario(actions), actions.length)
   expect(whatIf.messages.map(({ label }) => label)).toEqual(['a', 'b', 'c', 'd', 'e'])
   expect([whatIf.messages.length, whatIf.others, whatIf.total]).toEqual([MAX_REORDERED_MESSAGES, 2, 120])
   expect(whatIf.next().milestones).toHaveLength(7)
 })
 
 test('heartbeats are not reordered if enough other messages are in flight', () => {
-  const whatIf = new DeliveryOrderSearch(mapReduceProtocol, publicScenario('mapreduce-hello-world'), 25)
+  const whatIf = new DeliveryOrderEnumerator(mapReduceProtocol, publicScenario('mapreduce-hello-world'), 25)
   expect(whatIf.messages.map(({ kind }) => kind)).toEqual(['ping', 'pong', 'heartbeat'])
-  const busy = new DeliveryOrderSearch(mapReduceProtocol, publicScenario('mapreduce-text-file'), 147)
+  const busy = new DeliveryOrderEnumerator(mapReduceProtocol, publicScenario('mapreduce-text-file'), 147)
   expect(busy.messages.some(({ kind }) => kind === 'heartbeat' || kind === 'pong')).toBe(false)
 })

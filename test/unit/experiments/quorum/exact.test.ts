@@ -1,7 +1,10 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { computeExactWars } from '../../../../src/experiments/quorum/exactWars.ts'
-import { binomialAtLeast, exponentialRoundTrip } from '../../../../src/experiments/quorum/probability.ts'
+import { computeExactStaleness } from '../../../../src/experiments/quorum/exactWars.ts'
+import {
+  exponentialRoundTripDistribution,
+  probabilityOfAtLeastKSuccesses,
+} from '../../../../src/experiments/quorum/probability.ts'
 import { binomialCoefficient, quorumMissProbability } from '../../../../src/protocols/quorum/combinatorics.ts'
 
 const rate = fc.double({ min: -3, max: 3, noNaN: true }).map((power) => 10 ** power)
@@ -13,7 +16,7 @@ const sizes = fc
 test('a get is stale at most as often as the quorums fail to overlap, and less often as time passes', () => {
   fc.assert(
     fc.property(sizes, rates, (quorum, legs) => {
-      const { fresh, read, write } = computeExactWars(quorum, legs)
+      const { fresh, read, write } = computeExactStaleness(quorum, legs)
       const miss = quorumMissProbability(quorum.n, quorum.w, quorum.r)
       expect(1 - fresh(0)).toBeGreaterThanOrEqual(0)
       expect(1 - fresh(0)).toBeLessThanOrEqual(miss + 1e-9)
@@ -30,21 +33,24 @@ test('a get is stale at most as often as the quorums fail to overlap, and less o
 test('with a very slow write leg, a get is stale whenever the quorums do not overlap', () => {
   const slow = { W: 1e-3, A: 1e3, R: 1e3, S: 1e3 }
   // Acknowledgments follow writes immediately, so a replica that has not acknowledged stays unwritten for a long time.
-  expect(1 - computeExactWars({ n: 5, w: 2, r: 2 }, slow).fresh(0)).toBeCloseTo(quorumMissProbability(5, 2, 2), 4)
+  expect(1 - computeExactStaleness({ n: 5, w: 2, r: 2 }, slow).fresh(0)).toBeCloseTo(quorumMissProbability(5, 2, 2), 4)
 })
 
 test('WARS with N = 2 and instant reads depends only on the write leg', () => {
   // With W = R = 1 and instant A, R and S legs, the get reaches the replica that was written first half of the time.
-  expect(computeExactWars({ n: 2, w: 1, r: 1 }, { W: 1e-3, A: 1e3, R: 1e3, S: 1e3 }).fresh(0)).toBeCloseTo(0.5, 4)
+  expect(computeExactStaleness({ n: 2, w: 1, r: 1 }, { W: 1e-3, A: 1e3, R: 1e3, S: 1e3 }).fresh(0)).toBeCloseTo(0.5, 4)
 })
 
 test('a round trip is symmetric in its two rates, and is numerically stable when they are nearly equal', () => {
   fc.assert(
     fc.property(rate, rate, fc.double({ min: 0, max: 100, noNaN: true }), (a, b, x) => {
-      expect(exponentialRoundTrip(a, b).longerThan(x)).toBeCloseTo(exponentialRoundTrip(b, a).longerThan(x), 9)
-      expect(exponentialRoundTrip(a, a).longerThan(x)).toBeCloseTo((1 + a * x) * Math.exp(-a * x), 9)
-      expect(exponentialRoundTrip(a, a * (1 + 1e-12)).longerThan(x)).toBeCloseTo(
-        exponentialRoundTrip(a, a).longerThan(x),
+      expect(exponentialRoundTripDistribution(a, b).longerThan(x)).toBeCloseTo(
+        exponentialRoundTripDistribution(b, a).longerThan(x),
+        9,
+      )
+      expect(exponentialRoundTripDistribution(a, a).longerThan(x)).toBeCloseTo((1 + a * x) * Math.exp(-a * x), 9)
+      expect(exponentialRoundTripDistribution(a, a * (1 + 1e-12)).longerThan(x)).toBeCloseTo(
+        exponentialRoundTripDistribution(a, a).longerThan(x),
         9,
       )
     }),
@@ -56,8 +62,8 @@ test('the probability of at least k of n equals the binomial sum', () => {
     fc.property(sizes, fc.double({ min: 0, max: 1, noNaN: true }), ({ n, w: k }, p) => {
       let sum = 0
       for (let i = k; i <= n; i++) sum += binomialCoefficient(n, i) * p ** i * (1 - p) ** (n - i)
-      expect(binomialAtLeast(k, n, p)).toBeCloseTo(sum, 9)
-      expect(binomialAtLeast(0, n, p)).toBe(1)
+      expect(probabilityOfAtLeastKSuccesses(k, n, p)).toBeCloseTo(sum, 9)
+      expect(probabilityOfAtLeastKSuccesses(0, n, p)).toBe(1)
     }),
   )
 })

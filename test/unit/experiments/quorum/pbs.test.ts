@@ -1,10 +1,10 @@
 import { describe, expect, test, vi } from 'vitest'
 import { RandomStream } from '../../../../src/engine/kernel/random.ts'
-import { delaySampler } from '../../../../src/engine/network/latency.ts'
+import { createUnroundedDelaySampler } from '../../../../src/engine/network/latency.ts'
 import { ExperimentCanceledError } from '../../../../src/experiments/experiment.ts'
-import { warsDelaysForFit } from '../../../../src/experiments/quorum/latencyFits.ts'
-import { QUORUM_SERIES } from '../../../../src/experiments/quorum/seriesNames.ts'
-import { simulateWars } from '../../../../src/experiments/quorum/wars.ts'
+import { quorumDelayModelForPreset } from '../../../../src/experiments/quorum/latencyFits.ts'
+import { QUORUM_SERIES_NAMES } from '../../../../src/experiments/quorum/seriesNames.ts'
+import { simulateQuorumStaleness } from '../../../../src/experiments/quorum/wars.ts'
 import { loadExperiment } from '../../../../src/experiments/registry.ts'
 import { pointsNamed, runExperiment } from '../../../support/experiments.ts'
 import { expectErrors, experimentErrors } from '../../protocols/quorum/validationErrors.ts'
@@ -42,7 +42,7 @@ describe('PBS: WARS with exponential legs (Bailis et al. 2012, section 4): P(fre
   test('N = 3, W = R = 1, rate 0.1/ms: 99.9% of gets are fresh after 55.1 ms', { tags: ['slow'] }, async () => {
     const result = await runExperiment('quorum/pbs', { trials: 1_000_000 })
     expectNear(result.summary.t999_ms, 55.1, 1)
-    const exact = pointsNamed(result, QUORUM_SERIES.exactFreshness)
+    const exact = pointsNamed(result, QUORUM_SERIES_NAMES.exactFreshness)
     const [before, after] = [exact.findLast(([, share]) => share < 0.999), exact.find(([, share]) => share >= 0.999)]
     expect(before?.[0]).toBeLessThan(55.15)
     expect(after?.[0]).toBeGreaterThan(55.05)
@@ -61,9 +61,9 @@ describe('PBS: the simulation matches the exact distributions', () => {
     const trials = 50_000
     const result = await runExperiment('quorum/pbs', { ...values, trials, seed: 5 })
     for (const [name, exactName] of [
-      [QUORUM_SERIES.freshness, QUORUM_SERIES.exactFreshness],
-      [QUORUM_SERIES.readLatency, QUORUM_SERIES.exactReadLatency],
-      [QUORUM_SERIES.writeLatency, QUORUM_SERIES.exactWriteLatency],
+      [QUORUM_SERIES_NAMES.freshness, QUORUM_SERIES_NAMES.exactFreshness],
+      [QUORUM_SERIES_NAMES.readLatency, QUORUM_SERIES_NAMES.exactReadLatency],
+      [QUORUM_SERIES_NAMES.writeLatency, QUORUM_SERIES_NAMES.exactWriteLatency],
     ]) {
       const simulated = pointsNamed(result, name)
       const exact = pointsNamed(result, exactName)
@@ -115,14 +115,14 @@ describe('PBS: production fits (Bailis et al. 2012), N = 3', { tags: ['slow'] },
 describe('PBS: one sample for the whole curve', () => {
   test('equals a separate simulation for each t, trial by trial', async () => {
     const [n, w, r, trials, seed] = [5, 2, 2, 3000, 11]
-    const delays = warsDelaysForFit('DISK', { W: 1, A: 1, R: 1, S: 1 })
-    const { freshAfter_ms } = await simulateWars({ n, w, r, ...delays }, trials, seed, ignoreProgress)
+    const delays = quorumDelayModelForPreset('DISK', { W: 1, A: 1, R: 1, S: 1 })
+    const { freshAfter_ms } = await simulateQuorumStaleness({ n, w, r, ...delays }, trials, seed, ignoreProgress)
     const { W, A, R, S } = delays.legs
-    const [drawW, drawA, drawR, drawS] = [W, A, R, S].map(delaySampler) as [
-      ReturnType<typeof delaySampler>,
-      ReturnType<typeof delaySampler>,
-      ReturnType<typeof delaySampler>,
-      ReturnType<typeof delaySampler>,
+    const [drawW, drawA, drawR, drawS] = [W, A, R, S].map(createUnroundedDelaySampler) as [
+      ReturnType<typeof createUnroundedDelaySampler>,
+      ReturnType<typeof createUnroundedDelaySampler>,
+      ReturnType<typeof createUnroundedDelaySampler>,
+      ReturnType<typeof createUnroundedDelaySampler>,
     ]
     for (const t_ms of [0, 0.5, 3, 20]) {
       const random = new RandomStream(seed, 'latency')
@@ -146,7 +146,7 @@ describe('PBS: one sample for the whole curve', () => {
 
   test('rises with t from the share that is fresh at t = 0 to nearly 1, in at most 300 points', async () => {
     const result = await runExperiment('quorum/pbs', { fit: 'DISK', trials: 20_000 })
-    const points = pointsNamed(result, QUORUM_SERIES.freshness)
+    const points = pointsNamed(result, QUORUM_SERIES_NAMES.freshness)
     expect(points.length).toBeLessThanOrEqual(300)
     expect(points[0]).toEqual([0, result.summary.freshAt0])
     expect(
@@ -160,14 +160,14 @@ describe('PBS: one sample for the whole curve', () => {
   test('with W + R > N, every get is fresh immediately', async () => {
     const result = await runExperiment('quorum/pbs', { fit: 'YMMR', w: 2, r: 2, trials: 5000 })
     expect(result.summary).toMatchObject({ freshAt0: 1, t99_ms: 0, t999_ms: 0 })
-    expect(pointsNamed(result, QUORUM_SERIES.freshness).every(([, share]) => share === 1)).toBe(true)
-    expect(pointsNamed(result, QUORUM_SERIES.withinVersions).every(([, share]) => share === 1)).toBe(true)
+    expect(pointsNamed(result, QUORUM_SERIES_NAMES.freshness).every(([, share]) => share === 1)).toBe(true)
+    expect(pointsNamed(result, QUORUM_SERIES_NAMES.withinVersions).every(([, share]) => share === 1)).toBe(true)
   })
 })
 
 test('k-staleness (Bailis et al. 2012, section 3.1): simulation and formula for N = 3, W = R = 1 within 2, 3, 5 and 10 versions', async () => {
   const result = await runExperiment('quorum/pbs', { trials: 10 })
-  const drawn = new Map(pointsNamed(result, QUORUM_SERIES.withinVersions))
+  const drawn = new Map(pointsNamed(result, QUORUM_SERIES_NAMES.withinVersions))
   for (const [k, share] of [
     [2, 0.5556],
     [3, 0.7037],
@@ -175,7 +175,7 @@ test('k-staleness (Bailis et al. 2012, section 3.1): simulation and formula for 
     [10, 0.9827],
   ] as const) {
     expectNear(drawn.get(k), share, margin(50_000))
-    expect(new Map(pointsNamed(result, QUORUM_SERIES.withinVersionsFormula)).get(k)).toBeCloseTo(share, 4)
+    expect(new Map(pointsNamed(result, QUORUM_SERIES_NAMES.withinVersionsFormula)).get(k)).toBeCloseTo(share, 4)
   }
 })
 

@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest'
-import { QUORUM_SERIES } from '../../../../src/experiments/quorum/seriesNames.ts'
-import { binomialCoefficient, meanMissProbability } from '../../../../src/protocols/quorum/combinatorics.ts'
+import { QUORUM_SERIES_NAMES } from '../../../../src/experiments/quorum/seriesNames.ts'
+import { binomialCoefficient, meanQuorumMissProbability } from '../../../../src/protocols/quorum/combinatorics.ts'
 import { pointsNamed, runExperiment } from '../../../support/experiments.ts'
 import { expectErrors, experimentErrors } from '../../protocols/quorum/validationErrors.ts'
 
@@ -57,7 +57,7 @@ describe('quorum/subsets (Bailis et al. 2012, section 3.1): a get misses the las
   })
 
   test('the mean over all choices of one lost disk, N = 3, W = R = 2: 2/9', () => {
-    expect(meanMissProbability(3, 2, 2, 1)).toBeCloseTo(2 / 9, 12)
+    expect(meanQuorumMissProbability(3, 2, 2, 1)).toBeCloseTo(2 / 9, 12)
   })
 
   test('N = 3, W = R = 1 is fresh within 2, 3, 5 and 10 versions with probability 0.5556, 0.7037, 0.8683 and 0.9827', async () => {
@@ -68,9 +68,9 @@ describe('quorum/subsets (Bailis et al. 2012, section 3.1): a get misses the las
 
   test('Q4 (slide 3): with N = 5 and W + R = N + 3, a get is fresh as long as at most two replicas are lost', async () => {
     const result = await subsets({ n: 5, w: 4, r: 4 })
-    const stale = pointsNamed(result, QUORUM_SERIES.simulated).map(([, share]) => share > 0)
+    const stale = pointsNamed(result, QUORUM_SERIES_NAMES.simulated).map(([, share]) => share > 0)
     expect(stale).toEqual([false, false, false, true, true])
-    expect(pointsNamed(result, QUORUM_SERIES.staleFormula).map(([, share]) => share > 0)).toEqual(stale)
+    expect(pointsNamed(result, QUORUM_SERIES_NAMES.staleFormula).map(([, share]) => share > 0)).toEqual(stale)
   })
 
   test('progress never decreases', async () => {
@@ -123,8 +123,8 @@ describe('quorum/availability: the probability that q of n replicas are up when 
 
   test('with half of the replicas down, the simulation matches the formula for every q', async () => {
     const result = await runExperiment('quorum/availability', { n: 6, q: 1, p: 0.5 })
-    const exact = pointsNamed(result, QUORUM_SERIES.availability)
-    pointsNamed(result, QUORUM_SERIES.simulated).forEach(([q, share], i) => {
+    const exact = pointsNamed(result, QUORUM_SERIES_NAMES.availability)
+    pointsNamed(result, QUORUM_SERIES_NAMES.simulated).forEach(([q, share], i) => {
       expect(q).toBe(i + 1)
       expect(Math.abs(share - (exact[i]?.[1] as number))).toBeLessThan(4 * Math.sqrt(0.25 / 100_000))
     })

@@ -1,7 +1,7 @@
 import { describe, expect, test, vi } from 'vitest'
 import { meanSlowestShardLatency } from '../../../../src/experiments/quorum/fanOut.ts'
 import { meanTimeOfKthReply } from '../../../../src/experiments/quorum/orderStatistics.ts'
-import { QUORUM_SERIES } from '../../../../src/experiments/quorum/seriesNames.ts'
+import { QUORUM_SERIES_NAMES } from '../../../../src/experiments/quorum/seriesNames.ts'
 import { pointsNamed, runExperiment } from '../../../support/experiments.ts'
 import { expectErrors, experimentErrors } from '../../protocols/quorum/validationErrors.ts'
 
@@ -71,8 +71,8 @@ describe('K4: a request waits for the slowest of k shards (quorum/fan-out)', () 
 
   test('the latency of the slowest of k exponential shards matches the exact curve at every point', async () => {
     const result = await runExperiment('quorum/fan-out', { shards: 8, fit: 'exponential' })
-    const exact = pointsNamed(result, QUORUM_SERIES.exactSlowestShard)
-    pointsNamed(result, QUORUM_SERIES.slowestShard).forEach(([, share], i) => {
+    const exact = pointsNamed(result, QUORUM_SERIES_NAMES.exactSlowestShard)
+    pointsNamed(result, QUORUM_SERIES_NAMES.slowestShard).forEach(([, share], i) => {
       expect(Math.abs(share - (exact[i]?.[1] as number))).toBeLessThan(4 * Math.sqrt(0.25 / 20_000))
     })
   })

@@ -3,14 +3,14 @@ import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
 import {
   canApplyMembershipChange,
   DEFAULT_DIRECTORY_STATE,
-  directoryUrl,
-  LECTURE_NODES,
-  type LookupDesign,
-  type LookupFault,
+  directoryPageUrlCodec,
+  type InjectedLookupFault,
+  LECTURE_EXAMPLE_NODE_IDS,
+  type LookupMethod,
   nodesAfterChanges,
 } from '../../../../src/labs/chord/pages/directory/directoryState.ts'
 import {
-  hashRingKeyRadius,
+  keyDistanceFromRingCenter,
   layOutHashRing,
   layOutHashRingKeys,
   placeHashRingKeyLabels,
@@ -22,16 +22,16 @@ import {
   pickRandomMembershipChange,
 } from '../../../../src/labs/chord/pages/directory/keys/keyPlacement.ts'
 import {
-  layOutModuloBoxes,
+  layOutModuloHashingBoxes,
   MODULO_BOX_HEADER_HEIGHT,
 } from '../../../../src/labs/chord/pages/directory/keys/moduloLayout.ts'
 import {
-  LOOKUP_DESIGN_STEPS,
-  narrateLookupDesign,
+  LOOKUP_METHOD_STEPS,
+  narrateLookupMethod,
 } from '../../../../src/labs/chord/pages/directory/queries/designSteps.ts'
 import {
   buildLookupSystem,
-  LOOKUP_SYSTEM_BITS,
+  LOOKUP_SYSTEM_ID_BITS,
   runLookupQuery,
 } from '../../../../src/labs/chord/pages/directory/queries/lookupSystem.ts'
 import {
@@ -99,7 +99,7 @@ describe('the keys that move (CS162 slides 8 to 10)', () => {
     expect(
       pickRandomMembershipChange({ ...DEFAULT_DIRECTORY_STATE.keys, changes: eight, cursor: 8 }, 'add'),
     ).toBeUndefined()
-    const six = LECTURE_NODES.slice(0, 6).map((id) => ({ do: 'remove' as const, id }))
+    const six = LECTURE_EXAMPLE_NODE_IDS.slice(0, 6).map((id) => ({ do: 'remove' as const, id }))
     expect(
       pickRandomMembershipChange({ ...DEFAULT_DIRECTORY_STATE.keys, changes: six, cursor: 6 }, 'remove'),
     ).toBeUndefined()
@@ -120,7 +120,7 @@ describe('the layout of the keys', () => {
       for (const size of sizes) {
         for (const count of [12, 32, 64]) {
           const keys = generateDirectoryKeys(count, 1)
-          const { boxes, at, cell } = layOutModuloBoxes(size, keys, nodes, [8, nodes])
+          const { boxes, at, cell } = layOutModuloHashingBoxes(size, keys, nodes, [8, nodes])
           for (const key of keys) {
             const { x, y } = at.get(key) as { x: number; y: number }
             const box = boxes[nodeByModuloHashing(key, nodes) - 1]
@@ -139,7 +139,7 @@ describe('the layout of the keys', () => {
   test('the boxes do not move between steps', () => {
     const keys = generateDirectoryKeys(32, 1)
     const [before, after] = [8, 9].map((nodes) =>
-      layOutModuloBoxes({ width: 640, height: 560 }, keys, nodes, [8, 9, 8]),
+      layOutModuloHashingBoxes({ width: 640, height: 560 }, keys, nodes, [8, 9, 8]),
     )
     expect(after?.boxes).toEqual(before?.boxes)
     expect(after?.cell).toEqual(before?.cell)
@@ -149,16 +149,16 @@ describe('the layout of the keys', () => {
     const keys = generateDirectoryKeys(64, 1)
     const angleOf = (nodes: readonly number[]) =>
       new Map(layOutHashRingKeys(keys, nodes).map(({ key, angle }) => [key, angle]))
-    const before = angleOf(LECTURE_NODES)
+    const before = angleOf(LECTURE_EXAMPLE_NODE_IDS)
     for (const key of keys) {
       const angle = before.get(key) as number
       const own = key * (360 / 64)
-      const angleToOwner = ((((findKeyOwner(key, LECTURE_NODES) as number) - key + 64) % 64) * 360) / 64
+      const angleToOwner = ((((findKeyOwner(key, LECTURE_EXAMPLE_NODE_IDS) as number) - key + 64) % 64) * 360) / 64
       expect(angle).toBeGreaterThanOrEqual(own - 1e-9)
       expect(angle).toBeLessThanOrEqual(own + angleToOwner + 1e-9)
     }
-    for (const gone of LECTURE_NODES) {
-      const after = angleOf(LECTURE_NODES.filter((id) => id !== gone))
+    for (const gone of LECTURE_EXAMPLE_NODE_IDS) {
+      const after = angleOf(LECTURE_EXAMPLE_NODE_IDS.filter((id) => id !== gone))
       for (const key of keys) {
         expect(after.get(key)).toBeGreaterThanOrEqual((before.get(key) as number) - 1e-9)
       }
@@ -167,7 +167,11 @@ describe('the layout of the keys', () => {
 })
 
 describe('D4 (CS162 slides 11 and 12): measurements from a central directory to a distributed lookup', () => {
-  const now = (design: LookupDesign, nodes: number, trouble: LookupFault = 'none'): Promise<LookupMeasurement> =>
+  const now = (
+    design: LookupMethod,
+    nodes: number,
+    trouble: InjectedLookupFault = 'none',
+  ): Promise<LookupMeasurement> =>
     measureLookupSystem({ design, nodes, trouble }, { progress: () => {}, cancelled: () => false })
 
   test('a central directory has one entry per node, takes two steps, handles every query, and is a single point of failure', async () => {
@@ -184,13 +188,13 @@ describe('D4 (CS162 slides 11 and 12): measurements from a central directory to 
     expect(crashed).toMatchObject({ crashed: 'directory', answered: 0, right: 0 })
   })
 
-  test.each(LOOKUP_DESIGN_STEPS)(
+  test.each(LOOKUP_METHOD_STEPS)(
     'the narration for the design $design with the fault $trouble',
     async ({ design, trouble }) => {
       const [measured, base] = [await now(design, 16, trouble), await now(design, 16)]
       const isDirectoryDown = design === 'directory' && trouble === 'crashed'
       expect(measured.right).toBe(isDirectoryDown ? 0 : 1)
-      expect(sentenceToText(narrateLookupDesign({ power: 4, design, trouble }, measured, base))).toMatchSnapshot()
+      expect(sentenceToText(narrateLookupMethod({ power: 4, design, trouble }, measured, base))).toMatchSnapshot()
     },
   )
 
@@ -236,14 +240,14 @@ describe('D4 (CS162 slides 11 and 12): measurements from a central directory to 
     ['fingers', 'finger'],
   ] as const)('%s: the measured steps equal the hops of the same lookups in a scenario', (design, routing) => {
     const built = buildLookupSystem({ design, nodes: 24, trouble: 'none' })
-    const questions = built.ids.map((from, i) => ({ from, key: (i * 7919) % 2 ** LOOKUP_SYSTEM_BITS }))
+    const questions = built.ids.map((from, i) => ({ from, key: (i * 7919) % 2 ** LOOKUP_SYSTEM_ID_BITS }))
     const scenario = read({
       schema: 'clusterscope/1',
       lab: 'chord',
       title: 'the same lookups',
       seed: 1,
       config: {
-        bits: LOOKUP_SYSTEM_BITS,
+        bits: LOOKUP_SYSTEM_ID_BITS,
         nodes: { count: 24, placement: 'random' },
         successors: 2,
         variant: 'paper',
@@ -268,13 +272,13 @@ describe('the URL state', () => {
     ['queries/13/fingers', 1, 'queries/8/fingers/none'],
     ['queries/6/pastry/none/more', 2, 'queries/6/directory/none'],
   ])('the invalid state %s is reported and repaired', (rest, errorCount, repaired) => {
-    const { state: place, errors: faults } = directoryUrl.parse(rest)
-    expect([faults.length, directoryUrl.format(place)]).toEqual([errorCount, repaired])
+    const { state: place, errors: faults } = directoryPageUrlCodec.parse(rest)
+    expect([faults.length, directoryPageUrlCodec.format(place)]).toEqual([errorCount, repaired])
     expect(faults).toMatchSnapshot()
   })
 
   test('the changes before an invalid change are kept', () => {
-    const place = directoryUrl.read('keys/32/1/14/1/+50+50-15')
+    const place = directoryPageUrlCodec.read('keys/32/1/14/1/+50+50-15')
     expect(place.keys.changes).toEqual([{ do: 'add', id: 50 }])
     expect(place.keys.cursor).toBe(1)
   })
@@ -289,7 +293,7 @@ test('with nodes 31 and 32 adjacent in the ring of slide 10, the labels of the m
   const positions = beads.flatMap(({ key, angle }) => {
     const depth = depths.get(key)
     if (depth === undefined) return []
-    const [radius, turn] = [hashRingKeyRadius(layout) - depth, (angle * Math.PI) / 180]
+    const [radius, turn] = [keyDistanceFromRingCenter(layout) - depth, (angle * Math.PI) / 180]
     return [{ key, x: radius * Math.sin(turn), y: -radius * Math.cos(turn) }]
   })
   expect(positions.map(({ key }) => key).sort((a, b) => a - b)).toEqual(moved)

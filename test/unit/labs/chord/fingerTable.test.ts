@@ -1,23 +1,26 @@
 import { describe, expect, test } from 'vitest'
-import { fingerIntervalPath, layOutIntervalLabels } from '../../../../src/labs/chord/layout/fingerIntervalLayout.ts'
+import {
+  fingerIntervalPath,
+  layOutFingerIntervalLabels,
+} from '../../../../src/labs/chord/layout/fingerIntervalLayout.ts'
 import {
   FINGER_TABLE_HEADING_HEIGHT,
   layOutFingerTable,
-  layOutFixedFingerTable,
+  layOutPresenterFingerTable,
 } from '../../../../src/labs/chord/layout/fingerTableLayout.ts'
 import { layOutRingWithSidePanel } from '../../../../src/labs/chord/layout/sidePanelLayout.ts'
-import { buildFingerTableModel, findFingerTableCompletion } from '../../../../src/labs/chord/model/fingerTable.ts'
-import { findFingerTableOwner } from '../../../../src/labs/chord/model/fingerTableOwner.ts'
-import { findRunPointerChanges } from '../../../../src/labs/chord/model/pointerChanges.ts'
-import { frameFocus } from '../../../../src/scene/frameFocus.ts'
+import { buildFingerTableModel, findStepWhenFingerTableIsFull } from '../../../../src/labs/chord/model/fingerTable.ts'
+import { findNodeOfShownFingerTable } from '../../../../src/labs/chord/model/fingerTableOwner.ts'
+import { findPointerChangesDuringRun } from '../../../../src/labs/chord/model/pointerChanges.ts'
+import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
 const fingers80 = recordedChord(publicScenario('chord-fingers-80'))
 
 function tableAt(recording, step: number, bits: number, clicked?: number) {
   const frame = recording.frame(step)
-  const focus = frameFocus(frame)
-  return buildFingerTableModel(frame, focus, findFingerTableOwner(frame, focus, clicked), bits)
+  const focus = getDisplayedStepDetails(frame)
+  return buildFingerTableModel(frame, focus, findNodeOfShownFingerTable(frame, focus, clicked), bits)
 }
 
 describe('the finger table on the stage', () => {
@@ -50,7 +53,7 @@ describe('the finger table on the stage', () => {
 
   test('links to the step that completes the table only while the table is incomplete', () => {
     const steps = [0, 15, 17].map((step) =>
-      findFingerTableCompletion(fingers80.frame(step), tableAt(fingers80, step, 7)),
+      findStepWhenFingerTableIsFull(fingers80.frame(step), tableAt(fingers80, step, 7)),
     )
     expect(steps).toEqual([17, 17, undefined])
   })
@@ -72,7 +75,9 @@ describe('the layout of a finger table', () => {
   test('keeps its columns in place in presenter mode when a search begins', () => {
     const lookup = recordedChord(publicScenario('chord-lookup-42'))
     const [searching, idle] = [1, 0].map((step) =>
-      layOutFixedFingerTable(tableAt(lookup, step, 7), { width: 432, height: 370 }).columns.map(({ width }) => width),
+      layOutPresenterFingerTable(tableAt(lookup, step, 7), { width: 432, height: 370 }).columns.map(
+        ({ width }) => width,
+      ),
     )
     expect(searching).toHaveLength(5)
     expect([...searching.slice(0, 3), searching[3] + searching[4]]).toEqual(idle)
@@ -116,7 +121,7 @@ describe('finger intervals on the ring', () => {
 
   test.each([0, 1, 2, 3, 4, 5, 6])('the start of finger %i is labeled within the ring’s area', (i) => {
     const { rows } = tableAt(fingers80, 17, 7)
-    const labels = layOutIntervalLabels(ring, rows, { first: i, last: i }, bounds)
+    const labels = layOutFingerIntervalLabels(ring, rows, { first: i, last: i }, bounds)
     expect(labels[0].text).toContain(String(rows[i].start))
     expect(labels.filter(({ at, width }) => at.x - width / 2 < bounds.left || at.x + width / 2 > bounds.right)).toEqual(
       [],
@@ -129,7 +134,7 @@ describe('finger intervals on the ring', () => {
 describe('the changes shown at the end of a run', () => {
   test('are the four pointers that join(50) changes', () => {
     const recording = recordedChord(publicScenario('chord-join-50'))
-    expect(findRunPointerChanges(recording.frame(recording.length)).changes).toEqual([
+    expect(findPointerChangesDuringRun(recording.frame(recording.length)).changes).toEqual([
       { node: 44, field: 'successor', before: 58, after: 50 },
       { node: 58, field: 'predecessor', before: 44, after: 50 },
       { node: 50, field: 'successor', before: null, after: 58 },
@@ -140,12 +145,12 @@ describe('the changes shown at the end of a run', () => {
   test('are not shown if the last step is a crash', () => {
     const join = publicScenario('chord-join-50')
     const recording = recordedChord({ ...join, actions: [...join.actions, { do: 'crash', node: 8 }] })
-    expect(findRunPointerChanges(recording.frame(recording.length))).toBeUndefined()
+    expect(findPointerChangesDuringRun(recording.frame(recording.length))).toBeUndefined()
   })
 
   test('are only the changes since the crash, if a node crashed', () => {
     const recording = recordedChord(publicScenario('chord-broken-two-rings'))
-    const { since, changes } = findRunPointerChanges(recording.frame(recording.length))
+    const { since, changes } = findPointerChangesDuringRun(recording.frame(recording.length))
     expect([since, changes.map(({ node, before, after }) => [node, before, after])]).toEqual([
       'crash',
       [

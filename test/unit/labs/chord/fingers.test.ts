@@ -4,12 +4,12 @@ import { FINGER_LABEL_SIZE, fingerLabelWidth } from '../../../../src/labs/chord/
 import { layOutChordRing } from '../../../../src/labs/chord/layout/ringShapes.ts'
 import {
   buildFingerRows,
-  formatFingerStart,
+  formatFingerStartFormula,
   groupFingersByTarget,
 } from '../../../../src/labs/chord/model/fingerRows.ts'
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
-import { frameFocus } from '../../../../src/scene/frameFocus.ts'
+import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { pointOnCurve } from '../../../../src/scene/graphics/geometry.ts'
 import { publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
@@ -21,9 +21,9 @@ function opened(name: string) {
   const { bits } = scenario.config as ChordConfig
   const layout = { centre: { x: 400, y: 300 }, radius: 220, size: 2 ** bits, zoom: 1 }
   const rowsOf = (frame: Frame<ChordState>, id: number) =>
-    buildFingerRows(id, frame.state(id) as ChordState, frameFocus(frame), bits)
+    buildFingerRows(id, frame.state(id) as ChordState, getDisplayedStepDetails(frame), bits)
   const marksOf = (frame: Frame<ChordState>, id: number | undefined) =>
-    layOutChordRing(frame, frameFocus(frame), layout, id, LAYERS)
+    layOutChordRing(frame, getDisplayedStepDetails(frame), layout, id, LAYERS)
   return { recording, bits, rowsOf, marksOf }
 }
 
@@ -32,7 +32,7 @@ describe('finger tables on the page', () => {
     const { recording, bits, rowsOf } = opened('chord-fingers-80')
     const rows = rowsOf(recording.frame(recording.length), 80)
     expect(
-      rows.map((row) => [row.i, `${formatFingerStart(80, row.i, bits)} = ${row.start}`, row.end, row.after]),
+      rows.map((row) => [row.i, `${formatFingerStartFormula(80, row.i, bits)} = ${row.start}`, row.end, row.after]),
     ).toEqual([
       [0, '80 + 1 = 81', 82, 96],
       [1, '80 + 2 = 82', 84, 96],

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest'
 import type { Recording } from '../../../../src/engine/record/recording.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
-import { layOutFingerStart } from '../../../../src/labs/chord/layout/fingerStartMarker.ts'
+import { layOutFingerStartMarker } from '../../../../src/labs/chord/layout/fingerStartMarker.ts'
 import { layOutLookupPaths } from '../../../../src/labs/chord/layout/lookupPathShapes.ts'
 import type { ChordRingShapes } from '../../../../src/labs/chord/layout/ringShapes.ts'
 import { buildFingerRows } from '../../../../src/labs/chord/model/fingerRows.ts'
-import { findFingerSearch, getFingerCheckResults } from '../../../../src/labs/chord/model/fingerSearch.ts'
+import { getFingersTriedForNextHop, getNextHopCheckResults } from '../../../../src/labs/chord/model/fingerSearch.ts'
 import { findLookupComparison, formatLookupProgress } from '../../../../src/labs/chord/model/lookupComparison.ts'
 import { ringPointOf } from '../../../../src/labs/dht/ring/ringGeometry.ts'
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
-import { frameFocus } from '../../../../src/scene/frameFocus.ts'
+import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { distance } from '../../../../src/scene/graphics/geometry.ts'
 import { chordScenario, type Document, publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
@@ -183,9 +183,9 @@ describe('the explanation of the chosen finger', () => {
   const { recording } = opened(publicScenario('chord-lookup-42'))
   const tried = (step: number, id: number) => {
     const frame = recording.frame(step)
-    const decision = findFingerSearch(frame, id)
-    const rows = buildFingerRows(id, frame.state(id) as ChordState, frameFocus(frame), 7)
-    return decision && [decision.interval, ...[...getFingerCheckResults(rows, decision)].map(String)]
+    const decision = getFingersTriedForNextHop(frame, id)
+    const rows = buildFingerRows(id, frame.state(id) as ChordState, getDisplayedStepDetails(frame), 7)
+    return decision && [decision.interval, ...[...getNextHopCheckResults(rows, decision)].map(String)]
   }
 
   test('C4: node 80 picks finger 6 and does not try the others', () => {
@@ -203,15 +203,15 @@ describe('the explanation of the chosen finger', () => {
   })
 
   test('the start of the finger is marked: 80 + 2^6 = 16', () => {
-    expect(layOutFingerStart(recording.frame(1), layout)).toMatchObject({ node: 80, i: 6, start: 16 })
-    expect(layOutFingerStart(recording.frame(6), layout)).toBeUndefined()
+    expect(layOutFingerStartMarker(recording.frame(1), layout)).toMatchObject({ node: 80, i: 6, start: 16 })
+    expect(layOutFingerStartMarker(recording.frame(6), layout)).toBeUndefined()
     const capsule = {
       curve: { from: { x: 420, y: 175 }, control: { x: 420, y: 175 }, to: { x: 420, y: 175 } },
       rest: 0.5,
     }
     const beside = (width: number) => {
       const messages = [{ ...capsule, width }] as unknown as ChordRingShapes['messages']
-      return layOutFingerStart(recording.frame(1), layout, { nodes: [], fingers: [], messages })?.label
+      return layOutFingerStartMarker(recording.frame(1), layout, { nodes: [], fingers: [], messages })?.label
     }
     // The label avoids messages: it first moves inward, then drops the sum, and finally disappears.
     const plain = beside(1)
@@ -222,16 +222,16 @@ describe('the explanation of the chosen finger', () => {
     const x = (plain?.at.x as number) - 20
     const curve = { from: { x, y: 0 }, control: { x, y: 200 }, to: { x, y: 400 } }
     const messages = [{ curve, rest: 0, width: 1 }] as unknown as ChordRingShapes['messages']
-    const crossed = layOutFingerStart(recording.frame(1), layout, { nodes: [], fingers: [], messages })?.label
+    const crossed = layOutFingerStartMarker(recording.frame(1), layout, { nodes: [], fingers: [], messages })?.label
     expect(crossed).not.toEqual(plain)
     const everywhere = { at: layout.centre, radius: 400 } as ChordRingShapes['nodes'][number]
     expect(
-      layOutFingerStart(recording.frame(1), layout, { nodes: [everywhere], fingers: [], messages: [] }),
+      layOutFingerStartMarker(recording.frame(1), layout, { nodes: [everywhere], fingers: [], messages: [] }),
     ).toMatchObject({
       start: 16,
       label: undefined,
     })
     const fixing = recordedChord(publicScenario('chord-fingers-80'))
-    expect(layOutFingerStart(fixing.frame(13), layout)).toMatchObject({ node: 80, i: 5, start: 112 })
+    expect(layOutFingerStartMarker(fixing.frame(13), layout)).toMatchObject({ node: 80, i: 5, start: 112 })
   })
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { chordMessageSignature } from '../../../../src/labs/chord/pages/variants/messageSignature.ts'
+import { chordMessageComparisonKey } from '../../../../src/labs/chord/pages/variants/messageSignature.ts'
 import * as chord from '../../../../src/protocols/chord/messages.ts'
 import * as overlays from '../../../../src/protocols/overlays/messages.ts'
 
@@ -45,8 +45,8 @@ test('a short label leaves out the arguments of a message', () => {
 })
 
 test('the signature of a message has its arguments, but neither its request number nor its path', () => {
-  const signature = chordMessageSignature({ kind: 'query', query })
-  expect(chordMessageSignature({ kind: 'query', query: { ...query, path: [80, 96] }, request: 7 })).toBe(signature)
-  expect(chordMessageSignature({ kind: 'query', query: { ...query, key: 17 } })).not.toBe(signature)
-  expect(chordMessageSignature({ kind: 'ask', query })).not.toBe(signature)
+  const signature = chordMessageComparisonKey({ kind: 'query', query })
+  expect(chordMessageComparisonKey({ kind: 'query', query: { ...query, path: [80, 96] }, request: 7 })).toBe(signature)
+  expect(chordMessageComparisonKey({ kind: 'query', query: { ...query, key: 17 } })).not.toBe(signature)
+  expect(chordMessageComparisonKey({ kind: 'ask', query })).not.toBe(signature)
 })

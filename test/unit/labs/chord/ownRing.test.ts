@@ -4,13 +4,13 @@ import { chordLessons } from '../../../../src/labs/chord/lessons.ts'
 import { defaultContactNode, listJoinedChordNodes } from '../../../../src/labs/chord/model/contacts.ts'
 import {
   createStableRingScenario,
-  minRingBits,
+  minRingIdentifierBits,
   parseNodeList,
   resizeRing,
 } from '../../../../src/labs/chord/settings/customRing.ts'
-import { successorListRemedy } from '../../../../src/labs/chord/successorListRemedy.ts'
+import { suggestSuccessorListFix } from '../../../../src/labs/chord/successorListRemedy.ts'
 import { nodesWithWrongPointers } from '../../../../src/protocols/chord/checks/properties.ts'
-import { surveyRing } from '../../../../src/protocols/chord/checks/ringSurvey.ts'
+import { analyzeChordRing } from '../../../../src/protocols/chord/checks/ringSurvey.ts'
 import { useNotices } from '../../../../src/store/notices.ts'
 import { usePlayer } from '../../../../src/store/player/player.ts'
 import { useSession } from '../../../../src/store/session/session.ts'
@@ -59,7 +59,7 @@ describe('the node list', () => {
         read(toScenarioDocument(createStableRingScenario(publicScenario(name), [1, 8, 14, 42]))),
       )
       const start = recording.frame(0)
-      expect([recording.length, start.addresses, nodesWithWrongPointers(surveyRing(start))]).toEqual([
+      expect([recording.length, start.addresses, nodesWithWrongPointers(analyzeChordRing(start))]).toEqual([
         0,
         [1, 8, 14, 42],
         [],
@@ -70,7 +70,7 @@ describe('the node list', () => {
 
   test('stored keys do not prevent m from shrinking to fit the nodes', () => {
     const ring = createStableRingScenario(publicScenario('chord-join-50'), [0, 1, 3])
-    expect(minRingBits(ring)).toBe(3)
+    expect(minRingIdentifierBits(ring)).toBe(3)
     expect(Object.keys(read(toScenarioDocument(resizeRing(ring, 3))).config.keys)).toEqual(['2', '6'])
   })
 })
@@ -88,16 +88,16 @@ describe('a crash at the end of the tour', () => {
     'of node %i is repaired by one remedy while the node stays down',
     async (node) => {
       await openAtEnd('chord-join-50')
-      expect(successorListRemedy(opened())).toBeUndefined()
+      expect(suggestSuccessorListFix(opened())).toBeUndefined()
       useSession.getState().act({ do: 'crash', node })
-      successorListRemedy(opened()).run()
+      suggestSuccessorListFix(opened()).run()
       await recorded()
       const end = opened().recording.frame(opened().length)
-      expect([end.status(node), surveyRing(end).live.length, nodesWithWrongPointers(surveyRing(end))]).toEqual([
-        'crashed',
-        8,
-        [],
-      ])
+      expect([
+        end.status(node),
+        analyzeChordRing(end).live.length,
+        nodesWithWrongPointers(analyzeChordRing(end)),
+      ]).toEqual(['crashed', 8, []])
       expect(useNotices.getState().notices).toEqual([])
     },
   )

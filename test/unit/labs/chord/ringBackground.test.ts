@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { World } from '../../../../src/engine/kernel/world.ts'
 import { Recorder } from '../../../../src/engine/record/recorder.ts'
 import { layOutRingReplicas } from '../../../../src/labs/chord/layout/replicaShapes.ts'
-import { hitTestRingNode, layOutChordRing } from '../../../../src/labs/chord/layout/ringShapes.ts'
+import { findRingNodeAtPoint, layOutChordRing } from '../../../../src/labs/chord/layout/ringShapes.ts'
 import { computeRingViewport } from '../../../../src/labs/chord/layout/ringViewport.ts'
 import {
   buildRingSnapshot,
@@ -14,7 +14,7 @@ import {
 import { ringPointOf } from '../../../../src/labs/dht/ring/ringGeometry.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
 import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
-import { frameFocus } from '../../../../src/scene/frameFocus.ts'
+import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { distance, type Point } from '../../../../src/scene/graphics/geometry.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
@@ -29,7 +29,7 @@ function recordingOf(name: string) {
   const layout = { centre: { x: 600, y: 290 }, radius: 230, size, zoom: 1 }
   const backgroundAt = (step: number) => {
     const frame = recorder.recording.frame(step)
-    return buildRingSnapshot(frame, frameFocus(frame))
+    return buildRingSnapshot(frame, getDisplayedStepDetails(frame))
   }
   return { recording: recorder.recording, layout, ground: backgroundAt }
 }
@@ -40,7 +40,7 @@ describe('a ring of 4,096 nodes', () => {
   const marksAt = (step: number, camera = { k: 1, x: 0, y: 0 }, selected?: number) => {
     const frame = recording.frame(step)
     const scene = computeRingViewport(ground(step), layout, camera, stage, true)
-    return layOutChordRing(frame, frameFocus(frame), layout, selected, LAYERS, scene)
+    return layOutChordRing(frame, getDisplayedStepDetails(frame), layout, selected, LAYERS, scene)
   }
 
   test('a lookup does not change the background layer, but the crash does', () => {
@@ -86,10 +86,10 @@ describe('a ring of 4,096 nodes', () => {
   test('where nodes overlap, the pointer selects the event’s node, and otherwise the nearest node', () => {
     const marks = marksAt(2, undefined, 524710)
     const here = ringPointOf(layout, 524710)
-    expect(hitTestRingNode(marks, { x: here.x + 3, y: here.y })).toBe(524710)
+    expect(findRingNodeAtPoint(marks, { x: here.x + 3, y: here.y })).toBe(524710)
     const other = ground(2).ids[1000] as number
-    expect(hitTestRingNode(marks, ringPointOf(layout, other))).toBe(other)
-    expect(hitTestRingNode(marks, layout.centre)).toBeUndefined()
+    expect(findRingNodeAtPoint(marks, ringPointOf(layout, other))).toBe(other)
+    expect(findRingNodeAtPoint(marks, layout.centre)).toBeUndefined()
   })
 })
 
@@ -115,13 +115,13 @@ test('the start of a finger is drawn differently from a key', () => {
   const keysAt = (step: number) => {
     const frame = recording.frame(step)
     const scene = computeRingViewport(ground(step), layout, { k: 1, x: 0, y: 0 }, stage, false)
-    return layOutChordRing(frame, frameFocus(frame), layout, undefined, LAYERS, scene).keys
+    return layOutChordRing(frame, getDisplayedStepDetails(frame), layout, undefined, LAYERS, scene).keys
   }
   expect(keysAt(15)).toMatchObject([{ key: 16, isLookupTarget: true, isIdentifierOnly: true }])
   const lookup = recordingOf('chord-lookup-42')
   const frame = lookup.recording.frame(1)
   const scene = computeRingViewport(lookup.ground(1), lookup.layout, { k: 1, x: 0, y: 0 }, stage, false)
-  const { keys } = layOutChordRing(frame, frameFocus(frame), lookup.layout, undefined, LAYERS, scene)
+  const { keys } = layOutChordRing(frame, getDisplayedStepDetails(frame), lookup.layout, undefined, LAYERS, scene)
   expect(keys).toMatchObject([{ key: 42, isLookupTarget: true, isIdentifierOnly: false }])
 })
 
@@ -129,7 +129,7 @@ describe('the figure shows the subject of a claim', () => {
   const marksOf = (name: string, step: number, revealsFuture = true) => {
     const { recording, layout } = recordingOf(name)
     const frame = recording.frame(step, revealsFuture)
-    return layOutChordRing(frame, frameFocus(frame), layout, undefined, LAYERS)
+    return layOutChordRing(frame, getDisplayedStepDetails(frame), layout, undefined, LAYERS)
   }
 
   test('the node that joins next is shown, except while the user is predicting', () => {
@@ -152,7 +152,14 @@ describe('the figure shows the subject of a claim', () => {
     const { keys, nodes } = marksOf('chord-key-mapping', 0)
     const covered = new Set(keys.filter((key) => key.covered).map(({ key }) => key))
     const ids = nodes.map(({ id }) => id)
-    const [mark, ...more] = layOutRingReplicas(frame as World<ChordState>, frameFocus(frame), layout, ids, 1, covered)
+    const [mark, ...more] = layOutRingReplicas(
+      frame as World<ChordState>,
+      getDisplayedStepDetails(frame),
+      layout,
+      ids,
+      1,
+      covered,
+    )
     expect(more).toEqual([])
     expect(mark).toMatchObject({ key: 14, node: 15, kind: 'own', tone: 'plain' })
     expect(distance(mark?.at as Point, ringPointOf(layout, 15))).toBeGreaterThan(30)

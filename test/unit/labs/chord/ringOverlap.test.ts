@@ -3,14 +3,14 @@ import { layOutChordRing } from '../../../../src/labs/chord/layout/ringShapes.ts
 import {
   hasTwoCardColumns,
   layOutRingWithCards,
-  ringSummaryWidth,
+  summaryCardWidthBesideRing,
 } from '../../../../src/labs/chord/layout/stageLayout.ts'
-import { RING_BAND_WIDTH, type RingLayout } from '../../../../src/labs/dht/ring/ringGeometry.ts'
+import { KEY_RANGE_BAND_WIDTH, type RingLayout } from '../../../../src/labs/dht/ring/ringGeometry.ts'
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
 import { chordMessageLabel, shortChordMessageLabel } from '../../../../src/protocols/chord/messages.ts'
-import { frameFocus } from '../../../../src/scene/frameFocus.ts'
+import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { distance, pointOnCurve } from '../../../../src/scene/graphics/geometry.ts'
-import { MESSAGE_CAPSULE_SIZE } from '../../../../src/scene/graphics/messagePlacement.ts'
+import { MESSAGE_LABEL_DIMENSIONS } from '../../../../src/scene/graphics/messagePlacement.ts'
 import { publicScenario, publicScenarioNames, recordedChord } from '../../../support/scenarios.ts'
 
 /** The stage sizes for windows of 1366 x 768 and 1280 x 720. */
@@ -33,7 +33,8 @@ describe.each(names)('%s', (name) => {
   const scenario = publicScenario(name)
   const recording = recordedChord(scenario)
   const size = 2 ** (scenario.config as ChordConfig).bits
-  const layoutOf = (stage: typeof STAGE) => layOutRingWithCards(stage, size, 1, false, ringSummaryWidth(stage, size))
+  const layoutOf = (stage: typeof STAGE) =>
+    layOutRingWithCards(stage, size, 1, false, summaryCardWidthBesideRing(stage, size))
 
   test.each([STAGE, SMALL_STAGE])(
     'no message capsule covers a node, another capsule or the ring, at $width px',
@@ -42,7 +43,7 @@ describe.each(names)('%s', (name) => {
       const covered = []
       for (let cursor = 0; cursor <= recording.length; cursor++) {
         const frame = recording.frame(cursor)
-        const { messages, nodes } = layOutChordRing(frame, frameFocus(frame), layout, undefined, LAYERS)
+        const { messages, nodes } = layOutChordRing(frame, getDisplayedStepDetails(frame), layout, undefined, LAYERS)
         const boxes = messages
           .filter(({ small }) => !small)
           .map(({ curve, rest, width, label }) => ({
@@ -51,7 +52,7 @@ describe.each(names)('%s', (name) => {
             label,
           }))
         for (const [i, box] of boxes.entries()) {
-          const [w, h] = [box.width / 2, MESSAGE_CAPSULE_SIZE.height / 2]
+          const [w, h] = [box.width / 2, MESSAGE_LABEL_DIMENSIONS.height / 2]
           const isOver = (x: number, y: number, halfWidth: number, halfHeight: number) =>
             Math.abs(x - box.x) < w + halfWidth && Math.abs(y - box.y) < h + halfHeight
           for (const { id, at, radius } of nodes)
@@ -60,7 +61,7 @@ describe.each(names)('%s', (name) => {
             if (isOver(other.x, other.y, other.width / 2, h))
               covered.push(`${box.label} over ${other.label} at step ${cursor}`)
           const corners = [-w, w].flatMap((dx) => [-h, h].map((dy) => ({ x: box.x + dx, y: box.y + dy })))
-          if (corners.some((corner) => distance(corner, layout.centre) > layout.radius - RING_BAND_WIDTH / 2))
+          if (corners.some((corner) => distance(corner, layout.centre) > layout.radius - KEY_RANGE_BAND_WIDTH / 2))
             covered.push(`${box.label} over the ring at step ${cursor}`)
         }
       }
@@ -72,7 +73,7 @@ describe.each(names)('%s', (name) => {
   const horizontalExtents = (layout: RingLayout) =>
     Array.from({ length: recording.length + 1 }, (_, cursor) => {
       const frame = recording.frame(cursor)
-      const { pointers, nodes } = layOutChordRing(frame, frameFocus(frame), layout, undefined, {
+      const { pointers, nodes } = layOutChordRing(frame, getDisplayedStepDetails(frame), layout, undefined, {
         ...LAYERS,
         pointers: true,
       })
@@ -105,7 +106,7 @@ test('in presenter mode, a shortened message label drops its arguments but keeps
   const frame = recording.frame(13)
   for (const stage of PRESENTER_STAGES) {
     const layout = layOutRingWithCards(stage, 128, stage.zoom, true)
-    const { messages } = layOutChordRing(frame, frameFocus(frame), layout, undefined, LAYERS)
+    const { messages } = layOutChordRing(frame, getDisplayedStepDetails(frame), layout, undefined, LAYERS)
     expect(messages).toHaveLength(1)
     const { message } = recording.message(messages[0].id)
     expect([chordMessageLabel(message), shortChordMessageLabel(message)]).toContain(messages[0].label)

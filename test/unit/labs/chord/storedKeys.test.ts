@@ -4,31 +4,31 @@ import type { Recording } from '../../../../src/engine/record/recording.ts'
 import {
   describeRoutingSettings,
   formatLookupSuccessRate,
-} from '../../../../src/labs/chord/components/LookupSuccessNotice.tsx'
+} from '../../../../src/labs/chord/components/LookupSuccessRateNotice.tsx'
 import { layOutRingReplicas } from '../../../../src/labs/chord/layout/replicaShapes.ts'
 import { layOutChordRing } from '../../../../src/labs/chord/layout/ringShapes.ts'
-import { withSpaceForLetters } from '../../../../src/labs/chord/layout/stageLayout.ts'
+import { withSpaceForMachineLabels } from '../../../../src/labs/chord/layout/stageLayout.ts'
 import {
-  formatMachineLetter,
-  formatRingMachineLoad,
-  layOutMachineLetters,
-  listRingMachines,
+  formatMachineLabel,
+  formatPhysicalMachineLoad,
+  layOutMachineLabels,
+  listPhysicalMachinesOnRing,
 } from '../../../../src/labs/chord/layout/virtualNodeMachines.ts'
 import { formatOwnedKeyRange } from '../../../../src/labs/chord/model/nodeText.ts'
-import { findSuccessorListSource } from '../../../../src/labs/chord/model/successorListSource.ts'
+import { findSuccessorListInputs } from '../../../../src/labs/chord/model/successorListSource.ts'
 import { ringLabelPosition } from '../../../../src/labs/dht/ring/ringLabels.ts'
 import { ringNodeRadius } from '../../../../src/labs/dht/ring/ringNodes.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
 import { machinesOfVirtualNodes } from '../../../../src/protocols/chord/virtualNodes.ts'
-import { drawNodesToCrash } from '../../../../src/protocols/dht/liveNodes.ts'
-import { frameFocus } from '../../../../src/scene/frameFocus.ts'
+import { pickRandomNodesToCrash } from '../../../../src/protocols/dht/liveNodes.ts'
+import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { distance } from '../../../../src/scene/graphics/geometry.ts'
 import { chordScenario, LECTURE_NODES, publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
 const layout = { centre: { x: 400, y: 300 }, radius: 220, size: 64, zoom: 1 }
 const stores = (recording: Recording<ChordState>, step: number, replicas: number) => {
   const frame = recording.frame(step)
-  return layOutRingReplicas(frame, frameFocus(frame), layout, [...LECTURE_NODES, 50], replicas).map(
+  return layOutRingReplicas(frame, getDisplayedStepDetails(frame), layout, [...LECTURE_NODES, 50], replicas).map(
     ({ node, key, kind, tone }) => `${key} on ${node}: ${kind} ${tone}`,
   )
 }
@@ -50,7 +50,7 @@ describe('keys beside the nodes that store them', () => {
 
   test('at the side of the ring, the keys are stacked vertically', () => {
     const frame = recordedChord(publicScenario('chord-join-50')).frame(12)
-    const marks = layOutRingReplicas(frame, frameFocus(frame), layout, [...LECTURE_NODES, 50], 1)
+    const marks = layOutRingReplicas(frame, getDisplayedStepDetails(frame), layout, [...LECTURE_NODES, 50], 1)
     const [one, other] = marks.map(({ at }) => at)
     expect(marks.map(({ key, side }) => `${key} ${side}`)).toEqual(['46 left', '48 left'])
     expect(other?.x).toBe(one?.x)
@@ -71,14 +71,14 @@ describe('C5 (CS162 slide 30): building the successor list from the reply to sta
 
   test('when the reply arrives, the list is shown as the successor followed by the successor’s list', () => {
     const frame = recording.frame(17)
-    expect(findSuccessorListSource(frameFocus(frame), 8, [20, 32, 35])).toEqual({
+    expect(findSuccessorListInputs(getDisplayedStepDetails(frame), 8, [20, 32, 35])).toEqual({
       own: [20],
       from: 20,
       list: [32, 35],
     })
-    expect(findSuccessorListSource(frameFocus(frame), 20, [32, 35, 44])).toBeUndefined()
+    expect(findSuccessorListInputs(getDisplayedStepDetails(frame), 20, [32, 35, 44])).toBeUndefined()
     const other = recording.frame(18)
-    expect(findSuccessorListSource(frameFocus(other), 8, [20, 32, 35])).toBeUndefined()
+    expect(findSuccessorListInputs(getDisplayedStepDetails(other), 8, [20, 32, 35])).toBeUndefined()
   })
 })
 
@@ -95,7 +95,7 @@ test('a replaced finger’s old line is still drawn during the step that replace
   const layers = { keys: false, ownership: false, pointers: false, route: false, fingers: true }
   const replaced = recording.steps.flatMap(({ node }, i) => {
     const frame = recording.frame(i + 1)
-    const { fingers } = layOutChordRing(frame, frameFocus(frame), layout, node as number, layers)
+    const { fingers } = layOutChordRing(frame, getDisplayedStepDetails(frame), layout, node as number, layers)
     return fingers.filter(({ tone }) => tone === 'old').map(({ from, to, label }) => [from, to, label])
   })
   // The fingers 44 + 1 to 44 + 8 pointed to node 58 until node 53 joined. The finger 44 + 16 points to node 4.
@@ -108,7 +108,7 @@ describe('machines of a ring with virtual nodes', () => {
   const of = machinesOfVirtualNodes(scenario)
 
   test('every key is counted once, for the machine of its owner', () => {
-    const all = listRingMachines(recording.frame(0) as World<ChordState>, of)
+    const all = listPhysicalMachinesOnRing(recording.frame(0) as World<ChordState>, of)
     expect(all.map(({ letter, ids }) => `${letter} ${ids.length}`)).toEqual(['A 4', 'B 4', 'C 4', 'D 4', 'E 4'])
     expect(all.reduce((sum, { keys }) => sum + keys, 0)).toBe(200)
     expect(all.reduce((sum, { share }) => sum + share, 0)).toBeCloseTo(1)
@@ -116,7 +116,7 @@ describe('machines of a ring with virtual nodes', () => {
     const stored = a?.ids.flatMap((id) => Object.keys(recording.frame(0).state(id)?.keys ?? {}))
     expect(a?.keys).toBe(stored?.length)
     expect(a?.keys).toBe(72)
-    expect(a && formatRingMachineLoad(a)).toMatchInlineSnapshot(`"72 keys, 36%"`)
+    expect(a && formatPhysicalMachineLoad(a)).toMatchInlineSnapshot(`"72 keys, 36%"`)
   })
 
   test('a replicated key is counted once, even after a node fails', () => {
@@ -126,15 +126,15 @@ describe('machines of a ring with virtual nodes', () => {
     })
     const run = recordedChord(copied)
     const total = (step: number) =>
-      listRingMachines(run.frame(step) as World<ChordState>, of).reduce((sum, { keys }) => sum + keys, 0)
+      listPhysicalMachinesOnRing(run.frame(step) as World<ChordState>, of).reduce((sum, { keys }) => sum + keys, 0)
     expect([total(0), total(run.length)]).toEqual([200, 200])
   })
 
   test('machine letters continue after Z and do not overlap', () => {
-    expect([0, 25, 26, 51, 52].map(formatMachineLetter)).toEqual(['A', 'Z', 'AA', 'AZ', 'BA'])
+    expect([0, 25, 26, 51, 52].map(formatMachineLabel)).toEqual(['A', 'Z', 'AA', 'AZ', 'BA'])
     const ids = [...of.keys()].sort((x, y) => x - y)
-    const ring = withSpaceForLetters({ ...layout, size: 1024 })
-    const positions = layOutMachineLetters(ids, of, ring).map(({ at }) => at)
+    const ring = withSpaceForMachineLabels({ ...layout, size: 1024 })
+    const positions = layOutMachineLabels(ids, of, ring).map(({ at }) => at)
     const gaps = positions.flatMap((at, i) => positions.slice(i + 1).map((other) => distance(at, other)))
     expect(Math.min(...gaps)).toBeGreaterThan(12)
     // Identifiers are outside all the letters, and the node circles are inside.
@@ -148,16 +148,16 @@ describe('half of a ring fails', () => {
   const world = recordedChord(chordScenario([], { config: { bits: 10, nodes: { count: 64 } } })).frame(0)
 
   test('the seed determines which nodes fail, and the requested fraction fails', () => {
-    expect(drawNodesToCrash(world, 50, 1)).toHaveLength(32)
-    expect(drawNodesToCrash(world, 50, 1)).toEqual(drawNodesToCrash(world, 50, 1))
-    expect(drawNodesToCrash(world, 50, 1)).not.toEqual(drawNodesToCrash(world, 50, 2))
-    expect(drawNodesToCrash(world, 25, 1)).toHaveLength(16)
+    expect(pickRandomNodesToCrash(world, 50, 1)).toHaveLength(32)
+    expect(pickRandomNodesToCrash(world, 50, 1)).toEqual(pickRandomNodesToCrash(world, 50, 1))
+    expect(pickRandomNodesToCrash(world, 50, 1)).not.toEqual(pickRandomNodesToCrash(world, 50, 2))
+    expect(pickRandomNodesToCrash(world, 25, 1)).toHaveLength(16)
   })
 
   test('only live nodes are chosen to fail', () => {
     const failed = chordScenario([{ do: 'fail', node: 15 }])
     const recording = recordedChord(failed)
-    expect(drawNodesToCrash(recording.frame(recording.length), 99, 1)).not.toContain(15)
+    expect(pickRandomNodesToCrash(recording.frame(recording.length), 99, 1)).not.toContain(15)
   })
 
   test('only exact values are shown as 100 or 0 percent', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import {
-  findCurrentWrongLookup,
+  findCurrentWrongLookupResult,
   findLookupComparison,
   formatLookupProgress,
 } from '../../../../src/labs/chord/model/lookupComparison.ts'
@@ -20,7 +20,7 @@ const lookup = { do: 'lookup', from: 8, key: 30 }
 
 function wrongAtEnd(actions: readonly Document[]) {
   const recording = recordedChord(chordScenario(actions, { config }))
-  return findCurrentWrongLookup(recording.frame(recording.length))
+  return findCurrentWrongLookupResult(recording.frame(recording.length))
 }
 
 test('an answer from a node that does not own the key is reported as wrong, with the correct owner', () => {

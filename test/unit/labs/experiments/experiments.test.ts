@@ -2,9 +2,9 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { ParameterSweep } from '../../../../src/experiments/experiment.ts'
 import {
-  aboveLimitError,
-  aboveParameterError,
+  exceedsOtherParameterError,
   unmetRequirementError,
+  valueAboveLimitError,
 } from '../../../../src/experiments/parameterErrors.ts'
 import { defaultParameterValues, validateParameters } from '../../../../src/experiments/parameterValues.ts'
 import { buildExperimentCharts, formatExperimentRunTitle } from '../../../../src/labs/experiments/model/charts.ts'
@@ -210,8 +210,8 @@ describe('formatting', () => {
   test('of each kind of validation error', () => {
     const faults = [
       ...validateParameters(coinExperiment, { tosses: 0, side: 'edge', fairCoin: 2 }).faults,
-      aboveLimitError('trials', '500 with 3 replicas', 900),
-      aboveParameterError('stabilizeMin_s', 45, 'stabilizeMax_s', 60),
+      valueAboveLimitError('trials', '500 with 3 replicas', 900),
+      exceedsOtherParameterError('stabilizeMin_s', 45, 'stabilizeMax_s', 60),
       unmetRequirementError('leaves', 'an even number', 3),
     ]
     expect(faults.map(({ requirement }) => requirement.kind)).toEqual([

@@ -4,14 +4,14 @@ import { beforeAll, describe, expect, test } from 'vitest'
 import type { Frame } from '../../../../src/engine/record/frame.ts'
 import { describeHdfsNode } from '../../../../src/labs/hdfs/describeHdfsNode.ts'
 import { layOutHdfsMessages } from '../../../../src/labs/hdfs/layout/capsules.ts'
-import { type HdfsFrameLayout, layOutHdfsFrame } from '../../../../src/labs/hdfs/layout/hdfsFrameLayout.ts'
+import { type HdfsFigureShapes, layOutHdfsFigureShapes } from '../../../../src/labs/hdfs/layout/hdfsFrameLayout.ts'
 import { layOutHdfs } from '../../../../src/labs/hdfs/layout/hdfsLayout.ts'
 import { buildHdfsViewModel } from '../../../../src/labs/hdfs/model/hdfsViewModel.ts'
 import {
   evaluatePlacementCandidates,
   explainPlacementRule,
   explainReplicaLocations,
-  formatCandidateStatus,
+  formatPlacementCandidateStatus,
 } from '../../../../src/labs/hdfs/model/placementReasons.ts'
 import { reserveBlockSlots } from '../../../../src/labs/hdfs/model/reservedSlots.ts'
 import { withRackCount } from '../../../../src/labs/hdfs/racks.ts'
@@ -36,11 +36,17 @@ beforeAll(() => {
 const viewModelAt = ({ recording, config }: RecordedJob, cursor: number) =>
   buildHdfsViewModel(recording.frame(cursor) as Frame<unknown>, config)
 
-function drawingAt(recorded: RecordedJob, cursor: number, size = { width: 1008, height: 564 }): HdfsFrameLayout {
+function drawingAt(recorded: RecordedJob, cursor: number, size = { width: 1008, height: 564 }): HdfsFigureShapes {
   const picture = viewModelAt(recorded, cursor)
   const layers = { heartbeats: true, daemons: false }
   const layout = layOutHdfs(size, 1, picture.racks)
-  return layOutHdfsFrame(recorded.recording.frame(cursor) as Frame<unknown>, picture, layout, layers, picture.block)
+  return layOutHdfsFigureShapes(
+    recorded.recording.frame(cursor) as Frame<unknown>,
+    picture,
+    layout,
+    layers,
+    picture.block,
+  )
 }
 
 const overlaps = (a: PixelRect, b: PixelRect) =>
@@ -56,7 +62,14 @@ for (const name of ['silent', 'rebalance', 'append'])
     const positions = new Map<string, string>()
     for (let cursor = 0; cursor <= recording.length; cursor++) {
       const { viewModel, layout, layers } = drawingAt(recorded, cursor)
-      const { map, datanodes } = layOutHdfsFrame(recording.frame(cursor), viewModel, layout, layers, undefined, seating)
+      const { map, datanodes } = layOutHdfsFigureShapes(
+        recording.frame(cursor),
+        viewModel,
+        layout,
+        layers,
+        undefined,
+        seating,
+      )
       const marks = [
         ...map.files.flatMap(({ blocks }) => blocks.map(({ block, x, y }) => [block.id, `${x} ${y}`])),
         ...datanodes.flatMap((datanode) =>
@@ -155,7 +168,9 @@ describe('the view model of HDFS', () => {
       w6: 'chosen',
     })
     expect(third[3].rack).toBe('r2')
-    expect([first, third].map((reasons) => reasons.map(formatCandidateStatus).join(', '))).toMatchInlineSnapshot(`
+    expect(
+      [first, third].map((reasons) => reasons.map(formatPlacementCandidateStatus).join(', ')),
+    ).toMatchInlineSnapshot(`
       [
         "dead, eligible, dead, has replica, chosen, eligible",
         "dead, has replica, dead, rack r2, has replica, chosen",

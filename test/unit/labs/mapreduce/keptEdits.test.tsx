@@ -4,7 +4,7 @@ import userEvent from '@testing-library/user-event'
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { openFiles } from '../../../../src/app/routing/scenarioFiles.ts'
 import { InputTextMenu } from '../../../../src/labs/mapreduce/controls/InputTextMenu.tsx'
-import { useFunctionsDraft } from '../../../../src/labs/mapreduce/functions/useFunctionsDraft.ts'
+import { useJobFunctionsDraft } from '../../../../src/labs/mapreduce/functions/useJobFunctionsDraft.ts'
 import { loadSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { useSession } from '../../../../src/store/session/session.ts'
 import { opened, scenarioOf } from '../../app/testLab.ts'
@@ -52,7 +52,7 @@ test('a dropped text keeps functions and disabled lines', { tags: ['slow'] }, as
 test('functions that were typed but not run are still there when the form opens again', () => {
   const initial = { ...functions, combine: '' }
   const typed = { ...initial, map: 'typed' }
-  const openForm = (job) => renderHook(() => useFunctionsDraft(job, initial)).result
+  const openForm = (job) => renderHook(() => useJobFunctionsDraft(job, initial)).result
   const form = openForm(functions)
   act(() => form.current.update(() => ({ draft: typed })))
   expect(openForm({ ...functions }).current.draft).toEqual(typed)

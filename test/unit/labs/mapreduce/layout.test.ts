@@ -1,8 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { jobCellBox, layOutJob, NARROW_JOB_STAGE_PX } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
+import {
+  JOB_STAGE_NARROW_BREAKPOINT_PX,
+  jobCellBox,
+  layOutJob,
+} from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
 import { layOutNodeChips } from '../../../../src/labs/mapreduce/layout/nodeChips.ts'
 import { layOutTileGrid, type TaskTileState } from '../../../../src/labs/mapreduce/layout/taskTiles.ts'
-import { findCurrentJobSection } from '../../../../src/labs/mapreduce/layout/visibleSection.ts'
+import { findCurrentJobColumnGroup } from '../../../../src/labs/mapreduce/layout/visibleSection.ts'
 import { type PixelRect, pointOnCurve } from '../../../../src/scene/graphics/geometry.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { arrivalStep, jobLayoutAt, milestoneStep, recordJob, runOf } from './support.ts'
@@ -42,7 +46,7 @@ describe('the layout', () => {
             expect(box.y + box.height).toBeLessThanOrEqual(size.height)
             for (const other of boxes.slice(i + 1)) expect(overlaps(box, other)).toBe(false)
           })
-          if (size.width >= NARROW_JOB_STAGE_PX) {
+          if (size.width >= JOB_STAGE_NARROW_BREAKPOINT_PX) {
             expect(Math.max(...columns.map((c) => layout.columns[c].x + layout.columns[c].width))).toBeLessThanOrEqual(
               size.width,
             )
@@ -219,7 +223,7 @@ describe('the phase that a narrow stage shows', () => {
   const recorded = runOf('mapreduce-word-count')
   const partAt = (cursor: number) => {
     const frame = recorded.recording.frame(cursor)
-    return findCurrentJobSection(frame)
+    return findCurrentJobColumnGroup(frame)
   }
 
   test('follows the event, and does not change for heartbeats', () => {

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { resolveKeySteps } from '../../../../src/engine/record/keySteps.ts'
+import { findStepNumbersOfKeySteps } from '../../../../src/engine/record/keySteps.ts'
 import { buildHdfsViewModel } from '../../../../src/labs/hdfs/model/hdfsViewModel.ts'
 import { layOutJob } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
 import { layOutReducerRows } from '../../../../src/labs/mapreduce/layout/keyRows.ts'
 import { layOutPartitionPairs, layOutPartitionRows } from '../../../../src/labs/mapreduce/layout/partitionRows.ts'
 import { layOutEmittedPairs } from '../../../../src/labs/mapreduce/layout/text/boxText.ts'
-import { widthInColumns } from '../../../../src/labs/mapreduce/layout/text/flowTokens.ts'
-import { formatKeyGroups } from '../../../../src/labs/mapreduce/layout/text/keyGroups.ts'
+import { textWidthInCharacters } from '../../../../src/labs/mapreduce/layout/text/flowTokens.ts'
+import { formatReducerRows } from '../../../../src/labs/mapreduce/layout/text/keyGroups.ts'
 import { currentJobPhase } from '../../../../src/labs/mapreduce/model/jobPhase.ts'
 import { buildPhaseDetails } from '../../../../src/labs/mapreduce/model/phaseDetails.ts'
 import { valuesInReduceOrder } from '../../../../src/labs/mapreduce/model/reduceTasks.ts'
@@ -14,7 +14,7 @@ import { mapReduceLanes, mapReduceTaskBars } from '../../../../src/labs/mapreduc
 import { jobViewModelAt, type RecordedJob, runOf } from './support.ts'
 
 const wordCount = runOf('mapreduce-word-count')
-const keyStepsOf = ({ recording, scenario }: RecordedJob) => resolveKeySteps(recording, scenario.beats, true)
+const keyStepsOf = ({ recording, scenario }: RecordedJob) => findStepNumbersOfKeySteps(recording, scenario.beats, true)
 const GROUP_BY_KEY = 5
 
 describe('word count in key steps', () => {
@@ -41,7 +41,7 @@ describe('word count in key steps', () => {
     const groups = reduces.map((reduce) => {
       const { rows } = layOutReducerRows(reduce, layout, undefined)
       const wide = rows[0].width / (layout.fontSizes.mono * 0.6)
-      return formatKeyGroups(
+      return formatReducerRows(
         rows.map(({ row }) => row),
         wide,
       ).texts.map(({ key, values }) => `${key} ${values}`)
@@ -86,9 +86,9 @@ test.each(['word-count', 'pairs', 'pairs-combined', 'hello-world', 'block-bounda
 
 test('a long key and a long list are truncated to the width of the box', () => {
   const row = { word: 'a rose by any other name', values: Array(20).fill(12), fresh: [], sum: 240 }
-  const { texts, valuesAt } = formatKeyGroups([row], 20)
+  const { texts, valuesAt } = formatReducerRows([row], 20)
   expect(texts).toEqual([{ key: '"a ros…"', values: '→ [12, 12 …]' }])
-  expect(valuesAt + widthInColumns(texts[0].values)).toBeLessThanOrEqual(20)
+  expect(valuesAt + textWidthInCharacters(texts[0].values)).toBeLessThanOrEqual(20)
 })
 
 describe('HDFS', () => {

@@ -5,12 +5,12 @@ import {
   searchTextForWord,
 } from '../../../../src/labs/mapreduce/pages/word-counts/counting/wordSearch.ts'
 import {
-  barScaleLimit,
+  barChartAxisMaximum,
   filterOutputPairs,
   filterRankedWords,
   formatSpreadsheetCsv,
-  mergeSpellings,
-  rankExactWords,
+  mergeWordSpellingVariants,
+  rankWordsByExactSpelling,
   sortOutputPairs,
   sortRankedWords,
 } from '../../../../src/labs/mapreduce/pages/word-counts/counting/wordTables.ts'
@@ -20,10 +20,10 @@ import {
   urlSegmentForOutput,
 } from '../../../../src/labs/mapreduce/pages/word-counts/inputUrl.ts'
 import { inputSplitRanges } from '../../../../src/protocols/mapreduce/data/inputSplits.ts'
-import { normalizeWords } from '../../../../src/protocols/mapreduce/data/normalizeWords.ts'
+import { splitIntoNormalizedWords } from '../../../../src/protocols/mapreduce/data/normalizeWords.ts'
 import {
   countWordsInChunks,
-  createInlineWordCounter,
+  createSameThreadWordCounter,
 } from '../../../../src/protocols/mapreduce/data/parallelWordCount.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
@@ -61,12 +61,15 @@ describe('counting a text in pieces on several workers', () => {
           async (text, count, pieceBytes, splitBytes, pauses, countsAll) => {
             const data = new TextEncoder().encode(text)
             const forms = text.split(/\s+/).filter(Boolean)
-            const expected = mode === 'plain' ? forms.flatMap(normalizeWords) : forms
+            const expected = mode === 'plain' ? forms.flatMap(splitIntoNormalizedWords) : forms
             const how = { splitBytes: data.length + 1, splits: 1 }
-            const threads = Array.from({ length: count }, (_, i) => withDelays(createInlineWordCounter(how), pauses, i))
+            const threads = Array.from({ length: count }, (_, i) =>
+              withDelays(createSameThreadWordCounter(how), pauses, i),
+            )
             const table = await countWordsInChunks(sourceOf(data), threads, undefined, pieceBytes)
             const rawCounts = table?.top(Number.POSITIVE_INFINITY) ?? []
-            const counted = mode === 'plain' ? mergeSpellings(rawCounts) : rankExactWords(rawCounts)
+            const counted =
+              mode === 'plain' ? mergeWordSpellingVariants(rawCounts) : rankWordsByExactSpelling(rawCounts)
             expect(counted.flatMap(({ word, count }): string[] => Array(count).fill(word)).sort()).toEqual(
               expected.sort(),
             )
@@ -108,7 +111,7 @@ test('later pieces wait for a slow piece instead of filling the memory', async (
   const held = new Promise<void>((resolve) => {
     end = resolve
   })
-  const work = createInlineWordCounter({ splitBytes: data.length, splits: 1 })
+  const work = createSameThreadWordCounter({ splitBytes: data.length, splits: 1 })
   const thread = async (task: Parameters<typeof work>[0]) => {
     begun++
     if (task.index === 0) await held
@@ -132,11 +135,11 @@ describe('words without case and punctuation', () => {
     const whole = [...new Intl.Segmenter('en', { granularity: 'word' }).segment(long)]
       .filter(({ isWordLike }) => isWordLike)
       .map(({ segment }) => segment.toLowerCase())
-    expect(normalizeWords(long)).toEqual(whole)
+    expect(splitIntoNormalizedWords(long)).toEqual(whole)
   })
 
   test('are found in 400,000 characters without a space', { timeout: 60_000 }, () => {
-    expect(normalizeWords('ab+c'.repeat(100_000))).toHaveLength(100_001)
+    expect(splitIntoNormalizedWords('ab+c'.repeat(100_000))).toHaveLength(100_001)
   })
 })
 
@@ -150,7 +153,7 @@ describe('the words of a text', () => {
   ] as const
 
   test('forms that differ in case or punctuation count as one word, with a count for each form', () => {
-    expect(mergeSpellings(rawCounts).slice(0, 2)).toEqual([
+    expect(mergeWordSpellingVariants(rawCounts).slice(0, 2)).toEqual([
       {
         word: 'rose',
         count: 7,
@@ -167,7 +170,7 @@ describe('the words of a text', () => {
   })
 
   test('can be searched and sorted alphabetically', () => {
-    const counted = rankExactWords([
+    const counted = rankWordsByExactSpelling([
       ['rose', 5],
       ['Prose', 3],
       ['arose', 2],
@@ -205,8 +208,8 @@ describe('the words of a text', () => {
 
   test('have bars on a rounded scale that fits the largest count', () => {
     for (const count of [1, 7, 76, 100, 12_151]) {
-      expect(barScaleLimit(count)).toBeGreaterThanOrEqual(count)
-      expect(barScaleLimit(count)).toBeLessThan(1.4 * count)
+      expect(barChartAxisMaximum(count)).toBeGreaterThanOrEqual(count)
+      expect(barChartAxisMaximum(count)).toBeLessThan(1.4 * count)
     }
   })
 })

@@ -6,7 +6,7 @@ import { type Scenario, toScenarioDocument } from '../../../../src/engine/scenar
 import {
   configuredSplitBytes,
   countSplitsOfFiles,
-  findSplitSize,
+  findSplitSizeForMapCount,
   minWorkerCount,
   withWorkerCount,
 } from '../../../../src/labs/mapreduce/jobSizes.ts'
@@ -20,7 +20,7 @@ import {
 import { type MapReduceConfig, workerConfigsOf } from '../../../../src/protocols/mapreduce/config.ts'
 import { jobInputFiles } from '../../../../src/protocols/mapreduce/data/inputFiles.ts'
 import { inputSplitRanges } from '../../../../src/protocols/mapreduce/data/inputSplits.ts'
-import { readSplitRecords } from '../../../../src/protocols/mapreduce/data/recordReader.ts'
+import { readRecordsOfSplit } from '../../../../src/protocols/mapreduce/data/recordReader.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../../../src/protocols/registry.ts'
 import { truncateLabel, wrapText } from '../../../../src/scene/graphics/fitText.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
@@ -58,7 +58,7 @@ describe('the number of mappers', () => {
         return (
           ranges.length === 1 ||
           ranges.every(
-            (range) => readSplitRecords({ ...range, fileBytes: text.length }, text.slice(range.offset)).length > 0,
+            (range) => readRecordsOfSplit({ ...range, fileBytes: text.length }, text.slice(range.offset)).length > 0,
           )
         )
       })
@@ -70,13 +70,14 @@ describe('the number of mappers', () => {
           const part = Math.ceil(bytes / count)
           return countSplitsOfFiles(texts, part) === count && hasLines(texts, part)
         })
-        const [more, fewer] = [findSplitSize(texts, now + 1, 'more'), findSplitSize(texts, now - 1, 'fewer')].map(
-          (size) => {
-            if (size === undefined) return undefined
-            expect(hasLines(texts, size)).toBe(true)
-            return countSplitsOfFiles(texts, size)
-          },
-        )
+        const [more, fewer] = [
+          findSplitSizeForMapCount(texts, now + 1, 'more'),
+          findSplitSizeForMapCount(texts, now - 1, 'fewer'),
+        ].map((size) => {
+          if (size === undefined) return undefined
+          expect(hasLines(texts, size)).toBe(true)
+          return countSplitsOfFiles(texts, size)
+        })
         if (more !== undefined) expect(more).toBeGreaterThan(now)
         if (fewer !== undefined) expect(fewer).toBeLessThan(now)
         for (const count of counts) {

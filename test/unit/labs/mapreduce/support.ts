@@ -3,8 +3,8 @@ import { Recorder } from '../../../../src/engine/record/recorder.ts'
 import type { Recording } from '../../../../src/engine/record/recording.ts'
 import type { Step } from '../../../../src/engine/record/step.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
-import { type JobFrameLayout, layOutJobFrame } from '../../../../src/labs/mapreduce/layout/jobFrameLayout.ts'
-import { type JobSection, layOutJob } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
+import { type JobFigureShapes, layOutJobFigureShapes } from '../../../../src/labs/mapreduce/layout/jobFrameLayout.ts'
+import { type JobColumnGroup, layOutJob } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
 import {
   buildJobViewModel,
   countJobTasks,
@@ -14,7 +14,7 @@ import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config
 import type { MapReduceMessage } from '../../../../src/protocols/mapreduce/messages.ts'
 import type { MapReduceState } from '../../../../src/protocols/mapreduce/state.ts'
 import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
-import { frameFocus } from '../../../../src/scene/frameFocus.ts'
+import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
 export interface RecordedJob {
@@ -53,7 +53,7 @@ export function recordJob(scenario: Scenario): RecordedJob {
 
 export function jobViewModelAt({ recording, config }: RecordedJob, cursor: number): JobViewModel {
   const frame = recording.frame(cursor) as Frame<unknown>
-  return buildJobViewModel(frame, frameFocus(frame), config, true)
+  return buildJobViewModel(frame, getDisplayedStepDetails(frame), config, true)
 }
 
 /** Returns the layout of a frame on a stage of the given size. */
@@ -61,13 +61,13 @@ export function jobLayoutAt(
   { recording, config }: RecordedJob,
   cursor: number,
   size = { width: 1008, height: 564 },
-  part: JobSection = 'map',
-): JobFrameLayout {
+  part: JobColumnGroup = 'map',
+): JobFigureShapes {
   const frame = recording.frame(cursor) as Frame<unknown>
-  const focus = frameFocus(frame)
+  const focus = getDisplayedStepDetails(frame)
   const layout = layOutJob(size, 1, countJobTasks(recording.frame(cursor), config), part)
   const picture = buildJobViewModel(frame, focus, config, layout.scale === 'boxes')
-  return layOutJobFrame(frame, focus, picture, layout, undefined)
+  return layOutJobFigureShapes(frame, focus, picture, layout, undefined)
 }
 
 /** Returns the first step that matches. Throws if there is none. */

@@ -1,20 +1,20 @@
 import { describe, expect, test, vi } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
-import { describeWordEvent } from '../../../../src/labs/mapreduce/follow-word/describeWordEvent.ts'
+import { describeFollowedWordEvent } from '../../../../src/labs/mapreduce/follow-word/describeWordEvent.ts'
 import { summarizeWordByPhase } from '../../../../src/labs/mapreduce/follow-word/phaseSummaries.ts'
-import { findWordEvents } from '../../../../src/labs/mapreduce/follow-word/wordEvents.ts'
-import { layOutWordPath } from '../../../../src/labs/mapreduce/follow-word/wordPath.ts'
-import { layOutJobFrame } from '../../../../src/labs/mapreduce/layout/jobFrameLayout.ts'
+import { findFollowedWordEvents } from '../../../../src/labs/mapreduce/follow-word/wordEvents.ts'
+import { layOutFollowedWordPath } from '../../../../src/labs/mapreduce/follow-word/wordPath.ts'
+import { layOutJobFigureShapes } from '../../../../src/labs/mapreduce/layout/jobFrameLayout.ts'
 import { layOutJob } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
 import {
   layOutEmittedPairs,
-  layOutSplitText,
+  layOutInputSplitText,
   layOutTaskTextRow,
 } from '../../../../src/labs/mapreduce/layout/text/boxText.ts'
-import { flowTextTokens } from '../../../../src/labs/mapreduce/layout/text/flowTokens.ts'
+import { wrapTextTokensIntoLines } from '../../../../src/labs/mapreduce/layout/text/flowTokens.ts'
 import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config.ts'
 import { mapReduceSettingsOf } from '../../../../src/protocols/mapreduce/settings.ts'
-import { frameFocus } from '../../../../src/scene/frameFocus.ts'
+import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { arrivalStep, jobViewModelAt, type RecordedJob, recordJob, runOf } from './support.ts'
@@ -22,7 +22,7 @@ import { arrivalStep, jobViewModelAt, type RecordedJob, recordJob, runOf } from 
 const wordCount = runOf('mapreduce-word-count')
 const shapeIn = ({ config }: RecordedJob) => mapReduceSettingsOf(config).shape
 const trailIn = (recorded: RecordedJob, word: string) =>
-  findWordEvents(recorded.recording, recorded.recording.length, word, shapeIn(recorded))
+  findFollowedWordEvents(recorded.recording, recorded.recording.length, word, shapeIn(recorded))
 const journeyIn = (recorded: RecordedJob, word: string) =>
   summarizeWordByPhase(word, trailIn(recorded, word), shapeIn(recorded))
 const countsOf = (journey) => Object.fromEntries(journey.map(({ kind, count }) => [kind, count]))
@@ -47,7 +47,7 @@ describe('the steps that process a word', () => {
       ['output', 'w3', undefined, [4]],
     ])
     expect(
-      trail.map((touch) => sentenceToText(describeWordEvent(touch, 'rose', trail, true))).slice(2),
+      trail.map((touch) => sentenceToText(describeFollowedWordEvent(touch, 'rose', trail, true))).slice(2),
     ).toMatchInlineSnapshot(`
       [
         "Map task 0 on worker w1 emits ("rose", 1) three times.",
@@ -63,8 +63,8 @@ describe('the steps that process a word', () => {
   test('are extended as the run grows, and an absent word has none', () => {
     const { recording } = withConfig({})
     const shape = shapeIn(wordCount)
-    const half = findWordEvents(recording, 125, 'rose', shape).length
-    expect(findWordEvents(recording, recording.length, 'rose', shape).length).toBeGreaterThan(half)
+    const half = findFollowedWordEvents(recording, 125, 'rose', shape).length
+    expect(findFollowedWordEvents(recording, recording.length, 'rose', shape).length).toBeGreaterThan(half)
     expect(trailIn(wordCount, 'ros')).toEqual([])
   })
 
@@ -75,7 +75,9 @@ describe('the steps that process a word', () => {
     const trail = trailIn(runOf(name), word)
     const emitted = trail.filter(({ kind }) => kind === 'map')
     expect(emitted.map((touch) => touch.values)).toContainEqual(values)
-    expect(emitted.map((touch) => sentenceToText(describeWordEvent(touch, word, trail, true)))).toMatchSnapshot()
+    expect(
+      emitted.map((touch) => sentenceToText(describeFollowedWordEvent(touch, word, trail, true))),
+    ).toMatchSnapshot()
   })
 
   test('in a large text, only candidates for the word are tokenized again, and a map step’s notes tokenize only the start of its split', {
@@ -154,7 +156,8 @@ describe('the counts along a word’s path', () => {
 
 describe('a word’s path in the figure', () => {
   const layout = layOutJob({ width: 1008, height: 564 }, 1, { maps: 4, reducers: 3 }, 'map')
-  const wordPathAt = (cursor: number, word: string) => layOutWordPath(jobViewModelAt(wordCount, cursor), layout, word)
+  const wordPathAt = (cursor: number, word: string) =>
+    layOutFollowedWordPath(jobViewModelAt(wordCount, cursor), layout, word)
 
   test('goes from both map tasks to the reducer and its file, with line widths proportional to the counts', () => {
     const { segments, boxKeys } = wordPathAt(wordCount.recording.length, 'rose')
@@ -179,7 +182,7 @@ describe('a word’s path in the figure', () => {
     const lines = (words: readonly { y: number }[]) => [...new Set(words.map(({ y }) => y))]
     const pairs = layOutEmittedPairs(maps[0], layout)
     expect(pairs.map(({ text }) => text).slice(0, 4)).toEqual(['("a", 1)', '("rose", 1)', '("is", 1)', '("a", 1)'])
-    expect(lines(pairs)).toEqual(lines(layOutSplitText(splits[0], 'words', layout)))
+    expect(lines(pairs)).toEqual(lines(layOutInputSplitText(splits[0], 'words', layout)))
   })
 })
 
@@ -189,7 +192,15 @@ test('a message with many pairs includes the followed word', () => {
   const layout = layOutJob({ width: 1008, height: 564 }, 1, { maps: 3, reducers: 1 }, 'map')
   const picture = jobViewModelAt(many, frame.cursor)
   const followed = { word: 'e', isNarrated: false }
-  const { messages } = layOutJobFrame(frame, frameFocus(frame), picture, layout, undefined, true, followed)
+  const { messages } = layOutJobFigureShapes(
+    frame,
+    getDisplayedStepDetails(frame),
+    picture,
+    layout,
+    undefined,
+    true,
+    followed,
+  )
   expect(messages.flatMap(({ words }) => words ?? [])).toContain('e')
 })
 
@@ -217,11 +228,11 @@ test('presenter mode shows the emitted pairs in text of at least 27 px', () => {
 
 test('words that do not fit are replaced by an ellipsis that keeps their keys', () => {
   const token = (text: string) => ({ text, keys: [text] })
-  const lines = flowTextTokens([['one', 'two'].map(token), ['three', 'four'].map(token)], 9, 1)
+  const lines = wrapTextTokensIntoLines([['one', 'two'].map(token), ['three', 'four'].map(token)], 9, 1)
   expect(lines[0]?.map(({ text }) => text)).toEqual(['one', 'two', '…'])
   expect(lines[0]?.at(-1)?.keys).toEqual(['three', 'four'])
-  expect(flowTextTokens([[token('漢字漢字')]], 4, 3)[0]?.[0]?.text).toBe('漢字')
-  expect(flowTextTokens([[token('abcdefgh')]], 4, 1)[0]?.map(({ text, at }) => [text, at])).toEqual([
+  expect(wrapTextTokensIntoLines([[token('漢字漢字')]], 4, 3)[0]?.[0]?.text).toBe('漢字')
+  expect(wrapTextTokensIntoLines([[token('abcdefgh')]], 4, 1)[0]?.map(({ text, at }) => [text, at])).toEqual([
     ['abc', 0],
     ['…', 3],
   ])

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { beforeAll, describe, expect, test } from 'vitest'
 import type { World } from '../../../../src/engine/kernel/world.ts'
-import { buildAgentCells } from '../../../../src/labs/mesos/components/agent-map/cells.ts'
+import { buildAgentMapCells } from '../../../../src/labs/mesos/components/agent-map/cells.ts'
 import {
   findAgentCellAt,
   getAgentCellBox,
@@ -10,10 +10,10 @@ import {
 import {
   describeAgentCell,
   describeAgentMap,
-  getAgentCellState,
+  getAgentCellCategory,
 } from '../../../../src/labs/mesos/components/agent-map/summary.ts'
 import { describeAgentExecutors } from '../../../../src/labs/mesos/text.ts'
-import type { AgentState, MesosState } from '../../../../src/protocols/mesos/state.ts'
+import type { AgentState, MesosNodeState } from '../../../../src/protocols/mesos/state.ts'
 import { mesosScenario } from '../../protocols/mesos/support.ts'
 import { layOutMesosFrame, recordedMesos } from './support.ts'
 
@@ -58,13 +58,13 @@ describe('many agents drawn as squares', () => {
   })
 
   test('a square shows the resources that tasks use and the frameworks that have an offer', () => {
-    const frame = run.frame(run.length) as World<MesosState>
-    const cells = buildAgentCells(frame, ['S1', 'S300'])
+    const frame = run.frame(run.length) as World<MesosNodeState>
+    const cells = buildAgentMapCells(frame, ['S1', 'S300'])
     expect(cells).toMatchObject([
       { held: [{ framework: 'Hadoop', share: 0.5 }], offeredTo: ['MPI'] },
       { held: [], offeredTo: ['MPI'] },
     ])
-    expect(cells.map(getAgentCellState)).toEqual(['allocated', 'offered'])
+    expect(cells.map(getAgentCellCategory)).toEqual(['allocated', 'offered'])
     expect(cells.map(describeAgentCell)).toMatchInlineSnapshot(`
       [
         "S1: 50% used by Hadoop, offered to MPI",

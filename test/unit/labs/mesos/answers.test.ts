@@ -8,12 +8,12 @@ import {
   previewTaskPlacement,
 } from '../../../../src/labs/mesos/answer/draft.ts'
 import { narrateOfferDraft } from '../../../../src/labs/mesos/answer/narration.ts'
-import { findOpenManualOffers } from '../../../../src/labs/mesos/model/openOffers.ts'
+import { findOffersAwaitingUser } from '../../../../src/labs/mesos/model/openOffers.ts'
 import { describeFrameworkStatus } from '../../../../src/labs/mesos/text.ts'
 import { mesosScenario } from '../../protocols/mesos/support.ts'
 import { layOutMesosFrame, publicRun, recordedMesos } from './support.ts'
 
-const answersAtEnd = (run) => findOpenManualOffers(run.frame(run.length))
+const answersAtEnd = (run) => findOffersAwaitingUser(run.frame(run.length))
 const mine = (tasks) => recordedMesos(mesosScenario({ frameworks: [{ name: 'Mine', policy: 'manual', tasks }] }))
 const draft = (changes = {}) => ({
   framework: 'Mine',
@@ -26,7 +26,7 @@ const draft = (changes = {}) => ({
 })
 
 test('the user is not asked for an answer while no offer is open', () => {
-  expect(findOpenManualOffers(publicRun('mesos-answer-yourself').frame(0))).toEqual([])
+  expect(findOffersAwaitingUser(publicRun('mesos-answer-yourself').frame(0))).toEqual([])
   expect(answersAtEnd(publicRun('mesos-two-frameworks'))).toEqual([])
 })
 

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 import type { World } from '../../../../src/engine/kernel/world.ts'
 import { getActiveFrameworkStyles, getFrameworkFill } from '../../../../src/labs/mesos/model/frameworkStyle.ts'
-import type { MesosState } from '../../../../src/protocols/mesos/state.ts'
+import type { MesosNodeState } from '../../../../src/protocols/mesos/state.ts'
 import { publicScenarioNames } from '../../../support/scenarios.ts'
 import { mesosScenario } from '../../protocols/mesos/support.ts'
 import { publicRun, recordedMesos } from './support.ts'
 
 /** Returns the fill of each framework in a frame, by name. */
 function fills(run: ReturnType<typeof recordedMesos>, cursor: number) {
-  const identities = getActiveFrameworkStyles(run.frame(cursor) as World<MesosState>)
+  const identities = getActiveFrameworkStyles(run.frame(cursor) as World<MesosNodeState>)
   return new Map([...identities.values()].map((identity) => [identity.name, getFrameworkFill(identity)]))
 }
 

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { placeRemainingTasks } from '../../../../src/labs/mesos/answer/draft.ts'
 import {
-  checkPlacementGoal,
+  checkPlacementConditions,
   formatPlacementFeedback,
   isPlacementGoalMet,
 } from '../../../../src/labs/mesos/answer/goal.ts'
-import { findOpenManualOffers } from '../../../../src/labs/mesos/model/openOffers.ts'
+import { findOffersAwaitingUser } from '../../../../src/labs/mesos/model/openOffers.ts'
 import { locateKeySteps } from '../../../../src/scene/keyStepClaims.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { run } from '../../protocols/mesos/support.ts'
@@ -75,7 +75,7 @@ describe('the goal of answering an offer', () => {
   const scenario = publicScenario('mesos-place-tasks')
   const recording = recordedMesos(scenario)
   const world = recording.frame(recording.length)
-  const check = (places) => checkPlacementGoal(world, 'Hadoop', places)
+  const check = (places) => checkPlacementConditions(world, 'Hadoop', places)
   const statuses = (parts) => parts.map(({ status }) => status)
   const solution = { 'task 1': 'S2', 'task 2': 'S1', 'task 3': 'S2' }
 
@@ -92,7 +92,7 @@ describe('the goal of answering an offer', () => {
   })
 
   test('is missed by automatic placement, which leaves no resources for MPI', () => {
-    const parts = check(placeRemainingTasks(findOpenManualOffers(world)[0], {}, world.state('Hadoop')))
+    const parts = check(placeRemainingTasks(findOffersAwaitingUser(world)[0], {}, world.state('Hadoop')))
     expect(statuses(parts)).toEqual(['holds', 'holds', 'violated'])
     expect(formatPlacementFeedback(parts)).toMatchInlineSnapshot(`"MPI’s task fits on no agent and must wait."`)
   })
@@ -103,7 +103,7 @@ describe('the goal of answering an offer', () => {
   ])('agrees with the run after the answer %j', (places, isMet) => {
     const launches = Object.entries(places).map(([task, agent]) => ({ task, agent }))
     const answered = { ...scenario, actions: [{ do: 'accept', framework: 'Hadoop', launches, at_step: 16 }] }
-    expect(isPlacementGoalMet(checkPlacementGoal(recordedMesos(answered).frame(17), 'Hadoop', {}))).toBe(isMet)
+    expect(isPlacementGoalMet(checkPlacementConditions(recordedMesos(answered).frame(17), 'Hadoop', {}))).toBe(isMet)
     expect(run(answered).tasks.at(-1)).toMatchObject({
       framework: 'MPI',
       state: isMet ? 'running' : 'waiting',

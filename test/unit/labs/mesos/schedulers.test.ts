@@ -1,12 +1,12 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import { runSchedulerWorkload, SCHEDULER_ARCHITECTURES } from '../../../../src/experiments/mesos/runScheduler.ts'
-import { getSchedulerLoad } from '../../../../src/experiments/mesos/schedulerWorkloads.ts'
+import { getSchedulerJobMix } from '../../../../src/experiments/mesos/schedulerWorkloads.ts'
 import {
   explainSchedulerWorkload,
   narrateSchedulerRuns,
 } from '../../../../src/labs/mesos/pages/schedulers/narration.ts'
 import {
-  findWastedIdleSpans,
+  findWastedCapacityPeriods,
   getSchedulerEventTimes,
   getSchedulerSnapshot,
 } from '../../../../src/labs/mesos/pages/schedulers/snapshot.ts'
@@ -59,7 +59,7 @@ describe('the four runs at one point in time', () => {
 
   test('the global scheduler leaves no machine idle while a task waits, but static partitioning does', () => {
     const holes = Object.fromEntries(
-      outcomes.map((outcome) => [outcome.scheduler, findWastedIdleSpans(outcome).length]),
+      outcomes.map((outcome) => [outcome.scheduler, findWastedCapacityPeriods(outcome).length]),
     )
     expect(holes.global).toBe(0)
     expect(holes.static).toBeGreaterThan(0)
@@ -107,7 +107,7 @@ test('M4 (CS162 slide 52): splitting the same work into short tasks lets small j
     [66, 201],
     [87, 153],
   ])
-  const arrival_us = getSchedulerLoad('coarse').bursts.find(({ at_s }) => at_s > 0).at_s * 1e6
+  const arrival_us = getSchedulerJobMix('coarse').bursts.find(({ at_s }) => at_s > 0).at_s * 1e6
   expect(getSchedulerSnapshot(outcomes[0], arrival_us).waiting.MPI).toBe(2)
   expect(narrateSchedulerRuns(outcomes, arrival_us)).toMatchInlineSnapshot(
     `"In the coarse-grained run, 2 MPI tasks must wait until a long Hadoop task ends. With short tasks, a machine becomes free every few seconds."`,

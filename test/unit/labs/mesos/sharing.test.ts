@@ -1,26 +1,26 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import {
-  AGENT_USE_CATEGORIES,
-  averageHadoopAgentsNextMinute,
-  type SharingHistory,
-  simulateSharing,
+  AGENT_USAGE_CATEGORIES,
+  type ClusterSharingHistory,
+  meanHadoopAgentsInNextMinute,
+  simulateClusterSharing,
 } from '../../../../src/labs/mesos/pages/sharing/history.ts'
-import { narrateSharingSnapshot } from '../../../../src/labs/mesos/pages/sharing/text.ts'
-import { sharingUrl } from '../../../../src/labs/mesos/pages/sharing/urlState.ts'
+import { narrateClusterSharing } from '../../../../src/labs/mesos/pages/sharing/text.ts'
+import { clusterSharingUrl } from '../../../../src/labs/mesos/pages/sharing/urlState.ts'
 import { STARVATION_REMEDIES } from '../../../../src/labs/mesos/pages/sharing/workload.ts'
 
 const alwaysContinue = async () => true
 
 describe('100 agents shared over time (CS162 slide 62)', () => {
-  let plain: SharingHistory
+  let plain: ClusterSharingHistory
   beforeAll(async () => {
-    plain = (await simulateSharing([], alwaysContinue)) as SharingHistory
+    plain = (await simulateClusterSharing([], alwaysContinue)) as ClusterSharingHistory
   })
 
   test('no agent is used twice, and no agent stays idle for long while tasks wait', () => {
     expect(plain).toHaveLength(301)
     for (const { counts } of plain) {
-      const used = AGENT_USE_CATEGORIES.reduce((sum, use) => sum + counts[use], 0)
+      const used = AGENT_USAGE_CATEGORIES.reduce((sum, use) => sum + counts[use], 0)
       expect(used).toBeLessThanOrEqual(100)
     }
     expect(plain[20]?.counts).toEqual({ MPI: 0, Hadoop: 100, Spark: 0, offered: 0 })
@@ -28,8 +28,8 @@ describe('100 agents shared over time (CS162 slide 62)', () => {
   })
 
   test('Hadoop starves while eight notebooks keep declining the resources that it needs', () => {
-    expect(averageHadoopAgentsNextMinute(plain, 60)).toBeGreaterThan(50)
-    expect(averageHadoopAgentsNextMinute(plain, 180)).toBeLessThan(15)
+    expect(meanHadoopAgentsInNextMinute(plain, 60)).toBeGreaterThan(50)
+    expect(meanHadoopAgentsInNextMinute(plain, 180)).toBeLessThan(15)
     expect(plain[180]?.waiting).toBeGreaterThan(500)
     expect(plain[180]?.counts.offered).toBeGreaterThan(40)
   })
@@ -37,9 +37,12 @@ describe('100 agents shared over time (CS162 slide 62)', () => {
   for (const remedy of STARVATION_REMEDIES) {
     const tags = remedy === 'quota' ? [] : ['slow']
     test(`${remedy} helps from the time it is applied, and changes nothing earlier`, { tags }, async () => {
-      const withRemedy = (await simulateSharing([{ remedy, at_s: 180 }], alwaysContinue)) as SharingHistory
-      expect(averageHadoopAgentsNextMinute(withRemedy, 180)).toBeGreaterThan(40)
-      expect(averageHadoopAgentsNextMinute(withRemedy, 180)).toBeLessThan(100)
+      const withRemedy = (await simulateClusterSharing(
+        [{ remedy, at_s: 180 }],
+        alwaysContinue,
+      )) as ClusterSharingHistory
+      expect(meanHadoopAgentsInNextMinute(withRemedy, 180)).toBeGreaterThan(40)
+      expect(meanHadoopAgentsInNextMinute(withRemedy, 180)).toBeLessThan(100)
       expect(withRemedy.slice(0, 180)).toEqual(plain.slice(0, 180))
     })
   }
@@ -47,27 +50,27 @@ describe('100 agents shared over time (CS162 slide 62)', () => {
   test('the narration says that Hadoop starves, and since when a remedy applies', () => {
     const applied = [{ remedy: 'quota', at_s: 180 }] as const
     expect(plain[180].counts.Hadoop).toBeLessThan(10)
-    expect(narrateSharingSnapshot(plain[180], [], 180)).toMatchInlineSnapshot(
+    expect(narrateClusterSharing(plain[180], [], 180)).toMatchInlineSnapshot(
       `"Hadoop has 9 agents and 1,014 waiting tasks. Another 54 agents were offered to Spark notebooks, which declined them."`,
     )
-    expect(narrateSharingSnapshot(plain[180], applied, 180)).toMatchInlineSnapshot(
+    expect(narrateClusterSharing(plain[180], applied, 180)).toMatchInlineSnapshot(
       `"From 180 s on: Hadoop has a quota of 50 agents. Hadoop has 9 agents and 1,014 waiting tasks."`,
     )
-    expect(narrateSharingSnapshot(plain[20], applied, 220)).toMatchInlineSnapshot(
+    expect(narrateClusterSharing(plain[20], applied, 220)).toMatchInlineSnapshot(
       `"Since 180 s: Hadoop has a quota of 50 agents. Hadoop has 100 agents, MPI has 0, and the Spark notebooks have 0."`,
     )
   })
 
   test('a canceled run stops without a result', async () => {
-    expect(await simulateSharing([], async () => false)).toBeUndefined()
+    expect(await simulateClusterSharing([], async () => false)).toBeUndefined()
   })
 })
 
 describe('the URL state', () => {
   test('survives a round trip', () => {
     const place = { now_s: 200, tried: 'quota', applied: [{ remedy: 'refuse', at_s: 180 }] } as const
-    expect(sharingUrl.read(sharingUrl.format(place))).toEqual(place)
-    expect(sharingUrl.read('')).toEqual(sharingUrl.defaults)
+    expect(clusterSharingUrl.read(clusterSharingUrl.format(place))).toEqual(place)
+    expect(clusterSharingUrl.read('')).toEqual(clusterSharingUrl.defaults)
   })
 
   test.each([
@@ -78,6 +81,6 @@ describe('the URL state', () => {
       { now_s: 10, tried: undefined, applied: [{ remedy: 'refuse', at_s: 200 }] },
     ],
   ])('ignores invalid values: %s', (rest, place) => {
-    expect(sharingUrl.read(rest)).toEqual(place)
+    expect(clusterSharingUrl.read(rest)).toEqual(place)
   })
 })

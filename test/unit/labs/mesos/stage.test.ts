@@ -3,8 +3,8 @@ import type { World } from '../../../../src/engine/kernel/world.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { getAgentCellBox } from '../../../../src/labs/mesos/components/agent-map/grid.ts'
 import { type Box, layOutMesosStage } from '../../../../src/labs/mesos/layout/stageLayout.ts'
-import { buildOfferDecisionRows } from '../../../../src/labs/mesos/model/decisionRows.ts'
-import { findOpenManualOffers } from '../../../../src/labs/mesos/model/openOffers.ts'
+import { buildOfferRankingRows } from '../../../../src/labs/mesos/model/decisionRows.ts'
+import { findOffersAwaitingUser } from '../../../../src/labs/mesos/model/openOffers.ts'
 import { getMesosParticipants } from '../../../../src/labs/mesos/model/participants.ts'
 import { describeOfferDecision, explainOfferDecision } from '../../../../src/labs/mesos/text.ts'
 import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
@@ -13,7 +13,7 @@ import {
   FIRST_MESOS_MASTER,
   type FrameworkState,
   type MesosMasterState,
-  type MesosState,
+  type MesosNodeState,
 } from '../../../../src/protocols/mesos/state.ts'
 import { pointOnCurve } from '../../../../src/scene/graphics/geometry.ts'
 import { publicScenario, shortScenarioNames } from '../../../support/scenarios.ts'
@@ -260,7 +260,7 @@ test('the ledger compares roles before their frameworks, and applies their weigh
   expect(explainOfferDecision(decision, allocator)).toMatchInlineSnapshot(
     `"The master chose role shop, which has the lowest dominant share per unit of weight (0% vs. role lab’s 10%)."`,
   )
-  const rows = buildOfferDecisionRows(decision.standings)
+  const rows = buildOfferRankingRows(decision.standings)
   expect(rows.map(({ name, weight }) => `${name} ${weight}`).toSorted()).toEqual([
     'A 1',
     'B 1',
@@ -291,7 +291,7 @@ describe('an offer that waits for the user', () => {
     const { marks } = layOutMesosFrame(run, thinks + 1)
     expect(marks.tickets.map(({ tone, thinks }) => [tone, thinks])).toEqual([['open', true]])
     expect(marks.frameworks[0]?.words).toMatchInlineSnapshot(`"deciding on an offer"`)
-    expect(findOpenManualOffers(run.frame(thinks + 1) as World<MesosState>)).toEqual([])
+    expect(findOffersAwaitingUser(run.frame(thinks + 1) as World<MesosNodeState>)).toEqual([])
     expect(marks.scheduling).toMatchInlineSnapshot(`"shared state"`)
   })
 })

@@ -5,8 +5,8 @@ import { buildMesosShapes } from '../../../../src/labs/mesos/layout/shapes.ts'
 import { layOutMesosStage } from '../../../../src/labs/mesos/layout/stageLayout.ts'
 import { getMesosParticipants } from '../../../../src/labs/mesos/model/participants.ts'
 import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
-import type { MesosState } from '../../../../src/protocols/mesos/state.ts'
-import { frameFocus } from '../../../../src/scene/frameFocus.ts'
+import type { MesosNodeState } from '../../../../src/protocols/mesos/state.ts'
+import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import type { PixelRect } from '../../../../src/scene/graphics/geometry.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
@@ -21,12 +21,16 @@ export const WIDE_STAGE = { width: 1008, height: 564 }
 export function layOutMesosFrame(recording: Recording<unknown>, cursor: number, size = WIDE_STAGE, zoom = 1) {
   const frame = recording.frame(cursor)
   const layout = layOutMesosStage(
-    getMesosParticipants(frame as World<MesosState>),
+    getMesosParticipants(frame as World<MesosNodeState>),
     size,
     zoom,
     size.width < 560 ? 8 : 76,
   )
-  return { frame, layout, marks: buildMesosShapes(frame, frameFocus(frame), layout, undefined, { files: true }) }
+  return {
+    frame,
+    layout,
+    marks: buildMesosShapes(frame, getDisplayedStepDetails(frame), layout, undefined, { files: true }),
+  }
 }
 
 export const overlap = (a: PixelRect, b: PixelRect) =>

@@ -1,13 +1,16 @@
 import { expect, test } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
-import { NEVER_YIELD } from '../../../../src/experiments/chord/ChordTestRing.ts'
+import { NO_OP_YIELD } from '../../../../src/experiments/chord/ChordTestRing.ts'
 import { layOutCanDiagram } from '../../../../src/labs/overlays/pages/compare/layout/canDiagram.ts'
 import { layOutChordDiagram } from '../../../../src/labs/overlays/pages/compare/layout/chordDiagram.ts'
 import { layOutKademliaDiagram } from '../../../../src/labs/overlays/pages/compare/layout/kademliaDiagram.ts'
-import { layOutPrefixDiagram } from '../../../../src/labs/overlays/pages/compare/layout/prefixDiagram.ts'
+import { layOutPrefixRoutingDiagram } from '../../../../src/labs/overlays/pages/compare/layout/prefixDiagram.ts'
 import { DHT_DESCRIPTIONS } from '../../../../src/labs/overlays/pages/compare/model/dhtDescriptions.ts'
-import { buildDhtNetworks, measureDhtMeans } from '../../../../src/labs/overlays/pages/compare/model/dhtNetworks.ts'
+import {
+  buildDhtNetworks,
+  measureDhtMeanMetrics,
+} from '../../../../src/labs/overlays/pages/compare/model/dhtNetworks.ts'
 import {
   compareDhtLookups,
   getLookupHopsAtStep,
@@ -18,14 +21,14 @@ import {
   describeDhtLookupStep,
   narrateDhtComparison,
 } from '../../../../src/labs/overlays/pages/compare/model/narration.ts'
-import { getPrefixRoutingChoice } from '../../../../src/labs/overlays/pages/compare/model/routingChoice.ts'
-import { dhtCompareUrl, withDhtCompareNodeCount } from '../../../../src/labs/overlays/pages/compare/urlState.ts'
+import { getPrefixRoutingCandidates } from '../../../../src/labs/overlays/pages/compare/model/routingChoice.ts'
+import { dhtComparisonUrl, withDhtComparisonNodeCount } from '../../../../src/labs/overlays/pages/compare/urlState.ts'
 import { chordProtocol } from '../../../../src/protocols/chord/protocol.ts'
 import { overlayProtocol } from '../../../../src/protocols/overlays/protocol.ts'
 import { read } from '../../../support/scenarios.ts'
 
 async function races(nodes, fail, count) {
-  const field = await buildDhtNetworks(nodes, fail, NEVER_YIELD)
+  const field = await buildDhtNetworks(nodes, fail, NO_OP_YIELD)
   return Array.from({ length: count }, (_, i) => compareDhtLookups(field, { key: `key ${i}`, from: `node ${i}` }))
 }
 
@@ -56,8 +59,8 @@ test('with 64 nodes and a third of them failed, each column matches the run in i
 
 test('the default lookup: Pastry goes from node 46 to node 43, and the five overlays name two owners', async () => {
   const race = compareDhtLookups(
-    await buildDhtNetworks(dhtCompareUrl.defaults.nodes, dhtCompareUrl.defaults.fail, NEVER_YIELD),
-    dhtCompareUrl.defaults,
+    await buildDhtNetworks(dhtComparisonUrl.defaults.nodes, dhtComparisonUrl.defaults.fail, NO_OP_YIELD),
+    dhtComparisonUrl.defaults,
   )
   const pastry = race.runs.find(({ name }) => name === 'pastry')
   expect(getLookupHopsAtStep(pastry, 2)).toMatchObject([{ from: 46, to: 43 }])
@@ -80,11 +83,11 @@ test('the default lookup: Pastry goes from node 46 to node 43, and the five over
 test('when 500 of 1,000 nodes fail, Chord still answers 98% of the lookups correctly', {
   tags: ['slow'],
 }, async () => {
-  const field = await buildDhtNetworks(1000, 50, NEVER_YIELD)
-  const [chordMeans] = await measureDhtMeans(field, NEVER_YIELD)
+  const field = await buildDhtNetworks(1000, 50, NO_OP_YIELD)
+  const [chordMeans] = await measureDhtMeanMetrics(field, NO_OP_YIELD)
   expect([field.live.length, getPercentCorrect(chordMeans)]).toEqual([500, 98])
   expect(
-    sentenceToText(narrateDhtComparison(compareDhtLookups(field, dhtCompareUrl.defaults), 0)),
+    sentenceToText(narrateDhtComparison(compareDhtLookups(field, dhtComparisonUrl.defaults), 0)),
   ).toMatchInlineSnapshot(
     `"Node 541 looks up key 2587 in five DHTs with the same 1,000 nodes. 500 nodes have crashed, and no routing table has been repaired."`,
   )
@@ -108,8 +111,8 @@ test.each([16, 256])(
     const sketchers = [
       layOutChordDiagram,
       layOutCanDiagram,
-      layOutPrefixDiagram,
-      layOutPrefixDiagram,
+      layOutPrefixRoutingDiagram,
+      layOutPrefixRoutingDiagram,
       layOutKademliaDiagram,
     ]
     for (const { runs } of await races(nodes, 50, 5))
@@ -117,7 +120,8 @@ test.each([16, 256])(
         for (const leg of trip.queries) {
           const sketch = sketchers[i](trip, leg.step, { width: 164, height: 200 }, nodes === 16)
           if (!leg.isUnanswered) expect(sketch.arrows.map((arrow) => arrow.leg)).toContain(leg)
-          if (sketchers[i] === layOutPrefixDiagram) expect(getPrefixRoutingChoice(trip, leg).cells).toContain(leg.to)
+          if (sketchers[i] === layOutPrefixRoutingDiagram)
+            expect(getPrefixRoutingCandidates(trip, leg).cells).toContain(leg.to)
           expect(JSON.stringify(sketch)).not.toMatch(/NaN|null/)
         }
   },
@@ -125,8 +129,11 @@ test.each([16, 256])(
 
 test('the URL keeps any key name, and invalid values fall back to their defaults', () => {
   const place = { nodes: 1000, fail: 33, key: 'a/b & 100% ü~41', from: '4095', step: 3 }
-  expect(dhtCompareUrl.parse(decodeURIComponent(dhtCompareUrl.format(place)))).toEqual({ state: place, errors: [] })
-  expect(withDhtCompareNodeCount(place, 16).from).toBe('63')
-  const bad = dhtCompareUrl.parse(`nodes=1e9&fail=constructor&key=64&from=${'x'.repeat(41)}&step=-1`)
-  expect([bad.state, bad.errors.length]).toEqual([dhtCompareUrl.defaults, 5])
+  expect(dhtComparisonUrl.parse(decodeURIComponent(dhtComparisonUrl.format(place)))).toEqual({
+    state: place,
+    errors: [],
+  })
+  expect(withDhtComparisonNodeCount(place, 16).from).toBe('63')
+  const bad = dhtComparisonUrl.parse(`nodes=1e9&fail=constructor&key=64&from=${'x'.repeat(41)}&step=-1`)
+  expect([bad.state, bad.errors.length]).toEqual([dhtComparisonUrl.defaults, 5])
 })

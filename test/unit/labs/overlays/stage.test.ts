@@ -1,11 +1,11 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, test } from 'vitest'
-import { OVERLAY_FIGURE_COMPOSERS } from '../../../../src/labs/overlays/components/composeFigure.tsx'
-import { createBowedCurve } from '../../../../src/labs/overlays/layout/curves.ts'
+import { FIGURE_BUILDERS_BY_OVERLAY } from '../../../../src/labs/overlays/components/composeFigure.tsx'
+import { createArcBetween } from '../../../../src/labs/overlays/layout/curves.ts'
 import { layOutIdTree } from '../../../../src/labs/overlays/layout/idTree.ts'
 import { layOutOverlayHops, layOutOverlayMessages } from '../../../../src/labs/overlays/layout/messageLayout.ts'
 import { findOverlayNodeAt } from '../../../../src/labs/overlays/layout/overlayLayout.ts'
-import { routeAroundTorus } from '../../../../src/labs/overlays/layout/torus.ts'
+import { shortestCurveOnTorus } from '../../../../src/labs/overlays/layout/torus.ts'
 import { buildOverlayViewModel } from '../../../../src/labs/overlays/model/overlayViewModel.ts'
 import {
   buildOverlayProgressTable,
@@ -104,7 +104,7 @@ describe('the route of a request', () => {
 test('a path around the torus leaves at one edge and re-enters at the opposite edge', () => {
   const box = { x: 0, y: 0, width: 100, height: 100 }
   const from = { x: 90, y: 10 }
-  const pathTo = (to) => routeAroundTorus(box, from, to, (end) => createBowedCurve(from, end, 0))
+  const pathTo = (to) => shortestCurveOnTorus(box, from, to, (end) => createArcBetween(from, end, 0))
   expect(travelPathToSvg(pathTo({ x: 10, y: 10 }))).toBe('M90 10Q95 10 100 10M0 10Q5 10 10 10')
   expect(pathTo({ x: 50, y: 50 }).pieces).toHaveLength(1)
   expect(pointOnTravelPath(pathTo({ x: 20, y: 90 }), 0.4)).toEqual({ x: expect.closeTo(2), y: expect.closeTo(2) })
@@ -141,7 +141,7 @@ describe.each([1, 200])('with %i nodes and 32-bit identifiers', (count) => {
       const recording = recorded(overlayProtocol, overlayScenario(config, actions))
       for (let step = 0; step <= recording.length; step += Math.ceil(recording.length / 12)) {
         const picture = buildOverlayViewModel(recording.frame(step))
-        const { plan, background } = OVERLAY_FIGURE_COMPOSERS[variant.overlay](picture, AREA, LAYERS)
+        const { plan, background } = FIGURE_BUILDERS_BY_OVERLAY[variant.overlay](picture, AREA, LAYERS)
         const messages = layOutOverlayMessages(picture, plan, layOutOverlayHops(picture, plan), 1)
         expect(
           renderToStaticMarkup(background) + messages.map(({ curve }) => travelPathToSvg(curve)).join(),

@@ -12,11 +12,11 @@ import {
   replicationGuaranteeOf,
 } from '../../../../src/labs/quorum/model/guarantee.ts'
 import { overlapGuaranteeConditions } from '../../../../src/labs/quorum/model/stalenessText.ts'
-import { quorumViolationLabel, violatingGets } from '../../../../src/labs/quorum/model/violationText.ts'
+import { positionsOfViolatingGets, quorumViolationLabel } from '../../../../src/labs/quorum/model/violationText.ts'
 import { quorumMissProbability } from '../../../../src/protocols/quorum/combinatorics.ts'
-import { getPutVersion } from '../../../../src/protocols/quorum/invariants/checkOperation.ts'
+import { versionWrittenByPut } from '../../../../src/protocols/quorum/invariants/checkOperation.ts'
 import { quorumProperties } from '../../../../src/protocols/quorum/invariants/properties.ts'
-import { coversVersion, isSamePut } from '../../../../src/protocols/quorum/versions.ts'
+import { hasVersionOrNewer, isSamePut } from '../../../../src/protocols/quorum/versions.ts'
 import { publicScenario, publicScenarioNames, read } from '../../../support/scenarios.ts'
 import { recordedQuorum } from '../../protocols/quorum/support.ts'
 import { layOutQuorumFrame, slowUnless } from './support.ts'
@@ -49,13 +49,14 @@ function compareReplicas(frame, { put, get }, { replicas, overlaps }, judgement)
     const copyAt = (step) => frame.recording.frame(step).state(name)?.copies?.[get.key]
     if (missed) {
       expect(judgement.fresh).toBe(false)
-      expect(coversVersion(copyAt(returned), judgement.newest), `${name} is ${readStatus}`).toBe(true)
+      expect(hasVersionOrNewer(copyAt(returned), judgement.newest), `${name} is ${readStatus}`).toBe(true)
     }
     const now = copyAt(frame.cursor)
     if (answer !== undefined && look === 'value' && lines.length === 1 && age === 'current' && !readStatus)
-      expect(coversVersion(answer.copy, now.version), `${name} is new`).toBe(true)
+      expect(hasVersionOrNewer(answer.copy, now.version), `${name} is new`).toBe(true)
     const isTinted = overlaps.some(({ left, right }) => left < at.x && at.x < right)
-    if (isTinted && now !== undefined) expect(coversVersion(answer.copy, put.version), `${name} is tinted`).toBe(true)
+    if (isTinted && now !== undefined)
+      expect(hasVersionOrNewer(answer.copy, put.version), `${name} is tinted`).toBe(true)
   }
 }
 
@@ -92,7 +93,8 @@ function compare(scenario, frame) {
   if (kept && putEnded)
     expect(quorumOverlapOutcome(frame, { put, get }, kept) === undefined).toBe(putEnded.status === 'ok')
   if (judgement === undefined) return
-  const isDrawn = put && judgement.newest && isSamePut(getPutVersion(frame.operations[put.id - 1]), judgement.newest)
+  const isDrawn =
+    put && judgement.newest && isSamePut(versionWrittenByPut(frame.operations[put.id - 1]), judgement.newest)
   if (isDrawn && marks.sets.length === 2) expect(marks.overlaps.length > 0).toBe(judgement.overlaps)
   const gets = frame.operations.filter(({ description }) => description.do === 'get')
   const position = gets.findIndex(({ id }) => id === get.id) + 1
@@ -102,7 +104,7 @@ function compare(scenario, frame) {
     ['SetsOverlap', judgement.overlaps],
     ['FreshReads', judgement.fresh],
   ]) {
-    expect(violatingGets(name, frame).includes(position)).toBe(!isRight)
+    expect(positionsOfViolatingGets(name, frame).includes(position)).toBe(!isRight)
   }
 }
 
@@ -140,7 +142,7 @@ describe('the figure, verdicts and narration agree with the engine for any slide
 test('the stale gets of a run are named by their positions', () => {
   const recording = recordedQuorum(publicScenario('quorum-stale-read'))
   const frame = recording.frame(recording.length)
-  expect(violatingGets('FreshReads', frame)).toEqual([1, 2])
+  expect(positionsOfViolatingGets('FreshReads', frame)).toEqual([1, 2])
   expect(
     ['FreshReads', 'SetsOverlap'].map((property) => quorumViolationLabel(property, frame, [])),
   ).toMatchInlineSnapshot(`

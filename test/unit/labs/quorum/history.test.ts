@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { outcomeOfVerdict } from '../../../../src/engine/checker/property.ts'
-import { historyOperationsOfKey, keysOfRecording } from '../../../../src/labs/quorum/history/historyOperations.ts'
+import { historyOperationsOfKey, keysUsedInRecording } from '../../../../src/labs/quorum/history/historyOperations.ts'
 import {
-  keyHistoryShapes,
+  buildKeyHistoryShapes,
   layOutKeyHistory,
   selectVisibleOperations,
 } from '../../../../src/labs/quorum/history/historyShapes.ts'
 import { describeHistoryInterval } from '../../../../src/labs/quorum/history/historyText.ts'
-import { keyVerdictAt } from '../../../../src/labs/quorum/history/keyVerdict.ts'
+import { linearizabilityVerdictAt } from '../../../../src/labs/quorum/history/keyVerdict.ts'
 import { quorumProperties } from '../../../../src/protocols/quorum/invariants/properties.ts'
 import { publicScenario, publicScenarioNames } from '../../../support/scenarios.ts'
 import { get, put, quorumScenario, recordedQuorum } from '../../protocols/quorum/support.ts'
@@ -16,14 +16,14 @@ const recordedName = (name: string) => recordedQuorum(publicScenario(name))
 
 /** Returns the history of the first key after `cursor` steps. By default, uses the end of the run. */
 function at(recording: ReturnType<typeof recordedName>, cursor = recording.length) {
-  const [key = ''] = keysOfRecording(recording)
+  const [key = ''] = keysUsedInRecording(recording)
   const operations = historyOperationsOfKey(recording, key)
-  const verdict = keyVerdictAt(recording, key, cursor)
+  const verdict = linearizabilityVerdictAt(recording, key, cursor)
   const layout = layOutKeyHistory(operations, 320, (text) => text.length * 8)
   return {
     operations,
     verdict,
-    marks: keyHistoryShapes(operations, layout, verdict, cursor, (one, standing) =>
+    marks: buildKeyHistoryShapes(operations, layout, verdict, cursor, (one, standing) =>
       describeHistoryInterval(one, standing, recording),
     ),
   }
@@ -37,7 +37,9 @@ describe('the verdict at a step', () => {
     (name) => {
       const recording = recordedName(name)
       for (let cursor = 0; cursor <= recording.length; cursor++) {
-        const verdicts = keysOfRecording(recording).map((key) => keyVerdictAt(recording, key, cursor).linearizable)
+        const verdicts = keysUsedInRecording(recording).map(
+          (key) => linearizabilityVerdictAt(recording, key, cursor).linearizable,
+        )
         const outcome = outcomeOfVerdict(recording.frame(cursor).verdicts[propertyIndex])
         expect(verdicts.includes(false), `step ${cursor}`).toBe(outcome === 'violated')
       }

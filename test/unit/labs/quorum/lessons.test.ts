@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import { factsOfFrame, valueAtResultPath } from '../../../../src/engine/run/runFacts.ts'
+import { checkableValuesOfFrame, valueAtResultPath } from '../../../../src/engine/run/runFacts.ts'
 import { editQuorumSizes } from '../../../../src/labs/quorum/actions/editSizes.ts'
 import { withQuorumConfig } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
 import { quorumLessons } from '../../../../src/labs/quorum/lessons.ts'
@@ -18,7 +18,8 @@ afterAll(() => vi.unstubAllGlobals())
 
 const opened = () => useSession.getState().opened
 const recorded = () => vi.waitFor(() => expect(opened().isRecording).toBe(false), { timeout: 60_000 })
-const fact = (path: string) => valueAtResultPath(factsOfFrame(opened().protocol, opened().frame), path.split('.'))
+const fact = (path: string) =>
+  valueAtResultPath(checkableValuesOfFrame(opened().protocol, opened().frame), path.split('.'))
 
 async function openAtEnd(name: string) {
   const { scenario } = await loadBuiltInScenario(name)

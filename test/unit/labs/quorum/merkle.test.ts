@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { formatAntiEntropyCost, formatFullExchangeCost } from '../../../../src/labs/quorum/merkle/costText.ts'
-import { createSharedKeyTest, merkleComparisonAt } from '../../../../src/labs/quorum/merkle/merkleComparison.ts'
+import { formatAntiEntropyCost, formatCostOfSendingAllValues } from '../../../../src/labs/quorum/merkle/costText.ts'
+import { createStoredByBothPredicate, merkleComparisonAt } from '../../../../src/labs/quorum/merkle/merkleComparison.ts'
 import { layOutMerkleTrees } from '../../../../src/labs/quorum/merkle/treeShapes.ts'
 import { positionMerkleTrees } from '../../../../src/labs/quorum/merkle/treesPosition.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
@@ -13,7 +13,7 @@ function comparisons(depth = 3) {
   const config = { ...(scenario.config as QuorumConfig), merkleDepth: depth }
   const recording = recordedQuorum({ ...scenario, config })
   return Array.from({ length: recording.length + 1 }, (_, cursor) =>
-    merkleComparisonAt(recording.frame(cursor), undefined, createSharedKeyTest(config)),
+    merkleComparisonAt(recording.frame(cursor), undefined, createStoredByBothPredicate(config)),
   )
 }
 
@@ -57,7 +57,7 @@ describe('comparing two Merkle trees (Dynamo 2007, section 4.7)', () => {
   test('the cost is shown beside the cost of a full exchange', () => {
     const shown = first() as NonNullable<ReturnType<typeof first>>
     expect(shown).toMatchObject({ hashes: 7, copies: 2, messages: 6, keys: 8 })
-    expect([formatAntiEntropyCost(shown), formatFullExchangeCost(shown)]).toMatchInlineSnapshot(`
+    expect([formatAntiEntropyCost(shown), formatCostOfSendingAllValues(shown)]).toMatchInlineSnapshot(`
       [
         "7 hashes and 2 values in 6 messages",
         "instead of 8 values",

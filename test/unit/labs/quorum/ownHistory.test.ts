@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { readHistory } from '../../../../src/engine/linearizability/readHistory.ts'
+import { parseOperationHistory } from '../../../../src/engine/linearizability/readHistory.ts'
 import {
   decodeHistoryUrlState,
   historyUrlStateForText,
@@ -7,11 +7,11 @@ import {
 import {
   checkHistoriesByKey,
   describeUserOperation,
-  explainKeyViolation,
+  explainWhyKeyNotLinearizable,
 } from '../../../../src/labs/quorum/pages/history/userOperations.ts'
 
 const history = (...records) => records.map((record) => JSON.stringify(record)).join('\n')
-const of = (text, initial = null) => checkHistoriesByKey(readHistory(text).operations, initial)
+const of = (text, initial = null) => checkHistoriesByKey(parseOperationHistory(text).operations, initial)
 
 describe('a history that the user provides', () => {
   test('is checked per key, with the violating key first and an explanation', () => {
@@ -30,7 +30,7 @@ describe('a history that the user provides', () => {
       true,
     ])
     expect(first.verdict.violation).toEqual([2, 3])
-    expect(explainKeyViolation(first)).toMatchInlineSnapshot(
+    expect(explainWhyKeyNotLinearizable(first)).toMatchInlineSnapshot(
       `"The write of 1 by client a completed before the read by client b began. Yet the later read returned the older value 0."`,
     )
   })
@@ -40,8 +40,8 @@ describe('a history that the user provides', () => {
       history({ do: 'put', value: 1, call: 1, return: 2 }, { do: 'get', value: '1', call: 3, return: 4 }),
     )
     expect(own.verdict).toMatchObject({ linearizable: false, violation: [2] })
-    expect(explainKeyViolation(own)).toContain('"1"')
-    expect(explainKeyViolation(own)).toMatchInlineSnapshot(
+    expect(explainWhyKeyNotLinearizable(own)).toContain('"1"')
+    expect(explainWhyKeyNotLinearizable(own)).toMatchInlineSnapshot(
       `"The read by the client returned "1", but no client wrote that value."`,
     )
   })
@@ -55,7 +55,7 @@ describe('a history that the user provides', () => {
       ),
     )
     expect(own.verdict).toMatchObject({ linearizable: false, violation: [3] })
-    expect([explainKeyViolation(own), describeUserOperation(own.operations[2])]).toMatchInlineSnapshot(`
+    expect([explainWhyKeyNotLinearizable(own), describeUserOperation(own.operations[2])]).toMatchInlineSnapshot(`
       [
         "The read by client a returned 2, but no client wrote that value. The operation “put 2” on line 2 does not count, because it failed.",
         "Line 3, a: get → 2, called at 5, returned at 6",

@@ -1,11 +1,18 @@
 import { describe, expect, test, vi } from 'vitest'
 import type { LatencyDistribution } from '../../../../src/engine/network/latency.ts'
 import { validateCliParameters } from '../../../../src/experiments/parameterValues.ts'
-import { warsDelaysForFit } from '../../../../src/experiments/quorum/latencyFits.ts'
+import { quorumDelayModelForPreset } from '../../../../src/experiments/quorum/latencyFits.ts'
 import { boundedStalenessExperiment } from '../../../../src/experiments/quorum/pbs.ts'
-import { readFreshnessChart, readLatencyChart } from '../../../../src/labs/quorum/panes/plots/charts.ts'
-import { simulateWarsCurves, type WarsPlotRequest } from '../../../../src/labs/quorum/panes/plots/curves.ts'
-import { meanOfLatency, stalenessExperimentLink, warsDelaysOf } from '../../../../src/labs/quorum/panes/plots/delays.ts'
+import { buildReadFreshnessChart, buildReadLatencyChart } from '../../../../src/labs/quorum/panes/plots/charts.ts'
+import {
+  type StalenessSimulationInput,
+  simulateLatencyAndFreshness,
+} from '../../../../src/labs/quorum/panes/plots/curves.ts'
+import {
+  meanOfLatency,
+  quorumMessageLatenciesOf,
+  stalenessExperimentLink,
+} from '../../../../src/labs/quorum/panes/plots/delays.ts'
 import { layOutChart } from '../../../../src/ui/chart/layOutChart.ts'
 
 // There is no timeout, so a slow machine runs the same trials.
@@ -13,15 +20,15 @@ vi.setConfig({ testTimeout: 0 })
 
 const all = (latency: LatencyDistribution) => ({ W: latency, A: latency, R: latency, S: latency })
 const exponential = (mean: number): LatencyDistribution => ({ kind: 'exponential', mean })
-const drawn = async (asked: WarsPlotRequest, trials = 4000) => ({
+const drawn = async (asked: StalenessSimulationInput, trials = 4000) => ({
   asked,
-  curves: await simulateWarsCurves(asked, trials),
+  curves: await simulateLatencyAndFreshness(asked, trials),
 })
 const network = { latency_ms: 5, loss: 0, duplication: 0 }
 
 describe('the delays of the plots', () => {
   test('use each leg’s own latency, or else the network’s latency', () => {
-    expect(warsDelaysOf({ legs: { W: { kind: 'exponential', mean: 40 } } }, network)).toEqual({
+    expect(quorumMessageLatenciesOf({ legs: { W: { kind: 'exponential', mean: 40 } } }, network)).toEqual({
       ...all(5),
       W: exponential(40),
     })
@@ -46,7 +53,7 @@ describe('the delays of the plots', () => {
       true,
       'fit=exponential&rateW=0.025&rateA=0.2',
     ],
-    ['a published fit', warsDelaysForFit('YMMR', { W: 1, A: 1, R: 1, S: 1 }).legs, true, 'fit=YMMR'],
+    ['a published fit', quorumDelayModelForPreset('YMMR', { W: 1, A: 1, R: 1, S: 1 }).legs, true, 'fit=YMMR'],
     ['constant delays', all(10), false, 'fit=exponential&rateW=0.1'],
     ['no delay at all', all(0), false, 'rateW=1000'],
     ['heavy tails without a finite mean', all({ kind: 'pareto', xm: 1, alpha: 0.5 }), false, 'rateW=0.001'],
@@ -64,7 +71,7 @@ describe('the delays of the plots', () => {
 
 describe('gets answered within t ms', () => {
   test('constant delays give one vertical step that is the same for every R', async () => {
-    const chart = readLatencyChart(await drawn({ n: 5, w: 3, r: 3, legs: all(10) }))
+    const chart = buildReadLatencyChart(await drawn({ n: 5, w: 3, r: 3, legs: all(10) }))
     expect(chart.curves).toMatchObject([{ tone: 'now', before: true }])
     expect(chart.curves[0].name).toMatchInlineSnapshot(`"same for all R"`)
     const points = chart.curves[0]?.points ?? []
@@ -74,7 +81,7 @@ describe('gets answered within t ms', () => {
   })
 
   test('random delays give curves for R = 1, the chosen R and R = N, each slower than the previous one', async () => {
-    const chart = readLatencyChart(await drawn({ n: 5, w: 1, r: 2, legs: all(exponential(5)) }))
+    const chart = buildReadLatencyChart(await drawn({ n: 5, w: 1, r: 2, legs: all(exponential(5)) }))
     expect(chart.curves.map(({ name, tone }) => [name, tone])).toEqual([
       ['R = 1', 'reference'],
       ['R = 5', 'reference'],
@@ -86,7 +93,7 @@ describe('gets answered within t ms', () => {
   })
 
   test('N = R = 1 gives a single curve', async () => {
-    const { curves } = readLatencyChart(await drawn({ n: 1, w: 1, r: 1, legs: all(exponential(5)) }))
+    const { curves } = buildReadLatencyChart(await drawn({ n: 1, w: 1, r: 1, legs: all(exponential(5)) }))
     expect(curves.map(({ name }) => name)).toEqual(['R = 1'])
   })
 })
@@ -99,7 +106,7 @@ test('the labels in the sidebar’s plots do not overlap', async () => {
     { w: 2, r: 4 },
   ]) {
     const curves = await drawn({ n: 5, ...sizes, legs: all(exponential(5)) })
-    for (const chart of [readLatencyChart(curves), readFreshnessChart(curves)]) {
+    for (const chart of [buildReadLatencyChart(curves), buildReadFreshnessChart(curves)]) {
       const { labels } = layOutChart(chart, { width: 185, height: 80, fontSize: 13, small: true, measure })
       for (const [i, a] of labels.entries())
         for (const b of labels.slice(i + 1)) {
@@ -113,7 +120,7 @@ test('the labels in the sidebar’s plots do not overlap', async () => {
 
 describe('fresh gets t ms after a put', () => {
   test('with W + R > N, gets are always fresh, and W = R = 1 is shown for reference', async () => {
-    const { curves } = readFreshnessChart(await drawn({ n: 3, w: 2, r: 2, legs: all(exponential(10)) }))
+    const { curves } = buildReadFreshnessChart(await drawn({ n: 3, w: 2, r: 2, legs: all(exponential(10)) }))
     expect(curves.map(({ tone }) => tone)).toEqual(['reference', 'now'])
     expect(curves.map(({ name }) => name)).toMatchInlineSnapshot(`
       [
@@ -126,7 +133,7 @@ describe('fresh gets t ms after a put', () => {
   })
 
   test('PBS (Bailis et al. 2012): with identical exponential legs, N = 3 and W = R = 1, a fraction of 0.7518 is fresh immediately', async () => {
-    const { curves } = readFreshnessChart(await drawn({ n: 3, w: 1, r: 1, legs: all(exponential(10)) }, 40_000))
+    const { curves } = buildReadFreshnessChart(await drawn({ n: 3, w: 1, r: 1, legs: all(exponential(10)) }, 40_000))
     expect(curves).toHaveLength(1)
     expect(curves[0]?.name).toBe('W = R = 1')
     expect(Math.abs((curves[0]?.points[0]?.[1] ?? 0) - 0.7518)).toBeLessThan(0.009)
@@ -134,18 +141,21 @@ describe('fresh gets t ms after a put', () => {
   })
 
   test('with constant delays, gets are fresh immediately unless a write is lost, as the label says', async () => {
-    const { curves } = readFreshnessChart(await drawn({ n: 5, w: 3, r: 1, legs: all(10) }))
+    const { curves } = buildReadFreshnessChart(await drawn({ n: 5, w: 3, r: 1, legs: all(10) }))
     expect(curves).toHaveLength(1)
     expect(curves[0].points.every(([, share]) => share === 1)).toBe(true)
     expect(curves[0].name).toMatchInlineSnapshot(`"if no write is lost"`)
   })
 
   test('the label gives W and R separately if they differ', async () => {
-    const { curves } = readFreshnessChart(await drawn({ n: 5, w: 1, r: 2, legs: all(exponential(10)) }))
+    const { curves } = buildReadFreshnessChart(await drawn({ n: 5, w: 1, r: 2, legs: all(exponential(10)) }))
     expect(curves.map(({ name }) => name)).toEqual(['W = R = 1', 'W = 1, R = 2'])
   })
 
   test('before any trials have run, only the axes are drawn', () => {
-    expect([readLatencyChart(undefined), readFreshnessChart(undefined)].map(({ curves }) => curves)).toEqual([[], []])
+    expect([buildReadLatencyChart(undefined), buildReadFreshnessChart(undefined)].map(({ curves }) => curves)).toEqual([
+      [],
+      [],
+    ])
   })
 })

@@ -1,7 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { splitNodesByLine } from '../../../../src/labs/quorum/layout/splitByLine.ts'
-import { appliedValuesByReplica, findOutOfOrderReplicas } from '../../../../src/labs/quorum/model/appliedUpdates.ts'
-import { letteredPartitionSides } from '../../../../src/labs/quorum/model/partitionSides.ts'
+import {
+  appliedValuesByReplica,
+  replicasWithOtherUpdateOrder,
+} from '../../../../src/labs/quorum/model/appliedUpdates.ts'
+import { getLabeledPartitionSides } from '../../../../src/labs/quorum/model/partitionSides.ts'
 import { formatUpdateOrder, formatValueChanges, leaderOfKeyAt } from '../../../../src/labs/quorum/model/schemeNotes.ts'
 import { layOutQuorumFrame, recordQuorumRun } from './support.ts'
 
@@ -141,7 +144,7 @@ describe('a network partition (CS162 and CAP)', () => {
   })
 
   test('a node that the partition does not list is isolated', () => {
-    const sides = letteredPartitionSides({ networkPartition: [['N1']], addresses: ['N1', 'N2', 'N3'] })
+    const sides = getLabeledPartitionSides({ networkPartition: [['N1']], addresses: ['N1', 'N2', 'N3'] })
     expect(sides.map(({ letter, members }) => [letter, members])).toEqual([
       ['A', ['N1']],
       ['B', ['N2']],
@@ -199,7 +202,7 @@ describe('the ordering of puts (CS162: replication brings its own problems)', ()
 
   test('without a majority order all replicas differ, but a list with missing updates does not', () => {
     expect([
-      ...findOutOfOrderReplicas(
+      ...replicasWithOtherUpdateOrder(
         new Map([
           ['p', ['a', 'b']],
           ['q', ['b', 'a']],
@@ -207,7 +210,7 @@ describe('the ordering of puts (CS162: replication brings its own problems)', ()
       ),
     ]).toEqual(['p', 'q'])
     expect([
-      ...findOutOfOrderReplicas(
+      ...replicasWithOtherUpdateOrder(
         new Map([
           ['p', ['a', 'b']],
           ['q', ['b']],

@@ -1,5 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { layOutQuorumPresenter, presenterTreesSize } from '../../../../src/labs/quorum/layout/presenterLayout.ts'
+import {
+  layOutQuorumForPresenterMode,
+  merkleTreesSizeInPresenterMode,
+} from '../../../../src/labs/quorum/layout/presenterLayout.ts'
 
 /** The stage in presenter mode without the code, at 1920 x 1080 and at 1280 x 720. */
 const STAGES = [
@@ -11,10 +14,10 @@ const three = { replicas: ['N1', 'N2', 'N3'], others: [], bottom: [] }
 
 describe('a wide and short stage', () => {
   test.each(STAGES)('at $size.width x $size.height, the notes go on a side that has no client', ({ size, zoom }) => {
-    const beside = layOutQuorumPresenter(five, size, zoom, false)
+    const beside = layOutQuorumForPresenterMode(five, size, zoom, false)
     expect(beside).toMatchObject({ notes: 'beside', trees: false, figure: { height: size.height } })
     expect(beside?.figure.width).toBeLessThan(size.width - 200 * zoom)
-    const under = layOutQuorumPresenter(three, size, zoom, false)
+    const under = layOutQuorumForPresenterMode(three, size, zoom, false)
     expect(under).toMatchObject({ notes: 'under', trees: false, figure: { width: size.width } })
     expect(under?.figure.height).toBeLessThan(size.height - 60 * zoom)
   })
@@ -23,13 +26,13 @@ describe('a wide and short stage', () => {
     'at $size.width x $size.height, a few replicas leave half of the stage for their Merkle trees',
     (stage) => {
       const { size, zoom } = stage
-      const halves = layOutQuorumPresenter(three, size, zoom, true)
+      const halves = layOutQuorumForPresenterMode(three, size, zoom, true)
       expect(halves).toMatchObject({ trees: true, notes: 'beside' })
       if (halves === undefined) throw new Error('The stage is not divided.')
-      const trees = presenterTreesSize(halves, size, zoom)
+      const trees = merkleTreesSizeInPresenterMode(halves, size, zoom)
       expect(halves.figure.width + trees.width).toBeLessThanOrEqual(size.width)
       expect(trees.height).toBeGreaterThan(300 * zoom)
-      expect(layOutQuorumPresenter(five, size, zoom, true)?.trees).toBe(false)
+      expect(layOutQuorumForPresenterMode(five, size, zoom, true)?.trees).toBe(false)
     },
   )
 
@@ -39,6 +42,6 @@ describe('a wide and short stage', () => {
       { width: 1920, height: 1100 },
       { width: 800, height: 400 },
     ])
-      expect(layOutQuorumPresenter(five, size, size.width === 1229 ? 1.45 : 2.078, false)).toBeUndefined()
+      expect(layOutQuorumForPresenterMode(five, size, size.width === 1229 ? 1.45 : 2.078, false)).toBeUndefined()
   })
 })

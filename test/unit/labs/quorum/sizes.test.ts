@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
 import { createReplicaCountEditor } from '../../../../src/labs/quorum/actions/replicaCountEditor.ts'
 import { withQuorumConfig, withReplicaCount } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
-import { explainNoStalenessTable, replicationGuaranteeOf } from '../../../../src/labs/quorum/model/guarantee.ts'
+import { explainWhyNoStalenessTable, replicationGuaranteeOf } from '../../../../src/labs/quorum/model/guarantee.ts'
 import {
   describeQuorumGuarantee,
   explainStaleReadChance,
@@ -157,7 +157,7 @@ describe('the text about the quorum sizes', () => {
 
   test('shows probabilities only for the quorum scheme', () => {
     expect(
-      (['quorum', 'leader', 'everyone'] as const).map((item) => explainNoStalenessTable(item) === undefined),
+      (['quorum', 'leader', 'everyone'] as const).map((item) => explainWhyNoStalenessTable(item) === undefined),
     ).toEqual([true, false, false])
   })
 

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
-import { claimChecksPass, factsOfFrame } from '../../../../src/engine/run/runFacts.ts'
-import { MAX_SLIDER_N } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
+import { checkableValuesOfFrame, doAllResultChecksPass } from '../../../../src/engine/run/runFacts.ts'
+import { MAX_REPLICAS_ON_SLIDER } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
 import { replicaNameAt } from '../../../../src/labs/quorum/pages/explore/quorumPair.ts'
-import { buildSliderScenario, sliderSetupEndStep } from '../../../../src/labs/quorum/sliders/sliderScenario.ts'
+import { buildWorstCaseScenario, lastStepOfInitialWrite } from '../../../../src/labs/quorum/sliders/sliderScenario.ts'
 import {
   describeMajorityRule,
-  describeOppositeSizes,
-  formatStaleQuorumCount,
+  describeOppositeOutcome,
+  formatCountOfStaleQuorums,
   formatWorstCaseHeadline,
   isWriteQuorumMajority,
 } from '../../../../src/labs/quorum/sliders/sliderText.ts'
@@ -20,25 +20,25 @@ import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
 const upTo = (count: number) => Array.from({ length: count }, (_, i) => i + 1)
 const sizesFor = (n: number) => upTo(n).flatMap((w) => upTo(n).map((r) => ({ n, w, r })))
-const ALL_SIZES = upTo(MAX_SLIDER_N).flatMap(sizesFor)
+const ALL_SIZES = upTo(MAX_REPLICAS_ON_SLIDER).flatMap(sizesFor)
 
 function expectDrawnCases(n: number) {
   const protocol = getLoadedProtocol('quorum')
   for (const sizes of sizesFor(n)) {
-    const scenario = buildSliderScenario(sizes)
+    const scenario = buildWorstCaseScenario(sizes)
     const recording = recorded(protocol, scenario)
-    const factsAt = (step: number) => factsOfFrame(protocol, recording.frame(step))
+    const factsAt = (step: number) => checkableValuesOfFrame(protocol, recording.frame(step))
     const valuesAt = (step: number) => Object.values(factsAt(step).replicas.k14).map(({ value }) => value)
     const { write, read, isStale, result } = worstCaseQuorums(sizes)
     const [, put, get] = factsAt(recording.length).operations
     const keySteps = locateKeySteps(recording, scenario.beats, true)
     expect({
       sizes,
-      before: valuesAt(sliderSetupEndStep(n)),
+      before: valuesAt(lastStepOfInitialWrite(n)),
       after: valuesAt(recording.length),
       put: [put.status, put.acks],
       get: [get.outcome, get.value, get.answers.map(({ from }) => from)],
-      trueKeySteps: keySteps.filter(({ beat, step }) => claimChecksPass(beat, factsAt(step))).length,
+      trueKeySteps: keySteps.filter(({ beat, step }) => doAllResultChecksPass(beat, factsAt(step))).length,
     }).toEqual({
       sizes,
       before: upTo(n).map(() => 'v1'),
@@ -53,11 +53,11 @@ function expectDrawnCases(n: number) {
 
 describe('the simulation matches the case that is drawn', () => {
   test.each(upTo(4))('for N = %i and every W and R', expectDrawnCases)
-  test.each(upTo(MAX_SLIDER_N).slice(4))('for N = %i and every W and R', { tags: ['slow'] }, expectDrawnCases)
+  test.each(upTo(MAX_REPLICAS_ON_SLIDER).slice(4))('for N = %i and every W and R', { tags: ['slow'] }, expectDrawnCases)
 })
 
 test('the built-in file is the generated scenario for N = 3, W = 2 and R = 2', () => {
-  const { config, network, actions, beats } = buildSliderScenario({ n: 3, w: 2, r: 2 })
+  const { config, network, actions, beats } = buildWorstCaseScenario({ n: 3, w: 2, r: 2 })
   expect(publicScenario('quorum-sliders')).toMatchObject({ config, network, actions, beats })
 })
 
@@ -103,8 +103,8 @@ test('the texts follow the sizes', () => {
     const sizes = { n, w, r }
     return [
       sentenceToText(formatWorstCaseHeadline(sizes)),
-      describeOppositeSizes(sizes),
-      formatStaleQuorumCount(sizes),
+      describeOppositeOutcome(sizes),
+      formatCountOfStaleQuorums(sizes),
       describeMajorityRule(sizes),
     ]
   })

@@ -12,7 +12,7 @@ import {
 } from '../../../../src/labs/quorum/model/displayedOperations.ts'
 import { initialDisplayedKey, quorumParticipantsOf } from '../../../../src/labs/quorum/model/participants.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
-import { frameFocus } from '../../../../src/scene/frameFocus.ts'
+import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { pointOnCurve } from '../../../../src/scene/graphics/geometry.ts'
 import { publicScenario, publicScenarioNames } from '../../../support/scenarios.ts'
 import { get, put, quorumScenario, recordedQuorum } from '../../protocols/quorum/support.ts'
@@ -30,7 +30,10 @@ function layOutFrame(scenario: Scenario, frame: Frame<unknown>, width = 1008, he
   const cast = quorumParticipantsOf(frame, config, scenario.actions, shown.key)
   const layout = layOutQuorumStage(cast, width, height, 1)
   return {
-    marks: layOutQuorumShapes({ frame, focus: frameFocus(frame), shown, cast, layout, selected: undefined }, LAYERS),
+    marks: layOutQuorumShapes(
+      { frame, focus: getDisplayedStepDetails(frame), shown, cast, layout, selected: undefined },
+      LAYERS,
+    ),
     layout,
     shown,
   }

@@ -4,11 +4,15 @@ import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
 import { layOutQuorumShapes } from '../../../../src/labs/quorum/layout/quorumShapes.ts'
 import { layOutQuorumStage } from '../../../../src/labs/quorum/layout/stageLayout.ts'
 import { displayedOperationsAt } from '../../../../src/labs/quorum/model/displayedOperations.ts'
-import { explainStaleRead, findMissedPut, summarizeMissedPut } from '../../../../src/labs/quorum/model/missedPut.ts'
+import {
+  explainStaleRead,
+  findPutMissedByGet,
+  summarizeMissedPut,
+} from '../../../../src/labs/quorum/model/missedPut.ts'
 import { quorumParticipantsOf } from '../../../../src/labs/quorum/model/participants.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
 import { quorumProperties } from '../../../../src/protocols/quorum/invariants/properties.ts'
-import { frameFocus } from '../../../../src/scene/frameFocus.ts'
+import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { publicScenario, publicScenarioNames } from '../../../support/scenarios.ts'
 import { findSteps, recordedQuorum } from '../../protocols/quorum/support.ts'
 
@@ -17,11 +21,11 @@ function at(scenario: Scenario, cursor: number) {
   const shown = displayedOperationsAt(frame)
   const cast = quorumParticipantsOf(frame, scenario.config as QuorumConfig, scenario.actions, shown.key)
   const layout = layOutQuorumStage(cast, 1008, 390, 1)
-  const scene = { frame, focus: frameFocus(frame), shown, cast, layout, selected: undefined }
+  const scene = { frame, focus: getDisplayedStepDetails(frame), shown, cast, layout, selected: undefined }
   return {
     ...shown,
     recording: frame.recording,
-    missed: findMissedPut(frame, shown.get),
+    missed: findPutMissedByGet(frame, shown.get),
     marks: layOutQuorumShapes(scene, { sets: true, ways: true }),
   }
 }
@@ -111,7 +115,7 @@ describe('a stale get', () => {
       let stale = false
       for (let cursor = 0; cursor <= recording.length; cursor++) {
         const frame = recording.frame(cursor)
-        const isReported = findMissedPut(frame, displayedOperationsAt(frame).get) !== undefined
+        const isReported = findPutMissedByGet(frame, displayedOperationsAt(frame).get) !== undefined
         stale ||= isReported
         expect(outcomeOfVerdict(frame.verdicts[fresh]) === 'violated', `step ${cursor}`).toBe(stale)
       }

@@ -5,7 +5,7 @@ import { layOutQuorumStage } from '../../../../src/labs/quorum/layout/stageLayou
 import { displayedOperationsAt } from '../../../../src/labs/quorum/model/displayedOperations.ts'
 import { initialDisplayedKey, quorumParticipantsOf } from '../../../../src/labs/quorum/model/participants.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
-import { frameFocus } from '../../../../src/scene/frameFocus.ts'
+import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { recordedQuorum } from '../../protocols/quorum/support.ts'
 
@@ -20,7 +20,7 @@ export function layOutQuorumFrame(scenario: Scenario, frame: Frame<unknown>, wid
   const labelled = scenario.actions.some((action) => action.do === 'partition')
   const scene = {
     frame,
-    focus: frameFocus(frame),
+    focus: getDisplayedStepDetails(frame),
     shown,
     cast,
     layout,

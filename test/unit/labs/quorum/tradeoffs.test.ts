@@ -1,21 +1,24 @@
 import { describe, expect, test } from 'vitest'
-import { quorumExploreUrl, withExploreSizes } from '../../../../src/labs/quorum/pages/explore/exploreSettings.ts'
-import { gridCellAfterKey } from '../../../../src/labs/quorum/pages/explore/gridNavigation.ts'
+import { quorumCalculatorUrl, withQuorumParameters } from '../../../../src/labs/quorum/pages/explore/exploreSettings.ts'
+import { gridCellAfterKeyPress } from '../../../../src/labs/quorum/pages/explore/gridNavigation.ts'
 import {
-  formatPreciseChance,
+  formatPreciseProbability,
   QUORUM_METRICS,
   type QuorumMetricId,
   quorumMetricById,
 } from '../../../../src/labs/quorum/pages/explore/metrics.ts'
-import { quorumPairScenario, quorumPairScenarioLink } from '../../../../src/labs/quorum/pages/explore/pairScenario.ts'
+import {
+  scenarioForQuorumPair,
+  scenarioUrlForQuorumPair,
+} from '../../../../src/labs/quorum/pages/explore/pairScenario.ts'
 import {
   describeOverlapGuarantee,
   describeQuorumPair,
   formatReplicaIndices,
+  overlapReplicasHoldingValue,
   quorumPairFromBitmasks,
-  sharedReplicas,
-  sharedReplicasWithValue,
-  smallestOverlapPair,
+  quorumPairWithLeastOverlap,
+  replicasInBothQuorums,
 } from '../../../../src/labs/quorum/pages/explore/quorumPair.ts'
 import { computeQuorumOverlapMatrix } from '../../../../src/protocols/quorum/combinatorics.ts'
 import { parseLink } from '../../../../src/store/url/link.ts'
@@ -81,7 +84,7 @@ describe('the metrics for a choice of N, W and R', () => {
   })
 
   test('probabilities are formatted in a few characters', () => {
-    expect([0, 1, 1 / 3, 0.0476, 0.00123, 1.8812e-6].map(formatPreciseChance)).toEqual([
+    expect([0, 1, 1 / 3, 0.0476, 0.00123, 1.8812e-6].map(formatPreciseProbability)).toEqual([
       '0%',
       '100%',
       '33.3%',
@@ -95,18 +98,18 @@ describe('the metrics for a choice of N, W and R', () => {
 describe('the URL state of the page', () => {
   test('contains every value and survives a round trip', () => {
     const choice = { n: 100, w: 30, r: 31, lost: 2, p: 0.013, figure: 'load' } as const
-    expect(quorumExploreUrl.format(choice)).toBe('n=100&w=30&r=31&p=0.013&lost=2&show=load')
-    expect(quorumExploreUrl.parse(quorumExploreUrl.format(choice))).toEqual({ state: choice, errors: [] })
-    expect(quorumExploreUrl.parse('')).toEqual({ state: quorumExploreUrl.defaults, errors: [] })
-    expect(quorumExploreUrl.parse('n=3&w=2&r=2&p=0.01&lost=0')).toEqual({
-      state: quorumExploreUrl.defaults,
+    expect(quorumCalculatorUrl.format(choice)).toBe('n=100&w=30&r=31&p=0.013&lost=2&show=load')
+    expect(quorumCalculatorUrl.parse(quorumCalculatorUrl.format(choice))).toEqual({ state: choice, errors: [] })
+    expect(quorumCalculatorUrl.parse('')).toEqual({ state: quorumCalculatorUrl.defaults, errors: [] })
+    expect(quorumCalculatorUrl.parse('n=3&w=2&r=2&p=0.01&lost=0')).toEqual({
+      state: quorumCalculatorUrl.defaults,
       errors: [],
     })
   })
 
   test('is validated: invalid values are reported, and the other values are used', () => {
-    const { state: settings, errors: faults } = quorumExploreUrl.parse('n=5&w=6&r=x&lost=9&p=-1&show=all&size=3')
-    expect(settings).toEqual({ ...quorumExploreUrl.defaults, n: 5 })
+    const { state: settings, errors: faults } = quorumCalculatorUrl.parse('n=5&w=6&r=x&lost=9&p=-1&show=all&size=3')
+    expect(settings).toEqual({ ...quorumCalculatorUrl.defaults, n: 5 })
     expect(faults).toHaveLength(6)
     expect(faults).toMatchInlineSnapshot(`
       [
@@ -119,26 +122,28 @@ describe('the URL state of the page', () => {
       ]
     `)
     for (const rest of ['n=', 'n=101', 'n=1e3', 'n=2.5', 'w=0', 'p=NaN', '%%%', '/'.repeat(5)]) {
-      expect(quorumExploreUrl.read(rest), rest).toEqual(quorumExploreUrl.defaults)
-      expect(quorumExploreUrl.parse(rest).errors, rest).toHaveLength(1)
+      expect(quorumCalculatorUrl.read(rest), rest).toEqual(quorumCalculatorUrl.defaults)
+      expect(quorumCalculatorUrl.parse(rest).errors, rest).toHaveLength(1)
     }
-    expect(quorumExploreUrl.read('n=1')).toMatchObject({ n: 1, w: 1, r: 1 })
+    expect(quorumCalculatorUrl.read('n=1')).toMatchObject({ n: 1, w: 1, r: 1 })
   })
 
   test('reducing N also reduces W, R and the number of lost replicas', () => {
-    const choice = { ...quorumExploreUrl.defaults, n: 7, w: 5, r: 6, lost: 4 }
-    expect(withExploreSizes(choice, { n: 3 })).toMatchObject({ n: 3, w: 3, r: 3, lost: 3 })
-    expect(withExploreSizes(choice, { w: 2 })).toMatchObject({ n: 7, w: 2, r: 6, lost: 2 })
+    const choice = { ...quorumCalculatorUrl.defaults, n: 7, w: 5, r: 6, lost: 4 }
+    expect(withQuorumParameters(choice, { n: 3 })).toMatchObject({ n: 3, w: 3, r: 3, lost: 3 })
+    expect(withQuorumParameters(choice, { w: 2 })).toMatchObject({ n: 7, w: 2, r: 6, lost: 2 })
   })
 })
 
 describe('a pair of quorums', () => {
   test('quorums chosen from opposite ends have the minimum overlap of W + R − N replicas', () => {
-    expect(smallestOverlapPair(system(5, 4, 3, 1))).toEqual({ write: [0, 1, 2, 3], lost: [3], read: [2, 3, 4] })
+    expect(quorumPairWithLeastOverlap(system(5, 4, 3, 1))).toEqual({ write: [0, 1, 2, 3], lost: [3], read: [2, 3, 4] })
     for (let n = 1; n <= 7; n++) {
       for (let w = 1; w <= n; w++) {
         for (let r = 1; r <= n; r++)
-          expect(sharedReplicas(smallestOverlapPair(system(n, w, r)))).toHaveLength(Math.max(0, w + r - n))
+          expect(replicasInBothQuorums(quorumPairWithLeastOverlap(system(n, w, r)))).toHaveLength(
+            Math.max(0, w + r - n),
+          )
       }
     }
   })
@@ -151,8 +156,8 @@ describe('a pair of quorums', () => {
       quorumPairFromBitmasks(0b011, 0b011, 1),
       quorumPairFromBitmasks(0b011, 0b011, 2),
     ]
-    expect(pairs.map(sharedReplicas)).toEqual([[1], [1], [], [0, 1], [0, 1]])
-    expect(pairs.map(sharedReplicasWithValue)).toEqual([[1], [], [], [0], []])
+    expect(pairs.map(replicasInBothQuorums)).toEqual([[1], [1], [], [0, 1], [0, 1]])
+    expect(pairs.map(overlapReplicasHoldingValue)).toEqual([[1], [], [], [0], []])
     expect(pairs.map(describeQuorumPair)).toMatchInlineSnapshot(`
       [
         "The quorums overlap in N2, so the read sees the write.",
@@ -201,11 +206,11 @@ describe('a pair of quorums', () => {
               for (const readBits of readSets) {
                 for (const lost of w > 1 ? [0, w - 1, w] : [0, w]) {
                   const pair = quorumPairFromBitmasks(write, readBits, lost)
-                  const { operations } = quorumResult(read({ ...quorumPairScenario(n, pair) }))
+                  const { operations } = quorumResult(read({ ...scenarioForQuorumPair(n, pair) }))
                   const [, put, get] = operations
                   expect(put).toMatchObject({ status: 'ok', acks: pair.write.map((i) => `N${i + 1}`) })
                   expect(get?.answers.map(({ from }) => from).sort()).toEqual(pair.read.map((i) => `N${i + 1}`))
-                  const isStale = sharedReplicasWithValue(pair).length === 0
+                  const isStale = overlapReplicasHoldingValue(pair).length === 0
                   // A replica that has lost its disk does not have v1 either.
                   const old = pair.read.every((i) => pair.lost.includes(i)) ? null : 'v1'
                   expect(get?.value).toBe(isStale ? old : 'v2')
@@ -221,15 +226,15 @@ describe('a pair of quorums', () => {
 
   test('the link to the simulation is valid up to the lab’s largest N', () => {
     for (const n of [1, 7, 50]) {
-      const link = quorumPairScenarioLink(n, smallestOverlapPair(system(n, Math.ceil(n / 2), 1)))
+      const link = scenarioUrlForQuorumPair(n, quorumPairWithLeastOverlap(system(n, Math.ceil(n / 2), 1)))
       expect(parseLink(link?.slice(1) ?? '')).toMatchObject({ ok: true })
     }
-    expect(quorumPairScenarioLink(51, smallestOverlapPair(system(51, 1, 1)))).toBeUndefined()
+    expect(scenarioUrlForQuorumPair(51, quorumPairWithLeastOverlap(system(51, 1, 1)))).toBeUndefined()
   })
 })
 
 describe('keyboard navigation in a grid', () => {
-  const press = (key: string, ctrlKey = false) => gridCellAfterKey({ key, ctrlKey }, { row: 1, column: 2 }, 3, 4)
+  const press = (key: string, ctrlKey = false) => gridCellAfterKeyPress({ key, ctrlKey }, { row: 1, column: 2 }, 3, 4)
   test('moves to adjacent cells and to the ends of the row or column', () => {
     expect(press('ArrowRight')).toEqual({ row: 1, column: 3 })
     expect(press('ArrowLeft')).toEqual({ row: 1, column: 1 })
@@ -249,7 +254,7 @@ describe('keyboard navigation in a grid', () => {
     ])
   })
   test('stays inside the grid, and ignores other keys', () => {
-    expect(gridCellAfterKey({ key: 'ArrowRight', ctrlKey: false }, { row: 0, column: 3 }, 3, 4)).toEqual({
+    expect(gridCellAfterKeyPress({ key: 'ArrowRight', ctrlKey: false }, { row: 0, column: 3 }, 3, 4)).toEqual({
       row: 0,
       column: 3,
     })

@@ -1,21 +1,21 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { checkLinearizability } from '../../../../src/engine/linearizability/checkLinearizability.ts'
-import { type ConflictOperation, findLinearizabilityConflict } from '../../../../src/labs/quorum/history/conflict.ts'
-import { historyOperationsOfKey, keysOfRecording } from '../../../../src/labs/quorum/history/historyOperations.ts'
+import { type ConflictingOperation, findLinearizabilityConflict } from '../../../../src/labs/quorum/history/conflict.ts'
+import { historyOperationsOfKey, keysUsedInRecording } from '../../../../src/labs/quorum/history/historyOperations.ts'
 import { explainConflictingOperations } from '../../../../src/labs/quorum/history/historyText.ts'
-import { keyVerdictAt } from '../../../../src/labs/quorum/history/keyVerdict.ts'
+import { linearizabilityVerdictAt } from '../../../../src/labs/quorum/history/keyVerdict.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { recordedQuorum } from '../../protocols/quorum/support.ts'
 
-const put = (client: string, value: string, call: number, end: number): ConflictOperation => ({
+const put = (client: string, value: string, call: number, end: number): ConflictingOperation => ({
   client,
   verb: 'put',
   value,
   call,
   end,
 })
-const get = (client: string, value: string | null, call: number, end: number): ConflictOperation => ({
+const get = (client: string, value: string | null, call: number, end: number): ConflictingOperation => ({
   client,
   verb: 'get',
   value,
@@ -87,8 +87,8 @@ describe('the explanation of a linearizability violation', () => {
     ['quorum-lost-update', 'crossed'],
   ])('at the end of %s', (name, kind) => {
     const recording = recordedQuorum(publicScenario(name))
-    const [key = ''] = keysOfRecording(recording)
-    const verdict = keyVerdictAt(recording, key, recording.length)
+    const [key = ''] = keysUsedInRecording(recording)
+    const verdict = linearizabilityVerdictAt(recording, key, recording.length)
     const set = verdict.linearizable === false ? verdict.violation : []
     const violating = historyOperationsOfKey(recording, key).filter(({ id }) => set.includes(id))
     expect(findLinearizabilityConflict(violating)?.kind).toBe(kind)
@@ -109,7 +109,7 @@ test('a history with unique values has a conflict exactly when it is not lineari
   fc.assert(
     fc.property(fc.array(operation, { maxLength: 7 }), (drawn) => {
       const values = new Set<string>()
-      const operations = drawn.flatMap(({ verb, value, from, lasts, isPending }, i): ConflictOperation[] => {
+      const operations = drawn.flatMap(({ verb, value, from, lasts, isPending }, i): ConflictingOperation[] => {
         if (verb === 'get') return [get(`c${i}`, value, from, from + lasts)]
         if (value === null || values.has(value)) return []
         values.add(value)

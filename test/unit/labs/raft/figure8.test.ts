@@ -7,7 +7,7 @@ import {
 import {
   FIGURE8_ENDINGS,
   FIGURE8_SCENARIOS,
-  type Figure8RunsByRule,
+  type Figure8RunsByRuleSetting,
   recordFigure8Runs,
 } from '../../../../src/labs/raft/pages/figure-8/runs.ts'
 import {
@@ -18,7 +18,7 @@ import {
 import { FIGURE8_PARTS, figure8Url } from '../../../../src/labs/raft/pages/figure-8/urlState.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
-let stories: Figure8RunsByRule
+let stories: Figure8RunsByRuleSetting
 beforeAll(() => {
   stories = recordFigure8Runs(FIGURE8_SCENARIOS.map(publicScenario))
 })

@@ -1,13 +1,13 @@
 import { beforeAll, expect, test } from 'vitest'
 import { isRoutineStep } from '../../../../src/engine/record/step.ts'
-import { withStackMachineCount, withStackPartConfig } from '../../../../src/labs/stack/edits.ts'
+import { withStackMachineCount, withStackSubprotocolConfig } from '../../../../src/labs/stack/edits.ts'
 import { layOutStackMessages } from '../../../../src/labs/stack/layout/messages.ts'
 import { layOutStack } from '../../../../src/labs/stack/layout/stackLayout.ts'
-import { layerCrashEffects } from '../../../../src/labs/stack/model/crashEffects.ts'
+import { getCrashEffectsOnLayers } from '../../../../src/labs/stack/model/crashEffects.ts'
 import { machineOutagesOf } from '../../../../src/labs/stack/model/outages.ts'
 import { buildStackViewModel } from '../../../../src/labs/stack/model/stackViewModel.ts'
 import { describeLayerStatuses } from '../../../../src/labs/stack/model/statusText.ts'
-import { layerConsidersAlive } from '../../../../src/protocols/stack/layers.ts'
+import { isMachineAliveForLayer } from '../../../../src/protocols/stack/layers.ts'
 import { stackProtocol } from '../../../../src/protocols/stack/protocol.ts'
 import { pointOnTravelPath } from '../../../../src/scene/graphics/travelPath.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
@@ -27,12 +27,11 @@ const at = (step: number) =>
 const marked = (mark: string) => at(recording.milestones.find(({ id }) => id === mark).step)
 
 test('each layer detects the crash in the step in which it stops relying on the machine, with Chord first and HDFS last', () => {
-  const costs = layerCrashEffects(at(recording.length))
+  const costs = getCrashEffectsOnLayers(at(recording.length))
   for (const { layer, detectionStep } of costs)
-    expect([-1, 0].map((by) => layerConsidersAlive(recording.frame(detectionStep.index + by), layer, 'w3'))).toEqual([
-      true,
-      false,
-    ])
+    expect([-1, 0].map((by) => isMachineAliveForLayer(recording.frame(detectionStep.index + by), layer, 'w3'))).toEqual(
+      [true, false],
+    )
   expect(costs.toSorted((a, b) => a.undetected_s - b.undetected_s).map(({ layer }) => layer)).toEqual([
     'chord',
     'quorum',
@@ -59,14 +58,14 @@ test('each layer detects the crash in the step in which it stops relying on the 
 })
 
 test('the table reveals no event in advance, and later work does not change the recovery time of Mesos', () => {
-  for (const cost of layerCrashEffects(marked('crashMachine(w3)')))
+  for (const cost of getCrashEffectsOnLayers(marked('crashMachine(w3)')))
     expect(cost).toMatchObject({
       detectionStep: undefined,
       isUndetected: true,
       repair: undefined,
       recoveryTime: undefined,
     })
-  expect(layerCrashEffects(marked('crashMachine(w3)')).map(({ when }) => when)).toMatchInlineSnapshot(`
+  expect(getCrashEffectsOnLayers(marked('crashMachine(w3)')).map(({ when }) => when)).toMatchInlineSnapshot(`
     [
       "not yet",
       "not yet",
@@ -75,9 +74,9 @@ test('the table reveals no event in advance, and later work does not change the 
       "not yet",
     ]
   `)
-  expect(layerCrashEffects(marked('mapsDone()'))[1].recoveryTime).toMatch(/^\d\.\d s$/)
-  expect(layerCrashEffects(marked('jobDone()'))[1].recoveryTime).toBe(
-    layerCrashEffects(marked('mapsDone()'))[1].recoveryTime,
+  expect(getCrashEffectsOnLayers(marked('mapsDone()'))[1].recoveryTime).toMatch(/^\d\.\d s$/)
+  expect(getCrashEffectsOnLayers(marked('jobDone()'))[1].recoveryTime).toBe(
+    getCrashEffectsOnLayers(marked('mapsDone()'))[1].recoveryTime,
   )
 })
 
@@ -89,7 +88,7 @@ test('HDFS never detects a crash if the machine recovers quickly', () => {
       { do: 'recover', node: 'w3', at_ms: 900 },
     ],
   })
-  const [, , hdfs] = layerCrashEffects(
+  const [, , hdfs] = getCrashEffectsOnLayers(
     buildStackViewModel(brief.frame(brief.length), scenario.config, machineOutagesOf(brief)[0]),
   )
   expect(hdfs).toMatchObject({ detectionStep: undefined, isUndetected: false, undetected_s: 0.4 })
@@ -112,7 +111,7 @@ test('the repairs after one crash are not attributed to another crash', { tags: 
     ],
   })
   const [first, second] = machineOutagesOf(twice).map((item) =>
-    layerCrashEffects(buildStackViewModel(twice.frame(twice.length), scenario.config, item)).map(
+    getCrashEffectsOnLayers(buildStackViewModel(twice.frame(twice.length), scenario.config, item)).map(
       ({ repair }) => repair,
     ),
   )
@@ -142,11 +141,11 @@ test('at every stop, the messages are inside the figure and the narrated message
 })
 
 test('reducing the number of machines also reduces N and W', () => {
-  expect(withStackMachineCount(withStackPartConfig(scenario, 'quorum', { n: 6, w: 5 }), 4).config.parts.quorum).toEqual(
-    {
-      n: 4,
-      w: 4,
-      r: 2,
-    },
-  )
+  expect(
+    withStackMachineCount(withStackSubprotocolConfig(scenario, 'quorum', { n: 6, w: 5 }), 4).config.parts.quorum,
+  ).toEqual({
+    n: 4,
+    w: 4,
+    r: 2,
+  })
 })

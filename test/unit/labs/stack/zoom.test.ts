@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
-import { worldOfPart } from '../../../../src/engine/compose/protocolPart.ts'
+import { worldOfSubprotocol } from '../../../../src/engine/compose/protocolPart.ts'
 import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
 import type { World } from '../../../../src/engine/kernel/world.ts'
-import { findListingLine } from '../../../../src/engine/record/narrate.ts'
-import { runningLine } from '../../../../src/engine/record/step.ts'
+import { findPseudocodeLine } from '../../../../src/engine/record/narrate.ts'
+import { lastPseudocodeLineId } from '../../../../src/engine/record/step.ts'
 import { layOutChordRing } from '../../../../src/labs/chord/layout/ringShapes.ts'
 import { layOutRingWithCards } from '../../../../src/labs/chord/layout/stageLayout.ts'
-import { layOutHdfsFrame } from '../../../../src/labs/hdfs/layout/hdfsFrameLayout.ts'
+import { layOutHdfsFigureShapes } from '../../../../src/labs/hdfs/layout/hdfsFrameLayout.ts'
 import { layOutHdfs } from '../../../../src/labs/hdfs/layout/hdfsLayout.ts'
 import { buildHdfsViewModel } from '../../../../src/labs/hdfs/model/hdfsViewModel.ts'
-import { layOutJobFrame } from '../../../../src/labs/mapreduce/layout/jobFrameLayout.ts'
+import { layOutJobFigureShapes } from '../../../../src/labs/mapreduce/layout/jobFrameLayout.ts'
 import { layOutJob } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
 import { buildJobViewModel, countJobTasks } from '../../../../src/labs/mapreduce/model/jobViewModel.ts'
 import { buildMesosShapes } from '../../../../src/labs/mesos/layout/shapes.ts'
@@ -19,24 +19,24 @@ import { layOutQuorumShapes } from '../../../../src/labs/quorum/layout/quorumSha
 import { layOutQuorumStage } from '../../../../src/labs/quorum/layout/stageLayout.ts'
 import { displayedOperationsAt } from '../../../../src/labs/quorum/model/displayedOperations.ts'
 import { quorumParticipantsOf } from '../../../../src/labs/quorum/model/participants.ts'
-import { createLayerProjector } from '../../../../src/labs/stack/zoom/layerProjector.ts'
+import { createLayerRunExtractor } from '../../../../src/labs/stack/zoom/layerProjector.ts'
 import { STACK_LAYER_LENSES } from '../../../../src/labs/stack/zoom/lenses.ts'
 import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
 import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
 import type { StackLayer } from '../../../../src/protocols/stack/layers.ts'
-import { frameCaption } from '../../../../src/scene/caption.ts'
-import { frameFocus } from '../../../../src/scene/frameFocus.ts'
+import { captionForFrame } from '../../../../src/scene/caption.ts'
+import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { BranchTree } from '../../../../src/store/session/branchTree.ts'
-import type { OpenRun } from '../../../../src/store/session/openRun.ts'
+import type { LoadedRun } from '../../../../src/store/session/openRun.ts'
 import { formatLink, parseLink } from '../../../../src/store/url/link.ts'
 import { describeStepEvent } from '../../../../src/ui/timeline/timelineText.ts'
 import { publicScenario, publicScenarioNames } from '../../../support/scenarios.ts'
 
-const runs = new Map<string, OpenRun>()
+const runs = new Map<string, LoadedRun>()
 
 /** Returns a run at its last step. The lenses have processed it incrementally while it grew, as they do on the page. */
-function completeRun(name: string): OpenRun {
+function completeRun(name: string): LoadedRun {
   const known = runs.get(name)
   if (known !== undefined) return known
   const [protocol, scenario] = [getLoadedProtocol('stack'), publicScenario(name)]
@@ -63,57 +63,67 @@ function completeRun(name: string): OpenRun {
   return completeRun(name)
 }
 
-const at = (run: OpenRun, cursor: number): OpenRun => ({ ...run, cursor, frame: run.recording.frame(cursor) })
+const at = (run: LoadedRun, cursor: number): LoadedRun => ({ ...run, cursor, frame: run.recording.frame(cursor) })
 
 const SIZE = { width: 1008, height: 520 }
 const ALL_ON = new Proxy({}, { get: () => true }) as never
 
-const DRAW: Readonly<Record<StackLayer, (run: OpenRun) => { readonly messages: readonly { readonly id: number }[] }>> =
-  {
-    mapreduce({ frame, scenario }) {
-      const [config, focus] = [scenario.config as MapReduceConfig, frameFocus(frame)]
-      const layout = layOutJob(SIZE, 1, countJobTasks(frame as World<never>, config), 'map', false)
-      return layOutJobFrame(
+const DRAW: Readonly<
+  Record<StackLayer, (run: LoadedRun) => { readonly messages: readonly { readonly id: number }[] }>
+> = {
+  mapreduce({ frame, scenario }) {
+    const [config, focus] = [scenario.config as MapReduceConfig, getDisplayedStepDetails(frame)]
+    const layout = layOutJob(SIZE, 1, countJobTasks(frame as World<never>, config), 'map', false)
+    return layOutJobFigureShapes(
+      frame,
+      focus,
+      buildJobViewModel(frame, focus, config, true),
+      layout,
+      undefined,
+      true,
+      undefined,
+    )
+  },
+  mesos: ({ frame }) =>
+    buildMesosShapes(
+      frame,
+      getDisplayedStepDetails(frame),
+      layOutMesosStage(getMesosParticipants(frame as World<never>), SIZE, 1, 68),
+      undefined,
+      ALL_ON,
+    ),
+  hdfs({ frame, scenario }) {
+    const picture = buildHdfsViewModel(frame, scenario.config as MapReduceConfig)
+    return layOutHdfsFigureShapes(
+      frame,
+      picture,
+      layOutHdfs(SIZE, 1, picture.racks, false),
+      ALL_ON,
+      picture.block,
+      undefined,
+    )
+  },
+  chord: ({ frame }) =>
+    layOutChordRing(frame, getDisplayedStepDetails(frame), layOutRingWithCards(SIZE, 256, 1, false), undefined, ALL_ON),
+  quorum({ frame, scenario }) {
+    const [config, shown] = [scenario.config as QuorumConfig, displayedOperationsAt(frame)]
+    const cast = quorumParticipantsOf(frame, config, scenario.actions, shown.key)
+    const layout = layOutQuorumStage(cast, SIZE.width, SIZE.height, 1, false)
+    return layOutQuorumShapes(
+      {
+        ...config,
         frame,
-        focus,
-        buildJobViewModel(frame, focus, config, true),
+        focus: getDisplayedStepDetails(frame),
+        shown,
+        cast,
         layout,
-        undefined,
-        true,
-        undefined,
-      )
-    },
-    mesos: ({ frame }) =>
-      buildMesosShapes(
-        frame,
-        frameFocus(frame),
-        layOutMesosStage(getMesosParticipants(frame as World<never>), SIZE, 1, 68),
-        undefined,
-        ALL_ON,
-      ),
-    hdfs({ frame, scenario }) {
-      const picture = buildHdfsViewModel(frame, scenario.config as MapReduceConfig)
-      return layOutHdfsFrame(
-        frame,
-        picture,
-        layOutHdfs(SIZE, 1, picture.racks, false),
-        ALL_ON,
-        picture.block,
-        undefined,
-      )
-    },
-    chord: ({ frame }) =>
-      layOutChordRing(frame, frameFocus(frame), layOutRingWithCards(SIZE, 256, 1, false), undefined, ALL_ON),
-    quorum({ frame, scenario }) {
-      const [config, shown] = [scenario.config as QuorumConfig, displayedOperationsAt(frame)]
-      const cast = quorumParticipantsOf(frame, config, scenario.actions, shown.key)
-      const layout = layOutQuorumStage(cast, SIZE.width, SIZE.height, 1, false)
-      return layOutQuorumShapes(
-        { ...config, frame, focus: frameFocus(frame), shown, cast, layout, selected: undefined, labelled: false },
-        ALL_ON,
-      )
-    },
-  }
+        selected: undefined,
+        labelled: false,
+      },
+      ALL_ON,
+    )
+  },
+}
 
 describe.each(STACK_LAYER_LENSES)('inside $id', (lens) => {
   for (const name of publicScenarioNames.filter((name) => name.startsWith('stack-')))
@@ -133,9 +143,12 @@ describe.each(STACK_LAYER_LENSES)('inside $id', (lens) => {
       for (const step of distinct.values()) {
         const shown = at(run, step.index)
         DRAW[lens.id as StackLayer](shown)
-        const [caption, line] = [sentenceToText(frameCaption(shown.frame, run.protocol, '')), runningLine(step)]
+        const [caption, line] = [
+          sentenceToText(captionForFrame(shown.frame, run.protocol, '')),
+          lastPseudocodeLineId(step),
+        ]
         if (/undefined|NaN|\[object/.test(caption + describeStepEvent(step, run.protocol))) errors.push(caption)
-        if (line !== undefined && findListingLine(run.listing, line) === undefined) errors.push(line)
+        if (line !== undefined && findPseudocodeLine(run.listing, line) === undefined) errors.push(line)
       }
       expect([...new Set(errors)]).toEqual([])
     })
@@ -149,9 +162,12 @@ describe.each(STACK_LAYER_LENSES)('inside $id', (lens) => {
     ]
     for (let cursor = 0; cursor < run.length; cursor += 173) {
       const now = at(run, cursor)
-      expect(facts(lens.project(now).frame)).toEqual(facts(worldOfPart(lens.part, now.frame)))
+      expect(facts(lens.project(now).frame)).toEqual(facts(worldOfSubprotocol(lens.part, now.frame)))
     }
-    const [followed, atOnce] = [lens.project(run).recording, createLayerProjector(lens.id as StackLayer)(run).recording]
+    const [followed, atOnce] = [
+      lens.project(run).recording,
+      createLayerRunExtractor(lens.id as StackLayer)(run).recording,
+    ]
     for (const list of ['messages', 'timers', 'operationRecords'] as const) expect(followed[list]).toEqual(atOnce[list])
   })
 
@@ -165,13 +181,13 @@ describe.each(STACK_LAYER_LENSES)('inside $id', (lens) => {
 })
 
 test('a node that receives a word is shown among the replicas of that word', { tags: ['slow'] }, () => {
-  const run = createLayerProjector('quorum')(completeRun('stack-replica-dies'))
-  const handed = run.recording.steps.filter((step) => !step.isRoutine && runningLine(step) === 'share.keep')
+  const run = createLayerRunExtractor('quorum')(completeRun('stack-replica-dies'))
+  const handed = run.recording.steps.filter((step) => !step.isRoutine && lastPseudocodeLineId(step) === 'share.keep')
   expect(handed).not.toEqual([])
   for (const { index, node } of handed) {
     const { frame } = at(run, index)
     const { key } = displayedOperationsAt(frame)
-    expect(sentenceToText(frameCaption(frame, run.protocol, ''))).toContain(key)
+    expect(sentenceToText(captionForFrame(frame, run.protocol, ''))).toContain(key)
     expect(quorumParticipantsOf(frame, run.scenario.config as QuorumConfig, [], key).replicas).toContain(node)
   }
 })

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { dataGrowthChart } from '../../../../src/labs/tiers/pages/data-growth/chart.ts'
 import { firstYearWithTooFewMachines, projectDataGrowth } from '../../../../src/labs/tiers/pages/data-growth/growth.ts'
 import { dataGrowthHeadline } from '../../../../src/labs/tiers/pages/data-growth/headline.ts'
-import { DATA_GROWTH_SLIDER_STOPS, dataGrowthUrl } from '../../../../src/labs/tiers/pages/data-growth/urlState.ts'
+import { DATA_GROWTH_SLIDER_VALUES, dataGrowthUrl } from '../../../../src/labs/tiers/pages/data-growth/urlState.ts'
 import { describeChart } from '../../../../src/ui/chart/chartModel.ts'
 
 test('S1, White, Hadoop: The Definitive Guide: reading a terabyte takes over 2.5 hours on one disk, and under 2 minutes on 100 disks', () => {
@@ -36,8 +36,8 @@ test('S1: a faster disk postpones that year from 2020 to 2022, and 200 machines 
   const faster = {
     ...dataGrowthUrl.defaults,
     rate_mb_s:
-      DATA_GROWTH_SLIDER_STOPS.rate_mb_s[
-        DATA_GROWTH_SLIDER_STOPS.rate_mb_s.indexOf(dataGrowthUrl.defaults.rate_mb_s) + 1
+      DATA_GROWTH_SLIDER_VALUES.rate_mb_s[
+        DATA_GROWTH_SLIDER_VALUES.rate_mb_s.indexOf(dataGrowthUrl.defaults.rate_mb_s) + 1
       ],
   }
   expect(

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { billTotal_ct, computeCapacityCosts } from '../../../../src/labs/tiers/pages/own-or-rent/costs.ts'
-import { findIdleCardPosition } from '../../../../src/labs/tiers/pages/own-or-rent/idleCardPosition.ts'
-import { applyLoadStroke, LOAD_PRESETS } from '../../../../src/labs/tiers/pages/own-or-rent/loadProfiles.ts'
+import { computeCapacityCosts, totalCostInCents } from '../../../../src/labs/tiers/pages/own-or-rent/costs.ts'
+import { placeIdleCapacityLabel } from '../../../../src/labs/tiers/pages/own-or-rent/idleCardPosition.ts'
+import { LOAD_PRESETS, withLineDrawnOnLoad } from '../../../../src/labs/tiers/pages/own-or-rent/loadProfiles.ts'
 import {
   CLOUD_SERVICE_MODELS,
   formatProviderManagedLayers,
@@ -26,7 +26,7 @@ const plans = fc.record({
 test('K1: if the peak load is ten times the mean, owning costs ten times as much as renting at the same price', () => {
   const costs = computeCapacityCosts({ ...ownOrRentUrl.defaults, own_ct: 10, rent_ct: 10 })
   expect(costs).toMatchObject({ peak: 100, mean: 10, use: 0.1, turnedAway: 0 })
-  expect([costs.owning, costs.renting].map(billTotal_ct)).toEqual([24_000, 2400])
+  expect([costs.owning, costs.renting].map(totalCostInCents)).toEqual([24_000, 2400])
 })
 
 test('K1: owning is cheaper than renting exactly above the break-even utilization that the page gives', () => {
@@ -34,7 +34,7 @@ test('K1: owning is cheaper than renting exactly above the break-even utilizatio
     fc.property(plans, (plan) => {
       const { use, breakEven, owning } = computeCapacityCosts(plan)
       const { renting } = computeCapacityCosts({ ...plan, load: plan.load.map((need) => Math.min(need, plan.owned)) })
-      expect(billTotal_ct(owning) < billTotal_ct(renting)).toBe(use > breakEven)
+      expect(totalCostInCents(owning) < totalCostInCents(renting)).toBe(use > breakEven)
     }),
   )
   const [cheap, expensive] = [
@@ -67,7 +67,7 @@ test('the reported cheapest plan is the minimum over all numbers of owned machin
       const bills = Array.from({ length: 101 }, (_, own) =>
         plan.load.reduce((sum, need) => sum + hours * (own * plan.own_ct + Math.max(0, need - own) * plan.rent_ct), 0),
       )
-      expect(billTotal_ct(computeCapacityCosts(plan).cheapest)).toBe(Math.min(...bills))
+      expect(totalCostInCents(computeCapacityCosts(plan).cheapest)).toBe(Math.min(...bills))
     }),
   )
 })
@@ -83,15 +83,15 @@ test('zero load, zero owned machines and very small fractions are described corr
 })
 
 test('a fast drag fills exactly the time slots that it crosses', () => {
-  expect(applyLoadStroke([1, 1, 1, 1, 40, 1], { slot: 4, machines: 40 }, { slot: 1, machines: 10 })).toEqual([
+  expect(withLineDrawnOnLoad([1, 1, 1, 1, 40, 1], { slot: 4, machines: 40 }, { slot: 1, machines: 10 })).toEqual([
     1, 10, 20, 30, 40, 1,
   ])
-  expect(applyLoadStroke([1, 1, 1], { slot: 1, machines: 5 }, { slot: 1, machines: 9 })).toEqual([1, 9, 1])
+  expect(withLineDrawnOnLoad([1, 1, 1], { slot: 1, machines: 5 }, { slot: 1, machines: 9 })).toEqual([1, 9, 1])
 })
 
 test('the label for the idle share covers no bar', () => {
   const place = (load: number[]) =>
-    findIdleCardPosition(load, 100, 0, { width: 400, height: 100 }, { width: 200, height: 50 })
+    placeIdleCapacityLabel(load, 100, 0, { width: 400, height: 100 }, { width: 200, height: 50 })
   expect(place([0, 90, 20, 0])).toEqual({ x: 300, y: 40 })
   expect(place([0, 90, 0, 90])).toBeUndefined()
 })

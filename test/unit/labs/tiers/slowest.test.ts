@@ -1,27 +1,27 @@
 import { expect, test } from 'vitest'
-import { formatSlowChance, slowestPageHeadline } from '../../../../src/labs/tiers/pages/slowest/headline.ts'
-import { pickExampleRequest, sampleRequests } from '../../../../src/labs/tiers/pages/slowest/sampleRequests.ts'
-import { FAN_OUT_SLIDER_STOPS, slowestServerUrl } from '../../../../src/labs/tiers/pages/slowest/urlState.ts'
+import { formatChanceOfSlowRequest, slowestServerHeadline } from '../../../../src/labs/tiers/pages/slowest/headline.ts'
+import { pickExampleRequest, simulateSampleRequests } from '../../../../src/labs/tiers/pages/slowest/sampleRequests.ts'
+import { FAN_OUT_SLIDER_VALUES, slowestServerUrl } from '../../../../src/labs/tiers/pages/slowest/urlState.ts'
 import { tiersProtocol } from '../../../../src/protocols/tiers/protocol.ts'
 import { getTiersLatency } from '../../../../src/protocols/tiers/result.ts'
 import { recorded } from '../../../support/scenarios.ts'
 
-const slowCount = (fanOut: number) => sampleRequests(fanOut).filter(({ isSlow }) => isSlow).length
+const slowCount = (fanOut: number) => simulateSampleRequests(fanOut).filter(({ isSlow }) => isSlow).length
 
 test('Dean and Barroso 2013: with 100 servers, 63% of requests are slow', () => {
-  expect([1, 10, 100].map(formatSlowChance)).toEqual(['1%', '10%', '63%'])
-  expect([1, 100].map(slowestPageHeadline)).toMatchSnapshot()
+  expect([1, 10, 100].map(formatChanceOfSlowRequest)).toEqual(['1%', '10%', '63%'])
+  expect([1, 100].map(slowestServerHeadline)).toMatchSnapshot()
 })
 
 test('more servers make more of the sampled requests slow', { tags: ['slow'] }, () => {
-  const counts = FAN_OUT_SLIDER_STOPS.map(slowCount)
+  const counts = FAN_OUT_SLIDER_VALUES.map(slowCount)
   expect(counts).toEqual(counts.toSorted((a, b) => a - b))
   expect(counts[0]).toBeLessThanOrEqual(1)
   expect(Math.abs(slowCount(100) - 0.63 * 20)).toBeLessThan(3)
 })
 
 test('the simulated request is the request that is drawn', () => {
-  const { scenario, replies_ms, slowest_ms, isSlow } = pickExampleRequest(sampleRequests(20))
+  const { scenario, replies_ms, slowest_ms, isSlow } = pickExampleRequest(simulateSampleRequests(20))
   const recording = recorded(tiersProtocol, scenario)
   expect(isSlow).toBe(true)
   expect(replies_ms).toHaveLength(20)

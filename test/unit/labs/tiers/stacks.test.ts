@@ -1,7 +1,10 @@
 import { existsSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { componentGridArea } from '../../../../src/labs/tiers/pages/software-stacks/componentGrid.ts'
-import { isComponentWorking, stoppedComponents } from '../../../../src/labs/tiers/pages/software-stacks/dependencies.ts'
+import {
+  componentsBrokenByRemoval,
+  isComponentWorking,
+} from '../../../../src/labs/tiers/pages/software-stacks/dependencies.ts'
 import {
   BIG_DATA_COMPONENTS,
   BIG_DATA_LAYERS,
@@ -43,7 +46,7 @@ test.each([
   ['part=hive&without=hdfs', 5],
 ])('a part stops working when one of its dependencies has no alternative left: %s', (rest, count) => {
   const place = softwareStacksUrl.read(rest)
-  expect(stoppedComponents(place.without).filter(({ stack }) => stack === place.part.stack)).toHaveLength(count)
+  expect(componentsBrokenByRemoval(place.without).filter(({ stack }) => stack === place.part.stack)).toHaveLength(count)
   expect(isComponentWorking(place.part, place.without)).toBe(false)
   expect(softwareStacksHeadline(place)).toMatchSnapshot()
 })

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest'
 import { outcomeOfVerdict } from '../../../../src/engine/checker/property.ts'
-import { resolveKeySteps } from '../../../../src/engine/record/keySteps.ts'
+import { findStepNumbersOfKeySteps } from '../../../../src/engine/record/keySteps.ts'
 import { StepStream } from '../../../../src/engine/record/stepStream.ts'
-import { hiddenChordProperties } from '../../../../src/labs/chord/model/hiddenProperties.ts'
-import { FingerTracker } from '../../../../src/protocols/chord/checks/fingerTracker.ts'
+import { inapplicableChordProperties } from '../../../../src/labs/chord/model/hiddenProperties.ts'
+import { FingerCorrectnessTracker } from '../../../../src/protocols/chord/checks/fingerTracker.ts'
 import { CircularIdSet } from '../../../../src/protocols/chord/checks/idCircle.ts'
 import {
   chordMilestones,
-  IDEAL_WITH_STALE_FINGERS,
-  JOIN_COMPLETE,
-  JOIN_COMPLETE_WITH_STALE_FINGERS,
-  RING_STABILIZED,
+  JOIN_COMPLETE_MILESTONE,
+  JOINED_WITH_STALE_FINGERS_MILESTONE,
+  ONLY_FINGERS_STALE_MILESTONE,
+  RING_STABILIZED_MILESTONE,
 } from '../../../../src/protocols/chord/narration/milestones.ts'
 import { chordProtocol } from '../../../../src/protocols/chord/protocol.ts'
 import { findKeyOwner } from '../../../../src/protocols/dht/identifiers.ts'
@@ -79,7 +79,7 @@ describe('FingersCorrect', () => {
     const config = { bits: 16, nodes: { count: 1024, placement: 'even' } }
     const { kernel } = chordRun(chordScenario([], { config }))
     const live = new CircularIdSet(kernel.addresses)
-    const tracker = new FingerTracker(kernel, live, config.bits)
+    const tracker = new FingerCorrectnessTracker(kernel, live, config.bits)
     const checked = []
     // The check of a table begins with the node's successor.
     live.after = (id) => {
@@ -94,8 +94,8 @@ describe('FingersCorrect', () => {
   })
 
   test('is listed on the page only if lookups use fingers', () => {
-    expect(hiddenChordProperties({ routing: 'finger' })).not.toContain('FingersCorrect')
-    expect(hiddenChordProperties({ routing: 'successor' })).toContain('FingersCorrect')
+    expect(inapplicableChordProperties({ routing: 'finger' })).not.toContain('FingersCorrect')
+    expect(inapplicableChordProperties({ routing: 'successor' })).toContain('FingersCorrect')
   })
 
   test('is the only property for which the model checker runs fix_fingers', () => {
@@ -112,10 +112,10 @@ describe('the milestones of a repair', () => {
   test('an ideal ring with a stale finger is not labeled as repaired, but stored key steps still resolve to that step', () => {
     const recording = recordedChord(afterJoin(2))
     const last = recording.milestones.at(-1)
-    expect(last).toMatchObject(JOIN_COMPLETE_WITH_STALE_FINGERS)
+    expect(last).toMatchObject(JOINED_WITH_STALE_FINGERS_MILESTONE)
     expect(last.label).not.toBe(chordMilestones.ringRepaired().label)
     const stored = [{ at: last.id }, { at: chordMilestones.ringRepaired().releasedLabel }]
-    expect(resolveKeySteps(recording, stored, false)).toEqual([last.step, last.step])
+    expect(findStepNumbersOfKeySteps(recording, stored, false)).toEqual([last.step, last.step])
   })
 
   test('the ring is labeled as repaired when the last finger is corrected', () => {
@@ -126,7 +126,7 @@ describe('the milestones of a repair', () => {
 
   test.each([
     ['fail', chordMilestones.ringRepaired()],
-    ['leave', RING_STABILIZED],
+    ['leave', RING_STABILIZED_MILESTONE],
   ])('stabilization counts as a repair only after a crash (%s)', (verb, expected) => {
     const later = [
       { do: verb, node: 8 },
@@ -137,12 +137,12 @@ describe('the milestones of a repair', () => {
 
   test('after a departure, an ideal ring can still have stale fingers', () => {
     const later = [{ do: 'leave', node: 8 }]
-    expect(lastMilestone(afterJoin(3, {}, later))).toMatchObject(IDEAL_WITH_STALE_FINGERS)
+    expect(lastMilestone(afterJoin(3, {}, later))).toMatchObject(ONLY_FINGERS_STALE_MILESTONE)
   })
 
   test('stale fingers do not matter if lookups follow successors', () => {
-    expect(lastMilestone(afterJoin(2, { routing: 'successor' }))).toMatchObject(JOIN_COMPLETE)
-    expect(lastMilestone(afterJoin(3, { routing: 'successor' }))).toMatchObject(JOIN_COMPLETE)
+    expect(lastMilestone(afterJoin(2, { routing: 'successor' }))).toMatchObject(JOIN_COMPLETE_MILESTONE)
+    expect(lastMilestone(afterJoin(3, { routing: 'successor' }))).toMatchObject(JOIN_COMPLETE_MILESTONE)
   })
 
   test.each(['finger', 'successor'])('a later crash replaces the repair as the last milestone (%s)', (routing) => {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { outcomeOfVerdict } from '../../../../src/engine/checker/property.ts'
 import type { NodeStatus, World } from '../../../../src/engine/kernel/world.ts'
 import { chordProperties } from '../../../../src/protocols/chord/checks/properties.ts'
-import { findPrincipalNodes, surveyRing } from '../../../../src/protocols/chord/checks/ringSurvey.ts'
+import { analyzeChordRing, findPrincipalNodes } from '../../../../src/protocols/chord/checks/ringSurvey.ts'
 import type { ChordMessage, ChordState } from '../../../../src/protocols/chord/messages.ts'
 import { emptyChordState } from '../../../../src/protocols/chord/state.ts'
 import { chordResult, chordRun, chordScenario, recordedChord } from '../../../support/scenarios.ts'
@@ -178,7 +178,7 @@ describe('properties of manually built rings (Zave 2017; Liben-Nowell et al. 200
   })
 
   test('the survey lists the live nodes, the ring and its cycles in order', () => {
-    const { live, ring, cycles } = surveyRing(world({ 32: [4, 4], 4: [32, 32], 20: [32, null], 8: [4, 1] }, [8]))
+    const { live, ring, cycles } = analyzeChordRing(world({ 32: [4, 4], 4: [32, 32], 20: [32, null], 8: [4, 1] }, [8]))
     expect([live, ring, cycles]).toEqual([[4, 20, 32], [4, 32], [[4, 32]]])
   })
 
@@ -492,7 +492,7 @@ describe('successor lists (slide 30; Zave 2012 and 2017)', () => {
 
   test('the best successor is the first live entry, so a dead first entry does not break the ring', () => {
     const ring = withLists({ 4: [20, 32], 20: [32, 50], 32: [50, 4], 50: [4, 20] }, [20])
-    expect(surveyRing(ring).ring).toEqual([4, 32, 50])
+    expect(analyzeChordRing(ring).ring).toEqual([4, 32, 50])
     expect(Object.keys(violated(ring))).toEqual(['SuccessorsCorrect', 'Ideal'])
   })
 
@@ -512,12 +512,12 @@ describe('successor lists (slide 30; Zave 2012 and 2017)', () => {
   })
 
   test('the principals are the members that no list skips, also across identifier 0', () => {
-    expect(findPrincipalNodes(surveyRing(withLists({ 4: [20, 50], 20: [50, 4], 32: [50, 4], 50: [4, 20] })))).toEqual([
-      4, 20, 50,
-    ])
     expect(
-      findPrincipalNodes(surveyRing(withLists({ 2: [20, 50], 20: [50, 60], 50: [60, 20], 60: [20, 50] }))),
+      findPrincipalNodes(analyzeChordRing(withLists({ 4: [20, 50], 20: [50, 4], 32: [50, 4], 50: [4, 20] }))),
+    ).toEqual([4, 20, 50])
+    expect(
+      findPrincipalNodes(analyzeChordRing(withLists({ 2: [20, 50], 20: [50, 60], 50: [60, 20], 60: [20, 50] }))),
     ).toEqual([20, 50, 60])
-    expect(findPrincipalNodes(surveyRing(withLists({ 4: [4, 4] })))).toEqual([4])
+    expect(findPrincipalNodes(analyzeChordRing(withLists({ 4: [4, 4] })))).toEqual([4])
   })
 })

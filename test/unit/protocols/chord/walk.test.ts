@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import type { World } from '../../../../src/engine/kernel/world.ts'
 import {
-  chordRouter,
-  liveChordMemberState,
+  createChordRouter,
   measureChordLookups,
+  stateIfLiveRingMember,
 } from '../../../../src/protocols/chord/checks/lookupStatistics.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
 import { chordSettingsOf } from '../../../../src/protocols/chord/settings.ts'
@@ -15,7 +15,7 @@ const worldOf = (actions: readonly Document[], config: Document) => {
   const scenario = chordScenario(actions, { config })
   const recording = recordedChord(scenario)
   const world = recording.frame(recording.length) as World<ChordState>
-  const ring = new Map((world.addresses as readonly number[]).map((id) => [id, liveChordMemberState(world, id)]))
+  const ring = new Map((world.addresses as readonly number[]).map((id) => [id, stateIfLiveRingMember(world, id)]))
   return { world, ring, settings: chordSettingsOf(scenario) }
 }
 
@@ -26,7 +26,7 @@ describe("computing lookup paths directly with the protocol's routing function",
       const config = { bits: 7, nodes: SLIDE_29_NODES, routing }
       const actions = SLIDE_29_NODES.flatMap((from) => SLIDE_29_NODES.map((key) => ({ do: 'lookup', from, key })))
       const { ring, settings } = worldOf([], config)
-      const walked = actions.map(({ from, key }) => simulateDhtLookup(ring, from, key, chordRouter(settings)))
+      const walked = actions.map(({ from, key }) => simulateDhtLookup(ring, from, key, createChordRouter(settings)))
       const { operations } = chordResult(chordScenario(actions, { config }))
       expect(walked).toEqual(operations.map(({ owner, hops }) => ({ owner, hops })))
     },
@@ -39,7 +39,7 @@ describe("computing lookup paths directly with the protocol's routing function",
     const { ring, settings } = worldOf(fails, config)
     const lookups = [1, 21, 38, 42, 51].flatMap((from) => nodes.map((key) => ({ do: 'lookup', from, key })))
     const { operations } = chordResult(chordScenario([...fails, ...lookups], { config }))
-    const walked = lookups.map(({ from, key }) => simulateDhtLookup(ring, from, key, chordRouter(settings)))
+    const walked = lookups.map(({ from, key }) => simulateDhtLookup(ring, from, key, createChordRouter(settings)))
     expect(walked.map((end) => end?.owner ?? null)).toEqual(operations.map(({ owner }) => owner))
     expect(walked.map((end) => end?.hops ?? null)).toEqual(operations.map(({ hops }) => hops))
   })
@@ -63,7 +63,10 @@ describe('lookup statistics', () => {
   test('the mean is taken over all nodes and all keys', () => {
     const { world, ring, settings } = worldOf([], { nodes: [3, 10, 11, 40], routing: 'finger' })
     const ends = [3, 10, 11, 40].flatMap((from) =>
-      Array.from({ length: 64 }, (_, key) => simulateDhtLookup(ring, from, key, chordRouter(settings))?.hops as number),
+      Array.from(
+        { length: 64 },
+        (_, key) => simulateDhtLookup(ring, from, key, createChordRouter(settings))?.hops as number,
+      ),
     )
     const mean = ends.reduce((sum, hops) => sum + hops, 0) / ends.length
     expect(measureChordLookups(world, settings)?.meanHops).toBeCloseTo(mean)
@@ -81,7 +84,7 @@ describe('lookup statistics', () => {
     const fails = [20, 32].map((node) => ({ do: 'fail', node }))
     for (const mode of ['recursive', 'iterative']) {
       const { ring, settings } = worldOf(fails, { successors: 3, mode, variant: 'paper', routing: 'finger' })
-      expect(simulateDhtLookup(ring, 4, 40, chordRouter(settings))).toEqual({ owner: 44, hops: 3 })
+      expect(simulateDhtLookup(ring, 4, 40, createChordRouter(settings))).toEqual({ owner: 44, hops: 3 })
     }
   })
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { parseKeyGroups, parsePairs } from '../../../../src/protocols/mapreduce/data/pairs.ts'
+import { parseKeysWithValues, parsePairs } from '../../../../src/protocols/mapreduce/data/pairs.ts'
 import type { MapReduceMessage } from '../../../../src/protocols/mapreduce/messages.ts'
-import { messageDataBytes } from '../../../../src/protocols/mapreduce/settings.ts'
+import { fileDataBytesInMessage } from '../../../../src/protocols/mapreduce/settings.ts'
 import type { MapAttempt } from '../../../../src/protocols/mapreduce/state.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 import {
@@ -182,7 +182,7 @@ describe('MapReduce as taught in the lecture', () => {
     expect(keys.flat()).not.toEqual(keys.flat().sort((a, b) => (a < b ? -1 : 1)))
     const recording = record(publicJob('word-count'))
     const grouped = workerAt(recording, recording.length, 'w1').reduces['r0.0']?.grouped ?? ''
-    expect(parseKeyGroups(grouped)).toEqual([
+    expect(parseKeysWithValues(grouped)).toEqual([
       ['a', [1, 3]],
       ['any', [1]],
       ['be', [2, 2]],
@@ -268,7 +268,7 @@ describe('HDFS under a MapReduce job', () => {
     for (const name of ['word-count', 'block-boundary', 'worker-fails']) {
       const messages = messagesOf(record(publicJob(name)))
       const bytes = (list: readonly { message: MapReduceMessage }[]) =>
-        list.reduce((sum, { message }) => sum + messageDataBytes(message), 0)
+        list.reduce((sum, { message }) => sum + fileDataBytesInMessage(message), 0)
       expect(bytes(messages)).toBeGreaterThan(0)
       expect(bytes(messages.filter(touchesNamenode))).toBe(0)
     }

@@ -7,13 +7,13 @@ import {
 import { inputSplitRanges } from '../../../../src/protocols/mapreduce/data/inputSplits.ts'
 import {
   countWordsInChunks,
-  createInlineWordCounter,
+  createSameThreadWordCounter,
 } from '../../../../src/protocols/mapreduce/data/parallelWordCount.ts'
 import {
-  endsWithinRecord,
+  byteRangeReadForSplit,
   findLineStart,
-  rangeReadBySplit,
-  readSplitRecords,
+  isLastRecordIncomplete,
+  readRecordsOfSplit,
 } from '../../../../src/protocols/mapreduce/data/recordReader.ts'
 import { loadSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { job, outputPairs, resultOf } from './support.ts'
@@ -26,8 +26,8 @@ function linesBySplit(text: string, splitBytes: number): string[][] {
   return inputSplitRanges(text.length, splitBytes).map((range) => {
     const split = { ...range, fileBytes: text.length }
     let end = range.offset + range.length
-    while (endsWithinRecord(split, text.slice(range.offset, end))) end++
-    return readSplitRecords(split, text.slice(range.offset, end))
+    while (isLastRecordIncomplete(split, text.slice(range.offset, end))) end++
+    return readRecordsOfSplit(split, text.slice(range.offset, end))
   })
 }
 
@@ -44,7 +44,7 @@ describe('a line ends at CR, LF or CRLF', () => {
 
   test('a CRLF across a split boundary is one line ending', () => {
     expect(linesBySplit('abc\r\nde\n', 4)).toEqual([['abc'], ['de']])
-    expect(rangeReadBySplit({ offset: 4, length: 4 }, 'abc\r\ndef\r\n')).toEqual({ offset: 5, length: 3 })
+    expect(byteRangeReadForSplit({ offset: 4, length: 4 }, 'abc\r\ndef\r\n')).toEqual({ offset: 5, length: 3 })
     expect([3, 4, 5].map((at) => findLineStart('abc\r\nde\n', at))).toEqual([0, 0, 5])
   })
 
@@ -96,7 +96,7 @@ describe('a line ends at CR, LF or CRLF', () => {
       await fc.assert(
         fc.asyncProperty(texts, sizes, sizes, async (text, splitBytes, pieceBytes) => {
           const splits = linesBySplit(text, splitBytes)
-          const worker = createInlineWordCounter({ splitBytes, splits: splits.length, words })
+          const worker = createSameThreadWordCounter({ splitBytes, splits: splits.length, words })
           const table = await countWordsInChunks(sourceOf(text), [worker], undefined, pieceBytes)
           const distinctWords = splits.flatMap((lines) => [...new Set(lines.join(' ').match(/\S+/g))])
           expect(table?.counters(splits.length, 1)).toMatchObject({

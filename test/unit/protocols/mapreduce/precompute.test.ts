@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { mapReduceProtocol } from '../../../../src/protocols/mapreduce/protocol.ts'
-import { mapReduceUserCode } from '../../../../src/protocols/mapreduce/user-functions/precompute.ts'
-import { finishesWithinFuel } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
+import { mapReduceUserCodeRunner } from '../../../../src/protocols/mapreduce/user-functions/precompute.ts'
+import { finishesWithinWorkLimit } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { recorded } from '../../../support/scenarios.ts'
 import { job, resultOf } from './support.ts'
 
@@ -16,16 +16,16 @@ test.each([
   const map = '(file, line) => line.split(" ").filter(Boolean).map((word) => [word, 1])'
   const scenario = job({ ...config, job: { map, reduce: SUM } })
   const run = () => recorded(mapReduceProtocol, scenario).steps.map((step) => step.notes)
-  expect(finishesWithinFuel(0, run)).toBe(false)
-  mapReduceUserCode.precompute(scenario)
-  expect(finishesWithinFuel(0, run)).toBe(true)
+  expect(finishesWithinWorkLimit(0, run)).toBe(false)
+  mapReduceUserCodeRunner.precompute(scenario)
+  expect(finishesWithinWorkLimit(0, run)).toBe(true)
   expect(resultOf(scenario).status).toBe('done')
 })
 
 test('a quick job is ready at once, and a slow job only after its results are adopted', () => {
-  expect(mapReduceUserCode.isReady(job({ job: { map: WORDS, reduce: SUM } }))).toBe(true)
+  expect(mapReduceUserCodeRunner.isReady(job({ job: { map: WORDS, reduce: SUM } }))).toBe(true)
   const slow = job({ job: { map: '() => new Array(4e9).indexOf(1)', reduce: SUM } })
-  expect(mapReduceUserCode.isReady(slow)).toBe(false)
-  mapReduceUserCode.adopt(slow, undefined)
-  expect(mapReduceUserCode.isReady(slow)).toBe(true)
+  expect(mapReduceUserCodeRunner.isReady(slow)).toBe(false)
+  mapReduceUserCodeRunner.adopt(slow, undefined)
+  expect(mapReduceUserCodeRunner.isReady(slow)).toBe(true)
 })

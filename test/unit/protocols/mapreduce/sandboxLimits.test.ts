@@ -3,9 +3,9 @@ import { mapReduceSettingsOf } from '../../../../src/protocols/mapreduce/setting
 import { decodeFailure, encodeFailure } from '../../../../src/protocols/mapreduce/text/failureCodes.ts'
 import { checkMapOutputSize } from '../../../../src/protocols/mapreduce/user-functions/outputLimit.ts'
 import {
-  applyInSandbox,
   catchUserFunctionError,
-  finishesWithinFuel,
+  finishesWithinWorkLimit,
+  runFunctionInSandbox,
   UserFunctionError,
 } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { failureOf, job, outputPairs, resultOf } from './support.ts'
@@ -18,7 +18,7 @@ function failureIn(work: () => unknown) {
   const outcome = catchUserFunctionError(work)
   return outcome instanceof UserFunctionError ? outcome.failure : undefined
 }
-const mapFailure = (source: string) => failureIn(() => applyInSandbox('map', source, [['input', 'a b']]))
+const mapFailure = (source: string) => failureIn(() => runFunctionInSandbox('map', source, [['input', 'a b']]))
 const stopped = (limit: string, line: number | null) => ({
   kind: 'functionStopped',
   name: 'map',
@@ -37,7 +37,7 @@ describe('the limits of the sandbox', () => {
     ['output', 'return [["k", "\\u0001".repeat(7e5)]]', null],
   ])('the %s limit stops %j, and the next task is unaffected', (limit, body, line) => {
     expect(mapFailure(`() => {\n${body}\n}`)).toEqual(stopped(limit, line))
-    expect(applyInSandbox('map', WORDS, [['input', 'a']])).toEqual([[['a', 1]]])
+    expect(runFunctionInSandbox('map', WORDS, [['input', 'a']])).toEqual([[['a', 1]]])
   })
 
   test('a job whose map copies a growing object fails', { tags: ['slow'] }, () => {
@@ -53,7 +53,7 @@ describe('the limits of the sandbox', () => {
     '{ const bytes = new Uint8Array(1e7); for (let i = 0; i < 1e3; i++) bytes.fill(1) }',
     '{ const text = "x".repeat(1e5); while (true) try { JSON.stringify(text) } catch {} }',
   ])('the work inside %s is counted', (work) => {
-    expect(finishesWithinFuel(2e6, () => mapFailure(`() => { ${work}; return [] }`))).toBe(false)
+    expect(finishesWithinWorkLimit(2e6, () => mapFailure(`() => { ${work}; return [] }`))).toBe(false)
   })
 
   test.each([
@@ -66,7 +66,7 @@ describe('the limits of the sandbox', () => {
     'numbers.sort()',
   ])('100 calls of %s cost more fuel than the loop around them', (work) => {
     const finishes = (body: string) =>
-      finishesWithinFuel(2e6, () =>
+      finishesWithinWorkLimit(2e6, () =>
         mapFailure(`() => {
           const [json, list, numbers] = ['"' + 'x'.repeat(1e5) + '"', Array(2e4).fill(1), new Float64Array(1e5)]
           for (let i = 0; i < 100; i++) ${body}
@@ -78,14 +78,14 @@ describe('the limits of the sandbox', () => {
 
   test('a function needs exactly the same fuel, whatever ran before it', () => {
     const source = '() => { const seen = new Map(); for (let i = 0; i < 200; i++) seen.set({}, i); return [] }'
-    const finishes = (fuel: number) => finishesWithinFuel(fuel, () => mapFailure(source))
+    const finishes = (fuel: number) => finishesWithinWorkLimit(fuel, () => mapFailure(source))
     let [tooLittle, enough] = [0, 2 ** 20]
     while (enough - tooLittle > 1) {
       const middle = (tooLittle + enough) / 2
       if (finishes(middle)) enough = middle
       else tooLittle = middle
     }
-    applyInSandbox('map', '() => []', [['input', 'x'.repeat(2e6)]])
+    runFunctionInSandbox('map', '() => []', [['input', 'x'.repeat(2e6)]])
     mapFailure('() => new ArrayBuffer(1e8)')
     expect([finishes(tooLittle), finishes(enough)]).toEqual([false, true])
   })
@@ -97,7 +97,7 @@ describe('the limits of the sandbox', () => {
       for (let i = 0; i < 200; i++) list = [list]
       return [['depth', depth(500)], ['length', JSON.stringify(list).length]]
     }`
-    expect(applyInSandbox('map', source, [['input', '']])).toEqual([
+    expect(runFunctionInSandbox('map', source, [['input', '']])).toEqual([
       [
         ['depth', 500],
         ['length', 402],
@@ -107,7 +107,7 @@ describe('the limits of the sandbox', () => {
 
   test('a function keeps its variables from one batch of a task to the next', () => {
     const inputs = Array.from({ length: 100 }, () => ['input', 'x'.repeat(1000)])
-    const results = applyInSandbox('map', 'let n = 0; () => [["n", ++n]]', inputs)
+    const results = runFunctionInSandbox('map', 'let n = 0; () => [["n", ++n]]', inputs)
     expect(results).toEqual(inputs.map((_, index) => [['n', index + 1]]))
   })
 

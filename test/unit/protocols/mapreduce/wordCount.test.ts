@@ -2,11 +2,15 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { decodeUtf8, encodeUtf8 } from '../../../../src/protocols/mapreduce/data/byteStrings.ts'
 import { inputSplitRanges } from '../../../../src/protocols/mapreduce/data/inputSplits.ts'
-import { parseKeyGroups, parsePairs, serializeKeyGroups } from '../../../../src/protocols/mapreduce/data/pairs.ts'
 import {
-  endsWithinRecord,
-  rangeReadBySplit,
-  readSplitRecords,
+  parseKeysWithValues,
+  parsePairs,
+  serializeKeysWithValues,
+} from '../../../../src/protocols/mapreduce/data/pairs.ts'
+import {
+  byteRangeReadForSplit,
+  isLastRecordIncomplete,
+  readRecordsOfSplit,
 } from '../../../../src/protocols/mapreduce/data/recordReader.ts'
 import {
   executeMapTask,
@@ -21,7 +25,7 @@ describe('records of a split', () => {
   const data = 'one\ntwo\nthree\n'
   const fileBytes = data.length
   const records = (offset: number, length: number, end = fileBytes) =>
-    readSplitRecords({ offset, length, fileBytes }, data.slice(offset, end))
+    readRecordsOfSplit({ offset, length, fileBytes }, data.slice(offset, end))
 
   test('a line belongs to the split in which it starts, even if it ends in the next split', () => {
     expect(records(0, 6)).toEqual(['one', 'two'])
@@ -39,8 +43,8 @@ describe('records of a split', () => {
     fc.assert(
       fc.property(texts, fc.integer({ min: 1, max: 30 }), (text, splitBytes) => {
         for (const { offset, length } of inputSplitRanges(text.length, splitBytes)) {
-          const records = readSplitRecords({ offset, length, fileBytes: text.length }, text.slice(offset))
-          const read = rangeReadBySplit({ offset, length }, text)
+          const records = readRecordsOfSplit({ offset, length, fileBytes: text.length }, text.slice(offset))
+          const read = byteRangeReadForSplit({ offset, length }, text)
           const lines = text.slice(read.offset, read.offset + read.length).split('\n')
           expect(lines.filter(Boolean)).toEqual(records.filter(Boolean))
         }
@@ -50,21 +54,21 @@ describe('records of a split', () => {
 
   test('a split within one long line has no record', () => {
     expect(records(9, 3)).toEqual([])
-    expect(endsWithinRecord({ offset: 9, length: 3, fileBytes }, data.slice(9, 12))).toBe(false)
+    expect(isLastRecordIncomplete({ offset: 9, length: 3, fileBytes }, data.slice(9, 12))).toBe(false)
   })
 
   test('the reader requests more data until the line or the file ends', () => {
     const split = { offset: 0, length: 6, fileBytes }
-    expect(endsWithinRecord(split, data.slice(0, 6))).toBe(true)
-    expect(endsWithinRecord(split, data.slice(0, 8))).toBe(false)
-    expect(endsWithinRecord({ offset: 0, length: 3, fileBytes: 3 }, 'one')).toBe(false)
+    expect(isLastRecordIncomplete(split, data.slice(0, 6))).toBe(true)
+    expect(isLastRecordIncomplete(split, data.slice(0, 8))).toBe(false)
+    expect(isLastRecordIncomplete({ offset: 0, length: 3, fileBytes: 3 }, 'one')).toBe(false)
   })
 
   test('the last line needs no line break, and a trailing line break adds no line', () => {
-    expect(readSplitRecords({ offset: 0, length: 3, fileBytes: 3 }, 'a\nb')).toEqual(['a', 'b'])
-    expect(readSplitRecords({ offset: 0, length: 2, fileBytes: 2 }, 'a\n')).toEqual(['a'])
-    expect(readSplitRecords({ offset: 0, length: 2, fileBytes: 2 }, '\n\n')).toEqual(['', ''])
-    expect(readSplitRecords({ offset: 0, length: 0, fileBytes: 0 }, '')).toEqual([])
+    expect(readRecordsOfSplit({ offset: 0, length: 3, fileBytes: 3 }, 'a\nb')).toEqual(['a', 'b'])
+    expect(readRecordsOfSplit({ offset: 0, length: 2, fileBytes: 2 }, 'a\n')).toEqual(['a'])
+    expect(readRecordsOfSplit({ offset: 0, length: 2, fileBytes: 2 }, '\n\n')).toEqual(['', ''])
+    expect(readRecordsOfSplit({ offset: 0, length: 0, fileBytes: 0 }, '')).toEqual([])
   })
 
   test.each([1, 2, 3, 4])(
@@ -72,9 +76,9 @@ describe('records of a split', () => {
     (length) => {
       const marked = encodeUtf8('\uFEFFone\ntwo')
       const split = { offset: 0, length, fileBytes: marked.length }
-      expect(endsWithinRecord(split, marked.slice(0, length))).toBe(true)
-      expect(readSplitRecords(split, marked)).toEqual(['one'])
-      expect(readSplitRecords({ offset: 0, length: 3, fileBytes: 3 }, marked.slice(0, 3))).toEqual([])
+      expect(isLastRecordIncomplete(split, marked.slice(0, length))).toBe(true)
+      expect(readRecordsOfSplit(split, marked)).toEqual(['one'])
+      expect(readRecordsOfSplit({ offset: 0, length: 3, fileBytes: 3 }, marked.slice(0, 3))).toEqual([])
     },
   )
 })
@@ -126,7 +130,7 @@ describe('map, combine, sort, reduce', () => {
       ['é', [1]],
     ])
     expect(sortAndGroupByKey([...pieces].reverse())).toEqual(groups)
-    expect(parseKeyGroups(serializeKeyGroups(groups))).toEqual(groups)
+    expect(parseKeysWithValues(serializeKeysWithValues(groups))).toEqual(groups)
     const { output, report } = executeReduceTask(
       pieces.map((piece) => ({ ...piece, records: 2, bytes: 10, fileBytes: 15 })),
     )

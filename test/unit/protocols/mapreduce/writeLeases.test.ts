@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { buildHdfsViewModel } from '../../../../src/labs/hdfs/model/hdfsViewModel.ts'
-import { sampleFileText } from '../../../../src/protocols/hdfs/client/userOperations.ts'
+import { generateSampleFileText } from '../../../../src/protocols/hdfs/client/userOperations.ts'
 import { type Document, read } from '../../../support/scenarios.ts'
 import { advanceSeconds, write } from './hdfsSupport.ts'
 import { finalState, messagesOf, milestoneStep, narrationOf, record, resultOf, stepOnLine } from './support.ts'
@@ -36,7 +36,7 @@ describe.each([
       { do: 'write', client: 'client', file: 'diary', bytes: 400, outcome: 'recovered', stored_bytes: 200 },
     ])
     expect(result.blocks.map(({ replicas }) => replicas.length)).toEqual([3, 3, 3, 3])
-    expect(result.reads[0]?.text).toBe(sampleFileText('diary', 200))
+    expect(result.reads[0]?.text).toBe(generateSampleFileText('diary', 200))
     expect(result.properties).toMatchObject({ BlocksReplicated: 'holds', ReadsReturnWhatWasWritten: 'holds' })
   })
 
@@ -63,7 +63,7 @@ describe.each([
 describe('an open file', () => {
   test('returns its acknowledged blocks to a reader', () => {
     const { reads, properties } = resultOf(cluster([START, crashAt(5000), READ]))
-    expect(reads).toMatchObject([{ text: sampleFileText('diary', 150), being_written: true }])
+    expect(reads).toMatchObject([{ text: generateSampleFileText('diary', 150), being_written: true }])
     expect(properties.ReadsReturnWhatWasWritten).toBe('holds')
   })
 
@@ -98,7 +98,7 @@ describe('lease recovery', () => {
   test('a file without a stored block is closed empty and accepts an append', () => {
     const result = resultOf(cluster([START, crashAt(15), advanceSeconds(200), APPEND, READ]))
     expect(outcomesOf(result)).toEqual([['recovered', 0]])
-    expect(result.reads[0]?.text).toBe(sampleFileText('rec 2', 10))
+    expect(result.reads[0]?.text).toBe(generateSampleFileText('rec 2', 10))
     expect(result.properties).toMatchObject({
       AppendedAtLeastOnce: 'holds',
       ReadsReturnWhatWasWritten: 'holds',

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { ALLOCATION_MODULES, dominantShare } from '../../../../src/protocols/mesos/allocator/modules.ts'
 import { AllocationSorter } from '../../../../src/protocols/mesos/allocator/sorter.ts'
-import { planLaunches } from '../../../../src/protocols/mesos/framework/placement.ts'
+import { planTaskLaunches } from '../../../../src/protocols/mesos/framework/placement.ts'
 import {
   addResources,
   formatResources,
@@ -9,7 +9,7 @@ import {
   subtractResources,
   sumResources,
 } from '../../../../src/protocols/mesos/resources.ts'
-import { createFrameworkTask, expandTaskNames } from '../../../../src/protocols/mesos/scenario/specs.ts'
+import { createFrameworkTask, generateTaskNames } from '../../../../src/protocols/mesos/scenario/specs.ts'
 import { mesosScenario, run } from './support.ts'
 
 const claim = (framework: string, cpus: number, mem_gb: number, weight = 1, rank = 0) => ({
@@ -121,8 +121,8 @@ describe('how a scheduler places tasks on an offer', () => {
     }
   }
   const parts = ['S1', 'S2', 'S3'].map((agent) => ({ agent, cpus: 4, mem_gb: 4 }))
-  const placed = (...arguments_: Parameters<typeof planLaunches>) =>
-    planLaunches(...arguments_).launches.map(({ agent }) => agent)
+  const placed = (...arguments_: Parameters<typeof planTaskLaunches>) =>
+    planTaskLaunches(...arguments_).launches.map(({ agent }) => agent)
 
   test('greedy: uses the task’s preferred agent if the task fits there', () => {
     expect(placed(planner('greedy', [['S3'], ['S3'], ['S2']]), parts)).toEqual(['S3', 'S3', 'S2'])
@@ -134,20 +134,20 @@ describe('how a scheduler places tasks on an offer', () => {
   })
 
   test('an agent goes to a task whose input it stores, even if other tasks came first (EuroSys 2010, algorithm 1)', () => {
-    const { launches } = planLaunches(planner('greedy', [['S9'], ['S9'], ['S1']]), [
+    const { launches } = planTaskLaunches(planner('greedy', [['S9'], ['S9'], ['S1']]), [
       { agent: 'S1', cpus: 4, mem_gb: 4 },
     ])
     expect(launches.map(({ task }) => task)).toEqual(['task 3', 'task 1'])
   })
 
   test('delay: a job waits for an agent that has its input, and then takes any agent (EuroSys 2010, algorithm 2)', () => {
-    expect(planLaunches(planner('delay', [['S9']]), parts)).toMatchObject({ launches: [], waiting: ['task 1'] })
+    expect(planTaskLaunches(planner('delay', [['S9']]), parts)).toMatchObject({ launches: [], waiting: ['task 1'] })
     expect(placed(planner('delay', [['S9']], { hasWaited: true }), parts)).toEqual(['S1'])
     expect(placed(planner('delay', [[]]), parts)).toEqual(['S1'])
   })
 
   test('delay: a job restarts its wait after a local launch (algorithm 2: skipcount = 0)', () => {
-    const found = planLaunches(planner('delay', [['S9'], ['S2']], { hasWaited: true }), parts)
+    const found = planTaskLaunches(planner('delay', [['S9'], ['S2']], { hasWaited: true }), parts)
     expect(found).toMatchObject({ launches: [{ task: 'task 2', agent: 'S2' }], waiting: ['task 1'] })
   })
 
@@ -185,8 +185,8 @@ describe('how a scheduler places tasks on an offer', () => {
   })
 
   test('launches at most tasksPerOffer tasks, and reports when it reached that limit', () => {
-    expect(planLaunches(planner('greedy', [[], []], { tasksPerOffer: 1 }), parts)).toMatchObject({ atLimit: true })
-    expect(planLaunches(planner('greedy', [[]], { tasksPerOffer: 1 }), parts)).toMatchObject({ atLimit: false })
+    expect(planTaskLaunches(planner('greedy', [[], []], { tasksPerOffer: 1 }), parts)).toMatchObject({ atLimit: true })
+    expect(planTaskLaunches(planner('greedy', [[]], { tasksPerOffer: 1 }), parts)).toMatchObject({ atLimit: false })
   })
 })
 
@@ -250,9 +250,9 @@ describe('frameworks that decline offers', () => {
 
 describe('task names', () => {
   test('continue from the number at the end of the given name', () => {
-    expect(expandTaskNames('task 4', 3, 0)).toEqual(['task 4', 'task 5', 'task 6'])
-    expect(expandTaskNames('map', 2, 0)).toEqual(['map 1', 'map 2'])
-    expect(expandTaskNames(undefined, 2, 3)).toEqual(['task 4', 'task 5'])
-    expect(expandTaskNames('map', 1, 9)).toEqual(['map'])
+    expect(generateTaskNames('task 4', 3, 0)).toEqual(['task 4', 'task 5', 'task 6'])
+    expect(generateTaskNames('map', 2, 0)).toEqual(['map 1', 'map 2'])
+    expect(generateTaskNames(undefined, 2, 3)).toEqual(['task 4', 'task 5'])
+    expect(generateTaskNames('map', 1, 9)).toEqual(['map'])
   })
 })

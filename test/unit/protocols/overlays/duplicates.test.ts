@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { Recorder } from '../../../../src/engine/record/recorder.ts'
-import { runningLine } from '../../../../src/engine/record/step.ts'
+import { lastPseudocodeLineId } from '../../../../src/engine/record/step.ts'
 import { buildOverlayViewModel } from '../../../../src/labs/overlays/model/overlayViewModel.ts'
 import { OVERLAY_NAMES } from '../../../../src/protocols/overlays/config.ts'
 import { overlayProtocol } from '../../../../src/protocols/overlays/protocol.ts'
@@ -26,7 +26,7 @@ function record(config, actions, network) {
   expect(recorder.advance(MAX_STEPS)).toBe(true)
   const { recording } = recorder
   const deliveries = recording.steps.filter(({ kind }) => kind === 'message')
-  const discarded = deliveries.filter((step) => runningLine(step) === 'receive.duplicate')
+  const discarded = deliveries.filter((step) => lastPseudocodeLineId(step) === 'receive.duplicate')
   const { nodes, operations, properties } = recorder.result()
   return {
     recording,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { buildMerkleTree, getMerkleLeaf } from '../../../../src/protocols/quorum/anti-entropy/merkle.ts'
+import { buildMerkleTree, getMerkleLeafPathForKey } from '../../../../src/protocols/quorum/anti-entropy/merkle.ts'
 import type { QuorumReplicaState } from '../../../../src/protocols/quorum/messages.ts'
 import { quorumProtocol } from '../../../../src/protocols/quorum/protocol.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
@@ -38,7 +38,7 @@ describe('a Merkle tree', () => {
   test('changes only the hashes from one leaf to the root when one version changes', () => {
     const changed = all.map(([key, one]) => [key, key === 'K7' ? copy('v', 2) : one] as const)
     const [before, after] = [buildMerkleTree(all, 3), buildMerkleTree(changed, 3)]
-    const leaf = getMerkleLeaf('K7', 3)
+    const leaf = getMerkleLeafPathForKey('K7', 3)
     const pathToRoot = [0, 1, 2, 3].map((level) => leaf.slice(0, 1 + level))
     expect(Object.keys(before).filter((path) => before[path] !== after[path])).toEqual(
       expect.arrayContaining(pathToRoot),
@@ -79,7 +79,7 @@ describe('anti-entropy (Dynamo 2007, section 4.7)', () => {
   test('both replicas record which tree nodes were compared and with what result', () => {
     const once = { ...scenario, actions: scenario.actions.slice(0, -1) }
     const [a, b] = [comparisonOf(once, 'N1'), comparisonOf(once, 'N2')]
-    const leaf = getMerkleLeaf('ham', 3)
+    const leaf = getMerkleLeafPathForKey('ham', 3)
     expect(a.compared).toEqual(b.compared)
     const different = Object.keys(a.compared).filter((path) => a.compared[path] === 'different')
     expect(different.sort()).toEqual([0, 1, 2, 3].map((level) => leaf.slice(0, 1 + level)))

@@ -6,7 +6,7 @@ import {
   type PropertyVerdict,
 } from '../../../../src/engine/checker/property.ts'
 import type { UserOperation, World } from '../../../../src/engine/kernel/world.ts'
-import type { QuorumState } from '../../../../src/protocols/quorum/messages.ts'
+import type { QuorumNodeState } from '../../../../src/protocols/quorum/messages.ts'
 import { quorumProtocol } from '../../../../src/protocols/quorum/protocol.ts'
 import type { WriteVersion } from '../../../../src/protocols/quorum/versions.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
@@ -63,7 +63,7 @@ describe('a history that is too complex to check', () => {
         operation(49, 'get', 'v1', 49),
         operation(50, 'get', 'v2', 50),
       ],
-    } as unknown as World<QuorumState>
+    } as unknown as World<QuorumNodeState>
     const index = quorumProtocol.suite.properties.findIndex(({ name }) => name === 'Linearizable')
     const verdict = quorumProtocol.suite.check(world)[index] as PropertyVerdict
     expect(outcomeOfVerdict(verdict)).toBe('undecided')

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
 import {
   binomialCoefficient,
+  bitMaskToIndices,
   clearHighestBits,
   computeQuorumOverlapMatrix,
   countQuorumPairs,
-  listSubsetMasks,
-  maskToIndices,
-  meanMissProbability,
+  countToleratedFailures,
+  listSubsetsAsBitMasks,
+  meanQuorumMissProbability,
   quorumMissProbability,
-  toleratedFailures,
-  worstMissProbability,
+  worstQuorumMissProbability,
 } from '../../../../src/protocols/quorum/combinatorics.ts'
 
 const percent = (n: number) =>
@@ -70,7 +70,7 @@ describe('overlap of write quorums and read quorums', () => {
   })
 
   test('an operation tolerates the loss of the replicas that it does not wait for', () => {
-    expect([1, 2, 3, 4, 5].map((w) => toleratedFailures(5, w))).toEqual([4, 3, 2, 1, 0])
+    expect([1, 2, 3, 4, 5].map((w) => countToleratedFailures(5, w))).toEqual([4, 3, 2, 1, 0])
   })
 
   test('binomial coefficients are exact up to the largest supported system', () => {
@@ -91,7 +91,7 @@ describe('lost replicas (CS162 slide 3: why W + R > N + 1?)', () => {
     ['N = 5, W = 4, R = 3, two replicas lost: 0.1', [5, 4, 3, 2], 0.1],
     ['N = 100, W = R = 30, none lost: 1.88e-6', [100, 30, 30, 0], 1.88e-6],
   ] as const)('%s', (_, [n, w, r, lost], chance) => {
-    expect(worstMissProbability(n, w, r, lost) / (chance || 1)).toBeCloseTo(chance === 0 ? 0 : 1, 2)
+    expect(worstQuorumMissProbability(n, w, r, lost) / (chance || 1)).toBeCloseTo(chance === 0 ? 0 : 1, 2)
   })
 
   test('counting all pairs of quorums matches the formula C(N − W + k, R) / C(N, R) for every N ≤ 7', () => {
@@ -103,7 +103,9 @@ describe('lost replicas (CS162 slide 3: why W + R > N + 1?)', () => {
             expect(stale).toBe(binomialCoefficient(n, w) * binomialCoefficient(n - w + lost, r))
             expect([writeSets.length, readSets.length]).toEqual([binomialCoefficient(n, w), binomialCoefficient(n, r)])
             expect(
-              held.every((bits, i) => maskToIndices(bits).length === w - lost && (bits & ~(writeSets[i] ?? 0)) === 0),
+              held.every(
+                (bits, i) => bitMaskToIndices(bits).length === w - lost && (bits & ~(writeSets[i] ?? 0)) === 0,
+              ),
             ).toBe(true)
           }
         }
@@ -116,11 +118,11 @@ describe('lost replicas (CS162 slide 3: why W + R > N + 1?)', () => {
       for (let w = 1; w <= n; w++) {
         for (let r = 1; r <= n; r++) {
           for (let lost = 0; lost <= n; lost++) {
-            const disks = listSubsetMasks(n, lost)
-            const write = listSubsetMasks(n, w)[0] ?? 0
-            const reads = listSubsetMasks(n, r)
+            const disks = listSubsetsAsBitMasks(n, lost)
+            const write = listSubsetsAsBitMasks(n, w)[0] ?? 0
+            const reads = listSubsetsAsBitMasks(n, r)
             const stale = disks.flatMap((gone) => reads.filter((read) => (write & ~gone & read) === 0)).length
-            expect(meanMissProbability(n, w, r, lost)).toBeCloseTo(stale / (disks.length * reads.length), 12)
+            expect(meanQuorumMissProbability(n, w, r, lost)).toBeCloseTo(stale / (disks.length * reads.length), 12)
           }
         }
       }
@@ -128,8 +130,8 @@ describe('lost replicas (CS162 slide 3: why W + R > N + 1?)', () => {
   })
 
   test('lists the members of a bit set and removes its last members', () => {
-    expect(maskToIndices(0b10110)).toEqual([1, 2, 4])
-    expect(maskToIndices(0)).toEqual([])
+    expect(bitMaskToIndices(0b10110)).toEqual([1, 2, 4])
+    expect(bitMaskToIndices(0)).toEqual([])
     expect([0, 1, 2, 3, 4].map((count) => clearHighestBits(0b10110, count))).toEqual([0b10110, 0b110, 0b10, 0, 0])
   })
 })

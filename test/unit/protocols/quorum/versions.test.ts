@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import {
-  coversVersion,
   formatVectorClock,
   hasNewerVersion,
+  hasVersionOrNewer,
   haveSameVersions,
   listVersions,
   mergeNewestVersions,
@@ -35,7 +35,7 @@ describe('vector clocks (Dynamo 2007, section 4.4)', () => {
     expect(mergeNewestVersions([alice, both, bob])).toEqual(both)
     expect(hasNewerVersion(both, mergeNewestVersions([alice, bob]))).toBe(true)
     expect(hasNewerVersion(alice, both)).toBe(false)
-    expect(coversVersion(both, alice.version)).toBe(true)
+    expect(hasVersionOrNewer(both, alice.version)).toBe(true)
   })
 
   test('any version is newer than NIL, and the newest of several NILs is NIL', () => {

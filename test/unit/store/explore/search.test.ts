@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { describe, expect, inject, test } from 'vitest'
 import { toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
-import { withLineVariant } from '../../../../src/features/model-check/codeMutations.ts'
+import { withPseudocodeLineVariant } from '../../../../src/features/model-check/codeMutations.ts'
 import { CounterexampleSearch } from '../../../../src/features/model-check/counterexampleSearch.ts'
 import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
 import { BranchTree } from '../../../../src/store/session/branchTree.ts'
@@ -14,7 +14,7 @@ function searchResult(scenario, property, { step = 0, bounds = {} } = {}) {
 }
 
 const join50 = publicScenario('chord-join-50')
-const withoutNotify = withLineVariant(join50, 'stabilize.notify', 'out')
+const withoutNotify = withPseudocodeLineVariant(join50, 'stabilize.notify', 'out')
 const newThenOld = publicScenario('quorum-new-then-old')
 
 test.each([
@@ -85,7 +85,9 @@ test('a search that reached its bounds continues with the states that it has alr
 })
 
 test('disabling, changing and restoring lines gives the original scenario', () => {
-  const changed = withLineVariant(withoutNotify, 'stabilize.if', { as: 'closed' })
+  const changed = withPseudocodeLineVariant(withoutNotify, 'stabilize.if', { as: 'closed' })
   expect(changed).toMatchObject({ without: ['stabilize.notify'], instead: { 'stabilize.if': 'closed' } })
-  expect(withLineVariant(withLineVariant(changed, 'stabilize.if', 'own'), 'stabilize.notify', 'own')).toEqual(join50)
+  expect(
+    withPseudocodeLineVariant(withPseudocodeLineVariant(changed, 'stabilize.if', 'own'), 'stabilize.notify', 'own'),
+  ).toEqual(join50)
 })

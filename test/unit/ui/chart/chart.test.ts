@@ -12,15 +12,15 @@ import {
   formatTickLabel,
   isVerticalLine,
 } from '../../../../src/ui/chart/chartModel.ts'
-import { spreadPositions } from '../../../../src/ui/chart/labels.ts'
+import { spreadPositionsApart } from '../../../../src/ui/chart/labels.ts'
 import { layOutChart } from '../../../../src/ui/chart/layOutChart.ts'
 import type { ChartLayoutOptions } from '../../../../src/ui/chart/layoutTypes.ts'
 import { LIGHT_THEME_COLORS } from '../../../../src/ui/chart/palette.ts'
 import {
-  findNearestReading,
-  formatChartReading,
-  getChartReadings,
-  getReadingIndexForKey,
+  chartIndexAfterKeyPress,
+  findIndexOfNearestX,
+  formatChartValuesAtX,
+  getChartValuesByX,
 } from '../../../../src/ui/chart/readings.ts'
 import { createAxisScale } from '../../../../src/ui/chart/scales.ts'
 
@@ -264,7 +264,7 @@ describe('the layout', () => {
     fc.assert(
       fc.property(positions, (unsorted) => {
         const sorted = [...unsorted].sort((a, b) => a - b)
-        const result = spreadPositions(sorted, 18, 300)
+        const result = spreadPositionsApart(sorted, 18, 300)
         expect(result).toHaveLength(sorted.length)
         for (let i = 1; i < result.length; i++) {
           expect((result[i] as number) - (result[i - 1] as number)).toBeGreaterThanOrEqual(18 - 1e-9)
@@ -300,22 +300,22 @@ describe('reading values from a chart', () => {
   ])
 
   test('there is a reading for every x value of every line, in ascending order', () => {
-    const readings = getChartReadings(shown)
+    const readings = getChartValuesByX(shown)
     expect(readings.map(({ x }) => x)).toEqual([8, 64, 256])
-    expect(formatChartReading(shown, readings[1] as (typeof readings)[0])).toBe(
+    expect(formatChartValuesAtX(shown, readings[1] as (typeof readings)[0])).toBe(
       'share 64: measured 2.9, published 2.8 (share)',
     )
   })
 
   test('the pointer selects the reading that is nearest on screen', () => {
-    const readings = getChartReadings(shown)
+    const readings = getChartValuesByX(shown)
     const at = (x: number) => Math.log2(x) * 100
-    expect([0, 449, 451, 5000].map((position) => findNearestReading(readings, position, at))).toEqual([0, 0, 1, 2])
-    expect(findNearestReading([], 10, at)).toBe(-1)
+    expect([0, 449, 451, 5000].map((position) => findIndexOfNearestX(readings, position, at))).toEqual([0, 0, 1, 2])
+    expect(findIndexOfNearestX([], 10, at)).toBe(-1)
   })
 
   test('the keys move between readings and stop at the ends', () => {
-    const to = (key: string, from: number) => getReadingIndexForKey(key, from, 40)
+    const to = (key: string, from: number) => chartIndexAfterKeyPress(key, from, 40)
     expect([to('ArrowRight', 3), to('ArrowLeft', 0), to('PageUp', 3), to('End', 3), to('Home', 3)]).toEqual([
       4, 0, 7, 39, 0,
     ])

@@ -2,7 +2,11 @@ import type { PointerEvent } from 'react'
 import type { PixelBounds } from '../../../../scene/graphics/camera.ts'
 import { curveToSvgPath } from '../../../../scene/graphics/geometry.ts'
 import { ringPointOf } from '../../../dht/ring/ringGeometry.ts'
-import { FINGER_INTERVAL_OFFSET, fingerIntervalPath, layOutIntervalLabels } from '../../layout/fingerIntervalLayout.ts'
+import {
+  FINGER_INTERVAL_OFFSET,
+  fingerIntervalPath,
+  layOutFingerIntervalLabels,
+} from '../../layout/fingerIntervalLayout.ts'
 import type { ChordRingShapes } from '../../layout/ringShapes.ts'
 import { groupFingersByTarget } from '../../model/fingerRows.ts'
 import type { FingerRange } from '../../model/fingerTable.ts'
@@ -80,7 +84,7 @@ export function FingerIntervals({
         />
       ))}
       {isOutside &&
-        layOutIntervalLabels(layout, rows, highlight, bounds).map(({ text, at, isHighlighted }) => (
+        layOutFingerIntervalLabels(layout, rows, highlight, bounds).map(({ text, at, isHighlighted }) => (
           <text
             key={text}
             className={`${styles.label} ${isHighlighted ? styles.litLabel : ''}`}

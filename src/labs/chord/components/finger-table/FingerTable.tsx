@@ -2,9 +2,9 @@ import { sum } from 'd3-array'
 import type { CSSProperties, KeyboardEvent, ReactNode } from 'react'
 import type { Frame } from '../../../../engine/record/frame.ts'
 import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
-import type { FingerColumn, FingerTableLayout, FingerTableLine } from '../../layout/fingerTableLayout.ts'
-import { formatFingerStart, isFingerChanged } from '../../model/fingerRows.ts'
-import { FINGER_CHECK_LABELS } from '../../model/fingerSearch.ts'
+import type { DisplayedFingerRow, FingerColumn, FingerTableLayout } from '../../layout/fingerTableLayout.ts'
+import { formatFingerStartFormula, isFingerChanged } from '../../model/fingerRows.ts'
+import { NEXT_HOP_CHECK_LABELS } from '../../model/fingerSearch.ts'
 import { fingerRangesOverlap } from '../../model/fingerTable.ts'
 import styles from './FingerTable.module.css'
 import tones from './fingerHighlight.module.css'
@@ -25,7 +25,7 @@ export function FingerTable({
 }) {
   const { owner, rows, search } = table
   const bits = rows.length
-  const isHighlighted = (line: FingerTableLine) => highlight !== undefined && fingerRangesOverlap(line, highlight)
+  const isHighlighted = (line: DisplayedFingerRow) => highlight !== undefined && fingerRangesOverlap(line, highlight)
   const selectByKey = (event: KeyboardEvent) => {
     if (event.key !== 'ArrowDown' && event.key !== 'ArrowUp') return
     event.preventDefault()
@@ -60,13 +60,13 @@ export function FingerTable({
     node: <>Node{hasSums && !search && <small>successor(start)</small>}</>,
     result: `In ${search?.interval}?`,
   }
-  const cell = (name: FingerColumn, line: FingerTableLine): ReactNode => {
+  const cell = (name: FingerColumn, line: DisplayedFingerRow): ReactNode => {
     if (name === 'interval') return `[${line.start}, ${line.end})`
-    if (name === 'result') return FINGER_CHECK_LABELS[line.result ?? 'untried']
+    if (name === 'result') return NEXT_HOP_CHECK_LABELS[line.result ?? 'untried']
     if (name === 'node') return <Entry line={line} frame={frame} isChip={rowHeight >= MIN_CHIP_ROW_HEIGHT} />
     return (
       <>
-        {hasSums && <span className={styles.sum}>{formatFingerStart(owner, line.first, bits)} = </span>}
+        {hasSums && <span className={styles.sum}>{formatFingerStartFormula(owner, line.first, bits)} = </span>}
         <b>{line.start}</b>
       </>
     )
@@ -128,7 +128,7 @@ export function FingerTable({
   )
 }
 
-function Entry({ line, frame, isChip }: { line: FingerTableLine; frame: Frame<unknown>; isChip: boolean }) {
+function Entry({ line, frame, isChip }: { line: DisplayedFingerRow; frame: Frame<unknown>; isChip: boolean }) {
   const { before, after } = line
   const isDown = after !== undefined && frame.status(after) !== 'up'
   return (

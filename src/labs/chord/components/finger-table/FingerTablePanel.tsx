@@ -1,6 +1,6 @@
 import { type ReactNode, use } from 'react'
 import type { Frame } from '../../../../engine/record/frame.ts'
-import { CompareSideContext } from '../../../../store/compareSide.ts'
+import { ComparedRunNameContext } from '../../../../store/compareSide.ts'
 import { usePlayer } from '../../../../store/player/player.ts'
 import { useView } from '../../../../store/view.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
@@ -8,10 +8,10 @@ import { StackLayerContext } from '../../../../ui/stage/stackLayerContext.ts'
 import {
   FINGER_TABLE_HEADING_HEIGHT,
   layOutFingerTable,
-  layOutFixedFingerTable,
+  layOutPresenterFingerTable,
 } from '../../layout/fingerTableLayout.ts'
-import type { RingSidePanel } from '../../layout/sidePanelLayout.ts'
-import { findFingerTableCompletion } from '../../model/fingerTable.ts'
+import type { RingSidePanelLayout } from '../../layout/sidePanelLayout.ts'
+import { findStepWhenFingerTableIsFull } from '../../model/fingerTable.ts'
 import { FingerTable } from './FingerTable.tsx'
 import styles from './FingerTablePanel.module.css'
 import type { FingerTableView } from './useFingerTable.ts'
@@ -31,16 +31,16 @@ export function FingerTablePanel({
 }: {
   view: FingerTableView
   frame: Frame<unknown>
-  panel: RingSidePanel
+  panel: RingSidePanelLayout
   notice: ReactNode
   /** Whether a later step will have a notice. Presenter mode reserves its space. */
   expectsNotice: boolean
 }) {
   const { owner, rows, stale, search } = view.table
   const presenting = useView((state) => state.presenting)
-  const isOwnPage = use(CompareSideContext) === undefined && use(StackLayerContext) === undefined
+  const isOwnPage = use(ComparedRunNameContext) === undefined && use(StackLayerContext) === undefined
   const completion =
-    isOwnPage && !presenting && frame.revealsFuture ? findFingerTableCompletion(frame, view.table) : undefined
+    isOwnPage && !presenting && frame.revealsFuture ? findStepWhenFingerTableIsFull(frame, view.table) : undefined
   const space = { width: width / scale, height: height / scale }
   const isExplained =
     !presenting &&
@@ -50,7 +50,7 @@ export function FingerTablePanel({
   const isSteady = presenting && !isBelowRing
   const hasFooter =
     (isSteady && expectsNotice) || explainsStale || Boolean(notice) || completion !== undefined || isExplained
-  const layout = (isSteady ? layOutFixedFingerTable : layOutFingerTable)(view.table, {
+  const layout = (isSteady ? layOutPresenterFingerTable : layOutFingerTable)(view.table, {
     ...space,
     height: space.height - (hasFooter ? FOOTER_HEIGHT : 0),
   })

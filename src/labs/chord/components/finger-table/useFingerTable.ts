@@ -1,14 +1,14 @@
 import { useMemo, useState } from 'react'
 import type { Frame } from '../../../../engine/record/frame.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
-import { frameFocus } from '../../../../scene/frameFocus.ts'
+import { getDisplayedStepDetails } from '../../../../scene/frameFocus.ts'
 import {
   buildFingerTableModel,
   type FingerHighlight,
   type FingerRange,
   type FingerTableModel,
 } from '../../model/fingerTable.ts'
-import { findFingerTableOwner } from '../../model/fingerTableOwner.ts'
+import { findNodeOfShownFingerTable } from '../../model/fingerTableOwner.ts'
 
 /** The state that the finger table shares with its intervals and arrows on the ring. */
 export interface FingerTableView {
@@ -25,8 +25,8 @@ export function useFingerTable(
   bits: number,
 ): FingerTableView | undefined {
   const table = useMemo(() => {
-    const focus = frameFocus(frame)
-    const owner = findFingerTableOwner(frame, focus, clicked)
+    const focus = getDisplayedStepDetails(frame)
+    const owner = findNodeOfShownFingerTable(frame, focus, clicked)
     return owner === undefined ? undefined : buildFingerTableModel(frame, focus, owner, bits)
   }, [frame, clicked, bits])
   const [selection, setSelection] = useState<{ table: FingerTableModel; range: FingerRange }>()

@@ -1,14 +1,14 @@
-import { placeRingNote } from '../../layout/placeRingNote.ts'
+import { findFreeYForRingNote } from '../../layout/placeRingNote.ts'
 import type { ChordRingShapes } from '../../layout/ringShapes.ts'
-import type { RunPointerChanges } from '../../model/pointerChanges.ts'
+import type { PointerChangesDuringRun } from '../../model/pointerChanges.ts'
 import styles from './RingOverlay.module.css'
 
 /** Explains the highlight at the end of a run. It is left out if an arrow or a message would cover it. */
-export function ChangedPointersNote({ marks, changes, since }: { marks: ChordRingShapes } & RunPointerChanges) {
+export function ChangedPointersNote({ marks, changes, since }: { marks: ChordRingShapes } & PointerChangesDuringRun) {
   const count = changes.length
   const { centre, zoom } = marks.scene.layout
   const scale = Math.max(1, zoom)
-  const y = placeRingNote(marks)
+  const y = findFreeYForRingNote(marks)
   if (y === undefined) return null
   return (
     <text className={styles.note} x={centre.x} y={y} fontSize={13.5 * scale} data-changed-pointers={count}>

@@ -2,7 +2,7 @@ import { memo, useLayoutEffect, useRef } from 'react'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { readThemeColors, useCanvasRepaintKey } from '../../../../ui/stage/canvasTheme.ts'
 import type { RingViewport } from '../../layout/ringViewport.ts'
-import type { ChordLayers } from '../../model/ringLayers.ts'
+import type { ChordLayerVisibility } from '../../model/ringLayers.ts'
 import { paintRingOnCanvas, RING_COLOR_TOKENS } from './paintRing.ts'
 
 /** Draws the static parts of a large ring. It repaints when the viewport or the theme changes, not at every step. */
@@ -13,7 +13,7 @@ export const RingCanvas = memo(function RingCanvas({
 }: {
   scene: RingViewport
   size: ElementSize
-  layers: Pick<ChordLayers, 'keys' | 'ownership' | 'pointers'>
+  layers: Pick<ChordLayerVisibility, 'keys' | 'ownership' | 'pointers'>
 }) {
   const canvas = useRef<HTMLCanvasElement>(null)
   const look = useCanvasRepaintKey()

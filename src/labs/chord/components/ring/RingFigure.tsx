@@ -1,7 +1,7 @@
 import { memo, type ReactNode } from 'react'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { clamp, crossPath, curveToSvgPath, type Point } from '../../../../scene/graphics/geometry.ts'
-import { RING_BAND_WIDTH, type RingLayout, ringIdAtPoint, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
+import { KEY_RANGE_BAND_WIDTH, type RingLayout, ringIdAtPoint, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
 import { layOutRingTicks } from '../../../dht/ring/ringTicks.ts'
 import { FINGER_LABEL_SIZE, type FingerArrow, fingerLabelWidth } from '../../layout/fingerArrows.ts'
 import type { KeyRangeArc, RingKeyShape } from '../../layout/keyShapes.ts'
@@ -99,7 +99,13 @@ const Dial = memo(function Dial({
   return (
     <g>
       {!usesCanvas && (
-        <circle className={styles.track} cx={centre.x} cy={centre.y} r={radius} strokeWidth={RING_BAND_WIDTH * zoom} />
+        <circle
+          className={styles.track}
+          cx={centre.x}
+          cy={centre.y}
+          r={radius}
+          strokeWidth={KEY_RANGE_BAND_WIDTH * zoom}
+        />
       )}
       <path className={styles.ticks} d={path} />
       {shown.map(({ id, at }) => (

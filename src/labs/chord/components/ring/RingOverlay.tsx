@@ -2,9 +2,9 @@ import type { World } from '../../../../engine/kernel/world.ts'
 import type { Frame } from '../../../../engine/record/frame.ts'
 import type { ChordConfig } from '../../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../../protocols/chord/messages.ts'
-import type { FrameFocus } from '../../../../scene/frameFocus.ts'
+import type { DisplayedStepDetails } from '../../../../scene/frameFocus.ts'
 import type { RingLayout } from '../../../dht/ring/ringGeometry.ts'
-import { layOutFingerStart } from '../../layout/fingerStartMarker.ts'
+import { layOutFingerStartMarker } from '../../layout/fingerStartMarker.ts'
 import type { LookupHopShape } from '../../layout/lookupPathShapes.ts'
 import { layOutRingReplicas, type RingReplicaShape } from '../../layout/replicaShapes.ts'
 import type { ChordRingShapes } from '../../layout/ringShapes.ts'
@@ -22,7 +22,7 @@ export function RingOverlay({
   hasFingerStart,
 }: {
   frame: Frame<unknown>
-  focus: FrameFocus
+  focus: DisplayedStepDetails
   marks: ChordRingShapes
   config: ChordConfig
   /** Whether keys are shown. */
@@ -76,7 +76,7 @@ function LookupPaths({ paths, zoom }: { paths: readonly LookupHopShape[]; zoom: 
 }
 
 function FingerStart({ frame, layout, marks }: { frame: Frame<unknown>; layout: RingLayout; marks: ChordRingShapes }) {
-  const marker = layOutFingerStart(frame, layout, marks)
+  const marker = layOutFingerStartMarker(frame, layout, marks)
   if (marker === undefined) return null
   const { node, i, start, at, label } = marker
   return (

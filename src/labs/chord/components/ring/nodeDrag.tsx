@@ -1,9 +1,9 @@
-import { nodeSegment, say } from '../../../../engine/kernel/role.ts'
+import { nodeInSentence, say } from '../../../../engine/kernel/role.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { distance } from '../../../../scene/graphics/geometry.ts'
 import { startDrag } from '../../../../store/dragStore.ts'
 import type { MenuItem } from '../../../../ui/menus/ContextMenu.tsx'
-import { DragGhostRing, DragGhostTag } from '../../../../ui/stage/drag/DragGhost.tsx'
+import { DragPreviewLabel, DropTargetOutline } from '../../../../ui/stage/drag/DragGhost.tsx'
 import type { DragBehavior } from '../../../../ui/stage/drag/dragBehavior.ts'
 import { ringIdAtPoint, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
 import type { ChordRingShapes } from '../../layout/ringShapes.ts'
@@ -18,7 +18,7 @@ const MIN_STEP_px = 4
 const MAX_MARKED_KEYS = 200
 
 /** Describes dragging a member along the ring, with a preview of the keys that would move. */
-export function createRingNodeDrag(
+export function createRingNodeDragBehavior(
   { scene: { snapshot, layout }, keys }: ChordRingShapes,
   id: DhtId,
 ): DragBehavior<DhtId> | undefined {
@@ -34,12 +34,12 @@ export function createRingNodeDrag(
         : Math.round(ringIdAtPoint(layout, to)) % size,
     adjacentTarget: (newId, direction) => (newId + direction * step + size) % size,
     preview(newId) {
-      const tag = <DragGhostTag at={ringPointOf(layout, newId)} text={String(newId)} height={38} zoom={zoom} />
+      const tag = <DragPreviewLabel at={ringPointOf(layout, newId)} text={String(newId)} height={38} zoom={zoom} />
       if (findRingNodeIndex(snapshot, newId) !== undefined) {
         const says =
           newId === id
-            ? say`Move node ${nodeSegment(id)} along the ring to see which keys would get a new owner.`
-            : say`Identifier ${newId} is already taken by node ${nodeSegment(newId)}. Two nodes cannot share an identifier.`
+            ? say`Move node ${nodeInSentence(id)} along the ring to see which keys would get a new owner.`
+            : say`Identifier ${newId} is already taken by node ${nodeInSentence(newId)}. Two nodes cannot share an identifier.`
         return { description: says, actions: [], ghost: tag }
       }
       const moves = findKeyOwnerChanges(snapshot, id, newId)
@@ -49,7 +49,7 @@ export function createRingNodeDrag(
         ghost: (
           <>
             {moves.slice(0, MAX_MARKED_KEYS).map(({ key }) => (
-              <DragGhostRing
+              <DropTargetOutline
                 key={key}
                 at={keys.find((shape) => shape.key === key)?.at ?? ringPointOf(layout, key)}
                 width={24 * zoom}
@@ -66,7 +66,7 @@ export function createRingNodeDrag(
 
 /** Returns the menu item that starts the same drag from a node's menu. */
 export function getMoveNodeMenuItems(shapes: ChordRingShapes | undefined, id: DhtId): MenuItem[] {
-  if (shapes === undefined || createRingNodeDrag(shapes, id) === undefined) return []
+  if (shapes === undefined || createRingNodeDragBehavior(shapes, id) === undefined) return []
   return [
     {
       label: 'Move along the ring',

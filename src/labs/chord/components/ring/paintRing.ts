@@ -1,8 +1,8 @@
-import { RING_BAND_WIDTH, type RingLayout, ringDirectionOf, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
+import { KEY_RANGE_BAND_WIDTH, type RingLayout, ringDirectionOf, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
 import { meanNodeSpacing, ringNodeRadius } from '../../../dht/ring/ringNodes.ts'
 import { successorPointerPath } from '../../../dht/ring/ringPointers.ts'
 import type { RingViewport } from '../../layout/ringViewport.ts'
-import type { ChordLayers } from '../../model/ringLayers.ts'
+import type { ChordLayerVisibility } from '../../model/ringLayers.ts'
 import { getKeyRangeStart, listStoredRingKeys, type RingNodeStatus } from '../../model/ringSnapshot.ts'
 
 /** The CSS custom properties that the canvas uses for its colors. */
@@ -35,7 +35,7 @@ const MIN_POINTER_LENGTH = 6
 export function paintRingOnCanvas(
   context: CanvasRenderingContext2D,
   scene: RingViewport,
-  layers: Pick<ChordLayers, 'keys' | 'ownership' | 'pointers'>,
+  layers: Pick<ChordLayerVisibility, 'keys' | 'ownership' | 'pointers'>,
   colors: RingColors,
 ): void {
   const { layout, snapshot } = scene
@@ -51,7 +51,7 @@ export function paintRingOnCanvas(
 function paintTrack(context: CanvasRenderingContext2D, { centre, radius, zoom }: RingLayout, colors: RingColors) {
   context.beginPath()
   context.arc(centre.x, centre.y, radius, 0, 2 * Math.PI)
-  context.lineWidth = RING_BAND_WIDTH * zoom
+  context.lineWidth = KEY_RANGE_BAND_WIDTH * zoom
   context.strokeStyle = colors['--sunken']
   context.stroke()
 }
@@ -76,7 +76,7 @@ function paintArcs(context: CanvasRenderingContext2D, { snapshot, layout, visibl
     path.moveTo(x + layout.radius * Math.cos(start), y + layout.radius * Math.sin(start))
     path.arc(x, y, layout.radius, start, end <= start ? end + 2 * Math.PI : end)
   })
-  context.lineWidth = RING_BAND_WIDTH * layout.zoom
+  context.lineWidth = KEY_RANGE_BAND_WIDTH * layout.zoom
   for (const [i, color] of [colors['--band-a'], colors['--band-b']].entries()) {
     context.strokeStyle = color
     context.stroke(paths[i] as Path2D)

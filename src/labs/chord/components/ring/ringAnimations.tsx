@@ -1,5 +1,5 @@
 import { type SVGProps, useRef } from 'react'
-import { useChangeAnimation } from '../../../../ui/stage/useChangeAnimation.ts'
+import { useStateChangeAnimation } from '../../../../ui/stage/useStateChangeAnimation.ts'
 import { type RingLayout, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
 import { interpolateOnRing, type RingKeyTransfer } from '../../layout/changeAnimation.ts'
 import styles from './RingFigure.module.css'
@@ -10,7 +10,7 @@ export function AnimatedPointerPath({
   ...path
 }: SVGProps<SVGPathElement> & { swing: ((t: number) => string) | undefined }) {
   const element = useRef<SVGPathElement>(null)
-  useChangeAnimation((t) => {
+  useStateChangeAnimation((t) => {
     const d = swing && t < 1 ? swing(t) : path.d
     if (d !== undefined && element.current?.getAttribute('d') !== d) element.current?.setAttribute('d', d)
   })
@@ -30,7 +30,7 @@ export function AnimatedKeyTransfer({
 }) {
   const element = useRef<SVGPathElement>(null)
   const half = 9 * layout.zoom
-  useChangeAnimation((t) => {
+  useStateChangeAnimation((t) => {
     const diamonds = keys.map((key, i) => {
       const progress = Math.min(1, Math.max(0, (t - (STAGGER * i) / keys.length) / (1 - STAGGER)))
       const { x, y } = ringPointOf(layout, interpolateOnRing(layout, to, Number(key), progress))

@@ -2,16 +2,16 @@ import { type RefObject, useCallback, useLayoutEffect, useMemo, useState } from 
 import type { Address } from '../../../../engine/kernel/role.ts'
 import type { Frame } from '../../../../engine/record/frame.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
-import type { FrameFocus } from '../../../../scene/frameFocus.ts'
+import type { DisplayedStepDetails } from '../../../../scene/frameFocus.ts'
 import { useCamera } from '../../../../store/cameraStore.ts'
 import { useSession } from '../../../../store/session/session.ts'
 import { useView } from '../../../../store/view.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { useStableValue } from '../../../../ui/hooks/useStableValue.ts'
-import { type SizedLayout, useStageCamera } from '../../../../ui/stage/zoom/useStageCamera.ts'
+import { type LayoutWithSize, useStageCamera } from '../../../../ui/stage/zoom/useStageCamera.ts'
 import { type RingLayout, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
 import { isRingDense } from '../../../dht/ring/ringNodes.ts'
-import { keepRingVisible, maxRingZoom, transferRingCamera } from '../../../dht/ring/ringViewport.ts'
+import { convertCameraToNewRingLayout, keepRingVisible, maxRingZoom } from '../../../dht/ring/ringViewport.ts'
 import { computeRingViewport, MAX_SVG_RING_ITEMS, type RingViewport } from '../../layout/ringViewport.ts'
 import {
   buildRingSnapshot,
@@ -24,7 +24,7 @@ const EMPTY: RingSnapshot = { ids: [], statuses: [], successors: [], predecessor
 
 interface ViewportInput {
   readonly frame: Frame<unknown> | undefined
-  readonly focus: FrameFocus | undefined
+  readonly focus: DisplayedStepDetails | undefined
   readonly selected: DhtId | undefined
   readonly layout: RingLayout | undefined
   readonly size: ElementSize | undefined
@@ -75,18 +75,18 @@ export function useRingViewport(
 }
 
 function carryCameraOver(
-  camera: Parameters<typeof transferRingCamera>[0],
-  before: SizedLayout<RingLayout>,
-  after: SizedLayout<RingLayout>,
+  camera: Parameters<typeof convertCameraToNewRingLayout>[0],
+  before: LayoutWithSize<RingLayout>,
+  after: LayoutWithSize<RingLayout>,
 ) {
-  return transferRingCamera(camera, framed(before), framed(after))
+  return convertCameraToNewRingLayout(camera, framed(before), framed(after))
 }
 
-function keepRing(camera: Parameters<typeof transferRingCamera>[0], layout: RingLayout) {
+function keepRing(camera: Parameters<typeof convertCameraToNewRingLayout>[0], layout: RingLayout) {
   return keepRingVisible(layout, camera)
 }
 
-function framed({ layout, size }: SizedLayout<RingLayout>) {
+function framed({ layout, size }: LayoutWithSize<RingLayout>) {
   return { layout, middle: { x: size.width / 2, y: size.height / 2 } }
 }
 

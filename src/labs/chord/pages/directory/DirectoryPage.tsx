@@ -1,19 +1,19 @@
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
-import { type DirectoryPageState, directoryUrl } from './directoryState.ts'
+import { type DirectoryPageState, directoryPageUrlCodec } from './directoryState.ts'
 import { KeyPlacementSection } from './keys/KeyPlacementSection.tsx'
-import { LookupDesignSection } from './queries/LookupDesignSection.tsx'
+import { LookupMethodSection } from './queries/LookupMethodSection.tsx'
 
 /**
  * The introduction to Chord: how keys are assigned to nodes (CS162 slides 8 to 10), and how a key's node is found
  * (slides 11 and 12).
  */
 export function DirectoryPage(props: LabPageProps) {
-  const [state, set] = usePageState(props, directoryUrl)
+  const [state, set] = usePageState(props, directoryPageUrlCodec)
   const onPart = (part: DirectoryPageState['part']) => set({ part })
   return state.part === 'keys' ? (
     <KeyPlacementSection state={state.keys} onState={(keys) => set({ keys })} onPart={onPart} />
   ) : (
-    <LookupDesignSection state={state.queries} onState={(queries) => set({ queries })} onPart={onPart} />
+    <LookupMethodSection state={state.queries} onState={(queries) => set({ queries })} onPart={onPart} />
   )
 }

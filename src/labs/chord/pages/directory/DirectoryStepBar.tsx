@@ -1,8 +1,8 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import { Button } from '../../../../ui/controls/Button.tsx'
-import { createTimelineMoves } from '../../../../ui/page/timelineMoves.ts'
-import { useStepKeys } from '../../../../ui/page/useStepKeys.ts'
+import { createPageNavigationHandlers } from '../../../../ui/page/timelineMoves.ts'
+import { useTimelineKeyboardShortcuts } from '../../../../ui/page/useTimelineKeyboardShortcuts.ts'
 import styles from './DirectoryStepBar.module.css'
 
 /** Shows the steps of a section in a row, with back and forward buttons, and binds the step keys. */
@@ -18,8 +18,8 @@ export function DirectoryStepBar({
   current: number
   onGo(step: number): void
 }) {
-  const moves = createTimelineMoves(steps.length - 1, [], current, onGo)
-  useStepKeys(moves)
+  const moves = createPageNavigationHandlers(steps.length - 1, [], current, onGo)
+  useTimelineKeyboardShortcuts(moves)
   const row = useRef<HTMLOListElement>(null)
   useEffect(() => {
     const chip = row.current?.children[current] as HTMLElement | undefined

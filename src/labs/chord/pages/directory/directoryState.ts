@@ -3,13 +3,13 @@ import { createUrlCodec, type ParsedUrlState } from '../../../../ui/page/urlCode
 
 /** The ring of CS162 slide 10 has m = 6 and eight nodes. */
 export const DIRECTORY_RING_SIZE = 64
-export const LECTURE_NODES: readonly DhtId[] = [4, 8, 15, 20, 32, 35, 44, 58]
+export const LECTURE_EXAMPLE_NODE_IDS: readonly DhtId[] = [4, 8, 15, 20, 32, 35, 44, 58]
 /** The example key of slide 10, which node 15 stores. */
-export const LECTURE_KEY: DhtId = 14
+export const LECTURE_EXAMPLE_KEY: DhtId = 14
 
-export const DIRECTORY_KEY_LIMITS = { min: 12, max: DIRECTORY_RING_SIZE, step: 4 } as const
+export const DIRECTORY_KEY_COUNT_LIMITS = { min: 12, max: DIRECTORY_RING_SIZE, step: 4 } as const
 const DIRECTORY_NODE_LIMITS = { min: 2, max: 16 } as const
-export const MAX_DIRECTORY_SEED = 1_000_000
+export const MAX_DIRECTORY_PAGE_SEED = 1_000_000
 /** Far more changes than a user would step through. */
 export const MAX_MEMBERSHIP_CHANGES = 60
 
@@ -31,31 +31,31 @@ export interface KeyPlacementState {
   readonly cursor: number
 }
 
-export const LOOKUP_DESIGNS = ['directory', 'successors', 'fingers'] as const
+export const LOOKUP_METHODS = ['directory', 'successors', 'fingers'] as const
 /** The method of finding a key: a central directory, a ring with successors only, or a ring with finger tables. */
-export type LookupDesign = (typeof LOOKUP_DESIGNS)[number]
+export type LookupMethod = (typeof LOOKUP_METHODS)[number]
 
 /** The state of the "Finding keys" section. */
-export interface LookupDesignState {
+export interface LookupMethodSectionState {
   /** The number of nodes is 2^power. */
   readonly power: number
-  readonly design: LookupDesign
-  readonly trouble: LookupFault
+  readonly design: LookupMethod
+  readonly trouble: InjectedLookupFault
 }
 
 /**
  * The injected fault. `crashed`: the first hop of the example query is down. `wrecked`: all fingers point to random
  * nodes.
  */
-export type LookupFault = 'none' | 'crashed' | 'wrecked'
-const FAULTS: readonly LookupFault[] = ['none', 'crashed', 'wrecked']
+export type InjectedLookupFault = 'none' | 'crashed' | 'wrecked'
+const FAULTS: readonly InjectedLookupFault[] = ['none', 'crashed', 'wrecked']
 
-export const NODE_COUNT_EXPONENTS = { min: 3, max: 12 } as const
+export const LOG2_NODE_COUNT_LIMITS = { min: 3, max: 12 } as const
 
 export interface DirectoryPageState {
   readonly part: 'keys' | 'queries'
   readonly keys: KeyPlacementState
-  readonly queries: LookupDesignState
+  readonly queries: LookupMethodSectionState
 }
 
 /** In the initial state, one join and one leave are ready to step through. */
@@ -64,7 +64,7 @@ export const DEFAULT_DIRECTORY_STATE: DirectoryPageState = {
   keys: {
     keys: 32,
     seed: 1,
-    key: LECTURE_KEY,
+    key: LECTURE_EXAMPLE_KEY,
     changes: [
       { do: 'add', id: 50 },
       { do: 'remove', id: 15 },
@@ -76,7 +76,7 @@ export const DEFAULT_DIRECTORY_STATE: DirectoryPageState = {
 
 /** Returns the nodes after the first `cursor` changes, in ascending order. */
 export function nodesAfterChanges(changes: readonly RingMembershipChange[], cursor: number): readonly DhtId[] {
-  return changes.slice(0, cursor).reduce(applyChange, LECTURE_NODES)
+  return changes.slice(0, cursor).reduce(applyChange, LECTURE_EXAMPLE_NODE_IDS)
 }
 
 function applyChange(nodes: readonly DhtId[], { do: verb, id }: RingMembershipChange): readonly DhtId[] {
@@ -104,7 +104,7 @@ function formatDirectoryState({ part, keys, queries }: DirectoryPageState): stri
 
 type ParsedDirectoryState = ParsedUrlState<DirectoryPageState>
 
-export const directoryUrl = createUrlCodec(parseDirectoryState, formatDirectoryState)
+export const directoryPageUrlCodec = createUrlCodec(parseDirectoryState, formatDirectoryState)
 
 function parseDirectoryState(rest: string): ParsedDirectoryState {
   if (rest === '') return { state: DEFAULT_DIRECTORY_STATE, errors: [] }
@@ -133,8 +133,8 @@ function parseKeysSection([count, seed, key, cursor, script = '', ...more]: read
   }
   const { keys } = DEFAULT_DIRECTORY_STATE
   const place = {
-    keys: number('number of keys', count, DIRECTORY_KEY_LIMITS.min, DIRECTORY_KEY_LIMITS.max, keys.keys),
-    seed: number('seed', seed, 0, MAX_DIRECTORY_SEED, keys.seed),
+    keys: number('number of keys', count, DIRECTORY_KEY_COUNT_LIMITS.min, DIRECTORY_KEY_COUNT_LIMITS.max, keys.keys),
+    seed: number('seed', seed, 0, MAX_DIRECTORY_PAGE_SEED, keys.seed),
     key: number('key', key, 0, DIRECTORY_RING_SIZE - 1, keys.key),
   }
   const changes = parseChanges(script, errors)
@@ -151,7 +151,7 @@ function parseChanges(script: string, errors: string[]): readonly RingMembership
     return []
   }
   const changes: RingMembershipChange[] = []
-  let nodes = LECTURE_NODES
+  let nodes = LECTURE_EXAMPLE_NODE_IDS
   for (const token of tokens) {
     const change: RingMembershipChange = { do: token.startsWith('+') ? 'add' : 'remove', id: Number(token.slice(1)) }
     if (!canApplyMembershipChange(nodes, change)) {
@@ -169,13 +169,13 @@ function parseChanges(script: string, errors: string[]): readonly RingMembership
 function parseQueriesSection([power, design, state = 'none', ...more]: readonly string[]): ParsedDirectoryState {
   const errors: string[] = []
   const { queries } = DEFAULT_DIRECTORY_STATE
-  const exponent = parseInteger(power, NODE_COUNT_EXPONENTS.min, NODE_COUNT_EXPONENTS.max)
+  const exponent = parseInteger(power, LOG2_NODE_COUNT_LIMITS.min, LOG2_NODE_COUNT_LIMITS.max)
   if (exponent === undefined)
     errors.push(
-      `The ring size in the link must be from 2^${NODE_COUNT_EXPONENTS.min} to 2^${NODE_COUNT_EXPONENTS.max} nodes.`,
+      `The ring size in the link must be from 2^${LOG2_NODE_COUNT_LIMITS.min} to 2^${LOG2_NODE_COUNT_LIMITS.max} nodes.`,
     )
-  const parsedDesign = LOOKUP_DESIGNS.find((candidate) => candidate === design)
-  if (parsedDesign === undefined) errors.push(`The design in the link must be one of: ${LOOKUP_DESIGNS.join(', ')}.`)
+  const parsedDesign = LOOKUP_METHODS.find((candidate) => candidate === design)
+  if (parsedDesign === undefined) errors.push(`The design in the link must be one of: ${LOOKUP_METHODS.join(', ')}.`)
   const trouble = FAULTS.find((fault) => fault === state)
   if (trouble === undefined || more.length > 0)
     errors.push('The end of the link is not valid. Check that you copied the whole link.')

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
-import { directoryUrl } from './directoryState.ts'
+import { directoryPageUrlCodec } from './directoryState.ts'
 import { computeKeyPlacement } from './keys/keyPlacement.ts'
 
 const COLUMNS = 8
@@ -10,7 +10,7 @@ const COLUMNS = 8
  * (right).
  */
 export function drawDirectoryThumbnail(rest: string, { width, height }: ElementSize): ReactNode {
-  const { keys, modulo, hashing } = computeKeyPlacement(directoryUrl.read(rest).keys)
+  const { keys, modulo, hashing } = computeKeyPlacement(directoryPageUrlCodec.read(rest).keys)
   const cell = width / 2 / (COLUMNS + 1)
   const top = (height - (keys.length / COLUMNS) * cell) / 2
   return [modulo.moved, hashing.moved].map((moved, side) => (

@@ -1,12 +1,12 @@
 import { nodeByModuloHashing } from '../../../../protocols/chord/keyAssignment.ts'
-import { expectFacts } from '../../../expectFacts.ts'
+import { checksFromExpectedValues } from '../../../expectFacts.ts'
 import type { LabPageKeySteps } from '../../../lab.ts'
 import {
-  directoryUrl,
+  directoryPageUrlCodec,
   type KeyPlacementState,
-  LOOKUP_DESIGNS,
-  type LookupDesign,
-  type LookupDesignState,
+  LOOKUP_METHODS,
+  type LookupMethod,
+  type LookupMethodSectionState,
 } from './directoryState.ts'
 import { computeKeyPlacement } from './keys/keyPlacement.ts'
 import { measureLookupSystem } from './queries/measureLookupSystem.ts'
@@ -15,19 +15,19 @@ import { measureLookupSystem } from './queries/measureLookupSystem.ts'
  * The key steps of the directory page. They show which keys move when a node joins or leaves, and what happens when a
  * central directory crashes.
  */
-export const directoryKeySteps: LabPageKeySteps = {
+export const directoryPageKeySteps: LabPageKeySteps = {
   beats: [
     {
       rest: 'keys/32/1/14/0/+50-15',
       claim:
         'On the left, *modulo hashing* picks a node from key mod M, for M nodes. On the right, consistent hashing places the keys on a ring.',
-      check: expectFacts({ nodes: 8, keys: 32, 'modulo.node': 7 }),
+      check: checksFromExpectedValues({ nodes: 8, keys: 32, 'modulo.node': 7 }),
       question: 'How many of the 32 keys must move when a ninth node joins?',
     },
     {
       rest: 'keys/32/1/14/1/+50-15',
       claim: 'A ninth node joins. Modulo hashing moves 27 of the 32 keys, but *consistent hashing moves only 4*.',
-      check: expectFacts({ nodes: 9, 'modulo.moved': 27, 'ring.moved': 4 }),
+      check: checksFromExpectedValues({ nodes: 9, 'modulo.moved': 27, 'ring.moved': 4 }),
       notes:
         'When the number of nodes changes, the remainder of almost every key changes. On the ring, the new node takes keys only from its successor.',
     },
@@ -35,25 +35,25 @@ export const directoryKeySteps: LabPageKeySteps = {
       rest: 'keys/32/1/14/2/+50-15',
       claim:
         'One node leaves. Modulo hashing again moves 27 keys, but consistent hashing moves *only that node’s 2 keys*.',
-      check: expectFacts({ 'modulo.moved': 27, 'ring.moved': 2 }),
+      check: checksFromExpectedValues({ 'modulo.moved': 27, 'ring.moved': 2 }),
     },
     {
       rest: 'keys/64/1/14/1/+50-15',
       claim:
         'Now there are 64 keys, and a node joins. Modulo hashing moves 56 keys, but *consistent hashing moves only 6*.',
-      check: expectFacts({ keys: 64, 'modulo.moved': 56, 'ring.moved': 6 }),
+      check: checksFromExpectedValues({ keys: 64, 'modulo.moved': 56, 'ring.moved': 6 }),
     },
     {
       rest: 'queries/8/directory/none',
       claim: 'A central directory lists all 256 nodes. Every query must contact it, so it is a *hot spot*.',
-      check: expectFacts({ 'directory.entries': 256, 'directory.busiest': 1 }),
+      check: checksFromExpectedValues({ 'directory.entries': 256, 'directory.busiest': 1 }),
       question: 'What happens if the directory crashes?',
     },
     {
       rest: 'queries/8/directory/crashed',
       claim:
         'The directory is a *single point of failure*: when it crashes, no query is answered, although all nodes are up.',
-      check: expectFacts({ 'directory.answered': 0 }),
+      check: checksFromExpectedValues({ 'directory.answered': 0 }),
       notes:
         'The lookup service must therefore be distributed. Ask the class how many other nodes each node needs to know.',
     },
@@ -61,7 +61,7 @@ export const directoryKeySteps: LabPageKeySteps = {
       rest: 'queries/8/fingers/none',
       claim:
         'With finger tables, an average query takes only 4.8 hops among 256 nodes. For M nodes, it takes *O(log M) hops*.',
-      check: expectFacts({
+      check: checksFromExpectedValues({
         'directory.entries': 256,
         'successors.steps': 127,
         'fingers.entries': 8.6,
@@ -74,7 +74,7 @@ export const directoryKeySteps: LabPageKeySteps = {
   ],
   draw: async (...of) => (await import('./drawThumbnail.tsx')).drawDirectoryThumbnail(...of),
   async facts(rest) {
-    const { part, keys, queries } = directoryUrl.read(rest)
+    const { part, keys, queries } = directoryPageUrlCodec.read(rest)
     return part === 'keys' ? keyPlacementFacts(keys) : queryFacts(queries)
   },
 }
@@ -90,9 +90,9 @@ function keyPlacementFacts(state: KeyPlacementState) {
 }
 
 /** Measures a design and the earlier designs that it is compared with. */
-async function queryFacts({ power, design, trouble }: LookupDesignState) {
-  const results: Partial<Record<LookupDesign, object>> = {}
-  for (const compared of LOOKUP_DESIGNS.slice(0, LOOKUP_DESIGNS.indexOf(design) + 1)) {
+async function queryFacts({ power, design, trouble }: LookupMethodSectionState) {
+  const results: Partial<Record<LookupMethod, object>> = {}
+  for (const compared of LOOKUP_METHODS.slice(0, LOOKUP_METHODS.indexOf(design) + 1)) {
     const system = { design: compared, nodes: 2 ** power, trouble }
     const { entries, steps, load, answered } = await measureLookupSystem(system, {
       progress() {},

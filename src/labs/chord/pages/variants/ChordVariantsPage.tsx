@@ -8,7 +8,7 @@ import { VariantColumn } from './VariantColumn.tsx'
 import { VariantsScenarioMenu } from './VariantsScenarioMenu.tsx'
 import { VariantsTableView } from './VariantsTableView.tsx'
 import { VariantsTimeline } from './VariantsTimeline.tsx'
-import { findEventPosition } from './variantComparison.ts'
+import { findEventTimelinePosition } from './variantComparison.ts'
 import { CHORD_VARIANTS } from './variants.ts'
 import type { VariantSummary } from './variantText.ts'
 import { describeVariantSummaries } from './variantText.ts'
@@ -26,7 +26,7 @@ export function ChordVariantsPage({ urlState, saveUrlState }: LabPageProps) {
   // The URL may contain an event to find, or a position beyond the end of the runs.
   useEffect(() => {
     if (comparison === undefined || last === undefined) return
-    if (pageState.event !== undefined) go(findEventPosition(comparison, pageState.event, pageState.position))
+    if (pageState.event !== undefined) go(findEventTimelinePosition(comparison, pageState.event, pageState.position))
     else if (pageState.position > last) go(last)
   }, [comparison, last, pageState.position, pageState.event, go])
   const summaries = comparison ? summarizeVariantsAt(comparison, position) : []

@@ -4,18 +4,18 @@ import type { Address } from '../../../../engine/kernel/role.ts'
 import type { Frame } from '../../../../engine/record/frame.ts'
 import type { ChordConfig } from '../../../../protocols/chord/config.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
-import { frameCaption } from '../../../../scene/caption.ts'
+import { captionForFrame } from '../../../../scene/caption.ts'
 import { formatStepNumber } from '../../../../scene/stepNumber.ts'
 import type { ScenarioSource } from '../../../../store/session/openRun.ts'
 import { StaticNarration } from '../../../../ui/narration/Narration.tsx'
-import { describeBestSuccessors } from '../../layout/bestSuccessors.ts'
-import { toneOfRingNodeStatus } from '../../model/nodeText.ts'
+import { describeFirstLiveSuccessors } from '../../layout/bestSuccessors.ts'
+import { chipStyleForRingNodeStatus } from '../../model/nodeText.ts'
 import { formatRingCount, formatRingMembers } from '../../model/ringCycles.ts'
 import { getRingNodeStatuses } from '../../model/ringSnapshot.ts'
 import styles from './VariantColumn.module.css'
 import { VariantInvariantList } from './VariantInvariantList.tsx'
 import { VariantRing } from './VariantRing.tsx'
-import { getVariantInvariants, type VariantComparison, variantStepAt } from './variantComparison.ts'
+import { getVariantInvariantStatuses, type VariantComparison, variantStepAt } from './variantComparison.ts'
 import { CHORD_VARIANTS, describeChordVariant } from './variants.ts'
 import { formatChordStepLink } from './variantsUrl.ts'
 
@@ -58,7 +58,7 @@ export function VariantColumn({
     column.recording,
   )
   const { length } = column.recording
-  const fallbackText = describeBestSuccessors(frame)
+  const fallbackText = describeFirstLiveSuccessors(frame)
   return (
     <section
       className={`${styles.column} ${waits ? styles.waiting : ''} ${chosen ? styles.chosen : ''}`}
@@ -86,7 +86,7 @@ export function VariantColumn({
         )}
       </header>
       <div className={styles.narration}>
-        <StaticNarration sentence={frameCaption(frame, protocol, opening)} toneOf={createToneLookup(frame)} />
+        <StaticNarration sentence={captionForFrame(frame, protocol, opening)} toneOf={createToneLookup(frame)} />
       </div>
       <VariantRing
         frame={frame}
@@ -119,7 +119,7 @@ export function VariantColumn({
           )}
         </p>
         <VariantInvariantList
-          statuses={getVariantInvariants(comparison, column, frame)}
+          statuses={getVariantInvariantStatuses(comparison, column, frame)}
           places={column.recording}
           onStep={(step) => onGo(alignment.positionOf(index, step))}
         />
@@ -132,6 +132,6 @@ export function VariantColumn({
 function createToneLookup(frame: Frame<unknown>) {
   return (address: Address) => {
     const status = getRingNodeStatuses(frame, [address as DhtId]).get(address as DhtId)
-    return status === undefined || frame.status(address) === undefined ? 'plain' : toneOfRingNodeStatus(status)
+    return status === undefined || frame.status(address) === undefined ? 'plain' : chipStyleForRingNodeStatus(status)
   }
 }

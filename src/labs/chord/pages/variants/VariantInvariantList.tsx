@@ -1,5 +1,5 @@
 import { formatStepNumber } from '../../../../scene/stepNumber.ts'
-import type { StepPositions } from '../../../../scene/timeline/stepAxis.ts'
+import type { StepToPositionMapping } from '../../../../scene/timeline/stepAxis.ts'
 import { InvariantStatusIcon } from '../../../../ui/invariants/InvariantStatusIcon.tsx'
 import styles from './VariantInvariantList.module.css'
 import type { VariantInvariantStatus } from './variantComparison.ts'
@@ -13,7 +13,7 @@ export function VariantInvariantList({
   onStep,
 }: {
   statuses: readonly VariantInvariantStatus[]
-  places: StepPositions
+  places: StepToPositionMapping
   onStep: (step: number) => void
 }) {
   return (

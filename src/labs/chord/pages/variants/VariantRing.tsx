@@ -1,11 +1,11 @@
 import { useMemo, useRef } from 'react'
 import type { Frame } from '../../../../engine/record/frame.ts'
-import { frameFocus } from '../../../../scene/frameFocus.ts'
+import { getDisplayedStepDetails } from '../../../../scene/frameFocus.ts'
 import { type ElementSize, useElementSize } from '../../../../ui/hooks/useElementSize.ts'
-import { MessageLayer } from '../../../../ui/stage/MessageLayer.tsx'
+import { AnimatedMessagesLayer } from '../../../../ui/stage/AnimatedMessagesLayer.tsx'
 import type { RingLayout } from '../../../dht/ring/ringGeometry.ts'
 import { RingFigure } from '../../components/ring/RingFigure.tsx'
-import { withBestSuccessorArrows } from '../../layout/bestSuccessors.ts'
+import { withFirstLiveSuccessorArrows } from '../../layout/bestSuccessors.ts'
 import { layOutChordRing } from '../../layout/ringShapes.ts'
 import styles from './VariantRing.module.css'
 
@@ -36,7 +36,11 @@ export function VariantRing({
   const layout = useMemo(() => size && layoutFor(size, 2 ** bits), [size, bits])
   const shapes = useMemo(
     () =>
-      layout && withBestSuccessorArrows(layOutChordRing(frame, frameFocus(frame), layout, undefined, LAYERS), frame),
+      layout &&
+      withFirstLiveSuccessorArrows(
+        layOutChordRing(frame, getDisplayedStepDetails(frame), layout, undefined, LAYERS),
+        frame,
+      ),
     [frame, layout],
   )
   return (
@@ -50,7 +54,7 @@ export function VariantRing({
           aria-label={label}
         >
           <RingFigure marks={shapes} />
-          <MessageLayer messages={shapes.messages} zoom={layout.zoom} onOpen={noop} />
+          <AnimatedMessagesLayer messages={shapes.messages} zoom={layout.zoom} onOpen={noop} />
         </svg>
       )}
     </div>

@@ -5,14 +5,18 @@ import { Button } from '../../../../ui/controls/Button.tsx'
 import menu from '../../../../ui/menus/ContextMenu.module.css'
 import styles from './ChordVariantsPage.module.css'
 import { VARIANTS_PRESETS } from './presets.ts'
-import { loadVariantsScenario, type VariantsLoadResult, type VariantsScenario } from './variantsUrl.ts'
+import {
+  loadVariantComparisonScenario,
+  type VariantComparisonScenario,
+  type VariantsLoadResult,
+} from './variantsUrl.ts'
 
 /** A menu for choosing the scenario to compare: a preset, or the scenario that is open in the lab. */
 export function VariantsScenarioMenu({
   chosen,
   onChoose,
 }: {
-  chosen: VariantsScenario | undefined
+  chosen: VariantComparisonScenario | undefined
   onChoose: (scenario: Promise<VariantsLoadResult>) => void
 }) {
   const opened = useSession((session) => session.opened)
@@ -40,7 +44,7 @@ export function VariantsScenarioMenu({
                 value={name}
                 data-scenario={name}
                 className={menu.item}
-                onSelect={() => onChoose(loadVariantsScenario(name, 0))}
+                onSelect={() => onChoose(loadVariantComparisonScenario(name, 0))}
               >
                 {title}
                 <span className={menu.hint}>{hint}</span>

@@ -1,10 +1,10 @@
 import { formatStepNumber } from '../../../../scene/stepNumber.ts'
-import type { StepPositions } from '../../../../scene/timeline/stepAxis.ts'
+import type { StepToPositionMapping } from '../../../../scene/timeline/stepAxis.ts'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import { formatRingCount, formatRingMembers } from '../../model/ringCycles.ts'
 import styles from './ChordVariantsPage.module.css'
 import {
-  getVariantInvariants,
+  getVariantInvariantStatuses,
   type VariantComparison,
   type VariantInvariantStatus,
   variantStepAt,
@@ -19,7 +19,7 @@ export function VariantsTableView({ comparison, position }: { comparison: Varian
   const columns = comparison.columns.map((column, index) => {
     const cursor = variantStepAt(comparison, index, position)
     const frame = column.recording.frame(cursor)
-    return { column, cursor, frame, standings: getVariantInvariants(comparison, column, frame) }
+    return { column, cursor, frame, standings: getVariantInvariantStatuses(comparison, column, frame) }
   })
   const shownProperties = comparison.protocol.suite.properties.filter((property) =>
     columns.some(({ standings }) => standings.some((status) => status.property === property)),
@@ -66,7 +66,7 @@ export function VariantsTableView({ comparison, position }: { comparison: Varian
 
 const STATUS_LABELS = { holds: 'holds', violated: 'violated', pending: 'temporarily false' } as const
 
-function formatStatus(status: VariantInvariantStatus | undefined, places: StepPositions): string {
+function formatStatus(status: VariantInvariantStatus | undefined, places: StepToPositionMapping): string {
   if (status === undefined) return ''
   const { state, since, where } = status
   const nodes = where.length === 0 ? '' : `: ${where.slice(0, 6).join(', ')}${where.length > 6 ? ' …' : ''}`

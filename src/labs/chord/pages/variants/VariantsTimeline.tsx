@@ -1,17 +1,17 @@
 import { useMemo, useRef } from 'react'
 import { placeMilestones } from '../../../../scene/timeline/milestoneLayout.ts'
 import { createStepAxis } from '../../../../scene/timeline/stepAxis.ts'
-import { StepButtons } from '../../../../ui/controls/StepButtons.tsx'
+import { TimelineNavigationButtons } from '../../../../ui/controls/TimelineNavigationButtons.tsx'
 import { measureTextWidth } from '../../../../ui/dom/measureText.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { useFontsLoaded } from '../../../../ui/hooks/useFontsLoaded.ts'
-import { createTimelineMoves } from '../../../../ui/page/timelineMoves.ts'
-import { useStepKeys } from '../../../../ui/page/useStepKeys.ts'
-import { formatGroupedNumber } from '../../../../ui/timeline/timelineText.ts'
-import { VariantLanes, variantLanesBottom } from './VariantLanes.tsx'
+import { createPageNavigationHandlers } from '../../../../ui/page/timelineMoves.ts'
+import { useTimelineKeyboardShortcuts } from '../../../../ui/page/useTimelineKeyboardShortcuts.ts'
+import { formatNumberWithSeparators } from '../../../../ui/timeline/timelineText.ts'
 import styles from './VariantsTimeline.module.css'
+import { VariantTimelineLanes, variantLanesBottomY } from './VariantTimelineLanes.tsx'
 import type { VariantComparison } from './variantComparison.ts'
-import { findActionPositions } from './variantComparison.ts'
+import { findActionTimelinePositions } from './variantComparison.ts'
 import { describeScriptPosition } from './variantText.ts'
 
 /**
@@ -32,8 +32,13 @@ export function VariantsTimeline({
   onGo: (position: number) => void
 }) {
   const { alignment, columns } = comparison
-  const moves = createTimelineMoves(comparison.alignment.length, findActionPositions(comparison), position, onGo)
-  useStepKeys(moves)
+  const moves = createPageNavigationHandlers(
+    comparison.alignment.length,
+    findActionTimelinePositions(comparison),
+    position,
+    onGo,
+  )
+  useTimelineKeyboardShortcuts(moves)
   const box = useRef<HTMLDivElement>(null)
   const width = useElementSize(box)?.width ?? 0
   const fonts = useFontsLoaded()
@@ -51,17 +56,17 @@ export function VariantsTimeline({
     [comparison, axis, fonts],
   )
   const positionText = describeScriptPosition(comparison, position)
-  const bottom = variantLanesBottom(columns.length)
+  const bottom = variantLanesBottomY(columns.length)
   return (
     <section className={styles.timeline} aria-label="Timeline">
       <div className={styles.left}>
         <p className={styles.position}>
           {/* This is the position on the shared timeline. Each run has its own step numbers. */}
-          Position <b>{formatGroupedNumber(position)}</b> of {formatGroupedNumber(alignment.length)}
+          Position <b>{formatNumberWithSeparators(position)}</b> of {formatNumberWithSeparators(alignment.length)}
           <span className={styles.action}>{positionText}</span>
         </p>
         <div data-aside>
-          <StepButtons moves={moves} milestone="action" />
+          <TimelineNavigationButtons moves={moves} milestone="action" />
         </div>
       </div>
       <ul className={styles.names} aria-hidden="true">
@@ -72,7 +77,7 @@ export function VariantsTimeline({
       <div ref={box} className={styles.plot}>
         {width > 0 && (
           <svg className={styles.drawing} width="100%" height="100%" aria-hidden="true">
-            <VariantLanes comparison={comparison} axis={axis} />
+            <VariantTimelineLanes comparison={comparison} axis={axis} />
             <g transform={`translate(${axis.x(position).toFixed(1)} 0)`}>
               <path className={styles.playhead} d={`M0 0V${bottom}`} />
               <circle className={styles.focus} cy={bottom} r={11} />
@@ -99,7 +104,7 @@ export function VariantsTimeline({
           type="range"
           className={styles.input}
           aria-label="Position"
-          aria-valuetext={`${formatGroupedNumber(position)} of ${formatGroupedNumber(alignment.length)}: ${positionText}`}
+          aria-valuetext={`${formatNumberWithSeparators(position)} of ${formatNumberWithSeparators(alignment.length)}: ${positionText}`}
           min={0}
           max={alignment.length}
           step={1}

@@ -4,7 +4,7 @@ import type { ChordMessage } from '../../../../protocols/chord/messages.ts'
  * Identifies a message across the runs of different variants: its kind and its main arguments. Request numbers,
  * paths and the tails of lists are left out, because they differ between variants.
  */
-export function chordMessageSignature(message: ChordMessage): string {
+export function chordMessageComparisonKey(message: ChordMessage): string {
   return JSON.stringify([message.kind, ...mainArguments(message)])
 }
 

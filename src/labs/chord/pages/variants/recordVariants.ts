@@ -5,10 +5,10 @@ import type { ChordConfig } from '../../../../protocols/chord/config.ts'
 import type { ChordVariant } from '../../../../protocols/chord/settings.ts'
 import type { AnyProtocol } from '../../../../protocols/registry.ts'
 import { formatStepNumber } from '../../../../scene/stepNumber.ts'
-import { type RunParts, splitRunByActions } from '../../../../scene/timeline/runAlignment.ts'
-import { recordInSlices } from '../../../../store/session/recordInSlices.ts'
+import { type StepsGroupedByAction, splitRunByActions } from '../../../../scene/timeline/runAlignment.ts'
+import { recordRunIncrementally } from '../../../../store/session/recordInSlices.ts'
 import { describeUserAction } from '../../../../ui/timeline/actionText.ts'
-import { translateUserAction } from './translateAction.ts'
+import { mapUserActionToOtherRun } from './translateAction.ts'
 import { adaptScenarioToVariant, CHORD_VARIANTS } from './variants.ts'
 
 /** The step limit for each run. It is low because three runs are kept in memory at once. */
@@ -24,13 +24,13 @@ export interface VariantRun {
   readonly variant: ChordVariant
   readonly scenario: Scenario
   readonly recording: Recording<unknown>
-  readonly parts: RunParts
+  readonly parts: StepsGroupedByAction
   /** Describes the changes to the scenario other than the variant. */
   readonly notes: readonly string[]
 }
 
 /** Receives the progress and result of recording the three runs. */
-export interface VariantsListener {
+export interface VariantRecordingListener {
   /** Reports how many steps of a variant's run are recorded. */
   progress(variant: ChordVariant, steps: number): void
   /** Receives the runs in the order of `CHORD_VARIANTS`. */
@@ -44,10 +44,10 @@ export interface VariantsListener {
  *
  * @returns a function that stops the recording.
  */
-export function recordVariants(
+export function recordChordVariantRuns(
   protocol: AnyProtocol,
   scenario: Scenario,
-  listener: VariantsListener,
+  listener: VariantRecordingListener,
   maxSteps = MAX_VARIANT_STEPS,
 ): () => void {
   let stop = () => {}
@@ -59,7 +59,7 @@ export function recordVariants(
 
   function record(variant: ChordVariant, recorder: AnyRecorder): Promise<Recording<unknown>> {
     return new Promise((resolve, reject) => {
-      stop = recordInSlices(recorder, maxSteps, {
+      stop = recordRunIncrementally(recorder, maxSteps, {
         onProgress(isRecording) {
           if (stopped) return
           listener.progress(variant, recorder.recording.length)
@@ -82,7 +82,7 @@ export function recordVariants(
       const description = describeUserAction(action, protocol, originalRun.recording)
       const translated =
         number < MAX_REPLAYED_ACTIONS
-          ? translateUserAction(action, originalRun, { scenario: current, recording, parts }, earliest)
+          ? mapUserActionToOtherRun(action, originalRun, { scenario: current, recording, parts }, earliest)
           : undefined
       if (translated?.at_step === undefined) {
         notes.push(describeSkippedAction(description, number))

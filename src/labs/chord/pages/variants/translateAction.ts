@@ -2,14 +2,14 @@ import type { Recording } from '../../../../engine/record/recording.ts'
 import type { MessageRecord } from '../../../../engine/record/step.ts'
 import type { Scenario, ScenarioAction } from '../../../../engine/scenario/scenario.ts'
 import type { ChordMessage } from '../../../../protocols/chord/messages.ts'
-import type { RunParts } from '../../../../scene/timeline/runAlignment.ts'
-import { chordMessageSignature } from './messageSignature.ts'
+import type { StepsGroupedByAction } from '../../../../scene/timeline/runAlignment.ts'
+import { chordMessageComparisonKey } from './messageSignature.ts'
 
 /** A run, divided into one part per scripted action. */
-export interface SegmentedRun {
+export interface RunSplitByAction {
   readonly scenario: Scenario
   readonly recording: Recording<unknown>
-  readonly parts: RunParts
+  readonly parts: StepsGroupedByAction
 }
 
 /**
@@ -20,10 +20,10 @@ export interface SegmentedRun {
  * @param earliest the step of the previous translated action, so that the actions keep their order.
  * @returns undefined if the other run sends no matching message.
  */
-export function translateUserAction(
+export function mapUserActionToOtherRun(
   action: ScenarioAction,
-  from: SegmentedRun,
-  to: SegmentedRun,
+  from: RunSplitByAction,
+  to: RunSplitByAction,
   earliest: number,
 ): ScenarioAction | undefined {
   const fork = action.at_step ?? 0
@@ -48,9 +48,9 @@ export function translateUserAction(
 function findSimilarMessages(
   original: MessageRecord,
   part: number,
-  { recording, parts }: SegmentedRun,
+  { recording, parts }: RunSplitByAction,
 ): MessageRecord[] {
-  const signature = chordMessageSignature(original.message as ChordMessage)
+  const signature = chordMessageComparisonKey(original.message as ChordMessage)
   const begin = part === 0 ? 0 : (parts[part]?.[0] ?? Number.POSITIVE_INFINITY)
   const end = parts.slice(part + 1).find((stops) => stops.length > 0)?.[0] ?? Number.POSITIVE_INFINITY
   return recording.messages.filter(
@@ -59,11 +59,11 @@ function findSimilarMessages(
       to === original.to &&
       begin <= sentStep &&
       sentStep < end &&
-      chordMessageSignature(message as ChordMessage) === signature,
+      chordMessageComparisonKey(message as ChordMessage) === signature,
   )
 }
 
-function findCorrespondingStep(step: number, from: SegmentedRun, to: SegmentedRun): number {
+function findCorrespondingStep(step: number, from: RunSplitByAction, to: RunSplitByAction): number {
   const part = partOfStep(step, from.parts)
   const stops = to.parts[part] ?? []
   const done = isActionFinished(step, part, from)
@@ -73,7 +73,7 @@ function findCorrespondingStep(step: number, from: SegmentedRun, to: SegmentedRu
 }
 
 /** Returns whether the scripted action has finished by this step, so that later steps have another cause. */
-function isActionFinished(step: number, part: number, { recording, parts, scenario }: SegmentedRun): boolean {
+function isActionFinished(step: number, part: number, { recording, parts, scenario }: RunSplitByAction): boolean {
   if (recording.inFlightAt(step).length > 0) return false
   const later = (parts[part] ?? []).filter((stop) => stop > step)
   return !later.some((stop) => {
@@ -83,7 +83,7 @@ function isActionFinished(step: number, part: number, { recording, parts, scenar
 }
 
 /** Returns the index of the last part that has started by this step. */
-function partOfStep(step: number, parts: RunParts): number {
+function partOfStep(step: number, parts: StepsGroupedByAction): number {
   return Math.max(
     0,
     parts.findLastIndex((stops) => (stops[0] ?? Number.POSITIVE_INFINITY) <= step),

@@ -2,8 +2,8 @@ import { useEffect, useState } from 'react'
 import type { Scenario } from '../../../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../../../protocols/chord/config.ts'
 import { getLoadedProtocol } from '../../../../protocols/registry.ts'
-import { formatGroupedNumber } from '../../../../ui/timeline/timelineText.ts'
-import { recordVariants } from './recordVariants.ts'
+import { formatNumberWithSeparators } from '../../../../ui/timeline/timelineText.ts'
+import { recordChordVariantRuns } from './recordVariants.ts'
 import { compareVariants, type VariantComparison } from './variantComparison.ts'
 
 /** With more nodes, three rings side by side are unreadable. */
@@ -24,16 +24,16 @@ export function useVariantComparison(scenario: Scenario | undefined): VariantRec
     const set = (what: VariantRecordingState) => setRecorded({ of: scenario, what })
     const count = countNodes(scenario)
     if (count > MAX_NODES) {
-      const message = `This ring has ${formatGroupedNumber(count)} nodes, but this page can compare rings of at most ${MAX_NODES} nodes.`
+      const message = `This ring has ${formatNumberWithSeparators(count)} nodes, but this page can compare rings of at most ${MAX_NODES} nodes.`
       set({ state: 'failed', message })
       return
     }
     const protocol = getLoadedProtocol(scenario.lab)
-    return recordVariants(protocol, scenario, {
+    return recordChordVariantRuns(protocol, scenario, {
       progress(variant, steps) {
         set({
           state: 'recording',
-          message: `Simulating the ${variant} version: ${formatGroupedNumber(steps)} steps so far.`,
+          message: `Simulating the ${variant} version: ${formatNumberWithSeparators(steps)} steps so far.`,
         })
       },
       done: (runs) => set({ state: 'ready', comparison: compareVariants(protocol, scenario, runs) }),

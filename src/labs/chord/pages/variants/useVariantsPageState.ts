@@ -4,8 +4,8 @@ import type { LabPageProps } from '../../../lab.ts'
 import {
   formatVariantsUrlState,
   loadVariantsFromUrl,
+  type VariantComparisonScenario,
   type VariantsLoadResult,
-  type VariantsScenario,
 } from './variantsUrl.ts'
 
 /** Delay URL updates, because browsers reject an update for every step while a key is held down. */
@@ -14,7 +14,7 @@ const URL_WRITE_DELAY_ms = 300
 /** The scenario and position that the page shows, kept in sync with the URL. */
 export interface VariantsPageState {
   /** Undefined until the first scenario is loaded. */
-  readonly chosen: VariantsScenario | undefined
+  readonly chosen: VariantComparisonScenario | undefined
   readonly position: number
   /** The mark of the event in the URL. It is cleared when `go` moves to that event. */
   readonly event: string | undefined
@@ -28,7 +28,7 @@ export function useVariantsPageState({
   urlState,
   saveUrlState,
 }: Pick<LabPageProps, 'urlState' | 'saveUrlState'>): VariantsPageState {
-  const [chosen, setChosen] = useState<VariantsScenario>()
+  const [chosen, setChosen] = useState<VariantComparisonScenario>()
   const [{ position, event }, setPosition] = useState<{ position: number; event?: string | undefined }>({
     position: 0,
   })

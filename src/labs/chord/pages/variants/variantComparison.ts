@@ -3,11 +3,11 @@ import type { Frame } from '../../../../engine/record/frame.ts'
 import type { Scenario, ScenarioAction } from '../../../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../../../protocols/registry.ts'
 import type { InvariantStatus } from '../../../../scene/invariantStatus.ts'
-import { findPropertyChanges, type PropertyStatusChange } from '../../../../scene/timeline/propertyHistory.ts'
-import { alignRuns, type RunAlignment } from '../../../../scene/timeline/runAlignment.ts'
+import { findPropertyStatusChanges, type PropertyStatusChange } from '../../../../scene/timeline/propertyHistory.ts'
+import { alignRuns, type SharedTimelineOfRuns } from '../../../../scene/timeline/runAlignment.ts'
 import { findViolationRanges, type ViolationRange } from '../../../../scene/timeline/violationRanges.ts'
 import { findStepByEventHash } from '../../../../store/url/eventHash.ts'
-import { hiddenChordProperties } from '../../model/hiddenProperties.ts'
+import { inapplicableChordProperties } from '../../model/hiddenProperties.ts'
 import type { VariantRun } from './recordVariants.ts'
 
 /** The run of one variant, with precomputed data about its invariants. */
@@ -23,7 +23,7 @@ export interface VariantComparison {
   readonly protocol: AnyProtocol
   readonly scenario: Scenario
   readonly columns: readonly ComparedVariant[]
-  readonly alignment: RunAlignment
+  readonly alignment: SharedTimelineOfRuns
   /** The scripted actions. Each starts one part of the timeline, and part 0 is the time before the first action. */
   readonly script: readonly ScenarioAction[]
 }
@@ -41,13 +41,13 @@ export function compareVariants(
     const whole = { first: 0, last: recording.length }
     return {
       ...run,
-      turns: properties.map((property, i) => findPropertyChanges(recording, property, i)),
+      turns: properties.map((property, i) => findPropertyStatusChanges(recording, property, i)),
       broken: findViolationRanges(
         recording,
         properties,
         whole,
         run.scenario.config,
-        hiddenChordProperties(run.scenario.config),
+        inapplicableChordProperties(run.scenario.config),
       ).map(({ from, to }) => ({
         from: alignment.positionOf(index, from),
         to:
@@ -74,7 +74,7 @@ export function variantStepAt({ alignment, columns }: VariantComparison, column:
  * Returns the position of an event in the run of the scenario's original variant, or `expected` if that run has no such
  * event.
  */
-export function findEventPosition(
+export function findEventTimelinePosition(
   { alignment, columns, scenario }: VariantComparison,
   mark: string,
   expected: number,
@@ -95,12 +95,12 @@ export interface VariantInvariantStatus {
 }
 
 /** Returns the status of each property that applies to the variant, at a frame. */
-export function getVariantInvariants(
+export function getVariantInvariantStatuses(
   { protocol }: VariantComparison,
   { turns, scenario }: ComparedVariant,
   frame: Frame<unknown>,
 ): readonly VariantInvariantStatus[] {
-  const hidden = hiddenChordProperties(scenario.config)
+  const hidden = inapplicableChordProperties(scenario.config)
   return protocol.suite.properties.flatMap((property, i): VariantInvariantStatus[] => {
     if (hidden.includes(property.name)) return []
     const verdict = frame.verdicts[i]
@@ -119,6 +119,6 @@ export function getVariantInvariants(
 }
 
 /** Returns the timeline positions at which a scripted action starts. */
-export function findActionPositions({ alignment }: VariantComparison): readonly number[] {
+export function findActionTimelinePositions({ alignment }: VariantComparison): readonly number[] {
   return alignment.starts.flatMap((start, part) => (part > 0 && alignment.widthOf(part) > 0 ? [start + 1] : []))
 }

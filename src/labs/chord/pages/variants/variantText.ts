@@ -23,7 +23,7 @@ export interface VariantSummary {
 const RING_COUNT_PROPERTIES: ReadonlySet<string> = new Set(['AtLeastOneRing', 'AtMostOneRing'])
 
 /** Returns whether a variant violates an invariant about the number of rings. */
-export function isRingCountViolated(statuses: readonly VariantInvariantStatus[]): boolean {
+export function violatesRingCountInvariant(statuses: readonly VariantInvariantStatus[]): boolean {
   return statuses.some(({ property, state }) => state === 'violated' && RING_COUNT_PROPERTIES.has(property.name))
 }
 

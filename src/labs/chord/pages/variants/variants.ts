@@ -41,7 +41,7 @@ const MIN_CORRECTED_SUCCESSORS = 2
 /**
  * Returns the same script under another variant, changing only what the format requires. Drops the expectations,
  * because they describe the original variant's run. Also drops the user's actions, because they refer to steps and
- * messages of that run. `translateUserAction` maps them to the new run.
+ * messages of that run. `mapUserActionToOtherRun` maps them to the new run.
  */
 export function adaptScenarioToVariant(scenario: Scenario, variant: ChordVariant): AdaptedScenario {
   const config = scenario.config as ChordConfig

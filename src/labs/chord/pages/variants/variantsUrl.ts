@@ -1,6 +1,6 @@
 import type { Recording } from '../../../../engine/record/recording.ts'
 import type { Scenario } from '../../../../engine/scenario/scenario.ts'
-import { loadFirstReleaseNames } from '../../../../protocols/firstReleaseNames.ts'
+import { loadLegacyLinkNameLookup } from '../../../../protocols/firstReleaseNames.ts'
 import { loadProtocol } from '../../../../protocols/registry.ts'
 import { loadBuiltInScenario } from '../../../../store/loading/builtInScenarios.ts'
 import type { ScenarioSource } from '../../../../store/session/openRun.ts'
@@ -11,7 +11,7 @@ import { VARIANTS_PRESETS } from './presets.ts'
 const LAB = 'chord'
 
 /** The scenario to compare, and its source. */
-export interface VariantsScenario {
+export interface VariantComparisonScenario {
   readonly scenario: Scenario
   readonly source: ScenarioSource
 }
@@ -19,7 +19,7 @@ export interface VariantsScenario {
 export type VariantsLoadResult =
   | {
       readonly ok: true
-      readonly chosen: VariantsScenario
+      readonly chosen: VariantComparisonScenario
       readonly position: number
       /** The mark of the linked event. It is set for links from older releases, whose position may have changed. */
       readonly event?: string | undefined
@@ -36,7 +36,7 @@ export async function loadVariantsFromUrl(rest: string): Promise<VariantsLoadRes
   } catch {
     return failure('The Chord lab could not be loaded', ['Check your connection, then reload the page.'])
   }
-  if (rest === '') return loadVariantsScenario(VARIANTS_PRESETS[0]?.name ?? '', 0)
+  if (rest === '') return loadVariantComparisonScenario(VARIANTS_PRESETS[0]?.name ?? '', 0)
   const parsed = parseLink(`/${LAB}/${rest}`)
   if (!parsed.ok) return failure(parsed.problem.title, parsed.problem.lines)
   const { scenario, cursor, usesV1Numbering } = parsed.link
@@ -45,14 +45,14 @@ export async function loadVariantsFromUrl(rest: string): Promise<VariantsLoadRes
     return { ok: true, chosen, position: cursor }
   }
   const name = scenario.kind === 'builtIn' ? scenario.name : (VARIANTS_PRESETS[0]?.name ?? '')
-  const opened = await loadVariantsScenario(name, cursor)
+  const opened = await loadVariantComparisonScenario(name, cursor)
   if (!opened.ok || !usesV1Numbering || cursor === 0) return opened
-  const event = (await loadFirstReleaseNames(name))?.variantComparisonEvent(cursor)
+  const event = (await loadLegacyLinkNameLookup(name))?.variantComparisonEvent(cursor)
   return { ...opened, event: event && hashEventName(event) }
 }
 
 /** Loads a built-in scenario for the page. */
-export async function loadVariantsScenario(name: string, position: number): Promise<VariantsLoadResult> {
+export async function loadVariantComparisonScenario(name: string, position: number): Promise<VariantsLoadResult> {
   const loaded = await loadBuiltInScenario(name)
   if (!loaded.ok) return failure(`The scenario ${name} could not be loaded`, loaded.lines)
   if (loaded.scenario.lab !== LAB) {
@@ -65,7 +65,7 @@ export async function loadVariantsScenario(name: string, position: number): Prom
  * Formats the page's URL state. It is empty if the scenario is too large for a link. The `/x` suffix marks a position
  * in the current step numbering.
  */
-export function formatVariantsUrlState({ scenario, source }: VariantsScenario, position: number): string {
+export function formatVariantsUrlState({ scenario, source }: VariantComparisonScenario, position: number): string {
   const path = formatChordStepLink(scenario, source, position)?.slice(`/${LAB}/`.length) ?? ''
   return source.builtIn === undefined || position === 0 ? path : `${path}/x`
 }

@@ -1,15 +1,15 @@
 import type { MapInputMode } from '../../../../protocols/mapreduce/state.ts'
-import { estimateTextWidth, fitText } from '../../../../scene/graphics/fitText.ts'
+import { estimateTextWidth, truncateTextToWidth } from '../../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
 import { FollowableWords } from '../../follow-word/FollowableWords.tsx'
 import type { JobLayout } from '../../layout/jobLayout.ts'
 import {
   boxPadding,
   boxTitleBaseline,
+  inputSplitFooterBaseline,
   lastBaselineAboveFooter,
-  layOutSplitText,
-  showsSplitLocation,
-  splitFooterBaseline,
+  layOutInputSplitText,
+  shouldShowInputSplitLocation,
 } from '../../layout/text/boxText.ts'
 import { formatSplitLocation, type InputSplitViewModel } from '../../model/inputSplits.ts'
 import { ColumnArrow, DocumentShape } from '../shapes.tsx'
@@ -35,14 +35,14 @@ export function InputSplitBox({
   const stored = hosts.length > 0
   const pad = boxPadding(box, layout)
   const head = boxTitleBaseline(box, layout)
-  const words = layOutSplitText(split, map, layout)
-  const foot = splitFooterBaseline(box, layout)
-  const hasLocation = showsSplitLocation(split, layout)
+  const words = layOutInputSplitText(split, map, layout)
+  const foot = inputSplitFooterBaseline(box, layout)
+  const hasLocation = shouldShowInputSplitLocation(split, layout)
   const hasFoot =
     hasLocation && (words.at(-1)?.y ?? head) <= lastBaselineAboveFooter(box, layout) && box.height >= 7 * fontSizes.text
   const isInTitle = hasLocation && !hasFoot
   const numberWidth = isInTitle ? estimateTextWidth(String(index), fontSizes.text) + 12 * zoom : 0
-  const location = fitText(formatSplitLocation(split), box.width - pad - numberWidth, fontSizes.text)
+  const location = truncateTextToWidth(formatSplitLocation(split), box.width - pad - numberWidth, fontSizes.text)
   const middle = box.y + box.height / 2
   return (
     <g data-split={index} data-stored={stored}>

@@ -3,9 +3,9 @@ import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
 import { FollowableWords, FollowedWordContext } from '../../follow-word/FollowableWords.tsx'
 import type { JobLayout } from '../../layout/jobLayout.ts'
-import { layOutPartitionPairs, layOutPartitionRows, partitionIndent } from '../../layout/partitionRows.ts'
+import { layOutPartitionPairs, layOutPartitionRows, partitionRowIndent } from '../../layout/partitionRows.ts'
 import type { MapPartitionViewModel, MapTaskViewModel } from '../../model/mapTasks.ts'
-import { ReducerSwatch } from '../shapes.tsx'
+import { ReducerColorSquare } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
 
@@ -62,9 +62,9 @@ function PartitionRows({
         {active.has(`partition ${map.index} ${reducer}`) && (
           <rect className={styles.activeRow} x={x + 3} y={y} width={width - 6} height={height} rx={4} />
         )}
-        <ReducerSwatch
+        <ReducerColorSquare
           reducer={reducer}
-          x={x + (partitionIndent(layout) - side) / 2}
+          x={x + (partitionRowIndent(layout) - side) / 2}
           y={y + (height / lines - side) / 2}
           side={side}
         />
@@ -102,7 +102,7 @@ function PartitionCounts({
     const fits = estimateTextWidth(text, fontSizes.text) <= (beside ? cell - side - 6 : cell)
     return (
       <g key={reducer}>
-        <ReducerSwatch
+        <ReducerColorSquare
           reducer={reducer}
           x={beside ? x : x + (cell - side) / 2}
           y={under ? middle - side - 1 : middle - side / 2}

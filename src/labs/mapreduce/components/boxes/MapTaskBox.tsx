@@ -1,5 +1,5 @@
-import { formatGroupedCount } from '../../../../engine/text/plural.ts'
-import { estimateTextWidth, fitText } from '../../../../scene/graphics/fitText.ts'
+import { formatCountWithSeparators } from '../../../../engine/text/plural.ts'
+import { estimateTextWidth, truncateTextToWidth } from '../../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
 import { FollowableWords } from '../../follow-word/FollowableWords.tsx'
 import type { JobLayout } from '../../layout/jobLayout.ts'
@@ -66,7 +66,7 @@ export function MapTaskBox({
       </text>
       {shown.map(({ text, tone }, i) => (
         <text key={i} className={ink[tone]} x={box.x + pad} y={first + lineHeight * (i + 1)} fontSize={fontSizes.text}>
-          {fitText(text, box.width - pad, fontSizes.text)}
+          {truncateTextToWidth(text, box.width - pad, fontSizes.text)}
         </text>
       ))}
       <ColumnArrow
@@ -174,6 +174,6 @@ function statusLinesOf({
   if (byBackup) lines.push({ text: 'backup', tone: 'greenInk' })
   else if (backup !== undefined) lines.push({ text: `backup ${backup}`, tone: 'greenInk' })
   else if (activity !== undefined && pairs === undefined) lines.push({ text: activity, tone: 'plain' })
-  else if (pairs !== undefined) lines.push({ text: formatGroupedCount(pairs, 'pair'), tone: 'plain' })
+  else if (pairs !== undefined) lines.push({ text: formatCountWithSeparators(pairs, 'pair'), tone: 'plain' })
   return lines
 }

@@ -1,9 +1,9 @@
 import { useContext } from 'react'
-import { formatGroupedCount } from '../../../../engine/text/plural.ts'
+import { formatCountWithSeparators } from '../../../../engine/text/plural.ts'
 import type { KeyValuePair } from '../../../../protocols/mapreduce/state.ts'
-import { estimateTextWidth, monoCharsThatFit, truncateLabel } from '../../../../scene/graphics/fitText.ts'
+import { countMonospaceCharsThatFit, estimateTextWidth, truncateLabel } from '../../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
-import { FollowedWordContext, FollowWordTarget, rowHighlightBox } from '../../follow-word/FollowableWords.tsx'
+import { FollowableWordClickArea, FollowedWordContext, rowHighlightBox } from '../../follow-word/FollowableWords.tsx'
 import type { JobLayout } from '../../layout/jobLayout.ts'
 import { layOutOutputRows } from '../../layout/keyRows.ts'
 import { boxPadding, boxTitleBaseline } from '../../layout/text/boxText.ts'
@@ -50,7 +50,7 @@ export function OutputFileBox({
 }
 
 function summaryOf(pairs: readonly KeyValuePair[]): string {
-  if (pairs.length > 12) return formatGroupedCount(pairs.length, 'word')
+  if (pairs.length > 12) return formatCountWithSeparators(pairs.length, 'word')
   return pairs.map(([word, count]) => `${word}\u00a0${count}`).join(', ')
 }
 
@@ -64,17 +64,23 @@ function Pairs({ output, layout }: { output: OutputFileViewModel; layout: JobLay
       {rows.map(({ row: [word, count], x, y, width }) => {
         const number = truncateLabel(
           String(count),
-          Math.max(monoCharsThatFit(width * 0.6, mono), monoCharsThatFit(width, mono) - word.length - 1),
+          Math.max(
+            countMonospaceCharsThatFit(width * 0.6, mono),
+            countMonospaceCharsThatFit(width, mono) - word.length - 1,
+          ),
         )
         return (
-          <FollowWordTarget key={word} keys={[word]} highlightBox={rowHighlightBox({ x, y, width }, mono)}>
+          <FollowableWordClickArea key={word} keys={[word]} highlightBox={rowHighlightBox({ x, y, width }, mono)}>
             <text className={ink.data} x={x} y={y} fontSize={mono}>
-              {truncateLabel(word, monoCharsThatFit(width - estimateTextWidth(number, mono, 'code') - 6, mono))}
+              {truncateLabel(
+                word,
+                countMonospaceCharsThatFit(width - estimateTextWidth(number, mono, 'code') - 6, mono),
+              )}
             </text>
             <text className={ink.count} x={x + width} y={y} textAnchor="end" fontSize={mono}>
               {number}
             </text>
-          </FollowWordTarget>
+          </FollowableWordClickArea>
         )
       })}
       <MoreKeysLabel rows={placed} layout={layout} />

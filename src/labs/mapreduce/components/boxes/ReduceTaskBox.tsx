@@ -1,10 +1,10 @@
-import { formatGroupedCount } from '../../../../engine/text/plural.ts'
+import { formatCountWithSeparators } from '../../../../engine/text/plural.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
 import type { JobLayout } from '../../layout/jobLayout.ts'
 import { boxPadding, boxTitleBaseline } from '../../layout/text/boxText.ts'
 import type { ReduceTaskViewModel } from '../../model/reduceTasks.ts'
-import { ColumnArrow, ReducerSwatch } from '../shapes.tsx'
+import { ColumnArrow, ReducerColorSquare } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
 import { ReducerKeyRows } from './ReducerKeyRows.tsx'
@@ -45,7 +45,7 @@ export function ReduceTaskBox({
       data-node={worker}
     >
       <rect className={styles.frame} {...box} rx={Math.min(10 * zoom, box.height / 4)} />
-      <ReducerSwatch reducer={reduce.index} x={box.x + pad} y={head - side * 0.86} side={side} empty={pale} />
+      <ReducerColorSquare reducer={reduce.index} x={box.x + pad} y={head - side * 0.86} side={side} empty={pale} />
       <text x={titleX} y={head} fontSize={fontSizes.text}>
         <tspan className={pale ? ink.faint : ink.strong}>{title}</tspan>
         <tspan className={isLost ? ink.struck : redone ? ink.greenInk : ink.plain} dx={5}>
@@ -90,6 +90,6 @@ function summaryOf({ status, pieces, rows }: ReduceTaskViewModel): string {
     return `fetched ${pieces.filter((piece) => piece === 'here').length} of ${wanted}`
   }
   const sums = rows.filter(({ sum }) => sum !== undefined)
-  if (sums.length === 0 || sums.length > 12) return formatGroupedCount(rows.length, 'word')
+  if (sums.length === 0 || sums.length > 12) return formatCountWithSeparators(rows.length, 'word')
   return sums.map(({ word, sum }) => `${word}\u00a0${sum}`).join(', ')
 }

@@ -1,14 +1,14 @@
 import { useContext } from 'react'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import {
-  FeaturedKeyContext,
+  FollowableWordClickArea,
   FollowedWordContext,
-  FollowWordTarget,
+  KeyInHeadlineContext,
   rowHighlightBox,
 } from '../../follow-word/FollowableWords.tsx'
 import type { JobLayout } from '../../layout/jobLayout.ts'
 import { layOutReducerRows } from '../../layout/keyRows.ts'
-import { formatKeyGroups } from '../../layout/text/keyGroups.ts'
+import { formatReducerRows } from '../../layout/text/keyGroups.ts'
 import type { ReduceTaskViewModel } from '../../model/reduceTasks.ts'
 import { MonospaceText } from '../MonospaceText.tsx'
 import ink from '../textStyles.module.css'
@@ -17,12 +17,12 @@ import { MoreKeysLabel } from './MoreKeysLabel.tsx'
 /** The input of a reducer as key → [values], followed by the result once reduce has run. */
 export function ReducerKeyRows({ reduce, layout }: { reduce: ReduceTaskViewModel; layout: JobLayout }) {
   const followed = useContext(FollowedWordContext)
-  const featured = useContext(FeaturedKeyContext)
+  const featured = useContext(KeyInHeadlineContext)
   const placed = layOutReducerRows(reduce, layout, followed ?? featured)
   if (placed === undefined) return null
   const { mono } = layout.fontSizes
   const cell = estimateTextWidth('0', mono, 'code')
-  const groups = formatKeyGroups(
+  const groups = formatReducerRows(
     placed.rows.map(({ row }) => row),
     (placed.rows[0]?.width ?? 0) / cell,
   )
@@ -35,7 +35,7 @@ export function ReducerKeyRows({ reduce, layout }: { reduce: ReduceTaskViewModel
         const isHighlighted = values !== '' && (featured === undefined ? isFresh : row.word === featured)
         const area = rowHighlightBox(place, mono)
         return (
-          <FollowWordTarget key={i} keys={[row.word]} highlightBox={area}>
+          <FollowableWordClickArea key={i} keys={[row.word]} highlightBox={area}>
             <g data-word={row.word} data-fresh={isFresh || undefined}>
               {isHighlighted && followed === undefined && (
                 <>
@@ -46,7 +46,7 @@ export function ReducerKeyRows({ reduce, layout }: { reduce: ReduceTaskViewModel
               <MonospaceText text={key} className={values === '' ? ink.faintMono : ink.data} x={x} y={y} size={mono} />
               <MonospaceText text={values} className={ink.count} x={x + groups.valuesAt * cell} y={y} size={mono} />
             </g>
-          </FollowWordTarget>
+          </FollowableWordClickArea>
         )
       })}
       <MoreKeysLabel rows={placed} layout={layout} />

@@ -1,24 +1,24 @@
 import { decodeUtf8, encodeUtf8 } from '../../../../protocols/mapreduce/data/byteStrings.ts'
 import { wordCountMap } from '../../../../protocols/mapreduce/data/taskExecution.ts'
 import type { KeyValuePair, MapInputMode } from '../../../../protocols/mapreduce/state.ts'
-import { estimateTextWidth, monoCharsThatFit } from '../../../../scene/graphics/fitText.ts'
+import { countMonospaceCharsThatFit, estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import type { PixelRect, Point } from '../../../../scene/graphics/geometry.ts'
 import type { InputSplitViewModel } from '../../model/inputSplits.ts'
 import type { JobViewModel } from '../../model/jobViewModel.ts'
 import type { MapTaskViewModel } from '../../model/mapTasks.ts'
 import { valuesInReduceOrder } from '../../model/reduceTasks.ts'
-import { JOB_LINE_HEIGHT, type JobLayout, jobCellBox } from '../jobLayout.ts'
+import { JOB_TEXT_LINE_HEIGHT, type JobLayout, jobCellBox } from '../jobLayout.ts'
 import {
   ELLIPSIS_TOKEN,
   type FigureTextToken,
-  flowTextTokens,
-  type PlacedTextToken,
+  type TextTokenAtColumn,
+  textWidthInCharacters,
   tokenOfPair,
-  widthInColumns,
+  wrapTextTokensIntoLines,
 } from './flowTokens.ts'
 
 /** A text token with its pixel position in the figure. */
-export interface PositionedToken extends FigureTextToken {
+export interface TextTokenAtPixel extends FigureTextToken {
   readonly x: number
   /** The text baseline. */
   readonly y: number
@@ -34,50 +34,50 @@ export function boxTitleBaseline(box: PixelRect, { fontSizes }: JobLayout): numb
 export const boxPadding = (box: PixelRect, { zoom }: JobLayout) => Math.min(10 * zoom, Math.max(6, box.width * 0.04))
 
 /** Returns how many lines fit under the title of a box, and the line height to use if `wanted` lines are needed. */
-export function measureBoxLines(
+export function measureTextLinesInBox(
   box: PixelRect,
   layout: JobLayout,
   wanted: number,
 ): { maxLines: number; lineHeight: number } {
   const { mono } = layout.fontSizes
   const space = box.y + box.height - boxTitleBaseline(box, layout) - mono * 0.42
-  const most = Math.max(0, Math.floor(space / (mono * JOB_LINE_HEIGHT.low) + 0.05))
+  const most = Math.max(0, Math.floor(space / (mono * JOB_TEXT_LINE_HEIGHT.low) + 0.05))
   return {
     maxLines: most,
-    lineHeight: Math.min(mono * JOB_LINE_HEIGHT.high, space / Math.max(1, Math.min(most, wanted))),
+    lineHeight: Math.min(mono * JOB_TEXT_LINE_HEIGHT.high, space / Math.max(1, Math.min(most, wanted))),
   }
 }
 
 /** Returns the baseline of a split's footer, which says where the split is stored. */
-export const splitFooterBaseline = (box: PixelRect, { fontSizes }: JobLayout) =>
+export const inputSplitFooterBaseline = (box: PixelRect, { fontSizes }: JobLayout) =>
   box.y + box.height - fontSizes.text * 0.6
 
 /** Returns the lowest baseline for a split's text that leaves space for the footer. */
 export const lastBaselineAboveFooter = (box: PixelRect, layout: JobLayout) =>
-  splitFooterBaseline(box, layout) - layout.fontSizes.text * 1.2
+  inputSplitFooterBaseline(box, layout) - layout.fontSizes.text * 1.2
 
-export const showsSplitLocation = ({ hosts }: InputSplitViewModel, { hasNodes }: JobLayout) =>
+export const shouldShowInputSplitLocation = ({ hosts }: InputSplitViewModel, { hasNodes }: JobLayout) =>
   hasNodes || hosts.length === 0
 
 /** A split that has space for fewer lines above its location puts the location in its title instead. */
 const MIN_LINES_ABOVE_FOOT = 5
 
 /** Positions the words of a split's text inside its box. */
-export function layOutSplitText(
+export function layOutInputSplitText(
   split: InputSplitViewModel,
   mapFunction: MapInputMode,
   layout: JobLayout,
-): PositionedToken[] {
+): TextTokenAtPixel[] {
   const box = jobCellBox(layout, 'split', split.index)
   if (box === undefined) return []
-  const { lineHeight } = measureBoxLines(box, layout, Number.POSITIVE_INFINITY)
+  const { lineHeight } = measureTextLinesInBox(box, layout, Number.POSITIVE_INFINITY)
   const aboveFoot = Math.floor((lastBaselineAboveFooter(box, layout) - boxTitleBaseline(box, layout)) / lineHeight)
-  const keepsFoot = showsSplitLocation(split, layout) && aboveFoot >= MIN_LINES_ABOVE_FOOT
+  const keepsFoot = shouldShowInputSplitLocation(split, layout) && aboveFoot >= MIN_LINES_ABOVE_FOOT
   return layOutInBox(tokensOf(split.text, mapFunction), box, layout, keepsFoot ? aboveFoot : undefined)
 }
 
 /** Positions the pairs that map emits. Each input line starts a new line of pairs. */
-export function layOutEmittedPairs({ index, emission }: MapTaskViewModel, layout: JobLayout): PositionedToken[] {
+export function layOutEmittedPairs({ index, emission }: MapTaskViewModel, layout: JobLayout): TextTokenAtPixel[] {
   const box = jobCellBox(layout, 'map', index)
   if (box === undefined || emission === undefined || !layout.withPairs) return []
   const lines = emission.lines.filter((line) => line.length > 0).map((line) => line.map(tokenOfPair))
@@ -90,7 +90,7 @@ export function layOutTaskTextRow(
   index: number,
   box: PixelRect,
   { part, fontSizes }: JobLayout,
-): PositionedToken[] {
+): TextTokenAtPixel[] {
   const pairs = (all: readonly KeyValuePair[]) =>
     all.map(([key, value], i): FigureTextToken => {
       const text = `${key} ${value}`.trim()
@@ -112,27 +112,27 @@ export function layOutTaskTextRow(
       )
   }
   const x = box.x + estimateTextWidth('m00 ', fontSizes.mono, 'code')
-  const lineHeight = fontSizes.mono * JOB_LINE_HEIGHT.low
-  const maxColumns = monoCharsThatFit(box.x + box.width - x, fontSizes.mono)
+  const lineHeight = fontSizes.mono * JOB_TEXT_LINE_HEIGHT.low
+  const maxColumns = countMonospaceCharsThatFit(box.x + box.width - x, fontSizes.mono)
   const most = Math.max(1, Math.floor(box.height / lineHeight))
-  const lines = flowTextTokens([part === 'map' ? ofMap() : ofReduce()], maxColumns, most)
+  const lines = wrapTextTokensIntoLines([part === 'map' ? ofMap() : ofReduce()], maxColumns, most)
   return positionTokenLines(lines, { x, y: box.y + lineHeight }, lineHeight, fontSizes.mono)
 }
 
 /** Gives pixel positions to lines of tokens, whose first baseline starts at `start`. */
 export function positionTokenLines(
-  lines: readonly (readonly PlacedTextToken[])[],
+  lines: readonly (readonly TextTokenAtColumn[])[],
   start: Point,
   lineHeight: number,
   size: number,
-): PositionedToken[] {
+): TextTokenAtPixel[] {
   const cell = estimateTextWidth('0', size, 'code')
   return lines.flatMap((line, i) =>
     line.map(({ at, ...token }) => ({
       ...token,
       x: start.x + cell * at,
       y: start.y + lineHeight * i,
-      width: cell * widthInColumns(token.text),
+      width: cell * textWidthInCharacters(token.text),
     })),
   )
 }
@@ -142,14 +142,14 @@ function layOutInBox(
   box: PixelRect,
   layout: JobLayout,
   maxLines?: number,
-): PositionedToken[] {
+): TextTokenAtPixel[] {
   const { mono } = layout.fontSizes
   const pad = boxPadding(box, layout)
   // The same line height in every box keeps the pairs beside the text that they come from.
-  const { maxLines: most, lineHeight } = measureBoxLines(box, layout, Number.POSITIVE_INFINITY)
+  const { maxLines: most, lineHeight } = measureTextLinesInBox(box, layout, Number.POSITIVE_INFINITY)
   if (most < 1) return []
   const maxColumns = (box.width - 2 * pad) / estimateTextWidth('0', mono, 'code')
-  const flowed = flowTextTokens(lines, maxColumns, maxLines ?? most)
+  const flowed = wrapTextTokensIntoLines(lines, maxColumns, maxLines ?? most)
   return positionTokenLines(flowed, { x: box.x + pad, y: boxTitleBaseline(box, layout) + lineHeight }, lineHeight, mono)
 }
 

@@ -20,7 +20,7 @@ export const tokenOfPair = (pair: KeyValuePair): FigureTextToken => ({
 export const ELLIPSIS_TOKEN: FigureTextToken = { text: '…', keys: [] }
 
 /** A token with its start column, `at`, in its line. */
-export interface PlacedTextToken extends FigureTextToken {
+export interface TextTokenAtColumn extends FigureTextToken {
   readonly at: number
 }
 
@@ -35,7 +35,7 @@ const NARROW_CHARACTERS = /[()[\]", ]/
 const squeezeOf = (character = '') => (NARROW_CHARACTERS.test(character) ? SQUEEZE : 0)
 
 /** Returns the SVG `dx` attribute that narrows the punctuation, so that the text is `widthInColumns(text)` wide. */
-export function punctuationKerning(text: string, size: number): string | undefined {
+export function punctuationLetterOffsets(text: string, size: number): string | undefined {
   if (!NARROW_CHARACTERS.test(text)) return undefined
   const half = estimateTextWidth('0', size, 'code') / 2
   // SVG's `dx` has one entry for each code point.
@@ -45,7 +45,7 @@ export function punctuationKerning(text: string, size: number): string | undefin
 }
 
 /** Returns the width of a text, measured in monospace characters. */
-export function widthInColumns(text: string): number {
+export function textWidthInCharacters(text: string): number {
   const maxColumns = text.match(WIDE_CHARACTERS) ?? []
   const units = sum(maxColumns, (character) => character.length)
   const narrow = text.split(NARROW_CHARACTERS).length - 1
@@ -56,16 +56,16 @@ export function widthInColumns(text: string): number {
  * Wraps paragraphs of tokens into at most `maxLines` lines of `maxColumns` characters. Tokens that do not fit are
  * replaced by one ellipsis token that carries all their keys.
  */
-export function flowTextTokens(
+export function wrapTextTokensIntoLines(
   paragraphs: readonly (readonly FigureTextToken[])[],
   maxColumns: number,
   maxLines: number,
-): readonly (readonly PlacedTextToken[])[] {
-  const lines: PlacedTextToken[][] = []
+): readonly (readonly TextTokenAtColumn[])[] {
+  const lines: TextTokenAtColumn[][] = []
   for (const paragraph of paragraphs) {
     let end = Number.POSITIVE_INFINITY
     for (const token of paragraph.flatMap((whole) => breakLongToken(whole, maxColumns))) {
-      const width = widthInColumns(token.text)
+      const width = textWidthInCharacters(token.text)
       if (end + 1 + width > maxColumns + 0.01) {
         lines.push([])
         end = -1
@@ -80,7 +80,7 @@ export function flowTextTokens(
   const last = shown.at(-1)
   if (last === undefined) return []
   const rest = lines.slice(maxLines).flat()
-  while (last.length > 1 && endOf(last) + 2 > maxColumns) rest.push(last.pop() as PlacedTextToken)
+  while (last.length > 1 && endOf(last) + 2 > maxColumns) rest.push(last.pop() as TextTokenAtColumn)
   const [first] = last
   if (first !== undefined && endOf(last) > maxColumns - 1) {
     // A fragment of a long word fills the whole line, so shorten it to fit the ellipsis.
@@ -90,18 +90,18 @@ export function flowTextTokens(
   return shown
 }
 
-const endOf = (line: readonly PlacedTextToken[]) => {
+const endOf = (line: readonly TextTokenAtColumn[]) => {
   const last = line.at(-1)
-  return last === undefined ? -1 : last.at + widthInColumns(last.text)
+  return last === undefined ? -1 : last.at + textWidthInCharacters(last.text)
 }
 
 /** Breaks a token that is longer than a line into fragments. */
 function breakLongToken(token: FigureTextToken, maxColumns: number): readonly FigureTextToken[] {
-  if (widthInColumns(token.text) <= maxColumns) return [token]
+  if (textWidthInCharacters(token.text) <= maxColumns) return [token]
   const pieces = ['']
   for (const character of token.text) {
     const longer = `${pieces.at(-1)}${character}`
-    if (widthInColumns(longer) <= maxColumns) pieces[pieces.length - 1] = longer
+    if (textWidthInCharacters(longer) <= maxColumns) pieces[pieces.length - 1] = longer
     else pieces.push(character)
   }
   return pieces.map((text) => ({ keys: token.keys, text }))

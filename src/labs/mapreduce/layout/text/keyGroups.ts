@@ -1,10 +1,10 @@
-import type { PairValue } from '../../../../protocols/mapreduce/state.ts'
+import type { ValueOfPair } from '../../../../protocols/mapreduce/state.ts'
 import { truncateLabel } from '../../../../scene/graphics/fitText.ts'
-import { type ReducerKeyGroup, valuesInReduceOrder } from '../../model/reduceTasks.ts'
-import { widthInColumns } from './flowTokens.ts'
+import { type ReducerKeyWithValues, valuesInReduceOrder } from '../../model/reduceTasks.ts'
+import { textWidthInCharacters } from './flowTokens.ts'
 
 /** The rows of a reducer as text, such as `"rose"` and `→ [1, 3] → 4`. */
-export interface KeyGroupTexts {
+export interface ReducerRowTexts {
   readonly texts: readonly { readonly key: string; readonly values: string }[]
   /** The column at which the values of every row start. */
   readonly valuesAt: number
@@ -18,14 +18,14 @@ const MAX_LIST_SHARE = 0.6
  * Formats rows for lines of `maxColumns` characters. If a row does not fit, the result of reduce is dropped before any
  * value is.
  */
-export function formatKeyGroups(rows: readonly ReducerKeyGroup[], maxColumns: number): KeyGroupTexts {
-  const widest = (texts: readonly string[]) => Math.max(0, ...texts.map(widthInColumns))
+export function formatReducerRows(rows: readonly ReducerKeyWithValues[], maxColumns: number): ReducerRowTexts {
+  const widest = (texts: readonly string[]) => Math.max(0, ...texts.map(textWidthInCharacters))
   const lists = rows.map((row) => formatValues(row, maxColumns))
   const keyWidth = Math.min(
     widest(rows.map(({ word }) => `"${word}"`)),
     maxColumns - GAP - Math.min(widest(lists), maxColumns * MAX_LIST_SHARE),
   )
-  const keyLength = Math.max(2, Math.floor(keyWidth - widthInColumns('""') + 0.01))
+  const keyLength = Math.max(2, Math.floor(keyWidth - textWidthInCharacters('""') + 0.01))
   const valuesAt = keyWidth + GAP
   return {
     valuesAt,
@@ -36,17 +36,17 @@ export function formatKeyGroups(rows: readonly ReducerKeyGroup[], maxColumns: nu
   }
 }
 
-function formatValues(row: ReducerKeyGroup, maxColumns: number): string {
+function formatValues(row: ReducerKeyWithValues, maxColumns: number): string {
   const values = valuesInReduceOrder(row)
   if (values.length === 0) return ''
   const list = `→ [${values.join(', ')}]`
   const candidates = row.sum === undefined ? [list] : [`${list} → ${row.sum}`, list]
-  const fitting = candidates.find((text) => widthInColumns(text) <= maxColumns + 0.01)
-  return fitting ?? `→ [${formatValuesToFit(values, Math.floor(maxColumns - widthInColumns('→ []')))}]`
+  const fitting = candidates.find((text) => textWidthInCharacters(text) <= maxColumns + 0.01)
+  return fitting ?? `→ [${formatValuesToFit(values, Math.floor(maxColumns - textWidthInCharacters('→ []')))}]`
 }
 
 /** Joins as many whole values with commas as fit into `limit` characters. An ellipsis replaces the rest. */
-export function formatValuesToFit(values: readonly PairValue[], limit: number): string {
+export function formatValuesToFit(values: readonly ValueOfPair[], limit: number): string {
   const all = values.join(', ')
   if (all.length <= limit) return all
   let shown = ''

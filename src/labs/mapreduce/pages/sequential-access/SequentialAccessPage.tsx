@@ -3,26 +3,26 @@ import { ChartPanel } from '../../../../ui/chart/ChartPanel.tsx'
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
 import { PageNarration } from '../../../../ui/narration/Narration.tsx'
 import { typedKeys } from '../../../../ui/page/collections.ts'
-import { formatByteSize, formatHumanDuration, formatLargeNumber } from '../../../../ui/page/formatQuantities.ts'
+import { formatByteSize, formatLargeNumber, formatReadableDuration } from '../../../../ui/page/formatQuantities.ts'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import {
   countUpdatedRecords,
+  type DatabaseUpdateWorkload,
+  DISK_SEEKS_PER_UPDATE,
   randomAccessSeconds,
-  SEEKS_PER_UPDATE,
   sequentialScanSeconds,
-  type UpdateWorkload,
 } from './accessTimes.ts'
 import { buildAccessTimeChart } from './chart.ts'
 import { describeAccessTimes } from './comparisonText.ts'
 import styles from './SequentialAccessPage.module.css'
-import { UPDATE_WORKLOAD_FIELDS, updateWorkloadUrl } from './urlState.ts'
+import { DATABASE_WORKLOAD_FIELDS, databaseWorkloadUrlCodec } from './urlState.ts'
 
 /**
  * Compares sequential with random access (R7): updating some records in place, or reading and rewriting all of them.
  */
 export function SequentialAccessPage(props: LabPageProps) {
-  const [update, set] = usePageState(props, updateWorkloadUrl, 'silent')
+  const [update, set] = usePageState(props, databaseWorkloadUrlCodec, 'silent')
   const chart = useMemo(() => buildAccessTimeChart(update), [update])
   const { records, bytes, seek_ms, rate_mb_s, percent } = update
   const all = formatByteSize(records * bytes)
@@ -30,10 +30,10 @@ export function SequentialAccessPage(props: LabPageProps) {
     <div className={styles.page} data-projected>
       <form data-aside className={styles.setup} aria-label="Parameters" noValidate onSubmit={(e) => e.preventDefault()}>
         <h1>Sequential vs. random access</h1>
-        {typedKeys(UPDATE_WORKLOAD_FIELDS).map((name) => (
+        {typedKeys(DATABASE_WORKLOAD_FIELDS).map((name) => (
           <NumberField
             key={name}
-            field={UPDATE_WORKLOAD_FIELDS[name]}
+            field={DATABASE_WORKLOAD_FIELDS[name]}
             value={update[name]}
             onChange={(to) => set({ [name]: to })}
           />
@@ -55,17 +55,17 @@ export function SequentialAccessPage(props: LabPageProps) {
             <tr data-way="seek">
               <th scope="row">Random access</th>
               <td>
-                {formatLargeNumber(countUpdatedRecords(update))} updates × ({SEEKS_PER_UPDATE} seeks ×{' '}
+                {formatLargeNumber(countUpdatedRecords(update))} updates × ({DISK_SEEKS_PER_UPDATE} seeks ×{' '}
                 {formatChartNumber(seek_ms)} ms + time to read and write one record)
               </td>
-              <td>{formatHumanDuration(randomAccessSeconds(update))}</td>
+              <td>{formatReadableDuration(randomAccessSeconds(update))}</td>
             </tr>
             <tr data-way="scan">
               <th scope="row">Sequential scan</th>
               <td>
                 2 × {all} / {formatChartNumber(rate_mb_s)} MB/s (read everything, then write everything)
               </td>
-              <td>{formatHumanDuration(sequentialScanSeconds(update))}</td>
+              <td>{formatReadableDuration(sequentialScanSeconds(update))}</td>
             </tr>
           </tbody>
         </table>
@@ -84,7 +84,7 @@ function NumberField({
   value,
   onChange,
 }: {
-  field: (typeof UPDATE_WORKLOAD_FIELDS)[keyof UpdateWorkload]
+  field: (typeof DATABASE_WORKLOAD_FIELDS)[keyof DatabaseUpdateWorkload]
   value: number
   onChange(to: number): void
 }) {

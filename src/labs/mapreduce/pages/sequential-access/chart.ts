@@ -1,6 +1,11 @@
 import type { ChartModel, ChartPoint } from '../../../../ui/chart/chartModel.ts'
 import { createVerticalLine } from '../../../../ui/chart/chartModel.ts'
-import { breakEvenPercent, randomAccessSeconds, sequentialScanSeconds, type UpdateWorkload } from './accessTimes.ts'
+import {
+  breakEvenPercent,
+  type DatabaseUpdateWorkload,
+  randomAccessSeconds,
+  sequentialScanSeconds,
+} from './accessTimes.ts'
 import { MIN_UPDATED_PERCENT } from './urlState.ts'
 
 /** Six sample points per power of ten. */
@@ -13,9 +18,9 @@ const PERCENTS = [0, 1, 2, 3, 4, 5]
  * Charts the time of both access methods against the percentage of updated records. Vertical lines mark the user's
  * setting and the break-even point.
  */
-export function buildAccessTimeChart(update: UpdateWorkload): ChartModel {
+export function buildAccessTimeChart(update: DatabaseUpdateWorkload): ChartModel {
   const percents = [...new Set([...PERCENTS, update.percent])].sort((a, b) => a - b)
-  const hours = (of: (update: UpdateWorkload) => number): readonly ChartPoint[] =>
+  const hours = (of: (update: DatabaseUpdateWorkload) => number): readonly ChartPoint[] =>
     percents.map((percent) => [percent, of({ ...update, percent }) / 3600])
   const breakEven = breakEvenPercent(update)
   return {

@@ -1,5 +1,5 @@
-import { defineUrlState } from '../../../../ui/page/urlCodec.ts'
-import type { UpdateWorkload } from './accessTimes.ts'
+import { createUrlCodecFromFields } from '../../../../ui/page/urlCodec.ts'
+import type { DatabaseUpdateWorkload } from './accessTimes.ts'
 
 /** The smallest percentage of updated records that the chart shows. */
 export const MIN_UPDATED_PERCENT = 0.0001
@@ -14,7 +14,7 @@ function workloadField(title: string, min: number, max: number, defaultValue: nu
 }
 
 /** The fields in display order. The defaults are Doug Cutting's example: one terabyte, of which one percent changes. */
-export const UPDATE_WORKLOAD_FIELDS = {
+export const DATABASE_WORKLOAD_FIELDS = {
   records: workloadField('Number of records', 1, 1e15, 1e10),
   bytes: workloadField('Record size (bytes)', 1, 1e9, 100),
   percent: workloadField('Records updated (%)', MIN_UPDATED_PERCENT, 100, 1),
@@ -22,4 +22,4 @@ export const UPDATE_WORKLOAD_FIELDS = {
   rate_mb_s: workloadField('Transfer rate (MB/s)', 0.1, 1e6, 100),
 }
 
-export const updateWorkloadUrl = defineUrlState<UpdateWorkload>(UPDATE_WORKLOAD_FIELDS)
+export const databaseWorkloadUrlCodec = createUrlCodecFromFields<DatabaseUpdateWorkload>(DATABASE_WORKLOAD_FIELDS)

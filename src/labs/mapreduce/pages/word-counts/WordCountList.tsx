@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
-import { barScaleLimit, type RankedWord } from './counting/wordTables.ts'
+import { barChartAxisMaximum, type RankedWord } from './counting/wordTables.ts'
 import styles from './WordCountList.module.css'
 import { WordRankMinimap } from './WordRankMinimap.tsx'
 
@@ -41,7 +41,7 @@ export function WordCountList({
     chosenIndex >= 0 &&
     (chosenIndex * ROW_HEIGHT_PX < top - ROW_HEIGHT_PX / 2 ||
       (chosenIndex + 1) * ROW_HEIGHT_PX > top + height - PINNED_HEIGHT_PX + ROW_HEIGHT_PX / 2)
-  const scale = barScaleLimit(shown.reduce((max, { count }) => Math.max(max, count), 1))
+  const scale = barChartAxisMaximum(shown.reduce((max, { count }) => Math.max(max, count), 1))
   const goTo = (index: number) => {
     const { current } = box
     if (current === null) return

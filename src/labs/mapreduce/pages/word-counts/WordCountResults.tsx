@@ -12,12 +12,12 @@ import {
   sortRankedWords,
   type WordMatchingMode,
 } from './counting/wordTables.ts'
-import { SplitOccurrenceStrip } from './SplitOccurrenceStrip.tsx'
 import { simulateWordCount } from './simulateText.ts'
 import { type TextWithWordCounts, useWordSearch } from './useWordCounts.ts'
 import { WordCountList } from './WordCountList.tsx'
 import styles from './WordCountResults.module.css'
 import { WordDetailsPane } from './WordDetailsPane.tsx'
+import { WordOccurrencesBySplitChart } from './WordOccurrencesBySplitChart.tsx'
 
 const MODES = { asTheyStand: 'Exact words', plain: 'Ignore case and punctuation' } as const
 const ORDERS = { count: 'By count', alphabet: 'A to Z' } as const
@@ -143,7 +143,7 @@ export function WordCountResults({
             />
           </aside>
           <section className={styles.strip} aria-label="Input splits">
-            <SplitOccurrenceStrip
+            <WordOccurrencesBySplitChart
               word={chosen.word}
               count={chosen.count}
               reducer={reducer}

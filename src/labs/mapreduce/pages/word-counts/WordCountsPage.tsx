@@ -4,9 +4,9 @@ import { Button } from '../../../../ui/controls/Button.tsx'
 import { useUrlState } from '../../../../ui/page/useUrlState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import type { WordMatchingMode } from './counting/wordTables.ts'
-import { parseWordCountInput, urlSegmentForFile, urlSegmentForOpenJob, type WordCountInput } from './inputUrl.ts'
+import { parseWordCountInput, urlSegmentForCurrentJob, urlSegmentForFile, type WordCountInput } from './inputUrl.ts'
 import { JobOutputTable } from './JobOutputTable.tsx'
-import { simulateStartOfFile } from './simulateText.ts'
+import { simulateWordCountOnFileStart } from './simulateText.ts'
 import { type TextWithWordCounts, useWordCounts } from './useWordCounts.ts'
 import { WordCountResults } from './WordCountResults.tsx'
 import styles from './WordCountsPage.module.css'
@@ -39,7 +39,7 @@ function formatUrlState({ text, mode, word }: UrlState): string {
 /** The page that counts the words of a whole text and shows where each word occurs. */
 export function WordCountsPage({ lab, urlState, saveUrlState }: LabPageProps) {
   // If the URL names no text, use the text of the open scenario and write it into the URL.
-  const [open] = useState(urlSegmentForOpenJob)
+  const [open] = useState(urlSegmentForCurrentJob)
   const segment = urlState || open
   useEffect(() => {
     if (segment !== urlState) saveUrlState(segment)
@@ -101,7 +101,7 @@ function ConfirmThenCount({ input, picker, children }: CountingProps) {
         <Button weight="solid" onClick={() => setState('counts')}>
           Count all words
         </Button>
-        {file && <Button onClick={() => void simulateStartOfFile(file)}>Step through the first lines</Button>}
+        {file && <Button onClick={() => void simulateWordCountOnFileStart(file)}>Step through the first lines</Button>}
         {picker}
       </MessageScreen>
     )

@@ -1,6 +1,6 @@
 import { CircleCheck, CircleDashed, CircleX } from 'lucide-react'
 import { useMemo } from 'react'
-import { normalizeWords } from '../../../../protocols/mapreduce/data/normalizeWords.ts'
+import { splitIntoNormalizedWords } from '../../../../protocols/mapreduce/data/normalizeWords.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import type { WordOccurrence, WordSearchResult } from './counting/wordSearch.ts'
 import {
@@ -101,7 +101,7 @@ function Spellings({
   words,
 }: Pick<Parameters<typeof WordDetailsPane>[0], 'word' | 'mode' | 'words'>) {
   const { forms, all } = useMemo(() => {
-    const [plain, ...more] = normalizeWords(word)
+    const [plain, ...more] = splitIntoNormalizedWords(word)
     const counted =
       more.length === 0 ? words.plain.find((item) => item.word === (mode === 'plain' ? word : plain)) : undefined
     const forms = (counted?.forms ?? []).map(([place, times]) => [words.asTheyStand[place]?.word, times] as const)

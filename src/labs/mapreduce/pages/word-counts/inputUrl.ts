@@ -84,7 +84,7 @@ function tryPack(content: object): string {
 }
 
 /** Returns the URL segment for the open word count scenario, or an empty string if none is open. */
-export function urlSegmentForOpenJob(): string {
+export function urlSegmentForCurrentJob(): string {
   const scenario = useSession.getState().opened?.scenario
   const isCounted = scenario?.lab === 'mapreduce' && isWordCountJob(scenario.config as MapReduceConfig)
   return isCounted ? urlSegmentForJob(scenario) : ''

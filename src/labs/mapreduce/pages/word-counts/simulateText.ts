@@ -1,6 +1,6 @@
 import { decodeTextFile } from '../../../../engine/text/decode.ts'
 import type { MapReduceConfig } from '../../../../protocols/mapreduce/config.ts'
-import { showErrorNotice, UNTIL_NAVIGATION } from '../../../../store/notices.ts'
+import { SHOW_UNTIL_NAVIGATION, showErrorNotice } from '../../../../store/notices.ts'
 import { formatLink } from '../../../../store/url/link.ts'
 import { createScenarioFromText, truncateToFitFigure } from '../../textScenario.ts'
 import type { WordMatchingMode } from './counting/wordTables.ts'
@@ -22,9 +22,9 @@ export function simulateWordCount(title: string, text: string, words: WordMatchi
 const HEAD_BYTES = 8192
 
 /** Opens a simulated word count job on the first lines of a file. */
-export async function simulateStartOfFile(file: File): Promise<void> {
+export async function simulateWordCountOnFileStart(file: File): Promise<void> {
   const refuse = (why: string) =>
-    void showErrorNotice(`Cannot count the words in ${file.name}`, [why], UNTIL_NAVIGATION)
+    void showErrorNotice(`Cannot count the words in ${file.name}`, [why], SHOW_UNTIL_NAVIGATION)
   try {
     const decoded = decodeTextFile(new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer()))
     if (!decoded.ok) return refuse(`The file ${decoded.why}.`)

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { type CountableText, openTextForCounting } from './counting/openText.ts'
+import { openTextForCounting, type TextPreparedForCounting } from './counting/openText.ts'
 import { WordCountWorkerPool } from './counting/WordCountWorkerPool.ts'
 import type { WordSearchResult } from './counting/wordSearch.ts'
 import type { WordCountTables, WordMatchingMode } from './counting/wordTables.ts'
@@ -7,7 +7,7 @@ import type { WordCountInput } from './inputUrl.ts'
 
 /** A text with its word counts, and the workers that can search it. */
 export interface TextWithWordCounts {
-  readonly text: CountableText
+  readonly text: TextPreparedForCounting
   readonly words: WordCountTables
   readonly workers: WordCountWorkerPool
 }

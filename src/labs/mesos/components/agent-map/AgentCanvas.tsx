@@ -3,7 +3,7 @@ import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { readThemeColors, useCanvasRepaintKey } from '../../../../ui/stage/canvasTheme.ts'
 import { useFigureZoom } from '../../../../ui/stage/zoom/figureZoom.ts'
 import type { FrameworkStyle } from '../../model/frameworkStyle.ts'
-import type { AgentCell } from './cells.ts'
+import type { AgentMapCell } from './cells.ts'
 import type { AgentGrid } from './grid.ts'
 import { AGENT_MAP_COLOR_TOKENS, paintAgentMap } from './paintAgents.ts'
 
@@ -14,7 +14,7 @@ export const AgentCanvas = memo(function AgentCanvas({
   identities,
   size: { width, height },
 }: {
-  cells: readonly AgentCell[]
+  cells: readonly AgentMapCell[]
   grid: AgentGrid
   identities: ReadonlyMap<string, FrameworkStyle>
   size: ElementSize

@@ -4,7 +4,7 @@ import type { FrameworkStyle } from '../../model/frameworkStyle.ts'
 import { AgentCanvas } from './AgentCanvas.tsx'
 import { AgentCellOutline } from './AgentCellOutline.tsx'
 import styles from './AgentMap.module.css'
-import type { AgentCell } from './cells.ts'
+import type { AgentMapCell } from './cells.ts'
 import { findAgentCellAt, layOutAgentGrid } from './grid.ts'
 import { describeAgentCell, describeAgentMap } from './summary.ts'
 
@@ -19,7 +19,7 @@ export function AgentMap({
   selected,
   onChoose,
 }: {
-  cells: readonly AgentCell[]
+  cells: readonly AgentMapCell[]
   identities: ReadonlyMap<string, FrameworkStyle>
   size: ElementSize
   selected: string | undefined

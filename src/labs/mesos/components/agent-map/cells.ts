@@ -1,16 +1,16 @@
 import type { World } from '../../../../engine/kernel/world.ts'
 import { leadingMasterState } from '../../../../protocols/mesos/leader.ts'
 import {
-  isOfferable,
+  isLargeEnoughToOffer,
   type ResourceKind,
   resourceAmount,
   resourceKindsOf,
   resourcesFit,
 } from '../../../../protocols/mesos/resources.ts'
-import type { AgentEntry, MesosMasterState, MesosState } from '../../../../protocols/mesos/state.ts'
+import type { AgentTrackedByMaster, MesosMasterState, MesosNodeState } from '../../../../protocols/mesos/state.ts'
 
 /** The view model of one agent in the map. Shares are fractions (0 to 1) of the agent's most heavily used resource. */
-export interface AgentCell {
+export interface AgentMapCell {
   readonly name: string
   readonly status: 'member' | 'joining' | 'down'
   /** The share that each framework's tasks use, largest first. */
@@ -22,7 +22,7 @@ export interface AgentCell {
 }
 
 /** Returns the agents as the master's allocation state records them, in the order of `names`. */
-export function buildAgentCells(world: World<MesosState>, names: readonly string[]): AgentCell[] {
+export function buildAgentMapCells(world: World<MesosNodeState>, names: readonly string[]): AgentMapCell[] {
   const master = leadingMasterState(world)
   const offeredTo = getOfferRecipients(master)
   const filters = Object.entries(master.frameworks).filter(([, { state }]) => state === 'active')
@@ -32,7 +32,7 @@ export function buildAgentCells(world: World<MesosState>, names: readonly string
     if (entry?.state !== 'active') return { name, status, held: [], offered: 0, offeredTo: [], declinedBy: [] }
     const declined = filters.filter(
       ([, framework]) =>
-        isOfferable(entry.free) && framework.filters[name]?.some((filter) => resourcesFit(entry.free, filter)),
+        isLargeEnoughToOffer(entry.free) && framework.filters[name]?.some((filter) => resourcesFit(entry.free, filter)),
     )
     const kind = findScarcestResource(entry)
     return {
@@ -59,14 +59,14 @@ function getOfferRecipients({ offers }: MesosMasterState): Map<string, string[]>
 }
 
 /** Returns the resource with the smallest free fraction. */
-function findScarcestResource({ free, total }: AgentEntry): ResourceKind {
+function findScarcestResource({ free, total }: AgentTrackedByMaster): ResourceKind {
   const left = (kind: ResourceKind) => resourceAmount(free, kind) / resourceAmount(total, kind)
   return resourceKindsOf(total)
     .filter((kind) => resourceAmount(total, kind) > 0)
     .reduce((least, kind) => (left(kind) < left(least) ? kind : least))
 }
 
-function getFrameworkShares({ tasks, total }: AgentEntry, kind: ResourceKind): AgentCell['held'] {
+function getFrameworkShares({ tasks, total }: AgentTrackedByMaster, kind: ResourceKind): AgentMapCell['held'] {
   const shares = new Map<string, number>()
   for (const task of tasks) {
     const share = resourceAmount(task, kind) / resourceAmount(total, kind)

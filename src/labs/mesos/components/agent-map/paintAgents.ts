@@ -1,7 +1,7 @@
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 import type { FrameworkStyle } from '../../model/frameworkStyle.ts'
 import { getColorAndPattern } from '../../model/frameworkStyle.ts'
-import type { AgentCell } from './cells.ts'
+import type { AgentMapCell } from './cells.ts'
 import { type AgentGrid, getAgentCellBox } from './grid.ts'
 
 /** The CSS color tokens that the map uses. */
@@ -40,7 +40,7 @@ const MIN_LETTERED_SHARE = 0.75
  */
 export function paintAgentMap(
   context: CanvasRenderingContext2D,
-  cells: readonly AgentCell[],
+  cells: readonly AgentMapCell[],
   grid: AgentGrid,
   identities: ReadonlyMap<string, FrameworkStyle>,
   colors: Colors,
@@ -90,7 +90,7 @@ function stroke(context: CanvasRenderingContext2D, path: Path2D, color: string):
  */
 function paintLetters(
   context: CanvasRenderingContext2D,
-  cells: readonly AgentCell[],
+  cells: readonly AgentMapCell[],
   grid: AgentGrid,
   identities: ReadonlyMap<string, FrameworkStyle>,
   colors: Colors,

@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import type { Address } from '../../../../engine/kernel/role.ts'
 import type { World } from '../../../../engine/kernel/world.ts'
-import type { MesosState } from '../../../../protocols/mesos/state.ts'
+import type { MesosNodeState } from '../../../../protocols/mesos/state.ts'
 import { type Point, rectContains } from '../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import type { AgentMapLayout, MesosStageLayout } from '../../layout/stageLayout.ts'
@@ -9,7 +9,7 @@ import { getAllFrameworkStyles } from '../../model/frameworkStyle.ts'
 import { AgentCanvas } from './AgentCanvas.tsx'
 import { AgentCellOutline } from './AgentCellOutline.tsx'
 import styles from './agents.module.css'
-import { buildAgentCells } from './cells.ts'
+import { buildAgentMapCells } from './cells.ts'
 import { findAgentCellAt } from './grid.ts'
 import { describeAgentCell, describeAgentMap } from './summary.ts'
 
@@ -21,11 +21,11 @@ export function AgentMapBackground({
   squares: { grid, names },
   size,
 }: {
-  world: World<MesosState>
+  world: World<MesosNodeState>
   squares: AgentMapLayout
   size: ElementSize
 }) {
-  const cells = useMemo(() => buildAgentCells(world, names), [world, names])
+  const cells = useMemo(() => buildAgentMapCells(world, names), [world, names])
   const identities = useMemo(() => getAllFrameworkStyles(world), [world])
   return <AgentCanvas cells={cells} grid={grid} identities={identities} size={size} />
 }
@@ -37,7 +37,7 @@ export function AgentMapSummary({
   zoom,
   undrawn,
 }: {
-  world: World<MesosState>
+  world: World<MesosNodeState>
   squares: AgentMapLayout
   zoom: number
   /** The number of messages that are not drawn. */
@@ -47,7 +47,7 @@ export function AgentMapSummary({
   if (width < 600 * zoom) return null
   return (
     <text className={styles.count} x={x + width} y={y - 9 * zoom} fontSize={13 * zoom} textAnchor="end">
-      {describeAgentMap(buildAgentCells(world, names))}
+      {describeAgentMap(buildAgentMapCells(world, names))}
       {undrawn > 0 && ` · ${undrawn.toLocaleString('en')} messages in flight`}
     </text>
   )
@@ -63,7 +63,7 @@ export function AgentMapOutlines({
   active,
   selected,
 }: {
-  world: World<MesosState>
+  world: World<MesosNodeState>
   squares: AgentMapLayout
   active: readonly Address[]
   selected: Address | undefined
@@ -75,7 +75,7 @@ export function AgentMapOutlines({
   return outlines.flatMap(({ name, kind }) => {
     const index = indexOf.get(String(name))
     if (index === undefined) return []
-    const words = buildAgentCells(world, [String(name)])
+    const words = buildAgentMapCells(world, [String(name)])
       .map(describeAgentCell)
       .join()
     const shown = { grid, index, name: String(name), words, kind }

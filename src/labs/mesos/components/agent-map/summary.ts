@@ -1,27 +1,27 @@
 import { formatShortList } from '../../../../protocols/mesos/messages.ts'
 import { formatResourceShare } from '../../../../protocols/mesos/resources.ts'
-import type { AgentCell } from './cells.ts'
+import type { AgentMapCell } from './cells.ts'
 
 /** The categories in which agents are counted. Each agent is in exactly one. */
 const AGENT_CELL_STATES = ['allocated', 'offered', 'declined', 'idle', 'joining', 'down'] as const
-export type AgentCellState = (typeof AGENT_CELL_STATES)[number]
+export type AgentCellCategory = (typeof AGENT_CELL_STATES)[number]
 
 /** A registered agent with tasks always counts as allocated. An agent without tasks is offered, declined or idle. */
-export function getAgentCellState({ status, held, offered, declinedBy }: AgentCell): AgentCellState {
+export function getAgentCellCategory({ status, held, offered, declinedBy }: AgentMapCell): AgentCellCategory {
   if (status !== 'member') return status
   if (held.length > 0) return 'allocated'
   if (offered > 0) return 'offered'
   return declinedBy.length > 0 ? 'declined' : 'idle'
 }
 
-function countAgentCellStates(cells: readonly AgentCell[]): Readonly<Record<AgentCellState, number>> {
+function countAgentCellStates(cells: readonly AgentMapCell[]): Readonly<Record<AgentCellCategory, number>> {
   const counts = { allocated: 0, offered: 0, declined: 0, idle: 0, joining: 0, down: 0 }
-  for (const cell of cells) counts[getAgentCellState(cell)]++
+  for (const cell of cells) counts[getAgentCellCategory(cell)]++
   return counts
 }
 
 /** Describes an agent in one line: "S17: 50% used by Hadoop, 25% used by MPI, offered to Spark". */
-export function describeAgentCell(cell: AgentCell): string {
+export function describeAgentCell(cell: AgentMapCell): string {
   const { name, status, held, offeredTo, declinedBy } = cell
   if (status !== 'member') return `${name}: ${status === 'down' ? 'down' : 'not registered'}`
   const parts = [
@@ -33,7 +33,7 @@ export function describeAgentCell(cell: AgentCell): string {
 }
 
 /** Summarizes all agents in one line: "100 agents: 52 allocated, 40 offered, 8 idle". */
-export function describeAgentMap(cells: readonly AgentCell[]): string {
+export function describeAgentMap(cells: readonly AgentMapCell[]): string {
   const counts = countAgentCellStates(cells)
   const parts = AGENT_CELL_STATES.flatMap((state) =>
     counts[state] === 0 ? [] : [`${counts[state].toLocaleString('en')} ${state}`],

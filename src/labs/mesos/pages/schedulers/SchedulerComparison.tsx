@@ -4,9 +4,9 @@ import { WORKLOAD_FRAMEWORKS } from '../../../../experiments/mesos/schedulerWork
 import { PageNarration } from '../../../../ui/narration/Narration.tsx'
 import { explainSchedulerWorkload, narrateSchedulerRuns } from './narration.ts'
 import styles from './SchedulerComparison.module.css'
+import { SchedulerComparisonRow } from './SchedulerComparisonRow.tsx'
 import marks from './SchedulerGantt.module.css'
-import { getWorkloadFrameworkFill } from './SchedulerGantt.tsx'
-import { SchedulerRunRow } from './SchedulerRunRow.tsx'
+import { getFrameworkFillByName } from './SchedulerGantt.tsx'
 import { SchedulersTimeline } from './SchedulersTimeline.tsx'
 
 /** Shows several runs of the same workload, one below the other, with a shared playhead. */
@@ -46,7 +46,7 @@ export function SchedulerComparison({
       </header>
       <div className={styles.rows}>
         {outcomes?.map((outcome) => (
-          <SchedulerRunRow
+          <SchedulerComparisonRow
             key={`${outcome.scheduler} ${outcome.load}`}
             outcome={outcome}
             outcomes={outcomes}
@@ -67,7 +67,7 @@ function SchedulerGanttLegend({ outcomes }: { outcomes: readonly SchedulerRunRes
     <ul className={styles.legend}>
       {WORKLOAD_FRAMEWORKS.map((name) => (
         <li key={name}>
-          <Sample fill={getWorkloadFrameworkFill(name)} />
+          <Sample fill={getFrameworkFillByName(name)} />
           {name}
         </li>
       ))}
@@ -90,7 +90,7 @@ function SchedulerGanttLegend({ outcomes }: { outcomes: readonly SchedulerRunRes
         </li>
       )}
       <li>
-        <Sample className={marks.waiting} fill={getWorkloadFrameworkFill('Hadoop')} />
+        <Sample className={marks.waiting} fill={getFrameworkFillByName('Hadoop')} />
         Queued tasks (below line)
       </li>
     </ul>

@@ -4,7 +4,7 @@ import { WORKLOAD_FRAMEWORKS } from '../../../../experiments/mesos/schedulerWork
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { getFrameworkFill } from '../../model/frameworkStyle.ts'
 import styles from './SchedulerGantt.module.css'
-import { findWastedIdleSpans, getSchedulerEventTimes, getSchedulerSnapshot } from './snapshot.ts'
+import { findWastedCapacityPeriods, getSchedulerEventTimes, getSchedulerSnapshot } from './snapshot.ts'
 
 /** The scale of a Gantt chart. Machines are drawn above the baseline and queued tasks below it. */
 export interface SchedulerGanttScale {
@@ -19,7 +19,7 @@ const TOP = 8
 const GAP = 1.5
 
 /** Returns a framework's fill, which is the same as in the lab's main figure. */
-export const getWorkloadFrameworkFill = (name: string) =>
+export const getFrameworkFillByName = (name: string) =>
   getFrameworkFill({ look: (WORKLOAD_FRAMEWORKS as readonly string[]).indexOf(name) })
 
 /** Returns one scale for all runs, so that their durations and queue lengths can be compared visually. */
@@ -67,7 +67,7 @@ export function SchedulerGantt({
 const Bars = memo(({ outcome, scale }: { outcome: SchedulerRunResult; scale: SchedulerGanttScale }) => {
   const { x, machine: high } = scale
   const { machines, tasks, locked, conflicts, figures, scheduler } = outcome
-  const idleSpans = useMemo(() => findWastedIdleSpans(outcome), [outcome])
+  const idleSpans = useMemo(() => findWastedCapacityPeriods(outcome), [outcome])
   const y = (name: string) => TOP + machines.indexOf(name) * high
   const line = TOP + machines.length * high
   const end = x(figures.makespan_s * 1e6)
@@ -85,7 +85,7 @@ const Bars = memo(({ outcome, scale }: { outcome: SchedulerRunResult; scale: Sch
         <rect
           key={`${task.machine} ${task.from_us}`}
           {...box(task.from_us, task.to_us, y(task.machine))}
-          fill={getWorkloadFrameworkFill(task.framework)}
+          fill={getFrameworkFillByName(task.framework)}
         />
       ))}
       {locked.map((span) => (
@@ -140,7 +140,7 @@ function QueuedTasks({
           y={y - height}
           width={scale.x(to_us) - scale.x(from_us)}
           height={height}
-          fill={getWorkloadFrameworkFill(name)}
+          fill={getFrameworkFillByName(name)}
         />
       )
     })

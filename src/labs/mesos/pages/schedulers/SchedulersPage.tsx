@@ -1,16 +1,16 @@
-import { SCHEDULER_LOAD_NAMES, type SchedulerLoadName } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import { SCHEDULER_JOB_MIX_NAMES, type SchedulerJobMixName } from '../../../../experiments/mesos/schedulerWorkloads.ts'
 import { LabeledSelect } from '../../../../ui/controls/LabeledSelect.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { SchedulerComparison } from './SchedulerComparison.tsx'
 import { schedulersUrl } from './urlState.ts'
-import { SCHEDULER_RUNS_BY_WORKLOAD, useSchedulerOutcomes } from './useSchedulerOutcomes.ts'
+import { SCHEDULER_RUNS_BY_WORKLOAD, useSchedulerRunResults } from './useSchedulerRunResults.ts'
 
 const INVALID_URL_NOTICE = {
-  advice: `The workload must be one of ${SCHEDULER_LOAD_NAMES.join(', ')}. The time is given in seconds.`,
+  advice: `The workload must be one of ${SCHEDULER_JOB_MIX_NAMES.join(', ')}. The time is given in seconds.`,
 }
 
-const WORKLOAD_LABELS: Readonly<Record<SchedulerLoadName, string>> = {
+const WORKLOAD_LABELS: Readonly<Record<SchedulerJobMixName, string>> = {
   bursts: 'Bursty',
   even: 'Even',
   slow: 'Bursty, MPI decides slowly',
@@ -19,7 +19,7 @@ const WORKLOAD_LABELS: Readonly<Record<SchedulerLoadName, string>> = {
 /** Compares four scheduler architectures on one workload (CS162 slides 48 to 57). */
 export function SchedulersPage(props: LabPageProps) {
   const [{ load, now_us }, set] = usePageState(props, schedulersUrl, INVALID_URL_NOTICE)
-  const outcomes = useSchedulerOutcomes(SCHEDULER_RUNS_BY_WORKLOAD[load])
+  const outcomes = useSchedulerRunResults(SCHEDULER_RUNS_BY_WORKLOAD[load])
   return (
     <SchedulerComparison
       title="Four scheduler architectures"

@@ -1,8 +1,8 @@
 import { useMemo } from 'react'
-import type { ScheduledTaskRun, SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
-import { getSchedulerLoad } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import type { SchedulerRunResult, TaskExecutionInterval } from '../../../../experiments/mesos/runScheduler.ts'
+import { getSchedulerJobMix } from '../../../../experiments/mesos/schedulerWorkloads.ts'
 import { PlayButton } from '../../../../ui/controls/PlayButton.tsx'
-import { StepButtons } from '../../../../ui/controls/StepButtons.tsx'
+import { TimelineNavigationButtons } from '../../../../ui/controls/TimelineNavigationButtons.tsx'
 import { usePagePlayback } from '../../../../ui/page/usePagePlayback.ts'
 import styles from './SchedulersTimeline.module.css'
 import { getSchedulerEventTimes } from './snapshot.ts'
@@ -23,7 +23,7 @@ export function SchedulersTimeline({
   onGo: (to_us: number) => void
 }) {
   const stops = useMemo(() => getSchedulerEventTimes(outcomes), [outcomes])
-  const arrivals = getSchedulerLoad(outcomes[0]?.load ?? 'bursts').bursts.map(({ at_s }) => at_s * 1e6)
+  const arrivals = getSchedulerJobMix(outcomes[0]?.load ?? 'bursts').bursts.map(({ at_s }) => at_s * 1e6)
   const { moves, playing, goTo } = usePagePlayback(
     { stops, milestones: arrivals, now: now_us, last: last_us },
     STOP_DURATION_ms,
@@ -31,7 +31,7 @@ export function SchedulersTimeline({
   )
   const tasks = outcomes[0]?.tasks ?? []
   /** The runs may split the same work into different numbers of tasks, so list each distinct count. */
-  const count = (predicate: (task: ScheduledTaskRun) => boolean, separator: string) =>
+  const count = (predicate: (task: TaskExecutionInterval) => boolean, separator: string) =>
     [...new Set(outcomes.map((outcome) => outcome.tasks.filter(predicate).length))].join(separator)
   const work_s = tasks.reduce((sum, { from_us, to_us }) => sum + to_us - from_us, 0) / 1e6
   return (
@@ -40,9 +40,9 @@ export function SchedulersTimeline({
         <p>
           <b>{now_us / 1e6} s</b> of {last_us / 1e6} s
         </p>
-        <StepButtons moves={moves} milestone="burst">
+        <TimelineNavigationButtons moves={moves} milestone="burst">
           <PlayButton playing={playing} onClick={moves.play} />
-        </StepButtons>
+        </TimelineNavigationButtons>
       </div>
       <div className={styles.track}>
         <input

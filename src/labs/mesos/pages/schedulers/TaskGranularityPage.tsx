@@ -2,12 +2,12 @@ import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { SchedulerComparison } from './SchedulerComparison.tsx'
 import { taskGranularityUrl } from './urlState.ts'
-import { GRANULARITY_RUNS, useSchedulerOutcomes } from './useSchedulerOutcomes.ts'
+import { TASK_GRANULARITY_RUNS, useSchedulerRunResults } from './useSchedulerRunResults.ts'
 
 /** Compares the same work as a few long tasks and as many short tasks (CS162 slide 52). */
 export function TaskGranularityPage(props: LabPageProps) {
   const [{ now_us }, set] = usePageState(props, taskGranularityUrl, 'silent')
-  const outcomes = useSchedulerOutcomes(GRANULARITY_RUNS)
+  const outcomes = useSchedulerRunResults(TASK_GRANULARITY_RUNS)
   return (
     <SchedulerComparison
       title="Task granularity"

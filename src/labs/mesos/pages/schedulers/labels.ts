@@ -1,5 +1,5 @@
 import type { SchedulerMetrics, SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
-import { GRANULARITY_LOADS, type TaskGranularity } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import { JOB_MIXES_BY_GRANULARITY, type TaskGranularity } from '../../../../experiments/mesos/schedulerWorkloads.ts'
 
 interface RunLabels {
   readonly name: string
@@ -12,7 +12,7 @@ interface RunLabels {
 
 /** Returns a run's labels: those of its task granularity if it has one, and otherwise those of its architecture. */
 export const getSchedulerRunLabels = ({ load, scheduler }: SchedulerRunResult): RunLabels =>
-  SCHEDULER_RUN_LABELS[load in GRANULARITY_LOADS ? (load as TaskGranularity) : scheduler]
+  SCHEDULER_RUN_LABELS[load in JOB_MIXES_BY_GRANULARITY ? (load as TaskGranularity) : scheduler]
 
 /** The display texts of the scheduler architectures and the task granularities. */
 export const SCHEDULER_RUN_LABELS: Readonly<Record<SchedulerRunResult['scheduler'] | TaskGranularity, RunLabels>> = {

@@ -1,6 +1,6 @@
 import { formatCount } from '../../../../engine/text/plural.ts'
 import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
-import { SCHEDULER_LOADS, WORKLOAD_FRAMEWORKS } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import { SCHEDULER_JOB_MIXES, WORKLOAD_FRAMEWORKS } from '../../../../experiments/mesos/schedulerWorkloads.ts'
 import { partitionAgents } from '../../../../protocols/mesos/schedulers/staticPartition.ts'
 import { getSchedulerRunLabels, SCHEDULER_RUN_LABELS } from './labels.ts'
 import { getSchedulerSnapshot, type SchedulerSnapshot } from './snapshot.ts'
@@ -99,6 +99,6 @@ export function explainSchedulerWorkload(outcomes: readonly SchedulerRunResult[]
     case 'even':
       return `Utilization is ${offers} with Mesos and ${partition} with static partitioning. Sharing gains nothing here, because both frameworks always have the same load.`
     case 'slow':
-      return `Utilization is ${offers} with Mesos and ${partition} with static partitioning. MPI takes ${SCHEDULER_LOADS.slow.thinks_s.MPI} s per decision, and the machines offered to it stay locked during that time.`
+      return `Utilization is ${offers} with Mesos and ${partition} with static partitioning. MPI takes ${SCHEDULER_JOB_MIXES.slow.thinks_s.MPI} s per decision, and the machines offered to it stay locked during that time.`
   }
 }

@@ -1,4 +1,4 @@
-import type { ScheduledTaskRun, SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
+import type { SchedulerRunResult, TaskExecutionInterval } from '../../../../experiments/mesos/runScheduler.ts'
 import { WORKLOAD_FRAMEWORKS, type WorkloadFramework } from '../../../../experiments/mesos/schedulerWorkloads.ts'
 
 /** The status of a cluster at one point in time. */
@@ -19,7 +19,7 @@ const isDuring = (now_us: number) => (span: { readonly from_us: number; readonly
 
 const isWaiting =
   (now_us: number) =>
-  ({ arrived_us, from_us }: ScheduledTaskRun) =>
+  ({ arrived_us, from_us }: TaskExecutionInterval) =>
     arrived_us <= now_us && now_us < from_us
 
 export function getSchedulerSnapshot(
@@ -51,17 +51,17 @@ export function getSchedulerEventTimes(outcomes: readonly SchedulerRunResult[]):
 }
 
 /** A period in which adjacent machines are idle even though tasks are waiting. */
-export interface WastedIdleSpan {
+export interface WastedCapacityPeriod {
   readonly row: number
   readonly rows: number
   readonly from_us: number
   readonly to_us: number
 }
 
-export function findWastedIdleSpans(outcome: SchedulerRunResult): WastedIdleSpan[] {
+export function findWastedCapacityPeriods(outcome: SchedulerRunResult): WastedCapacityPeriod[] {
   const stops = getSchedulerEventTimes([outcome])
   const { tasks, locked, machines } = outcome
-  const spans: WastedIdleSpan[] = []
+  const spans: WastedCapacityPeriod[] = []
   machines.forEach((machine, row) => {
     const busy = [...tasks, ...locked].filter((span) => span.machine === machine)
     let open: number | undefined
@@ -77,8 +77,8 @@ export function findWastedIdleSpans(outcome: SchedulerRunResult): WastedIdleSpan
   return mergeAdjacentRows(spans)
 }
 
-function mergeAdjacentRows(spans: readonly WastedIdleSpan[]): WastedIdleSpan[] {
-  const found: WastedIdleSpan[] = []
+function mergeAdjacentRows(spans: readonly WastedCapacityPeriod[]): WastedCapacityPeriod[] {
+  const found: WastedCapacityPeriod[] = []
   for (const span of spans) {
     const i = found.findIndex(
       ({ row, rows, from_us, to_us }) => row + rows === span.row && from_us === span.from_us && to_us === span.to_us,

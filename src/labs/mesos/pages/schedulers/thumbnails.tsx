@@ -3,7 +3,7 @@ import type { SchedulerRunResult } from '../../../../experiments/mesos/runSchedu
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { getSchedulerGanttScale, SchedulerGantt } from './SchedulerGantt.tsx'
 import { schedulersUrl, taskGranularityUrl } from './urlState.ts'
-import { GRANULARITY_RUNS, getSchedulerOutcome, SCHEDULER_RUNS_BY_WORKLOAD } from './useSchedulerOutcomes.ts'
+import { getSchedulerRunResult, SCHEDULER_RUNS_BY_WORKLOAD, TASK_GRANULARITY_RUNS } from './useSchedulerRunResults.ts'
 
 const MARGIN = 14
 
@@ -17,11 +17,11 @@ export function drawSchedulersThumbnail(rest: string, size: ElementSize): ReactN
   const shown = SCHEDULER_RUNS_BY_WORKLOAD[load].filter(
     ({ scheduler }) => scheduler === 'static' || scheduler === other,
   )
-  return drawRows(shown.map(getSchedulerOutcome), now_us, size)
+  return drawRows(shown.map(getSchedulerRunResult), now_us, size)
 }
 
 export function drawGranularityThumbnail(rest: string, size: ElementSize): ReactNode {
-  return drawRows(GRANULARITY_RUNS.map(getSchedulerOutcome), taskGranularityUrl.read(rest).now_us, size)
+  return drawRows(TASK_GRANULARITY_RUNS.map(getSchedulerRunResult), taskGranularityUrl.read(rest).now_us, size)
 }
 
 function drawRows(outcomes: readonly SchedulerRunResult[], now_us: number, { width, height }: ElementSize): ReactNode {

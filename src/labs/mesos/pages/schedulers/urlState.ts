@@ -1,9 +1,9 @@
-import { SCHEDULER_LOAD_NAMES, type SchedulerLoadName } from '../../../../experiments/mesos/schedulerWorkloads.ts'
-import { defineUrlState, type UrlField, urlChoiceField } from '../../../../ui/page/urlCodec.ts'
+import { SCHEDULER_JOB_MIX_NAMES, type SchedulerJobMixName } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import { createUrlCodecFromFields, type UrlField, urlChoiceField } from '../../../../ui/page/urlCodec.ts'
 
 /** The workload and the playhead time that the page shows. */
 export interface SchedulersUrlState {
-  readonly load: SchedulerLoadName
+  readonly load: SchedulerJobMixName
   readonly now_us: number
 }
 
@@ -19,9 +19,9 @@ const TIME_FIELD: UrlField<number> = {
 }
 
 /** A path such as `bursts/10`. */
-export const schedulersUrl = defineUrlState<SchedulersUrlState>(
+export const schedulersUrl = createUrlCodecFromFields<SchedulersUrlState>(
   {
-    load: urlChoiceField(SCHEDULER_LOAD_NAMES, 'bursts', {
+    load: urlChoiceField(SCHEDULER_JOB_MIX_NAMES, 'bursts', {
       error: (text) => `“${text}” is not a workload on this page.`,
     }),
     now_us: TIME_FIELD,
@@ -29,4 +29,7 @@ export const schedulersUrl = defineUrlState<SchedulersUrlState>(
   'path',
 )
 
-export const taskGranularityUrl = defineUrlState<Pick<SchedulersUrlState, 'now_us'>>({ now_us: TIME_FIELD }, 'path')
+export const taskGranularityUrl = createUrlCodecFromFields<Pick<SchedulersUrlState, 'now_us'>>(
+  { now_us: TIME_FIELD },
+  'path',
+)

@@ -6,17 +6,17 @@ import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { AgentMap } from '../../components/agent-map/AgentMap.tsx'
 import { describeAgentCell } from '../../components/agent-map/summary.ts'
+import { ClusterSharingChart } from './ClusterSharingChart.tsx'
 import styles from './ClusterSharingPage.module.css'
-import type { SharingSnapshot } from './history.ts'
-import { AGENT_USE_CATEGORIES } from './history.ts'
-import { RemedyPicker } from './RemedyPicker.tsx'
-import { SharingAreaChart } from './SharingAreaChart.tsx'
-import { SharingTimeline } from './SharingTimeline.tsx'
-import { getAgentUseFill, SHARING_FRAMEWORK_STYLES } from './styles.ts'
-import { AGENT_USE_LABELS, narrateSharingSnapshot } from './text.ts'
-import { EARLIEST_REMEDY_s, sharingUrl } from './urlState.ts'
-import { useRemedyForecasts, useSharingHistory } from './useHistories.ts'
-import { SHARING_AGENT_COUNT, SHARING_END_s, type StarvationRemedy } from './workload.ts'
+import { ClusterSharingTimeline } from './ClusterSharingTimeline.tsx'
+import type { ClusterSharingSnapshot } from './history.ts'
+import { AGENT_USAGE_CATEGORIES } from './history.ts'
+import { StarvationRemedyPicker } from './StarvationRemedyPicker.tsx'
+import { CLUSTER_SHARING_STYLES, getAgentUsageFill } from './styles.ts'
+import { AGENT_USAGE_LABELS, narrateClusterSharing } from './text.ts'
+import { clusterSharingUrl, EARLIEST_REMEDY_TIME_s } from './urlState.ts'
+import { useClusterSharingHistory, useRemedyForecasts } from './useHistories.ts'
+import { CLUSTER_SHARING_DURATION_s, SHARED_CLUSTER_AGENT_COUNT, type StarvationRemedy } from './workload.ts'
 
 /** The real time for which playback shows each simulated second. */
 const SECOND_ms = 120
@@ -26,15 +26,15 @@ const SECOND_ms = 120
  * remedy recomputes the rest of the run.
  */
 export function ClusterSharingPage(props: LabPageProps) {
-  const [{ now_s, tried, applied }, set] = usePageState(props, sharingUrl)
-  const history = useSharingHistory(applied)
+  const [{ now_s, tried, applied }, set] = usePageState(props, clusterSharingUrl)
+  const history = useClusterSharingHistory(applied)
   const [playing, play] = useAutoplay(SECOND_ms, () => {
-    set((old) => ({ now_s: Math.min(SHARING_END_s, old.now_s + 1) }))
-    return now_s + 1 < SHARING_END_s
+    set((old) => ({ now_s: Math.min(CLUSTER_SHARING_DURATION_s, old.now_s + 1) }))
+    return now_s + 1 < CLUSTER_SHARING_DURATION_s
   })
   // Remedies must be applied in chronological order.
-  const earliest_s = Math.max(EARLIEST_REMEDY_s, applied.at(-1)?.at_s ?? 0)
-  const canTry = !playing && now_s >= earliest_s && now_s < SHARING_END_s
+  const earliest_s = Math.max(EARLIEST_REMEDY_TIME_s, applied.at(-1)?.at_s ?? 0)
+  const canTry = !playing && now_s >= earliest_s && now_s < CLUSTER_SHARING_DURATION_s
   const forecasts = useRemedyForecasts(applied, now_s, tried, canTry && history !== undefined)
   const go = (to_s: number) => {
     play(false)
@@ -50,14 +50,14 @@ export function ClusterSharingPage(props: LabPageProps) {
       <h1 className="visually-hidden">Sharing 100 nodes</h1>
       <div className={styles.narration}>
         <PageNarration
-          sentence={[snapshot ? narrateSharingSnapshot(snapshot, applied, now_s) : 'Computing the run…']}
+          sentence={[snapshot ? narrateClusterSharing(snapshot, applied, now_s) : 'Computing the run…']}
           isLive={!playing}
         />
       </div>
       {history && snapshot && (
         <>
           <div className={styles.upper} data-aside>
-            <RemedyPicker
+            <StarvationRemedyPicker
               history={history}
               forecasts={forecasts}
               now_s={now_s}
@@ -72,12 +72,12 @@ export function ClusterSharingPage(props: LabPageProps) {
           </div>
           <div className={styles.lower}>
             <ul className={styles.legend}>
-              {AGENT_USE_CATEGORIES.map((use) => (
+              {AGENT_USAGE_CATEGORIES.map((use) => (
                 <li key={use} data-count={use}>
                   <svg width="20" height="14" aria-hidden="true">
-                    <rect width="20" height="14" rx="2" fill={getAgentUseFill(use)} />
+                    <rect width="20" height="14" rx="2" fill={getAgentUsageFill(use)} />
                   </svg>
-                  {AGENT_USE_LABELS[use]} <b>{counts?.[use]}</b>
+                  {AGENT_USAGE_LABELS[use]} <b>{counts?.[use]}</b>
                 </li>
               ))}
               {tried && forecasts[tried] && (
@@ -89,15 +89,15 @@ export function ClusterSharingPage(props: LabPageProps) {
                 </li>
               )}
             </ul>
-            <SharingAreaChart history={history} forecast={tried && forecasts[tried]} now_s={now_s} onGo={go} />
+            <ClusterSharingChart history={history} forecast={tried && forecasts[tried]} now_s={now_s} onGo={go} />
           </div>
-          <SharingTimeline
+          <ClusterSharingTimeline
             now_s={now_s}
             playing={playing}
             applied_s={applied.map(({ at_s }) => at_s)}
             onGo={go}
             onPlay={() => {
-              if (now_s === SHARING_END_s) set({ now_s: 0 })
+              if (now_s === CLUSTER_SHARING_DURATION_s) set({ now_s: 0 })
               play(!playing)
             }}
           />
@@ -108,7 +108,7 @@ export function ClusterSharingPage(props: LabPageProps) {
 }
 
 /** Shows every agent at the playhead's time. */
-function SharingAgentMap({ snapshot, now_s }: { snapshot: SharingSnapshot; now_s: number }) {
+function SharingAgentMap({ snapshot, now_s }: { snapshot: ClusterSharingSnapshot; now_s: number }) {
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
   const [selected, setSelected] = useState<string>()
@@ -116,14 +116,14 @@ function SharingAgentMap({ snapshot, now_s }: { snapshot: SharingSnapshot; now_s
   return (
     <section className={styles.agents} aria-labelledby="agents">
       <h2 id="agents">
-        The {SHARING_AGENT_COUNT} agents at {now_s} s
+        The {SHARED_CLUSTER_AGENT_COUNT} agents at {now_s} s
       </h2>
       <p data-chosen={selected}>{cell ? describeAgentCell(cell) : 'Select an agent to see which framework uses it.'}</p>
       <div ref={box} className={styles.map}>
         {size && (
           <AgentMap
             cells={snapshot.cells}
-            identities={SHARING_FRAMEWORK_STYLES}
+            identities={CLUSTER_SHARING_STYLES}
             size={size}
             selected={selected}
             onChoose={setSelected}

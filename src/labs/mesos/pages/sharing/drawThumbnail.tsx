@@ -1,18 +1,19 @@
 import type { ReactNode } from 'react'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
-import { AGENT_USE_CATEGORIES } from './history.ts'
-import { getSharingAreaPath } from './SharingAreaChart.tsx'
-import { getAgentUseFill } from './styles.ts'
-import { sharingUrl } from './urlState.ts'
-import { loadSharingHistory } from './useHistories.ts'
-import { SHARING_AGENT_COUNT, SHARING_END_s } from './workload.ts'
+import { getStackedAreaPath } from './ClusterSharingChart.tsx'
+import { AGENT_USAGE_CATEGORIES } from './history.ts'
+import { getAgentUsageFill } from './styles.ts'
+import { clusterSharingUrl } from './urlState.ts'
+import { loadClusterSharingHistory } from './useHistories.ts'
+import { CLUSTER_SHARING_DURATION_s, SHARED_CLUSTER_AGENT_COUNT } from './workload.ts'
 
 /** Draws each framework's number of agents over the whole run. */
-export async function drawSharingThumbnail(rest: string, { width, height }: ElementSize): Promise<ReactNode> {
-  const history = (await loadSharingHistory(sharingUrl.read(rest).applied, () => true)) ?? []
-  const x = (at_s: number) => Math.round((Math.min(at_s, SHARING_END_s) / SHARING_END_s) * width)
-  const y = (agents: number) => Math.round(height * (1 - agents / SHARING_AGENT_COUNT))
-  return AGENT_USE_CATEGORIES.map((use) => (
-    <path key={use} d={getSharingAreaPath(history, use, x, y)} fill={getAgentUseFill(use)} />
+export async function drawClusterSharingThumbnail(rest: string, { width, height }: ElementSize): Promise<ReactNode> {
+  const history = (await loadClusterSharingHistory(clusterSharingUrl.read(rest).applied, () => true)) ?? []
+  const x = (at_s: number) =>
+    Math.round((Math.min(at_s, CLUSTER_SHARING_DURATION_s) / CLUSTER_SHARING_DURATION_s) * width)
+  const y = (agents: number) => Math.round(height * (1 - agents / SHARED_CLUSTER_AGENT_COUNT))
+  return AGENT_USAGE_CATEGORIES.map((use) => (
+    <path key={use} d={getStackedAreaPath(history, use, x, y)} fill={getAgentUsageFill(use)} />
   ))
 }

@@ -1,42 +1,42 @@
 import { ScenarioRun } from '../../../../engine/run/run.ts'
 import { mesosProtocol } from '../../../../protocols/mesos/protocol.ts'
 import type { MesosOperationDescription } from '../../../../protocols/mesos/result.ts'
-import type { AgentCell } from '../../components/agent-map/cells.ts'
+import type { AgentMapCell } from '../../components/agent-map/cells.ts'
 import {
   type AppliedRemedy,
-  createSharingScenario,
+  CLUSTER_SHARING_DURATION_s,
+  createClusterSharingScenario,
+  HADOOP_NAME_IN_SHARED_CLUSTER,
   HADOOP_TASK_COUNT,
-  SHARING_AGENT_COUNT,
-  SHARING_END_s,
-  SHARING_HADOOP_NAME,
+  SHARED_CLUSTER_AGENT_COUNT,
   SPARK_NOTEBOOKS,
 } from './workload.ts'
 
 /** The categories of agent use, from the bottom of the chart to the top. */
-export const AGENT_USE_CATEGORIES = ['Hadoop', 'MPI', 'Spark', 'offered'] as const
-export type AgentUseCategory = (typeof AGENT_USE_CATEGORIES)[number]
+export const AGENT_USAGE_CATEGORIES = ['Hadoop', 'MPI', 'Spark', 'offered'] as const
+export type AgentUsageCategory = (typeof AGENT_USAGE_CATEGORIES)[number]
 
 /** The state of the cluster during one second. */
-export interface SharingSnapshot {
-  readonly cells: readonly AgentCell[]
+export interface ClusterSharingSnapshot {
+  readonly cells: readonly AgentMapCell[]
   /** The number of agents in each category. The remaining agents are free. */
-  readonly counts: Readonly<Record<AgentUseCategory, number>>
+  readonly counts: Readonly<Record<AgentUsageCategory, number>>
   /** The number of Hadoop tasks that have not started. */
   readonly waiting: number
 }
 
 /** One snapshot for every second from 0 to the end. */
-export type SharingHistory = readonly SharingSnapshot[]
+export type ClusterSharingHistory = readonly ClusterSharingSnapshot[]
 
 /** The number of steps to simulate before yielding to the page. */
 const STEPS_PER_SLICE = 400
 
 /** Simulates the cluster with the given remedies. Returns undefined if `shouldContinue` cancels the simulation. */
-export async function simulateSharing(
+export async function simulateClusterSharing(
   applied: readonly AppliedRemedy[],
   shouldContinue: () => Promise<boolean>,
-): Promise<SharingHistory | undefined> {
-  const run = new ScenarioRun(mesosProtocol, createSharingScenario(applied))
+): Promise<ClusterSharingHistory | undefined> {
+  const run = new ScenarioRun(mesosProtocol, createClusterSharingScenario(applied))
   while (!run.toEnd(run.kernel.steps + STEPS_PER_SLICE)) if (!(await shouldContinue())) return undefined
   const rows = emptyRows()
   const starts: number[] = []
@@ -44,9 +44,9 @@ export async function simulateSharing(
     const info = description as MesosOperationDescription
     const first_s = Math.floor(invoked_us / 1e6)
     if (info.of === 'task') {
-      const end_s = Math.min(SHARING_END_s + 1, Math.ceil((returned_us ?? Number.POSITIVE_INFINITY) / 1e6))
+      const end_s = Math.min(CLUSTER_SHARING_DURATION_s + 1, Math.ceil((returned_us ?? Number.POSITIVE_INFINITY) / 1e6))
       for (let at_s = first_s; at_s < end_s; at_s++) rows[at_s]?.tasks.set(info.agent, info.framework)
-      if (info.framework === SHARING_HADOOP_NAME) starts.push(first_s)
+      if (info.framework === HADOOP_NAME_IN_SHARED_CLUSTER) starts.push(first_s)
     } else if (info.of === 'offer' && SPARK_NOTEBOOKS.includes(info.framework)) {
       // The master sometimes skips a second when all frameworks have declined, so count each offer for two seconds.
       for (const agent of Object.keys(info.resources))
@@ -64,13 +64,13 @@ interface Row {
 }
 
 const emptyRows = (): Row[] =>
-  Array.from({ length: SHARING_END_s + 1 }, () => ({ tasks: new Map(), offers: new Map() }))
+  Array.from({ length: CLUSTER_SHARING_DURATION_s + 1 }, () => ({ tasks: new Map(), offers: new Map() }))
 
-const NAMES = Array.from({ length: SHARING_AGENT_COUNT }, (_, i) => `S${i + 1}`)
+const NAMES = Array.from({ length: SHARED_CLUSTER_AGENT_COUNT }, (_, i) => `S${i + 1}`)
 
-function toSnapshot({ tasks, offers }: Row, waiting: number): SharingSnapshot {
+function toSnapshot({ tasks, offers }: Row, waiting: number): ClusterSharingSnapshot {
   const counts = { MPI: 0, Hadoop: 0, Spark: 0, offered: 0 }
-  const cells = NAMES.map((name): AgentCell => {
+  const cells = NAMES.map((name): AgentMapCell => {
     const framework = tasks.get(name)
     const offeredNotebook = framework === undefined ? offers.get(name) : undefined
     if (framework !== undefined) counts[groupOf(framework)]++
@@ -87,11 +87,11 @@ function toSnapshot({ tasks, offers }: Row, waiting: number): SharingSnapshot {
   return { cells, counts, waiting }
 }
 
-const groupOf = (framework: string): Exclude<AgentUseCategory, 'offered'> =>
+const groupOf = (framework: string): Exclude<AgentUsageCategory, 'offered'> =>
   SPARK_NOTEBOOKS.includes(framework) ? 'Spark' : (framework as 'MPI' | 'Hadoop')
 
 /** Returns Hadoop's average number of agents in the minute after `now_s`. */
-export function averageHadoopAgentsNextMinute(history: SharingHistory, now_s: number): number {
+export function meanHadoopAgentsInNextMinute(history: ClusterSharingHistory, now_s: number): number {
   const minute = history.slice(now_s + 1, now_s + 61)
   return Math.round(minute.reduce((sum, { counts }) => sum + counts.Hadoop, 0) / Math.max(1, minute.length))
 }

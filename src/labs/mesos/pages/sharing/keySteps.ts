@@ -1,33 +1,33 @@
-import { expectFacts } from '../../../expectFacts.ts'
+import { checksFromExpectedValues } from '../../../expectFacts.ts'
 import type { LabPageKeySteps } from '../../../lab.ts'
-import { sharingUrl } from './urlState.ts'
-import { loadSharingHistory } from './useHistories.ts'
+import { clusterSharingUrl } from './urlState.ts'
+import { loadClusterSharingHistory } from './useHistories.ts'
 
 /** The key steps of the sharing page: how the 100 agents are shared, how Hadoop starves, and what helps. */
-export const sharingKeySteps: LabPageKeySteps = {
+export const clusterSharingKeySteps: LabPageKeySteps = {
   beats: [
     {
       rest: '20/nothing',
       claim: 'Hadoop is the only framework on this 100-node cluster, so it gets *all 100 agents*.',
-      check: expectFacts({ Hadoop: 100 }),
+      check: checksFromExpectedValues({ Hadoop: 100 }),
     },
     {
       rest: '50/nothing',
       claim: 'Dynamic resource sharing: as Hadoop’s short tasks end, MPI takes *24 agents*. Hadoop keeps the other 76.',
-      check: expectFacts({ MPI: 24, Hadoop: 76 }),
+      check: checksFromExpectedValues({ MPI: 24, Hadoop: 76 }),
     },
     {
       rest: '90/nothing',
       claim:
         'Two Spark notebooks (interactive sessions) join as *separate frameworks*. They are usually idle, but right now they use 12 agents.',
-      check: expectFacts({ Spark: 12 }),
+      check: checksFromExpectedValues({ Spark: 12 }),
       question: 'Six more notebooks will open, and they are mostly idle. Which framework will lose agents?',
     },
     {
       rest: '180/nothing',
       claim:
         'Idle notebooks have the lowest shares, so they get every offer and decline it. *Hadoop starves*: it has only 9 agents.',
-      check: expectFacts({ offered: 54, Hadoop: 9, waiting: 1014 }),
+      check: checksFromExpectedValues({ offered: 54, Hadoop: 9, waiting: 1014 }),
       notes:
         'DRF offers resources to the framework with the lowest share. With eight notebooks, that is nearly always an idle notebook, which declines the offer.',
     },
@@ -35,13 +35,13 @@ export const sharingKeySteps: LabPageKeySteps = {
       rest: '200/nothing/suppress@180',
       claim:
         'Idle notebooks now ask the master not to send them offers (they *suppress offers*). As a result, Hadoop grows to 64 agents.',
-      check: expectFacts({ Hadoop: 64, offered: 0 }),
+      check: checksFromExpectedValues({ Hadoop: 64, offered: 0 }),
     },
   ],
-  draw: async (...of) => (await import('./drawThumbnail.tsx')).drawSharingThumbnail(...of),
+  draw: async (...of) => (await import('./drawThumbnail.tsx')).drawClusterSharingThumbnail(...of),
   async facts(rest) {
-    const { now_s, applied } = sharingUrl.read(rest)
-    const snapshot = (await loadSharingHistory(applied, () => true))?.[now_s]
+    const { now_s, applied } = clusterSharingUrl.read(rest)
+    const snapshot = (await loadClusterSharingHistory(applied, () => true))?.[now_s]
     return { ...snapshot?.counts, waiting: snapshot?.waiting }
   },
 }

@@ -1,11 +1,11 @@
 import { type FrameworkStyle, getFrameworkFill } from '../../model/frameworkStyle.ts'
-import type { AgentUseCategory } from './history.ts'
+import type { AgentUsageCategory } from './history.ts'
 import { SPARK_NOTEBOOKS } from './workload.ts'
 
 const STYLE_INDICES = { Hadoop: 0, MPI: 1, Spark: 2 } as const
 
 /** The frameworks' styles. All notebooks share Spark's style. */
-export const SHARING_FRAMEWORK_STYLES: ReadonlyMap<string, FrameworkStyle> = new Map([
+export const CLUSTER_SHARING_STYLES: ReadonlyMap<string, FrameworkStyle> = new Map([
   ['Hadoop', { name: 'Hadoop', look: STYLE_INDICES.Hadoop, letters: 'H' }],
   ['MPI', { name: 'MPI', look: STYLE_INDICES.MPI, letters: 'M' }],
   ...SPARK_NOTEBOOKS.map((name): [string, FrameworkStyle] => [
@@ -15,5 +15,5 @@ export const SHARING_FRAMEWORK_STYLES: ReadonlyMap<string, FrameworkStyle> = new
 ])
 
 /** Returns the fill of a category in the area chart and in the legend. */
-export const getAgentUseFill = (use: AgentUseCategory): string =>
+export const getAgentUsageFill = (use: AgentUsageCategory): string =>
   use === 'offered' ? 'var(--msg-tint)' : getFrameworkFill({ look: STYLE_INDICES[use] })

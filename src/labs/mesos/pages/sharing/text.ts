@@ -1,13 +1,13 @@
-import type { AgentUseCategory, SharingSnapshot } from './history.ts'
+import type { AgentUsageCategory, ClusterSharingSnapshot } from './history.ts'
 import {
   type AppliedRemedy,
-  HADOOP_QUOTA_AGENTS,
-  LONG_FILTER_TIME_s,
+  HADOOP_QUOTA_IN_AGENTS,
+  LONG_OFFER_REFUSAL_s,
   SPARK_NOTEBOOKS,
   type StarvationRemedy,
 } from './workload.ts'
 
-export const AGENT_USE_LABELS: Readonly<Record<AgentUseCategory, string>> = {
+export const AGENT_USAGE_LABELS: Readonly<Record<AgentUsageCategory, string>> = {
   MPI: 'MPI',
   Hadoop: 'Hadoop',
   Spark: `Spark notebooks ${SPARK_NOTEBOOKS[0]} to ${SPARK_NOTEBOOKS.at(-1)}`,
@@ -15,26 +15,26 @@ export const AGENT_USE_LABELS: Readonly<Record<AgentUseCategory, string>> = {
 }
 
 export const REMEDY_LABELS: Readonly<Record<StarvationRemedy, string>> = {
-  refuse: `Notebooks block offers for ${LONG_FILTER_TIME_s} s`,
+  refuse: `Notebooks block offers for ${LONG_OFFER_REFUSAL_s} s`,
   suppress: 'Idle notebooks suppress offers',
-  quota: `Hadoop has a quota of ${HADOOP_QUOTA_AGENTS} agents`,
+  quota: `Hadoop has a quota of ${HADOOP_QUOTA_IN_AGENTS} agents`,
 }
 
 /** Explains why each remedy helps, and why Hadoop starves without one. */
 export const REMEDY_EXPLANATIONS: Readonly<Record<StarvationRemedy | 'nothing', string>> = {
   nothing:
     'Free agents go to the framework with the lowest share, usually an idle notebook. The notebook declines them, but after just 5 s it is offered them again.',
-  refuse: `A notebook that declines an agent is not offered it again for ${LONG_FILTER_TIME_s} s. Once all notebooks have declined, the offers go to Hadoop.`,
+  refuse: `A notebook that declines an agent is not offered it again for ${LONG_OFFER_REFUSAL_s} s. Once all notebooks have declined, the offers go to Hadoop.`,
   suppress: 'An idle Spark notebook receives no offers until it has tasks to run.',
-  quota: `Hadoop gets offers first until it has ${HADOOP_QUOTA_AGENTS} agents. The notebooks keep declining the other agents.`,
+  quota: `Hadoop gets offers first until it has ${HADOOP_QUOTA_IN_AGENTS} agents. The notebooks keep declining the other agents.`,
 }
 
 /** Hadoop counts as starving if at least this many agents are declined in one second while it has waiting tasks. */
 const MIN_DECLINED_FOR_STARVATION = 20
 
 /** Describes the cluster at a point in time, in one or two sentences. */
-export function narrateSharingSnapshot(
-  { counts, waiting }: SharingSnapshot,
+export function narrateClusterSharing(
+  { counts, waiting }: ClusterSharingSnapshot,
   applied: readonly AppliedRemedy[],
   now_s: number,
 ): string {

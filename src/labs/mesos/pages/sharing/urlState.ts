@@ -1,14 +1,14 @@
 import { createUrlCodec } from '../../../../ui/page/urlCodec.ts'
 import {
   type AppliedRemedy,
-  SHARING_END_s,
-  SHARING_EVENTS,
+  CLUSTER_SHARING_DURATION_s,
+  CLUSTER_SHARING_EVENTS,
   STARVATION_REMEDIES,
   type StarvationRemedy,
 } from './workload.ts'
 
 /** The playhead time and the remedies that the page shows. */
-export interface SharingUrlState {
+export interface ClusterSharingUrlState {
   readonly now_s: number
   /** The remedy that is previewed from the playhead on. */
   readonly tried: StarvationRemedy | undefined
@@ -17,15 +17,15 @@ export interface SharingUrlState {
 }
 
 /** The page opens at a time when Hadoop is starving and no remedy has been applied. */
-const DEFAULT_SHARING_URL_STATE: SharingUrlState = { now_s: 180, tried: 'refuse', applied: [] }
+const DEFAULT_SHARING_URL_STATE: ClusterSharingUrlState = { now_s: 180, tried: 'refuse', applied: [] }
 /** A remedy can be applied only after all frameworks have joined. */
-export const EARLIEST_REMEDY_s = Math.max(...SHARING_EVENTS.map(({ at_s }) => at_s)) + 1
+export const EARLIEST_REMEDY_TIME_s = Math.max(...CLUSTER_SHARING_EVENTS.map(({ at_s }) => at_s)) + 1
 
 const remedyOf = (word: string) => STARVATION_REMEDIES.find((remedy) => remedy === word)
-const isTime = (text: string) => /^\d{1,3}$/.test(text) && Number(text) <= SHARING_END_s
+const isTime = (text: string) => /^\d{1,3}$/.test(text) && Number(text) <= CLUSTER_SHARING_DURATION_s
 
 /** Parses an untrusted URL path such as `200/quota/refuse@180`. Invalid parts are ignored. */
-function parseSharingUrl(rest: string): SharingUrlState {
+function parseSharingUrl(rest: string): ClusterSharingUrlState {
   if (rest === '') return DEFAULT_SHARING_URL_STATE
   const [time = '', tried = '', done = ''] = rest.split('/')
   const applied: AppliedRemedy[] = []
@@ -33,15 +33,19 @@ function parseSharingUrl(rest: string): SharingUrlState {
     const [word = '', at = ''] = one.split('@')
     const remedy = remedyOf(word)
     const isNew = applied.every((other) => other.remedy !== remedy && other.at_s <= Number(at))
-    if (remedy && isNew && isTime(at) && Number(at) >= EARLIEST_REMEDY_s) applied.push({ remedy, at_s: Number(at) })
+    if (remedy && isNew && isTime(at) && Number(at) >= EARLIEST_REMEDY_TIME_s)
+      applied.push({ remedy, at_s: Number(at) })
   }
   return { now_s: isTime(time) ? Number(time) : DEFAULT_SHARING_URL_STATE.now_s, tried: remedyOf(tried), applied }
 }
 
-const formatSharingUrl = ({ now_s, tried, applied }: SharingUrlState): string =>
+const formatSharingUrl = ({ now_s, tried, applied }: ClusterSharingUrlState): string =>
   `${now_s}/${tried ?? 'nothing'}/${formatAppliedRemedies(applied)}`.replace(/\/$/, '')
 
 export const formatAppliedRemedies = (applied: readonly AppliedRemedy[]): string =>
   applied.map(({ remedy, at_s }) => `${remedy}@${at_s}`).join(',')
 
-export const sharingUrl = createUrlCodec((text) => ({ state: parseSharingUrl(text), errors: [] }), formatSharingUrl)
+export const clusterSharingUrl = createUrlCodec(
+  (text) => ({ state: parseSharingUrl(text), errors: [] }),
+  formatSharingUrl,
+)

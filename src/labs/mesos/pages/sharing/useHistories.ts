@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'react'
 import { runCancelable } from '../../../runCancelable.ts'
-import { type SharingHistory, simulateSharing } from './history.ts'
+import { type ClusterSharingHistory, simulateClusterSharing } from './history.ts'
 import { formatAppliedRemedies } from './urlState.ts'
 import { type AppliedRemedy, STARVATION_REMEDIES, type StarvationRemedy } from './workload.ts'
 
 /** The size of the cache below, which keeps the most recently used run last. */
 const MAX_CACHED_RUNS = 24
-const historyCache = new Map<string, SharingHistory>()
+const historyCache = new Map<string, ClusterSharingHistory>()
 
 /** Forecasts are computed only after the playhead has been still for this long. */
 const FORECAST_DELAY_ms = 350
@@ -14,10 +14,13 @@ const FORECAST_DELAY_ms = 350
 /** The runs that are being computed. Each has callbacks that report whether its callers still need it. */
 const pendingRuns = new Map<
   string,
-  { readonly found: Promise<SharingHistory | undefined>; readonly wanted: (() => boolean)[] }
+  { readonly found: Promise<ClusterSharingHistory | undefined>; readonly wanted: (() => boolean)[] }
 >()
 
-function compute(applied: readonly AppliedRemedy[], isWanted: () => boolean): Promise<SharingHistory | undefined> {
+function compute(
+  applied: readonly AppliedRemedy[],
+  isWanted: () => boolean,
+): Promise<ClusterSharingHistory | undefined> {
   const key = formatAppliedRemedies(applied)
   const other = pendingRuns.get(key)
   if (other !== undefined) {
@@ -32,7 +35,7 @@ function compute(applied: readonly AppliedRemedy[], isWanted: () => boolean): Pr
     pendingRuns.delete(key)
     return false
   }
-  const found = simulateSharing(applied, shouldContinue).finally(() => pendingRuns.delete(key))
+  const found = simulateClusterSharing(applied, shouldContinue).finally(() => pendingRuns.delete(key))
   pendingRuns.set(key, { found, wanted })
   return found
 }
@@ -40,10 +43,10 @@ function compute(applied: readonly AppliedRemedy[], isWanted: () => boolean): Pr
 /**
  * Returns the run with the given remedies, from the cache if possible. Returns undefined if all callers canceled it.
  */
-export async function loadSharingHistory(
+export async function loadClusterSharingHistory(
   applied: readonly AppliedRemedy[],
   isWanted: () => boolean,
-): Promise<SharingHistory | undefined> {
+): Promise<ClusterSharingHistory | undefined> {
   const key = formatAppliedRemedies(applied)
   const history = historyCache.get(key) ?? (await compute(applied, isWanted))
   if (history === undefined) return undefined
@@ -54,18 +57,18 @@ export async function loadSharingHistory(
 }
 
 /** Returns the run with the applied remedies. The previous run stays until the new one has been computed. */
-export function useSharingHistory(applied: readonly AppliedRemedy[]): SharingHistory | undefined {
+export function useClusterSharingHistory(applied: readonly AppliedRemedy[]): ClusterSharingHistory | undefined {
   const [history, setHistory] = useState(historyCache.get(formatAppliedRemedies(applied)))
   useEffect(() => {
     return runCancelable(async (isCanceled) => {
-      const found = await loadSharingHistory(applied, () => !isCanceled())
+      const found = await loadClusterSharingHistory(applied, () => !isCanceled())
       if (found && !isCanceled()) setHistory(found)
     })
   }, [applied])
   return history
 }
 
-export type RemedyForecasts = Readonly<Partial<Record<StarvationRemedy, SharingHistory>>>
+export type RemedyForecasts = Readonly<Partial<Record<StarvationRemedy, ClusterSharingHistory>>>
 
 /**
  * Returns the run that would result from applying each remedy now. The forecasts are computed one at a time, starting
@@ -86,7 +89,7 @@ export function useRemedyForecasts(
       if (isCanceled()) return
       for (const remedy of new Set([...(tried ? [tried] : []), ...STARVATION_REMEDIES])) {
         if (applied.some((item) => item.remedy === remedy)) continue
-        const history = await loadSharingHistory([...applied, { remedy, at_s: now_s }], () => !isCanceled())
+        const history = await loadClusterSharingHistory([...applied, { remedy, at_s: now_s }], () => !isCanceled())
         if (isCanceled()) return
         setForecasts((old) => ({ key, found: { ...(old?.key === key ? old.found : {}), [remedy]: history } }))
       }

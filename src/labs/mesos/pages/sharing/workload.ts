@@ -3,20 +3,20 @@ import type { Scenario } from '../../../../engine/scenario/scenario.ts'
 import { type MesosActionInput, mesosExperimentScenario } from '../../../../experiments/mesos/runCluster.ts'
 
 /** The length of the run that the page shows. */
-export const SHARING_END_s = 300
-export const SHARING_AGENT_COUNT = 100
-export const SHARING_HADOOP_NAME = 'Hadoop'
+export const CLUSTER_SHARING_DURATION_s = 300
+export const SHARED_CLUSTER_AGENT_COUNT = 100
+export const HADOOP_NAME_IN_SHARED_CLUSTER = 'Hadoop'
 /** The master treats each Spark notebook as a separate framework. */
 export const SPARK_NOTEBOOKS = ['N1', 'N2', 'N3', 'N4', 'N5', 'N6', 'N7', 'N8']
 const FIRST_NOTEBOOKS = 2
 
 /** The scripted events of the run and their times. */
-export const SHARING_EVENTS = [
+export const CLUSTER_SHARING_EVENTS = [
   { at_s: 30, words: 'MPI starts' },
   { at_s: 60, words: '2 notebooks open' },
   { at_s: 120, words: '6 more notebooks open' },
 ] as const
-const [MPI, FIRST, MORE] = SHARING_EVENTS
+const [MPI, FIRST, MORE] = CLUSTER_SHARING_EVENTS
 
 /** Enough work to keep all agents busy until the end: batches of 40 tasks that each take 12 to 28 s. */
 const HADOOP_TASKS = Array.from({ length: 38 }, (_, i) => ({ ...wholeAgentTask(12 + ((i * 7) % 17)), count: 40 }))
@@ -41,8 +41,8 @@ export interface AppliedRemedy {
 }
 
 /** The values that the `refuse` and `quota` remedies set. */
-export const LONG_FILTER_TIME_s = 60
-export const HADOOP_QUOTA_AGENTS = 50
+export const LONG_OFFER_REFUSAL_s = 60
+export const HADOOP_QUOTA_IN_AGENTS = 50
 
 /**
  * Returns the scenario in which Hadoop starves. Hadoop always has short tasks waiting, MPI takes its agents once and
@@ -50,7 +50,7 @@ export const HADOOP_QUOTA_AGENTS = 50
  * them for 5 s. With eight notebooks, there is always one that has a smaller share than Hadoop and has not declined
  * recently.
  */
-export function createSharingScenario(applied: readonly AppliedRemedy[]): Scenario {
+export function createClusterSharingScenario(applied: readonly AppliedRemedy[]): Scenario {
   const actions: MesosActionInput[] = [
     {
       do: 'addFramework',
@@ -67,20 +67,20 @@ export function createSharingScenario(applied: readonly AppliedRemedy[]): Scenar
   ]
   const scenario = mesosExperimentScenario(
     {
-      agents: { count: SHARING_AGENT_COUNT, cpus: 1, mem_gb: 1 },
-      frameworks: [{ name: SHARING_HADOOP_NAME, role: 'hadoop', tasks: HADOOP_TASKS }],
+      agents: { count: SHARED_CLUSTER_AGENT_COUNT, cpus: 1, mem_gb: 1 },
+      frameworks: [{ name: HADOOP_NAME_IN_SHARED_CLUSTER, role: 'hadoop', tasks: HADOOP_TASKS }],
     },
     actions.sort((a, b) => (a.at_ms ?? 0) - (b.at_ms ?? 0)),
     1,
   )
-  return { ...scenario, until_ms: SHARING_END_s * 1000 }
+  return { ...scenario, until_ms: CLUSTER_SHARING_DURATION_s * 1000 }
 }
 
 /** Returns the actions that run a cell in a random notebook every few seconds. */
 function createNotebookTasks(): MesosActionInput[] {
   const random = new RandomStream(1, 'workload')
   const every_s = 5
-  return Array.from({ length: (SHARING_END_s - FIRST.at_s) / every_s - 1 }, (_, i) => {
+  return Array.from({ length: (CLUSTER_SHARING_DURATION_s - FIRST.at_s) / every_s - 1 }, (_, i) => {
     const at_s = FIRST.at_s + (i + 1) * every_s
     const open = at_s <= MORE.at_s ? FIRST_NOTEBOOKS : SPARK_NOTEBOOKS.length
     return {
@@ -95,10 +95,10 @@ function createNotebookTasks(): MesosActionInput[] {
 function getRemedyActions(remedy: StarvationRemedy): MesosActionInput[] {
   switch (remedy) {
     case 'refuse':
-      return SPARK_NOTEBOOKS.map((framework) => ({ do: 'configure', framework, refuse_s: LONG_FILTER_TIME_s }))
+      return SPARK_NOTEBOOKS.map((framework) => ({ do: 'configure', framework, refuse_s: LONG_OFFER_REFUSAL_s }))
     case 'suppress':
       return SPARK_NOTEBOOKS.map((framework) => ({ do: 'configure', framework, suppresses: true }))
     case 'quota':
-      return [{ do: 'setQuota', role: 'hadoop', cpus: HADOOP_QUOTA_AGENTS, mem_gb: HADOOP_QUOTA_AGENTS }]
+      return [{ do: 'setQuota', role: 'hadoop', cpus: HADOOP_QUOTA_IN_AGENTS, mem_gb: HADOOP_QUOTA_IN_AGENTS }]
   }
 }

@@ -1,15 +1,15 @@
 import { getCanNeighborIds } from '../../../../protocols/overlays/can/neighbors.ts'
-import type { CanState } from '../../../../protocols/overlays/can/state.ts'
+import type { CanNodeState } from '../../../../protocols/overlays/can/state.ts'
 import type { CanZone } from '../../../../protocols/overlays/can/zones.ts'
 import { subtractZone } from '../../../../protocols/overlays/can/zones.ts'
 import type { OverlayMessage } from '../../../../protocols/overlays/messages.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { rectContains } from '../../../../scene/graphics/geometry.ts'
 import type { CanLayout, CanZoneTile } from '../../layout/canLayout.ts'
-import { getCanZones, isZoneInSlice } from '../../layout/canLayout.ts'
+import { getCanZones, isZoneInDrawnPlane } from '../../layout/canLayout.ts'
 import { svgBoxPath } from '../../layout/curves.ts'
 import { OVERLAY_FONT_SIZE } from '../../layout/overlayLayout.ts'
-import { projectCanZone } from '../../layout/torus.ts'
+import { canZoneToPixelRect } from '../../layout/torus.ts'
 import type { OverlayViewModel } from '../../model/overlayViewModel.ts'
 import styles from '../figure.module.css'
 import { OverlayLabel } from '../OverlayLabel.tsx'
@@ -32,9 +32,13 @@ export function CanZones({
 }) {
   const { frame, focusedNode, before, after } = picture
   const live = tiles.filter(({ isDead }) => !isDead)
-  const beside = neighbours ? getCanNeighborIds(frame.state(focusedNode) as CanState) : []
+  const beside = neighbours ? getCanNeighborIds(frame.state(focusedNode) as CanNodeState) : []
   const drawn = (zones: readonly CanZone[]) =>
-    outlines(zones.filter((zone) => isZoneInSlice(zone, slice)).map((zone) => ({ box: projectCanZone(square, zone) })))
+    outlines(
+      zones
+        .filter((zone) => isZoneInDrawnPlane(zone, slice))
+        .map((zone) => ({ box: canZoneToPixelRect(square, zone) })),
+    )
   const zonesInFlight = (frame.messagesInFlight() as OverlayMessage[]).flatMap((item) =>
     item.kind === 'zone' ? item.zone : [],
   )

@@ -14,18 +14,18 @@ import type {
   DhtDiagramArrow,
   DhtDiagramLabel,
   DhtDiagramLayoutFunction,
-  DhtDiagramPill,
+  DhtDiagramNodeLabel,
   DhtDiagramShape,
 } from './layout/diagramLayout.ts'
 import { layOutKademliaDiagram } from './layout/kademliaDiagram.ts'
-import { layOutPrefixDiagram } from './layout/prefixDiagram.ts'
+import { layOutPrefixRoutingDiagram } from './layout/prefixDiagram.ts'
 import type { DhtLookupRun } from './model/lookupComparison.ts'
 
 const LAYOUT_BY_DHT: Readonly<Record<ComparedDhtName, DhtDiagramLayoutFunction>> = {
   chord: layOutChordDiagram,
   can: layOutCanDiagram,
-  pastry: layOutPrefixDiagram,
-  tapestry: layOutPrefixDiagram,
+  pastry: layOutPrefixRoutingDiagram,
+  tapestry: layOutPrefixRoutingDiagram,
   kademlia: layOutKademliaDiagram,
 }
 
@@ -132,7 +132,7 @@ function NodePill({
   lookup,
   step,
 }: {
-  pill: DhtDiagramPill
+  pill: DhtDiagramNodeLabel
   lookup: DhtLookupRun
   step: number
 }) {

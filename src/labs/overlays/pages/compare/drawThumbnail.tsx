@@ -6,7 +6,7 @@ import type { DhtLookupComparison } from './model/lookupComparison.ts'
 const MARGIN = 12
 
 /** Draws only Chord's ring and CAN's square, because five diagrams would be too small to tell apart. */
-export function drawDhtCompareThumbnail(
+export function drawDhtComparisonThumbnail(
   { runs }: DhtLookupComparison,
   step: number,
   { width, height }: ElementSize,

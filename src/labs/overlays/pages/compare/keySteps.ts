@@ -1,11 +1,11 @@
-import { createYieldControl } from '../../../../experiments/experiment.ts'
-import { expectFacts } from '../../../expectFacts.ts'
+import { createYieldToEventLoop } from '../../../../experiments/experiment.ts'
+import { checksFromExpectedValues } from '../../../expectFacts.ts'
 import type { LabPageKeySteps } from '../../../lab.ts'
 import { DHT_DESCRIPTIONS } from './model/dhtDescriptions.ts'
-import { buildDhtNetworks, type DhtMeanMetrics, measureDhtMeans } from './model/dhtNetworks.ts'
+import { buildDhtNetworks, type DhtMeanMetrics, measureDhtMeanMetrics } from './model/dhtNetworks.ts'
 import { compareDhtLookups, type DhtLookupComparison } from './model/lookupComparison.ts'
 import { getPercentCorrect } from './model/lookupMetrics.ts'
-import { dhtCompareUrl } from './urlState.ts'
+import { dhtComparisonUrl } from './urlState.ts'
 
 /** A step number beyond the end of any lookup. It is clamped to the last step. */
 const LAST_STEP = 9999
@@ -13,34 +13,39 @@ const LAST_STEP = 9999
 const NO_PROGRESS_REPORTS = { progress: () => {}, cancelled: () => false }
 
 async function loadComparison(rest: string): Promise<{ comparison: DhtLookupComparison; step: number }> {
-  const state = dhtCompareUrl.read(rest)
+  const state = dhtComparisonUrl.read(rest)
   const comparison = compareDhtLookups(
-    await buildDhtNetworks(state.nodes, state.fail, createYieldControl(NO_PROGRESS_REPORTS)),
+    await buildDhtNetworks(state.nodes, state.fail, createYieldToEventLoop(NO_PROGRESS_REPORTS)),
     state,
   )
   return { comparison, step: Math.min(state.step, comparison.end) }
 }
 
 /** The key steps first show the similarities of the five DHTs, and then the costs of each. */
-export const dhtCompareKeySteps: LabPageKeySteps = {
+export const dhtComparisonKeySteps: LabPageKeySteps = {
   beats: [
     {
-      rest: dhtCompareUrl.formatWith({}),
+      rest: dhtComparisonUrl.formatWith({}),
       claim: 'Five DHTs have the same 16 nodes and look up key 40. Each DHT *arranges the IDs in its own way*.',
-      check: expectFacts({ 'chord.key': '40', 'pastry.key': '220', 'kademlia.key': '101000' }),
+      check: checksFromExpectedValues({ 'chord.key': '40', 'pastry.key': '220', 'kademlia.key': '101000' }),
       notes: 'Key 40 is the hash of “tulip”. In all five DHTs, a node knows only some of the other nodes.',
     },
     {
-      rest: dhtCompareUrl.formatWith({ step: 1 }),
+      rest: dhtComparisonUrl.formatWith({ step: 1 }),
       claim: 'Each lookup moves to a node that is closer to the key, but *each DHT measures distance differently*.',
-      check: expectFacts({ 'chord.distance': 15, 'can.distance': 13, 'pastry.distance': 1, 'kademlia.distance': 6 }),
+      check: checksFromExpectedValues({
+        'chord.distance': 15,
+        'can.distance': 13,
+        'pastry.distance': 1,
+        'kademlia.distance': 6,
+      }),
       question: 'Will all five lookups end at the same node?',
     },
     {
-      rest: dhtCompareUrl.formatWith({ step: LAST_STEP }),
+      rest: dhtComparisonUrl.formatWith({ step: LAST_STEP }),
       claim:
         'Four lookups end at node 43, but *the CAN lookup ends at node 12*. All are correct: each DHT assigns keys by its own rule.',
-      check: expectFacts({
+      check: checksFromExpectedValues({
         'chord.owner': 43,
         'pastry.owner': 43,
         'tapestry.owner': 43,
@@ -51,10 +56,10 @@ export const dhtCompareKeySteps: LabPageKeySteps = {
       question: 'How many hops will a lookup take with 1,000 nodes?',
     },
     {
-      rest: dhtCompareUrl.formatWith({ nodes: 1000, key: 'rose', step: LAST_STEP }),
+      rest: dhtComparisonUrl.formatWith({ nodes: 1000, key: 'rose', step: LAST_STEP }),
       claim:
         'With 1,000 nodes, a lookup takes about *13 hops* in CAN and *2 hops* in Kademlia, where each node knows many more nodes.',
-      check: expectFacts({
+      check: checksFromExpectedValues({
         'can.mean.entries': 5,
         'can.mean.hops': 13,
         'kademlia.mean.entries': 63,
@@ -64,17 +69,17 @@ export const dhtCompareKeySteps: LabPageKeySteps = {
         'On average, a CAN node knows 5 nodes and a Kademlia node knows 63. Larger routing tables give shorter paths. However, Kademlia queries several nodes per hop, so compare the message counts too.',
     },
     {
-      rest: dhtCompareUrl.formatWith({ nodes: 1000, fail: 50, key: 'rose', step: LAST_STEP }),
+      rest: dhtComparisonUrl.formatWith({ nodes: 1000, fail: 50, key: 'rose', step: LAST_STEP }),
       claim:
         'Half of the nodes crash. Before any repair, *98%* of the lookups are correct in Chord, but only *3%* in CAN.',
-      check: expectFacts({ 'chord.mean.right': 98, 'can.mean.right': 3 }),
+      check: checksFromExpectedValues({ 'chord.mean.right': 98, 'can.mean.right': 3 }),
       notes:
         'About half of CAN’s space now has no owner. Most lookups for keys in the other half also fail. A CAN node has few neighbors, so often no live neighbor is closer to the key. The CAN paper describes remedies, but these lookups do not use them.',
     },
   ],
   async facts(rest) {
     const { comparison, step } = await loadComparison(rest)
-    const means = await measureDhtMeans(comparison.networks, createYieldControl(NO_PROGRESS_REPORTS))
+    const means = await measureDhtMeanMetrics(comparison.networks, createYieldToEventLoop(NO_PROGRESS_REPORTS))
     return Object.fromEntries(
       comparison.runs.map((lookup, i) => {
         const { name, key, workload, owner, isCorrect } = lookup
@@ -94,6 +99,6 @@ export const dhtCompareKeySteps: LabPageKeySteps = {
   },
   async draw(rest, size) {
     const { comparison, step } = await loadComparison(rest)
-    return (await import('./drawThumbnail.tsx')).drawDhtCompareThumbnail(comparison, step, size)
+    return (await import('./drawThumbnail.tsx')).drawDhtComparisonThumbnail(comparison, step, size)
   },
 }

@@ -1,10 +1,14 @@
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { hashNameToId, isNumeral } from '../../../../protocols/dht/nameHashing.ts'
-import { createUrlCodec, defineUrlState, type UrlField } from '../../../../ui/page/urlCodec.ts'
-import { createDhtCompareWorkload, DHT_COMPARE_NODE_COUNTS, DHT_FAILURE_LABELS } from './model/networkSizes.ts'
+import { createUrlCodec, createUrlCodecFromFields, type UrlField } from '../../../../ui/page/urlCodec.ts'
+import {
+  createDhtComparisonWorkload,
+  DHT_COMPARISON_NODE_COUNTS,
+  FAILED_NODE_PERCENT_LABELS,
+} from './model/networkSizes.ts'
 
 /** The state of the comparison page, which is stored in the URL. */
-export interface DhtCompareState {
+export interface DhtComparisonUrlState {
   readonly nodes: number
   /** The percentage of nodes that have failed. */
   readonly fail: number
@@ -15,9 +19,9 @@ export interface DhtCompareState {
   readonly step: number
 }
 
-export const MAX_ID_NAME_LENGTH = 40
+export const MAX_NODE_OR_KEY_NAME_LENGTH = 40
 
-export const parseIdOrHashName = (text: string, bits: number): DhtId =>
+export const idFromNumberOrName = (text: string, bits: number): DhtId =>
   isNumeral(text) ? Number(text) : hashNameToId(text, bits)
 
 /**
@@ -25,16 +29,16 @@ export const parseIdOrHashName = (text: string, bits: number): DhtId =>
  * valid.
  */
 export function validateIdOrName(text: string, nodes: number): string | undefined {
-  const size = 2 ** createDhtCompareWorkload(nodes).bits
-  if (text.length > MAX_ID_NAME_LENGTH) return `at most ${MAX_ID_NAME_LENGTH} characters`
+  const size = 2 ** createDhtComparisonWorkload(nodes).bits
+  if (text.length > MAX_NODE_OR_KEY_NAME_LENGTH) return `at most ${MAX_NODE_OR_KEY_NAME_LENGTH} characters`
   const fits = isNumeral(text) ? !/[-+.]/.test(text) && Number(text) < size : text !== ''
   return fits ? undefined : `a name or an ID from 0 to ${size - 1}`
 }
 
 /** Returns the state with another node count. Numeric IDs wrap around if they exceed the new ID space. */
-export function withDhtCompareNodeCount(state: DhtCompareState, nodes: number): DhtCompareState {
+export function withDhtComparisonNodeCount(state: DhtComparisonUrlState, nodes: number): DhtComparisonUrlState {
   const fitted = (text: string) =>
-    isNumeral(text) ? String(Number(text) % 2 ** createDhtCompareWorkload(nodes).bits) : text
+    isNumeral(text) ? String(Number(text) % 2 ** createDhtComparisonWorkload(nodes).bits) : text
   return { ...state, nodes, key: fitted(state.key), from: fitted(state.from), step: 0 }
 }
 
@@ -54,9 +58,9 @@ function validatedField<Value>(
 const oneOf = (all: readonly string[]) => (text: string) =>
   all.includes(text) ? undefined : `one of ${all.join(', ')}`
 
-const query = defineUrlState<DhtCompareState>({
-  nodes: validatedField(16, Number, oneOf(DHT_COMPARE_NODE_COUNTS.map(String))),
-  fail: validatedField(0, Number, oneOf(Object.keys(DHT_FAILURE_LABELS))),
+const query = createUrlCodecFromFields<DhtComparisonUrlState>({
+  nodes: validatedField(16, Number, oneOf(DHT_COMPARISON_NODE_COUNTS.map(String))),
+  fail: validatedField(0, Number, oneOf(Object.keys(FAILED_NODE_PERCENT_LABELS))),
   key: ({ nodes }) => validatedField('tulip', String, (text) => validateIdOrName(text, nodes)),
   from: ({ nodes }) => validatedField('node 2', String, (text) => validateIdOrName(text, nodes)),
   step: validatedField(0, Number, (text) => (/^\d{1,4}$/.test(text) ? undefined : 'a number from 0 to 9999')),
@@ -66,7 +70,7 @@ const query = defineUrlState<DhtCompareState>({
  * Escapes start with ~ instead of %, because % escapes are decoded before the page receives its URL, which would cut
  * off a name that contains &.
  */
-export const dhtCompareUrl = createUrlCodec(
+export const dhtComparisonUrl = createUrlCodec(
   (text) => query.parse(text.replace(/~(?=[0-9A-F]{2})/g, '%')),
   (state) => query.format(state).replaceAll('%', '~'),
 )

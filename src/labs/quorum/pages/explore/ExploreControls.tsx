@@ -1,30 +1,57 @@
 import { useId } from 'react'
+import { DiscreteValueSlider } from '../../../../ui/controls/DiscreteValueSlider.tsx'
 import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
-import { StopSlider } from '../../../../ui/controls/StopSlider.tsx'
 import box from '../../panes/Verdict.module.css'
 import styles from './ExploreControls.module.css'
-import { EXPLORE_N_LIMITS, type QuorumExploreSettings, withExploreSizes } from './exploreSettings.ts'
+import { CALCULATOR_REPLICA_LIMITS, type QuorumCalculatorSettings, withQuorumParameters } from './exploreSettings.ts'
 import { QUORUM_METRICS, type QuorumSystemParameters } from './metrics.ts'
 
 /** The slider's values for N: every small N, and then a selection up to the maximum. */
-const N_VALUES = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 12, 15, 20, 25, 30, 40, 50, 60, 80, EXPLORE_N_LIMITS.most] as const
+const N_VALUES = [
+  1,
+  2,
+  3,
+  4,
+  5,
+  6,
+  7,
+  8,
+  9,
+  10,
+  12,
+  15,
+  20,
+  25,
+  30,
+  40,
+  50,
+  60,
+  80,
+  CALCULATOR_REPLICA_LIMITS.most,
+] as const
 const FAILURE_PROBABILITIES = [0, 0.0001, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5] as const
 
 /** The sliders and the resulting value of each metric. The selected metric is shown in the table. */
-export function QuorumExploreControls({
+export function QuorumCalculatorControls({
   settings,
   onChange,
 }: {
-  settings: QuorumExploreSettings
-  onChange(settings: QuorumExploreSettings): void
+  settings: QuorumCalculatorSettings
+  onChange(settings: QuorumCalculatorSettings): void
 }) {
   const { n, w, r, lost, p } = settings
   const idPrefix = useId()
-  const set = (sizes: Partial<QuorumSystemParameters>) => onChange(withExploreSizes(settings, sizes))
+  const set = (sizes: Partial<QuorumSystemParameters>) => onChange(withQuorumParameters(settings, sizes))
   return (
     <div className={styles.settings}>
       <section aria-label="Quorum sizes">
-        <StopSlider letter="N" description="replicas" stops={N_VALUES} value={n} onChange={(n) => set({ n })} />
+        <DiscreteValueSlider
+          letter="N"
+          description="replicas"
+          stops={N_VALUES}
+          value={n}
+          onChange={(n) => set({ n })}
+        />
         <ParameterSlider letter="W" description="write quorum" max={n} value={w} onChange={(to) => set({ w: to })} />
         <ParameterSlider letter="R" description="read quorum" max={n} value={r} onChange={(to) => set({ r: to })} />
         <ParameterSlider
@@ -35,7 +62,7 @@ export function QuorumExploreControls({
           value={lost}
           onChange={(to) => set({ lost: to })}
         />
-        <StopSlider
+        <DiscreteValueSlider
           letter="p"
           description="failure chance"
           stops={FAILURE_PROBABILITIES}

@@ -1,5 +1,5 @@
-import { MAX_WIDE_COLUMNS, type QuorumSizesCell, QuorumSizesGrid } from '../../panes/QuorumSizesGrid.tsx'
-import type { QuorumExploreSettings } from './exploreSettings.ts'
+import { MAX_COLUMNS_WITH_FULL_LABELS, type QuorumSizesCell, QuorumSizesGrid } from '../../panes/QuorumSizesGrid.tsx'
+import type { QuorumCalculatorSettings } from './exploreSettings.ts'
 import styles from './MetricTable.module.css'
 import { quorumMetricById } from './metrics.ts'
 
@@ -8,7 +8,7 @@ export function QuorumMetricTable({
   settings,
   onChoose,
 }: {
-  settings: QuorumExploreSettings
+  settings: QuorumCalculatorSettings
   onChoose(sizes: { readonly w: number; readonly r: number }): void
 }) {
   const metric = quorumMetricById(settings.figure)
@@ -26,7 +26,7 @@ export function QuorumMetricTable({
       <QuorumSizesGrid
         name={metric.name}
         sizes={settings}
-        maxSize={MAX_WIDE_COLUMNS}
+        maxSize={MAX_COLUMNS_WITH_FULL_LABELS}
         cellOf={cellOf}
         onChoose={onChoose}
       />

@@ -6,10 +6,10 @@ import styles from './QuorumPairFigure.module.css'
 import {
   describeQuorumPair,
   formatReplicaIndices,
+  overlapReplicasHoldingValue,
   type QuorumPair,
   replicaNameAt,
-  sharedReplicas,
-  sharedReplicasWithValue,
+  replicasInBothQuorums,
 } from './quorumPair.ts'
 
 /** With more replicas than this, their names do not fit. */
@@ -56,8 +56,8 @@ function FewReplicas({ n, pair, width }: ReplicaRowProps) {
   const row = Array.from({ length: n }, (_, i) => ({ x: left + spacing * (i + 0.5), y: HEIGHT_px / 2 - 10 }))
   const write = layOutQuorumOutline('write', row, (i) => pair.write.includes(i), layout)
   const read = layOutQuorumOutline('read', row, (i) => pair.read.includes(i), layout)
-  const both = sharedReplicas(pair)
-  const held = sharedReplicasWithValue(pair)
+  const both = replicasInBothQuorums(pair)
+  const held = overlapReplicasHoldingValue(pair)
   return (
     <>
       {contiguousMemberRanges(n, (i) => both.includes(i)).map(([from, to]) => (
@@ -165,7 +165,7 @@ function ManyReplicas({ n, pair, width }: ReplicaRowProps) {
       from: x(from) - spacing / 2,
       to: x(to) + spacing / 2,
     }))
-  const both = sharedReplicas(pair)
+  const both = replicasInBothQuorums(pair)
   const reach = radius + 12
   return (
     <>

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, memo, type PointerEvent, useRef } from 'react'
-import { maskToIndices, type QuorumOverlapMatrix } from '../../../../protocols/quorum/combinatorics.ts'
+import { bitMaskToIndices, type QuorumOverlapMatrix } from '../../../../protocols/quorum/combinatorics.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
-import { type GridCellPosition, gridCellAfterKey } from './gridNavigation.ts'
+import { type GridCellPosition, gridCellAfterKeyPress } from './gridNavigation.ts'
 import styles from './QuorumPairMatrix.module.css'
 import { describeQuorumPair, formatReplicaIndices, quorumPairFromBitmasks } from './quorumPair.ts'
 
@@ -43,7 +43,7 @@ export function QuorumPairMatrix({
 
   const press = (event: KeyboardEvent) => {
     if (event.altKey || event.metaKey) return
-    const to = gridCellAfterKey(event, at, writeSets.length, readSets.length)
+    const to = gridCellAfterKeyPress(event, at, writeSets.length, readSets.length)
     if (to === undefined) return
     event.preventDefault()
     event.stopPropagation()
@@ -122,7 +122,7 @@ const MatrixRow = memo(function MatrixRow({
         <MemberDots n={n} set={write} held={held} size={bead} />
       </div>
       {readSets.map((read, column) => {
-        const overlapCount = maskToIndices(held & read).length
+        const overlapCount = bitMaskToIndices(held & read).length
         return (
           <div
             key={read}

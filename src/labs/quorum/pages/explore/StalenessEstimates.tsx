@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from 'react'
 import type { ExperimentResult } from '../../../../experiments/experiment.ts'
 import {
-  meanMissProbability,
+  meanQuorumMissProbability,
   type QuorumOverlapMatrix,
-  worstMissProbability,
+  worstQuorumMissProbability,
 } from '../../../../protocols/quorum/combinatorics.ts'
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
@@ -84,7 +84,7 @@ export function StalenessEstimates({
             <td>
               C({losses}, R) / C(N, R) = C({n - w + lost}, {r}) / C({n}, {r})
             </td>
-            <td>{formatChartNumber(worstMissProbability(n, w, r, lost))}</td>
+            <td>{formatChartNumber(worstQuorumMissProbability(n, w, r, lost))}</td>
           </tr>
           <tr data-way="drawn">
             <th scope="row">Simulation</th>
@@ -114,7 +114,7 @@ export function StalenessEstimates({
                 Disks are lost at random, on {lost} of the {n} replicas. The rows above assume the worst case, in which
                 every lost disk is in the write quorum.
               </td>
-              <td>{formatChartNumber(meanMissProbability(n, w, r, lost))}</td>
+              <td>{formatChartNumber(meanQuorumMissProbability(n, w, r, lost))}</td>
             </tr>
           )}
         </tbody>

@@ -1,21 +1,26 @@
-import { createUrlCodec, defineUrlState, type UrlField, urlChoiceField } from '../../../../ui/page/urlCodec.ts'
+import {
+  createUrlCodec,
+  createUrlCodecFromFields,
+  type UrlField,
+  urlChoiceField,
+} from '../../../../ui/page/urlCodec.ts'
 import { QUORUM_METRICS, type QuorumMetricId, type QuorumSystemParameters } from './metrics.ts'
 
 /** The largest N. Up to `listed`, the page lists every quorum. For larger N, it uses the formula. */
-export const EXPLORE_N_LIMITS = { most: 100, listed: 7 } as const
+export const CALCULATOR_REPLICA_LIMITS = { most: 100, listed: 7 } as const
 
 /** The state of the Explore page: a quorum system, and the metric shown in the table. */
-export interface QuorumExploreSettings extends QuorumSystemParameters {
+export interface QuorumCalculatorSettings extends QuorumSystemParameters {
   readonly figure: QuorumMetricId
 }
 
 /**
  * Returns the settings with different sizes. W and R are limited to N, and the number of lost disks is limited to W.
  */
-export function withExploreSizes(
-  settings: QuorumExploreSettings,
+export function withQuorumParameters(
+  settings: QuorumCalculatorSettings,
   sizes: Partial<QuorumSystemParameters>,
-): QuorumExploreSettings {
+): QuorumCalculatorSettings {
   const { n, w, r, lost, p } = { ...settings, ...sizes }
   const [acks, answers] = [Math.min(w, n), Math.min(r, n)]
   return { ...settings, n, w: acks, r: answers, lost: Math.min(lost, acks), p }
@@ -37,8 +42,8 @@ function numberField(
 }
 
 /** The defaults are the quorum system from the lecture. */
-const query = defineUrlState<QuorumExploreSettings>({
-  n: numberField('N', 3, 1, EXPLORE_N_LIMITS.most),
+const query = createUrlCodecFromFields<QuorumCalculatorSettings>({
+  n: numberField('N', 3, 1, CALCULATOR_REPLICA_LIMITS.most),
   w: ({ n }) => numberField('W', 2, 1, n),
   r: ({ n }) => numberField('R', 2, 1, n),
   lost: ({ w }) => numberField('The number of lost disks', 0, 0, w),
@@ -56,7 +61,7 @@ const describeUnknownSettings = (text: string) =>
     .map((name) => `This page has no setting named “${name.slice(0, 30)}”. Remove it from the link.`)
 
 /** A query such as `n=3&w=2&r=2&p=0.01&lost=0&show=stale`. Unlike on other pages, an unknown name is an error. */
-export const quorumExploreUrl = createUrlCodec(
+export const quorumCalculatorUrl = createUrlCodec(
   (text) => {
     const { state, errors } = query.parse(text)
     return { state, errors: [...describeUnknownSettings(text), ...errors] }

@@ -6,7 +6,7 @@ export interface GridCellPosition {
 /**
  * Returns the cell that a key moves to in a grid of `rows` by `columns`, or undefined if it is not a navigation key.
  */
-export function gridCellAfterKey(
+export function gridCellAfterKeyPress(
   { key, ctrlKey }: Pick<KeyboardEvent, 'key' | 'ctrlKey'>,
   { row, column }: GridCellPosition,
   rows: number,

@@ -1,6 +1,6 @@
 import { meanTimeOfKthReply } from '../../../../experiments/quorum/orderStatistics.ts'
-import { binomialAtLeast } from '../../../../experiments/quorum/probability.ts'
-import { toleratedFailures, worstMissProbability } from '../../../../protocols/quorum/combinatorics.ts'
+import { probabilityOfAtLeastKSuccesses } from '../../../../experiments/quorum/probability.ts'
+import { countToleratedFailures, worstQuorumMissProbability } from '../../../../protocols/quorum/combinatorics.ts'
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
 
 /** The parameters of the quorum system on the Explore page. */
@@ -34,22 +34,22 @@ export const QUORUM_METRICS = [
     name: 'Chance of a stale read',
     meaning:
       'The chance that a random read quorum has no replica with the latest write, assuming that the write reached exactly W replicas.',
-    of: ({ n, w, r, lost }) => worstMissProbability(n, w, r, Math.min(lost, w)),
-    text: formatPreciseChance,
-    short: (value) => (value === 0 ? '✓' : formatPreciseChance(Number(value.toPrecision(2)))),
+    of: ({ n, w, r, lost }) => worstQuorumMissProbability(n, w, r, Math.min(lost, w)),
+    text: formatPreciseProbability,
+    short: (value) => (value === 0 ? '✓' : formatPreciseProbability(Number(value.toPrecision(2)))),
   },
   {
     id: 'putTolerates',
     name: 'Failures that writes tolerate',
     meaning: 'Writes still succeed with N − W replicas down.',
-    of: ({ n, w }) => toleratedFailures(n, w),
+    of: ({ n, w }) => countToleratedFailures(n, w),
     text: String,
   },
   {
     id: 'getTolerates',
     name: 'Failures that reads tolerate',
     meaning: 'Reads still succeed with N − R replicas down.',
-    of: ({ n, r }) => toleratedFailures(n, r),
+    of: ({ n, r }) => countToleratedFailures(n, r),
     text: String,
   },
   {
@@ -114,7 +114,7 @@ export function quorumMetricById(id: QuorumMetricId): QuorumMetric {
  * precise when it is small.
  */
 function probabilityUnavailable(n: number, need: number, p: number): number {
-  return binomialAtLeast(n - need + 1, n, p)
+  return probabilityOfAtLeastKSuccesses(n - need + 1, n, p)
 }
 
 const meanWaitCache = new Map<string, number>()
@@ -132,7 +132,7 @@ function formatWait(value: number): string {
 }
 
 /** Formats a probability compactly: `33.3%`, `1.88e-6`, `0%`. */
-export function formatPreciseChance(probability: number): string {
+export function formatPreciseProbability(probability: number): string {
   if (probability === 0 || probability === 1) return `${100 * probability}%`
   if (probability < 0.001) return formatChartNumber(Number(probability.toPrecision(3)))
   return `${Number((100 * probability).toPrecision(3))}%`

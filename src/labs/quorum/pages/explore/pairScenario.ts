@@ -1,7 +1,7 @@
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../../../engine/scenario/scenario.ts'
 import { QUORUM_LIMITS } from '../../../../protocols/quorum/config.ts'
 import { formatLink } from '../../../../store/url/link.ts'
-import { formatReplicaIndices, type QuorumPair, replicaNameAt, sharedReplicas } from './quorumPair.ts'
+import { formatReplicaIndices, type QuorumPair, replicaNameAt, replicasInBothQuorums } from './quorumPair.ts'
 
 const KEY = 'x'
 
@@ -9,11 +9,11 @@ const KEY = 'x'
  * Builds a scenario for one quorum pair. Every replica starts with v1. A put of v2 reaches exactly the write quorum,
  * because the other replicas refuse it. Then the `lost` members lose their disks, and a get reads from the read quorum.
  */
-export function quorumPairScenario(n: number, pair: QuorumPair): Scenario {
+export function scenarioForQuorumPair(n: number, pair: QuorumPair): Scenario {
   const { write, read, lost } = pair
   const nodes = Array.from({ length: n }, (_, i) => replicaNameAt(i))
   const [w, r] = [write.length, read.length]
-  const both = sharedReplicas(pair)
+  const both = replicasInBothQuorums(pair)
   const overlap =
     both.length === 0 ? 'The quorums do not overlap.' : `The quorums overlap in ${formatReplicaIndices(both)}.`
   const loss =
@@ -46,11 +46,11 @@ export function quorumPairScenario(n: number, pair: QuorumPair): Scenario {
 }
 
 /** Returns the URL of the pair's scenario, or undefined if the lab cannot run that many replicas. */
-export function quorumPairScenarioLink(n: number, pair: QuorumPair): string | undefined {
+export function scenarioUrlForQuorumPair(n: number, pair: QuorumPair): string | undefined {
   if (n > QUORUM_LIMITS.replicas) return undefined
   const path = formatLink({
     source: { builtIn: undefined },
-    scenario: quorumPairScenario(n, pair),
+    scenario: scenarioForQuorumPair(n, pair),
     tree: { branches: [{ origin: undefined }] },
     branch: 0,
     cursor: 0,

@@ -1,5 +1,5 @@
 import { formatCount } from '../../../../engine/text/plural.ts'
-import { clearHighestBits, maskToIndices } from '../../../../protocols/quorum/combinatorics.ts'
+import { bitMaskToIndices, clearHighestBits } from '../../../../protocols/quorum/combinatorics.ts'
 import type { QuorumSystemParameters } from './metrics.ts'
 
 /** One write quorum and one read quorum. Replicas are zero-based indices. */
@@ -11,7 +11,7 @@ export interface QuorumPair {
 }
 
 /** Returns the pair with the smallest overlap: the first W replicas and the last R replicas. */
-export function smallestOverlapPair({ n, w, r, lost }: Omit<QuorumSystemParameters, 'p'>): QuorumPair {
+export function quorumPairWithLeastOverlap({ n, w, r, lost }: Omit<QuorumSystemParameters, 'p'>): QuorumPair {
   const from = (first: number, count: number) => Array.from({ length: count }, (_, i) => first + i)
   return { write: from(0, w), lost: from(w - lost, lost), read: from(n - r, r) }
 }
@@ -19,15 +19,15 @@ export function smallestOverlapPair({ n, w, r, lost }: Omit<QuorumSystemParamete
 /** Converts two bitmasks to a pair. The last `lost` members of the write quorum have lost their data. */
 export function quorumPairFromBitmasks(write: number, read: number, lost: number): QuorumPair {
   const held = clearHighestBits(write, lost)
-  return { write: maskToIndices(write), lost: maskToIndices(write ^ held), read: maskToIndices(read) }
+  return { write: bitMaskToIndices(write), lost: bitMaskToIndices(write ^ held), read: bitMaskToIndices(read) }
 }
 
 /** Returns the replicas that are in both quorums. */
-export const sharedReplicas = ({ write, read }: QuorumPair): number[] => write.filter((i) => read.includes(i))
+export const replicasInBothQuorums = ({ write, read }: QuorumPair): number[] => write.filter((i) => read.includes(i))
 
 /** Returns the replicas that are in both quorums and still have the value. */
-export const sharedReplicasWithValue = (pair: QuorumPair): number[] =>
-  sharedReplicas(pair).filter((i) => !pair.lost.includes(i))
+export const overlapReplicasHoldingValue = (pair: QuorumPair): number[] =>
+  replicasInBothQuorums(pair).filter((i) => !pair.lost.includes(i))
 
 export const replicaNameAt = (index: number): string => `N${index + 1}`
 
@@ -46,8 +46,8 @@ export function formatReplicaIndices(indices: readonly number[]): string {
 
 /** Explains whether a read with this pair of quorums sees the write, and why. */
 export function describeQuorumPair(pair: QuorumPair): string {
-  const both = sharedReplicas(pair)
-  const surviving = sharedReplicasWithValue(pair)
+  const both = replicasInBothQuorums(pair)
+  const surviving = overlapReplicasHoldingValue(pair)
 
   if (both.length === 0) return 'The quorums do not overlap, so the read is stale.'
   if (surviving.length === 0) {

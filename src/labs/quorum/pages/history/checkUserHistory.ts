@@ -1,16 +1,16 @@
-import { parseHistoryScalar } from '../../../../engine/linearizability/historyOperation.ts'
-import { readHistory } from '../../../../engine/linearizability/readHistory.ts'
+import { parseHistoryValue } from '../../../../engine/linearizability/historyOperation.ts'
+import { parseOperationHistory } from '../../../../engine/linearizability/readHistory.ts'
 import { formatErrorLines } from '../../../../engine/scenario/validationError.ts'
 import { type CheckedKeyHistory, checkHistoriesByKey } from './userOperations.ts'
 
 /** The text of a history and the initial value of each key, as the user typed them. */
-export interface HistoryCheckRequest {
+export interface LinearizabilityCheckInput {
   readonly text: string
   readonly initial: string
 }
 
 /** The result of checking a user's history. */
-export type HistoryTextResult =
+export type LinearizabilityCheckResult =
   | { readonly kind: 'judged'; readonly count: number; readonly histories: readonly CheckedKeyHistory[] }
   /** The history is invalid. `lines` holds the first validation errors, and `more` counts the others. */
   | { readonly kind: 'refused'; readonly lines: readonly string[]; readonly more: number }
@@ -20,10 +20,10 @@ const MAX_ERRORS = 12
 
 /** Parses a history and checks it for linearizability. */
 export function checkUserHistory(
-  { text, initial }: HistoryCheckRequest,
+  { text, initial }: LinearizabilityCheckInput,
   onProgress: (share: number) => void,
-): HistoryTextResult {
-  const read = readHistory(text)
+): LinearizabilityCheckResult {
+  const read = parseOperationHistory(text)
   if (!read.ok) {
     const lines = formatErrorLines(read.faults)
     return {
@@ -32,10 +32,6 @@ export function checkUserHistory(
       more: Math.max(0, lines.length - MAX_ERRORS),
     }
   }
-  const histories = checkHistoriesByKey(
-    read.operations,
-    initial === '' ? null : parseHistoryScalar(initial),
-    onProgress,
-  )
+  const histories = checkHistoriesByKey(read.operations, initial === '' ? null : parseHistoryValue(initial), onProgress)
   return { kind: 'judged', count: read.operations.length, histories }
 }

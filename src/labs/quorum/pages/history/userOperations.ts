@@ -1,19 +1,19 @@
-import { checkRegisterHistory, serializeHistoryScalar } from '../../../../engine/linearizability/checkHistory.ts'
+import { checkHistoryLinearizability, serializeHistoryValue } from '../../../../engine/linearizability/checkHistory.ts'
 import {
-  type HistoryScalar,
+  type HistoryPrimitiveValue,
   type ParsedHistoryOperation,
-  parseHistoryScalar,
+  parseHistoryValue,
 } from '../../../../engine/linearizability/historyOperation.ts'
-import type { LongNumber } from '../../../../engine/text/longNumber.ts'
+import type { HighPrecisionNumber } from '../../../../engine/text/longNumber.ts'
 import { truncateLabel } from '../../../../scene/graphics/fitText.ts'
-import type { KeyHistoryOperation } from '../../history/historyOperations.ts'
-import { type KeyHistoryShapes, keyHistoryShapes } from '../../history/historyShapes.ts'
+import type { OperationOnKey } from '../../history/historyOperations.ts'
+import { buildKeyHistoryShapes, type KeyHistoryShapes } from '../../history/historyShapes.ts'
 import { explainHistoryViolation } from '../../history/historyText.ts'
 import type { IntervalLayout } from '../../history/intervalLayout.ts'
 import type { KeyLinearizabilityVerdict } from '../../history/keyVerdict.ts'
 
 /** An operation of a user's history, in the form that the figure draws. */
-export interface UserHistoryOperation extends KeyHistoryOperation {
+export interface UserHistoryOperation extends OperationOnKey {
   readonly source: ParsedHistoryOperation
 }
 
@@ -37,12 +37,12 @@ const END = Number.MAX_SAFE_INTEGER
  */
 export function checkHistoriesByKey(
   operations: readonly ParsedHistoryOperation[],
-  initial: HistoryScalar | null,
+  initial: HistoryPrimitiveValue | null,
   progress: (share: number) => void = () => {},
 ): CheckedKeyHistory[] {
   const byKey = new Map<string, UserHistoryOperation[]>()
   operations.forEach((source, i) => {
-    const key = serializeHistoryScalar(source.given.key)
+    const key = serializeHistoryValue(source.given.key)
     const keyOperations = byKey.get(key)
     const one = toUserOperation(source, i + 1, initial)
     if (keyOperations === undefined) byKey.set(key, [one])
@@ -65,10 +65,10 @@ export function checkHistoriesByKey(
 
 function checkKey(
   operations: readonly UserHistoryOperation[],
-  initial: HistoryScalar | null,
+  initial: HistoryPrimitiveValue | null,
 ): KeyLinearizabilityVerdict {
   const ids = new Map(operations.map(({ source, id }) => [source, id]))
-  const { verdict, witness } = checkRegisterHistory([...ids.keys()], initial, MAX_SEARCH_STATES)
+  const { verdict, witness } = checkHistoryLinearizability([...ids.keys()], initial, MAX_SEARCH_STATES)
   const found = witness.map((item) => ids.get(item) as number)
   if (verdict === false) {
     // The violation occurs at the last response. Puts are ignored, because they may return later.
@@ -84,7 +84,7 @@ function checkKey(
 function toUserOperation(
   source: ParsedHistoryOperation,
   id: number,
-  initial: HistoryScalar | null,
+  initial: HistoryPrimitiveValue | null,
 ): UserHistoryOperation {
   const { given, call, return: end, isVoid } = source
   const value = formatValue(given.value)
@@ -102,9 +102,7 @@ function toUserOperation(
     key: given.key === '' ? 'the register' : formatValue(given.key),
     verb: given.do,
     value:
-      serializeHistoryScalar(given.value) === serializeHistoryScalar(initial)
-        ? null
-        : serializeHistoryScalar(given.value),
+      serializeHistoryValue(given.value) === serializeHistoryValue(initial) ? null : serializeHistoryValue(given.value),
     valueText: value,
     call,
     end: end ?? Number.POSITIVE_INFINITY,
@@ -115,19 +113,19 @@ function toUserOperation(
 }
 
 /** Jepsen identifies its processes by number. */
-function clientName(client: HistoryScalar | undefined): string {
+function clientName(client: HistoryPrimitiveValue | undefined): string {
   if (client === undefined) return 'client'
   return typeof client === 'number' ? `p${client}` : formatValue(client)
 }
 
 /** Formats a value for display. A string is quoted only if it could be mistaken for another type. */
-function formatValue(value: HistoryScalar | null): string {
+function formatValue(value: HistoryPrimitiveValue | null): string {
   if (value === null) return 'NIL'
-  return typeof value === 'string' && parseHistoryScalar(value) === value ? value : serializeHistoryScalar(value)
+  return typeof value === 'string' && parseHistoryValue(value) === value ? value : serializeHistoryValue(value)
 }
 
 /** Explains why the history of a key is not linearizable. */
-export function explainKeyViolation({ operations, verdict }: CheckedKeyHistory): string {
+export function explainWhyKeyNotLinearizable({ operations, verdict }: CheckedKeyHistory): string {
   if (verdict.linearizable !== false) return ''
   const reason = explainHistoryViolation(verdict.violation, operations)
   const ids = new Set(verdict.violation)
@@ -149,18 +147,18 @@ export function describeUserOperation({ client, label, source }: UserHistoryOper
   return `Line ${line}, ${client}: ${label}, called at ${formatHistoryTime(given.call)}, ${end}`
 }
 
-/** Formats a time as it was written. A `LongNumber` posted from a worker loses its class but keeps its text. */
-const formatHistoryTime = (time: number | Pick<LongNumber, 'text'>) =>
+/** Formats a time as it was written. A `HighPrecisionNumber` posted from a worker loses its class but keeps its text. */
+const formatHistoryTime = (time: number | Pick<HighPrecisionNumber, 'text'>) =>
   typeof time === 'number' ? String(time) : time.text
 
 /** Returns the shapes of a key's history. The cursor marks the time at which linearizability was violated. */
-export function userHistoryShapes(
+export function buildUserHistoryShapes(
   drawn: readonly UserHistoryOperation[],
   layout: IntervalLayout,
   verdict: KeyLinearizabilityVerdict,
 ): KeyHistoryShapes {
   const byId = new Map(drawn.map((item) => [item.id, item]))
-  const shapes = keyHistoryShapes(drawn, layout, verdict, END, (one) =>
+  const shapes = buildKeyHistoryShapes(drawn, layout, verdict, END, (one) =>
     describeUserOperation(one as UserHistoryOperation),
   )
   return {

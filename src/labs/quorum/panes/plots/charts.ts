@@ -1,6 +1,6 @@
 import type { ChartAxis, ChartCurve, ChartModel } from '../../../../ui/chart/chartModel.ts'
 import type { CdfPoints } from './curves.ts'
-import type { WarsPlotResult } from './useWarsCurves.ts'
+import type { StalenessSimulationResult } from './useLatencyAndFreshnessCurves.ts'
 
 /** The axis extends slightly above 1, so that labels fit above curves that reach 1. */
 const FRACTION_AXIS: ChartAxis = { label: 'Fraction of reads', scale: 'linear', from: 0, to: 1.12, written: [0, 1] }
@@ -16,7 +16,7 @@ const timeAxis = (end_ms: number | undefined): ChartAxis => ({
  * Returns the chart of the fraction of gets that have R responses within time t. It has only axes until a result
  * exists.
  */
-export function readLatencyChart(result: WarsPlotResult | undefined): ChartModel {
+export function buildReadLatencyChart(result: StalenessSimulationResult | undefined): ChartModel {
   const { answered } = result?.curves ?? {}
   const chosen = result?.asked.r
   const byR = answered?.byR ?? []
@@ -46,7 +46,7 @@ export function readLatencyChart(result: WarsPlotResult | undefined): ChartModel
  * Returns the chart of the fraction of gets that are fresh when they start at time t after a put returned. It has only
  * axes until a result exists.
  */
-export function readFreshnessChart(result: WarsPlotResult | undefined): ChartModel {
+export function buildReadFreshnessChart(result: StalenessSimulationResult | undefined): ChartModel {
   const title = 'Fresh reads t ms after a write'
   const { fresh } = result?.curves ?? {}
   if (result === undefined || fresh === undefined)

@@ -1,18 +1,18 @@
 import type { EmpiricalDistribution } from '../../../../experiments/EmpiricalDistribution.ts'
-import type { WarsLegLatencies } from '../../../../experiments/quorum/latencyFits.ts'
-import { type QuorumSystemSizes, simulateWars } from '../../../../experiments/quorum/wars.ts'
+import type { QuorumMessageLatencies } from '../../../../experiments/quorum/latencyFits.ts'
+import { type QuorumSystemSizes, simulateQuorumStaleness } from '../../../../experiments/quorum/wars.ts'
 import type { ChartPoint } from '../../../../ui/chart/chartModel.ts'
 
 /** The quorum sizes and delays to simulate. */
-export interface WarsPlotRequest extends QuorumSystemSizes {
-  readonly legs: WarsLegLatencies
+export interface StalenessSimulationInput extends QuorumSystemSizes {
+  readonly legs: QuorumMessageLatencies
 }
 
 /** The fraction of gets as a function of time in milliseconds, up to the end of the axis. */
 export type CdfPoints = readonly ChartPoint[]
 
 /** The simulated curves for read latency (`answered`) and freshness (`fresh`). */
-export interface WarsPlotCurves {
+export interface LatencyAndFreshnessCurves {
   readonly answered: {
     readonly end_ms: number
     /** The curves for R = 1, the chosen R, and R = N. */
@@ -30,7 +30,7 @@ export interface WarsPlotCurves {
  * The number of put and get pairs simulated for each curve. It is lower than in an experiment, but enough for a small
  * chart.
  */
-export const WARS_PLOT_TRIALS = 20_000
+export const TRIALS_PER_CURVE = 20_000
 /** All curves use the same seed, so they differ only because of their quorum sizes. */
 const SEED = 1
 const POINTS_PER_CURVE = 100
@@ -38,9 +38,12 @@ const POINTS_PER_CURVE = 100
 const VISIBLE_PERCENTILES = { answered: 0.97, fresh: 0.98 } as const
 
 /** Simulates puts and gets with a scenario's delays, using the WARS model (Bailis et al. 2012, section 4). */
-export async function simulateWarsCurves({ n, w, r, legs }: WarsPlotRequest, trials: number): Promise<WarsPlotCurves> {
+export async function simulateLatencyAndFreshness(
+  { n, w, r, legs }: StalenessSimulationInput,
+  trials: number,
+): Promise<LatencyAndFreshnessCurves> {
   const sampled = (sizes: QuorumSystemSizes) =>
-    simulateWars({ ...sizes, legs, remote_ms: 0 }, trials, SEED, async () => {})
+    simulateQuorumStaleness({ ...sizes, legs, remote_ms: 0 }, trials, SEED, async () => {})
   const chosen = await sampled({ n, w, r })
   const least = await sampled({ n, w: 1, r: 1 })
   const all = await sampled({ n, w, r: n })

@@ -1,14 +1,17 @@
 import type { LatencyDistribution } from '../../../../engine/network/latency.ts'
 import type { NetworkConfig } from '../../../../engine/network/network.ts'
-import type { WarsLegLatencies } from '../../../../experiments/quorum/latencyFits.ts'
-import { LATENCY_FITS, warsDelaysForFit } from '../../../../experiments/quorum/latencyFits.ts'
+import type { QuorumMessageLatencies } from '../../../../experiments/quorum/latencyFits.ts'
+import { LATENCY_PRESETS, quorumDelayModelForPreset } from '../../../../experiments/quorum/latencyFits.ts'
 import type { QuorumConfig } from '../../../../protocols/quorum/config.ts'
 
 /**
  * Returns the delays of the four WARS legs. A leg without its own delay uses the network's delay. Message loss is
  * ignored.
  */
-export function warsDelaysOf({ legs }: Pick<QuorumConfig, 'legs'>, { latency_ms }: NetworkConfig): WarsLegLatencies {
+export function quorumMessageLatenciesOf(
+  { legs }: Pick<QuorumConfig, 'legs'>,
+  { latency_ms }: NetworkConfig,
+): QuorumMessageLatencies {
   return {
     W: legs.W ?? latency_ms,
     A: legs.A ?? latency_ms,
@@ -51,10 +54,12 @@ export interface StalenessExperimentLink {
 /** Returns a link to the staleness experiment with a scenario's sizes and delays. */
 export function stalenessExperimentLink(
   { n, w, r }: Pick<QuorumConfig, 'n' | 'w' | 'r'>,
-  legs: WarsLegLatencies,
+  legs: QuorumMessageLatencies,
 ): StalenessExperimentLink {
   const names = ['W', 'A', 'R', 'S'] as const
-  const fit = LATENCY_FITS.find((name) => name !== 'exponential' && name !== 'WAN' && matchesPublishedFit(name, legs))
+  const fit = LATENCY_PRESETS.find(
+    (name) => name !== 'exponential' && name !== 'WAN' && matchesPublishedFit(name, legs),
+  )
   const rates = names.map((leg) => {
     const rate = 1 / meanOfLatency(legs[leg])
     return [`rate${leg}`, Math.max(RATES.least, Math.min(RATES.most, Number(rate.toPrecision(6))))] as const
@@ -73,12 +78,12 @@ export function stalenessExperimentLink(
 }
 
 /** Whether the delays have the same parameters as one of the published distributions. */
-function matchesPublishedFit(fit: (typeof LATENCY_FITS)[number], legs: WarsLegLatencies): boolean {
-  const fitted = warsDelaysForFit(fit, { W: 1, A: 1, R: 1, S: 1 }).legs
+function matchesPublishedFit(fit: (typeof LATENCY_PRESETS)[number], legs: QuorumMessageLatencies): boolean {
+  const fitted = quorumDelayModelForPreset(fit, { W: 1, A: 1, R: 1, S: 1 }).legs
   return JSON.stringify(numbersOf(fitted)) === JSON.stringify(numbersOf(legs))
 }
 
-const numbersOf = ({ W, A, R, S }: WarsLegLatencies) =>
+const numbersOf = ({ W, A, R, S }: QuorumMessageLatencies) =>
   [W, A, R, S].map((latency) =>
     typeof latency === 'number' || latency.kind !== 'mixture' ? sortedFields(latency) : latency.parts.map(sortedFields),
   )

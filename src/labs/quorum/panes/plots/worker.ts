@@ -1,7 +1,8 @@
 import { serveWorkerTask } from '../../../../store/worker/serveWorkerTask.ts'
-import { simulateWarsCurves, WARS_PLOT_TRIALS, type WarsPlotRequest } from './curves.ts'
+import { type StalenessSimulationInput, simulateLatencyAndFreshness, TRIALS_PER_CURVE } from './curves.ts'
 
 /** Simulates the curves for one pair of charts. */
-export const warsCurvesWorkerTask = (request: WarsPlotRequest) => simulateWarsCurves(request, WARS_PLOT_TRIALS)
+export const stalenessSimulationWorkerTask = (request: StalenessSimulationInput) =>
+  simulateLatencyAndFreshness(request, TRIALS_PER_CURVE)
 
-serveWorkerTask(warsCurvesWorkerTask)
+serveWorkerTask(stalenessSimulationWorkerTask)

@@ -1,20 +1,26 @@
 import { InvariantStatusIcon } from '../../../../ui/invariants/InvariantStatusIcon.tsx'
 import styles from './Figure8Outcomes.module.css'
 import { buildFigure8Panel } from './panelModel.ts'
-import { FIGURE8_ENDINGS, type Figure8RunsByRule } from './runs.ts'
+import { FIGURE8_ENDINGS, type Figure8RunsByRuleSetting } from './runs.ts'
 import {
   describeFigure8Consequence,
   describeFigure8EntryStatus,
   FIGURE8_ENTRY_LABEL,
   formatFigure8ReplicaCount,
 } from './text.ts'
-import type { Figure8State } from './urlState.ts'
+import type { Figure8UrlState } from './urlState.ts'
 
 /**
  * The table of outcomes. The timing of a crash, not the current-term rule, decides between (d) and (e), so there are
  * four outcomes.
  */
-export function Figure8Outcomes({ runsByRule, state }: { runsByRule: Figure8RunsByRule; state: Figure8State }) {
+export function Figure8Outcomes({
+  runsByRule,
+  state,
+}: {
+  runsByRule: Figure8RunsByRuleSetting
+  state: Figure8UrlState
+}) {
   const c = buildFigure8Panel(runsByRule.in, 'c')
   return (
     <div className={styles.outcomes}>

@@ -4,7 +4,7 @@ import { useNotices } from '../../../../store/notices.ts'
 import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'
 import { CalculatorPage } from '../../../../ui/page/CalculatorPage.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
-import { useStepKeys } from '../../../../ui/page/useStepKeys.ts'
+import { useTimelineKeyboardShortcuts } from '../../../../ui/page/useTimelineKeyboardShortcuts.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { runCancelable } from '../../../runCancelable.ts'
 import styles from './Figure8.module.css'
@@ -12,9 +12,9 @@ import { Figure8Outcomes } from './Figure8Outcomes.tsx'
 import { Figure8Panel, Figure8Table } from './Figure8Panel.tsx'
 import { Figure8Sidebar } from './Figure8Sidebar.tsx'
 import { buildFigure8Panel } from './panelModel.ts'
-import { FIGURE8_SCENARIOS, type Figure8RunsByRule, recordFigure8Runs } from './runs.ts'
+import { FIGURE8_SCENARIOS, type Figure8RunsByRuleSetting, recordFigure8Runs } from './runs.ts'
 import { narrateFigure8Panel } from './text.ts'
-import { FIGURE8_PARTS, FIGURE8_RULE_LABELS, type Figure8Part, figure8Url } from './urlState.ts'
+import { CURRENT_TERM_RULE_LABELS, FIGURE8_PARTS, type Figure8Part, figure8Url } from './urlState.ts'
 
 /** Figure 8 of the Raft paper, built from four runs: two endings, each with and without the current-term rule. */
 export function Figure8Page(props: LabPageProps) {
@@ -23,7 +23,7 @@ export function Figure8Page(props: LabPageProps) {
   const [back, forward] = [-1, 1]
     .map((by) => FIGURE8_PARTS[FIGURE8_PARTS.indexOf(state.part) + by])
     .map((part) => part && goTo(part))
-  useStepKeys({ back, forward, toStart: goTo('a'), toEnd: goTo('e') })
+  useTimelineKeyboardShortcuts({ back, forward, toStart: goTo('a'), toEnd: goTo('e') })
   const runsByRule = useFigure8Runs()
   if (runsByRule === undefined) return null
   const runs = runsByRule[state.line]
@@ -65,7 +65,7 @@ export function Figure8Page(props: LabPageProps) {
           Commit only current-term entries
           <SegmentedControl
             label="Current-term rule"
-            options={FIGURE8_RULE_LABELS}
+            options={CURRENT_TERM_RULE_LABELS}
             value={state.line}
             onChange={(line) => set({ line })}
           />
@@ -76,8 +76,8 @@ export function Figure8Page(props: LabPageProps) {
   )
 }
 
-function useFigure8Runs(): Figure8RunsByRule | undefined {
-  const [runsByRule, setStories] = useState<Figure8RunsByRule>()
+function useFigure8Runs(): Figure8RunsByRuleSetting | undefined {
+  const [runsByRule, setStories] = useState<Figure8RunsByRuleSetting>()
   useEffect(() => {
     return runCancelable(async (isCanceled) => {
       const files = await Promise.all(FIGURE8_SCENARIOS.map(loadBuiltInScenario))

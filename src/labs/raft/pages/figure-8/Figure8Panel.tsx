@@ -2,7 +2,7 @@ import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import { RaftLogEntryCell } from '../../components/RaftLogEntryCell.tsx'
 import styles from './Figure8.module.css'
-import { FIGURE8_ENTRY, type Figure8PanelModel, type Figure8ServerRow, getLogTerms } from './panelModel.ts'
+import { FIGURE8_TRACKED_LOG_ENTRY, type Figure8PanelModel, type Figure8ServerRow, getLogTerms } from './panelModel.ts'
 import { describeFigure8EntryStatus, FIGURE8_ENTRY_LABEL, FIGURE8_ROLE_LABELS, formatFigure8Caption } from './text.ts'
 
 const formatRow = ({ log, role, commitIndex }: Figure8ServerRow) =>
@@ -44,7 +44,7 @@ export function Figure8Panel({
         </div>
       ))}
       <p>
-        Entry {FIGURE8_ENTRY.index}: {describeFigure8EntryStatus(panel)}
+        Entry {FIGURE8_TRACKED_LOG_ENTRY.index}: {describeFigure8EntryStatus(panel)}
       </p>
     </div>
   )

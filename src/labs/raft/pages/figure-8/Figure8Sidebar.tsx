@@ -1,10 +1,10 @@
 import { raftProtocol } from '../../../../protocols/raft/protocol.ts'
 import { InvariantStatusIcon } from '../../../../ui/invariants/InvariantStatusIcon.tsx'
-import { CalculatorSection, StatList } from '../../../../ui/page/CalculatorPage.tsx'
+import { CalculatorSection, LabeledValueList } from '../../../../ui/page/CalculatorPage.tsx'
 import styles from './Figure8Sidebar.module.css'
-import { findLastElection, getCommitCheckNotes } from './panelModel.ts'
+import { findLastElection, getNotesOfLastCommitCheck } from './panelModel.ts'
 import {
-  CURRENT_TERM_RULE_LINE,
+  CURRENT_TERM_RULE_LINE_ID,
   FIGURE8_ENDINGS,
   type Figure8Run,
   type Figure8RunsByEnding,
@@ -13,7 +13,7 @@ import {
 import { FIGURE8_VOTE_LABELS } from './text.ts'
 import type { Figure8Part } from './urlState.ts'
 
-const COMMIT_RULE_LINES = ['commit.majority', CURRENT_TERM_RULE_LINE, 'commit.apply']
+const COMMIT_RULE_LINES = ['commit.majority', CURRENT_TERM_RULE_LINE_ID, 'commit.apply']
 
 export function Figure8Sidebar({ runs, part }: { runs: Figure8RunsByEnding; part: Figure8Part }) {
   const { verdicts } = getFigure8Frame(runs, part)
@@ -23,7 +23,7 @@ export function Figure8Sidebar({ runs, part }: { runs: Figure8RunsByEnding; part
       <CommitCheck run={runs.e} part="e" />
       <Votes runs={runs} />
       <CalculatorSection title={`Invariants in panel (${part})`}>
-        <StatList
+        <LabeledValueList
           rows={raftProtocol.suite.properties.flatMap(({ label, kind }, i) =>
             kind === 'always' ? [[label, verdicts[i]?.holds ? 'holds' : 'violated', !verdicts[i]?.holds] as const] : [],
           )}
@@ -35,7 +35,7 @@ export function Figure8Sidebar({ runs, part }: { runs: Figure8RunsByEnding; part
 
 /** Shows the pseudocode of the commit rule, with the result of each line. */
 function CommitCheck({ run, part }: { run: Figure8Run; part: Figure8Part }) {
-  const notes = getCommitCheckNotes(run, part)
+  const notes = getNotesOfLastCommitCheck(run, part)
   const lines = raftProtocol
     .listing(run.scenario)
     .flatMap((item) => item.lines)
@@ -47,7 +47,7 @@ function CommitCheck({ run, part }: { run: Figure8Run; part: Figure8Part }) {
         const isDisabled = run.scenario.without?.includes(id)
         const found = note?.value ? `${note.value}? ${note.outcome ? 'yes' : 'no'}` : note ? 'runs' : 'skipped'
         return (
-          <div key={id} className={styles.line} data-out={isDisabled} data-own={id === CURRENT_TERM_RULE_LINE}>
+          <div key={id} className={styles.line} data-out={isDisabled} data-own={id === CURRENT_TERM_RULE_LINE_ID}>
             <code>
               {' '.repeat(indent - (lines[0]?.indent ?? 0))}
               {text}

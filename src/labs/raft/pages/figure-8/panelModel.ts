@@ -2,11 +2,11 @@ import type { StepNote } from '../../../../engine/kernel/role.ts'
 import { findRaftLeader, type NamedRaftServer, raftServersOf } from '../../../../protocols/raft/cluster.ts'
 import { lastLogTerm, logTermAt } from '../../../../protocols/raft/log.ts'
 import type { RaftMessage, RaftServerState } from '../../../../protocols/raft/state.ts'
-import { type Figure8Run, type Figure8RunsByEnding, findCommitCheckStep, getFigure8Frame } from './runs.ts'
+import { type Figure8Run, type Figure8RunsByEnding, findStepOfLastCommitCheck, getFigure8Frame } from './runs.ts'
 import type { Figure8Part } from './urlState.ts'
 
 /** The log entry that Figure 8 follows, which is either overwritten or committed in the end. */
-export const FIGURE8_ENTRY = { index: 2, term: 2 } as const
+export const FIGURE8_TRACKED_LOG_ENTRY = { index: 2, term: 2 } as const
 
 const PREVIOUS_PART = { a: 'a', b: 'a', c: 'b', d: 'c', e: 'c' } as const
 
@@ -25,7 +25,7 @@ export interface Figure8PanelModel {
   readonly leader: string
   readonly term: number
   /**
-   * The servers that store `FIGURE8_ENTRY`. `wasCommitted` is true if any server has ever treated that entry as
+   * The servers that store `FIGURE8_TRACKED_LOG_ENTRY`. `wasCommitted` is true if any server has ever treated that entry as
    * committed.
    */
   readonly holders: readonly string[]
@@ -42,10 +42,10 @@ export function buildFigure8Panel(runs: Figure8RunsByEnding, part: Figure8Part):
   const servers = raftServersOf(frame)
   const [leader, { currentTerm }] = findRaftLeader(frame) as NamedRaftServer
   const holders = servers
-    .filter(([, s]) => logTermAt(s, FIGURE8_ENTRY.index) === FIGURE8_ENTRY.term)
+    .filter(([, s]) => logTermAt(s, FIGURE8_TRACKED_LOG_ENTRY.index) === FIGURE8_TRACKED_LOG_ENTRY.term)
     .map(([name]) => name)
   const wasCommitted = servers.some(
-    ([, s]) => s.past.applied[FIGURE8_ENTRY.index - 1]?.entry.term === FIGURE8_ENTRY.term,
+    ([, s]) => s.past.applied[FIGURE8_TRACKED_LOG_ENTRY.index - 1]?.entry.term === FIGURE8_TRACKED_LOG_ENTRY.term,
   )
   return {
     part,
@@ -98,5 +98,5 @@ export function findLastElection({ recording }: Figure8Run): Figure8Election {
 }
 
 /** Returns the pseudocode notes from the leader's last replica count, up to the end of the given part. */
-export const getCommitCheckNotes = ({ recording }: Figure8Run, part: Figure8Part): readonly StepNote[] =>
-  findCommitCheckStep(recording, part)?.notes ?? []
+export const getNotesOfLastCommitCheck = ({ recording }: Figure8Run, part: Figure8Part): readonly StepNote[] =>
+  findStepOfLastCommitCheck(recording, part)?.notes ?? []

@@ -4,11 +4,11 @@ import type { Recording } from '../../../../engine/record/recording.ts'
 import type { Step } from '../../../../engine/record/step.ts'
 import type { Scenario } from '../../../../engine/scenario/scenario.ts'
 import { raftProtocol } from '../../../../protocols/raft/protocol.ts'
-import type { RaftState } from '../../../../protocols/raft/state.ts'
+import type { RaftNodeState } from '../../../../protocols/raft/state.ts'
 import { formatLink } from '../../../../store/url/link.ts'
-import { FIGURE8_PARTS, type Figure8Part, type Figure8RuleSetting } from './urlState.ts'
+import { type CurrentTermRuleSetting, FIGURE8_PARTS, type Figure8Part } from './urlState.ts'
 
-export const CURRENT_TERM_RULE_LINE = 'commit.ownTerm'
+export const CURRENT_TERM_RULE_LINE_ID = 'commit.ownTerm'
 export const FIGURE8_ENDINGS = ['d', 'e'] as const
 export type Figure8Ending = (typeof FIGURE8_ENDINGS)[number]
 
@@ -16,7 +16,7 @@ export const FIGURE8_SCENARIOS = ['raft-figure-8', 'raft-figure-8-lost', 'raft-f
 
 export interface Figure8Run {
   readonly scenario: Scenario
-  readonly recording: Recording<RaftState>
+  readonly recording: Recording<RaftNodeState>
   /**
    * A link that opens the run at the step where the leader of panel (c) counts a majority and decides whether to
    * commit.
@@ -26,10 +26,10 @@ export interface Figure8Run {
 
 /** The runs for the two endings of the figure. They are identical up to panel (c). */
 export type Figure8RunsByEnding = Readonly<Record<Figure8Ending, Figure8Run>>
-export type Figure8RunsByRule = Readonly<Record<Figure8RuleSetting, Figure8RunsByEnding>>
+export type Figure8RunsByRuleSetting = Readonly<Record<CurrentTermRuleSetting, Figure8RunsByEnding>>
 
 /** @param scenarios The scenarios named in `FIGURE8_SCENARIOS`, in that order. */
-export function recordFigure8Runs(scenarios: readonly Scenario[]): Figure8RunsByRule {
+export function recordFigure8Runs(scenarios: readonly Scenario[]): Figure8RunsByRuleSetting {
   const [d, lost, e] = scenarios.map((scenario, i) => recordRun(scenario, FIGURE8_SCENARIOS[i])) as [
     Figure8Run,
     Figure8Run,
@@ -37,7 +37,10 @@ export function recordFigure8Runs(scenarios: readonly Scenario[]): Figure8RunsBy
   ]
   return {
     in: { d, e },
-    out: { d: lost, e: recordRun({ ...e.scenario, basedOn: FIGURE8_SCENARIOS[2], without: [CURRENT_TERM_RULE_LINE] }) },
+    out: {
+      d: lost,
+      e: recordRun({ ...e.scenario, basedOn: FIGURE8_SCENARIOS[2], without: [CURRENT_TERM_RULE_LINE_ID] }),
+    },
   }
 }
 
@@ -51,7 +54,7 @@ function recordRun(scenario: Scenario, builtIn?: string): Figure8Run {
     scenario,
     tree,
     branch: 0,
-    cursor: findCommitCheckStep(recording, 'c')?.index ?? 0,
+    cursor: findStepOfLastCommitCheck(recording, 'c')?.index ?? 0,
     recording,
   })
   return { scenario, recording, link: `#${path}` }
@@ -61,7 +64,7 @@ function recordRun(scenario: Scenario, builtIn?: string): Figure8Run {
  * Returns the cursor at which a part ends. The paper shows each part just before the next part begins or its leader
  * crashes.
  */
-function findFigure8PartEnd({ steps }: Recording<RaftState>, part: Figure8Part): number {
+function findFigure8PartEnd({ steps }: Recording<RaftNodeState>, part: Figure8Part): number {
   const first = steps.findIndex(({ milestone }) => milestone?.id === `(${part})`)
   const next = steps.findIndex(
     ({ milestone, kind }, i) =>
@@ -70,13 +73,16 @@ function findFigure8PartEnd({ steps }: Recording<RaftState>, part: Figure8Part):
   return next < 0 ? steps.length : next
 }
 
-export function getFigure8Frame(runs: Figure8RunsByEnding, part: Figure8Part): Frame<RaftState> {
+export function getFigure8Frame(runs: Figure8RunsByEnding, part: Figure8Part): Frame<RaftNodeState> {
   const { recording } = runs[part === 'e' ? 'e' : 'd']
   return recording.frame(findFigure8PartEnd(recording, part))
 }
 
 /** Returns the last step in which the leader counted replicas, up to the end of the given part. */
-export const findCommitCheckStep = (recording: Recording<RaftState>, part: Figure8Part): Step<RaftState> | undefined =>
+export const findStepOfLastCommitCheck = (
+  recording: Recording<RaftNodeState>,
+  part: Figure8Part,
+): Step<RaftNodeState> | undefined =>
   recording.steps
     .slice(0, findFigure8PartEnd(recording, part))
     .findLast(({ notes }) => notes.some(({ line }) => line === 'commit.majority'))

@@ -1,7 +1,7 @@
-import { buildFigure8Panel, FIGURE8_ENTRY, type Figure8PanelModel, findLastElection } from './panelModel.ts'
+import { buildFigure8Panel, FIGURE8_TRACKED_LOG_ENTRY, type Figure8PanelModel, findLastElection } from './panelModel.ts'
 import type { Figure8Ending, Figure8RunsByEnding } from './runs.ts'
 
-export const FIGURE8_ENTRY_LABEL = `the term-${FIGURE8_ENTRY.term} entry`
+export const FIGURE8_ENTRY_LABEL = `the term-${FIGURE8_TRACKED_LOG_ENTRY.term} entry`
 
 export const FIGURE8_ROLE_LABELS = { leads: 'leader', down: 'down' } as const
 
@@ -42,7 +42,7 @@ export function narrateFigure8Panel(runs: Figure8RunsByEnding, panel: Figure8Pan
     case 'a':
       return `${leader} is the leader of term ${term} and appends a client’s write. The entry reaches only *${replicas}*, so it is ${describeFigure8EntryStatus(panel)}.`
     case 'b':
-      return `${first} crashes. ${leader} is elected leader of term ${term} and appends *a different entry* at index ${FIGURE8_ENTRY.index}.`
+      return `${first} crashes. ${leader} is elected leader of term ${term} and appends *a different entry* at index ${FIGURE8_TRACKED_LOG_ENTRY.index}.`
     case 'c':
       return `${leader} wins term ${term} and replicates ${FIGURE8_ENTRY_LABEL} to ${replicas}. ${wasCommitted ? 'The current-term rule is disabled, so the entry is *treated as committed*' : 'The entry is from an older term, so it is *not committed*'}.`
     case 'd':

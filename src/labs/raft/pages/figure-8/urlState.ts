@@ -1,19 +1,19 @@
 import { typedKeys } from '../../../../ui/page/collections.ts'
-import { defineUrlState, urlChoiceField } from '../../../../ui/page/urlCodec.ts'
+import { createUrlCodecFromFields, urlChoiceField } from '../../../../ui/page/urlCodec.ts'
 
 export const FIGURE8_PARTS = ['a', 'b', 'c', 'd', 'e'] as const
 export type Figure8Part = (typeof FIGURE8_PARTS)[number]
 
-export const FIGURE8_RULE_LABELS = { in: 'Enabled', out: 'Disabled' } as const
-export type Figure8RuleSetting = keyof typeof FIGURE8_RULE_LABELS
+export const CURRENT_TERM_RULE_LABELS = { in: 'Enabled', out: 'Disabled' } as const
+export type CurrentTermRuleSetting = keyof typeof CURRENT_TERM_RULE_LABELS
 
-export interface Figure8State {
+export interface Figure8UrlState {
   readonly part: Figure8Part
-  readonly line: Figure8RuleSetting
+  readonly line: CurrentTermRuleSetting
 }
 
 /** The page's part of the URL, such as `part=d&line=out`. */
-export const figure8Url = defineUrlState<Figure8State>({
+export const figure8Url = createUrlCodecFromFields<Figure8UrlState>({
   part: urlChoiceField(FIGURE8_PARTS, 'a'),
-  line: urlChoiceField(typedKeys(FIGURE8_RULE_LABELS), 'in'),
+  line: urlChoiceField(typedKeys(CURRENT_TERM_RULE_LABELS), 'in'),
 })

@@ -1,10 +1,10 @@
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
-import { StopSlider } from '../../../../ui/controls/StopSlider.tsx'
-import { CalculatorSection, StatList } from '../../../../ui/page/CalculatorPage.tsx'
-import { formatByteSize, formatHumanDuration, formatLargeNumber } from '../../../../ui/page/formatQuantities.ts'
+import { DiscreteValueSlider } from '../../../../ui/controls/DiscreteValueSlider.tsx'
+import { CalculatorSection, LabeledValueList } from '../../../../ui/page/CalculatorPage.tsx'
+import { formatByteSize, formatLargeNumber, formatReadableDuration } from '../../../../ui/page/formatQuantities.ts'
 import { formatMachineCount } from '../../formatMachineCount.ts'
 import { GROWTH_FIRST_YEAR, projectDataGrowth } from './growth.ts'
-import { DATA_GROWTH_SLIDER_STOPS, type DataGrowthSettings, type DataGrowthSliderName } from './urlState.ts'
+import { DATA_GROWTH_SLIDER_VALUES, type DataGrowthSettings, type DataGrowthSliderName } from './urlState.ts'
 
 const terabytes = (tb: number) => formatByteSize(tb * 1e12)
 const percent = (value: number) => `${value}%`
@@ -19,10 +19,10 @@ export function DataGrowthSidebar({
   const { year, machines } = settings
   const projection = projectDataGrowth(settings, year)
   const slider = (name: DataGrowthSliderName, letter: string, label: string, text: (value: number) => string) => (
-    <StopSlider
+    <DiscreteValueSlider
       letter={letter}
       description={label}
-      stops={DATA_GROWTH_SLIDER_STOPS[name]}
+      stops={DATA_GROWTH_SLIDER_VALUES[name]}
       value={settings[name]}
       text={text(settings[name])}
       onChange={(value) => onChange({ [name]: value })}
@@ -35,15 +35,15 @@ export function DataGrowthSidebar({
         {slider('machines', 'n', 'Machines', formatChartNumber)}
       </CalculatorSection>
       <CalculatorSection title={`Projection for ${year}`} showInPresenterMode>
-        <StatList
+        <LabeledValueList
           rows={[
             ['Data size', formatByteSize(projection.data_bytes)],
             ['Disk capacity', formatByteSize(projection.disk_bytes), projection.toHold > 1],
             ['Disk read speed', `${formatByteSize(projection.rate_bytes_s)}/s`],
-            ['Scan time, 1 machine', formatHumanDuration(projection.alone_s), projection.toRead > 1],
+            ['Scan time, 1 machine', formatReadableDuration(projection.alone_s), projection.toRead > 1],
             [
               `Scan time, ${formatMachineCount(machines)}`,
-              formatHumanDuration(projection.together_s),
+              formatReadableDuration(projection.together_s),
               projection.toRead > machines,
             ],
             ['Machines to store the data', formatLargeNumber(projection.toHold)],

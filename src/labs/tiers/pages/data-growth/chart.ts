@@ -1,4 +1,4 @@
-import type { ChartCurve, ChartModel, CurveTone } from '../../../../ui/chart/chartModel.ts'
+import type { ChartCurve, ChartModel, CurveColor } from '../../../../ui/chart/chartModel.ts'
 import { createVerticalLine } from '../../../../ui/chart/chartModel.ts'
 import { formatByteSize } from '../../../../ui/page/formatQuantities.ts'
 import { formatMachineCount } from '../../formatMachineCount.ts'
@@ -6,14 +6,14 @@ import {
   GROWTH_FIRST_YEAR,
   GROWTH_LAST_YEAR,
   GROWTH_YEARS,
-  growthFactorByYear,
+  growthFactorUpToYear,
   MOORES_LAW_percent,
   projectDataGrowth,
   SECONDS_PER_DAY,
 } from './growth.ts'
 import type { DataGrowthSettings } from './urlState.ts'
 
-const line = (name: string, tone: CurveTone, mark: number, of: (year: number) => number): ChartCurve => ({
+const line = (name: string, tone: CurveColor, mark: number, of: (year: number) => number): ChartCurve => ({
   name,
   tone,
   mark,
@@ -49,9 +49,9 @@ function selectedCurves(settings: DataGrowthSettings): Omit<ChartModel, 'x'> {
       title: 'Growth',
       y: { label: `Growth factor since ${GROWTH_FIRST_YEAR} (log scale)`, scale: 'log10' },
       curves: [
-        line('data', 'now', 0, (year) => growthFactorByYear(settings.data_percent, year)),
-        line('Moore’s law', 'cat-5', 3, (year) => growthFactorByYear(MOORES_LAW_percent, year)),
-        line('disk read speed', 'cat-2', 1, (year) => growthFactorByYear(settings.rate_percent, year)),
+        line('data', 'now', 0, (year) => growthFactorUpToYear(settings.data_percent, year)),
+        line('Moore’s law', 'cat-5', 3, (year) => growthFactorUpToYear(MOORES_LAW_percent, year)),
+        line('disk read speed', 'cat-2', 1, (year) => growthFactorUpToYear(settings.rate_percent, year)),
       ],
     }
   if (show === 'size')

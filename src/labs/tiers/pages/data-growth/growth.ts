@@ -35,7 +35,7 @@ export interface DataGrowthProjection {
 }
 
 /** Returns the growth factor from the first year to `year`. */
-export const growthFactorByYear = (percent: number, year: number): number =>
+export const growthFactorUpToYear = (percent: number, year: number): number =>
   (1 + percent / 100) ** (year - GROWTH_FIRST_YEAR)
 
 /** Returns the annual growth in percent that multiplies a value by `times` in `years` years. */
@@ -47,9 +47,9 @@ export const MOORES_LAW_percent = annualGrowthPercent(2, 2)
 const machinesFor = (quotient: number) => Math.ceil(quotient * (1 - 1e-12))
 
 export function projectDataGrowth(growth: DataGrowthParameters, year: number): DataGrowthProjection {
-  const data_bytes = growth.data_tb * 1e12 * growthFactorByYear(growth.data_percent, year)
-  const disk_bytes = growth.disk_tb * 1e12 * growthFactorByYear(growth.disk_percent, year)
-  const rate_bytes_s = growth.rate_mb_s * 1e6 * growthFactorByYear(growth.rate_percent, year)
+  const data_bytes = growth.data_tb * 1e12 * growthFactorUpToYear(growth.data_percent, year)
+  const disk_bytes = growth.disk_tb * 1e12 * growthFactorUpToYear(growth.disk_percent, year)
+  const rate_bytes_s = growth.rate_mb_s * 1e6 * growthFactorUpToYear(growth.rate_percent, year)
   const alone_s = data_bytes / rate_bytes_s
   return {
     data_bytes,

@@ -1,9 +1,13 @@
-import { formatByteSize, formatHumanDuration, formatTwoDigits } from '../../../../ui/page/formatQuantities.ts'
+import {
+  formatByteSize,
+  formatReadableDuration,
+  formatTwoSignificantDigits,
+} from '../../../../ui/page/formatQuantities.ts'
 import {
   firstYearWithTooFewMachines,
   GROWTH_FIRST_YEAR,
   GROWTH_LAST_YEAR,
-  growthFactorByYear,
+  growthFactorUpToYear,
   MOORES_LAW_percent,
   projectDataGrowth,
 } from './growth.ts'
@@ -14,7 +18,7 @@ export function dataGrowthHeadline(settings: DataGrowthSettings): string {
   const { show, year } = settings
   const { data_bytes, disk_bytes, alone_s } = projectDataGrowth(settings, year)
   if (show === 'growth') {
-    const factor = (percent: number) => formatTwoDigits(growthFactorByYear(percent, year))
+    const factor = (percent: number) => formatTwoSignificantDigits(growthFactorUpToYear(percent, year))
     return `From ${GROWTH_FIRST_YEAR} to ${year}, data grows *${factor(settings.data_percent)}×*, transistor counts (Moore’s law) grow ${factor(MOORES_LAW_percent)}×, and disk read speed grows ${factor(settings.rate_percent)}×.`
   }
   const first = firstYearWithTooFewMachines(settings, show === 'size' ? 'toHold' : 'toRead', 1)
@@ -27,5 +31,5 @@ export function dataGrowthHeadline(settings: DataGrowthSettings): string {
   const limitText = first
     ? `From *${first}* on, a scan takes more than a day`
     : `Even in ${GROWTH_LAST_YEAR}, a scan takes at most a day`
-  return `In ${year}, one machine needs ${formatHumanDuration(alone_s)} to scan ${formatByteSize(data_bytes)} of data. ${limitText}.`
+  return `In ${year}, one machine needs ${formatReadableDuration(alone_s)} to scan ${formatByteSize(data_bytes)} of data. ${limitText}.`
 }

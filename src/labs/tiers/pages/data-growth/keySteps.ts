@@ -1,7 +1,7 @@
-import { expectFacts } from '../../../expectFacts.ts'
+import { checksFromExpectedValues } from '../../../expectFacts.ts'
 import type { LabPageKeySteps } from '../../../lab.ts'
 import { dataGrowthChart } from './chart.ts'
-import { firstYearWithTooFewMachines, growthFactorByYear, MOORES_LAW_percent, projectDataGrowth } from './growth.ts'
+import { firstYearWithTooFewMachines, growthFactorUpToYear, MOORES_LAW_percent, projectDataGrowth } from './growth.ts'
 import { dataGrowthUrl } from './urlState.ts'
 
 /** The key steps that show why one machine is not enough. */
@@ -11,7 +11,7 @@ export const dataGrowthKeySteps: LabPageKeySteps = {
       rest: dataGrowthUrl.formatWith({ show: 'growth', year: 2015 }),
       claim:
         'The *data deluge*: in five years, data grows 10×, but the number of transistors on a chip (Moore’s law) grows only 5.7×.',
-      check: expectFacts({ data_times: 10, moore_times: 5.7 }),
+      check: checksFromExpectedValues({ data_times: 10, moore_times: 5.7 }),
       notes:
         'The market research firm IDC forecast this tenfold growth for 2006 to 2011. All curves assume a constant growth rate; they are not measurements.',
     },
@@ -19,21 +19,21 @@ export const dataGrowthKeySteps: LabPageKeySteps = {
       rest: dataGrowthUrl.formatWith({ show: 'size', year: 2016, machines: 1 }),
       claim:
         'Data grows faster than disks. A data set that filled half a disk in 2010 *no longer fits on one disk* in 2016.',
-      check: expectFacts({ full_year: 2016 }),
+      check: checksFromExpectedValues({ full_year: 2016 }),
       question: 'Would a larger disk solve the problem?',
     },
     {
       rest: dataGrowthUrl.formatWith({ machines: 1 }),
       claim:
         'Disk read speed grows even more slowly than capacity. From 2020 on, one machine needs *more than a day* to read all the data.',
-      check: expectFacts({ day_year: 2020 }),
+      check: checksFromExpectedValues({ day_year: 2020 }),
       question: 'How long would 100 machines need?',
     },
     {
       rest: dataGrowthUrl.formatWith({}),
       claim:
         'A cluster of 100 machines scans the same data in *17 minutes*, because each machine reads 1% of it in parallel.',
-      check: expectFacts({ together_minutes: 17 }),
+      check: checksFromExpectedValues({ together_minutes: 17 }),
       notes:
         'This assumes that the data is split evenly and that coordination takes no time. The MapReduce lab shows the effect of one slow worker.',
     },
@@ -46,8 +46,8 @@ export const dataGrowthKeySteps: LabPageKeySteps = {
   async facts(rest) {
     const settings = dataGrowthUrl.read(rest)
     return {
-      data_times: growthFactorByYear(settings.data_percent, settings.year),
-      moore_times: growthFactorByYear(MOORES_LAW_percent, settings.year),
+      data_times: growthFactorUpToYear(settings.data_percent, settings.year),
+      moore_times: growthFactorUpToYear(MOORES_LAW_percent, settings.year),
       full_year: firstYearWithTooFewMachines(settings, 'toHold', 1),
       day_year: firstYearWithTooFewMachines(settings, 'toRead', 1),
       together_minutes: projectDataGrowth(settings, settings.year).together_s / 60,

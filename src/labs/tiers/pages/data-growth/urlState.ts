@@ -1,5 +1,5 @@
 import { integersBetween, typedKeys } from '../../../../ui/page/collections.ts'
-import { defineUrlState, urlChoiceField } from '../../../../ui/page/urlCodec.ts'
+import { createUrlCodecFromFields, urlChoiceField } from '../../../../ui/page/urlCodec.ts'
 import { annualGrowthPercent, type DataGrowthParameters, GROWTH_YEARS } from './growth.ts'
 
 export const DATA_GROWTH_CHARTS = { growth: 'Growth', size: 'Data size', pass: 'Scan time' } as const
@@ -18,7 +18,7 @@ const oneTwoFive = (from: number, to: number) =>
 export type DataGrowthSliderName = Exclude<keyof DataGrowthSettings, 'show'>
 
 /** The allowed values of each slider. */
-export const DATA_GROWTH_SLIDER_STOPS: Readonly<Record<DataGrowthSliderName, readonly number[]>> = {
+export const DATA_GROWTH_SLIDER_VALUES: Readonly<Record<DataGrowthSliderName, readonly number[]>> = {
   year: GROWTH_YEARS,
   machines: oneTwoFive(0, 4),
   data_tb: oneTwoFive(-2, 5),
@@ -30,10 +30,10 @@ export const DATA_GROWTH_SLIDER_STOPS: Readonly<Record<DataGrowthSliderName, rea
 }
 
 const sliderField = (name: DataGrowthSliderName, defaultValue: number) =>
-  urlChoiceField(DATA_GROWTH_SLIDER_STOPS[name], defaultValue)
+  urlChoiceField(DATA_GROWTH_SLIDER_VALUES[name], defaultValue)
 
 /** `DataGrowthSources` explains where the default values come from. */
-export const dataGrowthUrl = defineUrlState<DataGrowthSettings>({
+export const dataGrowthUrl = createUrlCodecFromFields<DataGrowthSettings>({
   show: urlChoiceField(typedKeys(DATA_GROWTH_CHARTS), 'pass'),
   year: sliderField('year', 2020),
   machines: sliderField('machines', 100),

@@ -3,12 +3,12 @@ import { type PointerEvent, useState } from 'react'
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { formatMachineCount } from '../../formatMachineCount.ts'
-import type { CapacityCosts } from './costs.ts'
+import type { CapacityPlanCosts } from './costs.ts'
 import styles from './EditableLoadChart.module.css'
-import { findIdleCardPosition } from './idleCardPosition.ts'
-import { MachineLoadBars } from './LoadBars.tsx'
-import { LoadDrawingPad, machineCountAtPointer } from './LoadDrawingPad.tsx'
-import { type LoadProfile, type LoadStrokePoint, MAX_LOAD_MACHINES, timeSpanOfLoad } from './loadProfiles.ts'
+import { placeIdleCapacityLabel } from './idleCardPosition.ts'
+import { MachineDemandBars } from './LoadBars.tsx'
+import { LoadProfileDrawingArea, machineCountAtPointer } from './LoadProfileDrawingArea.tsx'
+import { type LoadChartPoint, type LoadProfile, MAX_MACHINES_NEEDED, periodOfLoadProfile } from './loadProfiles.ts'
 import { formatCapacityPercent } from './text.ts'
 
 const MARGIN = { left: 36, right: 22, top: 30, bottom: 26 }
@@ -25,9 +25,9 @@ export function EditableLoadChart({
   onOwn,
 }: {
   load: LoadProfile
-  costs: CapacityCosts
+  costs: CapacityPlanCosts
   size: ElementSize
-  onStroke(from: LoadStrokePoint, to: LoadStrokePoint): void
+  onStroke(from: LoadChartPoint, to: LoadChartPoint): void
   onOwn(machines: number): void
 }) {
   const [pointed, setPointed] = useState<number>()
@@ -37,9 +37,9 @@ export function EditableLoadChart({
     height: Math.max(1, size.height - MARGIN.top - MARGIN.bottom),
   }
   const isWide = plot.width > 480
-  const unit = plot.height / MAX_LOAD_MACHINES
+  const unit = plot.height / MAX_MACHINES_NEEDED
   const y = (machines: number) => plot.height - machines * unit
-  const card = findIdleCardPosition(load, owned, cheapest.owned + LABEL_px / unit, plot, isWide ? CARD : NARROW_CARD)
+  const card = placeIdleCapacityLabel(load, owned, cheapest.owned + LABEL_px / unit, plot, isWide ? CARD : NARROW_CARD)
   const isNear = Math.abs(owned - cheapest.owned) * unit < LABEL_px
   const drag = (event: PointerEvent<HTMLElement>) => {
     const track = event.currentTarget
@@ -51,7 +51,7 @@ export function EditableLoadChart({
       <svg {...size} aria-hidden="true">
         <g transform={`translate(${MARGIN.left} ${MARGIN.top})`}>
           <Axes load={load} plot={plot} />
-          <MachineLoadBars load={load} owned={owned} marked={pointed ?? load.indexOf(peak)} size={plot} />
+          <MachineDemandBars load={load} owned={owned} marked={pointed ?? load.indexOf(peak)} size={plot} />
           <path
             d={`M0 ${y(cheapest.owned)}H${plot.width}`}
             stroke="var(--ink)"
@@ -82,9 +82,14 @@ export function EditableLoadChart({
             ? isWide
               ? 'Drag to draw the load'
               : 'Draw'
-            : `${timeSpanOfLoad(load).slots[pointed]}: ${formatMachineCount(load[pointed] ?? 0)}`}
+            : `${periodOfLoadProfile(load).slots[pointed]}: ${formatMachineCount(load[pointed] ?? 0)}`}
         </span>
-        <LoadDrawingPad load={load} slot={pointed ?? load.indexOf(peak)} onPoint={setPointed} onStroke={onStroke} />
+        <LoadProfileDrawingArea
+          load={load}
+          slot={pointed ?? load.indexOf(peak)}
+          onPoint={setPointed}
+          onStroke={onStroke}
+        />
         {/* Keyboard users change this value with the slider in the sidebar. */}
         <div className={styles.track} onPointerDown={drag} onPointerMove={drag} aria-hidden="true">
           <span className={styles.handle} style={{ top: y(owned) }} title="Drag to change the number of machines owned">
@@ -97,14 +102,14 @@ export function EditableLoadChart({
 }
 
 function Axes({ load, plot: { width, height } }: { load: LoadProfile; plot: ElementSize }) {
-  const { name, slots } = timeSpanOfLoad(load)
+  const { name, slots } = periodOfLoadProfile(load)
   const band = width / load.length
   const every = name === 'day' ? 4 : Math.ceil(36 / band)
   return (
     <g fill="var(--ink-3)" fontSize="13">
       {[0, 0.25, 0.5, 0.75, 1].map((fraction) => (
         <text key={fraction} x="-10" y={height * (1 - fraction)} dy="0.35em" textAnchor="end">
-          {fraction * MAX_LOAD_MACHINES}
+          {fraction * MAX_MACHINES_NEEDED}
         </text>
       ))}
       {slots.map(

@@ -2,14 +2,14 @@ import type { ReactNode } from 'react'
 import { patternTileAttributes } from '../../../../ui/dom/patternTile.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { computeCapacityCosts } from './costs.ts'
-import { type LoadProfile, MAX_LOAD_MACHINES } from './loadProfiles.ts'
+import { type LoadProfile, MAX_MACHINES_NEEDED } from './loadProfiles.ts'
 import { ownOrRentUrl } from './urlState.ts'
 
 /**
  * Draws a load against the line of owned machines. The hatched area below the line is idle capacity, and the red bars
  * above it are rejected requests.
  */
-export function MachineLoadBars({
+export function MachineDemandBars({
   load,
   owned,
   marked,
@@ -21,7 +21,7 @@ export function MachineLoadBars({
   size: ElementSize
 }) {
   const band = width / load.length
-  const y = (machines: number) => height * (1 - machines / MAX_LOAD_MACHINES)
+  const y = (machines: number) => height * (1 - machines / MAX_MACHINES_NEEDED)
   return (
     <g>
       <pattern id="hatch-idle" {...patternTileAttributes(9)} patternTransform="rotate(45)">
@@ -56,7 +56,7 @@ export function drawOwnOrRentThumbnail(rest: string, { width, height }: ElementS
   const settings = ownOrRentUrl.read(rest)
   return (
     <g transform="translate(16 16)">
-      <MachineLoadBars
+      <MachineDemandBars
         load={settings.load}
         owned={computeCapacityCosts(settings).owned}
         size={{ width: width - 32, height: height - 32 }}

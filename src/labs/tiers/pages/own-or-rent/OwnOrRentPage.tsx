@@ -8,18 +8,18 @@ import { usePageState } from '../../../../ui/page/usePageState.ts'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../../lab.ts'
 import { breakEvenChart } from './breakEvenChart.ts'
+import { CloudServiceModelsFigure } from './CloudServiceModelsFigure.tsx'
 import { computeCapacityCosts } from './costs.ts'
 import { EditableLoadChart } from './EditableLoadChart.tsx'
 import {
-  applyLoadStroke,
   findLoadPresetName,
   LOAD_PRESETS,
   type LoadPresetName,
   type LoadProfile,
-  timeSpanOfLoad,
+  periodOfLoadProfile,
+  withLineDrawnOnLoad,
 } from './loadProfiles.ts'
 import { OwnOrRentSidebar } from './OwnOrRentSidebar.tsx'
-import { ServiceModelStacks } from './ServiceModelStacks.tsx'
 import { CLOUD_SERVICE_MODELS, formatProviderManagedLayers, formatUserManagedLayers } from './serviceModels.ts'
 import { describeBreakEven, describeLoadProfile, describeUtilization } from './text.ts'
 import { OWN_OR_RENT_CHARTS, ownOrRentUrl } from './urlState.ts'
@@ -36,7 +36,7 @@ export function OwnOrRentPage(props: LabPageProps) {
   const choose = (name: LoadPresetName) => set({ load: LOAD_PRESETS[name], owned: 'peak' })
   const { load } = settings
   const costs = computeCapacityCosts(settings)
-  const span = timeSpanOfLoad(load).name
+  const span = periodOfLoadProfile(load).name
   const show = presenting ? settings.show : 'load'
   const sentences = {
     load: describeLoadProfile(load, costs),
@@ -45,7 +45,7 @@ export function OwnOrRentPage(props: LabPageProps) {
       'A hypervisor divides one physical machine into virtual machines. A cloud provider can manage some or all of the layers for you.',
   }
   const figure = (size: ElementSize) => {
-    if (show === 'layers') return <ServiceModelStacks />
+    if (show === 'layers') return <CloudServiceModelsFigure />
     if (show === 'even') return <InteractiveChart chart={breakEvenChart(settings, costs)} height={size.height} />
     return (
       <EditableLoadChart
@@ -53,7 +53,7 @@ export function OwnOrRentPage(props: LabPageProps) {
         load={load}
         costs={costs}
         size={size}
-        onStroke={(from, to) => set((old) => ({ load: applyLoadStroke(old.load, from, to) }))}
+        onStroke={(from, to) => set((old) => ({ load: withLineDrawnOnLoad(old.load, from, to) }))}
         onOwn={(owned) => set({ owned })}
       />
     )
@@ -96,13 +96,13 @@ export function OwnOrRentPage(props: LabPageProps) {
         </>
       }
       sidebar={show !== 'layers' && <OwnOrRentSidebar plan={settings} costs={costs} onChange={set} />}
-      footer={!presenting && <ServiceModelStacks />}
+      footer={!presenting && <CloudServiceModelsFigure />}
     />
   )
 }
 
 function OwnOrRentTables({ load, owned }: { load: LoadProfile; owned: number }) {
-  const { slot, slots } = timeSpanOfLoad(load)
+  const { slot, slots } = periodOfLoadProfile(load)
   return (
     <>
       <DataTable

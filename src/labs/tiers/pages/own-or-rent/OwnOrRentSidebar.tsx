@@ -1,13 +1,13 @@
 import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'
 import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
-import { CalculatorSection, StatList } from '../../../../ui/page/CalculatorPage.tsx'
+import { CalculatorSection, LabeledValueList } from '../../../../ui/page/CalculatorPage.tsx'
 import { breakEvenChart } from './breakEvenChart.ts'
 import styles from './CostComparisonBars.module.css'
-import type { CapacityCosts, CapacityPlan } from './costs.ts'
-import { billTotal_ct } from './costs.ts'
-import { MAX_LOAD_MACHINES, timeSpanOfLoad } from './loadProfiles.ts'
+import type { CapacityPlan, CapacityPlanCosts } from './costs.ts'
+import { totalCostInCents } from './costs.ts'
+import { MAX_MACHINES_NEEDED, periodOfLoadProfile } from './loadProfiles.ts'
 import { describeBreakEven, describeUtilization, formatCapacityPercent, formatCentsAsDollars } from './text.ts'
-import { MAX_HOURLY_PRICE_ct } from './urlState.ts'
+import { MAX_HOURLY_PRICE_IN_CENTS } from './urlState.ts'
 
 export function OwnOrRentSidebar({
   plan,
@@ -15,7 +15,7 @@ export function OwnOrRentSidebar({
   onChange,
 }: {
   plan: CapacityPlan
-  costs: CapacityCosts
+  costs: CapacityPlanCosts
   onChange(to: Partial<CapacityPlan>): void
 }) {
   const { owned, use, turnedAway } = costs
@@ -23,7 +23,7 @@ export function OwnOrRentSidebar({
     <ParameterSlider
       letter={letter}
       description={description}
-      max={MAX_HOURLY_PRICE_ct}
+      max={MAX_HOURLY_PRICE_IN_CENTS}
       value={plan[name]}
       text={formatCentsAsDollars(plan[name])}
       onChange={(to) => onChange({ [name]: to })}
@@ -36,16 +36,16 @@ export function OwnOrRentSidebar({
           letter="n"
           description="Owned"
           min={0}
-          max={MAX_LOAD_MACHINES}
+          max={MAX_MACHINES_NEEDED}
           value={owned}
           onChange={(to) => onChange({ owned: to })}
         />
         {priceSlider('own_ct', 'o', 'Own, per hour')}
         {priceSlider('rent_ct', 'r', 'Rent, per hour')}
       </CalculatorSection>
-      <CalculatorSection title={`Cost per ${timeSpanOfLoad(plan.load).name}`} showInPresenterMode>
+      <CalculatorSection title={`Cost per ${periodOfLoadProfile(plan.load).name}`} showInPresenterMode>
         <CostComparisonBars costs={costs} />
-        <StatList
+        <LabeledValueList
           rows={[
             ['Idle time of owned machines', owned === 0 ? 'none' : formatCapacityPercent(1 - use)],
             ['Requests rejected', turnedAway === 0 ? 'none' : formatCapacityPercent(turnedAway), turnedAway > 0],
@@ -66,21 +66,21 @@ export function OwnOrRentSidebar({
  * Compares the costs of owning, renting and the cheapest mix. The owned part of each bar is solid, and the rented part
  * is striped.
  */
-function CostComparisonBars({ costs: { owned, owning, renting, cheapest, turnedAway } }: { costs: CapacityCosts }) {
+function CostComparisonBars({ costs: { owned, owning, renting, cheapest, turnedAway } }: { costs: CapacityPlanCosts }) {
   const rows = [
     { option: 'own', name: `Own ${owned}${turnedAway > 0 ? ' (too few)' : ''}`, bill: owning },
     { option: 'rent', name: 'Rent all', bill: renting },
     { option: 'both', name: `Own ${cheapest.owned}, rent the rest`, bill: cheapest },
   ]
-  const max_ct = Math.max(1, ...rows.map(({ bill }) => billTotal_ct(bill)))
+  const max_ct = Math.max(1, ...rows.map(({ bill }) => totalCostInCents(bill)))
   return rows.map(({ option, name, bill }) => (
     <div key={option} className={styles.bill}>
       {name}
       <svg aria-hidden="true">
-        <rect width={`${(100 * billTotal_ct(bill)) / max_ct}%`} height="100%" fill="url(#stripes-cat-2)" />
+        <rect width={`${(100 * totalCostInCents(bill)) / max_ct}%`} height="100%" fill="url(#stripes-cat-2)" />
         <rect width={`${(100 * bill.own_ct) / max_ct}%`} height="100%" fill="var(--cat-1)" />
       </svg>
-      <b data-value={option}>{formatCentsAsDollars(billTotal_ct(bill))}</b>
+      <b data-value={option}>{formatCentsAsDollars(totalCostInCents(bill))}</b>
     </div>
   ))
 }

@@ -1,11 +1,11 @@
 import type { ChartModel } from '../../../../ui/chart/chartModel.ts'
 import { createVerticalLine } from '../../../../ui/chart/chartModel.ts'
 import { integersBetween } from '../../../../ui/page/collections.ts'
-import type { CapacityCosts, CapacityPlan } from './costs.ts'
+import type { CapacityPlan, CapacityPlanCosts } from './costs.ts'
 import { formatCentsAsDollars } from './text.ts'
 
 /** Returns a chart of the hourly cost of an owned and a rented machine, as a function of utilization. */
-export function breakEvenChart({ own_ct, rent_ct }: CapacityPlan, { use, owned }: CapacityCosts): ChartModel {
+export function breakEvenChart({ own_ct, rent_ct }: CapacityPlan, { use, owned }: CapacityPlanCosts): ChartModel {
   const percents = integersBetween(0, 10).map((tenth) => tenth * 10)
   return {
     title: 'Cost by utilization',

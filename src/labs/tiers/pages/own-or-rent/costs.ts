@@ -1,4 +1,4 @@
-import { type LoadProfile, timeSpanOfLoad } from './loadProfiles.ts'
+import { type LoadProfile, periodOfLoadProfile } from './loadProfiles.ts'
 
 /** A load, the number of machines bought for it, and the hourly prices of a machine. */
 export interface CapacityPlan {
@@ -10,13 +10,13 @@ export interface CapacityPlan {
 }
 
 /** The costs of the owned machines and of the rented machines, in cents. */
-export interface MachineBill {
+export interface OwnedAndRentedCosts {
   readonly own_ct: number
   readonly rent_ct: number
 }
 
 /** The results of a capacity plan. Hours are machine-hours, and fractions range from 0 to 1. */
-export interface CapacityCosts {
+export interface CapacityPlanCosts {
   readonly peak: number
   readonly mean: number
   readonly owned: number
@@ -26,21 +26,24 @@ export interface CapacityCosts {
   readonly use: number
   /** The fraction of requests that exceed the capacity of the owned machines. */
   readonly turnedAway: number
-  readonly owning: MachineBill
-  readonly renting: MachineBill
+  readonly owning: OwnedAndRentedCosts
+  readonly renting: OwnedAndRentedCosts
   /** The cheapest mix: own this many machines and rent the rest. */
-  readonly cheapest: MachineBill & { readonly owned: number }
+  readonly cheapest: OwnedAndRentedCosts & { readonly owned: number }
   /** The utilization at which owning costs the same as renting. If it is above 1, owning is never cheaper. */
   readonly breakEven: number
 }
 
-export const billTotal_ct = ({ own_ct, rent_ct }: MachineBill): number => own_ct + rent_ct
+export const totalCostInCents = ({ own_ct, rent_ct }: OwnedAndRentedCosts): number => own_ct + rent_ct
 
-export function computeCapacityCosts({ load, owned: wanted, own_ct, rent_ct }: CapacityPlan): CapacityCosts {
-  const { slot_h } = timeSpanOfLoad(load)
+export function computeCapacityCosts({ load, owned: wanted, own_ct, rent_ct }: CapacityPlan): CapacityPlanCosts {
+  const { slot_h } = periodOfLoadProfile(load)
   const span_h = slot_h * load.length
   const above_h = (line: number) => slot_h * load.reduce((sum, need) => sum + Math.max(0, need - line), 0)
-  const mixed = (own: number): MachineBill => ({ own_ct: own * span_h * own_ct, rent_ct: above_h(own) * rent_ct })
+  const mixed = (own: number): OwnedAndRentedCosts => ({
+    own_ct: own * span_h * own_ct,
+    rent_ct: above_h(own) * rent_ct,
+  })
   const peak = Math.max(...load)
   const owned = wanted === 'peak' ? peak : wanted
   const needed_h = above_h(0)

@@ -1,6 +1,6 @@
 import type { Point } from '../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
-import { type LoadProfile, MAX_LOAD_MACHINES } from './loadProfiles.ts'
+import { type LoadProfile, MAX_MACHINES_NEEDED } from './loadProfiles.ts'
 
 /**
  * Returns the center of a card between the bars and the line of owned machines, as close to the middle of the plot as
@@ -8,7 +8,7 @@ import { type LoadProfile, MAX_LOAD_MACHINES } from './loadProfiles.ts'
  *
  * @param floor The number of machines up to which the plot contains other content.
  */
-export function findIdleCardPosition(
+export function placeIdleCapacityLabel(
   load: LoadProfile,
   owned: number,
   floor: number,
@@ -16,7 +16,7 @@ export function findIdleCardPosition(
   card: ElementSize,
 ): Point | undefined {
   const band = plot.width / load.length
-  const unit = plot.height / MAX_LOAD_MACHINES
+  const unit = plot.height / MAX_MACHINES_NEEDED
   const covered = Math.ceil(card.width / band)
   const candidates = load.flatMap((_, first): Point[] => {
     const low = Math.max(floor, ...load.slice(first, first + covered))

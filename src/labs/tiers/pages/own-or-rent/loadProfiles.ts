@@ -1,7 +1,7 @@
 /** The number of machines needed in each hour of a day, or in each month of a year. */
 export type LoadProfile = readonly number[]
 
-export const MAX_LOAD_MACHINES = 100
+export const MAX_MACHINES_NEEDED = 100
 
 /** The preset loads. They are invented examples with typical shapes. */
 export const LOAD_PRESETS = {
@@ -18,7 +18,7 @@ export const findLoadPresetName = (load: LoadProfile): LoadPresetName | undefine
   (Object.keys(LOAD_PRESETS) as LoadPresetName[]).find((name) => LOAD_PRESETS[name].join() === load.join())
 
 /** The period that a load covers, divided into slots of equal length. */
-export interface LoadTimeSpan {
+export interface LoadProfilePeriod {
   readonly name: 'day' | 'year'
   readonly slot: string
   readonly slot_h: number
@@ -27,14 +27,14 @@ export interface LoadTimeSpan {
   readonly when: string
 }
 
-const DAY: LoadTimeSpan = {
+const DAY: LoadProfilePeriod = {
   name: 'day',
   slot: 'hour',
   slot_h: 1,
   when: 'At',
   slots: Array.from({ length: 24 }, (_, hour) => `${hour}:00`),
 }
-const YEAR: LoadTimeSpan = {
+const YEAR: LoadProfilePeriod = {
   name: 'year',
   slot: 'month',
   slot_h: (365 * 24) / 12,
@@ -42,10 +42,11 @@ const YEAR: LoadTimeSpan = {
   slots: 'January February March April May June July August September October November December'.split(' '),
 }
 
-export const timeSpanOfLoad = (load: LoadProfile): LoadTimeSpan => (load.length === YEAR.slots.length ? YEAR : DAY)
+export const periodOfLoadProfile = (load: LoadProfile): LoadProfilePeriod =>
+  load.length === YEAR.slots.length ? YEAR : DAY
 
 /** A point on the load chart at which the user is drawing. */
-export interface LoadStrokePoint {
+export interface LoadChartPoint {
   readonly slot: number
   readonly machines: number
 }
@@ -53,7 +54,7 @@ export interface LoadStrokePoint {
 /**
  * Returns the load with a straight line drawn between two points. The line fills any slots that a fast pointer skipped.
  */
-export function applyLoadStroke(load: LoadProfile, from: LoadStrokePoint, to: LoadStrokePoint): LoadProfile {
+export function withLineDrawnOnLoad(load: LoadProfile, from: LoadChartPoint, to: LoadChartPoint): LoadProfile {
   return load.map((old, slot) => {
     const fraction = slot === to.slot ? 1 : (slot - from.slot) / (to.slot - from.slot)
     return fraction > 0 && fraction <= 1 ? Math.round(from.machines + fraction * (to.machines - from.machines)) : old

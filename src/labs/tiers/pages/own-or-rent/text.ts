@@ -1,7 +1,7 @@
-import { formatTwoDigits } from '../../../../ui/page/formatQuantities.ts'
+import { formatTwoSignificantDigits } from '../../../../ui/page/formatQuantities.ts'
 import { formatMachineCount } from '../../formatMachineCount.ts'
-import type { CapacityCosts } from './costs.ts'
-import { type LoadProfile, timeSpanOfLoad } from './loadProfiles.ts'
+import type { CapacityPlanCosts } from './costs.ts'
+import { type LoadProfile, periodOfLoadProfile } from './loadProfiles.ts'
 
 /** Formats a percentage, with extra digits near the ends so that it is not rounded to 0% or 100%. */
 export function formatCapacityPercent(fraction: number): string {
@@ -17,18 +17,18 @@ export function formatCentsAsDollars(ct: number): string {
   return `$${(ct / 100).toLocaleString('en', { minimumFractionDigits: digits, maximumFractionDigits: digits })}`
 }
 
-export function describeLoadProfile(load: LoadProfile, { peak, mean, owned, turnedAway }: CapacityCosts): string {
-  const { name, when, slots } = timeSpanOfLoad(load)
+export function describeLoadProfile(load: LoadProfile, { peak, mean, owned, turnedAway }: CapacityPlanCosts): string {
+  const { name, when, slots } = periodOfLoadProfile(load)
   if (peak === 0) return `The load is zero for the whole ${name}. Drag on the chart to draw a load.`
-  const need = `${when} ${slots[load.indexOf(peak)]} the load peaks at *${formatMachineCount(peak)}*; the average is ${formatTwoDigits(mean)}.`
+  const need = `${when} ${slots[load.indexOf(peak)]} the load peaks at *${formatMachineCount(peak)}*; the average is ${formatTwoSignificantDigits(mean)}.`
   if (owned < peak)
     return `${need} If you own ${owned} and rent none, ${formatCapacityPercent(turnedAway)} of the requests are rejected.`
-  const times = formatTwoDigits(owned / mean)
+  const times = formatTwoSignificantDigits(owned / mean)
   return `${need} If you own ${owned === peak ? 'enough for the peak' : owned}, you pay for ${times === '1' ? 'about as many machine-hours as' : `${times} times as many machine-hours as`} you use.`
 }
 
-export const describeBreakEven = ({ breakEven }: CapacityCosts): string =>
+export const describeBreakEven = ({ breakEven }: CapacityPlanCosts): string =>
   breakEven < 1 ? `Owning is cheaper above ${formatCapacityPercent(breakEven)} utilization` : 'Owning is never cheaper'
 
-export const describeUtilization = ({ owned, use }: CapacityCosts): string =>
+export const describeUtilization = ({ owned, use }: CapacityPlanCosts): string =>
   owned === 0 ? 'You own no machines.' : `With this load, utilization is ${formatCapacityPercent(use)}.`

@@ -1,12 +1,12 @@
 import { integersBetween, typedKeys } from '../../../../ui/page/collections.ts'
-import { defineUrlState, urlChoiceField } from '../../../../ui/page/urlCodec.ts'
+import { createUrlCodecFromFields, urlChoiceField } from '../../../../ui/page/urlCodec.ts'
 import type { CapacityPlan } from './costs.ts'
 import {
   findLoadPresetName,
   LOAD_PRESETS,
   type LoadProfile,
-  MAX_LOAD_MACHINES,
-  timeSpanOfLoad,
+  MAX_MACHINES_NEEDED,
+  periodOfLoadProfile,
 } from './loadProfiles.ts'
 
 export const OWN_OR_RENT_CHARTS = { load: 'Load', even: 'Break-even', layers: 'Layers' } as const
@@ -16,7 +16,7 @@ export interface OwnOrRentSettings extends CapacityPlan {
   readonly show: keyof typeof OWN_OR_RENT_CHARTS
 }
 
-export const MAX_HOURLY_PRICE_ct = 20
+export const MAX_HOURLY_PRICE_IN_CENTS = 20
 
 /** Parses a preset's name, or 24 or 12 numbers separated by dots. */
 function parseLoad(text: string): LoadProfile | undefined {
@@ -24,14 +24,16 @@ function parseLoad(text: string): LoadProfile | undefined {
   if (name !== undefined) return LOAD_PRESETS[name]
   if (!/^\d{1,3}(\.\d{1,3}){11,23}$/.test(text)) return undefined
   const load = text.split('.').map(Number)
-  return load.length === timeSpanOfLoad(load).slots.length && Math.max(...load) <= MAX_LOAD_MACHINES ? load : undefined
+  return load.length === periodOfLoadProfile(load).slots.length && Math.max(...load) <= MAX_MACHINES_NEEDED
+    ? load
+    : undefined
 }
 
-const PRICES_ct = integersBetween(1, MAX_HOURLY_PRICE_ct)
+const PRICES_ct = integersBetween(1, MAX_HOURLY_PRICE_IN_CENTS)
 
-export const ownOrRentUrl = defineUrlState<OwnOrRentSettings>({
+export const ownOrRentUrl = createUrlCodecFromFields<OwnOrRentSettings>({
   load: { default: LOAD_PRESETS.sale, parse: parseLoad, format: (load) => findLoadPresetName(load) ?? load.join('.') },
-  owned: urlChoiceField<CapacityPlan['owned']>(['peak', ...integersBetween(0, MAX_LOAD_MACHINES)], 'peak'),
+  owned: urlChoiceField<CapacityPlan['owned']>(['peak', ...integersBetween(0, MAX_MACHINES_NEEDED)], 'peak'),
   own_ct: urlChoiceField(PRICES_ct, 4),
   rent_ct: urlChoiceField(PRICES_ct, 10),
   show: urlChoiceField(typedKeys(OWN_OR_RENT_CHARTS), 'load'),

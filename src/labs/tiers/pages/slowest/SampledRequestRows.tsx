@@ -1,4 +1,4 @@
-import { SLOW_REPLY_ms } from '../../../../protocols/tiers/latencies.ts'
+import { SLOW_REPLY_THRESHOLD_ms } from '../../../../protocols/tiers/latencies.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import styles from './Slowest.module.css'
 import { isSlowReply, type SampledRequest } from './sampleRequests.ts'
@@ -32,10 +32,10 @@ export function SampledRequestRows({ requests, size }: { requests: readonly Samp
       <text className={styles.heading} x={0} y={16}>
         {isNarrow ? 'Row: request. Dot: reply.' : 'Each row is a request. Each dot is one server’s reply.'}
       </text>
-      <text className={styles.slowHeading} x={xOf(SLOW_REPLY_ms) + 8} y={16}>
-        {isNarrow ? 'Slow' : `Slow: ${SLOW_REPLY_ms} ms or more`}
+      <text className={styles.slowHeading} x={xOf(SLOW_REPLY_THRESHOLD_ms) + 8} y={16}>
+        {isNarrow ? 'Slow' : `Slow: ${SLOW_REPLY_THRESHOLD_ms} ms or more`}
       </text>
-      <path className={styles.threshold} d={`M${xOf(SLOW_REPLY_ms)} 4V${bottom}`} />
+      <path className={styles.threshold} d={`M${xOf(SLOW_REPLY_THRESHOLD_ms)} 4V${bottom}`} />
       {requests.map(({ number, replies_ms, slowest_ms, isSlow }, row) => (
         <g
           key={number}

@@ -4,12 +4,12 @@ import type { Scenario } from '../../../../engine/scenario/scenario.ts'
 import { formatLink } from '../../../../store/url/link.ts'
 import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'
 import buttons from '../../../../ui/controls/Button.module.css'
-import { StopSlider } from '../../../../ui/controls/StopSlider.tsx'
+import { DiscreteValueSlider } from '../../../../ui/controls/DiscreteValueSlider.tsx'
 import { CalculatorPage, CalculatorSection } from '../../../../ui/page/CalculatorPage.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../../lab.ts'
-import { formatSlowChance, slowestPageHeadline } from './headline.ts'
+import { formatChanceOfSlowRequest, slowestServerHeadline } from './headline.ts'
 import { SampledRequestRows } from './SampledRequestRows.tsx'
 import styles from './Slowest.module.css'
 import {
@@ -17,10 +17,10 @@ import {
   pickExampleRequest,
   type SampledRequest,
   SLOW_REPLY_PROBABILITY,
-  sampleRequests,
+  simulateSampleRequests,
 } from './sampleRequests.ts'
-import { slowChanceChart } from './slowChanceChart.ts'
-import { FAN_OUT_SLIDER_STOPS, slowestServerUrl } from './urlState.ts'
+import { chanceOfSlowRequestChart } from './slowChanceChart.ts'
+import { FAN_OUT_SLIDER_VALUES, slowestServerUrl } from './urlState.ts'
 
 const pathOf = (scenario: Scenario) => {
   const tree = { branches: [{ origin: undefined }] }
@@ -32,12 +32,12 @@ export function SlowestServerPage(props: LabPageProps) {
   const [{ fanOut: chosenFanOut }, set] = usePageState(props, slowestServerUrl)
   // Deferred, so that simulating the sample does not block the slider.
   const fanOut = useDeferredValue(chosenFanOut)
-  const requests = useMemo(() => sampleRequests(fanOut), [fanOut])
+  const requests = useMemo(() => simulateSampleRequests(fanOut), [fanOut])
   const example = pickExampleRequest(requests)
   return (
     <CalculatorPage
       title="The slowest of k servers"
-      sentence={slowestPageHeadline(fanOut)}
+      sentence={slowestServerHeadline(fanOut)}
       figure={(size) => <SampledRequestRows requests={requests} size={size} />}
       table={
         <DataTable
@@ -54,10 +54,10 @@ export function SlowestServerPage(props: LabPageProps) {
       tools={
         <>
           <div className={styles.slider} data-key-object>
-            <StopSlider
+            <DiscreteValueSlider
               letter="k"
               description="servers per request"
-              stops={FAN_OUT_SLIDER_STOPS}
+              stops={FAN_OUT_SLIDER_VALUES}
               value={chosenFanOut}
               onChange={(fanOut) => set({ fanOut })}
             />
@@ -82,13 +82,13 @@ export function SlowestServerPage(props: LabPageProps) {
 }
 
 function SlowestServerSidebar({ fanOut, requests }: { fanOut: number; requests: readonly SampledRequest[] }) {
-  const chart = useMemo(() => slowChanceChart(fanOut), [fanOut])
+  const chart = useMemo(() => chanceOfSlowRequestChart(fanOut), [fanOut])
   const fastChance = 1 - SLOW_REPLY_PROBABILITY
   return (
     <>
       <CalculatorSection title="Chance of a slow request" showInPresenterMode>
         <output className={styles.value} data-value="chance">
-          {formatSlowChance(fanOut)}
+          {formatChanceOfSlowRequest(fanOut)}
         </output>
         <p>
           Each reply is fast with probability {fastChance}. A request is fast only if all its replies are fast. So it is

@@ -2,7 +2,7 @@ import { Recorder } from '../../../../engine/record/recorder.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../../../engine/scenario/scenario.ts'
 import { DATA_CENTER_NETWORK } from '../../../../experiments/tiers/loadTest.ts'
 import { createTiersConfig, type TiersConfig } from '../../../../protocols/tiers/config.ts'
-import { SLOW_REPLY_ms } from '../../../../protocols/tiers/latencies.ts'
+import { SLOW_REPLY_THRESHOLD_ms } from '../../../../protocols/tiers/latencies.ts'
 import { rangeFromOne } from '../../../../protocols/tiers/names.ts'
 import { tiersProtocol } from '../../../../protocols/tiers/protocol.ts'
 import { buildTiersViewModel } from '../../model/tiersViewModel.ts'
@@ -28,10 +28,10 @@ export interface SampledRequest {
   readonly isSlow: boolean
 }
 
-export const isSlowReply = (reply_ms: number): boolean => reply_ms >= SLOW_REPLY_ms
+export const isSlowReply = (reply_ms: number): boolean => reply_ms >= SLOW_REPLY_THRESHOLD_ms
 
 /** Simulates requests that each need a reply from `fanOut` servers. The requests differ only in their seed. */
-export function sampleRequests(fanOut: number): SampledRequest[] {
+export function simulateSampleRequests(fanOut: number): SampledRequest[] {
   const config = createTiersConfig({ fanOut, shards: fanOut, replicas: 1, keys: 1, slow: SLOW_REPLY_PROBABILITY })
   return rangeFromOne(SAMPLE_SIZE).map((number) => {
     const scenario = scenarioOf(config, number)

@@ -3,9 +3,9 @@ import { rangeFromOne } from '../../../../protocols/tiers/names.ts'
 import type { ChartModel } from '../../../../ui/chart/chartModel.ts'
 import { createVerticalLine } from '../../../../ui/chart/chartModel.ts'
 import { SLOW_REPLY_PROBABILITY } from './sampleRequests.ts'
-import { FAN_OUT_SLIDER_STOPS } from './urlState.ts'
+import { FAN_OUT_SLIDER_VALUES } from './urlState.ts'
 
-const MAX_FAN_OUT = Math.max(...FAN_OUT_SLIDER_STOPS)
+const MAX_FAN_OUT = Math.max(...FAN_OUT_SLIDER_VALUES)
 
 const pointAt = (fanOut: number): [number, number] => [
   fanOut,
@@ -13,7 +13,7 @@ const pointAt = (fanOut: number): [number, number] => [
 ]
 
 /** Returns a chart of the chance of a slow request for every fan-out, with the chosen fan-out marked. */
-export function slowChanceChart(fanOut: number): ChartModel {
+export function chanceOfSlowRequestChart(fanOut: number): ChartModel {
   return {
     title: 'Chance of a slow request',
     x: { label: 'Servers per request (k)', scale: 'linear', from: 0, to: MAX_FAN_OUT },

@@ -1,10 +1,10 @@
-import { defineUrlState, urlChoiceField } from '../../../../ui/page/urlCodec.ts'
+import { createUrlCodecFromFields, urlChoiceField } from '../../../../ui/page/urlCodec.ts'
 
-export const FAN_OUT_SLIDER_STOPS: readonly number[] = [1, 2, 5, 10, 20, 50, 100, 200]
+export const FAN_OUT_SLIDER_VALUES: readonly number[] = [1, 2, 5, 10, 20, 50, 100, 200]
 
 /** The example from Dean and Barroso 2013, "The Tail at Scale". */
 const DEFAULT_FAN_OUT = 100
 
-export const slowestServerUrl = defineUrlState<{ readonly fanOut: number }>({
-  fanOut: urlChoiceField(FAN_OUT_SLIDER_STOPS, DEFAULT_FAN_OUT, { urlName: 'k' }),
+export const slowestServerUrl = createUrlCodecFromFields<{ readonly fanOut: number }>({
+  fanOut: urlChoiceField(FAN_OUT_SLIDER_VALUES, DEFAULT_FAN_OUT, { urlName: 'k' }),
 })

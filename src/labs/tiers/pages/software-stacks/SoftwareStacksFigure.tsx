@@ -1,7 +1,11 @@
 import { Equal, Layers2, Play, X } from 'lucide-react'
 import { typedKeys } from '../../../../ui/page/collections.ts'
 import { componentGridArea } from './componentGrid.ts'
-import { type ComponentRelation, relationToSelection, type StackComponentSelection } from './dependencies.ts'
+import {
+  getRelationToSelectedComponent,
+  type RelationToSelectedComponent,
+  type StackComponentSelection,
+} from './dependencies.ts'
 import styles from './SoftwareStacks.module.css'
 import { BIG_DATA_COMPONENTS, BIG_DATA_LAYERS, BIG_DATA_STACK_NAMES, type BigDataComponent } from './stackComponents.ts'
 import { COMPONENT_RELATION_LABELS } from './text.ts'
@@ -44,7 +48,7 @@ function ComponentBox({
   onChoose(): void
 }) {
   const { row, column, high, wide, columns } = componentGridArea(part)
-  const relation = relationToSelection(part, selection)
+  const relation = getRelationToSelectedComponent(part, selection)
   const labelParts = [part.name, part.isThirdParty && 'third party', relation && COMPONENT_RELATION_LABELS[relation]]
   return (
     <button
@@ -67,7 +71,7 @@ function ComponentBox({
 
 const RELATION_ICONS = { base: Layers2, counterpart: Equal, stopped: X, chosen: undefined, gone: undefined }
 
-function RelationIcon({ relation }: { relation: ComponentRelation | undefined }) {
+function RelationIcon({ relation }: { relation: RelationToSelectedComponent | undefined }) {
   const Icon = relation && RELATION_ICONS[relation]
   return Icon && <Icon className={styles.mark} size={13} strokeWidth={2.5} aria-hidden="true" />
 }

@@ -9,7 +9,7 @@ import {
   componentDependencies,
   componentDependsOn,
   equivalentComponents,
-  relationToSelection,
+  getRelationToSelectedComponent,
   type StackComponentSelection,
 } from './dependencies.ts'
 import styles from './SoftwareStacks.module.css'
@@ -97,7 +97,7 @@ function SoftwareStacksTables({ selection }: { selection: StackComponentSelectio
       caption={BIG_DATA_STACK_NAMES[stack]}
       titles={['Component', 'Layer', 'Purpose', 'Depends on', 'Equivalent', 'Status', 'Lab']}
       rows={BIG_DATA_COMPONENTS.filter((part) => part.stack === stack).map((part) => {
-        const relation = relationToSelection(part, selection)
+        const relation = getRelationToSelectedComponent(part, selection)
         const link = part.labLink && <a href={`#/${part.labLink.path}`}>{part.labLink.words}</a>
         return [
           part.isThirdParty ? `${part.name} (third party)` : part.name,

@@ -36,15 +36,15 @@ export function equivalentComponents({ stack, layer, job }: BigDataComponent): r
 }
 
 /** Returns the remaining components that no longer work because a dependency was removed. */
-export const stoppedComponents = (without: readonly BigDataComponent[]): readonly BigDataComponent[] =>
+export const componentsBrokenByRemoval = (without: readonly BigDataComponent[]): readonly BigDataComponent[] =>
   BIG_DATA_COMPONENTS.filter((part) => !without.includes(part) && !isComponentWorking(part, without))
 
-export type ComponentRelation = 'gone' | 'stopped' | 'chosen' | 'base' | 'counterpart'
+export type RelationToSelectedComponent = 'gone' | 'stopped' | 'chosen' | 'base' | 'counterpart'
 
-export function relationToSelection(
+export function getRelationToSelectedComponent(
   other: BigDataComponent,
   { part, without }: StackComponentSelection,
-): ComponentRelation | undefined {
+): RelationToSelectedComponent | undefined {
   if (!isComponentWorking(other, without)) return without.includes(other) ? 'gone' : 'stopped'
   if (other === part) return 'chosen'
   if (without.includes(part)) return undefined

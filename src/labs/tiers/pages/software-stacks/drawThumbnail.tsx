@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { componentGridArea } from './componentGrid.ts'
-import { relationToSelection } from './dependencies.ts'
+import { getRelationToSelectedComponent } from './dependencies.ts'
 import { BIG_DATA_COMPONENTS } from './stackComponents.ts'
 import { softwareStacksUrl } from './urlState.ts'
 
@@ -27,7 +27,7 @@ export function drawSoftwareStacksThumbnail(rest: string, { width, height }: Ele
       <rect
         key={part.id}
         rx="2"
-        fill={`var(--${FILLS[relationToSelection(part, selection) ?? 'none']})`}
+        fill={`var(--${FILLS[getRelationToSelectedComponent(part, selection) ?? 'none']})`}
         x={Math.round(width * (left + (across * column) / columns))}
         y={Math.round(height * (top + (down * row) / rows))}
         width={Math.round((width * across * wide) / columns) - 2}

@@ -1,6 +1,6 @@
-import { expectFacts } from '../../../expectFacts.ts'
+import { checksFromExpectedValues } from '../../../expectFacts.ts'
 import type { LabPageKeySteps } from '../../../lab.ts'
-import { componentDependsOn, equivalentComponents, stoppedComponents } from './dependencies.ts'
+import { componentDependsOn, componentsBrokenByRemoval, equivalentComponents } from './dependencies.ts'
 import { BIG_DATA_COMPONENTS, type BigDataComponent } from './stackComponents.ts'
 import { softwareStacksUrl } from './urlState.ts'
 
@@ -13,19 +13,19 @@ export const softwareStacksKeySteps: LabPageKeySteps = {
       rest: 'part=processing',
       claim:
         'A big data stack has *three layers*. The processing layer is on top of the resource management layer and the storage layer.',
-      check: expectFacts({ base: ['resources', 'storage'] }),
+      check: checksFromExpectedValues({ base: ['resources', 'storage'] }),
     },
     {
       rest: 'part=hive',
       claim:
         'In the Hadoop stack, *Hive* depends on HadoopMR, Yarn and HDFS. Its equivalent in the Berkeley stack (BDAS) is SparkSQL.',
-      check: expectFacts({ base: ['mr', 'yarn', 'hdfs'], counterparts: ['sql'] }),
+      check: checksFromExpectedValues({ base: ['mr', 'yarn', 'hdfs'], counterparts: ['sql'] }),
       question: 'Which components stop working without HadoopMR?',
     },
     {
       rest: 'part=mr&without=mr',
       claim: 'Without HadoopMR, only *Hive and Pig* stop working. Storm, Impala and Giraph do not use HadoopMR.',
-      check: expectFacts({ stopped: ['hive', 'pig'] }),
+      check: checksFromExpectedValues({ stopped: ['hive', 'pig'] }),
       question: 'Which components stop working without Spark Core?',
       notes:
         'In this diagram Giraph runs directly on Yarn. In practice it is often started as a MapReduce job that has only map tasks.',
@@ -34,13 +34,13 @@ export const softwareStacksKeySteps: LabPageKeySteps = {
       rest: 'part=spark&without=spark',
       claim:
         'In BDAS, Spark Core runs the tasks of the other processing components. Without Spark Core, *8 components* stop working.',
-      check: expectFacts({ 'stopped.length': 8 }),
+      check: checksFromExpectedValues({ 'stopped.length': 8 }),
     },
     {
       rest: 'part=mesos',
       claim:
         '*Mesos* is the resource manager of BDAS, like Yarn in Hadoop. It divides the cluster’s machines among the frameworks.',
-      check: expectFacts({ counterparts: ['yarn'] }),
+      check: checksFromExpectedValues({ counterparts: ['yarn'] }),
     },
   ],
   draw: async (...of) => (await import('./drawThumbnail.tsx')).drawSoftwareStacksThumbnail(...of),
@@ -49,7 +49,7 @@ export const softwareStacksKeySteps: LabPageKeySteps = {
     return {
       base: ids(BIG_DATA_COMPONENTS.filter((component) => componentDependsOn(part, component))),
       counterparts: ids(equivalentComponents(part)),
-      stopped: ids(stoppedComponents(without)),
+      stopped: ids(componentsBrokenByRemoval(without)),
     }
   },
 }

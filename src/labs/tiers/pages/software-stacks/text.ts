@@ -1,13 +1,13 @@
 import {
-  type ComponentRelation,
   componentDependencies,
+  componentsBrokenByRemoval,
   isComponentWorking,
+  type RelationToSelectedComponent,
   type StackComponentSelection,
-  stoppedComponents,
 } from './dependencies.ts'
 import type { BigDataComponent } from './stackComponents.ts'
 
-export const COMPONENT_RELATION_LABELS: Readonly<Record<ComponentRelation, string>> = {
+export const COMPONENT_RELATION_LABELS: Readonly<Record<RelationToSelectedComponent, string>> = {
   chosen: 'selected',
   base: 'dependency',
   counterpart: 'equivalent',
@@ -34,7 +34,7 @@ export function softwareStacksHeadline({ part, without }: StackComponentSelectio
     const isInSameStack = ({ stack }: BigDataComponent) => stack === part.stack
     const summarize = (parts: readonly BigDataComponent[]) =>
       parts.length > MAX_LISTED_NAMES ? `${parts.length} components` : formatComponentNames(parts)
-    const lost = stoppedComponents(without).filter(isInSameStack)
+    const lost = componentsBrokenByRemoval(without).filter(isInSameStack)
     return `Without ${summarize(without.filter(isInSameStack))}, *${summarize(lost) || 'no other component'}* ${lost.length > 1 ? 'stop' : 'stops'} working.`
   }
   const missing = componentDependencies(part).filter(

@@ -1,4 +1,4 @@
-import { defineUrlState } from '../../../../ui/page/urlCodec.ts'
+import { createUrlCodecFromFields } from '../../../../ui/page/urlCodec.ts'
 import type { StackComponentSelection } from './dependencies.ts'
 import { BIG_DATA_COMPONENTS, type BigDataComponent, findBigDataComponent } from './stackComponents.ts'
 
@@ -8,7 +8,7 @@ function parseComponents(text: string): readonly BigDataComponent[] | undefined 
 }
 
 /** URL state such as `part=spark&without=mesos.s3`. */
-export const softwareStacksUrl = defineUrlState<StackComponentSelection>({
+export const softwareStacksUrl = createUrlCodecFromFields<StackComponentSelection>({
   part: {
     default: findBigDataComponent('mr') as BigDataComponent,
     parse: findBigDataComponent,

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { describeBestSuccessors } from '../../../../../src/labs/chord/layout/bestSuccessors.ts'
+import { describeFirstLiveSuccessors } from '../../../../../src/labs/chord/layout/bestSuccessors.ts'
 import { formatRingCount, formatRingMembers } from '../../../../../src/labs/chord/model/ringCycles.ts'
 import {
   type ComparedVariant,
-  findActionPositions,
-  getVariantInvariants,
+  findActionTimelinePositions,
+  getVariantInvariantStatuses,
   type VariantComparison,
   variantStepAt,
 } from '../../../../../src/labs/chord/pages/variants/variantComparison.ts'
@@ -12,9 +12,9 @@ import {
   describeScriptPosition,
   describeVariantSummaries,
   describeVariantViolations,
-  isRingCountViolated,
+  violatesRingCountInvariant,
 } from '../../../../../src/labs/chord/pages/variants/variantText.ts'
-import { surveyRing } from '../../../../../src/protocols/chord/checks/ringSurvey.ts'
+import { analyzeChordRing } from '../../../../../src/protocols/chord/checks/ringSurvey.ts'
 import { publicScenario } from '../../../../support/scenarios.ts'
 import { comparisonOf } from './support.ts'
 
@@ -24,15 +24,15 @@ const actionAt = ({ script, alignment }: VariantComparison, position: number) =>
 function at(comparison: VariantComparison, position: number) {
   return comparison.columns.map((column, index) => {
     const frame = column.recording.frame(variantStepAt(comparison, index, position))
-    const standings = getVariantInvariants(comparison, column, frame)
+    const standings = getVariantInvariantStatuses(comparison, column, frame)
     return {
       variant: column.variant,
       rings: formatRingCount(frame),
-      cycles: surveyRing(frame).cycles,
+      cycles: analyzeChordRing(frame).cycles,
       members: formatRingMembers(frame),
       violated: standings.flatMap(({ property, state }) => (state === 'violated' ? property.name : [])),
-      goingOn: describeBestSuccessors(frame),
-      ringsBroken: isRingCountViolated(standings),
+      goingOn: describeFirstLiveSuccessors(frame),
+      ringsBroken: violatesRingCountInvariant(standings),
       broken: describeVariantViolations(standings),
       standings,
     }
@@ -140,7 +140,7 @@ test('at the last position every run is at its end, including background events'
 
 test('stepping by action goes to the first step of each action', async () => {
   const comparison = await comparisonOf(publicScenario('chord-broken-two-rings'))
-  const starts = findActionPositions(comparison)
+  const starts = findActionTimelinePositions(comparison)
   expect(starts.map((start) => comparison.alignment.partAt(start))).toEqual(Array.from({ length: 10 }, (_, i) => i + 1))
   for (const start of starts) {
     const steps = comparison.columns.map(({ recording }, index) =>

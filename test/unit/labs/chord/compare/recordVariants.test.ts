@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { parseScenario, serializeScenario } from '../../../../../src/engine/scenario/parse.ts'
-import { recordVariants, type VariantRun } from '../../../../../src/labs/chord/pages/variants/recordVariants.ts'
+import { recordChordVariantRuns, type VariantRun } from '../../../../../src/labs/chord/pages/variants/recordVariants.ts'
 import { adaptScenarioToVariant } from '../../../../../src/labs/chord/pages/variants/variants.ts'
 import type { ChordConfig } from '../../../../../src/protocols/chord/config.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../../../../src/protocols/registry.ts'
@@ -57,7 +57,7 @@ describe('a scenario under the three variants', () => {
   test('nothing is reported after the recording is stopped', async () => {
     const reports: string[] = []
     const scenario = chordScenario([{ do: 'maintain', rounds: 1000 }])
-    const stop = recordVariants(getLoadedProtocol('chord'), scenario, {
+    const stop = recordChordVariantRuns(getLoadedProtocol('chord'), scenario, {
       progress: (variant) => reports.push(variant),
       done: () => reports.push('done'),
       failed: () => reports.push('failed'),

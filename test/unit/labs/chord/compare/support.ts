@@ -1,5 +1,5 @@
 import type { Scenario } from '../../../../../src/engine/scenario/scenario.ts'
-import { recordVariants, type VariantRun } from '../../../../../src/labs/chord/pages/variants/recordVariants.ts'
+import { recordChordVariantRuns, type VariantRun } from '../../../../../src/labs/chord/pages/variants/recordVariants.ts'
 import {
   compareVariants,
   type VariantComparison,
@@ -10,7 +10,7 @@ import { getLoadedProtocol, loadProtocol } from '../../../../../src/protocols/re
 export async function recordAllVariants(scenario: Scenario, maxSteps?: number): Promise<readonly VariantRun[]> {
   await loadProtocol('chord')
   return new Promise((done, failed) => {
-    recordVariants(getLoadedProtocol('chord'), scenario, { progress() {}, done, failed }, maxSteps)
+    recordChordVariantRuns(getLoadedProtocol('chord'), scenario, { progress() {}, done, failed }, maxSteps)
   })
 }
 

@@ -11,12 +11,12 @@ import styles from './HashRingFigure.module.css'
 import {
   buildHashRingShapes,
   type HashRingKey,
-  hashRingFreeRadius,
-  hashRingKeyRadius,
+  keyDistanceFromRingCenter,
   keySpacingAtRadius,
   layOutHashRing,
   layOutHashRingKeys,
   placeHashRingKeyLabels,
+  radiusOfEmptyRingCenter,
 } from './hashRingLayout.ts'
 import { formatHashRingRange, type KeyPlacement } from './keyPlacement.ts'
 
@@ -85,7 +85,7 @@ export function HashRingFigure({
                 key={key}
                 id={key}
                 angle={angle}
-                radius={hashRingKeyRadius(layout)}
+                radius={keyDistanceFromRingCenter(layout)}
                 svgSize={size}
                 zoom={layout.zoom}
                 moved={hashing.moved.has(key)}
@@ -95,7 +95,7 @@ export function HashRingFigure({
               />
             ))}
             <CenterText
-              space={hashRingFreeRadius(layout)}
+              space={radiusOfEmptyRingCenter(layout)}
               selected={selected}
               owner={owner}
               range={formatHashRingRange(owner, after)}

@@ -1,12 +1,12 @@
 import { useMemo, useState } from 'react'
 import { nodeByModuloHashing } from '../../../../../protocols/chord/keyAssignment.ts'
 import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
-import { DirectoryPageFrame, type DirectorySection } from '../DirectoryPageFrame.tsx'
+import { DirectoryPageLayout, type DirectorySection } from '../DirectoryPageLayout.tsx'
 import { DirectoryStepBar } from '../DirectoryStepBar.tsx'
 import {
   canApplyMembershipChange,
   type KeyPlacementState,
-  LECTURE_KEY,
+  LECTURE_EXAMPLE_KEY,
   MAX_MEMBERSHIP_CHANGES,
   nodesAfterChanges,
   type RingMembershipChange,
@@ -14,7 +14,7 @@ import {
 import { HashRingFigure } from './HashRingFigure.tsx'
 import styles from './KeyPlacementSection.module.css'
 import { KeyPlacementTables } from './KeyPlacementTables.tsx'
-import { KeyPlacementToolbar, labelMembershipChange } from './KeyPlacementToolbar.tsx'
+import { getMembershipChangeLabels, KeyPlacementToolbar } from './KeyPlacementToolbar.tsx'
 import { computeKeyPlacement, generateDirectoryKeys, narrateKeyPlacement } from './keyPlacement.ts'
 import { ModuloHashingFigure } from './ModuloHashingFigure.tsx'
 import { MovedKeysCount } from './MovedKeysCount.tsx'
@@ -73,14 +73,14 @@ export function KeyPlacementSection({
     },
   ] as const
   return (
-    <DirectoryPageFrame
+    <DirectoryPageLayout
       part="keys"
       onPart={onPart}
       sentence={narrateKeyPlacement(placement, key)}
       steps={
         <DirectoryStepBar
           label="Changes"
-          steps={[{ text: 'Start', description: 'Start' }, ...changes.map(labelMembershipChange)]}
+          steps={[{ text: 'Start', description: 'Start' }, ...changes.map(getMembershipChangeLabels)]}
           current={cursor}
           onGo={goToStep}
         />
@@ -124,13 +124,15 @@ export function KeyPlacementSection({
           </div>
         )}
       </div>
-    </DirectoryPageFrame>
+    </DirectoryPageLayout>
   )
 }
 
 /** If the selected key is not stored, it cannot be drawn, so select the key from the slides instead. */
 function withStoredKey(state: KeyPlacementState): KeyPlacementState {
-  return generateDirectoryKeys(state.keys, state.seed).includes(state.key) ? state : { ...state, key: LECTURE_KEY }
+  return generateDirectoryKeys(state.keys, state.seed).includes(state.key)
+    ? state
+    : { ...state, key: LECTURE_EXAMPLE_KEY }
 }
 
 function selectClickedKey(target: Element, edit: (fields: { key: DhtId }) => void): void {

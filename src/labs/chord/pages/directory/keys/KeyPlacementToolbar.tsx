@@ -5,10 +5,10 @@ import { Button } from '../../../../../ui/controls/Button.tsx'
 import { NumberStepper } from '../../../../../ui/controls/NumberStepper.tsx'
 import {
   canApplyMembershipChange,
-  DIRECTORY_KEY_LIMITS,
+  DIRECTORY_KEY_COUNT_LIMITS,
   DIRECTORY_RING_SIZE,
   type KeyPlacementState,
-  MAX_DIRECTORY_SEED,
+  MAX_DIRECTORY_PAGE_SEED,
   nodesAfterChanges,
   type RingMembershipChange,
 } from '../directoryState.ts'
@@ -60,9 +60,9 @@ export function KeyPlacementToolbar({
         label="Keys"
         title="Number of keys"
         value={state.keys}
-        min={DIRECTORY_KEY_LIMITS.min}
-        max={DIRECTORY_KEY_LIMITS.max}
-        step={DIRECTORY_KEY_LIMITS.step}
+        min={DIRECTORY_KEY_COUNT_LIMITS.min}
+        max={DIRECTORY_KEY_COUNT_LIMITS.max}
+        step={DIRECTORY_KEY_COUNT_LIMITS.step}
         onChange={(count) => onEdit({ keys: count })}
       />
       <NumberStepper
@@ -70,7 +70,7 @@ export function KeyPlacementToolbar({
         title="Random seed. The same seed gives the same keys."
         value={state.seed}
         min={0}
-        max={MAX_DIRECTORY_SEED}
+        max={MAX_DIRECTORY_PAGE_SEED}
         onChange={(seed) => onEdit({ seed })}
       />
       <label className={styles.check}>
@@ -82,7 +82,7 @@ export function KeyPlacementToolbar({
 }
 
 /** Returns the short and the accessible label of a join or leave, for the step bar. */
-export function labelMembershipChange({ do: verb, id }: RingMembershipChange) {
+export function getMembershipChangeLabels({ do: verb, id }: RingMembershipChange) {
   return verb === 'add'
     ? { text: `+ ${id}`, description: `Node ${id} joins` }
     : { text: `− ${id}`, description: `Node ${id} leaves` }

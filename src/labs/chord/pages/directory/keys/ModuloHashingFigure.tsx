@@ -5,7 +5,7 @@ import { toSvgCssTranslate } from './cssTranslate.ts'
 import { HashedKeyIcon } from './HashedKeyIcon.tsx'
 import type { KeyPlacement } from './keyPlacement.ts'
 import styles from './ModuloHashingFigure.module.css'
-import { layOutModuloBoxes } from './moduloLayout.ts'
+import { layOutModuloHashingBoxes } from './moduloLayout.ts'
 
 /**
  * Shows modulo hashing (CS162 slide 8): nodes 1 to M as boxes, each with the keys that `key mod M + 1` assigns to it.
@@ -27,7 +27,7 @@ export function ModuloHashingFigure({
   const size = useElementSize(box)
   const { keys, after, before, modulo } = placement
   const layout = useMemo(
-    () => size && layOutModuloBoxes(size, keys, after.length, counts),
+    () => size && layOutModuloHashingBoxes(size, keys, after.length, counts),
     [size, keys, after.length, counts],
   )
   const font = layout?.cell.font ?? 0

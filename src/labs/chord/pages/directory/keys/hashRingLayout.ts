@@ -1,6 +1,6 @@
 import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
 import type { ElementSize } from '../../../../../ui/hooks/useElementSize.ts'
-import { type RingLayout, ringBandPath, ringPointOf } from '../../../../dht/ring/ringGeometry.ts'
+import { keyRangeBandSvgPath, type RingLayout, ringPointOf } from '../../../../dht/ring/ringGeometry.ts'
 import { idFitsInsideNode, ringNodeRadius } from '../../../../dht/ring/ringNodes.ts'
 import type { KeyRangeArc } from '../../../layout/keyShapes.ts'
 import type { RingNodeShape } from '../../../layout/nodeShapes.ts'
@@ -35,7 +35,7 @@ export function layOutHashRing(size: ElementSize): RingLayout {
 }
 
 /** Returns the distance of the keys from the ring's center. */
-export function hashRingKeyRadius({ radius, zoom }: RingLayout): number {
+export function keyDistanceFromRingCenter({ radius, zoom }: RingLayout): number {
   return radius - KEY_DEPTH * zoom
 }
 
@@ -78,8 +78,10 @@ function labelDepth(zoom: number, row: number): number {
 }
 
 /** Returns the radius around the ring's center that no key label reaches. */
-export function hashRingFreeRadius(layout: RingLayout): number {
-  return hashRingKeyRadius(layout) - labelDepth(layout.zoom, 1) - (LABEL_SIZE.width / 2) * Math.max(1, layout.zoom)
+export function radiusOfEmptyRingCenter(layout: RingLayout): number {
+  return (
+    keyDistanceFromRingCenter(layout) - labelDepth(layout.zoom, 1) - (LABEL_SIZE.width / 2) * Math.max(1, layout.zoom)
+  )
 }
 
 /**
@@ -99,7 +101,7 @@ export function placeHashRingKeyLabels(
     const turn = (ringKey.angle * Math.PI) / 180
     for (const row of [0, 1]) {
       const depth = labelDepth(zoom, row)
-      const radius = hashRingKeyRadius(layout) - depth
+      const radius = keyDistanceFromRingCenter(layout) - depth
       const at = { x: radius * Math.sin(turn), y: -radius * Math.cos(turn) }
       const isFree = taken.every((o) => Math.abs(o.x - at.x) >= width || Math.abs(o.y - at.y) >= height)
       if (!isFree) continue
@@ -143,13 +145,13 @@ export function buildHashRingShapes(
   const arcs = after.map((id, i): KeyRangeArc => {
     const from = after[(i - 1 + after.length) % after.length] as DhtId
     const tone = id === owner ? 'selected' : i % 2 === 0 ? 'b' : 'a'
-    return { owner: id, path: ringBandPath(layout, from, id), tone }
+    return { owner: id, path: keyRangeBandSvgPath(layout, from, id), tone }
   })
   if (change !== undefined) {
     const sorted = change.do === 'add' ? after : before
     const at = sorted.indexOf(change.id)
     const from = sorted[(at - 1 + sorted.length) % sorted.length] as DhtId
-    arcs.push({ owner: change.id, path: ringBandPath(layout, from, change.id), tone: 'moving' })
+    arcs.push({ owner: change.id, path: keyRangeBandSvgPath(layout, from, change.id), tone: 'moving' })
   }
   const scene = computeRingViewport(
     {

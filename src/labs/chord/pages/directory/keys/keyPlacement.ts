@@ -1,18 +1,24 @@
 import { RandomStream } from '../../../../../engine/kernel/random.ts'
-import { changeSegment, keySegment, nodeSegment, type Sentence, say } from '../../../../../engine/kernel/role.ts'
+import {
+  changedValueInSentence,
+  keyInSentence,
+  nodeInSentence,
+  type Sentence,
+  say,
+} from '../../../../../engine/kernel/role.ts'
 import {
   keysMovedByConsistentHashing,
   keysMovedByModuloHashing,
   nodeByModuloHashing,
   ownedKeyRange,
 } from '../../../../../protocols/chord/keyAssignment.ts'
-import { drawDistinctIntegers } from '../../../../../protocols/dht/distinctIntegers.ts'
+import { pickDistinctRandomIntegers } from '../../../../../protocols/dht/distinctIntegers.ts'
 import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
 import {
   canApplyMembershipChange,
   DIRECTORY_RING_SIZE,
   type KeyPlacementState,
-  LECTURE_KEY,
+  LECTURE_EXAMPLE_KEY,
   nodesAfterChanges,
   type RingMembershipChange,
 } from '../directoryState.ts'
@@ -39,8 +45,10 @@ export interface KeyPlacement {
 
 /** Returns `count` distinct keys. The same seed gives the same keys. */
 export function generateDirectoryKeys(count: number, seed: number): readonly DhtId[] {
-  const others = drawDistinctIntegers(count - 1, DIRECTORY_RING_SIZE - 1, new RandomStream(seed, 'workload'))
-  return [LECTURE_KEY, ...[...others].map((id) => (id < LECTURE_KEY ? id : id + 1))].sort((a, b) => a - b)
+  const others = pickDistinctRandomIntegers(count - 1, DIRECTORY_RING_SIZE - 1, new RandomStream(seed, 'workload'))
+  return [LECTURE_EXAMPLE_KEY, ...[...others].map((id) => (id < LECTURE_EXAMPLE_KEY ? id : id + 1))].sort(
+    (a, b) => a - b,
+  )
 }
 
 export function computeKeyPlacement({ keys: count, seed, changes, cursor }: KeyPlacementState): KeyPlacement {
@@ -92,16 +100,16 @@ export function narrateKeyPlacement(
 ): Sentence {
   if (made === undefined) {
     const owner = findKeyOwner(k, after) as DhtId
-    return say`Modulo hashing puts ${keySegment(k)} on node ${nodeSegment(nodeByModuloHashing(k, after.length))}. Consistent hashing puts it on node ${nodeSegment(owner)}, the first node at or after identifier ${k}.`
+    return say`Modulo hashing puts ${keyInSentence(k)} on node ${nodeInSentence(nodeByModuloHashing(k, after.length))}. Consistent hashing puts it on node ${nodeInSentence(owner)}, the first node at or after identifier ${k}.`
   }
   // A no-break space keeps the range on one line.
   const range = formatHashRingRange(made.id, made.do === 'add' ? after : before).replace(' ', '\u00a0')
   const [byModulo, onRing] = [modulo.moved.size, hashing.moved.size]
-  const moduloClause = say`Modulo hashing moves ${changeSegment(`${byModulo} of ${keys.length} keys`)}`
+  const moduloClause = say`Modulo hashing moves ${changedValueInSentence(`${byModulo} of ${keys.length} keys`)}`
   if (made.do === 'add') {
     const oldOwner = findKeyOwner(made.id, before) as DhtId
-    return say`Node ${nodeSegment(made.id)} joins. ${moduloClause}; consistent hashing moves ${changeSegment(`${onRing}`)}. Node ${made.id} takes over identifiers ${range} from node ${nodeSegment(oldOwner)}.`
+    return say`Node ${nodeInSentence(made.id)} joins. ${moduloClause}; consistent hashing moves ${changedValueInSentence(`${onRing}`)}. Node ${made.id} takes over identifiers ${range} from node ${nodeInSentence(oldOwner)}.`
   }
   const newOwner = findKeyOwner(made.id, after) as DhtId
-  return say`Node ${nodeSegment(made.id)} leaves. ${moduloClause}; consistent hashing moves ${changeSegment(`${onRing}`)}. Node ${nodeSegment(newOwner)} takes over identifiers ${range} from node ${made.id}.`
+  return say`Node ${nodeInSentence(made.id)} leaves. ${moduloClause}; consistent hashing moves ${changedValueInSentence(`${onRing}`)}. Node ${nodeInSentence(newOwner)} takes over identifiers ${range} from node ${made.id}.`
 }

@@ -13,7 +13,7 @@ interface ModuloNodeBox {
   readonly height: number
 }
 
-export interface ModuloLayout {
+export interface ModuloHashingLayout {
   readonly boxes: readonly ModuloNodeBox[]
   /** The center of each key. */
   readonly at: ReadonlyMap<DhtId, Point>
@@ -42,12 +42,12 @@ const CELL_SIZES: readonly ModuloKeyCell[] = [
  * Lays out a grid of node boxes that are as square as possible, with the keys in rows.
  * @param counts the number of nodes at each step. The grid fits the largest count, so that no box moves between steps.
  */
-export function layOutModuloBoxes(
+export function layOutModuloHashingBoxes(
   size: ElementSize,
   keys: readonly DhtId[],
   nodes: number,
   counts: readonly number[],
-): ModuloLayout {
+): ModuloHashingLayout {
   const slots = countSlots(Math.max(nodes, ...counts))
   const maxKeys = Math.max(1, ...[nodes, ...counts].map((count) => maxKeysPerNode(keys, count)))
   const grids = Array.from({ length: slots }, (_, i) => gridOf(size, slots, i + 1))

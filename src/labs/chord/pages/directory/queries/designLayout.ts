@@ -1,11 +1,16 @@
 import type { Address } from '../../../../../engine/kernel/role.ts'
 import { CENTRAL_DIRECTORY_ADDRESS } from '../../../../../protocols/chord/centralDirectory.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
-import { type BezierCurve, formatSvgPoint, lerp, type Point } from '../../../../../scene/graphics/geometry.ts'
+import {
+  type BezierCurve,
+  formatSvgPoint,
+  interpolatePoints,
+  type Point,
+} from '../../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../../ui/hooks/useElementSize.ts'
 import { clockwiseAngle, type RingLayout, ringPointOf } from '../../../../dht/ring/ringGeometry.ts'
 import { ringMessageCurve } from '../../../../dht/ring/ringPointers.ts'
-import { LOOKUP_SYSTEM_BITS } from './lookupSystem.ts'
+import { LOOKUP_SYSTEM_ID_BITS } from './lookupSystem.ts'
 import type { LookupMeasurement } from './measureLookupSystem.ts'
 
 /** With more nodes than this, each bar shows the mean load of several nodes. */
@@ -19,7 +24,7 @@ const MAX_DRAWN_HOPS = 40
 export const DIRECTORY_BOX_SIZE: ElementSize = { width: 92, height: 46 }
 
 /** The shapes in the figure of one lookup design. */
-export interface LookupDesignLayout {
+export interface LookupMethodLayout {
   readonly layout: RingLayout
   /** The SVG path of the bars outside the ring. A bar's length is proportional to its node's share of the queries. */
   readonly bars: string
@@ -40,13 +45,13 @@ export interface LookupDesignLayout {
   readonly lost: BezierCurve | undefined
 }
 
-export function layOutLookupDesign(measured: LookupMeasurement, size: ElementSize): LookupDesignLayout {
+export function layOutLookupMethod(measured: LookupMeasurement, size: ElementSize): LookupMethodLayout {
   const extent = Math.min(size.width, size.height)
   const fullBarLength = extent * 0.17
   const layout: RingLayout = {
     centre: { x: size.width / 2, y: size.height / 2 },
     radius: Math.max(20, extent / 2 - fullBarLength * 0.75 - 8),
-    size: 2 ** LOOKUP_SYSTEM_BITS,
+    size: 2 ** LOOKUP_SYSTEM_ID_BITS,
     zoom: 1,
   }
   const positionOf = (address: Address): Point =>
@@ -97,7 +102,7 @@ function directoryHop(from: Address, to: Address, layout: RingLayout): BezierCur
   const [dx, dy] = [outside.x - layout.centre.x, outside.y - layout.centre.y]
   const { width, height } = DIRECTORY_BOX_SIZE
   const toEdge = Math.min((width / 2 + 5) / Math.abs(dx), (height / 2 + 5) / Math.abs(dy))
-  const inside = lerp(layout.centre, outside, Math.min(1, toEdge))
+  const inside = interpolatePoints(layout.centre, outside, Math.min(1, toEdge))
   const control = { x: (outside.x + inside.x) / 2, y: (outside.y + inside.y) / 2 }
   return from === CENTRAL_DIRECTORY_ADDRESS
     ? { from: inside, control, to: outside }

@@ -1,11 +1,11 @@
-import { changeSegment, type Sentence, say } from '../../../../../engine/kernel/role.ts'
-import type { LookupDesign, LookupDesignState, LookupFault } from '../directoryState.ts'
+import { changedValueInSentence, type Sentence, say } from '../../../../../engine/kernel/role.ts'
+import type { InjectedLookupFault, LookupMethod, LookupMethodSectionState } from '../directoryState.ts'
 import type { LookupMeasurement } from './measureLookupSystem.ts'
 
 /** A step of the "Finding keys" section. */
-export interface LookupDesignStep {
-  readonly design: LookupDesign
-  readonly trouble: LookupFault
+export interface LookupMethodStep {
+  readonly design: LookupMethod
+  readonly trouble: InjectedLookupFault
   /** The short label in the step bar, and the longer label for screen readers. */
   readonly text: string
   readonly description: string
@@ -15,7 +15,7 @@ export interface LookupDesignStep {
  * The steps go from a central directory to a distributed lookup, then show the effects of a crash and of wrong fingers
  * (CS162 slides 11 and 12).
  */
-export const LOOKUP_DESIGN_STEPS: readonly LookupDesignStep[] = [
+export const LOOKUP_METHOD_STEPS: readonly LookupMethodStep[] = [
   { design: 'directory', trouble: 'none', text: 'Directory', description: 'A central directory' },
   { design: 'successors', trouble: 'none', text: 'Successors', description: 'A ring with successors only' },
   { design: 'fingers', trouble: 'none', text: 'Fingers', description: 'A ring with finger tables' },
@@ -28,13 +28,13 @@ export const LOOKUP_DESIGN_STEPS: readonly LookupDesignStep[] = [
  * Returns the index of the step that matches a state. If none matches exactly, returns the first step with the same
  * design.
  */
-export function findLookupDesignStep({ design, trouble }: LookupDesignState): number {
-  const exact = LOOKUP_DESIGN_STEPS.findIndex((step) => step.design === design && step.trouble === trouble)
-  return exact === -1 ? LOOKUP_DESIGN_STEPS.findIndex((step) => step.design === design) : exact
+export function findLookupMethodStepIndex({ design, trouble }: LookupMethodSectionState): number {
+  const exact = LOOKUP_METHOD_STEPS.findIndex((step) => step.design === design && step.trouble === trouble)
+  return exact === -1 ? LOOKUP_METHOD_STEPS.findIndex((step) => step.design === design) : exact
 }
 
 /** Formats a fraction as a percentage. It never rounds up to 100%. */
-export const formatQueryShare = (share: number) => {
+export const formatQueryPercentage = (share: number) => {
   if (share > 0.99 && share < 1) return 'more than 99%'
   return share > 0 && share < 0.1 ? `${(share * 100).toPrecision(2)}%` : `${Math.round(share * 100)}%`
 }
@@ -47,27 +47,27 @@ export const formatLookupMetric = (value: number) =>
  * Returns the narration for a state, using the measured values.
  * @param base the measurement of the same design without the fault.
  */
-export function narrateLookupDesign(
-  { design, trouble }: LookupDesignState,
+export function narrateLookupMethod(
+  { design, trouble }: LookupMethodSectionState,
   now: LookupMeasurement,
   base: LookupMeasurement,
 ): Sentence {
-  const right = formatQueryShare(now.right)
+  const right = formatQueryPercentage(now.right)
   const steps = formatLookupMetric(now.steps.mean)
   if (trouble === 'crashed' && design === 'directory') {
-    return say`The directory is a single point of failure. After it crashes, ${changeSegment(`${formatQueryShare(now.answered)} of the queries`)} are answered, although all nodes are up.`
+    return say`The directory is a single point of failure. After it crashes, ${changedValueInSentence(`${formatQueryPercentage(now.answered)} of the queries`)} are answered, although all nodes are up.`
   }
   if (trouble === 'crashed') {
-    return say`A node crashes. Its predecessor falls back on the next successor, so ${changeSegment(`${right} of the queries`)} get the correct answer.`
+    return say`A node crashes. Its predecessor falls back on the next successor, so ${changedValueInSentence(`${right} of the queries`)} get the correct answer.`
   }
   if (trouble === 'wrecked' && design === 'fingers') {
-    return say`With random fingers, a query takes ${changeSegment(`${steps} hops`)} instead of ${formatLookupMetric(base.steps.mean)}. Still, ${right} of the answers are correct, because the successors are correct.`
+    return say`With random fingers, a query takes ${changedValueInSentence(`${steps} hops`)} instead of ${formatLookupMetric(base.steps.mean)}. Still, ${right} of the answers are correct, because the successors are correct.`
   }
   if (design === 'directory') {
-    return say`A central directory lists all ${formatLookupMetric(now.entries.max)} nodes. It handles ${changeSegment(formatQueryShare(now.load.max))} of the queries, so it is a hot spot.`
+    return say`A central directory lists all ${formatLookupMetric(now.entries.max)} nodes. It handles ${changedValueInSentence(formatQueryPercentage(now.load.max))} of the queries, so it is a hot spot.`
   }
   if (design === 'successors') {
-    return say`Each node knows only its next two successors. A query takes ${changeSegment(`${steps} hops`)} on average, so each node handles ${formatQueryShare(now.load.mean)} of all queries.`
+    return say`Each node knows only its next two successors. A query takes ${changedValueInSentence(`${steps} hops`)} on average, so each node handles ${formatQueryPercentage(now.load.mean)} of all queries.`
   }
-  return say`With finger tables, an average node knows ${formatLookupMetric(now.entries.mean)} others, and an average query takes ${changeSegment(`${steps} hops`)}. The busiest node handles ${formatQueryShare(now.load.max)} of the queries.`
+  return say`With finger tables, an average node knows ${formatLookupMetric(now.entries.mean)} others, and an average query takes ${changedValueInSentence(`${steps} hops`)}. The busiest node handles ${formatQueryPercentage(now.load.max)} of the queries.`
 }

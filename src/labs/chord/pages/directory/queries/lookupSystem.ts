@@ -14,10 +14,10 @@ import type { ChordState } from '../../../../../protocols/chord/messages.ts'
 import { chordProtocol } from '../../../../../protocols/chord/protocol.ts'
 import { successorListOf } from '../../../../../protocols/chord/state.ts'
 import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
-import type { LookupDesign, LookupFault } from '../directoryState.ts'
+import type { InjectedLookupFault, LookupMethod } from '../directoryState.ts'
 
 /** The identifier length: enough for a few thousand nodes, while the numbers stay readable. */
-export const LOOKUP_SYSTEM_BITS = 16
+export const LOOKUP_SYSTEM_ID_BITS = 16
 /** With one spare successor, the ring survives a crash. */
 const SUCCESSOR_LIST_LENGTH = 2
 /** A fixed seed gives the same ring every time, so that only the design varies. */
@@ -25,9 +25,9 @@ const SEED = 1
 
 /** The parameters of a lookup system to simulate. */
 export interface LookupSystemSpec {
-  readonly design: LookupDesign
+  readonly design: LookupMethod
   readonly nodes: number
-  readonly trouble: LookupFault
+  readonly trouble: InjectedLookupFault
 }
 
 /** A simulated lookup system that counts the queries that each machine handles. */
@@ -46,7 +46,7 @@ export interface LookupSystem {
 export function buildLookupSystem({ design, nodes, trouble }: LookupSystemSpec): LookupSystem {
   const workload = new RandomStream(SEED, 'workload')
   const config: ChordConfig = {
-    bits: LOOKUP_SYSTEM_BITS,
+    bits: LOOKUP_SYSTEM_ID_BITS,
     nodes: { count: nodes, placement: 'random' },
     keys: {},
     successors: SUCCESSOR_LIST_LENGTH,
@@ -93,7 +93,7 @@ function* randomizeFingers(
 }
 
 /** Returns the number of distinct nodes in a node's routing state. */
-function countRoutingEntries(state: ChordState, design: LookupDesign): number {
+function countRoutingEntries(state: ChordState, design: LookupMethod): number {
   return new Set([...successorListOf(state), ...(design === 'fingers' ? state.fingers : [])]).size
 }
 

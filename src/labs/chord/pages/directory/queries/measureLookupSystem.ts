@@ -1,11 +1,11 @@
 import { RandomStream } from '../../../../../engine/kernel/random.ts'
 import type { Address } from '../../../../../engine/kernel/role.ts'
-import { createYieldControl, type ExperimentControl } from '../../../../../experiments/experiment.ts'
+import { createYieldToEventLoop, type ExperimentCallbacks } from '../../../../../experiments/experiment.ts'
 import { CENTRAL_DIRECTORY_ADDRESS } from '../../../../../protocols/chord/centralDirectory.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import {
   buildLookupSystem,
-  LOOKUP_SYSTEM_BITS,
+  LOOKUP_SYSTEM_ID_BITS,
   type LookupSystem,
   type LookupSystemSpec,
   runLookupQuery,
@@ -41,15 +41,15 @@ export interface LookupMeasurement {
 
 /** Caches the measurements until the page is reloaded. The same system always gives the same results. */
 export const lookupMeasurementCache = new Map<string, LookupMeasurement>()
-export const getLookupSystemKey = ({ design, nodes, trouble }: LookupSystemSpec) => `${design} ${nodes} ${trouble}`
+export const getLookupSystemCacheKey = ({ design, nodes, trouble }: LookupSystemSpec) => `${design} ${nodes} ${trouble}`
 
 /** Returns the cached measurement of a system, or measures it now. */
 export async function measureLookupSystem(
   system: LookupSystemSpec,
-  control: ExperimentControl,
+  control: ExperimentCallbacks,
 ): Promise<LookupMeasurement> {
-  const found = lookupMeasurementCache.get(getLookupSystemKey(system)) ?? (await runMeasurement(system, control))
-  lookupMeasurementCache.set(getLookupSystemKey(system), found)
+  const found = lookupMeasurementCache.get(getLookupSystemCacheKey(system)) ?? (await runMeasurement(system, control))
+  lookupMeasurementCache.set(getLookupSystemCacheKey(system), found)
   return found
 }
 
@@ -57,8 +57,8 @@ export async function measureLookupSystem(
  * Builds a system and runs the queries. If the system should have a crash, first crashes the first hop of the example
  * query.
  */
-async function runMeasurement(system: LookupSystemSpec, control: ExperimentControl): Promise<LookupMeasurement> {
-  const yieldToBrowser = createYieldControl(control)
+async function runMeasurement(system: LookupSystemSpec, control: ExperimentCallbacks): Promise<LookupMeasurement> {
+  const yieldToBrowser = createYieldToEventLoop(control)
   const built = buildLookupSystem(system)
   const example = chooseExampleQuery(built.ids)
   let path = runLookupQuery(built, example.from, example.key, built.ids).path
@@ -79,7 +79,7 @@ async function runMeasurement(system: LookupSystemSpec, control: ExperimentContr
     const result = runLookupQuery(
       built,
       live[random.below(live.length)] as DhtId,
-      random.below(2 ** LOOKUP_SYSTEM_BITS),
+      random.below(2 ** LOOKUP_SYSTEM_ID_BITS),
       live,
     )
     if (result.answered) {

@@ -1,16 +1,16 @@
 import { useEffect, useState } from 'react'
 import { runCancelable } from '../../../../runCancelable.ts'
-import { LOOKUP_DESIGNS, type LookupDesign, type LookupDesignState } from '../directoryState.ts'
+import { LOOKUP_METHODS, type LookupMethod, type LookupMethodSectionState } from '../directoryState.ts'
 import type { LookupSystemSpec } from './lookupSystem.ts'
 import {
-  getLookupSystemKey,
+  getLookupSystemCacheKey,
   type LookupMeasurement,
   lookupMeasurementCache,
   measureLookupSystem,
 } from './measureLookupSystem.ts'
 
 /** The measurements of a design with the fault (`now`) and without it (`base`). */
-export interface LookupMeasurementPair {
+export interface MeasurementsWithAndWithoutFault {
   readonly now: LookupMeasurement
   readonly base: LookupMeasurement
 }
@@ -23,21 +23,21 @@ const DEBOUNCE_ms = 80
  * ones are ready, and `isCurrent` says whether they match the current state. `progress` ranges from 0 to 1, and is
  * undefined while no measurement is running.
  */
-export function useLookupMeasurements({ power, trouble }: LookupDesignState): {
-  readonly pairs: Readonly<Partial<Record<LookupDesign, LookupMeasurementPair>>>
+export function useLookupMeasurements({ power, trouble }: LookupMethodSectionState): {
+  readonly pairs: Readonly<Partial<Record<LookupMethod, MeasurementsWithAndWithoutFault>>>
   readonly progress: number | undefined
-  isCurrent(design: LookupDesign): boolean
+  isCurrent(design: LookupMethod): boolean
 } {
-  const [pairs, setPairs] = useState<Partial<Record<LookupDesign, LookupMeasurementPair>>>({})
+  const [pairs, setPairs] = useState<Partial<Record<LookupMethod, MeasurementsWithAndWithoutFault>>>({})
   const [progress, setProgress] = useState<number>()
   useEffect(() => {
-    const wanted = LOOKUP_DESIGNS.map((design) => systemsOf(design, 2 ** power, trouble))
-    const missing = wanted.flat().filter((system) => !lookupMeasurementCache.has(getLookupSystemKey(system)))
+    const wanted = LOOKUP_METHODS.map((design) => systemsOf(design, 2 ** power, trouble))
+    const missing = wanted.flat().filter((system) => !lookupMeasurementCache.has(getLookupSystemCacheKey(system)))
     const publish = () => {
       for (const [now, base] of wanted) {
         const pair = {
-          now: lookupMeasurementCache.get(getLookupSystemKey(now)),
-          base: lookupMeasurementCache.get(getLookupSystemKey(base)),
+          now: lookupMeasurementCache.get(getLookupSystemCacheKey(now)),
+          base: lookupMeasurementCache.get(getLookupSystemCacheKey(base)),
         }
         if (isComplete(pair)) setPairs((old) => ({ ...old, [now.design]: pair }))
       }
@@ -57,25 +57,25 @@ export function useLookupMeasurements({ power, trouble }: LookupDesignState): {
   }, [power, trouble])
   return { pairs, progress, isCurrent }
 
-  function isCurrent(design: LookupDesign): boolean {
+  function isCurrent(design: LookupMethod): boolean {
     const pair = pairs[design]
     const [now] = systemsOf(design, 2 ** power, trouble)
-    return pair !== undefined && getLookupSystemKey(pair.now.system) === getLookupSystemKey(now)
+    return pair !== undefined && getLookupSystemCacheKey(pair.now.system) === getLookupSystemCacheKey(now)
   }
 }
 
 function isComplete(pair: {
   now: LookupMeasurement | undefined
   base: LookupMeasurement | undefined
-}): pair is LookupMeasurementPair {
+}): pair is MeasurementsWithAndWithoutFault {
   return pair.now !== undefined && pair.base !== undefined
 }
 
 /** Returns a design with and without the fault. Wrong fingers affect only the design that has fingers. */
 function systemsOf(
-  design: LookupDesign,
+  design: LookupMethod,
   nodes: number,
-  trouble: LookupDesignState['trouble'],
+  trouble: LookupMethodSectionState['trouble'],
 ): [now: LookupSystemSpec, base: LookupSystemSpec] {
   const base: LookupSystemSpec = { design, nodes, trouble: 'none' }
   return [trouble === 'wrecked' && design !== 'fingers' ? base : { design, nodes, trouble }, base]

@@ -1,31 +1,36 @@
 import {
+  buffersToTransferWithTask,
   type ChunkResult,
-  type ChunkTask,
   type ChunkWordCounts,
   countWordsInChunks,
-  transferablesOfCountTask,
+  type TextChunkTask,
   type WordCountTask,
   WorkerRequestQueue,
 } from '../../../../../protocols/mapreduce/data/parallelWordCount.ts'
 import { listenToWorker } from '../../../../../store/worker/runWorkerTask.ts'
-import type { CountableText } from './openText.ts'
+import type { TextPreparedForCounting } from './openText.ts'
 import type { WordCountPageTask } from './wordCountWorker.ts'
 import { type ChunkSearchResult, searchTextForWord, type WordSearchQuery, type WordSearchResult } from './wordSearch.ts'
-import { type NormalizedWord, rankExactWords, type WordCountTables, type WordMatchingMode } from './wordTables.ts'
+import {
+  type NormalizedWord,
+  rankWordsByExactSpelling,
+  type WordCountTables,
+  type WordMatchingMode,
+} from './wordTables.ts'
 
 /** Additional workers would only wait for the file to be read. */
 const MAX_WORKERS = 8
 
 /** The web workers that process one text while its page is open. */
 export class WordCountWorkerPool {
-  readonly #text: CountableText
+  readonly #text: TextPreparedForCounting
   readonly #workers: readonly Worker[]
   readonly #channels: readonly WorkerRequestQueue<WordCountPageTask, unknown>[]
   #searchId = 0
   /** The total number of words from a direct count, for each matching mode. */
   readonly #wordTotals = new Map<WordMatchingMode, number>()
 
-  constructor(text: CountableText) {
+  constructor(text: TextPreparedForCounting) {
     this.#text = text
     const count = Math.min(MAX_WORKERS, navigator.hardwareConcurrency, Math.ceil(text.source.size / 1e6))
     this.#workers = Array.from(
@@ -34,7 +39,7 @@ export class WordCountWorkerPool {
     )
     this.#channels = this.#workers.map((worker) => {
       const thread = new WorkerRequestQueue<WordCountPageTask, unknown>((task) =>
-        worker.postMessage(task, 'piece' in task ? transferablesOfCountTask(task) : []),
+        worker.postMessage(task, 'piece' in task ? buffersToTransferWithTask(task) : []),
       )
       listenToWorker(
         worker,
@@ -56,7 +61,7 @@ export class WordCountWorkerPool {
     const standing = (await countWordsInChunks(source, threads, progress))?.top(Number.POSITIVE_INFINITY)
     if (standing === undefined) return undefined
     const plain = (await this.#channels[0]?.request({ standing })) as NormalizedWord[]
-    return { asTheyStand: rankExactWords(standing), plain }
+    return { asTheyStand: rankWordsByExactSpelling(standing), plain }
   }
 
   /** Searches the text for a word. Returns undefined if a newer search has started in the meantime. */
@@ -76,7 +81,8 @@ export class WordCountWorkerPool {
       countsAll: known === undefined,
     }
     const threads = this.#channels.map(
-      (thread) => (task: ChunkTask) => thread.request({ ...task, wanted }) as Promise<ChunkResult<ChunkSearchResult>>,
+      (thread) => (task: TextChunkTask) =>
+        thread.request({ ...task, wanted }) as Promise<ChunkResult<ChunkSearchResult>>,
     )
     const found = await searchTextForWord(source, threads, splits.length, (share) => {
       if (searchId === this.#searchId) progress(share)

@@ -1,14 +1,14 @@
-import { decodeToUtf8, FILE_SNIFF_BYTES, findUtf8Start } from '../../../../../engine/text/decode.ts'
+import { decodeToUtf8, FILE_SNIFF_BYTES, findUtf8TextOffset } from '../../../../../engine/text/decode.ts'
 import { jobInputFiles } from '../../../../../protocols/mapreduce/data/inputFiles.ts'
 import { inputSplitRanges } from '../../../../../protocols/mapreduce/data/inputSplits.ts'
 import type { TextSource } from '../../../../../protocols/mapreduce/data/parallelWordCount.ts'
 import type { ByteString } from '../../../../../protocols/mapreduce/state.ts'
 import { fetchTextFile } from '../../../../../store/loading/scenarioFiles.ts'
-import { findSplitSize } from '../../../jobSizes.ts'
+import { findSplitSizeForMapCount } from '../../../jobSizes.ts'
 import { defaultWordCountJob, type WordCountInput, type WordCountJobConfig } from '../inputUrl.ts'
 
 /** The part of the text that one map task reads. */
-export interface WordCountSplit {
+export interface WordCountInputSplit {
   readonly offset: number
   readonly length: number
   /** The first byte offset at which a line of this split can start. */
@@ -16,14 +16,14 @@ export interface WordCountSplit {
 }
 
 /** A text that is ready to be counted. */
-export interface CountableText {
+export interface TextPreparedForCounting {
   readonly name: string
   readonly encoding: string
   /** A note for the user about how the file was decoded. */
   readonly note?: string | undefined
   readonly blob: Blob
   readonly source: TextSource
-  readonly splits: readonly WordCountSplit[]
+  readonly splits: readonly WordCountInputSplit[]
   readonly job: WordCountJobConfig
 }
 
@@ -42,17 +42,17 @@ const MAX_IN_MEMORY_BYTES = 512_000_000
  * @param asWhole whether to detect the encoding from the whole file. Use this if the start was valid UTF-8 but the rest
  * was not.
  */
-export async function openTextForCounting(input: WordCountInput, asWhole = false): Promise<CountableText> {
+export async function openTextForCounting(input: WordCountInput, asWhole = false): Promise<TextPreparedForCounting> {
   return input.kind === 'file' ? openFile(input.file, asWhole) : openJob(input)
 }
 
-async function openFile(file: File, asWhole: boolean): Promise<CountableText> {
+async function openFile(file: File, asWhole: boolean): Promise<TextPreparedForCounting> {
   const { name } = file
   const job = defaultWordCountJob(undefined)
   if (file.size > MAX_FILE_BYTES) throw new RangeError(`${name} is too large. The limit is ${MAX_FILE_BYTES / 1e9} GB.`)
   try {
     const head = new Uint8Array(await file.slice(0, FILE_SNIFF_BYTES).arrayBuffer())
-    const start = asWhole || file.size <= FILE_SNIFF_BYTES ? undefined : findUtf8Start(head)
+    const start = asWhole || file.size <= FILE_SNIFF_BYTES ? undefined : findUtf8TextOffset(head)
     if (start !== undefined) return await withSplits(name, file.slice(start), false, { encoding: 'UTF-8', job })
     if (file.size > MAX_IN_MEMORY_BYTES) {
       throw new RangeError(
@@ -73,8 +73,8 @@ async function withSplits(
   name: string,
   blob: Blob,
   isText: boolean,
-  rest: Pick<CountableText, 'encoding' | 'note' | 'job'>,
-): Promise<CountableText> {
+  rest: Pick<TextPreparedForCounting, 'encoding' | 'note' | 'job'>,
+): Promise<TextPreparedForCounting> {
   const ranges = inputSplitRanges(blob.size, await chooseSplitBytes(blob))
   const splits = ranges.map((range, i) => ({ ...range, border: i === 0 ? 0 : range.offset + 1 }))
   return { name, blob, source: sourceOf(blob, isText), splits, ...rest }
@@ -86,14 +86,18 @@ async function chooseSplitBytes(blob: Blob): Promise<number> {
   return splitBytesIn(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''))
 }
 
-const splitBytesIn = (data: ByteString) => findSplitSize([data], DEFAULT_SPLIT_COUNT, 'fewer') ?? data.length
+const splitBytesIn = (data: ByteString) => findSplitSizeForMapCount([data], DEFAULT_SPLIT_COUNT, 'fewer') ?? data.length
 
 /** Concatenates the input files of a job. Each file gets its own splits. */
-async function openJob({ name, job, files }: Extract<WordCountInput, { kind: 'job' }>): Promise<CountableText> {
+async function openJob({
+  name,
+  job,
+  files,
+}: Extract<WordCountInput, { kind: 'job' }>): Promise<TextPreparedForCounting> {
   const { input, split_bytes, block_bytes } = job
   const path = input !== undefined && 'file' in input ? input.file : undefined
   const texts = files ?? (path === undefined ? {} : { [path]: await fetchTextFile(path) })
-  const splits: WordCountSplit[] = []
+  const splits: WordCountInputSplit[] = []
   let all: ByteString = ''
   for (const { data } of jobInputFiles(job, texts)) {
     const begin = all.length

@@ -1,11 +1,11 @@
 import {
-  type ChunkTask,
   ChunkWordCounter,
+  type TextChunkTask,
   type WordCountOptions,
   type WordCountTask,
 } from '../../../../../protocols/mapreduce/data/parallelWordCount.ts'
 import { createChunkSearcher, type WordSearchQuery } from './wordSearch.ts'
-import { type ExactWordCounts, mergeSpellings } from './wordTables.ts'
+import { mergeWordSpellingVariants, type WordCountsByExactSpelling } from './wordTables.ts'
 
 /**
  * A task for the page's web worker: count the words in a chunk, search a chunk for a word, or merge the spellings of
@@ -13,15 +13,15 @@ import { type ExactWordCounts, mergeSpellings } from './wordTables.ts'
  */
 export type WordCountPageTask =
   | (WordCountTask & { readonly how: WordCountOptions })
-  | (ChunkTask & { readonly wanted: WordSearchQuery })
-  | { readonly standing: ExactWordCounts }
+  | (TextChunkTask & { readonly wanted: WordSearchQuery })
+  | { readonly standing: WordCountsByExactSpelling }
 
 const counter = new ChunkWordCounter()
 const decoder = new TextDecoder('utf-8', { fatal: true })
 let find: { readonly wanted: string; readonly in: ReturnType<typeof createChunkSearcher> } | undefined
 
 self.addEventListener('message', ({ data }: MessageEvent<WordCountPageTask>) => {
-  if ('standing' in data) return self.postMessage(mergeSpellings(data.standing))
+  if ('standing' in data) return self.postMessage(mergeWordSpellingVariants(data.standing))
   const { index, piece } = data
   if ('wanted' in data) {
     const wanted = JSON.stringify(data.wanted)

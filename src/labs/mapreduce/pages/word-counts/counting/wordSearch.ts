@@ -1,5 +1,5 @@
-import { findLineEnding, skipLineEnding } from '../../../../../protocols/mapreduce/data/lineEndings.ts'
-import { normalizeWords } from '../../../../../protocols/mapreduce/data/normalizeWords.ts'
+import { findLineEnding, indexAfterLineEnding } from '../../../../../protocols/mapreduce/data/lineEndings.ts'
+import { splitIntoNormalizedWords } from '../../../../../protocols/mapreduce/data/normalizeWords.ts'
 import {
   type ChunkProcessor,
   type ChunkResult,
@@ -92,7 +92,7 @@ export function createChunkSearcher({
     if (mode === 'asTheyStand') return [1, text === word ? 1 : 0] as const
     let found = known.get(text)
     if (found === undefined) {
-      const words = normalizeWords(text)
+      const words = splitIntoNormalizedWords(text)
       found = [words.length, words.filter((candidate) => candidate === word).length]
       known.set(text, found)
     }
@@ -129,7 +129,7 @@ export function createChunkSearcher({
         }
       }
       if (lineEnd >= 0) lineBreaks++
-      from = skipLineEnding(bytes, end)
+      from = indexAfterLineEnding(bytes, end)
     }
     return { words, lineBreaks, splits }
   }

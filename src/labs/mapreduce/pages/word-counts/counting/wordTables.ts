@@ -1,12 +1,12 @@
 import type { MapReduceConfig } from '../../../../../protocols/mapreduce/config.ts'
-import { normalizeWords } from '../../../../../protocols/mapreduce/data/normalizeWords.ts'
+import { splitIntoNormalizedWords } from '../../../../../protocols/mapreduce/data/normalizeWords.ts'
 import type { ReducerOutputPair } from '../inputUrl.ts'
 
 /** Whether words are compared exactly, or ignoring case and punctuation. */
 export type WordMatchingMode = NonNullable<MapReduceConfig['words']>
 
 /** Words exactly as they are spelled in the text, with their counts, most frequent first. */
-export type ExactWordCounts = readonly (readonly [word: string, count: number])[]
+export type WordCountsByExactSpelling = readonly (readonly [word: string, count: number])[]
 
 export interface RankedWord {
   readonly word: string
@@ -33,7 +33,7 @@ export interface WordCountTables {
 export const MAX_LISTED_SPELLINGS = 8
 
 /** Adds a rank to each exact word. */
-export function rankExactWords(exactCounts: ExactWordCounts): RankedWord[] {
+export function rankWordsByExactSpelling(exactCounts: WordCountsByExactSpelling): RankedWord[] {
   return exactCounts.map(([word, count], i) => ({ word, count, exactCount: count, rank: i + 1 }))
 }
 
@@ -41,10 +41,10 @@ export function rankExactWords(exactCounts: ExactWordCounts): RankedWord[] {
  * Merges words that differ only in case and punctuation. The result is sorted by count, and alphabetically for equal
  * counts.
  */
-export function mergeSpellings(exactCounts: ExactWordCounts): NormalizedWord[] {
+export function mergeWordSpellingVariants(exactCounts: WordCountsByExactSpelling): NormalizedWord[] {
   const counts = new Map<string, { count: number; exactCount: number; forms: [number, number][] }>()
   exactCounts.forEach(([form, count], index) => {
-    for (const word of normalizeWords(form)) {
+    for (const word of splitIntoNormalizedWords(form)) {
       const known = counts.get(word) ?? { count: 0, exactCount: 0, forms: [] }
       counts.set(word, known)
       known.count += count
@@ -112,7 +112,7 @@ export function filterOutputPairs(pairs: readonly ReducerOutputPair[], search: s
 }
 
 /** Returns the end of the bar chart's scale: a round number at or slightly above the largest visible count. */
-export function barScaleLimit(count: number): number {
+export function barChartAxisMaximum(count: number): number {
   const power = 10 ** Math.floor(Math.log10(Math.max(1, count)))
   return ([1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10].find((step) => step * power >= count) ?? 10) * power
 }

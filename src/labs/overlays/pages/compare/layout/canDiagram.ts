@@ -1,11 +1,11 @@
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
-import type { CanState } from '../../../../../protocols/overlays/can/state.ts'
-import { type CanZone, getCanPoint } from '../../../../../protocols/overlays/can/zones.ts'
+import type { CanNodeState } from '../../../../../protocols/overlays/can/state.ts'
+import { type CanZone, idToCanPoint } from '../../../../../protocols/overlays/can/zones.ts'
 import { curveSection, rectCenter } from '../../../../../scene/graphics/geometry.ts'
-import { createBowedCurve, svgBoxPath, svgDiamondPath, trimCurveEnds } from '../../../layout/curves.ts'
-import { projectCanPoint, projectCanZone, routeAroundTorus } from '../../../layout/torus.ts'
+import { createArcBetween, svgBoxPath, svgDiamondPath, trimCurveAtNodeEdges } from '../../../layout/curves.ts'
+import { canPointToPixels, canZoneToPixelRect, shortestCurveOnTorus } from '../../../layout/torus.ts'
 import type { DhtDiagramLayoutFunction } from './diagramLayout.ts'
-import { createDhtDiagramLabel, createDhtDiagramPill, getVisitedDhtNodes } from './nodeShapes.ts'
+import { createDhtDiagramLabel, createDhtDiagramNodeLabel, getVisitedDhtNodes } from './nodeShapes.ts'
 
 /** With more zones than this, the borders are drawn thinner, so that they do not obscure the lookup path. */
 const MAX_OUTLINED_ZONES = 64
@@ -19,7 +19,7 @@ export const layOutCanDiagram: DhtDiagramLayoutFunction = (run, step, { width, h
   const side = Math.min(width, height) - 2
   const square = { x: (width - side) / 2, y: (height - side) / 2, width: side, height: side }
   // No takeover happens on this page, so each node has exactly one zone.
-  const boxOf = (id: DhtId) => projectCanZone(square, (testbed.tables.get(id) as CanState).zones[0] as CanZone)
+  const boxOf = (id: DhtId) => canZoneToPixelRect(square, (testbed.tables.get(id) as CanNodeState).zones[0] as CanZone)
   const middle = (id: DhtId) => rectCenter(boxOf(id))
   const outline = (ids: Iterable<DhtId>) => Array.from(ids, (id) => svgBoxPath(boxOf(id))).join('')
   const visited = getVisitedDhtNodes(run, step)
@@ -31,20 +31,20 @@ export const layOutCanDiagram: DhtDiagramLayoutFunction = (run, step, { width, h
       { kind: workload.nodes > MAX_OUTLINED_ZONES ? 'mesh' : 'line', path: outline(testbed.tables.keys()) },
       { kind: 'chosen', path: isNamed ? '' : outline([run.from]) },
       { kind: 'owned', path: outline(responsible === undefined ? [] : [responsible]) },
-      { kind: 'key', path: svgDiamondPath(projectCanPoint(square, getCanPoint(run.key, workload)), 6) },
+      { kind: 'key', path: svgDiamondPath(canPointToPixels(square, idToCanPoint(run.key, workload)), 6) },
     ],
     arrows: run.queries.map((leg) => {
       const from = middle(leg.from)
-      const { pieces } = routeAroundTorus(square, from, middle(leg.to), (to) =>
+      const { pieces } = shortestCurveOnTorus(square, from, middle(leg.to), (to) =>
         isNamed
-          ? trimCurveEnds(createBowedCurve(from, to, 0), extent(leg.from), extent(leg.to))
-          : createBowedCurve(from, to, 0),
+          ? trimCurveAtNodeEdges(createArcBetween(from, to, 0), extent(leg.from), extent(leg.to))
+          : createArcBetween(from, to, 0),
       )
       return { leg, curves: pieces.map(({ curve, start, end }) => curveSection(curve, start, end)) }
     }),
     words: named.filter((id) => !visited.includes(id)).map((id) => createDhtDiagramLabel(run, id, middle(id))),
     pills: named
       .filter((id) => visited.includes(id))
-      .map((id) => ({ ...createDhtDiagramPill(id, middle(id), 19), width: Math.min(24, boxOf(id).width) })),
+      .map((id) => ({ ...createDhtDiagramNodeLabel(id, middle(id), 19), width: Math.min(24, boxOf(id).width) })),
   }
 }

@@ -1,11 +1,17 @@
 import { type DhtId, sortIdsAscending } from '../../../../../protocols/dht/identifiers.ts'
-import { crossPath, distance, formatSvgPoint, lerp, pointBeforeEnd } from '../../../../../scene/graphics/geometry.ts'
+import {
+  crossPath,
+  distance,
+  formatSvgPoint,
+  interpolatePoints,
+  pointAtDistanceBeforeEnd,
+} from '../../../../../scene/graphics/geometry.ts'
 import { type RingLayout, ringPointOf } from '../../../../dht/ring/ringGeometry.ts'
-import { svgDiamondPath, trimCurveEnds } from '../../../layout/curves.ts'
+import { svgDiamondPath, trimCurveAtNodeEdges } from '../../../layout/curves.ts'
 import type { DhtDiagramLayoutFunction } from './diagramLayout.ts'
 import {
   createDhtDiagramLabel,
-  createDhtDiagramPill,
+  createDhtDiagramNodeLabel,
   getVisitedDhtNodes,
   svgCirclePath,
   ZERO_SIZE,
@@ -42,7 +48,7 @@ export const layOutChordDiagram: DhtDiagramLayoutFunction = (run, step, { width,
       {
         kind: 'line',
         path: named
-          .map((id) => `M${formatSvgPoint(on(id))}L${formatSvgPoint(pointBeforeEnd(on(id), beside(id), 10))}`)
+          .map((id) => `M${formatSvgPoint(on(id))}L${formatSvgPoint(pointAtDistanceBeforeEnd(on(id), beside(id), 10))}`)
           .join(''),
       },
       { kind: 'chosen', path: svgCirclePath(on(run.from), 6) },
@@ -52,11 +58,15 @@ export const layOutChordDiagram: DhtDiagramLayoutFunction = (run, step, { width,
     ],
     arrows: queries.map((leg) => {
       const [from, to] = [on(leg.from), on(leg.to)]
-      const control = pointBeforeEnd(centre, lerp(from, to, 0.5), Math.min(44, 12 + distance(from, to)))
-      return { leg, curves: [trimCurveEnds({ from, control, to }, ZERO_SIZE, { width: 6, height: 6 })] }
+      const control = pointAtDistanceBeforeEnd(
+        centre,
+        interpolatePoints(from, to, 0.5),
+        Math.min(44, 12 + distance(from, to)),
+      )
+      return { leg, curves: [trimCurveAtNodeEdges({ from, control, to }, ZERO_SIZE, { width: 6, height: 6 })] }
     }),
     words: named.filter((id) => !visited.includes(id)).map((id) => createDhtDiagramLabel(run, id, beside(id))),
-    pills: named.filter((id) => visited.includes(id)).map((id) => createDhtDiagramPill(id, beside(id), 19)),
+    pills: named.filter((id) => visited.includes(id)).map((id) => createDhtDiagramNodeLabel(id, beside(id), 19)),
   }
 }
 

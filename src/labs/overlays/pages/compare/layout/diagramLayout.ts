@@ -16,7 +16,7 @@ export interface DhtDiagramLabel {
 }
 
 /** The pill-shaped label of a node that the lookup has reached. */
-export interface DhtDiagramPill extends ElementSize {
+export interface DhtDiagramNodeLabel extends ElementSize {
   readonly id: DhtId
   readonly at: Point
 }
@@ -32,7 +32,7 @@ export interface DhtDiagramLayout {
   readonly shapes: readonly DhtDiagramShape[]
   readonly arrows: readonly DhtDiagramArrow[]
   readonly words: readonly DhtDiagramLabel[]
-  readonly pills: readonly DhtDiagramPill[]
+  readonly pills: readonly DhtDiagramNodeLabel[]
 }
 
 /** Lays out the diagram of one DHT. If `isNamed` is true, every node is labeled with its ID. */

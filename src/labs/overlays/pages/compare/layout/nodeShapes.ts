@@ -3,13 +3,13 @@ import { estimateTextWidth } from '../../../../../scene/graphics/fitText.ts'
 import { formatSvgPoint, type Point } from '../../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../../ui/hooks/useElementSize.ts'
 import { type DhtLookupRun, getLookupHopsAtStep, getNodesReachedByStep } from '../model/lookupComparison.ts'
-import type { DhtDiagramLabel, DhtDiagramPill } from './diagramLayout.ts'
+import type { DhtDiagramLabel, DhtDiagramNodeLabel } from './diagramLayout.ts'
 
 export const ZERO_SIZE: ElementSize = { width: 0, height: 0 }
 
 export const estimateIdWidth = (id: DhtId): number => estimateTextWidth(String(id), 13)
 
-export const createDhtDiagramPill = (id: DhtId, at: Point, height = 24): DhtDiagramPill => ({
+export const createDhtDiagramNodeLabel = (id: DhtId, at: Point, height = 24): DhtDiagramNodeLabel => ({
   id,
   at,
   height,

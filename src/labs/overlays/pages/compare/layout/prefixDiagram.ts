@@ -4,9 +4,9 @@ import { crossPath, type PixelRect, type Point, rectCenter } from '../../../../.
 import { svgBoxPath, svgDiamondPath } from '../../../layout/curves.ts'
 import { compareIdDigits } from '../../../layout/digitBoxes.ts'
 import { type DhtLookupHop, type DhtLookupRun, getNodesReachedByStep } from '../model/lookupComparison.ts'
-import { getPrefixRoutingChoice } from '../model/routingChoice.ts'
+import { getPrefixRoutingCandidates } from '../model/routingChoice.ts'
 import type { DhtDiagramLabel, DhtDiagramLayout, DhtDiagramLayoutFunction, DhtDiagramShape } from './diagramLayout.ts'
-import { createDhtDiagramLabel, createDhtDiagramPill, estimateIdWidth, svgCirclePath } from './nodeShapes.ts'
+import { createDhtDiagramLabel, createDhtDiagramNodeLabel, estimateIdWidth, svgCirclePath } from './nodeShapes.ts'
 
 const CELL_HEIGHT = 22
 const TOP = 44
@@ -16,7 +16,7 @@ const LINE_SPACING = { least: 44, most: 100 }
  * Lays out Pastry or Tapestry. Each node on the path has one line, with its digits below the key's digits and the
  * routing table row from which it chooses the next hop.
  */
-export const layOutPrefixDiagram: DhtDiagramLayoutFunction = (run, step, { width, height }) => {
+export const layOutPrefixRoutingDiagram: DhtDiagramLayoutFunction = (run, step, { width, height }) => {
   const path = getNodesReachedByStep(run, run.end)
   const availableHeight = height - TOP - 16
   const lines = Math.min(path.length, Math.max(2, 1 + Math.floor(availableHeight / LINE_SPACING.least)))
@@ -41,7 +41,7 @@ export const layOutPrefixDiagram: DhtDiagramLayoutFunction = (run, step, { width
     parts.push(
       layOutDigits(run, id, at.y, digits),
       first + line < reached
-        ? { pills: [createDhtDiagramPill(id, at)] }
+        ? { pills: [createDhtDiagramNodeLabel(id, at)] }
         : { words: [createDhtDiagramLabel(run, id, at)] },
     )
     const tries = run.queries.filter((hop) => getNodesReachedByStep(run, hop.step - 1).length === first + line + 1)
@@ -88,7 +88,7 @@ function layOutTableRow(
   row: PixelRect,
   next: Point | undefined,
 ): Partial<DhtDiagramLayout> {
-  const { title, cells } = getPrefixRoutingChoice(run, hop)
+  const { title, cells } = getPrefixRoutingCandidates(run, hop)
   const width = row.width / cells.length
   const boxAt = (i: number): PixelRect => ({ ...row, x: row.x + i * width, width })
   const chosen = boxAt(cells.indexOf(hop.to))

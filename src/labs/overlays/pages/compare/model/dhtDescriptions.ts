@@ -1,8 +1,8 @@
 import type { ComparedDhtName } from '../../../../../experiments/overlays/dhtAdapters.ts'
 import type { DhtWorkload } from '../../../../../experiments/overlays/workload.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
-import type { CanState } from '../../../../../protocols/overlays/can/state.ts'
-import { distanceToZones, getCanPoint } from '../../../../../protocols/overlays/can/zones.ts'
+import type { CanNodeState } from '../../../../../protocols/overlays/can/state.ts'
+import { distanceToZones, idToCanPoint } from '../../../../../protocols/overlays/can/zones.ts'
 import { xorDistance } from '../../../../../protocols/overlays/kademlia/buckets.ts'
 import { formatIdDigits, sharedPrefixLength } from '../../../../../protocols/overlays/prefix/digits.ts'
 import { type DhtLookupRun, getNodesReachedByStep } from './lookupComparison.ts'
@@ -47,12 +47,12 @@ export const DHT_DESCRIPTIONS: Readonly<Record<ComparedDhtName, DhtDescription>>
     measure: 'Distance',
     rule: () => 'Go to the neighbor whose zone is closest to the key.',
     keyText: (key, workload) =>
-      `(${getCanPoint(key, workload)
+      `(${idToCanPoint(key, workload)
         .map((at) => Number(at.toFixed(1)))
         .join(', ')})`,
     distance(run, step) {
-      const { zones } = run.testbed.tables.get(getCurrentNode(run, step)) as CanState
-      return Number(distanceToZones(zones, getCanPoint(run.key, run.workload)).toFixed(1))
+      const { zones } = run.testbed.tables.get(getCurrentNode(run, step)) as CanNodeState
+      return Number(distanceToZones(zones, idToCanPoint(run.key, run.workload)).toFixed(1))
     },
   },
   pastry: {

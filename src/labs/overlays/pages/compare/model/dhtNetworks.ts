@@ -1,4 +1,4 @@
-import type { YieldControl } from '../../../../../experiments/experiment.ts'
+import type { YieldToEventLoop } from '../../../../../experiments/experiment.ts'
 import { buildDhtNodeStates, type DhtNodeStates } from '../../../../../experiments/overlays/buildTables.ts'
 import { DhtTestbed } from '../../../../../experiments/overlays/DhtTestbed.ts'
 import { COMPARED_DHTS, createDhtAdapter } from '../../../../../experiments/overlays/dhtAdapters.ts'
@@ -10,7 +10,7 @@ import {
 } from '../../../../../experiments/overlays/workload.ts'
 import { arithmeticMean } from '../../../../../experiments/statistics.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
-import { createDhtCompareWorkload } from './networkSizes.ts'
+import { createDhtComparisonWorkload } from './networkSizes.ts'
 
 /** The five DHTs, built from the same nodes and with the same failed nodes. */
 export interface DhtNetworks {
@@ -25,8 +25,8 @@ let cachedTables:
   | { readonly nodes: number; readonly ids: readonly DhtId[]; readonly tables: DhtNodeStates[] }
   | undefined
 
-export async function buildDhtNetworks(nodes: number, fail: number, pause: YieldControl): Promise<DhtNetworks> {
-  const workload = createDhtCompareWorkload(nodes)
+export async function buildDhtNetworks(nodes: number, fail: number, pause: YieldToEventLoop): Promise<DhtNetworks> {
+  const workload = createDhtComparisonWorkload(nodes)
   if (cachedTables?.nodes !== nodes) cachedTables = { nodes, ids: workloadNodeIds(workload), tables: [] }
   const { ids, tables } = cachedTables
   const testbeds: DhtTestbed[] = []
@@ -51,9 +51,9 @@ export interface DhtMeanMetrics extends DhtLookupStats {
 const meansCache = new Map<string, DhtMeanMetrics[]>()
 
 /** Returns the mean metrics of each DHT, in the same order as `testbeds`. */
-export async function measureDhtMeans(
+export async function measureDhtMeanMetrics(
   { workload, fail, live, testbeds }: DhtNetworks,
-  pause: YieldControl,
+  pause: YieldToEventLoop,
 ): Promise<DhtMeanMetrics[]> {
   const name = `${workload.nodes} ${fail}`
   const means = meansCache.get(name) ?? []

@@ -2,7 +2,7 @@ import type { DhtLookupOutcome, DhtSentMessage, DhtTestbed } from '../../../../.
 import type { ComparedDhtName } from '../../../../../experiments/overlays/dhtAdapters.ts'
 import type { DhtLookupRequest, DhtWorkload } from '../../../../../experiments/overlays/workload.ts'
 import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
-import { type DhtCompareState, parseIdOrHashName } from '../urlState.ts'
+import { type DhtComparisonUrlState, idFromNumberOrName } from '../urlState.ts'
 import type { DhtNetworks } from './dhtNetworks.ts'
 
 /** A message that carries the lookup's query to a node. */
@@ -36,11 +36,11 @@ export interface DhtLookupComparison extends DhtLookupRequest {
  */
 export function compareDhtLookups(
   field: DhtNetworks,
-  input: Pick<DhtCompareState, 'key' | 'from'>,
+  input: Pick<DhtComparisonUrlState, 'key' | 'from'>,
 ): DhtLookupComparison {
   const { workload, live, testbeds } = field
   // The old networks remain on the page while larger networks are built, so an ID may exceed their ID space.
-  const idOf = (text: string) => parseIdOrHashName(text, workload.bits) % 2 ** workload.bits
+  const idOf = (text: string) => idFromNumberOrName(text, workload.bits) % 2 ** workload.bits
   const lookup = { key: idOf(input.key), from: findKeyOwner(idOf(input.from), live) as DhtId }
   const trips = testbeds.map((testbed): DhtLookupRun => {
     const outcome = testbed.lookup(lookup)

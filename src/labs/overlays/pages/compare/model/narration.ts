@@ -1,4 +1,10 @@
-import { errorSegment, keySegment, nodeSegment, type Sentence, say } from '../../../../../engine/kernel/role.ts'
+import {
+  errorInSentence,
+  keyInSentence,
+  nodeInSentence,
+  type Sentence,
+  say,
+} from '../../../../../engine/kernel/role.ts'
 import { comparedDhtTitle } from '../../../../../experiments/overlays/dhtAdapters.ts'
 import { type DhtLookupComparison, type DhtLookupRun, getLookupHopsAtStep } from './lookupComparison.ts'
 
@@ -19,7 +25,7 @@ export function narrateDhtComparison(comparison: DhtLookupComparison, step: numb
   const waiting = unfinished.filter((run) => getLookupHopsAtStep(run, step).some(({ isUnanswered }) => isUnanswered))
   const routing = unfinished.filter((run) => !waiting.includes(run))
   if (routing.length === comparison.runs.length)
-    return say`At step ${`${step}`}, all five lookups from node ${nodeSegment(comparison.from)} move toward ${keySegment(comparison.key)}, each using its own distance metric.`
+    return say`At step ${`${step}`}, all five lookups from node ${nodeInSentence(comparison.from)} move toward ${keyInSentence(comparison.key)}, each using its own distance metric.`
   const ending = comparison.runs.filter(({ end }) => end === step)
   const clauses = [
     ...clause(
@@ -40,10 +46,10 @@ export function narrateDhtComparison(comparison: DhtLookupComparison, step: numb
 
 function narrateFirstStep({ from, key: sought, networks: { workload, live } }: DhtLookupComparison): Sentence {
   const failed = workload.nodes - live.length
-  const asks = say`Node ${nodeSegment(from)} looks up ${keySegment(sought)} in five DHTs with the same ${workload.nodes.toLocaleString('en')} nodes.`
+  const asks = say`Node ${nodeInSentence(from)} looks up ${keyInSentence(sought)} in five DHTs with the same ${workload.nodes.toLocaleString('en')} nodes.`
   return failed === 0
     ? say`A distributed hash table (DHT) finds the node that stores a key. ${asks}`
-    : say`${asks} ${errorSegment(`${failed.toLocaleString('en')} nodes have crashed`)}, and no routing table has been repaired.`
+    : say`${asks} ${errorInSentence(`${failed.toLocaleString('en')} nodes have crashed`)}, and no routing table has been repaired.`
 }
 
 function narrateLastStep({ runs, key: sought }: DhtLookupComparison): Sentence {
@@ -52,13 +58,14 @@ function narrateLastStep({ runs, key: sought }: DhtLookupComparison): Sentence {
     'does',
     'do',
   )
-  if (missing !== undefined) return say`Without repair, ${missing} not find the correct node for ${keySegment(sought)}.`
+  if (missing !== undefined)
+    return say`Without repair, ${missing} not find the correct node for ${keyInSentence(sought)}.`
   const owners = new Set(runs.map(({ owner }) => owner)).size
   const explanation =
     owners === 1
       ? 'This time they all assign the key to the same node'
       : `Their rules differ, so they assign the key to ${owners} different nodes`
-  return say`All five DHTs find the node responsible for ${keySegment(sought)}. ${explanation}.`
+  return say`All five DHTs find the node responsible for ${keyInSentence(sought)}. ${explanation}.`
 }
 
 /** Returns a short description of one DHT's action at a step. */

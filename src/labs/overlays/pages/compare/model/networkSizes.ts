@@ -1,9 +1,9 @@
 import type { DhtWorkload } from '../../../../../experiments/overlays/workload.ts'
 
-export const DHT_COMPARE_NODE_COUNTS = [16, 64, 256, 1000, 4096] as const
+export const DHT_COMPARISON_NODE_COUNTS = [16, 64, 256, 1000, 4096] as const
 
 /** The labels of the failure options, by percentage of failed nodes. */
-export const DHT_FAILURE_LABELS: Readonly<Record<number, string>> = {
+export const FAILED_NODE_PERCENT_LABELS: Readonly<Record<number, string>> = {
   0: 'None',
   10: '10%',
   33: '33%',
@@ -15,7 +15,7 @@ export const DHT_FAILURE_LABELS: Readonly<Record<number, string>> = {
  * enough to read. Lists and buckets grow with the network, because with the sizes from the papers, each of 16 nodes
  * would know all the others.
  */
-export function createDhtCompareWorkload(nodes: number): DhtWorkload {
+export function createDhtComparisonWorkload(nodes: number): DhtWorkload {
   const redundancy = Math.min(8, Math.sqrt(nodes) / 2)
   return {
     nodes,

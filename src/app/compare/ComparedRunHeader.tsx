@@ -1,0 +1,91 @@
+import { ChevronDown, Maximize2, SlidersHorizontal } from 'lucide-react'
+import { DropdownMenu } from 'radix-ui'
+import { useEffect } from 'react'
+import type { ComparedRunName } from '../../store/compareSide.ts'
+import { redirectEditsToOtherRun } from '../../store/session/editScenario.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
+import { formatLink } from '../../store/url/link.ts'
+import { Button } from '../../ui/controls/Button.tsx'
+import menu from '../../ui/menus/ContextMenu.module.css'
+import parameters from '../../ui/menus/ParameterMenu.module.css'
+import { Popup } from '../../ui/menus/Popup.tsx'
+import styles from './CompareSide.module.css'
+import { formatComparedRunTitle } from './compareText.ts'
+import { formatLinkToRunStart } from './compareUrlState.ts'
+import { CompareRunMenuItems } from './RunMenuItems.tsx'
+import type { LoadedComparedRun } from './useLoadedComparedRun.ts'
+
+interface Props {
+  readonly name: ComparedRunName
+  readonly side: LoadedComparedRun
+  readonly other: LoadedComparedRun
+  readonly opened: LoadedRun
+  readonly waits: boolean
+  onChoose(path: string | undefined): void
+}
+
+/** The header of one side: the run's title, a menu for choosing another run, and its settings. */
+export function ComparedRunHeader({ name, side, other, opened, waits, onChoose }: Props) {
+  const title = formatComparedRunTitle(side, other)
+  const isFinished = opened.frame.revealsFuture && opened.frame.next === undefined
+  return (
+    <div className={styles.head}>
+      <DropdownMenu.Root modal={false}>
+        <DropdownMenu.Trigger
+          className={styles.title}
+          title={opened.scenario.title}
+          aria-label={`${name} ${title}: choose a run`}
+        >
+          <b>{name}</b> <span>{title}</span>
+          <ChevronDown size={16} aria-hidden="true" data-aside />
+        </DropdownMenu.Trigger>
+        <DropdownMenu.Portal>
+          <DropdownMenu.Content className={menu.menu} align="start" sideOffset={6} collisionPadding={8}>
+            <CompareRunMenuItems side={side} other={other} onChoose={onChoose} />
+          </DropdownMenu.Content>
+        </DropdownMenu.Portal>
+      </DropdownMenu.Root>
+      <span className={styles.waits}>{waits && (isFinished ? 'finished' : 'waiting')}</span>
+      {opened.scenario.goal === undefined && (
+        <Popup
+          trigger={
+            <Button aria-label={`Settings of run ${name}`} data-aside>
+              <SlidersHorizontal size={16} aria-hidden="true" />
+              <span className={styles.word}>Settings</span>
+            </Button>
+          }
+          className={`${parameters.parameters} ${styles.settings}`}
+          aria-label={`Settings of run ${name}`}
+          side="bottom"
+          align="end"
+        >
+          <SideSettings side={side} onChoose={onChoose} />
+        </Popup>
+      )}
+      <a
+        className={styles.alone}
+        href={`#${formatLink(opened)}`}
+        aria-label={`Open run ${name} on its own`}
+        title={`Open run ${name} on its own at this step`}
+        data-aside
+      >
+        <Maximize2 size={16} aria-hidden="true" />
+      </a>
+    </div>
+  )
+}
+
+/** The lab's parameter controls. While they are open, edits apply to this side instead of the session. */
+function SideSettings({ side: { opened, views }, onChoose }: Pick<Props, 'side' | 'onChoose'>) {
+  useEffect(
+    () => redirectEditsToOtherRun({ opened, onEdited: (next) => onChoose(formatLinkToRunStart(next)) }),
+    [opened, onChoose],
+  )
+  const Sliders = views.compareView?.Sliders
+  return (
+    <>
+      {Sliders && <Sliders />}
+      <views.Parameters />
+    </>
+  )
+}

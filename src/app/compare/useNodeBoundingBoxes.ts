@@ -1,0 +1,68 @@
+import { type RefObject, useLayoutEffect, useState } from 'react'
+import type { Address } from '../../engine/kernel/role.ts'
+
+/** A node's box in percent of the stage, so that it is valid at any page zoom. */
+type NodeBox = Readonly<Record<'node' | 'left' | 'top' | 'width' | 'height', string>>
+
+/**
+ * Measures where the stage of any lab has drawn the given nodes. If a node is drawn several times, uses its largest
+ * shape.
+ */
+export function useNodeBoundingBoxes(
+  stage: RefObject<HTMLElement | null>,
+  nodes: readonly Address[],
+): readonly NodeBox[] {
+  const [boxes, setBoxes] = useState<readonly NodeBox[]>([])
+  useLayoutEffect(() => {
+    const element = stage.current
+    if (element === null) return
+    const measure = () => setBoxes(measureNodeBoxes(element, new Set(nodes.map(String))))
+    measure()
+    // Measure again when the figure rerenders after measuring its available space.
+    const observer = new MutationObserver(measure)
+    observer.observe(element, { subtree: true, childList: true, attributeFilter: ['width', 'height'] })
+    return () => observer.disconnect()
+  }, [stage, nodes])
+  return boxes
+}
+
+const MAX_NODES_IF_ALL_DIFFER = 10
+
+function measureNodeBoxes(stage: HTMLElement, nodes: ReadonlySet<string>): NodeBox[] {
+  const largest = new Map<string, DOMRect>()
+  const area = (box?: DOMRect) => (box ? box.width * box.height : 0)
+  const shapes = [...stage.querySelectorAll<SVGElement>('svg [data-node]')]
+  // If there are many nodes and all of them differ, markers would add no information and would hide the nodes.
+  if (nodes.size > MAX_NODES_IF_ALL_DIFFER && shapes.every(({ dataset }) => nodes.has(dataset.node ?? ''))) return []
+  for (const shape of shapes) {
+    const { node = '' } = shape.dataset
+    if (!nodes.has(node)) continue
+    const box = paintedBox(shape)
+    if (area(box) > area(largest.get(node))) largest.set(node, box)
+  }
+  const stageRect = stage.getBoundingClientRect()
+  const toPercent = (part: number, of: number) => `${(100 * part) / of}%`
+  return [...largest].map(([node, { left, top, width, height }]) => ({
+    node,
+    left: toPercent(left - stageRect.left, stageRect.width),
+    top: toPercent(top - stageRect.top, stageRect.height),
+    width: toPercent(width, stageRect.width),
+    height: toPercent(height, stageRect.height),
+  }))
+}
+
+/** Returns the bounds of a node's visible parts, without its transparent click area. */
+function paintedBox(shape: SVGElement): DOMRect {
+  const isPainted = (part: Element) => {
+    const { fill, stroke } = getComputedStyle(part)
+    return [fill, stroke].some((paint) => paint !== 'none' && paint !== 'rgba(0, 0, 0, 0)')
+  }
+  const parts = [...shape.children]
+    .filter(isPainted)
+    .map((part) => part.getBoundingClientRect())
+    .filter(({ width }) => width > 0)
+  if (parts.length === 0) return shape.getBoundingClientRect()
+  const edges = (edge: 'left' | 'top' | 'right' | 'bottom') => parts.map((part) => part[edge])
+  const [left, top] = [Math.min(...edges('left')), Math.min(...edges('top'))]
+  return new DOMRect(left, top, Math.max(...edges('right')) - left, Math.max(...edges('bottom')) - top)
+}

@@ -1,0 +1,50 @@
+import { FolderOpen, Pencil, Table2, Target } from 'lucide-react'
+import { setPredicting } from '../../features/predict/quizControls.ts'
+import { openBuiltInScenario } from '../routing/links.ts'
+import { openNewScenario } from '../routing/newScenario.ts'
+import { openFilePicker } from '../routing/scenarioFiles.ts'
+
+function startPredicting(): void {
+  setPredicting(true)
+  openBuiltInScenario('chord', 'chord-lookup-37')
+}
+
+/** List items for the activities besides watching a run: predict, solve a challenge, build a ring and open a file. */
+export function HomePageActivityItems() {
+  return (
+    <>
+      <li>
+        <button type="button" onClick={startPredicting} data-activity="predict">
+          <Pencil size={20} aria-hidden="true" />
+          <b>Predict</b>
+          <small>Guess each step and get feedback.</small>
+        </button>
+      </li>
+      <li>
+        <a href="#/quorum/quorum-challenge-stale" data-activity="challenge">
+          <Target size={20} aria-hidden="true" />
+          <b>Solve a challenge</b>
+          <small>Cause a stale read yourself.</small>
+        </a>
+      </li>
+      <li>
+        <button
+          type="button"
+          onClick={() => void openNewScenario({ blankScenario: 'chord-new' })}
+          data-activity="build"
+        >
+          <Table2 size={20} aria-hidden="true" />
+          <b>Build your own ring</b>
+          <small>Use your own Chord nodes and keys.</small>
+        </button>
+      </li>
+      <li>
+        <button type="button" onClick={openFilePicker} data-activity="open">
+          <FolderOpen size={20} aria-hidden="true" />
+          <b>Open a file</b>
+          <small>Run a scenario or count a text’s words.</small>
+        </button>
+      </li>
+    </>
+  )
+}

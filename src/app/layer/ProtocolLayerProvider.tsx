@@ -1,0 +1,43 @@
+import { type ReactNode, useMemo } from 'react'
+import type { Address } from '../../engine/kernel/role.ts'
+import type { ProtocolLayerView } from '../../store/layerLens.ts'
+import { deriveRunStore } from '../../store/runStore.ts'
+import { performAction } from '../../store/session/performAction.ts'
+import { mainSession, SessionStoreContext, useSession } from '../../store/session/session.ts'
+import { StackLayerContext } from '../../ui/stage/stackLayerContext.ts'
+
+/** Gives its children a session that holds one layer of the main run. Without a `lens`, they see the whole run. */
+export function ProtocolLayerProvider({
+  lens,
+  children,
+}: {
+  lens: ProtocolLayerView | undefined
+  children: ReactNode
+}) {
+  const layerSession = useMemo(
+    () =>
+      lens
+        ? deriveRunStore(mainSession, (whole) => ({ ...whole, opened: whole.opened && lens.project(whole.opened) }))
+        : mainSession,
+    [lens],
+  )
+  const wholeRun = useSession((session) => session.opened)
+  const layerContext = useMemo(
+    () =>
+      lens &&
+      wholeRun && {
+        menuOf: (node: Address) =>
+          lens.actionsAt(node, wholeRun).map(({ label, action, steps }) => ({
+            label,
+            hint: 'Affects all layers',
+            run: () => performAction(action, steps),
+          })),
+      },
+    [lens, wholeRun],
+  )
+  return (
+    <SessionStoreContext value={layerSession}>
+      <StackLayerContext value={layerContext}>{children}</StackLayerContext>
+    </SessionStoreContext>
+  )
+}

@@ -1,0 +1,95 @@
+import { useMemo } from 'react'
+import { sentenceToText } from '../../engine/kernel/role.ts'
+import type { LabViews } from '../../labs/lab.ts'
+import { findFirstViolations } from '../../scene/firstViolations.ts'
+import { formatStepNumber } from '../../scene/stepNumber.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
+import { performAction } from '../../store/session/performAction.ts'
+import { Button } from '../../ui/controls/Button.tsx'
+import styles from './StuckRunNotice.module.css'
+
+/**
+ * At the end of a run, reports any violated invariant or unfinished work, with the reason and a suggested fix. Shows
+ * nothing if all work finished. An error in the user's own part of the scenario is shown at every step.
+ */
+export function StuckRunNotice({
+  opened,
+  views,
+  presenting,
+}: {
+  opened: LoadedRun
+  views: LabViews
+  presenting: boolean
+}) {
+  const { frame, recording, protocol, tree, branch, cursor } = opened
+  const isAtEnd = recording.complete && recording.stopAfter(cursor) <= cursor
+  const { scenario } = tree.branch(branch)
+  const { complete, length } = recording
+  const userError = useMemo(
+    () => (complete ? protocol.progress?.userCodeFailure?.(recording.frame(length)) : undefined),
+    [complete, protocol, recording, length],
+  )
+  const atEnd = useMemo(
+    () => (isAtEnd ? (protocol.progress?.stuck?.(frame, scenario) ?? []) : []),
+    [isAtEnd, protocol, frame, scenario],
+  )
+  const [first, ...others] = userError === undefined ? atEnd : [userError]
+  const violation = useViolationMessage(opened, isAtEnd, views.describeViolation)
+  const labRemedy = first && views.remedy?.(opened)
+  const remedy = labRemedy ?? first?.remedy
+  const applyRemedy = () => {
+    if (labRemedy) return labRemedy.run()
+    // Start playback, because the user wants to see the effect of the fix.
+    if (first?.remedy && performAction(first.remedy.actions)) usePlayer.getState().play()
+  }
+  return (
+    // Always mounted, because screen readers announce only additions to an existing live region.
+    <div className={styles.stuck} role="status" data-stuck={(first || violation) && 'true'}>
+      {(first || violation) && (
+        <p>
+          {violation && <span className={violation.isBroken ? styles.broken : undefined}>{violation.says} </span>}
+          {first && sentenceToText(first.says).replace(/[.]?$/, '.')}
+          {others.length > 0 &&
+            ` There ${others.length === 1 ? 'is 1 more problem' : `are ${others.length} more problems`}.`}
+          {presenting && remedy && ` ${remedy.label}.`}
+        </p>
+      )}
+      {!presenting && remedy && (
+        <Button className={styles.remedy} onClick={applyRemedy}>
+          {remedy.label}
+        </Button>
+      )}
+    </div>
+  )
+}
+
+/** Returns a sentence about a violated invariant, at the step of the violation and again at the end of the run. */
+function useViolationMessage(
+  { recording, protocol, cursor, tree, branch }: LoadedRun,
+  isAtEnd: boolean,
+  describeViolation: LabViews['describeViolation'],
+): { says: string; isBroken: boolean } | undefined {
+  const canCheck = recording.complete && describeViolation !== undefined
+  const violations = useMemo(
+    () => (canCheck ? findFirstViolations(recording, protocol.suite.properties) : []),
+    [canCheck, recording, protocol],
+  )
+  if (!canCheck) return undefined
+  const violation = violations.find(({ step }) => step === cursor) ?? (isAtEnd ? violations[0] : undefined)
+  if (violation === undefined)
+    return isAtEnd && tree.branch(branch).scenario.without?.length
+      ? {
+          says: 'With your code change, no invariant was violated in this run. Another run might still violate one.',
+          isBroken: false,
+        }
+      : undefined
+  const { property, step } = violation
+  const more =
+    step !== cursor && violations.length > 1 ? ` In total, ${violations.length} invariants were violated.` : ''
+  const reason = describeViolation(property.name, recording.frame(step))
+  return {
+    isBroken: true,
+    says: `“${property.label}” ${step === cursor ? 'is violated at this step' : `was violated at step ${formatStepNumber(recording, step)}`}${reason ? `: ${reason}` : ''}.${more}`,
+  }
+}

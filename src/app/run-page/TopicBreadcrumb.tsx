@@ -1,0 +1,19 @@
+import type { LabLessons } from '../../labs/lesson.ts'
+import { findTopic } from '../../labs/topics.ts'
+import { builtInScenarioNameOf, type LoadedRun } from '../../store/session/openRun.ts'
+import styles from './TopicBreadcrumb.module.css'
+
+/** The line above the narration, such as "Chord · Finger tables · slide 29". */
+export function TopicBreadcrumb({ opened, lessons }: { opened: LoadedRun; lessons: LabLessons | undefined }) {
+  const { lab, title } = opened.scenario
+  const name = builtInScenarioNameOf(opened)
+  const lesson = name === undefined ? undefined : lessons?.byScenario[name]
+  const subject = lesson?.subject ?? title
+  return (
+    <p className={styles.topic} data-topic-line>
+      <b>{findTopic(lab, name)?.title}</b>
+      {subject && <bdi> · {subject}</bdi>}
+      {lesson?.source && <span className={styles.source}> · {lesson.source}</span>}
+    </p>
+  )
+}

@@ -1,0 +1,21 @@
+import { useEffect } from 'react'
+import { unreachedKeyStepWarnings } from '../../engine/record/keySteps.ts'
+import { hasKeyStepsOfOriginal } from '../../store/loading/builtInScenarios.ts'
+import { SHOW_UNTIL_NAVIGATION, showInfoNotice } from '../../store/notices.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
+
+/**
+ * Warns the author of a scenario about key steps that do not occur in its run. A branch or an edited built-in scenario
+ * is expected to miss some, and gets derived key steps instead.
+ */
+export function useUnreachedKeyStepWarning(opened: LoadedRun | undefined): void {
+  const isChecked = opened !== undefined && opened.branch === 0 && opened.recording.complete
+  const recording = isChecked ? opened.recording : undefined
+  const scenario = opened?.scenario
+  useEffect(() => {
+    if (recording === undefined || scenario?.beats === undefined || hasKeyStepsOfOriginal(scenario)) return
+    const lines = unreachedKeyStepWarnings(recording, scenario.beats)
+    if (lines.length === 0) return
+    showInfoNotice('Some key steps do not occur in this run', lines, SHOW_UNTIL_NAVIGATION)
+  }, [recording, scenario])
+}

@@ -1,0 +1,31 @@
+import { useEffect } from 'react'
+import type { LoadedRun } from '../../store/session/openRun.ts'
+import { useRunSummaryAvailability } from '../../store/summary.ts'
+import { useView } from '../../store/view.ts'
+import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
+import { isAtEndOfRun, useSummaryContainerStore } from '../../ui/stage/SummaryCardContainer.tsx'
+import { useImageCaptureStatus } from '../export/useImageCaptureStatus.ts'
+import { SummaryCard } from './SummaryCard.tsx'
+
+export const SUMMARY_PANE: SidebarPane = { id: 'Summary', label: 'Summary', Content: SummaryCard, kind: 'state' }
+
+/**
+ * Returns where to render the summary: the stage's slot or the sidebar. Returns undefined before the end of the run.
+ */
+export function useSummaryCardContainer(opened: LoadedRun | undefined): HTMLElement | 'sidebar' | undefined {
+  const slot = useSummaryContainerStore(({ element }) => element)
+  const revealsFuture = useView((view) => view.revealsFuture)
+  const isExporting = useImageCaptureStatus((walk) => walk.isCapturing)
+  const isDue =
+    opened !== undefined && isAtEndOfRun(opened) && opened.scenario.goal === undefined && revealsFuture && !isExporting
+  const isForSidebar = isDue && slot === null
+  useEffect(() => {
+    if (!isForSidebar) return
+    useRunSummaryAvailability.setState({ isAvailable: true })
+    return () => {
+      useRunSummaryAvailability.setState({ isAvailable: false })
+      if (useView.getState().pane === 'Summary') useView.getState().showPane(undefined)
+    }
+  }, [isForSidebar])
+  return isDue ? (slot ?? 'sidebar') : undefined
+}

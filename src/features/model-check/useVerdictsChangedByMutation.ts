@@ -1,0 +1,35 @@
+import { useState } from 'react'
+import type { PropertyVerdict } from '../../engine/checker/property.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
+import { scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
+import { useWorkerTask } from '../../ui/hooks/useWorkerTask.ts'
+import type { VerdictsWithAndWithoutMutation } from './finalVerdicts.ts'
+import type { mutationVerdictsWorkerTask } from './finalVerdictsWorker.ts'
+
+const createWorker = () => new Worker(new URL('./finalVerdictsWorker.ts', import.meta.url), { type: 'module' })
+
+/** The verdicts of one property at the end of the run, with the original code and with the modified code. */
+export type VerdictChangedByMutation = Readonly<Record<keyof VerdictsWithAndWithoutMutation, PropertyVerdict>>
+
+/**
+ * Returns one entry per property, which is defined only if the user's code changes alter that property's final verdict.
+ * Returns undefined if the code is unchanged or the comparison has not finished.
+ */
+export function useVerdictsChangedByMutation(
+  opened: LoadedRun | undefined,
+): readonly (VerdictChangedByMutation | undefined)[] | undefined {
+  const shown = opened && scenarioOfCurrentBranch(opened)
+  const scenario = shown?.without === undefined && shown?.instead === undefined ? undefined : shown
+  const [known, setKnown] = useState<{ readonly of: Scenario; readonly ends: VerdictsWithAndWithoutMutation }>()
+  // If the worker fails, only the comparison is missing. The invariants are still shown.
+  useWorkerTask<typeof mutationVerdictsWorkerTask>(createWorker, scenario, {
+    onResult: (ends) => setKnown(scenario && { of: scenario, ends }),
+  })
+  if (known === undefined || known.of !== scenario) return undefined
+  const { written, changed } = known.ends
+  return written.map((verdict, i) => {
+    const now = changed[i] as PropertyVerdict
+    return verdict.holds === now.holds ? undefined : { written: verdict, changed: now }
+  })
+}

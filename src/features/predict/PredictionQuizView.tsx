@@ -1,0 +1,69 @@
+import { createPortal } from 'react-dom'
+import { useView } from '../../store/view.ts'
+import { Button } from '../../ui/controls/Button.tsx'
+import type { FeatureSlotProps } from '../../ui/slots.tsx'
+import { QuizChoiceOverlay } from './ChoiceOverlay.tsx'
+import styles from './Quiz.module.css'
+import { QuizChoiceList } from './QuizChoiceList.tsx'
+import { QuizFeedback } from './QuizFeedback.tsx'
+import { QuizPane } from './QuizPane.tsx'
+import type { QuestionGenerator } from './question.ts'
+import { StopPredictingButton } from './StopPredictingButton.tsx'
+import type { QuizState } from './useQuiz.ts'
+import { useQuiz } from './useQuiz.ts'
+
+/**
+ * Asks the user to predict the next step. The question appears in the sidebar, or below the figure in presenter mode,
+ * and the choices are also marked in the figure.
+ */
+export function PredictionQuizView({
+  opened,
+  questionGenerators,
+  figure,
+  sidebarClass,
+}: FeatureSlotProps['PageOverlay'] & { questionGenerators: readonly QuestionGenerator[] }) {
+  const quiz = useQuiz(opened, questionGenerators)
+  const presenting = useView((view) => view.presenting)
+  return (
+    <>
+      {presenting ? (
+        <PresenterQuizBar quiz={quiz} />
+      ) : (
+        <aside className={sidebarClass} aria-label="Predict" data-pane="Predict">
+          <QuizPane quiz={quiz} title={opened.scenario.title} />
+        </aside>
+      )}
+      {figure.current &&
+        quiz.question &&
+        createPortal(
+          <QuizChoiceOverlay quiz={quiz} question={quiz.question} figure={figure.current} />,
+          figure.current,
+        )}
+    </>
+  )
+}
+
+/**
+ * Shows up to three lettered choices for an audience vote. It replaces the presenter bar, so the figure keeps its size.
+ */
+function PresenterQuizBar({ quiz }: { quiz: QuizState }) {
+  const { question, guess, goToNextQuestion, isPosed } = quiz
+  if (question === undefined && !(isPosed && goToNextQuestion)) return null
+  const isOpen = question !== undefined && guess === undefined
+  return (
+    <div className={styles.place} data-show-of-hands>
+      <aside className={styles.hands} aria-label="Predict">
+        <div>
+          <QuizFeedback quiz={quiz} />
+          {isOpen && <QuizChoiceList quiz={quiz} />}
+        </div>
+        {!isOpen && goToNextQuestion && (
+          <Button weight="solid" onClick={goToNextQuestion}>
+            Next question (N)
+          </Button>
+        )}
+        <StopPredictingButton />
+      </aside>
+    </div>
+  )
+}

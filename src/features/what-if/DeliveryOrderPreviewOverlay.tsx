@@ -1,0 +1,47 @@
+import { use } from 'react'
+import { laneOfNode, pointOnMessageArrow } from '../../scene/timeline/spaceTimeLayout.ts'
+import { useSession } from '../../store/session/session.ts'
+import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
+import type { FeatureSlotProps } from '../../ui/slots.tsx'
+import { getCursorPosition, getFractionalStepOfPlayhead } from '../../ui/timeline/scrubber/playhead.ts'
+import { ARRIVAL_BADGE_RADIUS, ArrivalOrderBadge } from './ArrivalOrderBadge.tsx'
+import styles from './DeliveryOrderPreviewOverlay.module.css'
+import { usePreviewedDeliveryOrder } from './whatIfStore.ts'
+
+/** Badges closer together than this would overlap. */
+const MIN_BADGE_SPACING = 2 * ARRIVAL_BADGE_RADIUS + 2
+
+/** Draws the previewed delivery order on the timeline, with each message arriving on its receiver's lane. */
+export function DeliveryOrderPreviewOverlay({
+  axis,
+  layout: { lanes, messages },
+  trackY,
+}: FeatureSlotProps['TimelineOverlay']) {
+  const opened = useSession((session) => session.opened)
+  const source = use(TimelineLaneProviderContext)
+  const order = usePreviewedDeliveryOrder((preview) => preview.order)
+  if (opened === undefined || order.length === 0) return null
+  const spacing = Math.max(MIN_BADGE_SPACING, axis.spacing)
+  const now = axis.x(getFractionalStepOfPlayhead(getCursorPosition(opened)))
+  const next = Math.max(axis.x(opened.cursor) + spacing, now + MIN_BADGE_SPACING)
+  const first = Math.min(next, axis.width - (order.length - 1) * spacing)
+  const arrivals = order.map((id, i) => {
+    const record = opened.recording.message(id)
+    const to = laneOfNode(source, record?.to, record?.message)
+    const y = lanes.find(({ address }) => address === to)?.y ?? trackY
+    const flight = messages.find((message) => message.id === id)
+    return { id, x: first + i * spacing, y, from: flight && pointOnMessageArrow(flight, now) }
+  })
+  return (
+    <g className={styles.arrivals}>
+      {arrivals.map(({ id, x, y, from }) =>
+        from === undefined ? null : (
+          <path key={id} className={styles.path} d={`M${from.x.toFixed(1)} ${from.y}L${x.toFixed(1)} ${y}`} />
+        ),
+      )}
+      {arrivals.map(({ id, x, y }, i) => (
+        <ArrivalOrderBadge key={id} x={x} y={y} number={i + 1} />
+      ))}
+    </g>
+  )
+}

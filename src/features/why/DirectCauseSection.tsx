@@ -1,0 +1,58 @@
+import { useMemo } from 'react'
+import { useCurrentPanel } from '../../store/panel.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
+import { mainSession, SessionStoreContext, useSession } from '../../store/session/session.ts'
+import { StaticNarration } from '../../ui/narration/Narration.tsx'
+import styles from './DirectCauseSection.module.css'
+import { describeDirectCause } from './directCause.ts'
+import { useCauseAnalyzer } from './useCauseAnalyzer.ts'
+import { toggleWhyPanel } from './whyStore.ts'
+
+/** Shows the direct cause of the current step, with a button that opens the whole chain of causes. */
+export function DirectCauseSection() {
+  return (
+    <section className={styles.block} aria-label="Why this step?" data-why-block>
+      <header>
+        <h2>Why this step?</h2>
+        <WhyButton label="Show all causes" />
+      </header>
+      {/* A cause may be in a different layer from the one on screen, so it is looked up in the whole run. */}
+      <SessionStoreContext value={mainSession}>
+        <CauseInWholeRun />
+      </SessionStoreContext>
+    </section>
+  )
+}
+
+function CauseInWholeRun() {
+  const opened = useSession((session) => session.opened)
+  return opened && <Cause opened={opened} />
+}
+
+function Cause({ opened }: { opened: LoadedRun }) {
+  const { recording, protocol, tree, branch, frame } = opened
+  const { scenario } = tree.branch(branch)
+  const causes = useCauseAnalyzer(opened)
+  const step = frame.last
+  const sentence = useMemo(
+    () => describeDirectCause(step, { causes, recording, names: protocol, actions: scenario.actions }),
+    [step, causes, recording, protocol, scenario],
+  )
+  return <StaticNarration sentence={sentence} toneOf={() => 'plain'} />
+}
+
+export function WhyButton({ label }: { label: string }) {
+  const isOpen = useCurrentPanel(({ id }) => id === 'Why')
+  return (
+    <button
+      type="button"
+      className={styles.opener}
+      aria-expanded={isOpen}
+      title="Show the causes and effects of this step, and the glossary (Y)"
+      data-asks-why
+      onClick={toggleWhyPanel}
+    >
+      {label}
+    </button>
+  )
+}

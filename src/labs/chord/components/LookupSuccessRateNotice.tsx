@@ -1,0 +1,101 @@
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import type { ChordLookupStatistics } from '../../../protocols/chord/checks/lookupStatistics.ts'
+import type { ChordConfig } from '../../../protocols/chord/config.ts'
+import { type ChordSettings, chordSettingsOf } from '../../../protocols/chord/settings.ts'
+import { getLookupStatistics } from '../model/lookupStatistics.ts'
+import { formatRingCount, formatRingMembers } from '../model/ringCycles.ts'
+import styles from './LookupSuccessRateNotice.module.css'
+
+/** The largest fraction of failed nodes that the experiment accepts. */
+const MAX_FAILED_FRACTION = 0.95
+
+/** Shows how many nodes are down and what percentage of lookups still reach the correct node (CS162 slide 30). */
+export function LookupSuccessRateNotice({
+  frame,
+  scenario,
+  broken = false,
+}: {
+  frame: Frame<unknown>
+  scenario: Scenario
+  /** Whether the nodes fail to form exactly one ring. The notice then lists the rings that they form. */
+  broken?: boolean
+}) {
+  const down = frame.addresses.filter((address) => frame.status(address) === 'crashed').length
+  return down === 0 ? null : <SuccessRate frame={frame} scenario={scenario} down={down} broken={broken} />
+}
+
+function SuccessRate({
+  frame,
+  scenario,
+  down,
+  broken,
+}: {
+  frame: Frame<unknown>
+  scenario: Scenario
+  down: number
+  broken: boolean
+}) {
+  const reach = getLookupStatistics(frame, scenario)
+  const members = frame.addresses.filter((address) => frame.status(address) !== 'stopped').length
+  const found = reach?.found ?? 0
+  const settings = chordSettingsOf(scenario)
+  return (
+    <p className={styles.note} data-found={found.toFixed(4)} data-down={`${down}/${members}`}>
+      <span>
+        {down.toLocaleString('en')} of {members.toLocaleString('en')} nodes down
+        {broken ? (
+          <>
+            : <b className={styles.broken}>{formatRingCount(frame)}</b> {formatRingMembers(frame)}
+          </>
+        ) : (
+          <>
+            {'; '}
+            <a
+              href={experimentUrl(scenario, members, down)}
+              title="Open an experiment that measures lookups in many rings with crashed nodes, using finger tables and timeouts"
+            >
+              run the experiment
+            </a>
+          </>
+        )}
+      </span>
+      <span title={`${describeSuccessRateMethod(reach)} (${describeRoutingSettings(settings)})`}>
+        <b>{formatLookupSuccessRate(found)}</b> of lookups would reach the owner
+      </span>
+    </p>
+  )
+}
+
+type RoutingSettings = Pick<ChordSettings, 'routing' | 'successors' | 'waits'>
+
+/** Describes the settings that affect the success rate, such as "successors only, successor list of 1, no timeouts". */
+export function describeRoutingSettings({ routing, successors, waits }: RoutingSettings): string {
+  const routingText = routing === 'finger' ? 'finger tables' : 'successors only'
+  return `${routingText}, successor list of ${successors}, ${waits ? 'with timeouts' : 'no timeouts'}`
+}
+
+/** Returns the URL of the failure experiment with the same ring size and fraction of failed nodes. */
+function experimentUrl(scenario: Scenario, nodes: number, down: number): string {
+  const { successors } = scenario.config as ChordConfig
+  const query = new URLSearchParams({
+    nodes: String(Math.max(2, nodes)),
+    successors: String(successors),
+    failed: String(Math.min(MAX_FAILED_FRACTION, Math.round((1000 * down) / nodes) / 1000)),
+  })
+  return `#/chord/experiments/failures/${query}`
+}
+
+/** Describes how the success rate was measured. */
+export function describeSuccessRateMethod(reach: Pick<ChordLookupStatistics, 'complete'> | undefined): string {
+  return reach?.complete
+    ? 'Measured by simulating a lookup of every key from every live node'
+    : 'Measured by simulating a sample of lookups from the live nodes'
+}
+
+/** Formats a fraction such as "97.3%". It never rounds to 100% or 0%. */
+export function formatLookupSuccessRate(share: number): string {
+  if (share === 1) return '100%'
+  const percent = Math.min(99.9, Math.max(share === 0 ? 0 : 0.1, 100 * share))
+  return `${percent.toFixed(1)}%`
+}

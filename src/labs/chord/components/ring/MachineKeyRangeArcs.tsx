@@ -1,0 +1,71 @@
+import { useMemo } from 'react'
+import type { World } from '../../../../engine/kernel/world.ts'
+import type { Scenario } from '../../../../engine/scenario/scenario.ts'
+import type { ChordState } from '../../../../protocols/chord/messages.ts'
+import { machinesOfVirtualNodes } from '../../../../protocols/chord/virtualNodes.ts'
+import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
+import { formatSvgPoint } from '../../../../scene/graphics/geometry.ts'
+import { keyRangeBandSvgPath } from '../../../dht/ring/ringGeometry.ts'
+import type { ChordRingShapes } from '../../layout/ringShapes.ts'
+import { formatMachineLabel, layOutMachineLabels, machineColorIndex } from '../../layout/virtualNodeMachines.ts'
+import styles from './MachineKeyRangeArcs.module.css'
+
+/** With more nodes, the machine letters are not drawn. */
+const MAX_LETTERED_NODES = 64
+
+/** Fills each virtual node's key range with the color and pattern of its machine, and adds the machine's letter. */
+export function MachineKeyRangeArcs({
+  world,
+  marks,
+  ids,
+  scenario,
+}: {
+  world: World<ChordState>
+  marks: ChordRingShapes
+  ids: readonly DhtId[]
+  scenario: Scenario
+}) {
+  const machines = useMemo(() => machinesOfVirtualNodes(scenario), [scenario])
+  if (machines.size === 0) return null
+  const { layout } = marks.scene
+  const { centre, zoom } = layout
+  const letters = ids.length <= MAX_LETTERED_NODES ? layOutMachineLabels(ids, machines, layout) : []
+  return (
+    <g pointerEvents="none">
+      <g transform={`translate(${centre.x} ${centre.y})`}>
+        {ids.map((id) => {
+          const machine = machines.get(id)
+          const predecessor = world.state(id)?.predecessor ?? null
+          if (machine === undefined || predecessor === null || world.status(id) !== 'up') return null
+          const identity = machineColorIndex(machine)
+          const fill = identity === 1 ? 'var(--cat-1)' : `url(#pattern-cat-${identity})`
+          return (
+            <path
+              key={id}
+              className={styles.machineArc}
+              fill={fill}
+              d={keyRangeBandSvgPath(layout, predecessor, id)}
+              data-machine-arc={`${formatMachineLabel(machine)} ${id}`}
+            />
+          )
+        })}
+      </g>
+      {letters.map(({ id, leaderLine: [from, to] }) => (
+        <path key={id} className={styles.lead} d={`M${formatSvgPoint(from)}L${formatSvgPoint(to)}`} />
+      ))}
+      {letters.map(({ id, machine, at }) => (
+        <text
+          key={id}
+          className={styles.letter}
+          fill={`var(--cat-${machineColorIndex(machine)}-ink)`}
+          x={at.x}
+          y={at.y}
+          dy="0.36em"
+          fontSize={14 * zoom}
+        >
+          {formatMachineLabel(machine)}
+        </text>
+      ))}
+    </g>
+  )
+}

@@ -1,0 +1,57 @@
+import type { ReactNode } from 'react'
+import type { Sentence } from '../../../../engine/kernel/role.ts'
+import { PageNarration } from '../../../../ui/narration/Narration.tsx'
+import styles from './DirectoryPageLayout.module.css'
+import type { DirectoryPageState } from './directoryState.ts'
+
+export type DirectorySection = DirectoryPageState['part']
+
+const SECTIONS: readonly (readonly [DirectorySection, string])[] = [
+  ['keys', 'Placing keys'],
+  ['queries', 'Finding keys'],
+]
+
+/** Lays out a section of the page like a lab: narration on top, then the figure, then the controls. */
+export function DirectoryPageLayout({
+  part,
+  onPart,
+  sentence,
+  children,
+  steps,
+  bar,
+}: {
+  part: DirectorySection
+  onPart(part: DirectorySection): void
+  sentence: Sentence
+  /** The figure. */
+  children: ReactNode
+  /** The step bar. It stays visible on a phone. */
+  steps: ReactNode
+  /** Actions and settings. */
+  bar: ReactNode
+}) {
+  return (
+    <div className={styles.frame} data-projected>
+      <h1 className="visually-hidden">Which node has the key?</h1>
+      <header className={styles.top}>
+        <div className={styles.narration}>
+          <PageNarration sentence={sentence} />
+        </div>
+        <nav data-aside className={styles.parts} aria-label="Sections of this page">
+          {SECTIONS.map(([id, label], i) => (
+            <button key={id} type="button" aria-current={id === part ? 'page' : undefined} onClick={() => onPart(id)}>
+              <span aria-hidden="true">{i + 1}</span> {label}
+            </button>
+          ))}
+          <a href="#/chord/chord-lookup-37">Step through a lookup</a>
+          <a href="#/chord/experiments/keys-moved">Measure larger rings</a>
+        </nav>
+      </header>
+      <div className={styles.figure}>{children}</div>
+      <div className={styles.bottom} data-aside>
+        <div className={styles.steps}>{steps}</div>
+        <div className={styles.bar}>{bar}</div>
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,96 @@
+import { useMemo, useRef } from 'react'
+import { type BezierCurve, curveToSvgPath, distance, type Point } from '../../../../../scene/graphics/geometry.ts'
+import { useElementSize } from '../../../../../ui/hooks/useElementSize.ts'
+import { DIRECTORY_BOX_SIZE, layOutLookupMethod } from './designLayout.ts'
+import { formatQueryPercentage } from './designSteps.ts'
+import styles from './LookupMethodFigure.module.css'
+import type { LookupMeasurement } from './measureLookupSystem.ts'
+
+/** Draws a lookup design: its machines, the share of queries that each handles, and the path of one example query. */
+export function LookupMethodFigure({ measured, label }: { measured: LookupMeasurement | undefined; label: string }) {
+  const box = useRef<HTMLDivElement>(null)
+  const size = useElementSize(box)
+  const shapes = useMemo(() => size && measured && layOutLookupMethod(measured, size), [measured, size])
+  return (
+    <div ref={box} className={styles.figure} role="img" aria-label={label}>
+      {size && shapes && measured && (
+        <svg width={size.width} height={size.height} aria-hidden="true">
+          <circle
+            className={styles.ring}
+            cx={shapes.layout.centre.x}
+            cy={shapes.layout.centre.y}
+            r={shapes.layout.radius}
+          />
+          <path className={styles.bars} strokeWidth={shapes.barWidth} d={shapes.bars} />
+          {shapes.nodes.map(({ x, y }, i) => (
+            <circle key={i} className={styles.node} cx={x} cy={y} r={4} />
+          ))}
+          {measured.directoryLoad !== undefined && (
+            <DirectoryBox
+              at={shapes.layout.centre}
+              load={measured.directoryLoad}
+              crashed={measured.crashed !== undefined}
+            />
+          )}
+          {shapes.hops.map((curve, i) => (
+            <Hop key={i} curve={curve} />
+          ))}
+          {shapes.pathArc && <path className={styles.path} d={shapes.pathArc} markerEnd="url(#head-message)" />}
+          <circle className={styles.from} cx={shapes.from.x} cy={shapes.from.y} r={6} />
+          {shapes.to && <Diamond at={shapes.to} />}
+          {shapes.crashed && <Cross at={shapes.crashed} />}
+          {shapes.lost && (
+            <>
+              <path className={styles.lost} d={curveToSvgPath(shapes.lost)} />
+              <Cross at={shapes.lost.to} />
+            </>
+          )}
+        </svg>
+      )}
+    </div>
+  )
+}
+
+/** The central directory, drawn as a box that fills from the bottom in proportion to its load. */
+function DirectoryBox({ at, load, crashed }: { at: Point; load: number; crashed: boolean }) {
+  const { width, height } = DIRECTORY_BOX_SIZE
+  const filled = height * load
+  return (
+    <g className={crashed ? styles.down : ''} transform={`translate(${at.x - width / 2} ${at.y - height / 2})`}>
+      <rect className={styles.box} width={width} height={height} rx={6} />
+      <rect className={styles.fill} y={height - filled} width={width} height={filled} rx={6} />
+      <text className={crashed ? '' : styles.onFill} x={width / 2} y={19}>
+        directory
+      </text>
+      <text className={crashed ? '' : styles.onFill} x={width / 2} y={37}>
+        {crashed ? 'crashed' : formatQueryPercentage(load)}
+      </text>
+    </g>
+  )
+}
+
+/** One hop of a query. A short hop has no space for an arrowhead. */
+function Hop({ curve }: { curve: BezierCurve }) {
+  const arrowhead = distance(curve.from, curve.to) > 20 ? 'url(#head-message)' : undefined
+  return <path className={styles.path} d={curveToSvgPath(curve)} markerEnd={arrowhead} />
+}
+
+/** A symbol from the figure, for use inside the legend's text. */
+export function QueryLegendIcon({ kind }: { kind: 'from' | 'key' }) {
+  return (
+    <svg className={styles.icon} width={18} height={18} role="img" aria-label={ICON_LABELS[kind]}>
+      {kind === 'from' ? <circle className={styles.from} cx={9} cy={9} r={6} /> : <Diamond at={ICON_CENTER} />}
+    </svg>
+  )
+}
+
+const ICON_LABELS = { from: 'a circle', key: 'a diamond' } as const
+const ICON_CENTER: Point = { x: 9, y: 9 }
+
+function Diamond({ at }: { at: Point }) {
+  return <path className={styles.key} d={`M${at.x} ${at.y - 8}l8 8l-8 8l-8 -8z`} />
+}
+
+function Cross({ at }: { at: Point }) {
+  return <path className={styles.cross} d={`M${at.x - 8} ${at.y - 8}l16 16m0 -16l-16 16`} />
+}

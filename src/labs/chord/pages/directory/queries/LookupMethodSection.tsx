@@ -1,0 +1,143 @@
+import { type Sentence, say } from '../../../../../engine/kernel/role.ts'
+import { Button } from '../../../../../ui/controls/Button.tsx'
+import { DirectoryPageLayout, type DirectorySection } from '../DirectoryPageLayout.tsx'
+import { DirectoryStepBar } from '../DirectoryStepBar.tsx'
+import {
+  type InjectedLookupFault,
+  LOG2_NODE_COUNT_LIMITS,
+  LOOKUP_METHODS,
+  type LookupMethodSectionState,
+} from '../directoryState.ts'
+import bar from '../Toolbar.module.css'
+import { findLookupMethodStepIndex, LOOKUP_METHOD_STEPS, narrateLookupMethod } from './designSteps.ts'
+import { LookupMethodFigure, QueryLegendIcon } from './LookupMethodFigure.tsx'
+import styles from './LookupMethodSection.module.css'
+import { LOOKUP_METHOD_TITLES, LookupMethodTable } from './LookupMethodTable.tsx'
+import { type MeasurementsWithAndWithoutFault, useLookupMeasurements } from './useLookupMeasurements.ts'
+
+const FAULT_BUTTONS = [
+  ['crashed', 'Crash a machine', 'Crash the first machine on the path of the example query (the blue line)'],
+  ['wrecked', 'Corrupt fingers', 'Point every finger to a random node. Successors stay correct.'],
+] as const
+
+/**
+ * Compares a central directory with two distributed lookup designs (CS162 slides 11 and 12) by measuring them in the
+ * simulator.
+ */
+export function LookupMethodSection({
+  state,
+  onState,
+  onPart,
+}: {
+  state: LookupMethodSectionState
+  onState(state: LookupMethodSectionState): void
+  onPart(part: DirectorySection): void
+}) {
+  const { power, design, trouble } = state
+  const { pairs, progress, isCurrent } = useLookupMeasurements(state)
+  const step = findLookupMethodStepIndex(state)
+  const goToStep = (to: number) => {
+    const next = LOOKUP_METHOD_STEPS[to]
+    if (next) onState({ ...state, design: next.design, trouble: next.trouble })
+  }
+  const toggleFault = (fault: InjectedLookupFault) => {
+    if (trouble === fault) onState({ ...state, trouble: 'none' })
+    else onState({ ...state, design: fault === 'wrecked' ? 'fingers' : design, trouble: fault })
+  }
+  return (
+    <DirectoryPageLayout
+      part="queries"
+      onPart={onPart}
+      sentence={narrate(state, isCurrent(design) ? pairs[design] : undefined)}
+      steps={<DirectoryStepBar label="Designs" steps={LOOKUP_METHOD_STEPS} current={step} onGo={goToStep} />}
+      bar={
+        <>
+          <NodeCountSlider power={power} onPower={(to) => onState({ ...state, power: to })} />
+          <progress
+            className={styles.progress}
+            aria-label="Measuring"
+            max={1}
+            value={progress ?? 1}
+            hidden={progress === undefined}
+          />
+          <span className={bar.grow} />
+          <span className={bar.group}>
+            {FAULT_BUTTONS.map(([fault, label, title]) => (
+              <Button
+                key={fault}
+                weight={trouble === fault ? 'solid' : 'plain'}
+                aria-pressed={trouble === fault}
+                title={title}
+                onClick={() => toggleFault(fault)}
+              >
+                {label}
+              </Button>
+            ))}
+          </span>
+        </>
+      }
+    >
+      <div className={styles.part} data-measured={LOOKUP_METHODS.every(isCurrent)}>
+        <p className={styles.legend}>
+          The blue line is the path of one query, from its start <QueryLegendIcon kind="from" /> to its key{' '}
+          <QueryLegendIcon kind="key" />. Bars show each node’s share of all queries.
+        </p>
+        <div className={styles.figures}>
+          {LOOKUP_METHODS.map((item) => (
+            <section
+              key={item}
+              className={`${styles.design} ${item === design ? styles.selected : ''}`}
+              aria-label={LOOKUP_METHOD_TITLES[item]}
+            >
+              <h2>
+                <button
+                  type="button"
+                  aria-pressed={item === design}
+                  data-design={item}
+                  onClick={() => onState({ ...state, design: item })}
+                >
+                  {LOOKUP_METHOD_TITLES[item]}
+                </button>
+              </h2>
+              <LookupMethodFigure measured={pairs[item]?.now} label={describeFigure(item, 2 ** power, trouble)} />
+            </section>
+          ))}
+        </div>
+        <LookupMethodTable pairs={pairs} selected={design} />
+      </div>
+    </DirectoryPageLayout>
+  )
+}
+
+/** @param pair the measurements for the current state, or undefined while they are running. */
+function narrate(state: LookupMethodSectionState, pair: MeasurementsWithAndWithoutFault | undefined): Sentence {
+  return pair ? narrateLookupMethod(state, pair.now, pair.base) : say`Running queries to measure each design…`
+}
+
+function describeFigure(
+  design: LookupMethodSectionState['design'],
+  nodes: number,
+  trouble: InjectedLookupFault,
+): string {
+  const state = trouble === 'crashed' ? ', one machine crashed' : ''
+  return `${LOOKUP_METHOD_TITLES[design]}, ${nodes} nodes${state}. Bars outside the ring show each node’s share of the queries.`
+}
+
+/** Sets the number of nodes to a power of two. */
+function NodeCountSlider({ power, onPower }: { power: number; onPower(power: number): void }) {
+  return (
+    <label className={bar.field}>
+      Nodes
+      <input
+        type="range"
+        data-own-keys
+        min={LOG2_NODE_COUNT_LIMITS.min}
+        max={LOG2_NODE_COUNT_LIMITS.max}
+        value={power}
+        aria-valuetext={`${2 ** power} nodes`}
+        onChange={({ target }) => onPower(Number(target.value))}
+      />
+      <output className={styles.nodes}>{(2 ** power).toLocaleString('en')}</output>
+    </label>
+  )
+}

@@ -1,0 +1,122 @@
+import { ValueDiff } from '../../../../../ui/panes/ValueDiff.tsx'
+import { LOOKUP_METHODS, type LookupMethod } from '../directoryState.ts'
+import { formatLookupMetric, formatQueryPercentage } from './designSteps.ts'
+import styles from './LookupMethodTable.module.css'
+import { type LookupMeasurement, QUERIES_PER_MEASUREMENT } from './measureLookupSystem.ts'
+import type { MeasurementsWithAndWithoutFault } from './useLookupMeasurements.ts'
+
+export const LOOKUP_METHOD_TITLES = {
+  directory: 'Central directory',
+  successors: 'Successors only',
+  fingers: 'Finger tables',
+} as const satisfies Record<LookupMethod, string>
+
+interface Row {
+  readonly id: 'entries' | 'steps' | 'load' | 'correct'
+  readonly label: string
+  readonly text: (measured: LookupMeasurement) => string
+  /** The value to compare with the same design without the fault. */
+  readonly value?: (measured: LookupMeasurement) => number
+  /** A smaller note in the same cell. */
+  readonly note?: (measured: LookupMeasurement) => string
+}
+
+const ENTRY_NOTES = {
+  directory: () => 'all on one machine',
+  successors: () => 'per node (two successors)',
+  fingers: (max) => `per node, at most ${max}`,
+} as const satisfies Record<LookupMethod, (max: string) => string>
+
+const ROWS: readonly Row[] = [
+  {
+    id: 'entries',
+    label: 'Routing entries',
+    text: ({ entries }) => formatLookupMetric(entries.mean),
+    note: ({ system, entries }) => ENTRY_NOTES[system.design](formatLookupMetric(entries.max)),
+  },
+  {
+    id: 'steps',
+    label: 'Hops per query',
+    text: ({ steps, answered }) => (answered === 0 ? 'no answer' : formatLookupMetric(steps.mean)),
+    value: ({ steps }) => steps.mean,
+    note: ({ steps, answered }) => (answered === 0 ? '' : `at most ${formatLookupMetric(steps.max)}`),
+  },
+  {
+    id: 'load',
+    label: 'Peak load',
+    text: ({ load }) => formatQueryPercentage(load.max),
+    value: ({ load }) => load.max,
+    note: ({ load }) => `of queries; mean load ${formatQueryPercentage(load.mean)}`,
+  },
+  {
+    id: 'correct',
+    label: 'Correct answers',
+    text: ({ right }) => formatQueryPercentage(right),
+    value: ({ right }) => right,
+    // With successors only, a query crosses half of the ring on average, so fewer queries are measured.
+    note: ({ queries, system }) =>
+      `of ${formatLookupMetric(queries)} ${system.design === 'successors' && queries < QUERIES_PER_MEASUREMENT ? 'sampled queries' : 'queries'}`,
+  },
+]
+
+/** Shows the measurements of the three designs side by side. */
+export function LookupMethodTable({
+  pairs,
+  selected,
+}: {
+  pairs: Readonly<Partial<Record<LookupMethod, MeasurementsWithAndWithoutFault>>>
+  selected: LookupMethod
+}) {
+  return (
+    <table className={styles.table}>
+      <caption className="visually-hidden">Measured cost of each design</caption>
+      <colgroup>
+        <col className={styles.heads} />
+      </colgroup>
+      <thead className={styles.head}>
+        <tr>
+          <td />
+          {LOOKUP_METHODS.map((design) => (
+            <th key={design} scope="col">
+              {LOOKUP_METHOD_TITLES[design]}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {ROWS.map((row) => (
+          <tr key={row.id}>
+            <th scope="row">{row.label}</th>
+            {LOOKUP_METHODS.map((design) => (
+              <td
+                key={design}
+                className={design === selected ? styles.selected : ''}
+                data-figure={`${design} ${row.id}`}
+              >
+                {pairs[design] && <Cell row={row} pair={pairs[design]} />}
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}
+
+function Cell({ row, pair: { now, base } }: { row: Row; pair: MeasurementsWithAndWithoutFault }) {
+  const text = row.text(now)
+  const note = row.note?.(now)
+  return (
+    <>
+      {hasChanged(row, now, base) ? <ValueDiff before={row.text(base)} after={text} /> : <b>{text}</b>}
+      {note ? <small data-aside>{note}</small> : null}
+    </>
+  )
+}
+
+/** A difference of less than 10% is treated as sampling noise. */
+function hasChanged({ value }: Row, now: LookupMeasurement, base: LookupMeasurement): boolean {
+  if (value === undefined || now === base) return false
+  const [before, after] = [value(base), value(now)]
+  return Math.abs(after - before) > 0.1 * before
+}

@@ -1,0 +1,51 @@
+import type { InputReplicaShape } from '../../layout/jobFrameLayout.ts'
+import type { JobLayout } from '../../layout/jobLayout.ts'
+import { ColumnArrow, DocumentShape } from '../shapes.tsx'
+import ink from '../textStyles.module.css'
+import styles from './boxes.module.css'
+
+/** Draws the datanodes of each block's write pipeline in order. A replica becomes solid once it is stored. */
+export function InputBlockReplicas({
+  marks,
+  layout,
+  look,
+}: {
+  marks: readonly InputReplicaShape[]
+  layout: JobLayout
+  /** Returns the CSS class for the replicas of a split's block while a word is followed. */
+  look: (split: number) => string | undefined
+}) {
+  const { fontSizes, zoom } = layout
+  return (
+    <g>
+      {marks.map((replica, i) => {
+        const { split, worker, stored, x, y, width, height } = replica
+        const before = marks[i - 1]
+        return (
+          <g
+            key={`${split} ${worker}`}
+            className={look(split)}
+            data-node={worker}
+            data-replica={`${split} ${worker}`}
+            data-stored={stored}
+          >
+            {before?.split === split && (
+              <ColumnArrow from={before.x + before.width + 2} to={x - 4} y={y + height / 2} pale={!stored} />
+            )}
+            <DocumentShape box={replica} zoom={zoom * 0.7} className={stored ? '' : styles.pale} />
+            <text
+              className={stored ? ink.strong : ink.faint}
+              x={x + width / 2}
+              y={y + height / 2}
+              dy="0.35em"
+              textAnchor="middle"
+              fontSize={fontSizes.text}
+            >
+              {worker}
+            </text>
+          </g>
+        )
+      })}
+    </g>
+  )
+}

@@ -1,0 +1,176 @@
+import { ChevronLeft, ChevronRight, X } from 'lucide-react'
+import { type FormEvent, useMemo, useState } from 'react'
+import type { World } from '../../../engine/kernel/world.ts'
+import { openQuestionInWhyPanel } from '../../../features/why/whyStore.ts'
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import { mapReduceSettingsOf } from '../../../protocols/mapreduce/settings.ts'
+import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
+import { usePlayer } from '../../../store/player/player.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { useView } from '../../../store/view.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import shared from '../../../ui/panes/NodeInspector.module.css'
+import { outputPairsSortedByCount } from '../model/outputKeys.ts'
+import styles from './FollowedWordPane.module.css'
+import { summarizeWordByPhase } from './phaseSummaries.ts'
+import { useFollowedWordEvents } from './useFollowedWordEvents.ts'
+
+/** The number of words shown before the user asks for more. */
+const INITIAL_SUGGESTIONS = 9
+const MAX_SUGGESTIONS = 60
+
+/** Shows what happened to the followed word in each phase, with buttons that jump to the steps that affect it. */
+export function FollowedWordPane() {
+  const opened = useSession((session) => session.opened)
+  const word = useView((view) => view.followedWord)
+  const events = useFollowedWordEvents()
+  const words = useOutputWords()
+  if (opened === undefined) return null
+  const { shape } = mapReduceSettingsOf(opened.scenario.config as MapReduceConfig)
+  const { cursor } = opened
+  const isMissing = events.length === 0 && words.length > 0 && !words.some(([key]) => key === word)
+  const now = events.filter(({ step }) => step === cursor).map(({ kind }) => kind)
+  const before = events.findLast(({ step }) => step < cursor)?.step
+  const next = events.find(({ step }) => step > cursor)?.step
+  const goTo = (step: number | undefined) => step !== undefined && usePlayer.getState().seek(step)
+  return (
+    <section className={`${shared.pane} ${styles.pane}`} data-following={word !== undefined} aria-label="Follow a word">
+      <header className={styles.head}>
+        <WordSearchField key={word} />
+        {word !== undefined && (
+          <div className={styles.steps}>
+            <Button
+              aria-label={`Why does “${word}” go to its reducer?`}
+              onClick={() => openQuestionInWhyPanel({ word })}
+            >
+              Why?
+            </Button>
+            <Button
+              aria-label={`Previous step with “${word}”`}
+              disabled={before === undefined}
+              onClick={() => goTo(before)}
+            >
+              <ChevronLeft size={18} aria-hidden="true" />
+            </Button>
+            <Button aria-label={`Next step with “${word}”`} disabled={next === undefined} onClick={() => goTo(next)}>
+              <ChevronRight size={18} aria-hidden="true" />
+            </Button>
+          </div>
+        )}
+      </header>
+      {word !== undefined && isMissing && <p className={styles.missing}>This word is not in the text.</p>}
+      {word !== undefined && !isMissing && (
+        <ul className={styles.path}>
+          {summarizeWordByPhase(word, events, shape).map(({ kind, count, label, detail }) => (
+            <li key={kind} data-stage={kind} data-now={now.some((item) => item === kind) || undefined}>
+              <b>{count?.toLocaleString('en') ?? '–'}</b>
+              <span>{label}</span>
+              <em>{detail}</em>
+            </li>
+          ))}
+        </ul>
+      )}
+      <SuggestedWords />
+    </section>
+  )
+}
+
+/** The search field and the suggested words, for choosing a word to follow. */
+export function FollowedWordPicker() {
+  return (
+    <div className={styles.search}>
+      <WordSearchField />
+      <SuggestedWords />
+    </div>
+  )
+}
+
+/** A field that shows the followed word and searches for another word. */
+function WordSearchField() {
+  const word = useView((view) => view.followedWord)
+  const follow = useView((view) => view.followWord)
+  const words = useOutputWords()
+  const [text, setText] = useState(word ?? '')
+  const find = (event: FormEvent) => {
+    event.preventDefault()
+    const wanted = text.trim()
+    const found = words.find(([key]) => key === wanted) ?? words.find(([key]) => startsWith(key, wanted))
+    if (wanted !== '') follow(found?.[0] ?? wanted)
+  }
+  return (
+    <form className={styles.find} role="search" onSubmit={find}>
+      <svg width="11" height="11" viewBox="0 0 11 11" aria-hidden="true">
+        <path d="M5.5 0 11 5.5 5.5 11 0 5.5z" />
+      </svg>
+      <input
+        type="text"
+        aria-label="Find a word to follow"
+        placeholder="Follow a word"
+        list="words-of-job"
+        autoComplete="off"
+        value={text}
+        onChange={(event) => setText(event.target.value)}
+      />
+      <datalist id="words-of-job">
+        {words.slice(0, MAX_SUGGESTIONS).map(([key]) => (
+          <option key={key} value={key} />
+        ))}
+      </datalist>
+      {word !== undefined && (
+        <button type="button" aria-label={`Stop following “${word}”`} onClick={() => follow(undefined)}>
+          <X size={15} aria-hidden="true" />
+        </button>
+      )}
+    </form>
+  )
+}
+
+const startsWith = (key: string, text: string) => key.toLowerCase().startsWith(text.toLowerCase())
+
+/** Lists words to follow, most frequent first. */
+function SuggestedWords() {
+  const word = useView((view) => view.followedWord)
+  const follow = useView((view) => view.followWord)
+  const revealsFuture = useView((view) => view.revealsFuture)
+  const words = useOutputWords()
+  const [all, setAll] = useState(false)
+  if (words.length === 0) return null
+  const shown = words.slice(0, all ? MAX_SUGGESTIONS : INITIAL_SUGGESTIONS)
+  const more = words.length - shown.length
+  return (
+    <div className={styles.others}>
+      <p>
+        <b>{word === undefined ? 'Follow a word' : 'Follow another word'}</b>
+        <span>or click any word</span>
+      </p>
+      <div className={styles.words}>
+        {shown.map(([key, count]) => (
+          <button key={key} type="button" aria-pressed={key === word} onClick={() => follow(key)}>
+            <span>{key}</span> {revealsFuture && <b>{count}</b>}
+          </button>
+        ))}
+        {more > 0 &&
+          (all ? (
+            <span className={styles.more}>{more.toLocaleString('en')} more: type to search</span>
+          ) : (
+            <button type="button" className={styles.more} onClick={() => setAll(true)}>
+              {more.toLocaleString('en')} more
+            </button>
+          ))}
+      </div>
+    </div>
+  )
+}
+
+/** Returns the words in the job's output at the last recorded step. */
+function useOutputWords() {
+  const opened = useSession((session) => session.opened)
+  const { recording, length = 0, scenario } = opened ?? {}
+  return useMemo(() => {
+    if (recording === undefined || scenario === undefined) return []
+    return outputPairsSortedByCount(
+      recording.frame(length) as World<MapReduceState>,
+      scenario.config as MapReduceConfig,
+    )
+  }, [recording, length, scenario])
+}

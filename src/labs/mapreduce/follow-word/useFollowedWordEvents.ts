@@ -1,0 +1,52 @@
+import { useEffect, useMemo } from 'react'
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import { mapReduceSettingsOf } from '../../../protocols/mapreduce/settings.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { useView } from '../../../store/view.ts'
+import type { FollowedWord } from '../layout/capsules.ts'
+import { describeFollowedWordEvent } from './describeWordEvent.ts'
+import { type FollowedWordEvent, findFollowedWordEvents } from './wordEvents.ts'
+
+/**
+ * Replaces the narration of the current step with a sentence about the followed word, if the step affects that word.
+ */
+export function useFollowedWordNarration(events: readonly FollowedWordEvent[]): void {
+  const cursor = useSession((session) => session.opened?.cursor)
+  const combiner = useSession(
+    (session) => (session.opened?.scenario.config as MapReduceConfig | undefined)?.combiner === true,
+  )
+  const word = useView((view) => view.followedWord)
+  const setNarration = useView((view) => view.overrideNarration)
+  const event = events.find(({ step }) => step === cursor)
+  useEffect(() => {
+    if (event === undefined || word === undefined) return
+    setNarration(describeFollowedWordEvent(event, word, events, combiner))
+    return () => setNarration(undefined)
+  }, [event, word, events, combiner, setNarration])
+}
+
+const NO_EVENTS: readonly FollowedWordEvent[] = []
+
+/** Returns the steps that affect the followed word. In Predict mode, future steps are left out. */
+export function useFollowedWordEvents(): readonly FollowedWordEvent[] {
+  const opened = useSession((session) => session.opened)
+  const word = useView((view) => view.followedWord)
+  const revealsFuture = useView((view) => view.revealsFuture)
+  const { recording, length = 0, cursor = 0, tree, branch = 0 } = opened ?? {}
+  const config = tree?.branch(branch).scenario.config as MapReduceConfig | undefined
+  const end = revealsFuture ? length : cursor
+  return useMemo(() => {
+    if (recording === undefined || word === undefined || config === undefined) return NO_EVENTS
+    return findFollowedWordEvents(recording, length, word, mapReduceSettingsOf(config).shape).filter(
+      ({ step }) => step <= end,
+    )
+  }, [recording, length, word, config, end])
+}
+
+/** Returns the followed word, and whether the current step affects it. */
+export function useFollowedWord(): FollowedWord | undefined {
+  const word = useView((view) => view.followedWord)
+  const cursor = useSession((session) => session.opened?.cursor)
+  const isTold = useFollowedWordEvents().some(({ step }) => step === cursor)
+  return useMemo(() => (word === undefined ? undefined : { word, isNarrated: isTold }), [word, isTold])
+}

@@ -1,0 +1,112 @@
+import { ChevronLeft, ChevronRight } from 'lucide-react'
+import { useRef } from 'react'
+import { Button } from '../../../../ui/controls/Button.tsx'
+import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import type { WordCountInputSplit } from './counting/openText.ts'
+import { bytesPerTickMark, type WordSearchResult } from './counting/wordSearch.ts'
+import styles from './WordOccurrencesBySplitChart.module.css'
+
+const [HEIGHT, CORNER, GAP, LEAST] = [48, 10, 4, 40]
+
+/** At most five digits fit, so larger counts are abbreviated. */
+const COMPACT = new Intl.NumberFormat('en', { notation: 'compact' })
+const formatShortCount = (count: number) => (count < 100_000 ? count.toLocaleString('en') : COMPACT.format(count))
+
+/** Draws the splits of the text with a tick mark for each occurrence of the word, and each map task's count. */
+export function WordOccurrencesBySplitChart({
+  word,
+  count,
+  reducer,
+  splits,
+  found,
+  size,
+  split,
+  hit,
+  onSplit,
+  onHit,
+}: {
+  word: string
+  count: number
+  /** The reducer that sums the counts of this word. */
+  reducer: number
+  splits: readonly WordCountInputSplit[]
+  found: WordSearchResult | undefined
+  /** The size of the text in bytes. */
+  size: number
+  split: number
+  hit: number
+  onSplit(split: number): void
+  onHit(hit: number): void
+}) {
+  const row = useRef<HTMLDivElement>(null)
+  const availableWidth = useElementSize(row)?.width ?? 0
+  const width = Math.max(LEAST, (availableWidth - 2) / splits.length - GAP)
+  const hits = found?.splits[split]?.hits ?? []
+  const splitsWithWord = found?.splits.filter((split) => split.count > 0).length
+  const { offset = 0, line } = hits[hit] ?? {}
+  // Converts a byte offset in the text into an x coordinate within its split.
+  const xInSplit = ({ offset: begin, length }: WordCountInputSplit, place: number) =>
+    Math.max(2, Math.min(width - 2, ((place - begin) / Math.max(1, length)) * width))
+  const step = bytesPerTickMark(size)
+  return (
+    <>
+      <div className={styles.about} data-aside>
+        <h2>{word}</h2>
+        <p>{splitsWithWord === undefined ? 'Searching…' : `in ${splitsWithWord} of ${splits.length} splits`}</p>
+        <div>
+          <Button className={styles.go} aria-label="Previous line" disabled={hit <= 0} onClick={() => onHit(hit - 1)}>
+            <ChevronLeft size={18} aria-hidden="true" />
+          </Button>
+          <Button
+            className={styles.go}
+            aria-label="Next line"
+            disabled={hit + 1 >= hits.length}
+            onClick={() => onHit(hit + 1)}
+          >
+            <ChevronRight size={18} aria-hidden="true" />
+          </Button>
+          {line !== undefined && <span>line {line.toLocaleString('en')}</span>}
+        </div>
+      </div>
+      <div className={styles.splits} ref={row}>
+        <div className={styles.row}>
+          {splits.map((one, i) => {
+            const has = found?.splits[i]
+            return (
+              <button
+                key={one.offset}
+                type="button"
+                className={styles.map}
+                aria-pressed={i === split}
+                aria-label={`Split ${i}: ${has === undefined ? 'not counted yet' : `${has.count} ${has.count === 1 ? 'occurrence' : 'occurrences'}`}`}
+                data-empty={has?.count === 0 || undefined}
+                onClick={() => onSplit(i)}
+              >
+                <span>m{i}</span>
+                <svg width={width} height={HEIGHT} aria-hidden="true">
+                  <path className={styles.box} d={`M1,1H${width - CORNER}L${width - 1},${CORNER}V${HEIGHT - 1}H1Z`} />
+                  <path
+                    className={styles.ticks}
+                    d={has?.places.map((place) => `M${xInSplit(one, place * step)},12v28`).join('') ?? ''}
+                  />
+                  {i === split && line !== undefined && (
+                    <path className={styles.now} d={`M${xInSplit(one, offset)},4V${HEIGHT}`} />
+                  )}
+                </svg>
+                <b>{has === undefined ? '…' : formatShortCount(has.count)}</b>
+              </button>
+            )
+          })}
+        </div>
+        <p className={styles.sum}>
+          <span>
+            Sum at reducer {reducer}:{' '}
+            <b className={styles.word}>
+              {word} {count.toLocaleString('en')}
+            </b>
+          </span>
+        </p>
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,161 @@
+import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react'
+import type { World } from '../../../engine/kernel/world.ts'
+import { isSameData } from '../../../engine/record/difference.ts'
+import type { FrameworkState, MesosNodeState } from '../../../protocols/mesos/state.ts'
+import { useView } from '../../../store/view.ts'
+import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { useFigureZoom } from '../../../ui/stage/zoom/figureZoom.ts'
+import { type FrameworkStyle, formatMesosTaskLabel, getActiveFrameworkStyles } from '../model/frameworkStyle.ts'
+import type { OfferAwaitingUser } from '../model/openOffers.ts'
+import {
+  closeOfferAnswer,
+  type OfferAnswerDraft,
+  placeRemainingTasks,
+  previewTaskPlacement,
+  updateOfferAnswerDraft,
+} from './draft.ts'
+import { checkPlacementConditions, formatPlacementFeedback } from './goal.ts'
+import { narrateOfferDraft } from './narration.ts'
+import styles from './OfferAnswerEditor.module.css'
+import { OfferAnswerSummary } from './OfferAnswerSummary.tsx'
+import { OfferedAgents } from './OfferedAgents.tsx'
+import type { ResourceBarScale } from './previewShapes.ts'
+import { TaskPlacementList } from './TaskPlacementList.tsx'
+import { useTaskDrag } from './useTaskDrag.ts'
+import { TaskResourceBars, WaitingTaskTray } from './WaitingTaskTray.tsx'
+
+/** In a smaller space, the tasks are shown as a list and the offer is not drawn. */
+const MIN_DRAWING_SIZE = { width: 700, height: 370 } as const
+
+/**
+ * Lets the user act as the framework's scheduler by dragging or clicking tasks onto the offered agents. The sheet
+ * replaces the figure, so that nothing covers the choices.
+ */
+export function OfferAnswerEditor({
+  world,
+  answer,
+  draft,
+}: {
+  world: World<MesosNodeState>
+  answer: OfferAwaitingUser
+  draft: OfferAnswerDraft
+}) {
+  const { framework, waiting } = answer
+  const identity = useMemo(() => getActiveFrameworkStyles(world).get(framework) as FrameworkStyle, [world, framework])
+  const zoom = useFigureZoom()
+  const sheet = useRef<HTMLElement>(null)
+  const size = useElementSize(sheet)
+  const dragImage = useRef<HTMLDivElement>(null)
+  const [scale, setScale] = useState<ResourceBarScale>({})
+  useDraftNarration(
+    answer,
+    draft,
+    identity,
+    formatPlacementFeedback(checkPlacementConditions(world, framework, draft.places)),
+  )
+  const isLaidOut = size !== undefined
+  // The button that opened the sheet was unmounted, so move the focus into the sheet.
+  useEffect(() => {
+    if (!isLaidOut || document.activeElement !== document.body) return
+    const first = sheet.current?.querySelector<HTMLElement>('li button:enabled')
+    first?.focus({ preventScroll: true })
+  }, [isLaidOut])
+
+  const focusOn = (selector: string) => sheet.current?.querySelector<HTMLElement>(selector)?.focus()
+  const placeTask = (task: string, agent: string) => {
+    if (!previewTaskPlacement(answer, draft.places, task, agent).isPossible) {
+      updateOfferAnswerDraft({ held: undefined, over: undefined })
+      return
+    }
+    updateOfferAnswerDraft({ places: { ...draft.places, [task]: agent }, held: undefined, over: undefined })
+    // Focus the next unplaced task, which saves keyboard users many key presses.
+    const next = waiting.find(([name]) => name !== task && draft.places[name] === undefined)?.[0]
+    const selector = next === undefined ? '[data-send]' : taskButtonSelector(next)
+    focusOn(selector)
+  }
+  const drag = useTaskDrag(dragImage, placeTask)
+  const handleEscape = (event: KeyboardEvent) => {
+    if (event.key !== 'Escape') return
+    event.preventDefault()
+    if (draft.held === undefined) closeOfferAnswer()
+    else {
+      drag.stop()
+      focusOn(taskButtonSelector(draft.held))
+      updateOfferAnswerDraft({ held: undefined, over: undefined })
+    }
+  }
+  const draggedTask = waiting.find(([name]) => name === drag.carried)
+  const summary = (
+    <OfferAnswerSummary answer={answer} draft={draft} labelOf={(task) => labelIn(answer, identity, task)} />
+  )
+  if (
+    size !== undefined &&
+    (size.width < MIN_DRAWING_SIZE.width * zoom || size.height < MIN_DRAWING_SIZE.height * zoom)
+  )
+    return (
+      <section
+        ref={sheet}
+        className={`${styles.sheet} ${styles.small}`}
+        aria-label={`Answer for ${framework}`}
+        onKeyDown={handleEscape}
+      >
+        <TaskPlacementList answer={answer} draft={draft} labelOf={(task) => labelIn(answer, identity, task)} />
+        {summary}
+      </section>
+    )
+  return (
+    <section ref={sheet} className={styles.sheet} aria-label={`Answer for ${framework}`} onKeyDown={handleEscape}>
+      <div className={styles.ticket}>
+        <OfferedAgents
+          world={world}
+          answer={answer}
+          draft={draft}
+          zoom={zoom}
+          onPlace={placeTask}
+          onScale={(found) => setScale((known) => (isSameData(known, found) ? known : found))}
+        />
+        <WaitingTaskTray
+          answer={answer}
+          draft={draft}
+          identity={identity}
+          scale={scale}
+          zoom={zoom}
+          drag={drag}
+          onPlaceRemaining={() => {
+            const state = world.state(framework) as FrameworkState
+            updateOfferAnswerDraft({
+              places: placeRemainingTasks(answer, draft.places, state),
+              held: undefined,
+              over: undefined,
+            })
+          }}
+        />
+        {summary}
+      </div>
+      <div ref={dragImage} className={styles.hand} aria-hidden="true">
+        {draggedTask && (
+          <TaskResourceBars name={draggedTask[0]} task={draggedTask[1]} identity={identity} scale={scale} zoom={zoom} />
+        )}
+      </div>
+    </section>
+  )
+}
+
+const taskButtonSelector = (task: string) => `[data-task="${CSS.escape(task)}"]`
+
+const labelIn = ({ waiting }: OfferAwaitingUser, identity: FrameworkStyle, task: string) =>
+  formatMesosTaskLabel(identity, task, waiting.find(([name]) => name === task)?.[1].job)
+
+/** Makes the narration describe the draft while the sheet is open. */
+function useDraftNarration(
+  answer: OfferAwaitingUser,
+  draft: OfferAnswerDraft,
+  identity: FrameworkStyle,
+  feedback: string | undefined,
+): void {
+  const say = useView((view) => view.overrideNarration)
+  useEffect(() => {
+    say(narrateOfferDraft(answer, draft, (task) => labelIn(answer, identity, task), feedback))
+  }, [answer, draft, identity, feedback, say])
+  useEffect(() => () => say(undefined), [say])
+}

@@ -1,0 +1,76 @@
+import { useMemo, useRef } from 'react'
+import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
+import { schedulerWorkloadScenario } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import { linkToScenario } from '../../../../store/url/linkToScenario.ts'
+import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { getSchedulerRunLabels } from './labels.ts'
+import styles from './SchedulerComparisonRow.module.css'
+import { getSchedulerGanttScale, SchedulerGantt } from './SchedulerGantt.tsx'
+import { getSchedulerSnapshot } from './snapshot.ts'
+
+/** One of the compared runs: its current status, its Gantt chart and its final metrics. */
+export function SchedulerComparisonRow({
+  outcome,
+  outcomes,
+  now_us,
+}: {
+  outcome: SchedulerRunResult
+  /** All compared runs, which share one scale. */
+  outcomes: readonly SchedulerRunResult[]
+  now_us: number
+}) {
+  const box = useRef<HTMLDivElement>(null)
+  const size = useElementSize(box)
+  const scale = useMemo(() => size && getSchedulerGanttScale(outcomes, size), [outcomes, size])
+  const { scheduler, figures } = outcome
+  const { name, description, decisions } = getSchedulerRunLabels(outcome)
+  const link = useMemo(() => getSchedulerRunLink(outcome), [outcome])
+  const isFastest = outcomes.every((other) => other.figures.makespan_s >= figures.makespan_s)
+  const { idle, locked, waits, conflicts } = getSchedulerSnapshot(outcome, now_us)
+  return (
+    <section className={styles.row} aria-label={name} data-scheduler={scheduler} data-load={outcome.load}>
+      <div className={styles.now}>
+        <h2>
+          <a href={link} title="Step through this run">
+            {name}
+          </a>
+        </h2>
+        <p data-aside>{description}</p>
+        <dl>
+          <Metric id="idle" label="idle" value={idle} />
+          {outcome.locked.length > 0 && <Metric id="locked" label="locked" value={locked} />}
+          {scheduler === 'sharedState' && <Metric id="conflicts" label="conflicts" value={conflicts} />}
+          <Metric id="wait" label="queued" value={waits} />
+        </dl>
+      </div>
+      <div ref={box} className={styles.chart}>
+        {size && scale && <SchedulerGantt outcome={outcome} scale={scale} now_us={now_us} size={size} />}
+      </div>
+      <div className={styles.result} data-first={isFastest || undefined}>
+        <dl>
+          <Metric id="utilization" label="utilization" value={Math.round(figures.utilization * 100)} unit="%" />
+          <Metric id="meanWait" label="mean wait" value={figures.meanWait_s.toFixed(1)} unit="s" />
+          <Metric id="makespan" label="makespan" value={figures.makespan_s} unit="s" />
+        </dl>
+        <p data-aside>{decisions(figures)}</p>
+      </div>
+    </section>
+  )
+}
+
+function Metric({ id, label, value, unit }: { id: string; label: string; value: number | string; unit?: string }) {
+  return (
+    <div data-figure={id}>
+      <dt>{label}</dt>
+      <dd>
+        {value}
+        {unit && <small> {unit}</small>}
+      </dd>
+    </div>
+  )
+}
+
+/** Returns the URL that opens a run in the lab, where the user can step through it. */
+function getSchedulerRunLink({ load, scheduler }: SchedulerRunResult): string | undefined {
+  return linkToScenario(schedulerWorkloadScenario(scheduler, { load, nodes: 8, seed: 1 }))
+}

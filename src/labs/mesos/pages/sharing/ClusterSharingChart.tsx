@@ -1,0 +1,98 @@
+import { useRef } from 'react'
+import { getPointerPosition } from '../../../../ui/dom/pointerPosition.ts'
+import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import styles from './ClusterSharingChart.module.css'
+import { AGENT_USAGE_CATEGORIES, type AgentUsageCategory, type ClusterSharingHistory } from './history.ts'
+import { getAgentUsageFill } from './styles.ts'
+import { CLUSTER_SHARING_DURATION_s, SHARED_CLUSTER_AGENT_COUNT } from './workload.ts'
+
+/**
+ * A stacked area chart of each framework's agents over time. The part after the playhead is pale and shows Hadoop's
+ * forecast for the selected remedy.
+ */
+export function ClusterSharingChart({
+  history,
+  forecast,
+  now_s,
+  onGo,
+}: {
+  history: ClusterSharingHistory
+  forecast: ClusterSharingHistory | undefined
+  now_s: number
+  onGo: (to_s: number) => void
+}) {
+  const box = useRef<HTMLDivElement>(null)
+  const size = useElementSize(box)
+  const { width, height } = size ?? { width: 0, height: 0 }
+  const x = (at_s: number) => (Math.min(at_s, CLUSTER_SHARING_DURATION_s) / CLUSTER_SHARING_DURATION_s) * width
+  const y = (agents: number) => height - (agents / SHARED_CLUSTER_AGENT_COUNT) * height
+  return (
+    <div className={styles.frame}>
+      <p className={styles.axis} aria-hidden="true">
+        <span>{SHARED_CLUSTER_AGENT_COUNT}</span>
+        <span>{SHARED_CLUSTER_AGENT_COUNT / 2}</span>
+        <span>0</span>
+      </p>
+      {/* biome-ignore lint/a11y/useKeyWithClickEvents: the slider below does the same by keys */}
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: the slider below is its name */}
+      <div
+        ref={box}
+        className={styles.plot}
+        onClick={(event) =>
+          onGo(
+            Math.min(
+              CLUSTER_SHARING_DURATION_s,
+              Math.max(0, Math.round((getPointerPosition(event).x / width) * CLUSTER_SHARING_DURATION_s)),
+            ),
+          )
+        }
+      >
+        {size && (
+          <svg width={width} height={height} aria-hidden="true">
+            {AGENT_USAGE_CATEGORIES.map((use) => (
+              <path key={use} d={getStackedAreaPath(history, use, x, y)} fill={getAgentUsageFill(use)} data-use={use} />
+            ))}
+            <rect className={styles.later} x={x(now_s)} y={0} width={width - x(now_s)} height={height} />
+            <line
+              className={styles.half}
+              x1={0}
+              x2={width}
+              y1={y(SHARED_CLUSTER_AGENT_COUNT / 2)}
+              y2={y(SHARED_CLUSTER_AGENT_COUNT / 2)}
+            />
+            {forecast && <path className={styles.future} d={getForecastPath(forecast, now_s, x, y)} data-future />}
+            <line className={styles.now} x1={x(now_s)} x2={x(now_s)} y1={0} y2={height} />
+          </svg>
+        )}
+      </div>
+    </div>
+  )
+}
+
+type Scale = (value: number) => number
+
+/**
+ * Returns the SVG path of one category, stacked on the categories before it. Agent counts change instantly, so the
+ * edges are steps.
+ */
+export function getStackedAreaPath(
+  history: ClusterSharingHistory,
+  use: AgentUsageCategory,
+  x: Scale,
+  y: Scale,
+): string {
+  const below = AGENT_USAGE_CATEGORIES.slice(0, AGENT_USAGE_CATEGORIES.indexOf(use))
+  const floors = history.map(({ counts }) => below.reduce((sum, one) => sum + counts[one], 0))
+  const top = history.map(({ counts }, i) => `V${y((floors[i] as number) + counts[use])}H${x(i + 1)}`)
+  const back = floors.map((floor, i) => `V${y(floor)}H${x(i)}`).reverse()
+  return `M0 ${y(floors[0] as number)}${top.join('')}${back.join('')}Z`
+}
+
+/**
+ * Returns the path of Hadoop's agent count from `now_s` on. Hadoop is the bottom area, so the count is also its top
+ * edge.
+ */
+function getForecastPath(history: ClusterSharingHistory, now_s: number, x: Scale, y: Scale): string {
+  const tops = history.slice(now_s).map(({ counts }) => y(counts.Hadoop))
+  return `M${x(now_s)} ${tops[0]}${tops.map((top, i) => `V${top}H${x(now_s + i + 1)}`).join('')}`
+}

@@ -1,0 +1,70 @@
+import { Pause, Play } from 'lucide-react'
+import { Button } from '../../../../ui/controls/Button.tsx'
+import { TimelineNavigationButtons } from '../../../../ui/controls/TimelineNavigationButtons.tsx'
+import { createPageNavigationHandlers } from '../../../../ui/page/timelineMoves.ts'
+import { useTimelineKeyboardShortcuts } from '../../../../ui/page/useTimelineKeyboardShortcuts.ts'
+import styles from './ClusterSharingTimeline.module.css'
+import { CLUSTER_SHARING_DURATION_s, CLUSTER_SHARING_EVENTS } from './workload.ts'
+
+/** The length of one manual step. */
+const STEP_s = 5
+
+/** Controls the playhead with buttons, keys, a slider and autoplay. */
+export function ClusterSharingTimeline({
+  now_s,
+  playing,
+  applied_s,
+  onGo,
+  onPlay,
+}: {
+  now_s: number
+  playing: boolean
+  /** The times at which remedies were applied. */
+  applied_s: readonly number[]
+  onGo: (to_s: number) => void
+  onPlay: () => void
+}) {
+  const milestones = [...CLUSTER_SHARING_EVENTS.map(({ at_s }) => at_s), ...applied_s]
+  const neighbors = [Math.max(0, now_s - STEP_s), Math.min(CLUSTER_SHARING_DURATION_s, now_s + STEP_s)] as const
+  const moves = createPageNavigationHandlers(CLUSTER_SHARING_DURATION_s, milestones, now_s, onGo, neighbors)
+  useTimelineKeyboardShortcuts({ ...moves, play: onPlay })
+  return (
+    <section className={styles.bar} aria-label="Timeline">
+      <div className={styles.track}>
+        <input
+          type="range"
+          aria-label="Time"
+          aria-valuetext={`${now_s} of ${CLUSTER_SHARING_DURATION_s} seconds`}
+          min={0}
+          max={CLUSTER_SHARING_DURATION_s}
+          step={1}
+          value={now_s}
+          onChange={({ currentTarget }) => onGo(currentTarget.valueAsNumber)}
+        />
+        <ul className={styles.events}>
+          {CLUSTER_SHARING_EVENTS.map(({ at_s, words }) => (
+            <li key={at_s} style={{ left: `${(at_s / CLUSTER_SHARING_DURATION_s) * 100}%` }}>
+              {words}
+            </li>
+          ))}
+        </ul>
+      </div>
+      <div className={styles.moves} data-aside>
+        <TimelineNavigationButtons moves={moves} milestone="event">
+          <Button
+            weight="solid"
+            className={styles.play}
+            aria-label={playing ? 'Pause' : 'Play'}
+            title={`${playing ? 'Pause' : 'Play'} (Space)`}
+            onClick={onPlay}
+          >
+            {playing ? <Pause size={19} aria-hidden="true" /> : <Play size={19} aria-hidden="true" />}
+          </Button>
+        </TimelineNavigationButtons>
+        <p>
+          <b>{now_s} s</b> of {CLUSTER_SHARING_DURATION_s} s
+        </p>
+      </div>
+    </section>
+  )
+}

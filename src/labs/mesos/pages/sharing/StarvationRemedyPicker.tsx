@@ -1,0 +1,88 @@
+import { Check } from 'lucide-react'
+import { Button } from '../../../../ui/controls/Button.tsx'
+import { type ClusterSharingHistory, meanHadoopAgentsInNextMinute } from './history.ts'
+import styles from './StarvationRemedyPicker.module.css'
+import { REMEDY_EXPLANATIONS, REMEDY_LABELS } from './text.ts'
+import type { RemedyForecasts } from './useHistories.ts'
+import {
+  type AppliedRemedy,
+  SHARED_CLUSTER_AGENT_COUNT,
+  STARVATION_REMEDIES,
+  type StarvationRemedy,
+} from './workload.ts'
+
+/**
+ * Lists the remedies for Hadoop's starvation, each with the average number of agents that Hadoop would get in the next
+ * minute.
+ */
+export function StarvationRemedyPicker({
+  history,
+  forecasts,
+  now_s,
+  earliest_s,
+  tried,
+  applied,
+  onTry,
+  onApply,
+  onUndo,
+}: {
+  history: ClusterSharingHistory
+  forecasts: RemedyForecasts
+  now_s: number
+  /** The earliest time at which a remedy can be previewed or applied. */
+  earliest_s: number
+  tried: StarvationRemedy | undefined
+  applied: readonly AppliedRemedy[]
+  onTry: (remedy: StarvationRemedy | undefined) => void
+  onApply: (remedy: StarvationRemedy) => void
+  onUndo: () => void
+}) {
+  const last = applied.at(-1)
+  const canApply = tried !== undefined && forecasts[tried] !== undefined
+  return (
+    <section className={styles.remedies} aria-labelledby="remedies">
+      <h2 id="remedies">Ways to help Hadoop</h2>
+      <p className={styles.unit}>Average agents for Hadoop, next minute</p>
+      <ul className={styles.list}>
+        {[undefined, ...STARVATION_REMEDIES].map((remedy) => {
+          const done = applied.find((item) => item.remedy === remedy)
+          if (done !== undefined)
+            return (
+              <li key={done.remedy} data-remedy={done.remedy} data-applied>
+                <span className={styles.applied}>
+                  <Check size={18} aria-hidden="true" />
+                  {REMEDY_LABELS[done.remedy]}
+                </span>
+                <b>from {done.at_s} s</b>
+              </li>
+            )
+          const forecast = remedy === undefined ? history : forecasts[remedy]
+          const agents = forecast && meanHadoopAgentsInNextMinute(forecast, now_s)
+          return (
+            <li key={remedy ?? 'nothing'} data-remedy={remedy ?? 'nothing'}>
+              <label>
+                <input type="radio" name="remedy" checked={tried === remedy} onChange={() => onTry(remedy)} />
+                {remedy === undefined ? (last ? 'No further change' : 'No change') : REMEDY_LABELS[remedy]}
+              </label>
+              <span className={styles.bar} aria-hidden="true">
+                <span style={{ width: `${((agents ?? 0) / SHARED_CLUSTER_AGENT_COUNT) * 100}%` }} />
+              </span>
+              <b>{agents ?? '…'}</b>
+            </li>
+          )
+        })}
+      </ul>
+      <div className={styles.do}>
+        <Button weight="solid" disabled={!canApply} onClick={() => tried !== undefined && onApply(tried)}>
+          Apply at {now_s} s
+        </Button>
+        {last && <Button onClick={onUndo}>Undo the change at {last.at_s} s</Button>}
+      </div>
+      <p className={styles.why}>
+        {now_s < earliest_s
+          ? `You can make a change from ${earliest_s} s onward.`
+          : REMEDY_EXPLANATIONS[tried ?? last?.remedy ?? 'nothing']}
+      </p>
+    </section>
+  )
+}

@@ -1,0 +1,40 @@
+import { layOutCanKeyLabels } from '../../layout/canKeys.ts'
+import type { CanLayout } from '../../layout/canLayout.ts'
+import { svgDiamondPath } from '../../layout/curves.ts'
+import type { CenterAndSize } from '../../layout/overlayLayout.ts'
+import type { OverlayViewModel } from '../../model/overlayViewModel.ts'
+import { isRequestTargetAKey } from '../../model/requestProgress.ts'
+import styles from '../figure.module.css'
+import { OverlayLabel } from '../OverlayLabel.tsx'
+import { OverlayTargetMarker } from '../OverlayTargetMarker.tsx'
+
+/** Draws the request's target point. If `stored` is true, also draws the points of all stored keys. */
+export function CanKeyMarkers({
+  picture: { request },
+  plan,
+  stored,
+  covered,
+}: {
+  picture: OverlayViewModel
+  plan: CanLayout
+  stored: boolean
+  covered: readonly CenterAndSize[]
+}) {
+  const target = plan.spots.find(({ key }) => key === request?.task.key)
+  const keys = plan.spots.filter((spot) => (request && spot === target ? isRequestTargetAKey(request) : stored))
+  return (
+    <>
+      <path className={styles.stored} d={keys.map(({ at }) => svgDiamondPath(at, keys.length > 80 ? 3 : 6)).join('')} />
+      {request && target && <OverlayTargetMarker request={request} at={target.at} />}
+      {layOutCanKeyLabels(
+        keys,
+        plan.tiles.map(({ box }) => box),
+        [...plan.marks.values(), ...covered],
+      ).map(({ key, at }) => (
+        <OverlayLabel key={key} {...at} anchor="middle" tone="ofKey">
+          {key}
+        </OverlayLabel>
+      ))}
+    </>
+  )
+}

@@ -1,0 +1,83 @@
+import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
+import { getIdDigitCount, getRadixOfIdDigits } from '../../../../protocols/overlays/prefix/digits.ts'
+import type { OverlaySettings } from '../../../../protocols/overlays/settings.ts'
+import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
+import { clamp, type PixelRect } from '../../../../scene/graphics/geometry.ts'
+import { compareIdDigits } from '../../layout/digitBoxes.ts'
+import { OVERLAY_FONT_SIZE, takeLastItemsThatFit } from '../../layout/overlayLayout.ts'
+import type { OverlayRequestProgress } from '../../model/requestProgress.ts'
+import { formatRequestTarget } from '../../model/requestProgress.ts'
+import { getPrefixRoutingReason } from '../../model/routingReason.ts'
+import styles from '../figure.module.css'
+import { IdDigitRow } from '../IdDigitRow.tsx'
+import { OverlayLabel, pickFirstLabelThatFits } from '../OverlayLabel.tsx'
+
+/** Lists the key's digits and, below them, the digits of each node on the path and the reason for its next hop. */
+export function PrefixRoutingPath({
+  request,
+  rules,
+  box: { x, y, width, height },
+}: {
+  request: OverlayRequestProgress
+  rules: OverlaySettings
+  box: PixelRect
+}) {
+  const { task, hops } = request
+  const line = clamp(height / 5.2, 24, 36)
+  const { shown, earlier } = takeLastItemsThatFit(hops, height / line - 1)
+  const names = estimateTextWidth(`key ${2 ** rules.bits - 1}`, OVERLAY_FONT_SIZE) + 14
+  const digitsWidth = Math.max(60, width - names - 116)
+  const pitch = Math.max(15, Math.min(line - 4, digitsWidth / getIdDigitCount(rules)))
+  const maxDigits = Math.min(getIdDigitCount(rules), Math.floor(digitsWidth / pitch + 0.01))
+  const reasons = x + names + maxDigits * pitch + 10
+  const yOf = (row: number) => y + (row + 0.5) * line
+  const digits = (id: DhtId, row: number) => (
+    <IdDigitRow
+      x={x + names}
+      y={yOf(row)}
+      boxes={compareIdDigits(id, task.key, rules, maxDigits)}
+      pitch={pitch}
+      height={line - 7}
+      marks="prefix"
+    />
+  )
+  return (
+    <>
+      <OverlayLabel x={x} y={yOf(0)} tone="ofKey">
+        {formatRequestTarget(request)}
+      </OverlayLabel>
+      {digits(task.key, 0)}
+      <OverlayLabel x={reasons} y={yOf(0)} tone="faint">{`in base ${getRadixOfIdDigits(rules)}`}</OverlayLabel>
+      <path className={styles.rule} d={`M${x} ${y + line}h${width}`} />
+      {earlier > 0 && (
+        <OverlayLabel
+          x={x}
+          y={yOf(1)}
+          tone="faint"
+        >{`${earlier} earlier ${earlier === 1 ? 'node' : 'nodes'}`}</OverlayLabel>
+      )}
+      {shown.map((hop, i) => {
+        const row = i + 1 + Math.sign(earlier)
+        const { label } = getPrefixRoutingReason(hop, task)
+        const { id, forwarded } = hop
+        const left = x + width - reasons
+        return (
+          <g key={i} data-station={id}>
+            <OverlayLabel x={x} y={yOf(row)} tone="strong">
+              {id}
+            </OverlayLabel>
+            {digits(id, row)}
+            <OverlayLabel
+              x={reasons}
+              y={yOf(row)}
+              maxWidth={left + 12}
+              tone={forwarded === undefined ? 'ofKey' : i === shown.length - 1 ? 'ofMessage' : 'plain'}
+            >
+              {forwarded ? pickFirstLabelThatFits(left, `${label} → ${forwarded.to}`, label) : label}
+            </OverlayLabel>
+          </g>
+        )
+      })}
+    </>
+  )
+}

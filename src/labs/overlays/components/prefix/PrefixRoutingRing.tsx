@@ -1,0 +1,72 @@
+import type { PastryNodeState } from '../../../../protocols/overlays/pastry/routing.ts'
+import { getLeafSetRange } from '../../../../protocols/overlays/pastry/routing.ts'
+import { formatIdDigits, getRadixOfIdDigits } from '../../../../protocols/overlays/prefix/digits.ts'
+import { distance, formatSvgPoint } from '../../../../scene/graphics/geometry.ts'
+import { keyRangeBandSvgPath, ringAngleOf, ringPointAtAngle } from '../../../dht/ring/ringGeometry.ts'
+import type { PrefixRoutingRingLayout } from '../../layout/prefixLayout.ts'
+import type { OverlayViewModel } from '../../model/overlayViewModel.ts'
+import styles from '../figure.module.css'
+import { OverlayLabel } from '../OverlayLabel.tsx'
+import { OverlayTargetMarker } from '../OverlayTargetMarker.tsx'
+
+/**
+ * Draws the ID ring, divided by first digit, with the range of the focused node's leaf set and the request's target.
+ */
+export function PrefixRoutingRing({
+  picture: { rules, request, after, frame },
+  plan: { ring, spread, crowd, marks },
+  leaves,
+}: {
+  picture: OverlayViewModel
+  plan: PrefixRoutingRingLayout
+  leaves: boolean
+}) {
+  const spotOf = (id: number, offset = 0) => ringPointAtAngle(ring, ringAngleOf(ring, spread(id)), offset)
+  const part = ring.size / getRadixOfIdDigits(rules)
+  const firsts = Array.from({ length: getRadixOfIdDigits(rules) }, (_, digit) => digit * part)
+  const range = leaves && rules.overlay === 'pastry' ? getLeafSetRange(after as PastryNodeState) : undefined
+  const ticks = (isUp: boolean) =>
+    crowd
+      .filter((id) => (frame.status(id) === 'up') === isUp)
+      .map((id) => `M${formatSvgPoint(spotOf(id, isUp ? -6 : -13))}L${formatSvgPoint(spotOf(id, isUp ? 6 : -6))}`)
+      .join('')
+  const target = request && spotOf(request.task.key, 25)
+  return (
+    <>
+      <g transform={`translate(${formatSvgPoint(ring.centre)})`}>
+        {firsts.map((first, i) => (
+          <path
+            key={first}
+            className={i % 2 ? styles.oddArc : styles.evenArc}
+            d={keyRangeBandSvgPath(ring, spread(first - 0.5), spread(first + part - 0.5))}
+          />
+        ))}
+        {range && (
+          <path
+            className={styles.leafArc}
+            d={keyRangeBandSvgPath({ ...ring, zoom: 0.3 }, spread(range[0]), spread(range[1]))}
+          />
+        )}
+      </g>
+      <path className={styles.crowd} d={ticks(true)} strokeWidth={crowd.length > 200 ? 0.4 : 2} />
+      <path className={styles.deadCrowd} d={ticks(false)} strokeWidth={crowd.length > 200 ? 0.6 : 2} />
+      {firsts.map((first) => {
+        const at = spotOf(first + part / 2, 32)
+        const isFree =
+          (target === undefined || distance(at, target) > 20) &&
+          [...marks.values()].every((item) => item.width < 34 || distance(item.at, at) > item.width / 2 + 14)
+        return (
+          isFree && (
+            <OverlayLabel
+              key={first}
+              {...at}
+              anchor="middle"
+              tone="faint"
+            >{`${formatIdDigits(first, rules)[0]}…`}</OverlayLabel>
+          )
+        )
+      })}
+      {request && target && <OverlayTargetMarker request={request} at={target} />}
+    </>
+  )
+}

@@ -1,0 +1,119 @@
+import { formatIdDigits, getRadixOfIdDigits } from '../../../../protocols/overlays/prefix/digits.ts'
+import { type PixelRect, rectCenter } from '../../../../scene/graphics/geometry.ts'
+import { OVERLAY_LINE_HEIGHT } from '../../layout/overlayLayout.ts'
+import type { OverlayViewModel } from '../../model/overlayViewModel.ts'
+import type { PrefixRoutingTableRow } from '../../model/prefixTable.ts'
+import { buildPrefixRoutingTableModel } from '../../model/prefixTable.ts'
+import styles from '../figure.module.css'
+import { OverlayLabel, pickFirstLabelThatFits } from '../OverlayLabel.tsx'
+
+const LABEL_WIDTH = 60
+
+/**
+ * Draws the focused node's routing table. If not all rows fit, the visible rows include the row that was used or
+ * changed.
+ */
+export function PrefixRoutingTableGrid({
+  picture,
+  box: { x, y, width, height },
+}: {
+  picture: OverlayViewModel
+  box: PixelRect
+}) {
+  const { rules, focusedNode } = picture
+  const { rows, more } = buildPrefixRoutingTableModel(picture)
+  const top = y + 2 * OVERLAY_LINE_HEIGHT + 4
+  const availableHeight = y + height - top - 4
+  const maxRows = Math.max(1, Math.floor(availableHeight / 22) - 1)
+  const first = Math.max(
+    0,
+    rows.findIndex(({ cells }) => cells.some(({ look }) => look === 'used' || look === 'changed')) - maxRows + 1,
+  )
+  const shown = rows.slice(first, first + maxRows)
+  const pitch = Math.min(38, availableHeight / (shown.length + 1))
+  const base = getRadixOfIdDigits(rules)
+  const name = `Table of node ${focusedNode}`
+  const part = shown.length < rows.length ? `, ${shown.length} of ${rows.length} rows` : ''
+  return (
+    <g data-table-of={focusedNode}>
+      <OverlayLabel x={x} y={y + 10} tone="strong">
+        {pickFirstLabelThatFits(
+          width,
+          `Routing table of node ${focusedNode} = ${formatIdDigits(focusedNode, rules)}${part}`,
+          `${name} = ${formatIdDigits(focusedNode, rules)}${part}`,
+          name + part,
+        )}
+      </OverlayLabel>
+      <OverlayLabel x={x} y={top - 10} tone="faint">
+        digit
+      </OverlayLabel>
+      {Array.from({ length: base }, (_, digit) => (
+        <OverlayLabel
+          key={digit}
+          x={x + LABEL_WIDTH + ((digit + 0.5) * (width - LABEL_WIDTH)) / base}
+          y={top - 10}
+          anchor="middle"
+          tone="faint"
+        >
+          {digit.toString(base).toUpperCase()}
+        </OverlayLabel>
+      ))}
+      {shown.map((row, i) => (
+        <Row key={row.id} row={row} box={{ x, y: top + i * pitch, width, height: pitch - 3 }} columns={base} />
+      ))}
+      <Row
+        row={more}
+        box={{ x, y: top + shown.length * pitch + 6, width, height: pitch - 3 }}
+        columns={Math.max(3, more.cells.length)}
+      />
+    </g>
+  )
+}
+
+function Row({
+  row: { id, label, cells, isUsed },
+  box,
+  columns,
+}: {
+  row: PrefixRoutingTableRow
+  box: PixelRect
+  columns: number
+}) {
+  const pitch = (box.width - LABEL_WIDTH) / columns
+  const { y } = rectCenter(box)
+  return (
+    <g data-grid-row={id}>
+      <OverlayLabel x={box.x} y={y} tone={isUsed ? 'ofMessage' : 'faint'}>
+        {label}
+      </OverlayLabel>
+      {cells.length === 0 && (
+        <OverlayLabel x={box.x + LABEL_WIDTH + 8} y={y} tone="faint">
+          none
+        </OverlayLabel>
+      )}
+      {cells.map(({ labels, look, isDead }, i) => {
+        const cell = { ...box, x: box.x + LABEL_WIDTH + i * pitch + 1.5, width: Math.max(1, pitch - 3) }
+        return (
+          <g key={i} data-look={look}>
+            <rect
+              className={look === 'plain' ? (isUsed ? styles.usedRow : styles.band) : styles[look]}
+              {...cell}
+              rx={4}
+            />
+            <OverlayLabel
+              {...rectCenter(cell)}
+              anchor="middle"
+              tone={isDead ? 'failed' : look === 'used' ? 'ofMessage' : look === 'itself' ? 'faint' : 'plain'}
+            >
+              {pickFirstLabelThatFits(
+                cell.width - 2,
+                ...labels.map((label) => (isDead ? `✕ ${label}` : label)),
+                isDead ? '✕' : (labels.at(-1) ?? ''),
+              )}
+            </OverlayLabel>
+          </g>
+        )
+      })}
+    </g>
+  )
+}

@@ -1,0 +1,85 @@
+import { ArrowRight } from 'lucide-react'
+import { memo, useRef } from 'react'
+import { comparedDhtTitle } from '../../../../experiments/overlays/dhtAdapters.ts'
+import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { InvariantStatusIcon } from '../../../../ui/invariants/InvariantStatusIcon.tsx'
+import { ValueDiff } from '../../../../ui/panes/ValueDiff.tsx'
+import styles from './DhtComparisonColumn.module.css'
+import { DhtDiagram } from './DhtDiagram.tsx'
+import { DHT_DESCRIPTIONS } from './model/dhtDescriptions.ts'
+import type { DhtMeanMetrics } from './model/dhtNetworks.ts'
+import type { DhtLookupRun } from './model/lookupComparison.ts'
+import { getDhtLookupMetrics } from './model/lookupMetrics.ts'
+import { describeDhtLookupStep } from './model/narration.ts'
+
+/** The column of one DHT: its diagram, the remaining distance to the key, and the cost of the lookup. */
+export const DhtComparisonColumn = memo(function Column({
+  lookup,
+  step,
+  fail,
+  means,
+}: {
+  lookup: DhtLookupRun
+  step: number
+  fail: number
+  means: DhtMeanMetrics | undefined
+}) {
+  const frame = useRef<HTMLDivElement>(null)
+  const size = useElementSize(frame)
+  const title = comparedDhtTitle(lookup.name)
+  const { keyText, introduction, lessonPath, measure, distance } = DHT_DESCRIPTIONS[lookup.name]
+  const [before, after] = [distance(lookup, Math.max(0, step - 1)), distance(lookup, step)]
+  return (
+    <section className={styles.column} aria-label={title} data-overlay={lookup.name} data-key-object>
+      <header>
+        <h2>
+          <a href={`#${lessonPath}`} title={`Open the lesson on routing in ${title}`}>
+            {title}
+            <ArrowRight size={16} aria-hidden="true" data-aside />
+          </a>
+        </h2>
+        <code>
+          <span className="visually-hidden">key </span>
+          {keyText(lookup.key, lookup.workload)}
+        </code>
+      </header>
+      <p className={styles.introduction} data-aside>
+        {introduction}
+      </p>
+      <div className={styles.diagram} ref={frame}>
+        {size && (
+          <svg {...size} role="img" aria-label={`${title}: ${describeDhtLookupStep(lookup, step)}`}>
+            <DhtDiagram lookup={lookup} step={step} size={size} />
+          </svg>
+        )}
+      </div>
+      <p className={styles.action} data-aside={step < lookup.end || undefined}>
+        {step >= lookup.end && <InvariantStatusIcon state={lookup.isCorrect ? 'holds' : 'violated'} />}
+        {describeDhtLookupStep(lookup, step)}
+      </p>
+      <p className={styles.measure} data-aside={step >= lookup.end || undefined}>
+        {measure} {before === after ? <b>{after}</b> : <ValueDiff before={before} after={after} />}
+      </p>
+      <table className={styles.counts}>
+        <thead>
+          <tr>
+            <td />
+            <th scope="col">this run</th>
+            <th scope="col">mean</th>
+          </tr>
+        </thead>
+        <tbody>
+          {getDhtLookupMetrics(lookup, means).map(({ id, label, own, mean }) => (
+            <tr key={id} data-count={id} data-aside={(fail > 0 && ['messages', 'entries'].includes(id)) || undefined}>
+              <th scope="row">{label}</th>
+              <td>
+                <b>{own}</b>
+              </td>
+              <td>{mean}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  )
+})

@@ -1,0 +1,132 @@
+import { ArrowRight } from 'lucide-react'
+import { useEffect, useMemo, useState } from 'react'
+import { createYieldToEventLoop } from '../../../../experiments/experiment.ts'
+import { Button } from '../../../../ui/controls/Button.tsx'
+import { PageNarration } from '../../../../ui/narration/Narration.tsx'
+import { usePageState } from '../../../../ui/page/usePageState.ts'
+import type { LabPageProps } from '../../../lab.ts'
+import { runCancelable } from '../../../runCancelable.ts'
+import { DhtComparisonColumn } from './DhtComparisonColumn.tsx'
+import { DhtComparisonControls } from './DhtComparisonControls.tsx'
+import styles from './DhtComparisonPage.module.css'
+import { DhtComparisonTables } from './DhtComparisonTables.tsx'
+import { DhtComparisonTimeline } from './DhtComparisonTimeline.tsx'
+import { DHT_DESCRIPTIONS } from './model/dhtDescriptions.ts'
+import { buildDhtNetworks, type DhtMeanMetrics, type DhtNetworks, measureDhtMeanMetrics } from './model/dhtNetworks.ts'
+import { compareDhtLookups } from './model/lookupComparison.ts'
+import { narrateDhtComparison } from './model/narration.ts'
+import { type DhtComparisonUrlState, dhtComparisonUrl, withDhtComparisonNodeCount } from './urlState.ts'
+
+const MANY_NODES = 1000
+
+/** Appears after the last step, with a suggested experiment and a link to the next lesson. */
+function DhtCompareSuggestion({
+  state,
+  onChange,
+}: {
+  state: DhtComparisonUrlState
+  onChange(state: DhtComparisonUrlState): void
+}) {
+  return (
+    <div className={styles.next} data-aside>
+      {state.nodes < MANY_NODES ? (
+        <Button onClick={() => onChange(withDhtComparisonNodeCount(state, MANY_NODES))}>Try 1,000 nodes</Button>
+      ) : (
+        state.fail === 0 && (
+          <Button onClick={() => onChange({ ...state, fail: 50, step: 0 })}>Crash half of the nodes</Button>
+        )
+      )}
+      <a href={`#${DHT_DESCRIPTIONS.can.lessonPath}`}>
+        Next: Routing in CAN
+        <ArrowRight size={16} aria-hidden="true" />
+      </a>
+    </div>
+  )
+}
+
+/** Steps through the same lookup in Chord, CAN, Pastry, Tapestry and Kademlia side by side (CS162 slide 12). */
+export function DhtComparisonPage(props: LabPageProps) {
+  const [state, set] = usePageState(props, dhtComparisonUrl)
+  const { nodes, fail, key, from } = state
+  const { networks, means, share } = useDhtNetworks(nodes, fail)
+  const comparison = useMemo(() => networks && compareDhtLookups(networks, { key, from }), [networks, key, from])
+  const [asTable, setAsTable] = useState(false)
+  // Messages are animated only when the user moves one step forward.
+  const [hasStepped, setStepped] = useState(false)
+  const step = Math.min(state.step, comparison?.end ?? 0)
+  const isBuilt = networks?.workload.nodes === nodes && networks.fail === fail
+  const go = (to: number) => {
+    setStepped(to === step + 1)
+    set({ step: to })
+  }
+  return (
+    <div
+      className={styles.page}
+      data-projected
+      data-computed={(isBuilt && means !== undefined) || undefined}
+      data-stepped={hasStepped || undefined}
+    >
+      <h1 className={styles.topic}>
+        <b>Other DHTs</b> · Comparison with Chord · slide 12
+      </h1>
+      {!isBuilt && <progress value={share} aria-label="Building the routing tables" />}
+      <div className={styles.narration}>
+        <PageNarration
+          sentence={comparison ? narrateDhtComparison(comparison, step) : ['The routing tables are being computed.']}
+        />
+      </div>
+      {asTable && comparison ? (
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
+        <section className={styles.tables} aria-label="Table view of the lookups" tabIndex={0}>
+          <DhtComparisonTables comparison={comparison} step={step} means={means} />
+        </section>
+      ) : (
+        <div className={styles.columns}>
+          {comparison?.runs.map((lookup, i) => (
+            <DhtComparisonColumn
+              key={lookup.name}
+              lookup={lookup}
+              step={step}
+              fail={comparison.networks.fail}
+              means={means?.[i]}
+            />
+          ))}
+        </div>
+      )}
+      <DhtComparisonControls state={state} comparison={comparison} onChange={set}>
+        <label>
+          <input type="checkbox" checked={asTable} onChange={() => setAsTable(!asTable)} />
+          Table view
+        </label>
+      </DhtComparisonControls>
+      {comparison && (
+        <DhtComparisonTimeline comparison={comparison} step={step} onGo={go}>
+          {step === comparison.end && <DhtCompareSuggestion state={state} onChange={set} />}
+        </DhtComparisonTimeline>
+      )}
+    </div>
+  )
+}
+
+/**
+ * Builds the five networks and then measures their means, in short time slices. Changing an argument cancels the work.
+ * `share` is the progress of the build, from 0 to 1.
+ */
+function useDhtNetworks(
+  nodes: number,
+  fail: number,
+): { networks?: DhtNetworks; means?: readonly DhtMeanMetrics[]; share: number } {
+  const [done, setDone] = useState<{ networks: DhtNetworks; means?: readonly DhtMeanMetrics[] }>()
+  const [share, setShare] = useState(0)
+  useEffect(() => {
+    return runCancelable(async (cancelled) => {
+      const networks = await buildDhtNetworks(nodes, fail, createYieldToEventLoop({ progress: setShare, cancelled }))
+      if (cancelled()) return
+      setDone({ networks })
+      setShare(0)
+      const means = await measureDhtMeanMetrics(networks, createYieldToEventLoop({ progress: () => {}, cancelled }))
+      if (!cancelled()) setDone({ networks, means })
+    })
+  }, [nodes, fail])
+  return { ...done, share }
+}

@@ -1,0 +1,96 @@
+import type { ReactNode } from 'react'
+import { useRef } from 'react'
+import { comparedDhtTitle } from '../../../../experiments/overlays/dhtAdapters.ts'
+import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
+import { PlayButton } from '../../../../ui/controls/PlayButton.tsx'
+import { TimelineNavigationButtons } from '../../../../ui/controls/TimelineNavigationButtons.tsx'
+import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { usePagePlayback } from '../../../../ui/page/usePagePlayback.ts'
+import styles from './DhtComparisonTimeline.module.css'
+import type { DhtLookupComparison } from './model/lookupComparison.ts'
+import { getLookupHopsAtStep } from './model/lookupComparison.ts'
+import { formatDhtStepLabel } from './model/narration.ts'
+
+/** Draws the paths of the five lookups above the slider. A step shows a symbol if its node IDs do not fit. */
+function DhtLookupLanes({ comparison, step }: { comparison: DhtLookupComparison; step: number }) {
+  const frame = useRef<HTMLDivElement>(null)
+  const stepWidth = (useElementSize(frame)?.width ?? 0) / comparison.end
+  const positionOf = (at: number) => `${(100 * at) / comparison.end}%`
+  return (
+    <div className={styles.lanes} ref={frame} aria-hidden="true">
+      {comparison.runs.map((lookup) => (
+        <div key={lookup.name}>
+          <em>{comparedDhtTitle(lookup.name)}</em>
+          <hr style={{ width: positionOf(lookup.end) }} />
+          <hr style={{ width: positionOf(Math.min(step, lookup.end)) }} data-when="past" />
+          {Array.from({ length: lookup.end + 1 }, (_, at) => {
+            const label = formatDhtStepLabel(lookup, at)
+            const symbol =
+              at === lookup.end
+                ? '|'
+                : getLookupHopsAtStep(lookup, at)
+                    .map(({ isUnanswered }) => (isUnanswered ? '×' : '•'))
+                    .join('')
+            return (
+              <span
+                key={at}
+                style={{ left: positionOf(at) }}
+                data-when={at < step ? 'past' : at === step ? 'now' : undefined}
+              >
+                {at === 0 || estimateTextWidth(label, 13) + 8 < stepWidth ? label : symbol}
+              </span>
+            )
+          })}
+        </div>
+      ))}
+    </div>
+  )
+}
+
+/** How long playback shows each step. */
+const STEP_DURATION_ms = 1100
+
+/** The playback controls and the slider, which move all five lookups together. */
+export function DhtComparisonTimeline({
+  comparison,
+  step,
+  onGo,
+  children,
+}: {
+  comparison: DhtLookupComparison
+  step: number
+  onGo(step: number): void
+  children: ReactNode
+}) {
+  const stops = Array.from({ length: comparison.end + 1 }, (_, i) => i)
+  const milestones = stops.filter((stop) => comparison.runs.some(({ end }) => end === stop))
+  const { moves, playing, goTo } = usePagePlayback(
+    { stops, milestones, now: step, last: comparison.end },
+    STEP_DURATION_ms,
+    onGo,
+  )
+  return (
+    <section className={styles.bar} aria-label="Timeline" data-aside>
+      <div className={styles.moves}>
+        <p>
+          <b>Step {step}</b> of {comparison.end}
+        </p>
+        <TimelineNavigationButtons moves={moves} milestone="answer">
+          <PlayButton playing={playing} onClick={moves.play} />
+        </TimelineNavigationButtons>
+      </div>
+      <div className={styles.track}>
+        <DhtLookupLanes comparison={comparison} step={step} />
+        <input
+          type="range"
+          aria-label="Step"
+          aria-valuetext={`${step} of ${comparison.end}`}
+          max={comparison.end}
+          value={step}
+          onChange={({ target }) => goTo(target.valueAsNumber)}
+        />
+      </div>
+      {children}
+    </section>
+  )
+}

@@ -1,0 +1,184 @@
+import { useMemo, useRef, useState } from 'react'
+import { truncateLabel } from '../../../../scene/graphics/fitText.ts'
+import { Button } from '../../../../ui/controls/Button.tsx'
+import { measureTextWidth } from '../../../../ui/dom/measureText.ts'
+import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { useFontsLoaded } from '../../../../ui/hooks/useFontsLoaded.ts'
+import { InvariantStatusIcon } from '../../../../ui/invariants/InvariantStatusIcon.tsx'
+import { CLIENT_COLUMN_WIDTH, OperationHistoryFigure } from '../../history/HistoryFigure.tsx'
+import { layOutKeyHistory, selectVisibleOperations } from '../../history/historyShapes.ts'
+import { maxIntervalsInWidth } from '../../history/intervalLayout.ts'
+import styles from './LinearizabilityCheckPage.module.css'
+import { useLinearizabilityCheck } from './useLinearizabilityCheck.ts'
+import type { UserHistory } from './userHistoryUrl.ts'
+import {
+  buildUserHistoryShapes,
+  type CheckedKeyHistory,
+  describeUserOperation,
+  explainWhyKeyNotLinearizable,
+} from './userOperations.ts'
+
+/** Checks a user's history, and shows the verdict and a figure for the selected key. */
+export function UserHistoryVerdictPanel({ own }: { own: UserHistory }) {
+  const { checkState, cancel, retry } = useLinearizabilityCheck(own)
+  const [chosen, choose] = useState(0)
+  switch (checkState.kind) {
+    case 'working':
+      return (
+        <section className={styles.working}>
+          <p role="status">Checking {own.name}…</p>
+          <progress max={1} value={checkState.share} aria-label="Progress of the check" />
+          <Button onClick={cancel}>Cancel</Button>
+        </section>
+      )
+    case 'cancelled':
+      return (
+        <section className={styles.working}>
+          <p role="status">The check of {own.name} was canceled.</p>
+          <Button onClick={retry}>Check again</Button>
+        </section>
+      )
+    case 'failed':
+      return (
+        <section role="alert">
+          <h2>Cannot check {own.name}</h2>
+          <p>{checkState.why}.</p>
+        </section>
+      )
+    case 'refused':
+      return (
+        <section role="alert">
+          <h2>{own.name} is not a valid history</h2>
+          {checkState.lines.map((line) => (
+            <p key={line}>{line}</p>
+          ))}
+          {checkState.more > 0 && <p>… and {checkState.more} more</p>}
+        </section>
+      )
+  }
+  const { count, histories } = checkState
+  const history = histories[chosen]
+  if (history === undefined) return <p className={styles.narration}>{own.name} has no operations.</p>
+  return (
+    <>
+      <VerdictSummary name={own.name} count={count} histories={histories} />
+      {histories.length > 1 && (
+        <label className={styles.initial}>
+          <span>Key</span>
+          <select value={chosen} onChange={(event) => choose(Number(event.target.value))}>
+            {histories.map(({ key, verdict }, i) => (
+              <option key={key} value={i}>
+                {truncateLabel(key, 40)}
+                {verdict.linearizable === false ? ': not linearizable' : verdict.linearizable ? '' : ': undecided'}
+              </option>
+            ))}
+          </select>
+        </label>
+      )}
+      <KeyHistoryView key={chosen} history={history} />
+    </>
+  )
+}
+
+function VerdictSummary({
+  name,
+  count,
+  histories,
+}: {
+  name: string
+  count: number
+  histories: readonly CheckedKeyHistory[]
+}) {
+  const first = (histories[0] as CheckedKeyHistory).verdict.linearizable
+  const broken = histories.filter(({ verdict }) => verdict.linearizable === false).length
+  const keys = histories.length === 1 ? '' : ` on ${histories.length.toLocaleString('en')} keys`
+  return (
+    <section className={styles.verdict} data-linearizable={String(first)} aria-live="polite">
+      <h2>
+        <InvariantStatusIcon state={first === null ? 'pending' : first ? 'holds' : 'violated'} />
+        {first === null ? 'Undecided' : first ? 'Linearizable' : 'Not linearizable'}
+      </h2>
+      <p>
+        {name}: {count.toLocaleString('en')} {count === 1 ? 'operation' : 'operations'}
+        {keys}
+        {broken > 0 && histories.length > 1 && `. Keys that are not linearizable: ${broken.toLocaleString('en')}`}
+      </p>
+    </section>
+  )
+}
+
+/** The font of the label above an interval, and the label's horizontal padding. */
+const FONT = '600 13px "JetBrains Mono"'
+const LABEL_PADDING = 10
+
+/** The number of operations that the Earlier and Later buttons move by. */
+const PAGE_SIZE = 40
+
+function KeyHistoryView({ history }: { history: CheckedKeyHistory }) {
+  const { key, operations, verdict } = history
+  const broken = verdict.linearizable === false ? operations.findLastIndex(({ call }) => call <= verdict.since) : 0
+  const [at, goTo] = useState(broken)
+  const [selected, select] = useState<number>()
+  const box = useRef<HTMLDivElement>(null)
+  const available = Math.max(0, (useElementSize(box)?.width ?? 0) - CLIENT_COLUMN_WIDTH)
+  const fontsReady = useFontsLoaded()
+  const shapes = useMemo(() => {
+    const near = selectVisibleOperations(operations, verdict, operations[at]?.call ?? 0, maxIntervalsInWidth(available))
+    const ids = new Set(near.map(({ id }) => id))
+    const drawn = operations.filter(({ id }) => ids.has(id))
+    const layout = layOutKeyHistory(
+      drawn,
+      available,
+      (text) => measureTextWidth(text, FONT, fontsReady) + LABEL_PADDING,
+    )
+    return buildUserHistoryShapes(drawn, layout, verdict)
+  }, [operations, verdict, at, available, fontsReady])
+  const listed = new Set(verdict.linearizable === false ? verdict.violation : [])
+  if (selected !== undefined) listed.add(selected)
+  return (
+    <section aria-label={`History of ${key}`}>
+      <p className={styles.narration}>
+        {verdict.linearizable === false
+          ? explainWhyKeyNotLinearizable(history)
+          : verdict.linearizable
+            ? 'If the operations take effect in the numbered order, every read returns the latest write.'
+            : `The check stopped without a result after ${verdict.bound.toLocaleString('en')} search states. The command-line tool has a higher limit.`}
+      </p>
+      <div ref={box} className={styles.figure}>
+        <OperationHistoryFigure
+          marks={shapes}
+          available={available}
+          label={`History of ${key}`}
+          selected={selected}
+          onSelect={(id) => select(id === selected ? undefined : id)}
+          onPoint={() => {}}
+        />
+      </div>
+      {shapes.operations.length < operations.length && (
+        <div className={styles.buttons}>
+          <span>
+            Showing {shapes.operations.length} of {operations.length.toLocaleString('en')} operations.
+          </span>
+          <Button disabled={at === 0} onClick={() => goTo(Math.max(0, at - PAGE_SIZE))}>
+            Earlier
+          </Button>
+          <Button
+            disabled={at >= operations.length - 1}
+            onClick={() => goTo(Math.min(operations.length - 1, at + PAGE_SIZE))}
+          >
+            Later
+          </Button>
+        </div>
+      )}
+      <ul className={styles.list}>
+        {operations
+          .filter(({ id }) => listed.has(id))
+          .map((operation) => (
+            <li key={operation.id} data-line={operation.source.line}>
+              {describeUserOperation(operation)}
+            </li>
+          ))}
+      </ul>
+    </section>
+  )
+}

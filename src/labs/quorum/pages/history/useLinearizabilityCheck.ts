@@ -1,0 +1,35 @@
+import { useMemo, useState } from 'react'
+import { useWorkerTask } from '../../../../ui/hooks/useWorkerTask.ts'
+import type { checkUserHistory, LinearizabilityCheckInput, LinearizabilityCheckResult } from './checkUserHistory.ts'
+
+type HistoryCheckState =
+  | LinearizabilityCheckResult
+  | { readonly kind: 'working'; readonly share: number }
+  | { readonly kind: 'cancelled' }
+  | { readonly kind: 'failed'; readonly why: string }
+
+const INITIAL_STATE: HistoryCheckState = { kind: 'working', share: 0 }
+const LOAD_ERROR = 'The checker could not be loaded. Check your network connection'
+
+const createWorker = () => new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })
+
+/** Checks a history in a worker, so that the page stays responsive even for a large history. */
+export function useLinearizabilityCheck({ text, initial }: LinearizabilityCheckInput) {
+  const [checkState, setCheckState] = useState(INITIAL_STATE)
+  const [attempt, setAttempt] = useState(1)
+  // Each attempt is a new request, which starts a new worker.
+  const request = useMemo(() => ({ text, initial, attempt }), [text, initial, attempt])
+  useWorkerTask<typeof checkUserHistory>(createWorker, checkState.kind === 'cancelled' ? undefined : request, {
+    onProgress: (share) => setCheckState({ kind: 'working', share }),
+    onResult: setCheckState,
+    onError: (message) => setCheckState({ kind: 'failed', why: message || LOAD_ERROR }),
+  })
+  return {
+    checkState,
+    cancel: () => setCheckState({ kind: 'cancelled' }),
+    retry: () => {
+      setCheckState(INITIAL_STATE)
+      setAttempt(attempt + 1)
+    },
+  }
+}

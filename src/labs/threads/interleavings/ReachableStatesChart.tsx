@@ -1,0 +1,46 @@
+import { memo } from 'react'
+import type { InterleavingSummary } from '../../../engine/checker/interleavings.ts'
+import { crossPath } from '../../../scene/graphics/geometry.ts'
+import styles from './InterleavingList.module.css'
+
+const [WIDTH, HEIGHT, MARGIN, PITCH] = [340, 170, 10, 6]
+const MAX_DOTS_PER_COLUMN = 27
+
+/** Draws all reachable states as dots, in columns by the smallest number of lines needed to reach them. */
+export const ReachableStatesChart = memo(function StateDots({ all: { levels, states } }: { all: InterleavingSummary }) {
+  const statesPerDot = Math.ceil(Math.max(...levels.map((level) => level.states)) / MAX_DOTS_PER_COLUMN)
+  const xOf = (level: number) => MARGIN + (level * (WIDTH - 2 * MARGIN)) / Math.max(1, levels.length - 1)
+  const dots = levels.flatMap((level, i) => {
+    const count = Math.ceil(level.states / statesPerDot)
+    return Array.from(
+      { length: count },
+      (_, dot) => `M${xOf(i).toFixed(1)} ${HEIGHT / 2 + (dot - (count - 1) / 2) * PITCH}h0`,
+    )
+  })
+  const wrong = levels.reduce((sum, level) => sum + level.wrong, 0)
+  return (
+    <figure className={styles.dots}>
+      <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden="true">
+        <path className={styles.states} d={dots.join('')} />
+        {levels.map(
+          (level, i) =>
+            level.wrong > 0 && (
+              <g key={i} className={styles.end}>
+                <circle cx={xOf(i)} cy={HEIGHT / 2} r={8} />
+                <path d={crossPath({ x: xOf(i), y: HEIGHT / 2 }, 3)} />
+              </g>
+            ),
+        )}
+      </svg>
+      <figcaption>
+        {states.toLocaleString('en')} reachable states{statesPerDot > 1 && ` (${statesPerDot} per dot)`}, from the start
+        (left) to {levels.length - 1} executed lines (right).{' '}
+        {wrong === 0
+          ? 'No final state is incorrect.'
+          : wrong === 1
+            ? 'One final state is incorrect.'
+            : `${wrong} final states are incorrect.`}
+      </figcaption>
+    </figure>
+  )
+})

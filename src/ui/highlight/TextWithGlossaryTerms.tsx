@@ -1,0 +1,22 @@
+import { use } from 'react'
+import { type Glossary, splitAtGlossaryTerms } from '../../scene/glossary/terms.ts'
+import { isEmbedded } from '../../store/embedded.ts'
+import { TimelineLaneProviderContext } from '../narration/useNodeChipStyle.ts'
+
+/** Returns the current lab's glossary. It is empty in an embed and on pages without a lab. */
+export function useLabGlossary(): Glossary {
+  return { glossary: {}, ...(isEmbedded ? undefined : use(TimelineLaneProviderContext)) }.glossary
+}
+
+/** Renders a text and marks the lab's glossary terms in it, so that hovering shows their definitions. */
+export function TextWithGlossaryTerms({ text }: { text: string }) {
+  return splitAtGlossaryTerms(text, useLabGlossary()).map((piece, i) =>
+    piece.term === undefined ? (
+      piece.text
+    ) : (
+      <dfn key={i} data-term={piece.term}>
+        {piece.text}
+      </dfn>
+    ),
+  )
+}

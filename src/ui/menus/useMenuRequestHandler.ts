@@ -1,0 +1,19 @@
+import { useEffect, useRef } from 'react'
+import { type RequestToOpenMenu, sendRequestToOpenMenu, useRequestToOpenMenu } from '../../store/menuRequest.ts'
+
+/** Time for the page to draw the step first, because a menu opens next to its node or message. */
+const LAYOUT_DELAY_ms = 80
+
+/** Passes each request for a menu to `open`, which returns whether it has opened the menu. */
+export function useMenuRequestHandler(open: (request: RequestToOpenMenu) => boolean): void {
+  const request = useRequestToOpenMenu((state) => state.request)
+  const latest = useRef(open)
+  useEffect(() => {
+    latest.current = open
+  })
+  useEffect(() => {
+    if (request === undefined) return
+    const timer = setTimeout(() => latest.current(request) && sendRequestToOpenMenu(undefined), LAYOUT_DELAY_ms)
+    return () => clearTimeout(timer)
+  }, [request])
+}

@@ -1,0 +1,173 @@
+import { type MouseEvent, useCallback, useLayoutEffect, useRef } from 'react'
+import type { MessageId } from '../../engine/kernel/instruction.ts'
+import { crossPath, easeInOut, ORIGIN_POINT } from '../../scene/graphics/geometry.ts'
+import {
+  type DrawnMessage,
+  MESSAGE_LABEL_DIMENSIONS,
+  messageRect,
+  showsLostIconBeforeLabel,
+} from '../../scene/graphics/messagePlacement.ts'
+import { pointOnTravelPath, type TravelPath, travelPathToSvg } from '../../scene/graphics/travelPath.ts'
+import { currentStepAnimation, onStepAnimation, type StepAnimation } from '../../store/player/stepAnimation.ts'
+import { useView } from '../../store/view.ts'
+import { FeatureSlot } from '../slots.tsx'
+import styles from './AnimatedMessagesLayer.module.css'
+
+/**
+ * Draws the messages in flight. Only this component animates them: a capsule's position is a function of the
+ * animation's progress and is written to the DOM on every animation frame, outside React.
+ */
+export function AnimatedMessagesLayer({
+  messages,
+  zoom,
+  onOpen,
+}: {
+  messages: readonly DrawnMessage<TravelPath>[]
+  zoom: number
+  /** Called when the user opens a message's menu. */
+  onOpen(id: MessageId, at: { x: number; y: number }): void
+}) {
+  return (
+    <g>
+      {/* Draw all paths first, so that no path crosses the label of another message. */}
+      {messages.map((message) => (
+        // The key remounts the path when the message is lost, because it then has no remaining path and no arrowhead.
+        <MessagePath key={`${message.id} ${message.tone === 'lost'}`} message={message} zoom={zoom} />
+      ))}
+      {messages.map((message) => (
+        <MessageCapsule key={message.id} message={message} zoom={zoom} onOpen={onOpen} />
+      ))}
+    </g>
+  )
+}
+
+/** Calls `write` with the message's position along its curve, immediately and whenever the message moves. */
+function useMessagePosition(message: DrawnMessage<TravelPath>, write: (t: number) => void): void {
+  useLayoutEffect(() => {
+    const update = (motion: StepAnimation) => write(positionOf(message, motion))
+    update(currentStepAnimation())
+    return onStepAnimation(update)
+  }, [message, write])
+}
+
+/** The stroke width of a message's path for each tone, in pixels before zoom. */
+const PATH_WIDTH = { told: 3.5, next: 2.25, waiting: 1.5, lost: 2 } as const
+/** The path of a data message is this many times thicker. */
+const DATA_WIDTH_FACTOR = 1.7
+
+/**
+ * Draws a message's path: solid behind the message and dotted ahead of it. A lost message leaves a dashed path up to
+ * the point where it was lost.
+ */
+function MessagePath({ message, zoom }: { message: DrawnMessage<TravelPath>; zoom: number }) {
+  const tail = useRef<SVGPathElement>(null)
+  const ahead = useRef<SVGPathElement>(null)
+  const { curve, tone, small, isData, lostAtReceiver } = message
+  useMessagePosition(
+    message,
+    useCallback(
+      (t) => {
+        tail.current?.setAttribute('d', travelPathToSvg(curve, 0, lostAtReceiver ? 1 : t))
+        ahead.current?.setAttribute('d', travelPathToSvg(curve, t, 1))
+      },
+      [curve, lostAtReceiver],
+    ),
+  )
+  const width = PATH_WIDTH[tone] * zoom * (isData ? DATA_WIDTH_FACTOR : 1)
+  const head = tone === 'waiting' ? 'head-waiting' : 'head-message'
+  return (
+    <g className={`${styles[tone]} ${small ? styles.small : ''}`} data-sent-now={message.sentNow}>
+      <path ref={tail} className={styles.tail} strokeWidth={width} />
+      <path
+        ref={ahead}
+        className={styles.ahead}
+        strokeWidth={width}
+        markerEnd={tone === 'lost' || small ? undefined : `url(#${head})`}
+      />
+      {lostAtReceiver && (
+        <path className={styles.cross} strokeWidth={2.5 * zoom} d={crossPath(pointOnTravelPath(curve, 1), 6 * zoom)} />
+      )}
+    </g>
+  )
+}
+
+function MessageCapsule({
+  message,
+  zoom,
+  onOpen,
+}: {
+  message: DrawnMessage<TravelPath>
+  zoom: number
+  onOpen(id: MessageId, at: { x: number; y: number }): void
+}) {
+  const capsule = useRef<SVGGElement>(null)
+  const hovered = useView((view) => view.hoveredMessage === message.id || view.markedMessages.has(message.id))
+  const hoverMessage = useView((view) => view.hoverMessage)
+  const { curve, tone, small } = message
+  const label = showsLostIconBeforeLabel(message) ? `✕ ${message.label}` : message.label
+  useMessagePosition(
+    message,
+    useCallback(
+      (t) => {
+        const { x, y } = pointOnTravelPath(curve, t)
+        capsule.current?.setAttribute('transform', `translate(${x} ${y})`)
+      },
+      [curve],
+    ),
+  )
+  const { width, height } = messageRect(message, zoom, 0, ORIGIN_POINT)
+  const open = (event: MouseEvent) => {
+    event.preventDefault()
+    event.stopPropagation()
+    onOpen(message.id, { x: event.clientX, y: event.clientY })
+  }
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: keyboard users reach messages through the list beside the figure
+    <g
+      ref={capsule}
+      className={`${styles.message} ${styles[tone]} ${small ? styles.small : ''} ${hovered ? styles.hovered : ''}`}
+      data-message={message.id}
+      data-tone={tone}
+      data-sent-now={message.sentNow}
+      onClick={open}
+      onContextMenu={open}
+      onPointerEnter={() => hoverMessage(message.id)}
+      onPointerLeave={() => hoverMessage(undefined)}
+    >
+      <rect
+        className={styles.target}
+        x={-width / 2 - 6}
+        y={small ? -12 : -22}
+        width={width + 12}
+        height={small ? 24 : 44}
+        rx={small ? 12 : 22}
+      />
+      {message.isData && !small ? (
+        <path className={styles.capsule} d={sheetPath(width, height)} />
+      ) : (
+        <rect className={styles.capsule} x={-width / 2} y={-height / 2} width={width} height={height} rx={height / 2} />
+      )}
+      {small ? (
+        <title>{label}</title>
+      ) : (
+        <text className={styles.label} fontSize={MESSAGE_LABEL_DIMENSIONS.fontSize * zoom} dy="0.34em">
+          {label}
+        </text>
+      )}
+      <FeatureSlot name="MessageBadge" message={message.id} x={-width / 2 - 8 * zoom} y={-height / 2} zoom={zoom} />
+    </g>
+  )
+}
+
+/** Returns the SVG path of a sheet with a clipped corner, centered on the origin. Data blocks have the same shape. */
+function sheetPath(width: number, height: number): string {
+  const cut = height / 3
+  return `M${-width / 2} ${-height / 2}h${width - cut}l${cut} ${cut}v${height - cut}h${-width}z`
+}
+
+function positionOf({ rest, arrives, sentNow }: DrawnMessage<TravelPath>, { phase, progress }: StepAnimation): number {
+  if (phase === 'landing' && arrives) return rest + (1 - rest) * easeInOut(progress)
+  if (phase === 'changing' && sentNow) return 0
+  if (phase === 'settingOut' && sentNow) return rest * easeInOut(progress)
+  return rest
+}

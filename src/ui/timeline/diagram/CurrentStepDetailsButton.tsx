@@ -1,0 +1,61 @@
+import { type KeyboardEvent, useEffect, useState } from 'react'
+import type { DiagramHoverTarget } from '../../../scene/timeline/spaceTimeLayout.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
+import styles from '../TimelinePlot.module.css'
+
+/**
+ * Gives keyboard access to the diagram's tooltips. While the button has the focus, the tooltip describes the current
+ * step, and the up and down arrows cycle through the messages in flight. The button is at the top of the playhead and
+ * is visible only while focused.
+ */
+export function CurrentStepDetailsButton({
+  opened,
+  x,
+  tipId,
+  onTargetChange,
+}: {
+  opened: LoadedRun
+  x: number
+  tipId: string
+  onTargetChange: (target: DiagramHoverTarget | undefined) => void
+}) {
+  const { cursor, frame } = opened
+  const [focused, setFocused] = useState(false)
+  const [chosen, setChosen] = useState(0)
+  const targets: DiagramHoverTarget[] = [
+    ...(cursor > 0 ? [{ event: cursor }] : []),
+    ...frame.inFlight.map(({ id }) => ({ message: id })),
+  ]
+  const target = targets[Math.min(chosen, targets.length - 1)]
+  const key = target && JSON.stringify(target)
+  // Update the tooltip when the user steps with the page's shortcuts.
+  useEffect(() => {
+    if (focused) onTargetChange(key === undefined ? undefined : (JSON.parse(key) as DiagramHoverTarget))
+  }, [focused, key, onTargetChange])
+  const onKeyDown = (event: KeyboardEvent) => {
+    const by = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
+    if (by === 0) return
+    event.preventDefault()
+    event.stopPropagation()
+    setChosen((chosen + by + targets.length) % Math.max(1, targets.length))
+  }
+  return (
+    <button
+      type="button"
+      className={styles.probe}
+      style={{ left: x }}
+      aria-label="Details of this step"
+      aria-describedby={focused ? tipId : undefined}
+      onFocus={() => {
+        setChosen(0)
+        setFocused(true)
+      }}
+      onBlur={() => {
+        setFocused(false)
+        onTargetChange(undefined)
+      }}
+      onClick={() => setChosen((chosen + 1) % Math.max(1, targets.length))}
+      onKeyDown={onKeyDown}
+    />
+  )
+}

@@ -1,0 +1,33 @@
+import { stripHeadlineMarkup } from '../../../scene/keyStepClaims.ts'
+import styles from './KeyStepDotsTrack.module.css'
+
+/** Shows the key steps as evenly spaced dots, with a counter such as "3 of 8". */
+export function KeyStepDotsTrack({
+  claims,
+  currentIndex,
+  onSelect,
+}: {
+  claims: readonly string[]
+  currentIndex: number
+  onSelect(beat: number): void
+}) {
+  return (
+    <div className={styles.track}>
+      <ol>
+        {claims.map((claim, i) => (
+          <li key={i} data-tense={i < currentIndex ? 'past' : i === currentIndex ? 'now' : 'future'}>
+            <button
+              type="button"
+              aria-label={`Go to key step ${i + 1}${i <= currentIndex ? `: ${stripHeadlineMarkup(claim)}` : ''}`}
+              aria-current={i === currentIndex ? 'step' : undefined}
+              onClick={() => onSelect(i)}
+            />
+          </li>
+        ))}
+      </ol>
+      <span>
+        {currentIndex + 1} of {claims.length}
+      </span>
+    </div>
+  )
+}

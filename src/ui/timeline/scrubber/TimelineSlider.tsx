@@ -1,0 +1,131 @@
+import { GitBranch } from 'lucide-react'
+import { type ReactNode, type RefObject, useRef } from 'react'
+import { formatStepNumber } from '../../../scene/stepNumber.ts'
+import type { ForkPoint } from '../../../scene/timeline/forks.ts'
+import type { PlacedMilestone } from '../../../scene/timeline/milestoneLayout.ts'
+import type { StepAxis } from '../../../scene/timeline/stepAxis.ts'
+import type { ViolationRange } from '../../../scene/timeline/violationRanges.ts'
+import { usePlayer } from '../../../store/player/player.ts'
+import { currentStepAnimation } from '../../../store/player/stepAnimation.ts'
+import type { LoadedRun } from '../../../store/session/openRun.ts'
+import { AccessibleTimelineSlider } from './AccessibleTimelineSlider.tsx'
+import { getFractionalStepOfPlayhead, getSliderThumbPosition, usePlayheadAnimation } from './playhead.ts'
+import styles from './TimelineSlider.module.css'
+import { type TimelineSliderSizes, TimelineSliderTrack } from './TimelineSliderTrack.tsx'
+import { useTimelineSliderDrag } from './useTimelineSliderDrag.ts'
+
+/** The vertical positions of the scrubber's parts, in pixels from the top of the drawing. */
+export interface TimelineSliderRows {
+  readonly trackY: number
+  /** The top of the area that receives pointer events. */
+  readonly dragAreaTop: number
+  /** The top of the playhead's line. If undefined, no line is drawn. */
+  readonly lineTop: number | undefined
+}
+
+/**
+ * A track with a draggable thumb, ticks and milestones. `children` is drawn behind the playhead on the same axis, and
+ * `surface` is placed on top of the drawing.
+ */
+export function TimelineSlider({
+  opened,
+  axis,
+  rows,
+  sizes,
+  milestones,
+  forks,
+  violations,
+  origin,
+  onDragging,
+  children,
+  surface,
+}: {
+  opened: LoadedRun
+  axis: StepAxis
+  rows: TimelineSliderRows
+  sizes: TimelineSliderSizes
+  milestones: readonly PlacedMilestone[]
+  forks: readonly ForkPoint[]
+  violations: readonly ViolationRange[]
+  /** The element whose left edge is the start of the axis. */
+  origin: RefObject<HTMLElement | null>
+  onDragging: (on: boolean) => void
+  children?: ReactNode
+  surface?: ReactNode
+}) {
+  const { cursor } = opened
+  const { seek } = usePlayer.getState()
+  const { trackY, lineTop } = rows
+  const thumb = useRef<SVGGElement>(null)
+  const numberOf = (step: number) => formatStepNumber(opened.recording, step)
+  const playhead = getSliderThumbPosition(opened, axis)
+  usePlayheadAnimation(playhead, (x) => thumb.current?.setAttribute('transform', `translate(${x.toFixed(1)} 0)`))
+  const drag = useTimelineSliderDrag(
+    origin,
+    axis,
+    cursor,
+    axis.x(getFractionalStepOfPlayhead(playhead, currentStepAnimation())),
+    onDragging,
+  )
+  return (
+    <>
+      <AccessibleTimelineSlider opened={opened} />
+      <svg className={styles.drawing} width="100%" height="100%" aria-hidden="true">
+        <TimelineSliderTrack
+          playhead={playhead}
+          y={trackY}
+          sizes={sizes}
+          milestones={milestones}
+          violations={violations}
+          end={opened.recording.complete ? opened.length : undefined}
+          showTicks={lineTop !== undefined}
+        />
+        {children}
+        <g ref={thumb} className={styles.playhead}>
+          {lineTop !== undefined && <path className={styles.line} d={`M0 ${lineTop}V${trackY}`} />}
+          <circle className={styles.focus} cy={trackY} r={sizes.thumb + 4} />
+          <circle className={styles.thumb} cy={trackY} r={sizes.thumb} strokeWidth={sizes.thumb * 0.3} />
+        </g>
+      </svg>
+      {surface}
+      <div className={styles.dragArea} style={{ top: rows.dragAreaTop }} data-scrubber {...drag} />
+      {milestones.map(({ step, text, labelX, labelWidth }) =>
+        labelX === undefined ? null : (
+          <button
+            type="button"
+            key={step}
+            className={styles.milestone}
+            dir="auto"
+            style={{ left: labelX, width: labelWidth, top: trackY + 11 }}
+            data-milestone={step}
+            data-tense={step <= cursor ? 'past' : 'future'}
+            aria-current={step === cursor ? 'step' : undefined}
+            title={`Go to “${text}”`}
+            onClick={() => seek(step)}
+          >
+            {text}
+          </button>
+        ),
+      )}
+      {forks.map(({ step, branches }) => (
+        <button
+          type="button"
+          key={step}
+          className={styles.fork}
+          style={{ left: axis.x(step), top: trackY + 6 }}
+          data-fork={step}
+          aria-label={`Go to step ${numberOf(step)}: ${describeFork(branches)}`}
+          title={`Step ${numberOf(step)}: ${describeFork(branches)}`}
+          onClick={() => seek(step)}
+        >
+          <GitBranch size={12} strokeWidth={2.2} aria-hidden="true" />
+        </button>
+      ))}
+    </>
+  )
+}
+
+function describeFork(branches: readonly number[]): string {
+  const names = branches.map((id) => id + 1)
+  return names.length === 1 ? `branch ${names[0]} starts here` : `branches ${names.join(', ')} start here`
+}

@@ -1,0 +1,100 @@
+import { memo, useId, useRef } from 'react'
+import type { PlacedMilestone } from '../../../scene/timeline/milestoneLayout.ts'
+import type { StepAxis } from '../../../scene/timeline/stepAxis.ts'
+import type { ViolationRange } from '../../../scene/timeline/violationRanges.ts'
+import { patternTileAttributes } from '../../dom/patternTile.ts'
+import type { PlayheadPosition } from './playhead.ts'
+import { usePlayheadAnimation } from './playhead.ts'
+import styles from './TimelineSlider.module.css'
+
+/** The track's height and the radii of its dots and its thumb, in pixels. */
+export interface TimelineSliderSizes {
+  readonly height: number
+  readonly dot: number
+  readonly thumb: number
+}
+
+interface Props {
+  playhead: PlayheadPosition
+  y: number
+  sizes: TimelineSliderSizes
+  milestones: readonly PlacedMilestone[]
+  violations: readonly ViolationRange[]
+  /** The last step of a complete run. Its mark is square. */
+  end: number | undefined
+  showTicks: boolean
+}
+
+/** Draws the track behind the scrubber's thumb, with its ticks, milestones and invariant violations. */
+export function TimelineSliderTrack({ playhead, y, sizes, milestones, violations, end, showTicks }: Props) {
+  const { axis, cursor } = playhead
+  const fill = useRef<SVGRectElement>(null)
+  usePlayheadAnimation(playhead, (x) =>
+    fill.current?.setAttribute('width', Math.max(0, Math.min(axis.width, x)).toFixed(1)),
+  )
+  const top = y - sizes.height / 2
+  return (
+    <g>
+      <rect className={styles.track} y={top} width={axis.width} height={sizes.height} rx={sizes.height / 2} />
+      <rect ref={fill} className={styles.filled} y={top} height={sizes.height} rx={sizes.height / 2} />
+      <Violations axis={axis} y={top + sizes.height + 1.5} violations={violations} />
+      {showTicks && <Ticks axis={axis} y={y + 6} />}
+      {milestones.map(({ step, x }) => (
+        <rect
+          key={step}
+          className={styles.dot}
+          data-tense={step <= cursor ? 'past' : 'future'}
+          data-step={step}
+          x={x - sizes.dot}
+          y={y - sizes.dot}
+          width={2 * sizes.dot}
+          height={2 * sizes.dot}
+          rx={step === end ? 2 : sizes.dot}
+        />
+      ))}
+    </g>
+  )
+}
+
+/** Ticks that are closer than this many pixels would merge into a gray band. */
+const MIN_TICK_GAP = 5
+
+const Ticks = memo(function Ticks({ axis, y }: { axis: StepAxis; y: number }) {
+  const every = Math.ceil(MIN_TICK_GAP / Math.max(0.01, axis.spacing))
+  return (
+    <path
+      className={styles.ticks}
+      d={axis
+        .ticks(every)
+        .map((x) => `M${x.toFixed(1)} ${y}v3`)
+        .join('')}
+    />
+  )
+})
+
+type ViolationsProps = Pick<Props, 'y' | 'violations'> & { axis: StepAxis }
+
+const Violations = memo(function Violations({ axis, y, violations }: ViolationsProps) {
+  const hatch = useId()
+  if (violations.length === 0) return null
+  return (
+    <>
+      <pattern id={hatch} {...patternTileAttributes(5)} patternTransform="rotate(45)">
+        <rect width="5" height="5" fill="var(--fail-tint)" />
+        <rect width="2.4" height="5" fill="var(--fail)" />
+      </pattern>
+      {violations.map(({ from, to }) => (
+        // A violating state lasts until the next step, so its marker extends to that step.
+        <rect
+          key={from}
+          data-violation={from}
+          x={axis.x(from)}
+          y={y}
+          width={Math.max(4, Math.min(axis.width, axis.x(to + 1)) - axis.x(from))}
+          height={6}
+          fill={`url(#${hatch})`}
+        />
+      ))}
+    </>
+  )
+})

@@ -1,0 +1,26 @@
+import { useMemo, useState } from 'react'
+import { type VisibleStepRange, visibleStepRangeForCursor } from '../../scene/timeline/stepAxis.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
+
+/** Returns the number of steps at which playback stops in a trace, including the end. */
+export function countPlaybackStops(recording: LoadedRun['recording'], length = recording.length): number {
+  return Math.ceil(recording.timelinePositionOf(length))
+}
+
+/**
+ * Returns the window of steps that the axis shows. Its length is counted in playback stops. The window moves when the
+ * cursor nears its end, but not while `frozen`, so that a dragged thumb stays under the pointer.
+ */
+export function useVisibleStepRange(opened: LoadedRun, frozen: boolean): VisibleStepRange {
+  const { recording, length, cursor } = opened
+  const [previous, setPrevious] = useState<VisibleStepRange>()
+  const stops = countPlaybackStops(recording, length)
+  const stopIndex = Math.floor(recording.timelinePositionOf(cursor))
+  const keepsWindow = frozen && previous !== undefined && stopIndex >= previous.first && stopIndex <= previous.last
+  const stopWindow =
+    keepsWindow && previous.last <= stops ? previous : visibleStepRangeForCursor(previous, stopIndex, stops)
+  if (stopWindow !== previous) setPrevious(stopWindow)
+  const first = recording.stopAt(stopWindow.first)
+  const last = stopWindow.last >= stops ? length : recording.stopAt(stopWindow.last)
+  return useMemo(() => ({ first, last }), [first, last])
+}
