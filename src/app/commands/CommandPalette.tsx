@@ -12,15 +12,14 @@ interface Loaded {
   readonly listed: readonly LabWithContents[]
 }
 
-/** The command palette. Its list and the cmdk library are loaded when it first opens. */
-export function CommandPalette({
-  labs,
-  commands,
-}: {
+interface CommandPaletteProps {
   labs: readonly Lab[]
   /** The commands of the current lab. */
   commands: readonly LabCommand[] | undefined
-}) {
+}
+
+/** The command palette. Its list and the cmdk library are loaded when it first opens. */
+export function CommandPalette({ labs, commands }: CommandPaletteProps) {
   const isOpen = useDialogs(({ open }) => open === 'palette')
   const close = useDialogs((dialogs) => dialogs.close)
   const [loaded, setLoaded] = useState<Loaded>()

@@ -3,17 +3,16 @@ import { InvariantStatusIcon } from '../../ui/invariants/InvariantStatusIcon.tsx
 import styles from './DifferenceTable.module.css'
 import type { ComparedInvariantStatus, FrameDifferences } from './frameDifferences.ts'
 
+interface DifferenceTableProps {
+  differences: FrameDifferences
+  summary: string
+}
+
 /**
  * Lists the differences at the current step. Each row has the name in the middle and each run's value below that run's
  * figure.
  */
-export function DifferenceTable({
-  differences: { checks, values, isPartial },
-  summary,
-}: {
-  differences: FrameDifferences
-  summary: string
-}) {
+export function DifferenceTable({ differences: { checks, values, isPartial }, summary }: DifferenceTableProps) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls
     <section className={styles.differences} aria-label="Differences" tabIndex={0}>

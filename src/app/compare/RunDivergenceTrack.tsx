@@ -9,21 +9,18 @@ const SPREAD = 7
 const HALF_THUMB_WIDTH = 2
 const LABEL_GAP = 7
 
-/**
- * Draws one line where both runs have the same events and two lines where they diverge. Labels below mark the actions
- * that both runs share.
- */
-export function RunDivergenceTrack({
-  pairing,
-  position,
-  revealedUntil,
-  onSeek,
-}: {
+interface RunDivergenceTrackProps {
   pairing: AlignedRunPair
   position: number
   revealedUntil: number
   onSeek(position: number): void
-}) {
+}
+
+/**
+ * Draws one line where both runs have the same events and two lines where they diverge. Labels below mark the actions
+ * that both runs share.
+ */
+export function RunDivergenceTrack({ pairing, position, revealedUntil, onSeek }: RunDivergenceTrackProps) {
   const box = useRef<HTMLDivElement>(null)
   const width = useElementSize(box)?.width ?? 0
   const { length } = pairing.alignment

@@ -7,16 +7,14 @@ import { BranchMenuItems } from '../../ui/timeline/controls/BranchMenuItems.tsx'
 import { formatLinkToRunStart } from './compareUrlState.ts'
 import type { LoadedComparedRun } from './useLoadedComparedRun.ts'
 
-/** Menu items for choosing the run of one side: a branch, an earlier edit or a built-in scenario. */
-export function CompareRunMenuItems({
-  side,
-  other,
-  onChoose,
-}: {
+interface CompareRunMenuItemsProps {
   side: LoadedComparedRun
   other: LoadedComparedRun
   onChoose(path: string | undefined): void
-}) {
+}
+
+/** Menu items for choosing the run of one side: a branch, an earlier edit or a built-in scenario. */
+export function CompareRunMenuItems({ side, other, onChoose }: CompareRunMenuItemsProps) {
   const undoHistory = useStore(mainSession, (session) => session.undoHistory)
   const branched = [side.opened, other.opened].find(({ tree }) => tree.branches.length > 1)
   const edited = snapshotsInUndoHistory(undoHistory).filter(

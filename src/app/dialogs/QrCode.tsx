@@ -14,16 +14,14 @@ export function explainQrUnavailable(link: string | undefined): string | undefin
     : undefined
 }
 
-/** Shows the QR code of a link with a caption, or the reason why there is no code. */
-export function QrCode({
-  link,
-  className = '',
-  children,
-}: {
+interface QrCodeProps {
   link: string | undefined
   className?: string | undefined
   children?: ReactNode
-}) {
+}
+
+/** Shows the QR code of a link with a caption, or the reason why there is no code. */
+export function QrCode({ link, className = '', children }: QrCodeProps) {
   const reason = explainQrUnavailable(link)
   const path = useQrPath(reason === undefined ? link : undefined)
   if (reason !== undefined) return <p>{reason}</p>

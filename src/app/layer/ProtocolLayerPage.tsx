@@ -12,16 +12,14 @@ import styles from './LayerBar.module.css'
 import { ProtocolLayerProvider } from './ProtocolLayerProvider.tsx'
 import type { CurrentProtocolLayer } from './useCurrentProtocolLayer.ts'
 
-/** Shows one layer of a run with the views of that layer's lab. The `lab` and `views` props belong to the whole run. */
-export function ProtocolLayerPage({
-  lab,
-  views: whole,
-  layer,
-}: {
+interface ProtocolLayerPageProps {
   lab: Lab
   views: LabViews
   layer: CurrentProtocolLayer
-}) {
+}
+
+/** Shows one layer of a run with the views of that layer's lab. The `lab` and `views` props belong to the whole run. */
+export function ProtocolLayerPage({ lab, views: whole, layer }: ProtocolLayerPageProps) {
   const { lens, views: own } = layer
   const { views, WholeRunScope: Whole } = useMemo(() => createProtocolLayerViews(lens, own, whole), [lens, own, whole])
   // The button that opened this layer was unmounted, so focus the page. On return, focus that button again.

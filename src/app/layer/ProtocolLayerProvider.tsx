@@ -6,14 +6,13 @@ import { performAction } from '../../store/session/performAction.ts'
 import { mainSession, SessionStoreContext, useSession } from '../../store/session/session.ts'
 import { StackLayerContext } from '../../ui/stage/stackLayerContext.ts'
 
-/** Gives its children a session that holds one layer of the main run. Without a `lens`, they see the whole run. */
-export function ProtocolLayerProvider({
-  lens,
-  children,
-}: {
+interface ProtocolLayerProviderProps {
   lens: ProtocolLayerView | undefined
   children: ReactNode
-}) {
+}
+
+/** Gives its children a session that holds one layer of the main run. Without a `lens`, they see the whole run. */
+export function ProtocolLayerProvider({ lens, children }: ProtocolLayerProviderProps) {
   const layerSession = useMemo(
     () =>
       lens

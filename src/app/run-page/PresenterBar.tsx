@@ -123,14 +123,13 @@ export function KeyStepProgressTrack({ beats, cursor }: { beats: readonly KeySte
   )
 }
 
-/** The scrubber without the diagram and labels. It fills the height of its container. */
-export function CompactTimelineSlider({
-  opened,
-  look = TRACK_SIZES,
-}: {
+interface CompactTimelineSliderProps {
   opened: LoadedRun
   look?: TimelineSliderSizes
-}) {
+}
+
+/** The scrubber without the diagram and labels. It fills the height of its container. */
+export function CompactTimelineSlider({ opened, look = TRACK_SIZES }: CompactTimelineSliderProps) {
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
   const [dragging, setDragging] = useState(false)

@@ -9,19 +9,17 @@ import { performAction } from '../../store/session/performAction.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import styles from './StuckRunNotice.module.css'
 
+interface StuckRunNoticeProps {
+  opened: LoadedRun
+  views: LabViews
+  presenting: boolean
+}
+
 /**
  * At the end of a run, reports any violated invariant or unfinished work, with the reason and a suggested fix. Shows
  * nothing if all work finished. An error in the user's own part of the scenario is shown at every step.
  */
-export function StuckRunNotice({
-  opened,
-  views,
-  presenting,
-}: {
-  opened: LoadedRun
-  views: LabViews
-  presenting: boolean
-}) {
+export function StuckRunNotice({ opened, views, presenting }: StuckRunNoticeProps) {
   const { frame, recording, protocol, tree, branch, cursor } = opened
   const isAtEnd = recording.complete && recording.stopAfter(cursor) <= cursor
   const { scenario } = tree.branch(branch)

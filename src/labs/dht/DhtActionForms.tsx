@@ -18,16 +18,7 @@ import {
 /** With more nodes, the form shows a text field instead of a list. */
 const MAX_NODE_OPTIONS = 256
 
-/** The action forms that every DHT lab offers while it has a live node: look up, join, read, write and crash. */
-export function DhtActionForms({
-  bits,
-  world,
-  live,
-  selected,
-  keys,
-  routingChoice,
-  children,
-}: {
+interface DhtActionFormsProps {
   bits: number
   world: World<unknown>
   /** The live nodes that have joined, in ascending order. */
@@ -42,7 +33,10 @@ export function DhtActionForms({
   routingChoice?: { readonly field: ActionFormField; readonly defaultValue: string }
   /** The lab's own entries in the "More actions" menu. */
   children?: ReactNode
-}) {
+}
+
+/** The action forms that every DHT lab offers while it has a live node: look up, join, read, write and crash. */
+export function DhtActionForms({ bits, world, live, selected, keys, routingChoice, children }: DhtActionFormsProps) {
   const last = 2 ** bits - 1
   const first = selected !== undefined && live.includes(selected) ? selected : live[0]
   // Start from the previous lookup, because users usually repeat it with one change: the key, start node, routing or

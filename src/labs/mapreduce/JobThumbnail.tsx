@@ -81,16 +81,14 @@ function RoundedBox({ box, look }: { box: PixelRect; look: keyof typeof LOOKS })
   return <rect className={`${styles.box} ${LOOKS[look]}`} {...box} rx={look === 'quiet' ? 4 : 8} />
 }
 
-/** Horizontal strokes that represent lines of text. */
-function PlaceholderLines({
-  box,
-  widths,
-  quiet = false,
-}: {
+interface PlaceholderLinesProps {
   box: PixelRect
   widths: readonly number[]
   quiet?: boolean
-}) {
+}
+
+/** Horizontal strokes that represent lines of text. */
+function PlaceholderLines({ box, widths, quiet = false }: PlaceholderLinesProps) {
   return widths.map((width, i) => (
     <path
       key={i}

@@ -8,19 +8,16 @@ import { type ChartModel, formatChartSources } from './chartModel.ts'
 import { exportChartSvg } from './exportChartSvg.tsx'
 import { InteractiveChart, type SelectableChartX } from './InteractiveChart.tsx'
 
-/** A chart with its title, its sources, a table view and an SVG download button. */
-export function ChartPanel({
-  chart,
-  height,
-  fileName,
-  choice,
-}: {
+interface ChartPanelProps {
   chart: ChartModel
   height: number
   /** The name of the downloaded file, without the extension. */
   fileName: string
   choice?: SelectableChartX
-}) {
+}
+
+/** A chart with its title, its sources, a table view and an SVG download button. */
+export function ChartPanel({ chart, height, fileName, choice }: ChartPanelProps) {
   const [asTable, setAsTable] = useState(false)
   const isEmpty = chart.curves.every(({ points }) => points.length === 0)
   return (

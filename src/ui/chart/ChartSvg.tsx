@@ -161,16 +161,14 @@ function CurveShape({
   )
 }
 
-/** Draws the markers of a line. Markers of earlier runs are hollow, and markers of reference curves are transparent. */
-function PointMarkers({
-  curve,
-  points,
-  palette,
-}: {
+interface PointMarkersProps {
   curve: ChartCurve
   points: readonly Pick<PlacedChartPoint, 'x' | 'y'>[]
   palette: ChartPalette
-}) {
+}
+
+/** Draws the markers of a line. Markers of earlier runs are hollow, and markers of reference curves are transparent. */
+function PointMarkers({ curve, points, palette }: PointMarkersProps) {
   const fill = curve.tone === 'reference' ? 'none' : curve.pale ? palette.paper : palette.line[curve.tone]
   return points.map(({ x, y }, i) => (
     <path

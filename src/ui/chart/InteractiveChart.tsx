@@ -27,23 +27,20 @@ export interface SelectableChartX {
   choose(x: number): void
 }
 
+interface InteractiveChartProps {
+  chart: ChartModel
+  height: number
+  small?: boolean
+  choice?: SelectableChartX | undefined
+}
+
 /**
  * A chart that fills the available width. The user inspects or selects values with the pointer or the arrow keys.
  *
  * @param height The height in pixels.
  * @param small Uses the compact style for the sidebar.
  */
-export function InteractiveChart({
-  chart,
-  height,
-  small = false,
-  choice,
-}: {
-  chart: ChartModel
-  height: number
-  small?: boolean
-  choice?: SelectableChartX | undefined
-}) {
+export function InteractiveChart({ chart, height, small = false, choice }: InteractiveChartProps) {
   const box = useRef<HTMLDivElement>(null)
   const width = useElementSize(box)?.width || 640
   const fonts = useFontsLoaded()
@@ -69,18 +66,15 @@ export function InteractiveChart({
   )
 }
 
-/** Shows a vertical line at the nearest data point and a tooltip with the values of the curves there. */
-function ChartCrosshair({
-  chart,
-  layout,
-  width,
-  choice,
-}: {
+interface ChartCrosshairProps {
   chart: ChartModel
   layout: ChartLayout
   width: number
   choice: SelectableChartX | undefined
-}) {
+}
+
+/** Shows a vertical line at the nearest data point and a tooltip with the values of the curves there. */
+function ChartCrosshair({ chart, layout, width, choice }: ChartCrosshairProps) {
   const [at, setAt] = useState<number>()
   const readings = useMemo(() => getChartValuesByX(chart), [chart])
   const { area, x } = layout

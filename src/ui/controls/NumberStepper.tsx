@@ -1,16 +1,7 @@
 import { Minus, Plus } from 'lucide-react'
 import styles from './NumberStepper.module.css'
 
-/** An input for a small integer parameter, with a minus and a plus button. */
-export function NumberStepper({
-  label,
-  title,
-  value,
-  min,
-  max,
-  step = 1,
-  onChange,
-}: {
+interface NumberStepperProps {
   label: string
   title: string
   value: number
@@ -18,7 +9,10 @@ export function NumberStepper({
   max: number
   step?: number
   onChange(value: number): void
-}) {
+}
+
+/** An input for a small integer parameter, with a minus and a plus button. */
+export function NumberStepper({ label, title, value, min, max, step = 1, onChange }: NumberStepperProps) {
   return (
     <fieldset className={styles.parameter} title={title}>
       <legend className="visually-hidden">{title}</legend>

@@ -15,18 +15,16 @@ const FORWARD_BUTTONS = [
   { move: 'toEnd', label: 'Go to end', key: 'End', Icon: SkipForward },
 ] as const
 
-/** The timeline navigation buttons of a page that does not show a run. */
-export function TimelineNavigationButtons({
-  moves,
-  milestone,
-  children,
-}: {
+interface TimelineNavigationButtonsProps {
   moves: PageNavigationHandlers
   /** The noun for a milestone in the "Previous" and "Next" labels, such as `action`. */
   milestone: string
   /** The content between the backward and the forward buttons. */
   children?: ReactNode
-}) {
+}
+
+/** The timeline navigation buttons of a page that does not show a run. */
+export function TimelineNavigationButtons({ moves, milestone, children }: TimelineNavigationButtonsProps) {
   const button = ({ move, label, key, Icon }: (typeof BACKWARD_BUTTONS | typeof FORWARD_BUTTONS)[number]) => {
     const isJump = (['toStart', 'toEnd'] as TimelineNavigationAction[]).includes(move)
     const fullLabel = move.endsWith('Milestone') ? `${label} ${milestone}` : label

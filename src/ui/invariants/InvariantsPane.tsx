@@ -11,6 +11,12 @@ import { InvariantRow, type InvariantRowModel } from './InvariantRow.tsx'
 import { InvariantSummary } from './InvariantSummary.tsx'
 import styles from './InvariantsPane.module.css'
 
+interface InvariantsPaneProps {
+  hidden?: readonly string[] | undefined
+  formatViolation?: (property: string, frame: Frame<unknown>, where: readonly Address[]) => string | undefined
+  explainedBy?: Readonly<Record<string, PaneId>>
+}
+
 /**
  * Lists the invariants with their status at the cursor. Each row links to the step where its invariant was violated or
  * restored.
@@ -20,15 +26,7 @@ import styles from './InvariantsPane.module.css'
  * @param explainedBy Maps an invariant's name to the pane that explains its violation. A click on the row opens that
  * pane.
  */
-export function InvariantsPane({
-  hidden,
-  formatViolation,
-  explainedBy = {},
-}: {
-  hidden?: readonly string[] | undefined
-  formatViolation?: (property: string, frame: Frame<unknown>, where: readonly Address[]) => string | undefined
-  explainedBy?: Readonly<Record<string, PaneId>>
-}) {
+export function InvariantsPane({ hidden, formatViolation, explainedBy = {} }: InvariantsPaneProps) {
   const opened = useSession((session) => session.opened)
   const recording = opened?.recording
   const length = opened?.length ?? 0

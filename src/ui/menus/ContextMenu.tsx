@@ -23,21 +23,17 @@ export function MenuInstruction({ text }: { text: string | undefined }) {
   )
 }
 
-/** A menu that opens at a point on the page, for a shape in a figure. Closing it restores the previous focus. */
-export function ContextMenu({
-  at,
-  title,
-  instruction,
-  items,
-  onClose,
-}: {
+interface ContextMenuProps {
   /** The position in viewport pixels. */
   at: { readonly x: number; readonly y: number }
   title: string
   instruction?: string | undefined
   items: readonly MenuItem[]
   onClose(): void
-}) {
+}
+
+/** A menu that opens at a point on the page, for a shape in a figure. Closing it restores the previous focus. */
+export function ContextMenu({ at, title, instruction, items, onClose }: ContextMenuProps) {
   // An instruction makes the menu so tall that it would flip upward and cover the narration.
   const side = instruction !== undefined && window.innerWidth >= MIN_WIDTH_FOR_SIDE ? 'right' : 'bottom'
   return (

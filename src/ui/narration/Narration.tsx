@@ -33,14 +33,13 @@ export function PageNarration({ sentence, isLive }: { sentence: Sentence; isLive
   )
 }
 
-/** Narration without a live region, for a sentence that never changes or is one of several. */
-export function StaticNarration({
-  sentence,
-  toneOf,
-}: {
+interface StaticNarrationProps {
   sentence: Sentence
   toneOf: (address: Address) => NodeChipStyle
-}) {
+}
+
+/** Narration without a live region, for a sentence that never changes or is one of several. */
+export function StaticNarration({ sentence, toneOf }: StaticNarrationProps) {
   return (
     <p className={classOf(sentence)}>
       <SentenceSegments sentence={sentence} toneOf={toneOf} />
@@ -96,15 +95,13 @@ const truncateCall = (call: string) => truncateLabel(call, MAX_LINE_LENGTH)
 /** Truncates long words such as URLs, which do not fit in a sentence. The screen reader text keeps them in full. */
 const truncateLongWords = (text: string) => text.replaceAll(/(\S{15})\S{2,}?(?=[.,;:]?(?:\s|$))/gu, '$1…')
 
-function Piece({
-  segment,
-  first,
-  toneOf,
-}: {
+interface PieceProps {
   segment: Exclude<SentenceSegment, string>
   first: boolean
   toneOf: (address: Address) => NodeChipStyle
-}) {
+}
+
+function Piece({ segment, first, toneOf }: PieceProps) {
   const { kind, text } = sentenceSegmentToMentionedItem(segment)
   const mention = { 'data-mention': kind, 'data-text': text }
   if ('node' in segment)

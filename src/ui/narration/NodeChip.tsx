@@ -4,14 +4,7 @@ import styles from './NodeChip.module.css'
 /** The style that shows a node's status: joining nodes are dashed, and failed nodes are struck through. */
 export type NodeChipStyle = 'plain' | 'joining' | 'down' | 'faint'
 
-/** Draws a node as a chip inside a sentence, a table or the listing. The selected node has a second ring. */
-export function NodeChip({
-  address,
-  label,
-  tone = 'plain',
-  selected = false,
-  isMention = false,
-}: {
+interface NodeChipProps {
   address: Address
   /** Text to show in place of the address. */
   label?: string | undefined
@@ -19,7 +12,10 @@ export function NodeChip({
   selected?: boolean
   /** Whether the chip is in a sentence, where hovering over it highlights the node. */
   isMention?: boolean
-}) {
+}
+
+/** Draws a node as a chip inside a sentence, a table or the listing. The selected node has a second ring. */
+export function NodeChip({ address, label, tone = 'plain', selected = false, isMention = false }: NodeChipProps) {
   return (
     <span
       className={`${styles.id} ${styles[tone]} ${selected ? styles.selected : ''}`}

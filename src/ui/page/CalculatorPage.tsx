@@ -66,16 +66,14 @@ export function CalculatorPage({
   )
 }
 
-/** A section of the sidebar or the footer. Presenter mode hides it unless `showInPresenterMode` is set. */
-export function CalculatorSection({
-  title,
-  showInPresenterMode,
-  children,
-}: {
+interface CalculatorSectionProps {
   title: string
   showInPresenterMode?: true
   children: ReactNode
-}) {
+}
+
+/** A section of the sidebar or the footer. Presenter mode hides it unless `showInPresenterMode` is set. */
+export function CalculatorSection({ title, showInPresenterMode, children }: CalculatorSectionProps) {
   return (
     <section className={styles.section} aria-label={title} data-aside={showInPresenterMode ? undefined : true}>
       <h2>{title}</h2>
@@ -84,12 +82,12 @@ export function CalculatorSection({
   )
 }
 
-/** A list of named values. A value that indicates a problem is marked with a cross. */
-export function LabeledValueList({
-  rows,
-}: {
+interface LabeledValueListProps {
   rows: readonly (readonly [name: string, value: string, isTrouble?: boolean])[]
-}) {
+}
+
+/** A list of named values. A value that indicates a problem is marked with a cross. */
+export function LabeledValueList({ rows }: LabeledValueListProps) {
   return (
     <dl className={styles.figures}>
       {rows.map(([name, value, isProblem]) => (

@@ -74,19 +74,17 @@ export function NodeInspector({
 /** Heights of the inspector's header and of one field, in pixels. Must match the style sheet. */
 const HEIGHT = { head: 34, field: 28 } as const
 
+interface EmptyInspectorProps {
+  hint: string
+  smallScreenActions?: ReactNode
+  fields?: number
+}
+
 /**
  * The inspector when no node is selected. It reserves the height of `fields` rows, so that selecting a node does not
  * shift the panes below.
  */
-export function EmptyInspector({
-  hint,
-  smallScreenActions,
-  fields = 0,
-}: {
-  hint: string
-  smallScreenActions?: ReactNode
-  fields?: number
-}) {
+export function EmptyInspector({ hint, smallScreenActions, fields = 0 }: EmptyInspectorProps) {
   return (
     <section
       className={`${styles.pane} ${styles.node}`}
@@ -99,21 +97,17 @@ export function EmptyInspector({
   )
 }
 
-/** One field of a node's state. `name` is the field's key in the state object. */
-export function InspectorField({
-  title,
-  name,
-  hint,
-  wraps = false,
-  children,
-}: {
+interface InspectorFieldProps {
   title: string
   name: string
   hint?: string
   /** Whether the value wraps onto the next line in a narrow sidebar. */
   wraps?: boolean
   children: ReactNode
-}) {
+}
+
+/** One field of a node's state. `name` is the field's key in the state object. */
+export function InspectorField({ title, name, hint, wraps = false, children }: InspectorFieldProps) {
   const [onFieldClick] = useFeatureSlotContents('onFieldClick')
   return (
     <>

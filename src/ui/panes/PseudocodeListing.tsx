@@ -28,21 +28,17 @@ export type NodesByCodeLine = ReadonlyMap<string, readonly Address[]>
 /** Space above the first line, in pixels. Must match the style sheet. */
 const PADDING = 12
 
-/** The pseudocode of the procedure that ran in a step, with the values that its lines computed. */
-export function PseudocodeListing({
-  lastStep,
-  listing,
-  toneOf,
-  nodesAtLine,
-  idleProcedure,
-}: {
+interface PseudocodeListingProps {
   lastStep: ListedStep | undefined
   listing: readonly PseudocodeProcedure[]
   toneOf: (address: Address) => NodeChipStyle
   nodesAtLine?: NodesByCodeLine | undefined
   /** The name of the procedure to show in a step that runs no code. */
   idleProcedure?: string | undefined
-}) {
+}
+
+/** The pseudocode of the procedure that ran in a step, with the values that its lines computed. */
+export function PseudocodeListing({ lastStep, listing, toneOf, nodesAtLine, idleProcedure }: PseudocodeListingProps) {
   const lineId = lastStep && lastPseudocodeLineId(lastStep)
   const running = lineId === undefined ? undefined : findProcedure(listing, lineId)
   const shown = listing

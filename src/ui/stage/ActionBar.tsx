@@ -10,19 +10,17 @@ import { ExpandedActionFormContext } from '../controls/openActionForm.ts'
 import { StackLayerContext } from './stackLayerContext.ts'
 import { PhoneViewMenu, type ToggleableFigureLayer } from './ViewMenu.tsx'
 
+interface ActionBarProps {
+  layers: readonly ToggleableFigureLayer[]
+  className: string | undefined
+  children: ReactNode
+}
+
 /**
  * A lab's buttons and forms, followed by the View menu on a phone. A layer of another lab's run does not support these
  * actions, so only the View menu remains there.
  */
-export function ActionBar({
-  layers,
-  className,
-  children,
-}: {
-  layers: readonly ToggleableFigureLayer[]
-  className: string | undefined
-  children: ReactNode
-}) {
+export function ActionBar({ layers, className, children }: ActionBarProps) {
   const openForm = useState<string>()
   if (use(StackLayerContext)) return <PhoneViewMenu layers={layers} />
   return (

@@ -13,20 +13,18 @@ import { useView } from '../../store/view.ts'
 import { FeatureSlot } from '../slots.tsx'
 import styles from './AnimatedMessagesLayer.module.css'
 
-/**
- * Draws the messages in flight. Only this component animates them: a capsule's position is a function of the
- * animation's progress and is written to the DOM on every animation frame, outside React.
- */
-export function AnimatedMessagesLayer({
-  messages,
-  zoom,
-  onOpen,
-}: {
+interface AnimatedMessagesLayerProps {
   messages: readonly DrawnMessage<TravelPath>[]
   zoom: number
   /** Called when the user opens a message's menu. */
   onOpen(id: MessageId, at: { x: number; y: number }): void
-}) {
+}
+
+/**
+ * Draws the messages in flight. Only this component animates them: a capsule's position is a function of the
+ * animation's progress and is written to the DOM on every animation frame, outside React.
+ */
+export function AnimatedMessagesLayer({ messages, zoom, onOpen }: AnimatedMessagesLayerProps) {
   return (
     <g>
       {/* Draw all paths first, so that no path crosses the label of another message. */}
@@ -91,15 +89,13 @@ function MessagePath({ message, zoom }: { message: DrawnMessage<TravelPath>; zoo
   )
 }
 
-function MessageCapsule({
-  message,
-  zoom,
-  onOpen,
-}: {
+interface MessageCapsuleProps {
   message: DrawnMessage<TravelPath>
   zoom: number
   onOpen(id: MessageId, at: { x: number; y: number }): void
-}) {
+}
+
+function MessageCapsule({ message, zoom, onOpen }: MessageCapsuleProps) {
   const capsule = useRef<SVGGElement>(null)
   const hovered = useView((view) => view.hoveredMessage === message.id || view.markedMessages.has(message.id))
   const hoverMessage = useView((view) => view.hoverMessage)

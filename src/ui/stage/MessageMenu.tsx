@@ -9,21 +9,17 @@ import { useFeatureSlotContents } from '../slots.tsx'
 /** The time that the "Delay" item adds to a message's arrival. */
 const DELAY_ms = 100
 
-/** The menu of actions for a message in flight. */
-export function MessageMenu({
-  message,
-  at,
-  followableWords = [],
-  instruction,
-  onClose,
-}: {
+interface MessageMenuProps {
   message: MessageId
   at: { x: number; y: number }
   /** The words in the message that the user can follow through the run. */
   followableWords?: readonly string[] | undefined
   instruction?: string | undefined
   onClose(): void
-}) {
+}
+
+/** The menu of actions for a message in flight. */
+export function MessageMenu({ message, at, followableWords = [], instruction, onClose }: MessageMenuProps) {
   const opened = useSession((session) => session.opened)
   const follow = useView((view) => view.followWord)
   const featureItems = useFeatureSlotContents('messageMenuItems')

@@ -63,17 +63,14 @@ const SOLID_HEAD = 'M1 1 9 5 1 9z'
 /** A filled outline, not a stroke: WebKit gives a marker's stroke the dashes of its line. */
 const OPEN_HEAD = 'M1.4 .2 11 5 1.4 9.8 .6 8.2 7 5 .6 1.8z'
 
-function ArrowHead({
-  id,
-  color,
-  isOpen = false,
-  size = isOpen ? 11 : 12,
-}: {
+interface ArrowHeadProps {
   id: string
   color: string
   isOpen?: boolean
   size?: number
-}) {
+}
+
+function ArrowHead({ id, color, isOpen = false, size = isOpen ? 11 : 12 }: ArrowHeadProps) {
   return (
     <marker
       id={id}

@@ -14,20 +14,16 @@ type TableRow =
   | readonly ReactNode[]
   | { readonly cells: readonly ReactNode[]; readonly [data: `data-${string}`]: unknown }
 
-/** One table of a table view. The first column holds the row headers. */
-export function DataTable({
-  caption,
-  titles,
-  rows,
-  omitIfEmpty = false,
-  ...data
-}: {
+interface DataTableProps {
   caption: string
   titles: readonly ColumnTitle[]
   rows: readonly TableRow[]
   omitIfEmpty?: boolean
   'data-ring-table'?: true
-}) {
+}
+
+/** One table of a table view. The first column holds the row headers. */
+export function DataTable({ caption, titles, rows, omitIfEmpty = false, ...data }: DataTableProps) {
   if (omitIfEmpty && rows.length === 0) return null
   const columns = titles.flatMap((title, index) =>
     title === false ? [] : { index, ...(typeof title === 'string' ? { title, field: undefined } : title) },

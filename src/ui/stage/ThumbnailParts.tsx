@@ -8,12 +8,12 @@ export function SvgGroupWithHiddenText({ children }: { children: ReactNode }) {
   return <g className={styles.wordless}>{children}</g>
 }
 
-/** Draws each message of a thumbnail as a dot on its path. */
-export function ThumbnailMessages({
-  messages,
-}: {
+interface ThumbnailMessagesProps {
   messages: readonly Pick<DrawnMessage<TravelPath>, 'id' | 'curve' | 'rest'>[]
-}) {
+}
+
+/** Draws each message of a thumbnail as a dot on its path. */
+export function ThumbnailMessages({ messages }: ThumbnailMessagesProps) {
   return messages.map(({ id, curve, rest }) => {
     const at = pointOnTravelPath(curve, rest)
     return (

@@ -25,13 +25,12 @@ export function PhoneViewMenu({ layers }: { layers: readonly ToggleableFigureLay
   return <ViewMenuPopup layers={layers} className={styles.amongActions} />
 }
 
-function ViewMenuPopup({
-  layers,
-  className,
-}: {
+interface ViewMenuPopupProps {
   layers: readonly ToggleableFigureLayer[]
   className: string | undefined
-}) {
+}
+
+function ViewMenuPopup({ layers, className }: ViewMenuPopupProps) {
   return (
     <Popup
       trigger={

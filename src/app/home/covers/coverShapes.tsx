@@ -19,15 +19,13 @@ export function ThumbnailLabel({ at, ...text }: { at: Point } & SVGProps<SVGText
   )
 }
 
-export function ThumbnailLabeledBox({
-  box,
-  label,
-  fill = 'var(--paper)',
-}: {
+interface ThumbnailLabeledBoxProps {
   box: PixelRect
   label: string
   fill?: string
-}) {
+}
+
+export function ThumbnailLabeledBox({ box, label, fill = 'var(--paper)' }: ThumbnailLabeledBoxProps) {
   return (
     <>
       <rect {...box} rx={7} fill={fill} stroke="var(--ink-2)" strokeWidth={1.5} />

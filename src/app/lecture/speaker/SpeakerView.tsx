@@ -21,16 +21,14 @@ import { type PresentationWindow, usePresentationWindow } from './usePresentatio
 /** The width at which the mirror renders before it is scaled down. */
 const PRESENTATION_WIDTH_px = 1920
 
-/** A scaled-down iframe that shows the current or the next step of the presentation window. */
-function PresentationMirror({
-  name,
-  link,
-  isAhead = false,
-}: {
+interface PresentationMirrorProps {
   name: string
   link: string | undefined
   isAhead?: boolean
-}) {
+}
+
+/** A scaled-down iframe that shows the current or the next step of the presentation window. */
+function PresentationMirror({ name, link, isAhead = false }: PresentationMirrorProps) {
   const box = useRef<HTMLDivElement>(null)
   const width = useElementSize(box)?.width ?? 0
   // Set the URL only once. After that, the iframe follows the presentation window by itself.

@@ -20,16 +20,14 @@ const ROUTING_OPTIONS = [
   { value: 'successor', text: 'Successors only' },
 ] as const
 
-/** The actions that the user can perform on the ring at any step, such as a lookup or a join. */
-export function ChordActionBar({
-  config,
-  frame,
-  selected,
-}: {
+interface ChordActionBarProps {
   config: ChordConfig
   frame: Frame<unknown>
   selected: DhtId | undefined
-}) {
+}
+
+/** The actions that the user can perform on the ring at any step, such as a lookup or a join. */
+export function ChordActionBar({ config, frame, selected }: ChordActionBarProps) {
   const live = useStableValue(listJoinedChordNodes(frame), isShallowEqualList)
   return (
     <ActionBar className={styles.bar} layers={getChordLayerOptions(config.routing)}>

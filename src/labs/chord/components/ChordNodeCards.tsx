@@ -22,17 +22,7 @@ const MAX_LISTED_KEYS = 2
 /** The number of characters that a card has for the successor list, including its first entry. */
 const MAX_LIST_LENGTH = 10
 
-/**
- * Shows a card for the clicked node and for each node in `focus`, with its successor and predecessor and their changes.
- */
-export function ChordNodeCards({
-  frame,
-  focus,
-  size,
-  hasTwoColumns,
-  isFull,
-  showsKeys,
-}: {
+interface ChordNodeCardsProps {
   frame: Frame<unknown>
   focus: DisplayedStepDetails
   /** The number of identifiers in the ring. */
@@ -42,7 +32,12 @@ export function ChordNodeCards({
   isFull: boolean
   /** Whether cards list their node's keys instead of its key range. */
   showsKeys: boolean
-}) {
+}
+
+/**
+ * Shows a card for the clicked node and for each node in `focus`, with its successor and predecessor and their changes.
+ */
+export function ChordNodeCards({ frame, focus, size, hasTwoColumns, isFull, showsKeys }: ChordNodeCardsProps) {
   const world = frame as World<ChordState>
   const select = useView((view) => view.select)
   const selected = useView((view) => view.selected) as DhtId | undefined
@@ -110,19 +105,15 @@ function EmptySlot() {
   )
 }
 
-function PointerRow({
-  kind,
-  name,
-  id,
-  state,
-  focus,
-}: {
+interface PointerRowProps {
   kind: 'successor' | 'predecessor'
   name: string
   id: DhtId
   state: ChordState
   focus: DisplayedStepDetails
-}) {
+}
+
+function PointerRow({ kind, name, id, state, focus }: PointerRowProps) {
   const change = findFieldChangeInDisplayedStep(focus, id, kind)
   return (
     <span className={styles.pointer} data-field={kind}>

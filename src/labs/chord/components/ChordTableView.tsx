@@ -15,20 +15,17 @@ import { getSuccessorListChange } from '../model/successorLists.ts'
 import styles from './ChordTableView.module.css'
 import { useInspectedChordNode } from './useInspectedNode.ts'
 
-/**
- * The table view of the ring. It shows the same data as the figure, for screen readers and for reading exact values.
- */
-export function ChordTableView({
-  frame,
-  focus,
-  ids,
-  size,
-}: {
+interface ChordTableViewProps {
   frame: Frame<unknown>
   focus: DisplayedStepDetails
   ids: readonly DhtId[]
   size: number
-}) {
+}
+
+/**
+ * The table view of the ring. It shows the same data as the figure, for screen readers and for reading exact values.
+ */
+export function ChordTableView({ frame, focus, ids, size }: ChordTableViewProps) {
   const config = useSession((session) => session.opened?.scenario.config) as ChordConfig | undefined
   const selected = useInspectedChordNode()
   const shown = selectRingTableRows(ids, focus.nodes as readonly DhtId[], selected)

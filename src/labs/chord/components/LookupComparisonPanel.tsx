@@ -12,22 +12,19 @@ import { type ShownLookupPaths, useShownLookupPaths } from './useShownLookupPath
 const HEAD_NODES = 5
 const TAIL_NODES = 2
 
-/**
- * Compares lookups of one key from one node: their paths, their hop counts, and the mean hop count for a ring of this
- * size.
- */
-export function LookupComparisonPanel({
-  comparison,
-  frame,
-  scenario,
-  plot,
-}: {
+interface LookupComparisonPanelProps {
   comparison: LookupComparison
   frame: Frame<unknown>
   scenario: Scenario
   /** The width of the plot of mean hops, in pixels before zoom. Undefined hides the plot. */
   plot: number | undefined
-}) {
+}
+
+/**
+ * Compares lookups of one key from one node: their paths, their hop counts, and the mean hop count for a ring of this
+ * size.
+ */
+export function LookupComparisonPanel({ comparison, frame, scenario, plot }: LookupComparisonPanelProps) {
   const { lookups, from, key } = comparison
   const { mode } = scenario.config as ChordConfig
   return (

@@ -10,32 +10,27 @@ import styles from './LookupSuccessRateNotice.module.css'
 /** The largest fraction of failed nodes that the experiment accepts. */
 const MAX_FAILED_FRACTION = 0.95
 
-/** Shows how many nodes are down and what percentage of lookups still reach the correct node (CS162 slide 30). */
-export function LookupSuccessRateNotice({
-  frame,
-  scenario,
-  broken = false,
-}: {
+interface LookupSuccessRateNoticeProps {
   frame: Frame<unknown>
   scenario: Scenario
   /** Whether the nodes fail to form exactly one ring. The notice then lists the rings that they form. */
   broken?: boolean
-}) {
+}
+
+/** Shows how many nodes are down and what percentage of lookups still reach the correct node (CS162 slide 30). */
+export function LookupSuccessRateNotice({ frame, scenario, broken = false }: LookupSuccessRateNoticeProps) {
   const down = frame.addresses.filter((address) => frame.status(address) === 'crashed').length
   return down === 0 ? null : <SuccessRate frame={frame} scenario={scenario} down={down} broken={broken} />
 }
 
-function SuccessRate({
-  frame,
-  scenario,
-  down,
-  broken,
-}: {
+interface SuccessRateProps {
   frame: Frame<unknown>
   scenario: Scenario
   down: number
   broken: boolean
-}) {
+}
+
+function SuccessRate({ frame, scenario, down, broken }: SuccessRateProps) {
   const reach = getLookupStatistics(frame, scenario)
   const members = frame.addresses.filter((address) => frame.status(address) !== 'stopped').length
   const found = reach?.found ?? 0

@@ -18,19 +18,17 @@ const expectedSuccessorHops = (n: number) => n / 2
 /** ½ log2 N: on average, half of the bits of the distance are already zero (Stoica et al. 2003, section IV-D). */
 const expectedFingerHops = (n: number) => Math.log2(n) / 2
 
+interface MeanHopsPlotProps {
+  frame: Frame<unknown>
+  scenario: Scenario
+  width?: number
+}
+
 /**
  * Plots the mean number of hops against the ring size: the theoretical curves of both routing methods, and the measured
  * values for this ring. The last hop to the owner is not counted, as in Stoica et al. 2003, section V-C.
  */
-export function MeanHopsPlot({
-  frame,
-  scenario,
-  width = 246,
-}: {
-  frame: Frame<unknown>
-  scenario: Scenario
-  width?: number
-}) {
+export function MeanHopsPlot({ frame, scenario, width = 246 }: MeanHopsPlotProps) {
   const fingers = getLookupStatistics(frame, scenario, 'finger')
   const successors = getLookupStatistics(frame, scenario, 'successor')
   const n = frame.addresses.filter((address) => frame.status(address) === 'up').length

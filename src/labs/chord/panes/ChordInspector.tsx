@@ -91,17 +91,14 @@ function NodePane({ frame, scenario, config }: TypedLabRun<ChordState, ChordConf
   )
 }
 
-function PointerField({
-  name,
-  id,
-  state,
-  focus,
-}: {
+interface PointerFieldProps {
   name: 'successor' | 'predecessor'
   id: DhtId
   state: ChordState
   focus: DisplayedStepDetails
-}) {
+}
+
+function PointerField({ name, id, state, focus }: PointerFieldProps) {
   const change = findFieldChangeInDisplayedStep(focus, id, name)
   const shown = (value: unknown) => (typeof value === 'number' ? <NodeChip address={value} /> : 'nil')
   return (

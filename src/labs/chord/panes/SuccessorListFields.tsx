@@ -15,16 +15,14 @@ const MAX_DIFF_LENGTH = 12
 /** The width of "and 3 more". */
 const OVERFLOW_WIDTH_px = 80
 
-/** Shows a node's successor list (nearest first) with its changes, and the parts from which stabilize() built it. */
-export function SuccessorListFields({
-  id,
-  state,
-  focus,
-}: {
+interface SuccessorListFieldsProps {
   id: DhtId
   state: ChordState
   focus: DisplayedStepDetails
-}) {
+}
+
+/** Shows a node's successor list (nearest first) with its changes, and the parts from which stabilize() built it. */
+export function SuccessorListFields({ id, state, focus }: SuccessorListFieldsProps) {
   const { before, after, changed } = getSuccessorListChange(id, state, focus)
   const pieces = findSuccessorListInputs(focus, id, after)
   const shown = countFittingEntries(after.map(chipWidth), LIST_WIDTH_px, OVERFLOW_WIDTH_px)

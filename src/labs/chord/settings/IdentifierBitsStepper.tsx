@@ -4,14 +4,13 @@ import { editScenario } from '../../../store/session/editScenario.ts'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { MAX_CUSTOM_RING_BITS, minRingIdentifierBits, resizeRing } from './customRing.ts'
 
-/** Sets m, the number of bits in an identifier. */
-export function IdentifierBitsStepper({
-  scenario,
-  onChanged,
-}: {
+interface IdentifierBitsStepperProps {
   scenario: Scenario
   onChanged?: (bits: number) => void
-}) {
+}
+
+/** Sets m, the number of bits in an identifier. */
+export function IdentifierBitsStepper({ scenario, onChanged }: IdentifierBitsStepperProps) {
   return (
     <NumberStepper
       label="m"

@@ -20,17 +20,7 @@ import {
 import { hasDefaultParameters } from '../model/urlState.ts'
 import styles from './ExperimentParameterForm.module.css'
 
-/**
- * A form for an experiment's parameters, with buttons that start a run or a sweep. `drafts` holds the values as they
- * were typed.
- */
-export function ExperimentParameterForm({
-  experiment,
-  drafts,
-  busy,
-  onChange,
-  onRun,
-}: {
+interface ExperimentParameterFormProps {
   experiment: Experiment
   drafts: Readonly<Record<string, ParameterValue>>
   /** Whether an experiment is running, so that no other can be started. */
@@ -38,7 +28,13 @@ export function ExperimentParameterForm({
   onChange(drafts: Readonly<Record<string, ParameterValue>>): void
   /** @param sweep the index of the sweep, or undefined for a single run. */
   onRun(sweep?: number): void
-}) {
+}
+
+/**
+ * A form for an experiment's parameters, with buttons that start a run or a sweep. `drafts` holds the values as they
+ * were typed.
+ */
+export function ExperimentParameterForm({ experiment, drafts, busy, onChange, onRun }: ExperimentParameterFormProps) {
   const checked = validateParameters(experiment, drafts)
   const errors = 'faults' in checked ? checked.faults : []
   const isBlocked = busy || errors.length > 0
@@ -116,14 +112,7 @@ function isIdle(parameter: ExperimentParameter, drafts: Readonly<Record<string, 
   return drafts[parameter.only.parameter] !== parameter.only.value
 }
 
-function Field({
-  parameter,
-  draft,
-  isMain,
-  isIdle,
-  error,
-  onChange,
-}: {
+interface FieldProps {
   parameter: ExperimentParameter
   draft: ParameterValue
   /** Whether the field is also shown in presenter mode. */
@@ -132,7 +121,9 @@ function Field({
   isIdle: boolean
   error: ParameterValidationError | undefined
   onChange(value: ParameterValue): void
-}) {
+}
+
+function Field({ parameter, draft, isMain, isIdle, error, onChange }: FieldProps) {
   const id = useId()
   const title = formatParameterName(parameter.name)
   const shared = {

@@ -25,19 +25,16 @@ const LARGE_SCREEN_QUERY = '(min-width: 1680px) and (min-height: 1000px)'
 /** The height of the caption under a chart that names the sources of its dashed curves. */
 const SOURCES_px = 32
 
-/** Shows the result of a run or sweep: its charts, its metrics, a CSV download and the command that reproduces it. */
-export function ExperimentResultView({
-  experiment,
-  shown,
-  compared,
-  children,
-}: {
+interface ExperimentResultViewProps {
   experiment: Experiment
   shown: ExperimentRunEntry
   compared: readonly ExperimentRunEntry[]
   /** The content below the charts, which is the list of runs. */
   children: ReactNode
-}) {
+}
+
+/** Shows the result of a run or sweep: its charts, its metrics, a CSV download and the command that reproduces it. */
+export function ExperimentResultView({ experiment, shown, compared, children }: ExperimentResultViewProps) {
   const tall = useMediaQuery(LARGE_SCREEN_QUERY)
   const presenting = useView((view) => view.presenting)
   const charts = useMemo(() => buildExperimentCharts(experiment, shown, compared), [experiment, shown, compared])
@@ -87,18 +84,15 @@ export function ExperimentResultView({
   )
 }
 
-/** Switches between several charts. The arrow keys move through the charts, as they move through steps elsewhere. */
-function ChartPager({
-  title,
-  at,
-  count,
-  onTurn,
-}: {
+interface ChartPagerProps {
   title: string
   at: number
   count: number
   onTurn: (at: number) => void
-}) {
+}
+
+/** Switches between several charts. The arrow keys move through the charts, as they move through steps elsewhere. */
+function ChartPager({ title, at, count, onTurn }: ChartPagerProps) {
   const { back, forward } = createPageNavigationHandlers(count - 1, [], at, onTurn)
   useTimelineKeyboardShortcuts({ back, forward })
   return (

@@ -5,19 +5,16 @@ import { type ExperimentRunEntry, experimentRunKey, useExperimentRuns } from '..
 import { describeRunParameters } from '../model/text.ts'
 import styles from './ExperimentRunList.module.css'
 
-/** Lists the runs since the page was loaded. The user picks which run is shown and which runs are compared with it. */
-export function ExperimentRunList({
-  experiment,
-  entries,
-  shown,
-  compared,
-}: {
+interface ExperimentRunListProps {
   experiment: Experiment
   entries: readonly ExperimentRunEntry[]
   shown: ExperimentRunEntry
   /** The runs that are drawn behind the shown run. */
   compared: readonly ExperimentRunEntry[]
-}) {
+}
+
+/** Lists the runs since the page was loaded. The user picks which run is shown and which runs are compared with it. */
+export function ExperimentRunList({ experiment, entries, shown, compared }: ExperimentRunListProps) {
   const { show, compare, clear } = useExperimentRuns.getState()
   return (
     <section className={styles.runs} aria-label="Results">

@@ -5,20 +5,17 @@ import styles from './figure.module.css'
 
 const SHOWN_HEARTBEATS = 5
 
-/**
- * Draws the latest heartbeats that the namenode received from a datanode. If they have stopped, it shows for how long.
- */
-export function DatanodeHeartbeats({
-  mark,
-  y,
-  zoom,
-  fontSize,
-}: {
+interface DatanodeHeartbeatsProps {
   mark: DatanodeShape
   y: number
   zoom: number
   fontSize: number
-}) {
+}
+
+/**
+ * Draws the latest heartbeats that the namenode received from a datanode. If they have stopped, it shows for how long.
+ */
+export function DatanodeHeartbeats({ mark, y, zoom, fontSize }: DatanodeHeartbeatsProps) {
   const { missed, silent_s, isUp } = mark.viewModel
   const start = mark.x + 12 * zoom
   const end = mark.x + mark.width - 12 * zoom

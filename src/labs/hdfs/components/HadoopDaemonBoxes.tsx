@@ -2,18 +2,15 @@ import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { DaemonBoxesLayout } from '../layout/datanodeCard.ts'
 import styles from './figure.module.css'
 
-/** Draws the daemons of a worker machine above its local file system. */
-export function HadoopDaemonBoxes({
-  daemons,
-  tasks,
-  size,
-  zoom,
-}: {
+interface HadoopDaemonBoxesProps {
   daemons: DaemonBoxesLayout
   tasks: readonly string[]
   size: number
   zoom: number
-}) {
+}
+
+/** Draws the daemons of a worker machine above its local file system. */
+export function HadoopDaemonBoxes({ daemons, tasks, size, zoom }: HadoopDaemonBoxesProps) {
   const { tasktracker, datanode, files, isNamed, label } = daemons
   const tracker = isNamed ? 'tasktracker' : 'TT'
   const isBusy = tasks.length > 0

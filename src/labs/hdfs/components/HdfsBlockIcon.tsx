@@ -3,18 +3,15 @@ import styles from './figure.module.css'
 
 export type BlockIconStyle = 'plain' | 'chosen' | 'coming' | 'garbage' | 'lost' | 'free' | 'missing'
 
-/** Draws a block as a document icon with a folded corner. */
-export function HdfsBlockIcon({
-  box: { x, y, width, height },
-  look,
-  label,
-  size,
-}: {
+interface HdfsBlockIconProps {
   box: PixelRect
   look: BlockIconStyle
   label?: string | undefined
   size?: number
-}) {
+}
+
+/** Draws a block as a document icon with a folded corner. */
+export function HdfsBlockIcon({ box: { x, y, width, height }, look, label, size }: HdfsBlockIconProps) {
   const cut = Math.min(width * 0.2, height * 0.28)
   const hasFold = width > 20 && look !== 'free'
   return (

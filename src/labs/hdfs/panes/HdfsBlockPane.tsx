@@ -66,18 +66,15 @@ export function HdfsBlockPane() {
 
 const TONES = { live: 'plain', dead: 'down', coming: 'joining' } as const
 
-function BlockDetails({
-  block,
-  reasons,
-  model,
-  namenode,
-}: {
+interface BlockDetailsProps {
   block: HdfsBlockViewModel
   /** The reason why each datanode was chosen for a replica, by datanode name. */
   reasons: ReadonlyMap<string, string>
   model: HdfsViewModel
   namenode: NamenodeState
-}) {
+}
+
+function BlockDetails({ block, reasons, model, namenode }: BlockDetailsProps) {
   const { id, file, bytes, locations } = block
   const live = locations.filter(({ status }) => status === 'live').length
   const isOnNone = locations.length === 0

@@ -14,16 +14,14 @@ import styles from './HdfsBlockPane.module.css'
 /** With more datanodes than this, the list groups them by status. */
 const MAX_UNGROUPED_DATANODES = 12
 
-/** Explains why a datanode was chosen for the next replica of a block, or why no datanode can be chosen yet. */
-export function PlacementExplanation({
-  block,
-  model,
-  namenode,
-}: {
+interface PlacementExplanationProps {
   block: string
   model: HdfsViewModel
   namenode: NamenodeState
-}) {
+}
+
+/** Explains why a datanode was chosen for the next replica of a block, or why no datanode can be chosen yet. */
+export function PlacementExplanation({ block, model, namenode }: PlacementExplanationProps) {
   const move = namenode.balancing?.moves.find((move) => move.block === block && move.phase === 'copying')
   if (move !== undefined) return <TargetReason to={move.to}>{formatBlockMoveReason(move)}.</TargetReason>
   const lack = model.lacking.find((item) => item.block === block)

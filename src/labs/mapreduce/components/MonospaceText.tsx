@@ -3,22 +3,17 @@ import type { KeyValuePair } from '../../../protocols/mapreduce/state.ts'
 import { punctuationLetterOffsets } from '../layout/text/flowTokens.ts'
 import ink from './textStyles.module.css'
 
-/** Monospaced text with narrow punctuation. `children` may color the same characters as `text`. */
-export function MonospaceText({
-  text,
-  x,
-  y,
-  size,
-  className,
-  children = text,
-}: {
+interface MonospaceTextProps {
   text: string
   x: number
   y: number
   size: number
   className: string | undefined
   children?: ReactNode
-}) {
+}
+
+/** Monospaced text with narrow punctuation. `children` may color the same characters as `text`. */
+export function MonospaceText({ text, x, y, size, className, children = text }: MonospaceTextProps) {
   return (
     <text className={className} x={x} y={y} dx={punctuationLetterOffsets(text, size)} fontSize={size}>
       {children}

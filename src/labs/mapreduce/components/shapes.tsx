@@ -19,22 +19,18 @@ export function reducerFillStyle(reducer: number): string {
   return categoryFill(categoryStyleOf(reducer))
 }
 
-/**
- * A square in a reducer's pattern: solid, striped or dotted. It is only an outline if there is no data for the reducer.
- */
-export function ReducerColorSquare({
-  reducer,
-  x,
-  y,
-  side,
-  empty = false,
-}: {
+interface ReducerColorSquareProps {
   reducer: number
   x: number
   y: number
   side: number
   empty?: boolean
-}) {
+}
+
+/**
+ * A square in a reducer's pattern: solid, striped or dotted. It is only an outline if there is no data for the reducer.
+ */
+export function ReducerColorSquare({ reducer, x, y, side, empty = false }: ReducerColorSquareProps) {
   return (
     <rect
       className={empty ? styles.emptySwatch : styles.swatch}

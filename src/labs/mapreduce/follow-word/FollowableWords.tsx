@@ -17,16 +17,14 @@ function useHasFollowedWord(keys: readonly string[]): boolean {
   return followed !== undefined && keys.includes(followed)
 }
 
-/** Draws words that the user can click to follow. The followed word is highlighted. */
-export function FollowableWords({
-  words,
-  tone,
-  size,
-}: {
+interface FollowableWordsProps {
   words: readonly TextTokenAtPixel[]
   tone: string
   size: number
-}) {
+}
+
+/** Draws words that the user can click to follow. The followed word is highlighted. */
+export function FollowableWords({ words, tone, size }: FollowableWordsProps) {
   return words.map((word, i) => <FollowableWord key={i} word={word} tone={tone} size={size} />)
 }
 
@@ -44,19 +42,17 @@ function FollowableWord({ word, tone, size }: { word: TextTokenAtPixel; tone: st
   )
 }
 
-/**
- * Wraps content that represents a word. Clicking it follows the word, and it is highlighted while the word is followed.
- */
-export function FollowableWordClickArea({
-  keys,
-  highlightBox,
-  children,
-}: {
+interface FollowableWordClickAreaProps {
   keys: FigureTextToken['keys']
   /** The rectangle of the highlight behind the content. */
   highlightBox: { readonly x: number; readonly y: number; readonly width: number; readonly height: number }
   children: React.ReactNode
-}) {
+}
+
+/**
+ * Wraps content that represents a word. Clicking it follows the word, and it is highlighted while the word is followed.
+ */
+export function FollowableWordClickArea({ keys, highlightBox, children }: FollowableWordClickAreaProps) {
   const isFollowed = useHasFollowedWord(keys)
   const featured = useContext(KeyInHeadlineContext)
   const isFeatured = keys.length === 1 && keys[0] === featured

@@ -1,18 +1,15 @@
 import { useEffect, useEffectEvent, useRef } from 'react'
 import type { createJavaScriptEditor } from './codeEditor.ts'
 
-/** An editor field for one JavaScript function. Its content is replaced when the `text` prop changes from outside. */
-export function JavaScriptField({
-  label,
-  text,
-  open,
-  onChange,
-}: {
+interface JavaScriptFieldProps {
   label: string
   text: string
   open: typeof createJavaScriptEditor
   onChange(text: string): void
-}) {
+}
+
+/** An editor field for one JavaScript function. Its content is replaced when the `text` prop changes from outside. */
+export function JavaScriptField({ label, text, open, onChange }: JavaScriptFieldProps) {
   const host = useRef<HTMLDivElement>(null)
   const editor = useRef<ReturnType<typeof createJavaScriptEditor>>(undefined)
   const first = useEffectEvent(() => text)

@@ -58,21 +58,18 @@ function CombinerSwitch({ on }: { on: boolean }) {
   )
 }
 
-/**
- * The bar for the current setting is solid up to the bytes fetched so far, and pale beyond. The bar for the other
- * setting is an outline.
- */
-function Bar({
-  name,
-  amount,
-  bytes,
-  counted,
-}: {
+interface BarProps {
   name: 'with' | 'without'
   amount: ShuffleDataSize
   bytes: ShuffleSizeComparison
   counted: boolean
-}) {
+}
+
+/**
+ * The bar for the current setting is solid up to the bytes fetched so far, and pale beyond. The bar for the other
+ * setting is an outline.
+ */
+function Bar({ name, amount, bytes, counted }: BarProps) {
   const maxBytes = Math.max(1, bytes.with.bytes, bytes.without.bytes)
   const share = (value: number) => `${Math.min(100, (value / maxBytes) * 100)}%`
   return (

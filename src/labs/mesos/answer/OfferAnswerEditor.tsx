@@ -27,19 +27,17 @@ import { TaskResourceBars, WaitingTaskTray } from './WaitingTaskTray.tsx'
 /** In a smaller space, the tasks are shown as a list and the offer is not drawn. */
 const MIN_DRAWING_SIZE = { width: 700, height: 370 } as const
 
+interface OfferAnswerEditorProps {
+  world: World<MesosNodeState>
+  answer: OfferAwaitingUser
+  draft: OfferAnswerDraft
+}
+
 /**
  * Lets the user act as the framework's scheduler by dragging or clicking tasks onto the offered agents. The sheet
  * replaces the figure, so that nothing covers the choices.
  */
-export function OfferAnswerEditor({
-  world,
-  answer,
-  draft,
-}: {
-  world: World<MesosNodeState>
-  answer: OfferAwaitingUser
-  draft: OfferAnswerDraft
-}) {
+export function OfferAnswerEditor({ world, answer, draft }: OfferAnswerEditorProps) {
   const { framework, waiting } = answer
   const identity = useMemo(() => getActiveFrameworkStyles(world).get(framework) as FrameworkStyle, [world, framework])
   const zoom = useFigureZoom()

@@ -15,19 +15,17 @@ import styles from './OfferAnswerEditor.module.css'
 /** With more agents, the table shows only their total. */
 const MAX_ROWS = 4
 
+interface OfferAnswerSummaryProps {
+  answer: OfferAwaitingUser
+  draft: OfferAnswerDraft
+  labelOf(task: string): string
+}
+
 /**
  * Summarizes the answer to the master: the launched tasks, the declined resources and the filter time. Contains the
  * send button.
  */
-export function OfferAnswerSummary({
-  answer,
-  draft,
-  labelOf,
-}: {
-  answer: OfferAwaitingUser
-  draft: OfferAnswerDraft
-  labelOf(task: string): string
-}) {
+export function OfferAnswerSummary({ answer, draft, labelOf }: OfferAnswerSummaryProps) {
   const { places, held, over, refuse_s } = draft
   const launches = Object.entries(places)
   const left = [...getRemainingResources(answer, places)]

@@ -26,15 +26,7 @@ const AGENT_PADDING = 8
 /** Above this height, the unit captions below the bars get their full spacing. */
 const MIN_HEIGHT_FOR_WIDE_CAPTIONS = 190
 
-/** Draws the offered agents as bars. Each agent is a drop target for tasks. */
-export function OfferedAgents({
-  world,
-  answer,
-  draft,
-  zoom,
-  onPlace,
-  onScale,
-}: {
+interface OfferedAgentsProps {
   world: World<MesosNodeState>
   answer: OfferAwaitingUser
   draft: OfferAnswerDraft
@@ -42,7 +34,10 @@ export function OfferedAgents({
   onPlace(task: string, agent: string): void
   /** Reports the scale of the bars, so that tasks can be drawn to the same scale. */
   onScale(scale: ResourceBarScale): void
-}) {
+}
+
+/** Draws the offered agents as bars. Each agent is a drop target for tasks. */
+export function OfferedAgents({ world, answer, draft, zoom, onPlace, onScale }: OfferedAgentsProps) {
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
   const { offered, framework } = answer

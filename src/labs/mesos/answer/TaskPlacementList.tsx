@@ -7,16 +7,14 @@ import styles from './TaskPlacementList.module.css'
 /** The maximum number of agent buttons per task. Agents on which the task fits come first. */
 const MAX_AGENTS = 12
 
-/** Lists the tasks with a button for each agent. Used when there is no space to draw the offer, as on a phone. */
-export function TaskPlacementList({
-  answer,
-  draft,
-  labelOf,
-}: {
+interface TaskPlacementListProps {
   answer: OfferAwaitingUser
   draft: OfferAnswerDraft
   labelOf(task: string): string
-}) {
+}
+
+/** Lists the tasks with a button for each agent. Used when there is no space to draw the offer, as on a phone. */
+export function TaskPlacementList({ answer, draft, labelOf }: TaskPlacementListProps) {
   const { places } = draft
   return (
     <div className={styles.list}>

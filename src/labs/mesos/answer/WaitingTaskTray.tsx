@@ -124,20 +124,16 @@ function describePlacement(
   return task.prefers.length > 0 ? `input on ${task.prefers.join(', ')}` : ''
 }
 
-/** Draws a task as it would appear in the agents' bars. */
-export function TaskResourceBars({
-  name,
-  task,
-  identity,
-  scale,
-  zoom,
-}: {
+interface TaskResourceBarsProps {
   name: string
   task: FrameworkTask
   identity: FrameworkStyle
   scale: ResourceBarScale
   zoom: number
-}) {
+}
+
+/** Draws a task as it would appear in the agents' bars. */
+export function TaskResourceBars({ name, task, identity, scale, zoom }: TaskResourceBarsProps) {
   const bar = { width: BAR.width * zoom, most: BAR.most * zoom }
   const { segments, width, height } = layOutTaskResourceBars(task, name, identity, scale, bar)
   return (

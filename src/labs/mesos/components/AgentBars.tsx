@@ -70,13 +70,12 @@ function getClickTarget({ frame, port, textArea, maxTextWidth }: AgentShape['pla
   }
 }
 
-function Bar({
-  bar: { box, segments, free, kind },
-  layout: { zoom, large },
-}: {
+interface BarProps {
   bar: ResourceBarShape
   layout: AgentBarsOptions
-}) {
+}
+
+function Bar({ bar: { box, segments, free, kind }, layout: { zoom, large } }: BarProps) {
   const text = 15 * zoom
   return (
     <g data-bar={kind}>
@@ -94,16 +93,14 @@ function Bar({
   )
 }
 
-/** Draws one segment of a bar: a task or the offered resources. */
-export function ResourceSegment({
-  segment,
-  zoom,
-  large,
-}: {
+interface ResourceSegmentProps {
   segment: ResourceBarSegment
   zoom: number
   large: boolean
-}) {
+}
+
+/** Draws one segment of a bar: a task or the offered resources. */
+export function ResourceSegment({ segment, zoom, large }: ResourceSegmentProps) {
   const { box, kind, label, fill, staging, fresh } = segment
   const text = 15 * zoom
   const middle = rectCenter(box)

@@ -22,23 +22,20 @@ import styles from './AnimatedOfferCards.module.css'
 /** The scale of a card at the moment when it leaves the master or enters the framework. */
 const MIN_SCALE = 0.25
 
-/**
- * Draws the offers as cards. As with message capsules, a card's position is a function of the animation's progress. It
- * grows out of the master, waits next to it, and then moves to its framework.
- */
-export function AnimatedOfferCards({
-  tickets,
-  zoom,
-  onOpen,
-  onAnswer,
-}: {
+interface AnimatedOfferCardsProps {
   tickets: readonly OfferCardShape[]
   zoom: number
   /** Called when the user opens the menu of an offer in flight. */
   onOpen(message: MessageId, at: { x: number; y: number }): void
   /** Called when the user clicks an open offer to answer it. */
   onAnswer(framework: string): void
-}) {
+}
+
+/**
+ * Draws the offers as cards. As with message capsules, a card's position is a function of the animation's progress. It
+ * grows out of the master, waits next to it, and then moves to its framework.
+ */
+export function AnimatedOfferCards({ tickets, zoom, onOpen, onAnswer }: AnimatedOfferCardsProps) {
   return (
     <g>
       {tickets.map((ticket) => (
@@ -48,17 +45,14 @@ export function AnimatedOfferCards({
   )
 }
 
-function OfferCard({
-  mark,
-  zoom,
-  onOpen,
-  onAnswer,
-}: {
+interface OfferCardProps {
   mark: OfferCardShape
   zoom: number
   onOpen(message: MessageId, at: { x: number; y: number }): void
   onAnswer(framework: string): void
-}) {
+}
+
+function OfferCard({ mark, zoom, onOpen, onAnswer }: OfferCardProps) {
   const sheet = useRef<SVGGElement>(null)
   const paths = useRef<SVGGElement>(null)
   const { message } = mark
@@ -140,18 +134,15 @@ function CardPaths({ mark: { box, start, end, tone }, zoom }: { mark: OfferCardS
   )
 }
 
-/** Draws the card itself, with a notch at each end of its dotted line. */
-function CardBody({
-  mark,
-  zoom,
-  title,
-  at: { x, y },
-}: {
+interface CardBodyProps {
   mark: OfferCardShape
   zoom: number
   title: string
   at: Point
-}) {
+}
+
+/** Draws the card itself, with a notch at each end of its dotted line. */
+function CardBody({ mark, zoom, title, at: { x, y } }: CardBodyProps) {
   const { width, height } = mark.box
   const [notch, fold] = [8 * zoom, Math.min(34 * zoom, height * 0.32)]
   const kinds = resourceKindsOf(sumResources(mark.rows))

@@ -52,18 +52,15 @@ export function ExecutorBoxes({
   )
 }
 
-/** Draws an agent's executors as a centered row of small boxes, for an agent with no space next to its bars. */
-export function CompactExecutorBoxes({
-  executors,
-  center,
-  width,
-  zoom,
-}: {
+interface CompactExecutorBoxesProps {
   executors: readonly ExecutorShape[]
   center: Point
   width: number
   zoom: number
-}) {
+}
+
+/** Draws an agent's executors as a centered row of small boxes, for an agent with no space next to its bars. */
+export function CompactExecutorBoxes({ executors, center, width, zoom }: CompactExecutorBoxesProps) {
   const size = Math.max(12.5, 13 * zoom)
   const shown = executors.slice(0, Math.floor(width / (30 * zoom)))
   const pitch = Math.min(width / shown.length, 96 * zoom)
@@ -81,17 +78,14 @@ export function CompactExecutorBoxes({
   })
 }
 
-function Executor({
-  executor: { framework, fill, tasks, isNew },
-  box,
-  zoom,
-  children,
-}: {
+interface ExecutorProps {
   executor: ExecutorShape
   box: PixelRect
   zoom: number
   children: ReactNode
-}) {
+}
+
+function Executor({ executor: { framework, fill, tasks, isNew }, box, zoom, children }: ExecutorProps) {
   return (
     <g data-executor={framework}>
       <title>{`${framework} executor: ${tasks}`}</title>

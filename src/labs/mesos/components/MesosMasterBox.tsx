@@ -67,22 +67,17 @@ const VALUE_WIDTH = { both: 112, one: 52 } as const
 /** The minimum row width at which the old share is shown too. */
 const MIN_WIDTH_FOR_BOTH_VALUES = 300
 
-/** Draws one framework's share. The framework with the open offer is outlined. */
-function Share({
-  row: { identity, share, words, before, picked },
-  x,
-  y,
-  width,
-  height,
-  zoom,
-}: {
+interface ShareProps {
   row: FrameworkShareRow
   x: number
   y: number
   width: number
   height: number
   zoom: number
-}) {
+}
+
+/** Draws one framework's share. The framework with the open offer is outlined. */
+function Share({ row: { identity, share, words, before, picked }, x, y, width, height, zoom }: ShareProps) {
   const text = Math.max(13, 15 * zoom)
   const names = Math.min(100 * zoom, width * 0.36)
   const showsOldValue = width >= MIN_WIDTH_FOR_BOTH_VALUES * zoom
@@ -132,22 +127,17 @@ function Share({
   )
 }
 
-/** Draws the share at the end of a row. A changed share is highlighted and follows its old value. */
-function ShareValue({
-  x,
-  y,
-  words,
-  before,
-  size,
-  showsOldValue,
-}: {
+interface ShareValueProps {
   x: number
   y: number
   words: string
   before: string | undefined
   size: number
   showsOldValue: boolean
-}) {
+}
+
+/** Draws the share at the end of a row. A changed share is highlighted and follows its old value. */
+function ShareValue({ x, y, words, before, size, showsOldValue }: ShareValueProps) {
   const width = estimateTextWidth(words, size) + 8
   return (
     <g data-changed={before !== undefined}>

@@ -14,16 +14,7 @@ interface StepPositions {
   timelinePositionOf(step: number): number
 }
 
-/** Charts each framework's use of one resource over the steps. The part after the current step is pale. */
-export function ClusterUsageChart({
-  title,
-  kind,
-  points,
-  places,
-  length,
-  cursor,
-  identities,
-}: {
+interface ClusterUsageChartProps {
   title: string
   kind: ResourceKind
   points: readonly ClusterUsagePoint[]
@@ -31,7 +22,10 @@ export function ClusterUsageChart({
   length: number
   cursor: number
   identities: ReadonlyMap<string, FrameworkStyle>
-}) {
+}
+
+/** Charts each framework's use of one resource over the steps. The part after the current step is pale. */
+export function ClusterUsageChart({ title, kind, points, places, length, cursor, identities }: ClusterUsageChartProps) {
   const id = useId()
   const names = useMemo(() => [...identities.keys()], [identities])
   const x = useMemo(() => xScale(places, length), [places, length])

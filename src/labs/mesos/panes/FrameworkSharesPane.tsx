@@ -83,17 +83,14 @@ export function FrameworkSharesPane() {
   )
 }
 
-function Shares({
-  master,
-  total,
-  focus,
-  identities,
-}: {
+interface SharesProps {
   master: MesosMasterState
   total: Resources
   focus: DisplayedStepDetails
   identities: ReadonlyMap<string, FrameworkStyle>
-}) {
+}
+
+function Shares({ master, total, focus, identities }: SharesProps) {
   const byName = (all: readonly FrameworkShare[]) => new Map(all.map((item) => [item.framework, item]))
   const now = byName(rankFrameworks(master))
   const before = byName(getPreviousFrameworkRanking(master, focus))

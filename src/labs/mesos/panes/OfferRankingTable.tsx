@@ -8,16 +8,14 @@ import { type FrameworkStyle, getFrameworkFill } from '../model/frameworkStyle.t
 import { explainOfferDecision, FRAMEWORK_SKIP_REASON_LABELS } from '../text.ts'
 import styles from './FrameworkSharesPane.module.css'
 
-/** Shows the ranking of all frameworks before an offer, best first, and explains why the master chose the receiver. */
-export function OfferRankingTable({
-  decision,
-  allocator,
-  identities,
-}: {
+interface OfferRankingTableProps {
   decision: AllocationDecision
   allocator: AllocatorName
   identities: ReadonlyMap<string, FrameworkStyle>
-}) {
+}
+
+/** Shows the ranking of all frameworks before an offer, best first, and explains why the master chose the receiver. */
+export function OfferRankingTable({ decision, allocator, identities }: OfferRankingTableProps) {
   const { picked, parts, standings, passed } = decision
   const rows = buildOfferRankingRows(standings)
   const module = ALLOCATION_MODULES[allocator]

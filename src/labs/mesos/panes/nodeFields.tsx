@@ -23,16 +23,14 @@ import { FrameworkControls } from './FrameworkControls.tsx'
 import styles from './nodeFields.module.css'
 import { OfferRankingTable } from './OfferRankingTable.tsx'
 
-/** The inspector fields for an agent's executors and running tasks. */
-export function MesosAgentFields({
-  name,
-  state,
-  focus,
-}: {
+interface MesosAgentFieldsProps {
   name: Address
   state: AgentState
   focus: DisplayedStepDetails
-}) {
+}
+
+/** The inspector fields for an agent's executors and running tasks. */
+export function MesosAgentFields({ name, state, focus }: MesosAgentFieldsProps) {
   const change = findFieldChangeInDisplayedStep(focus, name, 'tasks')
   const [before, after] = [change?.before ?? state.tasks, change?.after ?? state.tasks].map((tasks) =>
     describeRunningTasks(tasks as AgentState['tasks']),
@@ -57,16 +55,14 @@ const POLICIES = {
   manual: 'you answer the offers',
 } as const
 
-/** The inspector fields for a framework's tasks and its scheduling policy. */
-export function MesosFrameworkFields({
-  name,
-  state,
-  focus,
-}: {
+interface MesosFrameworkFieldsProps {
   name: Address
   state: FrameworkState
   focus: DisplayedStepDetails
-}) {
+}
+
+/** The inspector fields for a framework's tasks and its scheduling policy. */
+export function MesosFrameworkFields({ name, state, focus }: MesosFrameworkFieldsProps) {
   const change = findFieldChangeInDisplayedStep(focus, name, 'tasks')
   const formatCounts = (tasks: unknown) => formatFrameworkTaskCounts(tasks as FrameworkState['tasks'])
   return (
@@ -85,14 +81,13 @@ export function MesosFrameworkFields({
   )
 }
 
-/** The inspector field for the master's offer log, which explains why each offer went to its framework. */
-export function MesosMasterFields({
-  state,
-  identities,
-}: {
+interface MesosMasterFieldsProps {
   state: MesosMasterState
   identities: ReadonlyMap<string, FrameworkStyle>
-}) {
+}
+
+/** The inspector field for the master's offer log, which explains why each offer went to its framework. */
+export function MesosMasterFields({ state, identities }: MesosMasterFieldsProps) {
   const [open, setOpen] = useState(false)
   const [last, ...earlier] = state.ledger.toReversed()
   return (

@@ -14,20 +14,17 @@ import { OverlayLabel } from './OverlayLabel.tsx'
 
 const TONES = { heard: 'faint', asked: 'ofMessage', answered: 'plain', silent: 'failed' } as const
 
-/**
- * Shows, beside each candidate of a lookup, the bits that differ from the key, the XOR distance, and the query status.
- */
-export function KademliaDistances({
-  request,
-  rules: { bits, k },
-  tree,
-  box,
-}: {
+interface KademliaDistancesProps {
   request: OverlayRequestProgress
   rules: OverlaySettings
   tree: IdTreeLayout
   box: PixelRect
-}) {
+}
+
+/**
+ * Shows, beside each candidate of a lookup, the bits that differ from the key, the XOR distance, and the query status.
+ */
+export function KademliaDistances({ request, rules: { bits, k }, tree, box }: KademliaDistancesProps) {
   const {
     task: { key },
     candidates,

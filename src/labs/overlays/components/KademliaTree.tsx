@@ -5,14 +5,13 @@ import styles from './figure.module.css'
 import { OverlayLabel, pickFirstLabelThatFits } from './OverlayLabel.tsx'
 import { OverlayTargetMarker } from './OverlayTargetMarker.tsx'
 
-/** Draws the binary tree of IDs and highlights the path to the key. */
-export function KademliaTree({
-  tree: { edges, key, level },
-  request,
-}: {
+interface KademliaTreeProps {
   tree: IdTreeLayout
   request: OverlayRequestProgress | undefined
-}) {
+}
+
+/** Draws the binary tree of IDs and highlights the path to the key. */
+export function KademliaTree({ tree: { edges, key, level }, request }: KademliaTreeProps) {
   return (
     <>
       <path className={styles.branches} d={edges.map(({ path }) => path).join('')} />
@@ -31,16 +30,14 @@ export function KademliaTree({
   )
 }
 
-/** Shades the part of the tree that each k-bucket of the focused node covers. Labels must fit in `labelWidth`. */
-export function KademliaBucketAreas({
-  bands,
-  bits,
-  labelWidth,
-}: {
+interface KademliaBucketAreasProps {
   bands: readonly KademliaBucketArea[]
   bits: number
   labelWidth: number
-}) {
+}
+
+/** Shades the part of the tree that each k-bucket of the focused node covers. Labels must fit in `labelWidth`. */
+export function KademliaBucketAreas({ bands, bits, labelWidth }: KademliaBucketAreasProps) {
   return bands.map(({ bucket, box, known, live, isChanged }) => {
     const name = `bucket ${bucket}`
     const count = `${known} of ${live.toLocaleString('en')}`

@@ -10,16 +10,14 @@ import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import { isRequestTargetAKey } from '../model/requestProgress.ts'
 import styles from './figure.module.css'
 
-/** Draws the nodes. If `badges` is true, a badge marks each node that stores the target key or a pointer to it. */
-export function OverlayNodes({
-  picture,
-  plan,
-  badges,
-}: {
+interface OverlayNodesProps {
   picture: OverlayViewModel
   plan: OverlayLayout
   badges: boolean
-}) {
+}
+
+/** Draws the nodes. If `badges` is true, a badge marks each node that stores the target key or a pointer to it. */
+export function OverlayNodes({ picture, plan, badges }: OverlayNodesProps) {
   return [...plan.marks.values()]
     .sort((a, b) => Number(a.isNamed) - Number(b.isNamed) || a.id - b.id)
     .map((mark) => (

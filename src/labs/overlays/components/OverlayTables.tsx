@@ -16,12 +16,12 @@ import { describePositionInOverlay, listOverlayRoutingEntries } from '../model/r
  */
 const MAX_LISTED_CONTACTS = 16
 
-/** The table view of the figure, for screen readers and for reading exact values. */
-export function OverlayTables({
-  model: { frame, rules, ids, request, focusedNode, focus },
-}: {
+interface OverlayTablesProps {
   model: OverlayViewModel
-}) {
+}
+
+/** The table view of the figure, for screen readers and for reading exact values. */
+export function OverlayTables({ model: { frame, rules, ids, request, focusedNode, focus } }: OverlayTablesProps) {
   const shown = selectRingTableRows(ids, focus.nodes as DhtId[], focusedNode)
   const own = frame.state(focusedNode) as OverlayPeer
   const progress = request && buildOverlayProgressTable(request, rules)

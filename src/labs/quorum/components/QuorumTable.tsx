@@ -26,15 +26,7 @@ import styles from './QuorumTable.module.css'
 
 const hintsOf = (state: unknown) => (state as Partial<QuorumReplicaState> | undefined)?.hints ?? []
 
-/** The table view of the figure: each replica's value for the key, and the clients' operations. */
-export function QuorumTable({
-  frame,
-  shown,
-  replicas,
-  placed,
-  scheme,
-  comparison,
-}: {
+interface QuorumTableProps {
   frame: Frame<unknown>
   shown: DisplayedOperations
   replicas: readonly QuorumNodeName[]
@@ -42,7 +34,10 @@ export function QuorumTable({
   placed: readonly QuorumNodeName[] | undefined
   scheme: QuorumConfig['scheme']
   comparison: MerkleComparisonView | undefined
-}) {
+}
+
+/** The table view of the figure: each replica's value for the key, and the clients' operations. */
+export function QuorumTable({ frame, shown, replicas, placed, scheme, comparison }: QuorumTableProps) {
   const { key, put, get } = shown
   const latest = latestVersionsOfKey(frame, key)
   const missed = findPutMissedByGet(frame, get)

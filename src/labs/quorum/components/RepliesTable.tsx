@@ -15,31 +15,27 @@ import styles from './RepliesTable.module.css'
 /** More replies than this do not fit in one row. */
 const MAX_COLUMNS = 6
 
-/** Shows the replicas' replies to the current operation, and the operation's result. */
-export function QuorumRepliesTable({
-  frame,
-  shown,
-  replicas = [],
-}: {
+interface QuorumRepliesTableProps {
   frame: Frame<unknown>
   shown: DisplayedOperations
   /** The replicas that get a column even before they reply. */
   replicas?: readonly QuorumNodeName[] | undefined
-}) {
+}
+
+/** Shows the replicas' replies to the current operation, and the operation's result. */
+export function QuorumRepliesTable({ frame, shown, replicas = [] }: QuorumRepliesTableProps) {
   const { put, get, current } = shown
   if (current === 'get' && get !== undefined) return <GetReplies frame={frame} get={get} replicas={replicas} />
   return put === undefined ? null : <PutReplies frame={frame} put={put} replicas={replicas} />
 }
 
-function GetReplies({
-  frame,
-  get,
-  replicas,
-}: {
+interface GetRepliesProps {
   frame: Frame<unknown>
   get: DisplayedGet
   replicas: readonly QuorumNodeName[]
-}) {
+}
+
+function GetReplies({ frame, get, replicas }: GetRepliesProps) {
   const copies = get.answers.map(({ copy }) => copy)
   const best = formatReplicaValue(mergeNewestVersions(copies))
   const before = formatReplicaValue(mergeNewestVersions(copies.slice(0, -1)))
@@ -70,15 +66,13 @@ function GetReplies({
   )
 }
 
-function PutReplies({
-  frame,
-  put,
-  replicas,
-}: {
+interface PutRepliesProps {
   frame: Frame<unknown>
   put: DisplayedPut
   replicas: readonly QuorumNodeName[]
-}) {
+}
+
+function PutReplies({ frame, put, replicas }: PutRepliesProps) {
   const replies = [
     ...put.acks.map((from) => ({ from, text: '✓' })),
     ...put.refused.map((from) => ({ from, text: 'refused' })),
@@ -107,21 +101,16 @@ function arrivedNow(frame: Frame<unknown>, id: number): boolean {
   )
 }
 
-function Replies({
-  title,
-  row,
-  replicas,
-  replies,
-  result,
-  outcome,
-}: {
+interface RepliesProps {
   title: string
   row: string
   replicas: readonly QuorumNodeName[]
   replies: readonly { readonly from: QuorumNodeName; readonly text: string }[]
   result: string
   outcome: ReactNode
-}) {
+}
+
+function Replies({ title, row, replicas, replies, result, outcome }: RepliesProps) {
   const others = replies.filter(({ from }) => !replicas.includes(from))
   const all = [...replicas.map((from) => replies.find((reply) => reply.from === from) ?? { from, text: '' }), ...others]
   const listed = all.slice(0, MAX_COLUMNS)

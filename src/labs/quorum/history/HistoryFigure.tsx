@@ -113,19 +113,15 @@ function scrollRowIntoView(figure: Element, y: number): void {
 /** The width of the column of client names, in pixels. */
 export const CLIENT_COLUMN_WIDTH = 62
 
-function OperationBar({
-  mark,
-  isStop,
-  isSelected,
-  onSelect,
-  onPoint,
-}: {
+interface OperationBarProps {
   mark: HistoryOperationShape
   isStop: boolean
   isSelected: boolean
   onSelect: (id: OperationId) => void
   onPoint: (id: OperationId | undefined) => void
-}) {
+}
+
+function OperationBar({ mark, isStop, isSelected, onSelect, onPoint }: OperationBarProps) {
   const { id, x1, x2, labelX: wordsAt, y, status, label, title, tailTo, violates, isNow, point } = mark
   const description = violates ? `${title}, part of the linearizability violation` : title
   const middle = y + HISTORY_ROW_DIMENSIONS.bar + HISTORY_ROW_DIMENSIONS.barHeight / 2

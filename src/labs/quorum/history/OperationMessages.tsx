@@ -6,18 +6,16 @@ import { useView } from '../../../store/view.ts'
 import { useStepNumberFormatter } from '../../../ui/hooks/useStepNumberFormatter.ts'
 import styles from './OperationMessages.module.css'
 
-/**
- * Lists the messages of an operation, with the steps at which they were sent and arrived. Each step number is a link.
- */
-export function OperationMessagesTable({
-  title,
-  messages,
-  cursor,
-}: {
+interface OperationMessagesTableProps {
   title: string
   messages: readonly MessageRecord[]
   cursor: number
-}) {
+}
+
+/**
+ * Lists the messages of an operation, with the steps at which they were sent and arrived. Each step number is a link.
+ */
+export function OperationMessagesTable({ title, messages, cursor }: OperationMessagesTableProps) {
   const hoverMessage = useView((view) => view.hoverMessage)
   return (
     <table className={styles.table}>

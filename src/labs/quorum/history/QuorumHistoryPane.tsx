@@ -146,13 +146,12 @@ function invariantStatusOf({ linearizable }: KeyLinearizabilityVerdict): Invaria
   return linearizable === null ? 'pending' : linearizable ? 'holds' : 'violated'
 }
 
-function VerdictSummary({
-  verdict,
-  operations,
-}: {
+interface VerdictSummaryProps {
   verdict: KeyLinearizabilityVerdict
   operations: readonly OperationOnKey[]
-}) {
+}
+
+function VerdictSummary({ verdict, operations }: VerdictSummaryProps) {
   return (
     <div className={styles.verdict} data-linearizable={String(verdict.linearizable)}>
       <h2>

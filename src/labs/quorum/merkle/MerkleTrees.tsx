@@ -5,20 +5,17 @@ import styles from './MerkleTrees.module.css'
 import type { MerkleComparisonView } from './merkleComparison.ts'
 import { layOutMerkleTrees, type MerkleNodeShape } from './treeShapes.ts'
 
-/** Draws the Merkle trees of two replicas facing each other, with the cost of their comparison so far. */
-export function MerkleTrees({
-  shown,
-  zoom,
-  width,
-  height,
-}: {
+interface MerkleTreesProps {
   shown: MerkleComparisonView
   /** The zoom of the stage. A zoom below 1 does not shrink the text. */
   zoom: number
   width: number
   /** The height of the trees, excluding the caption. */
   height: number
-}) {
+}
+
+/** Draws the Merkle trees of two replicas facing each other, with the cost of their comparison so far. */
+export function MerkleTrees({ shown, zoom, width, height }: MerkleTreesProps) {
   const scale = Math.max(1, zoom)
   const [viewWidth, viewHeight] = [width / scale, height / scale]
   const { trees, keys, radius } = layOutMerkleTrees(shown, viewWidth, viewHeight)

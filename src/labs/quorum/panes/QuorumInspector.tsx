@@ -85,15 +85,13 @@ const MAX_BUTTONS = 2
 /** More keys or operations than this would make the pane too tall. */
 const MAX_LISTED_ITEMS = 2
 
-function ReplicaFields({
-  name,
-  state,
-  focus,
-}: {
+interface ReplicaFieldsProps {
   name: QuorumNodeName
   state: QuorumReplicaState
   focus: DisplayedStepDetails
-}) {
+}
+
+function ReplicaFields({ name, state, focus }: ReplicaFieldsProps) {
   const change = findFieldChangeInDisplayedStep(focus, name, 'copies')
   const before = (change?.before ?? state.copies) as Record<string, ReplicaValue>
   const after = (change?.after ?? state.copies) as Record<string, ReplicaValue>

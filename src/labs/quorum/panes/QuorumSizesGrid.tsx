@@ -15,25 +15,21 @@ export interface QuorumSizesCell {
 /** More columns than this leave no space for "R = " in every heading, or for a unit in every cell. */
 export const MAX_COLUMNS_WITH_FULL_LABELS = 7
 
+interface QuorumSizesGridProps {
+  name: string
+  sizes: QuorumSizes
+  maxSize: number
+  cellOf(w: number, r: number): QuorumSizesCell
+  onChoose(sizes: Pick<QuorumSizes, 'w' | 'r'>): void
+}
+
 /**
  * Shows one value for each W (rows) and R (columns). The whole table is one control: a click or an arrow key sets both
  * sizes.
  *
  * @param maxSize A larger table shows only this many rows and columns around the chosen cell.
  */
-export function QuorumSizesGrid({
-  name,
-  sizes: { n, w, r },
-  maxSize,
-  cellOf,
-  onChoose,
-}: {
-  name: string
-  sizes: QuorumSizes
-  maxSize: number
-  cellOf(w: number, r: number): QuorumSizesCell
-  onChoose(sizes: Pick<QuorumSizes, 'w' | 'r'>): void
-}) {
+export function QuorumSizesGrid({ name, sizes: { n, w, r }, maxSize, cellOf, onChoose }: QuorumSizesGridProps) {
   const id = useId()
   const rows = quorumSizesCenteredOn(w, n, maxSize)
   const columns = quorumSizesCenteredOn(r, n, maxSize)

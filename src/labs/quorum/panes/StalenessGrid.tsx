@@ -4,14 +4,13 @@ import { formatWholePercent } from '../model/stalenessText.ts'
 import type { QuorumSizes } from '../sliders/worstCase.ts'
 import { MAX_COLUMNS_WITH_FULL_LABELS, type QuorumSizesCell, QuorumSizesGrid } from './QuorumSizesGrid.tsx'
 
-/** The chance of a stale read for each W and R. A dense table omits the percent signs. */
-export function StalenessGrid({
-  sizes,
-  onChoose,
-}: {
+interface StalenessGridProps {
   sizes: QuorumSizes
   onChoose(sizes: Pick<QuorumSizes, 'w' | 'r'>): void
-}) {
+}
+
+/** The chance of a stale read for each W and R. A dense table omits the percent signs. */
+export function StalenessGrid({ sizes, onChoose }: StalenessGridProps) {
   const cellOf = (w: number, r: number): QuorumSizesCell => {
     const risk = quorumMissProbability(sizes.n, w, r)
     const label = formatWholePercent(risk)

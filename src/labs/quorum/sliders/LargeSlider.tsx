@@ -9,20 +9,16 @@ function keepKeys(event: KeyboardEvent): void {
   if (OWN_KEYS.test(event.key)) event.stopPropagation()
 }
 
-/** A slider from 1 to `max`. All large sliders share one scale, so that W and R line up with N. */
-export function LargeQuorumSlider({
-  letter,
-  meaning,
-  value,
-  max,
-  onChange,
-}: {
+interface LargeQuorumSliderProps {
   letter: string
   meaning: string
   value: number
   max: number
   onChange(value: number): void
-}) {
+}
+
+/** A slider from 1 to `max`. All large sliders share one scale, so that W and R line up with N. */
+export function LargeQuorumSlider({ letter, meaning, value, max, onChange }: LargeQuorumSliderProps) {
   const position = (at: number) => (at - 1) / (MAX_REPLICAS_ON_SLIDER - 1)
   return (
     <label className={styles.slider}>

@@ -7,14 +7,13 @@ import { QuorumRuleVerdict } from './RuleVerdict.tsx'
 import { describeMajorityRule, formatCountOfStaleQuorums, isWriteQuorumMajority } from './sliderText.ts'
 import type { QuorumSizes } from './worstCase.ts'
 
-/** Shows the consequences of the chosen sizes, and the chance of a stale read for every other W and R. */
-export function QuorumSizeConsequences({
-  sizes,
-  onChoose,
-}: {
+interface QuorumSizeConsequencesProps {
   sizes: QuorumSizes
   onChoose(change: Partial<QuorumSizes>): void
-}) {
+}
+
+/** Shows the consequences of the chosen sizes, and the chance of a stale read for every other W and R. */
+export function QuorumSizeConsequences({ sizes, onChoose }: QuorumSizeConsequencesProps) {
   const { n, w, r } = sizes
   const chance = quorumMissProbability(n, w, r)
   return (

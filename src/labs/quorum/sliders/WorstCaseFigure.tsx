@@ -124,19 +124,15 @@ function QuorumLabel({ outline, names, size }: { outline: PixelRect; names: read
   )
 }
 
-function Replica({
-  index,
-  x,
-  layout: { centerY, radius, pitch },
-  isNew,
-  isShared,
-}: {
+interface ReplicaProps {
   index: number
   x: number
   layout: WorstCaseLayout
   isNew: boolean
   isShared: boolean
-}) {
+}
+
+function Replica({ index, x, layout: { centerY, radius, pitch }, isNew, isShared }: ReplicaProps) {
   const age = isNew ? 'new' : 'old'
   const note = pitch >= 190 && isShared ? 'in both quorums' : pitch >= 130 ? `${age} value` : age
   const fontSize = Math.max(13, radius * 0.58)
@@ -154,19 +150,15 @@ function Replica({
   )
 }
 
-function Client({
-  box,
-  name,
-  call,
-  hasTwoLines,
-  children,
-}: {
+interface ClientProps {
   box: PixelRect
   name: string
   call: string
   hasTwoLines: boolean
   children: ReactNode
-}) {
+}
+
+function Client({ box, name, call, hasTwoLines, children }: ClientProps) {
   const x = rectCenter(box).x
   return (
     <g className={styles.client} fontSize={hasTwoLines ? 13 : 15.5}>

@@ -12,18 +12,16 @@ interface RowProps {
   readonly indices: readonly number[]
 }
 
-/**
- * Draws the logs in rows, aligned by index. If they are too long, the end of the log of `focusedServer` stays visible.
- */
-export function RaftLogs({
-  picture,
-  plan,
-  focusedServer,
-}: {
+interface RaftLogsProps {
   picture: RaftViewModel
   plan: RaftLayout
   focusedServer?: Address | undefined
-}) {
+}
+
+/**
+ * Draws the logs in rows, aligned by index. If they are too long, the end of the log of `focusedServer` stays visible.
+ */
+export function RaftLogs({ picture, plan, focusedServer }: RaftLogsProps) {
   const { servers } = picture
   const { x, cell, top, rowHeight } = plan
   const indices = getVisibleLogIndices(

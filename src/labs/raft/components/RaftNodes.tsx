@@ -7,16 +7,14 @@ import { getRaftDisplayedRole, type RaftServerViewModel, type RaftViewModel } fr
 import { isCampaigning, listRaftClientRequests } from '../model/text.ts'
 import styles from './figure.module.css'
 
-/** Draws the servers with their election timers, and the clients with their latest request. */
-export function RaftNodes({
-  picture: { servers, config, frame },
-  plan,
-  chosen,
-}: {
+interface RaftNodesProps {
   picture: RaftViewModel
   plan: RaftLayout
   chosen?: Address | undefined
-}) {
+}
+
+/** Draws the servers with their election timers, and the clients with their latest request. */
+export function RaftNodes({ picture: { servers, config, frame }, plan, chosen }: RaftNodesProps) {
   const requests = listRaftClientRequests(frame)
   return (
     <>

@@ -9,18 +9,16 @@ import { STACK_LAYER_TITLES } from '../model/layerNodes.ts'
 import { openLayerInLab } from '../zoom/openLayerInLab.ts'
 import styles from './figure.module.css'
 
-/**
- * Shows the names of the layers. Each name opens that layer in its own lab, except in embedded and side-by-side runs.
- */
-export function StackLayerTitles({
-  plan: { rows, masterPlacement },
-  corner,
-  zoom,
-}: {
+interface StackLayerTitlesProps {
   plan: StackLayout
   corner: Point
   zoom: number
-}) {
+}
+
+/**
+ * Shows the names of the layers. Each name opens that layer in its own lab, except in embedded and side-by-side runs.
+ */
+export function StackLayerTitles({ plan: { rows, masterPlacement }, corner, zoom }: StackLayerTitlesProps) {
   const isClickable = use(ComparedRunNameContext) === undefined && !isEmbedded
   return STACK_LAYERS.map((layer) => {
     const { head, height } = rows[layer]

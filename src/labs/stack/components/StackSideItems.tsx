@@ -19,19 +19,17 @@ const LAYER_PURPOSES: Readonly<Record<StackLayer, string>> = {
   quorum: 'stores the counts',
 }
 
+interface StackSideItemsProps {
+  picture: StackViewModel
+  plan: StackLayout
+  chosen: Address | undefined
+}
+
 /**
  * Draws the items beside the machines: masters, clients, each layer's crash detection status, and the store's current
  * request.
  */
-export function StackSideItems({
-  picture,
-  plan,
-  chosen,
-}: {
-  picture: StackViewModel
-  plan: StackLayout
-  chosen: Address | undefined
-}) {
+export function StackSideItems({ picture, plan, chosen }: StackSideItemsProps) {
   const { frame, active, request } = picture
   const effects = getCrashEffectsOnLayers(picture)
   const isBeside = plan.masterPlacement === 'beside'

@@ -16,21 +16,18 @@ export type StackTileStyle =
   | 'read'
   | 'due'
 
-/**
- * Draws one item in a cell, labeled with the first of its `wordings` that fits. Without `round`, it has the clipped
- * corner of an HDFS block.
- */
-export function StackTile({
-  box,
-  tone,
-  round,
-  wordings,
-}: {
+interface StackTileProps {
   box: PixelRect
   tone: StackTileStyle
   round?: number
   wordings: readonly string[]
-}) {
+}
+
+/**
+ * Draws one item in a cell, labeled with the first of its `wordings` that fits. Without `round`, it has the clipped
+ * corner of an HDFS block.
+ */
+export function StackTile({ box, tone, round, wordings }: StackTileProps) {
   const { x, y, width, height } = box
   const label =
     height < 12

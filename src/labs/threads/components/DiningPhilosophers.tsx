@@ -9,16 +9,14 @@ import { threadCssClasses, WaitForGraphArrow } from './threadShapes.tsx'
 /** The path of a fork that points down and is 40 units long. */
 const FORK = 'M0 -20V20M-6 20V9a6 6 0 0 1 12 0V20'
 
-/** Draws the philosophers at their table. The arrows around the table are the wait-for graph. */
-export function DiningPhilosophers({
-  picture,
-  table,
-  chosen,
-}: {
+interface DiningPhilosophersProps {
   picture: ThreadsViewModel
   table: DiningTableLayout
   chosen?: unknown
-}) {
+}
+
+/** Draws the philosophers at their table. The arrows around the table are the wait-for graph. */
+export function DiningPhilosophers({ picture, table, chosen }: DiningPhilosophersProps) {
   const { survey, lastAccess } = picture
   const { radius, seats } = table
   const names = survey.code.threads
@@ -115,15 +113,13 @@ export function DiningPhilosophers({
   )
 }
 
-function TableStatus({
-  survey,
-  table: { x, y },
-  isSmall,
-}: {
+interface TableStatusProps {
   survey: ThreadsSnapshot
   table: DiningTableLayout
   isSmall: boolean
-}) {
+}
+
+function TableStatus({ survey, table: { x, y }, isSmall }: TableStatusProps) {
   const problem = survey.deadlocked.length > 0 ? 'deadlock' : survey.livelocked.length > 0 ? 'livelock' : undefined
   const waiting = survey.threads.filter(({ phase }) => phase === 'waiting').length
   return (

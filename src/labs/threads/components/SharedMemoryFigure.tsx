@@ -29,18 +29,15 @@ import { threadCssClasses, WaitForGraphArrow } from './threadShapes.tsx'
 const centeredRect = ({ width, height }: ThreadsShapeBounds, padding = 0) =>
   padRect(rectAround(ORIGIN_POINT, width, height), padding)
 
-/** Draws the threads above their shared objects, with the held locks, the wait-for graph and the last memory access. */
-export function SharedMemoryFigure({
-  picture,
-  plan,
-  room,
-  chosen,
-}: {
+interface SharedMemoryFigureProps {
   picture: ThreadsViewModel
   plan: ThreadsLayout
   room: PixelRect
   chosen?: unknown
-}) {
+}
+
+/** Draws the threads above their shared objects, with the held locks, the wait-for graph and the last memory access. */
+export function SharedMemoryFigure({ picture, plan, room, chosen }: SharedMemoryFigureProps) {
   const { survey, actor, lastAccess } = picture
   const { deadlocked, race } = survey
   const at = (name: string) => plan.nodes.get(name) as ThreadsShapeBounds
@@ -136,17 +133,14 @@ export function SharedMemoryFigure({
   )
 }
 
-function ThreadCard({
-  seen,
-  spot,
-  className,
-  isChosen,
-}: {
+interface ThreadCardProps {
   seen: ThreadStatus
   spot: ThreadsShapeBounds
   className: string
   isChosen: boolean
-}) {
+}
+
+function ThreadCard({ seen, spot, className, isChosen }: ThreadCardProps) {
   const locals = formatThreadLocals(seen).join('  ')
   return (
     <g
@@ -183,13 +177,12 @@ function Connector({ way, look, words }: { way: BezierCurve; look: string | unde
   )
 }
 
-function AccessArrow({
-  way,
-  used: { op, value = 0, answer },
-}: {
+interface AccessArrowProps {
   way: BezierCurve
   used: NonNullable<ThreadsViewModel['lastAccess']>
-}) {
+}
+
+function AccessArrow({ way, used: { op, value = 0, answer } }: AccessArrowProps) {
   const text =
     op === 'read' || op === 'write'
       ? `${op} ${answer.value}`

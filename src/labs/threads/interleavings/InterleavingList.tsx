@@ -45,13 +45,12 @@ function InterleavingCounts({ opened }: { opened: LoadedRun }) {
   )
 }
 
-function Results({
-  all,
-  opened: { scenario, recording, frame, cursor },
-}: {
+interface ResultsProps {
   all: InterleavingSummary
   opened: LoadedRun
-}) {
+}
+
+function Results({ all, opened: { scenario, recording, frame, cursor } }: ResultsProps) {
   const turns = scheduledThreadStepsOf(recording.steps)
   const taken = turns.filter(({ step }) => step <= cursor).map(({ name }) => name)
   const currentOrder = frame.revealsFuture ? turns.map(({ name }) => name).join() : undefined
@@ -93,13 +92,12 @@ function Results({
   )
 }
 
-function ResultHeader({
-  result: { words: code, isWrong, count, chance = 0, orders },
-  isListed,
-}: {
+interface ResultHeaderProps {
   result: InterleavingGroup
   isListed: boolean
-}) {
+}
+
+function ResultHeader({ result: { words: code, isWrong, count, chance = 0, orders }, isListed }: ResultHeaderProps) {
   const outcome = formatThreadsOutcome(code)
   return (
     <div className={styles.head}>

@@ -19,19 +19,16 @@ function tilesOf(scenario: Scenario, order: readonly Address[]) {
   })
 }
 
-/** Draws one interleaving, with a tile for each line. The row is dimmed once the current run has diverged from it. */
-export function InterleavingRow({
-  scenario,
-  order,
-  taken,
-  isShown,
-}: {
+interface InterleavingRowProps {
   scenario: Scenario
   order: readonly Address[]
   /** The threads that have run so far, in order. */
   taken: readonly string[]
   isShown: boolean
-}) {
+}
+
+/** Draws one interleaving, with a tile for each line. The row is dimmed once the current run has diverged from it. */
+export function InterleavingRow({ scenario, order, taken, isShown }: InterleavingRowProps) {
   const tiles = useMemo(() => tilesOf(scenario, order), [scenario, order])
   const isStillPossible = taken.every((name, i) => order[i] === name)
   const description = tiles.map(({ name, verb }) => `${name} ${verb}`).join(', ')

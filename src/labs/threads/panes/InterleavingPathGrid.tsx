@@ -5,6 +5,10 @@ import styles from './ThreadsStatePane.module.css'
 
 const [LEFT, TOP, WIDTH, HEIGHT] = [72, 8, 230, 90]
 
+interface InterleavingPathGridProps {
+  picture: ThreadsViewModel
+}
+
 /**
  * Draws an interleaving of two threads as a path: A's lines move right, and B's lines move up. In the marked square,
  * both threads have read and neither has written.
@@ -14,9 +18,7 @@ export function InterleavingPathGrid({
     frame,
     survey: { code },
   },
-}: {
-  picture: ThreadsViewModel
-}) {
+}: InterleavingPathGridProps) {
   const ids = code.lineIdsOf('A')
   const at = (a: number, b: number) => ({
     x: LEFT + (a * WIDTH) / ids.length,

@@ -6,16 +6,14 @@ import styles from './figure.module.css'
 /** The width that the column heading and the total need side by side. */
 const BOTH_HEADINGS_WIDTH = 230
 
-/** Draws the time that the web server has waited for each reply, in the row of the reply's shard. */
-export function ReplyTimeBars({
-  picture: { waits, operation, elapsed_ms },
-  plan,
-  xOf,
-}: {
+interface ReplyTimeBarsProps {
   picture: TiersViewModel
   plan: TiersLayout
   xOf(ms: number): number
-}) {
+}
+
+/** Draws the time that the web server has waited for each reply, in the row of the reply's shard. */
+export function ReplyTimeBars({ picture: { waits, operation, elapsed_ms }, plan, xOf }: ReplyTimeBarsProps) {
   const latest_ms = Math.max(...waits.map(({ to_ms }) => to_ms))
   // The bars end at the web server. The user's latency also includes the two hops back, so it is shown separately.
   const total = operation?.returned_us === undefined ? undefined : `${Math.round(elapsed_ms)} ms`

@@ -7,17 +7,16 @@ import styles from './figure.module.css'
 
 const WIDTH = 44
 
+interface ShardCacheIndicatorsProps {
+  picture: TiersViewModel
+  plan: TiersLayout
+}
+
 /**
  * Shows beside each shard how full each replica's cache is, the result for the current request, and the number of
  * reads.
  */
-export function ShardCacheIndicators({
-  picture: { frame, config, waits, load },
-  plan,
-}: {
-  picture: TiersViewModel
-  plan: TiersLayout
-}) {
+export function ShardCacheIndicators({ picture: { frame, config, waits, load }, plan }: ShardCacheIndicatorsProps) {
   const height = Math.min(16, plan.pitch * 0.6) / config.replicas
   const hasLabels = plan.hasRowLabels && !plan.isNarrow
   return load.map((readCount, i) => {

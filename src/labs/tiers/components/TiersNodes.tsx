@@ -22,16 +22,14 @@ const WIRES = [
   { from: BACKGROUND_JOBS_NODE, to: INDEX_NODE },
 ]
 
-/** Draws the nodes of both tiers, and the paths that the current request has taken between them. */
-export function TiersNodes({
-  picture: { frame, sent, active },
-  plan,
-  chosen,
-}: {
+interface TiersNodesProps {
   picture: TiersViewModel
   plan: TiersLayout
   chosen?: Address | undefined
-}) {
+}
+
+/** Draws the nodes of both tiers, and the paths that the current request has taken between them. */
+export function TiersNodes({ picture: { frame, sent, active }, plan, chosen }: TiersNodesProps) {
   const pathsOf = (ends: readonly { from: Address; to: Address }[]) =>
     ends.map(({ from, to }) => travelPathToSvg(tiersMessagePath(plan, from, to))).join('')
   return (

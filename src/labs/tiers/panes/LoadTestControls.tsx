@@ -4,16 +4,14 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { type LoadTestGroupId, startLoadTests, stopLoadTests, useLoadTests } from '../load-test/loadTestStore.ts'
 import styles from './panes.module.css'
 
-/** A button that starts or stops load tests, with their progress. */
-export function LoadTestControls({
-  slot,
-  configs,
-  label,
-}: {
+interface LoadTestControlsProps {
   slot: LoadTestGroupId
   configs: readonly MultiTierLoadTestConfig[]
   label: string
-}) {
+}
+
+/** A button that starts or stops load tests, with their progress. */
+export function LoadTestControls({ slot, configs, label }: LoadTestControlsProps) {
   const { state, tallies } = useLoadTests((all) => all[slot])
   const sent = tallies.reduce((sum, one) => sum + one.sent, 0)
   const all = configs.reduce((sum, one) => sum + one.requests, 0)

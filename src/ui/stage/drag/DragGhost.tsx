@@ -2,20 +2,16 @@ import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import styles from './DragGhost.module.css'
 
-/** A dashed preview of a dragged node or message at its new position. */
-export function DragPreviewLabel({
-  at,
-  text,
-  zoom,
-  height = 28,
-  isLost = false,
-}: {
+interface DragPreviewLabelProps {
   at: Point
   text: string
   zoom: number
   height?: number
   isLost?: boolean
-}) {
+}
+
+/** A dashed preview of a dragged node or message at its new position. */
+export function DragPreviewLabel({ at, text, zoom, height = 28, isLost = false }: DragPreviewLabelProps) {
   const width = Math.max(height, estimateTextWidth(` ${text} `, 15, 'code'))
   return (
     <g className={`${styles.tag} ${isLost ? styles.lost : ''}`} transform={`translate(${at.x} ${at.y}) scale(${zoom})`}>
@@ -40,18 +36,15 @@ export function DragPreviewLine({ path, zoom }: { path: string; zoom: number }) 
   return <path className={styles.line} d={path} strokeWidth={3 * zoom} strokeDasharray={`${7 * zoom} ${4 * zoom}`} />
 }
 
-/** An outline around the item that the drop would affect. */
-export function DropTargetOutline({
-  at,
-  width,
-  height = width,
-  zoom,
-}: {
+interface DropTargetOutlineProps {
   at: Point
   width: number
   height?: number
   zoom: number
-}) {
+}
+
+/** An outline around the item that the drop would affect. */
+export function DropTargetOutline({ at, width, height = width, zoom }: DropTargetOutlineProps) {
   return (
     <rect
       className={styles.line}

@@ -40,22 +40,17 @@ function useDragKeys(move: (side: -1 | 1) => void, drop: () => void): void {
   }, [])
 }
 
-/** Lets the user drag the messages of a figure and any other items that the lab makes draggable. */
-export function DragLayer({
-  box,
-  messages,
-  zoom,
-  getDragBehavior,
-  nodeAt,
-  onDragStart,
-}: {
+interface DragLayerProps {
   box: RefObject<HTMLElement | null>
   messages: readonly DrawnMessage<TravelPath>[]
   zoom: number
   getDragBehavior: DragBehaviorFactory | undefined
   nodeAt(event: PointerEvent): Address | undefined
   onDragStart(): void
-}) {
+}
+
+/** Lets the user drag the messages of a figure and any other items that the lab makes draggable. */
+export function DragLayer({ box, messages, zoom, getDragBehavior, nodeAt, onDragStart }: DragLayerProps) {
   const dragged = useDragStore((drag) => drag.item)
   const findBehavior: DragBehaviorFactory = (item) => {
     const opened = getVisibleRun()

@@ -4,21 +4,18 @@ import { cancelDrag } from '../../../store/dragStore.ts'
 import { Button } from '../../controls/Button.tsx'
 import styles from './DragLayer.module.css'
 
-/**
- * Buttons that move an item without dragging, after the move was started from a menu. When the toolbar closes, the
- * figure gets the focus.
- */
-export function MoveItemToolbar({
-  title,
-  box,
-  onMove,
-  onApply,
-}: {
+interface MoveItemToolbarProps {
   title: string
   box: RefObject<HTMLElement | null>
   onMove(side: -1 | 1): void
   onApply(): void
-}) {
+}
+
+/**
+ * Buttons that move an item without dragging, after the move was started from a menu. When the toolbar closes, the
+ * figure gets the focus.
+ */
+export function MoveItemToolbar({ title, box, onMove, onApply }: MoveItemToolbarProps) {
   const bar = useRef<HTMLDivElement>(null)
   useEffect(() => {
     const figure = box.current

@@ -12,16 +12,14 @@ export function describeBranch({ tree, protocol, recording }: LoadedRun, id: Bra
   return describeBranchOrigin(branch, protocol, branch.origin && (tree.recording(branch.origin.parent) ?? recording))
 }
 
-/** Lists a run's branches as menu items, with lines that show the branch tree. */
-export function BranchMenuItems({
-  opened,
-  chosen,
-  onChoose,
-}: {
+interface BranchMenuItemsProps {
   opened: LoadedRun
   chosen: BranchId | undefined
   onChoose(id: BranchId): void
-}) {
+}
+
+/** Lists a run's branches as menu items, with lines that show the branch tree. */
+export function BranchMenuItems({ opened, chosen, onChoose }: BranchMenuItemsProps) {
   return (
     <DropdownMenu.RadioGroup value={String(chosen)} onValueChange={(value) => onChoose(Number(value))}>
       {layOutBranchTree(opened.tree.branches).map((line) => (

@@ -3,22 +3,19 @@ import type { DiagramHoverTarget } from '../../../scene/timeline/spaceTimeLayout
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import styles from '../TimelinePlot.module.css'
 
+interface CurrentStepDetailsButtonProps {
+  opened: LoadedRun
+  x: number
+  tipId: string
+  onTargetChange: (target: DiagramHoverTarget | undefined) => void
+}
+
 /**
  * Gives keyboard access to the diagram's tooltips. While the button has the focus, the tooltip describes the current
  * step, and the up and down arrows cycle through the messages in flight. The button is at the top of the playhead and
  * is visible only while focused.
  */
-export function CurrentStepDetailsButton({
-  opened,
-  x,
-  tipId,
-  onTargetChange,
-}: {
-  opened: LoadedRun
-  x: number
-  tipId: string
-  onTargetChange: (target: DiagramHoverTarget | undefined) => void
-}) {
+export function CurrentStepDetailsButton({ opened, x, tipId, onTargetChange }: CurrentStepDetailsButtonProps) {
   const { cursor, frame } = opened
   const [focused, setFocused] = useState(false)
   const [chosen, setChosen] = useState(0)

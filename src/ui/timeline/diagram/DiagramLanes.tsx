@@ -38,18 +38,15 @@ export const DiagramLanes = memo(function DiagramLanes({
   )
 })
 
-/** Draws the lane names and emphasizes the lanes of the current event. */
-export function DiagramLaneNames({
-  recording,
-  lanes,
-  cursor,
-  active,
-}: {
+interface DiagramLaneNamesProps {
   recording: Recording<unknown>
   lanes: readonly SpaceTimeLane[]
   cursor: number
   active: ReadonlySet<Address | null>
-}) {
+}
+
+/** Draws the lane names and emphasizes the lanes of the current event. */
+export function DiagramLaneNames({ recording, lanes, cursor, active }: DiagramLaneNamesProps) {
   const formatLane = use(TimelineLaneProviderContext)?.formatLane ?? formatNodeName
   return (
     <g>

@@ -6,16 +6,14 @@ import styles from './FollowedWordTrail.module.css'
 /** Half the width of a diamond marker, in pixels. */
 const DIAMOND_RADIUS = 6
 
-/** Marks the steps that process the word that the user follows, and draws the word's path between the lanes. */
-export function FollowedWordTrail({
-  touches,
-  lanes,
-  axis,
-}: {
+interface FollowedWordTrailProps {
   touches: readonly StepInvolvingFollowedWord[]
   lanes: readonly SpaceTimeLane[]
   axis: StepAxis
-}) {
+}
+
+/** Marks the steps that process the word that the user follows, and draws the word's path between the lanes. */
+export function FollowedWordTrail({ touches, lanes, axis }: FollowedWordTrailProps) {
   const at = ({ step, address }: { step: number; address: Address }) => {
     const lane = lanes.find((lane) => lane.address === address)
     return lane && { x: axis.x(step), y: lane.y }

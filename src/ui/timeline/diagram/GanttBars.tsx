@@ -9,17 +9,15 @@ import styles from './GanttBars.module.css'
 const MIN_LABELED_WIDTH = 16
 const FONT_SIZE = 13
 
-/** Draws the work on each lane as bars: filled up to the playhead and pale after it. */
-export function GanttBars({
-  bars,
-  playhead,
-  children,
-}: {
+interface GanttBarsProps {
   bars: readonly GanttBarShape[]
   playhead: PlayheadPosition
   /** Content that is drawn above the bars and below their labels. */
   children?: ReactNode
-}) {
+}
+
+/** Draws the work on each lane as bars: filled up to the playhead and pale after it. */
+export function GanttBars({ bars, playhead, children }: GanttBarsProps) {
   const clip = useId()
   const covered = useRef<SVGRectElement>(null)
   usePlayheadAnimation(playhead, (x) => covered.current?.setAttribute('width', String(Math.max(0, x + 400))))

@@ -6,17 +6,15 @@ import type { PlayheadPosition } from '../scrubber/playhead.ts'
 import { usePlayheadAnimation } from '../scrubber/playhead.ts'
 import styles from './SpaceTimeDiagram.module.css'
 
-/** Draws each message in flight as a solid line up to the playhead, with a dot at its current position. */
-export function InFlightMessageLines({
-  messages,
-  tones,
-  playhead,
-}: {
+interface InFlightMessageLinesProps {
   messages: readonly MessageArrow[]
   /** The emphasis of each message. As in the figure, the narrated message is the boldest. */
   tones: ReadonlyMap<MessageId, MessageEmphasis>
   playhead: PlayheadPosition
-}) {
+}
+
+/** Draws each message in flight as a solid line up to the playhead, with a dot at its current position. */
+export function InFlightMessageLines({ messages, tones, playhead }: InFlightMessageLinesProps) {
   const clip = useId()
   const covered = useRef<SVGRectElement>(null)
   const dots = useRef(new Map<MessageId, SVGCircleElement>())

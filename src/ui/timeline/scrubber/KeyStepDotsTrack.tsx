@@ -1,16 +1,14 @@
 import { stripHeadlineMarkup } from '../../../scene/keyStepClaims.ts'
 import styles from './KeyStepDotsTrack.module.css'
 
-/** Shows the key steps as evenly spaced dots, with a counter such as "3 of 8". */
-export function KeyStepDotsTrack({
-  claims,
-  currentIndex,
-  onSelect,
-}: {
+interface KeyStepDotsTrackProps {
   claims: readonly string[]
   currentIndex: number
   onSelect(beat: number): void
-}) {
+}
+
+/** Shows the key steps as evenly spaced dots, with a counter such as "3 of 8". */
+export function KeyStepDotsTrack({ claims, currentIndex, onSelect }: KeyStepDotsTrackProps) {
   return (
     <div className={styles.track}>
       <ol>

@@ -13,18 +13,15 @@ import styles from './MachineKeyRangeArcs.module.css'
 /** With more nodes, the machine letters are not drawn. */
 const MAX_LETTERED_NODES = 64
 
-/** Fills each virtual node's key range with the color and pattern of its machine, and adds the machine's letter. */
-export function MachineKeyRangeArcs({
-  world,
-  marks,
-  ids,
-  scenario,
-}: {
+interface MachineKeyRangeArcsProps {
   world: World<ChordState>
   marks: ChordRingShapes
   ids: readonly DhtId[]
   scenario: Scenario
-}) {
+}
+
+/** Fills each virtual node's key range with the color and pattern of its machine, and adds the machine's letter. */
+export function MachineKeyRangeArcs({ world, marks, ids, scenario }: MachineKeyRangeArcsProps) {
   const machines = useMemo(() => machinesOfVirtualNodes(scenario), [scenario])
   if (machines.size === 0) return null
   const { layout } = marks.scene

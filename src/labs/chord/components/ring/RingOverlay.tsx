@@ -10,17 +10,7 @@ import { layOutRingReplicas, type RingReplicaShape } from '../../layout/replicaS
 import type { ChordRingShapes } from '../../layout/ringShapes.ts'
 import styles from './RingOverlay.module.css'
 
-/**
- * Draws annotations on the ring: the compared lookups, the start of a finger, and the stored keys beside their nodes.
- */
-export function RingOverlay({
-  frame,
-  focus,
-  marks,
-  config,
-  keys,
-  hasFingerStart,
-}: {
+interface RingOverlayProps {
   frame: Frame<unknown>
   focus: DisplayedStepDetails
   marks: ChordRingShapes
@@ -29,7 +19,12 @@ export function RingOverlay({
   keys: boolean
   /** Whether to mark the start of the finger in use. The finger intervals show it otherwise. */
   hasFingerStart: boolean
-}) {
+}
+
+/**
+ * Draws annotations on the ring: the compared lookups, the start of a finger, and the stored keys beside their nodes.
+ */
+export function RingOverlay({ frame, focus, marks, config, keys, hasFingerStart }: RingOverlayProps) {
   const world = frame as World<ChordState>
   const { nodes, paths = [], scene } = marks
   const { layout } = scene

@@ -20,14 +20,13 @@ export function AnimatedPointerPath({
 /** The delay of the last key behind the first, as a fraction of the animation. */
 const STAGGER = 0.4
 
-/** Slides the transferred keys along the ring, one after another, from the receiving node to their own positions. */
-export function AnimatedKeyTransfer({
-  handover: { to, keys },
-  layout,
-}: {
+interface AnimatedKeyTransferProps {
   handover: RingKeyTransfer
   layout: RingLayout
-}) {
+}
+
+/** Slides the transferred keys along the ring, one after another, from the receiving node to their own positions. */
+export function AnimatedKeyTransfer({ handover: { to, keys }, layout }: AnimatedKeyTransferProps) {
   const element = useRef<SVGPathElement>(null)
   const half = 9 * layout.zoom
   useStateChangeAnimation((t) => {

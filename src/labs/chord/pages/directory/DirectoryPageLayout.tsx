@@ -11,15 +11,7 @@ const SECTIONS: readonly (readonly [DirectorySection, string])[] = [
   ['queries', 'Finding keys'],
 ]
 
-/** Lays out a section of the page like a lab: narration on top, then the figure, then the controls. */
-export function DirectoryPageLayout({
-  part,
-  onPart,
-  sentence,
-  children,
-  steps,
-  bar,
-}: {
+interface DirectoryPageLayoutProps {
   part: DirectorySection
   onPart(part: DirectorySection): void
   sentence: Sentence
@@ -29,7 +21,10 @@ export function DirectoryPageLayout({
   steps: ReactNode
   /** Actions and settings. */
   bar: ReactNode
-}) {
+}
+
+/** Lays out a section of the page like a lab: narration on top, then the figure, then the controls. */
+export function DirectoryPageLayout({ part, onPart, sentence, children, steps, bar }: DirectoryPageLayoutProps) {
   return (
     <div className={styles.frame} data-projected>
       <h1 className="visually-hidden">Which node has the key?</h1>

@@ -5,19 +5,16 @@ import { createPageNavigationHandlers } from '../../../../ui/page/timelineMoves.
 import { useTimelineKeyboardShortcuts } from '../../../../ui/page/useTimelineKeyboardShortcuts.ts'
 import styles from './DirectoryStepBar.module.css'
 
-/** Shows the steps of a section in a row, with back and forward buttons, and binds the step keys. */
-export function DirectoryStepBar({
-  label,
-  steps,
-  current,
-  onGo,
-}: {
+interface DirectoryStepBarProps {
   label: string
   /** Each step has a short visible label and a longer label for screen readers. */
   steps: readonly { readonly text: string; readonly description: string }[]
   current: number
   onGo(step: number): void
-}) {
+}
+
+/** Shows the steps of a section in a row, with back and forward buttons, and binds the step keys. */
+export function DirectoryStepBar({ label, steps, current, onGo }: DirectoryStepBarProps) {
   const moves = createPageNavigationHandlers(steps.length - 1, [], current, onGo)
   useTimelineKeyboardShortcuts(moves)
   const row = useRef<HTMLOListElement>(null)

@@ -19,15 +19,7 @@ import { getVariantInvariantStatuses, type VariantComparison, variantStepAt } fr
 import { CHORD_VARIANTS, describeChordVariant } from './variants.ts'
 import { formatChordStepLink } from './variantsUrl.ts'
 
-/** Shows one variant's ring, narration and invariants at a position of the shared timeline. */
-export function VariantColumn({
-  comparison,
-  index,
-  position,
-  source,
-  chosen,
-  onGo,
-}: {
+interface VariantColumnProps {
   comparison: VariantComparison
   /** The index of the variant. */
   index: number
@@ -37,7 +29,10 @@ export function VariantColumn({
   /** Whether this is the visible column on a narrow screen, which shows one column at a time. */
   chosen: boolean
   onGo: (position: number) => void
-}) {
+}
+
+/** Shows one variant's ring, narration and invariants at a position of the shared timeline. */
+export function VariantColumn({ comparison, index, position, source, chosen, onGo }: VariantColumnProps) {
   const { alignment, protocol, scenario } = comparison
   const column = comparison.columns[index]
   const variant = CHORD_VARIANTS[index]

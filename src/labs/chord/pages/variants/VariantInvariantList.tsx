@@ -6,16 +6,14 @@ import type { VariantInvariantStatus } from './variantComparison.ts'
 
 const STATUS_LABELS = { holds: 'holds', violated: 'violated', pending: 'temporarily false' } as const
 
-/** Lists the status of each property in one variant. A violated property links to the step of the violation. */
-export function VariantInvariantList({
-  statuses,
-  places,
-  onStep,
-}: {
+interface VariantInvariantListProps {
   statuses: readonly VariantInvariantStatus[]
   places: StepToPositionMapping
   onStep: (step: number) => void
-}) {
+}
+
+/** Lists the status of each property in one variant. A violated property links to the step of the violation. */
+export function VariantInvariantList({ statuses, places, onStep }: VariantInvariantListProps) {
   return (
     <ul className={styles.list} aria-label="Invariants">
       {statuses.map(({ property, state, since }) => (

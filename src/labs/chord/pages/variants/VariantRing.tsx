@@ -17,20 +17,17 @@ const NORMAL_SIZE = 400
 /** Smaller shapes would be unreadable, and larger shapes would leave no space for the ring. */
 const ZOOM = { min: 0.87, max: 1.3 } as const
 
-/** The ring of one variant after a step, with the messages in flight. */
-export function VariantRing({
-  frame,
-  bits,
-  label,
-  faint,
-}: {
+interface VariantRingProps {
   frame: Frame<unknown>
   bits: number
   /** The description for screen readers. */
   label: string
   /** Dims the ring while this variant waits for the other variants. */
   faint: boolean
-}) {
+}
+
+/** The ring of one variant after a step, with the messages in flight. */
+export function VariantRing({ frame, bits, label, faint }: VariantRingProps) {
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
   const layout = useMemo(() => size && layoutFor(size, 2 ** bits), [size, bits])

@@ -34,17 +34,14 @@ export function VariantTimelineLanes({ comparison, axis }: { comparison: Variant
   )
 }
 
-function Lane({
-  column,
-  index,
-  comparison: { alignment },
-  axis,
-}: {
+interface LaneProps {
   column: ComparedVariant
   index: number
   comparison: VariantComparison
   axis: StepAxis
-}) {
+}
+
+function Lane({ column, index, comparison: { alignment }, axis }: LaneProps) {
   const y = VARIANT_LANE_SIZES.top + index * VARIANT_LANE_SIZES.lane + VARIANT_LANE_SIZES.lane / 2
   const from = (position: number) => axis.x(position).toFixed(1)
   let busy = ''

@@ -11,14 +11,13 @@ import {
   type VariantsLoadResult,
 } from './variantsUrl.ts'
 
-/** A menu for choosing the scenario to compare: a preset, or the scenario that is open in the lab. */
-export function VariantsScenarioMenu({
-  chosen,
-  onChoose,
-}: {
+interface VariantsScenarioMenuProps {
   chosen: VariantComparisonScenario | undefined
   onChoose: (scenario: Promise<VariantsLoadResult>) => void
-}) {
+}
+
+/** A menu for choosing the scenario to compare: a preset, or the scenario that is open in the lab. */
+export function VariantsScenarioMenu({ chosen, onChoose }: VariantsScenarioMenuProps) {
   const opened = useSession((session) => session.opened)
   const current = opened?.scenario.lab === 'chord' ? opened : undefined
   const compareCurrent = () => {

@@ -21,16 +21,14 @@ import { describeScriptPosition } from './variantText.ts'
 const labelSize = (width: number) => (width > 1300 ? 17 : 13.5)
 const LABEL_GAP = 10
 
-/** One timeline for the three runs, with the current position in the script and the step controls. */
-export function VariantsTimeline({
-  comparison,
-  position,
-  onGo,
-}: {
+interface VariantsTimelineProps {
   comparison: VariantComparison
   position: number
   onGo: (position: number) => void
-}) {
+}
+
+/** One timeline for the three runs, with the current position in the script and the step controls. */
+export function VariantsTimeline({ comparison, position, onGo }: VariantsTimelineProps) {
   const { alignment, columns } = comparison
   const moves = createPageNavigationHandlers(
     comparison.alignment.length,

@@ -4,16 +4,14 @@ import type { ReduceTaskViewModel } from '../../model/reduceTasks.ts'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
 
-/** Draws the backup attempts of slow reducers below the reducer column. */
-export function BackupReduceAttempts({
-  reduces,
-  layout,
-  active,
-}: {
+interface BackupReduceAttemptsProps {
   reduces: readonly ReduceTaskViewModel[]
   layout: JobLayout
   active: ReadonlySet<string>
-}) {
+}
+
+/** Draws the backup attempts of slow reducers below the reducer column. */
+export function BackupReduceAttempts({ reduces, layout, active }: BackupReduceAttemptsProps) {
   const running = reduces.filter(({ backup, status }) => backup !== undefined && status !== 'done')
   const [first, ...others] = running
   if (first?.backup === undefined) return null

@@ -4,17 +4,15 @@ import { ColumnArrow, DocumentShape } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
 
-/** Draws the datanodes of each block's write pipeline in order. A replica becomes solid once it is stored. */
-export function InputBlockReplicas({
-  marks,
-  layout,
-  look,
-}: {
+interface InputBlockReplicasProps {
   marks: readonly InputReplicaShape[]
   layout: JobLayout
   /** Returns the CSS class for the replicas of a split's block while a word is followed. */
   look: (split: number) => string | undefined
-}) {
+}
+
+/** Draws the datanodes of each block's write pipeline in order. A replica becomes solid once it is stored. */
+export function InputBlockReplicas({ marks, layout, look }: InputBlockReplicasProps) {
   const { fontSizes, zoom } = layout
   return (
     <g>

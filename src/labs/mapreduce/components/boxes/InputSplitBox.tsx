@@ -16,20 +16,16 @@ import { ColumnArrow, DocumentShape } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
 
-/** A split of the input, with the datanodes that store it. */
-export function InputSplitBox({
-  split,
-  map,
-  box,
-  layout,
-  active,
-}: {
+interface InputSplitBoxProps {
   split: InputSplitViewModel
   map: MapInputMode
   box: PixelRect
   layout: JobLayout
   active: boolean
-}) {
+}
+
+/** A split of the input, with the datanodes that store it. */
+export function InputSplitBox({ split, map, box, layout, active }: InputSplitBoxProps) {
   const { fontSizes, zoom, columns } = layout
   const { index, hosts } = split
   const stored = hosts.length > 0

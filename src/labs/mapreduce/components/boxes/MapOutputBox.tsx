@@ -9,20 +9,16 @@ import { ReducerColorSquare } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
 
-/** Draws the output that a map task writes to its worker's disk, with one row of pairs for each reducer. */
-export function MapOutputBox({
-  map,
-  box,
-  layout,
-  active,
-  reducers,
-}: {
+interface MapOutputBoxProps {
   map: MapTaskViewModel
   box: PixelRect
   layout: JobLayout
   active: ReadonlySet<string>
   reducers: number
-}) {
+}
+
+/** Draws the output that a map task writes to its worker's disk, with one row of pairs for each reducer. */
+export function MapOutputBox({ map, box, layout, active, reducers }: MapOutputBoxProps) {
   const { zoom, detailed } = layout
   const { partitions, index } = map
   return (
@@ -42,15 +38,13 @@ export function MapOutputBox({
   )
 }
 
-function PartitionRows({
-  map,
-  layout,
-  active,
-}: {
+interface PartitionRowsProps {
   map: MapTaskViewModel
   layout: JobLayout
   active: ReadonlySet<string>
-}) {
+}
+
+function PartitionRows({ map, layout, active }: PartitionRowsProps) {
   const followed = useContext(FollowedWordContext)
   const { mono } = layout.fontSizes
   const side = mono * 0.9
@@ -78,18 +72,15 @@ function PartitionRows({
   })
 }
 
-/** The compact form for a small box: one swatch per reducer, with the number of pairs if it fits. */
-function PartitionCounts({
-  partitions,
-  box,
-  layout,
-  reducers,
-}: {
+interface PartitionCountsProps {
   partitions: readonly MapPartitionViewModel[]
   box: PixelRect
   layout: JobLayout
   reducers: number
-}) {
+}
+
+/** The compact form for a small box: one swatch per reducer, with the number of pairs if it fits. */
+function PartitionCounts({ partitions, box, layout, reducers }: PartitionCountsProps) {
   const { zoom, fontSizes } = layout
   const cell = (box.width - 12 * zoom) / reducers
   const beside = cell >= 40 * zoom

@@ -10,18 +10,15 @@ import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
 import { WrappedBoxText } from './WrappedBoxText.tsx'
 
-/** Draws a map task with its worker and its progress. */
-export function MapTaskBox({
-  map,
-  box,
-  layout,
-  active,
-}: {
+interface MapTaskBoxProps {
   map: MapTaskViewModel
   box: PixelRect
   layout: JobLayout
   active: boolean
-}) {
+}
+
+/** Draws a map task with its worker and its progress. */
+export function MapTaskBox({ map, box, layout, active }: MapTaskBoxProps) {
   const { fontSizes, zoom, columns } = layout
   const { status, again, byBackup, backup, worker } = map
   const redone = again || byBackup || backup !== undefined || (map.lost.length > 0 && status !== 'done')
@@ -79,20 +76,16 @@ export function MapTaskBox({
   )
 }
 
-/** Draws a map task with the pairs that it emits, aligned with the lines of its split. */
-function MapTaskBoxWithPairs({
-  map,
-  lines,
-  box,
-  layout,
-  look,
-}: {
+interface MapTaskBoxWithPairsProps {
   map: MapTaskViewModel
   lines: readonly StatusLine[]
   box: PixelRect
   layout: JobLayout
   look: string
-}) {
+}
+
+/** Draws a map task with the pairs that it emits, aligned with the lines of its split. */
+function MapTaskBoxWithPairs({ map, lines, box, layout, look }: MapTaskBoxWithPairsProps) {
   const { fontSizes, zoom } = layout
   const { index, status, worker, lineOf } = map
   const [pad, head] = [boxPadding(box, layout), boxTitleBaseline(box, layout)]

@@ -16,18 +16,15 @@ import { WrappedBoxText } from './WrappedBoxText.tsx'
 
 const STATUS_LABELS = { none: 'empty', writing: 'writing', gone: 'no live replica' } as const
 
-/** Draws an output file in HDFS. Its keys and values appear once the file is complete. */
-export function OutputFileBox({
-  output,
-  box,
-  layout,
-  active,
-}: {
+interface OutputFileBoxProps {
   output: OutputFileViewModel
   box: PixelRect
   layout: JobLayout
   active: boolean
-}) {
+}
+
+/** Draws an output file in HDFS. Its keys and values appear once the file is complete. */
+export function OutputFileBox({ output, box, layout, active }: OutputFileBoxProps) {
   const { fontSizes, zoom, detailed } = layout
   const { status, index, pairs } = output
   const stored = status === 'stored'

@@ -10,18 +10,15 @@ import styles from './boxes.module.css'
 import { ReducerKeyRows } from './ReducerKeyRows.tsx'
 import { WrappedBoxText } from './WrappedBoxText.tsx'
 
-/** Draws a reduce task with its key range, and each key with its values and result. */
-export function ReduceTaskBox({
-  reduce,
-  box,
-  layout,
-  active,
-}: {
+interface ReduceTaskBoxProps {
   reduce: ReduceTaskViewModel
   box: PixelRect
   layout: JobLayout
   active: boolean
-}) {
+}
+
+/** Draws a reduce task with its key range, and each key with its values and result. */
+export function ReduceTaskBox({ reduce, box, layout, active }: ReduceTaskBoxProps) {
   const { fontSizes, zoom, columns, detailed } = layout
   const { status: standing, again, byBackup, lost, worker, down } = reduce
   const redone = again || byBackup || (lost.length > 0 && standing === 'waiting')

@@ -78,16 +78,14 @@ export function SequentialAccessPage(props: LabPageProps) {
   )
 }
 
-/** An input for a number. An invalid value changes nothing and shows the allowed range. */
-function NumberField({
-  field,
-  value,
-  onChange,
-}: {
+interface NumberFieldProps {
   field: (typeof DATABASE_WORKLOAD_FIELDS)[keyof DatabaseUpdateWorkload]
   value: number
   onChange(to: number): void
-}) {
+}
+
+/** An input for a number. An invalid value changes nothing and shows the allowed range. */
+function NumberField({ field, value, onChange }: NumberFieldProps) {
   const id = useId()
   const [typed, setTyped] = useState<string>()
   const isBad = typed !== undefined && field.parse(typed) === undefined

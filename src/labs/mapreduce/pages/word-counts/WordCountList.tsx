@@ -13,20 +13,17 @@ const HEADER_HEIGHT_PX = 22
 /** The height of the area where the selected word is pinned while its row is scrolled out of view. */
 const PINNED_HEIGHT_PX = 66
 
-/** Lists words with their counts as bars. Only the visible rows are rendered. */
-export function WordCountList({
-  words,
-  all,
-  chosen,
-  onChoose,
-}: {
+interface WordCountListProps {
   /** The words to list, filtered and sorted. */
   words: readonly RankedWord[]
   /** All words, most frequent first. */
   all: readonly RankedWord[]
   chosen: RankedWord | undefined
   onChoose(word: string): void
-}) {
+}
+
+/** Lists words with their counts as bars. Only the visible rows are rendered. */
+export function WordCountList({ words, all, chosen, onChoose }: WordCountListProps) {
   const frame = useRef<HTMLDivElement>(null)
   const box = useRef<HTMLDivElement>(null)
   const height = Math.max(0, (useElementSize(frame)?.height ?? 0) - HEADER_HEIGHT_PX)
@@ -124,17 +121,14 @@ export function WordCountList({
   )
 }
 
-function Row({
-  word: { word, count, exactCount, rank },
-  scale,
-  isChosen,
-  onChoose,
-}: {
+interface RowProps {
   word: RankedWord
   scale: number
   isChosen: boolean
   onChoose(word: string): void
-}) {
+}
+
+function Row({ word: { word, count, exactCount, rank }, scale, isChosen, onChoose }: RowProps) {
   // The pinned word may be far more frequent than the visible words, so its bar can exceed the scale.
   const isLonger = count > scale
   const share = (part: number) => `${(Math.min(part, scale) / scale) * 100}%`

@@ -22,14 +22,7 @@ import { WordOccurrencesBySplitChart } from './WordOccurrencesBySplitChart.tsx'
 const MODES = { asTheyStand: 'Exact words', plain: 'Ignore case and punctuation' } as const
 const ORDERS = { count: 'By count', alphabet: 'A to Z' } as const
 
-/** Lists all words of a text and shows where the selected word occurs. */
-export function WordCountResults({
-  counted,
-  mode,
-  word,
-  picker,
-  onShow,
-}: {
+interface WordCountResultsProps {
   counted: TextWithWordCounts
   mode: WordMatchingMode
   /** The selected word. If undefined, the most frequent word is selected. */
@@ -37,7 +30,10 @@ export function WordCountResults({
   /** The control for choosing another text. */
   picker: ReactNode
   onShow(change: { mode?: WordMatchingMode; word?: string }): void
-}) {
+}
+
+/** Lists all words of a text and shows where the selected word occurs. */
+export function WordCountResults({ counted, mode, word, picker, onShow }: WordCountResultsProps) {
   const { text } = counted
   const words = counted.words[mode]
   const total = useMemo(() => words.reduce((sum, { count }) => sum + count, 0), [words])

@@ -4,15 +4,14 @@ import { Popup } from '../../../../ui/menus/Popup.tsx'
 import menus from '../../controls/Menus.module.css'
 import { BUILT_IN_TEXTS } from '../../textScenario.ts'
 
-/** A popup for choosing another text to count: a user's file or a built-in text. */
-export function WordCountTextPicker({
-  onFile,
-  onBuiltIn,
-}: {
+interface WordCountTextPickerProps {
   onFile(file: File): void
   /** @param place the text's name in the URL. */
   onBuiltIn(place: string): void
-}) {
+}
+
+/** A popup for choosing another text to count: a user's file or a built-in text. */
+export function WordCountTextPicker({ onFile, onBuiltIn }: WordCountTextPickerProps) {
   const [open, setOpen] = useState(false)
   return (
     <Popup

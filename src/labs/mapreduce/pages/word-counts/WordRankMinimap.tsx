@@ -7,21 +7,17 @@ const WIDTH = 92
 /** More points would make no visible difference. */
 const OUTLINE_POINTS = 80
 
-/** Plots the counts of all words by rank on logarithmic scales, and marks the range that the list currently shows. */
-export function WordRankMinimap({
-  words,
-  from,
-  to,
-  chosen,
-  onGo,
-}: {
+interface WordRankMinimapProps {
   words: readonly RankedWord[]
   /** The range of ranks that the list shows. */
   from: number
   to: number
   chosen: number | undefined
   onGo(rank: number): void
-}) {
+}
+
+/** Plots the counts of all words by rank on logarithmic scales, and marks the range that the list currently shows. */
+export function WordRankMinimap({ words, from, to, chosen, onGo }: WordRankMinimapProps) {
   const box = useRef<HTMLDivElement>(null)
   const height = useElementSize(box)?.height ?? 0
   const total = Math.max(2, words.length)

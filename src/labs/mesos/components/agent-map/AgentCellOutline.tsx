@@ -1,23 +1,19 @@
 import styles from './agents.module.css'
 import { type AgentGrid, getAgentCellBox } from './grid.ts'
 
-/**
- * Outlines the square of an agent that is selected or involved in the current step. It is drawn in SVG above the
- * canvas.
- */
-export function AgentCellOutline({
-  grid,
-  index,
-  name,
-  words,
-  kind,
-}: {
+interface AgentCellOutlineProps {
   grid: AgentGrid
   index: number
   name: string
   words: string
   kind: 'selected' | 'active'
-}) {
+}
+
+/**
+ * Outlines the square of an agent that is selected or involved in the current step. It is drawn in SVG above the
+ * canvas.
+ */
+export function AgentCellOutline({ grid, index, name, words, kind }: AgentCellOutlineProps) {
   const { x, y, width, height } = getAgentCellBox(grid, index)
   const margin = kind === 'selected' ? 2 : 1
   return (

@@ -8,23 +8,19 @@ import type { AgentMapCell } from './cells.ts'
 import { findAgentCellAt, layOutAgentGrid } from './grid.ts'
 import { describeAgentCell, describeAgentMap } from './summary.ts'
 
-/**
- * Shows many agents as squares, each filled according to the frameworks' allocations. The map is a single tab stop. The
- * up and down arrows or a click select an agent, and a click on the background clears the selection.
- */
-export function AgentMap({
-  cells,
-  identities,
-  size,
-  selected,
-  onChoose,
-}: {
+interface AgentMapProps {
   cells: readonly AgentMapCell[]
   identities: ReadonlyMap<string, FrameworkStyle>
   size: ElementSize
   selected: string | undefined
   onChoose: (name: string | undefined) => void
-}) {
+}
+
+/**
+ * Shows many agents as squares, each filled according to the frameworks' allocations. The map is a single tab stop. The
+ * up and down arrows or a click select an agent, and a click on the background clears the selection.
+ */
+export function AgentMap({ cells, identities, size, selected, onChoose }: AgentMapProps) {
   const { width, height } = size
   const grid = useMemo(
     () => layOutAgentGrid(cells.length, { x: 0, y: 0, width, height }),

@@ -15,34 +15,29 @@ import { describeAgentCell, describeAgentMap } from './summary.ts'
 
 // The parts of the agent map as used on the lab's stage, where the stage figure handles clicks and keys.
 
-/** The canvas with the squares, behind all other layers. */
-export function AgentMapBackground({
-  world,
-  squares: { grid, names },
-  size,
-}: {
+interface AgentMapBackgroundProps {
   world: World<MesosNodeState>
   squares: AgentMapLayout
   size: ElementSize
-}) {
+}
+
+/** The canvas with the squares, behind all other layers. */
+export function AgentMapBackground({ world, squares: { grid, names }, size }: AgentMapBackgroundProps) {
   const cells = useMemo(() => buildAgentMapCells(world, names), [world, names])
   const identities = useMemo(() => getAllFrameworkStyles(world), [world])
   return <AgentCanvas cells={cells} grid={grid} identities={identities} size={size} />
 }
 
-/** Shows the number of agents in each state above the squares. Hidden on a phone, where it does not fit. */
-export function AgentMapSummary({
-  world,
-  squares: { grid, names },
-  zoom,
-  undrawn,
-}: {
+interface AgentMapSummaryProps {
   world: World<MesosNodeState>
   squares: AgentMapLayout
   zoom: number
   /** The number of messages that are not drawn. */
   undrawn: number
-}) {
+}
+
+/** Shows the number of agents in each state above the squares. Hidden on a phone, where it does not fit. */
+export function AgentMapSummary({ world, squares: { grid, names }, zoom, undrawn }: AgentMapSummaryProps) {
   const { x, y, width } = grid.area
   if (width < 600 * zoom) return null
   return (
@@ -56,18 +51,15 @@ export function AgentMapSummary({
 /** More outlines than these would hide the allocation. */
 const MAX_OUTLINES = 12
 
-/** Outlines the agents involved in the current step and the selected agent. */
-export function AgentMapOutlines({
-  world,
-  squares: { grid, indexOf },
-  active,
-  selected,
-}: {
+interface AgentMapOutlinesProps {
   world: World<MesosNodeState>
   squares: AgentMapLayout
   active: readonly Address[]
   selected: Address | undefined
-}) {
+}
+
+/** Outlines the agents involved in the current step and the selected agent. */
+export function AgentMapOutlines({ world, squares: { grid, indexOf }, active, selected }: AgentMapOutlinesProps) {
   const outlines = [
     ...(active.length > MAX_OUTLINES ? [] : active).map((name) => ({ name, kind: 'active' as const })),
     ...(selected === undefined ? [] : [{ name: selected, kind: 'selected' as const }]),

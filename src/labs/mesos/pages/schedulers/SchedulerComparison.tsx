@@ -9,15 +9,7 @@ import marks from './SchedulerGantt.module.css'
 import { getFrameworkFillByName } from './SchedulerGantt.tsx'
 import { SchedulersTimeline } from './SchedulersTimeline.tsx'
 
-/** Shows several runs of the same workload, one below the other, with a shared playhead. */
-export function SchedulerComparison({
-  title,
-  outcomes,
-  wanted_us,
-  isReady,
-  onGo,
-  children,
-}: {
+interface SchedulerComparisonProps {
   title: string
   /** Undefined until the runs have been computed. */
   outcomes: readonly SchedulerRunResult[] | undefined
@@ -28,7 +20,10 @@ export function SchedulerComparison({
   onGo: (to_us: number) => void
   /** The page's controls. */
   children?: ReactNode
-}) {
+}
+
+/** Shows several runs of the same workload, one below the other, with a shared playhead. */
+export function SchedulerComparison({ title, outcomes, wanted_us, isReady, onGo, children }: SchedulerComparisonProps) {
   const last_us = Math.max(...(outcomes?.map(({ figures }) => figures.makespan_s * 1e6) ?? [0]))
   const now_us = Math.min(wanted_us, last_us)
   return (

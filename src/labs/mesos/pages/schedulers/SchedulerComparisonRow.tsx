@@ -8,17 +8,15 @@ import styles from './SchedulerComparisonRow.module.css'
 import { getSchedulerGanttScale, SchedulerGantt } from './SchedulerGantt.tsx'
 import { getSchedulerSnapshot } from './snapshot.ts'
 
-/** One of the compared runs: its current status, its Gantt chart and its final metrics. */
-export function SchedulerComparisonRow({
-  outcome,
-  outcomes,
-  now_us,
-}: {
+interface SchedulerComparisonRowProps {
   outcome: SchedulerRunResult
   /** All compared runs, which share one scale. */
   outcomes: readonly SchedulerRunResult[]
   now_us: number
-}) {
+}
+
+/** One of the compared runs: its current status, its Gantt chart and its final metrics. */
+export function SchedulerComparisonRow({ outcome, outcomes, now_us }: SchedulerComparisonRowProps) {
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
   const scale = useMemo(() => size && getSchedulerGanttScale(outcomes, size), [outcomes, size])

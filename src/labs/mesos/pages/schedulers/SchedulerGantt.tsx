@@ -42,18 +42,15 @@ export function getSchedulerGanttScale(
   }
 }
 
-/** Draws a run over time. The part after the playhead is pale. */
-export function SchedulerGantt({
-  outcome,
-  scale,
-  now_us,
-  size,
-}: {
+interface SchedulerGanttProps {
   outcome: SchedulerRunResult
   scale: SchedulerGanttScale
   now_us: number
   size: ElementSize
-}) {
+}
+
+/** Draws a run over time. The part after the playhead is pale. */
+export function SchedulerGantt({ outcome, scale, now_us, size }: SchedulerGanttProps) {
   const x = scale.x(now_us)
   return (
     <svg className={styles.gantt} width={size.width} height={size.height} aria-hidden="true">
@@ -114,16 +111,14 @@ const Bars = memo(({ outcome, scale }: { outcome: SchedulerRunResult; scale: Sch
   )
 })
 
-/** Draws the queued tasks below the baseline. The depth shows the length of the queue. */
-function QueuedTasks({
-  outcome,
-  scale,
-  top,
-}: {
+interface QueuedTasksProps {
   outcome: SchedulerRunResult
   scale: SchedulerGanttScale
   top: number
-}) {
+}
+
+/** Draws the queued tasks below the baseline. The depth shows the length of the queue. */
+function QueuedTasks({ outcome, scale, top }: QueuedTasksProps) {
   const stops = getSchedulerEventTimes([outcome])
   return stops.flatMap((from_us, i) => {
     const to_us = stops[i + 1] ?? from_us

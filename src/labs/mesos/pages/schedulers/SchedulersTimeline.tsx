@@ -10,18 +10,15 @@ import { getSchedulerEventTimes } from './snapshot.ts'
 /** How long playback pauses at each stop. */
 const STOP_DURATION_ms = 700
 
-/** Controls the playhead that all runs share, with buttons, keys, a slider and autoplay. */
-export function SchedulersTimeline({
-  outcomes,
-  now_us,
-  last_us,
-  onGo,
-}: {
+interface SchedulersTimelineProps {
   outcomes: readonly SchedulerRunResult[]
   now_us: number
   last_us: number
   onGo: (to_us: number) => void
-}) {
+}
+
+/** Controls the playhead that all runs share, with buttons, keys, a slider and autoplay. */
+export function SchedulersTimeline({ outcomes, now_us, last_us, onGo }: SchedulersTimelineProps) {
   const stops = useMemo(() => getSchedulerEventTimes(outcomes), [outcomes])
   const arrivals = getSchedulerJobMix(outcomes[0]?.load ?? 'bursts').bursts.map(({ at_s }) => at_s * 1e6)
   const { moves, playing, goTo } = usePagePlayback(

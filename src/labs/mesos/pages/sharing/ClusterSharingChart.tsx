@@ -6,21 +6,18 @@ import { AGENT_USAGE_CATEGORIES, type AgentUsageCategory, type ClusterSharingHis
 import { getAgentUsageFill } from './styles.ts'
 import { CLUSTER_SHARING_DURATION_s, SHARED_CLUSTER_AGENT_COUNT } from './workload.ts'
 
-/**
- * A stacked area chart of each framework's agents over time. The part after the playhead is pale and shows Hadoop's
- * forecast for the selected remedy.
- */
-export function ClusterSharingChart({
-  history,
-  forecast,
-  now_s,
-  onGo,
-}: {
+interface ClusterSharingChartProps {
   history: ClusterSharingHistory
   forecast: ClusterSharingHistory | undefined
   now_s: number
   onGo: (to_s: number) => void
-}) {
+}
+
+/**
+ * A stacked area chart of each framework's agents over time. The part after the playhead is pale and shows Hadoop's
+ * forecast for the selected remedy.
+ */
+export function ClusterSharingChart({ history, forecast, now_s, onGo }: ClusterSharingChartProps) {
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
   const { width, height } = size ?? { width: 0, height: 0 }

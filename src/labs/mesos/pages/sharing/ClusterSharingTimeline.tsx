@@ -9,21 +9,17 @@ import { CLUSTER_SHARING_DURATION_s, CLUSTER_SHARING_EVENTS } from './workload.t
 /** The length of one manual step. */
 const STEP_s = 5
 
-/** Controls the playhead with buttons, keys, a slider and autoplay. */
-export function ClusterSharingTimeline({
-  now_s,
-  playing,
-  applied_s,
-  onGo,
-  onPlay,
-}: {
+interface ClusterSharingTimelineProps {
   now_s: number
   playing: boolean
   /** The times at which remedies were applied. */
   applied_s: readonly number[]
   onGo: (to_s: number) => void
   onPlay: () => void
-}) {
+}
+
+/** Controls the playhead with buttons, keys, a slider and autoplay. */
+export function ClusterSharingTimeline({ now_s, playing, applied_s, onGo, onPlay }: ClusterSharingTimelineProps) {
   const milestones = [...CLUSTER_SHARING_EVENTS.map(({ at_s }) => at_s), ...applied_s]
   const neighbors = [Math.max(0, now_s - STEP_s), Math.min(CLUSTER_SHARING_DURATION_s, now_s + STEP_s)] as const
   const moves = createPageNavigationHandlers(CLUSTER_SHARING_DURATION_s, milestones, now_s, onGo, neighbors)

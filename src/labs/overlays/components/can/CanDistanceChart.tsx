@@ -11,16 +11,14 @@ import { OverlayLabel, pickFirstLabelThatFits } from '../OverlayLabel.tsx'
 
 const ROW_HEIGHT = 28
 
-/** A bar chart of the distance from each node on the lookup path to the target point. */
-export function CanDistanceChart({
-  request,
-  rules,
-  box: { x, y, width, height },
-}: {
+interface CanDistanceChartProps {
   request: OverlayRequestProgress
   rules: OverlaySettings
   box: PixelRect
-}) {
+}
+
+/** A bar chart of the distance from each node on the lookup path to the target point. */
+export function CanDistanceChart({ request, rules, box: { x, y, width, height } }: CanDistanceChartProps) {
   const { task, hops } = request
   const top = y + 3 * OVERLAY_LINE_HEIGHT + 22
   const { shown, earlier } = takeLastItemsThatFit(hops, (y + height - top + 16) / ROW_HEIGHT)

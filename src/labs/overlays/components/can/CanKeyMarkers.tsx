@@ -8,18 +8,15 @@ import styles from '../figure.module.css'
 import { OverlayLabel } from '../OverlayLabel.tsx'
 import { OverlayTargetMarker } from '../OverlayTargetMarker.tsx'
 
-/** Draws the request's target point. If `stored` is true, also draws the points of all stored keys. */
-export function CanKeyMarkers({
-  picture: { request },
-  plan,
-  stored,
-  covered,
-}: {
+interface CanKeyMarkersProps {
   picture: OverlayViewModel
   plan: CanLayout
   stored: boolean
   covered: readonly CenterAndSize[]
-}) {
+}
+
+/** Draws the request's target point. If `stored` is true, also draws the points of all stored keys. */
+export function CanKeyMarkers({ picture: { request }, plan, stored, covered }: CanKeyMarkersProps) {
   const target = plan.spots.find(({ key }) => key === request?.task.key)
   const keys = plan.spots.filter((spot) => (request && spot === target ? isRequestTargetAKey(request) : stored))
   return (

@@ -8,17 +8,16 @@ import { OVERLAY_FONT_SIZE, OVERLAY_LINE_HEIGHT } from '../../layout/overlayLayo
 import styles from '../figure.module.css'
 import { OverlayLabel } from '../OverlayLabel.tsx'
 
+interface CanSpaceBorderProps {
+  plan: CanLayout
+  dimensions: number
+}
+
 /**
  * Draws the border of the square: the nodes at the opposite edge, the coordinates, and the slice shown if there are
  * more than two dimensions.
  */
-export function CanSpaceBorder({
-  plan: { square, tiles, slice },
-  dimensions,
-}: {
-  plan: CanLayout
-  dimensions: number
-}) {
+export function CanSpaceBorder({ plan: { square, tiles, slice }, dimensions }: CanSpaceBorderProps) {
   const { x, y, width, height } = square
   const isStrip = dimensions === 1
   const beyond = tiles.flatMap(({ id, zone: { low, high }, box, isDead }) =>

@@ -17,19 +17,17 @@ import { OverlayLabel } from '../OverlayLabel.tsx'
 const outlines = (tiles: readonly Pick<CanZoneTile, 'box'>[]): string =>
   tiles.map(({ box }) => svgBoxPath(box)).join('')
 
+interface CanZonesProps {
+  picture: OverlayViewModel
+  plan: CanLayout
+  neighbours: boolean
+}
+
 /**
  * Draws CAN's zones. Highlights the zones of the focused node and its neighbors, zones without a live owner, and zones
  * that are changing owner.
  */
-export function CanZones({
-  picture,
-  plan: { square, slice, tiles },
-  neighbours,
-}: {
-  picture: OverlayViewModel
-  plan: CanLayout
-  neighbours: boolean
-}) {
+export function CanZones({ picture, plan: { square, slice, tiles }, neighbours }: CanZonesProps) {
   const { frame, focusedNode, before, after } = picture
   const live = tiles.filter(({ isDead }) => !isDead)
   const beside = neighbours ? getCanNeighborIds(frame.state(focusedNode) as CanNodeState) : []

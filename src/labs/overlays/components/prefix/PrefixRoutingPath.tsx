@@ -12,16 +12,14 @@ import styles from '../figure.module.css'
 import { IdDigitRow } from '../IdDigitRow.tsx'
 import { OverlayLabel, pickFirstLabelThatFits } from '../OverlayLabel.tsx'
 
-/** Lists the key's digits and, below them, the digits of each node on the path and the reason for its next hop. */
-export function PrefixRoutingPath({
-  request,
-  rules,
-  box: { x, y, width, height },
-}: {
+interface PrefixRoutingPathProps {
   request: OverlayRequestProgress
   rules: OverlaySettings
   box: PixelRect
-}) {
+}
+
+/** Lists the key's digits and, below them, the digits of each node on the path and the reason for its next hop. */
+export function PrefixRoutingPath({ request, rules, box: { x, y, width, height } }: PrefixRoutingPathProps) {
   const { task, hops } = request
   const line = clamp(height / 5.2, 24, 36)
   const { shown, earlier } = takeLastItemsThatFit(hops, height / line - 1)

@@ -9,17 +9,16 @@ import { OverlayLabel, pickFirstLabelThatFits } from '../OverlayLabel.tsx'
 
 const LABEL_WIDTH = 60
 
+interface PrefixRoutingTableGridProps {
+  picture: OverlayViewModel
+  box: PixelRect
+}
+
 /**
  * Draws the focused node's routing table. If not all rows fit, the visible rows include the row that was used or
  * changed.
  */
-export function PrefixRoutingTableGrid({
-  picture,
-  box: { x, y, width, height },
-}: {
-  picture: OverlayViewModel
-  box: PixelRect
-}) {
+export function PrefixRoutingTableGrid({ picture, box: { x, y, width, height } }: PrefixRoutingTableGridProps) {
   const { rules, focusedNode } = picture
   const { rows, more } = buildPrefixRoutingTableModel(picture)
   const top = y + 2 * OVERLAY_LINE_HEIGHT + 4
@@ -70,15 +69,13 @@ export function PrefixRoutingTableGrid({
   )
 }
 
-function Row({
-  row: { id, label, cells, isUsed },
-  box,
-  columns,
-}: {
+interface RowProps {
   row: PrefixRoutingTableRow
   box: PixelRect
   columns: number
-}) {
+}
+
+function Row({ row: { id, label, cells, isUsed }, box, columns }: RowProps) {
   const pitch = (box.width - LABEL_WIDTH) / columns
   const { y } = rectCenter(box)
   return (

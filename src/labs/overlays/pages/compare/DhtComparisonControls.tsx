@@ -55,18 +55,15 @@ function DhtMetricDefinitions({ lookups }: { lookups: readonly DhtLookupRun[] })
 
 const SIZE_LABELS = Object.fromEntries(DHT_COMPARISON_NODE_COUNTS.map((nodes) => [nodes, nodes.toLocaleString('en')]))
 
-/** The controls for the start node, the key, the network size and the percentage of crashed nodes. */
-export function DhtComparisonControls({
-  state,
-  comparison,
-  onChange,
-  children,
-}: {
+interface DhtComparisonControlsProps {
   state: DhtComparisonUrlState
   comparison: DhtLookupComparison | undefined
   onChange(changes: Partial<DhtComparisonUrlState>): void
   children: ReactNode
-}) {
+}
+
+/** The controls for the start node, the key, the network size and the percentage of crashed nodes. */
+export function DhtComparisonControls({ state, comparison, onChange, children }: DhtComparisonControlsProps) {
   const { nodes } = state
   const nextKey = `key ${Number(/^key (\d{1,9})$/.exec(state.key)?.[1] ?? 0) + 1}`
   return (
@@ -117,22 +114,18 @@ export function DhtComparisonControls({
   )
 }
 
-/**
- * A text field for an ID or a name, followed by the resulting ID. Invalid text stays in the field and is not applied.
- */
-function NameField({
-  label,
-  text,
-  id,
-  nodes,
-  onText,
-}: {
+interface NameFieldProps {
   label: string
   text: string
   id: DhtId | undefined
   nodes: number
   onText(text: string): void
-}) {
+}
+
+/**
+ * A text field for an ID or a name, followed by the resulting ID. Invalid text stays in the field and is not applied.
+ */
+function NameField({ label, text, id, nodes, onText }: NameFieldProps) {
   const [draft, setDraft] = useState<string>()
   const note = useId()
   const expected = draft === undefined ? undefined : validateIdOrName(draft.trim(), nodes)

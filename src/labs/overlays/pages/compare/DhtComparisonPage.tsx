@@ -19,14 +19,13 @@ import { type DhtComparisonUrlState, dhtComparisonUrl, withDhtComparisonNodeCoun
 
 const MANY_NODES = 1000
 
-/** Appears after the last step, with a suggested experiment and a link to the next lesson. */
-function DhtCompareSuggestion({
-  state,
-  onChange,
-}: {
+interface DhtCompareSuggestionProps {
   state: DhtComparisonUrlState
   onChange(state: DhtComparisonUrlState): void
-}) {
+}
+
+/** Appears after the last step, with a suggested experiment and a link to the next lesson. */
+function DhtCompareSuggestion({ state, onChange }: DhtCompareSuggestionProps) {
   return (
     <div className={styles.next} data-aside>
       {state.nodes < MANY_NODES ? (

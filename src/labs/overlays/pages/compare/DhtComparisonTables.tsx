@@ -6,16 +6,14 @@ import type { DhtLookupComparison } from './model/lookupComparison.ts'
 import { getDhtLookupMetrics } from './model/lookupMetrics.ts'
 import { describeDhtLookupStep, formatDhtStepLabel } from './model/narration.ts'
 
-/** The table view of the five diagrams, up to the given step. */
-export function DhtComparisonTables({
-  comparison: { runs },
-  step,
-  means,
-}: {
+interface DhtComparisonTablesProps {
   comparison: DhtLookupComparison
   step: number
   means: readonly DhtMeanMetrics[] | undefined
-}) {
+}
+
+/** The table view of the five diagrams, up to the given step. */
+export function DhtComparisonTables({ comparison: { runs }, step, means }: DhtComparisonTablesProps) {
   const titles = runs.map(({ name }) => comparedDhtTitle(name))
   const counts = runs.map((lookup, i) => getDhtLookupMetrics(lookup, means?.[i]))
   return (

@@ -50,18 +50,15 @@ function DhtLookupLanes({ comparison, step }: { comparison: DhtLookupComparison;
 /** How long playback shows each step. */
 const STEP_DURATION_ms = 1100
 
-/** The playback controls and the slider, which move all five lookups together. */
-export function DhtComparisonTimeline({
-  comparison,
-  step,
-  onGo,
-  children,
-}: {
+interface DhtComparisonTimelineProps {
   comparison: DhtLookupComparison
   step: number
   onGo(step: number): void
   children: ReactNode
-}) {
+}
+
+/** The playback controls and the slider, which move all five lookups together. */
+export function DhtComparisonTimeline({ comparison, step, onGo, children }: DhtComparisonTimelineProps) {
   const stops = Array.from({ length: comparison.end + 1 }, (_, i) => i)
   const milestones = stops.filter((stop) => comparison.runs.some(({ end }) => end === stop))
   const { moves, playing, goTo } = usePagePlayback(

@@ -127,15 +127,13 @@ function HopArrow({ arrow: { leg, curves }, step }: { arrow: DhtDiagramArrow; st
   )
 }
 
-function NodePill({
-  pill: { id, at, width, height },
-  lookup,
-  step,
-}: {
+interface NodePillProps {
   pill: DhtDiagramNodeLabel
   lookup: DhtLookupRun
   step: number
-}) {
+}
+
+function NodePill({ pill: { id, at, width, height }, lookup, step }: NodePillProps) {
   const hasFailed = lookup.testbed.failed.has(id)
   const isAnswer = step >= lookup.end && id === lookup.owner
   const tone = hasFailed ? 'fail' : isAnswer ? 'key' : undefined

@@ -31,14 +31,13 @@ const N_VALUES = [
 ] as const
 const FAILURE_PROBABILITIES = [0, 0.0001, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5] as const
 
-/** The sliders and the resulting value of each metric. The selected metric is shown in the table. */
-export function QuorumCalculatorControls({
-  settings,
-  onChange,
-}: {
+interface QuorumCalculatorControlsProps {
   settings: QuorumCalculatorSettings
   onChange(settings: QuorumCalculatorSettings): void
-}) {
+}
+
+/** The sliders and the resulting value of each metric. The selected metric is shown in the table. */
+export function QuorumCalculatorControls({ settings, onChange }: QuorumCalculatorControlsProps) {
   const { n, w, r, lost, p } = settings
   const idPrefix = useId()
   const set = (sizes: Partial<QuorumSystemParameters>) => onChange(withQuorumParameters(settings, sizes))

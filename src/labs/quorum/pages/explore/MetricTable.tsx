@@ -3,14 +3,13 @@ import type { QuorumCalculatorSettings } from './exploreSettings.ts'
 import styles from './MetricTable.module.css'
 import { quorumMetricById } from './metrics.ts'
 
-/** Shows the selected metric for each W and R. */
-export function QuorumMetricTable({
-  settings,
-  onChoose,
-}: {
+interface QuorumMetricTableProps {
   settings: QuorumCalculatorSettings
   onChoose(sizes: { readonly w: number; readonly r: number }): void
-}) {
+}
+
+/** Shows the selected metric for each W and R. */
+export function QuorumMetricTable({ settings, onChoose }: QuorumMetricTableProps) {
   const metric = quorumMetricById(settings.figure)
   const cellOf = (w: number, r: number): QuorumSizesCell => {
     // A write quorum cannot lose more replicas than it has.

@@ -88,14 +88,13 @@ export function QuorumCalculatorPage(props: LabPageProps) {
 
 const formatSigned = (value: number) => (value < 0 ? `−${-value}` : String(value))
 
-/** Shows all quorum pairs, the selected pair on the replicas, and a link to step through that pair. */
-function QuorumPairs({
-  settings,
-  sets,
-}: {
+interface QuorumPairsProps {
   settings: QuorumCalculatorSettings
   sets: ReturnType<typeof computeQuorumOverlapMatrix> | undefined
-}) {
+}
+
+/** Shows all quorum pairs, the selected pair on the replicas, and a link to step through that pair. */
+function QuorumPairs({ settings, sets }: QuorumPairsProps) {
   const { n, lost } = settings
   // Start with the smallest overlap: the first write quorum and the last read quorum.
   const [at, setAt] = useState<GridCellPosition>({ row: 0, column: (sets?.readSets.length ?? 1) - 1 })

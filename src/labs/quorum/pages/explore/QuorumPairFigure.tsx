@@ -128,22 +128,17 @@ function ReplicaCircle({ radius, state, isMet }: { radius: number; state: State;
   )
 }
 
-/** Draws a quorum's label on its outline. Shows only the size if the full label does not fit. */
-function QuorumLabel({
-  x,
-  y,
-  anchor,
-  room,
-  label,
-  size,
-}: {
+interface QuorumLabelProps {
   x: number
   y: number
   anchor: 'start' | 'end'
   room: number
   label: string
   size: string
-}) {
+}
+
+/** Draws a quorum's label on its outline. Shows only the size if the full label does not fit. */
+function QuorumLabel({ x, y, anchor, room, label, size }: QuorumLabelProps) {
   const full = `${label}, ${size}`
   const fits = estimateTextWidth(full, 13.5) <= room
   return (

@@ -14,23 +14,19 @@ const GAP_px = 1
 /** Cells of at least this size show a symbol or number in addition to their color. */
 const MIN_CELL_SIZE_FOR_TEXT = 15
 
-/**
- * A matrix of every write quorum (rows) against every read quorum (columns). The pointer or the arrow keys select a
- * cell. For screen readers, the matrix is one control that describes the selected cell.
- */
-export function QuorumPairMatrix({
-  n,
-  lost,
-  sets,
-  at,
-  onChoose,
-}: {
+interface QuorumPairMatrixProps {
   n: number
   lost: number
   sets: QuorumOverlapMatrix
   at: GridCellPosition
   onChoose(cell: GridCellPosition): void
-}) {
+}
+
+/**
+ * A matrix of every write quorum (rows) against every read quorum (columns). The pointer or the arrow keys select a
+ * cell. For screen readers, the matrix is one control that describes the selected cell.
+ */
+export function QuorumPairMatrix({ n, lost, sets, at, onChoose }: QuorumPairMatrixProps) {
   const box = useRef<HTMLDivElement>(null)
   const width = useElementSize(box)?.width || 480
   const { writeSets, held, readSets } = sets
@@ -140,20 +136,16 @@ const MatrixRow = memo(function MatrixRow({
   )
 })
 
-/** Draws a quorum as one dot per replica. Filled dots are members, and crosses are members that lost their data. */
-function MemberDots({
-  n,
-  set,
-  held,
-  size,
-  upright = false,
-}: {
+interface MemberDotsProps {
   n: number
   set: number
   held: number
   size: number
   upright?: boolean
-}) {
+}
+
+/** Draws a quorum as one dot per replica. Filled dots are members, and crosses are members that lost their data. */
+function MemberDots({ n, set, held, size, upright = false }: MemberDotsProps) {
   const [width, height] = upright ? [size, n * size] : [n * size, size]
   const r = size * 0.36
   const positions = Array.from({ length: n }, (_, i) => {

@@ -52,14 +52,13 @@ function useStalenessSimulation({
 
 const PAIRS = SIMULATED_QUORUM_PAIRS.toLocaleString('en')
 
-/** Compares the chance of a stale read as computed by exact counting, by formula and by simulation. */
-export function StalenessEstimates({
-  system,
-  sets,
-}: {
+interface StalenessEstimatesProps {
   system: QuorumSystemParameters
   sets: QuorumOverlapMatrix | undefined
-}) {
+}
+
+/** Compares the chance of a stale read as computed by exact counting, by formula and by simulation. */
+export function StalenessEstimates({ system, sets }: StalenessEstimatesProps) {
   const { n, w, r, lost } = system
   const [simulation, start] = useStalenessSimulation(system)
   const summary = simulation.state === 'done' ? simulation.summary : undefined

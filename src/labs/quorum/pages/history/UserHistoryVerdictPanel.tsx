@@ -80,15 +80,13 @@ export function UserHistoryVerdictPanel({ own }: { own: UserHistory }) {
   )
 }
 
-function VerdictSummary({
-  name,
-  count,
-  histories,
-}: {
+interface VerdictSummaryProps {
   name: string
   count: number
   histories: readonly CheckedKeyHistory[]
-}) {
+}
+
+function VerdictSummary({ name, count, histories }: VerdictSummaryProps) {
   const first = (histories[0] as CheckedKeyHistory).verdict.linearizable
   const broken = histories.filter(({ verdict }) => verdict.linearizable === false).length
   const keys = histories.length === 1 ? '' : ` on ${histories.length.toLocaleString('en')} keys`

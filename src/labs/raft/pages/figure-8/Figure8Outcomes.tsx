@@ -10,17 +10,16 @@ import {
 } from './text.ts'
 import type { Figure8UrlState } from './urlState.ts'
 
+interface Figure8OutcomesProps {
+  runsByRule: Figure8RunsByRuleSetting
+  state: Figure8UrlState
+}
+
 /**
  * The table of outcomes. The timing of a crash, not the current-term rule, decides between (d) and (e), so there are
  * four outcomes.
  */
-export function Figure8Outcomes({
-  runsByRule,
-  state,
-}: {
-  runsByRule: Figure8RunsByRuleSetting
-  state: Figure8UrlState
-}) {
+export function Figure8Outcomes({ runsByRule, state }: Figure8OutcomesProps) {
   const c = buildFigure8Panel(runsByRule.in, 'c')
   return (
     <div className={styles.outcomes}>

@@ -8,16 +8,14 @@ import { describeFigure8EntryStatus, FIGURE8_ENTRY_LABEL, FIGURE8_ROLE_LABELS, f
 const formatRow = ({ log, role, commitIndex }: Figure8ServerRow) =>
   `${getLogTerms({ log }).join(' ')} (${role === 'follows' ? '' : `${FIGURE8_ROLE_LABELS[role]}, `}commitIndex ${commitIndex})`
 
-/** One panel of the figure: a button that selects it, and the logs at the end of that part. */
-export function Figure8Panel({
-  panel,
-  isChosen,
-  onChoose,
-}: {
+interface Figure8PanelProps {
   panel: Figure8PanelModel
   isChosen: boolean
   onChoose(): void
-}) {
+}
+
+/** One panel of the figure: a button that selects it, and the logs at the end of that part. */
+export function Figure8Panel({ panel, isChosen, onChoose }: Figure8PanelProps) {
   const { part, rows, isLost } = panel
   return (
     <div className={styles.panel} data-panel={part} data-lost={isLost}>

@@ -9,13 +9,12 @@ import { DATA_GROWTH_SLIDER_VALUES, type DataGrowthSettings, type DataGrowthSlid
 const terabytes = (tb: number) => formatByteSize(tb * 1e12)
 const percent = (value: number) => `${value}%`
 
-export function DataGrowthSidebar({
-  settings,
-  onChange,
-}: {
+interface DataGrowthSidebarProps {
   settings: DataGrowthSettings
   onChange(to: Partial<DataGrowthSettings>): void
-}) {
+}
+
+export function DataGrowthSidebar({ settings, onChange }: DataGrowthSidebarProps) {
   const { year, machines } = settings
   const projection = projectDataGrowth(settings, year)
   const slider = (name: DataGrowthSliderName, letter: string, label: string, text: (value: number) => string) => (

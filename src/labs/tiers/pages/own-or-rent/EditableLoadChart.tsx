@@ -16,20 +16,16 @@ const LABEL_px = 26
 const CARD = { width: 250, height: 92 }
 const NARROW_CARD = { width: 130, height: 48 }
 
-/** A chart on which the user can draw the load and drag the line of owned machines. */
-export function EditableLoadChart({
-  load,
-  costs,
-  size,
-  onStroke,
-  onOwn,
-}: {
+interface EditableLoadChartProps {
   load: LoadProfile
   costs: CapacityPlanCosts
   size: ElementSize
   onStroke(from: LoadChartPoint, to: LoadChartPoint): void
   onOwn(machines: number): void
-}) {
+}
+
+/** A chart on which the user can draw the load and drag the line of owned machines. */
+export function EditableLoadChart({ load, costs, size, onStroke, onOwn }: EditableLoadChartProps) {
   const [pointed, setPointed] = useState<number>()
   const { owned, cheapest, peak } = costs
   const plot = {

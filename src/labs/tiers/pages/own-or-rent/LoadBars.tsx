@@ -5,21 +5,18 @@ import { computeCapacityCosts } from './costs.ts'
 import { type LoadProfile, MAX_MACHINES_NEEDED } from './loadProfiles.ts'
 import { ownOrRentUrl } from './urlState.ts'
 
-/**
- * Draws a load against the line of owned machines. The hatched area below the line is idle capacity, and the red bars
- * above it are rejected requests.
- */
-export function MachineDemandBars({
-  load,
-  owned,
-  marked,
-  size: { width, height },
-}: {
+interface MachineDemandBarsProps {
   load: LoadProfile
   owned: number
   marked?: number
   size: ElementSize
-}) {
+}
+
+/**
+ * Draws a load against the line of owned machines. The hatched area below the line is idle capacity, and the red bars
+ * above it are rejected requests.
+ */
+export function MachineDemandBars({ load, owned, marked, size: { width, height } }: MachineDemandBarsProps) {
   const band = width / load.length
   const y = (machines: number) => height * (1 - machines / MAX_MACHINES_NEEDED)
   return (

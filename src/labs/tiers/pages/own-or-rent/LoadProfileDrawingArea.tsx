@@ -14,19 +14,16 @@ export const machineCountAtPointer = (event: PointerEvent<HTMLElement>): number 
     Math.round(MAX_MACHINES_NEEDED * (1 - getPointerPosition(event).y / event.currentTarget.offsetHeight)),
   )
 
-/** An overlay on the bars that lets the user draw the load with a mouse, a finger or the keyboard. */
-export function LoadProfileDrawingArea({
-  load,
-  slot,
-  onPoint,
-  onStroke,
-}: {
+interface LoadProfileDrawingAreaProps {
   load: LoadProfile
   /** The time slot that the keyboard edits. */
   slot: number
   onPoint(slot: number | undefined): void
   onStroke(from: LoadChartPoint, to: LoadChartPoint): void
-}) {
+}
+
+/** An overlay on the bars that lets the user draw the load with a mouse, a finger or the keyboard. */
+export function LoadProfileDrawingArea({ load, slot, onPoint, onStroke }: LoadProfileDrawingAreaProps) {
   const last = useRef<LoadChartPoint>(undefined)
   const span = periodOfLoadProfile(load)
   const machines = load[slot] ?? 0

@@ -9,15 +9,13 @@ import { MAX_MACHINES_NEEDED, periodOfLoadProfile } from './loadProfiles.ts'
 import { describeBreakEven, describeUtilization, formatCapacityPercent, formatCentsAsDollars } from './text.ts'
 import { MAX_HOURLY_PRICE_IN_CENTS } from './urlState.ts'
 
-export function OwnOrRentSidebar({
-  plan,
-  costs,
-  onChange,
-}: {
+interface OwnOrRentSidebarProps {
   plan: CapacityPlan
   costs: CapacityPlanCosts
   onChange(to: Partial<CapacityPlan>): void
-}) {
+}
+
+export function OwnOrRentSidebar({ plan, costs, onChange }: OwnOrRentSidebarProps) {
   const { owned, use, turnedAway } = costs
   const priceSlider = (name: 'own_ct' | 'rent_ct', letter: string, description: string) => (
     <ParameterSlider

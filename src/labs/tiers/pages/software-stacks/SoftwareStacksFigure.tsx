@@ -10,14 +10,13 @@ import styles from './SoftwareStacks.module.css'
 import { BIG_DATA_COMPONENTS, BIG_DATA_LAYERS, BIG_DATA_STACK_NAMES, type BigDataComponent } from './stackComponents.ts'
 import { COMPONENT_RELATION_LABELS } from './text.ts'
 
-/** Draws the stacks side by side, with matching layers at the same height. */
-export function SoftwareStacksFigure({
-  selection,
-  onChoose,
-}: {
+interface SoftwareStacksFigureProps {
   selection: StackComponentSelection
   onChoose(part: BigDataComponent): void
-}) {
+}
+
+/** Draws the stacks side by side, with matching layers at the same height. */
+export function SoftwareStacksFigure({ selection, onChoose }: SoftwareStacksFigureProps) {
   return (
     <div className={styles.stacks} data-flows>
       {typedKeys(BIG_DATA_STACK_NAMES).map((stack) => (
@@ -38,15 +37,13 @@ export function SoftwareStacksFigure({
   )
 }
 
-function ComponentBox({
-  part,
-  selection,
-  onChoose,
-}: {
+interface ComponentBoxProps {
   part: BigDataComponent
   selection: StackComponentSelection
   onChoose(): void
-}) {
+}
+
+function ComponentBox({ part, selection, onChoose }: ComponentBoxProps) {
   const { row, column, high, wide, columns } = componentGridArea(part)
   const relation = getRelationToSelectedComponent(part, selection)
   const labelParts = [part.name, part.isThirdParty && 'third party', relation && COMPONENT_RELATION_LABELS[relation]]

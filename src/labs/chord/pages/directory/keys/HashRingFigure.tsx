@@ -20,21 +20,18 @@ import {
 } from './hashRingLayout.ts'
 import { formatHashRingRange, type KeyPlacement } from './keyPlacement.ts'
 
-/**
- * Shows consistent hashing (CS162 slides 9 and 10): a ring of nodes, each with its keys lined up before it. A click
- * between nodes adds a node there. A click on a node offers to remove it.
- */
-export function HashRingFigure({
-  placement,
-  selected,
-  inMotion,
-  onChange,
-}: {
+interface HashRingFigureProps {
   placement: KeyPlacement
   selected: DhtId
   inMotion: boolean
   onChange(change: RingMembershipChange): void
-}) {
+}
+
+/**
+ * Shows consistent hashing (CS162 slides 9 and 10): a ring of nodes, each with its keys lined up before it. A click
+ * between nodes adds a node there. A click on a node offers to remove it.
+ */
+export function HashRingFigure({ placement, selected, inMotion, onChange }: HashRingFigureProps) {
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
   const [menu, setMenu] = useState<{ id: DhtId; x: number; y: number }>()
@@ -126,20 +123,17 @@ export function HashRingFigure({
 const TEXT_RADIUS = { full: 6.2, short: 2.9 } as const
 const MIN_FONT_SIZE = 13
 
-/**
- * Shows the selected key and its owner within `space` pixels of the ring's center. A small ring gets a shorter text.
- */
-function CenterText({
-  space,
-  selected,
-  owner,
-  range,
-}: {
+interface CenterTextProps {
   space: number
   selected: DhtId
   owner: DhtId
   range: string
-}) {
+}
+
+/**
+ * Shows the selected key and its owner within `space` pixels of the ring's center. A small ring gets a shorter text.
+ */
+function CenterText({ space, selected, owner, range }: CenterTextProps) {
   const isFull = space >= TEXT_RADIUS.full * MIN_FONT_SIZE
   const fontSize = space / TEXT_RADIUS[isFull ? 'full' : 'short']
   if (fontSize < MIN_FONT_SIZE) return null
@@ -163,21 +157,7 @@ function selectedFirst(ringKeys: readonly HashRingKey[], selected: DhtId): reado
   return ringKeys.toSorted((a, b) => Number(b.key === selected) - Number(a.key === selected))
 }
 
-/**
- * A key that is positioned by rotating around the ring's center, so that it slides along the ring. Its content stays
- * upright.
- */
-function RingKey({
-  id,
-  angle,
-  radius,
-  svgSize,
-  zoom,
-  moved,
-  numberDepth,
-  selected,
-  inMotion,
-}: {
+interface RingKeyProps {
   id: DhtId
   angle: number
   radius: number
@@ -188,7 +168,13 @@ function RingKey({
   numberDepth: number | undefined
   selected: boolean
   inMotion: boolean
-}) {
+}
+
+/**
+ * A key that is positioned by rotating around the ring's center, so that it slides along the ring. Its content stays
+ * upright.
+ */
+function RingKey({ id, angle, radius, svgSize, zoom, moved, numberDepth, selected, inMotion }: RingKeyProps) {
   const sliding = inMotion ? styles.sliding : ''
   const half = Math.min(6.4 * Math.max(1, Math.min(zoom, 1.2)), keySpacingAtRadius(radius) * 0.42)
   const inward = -(numberDepth ?? 0)

@@ -1,15 +1,6 @@
 import styles from './HashedKeyIcon.module.css'
 
-/**
- * Draws a key as a diamond, with its number beside it if there is space. The key is highlighted if this step moved it.
- */
-export function HashedKeyIcon({
-  id,
-  half,
-  font = 0,
-  moved,
-  selected,
-}: {
+interface HashedKeyIconProps {
   id: number
   /** Half the diamond's width, in pixels. */
   half: number
@@ -17,7 +8,12 @@ export function HashedKeyIcon({
   font?: number
   moved: boolean
   selected: boolean
-}) {
+}
+
+/**
+ * Draws a key as a diamond, with its number beside it if there is space. The key is highlighted if this step moved it.
+ */
+export function HashedKeyIcon({ id, half, font = 0, moved, selected }: HashedKeyIconProps) {
   const reach = half + (font > 0 ? 4 : 2.5)
   const right = font > 0 ? half + font * 1.6 : reach
   return (

@@ -19,19 +19,17 @@ import { computeKeyPlacement, generateDirectoryKeys, narrateKeyPlacement } from 
 import { ModuloHashingFigure } from './ModuloHashingFigure.tsx'
 import { MovedKeysCount } from './MovedKeysCount.tsx'
 
+interface KeyPlacementSectionProps {
+  state: KeyPlacementState
+  onState(state: KeyPlacementState): void
+  onPart(part: DirectorySection): void
+}
+
 /**
  * Compares modulo hashing with consistent hashing (CS162 slides 8 to 10) by showing which keys move when a node joins
  * or leaves.
  */
-export function KeyPlacementSection({
-  state: given,
-  onState,
-  onPart,
-}: {
-  state: KeyPlacementState
-  onState(state: KeyPlacementState): void
-  onPart(part: DirectorySection): void
-}) {
+export function KeyPlacementSection({ state: given, onState, onPart }: KeyPlacementSectionProps) {
   // Keys slide only on a step forward. All other changes appear instantly.
   const [inMotion, setInMotion] = useState(false)
   const [asTable, setAsTable] = useState(false)

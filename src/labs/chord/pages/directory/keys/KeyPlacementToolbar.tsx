@@ -15,22 +15,17 @@ import {
 import styles from '../Toolbar.module.css'
 import { pickRandomMembershipChange } from './keyPlacement.ts'
 
-/** The toolbar of the "Placing keys" section. It adds and removes nodes and sets the display options. */
-export function KeyPlacementToolbar({
-  state,
-  keys,
-  asTable,
-  onChange,
-  onEdit,
-  onTable,
-}: {
+interface KeyPlacementToolbarProps {
   state: KeyPlacementState
   keys: readonly DhtId[]
   asTable: boolean
   onChange(change: RingMembershipChange): void
   onEdit(fields: Partial<KeyPlacementState>): void
   onTable(on: boolean): void
-}) {
+}
+
+/** The toolbar of the "Placing keys" section. It adds and removes nodes and sets the display options. */
+export function KeyPlacementToolbar({ state, keys, asTable, onChange, onEdit, onTable }: KeyPlacementToolbarProps) {
   const randomChangeButton = (verb: RingMembershipChange['do'], Icon: typeof Plus, label: string, title: string) => {
     const change = pickRandomMembershipChange(state, verb)
     return (

@@ -7,22 +7,19 @@ import type { KeyPlacement } from './keyPlacement.ts'
 import styles from './ModuloHashingFigure.module.css'
 import { layOutModuloHashingBoxes } from './moduloLayout.ts'
 
-/**
- * Shows modulo hashing (CS162 slide 8): nodes 1 to M as boxes, each with the keys that `key mod M + 1` assigns to it.
- */
-export function ModuloHashingFigure({
-  placement,
-  counts,
-  selected,
-  inMotion,
-}: {
+interface ModuloHashingFigureProps {
   placement: KeyPlacement
   /** The number of nodes at every step. */
   counts: readonly number[]
   selected: DhtId
   /** Whether keys slide to their new positions instead of jumping. */
   inMotion: boolean
-}) {
+}
+
+/**
+ * Shows modulo hashing (CS162 slide 8): nodes 1 to M as boxes, each with the keys that `key mod M + 1` assigns to it.
+ */
+export function ModuloHashingFigure({ placement, counts, selected, inMotion }: ModuloHashingFigureProps) {
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
   const { keys, after, before, modulo } = placement

@@ -20,19 +20,17 @@ const FAULT_BUTTONS = [
   ['wrecked', 'Corrupt fingers', 'Point every finger to a random node. Successors stay correct.'],
 ] as const
 
+interface LookupMethodSectionProps {
+  state: LookupMethodSectionState
+  onState(state: LookupMethodSectionState): void
+  onPart(part: DirectorySection): void
+}
+
 /**
  * Compares a central directory with two distributed lookup designs (CS162 slides 11 and 12) by measuring them in the
  * simulator.
  */
-export function LookupMethodSection({
-  state,
-  onState,
-  onPart,
-}: {
-  state: LookupMethodSectionState
-  onState(state: LookupMethodSectionState): void
-  onPart(part: DirectorySection): void
-}) {
+export function LookupMethodSection({ state, onState, onPart }: LookupMethodSectionProps) {
   const { power, design, trouble } = state
   const { pairs, progress, isCurrent } = useLookupMeasurements(state)
   const step = findLookupMethodStepIndex(state)

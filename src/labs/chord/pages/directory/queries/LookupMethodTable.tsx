@@ -59,14 +59,13 @@ const ROWS: readonly Row[] = [
   },
 ]
 
-/** Shows the measurements of the three designs side by side. */
-export function LookupMethodTable({
-  pairs,
-  selected,
-}: {
+interface LookupMethodTableProps {
   pairs: Readonly<Partial<Record<LookupMethod, MeasurementsWithAndWithoutFault>>>
   selected: LookupMethod
-}) {
+}
+
+/** Shows the measurements of the three designs side by side. */
+export function LookupMethodTable({ pairs, selected }: LookupMethodTableProps) {
   return (
     <table className={styles.table}>
       <caption className="visually-hidden">Measured cost of each design</caption>
