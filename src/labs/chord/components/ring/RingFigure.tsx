@@ -148,7 +148,7 @@ const Keys = memo(function Keys({ keys, layout }: { keys: readonly RingKeyShape[
             className={isLookupTarget ? styles.sought : ''}
             d={`M${at.x} ${at.y - reach}l${reach} ${reach}l${-reach} ${reach}l${-reach} ${-reach}z`}
           >
-            <title>Key {key}</title>
+            <title>{`Key ${key}`}</title>
           </path>
         )
       })}
@@ -160,7 +160,7 @@ const Keys = memo(function Keys({ keys, layout }: { keys: readonly RingKeyShape[
 function IdentifierCross({ id, at, reach }: { id: DhtId; at: Point; reach: number }) {
   return (
     <path className={styles.bare} d={crossPath(at, reach)} data-bare={id}>
-      <title>Identifier {id} is the target of the lookup. No key is stored there.</title>
+      <title>{`Identifier ${id} is the target of the lookup. No key is stored there.`}</title>
     </path>
   )
 }
@@ -280,7 +280,7 @@ function Newcomer({ mark: { id, at, radius, nameAt }, zoom }: { mark: JoiningNod
   const size = nameAt === at ? labelFontSize(radius, zoom) : 15 * zoom
   return (
     <g className={styles.newcomer} data-newcomer={id}>
-      <title>Node {id} has not joined the ring yet</title>
+      <title>{`Node ${id} has not joined the ring yet`}</title>
       <circle cx={at.x} cy={at.y} r={radius} strokeWidth={1.75 * zoom} />
       <text className={styles.nodeLabel} x={nameAt.x} y={nameAt.y} dy="0.36em" fontSize={size}>
         {id}

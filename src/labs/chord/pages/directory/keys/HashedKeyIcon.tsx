@@ -30,7 +30,7 @@ export function HashedKeyIcon({ id, half, font = 0, moved, selected }: HashedKey
           {id}
         </text>
       )}
-      <title>Key {id}</title>
+      <title>{`Key ${id}`}</title>
     </g>
   )
 }
