@@ -1,16 +1,39 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { STACK_LAYERS } from '../../protocols/stack/layers.ts'
+import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.ts'
+import type { TimelineLaneProvider } from '../../scene/timeline/spaceTimeLayout.ts'
 import { InvariantsPane } from '../../ui/invariants/InvariantsPane.tsx'
 import { CodePane } from '../../ui/panes/CodePane.tsx'
 import type { LabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { StackStage } from './components/StackStage.tsx'
 import { stackGlossary } from './glossary.ts'
-import { stackTimelineLanes } from './lanes.ts'
 import { stackLegend } from './legend.tsx'
 import { stackLessons } from './lessons.ts'
+import { STACK_LAYER_TITLES, stackLayerOfNode } from './model/layerNodes.ts'
+import { isOutageUndetected, machineOutagesOf } from './model/outages.ts'
 import { StackLayersPane } from './panes/StackLayersPane.tsx'
 import { StackParameters } from './panes/StackParameters.tsx'
 import { StackStatePane } from './panes/StackStatePane.tsx'
+
+/** “MapReduce” is too long for a lane name. */
+const LANES = { ...STACK_LAYER_TITLES, mapreduce: 'Job' }
+
+/** One timeline lane per layer. A lane is red while its layer has not yet detected a machine's crash. */
+const stackTimelineLanes: TimelineLaneProvider = {
+  ...defaultTimelineLaneProvider,
+  lanes: () => STACK_LAYERS.map((layer) => LANES[layer]),
+  shared: {
+    laneOf: (node, input) => LANES[stackLayerOfNode(node, input)],
+    stateAt: (recording, step, lane) =>
+      STACK_LAYERS.some(
+        (layer) =>
+          LANES[layer] === lane && machineOutagesOf(recording).some((item) => isOutageUndetected(item, layer, step)),
+      )
+        ? 'down'
+        : 'member',
+  },
+}
 
 const LAYERS_PANE = createSidebarPane('Layers', StackLayersPane, { showsInPresenterMode: true })
 

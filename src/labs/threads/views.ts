@@ -1,15 +1,19 @@
 import type { ThreadsConfig } from '../../protocols/threads/config.ts'
 import { inapplicableThreadInvariants } from '../../protocols/threads/properties.ts'
 import { SHARED_MEMORY_ADDRESS } from '../../protocols/threads/state.ts'
+import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
+import { concurrencyGlossaryTerms } from '../../scene/glossary/concurrency.ts'
+import type { Glossary } from '../../scene/glossary/terms.ts'
 import type { LabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { ThreadsStage } from './components/ThreadsStage.tsx'
-import { threadsGlossary } from './glossary.ts'
 import { threadsLegend } from './legend.tsx'
 import { threadsLessons } from './lessons.ts'
 import { InterleavingsPane, ThreadsCodePane, ThreadsInvariantsPane } from './panes/ThreadsPanes.tsx'
 import { ThreadsParameters } from './panes/ThreadsParameters.tsx'
 import { hasInterleavingPathGrid, ThreadsStatePane } from './panes/ThreadsStatePane.tsx'
+
+const threadsGlossary: Glossary = { ...commonGlossaryTerms, ...concurrencyGlossaryTerms }
 
 export const threadsViews: LabViews = {
   Stage: ThreadsStage,

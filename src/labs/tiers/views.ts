@@ -1,8 +1,10 @@
+import { cloudGlossaryTerms } from '../../scene/glossary/cloud.ts'
+import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
+import type { Glossary } from '../../scene/glossary/terms.ts'
 import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.ts'
 import type { LabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { TiersStage } from './components/TiersStage.tsx'
-import { tiersGlossary } from './glossary.ts'
 import { tiersLegend } from './legend.tsx'
 import { tiersLessons } from './lessons.ts'
 import { LoadTestPane } from './panes/LoadTestPane.tsx'
@@ -11,6 +13,8 @@ import { TiersCodePane } from './panes/TiersCodePane.tsx'
 import { TiersInspector } from './panes/TiersInspector.tsx'
 import { TiersParameters } from './panes/TiersParameters.tsx'
 import { FanOutSlider } from './panes/TiersSliders.tsx'
+
+const tiersGlossary: Glossary = { ...commonGlossaryTerms, ...cloudGlossaryTerms }
 
 export const tiersViews: LabViews = {
   Stage: TiersStage,

@@ -103,11 +103,8 @@ const path = line<PlacedChartPoint>()
   .x(({ x }) => x)
   .y(({ y }) => y)
 
-function CurveShape({
-  placed,
-  layout: { area, small },
-  palette,
-}: Omit<ChartSvgProps, 'chart'> & { placed: PlacedChartCurve }) {
+function CurveShape({ placed, layout, palette }: Omit<ChartSvgProps, 'chart'> & { placed: PlacedChartCurve }) {
+  const { area, small } = layout
   const { curve, points, isVertical, bar } = placed
   const opacity = curve.pale ? 0.45 : undefined
   if (curve.shape === 'bars') {

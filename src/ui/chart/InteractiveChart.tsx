@@ -83,6 +83,8 @@ function ChartCrosshair({ chart, layout, width, choice }: ChartCrosshairProps) {
   const index = choice ? findIndexOfNearestX(readings, x.at(choice.x), x.at) : Math.min(at ?? 0, readings.length - 1)
   const reading = readings[index] as ChartValuesAtX
   const crosshairX = x.at(reading.x)
+  const fullHeight = { top: area.top, height: Math.max(0, area.bottom - area.top) }
+  const tipSide = crosshairX < width / 2 ? { left: crosshairX + 12 } : { right: width - crosshairX + 12 }
 
   const selectReading = (to: number) => {
     if (choice) choice.choose((readings[to] as ChartValuesAtX).x)
@@ -102,12 +104,7 @@ function ChartCrosshair({ chart, layout, width, choice }: ChartCrosshairProps) {
     <>
       <div
         className={styles.probe}
-        style={{
-          left: area.left,
-          top: area.top,
-          width: Math.max(0, area.right - area.left),
-          height: Math.max(0, area.bottom - area.top),
-        }}
+        style={{ left: area.left, ...fullHeight, width: Math.max(0, area.right - area.left) }}
         role="slider"
         tabIndex={0}
         aria-label={`Values of ${chart.title}`}
@@ -124,18 +121,8 @@ function ChartCrosshair({ chart, layout, width, choice }: ChartCrosshairProps) {
       />
       {at !== undefined && !choice && (
         <>
-          <div
-            className={styles.hair}
-            style={{ left: crosshairX, top: area.top, height: Math.max(0, area.bottom - area.top) }}
-          />
-          <dl
-            className={styles.tip}
-            style={
-              crosshairX < width / 2
-                ? { left: crosshairX + 12, top: area.top }
-                : { right: width - crosshairX + 12, top: area.top }
-            }
-          >
+          <div className={styles.hair} style={{ left: crosshairX, ...fullHeight }} />
+          <dl className={styles.tip} style={{ ...tipSide, top: area.top }}>
             <div>
               <dt>{chart.x.label}</dt>
               <dd>{formatAxisValue(chart.x, reading.x)}</dd>

@@ -1,3 +1,4 @@
+import { least } from 'd3-array'
 import { type ChartCurve, isVerticalLine } from './chartModel.ts'
 import type { ChartLabel, ChartLayoutOptions, PlacedChartCurve, PlacedChartPoint, PlotArea } from './layoutTypes.ts'
 
@@ -134,26 +135,16 @@ function placeLabelsOnCurves(
       if (at === undefined) return []
       const width = measure(curve.name)
       const left = (x: number) => Math.max(area.left + 4, Math.min(area.right + 8 - width, x))
-      return curve.labelAt === undefined
-        ? [{ curve, x: left(at.x - width), y: Math.max(row / 2, at.y - row * 0.6), anchor: 'start' }]
-        : [
-            {
-              curve,
-              x: left(curve.before ? at.x - 8 - width : at.x + 6),
-              y: Math.min(area.bottom - row / 2, at.y + row * (curve.before ? 1 : 0.35)),
-              anchor: 'start',
-            },
-          ]
+      if (curve.labelAt === undefined)
+        return [{ curve, x: left(at.x - width), y: Math.max(row / 2, at.y - row * 0.6), anchor: 'start' }]
+      const y = Math.min(area.bottom - row / 2, at.y + row * (curve.before ? 1 : 0.35))
+      return [{ curve, x: left(curve.before ? at.x - 8 - width : at.x + 6), y, anchor: 'start' }]
     })
   return [...names, ...placeVerticalLineLabels(placed, area, row, measure)]
 }
 
 function findNearestPoint(points: readonly PlacedChartPoint[], x: number | undefined): PlacedChartPoint | undefined {
-  if (x === undefined) return points.at(-1)
-  return points.reduce<PlacedChartPoint | undefined>(
-    (best, one) => (best === undefined || Math.abs(one.point[0] - x) < Math.abs(best.point[0] - x) ? one : best),
-    undefined,
-  )
+  return x === undefined ? points.at(-1) : least(points, ({ point }) => Math.abs(point[0] - x))
 }
 
 /** Places the label of each vertical line above the line's top end, each in its own row. */

@@ -27,12 +27,8 @@ export function findIndexOfNearestX(
   pixelX: number,
   at: (x: number) => number,
 ): number {
-  return readings.length === 0
-    ? -1
-    : bisectCenter(
-        readings.map(({ x }) => at(x)),
-        pixelX,
-      )
+  const positions = readings.map(({ x }) => at(x))
+  return positions.length === 0 ? -1 : bisectCenter(positions, pixelX)
 }
 
 /** Formats a reading for screen readers. */

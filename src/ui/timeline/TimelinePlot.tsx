@@ -66,23 +66,13 @@ export function TimelinePlot({ opened, lab }: { opened: LoadedRun; lab: Timeline
   )
   const bars = useMemo(() => lab.bars?.(recording, lastRevealedStep), [lab, recording, lastRevealedStep])
   const isGantt = bars !== undefined
-  const layout = useMemo(
-    () =>
-      phone
-        ? EMPTY_LAYOUT
-        : withoutMessages(
-            isGantt,
-            layOutSpaceTimeDiagram(
-              recording,
-              { recorded, isRecording },
-              shown.addresses,
-              { ...axis, first: window.first, last: window.last },
-              rows.lanes,
-              lab,
-            ),
-          ),
-    [phone, recording, recorded, isRecording, shown.addresses, axis, window, rows.lanes, lab, isGantt],
-  )
+  const layout = useMemo(() => {
+    if (phone) return EMPTY_LAYOUT
+    const drawnAxis = { ...axis, first: window.first, last: window.last }
+    const extent = { recorded, isRecording }
+    const full = layOutSpaceTimeDiagram(recording, extent, shown.addresses, drawnAxis, rows.lanes, lab)
+    return isGantt ? withoutMessages(full) : full
+  }, [phone, recording, recorded, isRecording, shown.addresses, axis, window, rows.lanes, lab, isGantt])
   const gantt = useMemo(
     () => bars && layOutGanttBars(bars, shown.addresses, axis, rows.lanes, lastOnAxis),
     [bars, shown.addresses, axis, rows.lanes, lastOnAxis],
@@ -102,6 +92,7 @@ export function TimelinePlot({ opened, lab }: { opened: LoadedRun; lab: Timeline
 
   const hover = useDiagramHover(box, layout, recording)
   const overviewDrag = useOverviewDrag(box, countStepsInTimelineOverview(opened), width, length)
+  const playheadX = axis.x(getFractionalStepOfPlayhead(getCursorPosition(opened)))
   const tipAt = hover.target && getTooltipAnchor(hover.target, layout, width)
 
   return (
@@ -148,21 +139,14 @@ export function TimelinePlot({ opened, lab }: { opened: LoadedRun; lab: Timeline
         <HiddenAnswerPlaceholder
           className={styles.cover}
           style={{
-            left: axis.x(getFractionalStepOfPlayhead(getCursorPosition(opened))) + 10,
+            left: playheadX + 10,
             height: rows.lanes.bottom + 4,
           }}
         >
           Hidden while you predict
         </HiddenAnswerPlaceholder>
       )}
-      {!phone && (
-        <CurrentStepDetailsButton
-          opened={opened}
-          x={axis.x(getFractionalStepOfPlayhead(getCursorPosition(opened)))}
-          tipId={tipId}
-          onTargetChange={hover.point}
-        />
-      )}
+      {!phone && <CurrentStepDetailsButton opened={opened} x={playheadX} tipId={tipId} onTargetChange={hover.point} />}
       {!phone && <DiagramTable recording={recording} first={window.first} last={recorded} names={protocol} />}
       {hover.target && tipAt && (
         <DiagramTooltip id={tipId} opened={opened} target={hover.target} at={tipAt} width={width} />
@@ -174,8 +158,7 @@ export function TimelinePlot({ opened, lab }: { opened: LoadedRun; lab: Timeline
 const EMPTY_LAYOUT: SpaceTimeLayout = { lanes: [], events: [], world: [], messages: [], scale: 1 }
 
 /** A Gantt chart shows no messages, and only the events in which a node goes down or comes back. */
-function withoutMessages(isGantt: boolean, layout: SpaceTimeLayout): SpaceTimeLayout {
-  if (!isGantt) return layout
+function withoutMessages(layout: SpaceTimeLayout): SpaceTimeLayout {
   const events = layout.events.filter(({ glyph }) => glyph === 'cross' || glyph === 'back')
   return { ...layout, events, messages: [] }
 }

@@ -1,10 +1,50 @@
 import { useMemo } from 'react'
+import { numberRepeatedMilestones } from '../../engine/record/milestoneNames.ts'
+import type { KeyStepWithStepNumber } from '../../scene/keyStepClaims.ts'
+import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { milestonesInStepRange, type PlacedMilestone, placeMilestones } from '../../scene/timeline/milestoneLayout.ts'
 import { createStepAxis, type StepAxis, sliceByKeyRange, type VisibleStepRange } from '../../scene/timeline/stepAxis.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { measureTextWidth } from '../dom/measureText.ts'
-import { buildKeyStepMarkers, getStepShowingSummary } from './scrubber/trackMarkers.ts'
+import { describeStepEvent } from './timelineText.ts'
+
+/** A labeled point on the track. */
+interface TimelineSliderMarker {
+  readonly step: number
+  readonly label: string
+}
+
+const MAX_LABEL_LENGTH = 22
+
+/** The step that shows the summary. A challenge has none, and neither has a run that is still being recorded. */
+function getStepShowingSummary({ recording, length, scenario }: LoadedRun): number | undefined {
+  return recording.complete && length > 0 && scenario.goal === undefined ? length : undefined
+}
+
+type RecordedRun = Pick<LoadedRun, 'recording' | 'protocol'>
+
+/** Takes only values that do not change with the cursor, so that a caller can memoize the markers. */
+function buildKeyStepMarkers(
+  run: RecordedRun,
+  keySteps: readonly KeyStepWithStepNumber[],
+  summaryAt: number | undefined,
+): TimelineSliderMarker[] {
+  const labels = new Map(keySteps.map((placed) => [placed.step, labelOf(run, placed)]))
+  if (summaryAt !== undefined) labels.set(summaryAt, 'Summary')
+  return [...labels].map(([step, label]) => ({ step, label }))
+}
+
+function labelOf({ recording, protocol }: RecordedRun, { step, beat }: KeyStepWithStepNumber): string {
+  if (beat.label !== undefined) return beat.label
+  const event = recording.step(step)
+  if (event === undefined) return 'Start'
+  const isAction = event.kind !== 'message' && event.kind !== 'timer'
+  const action = isAction ? describeStepEvent(event, protocol).replace(/^node /, 'Node ') : undefined
+  if (action !== undefined && action.length <= MAX_LABEL_LENGTH) return action
+  const milestone = numberRepeatedMilestones(recording.milestones).find((item) => item.step === step)
+  return milestone?.label ?? `Step ${formatStepNumber(recording, step)}`
+}
 
 /** The font of the current mark's label, which is the widest, as in Scrubber.module.css. */
 const LABEL_FONT = '650 13.5px Inter, system-ui, sans-serif'

@@ -43,17 +43,14 @@ const BARS = [
 
 /** Draws a machine's CPU and memory as bars that fill from the bottom. A narrow cell shows only the CPU. */
 export function StackResourcesCell(props: StackCellProps) {
-  const {
-    cell,
-    machine: { isUp, mesosTasks, offered },
-    picture: { config },
-  } = props
+  const { cell } = props
+  const { isUp, mesosTasks, offered } = props.machine
   const bars = BARS.slice(0, cell.width < 66 ? 1 : 2)
   const width = (cell.width + 10) / bars.length - 10
   const height = cell.height - (cell.height > 52 ? 16 : 0)
   return bars.map(([kind, unit], i) => {
     const bar = { ...cell, x: cell.x + i * (width + 10), width, height }
-    const all = config.machines[kind]
+    const all = props.picture.config.machines[kind]
     const part = (below: number, amount: number) => ({
       ...bar,
       y: bar.y + height * (1 - (below + amount) / all),
@@ -103,10 +100,8 @@ export function StackResourcesCell(props: StackCellProps) {
 }
 
 export function StackBlocksCell(props: StackCellProps) {
-  const {
-    machine: { name, isUp, blocks, incomingBlocks, before, inherited },
-    picture: { currentTask },
-  } = props
+  const { name, isUp, blocks, incomingBlocks, before, inherited } = props.machine
+  const { currentTask } = props.picture
   const rects = blockTileRects(props)
   const toneOf = (id: string): StackTileStyle => {
     if (!isUp) return 'lost'
@@ -121,11 +116,8 @@ export function StackBlocksCell(props: StackCellProps) {
 }
 
 /** Draws the word that the store is currently reading or writing, and lists the machine's other words above it. */
-export function StackWordCountsCell({
-  cell,
-  machine: { name, isUp, words, before, inherited },
-  picture: { request },
-}: StackCellProps) {
+export function StackWordCountsCell({ cell, machine, picture: { request } }: StackCellProps) {
+  const { name, isUp, words, before, inherited } = machine
   const word = [...words.keys()].find((item) => !before.words.has(item)) ?? request?.word
   if (word === undefined) return null
   const count = words.get(word)

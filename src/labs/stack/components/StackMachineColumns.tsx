@@ -88,11 +88,9 @@ export function StackMachineColumns({ picture, plan, extent, chosen }: Props) {
       <BlockReadArrow picture={picture} plan={plan} extent={extent} />
       {machines.flatMap((machine) =>
         STACK_LAYERS.map((layer) => {
-          const [Cell, cell, node] = [
-            CELLS[layer],
-            stackCellRect(plan, layer, machine.name),
-            nodeOfLayerOnMachine(layer, machine.name),
-          ]
+          const Cell = CELLS[layer]
+          const cell = stackCellRect(plan, layer, machine.name)
+          const node = nodeOfLayerOnMachine(layer, machine.name)
           return (
             <g
               key={`${layer} ${machine.name}`}

@@ -79,24 +79,13 @@ export function StackSideItems({ picture, plan, chosen }: StackSideItemsProps) {
   )
 }
 
-function RequestSummary({
-  request,
-  plan: {
-    masterPlacement,
-    right,
-    width,
-    rows: { chord, quorum },
-  },
-}: {
-  request: KeyValueStoreRequest
-  plan: StackLayout
-}) {
+function RequestSummary({ request, plan }: { request: KeyValueStoreRequest; plan: StackLayout }) {
+  const { masterPlacement, right, width } = plan
+  const { chord, quorum } = plan.rows
   const word = truncateTextToWidth(request.word, 46, 13)
-  const [call, answer, hash] = [
-    formatKeyValueStoreCall({ ...request, word }),
-    formatKeyValueStoreResult(request),
-    `hash: ${ringIdOfMachineOrWord(request.word)}`,
-  ]
+  const call = formatKeyValueStoreCall({ ...request, word })
+  const answer = formatKeyValueStoreResult(request)
+  const hash = `hash: ${ringIdOfMachineOrWord(request.word)}`
   if (masterPlacement === 'above')
     return (
       <g className={styles.asked} textAnchor="end" data-request>

@@ -1,23 +1,32 @@
-import { useMemo } from 'react'
+import { ZoomIn } from 'lucide-react'
+import { use, useMemo } from 'react'
+import { STACK_LAYERS } from '../../../protocols/stack/layers.ts'
 import { nodesOnMachine } from '../../../protocols/stack/parts.ts'
+import type { Point } from '../../../scene/graphics/geometry.ts'
 import { scaleMessages } from '../../../scene/graphics/messagePlacement.ts'
+import { ComparedRunNameContext } from '../../../store/compareSide.ts'
+import { isEmbedded } from '../../../store/embedded.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { type FigureSizingRule, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
+import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { layOutStackMessages, STACK_MESSAGE_LABEL_SCALE } from '../layout/messages.ts'
+import type { StackLayout } from '../layout/stackLayout.ts'
 import { layOutStack } from '../layout/stackLayout.ts'
 import { findMaxItemsPerMachine } from '../layout/tiles.ts'
-import { machineHostingNode } from '../model/layerNodes.ts'
+import { getCrashEffectsOnLayers } from '../model/crashEffects.ts'
+import { machineHostingNode, STACK_LAYER_TITLES } from '../model/layerNodes.ts'
+import type { StackViewModel } from '../model/stackViewModel.ts'
+import { describeLayerStatuses, describeStackCell } from '../model/statusText.ts'
 import { useStackViewModel } from '../model/useStackViewModel.ts'
 import { stackNodeActions } from '../nodeActions.ts'
 import { STACK_VIEW_OPTIONS } from '../viewOptions.ts'
+import { openLayerInLab } from '../zoom/openLayerInLab.ts'
 import styles from './figure.module.css'
 import { StackActions } from './StackActions.tsx'
-import { StackLayerTitles } from './StackLayerTitles.tsx'
 import { StackMachineColumns } from './StackMachineColumns.tsx'
 import { StackSideItems } from './StackSideItems.tsx'
-import { StackTables } from './StackTables.tsx'
 
 /** At a zoom of 2.08, the smallest text in presenter mode is 27 px. */
 const SIZING: FigureSizingRule = ({ presenting, isPhone, margin }) => ({
@@ -62,5 +71,87 @@ export function StackStage() {
     >
       {!layers.table && <StackLayerTitles plan={layout} corner={corner} zoom={zoom} />}
     </StageFigure>
+  )
+}
+
+interface StackLayerTitlesProps {
+  plan: StackLayout
+  corner: Point
+  zoom: number
+}
+
+/**
+ * Shows the names of the layers. Each name opens that layer in its own lab, except in embedded and side-by-side runs.
+ */
+function StackLayerTitles({ plan: { rows, masterPlacement }, corner, zoom }: StackLayerTitlesProps) {
+  const isClickable = use(ComparedRunNameContext) === undefined && !isEmbedded
+  return STACK_LAYERS.map((layer) => {
+    const { head, height } = rows[layer]
+    const top = head + { none: height / 2 - 12, above: -1, beside: height < 46 ? -1 : 2 }[masterPlacement]
+    const style = {
+      left: corner.x,
+      top: corner.y + top * zoom,
+      height: 24 * zoom,
+      fontSize: { beside: 16, above: 14, none: 13 }[masterPlacement] * zoom,
+    }
+    const description = `Open the ${STACK_LAYER_TITLES[layer]} layer in its own lab`
+    return isClickable ? (
+      <button
+        key={layer}
+        type="button"
+        className={styles.head}
+        style={style}
+        title={description}
+        aria-label={description}
+        data-zoom={layer}
+        onClick={() => openLayerInLab(layer)}
+      >
+        {STACK_LAYER_TITLES[layer]}
+        <ZoomIn size="0.95em" aria-hidden="true" data-control />
+      </button>
+    ) : (
+      <span key={layer} className={styles.head} style={style}>
+        {STACK_LAYER_TITLES[layer]}
+      </span>
+    )
+  })
+}
+
+/** The table view of the stack figure. */
+function StackTables({ model }: { model: StackViewModel }) {
+  const lines = describeLayerStatuses(model)
+  return (
+    <TableView>
+      <DataTable
+        caption="Machines"
+        titles={['Machine', ...STACK_LAYERS.map((layer) => STACK_LAYER_TITLES[layer])]}
+        rows={model.machines.map((machine) => [
+          machine.isUp ? machine.name : `${machine.name} (crashed)`,
+          ...STACK_LAYERS.map((layer) => describeStackCell(layer, machine)),
+        ])}
+      />
+      {model.failure && (
+        <DataTable
+          caption={`Effects of the crash of ${model.failure.machine}`}
+          omitIfEmpty
+          titles={['Layer', 'Detected after', 'Failure detection', 'Lost', 'Repair', 'Recovered after']}
+          rows={getCrashEffectsOnLayers(model).map(
+            ({ layer, when, why, lost = 'nothing', repair = '–', recoveryTime = '–' }) => [
+              STACK_LAYER_TITLES[layer],
+              when,
+              why,
+              lost,
+              repair,
+              recoveryTime,
+            ],
+          )}
+        />
+      )}
+      <DataTable
+        caption="Layers"
+        titles={['Layer', 'Status']}
+        rows={STACK_LAYERS.map((layer) => [STACK_LAYER_TITLES[layer], lines[layer].join(', ')])}
+      />
+    </TableView>
   )
 }

@@ -67,20 +67,9 @@ export function layOutStack(config: StackConfig, width: number, availableHeight:
     const rowHeight = defaultHeight + (layer === 'mesos' ? spare : layer === 'chord' ? -spare : 0)
     next += above + rowHeight + street
     const row = { layer, head, y: head + above, height: rowHeight, street: next - street / 2 }
-    return [
-      layer,
-      {
-        ...row,
-        nodeBoxes:
-          masterPlacement === 'none'
-            ? []
-            : (masterPlacement === 'above' ? nodeBoxesAbove : nodeBoxesBeside)(
-                row,
-                clientsOfStackLayer(layer, config),
-                width,
-              ),
-      },
-    ]
+    const placeNodeBoxes = masterPlacement === 'above' ? nodeBoxesAbove : nodeBoxesBeside
+    const nodeBoxes = masterPlacement === 'none' ? [] : placeNodeBoxes(row, clientsOfStackLayer(layer, config), width)
+    return [layer, { ...row, nodeBoxes }]
   })
   return {
     masterPlacement,

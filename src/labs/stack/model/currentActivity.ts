@@ -28,13 +28,10 @@ export interface StackTaskPlacement {
 
 export function currentStackTask(frame: Frame<unknown>, config: StackConfig): StackTaskPlacement | undefined {
   const { last } = frame
-  const {
-    slot,
-    machine = machineHostingNode(last?.node, config),
-    launch,
-  }: { slot?: string; machine?: string; launch?: { framework: string; task: string } } = Object(
+  const body: { slot?: string; machine?: string; launch?: { framework: string; task: string } } = Object(
     Object(last?.input).body,
   )
+  const { slot, machine = machineHostingNode(last?.node, config), launch } = body
   const attemptsIn = (state: unknown) => {
     const { maps, reduces }: Partial<MapReduceWorkerState> = Object(state)
     return { ...maps, ...reduces }
@@ -72,11 +69,8 @@ export function currentKeyValueStoreRequest(
   frame: Frame<unknown>,
   { parts: { quorum } }: StackConfig,
 ): KeyValueStoreRequest | undefined {
-  const {
-    errands: [errand],
-    lookupTimer,
-    operations,
-  } = getStoreClientState(frame)
+  const { errands, lookupTimer, operations } = getStoreClientState(frame)
+  const [errand] = errands
   const describeRequest = (verb: KeyValueStoreRequest['verb'], word: string) => ({
     verb,
     word,

@@ -40,15 +40,11 @@ export function clientsOfStackLayer(layer: StackLayer, { parts }: StackConfig): 
 export const machineHostingNode = (node: Address | null | undefined, config: StackConfig): string | undefined =>
   stackMachineNames(config).find((name) => nodesOnMachine(name).some((item) => item === node))
 
-export const nodeOfLayerOnMachine = (layer: StackLayer, machine: string): Address =>
-  layer === 'chord'
-    ? ringIdOfMachineOrWord(machine)
-    : {
-        mapreduce: MAPREDUCE_SUBPROTOCOL,
-        mesos: MESOS_SUBPROTOCOL,
-        hdfs: MAPREDUCE_SUBPROTOCOL,
-        quorum: QUORUM_SUBPROTOCOL,
-      }[layer].toGlobal(machine)
+export function nodeOfLayerOnMachine(layer: StackLayer, machine: string): Address {
+  if (layer === 'chord') return ringIdOfMachineOrWord(machine)
+  const subprotocols = { mapreduce: MAPREDUCE_SUBPROTOCOL, mesos: MESOS_SUBPROTOCOL, quorum: QUORUM_SUBPROTOCOL }
+  return subprotocols[layer === 'hdfs' ? 'mapreduce' : layer].toGlobal(machine)
+}
 
 const HDFS_EVENT_KINDS = new Set<(HdfsMessage | HdfsTimer)['kind']>([
   'allocate',

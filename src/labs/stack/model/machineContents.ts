@@ -35,6 +35,7 @@ export const taskOfAttemptId = (id: string): string => id.replace(/\.\d+$/, '')
 export function stackMachineContentsOf(world: World<unknown>, name: string): StackMachineContents {
   const { maps, reduces, blocks } = world.state(MAPREDUCE_SUBPROTOCOL.toGlobal(name)) as MapReduceWorkerState
   const { lacking = [] } = world.state(NAMENODE) as NamenodeState
+  const { agents } = world.state(MESOS_SUBPROTOCOL.toGlobal(MAPREDUCE_MASTER)) as MesosMasterState
   const isAlive = isStackMachineUp(world, name)
   return {
     name,
@@ -50,10 +51,7 @@ export function stackMachineContentsOf(world: World<unknown>, name: string): Sta
       }
     }),
     mesosTasks: (world.state(MESOS_SUBPROTOCOL.toGlobal(name)) as AgentState).tasks,
-    offered: (world.state(MESOS_SUBPROTOCOL.toGlobal(MAPREDUCE_MASTER)) as MesosMasterState).agents[name]?.offered ?? {
-      cpus: 0,
-      mem_gb: 0,
-    },
+    offered: agents[name]?.offered ?? { cpus: 0, mem_gb: 0 },
     blocks: Object.keys(blocks),
     incomingBlocks: lacking
       .filter(({ block, copy }) => copy?.to === name && !(block in blocks))

@@ -45,10 +45,8 @@ type Lines = readonly [first: string, second: string]
 /** Returns two lines of status for each layer. If the step concerns a task, the top three layers describe that task. */
 export function describeLayerStatuses(model: StackViewModel): Readonly<Record<StackLayer, Lines>> {
   const { frame, config, machines, request } = model
-  const {
-    master: { job },
-    client,
-  } = getMapReduceClusterOfStack(frame)
+  const { master, client } = getMapReduceClusterOfStack(frame)
+  const { job } = master
   const live = machines.filter(({ isUp }) => isUp)
   const copies = live.flatMap(({ blocks }) => blocks)
   const rooms = live.flatMap((item) => item.mesosTasks)

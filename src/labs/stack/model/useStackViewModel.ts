@@ -17,10 +17,7 @@ export function useStackViewModel(): StackViewModel | undefined {
     if (scenario?.lab !== 'stack' || !frame || !recording) return undefined
     const config = scenario.config as StackConfig
     const past = machineOutagesOf(recording).filter(({ crashStep }) => crashStep.index <= frame.cursor)
-    return buildStackViewModel(
-      frame,
-      config,
-      past.findLast(({ machine }) => machine === machineHostingNode(chosen, config)) ?? past.at(-1),
-    )
+    const outage = past.findLast(({ machine }) => machine === machineHostingNode(chosen, config)) ?? past.at(-1)
+    return buildStackViewModel(frame, config, outage)
   }, [frame, scenario, recording, chosen])
 }

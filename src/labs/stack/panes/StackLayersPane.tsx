@@ -69,15 +69,10 @@ function LayerStatusRows({ model }: { model: StackViewModel }) {
   ))
 }
 
-function CrashEffectRow({
-  effect: { layer, detectionStep, when, why, undetected_s, isUndetected, lost, repair, recoveryTime },
-  span_s,
-  isActive,
-}: {
-  effect: CrashEffectOnLayer
-  span_s: number
-  isActive: boolean
-}) {
+type CrashEffectRowProps = { effect: CrashEffectOnLayer; span_s: number; isActive: boolean }
+
+function CrashEffectRow({ effect, span_s, isActive }: CrashEffectRowProps) {
+  const { layer, detectionStep, when, why, undetected_s, isUndetected, lost, repair, recoveryTime } = effect
   const numberOf = useStepNumberFormatter()
   return (
     <tr data-cost={layer} aria-current={isActive}>

@@ -14,10 +14,9 @@ const setting = (label: string, part: StackSubprotocolName, field: string) => (v
 export function StackParameters() {
   const scenario = useSession(({ opened }) => opened?.scenario)
   if (scenario?.lab !== 'stack') return null
-  const {
-    machines: { count },
-    parts: { mapreduce, mesos, chord, quorum },
-  } = scenario.config as StackConfig
+  const { machines, parts } = scenario.config as StackConfig
+  const { count } = machines
+  const { mapreduce, mesos, chord, quorum } = parts
   const sizes = [
     [
       'HDFS replicas',

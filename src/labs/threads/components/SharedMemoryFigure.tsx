@@ -119,16 +119,7 @@ export function SharedMemoryFigure({ picture, plan, room, chosen }: SharedMemory
           </g>
         )
       })}
-      {actor && lastAccess && (
-        <AccessArrow
-          way={
-            lastAccess.op === 'read'
-              ? curveBetweenShapes(cell(lastAccess.on), at(actor))
-              : curveBetweenShapes(at(actor), cell(lastAccess.on))
-          }
-          used={lastAccess}
-        />
-      )}
+      {actor && lastAccess && <AccessArrow thread={at(actor)} cell={cell(lastAccess.on)} used={lastAccess} />}
     </>
   )
 }
@@ -178,19 +169,15 @@ function Connector({ way, look, words }: { way: BezierCurve; look: string | unde
 }
 
 interface AccessArrowProps {
-  way: BezierCurve
+  thread: ThreadsShapeBounds
+  cell: ThreadsShapeBounds
   used: NonNullable<ThreadsViewModel['lastAccess']>
 }
 
-function AccessArrow({ way, used: { op, value = 0, answer } }: AccessArrowProps) {
-  const text =
-    op === 'read' || op === 'write'
-      ? `${op} ${answer.value}`
-      : op === 'add'
-        ? value < 0
-          ? `− ${-value}`
-          : `+ ${value}`
-        : op
+function AccessArrow({ thread, cell, used: { op, value = 0, answer } }: AccessArrowProps) {
+  const way = op === 'read' ? curveBetweenShapes(cell, thread) : curveBetweenShapes(thread, cell)
+  const addend = value < 0 ? `− ${-value}` : `+ ${value}`
+  const text = op === 'read' || op === 'write' ? `${op} ${answer.value}` : op === 'add' ? addend : op
   const width = estimateTextWidth(text, 17) + 20
   return (
     <g className={styles.use}>

@@ -1,5 +1,11 @@
+import { useMemo } from 'react'
 import type { InterleavingGroup, InterleavingSummary } from '../../../engine/checker/interleavings.ts'
+import type { Address } from '../../../engine/kernel/role.ts'
+import { Recorder } from '../../../engine/record/recorder.ts'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { programSetupOf, ThreadProgramCode } from '../../../protocols/threads/code.ts'
 import { formatThreadsOutcome } from '../../../protocols/threads/outcomeText.ts'
+import { threadsProtocol } from '../../../protocols/threads/protocol.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
@@ -7,7 +13,6 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { scheduledThreadStepsOf } from '../model/threadsViewModel.ts'
 import { applyInterleaving } from '../scheduling.ts'
 import styles from './InterleavingList.module.css'
-import { InterleavingRow } from './InterleavingRow.tsx'
 import { ReachableStatesChart } from './ReachableStatesChart.tsx'
 import { MAX_THREAD_STATES_TO_EXPLORE, useInterleavings } from './useInterleavings.ts'
 
@@ -45,12 +50,13 @@ function InterleavingCounts({ opened }: { opened: LoadedRun }) {
   )
 }
 
-interface ResultsProps {
+function Results({
+  all,
+  opened: { scenario, recording, frame, cursor },
+}: {
   all: InterleavingSummary
   opened: LoadedRun
-}
-
-function Results({ all, opened: { scenario, recording, frame, cursor } }: ResultsProps) {
+}) {
   const turns = scheduledThreadStepsOf(recording.steps)
   const taken = turns.filter(({ step }) => step <= cursor).map(({ name }) => name)
   const currentOrder = frame.revealsFuture ? turns.map(({ name }) => name).join() : undefined
@@ -122,5 +128,47 @@ function ResultHeader({ result: { words: code, isWrong, count, chance = 0, order
         </Button>
       )}
     </div>
+  )
+}
+
+/** Runs an interleaving and returns one tile for each line that it executes. */
+function tilesOf(scenario: Scenario, order: readonly Address[]) {
+  const code = ThreadProgramCode.of(programSetupOf(scenario))
+  const recorder = new Recorder(threadsProtocol, { ...scenario, actions: order.map((node) => ({ do: 'run', node })) })
+  while (!recorder.advance(100));
+  return scheduledThreadStepsOf(recorder.recording.steps).map(({ name, line }) => {
+    const verb = line.slice(line.indexOf('.') + 1)
+    return { name, verb, thread: code.threads.indexOf(name) % 2 }
+  })
+}
+
+interface InterleavingRowProps {
+  scenario: Scenario
+  order: readonly Address[]
+  /** The threads that have run so far, in order. */
+  taken: readonly string[]
+  isShown: boolean
+}
+
+/** Draws one interleaving, with a tile for each line. The row is dimmed once the current run has diverged from it. */
+function InterleavingRow({ scenario, order, taken, isShown }: InterleavingRowProps) {
+  const tiles = useMemo(() => tilesOf(scenario, order), [scenario, order])
+  const isStillPossible = taken.every((name, i) => order[i] === name)
+  const description = tiles.map(({ name, verb }) => `${name} ${verb}`).join(', ')
+  return (
+    <button
+      type="button"
+      className={`${styles.row} ${isStillPossible ? '' : styles.passed}`}
+      aria-pressed={isShown}
+      aria-label={description}
+      title={description}
+      onClick={() => applyInterleaving(order)}
+    >
+      {tiles.map(({ name, thread }, i) => (
+        <i key={i} className={thread === 0 ? styles.first : styles.second}>
+          {name}
+        </i>
+      ))}
+    </button>
   )
 }

@@ -2,6 +2,7 @@ import type { ThreadsSnapshot } from '../../../protocols/threads/snapshot.ts'
 import { SHARED_MEMORY_ADDRESS } from '../../../protocols/threads/state.ts'
 import {
   type BezierCurve,
+  clamp,
   interpolatePoints,
   type PixelRect,
   type Point,
@@ -43,11 +44,8 @@ export function pointAtDiningSeat({ x, y, seats }: DiningTableLayout, seat: numb
 export function layOutThreads({ code, memory }: ThreadsSnapshot, area: PixelRect): ThreadsLayout {
   const middle = rectCenter(area)
   if (memory.setup.program === 'philosophers') {
-    const table = {
-      ...middle,
-      radius: Math.min(area.width, area.height) / 2 - PHILOSOPHER_RADIUS - 6,
-      seats: code.threads.length,
-    }
+    const radius = Math.min(area.width, area.height) / 2 - PHILOSOPHER_RADIUS - 6
+    const table = { ...middle, radius, seats: code.threads.length }
     const seats = code.threads.map((name, i): [string, ThreadsShapeBounds] => [
       name,
       { ...pointAtDiningSeat(table, i, table.radius), width: 2 * PHILOSOPHER_RADIUS, height: 2 * PHILOSOPHER_RADIUS },
@@ -62,14 +60,10 @@ export function layOutThreads({ code, memory }: ThreadsSnapshot, area: PixelRect
   const [top, bottom] = [middle.y - height / 2, middle.y + height / 2]
   const row = (names: readonly string[], y: number, maxWidth: number, boxHeight: number) => {
     const pitch = Math.min(area.width / names.length, 1.7 * maxWidth)
+    const size = { width: Math.min(maxWidth, pitch - 8), height: boxHeight }
     return names.map((name, i): [string, ThreadsShapeBounds] => [
       name,
-      {
-        x: middle.x + (i - (names.length - 1) / 2) * pitch,
-        y,
-        width: Math.min(maxWidth, pitch - 8),
-        height: boxHeight,
-      },
+      { x: middle.x + (i - (names.length - 1) / 2) * pitch, y, ...size },
     ])
   }
   const shared = Object.keys(code.shared)
@@ -96,7 +90,7 @@ export function layOutThreads({ code, memory }: ThreadsSnapshot, area: PixelRect
 export function curveBetweenShapes(a: ThreadsShapeBounds, b: ThreadsShapeBounds): BezierCurve {
   const down = Math.sign(b.y - a.y)
   const port = (own: ThreadsShapeBounds, other: ThreadsShapeBounds, side: number) => ({
-    x: own.x + Math.max(-own.width / 3, Math.min(own.width / 3, (other.x - own.x) / 7)) + 5 * down,
+    x: own.x + clamp((other.x - own.x) / 7, -own.width / 3, own.width / 3) + 5 * down,
     y: own.y + side * (own.height / 2 + 3),
   })
   const [from, to] = [port(a, b, down), port(b, a, -down)]

@@ -5,20 +5,12 @@ import styles from './ThreadsStatePane.module.css'
 
 const [LEFT, TOP, WIDTH, HEIGHT] = [72, 8, 230, 90]
 
-interface InterleavingPathGridProps {
-  picture: ThreadsViewModel
-}
-
 /**
  * Draws an interleaving of two threads as a path: A's lines move right, and B's lines move up. In the marked square,
  * both threads have read and neither has written.
  */
-export function InterleavingPathGrid({
-  picture: {
-    frame,
-    survey: { code },
-  },
-}: InterleavingPathGridProps) {
+export function InterleavingPathGrid({ picture: { frame, survey } }: { picture: ThreadsViewModel }) {
+  const { code } = survey
   const ids = code.lineIdsOf('A')
   const at = (a: number, b: number) => ({
     x: LEFT + (a * WIDTH) / ids.length,

@@ -11,11 +11,8 @@ import { useThreadsViewModel } from '../model/useThreadsViewModel.ts'
 export function ThreadsCodePane() {
   const model = useThreadsViewModel()
   const threadsByLine = new Map<string, Address[]>()
-  for (const {
-    name,
-    state: { line },
-  } of model?.survey.threads ?? [])
-    if (line !== null) threadsByLine.set(line, [...(threadsByLine.get(line) ?? []), name])
+  for (const { name, state } of model?.survey.threads ?? [])
+    if (state.line !== null) threadsByLine.set(state.line, [...(threadsByLine.get(state.line) ?? []), name])
   return <CodePane nodesAtLine={threadsByLine} />
 }
 

@@ -1,4 +1,5 @@
 import { group } from 'd3-array'
+import { formatCount } from '../../../engine/text/plural.ts'
 import { type MultiTierLoadTestStats, slowRequestProbability } from '../../../experiments/tiers/loadTest.ts'
 import { SLOW_REPLY_THRESHOLD_ms } from '../../../protocols/tiers/latencies.ts'
 import { formatChartNumber } from '../../../ui/chart/chartModel.ts'
@@ -35,18 +36,14 @@ export function LoadTestLatencyDistribution({
   const down = frame.addresses.filter((name) => frame.status(name) !== 'up').length
   const note =
     down > 0
-      ? `${down} node${down === 1 ? '' : 's'} down`
+      ? `${formatCount(down, 'node')} down`
       : `predicted: ${formatPercentOneDecimal(slowRequestProbability(config))}`
   return (
     <>
       {hasDots &&
         tallies.map((tally, i) => {
-          const lines = summaryLines(
-            tally,
-            tallies.length === 1 ? '' : i > 0 ? 'Hedged: ' : 'Not hedged: ',
-            note,
-            plan,
-          ).slice(0, Math.max(1, Math.floor(height / 26)))
+          const name = tallies.length === 1 ? '' : i > 0 ? 'Hedged: ' : 'Not hedged: '
+          const lines = summaryLines(tally, name, note, plan).slice(0, Math.max(1, Math.floor(height / 26)))
           return (
             <g key={i} transform={`translate(0 ${plan.border + (i + 1) * height})`} data-tail={i}>
               <Dots tally={tally} height={height} below={16 * lines.length + 4} isHedged={i > 0} {...scale} />
@@ -97,18 +94,13 @@ function summaryLines(
   ]
 }
 
+type DotsProps = Scale & { tally: MultiTierLoadTestStats; height: number; below: number; isHedged: boolean }
+
 /**
  * Draws one dot per percentile, except for the maximum. Near the right edge, the dots leave `below` pixels free for the
  * summary text.
  */
-function Dots({
-  tally,
-  height,
-  below,
-  isHedged,
-  xOf,
-  span_ms,
-}: { tally: MultiTierLoadTestStats; height: number; below: number; isHedged: boolean } & Scale) {
+function Dots({ tally, height, below, isHedged, xOf, span_ms }: DotsProps) {
   const width = (xOf(span_ms) - xOf(0)) / BINS
   const across = Math.max(1, Math.round(width / DOT))
   const bins = [

@@ -6,6 +6,11 @@ import type { TiersViewModel } from '../model/tiersViewModel.ts'
 import styles from './figure.module.css'
 
 const WIDTH = 44
+const RESULT_CLASSES: Record<string, string | undefined> = {
+  lost: styles.failed,
+  old: styles.failed,
+  miss: styles.strong,
+}
 
 interface ShardCacheIndicatorsProps {
   picture: TiersViewModel
@@ -39,13 +44,7 @@ export function ShardCacheIndicators({ picture: { frame, config, waits, load }, 
           )
         })}
         {found && (
-          <text
-            x={WIDTH + 8}
-            y={4.5}
-            className={
-              found === 'lost' || found === 'old' ? styles.failed : found === 'miss' ? styles.strong : undefined
-            }
-          >
+          <text x={WIDTH + 8} y={4.5} className={RESULT_CLASSES[found]}>
             {CACHE_RESULT_LABELS[found]}
           </text>
         )}

@@ -1,4 +1,5 @@
 import { useEffect, useMemo } from 'react'
+import { LOAD_BALANCER_NODE, WEB_SERVER_NODES } from '../../../protocols/tiers/names.ts'
 import { getTiersLatency } from '../../../protocols/tiers/result.ts'
 import { scaleMessages } from '../../../scene/graphics/messagePlacement.ts'
 import { type FigureSizingRule, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
@@ -6,6 +7,7 @@ import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { TIERS_VIEW_LAYERS } from '../layers.ts'
 import { layOutTiersMessages } from '../layout/messages.ts'
+import type { TiersLayout } from '../layout/tiersLayout.ts'
 import { layOutTiers } from '../layout/tiersLayout.ts'
 import { loadTestsForScenario } from '../load-test/loadTestConfigs.ts'
 import { startLoadTests, stopLoadTests, useLoadTestGroupId } from '../load-test/loadTestStore.ts'
@@ -17,7 +19,6 @@ import { LoadTestLatencyDistribution } from './LatencyDistribution.tsx'
 import { ReplyTimeBars } from './ReplyTimeBars.tsx'
 import { ShardCacheIndicators } from './ShardCacheIndicators.tsx'
 import { TiersActions } from './TiersActions.tsx'
-import { TiersHeadings } from './TiersHeadings.tsx'
 import { TiersNodes } from './TiersNodes.tsx'
 import { TiersTables } from './TiersTables.tsx'
 
@@ -89,5 +90,37 @@ function Stage({ scenario, config, frame, recording, length }: CurrentTiersRun) 
       tableView={<TiersTables model={model} />}
       actions={<TiersActions config={config} />}
     />
+  )
+}
+
+/** Draws the labels of the columns and the two tiers. */
+function TiersHeadings({ plan, shards }: { plan: TiersLayout; shards: number }) {
+  const { x, border, nodeBoxes, isNarrow, isTiny, hasRowLabels } = plan
+  return (
+    <>
+      <g className={styles.heading} transform="translate(0 12)">
+        <text>Users</text>
+        {!isNarrow && (
+          <text x={nodeBoxes.get(LOAD_BALANCER_NODE)?.x} textAnchor="middle">
+            Balancer
+          </text>
+        )}
+        <text x={nodeBoxes.get(WEB_SERVER_NODES[0])?.x} textAnchor="middle">
+          {isNarrow ? 'Web' : 'Web servers'}
+        </text>
+        <text x={x.caches - 7} textAnchor="end">
+          {hasRowLabels ? 'Shards' : `${shards} shards`}
+        </text>
+        {!isTiny && <text x={x.caches + 4}>Caches</text>}
+        {!isNarrow && hasRowLabels && (
+          <text x={x.shaft - 8} textAnchor="end">
+            Reads
+          </text>
+        )}
+      </g>
+      <path className={styles.border} d={`M0 ${border}H${x.shaft + 12}`} />
+      <text y={border - 7}>First tier{!isNarrow && ': in memory'}</text>
+      <text y={border + 16}>Second tier{!isNarrow && ': on disk'}</text>
+    </>
   )
 }

@@ -24,11 +24,8 @@ export function LoadTestPane() {
   )
 }
 
-function LoadTestResults({
-  tally: { hits, misses, load, databaseReads, sent, answered, incomplete, refused, percentiles_ms },
-}: {
-  tally: MultiTierLoadTestStats
-}) {
+function LoadTestResults({ tally }: { tally: MultiTierLoadTestStats }) {
+  const { hits, misses, load, databaseReads, sent, answered, incomplete, refused, percentiles_ms } = tally
   const totalReads = hits + misses
   const maxLoad = Math.max(...load)
   const figures = [

@@ -1,6 +1,7 @@
 import { formatProbabilityAsOneInN } from '../../../protocols/tiers/parameters.ts'
 import { editScenario } from '../../../store/session/editScenario.ts'
-import { ParameterSlider } from '../../../ui/controls/ParameterSlider.tsx'
+import { DiscreteValueSlider } from '../../../ui/controls/DiscreteValueSlider.tsx'
+
 import { minShardAndReplicaCounts, withTiersConfig } from '../edits.ts'
 import { useTiersRun } from '../model/useTiersRun.ts'
 import styles from './panes.module.css'
@@ -56,15 +57,14 @@ function Sliders({ settings }: { settings: readonly Setting[] }) {
           .filter((item) => item >= (minimums[name] ?? 0))
           .sort((a, b) => a - b)
         return (
-          <ParameterSlider
+          <DiscreteValueSlider
             key={name}
             letter={letter}
             description={description}
-            min={0}
-            max={values.length - 1}
-            value={values.indexOf(value)}
+            stops={values}
+            value={value}
             text={text(value)}
-            onChange={(i) => editScenario(description, (old) => withTiersConfig(old, { [name]: values[i] }))}
+            onChange={(to) => editScenario(description, (old) => withTiersConfig(old, { [name]: to }))}
           />
         )
       })}

@@ -4,18 +4,10 @@ import type { Recording } from '../../../engine/record/recording.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import { describeStepEvent, formatSimulatedTime } from '../timelineText.ts'
 
+type DiagramTableProps = { recording: Recording<unknown>; first: number; last: number; names: NarrationLabels }
+
 /** The space-time diagram as a table for screen readers, with a row for each step in the window. */
-export const DiagramTable = memo(function DiagramTable({
-  recording,
-  first,
-  last,
-  names,
-}: {
-  recording: Recording<unknown>
-  first: number
-  last: number
-  names: NarrationLabels
-}) {
+export const DiagramTable = memo(function DiagramTable({ recording, first, last, names }: DiagramTableProps) {
   const steps = recording.steps.slice(Math.max(0, first - 1), last)
   // The wrapper hides the table: Firefox does not clip a caption to its table's box.
   return (

@@ -1,44 +1,80 @@
-import { use, useId } from 'react'
+import { memo, use, useId, useRef } from 'react'
+import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
+import { crossPath } from '../../../scene/graphics/geometry.ts'
 import type { GanttBarShape } from '../../../scene/timeline/gantt.ts'
 import type { VisibleLanes } from '../../../scene/timeline/laneFolding.ts'
+import type { EventMarker, MessageArrow, TimeRelativeToCursor } from '../../../scene/timeline/spaceTimeLayout.ts'
 import {
   laneOfNode,
   messageTimeRelativeToCursor,
+  pointOnMessageArrow,
   type SpaceTimeLayout,
   type StepInvolvingFollowedWord,
   type TimelineLaneProvider,
 } from '../../../scene/timeline/spaceTimeLayout.ts'
 import type { StepAxis } from '../../../scene/timeline/stepAxis.ts'
 import type { TimelineRows } from '../../../scene/timeline/timelineRows.ts'
+import type { MessageEmphasis } from '../../../scene/visibleMessages.ts'
 import { visibleMessages } from '../../../scene/visibleMessages.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useView } from '../../../store/view.ts'
 import { TimelineLaneProviderContext } from '../../narration/useNodeChipStyle.ts'
-import { getCursorPosition, getSliderThumbPosition } from '../scrubber/playhead.ts'
+import type { PlayheadPosition } from '../scrubber/playhead.ts'
+import { getCursorPosition, getSliderThumbPosition, usePlayheadAnimation } from '../scrubber/playhead.ts'
 import { DiagramLaneNames, DiagramLanes } from './DiagramLanes.tsx'
-import { DiagramEvent, DiagramMessage } from './DiagramShapes.tsx'
 import { FollowedWordTrail } from './FollowedWordTrail.tsx'
 import { GanttBars } from './GanttBars.tsx'
-import { InFlightMessageLines } from './InFlightMessageLines.tsx'
 import styles from './SpaceTimeDiagram.module.css'
 import type { DiagramHover } from './useDiagramHover.ts'
+
+type MessageProps = { message: MessageArrow; tense: TimeRelativeToCursor; highlighted: boolean }
+
+/** Draws a message as an arrow. It re-renders only when its tense (past, now, future) or its highlight changes. */
+const DiagramMessage = memo(function DiagramMessage({ message, tense, highlighted }: MessageProps) {
+  return (
+    <g
+      className={styles.message}
+      data-message={message.id}
+      data-tense={tense}
+      data-lost={message.lost || undefined}
+      data-highlighted={highlighted || undefined}
+    >
+      <path className={styles.path} d={message.line} />
+      {tense !== 'now' && <path className={message.lost ? styles.lostAt : styles.head} d={message.head} />}
+    </g>
+  )
+})
+
+type EventProps = { event: EventMarker; scale: number; past: boolean; highlighted: boolean }
+
+/** Draws an event on its lane. */
+const DiagramEvent = memo(function DiagramEvent({ event, scale, past, highlighted }: EventProps) {
+  const { glyph, changed, step, x, y } = event
+  return (
+    <g
+      className={styles.event}
+      transform={`translate(${x.toFixed(1)} ${y})`}
+      data-event={step}
+      data-glyph={glyph}
+      data-changed={changed || undefined}
+      data-tense={past ? 'past' : 'future'}
+      data-highlighted={highlighted || undefined}
+    >
+      {glyph === 'cross' ? (
+        <path className={styles.cross} d={crossPath({ x: 0, y: 0 }, 4.5 * scale)} />
+      ) : (
+        <circle r={(glyph === 'dot' && !changed ? 3.4 : 5) * scale} />
+      )}
+      {glyph === 'clock' && scale === 1 && <path className={styles.hands} d="M0-3V0H2.6" />}
+    </g>
+  )
+})
 
 /** How far shapes may extend past the ends of the axis, in pixels: half a dot. */
 const BLEED = 8
 
-/** The space-time diagram: one lane per node, with events as dots and messages as arrows between the lanes. */
-export function SpaceTimeDiagram({
-  opened,
-  axis,
-  layout,
-  gantt,
-  touches,
-  shown,
-  rows,
-  hover,
-  hint,
-}: {
+interface SpaceTimeDiagramProps {
   opened: LoadedRun
   axis: StepAxis
   layout: SpaceTimeLayout
@@ -49,7 +85,11 @@ export function SpaceTimeDiagram({
   rows: TimelineRows
   hover: DiagramHover
   hint: boolean
-}) {
+}
+
+/** The space-time diagram: one lane per node, with events as dots and messages as arrows between the lanes. */
+export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
+  const { opened, axis, layout, gantt, touches, shown, rows, hover, hint } = props
   const { cursor, frame } = opened
   const source = use(TimelineLaneProviderContext)
   const clip = useId()
@@ -138,4 +178,47 @@ function getActiveLanes({ frame }: LoadedRun, source: TimelineLaneProvider | und
   if (next?.messageId !== null && next?.messageId !== undefined)
     found.add(laneOfNode(source, next.node, next.input)).add(laneOfNode(source, next.from, next.input))
   return found
+}
+
+interface InFlightMessageLinesProps {
+  messages: readonly MessageArrow[]
+  /** The emphasis of each message. As in the figure, the narrated message is the boldest. */
+  tones: ReadonlyMap<MessageId, MessageEmphasis>
+  playhead: PlayheadPosition
+}
+
+/** Draws each message in flight as a solid line up to the playhead, with a dot at its current position. */
+function InFlightMessageLines({ messages, tones, playhead }: InFlightMessageLinesProps) {
+  const clip = useId()
+  const covered = useRef<SVGRectElement>(null)
+  const dots = useRef(new Map<MessageId, SVGCircleElement>())
+  usePlayheadAnimation(playhead, (x) => {
+    covered.current?.setAttribute('width', String(Math.max(0, x + 400)))
+    for (const message of messages) {
+      const at = pointOnMessageArrow(message, x)
+      const dot = dots.current.get(message.id)
+      dot?.setAttribute('cx', at.x.toFixed(1))
+      dot?.setAttribute('cy', at.y.toFixed(1))
+    }
+  })
+  return (
+    <g className={styles.flights}>
+      <clipPath id={clip}>
+        <rect ref={covered} x={-400} y={-50} height={400} />
+      </clipPath>
+      {messages.map((message) => (
+        <g key={message.id} data-flight={message.id} data-tone={tones.get(message.id)}>
+          <path className={styles.solid} d={message.line} clipPath={`url(#${clip})`} />
+          <circle
+            ref={(dot) => {
+              if (dot === null) dots.current.delete(message.id)
+              else dots.current.set(message.id, dot)
+            }}
+            className={styles.now}
+            r={tones.get(message.id) === 'told' ? 5.5 : 4.5}
+          />
+        </g>
+      ))}
+    </g>
+  )
 }

@@ -10,11 +10,8 @@ const MIN_WINDOW_WIDTH = 10
  * Returns the number of steps that the overview spans: the whole trace or, while recording, the length at the end of
  * the current batch.
  */
-export function countStepsInTimelineOverview({
-  isRecording,
-  length,
-  protocol,
-}: Pick<LoadedRun, 'isRecording' | 'length' | 'protocol'>): number {
+export function countStepsInTimelineOverview(run: Pick<LoadedRun, 'isRecording' | 'length' | 'protocol'>): number {
+  const { isRecording, length, protocol } = run
   const batchSize = recordingStepLimit(protocol)
   return isRecording ? batchSize * Math.ceil((length + 1) / batchSize) : Math.max(1, length)
 }

@@ -23,23 +23,7 @@ export interface TimelineSliderRows {
   readonly lineTop: number | undefined
 }
 
-/**
- * A track with a draggable thumb, ticks and milestones. `children` is drawn behind the playhead on the same axis, and
- * `surface` is placed on top of the drawing.
- */
-export function TimelineSlider({
-  opened,
-  axis,
-  rows,
-  sizes,
-  milestones,
-  forks,
-  violations,
-  origin,
-  onDragging,
-  children,
-  surface,
-}: {
+interface TimelineSliderProps {
   opened: LoadedRun
   axis: StepAxis
   rows: TimelineSliderRows
@@ -52,7 +36,14 @@ export function TimelineSlider({
   onDragging: (on: boolean) => void
   children?: ReactNode
   surface?: ReactNode
-}) {
+}
+
+/**
+ * A track with a draggable thumb, ticks and milestones. `children` is drawn behind the playhead on the same axis, and
+ * `surface` is placed on top of the drawing.
+ */
+export function TimelineSlider(props: TimelineSliderProps) {
+  const { opened, axis, rows, sizes, milestones, forks, violations, origin, onDragging, children, surface } = props
   const { cursor } = opened
   const { seek } = usePlayer.getState()
   const { trackY, lineTop } = rows
@@ -60,13 +51,8 @@ export function TimelineSlider({
   const numberOf = (step: number) => formatStepNumber(opened.recording, step)
   const playhead = getSliderThumbPosition(opened, axis)
   usePlayheadAnimation(playhead, (x) => thumb.current?.setAttribute('transform', `translate(${x.toFixed(1)} 0)`))
-  const drag = useTimelineSliderDrag(
-    origin,
-    axis,
-    cursor,
-    axis.x(getFractionalStepOfPlayhead(playhead, currentStepAnimation())),
-    onDragging,
-  )
+  const thumbX = axis.x(getFractionalStepOfPlayhead(playhead, currentStepAnimation()))
+  const drag = useTimelineSliderDrag(origin, axis, cursor, thumbX, onDragging)
   return (
     <>
       <AccessibleTimelineSlider opened={opened} />

@@ -20,20 +20,6 @@ export interface DataGrowthParameters {
   readonly machines: number
 }
 
-/** The projected values for one year. */
-export interface DataGrowthProjection {
-  readonly data_bytes: number
-  readonly disk_bytes: number
-  readonly rate_bytes_s: number
-  /** The time for one machine to read all the data, in seconds. */
-  readonly alone_s: number
-  /** The time to read all the data if each machine reads an equal part, in seconds. */
-  readonly together_s: number
-  /** The number of machines needed to store the data. `toRead` is the number needed to read it within a day. */
-  readonly toHold: number
-  readonly toRead: number
-}
-
 /** Returns the growth factor from the first year to `year`. */
 export const growthFactorUpToYear = (percent: number, year: number): number =>
   (1 + percent / 100) ** (year - GROWTH_FIRST_YEAR)
@@ -46,7 +32,8 @@ export const MOORES_LAW_percent = annualGrowthPercent(2, 2)
 /** Rounds up, but ignores floating-point error, so that an exact integer does not add a machine. */
 const machinesFor = (quotient: number) => Math.ceil(quotient * (1 - 1e-12))
 
-export function projectDataGrowth(growth: DataGrowthParameters, year: number): DataGrowthProjection {
+/** Returns the projected values for one year. */
+export function projectDataGrowth(growth: DataGrowthParameters, year: number) {
   const data_bytes = growth.data_tb * 1e12 * growthFactorUpToYear(growth.data_percent, year)
   const disk_bytes = growth.disk_tb * 1e12 * growthFactorUpToYear(growth.disk_percent, year)
   const rate_bytes_s = growth.rate_mb_s * 1e6 * growthFactorUpToYear(growth.rate_percent, year)
@@ -55,8 +42,11 @@ export function projectDataGrowth(growth: DataGrowthParameters, year: number): D
     data_bytes,
     disk_bytes,
     rate_bytes_s,
+    /** The time for one machine to read all the data. */
     alone_s,
+    /** The time to read all the data if each machine reads an equal part. */
     together_s: alone_s / growth.machines,
+    /** The number of machines needed to store the data. `toRead` is the number needed to read it within a day. */
     toHold: machinesFor(data_bytes / disk_bytes),
     toRead: machinesFor(alone_s / SECONDS_PER_DAY),
   }

@@ -1,18 +1,16 @@
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react'
+import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { chartIndexAfterKeyPress } from '../../../../ui/chart/readings.ts'
 import { getPointerPosition } from '../../../../ui/dom/pointerPosition.ts'
 import { formatMachineCount } from '../../formatMachineCount.ts'
 import styles from './EditableLoadChart.module.css'
 import { type LoadChartPoint, type LoadProfile, MAX_MACHINES_NEEDED, periodOfLoadProfile } from './loadProfiles.ts'
 
-const clampTo = (max: number, value: number) => Math.max(0, Math.min(max, value))
-
 /** Converts the pointer's height to a number of machines. The element must have the same height as the plot. */
-export const machineCountAtPointer = (event: PointerEvent<HTMLElement>): number =>
-  clampTo(
-    MAX_MACHINES_NEEDED,
-    Math.round(MAX_MACHINES_NEEDED * (1 - getPointerPosition(event).y / event.currentTarget.offsetHeight)),
-  )
+export function machineCountAtPointer(event: PointerEvent<HTMLElement>): number {
+  const fraction = 1 - getPointerPosition(event).y / event.currentTarget.offsetHeight
+  return clamp(Math.round(MAX_MACHINES_NEEDED * fraction), 0, MAX_MACHINES_NEEDED)
+}
 
 interface LoadProfileDrawingAreaProps {
   load: LoadProfile
@@ -31,7 +29,7 @@ export function LoadProfileDrawingArea({ load, slot, onPoint, onStroke }: LoadPr
     if (!event.isPrimary) return
     const fractionX = getPointerPosition(event).x / event.currentTarget.offsetWidth
     const pen = {
-      slot: clampTo(load.length - 1, Math.floor(fractionX * load.length)),
+      slot: clamp(Math.floor(fractionX * load.length), 0, load.length - 1),
       machines: machineCountAtPointer(event),
     }
     if (event.type === 'pointerdown' && event.button === 0) {

@@ -8,7 +8,7 @@ import { usePageState } from '../../../../ui/page/usePageState.ts'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../../lab.ts'
 import { breakEvenChart } from './breakEvenChart.ts'
-import { CloudServiceModelsFigure } from './CloudServiceModelsFigure.tsx'
+import styles from './CloudServiceModelsFigure.module.css'
 import { computeCapacityCosts } from './costs.ts'
 import { EditableLoadChart } from './EditableLoadChart.tsx'
 import {
@@ -20,7 +20,13 @@ import {
   withLineDrawnOnLoad,
 } from './loadProfiles.ts'
 import { OwnOrRentSidebar } from './OwnOrRentSidebar.tsx'
-import { CLOUD_SERVICE_MODELS, formatProviderManagedLayers, formatUserManagedLayers } from './serviceModels.ts'
+import {
+  CLOUD_SERVICE_MODELS,
+  formatProviderManagedLayers,
+  formatUserManagedLayers,
+  hasMultipleInstances,
+  SERVICE_LAYER_LABELS,
+} from './serviceModels.ts'
 import { describeBreakEven, describeLoadProfile, describeUtilization } from './text.ts'
 import { OWN_OR_RENT_CHARTS, ownOrRentUrl } from './urlState.ts'
 
@@ -120,5 +126,42 @@ function OwnOrRentTables({ load, owned }: { load: LoadProfile; owned: number }) 
         ])}
       />
     </>
+  )
+}
+
+/** Draws five service models side by side, from fully self-managed to fully managed by the provider. */
+function CloudServiceModelsFigure() {
+  return (
+    <section className={styles.layers}>
+      <div className={styles.key}>
+        <h2>Who manages each layer?</h2>
+        <p className={styles.layer} data-yours="true">
+          <span>You</span>
+        </p>
+        <p className={styles.layer}>
+          <span>The provider</span>
+        </p>
+      </div>
+      {CLOUD_SERVICE_MODELS.map((service) => (
+        <div key={service.name} className={styles.service}>
+          <h3>
+            {service.name} <small>{service.example}</small>
+          </h3>
+          <div
+            className={styles.stack}
+            role="img"
+            aria-label={`You manage: ${formatUserManagedLayers(service)}. The provider manages: ${formatProviderManagedLayers(service)}.`}
+          >
+            {service.layers.map((layer, depth) => (
+              <div key={layer} className={styles.layer} data-yours={depth < service.yours} data-layer={layer}>
+                {Array.from({ length: hasMultipleInstances(layer) ? 3 : 1 }, (_, i) => (
+                  <span key={i}>{SERVICE_LAYER_LABELS[layer]}</span>
+                ))}
+              </div>
+            ))}
+          </div>
+        </div>
+      ))}
+    </section>
   )
 }

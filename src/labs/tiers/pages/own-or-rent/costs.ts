@@ -16,27 +16,11 @@ export interface OwnedAndRentedCosts {
 }
 
 /** The results of a capacity plan. Hours are machine-hours, and fractions range from 0 to 1. */
-export interface CapacityPlanCosts {
-  readonly peak: number
-  readonly mean: number
-  readonly owned: number
-  readonly paid_h: number
-  readonly idle_h: number
-  /** The utilization: the fraction of paid hours in which the owned machines are busy. */
-  readonly use: number
-  /** The fraction of requests that exceed the capacity of the owned machines. */
-  readonly turnedAway: number
-  readonly owning: OwnedAndRentedCosts
-  readonly renting: OwnedAndRentedCosts
-  /** The cheapest mix: own this many machines and rent the rest. */
-  readonly cheapest: OwnedAndRentedCosts & { readonly owned: number }
-  /** The utilization at which owning costs the same as renting. If it is above 1, owning is never cheaper. */
-  readonly breakEven: number
-}
+export type CapacityPlanCosts = Readonly<ReturnType<typeof computeCapacityCosts>>
 
 export const totalCostInCents = ({ own_ct, rent_ct }: OwnedAndRentedCosts): number => own_ct + rent_ct
 
-export function computeCapacityCosts({ load, owned: wanted, own_ct, rent_ct }: CapacityPlan): CapacityPlanCosts {
+export function computeCapacityCosts({ load, owned: wanted, own_ct, rent_ct }: CapacityPlan) {
   const { slot_h } = periodOfLoadProfile(load)
   const span_h = slot_h * load.length
   const above_h = (line: number) => slot_h * load.reduce((sum, need) => sum + Math.max(0, need - line), 0)
@@ -57,11 +41,15 @@ export function computeCapacityCosts({ load, owned: wanted, own_ct, rent_ct }: C
     owned,
     paid_h,
     idle_h: paid_h - used_h,
+    /** The utilization: the fraction of paid hours in which the owned machines are busy. */
     use: paid_h === 0 ? 0 : used_h / paid_h,
+    /** The fraction of requests that exceed the capacity of the owned machines. */
     turnedAway: needed_h === 0 ? 0 : above_h(owned) / needed_h,
     owning: { ...mixed(owned), rent_ct: 0 },
     renting: mixed(0),
+    /** The cheapest mix: own this many machines and rent the rest. */
     cheapest: { ...mixed(best), owned: best },
+    /** The utilization at which owning costs the same as renting. If it is above 1, owning is never cheaper. */
     breakEven: own_ct / rent_ct,
   }
 }
