@@ -1,7 +1,14 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Frame } from '../../engine/record/frame.ts'
+import type { Recording } from '../../engine/record/recording.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
+import { mapReduceSettingsOf } from '../../protocols/mapreduce/settings.ts'
+import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
+import { hdfsGlossaryTerms } from '../../scene/glossary/hdfs.ts'
+import { mapReduceGlossaryTerms } from '../../scene/glossary/mapReduce.ts'
+import type { Glossary } from '../../scene/glossary/terms.ts'
+import type { StepInvolvingFollowedWord } from '../../scene/timeline/spaceTimeLayout.ts'
 import { HdfsBlockPane } from '../hdfs/panes/HdfsBlockPane.tsx'
 import type { LabViews } from '../lab.ts'
 import {
@@ -12,17 +19,38 @@ import {
 } from '../sidebarPanes.tsx'
 import { MapReduceStage } from './components/MapReduceStage.tsx'
 import { MapReduceParameters } from './controls/MapReduceParameters.tsx'
+import { countOccurrences } from './follow-word/countOccurrences.ts'
 import { FollowedWordPane } from './follow-word/FollowedWordPane.tsx'
+import { findFollowedWordEvents } from './follow-word/wordEvents.ts'
 import { followedWordExplainer } from './follow-word/wordExplainer.ts'
 import { mapReduceLessons } from './lessons.ts'
 import { JobCodePane } from './panes/JobCodePane.tsx'
 import { JobInvariants } from './panes/JobInvariants.tsx'
 import { JobStatePane } from './panes/JobStatePane.tsx'
-import { mapReduceGlossary } from './text/glossary.ts'
 import { mapReduceLegend } from './text/legend.tsx'
 import { createScenarioFromDroppedText } from './textScenario.ts'
 import { formatMapReduceLane, mapReduceLanes, mapReduceTaskBars } from './timeline/taskBars.ts'
-import { wordTimelineMarkers } from './timeline/wordMarkers.ts'
+
+/** The maximum stroke width of a line between two lanes. */
+const MAX_STROKE_PX = 5
+
+/** Returns timeline markers for the steps that affect a word, with lines from the map tasks to the reducer. */
+function wordTimelineMarkers(
+  recording: Recording<unknown>,
+  length: number,
+  config: unknown,
+  word: string,
+): readonly StepInvolvingFollowedWord[] {
+  const events = findFollowedWordEvents(recording, length, word, mapReduceSettingsOf(config as MapReduceConfig).shape)
+  return events.map(({ step, address, kind, map, values }) => {
+    if (kind !== 'shuffle') return { step, address }
+    const source = events.findLast((event) => event.kind === 'combine' && event.map === map && event.step < step)
+    const width = Math.min(MAX_STROKE_PX, 0.5 + 1.5 * countOccurrences(values))
+    return { step, address, ...(source && { source: { step: source.step, address: source.address, width } }) }
+  })
+}
+
+const mapReduceGlossary: Glossary = { ...commonGlossaryTerms, ...mapReduceGlossaryTerms, ...hdfsGlossaryTerms }
 
 /** A scenario without a job simulates only HDFS. */
 const hasJob = ({ config }: Scenario) => (config as MapReduceConfig).input !== undefined

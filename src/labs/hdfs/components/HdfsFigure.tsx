@@ -31,6 +31,8 @@ export const HdfsFigure = memo(function HdfsFigure({
     ...layout.cards.map((card): [Address, PixelRect] => [card.name, card]),
   ])
   const hasRoles = datanodes.every(({ hasRole, daemons }) => hasRole || daemons !== undefined)
+  // The selected node gets an extra outline, as in every lab.
+  const haloGap = 4 * zoom
   const chosen = selected === undefined ? undefined : boxes.get(selected)
   return (
     <g data-key-object>
@@ -47,16 +49,10 @@ export const HdfsFigure = memo(function HdfsFigure({
       {datanodes.map((mark) => (
         <DatanodeCard key={mark.name} mark={mark} drawing={drawing} />
       ))}
-      {chosen && <SelectionOutline box={chosen} zoom={zoom} />}
+      {chosen && <rect className={styles.halo} {...padRect(chosen, haloGap)} rx={9 * zoom + haloGap} />}
     </g>
   )
 })
-
-/** The extra outline around the selected node, as in every lab. */
-function SelectionOutline({ box, zoom }: { box: PixelRect; zoom: number }) {
-  const gap = 4 * zoom
-  return <rect className={styles.halo} {...padRect(box, gap)} rx={9 * zoom + gap} />
-}
 
 /** Draws the client with the latest request and the data that a read returned. */
 function HdfsClientCard({ drawing, isUp }: { drawing: HdfsFigureShapes; isUp: boolean }) {

@@ -25,16 +25,10 @@ export function HdfsStage({ opened }: { opened: LoadedRun }) {
   const hasJob = config.input !== undefined
   const Actions = hasJob ? JobActionBar : HdfsActionBar
   const viewModel = useMemo(() => buildHdfsViewModel(frame, config), [frame, config])
-  const blocks = useMemo(
-    () => [
-      ...new Set(
-        viewModel.racks.flatMap(({ datanodes }) =>
-          datanodes.flatMap((datanode) => datanode.blocks.map(({ id }) => id)),
-        ),
-      ),
-    ],
-    [viewModel],
-  )
+  const blocks = useMemo(() => {
+    const replicas = viewModel.racks.flatMap((rack) => rack.datanodes).flatMap((datanode) => datanode.blocks)
+    return [...new Set(replicas.map(({ id }) => id))]
+  }, [viewModel])
   // Presenter mode reserves a slot for every block, so that nothing jumps between steps. Otherwise the current blocks
   // use all the space.
   const slots = useMemo(
@@ -44,14 +38,8 @@ export function HdfsStage({ opened }: { opened: LoadedRun }) {
   const frameLayout = useMemo(() => {
     if (size === undefined) return undefined
     const block = blocks.find((id) => id === chosen) ?? viewModel.block
-    return layOutHdfsFigureShapes(
-      frame,
-      viewModel,
-      layOutHdfs(size, zoom, viewModel.racks, presenting),
-      layers,
-      block,
-      slots,
-    )
+    const layout = layOutHdfs(size, zoom, viewModel.racks, presenting)
+    return layOutHdfsFigureShapes(frame, viewModel, layout, layers, block, slots)
   }, [frame, viewModel, blocks, chosen, size, zoom, presenting, layers, slots])
   const world = frame as World<MapReduceState>
   const datanodes = viewModel.racks.flatMap((rack) => rack.datanodes.map(({ name }) => name))

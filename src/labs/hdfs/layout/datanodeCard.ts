@@ -97,10 +97,7 @@ export function layOutDatanodeCard(
 }
 
 /** Places the two daemons side by side above the file system box, which contains the blocks. */
-function layOutDaemons(
-  { x, y, width, height }: PixelRect,
-  zoom: number,
-): { daemons: DaemonBoxesLayout; disk: PixelRect } {
+function layOutDaemons({ x, y, width, height }: PixelRect, zoom: number) {
   const gap = 4 * zoom
   // The tasktracker's box gets the extra width, because it also names its task.
   const datanodeWidth = Math.min((width - gap) / 2, ROLE_WIDTH * Math.max(1, zoom))

@@ -37,12 +37,8 @@ export function layOutHdfsFigureShapes(
   block: string | undefined,
   slots?: ReservedBlockSlots,
 ): HdfsFigureShapes {
-  const datanodes = layOutDatanodes(
-    layout,
-    viewModel.racks.flatMap((rack) => rack.datanodes),
-    layers,
-    slots,
-  )
+  const datanodeModels = viewModel.racks.flatMap((rack) => rack.datanodes)
+  const datanodes = layOutDatanodes(layout, datanodeModels, layers, slots)
   return {
     viewModel,
     layout,

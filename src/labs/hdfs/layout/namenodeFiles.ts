@@ -1,5 +1,5 @@
 import { sum } from 'd3-array'
-import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
+import { formatCount, formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
 import type {
@@ -132,24 +132,25 @@ function layOutWithReplicas(
   const shapes: NamenodeFileShape[] = []
   let [x, y] = [area.x, area.y]
   for (const file of files) {
-    const width = Math.max(
-      widthOf(file.blocks),
-      estimateTextWidth(isTight ? file.name : `${file.name} ${fileCaption(file, wanted)}`, fontSizes.text) + 26 * zoom,
-    )
+    const caption = fileCaption(file, wanted)
+    const titleWidth = estimateTextWidth(isTight ? file.name : `${file.name} ${caption}`, fontSizes.text)
+    const width = Math.max(widthOf(file.blocks), titleWidth + 26 * zoom)
     if (x > area.x && x + width - 14 * zoom > area.x + area.width) {
       x = area.x
       y += lineHeight
     }
     if (x + width - 14 * zoom > area.x + area.width || y + lineHeight - 8 * zoom > area.y + area.height)
       return undefined
+    const labelWidth = width - 14 * zoom
+    const name = truncateTextToWidth(file.name, labelWidth, fontSizes.text)
+    const captionX = x + estimateTextWidth(name, fontSizes.text) + 8
     shapes.push({
-      ...layOutFileLabel(
-        file,
-        { x, y: y + fontSizes.text },
-        width - 14 * zoom,
-        fontSizes.text,
-        fileCaption(file, wanted),
-      ),
+      file,
+      name,
+      x,
+      y: y + fontSizes.text,
+      captionX,
+      caption: captionX + estimateTextWidth(caption, fontSizes.text) > x + labelWidth ? '' : caption,
       blocks: file.blocks.map((block, i): NamenodeBlockShape => {
         const at = { x: x + widthOf(file.blocks.slice(0, i)), y: y + title }
         return {
@@ -197,14 +198,8 @@ function layOutInColumns(
   let x = area.x
   for (let first = 0; first < files.length; first += lines) {
     const column = files.slice(first, first + lines)
-    const left =
-      x +
-      widest(
-        column.map(({ name }) => name),
-        fontSizes.text,
-      ) *
-        BOLD_WIDTH_FACTOR +
-      3 * gap
+    const names = column.map(({ name }) => name)
+    const left = x + widest(names, fontSizes.text) * BOLD_WIDTH_FACTOR + 3 * gap
     const placeX = (k: number) => left + sheet + gap + k * (chip + gap)
     if (placeX(places) > area.x + area.width) return undefined
     for (const [i, file] of column.entries()) {
@@ -222,15 +217,8 @@ function layOutInColumns(
             .map((place, k) => ({ ...place, label: place.datanode, x: placeX(k), y, width: chip, height })),
         }),
       )
-      shapes.push({
-        file,
-        name: file.name,
-        caption: '',
-        captionX: left,
-        x,
-        y: y + height / 2 + fontSizes.text * 0.36,
-        blocks,
-      })
+      const baseline = y + height / 2 + fontSizes.text * 0.36
+      shapes.push({ file, name: file.name, caption: '', captionX: left, x, y: baseline, blocks })
     }
     x = placeX(places) + 6 * gap
   }
@@ -298,17 +286,5 @@ function layOutInLines(
 function fileCaption({ isOpen, leaseHolder, blocks }: HdfsFileViewModel, wanted: number): string {
   if (leaseHolder !== undefined) return `leased to ${leaseHolder}`
   if (!isOpen && blocks.length === 0) return 'empty'
-  return isOpen ? 'being written' : `${wanted} ${wanted === 1 ? 'replica' : 'replicas'}`
-}
-
-function layOutFileLabel(file: HdfsFileViewModel, at: Point, width: number, size: number, caption: string) {
-  const name = truncateTextToWidth(file.name, width, size)
-  const wordsX = at.x + estimateTextWidth(name, size) + 8
-  return {
-    file,
-    name,
-    ...at,
-    captionX: wordsX,
-    caption: wordsX + estimateTextWidth(caption, size) > at.x + width ? '' : caption,
-  }
+  return isOpen ? 'being written' : formatCount(wanted, 'replica')
 }

@@ -1,4 +1,4 @@
-import { sum } from 'd3-array'
+import { groups, sum } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
@@ -54,8 +54,6 @@ export interface DatanodeViewModel {
   readonly name: string
   readonly rack: string
   readonly isUp: boolean
-  /** Whether the namenode has marked this datanode dead. */
-  readonly isMarkedDead: boolean
   /** The number of heartbeats that the namenode has missed. */
   readonly missed: number
   readonly silent_s: number
@@ -100,18 +98,13 @@ export function buildHdfsViewModel(
   const cluster = mapReduceClusterOf(frame as World<MapReduceState>)
   const { namenode } = cluster
   const incoming = findIncomingReplicas(cluster)
-  const racks = new Map<string, DatanodeViewModel[]>()
-  for (const worker of cluster.workers) {
-    const { rack } = worker.state
-    const datanode = datanodeOf(worker, namenode, incoming, config)
-    racks.set(rack, [...(racks.get(rack) ?? []), datanode])
-  }
+  const datanodes = cluster.workers.map((worker) => datanodeOf(worker, namenode, incoming, config))
   return {
     targetReplicas: Math.min(namenode.replication, cluster.workers.length),
     blockBytes: config.block_bytes,
     files: filesOf(cluster, incoming),
     lacking: namenode.lacking ?? [],
-    racks: [...racks].map(([name, datanodes]) => ({ name, datanodes })),
+    racks: groups(datanodes, ({ rack }) => rack).map(([name, datanodes]) => ({ name, datanodes })),
     lastRequest: findLastHdfsRequest(cluster, frame.operations),
     block: findBlockOfCurrentEvent(frame, focus),
     active: new Set(focus.nodes),
@@ -212,7 +205,6 @@ function datanodeOf(
     name,
     rack: state.rack,
     isUp,
-    isMarkedDead: tracked?.alive === false,
     missed,
     silent_s: missed * heartbeat_s,
     blocks: [...stored, ...arriving],

@@ -37,15 +37,10 @@ export function findLastHdfsRequest(
   ]
   const requests = users.flatMap(([user, userState]) => requestsOf(user, userState, namenode))
   const deletions = operations.flatMap(finishedDeletion)
-  if (requests.length + deletions.length === 0 && client.input.length > 0 && client.phase !== 'writing')
-    return {
-      user: MAPREDUCE_CLIENT,
-      words: CLIENT_PHASE_LABELS[client.phase],
-      detail: '',
-      file: '',
-      isOver: false,
-      text: undefined,
-    }
+  if (requests.length + deletions.length === 0 && client.input.length > 0 && client.phase !== 'writing') {
+    const words = CLIENT_PHASE_LABELS[client.phase]
+    return { user: MAPREDUCE_CLIENT, words, detail: '', file: '', isOver: false, text: undefined }
+  }
   // Writing a job's input is not a numbered operation, so it needs a special case.
   if (requests.length === 0 && client.write)
     return requestsOf(MAPREDUCE_CLIENT, { writes: { input: client.write } }, namenode)[0]?.use
@@ -54,13 +49,7 @@ export function findLastHdfsRequest(
 }
 
 /** A client forgets a deletion once it has ended, so only the list of operations has it. */
-function finishedDeletion({
-  id,
-  node,
-  description,
-  result,
-  returned_us,
-}: UserOperation): { number: number; use: HdfsRequestSummary }[] {
+function finishedDeletion({ id, node, description, result, returned_us }: UserOperation) {
   const { do: action, file } = description as { do: string; file: string }
   if (action !== 'delete' || returned_us === undefined) return []
   const { why } = result as { why?: string | null }
@@ -73,9 +62,9 @@ function requestsOf(
   { reads = {}, writes = {}, deletes = {}, appends = {} }: HdfsClientState,
   { revokedLeases, files }: NamenodeState,
 ) {
-  const numbered = (operation: string, use: Omit<HdfsRequestSummary, 'user'>) => ({
+  const numbered = (operation: string, use: Omit<HdfsRequestSummary, 'user' | 'text'> & { text?: string }) => ({
     number: Number(operation.split(' ')[1]),
-    use: { user, ...use },
+    use: { user, text: undefined, ...use },
   })
   return [
     ...Object.values(reads)
@@ -98,20 +87,13 @@ function requestsOf(
         const revoked = phase === 'done' ? undefined : revokedLeases?.[writer]
         if (revoked?.cause === 'expired') {
           const detail = `closed after ${revoked.bytes} of ${data.length} bytes`
-          return numbered(writer, {
-            file,
-            isOver: true,
-            words: `lost its lease on ${file}`,
-            detail,
-            text: undefined,
-          })
+          return numbered(writer, { file, isOver: true, words: `lost its lease on ${file}`, detail })
         }
         return numbered(writer, {
           file,
           isOver: phase === 'done',
           words: `${verbForPhase(phase, 'writes', 'has written', 'cannot write')} ${file}`,
           detail: why ? formatHdfsFailure(why) : `${data.length} bytes`,
-          text: undefined,
         })
       }),
     ...Object.values(appends).map(({ writer, file, phase, why, data, offset }) =>
@@ -122,11 +104,10 @@ function requestsOf(
         detail: why
           ? formatHdfsFailure(why)
           : `“${data.slice(0, RECORD_NAME_LENGTH).trim()}”, ${data.length} bytes${offset === null ? '' : ` at offset ${offset}`}`,
-        text: undefined,
       }),
     ),
     ...Object.entries(deletes).map(([operation, { file }]) =>
-      numbered(operation, { file, isOver: false, words: `deletes ${file}`, detail: '', text: undefined }),
+      numbered(operation, { file, isOver: false, words: `deletes ${file}`, detail: '' }),
     ),
   ]
 }

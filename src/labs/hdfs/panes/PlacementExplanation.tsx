@@ -36,14 +36,11 @@ export function PlacementExplanation({ block, model, namenode }: PlacementExplan
     )
   }
   const reasons = evaluatePlacementCandidates(namenode, lack)
+  const Candidates = reasons.length > MAX_UNGROUPED_DATANODES ? GroupedCandidates : CandidateList
   return (
     <>
       <TargetReason to={lack.copy.to}>{explainPlacementRule(lack.copy.reason)}</TargetReason>
-      {reasons.length > MAX_UNGROUPED_DATANODES ? (
-        <GroupedCandidates reasons={reasons} />
-      ) : (
-        <CandidateList reasons={reasons} />
-      )}
+      <Candidates reasons={reasons} />
     </>
   )
 }

@@ -1,4 +1,4 @@
-import { memo, useMemo } from 'react'
+import { memo, type ReactNode, useMemo } from 'react'
 import { sentenceToText } from '../../../engine/kernel/role.ts'
 import { currentKeyStepHeadline } from '../../../store/player/keySteps.ts'
 import { usePlayer } from '../../../store/player/player.ts'
@@ -9,11 +9,13 @@ import { FollowedWordPathLines } from '../follow-word/FollowedWordPathLines.tsx'
 import { useFollowedWordEvents, useFollowedWordNarration } from '../follow-word/useFollowedWordEvents.ts'
 import type { FollowedWordEvent } from '../follow-word/wordEvents.ts'
 import { layOutFollowedWordPath } from '../follow-word/wordPath.ts'
+import type { JobColumn } from '../layout/columnWidths.ts'
 import type { JobFigureShapes } from '../layout/jobFrameLayout.ts'
 import { jobCellBox } from '../layout/jobLayout.ts'
 import { layOutTaskTextRow } from '../layout/text/boxText.ts'
 import { BackupReduceAttempts } from './boxes/BackupReduceAttempts.tsx'
 import styles from './boxes/boxes.module.css'
+import type { JobBoxProps } from './boxes/boxParts.tsx'
 import { InputBlockReplicas } from './boxes/InputBlockReplicas.tsx'
 import { InputSplitBox } from './boxes/InputSplitBox.tsx'
 import { MapOutputBox } from './boxes/MapOutputBox.tsx'
@@ -77,6 +79,18 @@ function JobColumns({ drawing }: { drawing: JobFigureShapes }) {
   }
   const isOnWordPath = (map: number, reducer: number) =>
     reducer === wordPath?.reducer && wordPath.segments.some(({ name }) => name === `shuffle ${map}`)
+  const drawCell = (column: JobColumn, index: number, draw: (props: JobBoxProps) => ReactNode) => {
+    const name = `${column} ${index}`
+    const box = jobCellBox(layout, column, index)
+    return (
+      box && (
+        <g key={name} className={look(name)}>
+          {draw({ box, layout, active: active.has(name) })}
+        </g>
+      )
+    )
+  }
+  const maps = viewModel.maps.filter(({ index }) => index < layout.rows.length && !writing.has(index))
   return (
     <FollowedWordContext value={followed}>
       <KeyInHeadlineContext value={followed === undefined ? featured : undefined}>
@@ -96,62 +110,34 @@ function JobColumns({ drawing }: { drawing: JobFigureShapes }) {
               zoom={layout.zoom}
             />
           </g>
-          {viewModel.splits.map((split) => {
-            const name = `split ${split.index}`
-            const box = jobCellBox(layout, 'split', split.index)
-            if (box === undefined) return null
-            return (
-              <g key={split.index} className={look(name)}>
-                <InputSplitBox
-                  split={split}
-                  map={viewModel.shape.map}
-                  box={box}
-                  layout={layout}
-                  active={active.has(name)}
-                />
-              </g>
-            )
-          })}
-          {viewModel.maps.map((map) => {
-            const name = `map ${map.index}`
-            const box = jobCellBox(layout, 'map', map.index)
-            const partition = jobCellBox(layout, 'partition', map.index)
-            if (box === undefined || partition === undefined || writing.has(map.index)) return null
-            return (
-              <g key={map.index}>
-                <g className={look(name)}>
-                  <MapTaskBox map={map} box={box} layout={layout} active={active.has(name)} />
-                </g>
-                <g className={look(`partition ${map.index}`)}>
-                  <MapOutputBox map={map} box={partition} layout={layout} active={active} reducers={reducers} />
-                </g>
-              </g>
-            )
-          })}
+          {viewModel.splits.map((split) =>
+            drawCell('split', split.index, (cell) => (
+              <InputSplitBox {...cell} split={split} map={viewModel.shape.map} />
+            )),
+          )}
+          {maps.map((map) => (
+            <g key={map.index}>
+              {drawCell('map', map.index, (cell) => (
+                <MapTaskBox {...cell} map={map} />
+              ))}
+              {drawCell('partition', map.index, (cell) => (
+                <MapOutputBox {...cell} map={map} active={active} reducers={reducers} />
+              ))}
+            </g>
+          ))}
           <InputBlockReplicas marks={replicas} layout={layout} look={(split) => look(`split ${split}`)} />
-          {viewModel.reduces.map((reduce) => {
-            const box = jobCellBox(layout, 'reduce', reduce.index)
-            const output = jobCellBox(layout, 'output', reduce.index)
+          {viewModel.reduces.slice(0, layout.reduceRows.length).map((reduce) => {
             const file = viewModel.outputs[reduce.index]
-            if (box === undefined || output === undefined || file === undefined) return null
-            const name = `reduce ${reduce.index}`
             return (
               <g key={reduce.index}>
-                <g className={look(name)}>
-                  <ReduceTaskBox reduce={reduce} box={box} layout={layout} active={active.has(name)} />
-                </g>
-                <g className={look(`output ${reduce.index}`)}>
-                  <OutputFileBox
-                    output={file}
-                    box={output}
-                    layout={layout}
-                    active={active.has(`output ${reduce.index}`)}
-                  />
-                </g>
+                {drawCell('reduce', reduce.index, (cell) => (
+                  <ReduceTaskBox {...cell} reduce={reduce} />
+                ))}
+                {file && drawCell('output', reduce.index, (cell) => <OutputFileBox {...cell} output={file} />)}
               </g>
             )
           })}
-          <BackupReduceAttempts reduces={viewModel.reduces} layout={layout} active={active} />
+          <BackupReduceAttempts drawing={drawing} />
           {wordPath && <FollowedWordPathLines path={wordPath} />}
         </g>
       </KeyInHeadlineContext>
@@ -184,11 +170,7 @@ function TaskTextRows({ drawing: { tiles, layout, viewModel } }: { drawing: JobF
               {letter}
               {index}
             </text>
-            <FollowableWords
-              words={layOutTaskTextRow(viewModel, index, box, layout)}
-              tone={ink.data ?? ''}
-              size={fontSizes.mono}
-            />
+            <FollowableWords words={layOutTaskTextRow(viewModel, index, box, layout)} size={fontSizes.mono} />
           </g>
         )
       })}

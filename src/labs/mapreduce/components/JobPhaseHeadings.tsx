@@ -1,16 +1,10 @@
 import { memo } from 'react'
-import { columnHeadingFontSize, type JobColumnHeading } from '../layout/columnHeadings.ts'
-import type { JobLayout } from '../layout/jobLayout.ts'
+import { columnHeadingFontSize } from '../layout/columnHeadings.ts'
+import type { JobFigureShapes } from '../layout/jobFrameLayout.ts'
 import styles from './JobPhaseHeadings.module.css'
 
 /** The phases as column headings. The current phase is highlighted. */
-export const JobPhaseHeadings = memo(function Titles({
-  layout,
-  titles,
-}: {
-  layout: JobLayout
-  titles: readonly JobColumnHeading[]
-}) {
+export const JobPhaseHeadings = memo(function Headings({ layout, titles }: Pick<JobFigureShapes, 'layout' | 'titles'>) {
   const { y, height } = layout.headings
   const tip = height / 4
   return (

@@ -1,5 +1,6 @@
 import { useMemo, useState } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import {
   MAPREDUCE_CLIENT,
@@ -79,7 +80,7 @@ export function JobStage({ opened: { frame, scenario, recording, length } }: { o
     <StageFigure
       stage={stage}
       figureClass={styles.figure}
-      label={`MapReduce job with ${maps} map ${maps === 1 ? 'task' : 'tasks'} and ${reducers} ${reducers === 1 ? 'reducer' : 'reducers'}`}
+      label={`MapReduce job with ${formatCount(maps, 'map task')} and ${formatCount(reducers, 'reducer')}`}
       ids={ids}
       menuTitle={String}
       menuOf={(id) => mapReduceNodeActions(String(id), world)}

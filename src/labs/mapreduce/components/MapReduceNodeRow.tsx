@@ -1,17 +1,10 @@
 import { memo } from 'react'
-import type { MapReduceNodeChip } from '../layout/jobFrameLayout.ts'
-import type { JobLayout } from '../layout/jobLayout.ts'
+import type { JobFigureShapes, MapReduceNodeChip } from '../layout/jobFrameLayout.ts'
 import { nodeChipFontSize } from '../layout/nodeChips.ts'
 import styles from './MapReduceNodeRow.module.css'
 
 /** Draws the client, the namenode, the master and the workers. Each worker is both a tasktracker and a datanode. */
-export const MapReduceNodeRow = memo(function Strip({
-  chips,
-  layout,
-}: {
-  chips: readonly MapReduceNodeChip[]
-  layout: JobLayout
-}) {
+export const MapReduceNodeRow = memo(function NodeRow({ chips, layout }: Pick<JobFigureShapes, 'chips' | 'layout'>) {
   return (
     <g>
       {chips.map((chip) => (

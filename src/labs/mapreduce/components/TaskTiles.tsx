@@ -1,6 +1,7 @@
+import { sum } from 'd3-array'
 import type { JobFigureShapes } from '../layout/jobFrameLayout.ts'
 import type { TaskTileGrid } from '../layout/taskTiles.ts'
-import { reducerFillStyle } from './shapes.tsx'
+import { CenteredText, reducerFillStyle } from './shapes.tsx'
 import styles from './TaskTiles.module.css'
 import ink from './textStyles.module.css'
 
@@ -10,10 +11,8 @@ export function TaskTiles({ drawing: { tiles, layout, viewModel } }: { drawing: 
   const { maps, reduces, copied } = tiles
   const y = layout.top + 12 * layout.zoom
   const size = Math.max(13, 14 * layout.zoom)
-  const fetched = viewModel.reduces.reduce(
-    (sum, { pieces }) => sum + pieces.filter((piece) => piece === 'here').length,
-    0,
-  )
+  const fetched = sum(viewModel.reduces, ({ pieces }) => pieces.filter((piece) => piece === 'here').length)
+  const shuffleX = (maps.area.x + maps.area.width + reduces.area.x) / 2
   return (
     <g fontSize={size}>
       <text className={ink.plain} x={maps.area.x} y={y}>
@@ -29,29 +28,16 @@ export function TaskTiles({ drawing: { tiles, layout, viewModel } }: { drawing: 
           const box = reduces.boxOf(i)
           if (box === undefined) return null
           const height = box.height * share
-          return (
-            <rect
-              key={i}
-              fill={reducerFillStyle(i)}
-              x={box.x}
-              y={box.y + box.height - height}
-              width={box.width}
-              height={height}
-            />
-          )
+          const y = box.y + box.height - height
+          return <rect key={i} fill={reducerFillStyle(i)} x={box.x} y={y} width={box.width} height={height} />
         })}
         <Grid grid={reduces} outline />
         <TileLabels grid={reduces} count={viewModel.reduces.length} letter="r" />
       </g>
       {fetched > 0 && (
-        <text
-          className={ink.plain}
-          x={(maps.area.x + maps.area.width + reduces.area.x) / 2}
-          y={maps.area.y + 26 * layout.zoom}
-          textAnchor="middle"
-        >
+        <text className={ink.plain} x={shuffleX} y={maps.area.y + 26 * layout.zoom} textAnchor="middle">
           <tspan className={ink.strong}>{fetched.toLocaleString('en')}</tspan>
-          <tspan x={(maps.area.x + maps.area.width + reduces.area.x) / 2} dy="1.4em">
+          <tspan x={shuffleX} dy="1.4em">
             fetches done
           </tspan>
         </text>
@@ -80,17 +66,10 @@ function TileLabels({ grid, count, letter }: { grid: TaskTileGrid; count: number
     const box = grid.boxOf(i)
     return (
       box && (
-        <text
-          key={i}
-          className={styles.name}
-          x={box.x + box.width / 2}
-          y={box.y + box.height / 2}
-          dy="0.35em"
-          fontSize={13}
-        >
+        <CenteredText key={i} box={box} className={styles.name} fontSize={13}>
           {letter}
           {i}
-        </text>
+        </CenteredText>
       )
     )
   })

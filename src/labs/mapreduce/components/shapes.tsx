@@ -1,5 +1,6 @@
+import type { ComponentProps } from 'react'
 import { categoryFill, categoryStyleOf } from '../../../scene/graphics/categoryStyle.ts'
-import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import styles from './boxes/boxes.module.css'
 
 /** A rectangle with a folded corner, used for a block or a file. */
@@ -54,4 +55,9 @@ export function ColumnArrow({ from, to, y, pale = false }: { from: number; to: n
       markerEnd={`url(#${pale ? 'head-pale' : 'head-route'})`}
     />
   )
+}
+
+/** A text in the middle of a box. Set the horizontal alignment with `textAnchor` or a CSS class. */
+export function CenteredText({ box, className, ...props }: { box: PixelRect } & ComponentProps<'text'>) {
+  return <text className={className} {...rectCenter(box)} dy="0.35em" {...props} />
 }

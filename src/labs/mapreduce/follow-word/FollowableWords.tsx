@@ -11,27 +11,18 @@ export const FollowedWordContext = createContext<string | undefined>(undefined)
 /** The key that the headline quotes. */
 export const KeyInHeadlineContext = createContext<string | undefined>(undefined)
 
-/** Returns whether the keys of a piece of text include the followed word. */
-function useHasFollowedWord(keys: readonly string[]): boolean {
-  const followed = useContext(FollowedWordContext)
-  return followed !== undefined && keys.includes(followed)
-}
-
 interface FollowableWordsProps {
   words: readonly TextTokenAtPixel[]
-  tone: string
+  /** The CSS class of the text. */
+  tone?: string
   size: number
 }
 
 /** Draws words that the user can click to follow. The followed word is highlighted. */
-export function FollowableWords({ words, tone, size }: FollowableWordsProps) {
-  return words.map((word, i) => <FollowableWord key={i} word={word} tone={tone} size={size} />)
-}
-
-function FollowableWord({ word, tone, size }: { word: TextTokenAtPixel; tone: string; size: number }) {
-  const { text, keys, pair, x, y, width } = word
-  return (
+export function FollowableWords({ words, tone = ink.data, size }: FollowableWordsProps) {
+  return words.map(({ text, keys, pair, x, y, width }, i) => (
     <FollowableWordClickArea
+      key={i}
       keys={keys}
       highlightBox={{ x: x - 2, y: y - size * 0.9, width: width + 4, height: size * 1.16 }}
     >
@@ -39,7 +30,7 @@ function FollowableWord({ word, tone, size }: { word: TextTokenAtPixel; tone: st
         {pair && <KeyValuePairSpans pair={pair} />}
       </MonospaceText>
     </FollowableWordClickArea>
-  )
+  ))
 }
 
 interface FollowableWordClickAreaProps {
@@ -53,7 +44,8 @@ interface FollowableWordClickAreaProps {
  * Wraps content that represents a word. Clicking it follows the word, and it is highlighted while the word is followed.
  */
 export function FollowableWordClickArea({ keys, highlightBox, children }: FollowableWordClickAreaProps) {
-  const isFollowed = useHasFollowedWord(keys)
+  const followed = useContext(FollowedWordContext)
+  const isFollowed = followed !== undefined && keys.includes(followed)
   const featured = useContext(KeyInHeadlineContext)
   const isFeatured = keys.length === 1 && keys[0] === featured
   return (

@@ -50,21 +50,14 @@ export function summarizeWordByPhase(
   // A custom map function can emit keys that do not occur in the text, so the text phase is left out.
   const first = own === undefined ? [text] : []
   const uncombined = shuffled.length > 0 && shuffled.length === left.length ? uncombinedBytes(shuffled, times) : bytes
+  const saving = uncombined > bytes && own === undefined && map !== 'pairs' ? `, down from ${uncombined} B` : ''
   return [
     ...first,
     stage('map', times, 'pair emitted', perMap, 'pairs emitted'),
     combiner
       ? stage('combine', pairs(left), 'combined pair', formatShortList(left.map(valuesText)), 'combined pairs')
       : stage('combine', pairs(left), 'pair on local disk', perMap, 'pairs on local disks'),
-    stage(
-      'shuffle',
-      pairs(shuffled),
-      'pair shuffled',
-      uncombined > bytes && own === undefined && map !== 'pairs'
-        ? `${bytes} B, down from ${uncombined} B`
-        : `${bytes} B`,
-      'pairs shuffled',
-    ),
+    stage('shuffle', pairs(shuffled), 'pair shuffled', `${bytes} B${saving}`, 'pairs shuffled'),
     stage(
       'output',
       written === undefined ? 0 : 1,
@@ -81,10 +74,7 @@ function uncombinedBytes(shuffled: readonly FollowedWordEvent[], times: number):
 }
 
 /** Returns the last event of a kind for each map task, so that a re-executed task counts only once. */
-function latestPerMapTask(
-  events: readonly FollowedWordEvent[],
-  kind: FollowedWordEventKind,
-): readonly FollowedWordEvent[] {
+function latestPerMapTask(events: readonly FollowedWordEvent[], kind: FollowedWordEventKind) {
   const found = new Map(events.filter((event) => event.kind === kind).map((event) => [event.map, event]))
   return [...found.values()].sort((a, b) => (a.map ?? 0) - (b.map ?? 0))
 }

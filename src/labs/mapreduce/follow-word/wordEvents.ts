@@ -12,6 +12,7 @@ import {
   type ReduceAttempt,
   type ValueOfPair,
 } from '../../../protocols/mapreduce/state.ts'
+import { getOrCreate } from '../getOrCreate.ts'
 import { emittedValuesForKey } from '../model/emittedPairs.ts'
 
 /** The phase in which a step processes a word. */
@@ -49,10 +50,8 @@ export function findFollowedWordEvents(
   word: string,
   shape: JobProcessingOptions,
 ): readonly FollowedWordEvent[] {
-  const scansByWord = scanCache.get(recording) ?? new Map<string, ScanProgress>()
-  scanCache.set(recording, scansByWord)
-  const scan = scansByWord.get(word) ?? { read: 0, touches: [] }
-  scansByWord.set(word, scan)
+  const scansByWord = getOrCreate(scanCache, recording, () => new Map())
+  const scan = getOrCreate(scansByWord, word, () => ({ read: 0, touches: [] }))
   const key = encodeUtf8(word)
   for (; scan.read < length; scan.read++) {
     const step = recording.steps[scan.read] as Step<MapReduceState>

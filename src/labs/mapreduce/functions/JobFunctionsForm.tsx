@@ -1,5 +1,5 @@
 import { strToU8, zipSync } from 'fflate'
-import { useState } from 'react'
+import { useEffect, useEffectEvent, useRef, useState } from 'react'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { mapInputModeOf } from '../../../protocols/mapreduce/settings.ts'
 import type { UserJobFunctions } from '../../../protocols/mapreduce/state.ts'
@@ -21,7 +21,6 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { downloadFile } from '../../../ui/dom/download.ts'
 import menu from '../controls/Menus.module.css'
 import { createJavaScriptEditor } from './codeEditor.ts'
-import { JavaScriptField } from './JavaScriptField.tsx'
 import styles from './JobFunctionsForm.module.css'
 import { type JobFunctionsDraft, useJobFunctionsDraft } from './useJobFunctionsDraft.ts'
 
@@ -66,12 +65,8 @@ export function JobFunctionsForm({ onDone }: { onDone(): void }) {
   const ready = EXAMPLE_JOBS.find((job) => isSameDraft(exampleJobFunctions(job, inputKind), draft))
   const choose = (id: string) => {
     const chosen = EXAMPLE_JOBS.find((job) => job.id === id)
-    if (chosen === undefined) update(() => ({ draft: replaced ?? draft }))
-    else
-      update(() => ({
-        draft: exampleJobFunctions(chosen, inputKind),
-        replaced: ready === undefined ? draft : replaced,
-      }))
+    if (chosen === undefined) return update(() => ({ draft: replaced ?? draft }))
+    update(() => ({ draft: exampleJobFunctions(chosen, inputKind), replaced: ready === undefined ? draft : replaced }))
   }
 
   return (
@@ -95,7 +90,6 @@ export function JobFunctionsForm({ onDone }: { onDone(): void }) {
           <JavaScriptField
             label={name}
             text={draft[name]}
-            open={createJavaScriptEditor}
             onChange={(text) => update((old) => ({ ...old, draft: { ...old.draft, [name]: text } }))}
           />
         </div>
@@ -167,4 +161,43 @@ function validateFunctions(job: UserJobFunctions): string[] {
     })
     return read instanceof UserFunctionError ? [read.message] : []
   })
+}
+
+interface JavaScriptFieldProps {
+  label: string
+  text: string
+  onChange(text: string): void
+}
+
+/** An editor field for one JavaScript function. Its content is replaced when the `text` prop changes from outside. */
+function JavaScriptField({ label, text, onChange }: JavaScriptFieldProps) {
+  const host = useRef<HTMLDivElement>(null)
+  const editor = useRef<ReturnType<typeof createJavaScriptEditor>>(undefined)
+  const first = useEffectEvent(() => text)
+  const changed = useEffectEvent(onChange)
+
+  useEffect(() => {
+    const element = host.current
+    if (element === null) return
+    const view = createJavaScriptEditor(element, label, first(), (now) => changed(now))
+    editor.current = view
+    // Outside the shadow root, key events do not appear to come from a text field, so the page would treat them as
+    // shortcuts.
+    const stopShortcuts = (event: KeyboardEvent) => {
+      if (event.key !== 'Escape') event.stopPropagation()
+    }
+    element.addEventListener('keydown', stopShortcuts)
+    return () => {
+      element.removeEventListener('keydown', stopShortcuts)
+      view.destroy()
+    }
+  }, [label])
+
+  useEffect(() => {
+    const view = editor.current
+    if (view === undefined || view.state.doc.toString() === text) return
+    view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: text } })
+  }, [text])
+
+  return <div ref={host} />
 }

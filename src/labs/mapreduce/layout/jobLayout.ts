@@ -150,16 +150,13 @@ export function layOutJob(
   // An empty text has no map tasks, and an HDFS-only scenario has no reducers. Missing rows do not limit the height.
   const row = rows[0]?.height ?? Number.POSITIVE_INFINITY
   const reduceRow = evenRows[0]?.height ?? Number.POSITIVE_INFINITY
-  const scale = chooseDisplayMode(shape, row, reduceRow, zoom)
+  const hasTooManyTasks = shape.maps > MAX_MAP_BOXES || shape.reducers > MAX_REDUCER_BOXES
+  const scale = hasTooManyTasks || row < 24 * zoom || reduceRow < 34 * zoom ? 'tiles' : 'boxes'
   const withPairs =
     size.width >= MIN_SIZE_FOR_PAIRS.width * zoom && row >= MIN_SIZE_FOR_PAIRS.row * zoom && scale === 'boxes'
   const { content = 'words' } = shape
-  const columns = layOutColumns(
-    withPairs ? columnWidthsFor(content, hasNodes) : COMPACT_COLUMN_WIDTHS,
-    margin,
-    right,
-    shown,
-  )
+  const widths = withPairs ? columnWidthsFor(content, hasNodes) : COMPACT_COLUMN_WIDTHS
+  const columns = layOutColumns(widths, margin, right, shown)
   const keys = evenRows.map((_, i) => Math.min(MAX_WEIGHTED_KEYS, Math.max(1, shape.keys?.[i] ?? 1)))
   const smallest = 13 * Math.max(1, zoom)
   // Text grows with the columns, as long as three lines of a split and the keys of the reducers still fit.
@@ -276,28 +273,12 @@ function layOutColumns(
 }
 
 /** Stacks `count` equal rows from `top` toward `bottom`. No row is taller than `maxHeight`. */
-function layOutRows(
-  count: number,
-  top: number,
-  bottom: number,
-  maxHeight: number,
-  widestGap: number,
-): { y: number; height: number }[] {
+function layOutRows(count: number, top: number, bottom: number, maxHeight: number, widestGap: number) {
   const availableHeight = Math.max(40, bottom - top)
   const gap = Math.min(widestGap, availableHeight / Math.max(1, count) / 5)
   const height = Math.min(maxHeight, (availableHeight - gap * (count - 1)) / Math.max(1, count))
   if (count > MAX_MAP_BOXES) return []
   return Array.from({ length: count }, (_, i) => ({ y: top + i * (height + gap), height }))
-}
-
-function chooseDisplayMode(
-  { maps, reducers }: JobLayoutInputs,
-  row: number,
-  reduceRow: number,
-  zoom: number,
-): TaskDisplayMode {
-  const tooMany = maps > MAX_MAP_BOXES || reducers > MAX_REDUCER_BOXES
-  return tooMany || row < 24 * zoom || reduceRow < 34 * zoom ? 'tiles' : 'boxes'
 }
 
 /** Returns the box at the given column and row. */

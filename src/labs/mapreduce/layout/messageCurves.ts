@@ -29,12 +29,15 @@ const HEADING_OFFSET_PX = 6
 export function jobMessageCurve({ from, to }: JobMessagePath, anchors: JobMessageEndpointPositions): BezierCurve {
   if (from.at === 'node' && to.at === 'node') return curveBetweenNodes(from.address, to.address, anchors)
   if (from.at === 'node') return curveFromNode(from.address, to, anchors)
-  if (to.at === 'node') return reversed(curveFromNode(to.address, from, anchors))
+  if (to.at === 'node' || to.at === 'partition') return reversed(jobMessageCurve({ from: to, to: from }, anchors))
+  const { layout } = anchors
   const [a, b] = [endpointBox(from, anchors), endpointBox(to, anchors)]
-  if (from.at === 'partition') return shuffleCurve(a, shuffleEndPoint(to, from, b, anchors), anchors.layout.zoom)
-  if (to.at === 'partition')
-    return reversed(shuffleCurve(b, shuffleEndPoint(from, to, a, anchors), anchors.layout.zoom))
-  return curveAcrossGap(a, b, anchors.layout)
+  if (from.at !== 'partition') return curveAcrossGap(a, b, layout)
+  const end =
+    layout.scale !== 'tiles' && to.at === 'reduce'
+      ? shuffleLineEndAtReducer(b, from.map, layout.rows.length, layout.zoom)
+      : { x: b.x, y: rectCenter(b).y }
+  return shuffleCurve(a, end, layout.zoom)
 }
 
 function reversed({ from, control, control2, to }: BezierCurve): BezierCurve {
@@ -198,15 +201,4 @@ export function shuffleLineEndAtReducer(box: PixelRect, map: number, maps: numbe
   const above = Math.min(30 * zoom, box.height * 0.3)
   const availableHeight = box.height - above - Math.min(14 * zoom, box.height * 0.15)
   return { x: box.x, y: box.y + above + availableHeight * ((map + 0.5) / maps) }
-}
-
-function shuffleEndPoint(
-  reduce: JobMessageEndpoint,
-  partition: JobMessageEndpoint,
-  box: PixelRect,
-  { layout }: JobMessageEndpointPositions,
-): Point {
-  const isTile = layout.scale === 'tiles'
-  if (isTile || partition.at !== 'partition' || reduce.at !== 'reduce') return { x: box.x, y: rectCenter(box).y }
-  return shuffleLineEndAtReducer(box, partition.map, layout.rows.length, layout.zoom)
 }

@@ -3,6 +3,7 @@ import { formatBlockPositionInFile } from '../../../protocols/hdfs/text/blockOrd
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import { MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { tryParseAttemptId } from '../model/attempts.ts'
+import type { InputWritePipeline } from '../model/inputPipelines.ts'
 import { fileBlockKey } from '../model/inputSplits.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
 
@@ -51,7 +52,6 @@ export function findJobMessagePath({ from, to, message }: SentMessage, viewModel
     case 'reduceDone':
       return { from: attemptEndpoint(`r${message.task}.${message.attempt}`, from, viewModel), to: master }
     case 'attemptFailed':
-      return { from: attemptEndpoint(message.attempt, from, viewModel), to: master }
     case 'copied':
       return { from: attemptEndpoint(message.attempt, from, viewModel), to: master }
     case 'fetchFailed':
@@ -75,19 +75,14 @@ export function findJobMessagePath({ from, to, message }: SentMessage, viewModel
     case 'data':
       return { from: readSourceEndpoint(message.reader, from), to: attemptEndpoint(message.reader, to, viewModel) }
     case 'write': {
-      const ends = { from: message.at - 1, to: message.at }
-      const target = targetOfWrite(message.writer, message.file, message.index, viewModel)
-      return {
-        from: pipelineEndpoint(ends.from, from, message.writer, target, viewModel),
-        to: pipelineEndpoint(ends.to, to, message.writer, target, viewModel),
-      }
+      const block = fileBlockKey(message.file, message.index)
+      const endpoint = pipelineEndpoints(message.writer, ({ name }) => name === block, viewModel)
+      return { from: endpoint(message.at - 1, from), to: endpoint(message.at, to) }
     }
     case 'stored': {
-      const target = targetOfAck(message.writer, message.block, viewModel)
-      return {
-        from: pipelineEndpoint(message.at + 1, from, message.writer, target, viewModel),
-        to: pipelineEndpoint(message.at, to, message.writer, target, viewModel),
-      }
+      // An acknowledgment has only the block's ID, not its file and index.
+      const endpoint = pipelineEndpoints(message.writer, ({ id }) => id === message.block, viewModel)
+      return { from: endpoint(message.at + 1, from), to: endpoint(message.at, to) }
     }
     default:
       return nodes
@@ -112,37 +107,15 @@ function readSourceEndpoint(reader: string, node: Address): JobMessageEndpoint {
   return name?.kind === 'map' ? { at: 'split', index: name.task } : { at: 'node', address: node }
 }
 
-/** The data being written: the input block at the start of a split, or a reducer's output. */
-type WriteTarget = { readonly split: number } | { readonly output: number } | undefined
-
-function targetOfWrite(writer: string, file: string, index: number, viewModel: JobViewModel): WriteTarget {
-  const name = tryParseAttemptId(writer)
-  if (name !== undefined) return { output: name.task }
-  const wanted = fileBlockKey(file, index)
-  const found = viewModel.pipelines.find(({ name: block }) => block === wanted)
-  return found && { split: found.split }
-}
-
-/** An acknowledgment has only the block's ID, not its file and index. */
-function targetOfAck(writer: string, block: string, viewModel: JobViewModel): WriteTarget {
-  const name = tryParseAttemptId(writer)
-  if (name !== undefined) return { output: name.task }
-  const found = viewModel.pipelines.find(({ id }) => id === block)
-  return found && { split: found.split }
-}
-
-/** Returns the endpoint at position `at` in a write pipeline. Position 0 is the writer, and the datanodes follow. */
-function pipelineEndpoint(
-  at: number,
-  node: Address,
-  writer: string,
-  target: WriteTarget,
-  viewModel: JobViewModel,
-): JobMessageEndpoint {
-  if (at === 0) return attemptEndpoint(writer, node, viewModel)
-  if (target === undefined) return { at: 'node', address: node }
-  if ('split' in target) return { at: 'replica', split: target.split, worker: String(node) }
-  return at === 1 ? { at: 'output', index: target.output } : { at: 'node', address: node }
+/** Returns a function for the endpoint at each position of a write pipeline. Position 0 is the writer. */
+function pipelineEndpoints(writer: string, isBlock: (block: InputWritePipeline) => boolean, viewModel: JobViewModel) {
+  const attempt = tryParseAttemptId(writer)
+  const input = attempt === undefined ? viewModel.pipelines.find(isBlock) : undefined
+  return (at: number, node: Address): JobMessageEndpoint => {
+    if (at === 0) return attemptEndpoint(writer, node, viewModel)
+    if (input !== undefined) return { at: 'replica', split: input.split, worker: String(node) }
+    return attempt !== undefined && at === 1 ? { at: 'output', index: attempt.task } : { at: 'node', address: node }
+  }
 }
 
 /** Returns a label that is short enough for a message capsule. `fallback` is the protocol's own label. */
@@ -156,13 +129,11 @@ export function shortJobMessageLabel(message: MapReduceMessage, fallback: string
     case 'located':
       return message.locations.slice(0, 3).join(', ') || 'no block'
     case 'write':
-      return `${message.data.length.toLocaleString('en')} B`
     case 'data':
       return message.data === null ? 'no data' : `${message.data.length.toLocaleString('en')} B`
     case 'read':
-      return 'read'
     case 'stored':
-      return 'stored'
+      return message.kind
     case 'complete':
       return 'close'
     case 'copied':

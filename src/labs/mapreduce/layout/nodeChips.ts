@@ -79,7 +79,7 @@ function spreadNames(
   to: number,
   widthOf: (name: string) => number,
   how: 'start' | 'edges',
-): { address: string; label: string; x: number; width: number }[] {
+) {
   const total = sum(names, (name) => widthOf(name))
   const gaps = how === 'edges' ? names.length - 1 : names.length
   const gap = Math.max(4, (to - from - total) / Math.max(1, gaps))

@@ -1,4 +1,4 @@
-import type { BezierCurve, Point } from '../../../scene/graphics/geometry.ts'
+import type { BezierCurve, PixelRect, Point } from '../../../scene/graphics/geometry.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
 import type { PartitionFetchStatus, ReduceTaskViewModel } from '../model/reduceTasks.ts'
 import { type JobLayout, jobCellBox } from './jobLayout.ts'
@@ -28,27 +28,15 @@ export function layOutShuffleLines({ maps, reduces }: JobViewModel, layout: JobL
       if (status === 'none' || row === undefined) return []
       const entryPoint = shuffleLineEndAtReducer(box, map, maps.length, layout.zoom)
       const records = maps[map]?.partitions?.[reduce.index]?.records ?? 1
-      return [
-        {
-          map,
-          reducer: reduce.index,
-          status,
-          curve: shuffleCurve(startBox(layout, row, reduce, reduces.length), entryPoint, layout.zoom),
-          entryPoint,
-          width: (1.1 + 1.2 * Math.min(2.2, Math.log2(records + 1))) * Math.min(1, layout.zoom),
-        },
-      ]
+      const curve = shuffleCurve(startBox(layout, row, reduce, reduces.length), entryPoint, layout.zoom)
+      const width = (1.1 + 1.2 * Math.min(2.2, Math.log2(records + 1))) * Math.min(1, layout.zoom)
+      return [{ map, reducer: reduce.index, status, curve, entryPoint, width }]
     })
   })
 }
 
 /** A small box has a single row for all partitions, so the shuffle lines start at evenly spaced heights on its edge. */
-function startBox(
-  layout: JobLayout,
-  row: { x: number; y: number; width: number; height: number },
-  { index }: ReduceTaskViewModel,
-  reducers: number,
-) {
+function startBox(layout: JobLayout, row: PixelRect, { index }: ReduceTaskViewModel, reducers: number) {
   if (layout.detailed.maps) return row
   const height = row.height / reducers
   return { ...row, y: row.y + index * height, height }

@@ -36,15 +36,10 @@ export function layOutJobTaskTileGrids(viewModel: JobViewModel, layout: JobLayou
   const { top, bottom, margin, right, part } = layout
   // During the shuffle, leave space for messages in flight to the left of the reducers.
   const x = part === 'shuffle' ? margin + MESSAGE_AREA_PX : margin
-  const lines = (count: number) => (index: number) =>
-    index < count
-      ? {
-          x,
-          y: top + (index * (bottom - top)) / count,
-          width: right - x,
-          height: (bottom - top) / count,
-        }
-      : undefined
+  const lines = (count: number) => (index: number) => {
+    const y = top + (index * (bottom - top)) / count
+    return index < count ? { x, y, width: right - x, height: (bottom - top) / count } : undefined
+  }
   return part === 'map'
     ? { ...tiles, maps: { ...tiles.maps, boxOf: lines(viewModel.maps.length) } }
     : { ...tiles, reduces: { ...tiles.reduces, boxOf: lines(viewModel.reduces.length) } }

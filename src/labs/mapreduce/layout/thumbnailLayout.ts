@@ -16,18 +16,6 @@ export interface ThumbnailShuffleLine {
   readonly curve: BezierCurve
 }
 
-/** The positions of a job's boxes in the thumbnail, which has no text. */
-export interface JobThumbnailLayout {
-  readonly splits: readonly PixelRect[]
-  readonly maps: readonly PixelRect[]
-  readonly partitions: readonly PixelRect[]
-  readonly reduces: readonly PixelRect[]
-  readonly outputs: readonly PixelRect[]
-  readonly pieces: readonly ThumbnailShuffleLine[]
-  /** The reducer that receives the next message. */
-  readonly active: number | undefined
-}
-
 /** The start and width of each column. The whole thumbnail is `UNITS` wide. */
 const COLUMNS = {
   split: [2, 40],
@@ -37,52 +25,44 @@ const COLUMNS = {
   output: [356, 42],
 } as const
 const UNITS = 400
+/** The fraction of each row that stays empty. */
+const ROW_GAP = 0.2
 
-export function layOutJobThumbnail(
-  viewModel: JobViewModel,
-  frame: Frame<unknown>,
-  width: number,
-  height: number,
-): JobThumbnailLayout {
+/** Positions a job's boxes in the thumbnail, which has no text. */
+export function layOutJobThumbnail(viewModel: JobViewModel, frame: Frame<unknown>, width: number, height: number) {
   const unit = width / UNITS
-  const column = (name: keyof typeof COLUMNS, count: number, gap: number): PixelRect[] => {
+  const column = (name: keyof typeof COLUMNS, count: number): PixelRect[] => {
     const [x, wide] = COLUMNS[name]
     const pitch = (height - 4) / Math.max(1, count)
     return Array.from({ length: count }, (_, i) => ({
       x: x * unit,
-      y: 2 + i * pitch + (pitch * gap) / 2,
+      y: 2 + i * pitch + (pitch * ROW_GAP) / 2,
       width: wide * unit,
-      height: pitch * (1 - gap),
+      height: pitch * (1 - ROW_GAP),
     }))
   }
   const { maps, reduces } = viewModel
-  const partitions = column('partition', maps.length, 0.2)
-  const reducers = column('reduce', reduces.length, 0.2)
+  const partitions = column('partition', maps.length)
+  const reducers = column('reduce', reduces.length)
   const next = frame.next?.kind === 'message' ? (frame.next.input as MapReduceMessage) : undefined
   const flying = next?.kind === 'piece' ? { map: next.map, to: tryParseAttemptId(next.reducer)?.task } : undefined
   return {
-    splits: column('split', maps.length, 0.2),
-    maps: column('map', maps.length, 0.2),
+    splits: column('split', maps.length),
+    maps: column('map', maps.length),
     partitions,
     reduces: reducers,
-    outputs: column('output', reduces.length, 0.2),
+    outputs: column('output', reduces.length),
     pieces: reduces.flatMap(({ index, pieces }) =>
       pieces.flatMap((status, map): ThumbnailShuffleLine[] => {
         const [from, to] = [partitions[map], reducers[index]]
         if (status === 'none' || from === undefined || to === undefined) return []
         const part = from.height / reduces.length
         const start = { ...from, y: from.y + index * part, height: part }
-        return [
-          {
-            map,
-            reducer: index,
-            status,
-            isNext: flying?.map === map && flying.to === index,
-            curve: shuffleCurve(start, shuffleLineEndAtReducer(to, map, maps.length, unit), 0),
-          },
-        ]
+        const curve = shuffleCurve(start, shuffleLineEndAtReducer(to, map, maps.length, unit), 0)
+        return [{ map, reducer: index, status, isNext: flying?.map === map && flying.to === index, curve }]
       }),
     ),
+    /** The reducer that receives the next message. */
     active: flying?.to,
   }
 }

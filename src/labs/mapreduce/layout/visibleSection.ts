@@ -24,26 +24,26 @@ function sectionOfStep({ kind, input }: Step<unknown>): JobColumnGroup | undefin
   return kind === 'timer' ? sectionOfTimer(input as MapReduceTimer) : undefined
 }
 
+const SECTION_OF_MESSAGE_KIND: Partial<Record<MapReduceMessage['kind'], JobColumnGroup>> = {
+  assignMap: 'map',
+  mapDone: 'map',
+  blocks: 'map',
+  submit: 'map',
+  assignReduce: 'shuffle',
+  outputs: 'shuffle',
+  fetch: 'shuffle',
+  piece: 'shuffle',
+  fetchFailed: 'shuffle',
+  copied: 'shuffle',
+  reduceDone: 'output',
+  jobEnded: 'output',
+}
+
 function sectionOfMessage(message: MapReduceMessage): JobColumnGroup | undefined {
   switch (message.kind) {
-    case 'assignMap':
-    case 'mapDone':
-    case 'blocks':
-    case 'submit':
-      return 'map'
-    case 'assignReduce':
-    case 'outputs':
-    case 'fetch':
-    case 'piece':
-    case 'fetchFailed':
-    case 'copied':
-      return 'shuffle'
-    case 'reduceDone':
-    case 'jobEnded':
-      return 'output'
     case 'attemptFailed':
     case 'kill':
-      return sectionOfAttempt(message.attempt)
+      return tryParseAttemptId(message.attempt)?.kind === 'map' ? 'map' : 'shuffle'
     case 'write':
     case 'stored':
     case 'allocate':
@@ -57,7 +57,7 @@ function sectionOfMessage(message: MapReduceMessage): JobColumnGroup | undefined
     case 'data':
       return tryParseAttemptId(message.reader) === undefined ? undefined : 'map'
     default:
-      return undefined
+      return SECTION_OF_MESSAGE_KIND[message.kind]
   }
 }
 
@@ -65,8 +65,4 @@ function sectionOfTimer(timer: MapReduceTimer): JobColumnGroup | undefined {
   if (timer.kind === 'noPiece') return 'shuffle'
   if (timer.kind !== 'mapped' && timer.kind !== 'worked') return undefined
   return tryParseAttemptId(timer.attempt)?.kind === 'map' ? 'map' : 'output'
-}
-
-function sectionOfAttempt(id: string): JobColumnGroup {
-  return tryParseAttemptId(id)?.kind === 'map' ? 'map' : 'shuffle'
 }

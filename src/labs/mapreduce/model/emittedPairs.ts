@@ -15,6 +15,7 @@ import type {
   ValueOfPair,
 } from '../../../protocols/mapreduce/state.ts'
 import { catchUserFunctionError, UserFunctionError } from '../../../protocols/mapreduce/user-functions/sandbox.ts'
+import { getOrCreate } from '../getOrCreate.ts'
 
 /** The pairs that map emits, limited to the lines that the figure can show. */
 export interface EmittedPairs {
@@ -34,17 +35,14 @@ const emissionCache = new WeakMap<FileReadProgress, EmittedPairs>()
  */
 export function computeEmittedPairs(attempt: MapAttempt | undefined, functions: Functions): EmittedPairs | undefined {
   if (attempt?.phase !== 'writing' && attempt?.phase !== 'done') return undefined
-  let emission = emissionCache.get(attempt.read)
-  if (emission === undefined) {
+  return getOrCreate(emissionCache, attempt.read, () => {
     const records = readRecordsOfSplit(attempt.split, attempt.read.data, functions.map)
     const pairs = runMap(records.slice(0, PREVIEW_LINE_LIMITS.drawn), attempt, functions)
-    emission = {
-      lines: pairs.map((line) => line.map(([key, value]) => [decodeUtf8(key), pairValueForDisplay(value)])),
+    return {
+      lines: pairs.map((line) => line.map(decodePairForDisplay)),
       count: records.length > PREVIEW_LINE_LIMITS.drawn ? undefined : pairs.flat().length,
     }
-    emissionCache.set(attempt.read, emission)
-  }
-  return emission
+  })
 }
 
 /** Returns the values that an attempt has emitted for a key. */
@@ -85,3 +83,9 @@ function runMap(
   const pairs = catchUserFunctionError(() => mapEachRecord(records, functions, split.file))
   return pairs instanceof UserFunctionError ? [] : pairs
 }
+
+/** Decodes the key and the value of a pair to text. */
+export const decodePairForDisplay = ([key, value]: KeyValuePair): KeyValuePair => [
+  decodeUtf8(key),
+  pairValueForDisplay(value),
+]

@@ -16,6 +16,7 @@ import type {
   MapReduceWorkerState,
 } from '../../../protocols/mapreduce/state.ts'
 import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { getOrCreate } from '../getOrCreate.ts'
 
 /** The part of a file that one map task reads, and where it is currently stored. */
 export interface InputSplitViewModel {
@@ -123,10 +124,8 @@ function hostsOfBlocks(world: World<MapReduceState>, areUp: boolean): Map<string
     const state = world.state(address)
     if (state?.role !== 'worker' || (world.status(address) === 'up') !== areUp) continue
     for (const { file, index } of Object.values(state.blocks)) {
-      const name = fileBlockKey(file, index)
-      const known = hosts.get(name)
-      if (known === undefined) hosts.set(name, [String(address)])
-      else if (!known.includes(String(address))) known.push(String(address))
+      const known = getOrCreate(hosts, fileBlockKey(file, index), () => [])
+      if (!known.includes(String(address))) known.push(String(address))
     }
   }
   return hosts

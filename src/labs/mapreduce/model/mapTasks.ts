@@ -1,5 +1,4 @@
 import type { World } from '../../../engine/kernel/world.ts'
-import { decodeUtf8, pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
 import {
@@ -11,8 +10,9 @@ import {
   type MapReduceState,
   type MapTask,
 } from '../../../protocols/mapreduce/state.ts'
+import { getOrCreate } from '../getOrCreate.ts'
 import { findMapAttempt, summarizeAttempts } from './attempts.ts'
-import { computeEmittedPairs, type EmittedPairs } from './emittedPairs.ts'
+import { computeEmittedPairs, decodePairForDisplay, type EmittedPairs } from './emittedPairs.ts'
 import type { InputSplitViewModel } from './inputSplits.ts'
 
 /** The part of a map task's output that goes to one reducer. */
@@ -66,43 +66,27 @@ export function buildMapTaskViewModels(
   /** The job's functions. Pass undefined to skip computing the pairs. */
   functions: JobProcessingOptions | undefined,
 ): MapTaskViewModel[] {
-  if (job === null || job.maps.length === 0) return splits.map(({ index }) => plannedMapTask(index))
+  if (job === null || job.maps.length === 0)
+    return splits.map(({ index }) => buildMapTask(world, undefined, index, functions))
   return job.maps.map((task, index) => {
     const map = buildMapTask(world, task, index, functions)
     return map.pairs === 0 ? { ...map, lineOf: splits[index]?.lineOf } : map
   })
 }
 
-function plannedMapTask(index: number): MapTaskViewModel {
-  return {
-    index,
-    status: 'planned',
-    worker: undefined,
-    down: false,
-    lost: [],
-    again: false,
-    backup: undefined,
-    byBackup: false,
-    activity: undefined,
-    emission: undefined,
-    pairs: undefined,
-    lineOf: undefined,
-    partitions: undefined,
-  }
-}
-
 function buildMapTask(
   world: World<MapReduceState>,
-  task: MapTask,
+  task: MapTask | undefined,
   index: number,
   functions: JobProcessingOptions | undefined,
 ): MapTaskViewModel {
-  const { main, backup, lost, again } = summarizeAttempts(task.attempts, task.output?.attempt)
+  const { main, backup, lost, again } = summarizeAttempts(task?.attempts ?? [], task?.output?.attempt)
   const attempt = main && findMapAttempt(world, main.worker, formatAttemptId('map', index, main.attempt))
   const isUp = world.status(main?.worker ?? '') === 'up'
   const emission = functions && isUp ? computeEmittedPairs(attempt, functions) : undefined
   const hasOutput = attempt?.phase === 'done' && isUp
-  const status = main === undefined ? 'waiting' : hasOutput || task.output !== null ? 'done' : 'running'
+  const startedStatus = hasOutput || task?.output !== null ? 'done' : 'running'
+  const status = task === undefined ? 'planned' : main === undefined ? 'waiting' : startedStatus
   return {
     index,
     status,
@@ -123,13 +107,7 @@ function buildMapTask(
 }
 
 function activityOf(phase: string | undefined): MapTaskViewModel['activity'] {
-  return phase === 'reading'
-    ? 'reading'
-    : phase === 'mapping'
-      ? 'mapping'
-      : phase === 'writing'
-        ? 'writing'
-        : 'starting'
+  return phase === 'reading' || phase === 'mapping' || phase === 'writing' ? phase : 'starting'
 }
 
 const shownPairs = new WeakMap<MapOutputPartition, readonly KeyValuePair[]>()
@@ -137,15 +115,8 @@ const shownPairs = new WeakMap<MapOutputPartition, readonly KeyValuePair[]>()
 function buildPartition(partition: MapOutputPartition, withPairs: boolean): MapPartitionViewModel {
   const { records, bytes, data } = partition
   if (!withPairs) return { records, bytes, pairs: [], data }
-  let pairs = shownPairs.get(partition)
-  if (pairs === undefined) {
-    pairs = parsePairs(firstLines(partition.data, MAX_SHOWN_PAIRS)).map(([key, value]) => [
-      decodeUtf8(key),
-      pairValueForDisplay(value),
-    ])
-    shownPairs.set(partition, pairs)
-  }
-  return { records, bytes, pairs, data }
+  const parse = () => parsePairs(firstLines(data, MAX_SHOWN_PAIRS)).map(decodePairForDisplay)
+  return { records, bytes, pairs: getOrCreate(shownPairs, partition, parse), data }
 }
 
 /** The first `count` lines of a byte string. */

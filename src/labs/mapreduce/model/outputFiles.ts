@@ -1,5 +1,4 @@
 import type { World } from '../../../engine/kernel/world.ts'
-import { decodeUtf8, pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { findReportOfReduceTask, parseOutputFile } from '../../../protocols/mapreduce/data/outputFile.ts'
 import {
   type ByteString,
@@ -8,6 +7,7 @@ import {
   NAMENODE,
   nameOfOutputFile,
 } from '../../../protocols/mapreduce/state.ts'
+import { decodePairForDisplay } from './emittedPairs.ts'
 import { readFromLiveReplicas } from './inputSplits.ts'
 
 /** A file that a reducer writes to HDFS. */
@@ -46,7 +46,7 @@ function pairsOf(content: ByteString, stringLines: string | undefined): readonly
   const id = stringLines === undefined ? content : content + stringLines
   let pairs = parsedFileCache.get(id)
   if (pairs === undefined) {
-    pairs = parseOutputFile(content, stringLines).map(([word, count]) => [decodeUtf8(word), pairValueForDisplay(count)])
+    pairs = parseOutputFile(content, stringLines).map(decodePairForDisplay)
     if (parsedFileCache.size >= MAX_CACHED_FILES) parsedFileCache.clear()
     parsedFileCache.set(id, pairs)
   }

@@ -24,6 +24,7 @@ import {
   type ValueOfPair,
 } from '../../../protocols/mapreduce/state.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
+import { getOrCreate } from '../getOrCreate.ts'
 import { findReduceAttempt, summarizeAttempts } from './attempts.ts'
 import type { MapTaskViewModel } from './mapTasks.ts'
 
@@ -66,8 +67,6 @@ export interface ReduceTaskViewModel {
   readonly rows: readonly ReducerKeyWithValues[]
   /** The fetch status for each map task. */
   readonly pieces: readonly PartitionFetchStatus[]
-  /** Whether any data arrived in the current step. */
-  readonly brought: boolean
 }
 
 /** Returns the job's reduce tasks, or the planned tasks before the job starts. */
@@ -84,23 +83,27 @@ export function buildReduceTaskViewModels(
   const client = world.state(MAPREDUCE_CLIENT)
   const others = client?.role === 'client' && config.partitioner === 'firstLetter' && hasNonLetterKeys(client)
   return tasks.map((task, index) => {
-    const keys = describeReducerKeys(index, config, others)
-    if (task === undefined) return { ...PLANNED_TASK, index, keys, pieces: maps.map(() => 'none') }
-    return buildReduceTask(world, task, index, keys, maps, focus, withRows)
+    const { main, backup, lost, again } = summarizeAttempts(task?.attempts ?? [], task?.winner?.attempt)
+    const id = main && formatAttemptId('reduce', index, main.attempt)
+    const attempt = main && findReduceAttempt(world, main.worker, formatAttemptId('reduce', index, main.attempt))
+    const fresh = id === undefined ? [] : freshPieces(focus, id)
+    const rows = withRows ? rowsOf(attempt, fresh, expectedWords(maps, index)) : []
+    return {
+      index,
+      status:
+        task === undefined ? 'planned' : task.winner !== null ? 'done' : unfinishedStatus(main !== undefined, attempt),
+      worker: main?.worker,
+      down: main !== undefined && world.status(main.worker) !== 'up',
+      lost,
+      again,
+      backup: backup && { worker: backup.worker, id: formatAttemptId('reduce', index, backup.attempt) },
+      byBackup: main?.backup === true,
+      keys: describeReducerKeys(index, config, others),
+      rows,
+      pieces: fetchStatusesOf(attempt, maps, index),
+    }
   })
 }
-
-const PLANNED_TASK = {
-  status: 'planned',
-  worker: undefined,
-  down: false,
-  lost: [],
-  again: false,
-  backup: undefined,
-  byBackup: false,
-  rows: [],
-  brought: false,
-} as const
 
 /** Describes briefly which keys a reducer gets. `others` says whether some keys do not start with a letter. */
 export function describeReducerKeys(
@@ -122,59 +125,20 @@ const nonLetterKeyCache = new WeakMap<readonly JobInputFile[], boolean>()
 
 /** Whether the input has keys that do not start with a letter. The result is cached for each input. */
 function hasNonLetterKeys({ input, map }: MapReduceClientState): boolean {
-  let found = nonLetterKeyCache.get(input)
-  if (found === undefined) {
+  return getOrCreate(nonLetterKeyCache, input, () => {
     // A word starts after whitespace. The key of a pair starts at the beginning of its line.
     const starts = map === 'words' ? /[^ \t\n\r\f]+/g : /^[^\t\n]+/gm
-    found = input.some(({ data }) => {
+    return input.some(({ data }) => {
       for (const [key] of data.matchAll(starts)) if (alphabetIndexOfFirstLetter(key) === undefined) return true
       return false
     })
-    nonLetterKeyCache.set(input, found)
-  }
-  return found
-}
-
-function buildReduceTask(
-  world: World<MapReduceState>,
-  task: ReduceTask,
-  index: number,
-  keys: string,
-  maps: readonly MapTaskViewModel[],
-  focus: DisplayedStepDetails,
-  withRows: boolean,
-): ReduceTaskViewModel {
-  const { main, backup, lost, again } = summarizeAttempts(task.attempts, task.winner?.attempt)
-  const id = main && formatAttemptId('reduce', index, main.attempt)
-  const attempt = main && findReduceAttempt(world, main.worker, formatAttemptId('reduce', index, main.attempt))
-  const fresh = id === undefined ? [] : freshPieces(focus, id)
-  const rows = withRows ? rowsOf(attempt, fresh, expectedWords(maps, index)) : []
-  return {
-    index,
-    status: task.winner !== null ? 'done' : unfinishedStatus(main !== undefined, attempt),
-    worker: main?.worker,
-    down: main !== undefined && world.status(main.worker) !== 'up',
-    lost,
-    again,
-    backup: backup && { worker: backup.worker, id: formatAttemptId('reduce', index, backup.attempt) },
-    byBackup: main?.backup === true,
-    keys,
-    rows,
-    pieces: fetchStatusesOf(attempt, maps, index),
-    brought: fresh.length > 0,
-  }
+  })
 }
 
 function unfinishedStatus(begun: boolean, attempt: ReduceAttempt | undefined): ReduceTaskViewModel['status'] {
   if (!begun) return 'waiting'
-  switch (attempt?.phase) {
-    case 'sorting':
-    case 'writing':
-    case 'done':
-      return attempt.phase
-    default:
-      return 'copying'
-  }
+  const phase = attempt?.phase
+  return phase === 'sorting' || phase === 'writing' || phase === 'done' ? phase : 'copying'
 }
 
 function fetchStatusesOf(
@@ -210,12 +174,9 @@ function piecesIn(state: unknown, id: TaskAttemptId): readonly FetchedPartition[
 const parsed = new WeakMap<object, readonly KeyValuePair[]>()
 
 function pairsOf(piece: { readonly data: ByteString }): readonly KeyValuePair[] {
-  let pairs = parsed.get(piece)
-  if (pairs === undefined) {
-    pairs = parsePairs(piece.data).map(([key, value]) => [key, pairValueForDisplay(value)])
-    parsed.set(piece, pairs)
-  }
-  return pairs
+  return getOrCreate(parsed, piece, () =>
+    parsePairs(piece.data).map(([key, value]): KeyValuePair => [key, pairValueForDisplay(value)]),
+  )
 }
 
 /** Returns the words for one reducer in the finished map outputs, limited to the pairs that the figure shows. */
@@ -232,12 +193,9 @@ function rowsOf(
   toCome: readonly string[],
 ): ReducerKeyWithValues[] {
   if (attempt?.grouped != null) return sortedRows(attempt.grouped, attempt.output)
-  const values = new Map<ByteString, ValueOfPair[]>()
-  const freshOf = new Map<ByteString, ValueOfPair[]>()
   const pieces = attempt?.pieces ?? []
   const before = pieces.slice(0, pieces.length - fresh.length)
-  for (const piece of before) for (const pair of pairsOf(piece)) append(values, pair)
-  for (const piece of fresh) for (const pair of pairsOf(piece)) append(freshOf, pair)
+  const [values, freshOf] = [valuesByKey(before), valuesByKey(fresh)]
   const words = new Set([...values.keys(), ...freshOf.keys()])
   const known = new Set([...words].map(decodeUtf8))
   const rows: [ByteString, ReducerKeyWithValues][] = [...words].map((word) => [
@@ -250,12 +208,6 @@ function rowsOf(
   return rows.sort(comparePairKeys).map(([, row]) => row)
 }
 
-function append(values: Map<ByteString, ValueOfPair[]>, [key, value]: KeyValuePair): void {
-  const known = values.get(key)
-  if (known === undefined) values.set(key, [value])
-  else known.push(value)
-}
-
 function sortedRows(grouped: ByteString, output: ByteString | null): ReducerKeyWithValues[] {
   const sums = new Map(output === null ? [] : pairsOf({ data: output }))
   return parseKeysWithValues(grouped).map(([word, values]) => ({
@@ -264,4 +216,10 @@ function sortedRows(grouped: ByteString, output: ByteString | null): ReducerKeyW
     fresh: [],
     sum: sums.get(word),
   }))
+}
+
+function valuesByKey(pieces: readonly FetchedPartition[]): Map<ByteString, ValueOfPair[]> {
+  const values = new Map<ByteString, ValueOfPair[]>()
+  for (const [key, value] of pieces.flatMap(pairsOf)) getOrCreate(values, key, () => []).push(value)
+  return values
 }

@@ -6,7 +6,8 @@ import {
   type MapReduceJob,
   type MapReduceState,
 } from '../../../protocols/mapreduce/state.ts'
-import { findMapAttempt } from './attempts.ts'
+import { getOrCreate } from '../getOrCreate.ts'
+import { findMapAttempt, findReduceAttempt } from './attempts.ts'
 
 /** The size of the finished map tasks' output, with and without the combiner. */
 export interface ShuffleSizeComparison {
@@ -54,13 +55,10 @@ const combinedSizeCache = new WeakMap<MapOutputPartition, ShuffleDataSize>()
 
 /** Estimates the size of a partition after a combiner, which would leave one pair per key. */
 function estimateCombinedSize(partition: MapOutputPartition): ShuffleDataSize {
-  let amount = combinedSizeCache.get(partition)
-  if (amount === undefined) {
+  return getOrCreate(combinedSizeCache, partition, () => {
     const pairs = [...new Map(parsePairs(partition.data)).entries()]
-    amount = { bytes: pairs.reduce((all, pair) => all + payloadSizeOfPair(pair), 0), pairs: pairs.length }
-    combinedSizeCache.set(partition, amount)
-  }
-  return amount
+    return { bytes: pairs.reduce((all, pair) => all + payloadSizeOfPair(pair), 0), pairs: pairs.length }
+  })
 }
 
 /**
@@ -73,9 +71,8 @@ function fetchedBytes(world: World<MapReduceState>, job: MapReduceJob | null): n
       attempts.find(({ attempt }) => attempt === winner?.attempt) ??
       attempts.find(({ state, backup }) => state === 'running' && !backup)
     if (main === undefined) return
-    const state = world.state(main.worker)
-    if (state?.role !== 'worker') return
-    for (const piece of state.reduces[formatAttemptId('reduce', task, main.attempt)]?.pieces ?? []) bytes += piece.bytes
+    const attempt = findReduceAttempt(world, main.worker, formatAttemptId('reduce', task, main.attempt))
+    for (const piece of attempt?.pieces ?? []) bytes += piece.bytes
   })
   return bytes
 }

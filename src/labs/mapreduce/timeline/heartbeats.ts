@@ -1,8 +1,10 @@
+import { bisectLeft, bisectRight } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Microseconds } from '../../../engine/kernel/time.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import { MAPREDUCE_MASTER } from '../../../protocols/mapreduce/state.ts'
+import { getOrCreate } from '../getOrCreate.ts'
 
 /** The steps and times at which the master received a worker's heartbeats, in order. */
 interface HeartbeatLog {
@@ -39,49 +41,25 @@ export function findRecentHeartbeats(
 ): RecentHeartbeats {
   const log = scanUpTo(recording, cursor).get(worker)
   if (log === undefined) return { times: [], ago_us: undefined }
-  const last = lastAtMost(log.steps, cursor)
-  const beats: Microseconds[] = []
-  for (let i = last; i >= 0; i--) {
-    const time = log.times[i] as Microseconds
-    if (time < now_us - window_us) break
-    beats.unshift(time)
-  }
+  const last = bisectRight(log.steps, cursor) - 1
+  const beats = log.times.slice(bisectLeft(log.times, now_us - window_us), last + 1)
   const at = log.times[last]
   return { times: beats, ago_us: at === undefined ? undefined : now_us - at }
 }
 
 /** Continues the cached scan of the recording up to step `cursor`. */
 function scanUpTo(recording: Recording<unknown>, cursor: number): ReadonlyMap<Address, HeartbeatLog> {
-  let scan = scanCache.get(recording)
-  if (scan === undefined) {
-    scan = { read: 0, heard: new Map() }
-    scanCache.set(recording, scan)
-  }
+  const scan = getOrCreate(scanCache, recording, () => ({ read: 0, heard: new Map() }))
   for (; scan.read < cursor; scan.read++) {
     const { kind, node, from, input, time_us, index } = recording.steps[scan.read] ?? {}
     if (kind !== 'message' || node !== MAPREDUCE_MASTER || from == null || index === undefined) continue
     const { kind: message } = input as MapReduceMessage
     if (message !== 'pong' && message !== 'register') continue
-    let log = scan.heard.get(from)
-    if (log === undefined) {
-      log = { steps: [], times: [] }
-      scan.heard.set(from, log)
-    }
+    const log = getOrCreate(scan.heard, from, () => ({ steps: [], times: [] }))
     log.steps.push(index)
     log.times.push(time_us as Microseconds)
   }
   return scan.heard
-}
-
-/** Returns the index of the last number that is at most `limit`, or -1 if there is none. */
-function lastAtMost(numbers: readonly number[], limit: number): number {
-  let [low, high] = [0, numbers.length]
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if ((numbers[middle] as number) <= limit) low = middle + 1
-    else high = middle
-  }
-  return low - 1
 }
 
 /**

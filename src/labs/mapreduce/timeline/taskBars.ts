@@ -11,7 +11,8 @@ import type {
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { categoryStyleOf } from '../../../scene/graphics/categoryStyle.ts'
 import type { GanttTaskBar } from '../../../scene/timeline/spaceTimeLayout.ts'
-import { hasAttemptEnded, tryParseAttemptId } from '../model/attempts.ts'
+import { getOrCreate } from '../getOrCreate.ts'
+import { hasAttemptEnded, type ParsedAttemptId, tryParseAttemptId } from '../model/attempts.ts'
 
 type Attempt = MapAttempt | ReduceAttempt
 type MutableTaskBar = { -readonly [K in keyof GanttTaskBar]: GanttTaskBar[K] }
@@ -33,11 +34,7 @@ const scanCache = new WeakMap<Recording<unknown>, ScanProgress>()
  */
 export function mapReduceTaskBars(recording: Recording<unknown>, length: number): readonly GanttTaskBar[] | undefined {
   if (!hasJob(recording)) return undefined
-  let reading = scanCache.get(recording)
-  if (reading === undefined) {
-    reading = { read: 0, bars: [], open: new Map() }
-    scanCache.set(recording, reading)
-  }
+  const reading = getOrCreate(scanCache, recording, () => ({ read: 0, bars: [], open: new Map() }))
   for (; reading.read < length; reading.read++) {
     scanStep(recording.steps[reading.read] as Step<MapReduceState>, recording, reading)
   }
@@ -100,11 +97,7 @@ function startBar(
 }
 
 /** Whether the master started the attempt as a backup for a slow attempt. */
-function isBackup(
-  recording: Recording<unknown>,
-  step: number,
-  { kind, task, attempt }: NonNullable<ReturnType<typeof tryParseAttemptId>>,
-): boolean {
+function isBackup(recording: Recording<unknown>, step: number, { kind, task, attempt }: ParsedAttemptId): boolean {
   const master = recording.stateAt(MAPREDUCE_MASTER, step) as MapReduceState | undefined
   if (master?.role !== 'master' || master.job === null) return false
   const { attempts } = (kind === 'map' ? master.job.maps : master.job.reduces)[task] ?? { attempts: [] }

@@ -1,6 +1,6 @@
 import type { InputReplicaShape } from '../../layout/jobFrameLayout.ts'
 import type { JobLayout } from '../../layout/jobLayout.ts'
-import { ColumnArrow, DocumentShape } from '../shapes.tsx'
+import { CenteredText, ColumnArrow, DocumentShape } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
 
@@ -17,7 +17,7 @@ export function InputBlockReplicas({ marks, layout, look }: InputBlockReplicasPr
   return (
     <g>
       {marks.map((replica, i) => {
-        const { split, worker, stored, x, y, width, height } = replica
+        const { split, worker, stored, x, y, height } = replica
         const before = marks[i - 1]
         return (
           <g
@@ -31,16 +31,14 @@ export function InputBlockReplicas({ marks, layout, look }: InputBlockReplicasPr
               <ColumnArrow from={before.x + before.width + 2} to={x - 4} y={y + height / 2} pale={!stored} />
             )}
             <DocumentShape box={replica} zoom={zoom * 0.7} className={stored ? '' : styles.pale} />
-            <text
+            <CenteredText
+              box={replica}
               className={stored ? ink.strong : ink.faint}
-              x={x + width / 2}
-              y={y + height / 2}
-              dy="0.35em"
               textAnchor="middle"
               fontSize={fontSizes.text}
             >
               {worker}
-            </text>
+            </CenteredText>
           </g>
         )
       })}

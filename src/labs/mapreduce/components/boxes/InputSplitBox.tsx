@@ -1,8 +1,6 @@
 import type { MapInputMode } from '../../../../protocols/mapreduce/state.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../../scene/graphics/fitText.ts'
-import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
 import { FollowableWords } from '../../follow-word/FollowableWords.tsx'
-import type { JobLayout } from '../../layout/jobLayout.ts'
 import {
   boxPadding,
   boxTitleBaseline,
@@ -15,17 +13,16 @@ import { formatSplitLocation, type InputSplitViewModel } from '../../model/input
 import { ColumnArrow, DocumentShape } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
-
-interface InputSplitBoxProps {
-  split: InputSplitViewModel
-  map: MapInputMode
-  box: PixelRect
-  layout: JobLayout
-  active: boolean
-}
+import type { JobBoxProps } from './boxParts.tsx'
 
 /** A split of the input, with the datanodes that store it. */
-export function InputSplitBox({ split, map, box, layout, active }: InputSplitBoxProps) {
+export function InputSplitBox({
+  split,
+  map,
+  box,
+  layout,
+  active,
+}: JobBoxProps & { split: InputSplitViewModel; map: MapInputMode }) {
   const { fontSizes, zoom, columns } = layout
   const { index, hosts } = split
   const stored = hosts.length > 0
@@ -55,7 +52,7 @@ export function InputSplitBox({ split, map, box, layout, active }: InputSplitBox
           </tspan>
         )}
       </text>
-      <FollowableWords words={words} tone={stored ? (ink.data ?? '') : (ink.dataPale ?? '')} size={fontSizes.mono} />
+      <FollowableWords words={words} tone={stored ? ink.data : (ink.dataPale ?? '')} size={fontSizes.mono} />
       <ColumnArrow from={box.x + box.width} to={columns.map.x - 2} y={middle} pale={!stored} />
     </g>
   )

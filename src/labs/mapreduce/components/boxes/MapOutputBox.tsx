@@ -32,19 +32,13 @@ export function MapOutputBox({ map, box, layout, active, reducers }: MapOutputBo
         (detailed.maps ? (
           <PartitionRows map={map} layout={layout} active={active} />
         ) : (
-          <PartitionCounts partitions={partitions} box={box} layout={layout} reducers={reducers} />
+          <PartitionCounts map={map} box={box} layout={layout} reducers={reducers} />
         ))}
     </g>
   )
 }
 
-interface PartitionRowsProps {
-  map: MapTaskViewModel
-  layout: JobLayout
-  active: ReadonlySet<string>
-}
-
-function PartitionRows({ map, layout, active }: PartitionRowsProps) {
+function PartitionRows({ map, layout, active }: Pick<MapOutputBoxProps, 'map' | 'layout' | 'active'>) {
   const followed = useContext(FollowedWordContext)
   const { mono } = layout.fontSizes
   const side = mono * 0.9
@@ -62,25 +56,14 @@ function PartitionRows({ map, layout, active }: PartitionRowsProps) {
           y={y + (height / lines - side) / 2}
           side={side}
         />
-        <FollowableWords
-          words={layOutPartitionPairs(partition, row, layout, followed)}
-          tone={ink.data ?? ''}
-          size={mono}
-        />
+        <FollowableWords words={layOutPartitionPairs(partition, row, layout, followed)} size={mono} />
       </g>
     )
   })
 }
 
-interface PartitionCountsProps {
-  partitions: readonly MapPartitionViewModel[]
-  box: PixelRect
-  layout: JobLayout
-  reducers: number
-}
-
 /** The compact form for a small box: one swatch per reducer, with the number of pairs if it fits. */
-function PartitionCounts({ partitions, box, layout, reducers }: PartitionCountsProps) {
+function PartitionCounts({ map: { partitions = [] }, box, layout, reducers }: Omit<MapOutputBoxProps, 'active'>) {
   const { zoom, fontSizes } = layout
   const cell = (box.width - 12 * zoom) / reducers
   const beside = cell >= 40 * zoom

@@ -1,40 +1,23 @@
 import { formatCountWithSeparators } from '../../../../engine/text/plural.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../../scene/graphics/fitText.ts'
-import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
 import { FollowableWords } from '../../follow-word/FollowableWords.tsx'
-import type { JobLayout } from '../../layout/jobLayout.ts'
 import { boxPadding, boxTitleBaseline, layOutEmittedPairs } from '../../layout/text/boxText.ts'
 import type { MapTaskViewModel } from '../../model/mapTasks.ts'
 import { ColumnArrow } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
-import { WrappedBoxText } from './WrappedBoxText.tsx'
-
-interface MapTaskBoxProps {
-  map: MapTaskViewModel
-  box: PixelRect
-  layout: JobLayout
-  active: boolean
-}
+import { type JobBoxProps, WrappedBoxText } from './boxParts.tsx'
 
 /** Draws a map task with its worker and its progress. */
-export function MapTaskBox({ map, box, layout, active }: MapTaskBoxProps) {
+export function MapTaskBox({ map, box, layout, active }: JobBoxProps & { map: MapTaskViewModel }) {
   const { fontSizes, zoom, columns } = layout
   const { status, again, byBackup, backup, worker } = map
   const redone = again || byBackup || backup !== undefined || (map.lost.length > 0 && status !== 'done')
   const look = status === 'planned' || status === 'waiting' ? styles.pale : redone ? styles.again : ''
   const pad = boxPadding(box, layout)
+  const classes = `${look} ${active ? styles.activeBox : ''}`
+  if (layout.withPairs) return <MapTaskBoxWithPairs map={map} box={box} layout={layout} look={classes} />
   const lines = statusLinesOf(map)
-  if (layout.withPairs)
-    return (
-      <MapTaskBoxWithPairs
-        map={map}
-        lines={lines}
-        box={box}
-        layout={layout}
-        look={`${look} ${active ? styles.activeBox : ''}`}
-      />
-    )
   const maxLines = Math.max(1, Math.floor((box.height - 8 * zoom) / (fontSizes.text * 1.25)))
   const shown = lines.slice(0, Math.max(0, maxLines - 1))
   const idSize = fontSizes.text
@@ -46,12 +29,7 @@ export function MapTaskBox({ map, box, layout, active }: MapTaskBoxProps) {
     shown.length === 0 ? box.y + box.height / 2 + idSize * 0.36 : box.y + Math.min(30 * zoom, idSize + 7 * zoom)
   const middle = box.y + box.height / 2
   return (
-    <g
-      className={`${styles.task} ${look} ${active ? styles.activeBox : ''}`}
-      data-task={`m${map.index}`}
-      data-standing={status}
-      data-node={worker}
-    >
+    <g className={`${styles.task} ${classes}`} data-task={`m${map.index}`} data-standing={status} data-node={worker}>
       <rect className={styles.frame} {...box} rx={Math.min(14 * zoom, box.height / 4)} />
       <text x={box.x + pad} y={first} fontSize={idSize}>
         <tspan className={look === styles.pale ? ink.faint : ink.strong}>{fits ? fullName : `Map ${map.index}`}</tspan>
@@ -66,30 +44,22 @@ export function MapTaskBox({ map, box, layout, active }: MapTaskBoxProps) {
           {truncateTextToWidth(text, box.width - pad, fontSizes.text)}
         </text>
       ))}
-      <ColumnArrow
-        from={box.x + box.width + 1}
-        to={columns.partition.x - 4}
-        y={middle}
-        pale={map.partitions === undefined}
-      />
+      <ColumnArrow from={box.x + box.width + 1} to={columns.partition.x - 4} y={middle} pale={!map.partitions} />
     </g>
   )
 }
 
-interface MapTaskBoxWithPairsProps {
-  map: MapTaskViewModel
-  lines: readonly StatusLine[]
-  box: PixelRect
-  layout: JobLayout
-  look: string
-}
-
 /** Draws a map task with the pairs that it emits, aligned with the lines of its split. */
-function MapTaskBoxWithPairs({ map, lines, box, layout, look }: MapTaskBoxWithPairsProps) {
+function MapTaskBoxWithPairs({
+  map,
+  box,
+  layout,
+  look,
+}: Omit<JobBoxProps, 'active'> & { map: MapTaskViewModel; look: string }) {
   const { fontSizes, zoom } = layout
   const { index, status, worker, lineOf } = map
   const [pad, head] = [boxPadding(box, layout), boxTitleBaseline(box, layout)]
-  const [first, second] = lines
+  const [first, second] = statusLinesOf(map)
   const isPale = status === 'planned' || status === 'waiting'
   const fits = (...texts: readonly (string | undefined)[]) =>
     estimateTextWidth([`Map task ${index}`, ...texts].join(' '), fontSizes.text) * 0.95 <= box.width - 2 * pad
@@ -116,21 +86,15 @@ function MapTaskBoxWithPairs({ map, lines, box, layout, look }: MapTaskBoxWithPa
           {second.text}
         </text>
       )}
-      <FollowableWords words={layOutEmittedPairs(map, layout)} tone={ink.data ?? ''} size={fontSizes.mono} />
+      <FollowableWords words={layOutEmittedPairs(map, layout)} size={fontSizes.mono} />
       {lineOf !== undefined && (
-        <WrappedBoxText
-          text={`Map task ${lineOf} reads this text.`}
-          box={box}
-          from={head}
-          pad={pad}
-          fontSizes={fontSizes}
-        />
+        <WrappedBoxText text={`Map task ${lineOf} reads this text.`} box={box} layout={layout} />
       )}
       <ColumnArrow
         from={box.x + box.width}
         to={layout.columns.partition.x - 2}
         y={box.y + box.height / 2}
-        pale={map.partitions === undefined}
+        pale={!map.partitions}
       />
     </g>
   )
@@ -142,17 +106,8 @@ interface StatusLine {
 }
 
 /** Returns the status lines of a task, most important first. */
-function statusLinesOf({
-  status,
-  worker,
-  down,
-  lost,
-  again,
-  backup,
-  byBackup,
-  activity,
-  pairs,
-}: MapTaskViewModel): StatusLine[] {
+function statusLinesOf(map: MapTaskViewModel): StatusLine[] {
+  const { status, worker, down, lost, again, backup, byBackup, activity, pairs } = map
   if (status === 'planned') return []
   const lines: StatusLine[] = []
   if (down) {

@@ -2,7 +2,6 @@ import { useContext } from 'react'
 import { formatCountWithSeparators } from '../../../../engine/text/plural.ts'
 import type { KeyValuePair } from '../../../../protocols/mapreduce/state.ts'
 import { countMonospaceCharsThatFit, estimateTextWidth, truncateLabel } from '../../../../scene/graphics/fitText.ts'
-import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
 import { FollowableWordClickArea, FollowedWordContext, rowHighlightBox } from '../../follow-word/FollowableWords.tsx'
 import type { JobLayout } from '../../layout/jobLayout.ts'
 import { layOutOutputRows } from '../../layout/keyRows.ts'
@@ -11,20 +10,12 @@ import type { OutputFileViewModel } from '../../model/outputFiles.ts'
 import { DocumentShape } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
-import { MoreKeysLabel } from './MoreKeysLabel.tsx'
-import { WrappedBoxText } from './WrappedBoxText.tsx'
+import { type JobBoxProps, MoreKeysLabel, WrappedBoxText } from './boxParts.tsx'
 
 const STATUS_LABELS = { none: 'empty', writing: 'writing', gone: 'no live replica' } as const
 
-interface OutputFileBoxProps {
-  output: OutputFileViewModel
-  box: PixelRect
-  layout: JobLayout
-  active: boolean
-}
-
 /** Draws an output file in HDFS. Its keys and values appear once the file is complete. */
-export function OutputFileBox({ output, box, layout, active }: OutputFileBoxProps) {
+export function OutputFileBox({ output, box, layout, active }: JobBoxProps & { output: OutputFileViewModel }) {
   const { fontSizes, zoom, detailed } = layout
   const { status, index, pairs } = output
   const stored = status === 'stored'
@@ -37,11 +28,9 @@ export function OutputFileBox({ output, box, layout, active }: OutputFileBoxProp
       <text className={stored ? ink.strong : ink.faint} x={box.x + pad} y={head} fontSize={fontSizes.text}>
         File {index}
       </text>
-      {!stored && <WrappedBoxText text={STATUS_LABELS[status]} box={box} from={head} pad={pad} fontSizes={fontSizes} />}
+      {!stored && <WrappedBoxText text={STATUS_LABELS[status]} box={box} layout={layout} />}
       {stored && detailed.reduces && <Pairs output={output} layout={layout} />}
-      {stored && !detailed.reduces && (
-        <WrappedBoxText text={summaryOf(pairs)} box={box} from={head} pad={pad} fontSizes={fontSizes} />
-      )}
+      {stored && !detailed.reduces && <WrappedBoxText text={summaryOf(pairs)} box={box} layout={layout} />}
     </g>
   )
 }
@@ -59,20 +48,12 @@ function Pairs({ output, layout }: { output: OutputFileViewModel; layout: JobLay
   return (
     <>
       {rows.map(({ row: [word, count], x, y, width }) => {
-        const number = truncateLabel(
-          String(count),
-          Math.max(
-            countMonospaceCharsThatFit(width * 0.6, mono),
-            countMonospaceCharsThatFit(width, mono) - word.length - 1,
-          ),
-        )
+        const charsIn = (space: number) => countMonospaceCharsThatFit(space, mono)
+        const number = truncateLabel(String(count), Math.max(charsIn(width * 0.6), charsIn(width) - word.length - 1))
         return (
           <FollowableWordClickArea key={word} keys={[word]} highlightBox={rowHighlightBox({ x, y, width }, mono)}>
             <text className={ink.data} x={x} y={y} fontSize={mono}>
-              {truncateLabel(
-                word,
-                countMonospaceCharsThatFit(width - estimateTextWidth(number, mono, 'code') - 6, mono),
-              )}
+              {truncateLabel(word, charsIn(width - estimateTextWidth(number, mono, 'code') - 6))}
             </text>
             <text className={ink.count} x={x + width} y={y} textAnchor="end" fontSize={mono}>
               {number}

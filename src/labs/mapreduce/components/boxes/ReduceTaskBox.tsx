@@ -1,24 +1,25 @@
+import { useContext } from 'react'
 import { formatCountWithSeparators } from '../../../../engine/text/plural.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
-import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
+import {
+  FollowableWordClickArea,
+  FollowedWordContext,
+  KeyInHeadlineContext,
+  rowHighlightBox,
+} from '../../follow-word/FollowableWords.tsx'
 import type { JobLayout } from '../../layout/jobLayout.ts'
+import { layOutReducerRows } from '../../layout/keyRows.ts'
 import { boxPadding, boxTitleBaseline } from '../../layout/text/boxText.ts'
+import { formatReducerRows } from '../../layout/text/keyGroups.ts'
 import type { ReduceTaskViewModel } from '../../model/reduceTasks.ts'
+import { MonospaceText } from '../MonospaceText.tsx'
 import { ColumnArrow, ReducerColorSquare } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
-import { ReducerKeyRows } from './ReducerKeyRows.tsx'
-import { WrappedBoxText } from './WrappedBoxText.tsx'
-
-interface ReduceTaskBoxProps {
-  reduce: ReduceTaskViewModel
-  box: PixelRect
-  layout: JobLayout
-  active: boolean
-}
+import { type JobBoxProps, MoreKeysLabel, WrappedBoxText } from './boxParts.tsx'
 
 /** Draws a reduce task with its key range, and each key with its values and result. */
-export function ReduceTaskBox({ reduce, box, layout, active }: ReduceTaskBoxProps) {
+export function ReduceTaskBox({ reduce, box, layout, active }: JobBoxProps & { reduce: ReduceTaskViewModel }) {
   const { fontSizes, zoom, columns, detailed } = layout
   const { status: standing, again, byBackup, lost, worker, down } = reduce
   const redone = again || byBackup || (lost.length > 0 && standing === 'waiting')
@@ -57,7 +58,7 @@ export function ReduceTaskBox({ reduce, box, layout, active }: ReduceTaskBoxProp
       {detailed.reduces ? (
         <ReducerKeyRows reduce={reduce} layout={layout} />
       ) : (
-        <WrappedBoxText text={summaryOf(reduce)} box={box} from={head} pad={pad} fontSizes={fontSizes} />
+        <WrappedBoxText text={summaryOf(reduce)} box={box} layout={layout} />
       )}
       <ColumnArrow
         from={box.x + box.width}
@@ -89,4 +90,44 @@ function summaryOf({ status, pieces, rows }: ReduceTaskViewModel): string {
   const sums = rows.filter(({ sum }) => sum !== undefined)
   if (sums.length === 0 || sums.length > 12) return formatCountWithSeparators(rows.length, 'word')
   return sums.map(({ word, sum }) => `${word}\u00a0${sum}`).join(', ')
+}
+
+/** The input of a reducer as key → [values], followed by the result once reduce has run. */
+function ReducerKeyRows({ reduce, layout }: { reduce: ReduceTaskViewModel; layout: JobLayout }) {
+  const followed = useContext(FollowedWordContext)
+  const featured = useContext(KeyInHeadlineContext)
+  const placed = layOutReducerRows(reduce, layout, followed ?? featured)
+  if (placed === undefined) return null
+  const { mono } = layout.fontSizes
+  const cell = estimateTextWidth('0', mono, 'code')
+  const groups = formatReducerRows(
+    placed.rows.map(({ row }) => row),
+    (placed.rows[0]?.width ?? 0) / cell,
+  )
+  return (
+    <>
+      {placed.rows.map((place, i) => {
+        const { row, x, y } = place
+        const { key = '', values = '' } = groups.texts[i] ?? {}
+        const isFresh = row.fresh.length > 0
+        const isHighlighted = values !== '' && (featured === undefined ? isFresh : row.word === featured)
+        const area = rowHighlightBox(place, mono)
+        return (
+          <FollowableWordClickArea key={i} keys={[row.word]} highlightBox={area}>
+            <g data-word={row.word} data-fresh={isFresh || undefined}>
+              {isHighlighted && followed === undefined && (
+                <>
+                  <rect className={ink.highlight} {...area} rx={3} />
+                  <path className={ink.highlightLine} d={`M${area.x} ${area.y + area.height}h${area.width}`} />
+                </>
+              )}
+              <MonospaceText text={key} className={values === '' ? ink.faintMono : ink.data} x={x} y={y} size={mono} />
+              <MonospaceText text={values} className={ink.count} x={x + groups.valuesAt * cell} y={y} size={mono} />
+            </g>
+          </FollowableWordClickArea>
+        )
+      })}
+      <MoreKeysLabel rows={placed} layout={layout} />
+    </>
+  )
 }

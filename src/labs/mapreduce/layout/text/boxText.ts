@@ -34,11 +34,7 @@ export function boxTitleBaseline(box: PixelRect, { fontSizes }: JobLayout): numb
 export const boxPadding = (box: PixelRect, { zoom }: JobLayout) => Math.min(10 * zoom, Math.max(6, box.width * 0.04))
 
 /** Returns how many lines fit under the title of a box, and the line height to use if `wanted` lines are needed. */
-export function measureTextLinesInBox(
-  box: PixelRect,
-  layout: JobLayout,
-  wanted: number,
-): { maxLines: number; lineHeight: number } {
+export function measureTextLinesInBox(box: PixelRect, layout: JobLayout, wanted: number) {
   const { mono } = layout.fontSizes
   const space = box.y + box.height - boxTitleBaseline(box, layout) - mono * 0.42
   const most = Math.max(0, Math.floor(space / (mono * JOB_TEXT_LINE_HEIGHT.low) + 0.05))

@@ -55,9 +55,18 @@ export function WordCountResults({ counted, mode, word, picker, onShow }: WordCo
   const { split, hit } =
     selection !== undefined && selection.of === chosen ? selection : { split: busiestSplit, hit: 0 }
   const select = (place: { split: number; hit: number }) => chosen && setSelection({ of: chosen, ...place })
+  const occurrence = chosen && { word: chosen, found, split, hit, onHit: (to: number) => select({ split, hit: to }) }
   const { job } = text
   const reducer = chosen === undefined ? 0 : reducerForKey(encodeUtf8(chosen.word), job.partitioner, job.reducers)
   const size = text.source.size
+  const downloadCsv = () => {
+    const counts = rows.map(({ word, count }) => [word, count])
+    downloadFile(
+      `${text.name.replace(/\.\w+$/, '')}-words.csv`,
+      'text/csv',
+      formatSpreadsheetCsv(['word', 'count'], counts),
+    )
+  }
   return (
     <div className={styles.page} data-counted={words.length} data-projected>
       <section className={styles.main}>
@@ -104,52 +113,32 @@ export function WordCountResults({ counted, mode, word, picker, onShow }: WordCo
               onChange={(to) => onShow({ mode: to, word: chosen?.word })}
             />
           </div>
-          <Button
-            onClick={() =>
-              downloadFile(
-                `${text.name.replace(/\.\w+$/, '')}-words.csv`,
-                'text/csv',
-                formatSpreadsheetCsv(
-                  ['word', 'count'],
-                  rows.map(({ word, count }) => [word, count]),
-                ),
-              )
-            }
-          >
+          <Button onClick={downloadCsv}>
             <Download size={16} aria-hidden="true" />
             CSV
           </Button>
         </div>
         <WordCountList words={rows} all={words} chosen={chosen} onChoose={(to) => onShow({ mode, word: to })} />
       </section>
-      {chosen && (
+      {chosen && occurrence && (
         <>
           <aside className={styles.sidebar} aria-label={`Details of “${chosen.word}”`} data-aside>
             <WordDetailsPane
-              word={chosen}
+              selection={occurrence}
               mode={mode}
               words={counted.words}
               total={total}
-              found={found}
               share={share}
-              split={split}
-              hit={hit}
-              onHit={(to) => select({ split, hit: to })}
               onStep={(lines) => simulateWordCount(`Lines with “${chosen.word}”`, lines.join('\n'), mode)}
             />
           </aside>
           <section className={styles.strip} aria-label="Input splits">
             <WordOccurrencesBySplitChart
-              word={chosen.word}
-              count={chosen.count}
+              selection={occurrence}
               reducer={reducer}
               splits={text.splits}
-              found={found}
               size={size}
-              split={split}
-              hit={hit}
               onSplit={(to) => select({ split: to, hit: 0 })}
-              onHit={(to) => select({ split, hit: to })}
             />
           </section>
         </>

@@ -1,5 +1,6 @@
 import { CircleCheck, CircleDashed, CircleX } from 'lucide-react'
 import { useMemo } from 'react'
+import { formatCountWithSeparators } from '../../../../engine/text/plural.ts'
 import { splitIntoNormalizedWords } from '../../../../protocols/mapreduce/data/normalizeWords.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import type { WordOccurrence, WordSearchResult } from './counting/wordSearch.ts'
@@ -16,36 +17,33 @@ const MAX_NAMED_SPELLINGS = MAX_LISTED_SPELLINGS - 3
 /** The number of characters that fit before the word in a line. */
 const MAX_CHARS_BEFORE = 17
 
-/** Shows the details of a word: its spellings, the lines that contain it, and checks of the counts. */
-export function WordDetailsPane({
-  word,
-  mode,
-  words,
-  total,
-  found,
-  share,
-  split,
-  hit,
-  onHit,
-  onStep,
-}: {
+/** The selected word, and the selected line among its occurrences. */
+export interface WordOccurrenceSelection {
   word: RankedWord
-  mode: WordMatchingMode
-  /** All words of the text. */
-  words: WordCountTables
-  /** The sum of all counts. */
-  total: number
   /** The result of searching the text. Undefined while the search runs. */
   found: WordSearchResult | undefined
-  /** The progress of the search, from 0 to 1. */
-  share: number
   /** The split whose lines are shown. */
   split: number
   /** The index of the selected line. */
   hit: number
   onHit(hit: number): void
+}
+
+interface WordDetailsPaneProps {
+  selection: WordOccurrenceSelection
+  mode: WordMatchingMode
+  /** All words of the text. */
+  words: WordCountTables
+  /** The sum of all counts. */
+  total: number
+  /** The progress of the search, from 0 to 1. */
+  share: number
   onStep(lines: readonly string[]): void
-}) {
+}
+
+/** Shows the details of a word: its spellings, the lines that contain it, and checks of the counts. */
+export function WordDetailsPane({ selection, mode, words, total, share, onStep }: WordDetailsPaneProps) {
+  const { word, found, split, hit, onHit } = selection
   const { count = 0, hits = [] } = found?.splits[split] ?? {}
   return (
     <>
@@ -57,13 +55,13 @@ export function WordDetailsPane({
           Rank {word.rank.toLocaleString('en')} of {words[mode].length.toLocaleString('en')}
         </p>
       </header>
-      <Spellings word={word} mode={mode} words={words} />
+      <Spellings selection={selection} mode={mode} words={words} />
       <section className={styles.lines}>
         <header>
           <h3>
             {found === undefined
               ? 'Lines with this word'
-              : `${count.toLocaleString('en')} ${count === 1 ? 'time' : 'times'} in split ${split}`}
+              : `${formatCountWithSeparators(count, 'time')} in split ${split}`}
           </h3>
           {hits.length > 0 && (
             <Button onClick={() => onStep([...new Set(hits.map(({ text }) => text))])}>Step through</Button>
@@ -95,11 +93,8 @@ export function WordDetailsPane({
 }
 
 /** Lists the spellings that are counted as this word, or that would be if case and punctuation were ignored. */
-function Spellings({
-  word: { word, count },
-  mode,
-  words,
-}: Pick<Parameters<typeof WordDetailsPane>[0], 'word' | 'mode' | 'words'>) {
+function Spellings({ selection, mode, words }: Pick<WordDetailsPaneProps, 'selection' | 'mode' | 'words'>) {
+  const { word, count } = selection.word
   const { forms, all } = useMemo(() => {
     const [plain, ...more] = splitIntoNormalizedWords(word)
     const counted =

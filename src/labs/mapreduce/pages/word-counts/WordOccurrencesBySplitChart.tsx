@@ -1,9 +1,11 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { useRef } from 'react'
+import { formatCount } from '../../../../engine/text/plural.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import type { WordCountInputSplit } from './counting/openText.ts'
-import { bytesPerTickMark, type WordSearchResult } from './counting/wordSearch.ts'
+import { bytesPerTickMark } from './counting/wordSearch.ts'
+import type { WordOccurrenceSelection } from './WordDetailsPane.tsx'
 import styles from './WordOccurrencesBySplitChart.module.css'
 
 const [HEIGHT, CORNER, GAP, LEAST] = [48, 10, 4, 40]
@@ -12,32 +14,20 @@ const [HEIGHT, CORNER, GAP, LEAST] = [48, 10, 4, 40]
 const COMPACT = new Intl.NumberFormat('en', { notation: 'compact' })
 const formatShortCount = (count: number) => (count < 100_000 ? count.toLocaleString('en') : COMPACT.format(count))
 
-/** Draws the splits of the text with a tick mark for each occurrence of the word, and each map task's count. */
-export function WordOccurrencesBySplitChart({
-  word,
-  count,
-  reducer,
-  splits,
-  found,
-  size,
-  split,
-  hit,
-  onSplit,
-  onHit,
-}: {
-  word: string
-  count: number
+interface SplitChartProps {
+  selection: WordOccurrenceSelection
   /** The reducer that sums the counts of this word. */
   reducer: number
   splits: readonly WordCountInputSplit[]
-  found: WordSearchResult | undefined
   /** The size of the text in bytes. */
   size: number
-  split: number
-  hit: number
   onSplit(split: number): void
-  onHit(hit: number): void
-}) {
+}
+
+/** Draws the splits of the text with a tick mark for each occurrence of the word, and each map task's count. */
+export function WordOccurrencesBySplitChart({ selection, reducer, splits, size, onSplit }: SplitChartProps) {
+  const { found, split, hit, onHit } = selection
+  const { word, count } = selection.word
   const row = useRef<HTMLDivElement>(null)
   const availableWidth = useElementSize(row)?.width ?? 0
   const width = Math.max(LEAST, (availableWidth - 2) / splits.length - GAP)
@@ -78,7 +68,7 @@ export function WordOccurrencesBySplitChart({
                 type="button"
                 className={styles.map}
                 aria-pressed={i === split}
-                aria-label={`Split ${i}: ${has === undefined ? 'not counted yet' : `${has.count} ${has.count === 1 ? 'occurrence' : 'occurrences'}`}`}
+                aria-label={`Split ${i}: ${has === undefined ? 'not counted yet' : formatCount(has.count, 'occurrence')}`}
                 data-empty={has?.count === 0 || undefined}
                 onClick={() => onSplit(i)}
               >
