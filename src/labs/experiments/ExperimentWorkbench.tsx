@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
-import type { Experiment, ParameterValue } from '../../experiments/experiment.ts'
+import type { Experiment, ParameterValues } from '../../experiments/experiment.ts'
 import { defaultParameterValues, validateCliParameters } from '../../experiments/parameterValues.ts'
 import { useNotices } from '../../store/notices.ts'
 import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
@@ -23,7 +23,7 @@ const NARROW_QUERY = '(max-width: 899px)'
 interface Setup {
   readonly rest: string
   readonly experiment: Experiment
-  readonly drafts: Readonly<Record<string, ParameterValue>>
+  readonly drafts: ParameterValues
 }
 
 /** Shows the list of experiments and the parameter form beside the results of the selected experiment. */
@@ -148,7 +148,7 @@ function useSetup(experiments: readonly Experiment[], rest: string, keep: (rest:
     return () => clearTimeout(timer)
   }, [experiment, drafts, rest, keep, current, experiments])
 
-  const change = (chosen: Experiment, next: Setup['drafts']) => {
+  const change = (chosen: Experiment, next: ParameterValues) => {
     // Dismiss notices about the previous values, because they no longer apply.
     useNotices.getState().clearPageNotices()
     setSetup({ rest, experiment: chosen, drafts: next })

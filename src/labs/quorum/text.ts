@@ -31,11 +31,22 @@ export function formatPutStatus(status: QuorumOperationStatus): string {
 
 /** Returns the value that a get returned, or else its status. */
 export function formatGetResult(status: QuorumOperationStatus, copy: ReplicaValue | null | undefined): string {
-  if (status === 'ok') return formatReplicaValue(copy)
-  return status === 'pending' ? 'waiting' : status
+  return status === 'ok' ? formatReplicaValue(copy) : formatPutStatus(status)
 }
 
 /** Formats a version for the inspector: its vector clock, or its timestamp in milliseconds of virtual time. */
 export function formatVersion({ clock, timestamp_us, writer }: WriteVersion): string {
   return clock === undefined ? `written at ${timestamp_us / 1000} ms by ${writer}` : formatVectorClock(clock)
+}
+
+/** Further names are shown only as a count. */
+const MAX_LISTED_NAMES = 3
+
+/** "N1", "N1 and N2", "N1, N2 and N3", "N1, N2, N3 and 2 more". */
+export function formatReplicaNames(all: readonly string[]): string {
+  const names =
+    all.length > MAX_LISTED_NAMES + 1
+      ? [...all.slice(0, MAX_LISTED_NAMES), `${all.length - MAX_LISTED_NAMES} more`]
+      : all
+  return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
 }

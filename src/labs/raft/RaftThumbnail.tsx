@@ -13,20 +13,20 @@ const HEIGHT = 230
 export default {
   lab: 'raft',
   Drawing({ frame, config, width, height }) {
-    const picture = buildRaftViewModel(frame, config)
+    const model = buildRaftViewModel(frame, config)
     const zoom = height / HEIGHT
-    const entries = Math.max(...picture.servers.map(({ log }) => log.length))
+    const entries = Math.max(...model.servers.map(({ log }) => log.length))
     // A thumbnail has no text, so the logs also use the 70 px that their row headers would need.
-    const plan = layOutRaftStage(picture.config, { entries, term: 1 }, width / zoom + 70, HEIGHT)
+    const layout = layOutRaftStage(model.config, { entries, term: 1 }, width / zoom + 70, HEIGHT)
     return (
       <g transform={`scale(${zoom})`}>
         <SvgGroupWithHiddenText>
           <g transform="translate(-70 0)">
-            <RaftLogs picture={picture} plan={plan} />
+            <RaftLogs model={model} layout={layout} />
           </g>
-          <RaftNodes picture={{ ...picture, config: { ...picture.config, clients: [] } }} plan={plan} />
+          <RaftNodes model={{ ...model, config: { ...model.config, clients: [] } }} layout={layout} />
         </SvgGroupWithHiddenText>
-        <ThumbnailMessages messages={layOutRaftMessages(picture, plan, false)} />
+        <ThumbnailMessages messages={layOutRaftMessages(model, layout, false)} />
       </g>
     )
   },

@@ -22,10 +22,10 @@ import styles from './ExperimentParameterForm.module.css'
 
 interface ExperimentParameterFormProps {
   experiment: Experiment
-  drafts: Readonly<Record<string, ParameterValue>>
+  drafts: ParameterValues
   /** Whether an experiment is running, so that no other can be started. */
   busy: boolean
-  onChange(drafts: Readonly<Record<string, ParameterValue>>): void
+  onChange(drafts: ParameterValues): void
   /** @param sweep the index of the sweep, or undefined for a single run. */
   onRun(sweep?: number): void
 }
@@ -107,7 +107,7 @@ function describeSweep(parameter: string, count: number, fixed: ParameterValues 
 }
 
 /** Whether the parameter has no effect with the current values of the other parameters. */
-function isIdle(parameter: ExperimentParameter, drafts: Readonly<Record<string, ParameterValue>>): boolean {
+function isIdle(parameter: ExperimentParameter, drafts: ParameterValues): boolean {
   if (parameter.kind !== 'number' || parameter.only === undefined) return false
   return drafts[parameter.only.parameter] !== parameter.only.value
 }

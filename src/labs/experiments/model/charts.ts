@@ -54,13 +54,8 @@ function chartOfSweep(
       points: curve.points.filter(([, y]) => !(sweep.cutOff && y >= sweep.cutOff.at)),
     }))
   const earlier = compared.map((entry) => ({ entry, series: measured(entry) }))
-  return assembleChart(
-    { ...sweep, x },
-    measured(shown),
-    [...sweep.reference, ...cutOffLine(sweep, shown)],
-    earlier,
-    'line',
-  )
+  const references = [...sweep.reference, ...cutOffLine(sweep, shown)]
+  return assembleChart({ ...sweep, x }, measured(shown), references, earlier, 'line')
 }
 
 /**
@@ -107,19 +102,11 @@ function assembleChart(
     }),
   )
   const before = earlier.flatMap(({ entry, series: old }) =>
-    old.map(labeled).map(
-      ({ name, points }, i): ChartCurve => ({
-        name: uniqueName(
-          old.length === 1 ? formatExperimentRunTitle(entry) : `${name}, ${formatExperimentRunTitle(entry)}`,
-          names,
-        ),
-        points,
-        shape: 'line',
-        tone: toneOf(i),
-        mark: i,
-        pale: true,
-      }),
-    ),
+    old.map(labeled).map(({ name, points }, i): ChartCurve => {
+      const run = formatExperimentRunTitle(entry)
+      const label = old.length === 1 ? run : `${name}, ${run}`
+      return { name: uniqueName(label, names), points, shape: 'line', tone: toneOf(i), mark: i, pale: true }
+    }),
   )
   return { title, x, y, curves: [...measured, ...published, ...before] }
 }

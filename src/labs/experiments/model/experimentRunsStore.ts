@@ -1,3 +1,4 @@
+import { max } from 'd3-array'
 import { create } from 'zustand'
 import { toCanonicalJson } from '../../../engine/text/canonical.ts'
 import type { Experiment, ExperimentResult, ParameterValues } from '../../../experiments/experiment.ts'
@@ -77,20 +78,9 @@ export const useExperimentRuns = create<ExperimentRunsState>()((set, get) => {
     const points = definition === undefined ? [values] : parameterValuesOfSweep(definition, values)
     const { name } = experiment
     const before = findShownRunEntry(get(), name)
-    let entry: ExperimentRunEntry = {
-      number:
-        1 +
-        Math.max(
-          0,
-          ...get()
-            .entries.filter((entry) => entry.experiment === name)
-            .map((entry) => entry.number),
-        ),
-      experiment: name,
-      values,
-      sweep,
-      results: [],
-    }
+    const earlier = get().entries.filter((entry) => entry.experiment === name)
+    const number = 1 + (max(earlier, (entry) => entry.number) ?? 0)
+    let entry: ExperimentRunEntry = { number, experiment: name, values, sweep, results: [] }
     const work = {
       entry,
       title: definition?.title ?? experiment.title,
@@ -111,23 +101,16 @@ export const useExperimentRuns = create<ExperimentRunsState>()((set, get) => {
         case 'result': {
           const isFirst = entry.results.length === 0
           entry = { ...entry, results: [...entry.results, report.result] }
-          set({
+          const key = experimentRunKey(entry)
+          // Keep the previously shown run for comparison if it is of the same kind and has different values.
+          const isComparable =
+            before !== undefined && before.sweep === sweep && toCanonicalJson(before.values) !== toCanonicalJson(values)
+          return set({
             work: { ...current, entry },
-            entries: dropOldestEntries([
-              ...entries.filter((candidate) => experimentRunKey(candidate) !== experimentRunKey(entry)),
-              entry,
-            ]),
-            shown: isFirst ? { ...shown, [name]: entry.number } : shown,
-            // Keep the previously shown run for comparison if it is of the same kind and has different values.
-            compared:
-              isFirst &&
-              before !== undefined &&
-              before.sweep === sweep &&
-              toCanonicalJson(before.values) !== toCanonicalJson(values)
-                ? [...compared, experimentRunKey(before)]
-                : compared,
+            entries: dropOldestEntries([...entries.filter((other) => experimentRunKey(other) !== key), entry]),
+            shown: isFirst ? { ...shown, [name]: number } : shown,
+            compared: isFirst && isComparable ? [...compared, experimentRunKey(before)] : compared,
           })
-          return
         }
         case 'done':
           return set({ work: { ...current, state: 'done', share: 1, endedAt_ms } })
@@ -159,13 +142,10 @@ export const useExperimentRuns = create<ExperimentRunsState>()((set, get) => {
       set({ work: { ...work, state: 'cancelled', endedAt_ms: performance.now() } })
     },
     show: ({ experiment, number }) => set(({ shown }) => ({ shown: { ...shown, [experiment]: number } })),
-    compare: (entry, on) =>
-      set(({ compared }) => ({
-        compared: [
-          ...compared.filter((key) => key !== experimentRunKey(entry)),
-          ...(on ? [experimentRunKey(entry)] : []),
-        ],
-      })),
+    compare: (entry, on) => {
+      const others = get().compared.filter((key) => key !== experimentRunKey(entry))
+      set({ compared: on ? [...others, experimentRunKey(entry)] : others })
+    },
     clear: (experiment) => {
       if (get().work?.entry.experiment === experiment) get().cancel()
       set(({ entries, compared, shown, work }) => ({

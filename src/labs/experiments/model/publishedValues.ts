@@ -28,15 +28,7 @@ export function findPublishedValues(
   const given = (experiment.published ?? [])
     .filter((item) => item.figure === figure)
     .filter(({ when }) => Object.entries(when).every(([name, value]) => values[name] === value))
-    .map(
-      ({ value, source, note }): PublishedValueToCompare => ({
-        value,
-        name: source,
-        source,
-        differingParameters: [],
-        note,
-      }),
-    )
+    .map(({ value, source, note }) => ({ value, name: source, source, differingParameters: [], note }))
   const swept = (experiment.sweeps ?? []).flatMap((sweep) => {
     const own = sweep.figures.find((candidate) => candidate.figure === figure)
     if (own === undefined) return []

@@ -1,9 +1,4 @@
-import type {
-  Experiment,
-  ParameterValidationError,
-  ParameterValue,
-  ParameterValues,
-} from '../../../experiments/experiment.ts'
+import type { Experiment, ParameterValues } from '../../../experiments/experiment.ts'
 import { defaultParameterValues, validateParameters } from '../../../experiments/parameterValues.ts'
 import { formatParameterErrorLine } from './text.ts'
 
@@ -43,8 +38,9 @@ export function parseExperimentUrl(urlState: string, experiments: readonly Exper
     const wrong = slug === '' ? undefined : { title: `There is no experiment named ${slug.slice(0, 60)}`, lines }
     return { experiment, values: defaultParameterValues(experiment), error: wrong }
   }
-  const given: Record<string, ParameterValue> = Object.fromEntries(new URLSearchParams(query))
-  const errors = validationErrors(experiment, given)
+  const given = Object.fromEntries(new URLSearchParams(query))
+  const asGiven = validateParameters(experiment, given)
+  const errors = 'faults' in asGiven ? asGiven.faults : []
   const bad = new Set(errors.map(({ path }) => path))
   const good = Object.fromEntries(Object.entries(given).filter(([name]) => !bad.has(name)))
   const checked = validateParameters(experiment, good)
@@ -57,21 +53,10 @@ export function parseExperimentUrl(urlState: string, experiments: readonly Exper
   }
 }
 
-function validationErrors(
-  experiment: Experiment,
-  given: Readonly<Record<string, ParameterValue>>,
-): readonly ParameterValidationError[] {
-  const checked = validateParameters(experiment, given)
-  return 'faults' in checked ? checked.faults : []
-}
-
 /**
  * Whether all values equal the experiment's defaults. Values are compared as text, because typed values are strings.
  */
-export function hasDefaultParameters(
-  { parameters }: Experiment,
-  drafts: Readonly<Record<string, ParameterValue>>,
-): boolean {
+export function hasDefaultParameters({ parameters }: Experiment, drafts: ParameterValues): boolean {
   return parameters.every((parameter) => String(drafts[parameter.name]) === String(parameter.default))
 }
 

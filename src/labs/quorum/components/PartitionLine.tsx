@@ -7,16 +7,11 @@ export function QuorumPartitionLine({ cut, size, zoom }: { cut: PartitionLineSha
   return (
     <g data-cut={`${cut.left}, ${cut.right}`}>
       <path className={styles.line} d={cut.path} strokeWidth={2 * zoom} />
-      {(
-        [
-          [cut.left, -1],
-          [cut.right, 1],
-        ] as const
-      ).map(([name, toward]) => (
+      {[cut.left, cut.right].map((name, i) => (
         <text
           key={name}
-          className={`${styles.side} ${toward < 0 ? styles.before : ''}`}
-          x={x + toward * 14 * zoom}
+          className={`${styles.side} ${i === 0 ? styles.before : ''}`}
+          x={x + (i === 0 ? -14 : 14) * zoom}
           y={y}
           fontSize={size}
           dy="0.34em"

@@ -11,9 +11,8 @@ import {
 import { useView } from '../../../store/view.ts'
 import type { QuorumClientShape } from '../layout/clientShapes.ts'
 import type { PastMessageShape } from '../layout/pastMessages.ts'
-import type { LabeledQuorumOutline, QuorumOverlapShape } from '../layout/quorumSetShapes.ts'
 import type { QuorumShapes } from '../layout/quorumShapes.ts'
-import { OUTCOME_BADGE_SYMBOLS, OUTCOME_BADGE_TEXTS, type OutcomeBadgeKind } from '../model/outcomeBadge.ts'
+import { OUTCOME_BADGE_SYMBOLS, type OutcomeBadgeKind } from '../model/outcomeBadge.ts'
 import { QuorumPartitionLine } from './PartitionLine.tsx'
 import styles from './QuorumFigure.module.css'
 import { QuorumReplica } from './QuorumReplica.tsx'
@@ -34,8 +33,16 @@ export const QuorumFigure = memo(function QuorumFigure({
   return (
     <>
       <g>
-        {marks.overlaps.map((overlap) => (
-          <Overlap key={overlap.left} overlap={overlap} zoom={zoom} />
+        {marks.overlaps.map(({ left, right, top, bottom }) => (
+          <rect
+            key={left}
+            className={styles.overlap}
+            x={left}
+            y={top}
+            width={right - left}
+            height={bottom - top}
+            rx={14 * zoom}
+          />
         ))}
         {marks.sets.map((set) => (
           <path key={set.kind} className={styles[set.kind]} d={set.path} strokeWidth={2.25 * zoom} />
@@ -51,8 +58,10 @@ export const QuorumFigure = memo(function QuorumFigure({
           <PastMessageArrow key={arrow.name} way={arrow} zoom={zoom} />
         ))}
       </g>
-      {marks.sets.map((set) => (
-        <QuorumLabel key={set.kind} set={set} size={small} zoom={zoom} />
+      {marks.sets.map(({ kind, label, labelAt: { x, y } }) => (
+        <text key={kind} className={styles.setLabel} x={x} y={y} fontSize={small} strokeWidth={10 * zoom} dy="0.34em">
+          {label}
+        </text>
       ))}
       {hasGrips && <ReadQuorumDragHandles marks={marks} />}
       <g>
@@ -85,34 +94,6 @@ export const QuorumFigure = memo(function QuorumFigure({
     </>
   )
 })
-
-function Overlap({ overlap, zoom }: { overlap: QuorumOverlapShape; zoom: number }) {
-  return (
-    <rect
-      className={styles.overlap}
-      x={overlap.left}
-      y={overlap.top}
-      width={overlap.right - overlap.left}
-      height={overlap.bottom - overlap.top}
-      rx={14 * zoom}
-    />
-  )
-}
-
-function QuorumLabel({ set, size, zoom }: { set: LabeledQuorumOutline; size: number; zoom: number }) {
-  return (
-    <text
-      className={styles.setLabel}
-      x={set.labelAt.x}
-      y={set.labelAt.y}
-      fontSize={size}
-      strokeWidth={10 * zoom}
-      dy="0.34em"
-    >
-      {set.label}
-    </text>
-  )
-}
 
 function PastMessageArrow({ way, zoom }: { way: PastMessageShape; zoom: number }) {
   const marked = useView((view) => view.markedMessages.has(way.message)) || undefined
@@ -186,7 +167,7 @@ function ClientBox({ box, zoom }: { box: QuorumClientShape; zoom: number }) {
 /** Draws the outcome of a client's request at the outer edge of its box. */
 function OutcomeBadge({ label, box, zoom }: { label: OutcomeBadgeKind; box: QuorumClientShape; zoom: number }) {
   const size = Math.max(13, 13 * zoom)
-  const text = `${OUTCOME_BADGE_SYMBOLS[label]} ${OUTCOME_BADGE_TEXTS[label]}`
+  const text = `${OUTCOME_BADGE_SYMBOLS[label]} ${label}`
   const width = estimateTextWidth(text, size) + 14 * zoom
   const height = size * 1.5
   const y = (box.outside === 'above' ? -1 : 1) * (box.height / 2 + 4 * zoom)

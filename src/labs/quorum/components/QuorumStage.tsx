@@ -80,56 +80,28 @@ function Stage({ opened }: { opened: LoadedRun }) {
     () => merkleComparisonAt(frame, selected as QuorumNodeName | undefined, createStoredByBothPredicate(config)),
     [frame, config, selected],
   )
-  const trees = useMemo(
-    () =>
-      comparison && size && !presenterLayout
-        ? positionMerkleTrees(comparison, size, size.height - figureHeight(size, zoom, presenting, asTabs), {
-            zoom,
-            presenting,
-            asTabs,
-          })
-        : undefined,
-    [comparison, size, zoom, presenting, asTabs, presenterLayout],
-  )
+  const trees = useMemo(() => {
+    if (!comparison || !size || presenterLayout) return undefined
+    const footerHeight = size.height - figureHeight(size, zoom, presenting, asTabs)
+    return positionMerkleTrees(comparison, size, footerHeight, { zoom, presenting, asTabs })
+  }, [comparison, size, zoom, presenting, asTabs, presenterLayout])
   const hasTrees = trees !== undefined || (presenterLayout?.trees === true && comparison !== undefined)
+  const { width, height } = presenterLayout?.figure ?? {
+    width: size?.width,
+    height: drawnHeight - (trees?.over ?? strip),
+  }
+  const layout = useMemo(
+    () => (width === undefined ? undefined : layOutQuorumStage(participants, width, height, zoom, presenting)),
+    [participants, width, height, zoom, presenting],
+  )
   const shapes = useMemo(() => {
-    if (!size) return undefined
-    const { width, height } = presenterLayout?.figure ?? {
-      width: size.width,
-      height: drawnHeight - (trees ? trees.over : strip),
-    }
-    const layout = layOutQuorumStage(participants, width, height, zoom, presenting)
+    if (layout === undefined) return undefined
     const { read, scheme } = config
-    const scene = {
-      frame,
-      focus,
-      shown,
-      cast: participants,
-      layout,
-      selected: chosen,
-      read,
-      scheme,
-      labelled: hasPartition,
-    }
-    return layOutQuorumShapes(scene, hasTrees ? { ...layers, sets: false, ways: false } : layers)
-  }, [
-    frame,
-    focus,
-    shown,
-    participants,
-    size,
-    zoom,
-    presenting,
-    drawnHeight,
-    chosen,
-    layers,
-    trees,
-    hasTrees,
-    presenterLayout,
-    strip,
-    config,
-    hasPartition,
-  ])
+    return layOutQuorumShapes(
+      { frame, focus, shown, cast: participants, layout, selected: chosen, read, scheme, labelled: hasPartition },
+      hasTrees ? { ...layers, sets: false, ways: false } : layers,
+    )
+  }, [frame, focus, shown, participants, layout, chosen, layers, hasTrees, config, hasPartition])
 
   const ids = frame.addresses
   const hasCorner = !participants.isPartitioned && shapes && size && isCornerFree(shapes.layout, size, shown.key)
@@ -176,16 +148,7 @@ function Stage({ opened }: { opened: LoadedRun }) {
       getDragBehavior={(thing) => ('grip' in thing ? drag : undefined)}
       staticLayer={shapes && <QuorumFigure marks={shapes} zoom={zoom} hasGrips={drag !== undefined && !isEmbedded} />}
       messages={shapes?.messages}
-      tableView={
-        <QuorumTable
-          frame={frame}
-          shown={shown}
-          replicas={config.nodes}
-          placed={placed}
-          scheme={config.scheme}
-          comparison={comparison}
-        />
-      }
+      tableView={<QuorumTable frame={frame} shown={shown} config={config} placed={placed} comparison={comparison} />}
       actions={<QuorumActionBar />}
     >
       {presenterLayout && size ? (

@@ -29,21 +29,20 @@ const hintsOf = (state: unknown) => (state as Partial<QuorumReplicaState> | unde
 interface QuorumTableProps {
   frame: Frame<unknown>
   shown: DisplayedOperations
-  replicas: readonly QuorumNodeName[]
+  config: QuorumConfig
   /** The replicas of the key. Undefined if there is no key yet. */
   placed: readonly QuorumNodeName[] | undefined
-  scheme: QuorumConfig['scheme']
   comparison: MerkleComparisonView | undefined
 }
 
 /** The table view of the figure: each replica's value for the key, and the clients' operations. */
-export function QuorumTable({ frame, shown, replicas, placed, scheme, comparison }: QuorumTableProps) {
+export function QuorumTable({ frame, shown, config, placed, comparison }: QuorumTableProps) {
   const { key, put, get } = shown
   const latest = latestVersionsOfKey(frame, key)
   const missed = findPutMissedByGet(frame, get)
   const sides = getLabeledPartitionSides(frame)
-  const notes = replicaCaptionsForScheme(frame, scheme, placed ?? [], key)
-  const hasHints = replicas.some((name) => hintsOf(frame.state(name)).length > 0)
+  const notes = replicaCaptionsForScheme(frame, config.scheme, placed ?? [], key)
+  const hasHints = config.nodes.some((name) => hintsOf(frame.state(name)).length > 0)
   const [inWrite, inRead] = [writeQuorumOf(put), readQuorumOf(get)]
   const putRow = put && [
     put.client,
@@ -74,7 +73,7 @@ export function QuorumTable({ frame, shown, replicas, placed, scheme, comparison
           sides.length > 0 && 'Partition side',
           notes.size > 0 && 'Order of writes',
         ]}
-        rows={replicas.map((name) => {
+        rows={config.nodes.map((name) => {
           const state = frame.state(name) as QuorumNodeState | undefined
           const isOther = placed !== undefined && !placed.includes(name)
           const copy = state?.role === 'replica' && key !== undefined ? state.copies[key] : undefined

@@ -29,13 +29,12 @@ export function QuorumRepliesTable({ frame, shown, replicas = [] }: QuorumReplie
   return put === undefined ? null : <PutReplies frame={frame} put={put} replicas={replicas} />
 }
 
-interface GetRepliesProps {
+interface OperationRepliesProps {
   frame: Frame<unknown>
-  get: DisplayedGet
   replicas: readonly QuorumNodeName[]
 }
 
-function GetReplies({ frame, get, replicas }: GetRepliesProps) {
+function GetReplies({ frame, get, replicas }: OperationRepliesProps & { get: DisplayedGet }) {
   const copies = get.answers.map(({ copy }) => copy)
   const best = formatReplicaValue(mergeNewestVersions(copies))
   const before = formatReplicaValue(mergeNewestVersions(copies.slice(0, -1)))
@@ -66,13 +65,7 @@ function GetReplies({ frame, get, replicas }: GetRepliesProps) {
   )
 }
 
-interface PutRepliesProps {
-  frame: Frame<unknown>
-  put: DisplayedPut
-  replicas: readonly QuorumNodeName[]
-}
-
-function PutReplies({ frame, put, replicas }: PutRepliesProps) {
+function PutReplies({ frame, put, replicas }: OperationRepliesProps & { put: DisplayedPut }) {
   const replies = [
     ...put.acks.map((from) => ({ from, text: '✓' })),
     ...put.refused.map((from) => ({ from, text: 'refused' })),

@@ -1,11 +1,16 @@
-import { type KeyboardEvent, useEffect, useRef } from 'react'
+import { type KeyboardEvent, useCallback, useEffect, useRef } from 'react'
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
+import { measureTextWidth } from '../../../ui/dom/measureText.ts'
+import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { useFontsLoaded } from '../../../ui/hooks/useFontsLoaded.ts'
 import styles from './HistoryFigure.module.css'
 import { HISTORY_ROW_DIMENSIONS, type HistoryOperationShape, type KeyHistoryShapes } from './historyShapes.ts'
 
 /** The minimum distance between the cursor and the edges of the visible area when the figure scrolls, in pixels. */
 const SCROLL_MARGIN = 60
+/** The distance from the top of a row to the middle of its bar. */
+const BAR_MIDDLE = HISTORY_ROW_DIMENSIONS.bar + HISTORY_ROW_DIMENSIONS.barHeight / 2
 
 /**
  * Draws a history as intervals, with one lane per client. The figure is one tab stop: the up and down keys move between
@@ -51,12 +56,7 @@ export function OperationHistoryFigure({
     <div className={styles.figure}>
       <svg className={styles.names} width={CLIENT_COLUMN_WIDTH} height={height} aria-hidden="true">
         {marks.lanes.map(({ name, y }) => (
-          <text
-            key={name}
-            className={styles.name}
-            x={CLIENT_COLUMN_WIDTH - 8}
-            y={y + HISTORY_ROW_DIMENSIONS.bar + HISTORY_ROW_DIMENSIONS.barHeight / 2}
-          >
+          <text key={name} className={styles.name} x={CLIENT_COLUMN_WIDTH - 8} y={y + BAR_MIDDLE}>
             {truncateLabel(name, 9)}
           </text>
         ))}
@@ -87,8 +87,8 @@ export function OperationHistoryFigure({
             ({ id, point, y }) =>
               point && (
                 <g key={id} className={styles.point} transform={`translate(${point.x.toFixed(1)} ${y})`}>
-                  <circle cy={HISTORY_ROW_DIMENSIONS.bar + HISTORY_ROW_DIMENSIONS.barHeight / 2} r={9} />
-                  <text y={HISTORY_ROW_DIMENSIONS.bar + HISTORY_ROW_DIMENSIONS.barHeight / 2}>{point.number}</text>
+                  <circle cy={BAR_MIDDLE} r={9} />
+                  <text y={BAR_MIDDLE}>{point.number}</text>
                 </g>
               ),
           )}
@@ -111,7 +111,19 @@ function scrollRowIntoView(figure: Element, y: number): void {
 }
 
 /** The width of the column of client names, in pixels. */
-export const CLIENT_COLUMN_WIDTH = 62
+const CLIENT_COLUMN_WIDTH = 62
+/** The font of the label above an interval, and the label's horizontal padding. */
+const FONT = '600 13px "JetBrains Mono"'
+const LABEL_PADDING = 10
+
+/** Measures the width that the intervals can use within the element `box`, and the width of their labels. */
+export function useHistoryFigureWidths() {
+  const box = useRef<HTMLDivElement>(null)
+  const available = Math.max(0, (useElementSize(box)?.width ?? 0) - CLIENT_COLUMN_WIDTH)
+  const fontsReady = useFontsLoaded()
+  const widthOf = useCallback((text: string) => measureTextWidth(text, FONT, fontsReady) + LABEL_PADDING, [fontsReady])
+  return { box, available, widthOf }
+}
 
 interface OperationBarProps {
   mark: HistoryOperationShape
@@ -122,9 +134,9 @@ interface OperationBarProps {
 }
 
 function OperationBar({ mark, isStop, isSelected, onSelect, onPoint }: OperationBarProps) {
-  const { id, x1, x2, labelX: wordsAt, y, status, label, title, tailTo, violates, isNow, point } = mark
+  const { id, x1, x2, labelX, y, status, label, title, tailTo, violates, isNow, point } = mark
   const description = violates ? `${title}, part of the linearizability violation` : title
-  const middle = y + HISTORY_ROW_DIMENSIONS.bar + HISTORY_ROW_DIMENSIONS.barHeight / 2
+  const barPath = status === 'pending' ? openBar : closedBar
   return (
     <g
       role="button"
@@ -150,20 +162,13 @@ function OperationBar({ mark, isStop, isSelected, onSelect, onPoint }: Operation
         width={Math.max(24, x2 - x1)}
         height={HISTORY_ROW_DIMENSIONS.height}
       />
-      <text className={styles.text} x={wordsAt + 1} y={y + HISTORY_ROW_DIMENSIONS.words}>
+      <text className={styles.text} x={labelX + 1} y={y + HISTORY_ROW_DIMENSIONS.words}>
         {label}
       </text>
       {tailTo !== undefined && tailTo > x2 && (
-        <path className={styles.tail} d={`M${x2.toFixed(1)} ${middle}H${tailTo.toFixed(1)}`} />
+        <path className={styles.tail} d={`M${x2.toFixed(1)} ${y + BAR_MIDDLE}H${tailTo.toFixed(1)}`} />
       )}
-      <path
-        className={styles.bar}
-        d={
-          status === 'pending'
-            ? openBar(x1, x2, y + HISTORY_ROW_DIMENSIONS.bar)
-            : closedBar(x1, x2, y + HISTORY_ROW_DIMENSIONS.bar)
-        }
-      />
+      <path className={styles.bar} d={barPath(x1, x2, y + HISTORY_ROW_DIMENSIONS.bar)} />
     </g>
   )
 }

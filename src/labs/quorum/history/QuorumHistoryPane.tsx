@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useState } from 'react'
+import { useEffect, useMemo, useState } from 'react'
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
@@ -6,13 +6,10 @@ import type { InvariantStatus } from '../../../scene/invariantStatus.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
-import { measureTextWidth } from '../../../ui/dom/measureText.ts'
-import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { useFontsLoaded } from '../../../ui/hooks/useFontsLoaded.ts'
 import { InvariantStatusIcon } from '../../../ui/invariants/InvariantStatusIcon.tsx'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
 import { messagesOfQuorumOperation } from '../model/operationMessages.ts'
-import { CLIENT_COLUMN_WIDTH, OperationHistoryFigure } from './HistoryFigure.tsx'
+import { OperationHistoryFigure, useHistoryFigureWidths } from './HistoryFigure.tsx'
 import {
   historyOperationsOfKey,
   keysUsedInRecording,
@@ -76,27 +73,18 @@ function listedKeys(keys: readonly string[], shown: string, isViolated: (key: st
   return keys.filter((one, i) => i < MAX_LISTED_KEYS || one === shown || isViolated(one))
 }
 
-/** The font of the label above an interval, and the label's horizontal padding. */
-const FONT = '600 13px "JetBrains Mono"'
-const LABEL_PADDING = 10
-
 function KeyHistoryView({ opened, historyKey: key }: { opened: LoadedRun; historyKey: string }) {
   const { recording, length, cursor, scenario } = opened
   const [selection, select] = useState<{ of: Scenario; id: OperationId }>()
   // An operation id stays valid across branches, but not across scenarios.
   const selected = selection?.of === scenario ? selection.id : undefined
   const point = useMessageHighlight(opened)
-  const box = useRef<HTMLDivElement>(null)
-  const available = Math.max(0, (useElementSize(box)?.width ?? 0) - CLIENT_COLUMN_WIDTH)
-  const fontsReady = useFontsLoaded()
+  const { box, available, widthOf } = useHistoryFigureWidths()
   const all = useMemo(() => (length < 0 ? [] : historyOperationsOfKey(recording, key)), [recording, length, key])
   const verdict = linearizabilityVerdictAt(recording, key, cursor)
   const fit = maxIntervalsInWidth(available)
   const drawn = useMemo(() => selectVisibleOperations(all, verdict, cursor, fit), [all, verdict, cursor, fit])
-  const layout = useMemo(
-    () => layOutKeyHistory(drawn, available, (text) => measureTextWidth(text, FONT, fontsReady) + LABEL_PADDING),
-    [drawn, available, fontsReady],
-  )
+  const layout = useMemo(() => layOutKeyHistory(drawn, available, widthOf), [drawn, available, widthOf])
   const shapes = buildKeyHistoryShapes(drawn, layout, verdict, cursor, (one, status) =>
     describeHistoryInterval(one, status, recording),
   )

@@ -1,3 +1,4 @@
+import { greatest, group, least } from 'd3-array'
 import type { OperationOnKey } from './historyOperations.ts'
 
 /** The fields needed to explain a violation. A put that did not return ok has an infinite `end`. */
@@ -45,14 +46,8 @@ export function findLinearizabilityConflict(
   operations: readonly ConflictingOperation[],
 ): LinearizabilityConflict | undefined {
   if (operations.some(({ verb }) => verb === 'cas')) return undefined
-  const values = new Map<string | null, ConflictingOperation[]>()
-  for (const one of operations) {
-    const others = values.get(one.value)
-    if (others === undefined) values.set(one.value, [one])
-    else others.push(one)
-  }
   const clusters: ValueCluster[] = []
-  for (const [value, members] of values) {
+  for (const [value, members] of group(operations, ({ value }) => value)) {
     const puts = members.filter(({ verb }) => verb === 'put')
     if (puts.length > 1) return undefined
     const cluster = clusterOf(members)
@@ -88,7 +83,7 @@ function clusterOf(members: readonly ConflictingOperation[]): ValueCluster {
     put: members.find(({ verb }) => verb === 'put'),
     gets: members.filter(({ verb }) => verb === 'get'),
     first: firstToReturn(members) as ConflictingOperation,
-    last: members.reduce((late, one) => (one.call > late.call ? one : late)),
+    last: greatest(members, ({ call }) => call) as ConflictingOperation,
   }
 }
 
@@ -99,9 +94,4 @@ function findReadWithoutWrite({ put, gets }: ValueCluster): LinearizabilityConfl
   return get.end < put.call ? { kind: 'early', get, put } : undefined
 }
 
-function firstToReturn(members: readonly ConflictingOperation[]): ConflictingOperation | undefined {
-  return members.reduce<ConflictingOperation | undefined>(
-    (first, one) => (first === undefined || one.end < first.end ? one : first),
-    undefined,
-  )
-}
+const firstToReturn = (members: readonly ConflictingOperation[]) => least(members, ({ end }) => end)

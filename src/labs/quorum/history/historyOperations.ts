@@ -1,4 +1,5 @@
-import type { Address, OperationId } from '../../../engine/kernel/role.ts'
+import { group } from 'd3-array'
+import type { OperationId } from '../../../engine/kernel/role.ts'
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { OperationRecord, Recording } from '../../../engine/record/recording.ts'
 import { didOperationSucceed, readResultAsSingleValue } from '../../../protocols/quorum/invariants/checkOperation.ts'
@@ -48,11 +49,8 @@ interface Index {
 const indices = new WeakMap<Recording<unknown>, Index>()
 
 function indexOf(recording: Recording<unknown>): Index['byKey'] {
-  let index = indices.get(recording)
-  if (index === undefined) {
-    index = { sorted: 0, byKey: new Map() }
-    indices.set(recording, index)
-  }
+  const index: Index = indices.get(recording) ?? { sorted: 0, byKey: new Map() }
+  indices.set(recording, index)
   const { operationRecords } = recording
   for (; index.sorted < operationRecords.length; index.sorted++) {
     const record = operationRecords[index.sorted] as OperationRecord
@@ -79,6 +77,7 @@ export function historyOperationsOfKey(recording: Recording<unknown>, key: strin
     const ok = didOperationSucceed(operation)
     const copy = (operation.result as Partial<QuorumGetResult> | undefined)?.copy
     const call = request.do === 'put' ? `put ${truncateLabel(request.value, MAX_VALUE_LENGTH)}` : 'get'
+    const answer = request.do === 'get' ? truncateLabel(formatReplicaValue(copy), MAX_VALUE_LENGTH) : undefined
     return {
       id: operation.id,
       client: operation.node as QuorumNodeName,
@@ -90,27 +89,16 @@ export function historyOperationsOfKey(recording: Recording<unknown>, key: strin
       end: returnedStep,
       ok,
       asked: call,
-      label: labelOf(
-        call,
-        operation,
-        ok,
-        request.do === 'get' ? truncateLabel(formatReplicaValue(copy), MAX_VALUE_LENGTH) : undefined,
-      ),
+      label: labelOf(call, operation, ok, answer),
     }
   })
 }
 
 /** Numbers the gets of each client that has more than one get. */
 function ordinalsOfGets(operations: readonly UserOperation[]): Map<OperationId, string> {
-  const gets = new Map<Address, OperationId[]>()
-  for (const { id, node, description } of operations) {
-    if ((description as QuorumRequest).do !== 'get') continue
-    const known = gets.get(node)
-    if (known === undefined) gets.set(node, [id])
-    else known.push(id)
-  }
-  const several = [...gets.values()].filter((ids) => ids.length > 1)
-  return new Map(several.flatMap((ids) => ids.map((id, i) => [id, formatOrdinal(i + 1)] as const)))
+  const gets = operations.filter(({ description }) => (description as QuorumRequest).do === 'get')
+  const several = [...group(gets, ({ node }) => node).values()].filter((own) => own.length > 1)
+  return new Map(several.flatMap((own) => own.map(({ id }, i) => [id, formatOrdinal(i + 1)] as const)))
 }
 
 function labelOf(call: string, operation: UserOperation, ok: boolean, answer: string | undefined): string {

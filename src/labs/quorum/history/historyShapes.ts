@@ -1,42 +1,14 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import { linearizationPoints } from '../../../engine/linearizability/linearizationPoints.ts'
-import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { type HistoryOperationStatus, type OperationOnKey, operationStatusAt } from './historyOperations.ts'
 import { type IntervalLayout, layOutIntervals } from './intervalLayout.ts'
 import type { KeyLinearizabilityVerdict } from './keyVerdict.ts'
 
 /** An operation in the history figure. */
-export interface HistoryOperationShape {
-  readonly id: OperationId
-  readonly client: QuorumNodeName
-  readonly label: string
-  /** The description for screen readers, including the step numbers. */
-  readonly title: string
-  readonly status: HistoryOperationStatus
-  readonly x1: number
-  readonly x2: number
-  /** The x coordinate at which the label starts. */
-  readonly labelX: number
-  readonly y: number
-  /**
-   * For a put with an unknown outcome: the x coordinate of the end of the line that shows when it may still take
-   * effect.
-   */
-  readonly tailTo: number | undefined
-  /** The linearization point, and the operation's position in the linearization. */
-  readonly point: { readonly x: number; readonly number: number } | undefined
-  /** Whether the operation is part of a linearizability violation. */
-  readonly violates: boolean
-  /** Whether the operation was called or returned in the last step. */
-  readonly isNow: boolean
-}
+export type HistoryOperationShape = KeyHistoryShapes['operations'][number]
 
-/** The shapes for the history of one key. */
-export interface KeyHistoryShapes extends Pick<IntervalLayout, 'width' | 'height' | 'lanes'> {
-  readonly operations: readonly HistoryOperationShape[]
-  /** The x coordinate of the cursor. */
-  readonly now: number
-}
+/** The shapes for the history of one key. `now` is the x coordinate of the cursor. */
+export type KeyHistoryShapes = ReturnType<typeof buildKeyHistoryShapes>
 
 /** The height of a row, and the vertical offsets of its label and its bar. */
 export const HISTORY_ROW_DIMENSIONS = { height: 38, words: 12, bar: 17, barHeight: 17 } as const
@@ -99,31 +71,38 @@ export function buildKeyHistoryShapes(
   verdict: KeyLinearizabilityVerdict,
   cursor: number,
   describe: (operation: OperationOnKey, status: HistoryOperationStatus) => string,
-): KeyHistoryShapes {
+) {
   const now = layout.x(cursor)
   const points = layOutLinearizationPoints(operations, layout, verdict)
   const violation = new Set(verdict.linearizable === false ? verdict.violation : [])
-  const marks = operations.flatMap((operation): HistoryOperationShape[] => {
+  const marks = operations.flatMap((operation) => {
     const mark = layout.marks.get(operation.id)
     if (mark === undefined) return []
     const status = operationStatusAt(operation, cursor)
-    return [
-      {
-        id: operation.id,
-        client: operation.client,
-        label: status === 'future' || status === 'pending' ? operation.asked : operation.label,
-        title: describe(operation, status),
-        status,
-        x1: mark.x1,
-        x2: status === 'pending' ? Math.max(mark.x1 + MIN_PENDING_WIDTH, Math.min(now, mark.x2)) : mark.x2,
-        labelX: mark.labelX,
-        y: mark.y,
-        tailTo: status === 'unknown' && operation.verb === 'put' ? now : undefined,
-        point: points.get(operation.id),
-        violates: violation.has(operation.id),
-        isNow: cursor > 0 && (operation.call === cursor || operation.end === cursor),
-      },
-    ]
+    return {
+      id: operation.id,
+      client: operation.client,
+      label: status === 'future' || status === 'pending' ? operation.asked : operation.label,
+      /** The description for screen readers, including the step numbers. */
+      title: describe(operation, status),
+      status,
+      x1: mark.x1,
+      x2: status === 'pending' ? Math.max(mark.x1 + MIN_PENDING_WIDTH, Math.min(now, mark.x2)) : mark.x2,
+      /** The x coordinate at which the label starts. */
+      labelX: mark.labelX,
+      y: mark.y,
+      /**
+       * For a put with an unknown outcome: the x coordinate of the end of the line that shows when it may still take
+       * effect.
+       */
+      tailTo: status === 'unknown' && operation.verb === 'put' ? now : undefined,
+      /** The linearization point, and the operation's position in the linearization. */
+      point: points.get(operation.id),
+      /** Whether the operation is part of a linearizability violation. */
+      violates: violation.has(operation.id),
+      /** Whether the operation was called or returned in the last step. */
+      isNow: cursor > 0 && (operation.call === cursor || operation.end === cursor),
+    }
   })
   const { width, height, lanes } = layout
   return { width, height, lanes, operations: marks, now }

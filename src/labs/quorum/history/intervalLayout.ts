@@ -1,3 +1,4 @@
+import { group } from 'd3-array'
 import { assignBarRows } from '../../../scene/timeline/gantt.ts'
 
 /** An operation that lasts from one step to another, drawn on the lane of the client that waits for it. */
@@ -104,12 +105,7 @@ function positionEndpoints(
   rankAt: (step: number) => number,
   available: number,
 ): number[] {
-  const ending = new Map<number, HistoryInterval[]>()
-  for (const interval of intervals) {
-    const others = ending.get(interval.to)
-    if (others === undefined) ending.set(interval.to, [interval])
-    else others.push(interval)
-  }
+  const ending = group(intervals, ({ to }) => to)
   const xs: number[] = []
   for (const step of ends) {
     const least = (ending.get(step) ?? []).map(({ from, labelWidth }) => (xs[rankAt(from)] ?? 0) + labelWidth)

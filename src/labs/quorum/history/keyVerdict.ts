@@ -1,3 +1,4 @@
+import { bisector } from 'd3-array'
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import {
@@ -87,11 +88,5 @@ function checkKey(recording: Recording<unknown>, key: string, step: number): Key
  * after the first match.
  */
 function firstWhere(steps: readonly number[], isTrue: (step: number) => boolean): number {
-  let [low, high] = [0, steps.length - 1]
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (isTrue(steps[middle] as number)) high = middle
-    else low = middle + 1
-  }
-  return steps[low] as number
+  return steps[bisector((step: number) => Number(isTrue(step))).left(steps, 1, 0, steps.length - 1)] as number
 }

@@ -6,38 +6,14 @@ import { classifyQuorumOperationResult } from '../../../protocols/quorum/result.
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { type DisplayedGet, type DisplayedPut, lastOperationOfClient } from '../model/displayedOperations.ts'
 import { findPutMissedByGet, summarizeMissedPut } from '../model/missedPut.ts'
-import type { OutcomeBadgeKind } from '../model/outcomeBadge.ts'
 import { formatGetResult, formatPutStatus } from '../text.ts'
 import type { QuorumDrawingContext } from './replicaShapes.ts'
 import type { ClientBoxBounds } from './stageLayout.ts'
 
 /** A client's box, showing its latest operation. */
-export interface QuorumClientShape extends ClientBoxBounds {
-  readonly name: QuorumNodeName
-  /** The name, truncated to fit. */
-  readonly shortName: string
-  readonly title: string
-  /** The distance from the box's left edge to the name. It does not depend on the text after the name. */
-  readonly inset: number
-  /** The latest operation, such as `put(k14, v2)`. */
-  readonly call: string
-  readonly outcome: string
-  readonly tone: 'plain' | 'failed' | 'down'
-  /** The outcome badge, shown in runs that have a network partition. */
-  readonly label: OutcomeBadgeKind | undefined
-  /** The side of the box that faces away from the replicas. */
-  readonly outside: 'above' | 'below'
-  /** Whether the last step produced the outcome. */
-  readonly changed: boolean
-  readonly active: boolean
-  readonly selected: boolean
-}
+export type QuorumClientShape = ReturnType<typeof layOutQuorumClient>
 
-export function layOutQuorumClient(
-  name: QuorumNodeName,
-  box: ClientBoxBounds,
-  scene: QuorumDrawingContext,
-): QuorumClientShape {
+export function layOutQuorumClient(name: QuorumNodeName, box: ClientBoxBounds, scene: QuorumDrawingContext) {
   const { frame, shown, focus, selected, cast, labelled = false } = scene
   const isDown = frame.status(name) === 'crashed'
   const lastOperation = lastOperationOfClient(frame, name, shown.key)
@@ -62,7 +38,9 @@ export function layOutQuorumClient(
   return {
     ...box,
     name,
+    /** The name, truncated to fit. */
     shortName,
+    /** The distance from the box's left edge to the name. It does not depend on the text after the name. */
     inset: insetOf(box),
     title: [
       name,
@@ -71,15 +49,19 @@ export function layOutQuorumClient(
       fullOutcome && ` → ${fullOutcome}`,
       isStale ? `: ${summarizeMissedPut(missed)}` : '',
     ].join(''),
+    /** The latest operation, such as `put(k14, v2)`. */
     call: last === undefined ? '' : fitCall(last, availableChars),
     outcome,
+    /** The outcome badge, shown in runs that have a network partition. */
     label,
+    /** The side of the box that faces away from the replicas. */
     outside: cast.top.includes(name) ? 'above' : 'below',
     tone: isDown ? 'down' : isStale || last?.status === 'failed' || last?.status === 'unavailable' ? 'failed' : 'plain',
+    /** Whether the last step produced the outcome. */
     changed: last !== undefined && frame.last?.node === name && completesOperation(frame.last, last.id),
     active: focus.nodes.includes(name),
     selected: name === selected,
-  }
+  } as const
 }
 
 /** Whether a get returned before the displayed put started, which makes the get irrelevant to that put. */

@@ -4,12 +4,7 @@ import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/
 import type { QuorumStageLayout } from './stageLayout.ts'
 
 /** The writes that a fallback node stores for hinted handoff, drawn as a ticket with a dashed outline. */
-export interface HandoffHintShape {
-  readonly text: string
-  /** The full text of all hints. */
-  readonly title: string
-  readonly width: number
-}
+export type HandoffHintShape = NonNullable<ReturnType<typeof layOutHandoffHint>>
 
 /** The ticket's font size and padding, before zoom. */
 const FONT_SIZE = 13
@@ -18,10 +13,7 @@ const PADDING = 22
 const MIN_TICKET_SPACING = 60
 
 /** Returns the ticket for a node's hints, or undefined if it has none. */
-export function layOutHandoffHint(
-  hints: readonly HandoffHint[],
-  { spacing, dense, zoom }: QuorumStageLayout,
-): HandoffHintShape | undefined {
+export function layOutHandoffHint(hints: readonly HandoffHint[], { spacing, dense, zoom }: QuorumStageLayout) {
   const [first] = hints
   if (first === undefined) return undefined
   const all = hints.map(({ home, copy }) => `${formatReplicaValue(copy)} for ${home}`)
@@ -31,6 +23,7 @@ export function layOutHandoffHint(
   const text = isSmall ? '◇' : `${truncateTextToWidth(all[0] as string, Math.max(36, maxWidth), FONT_SIZE)}${more}`
   return {
     text,
+    /** The full text of all hints. */
     title: `stores hints: ${all.join(', ')}`,
     width: (isSmall ? 18 : estimateTextWidth(text, FONT_SIZE) + PADDING) * zoom,
   }

@@ -15,7 +15,7 @@ import { type ReadRepairPolicy, shortQuorumMessageLabel } from '../text.ts'
 import { quorumMessagePath } from './messagePath.ts'
 import {
   isClientMessage,
-  partitionCrossingX,
+  partitionCrossingFraction,
   pathFractionOutsideOutlines,
   replicaInvolvedInMessage,
   undirectedLinkId,
@@ -74,12 +74,6 @@ function candidatePositions(rest: number): number[] {
   const count = Math.round((1 - 2 * MIN_POSITION) / POSITION_STEP)
   const others = Array.from({ length: count + 1 }, (_, i) => MIN_POSITION + i * POSITION_STEP)
   return [rest, ...others.sort((a, b) => Math.abs(a - rest) - Math.abs(b - rest))]
-}
-
-/** Returns the position at which a path crosses a partition line, as a fraction of the path. */
-function partitionCrossingFraction(curve: BezierCurve, layout: QuorumStageLayout): number | undefined {
-  const crossingX = partitionCrossingX(curve, layout)
-  return crossingX && (crossingX - curve.from.x) / (curve.to.x - curve.from.x)
 }
 
 /**

@@ -1,16 +1,9 @@
-import { formatSvgPoint, type Point } from '../../../scene/graphics/geometry.ts'
+import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
 import type { LabeledPartitionSide } from '../model/partitionSides.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
 
 /** The line that marks a network partition on the stage. */
-export interface PartitionLineShape {
-  readonly path: string
-  /** The label of the side to the left of the line. `right` is the label of the other side. */
-  readonly left: string
-  readonly right: string
-  /** The point between the two labels. */
-  readonly labelAt: Point
-}
+export type PartitionLineShape = ReturnType<typeof layOutPartitionLines>[number]
 
 /** The size of one tooth of the zigzag line, before zoom. */
 const TOOTH = { height: 11, width: 4 } as const
@@ -21,14 +14,16 @@ const LABEL_GAP = 16
 export function layOutPartitionLines(
   sides: readonly LabeledPartitionSide[],
   { partitionXs, height, boxes, row, positions, zoom }: QuorumStageLayout,
-): PartitionLineShape[] {
+) {
   const middle = positions.get(row[0] ?? '')?.y ?? height / 2
   const tops = [...boxes.values()].flatMap(({ at, height: box }) => (at.y > middle ? [at.y - box / 2] : []))
   const y = Math.min(height - 2 * zoom, ...tops) - LABEL_GAP * zoom
   return partitionXs.map((x, i) => ({
     path: zigzagPath(x, height, zoom),
+    /** The label of the side to the left of the line. `right` is the label of the other side. */
     left: nameOf(sides[i]),
     right: nameOf(sides[i + 1]),
+    /** The point between the two labels. */
     labelAt: { x, y },
   }))
 }

@@ -72,15 +72,10 @@ export function layOutPastMessages(
   for (const record of records) {
     const name = `${record.from} ${record.to} ${(record.message as QuorumMessage).kind}`
     const curve = quorumMessagePath(record.from as QuorumNodeName, record.to as QuorumNodeName, layout)
-    if (
-      curve === undefined ||
-      shapes.has(name) ||
-      busy.has(undirectedLinkId(record)) ||
-      !isClientMessage(record, layout)
-    )
-      continue
+    if (curve === undefined || !isClientMessage(record, layout)) continue
+    if (shapes.has(name) || busy.has(undirectedLinkId(record))) continue
     // Hide a message that was sent before the partition, because it would appear to cross the partition.
-    if (record.lost !== 'partition' && partitionCrossingX(curve, layout) !== undefined) continue
+    if (record.lost !== 'partition' && partitionCrossingFraction(curve, layout) !== undefined) continue
     const shape = isLost(record, frame)
       ? lostMessageShape(record, curve, layout, showsText)
       : hasArrived(record, frame) && !layout.dense
@@ -154,9 +149,11 @@ const replyKey = ({ message }: MessageRecord, replica: Address) => `${(message a
 
 type ShapeDetails = Omit<PastMessageShape, 'name' | 'message' | 'curve'>
 
-/** Returns the x coordinate at which a path crosses a line of the current partition, if any. */
-export const partitionCrossingX = ({ from, to }: BezierCurve, { partitionXs }: QuorumStageLayout): number | undefined =>
-  partitionXs.find((at) => Math.sign(at - from.x) === -Math.sign(at - to.x))
+/** Returns the fraction of a path at which it crosses a line of the current partition, if any. */
+export function partitionCrossingFraction({ from, to }: BezierCurve, layout: QuorumStageLayout): number | undefined {
+  const x = layout.partitionXs.find((at) => Math.sign(at - from.x) === -Math.sign(at - to.x))
+  return x && (x - from.x) / (to.x - from.x)
+}
 
 function lostMessageShape(
   record: MessageRecord,
@@ -164,16 +161,10 @@ function lostMessageShape(
   layout: QuorumStageLayout,
   showsText: boolean,
 ): ShapeDetails {
-  const { x } = curve.to
-  const crossingX = partitionCrossingX(curve, layout)
+  const fraction = partitionCrossingFraction(curve, layout)
   // The zigzag line already explains the loss, so no label is needed.
-  if (crossingX !== undefined && record.lost === 'partition')
-    return {
-      tone: 'lost',
-      label: '',
-      labelAt: pointOnCurve(curve, (crossingX - curve.from.x) / (x - curve.from.x)),
-      labelTone: 'lost',
-    }
+  if (fraction !== undefined && record.lost === 'partition')
+    return { tone: 'lost', label: '', labelAt: pointOnCurve(curve, fraction), labelTone: 'lost' }
   const message = record.message as QuorumMessage
   const text = message.kind === 'request' ? 'request' : shortQuorumMessageLabel(message)
   const label = showsText ? `${text} lost` : ''

@@ -1,16 +1,9 @@
-import { formatSvgPoint, type Point } from '../../../scene/graphics/geometry.ts'
+import { distance, formatSvgPoint, interpolatePoints, type Point } from '../../../scene/graphics/geometry.ts'
 import { quorumOutlinePadding } from './outlinePadding.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
 
-/** The outline around a quorum of replicas in a row. */
-export interface QuorumOutline {
-  readonly path: string
-  /** The outer edges of the outline. */
-  readonly left: number
-  readonly right: number
-  readonly top: number
-  readonly bottom: number
-}
+/** The outline around a quorum of replicas in a row: its SVG path and its outer edges. */
+export type QuorumOutline = NonNullable<ReturnType<typeof layOutQuorumOutline>>
 
 /** The height of the narrow band that bypasses a replica outside the quorum. */
 const CORRIDOR = 11
@@ -25,7 +18,7 @@ export function layOutQuorumOutline(
   row: readonly Point[],
   isMember: (index: number) => boolean,
   { radius, spacing, below: name, zoom, low }: Pick<QuorumStageLayout, 'radius' | 'spacing' | 'below' | 'zoom' | 'low'>,
-): QuorumOutline | undefined {
+) {
   const ranges = contiguousMemberRanges(row.length, isMember)
   const first = row[0]
   if (first === undefined || ranges.length === 0) return undefined
@@ -79,7 +72,6 @@ function roundedPolygonPath(points: readonly Point[], radius: number): string {
 
 /** Returns the point `by` pixels from `from` toward `to`, but no further than the midpoint. */
 function pointToward(from: Point, to: Point, by: number): Point {
-  const distance = Math.hypot(to.x - from.x, to.y - from.y)
-  const fraction = distance === 0 ? 0 : Math.min(0.5, by / distance)
-  return { x: from.x + (to.x - from.x) * fraction, y: from.y + (to.y - from.y) * fraction }
+  const length = distance(from, to)
+  return interpolatePoints(from, to, length === 0 ? 0 : Math.min(0.5, by / length))
 }

@@ -11,7 +11,7 @@ import { quorumMessagePath } from './messagePath.ts'
 import { contiguousMemberRanges, layOutQuorumOutline, type QuorumOutline } from './quorumOutline.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
 
-export interface LabeledQuorumOutline extends QuorumOutline {
+interface LabeledQuorumOutline extends QuorumOutline {
   readonly kind: 'write' | 'read'
   /** The number of replicas that have replied or were asked. `needed` is the quorum size, W or R. */
   readonly members: number
@@ -24,14 +24,6 @@ export interface LabeledQuorumOutline extends QuorumOutline {
   readonly labelAt: Point & { readonly width: number; readonly height: number }
 }
 
-/** A range of neighboring replicas that are in both quorums. */
-export interface QuorumOverlapShape {
-  readonly left: number
-  readonly right: number
-  readonly top: number
-  readonly bottom: number
-}
-
 /** Returns the outlines of the write quorum and the read quorum. A quorum without members is omitted. */
 export function layOutWriteAndReadQuorums(
   { put, get }: DisplayedOperations,
@@ -41,34 +33,16 @@ export function layOutWriteAndReadQuorums(
 ): LabeledQuorumOutline[] {
   // Fallback nodes can be members too, so the row includes all storage nodes.
   const row = layout.row.map((name) => layout.positions.get(name) as Point)
-  const outline = (kind: LabeledQuorumOutline['kind'], members: ReadonlySet<QuorumNodeName>) =>
-    layOutQuorumOutline(kind, row, (i) => members.has(layout.row[i] as QuorumNodeName), layout)
-  const write = outline('write', inWrite)
-  const read = outline('read', inRead)
-  return [
-    ...(write && put
-      ? [
-          {
-            ...write,
-            kind: 'write' as const,
-            members: memberCount(put),
-            needed: put.need,
-            ...positionLabel(write, labelOf(write, 'Write quorum', 'W', put, layout), 'left', layout),
-          },
-        ]
-      : []),
-    ...(read && get
-      ? [
-          {
-            ...read,
-            kind: 'read' as const,
-            members: memberCount(get),
-            needed: get.need,
-            ...positionLabel(read, labelOf(read, 'Read quorum', 'R', get, layout), 'right', layout),
-          },
-        ]
-      : []),
-  ]
+  const quorums = [
+    { kind: 'write', operation: put, members: inWrite, name: 'Write quorum', letter: 'W', end: 'left' },
+    { kind: 'read', operation: get, members: inRead, name: 'Read quorum', letter: 'R', end: 'right' },
+  ] as const
+  return quorums.flatMap(({ kind, operation, members, name, letter, end }) => {
+    const outline = layOutQuorumOutline(kind, row, (i) => members.has(layout.row[i] as QuorumNodeName), layout)
+    if (outline === undefined || operation === undefined) return []
+    const label = positionLabel(outline, labelOf(outline, name, letter, operation, layout), end, layout)
+    return { ...outline, kind, members: memberCount(operation), needed: operation.need, ...label }
+  })
 }
 
 const memberCount = (operation: DisplayedPut | DisplayedGet): number =>
@@ -156,7 +130,7 @@ export function layOutQuorumOverlaps(
   inWrite: ReadonlySet<QuorumNodeName>,
   effectiveReadQuorum: ReadonlySet<QuorumNodeName>,
   layout: QuorumStageLayout,
-): QuorumOverlapShape[] {
+) {
   const write = sets.find(({ kind }) => kind === 'write')
   const read = sets.find(({ kind }) => kind === 'read')
   if (write === undefined || read === undefined) return []

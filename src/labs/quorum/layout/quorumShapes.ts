@@ -1,32 +1,17 @@
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { rectAround } from '../../../scene/graphics/geometry.ts'
-import { type DrawnMessage, messageRectBetweenSteps } from '../../../scene/graphics/messagePlacement.ts'
+import { messageRectBetweenSteps } from '../../../scene/graphics/messagePlacement.ts'
 import { latestVersionsOfKey, readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
 import { findPutMissedByGet } from '../model/missedPut.ts'
 import { replicaCaptionsForScheme } from '../model/schemeNotes.ts'
-import { layOutQuorumClient, type QuorumClientShape } from './clientShapes.ts'
+import { layOutQuorumClient } from './clientShapes.ts'
 import { layOutQuorumMessages } from './messageCapsules.ts'
-import { layOutPartitionLines, type PartitionLineShape } from './partitionLines.ts'
-import { layOutPastMessages, type PastMessageShape } from './pastMessages.ts'
-import {
-  type LabeledQuorumOutline,
-  layOutQuorumOverlaps,
-  layOutWriteAndReadQuorums,
-  type QuorumOverlapShape,
-} from './quorumSetShapes.ts'
+import { layOutPartitionLines } from './partitionLines.ts'
+import { layOutPastMessages } from './pastMessages.ts'
+import { layOutQuorumOverlaps, layOutWriteAndReadQuorums } from './quorumSetShapes.ts'
 import { layOutQuorumReplica, type QuorumDrawingContext, type QuorumReplicaShape } from './replicaShapes.ts'
-import type { QuorumStageLayout } from './stageLayout.ts'
 
-export interface QuorumShapes {
-  readonly replicas: readonly QuorumReplicaShape[]
-  readonly boxes: readonly QuorumClientShape[]
-  readonly sets: readonly LabeledQuorumOutline[]
-  readonly overlaps: readonly QuorumOverlapShape[]
-  readonly pastMessages: readonly PastMessageShape[]
-  readonly messages: readonly DrawnMessage[]
-  readonly partitionLines: readonly PartitionLineShape[]
-  readonly layout: QuorumStageLayout
-}
+export type QuorumShapes = ReturnType<typeof layOutQuorumShapes>
 
 export interface QuorumFigureLayers {
   readonly sets: boolean
@@ -37,7 +22,7 @@ export interface QuorumFigureLayers {
 const BORDER = 4
 
 /** Returns all shapes on the stage for one frame. */
-export function layOutQuorumShapes(scene: QuorumDrawingContext, layers: QuorumFigureLayers): QuorumShapes {
+export function layOutQuorumShapes(scene: QuorumDrawingContext, layers: QuorumFigureLayers) {
   const { frame, shown, cast, layout, read = 'none', scheme = 'quorum' } = scene
   const inWrite = new Set(writeQuorumOf(shown.put))
   const inRead = new Set(readQuorumOf(shown.get))

@@ -6,54 +6,16 @@ import { listVersions, type ReplicaValue, type WriteVersion } from '../../../pro
 import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
 import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
-import {
-  type DisplayedOperations,
-  formatReplicaFreshness,
-  type ReplicaFreshness,
-  replicaFreshnessOf,
-} from '../model/displayedOperations.ts'
+import { type DisplayedOperations, formatReplicaFreshness, replicaFreshnessOf } from '../model/displayedOperations.ts'
 import type { PutMissedByGet } from '../model/missedPut.ts'
-import {
-  findWhyReplicaWasNotRead,
-  NOT_READ_REASON_LABELS,
-  type ReplicaNotReadReason,
-} from '../model/replicaReadStatus.ts'
+import { findWhyReplicaWasNotRead, NOT_READ_REASON_LABELS } from '../model/replicaReadStatus.ts'
 import type { ReplicaCaption } from '../model/schemeNotes.ts'
 import type { ReadRepairPolicy } from '../text.ts'
-import { type HandoffHintShape, layOutHandoffHint } from './hintShapes.ts'
+import { layOutHandoffHint } from './hintShapes.ts'
 import type { QuorumParticipants } from './replicaRow.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
 
-export interface QuorumReplicaShape {
-  readonly name: QuorumNodeName
-  /** The name, truncated to fit. */
-  readonly label: string
-  readonly title: string
-  readonly at: Point
-  readonly radius: number
-  readonly value: string
-  /** The text in the circle: the value, or one line per sibling. */
-  readonly lines: readonly string[]
-  /** The replica's role and the updates that it has applied. Used only in the leader and unordered schemes. */
-  readonly note: ReplicaCaption | undefined
-  /** The writes that the node stores for hinted handoff. */
-  readonly hint: HandoffHintShape | undefined
-  /** The value before the last step, if that step changed it. */
-  readonly before: string | undefined
-  /** Whether the last step changed the replica's data. */
-  readonly changed: boolean
-  readonly look: 'value' | 'nil' | 'down' | 'other'
-  /** The status label, such as whether the replica has the newest value. */
-  readonly word: string
-  readonly age: ReplicaFreshness['kind'] | undefined
-  /** Why the displayed get did not return this replica's value. */
-  readonly readStatus: ReplicaNotReadReason['kind'] | undefined
-  /** Whether the replica had the value that the get should have returned, but no response from it arrived in time. */
-  readonly missed: boolean
-  readonly words: QuorumStageLayout['statusPosition']
-  readonly refuses: boolean
-  readonly active: boolean
-  readonly selected: boolean
+export type QuorumReplicaShape = ReturnType<typeof layOutQuorumReplica> & {
   /** The quorum rings around the replica, which replace the outlines in a dense layout. */
   readonly rings: readonly ('write' | 'read')[]
 }
@@ -87,7 +49,7 @@ export function layOutQuorumReplica(
   latest: readonly WriteVersion[],
   missed: PutMissedByGet | undefined,
   note: ReplicaCaption | undefined,
-): Omit<QuorumReplicaShape, 'rings'> {
+) {
   const { key } = shown
   const state = frame.state(name) as QuorumReplicaState | undefined
   const isOther = !cast.replicas.includes(name)
@@ -103,6 +65,7 @@ export function layOutQuorumReplica(
     truncateTextToWidth(value, TEXT_WIDTH_TO_RADIUS_RATIO * layout.radius, MIN_FONT_SIZE * Math.max(1, layout.zoom))
   return {
     name,
+    /** The name, truncated to fit. */
     label: truncateTextToWidth(name, NAME_WIDTH * layout.spacing, 16 * Math.max(1, layout.zoom)),
     title: [
       `${name}: ${isDown ? 'down, ' : ''}${isOther ? 'not in the replica set of this key' : formatReplicaValue(copy)}`,
@@ -113,15 +76,21 @@ export function layOutQuorumReplica(
     at: layout.positions.get(name) as Point,
     radius: isOther ? layout.radius * 0.62 : layout.radius,
     value: fitted(formatReplicaValue(copy)),
+    /** The text in the circle: the value, or one line per sibling. */
     lines: linesOf(copy, fitted),
+    /** The writes that the node stores for hinted handoff. */
     hint,
+    /** The replica's role and the updates that it has applied. Used only in the leader and unordered schemes. */
     note:
       note && !layout.dense && !isDown
         ? { ...note, text: truncateTextToWidth(note.text, Math.max(44, layout.spacing / layout.zoom), NOTE_FONT_SIZE) }
         : undefined,
+    /** The value before the last step, if that step changed it. */
     before: change && listVersions(copy).length < 2 ? fitted(formatReplicaValue(old)) : undefined,
+    /** Whether the last step changed the replica's data. */
     changed: change !== undefined,
     look: isDown ? 'down' : isOther ? 'other' : copy === undefined ? 'nil' : 'value',
+    /** The status label, such as whether the replica has the newest value. */
     word: isDown
       ? 'down'
       : isOther
@@ -136,13 +105,15 @@ export function layOutQuorumReplica(
               ? ''
               : formatReplicaFreshness(age),
     age: age?.kind,
+    /** Why the displayed get did not return this replica's value. */
     readStatus: readStatus?.kind,
+    /** Whether the replica had the value that the get should have returned, but no response from it arrived in time. */
     missed: isMissed,
     words: layout.statusPosition,
     refuses: !isDown && (state?.refusing ?? 0) > 0,
     active: focus.nodes.includes(name),
     selected: name === selected,
-  }
+  } as const
 }
 
 /** More siblings than this do not fit in a circle. */

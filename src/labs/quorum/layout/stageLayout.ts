@@ -98,19 +98,10 @@ export function layOutQuorumStage(
   const grid = dense
     ? gridOf(names.length, usable, availableHeight - 2 * HALO * zoom, MIN_SPACING * zoom)
     : { columns: names.length, rows: 1, spacing: oneRow, pitch: availableHeight }
+  const maxRadius = Math.min((dense ? DENSE_RADIUS.most : MAX_RADIUS) * zoom, grid.spacing * 0.36)
   const radius = dense
-    ? Math.max(
-        DENSE_RADIUS.least,
-        Math.min(DENSE_RADIUS.most * zoom, grid.spacing * 0.36, (grid.pitch - label - RINGS) / 2),
-      )
-    : Math.max(
-        MIN_RADIUS,
-        Math.min(
-          MAX_RADIUS * zoom,
-          grid.spacing * 0.36,
-          low ? lowRadius(availableHeight, zoom) : availableHeight * 0.16,
-        ),
-      )
+    ? clamp((grid.pitch - label - RINGS) / 2, DENSE_RADIUS.least, maxRadius)
+    : clamp(low ? lowRadius(availableHeight, zoom) : availableHeight * 0.16, MIN_RADIUS, maxRadius)
   const statusPosition = dense
     ? 'none'
     : !isPresenting && oneRow >= minSpacingForInlineStatus(names) * zoom
@@ -121,6 +112,9 @@ export function layOutQuorumStage(
   const { above, below: under } = maxQuorumOutlinePadding(low)
   const lift = dense ? (label - RINGS) / 2 : low ? (name + (under - above - SLACK) * zoom) / 2 : 8 * zoom
   const middle = { x: width / 2, y: edge + boxHeight + availableHeight / 2 - lift }
+  const areas = layOutClientPlacementAreas(participants, row, dense ? undefined : { spacing: oneRow, middle }, width)
+  const clientRow = (clients: readonly QuorumNodeName[], y: number) =>
+    areas.flatMap((area) => boxRow(clients.filter(area.holds), area, y, boxHeight, zoom))
   return {
     zoom,
     radius,
@@ -137,25 +131,10 @@ export function layOutQuorumStage(
         ? []
         : row.partitionSlots.map((slot) => replicaSlotLeftEdge(slot, row, oneRow, middle)),
     positions: dense ? gridPositions(names, grid, middle) : replicaRowPositions(row, oneRow, middle),
-    boxes: new Map(
-      (
-        [
-          ['top', edge + boxHeight / 2],
-          ['bottom', height - edge - boxHeight / 2],
-        ] as const
-      ).flatMap(([which, y]) =>
-        layOutClientPlacementAreas(participants, row, dense ? undefined : { spacing: oneRow, middle }, width).flatMap(
-          (zone) =>
-            boxRow(
-              participants[which].filter((name) => zone.holds(name)),
-              zone,
-              y,
-              boxHeight,
-              zoom,
-            ),
-        ),
-      ),
-    ),
+    boxes: new Map([
+      ...clientRow(participants.top, edge + boxHeight / 2),
+      ...clientRow(participants.bottom, height - edge - boxHeight / 2),
+    ]),
   }
 }
 
@@ -193,14 +172,9 @@ function gridPositions(
 ): Map<QuorumNodeName, Point> {
   return new Map(
     names.map((name, i) => {
-      const row = Math.floor(i / columns)
-      return [
-        name,
-        {
-          x: middle.x + ((i % columns) - (columns - 1) / 2) * spacing,
-          y: middle.y + (row - (rows - 1) / 2) * pitch,
-        },
-      ]
+      const x = middle.x + ((i % columns) - (columns - 1) / 2) * spacing
+      const y = middle.y + (Math.floor(i / columns) - (rows - 1) / 2) * pitch
+      return [name, { x, y }]
     }),
   )
 }

@@ -1,3 +1,4 @@
+import { group } from 'd3-array'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { getMerkleLeafPathForKey } from '../../../protocols/quorum/anti-entropy/merkle.ts'
 import type { MerkleComparison } from '../../../protocols/quorum/anti-entropy/messages.ts'
@@ -6,31 +7,10 @@ import type { QuorumNodeName, QuorumNodeState, QuorumReplicaState } from '../../
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 
 /** The result of comparing one tree node. `asked`: its hash is in flight. `unseen`: it has not been compared. */
-export type MerkleNodeComparisonStatus = 'same' | 'different' | 'asked' | 'unseen'
-
-/** A key in a leaf, and whether the two replicas had different values for it. */
-interface MerkleLeafKey {
-  readonly key: string
-  readonly differs: boolean
-}
+type MerkleNodeComparisonStatus = 'same' | 'different' | 'asked' | 'unseen'
 
 /** The view model of a Merkle tree comparison, combined from the states of both replicas. */
-export interface MerkleComparisonView {
-  /** The replica that started the comparison. */
-  readonly by: QuorumNodeName
-  readonly other: QuorumNodeName
-  readonly depth: number
-  readonly done: boolean
-  readonly hashes: number
-  readonly copies: number
-  readonly messages: number
-  /** The number of values that a full exchange would send. */
-  readonly keys: number
-  outcome(path: string): MerkleNodeComparisonStatus
-  /** Returns a replica's hash for a tree node, or undefined if the replica has not joined the comparison yet. */
-  hash(path: string, of: QuorumNodeName): string | undefined
-  keysOf(leaf: string): readonly MerkleLeafKey[]
-}
+export type MerkleComparisonView = ReturnType<typeof buildComparisonView>
 
 type StoredByBoth = (key: string, a: QuorumNodeName, b: QuorumNodeName) => boolean
 
@@ -64,7 +44,7 @@ function buildComparisonView(
   name: QuorumNodeName,
   mine: MerkleComparison,
   storeBoth: StoredByBoth,
-): MerkleComparisonView {
+) {
   const theirs = comparisonsOf(frame.state(mine.with)).find(
     (item) => item.by === mine.by && item.round === mine.round && item.with === name,
   )
@@ -76,12 +56,9 @@ function buildComparisonView(
   const [left, right] = [copies(by), copies(other)]
   const keys = [...new Set([...Object.keys(left), ...Object.keys(right)])].filter((key) => storeBoth(key, by, other))
   const done = sides.every((side) => side.done)
-  const leaves = new Map<string, string[]>()
-  for (const key of keys.sort()) {
-    const leaf = getMerkleLeafPathForKey(key, mine.depth)
-    leaves.set(leaf, [...(leaves.get(leaf) ?? []), key])
-  }
+  const leaves = group(keys.sort(), (key) => getMerkleLeafPathForKey(key, mine.depth))
   return {
+    /** The replica that started the comparison. */
     by,
     other,
     depth: mine.depth,
@@ -89,15 +66,20 @@ function buildComparisonView(
     hashes: latest.spent.hashes,
     copies: latest.spent.copies,
     messages: latest.spent.messages,
-    // A replica knows the number of keys only when the comparison is done. Until then, count the keys in the frame.
+    /**
+     * The number of values that a full exchange would send. A replica knows this number only when the comparison is
+     * done. Until then, the keys in the frame are counted.
+     */
     keys: Math.max(...sides.map(({ keys }) => keys), done ? 0 : keys.length),
-    outcome(path) {
+    outcome(path: string): MerkleNodeComparisonStatus {
       const found = sides.map(({ compared }) => compared[path]).find((item) => item !== undefined)
       if (found !== undefined) return found
       return sides.some(({ asked }) => asked.includes(path)) ? 'asked' : 'unseen'
     },
-    hash: (path, of) => (of === name ? mine : theirs)?.tree[path],
-    keysOf: (leaf) =>
+    /** Returns a replica's hash for a tree node, or undefined if the replica has not joined the comparison yet. */
+    hash: (path: string, of: QuorumNodeName) => (of === name ? mine : theirs)?.tree[path],
+    /** Returns the keys in a leaf, and whether the two replicas had different values for each key. */
+    keysOf: (leaf: string) =>
       (leaves.get(leaf) ?? []).map((key) => ({
         key,
         differs: sides.some(({ repaired }) => repaired.includes(key)),

@@ -2,37 +2,10 @@ import { sum } from 'd3-array'
 import { getMerkleChildren, getMerkleLevel, MERKLE_ROOT_PATH } from '../../../protocols/quorum/anti-entropy/merkle.ts'
 import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, type Point } from '../../../scene/graphics/geometry.ts'
-import type { MerkleComparisonView, MerkleNodeComparisonStatus } from './merkleComparison.ts'
+import type { MerkleComparisonView } from './merkleComparison.ts'
 
 /** A node of one of the two trees. */
-export interface MerkleNodeShape {
-  readonly path: string
-  readonly at: Point
-  readonly outcome: MerkleNodeComparisonStatus
-  readonly hash: string | undefined
-}
-
-interface MerkleEdgeShape {
-  readonly from: Point
-  readonly to: Point
-  /** Whether the edge leads to a node that was compared. */
-  readonly seen: boolean
-}
-
-/** The label that lists a leaf's keys, drawn between the two trees. */
-interface MerkleLeafLabel {
-  readonly path: string
-  readonly at: Point
-  readonly text: string
-  readonly differs: boolean
-}
-
-/** Two mirrored trees, with the roots on the outside, the leaves on the inside and the keys in the middle. */
-export interface MerkleTreeShapes {
-  readonly trees: readonly { readonly nodes: readonly MerkleNodeShape[]; readonly edges: readonly MerkleEdgeShape[] }[]
-  readonly keys: readonly MerkleLeafLabel[]
-  readonly radius: number
-}
+export type MerkleNodeShape = ReturnType<typeof layOutMerkleTrees>['trees'][number]['nodes'][number]
 
 /** For deeper trees, only the compared parts are drawn. */
 const MAX_FULLY_DRAWN_DEPTH = 3
@@ -44,8 +17,11 @@ const EDGE = 14
 /** If the rows are closer together than this, the keys are not shown. */
 const MIN_PITCH_FOR_LABELS = 12
 
-/** Lays out both trees in a box of the given size. */
-export function layOutMerkleTrees(shown: MerkleComparisonView, width: number, height: number): MerkleTreeShapes {
+/**
+ * Lays out two mirrored trees in a box of the given size, with the roots on the outside, the leaves on the inside and
+ * the keys in the middle.
+ */
+export function layOutMerkleTrees(shown: MerkleComparisonView, width: number, height: number) {
   const rows = rowsOf(shown)
   const pitch = height / Math.max(1, rows.length)
   const radius = clamp(pitch * 0.38, 3, 8)
@@ -76,6 +52,7 @@ export function layOutMerkleTrees(shown: MerkleComparisonView, width: number, he
           .map((path) => ({
             from: at(path.slice(0, -1)),
             to: at(path),
+            /** Whether the edge leads to a node that was compared. */
             seen: shown.outcome(path) !== 'unseen',
           })),
       }
@@ -84,14 +61,7 @@ export function layOutMerkleTrees(shown: MerkleComparisonView, width: number, he
       const keys = pitch < MIN_PITCH_FOR_LABELS ? [] : shown.keysOf(path)
       if (keys.length === 0 || getMerkleLevel(path) < shown.depth) return []
       const text = truncateTextToWidth(keys.map(({ key }) => key).join(', '), keysWidth, FONT_SIZE)
-      return [
-        {
-          path,
-          text,
-          at: { x: width / 2, y: yOf.get(path) as number },
-          differs: keys.some((key) => key.differs),
-        },
-      ]
+      return { path, text, at: { x: width / 2, y: yOf.get(path) as number }, differs: keys.some((key) => key.differs) }
     }),
   }
 }

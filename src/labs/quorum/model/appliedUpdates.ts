@@ -20,11 +20,8 @@ const indices = new WeakMap<object, Index>()
 
 function updatesOf(frame: Frame<unknown>): readonly Update[] {
   const { recording, cursor } = frame
-  let index = indices.get(recording)
-  if (index === undefined) {
-    index = { seen: 0, updates: [] }
-    indices.set(recording, index)
-  }
+  const index: Index = indices.get(recording) ?? { seen: 0, updates: [] }
+  indices.set(recording, index)
   while (index.seen < cursor) {
     index.seen++
     const step = recording.step(index.seen)

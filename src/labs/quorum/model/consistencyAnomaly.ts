@@ -5,26 +5,13 @@ import { linearizabilityVerdictAt } from '../history/keyVerdict.ts'
 import type { DisplayedOperations } from './displayedOperations.ts'
 import { explainStaleRead, findPutMissedByGet } from './missedPut.ts'
 
-/** A wrong result in the figure, with its explanation. */
-export interface ConsistencyAnomaly {
-  readonly kind: 'stale' | 'notLinearizable'
-  readonly label: string
-  readonly why: string
-}
-
 /** Reports that the displayed get is stale, or else that the history of its key is not linearizable. */
-export function consistencyAnomalyAt(
-  { frame, recording, cursor }: LoadedRun,
-  { key, get }: DisplayedOperations,
-): ConsistencyAnomaly | undefined {
+export function consistencyAnomalyAt({ frame, recording, cursor }: LoadedRun, { key, get }: DisplayedOperations) {
   const missed = findPutMissedByGet(frame, get)
   if (missed !== undefined && get !== undefined)
     return { kind: 'stale', label: 'Stale read', why: explainStaleRead(get, missed, recording) }
   const verdict = key === undefined ? undefined : linearizabilityVerdictAt(recording, key, cursor)
   if (key === undefined || verdict?.linearizable !== false) return undefined
-  return {
-    kind: 'notLinearizable',
-    label: 'Not linearizable',
-    why: explainHistoryViolation(verdict.violation, historyOperationsOfKey(recording, key)),
-  }
+  const why = explainHistoryViolation(verdict.violation, historyOperationsOfKey(recording, key))
+  return { kind: 'notLinearizable', label: 'Not linearizable', why }
 }

@@ -9,13 +9,10 @@ import type {
   QuorumMessage,
   QuorumNodeName,
   QuorumNodeState,
-  QuorumOperationStatus,
   QuorumPutResult,
   QuorumPutState,
-  QuorumReadResponse,
   QuorumRequest,
   QuorumTimer,
-  ReadRepairState,
 } from '../../../protocols/quorum/messages.ts'
 import {
   hasVersionOrNewer,
@@ -25,34 +22,10 @@ import {
 } from '../../../protocols/quorum/versions.ts'
 
 /** The view model of a put. */
-export interface DisplayedPut {
-  readonly id: OperationId
-  readonly client: QuorumNodeName
-  readonly key: string
-  readonly value: string
-  readonly version: WriteVersion
-  readonly status: QuorumOperationStatus
-  readonly need: number
-  /** The acks with which the put returned ok. For any other status, all acks received so far. */
-  readonly acks: readonly QuorumNodeName[]
-  readonly refused: readonly QuorumNodeName[]
-}
+export type DisplayedPut = ReturnType<typeof toDisplayedPut>
 
 /** The view model of a get. */
-export interface DisplayedGet {
-  readonly id: OperationId
-  readonly client: QuorumNodeName
-  readonly key: string
-  readonly status: QuorumOperationStatus
-  readonly need: number
-  readonly asked: readonly QuorumNodeName[]
-  /** The responses with which the get returned. While it is pending, the responses so far. */
-  readonly answers: readonly QuorumReadResponse[]
-  /** The value that the get returned. Undefined while it is pending. */
-  readonly copy: ReplicaValue | null | undefined
-  /** The read repair that the get performs, if any. */
-  readonly repair: ReadRepairState | null
-}
+export type DisplayedGet = ReturnType<typeof toDisplayedGet>
 
 /** The operations that the figure shows: the current or latest put of a key, and the get that follows it. */
 export interface DisplayedOperations {
@@ -117,7 +90,7 @@ function clientStateOf(
   return state?.role === 'client' ? state.operations.find((operation) => operation.id === id) : undefined
 }
 
-function toDisplayedPut(frame: Frame<unknown>, operation: UserOperation): DisplayedPut {
+function toDisplayedPut(frame: Frame<unknown>, operation: UserOperation) {
   const request = operation.description as QuorumRequest & { do: 'put' }
   const result = operation.result as QuorumPutResult | undefined
   const state = clientStateOf(frame, operation) as QuorumPutState | undefined
@@ -129,13 +102,13 @@ function toDisplayedPut(frame: Frame<unknown>, operation: UserOperation): Displa
     version: request.version,
     status: result?.status ?? 'pending',
     need: request.need,
-    // For a failed put, also show the replicas that stored it later.
+    /** The acks with which the put returned ok. For any other status, all acks so far, including late acks. */
     acks: (result?.status === 'ok' ? result.acks : state?.acks) ?? result?.acks ?? [],
     refused: state?.refused ?? [],
-  }
+  } as const
 }
 
-function toDisplayedGet(frame: Frame<unknown>, operation: UserOperation): DisplayedGet {
+function toDisplayedGet(frame: Frame<unknown>, operation: UserOperation) {
   const request = operation.description as QuorumRequest
   const result = operation.result as QuorumGetResult | undefined
   const state = clientStateOf(frame, operation) as QuorumGetState | undefined
@@ -147,10 +120,13 @@ function toDisplayedGet(frame: Frame<unknown>, operation: UserOperation): Displa
     status: result?.status ?? 'pending',
     need: request.need,
     asked: state?.asked ?? answers.map(({ from }) => from),
+    /** The responses with which the get returned. While it is pending, the responses so far. */
     answers,
+    /** The value that the get returned. Undefined while it is pending. */
     copy: result?.copy,
+    /** The read repair that the get performs, if any. */
     repair: state?.repair ?? null,
-  }
+  } as const
 }
 
 /** Returns the replicas that have acknowledged the put so far. */
@@ -167,7 +143,7 @@ export function readQuorumOf(get: DisplayedGet | undefined): readonly QuorumNode
 }
 
 /** How a replica's value compares with the newest put of the key, or with several concurrent newest puts. */
-export type ReplicaFreshness =
+type ReplicaFreshness =
   | { readonly kind: 'missing' | 'old' }
   /** The replica holds only some of the latest concurrent versions. */
   | { readonly kind: 'partial'; readonly held: number; readonly latest: number }

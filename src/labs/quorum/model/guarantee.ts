@@ -9,8 +9,8 @@ import {
 import type { QuorumPutResult, QuorumReadResponse, QuorumRequest } from '../../../protocols/quorum/messages.ts'
 import { isSamePut } from '../../../protocols/quorum/versions.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
+import { formatReplicaNames } from '../text.ts'
 import type { DisplayedOperations } from './displayedOperations.ts'
-import { formatReplicaNames } from './missedPut.ts'
 import { describeQuorumGuarantee } from './stalenessText.ts'
 
 type Sizes = Pick<QuorumConfig, 'scheme' | 'n' | 'w' | 'r' | 'ackAfter'>

@@ -1,4 +1,3 @@
-import type { OperationId } from '../../../engine/kernel/role.ts'
 import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { QuorumOperationVerdict } from '../../../protocols/quorum/invariants/checkOperation.ts'
@@ -14,6 +13,7 @@ import {
 import { compareVersions, type ReplicaValue, type WriteVersion } from '../../../protocols/quorum/versions.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import type { StepToPositionMapping } from '../../../scene/timeline/stepAxis.ts'
+import { formatReplicaNames } from '../text.ts'
 import type { DisplayedGet } from './displayedOperations.ts'
 import { messagesOfQuorumOperation } from './operationMessages.ts'
 
@@ -21,19 +21,7 @@ import { messagesOfQuorumOperation } from './operationMessages.ts'
  * A put that a get should have seen: it returned ok before the get began, and it is more recent than the value that the
  * get returned.
  */
-export interface PutMissedByGet {
-  readonly id: OperationId
-  readonly value: string
-  readonly version: WriteVersion
-  /** The replicas that had acknowledged the put when it returned. */
-  readonly acks: readonly QuorumNodeName[]
-  /** The step in which the last of these acks arrived. */
-  readonly returnedStep: number
-  /**
-   * Whether clock skew made the put's version look older than the returned value, so the replicas discarded the put.
-   */
-  readonly isDropped: boolean
-}
+export type PutMissedByGet = NonNullable<ReturnType<typeof findPutMissedByGet>>
 
 /** The messages that acknowledge a put: a replica's ack or the leader's reply. */
 const REPLIES: ReadonlySet<QuorumMessage['kind']> = new Set(['ack', 'reply'])
@@ -42,24 +30,17 @@ const REPLIES: ReadonlySet<QuorumMessage['kind']> = new Set(['ack', 'reply'])
  * Returns the put that a stale get missed, or undefined if the get is fresh or has not returned ok. This needs global
  * knowledge, because each client sees only its own messages.
  */
-export function findPutMissedByGet(
-  frame: Frame<unknown>,
-  get: Pick<DisplayedGet, 'id' | 'key'> | undefined,
-): PutMissedByGet | undefined {
+export function findPutMissedByGet(frame: Frame<unknown>, get: Pick<DisplayedGet, 'id' | 'key'> | undefined) {
   const operation = get && findOperationById(frame.operations, get.id)
   const evaluation = (operation?.judgement as QuorumOperationVerdict | undefined)?.get
   if (get === undefined || operation === undefined) return undefined
   if (evaluation === undefined || evaluation.fresh) return undefined
   const { newest } = evaluation
+  if (newest === null) return undefined
   const put = frame.operations.find((operation) => {
-    const request = operation.description as QuorumRequest
-    return (
-      request.do === 'put' &&
-      request.key === get.key &&
-      newest !== null &&
-      didOperationSucceed(operation) &&
-      compareVersions(versionWrittenByPut(operation), newest) === 0
-    )
+    const { do: verb, key } = operation.description as QuorumRequest
+    if (verb !== 'put' || key !== get.key) return false
+    return didOperationSucceed(operation) && compareVersions(versionWrittenByPut(operation), newest) === 0
   })
   if (put === undefined) return undefined
   const { acks } = put.result as QuorumPutResult
@@ -70,8 +51,13 @@ export function findPutMissedByGet(
     id: put.id,
     value: (put.description as QuorumRequest & { do: 'put' }).value,
     version: versionWrittenByPut(put),
+    /** The replicas that had acknowledged the put when it returned. */
     acks,
+    /** The step in which the last of these acks arrived. */
     returnedStep: Math.max(...ends),
+    /**
+     * Whether clock skew made the put's version look older than the returned value, so the replicas discarded the put.
+     */
     isDropped: isOlder(versionWrittenByPut(put), (operation.result as QuorumGetResult).copy),
   }
 }
@@ -96,15 +82,3 @@ export function explainStaleRead(get: DisplayedGet, missed: PutMissedByGet, plac
 /** Explains in a few words why a get is stale. */
 export const summarizeMissedPut = ({ value, isDropped }: PutMissedByGet): string =>
   isDropped ? `${value} has an older timestamp` : `missed the write of ${value}`
-
-/** Further names are shown only as a count. */
-const MAX_LISTED_NAMES = 3
-
-/** "N1", "N1 and N2", "N1, N2 and N3", "N1, N2, N3 and 2 more". */
-export function formatReplicaNames(all: readonly QuorumNodeName[]): string {
-  const names =
-    all.length > MAX_LISTED_NAMES + 1
-      ? [...all.slice(0, MAX_LISTED_NAMES), `${all.length - MAX_LISTED_NAMES} more`]
-      : all
-  return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
-}

@@ -19,11 +19,8 @@ const indices = new WeakMap<readonly MessageRecord[], Index>()
 /** Returns the messages that an operation has sent up to this frame, in sending order. */
 export function messagesOfQuorumOperation(frame: Frame<unknown>, operation: OperationId): readonly MessageRecord[] {
   const { messages } = frame.recording
-  let index = indices.get(messages)
-  if (index === undefined) {
-    index = { sorted: 0, byOperation: new Map() }
-    indices.set(messages, index)
-  }
+  const index: Index = indices.get(messages) ?? { sorted: 0, byOperation: new Map() }
+  indices.set(messages, index)
   for (; index.sorted < messages.length; index.sorted++) {
     const record = messages[index.sorted] as MessageRecord
     const { operation: of } = record.message as QuorumMessage

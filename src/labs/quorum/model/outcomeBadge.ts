@@ -12,12 +12,3 @@ export const OUTCOME_BADGE_SYMBOLS: Readonly<Record<OutcomeBadgeKind, string>> =
   refused: '✕',
   unknown: '?',
 }
-
-export const OUTCOME_BADGE_TEXTS: Readonly<Record<OutcomeBadgeKind, string>> = {
-  stored: 'stored',
-  fresh: 'fresh',
-  stale: 'stale',
-  NIL: 'NIL',
-  refused: 'refused',
-  unknown: 'unknown',
-}

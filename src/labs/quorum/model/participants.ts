@@ -22,20 +22,16 @@ export function quorumParticipantsOf(
   const replicas = key === undefined ? config.nodes : replicasAt(frame, config, key)
   const clients = (frame.addresses as readonly QuorumNodeName[]).filter((name) => !config.nodes.includes(name))
   const writers = findWriterClients(frame, actions)
+  const writing = clients.filter((name) => writers.has(name))
+  const reading = clients.filter((name) => !writers.has(name))
   const others = config.nodes.filter((name) => !replicas.includes(name))
   const isNamed = key !== undefined && config.placement[key] !== undefined
   return {
     replicas,
     others,
     order: isNamed ? [...replicas, ...others] : config.nodes,
-    top: mostRecent(
-      frame,
-      clients.filter((name) => writers.has(name)),
-    ),
-    bottom: mostRecent(
-      frame,
-      clients.filter((name) => !writers.has(name)),
-    ),
+    top: mostRecent(frame, writing),
+    bottom: mostRecent(frame, reading),
     hasNotes: config.scheme !== 'quorum',
     sides: getLabeledPartitionSides({
       networkPartition: frame.networkPartition ?? plannedPartition(actions),

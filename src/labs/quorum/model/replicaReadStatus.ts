@@ -6,7 +6,7 @@ import type { PutMissedByGet } from './missedPut.ts'
 import { messagesOfQuorumOperation } from './operationMessages.ts'
 
 /** The reason why a completed get did not return the value that a replica now holds. */
-export interface ReplicaNotReadReason {
+interface ReplicaNotReadReason {
   readonly kind: 'notAsked' | 'messageLost' | 'answeredLate' | 'updatedSince'
   /** Whether the replica had the value that the get should have returned. */
   readonly isMissed: boolean

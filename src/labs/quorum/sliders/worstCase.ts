@@ -10,17 +10,8 @@ export const WORST_CASE_KEY = 'k14'
 export const WORST_CASE_OLD_VALUE = 'v1'
 export const WORST_CASE_NEW_VALUE = 'v2'
 
-/** The write quorum and the read quorum that share the fewest replicas. Replicas are indices from 0. */
-export interface WorstCaseQuorums {
-  readonly write: readonly number[]
-  readonly read: readonly number[]
-  readonly overlap: readonly number[]
-  readonly isStale: boolean
-  /** The value that the read returns. */
-  readonly result: string
-}
-
-export function worstCaseQuorums(sizes: QuorumSizes): WorstCaseQuorums {
+/** Returns the write quorum and the read quorum that share the fewest replicas. Replicas are indices from 0. */
+export function worstCaseQuorums(sizes: QuorumSizes) {
   const pair = quorumPairWithLeastOverlap({ ...sizes, lost: 0 })
   const overlap = replicasInBothQuorums(pair)
   const isStale = overlap.length === 0
@@ -29,6 +20,7 @@ export function worstCaseQuorums(sizes: QuorumSizes): WorstCaseQuorums {
     read: pair.read,
     overlap,
     isStale,
+    /** The value that the read returns. */
     result: isStale ? WORST_CASE_OLD_VALUE : WORST_CASE_NEW_VALUE,
   }
 }

@@ -3,20 +3,7 @@ import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import type { QuorumSizes } from './worstCase.ts'
 
 /** Positions in the worst-case figure, in pixels. */
-export interface WorstCaseLayout {
-  readonly writer: PixelRect
-  readonly reader: PixelRect
-  /** Whether a client's name and its call each need their own line. */
-  readonly hasTwoLines: boolean
-  readonly writeQuorum: PixelRect
-  readonly readQuorum: PixelRect
-  /** The x coordinate of each replica's center. */
-  readonly centers: readonly number[]
-  readonly centerY: number
-  readonly radius: number
-  /** The distance between neighboring replicas. */
-  readonly pitch: number
-}
+export type WorstCaseLayout = ReturnType<typeof layOutWorstCase>
 
 const MAX_PITCH = 230
 const MAX_RADIUS = 40
@@ -30,7 +17,7 @@ const PADDING = { top: 20, bottom: 48 } as const
 const ARROWS = { min: 30, max: 72 } as const
 const LABEL_OVERHANG = 12
 
-export function layOutWorstCase({ n, w, r }: QuorumSizes, { width, height }: ElementSize): WorstCaseLayout {
+export function layOutWorstCase({ n, w, r }: QuorumSizes, { width, height }: ElementSize) {
   const pitch = Math.min(MAX_PITCH, (width - 4) / n)
   const left = (width - n * pitch) / 2
   const hasTwoLines = width < 2 * CLIENT_WIDTH + CLIENT_GAP
@@ -67,12 +54,15 @@ export function layOutWorstCase({ n, w, r }: QuorumSizes, { width, height }: Ele
   return {
     writer: client(writeQuorum, 1, (width - CLIENT_GAP) / 2 - clientWidth),
     reader: client(readQuorum, (width + CLIENT_GAP) / 2, width - clientWidth - 1),
+    /** Whether a client's name and its call each need their own line. */
     hasTwoLines,
     writeQuorum,
     readQuorum,
+    /** The x coordinate of each replica's center. */
     centers: Array.from({ length: n }, (_, i) => left + (i + 0.5) * pitch),
     centerY: writeQuorum.y + PADDING.top + radius,
     radius,
+    /** The distance between neighboring replicas. */
     pitch,
   }
 }

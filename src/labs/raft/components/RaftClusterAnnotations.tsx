@@ -9,11 +9,11 @@ import styles from './figure.module.css'
 const PARTITION_LABEL_WIDTH = 112
 
 /** Draws the annotations for the whole cluster: the network partition, the "timers frozen" label and the log legend. */
-export function RaftClusterAnnotations({ picture: { frame }, plan }: { picture: RaftViewModel; plan: RaftLayout }) {
-  const { lines, sides } = layOutRaftPartition(frame.networkPartition, plan)
-  const { width, height, x, isNarrow } = plan
+export function RaftClusterAnnotations({ model: { frame }, layout }: { model: RaftViewModel; layout: RaftLayout }) {
+  const { lines, sides } = layOutRaftPartition(frame.networkPartition, layout)
+  const { width, height, x, isNarrow } = layout
   // If the rows are short, the partition label would touch their text, so it goes below the logs instead.
-  const isNamed = !isNarrow && plan.rowHeight >= 68
+  const isNamed = !isNarrow && layout.rowHeight >= 68
   const areTimersFrozen = areRaftTimersFrozen(frame)
   const free = width - x.logs - (areTimersFrozen ? 120 : 0)
   const isLabelBelow = lines.length > 0 && !isNamed && free >= PARTITION_LABEL_WIDTH

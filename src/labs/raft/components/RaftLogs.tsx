@@ -8,24 +8,24 @@ import { RaftLogEntryCell } from './RaftLogEntryCell.tsx'
 
 interface RowProps {
   readonly server: RaftServerViewModel
-  readonly plan: RaftLayout
+  readonly layout: RaftLayout
   readonly indices: readonly number[]
 }
 
 interface RaftLogsProps {
-  picture: RaftViewModel
-  plan: RaftLayout
+  model: RaftViewModel
+  layout: RaftLayout
   focusedServer?: Address | undefined
 }
 
 /**
  * Draws the logs in rows, aligned by index. If they are too long, the end of the log of `focusedServer` stays visible.
  */
-export function RaftLogs({ picture, plan, focusedServer }: RaftLogsProps) {
-  const { servers } = picture
-  const { x, cell, top, rowHeight } = plan
+export function RaftLogs({ model, layout, focusedServer }: RaftLogsProps) {
+  const { servers } = model
+  const { x, cell, top, rowHeight } = layout
   const indices = getVisibleLogIndices(
-    plan,
+    layout,
     servers.find(({ name }) => name === focusedServer)?.log.length ?? Math.max(...servers.map(({ log }) => log.length)),
   )
   const every = Math.ceil((9 * String(indices.at(-1)).length + 3) / cell.width)
@@ -40,11 +40,11 @@ export function RaftLogs({ picture, plan, focusedServer }: RaftLogsProps) {
           ),
       )}
       {servers.map((server, row) => {
-        const counted = x.counts === undefined ? undefined : describeProgressToMajority(server, picture)
+        const counted = x.counts === undefined ? undefined : describeProgressToMajority(server, model)
         return (
           <g key={server.name} transform={`translate(0 ${top + (row + 0.5) * rowHeight})`} data-log={server.name}>
-            <RowHeader server={server} plan={plan} />
-            <Entries server={server} plan={plan} indices={indices} />
+            <RowHeader server={server} layout={layout} />
+            <Entries server={server} layout={layout} indices={indices} />
             {counted && (
               <g transform={`translate(${x.counts} 0)`} data-count>
                 <text className={styles.strong} y={-2} fontSize={server.configuration.old || rowHeight < 40 ? 13 : 22}>
@@ -60,7 +60,7 @@ export function RaftLogs({ picture, plan, focusedServer }: RaftLogsProps) {
   )
 }
 
-function RowHeader({ server, plan: { x, rowHeight, isNarrow } }: Omit<RowProps, 'indices'>) {
+function RowHeader({ server, layout: { x, rowHeight, isNarrow } }: Omit<RowProps, 'indices'>) {
   const headerWidth = x.logs - x.heads - 2
   const term = `${isNarrow && server.s.currentTerm > 9 ? 't' : 'term '}${server.s.currentTerm}`
   const hasRole = rowHeight >= 30
@@ -86,7 +86,7 @@ function RowHeader({ server, plan: { x, rowHeight, isNarrow } }: Omit<RowProps, 
 
 function Entries({
   server: { s, log, unchangedCount, deleted, committedBefore },
-  plan: { x, cell },
+  layout: { x, cell },
   indices,
 }: RowProps) {
   const hidden = (indices[0] as number) - 1

@@ -8,13 +8,13 @@ import { isCampaigning, listRaftClientRequests } from '../model/text.ts'
 import styles from './figure.module.css'
 
 interface RaftNodesProps {
-  picture: RaftViewModel
-  plan: RaftLayout
+  model: RaftViewModel
+  layout: RaftLayout
   chosen?: Address | undefined
 }
 
 /** Draws the servers with their election timers, and the clients with their latest request. */
-export function RaftNodes({ picture: { servers, config, frame }, plan, chosen }: RaftNodesProps) {
+export function RaftNodes({ model: { servers, config, frame }, layout, chosen }: RaftNodesProps) {
   const requests = listRaftClientRequests(frame)
   return (
     <>
@@ -22,12 +22,12 @@ export function RaftNodes({ picture: { servers, config, frame }, plan, chosen }:
         <ServerShape
           key={server.name}
           server={server}
-          box={plan.nodes.get(server.name) as RaftNodeBox}
+          box={layout.nodes.get(server.name) as RaftNodeBox}
           isChosen={server.name === chosen}
         />
       ))}
       {config.clients.map((name) => {
-        const { x, y, width, radius } = plan.nodes.get(name) as RaftNodeBox
+        const { x, y, width, radius } = layout.nodes.get(name) as RaftNodeBox
         const last = requests.findLast(({ client }) => client === name)
         const isUp = frame.status(name) === 'up'
         const availableWidth = width - 18 - estimateTextWidth(name, 13)

@@ -23,8 +23,8 @@ import { RaftTables } from './RaftTables.tsx'
 
 /** The Raft figure, which shows each server beside its log. */
 export function RaftStage() {
-  const picture = useRaftViewModel()
-  return picture && <Stage picture={picture} />
+  const model = useRaftViewModel()
+  return model && <Stage model={model} />
 }
 
 function useRunExtent(): MaxLogLengthAndTerm {
@@ -56,34 +56,34 @@ const SIZING: FigureSizingRule = ({ width, presenting, pageZoom, isPhone, margin
   minHeight: 160,
 })
 
-function Stage({ picture }: { picture: RaftViewModel }) {
-  const { config, frame } = picture
+function Stage({ model }: { model: RaftViewModel }) {
+  const { config, frame } = model
   const stage = useStage(RAFT_LAYERS)
   const { selected, chosen, layers } = stage
   const space = useFigureSpace({ ...stage, zoom: usePresenterZoom() }, SIZING)
   const extent = useRunExtent()
-  const plan = useMemo(() => layOutRaftStage(config, extent, space.width, space.height), [config, extent, space])
+  const layout = useMemo(() => layOutRaftStage(config, extent, space.width, space.height), [config, extent, space])
   const messages = useMemo(
-    () => scaleMessages(layOutRaftMessages(picture, plan, layers.heartbeats), space.zoom, space.origin),
-    [picture, plan, layers, space],
+    () => scaleMessages(layOutRaftMessages(model, layout, layers.heartbeats), space.zoom, space.origin),
+    [model, layout, layers, space],
   )
   return (
     <StageFigure
       stage={stage}
       label={`Servers ${config.servers.join(', ')} with their logs`}
       ids={frame.addresses}
-      menuOf={(name) => getRaftNodeActions(name, picture)}
+      menuOf={(name) => getRaftNodeActions(name, model)}
       staticLayer={
         <g className={styles.figure} transform={space.transform} data-key-object>
-          <RaftLogs picture={picture} plan={plan} focusedServer={selected} />
-          <RaftNodes picture={picture} plan={plan} chosen={chosen} />
-          <RaftClusterAnnotations picture={picture} plan={plan} />
+          <RaftLogs model={model} layout={layout} focusedServer={selected} />
+          <RaftNodes model={model} layout={layout} chosen={chosen} />
+          <RaftClusterAnnotations model={model} layout={layout} />
         </g>
       }
       messages={messages}
       zoom={space.zoom}
-      tableView={<RaftTables model={picture} />}
-      actions={<RaftActions model={picture} />}
+      tableView={<RaftTables model={model} />}
+      actions={<RaftActions model={model} />}
     />
   )
 }

@@ -22,18 +22,7 @@ export interface RaftNodeBox extends Point {
   readonly row: number
 }
 
-export interface RaftLayout {
-  readonly width: number
-  readonly height: number
-  readonly nodes: ReadonlyMap<Address, RaftNodeBox>
-  /** The y coordinate of the top of the first row. */
-  readonly top: number
-  readonly rowHeight: number
-  readonly isNarrow: boolean
-  readonly x: { readonly heads: number; readonly logs: number; readonly counts: number | undefined }
-  readonly cell: { readonly width: number; readonly height: number }
-  readonly columns: number
-}
+export type RaftLayout = ReturnType<typeof layOutRaftStage>
 
 const TALLY_WIDTH = 112
 
@@ -46,7 +35,7 @@ export function layOutRaftStage(
   extent: MaxLogLengthAndTerm,
   width: number,
   availableHeight: number,
-): RaftLayout {
+) {
   const { servers, clients } = config
   const isNarrow = width < 520
   const top = availableHeight / (servers.length + 2) > 56 ? 40 : 32
@@ -95,6 +84,7 @@ export function layOutRaftStage(
     width,
     height,
     nodes,
+    /** The y coordinate of the top of the first row. */
     top,
     rowHeight,
     isNarrow,

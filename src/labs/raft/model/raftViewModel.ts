@@ -3,33 +3,10 @@ import { raftServersOf } from '../../../protocols/raft/cluster.ts'
 import type { RaftConfig } from '../../../protocols/raft/config.ts'
 import { isSameLogEntry } from '../../../protocols/raft/historyVariables.ts'
 import { latestConfiguration, logIncludingSnapshot, votersInConfiguration } from '../../../protocols/raft/log.ts'
-import type {
-  RaftClusterMembership,
-  RaftLogEntry,
-  RaftNodeState,
-  RaftServerState,
-  RaftTimer,
-} from '../../../protocols/raft/state.ts'
+import type { RaftNodeState, RaftServerState, RaftTimer } from '../../../protocols/raft/state.ts'
 
 /** The data needed to draw one server. */
-export interface RaftServerViewModel {
-  readonly name: string
-  readonly s: RaftServerState
-  readonly isUp: boolean
-  /** The whole log, including the entries that the snapshot has replaced. */
-  readonly log: readonly RaftLogEntry[]
-  /** The number of leading entries that the last step did not change. The entries in `deleted` used to follow them. */
-  readonly unchangedCount: number
-  readonly deleted: readonly RaftLogEntry[]
-  readonly committedBefore: number
-  readonly configuration: RaftClusterMembership
-  readonly isMember: boolean
-  /**
-   * The time until the election timeout, or undefined if no election timer is running. `part` is a fraction of the
-   * longest possible timeout, so the server with the shortest arc times out first.
-   */
-  readonly timeLeft: { readonly ms: number; readonly part: number } | undefined
-}
+export type RaftServerViewModel = RaftViewModel['servers'][number]
 
 /** A server's role, or the reason why it does not participate. */
 export type RaftDisplayedRole = RaftServerState['role'] | 'nonmember' | 'stopped' | 'crashed'
@@ -39,15 +16,11 @@ export function getRaftDisplayedRole({ s, isUp, isMember }: RaftServerViewModel)
   return s.role === 'follower' && !isMember ? 'nonmember' : s.role
 }
 
-export interface RaftViewModel {
-  readonly frame: Frame<RaftNodeState>
-  readonly config: RaftConfig
-  readonly servers: readonly RaftServerViewModel[]
-}
+export type RaftViewModel = ReturnType<typeof buildRaftViewModel>
 
-export function buildRaftViewModel(frame: Frame<RaftNodeState>, config: RaftConfig): RaftViewModel {
+export function buildRaftViewModel(frame: Frame<RaftNodeState>, config: RaftConfig) {
   const { last, timers, now_us } = frame
-  const servers = raftServersOf(frame).map(([name, s]): RaftServerViewModel => {
+  const servers = raftServersOf(frame).map(([name, s]) => {
     const before = last?.node === name ? ((last.before as RaftServerState | undefined) ?? s) : s
     const [log, old] = [logIncludingSnapshot(s), logIncludingSnapshot(before)]
     const differs = old.findIndex((entry, i) => !isSameLogEntry(entry, log[i]))
@@ -60,12 +33,18 @@ export function buildRaftViewModel(frame: Frame<RaftNodeState>, config: RaftConf
       name,
       s,
       isUp,
+      /** The whole log, including the entries that the snapshot has replaced. */
       log,
+      /** The number of leading entries that the last step did not change. The `deleted` entries followed them. */
       unchangedCount,
       deleted: old.slice(unchangedCount),
       committedBefore: before.commitIndex,
       configuration,
       isMember: votersInConfiguration(configuration).includes(name),
+      /**
+       * The time until the election timeout, or undefined if no election timer is running. `part` is a fraction of the
+       * longest possible timeout, so the server with the shortest arc times out first.
+       */
       timeLeft: due && { ms: Math.ceil(ms), part: ms / (config.timeout_ms + config.spread_ms) },
     }
   })

@@ -1,7 +1,7 @@
 import { useRef } from 'react'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
-import { contiguousMemberRanges, layOutQuorumOutline } from '../../layout/quorumOutline.ts'
+import { contiguousMemberRanges, layOutQuorumOutline, type QuorumOutline } from '../../layout/quorumOutline.ts'
 import styles from './QuorumPairFigure.module.css'
 import {
   describeQuorumPair,
@@ -80,26 +80,8 @@ function FewReplicas({ n, pair, width }: ReplicaRowProps) {
           </text>
         </g>
       ))}
-      {write && (
-        <QuorumLabel
-          x={write.left + 14}
-          y={write.bottom}
-          anchor="start"
-          room={write.right - write.left - 28}
-          label="Write quorum"
-          size={`W = ${pair.write.length}`}
-        />
-      )}
-      {read && (
-        <QuorumLabel
-          x={read.right - 14}
-          y={read.top}
-          anchor="end"
-          room={read.right - read.left - 28}
-          label="Read quorum"
-          size={`R = ${pair.read.length}`}
-        />
-      )}
+      {write && <QuorumLabel kind="write" outline={write} count={pair.write.length} />}
+      {read && <QuorumLabel kind="read" outline={read} count={pair.read.length} />}
     </>
   )
 }
@@ -128,22 +110,17 @@ function ReplicaCircle({ radius, state, isMet }: { radius: number; state: State;
   )
 }
 
-interface QuorumLabelProps {
-  x: number
-  y: number
-  anchor: 'start' | 'end'
-  room: number
-  label: string
-  size: string
-}
-
 /** Draws a quorum's label on its outline. Shows only the size if the full label does not fit. */
-function QuorumLabel({ x, y, anchor, room, label, size }: QuorumLabelProps) {
-  const full = `${label}, ${size}`
-  const fits = estimateTextWidth(full, 13.5) <= room
+function QuorumLabel({ kind, outline, count }: { kind: 'write' | 'read'; outline: QuorumOutline; count: number }) {
+  const { left, right, top, bottom } = outline
+  const { name, size, x, y, anchor } =
+    kind === 'write'
+      ? ({ name: 'Write quorum', size: `W = ${count}`, x: left + 14, y: bottom, anchor: 'start' } as const)
+      : ({ name: 'Read quorum', size: `R = ${count}`, x: right - 14, y: top, anchor: 'end' } as const)
+  const full = `${name}, ${size}`
   return (
     <text className={styles.set} x={x} y={y} dy="0.35em" textAnchor={anchor}>
-      {fits ? full : size}
+      {estimateTextWidth(full, 13.5) <= right - left - 28 ? full : size}
     </text>
   )
 }

@@ -1,5 +1,6 @@
 import { formatCount } from '../../../../engine/text/plural.ts'
 import { bitMaskToIndices, clearHighestBits } from '../../../../protocols/quorum/combinatorics.ts'
+import { formatReplicaNames } from '../../text.ts'
 import type { QuorumSystemParameters } from './metrics.ts'
 
 /** One write quorum and one read quorum. Replicas are zero-based indices. */
@@ -31,18 +32,8 @@ export const overlapReplicasHoldingValue = (pair: QuorumPair): number[] =>
 
 export const replicaNameAt = (index: number): string => `N${index + 1}`
 
-/** Further names are shown only as a count. */
-const MAX_LISTED_NAMES = 4
-
 /** `N1`, `N1 and N3`, `N1, N2, N3 and 9 more`. */
-export function formatReplicaIndices(indices: readonly number[]): string {
-  const names = indices.map(replicaNameAt)
-  const shown =
-    names.length > MAX_LISTED_NAMES
-      ? [...names.slice(0, MAX_LISTED_NAMES - 1), `${names.length - MAX_LISTED_NAMES + 1} more`]
-      : names
-  return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`
-}
+export const formatReplicaIndices = (indices: readonly number[]) => formatReplicaNames(indices.map(replicaNameAt))
 
 /** Explains whether a read with this pair of quorums sees the write, and why. */
 export function describeQuorumPair(pair: QuorumPair): string {

@@ -1,11 +1,8 @@
-import { useMemo, useRef, useState } from 'react'
+import { useMemo, useState } from 'react'
 import { truncateLabel } from '../../../../scene/graphics/fitText.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
-import { measureTextWidth } from '../../../../ui/dom/measureText.ts'
-import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
-import { useFontsLoaded } from '../../../../ui/hooks/useFontsLoaded.ts'
 import { InvariantStatusIcon } from '../../../../ui/invariants/InvariantStatusIcon.tsx'
-import { CLIENT_COLUMN_WIDTH, OperationHistoryFigure } from '../../history/HistoryFigure.tsx'
+import { OperationHistoryFigure, useHistoryFigureWidths } from '../../history/HistoryFigure.tsx'
 import { layOutKeyHistory, selectVisibleOperations } from '../../history/historyShapes.ts'
 import { maxIntervalsInWidth } from '../../history/intervalLayout.ts'
 import styles from './LinearizabilityCheckPage.module.css'
@@ -105,10 +102,6 @@ function VerdictSummary({ name, count, histories }: VerdictSummaryProps) {
   )
 }
 
-/** The font of the label above an interval, and the label's horizontal padding. */
-const FONT = '600 13px "JetBrains Mono"'
-const LABEL_PADDING = 10
-
 /** The number of operations that the Earlier and Later buttons move by. */
 const PAGE_SIZE = 40
 
@@ -117,20 +110,14 @@ function KeyHistoryView({ history }: { history: CheckedKeyHistory }) {
   const broken = verdict.linearizable === false ? operations.findLastIndex(({ call }) => call <= verdict.since) : 0
   const [at, goTo] = useState(broken)
   const [selected, select] = useState<number>()
-  const box = useRef<HTMLDivElement>(null)
-  const available = Math.max(0, (useElementSize(box)?.width ?? 0) - CLIENT_COLUMN_WIDTH)
-  const fontsReady = useFontsLoaded()
+  const { box, available, widthOf } = useHistoryFigureWidths()
   const shapes = useMemo(() => {
     const near = selectVisibleOperations(operations, verdict, operations[at]?.call ?? 0, maxIntervalsInWidth(available))
     const ids = new Set(near.map(({ id }) => id))
     const drawn = operations.filter(({ id }) => ids.has(id))
-    const layout = layOutKeyHistory(
-      drawn,
-      available,
-      (text) => measureTextWidth(text, FONT, fontsReady) + LABEL_PADDING,
-    )
+    const layout = layOutKeyHistory(drawn, available, widthOf)
     return buildUserHistoryShapes(drawn, layout, verdict)
-  }, [operations, verdict, at, available, fontsReady])
+  }, [operations, verdict, at, available, widthOf])
   const listed = new Set(verdict.linearizable === false ? verdict.violation : [])
   if (selected !== undefined) listed.add(selected)
   return (

@@ -1,3 +1,4 @@
+import { group } from 'd3-array'
 import { checkHistoryLinearizability, serializeHistoryValue } from '../../../../engine/linearizability/checkHistory.ts'
 import {
   type HistoryPrimitiveValue,
@@ -40,24 +41,14 @@ export function checkHistoriesByKey(
   initial: HistoryPrimitiveValue | null,
   progress: (share: number) => void = () => {},
 ): CheckedKeyHistory[] {
-  const byKey = new Map<string, UserHistoryOperation[]>()
-  operations.forEach((source, i) => {
-    const key = serializeHistoryValue(source.given.key)
-    const keyOperations = byKey.get(key)
-    const one = toUserOperation(source, i + 1, initial)
-    if (keyOperations === undefined) byKey.set(key, [one])
-    else keyOperations.push(one)
-  })
+  const all = operations.map((source, i) => toUserOperation(source, i + 1, initial))
+  const byKey = group(all, ({ source }) => serializeHistoryValue(source.given.key))
   let checkedCount = 0
   const histories = [...byKey.values()].map((keyOperations): CheckedKeyHistory => {
     const sorted = keyOperations.sort((a, b) => a.call - b.call)
     progress(checkedCount / operations.length)
     checkedCount += keyOperations.length
-    return {
-      key: (keyOperations[0] as UserHistoryOperation).key,
-      operations: sorted,
-      verdict: checkKey(sorted, initial),
-    }
+    return { key: (sorted[0] as UserHistoryOperation).key, operations: sorted, verdict: checkKey(sorted, initial) }
   })
   const rank = ({ verdict }: CheckedKeyHistory) => [false, null, true].indexOf(verdict.linearizable)
   return histories.sort((a, b) => rank(a) - rank(b))

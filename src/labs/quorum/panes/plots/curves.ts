@@ -12,19 +12,7 @@ export interface StalenessSimulationInput extends QuorumSystemSizes {
 export type CdfPoints = readonly ChartPoint[]
 
 /** The simulated curves for read latency (`answered`) and freshness (`fresh`). */
-export interface LatencyAndFreshnessCurves {
-  readonly answered: {
-    readonly end_ms: number
-    /** The curves for R = 1, the chosen R, and R = N. */
-    readonly byR: readonly { readonly r: number; readonly points: CdfPoints }[]
-  }
-  readonly fresh: {
-    readonly end_ms: number
-    readonly chosen: CdfPoints
-    /** The curve for W = R = 1. */
-    readonly least: CdfPoints
-  }
-}
+export type LatencyAndFreshnessCurves = Awaited<ReturnType<typeof simulateLatencyAndFreshness>>
 
 /**
  * The number of put and get pairs simulated for each curve. It is lower than in an experiment, but enough for a small
@@ -38,10 +26,7 @@ const POINTS_PER_CURVE = 100
 const VISIBLE_PERCENTILES = { answered: 0.97, fresh: 0.98 } as const
 
 /** Simulates puts and gets with a scenario's delays, using the WARS model (Bailis et al. 2012, section 4). */
-export async function simulateLatencyAndFreshness(
-  { n, w, r, legs }: StalenessSimulationInput,
-  trials: number,
-): Promise<LatencyAndFreshnessCurves> {
+export async function simulateLatencyAndFreshness({ n, w, r, legs }: StalenessSimulationInput, trials: number) {
   const sampled = (sizes: QuorumSystemSizes) =>
     simulateQuorumStaleness({ ...sizes, legs, remote_ms: 0 }, trials, SEED, async () => {})
   const chosen = await sampled({ n, w, r })
@@ -57,6 +42,7 @@ export async function simulateLatencyAndFreshness(
   return {
     answered: {
       end_ms: answeredEnd_ms,
+      /** The curves for R = 1, the chosen R, and R = N. */
       byR: [...reads]
         .sort(([a], [b]) => a - b)
         .map(([count, sample]) => ({ r: count, points: cdfPoints(sample, answeredEnd_ms) })),
@@ -64,6 +50,7 @@ export async function simulateLatencyAndFreshness(
     fresh: {
       end_ms: freshEnd_ms,
       chosen: cdfPoints(chosen.freshAfter_ms, freshEnd_ms),
+      /** The curve for W = R = 1. */
       least: cdfPoints(least.freshAfter_ms, freshEnd_ms),
     },
   }

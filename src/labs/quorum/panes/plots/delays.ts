@@ -40,22 +40,14 @@ export function meanOfLatency(latency: LatencyDistribution): number {
 /** The range of rates that the experiment accepts, in 1/ms. */
 const RATES = { least: 0.001, most: 1000 } as const
 
-/** A link to the experiment that measures the same curves with more trials. */
-export interface StalenessExperimentLink {
-  /** The URL of the experiment, including its parameters. */
-  readonly href: string
-  /**
-   * Whether the experiment uses the scenario's exact delays. Otherwise it uses exponential delays with the closest
-   * allowed means.
-   */
-  readonly exact: boolean
-}
-
-/** Returns a link to the staleness experiment with a scenario's sizes and delays. */
+/**
+ * Returns a link to the experiment that measures the same curves with more trials. `exact` is whether the experiment
+ * uses the scenario's exact delays. Otherwise it uses exponential delays with the closest allowed means.
+ */
 export function stalenessExperimentLink(
   { n, w, r }: Pick<QuorumConfig, 'n' | 'w' | 'r'>,
   legs: QuorumMessageLatencies,
-): StalenessExperimentLink {
+) {
   const names = ['W', 'A', 'R', 'S'] as const
   const fit = LATENCY_PRESETS.find(
     (name) => name !== 'exponential' && name !== 'WAN' && matchesPublishedFit(name, legs),

@@ -10,7 +10,6 @@ import {
   type Figure8RunsByEnding,
   getFigure8Frame,
 } from './runs.ts'
-import { FIGURE8_VOTE_LABELS } from './text.ts'
 import type { Figure8Part } from './urlState.ts'
 
 const COMMIT_RULE_LINES = ['commit.majority', CURRENT_TERM_RULE_LINE_ID, 'commit.apply']
@@ -89,12 +88,12 @@ function Votes({ runs }: { runs: Figure8RunsByEnding }) {
                 {voters.map(({ name, lastTerm, says }) => (
                   <td key={name}>
                     {says === 'down' ? (
-                      FIGURE8_VOTE_LABELS.down
+                      'down'
                     ) : (
                       <>
                         {lastTerm}
                         <InvariantStatusIcon state={says === 'yes' ? 'holds' : 'violated'} />
-                        <span className="visually-hidden">, {FIGURE8_VOTE_LABELS[says]}</span>
+                        <span className="visually-hidden">, {says}</span>
                       </>
                     )}
                   </td>

@@ -10,34 +10,13 @@ export const FIGURE8_TRACKED_LOG_ENTRY = { index: 2, term: 2 } as const
 
 const PREVIOUS_PART = { a: 'a', b: 'a', c: 'b', d: 'c', e: 'c' } as const
 
-export interface Figure8ServerRow {
-  readonly name: string
-  readonly role: 'leads' | 'down' | 'follows'
-  readonly log: RaftServerState['log']
-  /** The terms of the entries that the server has deleted since the previous panel. */
-  readonly deleted: readonly number[]
-  readonly commitIndex: number
-}
+export type Figure8ServerRow = Figure8PanelModel['rows'][number]
 
-export interface Figure8PanelModel {
-  readonly part: Figure8Part
-  readonly rows: readonly Figure8ServerRow[]
-  readonly leader: string
-  readonly term: number
-  /**
-   * The servers that store `FIGURE8_TRACKED_LOG_ENTRY`. `wasCommitted` is true if any server has ever treated that entry as
-   * committed.
-   */
-  readonly holders: readonly string[]
-  readonly wasCommitted: boolean
-  readonly isLost: boolean
-  /** Whether the client that wrote the entry has received a reply. */
-  readonly isAnswered: boolean
-}
+export type Figure8PanelModel = ReturnType<typeof buildFigure8Panel>
 
 export const getLogTerms = ({ log }: Pick<RaftServerState, 'log'>): number[] => log.map(({ term }) => term)
 
-export function buildFigure8Panel(runs: Figure8RunsByEnding, part: Figure8Part): Figure8PanelModel {
+export function buildFigure8Panel(runs: Figure8RunsByEnding, part: Figure8Part) {
   const [frame, before] = [getFigure8Frame(runs, part), getFigure8Frame(runs, PREVIOUS_PART[part])]
   const servers = raftServersOf(frame)
   const [leader, { currentTerm }] = findRaftLeader(frame) as NamedRaftServer
@@ -49,34 +28,30 @@ export function buildFigure8Panel(runs: Figure8RunsByEnding, part: Figure8Part):
   )
   return {
     part,
-    rows: servers.map(([name, s]) => ({
-      name,
-      role: name === leader ? 'leads' : frame.status(name) === 'up' ? 'follows' : 'down',
-      log: s.log,
-      deleted: getLogTerms(before.state(name) as RaftServerState).filter((term, i) => term !== logTermAt(s, i + 1)),
-      commitIndex: s.commitIndex,
-    })),
+    rows: servers.map(
+      ([name, s]) =>
+        ({
+          name,
+          role: name === leader ? 'leads' : frame.status(name) === 'up' ? 'follows' : 'down',
+          log: s.log,
+          /** The terms of the entries that the server has deleted since the previous panel. */
+          deleted: getLogTerms(before.state(name) as RaftServerState).filter((term, i) => term !== logTermAt(s, i + 1)),
+          commitIndex: s.commitIndex,
+        }) as const,
+    ),
     leader,
     term: currentTerm,
+    /** The servers that store `FIGURE8_TRACKED_LOG_ENTRY`. */
     holders,
+    /** Whether any server has ever treated that entry as committed. */
     wasCommitted,
     isLost: wasCommitted && holders.length === 0,
+    /** Whether the client that wrote the entry has received a reply. */
     isAnswered: frame.operations[0]?.result !== undefined,
   }
 }
 
-export interface Figure8Election {
-  readonly candidate: string
-  readonly term: number
-  readonly wins: boolean
-  readonly voters: readonly {
-    readonly name: string
-    readonly lastTerm: number
-    readonly says: 'yes' | 'no' | 'down'
-  }[]
-}
-
-export function findLastElection({ recording }: Figure8Run): Figure8Election {
+export function findLastElection({ recording }: Figure8Run) {
   const voteRequest = recording.messages.findLast(({ message }) => (message as RaftMessage).kind === 'requestVote')
   if (voteRequest === undefined) throw new Error('The run has no election')
   const frame = recording.frame(voteRequest.sentStep)
@@ -89,11 +64,14 @@ export function findLastElection({ recording }: Figure8Run): Figure8Election {
     candidate: voteRequest.from as string,
     term: currentTerm,
     wins: role === 'leader',
-    voters: raftServersOf(frame).map(([name, s]) => ({
-      name,
-      lastTerm: lastLogTerm(s),
-      says: frame.status(name) !== 'up' ? 'down' : [voteRequest.from, ...supporters].includes(name) ? 'yes' : 'no',
-    })),
+    voters: raftServersOf(frame).map(
+      ([name, s]) =>
+        ({
+          name,
+          lastTerm: lastLogTerm(s),
+          says: frame.status(name) !== 'up' ? 'down' : [voteRequest.from, ...supporters].includes(name) ? 'yes' : 'no',
+        }) as const,
+    ),
   }
 }
 

@@ -5,8 +5,6 @@ export const FIGURE8_ENTRY_LABEL = `the term-${FIGURE8_TRACKED_LOG_ENTRY.term} e
 
 export const FIGURE8_ROLE_LABELS = { leads: 'leader', down: 'down' } as const
 
-export const FIGURE8_VOTE_LABELS = { yes: 'yes', no: 'no', down: 'down' } as const
-
 export const formatFigure8ReplicaCount = ({ holders, rows }: Figure8PanelModel): string =>
   `${holders.length} of ${rows.length}`
 
