@@ -1,10 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
-import {
-  withQuorumConfig,
-  withQuorumSizes,
-  withReplicaCount,
-} from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
+import { withQuorumConfig, withReplicaCount } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
 import { displayedOperationsAt } from '../../../../src/labs/quorum/model/displayedOperations.ts'
 import {
   formatOverlapOutcome,
@@ -29,7 +25,7 @@ const upTo = (max) => Array.from({ length: max }, (_, i) => i + 1)
  */
 const variantsOf = (old) => [
   ...[-1, 1].map((more) => withReplicaCount(old, Math.max(1, old.config.n + more))),
-  ...upTo(old.config.n).flatMap((size) => [withQuorumSizes(old, { w: size }), withQuorumSizes(old, { r: size })]),
+  ...upTo(old.config.n).flatMap((size) => [withQuorumConfig(old, { w: size }), withQuorumConfig(old, { r: size })]),
   ...['asyncRepair', 'writeBack'].map((policy) => withQuorumConfig(old, { read: policy })),
   withQuorumConfig(old, { versions: 'vectorClock' }),
 ]
