@@ -1,3 +1,4 @@
+import { bisectRight } from 'd3-array'
 import type { YieldToEventLoop } from './experiment.ts'
 
 /** The number of values that are sorted at once, which takes a few milliseconds. */
@@ -34,6 +35,11 @@ export class EmpiricalDistribution {
     return this.#count(x) / this.size
   }
 
+  /** Returns the points of the distribution function at the given x values. */
+  curveAt(xs: readonly number[]): [x: number, y: number][] {
+    return xs.map((x) => [x, this.fractionAtMost(x)])
+  }
+
   /** Returns the percentile by the nearest-rank method. `share` must be greater than 0 and at most 1. */
   percentile(share: number): number {
     const rank = Math.max(1, Math.ceil(share * this.size))
@@ -52,7 +58,7 @@ export class EmpiricalDistribution {
 
   #count(x: number): number {
     let count = 0
-    for (const slice of this.#slices) count += countUpTo(slice, x)
+    for (const slice of this.#slices) count += bisectRight(slice, x)
     return count
   }
 }
@@ -64,16 +70,4 @@ export class EmpiricalDistribution {
 function sort(values: Float64Array): Float64Array {
   new BigInt64Array(values.buffer, values.byteOffset, values.length).sort()
   return values
-}
-
-/** Returns how many of the sorted values are at most x. */
-function countUpTo(ascending: Float64Array, x: number): number {
-  let low = 0
-  let high = ascending.length
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if ((ascending[middle] as number) <= x) low = middle + 1
-    else high = middle
-  }
-  return low
 }

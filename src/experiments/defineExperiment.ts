@@ -44,12 +44,8 @@ export function defineExperiment<const Parameters extends readonly ExperimentPar
   return {
     ...untyped,
     async run(values, control) {
-      const {
-        summary,
-        series,
-        reference = [],
-        ...rest
-      } = await untyped.run(values, createYieldToEventLoop(control), control)
+      const measurement = await untyped.run(values, createYieldToEventLoop(control), control)
+      const { summary, series, reference = [], ...rest } = measurement
       return { name: definition.name, parameters: values, summary, series, reference, ...rest }
     },
   }

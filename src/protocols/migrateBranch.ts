@@ -4,8 +4,12 @@ import { ScenarioRun } from '../engine/run/run.ts'
 import { runAndTraceEvents } from '../engine/run/runTrace.ts'
 import { formatAction } from '../engine/run/skippedActions.ts'
 import { validateScenario } from '../engine/scenario/parse.ts'
-import type { Scenario, ScenarioAction } from '../engine/scenario/scenario.ts'
-import { SCENARIO_SCHEMA_VERSION, withScenarioFiles } from '../engine/scenario/scenario.ts'
+import {
+  SCENARIO_SCHEMA_VERSION,
+  type Scenario,
+  type ScenarioAction,
+  withScenarioFiles,
+} from '../engine/scenario/scenario.ts'
 import { toCanonicalJson } from '../engine/text/canonical.ts'
 import { deriveLegacyLinkNameLookup, type LegacyLinkNameLookup, loadLegacyLinkNameLookup } from './firstReleaseNames.ts'
 import { getLoadedProtocol, scenarioFormats } from './registry.ts'

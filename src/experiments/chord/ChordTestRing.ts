@@ -1,6 +1,7 @@
 import { Kernel } from '../../engine/kernel/kernel.ts'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import type { LatencyDistribution } from '../../engine/network/latency.ts'
+import { DEFAULT_NETWORK } from '../../engine/network/network.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import { chordInitialNodesInBatches } from '../../protocols/chord/initialNodes.ts'
@@ -60,17 +61,7 @@ export async function createPopulatedChordKernel(
   latency_ms: LatencyDistribution = 10,
 ): Promise<ChordKernel> {
   const fullConfig: ChordConfig = { ...DEFAULT_TEST_RING_CONFIG, ...config }
-  const scenario: Scenario = {
-    schema: SCENARIO_SCHEMA_VERSION,
-    lab: 'chord',
-    title: '',
-    summary: '',
-    seed,
-    network: { latency_ms, loss: 0, duplication: 0 },
-    config: fullConfig,
-    actions: [],
-    expect: [],
-  }
+  const scenario = scenarioWithoutActions('chord', fullConfig, seed, { latency_ms, loss: 0, duplication: 0 })
   const kernel: ChordKernel = new Kernel(chordProtocol.behavior(scenario), scenario.network, seed)
   const slices = countBuildSlices(fullConfig)
   let done = 0
@@ -169,5 +160,25 @@ export function toChordLookupStats(result: unknown): ChordLookupStats {
     owner: answer.owner,
     forwardings: Math.max(0, answer.path.length - 2),
     timeouts: answer.timeouts ?? 0,
+  }
+}
+
+/** Returns the scenario for an experiment that sends its commands directly to the kernel. */
+export function scenarioWithoutActions(
+  lab: string,
+  config: Scenario['config'],
+  seed: number,
+  network = DEFAULT_NETWORK,
+): Scenario {
+  return {
+    schema: SCENARIO_SCHEMA_VERSION,
+    lab,
+    title: '',
+    summary: '',
+    seed,
+    network,
+    config,
+    actions: [],
+    expect: [],
   }
 }

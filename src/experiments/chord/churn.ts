@@ -1,3 +1,4 @@
+import { bisectLeft } from 'd3-array'
 import { fromSeconds } from '../../engine/kernel/time.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
 import { ITEMS_PER_BATCH } from '../../protocols/dht/distinctIntegers.ts'
@@ -204,7 +205,7 @@ class ChurningRing extends ChordTestRing {
   #updateMembers(): void {
     this.#joining = this.#joining.filter((id) => {
       if ((this.kernel.state(id) as ChordState).successor === null) return true
-      this.live.splice(insertionIndex(id, this.live), 0, id)
+      this.live.splice(bisectLeft(this.live, id), 0, id)
       return false
     })
     this.#leaving = this.#leaving.filter((id) => {
@@ -265,10 +266,4 @@ class ChurningRing extends ChordTestRing {
   outcome(lookups: number) {
     return { lengths: this.#lengths, timeouts: this.#timeouts, failed: lookups - this.#correct }
   }
-}
-
-/** Returns the index at which a new identifier belongs in the sorted list. */
-function insertionIndex(id: DhtId, sorted: readonly DhtId[]): number {
-  const index = findKeyOwnerIndex(id, sorted)
-  return index === 0 && id > (sorted[sorted.length - 1] as DhtId) ? sorted.length : index
 }

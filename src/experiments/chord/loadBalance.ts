@@ -1,6 +1,7 @@
 import type { ChordState } from '../../protocols/chord/messages.ts'
 import { ITEMS_PER_BATCH } from '../../protocols/dht/distinctIntegers.ts'
 import { defineExperiment } from '../defineExperiment.ts'
+import type { ReferenceSeries } from '../experiment.ts'
 import { valueAboveLimitError } from '../parameterErrors.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean, percentileOfSorted, sortSamples } from '../statistics.ts'
@@ -115,16 +116,7 @@ export const chordLoadBalanceExperiment = defineExperiment({
         empty: sorted.filter((load) => load === 0).length / nodes,
       },
       series: [{ name: CHORD_SERIES_NAMES.loadByRank, points: quantiles(sorted) }],
-      reference:
-        virtualNodes === 1
-          ? [
-              {
-                name: CHORD_SERIES_NAMES.exponential,
-                source: 'the distribution of key range sizes, if node identifiers are random',
-                points: exponential(),
-              },
-            ]
-          : [],
+      reference: virtualNodes === 1 ? [EXPONENTIAL] : [],
     }
   },
 })
@@ -135,7 +127,11 @@ const quantiles = (sorted: readonly number[]) =>
   SHARES.map((share): [number, number] => [share, percentileOfSorted(sorted, share)])
 
 /** With one identifier per node, the lengths of the nodes' arcs are approximately exponentially distributed. */
-const exponential = () => SHARES.map((share): [number, number] => [share, -Math.log(1 - share)])
+const EXPONENTIAL: ReferenceSeries = {
+  name: CHORD_SERIES_NAMES.exponential,
+  source: 'the distribution of key range sizes, if node identifiers are random',
+  points: SHARES.map((share) => [share, -Math.log(1 - share)]),
+}
 
 /** Returns the identifiers in random order. Assigning them round robin then gives each machine a random set. */
 function shuffled({ live, random }: ChordTestRing): number[] {

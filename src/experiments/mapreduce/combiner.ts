@@ -1,7 +1,6 @@
 import { encodeUtf8 } from '../../protocols/mapreduce/data/byteStrings.ts'
 import { readRecordsOfSplit } from '../../protocols/mapreduce/data/recordReader.ts'
-import type { JobProcessingOptions } from '../../protocols/mapreduce/data/taskExecution.ts'
-import { executeMapTask } from '../../protocols/mapreduce/data/taskExecution.ts'
+import { executeMapTask, type JobProcessingOptions } from '../../protocols/mapreduce/data/taskExecution.ts'
 import type { ByteString } from '../../protocols/mapreduce/state.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import type { YieldToEventLoop } from '../experiment.ts'

@@ -99,16 +99,9 @@ export function createSortBenchmarkExperiment(
         const expected = `at least ${MIN_MAPS}, because fewer map tasks produce too little data to keep a reducer busy for ${REDUCE_s} s`
         return [unmetRequirementError('maps', expected, values.maps)]
       }
-      const maxKilled = values.workers - values.slow - 1
-      return values.killed > Math.max(0, maxKilled)
-        ? [
-            valueAboveLimitError(
-              'killed',
-              `${Math.max(0, maxKilled)} with these numbers of workers and stragglers`,
-              values.killed,
-            ),
-          ]
-        : []
+      const maxKilled = Math.max(0, values.workers - values.slow - 1)
+      const limit = `${maxKilled} with these numbers of workers and stragglers`
+      return values.killed > maxKilled ? [valueAboveLimitError('killed', limit, values.killed)] : []
     },
     async run(values, yieldControl) {
       const { summary, reduces_s } = await runSortJob(values, yieldControl)

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import type { MesosActionInput, TimedTaskAttempt } from './runCluster.ts'
 
@@ -95,5 +96,5 @@ export function cpuSecondsLostInCrashes(attempts: readonly TimedTaskAttempt[], c
       .filter((attempt) => attempt.agent === agent && attempt.started_s < at_s && at_s < attempt.ended_s)
       .map(({ started_s }) => at_s - started_s),
   )
-  return lost.reduce((sum, one) => sum + one, 0)
+  return sum(lost)
 }

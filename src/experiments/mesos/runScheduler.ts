@@ -1,3 +1,4 @@
+import { sum } from 'd3-array'
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import { ScenarioRun } from '../../engine/run/run.ts'
 import { mesosProtocol } from '../../protocols/mesos/protocol.ts'
@@ -116,8 +117,6 @@ export function runSchedulerWorkload(
 }
 
 function measure(tasks: readonly TaskExecutionInterval[], awaited: readonly TaskExecutionInterval[], machines: number) {
-  const sum = (all: readonly TaskExecutionInterval[], of: (task: TaskExecutionInterval) => number) =>
-    all.reduce((total, task) => total + of(task), 0)
   const makespan_us = Math.max(...tasks.map(({ to_us }) => to_us))
   return {
     utilization: sum(tasks, ({ from_us, to_us }) => to_us - from_us) / (machines * makespan_us),

@@ -1,8 +1,7 @@
 import type { Kernel } from '../../engine/kernel/kernel.ts'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import type { Behavior } from '../../engine/kernel/role.ts'
-import { DEFAULT_NETWORK } from '../../engine/network/network.ts'
-import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { createChordRouter } from '../../protocols/chord/checks/lookupStatistics.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import { chordInitialNodes } from '../../protocols/chord/initialNodes.ts'
@@ -12,13 +11,13 @@ import { chordSettingsOf } from '../../protocols/chord/settings.ts'
 import { successorListOf } from '../../protocols/chord/state.ts'
 import { type DhtId, findKeyOwner, findKeyOwnerIndex, sortIdsAscending } from '../../protocols/dht/identifiers.ts'
 import type { OverlayRouter } from '../../protocols/dht/simulateLookup.ts'
-import { OVERLAY_NAMES, type OverlayConfig, type OverlayName } from '../../protocols/overlays/config.ts'
+import { OVERLAY_NAMES, type OverlayName } from '../../protocols/overlays/config.ts'
 import type { OverlayCommand } from '../../protocols/overlays/messages.ts'
 import { OVERLAYS_BY_NAME } from '../../protocols/overlays/overlaysByName.ts'
 import type { OverlayPeer } from '../../protocols/overlays/peer.ts'
 import { createOverlayBehavior } from '../../protocols/overlays/role.ts'
 import { getOverlaySettings } from '../../protocols/overlays/settings.ts'
-import { DEFAULT_TEST_RING_CONFIG } from '../chord/ChordTestRing.ts'
+import { DEFAULT_TEST_RING_CONFIG, scenarioWithoutActions } from '../chord/ChordTestRing.ts'
 import type { DhtWorkload } from './workload.ts'
 
 export const COMPARED_DHTS = ['chord', ...OVERLAY_NAMES] as const
@@ -53,23 +52,9 @@ export interface DhtAdapter<S extends object = object> {
 export const createDhtAdapter = (name: ComparedDhtName, workload: DhtWorkload): DhtAdapter =>
   name === 'chord' ? chordAdapter(workload) : overlayAdapter(name, workload)
 
-function scenarioOf(lab: string, config: ChordConfig | OverlayConfig, seed: number): Scenario {
-  return {
-    schema: SCENARIO_SCHEMA_VERSION,
-    lab,
-    title: '',
-    summary: '',
-    seed,
-    network: DEFAULT_NETWORK,
-    config,
-    actions: [],
-    expect: [],
-  }
-}
-
 function chordAdapter({ nodes: count, placement, bits, successors, seed }: DhtWorkload): DhtAdapter<ChordState> {
   const config: ChordConfig = { ...DEFAULT_TEST_RING_CONFIG, bits, successors, nodes: { count, placement } }
-  const scenario = scenarioOf('chord', config, seed)
+  const scenario = scenarioWithoutActions('chord', config, seed)
   return {
     name: 'chord',
     scenario,
@@ -100,7 +85,11 @@ function chordAdapter({ nodes: count, placement, bits, successors, seed }: DhtWo
 
 function overlayAdapter(name: OverlayName, workload: DhtWorkload): DhtAdapter<OverlayPeer> {
   const { nodes: count, placement, seed, successors: _successors, ...settings } = workload
-  const scenario = scenarioOf('overlays', { ...settings, overlay: name, nodes: { count, placement }, keys: {} }, seed)
+  const scenario = scenarioWithoutActions(
+    'overlays',
+    { ...settings, overlay: name, nodes: { count, placement }, keys: {} },
+    seed,
+  )
   const rules = getOverlaySettings(scenario)
   const overlay = OVERLAYS_BY_NAME[name]
   return {

@@ -1,3 +1,4 @@
+import { cumsum } from 'd3-array'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { defineExperiment } from '../defineExperiment.ts'
 import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
@@ -68,7 +69,8 @@ export const quorumAvailabilityExperiment = defineExperiment({
       counts[up] = (counts[up] as number) + 1
       if (trial % TRIALS_PER_YIELD === 0) await yieldControl(trial / trials)
     }
-    const simulated = fractionsWithAtLeast(counts, trials)
+    // simulated[i] is the fraction of trials in which at least i replicas were up.
+    const simulated = [0, ...cumsum(counts)].map((below) => (trials - below) / trials)
     const sizes = Array.from({ length: n }, (_, i) => i + 1)
     return {
       summary: {
@@ -112,13 +114,3 @@ const PROBABILITIES = logarithmicallySpacedValues(0.001, 0.5)
  * small values.
  */
 const unavailable = (q: number, n: number, p: number) => probabilityOfAtLeastKSuccesses(n - q + 1, n, p)
-
-/** Returns, for each i, the fraction of trials in which at least i replicas were up. */
-function fractionsWithAtLeast(counts: readonly number[], trials: number): number[] {
-  let below = 0
-  return counts.map((count) => {
-    const share = (trials - below) / trials
-    below += count
-    return share
-  })
-}

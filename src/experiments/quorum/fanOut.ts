@@ -77,15 +77,9 @@ export const fanOutExperiment = defineExperiment({
         ...(exponential ? { theory_ms: meanSlowestShardLatency(shards, rate, hedge) } : {}),
       },
       series: [
-        { name: QUORUM_SERIES_NAMES.oneShard, points: tabulateFunction(xs, (x) => samples.shard_ms.fractionAtMost(x)) },
-        {
-          name: QUORUM_SERIES_NAMES.slowestShard,
-          points: tabulateFunction(xs, (x) => samples.plain_ms.fractionAtMost(x)),
-        },
-        {
-          ...labeledQuorumSeries('slowestHedged'),
-          points: tabulateFunction(xs, (x) => samples.hedged_ms.fractionAtMost(x)),
-        },
+        { name: QUORUM_SERIES_NAMES.oneShard, points: samples.shard_ms.curveAt(xs) },
+        { name: QUORUM_SERIES_NAMES.slowestShard, points: samples.plain_ms.curveAt(xs) },
+        { ...labeledQuorumSeries('slowestHedged'), points: samples.hedged_ms.curveAt(xs) },
       ],
       reference: exponential ? [exactSlowest(xs, shards, rate)] : [],
     }

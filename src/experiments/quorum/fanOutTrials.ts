@@ -49,7 +49,9 @@ export async function simulateFanOut(
 ): Promise<FanOutSamples> {
   const { shards, hedge } = model
   const drawLatency = shardLatencySampler(model)
-  const shard_ms = await sampleOf(SHARD_SAMPLE_SIZE, drawLatency, new RandomStream(seed, 'workload'), yieldControl)
+  const workload = new RandomStream(seed, 'workload')
+  const sample = Float64Array.from({ length: SHARD_SAMPLE_SIZE }, () => drawLatency(workload))
+  const shard_ms = await EmpiricalDistribution.of(sample, () => yieldControl(0))
   const hedgeAfter_ms = hedge < 1 ? shard_ms.percentile(hedge) : Number.POSITIVE_INFINITY
   const random = new RandomStream(seed, 'latency')
   const plain = new Float64Array(trials)
@@ -95,16 +97,4 @@ function shardLatencySampler({ service, rate }: FanOutModel): (random: RandomStr
   const { legs } = quorumDelayModelForPreset(service, { W: rate, A: rate, R: rate, S: rate })
   const [request, reply] = [createUnroundedDelaySampler(legs.R), createUnroundedDelaySampler(legs.S)]
   return (random) => request(random) + reply(random)
-}
-
-async function sampleOf(
-  count: number,
-  draw: (random: RandomStream) => number,
-  random: RandomStream,
-  yieldControl: YieldToEventLoop,
-): Promise<EmpiricalDistribution> {
-  return EmpiricalDistribution.of(
-    Float64Array.from({ length: count }, () => draw(random)),
-    () => yieldControl(0),
-  )
 }

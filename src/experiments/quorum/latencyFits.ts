@@ -1,20 +1,10 @@
 import type { LatencyDistribution } from '../../engine/network/latency.ts'
 
 /** The one-way delays in milliseconds: W for a write, A for its acknowledgment, R for a read and S for its response. */
-export interface QuorumMessageLatencies {
-  readonly W: LatencyDistribution
-  readonly A: LatencyDistribution
-  readonly R: LatencyDistribution
-  readonly S: LatencyDistribution
-}
+export type QuorumMessageLatencies = Readonly<Record<'W' | 'A' | 'R' | 'S', LatencyDistribution>>
 
 /** The rates of the four delays if they are exponential, per millisecond. */
-export interface QuorumMessageDelayRates {
-  readonly W: number
-  readonly A: number
-  readonly R: number
-  readonly S: number
-}
+export type QuorumMessageDelayRates = Readonly<Record<keyof QuorumMessageLatencies, number>>
 
 const exponential = (rate: number) => ({ kind: 'exponential', mean: 1 / rate }) as const
 
@@ -51,18 +41,8 @@ export interface QuorumDelayModel {
  * et al. 2012, section 5).
  */
 export function quorumDelayModelForPreset(fit: LatencyPreset, rates: QuorumMessageDelayRates): QuorumDelayModel {
-  switch (fit) {
-    case 'exponential':
-      return { legs: exponentialLegs(rates), remote_ms: 0 }
-    case 'SSD':
-      return { legs: SSD, remote_ms: 0 }
-    case 'DISK':
-      return { legs: DISK, remote_ms: 0 }
-    case 'YMMR':
-      return { legs: YMMR, remote_ms: 0 }
-    case 'WAN':
-      return { legs: DISK, remote_ms: 75 }
-  }
+  const legs = fit === 'exponential' ? exponentialLegs(rates) : { SSD, DISK, YMMR, WAN: DISK }[fit]
+  return { legs, remote_ms: fit === 'WAN' ? 75 : 0 }
 }
 
 const exponentialLegs = ({ W, A, R, S }: QuorumMessageDelayRates): QuorumMessageLatencies => ({

@@ -133,18 +133,9 @@ function gridsOf({ freshAfter_ms, read_ms, write_ms }: QuorumStalenessSamples): 
 }
 
 const measuredSeries = ({ t_ms, latency_ms }: Grids, samples: QuorumStalenessSamples): ExperimentSeries[] => [
-  {
-    name: QUORUM_SERIES_NAMES.freshness,
-    points: tabulateFunction(t_ms, (t) => samples.freshAfter_ms.fractionAtMost(t)),
-  },
-  {
-    name: QUORUM_SERIES_NAMES.readLatency,
-    points: tabulateFunction(latency_ms, (x) => samples.read_ms.fractionAtMost(x)),
-  },
-  {
-    name: QUORUM_SERIES_NAMES.writeLatency,
-    points: tabulateFunction(latency_ms, (x) => samples.write_ms.fractionAtMost(x)),
-  },
+  { name: QUORUM_SERIES_NAMES.freshness, points: samples.freshAfter_ms.curveAt(t_ms) },
+  { name: QUORUM_SERIES_NAMES.readLatency, points: samples.read_ms.curveAt(latency_ms) },
+  { name: QUORUM_SERIES_NAMES.writeLatency, points: samples.write_ms.curveAt(latency_ms) },
 ]
 
 function exactReferences({ t_ms, latency_ms }: Grids, exact: ExactStalenessDistributions): ReferenceSeries[] {

@@ -1,3 +1,4 @@
+import { cumsum } from 'd3-array'
 import type { RandomStream } from '../../engine/kernel/random.ts'
 import { quorumMissProbability } from '../../protocols/quorum/combinatorics.ts'
 import type { YieldToEventLoop } from '../experiment.ts'
@@ -39,9 +40,5 @@ export async function simulateVersionStaleness(
     if (behind < maxVersions) foundAt[behind] = (foundAt[behind] as number) + 1
     if (get % TRIALS_PER_YIELD === 0) await yieldControl(get / gets)
   }
-  let found = 0
-  return foundAt.map((count) => {
-    found += count
-    return found / gets
-  })
+  return Array.from(cumsum(foundAt), (found) => found / gets)
 }

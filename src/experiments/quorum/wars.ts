@@ -61,11 +61,7 @@ export async function simulateQuorumStaleness(
   }
 }
 
-interface TrialArrays {
-  readonly freshAfter_ms: Float64Array
-  readonly read_ms: Float64Array
-  readonly write_ms: Float64Array
-}
+type TrialArrays = Readonly<Record<keyof QuorumStalenessSamples, Float64Array>>
 
 /**
  * Returns a function that runs the trials from `from` up to `end` and stores their results in the arrays.

@@ -65,13 +65,8 @@ export const interleavingsExperiment = defineExperiment({
     if (scenarioOf(values).ok) return []
     // Only the number of threads can be invalid, because the other parameters are fully checked by their own bounds.
     const [program] = String(values.program).split('-')
-    return [
-      unmetRequirementError(
-        'threads',
-        formatThreadRange(THREAD_PROGRAMS[program as ThreadProgramName].threads),
-        values.threads,
-      ),
-    ]
+    const { threads } = THREAD_PROGRAMS[program as ThreadProgramName]
+    return [unmetRequirementError('threads', formatThreadRange(threads), values.threads)]
   },
   async run(values, yieldControl) {
     const read = scenarioOf(values)

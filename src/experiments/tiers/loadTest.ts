@@ -1,3 +1,4 @@
+import { cumsum } from 'd3-array'
 import { Kernel } from '../../engine/kernel/kernel.ts'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import type { Address } from '../../engine/kernel/role.ts'
@@ -91,11 +92,8 @@ function latencyStats(
 /** Returns a function that draws keys according to Zipf's law. */
 function zipfKeySampler({ config: { keys, skew }, seed }: MultiTierLoadTestConfig): () => number {
   const random = new RandomStream(seed, 'workload')
-  let total = 0
-  const sums = rangeFromOne(keys).map((key) => {
-    total += key ** -skew
-    return total
-  })
+  const sums = cumsum(rangeFromOne(keys), (key) => key ** -skew)
+  const total = sums.at(-1) ?? 0
   return () => {
     const drawn = random.float() * total
     return sums.findIndex((sum) => drawn <= sum) + 1

@@ -66,13 +66,8 @@ function validateConfig(config: ChordConfig, isValid: IsValidAtPath): Validation
     errors.push(validationError('config.nodes.count', `at most ${size} nodes (one per identifier)${detail}`, machines))
   }
   if (machines !== undefined && machines * virtual > SCENARIO_LIMITS.nodes) {
-    errors.push(
-      validationError(
-        'config.virtualNodes',
-        `at most ${SCENARIO_LIMITS.nodes} virtual nodes in total`,
-        machines * virtual,
-      ),
-    )
+    const expected = `at most ${SCENARIO_LIMITS.nodes} virtual nodes in total`
+    errors.push(validationError('config.virtualNodes', expected, machines * virtual))
   }
   errors.push(...validateTablesAndTimers(config, (machines ?? 0) * virtual, isValid))
   if (isValid(['config', 'state']) && config.state !== undefined)
@@ -101,14 +96,8 @@ function validateTablesAndTimers(config: ChordConfig, count: number, isValid: Is
   }
   const replicas = isValid(['config', 'replicas']) ? (config.replicas ?? 1) : 1
   if (replicas > successors + 1) {
-    const limit = successors + 1
-    errors.push(
-      validationError(
-        'config.replicas',
-        `at most ${limit} (the owner plus a successor list of length ${successors})`,
-        replicas,
-      ),
-    )
+    const expected = `at most ${successors + 1} (the owner plus a successor list of length ${successors})`
+    errors.push(validationError('config.replicas', expected, replicas))
   }
   if (isValid(['config', 'virtualNodes']) && (config.virtualNodes ?? 1) > 1 && Array.isArray(config.nodes)) {
     errors.push(validationError('config.virtualNodes', '1 when `nodes` is a list of identifiers', config.virtualNodes))

@@ -1,19 +1,19 @@
-import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
-import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
+import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
 import { type Address, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
-import type { World } from '../../engine/kernel/world.ts'
+import type { RunningWorld, UserOperation, World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { formatCount } from '../../engine/text/plural.ts'
 import { SEQUENCE_NUMBER_FIELDS, withDuplicateSuppression } from '../dht/duplicateSuppression.ts'
 import { namesFieldForRunResult } from '../dht/hashedNames.ts'
-import type { DhtId } from '../dht/identifiers.ts'
+import { type DhtId, inHalfOpenInterval } from '../dht/identifiers.ts'
 import { actionTargetNodes, bulkCrashOrRecoverInstructions, liveDhtNodes } from '../dht/liveNodes.ts'
-import { toCheckedDhtLookup } from '../dht/lookupResults.ts'
+import { type DhtLookupResult, toCheckedDhtLookup } from '../dht/lookupResults.ts'
 import { dhtPreconditionErrors } from '../dht/preconditions.ts'
 import { shouldSkipMaintenanceAction } from '../dht/skipsMaintenance.ts'
 import { createDhtWhatIfSimulator } from '../dht/trialRun.ts'
-import { isAnsweredByCorrectOwner } from './checks/lookupCorrectness.ts'
 import { chordProperties } from './checks/properties.ts'
+import { ChordRingTopology } from './checks/ringTopology.ts'
 import { findChordStuckWork } from './checks/stuckWork.ts'
 import type { ChordAction, ChordConfig } from './config.ts'
 import { chordFieldLabels } from './fieldLabels.ts'
@@ -23,6 +23,7 @@ import { chordFeaturesUsedBy, chordListing } from './listing.ts'
 import {
   type ChordCommand,
   type ChordMessage,
+  type ChordQuery,
   type ChordState,
   type ChordTimer,
   chordMessageLabel,
@@ -31,9 +32,77 @@ import { chordModelCheckSpec } from './modelCheckSpec.ts'
 import { withWaitingForManualMaintenance } from './node/awaitedMaintenance.ts'
 import { clearChordRequests, isPeriodicMaintenanceMessage, isRelayedChordMessage } from './node/requests.ts'
 import { chordNodeRole } from './node/role.ts'
-import { describeChordParameters } from './parameters.ts'
 import { chordSettingsOf, phasesOfMaintenanceRound } from './settings.ts'
 import { emptyChordState, successorListOf } from './state.ts'
+
+const VARIANTS = {
+  lecture: 'the protocol from the slides',
+  paper: 'the protocol from the 2003 paper',
+  corrected: 'Zave’s corrected protocol',
+} as const
+const ROUTINGS = { successor: 'routing by successors', finger: 'routing by finger tables' } as const
+const MODES = {
+  recursive: 'recursive lookups',
+  iterative: 'iterative lookups',
+} as const
+
+/** Returns a short description of each Chord parameter that a user can set. */
+function describeChordParameters({ config }: Scenario): Record<string, string> {
+  const { bits, variant, routing, mode, successors, replicas, virtualNodes } = config as ChordConfig
+  return {
+    bits: `m = ${bits}`,
+    variant: VARIANTS[variant],
+    routing: ROUTINGS[routing],
+    mode: MODES[mode],
+    successors: `${formatCount(successors, 'successor')} per node`,
+    replicas: `${formatCount(replicas, 'replica')} per key`,
+    virtualNodes: `${virtualNodes} virtual ${virtualNodes === 1 ? 'node' : 'nodes'} per machine`,
+  }
+}
+
+/** Up to this many nodes, every lookup result is checked against the whole ring. */
+const MAX_NODES_FOR_FULL_CHECK = 2048
+
+/**
+ * Whether the node that answered owns the key (slide 9). The first live member at or after the key is always correct,
+ * even if a crash has broken the ring. While that member is still joining, the first node on the ring is also correct.
+ */
+function isAnsweredByCorrectOwner(operation: UserOperation, world: RunningWorld<ChordState>): boolean {
+  const { key } = operation.description as Pick<ChordQuery, 'key'>
+  const { owner } = operation.result as DhtLookupResult
+  if (owner === null) return false
+  if (world.addresses.length > MAX_NODES_FOR_FULL_CHECK && ownsByLocalPointers(owner, key, world)) return true
+  const ring = ringOf(world)
+  return owner === ring.members.atOrAfter(key) || owner === ring.owner(key)
+}
+
+/**
+ * Whether the node and its predecessor point to each other and the key lies between them. If so, no ring member is
+ * between them, unless the ring has split. This cheap test suffices for most results on a large ring.
+ */
+function ownsByLocalPointers(owner: DhtId, key: DhtId, world: World<ChordState>): boolean {
+  const predecessor = world.state(owner)?.predecessor ?? null
+  if (predecessor === null || world.status(owner) !== 'up' || world.status(predecessor) !== 'up') return false
+  return world.state(predecessor)?.successor === owner && inHalfOpenInterval(key, predecessor, owner)
+}
+
+/** The cached ring of each run, and the step count at which it was last updated. */
+const rings = new WeakMap<RunningWorld<ChordState>, { readonly ring: ChordRingTopology; steps: number }>()
+
+/** Returns the current ring. Updates only the nodes that have taken a step since the last check. */
+function ringOf(world: RunningWorld<ChordState>): ChordRingTopology {
+  const known = rings.get(world)
+  if (known === undefined) {
+    const ring = ChordRingTopology.of(world)
+    rings.set(world, { ring, steps: world.steps })
+    return ring
+  }
+  for (const address of world.touchedSince(known.steps)) {
+    known.ring.updateNode(address as DhtId, world.status(address) === 'up', world.state(address) as ChordState)
+  }
+  known.steps = world.steps
+  return known.ring
+}
 
 export type ChordProtocol = LabProtocol<ChordState, ChordMessage, ChordTimer, ChordCommand>
 

@@ -102,15 +102,11 @@ function validateSizes(config: MapReduceConfig, document: Fields): ValidationErr
   const blocks = sizes.reduce((sum, size) => sum + Math.ceil(size / block_bytes), 0)
   const maps = sizes.reduce((sum, size) => sum + countInputSplits(size, split_bytes), 0)
   const splitPath = config.split_bytes === undefined ? 'config.block_bytes' : 'config.split_bytes'
+  const fetches = maps * reducers
   const errors = [
     ...validateAtMost('config.block_bytes', MAPREDUCE_LIMITS.blocks, 'input blocks', blocks),
     ...validateAtMost(splitPath, MAPREDUCE_LIMITS.splits, 'splits', maps),
-    ...validateAtMost(
-      'config.reducers',
-      MAPREDUCE_LIMITS.fetches,
-      'shuffle fetches (map tasks × reducers)',
-      maps * reducers,
-    ),
+    ...validateAtMost('config.reducers', MAPREDUCE_LIMITS.fetches, 'shuffle fetches (map tasks × reducers)', fetches),
   ]
   // Reduce output is also stored in blocks. Each word needs up to its own bytes plus a count.
   const outputBlocks = Math.ceil((4 * bytes) / block_bytes) + reducers
@@ -213,14 +209,8 @@ function validateActions(document: Fields, config: Sizes, isValid: IsValidAtPath
     if (action.do === 'slow' && !workers.includes(node ?? '')) {
       errors.push(validationError([...path, 'node'], 'the name of a worker', node, workers))
     } else if (node !== undefined && !nodes.includes(node)) {
-      errors.push(
-        validationError(
-          [...path, 'node'],
-          `${MAPREDUCE_CLIENT}, ${MAPREDUCE_MASTER}, ${NAMENODE} or a worker`,
-          node,
-          nodes,
-        ),
-      )
+      const expected = `${MAPREDUCE_CLIENT}, ${MAPREDUCE_MASTER}, ${NAMENODE} or a worker`
+      errors.push(validationError([...path, 'node'], expected, node, nodes))
     }
     if (action.do === 'partition') {
       const groups = action.groups as readonly (readonly string[])[]

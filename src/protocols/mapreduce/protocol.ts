@@ -1,10 +1,13 @@
-import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
-import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
-import type { Address, Role } from '../../engine/kernel/role.ts'
+import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
+import type { Address } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import type { InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
+import { isViolation } from '../../engine/run/violations.ts'
 import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { formatCount } from '../../engine/text/plural.ts'
+import { checkAppendedAtLeastOnce, findFilesReadIncorrectly } from '../hdfs/checks/invariants.ts'
 import { namenodeRole } from '../hdfs/namenode/namenode.ts'
 import {
   isMaintenancePending,
@@ -13,6 +16,8 @@ import {
 } from '../hdfs/namenode/onDemandMaintenance.ts'
 import { isJobRunning, mapReduceClusterOf } from './cluster.ts'
 import { type MapReduceAction, type MapReduceConfig, workerConfigsOf } from './config.ts'
+import { jobInputFiles } from './data/inputFiles.ts'
+import { countInputSplits } from './data/inputSplits.ts'
 import { mapReduceFieldLabels } from './fieldLabels.ts'
 import { mapReduceScenarioFormat } from './format.ts'
 import { mapReduceInitialNodes } from './initialNodes.ts'
@@ -21,28 +26,54 @@ import {
   type HdfsUserCommand,
   type MapReduceCommand,
   type MapReduceMessage,
+  type MapReduceOperation,
   type MapReduceTimer,
   mapReduceMessageLabel,
 } from './messages.ts'
 import { mapReduceModelCheckSpec } from './modelCheckSpec.ts'
-import { mapReduceMonitors } from './monitors.ts'
-import { describeMapReduceParameters } from './parameters.ts'
 import { mapReducePreconditionErrors } from './preconditions.ts'
-import { mapReduceProperties } from './properties.ts'
+import { attemptIdsWithDuplicateFetch, mapReduceProperties } from './properties.ts'
 import { mapReduceResult } from './result.ts'
 import { mapReduceClientRole } from './roles/client.ts'
 import { mapReduceMasterRole } from './roles/master.ts'
 import { mapReduceWorkerRole } from './roles/workerRole.ts'
-import { mapReduceSettingsOf } from './settings.ts'
+import { fileDataBytesInMessage, type MapReduceRole, mapReduceSettingsOf } from './settings.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, type MapReduceState, NAMENODE } from './state.ts'
 import { findMapReduceStuckWork, findUserFunctionFailure } from './stuckWork.ts'
+
+const PARTITIONERS = {
+  hash: 'partitioning by String hash',
+  text: 'partitioning by Hadoop Text hash',
+  firstLetter: 'partitioning by first letter',
+} as const
+
+/** Returns a short description of each job parameter that a user can set. */
+function describeMapReduceParameters({ config, files }: Scenario): Record<string, string> {
+  const job = config as MapReduceConfig
+  const bytes = job.split_bytes ?? job.block_bytes
+  const mappers = jobInputFiles(job, files).reduce((sum, { data }) => sum + countInputSplits(data.length, bytes), 0)
+  return {
+    functions: job.job === 'wordcount' ? 'built-in functions' : 'custom functions',
+    words: job.words === 'plain' ? 'case and punctuation ignored' : 'case and punctuation kept',
+    mappers: formatCount(mappers, 'mapper'),
+    reducers: formatCount(job.reducers, 'reducer'),
+    workers: formatCount(workerConfigsOf(job).length, 'worker'),
+    racks: formatCount(new Set(workerConfigsOf(job).map(({ rack }) => rack)).size, 'rack'),
+    combiner: job.combiner ? 'a combiner' : 'no combiner',
+    partitioner: PARTITIONERS[job.partitioner],
+    speculative: job.speculative ? 'backup tasks' : 'no backup tasks',
+    slowstart: `reducers starting after ${Math.round(job.slowstart * 100)}% of the map tasks`,
+    replication: `${formatCount(job.replication, 'replica')} per block`,
+    heartbeat: `a heartbeat every ${job.heartbeat_s} s`,
+  }
+}
 
 export type MapReduceProtocol = LabProtocol<MapReduceState, MapReduceMessage, MapReduceTimer, MapReduceCommand>
 
 const userInstruction = (user: string | undefined, command: HdfsUserCommand): KernelInstruction<MapReduceCommand> =>
   createCommandInstruction(user ?? MAPREDUCE_CLIENT, command)
 
-type AnyRole = Role<MapReduceState, MapReduceMessage, MapReduceTimer, MapReduceCommand>
+type AnyRole = MapReduceRole<MapReduceState>
 
 /**
  * The protocol definition of MapReduce on HDFS. A job starts with `submit`, when the client writes the input to HDFS
@@ -132,4 +163,40 @@ export const mapReduceProtocol: MapReduceProtocol = {
 function mapReduceSkipsAction(action: ScenarioAction, world: World<MapReduceState>): true | undefined {
   const isSubmission = action.do === 'submit' || action.do === 'resubmit'
   return isSubmission && mapReducePreconditionErrors(action, world).length > 0 ? true : undefined
+}
+
+/**
+ * Incremental invariant checks. The full property suite inspects every worker and every message in flight, which is too
+ * slow to do after each step.
+ */
+function mapReduceMonitors(world: World<MapReduceState>): InvariantMonitors {
+  let hasAppends = false
+  const isRecordMissing = () => hasAppends && isViolation(checkAppendedAtLeastOnce(world, mapReduceClusterOf(world)))
+  return {
+    EachSplitCountedOnce: {
+      afterStep(node) {
+        const state = world.state(node)
+        return (
+          state?.role === 'worker' &&
+          Object.values(state.reduces).some((item) => attemptIdsWithDuplicateFetch(item).length > 0)
+        )
+      },
+    },
+    NoDataThroughNamenode: {
+      onSend: (message, from, to) =>
+        (from === NAMENODE || to === NAMENODE) && fileDataBytesInMessage(message as MapReduceMessage) > 0,
+    },
+    ReadsReturnWhatWasWritten: {
+      afterReturn: ({ description }) =>
+        (description as MapReduceOperation).do === 'read' &&
+        findFilesReadIncorrectly(world, mapReduceClusterOf(world)).length > 0,
+    },
+    AppendedAtLeastOnce: {
+      afterStep: isRecordMissing,
+      afterReturn({ description }) {
+        hasAppends ||= (description as MapReduceOperation).do === 'append'
+        return isRecordMissing()
+      },
+    },
+  }
 }

@@ -1,5 +1,4 @@
-import type { UserOperation, World } from '../../engine/kernel/world.ts'
-import { findOperationById } from '../../engine/kernel/world.ts'
+import { findOperationById, type UserOperation, type World } from '../../engine/kernel/world.ts'
 import { hdfsWriteResultOf } from '../hdfs/checks/writeOutcomes.ts'
 import { blocksOfOutputFile, type MapReduceCluster, mapReduceClusterOf, readHdfsFileContent } from './cluster.ts'
 import { hadoopTaskCounters } from './counters.ts'

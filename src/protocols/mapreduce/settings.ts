@@ -1,14 +1,15 @@
-import type { Address, HandlerContext } from '../../engine/kernel/role.ts'
+import type { Address, HandlerContext, Role } from '../../engine/kernel/role.ts'
 import { fromSeconds, type Microseconds } from '../../engine/kernel/time.ts'
 import type { MessageDelaySource } from '../../engine/network/transit.ts'
 import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
 import { type MapReduceConfig, workerConfigsOf } from './config.ts'
 import { countInputFiles } from './data/inputFiles.ts'
 import type { JobProcessingOptions } from './data/taskExecution.ts'
-import type { MapReduceMessage, MapReduceTimer } from './messages.ts'
+import type { MapReduceCommand, MapReduceMessage, MapReduceTimer } from './messages.ts'
 import type { MapInputMode } from './state.ts'
 
 export type MapReduceContext = HandlerContext<MapReduceMessage, MapReduceTimer>
+export type MapReduceRole<S> = Role<S, MapReduceMessage, MapReduceTimer, MapReduceCommand>
 
 export { MAX_REQUEST_TRIES } from './constants.ts'
 

@@ -1,5 +1,4 @@
-import type { Address } from '../../engine/kernel/role.ts'
-import { nodeInSentence, say } from '../../engine/kernel/role.ts'
+import { type Address, nodeInSentence, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { partitionSeparates } from '../../engine/network/partition.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'

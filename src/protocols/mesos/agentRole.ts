@@ -1,12 +1,12 @@
-import { changedValueInSentence, messageInSentence, nodeInSentence, type Role, say } from '../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
 import {
   formatMesosTask,
+  formatNumberOfTasks,
   formatShortList,
   formatTaskWithJob,
-  type MesosCommand,
   type MesosContext,
   type MesosMessage,
-  type MesosTimer,
+  type MesosRole,
   type TaskStatusUpdate,
 } from './messages.ts'
 import { mesosMilestones } from './milestones.ts'
@@ -26,7 +26,7 @@ import {
  * A Mesos agent (called a slave in the lecture). It offers its resources through the master, starts executors for
  * frameworks, runs their tasks, and reports the tasks' status (CS162 slides 58 to 60; NSDI 2011, section 3.1).
  */
-export const mesosAgentRole: Role<AgentState, MesosMessage, MesosTimer, MesosCommand> = {
+export const mesosAgentRole: MesosRole<AgentState> = {
   onCommand(a, command, ctx) {
     if (command.do === 'start') {
       beginSession(a, ctx)
@@ -106,7 +106,7 @@ function register(a: AgentState, ctx: MesosContext, isRoutine = true): void {
   ctx.announce?.({
     line: 'register.send',
     value: formatResources(a.total),
-    says: say`Agent ${nodeInSentence(ctx.self)} has ${formatResources(a.total)} and is running ${formatTaskCount(a.tasks)}`,
+    says: say`Agent ${nodeInSentence(ctx.self)} has ${formatResources(a.total)} and is running ${formatNumberOfTasks(a.tasks)}`,
     sends: say`registers with the master`,
     ...(isRoutine ? { routine: true as const } : {}),
   })
@@ -151,8 +151,8 @@ function sendReport(a: AgentState, ctx: MesosContext): void {
   })
   ctx.announce?.({
     line: 'report.send',
-    value: formatTaskCount(a.tasks),
-    says: say`Agent ${nodeInSentence(ctx.self)} is running ${formatTaskCount(a.tasks)}`,
+    value: formatNumberOfTasks(a.tasks),
+    says: say`Agent ${nodeInSentence(ctx.self)} is running ${formatNumberOfTasks(a.tasks)}`,
     sends: say`sends its periodic report to the master`,
     routine: true,
   })
@@ -253,7 +253,7 @@ function shutdownFramework(a: AgentState, framework: string, ctx: MesosContext):
   ctx.announce?.({
     line: 'shutdown.kill',
     value: formatShortList(tasks.map(({ task }) => task)),
-    says: say`Agent ${nodeInSentence(ctx.self)} stops ${nodeInSentence(framework)}’s executor and ${changedValueInSentence(`kills ${formatTaskCount(tasks)}`)}`,
+    says: say`Agent ${nodeInSentence(ctx.self)} stops ${nodeInSentence(framework)}’s executor and ${changedValueInSentence(`kills ${formatNumberOfTasks(tasks)}`)}`,
     ...(tasks.length === 0 ? { routine: true as const } : { sends: say`sends status updates to the master` }),
   })
 }
@@ -276,7 +276,7 @@ function shutdown(
   }
   ctx.explain?.({
     line: 'shutdown.kill',
-    says: say`Agent ${nodeInSentence(ctx.self)} was removed from the cluster by the master, so it ${changedValueInSentence(`kills ${formatTaskCount(a.tasks)}`)}`,
+    says: say`Agent ${nodeInSentence(ctx.self)} was removed from the cluster by the master, so it ${changedValueInSentence(`kills ${formatNumberOfTasks(a.tasks)}`)}`,
   })
   if (!stop && a.session < MAX_AGENT_SESSIONS) return beginSession(a, ctx, false)
   for (const task of a.tasks) ctx.reply(task.operation, { state: 'lost' })
@@ -285,9 +285,6 @@ function shutdown(
   a.updates = []
   ctx.stop()
 }
-
-const formatTaskCount = ({ length }: readonly unknown[]) =>
-  length === 1 ? '1 task' : `${length === 0 ? 'no' : length} tasks`
 
 function launchOf(running: AgentTask, agent: string): TaskLaunch {
   const { framework, task, job, attempt, duration_us } = running

@@ -1,4 +1,4 @@
-import type { HandlerContext } from '../../engine/kernel/role.ts'
+import type { HandlerContext, Role } from '../../engine/kernel/role.ts'
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { RoleQuota } from './allocator/quota.ts'
@@ -151,6 +151,7 @@ export type MesosTimer =
   | { readonly kind: 'thought'; readonly offer: number }
 
 export type MesosContext = HandlerContext<MesosMessage, MesosTimer>
+export type MesosRole<S> = Role<S, MesosMessage, MesosTimer, MesosCommand>
 
 export type MesosCommand =
   /** Starts the node. If `agent` or `framework` is given, the node is created from that description. */
@@ -266,3 +267,6 @@ export function formatShortList(names: readonly string[]): string {
   const more = names.length - 3
   return more > 0 ? `${names.slice(0, 3).join(', ')} and ${more} more` : names.join(', ')
 }
+
+export const formatNumberOfTasks = ({ length }: readonly unknown[]): string =>
+  length === 1 ? '1 task' : `${length === 0 ? 'no' : length} tasks`

@@ -83,12 +83,12 @@ function requireNode(role: MesosNodeState['role'], name: string, world: World<Me
   return isPresent ? [] : preconditionError(`There is no ${role} named ${name} at this step.`)
 }
 
-type FrameworkAction = Extract<
+export type MesosFrameworkAction = Extract<
   MesosAction,
   { do: 'submit' | 'accept' | 'decline' | 'revive' | 'suppress' | 'configure' }
 >
 
-function checkFrameworkAction(action: FrameworkAction, world: World<MesosNodeState>): ValidationError[] {
+function checkFrameworkAction(action: MesosFrameworkAction, world: World<MesosNodeState>): ValidationError[] {
   const state = world.state(action.framework)
   if (state?.role !== 'framework' || world.status(action.framework) !== 'up') {
     return preconditionError(`No framework named ${action.framework} is running at this step.`)

@@ -1,13 +1,13 @@
-import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
-import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
-import type { Role } from '../../engine/kernel/role.ts'
+import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
 import { nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
 import { fromSeconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
-import type { Scenario } from '../../engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { formatCount } from '../../engine/text/plural.ts'
 import { mesosAgentRole } from './agentRole.ts'
+import { ALLOCATION_MODULES } from './allocator/modules.ts'
 import { mesosFieldLabels } from './fieldLabels.ts'
 import { createFrameworkRole } from './framework/role.ts'
 import { createMesosMonitors } from './invariants/monitors.ts'
@@ -19,31 +19,60 @@ import { MAX_UNANSWERED_HEARTBEATS } from './master/frameworks.ts'
 import { ZOOKEEPER_SESSION_TIMEOUT_us } from './master/leadership.ts'
 import { createMesosMasterRole } from './master/role.ts'
 import { masterAsSentenceSubject } from './masterSubject.ts'
-import { formatMesosMessage, type MesosCommand, type MesosMessage, type MesosTimer } from './messages.ts'
+import {
+  formatMesosMessage,
+  type MesosCommand,
+  type MesosMessage,
+  type MesosRole,
+  type MesosTimer,
+} from './messages.ts'
 import { mesosModelCheckSpec } from './modelCheckSpec.ts'
 import { mesosMutationFlagsOf } from './mutations.ts'
-import { checkMesosPreconditions } from './preconditions.ts'
+import { checkMesosPreconditions, type MesosFrameworkAction } from './preconditions.ts'
 import { mesosHasPendingWork } from './progress.ts'
+import { formatResources } from './resources.ts'
 import { buildMesosResult } from './result.ts'
 import type { MesosAction, MesosConfig } from './scenario/config.ts'
 import { mesosScenarioFormat } from './scenario/format.ts'
 import { createMesosNodes } from './scenario/initialNodes.ts'
-import { describeMesosParameters } from './scenario/parameters.ts'
 import { parseMesosAction } from './scenario/parseAction.ts'
 import {
   createAgentState,
   createFrameworkState,
   toAgentSpec,
+  toAgentSpecs,
   toFrameworkSpec,
   toMesosTaskSpecs,
   toRoleQuota,
 } from './scenario/specs.ts'
-import { shouldSkipMesosAction } from './skipsAction.ts'
 import type { MesosNodeState } from './state.ts'
 import { findMesosStuckWork } from './stuck.ts'
 
+const POLICIES = {
+  greedy: 'scheduling greedily',
+  delay: 'using delay scheduling',
+  manual: 'scheduled manually',
+} as const
+
+/** Returns a short description of each cluster setting that the user can change. */
+function describeMesosParameters({ config }: Scenario): Record<string, string> {
+  const { agents, frameworks, allocator, allocation_interval_s, quota = [] } = config as MesosConfig
+  return {
+    agents: formatCount(toAgentSpecs(agents).length, 'agent'),
+    frameworks: formatCount(frameworks.length, 'framework'),
+    allocator: `allocation by ${ALLOCATION_MODULES[allocator].title}`,
+    interval: `offers every ${allocation_interval_s} s`,
+    ...Object.fromEntries(frameworks.map(({ name, policy }) => [`framework ${name}`, `${name} ${POLICIES[policy]}`])),
+    ...Object.fromEntries(
+      quota.map(({ role, cpus = 0, mem_gb = 0 }) => [
+        `quota ${role}`,
+        `${formatResources({ cpus, mem_gb })} reserved for ${role}`,
+      ]),
+    ),
+  }
+}
+
 export type MesosProtocol = LabProtocol<MesosNodeState, MesosMessage, MesosTimer, MesosCommand>
-type MesosRole = Role<MesosNodeState, MesosMessage, MesosTimer, MesosCommand>
 /** Periodic messages. The run does not wait for them, because they never stop. */
 const MAINTENANCE_KINDS: ReadonlySet<MesosMessage['kind']> = new Set(['report', 'heartbeat', 'alive', 'registry'])
 const MAX_DELAY_us = fromSeconds(60)
@@ -54,12 +83,12 @@ type MesosInstruction = KernelInstruction<MesosCommand>
  * Returns a role that dispatches on `state.role`. The address cannot determine the role, because agents and frameworks
  * may join under any name.
  */
-function createDispatchingRole(scenario: Scenario): MesosRole {
+function createDispatchingRole(scenario: Scenario): MesosRole<MesosNodeState> {
   const flags = mesosMutationFlagsOf(codeVariantOf(scenario))
   const roles = {
-    master: createMesosMasterRole(flags) as MesosRole,
-    agent: mesosAgentRole as MesosRole,
-    framework: createFrameworkRole(flags) as MesosRole,
+    master: createMesosMasterRole(flags) as MesosRole<MesosNodeState>,
+    agent: mesosAgentRole as MesosRole<MesosNodeState>,
+    framework: createFrameworkRole(flags) as MesosRole<MesosNodeState>,
   } as const
   return {
     onMessage: (state, message, from, ctx) => roles[state.role].onMessage(state, message, from, ctx),
@@ -120,6 +149,7 @@ function spawn(_: unknown, { ...given }: MesosCommand): MesosNodeState | undefin
 }
 
 function instructions(action: MesosAction, world: World<MesosNodeState>, config: MesosConfig): MesosInstruction[] {
+  const toLeader = (command: MesosCommand) => [createCommandInstruction(mesosLeaderOf(world), command)]
   switch (action.do) {
     case 'addAgent': {
       const { name } = action.agent
@@ -133,23 +163,15 @@ function instructions(action: MesosAction, world: World<MesosNodeState>, config:
         world,
       )
     case 'removeAgent':
-      return [createCommandInstruction(mesosLeaderOf(world), { do: 'removeAgent', agent: action.agent })]
+      return toLeader({ do: 'removeAgent', agent: action.agent })
     case 'removeFramework':
-      return [createCommandInstruction(mesosLeaderOf(world), { do: 'removeFramework', framework: action.framework })]
+      return toLeader({ do: 'removeFramework', framework: action.framework })
     case 'setWeight':
-      return [
-        createCommandInstruction(mesosLeaderOf(world), { do: 'setWeight', role: action.role, weight: action.weight }),
-      ]
+      return toLeader({ do: 'setWeight', role: action.role, weight: action.weight })
     case 'setQuota':
-      return [
-        createCommandInstruction(mesosLeaderOf(world), {
-          do: 'setQuota',
-          role: action.role,
-          quota: toRoleQuota(action),
-        }),
-      ]
+      return toLeader({ do: 'setQuota', role: action.role, quota: toRoleQuota(action) })
     case 'allocate':
-      return [createCommandInstruction(mesosLeaderOf(world), { do: 'allocate' })]
+      return toLeader({ do: 'allocate' })
     case 'failMaster':
       return [
         { do: 'crash', node: mesosLeaderOf(world), note: { says: describeMesosCrash(mesosLeaderOf(world), world) } },
@@ -181,39 +203,29 @@ function finishTask(framework: string, task: string, world: World<MesosNodeState
   return last === undefined ? [] : [createCommandInstruction(last.agent, { do: 'finish', framework, task })]
 }
 
-type FrameworkAction = Extract<
-  MesosAction,
-  { do: 'submit' | 'accept' | 'decline' | 'revive' | 'suppress' | 'configure' }
->
-
-function frameworkInstructions(action: FrameworkAction, world: World<MesosNodeState>): MesosInstruction[] {
+function frameworkInstructions(action: MesosFrameworkAction, world: World<MesosNodeState>): MesosInstruction[] {
   const state = world.state(action.framework)
   if (state?.role !== 'framework') return []
+  const toFramework = (command: MesosCommand) => [createCommandInstruction(action.framework, command)]
   const refuse_us = 'refuse_s' in action && action.refuse_s !== undefined ? fromSeconds(action.refuse_s) : null
   switch (action.do) {
     case 'submit': {
       const tasks = toMesosTaskSpecs([action.task], Object.keys(state.tasks).length)
-      return [createCommandInstruction(action.framework, { do: 'submit', tasks })]
+      return toFramework({ do: 'submit', tasks })
     }
     case 'accept': {
       const launches = action.launches.map(({ duration_s, ...launch }) => ({
         ...launch,
         duration_us: duration_s === undefined ? null : fromSeconds(duration_s),
       }))
-      return [createCommandInstruction(action.framework, { do: 'accept', launches, refuse_us })]
+      return toFramework({ do: 'accept', launches, refuse_us })
     }
     case 'configure':
-      return [
-        createCommandInstruction(action.framework, {
-          do: 'configure',
-          refuse_us,
-          suppresses: action.suppresses ?? null,
-        }),
-      ]
+      return toFramework({ do: 'configure', refuse_us, suppresses: action.suppresses ?? null })
     case 'decline':
-      return [createCommandInstruction(action.framework, { do: 'decline', agents: action.agents ?? null, refuse_us })]
+      return toFramework({ do: 'decline', agents: action.agents ?? null, refuse_us })
     default:
-      return [createCommandInstruction(action.framework, { do: action.do })]
+      return toFramework({ do: action.do })
   }
 }
 
@@ -233,4 +245,35 @@ function describeMesosCrash(name: string, world: World<MesosNodeState>): Sentenc
         ? say`${masterAsSentenceSubject(name)} crashes. Running tasks continue, and a standby master will take over after ${ZOOKEEPER_SESSION_TIMEOUT_us / 1e6} s`
         : say`${masterAsSentenceSubject(name)} crashes. Running tasks continue, but no offers are made until it recovers`
   }
+}
+
+/**
+ * Skips an accept or decline without an open offer, and the removal of a node that is not registered. See
+ * `Protocol.script.skipsAction`.
+ */
+function shouldSkipMesosAction(action: ScenarioAction, world: World<MesosNodeState>): true | undefined {
+  const mesosAction = parseMesosAction(action)
+  return mesosAction === undefined || hasTarget(mesosAction, world) ? undefined : true
+}
+
+function hasTarget(action: MesosAction, world: World<MesosNodeState>): boolean {
+  const isRegistered = (entry: { readonly state: string } | undefined) =>
+    entry !== undefined && entry.state !== 'removed'
+  switch (action.do) {
+    case 'accept':
+      return offeredAgents(action.framework, world).length > 0
+    case 'decline':
+      return offeredAgents(action.framework, world).some((agent) => action.agents?.includes(agent) ?? true)
+    case 'removeAgent':
+      return isRegistered(leadingMasterState(world).agents[action.agent])
+    case 'removeFramework':
+      return isRegistered(leadingMasterState(world).frameworks[action.framework])
+    default:
+      return true
+  }
+}
+
+function offeredAgents(framework: string, world: World<MesosNodeState>): string[] {
+  const state = world.state(framework)
+  return state?.role === 'framework' ? state.offers.flatMap(({ parts }) => parts.map(({ agent }) => agent)) : []
 }

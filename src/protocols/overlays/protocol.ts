@@ -1,5 +1,4 @@
-import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
-import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
+import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { Behavior } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { InvariantMonitors } from '../../engine/run/invariantMonitor.ts'

@@ -39,12 +39,7 @@ export function findOverlayStuckWork(world: World<OverlayPeer>, trial: TrialRun)
     ...findUnansweredRequests(view, member),
   ]
   if (found.length === 0 || world.networkPartition === undefined) return found
-  return [
-    {
-      says: say`The network is partitioned`,
-      remedy: { label: 'Heal the network', actions: [{ do: 'heal' }] },
-    },
-  ]
+  return [{ says: say`The network is partitioned`, remedy: { label: 'Heal the network', actions: [{ do: 'heal' }] } }]
 }
 
 function findOutdatedNodes(view: OverlayGlobalView): DhtId[] {
@@ -66,11 +61,8 @@ function suggestRepair(view: OverlayGlobalView, outdated: readonly DhtId[], via:
     ['Repair all', repair],
     [`Repair all via node ${via}`, { ...repair, via }],
   ] as const) {
-    for (
-      let actions: ScenarioAction[] = [action];
-      actions.length <= MAX_REPAIR_ROUNDS;
-      actions = [...actions, action]
-    ) {
+    for (let rounds = 1; rounds <= MAX_REPAIR_ROUNDS; rounds++) {
+      const actions = Array<ScenarioAction>(rounds).fill(action)
       const after = trial(actions)
       if (after !== undefined && findOutdatedNodes(new OverlayGlobalView(after)).length === 0)
         return { says, remedy: { label, actions } }
@@ -86,14 +78,8 @@ function findUnansweredRequests({ world, members }: OverlayGlobalView, member: D
     if (owner !== null) return []
     const says = say`${messageInSentence(requestText)} from node ${nodeInSentence(from)} got no reply`
     // Offer no retry for a put, because the user must enter the value again.
-    return verb === 'put'
-      ? { says }
-      : {
-          says,
-          remedy: {
-            label: 'Retry',
-            actions: [{ do: verb, key: asked, from: members.has(from) ? from : member }],
-          },
-        }
+    if (verb === 'put') return { says }
+    const retry = { do: verb, key: asked, from: members.has(from) ? from : member }
+    return { says, remedy: { label: 'Retry', actions: [retry] } }
   })
 }

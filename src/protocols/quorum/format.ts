@@ -81,14 +81,10 @@ function validatePolicies(config: QuorumConfig, isValidAt: IsValidAtPath): Valid
   if (scheme === 'quorum') return errors
   for (const [field, requiredValue] of Object.entries(NON_QUORUM_VALUES)) {
     const found = config[field as keyof typeof NON_QUORUM_VALUES]
-    if (found !== undefined && found !== requiredValue && isValidAt(['config', field]))
-      errors.push(
-        validationError(
-          `config.${field}`,
-          `${formatValueForError(requiredValue)} when the scheme is ${formatValueForError(scheme)}`,
-          found,
-        ),
-      )
+    if (found !== undefined && found !== requiredValue && isValidAt(['config', field])) {
+      const expected = `${formatValueForError(requiredValue)} when the scheme is ${formatValueForError(scheme)}`
+      errors.push(validationError(`config.${field}`, expected, found))
+    }
   }
   return errors
 }
@@ -155,14 +151,12 @@ function validateWorkload(
   const factorName = sloppy === true ? 'nodes' : 'n'
   const tooLong = tooMany(work, `for the product: number of operations × ${factorName}`, count * reached)
   if (tooLong.length > 0) return tooLong
-  const tooConcurrent =
-    config.versions === 'vectorClock'
-      ? tooMany(
-          concurrent,
-          'for the product: writes to one key × n (a limit for vector clocks)',
-          getMaxPutsPerKey(requests) * n,
-        )
-      : []
+  const siblings = config.versions === 'vectorClock' ? getMaxPutsPerKey(requests) * n : 0
+  const tooConcurrent = tooMany(
+    concurrent,
+    'for the product: writes to one key × n (a limit for vector clocks)',
+    siblings,
+  )
   return [...tooConcurrent, ...tooMany(copies, 'for the product: number of keys × n', keys * n)]
 }
 

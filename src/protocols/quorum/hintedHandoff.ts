@@ -1,6 +1,5 @@
 import {
   changedValueInSentence,
-  type HandlerContext,
   keyInSentence,
   messageInSentence,
   nodeInSentence,
@@ -12,11 +11,10 @@ import { formatCount } from '../../engine/text/plural.ts'
 import {
   formatReplicaValue,
   type HandoffHint,
-  type QuorumMessage,
+  type QuorumContext,
   type QuorumNodeName,
   type QuorumNodeState,
   type QuorumReplicaState,
-  type QuorumTimer,
 } from './messages.ts'
 import { quorumMilestones } from './milestones.ts'
 import { mentionReplicas } from './narrationText.ts'
@@ -28,8 +26,6 @@ import {
   mergeNewestVersions,
   type ReplicaValue,
 } from './versions.ts'
-
-type ReplicaContext = HandlerContext<QuorumMessage, QuorumTimer>
 
 /**
  * The maximum number of handoff attempts. The delay doubles after each attempt. A replica that is unreachable for
@@ -49,7 +45,7 @@ export function storeHandoffHint(
   k: string,
   copy: ReplicaValue,
   quorum: QuorumSettings,
-  ctx: ReplicaContext,
+  ctx: QuorumContext,
 ): void {
   const known = n.hints.find((hint) => hint.home === home && hint.key === k)
   const isNewValue = known === undefined || hasNewerVersion(copy, known.copy)
@@ -75,13 +71,13 @@ export function storeHandoffHint(
 }
 
 /** Restarts the handoff after this node recovers, including for hints that had used all their attempts. */
-export function restartHintedHandoff(n: QuorumReplicaState, quorum: QuorumSettings, ctx: ReplicaContext): void {
+export function restartHintedHandoff(n: QuorumReplicaState, quorum: QuorumSettings, ctx: QuorumContext): void {
   for (const hint of n.hints) hint.tries = 0
   scheduleHandoff(n, quorum, ctx)
 }
 
 /** Sets the timer for the next handoff attempt. */
-function scheduleHandoff(n: QuorumReplicaState, { handoff_us }: QuorumSettings, ctx: ReplicaContext): void {
+function scheduleHandoff(n: QuorumReplicaState, { handoff_us }: QuorumSettings, ctx: QuorumContext): void {
   const pending = n.hints.filter(hasAttemptsLeft)
   n.handoffTimer = null
   if (handoff_us === undefined || pending.length === 0) return
@@ -90,7 +86,7 @@ function scheduleHandoff(n: QuorumReplicaState, { handoff_us }: QuorumSettings, 
 }
 
 /** Sends each hint to its intended replica. A replica that is still unreachable does not receive it. */
-export function attemptHintedHandoff(n: QuorumReplicaState, quorum: QuorumSettings, ctx: ReplicaContext): void {
+export function attemptHintedHandoff(n: QuorumReplicaState, quorum: QuorumSettings, ctx: QuorumContext): void {
   const pending = n.hints.filter(hasAttemptsLeft)
   for (const hint of pending) {
     hint.tries++
@@ -129,7 +125,7 @@ export function deleteDeliveredHint(
   home: QuorumNodeName,
   k: string,
   copy: ReplicaValue,
-  ctx: ReplicaContext,
+  ctx: QuorumContext,
 ): void {
   const index = n.hints.findIndex((hint) => hint.home === home && hint.key === k && haveSameVersions(hint.copy, copy))
   if (index < 0) {

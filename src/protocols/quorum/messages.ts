@@ -1,4 +1,4 @@
-import type { OperationId, TimerId } from '../../engine/kernel/role.ts'
+import type { HandlerContext, OperationId, Role, TimerId } from '../../engine/kernel/role.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { AntiEntropyCommand, AntiEntropyMessage, MerkleComparison } from './anti-entropy/messages.ts'
 import { truncateQuorumLabel } from './narrationText.ts'
@@ -200,6 +200,9 @@ type HandoffMessage =
     }
 
 export type QuorumMessage = OperationMessage | HandoffMessage | AntiEntropyMessage | LeaderBasedReplicationMessage
+
+export type QuorumContext = HandlerContext<QuorumMessage, QuorumTimer>
+export type QuorumRole<S> = Role<S, QuorumMessage, QuorumTimer, QuorumCommand>
 
 export type QuorumTimer =
   /** The operation times out. */

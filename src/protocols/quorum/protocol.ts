@@ -1,10 +1,9 @@
-import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
-import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
-import type { Behavior } from '../../engine/kernel/role.ts'
-import { errorInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
+import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
+import { type Behavior, errorInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import { createLatencySampler } from '../../engine/network/latency.ts'
+import type { InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
@@ -14,27 +13,76 @@ import type { QuorumAction, QuorumConfig } from './config.ts'
 import { quorumFieldLabels } from './fieldLabels.ts'
 import { quorumScenarioFormat } from './format.ts'
 import { hasHintToDeliver } from './hintedHandoff.ts'
-import { checkQuorumOperation, findPutByVersion, type QuorumOperationVerdict } from './invariants/checkOperation.ts'
+import {
+  checkQuorumOperation,
+  didOperationSucceed,
+  findPutByVersion,
+  findPutsNotSuperseded,
+  type QuorumOperationVerdict,
+} from './invariants/checkOperation.ts'
 import { didLastResultBreakLinearizability } from './invariants/linearizability.ts'
-import { createQuorumInvariantMonitors } from './invariants/monitors.ts'
-import { quorumProperties } from './invariants/properties.ts'
+import { areLatestPutsOnWriteQuorum, quorumProperties } from './invariants/properties.ts'
 import { createQuorumPseudocode } from './listing.ts'
-import type { QuorumRequest } from './messages.ts'
 import {
   formatQuorumMessage,
   type QuorumCommand,
   type QuorumMessage,
   type QuorumNodeState,
+  type QuorumRequest,
   type QuorumTimer,
 } from './messages.ts'
 import { createQuorumModelCheckSpec } from './modelCheckSpec.ts'
-import { describeQuorumParameters } from './parameters.ts'
 import { createInitialQuorumNodes, createQuorumClientState, getClientOfAction } from './population.ts'
 import { createQuorumReplicaRole } from './replica.ts'
 import { buildQuorumResult } from './result.ts'
 import { createLeaderReplicaRole } from './scheme/leader.ts'
 import { createQuorumSettings } from './settings.ts'
 import { findQuorumStuckWork } from './stuckWork.ts'
+
+const SCHEMES = {
+  quorum: 'quorum consensus',
+  leader: 'a leader',
+  everyone: 'unordered writes',
+} as const
+const READS = {
+  none: 'no read repair',
+  asyncRepair: 'asynchronous read repair',
+  blockingRepair: 'blocking read repair',
+  writeBack: 'write-back',
+} as const
+const VERSIONS = { timestamp: 'timestamps', vectorClock: 'vector clocks' } as const
+const UNREACHABLE = {
+  refuse: 'failing without a quorum',
+  answerLocal: 'responding without a quorum',
+} as const
+
+/**
+ * Returns the display text of each parameter of a quorum scenario. Omits the parameters that the scheme does not use.
+ */
+function describeQuorumParameters({ config }: Scenario): Record<string, string> {
+  const { n, w, r, scheme, ackAfter, read, versions, sloppy, hintedHandoff, unreachable, legs } = config as QuorumConfig
+  const W = legs.W
+  const writeDelay_ms = typeof W === 'object' && W.kind === 'exponential' ? W.mean : W
+  return {
+    scheme: SCHEMES[scheme],
+    N: `N = ${n}`,
+    ...(scheme === 'leader' ? { F: `F = ${Math.min(ackAfter, n - 1)}` } : { W: `W = ${w}`, R: `R = ${r}` }),
+    ...(scheme === 'quorum'
+      ? {
+          versions: VERSIONS[versions],
+          read: READS[read],
+          silent: describeFailureHandling(sloppy, hintedHandoff),
+          unreachable: UNREACHABLE[unreachable],
+        }
+      : {}),
+    ...(typeof writeDelay_ms === 'number' ? { writes: `a write delay of ${writeDelay_ms} ms` } : {}),
+  }
+}
+
+function describeFailureHandling(sloppy: boolean, hintedHandoff: boolean): string {
+  if (!sloppy) return hintedHandoff ? 'hinted handoff' : 'strict quorums'
+  return hintedHandoff ? 'sloppy quorums and hinted handoff' : 'sloppy quorums'
+}
 
 export type QuorumProtocol = LabProtocol<QuorumNodeState, QuorumMessage, QuorumTimer, QuorumCommand>
 
@@ -129,15 +177,10 @@ function instructions(action: QuorumAction, world: World<QuorumNodeState>): Kern
       const command = { do: 'put', key, value, now_us: world.now_us } as const
       return [{ do: 'command', node: client, command, beside }]
     }
-    case 'get':
-      return [
-        {
-          do: 'command',
-          node: action.client,
-          command: { do: 'get', key: action.key, from: [...(action.from ?? [])] },
-          beside: action.beside,
-        },
-      ]
+    case 'get': {
+      const { client, key, from, beside } = action
+      return [{ do: 'command', node: client, command: { do: 'get', key, from: [...(from ?? [])] }, beside }]
+    }
     case 'refuse':
       return [createCommandInstruction(action.node, { do: 'refuse', count: action.count })]
     case 'wipe':
@@ -183,4 +226,41 @@ function explainWrongQuorumRead(operation: UserOperation, world: World<unknown>)
   return didLastResultBreakLinearizability(world, key)
     ? say`. This result makes the history ${errorInSentence('not linearizable')}`
     : undefined
+}
+
+function createQuorumInvariantMonitors(world: World<QuorumNodeState>): InvariantMonitors {
+  /** For each key, the acknowledged puts that no other put supersedes. */
+  const latestByKey = new Map<string, UserOperation[]>()
+
+  function lacksReplicas(key: string): boolean {
+    const latest = latestByKey.get(key) ?? []
+    const replicas = (latest[0]?.description as QuorumRequest | undefined)?.replicas ?? []
+    const copies = replicas.map((name) => {
+      const state = world.state(name)
+      return {
+        name,
+        up: world.status(name) === 'up',
+        copy: state?.role === 'replica' ? state.copies[key] : undefined,
+      }
+    })
+    return !areLatestPutsOnWriteQuorum({ latest, copies })
+  }
+
+  return {
+    EveryPutOnWReplicas: {
+      afterReturn(operation) {
+        const { do: verb, key } = operation.description as QuorumRequest
+        if (verb !== 'put' || !didOperationSucceed(operation)) return false
+        const puts = [...(latestByKey.get(key) ?? []), operation].sort((a, b) => a.id - b.id)
+        latestByKey.set(key, findPutsNotSuperseded(puts))
+        return lacksReplicas(key)
+      },
+      afterStep(node, input) {
+        if (world.state(node)?.role !== 'replica') return false
+        // A message that names a key changes no other key.
+        const { key } = Object(input) as { key?: string }
+        return key === undefined ? [...latestByKey.keys()].some(lacksReplicas) : lacksReplicas(key)
+      },
+    },
+  }
 }

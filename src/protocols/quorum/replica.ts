@@ -1,10 +1,8 @@
 import {
   changedValueInSentence,
-  type HandlerContext,
   keyInSentence,
   messageInSentence,
   nodeInSentence,
-  type Role,
   say,
 } from '../../engine/kernel/role.ts'
 import { formatCount } from '../../engine/text/plural.ts'
@@ -18,11 +16,11 @@ import { runAntiEntropyRound, scheduleAntiEntropy } from './anti-entropy/schedul
 import { attemptHintedHandoff, deleteDeliveredHint, restartHintedHandoff, storeHandoffHint } from './hintedHandoff.ts'
 import {
   formatReplicaValue,
-  type QuorumCommand,
+  type QuorumContext,
   type QuorumMessage,
   type QuorumNodeName,
   type QuorumReplicaState,
-  type QuorumTimer,
+  type QuorumRole,
 } from './messages.ts'
 import { quorumMilestones } from './milestones.ts'
 import { mentionClient } from './narrationText.ts'
@@ -38,8 +36,7 @@ import {
   type ReplicaValue,
 } from './versions.ts'
 
-type ReplicaContext = HandlerContext<QuorumMessage, QuorumTimer>
-type ReplicaRole = Role<QuorumReplicaState, QuorumMessage, QuorumTimer, QuorumCommand>
+type ReplicaRole = QuorumRole<QuorumReplicaState>
 
 /** A message that asks a replica to store a value. */
 type WriteMessage = Extract<QuorumMessage, { kind: 'write' | 'repair' }>
@@ -78,7 +75,7 @@ export function createQuorumReplicaRole(quorum: QuorumSettings): ReplicaRole {
 }
 
 /** Handles the `refuse` command, which makes the replica's next `count` writes fail. */
-export function refuseNextWrites(n: QuorumReplicaState, count: number, ctx: ReplicaContext): void {
+export function refuseNextWrites(n: QuorumReplicaState, count: number, ctx: QuorumContext): void {
   n.refusing = count
   ctx.announce?.({
     line: 'write.refuse',
@@ -91,7 +88,7 @@ export function refuseNextWrites(n: QuorumReplicaState, count: number, ctx: Repl
 }
 
 /** Simulates the loss of a disk. The replica continues as if it had never stored anything. */
-export function wipeReplicaDisk(n: QuorumReplicaState, ctx: ReplicaContext): void {
+export function wipeReplicaDisk(n: QuorumReplicaState, ctx: QuorumContext): void {
   const count = Object.keys(n.copies).length + n.hints.length
   n.copies = {}
   n.hints = []
@@ -114,7 +111,7 @@ function write(
   message: WriteMessage,
   from: QuorumNodeName,
   quorum: QuorumSettings,
-  ctx: ReplicaContext,
+  ctx: QuorumContext,
 ): void {
   const { operation, key: k, copy } = message
   if (failWriteIfSetToRefuse(n, k, copy, ctx)) {
@@ -144,7 +141,7 @@ export function failWriteIfSetToRefuse(
   n: QuorumReplicaState,
   k: string,
   copy: ReplicaValue,
-  ctx: ReplicaContext,
+  ctx: QuorumContext,
 ): boolean {
   const isRefused = n.refusing > 0
   ctx.explain?.({ line: 'write.refuse', value: 'write fails', outcome: isRefused })
@@ -166,7 +163,7 @@ function store(
   k: string,
   copy: ReplicaValue,
   { code }: QuorumSettings,
-  ctx: ReplicaContext,
+  ctx: QuorumContext,
 ): void {
   const old = n.copies[k]
   const checksVersion = code.has('write.if')
@@ -201,7 +198,7 @@ function read(
   n: QuorumReplicaState,
   { operation, key: k }: Extract<QuorumMessage, { kind: 'read' }>,
   from: QuorumNodeName,
-  ctx: ReplicaContext,
+  ctx: QuorumContext,
 ): void {
   const hinted = n.hints.filter((hint) => hint.key === k).map(({ copy }) => copy)
   const copy = mergeNewestVersions([n.copies[k], ...hinted])
@@ -223,7 +220,7 @@ function handleHandoff(
   { key: k, copy }: Extract<QuorumMessage, { kind: 'handoff' }>,
   from: QuorumNodeName,
   quorum: QuorumSettings,
-  ctx: ReplicaContext,
+  ctx: QuorumContext,
 ): void {
   if (failWriteIfSetToRefuse(n, k, copy, ctx)) return
   store(n, k, copy, quorum, ctx)

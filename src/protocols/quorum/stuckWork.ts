@@ -12,16 +12,16 @@ import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from './config.ts'
 import { didOperationSucceed } from './invariants/checkOperation.ts'
-import type {
-  HandoffHint,
-  QuorumGetResult,
-  QuorumNodeName,
-  QuorumNodeState,
-  QuorumPutResult,
-  QuorumReplicaState,
-  QuorumRequest,
+import {
+  formatReplicaValue,
+  type HandoffHint,
+  type QuorumGetResult,
+  type QuorumNodeName,
+  type QuorumNodeState,
+  type QuorumPutResult,
+  type QuorumReplicaState,
+  type QuorumRequest,
 } from './messages.ts'
-import { formatReplicaValue } from './messages.ts'
 import { mentionClient, mentionReplicas } from './narrationText.ts'
 import {
   hasVersionOrNewer,

@@ -1,15 +1,73 @@
 import * as v from 'valibot'
 import type { ScenarioFormat } from '../../engine/scenario/parse.ts'
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { type DocumentPath, type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
+import type { ScenarioLintWarning } from '../../engine/scenario/warning.ts'
 import { actionsAcceptedBySchema } from '../formatChecks.ts'
 import { validatePartitionGroups } from '../validatePartitionGroups.ts'
 import { type RaftConfig, raftActionSchema, raftConfigSchema } from './config.ts'
 import { highestInitialTerm } from './initialNodes.ts'
 import { raftMutations } from './listing.ts'
 import { raftProperties } from './properties.ts'
-import { raftInitialStateWarnings } from './startWarnings.ts'
+
+/** The terms of a log's entries. */
+type Log = readonly number[]
+
+/** Finds initial states that Raft cannot reach. An invariant that fails after such a start says nothing about Raft. */
+function raftInitialStateWarnings(scenario: Scenario): ScenarioLintWarning[] {
+  const config = scenario.config as RaftConfig
+  return [...electionWarnings(config), ...logWarnings(config)]
+}
+
+/** The election restriction (section 5.4.1): a server refuses a candidate whose log is less up-to-date than its own. */
+function electionWarnings(config: RaftConfig): ScenarioLintWarning[] {
+  const { servers, members = servers, leader, logs, term = highestInitialTerm(config) + 1 } = config
+  if (leader === undefined) return []
+  const logAtElection = entriesBefore(term, logs[leader] ?? [])
+  const refusing = members.filter((name) => {
+    const log = logs[name] ?? []
+    // The leader has written to this log since the election, so its contents at that time are unknown.
+    return !log.includes(term) && isMoreUpToDate(log, logAtElection)
+  })
+  const votes = members.length - refusing.length
+  if (2 * votes > members.length) return []
+  return [
+    {
+      code: 'impossibleStart',
+      path: 'config.leader',
+      text: `${leader} cannot have won the election for term ${term}. Its log is less up-to-date than the log of ${refusing.join(' and of ')}, so it gets at most ${votes} of ${members.length} votes.`,
+    },
+  ]
+}
+
+/** All entries of a term come from one leader, so they follow the same entries in every log (section 5.3). */
+function logWarnings({ logs }: RaftConfig): ScenarioLintWarning[] {
+  const all = Object.entries(logs)
+  return all.flatMap(([name, log], i): ScenarioLintWarning[] => {
+    for (const [otherName, other] of all.slice(0, i)) {
+      const term = log.find(
+        (item) => other.includes(item) && entriesBefore(item, log).join() !== entriesBefore(item, other).join(),
+      )
+      if (term === undefined) continue
+      return [
+        {
+          code: 'impossibleStart',
+          path: `config.logs.${name}`,
+          text: `the logs of ${otherName} and ${name} differ before their first entry of term ${term}. Raft cannot reach this state, because all entries of a term come from one leader.`,
+        },
+      ]
+    }
+    return []
+  })
+}
+
+const entriesBefore = (term: number, log: Log): Log => log.filter((entry) => entry < term)
+
+function isMoreUpToDate(log: Log, other: Log): boolean {
+  const [lastTerm, otherLastTerm] = [log.at(-1) ?? 0, other.at(-1) ?? 0]
+  return lastTerm === otherLastTerm ? log.length > other.length : lastTerm > otherLastTerm
+}
 
 /** The format of Raft scenarios: the schema, and the constraints between fields. */
 export const raftScenarioFormat: ScenarioFormat = {
@@ -61,14 +119,8 @@ function validateConfig(config: RaftConfig): ValidationError[] {
  * Rejects initial logs that Raft cannot produce. They would violate Raft's properties even though the rules are
  * correct.
  */
-function validateInitialLogs({
-  servers,
-  members = servers,
-  leader,
-  logs,
-  term,
-  committed,
-}: RaftConfig): ValidationError[] {
+function validateInitialLogs(config: RaftConfig): ValidationError[] {
+  const { servers, members = servers, leader, logs, term, committed } = config
   const logOf = (name: string) => (Object.hasOwn(logs, name) && logs[name]) || []
   const holders = members.filter((name) => logOf(name).length >= committed)
   const model = logOf(leader ?? holders[0] ?? '')

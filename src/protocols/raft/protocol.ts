@@ -1,6 +1,5 @@
-import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
-import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
-import { type Address, type Behavior, nodeInSentence, type Role, say } from '../../engine/kernel/role.ts'
+import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
+import { type Address, type Behavior, nodeInSentence, say } from '../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { InvariantMonitor, InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
@@ -26,6 +25,7 @@ import type {
   RaftClientRequest,
   RaftCommand,
   RaftMessage,
+  RaftNodeRole,
   RaftNodeState,
   RaftRequestOutcome,
   RaftServerState,
@@ -95,13 +95,7 @@ export function raftBehavior(
   const settings = { ...config, code }
   const [server, client] = [raftServerRole(settings), raftClientRole(settings)]
   return {
-    role: (name) =>
-      (settings.clients.includes(name as string) ? client : server) as Role<
-        RaftNodeState,
-        RaftMessage,
-        RaftTimer,
-        RaftCommand
-      >,
+    role: (name) => (settings.clients.includes(name as string) ? client : server) as RaftNodeRole<RaftNodeState>,
     spawn: () => undefined,
     transit: (message, network) => network.delay() + (followsWrite(message) ? fromMilliseconds(settings.disk_ms) : 0),
     isBackground: isBeat,
@@ -163,17 +157,8 @@ const MEMBERSHIP = {
   direct: 'direct membership changes',
 } as const
 
-function parameters({
-  servers,
-  timeout_ms,
-  spread_ms,
-  preVote,
-  readIndex,
-  noop,
-  snapshotEvery,
-  batch,
-  membership,
-}: RaftConfig): Record<string, string> {
+function parameters(config: RaftConfig): Record<string, string> {
+  const { servers, timeout_ms, spread_ms, preVote, readIndex, noop, snapshotEvery, batch, membership } = config
   return {
     servers: formatCount(servers.length, 'server'),
     timeouts: `election timeouts of ${timeout_ms} to ${timeout_ms + spread_ms} ms`,

@@ -1,4 +1,4 @@
-import type { HandlerContext, OperationId, TimerId } from '../../engine/kernel/role.ts'
+import type { HandlerContext, OperationId, Role, TimerId } from '../../engine/kernel/role.ts'
 import type { CodeVariant } from '../../engine/scenario/codeMutations.ts'
 import type { RaftConfig } from './config.ts'
 
@@ -166,6 +166,7 @@ export type RaftCommand =
   | { readonly do: 'request'; readonly asked: RaftClientRequest; readonly via: string | null }
 
 export type RaftContext = HandlerContext<RaftMessage, RaftTimer>
+export type RaftNodeRole<S> = Role<S, RaftMessage, RaftTimer, RaftCommand>
 
 export type RaftSettings = RaftConfig & { readonly code: CodeVariant }
 

@@ -39,16 +39,11 @@ export const stackScenarioFormat: ScenarioFormat = {
   },
 }
 
-const validateLatency = (latency: LatencyDistribution = 0): ValidationError[] =>
-  dhtRequestTimeoutFor(latency) > dhtRequestTimeoutFor(LIMITS.delay_ms)
-    ? [
-        validationError(
-          'network.latency_ms',
-          `a latency of at most ${LIMITS.delay_ms} ms, because a lookup times out after one second`,
-          latency,
-        ),
-      ]
-    : []
+function validateLatency(latency: LatencyDistribution = 0): ValidationError[] {
+  if (dhtRequestTimeoutFor(latency) <= dhtRequestTimeoutFor(LIMITS.delay_ms)) return []
+  const expected = `a latency of at most ${LIMITS.delay_ms} ms, because a lookup times out after one second`
+  return [validationError('network.latency_ms', expected, latency)]
+}
 
 function validateParts(config: StackConfig): ValidationError[] {
   return STACK_SUBPROTOCOL_NAMES.flatMap((part) => {
@@ -67,41 +62,29 @@ const validateKey = (path: string, word: string): ValidationError[] =>
 const atMost = (path: string, what: keyof typeof LIMITS, count: number): ValidationError[] =>
   validateAtMost(path, LIMITS[what], what, count)
 
-function validateJob({
-  parts: {
-    mapreduce: { input, block_bytes, reducers },
-  },
-}: StackConfig): ValidationError[] {
+function validateJob({ parts }: StackConfig): ValidationError[] {
+  const { input, block_bytes, reducers } = parts.mapreduce
   const path = `${JOB_PATH}.input`
   const texts = input && ('text' in input ? [input.text] : 'files' in input && input.files.map(({ text }) => text))
   if (!texts) return [validationError(path, '{"text"} or {"files"}', input)]
   const long = atMost(path, 'characters', texts.join('').length)
   if (long.length > 0) return long
   const words = [...new Set(texts.join(' ').match(/[^ \t\n\r\f\ufeff]+/g))]
+  const blocks = texts.reduce((sum, { length }) => sum + Math.max(1, Math.ceil(length / block_bytes)), 0)
   return [
     ...atMost(path, 'words', words.length),
-    ...atMost(
-      path,
-      'blocks',
-      texts.reduce((sum, { length }) => sum + Math.max(1, Math.ceil(length / block_bytes)), 0),
-    ),
+    ...atMost(path, 'blocks', blocks),
     ...atMost(`${JOB_PATH}.reducers`, 'reducers', reducers),
     ...words.flatMap((word) => validateKey(path, word)),
   ]
 }
 
-function validateFrameworks({
-  parts: {
-    mesos: { frameworks },
-  },
-}: StackConfig): ValidationError[] {
+function validateFrameworks({ parts }: StackConfig): ValidationError[] {
+  const { frameworks } = parts.mesos
   const path = 'config.parts.mesos.frameworks'
+  const taskCount = frameworks.flatMap(({ tasks }) => tasks).reduce((sum, { count }) => sum + count, 0)
   return [
-    ...atMost(
-      path,
-      'tasks',
-      frameworks.flatMap(({ tasks }) => tasks).reduce((sum, { count }) => sum + count, 0),
-    ),
+    ...atMost(path, 'tasks', taskCount),
     ...frameworks.flatMap(({ name, policy }, i) => [
       ...(isValidFrameworkName(name) && name !== HADOOP_FRAMEWORK_NAME
         ? []
@@ -114,14 +97,10 @@ function validateFrameworks({
 function validateAction(action: ScenarioAction, path: string, config: StackConfig): ValidationError[] {
   const machines = stackMachineNames(config)
   if (action.do === 'get') return validateKey(`${path}.key`, action.key as string)
-  if (action.do === 'partition')
-    return [
-      validationError(
-        `${path}.do`,
-        'an action other than partition, because requests between layers are not retried',
-        action.do,
-      ),
-    ]
+  if (action.do === 'partition') {
+    const expected = 'an action other than partition, because requests between layers are not retried'
+    return [validationError(`${path}.do`, expected, action.do)]
+  }
   const targetsMachine = action.node !== undefined && action.do !== 'fire'
   return targetsMachine && !machines.includes(action.node as string)
     ? [validationError(`${path}.node`, `one of ${machines.join(', ')}`, action.node, machines)]

@@ -49,10 +49,8 @@ export const nodesOnMachine = (machine: string): Address[] => [
 ]
 
 function configsOf(config: StackConfig): Record<StackSubprotocolName, object> {
-  const {
-    machines: { cpus, mem_gb },
-    parts,
-  } = config
+  const { parts } = config
+  const { cpus, mem_gb } = config.machines
   const names = stackMachineNames(config)
   const { datanode_timeout_s: _, ...job } = parts.mapreduce
   const period_ms = 1000 * parts.chord.stabilize_s

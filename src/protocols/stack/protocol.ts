@@ -4,8 +4,7 @@ import {
   toSubprotocolOperation,
   worldOfSubprotocol,
 } from '../../engine/compose/protocolPart.ts'
-import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
-import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
+import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
 import { errorInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
 import type { RunningWorld, UserOperation, World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
@@ -55,6 +54,9 @@ const stackFieldLabels: Readonly<Record<string, string>> = {
   neighbours: 'neighbors',
 }
 
+const mapReduceScript = LAB_PROTOCOLS_IN_STACK.mapreduce.script
+const mapReduceWorld = (world: World<unknown>) => worldOfSubprotocol(MAPREDUCE_SUBPROTOCOL, world)
+
 /** Runs MapReduce, HDFS, Mesos, Chord and a quorum store in one kernel, on the same machines. */
 export const stackProtocol: LabProtocol<unknown, SubprotocolEnvelope, unknown, unknown> = {
   lab: 'stack',
@@ -76,32 +78,15 @@ export const stackProtocol: LabProtocol<unknown, SubprotocolEnvelope, unknown, u
     hasMachines: true,
     startupInstructions: initialInstructionsForStack,
     checkPreconditions(action, world) {
-      if (action.do === 'submit')
-        return (
-          LAB_PROTOCOLS_IN_STACK.mapreduce.script?.checkPreconditions?.(
-            action,
-            worldOfSubprotocol(MAPREDUCE_SUBPROTOCOL, world),
-          ) ?? []
-        )
+      if (action.do === 'submit') return mapReduceScript?.checkPreconditions?.(action, mapReduceWorld(world)) ?? []
       const isRedundant =
         ['crash', 'fail', 'recover'].includes(action.do) &&
         isStackMachineUp(world, action.node as string) === (action.do === 'recover')
-      return isRedundant
-        ? [
-            {
-              path: '',
-              text: `Machine ${action.node} is already ${action.do === 'recover' ? 'running' : 'down'}.`,
-            },
-          ]
-        : []
+      const status = action.do === 'recover' ? 'running' : 'down'
+      return isRedundant ? [{ path: '', text: `Machine ${action.node} is already ${status}.` }] : []
     },
     skipsAction: (action, world) =>
-      action.do === 'submit'
-        ? LAB_PROTOCOLS_IN_STACK.mapreduce.script?.skipsAction?.(
-            action,
-            worldOfSubprotocol(MAPREDUCE_SUBPROTOCOL, world),
-          )
-        : undefined,
+      action.do === 'submit' ? mapReduceScript?.skipsAction?.(action, mapReduceWorld(world)) : undefined,
   },
   progress: {
     hasUnfinishedWork: stackHasPendingWork,
@@ -136,16 +121,11 @@ export const stackProtocol: LabProtocol<unknown, SubprotocolEnvelope, unknown, u
     ],
     fieldLabels: stackFieldLabels,
     parameters({ config }) {
-      const {
-        machines,
-        parts: {
-          mapreduce,
-          quorum: { n, w, r },
-        },
-      } = config as StackConfig
+      const { machines, parts } = config as StackConfig
+      const { n, w, r } = parts.quorum
       return {
         machines: `${machines.count} machines`,
-        replication: `replication factor ${mapreduce.replication}`,
+        replication: `replication factor ${parts.mapreduce.replication}`,
         N: `N = ${n}`,
         W: `W = ${w}`,
         R: `R = ${r}`,
@@ -188,14 +168,9 @@ function checkOperation(operation: UserOperation, world: RunningWorld<unknown>):
       invoked: world.operations.length,
     }
   if (typeof operation.node !== 'number') return undefined
-  return {
-    ok:
-      (operation.result as DhtLookupResult).owner ===
-      findKeyOwner(
-        (operation.description as DhtOperation).key,
-        liveMachinesInRingOrder(world).map(ringIdOfMachineOrWord),
-      ),
-  }
+  const { key } = operation.description as DhtOperation
+  const ring = liveMachinesInRingOrder(world).map(ringIdOfMachineOrWord)
+  return { ok: (operation.result as DhtLookupResult).owner === findKeyOwner(key, ring) }
 }
 
 function result(world: World<unknown>): Record<string, unknown> {

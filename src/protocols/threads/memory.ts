@@ -1,20 +1,10 @@
-import { messageInSentence, nodeInSentence, type Role, say } from '../../engine/kernel/role.ts'
+import { messageInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
 import type { ThreadProgramCode } from './code.ts'
-import type {
-  MemoryAccess,
-  MemoryAccessResult,
-  SharedMemoryState,
-  SharedObjectState,
-  ThreadsCommand,
-  ThreadsMessage,
-  ThreadsTimer,
-} from './state.ts'
+import type { MemoryAccess, MemoryAccessResult, SharedMemoryState, SharedObjectState, ThreadsRole } from './state.ts'
 import { formatThreadsMessage } from './text.ts'
 
 /** Creates the role of shared memory. It performs one access at a time and keeps the queues of blocked threads. */
-export function createSharedMemoryRole(
-  code: ThreadProgramCode,
-): Role<SharedMemoryState, ThreadsMessage, ThreadsTimer, ThreadsCommand> {
+export function createSharedMemoryRole(code: ThreadProgramCode): ThreadsRole<SharedMemoryState> {
   return {
     onMessage(memory, access, from, ctx) {
       if (access.kind !== 'access') return

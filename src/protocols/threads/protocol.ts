@@ -1,6 +1,5 @@
-import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
-import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
-import { nodeInSentence, type Role, say } from '../../engine/kernel/role.ts'
+import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
+import { nodeInSentence, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
@@ -19,6 +18,7 @@ import {
   type ThreadsCommand,
   type ThreadsMessage,
   type ThreadsNodeState,
+  type ThreadsRole,
   type ThreadsTimer,
 } from './state.ts'
 import { findThreadsStuckWork } from './stuck.ts'
@@ -64,13 +64,7 @@ export const threadsProtocol: LabProtocol<ThreadsNodeState, ThreadsMessage, Thre
     const code = ThreadProgramCode.of(programSetupOf(scenario))
     const [memory, thread] = [createSharedMemoryRole(code), createThreadRole(code)]
     return {
-      role: (address) =>
-        (address === SHARED_MEMORY_ADDRESS ? memory : thread) as Role<
-          ThreadsNodeState,
-          ThreadsMessage,
-          ThreadsTimer,
-          ThreadsCommand
-        >,
+      role: (address) => (address === SHARED_MEMORY_ADDRESS ? memory : thread) as ThreadsRole<ThreadsNodeState>,
       spawn: () => undefined,
       transit: () => 0,
     }
@@ -120,11 +114,8 @@ export const threadsProtocol: LabProtocol<ThreadsNodeState, ThreadsMessage, Thre
     fieldLabels: threadsFieldLabels,
     parameters(scenario) {
       const { program, variant, threads: count, rounds } = programSetupOf(scenario)
-      const {
-        title,
-        variants,
-        threads: { noun, singular = noun },
-      } = THREAD_PROGRAMS[program]
+      const { title, variants, threads } = THREAD_PROGRAMS[program]
+      const { noun, singular = noun } = threads
       return {
         program: title,
         variant: variants[variant] as string,
@@ -138,19 +129,10 @@ export const threadsProtocol: LabProtocol<ThreadsNodeState, ThreadsMessage, Thre
 function* population(scenario: Scenario): Generator<[string, ThreadsNodeState]> {
   const setup = programSetupOf(scenario)
   const code = ThreadProgramCode.of(setup)
-  for (const name of code.threads)
-    yield [
-      name,
-      {
-        role: 'thread',
-        phase: 'ready',
-        line: code.lineIdsOf(name)[0] as string,
-        round: 0,
-        locals: {},
-        inbox: [],
-        wrong: null,
-      },
-    ]
+  for (const name of code.threads) {
+    const line = code.lineIdsOf(name)[0] as string
+    yield [name, { role: 'thread', phase: 'ready', line, round: 0, locals: {}, inbox: [], wrong: null }]
+  }
   const cells = Object.entries(code.shared).map(([name, { value = 0 }]) => [name, { value, holder: null, queue: [] }])
   const { scheduler } = scenario.config as ThreadsConfig
   yield [

@@ -1,4 +1,4 @@
-import type { HandlerContext } from '../../engine/kernel/role.ts'
+import type { HandlerContext, Role } from '../../engine/kernel/role.ts'
 import type { ThreadsConfig } from './config.ts'
 
 export const SHARED_MEMORY_ADDRESS = 'memory'
@@ -59,6 +59,7 @@ export type ThreadsCommand =
   | { readonly do: 'schedule'; readonly by: ThreadsConfig['scheduler'] }
 
 export type ThreadsContext = HandlerContext<ThreadsMessage, ThreadsTimer>
+export type ThreadsRole<S> = Role<S, ThreadsMessage, ThreadsTimer, ThreadsCommand>
 
 interface ThreadInboxMessage {
   readonly from: string

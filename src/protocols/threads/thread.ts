@@ -1,11 +1,4 @@
-import {
-  errorInSentence,
-  messageInSentence,
-  nodeInSentence,
-  type Role,
-  type Sentence,
-  say,
-} from '../../engine/kernel/role.ts'
+import { errorInSentence, messageInSentence, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
 import type { ThreadProgramCode } from './code.ts'
 import { threadsMilestones } from './milestones.ts'
 import { THREADS_OUTCOME_TEXTS } from './outcomeText.ts'
@@ -17,10 +10,8 @@ import {
   SHARED_MEMORY_ADDRESS,
   THREAD_SCHEDULING_TIMER,
   type ThreadState,
-  type ThreadsCommand,
   type ThreadsContext,
-  type ThreadsMessage,
-  type ThreadsTimer,
+  type ThreadsRole,
 } from './state.ts'
 import { describeMemoryAccess, formatThreadsMessage } from './text.ts'
 
@@ -38,9 +29,7 @@ const NO_VALUE: ReceivedValue = { value: 0, before: 0 }
  * instantaneous events: the thread sends the access, memory performs it, and the thread receives the answer. The first
  * two are routine steps.
  */
-export function createThreadRole(
-  code: ThreadProgramCode,
-): Role<ThreadState, ThreadsMessage, ThreadsTimer, ThreadsCommand> {
+export function createThreadRole(code: ThreadProgramCode): ThreadsRole<ThreadState> {
   return {
     onCommand(thread, _start, ctx) {
       scheduleTurn(thread, ctx)

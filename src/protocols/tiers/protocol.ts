@@ -1,5 +1,5 @@
-import type { KernelInstruction } from '../../engine/kernel/instruction.ts'
-import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
+import type { ModelCheckSpec } from '../../engine/checker/modelCheckSpec.ts'
+import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
 import {
   type Address,
   type Behavior,
@@ -26,7 +26,6 @@ import {
   type TiersRole,
   type TiersTimer,
 } from './messages.ts'
-import { tiersModelCheckSpec } from './modelCheckSpec.ts'
 import { BACKGROUND_JOBS_NODE, DATABASE_NODE, INDEX_NODE, LOAD_BALANCER_NODE, WEB_SERVER_NODES } from './names.ts'
 import { describeTiersParameters } from './parameters.ts'
 import { createInitialTiersNodes } from './population.ts'
@@ -35,6 +34,26 @@ import { buildTiersResult, getTiersLatency } from './result.ts'
 import { backgroundJobsRole, indexServerRole, tiersDatabaseRole } from './secondTier.ts'
 import { loadBalancerRole, tiersUserRole } from './userAndBalancer.ts'
 import { createWebServerRole } from './webServer.ts'
+
+/**
+ * For the model checker, the hedge timer races with the replies. Statistics counters are ignored, because they do not
+ * affect a page.
+ */
+const tiersModelCheckSpec: ModelCheckSpec<TiersNodeState, TiersMessage, TiersTimer> = {
+  classifyTimer: (timer) => (timer.do === 'timeout' ? 'timeout' : 'work'),
+  canonicalState(state) {
+    if (state.role === 'copy') return { ...state, hits: 0, misses: 0 }
+    if (state.role === 'web')
+      return {
+        ...state,
+        open: state.open.map((item) => ({
+          ...item,
+          missing: item.missing.toSorted((a, b) => (a < b ? -1 : 1)),
+        })),
+      }
+    return state.role === 'database' ? { ...state, reads: 0 } : state
+  },
+}
 
 /** Display names of the fields in the states of the cloud's nodes. */
 const tiersFieldLabels: Readonly<Record<string, string>> = {

@@ -1,4 +1,5 @@
 import { messageInSentence, nodeInSentence, type OperationId, say } from '../../../engine/kernel/role.ts'
+import { clearTimer } from '../../mapreduce/clearTimer.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
 import { NAMENODE } from '../../mapreduce/state.ts'
 import type { HdfsFailure } from '../failures.ts'
@@ -120,7 +121,7 @@ export function onRecordAppendReply(
     return retry(append, failed, settings, ctx)
   }
   if (!isFull) {
-    stopAppend(append, ctx)
+    clearTimer(append, ctx)
     append.phase = 'done'
     append.from = offset
     append.offset = append.index * settings.blockBytes + offset
@@ -198,13 +199,8 @@ function restartTimer(append: RecordAppendProgress, delay_us: number, ctx: MapRe
   append.timer = ctx.setTimer({ kind: 'noAppend', writer: append.writer }, delay_us, 'foreground')
 }
 
-function stopAppend(append: RecordAppendProgress, ctx: MapReduceContext): void {
-  if (append.timer !== null) ctx.cancelTimer(append.timer)
-  append.timer = null
-}
-
 function fail(append: RecordAppendProgress, why: HdfsFailure, ctx: MapReduceContext): void {
-  stopAppend(append, ctx)
+  clearTimer(append, ctx)
   append.phase = 'failed'
   append.why = why
 }

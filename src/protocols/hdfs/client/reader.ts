@@ -1,4 +1,5 @@
 import { nodeInSentence, say } from '../../../engine/kernel/role.ts'
+import { clearTimer } from '../../mapreduce/clearTimer.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
 import { NAMENODE } from '../../mapreduce/state.ts'
 import type { HdfsFailure } from '../failures.ts'
@@ -52,8 +53,7 @@ export function extendFileRead(
 }
 
 export function stopFileRead(read: FileReadProgress, ctx: MapReduceContext): void {
-  if (read.timer !== null) ctx.cancelTimer(read.timer)
-  read.timer = null
+  clearTimer(read, ctx)
   read.phase = 'failed'
 }
 

@@ -1,4 +1,5 @@
 import { messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
+import { clearTimer } from '../../mapreduce/clearTimer.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
 import { NAMENODE } from '../../mapreduce/state.ts'
 import type { HdfsFailure } from '../failures.ts'
@@ -38,8 +39,7 @@ export function startFileWrite(
 
 /** Stops a write. The blocks already stored remain on the datanodes. */
 export function stopFileWrite(write: FileWriteProgress, ctx: MapReduceContext): void {
-  if (write.timer !== null) ctx.cancelTimer(write.timer)
-  write.timer = null
+  clearTimer(write, ctx)
   write.phase = 'failed'
 }
 
@@ -93,8 +93,7 @@ export function onFileCompleted(write: FileWriteProgress, message: Received<'com
   if (write.phase !== 'complete' || message.file !== write.file) return
   if (message.late) return fail(write, { kind: 'leaseExpired' }, ctx)
   if (message.taken) return fail(write, { kind: 'fileExists', file: message.file }, ctx)
-  if (write.timer !== null) ctx.cancelTimer(write.timer)
-  write.timer = null
+  clearTimer(write, ctx)
   write.phase = 'done'
 }
 

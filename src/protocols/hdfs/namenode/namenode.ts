@@ -1,8 +1,12 @@
-import type { Address, Role } from '../../../engine/kernel/role.ts'
-import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
-import type { MapReduceCommand, MapReduceMessage, MapReduceTimer } from '../../mapreduce/messages.ts'
+import {
+  type Address,
+  changedValueInSentence,
+  messageInSentence,
+  nodeInSentence,
+  say,
+} from '../../../engine/kernel/role.ts'
 import { mapReduceMilestones } from '../../mapreduce/milestones.ts'
-import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
+import type { MapReduceContext, MapReduceRole, MapReduceSettings } from '../../mapreduce/settings.ts'
 import { formatTruncatedList } from '../../mapreduce/text/phrases.ts'
 import { formatHdfsFailure, type HdfsFailure } from '../failures.ts'
 import type { HdfsMessage } from '../messages.ts'
@@ -37,9 +41,7 @@ import {
 type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 
 /** The namenode. It manages file names, blocks and replica locations. File data never passes through it (H2). */
-export function namenodeRole(
-  settings: MapReduceSettings,
-): Role<NamenodeState, MapReduceMessage, MapReduceTimer, MapReduceCommand> {
+export function namenodeRole(settings: MapReduceSettings): MapReduceRole<NamenodeState> {
   return {
     onMessage(n, message, from, ctx) {
       switch (message.kind) {

@@ -1,4 +1,4 @@
-import { changedValueInSentence, nodeInSentence, type Role, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { abortHdfsOperations, handleHdfsClientEvent, startHdfsOperation } from '../../hdfs/client/userOperations.ts'
 import {
@@ -10,9 +10,10 @@ import {
   stopFileWrite,
 } from '../../hdfs/client/writer.ts'
 import type { FileWriteProgress } from '../../hdfs/state.ts'
-import type { MapReduceCommand, MapReduceMessage, MapReduceTimer } from '../messages.ts'
+import { clearTimer } from '../clearTimer.ts'
+import type { MapReduceMessage } from '../messages.ts'
 import { mapReduceMilestones } from '../milestones.ts'
-import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../settings.ts'
+import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceRole, type MapReduceSettings } from '../settings.ts'
 import { type JobInputFile, MAPREDUCE_CLIENT, MAPREDUCE_MASTER, type MapReduceClientState } from '../state.ts'
 import { decodeFailure, encodeFailure, formatEncodedFailure } from '../text/failureCodes.ts'
 import { formatJobFailure, type JobFailure, rootCauseOfFailure } from '../text/failures.ts'
@@ -21,9 +22,7 @@ import { formatJobFailure, type JobFailure, rootCauseOfFailure } from '../text/f
  * The user program: writes the input to HDFS, submits the job and waits for the result. It also performs users' HDFS
  * operations.
  */
-export function mapReduceClientRole(
-  settings: MapReduceSettings,
-): Role<MapReduceClientState, MapReduceMessage, MapReduceTimer, MapReduceCommand> {
+export function mapReduceClientRole(settings: MapReduceSettings): MapReduceRole<MapReduceClientState> {
   const updateWrite = (c: MapReduceClientState, ctx: MapReduceContext, handle: (write: FileWriteProgress) => void) => {
     if (c.write === null) return
     handle(c.write)
@@ -158,7 +157,7 @@ function submit(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapRe
 
 function onSubmitted(c: MapReduceClientState, run: number, ctx: MapReduceContext): void {
   if (c.phase !== 'submitting' || run !== c.run) return
-  stopWaiting(c, ctx)
+  clearTimer(c, ctx)
   c.phase = 'waiting'
   ctx.explain?.({
     line: 'submit.wait',
@@ -184,7 +183,7 @@ function onJobEnded(
 ): void {
   ctx.send(MAPREDUCE_MASTER, { kind: 'noted' })
   if (run !== c.run || c.phase === 'done' || c.phase === 'failed') return
-  stopWaiting(c, ctx)
+  clearTimer(c, ctx)
   c.phase = why === null ? 'done' : 'failed'
   c.why = why
   ctx.explain?.({
@@ -198,7 +197,7 @@ function onJobEnded(
 }
 
 function fail(c: MapReduceClientState, failure: JobFailure, ctx: MapReduceContext): void {
-  stopWaiting(c, ctx)
+  clearTimer(c, ctx)
   if (c.write !== null) stopFileWrite(c.write, ctx)
   c.write = null
   c.phase = 'failed'
@@ -207,9 +206,4 @@ function fail(c: MapReduceClientState, failure: JobFailure, ctx: MapReduceContex
     says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence('aborts the job')}: ${formatJobFailure(failure)}`,
     milestone: mapReduceMilestones.jobFailed(),
   })
-}
-
-function stopWaiting(c: MapReduceClientState, ctx: MapReduceContext): void {
-  if (c.timer !== null) ctx.cancelTimer(c.timer)
-  c.timer = null
 }

@@ -1,5 +1,6 @@
 import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
+import { clearTimer } from '../clearTimer.ts'
 import { hadoopTaskCounters } from '../counters.ts'
 import { inputSplitRanges } from '../data/inputSplits.ts'
 import type { FileBlockLocations, JobMessage, MapReduceOperation } from '../messages.ts'
@@ -79,7 +80,7 @@ export function createJobTasks(
   ctx: MapReduceContext,
 ): void {
   if (job.phase !== 'splitting') return
-  stopWaiting(job, ctx)
+  clearTimer(job, ctx)
   if (files === null) return endJob(m, job, { kind: 'inputMissing' }, settings, ctx)
   const { reducers } = settings.shape
   job.phase = 'running'
@@ -135,7 +136,7 @@ export function endJob(
   ctx: MapReduceContext,
 ): void {
   const why = failure && encodeFailure(failure)
-  stopWaiting(job, ctx)
+  clearTimer(job, ctx)
   job.phase = why === null ? 'done' : 'failed'
   job.why = why
   job.tries = 0
@@ -171,7 +172,7 @@ export function endJob(
 /** Handles the client's acknowledgment of the result, which is the last message of a job. */
 export function onJobEndAcknowledged(job: MapReduceJob, ctx: MapReduceContext): void {
   const isLate = job.timer === null
-  stopWaiting(job, ctx)
+  clearTimer(job, ctx)
   const { REDUCE_OUTPUT_RECORDS, SHUFFLED_BYTES } = hadoopTaskCounters(
     [],
     job.reduces.flatMap(({ winner }) => winner?.report ?? []),
@@ -183,9 +184,4 @@ export function onJobEndAcknowledged(job: MapReduceJob, ctx: MapReduceContext): 
         ? say`The ${nodeInSentence(ctx.self)} has finished the job. The shuffle moved ${formatCount(SHUFFLED_BYTES, 'byte')}, and the output has ${formatCount(REDUCE_OUTPUT_RECORDS, 'key')}`
         : say`The ${nodeInSentence(ctx.self)} has ended the job, which failed: ${formatEncodedFailure(job.why)}`,
   })
-}
-
-function stopWaiting(job: MapReduceJob, ctx: MapReduceContext): void {
-  if (job.timer !== null) ctx.cancelTimer(job.timer)
-  job.timer = null
 }

@@ -1,8 +1,8 @@
-import { changedValueInSentence, nodeInSentence, type Role, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import type { JobMessage, MapReduceCommand, MapReduceMessage, MapReduceTimer } from '../messages.ts'
+import type { JobMessage } from '../messages.ts'
 import { mapReduceMilestones } from '../milestones.ts'
-import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../settings.ts'
+import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceRole, type MapReduceSettings } from '../settings.ts'
 import {
   MAPREDUCE_CLIENT,
   type MapReduceJob,
@@ -29,9 +29,7 @@ import {
  * The master (OSDI 2004, sections 3.1 to 3.3 and 3.6; Hadoop's jobtracker). It divides a job into tasks, assigns them
  * to workers near their data, detects failed workers and re-executes their tasks.
  */
-export function mapReduceMasterRole(
-  settings: MapReduceSettings,
-): Role<MapReduceMasterState, MapReduceMessage, MapReduceTimer, MapReduceCommand> {
+export function mapReduceMasterRole(settings: MapReduceSettings): MapReduceRole<MapReduceMasterState> {
   return {
     onMessage(m, message, from, ctx) {
       if (message.kind === 'submit') return onJobSubmitted(m, message, settings, ctx)

@@ -1,6 +1,7 @@
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { startFileWrite, stopFileWrite } from '../../hdfs/client/writer.ts'
+import { clearTimer } from '../clearTimer.ts'
 import { formatOutputFile, linesWithNumberLikeStrings } from '../data/outputFile.ts'
 import { serializeKeysWithValues, serializePairs } from '../data/pairs.ts'
 import { executeReduceTask } from '../data/taskExecution.ts'
@@ -299,8 +300,7 @@ function reportFetchFailure(
 
 function stopFetching(a: ReduceAttempt, ctx: MapReduceContext): void {
   a.fetching = null
-  if (a.timer !== null) ctx.cancelTimer(a.timer)
-  a.timer = null
+  clearTimer(a, ctx)
 }
 
 /**

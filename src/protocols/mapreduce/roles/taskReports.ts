@@ -2,18 +2,19 @@ import { changedValueInSentence, nodeInSentence, say } from '../../../engine/ker
 import type { JobMessage } from '../messages.ts'
 import { mapReduceMilestones } from '../milestones.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
-import type {
-  MapOutputLocation,
-  MapReduceJob,
-  MapReduceMasterState,
-  MapReduceTaskKind,
-  MapTask,
-  ReduceTask,
-  TaskAttemptId,
-  TrackedTaskAttempt,
-  TrackedWorker,
+import {
+  formatAttemptId,
+  type MapOutputLocation,
+  type MapReduceJob,
+  type MapReduceMasterState,
+  type MapReduceTaskKind,
+  type MapTask,
+  parseAttemptId,
+  type ReduceTask,
+  type TaskAttemptId,
+  type TrackedTaskAttempt,
+  type TrackedWorker,
 } from '../state.ts'
-import { formatAttemptId, parseAttemptId } from '../state.ts'
 import { decodeFailure, encodeFailure, formatEncodedFailure } from '../text/failureCodes.ts'
 import { formatMapReduceTasks } from '../text/phrases.ts'
 import { formatMapReduceTask } from '../text/taskNames.ts'

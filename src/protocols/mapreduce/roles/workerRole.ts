@@ -1,4 +1,4 @@
-import { changedValueInSentence, nodeInSentence, type Role, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { onBlockData, onBlockLocated, onFileReadTimeout } from '../../hdfs/client/reader.ts'
 import { abortHdfsOperations, handleHdfsClientEvent, startHdfsOperation } from '../../hdfs/client/userOperations.ts'
 import { onBlockAllocated, onBlockStored, onFileCompleted, onFileWriteTimeout } from '../../hdfs/client/writer.ts'
@@ -24,9 +24,9 @@ import {
   onSecondaryTimeout,
 } from '../../hdfs/datanode/recordAppend.ts'
 import type { FileReadProgress, FileWriteProgress } from '../../hdfs/state.ts'
-import type { JobMessage, MapReduceCommand, MapReduceMessage, MapReduceTimer } from '../messages.ts'
+import type { JobMessage } from '../messages.ts'
 import { mapReduceMilestones } from '../milestones.ts'
-import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
+import type { MapReduceContext, MapReduceRole, MapReduceSettings } from '../settings.ts'
 import {
   MAPREDUCE_MASTER,
   type MapAttempt,
@@ -63,9 +63,7 @@ import { reportAttemptFailure } from './reportAttemptFailure.ts'
 const MAX_REGISTRATIONS = 10
 
 /** A worker node (a "slave" on the slide of H4). It is both a tasktracker, which runs tasks, and a datanode. */
-export function mapReduceWorkerRole(
-  settings: MapReduceSettings,
-): Role<MapReduceWorkerState, MapReduceMessage, MapReduceTimer, MapReduceCommand> {
+export function mapReduceWorkerRole(settings: MapReduceSettings): MapReduceRole<MapReduceWorkerState> {
   return {
     onMessage(w, message, from, ctx) {
       if (handleHdfsClientEvent(w, message, w.blocks, settings, ctx)) return

@@ -1,11 +1,12 @@
-import { changedValueInSentence, nodeInSentence, type Role, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { fromSeconds } from '../../../engine/kernel/time.ts'
 import {
+  formatNumberOfTasks,
   formatShortList,
   type MesosCommand,
   type MesosContext,
   type MesosMessage,
-  type MesosTimer,
+  type MesosRole,
 } from '../messages.ts'
 import type { MesosMutationFlags } from '../mutations.ts'
 import { createFrameworkTask, type MesosTaskSpec } from '../scenario/specs.ts'
@@ -16,7 +17,6 @@ import {
   MAX_LAUNCH_ATTEMPTS,
   MAX_MESOS_SEND_ATTEMPTS,
 } from '../state.ts'
-import { onSharedStateConflict } from './conflict.ts'
 import { discardOffers } from './decisionTime.ts'
 import { onLocalityWaitExpired } from './delayScheduling.ts'
 import { onMasterHeartbeat } from './heartbeat.ts'
@@ -38,9 +38,7 @@ const REGISTRATION_RETRY_us = fromSeconds(1)
  * Creates the role of a framework's scheduler, which answers the master's offers with tasks (CS162 slides 57 to 61). In
  * two-level scheduling, the frameworks decide which task runs on which agent.
  */
-export const createFrameworkRole = ({
-  requeuesLostTasks,
-}: MesosMutationFlags): Role<FrameworkState, MesosMessage, MesosTimer, MesosCommand> => ({
+export const createFrameworkRole = ({ requeuesLostTasks }: MesosMutationFlags): MesosRole<FrameworkState> => ({
   onCommand(f, command, ctx) {
     f.instructed = command.do !== 'start'
     switch (command.do) {
@@ -127,7 +125,7 @@ function register(f: FrameworkState, failover: boolean, ctx: MesosContext): void
     f.tries < MAX_MESOS_SEND_ATTEMPTS ? ctx.setTimer({ kind: 'register' }, REGISTRATION_RETRY_us, 'background') : null
   ctx.announce?.({
     line: 'register.framework',
-    says: say`Framework ${nodeInSentence(ctx.self)} has ${formatTaskCount(f.queue)} waiting to run`,
+    says: say`Framework ${nodeInSentence(ctx.self)} has ${formatNumberOfTasks(f.queue)} waiting to run`,
     sends: say`registers with the master`,
     routine: true,
   })
@@ -234,6 +232,26 @@ function teardown(f: FrameworkState, master: string, ctx: MesosContext): void {
   ctx.stop()
 }
 
-function formatTaskCount(queue: readonly string[]): string {
-  return queue.length === 1 ? '1 task' : `${queue.length === 0 ? 'no' : queue.length} tasks`
+/**
+ * Shared state only: requeues tasks whose resources another framework took first. The tasks never ran, so the attempt
+ * does not count.
+ */
+function onSharedStateConflict(
+  f: FrameworkState,
+  { offer, tasks }: Extract<MesosMessage, { kind: 'conflict' }>,
+  ctx: MesosContext,
+): void {
+  const requeued = tasks.filter((name) => f.tasks[name]?.state === 'staging' && f.tasks[name]?.offer === offer)
+  for (const name of requeued) {
+    const task = f.tasks[name] as FrameworkTask
+    task.state = 'waiting'
+    task.attempt--
+  }
+  f.queue.unshift(...requeued)
+  const says = say`Framework ${nodeInSentence(ctx.self)} chose resources that were already taken, so it ${changedValueInSentence(`puts ${formatShortList(requeued)} back in its queue`)}`
+  if (requeued.length > 0) return reviveOffers(f, says, ctx)
+  ctx.announce?.({
+    says: say`Framework ${nodeInSentence(ctx.self)} has already handled this conflict and ignores the message`,
+    routine: true,
+  })
 }

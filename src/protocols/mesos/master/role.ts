@@ -1,7 +1,7 @@
-import { changedValueInSentence, nodeInSentence, type Role, say } from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { RoleQuota } from '../allocator/quota.ts'
 import { masterAsSentenceSubject } from '../masterSubject.ts'
-import type { MesosCommand, MesosContext, MesosMessage, MesosTimer } from '../messages.ts'
+import type { MesosContext, MesosRole } from '../messages.ts'
 import type { MesosMutationFlags } from '../mutations.ts'
 import {
   formatResourceAmount,
@@ -42,9 +42,7 @@ import { onOfferAccepted, onOfferDeclined, onOfferTimeout, onReviveOffers, onSup
  * time (CS162 slides 58 and 60; Hindman et al., NSDI 2011, section 3). The frameworks decide which task runs on which
  * agent.
  */
-export const createMesosMasterRole = (
-  flags: MesosMutationFlags,
-): Role<MesosMasterState, MesosMessage, MesosTimer, MesosCommand> => ({
+export const createMesosMasterRole = (flags: MesosMutationFlags): MesosRole<MesosMasterState> => ({
   onCommand(m, command, ctx) {
     switch (command.do) {
       case 'start':

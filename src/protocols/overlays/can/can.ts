@@ -1,5 +1,4 @@
-import type { DhtId } from '../../dht/identifiers.ts'
-import { sortIdsAscending } from '../../dht/identifiers.ts'
+import { type DhtId, sortIdsAscending } from '../../dht/identifiers.ts'
 import { handleQueryMessage, handleQueryTimeout, sendOverlayJoinQuery, startOverlayQuery } from '../forwarding.ts'
 import type { OverlayAlgorithm } from '../overlay.ts'
 import { createOverlayPeer, EMPTY_LIST } from '../peer.ts'

@@ -6,7 +6,7 @@ import {
   say,
 } from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { formatReplicaValue, type QuorumNodeName, type QuorumReplicaState } from '../messages.ts'
+import { formatReplicaValue, type QuorumContext, type QuorumNodeName, type QuorumReplicaState } from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
 import type { QuorumSettings } from '../settings.ts'
 import {
@@ -17,7 +17,6 @@ import {
   type ReplicaValue,
 } from '../versions.ts'
 import {
-  type AntiEntropyContext,
   type AntiEntropySession,
   beginMerkleComparison,
   belongsToComparison,
@@ -42,7 +41,7 @@ export function startAntiEntropy(
   other: QuorumNodeName,
   periodic: boolean,
   quorum: QuorumSettings,
-  ctx: AntiEntropyContext,
+  ctx: QuorumContext,
 ): void {
   n.rounds++
   const session = { by: ctx.self as QuorumNodeName, round: n.rounds, periodic }
@@ -66,7 +65,7 @@ export function handleMerkleHashes(
   message: HashesMessage,
   from: QuorumNodeName,
   quorum: QuorumSettings,
-  ctx: AntiEntropyContext,
+  ctx: QuorumContext,
 ): void {
   // Do not restart a comparison that is already known, or that a later one between the same two replicas has replaced.
   const isKnown = n.comparisons.some(
@@ -125,7 +124,7 @@ function replyInSync(
   comparison: MerkleComparison,
   { by, round, periodic }: AntiEntropySession,
   to: QuorumNodeName,
-  ctx: AntiEntropyContext,
+  ctx: QuorumContext,
 ): void {
   comparison.done = true
   ctx.send(to, { kind: 'inSync', by, round, periodic, spent: countAntiEntropyMessage(comparison, 0, 0) })
@@ -145,7 +144,7 @@ export function handleInSyncReply(
   n: QuorumReplicaState,
   message: Extract<AntiEntropyMessage, { kind: 'inSync' }>,
   from: QuorumNodeName,
-  ctx: AntiEntropyContext,
+  ctx: QuorumContext,
 ): void {
   const comparison = matchMessageToComparison(n, message, from, ctx)
   if (comparison === undefined) return
@@ -168,7 +167,7 @@ export function handleAntiEntropyValues(
   message: ValuesMessage,
   from: QuorumNodeName,
   quorum: QuorumSettings,
-  ctx: AntiEntropyContext,
+  ctx: QuorumContext,
 ): void {
   const comparison = matchMessageToComparison(n, message, from, ctx)
   if (comparison === undefined) return
@@ -224,7 +223,7 @@ function getValuesInLeaves(
   leaves: readonly string[],
   other: QuorumNodeName,
   quorum: QuorumSettings,
-  ctx: AntiEntropyContext,
+  ctx: QuorumContext,
 ): { key: string; copy: ReplicaValue }[] {
   return getValuesOfSharedKeys(n, ctx.self as QuorumNodeName, other, quorum)
     .filter(([key]) => leaves.includes(getMerkleLeafPathForKey(key, quorum.merkleDepth)))
@@ -235,7 +234,7 @@ function sendHashes(
   comparison: MerkleComparison,
   paths: readonly string[],
   { by, round, periodic }: AntiEntropySession,
-  ctx: AntiEntropyContext,
+  ctx: QuorumContext,
 ): void {
   comparison.asked = [...paths]
   const hashes = Object.fromEntries(paths.map((path) => [path, comparison.tree[path] as string]))
@@ -250,7 +249,7 @@ function sendValues(
   copies: { key: string; copy: ReplicaValue }[],
   reply: boolean,
   { by, round, periodic }: AntiEntropySession,
-  ctx: AntiEntropyContext,
+  ctx: QuorumContext,
 ): void {
   const spent = countAntiEntropyMessage(comparison, 0, copies.length)
   ctx.send(comparison.with, {

@@ -1,11 +1,9 @@
-import { type HandlerContext, nodeInSentence, say } from '../../../engine/kernel/role.ts'
-import type { QuorumMessage, QuorumNodeName, QuorumReplicaState, QuorumTimer } from '../messages.ts'
+import { nodeInSentence, say } from '../../../engine/kernel/role.ts'
+import type { QuorumContext, QuorumNodeName, QuorumReplicaState } from '../messages.ts'
 import type { QuorumSettings } from '../settings.ts'
 import type { ReplicaValue } from '../versions.ts'
 import { buildMerkleTree, getMerkleLevel } from './merkle.ts'
 import type { AntiEntropyMessage, AntiEntropyTraffic, MerkleComparison } from './messages.ts'
-
-export type AntiEntropyContext = HandlerContext<QuorumMessage, QuorumTimer>
 
 /** The initial number of rounds without a reply after which a comparison is restarted. */
 const INITIAL_TIMEOUT_ROUNDS = 4
@@ -20,7 +18,7 @@ export function beginMerkleComparison(
   { by, round }: AntiEntropySession,
   spent: AntiEntropyTraffic,
   quorum: QuorumSettings,
-  ctx: AntiEntropyContext,
+  ctx: QuorumContext,
 ): MerkleComparison {
   const shared = getValuesOfSharedKeys(n, ctx.self as QuorumNodeName, other, quorum)
   const replaced = findUnfinishedComparison(n, other, by)
@@ -103,7 +101,7 @@ export function matchMessageToComparison(
   n: QuorumReplicaState,
   message: AntiEntropyMessage,
   from: QuorumNodeName,
-  ctx: AntiEntropyContext,
+  ctx: QuorumContext,
 ): MerkleComparison | undefined {
   const found = n.comparisons.find((comparison) => belongsToComparison(comparison, message, from))
   if (found === undefined || found.done || !isExpectedLevel(found, message)) {

@@ -1,16 +1,16 @@
 import { nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { QUORUM_LIMITS } from '../config.ts'
-import type { QuorumNodeName, QuorumReplicaState } from '../messages.ts'
+import type { QuorumContext, QuorumNodeName, QuorumReplicaState } from '../messages.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { startAntiEntropy } from './antiEntropy.ts'
-import { type AntiEntropyContext, findUnfinishedComparison } from './comparison.ts'
+import { findUnfinishedComparison } from './comparison.ts'
 import type { MerkleComparison } from './messages.ts'
 
 /** Sets the timer for a replica's next periodic round. The total number of rounds over all replicas is limited. */
 export function scheduleAntiEntropy(
   n: QuorumReplicaState,
   { antiEntropy_us, nodes }: QuorumSettings,
-  ctx: AntiEntropyContext,
+  ctx: QuorumContext,
 ): void {
   if (antiEntropy_us === undefined || n.rounds * nodes.length >= QUORUM_LIMITS.rounds) return
   ctx.setTimer({ do: 'antiEntropy' }, antiEntropy_us, 'background')
@@ -20,7 +20,7 @@ export function scheduleAntiEntropy(
  * Starts a comparison with the next replica in round-robin order. Skips the round if a comparison with that replica is
  * still running.
  */
-export function runAntiEntropyRound(n: QuorumReplicaState, quorum: QuorumSettings, ctx: AntiEntropyContext): void {
+export function runAntiEntropyRound(n: QuorumReplicaState, quorum: QuorumSettings, ctx: QuorumContext): void {
   const others = quorum.nodes.filter((name) => name !== ctx.self)
   const other = others[n.rounds % Math.max(others.length, 1)]
   if (other === undefined) return
@@ -32,7 +32,7 @@ export function runAntiEntropyRound(n: QuorumReplicaState, quorum: QuorumSetting
 }
 
 /** A skipped round still counts toward the limit, so that the rounds also end on a slow network. */
-function skipRound(n: QuorumReplicaState, open: MerkleComparison, ctx: AntiEntropyContext): void {
+function skipRound(n: QuorumReplicaState, open: MerkleComparison, ctx: QuorumContext): void {
   n.rounds++
   open.waited++
   ctx.explain?.({

@@ -1,19 +1,11 @@
-import {
-  changedValueInSentence,
-  type HandlerContext,
-  messageInSentence,
-  nodeInSentence,
-  type Role,
-  say,
-} from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import {
   formatQuorumMessage,
   type QuorumClientState,
-  type QuorumCommand,
-  type QuorumMessage,
+  type QuorumContext,
   type QuorumNodeName,
-  type QuorumTimer,
+  type QuorumRole,
 } from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
 import { mentionClient, mentionClientAtSentenceStart } from '../narrationText.ts'
@@ -37,15 +29,11 @@ import {
 } from './putCoordinator.ts'
 import { narrateStoredHandoffHint, sendStrictQuorumHints } from './strictQuorumHints.ts'
 
-type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
-
 /**
  * Returns the client role. The client library coordinates its own operations (Dynamo 2007, section 6.4), so it talks to
  * the replicas directly, as in CS162 slides 4 and 5.
  */
-export function createQuorumClientRole(
-  quorum: QuorumSettings,
-): Role<QuorumClientState, QuorumMessage, QuorumTimer, QuorumCommand> {
+export function createQuorumClientRole(quorum: QuorumSettings): QuorumRole<QuorumClientState> {
   const leaderHandlers = quorum.scheme === 'leader' ? createLeaderBasedClientHandlers(quorum) : undefined
   return {
     onCommand(client, command, ctx) {
@@ -104,7 +92,7 @@ export function createQuorumClientRole(
   }
 }
 
-function setClock(client: QuorumClientState, skew_us: number, ctx: ClientContext): void {
+function setClock(client: QuorumClientState, skew_us: number, ctx: QuorumContext): void {
   client.skew_us = skew_us
   const skew_ms = Math.abs(skew_us) / 1000
   const skewText = skew_us === 0 ? 'correct again' : `${skew_ms} ms ${skew_us > 0 ? 'ahead' : 'behind'}`

@@ -1,16 +1,7 @@
-import { type HandlerContext, type Sentence, say } from '../../../engine/kernel/role.ts'
-import type {
-  FallbackAssignment,
-  QuorumGetState,
-  QuorumMessage,
-  QuorumNodeName,
-  QuorumPutState,
-  QuorumTimer,
-} from '../messages.ts'
+import { type Sentence, say } from '../../../engine/kernel/role.ts'
+import type { FallbackAssignment, QuorumContext, QuorumGetState, QuorumNodeName, QuorumPutState } from '../messages.ts'
 import { mentionClientAtSentenceStart, mentionReplicas } from '../narrationText.ts'
 import type { QuorumSettings } from '../settings.ts'
-
-type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
 
 /**
  * Assigns the next unused fallback node to each of the given replicas (sloppy quorum, Dynamo 2007, section 4.6).
@@ -47,7 +38,7 @@ function getContactedReplicas(op: QuorumPutState | QuorumGetState): readonly Quo
 export function startFallbackTimer(
   op: QuorumPutState | QuorumGetState,
   { sloppy, standIn_us, fallbacksOf }: QuorumSettings,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): void {
   const hasFallbacksLeft = sloppy && standIn_us !== undefined && op.standIns.length < fallbacksOf(op.key).length
   op.standInTimer = hasFallbacksLeft

@@ -1,7 +1,6 @@
 import {
   changedValueInSentence,
   errorInSentence,
-  type HandlerContext,
   messageInSentence,
   nodeInSentence,
   type Sentence,
@@ -12,13 +11,12 @@ import {
   formatReplicaValue,
   type QuorumClientState,
   type QuorumCommand,
+  type QuorumContext,
   type QuorumGetResult,
   type QuorumGetState,
-  type QuorumMessage,
   type QuorumNodeName,
   type QuorumReadResponse,
   type QuorumRequest,
-  type QuorumTimer,
 } from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
 import { formatReplyProgress, mentionClientAtSentenceStart, mentionReplicas } from '../narrationText.ts'
@@ -49,8 +47,6 @@ import {
   startBlockingReadRepair,
 } from './readRepair.ts'
 
-type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
-
 const formatCall = ({ key }: Pick<QuorumGetState, 'key'>) => messageInSentence(`get(${key})`)
 
 /**
@@ -61,7 +57,7 @@ export function startQuorumGet(
   client: QuorumClientState,
   { key, from }: Extract<QuorumCommand, { do: 'get' }>,
   quorum: QuorumSettings,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): void {
   const { replicasOf, r, answers, timeout_us } = quorum
   const replicas = replicasOf(key)
@@ -120,7 +116,7 @@ export function handleReadResponse(
   from: QuorumNodeName,
   copy: ReplicaValue | null,
   quorum: QuorumSettings,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): void {
   if (op.answers.some((reply) => reply.from === from)) {
     ctx.explain?.({
@@ -163,7 +159,7 @@ function handleLateResponse(
   from: QuorumNodeName,
   copy: ReplicaValue | null,
   quorum: QuorumSettings,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): void {
   const { read, code } = quorum
   ctx.explain?.({
@@ -198,7 +194,7 @@ function startRepairIfNeeded(
   op: QuorumGetState,
   best: ReplicaValue | null,
   quorum: QuorumSettings,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): boolean {
   const { read, w, timeout_us, code } = quorum
   if (best === null || !code.has('get.repair') || (read !== 'blockingRepair' && read !== 'writeBack')) return false
@@ -225,7 +221,7 @@ function completeGet(
   op: QuorumGetState,
   best: ReplicaValue | null,
   { read, scheme, code }: QuorumSettings,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): void {
   const progressText = formatReplyProgress(Math.min(op.answers.length, op.need), op.need, 'response')
   finish(client, op, 'ok', best, ctx)
@@ -254,7 +250,7 @@ export function handleReadRepairAck(
   op: QuorumGetState,
   from: QuorumNodeName,
   hasNewer: boolean,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): void {
   afterRepair(client, op, recordReadRepairAck(op, from, hasNewer, ctx), ctx)
 }
@@ -264,7 +260,7 @@ export function handleReadRepairRefusal(
   client: QuorumClientState,
   op: QuorumGetState,
   from: QuorumNodeName,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): void {
   afterRepair(client, op, recordReadRepairRefusal(op, from, ctx), ctx)
 }
@@ -273,7 +269,7 @@ function afterRepair(
   client: QuorumClientState,
   op: QuorumGetState,
   outcome: ReadRepairOutcome,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): void {
   const { repair } = op
   if (outcome === 'waits' || repair === null) return
@@ -315,7 +311,7 @@ function formatResponseValues(answers: readonly QuorumReadResponse[]): string {
  * Sends the read request to fallback nodes in place of the replicas that have not responded (sloppy quorum, Dynamo
  * 2007, section 4.6).
  */
-export function sendReadToFallbackNodes(op: QuorumGetState, quorum: QuorumSettings, ctx: ClientContext): void {
+export function sendReadToFallbackNodes(op: QuorumGetState, quorum: QuorumSettings, ctx: QuorumContext): void {
   const responders = op.answers.map(({ from }) => from)
   const fallbacks = assignFallbackNodes(op, findUnresponsiveReplicas(op, responders), quorum)
   op.standIns.push(...fallbacks)
@@ -344,7 +340,7 @@ export function handleGetTimeout(
   client: QuorumClientState,
   op: QuorumGetState,
   quorum: QuorumSettings,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): void {
   if (op.repair !== null) return handleRepairTimeout(client, op, ctx)
   const { timeout_us, unreachable } = quorum
@@ -387,7 +383,7 @@ export function handleGetTimeout(
  * The get has R responses but could not write the value back to W replicas, so it cannot guarantee that a later get
  * sees that value.
  */
-function handleRepairTimeout(client: QuorumClientState, op: QuorumGetState, ctx: ClientContext): void {
+function handleRepairTimeout(client: QuorumClientState, op: QuorumGetState, ctx: QuorumContext): void {
   const { copy, acks, need } = op.repair as NonNullable<QuorumGetState['repair']>
   finish(client, op, 'unavailable', null, ctx)
   ctx.announce?.({
@@ -398,7 +394,7 @@ function handleRepairTimeout(client: QuorumClientState, op: QuorumGetState, ctx:
   })
 }
 
-function cancelFallbackTimer(op: QuorumGetState, ctx: ClientContext): void {
+function cancelFallbackTimer(op: QuorumGetState, ctx: QuorumContext): void {
   if (op.standInTimer !== null) ctx.cancelTimer(op.standInTimer)
   op.standInTimer = null
 }
@@ -408,7 +404,7 @@ function finish(
   op: QuorumGetState,
   status: QuorumGetResult['status'],
   copy: ReplicaValue | null,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): void {
   op.status = status
   markOperationAsReturned(client, op.id)

@@ -1,7 +1,6 @@
 import {
   changedValueInSentence,
   errorInSentence,
-  type HandlerContext,
   messageInSentence,
   nodeInSentence,
   say,
@@ -11,12 +10,11 @@ import type {
   FallbackAssignment,
   QuorumClientState,
   QuorumCommand,
-  QuorumMessage,
+  QuorumContext,
   QuorumNodeName,
   QuorumPutResult,
   QuorumPutState,
   QuorumRequest,
-  QuorumTimer,
 } from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
 import {
@@ -36,8 +34,6 @@ import {
 import { markOperationAsReturned } from './operations.ts'
 import { cancelHintTimerIfAllAcked, startHintedHandoffTimer } from './strictQuorumHints.ts'
 
-type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
-
 const formatCall = ({ key, value }: Pick<QuorumPutState, 'key' | 'value'>) => messageInSentence(`put(${key}, ${value})`)
 
 /** `client.put(k, v)`, CS162 slides 3 and 4: sends the write to all N replicas of the key. */
@@ -45,7 +41,7 @@ export function startQuorumPut(
   client: QuorumClientState,
   command: Extract<QuorumCommand, { do: 'put' }>,
   quorum: QuorumSettings,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): void {
   const { key, value } = command
   const { w, acks, timeout_us } = quorum
@@ -115,7 +111,7 @@ export function handlePutAck(
   op: QuorumPutState,
   from: QuorumNodeName,
   hasNewer: boolean,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): void {
   if (op.acks.includes(from)) {
     ctx.explain?.({
@@ -156,7 +152,7 @@ export function handlePutRefusal(
   op: QuorumPutState,
   from: QuorumNodeName,
   quorum: QuorumSettings,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): void {
   const hasReplied = op.refused.includes(from) || op.acks.includes(from)
   if (!hasReplied) op.refused.push(from)
@@ -204,7 +200,7 @@ export function handlePutRefusal(
  * Sends the write, with a hint, to fallback nodes in place of the replicas that have not responded (Dynamo 2007,
  * section 4.6).
  */
-export function sendWriteToFallbackNodes(op: QuorumPutState, quorum: QuorumSettings, ctx: ClientContext): void {
+export function sendWriteToFallbackNodes(op: QuorumPutState, quorum: QuorumSettings, ctx: QuorumContext): void {
   op.standInTimer = null
   const fallbacks = assignFallbackNodes(op, findUnresponsiveReplicas(op, op.acks), quorum)
   if (fallbacks.length === 0) return
@@ -220,7 +216,7 @@ function sendHintedWrites(
   op: QuorumPutState,
   fallbacks: readonly FallbackAssignment[],
   quorum: QuorumSettings,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): void {
   op.standIns.push(...fallbacks)
   const { id: operation, key, value, version } = op
@@ -242,7 +238,7 @@ export function handlePutTimeout(
   client: QuorumClientState,
   op: QuorumPutState,
   { unreachable }: QuorumSettings,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): void {
   const progressText = formatReplyProgress(op.acks.length, op.need, 'ack')
   if (unreachable === 'answerLocal' && op.acks.length > 0) {
@@ -267,7 +263,7 @@ export function handlePutTimeout(
 /** Returns the nodes that the client knows to store the value. */
 const storedAt = ({ acks, newerAt = [] }: QuorumPutState) => acks.filter((name) => !newerAt.includes(name))
 
-function explainLateAck(op: QuorumPutState, from: QuorumNodeName, hasNewer: boolean, ctx: ClientContext): void {
+function explainLateAck(op: QuorumPutState, from: QuorumNodeName, hasNewer: boolean, ctx: QuorumContext): void {
   const outcome = op.status === 'ok' ? 'has already completed' : 'has already reported the failure of'
   ctx.explain?.({
     line: 'put.wait',
@@ -280,7 +276,7 @@ function finish(
   client: QuorumClientState,
   op: QuorumPutState,
   status: QuorumPutResult['status'],
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): void {
   op.status = status
   markOperationAsReturned(client, op.id)

@@ -1,13 +1,12 @@
-import {
-  changedValueInSentence,
-  type HandlerContext,
-  messageInSentence,
-  nodeInSentence,
-  say,
-} from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import type { QuorumGetState, QuorumMessage, QuorumNodeName, QuorumTimer, ReadRepairState } from '../messages.ts'
-import { formatReplicaValue } from '../messages.ts'
+import {
+  formatReplicaValue,
+  type QuorumContext,
+  type QuorumGetState,
+  type QuorumNodeName,
+  type ReadRepairState,
+} from '../messages.ts'
 import { formatReplyProgress, mentionClientAtSentenceStart, mentionReplicas } from '../narrationText.ts'
 import {
   cloneReplicaValue,
@@ -17,8 +16,6 @@ import {
   type ReplicaValue,
 } from '../versions.ts'
 
-type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
-
 const formatCall = ({ key }: Pick<QuorumGetState, 'key'>) => messageInSentence(`get(${key})`)
 
 /**
@@ -26,7 +23,7 @@ const formatCall = ({ key }: Pick<QuorumGetState, 'key'>) => messageInSentence(`
  * Runs after the get returns and after each late response, so the value may be newer than the get's result. Fallback
  * nodes are skipped, because they are not replicas of the key.
  */
-export function runAsyncReadRepair(op: QuorumGetState, ctx: ClientContext): void {
+export function runAsyncReadRepair(op: QuorumGetState, ctx: QuorumContext): void {
   const best = mergeNewestVersions(op.answers.map(({ copy }) => copy))
   if (best === null) return
   const last = op.repair
@@ -58,7 +55,7 @@ export function startBlockingReadRepair(
   copy: ReplicaValue,
   need: number,
   isWriteBack: boolean,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): ReadRepairState {
   const have = op.answers.filter((reply) => !hasNewerVersion(copy, reply.copy)).map(({ from }) => from)
   const to = isWriteBack ? [...op.replicas] : op.replicas.filter((name) => !have.includes(name))
@@ -83,7 +80,7 @@ function sendRepair(
   { id, key }: Pick<QuorumGetState, 'id' | 'key'>,
   copy: ReplicaValue,
   to: readonly QuorumNodeName[],
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ) {
   for (const name of to) ctx.send(name, { kind: 'repair', operation: id, key, copy: cloneReplicaValue(copy) })
 }
@@ -106,7 +103,7 @@ export function recordReadRepairAck(
   op: QuorumGetState,
   from: QuorumNodeName,
   hasNewer: boolean,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): ReadRepairOutcome {
   const { repair } = op
   if (repair === null) return 'waits'
@@ -138,7 +135,7 @@ export function recordReadRepairAck(
 export function recordReadRepairRefusal(
   op: QuorumGetState,
   from: QuorumNodeName,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): ReadRepairOutcome {
   const { repair } = op
   if (repair === null || op.status !== 'pending' || repair.acks.includes(from)) {

@@ -1,12 +1,10 @@
-import { type HandlerContext, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
-import type { QuorumMessage, QuorumNodeName, QuorumPutState, QuorumTimer } from '../messages.ts'
+import { messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
+import type { QuorumContext, QuorumNodeName, QuorumPutState } from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
 import { formatReplyProgress, mentionClientAtSentenceStart } from '../narrationText.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { cloneReplicaValue } from '../versions.ts'
 import { describeMissingReplies } from './fallbackNodes.ts'
-
-type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
 
 /**
  * Starts the timer for hinted handoff in a strict quorum, as in Cassandra. When it fires, a replica that has acked
@@ -16,7 +14,7 @@ type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
 export function startHintedHandoffTimer(
   op: QuorumPutState,
   { sloppy, standIn_us }: QuorumSettings,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): void {
   if (sloppy || standIn_us === undefined) return
   op.hintTimer = ctx.setTimer({ operation: op.id, do: 'hint' }, standIn_us, 'foreground')
@@ -24,13 +22,13 @@ export function startHintedHandoffTimer(
 
 const getUnresponsiveReplicas = ({ replicas, acks }: QuorumPutState) => replicas.filter((name) => !acks.includes(name))
 
-export function cancelHintTimerIfAllAcked(op: QuorumPutState, ctx: ClientContext): void {
+export function cancelHintTimerIfAllAcked(op: QuorumPutState, ctx: QuorumContext): void {
   if (op.hintTimer === undefined || getUnresponsiveReplicas(op).length > 0) return
   ctx.cancelTimer(op.hintTimer)
   delete op.hintTimer
 }
 
-export function sendStrictQuorumHints(op: QuorumPutState, ctx: ClientContext): void {
+export function sendStrictQuorumHints(op: QuorumPutState, ctx: QuorumContext): void {
   delete op.hintTimer
   const unresponsive = getUnresponsiveReplicas(op)
   const [hintHolder] = op.acks
@@ -57,7 +55,7 @@ export function narrateStoredHandoffHint(
   op: QuorumPutState,
   from: QuorumNodeName,
   home: QuorumNodeName,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): void {
   ctx.explain?.({
     line: 'put.hint',

@@ -1,17 +1,17 @@
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { formatReplicaValue, type QuorumMessage, type QuorumNodeName, type QuorumReplicaState } from '../messages.ts'
+import {
+  formatReplicaValue,
+  type QuorumContext,
+  type QuorumMessage,
+  type QuorumNodeName,
+  type QuorumReplicaState,
+} from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
 import { mentionClient, mentionReplicas } from '../narrationText.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { mergeNewestVersions, type ReplicaValue } from '../versions.ts'
-import {
-  adoptLeaderTerm,
-  forwardToFollowers,
-  getFollowersForKey,
-  getLeaderStateForKey,
-  type LeaderReplicaContext,
-} from './leaderState.ts'
+import { adoptLeaderTerm, forwardToFollowers, getFollowersForKey, getLeaderStateForKey } from './leaderState.ts'
 import type { ClientRequestToLeader, PerKeyLeaderState, PutAwaitingReplication } from './messages.ts'
 import { getLeaderOfTerm } from './terms.ts'
 
@@ -32,7 +32,7 @@ export function startLeaderFailover(
   request: ClientRequestToLeader,
   from: QuorumNodeName,
   quorum: QuorumSettings,
-  ctx: LeaderReplicaContext,
+  ctx: QuorumContext,
 ): boolean {
   const { key: k, term, operation, put } = request
   const self = ctx.self as QuorumNodeName
@@ -68,12 +68,7 @@ export function startLeaderFailover(
  * Resends failover messages that may have been lost, for example in a partition, so that the term eventually gets a
  * leader.
  */
-function resendFailoverMessages(
-  order: PerKeyLeaderState,
-  k: string,
-  quorum: QuorumSettings,
-  ctx: LeaderReplicaContext,
-): void {
+function resendFailoverMessages(order: PerKeyLeaderState, k: string, quorum: QuorumSettings, ctx: QuorumContext): void {
   const others = getFollowersForKey(k, ctx.self as QuorumNodeName, quorum)
   const [found] = order.entries
   if (found !== undefined) {
@@ -96,7 +91,7 @@ export function handleFailoverValueRequest(
   { key: k, term }: Extract<QuorumMessage, { kind: 'collect' }>,
   from: QuorumNodeName,
   quorum: QuorumSettings,
-  ctx: LeaderReplicaContext,
+  ctx: QuorumContext,
 ): void {
   const order = getLeaderStateForKey(n, k, ctx.self as QuorumNodeName, quorum)
   if (term < order.term) {
@@ -128,7 +123,7 @@ export function handleFailoverValueReply(
   { key: k, term, copy }: Extract<QuorumMessage, { kind: 'collected' }>,
   from: QuorumNodeName,
   quorum: QuorumSettings,
-  ctx: LeaderReplicaContext,
+  ctx: QuorumContext,
 ): PerKeyLeaderState | undefined {
   const order = getLeaderStateForKey(n, k, ctx.self as QuorumNodeName, quorum)
   if (order.heard === null || term !== order.term || order.heard.includes(from)) {
@@ -157,7 +152,7 @@ function advanceFailover(
   order: PerKeyLeaderState,
   k: string,
   quorum: QuorumSettings,
-  ctx: LeaderReplicaContext,
+  ctx: QuorumContext,
 ): boolean {
   if (order.heard === null || order.heard.length + 1 < getFailoverQuorum(quorum) || order.entries.length > 0)
     return false

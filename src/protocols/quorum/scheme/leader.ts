@@ -3,17 +3,16 @@ import {
   keyInSentence,
   messageInSentence,
   nodeInSentence,
-  type Role,
   say,
 } from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import {
   formatReplicaValue,
-  type QuorumCommand,
+  type QuorumContext,
   type QuorumMessage,
   type QuorumNodeName,
   type QuorumReplicaState,
-  type QuorumTimer,
+  type QuorumRole,
 } from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
 import { mentionClient } from '../narrationText.ts'
@@ -21,13 +20,7 @@ import { failWriteIfSetToRefuse, refuseNextWrites, wipeReplicaDisk } from '../re
 import type { QuorumSettings } from '../settings.ts'
 import { cloneReplicaValue, hasNewerVersion, mergeNewestVersions, type ReplicaValue } from '../versions.ts'
 import { handleFailoverValueReply, handleFailoverValueRequest, startLeaderFailover } from './failover.ts'
-import {
-  adoptLeaderTerm,
-  forwardToFollowers,
-  getFollowersForKey,
-  getLeaderStateForKey,
-  type LeaderReplicaContext,
-} from './leaderState.ts'
+import { adoptLeaderTerm, forwardToFollowers, getFollowersForKey, getLeaderStateForKey } from './leaderState.ts'
 import type { ClientRequestToLeader, PerKeyLeaderState, PutAwaitingReplication } from './messages.ts'
 
 /**
@@ -35,9 +28,7 @@ import type { ClientRequestToLeader, PerKeyLeaderState, PutAwaitingReplication }
  * acknowledges them and forwards them. `ackAfter` followers must store a put before it is acknowledged. With 0, an
  * acknowledged put is lost if the leader crashes (CS162: "what if the leader replies to the user and then crashes?").
  */
-export function createLeaderReplicaRole(
-  quorum: QuorumSettings,
-): Role<QuorumReplicaState, QuorumMessage, QuorumTimer, QuorumCommand> {
+export function createLeaderReplicaRole(quorum: QuorumSettings): QuorumRole<QuorumReplicaState> {
   return {
     onCommand(n, command, ctx) {
       if (command.do === 'refuse') refuseNextWrites(n, command.count, ctx)
@@ -76,7 +67,7 @@ function handleRequest(
   message: ClientRequestToLeader,
   from: QuorumNodeName,
   quorum: QuorumSettings,
-  ctx: LeaderReplicaContext,
+  ctx: QuorumContext,
 ): void {
   const { operation, key: k, term } = message
   const order = getLeaderStateForKey(n, k, ctx.self as QuorumNodeName, quorum)
@@ -106,7 +97,7 @@ function serveRequest(
   { operation, key: k, put }: ClientRequestToLeader,
   from: QuorumNodeName,
   quorum: QuorumSettings,
-  ctx: LeaderReplicaContext,
+  ctx: QuorumContext,
   wasQueued = false,
 ): void {
   if (put === undefined) {
@@ -170,7 +161,7 @@ function commitEntry(
   order: PerKeyLeaderState,
   entry: PutAwaitingReplication,
   k: string,
-  ctx: LeaderReplicaContext,
+  ctx: QuorumContext,
 ): void {
   const old = n.copies[k]
   entry.answered = true
@@ -198,7 +189,7 @@ function commitEntry(
 }
 
 /** Forwards the puts that the leader has already acknowledged to the followers. */
-function forwardAll(n: QuorumReplicaState, k: string, quorum: QuorumSettings, ctx: LeaderReplicaContext): void {
+function forwardAll(n: QuorumReplicaState, k: string, quorum: QuorumSettings, ctx: QuorumContext): void {
   const order = n.orders[k]
   if (order === undefined) return
   const followers = getFollowersForKey(k, ctx.self as QuorumNodeName, quorum)
@@ -215,7 +206,7 @@ function handleForward(
   { operation, key: k, term, copy }: Extract<QuorumMessage, { kind: 'forward' }>,
   from: QuorumNodeName,
   quorum: QuorumSettings,
-  ctx: LeaderReplicaContext,
+  ctx: QuorumContext,
 ): void {
   const order = getLeaderStateForKey(n, k, ctx.self as QuorumNodeName, quorum)
   const isStaleTerm = term < order.term
@@ -252,7 +243,7 @@ function handleStored(
   { key: k, term, writer, seq }: Extract<QuorumMessage, { kind: 'stored' }>,
   from: QuorumNodeName,
   quorum: QuorumSettings,
-  ctx: LeaderReplicaContext,
+  ctx: QuorumContext,
 ): void {
   const order = getLeaderStateForKey(n, k, ctx.self as QuorumNodeName, quorum)
   const entry = order.entries.find(({ copy: { version } }) => version.writer === writer && version.seq === seq)
@@ -294,7 +285,7 @@ function becomeLeader(
   n: QuorumReplicaState,
   order: PerKeyLeaderState,
   quorum: QuorumSettings,
-  ctx: LeaderReplicaContext,
+  ctx: QuorumContext,
 ): void {
   order.leads = true
   order.heard = null
@@ -316,7 +307,7 @@ function stepDown(
   term: number,
   from: QuorumNodeName,
   quorum: QuorumSettings,
-  ctx: LeaderReplicaContext,
+  ctx: QuorumContext,
 ): void {
   const order = getLeaderStateForKey(n, k, ctx.self as QuorumNodeName, quorum)
   const isNewTerm = term > order.term

@@ -1,26 +1,26 @@
 import {
   changedValueInSentence,
   errorInSentence,
-  type HandlerContext,
   messageInSentence,
   nodeInSentence,
-  type Role,
   say,
 } from '../../../engine/kernel/role.ts'
 import { findClientOperation, markOperationAsReturned } from '../client/operations.ts'
-import type {
-  QuorumClientState,
-  QuorumCommand,
-  QuorumGetResult,
-  QuorumGetState,
-  QuorumMessage,
-  QuorumNodeName,
-  QuorumPutResult,
-  QuorumPutState,
-  QuorumRequest,
-  QuorumTimer,
+import {
+  formatQuorumMessage,
+  formatReplicaValue,
+  type QuorumClientState,
+  type QuorumCommand,
+  type QuorumContext,
+  type QuorumGetResult,
+  type QuorumGetState,
+  type QuorumMessage,
+  type QuorumNodeName,
+  type QuorumPutResult,
+  type QuorumPutState,
+  type QuorumRequest,
+  type QuorumRole,
 } from '../messages.ts'
-import { formatQuorumMessage, formatReplicaValue } from '../messages.ts'
 import { quorumLeaderMilestones, quorumMilestones } from '../milestones.ts'
 import { mentionClientAtSentenceStart, mentionReplicas } from '../narrationText.ts'
 import type { QuorumSettings } from '../settings.ts'
@@ -28,7 +28,6 @@ import { cloneReplicaValue, listSiblingValues, type ReplicaValue } from '../vers
 import type { ClientRequestToLeader } from './messages.ts'
 import { getLeaderOfTerm } from './terms.ts'
 
-type ClientContext = HandlerContext<QuorumMessage, QuorumTimer>
 type Reply = Extract<QuorumMessage, { kind: 'reply' }>
 
 const formatCall = (op: QuorumPutState | QuorumGetState) =>
@@ -41,7 +40,7 @@ export function startOperationViaLeader(
   client: QuorumClientState,
   command: Extract<QuorumCommand, { do: 'put' | 'get' }>,
   quorum: QuorumSettings,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): void {
   const { key } = command
   const replicas = [...quorum.replicasOf(key)]
@@ -63,7 +62,7 @@ function newPut(
   { key, value, now_us }: Extract<QuorumCommand, { do: 'put' }>,
   replicas: QuorumNodeName[],
   { ackAfter }: QuorumSettings,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): QuorumPutState {
   client.puts++
   const version = { timestamp_us: now_us + client.skew_us, writer: ctx.self as QuorumNodeName, seq: client.puts }
@@ -81,7 +80,7 @@ function newPut(
   return { do: 'put', id, key, value, version, replicas, need, ...initialFields }
 }
 
-function newGet(key: string, replicas: QuorumNodeName[], ctx: ClientContext): QuorumGetState {
+function newGet(key: string, replicas: QuorumNodeName[], ctx: QuorumContext): QuorumGetState {
   const asked: QuorumRequest = { do: 'get', key, replicas: [...replicas], need: 1 }
   const id = ctx.begin(asked)
   const initialFields = { status: 'pending' as const, asked: [], answers: [], repair: null, standIns: [] }
@@ -93,7 +92,7 @@ function sendToLeader(
   client: QuorumClientState,
   op: QuorumPutState | QuorumGetState,
   quorum: QuorumSettings,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): QuorumNodeName {
   const { id: operation, key } = op
   const term = termOf(client, key)
@@ -109,7 +108,7 @@ function sendToLeader(
 /** Returns the client's message and timeout handlers for the leader scheme. */
 export function createLeaderBasedClientHandlers(
   quorum: QuorumSettings,
-): Pick<Role<QuorumClientState, QuorumMessage, QuorumTimer, QuorumCommand>, 'onMessage' | 'onTimer'> {
+): Pick<QuorumRole<QuorumClientState>, 'onMessage' | 'onTimer'> {
   return {
     onMessage(client, message, from, ctx) {
       const op = message.operation === undefined ? undefined : findClientOperation(client, message.operation)
@@ -136,7 +135,7 @@ function handleReply(
   op: QuorumPutState | QuorumGetState,
   { copy, acks }: Reply,
   from: QuorumNodeName,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): void {
   if (op.do === 'put') op.acks = [...acks]
   else op.answers.push({ from, copy: copy && cloneReplicaValue(copy) })
@@ -158,7 +157,7 @@ function handleRefusal(
   client: QuorumClientState,
   op: QuorumPutState | QuorumGetState,
   from: QuorumNodeName,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): void {
   finish(client, op, 'failed', null, ctx)
   ctx.announce?.({
@@ -174,7 +173,7 @@ function resendToNewLeader(
   op: QuorumPutState | QuorumGetState,
   from: QuorumNodeName,
   quorum: QuorumSettings,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): void {
   const leader = sendToLeader(client, op, quorum, ctx)
   ctx.explain?.({
@@ -193,7 +192,7 @@ function handleTimeout(
   client: QuorumClientState,
   op: QuorumPutState | QuorumGetState,
   quorum: QuorumSettings,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): void {
   const asked = op.term ?? 1
   // Another operation may already have moved the client to a later term.
@@ -227,7 +226,7 @@ function finish(
   op: QuorumPutState | QuorumGetState,
   status: QuorumPutResult['status'],
   copy: ReplicaValue | null,
-  ctx: ClientContext,
+  ctx: QuorumContext,
 ): void {
   op.status = status
   markOperationAsReturned(client, op.id)

@@ -1,18 +1,10 @@
-import { type HandlerContext, messageInSentence, say } from '../../../engine/kernel/role.ts'
-import {
-  formatReplicaValue,
-  type QuorumMessage,
-  type QuorumNodeName,
-  type QuorumReplicaState,
-  type QuorumTimer,
-} from '../messages.ts'
+import { messageInSentence, say } from '../../../engine/kernel/role.ts'
+import { formatReplicaValue, type QuorumContext, type QuorumNodeName, type QuorumReplicaState } from '../messages.ts'
 import { mentionReplicas } from '../narrationText.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { cloneReplicaValue } from '../versions.ts'
 import type { PerKeyLeaderState, PutAwaitingReplication } from './messages.ts'
 import { getLeaderOfTerm } from './terms.ts'
-
-export type LeaderReplicaContext = HandlerContext<QuorumMessage, QuorumTimer>
 
 /** Returns a replica's leader state for a key, creating it on first use. The key's first replica leads term 1. */
 export function getLeaderStateForKey(
@@ -62,7 +54,7 @@ export function forwardToFollowers(
   entry: PutAwaitingReplication,
   k: string,
   followers: readonly QuorumNodeName[],
-  ctx: LeaderReplicaContext,
+  ctx: QuorumContext,
 ): void {
   entry.forwarded = true
   for (const name of followers) {

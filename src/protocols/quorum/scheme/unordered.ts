@@ -1,13 +1,7 @@
-import {
-  changedValueInSentence,
-  type HandlerContext,
-  keyInSentence,
-  nodeInSentence,
-  say,
-} from '../../../engine/kernel/role.ts'
+import { changedValueInSentence, keyInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { PseudocodeProcedure } from '../../../engine/run/protocol.ts'
 import { defineProcedure } from '../../defineProcedure.ts'
-import { formatReplicaValue, type QuorumMessage, type QuorumReplicaState, type QuorumTimer } from '../messages.ts'
+import { formatReplicaValue, type QuorumContext, type QuorumReplicaState } from '../messages.ts'
 import { cloneReplicaValue, haveSameVersions, type ReplicaValue } from '../versions.ts'
 
 /**
@@ -15,12 +9,7 @@ import { cloneReplicaValue, haveSameVersions, type ReplicaValue } from '../versi
  * each replica keeps the update that arrives last (CS162, lecture on key-value stores: "are all replicas applying
  * updates in the same order?").
  */
-export function applyUnorderedUpdate(
-  n: QuorumReplicaState,
-  k: string,
-  copy: ReplicaValue,
-  ctx: HandlerContext<QuorumMessage, QuorumTimer>,
-): void {
+export function applyUnorderedUpdate(n: QuorumReplicaState, k: string, copy: ReplicaValue, ctx: QuorumContext): void {
   const old = n.copies[k]
   n.copies[k] = cloneReplicaValue(copy)
   ctx.explain?.({

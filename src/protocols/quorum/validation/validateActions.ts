@@ -12,6 +12,8 @@ import type { QuorumNodeName } from '../messages.ts'
 import { createReplicaPlacement } from '../placement.ts'
 import { getClientOfAction } from '../population.ts'
 
+const KNOWN_NODE = 'the name of a replica, or of a client that appears in another action'
+
 /** Returns an error for each action that names an unknown node or a node that is down at that point. */
 export function validateQuorumActions(
   actions: readonly ScenarioAction[],
@@ -81,18 +83,13 @@ function validateNames(
     return validatePartitionGroups(
       action.groups as readonly (readonly QuorumNodeName[])[],
       ['actions', index, 'groups'],
-      (name) => (isKnown(name) ? undefined : 'the name of a replica, or of a client that appears in another action'),
+      (name) => (isKnown(name) ? undefined : KNOWN_NODE),
       [...replicas, ...clients],
     )
   }
   // A manual action may create a client and crash it between the planned actions.
   if (action.node === undefined || isKnown(action.node) || action.at_step !== undefined) return []
-  return [
-    validationError(at('node'), 'the name of a replica, or of a client that appears in another action', action.node, [
-      ...replicas,
-      ...clients,
-    ]),
-  ]
+  return [validationError(at('node'), KNOWN_NODE, action.node, [...replicas, ...clients])]
 }
 
 function validateReadTargets(
@@ -105,31 +102,21 @@ function validateReadTargets(
   const replicas = replicasOf(action.key as string)
   return from.flatMap((name, i) => {
     const path = formatDocumentPath(['actions', index, 'from', i])
-    if (!replicas.includes(name))
-      return [
-        validationError(
-          path,
-          `a member of the replica set of ${action.key as string} (${replicas.join(', ')})`,
-          name,
-          replicas,
-        ),
-      ]
+    if (!replicas.includes(name)) {
+      const expected = `a member of the replica set of ${action.key as string} (${replicas.join(', ')})`
+      return [validationError(path, expected, name, replicas)]
+    }
     return from.indexOf(name) < i ? [validationError(path, 'a replica that is not already in the list', name)] : []
   })
 }
 
 /** Rejects actions that the configured scheme does not support. */
 function validateScheme(action: ScenarioAction, index: number, { scheme }: QuorumConfig): ValidationError[] {
+  const errorAt = (field: string, text: string) => [{ path: formatDocumentPath(['actions', index, field]), text }]
   const restriction = `only with the scheme "quorum", not with "${scheme}"`
-  if (scheme !== 'quorum' && action.do === 'antiEntropy')
-    return [{ path: formatDocumentPath(['actions', index, 'do']), text: `antiEntropy is allowed ${restriction}` }]
+  if (scheme !== 'quorum' && action.do === 'antiEntropy') return errorAt('do', `antiEntropy is allowed ${restriction}`)
   if (scheme === 'leader' && action.do === 'get' && action.from !== undefined)
-    return [
-      {
-        path: formatDocumentPath(['actions', index, 'from']),
-        text: `is not allowed with the scheme "leader", because every read goes to the leader`,
-      },
-    ]
+    return errorAt('from', `is not allowed with the scheme "leader", because every read goes to the leader`)
   return []
 }
 

@@ -4,7 +4,6 @@ import {
   errorInSentence,
   messageInSentence,
   nodeInSentence,
-  type Role,
   say,
 } from '../../../engine/kernel/role.ts'
 import { fromMilliseconds } from '../../../engine/kernel/time.ts'
@@ -13,12 +12,10 @@ import { raftMilestones } from '../milestones.ts'
 import type {
   RaftClientRequest,
   RaftClientState,
-  RaftCommand,
   RaftContext,
-  RaftMessage,
+  RaftNodeRole,
   RaftRequestOutcome,
   RaftSettings,
-  RaftTimer,
 } from '../state.ts'
 
 /** Enough to try every server of the largest cluster twice. */
@@ -35,10 +32,7 @@ function replyMilestone(asked: RaftClientRequest, value: string | null): Milesto
  * A client has one request in progress at a time. It resends the request with the same sequence number until a leader
  * replies (§8).
  */
-export function raftClientRole({
-  servers,
-  retry_ms,
-}: RaftSettings): Role<RaftClientState, RaftMessage, RaftTimer, RaftCommand> {
+export function raftClientRole({ servers, retry_ms }: RaftSettings): RaftNodeRole<RaftClientState> {
   function resetTimer(c: RaftClientState, ctx: RaftContext): void {
     if (c.timer !== null) ctx.cancelTimer(c.timer)
     c.timer =

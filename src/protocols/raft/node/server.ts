@@ -1,9 +1,10 @@
-import { nodeInSentence, type Role, say } from '../../../engine/kernel/role.ts'
+import { nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { runAndUpdateHistoryVariables } from '../historyVariables.ts'
 import type {
   RaftCommand,
   RaftContext,
   RaftMessage,
+  RaftNodeRole,
   RaftServerState,
   RaftSettings,
   RaftStepContext,
@@ -20,7 +21,7 @@ import { expireLeaderLease, initialFollowerFields, resetRaftServerTimer } from '
  * A Raft server (Ongaro and Ousterhout 2014). Section numbers in the Raft code refer to the extended version of the
  * paper.
  */
-export function raftServerRole(settings: RaftSettings): Role<RaftServerState, RaftMessage, RaftTimer, RaftCommand> {
+export function raftServerRole(settings: RaftSettings): RaftNodeRole<RaftServerState> {
   const step = (s: RaftServerState, ctx: RaftContext, rule: (turn: RaftStepContext) => void) =>
     runAndUpdateHistoryVariables(s, () => {
       const turn = { s, self: ctx.self as string, ctx, settings }
