@@ -1,6 +1,10 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import { chordGlossaryTerms } from '../../scene/glossary/chord.ts'
+import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
+import { dhtGlossaryTerms } from '../../scene/glossary/dht.ts'
+import type { Glossary } from '../../scene/glossary/terms.ts'
 import { createDhtCommands } from '../dht/commands.ts'
 import { dhtTimelineLanes } from '../dht/lanes.ts'
 import type { LabViews } from '../lab.ts'
@@ -11,16 +15,17 @@ import {
   createSidebarPane,
 } from '../sidebarPanes.tsx'
 import { ChordStage } from './components/ChordStage.tsx'
-import { chordGlossary } from './glossary.ts'
 import { chordLegend } from './legend.tsx'
 import { chordLessons } from './lessons.ts'
 import { inapplicableChordProperties } from './model/hiddenProperties.ts'
-import { getRingNodeStatuses } from './model/ringSnapshot.ts'
+import { getRingNodeStatus } from './model/ringSnapshot.ts'
 import { ChordCodePane } from './panes/ChordCodePane.tsx'
 import { ChordInspector } from './panes/ChordInspector.tsx'
 import { ChordParameters } from './settings/ChordParameters.tsx'
 import { RingSettings } from './settings/RingSettings.tsx'
 import { suggestSuccessorListFix } from './successorListRemedy.ts'
+
+const chordGlossary: Glossary = { ...commonGlossaryTerms, ...dhtGlossaryTerms, ...chordGlossaryTerms }
 
 /** The components and hooks that the Chord lab provides to the run page. */
 export const chordViews: LabViews = {
@@ -43,7 +48,7 @@ export const chordViews: LabViews = {
   hiddenProperties: inapplicableChordProperties,
   laneState(frame: Frame<unknown>, address: Address) {
     if (frame.status(address) === undefined) return 'absent'
-    const status = getRingNodeStatuses(frame, [address as DhtId]).get(address as DhtId)
-    return status === undefined || status === 'left' ? 'absent' : status
+    const status = getRingNodeStatus(frame, address as DhtId)
+    return status === 'left' ? 'absent' : status
   },
 }

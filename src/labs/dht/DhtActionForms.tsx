@@ -1,7 +1,6 @@
 import { type ReactNode, useMemo } from 'react'
 import type { World } from '../../engine/kernel/world.ts'
-import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import { inHalfOpenInterval } from '../../protocols/dht/identifiers.ts'
+import { type DhtId, inHalfOpenInterval } from '../../protocols/dht/identifiers.ts'
 import type { DhtOperation } from '../../protocols/dht/lookupResults.ts'
 import { ActionForm } from '../../ui/controls/ActionForm.tsx'
 import { type ActionFormField, integerField } from '../../ui/controls/actionFields.ts'
@@ -37,7 +36,7 @@ interface DhtActionFormsProps {
 
 /** The action forms that every DHT lab offers while it has a live node: look up, join, read, write and crash. */
 export function DhtActionForms({ bits, world, live, selected, keys, routingChoice, children }: DhtActionFormsProps) {
-  const last = 2 ** bits - 1
+  const freeId = suggestFreeIdentifier(world, live, 2 ** bits)
   const first = selected !== undefined && live.includes(selected) ? selected : live[0]
   // Start from the previous lookup, because users usually repeat it with one change: the key, start node, routing or
   // ring.
@@ -55,23 +54,26 @@ export function DhtActionForms({ bits, world, live, selected, keys, routingChoic
   )
   const nodeField = options.length > MAX_NODE_OPTIONS ? identifier : ({ kind: 'choice', options } as const)
   const keyField = (key: DhtId) => ({ name: 'key', label: 'Key', ...identifier, initial: String(key) })
-  const startField = (node: DhtId | undefined) => ({
+  const startField = (id: DhtId | undefined) => ({
     name: 'from',
     label: 'Start at node',
     ...nodeField,
-    initial: String(node),
+    initial: String(id),
   })
-  const sendRequest = (verb: string, { key, value, from, routing }: Readonly<Record<string, string>>) =>
-    hashNamesAndPerformAction(
-      {
-        do: verb,
-        key: parseIdentifierOrName(key),
-        ...(value !== undefined && { value }),
-        from: parseIdentifierOrName(from),
-        ...(routing !== undefined && routing !== routingChoice?.defaultValue && { routing }),
-      },
-      bits,
-    )
+  const sendRequest = (verb: string, { key, value, from, routing }: Readonly<Record<string, string>>) => {
+    const action = {
+      do: verb,
+      key: parseIdentifierOrName(key),
+      ...(value !== undefined && { value }),
+      from: parseIdentifierOrName(from),
+      ...(routing !== undefined && routing !== routingChoice?.defaultValue && { routing }),
+    }
+    return hashNamesAndPerformAction(action, bits)
+  }
+  const join = ({ node, via }: Readonly<Record<string, string>>) => {
+    const action = { do: 'join', node: parseIdentifierOrName(node), via: parseIdentifierOrName(via) }
+    return hashNamesAndPerformAction(action, bits, node)
+  }
   return (
     <>
       <ActionForm
@@ -86,21 +88,10 @@ export function DhtActionForms({ bits, world, live, selected, keys, routingChoic
       <ActionForm
         label="Add a node"
         fields={[
-          {
-            name: 'node',
-            label: 'New node',
-            ...identifier,
-            initial: String(suggestFreeIdentifier(world, live, last)),
-          },
+          { name: 'node', label: 'New node', ...identifier, initial: String(freeId) },
           { name: 'via', label: 'Join through node', ...nodeField, initial: String(first) },
         ]}
-        onSubmit={({ node, via }) =>
-          hashNamesAndPerformAction(
-            { do: 'join', node: parseIdentifierOrName(node), via: parseIdentifierOrName(via) },
-            bits,
-            node,
-          )
-        }
+        onSubmit={join}
       />
       <MoreActionsMenu>
         <ActionForm
@@ -143,8 +134,7 @@ export function findLatestLookup({ operations }: World<unknown>): DhtOperation |
 }
 
 /** Returns an identifier for a new node: the middle of the widest gap between live nodes. */
-function suggestFreeIdentifier(world: World<unknown>, live: readonly DhtId[], last: number): DhtId {
-  const size = last + 1
+function suggestFreeIdentifier(world: World<unknown>, live: readonly DhtId[], size: number): DhtId {
   let best: { gap: number; id: DhtId } = { gap: 0, id: 0 }
   live.forEach((id, i) => {
     const next = live[(i + 1) % live.length] as DhtId

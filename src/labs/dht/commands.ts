@@ -14,12 +14,7 @@ export const createDhtCommands = (lab: string, maintenanceTitle: string): readon
     run: () => void crashRandomNodes(50, DEFAULT_FAILURE_SEED),
     enabled: hasLiveNode,
   },
-  {
-    id: `${lab}-maintain`,
-    title: maintenanceTitle,
-    run: () => void runMaintenanceOnAllNodes(),
-    enabled: hasLiveNode,
-  },
+  { id: `${lab}-maintain`, title: maintenanceTitle, run: () => void runMaintenanceOnAllNodes(), enabled: hasLiveNode },
 ]
 
 function hasLiveNode(): boolean {

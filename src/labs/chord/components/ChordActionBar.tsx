@@ -29,6 +29,7 @@ interface ChordActionBarProps {
 /** The actions that the user can perform on the ring at any step, such as a lookup or a join. */
 export function ChordActionBar({ config, frame, selected }: ChordActionBarProps) {
   const live = useStableValue(listJoinedChordNodes(frame), isShallowEqualList)
+  const routing = (findLatestLookup(frame) as ChordOperation | undefined)?.routing ?? config.routing
   return (
     <ActionBar className={styles.bar} layers={getChordLayerOptions(config.routing)}>
       {live.length === 0 ? (
@@ -47,12 +48,7 @@ export function ChordActionBar({ config, frame, selected }: ChordActionBarProps)
           selected={defaultContactNode(frame, live, selected)}
           keys={DEFAULT_KEYS}
           routingChoice={{
-            field: choiceField(
-              'routing',
-              'Routing',
-              ROUTING_OPTIONS,
-              (findLatestLookup(frame) as ChordOperation | undefined)?.routing ?? config.routing,
-            ),
+            field: choiceField('routing', 'Routing', ROUTING_OPTIONS, routing),
             defaultValue: config.routing,
           }}
         >

@@ -12,8 +12,8 @@ import { formatIdList } from '../layout/formatIdList.ts'
 import { MAX_RING_SIZE_FOR_NARROW_CARDS } from '../layout/stageLayout.ts'
 import { assignNodeCardSlots, CARD_SLOTS_IN_COLUMN, cardSlotsAroundRing } from '../model/cardSlots.ts'
 import { chipStyleForRingNodeStatus, formatOwnedKeyRange, formatPointer } from '../model/nodeText.ts'
-import { getRingNodeStatuses } from '../model/ringSnapshot.ts'
-import { getSuccessorListChange } from '../model/successorLists.ts'
+import { getRingNodeStatus, isShallowEqualList } from '../model/ringSnapshot.ts'
+import { type ChordNodeInStep, getSuccessorListChange } from '../model/successorLists.ts'
 import styles from './ChordNodeCards.module.css'
 
 /** A card lists at most this many keys. With more, it shows the node's key range. */
@@ -45,10 +45,6 @@ export function ChordNodeCards({ frame, focus, size, hasTwoColumns, isFull, show
     () => assignNodeCardSlots(frame, selected, hasTwoColumns ? cardSlotsAroundRing(size) : CARD_SLOTS_IN_COLUMN, focus),
     [frame, selected, hasTwoColumns, size, focus],
   )
-  const statuses = getRingNodeStatuses(
-    frame,
-    slots.filter((id) => id !== undefined),
-  )
   return (
     <div
       className={`${styles.cards} ${isFull ? styles.full : ''} ${size > MAX_RING_SIZE_FOR_NARROW_CARDS ? styles.long : ''}`}
@@ -56,7 +52,7 @@ export function ChordNodeCards({ frame, focus, size, hasTwoColumns, isFull, show
       {slots.map((id, slot) => {
         const state = id === undefined ? undefined : world.state(id)
         if (id === undefined || state === undefined) return <EmptySlot key={`place ${slot}`} />
-        const status = statuses.get(id) ?? 'down'
+        const status = getRingNodeStatus(frame, id)
         const chosen = id === selected
         const keyCount = showsKeys && isFull && status === 'member' ? Object.keys(state.keys).length : 0
         return (
@@ -85,8 +81,8 @@ export function ChordNodeCards({ frame, focus, size, hasTwoColumns, isFull, show
                 </small>
               )}
             </span>
-            <PointerRow kind="successor" name="succ" id={id} state={state} focus={focus} />
-            <PointerRow kind="predecessor" name="pred" id={id} state={state} focus={focus} />
+            <PointerRow kind="successor" id={id} state={state} focus={focus} />
+            <PointerRow kind="predecessor" id={id} state={state} focus={focus} />
           </button>
         )
       })}
@@ -105,15 +101,7 @@ function EmptySlot() {
   )
 }
 
-interface PointerRowProps {
-  kind: 'successor' | 'predecessor'
-  name: string
-  id: DhtId
-  state: ChordState
-  focus: DisplayedStepDetails
-}
-
-function PointerRow({ kind, name, id, state, focus }: PointerRowProps) {
+function PointerRow({ kind, id, state, focus }: ChordNodeInStep & { kind: 'successor' | 'predecessor' }) {
   const change = findFieldChangeInDisplayedStep(focus, id, kind)
   return (
     <span className={styles.pointer} data-field={kind}>
@@ -121,10 +109,10 @@ function PointerRow({ kind, name, id, state, focus }: PointerRowProps) {
         <path
           className={kind === 'successor' ? styles.solid : styles.dashed}
           d={kind === 'successor' ? 'M0 6H28' : 'M34 6H5'}
-          markerEnd={`url(#${kind === 'successor' ? 'head-successor' : 'head-predecessor'})`}
+          markerEnd={`url(#head-${kind})`}
         />
       </svg>
-      <span>{name}</span>
+      <span>{kind === 'successor' ? 'succ' : 'pred'}</span>
       {change === undefined ? (
         <b>{state[kind] ?? 'nil'}</b>
       ) : (
@@ -136,13 +124,13 @@ function PointerRow({ kind, name, id, state, focus }: PointerRowProps) {
 }
 
 /** The successor list after its first entry. It is highlighted if the event changes it. */
-function FurtherSuccessors({ id, state, focus }: { id: DhtId; state: ChordState; focus: DisplayedStepDetails }) {
+function FurtherSuccessors({ id, state, focus }: ChordNodeInStep) {
   const { before, after } = getSuccessorListChange(id, state, focus)
   const [old, rest] = [before.slice(1), after.slice(1)]
   if (rest.length === 0) return null
   // An old and a new successor leave space for only two more digits.
   if (findFieldChangeInDisplayedStep(focus, id, 'successor') !== undefined && String(rest[0]).length > 2) return null
-  const changed = rest.length !== old.length || rest.some((one, i) => one !== old[i])
+  const changed = !isShallowEqualList(rest, old)
   const maxLength = MAX_LIST_LENGTH - String(after[0]).length
   return <small className={`${styles.rest} ${changed ? styles.changed : ''}`}>{formatIdList(rest, maxLength)}</small>
 }

@@ -4,8 +4,7 @@ import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
-import type { LoadedRun } from '../../../store/session/openRun.ts'
-import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
+import { type LoadedRun, scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { isAtEndOfRun, SummaryCardContainer } from '../../../ui/stage/SummaryCardContainer.tsx'
@@ -47,8 +46,6 @@ import { useShownLookupPaths } from './useShownLookupPaths.ts'
 
 /** Larger rings are not checked for splits after every step. */
 const MAX_NODES_FOR_SPLIT_CHECK = 64
-/** In pixels before zoom. */
-const PLOT_WIDTH = 246
 const CRASH_ACTIONS: readonly string[] = ['crash', 'fail', 'failPart']
 
 /** The Chord stage: the ring with its finger table or node cards, the action bar and the View menu. */
@@ -98,48 +95,27 @@ function Stage({ opened }: { opened: LoadedRun }) {
   }, [stepFocus, runChanges])
 
   const selected = fingers?.table.owner ?? inspected
-  const ring = useRingViewport(box, {
-    frame,
-    focus,
-    selected,
-    layout,
-    size,
-    keys: layers.keys,
-    table: layers.table,
-  })
+  const ring = useRingViewport(box, { frame, focus, selected, layout, size, layers })
   const { scene, hovered } = ring
   const hasFingerTable = fingers !== undefined
-  const shapes = useMemo(
-    () =>
-      scene &&
-      buildChordStageShapes(scene, {
-        frame,
-        scenario,
-        focus,
-        layers,
-        selected,
-        hovered,
-        comparison,
-        shownPaths,
-        broken,
-        showsWholeRun,
-        hasFingerTable,
-      }),
-    [
-      scene,
-      frame,
-      scenario,
-      focus,
-      layers,
-      selected,
-      hovered,
-      comparison,
-      shownPaths,
-      broken,
-      showsWholeRun,
-      hasFingerTable,
-    ],
-  )
+  const shapes = useMemo(() => {
+    if (scene === undefined) return undefined
+    const content = { frame, scenario, focus, layers, selected, hovered, comparison, shownPaths }
+    return buildChordStageShapes(scene, { ...content, broken, showsWholeRun, hasFingerTable })
+  }, [
+    scene,
+    frame,
+    scenario,
+    focus,
+    layers,
+    selected,
+    hovered,
+    comparison,
+    shownPaths,
+    broken,
+    showsWholeRun,
+    hasFingerTable,
+  ])
   const actions = useMemo(
     () => <ChordActionBar config={config} frame={frame} selected={inspected} />,
     [config, frame, inspected],
@@ -172,7 +148,7 @@ function Stage({ opened }: { opened: LoadedRun }) {
       comparison={comparison}
       frame={frame}
       scenario={opened.scenario}
-      plot={width < RING_STAGE_MEDIUM_BREAKPOINT_px ? undefined : PLOT_WIDTH}
+      hasPlot={width >= RING_STAGE_MEDIUM_BREAKPOINT_px}
     />
   )
   const rightOfRing = side ? width - side.bounds.right : 0
@@ -205,7 +181,7 @@ function Stage({ opened }: { opened: LoadedRun }) {
               beneath={
                 // A ring that is drawn on a canvas has too many machines to tell apart.
                 shapes.scene.usesCanvas || (
-                  <MachineKeyRangeArcs world={world} marks={shapes} ids={ids} scenario={opened.scenario} />
+                  <MachineKeyRangeArcs world={world} scene={shapes.scene} scenario={opened.scenario} />
                 )
               }
               above={
@@ -230,7 +206,7 @@ function Stage({ opened }: { opened: LoadedRun }) {
       }
       messages={shapes?.messages}
       zoom={zoom}
-      tableView={<ChordTableView frame={frame} focus={stepFocus} ids={ids} size={identifiers} />}
+      tableView={<ChordTableView frame={frame} focus={stepFocus} ids={ids} config={config} selected={inspected} />}
       actions={actions}
     >
       {!presenting && !side && !(isAtEnd && stageLayoutResult?.summary) && (

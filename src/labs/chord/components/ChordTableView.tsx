@@ -4,35 +4,31 @@ import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
-import { useSession } from '../../../store/session/session.ts'
 import { renderValueChange, ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { selectRingTableRows } from '../../dht/selectRingTableRows.ts'
 import { buildFingerRows, formatFingerStartFormula } from '../model/fingerRows.ts'
 import { formatOwnedKeyRange, formatPointer } from '../model/nodeText.ts'
-import { getRingNodeStatuses } from '../model/ringSnapshot.ts'
+import { getRingNodeStatus } from '../model/ringSnapshot.ts'
 import { getSuccessorListChange } from '../model/successorLists.ts'
 import styles from './ChordTableView.module.css'
-import { useInspectedChordNode } from './useInspectedNode.ts'
 
 interface ChordTableViewProps {
   frame: Frame<unknown>
   focus: DisplayedStepDetails
   ids: readonly DhtId[]
-  size: number
+  config: ChordConfig
+  selected: DhtId | undefined
 }
 
 /**
  * The table view of the ring. It shows the same data as the figure, for screen readers and for reading exact values.
  */
-export function ChordTableView({ frame, focus, ids, size }: ChordTableViewProps) {
-  const config = useSession((session) => session.opened?.scenario.config) as ChordConfig | undefined
-  const selected = useInspectedChordNode()
+export function ChordTableView({ frame, focus, ids, config, selected }: ChordTableViewProps) {
   const shown = selectRingTableRows(ids, focus.nodes as readonly DhtId[], selected)
   const world = frame as World<ChordState>
-  const statuses = getRingNodeStatuses(frame, shown)
   const selectedState = selected === undefined ? undefined : world.state(selected)
-  const hasLists = (config?.successors ?? 1) > 1
+  const hasLists = config.successors > 1
   return (
     <TableView className={styles.beside}>
       <DataTable
@@ -51,17 +47,17 @@ export function ChordTableView({ frame, focus, ids, size }: ChordTableViewProps)
           const state = world.state(id) as ChordState
           const cells = [
             id,
-            statuses.get(id),
+            getRingNodeStatus(frame, id),
             renderPointer(state, focus, id, 'successor'),
             hasLists && renderFurtherSuccessors(id, state, focus),
             renderPointer(state, focus, id, 'predecessor'),
-            formatOwnedKeyRange(id, state, size),
+            formatOwnedKeyRange(id, state, 2 ** config.bits),
             Object.keys(state.keys).join(', '),
           ]
           return { 'data-row': id, cells }
         })}
       />
-      {selected !== undefined && selectedState && config?.routing === 'finger' && (
+      {selected !== undefined && selectedState && config.routing === 'finger' && (
         <DataTable
           caption={`Finger table of node ${selected}`}
           titles={['Finger', 'Start', 'Interval', 'Node']}

@@ -16,15 +16,15 @@ interface LookupComparisonPanelProps {
   comparison: LookupComparison
   frame: Frame<unknown>
   scenario: Scenario
-  /** The width of the plot of mean hops, in pixels before zoom. Undefined hides the plot. */
-  plot: number | undefined
+  /** Whether to show the plot of mean hops. */
+  hasPlot: boolean
 }
 
 /**
  * Compares lookups of one key from one node: their paths, their hop counts, and the mean hop count for a ring of this
  * size.
  */
-export function LookupComparisonPanel({ comparison, frame, scenario, plot }: LookupComparisonPanelProps) {
+export function LookupComparisonPanel({ comparison, frame, scenario, hasPlot }: LookupComparisonPanelProps) {
   const { lookups, from, key } = comparison
   const { mode } = scenario.config as ChordConfig
   return (
@@ -52,7 +52,7 @@ export function LookupComparisonPanel({ comparison, frame, scenario, plot }: Loo
           Iterative lookup: node {from} itself contacts each node on the path.
         </p>
       )}
-      {plot && <MeanHopsPlot frame={frame} scenario={scenario} width={plot} />}
+      {hasPlot && <MeanHopsPlot frame={frame} scenario={scenario} />}
     </section>
   )
 }

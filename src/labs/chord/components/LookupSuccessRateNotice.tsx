@@ -20,17 +20,7 @@ interface LookupSuccessRateNoticeProps {
 /** Shows how many nodes are down and what percentage of lookups still reach the correct node (CS162 slide 30). */
 export function LookupSuccessRateNotice({ frame, scenario, broken = false }: LookupSuccessRateNoticeProps) {
   const down = frame.addresses.filter((address) => frame.status(address) === 'crashed').length
-  return down === 0 ? null : <SuccessRate frame={frame} scenario={scenario} down={down} broken={broken} />
-}
-
-interface SuccessRateProps {
-  frame: Frame<unknown>
-  scenario: Scenario
-  down: number
-  broken: boolean
-}
-
-function SuccessRate({ frame, scenario, down, broken }: SuccessRateProps) {
+  if (down === 0) return null
   const reach = getLookupStatistics(frame, scenario)
   const members = frame.addresses.filter((address) => frame.status(address) !== 'stopped').length
   const found = reach?.found ?? 0

@@ -5,6 +5,8 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { getLookupStatistics } from '../model/lookupStatistics.ts'
 import styles from './MeanHopsPlot.module.css'
 
+/** In pixels before zoom. */
+const WIDTH = 246
 const HEIGHT = 132
 const MARGIN = { right: 18, top: 8, bottom: 22 } as const
 /** The width of a digit, and the gap between a tick's label and its axis, in pixels. */
@@ -18,17 +20,11 @@ const expectedSuccessorHops = (n: number) => n / 2
 /** ½ log2 N: on average, half of the bits of the distance are already zero (Stoica et al. 2003, section IV-D). */
 const expectedFingerHops = (n: number) => Math.log2(n) / 2
 
-interface MeanHopsPlotProps {
-  frame: Frame<unknown>
-  scenario: Scenario
-  width?: number
-}
-
 /**
  * Plots the mean number of hops against the ring size: the theoretical curves of both routing methods, and the measured
  * values for this ring. The last hop to the owner is not counted, as in Stoica et al. 2003, section V-C.
  */
-export function MeanHopsPlot({ frame, scenario, width = 246 }: MeanHopsPlotProps) {
+export function MeanHopsPlot({ frame, scenario }: { frame: Frame<unknown>; scenario: Scenario }) {
   const fingers = getLookupStatistics(frame, scenario, 'finger')
   const successors = getLookupStatistics(frame, scenario, 'successor')
   const n = frame.addresses.filter((address) => frame.status(address) === 'up').length
@@ -42,7 +38,7 @@ export function MeanHopsPlot({ frame, scenario, width = 246 }: MeanHopsPlotProps
   const left = GAP + Math.max(2.5, String(maxHops).length) * DIGIT_WIDTH
   const x = scaleLog()
     .domain([1, Math.max(AXIS_MAX_NODES, n)])
-    .range([left, width - MARGIN.right])
+    .range([left, WIDTH - MARGIN.right])
   const y = scaleLinear()
     .domain([0, maxHops])
     .range([HEIGHT - MARGIN.bottom, MARGIN.top])
@@ -51,26 +47,18 @@ export function MeanHopsPlot({ frame, scenario, width = 246 }: MeanHopsPlotProps
     const sizes = Array.from({ length: SAMPLES + 1 }, (_, i) => last ** (i / SAMPLES)).filter(
       (size) => expectedHops(size) <= maxHops,
     )
-    return (
-      line<number>(
-        (size) => x(size),
-        (size) => y(expectedHops(size)),
-      )(sizes) ?? ''
-    )
+    return line<number>(x, (size) => y(expectedHops(size)))(sizes) ?? ''
   }
   const exactText = measured.map(({ name, hops }) => `${hops.toFixed(2)} hops with ${name}`).join(', ')
   const methodText = fingers.complete ? 'measured over all nodes and keys' : 'measured on a sample of lookups'
+  const description = `In this ring of ${n} nodes, an average lookup takes ${exactText} (${methodText}).`
   const roundedText = measured.map(({ name, hops }) => `${hops.toFixed(1)} with ${name}`).join(', ')
   return (
     <figure className={styles.plot}>
       <figcaption>Mean hops in a ring of N nodes</figcaption>
-      <svg
-        viewBox={`0 0 ${width} ${HEIGHT}`}
-        role="img"
-        aria-label={`In this ring of ${n} nodes, an average lookup takes ${exactText} (${methodText}).`}
-      >
-        <title>{`In this ring of ${n} nodes, an average lookup takes ${exactText} (${methodText}).`}</title>
-        <path className={styles.axis} d={`M${left} ${MARGIN.top}V${HEIGHT - MARGIN.bottom}H${width - MARGIN.right}`} />
+      <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} role="img" aria-label={description}>
+        <title>{description}</title>
+        <path className={styles.axis} d={`M${left} ${MARGIN.top}V${HEIGHT - MARGIN.bottom}H${WIDTH - MARGIN.right}`} />
         {[0, maxHops / 2, maxHops].map((tick) => (
           <text key={tick} className={styles.tick} x={left - 6} y={y(tick)} dy="0.36em" textAnchor="end">
             {tick}
@@ -84,10 +72,10 @@ export function MeanHopsPlot({ frame, scenario, width = 246 }: MeanHopsPlotProps
         <path className={styles.here} d={`M${x(n)} ${MARGIN.top}V${HEIGHT - MARGIN.bottom}`} />
         <path className={styles.successors} d={curve(expectedSuccessorHops)} />
         <path className={styles.fingers} d={curve(expectedFingerHops)} />
-        <text className={styles.successorsLabel} x={width} y={y(maxHops) + 12} dy="0.72em" textAnchor="end">
+        <text className={styles.successorsLabel} x={WIDTH} y={y(maxHops) + 12} dy="0.72em" textAnchor="end">
           Successors: ½ N
         </text>
-        <text className={styles.fingersLabel} x={width} y={y(expectedFingerHops(AXIS_MAX_NODES)) - 12} textAnchor="end">
+        <text className={styles.fingersLabel} x={WIDTH} y={y(expectedFingerHops(AXIS_MAX_NODES)) - 12} textAnchor="end">
           Fingers: ½ log₂ N
         </text>
         {measured.map(({ name, hops }) => (

@@ -19,9 +19,7 @@ const HINTS = {
 }
 
 /** The maintenance operations besides stabilize. Each is offered only if the protocol variant has it. */
-const MAINTENANCE_ITEMS: Readonly<
-  Partial<Record<ChordMaintenanceProcedure, { readonly label: string; readonly hint: string }>>
-> = {
+const MAINTENANCE_ITEMS: Partial<Record<ChordMaintenanceProcedure, Pick<MenuItem, 'label' | 'hint'>>> = {
   fixFingers: { label: 'Fix fingers', hint: 'Refresh every entry of the finger table' },
   checkPredecessor: {
     label: 'Check predecessor',
@@ -39,13 +37,11 @@ export function getChordNodeMenuItems(node: DhtId, world: World<ChordState>, sce
   const buttons = getChordNodeButtons(node, world)
   if (world.status(node) !== 'up') return buttons
   const hasNoSuccessor = world.state(node)?.successor === null
-  const maintenanceItems = [...new Set(phasesOfMaintenanceRound(chordSettingsOf(scenario)).flat())].flatMap(
-    (verb): MenuItem[] => {
-      const item = MAINTENANCE_ITEMS[verb]
-      if (item === undefined) return []
-      return [{ ...item, disabled: hasNoSuccessor, run: () => performAction({ do: verb, node }) }]
-    },
-  )
+  const verbs = new Set(phasesOfMaintenanceRound(chordSettingsOf(scenario)).flat())
+  const maintenanceItems = [...verbs].flatMap((verb): MenuItem[] => {
+    const item = MAINTENANCE_ITEMS[verb]
+    return item ? [{ ...item, disabled: hasNoSuccessor, run: () => performAction({ do: verb, node }) }] : []
+  })
   const [stabilize, ...rest] = buttons
   const lookups = repeatLookupItems(node, world, scenario)
   return stabilize === undefined ? maintenanceItems : [...lookups, stabilize, ...maintenanceItems, ...rest]
@@ -81,16 +77,10 @@ export function getChordNodeButtons(node: DhtId, world: World<ChordState>): Menu
   const stabilizeHint = hasNoSuccessor
     ? 'This node has no successor yet'
     : 'Check for a closer successor, then notify the successor'
+  const leaveHint = 'Transfer this node’s keys to its successor, inform its neighbors and leave the ring'
   return buildNodeMenu(world, node, HINTS, (crash) => [
     { ...createActionMenuItem('Stabilize', stabilizeHint, { do: 'stabilize', node }), disabled: hasNoSuccessor },
-    createActionMenuItem(
-      'Leave',
-      'Transfer this node’s keys to its successor, inform its neighbors and leave the ring',
-      {
-        do: 'leave',
-        node,
-      },
-    ),
+    createActionMenuItem('Leave', leaveHint, { do: 'leave', node }),
     crash,
   ])
 }

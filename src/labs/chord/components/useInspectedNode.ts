@@ -2,9 +2,9 @@ import { useMemo } from 'react'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
+import { useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
 import { findLookupComparison } from '../model/lookupComparison.ts'
 
 /**
@@ -14,9 +14,7 @@ import { findLookupComparison } from '../model/lookupComparison.ts'
 export function useInspectedChordNode(): DhtId | undefined {
   const selected = useSelectedNode() as DhtId | undefined
   const chosen = useView((view) => view.selected)
-  const opened = useSession((session) => session.opened)
-  const frame = opened?.frame
-  const config = opened?.scenario.config as ChordConfig | undefined
+  const { frame, config } = useTypedLabRun<unknown, ChordConfig>() ?? {}
   const routingNode = useMemo(() => frame && config && findRoutingNode(frame, config), [frame, config])
   return chosen === selected && chosen !== undefined ? selected : (routingNode ?? selected)
 }

@@ -5,6 +5,7 @@ import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { isRingDense } from '../../dht/ring/ringNodes.ts'
 import { successorPointerPath } from '../../dht/ring/ringPointers.ts'
+import { createRingNodeRadiusLookup } from './nodeShapes.ts'
 import type { RingPointerArrow } from './pointerArrows.ts'
 import type { ChordRingShapes } from './ringShapes.ts'
 
@@ -17,17 +18,14 @@ import type { ChordRingShapes } from './ringShapes.ts'
 export function withFirstLiveSuccessorArrows(shapes: ChordRingShapes, frame: Frame<unknown>): ChordRingShapes {
   const dense = isRingDense(shapes.nodes.length)
   const { best } = analyzeChordRing(frame as World<ChordState>)
-  const { layout } = shapes.scene
-  const radii = new Map(shapes.nodes.map(({ id, radius }) => [id, radius]))
-  const radiusOf = (id: DhtId) => radii.get(id) ?? 18 * layout.zoom
+  const arrow = createSuccessorArrowBuilder(shapes)
   const pointers = shapes.pointers.flatMap((pointer): RingPointerArrow[] => {
     const { kind, from, to } = pointer
     const tone = pointer.tone === 'background' && !dense ? 'plain' : pointer.tone
     const next = best.get(from)
     if (kind !== 'successor' || tone === 'old' || next == null || next === to) return [{ ...pointer, tone }]
-    const path = successorPointerPath(layout, from, next, radiusOf(from), radiusOf(next))
     const oldPointer = tone === 'new' ? pointer : { ...pointer, tone: 'old' as const }
-    return [oldPointer, { name: `best ${from}`, kind, tone: 'plain', from, to: next, path, curve: undefined }]
+    return [oldPointer, arrow(`best ${from}`, 'plain', from, next)]
   })
   return { ...shapes, pointers }
 }
@@ -40,4 +38,13 @@ export function describeFirstLiveSuccessors(frame: Frame<unknown>): string {
       next === null || next === states.get(id)?.successor ? [] : [`Node ${id}’s first live successor is node ${next}`],
     )
     .join('; ')
+}
+
+/** Returns a function that lays out an additional successor pointer between two nodes of the ring. */
+export function createSuccessorArrowBuilder({ nodes, scene: { layout } }: ChordRingShapes) {
+  const radiusOf = createRingNodeRadiusLookup(nodes, layout.zoom)
+  return (name: string, tone: RingPointerArrow['tone'], from: DhtId, to: DhtId): RingPointerArrow => {
+    const path = successorPointerPath(layout, from, to, radiusOf(from), radiusOf(to))
+    return { name, kind: 'successor', tone, from, to, path, curve: undefined }
+  }
 }

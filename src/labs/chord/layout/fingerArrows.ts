@@ -3,7 +3,13 @@ import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import { type BezierCurve, isRectFree, type Point, rectAround } from '../../../scene/graphics/geometry.ts'
+import {
+  type BezierCurve,
+  isRectFree,
+  type PixelRect,
+  type Point,
+  rectAround,
+} from '../../../scene/graphics/geometry.ts'
 import { KEY_RANGE_BAND_WIDTH, type RingLayout } from '../../dht/ring/ringGeometry.ts'
 import { fingerCurve } from '../../dht/ring/ringPointers.ts'
 import {
@@ -13,6 +19,7 @@ import {
   groupFingersByTarget,
 } from '../model/fingerRows.ts'
 import { candidateFingerLabelPositions } from './fingerLabelPositions.ts'
+import { createRingNodeRadiusLookup, type RingNodeShape } from './nodeShapes.ts'
 
 /** An arrow across the ring from a node to the target of one or more of its fingers. */
 export interface FingerArrow {
@@ -45,13 +52,12 @@ export function layOutFingerArrows(
   focus: DisplayedStepDetails,
   layout: RingLayout,
   id: DhtId,
-  nodes: readonly { readonly at: Point; readonly radius: number }[],
-  radiusOf: ReadonlyMap<DhtId, number>,
+  nodes: readonly RingNodeShape[],
 ): FingerArrow[] {
   const state = world.state(id)
   if (state === undefined || world.status(id) !== 'up') return []
-  const radius = (of: DhtId) => radiusOf.get(of) ?? 18
-  const labels: { at: Point; width: number }[] = []
+  const radius = createRingNodeRadiusLookup(nodes)
+  const taken = nodes.map((node) => rectAround(node.at, 2 * node.radius))
   const rows = buildFingerRows(id, state, focus, Math.log2(layout.size))
   const replaced = findReplacedFingerTargets(rows)
     .filter((to) => to !== id)
@@ -68,9 +74,9 @@ export function layOutFingerArrows(
       // fingers.
       const label = layout.lettered ? '' : formatFingerIndexRange(group)
       const width = fingerLabelWidth(label, layout.zoom)
-      const labelAt = placeLabel(curve, width, layout, nodes, labels)
+      const labelAt = placeLabel(curve, width, layout, taken)
       if (labelAt === undefined) return { ...arrow, label: '', labelAt: curve.from }
-      labels.push({ at: labelAt, width })
+      taken.push(rectAround(labelAt, width, FINGER_LABEL_SIZE.height * layout.zoom))
       return { ...arrow, label, labelAt }
     })
   return [...replaced, ...current]
@@ -81,14 +87,9 @@ function placeLabel(
   curve: BezierCurve,
   width: number,
   { centre, radius, zoom }: RingLayout,
-  nodes: readonly { readonly at: Point; readonly radius: number }[],
-  labels: readonly { readonly at: Point; readonly width: number }[],
+  taken: readonly PixelRect[],
 ): Point | undefined {
   const height = FINGER_LABEL_SIZE.height * zoom
-  const taken = [
-    ...labels.map((label) => rectAround(label.at, label.width, height)),
-    ...nodes.map((node) => rectAround(node.at, 2 * node.radius)),
-  ]
   const isClearOfBand = ({ x, y }: Point) =>
     Math.hypot(Math.abs(x - centre.x) + width / 2, Math.abs(y - centre.y) + height / 2) <
     radius - (KEY_RANGE_BAND_WIDTH / 2) * zoom
@@ -96,4 +97,11 @@ function placeLabel(
     isRectFree(rectAround(at, width, height), taken),
   )
   return free.find(isClearOfBand) ?? free[0]
+}
+
+/** Returns the rectangles of the fingers' labels. */
+export function fingerLabelRects(fingers: readonly FingerArrow[], zoom: number): PixelRect[] {
+  return fingers
+    .filter(({ label }) => label !== '')
+    .map(({ label, labelAt }) => rectAround(labelAt, fingerLabelWidth(label, zoom), FINGER_LABEL_SIZE.height * zoom))
 }

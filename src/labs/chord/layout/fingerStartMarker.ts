@@ -3,28 +3,11 @@ import type { FingerTableExplanation } from '../../../protocols/chord/narration/
 import { fingerStart } from '../../../protocols/chord/node/fixFingers.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import { distance, isRectFree, type PixelRect, type Point, rectAround } from '../../../scene/graphics/geometry.ts'
+import { distance, isRectFree, type PixelRect, rectAround } from '../../../scene/graphics/geometry.ts'
 import { KEY_RANGE_BAND_WIDTH, type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
 import { rectsCoveredByMessages } from './avoidMessages.ts'
-import { FINGER_LABEL_SIZE, fingerLabelWidth } from './fingerArrows.ts'
+import { FINGER_LABEL_SIZE, fingerLabelRects } from './fingerArrows.ts'
 import type { ChordRingShapes } from './ringShapes.ts'
-
-/** Marks the start of a finger, n + 2^i, on the ring. */
-export interface FingerStartMarker {
-  readonly node: DhtId
-  readonly i: number
-  readonly start: DhtId
-  readonly at: Point
-  readonly label: FingerStartLabel | undefined
-}
-
-/** The label of a finger's start: the sum with its result, or only the result if space is short. */
-interface FingerStartLabel {
-  readonly at: Point
-  /** Which end of the label is at `at`. */
-  readonly anchor: 'start' | 'end'
-  readonly hasSum: boolean
-}
 
 /** The candidate distances of the label inside the ring, best first, in pixels before zoom. */
 const LABEL_DEPTHS = [30, 52, 74, 96] as const
@@ -32,7 +15,7 @@ const LABEL_DEPTHS = [30, 52, 74, 96] as const
 const FONT_SIZE = 15
 
 /**
- * Marks the start of the finger that a node uses or looks up in the last step.
+ * Marks the start, n + 2^i, of the finger that a node uses or looks up in the last step.
  *
  * @param shapes the other shapes on the ring. The label avoids their nodes, finger labels and messages.
  */
@@ -40,7 +23,7 @@ export function layOutFingerStartMarker(
   frame: Frame<unknown>,
   layout: RingLayout,
   shapes?: Pick<ChordRingShapes, 'nodes' | 'fingers' | 'messages'>,
-): FingerStartMarker | undefined {
+) {
   const { last } = frame
   const i = last === undefined ? undefined : findActiveFinger(last.notes)
   if (last === undefined || i === undefined) return undefined
@@ -50,19 +33,14 @@ export function layOutFingerStartMarker(
   return { node, i, start, at: ringPointOf(layout, start), label }
 }
 
-function placeLabel(
-  layout: RingLayout,
-  node: DhtId,
-  i: number,
-  start: DhtId,
-  obstacles: readonly PixelRect[],
-): FingerStartLabel | undefined {
+/** The label is the sum with its result, or only the result if space is short. `anchor` is the label's end at `at`. */
+function placeLabel(layout: RingLayout, node: DhtId, i: number, start: DhtId, obstacles: readonly PixelRect[]) {
   const sum = `${node} + 2${i} = ${start}`
   for (const text of [sum, `${start}`]) {
     const width = estimateTextWidth(text, FONT_SIZE * layout.zoom)
     for (const inside of LABEL_DEPTHS) {
       const at = ringPointOf(layout, start, -inside * layout.zoom)
-      const anchor = at.x < layout.centre.x ? 'start' : 'end'
+      const anchor = at.x < layout.centre.x ? ('start' as const) : ('end' as const)
       const middle = { x: at.x + (anchor === 'start' ? width / 2 : -width / 2), y: at.y }
       const height = FINGER_LABEL_SIZE.height * layout.zoom
       const end = { x: 2 * middle.x - at.x, y: at.y }
@@ -80,9 +58,7 @@ function collectObstacles(
 ): PixelRect[] {
   return [
     ...nodes.map(({ at, radius }) => rectAround(at, 2 * radius)),
-    ...fingers
-      .filter(({ label }) => label !== '')
-      .map(({ label, labelAt }) => rectAround(labelAt, fingerLabelWidth(label, zoom), FINGER_LABEL_SIZE.height * zoom)),
+    ...fingerLabelRects(fingers, zoom),
     ...rectsCoveredByMessages(messages, zoom),
   ]
 }

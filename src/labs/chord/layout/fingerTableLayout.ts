@@ -1,17 +1,12 @@
 import { sum } from 'd3-array'
-import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { isFingerChanged } from '../model/fingerRows.ts'
+import { type FingerRow, isFingerChanged } from '../model/fingerRows.ts'
 import type { NextHopCheckResult } from '../model/fingerSearch.ts'
 import { type FingerRange, type FingerTableModel, fingerRangesOverlap } from '../model/fingerTable.ts'
 
 /** One displayed row: one finger, or consecutive fingers that point to the same node. */
-export interface DisplayedFingerRow extends FingerRange {
-  readonly start: DhtId
-  readonly end: DhtId
-  readonly before: DhtId | undefined
-  readonly after: DhtId | undefined
+export interface DisplayedFingerRow extends FingerRange, Omit<FingerRow, 'i'> {
   readonly isStale: boolean
   readonly result: NextHopCheckResult | undefined
 }

@@ -61,11 +61,8 @@ export function layOutKeyRangeArcs(
   }
   const change = focus.changes.find((candidate) => candidate.field === 'predecessor')
   if (change !== undefined && typeof change.before === 'number' && typeof change.after === 'number') {
-    arcs.push({
-      owner: change.node as DhtId,
-      path: keyRangeBandSvgPath(layout, change.before, change.after),
-      tone: 'moving',
-    })
+    const path = keyRangeBandSvgPath(layout, change.before, change.after)
+    arcs.push({ owner: change.node as DhtId, path, tone: 'moving' })
   }
   return arcs
 }

@@ -2,11 +2,40 @@ import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordRoutingMethod } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { curveToSvgPath, type Point, pointOnCurve } from '../../../scene/graphics/geometry.ts'
-import { layOutHopArcOutsideRing } from '../../dht/ring/outerHop.ts'
-import { clockwiseAngle, type RingLayout } from '../../dht/ring/ringGeometry.ts'
-import { fingerCurve, ringMessageCurve } from '../../dht/ring/ringPointers.ts'
+import { clockwiseAngle, type RingLayout, ringAngleOf, ringPointOf } from '../../dht/ring/ringGeometry.ts'
+import { fingerCurve, ringMessageCurve, smoothPathThrough, spaceOutsideRing } from '../../dht/ring/ringPointers.ts'
 import type { ShownLookupPaths } from '../components/useShownLookupPaths.ts'
 import type { LookupComparison } from '../model/lookupComparison.ts'
+
+const SAMPLES = 24
+
+/** Half the height of a hop's number label, including its outline, in pixels before zoom. */
+const HOP_NUMBER_HALF_HEIGHT = 11
+
+/**
+ * Lays out a clockwise hop outside the ring between nodes of radius `rFrom` and `rTo`. Longer hops arch higher. `crest`
+ * is the outermost point, where the hop's number appears.
+ */
+function layOutHopArcOutsideRing(layout: RingLayout, from: number, to: number, rFrom: number, rTo: number) {
+  const { radius, size, zoom } = layout
+  const span = clockwiseAngle(layout, from, to)
+  const steps = (span / (2 * Math.PI)) * size
+  const cut = (r: number) => Math.min((0.75 * r) / radius, span / 4) / span
+  const [first, last] = [cut(rFrom + 1), 1 - cut(rTo + 5 * zoom)]
+  const tallest = Math.max(rFrom, rTo) + (20 + 12 * Math.min(1, span / (Math.PI / 3))) * zoom
+  // Limit the height so that the hop's number stays inside the figure.
+  const height = Math.min(
+    tallest,
+    spaceOutsideRing(layout, ringAngleOf(layout, from) + span / 2) - HOP_NUMBER_HALF_HEIGHT * zoom,
+  )
+  const at = (t: number) => {
+    const lift = Math.sin(Math.PI * t) ** 0.7
+    const foot = 0.7 * (rFrom * (1 - t) + rTo * t)
+    return ringPointOf(layout, (from + steps * (first + (last - first) * t)) % size, foot + (height - foot) * lift)
+  }
+  const points = Array.from({ length: SAMPLES + 1 }, (_, i) => at(i / SAMPLES))
+  return { path: smoothPathThrough(points), crest: at(0.5) }
+}
 
 /** A numbered hop of a lookup. */
 export interface LookupHopShape {
@@ -42,11 +71,7 @@ export function layOutLookupPaths(
       // In an iterative lookup, the starting node contacts each node itself.
       const start = mode === 'iterative' ? from : (path[i] as DhtId)
       const isInside = side === 'inside' || mode === 'iterative'
-      const common = {
-        name: `${operation} ${i + 1}`,
-        number: i + 1,
-        routing,
-      }
+      const common = { name: `${operation} ${i + 1}`, number: i + 1, routing }
       const [rFrom, rTo] = [radiusOf(start), radiusOf(to)]
       if (!isInside) {
         const { path: arc, crest } = layOutHopArcOutsideRing(layout, start, to, rFrom, rTo)

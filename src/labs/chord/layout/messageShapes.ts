@@ -1,4 +1,3 @@
-import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import { type ChordMessage, chordMessageLabel, shortChordMessageLabel } from '../../../protocols/chord/messages.ts'
@@ -16,8 +15,8 @@ import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import type { RouteHop } from '../../dht/ring/requestRoute.ts'
 import { clockwiseAngle, KEY_RANGE_BAND_WIDTH, type RingLayout } from '../../dht/ring/ringGeometry.ts'
 import { RING_MESSAGE_CURVATURES, ringMessageCurve } from '../../dht/ring/ringPointers.ts'
-import { FINGER_LABEL_SIZE, type FingerArrow, fingerLabelWidth } from './fingerArrows.ts'
-import type { RingNodeShape } from './nodeShapes.ts'
+import { FINGER_LABEL_SIZE, type FingerArrow, fingerLabelRects } from './fingerArrows.ts'
+import { createRingNodeRadiusLookup, type RingNodeShape } from './nodeShapes.ts'
 import type { CurveClipper, RingViewport } from './ringViewport.ts'
 
 /** A message that is in flight or was just lost. */
@@ -39,19 +38,16 @@ const ROUTE_DEPTH = 0.4
 export function layOutRouteHops(
   hops: readonly RouteHop[],
   layout: RingLayout,
-  radiusOf: ReadonlyMap<DhtId, number>,
+  nodes: readonly RingNodeShape[],
   clip: CurveClipper,
 ): RouteHopShape[] {
-  return hops.flatMap(({ from, to }, i) => {
-    const radius = (id: Address) => radiusOf.get(id as DhtId) ?? 18
+  const radius = createRingNodeRadiusLookup(nodes)
+  const fullDepthLength = (layout.unzoomedRadius ?? layout.radius) * (Math.PI / 8)
+  return hops.flatMap((hop, i) => {
+    const [from, to] = [hop.from as DhtId, hop.to as DhtId]
     // Draw a short hop as a shallow curve. A deep, narrow curve would look like a spike.
-    const short = Math.min(
-      1,
-      (clockwiseAngle(layout, from as DhtId, to as DhtId) * layout.radius) /
-        ((layout.unzoomedRadius ?? layout.radius) * (Math.PI / 8)),
-    )
-    const depth = ROUTE_DEPTH * short
-    const curve = clip(ringMessageCurve(layout, from as DhtId, to as DhtId, radius(from), radius(to), depth))
+    const depth = ROUTE_DEPTH * Math.min(1, (clockwiseAngle(layout, from, to) * layout.radius) / fullDepthLength)
+    const curve = clip(ringMessageCurve(layout, from, to, radius(from), radius(to), depth))
     return curve === undefined ? [] : [{ name: `${i} ${from} ${to}`, curve }]
   })
 }
@@ -70,7 +66,7 @@ export function layOutChordMessages(
   fingers: readonly FingerArrow[],
   clip: CurveClipper,
 ): ChordMessageShape[] {
-  const radii = new Map(nodes.map((node) => [node.id, node.radius]))
+  const radiusOf = createRingNodeRadiusLookup(nodes)
   const { zoom, centre } = layout
   const maxWidth = MAX_CAPSULE_WIDTH[nodes.some((node) => node.hasLabelInside) ? 'betweenCircles' : 'betweenDots']
   const labelWidth = (maxWidth * (layout.unzoomedRadius ?? layout.radius)) / zoom - MESSAGE_LABEL_DIMENSIONS.padding
@@ -78,7 +74,7 @@ export function layOutChordMessages(
   const routes = messagesByImportance(frame).map(({ record, look }, rank): MessageToPlace => {
     const [from, to, message] = [record.from as DhtId, record.to as DhtId, record.message as ChordMessage]
     const curveAt = (depth: number) => {
-      const curve = ringMessageCurve(layout, from, to, radii.get(from) ?? 18, radii.get(to) ?? 18, depth)
+      const curve = ringMessageCurve(layout, from, to, radiusOf(from), radiusOf(to), depth)
       return clip(curve) ?? curve
     }
     const fullLabel = chordMessageLabel(message)
@@ -102,12 +98,7 @@ export function layOutChordMessages(
       ...nodes.map(({ at, radius }) => rectAround(at, 2 * radius)),
       ...fingers.map(({ labelAt }) => rectAround(labelAt, FINGER_LABEL_SIZE.height * zoom)),
       // A covered label is unreadable, so a capsule that must overlap something takes the edge of a node instead.
-      ...fingers
-        .filter(({ label }) => label !== '')
-        .map(({ label, labelAt }) => ({
-          ...rectAround(labelAt, fingerLabelWidth(label, zoom), FINGER_LABEL_SIZE.height * zoom),
-          weight: 5,
-        })),
+      ...fingerLabelRects(fingers, zoom).map((rect) => ({ ...rect, weight: 5 })),
     ],
     area,
     // A zoomed ring is only partly visible, so capsules need not stay inside it.

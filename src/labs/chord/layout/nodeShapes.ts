@@ -57,27 +57,17 @@ export function layOutRingNodes(
       if (index === undefined) return []
       const isEnlarged = inFocus.has(id) || id === selected
       const plain = ringNodeRadius(layout, snapshot.ids, index)
-      const radius = isEnlarged ? enlargedRadius(plain, dense, layout.zoom) : plain
+      const enlarged = enlargedRadius(plain, dense, layout.zoom)
+      const radius = isEnlarged ? enlarged : plain
       // Labels grow with the zoom, but do not shrink below their readable size on a small page.
       const zoom = Math.max(1, layout.zoom)
       const fitsInside = idFitsInsideNode({ ...layout, zoom: layout.zoom / zoom }, plain / zoom, count)
       const needsLabel = isEnlarged || id === hovered || (usesCanvas && onRoute.has(id))
-      const labelAt =
-        !fitsInside && needsLabel
-          ? placeLabel(layout, id, enlargedRadius(plain, dense, layout.zoom), labels)
-          : undefined
-      return [
-        {
-          id,
-          at: ringPointOf(layout, id),
-          radius,
-          status: snapshot.statuses[index] as RingNodeStatus,
-          labelAt,
-          hasLabelInside: fitsInside,
-          active: inFocus.has(id),
-          selected: id === selected,
-        },
-      ]
+      const labelAt = !fitsInside && needsLabel ? placeLabel(layout, id, enlarged, labels) : undefined
+      const at = ringPointOf(layout, id)
+      const status = snapshot.statuses[index] as RingNodeStatus
+      const active = inFocus.has(id)
+      return [{ id, at, radius, status, labelAt, hasLabelInside: fitsInside, active, selected: id === selected }]
     })
   // Dots may overlap, so draw the active and selected nodes on top.
   const above = ({ active, selected }: RingNodeShape) => (dense && (active || selected) ? 1 : 0)
@@ -116,24 +106,12 @@ export function layOutJoiningNode({ snapshot, layout }: RingViewport, id: DhtId)
   return { id, at, radius, nameAt: fitsInside ? at : ringLabelPosition(layout, id, radius) }
 }
 
-/** Returns all labels that are drawn beside their nodes. */
-function collectOuterNodeLabels({
-  nodes,
-  names,
-}: {
-  readonly nodes: readonly RingNodeShape[]
-  readonly names: readonly RingNodeLabel[]
-}): RingNodeLabel[] {
-  const own = nodes.flatMap(({ id, labelAt }) => (labelAt === undefined ? [] : [{ id, at: labelAt }]))
-  return [...own, ...names]
-}
-
 /** Places the labels of the remaining nodes where there is space. */
 export function layOutRingNodeLabels(
   { snapshot, layout, labeled }: RingViewport,
   nodes: readonly RingNodeShape[],
 ): RingNodeLabel[] {
-  const labels = collectOuterNodeLabels({ nodes, names: [] })
+  const labels = nodes.flatMap(({ id, labelAt }) => (labelAt === undefined ? [] : [{ id, at: labelAt }]))
   const dense = isRingDense(snapshot.ids.length)
   return labeled.flatMap((index) => {
     const id = snapshot.ids[index] as DhtId
@@ -141,4 +119,10 @@ export function layOutRingNodeLabels(
     const mark = { id, at: ringLabelPosition(layout, id, radius) }
     return labels.some((label) => ringLabelsOverlap(label, mark, layout.zoom)) ? [] : [mark]
   })
+}
+
+/** Returns the radius of a node by its identifier. A node that is not drawn has the default radius times `zoom`. */
+export function createRingNodeRadiusLookup(nodes: readonly RingNodeShape[], zoom = 1): (id: DhtId) => number {
+  const radii = new Map(nodes.map(({ id, radius }) => [id, radius]))
+  return (id) => radii.get(id) ?? 18 * zoom
 }

@@ -8,7 +8,7 @@ import { isRingDense } from '../../dht/ring/ringNodes.ts'
 import { predecessorCurve, successorPointerPath } from '../../dht/ring/ringPointers.ts'
 import type { ChordLayerVisibility } from '../model/ringLayers.ts'
 import { interpolatePointerTarget } from './changeAnimation.ts'
-import type { RingNodeShape } from './nodeShapes.ts'
+import { createRingNodeRadiusLookup, type RingNodeShape } from './nodeShapes.ts'
 import type { CurveClipper, RingViewport } from './ringViewport.ts'
 
 /** An arrow from a node to its successor or predecessor. */
@@ -41,12 +41,11 @@ export function layOutPointerArrows(
   { layout, usesCanvas, snapshot }: RingViewport,
   nodes: readonly RingNodeShape[],
   layers: ChordLayerVisibility,
-  radiusOf: ReadonlyMap<DhtId, number>,
   clip: CurveClipper,
 ): RingPointerArrow[] {
   const pointers: RingPointerArrow[] = []
   const dense = isRingDense(snapshot.ids.length)
-  const radius = (id: DhtId) => radiusOf.get(id) ?? 18
+  const radius = createRingNodeRadiusLookup(nodes)
   const add = (kind: RingPointerArrow['kind'], tone: RingPointerArrow['tone'], from: DhtId, to: unknown) => {
     if (typeof to !== 'number' || (to === from && kind === 'predecessor')) return
     const length = distance(ringPointOf(layout, from), ringPointOf(layout, to))

@@ -6,9 +6,8 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { clipCurve, isPointInBounds } from '../../../scene/graphics/camera.ts'
 import { type BezierCurve, distance, type Point, pointOnCurve } from '../../../scene/graphics/geometry.ts'
-import { findRequestRoute, type RouteHop } from '../../dht/ring/requestRoute.ts'
-import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
-import { ringPointOf } from '../../dht/ring/ringGeometry.ts'
+import { findRequestRoute } from '../../dht/ring/requestRoute.ts'
+import { type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
 import { isRingDense } from '../../dht/ring/ringNodes.ts'
 import { findNearestRingNode } from '../../dht/ring/ringViewport.ts'
 import type { ShownLookupPaths } from '../components/useShownLookupPaths.ts'
@@ -28,6 +27,7 @@ import {
 import { type LookupHopShape, layOutLookupPaths } from './lookupPathShapes.ts'
 import { type ChordMessageShape, layOutChordMessages, layOutRouteHops, type RouteHopShape } from './messageShapes.ts'
 import {
+  createRingNodeRadiusLookup,
   type JoiningNodeShape,
   layOutJoiningNode,
   layOutRingNodeLabels,
@@ -36,8 +36,7 @@ import {
   type RingNodeShape,
 } from './nodeShapes.ts'
 import { layOutPointerArrows, type RingPointerArrow } from './pointerArrows.ts'
-import type { CurveClipper } from './ringViewport.ts'
-import { computeRingViewport, type RingViewport } from './ringViewport.ts'
+import { type CurveClipper, computeRingViewport, type RingViewport } from './ringViewport.ts'
 
 /** On a dense ring, shorter fingers are not drawn. In pixels before zoom. */
 const MIN_FINGER_LENGTH = 26
@@ -108,24 +107,18 @@ export function layOutChordRing(
 ): ChordRingShapes {
   const world = frame as World<ChordState>
   const { layout } = scene
-  const route = layers.route ? hopsOf(frame) : []
+  const route = layers.route
+    ? findRequestRoute(frame, { label: (message) => chordMessageLabel(message as ChordMessage) })
+    : []
   const inFocus = new Set<DhtId>(focus.nodes as readonly DhtId[])
   const table = layers.fingers && selected !== undefined ? (world.state(selected)?.fingers ?? []) : []
-  const onRoute = new Set<DhtId>(route.flatMap(({ from, to }) => [from as DhtId, to as DhtId]))
-  const nodes = layOutRingNodes(
-    scene,
-    selected,
-    inFocus,
-    new Set([...onRoute, ...messageEndpoints(frame)]),
-    table,
-    hovered,
+  const onRoute = new Set(
+    [...route, ...frame.inFlight, ...frame.lostNow].flatMap(({ from, to }) => [from, to] as DhtId[]),
   )
-  const radiusOf = new Map(nodes.map((node) => [node.id, node.radius]))
+  const nodes = layOutRingNodes(scene, selected, inFocus, onRoute, table, hovered)
   const clip = (curve: BezierCurve) => (scene.box === undefined ? curve : clipCurve(curve, scene.box))
   const fingers =
-    layers.fingers === true && selected !== undefined
-      ? layOutFingerArrows(world, focus, layout, selected, nodes, radiusOf)
-      : []
+    layers.fingers && selected !== undefined ? layOutFingerArrows(world, focus, layout, selected, nodes) : []
   const shown = clipFingerArrows(fingers, scene, clip)
   const newcomer = findNextJoiningNode(frame)
   const messages = layOutChordMessages(frame, scene, nodes, fingers, clip)
@@ -137,8 +130,8 @@ export function layOutChordRing(
     arcs: layers.ownership ? layOutKeyRangeArcs(scene, focus, selected) : [],
     keys: layers.keys ? layOutRingKeys(scene, findChordLookupTarget(focus)) : [],
     keyTransfer: layers.keys ? findKeyTransfer(frame as Frame<ChordState>) : undefined,
-    route: layOutRouteHops(route, layout, radiusOf, clip),
-    pointers: layOutPointerArrows(world, focus, scene, nodes, layers, radiusOf, clip),
+    route: layOutRouteHops(route, layout, nodes, clip),
+    pointers: layOutPointerArrows(world, focus, scene, nodes, layers, clip),
     fingers: moveFingerLabelsOffMessages(shown, messages, nodes, layout.zoom),
     messages,
   }
@@ -152,18 +145,8 @@ export function withLookupPaths(
   shown: ShownLookupPaths,
 ): ChordRingShapes {
   const { layout } = shapes.scene
-  const radii = new Map(shapes.nodes.map(({ id, radius }) => [id, radius]))
-  const radiusOf = (id: DhtId) => radii.get(id) ?? 18 * layout.zoom
+  const radiusOf = createRingNodeRadiusLookup(shapes.nodes, layout.zoom)
   return { ...shapes, pointers: [], paths: layOutLookupPaths(comparison, layout, radiusOf, mode, shown) }
-}
-
-/** Returns the senders and receivers of the messages that are in flight or were just lost. */
-function messageEndpoints(frame: Frame<unknown>): DhtId[] {
-  return [...frame.inFlight, ...frame.lostNow].flatMap(({ from, to }) => [from as DhtId, to as DhtId])
-}
-
-function hopsOf(frame: Frame<unknown>): RouteHop[] {
-  return findRequestRoute(frame, { label: (message) => chordMessageLabel(message as ChordMessage) })
 }
 
 /** The maximum distance of a click from a node's center, in pixels. */

@@ -65,17 +65,8 @@ export function computeRingViewport(
   const box = size === undefined || zoomed === layout ? undefined : viewportBounds(size, MARGIN)
   const pieces = box === undefined ? [{ from: 0, to: layout.size }] : visibleRingArcs(zoomed, box)
   const visible = box === undefined ? ids.map((_, i) => i) : nodeIndicesOnArcs(pieces, ids, layout.size)
-  const named = findLabeledNodes(zoomed, ids, visible)
-  return {
-    snapshot,
-    layout: zoomed,
-    area: box && capsuleArea(layout),
-    box,
-    pieces,
-    visible,
-    labeled: named,
-    usesCanvas,
-  }
+  const labeled = findLabeledNodes(zoomed, ids, visible)
+  return { snapshot, layout: zoomed, area: box && capsuleArea(layout), box, pieces, visible, labeled, usesCanvas }
 }
 
 function findLabeledNodes(layout: RingLayout, ids: readonly number[], visible: readonly number[]): number[] {

@@ -86,13 +86,8 @@ export function layOutRingWithCards(
   const below = actions + (narrow ? 38 + labelSpace : presenting ? 52 * zoom : 36)
   const radius = Math.max(44, Math.min(height - above - below, right - left) / 2)
   const slack = Math.max(0, height - above - below - 2 * radius)
-  return {
-    centre: { x: (left + right) / 2, y: above + radius + slack / 2 },
-    radius,
-    size,
-    zoom,
-    height: height - actions,
-  }
+  const centre = { x: (left + right) / 2, y: above + radius + slack / 2 }
+  return { centre, radius, size, zoom, height: height - actions }
 }
 
 /** Shrinks a ring, so that the machine letters around it fit in the same area. */

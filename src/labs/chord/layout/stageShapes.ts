@@ -7,11 +7,10 @@ import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { isRingDense } from '../../dht/ring/ringNodes.ts'
-import { successorPointerPath } from '../../dht/ring/ringPointers.ts'
 import type { ShownLookupPaths } from '../components/useShownLookupPaths.ts'
 import type { LookupComparison } from '../model/lookupComparison.ts'
 import type { ChordLayerVisibility } from '../model/ringLayers.ts'
-import { withFirstLiveSuccessorArrows } from './bestSuccessors.ts'
+import { createSuccessorArrowBuilder, withFirstLiveSuccessorArrows } from './bestSuccessors.ts'
 import type { RingPointerArrow } from './pointerArrows.ts'
 import { type ChordRingShapes, layOutChordRing, withLookupPaths } from './ringShapes.ts'
 import type { RingViewport } from './ringViewport.ts'
@@ -68,24 +67,13 @@ export function isSpaceAroundRingEmpty({ scene: { snapshot, layout }, paths = []
  */
 function withWrongSuccessorArrows(shapes: ChordRingShapes, frame: Frame<unknown>): ChordRingShapes {
   const { live, states } = analyzeChordRing(frame as World<ChordState>)
-  const { layout } = shapes.scene
-  const radii = new Map(shapes.nodes.map(({ id, radius }) => [id, radius]))
-  const radiusOf = (id: DhtId) => radii.get(id) ?? 18 * layout.zoom
-  const pointer = (tone: RingPointerArrow['tone'], from: DhtId, to: DhtId): RingPointerArrow => ({
-    name: `${tone} ${from}`,
-    kind: 'successor',
-    tone,
-    from,
-    to,
-    path: successorPointerPath(layout, from, to, radiusOf(from), radiusOf(to)),
-    curve: undefined,
-  })
+  const arrow = createSuccessorArrowBuilder(shapes)
   const wrong = live.flatMap((id, i) => {
     const successor = states.get(id)?.successor ?? null
     const correct = live[(i + 1) % live.length] as DhtId
     return successor === null || successor === correct
       ? []
-      : [pointer('old', id, correct), pointer('wrong', id, successor)]
+      : [arrow(`old ${id}`, 'old', id, correct), arrow(`wrong ${id}`, 'wrong', id, successor)]
   })
   const isReplaced = ({ kind, from }: RingPointerArrow) =>
     kind === 'successor' && wrong.some((item) => item.from === from)

@@ -1,8 +1,7 @@
-import { sum } from 'd3-array'
+import { groups, rollup, sum } from 'd3-array'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
-import type { Point } from '../../../scene/graphics/geometry.ts'
 import {
   RING_MACHINE_LABEL_SPACING,
   type RingLayout,
@@ -30,11 +29,9 @@ export function listPhysicalMachinesOnRing(
   world: World<ChordState>,
   machineByNode: ReadonlyMap<DhtId, number>,
 ): PhysicalMachineOnRing[] {
-  const ids = new Map<number, DhtId[]>()
-  for (const [id, machine] of machineByNode) ids.set(machine, [...(ids.get(machine) ?? []), id])
   const owned = countOwnedKeys(world)
   const all = sum([...owned.values()])
-  return [...ids]
+  return groups(machineByNode.keys(), (id) => machineByNode.get(id) as number)
     .sort(([a], [b]) => a - b)
     .map(([number, nodeIds]) => {
       const keys = sum(nodeIds, (id) => owned.get(id) ?? 0)
@@ -53,21 +50,11 @@ export function listPhysicalMachinesOnRing(
 function countOwnedKeys(world: World<ChordState>): Map<DhtId, number> {
   const live = (world.addresses as readonly DhtId[]).filter((id) => world.status(id) === 'up').toSorted((a, b) => a - b)
   const keys = new Set(live.flatMap((id) => Object.keys(world.state(id)?.keys ?? {})))
-  const owned = new Map<DhtId, number>()
-  for (const key of keys) {
-    const owner = findKeyOwner(Number(key), live) as DhtId
-    owned.set(owner, (owned.get(owner) ?? 0) + 1)
-  }
-  return owned
-}
-
-/** The letter of a node's machine, drawn beside the node. */
-export interface MachineLabelShape {
-  readonly id: DhtId
-  readonly machine: number
-  readonly at: Point
-  /** The line from the node to its letter. */
-  readonly leaderLine: readonly [Point, Point]
+  return rollup(
+    keys,
+    (owned) => owned.length,
+    (key) => findKeyOwner(Number(key), live) as DhtId,
+  )
 }
 
 /** The minimum distance between letters, and the offsets of the leader line's ends, in pixels before zoom. */
@@ -77,11 +64,7 @@ const LEADER_LINE = { from: 6, to: 18 } as const
 const SPREAD_ITERATIONS = 60
 
 /** Places the machine letters around the ring, and spreads out the letters of nodes that are close together. */
-export function layOutMachineLabels(
-  ids: readonly DhtId[],
-  machines: ReadonlyMap<DhtId, number>,
-  layout: RingLayout,
-): MachineLabelShape[] {
+export function layOutMachineLabels(ids: readonly DhtId[], machines: ReadonlyMap<DhtId, number>, layout: RingLayout) {
   const { radius, zoom } = layout
   const lettered = ids.filter((id) => machines.has(id))
   const angles = lettered.map((id) => ringAngleOf(layout, id))
@@ -101,16 +84,13 @@ export function layOutMachineLabels(
   }
   return lettered.map((id, i) => {
     const angle = angles[i] as number
-    const lead = [
+    // The line from the node to its letter.
+    const leaderLine = [
       ringPointOf(layout, id, LEADER_LINE.from * zoom),
       ringPointAtAngle(layout, angle, LEADER_LINE.to * zoom),
     ] as const
-    return {
-      id,
-      machine: machines.get(id) as number,
-      at: ringPointAtAngle(layout, angle, RING_MACHINE_LABEL_SPACING.outside * zoom),
-      leaderLine: lead,
-    }
+    const at = ringPointAtAngle(layout, angle, RING_MACHINE_LABEL_SPACING.outside * zoom)
+    return { id, machine: machines.get(id) as number, at, leaderLine }
   })
 }
 

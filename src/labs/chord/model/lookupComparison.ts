@@ -12,8 +12,12 @@ import type {
   ChordState,
 } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { DhtLookupResult } from '../../../protocols/dht/lookupResults.ts'
-import { countLookupHops, formatHopCount, pathIncludingOwner } from '../../../protocols/dht/lookupResults.ts'
+import {
+  countLookupHops,
+  type DhtLookupResult,
+  formatHopCount,
+  pathIncludingOwner,
+} from '../../../protocols/dht/lookupResults.ts'
 import { MAX_SVG_RING_ITEMS } from '../layout/ringViewport.ts'
 import { findWrongLookupResult, type WrongLookupResult } from './wrongLookupResult.ts'
 
@@ -46,7 +50,8 @@ export interface LookupComparison {
  * routing.
  */
 export function findLookupComparison(frame: Frame<unknown>, config: ChordConfig): LookupComparison | undefined {
-  const current = findCurrentOperation(frame)
+  // Use the operation that the last step belongs to, or else the operation of the next step.
+  const current = findCausingOperation(frame) ?? queryOf(frame.next)?.operation
   const operations = frame.operations.filter(({ description }) => (description as ChordOperation).do === 'lookup')
   const event = operations.find(({ id }) => id === current)
   if (event === undefined) return undefined
@@ -100,19 +105,14 @@ const MAX_CAUSE_DEPTH = 64
 
 /** Returns the wrong result of the lookup that the last step belongs to. Later, unrelated steps do not show it. */
 export function findCurrentWrongLookupResult(frame: Frame<unknown>): WrongLookupResult | undefined {
-  const id = findCausingOperation(frame, frame.last)
+  const id = findCausingOperation(frame)
   const operation = frame.operations.find((operation) => operation.id === id)
   return operation && findWrongLookupResult(frame, operation)
 }
 
-/** Returns the operation that the last step belongs to, or else the operation of the next step. */
-function findCurrentOperation(frame: Frame<unknown>): OperationId | undefined {
-  return findCausingOperation(frame, frame.last) ?? queryOf(frame.next)?.operation
-}
-
-/** Returns the operation that a step belongs to, following the chain of causes if necessary. */
-function findCausingOperation(frame: Frame<unknown>, last: Step<unknown> | undefined): OperationId | undefined {
-  let step = last
+/** Returns the operation that the last step belongs to, following the chain of causes if necessary. */
+function findCausingOperation(frame: Frame<unknown>): OperationId | undefined {
+  let step = frame.last
   for (let i = 0; step !== undefined && i < MAX_CAUSE_DEPTH; i++) {
     const { kind, node, time_us, input, causedBy } = step
     // A command with a key starts an operation. A maintenance command does not.

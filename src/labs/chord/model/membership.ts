@@ -22,7 +22,8 @@ const cache = new WeakMap<FrameDataSource<unknown>, Memberships>()
  * so this function scans the history.
  */
 export function isRingMember({ recording, cursor }: Frame<unknown>, id: DhtId): boolean {
-  return membershipAt(membershipsOf(recording, cursor), id, cursor) ?? wasInitialMember(recording, id)
+  const changes = membershipsOf(recording, cursor).changes.get(id)
+  return changes?.findLast(({ step }) => step <= cursor)?.member ?? wasInitialMember(recording, id)
 }
 
 function membershipsOf(recording: FrameDataSource<unknown>, cursor: number): Memberships {
@@ -43,10 +44,6 @@ function membershipsOf(recording: FrameDataSource<unknown>, cursor: number): Mem
     changes.set(id, nodeChanges)
   }
   return memberships
-}
-
-function membershipAt({ changes }: Memberships, id: DhtId, cursor: number): boolean | undefined {
-  return changes.get(id)?.findLast(({ step }) => step <= cursor)?.member
 }
 
 /** The nodes of the initial ring are members. */

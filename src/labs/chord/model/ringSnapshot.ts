@@ -29,13 +29,13 @@ export interface RingSnapshot {
 export function buildRingSnapshot(frame: Frame<unknown>, focus: DisplayedStepDetails): RingSnapshot {
   const world = frame as World<ChordState>
   const kept = new Set<Address>([...focus.nodes, ...frame.inFlight.map((record) => record.from)])
-  const ids = (world.addresses as readonly DhtId[]).filter((id) => world.status(id) !== 'stopped' || kept.has(id))
-  // Joining nodes are appended to the list, so it is almost always sorted already.
-  if (ids.some((id, i) => i > 0 && id < (ids[i - 1] as DhtId))) ids.sort((a, b) => a - b)
+  const ids = sortRingIds(
+    (world.addresses as readonly DhtId[]).filter((id) => world.status(id) !== 'stopped' || kept.has(id)),
+  )
   const states = ids.map((id) => world.state(id) as ChordState)
   return {
     ids,
-    statuses: ids.map((id) => getStatus(frame, id)),
+    statuses: ids.map((id) => getRingNodeStatus(frame, id)),
     successors: states.map(({ successor }) => successor),
     predecessors: states.map(({ predecessor }) => predecessor),
     stores: states.map(({ keys }) => keys),
@@ -55,13 +55,8 @@ export function sortRingIds(ids: readonly DhtId[]): readonly DhtId[] {
 }
 
 export function isSameRingSnapshot(a: RingSnapshot, b: RingSnapshot): boolean {
-  return (
-    isShallowEqualList(a.ids, b.ids) &&
-    isShallowEqualList(a.statuses, b.statuses) &&
-    isShallowEqualList(a.successors, b.successors) &&
-    isShallowEqualList(a.predecessors, b.predecessors) &&
-    isShallowEqualList(a.stores, b.stores)
-  )
+  const fields = ['ids', 'statuses', 'successors', 'predecessors', 'stores'] as const
+  return fields.every((field) => isShallowEqualList(a[field], b[field]))
 }
 
 /** Returns whether two lists have the same values in the same order. */
@@ -70,14 +65,10 @@ export function isShallowEqualList(a: readonly unknown[], b: readonly unknown[])
 }
 
 /** A live node is joining until it first has both a successor and a predecessor. After that, it is a member. */
-function getStatus(frame: Frame<unknown>, id: DhtId): RingNodeStatus {
+export function getRingNodeStatus(frame: Frame<unknown>, id: DhtId): RingNodeStatus {
   const status = frame.status(id)
   if (status !== 'up') return status === 'stopped' ? 'left' : 'down'
   return isRingMember(frame, id) ? 'member' : 'joining'
-}
-
-export function getRingNodeStatuses(frame: Frame<unknown>, ids: readonly DhtId[]): Map<DhtId, RingNodeStatus> {
-  return new Map(ids.map((id) => [id, getStatus(frame, id)]))
 }
 
 /** Returns a node's index in the snapshot, or undefined if the node is not in it. */

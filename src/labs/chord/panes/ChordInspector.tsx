@@ -1,14 +1,14 @@
+import { useMemo } from 'react'
+import type { World } from '../../../engine/kernel/world.ts'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import { type ChordState, formatKeysForLabel } from '../../../protocols/chord/messages.ts'
-import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import {
-  type DisplayedStepDetails,
-  findFieldChangeInDisplayedStep,
-  getDisplayedStepDetails,
-} from '../../../scene/frameFocus.ts'
+import { machinesOfVirtualNodes } from '../../../protocols/chord/virtualNodes.ts'
+import { findFieldChangeInDisplayedStep, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { type TypedLabRun, useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
+import pane from '../../../ui/panes/NodeInspector.module.css'
 import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import { HashedNameList } from '../../dht/HashedNameList.tsx'
@@ -18,11 +18,65 @@ import { LookupSuccessRateNotice } from '../components/LookupSuccessRateNotice.t
 import { MeanHopsPlot } from '../components/MeanHopsPlot.tsx'
 import { getChordNodeButtons } from '../components/nodeMenuItems.ts'
 import { useInspectedChordNode } from '../components/useInspectedNode.ts'
+import {
+  formatPhysicalMachineLoad,
+  listPhysicalMachinesOnRing,
+  type PhysicalMachineOnRing,
+} from '../layout/virtualNodeMachines.ts'
 import { findVisibleLookupComparison } from '../model/lookupComparison.ts'
 import { chipStyleForRingNodeStatus, formatOwnedKeyRange } from '../model/nodeText.ts'
-import { getRingNodeStatuses } from '../model/ringSnapshot.ts'
-import { KeysPerMachineChart } from './KeysPerMachineChart.tsx'
+import { getRingNodeStatus } from '../model/ringSnapshot.ts'
+import type { ChordNodeInStep } from '../model/successorLists.ts'
+import styles from './KeysPerMachineChart.module.css'
 import { SuccessorListFields } from './SuccessorListFields.tsx'
+
+/** With more machines, only the most and the least loaded machines get a bar. */
+const MAX_BARS = 8
+
+/**
+ * Shows how the keys of a ring with virtual nodes are distributed over its machines. Renders nothing without virtual
+ * nodes.
+ */
+function KeysPerMachineChart({ world, scenario }: { world: World<ChordState>; scenario: Scenario }) {
+  const machineByNode = useMemo(() => machinesOfVirtualNodes(scenario), [scenario])
+  const all = useMemo(() => listPhysicalMachinesOnRing(world, machineByNode), [world, machineByNode])
+  if (all.length === 0) return null
+  const keys = all.reduce((sum, machine) => sum + machine.keys, 0)
+  const maxKeys = Math.max(...all.map((machine) => machine.keys), 1)
+  const mean = keys / all.length
+  return (
+    <section className={pane.pane} aria-label="Keys per machine">
+      <h2 className={styles.title}>
+        Keys per machine{' '}
+        <small>
+          {keys} keys; maximum is {mean === 0 ? '0' : (maxKeys / mean).toFixed(2)} × the mean
+        </small>
+      </h2>
+      <ul className={styles.bars}>
+        {selectShownMachines(all).map((machine) => (
+          <li key={machine.number} data-machine={machine.letter}>
+            <b>{machine.letter}</b>
+            <svg viewBox="0 0 100 12" preserveAspectRatio="none" aria-hidden="true">
+              <rect
+                width={(100 * machine.keys) / maxKeys}
+                height="12"
+                fill={machine.colorIndex === 1 ? 'var(--cat-1)' : `url(#pattern-cat-${machine.colorIndex})`}
+              />
+              <path className={styles.mean} d={`M${(100 * mean) / maxKeys} 0V12`} vectorEffect="non-scaling-stroke" />
+            </svg>
+            <span>{formatPhysicalMachineLoad(machine)}</span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}
+
+function selectShownMachines(all: readonly PhysicalMachineOnRing[]): readonly PhysicalMachineOnRing[] {
+  if (all.length <= MAX_BARS) return all
+  const byLoad = all.toSorted((a, b) => b.keys - a.keys || a.number - b.number)
+  return [...byLoad.slice(0, MAX_BARS / 2), ...byLoad.slice(-MAX_BARS / 2)]
+}
 
 /** Shows the state of one node and, in a ring with virtual nodes, the number of keys per machine. */
 export function ChordInspector() {
@@ -58,7 +112,7 @@ function NodePane({ frame, scenario, config }: TypedLabRun<ChordState, ChordConf
     )
   }
   const focus = getDisplayedStepDetails(frame)
-  const status = getRingNodeStatuses(frame, [id]).get(id) ?? 'down'
+  const status = getRingNodeStatus(frame, id)
   return (
     <NodeInspector
       address={id}
@@ -91,14 +145,7 @@ function NodePane({ frame, scenario, config }: TypedLabRun<ChordState, ChordConf
   )
 }
 
-interface PointerFieldProps {
-  name: 'successor' | 'predecessor'
-  id: DhtId
-  state: ChordState
-  focus: DisplayedStepDetails
-}
-
-function PointerField({ name, id, state, focus }: PointerFieldProps) {
+function PointerField({ name, id, state, focus }: ChordNodeInStep & { name: 'successor' | 'predecessor' }) {
   const change = findFieldChangeInDisplayedStep(focus, id, name)
   const shown = (value: unknown) => (typeof value === 'number' ? <NodeChip address={value} /> : 'nil')
   return (

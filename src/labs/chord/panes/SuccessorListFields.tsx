@@ -1,13 +1,11 @@
-import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import pane from '../../../ui/panes/NodeInspector.module.css'
 import { InspectorField } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import { countFittingEntries, formatIdList } from '../layout/formatIdList.ts'
 import { findSuccessorListInputs } from '../model/successorListSource.ts'
-import { getSuccessorListChange } from '../model/successorLists.ts'
+import { type ChordNodeInStep, getSuccessorListChange } from '../model/successorLists.ts'
 
 /** The pane's width for one list in pixels, and the length of each list in an old → new pair in characters. */
 const LIST_WIDTH_px = 272
@@ -15,14 +13,8 @@ const MAX_DIFF_LENGTH = 12
 /** The width of "and 3 more". */
 const OVERFLOW_WIDTH_px = 80
 
-interface SuccessorListFieldsProps {
-  id: DhtId
-  state: ChordState
-  focus: DisplayedStepDetails
-}
-
 /** Shows a node's successor list (nearest first) with its changes, and the parts from which stabilize() built it. */
-export function SuccessorListFields({ id, state, focus }: SuccessorListFieldsProps) {
+export function SuccessorListFields({ id, state, focus }: ChordNodeInStep) {
   const { before, after, changed } = getSuccessorListChange(id, state, focus)
   const pieces = findSuccessorListInputs(focus, id, after)
   const shown = countFittingEntries(after.map(chipWidth), LIST_WIDTH_px, OVERFLOW_WIDTH_px)

@@ -57,11 +57,7 @@ export function clockwiseAngle(layout: RingLayout, from: number, to: number): nu
   return (steps === 0 ? layout.size : steps) * ((2 * Math.PI) / layout.size)
 }
 
-const band = arc<{ inner: number; outer: number; start: number; end: number }>()
-  .innerRadius((d) => d.inner)
-  .outerRadius((d) => d.outer)
-  .startAngle((d) => d.start)
-  .endAngle((d) => d.end)
+const band = arc()
 
 /**
  * Returns the SVG path of the band from identifier `from` (exclusive) to `to` (inclusive), relative to the ring's
@@ -69,7 +65,7 @@ const band = arc<{ inner: number; outer: number; start: number; end: number }>()
  */
 export function keyRangeBandSvgPath(layout: RingLayout, from: number, to: number): string {
   const half = (KEY_RANGE_BAND_WIDTH * layout.zoom) / 2
-  const start = ringAngleOf(layout, from)
-  const span = clockwiseAngle(layout, from, to)
-  return band({ inner: layout.radius - half, outer: layout.radius + half, start, end: start + span }) ?? ''
+  const startAngle = ringAngleOf(layout, from)
+  const endAngle = startAngle + clockwiseAngle(layout, from, to)
+  return band({ innerRadius: layout.radius - half, outerRadius: layout.radius + half, startAngle, endAngle }) ?? ''
 }

@@ -28,12 +28,10 @@ export function ringLabelPosition(layout: RingLayout, id: number, r: number): Po
   return ringPointOf(layout, id, Math.max(30 * zoom, r + LABEL.gap * zoom + reach))
 }
 
+type RingLabel = { readonly id: number; readonly at: Point }
+
 /** Whether two identifier labels would overlap. */
-export function ringLabelsOverlap(
-  a: { readonly id: number; readonly at: Point },
-  b: { readonly id: number; readonly at: Point },
-  zoom: number,
-): boolean {
+export function ringLabelsOverlap(a: RingLabel, b: RingLabel, zoom: number): boolean {
   return (
     Math.abs(a.at.x - b.at.x) < (ringLabelWidth(a.id, zoom) + ringLabelWidth(b.id, zoom)) / 2 + LABEL.gap * zoom &&
     Math.abs(a.at.y - b.at.y) < LABEL.height * zoom

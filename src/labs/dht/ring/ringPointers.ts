@@ -13,10 +13,13 @@ import { clockwiseAngle, type RingLayout, ringAngleOf, ringPointAtAngle, ringPoi
 /** The space that a pointer's stroke needs on each side of its center line, in pixels. */
 const LINE_MARGIN = 3
 
-const outside = line<Point>()
+const smoothLine = line<Point>()
   .x((p) => roundToTenth(p.x))
   .y((p) => roundToTenth(p.y))
   .curve(curveBasis)
+
+/** Returns the SVG path of a smooth line along the points. */
+export const smoothPathThrough = (points: readonly Point[]): string => smoothLine(points) ?? ''
 
 /**
  * Returns the SVG path of a successor pointer: a clockwise arc outside the ring, higher for longer distances. A node's
@@ -26,7 +29,7 @@ export function successorPointerPath(layout: RingLayout, from: number, to: numbe
   if (from === to) return curveToSvgPath(selfLoop(layout, from, rFrom))
   const { start, sweep, offsetAt } = successorArc(layout, from, to, rFrom, rTo)
   const points = SAMPLE_POSITIONS.map((t) => ringPointAtAngle(layout, start + sweep * t, offsetAt(t)))
-  return outside(points) ?? ''
+  return smoothPathThrough(points)
 }
 
 /** The positions (0..1) at which a pointer's arc is sampled. */

@@ -21,18 +21,11 @@ const TICK_GAP = 12
 /** The radius of a node on a sparse ring, in pixels before zoom. */
 const NODE_RADIUS = 18
 
-/** The ticks of a ring. Every `step`-th identifier has a tick, and every `labelled`-th tick is long and has a label. */
-interface Ticks {
-  readonly count: number
-  readonly step: number
-  readonly labelled: number
-}
-
 /**
  * Chooses one tick per identifier, up to 64 ticks, with a label every eighth of the ring. The number of ticks doubles
- * each time the zoom doubles.
+ * each time the zoom doubles. Every `step`-th identifier has a tick, and every `labelled`-th tick is long and labeled.
  */
-function ticksOf({ size, radius, unzoomedRadius = radius }: RingLayout): Ticks {
+function ticksOf({ size, radius, unzoomedRadius = radius }: RingLayout) {
   const fewest = Math.min(size, MAX_TICKS)
   const closer = 2 ** Math.max(0, Math.floor(Math.log2(radius / unzoomedRadius)))
   const count = Math.min(size, fewest * closer)

@@ -5,7 +5,7 @@ import {
   cardSlotsAroundRing,
   MAX_STEPS_REPLAYED_FOR_CARDS,
 } from '../../../../src/labs/chord/model/cardSlots.ts'
-import { getRingNodeStatuses } from '../../../../src/labs/chord/model/ringSnapshot.ts'
+import { getRingNodeStatus } from '../../../../src/labs/chord/model/ringSnapshot.ts'
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
 import { publicScenario, publicScenarioNames, recordedChord } from '../../../support/scenarios.ts'
 
@@ -20,9 +20,9 @@ describe.each(names)('%s', (name) => {
   test('exactly the nodes that join are shown as joining', () => {
     const joiners = scenario.actions.filter(({ do: verb }) => verb === 'join').map(({ node }) => node)
     const shownAsJoining = frames.flatMap((frame) =>
-      [...getRingNodeStatuses(frame, frame.addresses as number[])].flatMap(([id, status]) =>
-        status === 'joining' ? id : [],
-      ),
+      (frame.addresses as number[])
+        .map((id) => [id, getRingNodeStatus(frame, id)] as const)
+        .flatMap(([id, status]) => (status === 'joining' ? id : [])),
     )
     expect(new Set(shownAsJoining)).toEqual(new Set(joiners))
   })
@@ -84,12 +84,12 @@ test.each([
 test('a member that finds its predecessor dead is not shown as joining', () => {
   const recording = recordedChord(publicScenario('chord-replicas-15'))
   expect(recording.frame(12).state(20)).toMatchObject({ predecessor: null })
-  expect(getRingNodeStatuses(recording.frame(12), [20]).get(20)).toBe('member')
+  expect(getRingNodeStatus(recording.frame(12), 20)).toBe('member')
 })
 
 test('node 50 is shown as joining until its new predecessor has notified it', () => {
   const recording = recordedChord(publicScenario('chord-join-50'))
-  const statuses = recording.steps.map(({ index }) => getRingNodeStatuses(recording.frame(index), [50]).get(50))
+  const statuses = recording.steps.map(({ index }) => getRingNodeStatus(recording.frame(index), 50))
   expect(statuses[0]).toBe('joining')
   expect(statuses.at(-1)).toBe('member')
   expect(statuses.indexOf('member')).toBe(statuses.lastIndexOf('joining') + 1)

@@ -33,12 +33,7 @@ export function useFingerTable(
   if (table === undefined) return undefined
   const range = selection?.table === table ? selection.range : undefined
   const isSameAsStep = range?.first === table.highlight?.first && range?.last === table.highlight?.last
-  return {
-    table,
-    highlight:
-      range === undefined || isSameAsStep
-        ? table.highlight
-        : { first: range.first, last: range.last, tone: 'selected' },
-    select: (selected) => setSelection(selected && { table, range: selected }),
-  }
+  const highlight: FingerHighlight | undefined =
+    range === undefined || isSameAsStep ? table.highlight : { first: range.first, last: range.last, tone: 'selected' }
+  return { table, highlight, select: (selected) => setSelection(selected && { table, range: selected }) }
 }

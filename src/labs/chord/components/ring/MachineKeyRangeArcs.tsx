@@ -3,10 +3,9 @@ import type { World } from '../../../../engine/kernel/world.ts'
 import type { Scenario } from '../../../../engine/scenario/scenario.ts'
 import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import { machinesOfVirtualNodes } from '../../../../protocols/chord/virtualNodes.ts'
-import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { formatSvgPoint } from '../../../../scene/graphics/geometry.ts'
 import { keyRangeBandSvgPath } from '../../../dht/ring/ringGeometry.ts'
-import type { ChordRingShapes } from '../../layout/ringShapes.ts'
+import type { RingViewport } from '../../layout/ringViewport.ts'
 import { formatMachineLabel, layOutMachineLabels, machineColorIndex } from '../../layout/virtualNodeMachines.ts'
 import styles from './MachineKeyRangeArcs.module.css'
 
@@ -15,16 +14,15 @@ const MAX_LETTERED_NODES = 64
 
 interface MachineKeyRangeArcsProps {
   world: World<ChordState>
-  marks: ChordRingShapes
-  ids: readonly DhtId[]
+  scene: RingViewport
   scenario: Scenario
 }
 
 /** Fills each virtual node's key range with the color and pattern of its machine, and adds the machine's letter. */
-export function MachineKeyRangeArcs({ world, marks, ids, scenario }: MachineKeyRangeArcsProps) {
+export function MachineKeyRangeArcs({ world, scene: { layout, snapshot }, scenario }: MachineKeyRangeArcsProps) {
   const machines = useMemo(() => machinesOfVirtualNodes(scenario), [scenario])
   if (machines.size === 0) return null
-  const { layout } = marks.scene
+  const { ids } = snapshot
   const { centre, zoom } = layout
   const letters = ids.length <= MAX_LETTERED_NODES ? layOutMachineLabels(ids, machines, layout) : []
   return (

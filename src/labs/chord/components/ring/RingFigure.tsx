@@ -60,7 +60,11 @@ export const RingFigure = memo(function RingFigure({
       <FingerLabels fingers={marks.fingers} zoom={layout.zoom} />
       <Names names={marks.names} zoom={layout.zoom} />
       {marks.newcomer && <Newcomer mark={marks.newcomer} zoom={layout.zoom} />}
-      <Nodes nodes={marks.nodes} chosen={chosen} zoom={layout.zoom} />
+      <g>
+        {marks.nodes.map((node) => (
+          <Node key={node.id} node={node} isChosen={node.id === chosen} zoom={layout.zoom} />
+        ))}
+      </g>
     </>
   )
 })
@@ -285,16 +289,6 @@ function Newcomer({ mark: { id, at, radius, nameAt }, zoom }: { mark: JoiningNod
       <text className={styles.nodeLabel} x={nameAt.x} y={nameAt.y} dy="0.36em" fontSize={size}>
         {id}
       </text>
-    </g>
-  )
-}
-
-function Nodes({ nodes, chosen, zoom }: { nodes: readonly RingNodeShape[]; chosen: DhtId | undefined; zoom: number }) {
-  return (
-    <g>
-      {nodes.map((node) => (
-        <Node key={node.id} node={node} isChosen={node.id === chosen} zoom={zoom} />
-      ))}
     </g>
   )
 }

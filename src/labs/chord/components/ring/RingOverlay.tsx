@@ -3,7 +3,6 @@ import type { Frame } from '../../../../engine/record/frame.ts'
 import type { ChordConfig } from '../../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import type { DisplayedStepDetails } from '../../../../scene/frameFocus.ts'
-import type { RingLayout } from '../../../dht/ring/ringGeometry.ts'
 import { layOutFingerStartMarker } from '../../layout/fingerStartMarker.ts'
 import type { LookupHopShape } from '../../layout/lookupPathShapes.ts'
 import { layOutRingReplicas, type RingReplicaShape } from '../../layout/replicaShapes.ts'
@@ -34,7 +33,7 @@ export function RingOverlay({ frame, focus, marks, config, keys, hasFingerStart 
   return (
     <g pointerEvents="none">
       <LookupPaths paths={paths} zoom={layout.zoom} />
-      {hasFingerStart && <FingerStart frame={frame} layout={layout} marks={marks} />}
+      {hasFingerStart && <FingerStart frame={frame} marks={marks} />}
       <Replicas copies={copies} zoom={layout.zoom} />
     </g>
   )
@@ -70,7 +69,8 @@ function LookupPaths({ paths, zoom }: { paths: readonly LookupHopShape[]; zoom: 
   )
 }
 
-function FingerStart({ frame, layout, marks }: { frame: Frame<unknown>; layout: RingLayout; marks: ChordRingShapes }) {
+function FingerStart({ frame, marks }: { frame: Frame<unknown>; marks: ChordRingShapes }) {
+  const { layout } = marks.scene
   const marker = layOutFingerStartMarker(frame, layout, marks)
   if (marker === undefined) return null
   const { node, i, start, at, label } = marker

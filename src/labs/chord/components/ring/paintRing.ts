@@ -121,6 +121,13 @@ function paintPointers(
   }
 }
 
+const NODE_COLORS = {
+  member: { stroke: '--ink-3', fill: '--node' },
+  left: { stroke: '--line-2', fill: '--node' },
+  joining: { stroke: '--join', fill: '--join-tint' },
+  down: { stroke: '--fail', fill: '--fail-tint' },
+} as const
+
 /** The node statuses in paint order, so that joining and crashed nodes appear on top. */
 const PAINT_ORDER: readonly RingNodeStatus[] = ['member', 'left', 'joining', 'down']
 
@@ -158,7 +165,7 @@ function paintNodeStrokes(context: CanvasRenderingContext2D, scene: RingViewport
     // Transparency makes dense areas darker than sparse areas.
     context.globalAlpha = isMember ? 0.4 : 1
     context.lineWidth = isMember || indices.length > MAX_THICK_STROKES ? 0.8 : 1.6
-    context.strokeStyle = strokeOf(status, colors)
+    context.strokeStyle = colors[NODE_COLORS[status].stroke]
     context.stroke(path)
   }
   context.globalAlpha = 1
@@ -180,8 +187,8 @@ function paintNodeDots(context: CanvasRenderingContext2D, scene: RingViewport, c
       crosses.moveTo(x + r, y - r)
       crosses.lineTo(x - r, y + r)
     }
-    context.fillStyle = fillOf(status, colors)
-    context.strokeStyle = strokeOf(status, colors)
+    context.fillStyle = colors[NODE_COLORS[status].fill]
+    context.strokeStyle = colors[NODE_COLORS[status].stroke]
     context.setLineDash(status === 'joining' ? [5, 3.5] : status === 'left' ? [2, 4] : [])
     context.lineWidth = 1.75 * layout.zoom
     context.fill(discs)
@@ -189,15 +196,4 @@ function paintNodeDots(context: CanvasRenderingContext2D, scene: RingViewport, c
     context.setLineDash([])
     context.stroke(crosses)
   }
-}
-
-function strokeOf(status: RingNodeStatus, colors: RingColors): string {
-  if (status === 'down') return colors['--fail']
-  if (status === 'joining') return colors['--join']
-  return status === 'left' ? colors['--line-2'] : colors['--ink-3']
-}
-
-function fillOf(status: RingNodeStatus, colors: RingColors): string {
-  if (status === 'down') return colors['--fail-tint']
-  return status === 'joining' ? colors['--join-tint'] : colors['--node']
 }

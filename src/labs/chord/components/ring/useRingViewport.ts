@@ -3,6 +3,7 @@ import type { Address } from '../../../../engine/kernel/role.ts'
 import type { Frame } from '../../../../engine/record/frame.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../../scene/frameFocus.ts'
+import type { Camera } from '../../../../scene/graphics/camera.ts'
 import { useCamera } from '../../../../store/cameraStore.ts'
 import { useSession } from '../../../../store/session/session.ts'
 import { useView } from '../../../../store/view.ts'
@@ -12,46 +13,32 @@ import { type LayoutWithSize, useStageCamera } from '../../../../ui/stage/zoom/u
 import { type RingLayout, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
 import { isRingDense } from '../../../dht/ring/ringNodes.ts'
 import { convertCameraToNewRingLayout, keepRingVisible, maxRingZoom } from '../../../dht/ring/ringViewport.ts'
-import { computeRingViewport, MAX_SVG_RING_ITEMS, type RingViewport } from '../../layout/ringViewport.ts'
-import {
-  buildRingSnapshot,
-  isSameRingSnapshot,
-  listStoredRingKeys,
-  type RingSnapshot,
-} from '../../model/ringSnapshot.ts'
-
-const EMPTY: RingSnapshot = { ids: [], statuses: [], successors: [], predecessors: [], stores: [] }
+import { computeRingViewport, MAX_SVG_RING_ITEMS } from '../../layout/ringViewport.ts'
+import { buildRingSnapshot, isSameRingSnapshot, listStoredRingKeys } from '../../model/ringSnapshot.ts'
 
 interface ViewportInput {
-  readonly frame: Frame<unknown> | undefined
-  readonly focus: DisplayedStepDetails | undefined
+  readonly frame: Frame<unknown>
+  readonly focus: DisplayedStepDetails
   readonly selected: DhtId | undefined
   readonly layout: RingLayout | undefined
   readonly size: ElementSize | undefined
-  /** Whether keys are shown. */
-  readonly keys: boolean
-  /** Whether the table view replaces the figure. */
-  readonly table: boolean
+  /** Whether keys are shown, and whether the table view replaces the figure. */
+  readonly layers: { readonly keys: boolean; readonly table: boolean }
 }
 
 /** Returns the ring as seen through the camera. The viewport object keeps its identity while only the event changes. */
 export function useRingViewport(
   box: RefObject<HTMLDivElement | null>,
-  { frame, focus, selected, layout, size, keys, table }: ViewportInput,
-): {
-  readonly scene: RingViewport | undefined
-  /** Whether the ring is dense enough to allow zooming and panning. */
-  readonly movable: boolean
-  readonly hovered: DhtId | undefined
-  readonly hover: ((id: Address | undefined) => void) | undefined
-} {
+  { frame, focus, selected, layout, size, layers: { keys, table } }: ViewportInput,
+) {
   const subject = useSession((session) => session.opened?.source.builtIn ?? session.opened?.scenario.title)
-  const now = useMemo(() => (frame && focus ? buildRingSnapshot(frame, focus) : EMPTY), [frame, focus])
+  const now = useMemo(() => buildRingSnapshot(frame, focus), [frame, focus])
   const snapshot = useStableValue(now, isSameRingSnapshot)
   const itemCount = useMemo(
     () => snapshot.ids.length + (keys ? listStoredRingKeys(snapshot).length : 0),
     [snapshot, keys],
   )
+  // Only a dense ring allows zooming and panning.
   const movable = isRingDense(snapshot.ids.length) && !table
   const usesCanvas = itemCount > MAX_SVG_RING_ITEMS
   const camera = useStageCamera(box, {
@@ -74,15 +61,11 @@ export function useRingViewport(
   return { scene, movable, hovered: usesCanvas ? hovered : undefined, hover: usesCanvas ? hover : undefined }
 }
 
-function carryCameraOver(
-  camera: Parameters<typeof convertCameraToNewRingLayout>[0],
-  before: LayoutWithSize<RingLayout>,
-  after: LayoutWithSize<RingLayout>,
-) {
+function carryCameraOver(camera: Camera, before: LayoutWithSize<RingLayout>, after: LayoutWithSize<RingLayout>) {
   return convertCameraToNewRingLayout(camera, framed(before), framed(after))
 }
 
-function keepRing(camera: Parameters<typeof convertCameraToNewRingLayout>[0], layout: RingLayout) {
+function keepRing(camera: Camera, layout: RingLayout) {
   return keepRingVisible(layout, camera)
 }
 

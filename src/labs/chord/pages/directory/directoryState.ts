@@ -179,16 +179,10 @@ function parseQueriesSection([power, design, state = 'none', ...more]: readonly 
   const trouble = FAULTS.find((fault) => fault === state)
   if (trouble === undefined || more.length > 0)
     errors.push('The end of the link is not valid. Check that you copied the whole link.')
-  return {
-    state: {
-      ...DEFAULT_DIRECTORY_STATE,
-      part: 'queries',
-      queries: {
-        power: exponent ?? queries.power,
-        design: parsedDesign ?? queries.design,
-        trouble: trouble ?? queries.trouble,
-      },
-    },
-    errors,
+  const parsed = {
+    power: exponent ?? queries.power,
+    design: parsedDesign ?? queries.design,
+    trouble: trouble ?? queries.trouble,
   }
+  return { state: { ...DEFAULT_DIRECTORY_STATE, part: 'queries', queries: parsed }, errors }
 }

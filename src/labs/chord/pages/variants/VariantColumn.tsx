@@ -1,7 +1,6 @@
 import { ArrowUpRight } from 'lucide-react'
 import { useMemo } from 'react'
 import type { Address } from '../../../../engine/kernel/role.ts'
-import type { Frame } from '../../../../engine/record/frame.ts'
 import type { ChordConfig } from '../../../../protocols/chord/config.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { captionForFrame } from '../../../../scene/caption.ts'
@@ -11,7 +10,7 @@ import { StaticNarration } from '../../../../ui/narration/Narration.tsx'
 import { describeFirstLiveSuccessors } from '../../layout/bestSuccessors.ts'
 import { chipStyleForRingNodeStatus } from '../../model/nodeText.ts'
 import { formatRingCount, formatRingMembers } from '../../model/ringCycles.ts'
-import { getRingNodeStatuses } from '../../model/ringSnapshot.ts'
+import { getRingNodeStatus } from '../../model/ringSnapshot.ts'
 import styles from './VariantColumn.module.css'
 import { VariantInvariantList } from './VariantInvariantList.tsx'
 import { VariantRing } from './VariantRing.tsx'
@@ -46,13 +45,11 @@ export function VariantColumn({ comparison, index, position, source, chosen, onG
   const isOriginalVariant = column.scenario === scenario
   const opening =
     isOriginalVariant && scenario.summary !== '' ? scenario.summary : describeChordVariant(variant.id, successors)
-  const link = formatChordStepLink(
-    column.scenario,
-    isOriginalVariant ? source : { builtIn: undefined },
-    cursor,
-    column.recording,
-  )
+  const linkSource = isOriginalVariant ? source : { builtIn: undefined }
+  const link = formatChordStepLink(column.scenario, linkSource, cursor, column.recording)
   const { length } = column.recording
+  const toneOf = (node: Address) =>
+    frame.status(node) === undefined ? 'plain' : chipStyleForRingNodeStatus(getRingNodeStatus(frame, node as DhtId))
   const fallbackText = describeFirstLiveSuccessors(frame)
   return (
     <section
@@ -81,7 +78,7 @@ export function VariantColumn({ comparison, index, position, source, chosen, onG
         )}
       </header>
       <div className={styles.narration}>
-        <StaticNarration sentence={captionForFrame(frame, protocol, opening)} toneOf={createToneLookup(frame)} />
+        <StaticNarration sentence={captionForFrame(frame, protocol, opening)} toneOf={toneOf} />
       </div>
       <VariantRing
         frame={frame}
@@ -121,12 +118,4 @@ export function VariantColumn({ comparison, index, position, source, chosen, onG
       </footer>
     </section>
   )
-}
-
-/** Returns a function that gives the color of a node's chip in the narration. */
-function createToneLookup(frame: Frame<unknown>) {
-  return (address: Address) => {
-    const status = getRingNodeStatuses(frame, [address as DhtId]).get(address as DhtId)
-    return status === undefined || frame.status(address) === undefined ? 'plain' : chipStyleForRingNodeStatus(status)
-  }
 }

@@ -3,8 +3,7 @@ import type { StepToPositionMapping } from '../../../../scene/timeline/stepAxis.
 import { InvariantStatusIcon } from '../../../../ui/invariants/InvariantStatusIcon.tsx'
 import styles from './VariantInvariantList.module.css'
 import type { VariantInvariantStatus } from './variantComparison.ts'
-
-const STATUS_LABELS = { holds: 'holds', violated: 'violated', pending: 'temporarily false' } as const
+import { VARIANT_INVARIANT_STATUS_LABELS } from './variantText.ts'
 
 interface VariantInvariantListProps {
   statuses: readonly VariantInvariantStatus[]
@@ -28,7 +27,7 @@ export function VariantInvariantList({ statuses, places, onStep }: VariantInvari
         >
           <InvariantStatusIcon state={state} />
           <span className={styles.label}>{property.label}</span>
-          <span className="visually-hidden">{STATUS_LABELS[state]}</span>
+          <span className="visually-hidden">{VARIANT_INVARIANT_STATUS_LABELS[state]}</span>
           {state === 'violated' && since !== undefined && (
             <button
               type="button"

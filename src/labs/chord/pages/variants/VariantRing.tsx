@@ -30,19 +30,14 @@ interface VariantRingProps {
 export function VariantRing({ frame, bits, label, faint }: VariantRingProps) {
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
-  const layout = useMemo(() => size && layoutFor(size, 2 ** bits), [size, bits])
-  const shapes = useMemo(
-    () =>
-      layout &&
-      withFirstLiveSuccessorArrows(
-        layOutChordRing(frame, getDisplayedStepDetails(frame), layout, undefined, LAYERS),
-        frame,
-      ),
-    [frame, layout],
-  )
+  const shapes = useMemo(() => {
+    if (size === undefined) return undefined
+    const all = layOutChordRing(frame, getDisplayedStepDetails(frame), layoutFor(size, 2 ** bits), undefined, LAYERS)
+    return withFirstLiveSuccessorArrows(all, frame)
+  }, [frame, size, bits])
   return (
     <div ref={box} className={styles.box}>
-      {layout && shapes && (
+      {shapes && (
         <svg
           className={`${styles.drawing} ${faint ? styles.faint : ''}`}
           width="100%"
@@ -51,7 +46,7 @@ export function VariantRing({ frame, bits, label, faint }: VariantRingProps) {
           aria-label={label}
         >
           <RingFigure marks={shapes} />
-          <AnimatedMessagesLayer messages={shapes.messages} zoom={layout.zoom} onOpen={noop} />
+          <AnimatedMessagesLayer messages={shapes.messages} zoom={shapes.scene.layout.zoom} onOpen={noop} />
         </svg>
       )}
     </div>

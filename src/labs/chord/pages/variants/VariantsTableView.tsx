@@ -10,6 +10,7 @@ import {
   variantStepAt,
 } from './variantComparison.ts'
 import { CHORD_VARIANTS } from './variants.ts'
+import { VARIANT_INVARIANT_STATUS_LABELS } from './variantText.ts'
 
 /**
  * The table view of the three variants: steps, rings and invariants. The cell is empty if a property does not apply to
@@ -17,12 +18,18 @@ import { CHORD_VARIANTS } from './variants.ts'
  */
 export function VariantsTableView({ comparison, position }: { comparison: VariantComparison; position: number }) {
   const columns = comparison.columns.map((column, index) => {
+    const { recording } = column
     const cursor = variantStepAt(comparison, index, position)
-    const frame = column.recording.frame(cursor)
-    return { column, cursor, frame, standings: getVariantInvariantStatuses(comparison, column, frame) }
+    const frame = recording.frame(cursor)
+    const statuses = getVariantInvariantStatuses(comparison, column, frame)
+    return {
+      step: `${formatStepNumber(recording, cursor)} of ${formatStepNumber(recording, recording.length)}`,
+      rings: [formatRingCount(frame), formatRingMembers(frame)].filter(Boolean).join(': '),
+      statuses: new Map(statuses.map((status) => [status.property.name, formatStatus(status, recording)])),
+    }
   })
-  const shownProperties = comparison.protocol.suite.properties.filter((property) =>
-    columns.some(({ standings }) => standings.some((status) => status.property === property)),
+  const shownProperties = comparison.protocol.suite.properties.filter(({ name }) =>
+    columns.some(({ statuses }) => statuses.has(name)),
   )
   return (
     <div className={styles.table}>
@@ -30,33 +37,11 @@ export function VariantsTableView({ comparison, position }: { comparison: Varian
         caption="The three versions at this point on the timeline"
         titles={['', ...CHORD_VARIANTS.map(({ id }) => id)]}
         rows={[
-          [
-            'Step',
-            ...columns.map(
-              ({ column: { recording }, cursor }) =>
-                `${formatStepNumber(recording, cursor)} of ${formatStepNumber(recording, recording.length)}`,
-            ),
-          ],
-          {
-            'data-row': 'rings',
-            cells: [
-              'Rings',
-              ...columns.map(({ frame }) =>
-                [formatRingCount(frame), formatRingMembers(frame)].filter(Boolean).join(': '),
-              ),
-            ],
-          },
+          ['Step', ...columns.map(({ step }) => step)],
+          { 'data-row': 'rings', cells: ['Rings', ...columns.map(({ rings }) => rings)] },
           ...shownProperties.map(({ name, label }) => ({
             'data-row': name,
-            cells: [
-              label,
-              ...columns.map(({ column, standings }) =>
-                formatStatus(
-                  standings.find(({ property }) => property.name === name),
-                  column.recording,
-                ),
-              ),
-            ],
+            cells: [label, ...columns.map(({ statuses }) => statuses.get(name) ?? '')],
           })),
         ]}
       />
@@ -64,12 +49,8 @@ export function VariantsTableView({ comparison, position }: { comparison: Varian
   )
 }
 
-const STATUS_LABELS = { holds: 'holds', violated: 'violated', pending: 'temporarily false' } as const
-
-function formatStatus(status: VariantInvariantStatus | undefined, places: StepToPositionMapping): string {
-  if (status === undefined) return ''
-  const { state, since, where } = status
+function formatStatus({ state, since, where }: VariantInvariantStatus, places: StepToPositionMapping): string {
   const nodes = where.length === 0 ? '' : `: ${where.slice(0, 6).join(', ')}${where.length > 6 ? ' …' : ''}`
-  const word = STATUS_LABELS[state]
+  const word = VARIANT_INVARIANT_STATUS_LABELS[state]
   return `${word}${nodes}${since === undefined ? '' : ` (since step ${formatStepNumber(places, since)})`}`
 }

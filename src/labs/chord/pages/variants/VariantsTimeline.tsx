@@ -10,8 +10,7 @@ import { useTimelineKeyboardShortcuts } from '../../../../ui/page/useTimelineKey
 import { formatNumberWithSeparators } from '../../../../ui/timeline/timelineText.ts'
 import styles from './VariantsTimeline.module.css'
 import { VariantTimelineLanes, variantLanesBottomY } from './VariantTimelineLanes.tsx'
-import type { VariantComparison } from './variantComparison.ts'
-import { findActionTimelinePositions } from './variantComparison.ts'
+import { findActionTimelinePositions, type VariantComparison } from './variantComparison.ts'
 import { describeScriptPosition } from './variantText.ts'
 
 /**
@@ -30,12 +29,7 @@ interface VariantsTimelineProps {
 /** One timeline for the three runs, with the current position in the script and the step controls. */
 export function VariantsTimeline({ comparison, position, onGo }: VariantsTimelineProps) {
   const { alignment, columns } = comparison
-  const moves = createPageNavigationHandlers(
-    comparison.alignment.length,
-    findActionTimelinePositions(comparison),
-    position,
-    onGo,
-  )
+  const moves = createPageNavigationHandlers(alignment.length, findActionTimelinePositions(comparison), position, onGo)
   useTimelineKeyboardShortcuts(moves)
   const box = useRef<HTMLDivElement>(null)
   const width = useElementSize(box)?.width ?? 0

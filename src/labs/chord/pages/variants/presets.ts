@@ -1,13 +1,5 @@
-/** A built-in scenario that shows how the variants differ. */
-export interface VariantsPreset {
-  readonly name: string
-  readonly title: string
-  /** Tells the user which difference to look for. */
-  readonly hint: string
-}
-
-/** The scenarios that the page offers. The first is the default. */
-export const VARIANTS_PRESETS: readonly VariantsPreset[] = [
+/** Built-in scenarios that show how the variants differ. The first is the default. `hint` says what to look for. */
+export const VARIANTS_PRESETS = [
   {
     name: 'chord-broken-two-rings',
     title: 'Bug: the ring splits in two',
@@ -33,4 +25,4 @@ export const VARIANTS_PRESETS: readonly VariantsPreset[] = [
     title: 'Replicas survive a crash',
     hint: 'How each version recovers when node 15 crashes',
   },
-]
+] as const

@@ -5,10 +5,10 @@ import type { ChordConfig } from '../../../../protocols/chord/config.ts'
 import type { ChordVariant } from '../../../../protocols/chord/settings.ts'
 import type { AnyProtocol } from '../../../../protocols/registry.ts'
 import { formatStepNumber } from '../../../../scene/stepNumber.ts'
-import { type StepsGroupedByAction, splitRunByActions } from '../../../../scene/timeline/runAlignment.ts'
+import { splitRunByActions } from '../../../../scene/timeline/runAlignment.ts'
 import { recordRunIncrementally } from '../../../../store/session/recordInSlices.ts'
 import { describeUserAction } from '../../../../ui/timeline/actionText.ts'
-import { mapUserActionToOtherRun } from './translateAction.ts'
+import { mapUserActionToOtherRun, type RunSplitByAction } from './translateAction.ts'
 import { adaptScenarioToVariant, CHORD_VARIANTS } from './variants.ts'
 
 /** The step limit for each run. It is low because three runs are kept in memory at once. */
@@ -20,11 +20,8 @@ const MAX_VARIANT_STEPS = 10_000
 const MAX_REPLAYED_ACTIONS = 20
 
 /** The run of a scenario under one protocol variant. */
-export interface VariantRun {
+export interface VariantRun extends RunSplitByAction {
   readonly variant: ChordVariant
-  readonly scenario: Scenario
-  readonly recording: Recording<unknown>
-  readonly parts: StepsGroupedByAction
   /** Describes the changes to the scenario other than the variant. */
   readonly notes: readonly string[]
 }
@@ -52,10 +49,6 @@ export function recordChordVariantRuns(
 ): () => void {
   let stop = () => {}
   let stopped = false
-  const cancel = () => {
-    stopped = true
-    stop()
-  }
 
   function record(variant: ChordVariant, recorder: AnyRecorder): Promise<Recording<unknown>> {
     return new Promise((resolve, reject) => {
@@ -110,7 +103,10 @@ export function recordChordVariantRuns(
   all().catch((error: unknown) => {
     if (!stopped) listener.failed(error)
   })
-  return cancel
+  return () => {
+    stopped = true
+    stop()
+  }
 }
 
 type AnyRecorder = Recorder<unknown, unknown, unknown, unknown>

@@ -84,8 +84,6 @@ function isActionFinished(step: number, part: number, { recording, parts, scenar
 
 /** Returns the index of the last part that has started by this step. */
 function partOfStep(step: number, parts: StepsGroupedByAction): number {
-  return Math.max(
-    0,
-    parts.findLastIndex((stops) => (stops[0] ?? Number.POSITIVE_INFINITY) <= step),
-  )
+  const part = parts.findLastIndex((stops) => (stops[0] ?? Number.POSITIVE_INFINITY) <= step)
+  return Math.max(0, part)
 }

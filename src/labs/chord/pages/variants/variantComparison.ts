@@ -38,22 +38,16 @@ export function compareVariants(
   const { properties } = protocol.suite
   const columns = runs.map((run, index): ComparedVariant => {
     const { recording } = run
+    const { config } = run.scenario
     const whole = { first: 0, last: recording.length }
+    const ranges = findViolationRanges(recording, properties, whole, config, inapplicableChordProperties(config))
+    const positionOf = (step: number) => alignment.positionOf(index, step)
     return {
       ...run,
       turns: properties.map((property, i) => findPropertyStatusChanges(recording, property, i)),
-      broken: findViolationRanges(
-        recording,
-        properties,
-        whole,
-        run.scenario.config,
-        inapplicableChordProperties(run.scenario.config),
-      ).map(({ from, to }) => ({
-        from: alignment.positionOf(index, from),
-        to:
-          to >= recording.length
-            ? alignment.length
-            : Math.max(alignment.positionOf(index, from), alignment.positionOf(index, to + 1) - 1),
+      broken: ranges.map(({ from, to }) => ({
+        from: positionOf(from),
+        to: to >= recording.length ? alignment.length : Math.max(positionOf(from), positionOf(to + 1) - 1),
       })),
     }
   })
@@ -107,14 +101,8 @@ export function getVariantInvariantStatuses(
     const holds = verdict?.holds ?? true
     const broken = verdict !== undefined && isPropertyViolated(property, verdict, scenario.config)
     const last = turns[i]?.findLast(({ step }) => step <= frame.cursor)
-    return [
-      {
-        property,
-        state: holds ? 'holds' : broken ? 'violated' : 'pending',
-        since: holds ? undefined : last?.step,
-        where: verdict?.where ?? [],
-      },
-    ]
+    const state = holds ? 'holds' : broken ? 'violated' : 'pending'
+    return [{ property, state, since: holds ? undefined : last?.step, where: verdict?.where ?? [] }]
   })
 }
 

@@ -44,3 +44,9 @@ export function describeScriptPosition({ alignment, script, protocol }: VariantC
   if (position === 0 || action === undefined) return 'Start'
   return `Action ${part} of ${script.length}: ${describeUserAction(action, protocol, undefined)}`
 }
+
+export const VARIANT_INVARIANT_STATUS_LABELS = {
+  holds: 'holds',
+  violated: 'violated',
+  pending: 'temporarily false',
+} as const

@@ -25,13 +25,6 @@ export function describeChordVariant(variant: ChordVariant, successors: number):
   }
 }
 
-/** A scenario that has been adapted to a protocol variant. */
-export interface AdaptedScenario {
-  readonly scenario: Scenario
-  /** Describes the changes that were needed besides the variant. */
-  readonly notes: readonly string[]
-}
-
 /** The longest title that the scenario format accepts. */
 const MAX_TITLE_LENGTH = 120
 
@@ -41,9 +34,9 @@ const MIN_CORRECTED_SUCCESSORS = 2
 /**
  * Returns the same script under another variant, changing only what the format requires. Drops the expectations,
  * because they describe the original variant's run. Also drops the user's actions, because they refer to steps and
- * messages of that run. `mapUserActionToOtherRun` maps them to the new run.
+ * messages of that run. `mapUserActionToOtherRun` maps them to the new run. `notes` describes the other changes.
  */
-export function adaptScenarioToVariant(scenario: Scenario, variant: ChordVariant): AdaptedScenario {
+export function adaptScenarioToVariant(scenario: Scenario, variant: ChordVariant) {
   const config = scenario.config as ChordConfig
   if (config.variant === variant) return { scenario, notes: [] }
   const isShort = variant === 'corrected' && config.successors < MIN_CORRECTED_SUCCESSORS

@@ -36,7 +36,7 @@ export async function loadVariantsFromUrl(rest: string): Promise<VariantsLoadRes
   } catch {
     return failure('The Chord lab could not be loaded', ['Check your connection, then reload the page.'])
   }
-  if (rest === '') return loadVariantComparisonScenario(VARIANTS_PRESETS[0]?.name ?? '', 0)
+  if (rest === '') return loadVariantComparisonScenario(VARIANTS_PRESETS[0].name, 0)
   const parsed = parseLink(`/${LAB}/${rest}`)
   if (!parsed.ok) return failure(parsed.problem.title, parsed.problem.lines)
   const { scenario, cursor, usesV1Numbering } = parsed.link
@@ -44,7 +44,7 @@ export async function loadVariantsFromUrl(rest: string): Promise<VariantsLoadRes
     const chosen = { scenario: scenario.scenario, source: { builtIn: undefined } }
     return { ok: true, chosen, position: cursor }
   }
-  const name = scenario.kind === 'builtIn' ? scenario.name : (VARIANTS_PRESETS[0]?.name ?? '')
+  const name = scenario.kind === 'builtIn' ? scenario.name : VARIANTS_PRESETS[0].name
   const opened = await loadVariantComparisonScenario(name, cursor)
   if (!opened.ok || !usesV1Numbering || cursor === 0) return opened
   const event = (await loadLegacyLinkNameLookup(name))?.variantComparisonEvent(cursor)

@@ -10,7 +10,6 @@ import { HashedKeyIcon } from './HashedKeyIcon.tsx'
 import styles from './HashRingFigure.module.css'
 import {
   buildHashRingShapes,
-  type HashRingKey,
   keyDistanceFromRingCenter,
   keySpacingAtRadius,
   layOutHashRing,
@@ -40,16 +39,12 @@ export function HashRingFigure({ placement, selected, inMotion, onChange }: Hash
   const layout = useMemo(() => size && layOutHashRing(size), [size])
   const shapes = useMemo(() => layout && buildHashRingShapes(placement, layout, owner), [placement, layout, owner])
   const ringKeys = useMemo(() => layOutHashRingKeys(keys, after), [keys, after])
-  const labelDepths = useMemo(
-    () =>
-      layout &&
-      placeHashRingKeyLabels(
-        selectedFirst(ringKeys, selected),
-        layout,
-        ({ key }) => key === selected || hashing.moved.has(key),
-      ),
-    [ringKeys, layout, selected, hashing],
-  )
+  const labelDepths = useMemo(() => {
+    // The selected key's label is placed before the others.
+    const sorted = ringKeys.toSorted((a, b) => Number(b.key === selected) - Number(a.key === selected))
+    return layout && placeHashRingKeyLabels(sorted, layout, ({ key }) => key === selected || hashing.moved.has(key))
+  }, [ringKeys, layout, selected, hashing])
+  const range = formatHashRingRange(owner, after)
   const click = (event: MouseEvent<HTMLDivElement>) => {
     const target = event.target as Element
     if (target.closest('[data-key]') || layout === undefined) return
@@ -70,7 +65,7 @@ export function HashRingFigure({ placement, selected, inMotion, onChange }: Hash
       ref={box}
       className={styles.figure}
       role="img"
-      aria-label={`Ring of ${after.length} nodes with ${keys.length} keys. Node ${owner} is responsible for keys ${formatHashRingRange(owner, after)}.`}
+      aria-label={`Ring of ${after.length} nodes with ${keys.length} keys. Node ${owner} is responsible for keys ${range}.`}
       onClick={click}
     >
       {layout && shapes && size && (
@@ -91,12 +86,7 @@ export function HashRingFigure({ placement, selected, inMotion, onChange }: Hash
                 inMotion={inMotion}
               />
             ))}
-            <CenterText
-              space={radiusOfEmptyRingCenter(layout)}
-              selected={selected}
-              owner={owner}
-              range={formatHashRingRange(owner, after)}
-            />
+            <CenterText space={radiusOfEmptyRingCenter(layout)} selected={selected} owner={owner} range={range} />
           </g>
         </svg>
       )}
@@ -150,11 +140,6 @@ function CenterText({ space, selected, owner, range }: CenterTextProps) {
       {line}
     </text>
   ))
-}
-
-/** Sorts the selected key first, so that its label is placed before the others. */
-function selectedFirst(ringKeys: readonly HashRingKey[], selected: DhtId): readonly HashRingKey[] {
-  return ringKeys.toSorted((a, b) => Number(b.key === selected) - Number(a.key === selected))
 }
 
 interface RingKeyProps {

@@ -55,9 +55,7 @@ export function KeyPlacementToolbar({ state, keys, asTable, onChange, onEdit, on
         label="Keys"
         title="Number of keys"
         value={state.keys}
-        min={DIRECTORY_KEY_COUNT_LIMITS.min}
-        max={DIRECTORY_KEY_COUNT_LIMITS.max}
-        step={DIRECTORY_KEY_COUNT_LIMITS.step}
+        {...DIRECTORY_KEY_COUNT_LIMITS}
         onChange={(count) => onEdit({ keys: count })}
       />
       <NumberStepper

@@ -1,5 +1,6 @@
 import { useMemo, useRef } from 'react'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
+import type { Point } from '../../../../../scene/graphics/geometry.ts'
 import { useElementSize } from '../../../../../ui/hooks/useElementSize.ts'
 import { toSvgCssTranslate } from './cssTranslate.ts'
 import { HashedKeyIcon } from './HashedKeyIcon.tsx'
@@ -53,28 +54,23 @@ export function ModuloHashingFigure({ placement, counts, selected, inMotion }: M
               </g>
             )
           })}
-          {keys.map((key) => {
-            const at = layout.at.get(key)
-            return (
-              at && (
-                <g
-                  key={key}
-                  className={inMotion ? styles.sliding : ''}
-                  style={{ transform: toSvgCssTranslate(at, size) }}
-                >
-                  <g transform={font > 0 ? `translate(${-font * 0.8} 0)` : ''}>
-                    <HashedKeyIcon
-                      id={key}
-                      half={half}
-                      font={font}
-                      moved={modulo.moved.has(key)}
-                      selected={key === selected}
-                    />
-                  </g>
-                </g>
-              )
-            )
-          })}
+          {keys.map((key) => (
+            <g
+              key={key}
+              className={inMotion ? styles.sliding : ''}
+              style={{ transform: toSvgCssTranslate(layout.at.get(key) as Point, size) }}
+            >
+              <g transform={font > 0 ? `translate(${-font * 0.8} 0)` : ''}>
+                <HashedKeyIcon
+                  id={key}
+                  half={half}
+                  font={font}
+                  moved={modulo.moved.has(key)}
+                  selected={key === selected}
+                />
+              </g>
+            </g>
+          ))}
         </svg>
       )}
     </div>

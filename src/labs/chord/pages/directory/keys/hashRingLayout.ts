@@ -1,3 +1,4 @@
+import { groups } from 'd3-array'
 import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
 import type { ElementSize } from '../../../../../ui/hooks/useElementSize.ts'
 import { keyRangeBandSvgPath, type RingLayout, ringPointOf } from '../../../../dht/ring/ringGeometry.ts'
@@ -10,7 +11,7 @@ import { DIRECTORY_RING_SIZE } from '../directoryState.ts'
 import type { KeyPlacement } from './keyPlacement.ts'
 
 /** A key on the ring, lined up before the node that owns it. */
-export interface HashRingKey {
+interface HashRingKey {
   readonly key: DhtId
   /**
    * Degrees clockwise from the top. It is measured onward from the key's own angle and may exceed 360, so that the
@@ -54,12 +55,7 @@ export function keySpacingAtRadius(radius: number): number {
  * the next node.
  */
 export function layOutHashRingKeys(keys: readonly DhtId[], nodes: readonly DhtId[]): HashRingKey[] {
-  const rows = new Map<DhtId, DhtId[]>()
-  for (const key of keys) {
-    const owner = findKeyOwner(key, nodes) as DhtId
-    rows.set(owner, [...(rows.get(owner) ?? []), key])
-  }
-  return [...rows].flatMap(([owner, row]) =>
+  return groups(keys, (key) => findKeyOwner(key, nodes) as DhtId).flatMap(([owner, row]) =>
     row
       .sort((a, b) => clockwiseDistance(a, owner) - clockwiseDistance(b, owner))
       .map((key, i) => ({
@@ -142,26 +138,16 @@ export function buildHashRingShapes(
       selected: id === owner,
     }
   })
-  const arcs = after.map((id, i): KeyRangeArc => {
-    const from = after[(i - 1 + after.length) % after.length] as DhtId
-    const tone = id === owner ? 'selected' : i % 2 === 0 ? 'b' : 'a'
-    return { owner: id, path: keyRangeBandSvgPath(layout, from, id), tone }
-  })
-  if (change !== undefined) {
-    const sorted = change.do === 'add' ? after : before
-    const at = sorted.indexOf(change.id)
-    const from = sorted[(at - 1 + sorted.length) % sorted.length] as DhtId
-    arcs.push({ owner: change.id, path: keyRangeBandSvgPath(layout, from, change.id), tone: 'moving' })
+  const arcOf = (ring: readonly DhtId[], id: DhtId, tone: KeyRangeArc['tone']): KeyRangeArc => {
+    const predecessor = ring.at(ring.indexOf(id) - 1) as DhtId
+    return { owner: id, path: keyRangeBandSvgPath(layout, predecessor, id), tone }
   }
-  const scene = computeRingViewport(
-    {
-      ids: drawn,
-      statuses: nodes.map(({ status }) => status),
-      successors: drawn.map(() => null),
-      predecessors: drawn.map(() => null),
-      stores: drawn.map(() => ({})),
-    },
-    layout,
-  )
+  const arcs = after.map((id, i) => arcOf(after, id, id === owner ? 'selected' : i % 2 === 0 ? 'b' : 'a'))
+  if (change !== undefined) arcs.push(arcOf(change.do === 'add' ? after : before, change.id, 'moving'))
+  const statuses = nodes.map(({ status }) => status)
+  const noPointers = drawn.map(() => null)
+  const stores = drawn.map(() => ({}))
+  const snapshot = { ids: drawn, statuses, successors: noPointers, predecessors: noPointers, stores }
+  const scene = computeRingViewport(snapshot, layout)
   return { scene, nodes, names: [], arcs, keys: [], pointers: [], route: [], fingers: [], messages: [] }
 }

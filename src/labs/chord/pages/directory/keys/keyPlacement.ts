@@ -1,3 +1,4 @@
+import { range } from 'd3-array'
 import { RandomStream } from '../../../../../engine/kernel/random.ts'
 import {
   changedValueInSentence,
@@ -13,7 +14,7 @@ import {
   ownedKeyRange,
 } from '../../../../../protocols/chord/keyAssignment.ts'
 import { pickDistinctRandomIntegers } from '../../../../../protocols/dht/distinctIntegers.ts'
-import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
+import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../../../protocols/dht/identifiers.ts'
 import {
   canApplyMembershipChange,
   DIRECTORY_RING_SIZE,
@@ -46,9 +47,7 @@ export interface KeyPlacement {
 /** Returns `count` distinct keys. The same seed gives the same keys. */
 export function generateDirectoryKeys(count: number, seed: number): readonly DhtId[] {
   const others = pickDistinctRandomIntegers(count - 1, DIRECTORY_RING_SIZE - 1, new RandomStream(seed, 'workload'))
-  return [LECTURE_EXAMPLE_KEY, ...[...others].map((id) => (id < LECTURE_EXAMPLE_KEY ? id : id + 1))].sort(
-    (a, b) => a - b,
-  )
+  return sortIdsAscending([LECTURE_EXAMPLE_KEY, ...[...others].map((id) => (id < LECTURE_EXAMPLE_KEY ? id : id + 1))])
 }
 
 export function computeKeyPlacement({ keys: count, seed, changes, cursor }: KeyPlacementState): KeyPlacement {
@@ -77,10 +76,8 @@ export function pickRandomMembershipChange(
   verb: RingMembershipChange['do'],
 ): RingMembershipChange | undefined {
   const nodes = nodesAfterChanges(changes, cursor)
-  const possible = Array.from(
-    { length: DIRECTORY_RING_SIZE },
-    (_, id): RingMembershipChange => ({ do: verb, id }),
-  ).filter((item) => canApplyMembershipChange(nodes, item))
+  const candidates = range(DIRECTORY_RING_SIZE).map((id) => ({ do: verb, id }))
+  const possible = candidates.filter((change) => canApplyMembershipChange(nodes, change))
   if (possible.length === 0) return undefined
   // The choice differs from step to step, but repeating a step gives the same choice.
   const random = new RandomStream(seed + cursor * 7919, 'choices')
@@ -103,13 +100,13 @@ export function narrateKeyPlacement(
     return say`Modulo hashing puts ${keyInSentence(k)} on node ${nodeInSentence(nodeByModuloHashing(k, after.length))}. Consistent hashing puts it on node ${nodeInSentence(owner)}, the first node at or after identifier ${k}.`
   }
   // A no-break space keeps the range on one line.
-  const range = formatHashRingRange(made.id, made.do === 'add' ? after : before).replace(' ', '\u00a0')
+  const rangeText = formatHashRingRange(made.id, made.do === 'add' ? after : before).replace(' ', '\u00a0')
   const [byModulo, onRing] = [modulo.moved.size, hashing.moved.size]
   const moduloClause = say`Modulo hashing moves ${changedValueInSentence(`${byModulo} of ${keys.length} keys`)}`
   if (made.do === 'add') {
     const oldOwner = findKeyOwner(made.id, before) as DhtId
-    return say`Node ${nodeInSentence(made.id)} joins. ${moduloClause}; consistent hashing moves ${changedValueInSentence(`${onRing}`)}. Node ${made.id} takes over identifiers ${range} from node ${nodeInSentence(oldOwner)}.`
+    return say`Node ${nodeInSentence(made.id)} joins. ${moduloClause}; consistent hashing moves ${changedValueInSentence(`${onRing}`)}. Node ${made.id} takes over identifiers ${rangeText} from node ${nodeInSentence(oldOwner)}.`
   }
   const newOwner = findKeyOwner(made.id, after) as DhtId
-  return say`Node ${nodeInSentence(made.id)} leaves. ${moduloClause}; consistent hashing moves ${changedValueInSentence(`${onRing}`)}. Node ${nodeInSentence(newOwner)} takes over identifiers ${range} from node ${made.id}.`
+  return say`Node ${nodeInSentence(made.id)} leaves. ${moduloClause}; consistent hashing moves ${changedValueInSentence(`${onRing}`)}. Node ${nodeInSentence(newOwner)} takes over identifiers ${rangeText} from node ${made.id}.`
 }

@@ -1,24 +1,13 @@
+import { group } from 'd3-array'
 import { nodeByModuloHashing } from '../../../../../protocols/chord/keyAssignment.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
-import type { Point } from '../../../../../scene/graphics/geometry.ts'
+import type { PixelRect, Point } from '../../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../../ui/hooks/useElementSize.ts'
 
 /** The box of one node in the modulo hashing figure. */
-interface ModuloNodeBox {
+interface ModuloNodeBox extends PixelRect {
   /** The node number, from 1 to M. Higher numbers are empty slots for nodes that may join. */
   readonly node: number
-  readonly x: number
-  readonly y: number
-  readonly width: number
-  readonly height: number
-}
-
-export interface ModuloHashingLayout {
-  readonly boxes: readonly ModuloNodeBox[]
-  /** The center of each key. */
-  readonly at: ReadonlyMap<DhtId, Point>
-  /** The size of one key's cell. The key's number is shown if the cell is large enough. */
-  readonly cell: ModuloKeyCell
 }
 
 /** The space for one key, in pixels. */
@@ -39,7 +28,8 @@ const CELL_SIZES: readonly ModuloKeyCell[] = [
 ]
 
 /**
- * Lays out a grid of node boxes that are as square as possible, with the keys in rows.
+ * Lays out a grid of node boxes that are as square as possible, with the keys in rows. `at` holds the center of
+ * each key, and `cell` is the space for one key.
  * @param counts the number of nodes at each step. The grid fits the largest count, so that no box moves between steps.
  */
 export function layOutModuloHashingBoxes(
@@ -47,7 +37,7 @@ export function layOutModuloHashingBoxes(
   keys: readonly DhtId[],
   nodes: number,
   counts: readonly number[],
-): ModuloHashingLayout {
+) {
   const slots = countSlots(Math.max(nodes, ...counts))
   const maxKeys = Math.max(1, ...[nodes, ...counts].map((count) => maxKeysPerNode(keys, count)))
   const grids = Array.from({ length: slots }, (_, i) => gridOf(size, slots, i + 1))
@@ -66,24 +56,14 @@ function countSlots(nodes: number): number {
   return nodes <= 9 ? 9 : nodes <= 12 ? 12 : 16
 }
 
-function groupKeysByNode(keys: readonly DhtId[], nodes: number): ReadonlyMap<number, readonly DhtId[]> {
-  const keysByNode = new Map<number, DhtId[]>()
-  for (const key of keys) {
-    const node = nodeByModuloHashing(key, nodes)
-    keysByNode.set(node, [...(keysByNode.get(node) ?? []), key])
-  }
-  return keysByNode
-}
+const groupKeysByNode = (keys: readonly DhtId[], nodes: number) => group(keys, (key) => nodeByModuloHashing(key, nodes))
 
 function maxKeysPerNode(keys: readonly DhtId[], nodes: number): number {
   return Math.max(0, ...[...groupKeysByNode(keys, nodes).values()].map((nodeKeys) => nodeKeys.length))
 }
 
 /** Chooses the largest cell size that fits in a grid of roughly square boxes. */
-function chooseGridAndCell(
-  maxKeys: number,
-  grids: readonly Grid[],
-): { readonly grid: Grid; readonly cell: ModuloKeyCell } {
+function chooseGridAndCell(maxKeys: number, grids: readonly Grid[]) {
   const sorted = [...grids].sort((a, b) => gridPenalty(a) - gridPenalty(b))
   const best = sorted[0] as Grid
   const good = sorted.filter((grid) => gridPenalty(grid) <= gridPenalty(best) + TOLERANCE)
@@ -94,12 +74,10 @@ function chooseGridAndCell(
   return { grid: best, cell: shrinkCellToFit(best, maxKeys) }
 }
 
-interface Grid {
+interface Grid extends ElementSize {
   /** The number of unused slots in the last row. */
   readonly empty: number
   readonly columns: number
-  readonly width: number
-  readonly height: number
 }
 
 function gridOf(size: ElementSize, slots: number, columns: number): Grid {

@@ -1,4 +1,4 @@
-import { type Sentence, say } from '../../../../../engine/kernel/role.ts'
+import { say } from '../../../../../engine/kernel/role.ts'
 import { Button } from '../../../../../ui/controls/Button.tsx'
 import { DirectoryPageLayout, type DirectorySection } from '../DirectoryPageLayout.tsx'
 import { DirectoryStepBar } from '../DirectoryStepBar.tsx'
@@ -6,6 +6,7 @@ import {
   type InjectedLookupFault,
   LOG2_NODE_COUNT_LIMITS,
   LOOKUP_METHODS,
+  type LookupMethod,
   type LookupMethodSectionState,
 } from '../directoryState.ts'
 import bar from '../Toolbar.module.css'
@@ -13,7 +14,7 @@ import { findLookupMethodStepIndex, LOOKUP_METHOD_STEPS, narrateLookupMethod } f
 import { LookupMethodFigure, QueryLegendIcon } from './LookupMethodFigure.tsx'
 import styles from './LookupMethodSection.module.css'
 import { LOOKUP_METHOD_TITLES, LookupMethodTable } from './LookupMethodTable.tsx'
-import { type MeasurementsWithAndWithoutFault, useLookupMeasurements } from './useLookupMeasurements.ts'
+import { useLookupMeasurements } from './useLookupMeasurements.ts'
 
 const FAULT_BUTTONS = [
   ['crashed', 'Crash a machine', 'Crash the first machine on the path of the example query (the blue line)'],
@@ -33,6 +34,7 @@ interface LookupMethodSectionProps {
 export function LookupMethodSection({ state, onState, onPart }: LookupMethodSectionProps) {
   const { power, design, trouble } = state
   const { pairs, progress, isCurrent } = useLookupMeasurements(state)
+  const pair = isCurrent(design) ? pairs[design] : undefined
   const step = findLookupMethodStepIndex(state)
   const goToStep = (to: number) => {
     const next = LOOKUP_METHOD_STEPS[to]
@@ -46,7 +48,7 @@ export function LookupMethodSection({ state, onState, onPart }: LookupMethodSect
     <DirectoryPageLayout
       part="queries"
       onPart={onPart}
-      sentence={narrate(state, isCurrent(design) ? pairs[design] : undefined)}
+      sentence={pair ? narrateLookupMethod(state, pair.now, pair.base) : say`Running queries to measure each design…`}
       steps={<DirectoryStepBar label="Designs" steps={LOOKUP_METHOD_STEPS} current={step} onGo={goToStep} />}
       bar={
         <>
@@ -107,16 +109,7 @@ export function LookupMethodSection({ state, onState, onPart }: LookupMethodSect
   )
 }
 
-/** @param pair the measurements for the current state, or undefined while they are running. */
-function narrate(state: LookupMethodSectionState, pair: MeasurementsWithAndWithoutFault | undefined): Sentence {
-  return pair ? narrateLookupMethod(state, pair.now, pair.base) : say`Running queries to measure each design…`
-}
-
-function describeFigure(
-  design: LookupMethodSectionState['design'],
-  nodes: number,
-  trouble: InjectedLookupFault,
-): string {
+function describeFigure(design: LookupMethod, nodes: number, trouble: InjectedLookupFault): string {
   const state = trouble === 'crashed' ? ', one machine crashed' : ''
   return `${LOOKUP_METHOD_TITLES[design]}, ${nodes} nodes${state}. Bars outside the ring show each node’s share of the queries.`
 }
@@ -129,8 +122,7 @@ function NodeCountSlider({ power, onPower }: { power: number; onPower(power: num
       <input
         type="range"
         data-own-keys
-        min={LOG2_NODE_COUNT_LIMITS.min}
-        max={LOG2_NODE_COUNT_LIMITS.max}
+        {...LOG2_NODE_COUNT_LIMITS}
         value={power}
         aria-valuetext={`${2 ** power} nodes`}
         onChange={({ target }) => onPower(Number(target.value))}

@@ -23,29 +23,8 @@ const MAX_DRAWN_HOPS = 40
 /** In pixels. */
 export const DIRECTORY_BOX_SIZE: ElementSize = { width: 92, height: 46 }
 
-/** The shapes in the figure of one lookup design. */
-export interface LookupMethodLayout {
-  readonly layout: RingLayout
-  /** The SVG path of the bars outside the ring. A bar's length is proportional to its node's share of the queries. */
-  readonly bars: string
-  readonly barWidth: number
-  /** The length of a bar at 100%, in pixels. */
-  readonly fullBarLength: number
-  /** The positions of the individually drawn nodes. */
-  readonly nodes: readonly Point[]
-  /** The hops of the example query. Empty if there are too many, in which case `pathArc` is drawn instead. */
-  readonly hops: readonly BezierCurve[]
-  readonly pathArc: string | undefined
-  readonly from: Point
-  /** The position where the query finds its key, or undefined if it fails. */
-  readonly to: Point | undefined
-  /** The position of the crashed node. A crashed directory shows its status in its own box instead. */
-  readonly crashed: Point | undefined
-  /** The path of a query to the crashed directory. */
-  readonly lost: BezierCurve | undefined
-}
-
-export function layOutLookupMethod(measured: LookupMeasurement, size: ElementSize): LookupMethodLayout {
+/** Lays out the figure of one lookup design. */
+export function layOutLookupMethod(measured: LookupMeasurement, size: ElementSize) {
   const extent = Math.min(size.width, size.height)
   const fullBarLength = extent * 0.17
   const layout: RingLayout = {
@@ -61,18 +40,23 @@ export function layOutLookupMethod(measured: LookupMeasurement, size: ElementSiz
   const isLong = example.length > MAX_DRAWN_HOPS
   return {
     layout,
-    fullBarLength,
     ...layOutLoadBars(measured, layout, fullBarLength),
+    /** The positions of the individually drawn nodes. */
     nodes: nodes.length > MAX_DRAWN_NODES ? [] : nodes.map(({ id }) => positionOf(id)),
+    /** The hops of the example query. Empty if there are too many, in which case `pathArc` is drawn instead. */
     hops: isLong ? [] : hopCurves(example, layout),
     pathArc: isLong ? arcInsideRing(layout, first as DhtId, last as DhtId) : undefined,
     from: positionOf(first),
+    /** The position where the query finds its key, or undefined if it fails. */
     to: example.length > 1 ? positionOf(last) : undefined,
+    /** The position of the crashed node. A crashed directory shows its status in its own box instead. */
     crashed: crashed === undefined || crashed === CENTRAL_DIRECTORY_ADDRESS ? undefined : positionOf(crashed),
+    /** The path of a query to the crashed directory. */
     lost: crashed === CENTRAL_DIRECTORY_ADDRESS ? directoryHop(first, CENTRAL_DIRECTORY_ADDRESS, layout) : undefined,
   }
 }
 
+/** Returns the SVG path of the bars outside the ring. A bar is `fullBarLength` pixels long at 100% of the queries. */
 function layOutLoadBars({ nodes }: LookupMeasurement, layout: RingLayout, fullBarLength: number) {
   const bars = Math.min(nodes.length, MAX_BARS)
   let path = ''

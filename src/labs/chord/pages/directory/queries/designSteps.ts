@@ -1,11 +1,9 @@
 import { changedValueInSentence, type Sentence, say } from '../../../../../engine/kernel/role.ts'
-import type { InjectedLookupFault, LookupMethod, LookupMethodSectionState } from '../directoryState.ts'
+import type { LookupMethodSectionState } from '../directoryState.ts'
 import type { LookupMeasurement } from './measureLookupSystem.ts'
 
 /** A step of the "Finding keys" section. */
-export interface LookupMethodStep {
-  readonly design: LookupMethod
-  readonly trouble: InjectedLookupFault
+interface LookupMethodStep extends Omit<LookupMethodSectionState, 'power'> {
   /** The short label in the step bar, and the longer label for screen readers. */
   readonly text: string
   readonly description: string

@@ -31,7 +31,7 @@ export interface LookupSystemSpec {
 }
 
 /** A simulated lookup system that counts the queries that each machine handles. */
-export interface LookupSystem {
+interface LookupSystem {
   readonly kernel: Kernel<unknown, unknown, unknown, unknown>
   /** The node identifiers in ascending order, without the directory. */
   readonly ids: readonly DhtId[]
@@ -142,21 +142,11 @@ function withQueryObserver<S, M extends { readonly kind: string }, T, C>(
   return { ...behavior, role: () => observedRole }
 }
 
-export interface LookupQueryResult {
-  /** The machines that received the query, without the node where it started. */
-  readonly path: readonly Address[]
-  readonly answered: boolean
-  /** Whether the answer names the live node that owns the key. */
-  readonly isCorrect: boolean
-}
-
-/** Starts one query and runs the simulation until no events remain. */
-export function runLookupQuery(
-  built: LookupSystem,
-  from: DhtId,
-  key: DhtId,
-  live: readonly DhtId[],
-): LookupQueryResult {
+/**
+ * Starts one query and runs the simulation until no events remain. `path` lists the machines that received the query,
+ * without the node where it started. The answer is correct if it names the live node that owns the key.
+ */
+export function runLookupQuery(built: LookupSystem, from: DhtId, key: DhtId, live: readonly DhtId[]) {
   const { kernel } = built
   built.path = []
   kernel.execute({ do: 'command', node: from, command: { do: 'lookup', key } })

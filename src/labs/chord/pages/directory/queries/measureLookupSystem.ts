@@ -1,15 +1,10 @@
+import { sum } from 'd3-array'
 import { RandomStream } from '../../../../../engine/kernel/random.ts'
 import type { Address } from '../../../../../engine/kernel/role.ts'
 import { createYieldToEventLoop, type ExperimentCallbacks } from '../../../../../experiments/experiment.ts'
 import { CENTRAL_DIRECTORY_ADDRESS } from '../../../../../protocols/chord/centralDirectory.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
-import {
-  buildLookupSystem,
-  LOOKUP_SYSTEM_ID_BITS,
-  type LookupSystem,
-  type LookupSystemSpec,
-  runLookupQuery,
-} from './lookupSystem.ts'
+import { buildLookupSystem, LOOKUP_SYSTEM_ID_BITS, type LookupSystemSpec, runLookupQuery } from './lookupSystem.ts'
 
 /** Fewer queries are run if each one crosses half of a large ring. */
 export const QUERIES_PER_MEASUREMENT = 2000
@@ -60,7 +55,8 @@ export async function measureLookupSystem(
 async function runMeasurement(system: LookupSystemSpec, control: ExperimentCallbacks): Promise<LookupMeasurement> {
   const yieldToBrowser = createYieldToEventLoop(control)
   const built = buildLookupSystem(system)
-  const example = chooseExampleQuery(built.ids)
+  // The node one third around the ring looks up a key at the end of the ring, which gives a path long enough to see.
+  const example = { from: built.ids[Math.floor(built.ids.length / 3)] as DhtId, key: built.ids.at(-1) as DhtId }
   let path = runLookupQuery(built, example.from, example.key, built.ids).path
   const crashed = system.trouble === 'crashed' ? path[0] : undefined
   const live = built.ids.filter((id) => id !== crashed)
@@ -71,22 +67,12 @@ async function runMeasurement(system: LookupSystemSpec, control: ExperimentCallb
   built.handled.clear()
   const random = new RandomStream(1, 'choices')
   const queries = chooseQueryCount(system)
-  let steps = 0
-  let longest = 0
-  let answered = 0
+  const hopCounts: number[] = []
   let right = 0
   for (let i = 0; i < queries; i++) {
-    const result = runLookupQuery(
-      built,
-      live[random.below(live.length)] as DhtId,
-      random.below(2 ** LOOKUP_SYSTEM_ID_BITS),
-      live,
-    )
-    if (result.answered) {
-      answered++
-      steps += result.path.length
-      longest = Math.max(longest, result.path.length)
-    }
+    const from = live[random.below(live.length)] as DhtId
+    const result = runLookupQuery(built, from, random.below(2 ** LOOKUP_SYSTEM_ID_BITS), live)
+    if (result.answered) hopCounts.push(result.path.length)
     if (result.isCorrect) right++
     await yieldToBrowser((i + 1) / queries)
   }
@@ -96,9 +82,9 @@ async function runMeasurement(system: LookupSystemSpec, control: ExperimentCallb
     system,
     queries,
     entries: meanAndMax(built.entries),
-    steps: { mean: answered === 0 ? 0 : steps / answered, max: longest },
+    steps: hopCounts.length === 0 ? { mean: 0, max: 0 } : meanAndMax(hopCounts),
     load: meanAndMax(machines.map(share)),
-    answered: answered / queries,
+    answered: hopCounts.length / queries,
     right: right / queries,
     nodes: built.ids.map((id) => ({ id, load: share(id) })),
     directoryLoad: system.design === 'directory' ? share(CENTRAL_DIRECTORY_ADDRESS) : undefined,
@@ -107,24 +93,12 @@ async function runMeasurement(system: LookupSystemSpec, control: ExperimentCallb
   }
 }
 
-/** The node one third around the ring looks up a key at the end of the ring, which gives a path long enough to see. */
-function chooseExampleQuery(ids: LookupSystem['ids']): { readonly from: DhtId; readonly key: DhtId } {
-  const from = ids[Math.floor(ids.length / 3)] as DhtId
-  return { from, key: ids[ids.length - 1] as DhtId }
-}
-
 /** With successors only, a query crosses half of the ring on average, so large rings get fewer queries. */
 function chooseQueryCount({ design, nodes }: LookupSystemSpec): number {
   if (design !== 'successors') return QUERIES_PER_MEASUREMENT
   return Math.max(MIN_QUERIES, Math.min(QUERIES_PER_MEASUREMENT, Math.floor(MAX_TOTAL_HOPS / (nodes / 2))))
 }
 
-function meanAndMax(values: readonly number[]): { readonly mean: number; readonly max: number } {
-  let sum = 0
-  let max = 0
-  for (const value of values) {
-    sum += value
-    max = Math.max(max, value)
-  }
-  return { mean: sum / values.length, max }
+function meanAndMax(values: readonly number[]) {
+  return { mean: sum(values) / values.length, max: Math.max(0, ...values) }
 }

@@ -1,6 +1,11 @@
 import { useEffect, useState } from 'react'
 import { runCancelable } from '../../../../runCancelable.ts'
-import { LOOKUP_METHODS, type LookupMethod, type LookupMethodSectionState } from '../directoryState.ts'
+import {
+  type InjectedLookupFault,
+  LOOKUP_METHODS,
+  type LookupMethod,
+  type LookupMethodSectionState,
+} from '../directoryState.ts'
 import type { LookupSystemSpec } from './lookupSystem.ts'
 import {
   getLookupSystemCacheKey,
@@ -23,23 +28,16 @@ const DEBOUNCE_ms = 80
  * ones are ready, and `isCurrent` says whether they match the current state. `progress` ranges from 0 to 1, and is
  * undefined while no measurement is running.
  */
-export function useLookupMeasurements({ power, trouble }: LookupMethodSectionState): {
-  readonly pairs: Readonly<Partial<Record<LookupMethod, MeasurementsWithAndWithoutFault>>>
-  readonly progress: number | undefined
-  isCurrent(design: LookupMethod): boolean
-} {
+export function useLookupMeasurements({ power, trouble }: LookupMethodSectionState) {
   const [pairs, setPairs] = useState<Partial<Record<LookupMethod, MeasurementsWithAndWithoutFault>>>({})
   const [progress, setProgress] = useState<number>()
   useEffect(() => {
     const wanted = LOOKUP_METHODS.map((design) => systemsOf(design, 2 ** power, trouble))
     const missing = wanted.flat().filter((system) => !lookupMeasurementCache.has(getLookupSystemCacheKey(system)))
     const publish = () => {
-      for (const [now, base] of wanted) {
-        const pair = {
-          now: lookupMeasurementCache.get(getLookupSystemCacheKey(now)),
-          base: lookupMeasurementCache.get(getLookupSystemCacheKey(base)),
-        }
-        if (isComplete(pair)) setPairs((old) => ({ ...old, [now.design]: pair }))
+      for (const systems of wanted) {
+        const [now, base] = systems.map((system) => lookupMeasurementCache.get(getLookupSystemCacheKey(system)))
+        if (now && base) setPairs((old) => ({ ...old, [now.system.design]: { now, base } }))
       }
     }
     return runCancelable(async (isCanceled) => {
@@ -64,18 +62,11 @@ export function useLookupMeasurements({ power, trouble }: LookupMethodSectionSta
   }
 }
 
-function isComplete(pair: {
-  now: LookupMeasurement | undefined
-  base: LookupMeasurement | undefined
-}): pair is MeasurementsWithAndWithoutFault {
-  return pair.now !== undefined && pair.base !== undefined
-}
-
 /** Returns a design with and without the fault. Wrong fingers affect only the design that has fingers. */
 function systemsOf(
   design: LookupMethod,
   nodes: number,
-  trouble: LookupMethodSectionState['trouble'],
+  trouble: InjectedLookupFault,
 ): [now: LookupSystemSpec, base: LookupSystemSpec] {
   const base: LookupSystemSpec = { design, nodes, trouble: 'none' }
   return [trouble === 'wrecked' && design !== 'fingers' ? base : { design, nodes, trouble }, base]
