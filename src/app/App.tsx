@@ -44,8 +44,10 @@ const EmbeddedPage = lazy(async () => ({
   default: (await import('./embed/EmbeddedPage.tsx')).EmbeddedPage,
 }))
 const LabPage = lazy(async () => ({ default: (await loadLabRunPage()).LabRunPage }))
-const LabExtraPage = lazy(async () => ({ default: (await loadLabRunPage()).LabExtraPage }))
-const LectureBar = lazy(async () => ({ default: (await loadLabRunPage()).LectureNavigationBar }))
+const LabExtraPage = lazy(async () => ({ default: (await import('./shell/LabExtraPage.tsx')).LabExtraPage }))
+const LectureBar = lazy(async () => ({
+  default: (await import('./lecture/LectureNavigationBar.tsx')).LectureNavigationBar,
+}))
 const LayerPage = lazy(async () => ({ default: (await import('./layer/ProtocolLayerPage.tsx')).ProtocolLayerPage }))
 
 const ExportDialog = lazy(async () => ({ default: (await import('./export/ExportDialog.tsx')).ExportDialog }))

@@ -14,6 +14,9 @@ import { loadLabRunPage, loadLabWithContents } from '../shell/labLoaders.ts'
 import { type LinkTarget, loadLinkTarget } from './linkTarget.ts'
 import { startNavigation } from './pendingNavigation.ts'
 
+/** The home page does not need this code, so it stays out of the first load. */
+const loadLinkDisplay = () => import('./showLinkTarget.ts')
+
 /** Browsers limit URL updates to about 100 in 10 to 30 seconds. */
 const URL_WRITE_INTERVAL_ms = 300
 
@@ -146,8 +149,8 @@ export class UrlSync {
   }
 
   async #showTarget(target: LinkTarget, navigationId: number) {
-    // The run page was loaded together with the target, so this makes no request.
-    const { showLinkTarget } = await loadLabRunPage()
+    // This code was requested together with the lab, so it is usually loaded by now.
+    const { showLinkTarget } = await loadLinkDisplay()
     return showLinkTarget(target, (show) => this.#applyIfCurrent(navigationId, show))
   }
 
@@ -184,8 +187,8 @@ export class UrlSync {
     if (path.length > MAX_LINK_LENGTH) return undefined
     const [, lab = '', id = '', ...rest] = path.split('/')
     const named = this.#labs.find((candidate) => candidate.id === lab)
-    // Every page of a lab needs the run page's chunk, so request it in parallel with the lab's contents.
-    if (named !== undefined) loadLabRunPage().catch(() => undefined)
+    // Request the code that shows a run in parallel with the lab's contents.
+    if (named !== undefined) Promise.all([loadLabRunPage(), loadLinkDisplay()]).catch(() => undefined)
     // Ignore a load error here. The code that loads the rest of the lab reports it.
     const contents = named && (await loadLabWithContents(named).catch(() => undefined))
     return contents?.pages.some((page) => page.id === id) ? { kind: 'lab', lab, id, rest: rest.join('/') } : undefined

@@ -148,8 +148,3 @@ export function LabRunPage({ lab, views, WholeRunScope = Fragment, children }: P
     </TimelineLaneProviderContext>
   )
 }
-
-// The app shell loads these through this module, which keeps them out of the initial load without another request.
-export { LectureNavigationBar } from '../lecture/LectureNavigationBar.tsx'
-export { showLinkTarget } from '../routing/showLinkTarget.ts'
-export { LabExtraPage } from '../shell/LabExtraPage.tsx'
