@@ -10,7 +10,7 @@ import {
   getSchedulerEventTimes,
   getSchedulerSnapshot,
 } from '../../../../src/labs/mesos/pages/schedulers/snapshot.ts'
-import { schedulersUrl } from '../../../../src/labs/mesos/pages/schedulers/urlState.ts'
+import { schedulersUrl, taskGranularityUrl } from '../../../../src/labs/mesos/pages/schedulers/urlState.ts'
 import { runExperiment } from '../../../support/experiments.ts'
 
 const outcomesOf = (load) =>
@@ -31,6 +31,17 @@ describe('the URL state of the scheduler architectures page', () => {
     expect(read.state).toEqual(place)
     expect(read.errors).toHaveLength(1)
     expect(read.errors[0]).toMatchSnapshot()
+  })
+})
+
+describe('the URL state of the task granularity page', () => {
+  test.each([
+    ['', 0],
+    ['3', 3e6],
+    ['3/x', 0],
+    ['-1', 0],
+  ])('“%s” opens the page at %d µs', (rest, now_us) => {
+    expect(taskGranularityUrl.read(rest)).toEqual({ now_us })
   })
 })
 

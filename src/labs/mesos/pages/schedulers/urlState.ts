@@ -1,5 +1,10 @@
 import { SCHEDULER_JOB_MIX_NAMES, type SchedulerJobMixName } from '../../../../experiments/mesos/schedulerWorkloads.ts'
-import { createUrlCodecFromFields, type UrlField, urlChoiceField } from '../../../../ui/page/urlCodec.ts'
+import {
+  createUrlCodec,
+  createUrlCodecFromFields,
+  type UrlField,
+  urlChoiceField,
+} from '../../../../ui/page/urlCodec.ts'
 
 /** The workload and the playhead time that the page shows. */
 export interface SchedulersUrlState {
@@ -10,11 +15,13 @@ export interface SchedulersUrlState {
 /** No run of these pages lasts longer than this, in seconds. */
 const MAX_TIME_s = 1000
 
+const formatTime = (now_us: number) => String(now_us / 1e6)
+
 /** The playhead time. The URL has it in seconds, and the state in microseconds. */
 const TIME_FIELD: UrlField<number> = {
   default: 0,
   parse: (text) => (Number(text) >= 0 && Number(text) <= MAX_TIME_s ? Math.round(Number(text) * 1e6) : undefined),
-  format: (now_us) => String(now_us / 1e6),
+  format: formatTime,
   error: (text) => `“${text}” is not a valid time.`,
 }
 
@@ -29,7 +36,8 @@ export const schedulersUrl = createUrlCodecFromFields<SchedulersUrlState>(
   'path',
 )
 
-export const taskGranularityUrl = createUrlCodecFromFields<Pick<SchedulersUrlState, 'now_us'>>(
-  { now_us: TIME_FIELD },
-  'path',
+/** The whole path is the time, so a path such as `3/x` is invalid and opens the page at time 0. */
+export const taskGranularityUrl = createUrlCodec(
+  (text) => ({ state: { now_us: TIME_FIELD.parse(text) ?? TIME_FIELD.default }, errors: [] }),
+  ({ now_us }) => formatTime(now_us),
 )
