@@ -24,17 +24,13 @@ export function getMesosNodeButtons(node: string, world: World<MesosNodeState>):
   if (state === undefined) return []
   return buildNodeMenu(world, node, NODE_HINTS[state.role], (crash) => {
     if (state.role === 'master') return [crash]
-    const remove =
-      state.role === 'agent'
-        ? createActionMenuItem('Remove', 'Remove this agent from the cluster; its tasks are lost', {
-            do: 'removeAgent',
-            agent: node,
-          })
-        : createActionMenuItem('Remove', 'Remove this framework from the cluster and kill its tasks', {
-            do: 'removeFramework',
-            framework: node,
-          })
-    return state.role === 'agent' ? [crash, remove] : [policyItem(node, state), crash, remove]
+    if (state.role === 'agent') {
+      const hint = 'Remove this agent from the cluster; its tasks are lost'
+      return [crash, createActionMenuItem('Remove', hint, { do: 'removeAgent', agent: node })]
+    }
+    const hint = 'Remove this framework from the cluster and kill its tasks'
+    const remove = createActionMenuItem('Remove', hint, { do: 'removeFramework', framework: node })
+    return [policyItem(node, state), crash, remove]
   })
 }
 
@@ -65,15 +61,12 @@ function getOfferItems(framework: string, { offers }: FrameworkState): MenuItem[
  * again.
  */
 function policyItem(framework: string, { policy }: FrameworkState): MenuItem {
-  return policy === 'manual'
-    ? {
-        label: 'Automatic mode',
-        hint: 'Let the framework’s scheduler answer offers; this restarts the run',
-        run: () => editFrameworkSettings(framework, 'the scheduling policy', { policy: 'greedy' }),
-      }
-    : {
-        label: 'Manual mode',
-        hint: 'Answer this framework’s offers yourself; this restarts the run',
-        run: () => editFrameworkSettings(framework, 'the scheduling policy', { policy: 'manual' }),
-      }
+  const isManual = policy === 'manual'
+  return {
+    label: isManual ? 'Automatic mode' : 'Manual mode',
+    hint: isManual
+      ? 'Let the framework’s scheduler answer offers; this restarts the run'
+      : 'Answer this framework’s offers yourself; this restarts the run',
+    run: () => editFrameworkSettings(framework, 'the scheduling policy', { policy: isManual ? 'greedy' : 'manual' }),
+  }
 }

@@ -9,10 +9,10 @@ import { type FrameworkStyle, formatMesosTaskLabel, getActiveFrameworkStyles } f
 import type { OfferAwaitingUser } from '../model/openOffers.ts'
 import {
   closeOfferAnswer,
-  type OfferAnswerDraft,
+  type OfferAnswerProps,
   placeRemainingTasks,
   previewTaskPlacement,
-  updateOfferAnswerDraft,
+  releaseHeldTask,
 } from './draft.ts'
 import { checkPlacementConditions, formatPlacementFeedback } from './goal.ts'
 import { narrateOfferDraft } from './narration.ts'
@@ -27,17 +27,11 @@ import { TaskResourceBars, WaitingTaskTray } from './WaitingTaskTray.tsx'
 /** In a smaller space, the tasks are shown as a list and the offer is not drawn. */
 const MIN_DRAWING_SIZE = { width: 700, height: 370 } as const
 
-interface OfferAnswerEditorProps {
-  world: World<MesosNodeState>
-  answer: OfferAwaitingUser
-  draft: OfferAnswerDraft
-}
-
 /**
  * Lets the user act as the framework's scheduler by dragging or clicking tasks onto the offered agents. The sheet
  * replaces the figure, so that nothing covers the choices.
  */
-export function OfferAnswerEditor({ world, answer, draft }: OfferAnswerEditorProps) {
+export function OfferAnswerEditor({ world, answer, draft }: OfferAnswerProps & { world: World<MesosNodeState> }) {
   const { framework, waiting } = answer
   const identity = useMemo(() => getActiveFrameworkStyles(world).get(framework) as FrameworkStyle, [world, framework])
   const zoom = useFigureZoom()
@@ -45,12 +39,13 @@ export function OfferAnswerEditor({ world, answer, draft }: OfferAnswerEditorPro
   const size = useElementSize(sheet)
   const dragImage = useRef<HTMLDivElement>(null)
   const [scale, setScale] = useState<ResourceBarScale>({})
-  useDraftNarration(
-    answer,
-    draft,
-    identity,
-    formatPlacementFeedback(checkPlacementConditions(world, framework, draft.places)),
-  )
+  const feedback = formatPlacementFeedback(checkPlacementConditions(world, framework, draft.places))
+  const say = useView((view) => view.overrideNarration)
+  // The narration describes the draft while the sheet is open.
+  useEffect(() => {
+    say(narrateOfferDraft(answer, draft, (task) => labelIn(answer, identity, task), feedback))
+  }, [answer, draft, identity, feedback, say])
+  useEffect(() => () => say(undefined), [say])
   const isLaidOut = size !== undefined
   // The button that opened the sheet was unmounted, so move the focus into the sheet.
   useEffect(() => {
@@ -61,16 +56,14 @@ export function OfferAnswerEditor({ world, answer, draft }: OfferAnswerEditorPro
 
   const focusOn = (selector: string) => sheet.current?.querySelector<HTMLElement>(selector)?.focus()
   const placeTask = (task: string, agent: string) => {
-    if (!previewTaskPlacement(answer, draft.places, task, agent).isPossible) {
-      updateOfferAnswerDraft({ held: undefined, over: undefined })
-      return
-    }
-    updateOfferAnswerDraft({ places: { ...draft.places, [task]: agent }, held: undefined, over: undefined })
+    if (!previewTaskPlacement(answer, draft.places, task, agent).isPossible) return releaseHeldTask()
+    releaseHeldTask({ places: { ...draft.places, [task]: agent } })
     // Focus the next unplaced task, which saves keyboard users many key presses.
     const next = waiting.find(([name]) => name !== task && draft.places[name] === undefined)?.[0]
-    const selector = next === undefined ? '[data-send]' : taskButtonSelector(next)
-    focusOn(selector)
+    focusOn(next === undefined ? '[data-send]' : taskButtonSelector(next))
   }
+  const placeRemaining = () =>
+    releaseHeldTask({ places: placeRemainingTasks(answer, draft.places, world.state(framework) as FrameworkState) })
   const drag = useTaskDrag(dragImage, placeTask)
   const handleEscape = (event: KeyboardEvent) => {
     if (event.key !== 'Escape') return
@@ -79,30 +72,22 @@ export function OfferAnswerEditor({ world, answer, draft }: OfferAnswerEditorPro
     else {
       drag.stop()
       focusOn(taskButtonSelector(draft.held))
-      updateOfferAnswerDraft({ held: undefined, over: undefined })
+      releaseHeldTask()
     }
   }
   const draggedTask = waiting.find(([name]) => name === drag.carried)
-  const summary = (
-    <OfferAnswerSummary answer={answer} draft={draft} labelOf={(task) => labelIn(answer, identity, task)} />
-  )
-  if (
-    size !== undefined &&
-    (size.width < MIN_DRAWING_SIZE.width * zoom || size.height < MIN_DRAWING_SIZE.height * zoom)
-  )
+  const labelOf = (task: string) => labelIn(answer, identity, task)
+  const summary = <OfferAnswerSummary answer={answer} draft={draft} labelOf={labelOf} />
+  const sheetProps = { ref: sheet, 'aria-label': `Answer for ${framework}`, onKeyDown: handleEscape }
+  if (size && (size.width < MIN_DRAWING_SIZE.width * zoom || size.height < MIN_DRAWING_SIZE.height * zoom))
     return (
-      <section
-        ref={sheet}
-        className={`${styles.sheet} ${styles.small}`}
-        aria-label={`Answer for ${framework}`}
-        onKeyDown={handleEscape}
-      >
-        <TaskPlacementList answer={answer} draft={draft} labelOf={(task) => labelIn(answer, identity, task)} />
+      <section {...sheetProps} className={`${styles.sheet} ${styles.small}`}>
+        <TaskPlacementList answer={answer} draft={draft} labelOf={labelOf} />
         {summary}
       </section>
     )
   return (
-    <section ref={sheet} className={styles.sheet} aria-label={`Answer for ${framework}`} onKeyDown={handleEscape}>
+    <section {...sheetProps} className={styles.sheet}>
       <div className={styles.ticket}>
         <OfferedAgents
           world={world}
@@ -119,14 +104,7 @@ export function OfferAnswerEditor({ world, answer, draft }: OfferAnswerEditorPro
           scale={scale}
           zoom={zoom}
           drag={drag}
-          onPlaceRemaining={() => {
-            const state = world.state(framework) as FrameworkState
-            updateOfferAnswerDraft({
-              places: placeRemainingTasks(answer, draft.places, state),
-              held: undefined,
-              over: undefined,
-            })
-          }}
+          onPlaceRemaining={placeRemaining}
         />
         {summary}
       </div>
@@ -143,17 +121,3 @@ const taskButtonSelector = (task: string) => `[data-task="${CSS.escape(task)}"]`
 
 const labelIn = ({ waiting }: OfferAwaitingUser, identity: FrameworkStyle, task: string) =>
   formatMesosTaskLabel(identity, task, waiting.find(([name]) => name === task)?.[1].job)
-
-/** Makes the narration describe the draft while the sheet is open. */
-function useDraftNarration(
-  answer: OfferAwaitingUser,
-  draft: OfferAnswerDraft,
-  identity: FrameworkStyle,
-  feedback: string | undefined,
-): void {
-  const say = useView((view) => view.overrideNarration)
-  useEffect(() => {
-    say(narrateOfferDraft(answer, draft, (task) => labelIn(answer, identity, task), feedback))
-  }, [answer, draft, identity, feedback, say])
-  useEffect(() => () => say(undefined), [say])
-}

@@ -1,11 +1,10 @@
 import { formatResources, NO_RESOURCES, resourcesEqual, sumResources } from '../../../protocols/mesos/resources.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import type { OfferAwaitingUser } from '../model/openOffers.ts'
 import {
   closeOfferAnswer,
   getRemainingResources,
-  type OfferAnswerDraft,
+  type OfferAnswerProps,
   offerDraftToAction,
   previewTaskPlacement,
   updateOfferAnswerDraft,
@@ -15,17 +14,11 @@ import styles from './OfferAnswerEditor.module.css'
 /** With more agents, the table shows only their total. */
 const MAX_ROWS = 4
 
-interface OfferAnswerSummaryProps {
-  answer: OfferAwaitingUser
-  draft: OfferAnswerDraft
-  labelOf(task: string): string
-}
-
 /**
  * Summarizes the answer to the master: the launched tasks, the declined resources and the filter time. Contains the
  * send button.
  */
-export function OfferAnswerSummary({ answer, draft, labelOf }: OfferAnswerSummaryProps) {
+export function OfferAnswerSummary({ answer, draft, labelOf }: OfferAnswerProps & { labelOf(task: string): string }) {
   const { places, held, over, refuse_s } = draft
   const launches = Object.entries(places)
   const left = [...getRemainingResources(answer, places)]

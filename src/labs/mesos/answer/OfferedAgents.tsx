@@ -8,11 +8,10 @@ import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { AgentBars } from '../components/AgentBars.tsx'
 import { layOutAgentsWithLargeBars } from '../layout/stageLayout.ts'
 import { getAllFrameworkStyles } from '../model/frameworkStyle.ts'
-import type { OfferAwaitingUser } from '../model/openOffers.ts'
 import {
   closeOfferAnswer,
   getRemainingResources,
-  type OfferAnswerDraft,
+  type OfferAnswerProps,
   previewTaskPlacement,
   updateOfferAnswerDraft,
 } from './draft.ts'
@@ -26,10 +25,8 @@ const AGENT_PADDING = 8
 /** Above this height, the unit captions below the bars get their full spacing. */
 const MIN_HEIGHT_FOR_WIDE_CAPTIONS = 190
 
-interface OfferedAgentsProps {
+interface OfferedAgentsProps extends OfferAnswerProps {
   world: World<MesosNodeState>
-  answer: OfferAwaitingUser
-  draft: OfferAnswerDraft
   zoom: number
   onPlace(task: string, agent: string): void
   /** Reports the scale of the bars, so that tasks can be drawn to the same scale. */

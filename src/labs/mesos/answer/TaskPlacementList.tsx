@@ -1,20 +1,13 @@
 import { formatResources } from '../../../protocols/mesos/resources.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import type { OfferAwaitingUser } from '../model/openOffers.ts'
-import { closeOfferAnswer, type OfferAnswerDraft, previewTaskPlacement, updateOfferAnswerDraft } from './draft.ts'
+import { closeOfferAnswer, type OfferAnswerProps, previewTaskPlacement, updateOfferAnswerDraft } from './draft.ts'
 import styles from './TaskPlacementList.module.css'
 
 /** The maximum number of agent buttons per task. Agents on which the task fits come first. */
 const MAX_AGENTS = 12
 
-interface TaskPlacementListProps {
-  answer: OfferAwaitingUser
-  draft: OfferAnswerDraft
-  labelOf(task: string): string
-}
-
 /** Lists the tasks with a button for each agent. Used when there is no space to draw the offer, as on a phone. */
-export function TaskPlacementList({ answer, draft, labelOf }: TaskPlacementListProps) {
+export function TaskPlacementList({ answer, draft, labelOf }: OfferAnswerProps & { labelOf(task: string): string }) {
   const { places } = draft
   return (
     <div className={styles.list}>

@@ -3,13 +3,13 @@ import { formatResourceAmounts } from '../../../protocols/mesos/resources.ts'
 import type { FrameworkTask } from '../../../protocols/mesos/state.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { ResourceSegment } from '../components/AgentBars.tsx'
-import type { FrameworkStyle } from '../model/frameworkStyle.ts'
-import { formatMesosTaskLabel } from '../model/frameworkStyle.ts'
+import { type FrameworkStyle, formatMesosTaskLabel } from '../model/frameworkStyle.ts'
 import type { OfferAwaitingUser } from '../model/openOffers.ts'
 import {
   findAgentsThatFit,
   getRemainingResources,
   type OfferAnswerDraft,
+  type OfferAnswerProps,
   previewTaskPlacement,
   updateOfferAnswerDraft,
 } from './draft.ts'
@@ -22,24 +22,21 @@ const MAX_TASKS = 24
 /** The width and the maximum height of a task's bar, in pixels. */
 const BAR = { width: 30, most: 66 } as const
 
-/** Shows the waiting tasks. The user picks a task here and places it on an agent. */
-export function WaitingTaskTray({
-  answer,
-  draft,
-  identity,
-  scale,
-  zoom,
-  drag,
-  onPlaceRemaining,
-}: {
-  answer: OfferAwaitingUser
-  draft: OfferAnswerDraft
+/** The settings with which a task's bars are drawn. */
+interface TaskAppearance {
   identity: FrameworkStyle
   scale: ResourceBarScale
   zoom: number
+}
+
+interface WaitingTaskTrayProps extends OfferAnswerProps, TaskAppearance {
   drag: ReturnType<typeof useTaskDrag>
   onPlaceRemaining(): void
-}) {
+}
+
+/** Shows the waiting tasks. The user picks a task here and places it on an agent. */
+export function WaitingTaskTray({ answer, draft, drag, onPlaceRemaining, ...appearance }: WaitingTaskTrayProps) {
+  const { identity, zoom } = appearance
   const { places, held } = draft
   const placed = Object.keys(places).length
   const shown = answer.waiting.slice(0, MAX_TASKS + placed)
@@ -81,7 +78,7 @@ export function WaitingTaskTray({
               }}
             >
               <span className={styles.place}>
-                <TaskResourceBars name={name} task={task} identity={identity} scale={scale} zoom={zoom} />
+                <TaskResourceBars name={name} task={task} {...appearance} />
               </span>
               <span className={styles.about}>
                 <b>{formatMesosTaskLabel(identity, name, task.job)}</b>
@@ -124,12 +121,9 @@ function describePlacement(
   return task.prefers.length > 0 ? `input on ${task.prefers.join(', ')}` : ''
 }
 
-interface TaskResourceBarsProps {
+interface TaskResourceBarsProps extends TaskAppearance {
   name: string
   task: FrameworkTask
-  identity: FrameworkStyle
-  scale: ResourceBarScale
-  zoom: number
 }
 
 /** Draws a task as it would appear in the agents' bars. */

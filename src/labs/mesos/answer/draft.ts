@@ -4,7 +4,6 @@ import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { planTaskLaunches } from '../../../protocols/mesos/framework/placement.ts'
 import {
   NO_RESOURCES,
-  type ResourceKind,
   type Resources,
   resourceAmount,
   resourceKindsOf,
@@ -28,6 +27,12 @@ export interface OfferAnswerDraft {
   readonly refuse_s: number
 }
 
+/** The props that all parts of the answer sheet receive. */
+export interface OfferAnswerProps {
+  answer: OfferAwaitingUser
+  draft: OfferAnswerDraft
+}
+
 /** The store for the current draft. The draft is kept while the user views another step. */
 export const useOfferAnswerDraft = create<{ readonly draft: OfferAnswerDraft | undefined }>(() => ({
   draft: undefined,
@@ -41,6 +46,11 @@ export function startOfferAnswer({ framework, offers, refuse_s }: OfferAwaitingU
 
 export function updateOfferAnswerDraft(change: Partial<OfferAnswerDraft>): void {
   useOfferAnswerDraft.setState(({ draft }) => ({ draft: draft && { ...draft, ...change } }))
+}
+
+/** Puts down the task that the user has picked up, and applies any other change to the draft. */
+export function releaseHeldTask(change: Partial<OfferAnswerDraft> = {}): void {
+  updateOfferAnswerDraft({ ...change, held: undefined, over: undefined })
 }
 
 export function closeOfferAnswer(): void {
@@ -71,25 +81,13 @@ export function getRemainingResources(
   return left
 }
 
-/** The effect of placing a task on an agent, given the tasks that are already placed. */
-export interface TaskPlacementEffect {
-  readonly isPossible: boolean
-  /** The agent's remaining resources after the placement, or before it if the task does not fit. */
-  readonly left: Resources
-  /** The resources that the task uses up on the agent. */
-  readonly spent: readonly ResourceKind[]
-  /** The unplaced tasks that fit on some agent now but would fit on none afterward. */
-  readonly stranded: readonly string[]
-  /** The other agents on which the task fits. */
-  readonly others: readonly string[]
-}
-
+/** Returns the effect of placing a task on an agent, given the tasks that are already placed. */
 export function previewTaskPlacement(
   answer: OfferAwaitingUser,
   placements: OfferAnswerDraft['places'],
   name: string,
   agent: string,
-): TaskPlacementEffect {
+) {
   const { [name]: _, ...others } = placements
   const before = getRemainingResources(answer, others)
   const task = getWaitingTask(answer, name)
@@ -100,13 +98,17 @@ export function previewTaskPlacement(
   const unplaced = answer.waiting.filter(([one]) => one !== name && others[one] === undefined)
   return {
     isPossible,
+    /** The agent's remaining resources after the placement, or before it if the task does not fit. */
     left,
+    /** The resources that the task uses up on the agent. */
     spent: isPossible
       ? resourceKindsOf(task).filter((kind) => resourceAmount(task, kind) > 0 && resourceAmount(left, kind) === 0)
       : [],
+    /** The unplaced tasks that fit on some agent now but would fit on none afterward. */
     stranded: unplaced
       .filter(([, one]) => findAgentsThatFit(one, before).length > 0 && findAgentsThatFit(one, after).length === 0)
       .map(([one]) => one),
+    /** The other agents on which the task fits. */
     others: findAgentsThatFit(task, before).filter((item) => item !== agent),
   }
 }

@@ -1,5 +1,5 @@
 import { type PointerEvent, type RefObject, useRef, useState } from 'react'
-import { updateOfferAnswerDraft } from './draft.ts'
+import { releaseHeldTask, updateOfferAnswerDraft } from './draft.ts'
 
 /** The distance in pixels that the pointer must move before a press becomes a drag. */
 const DRAG_THRESHOLD = 6
@@ -48,11 +48,11 @@ export function useTaskDrag(
     onPointerUp(event: PointerEvent<HTMLElement>) {
       const agent = carried === undefined ? undefined : agentAt(event)
       if (agent !== undefined) placeTask(task, agent)
-      else if (carried !== undefined) updateOfferAnswerDraft({ held: undefined, over: undefined })
+      else if (carried !== undefined) releaseHeldTask()
       stop()
     },
     onPointerCancel() {
-      if (carried !== undefined) updateOfferAnswerDraft({ held: undefined, over: undefined })
+      if (carried !== undefined) releaseHeldTask()
       stop()
     },
     // Ignore the click event that ends a drag.

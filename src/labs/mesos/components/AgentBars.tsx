@@ -6,7 +6,7 @@ import type { AgentShape, ResourceBarSegment, ResourceBarShape } from '../layout
 import type { MesosStageLayout } from '../layout/stageLayout.ts'
 import { CompactExecutorBoxes, ExecutorBoxes } from './Executors.tsx'
 import styles from './MesosFigure.module.css'
-import { MesosSelectionRing } from './MesosSelectionRing.tsx'
+import { MesosSelectionRing } from './MesosNodeFrame.tsx'
 
 /** The layout settings that affect how an agent is drawn. */
 type AgentBarsOptions = Pick<MesosStageLayout, 'large' | 'zoom'>
@@ -16,7 +16,6 @@ export const AgentBars = memo(function AgentBars({ mark, layout }: { mark: Agent
   const { name, place, bars, status, active, selected } = mark
   const { zoom, large } = layout
   const floor = place.frame.y + place.frame.height
-  const target = getClickTarget(place)
   const nameSize = Math.max(13, (large ? 15 : 13) * zoom)
   const shortName = truncateTextToWidth(name, place.maxTextWidth, nameSize)
   return (
@@ -26,10 +25,10 @@ export const AgentBars = memo(function AgentBars({ mark, layout }: { mark: Agent
       data-standing={status}
     >
       <title>{name}</title>
-      <rect className={styles.target} {...target} />
+      <rect className={styles.target} {...getClickTarget(place)} />
       {selected && <MesosSelectionRing box={place.frame} zoom={large ? zoom : zoom / 2} />}
       {bars.map((bar) => (
-        <Bar key={bar.kind} bar={bar} layout={layout} />
+        <Bar key={bar.kind} bar={bar} zoom={zoom} large={large} />
       ))}
       {large &&
         bars.map(({ kind, box }) => (
@@ -70,12 +69,7 @@ function getClickTarget({ frame, port, textArea, maxTextWidth }: AgentShape['pla
   }
 }
 
-interface BarProps {
-  bar: ResourceBarShape
-  layout: AgentBarsOptions
-}
-
-function Bar({ bar: { box, segments, free, kind }, layout: { zoom, large } }: BarProps) {
+function Bar({ bar: { box, segments, free, kind }, zoom, large }: AgentBarsOptions & { bar: ResourceBarShape }) {
   const text = 15 * zoom
   return (
     <g data-bar={kind}>
@@ -93,14 +87,8 @@ function Bar({ bar: { box, segments, free, kind }, layout: { zoom, large } }: Ba
   )
 }
 
-interface ResourceSegmentProps {
-  segment: ResourceBarSegment
-  zoom: number
-  large: boolean
-}
-
 /** Draws one segment of a bar: a task or the offered resources. */
-export function ResourceSegment({ segment, zoom, large }: ResourceSegmentProps) {
+export function ResourceSegment({ segment, zoom, large }: AgentBarsOptions & { segment: ResourceBarSegment }) {
   const { box, kind, label, fill, staging, fresh } = segment
   const text = 15 * zoom
   const middle = rectCenter(box)

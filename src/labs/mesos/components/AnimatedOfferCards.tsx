@@ -22,8 +22,8 @@ import styles from './AnimatedOfferCards.module.css'
 /** The scale of a card at the moment when it leaves the master or enters the framework. */
 const MIN_SCALE = 0.25
 
-interface AnimatedOfferCardsProps {
-  tickets: readonly OfferCardShape[]
+interface OfferCardProps {
+  mark: OfferCardShape
   zoom: number
   /** Called when the user opens the menu of an offer in flight. */
   onOpen(message: MessageId, at: { x: number; y: number }): void
@@ -31,25 +31,20 @@ interface AnimatedOfferCardsProps {
   onAnswer(framework: string): void
 }
 
+type AnimatedOfferCardsProps = Omit<OfferCardProps, 'mark'> & { tickets: readonly OfferCardShape[] }
+
 /**
  * Draws the offers as cards. As with message capsules, a card's position is a function of the animation's progress. It
  * grows out of the master, waits next to it, and then moves to its framework.
  */
-export function AnimatedOfferCards({ tickets, zoom, onOpen, onAnswer }: AnimatedOfferCardsProps) {
+export function AnimatedOfferCards({ tickets, ...shared }: AnimatedOfferCardsProps) {
   return (
     <g>
       {tickets.map((ticket) => (
-        <OfferCard key={ticket.id} mark={ticket} zoom={zoom} onOpen={onOpen} onAnswer={onAnswer} />
+        <OfferCard key={ticket.id} mark={ticket} {...shared} />
       ))}
     </g>
   )
-}
-
-interface OfferCardProps {
-  mark: OfferCardShape
-  zoom: number
-  onOpen(message: MessageId, at: { x: number; y: number }): void
-  onAnswer(framework: string): void
 }
 
 function OfferCard({ mark, zoom, onOpen, onAnswer }: OfferCardProps) {
@@ -75,7 +70,6 @@ function OfferCard({ mark, zoom, onOpen, onAnswer }: OfferCardProps) {
     if (message === undefined) onAnswer(mark.framework)
     else onOpen(message, { x: event.clientX, y: event.clientY })
   }
-  const { box } = mark
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: keyboard users reach messages through the list beside the figure
     <g
@@ -92,7 +86,7 @@ function OfferCard({ mark, zoom, onOpen, onAnswer }: OfferCardProps) {
         <CardPaths mark={mark} zoom={zoom} />
       </g>
       <g ref={sheet}>
-        <CardBody mark={mark} zoom={zoom} title={titleOf(mark)} at={{ x: -box.width / 2, y: -box.height / 2 }} />
+        <CardBody mark={mark} zoom={zoom} />
       </g>
     </g>
   )
@@ -134,16 +128,11 @@ function CardPaths({ mark: { box, start, end, tone }, zoom }: { mark: OfferCardS
   )
 }
 
-interface CardBodyProps {
-  mark: OfferCardShape
-  zoom: number
-  title: string
-  at: Point
-}
-
-/** Draws the card itself, with a notch at each end of its dotted line. */
-function CardBody({ mark, zoom, title, at: { x, y } }: CardBodyProps) {
+/** Draws the card itself, centered on the origin, with a notch at each end of its dotted line. */
+function CardBody({ mark, zoom }: { mark: OfferCardShape; zoom: number }) {
   const { width, height } = mark.box
+  const [x, y] = [-width / 2, -height / 2]
+  const title = titleOf(mark)
   const [notch, fold] = [8 * zoom, Math.min(34 * zoom, height * 0.32)]
   const kinds = resourceKindsOf(sumResources(mark.rows))
   const availableHeight = height - fold - 8 * zoom

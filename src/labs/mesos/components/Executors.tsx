@@ -8,16 +8,13 @@ import styles from './MesosFigure.module.css'
 const PITCH = { twoLines: 38, oneLine: 22 } as const
 const MAX_WIDTH = 176
 
-/** Draws an agent's executors as a stack of boxes. If the area is too short, each box has only one line. */
-export function ExecutorBoxes({
-  executors,
-  area,
-  zoom,
-}: {
+interface ExecutorListProps {
   executors: readonly ExecutorShape[]
-  area: PixelRect
   zoom: number
-}) {
+}
+
+/** Draws an agent's executors as a stack of boxes. If the area is too short, each box has only one line. */
+export function ExecutorBoxes({ executors, area, zoom }: ExecutorListProps & { area: PixelRect }) {
   const hasTwoLines = executors.length * PITCH.twoLines * zoom <= area.height + 3 * zoom
   const pitch = PITCH[hasTwoLines ? 'twoLines' : 'oneLine'] * zoom
   const rows = Math.max(1, Math.floor((area.height + 3 * zoom) / pitch))
@@ -52,11 +49,9 @@ export function ExecutorBoxes({
   )
 }
 
-interface CompactExecutorBoxesProps {
-  executors: readonly ExecutorShape[]
+interface CompactExecutorBoxesProps extends ExecutorListProps {
   center: Point
   width: number
-  zoom: number
 }
 
 /** Draws an agent's executors as a centered row of small boxes, for an agent with no space next to its bars. */

@@ -1,23 +1,16 @@
 import { memo } from 'react'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
-import type { FrameworkShape, MesosShapes } from '../layout/shapes.ts'
+import type { FrameworkShape } from '../layout/shapes.ts'
 import type { MesosStageLayout } from '../layout/stageLayout.ts'
 import { getFrameworkFill } from '../model/frameworkStyle.ts'
 import { AgentBars } from './AgentBars.tsx'
 import { DominantShareChart } from './DominantShareChart.tsx'
-import { getMesosNodeCssClasses } from './frameClass.ts'
 import styles from './MesosFigure.module.css'
-import { MesosMasterBox } from './MesosMasterBox.tsx'
-import { MesosSelectionRing } from './MesosSelectionRing.tsx'
+import { type MesosFigureProps, MesosMasterBox } from './MesosMasterBox.tsx'
+import { MesosNodeFrame } from './MesosNodeFrame.tsx'
 
 /** Draws the static part of the cluster: the frameworks, the master, the agents and the lines between them. */
-export const MesosFigure = memo(function MesosFigure({
-  shapes,
-  layout,
-}: {
-  shapes: MesosShapes
-  layout: MesosStageLayout
-}) {
+export const MesosFigure = memo(function MesosFigure({ shapes, layout }: MesosFigureProps) {
   return (
     <>
       <AgentConnections layout={layout} />
@@ -59,7 +52,7 @@ function AgentConnections({ layout: { master, ticket, agents, large, zoom } }: {
 const MIN_STATUS_WIDTH = 90
 
 const FrameworkBox = memo(function Framework({ mark, layout }: { mark: FrameworkShape; layout: MesosStageLayout }) {
-  const { box, identity, name, status, active, selected } = mark
+  const { box, identity, name, status } = mark
   const { zoom, wordy } = layout
   const pad = (wordy ? 18 : 10) * zoom
   const swatch = (wordy ? 18 : 14) * zoom
@@ -73,8 +66,7 @@ const FrameworkBox = memo(function Framework({ mark, layout }: { mark: Framework
   return (
     <g className={styles.box} data-node={name} data-standing={status}>
       <title>{name}</title>
-      <rect className={getMesosNodeCssClasses(status, active, selected)} {...box} rx={8 * zoom} />
-      {selected && <MesosSelectionRing box={box} zoom={zoom} />}
+      <MesosNodeFrame {...mark} zoom={zoom} />
       <rect
         className={styles.swatch}
         x={box.x + pad}

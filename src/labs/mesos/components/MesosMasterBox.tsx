@@ -1,20 +1,19 @@
 import { memo } from 'react'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
+import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
 import type { FrameworkShareRow, MesosShapes } from '../layout/shapes.ts'
 import type { MesosStageLayout } from '../layout/stageLayout.ts'
 import { getFrameworkFill } from '../model/frameworkStyle.ts'
-import { getMesosNodeCssClasses } from './frameClass.ts'
 import styles from './MesosFigure.module.css'
-import { MesosSelectionRing } from './MesosSelectionRing.tsx'
+import { MesosNodeFrame } from './MesosNodeFrame.tsx'
 
-/** Draws the master with its allocation module: each framework's share, and which framework has the open offer. */
-export const MesosMasterBox = memo(function MasterBox({
-  shapes,
-  layout,
-}: {
+export interface MesosFigureProps {
   shapes: MesosShapes
   layout: MesosStageLayout
-}) {
+}
+
+/** Draws the master with its allocation module: each framework's share, and which framework has the open offer. */
+export const MesosMasterBox = memo(function MasterBox({ shapes, layout }: MesosFigureProps) {
   const { master: box, zoom, narrow } = layout
   const { name, active, selected, down } = shapes.master
   const pad = (narrow ? 10 : 18) * zoom
@@ -27,8 +26,7 @@ export const MesosMasterBox = memo(function MasterBox({
   const caption = box.width > 330 * zoom ? shapes.scheduling : isShortCaptionShown && shapes.shortScheduling
   return (
     <g className={styles.box} data-node={name} data-standing={down ? 'down' : 'member'}>
-      <rect className={getMesosNodeCssClasses(down ? 'down' : 'member', active, selected)} {...box} rx={8 * zoom} />
-      {selected && <MesosSelectionRing box={box} zoom={zoom} />}
+      <MesosNodeFrame box={box} status={down ? 'down' : 'member'} active={active} selected={selected} zoom={zoom} />
       <text className={styles.title} x={box.x + pad} y={head} dy="0.34em" fontSize={(narrow ? 14.5 : 16) * zoom}>
         {title}
       </text>
@@ -67,12 +65,8 @@ const VALUE_WIDTH = { both: 112, one: 52 } as const
 /** The minimum row width at which the old share is shown too. */
 const MIN_WIDTH_FOR_BOTH_VALUES = 300
 
-interface ShareProps {
+interface ShareProps extends PixelRect {
   row: FrameworkShareRow
-  x: number
-  y: number
-  width: number
-  height: number
   zoom: number
 }
 
@@ -83,9 +77,12 @@ function Share({ row: { identity, share, words, before, picked }, x, y, width, h
   const showsOldValue = width >= MIN_WIDTH_FOR_BOTH_VALUES * zoom
   const track = {
     x: x + names + 10 * zoom,
+    y: y - 6.5 * zoom,
     width: width - names - VALUE_WIDTH[showsOldValue ? 'both' : 'one'] * zoom,
     height: 13 * zoom,
+    rx: 2,
   }
+  const fill = getFrameworkFill(identity)
   return (
     <g className={picked ? styles.picked : ''} data-share={identity.name} data-picked={picked}>
       {picked && (
@@ -98,28 +95,14 @@ function Share({ row: { identity, share, words, before, picked }, x, y, width, h
           rx={5 * zoom}
         />
       )}
-      <rect
-        className={styles.swatch}
-        x={x}
-        y={y - 6.5 * zoom}
-        width={13 * zoom}
-        height={13 * zoom}
-        rx={3}
-        fill={getFrameworkFill(identity)}
-      />
+      <rect className={styles.swatch} x={x} y={track.y} width={13 * zoom} height={13 * zoom} rx={3} fill={fill} />
       <text className={styles.name} x={x + 20 * zoom} y={y} dy="0.34em" fontSize={text}>
         {truncateTextToWidth(identity.name, names - 16 * zoom, text)}
       </text>
       {track.width > 20 && (
         <>
-          <rect className={styles.track} {...track} y={y - track.height / 2} rx={2} />
-          <rect
-            {...track}
-            width={track.width * share}
-            y={y - track.height / 2}
-            rx={2}
-            fill={getFrameworkFill(identity)}
-          />
+          <rect className={styles.track} {...track} />
+          <rect {...track} width={track.width * share} fill={fill} />
         </>
       )}
       <ShareValue x={x + width} y={y} words={words} before={before} size={text} showsOldValue={showsOldValue} />
@@ -127,11 +110,7 @@ function Share({ row: { identity, share, words, before, picked }, x, y, width, h
   )
 }
 
-interface ShareValueProps {
-  x: number
-  y: number
-  words: string
-  before: string | undefined
+interface ShareValueProps extends Point, Pick<FrameworkShareRow, 'words' | 'before'> {
   size: number
   showsOldValue: boolean
 }

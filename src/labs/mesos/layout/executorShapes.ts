@@ -3,22 +3,14 @@ import type { AgentState } from '../../../protocols/mesos/state.ts'
 import { type FrameworkStyle, formatMesosTaskLabel, getFrameworkFill } from '../model/frameworkStyle.ts'
 
 /** The process that runs one framework's tasks on an agent. */
-export interface ExecutorShape {
-  readonly framework: string
-  readonly letters: string
-  readonly fill: string
-  /** The tasks that it runs, or the resources of its only task. */
-  readonly tasks: string
-  /** Whether the last step started this executor. */
-  readonly isNew: boolean
-}
+export type ExecutorShape = ReturnType<typeof buildExecutorShapes>[number]
 
 /** @param before the agent's executors before the last step. */
 export function buildExecutorShapes(
   agent: AgentState,
   before: AgentState['executors'],
   identities: ReadonlyMap<string, FrameworkStyle>,
-): ExecutorShape[] {
+) {
   return Object.keys(agent.executors).map((framework) => {
     const style = identities.get(framework)
     const own = agent.tasks.filter((task) => task.framework === framework)
@@ -28,7 +20,9 @@ export function buildExecutorShapes(
       framework,
       letters: style?.letters ?? framework.slice(0, 1),
       fill: style === undefined ? 'var(--band-b)' : getFrameworkFill(style),
+      /** The tasks that it runs, or the resources of its only task. */
       tasks: only?.job === null ? `${labels}: ${formatResourceAmounts(only)}` : labels || 'idle',
+      /** Whether the last step started this executor. */
       isNew: before[framework] === undefined,
     }
   })

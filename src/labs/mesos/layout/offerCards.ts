@@ -43,19 +43,18 @@ const isManual = (state: MesosNodeState | undefined) => state?.role === 'framewo
 
 /** Returns cards for the offers in flight, followed by the offers that are waiting for an answer. */
 export function buildOfferCardShapes(frame: Frame<unknown>, layout: MesosStageLayout): OfferCardShape[] {
-  const cards: Omit<OfferCardShape, 'box' | 'start' | 'end' | 'rows' | 'more'>[] = []
-  const parts: (readonly AgentResources[])[] = []
+  // Each card starts with all of its rows. The rows that do not fit are removed below.
+  const cards: Omit<OfferCardShape, 'box' | 'start' | 'end' | 'more'>[] = []
   const world = frame as World<MesosNodeState>
   for (const { record, look } of visibleMessages(frame).filter(isOffer)) {
-    const message = record.message as Extract<MesosMessage, { kind: 'offer' }>
     cards.push({
       id: `message ${record.id}`,
       message: record.id,
       framework: String(record.to),
+      rows: (record.message as Extract<MesosMessage, { kind: 'offer' }>).parts,
       ...look,
       stays: isManual(world.state(record.to)),
     })
-    parts.push(message.parts)
   }
   for (const framework of layout.frameworks.keys()) {
     for (const offer of getUnansweredOffers(world, framework)) {
@@ -63,17 +62,17 @@ export function buildOfferCardShapes(frame: Frame<unknown>, layout: MesosStageLa
         id: `offer ${offer.id}`,
         message: undefined,
         framework,
+        rows: offer.parts,
         tone: 'open',
         arrives: false,
         sentNow: false,
         stays: true,
         thinks: !isManual(world.state(framework)),
       })
-      parts.push(offer.parts)
     }
   }
   return cards.slice(0, MAX_OFFER_CARDS).map((card, i) => {
-    const all = parts[i] as readonly AgentResources[]
+    const all = card.rows
     const shown = all.length > layout.ticketRows ? layout.ticketRows - 1 : layout.ticketRows
     return {
       ...card,

@@ -7,16 +7,15 @@ import { rankFrameworks } from '../../../protocols/mesos/master/allocation.ts'
 import type { FrameworkState, MesosMasterState, MesosNodeState } from '../../../protocols/mesos/state.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
-import type { DrawnMessage } from '../../../scene/graphics/messagePlacement.ts'
 import { type FrameworkStyle, getActiveFrameworkStyles } from '../model/frameworkStyle.ts'
 import { getUnansweredOffers } from '../model/openOffers.ts'
 import { getPreviousFrameworkRanking } from '../model/previousRanking.ts'
 import { SCHEDULER_RUN_LABELS } from '../pages/schedulers/labels.ts'
 import { describeFrameworkStatus } from '../text.ts'
-import { type AgentShape, buildAgentShapes } from './agentShapes.ts'
+import { buildAgentShapes } from './agentShapes.ts'
 import { countHiddenAgentMessages, layOutMesosMessages } from './capsules.ts'
-import { buildOfferCardShapes, type OfferCardShape } from './offerCards.ts'
-import { buildDominantShareTable, type DominantShareTable } from './shareTable.ts'
+import { buildOfferCardShapes } from './offerCards.ts'
+import { buildDominantShareTable } from './shareTable.ts'
 import type { MesosStageLayout } from './stageLayout.ts'
 
 export interface FrameworkShape {
@@ -40,29 +39,7 @@ export interface FrameworkShareRow {
   readonly picked: boolean
 }
 
-export interface MesosShapes {
-  readonly frameworks: readonly FrameworkShape[]
-  readonly agents: readonly AgentShape[]
-  readonly rows: readonly FrameworkShareRow[]
-  /** The number of frameworks that do not fit in the master's box. */
-  readonly moreRows: number
-  readonly shareTable: DominantShareTable | undefined
-  /** The caption that names the allocation module or the scheduler architecture. */
-  readonly scheduling: string
-  /** The caption without its prefix, for a narrow box. */
-  readonly shortScheduling: string
-  /** The leading master. */
-  readonly master: {
-    readonly name: string
-    readonly active: boolean
-    readonly selected: boolean
-    readonly down: boolean
-  }
-  readonly tickets: readonly OfferCardShape[]
-  readonly messages: readonly DrawnMessage[]
-  /** The number of messages to and from agents, if there are too many to draw; otherwise 0. */
-  readonly undrawnMessages: number
-}
+export type MesosShapes = ReturnType<typeof buildMesosShapes>
 
 /** Returns everything that the stage draws for a frame. */
 export function buildMesosShapes(
@@ -71,7 +48,7 @@ export function buildMesosShapes(
   layout: MesosStageLayout,
   selected: Address | undefined,
   layers: { readonly files: boolean },
-): MesosShapes {
+) {
   const world = frame as World<MesosNodeState>
   const leader = mesosLeaderOf(world)
   const master = world.state(leader) as MesosMasterState
@@ -84,7 +61,7 @@ export function buildMesosShapes(
       ? ALLOCATION_MODULES[master.allocator].title
       : SCHEDULER_RUN_LABELS[master.scheduler.kind].nameInSentence
   return {
-    frameworks: [...layout.frameworks].map(([name, box]) => {
+    frameworks: [...layout.frameworks].map(([name, box]): FrameworkShape => {
       const state = world.state(name) as FrameworkState
       const isDown = world.status(name) !== 'up'
       return {
@@ -99,10 +76,14 @@ export function buildMesosShapes(
     }),
     agents: buildAgentShapes(frame, focus, layout, identities, selected, layers.files),
     rows: limitRows(rows, layout.rows),
+    /** The number of frameworks that do not fit in the master's box. */
     moreRows: Math.max(0, rows.length - layout.rows),
     shareTable: layout.shareTable && buildDominantShareTable(master, identities),
+    /** The caption that names the allocation module or the scheduler architecture. */
     scheduling: master.scheduler === undefined ? `Allocation module: ${shortScheduling}` : shortScheduling,
+    /** The caption without its prefix, for a narrow box. */
     shortScheduling,
+    /** The leading master. */
     master: {
       name: leader,
       active: inFocus.has(leader),
@@ -111,6 +92,7 @@ export function buildMesosShapes(
     },
     tickets,
     messages: layOutMesosMessages(frame, layout, new Set(tickets.map(({ message }) => message))),
+    /** The number of messages to and from agents, if there are too many to draw; otherwise 0. */
     undrawnMessages: countHiddenAgentMessages(frame, layout),
   }
 }

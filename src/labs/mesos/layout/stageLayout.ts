@@ -7,7 +7,7 @@ import {
 } from '../../../protocols/mesos/resources.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { type AgentGrid, layOutAgentGrid } from '../components/agent-map/grid.ts'
+import { layOutAgentGrid } from '../components/agent-map/grid.ts'
 
 /** The position of an agent's resource bars and of the text next to or below them. */
 export interface AgentLayout {
@@ -52,11 +52,7 @@ export interface MesosStageLayout {
 }
 
 /** The grid of the agent map, with the agent that each square represents. */
-export interface AgentMapLayout {
-  readonly grid: AgentGrid
-  readonly names: readonly string[]
-  readonly indexOf: ReadonlyMap<string, number>
-}
+export type AgentMapLayout = ReturnType<typeof layOutAgentMap>
 
 /** The maximum number of agents that are drawn with large bars. */
 const MAX_LARGE_AGENTS = 6
@@ -158,18 +154,12 @@ function shareTableBox(
   return agents.length === 1 && frameworks.length > 1 && fits ? { ...area, x: area.x + offset, width } : undefined
 }
 
-interface FrameworkRowLayout {
-  readonly boxes: ReadonlyMap<string, PixelRect>
-  readonly bottom: number
-  readonly wordy: boolean
-}
-
 function layOutFrameworks(
   names: readonly string[],
   { x, y, width }: Omit<PixelRect, 'height'>,
   zoom: number,
   tight: boolean,
-): FrameworkRowLayout {
+) {
   const many = names.length > MAX_LARGE_FRAMEWORKS
   const gap = (many ? 6 : tight ? 10 : 24) * zoom
   const fitting = Math.floor((width + gap) / (96 * zoom + gap))
@@ -180,7 +170,7 @@ function layOutFrameworks(
   const wordy = !tight && boxWidth >= 190 * zoom && names.length <= perRow
   const height = (wordy ? 78 : many ? 26 : 40) * zoom
   const rowHeight = height + (many ? 5 : 8) * zoom
-  const boxes = new Map(
+  const boxes: ReadonlyMap<string, PixelRect> = new Map(
     names.map((name, i) => [
       name,
       {
@@ -250,7 +240,7 @@ export function layOutAgentsWithLargeBars(
   })
 }
 
-function layOutAgentMap(agents: MesosParticipants['agents'], area: PixelRect, zoom: number): AgentMapLayout {
+function layOutAgentMap(agents: MesosParticipants['agents'], area: PixelRect, zoom: number) {
   const names = agents.map(({ name }) => name)
   return {
     grid: layOutAgentGrid(names.length, area, zoom),

@@ -15,10 +15,7 @@ export interface FrameworkStyle {
 }
 
 /** Returns the color (`--cat-1` to `--cat-5`) and the pattern for a style index. */
-export function getColorAndPattern(look: FrameworkStyle['look']): {
-  colour: 1 | 2 | 3 | 4 | 5
-  pattern: (typeof PATTERNS)[number]
-} {
+export function getColorAndPattern(look: FrameworkStyle['look']) {
   return {
     colour: ((look % COLOR_COUNT) + 1) as 1 | 2 | 3 | 4 | 5,
     pattern: PATTERNS[look % PATTERNS.length] as (typeof PATTERNS)[number],

@@ -1,7 +1,9 @@
 import { scaleLinear } from 'd3-scale'
 import { area, curveStepAfter, stack } from 'd3-shape'
 import { useId, useMemo } from 'react'
+import type { Recording } from '../../../engine/record/recording.ts'
 import { formatResourceShare, type ResourceKind } from '../../../protocols/mesos/resources.ts'
+import { clamp } from '../../../scene/graphics/geometry.ts'
 import { type FrameworkStyle, getFrameworkFill } from '../model/frameworkStyle.ts'
 import type { ClusterUsagePoint } from '../model/usage.ts'
 import styles from './ClusterUsageChart.module.css'
@@ -10,9 +12,7 @@ import styles from './ClusterUsageChart.module.css'
 const SIZE = { width: 184, height: 68, left: 40, right: 4, top: 6, bottom: 18 } as const
 
 /** Maps the steps of a recording to positions. Steps at which playback stops are one unit apart. */
-interface StepPositions {
-  timelinePositionOf(step: number): number
-}
+type StepPositions = Pick<Recording<unknown>, 'timelinePositionOf'>
 
 interface ClusterUsageChartProps {
   title: string
@@ -58,11 +58,7 @@ export function ClusterUsageChart({ title, kind, points, places, length, cursor,
         <g className={styles.future}>{areas}</g>
         <g clipPath={`url(#${CSS.escape(id)})`}>{areas}</g>
         <line className={styles.now} x1={now} x2={now} y1={SIZE.top - 4} y2={SIZE.height - SIZE.bottom} />
-        <text
-          className={styles.nowText}
-          x={Math.max(SIZE.left + 14, Math.min(SIZE.width - 18, now))}
-          y={SIZE.height - 4}
-        >
+        <text className={styles.nowText} x={clamp(now, SIZE.left + 14, SIZE.width - 18)} y={SIZE.height - 4}>
           now
         </text>
       </svg>

@@ -1,5 +1,6 @@
 import { useMemo, useState } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
 import type { FrameworkShare } from '../../../protocols/mesos/allocator/modules.ts'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { rankFrameworks } from '../../../protocols/mesos/master/allocation.ts'
@@ -13,7 +14,7 @@ import {
   resourceKindsOf,
 } from '../../../protocols/mesos/resources.ts'
 import type { MesosMasterState, MesosNodeState } from '../../../protocols/mesos/state.ts'
-import { type DisplayedStepDetails, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
+import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
@@ -51,12 +52,7 @@ export function FrameworkSharesPane() {
   const chart = { points, places: recording, length, cursor, identities }
   return (
     <section className={styles.pane} aria-label="Shares">
-      <Shares
-        master={master}
-        total={total}
-        focus={getDisplayedStepDetails(frame)}
-        identities={getActiveFrameworkStyles(frame as World<MesosNodeState>)}
-      />
+      <Shares frame={frame} master={master} total={total} />
       <Button
         weight="quiet"
         className={styles.toggle}
@@ -83,17 +79,11 @@ export function FrameworkSharesPane() {
   )
 }
 
-interface SharesProps {
-  master: MesosMasterState
-  total: Resources
-  focus: DisplayedStepDetails
-  identities: ReadonlyMap<string, FrameworkStyle>
-}
-
-function Shares({ master, total, focus, identities }: SharesProps) {
+function Shares({ frame, master, total }: { frame: Frame<unknown>; master: MesosMasterState; total: Resources }) {
+  const identities = getActiveFrameworkStyles(frame as World<MesosNodeState>)
   const byName = (all: readonly FrameworkShare[]) => new Map(all.map((item) => [item.framework, item]))
   const now = byName(rankFrameworks(master))
-  const before = byName(getPreviousFrameworkRanking(master, focus))
+  const before = byName(getPreviousFrameworkRanking(master, getDisplayedStepDetails(frame)))
   const names = Object.keys(master.frameworks).filter((name) => now.has(name) && identities.has(name))
   const isWeighted = master.allocator === 'drf' && names.some((name) => now.get(name)?.weight !== 1)
   return (
@@ -136,20 +126,17 @@ function Shares({ master, total, focus, identities }: SharesProps) {
   )
 }
 
-function ShareRow({
-  ranking: { framework, allocated, dominant, resource, weight, figure },
-  before,
-  total,
-  isWeighted,
-  identity,
-}: {
+interface ShareRowProps {
   ranking: FrameworkShare
   before: FrameworkShare | undefined
   total: Resources
   /** Whether any framework has a weight other than 1. Shares are then divided by weight before they are compared. */
   isWeighted: boolean
   identity: FrameworkStyle
-}) {
+}
+
+function ShareRow({ ranking, before, total, isWeighted, identity }: ShareRowProps) {
+  const { framework, allocated, dominant, resource, weight, figure } = ranking
   const old = before === undefined ? undefined : formatResourceShare(before.dominant)
   const kinds = resourceKindsOf(total)
   /** Whether there is space for "4/32 =" before the percentage. */

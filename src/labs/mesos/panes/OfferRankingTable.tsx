@@ -8,7 +8,7 @@ import { type FrameworkStyle, getFrameworkFill } from '../model/frameworkStyle.t
 import { explainOfferDecision, FRAMEWORK_SKIP_REASON_LABELS } from '../text.ts'
 import styles from './FrameworkSharesPane.module.css'
 
-interface OfferRankingTableProps {
+export interface OfferRankingTableProps {
   decision: AllocationDecision
   allocator: AllocatorName
   identities: ReadonlyMap<string, FrameworkStyle>

@@ -1,12 +1,6 @@
 import { use, useState } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
-import type { AllocatorName } from '../../../protocols/mesos/scenario/config.ts'
-import type {
-  AgentState,
-  AllocationDecision,
-  FrameworkState,
-  MesosMasterState,
-} from '../../../protocols/mesos/state.ts'
+import type { AgentState, FrameworkState, MesosMasterState } from '../../../protocols/mesos/state.ts'
 import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../../../scene/frameFocus.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { InspectorField } from '../../../ui/panes/NodeInspector.tsx'
@@ -21,20 +15,16 @@ import {
 } from '../text.ts'
 import { FrameworkControls } from './FrameworkControls.tsx'
 import styles from './nodeFields.module.css'
-import { OfferRankingTable } from './OfferRankingTable.tsx'
+import { OfferRankingTable, type OfferRankingTableProps } from './OfferRankingTable.tsx'
 
-interface MesosAgentFieldsProps {
+interface NodeFieldsProps<State> {
   name: Address
-  state: AgentState
+  state: State
   focus: DisplayedStepDetails
 }
 
 /** The inspector fields for an agent's executors and running tasks. */
-export function MesosAgentFields({ name, state, focus }: MesosAgentFieldsProps) {
-  const change = findFieldChangeInDisplayedStep(focus, name, 'tasks')
-  const [before, after] = [change?.before ?? state.tasks, change?.after ?? state.tasks].map((tasks) =>
-    describeRunningTasks(tasks as AgentState['tasks']),
-  )
+export function MesosAgentFields({ name, state, focus }: NodeFieldsProps<AgentState>) {
   return (
     <>
       <InspectorField title="executors" name="executors">
@@ -43,7 +33,7 @@ export function MesosAgentFields({ name, state, focus }: MesosAgentFieldsProps) 
         </span>
       </InspectorField>
       <InspectorField title="running" name="tasks">
-        <ChangingValue before={before ?? ''} after={after ?? ''} />
+        <TaskSummary name={name} tasks={state.tasks} focus={focus} format={describeRunningTasks} />
       </InspectorField>
     </>
   )
@@ -55,23 +45,12 @@ const POLICIES = {
   manual: 'you answer the offers',
 } as const
 
-interface MesosFrameworkFieldsProps {
-  name: Address
-  state: FrameworkState
-  focus: DisplayedStepDetails
-}
-
 /** The inspector fields for a framework's tasks and its scheduling policy. */
-export function MesosFrameworkFields({ name, state, focus }: MesosFrameworkFieldsProps) {
-  const change = findFieldChangeInDisplayedStep(focus, name, 'tasks')
-  const formatCounts = (tasks: unknown) => formatFrameworkTaskCounts(tasks as FrameworkState['tasks'])
+export function MesosFrameworkFields({ name, state, focus }: NodeFieldsProps<FrameworkState>) {
   return (
     <>
       <InspectorField title="tasks" name="tasks">
-        <ChangingValue
-          before={formatCounts(change?.before ?? state.tasks)}
-          after={formatCounts(change?.after ?? state.tasks)}
-        />
+        <TaskSummary name={name} tasks={state.tasks} focus={focus} format={formatFrameworkTaskCounts} />
       </InspectorField>
       <InspectorField title="policy" name="policy">
         <Text>{state.suppressed ? 'offers suppressed' : POLICIES[state.policy]}</Text>
@@ -89,6 +68,7 @@ interface MesosMasterFieldsProps {
 /** The inspector field for the master's offer log, which explains why each offer went to its framework. */
 export function MesosMasterFields({ state, identities }: MesosMasterFieldsProps) {
   const [open, setOpen] = useState(false)
+  const shared = { allocator: state.allocator, identities }
   const [last, ...earlier] = state.ledger.toReversed()
   return (
     <>
@@ -108,16 +88,11 @@ export function MesosMasterFields({ state, identities }: MesosMasterFieldsProps)
       </InspectorField>
       {open && last && (
         <dd ref={scrollIntoView} className={styles.ledger}>
-          <OfferRankingTable decision={last} allocator={state.allocator} identities={identities} />
+          <OfferRankingTable decision={last} {...shared} />
           {earlier.length > 0 && <span>Earlier offers, newest first:</span>}
           <ol className={styles.ledger} aria-label="Earlier offers, newest first">
             {earlier.map((decision) => (
-              <EarlierOffer
-                key={decision.offer}
-                decision={decision}
-                allocator={state.allocator}
-                identities={identities}
-              />
+              <EarlierOffer key={decision.offer} decision={decision} {...shared} />
             ))}
           </ol>
         </dd>
@@ -130,11 +105,7 @@ export function MesosMasterFields({ state, identities }: MesosMasterFieldsProps)
 const scrollIntoView = (opened: HTMLElement | null) => opened?.scrollIntoView({ block: 'nearest' })
 
 /** A one-line summary of an earlier offer. A click shows the ranking at the time of that offer. */
-function EarlierOffer(offer: {
-  decision: AllocationDecision
-  allocator: AllocatorName
-  identities: ReadonlyMap<string, FrameworkStyle>
-}) {
+function EarlierOffer(offer: OfferRankingTableProps) {
   const [open, setOpen] = useState(false)
   return (
     <li>
@@ -149,8 +120,16 @@ function EarlierOffer(offer: {
 /** The old and the new value are each truncated to this length when both are shown. */
 const MAX_DIFF_LENGTH = 17
 
-/** Shows a value, together with its old value if the step changed it. */
-function ChangingValue({ before, after }: { before: string; after: string }) {
+interface TaskSummaryProps<Tasks> extends Omit<NodeFieldsProps<unknown>, 'state'> {
+  tasks: Tasks
+  format(tasks: Tasks): string
+}
+
+/** Summarizes a node's tasks, together with the old summary if the step changed it. */
+function TaskSummary<Tasks>({ name, tasks, focus, format }: TaskSummaryProps<Tasks>) {
+  const change = findFieldChangeInDisplayedStep(focus, name, 'tasks')
+  const before = format((change?.before ?? tasks) as Tasks)
+  const after = format((change?.after ?? tasks) as Tasks)
   if (before === after) return <Text>{after}</Text>
   return (
     <span className={styles.text} title={after}>

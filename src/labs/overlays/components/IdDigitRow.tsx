@@ -2,18 +2,18 @@ import type { Point } from '../../../scene/graphics/geometry.ts'
 import type { IdDigitBox } from '../layout/digitBoxes.ts'
 import styles from './figure.module.css'
 
+interface IdDigitRowProps extends Point {
+  boxes: readonly IdDigitBox[]
+  pitch: number
+  height: number
+  marks: 'prefix' | 'difference'
+}
+
 /**
  * Draws an ID digit by digit, vertically centered on `y`. Highlights either the prefix shared with the key or the
  * digits that differ from the key.
  */
-export function IdDigitRow({
-  x,
-  y,
-  boxes,
-  pitch,
-  height,
-  marks,
-}: Point & { boxes: readonly IdDigitBox[]; pitch: number; height: number; marks: 'prefix' | 'difference' }) {
+export function IdDigitRow({ x, y, boxes, pitch, height, marks }: IdDigitRowProps) {
   return boxes.map(({ digit, isPrefix, differs }, i) => {
     const isMarked = marks === 'prefix' ? isPrefix : differs
     return (

@@ -1,39 +1,29 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { xorDistance } from '../../../protocols/overlays/kademlia/buckets.ts'
-import type { OverlaySettings } from '../../../protocols/overlays/settings.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
+import { clamp } from '../../../scene/graphics/geometry.ts'
 import { compareIdDigits } from '../layout/digitBoxes.ts'
 import type { IdTreeLayout } from '../layout/idTree.ts'
-import { OVERLAY_FONT_SIZE } from '../layout/overlayLayout.ts'
+import { OVERLAY_FONT_SIZE, type OverlayRequestPanelProps } from '../layout/overlayLayout.ts'
 import { CANDIDATE_STATUS_LABELS } from '../model/progressTable.ts'
-import type { OverlayRequestProgress } from '../model/requestProgress.ts'
 import { formatRequestTarget } from '../model/requestProgress.ts'
 import { IdDigitRow } from './IdDigitRow.tsx'
 import { OverlayLabel } from './OverlayLabel.tsx'
 
 const TONES = { heard: 'faint', asked: 'ofMessage', answered: 'plain', silent: 'failed' } as const
 
-interface KademliaDistancesProps {
-  request: OverlayRequestProgress
-  rules: OverlaySettings
-  tree: IdTreeLayout
-  box: PixelRect
-}
-
 /**
  * Shows, beside each candidate of a lookup, the bits that differ from the key, the XOR distance, and the query status.
  */
-export function KademliaDistances({ request, rules: { bits, k }, tree, box }: KademliaDistancesProps) {
-  const {
-    task: { key },
-    candidates,
-    origin,
-  } = request
-  const right = box.x + box.width - 6
+export function KademliaDistances({ request, rules, tree, box }: OverlayRequestPanelProps & { tree: IdTreeLayout }) {
+  const { bits, k } = rules
+  const { task, candidates, origin } = request
+  const { key } = task
+
   // For long IDs, the leading bits are more informative than a decimal distance, so the distance column is omitted.
   const distanceWidth = bits <= 16 ? Math.max(32, estimateTextWidth(String(2 ** bits), OVERLAY_FONT_SIZE) + 8) : 0
   const statusWidth = box.width > 204 ? 84 : 0
+  const distanceX = box.x + box.width - 6 - statusWidth
   const bitsWidth = box.width - 6 - distanceWidth - statusWidth
   const pitch = clamp(bitsWidth / bits, 14, 25)
   const maxBits = Math.floor(bitsWidth / pitch + 0.01)
@@ -56,33 +46,27 @@ export function KademliaDistances({ request, rules: { bits, k }, tree, box }: Ka
       </OverlayLabel>
       {row(key, box.y, 'prefix')}
       {distanceWidth > 0 && (
-        <OverlayLabel x={right - statusWidth} y={box.y} anchor="end" tone="faint">
+        <OverlayLabel x={distanceX} y={box.y} anchor="end" tone="faint">
           XOR
         </OverlayLabel>
       )}
       {candidates.map((candidate) => {
         const y = tree.leaves.get(candidate.id)?.y
+        if (y === undefined) return null
         return (
-          y !== undefined && (
-            <g key={candidate.id} data-candidate={candidate.id}>
-              {row(candidate.id, y, 'difference')}
-              {distanceWidth > 0 && (
-                <OverlayLabel
-                  x={right - statusWidth}
-                  y={y}
-                  anchor="end"
-                  tone={best.includes(candidate) ? 'strong' : 'faint'}
-                >
-                  {xorDistance(candidate.id, key)}
-                </OverlayLabel>
-              )}
-              {statusWidth > 0 && (
-                <OverlayLabel x={right - statusWidth + 9} y={y} tone={TONES[candidate.status]}>
-                  {candidate.id === origin ? 'origin' : CANDIDATE_STATUS_LABELS[candidate.status]}
-                </OverlayLabel>
-              )}
-            </g>
-          )
+          <g key={candidate.id} data-candidate={candidate.id}>
+            {row(candidate.id, y, 'difference')}
+            {distanceWidth > 0 && (
+              <OverlayLabel x={distanceX} y={y} anchor="end" tone={best.includes(candidate) ? 'strong' : 'faint'}>
+                {xorDistance(candidate.id, key)}
+              </OverlayLabel>
+            )}
+            {statusWidth > 0 && (
+              <OverlayLabel x={distanceX + 9} y={y} tone={TONES[candidate.status]}>
+                {candidate.id === origin ? 'origin' : CANDIDATE_STATUS_LABELS[candidate.status]}
+              </OverlayLabel>
+            )}
+          </g>
         )
       })}
     </>

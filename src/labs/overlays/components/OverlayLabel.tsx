@@ -3,29 +3,19 @@ import type { Point } from '../../../scene/graphics/geometry.ts'
 import { OVERLAY_FONT_SIZE } from '../layout/overlayLayout.ts'
 import styles from './figure.module.css'
 
-/** One line of text, vertically centered on `y`. Text wider than `maxWidth` is truncated. */
-export function OverlayLabel({
-  x,
-  y,
-  tone = 'plain',
-  anchor = 'start',
-  maxWidth,
-  children,
-}: Point & {
+interface OverlayLabelProps extends Point {
   tone?: 'plain' | 'strong' | 'faint' | 'ofKey' | 'ofMessage' | 'failed'
   anchor?: 'start' | 'middle' | 'end'
   maxWidth?: number
   children: string | number
-}) {
+}
+
+/** One line of text, vertically centered on `y`. Text wider than `maxWidth` is truncated. */
+export function OverlayLabel({ x, y, tone = 'plain', anchor = 'start', maxWidth, children }: OverlayLabelProps) {
+  const fontSize = OVERLAY_FONT_SIZE * (tone === 'plain' || tone === 'faint' ? 0.93 : 1)
   return (
     <text className={`${styles.text} ${styles[tone] ?? ''}`} x={x} y={y} dy="0.35em" textAnchor={anchor}>
-      {maxWidth === undefined
-        ? children
-        : truncateTextToWidth(
-            String(children),
-            maxWidth,
-            OVERLAY_FONT_SIZE * (tone === 'plain' || tone === 'faint' ? 0.93 : 1),
-          )}
+      {maxWidth === undefined ? children : truncateTextToWidth(String(children), maxWidth, fontSize)}
     </text>
   )
 }

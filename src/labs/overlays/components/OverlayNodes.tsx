@@ -2,58 +2,31 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { TapestryNodeState } from '../../../protocols/overlays/tapestry/routing.ts'
 import { crossPath, formatSvgPoint } from '../../../scene/graphics/geometry.ts'
 import { svgDiamondPath } from '../layout/curves.ts'
-import type { OverlayLayout, OverlayNodeShape } from '../layout/overlayLayout.ts'
-import { getOverlayNodeFontSize } from '../layout/overlayLayout.ts'
-import type { OverlayNodeStatus } from '../model/nodeStatus.ts'
+import { getOverlayNodeFontSize, type OverlayLayerProps, type OverlayNodeShape } from '../layout/overlayLayout.ts'
 import { getOverlayNodeStatus } from '../model/nodeStatus.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import { isRequestTargetAKey } from '../model/requestProgress.ts'
 import styles from './figure.module.css'
 
-interface OverlayNodesProps {
-  picture: OverlayViewModel
-  plan: OverlayLayout
-  badges: boolean
-}
-
 /** Draws the nodes. If `badges` is true, a badge marks each node that stores the target key or a pointer to it. */
-export function OverlayNodes({ picture, plan, badges }: OverlayNodesProps) {
+export function OverlayNodes({ picture, plan, badges }: OverlayLayerProps & { badges: boolean }) {
   return [...plan.marks.values()]
     .sort((a, b) => Number(a.isNamed) - Number(b.isNamed) || a.id - b.id)
-    .map((mark) => (
-      <PeerShape
-        key={mark.id}
-        mark={mark}
-        status={getOverlayNodeStatus(picture.frame, mark.id)}
-        isActive={mark.id === picture.focusedNode || picture.focus.nodes.includes(mark.id)}
-        isChosen={mark.id === picture.chosen}
-        badge={badges ? badgeOf(picture, mark.id) : undefined}
-      />
-    ))
+    .map((mark) => <PeerShape key={mark.id} mark={mark} picture={picture} badges={badges} />)
 }
 
-type Badge = 'stored' | 'pointer' | undefined
-
-function badgeOf({ frame, request }: OverlayViewModel, id: DhtId): Badge {
+function badgeOf({ frame, request }: OverlayViewModel, id: DhtId): 'stored' | 'pointer' | undefined {
   const { keys = {}, pointers = {} } = (frame.state(id) ?? {}) as Partial<TapestryNodeState>
   const has = (record: object) =>
     request && isRequestTargetAKey(request) ? request.task.key in record : Object.keys(record).length > 0
   return has(keys) ? 'stored' : has(pointers) ? 'pointer' : undefined
 }
 
-function PeerShape({
-  mark: { id, at, width, height, isNamed, isUnknown },
-  status,
-  isActive,
-  isChosen,
-  badge,
-}: {
-  mark: OverlayNodeShape
-  status: OverlayNodeStatus
-  isActive: boolean
-  isChosen: boolean
-  badge: Badge
-}) {
+function PeerShape({ mark, picture, badges }: { mark: OverlayNodeShape; picture: OverlayViewModel; badges: boolean }) {
+  const { id, at, width, height, isNamed, isUnknown } = mark
+  const status = getOverlayNodeStatus(picture.frame, id)
+  const isActive = id === picture.focusedNode || picture.focus.nodes.includes(id)
+  const badge = badges ? badgeOf(picture, id) : undefined
   const pill = (more: number) => ({
     x: -width / 2 - more,
     y: -height / 2 - more,
@@ -68,7 +41,7 @@ function PeerShape({
       data-node={status === 'absent' ? undefined : id}
       data-standing={status}
     >
-      {isChosen && <rect className={styles.halo} {...pill(4)} />}
+      {id === picture.chosen && <rect className={styles.halo} {...pill(4)} />}
       <rect className={styles.disc} {...pill(0)} />
       {status === 'down' && <path className={styles.cross} d={crossPath({ x: 0, y: 0 }, height / 2)} />}
       {isNamed && (

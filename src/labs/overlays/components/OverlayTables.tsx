@@ -1,9 +1,7 @@
-import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
+import { type DhtId, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import { formatOverlayKeyOperation } from '../../../protocols/overlays/messages.ts'
 import { OVERLAYS_BY_NAME } from '../../../protocols/overlays/overlaysByName.ts'
-import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
-import { getKeysStoredOnPeer } from '../../../protocols/overlays/peer.ts'
+import { getKeysStoredOnPeer, type OverlayPeer } from '../../../protocols/overlays/peer.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { selectRingTableRows } from '../../dht/selectRingTableRows.ts'
 import { getOverlayNodeStatus } from '../model/nodeStatus.ts'
@@ -16,12 +14,9 @@ import { describePositionInOverlay, listOverlayRoutingEntries } from '../model/r
  */
 const MAX_LISTED_CONTACTS = 16
 
-interface OverlayTablesProps {
-  model: OverlayViewModel
-}
-
 /** The table view of the figure, for screen readers and for reading exact values. */
-export function OverlayTables({ model: { frame, rules, ids, request, focusedNode, focus } }: OverlayTablesProps) {
+export function OverlayTables({ model }: { model: OverlayViewModel }) {
+  const { frame, rules, ids, request, focusedNode, focus } = model
   const shown = selectRingTableRows(ids, focus.nodes as DhtId[], focusedNode)
   const own = frame.state(focusedNode) as OverlayPeer
   const progress = request && buildOverlayProgressTable(request, rules)

@@ -1,8 +1,11 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import type { OverlaySettings } from '../../../protocols/overlays/settings.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { BezierCurve, PixelRect, Point } from '../../../scene/graphics/geometry.ts'
 import type { WraparoundCurve } from '../../../scene/graphics/travelPath.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import type { OverlayViewModel } from '../model/overlayViewModel.ts'
+import type { OverlayRequestProgress } from '../model/requestProgress.ts'
 
 /** A rectangle, given by its center and its size. */
 export interface CenterAndSize extends ElementSize {
@@ -28,6 +31,19 @@ export interface OverlayLayout {
   pathBetween(from: OverlayNodeShape, to: OverlayNodeShape, variant: number): BezierCurve | WraparoundCurve
   /** Returns the node to select when the user points outside all node shapes. */
   nodeAt?(point: Point): DhtId | undefined
+}
+
+/** The props of a component that draws one layer of a figure. */
+export interface OverlayLayerProps<Layout = OverlayLayout> {
+  picture: OverlayViewModel
+  plan: Layout
+}
+
+/** The props of a panel that explains a request beside the figure. */
+export interface OverlayRequestPanelProps {
+  request: OverlayRequestProgress
+  rules: OverlaySettings
+  box: PixelRect
 }
 
 /** The smallest font size in a figure, in pixels. The next constant is its line height. */

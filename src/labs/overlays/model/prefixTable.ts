@@ -12,8 +12,7 @@ import type { TapestryNodeState } from '../../../protocols/overlays/tapestry/rou
 import { clamp } from '../../../scene/graphics/geometry.ts'
 import type { OverlayViewModel } from './overlayViewModel.ts'
 import { sortLeafSetClockwise } from './routingEntries.ts'
-import type { PrefixRoutingReason } from './routingReason.ts'
-import { getPrefixRoutingReason } from './routingReason.ts'
+import { getPrefixRoutingReason, type PrefixRoutingReason } from './routingReason.ts'
 
 interface PrefixTableCell {
   /** Alternative texts for the cell, from longest to shortest. */
@@ -31,18 +30,11 @@ export interface PrefixRoutingTableRow {
 }
 
 /** Returns the focused node's routing table, plus one more row for its leaf set (Pastry) or its pointers (Tapestry). */
-export function buildPrefixRoutingTableModel({
-  frame,
-  rules,
-  focusedNode,
-  before,
-  after,
-  request,
-  focus,
-}: OverlayViewModel): {
+export function buildPrefixRoutingTableModel(model: OverlayViewModel): {
   rows: PrefixRoutingTableRow[]
   more: PrefixRoutingTableRow
 } {
+  const { frame, rules, focusedNode, before, after, request, focus } = model
   const hop = request?.hops.findLast(({ id }) => id === focusedNode)
   const isDeciding = hop === request?.hops.at(-1) || focus.lastStep?.node !== focusedNode
   const source = request && hop && isDeciding ? getPrefixRoutingReason(hop, request.task).source : undefined

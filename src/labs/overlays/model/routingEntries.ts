@@ -8,24 +8,17 @@ import { formatIdDigits } from '../../../protocols/overlays/prefix/digits.ts'
 import type { TapestryNodeState } from '../../../protocols/overlays/tapestry/routing.ts'
 
 /** One line of a node's routing state, such as a k-bucket, a table row or the leaf set. */
-export interface OverlayRoutingEntry {
-  readonly id: string
-  readonly label: string
-  readonly nodes: readonly DhtId[]
-}
+export type OverlayRoutingEntry = ReturnType<typeof listOverlayRoutingEntries>[number]
+
+/** The fields of all four overlays. A node has only those of its own overlay. */
+type AnyRoutingState = Partial<CanNodeState> &
+  Partial<KademliaNodeState> &
+  Partial<PastryNodeState> &
+  Partial<TapestryNodeState>
 
 /** Returns a node's routing state line by line, omitting empty lines. */
-export function listOverlayRoutingEntries(state: OverlayPeer): OverlayRoutingEntry[] {
-  const {
-    neighbours = [],
-    buckets = [],
-    leaves = [],
-    table = [],
-    pointers = {},
-  } = state as Partial<CanNodeState> &
-    Partial<KademliaNodeState> &
-    Partial<PastryNodeState> &
-    Partial<TapestryNodeState>
+export function listOverlayRoutingEntries(state: OverlayPeer) {
+  const { neighbours = [], buckets = [], leaves = [], table = [], pointers = {} } = state as AnyRoutingState
   return [
     { id: 'neighbors', label: 'neighbors', nodes: neighbours.map(({ id }) => id) },
     ...buckets.map((nodes, i) => ({ id: `bucket-${i}`, label: `bucket ${i}`, nodes })).reverse(),

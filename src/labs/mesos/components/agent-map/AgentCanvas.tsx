@@ -7,18 +7,16 @@ import type { AgentMapCell } from './cells.ts'
 import type { AgentGrid } from './grid.ts'
 import { AGENT_MAP_COLOR_TOKENS, paintAgentMap } from './paintAgents.ts'
 
-/** Paints the agents of a large cluster as squares on a canvas. */
-export const AgentCanvas = memo(function AgentCanvas({
-  cells,
-  grid,
-  identities,
-  size: { width, height },
-}: {
+export interface AgentCanvasProps {
   cells: readonly AgentMapCell[]
   grid: AgentGrid
   identities: ReadonlyMap<string, FrameworkStyle>
   size: ElementSize
-}) {
+}
+
+/** Paints the agents of a large cluster as squares on a canvas. */
+export const AgentCanvas = memo(function AgentCanvas({ cells, grid, identities, size }: AgentCanvasProps) {
+  const { width, height } = size
   const canvas = useRef<HTMLCanvasElement>(null)
   const repaintKey = useCanvasRepaintKey()
   const zoom = useFigureZoom()

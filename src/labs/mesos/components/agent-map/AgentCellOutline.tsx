@@ -1,3 +1,4 @@
+import { padRect } from '../../../../scene/graphics/geometry.ts'
 import styles from './agents.module.css'
 import { type AgentGrid, getAgentCellBox } from './grid.ts'
 
@@ -14,18 +15,9 @@ interface AgentCellOutlineProps {
  * canvas.
  */
 export function AgentCellOutline({ grid, index, name, words, kind }: AgentCellOutlineProps) {
-  const { x, y, width, height } = getAgentCellBox(grid, index)
-  const margin = kind === 'selected' ? 2 : 1
+  const box = padRect(getAgentCellBox(grid, index), kind === 'selected' ? 2 : 1)
   return (
-    <rect
-      className={styles[kind]}
-      data-node={name}
-      x={x - margin}
-      y={y - margin}
-      width={width + 2 * margin}
-      height={height + 2 * margin}
-      rx={2}
-    >
+    <rect className={styles[kind]} data-node={name} {...box} rx={2}>
       <title>{words}</title>
     </rect>
   )

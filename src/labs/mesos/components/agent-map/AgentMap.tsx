@@ -1,17 +1,11 @@
 import { type KeyboardEvent, type MouseEvent, useMemo } from 'react'
-import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
-import type { FrameworkStyle } from '../../model/frameworkStyle.ts'
-import { AgentCanvas } from './AgentCanvas.tsx'
+import { AgentCanvas, type AgentCanvasProps } from './AgentCanvas.tsx'
 import { AgentCellOutline } from './AgentCellOutline.tsx'
 import styles from './AgentMap.module.css'
-import type { AgentMapCell } from './cells.ts'
 import { findAgentCellAt, layOutAgentGrid } from './grid.ts'
 import { describeAgentCell, describeAgentMap } from './summary.ts'
 
-interface AgentMapProps {
-  cells: readonly AgentMapCell[]
-  identities: ReadonlyMap<string, FrameworkStyle>
-  size: ElementSize
+interface AgentMapProps extends Omit<AgentCanvasProps, 'grid'> {
   selected: string | undefined
   onChoose: (name: string | undefined) => void
 }

@@ -50,9 +50,8 @@ function getOfferRecipients({ offers }: MesosMasterState): Map<string, string[]>
   const all = new Map<string, string[]>()
   for (const { framework, parts } of offers) {
     for (const { agent } of parts) {
-      const known = all.get(agent)
-      if (known === undefined) all.set(agent, [framework])
-      else if (!known.includes(framework)) known.push(framework)
+      const known = all.get(agent) ?? []
+      if (!known.includes(framework)) all.set(agent, [...known, framework])
     }
   }
   return all

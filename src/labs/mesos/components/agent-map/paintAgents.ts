@@ -1,6 +1,5 @@
 import { clamp } from '../../../../scene/graphics/geometry.ts'
-import type { FrameworkStyle } from '../../model/frameworkStyle.ts'
-import { getColorAndPattern } from '../../model/frameworkStyle.ts'
+import { type FrameworkStyle, getColorAndPattern } from '../../model/frameworkStyle.ts'
 import type { AgentMapCell } from './cells.ts'
 import { type AgentGrid, getAgentCellBox } from './grid.ts'
 
@@ -46,27 +45,36 @@ export function paintAgentMap(
   colors: Colors,
   zoom: number,
 ): void {
-  const fills = new FillBatches(context, colors)
+  // Rectangles are grouped by fill, so that each canvas style is set only once.
+  const fills = new Map<Fill, Path2D>()
+  const addRect = (fill: Fill, x: number, y: number, width: number, height: number) => {
+    const path = fills.get(fill) ?? new Path2D()
+    fills.set(fill, path)
+    path.rect(x, y, width, height)
+  }
   const outlines = { plain: new Path2D(), offered: new Path2D(), joining: new Path2D(), down: new Path2D() }
   cells.forEach(({ status, held, offered, declinedBy }, index) => {
     const { x, y, width, height } = getAgentCellBox(grid, index)
     const outline = status === 'member' ? outlines.plain : outlines[status]
     outline.rect(x + 0.5, y + 0.5, width - 1, height - 1)
-    if (status === 'down') fills.add('down', x, y, width, height)
+    if (status === 'down') addRect('down', x, y, width, height)
     let floor = y + height
     for (const { framework, share } of held) {
       const style = identities.get(framework)
       floor -= share * height
-      fills.add(style?.look ?? 'unknown', x, floor, width, share * height)
+      addRect(style?.look ?? 'unknown', x, floor, width, share * height)
     }
     if (offered > 0) {
       floor -= offered * height
-      fills.add('offered', x, floor, width, offered * height)
+      addRect('offered', x, floor, width, offered * height)
       outlines.offered.rect(x + 1, floor + 1, width - 2, Math.max(1, offered * height - 2))
     }
-    if (declinedBy.length > 0 && held.length === 0) fills.add('declined', x, y, width, floor - y)
+    if (declinedBy.length > 0 && held.length === 0) addRect('declined', x, y, width, floor - y)
   })
-  fills.paint()
+  for (const [fill, path] of fills) {
+    context.fillStyle = getFillStyle(context, fill, colors)
+    context.fill(path)
+  }
   context.lineWidth = 1
   stroke(context, outlines.plain, colors['--line-2'])
   stroke(context, outlines.down, colors['--fail'])
@@ -118,64 +126,41 @@ function paintLetters(
 
 type Fill = FrameworkStyle['look'] | 'unknown' | 'offered' | 'declined' | 'down'
 
-/** Groups rectangles by fill, so that each canvas style is set only once. */
-class FillBatches {
-  readonly #context: CanvasRenderingContext2D
-  readonly #colors: Colors
-  readonly #paths = new Map<Fill, Path2D>()
+function getFillStyle(context: CanvasRenderingContext2D, fill: Fill, colors: Colors): string | CanvasPattern {
+  if (fill === 'unknown') return colors['--line-2']
+  if (fill === 'offered') return colors['--msg-tint']
+  if (fill === 'down') return createPattern(context, 'stripes', colors['--fail'], colors['--fail-tint'], 0.35)
+  if (fill === 'declined') return createPattern(context, 'stripes', colors['--line-2'], colors['--paper'], 0.2)
+  const { colour, pattern } = getColorAndPattern(fill)
+  const [foreground, background] = [colors[`--cat-${colour}`], colors[`--cat-${colour}-tint`]]
+  return pattern === 'solid' ? foreground : createPattern(context, pattern, foreground, background, 0.5)
+}
 
-  constructor(context: CanvasRenderingContext2D, colors: Colors) {
-    this.#context = context
-    this.#colors = colors
+/** Creates the same stripes and dots as the SVG patterns, with tiles of 6 pixels. */
+function createPattern(
+  context: CanvasRenderingContext2D,
+  kind: 'stripes' | 'dots',
+  foreground: string,
+  background: string,
+  part: number,
+): string | CanvasPattern {
+  const resolution = 8
+  const tile = document.createElement('canvas')
+  tile.width = 6 * resolution
+  tile.height = 6 * resolution
+  const tileContext = tile.getContext('2d')
+  if (tileContext === null) return foreground
+  tileContext.scale(resolution, resolution)
+  tileContext.fillStyle = background
+  tileContext.fillRect(0, 0, 6, 6)
+  tileContext.fillStyle = foreground
+  if (kind === 'stripes') tileContext.fillRect(0, 0, 6 * part, 6)
+  else {
+    tileContext.arc(3, 3, 1.9, 0, 2 * Math.PI)
+    tileContext.fill()
   }
-
-  add(fill: Fill, x: number, y: number, width: number, height: number): void {
-    let path = this.#paths.get(fill)
-    if (path === undefined) {
-      path = new Path2D()
-      this.#paths.set(fill, path)
-    }
-    path.rect(x, y, width, height)
-  }
-
-  paint(): void {
-    for (const [fill, path] of this.#paths) {
-      this.#context.fillStyle = this.#styleOf(fill)
-      this.#context.fill(path)
-    }
-  }
-
-  #styleOf(fill: Fill): string | CanvasPattern {
-    const colors = this.#colors
-    if (fill === 'unknown') return colors['--line-2']
-    if (fill === 'offered') return colors['--msg-tint']
-    if (fill === 'down') return this.#pattern('stripes', colors['--fail'], colors['--fail-tint'], 0.35)
-    if (fill === 'declined') return this.#pattern('stripes', colors['--line-2'], colors['--paper'], 0.2)
-    const { colour, pattern } = getColorAndPattern(fill)
-    const [foreground, background] = [colors[`--cat-${colour}`], colors[`--cat-${colour}-tint`]]
-    return pattern === 'solid' ? foreground : this.#pattern(pattern, foreground, background, 0.5)
-  }
-
-  /** Creates the same stripes and dots as the SVG patterns, with tiles of 6 pixels. */
-  #pattern(kind: 'stripes' | 'dots', foreground: string, background: string, part: number): string | CanvasPattern {
-    const resolution = 8
-    const tile = document.createElement('canvas')
-    tile.width = 6 * resolution
-    tile.height = 6 * resolution
-    const tileContext = tile.getContext('2d')
-    if (tileContext === null) return foreground
-    tileContext.scale(resolution, resolution)
-    tileContext.fillStyle = background
-    tileContext.fillRect(0, 0, 6, 6)
-    tileContext.fillStyle = foreground
-    if (kind === 'stripes') tileContext.fillRect(0, 0, 6 * part, 6)
-    else {
-      tileContext.arc(3, 3, 1.9, 0, 2 * Math.PI)
-      tileContext.fill()
-    }
-    const pattern = this.#context.createPattern(tile, 'repeat')
-    if (pattern === null) return foreground
-    pattern.setTransform(new DOMMatrix().rotate(kind === 'stripes' ? 45 : 0).scale(1 / resolution))
-    return pattern
-  }
+  const pattern = context.createPattern(tile, 'repeat')
+  if (pattern === null) return foreground
+  pattern.setTransform(new DOMMatrix().rotate(kind === 'stripes' ? 45 : 0).scale(1 / resolution))
+  return pattern
 }

@@ -9,28 +9,26 @@ import { getAllFrameworkStyles } from '../../model/frameworkStyle.ts'
 import { AgentCanvas } from './AgentCanvas.tsx'
 import { AgentCellOutline } from './AgentCellOutline.tsx'
 import styles from './agents.module.css'
-import { buildAgentMapCells } from './cells.ts'
+import { type AgentMapCell, buildAgentMapCells } from './cells.ts'
 import { findAgentCellAt } from './grid.ts'
 import { describeAgentCell, describeAgentMap } from './summary.ts'
 
 // The parts of the agent map as used on the lab's stage, where the stage figure handles clicks and keys.
 
-interface AgentMapBackgroundProps {
+interface AgentMapLayerProps {
   world: World<MesosNodeState>
   squares: AgentMapLayout
-  size: ElementSize
 }
 
 /** The canvas with the squares, behind all other layers. */
-export function AgentMapBackground({ world, squares: { grid, names }, size }: AgentMapBackgroundProps) {
+export function AgentMapBackground({ world, squares, size }: AgentMapLayerProps & { size: ElementSize }) {
+  const { grid, names } = squares
   const cells = useMemo(() => buildAgentMapCells(world, names), [world, names])
   const identities = useMemo(() => getAllFrameworkStyles(world), [world])
   return <AgentCanvas cells={cells} grid={grid} identities={identities} size={size} />
 }
 
-interface AgentMapSummaryProps {
-  world: World<MesosNodeState>
-  squares: AgentMapLayout
+interface AgentMapSummaryProps extends AgentMapLayerProps {
   zoom: number
   /** The number of messages that are not drawn. */
   undrawn: number
@@ -51,9 +49,7 @@ export function AgentMapSummary({ world, squares: { grid, names }, zoom, undrawn
 /** More outlines than these would hide the allocation. */
 const MAX_OUTLINES = 12
 
-interface AgentMapOutlinesProps {
-  world: World<MesosNodeState>
-  squares: AgentMapLayout
+interface AgentMapOutlinesProps extends AgentMapLayerProps {
   active: readonly Address[]
   selected: Address | undefined
 }
@@ -67,10 +63,8 @@ export function AgentMapOutlines({ world, squares: { grid, indexOf }, active, se
   return outlines.flatMap(({ name, kind }) => {
     const index = indexOf.get(String(name))
     if (index === undefined) return []
-    const words = buildAgentMapCells(world, [String(name)])
-      .map(describeAgentCell)
-      .join()
-    const shown = { grid, index, name: String(name), words, kind }
+    const [cell] = buildAgentMapCells(world, [String(name)])
+    const shown = { grid, index, name: String(name), words: describeAgentCell(cell as AgentMapCell), kind }
     return [<AgentCellOutline key={`${kind} ${name}`} {...shown} />]
   })
 }

@@ -14,12 +14,6 @@ export function getAgentCellCategory({ status, held, offered, declinedBy }: Agen
   return declinedBy.length > 0 ? 'declined' : 'idle'
 }
 
-function countAgentCellStates(cells: readonly AgentMapCell[]): Readonly<Record<AgentCellCategory, number>> {
-  const counts = { allocated: 0, offered: 0, declined: 0, idle: 0, joining: 0, down: 0 }
-  for (const cell of cells) counts[getAgentCellCategory(cell)]++
-  return counts
-}
-
 /** Describes an agent in one line: "S17: 50% used by Hadoop, 25% used by MPI, offered to Spark". */
 export function describeAgentCell(cell: AgentMapCell): string {
   const { name, status, held, offeredTo, declinedBy } = cell
@@ -34,7 +28,8 @@ export function describeAgentCell(cell: AgentMapCell): string {
 
 /** Summarizes all agents in one line: "100 agents: 52 allocated, 40 offered, 8 idle". */
 export function describeAgentMap(cells: readonly AgentMapCell[]): string {
-  const counts = countAgentCellStates(cells)
+  const counts = { allocated: 0, offered: 0, declined: 0, idle: 0, joining: 0, down: 0 }
+  for (const cell of cells) counts[getAgentCellCategory(cell)]++
   const parts = AGENT_CELL_STATES.flatMap((state) =>
     counts[state] === 0 ? [] : [`${counts[state].toLocaleString('en')} ${state}`],
   )

@@ -61,21 +61,10 @@ function SchedulerGanttLegend({ outcomes }: { outcomes: readonly SchedulerRunRes
   return (
     <ul className={styles.legend}>
       {WORKLOAD_FRAMEWORKS.map((name) => (
-        <li key={name}>
-          <Sample fill={getFrameworkFillByName(name)} />
-          {name}
-        </li>
+        <LegendItem key={name} label={name} fill={getFrameworkFillByName(name)} />
       ))}
-      <li>
-        <Sample className={marks.hole} />
-        Idle while tasks wait
-      </li>
-      {hasLocked && (
-        <li>
-          <Sample className={marks.locked} />
-          Locked by an offer
-        </li>
-      )}
+      <LegendItem label="Idle while tasks wait" className={marks.hole} />
+      {hasLocked && <LegendItem label="Locked by an offer" className={marks.locked} />}
       {hasConflicts && (
         <li>
           <svg width="12" height="12" aria-hidden="true">
@@ -84,18 +73,18 @@ function SchedulerGanttLegend({ outcomes }: { outcomes: readonly SchedulerRunRes
           Conflict
         </li>
       )}
-      <li>
-        <Sample className={marks.waiting} fill={getFrameworkFillByName('Hadoop')} />
-        Queued tasks (below line)
-      </li>
+      <LegendItem label="Queued tasks (below line)" className={marks.waiting} fill={getFrameworkFillByName('Hadoop')} />
     </ul>
   )
 }
 
-function Sample({ className, fill }: { className?: string | undefined; fill?: string }) {
+function LegendItem({ label, className, fill }: { label: string; className?: string | undefined; fill?: string }) {
   return (
-    <svg width="24" height="12" aria-hidden="true">
-      <rect className={className} x="1" y="1" width="22" height="10" rx="1.5" fill={fill} />
-    </svg>
+    <li>
+      <svg width="24" height="12" aria-hidden="true">
+        <rect className={className} x="1" y="1" width="22" height="10" rx="1.5" fill={fill} />
+      </svg>
+      {label}
+    </li>
   )
 }

@@ -20,13 +20,17 @@ export function SchedulerComparisonRow({ outcome, outcomes, now_us }: SchedulerC
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
   const scale = useMemo(() => size && getSchedulerGanttScale(outcomes, size), [outcomes, size])
-  const { scheduler, figures } = outcome
+  const { scheduler, load, figures } = outcome
   const { name, description, decisions } = getSchedulerRunLabels(outcome)
-  const link = useMemo(() => getSchedulerRunLink(outcome), [outcome])
+  // This URL opens the run in the lab, where the user can step through it.
+  const link = useMemo(
+    () => linkToScenario(schedulerWorkloadScenario(scheduler, { load, nodes: 8, seed: 1 })),
+    [scheduler, load],
+  )
   const isFastest = outcomes.every((other) => other.figures.makespan_s >= figures.makespan_s)
   const { idle, locked, waits, conflicts } = getSchedulerSnapshot(outcome, now_us)
   return (
-    <section className={styles.row} aria-label={name} data-scheduler={scheduler} data-load={outcome.load}>
+    <section className={styles.row} aria-label={name} data-scheduler={scheduler} data-load={load}>
       <div className={styles.now}>
         <h2>
           <a href={link} title="Step through this run">
@@ -66,9 +70,4 @@ function Metric({ id, label, value, unit }: { id: string; label: string; value: 
       </dd>
     </div>
   )
-}
-
-/** Returns the URL that opens a run in the lab, where the user can step through it. */
-function getSchedulerRunLink({ load, scheduler }: SchedulerRunResult): string | undefined {
-  return linkToScenario(schedulerWorkloadScenario(scheduler, { load, nodes: 8, seed: 1 }))
 }

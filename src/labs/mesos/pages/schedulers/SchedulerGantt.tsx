@@ -7,12 +7,7 @@ import styles from './SchedulerGantt.module.css'
 import { findWastedCapacityPeriods, getSchedulerEventTimes, getSchedulerSnapshot } from './snapshot.ts'
 
 /** The scale of a Gantt chart. Machines are drawn above the baseline and queued tasks below it. */
-export interface SchedulerGanttScale {
-  readonly x: (at_us: number) => number
-  /** The height of a machine's row, in pixels. `task` is the height of a queued task. */
-  readonly machine: number
-  readonly task: number
-}
+export type SchedulerGanttScale = ReturnType<typeof getSchedulerGanttScale>
 
 const TOP = 8
 /** The gap between two machines, and between two bars of one machine, in pixels. */
@@ -23,10 +18,7 @@ export const getFrameworkFillByName = (name: string) =>
   getFrameworkFill({ look: (WORKLOAD_FRAMEWORKS as readonly string[]).indexOf(name) })
 
 /** Returns one scale for all runs, so that their durations and queue lengths can be compared visually. */
-export function getSchedulerGanttScale(
-  outcomes: readonly SchedulerRunResult[],
-  { width, height }: ElementSize,
-): SchedulerGanttScale {
+export function getSchedulerGanttScale(outcomes: readonly SchedulerRunResult[], { width, height }: ElementSize) {
   const last_us = Math.max(...outcomes.map(({ figures }) => figures.makespan_s * 1e6))
   const machines = outcomes[0]?.machines.length ?? 1
   const maxQueueLength = Math.max(
@@ -36,7 +28,8 @@ export function getSchedulerGanttScale(
   )
   const availableHeight = height - TOP - 6
   return {
-    x: (at_us) => (at_us / last_us) * width,
+    x: (at_us: number) => (at_us / last_us) * width,
+    /** The height of a machine's row, in pixels. `task` is the height of a queued task. */
     machine: (availableHeight * 0.62) / machines,
     task: (availableHeight * 0.38) / Math.max(1, maxQueueLength),
   }
@@ -61,7 +54,9 @@ export function SchedulerGantt({ outcome, scale, now_us, size }: SchedulerGanttP
   )
 }
 
-const Bars = memo(({ outcome, scale }: { outcome: SchedulerRunResult; scale: SchedulerGanttScale }) => {
+type BarsProps = Pick<SchedulerGanttProps, 'outcome' | 'scale'>
+
+const Bars = memo(({ outcome, scale }: BarsProps) => {
   const { x, machine: high } = scale
   const { machines, tasks, locked, conflicts, figures, scheduler } = outcome
   const idleSpans = useMemo(() => findWastedCapacityPeriods(outcome), [outcome])
@@ -111,14 +106,8 @@ const Bars = memo(({ outcome, scale }: { outcome: SchedulerRunResult; scale: Sch
   )
 })
 
-interface QueuedTasksProps {
-  outcome: SchedulerRunResult
-  scale: SchedulerGanttScale
-  top: number
-}
-
 /** Draws the queued tasks below the baseline. The depth shows the length of the queue. */
-function QueuedTasks({ outcome, scale, top }: QueuedTasksProps) {
+function QueuedTasks({ outcome, scale, top }: BarsProps & { top: number }) {
   const stops = getSchedulerEventTimes([outcome])
   return stops.flatMap((from_us, i) => {
     const to_us = stops[i + 1] ?? from_us

@@ -1,18 +1,5 @@
 import type { SchedulerRunResult, TaskExecutionInterval } from '../../../../experiments/mesos/runScheduler.ts'
-import { WORKLOAD_FRAMEWORKS, type WorkloadFramework } from '../../../../experiments/mesos/schedulerWorkloads.ts'
-
-/** The status of a cluster at one point in time. */
-export interface SchedulerSnapshot {
-  readonly running: number
-  /** The number of machines that are locked by an unanswered offer. */
-  readonly locked: number
-  readonly idle: number
-  /** For each framework, the number of tasks that have arrived but not started. `waits` is their total. */
-  readonly waiting: Readonly<Record<WorkloadFramework, number>>
-  readonly waits: number
-  /** The number of conflicts so far. */
-  readonly conflicts: number
-}
+import { WORKLOAD_FRAMEWORKS } from '../../../../experiments/mesos/schedulerWorkloads.ts'
 
 const isDuring = (now_us: number) => (span: { readonly from_us: number; readonly to_us: number }) =>
   span.from_us <= now_us && now_us < span.to_us
@@ -22,20 +9,26 @@ const isWaiting =
   ({ arrived_us, from_us }: TaskExecutionInterval) =>
     arrived_us <= now_us && now_us < from_us
 
+export type SchedulerSnapshot = ReturnType<typeof getSchedulerSnapshot>
+
+/** Returns the status of a cluster at one point in time. */
 export function getSchedulerSnapshot(
   { tasks, awaited, locked, machines, conflicts }: SchedulerRunResult,
   now_us: number,
-): SchedulerSnapshot {
+) {
   const running = tasks.filter(isDuring(now_us)).length
   const held = locked.filter(isDuring(now_us)).length
   const queued = awaited.filter(isWaiting(now_us))
   const [hadoop, mpi] = WORKLOAD_FRAMEWORKS.map((name) => queued.filter(({ framework }) => framework === name).length)
   return {
     running,
+    /** The number of machines that are locked by an unanswered offer. */
     locked: held,
     idle: machines.length - running - held,
+    /** For each framework, the number of tasks that have arrived but not started. `waits` is their total. */
     waiting: { Hadoop: hadoop ?? 0, MPI: mpi ?? 0 },
     waits: queued.length,
+    /** The number of conflicts so far. */
     conflicts: conflicts.filter(({ at_us }) => at_us <= now_us).length,
   }
 }

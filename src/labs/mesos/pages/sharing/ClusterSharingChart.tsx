@@ -1,4 +1,5 @@
 import { useRef } from 'react'
+import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { getPointerPosition } from '../../../../ui/dom/pointerPosition.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import styles from './ClusterSharingChart.module.css'
@@ -22,7 +23,10 @@ export function ClusterSharingChart({ history, forecast, now_s, onGo }: ClusterS
   const size = useElementSize(box)
   const { width, height } = size ?? { width: 0, height: 0 }
   const x = (at_s: number) => (Math.min(at_s, CLUSTER_SHARING_DURATION_s) / CLUSTER_SHARING_DURATION_s) * width
+  const timeAt = (left: number) =>
+    clamp(Math.round((left / width) * CLUSTER_SHARING_DURATION_s), 0, CLUSTER_SHARING_DURATION_s)
   const y = (agents: number) => height - (agents / SHARED_CLUSTER_AGENT_COUNT) * height
+  const middle = y(SHARED_CLUSTER_AGENT_COUNT / 2)
   return (
     <div className={styles.frame}>
       <p className={styles.axis} aria-hidden="true">
@@ -32,31 +36,14 @@ export function ClusterSharingChart({ history, forecast, now_s, onGo }: ClusterS
       </p>
       {/* biome-ignore lint/a11y/useKeyWithClickEvents: the slider below does the same by keys */}
       {/* biome-ignore lint/a11y/noStaticElementInteractions: the slider below is its name */}
-      <div
-        ref={box}
-        className={styles.plot}
-        onClick={(event) =>
-          onGo(
-            Math.min(
-              CLUSTER_SHARING_DURATION_s,
-              Math.max(0, Math.round((getPointerPosition(event).x / width) * CLUSTER_SHARING_DURATION_s)),
-            ),
-          )
-        }
-      >
+      <div ref={box} className={styles.plot} onClick={(event) => onGo(timeAt(getPointerPosition(event).x))}>
         {size && (
           <svg width={width} height={height} aria-hidden="true">
             {AGENT_USAGE_CATEGORIES.map((use) => (
               <path key={use} d={getStackedAreaPath(history, use, x, y)} fill={getAgentUsageFill(use)} data-use={use} />
             ))}
             <rect className={styles.later} x={x(now_s)} y={0} width={width - x(now_s)} height={height} />
-            <line
-              className={styles.half}
-              x1={0}
-              x2={width}
-              y1={y(SHARED_CLUSTER_AGENT_COUNT / 2)}
-              y2={y(SHARED_CLUSTER_AGENT_COUNT / 2)}
-            />
+            <line className={styles.half} x1={0} x2={width} y1={middle} y2={middle} />
             {forecast && <path className={styles.future} d={getForecastPath(forecast, now_s, x, y)} data-future />}
             <line className={styles.now} x1={x(now_s)} x2={x(now_s)} y1={0} y2={height} />
           </svg>

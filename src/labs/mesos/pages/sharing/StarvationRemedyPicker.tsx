@@ -11,21 +11,7 @@ import {
   type StarvationRemedy,
 } from './workload.ts'
 
-/**
- * Lists the remedies for Hadoop's starvation, each with the average number of agents that Hadoop would get in the next
- * minute.
- */
-export function StarvationRemedyPicker({
-  history,
-  forecasts,
-  now_s,
-  earliest_s,
-  tried,
-  applied,
-  onTry,
-  onApply,
-  onUndo,
-}: {
+interface StarvationRemedyPickerProps {
   history: ClusterSharingHistory
   forecasts: RemedyForecasts
   now_s: number
@@ -36,7 +22,14 @@ export function StarvationRemedyPicker({
   onTry: (remedy: StarvationRemedy | undefined) => void
   onApply: (remedy: StarvationRemedy) => void
   onUndo: () => void
-}) {
+}
+
+/**
+ * Lists the remedies for Hadoop's starvation, each with the average number of agents that Hadoop would get in the next
+ * minute.
+ */
+export function StarvationRemedyPicker(props: StarvationRemedyPickerProps) {
+  const { history, forecasts, now_s, earliest_s, tried, applied, onTry, onApply, onUndo } = props
   const last = applied.at(-1)
   const canApply = tried !== undefined && forecasts[tried] !== undefined
   return (

@@ -63,7 +63,7 @@ export function createClusterSharingScenario(applied: readonly AppliedRemedy[]):
       framework: { name, role: name.toLowerCase(), suppresses: false, refuse_s: 5 },
     })),
     ...createNotebookTasks(),
-    ...applied.flatMap(({ remedy, at_s }) => getRemedyActions(remedy).map((item) => ({ ...item, at_ms: at_s * 1000 }))),
+    ...applied.flatMap(({ remedy, at_s }) => REMEDY_ACTIONS[remedy].map((item) => ({ ...item, at_ms: at_s * 1000 }))),
   ]
   const scenario = mesosExperimentScenario(
     {
@@ -92,13 +92,8 @@ function createNotebookTasks(): MesosActionInput[] {
   })
 }
 
-function getRemedyActions(remedy: StarvationRemedy): MesosActionInput[] {
-  switch (remedy) {
-    case 'refuse':
-      return SPARK_NOTEBOOKS.map((framework) => ({ do: 'configure', framework, refuse_s: LONG_OFFER_REFUSAL_s }))
-    case 'suppress':
-      return SPARK_NOTEBOOKS.map((framework) => ({ do: 'configure', framework, suppresses: true }))
-    case 'quota':
-      return [{ do: 'setQuota', role: 'hadoop', cpus: HADOOP_QUOTA_IN_AGENTS, mem_gb: HADOOP_QUOTA_IN_AGENTS }]
-  }
+const REMEDY_ACTIONS: Readonly<Record<StarvationRemedy, readonly MesosActionInput[]>> = {
+  refuse: SPARK_NOTEBOOKS.map((framework) => ({ do: 'configure', framework, refuse_s: LONG_OFFER_REFUSAL_s })),
+  suppress: SPARK_NOTEBOOKS.map((framework) => ({ do: 'configure', framework, suppresses: true })),
+  quota: [{ do: 'setQuota', role: 'hadoop', cpus: HADOOP_QUOTA_IN_AGENTS, mem_gb: HADOOP_QUOTA_IN_AGENTS }],
 }

@@ -1,24 +1,21 @@
+import { formatCount } from '../../../../engine/text/plural.ts'
 import { CAN_SPACE_SIDE_LENGTH, formatCanPoint, idToCanPoint } from '../../../../protocols/overlays/can/zones.ts'
-import type { OverlaySettings } from '../../../../protocols/overlays/settings.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
-import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
-import { OVERLAY_FONT_SIZE, OVERLAY_LINE_HEIGHT, takeLastItemsThatFit } from '../../layout/overlayLayout.ts'
+import {
+  OVERLAY_FONT_SIZE,
+  OVERLAY_LINE_HEIGHT,
+  type OverlayRequestPanelProps,
+  takeLastItemsThatFit,
+} from '../../layout/overlayLayout.ts'
 import { formatCanDistance, getCanDistanceToTarget } from '../../model/progressTable.ts'
-import type { OverlayRequestProgress } from '../../model/requestProgress.ts'
 import { formatRequestTarget } from '../../model/requestProgress.ts'
 import styles from '../figure.module.css'
 import { OverlayLabel, pickFirstLabelThatFits } from '../OverlayLabel.tsx'
 
 const ROW_HEIGHT = 28
 
-interface CanDistanceChartProps {
-  request: OverlayRequestProgress
-  rules: OverlaySettings
-  box: PixelRect
-}
-
 /** A bar chart of the distance from each node on the lookup path to the target point. */
-export function CanDistanceChart({ request, rules, box: { x, y, width, height } }: CanDistanceChartProps) {
+export function CanDistanceChart({ request, rules, box: { x, y, width, height } }: OverlayRequestPanelProps) {
   const { task, hops } = request
   const top = y + 3 * OVERLAY_LINE_HEIGHT + 22
   const { shown, earlier } = takeLastItemsThatFit(hops, (y + height - top + 16) / ROW_HEIGHT)
@@ -44,11 +41,9 @@ export function CanDistanceChart({ request, rules, box: { x, y, width, height } 
         </OverlayLabel>
       )}
       {earlier > 0 && (
-        <OverlayLabel
-          x={x}
-          y={top}
-          tone="faint"
-        >{`${earlier} earlier ${earlier === 1 ? 'node' : 'nodes'}`}</OverlayLabel>
+        <OverlayLabel x={x} y={top} tone="faint">
+          {formatCount(earlier, 'earlier node')}
+        </OverlayLabel>
       )}
       {shown.map((hop, i) => {
         const remaining = getCanDistanceToTarget(hop, task)

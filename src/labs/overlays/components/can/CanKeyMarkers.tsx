@@ -1,16 +1,13 @@
 import { layOutCanKeyLabels } from '../../layout/canKeys.ts'
 import type { CanLayout } from '../../layout/canLayout.ts'
 import { svgDiamondPath } from '../../layout/curves.ts'
-import type { CenterAndSize } from '../../layout/overlayLayout.ts'
-import type { OverlayViewModel } from '../../model/overlayViewModel.ts'
+import type { CenterAndSize, OverlayLayerProps } from '../../layout/overlayLayout.ts'
 import { isRequestTargetAKey } from '../../model/requestProgress.ts'
 import styles from '../figure.module.css'
 import { OverlayLabel } from '../OverlayLabel.tsx'
 import { OverlayTargetMarker } from '../OverlayTargetMarker.tsx'
 
-interface CanKeyMarkersProps {
-  picture: OverlayViewModel
-  plan: CanLayout
+interface CanKeyMarkersProps extends OverlayLayerProps<CanLayout> {
   stored: boolean
   covered: readonly CenterAndSize[]
 }

@@ -1,33 +1,25 @@
 import { getCanNeighborIds } from '../../../../protocols/overlays/can/neighbors.ts'
 import type { CanNodeState } from '../../../../protocols/overlays/can/state.ts'
-import type { CanZone } from '../../../../protocols/overlays/can/zones.ts'
-import { subtractZone } from '../../../../protocols/overlays/can/zones.ts'
+import { type CanZone, subtractZone } from '../../../../protocols/overlays/can/zones.ts'
 import type { OverlayMessage } from '../../../../protocols/overlays/messages.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { rectContains } from '../../../../scene/graphics/geometry.ts'
-import type { CanLayout, CanZoneTile } from '../../layout/canLayout.ts'
-import { getCanZones, isZoneInDrawnPlane } from '../../layout/canLayout.ts'
+import { type CanLayout, type CanZoneTile, getCanZones, isZoneInDrawnPlane } from '../../layout/canLayout.ts'
 import { svgBoxPath } from '../../layout/curves.ts'
-import { OVERLAY_FONT_SIZE } from '../../layout/overlayLayout.ts'
+import { OVERLAY_FONT_SIZE, type OverlayLayerProps } from '../../layout/overlayLayout.ts'
 import { canZoneToPixelRect } from '../../layout/torus.ts'
-import type { OverlayViewModel } from '../../model/overlayViewModel.ts'
 import styles from '../figure.module.css'
 import { OverlayLabel } from '../OverlayLabel.tsx'
 
 const outlines = (tiles: readonly Pick<CanZoneTile, 'box'>[]): string =>
   tiles.map(({ box }) => svgBoxPath(box)).join('')
 
-interface CanZonesProps {
-  picture: OverlayViewModel
-  plan: CanLayout
-  neighbours: boolean
-}
-
 /**
  * Draws CAN's zones. Highlights the zones of the focused node and its neighbors, zones without a live owner, and zones
  * that are changing owner.
  */
-export function CanZones({ picture, plan: { square, slice, tiles }, neighbours }: CanZonesProps) {
+export function CanZones({ picture, plan, neighbours }: OverlayLayerProps<CanLayout> & { neighbours: boolean }) {
+  const { square, slice, tiles } = plan
   const { frame, focusedNode, before, after } = picture
   const live = tiles.filter(({ isDead }) => !isDead)
   const beside = neighbours ? getCanNeighborIds(frame.state(focusedNode) as CanNodeState) : []

@@ -1,25 +1,18 @@
+import { formatCount } from '../../../../engine/text/plural.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { getIdDigitCount, getRadixOfIdDigits } from '../../../../protocols/overlays/prefix/digits.ts'
-import type { OverlaySettings } from '../../../../protocols/overlays/settings.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
-import { clamp, type PixelRect } from '../../../../scene/graphics/geometry.ts'
+import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { compareIdDigits } from '../../layout/digitBoxes.ts'
-import { OVERLAY_FONT_SIZE, takeLastItemsThatFit } from '../../layout/overlayLayout.ts'
-import type { OverlayRequestProgress } from '../../model/requestProgress.ts'
+import { OVERLAY_FONT_SIZE, type OverlayRequestPanelProps, takeLastItemsThatFit } from '../../layout/overlayLayout.ts'
 import { formatRequestTarget } from '../../model/requestProgress.ts'
 import { getPrefixRoutingReason } from '../../model/routingReason.ts'
 import styles from '../figure.module.css'
 import { IdDigitRow } from '../IdDigitRow.tsx'
 import { OverlayLabel, pickFirstLabelThatFits } from '../OverlayLabel.tsx'
 
-interface PrefixRoutingPathProps {
-  request: OverlayRequestProgress
-  rules: OverlaySettings
-  box: PixelRect
-}
-
 /** Lists the key's digits and, below them, the digits of each node on the path and the reason for its next hop. */
-export function PrefixRoutingPath({ request, rules, box: { x, y, width, height } }: PrefixRoutingPathProps) {
+export function PrefixRoutingPath({ request, rules, box: { x, y, width, height } }: OverlayRequestPanelProps) {
   const { task, hops } = request
   const line = clamp(height / 5.2, 24, 36)
   const { shown, earlier } = takeLastItemsThatFit(hops, height / line - 1)
@@ -48,11 +41,9 @@ export function PrefixRoutingPath({ request, rules, box: { x, y, width, height }
       <OverlayLabel x={reasons} y={yOf(0)} tone="faint">{`in base ${getRadixOfIdDigits(rules)}`}</OverlayLabel>
       <path className={styles.rule} d={`M${x} ${y + line}h${width}`} />
       {earlier > 0 && (
-        <OverlayLabel
-          x={x}
-          y={yOf(1)}
-          tone="faint"
-        >{`${earlier} earlier ${earlier === 1 ? 'node' : 'nodes'}`}</OverlayLabel>
+        <OverlayLabel x={x} y={yOf(1)} tone="faint">
+          {formatCount(earlier, 'earlier node')}
+        </OverlayLabel>
       )}
       {shown.map((hop, i) => {
         const row = i + 1 + Math.sign(earlier)

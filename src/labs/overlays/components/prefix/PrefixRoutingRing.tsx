@@ -1,10 +1,9 @@
-import type { PastryNodeState } from '../../../../protocols/overlays/pastry/routing.ts'
-import { getLeafSetRange } from '../../../../protocols/overlays/pastry/routing.ts'
+import { getLeafSetRange, type PastryNodeState } from '../../../../protocols/overlays/pastry/routing.ts'
 import { formatIdDigits, getRadixOfIdDigits } from '../../../../protocols/overlays/prefix/digits.ts'
 import { distance, formatSvgPoint } from '../../../../scene/graphics/geometry.ts'
 import { keyRangeBandSvgPath, ringAngleOf, ringPointAtAngle } from '../../../dht/ring/ringGeometry.ts'
+import type { OverlayLayerProps } from '../../layout/overlayLayout.ts'
 import type { PrefixRoutingRingLayout } from '../../layout/prefixLayout.ts'
-import type { OverlayViewModel } from '../../model/overlayViewModel.ts'
 import styles from '../figure.module.css'
 import { OverlayLabel } from '../OverlayLabel.tsx'
 import { OverlayTargetMarker } from '../OverlayTargetMarker.tsx'
@@ -13,14 +12,12 @@ import { OverlayTargetMarker } from '../OverlayTargetMarker.tsx'
  * Draws the ID ring, divided by first digit, with the range of the focused node's leaf set and the request's target.
  */
 export function PrefixRoutingRing({
-  picture: { rules, request, after, frame },
-  plan: { ring, spread, crowd, marks },
+  picture,
+  plan,
   leaves,
-}: {
-  picture: OverlayViewModel
-  plan: PrefixRoutingRingLayout
-  leaves: boolean
-}) {
+}: OverlayLayerProps<PrefixRoutingRingLayout> & { leaves: boolean }) {
+  const { rules, request, after, frame } = picture
+  const { ring, spread, crowd, marks } = plan
   const spotOf = (id: number, offset = 0) => ringPointAtAngle(ring, ringAngleOf(ring, spread(id)), offset)
   const part = ring.size / getRadixOfIdDigits(rules)
   const firsts = Array.from({ length: getRadixOfIdDigits(rules) }, (_, digit) => digit * part)
@@ -55,15 +52,12 @@ export function PrefixRoutingRing({
         const isFree =
           (target === undefined || distance(at, target) > 20) &&
           [...marks.values()].every((item) => item.width < 34 || distance(item.at, at) > item.width / 2 + 14)
+        if (!isFree) return null
+        const label = `${formatIdDigits(first, rules)[0]}…`
         return (
-          isFree && (
-            <OverlayLabel
-              key={first}
-              {...at}
-              anchor="middle"
-              tone="faint"
-            >{`${formatIdDigits(first, rules)[0]}…`}</OverlayLabel>
-          )
+          <OverlayLabel key={first} {...at} anchor="middle" tone="faint">
+            {label}
+          </OverlayLabel>
         )
       })}
       {request && target && <OverlayTargetMarker request={request} at={target} />}

@@ -12,18 +12,15 @@ import type { DhtLookupRun } from './model/lookupComparison.ts'
 import { getDhtLookupMetrics } from './model/lookupMetrics.ts'
 import { describeDhtLookupStep } from './model/narration.ts'
 
-/** The column of one DHT: its diagram, the remaining distance to the key, and the cost of the lookup. */
-export const DhtComparisonColumn = memo(function Column({
-  lookup,
-  step,
-  fail,
-  means,
-}: {
+interface DhtComparisonColumnProps {
   lookup: DhtLookupRun
   step: number
   fail: number
   means: DhtMeanMetrics | undefined
-}) {
+}
+
+/** The column of one DHT: its diagram, the remaining distance to the key, and the cost of the lookup. */
+export const DhtComparisonColumn = memo(function Column({ lookup, step, fail, means }: DhtComparisonColumnProps) {
   const frame = useRef<HTMLDivElement>(null)
   const size = useElementSize(frame)
   const title = comparedDhtTitle(lookup.name)

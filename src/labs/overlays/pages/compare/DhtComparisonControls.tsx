@@ -65,6 +65,12 @@ interface DhtComparisonControlsProps {
 /** The controls for the start node, the key, the network size and the percentage of crashed nodes. */
 export function DhtComparisonControls({ state, comparison, onChange, children }: DhtComparisonControlsProps) {
   const { nodes } = state
+  const bindName = (field: 'from' | 'key') => ({
+    text: state[field],
+    id: comparison?.[field],
+    nodes,
+    onText: (text: string) => onChange({ [field]: text }),
+  })
   const nextKey = `key ${Number(/^key (\d{1,9})$/.exec(state.key)?.[1] ?? 0) + 1}`
   return (
     <div className={styles.settings} data-aside>
@@ -82,20 +88,8 @@ export function DhtComparisonControls({ state, comparison, onChange, children }:
         onChange={(percent) => onChange({ fail: Number(percent) })}
       />
       <MoreActionsMenu>
-        <NameField
-          label="From"
-          text={state.from}
-          id={comparison?.from}
-          nodes={nodes}
-          onText={(from) => onChange({ from })}
-        />
-        <NameField
-          label="Key"
-          text={state.key}
-          id={comparison?.key}
-          nodes={nodes}
-          onText={(key) => onChange({ key })}
-        />
+        <NameField label="From" {...bindName('from')} />
+        <NameField label="Key" {...bindName('key')} />
         {comparison?.runs.map((lookup) => (
           <Button
             key={lookup.name}

@@ -1,20 +1,29 @@
 import { ArrowRight } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
 import { createYieldToEventLoop } from '../../../../experiments/experiment.ts'
+import { comparedDhtTitle } from '../../../../experiments/overlays/dhtAdapters.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { PageNarration } from '../../../../ui/narration/Narration.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
+import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../../lab.ts'
 import { runCancelable } from '../../../runCancelable.ts'
 import { DhtComparisonColumn } from './DhtComparisonColumn.tsx'
 import { DhtComparisonControls } from './DhtComparisonControls.tsx'
 import styles from './DhtComparisonPage.module.css'
-import { DhtComparisonTables } from './DhtComparisonTables.tsx'
 import { DhtComparisonTimeline } from './DhtComparisonTimeline.tsx'
 import { DHT_DESCRIPTIONS } from './model/dhtDescriptions.ts'
-import { buildDhtNetworks, type DhtMeanMetrics, type DhtNetworks, measureDhtMeanMetrics } from './model/dhtNetworks.ts'
+import {
+  buildDhtNetworks,
+  type DhtMeanMetrics,
+  type DhtNetworks,
+  measureDhtMeanMetrics,
+  SAMPLE_LOOKUP_COUNT,
+} from './model/dhtNetworks.ts'
+import type { DhtLookupComparison } from './model/lookupComparison.ts'
 import { compareDhtLookups } from './model/lookupComparison.ts'
-import { narrateDhtComparison } from './model/narration.ts'
+import { getDhtLookupMetrics } from './model/lookupMetrics.ts'
+import { describeDhtLookupStep, formatDhtStepLabel, narrateDhtComparison } from './model/narration.ts'
 import { type DhtComparisonUrlState, dhtComparisonUrl, withDhtComparisonNodeCount } from './urlState.ts'
 
 const MANY_NODES = 1000
@@ -128,4 +137,40 @@ function useDhtNetworks(
     })
   }, [nodes, fail])
   return { ...done, share }
+}
+
+interface DhtComparisonTablesProps {
+  comparison: DhtLookupComparison
+  step: number
+  means: readonly DhtMeanMetrics[] | undefined
+}
+
+/** The table view of the five diagrams, up to the given step. */
+function DhtComparisonTables({ comparison: { runs }, step, means }: DhtComparisonTablesProps) {
+  const titles = runs.map(({ name }) => comparedDhtTitle(name))
+  const counts = runs.map((lookup, i) => getDhtLookupMetrics(lookup, means?.[i]))
+  return (
+    <>
+      <DataTable
+        caption={`This lookup and the mean of ${SAMPLE_LOOKUP_COUNT} lookups`}
+        titles={['Metric', ...titles]}
+        rows={(counts[0] ?? []).map(({ id, label }, row) => ({
+          'data-count': id,
+          cells: [label, ...counts.map((column) => `${column[row]?.own} (mean ${column[row]?.mean})`)],
+        }))}
+      />
+      <DataTable
+        caption="Nodes contacted at each step so far (× marks a crashed node)"
+        titles={['Step', ...titles]}
+        rows={Array.from({ length: step + 1 }, (_, at) => [
+          at,
+          ...runs.map((lookup) => {
+            const { measure, distance } = DHT_DESCRIPTIONS[lookup.name]
+            if (at === lookup.end) return describeDhtLookupStep(lookup, at)
+            return at < lookup.end && `${formatDhtStepLabel(lookup, at)} (${measure} ${distance(lookup, at)})`
+          }),
+        ])}
+      />
+    </>
+  )
 }

@@ -54,6 +54,13 @@ const BASELINE_OFFSET = 4.7
 /** In networks up to this size, there is space to label every node. */
 const MAX_LABELED_NODES = 16
 
+interface DhtDiagramProps {
+  lookup: DhtLookupRun
+  step: number
+  size: ElementSize
+  isNamed?: boolean
+}
+
 /**
  * Draws the lookup in one DHT at a step. Earlier hops are gray, the current hop is colored, and later hops are pale.
  */
@@ -62,12 +69,7 @@ export function DhtDiagram({
   step,
   size,
   isNamed = lookup.workload.nodes <= MAX_LABELED_NODES,
-}: {
-  lookup: DhtLookupRun
-  step: number
-  size: ElementSize
-  isNamed?: boolean
-}) {
+}: DhtDiagramProps) {
   const { shapes, arrows, words, pills } = LAYOUT_BY_DHT[lookup.name](lookup, step, size, isNamed)
   const layer = ({ leg }: DhtDiagramArrow) => (leg.step === step ? 2 : Number(leg.step < step))
   return (
@@ -127,13 +129,8 @@ function HopArrow({ arrow: { leg, curves }, step }: { arrow: DhtDiagramArrow; st
   )
 }
 
-interface NodePillProps {
-  pill: DhtDiagramNodeLabel
-  lookup: DhtLookupRun
-  step: number
-}
-
-function NodePill({ pill: { id, at, width, height }, lookup, step }: NodePillProps) {
+function NodePill({ pill, lookup, step }: { pill: DhtDiagramNodeLabel; lookup: DhtLookupRun; step: number }) {
+  const { id, at, width, height } = pill
   const hasFailed = lookup.testbed.failed.has(id)
   const isAnswer = step >= lookup.end && id === lookup.owner
   const tone = hasFailed ? 'fail' : isAnswer ? 'key' : undefined

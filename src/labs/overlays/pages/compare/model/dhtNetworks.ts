@@ -3,29 +3,20 @@ import { buildDhtNodeStates, type DhtNodeStates } from '../../../../../experimen
 import { DhtTestbed } from '../../../../../experiments/overlays/DhtTestbed.ts'
 import { COMPARED_DHTS, createDhtAdapter } from '../../../../../experiments/overlays/dhtAdapters.ts'
 import { collectLookupStats, type DhtLookupStats } from '../../../../../experiments/overlays/lookupStats.ts'
-import {
-  type DhtWorkload,
-  generateLookupRequests,
-  workloadNodeIds,
-} from '../../../../../experiments/overlays/workload.ts'
+import { generateLookupRequests, workloadNodeIds } from '../../../../../experiments/overlays/workload.ts'
 import { arithmeticMean } from '../../../../../experiments/statistics.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import { createDhtComparisonWorkload } from './networkSizes.ts'
 
 /** The five DHTs, built from the same nodes and with the same failed nodes. */
-export interface DhtNetworks {
-  readonly workload: DhtWorkload
-  readonly fail: number
-  readonly live: readonly DhtId[]
-  readonly testbeds: readonly DhtTestbed[]
-}
+export type DhtNetworks = Awaited<ReturnType<typeof buildDhtNetworks>>
 
 /** The routing tables for the most recently requested network size. They do not depend on which nodes fail. */
 let cachedTables:
   | { readonly nodes: number; readonly ids: readonly DhtId[]; readonly tables: DhtNodeStates[] }
   | undefined
 
-export async function buildDhtNetworks(nodes: number, fail: number, pause: YieldToEventLoop): Promise<DhtNetworks> {
+export async function buildDhtNetworks(nodes: number, fail: number, pause: YieldToEventLoop) {
   const workload = createDhtComparisonWorkload(nodes)
   if (cachedTables?.nodes !== nodes) cachedTables = { nodes, ids: workloadNodeIds(workload), tables: [] }
   const { ids, tables } = cachedTables
