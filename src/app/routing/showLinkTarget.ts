@@ -1,4 +1,5 @@
 import type { Recording } from '../../engine/record/recording.ts'
+import { formatCount } from '../../engine/text/plural.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { setActiveProtocolLayer } from '../../store/activeLayer.ts'
 import { SHOW_UNTIL_NAVIGATION, SHOW_UNTIL_NEXT_STEP, showErrorNotice, showInfoNotice } from '../../store/notices.ts'
@@ -136,7 +137,7 @@ function notifyRunChanged(step: number | undefined): void {
 
 function notifyStepMissing(step: number): void {
   const { length } = useSession.getState().opened ?? { length: 0 }
-  const lines = [`The run has only ${length} ${length === 1 ? 'step' : 'steps'}. Showing the last step instead.`]
+  const lines = [`The run has only ${formatCount(length, 'step')}. Showing the last step instead.`]
   const action = { label: 'Go to step 0', run: () => usePlayer.getState().seek(0) }
   showErrorNotice(`This run has no step ${step}`, lines, { ...SHOW_UNTIL_NEXT_STEP, action })
 }

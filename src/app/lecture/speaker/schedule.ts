@@ -1,3 +1,4 @@
+import { formatCount } from '../../../engine/text/plural.ts'
 import { countReachedKeySteps, type PresentationState } from './presentationState.ts'
 
 const MINUTE_ms = 60_000
@@ -47,7 +48,7 @@ export function formatTimeAheadOfSchedule(ahead_ms: number): string {
   const minutes = Math.trunc(ahead_ms / MINUTE_ms)
   if (minutes === 0) return 'On schedule'
   const count = Math.abs(minutes)
-  return `${count} ${count === 1 ? 'minute' : 'minutes'} ${minutes > 0 ? 'ahead of' : 'behind'} schedule`
+  return `${formatCount(count, 'minute')} ${minutes > 0 ? 'ahead of' : 'behind'} schedule`
 }
 
 /** Formats a duration as minutes and seconds, such as "75:04". */

@@ -1,5 +1,6 @@
 import { groups, rollup, sum } from 'd3-array'
 import type { World } from '../../../engine/kernel/world.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import {
@@ -105,5 +106,5 @@ export function machineColorIndex(machine: number): PhysicalMachineOnRing['color
 
 /** Formats a machine's load, such as "60 keys, 30%". */
 export function formatPhysicalMachineLoad({ keys, share }: PhysicalMachineOnRing): string {
-  return `${keys} ${keys === 1 ? 'key' : 'keys'}, ${Math.round(100 * share)}%`
+  return `${formatCount(keys, 'key')}, ${Math.round(100 * share)}%`
 }

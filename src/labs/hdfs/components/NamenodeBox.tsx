@@ -1,3 +1,4 @@
+import { formatCount } from '../../../engine/text/plural.ts'
 import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import type { HdfsFigureShapes } from '../layout/hdfsFrameLayout.ts'
 import { type NamenodeBlockShape, type NamenodeFileShape, namenodePadding } from '../layout/namenodeFiles.ts'
@@ -40,7 +41,7 @@ export function NamenodeBox({ drawing, isUp }: { drawing: HdfsFigureShapes; isUp
       )}
       {map.more > 0 && (
         <text className={styles.plain} {...map.moreAt} fontSize={fontSizes.text}>
-          {map.files.length === 0 ? `${map.more} files` : `and ${map.more} more ${map.more === 1 ? 'file' : 'files'}`}
+          {map.files.length === 0 ? `${map.more} files` : `and ${formatCount(map.more, 'more file')}`}
         </text>
       )}
       <ReReplicationQueue drawing={drawing} />
@@ -86,7 +87,7 @@ function Block({ mark, drawing, isOpen }: { mark: NamenodeBlockShape; drawing: H
   const look = block.id === chosen ? 'chosen' : isOpen && live === 0 ? 'coming' : isMissing ? 'missing' : 'plain'
   return (
     <g data-node={block.id} data-live={live}>
-      <title>{`${block.id}, ${live} live ${live === 1 ? 'replica' : 'replicas'}`}</title>
+      <title>{`${block.id}, ${formatCount(live, 'live replica')}`}</title>
       <HdfsBlockIcon box={mark} look={look} label={label} size={fontSizes.text} />
       {replicas.map(({ datanode, status, label: name, x, y, width, height }) => (
         <g key={datanode} className={`${styles.copy} ${styles[status]}`}>

@@ -1,4 +1,5 @@
 import { useMemo } from 'react'
+import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { OVERLAYS_BY_NAME } from '../../../protocols/overlays/overlaysByName.ts'
 import { type FigureSizingRule, STAGE_WIDE_BREAKPOINT_px, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
@@ -50,7 +51,7 @@ function Stage({ picture }: { picture: OverlayViewModel }) {
   return (
     <StageFigure
       stage={{ ...stage, selected: focusedNode }}
-      label={`${OVERLAYS_BY_NAME[overlay].title} network with ${ids.length.toLocaleString('en')} ${ids.length === 1 ? 'node' : 'nodes'}`}
+      label={`${OVERLAYS_BY_NAME[overlay].title} network with ${formatCountWithSeparators(ids.length, 'node')}`}
       ids={ids}
       menuOf={(id) => getOverlayNodeActions(id as DhtId, frame)}
       nodeUnder={

@@ -1,3 +1,4 @@
+import { formatCount } from '../../../engine/text/plural.ts'
 import type { TiersConfig } from '../../../protocols/tiers/config.ts'
 import type { TiersNodeState, VersionsByPageKey } from '../../../protocols/tiers/messages.ts'
 
@@ -44,8 +45,7 @@ export function getTiersInspectorFields(
       return [{ id: 'passed', label: 'forwarded', value: state.turn }]
     case 'web': {
       const open = state.open.map(
-        (item) =>
-          `${item.do}(${item.key}) needs ${item.missing.length} more ${item.missing.length === 1 ? 'reply' : 'replies'}`,
+        (item) => `${item.do}(${item.key}) needs ${formatCount(item.missing.length, 'more reply', 'more replies')}`,
       )
       return [{ id: 'open', label: 'pending', value: open.join(', ') || 'none' }]
     }

@@ -1,3 +1,4 @@
+import { formatCount } from '../../../engine/text/plural.ts'
 import { blocksOfOutputFile, type MapReduceCluster, readHdfsFileContent } from '../cluster.ts'
 import { decodeUtf8, pairValueForDisplay } from '../data/byteStrings.ts'
 import { parsePairs } from '../data/pairs.ts'
@@ -36,7 +37,7 @@ export function findResultChangeByCombiner({
   if (first === undefined) return undefined
   const others = changed.length - 1
   const key = decodeUtf8(first[0])
-  const more = others === 0 ? '' : `. The result also differs for ${others} other ${others === 1 ? 'key' : 'keys'}`
+  const more = others === 0 ? '' : `. The result also differs for ${formatCount(others, 'other key')}`
   const expected = pairValueForDisplay(counts.get(key) ?? 'nothing')
   return {
     change: `The combiner changes the result: key "${key}" gets ${pairValueForDisplay(first[1])} with the combiner and ${expected} without it${more}`,

@@ -1,5 +1,6 @@
 import { Download, Search } from 'lucide-react'
 import { useEffect, useMemo, useRef, useState } from 'react'
+import { formatCountWithSeparators } from '../../../../engine/text/plural.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'
 import { downloadFile } from '../../../../ui/dom/download.ts'
@@ -19,7 +20,7 @@ export function JobOutputTable({ name, pairs }: { name: string; pairs: readonly 
   const [order, setOrder] = useState<keyof typeof ORDERS>('written')
   const ordered = useMemo(() => sortOutputPairs(pairs, order), [pairs, order])
   const rows = useMemo(() => filterOutputPairs(ordered, search), [ordered, search])
-  const count = `${pairs.length.toLocaleString('en')} ${pairs.length === 1 ? 'pair' : 'pairs'}`
+  const count = formatCountWithSeparators(pairs.length, 'pair')
   return (
     <section className={`${styles.main} ${own.main}`}>
       <h1>The reducers wrote {count}.</h1>
