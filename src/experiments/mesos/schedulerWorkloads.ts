@@ -6,7 +6,7 @@ import { mesosScenarioFormat } from '../../protocols/mesos/scenario/format.ts'
 
 /** The frameworks that share the cluster. */
 export const WORKLOAD_FRAMEWORKS = ['Hadoop', 'MPI'] as const
-export type WorkloadFramework = (typeof WORKLOAD_FRAMEWORKS)[number]
+type WorkloadFramework = (typeof WORKLOAD_FRAMEWORKS)[number]
 
 type PerFramework<T> = Readonly<Record<WorkloadFramework, T>>
 

@@ -15,7 +15,7 @@ import { type TimelineSliderSizes, TimelineSliderTrack } from './TimelineSliderT
 import { useTimelineSliderDrag } from './useTimelineSliderDrag.ts'
 
 /** The vertical positions of the scrubber's parts, in pixels from the top of the drawing. */
-export interface TimelineSliderRows {
+interface TimelineSliderRows {
   readonly trackY: number
   /** The top of the area that receives pointer events. */
   readonly dragAreaTop: number

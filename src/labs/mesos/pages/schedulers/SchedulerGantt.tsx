@@ -7,7 +7,7 @@ import styles from './SchedulerGantt.module.css'
 import { findWastedCapacityPeriods, getSchedulerEventTimes, getSchedulerSnapshot } from './snapshot.ts'
 
 /** The scale of a Gantt chart. Machines are drawn above the baseline and queued tasks below it. */
-export type SchedulerGanttScale = ReturnType<typeof getSchedulerGanttScale>
+type SchedulerGanttScale = ReturnType<typeof getSchedulerGanttScale>
 
 const TOP = 8
 /** The gap between two machines, and between two bars of one machine, in pixels. */
