@@ -13,14 +13,17 @@ import { CliProgressReporter } from './progress.ts'
 const BYTES_PER_MB = 2 ** 20
 /** V8 counts the young generation in its heap limit, but long-lived objects cannot use that part. */
 const YOUNG_GENERATION_BYTES = 48 * BYTES_PER_MB
-/** The garbage collector needs free space: close to the limit it runs all the time, and then aborts the process. */
+/**
+ * The share of the free heap that a search plans to use. The rest is for the garbage collector: when the heap is nearly
+ * full, the collector runs constantly and then aborts the process.
+ */
 const PLANNED_SHARE = 0.7
 const MAX_SHARE = 0.9
 const CALLS_PER_MEASUREMENT = 256
 
 const capacityOf = (heapLimit: number) => heapLimit - YOUNG_GENERATION_BYTES
 
-/** The memory that a search can plan to retain, besides what the process holds now. */
+/** Returns how many MB a search may use, in addition to the memory that the process already uses. */
 function availableHeapMegabytes(): number {
   const { heap_size_limit, used_heap_size } = getHeapStatistics()
   return Math.max(0, Math.floor((PLANNED_SHARE * (capacityOf(heap_size_limit) - used_heap_size)) / BYTES_PER_MB))

@@ -14,7 +14,7 @@ import { findScenarioWarnings } from '../protocols/scenarioWarnings.ts'
 import { formatDidYouMean } from './arguments.ts'
 import { listBuiltInScenarioNames, resolveInputPath, resolvePublicFile } from './installation.ts'
 
-/** A generated file can repeat one mistake thousands of times. */
+/** Limits the output, because a generated file can repeat one mistake thousands of times. */
 const MAX_PRINTED_WARNINGS = 20
 
 function printScenarioWarnings(warnings: readonly ScenarioLintWarning[]): void {
@@ -73,7 +73,7 @@ function describeReadError(file: string, code: string | undefined): string {
   if (code === 'EISDIR') return 'this is a folder, not a file'
   if (code === 'EACCES') return 'you do not have permission to read this file'
   if (code !== 'ENOENT') return `the file cannot be read (${code})`
-  // A path with a folder refers to the user's own file, so no built-in scenario is suggested.
+  // Suggest a built-in scenario only for a plain name. A path that contains a folder must mean one of the user's files.
   const question = file.includes('/')
     ? undefined
     : formatDidYouMean(basename(file, '.json'), listBuiltInScenarioNames())
@@ -102,15 +102,18 @@ export function inputTooLargeError(name: string, size: number, max: number): Inp
   ])
 }
 
-/** CPU time rather than wall time, so that a busy machine does not stop a correct function. */
+/**
+ * The clock for the time limit of user functions. It measures CPU time, so a correct function does not time out just
+ * because the machine is busy.
+ */
 const cpuTime_ms = (): number => process.cpuUsage().user / 1000
 
 /**
  * Parses and prepares the scenario in `source`. Throws an InputError with all validation errors, and writes warnings to
  * standard error.
  *
- * With `hasTimeLimit`, each user function has one time limit for all its tasks together. This suits a process that runs
- * one job once.
+ * With `hasTimeLimit`, each function that the user wrote (such as map or reduce) has a time limit. The limit applies to
+ * the total time of all its tasks, so use it only in a process that runs one job once.
  */
 export async function loadScenarioFromText(
   source: string,

@@ -17,7 +17,7 @@ export async function scenarioJsonSchema() {
       ignoreActions: UNSUPPORTED_CHECKS,
     })
     const { properties } = schema as { properties: Record<string, JsonSchema> }
-    // The entries of `may` are also actions, so they refer to the action schema instead of repeating it.
+    // The scenario field `may` also holds a list of actions. Refer to the schema of `actions` instead of repeating it.
     const may = { ...properties.may, items: { $ref: `#/oneOf/${i}/properties/actions/items` } }
     return { title: `A scenario for the ${lab} lab`, ...schema, properties: { ...properties, may } }
   })

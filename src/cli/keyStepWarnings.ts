@@ -3,7 +3,10 @@ import { Recorder } from '../engine/record/recorder.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../protocols/registry.ts'
 
-/** Milestones exist only in a recording, and recording a longer run would cost far more than running it. */
+/**
+ * Key steps are not checked in longer runs. The check needs a recording of every step, and recording is much slower
+ * than only running the scenario.
+ */
 const MAX_CHECKED_STEPS = 20_000
 
 /** Reports on standard error each key step that does not occur in a run of `steps` steps. */

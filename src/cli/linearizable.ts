@@ -12,7 +12,10 @@ import { InputError, readInputText } from './input.ts'
 import { writeRawJsonLine } from './output.ts'
 import { CliProgressReporter } from './progress.ts'
 
-/** Trying this many configurations takes a few seconds. */
+/**
+ * The maximum number of partial operation orders that the checker tries for one key. Reaching this limit takes a few
+ * seconds.
+ */
 const MAX_CONFIGURATIONS_PER_KEY = 2_000_000
 
 export const linearizabilityCliOptions = {

@@ -48,13 +48,13 @@ const EXIT_INVALID_INPUT = 2
 const EXIT_INTERNAL_ERROR = 3
 const EXIT_OUTPUT_FAILED = 4
 
-/** Nobody reads a longer list of errors. */
+/** Further errors are only counted, because a longer list would be hard to read. */
 const MAX_PRINTED_ERRORS = 20
 
 async function main(args: readonly string[]): Promise<number> {
   const [first] = args
-  // Without a verb, the installed command serves the page. `npm run cli` may have no build to serve, so it prints the
-  // usage.
+  // Without a verb, the installed command serves the web app. In a source checkout the app may not be built yet, so the
+  // command prints the usage instead.
   const isPage = isInstalledPackage && (first === undefined || (first.startsWith('--') && !isHelpOrVersion(first)))
   const [name, ...rest] = isPage ? ['page', ...args] : args
   if (name === '--version' || name === '-v') return printAndSucceed(`${readPackageVersion()}\n`)
@@ -117,7 +117,7 @@ function reportError(error: unknown): number {
   return EXIT_INTERNAL_ERROR
 }
 
-// A failed write already rejects its promise. An unhandled `error` event would also crash the program with a stack
-// trace.
+// Ignore `error` events, because `writeStdout` already reports a failed write. Without a listener, the event would
+// crash the program with a stack trace.
 process.stdout.on('error', () => {})
 process.exitCode = await main(process.argv.slice(2)).catch(reportError)

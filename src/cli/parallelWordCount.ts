@@ -15,7 +15,7 @@ import {
 import type { WordCountTable } from '../protocols/mapreduce/data/wordCountTable.ts'
 import type { WordCountWorkerTask } from './wordCountWorker.ts'
 
-/** Additional threads would only wait for the thread that reads the file. */
+/** One thread reads the file, and it cannot supply data fast enough for more counting threads than this. */
 const MAX_THREADS = 8
 
 /** Counts words on all cores. Returns undefined if the text is not valid UTF-8. */

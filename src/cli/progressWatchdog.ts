@@ -1,21 +1,26 @@
 import { Worker } from 'node:worker_threads'
 
-// Some work is one long synchronous call that cannot report progress: hashing a million node names, checking the final
-// state, or running a slow user function. A second thread reports such work, because timers cannot fire during it.
+// The timing of the watchdog, a second thread that prints "Still working" while the main thread is busy.
+//
+// The main thread cannot report progress during a long synchronous call, such as hashing a million node names, because
+// its timers do not fire.
 
 export interface WatchdogTiming {
-  /** The time of the first line, counted from the start of the process, if nothing has reported progress by then. */
+  /** The watchdog prints its first line this long after the process starts, unless progress was already reported. */
   readonly first_ms: number
-  /** The longest silence after a report. */
+  /** The watchdog prints a line if no progress has been reported for this long. */
   readonly silence_ms: number
-  /** How often the two threads check on each other. */
+  /** How often the watchdog checks whether the main thread is busy. */
   readonly poll_ms: number
 }
 
-/** These times are slightly later than those of `CliProgressReporter`, whose lines are more informative. */
+/**
+ * The watchdog waits slightly longer than `CliProgressReporter`. The reporter's lines are more informative, so it gets
+ * the first chance to print.
+ */
 const DEFAULT_TIMING: WatchdogTiming = { first_ms: 10_200, silence_ms: 61_000, poll_ms: 200 }
 
-/** Slots of the shared counters. */
+/** Indexes into `counters`, which the main thread increments and the watchdog thread reads. */
 const EVENT_LOOP_TURNS = 0
 const REPORTS = 1
 
@@ -48,11 +53,12 @@ export function resetProgressWatchdog(): void {
 }
 
 /**
- * Prints a line on standard error whenever the main thread is busy and has been silent for too long. Waiting for input
- * or for a slow reader is not work, so it prints nothing then. The watchdog does not keep the process alive.
+ * Starts a thread that prints a line on standard error when the main thread is busy and has reported no progress for
+ * too long. Nothing is printed while the main thread only waits for input or output. The thread does not keep the
+ * process alive.
  */
 export function startProgressWatchdog(timing: WatchdogTiming = DEFAULT_TIMING): void {
-  // On a terminal, the line replaces the progress line that may be there.
+  // On a terminal, first erase the current line, because it may contain a progress message.
   const prefix = process.stderr.isTTY ? '\r\u001b[K' : ''
   const workerData = { counters, prefix, ...timing }
   const worker = new Worker(THREAD_SOURCE, {

@@ -12,7 +12,7 @@ import type { Scenario } from '../engine/scenario/scenario.ts'
 import type { TraceStep } from '../libraryTypes.ts'
 import type { AnyProtocol } from '../protocols/registry.ts'
 
-/** The fields of a message that the sending step reports. */
+/** The fields of a sent message that are printed in the trace line of the step that sent it. */
 type SentMessage = Pick<MessageRecord, 'id' | 'to' | 'message' | 'dueAt_us'>
 
 /**

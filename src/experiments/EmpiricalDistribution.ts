@@ -5,8 +5,8 @@ import type { YieldToEventLoop } from './experiment.ts'
 const SORT_SLICE_SIZE = 65_536
 
 /**
- * The exact distribution function and percentiles of a large sample. The values are sorted slice by slice and never
- * merged, so no single step takes long, regardless of the sample size.
+ * A large sample of values, with its exact cumulative distribution and percentiles. The values are kept in small
+ * slices, and each slice is sorted separately. Sorting them all at once would block the thread for too long.
  */
 export class EmpiricalDistribution {
   readonly #slices: readonly Float64Array[]
@@ -46,8 +46,8 @@ export class EmpiricalDistribution {
     let high = Math.max(...this.#slices.map((slice) => slice[slice.length - 1] as number))
     let low = Math.min(...this.#slices.map((slice) => slice[0] as number))
     if (this.#count(low) >= rank) return low
-    // The bisection ends at two adjacent floating-point numbers. The upper number is the answer, because the count
-    // increases there.
+    // Binary search for the smallest number that has at least `rank` values at or below it. The search ends when no
+    // floating-point number is left between `low` and `high`, and `high` is then the answer.
     for (;;) {
       const middle = low + (high - low) / 2
       if (middle <= low || middle >= high) return high
@@ -64,8 +64,8 @@ export class EmpiricalDistribution {
 }
 
 /**
- * Sorts in place. The bit patterns of non-negative floats have the same order when read as integers. JavaScript engines
- * sort integers in little more than half the time, because they need not handle NaN and −0.
+ * Sorts non-negative floats in place, by reading their bits as 64-bit integers. The order is the same, but the sort is
+ * almost twice as fast, because integers have no special cases such as NaN and −0.
  */
 function sort(values: Float64Array): Float64Array {
   new BigInt64Array(values.buffer, values.byteOffset, values.length).sort()

@@ -1,7 +1,7 @@
 import type { ExperimentResult, ParameterSweep, ParameterValue, ParameterValues } from './experiment.ts'
 import { buildSweepSeries } from './sweeps.ts'
 
-/** A CSV row in long format. It holds one summary metric or one point of a curve. */
+/** One row of an exported CSV file. It holds a single measurement: one summary metric, or one point of a curve. */
 interface Row {
   /** The parameter values. Undefined for published data, to which they do not apply. */
   readonly values: ParameterValues | undefined

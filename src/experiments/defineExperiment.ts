@@ -17,7 +17,10 @@ export type ParameterValuesOf<Parameters extends readonly ExperimentParameter[]>
   readonly [P in Parameters[number] as P['name']]: ValueOf<P>
 }
 
-/** The part of a result that an experiment computes itself. */
+/**
+ * The fields of a result that an experiment computes. `defineExperiment` adds the experiment's name and the parameter
+ * values.
+ */
 export type ExperimentMeasurement = Pick<ExperimentResult, 'summary' | 'series' | 'note'> &
   Partial<Pick<ExperimentResult, 'reference'>>
 

@@ -11,7 +11,10 @@ export type ExperimentParameter =
       readonly max: number
       /** Whether only integers are allowed. */
       readonly integer?: boolean
-      /** If set, this parameter has an effect only while the other parameter has the given value. */
+      /**
+       * If set, this parameter has an effect only while the parameter named `only.parameter` has the value
+       * `only.value`.
+       */
       readonly only?: { readonly parameter: string; readonly value: ParameterValue }
     }
   | {
@@ -92,11 +95,14 @@ export interface ExperimentChartSpec {
   readonly x: ExperimentAxis
   readonly y: ExperimentAxis
   /**
-   * `bars` is a histogram of integer values. In a bar chart, a reference with two points at the same x is drawn as a
-   * vertical line.
+   * `bars` draws a histogram of integer values. In a histogram, a reference series that consists of two points with the
+   * same x is drawn as a vertical line, for example to mark a published mean.
    */
   readonly kind: 'line' | 'bars'
-  /** The names of the series and references to show. They are drawn in the order of the result. */
+  /**
+   * The names of the measured series and reference series to show. The drawing order is their order in the experiment's
+   * result, not their order here.
+   */
   readonly shows: readonly string[]
 }
 
@@ -113,8 +119,8 @@ export interface ParameterSweep {
     readonly name: string
     readonly label?: string
     /**
-     * The index of this metric's published curve in `reference`. If the sweep plots only one metric, all published
-     * curves belong to it.
+     * The index in the sweep's `reference` list of the published curve that this metric is compared with. Not needed if
+     * the sweep plots only one metric, which is then compared with all published curves.
      */
     readonly referenceIndex?: number | undefined
   }[]
@@ -125,8 +131,8 @@ export interface ParameterSweep {
   /** Values that the sweep forces for other parameters, such as fewer lookups per point. */
   readonly fixed?: ParameterValues
   /**
-   * The limit at which measuring stops, and what reaching it means. A metric that reaches the limit is not a real value
-   * and gets no point.
+   * Set if the experiment stops measuring at the value `at`. `means` explains this to the user, such as "no leader
+   * within 10 s". The chart omits points that reach the limit, because their true value is unknown.
    */
   readonly cutOff?: { readonly at: number; readonly means: string }
 }
@@ -153,8 +159,8 @@ export interface Experiment {
   /** A description of each summary metric, including its unit. */
   readonly figures?: Readonly<Record<string, string>>
   /**
-   * Published values for the metrics of a single run. Values that a sweep already has as references are not repeated
-   * here.
+   * Values from papers to compare with the metrics of a single run. A value that is already in the `reference` list of
+   * a sweep is not repeated here.
    */
   readonly published?: readonly PublishedMetric[]
   readonly charts: readonly ExperimentChartSpec[]
@@ -182,9 +188,9 @@ export type YieldToEventLoop = (share: number) => Promise<void>
 const TIME_SLICE_ms = 40
 
 /**
- * Returns a function for a long computation to await regularly with its progress from 0 to 1. Once per time slice, that
- * function reports the progress, yields to the event loop, and throws `ExperimentCanceledError` if the experiment was
- * canceled.
+ * Returns a function that a long computation should await often, passing its progress from 0 to 1. Most calls return
+ * immediately. Once per `TIME_SLICE_ms`, a call reports the progress and yields to the event loop. That call throws
+ * `ExperimentCanceledError` if the experiment was canceled.
  */
 export function createYieldToEventLoop({ progress, cancelled }: ExperimentCallbacks): YieldToEventLoop {
   let last = performance.now()
@@ -197,7 +203,10 @@ export function createYieldToEventLoop({ progress, cancelled }: ExperimentCallba
   }
 }
 
-/** The requirement that a value fails. The page formats it differently from the command line. */
+/**
+ * The rule that an invalid value breaks. It is stored as data, so that the page can word the error differently than the
+ * command line does.
+ */
 type ParameterRequirement =
   /** The value violates the type or the bounds of the parameter itself. */
   | { readonly kind: 'domain'; readonly parameter: ExperimentParameter }
@@ -205,7 +214,10 @@ type ParameterRequirement =
   | { readonly kind: 'maximumParameter'; readonly max: number; readonly parameter: string }
   | { readonly kind: 'other'; readonly expected: string }
 
-/** A validation error of a parameter. Without a requirement, the page shows its `text`. */
+/**
+ * A validation error of an experiment parameter. The page builds its message from `requirement`. If `requirement` is
+ * missing, the page shows the inherited `text` field.
+ */
 export interface ParameterValidationError extends ValidationError {
   readonly requirement?: ParameterRequirement
 }

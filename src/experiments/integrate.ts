@@ -1,15 +1,22 @@
-/** The step size in ln x. The error shrinks exponentially with the step size, and is far below 1e-9 at this value. */
+/**
+ * The step size of the numerical integration, measured in ln x. With this step size, the integration error is far below
+ * 1e-9.
+ */
 const STEP = 0.01
 
-/** The shortest and the longest scale on which an integrand varies. They determine the range of integration. */
+/**
+ * The shortest and the longest distance along x over which a function changes noticeably. For example, both are 5 for
+ * exp(−x / 5). `integrateToInfinity` uses them to choose its range of x.
+ */
 export interface IntegrationScaleRange {
   readonly shortest: number
   readonly longest: number
 }
 
 /**
- * Integrates f from 0 to infinity with the trapezoidal rule in ln x. The function must be smooth and must decay at
- * least as fast as exp(−x / longest). The two scales may differ widely.
+ * Integrates f from 0 to infinity with the trapezoidal rule. The sample points are evenly spaced in ln x, so `shortest`
+ * and `longest` may differ by many orders of magnitude. f must be smooth, and must fall toward 0 at least as fast as
+ * exp(−x / longest).
  */
 export function integrateToInfinity(f: (x: number) => number, { shortest, longest }: IntegrationScaleRange): number {
   const from = Math.log(shortest * 1e-12)

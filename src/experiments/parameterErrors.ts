@@ -1,7 +1,10 @@
 import { validationError } from '../engine/scenario/validationError.ts'
 import type { ParameterValidationError } from './experiment.ts'
 
-/** @param limit the maximum with its reason, such as `500 with 3 replicas`. */
+/**
+ * Returns the error for a value that is too large. `limit` is the text that follows "at most" in the message, such as
+ * `500 with 3 replicas`.
+ */
 export function valueAboveLimitError(path: string, limit: string, got: unknown): ParameterValidationError {
   return { ...validationError(path, `at most ${limit}`, got), requirement: { kind: 'maximum', limit } }
 }

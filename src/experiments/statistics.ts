@@ -23,8 +23,9 @@ export function sortSamples(values: readonly number[]): number[] {
 }
 
 /**
- * Returns the empirical distribution function as a curve from 0, with one point per value. The curve continues at 1 up
- * to `to`, so that it reaches the published values.
+ * Returns the points of the cumulative distribution of the values, starting at (0, 0). If the largest value is below
+ * `to`, the point (`to`, 1) is added. This extends the curve to a published value that is marked further right in the
+ * chart.
  */
 export function cumulativeDistribution(values: readonly number[], to: number): [number, number][] {
   const done = sortSamples(values).map((value, i): [number, number] => [value, (i + 1) / values.length])
@@ -47,14 +48,15 @@ export function wilsonConfidenceInterval95(hits: number, trials: number): readon
   const center = share + (z * z) / (2 * trials)
   const halfWidth = z * Math.sqrt((share * (1 - share)) / trials + (z * z) / (4 * trials * trials))
   const denominator = 1 + (z * z) / trials
-  // Rounding errors could move the bounds slightly away from 0 or 1 when no trial or every trial is a hit.
+  // If no trial is a hit, the lower bound must be exactly 0. If every trial is a hit, the upper bound must be exactly
+  // 1. The formula could miss these values because of rounding errors.
   return [
     hits === 0 ? 0 : (center - halfWidth) / denominator,
     hits === trials ? 1 : Math.min(1, (center + halfWidth) / denominator),
   ]
 }
 
-/** Returns the points of a vertical line in a chart of fractions. */
+/** Returns the two end points of a vertical line at x, from y = 0 to y = 1. */
 export function verticalLineAt(x: number): [number, number][] {
   return [
     [x, 0],

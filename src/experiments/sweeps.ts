@@ -17,8 +17,8 @@ export function parameterValuesOfSweep(sweep: ParameterSweep, values: ParameterV
 }
 
 /**
- * Returns the errors of the first invalid point of a sweep. Values that are valid for a single run may conflict with
- * the sweep's own values.
+ * Validates the parameter values of each run in a sweep, and returns the errors of the first invalid run. The sweep
+ * overrides some of the user's values, so a run can be invalid even if the user's values are valid.
  */
 export function validateSweepParameterValues(
   experiment: Experiment,
@@ -32,7 +32,10 @@ export function validateSweepParameterValues(
   return []
 }
 
-/** Whether the sweep uses the given value of a parameter, rather than varying or fixing it. */
+/**
+ * Whether the sweep keeps the user's value for the parameter `name`. False for the parameter that the sweep varies, and
+ * for the parameters in `fixed`.
+ */
 export function isParameterUnchangedBySweep({ parameter, fixed = {} }: ParameterSweep, name: string): boolean {
   return name !== parameter && !Object.hasOwn(fixed, name)
 }

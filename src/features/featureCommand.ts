@@ -1,8 +1,8 @@
 import type { LoadedRun } from '../store/session/openRun.ts'
 
 /**
- * A feature's keyboard shortcut, available only while a run is on screen. Commands are part of the first load, so they
- * are declared in the feature's store and not in its `RunPageFeature`.
+ * A feature's keyboard shortcut, available only while a run is on screen. A shortcut must exist before the rest of the
+ * feature's code has loaded. It is therefore declared in the feature's store, not in its `RunPageFeature`.
  */
 export interface FeatureCommand {
   readonly id: string

@@ -2,7 +2,10 @@ import { type ExperimentJob, type ExperimentJobReport, runExperimentJob } from '
 import { loadExperiment } from '../experiments/registry.ts'
 import { serveWorkerTask } from '../store/worker/serveWorkerTask.ts'
 
-/** Runs one experiment job. Every report, including the last, is sent as progress. */
+/**
+ * Runs one experiment job in a web worker. It returns nothing: results, errors and the end of the job are all sent
+ * through `report`.
+ */
 export const experimentWorkerTask = (job: ExperimentJob, report: (report: ExperimentJobReport) => void) =>
   runExperimentJob(job, loadExperiment, report)
 

@@ -19,7 +19,10 @@ export interface BuiltInScenario {
   readonly group?: string
   /** Extra search terms for the command palette, separated by spaces. */
   readonly keywords?: string
-  /** Opens in key steps even if the run is short. A run of more than 25 steps always does. */
+  /**
+   * Opens the scenario in "Key steps" mode, which shows only the important steps. Without this flag, only runs of more
+   * than 25 steps open in that mode.
+   */
   readonly opensInKeySteps?: true
 }
 
@@ -35,7 +38,10 @@ export interface LabPageProps {
   readonly runs?: LabPageEntry['runs']
 }
 
-/** A key step on a lab page: a state of the page at which a lecture stops, and one claim about that state. */
+/**
+ * One stop of a lecture on a lab page. It consists of the page's settings and one claim about what the page shows with
+ * these settings.
+ */
 export interface LabPageKeyStep extends Omit<ScenarioKeyStep, 'at'> {
   /** The page's state, encoded as the page writes it to the URL. */
   readonly rest: string
@@ -63,16 +69,21 @@ export interface LabPageEntry {
   /** Loads the page's component. If omitted, the page shows `runs` side by side. */
   readonly load?: () => Promise<ComponentType<LabPageProps>>
   /**
-   * The two runs to compare, as `/LAB/SCENARIO`. They may belong to different labs. They are aligned at the actions
-   * that have the same `mark`.
+   * The two runs to compare, as `/LAB/SCENARIO`. They may belong to different labs. Actions with the same `mark` value
+   * in both scenarios are shown at the same time.
    */
   readonly runs?: readonly [string, string]
-  /** Loads the page's key steps, if a lecture stops at this page. */
+  /**
+   * Loads the page's key steps, which are the states of the page that a lecture presents. Omitted if no lecture uses
+   * this page.
+   */
   readonly loadKeySteps?: () => Promise<LabPageKeySteps>
   /**
-   * Lets the page read a file of any size itself, and returns the URL state that shows the file. Returns undefined if
-   * the page does not handle the file. Throws an error with a message for the user if the file is unreadable. `isHere`
-   * is true if the page is already open.
+   * Offers a file that the user opened to this page. The page reads the file itself, so there is no size limit.
+   * `isHere` is true if the page is already open.
+   *
+   * Returns the URL state that shows the file, or undefined if the page does not handle such files. Throws an error
+   * with a message for the user if the file is unreadable.
    */
   readonly urlStateForFile?: (file: File, isHere: boolean) => Promise<string | undefined>
   /** Returns the URL state that shows the user's text on this page, or undefined if the page cannot show the text. */
@@ -92,7 +103,10 @@ export interface Lab {
   loadContents(): Promise<LabContents>
   /** Loads the components that show a run of the lab. */
   load(): Promise<LabViews>
-  /** Loads the lenses, which show one layer of this lab's runs with the views of another lab. */
+  /**
+   * Loads the views that show a single layer of this lab's runs. Each view reuses the figure of another lab, such as
+   * the Chord ring for the Chord layer.
+   */
   loadLenses?(): Promise<readonly ProtocolLayerView[]>
 }
 
@@ -104,8 +118,8 @@ export interface LabContents {
   /** The file in `public/scenarios` that is the template for a user's new scenario. */
   readonly blankScenario: string
   /**
-   * The scenario that an embed shows if its URL names only the lab. Set it if the lab was released with a different
-   * `firstScenario`.
+   * The scenario that an embedded page shows if its URL names only the lab. The default is `firstScenario`. When you
+   * change `firstScenario`, put the old value here, so that existing embeds do not change.
    */
   readonly firstInEmbed?: string
   /**
@@ -149,10 +163,16 @@ export interface LabViews extends LabExplanations, LabQuizQuestions, TimelineLan
   /** The one or two parameters that the lesson invites users to change. They appear above the sidebar's tabs. */
   readonly QuickSettings?: ComponentType
   readonly lessons?: LabLessons
-  /** Whether operations stay open in a healthy run, as Mesos's agents and running tasks do. The summary omits them. */
+  /**
+   * Whether it is normal for operations to be unfinished at the end of a run, such as a Mesos task that is still
+   * running. If so, the run's summary does not report on operations.
+   */
   readonly hasOpenEndedOperations?: true
   readonly tryIt?: TryItTabOptions
-  /** A remedy for a stuck run that changes its settings. It replaces the remedy that the protocol offers. */
+  /**
+   * Returns a button that fixes a stuck run by changing the scenario's settings. If it returns one, this button is
+   * shown instead of the fix that the protocol suggests.
+   */
   readonly remedy?: (opened: LoadedRun) => StuckRunFix | undefined
   /** A screen that replaces the stage, the sidebar and the timeline at step 0 of some runs. */
   readonly intro?: {
@@ -160,8 +180,8 @@ export interface LabViews extends LabExplanations, LabQuizQuestions, TimelineLan
     readonly Screen: ComponentType<{ readonly topicLine: ReactNode }>
   }
   /**
-   * Returns a clause that explains a property violation, for a lab whose figure does not show the violation. It appears
-   * below the narration.
+   * Returns a short explanation of why a property is violated, which appears below the narration. Define it if the
+   * lab's figure does not make the violation visible.
    */
   readonly describeViolation?: (property: string, frame: Frame<unknown>) => string | undefined
   /** The sidebar's panes from top to bottom. On a narrow screen they become tabs. */

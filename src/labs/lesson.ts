@@ -13,13 +13,16 @@ export type LessonSuggestion = { readonly question: string; readonly label: stri
   | { run(): void }
 )
 
-/** The texts that introduce and conclude a run: the topic line, and the summary at the end. */
+/** The texts around a run: the subject that is shown at the start, and the summary that is shown at the end. */
 export interface Lesson {
   /** The subject within the lab, such as "Joining the ring". */
   readonly subject: string
   /** The slides or paper sections that cover the subject, such as "slides 15 to 28". */
   readonly source?: string
-  /** The main idea in one or two sentences. It is shown only after the unchanged scenario. */
+  /**
+   * The main idea in one or two sentences. It is shown at the end of the run, but not if the user has edited the
+   * scenario.
+   */
   readonly summary: string
   readonly suggestion: LessonSuggestion
   readonly next: LessonLink
@@ -30,11 +33,14 @@ export interface LabLessons {
   readonly byScenario: Readonly<Record<string, Lesson>>
   /** Returns the lesson for an edited scenario, if the lab can confirm that the lesson is still true of that run. */
   readonly forEdited?: (opened: LoadedRun) => Lesson | undefined
-  /** Replaces `fallback` for the runs of a second topic in the same lab. */
+  /**
+   * Returns a different `fallback` for some runs, or undefined to use the normal one. A lab with two topics needs this,
+   * such as MapReduce and HDFS.
+   */
   readonly fallbackFor?: (opened: LoadedRun) => LabLessons['fallback'] | undefined
   /**
-   * Used for the user's own scenarios, edited scenarios and branches. Edited scenarios and branches keep their
-   * original's `next`.
+   * The suggestion and the next link for runs that have no lesson: the user's own scenarios, edited scenarios and
+   * branches. An edited scenario or a branch still uses the `next` link of the scenario that it came from.
    */
   readonly fallback: Pick<Lesson, 'suggestion' | 'next'>
 }

@@ -1,8 +1,9 @@
 import { ExperimentCanceledError } from '../experiments/experiment.ts'
 
 /**
- * Starts the asynchronous work of an effect, and returns the effect's cleanup function. After the cleanup, `isCanceled`
- * returns true. The work may then return, or throw `ExperimentCanceledError`.
+ * Starts asynchronous work in a React effect, and returns the cleanup function for that effect. After the cleanup has
+ * run, `isCanceled` returns true. `work` can then stop by returning or by throwing `ExperimentCanceledError`, which is
+ * ignored.
  */
 export function runCancelable(work: (isCanceled: () => boolean) => Promise<void>): () => void {
   let isCanceled = false

@@ -15,7 +15,9 @@ export function editConfigAndShowOutcome<Config extends object>(setting: string,
   editScenarioConfig(setting, values, LAST_STEP)
 }
 
-/** Like `editAndShowOutcome`, with exactly these lines of the pseudocode disabled. */
+/**
+ * Reruns the scenario with the given pseudocode lines disabled and all other lines enabled, and shows the last step.
+ */
 export function disableLinesAndShowOutcome(...lines: string[]): void {
   editAndShowOutcome('the pseudocode', (old) => ({ ...old, without: lines }))
 }

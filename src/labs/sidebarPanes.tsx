@@ -6,7 +6,7 @@ import type { SidebarPane } from '../ui/panes/sidebarPane.ts'
 
 type PaneOptions = Partial<Omit<SidebarPane, 'id' | 'Content'>>
 
-/** Creates a pane that keeps its own height. Its label is its id, unless `options` give another. */
+/** Creates a sidebar pane whose height is determined by its content. The label defaults to the id. */
 export function createSidebarPane(id: SidebarPane['id'], Content: ComponentType, options?: PaneOptions): SidebarPane {
   return { id, label: id, kind: 'state', Content, ...options }
 }

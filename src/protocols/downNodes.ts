@@ -6,8 +6,8 @@ export class DownNodeTracker {
   readonly #uncertain: Set<unknown>
 
   /**
-   * `uncertain` lists the nodes whose status is unknown, because they appear in an invalid action or in a user action
-   * (`at_step`), which can happen between any two scripted actions.
+   * @param uncertain The nodes whose status cannot be tracked. Examples are a node named in an invalid action, and one
+   * named in a user action (`at_step`), which may run at any point of the scenario.
    */
   constructor(uncertain: Iterable<unknown>) {
     this.#uncertain = new Set(uncertain)

@@ -5,31 +5,37 @@ import { attachEventTraceToRun } from '../engine/run/runTrace.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { getLoadedProtocol } from './registry.ts'
 
-/** Maps the step and message numbers that a built-in scenario had in the first release to stable names. */
+/**
+ * Translates the step and message numbers in old links into names that still work. The numbers are those that a
+ * built-in scenario had in the first published version of the app.
+ */
 export interface LegacyLinkNameLookup {
   event(step: number): string | undefined
   message(id: MessageId): string | undefined
   /** Returns the step that sent a message. */
   sentStep(id: MessageId): number | undefined
-  /** Returns the name of the event at a position on the page that compares protocol variants. */
+  /**
+   * Returns the name of the event that an old link to the variant comparison page points at. `position` is the position
+   * on that page's timeline.
+   */
   variantComparisonEvent(position: number): string | undefined
 }
 
 interface FirstReleaseRun {
   readonly messages: string
-  /** The step that sent each of `messages`. */
+  /** For each entry of `messages`, the number of the step that sent it. The numbers are separated by "|". */
   readonly sent: string
   readonly steps: string
   readonly variants?: string
 }
 
 /**
- * Loads the names of a built-in scenario's steps and messages, because links from the first release give only their
- * numbers. For each run, `firstRelease.json` stores the id and description of each message; for each step, the id of
- * the message that ended in it, or else a description; and the step at each position of the page that compares
- * variants.
+ * Loads the names of a built-in scenario's steps and messages, as numbered in the first published version of the app.
+ * Links from that version contain only these numbers. Returns undefined for a scenario that was added later.
  *
- * @returns undefined for a scenario that was added after the first release.
+ * `firstRelease.json` stores four lists for each run. `messages` has the id and description of each message, and `sent`
+ * the step that sent it. `steps` has each step's message id, or a description if no message arrived. `variants` has the
+ * step at each position of the variant comparison page.
  */
 export async function loadLegacyLinkNameLookup(scenario: string): Promise<LegacyLinkNameLookup | undefined> {
   const { default: runs } = await import('./firstRelease.json')
@@ -55,11 +61,11 @@ export async function loadLegacyLinkNameLookup(scenario: string): Promise<Legacy
 }
 
 /**
- * Like `loadLegacyLinkNameLookup`, for a scenario that is encoded in a link. Runs the scenario and skips the timers that
- * were added after the first release.
+ * Like `loadLegacyLinkNameLookup`, but for a custom scenario that is encoded in an old link. It recovers the old
+ * numbers by running the scenario and not counting the timers that were added since the first published version.
+ * Returns undefined if the protocol has no added timers, because the numbers are then unchanged.
  *
- * @param step the last first-release step that the caller needs.
- * @returns undefined if the protocol has no such timers, in which case the numbers have not changed.
+ * @param step The highest old step number that the caller will look up.
  */
 export function deriveLegacyLinkNameLookup(
   scenario: Scenario,
@@ -71,7 +77,8 @@ export function deriveLegacyLinkNameLookup(
   const later: MessageId[] = []
   const run = new ScenarioRun(protocol, scenario)
   const outline = attachEventTraceToRun(run, (seq, _, timer) => isLater(timer) && later.push(seq))
-  // Each added timer is set by a first-release step, so twice as many steps are enough.
+  // Each old step sets at most one of the added timers. So old step n occurs within the first 2n steps of the current
+  // run.
   run.toEnd(2 * step)
   const names = eventNames(outline).filter((_, i) => {
     const { kind, input } = outline.steps[i] ?? {}

@@ -15,15 +15,15 @@ import { deriveLegacyLinkNameLookup, type LegacyLinkNameLookup, loadLegacyLinkNa
 import { getLoadedProtocol, scenarioFormats } from './registry.ts'
 
 /**
- * Defaults that have changed since the first release. An exported file contains the defaults of the release that wrote
- * it.
+ * The old values of the defaults that have changed since the first published version of the app, by lab. Files exported
+ * by that version contain the old values.
  */
 const CHANGED_DEFAULTS: Readonly<Record<string, object>> = { mesos: { report_interval_s: 10 } }
 
 /**
- * Finds the built-in scenario of the first release that runs like `scenario`, apart from actions with `at_step`.
- * Titles, marks and expectations are ignored. Both scenarios are parsed with the current schema, so both have the
- * current defaults.
+ * Checks whether `scenario` is a built-in scenario from the app's first published version, and returns that built-in
+ * scenario. User actions (those with `at_step`), titles, marks and expectations are ignored in the comparison. Both
+ * scenarios are parsed with the current schema, so omitted fields get the same defaults.
  */
 async function findFirstReleaseScenario(
   scenario: Scenario,
@@ -53,13 +53,16 @@ function formatRunInputs({ seed, network, config, actions, until_ms, without, in
   return toCanonicalJson({ seed, network, config, script, until_ms, without, instead, choices })
 }
 
-// A branch exported by the first release identifies steps and messages only by number, and some numbers have changed
-// since.
+// Migrates files that the first published version of the app exported. Their user actions refer to steps and messages
+// only by number, and some of these numbers have changed since.
 
 /** Migrating one action takes several runs, so files with more actions than this are not migrated. */
 const MAX_ACTIONS = 200
 
-/** The built-in scenarios of the first release have fewer than 600 steps. */
+/**
+ * The maximum number of steps to run during a migration. This is ample, because the old built-in scenarios have fewer
+ * than 600 steps.
+ */
 const MAX_STEPS = 5000
 
 export interface MigratedAction {
@@ -83,9 +86,12 @@ interface Translation {
 }
 
 /**
- * Moves the actions of a first-release branch to the events and messages that they originally referred to. Files do not
- * state their release, so an action is migrated only if it has `at_step` without `at_event`, the run is otherwise a
- * built-in scenario of that release, and the action has no effect as written.
+ * Updates the user actions in a file from the app's first published version, so that they refer to the same events and
+ * messages as they did then.
+ *
+ * A file does not say which version wrote it, so an action is updated only if three conditions hold. It has `at_step`
+ * but no `at_event`. The rest of the scenario equals an old built-in scenario. And the action has no effect with its
+ * current numbers.
  */
 export async function migrateLegacyBranch(scenario: Scenario): Promise<BranchMigration> {
   const unchanged = { scenario, migrated: [] }
@@ -100,11 +106,11 @@ export async function migrateLegacyBranch(scenario: Scenario): Promise<BranchMig
   const script = scenario.actions.filter(({ at_step }) => at_step === undefined)
   const withActions = (actions: readonly ScenarioAction[]) => ({ ...scenario, actions: [...script, ...actions] })
   const migrated: MigratedAction[] = []
-  /** The earlier actions as they will run. */
+  /** The actions processed so far, in their final form: migrated if needed, and otherwise unchanged. */
   const kept: ScenarioAction[] = []
   /**
-   * The earlier actions at the points where the user made them. They differ from `kept` if an action has an effect as
-   * written.
+   * The actions processed so far, each moved to the event that the user originally chose. This can differ from `kept`,
+   * which leaves an action unchanged if it already has an effect.
    */
   const intended: Translation[] = []
   for (const [index, before] of candidates) {
@@ -150,10 +156,13 @@ function hasEffect(action: ScenarioAction, scenario: Scenario): boolean {
 }
 
 /**
- * Returns the action with the current numbers and names, or undefined if its message is unknown.
+ * Converts an action's old step and message numbers to current ones. Returns undefined if its step or message cannot be
+ * identified.
  *
- * @param scenario the run with the earlier actions at the points where the user made them.
- * @param trunk the numbering of the built-in scenario, which is valid until the first action changes the run.
+ * @param scenario The scenario with the earlier actions already converted.
+ *
+ * @param trunk The old numbering of the unmodified built-in scenario. It is valid only up to the first user action,
+ * which changes the rest of the run.
  */
 function translate(
   action: ScenarioAction,
@@ -170,7 +179,8 @@ function translate(
   }
   const names = deriveLegacyLinkNameLookup(scenario, Math.min(stepOf(action), MAX_STEPS))
   if (names !== undefined) return translateByNames(action, names, run)
-  // The old numbering of this branch is unknown, so the action keeps its distance from the previous action.
+  // The old step numbers after the first user action are unknown. Assume that this action comes as many steps after the
+  // previous action as it did before.
   const expected = stepOf(previous.now) + stepOf(action) - stepOf(previous.old)
   if (action.message === undefined) {
     const at_step = nearestPossibleStep(action, scenario, stepOf(previous.now) + 1, expected)
@@ -186,15 +196,17 @@ function translateByNames(action: ScenarioAction, names: Names, run: RunEventTra
   const at_step = stepAfter(stepOf(action), names, run)
   if (action.message === undefined) return withEventNames({ ...action, at_step }, run)
   const name = names.message(Number(action.message))
-  // An action on a message that had already arrived had no effect in the first release either.
+  // If the message had already arrived in the old run, the action had no effect there either, so it is not migrated.
   const message = oldEvents.includes(name) ? undefined : findMessage(run, name)
   return message && retargetToMessage(action, message, at_step, run)
 }
 
 /**
- * Returns the current number of a first-release step. Timers have been added and removed, so the third timer of a kind
- * may now be a different timer. A timer's name is trusted only if the timer still falls between the same two other
- * events.
+ * Converts a step number of the app's first published version to the current number, using the step's name.
+ *
+ * Timers have been added and removed since then, so a name such as "timer #3" may now mean another timer. The match is
+ * accepted only if it lies between the same two non-timer events as before. Otherwise, the earlier of these two events
+ * is used.
  */
 function stepAfter(oldStep: number, names: Names, run: RunEventTrace): number {
   const events = eventNames(run)
@@ -232,7 +244,10 @@ function nearestPossibleStep(
   return nearest
 }
 
-/** Moves a translated action to the same event and the same message in the run that will be shown. */
+/**
+ * Adapts a converted action to the final scenario, whose earlier actions may differ from those used for the conversion.
+ * The action's step and message are looked up again by name.
+ */
 function carryOver(action: ScenarioAction, scenario: Scenario): ScenarioAction | undefined {
   const run = outlineRun(scenario)
   const at_step = eventNames(run).indexOf(action.at_event ?? '') + 1 || Math.min(stepOf(action), run.steps.length)

@@ -4,13 +4,16 @@ import { getLoadedProtocol, loadProtocol } from './registry.ts'
 export interface ScenarioEnvironment {
   /** Reads a file that the scenario names. Not needed if the scenario already has its `files`. */
   readFile?(name: string): Promise<string>
-  /** Returns the time in milliseconds. If this function is given, user functions also have a time limit. */
+  /**
+   * Returns the time in milliseconds. If it is given, the scenario's own JavaScript functions are stopped when they run
+   * too long.
+   */
   now?(): number
 }
 
 /**
- * Loads everything that a run needs, because a run is synchronous: the protocol, the sandbox for user functions, and the
- * files that the scenario names. The page, every worker, the command line and the library call this before they run.
+ * Loads everything that a run needs: the protocol, the sandbox for the scenario's own functions, and the files that the
+ * scenario names. Call it before every run, because a run is synchronous and cannot load anything itself.
  */
 export async function prepareScenario(
   scenario: Scenario,

@@ -1,8 +1,10 @@
 import { type DocumentPath, type ValidationError, validationError } from '../engine/scenario/validationError.ts'
 
 /**
- * Validates the groups of a network partition action. For a name that is not a node, `expected` returns a description
- * of the valid names.
+ * Validates the groups of a network partition action.
+ *
+ * @param expected Returns undefined for a valid node name. For any other name, it returns a description of the valid
+ * names, for the error message.
  */
 export function validatePartitionGroups<Name>(
   groups: readonly (readonly Name[])[],

@@ -1,16 +1,19 @@
-// Adds resource counters to a WebAssembly module ("gas metering"). QuickJS counts the loops of JavaScript code but not
-// those of its own C code, where one object spread or regular expression can run for minutes. The counters cover both,
-// and they stop the same program at the same instruction on every machine.
+// Adds resource counters to a WebAssembly module ("gas metering"). QuickJS limits the loops in JavaScript code, but not
+// the loops in its own C code, where one regular expression can run for minutes. The added counters cover both kinds of
+// loop. They do not depend on time, so a program stops at the same instruction on every machine.
 
 /** The globals that a metered module exports. It traps when `fuel` or `frames` falls below zero. */
 export interface WasmUsageCounters {
-  /** One unit is spent per loop iteration, per call of a function that calls others, and per 16 bytes copied or filled. */
+  /**
+   * The units of work that are left. Each loop iteration costs one unit, and so does every 16 bytes copied or filled. A
+   * function call costs one unit unless the called function makes no calls itself.
+   */
   readonly fuel: { value: bigint }
   /** The number of nested calls that are still allowed. */
   readonly frames: { value: number }
   /** The memory size that the module sees, in pages. The real memory cannot shrink, so it may be larger. */
   readonly pages: { value: number }
-  /** The top of the C stack, which a trap leaves unrestored. */
+  /** The top of the C stack. The caller must reset it after a trap, because the aborted functions do not restore it. */
   readonly stackPointer: { value: number }
 }
 
@@ -69,7 +72,10 @@ const spendFuel = (amount: readonly number[]) =>
     [get(GLOBAL.fuel), OP.i64Const, 0, OP.i64LessThan, TRAP_IF],
   ].flat(2)
 const SPEND_ONE = spendFuel([OP.i64Const, 1])
-/** The byte count is the top operand of `memory.copy` and `memory.fill`, and is put back for them. */
+/**
+ * Charges for a `memory.copy` or `memory.fill`. It pops the byte count from the operand stack, spends one unit per 16
+ * bytes, and pushes the count back for the original instruction.
+ */
 const SPEND_PER_BYTES = [
   set(GLOBAL.byteCount),
   spendFuel([...get(GLOBAL.byteCount), OP.i32Const, 4, OP.i32ShiftRight, OP.i64FromI32]),
@@ -206,7 +212,8 @@ function meterFunction(body: Uint8Array, resultType: number): Uint8Array {
   code.push(body.subarray(copied))
   // A function without calls cannot recurse, so it needs no counter of its own.
   if (!hasCalls) return concat([locals, ...code.filter((chunk) => chunk !== LEAVE_FRAME)])
-  // The body's own `end` closes the new block, so a branch out of the body also passes LEAVE_FRAME.
+  // Wrap the body in a block, which the body's final `end` instruction closes. A branch that used to leave the function
+  // now leaves only this block, so LEAVE_FRAME still runs.
   return concat([locals, SPEND_ONE, ENTER_FRAME, [OP.block, resultType], ...code, LEAVE_FRAME, [OP.end]])
 }
 

@@ -5,7 +5,10 @@ import { type NarrationLabels, narrateStep } from '../engine/record/narrate.ts'
 /** The approximate number of characters that fit into two lines of narration. */
 const MAX_CAPTION_LENGTH = 140
 
-/** In Predict mode, appends a question about the next step if the question fits. */
+/**
+ * Appends a question such as "What happens next?" if it fits into the caption. Used in Predict mode, where the user
+ * guesses the next step.
+ */
 function withQuestion(narration: Sentence, { next }: Frame<unknown>): Sentence {
   const question: Sentence =
     next?.kind === 'message'

@@ -1,14 +1,16 @@
 import type { Recording } from '../engine/record/recording.ts'
 
-/** Steps to start from, and the number of key steps to reach. */
+/** The input of `deriveKeySteps`: which steps it must or should choose as key steps, and how many. */
 export interface KeyStepSelectionCriteria {
-  /** Always included. No key step is added before the earliest of them. */
+  /** These steps always become key steps. The earliest of them is the first key step. */
   readonly required: readonly number[]
-  /** Chosen before any milestone. */
+  /** The first candidates for further key steps. They take priority over milestones. */
   readonly preferred: readonly number[]
-  /** Milestones are added up to this count. */
+  /** The desired number of key steps. Preferred steps and milestones are added until this number is reached. */
   readonly target: number
-  /** If the run has too few milestones, ordinary steps are added up to this count. */
+  /**
+   * The minimum number of key steps. If the run has too few milestones, ordinary steps are added to reach this number.
+   */
   readonly minimum: number
 }
 
@@ -46,7 +48,10 @@ export function deriveKeySteps(recording: Recording<unknown>, plan: KeyStepSelec
   return sorted()
 }
 
-/** The steps that show the effect of an action: the action, the next two milestones, and its operation's return. */
+/**
+ * Returns the steps that show the effect of the action at step number `action`. These are that step, the next two
+ * milestones, and the step in which the operation started by the action returns.
+ */
 export function stepsShowingEffectOfAction(recording: Recording<unknown>, action: number): number[] {
   const milestones = recording.milestones.filter(({ step }) => step > action).slice(0, 2)
   const returned = recording.operationRecords.find(({ invokedStep }) => invokedStep === action)?.returnedStep

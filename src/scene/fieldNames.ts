@@ -1,7 +1,10 @@
 /** Display names of state fields by their raw names; see `Protocol.display.fieldLabels`. */
 export type FieldLabels = Readonly<Record<string, string>>
 
-/** Keys that are data, such as `K14`, `blk_1` or a word of the input, do not match. */
+/**
+ * Matches camelCase and snake_case field names. It does not match object keys that are data, such as `K14`, `blk_1` or
+ * a word of the input.
+ */
 const IDENTIFIER = /^[a-z]+(?:[A-Z][a-z]+|_[a-z]+)+$/
 
 /** The protocol's label for a state field, or else its camelCase or snake_case name in lower-case words. */
@@ -14,7 +17,10 @@ export function formatFieldName(name: string, labels: FieldLabels = {}): string 
 const ORDINAL_RULES = new Intl.PluralRules('en', { type: 'ordinal' })
 const ORDINAL_SUFFIXES: Readonly<Record<string, string>> = { one: 'st', two: 'nd', few: 'rd' }
 
-/** An ordinal is right whether the protocol numbers its list from 0 or from 1. */
+/**
+ * Formats a list index as an ordinal, such as "3rd entry" for index 2. A plain number could mislead, because some
+ * protocols count from 0 and others from 1.
+ */
 const formatListIndex = (index: number) =>
   `${index + 1}${ORDINAL_SUFFIXES[ORDINAL_RULES.select(index + 1)] ?? 'th'} entry`
 

@@ -2,11 +2,17 @@ import type { Address } from '../engine/kernel/role.ts'
 import type { Frame, FrameDataSource } from '../engine/record/frame.ts'
 import { type StateFieldChange, type Step, stateChangesOf } from '../engine/record/step.ts'
 
-/** The event that a frame is about: its last step. The figure, the sentence and the code all describe this step. */
+/**
+ * Details of the step on screen, which is the last step of the frame. The figure, the narration and the pseudocode all
+ * describe this step.
+ */
 export interface DisplayedStepDetails {
   /** The step that produced this frame. */
   readonly lastStep: Step<unknown> | undefined
-  /** The next step, if it is the arrival of a message and the user is not predicting it. */
+  /**
+   * The next step, if a message arrives or is lost in it. Undefined in Predict mode, where the user must guess the next
+   * step.
+   */
   readonly nextArrival: Step<unknown> | undefined
   /** The state changes made by the last step. */
   readonly changes: readonly StateFieldChange[]
@@ -33,7 +39,8 @@ export function getDisplayedStepDetails(frame: Frame<unknown>): DisplayedStepDet
     if ((typeof value === 'number' || typeof value === 'string') && frame.status(value) !== undefined) nodes.add(value)
   }
   add(done?.node)
-  // A step that only forwards or answers a message is about its receivers, not about its sender.
+  // Include the sender of the handled message, unless this step only sent messages and changed no state. In such a
+  // step, the receivers of the new messages matter more.
   if (changes.length > 0 || done?.sent.length === 0) add(done?.from)
   for (const change of changes) {
     add(change.before)
@@ -54,7 +61,7 @@ export function visibleStateChanges(
   return stateChangesOf(step).filter(({ field }) => !bookkeeping.includes(field))
 }
 
-/** Returns the change to one field of a node, if the focused step changed that field. */
+/** Returns the change that the step on screen made to one field of a node, or undefined if the field did not change. */
 export function findFieldChangeInDisplayedStep(
   focus: DisplayedStepDetails,
   node: Address,

@@ -9,8 +9,8 @@ export interface KeyStepWithStepNumber {
   readonly step: number
   readonly beat: ScenarioKeyStep
   /**
-   * Whether the key step was chosen automatically instead of written in the scenario file. Its claim is then the
-   * narration of the step.
+   * True if the key step was chosen automatically and is not in the scenario file. Its headline (`beat.claim`) is then
+   * the ordinary narration of the step.
    */
   readonly isDerived?: boolean
 }
@@ -52,7 +52,7 @@ export function stripHeadlineMarkup(claim: string): string {
   return claim.replace(/[*[\]]/g, '')
 }
 
-/** Returns the plain text of a key step's claim up to its first colon. */
+/** Returns a short form of a key step's headline (`claim`): the text before the first colon, without markup. */
 export function shortenKeyStepHeadline(claim: string): string {
   return stripHeadlineMarkup(claim).replace(/:\s.*$|\.$/s, '')
 }

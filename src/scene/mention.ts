@@ -10,20 +10,23 @@ export interface MentionedItem {
   readonly text: string
 }
 
-/** The items in the figure, the code and the timeline that a mention refers to. */
+/**
+ * The items to highlight in the figure, the pseudocode and the timeline for one part of a narration sentence, such as a
+ * node name.
+ */
 export interface HighlightTargetsOfMention {
   readonly nodes: readonly string[]
   readonly messages: readonly MessageRecord[]
   readonly steps: readonly number[]
   readonly lines: readonly string[]
   readonly fields: readonly string[]
-  /** The step that the Why panel explains for this mention. Undefined for a node. */
+  /** The step that the "Why?" panel explains for the mentioned item. Undefined if the item is a node. */
   readonly origin?: number | undefined
 }
 
 const hasWord = (text: string | undefined, word: string) => text?.split(/[\s,:()[\]]+/).includes(word) === true
 
-/** Finds the items that a mention in a frame's sentence refers to. */
+/** Finds what to highlight for a node, call, key or changed value that the narration of a frame mentions. */
 export function findHighlightTargetsOfMention(
   { kind, text }: MentionedItem,
   frame: Frame<unknown>,
@@ -44,7 +47,7 @@ export function findHighlightTargetsOfMention(
     const steps = narratedSteps.filter(({ node }) => String(node) === text).map(({ index }) => index)
     return { nodes: [text], messages: [], steps, lines, fields: [] }
   }
-  // A Predict question refers to the message that is about to arrive.
+  // In Predict mode, the narration asks about the next step, so it can mention the message that is about to arrive.
   const arriving = frame.revealsFuture ? undefined : frame.inFlight.find(({ id }) => id === frame.next?.messageId)
   if (kind === 'call' && arriving && names.label(arriving.message) === text) {
     const { from, to, sentStep } = arriving
@@ -60,7 +63,8 @@ export function findHighlightTargetsOfMention(
   const step = lastStep
   const handled = [...(step?.sent ?? []), step?.messageId ?? -1].flatMap((id) => frame.recording.message(id) ?? [])
   const named = handled.filter(({ message }) => names.label(message) === text || hasWord(names.label(message), text))
-  // A call that does not name a message, such as a user's get, refers to the messages that it sends.
+  // Some calls, such as a user's get, match no message label. For such a call, highlight the messages that the step
+  // sent.
   const messages =
     kind === 'change'
       ? []
@@ -78,7 +82,10 @@ export function findHighlightTargetsOfMention(
   }
 }
 
-/** Converts a sentence segment to a mention. A `wrong` value is treated like any other changed value. */
+/**
+ * Converts a part of a narration sentence to the item that it mentions. A value that is marked as `wrong` gets the kind
+ * `change`.
+ */
 export function sentenceSegmentToMentionedItem(segment: Exclude<SentenceSegment, string>): MentionedItem {
   const kind = 'wrong' in segment ? 'change' : (Object.keys(segment)[0] as MentionedItem['kind'])
   return { kind, text: String(Object.values(segment)[0]) }

@@ -14,7 +14,10 @@ interface SummaryOptions {
   readonly hasOpenEndedOperations?: true
 }
 
-/** The outcome of a complete run that has no written summary: its changed code, faults, operations and invariants. */
+/**
+ * Generates a summary for a finished run whose scenario has none. It lists changed lines of code, crashes, lost
+ * messages, unfinished operations and violated invariants.
+ */
 export function summarizeRun(
   recording: Recording<unknown>,
   protocol: AnyProtocol,

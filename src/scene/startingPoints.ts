@@ -8,12 +8,12 @@ import { messagesMentionedInNarration } from './visibleMessages.ts'
 
 type AnyRecording = Recording<unknown>
 
-/** A search looks at no more steps than this on each side of the cursor, so that it never blocks the page. */
+/** A search examines at most this many consecutive steps, so that it never blocks the page. */
 const MAX_SEARCHED_STEPS = 400
 
 /**
- * Returns the first result of `find`, searching from the cursor and then from the start of the run. Skips background
- * events.
+ * Calls `find` on one frame after another and returns the first defined result. The search begins at the cursor; if
+ * that fails, it begins again at the start of the run. It skips background events, such as regular heartbeats.
  */
 export function findInFramesFromCurrentStep<Found>(
   recording: AnyRecording,
@@ -37,7 +37,10 @@ export function suggestMessageToDrop(frame: Frame<unknown>): MessageId | undefin
   return messagesMentionedInNarration(frame).find(({ from, to }) => from !== to)?.id
 }
 
-/** Returns one of `lines` that belongs to the running procedure and ran in this step. */
+/**
+ * Returns one of the pseudocode lines in `lines` that ran in the frame's last step. Only the procedure that ran last is
+ * searched.
+ */
 export function suggestLineToDisable(
   { last }: Frame<unknown>,
   listing: readonly PseudocodeProcedure[],
@@ -48,7 +51,10 @@ export function suggestLineToDisable(
   return procedure?.lines.find(({ id }) => lines.includes(id) && last?.notes.some(({ line }) => line === id))?.id
 }
 
-/** Returns the cursor, or the middle of the run if too few steps follow the cursor to show the effect of a fault. */
+/**
+ * Suggests a step at which the user could inject a fault. This is normally the current step. At the start or near the
+ * end of the run, it is the middle step, so that the fault has a visible effect.
+ */
 export function suggestStepForFault(recording: AnyRecording, cursor: number): number {
   const next = recording.stopAfter(cursor)
   if (cursor > 0 && recording.stopAfter(next) > next) return cursor
@@ -56,8 +62,8 @@ export function suggestStepForFault(recording: AnyRecording, cursor: number): nu
 }
 
 /**
- * The running nodes, with the most instructive crash first. That is a node with a common role, such as a worker or
- * a replica, that the run is about to need.
+ * Returns the running nodes, with the best node to crash first. Nodes whose role is common, such as workers or
+ * replicas, come first. Among those, the node that acts soonest comes first.
  */
 export function suggestNodesToCrash(recording: AnyRecording, cursor: number): readonly Address[] {
   const frame = recording.frame(cursor)

@@ -1,8 +1,8 @@
 import type { StepToPositionMapping } from './timeline/stepAxis.ts'
 
 /**
- * The number of a step on the page. It counts only the steps that → visits, so the second background event after step 8
- * is "8.2". Links, files and embed messages use the raw number instead.
+ * Formats a step number for display. Background events (such as regular heartbeats) get no whole number: the second one
+ * after step 8 is shown as "8.2". Links, files and embed messages use the raw index `step` instead.
  */
 export function formatStepNumber(positions: StepToPositionMapping, step: number): string {
   const position = positions.timelinePositionOf(step)

@@ -12,7 +12,9 @@ export type MessageEmphasis = 'told' | 'next' | 'waiting' | 'lost'
 /** The display state of a message, shared by all views. */
 export interface MessageAppearance {
   readonly tone: MessageEmphasis
-  /** Whether the next step ends the message's flight. The message moves on to its receiver during that step. */
+  /**
+   * Whether the message arrives or is lost in the next step. That step's animation moves the message to its receiver.
+   */
   readonly arrives: boolean
   /** Whether the last step sent the message. The message leaves its sender during that step. */
   readonly sentNow: boolean
@@ -47,9 +49,12 @@ export function messagesByImportance(frame: Frame<unknown>): VisibleMessage[] {
 }
 
 /**
- * Returns the in-flight messages that the narration mentions: those that the last step reports sending, and the message
- * that the step acted on. A message whose arrival is a background event counts only if the narration quotes a call and
- * the step sent a single kind of message, such as a round of probes.
+ * Returns the in-flight messages that the narration of the last step mentions: the messages that the step sent, and the
+ * message that it acted on.
+ *
+ * Messages whose arrival is unimportant (`isRoutineStep`), such as regular heartbeats, are normally left out. They are
+ * included if the narration names a call and all sent messages are of one kind, because the call must then mean those
+ * messages.
  */
 export function messagesMentionedInNarration({ last, inFlight, recording }: Frame<unknown>): MessageRecord[] {
   if (last === undefined) return []

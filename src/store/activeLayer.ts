@@ -4,7 +4,8 @@ import { useSession } from './session/session.ts'
 import { useView } from './view.ts'
 
 /**
- * Returns the run as it is shown. If a layer is open, the result has that layer's stops, messages and lines of code.
+ * Returns the run as the user sees it. In a run that combines several systems, the user can open one of them (a layer,
+ * such as HDFS). The result then has only that layer's steps, messages and pseudocode.
  */
 export function getVisibleRun(): LoadedRun | undefined {
   const { opened } = useSession.getState()
@@ -12,8 +13,8 @@ export function getVisibleRun(): LoadedRun | undefined {
 }
 
 /**
- * Opens a layer, or returns to the whole run if `lens` is undefined. Clears the selection and the question, because
- * names differ between layers.
+ * Shows only one system (layer) of a run that combines several, or the whole run if `lens` is undefined. Clears the
+ * selected node, the followed word and the open question, because names differ between layers.
  */
 export function setActiveProtocolLayer(lens: ProtocolLayerView | undefined): void {
   if (lens !== useView.getState().lens)

@@ -4,8 +4,8 @@ export const COMPARED_RUN_NAMES = ['A', 'B'] as const
 export type ComparedRunName = (typeof COMPARED_RUN_NAMES)[number]
 
 /**
- * The side of a comparison that a stage is rendered on. A stage that keeps state outside the session keeps it
- * separately for each side.
+ * Tells a figure which of the two compared runs it shows. Undefined outside the comparison page. A figure that has
+ * state of its own uses this name to keep the state of the two runs separate.
  */
 export const ComparedRunNameContext = createContext<ComparedRunName | undefined>(undefined)
 

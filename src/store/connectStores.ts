@@ -17,13 +17,15 @@ export function connectStores(): void {
 function onSessionChange({ opened }: SessionState, { opened: before }: SessionState): void {
   resetSidebarForNewLesson(opened, before)
   if (opened?.frame === before?.frame) return
-  // A drag and a menu request each refer to one step.
+  // Another step is now shown. Cancel any drag and any request to open a menu, because both applied to the previous
+  // step.
   cancelDrag()
   sendRequestToOpenMenu(undefined)
 }
 
 function onViewChange(view: ViewState, before: ViewState): void {
   if (view.revealsFuture !== before.revealsFuture) mainSession.getState().refreshFrame()
-  // The animation targets a stop of the previous layer.
+  // The user switched to another layer (one system of a combined run). Abort the animation, because its target step was
+  // chosen for the previous layer.
   if (view.lens !== before.lens) abortPlayback()
 }

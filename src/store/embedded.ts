@@ -6,8 +6,8 @@ const embedOption =
   null
 
 /**
- * Whether the page shows only the run. This is the case in an iframe, with `?embed` before the `#`, and in an exported
- * HTML file, with `data-embed` on the root element.
+ * Whether the page is embedded and shows only the run. An iframe requests this with `?embed` before the `#` of its URL.
+ * An exported HTML file sets `data-embed` on its root element.
  */
 export const isEmbedded = embedOption !== null
 

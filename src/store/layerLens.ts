@@ -5,8 +5,8 @@ import type { PaneId } from './paneId.ts'
 import type { LoadedRun } from './session/openRun.ts'
 
 /**
- * Shows one layer of a run with the views of another lab. The session keeps the whole run, and all actions apply to the
- * whole run.
+ * A view of one system (a layer, such as HDFS) in a run that combines several systems. The layer is drawn with the
+ * components of that system's own lab. Only the display changes: actions still apply to the whole run.
  */
 export interface ProtocolLayerView {
   /** The layer's id in the URL. */
@@ -15,13 +15,13 @@ export interface ProtocolLayerView {
   /** The lab whose views draw the layer. */
   readonly lab: string
   readonly part: Subprotocol
-  /** The panes of that lab to show, in addition to the invariants. */
+  /** The sidebar panes of the layer's lab to show, in addition to the invariants. */
   readonly panes: readonly PaneId[]
-  /** Whether the timeline shows that lab's task bars instead of messages. */
+  /** Whether the timeline shows the layer's tasks as bars, instead of its messages as arrows. */
   readonly hasBars: boolean
   /** The names of the run's properties that concern other layers. */
   readonly hidden: readonly string[]
-  /** Returns the lenses of all layers, including this lens. */
+  /** Returns the views of all layers of the run, including this one. */
   all(): readonly ProtocolLayerView[]
   /**
    * Converts the whole run to the form that the layer's lab expects. Always returns the same object for the same

@@ -3,15 +3,15 @@ import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Address } from '../engine/kernel/role.ts'
 
 /**
- * A menu that the "Try it" pane opens for the user. With `nodes`, the menu opens on the first node that the figure
- * shows.
+ * A request from the "Try it" pane to open the menu of a message, a node or a line of code. With `nodes`, the menu
+ * opens on the first of these nodes that is visible in the figure.
  */
 export type RequestToOpenMenu = {
   /** Tells the user what to do next. It appears at the top of the menu. */
   readonly instruction: string
 } & ({ readonly message: MessageId } | { readonly nodes: readonly Address[] } | { readonly line: string })
 
-/** The component that owns the menu opens it and clears the request. */
+/** Holds the pending request to open a menu. The component that owns the menu opens it and then clears the request. */
 export const useRequestToOpenMenu = create<{ readonly request: RequestToOpenMenu | undefined }>()(() => ({
   request: undefined,
 }))

@@ -13,7 +13,8 @@ export interface Notice {
   /** Whether the notice is removed when another scenario or page opens. */
   readonly clearsOnNavigation?: boolean
   /**
-   * Whether the notice is removed when the step changes, such as the reason that an action was rejected at this step.
+   * Whether the notice is removed when the user moves to another step. An example is a notice that explains why an
+   * action is not possible at this step.
    */
   readonly clearsOnStep?: boolean
   /** Whether an info notice stays until it is dismissed, instead of disappearing after a few seconds. */

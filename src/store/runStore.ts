@@ -1,6 +1,9 @@
 import { type Context, use, useSyncExternalStore } from 'react'
 
-/** The part of a store that components read. Each open run provides its own stores through React contexts. */
+/**
+ * The read-only interface of a store. Several runs can be open at once, so each run passes its own stores to its
+ * components through React contexts.
+ */
 export interface ReadableRunStore<State> {
   getState(): State
   subscribe(onChange: () => void): () => void
@@ -16,7 +19,10 @@ export function useRunStore<State, Selected>(
   return useSyncExternalStore(store.subscribe, getSelected, getSelected)
 }
 
-/** Creates a store whose state is computed from another store, once for each state of that store. */
+/**
+ * Creates a read-only store whose state is `derive` applied to the state of `source`. The result is cached until
+ * `source` changes.
+ */
 export function deriveRunStore<State>(
   source: ReadableRunStore<State>,
   derive: (state: State) => State,

@@ -26,7 +26,10 @@ export const useSidebar = create<Sidebar>()((set) => ({
   reveal: (pane) => set({ pane, tab: sidebarTabOf(pane) }),
 }))
 
-/** Each lab opens on its lesson, not on the tab that was last used in another lab. */
+/**
+ * Returns the sidebar to its first tab when another lab opens. Also leaves the "Try it" tab when another built-in
+ * scenario opens.
+ */
 export function resetSidebarForNewLesson(opened: LoadedRun | undefined, before: LoadedRun | undefined): void {
   const name = opened?.source.builtIn
   const isOtherLesson = name !== undefined && name !== before?.source.builtIn

@@ -1,7 +1,10 @@
 import { create } from 'zustand'
 import { useView } from './view.ts'
 
-/** Whether the run has ended with a summary for the sidebar. Presenter mode shows it on request. */
+/**
+ * Whether the run has ended and a summary is available. The sidebar shows the summary; in presenter mode, the user must
+ * ask for it.
+ */
 export const useRunSummaryAvailability = create<{ readonly isAvailable: boolean }>()(() => ({ isAvailable: false }))
 
 export function canShowSummary(): boolean {

@@ -24,26 +24,38 @@ export type PageRoute =
 export interface ViewState {
   /** The node in the inspector. Undefined means the node of the current event. */
   readonly selected: Address | undefined
-  /** The message under the mouse pointer. Both the stage and the timeline highlight it. */
+  /** The message under the mouse pointer. Both the figure and the timeline highlight it. */
   readonly hoveredMessage: MessageId | undefined
-  /** The messages related to the item that is hovered in a pane. Both the stage and the timeline highlight them. */
+  /**
+   * The messages that belong to the sidebar item under the mouse pointer. Both the figure and the timeline highlight
+   * them.
+   */
   readonly markedMessages: ReadonlySet<MessageId>
   readonly presenting: boolean
-  /** Whether the page may show the steps after the cursor. Views read the copy in `Frame.revealsFuture`. */
+  /**
+   * Whether the page may show the steps after the cursor. False in Predict mode, where the user guesses the next step.
+   * Components read this value from `Frame.revealsFuture`.
+   */
   readonly revealsFuture: boolean
   /** The step that the narration asks about, and the user's answer once it is given. */
   readonly posedQuestion: { readonly step: number; readonly guess?: string } | undefined
   /** Undefined while the run is shown. */
   readonly page: PageRoute | undefined
-  /** The layer of the run that is shown in its own lab. Undefined means the whole run. */
+  /**
+   * In a run that combines several systems, the one system (layer) that the user has opened. Undefined if the whole run
+   * is shown.
+   */
   readonly lens: ProtocolLayerView | undefined
   /** The pane that the user chose among the panes that share one area. */
   readonly pane: PaneId | undefined
   /** Replaces the narration while the user prepares an action that is not part of the run yet. */
   readonly narrationOverride: Sentence | undefined
-  /** A question to the user, or its resolution. It replaces the narration unless `narrationOverride` is set. */
+  /**
+   * A question to the user, or the answer to that question. It replaces the narration unless `narrationOverride` is
+   * set.
+   */
   readonly narrationPrompt: Sentence | undefined
-  /** The word that the user follows through a run, such as a key of a job. */
+  /** The word that the user selected to highlight throughout the run, such as a key in a word count job. */
   readonly followedWord: string | undefined
   /** The figure layers that the user switched on or off, by lab-specific name. */
   readonly layers: Readonly<Record<string, boolean>>
@@ -82,7 +94,8 @@ export const createViewStore = (initial?: Partial<ViewState>) =>
     present: (presenting) => set({ presenting }),
     showPane: (pane) => set({ pane }),
     overrideNarration: (said) => set({ narrationOverride: said }),
-    // Stay in presenter mode for lab pages, because a lecture stop can be such a page.
+    // The home page and a lecture's overview end presenter mode. A lab's page does not, because it can be part of a
+    // lecture.
     showPage: (page) => set(page && page.kind !== 'lab' ? { page, presenting: false } : { page }),
     followWord: (followed) => set({ followedWord: followed }),
     setLayer: (name, on) => set(({ layers }) => ({ layers: { ...layers, [name]: on } })),

@@ -14,7 +14,10 @@ import type { TryItEntryDefinition } from './tryIt.ts'
 
 /** The places where a feature can add a component, with the props that the component receives. */
 export interface FeatureSlotProps {
-  /** Covers parts of the run page. While the future is hidden, it may take the sidebar's place with `sidebarClass`. */
+  /**
+   * Covers parts of the run page. In Predict mode, the component can replace the sidebar by using the CSS class
+   * `sidebarClass`.
+   */
   PageOverlay: { opened: LoadedRun; figure: RefObject<HTMLElement | null>; sidebarClass: string | undefined }
   /** Beside the topic line, above the narration. */
   NarrationAction: object
@@ -26,9 +29,12 @@ export interface FeatureSlotProps {
   MessageBadge: { message: MessageId; x: number; y: number; zoom: number }
   /** After the list of messages in flight. */
   InFlightAction: { opened: LoadedRun; className: string | undefined }
-  /** In the card of a hovered item. Without a `mention`, the item is a glossary term. */
+  /**
+   * Inside the card that appears for a hovered item of the narration. If `mention` is undefined, the item is a glossary
+   * term.
+   */
   HoverActions: { opened: LoadedRun; mention: MentionedItem | undefined }
-  /** After a line of pseudocode that has mutations. `text` is the original line. */
+  /** After a line of pseudocode that the user can disable or replace. `text` is the original line. */
   ListingLineMenu: { mutation: CodeMutation; variant: PseudocodeLineVariant; text: string }
 }
 
@@ -37,8 +43,8 @@ export type InvariantListProps = { opened: LoadedRun; rows: readonly InvariantRo
 type SlotComponents = { readonly [Name in keyof FeatureSlotProps]?: ComponentType<FeatureSlotProps[Name]> }
 
 /**
- * The parts that a feature adds to the run page. Shared components never import a feature: they render slots, and
- * `app/features.ts` lists the features that fill them.
+ * The components that a feature adds to the run page. Shared components never import a feature. They render named
+ * placeholders (slots), and `app/features.ts` lists the features that fill them.
  */
 export interface RunPageFeature extends SlotComponents {
   /** Replaces the whole sidebar after `openPanel` is called with its id. */

@@ -5,9 +5,15 @@ import type { LoadedRun } from '../store/session/openRun.ts'
 export interface TryItTabOptions {
   /** The menu item that crashes a node, if it is not called "Crash". */
   readonly crashLabel?: string
-  /** The lab's messages are an implementation detail, which users cannot drop or reorder. */
+  /**
+   * Set if the lab uses messages only internally, as the threads lab does. The tab then does not offer to drop or
+   * reorder messages.
+   */
   readonly hasNoNetwork?: true
-  /** Built-in scenarios that an entry opens if it cannot start in the current run. */
+  /**
+   * The names of built-in scenarios, by entry of the Try it tab. An entry opens its scenario if it cannot be tried in
+   * the current run.
+   */
   readonly examples?: Readonly<Partial<Record<'disable', string>>>
 }
 
@@ -18,10 +24,13 @@ export interface TryItTabContext {
   readonly scenarios: readonly { readonly name: string }[]
 }
 
-/** How a feature starts in this run, or why it cannot start. Undefined if the lab does not have the feature. */
+/**
+ * Either a function that starts a feature in this run, or the reason why the feature cannot start. Undefined if the lab
+ * does not have the feature.
+ */
 export type TryItActionOrObstacle = { start(): void } | { readonly obstacle: string } | undefined
 
-/** A built-in scenario that an entry opens if it cannot start in the current run. */
+/** A built-in scenario that an entry of the Try it tab opens if it cannot be tried in the current run. */
 export interface TryItExampleScenario {
   readonly lab: string
   readonly name: string

@@ -24,7 +24,8 @@ export function CommandPalette({ labs, commands }: CommandPaletteProps) {
   const close = useDialogs((dialogs) => dialogs.close)
   const [loaded, setLoaded] = useState<Loaded>()
 
-  // React.lazy would cache a failed load, and the next opening would not try again.
+  // Load the list without React.lazy. React.lazy would cache a failed load, so opening the palette again would not
+  // retry.
   useEffect(() => {
     if (!isOpen || loaded !== undefined) return
     Promise.all([import('./PaletteList.tsx'), loadLabsWithContents(labs)]).then(

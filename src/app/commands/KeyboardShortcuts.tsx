@@ -14,7 +14,7 @@ function handleKeyDown(event: KeyboardEvent): void {
   const command = findCommandForKeyEvent(event)
   if (command?.enabled()) {
     event.preventDefault()
-    // Some browsers click the focused button when Space is released.
+    // Remove the focus, because some browsers would also click the focused button when Space is released.
     if (event.key === ' ' && event.target instanceof HTMLElement) event.target.blur()
     command.run()
   } else if (isPaletteKey(event)) {
@@ -22,7 +22,8 @@ function handleKeyDown(event: KeyboardEvent): void {
     event.preventDefault()
     if (useDialogs.getState().open === 'palette') useDialogs.getState().close()
   } else if (wouldMoveSlider(event)) {
-    // The scrubber must not move on its own, even at either end of the run or for a key that has no command.
+    // Stop the browser from moving the timeline slider. Only commands may move it, even when the command for this key
+    // is disabled or missing.
     event.preventDefault()
   }
 }

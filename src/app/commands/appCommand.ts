@@ -32,12 +32,18 @@ export function defineCommands(group: CommandGroup, specs: Readonly<Record<strin
   return Object.entries(specs).map(([id, spec]) => defineCommand(group, id, spec))
 }
 
-/** Returns the run on screen, or undefined if a page is shown or a navigation is about to replace the run. */
+/**
+ * Returns the run on screen. Returns undefined if another kind of page is shown, such as the home page, or if a
+ * navigation is about to replace the run.
+ */
 export const getActiveRun = () => (useView.getState().page || isNavigationPending() ? undefined : getVisibleRun())
 
 export const isRunActive = () => getActiveRun() !== undefined
 
-/** Returns a command's `enabled` function that requires a run on screen for which `condition` holds. */
+/**
+ * Creates the `enabled` function for a command. The command is enabled only if a run is on screen and `condition` is
+ * true for that run.
+ */
 export const enabledIfActiveRun = (condition: (run: LoadedRun) => boolean) => () => {
   const run = getActiveRun()
   return run !== undefined && condition(run)

@@ -36,7 +36,10 @@ const canZoom = enabledIfActiveRun(() => camera().controls !== undefined)
 const isViewFieldSet = (field: keyof ViewState) => enabledIfActiveRun(() => view()[field] !== undefined)
 const zoomBy = (factor: number) => ({ repeats: true, run: () => camera().controls?.zoomBy(factor), enabled: canZoom })
 
-/** Esc runs the first enabled command, so the order of these commands decides what it closes first. */
+/**
+ * Defines a command for the Esc key. Esc runs only the first enabled command in the list, so the order of the list
+ * decides what closes first.
+ */
 function onEscape(title: string, run: () => void, enabled: () => boolean): CommandSpec {
   return { title, keys: ['Escape'], run, enabled }
 }
@@ -44,11 +47,15 @@ function onEscape(title: string, run: () => void, enabled: () => boolean): Comma
 function togglePresenterMode(): void {
   const { page, presenting, present } = view()
   present(!presenting)
-  // A lecture's overview page is not meant for an audience, so go on to the next lecture stop.
+  // The overview page of a lecture is not meant for the audience. So continue the lecture, as if the user had pressed
+  // →.
   if (page?.kind === 'lecture') getPageNavigationHandlers()?.forward?.()
 }
 
-/** A page declares presenter support with `data-projected`. A key press while a run is loading also counts. */
+/**
+ * Returns whether presenter mode is available. It is available for a run, during a navigation, on a lecture's overview
+ * page, and on a page that contains an element with `data-projected`.
+ */
 function canPresent(): boolean {
   const { page } = view()
   if (isRunActive() || isNavigationPending() || page?.kind === 'lecture') return true

@@ -69,8 +69,8 @@ function findCommandForKey(key: string, event: KeyboardEvent): AppCommand | unde
 }
 
 /**
- * Returns whether the key is a letter or symbol (Space is not). Users can disable these shortcuts, because voice
- * control triggers them by mistake.
+ * Returns whether the key types one character other than Space. Users can turn off the shortcuts on these keys, because
+ * voice control software triggers them by mistake.
  */
 function isCharacter(key: string): boolean {
   return key.length === 1 && key !== ' '
@@ -79,7 +79,8 @@ function isCharacter(key: string): boolean {
 function hasModifier(event: KeyboardEvent): boolean {
   // On many keyboards `[` and `/` are typed with AltGr, which some systems report as Ctrl and Alt.
   if (event.getModifierState('AltGraph') && isCharacter(event.key)) return false
-  // Shift only selects a different character on a character key. On any other key, it counts as a modifier.
+  // With a character key, Shift is only part of typing the character, as in "?". With any other key, Shift counts as a
+  // modifier.
   return event.ctrlKey || event.altKey || event.metaKey || (event.shiftKey && !isCharacter(event.key))
 }
 
@@ -110,9 +111,11 @@ function isHandledByControl({ key, target }: KeyboardEvent): boolean {
 }
 
 /**
- * Returns whether the element is a slider whose keys the page overrides, because the scrubber would otherwise move by
- * its own step size. A slider with `data-own-keys` keeps its keys, unless a run is open and the user last used the
- * pointer.
+ * Returns whether the element is a slider on which the arrow keys step through the run instead of moving the slider.
+ * This is true for the timeline slider.
+ *
+ * A parameter slider has `data-own-keys` and normally handles the arrow keys itself. The exception: a run is open and
+ * the user last used the pointer.
  */
 function isSteppingSlider(target: EventTarget | null): boolean {
   if (!(target instanceof Element) || !target.matches('input[type=range]')) return false

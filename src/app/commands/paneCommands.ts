@@ -4,7 +4,7 @@ import { useSidebar } from '../../store/sidebar.ts'
 import { useView } from '../../store/view.ts'
 import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
 
-/** Below this width, the panes are tabs that are all visible, so they need no commands. */
+/** In a narrower window, every pane has its own visible tab, so no commands are needed to open the panes. */
 const MIN_WIDTH_px = 900
 
 const view = () => useView.getState()

@@ -14,7 +14,8 @@ export function searchCommands(commands: readonly AppCommand[], query: string): 
     ? [createGoToStepCommand(Number(trimmedQuery))].filter((item) => item.enabled())
     : []
   const scored = commands
-    // On its own, cmdk also matches letters scattered across a title, which gives irrelevant results.
+    // Require each word to appear in full. The fuzzy search of cmdk also matches letters scattered across a title,
+    // which gives irrelevant results.
     .filter((command) => hasEveryWord(command, trimmedQuery))
     .map((command) => ({
       command,

@@ -29,14 +29,19 @@ const hasKeySteps = enabledIfActiveRun((run) => keyStepsOfRun(run).length > 0)
 const canStepForward = enabledIfActiveRun((run) => nextPlaybackStop(run) > run.cursor)
 const canStepBack = enabledIfActiveRun(() => !player().isAtStart())
 const hasSteps = enabledIfActiveRun((run) => run.length > 0)
-/** The cursor may be at the last recorded step while the recording continues. */
+/**
+ * "Go to the end" stays enabled while the run is still being recorded, because more steps may follow the current one.
+ */
 const canGoToEnd = enabledIfActiveRun((run) => run.cursor < run.length || run.isRecording)
 
 export function seekToStep(step: number | undefined): void {
   if (step !== undefined) player().seek(step)
 }
 
-/** Applies a move to the timeline of the current lab page if it has one, and otherwise to the timeline of the run. */
+/**
+ * Creates a command that moves along a timeline. If the current page has its own timeline, the command calls the page's
+ * handler for `move`. Otherwise it calls `run`.
+ */
 function onPageOrRun(
   move: TimelineNavigationAction | 'play',
   run: () => void,
@@ -56,8 +61,8 @@ function onPageOrRun(
 }
 
 /**
- * Extends a step command for lectures. It steps through the key steps of a page, and moves to the adjacent lecture stop
- * when no step is left in that direction.
+ * Extends a step command so that it also moves through a lecture. On a lab page, the command goes through the page's
+ * key steps. When no step is left in that direction, it opens the previous or next item of the lecture.
  */
 function withLectureNavigation(direction: -1 | 1, steps: CommandBehavior): CommandBehavior {
   const hasLectureTarget = () =>
@@ -71,7 +76,7 @@ function withLectureNavigation(direction: -1 | 1, steps: CommandBehavior): Comma
       : !steps.enabled())
   return {
     run: () => (isAtBoundary() && hasLectureTarget() ? stepThroughLecture(direction) : steps.run()),
-    // If the run is still being recorded, the command waits for the next step.
+    // Keep "forward" enabled while the run is still being recorded. The command then waits for the next step.
     enabled: () => steps.enabled() || hasLectureTarget() || (direction > 0 && player().isWaitingForRecording()),
   }
 }
@@ -117,7 +122,8 @@ export const stepCommands: readonly AppCommand[] = [
       enabled: enabledIfActiveRun(canShowSummary),
     },
   }),
-  // These commands come first, so they take priority over other commands with the same keys.
+  // The quiz commands are listed before the commands below. If two enabled commands have the same key, the earlier one
+  // runs.
   ...QUIZ_COMMANDS.map(featureCommandToAppCommand),
   ...defineCommands('steps', {
     pace: {

@@ -20,8 +20,8 @@ import { type BothSides, mapBothSides } from './runPairing.ts'
 import { useLoadedComparedRun } from './useLoadedComparedRun.ts'
 
 /**
- * Shows two runs side by side. It uses the runs in the URL, or else the page's default runs, or else the open run and
- * the run that it was derived from.
+ * Shows two runs side by side. The URL normally names the two runs. If it does not, the page uses its default runs.
+ * Without default runs, it compares the open run with the run that it was derived from.
  */
 export function CompareRunsPage({ lab, urlState, saveUrlState, runs }: LabPageProps) {
   const [defaultPaths] = useState(() => runs ?? pathsFromSession(lab))
@@ -31,7 +31,7 @@ export function CompareRunsPage({ lab, urlState, saveUrlState, runs }: LabPagePr
   )
   const format = useCallback((state: ComparisonUrlState) => formatComparisonUrlState(state, runs), [runs])
   const [comparison, updateComparison] = useUrlState(urlState, saveUrlState, read, format)
-  // Write the runs to the URL, because someone who opens the link has a different session.
+  // Write both runs to the URL, so that the link also works for someone who does not have these runs open.
   const writeRunsToUrl = useEffectEvent(() => (defaultPaths ? saveUrlState(format(read(''))) : notifyTooLarge()))
   useEffect(() => {
     if (urlState === '') writeRunsToUrl()
@@ -41,7 +41,8 @@ export function CompareRunsPage({ lab, urlState, saveUrlState, runs }: LabPagePr
   const lastChoice_ms = useRef(Number.NEGATIVE_INFINITY)
   const choose = (side: 0 | 1, path: string | undefined) => {
     if (!fitsInLink(path)) return notifyTooLarge()
-    // Only the URL stores an edited side, so Back needs a history entry to restore it. A slider drag makes one entry.
+    // Add a browser history entry, so that the Back button undoes this change. Quick changes, such as a slider drag,
+    // share one entry.
     if (performance.now() - lastChoice_ms.current > UNDO_MERGE_WINDOW_ms) history.pushState(null, '', location.href)
     lastChoice_ms.current = performance.now()
     updateComparison((old) => ({ ...old, paths: mapBothSides(old.paths, (kept, i) => (i === side ? path : kept)) }))
@@ -81,12 +82,16 @@ export function CompareRunsPage({ lab, urlState, saveUrlState, runs }: LabPagePr
   )
 }
 
-/** Each path may use half of the maximum link length, minus the separators. */
+/**
+ * The link contains the paths of two runs. So each path may use half of the maximum link length, minus some space for
+ * the rest of the URL.
+ */
 const fitsInLink = (path: string | undefined): path is string =>
   path !== undefined && path.length < MAX_LINK_LENGTH / 2 - 100
 
 /**
- * Returns the paths of the open run's counterpart and of the open run, or undefined if they are too large for a link.
+ * Returns two paths: a suitable run to compare with, and the open run. Returns undefined if they are too long for a
+ * link.
  */
 function pathsFromSession(lab: string): BothSides<string> | undefined {
   const { opened, undoHistory } = useSession.getState()

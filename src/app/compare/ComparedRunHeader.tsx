@@ -75,7 +75,10 @@ export function ComparedRunHeader({ name, side, other, opened, waits, onChoose }
   )
 }
 
-/** The lab's parameter controls. While they are open, edits apply to this side instead of the session. */
+/**
+ * The lab's parameter controls for one of the two compared runs. While the controls are open, edits change that run,
+ * not the app's main run.
+ */
 function SideSettings({ side: { opened, views }, onChoose }: Pick<Props, 'side' | 'onChoose'>) {
   useEffect(
     () => redirectEditsToOtherRun({ opened, onEdited: (next) => onChoose(formatLinkToRunStart(next)) }),

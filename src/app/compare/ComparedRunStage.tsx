@@ -30,7 +30,7 @@ export function ComparedRunStage({ name, views, opened, waits, marked }: Props) 
       <TimelineLaneProviderContext value={views}>
         <SideNarration name={name} opened={opened} waits={waits} />
         <div className={styles.figure}>
-          {/* The figure is inert, because its actions would apply to the session's run instead of this side. */}
+          {/* Disable interaction with the figure. Its actions would change the app's main run, not the compared run that the figure shows. */}
           <div ref={stage} className={styles.stage} inert>
             <FigureZoomContext value={1}>
               <views.Stage />

@@ -34,7 +34,8 @@ export function RunComparison({ sides, requestedPosition, onSeek, onChoose }: Pr
       }),
     [sides, alignment, position, revealsFuture],
   )
-  // The URL owns the position. New stores for each position keep both sides in the same render as the timeline.
+  // Create new stores whenever the position changes. Updating the existing stores would take an extra render, so the
+  // two figures would lag behind the timeline.
   const sessions = useMemo(() => mapBothSides(runs, createSessionStore), [runs])
   const differences = useMemo(() => diffFrames(sides, [runs[0].frame, runs[1].frame]), [sides, runs])
   return (

@@ -18,7 +18,10 @@ const STEP_ms = 2000
 interface Props {
   readonly pairing: AlignedRunPair
   readonly position: number
-  /** The last position that may be revealed. Predict mode hides later positions. */
+  /**
+   * The last position that the timeline may show. Predict mode hides later positions, because the user has to guess
+   * them.
+   */
   readonly revealedUntil: number
   onSeek(position: number): void
 }

@@ -7,7 +7,10 @@ import type { BothSides } from './runPairing.ts'
 export interface ComparisonUrlState {
   /** The paths of the two runs, not yet validated. */
   readonly paths: BothSides<string>
-  /** The position on the shared timeline. Undefined means the step in the second run's path. */
+  /**
+   * The position on the timeline that both runs share. If undefined, the page opens at the step given in the second
+   * run's path.
+   */
   readonly position: number | undefined
 }
 
@@ -35,8 +38,8 @@ export const formatLinkToRunStart = (run: SessionSnapshot): string | undefined =
   formatLink({ ...run, cursor: 0, recording: undefined })
 
 /**
- * Returns the path of the most likely run to compare with: the parent branch, the latest branch, the run before the
- * last edit, or the run itself.
+ * Returns the path of the run that the user most likely wants to compare with `run`. The order of preference is: the
+ * parent branch, the newest branch, the run before the last edit, the original built-in scenario, and `run` itself.
  */
 export function findPathOfRunToCompare(run: SessionSnapshot, undoHistory: UndoHistory): string | undefined {
   const { tree, branch, scenario } = run

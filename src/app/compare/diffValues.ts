@@ -8,14 +8,17 @@ export interface DifferingValue {
   readonly values: BothSides<string>
 }
 
-/** Timer IDs and clock readings differ as soon as anything else does, so they explain nothing. */
+/**
+ * Matches the fields that hold timer IDs and clock readings. The comparison ignores them, because any difference
+ * between two runs also changes these fields.
+ */
 const IGNORED_FIELDS = /timer|_us$/i
 const MAX_ENTRIES = 8
 const MAX_DEPTH = 3
 
 /**
- * Yields the innermost parts in which two values differ, each with its field path. A short list of primitives counts as
- * one part.
+ * Compares two values recursively and yields each nested field that differs, with its path. A short list of primitives
+ * is compared as a whole.
  */
 export function* diffValues(
   a: unknown,
@@ -41,7 +44,7 @@ export function* diffValues(
 
 const isShort = (list: readonly unknown[]) => list.length <= MAX_ENTRIES && !list.some(isObject)
 
-/** A key-value store that is small enough to be shown whole. */
+/** Returns whether the value is a key-value store that is small enough to show in full. */
 const isSmallStore = (value: unknown): value is Readonly<Record<string, unknown>> =>
   isObject(value) && isShort(Object.values(value))
 

@@ -40,7 +40,8 @@ export function diffFrames(runs: BothSides<ComparedRun>, frames: BothSides<Frame
   return {
     checks: diffInvariants(runs, frames),
     nodes: [...new Set(found.map(({ node }) => node))],
-    // Only a few rows are visible, so list the first difference of every node before any second difference.
+    // Only a few table rows are visible at once. So list the first difference of each node, then the second difference
+    // of each node, and so on.
     values: found.toSorted((a, b) => a.rank - b.rank).slice(0, MAX_VALUES),
     isPartial: isPartial || found.length > MAX_VALUES,
   }

@@ -1,4 +1,4 @@
-/** The indexes of an equal entry in two lists. */
+/** A pair of indexes [i, j] such that entry i of the first list equals entry j of the second list. */
 export type MatchedIndexes = readonly [number, number]
 
 /**

@@ -28,12 +28,17 @@ export interface AlignedRunPair {
   readonly divergences: readonly { readonly from: number; readonly to: number }[]
 }
 
-/** The total table size for matching two runs. This takes some tens of milliseconds. */
+/**
+ * The maximum total size of the tables for the longest common subsequence (LCS) of two runs. Filling this many cells
+ * takes some tens of milliseconds.
+ */
 const MAX_LCS_CELLS = 4_000_000
 
 /**
- * Aligns two runs, even from different labs, at the actions that they share, identified by their marks. Between two
- * such actions, it aligns equal events, so that one extra step on one side does not make all later steps differ.
+ * Aligns two runs on one timeline. The runs may come from different labs.
+ *
+ * First it matches the actions that occur in both runs. Then it matches equal events between those actions. This way,
+ * one extra step in one run does not make all later steps differ.
  */
 export function alignRunPair(runs: BothSides<ComparedRun>): AlignedRunPair {
   const stops = mapBothSides(runs, ({ recording }) => recording.steps.filter((step) => !isRoutineStep(step)))
@@ -98,7 +103,8 @@ interface ActionStart {
 }
 
 /**
- * Returns the first non-background step of each action. A user action without a mark is treated as an ordinary event.
+ * Returns the step at which each action starts. Skips a user action that has no `mark` (a name on the timeline), so
+ * that it is aligned like any other event.
  */
 function findActionStarts(stops: readonly Step<unknown>[], actions: readonly ScenarioAction[]): ActionStart[] {
   const found = new Map<ScenarioAction, ActionStart>()

@@ -11,7 +11,7 @@ import { type LinkOpeningError, loadLinkTarget } from '../routing/linkTarget.ts'
 import { loadLabViews, loadLabWithContents } from '../shell/labLoaders.ts'
 import type { ComparedRun } from './runPairing.ts'
 
-/** One of the two compared runs, recorded and with its lab's views. */
+/** One of the two compared runs, together with its recording and the UI components of its lab. */
 export interface LoadedComparedRun extends ComparedRun {
   readonly lab: LabWithContents
   readonly views: LabViews

@@ -1,12 +1,12 @@
 import { type RefObject, useLayoutEffect, useState } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
 
-/** A node's box in percent of the stage, so that it is valid at any page zoom. */
+/** The bounding box of a node, in percent of the figure's container. Percentages stay correct at any page zoom. */
 type NodeBox = Readonly<Record<'node' | 'left' | 'top' | 'width' | 'height', string>>
 
 /**
- * Measures where the stage of any lab has drawn the given nodes. If a node is drawn several times, uses its largest
- * shape.
+ * Measures the bounding boxes of the given nodes in the figure of any lab. If a node is drawn several times, uses its
+ * largest shape.
  */
 export function useNodeBoundingBoxes(
   stage: RefObject<HTMLElement | null>,
@@ -18,7 +18,8 @@ export function useNodeBoundingBoxes(
     if (element === null) return
     const measure = () => setBoxes(measureNodeBoxes(element, new Set(nodes.map(String))))
     measure()
-    // Measure again when the figure rerenders after measuring its available space.
+    // The figure renders again once it knows its own size, which moves the nodes. So measure again after each such
+    // change.
     const observer = new MutationObserver(measure)
     observer.observe(element, { subtree: true, childList: true, attributeFilter: ['width', 'height'] })
     return () => observer.disconnect()

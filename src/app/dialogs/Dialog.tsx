@@ -32,7 +32,8 @@ export function Dialog({
     element?.showModal()
     return () => {
       element?.close()
-      // The browser restores the focus only if the dialog is closed before it is removed from the DOM.
+      // Restore the focus manually. The browser does this only if the dialog is closed before it is removed from the
+      // DOM.
       if (previouslyFocused instanceof HTMLElement && previouslyFocused.isConnected) previouslyFocused.focus()
     }
   }, [])

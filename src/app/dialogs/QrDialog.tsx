@@ -11,7 +11,8 @@ import styles from './QrDialog.module.css'
 export function QrDialog() {
   const { close, show } = useDialogs.getState()
   const [link] = useState(getCurrentLink)
-  // R opens and closes the dialog. A clicker has no Esc key, so its keys close the dialog too.
+  // R opens the dialog, so R also closes it. The keys of a presentation remote close it too, because a remote has no
+  // Esc key.
   useEffect(() => {
     const end = (event: KeyboardEvent) => {
       if (!['r', 'PageDown', 'PageUp', '.'].includes(event.key)) return

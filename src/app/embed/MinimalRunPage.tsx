@@ -27,7 +27,8 @@ const BOUNDARY_BY_COMMAND: Readonly<Record<string, string>> = { forward: 'end', 
 /** Runs a step command. If no step is left, notifies the host page, which can then move on. */
 function stepOrNotifyHost(command: AppCommand): void {
   if (command.enabled()) command.run()
-  // The host can have any origin. The message reveals nothing that the host could not already see.
+  // The target origin is "*", because any site may embed the player. This is safe: the message says only that the run
+  // is at its start or end.
   else if (isRunActive() && command.id in BOUNDARY_BY_COMMAND)
     parent.postMessage({ type: 'clusterscope', at: BOUNDARY_BY_COMMAND[command.id] }, '*')
 }
@@ -36,7 +37,8 @@ function handleKeyDown(event: KeyboardEvent): void {
   const command = findCommandForKeyEvent(event)
   if (command?.group !== 'steps') return
   event.preventDefault()
-  // A held key stops at the end of the run instead of advancing the host's slides.
+  // Do not notify the host page while a key is held down. Otherwise the repeated key would advance the host's slides
+  // when the run ends.
   if (!event.repeat || command.enabled()) stepOrNotifyHost(command)
 }
 
@@ -66,7 +68,8 @@ export function MinimalRunPage({ views, home, children }: Props) {
   // The keyboard and the host page can step through the embedded run.
   useEffect(() => listenToWindow({ keydown: handleKeyDown, message: handleHostMessage }), [])
   const page = useView((view) => view.page)
-  // Use presenter mode to hide the figure's buttons. The home page exits that mode, so enter it again for each run.
+  // Use presenter mode, because it hides the figure's buttons. Opening the home page turns presenter mode off, so turn
+  // it on again whenever a run is shown.
   useEffect(() => {
     if (page === undefined) useView.getState().present(true)
   }, [page])
@@ -119,7 +122,7 @@ function RunView({ opened, views, home }: { opened: LoadedRun; views: LabViews; 
                 className={styles.count}
                 style={{ '--digits': formatNumberWithSeparators(length).length } as CSSProperties}
               >
-                {/* If only background events remain, show the last step number, because there is nothing more to see. */}
+                {/* If the remaining steps are only background events, such as heartbeats that change nothing, show the number of the last step. */}
                 <b>{formatNumberWithSeparators(isAtEnd ? length : cursor)}</b> of {formatNumberWithSeparators(length)}
               </p>
               <CompactTimelineSlider opened={opened} look={PROGRESS_STYLE} />

@@ -66,8 +66,8 @@ export async function captureKeyStepsForExport(
     const distinct = [...new Set(steps)].slice(0, MAX_EXPORT_FRAMES)
     for await (const { opened: now, picture } of captureSteps(opened, distinct, false, progress)) {
       const claim = currentKeyStepHeadline(now)
-      // The question and notes belong to the headline. If the headline does not hold, export only the event's
-      // narration.
+      // The question and notes were written for the key step's headline. If the headline is not true in this run, leave
+      // them out and export the step's normal narration.
       const beat = claim && keySteps.find(({ step }) => step === now.cursor)?.beat
       const { width, height } = picture
       pages.push({
@@ -84,7 +84,10 @@ export async function captureKeyStepsForExport(
   return pages
 }
 
-/** Returns the steps between `from` and `to` that playback stops at, up to `MAX_EXPORT_FRAMES`. */
+/**
+ * Returns the steps for an animation: `from`, then each step up to `to` that playback would show. Returns at most
+ * `MAX_EXPORT_FRAMES` steps.
+ */
 export function selectAnimationSteps({ recording }: LoadedRun, from: number, to: number): readonly number[] {
   const steps = [from]
   for (let last = from; steps.length < MAX_EXPORT_FRAMES; ) {

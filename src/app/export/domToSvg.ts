@@ -99,7 +99,7 @@ function drawBox(box: DOMRect, style: CSSStyleDeclaration, origin: Origin): SVGE
       }),
     )
   }
-  // The underline of a changed value is an inset shadow, which takes up no space.
+  // The underline of a changed value is a CSS inset shadow, not a border, so draw it separately.
   const [, under, thick] = style.boxShadow.match(/^(.+) 0px -([\d.]+)px 0px 0px inset$/) ?? []
   if (under !== undefined)
     drawn.push(
@@ -151,7 +151,10 @@ interface TextLine {
   left: number
   right: number
   words: string
-  /** False if a word continues on the next line, so that `words` is wider than the line. */
+  /**
+   * False if the last word is split and continues on the next line. `words` then contains more text than this line
+   * shows.
+   */
   isComplete: boolean
 }
 
@@ -196,8 +199,9 @@ function drawText(text: Text, parent: Element, style: CSSStyleDeclaration, origi
         fill: toRgbColor(style.color),
         'font-family': style.fontFamily,
         'font-size': `${Number.parseFloat(style.fontSize) * getCssZoom(parent)}px`,
-        // Another viewer may shape the letters differently, so fix the line's width to make it meet the next part. Skip
-        // single words, because WebKit rounds their width up, which would swallow the following space.
+        // Another SVG viewer may draw the text wider or narrower. Set the width explicitly, so that no gap appears
+        // before the next piece of text. Do not set it for a single word: WebKit rounds the width up, which would hide
+        // the space after the word.
         ...(isComplete && words.includes(' ') && !/\S {2}/.test(text.data) ? { textLength: right - left } : {}),
         'font-weight': style.fontWeight,
         ...(style.fontStyle === 'normal' ? {} : { 'font-style': style.fontStyle }),

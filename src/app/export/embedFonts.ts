@@ -29,8 +29,10 @@ export async function embedFontFaces(svg: Element): Promise<string> {
 }
 
 /**
- * Returns CSS rules that give each text the optical size that it has on the page. Firefox lays out SVG text at a much
- * larger size and scales it down, so it would choose the font's narrow display design and leave gaps in a sentence.
+ * Returns CSS rules that set the optical size (`opsz`) of each text to its font size.
+ *
+ * Firefox lays out SVG text at a much larger size and then scales it down. Without these rules, it would pick the
+ * narrow letter shapes meant for large text, which leaves gaps in a sentence.
  */
 export function fontOpticalSizingCss(svg: Element): string {
   const sizes = new Set([...svg.querySelectorAll('[font-size]')].map((text) => text.getAttribute('font-size') ?? ''))
@@ -42,7 +44,8 @@ export function fontOpticalSizingCss(svg: Element): string {
 const unquoteFamily = (family: string) => family.trim().replaceAll('"', '')
 
 /**
- * Returns undefined if the font cannot be fetched. The image still lists the font's name and similar fallback fonts.
+ * Returns a font as a data URL, or undefined if the font cannot be fetched. The exported image then uses an installed
+ * font instead.
  */
 async function fetchFontDataUrl(url: string): Promise<string | undefined> {
   const known = dataUrlCache.get(url)

@@ -8,7 +8,7 @@ export const rasterizeText: TextRasterizer = async (text, size, width) => {
   const font = `${3 * size}px "Source Serif 4", Georgia, serif`
   context.font = font
   const lines = ['']
-  // Some scripts have no spaces, so a line can break after any of their characters.
+  // Chinese, Japanese and Thai have no spaces between words, so allow a line break after any of their characters.
   for (const part of text.split(/(?<=\s|\p{Script=Han}|\p{Script=Hiragana}|\p{Script=Katakana}|\p{Script=Thai})/u)) {
     const longer = `${lines.at(-1)}${part}`
     if (lines.at(-1) === '' || context.measureText(longer).width <= 3 * width) lines[lines.length - 1] = longer

@@ -8,8 +8,8 @@ import type { LoadedRun } from '../../store/session/openRun.ts'
 const MAX_CLAIM_LENGTH = 200
 
 /**
- * Returns the current branch's scenario with the key steps that the page shows, because an exported file cannot derive
- * key steps itself.
+ * Returns the scenario of the current branch, ready for export. If the app generated key steps for this run, they are
+ * written into the scenario, because the exported file cannot generate them.
  */
 export function scenarioWithShownKeySteps(opened: LoadedRun): Scenario {
   const { scenario } = opened.tree.branch(opened.branch)
@@ -18,7 +18,8 @@ export function scenarioWithShownKeySteps(opened: LoadedRun): Scenario {
   const names = ['start', ...eventNames(opened.recording)]
   const beats = shown.map(({ step, beat, isDerived }) => {
     if (!isDerived) return beat
-    // The format requires a check. Narration is true whenever its event occurs, so checking the event kind is enough.
+    // The scenario format requires a `check` that verifies each key step's headline. A generated headline only
+    // describes its event, so it is enough to check the kind of the event.
     const check = [{ path: 'event.kind', equals: opened.recording.step(step)?.kind ?? null }]
     return { at: names[step] ?? 'end', claim: truncateLabel(beat.claim, MAX_CLAIM_LENGTH), check }
   })

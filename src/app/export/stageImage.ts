@@ -14,7 +14,7 @@ export interface SvgImage {
 const MARGIN = 12
 
 /**
- * Captures the stage as it appears on screen.
+ * Captures the current figure as an SVG image, as it appears on screen.
  *
  * @param withNarration whether to include the narration above the figure.
  */

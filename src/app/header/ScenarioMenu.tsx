@@ -85,7 +85,7 @@ export function ScenarioMenu({ lab, topic, current, isRun }: ScenarioMenuProps) 
 type ThumbnailsByPath = Readonly<Record<string, LectureItemThumbnail>>
 const NO_THUMBNAILS: ThumbnailsByPath = {}
 
-/** Loads the thumbnails of the lecture stops, keyed by path. */
+/** Loads the thumbnails of scenarios and pages, keyed by URL path. */
 function useThumbnails(): ThumbnailsByPath {
   const [thumbnails, setThumbnails] = useState(NO_THUMBNAILS)
   useEffect(() => {
@@ -98,7 +98,10 @@ function useThumbnails(): ThumbnailsByPath {
   return thumbnails
 }
 
-/** A page with several URL states uses the thumbnail of its first state. */
+/**
+ * Returns the thumbnail for a path. A page can have several thumbnails, at longer paths such as `/mesos/four/bursts`.
+ * In that case, returns the first one.
+ */
 function findThumbnail(path: string, thumbnails: ThumbnailsByPath): LectureItemThumbnail | undefined {
   return thumbnails[path] ?? Object.entries(thumbnails).find(([place]) => place.startsWith(`${path}/`))?.[1]
 }

@@ -18,12 +18,12 @@ export function ScenarioPicker({ lab, page }: { lab: LabWithContents; page: Page
   const entry = page?.kind === 'lab' ? lab.pages.find(({ id }) => id === page.id) : undefined
   const title = entry?.title ?? opened
   const source = entry?.id ?? openedFrom
-  // A custom scenario has its own title and is not marked as edited.
+  // Show "edited" only for a changed built-in scenario, not for a scenario that the user created or renamed.
   const isEdited =
     source === undefined && (basedOn !== undefined || lab.scenarios.some((builtIn) => builtIn.title === title))
   const [isOpen, setOpen] = useState(false)
   const [Menu, setMenu] = useState<ComponentType<ScenarioMenuProps>>()
-  // React.lazy would cache a failed load and never try again.
+  // Load the menu without React.lazy, which would cache a failed load and never try again.
   const onOpenChange = (shouldOpen: boolean) => {
     setOpen(shouldOpen)
     if (!shouldOpen) return

@@ -18,8 +18,8 @@ export interface ScenarioPickerSection {
 }
 
 /**
- * Returns the sections of the scenario picker: the lessons of the current topic in their groups, then its comparisons
- * and experiments, then the lab's other topic.
+ * Returns the sections of the scenario picker. The lessons of the current topic come first, followed by its comparisons
+ * and experiments. If the lab has a second topic, that topic comes last.
  */
 export function buildScenarioPickerSections(lab: LabWithContents, topic: Topic): ScenarioPickerSection[] {
   const pages = lab.pages.map(({ id, title, hint }) => ({ name: id, title, hint }))

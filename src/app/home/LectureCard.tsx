@@ -2,7 +2,10 @@ import { ArrowRight } from 'lucide-react'
 import type { Lecture } from '../lecture/lectures.ts'
 import styles from './LectureCard.module.css'
 
-/** Chapters with fewer stops are left out, so that the labels fit in one row. */
+/**
+ * A chapter needs at least this many items (runs or pages) to be listed on the lecture's card. This keeps the chapter
+ * labels in one row.
+ */
 const MIN_STOPS = 3
 
 function mainChapters({ stops }: Lecture): string[] {

@@ -19,7 +19,7 @@ import { type HomeThumbnails, LECTURE_ITEM_THUMBNAIL_SIZE, type LectureItemThumb
 
 type ThumbnailTarget = Pick<LectureItemSpec, 'place'>
 
-/** The cover of each core topic, by topic ID. */
+/** The picture on the home page card of each core topic, by topic ID. */
 const COVERS: Readonly<Record<string, TopicThumbnail>> = {
   chord: chordTopicThumbnail,
   quorum: quorumTopicThumbnail,
@@ -35,8 +35,8 @@ const thumbnails = Object.values(
 const scenarioLoaders = import.meta.glob<string>('/public/scenarios/*.json', { query: '?raw', import: 'default' })
 
 /**
- * Renders thumbnails for the lecture stops and the first lessons of each topic, keyed by path. A run's thumbnail shows
- * its middle key step.
+ * Renders a thumbnail for each run or page in the lectures, and for the first lessons of each topic. The result is
+ * keyed by URL path. The thumbnail of a run shows its middle key step.
  */
 export async function renderLectureItemThumbnails(): Promise<Record<string, LectureItemThumbnail>> {
   const all = [...lectures.flatMap(({ stops }) => stops), ...(await firstLessons())]

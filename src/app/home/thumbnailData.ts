@@ -10,12 +10,12 @@ export interface HomeThumbnails {
 
 export const TOPIC_THUMBNAIL_SIZE = { width: 210, height: 128 } as const
 
-/** The thumbnail and the number of key steps of a lecture stop, computed at build time. */
+/** The thumbnail and the number of key steps of one run or page in a lecture, computed at build time. */
 export interface LectureItemThumbnail {
   /** The inner markup of the SVG element. */
   readonly svg: string
   readonly beats: number
-  /** The key steps of a page. Absent for a run, whose scenario contains its key steps. */
+  /** The key steps, if the lecture item is a page. Absent for a run, because a run's key steps are in its scenario. */
   readonly pageKeySteps?: readonly LabPageKeyStep[]
 }
 

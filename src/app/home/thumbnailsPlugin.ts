@@ -22,7 +22,10 @@ export function thumbnailsPlugin(): Plugin {
   }
 }
 
-/** Renders both modules together, because loading the labs takes longer than rendering. */
+/**
+ * Generates the code of both virtual modules in one pass, so that the labs are loaded only once. Loading them is the
+ * slow part.
+ */
 async function renderModules(): Promise<Record<'drawPictures' | 'drawStops', string>> {
   // This server only transforms modules. It opens no port and uses none of the site's plugins.
   const server = await createServer({
@@ -63,8 +66,8 @@ async function loadCssModules(server: ViteDevServer): Promise<Style[]> {
 }
 
 /**
- * Generates a module that reads each class name from its CSS module. If a class appeared only in a string, the build
- * would consider it unused and drop the style.
+ * Generates a JavaScript module that exports `pictures`. Each CSS class name in their markup is replaced by a reference
+ * to its CSS module. Without this reference, the build would consider the class unused and drop its style.
  */
 function generateModuleCode(pictures: object, styles: readonly Style[]): string {
   const imports = styles.map(({ file }, i) => `import style${i} from ${JSON.stringify(file)}`)

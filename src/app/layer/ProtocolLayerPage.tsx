@@ -18,11 +18,15 @@ interface ProtocolLayerPageProps {
   layer: CurrentProtocolLayer
 }
 
-/** Shows one layer of a run with the views of that layer's lab. The `lab` and `views` props belong to the whole run. */
+/**
+ * Shows one layer of a run that combines several systems, such as its Mesos layer. The layer is drawn by the components
+ * of its own lab. The `lab` and `views` props belong to the combined run.
+ */
 export function ProtocolLayerPage({ lab, views: whole, layer }: ProtocolLayerPageProps) {
   const { lens, views: own } = layer
   const { views, WholeRunScope: Whole } = useMemo(() => createProtocolLayerViews(lens, own, whole), [lens, own, whole])
-  // The button that opened this layer was unmounted, so focus the page. On return, focus that button again.
+  // The button that opened this layer was unmounted, so move the focus to the page. When the user leaves the layer,
+  // focus that button again.
   useEffect(() => {
     focusIfLost('main')
     // Wait one frame, because the figure renders only after it has been measured.
@@ -47,8 +51,8 @@ function focusIfLost(selector: string): void {
  */
 function LayerBar({ lens, whole }: { lens: ProtocolLayerView; whole: string }) {
   const presenting = useView((view) => view.presenting)
-  // Preload the other layers, or the whole run would flash during a switch. A load error is reported when the user
-  // opens that layer.
+  // Preload the labs of the other layers. Otherwise the view of all layers would appear briefly when the user switches
+  // layers. A load error is ignored here and reported when the user opens that layer.
   useEffect(() => {
     for (const lab of LABS) if (lens.all().some((item) => item.lab === lab.id)) loadLabViews(lab).catch(() => {})
   }, [lens])

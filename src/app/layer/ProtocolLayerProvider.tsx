@@ -11,7 +11,10 @@ interface ProtocolLayerProviderProps {
   children: ReactNode
 }
 
-/** Gives its children a session that holds one layer of the main run. Without a `lens`, they see the whole run. */
+/**
+ * Makes its children see only one layer of the main run, such as its HDFS layer. `lens` selects the layer. If `lens` is
+ * undefined, the children see the whole run.
+ */
 export function ProtocolLayerProvider({ lens, children }: ProtocolLayerProviderProps) {
   const layerSession = useMemo(
     () =>

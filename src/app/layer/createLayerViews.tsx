@@ -8,8 +8,10 @@ import { InvariantsPane } from '../../ui/invariants/InvariantsPane.tsx'
 import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
 
 /**
- * Adapts a lab's views to show one layer. Also returns a wrapper component whose children see the whole run again, as
- * the invariants and parameters must.
+ * Creates the UI components for showing one layer of a run that combines several systems, such as only its HDFS layer.
+ *
+ * Also returns `WholeRunScope`, a wrapper whose children see the whole run. The invariants and the parameters need this
+ * wrapper.
  */
 export function createProtocolLayerViews(lens: ProtocolLayerView, layerLabViews: LabViews, wholeRunViews: LabViews) {
   const source = { ...wholeRunViews, glossary: { ...wholeRunViews.glossary, ...layerLabViews.glossary } }

@@ -14,8 +14,8 @@ import {
 } from './lectureStore.ts'
 
 /**
- * Navigates through the key steps of a lab page and on to the adjacent lecture stops. Renders nothing outside a
- * lecture.
+ * The Back and Next buttons on a lab page during a lecture. They go through the page's key steps, and then to the
+ * previous or next item of the lecture. Renders nothing outside a lecture.
  */
 export function LectureNavigationBar() {
   const { stops, at } = useLecture()
@@ -55,7 +55,8 @@ export function LectureNavigationBar() {
 /** Returns a short label for the target of → (direction 1) or ← (direction -1). */
 function formatAdjacentLabel(direction: -1 | 1): string | undefined {
   const keyStep = adjacentPageKeyStep(direction)
-  // The next headline would answer the question that the lecturer has just asked.
+  // Show only the number of the next key step. Its headline would reveal the answer to the question that the lecturer
+  // has just asked.
   if (keyStep && direction > 0) return `Key step ${(currentPageKeySteps()?.now ?? 0) + 2}`
   return keyStep ? shortenKeyStepHeadline(keyStep.claim) : adjacentLectureItem(direction)?.question
 }

@@ -10,7 +10,9 @@ import { useLecture } from './lectureStore.ts'
 import { formatLectureItemPath, type LectureItemSpec, lectures } from './lectures.ts'
 import { startLectureAt } from './startLectureAt.ts'
 
-/** The overview of a lecture: its stops in slide order, with the current stop highlighted. */
+/**
+ * The overview page of a lecture. It lists the lecture's runs and pages in slide order and highlights the current one.
+ */
 export function LecturePage({ id }: { id: string }) {
   const lecture = lectures.find((lecture) => lecture.id === id) ?? lectures[0]
   const stops = lecture?.stops ?? []

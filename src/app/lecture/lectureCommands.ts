@@ -4,8 +4,8 @@ import { type LectureItemSpec, lectures } from './lectures.ts'
 import { startLectureAt } from './startLectureAt.ts'
 
 /**
- * One export command per lecture, and one command per lecture stop. A stop can be found by its question, chapter, slide
- * numbers or scenario name.
+ * The palette commands for lectures: one to export each lecture, and one to open each item (run or page) in it. The
+ * user can search for an item by its question, chapter, slide numbers or scenario name.
  */
 export const lectureCommands: readonly AppCommand[] = lectures.flatMap((lecture) => [
   defineCommand('lectures', `slides-${lecture.id}`, {

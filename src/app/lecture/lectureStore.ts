@@ -6,12 +6,12 @@ import { SHOW_UNTIL_NEXT_STEP, showInfoNotice, useNotices } from '../../store/no
 import { usePlayer } from '../../store/player/player.ts'
 import { useSession } from '../../store/session/session.ts'
 
-/** A run or page in a lecture's guided tour. */
+/** One run or page in a lecture's guided tour, also called a stop. */
 export interface LectureItem {
   /** The URL path after the `#`, such as `/chord/chord-join-50`. */
   readonly path: string
   readonly question: string
-  /** The key steps, if the stop is a page. A run defines its own key steps. */
+  /** The key steps, if this item is a page. A run has its key steps in its scenario. */
   readonly beats?: readonly LecturePageKeyStep[]
 }
 
@@ -23,11 +23,14 @@ export interface LecturePageKeyStep extends Pick<ScenarioKeyStep, 'claim' | 'que
 export interface LectureProgress {
   /** The lecture's id in the URL. Undefined if no lecture is in progress. */
   readonly lecture: string | undefined
-  /** The stops of the current lecture that have a page. */
+  /** The runs and pages of the current lecture, in order. */
   readonly stops: readonly LectureItem[]
-  /** The index of the current stop. */
+  /** The index of the current item in `stops`. */
   readonly at: number
-  /** The index of the page key step that was opened last. The user may have changed the page's values since. */
+  /**
+   * If the current item is a page, the index of the key step that was opened last. The user may have changed the page's
+   * parameters since then.
+   */
   readonly beat: number
 }
 
@@ -41,7 +44,9 @@ export const useLecture = create<LectureProgress>()(
   }),
 )
 
-/** Starts a lecture at stop number `at`, in Key steps mode. Stepping past the end of a run opens the next stop. */
+/**
+ * Starts a lecture in Key steps mode, at the item with index `at`. Stepping past the end of a run opens the next item.
+ */
 export function startLecture(lecture: string, stops: readonly LectureItem[], at: number): void {
   usePlayer.getState().setSteppingMode('beats')
   useLecture.setState({ lecture, stops, at, beat: 0 })
@@ -53,22 +58,23 @@ export function leaveLecture(): void {
 }
 
 /**
- * Returns the previous (-1) or next (1) stop. Returns undefined if there is no such stop or no lecture is in progress.
+ * Returns the previous (-1) or next (1) item of the lecture. Returns undefined if there is no such item or no lecture
+ * is in progress.
  */
 export function adjacentLectureItem(direction: -1 | 1): LectureItem | undefined {
   const { stops, at } = useLecture.getState()
   return currentStop() && stops[at + direction]
 }
 
-/** Whether the page shows the last stop of the current lecture. */
+/** Whether the app shows the last item of the current lecture. */
 export function isAtLastLectureItem(): boolean {
   return currentStop() !== undefined && adjacentLectureItem(1) === undefined
 }
 
-/** Whether the page shows a stop of the current lecture. */
+/** Whether the app shows a run or page that belongs to the lecture in progress. */
 export const isInLecture = (): boolean => currentStop() !== undefined
 
-/** Returns the current stop, or undefined if the user has navigated away from it. */
+/** Returns the current lecture item, or undefined if the user has navigated away from it. */
 function currentStop(): LectureItem | undefined {
   const { stops, at } = useLecture.getState()
   const stop = stops[at]
@@ -108,8 +114,8 @@ export function adjacentPageKeyStep(direction: -1 | 1): LecturePageKeyStep | und
 export const LECTURE_END_TITLE = 'End of the lecture'
 
 /**
- * Moves to the page's next (1) or previous (-1) key step, or else to the adjacent stop. Shows a notice at the end of
- * the lecture.
+ * Moves to the page's next (1) or previous (-1) key step. If there is none, opens the next or previous lecture item.
+ * Shows a notice at the end of the lecture.
  */
 export function stepThroughLecture(direction: -1 | 1): void {
   const page = currentPageKeySteps()
@@ -118,7 +124,7 @@ export function stepThroughLecture(direction: -1 | 1): void {
   else goToAdjacentLectureStop(direction)
 }
 
-/** Goes to the start of the next stop (1) or to the end of the previous stop (-1). */
+/** Goes to the start of the next lecture item (1) or to the end of the previous lecture item (-1). */
 function goToAdjacentLectureStop(direction: -1 | 1): void {
   const stop = adjacentLectureItem(direction)
   if (stop === undefined) return
@@ -132,7 +138,10 @@ function open(stop: LectureItem | undefined, beat: number): void {
   if (stop !== undefined) location.hash = stop.beats?.[beat]?.path ?? stop.path
 }
 
-/** Jumps to the end of the next run that opens, because stepping backward enters a run from its end. */
+/**
+ * Waits for the next run to open and then jumps to its last step. A user who steps backward through a lecture should
+ * arrive at the end of the previous run.
+ */
 function seekToEndOfNextRun(): void {
   const before = useSession.getState().opened?.scenario
   const stop = useSession.subscribe(({ opened }) => {

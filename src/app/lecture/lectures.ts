@@ -1,19 +1,19 @@
 import { LECTURE_1, LECTURE_2 } from './lectureTitles.ts'
 
-/** A lecture stop: one run or lab page that illustrates a part of the lecture. */
+/** The definition of a lecture item, also called a stop: one run or lab page that illustrates a part of the lecture. */
 export interface LectureItemSpec {
-  /** The codes of the lecture figures that this stop shows, as listed in docs/lectures.md. */
+  /** The IDs of the lecture figures that this item illustrates, such as "Q1". docs/lectures.md lists the IDs. */
   readonly rows: readonly string[]
   /** A label for the matching slides, such as "slide 13". Absent if the slides are not numbered. */
   readonly slides?: string
-  /** The first and last of those slides, which the command palette uses to find the stop. */
+  /** The first and last slide number in `slides`. The command palette uses them to find this item by slide number. */
   readonly slideRange?: readonly [first: number, last: number]
-  /** The title of the chapter that begins at this stop. */
+  /** The title of the chapter that begins with this item. */
   readonly chapter?: string
   readonly question: string
   /**
-   * A built-in scenario or a lab page. For a page, the stop includes only the key steps whose URL state starts with
-   * `rest`.
+   * The built-in scenario or lab page to open. For a page, `rest` limits the item to some of the page's key steps:
+   * those whose URL state starts with `rest`.
    */
   readonly place: { readonly lab: string; readonly name: string; readonly rest?: string }
 }
@@ -25,10 +25,13 @@ export interface Lecture {
   readonly stops: readonly LectureItemSpec[]
 }
 
-/** One stop in the tables below. `rows` is separated by commas, and `path` is `lab/name` or `lab/page/rest`. */
+/**
+ * One lecture item in the tables below. `rows` is a comma-separated list of figure IDs, such as "Q2,Q3". `path` is
+ * `lab/name` or `lab/page/rest`.
+ */
 type StopRow = readonly [rows: string, path: string, question: string, slides?: string]
 
-/** Converts the rows of a chapter to stops. The first stop carries the chapter's title. */
+/** Converts the table rows of a chapter to lecture items. Only the first item gets the chapter's title. */
 function chapter(title: string, stops: readonly StopRow[]): LectureItemSpec[] {
   return stops.map(([rows, path, question, slides], i) => {
     const [lab = '', name = '', rest] = path.split('/')
@@ -158,7 +161,7 @@ export const lectures: readonly Lecture[] = [
   { ...LECTURE_2, stops: LECTURE_2_STOPS },
 ]
 
-/** Returns the URL path of a lecture stop. */
+/** Returns the URL path of a lecture item, such as `/chord/chord-join-50`. */
 export function formatLectureItemPath({ place }: Pick<LectureItemSpec, 'place'>): string {
   return ['', place.lab, place.name, ...(place.rest ? [place.rest] : [])].join('/')
 }

@@ -2,7 +2,7 @@ import type { LectureItemThumbnail } from '../home/thumbnailData.ts'
 import { type LectureItem, startLecture } from './lectureStore.ts'
 import { formatLectureItemPath, type Lecture, type LectureItemSpec } from './lectures.ts'
 
-/** Starts a lecture at the given stop. */
+/** Starts a lecture at the given item (a run or page). */
 export async function startLectureAt({ id, stops }: Lecture, stop: LectureItemSpec): Promise<void> {
   const { default: pictures } = await import('virtual:lecture-pictures')
   startLecture(

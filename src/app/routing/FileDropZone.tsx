@@ -5,8 +5,8 @@ import styles from './FileDropZone.module.css'
 import { openFiles, setFileInput } from './scenarioFiles.ts'
 
 /**
- * Accepts scenario files, histories and text files. The user can drop them anywhere on the page or choose them through
- * the hidden input that `openFilePicker` clicks. Render it once per page.
+ * Accepts scenario files, text files, and histories of reads and writes. The user can drop a file anywhere on the page,
+ * or choose it in the file picker (see `openFilePicker`). Render this component once per page.
  */
 export function FileDropZone() {
   const isOver = useFileDrop(openFiles)
@@ -41,8 +41,8 @@ export function FileDropZone() {
 function useFileDrop(onFiles: (files: readonly File[]) => Promise<void>): boolean {
   const [isOver, setOver] = useState(false)
   useEffect(() => {
-    // The dragenter event of an element fires before the dragleave event of its parent, so the drag has left the page
-    // when the two counts are equal.
+    // The number of dragenter events minus the number of dragleave events. When a drag moves between two elements, the
+    // browser fires dragenter before dragleave. So this count is 0 only when the drag has left the page.
     let depth = 0
     const ifFiles = (handle: (event: DragEvent) => void) => (event: DragEvent) => hasFiles(event) && handle(event)
     return listenToWindow({

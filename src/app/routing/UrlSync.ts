@@ -32,7 +32,9 @@ export class UrlSync {
   #stop: () => void = () => {}
   /** The last valid path that was written to the URL or opened from it. */
   #writtenPath: string | undefined
-  /** The run that `#writtenPath` refers to, or that the pending write will refer to. */
+  /**
+   * The run that the URL describes. If a URL update is scheduled, this is the run that the URL will describe afterward.
+   */
   #syncedRun: LoadedRun | undefined
   /** The ID of the layer that is shown, or undefined for the whole run. */
   #layer: string | undefined
@@ -43,7 +45,7 @@ export class UrlSync {
   /** True while this class changes the session itself, so that it ignores its own changes. */
   #isApplyingUrl = false
   #warned: Scenario | undefined
-  /** The open scenario if it is too large for a link, and its placeholder path. */
+  /** Set if the open scenario is too large for a link. `path` is the short placeholder that the URL shows instead. */
   #unlinked: { readonly path: string; readonly scenario: Scenario } | undefined
   /** The path that was most recently requested. */
   #requestedPath: string | undefined
@@ -57,8 +59,9 @@ export class UrlSync {
   start(): void {
     const navigated = () => {
       const path = getPathFromUrl()
-      // Back fires both popstate and hashchange, so ignore the duplicate. While a link is loading, `#writtenPath` is
-      // still the previous path, and Back may return to it.
+      // The Back button fires both popstate and hashchange, so ignore a path that is already open or loading. During a
+      // load, compare with `#requestedPath`: `#writtenPath` is still the previous path, and the user may really be
+      // going back to it.
       if (path === (this.#loading ? this.#requestedPath : this.#writtenPath)) return
       void this.#open(path)
     }
@@ -98,7 +101,8 @@ export class UrlSync {
   }
 
   /**
-   * Returns whether the URL has changed and the browser has not fired the event yet. That URL must not be overwritten.
+   * Returns whether the user has changed the URL and this class has not received the event yet. The new URL must not be
+   * overwritten.
    */
   #hasUrlChanged(): boolean {
     return this.#writtenPath !== undefined && getPathFromUrl() !== this.#writtenPath
@@ -131,7 +135,7 @@ export class UrlSync {
     if (navigationId !== this.#navigationId) return
     this.#loading = false
     const { opened } = useSession.getState()
-    // If no run is open, the lab's first scenario or the home page is better than an empty page.
+    // If the link failed and no run is open, show the lab's first scenario or the home page instead of an empty page.
     const fallback = this.#fallbackPath(path)
     if (opened === undefined) await this.#open(path === fallback ? HOME_PATH : fallback)
     else if ('title' in shown && useView.getState().page?.kind === 'home') this.#openHome()
@@ -142,8 +146,8 @@ export class UrlSync {
     }
     if (opened === undefined || useView.getState().page !== undefined) return
     this.#syncedRun = opened
-    // Make the URL match the screen: the last step if the linked step does not exist, or the previous run if the link
-    // failed. A renumbered step keeps its old URL until the user moves, because that URL still leads to it.
+    // Make the URL match the screen. For example, the screen still shows the previous run if the link failed. One
+    // exception: an old link whose step was renumbered still works, so it stays in the URL until the user steps.
     if ('title' in shown || !shown.hasMoved) this.#write('replace', opened)
     else this.#replace(path)
   }
@@ -168,7 +172,7 @@ export class UrlSync {
     this.#openPage({ kind: 'home' }, HOME_PATH)
   }
 
-  /** The current run stays open behind the page. */
+  /** Shows a page that is not a run, such as the home page. The current run is hidden but stays in the session. */
   #openPage(page: PageRoute, path: string): void {
     this.#loading = false
     stopPlayback()
@@ -205,8 +209,8 @@ export class UrlSync {
   }
 
   /**
-   * If the path is the placeholder of the open scenario that is too large for a link, shows that run again and returns
-   * true.
+   * A scenario that is too large for a link has only a placeholder path in the URL. If `path` is the placeholder of the
+   * open scenario, shows its run again and returns true.
    */
   #restoreUnlinkedRun(path: string): boolean {
     const { opened } = useSession.getState()
@@ -248,7 +252,8 @@ export class UrlSync {
       this.#write(isFirst || this.#isStillEditing() ? 'replace' : 'push', opened)
     } else {
       this.#syncedRun = opened
-      // The end of a recording can add key steps, which changes whether the link must include the mode.
+      // A link includes the stepping mode only in some cases, depending on the run's key steps. The end of the
+      // recording can add key steps, so write the URL again.
       const hasEnded = before.isRecording && !opened.isRecording
       const isBehindPage = useView.getState().page !== undefined
       if (!isBehindPage && (opened.cursor !== before.cursor || hasEnded)) this.#writeSoon()
@@ -269,7 +274,10 @@ export class UrlSync {
     this.#write('push', opened)
   }
 
-  /** Edits in quick succession, such as a slider drag, form one undo entry and therefore one history entry. */
+  /**
+   * Returns whether the latest edit continues the previous one, as during a slider drag. Such edits share one undo
+   * entry, so they also share one browser history entry.
+   */
   #isStillEditing(): boolean {
     const last = entryToUndo(useSession.getState().undoHistory)
     return last !== undefined && last !== this.#lastUndoEntry && last.before === this.#lastUndoEntry?.before

@@ -11,7 +11,10 @@ import type { ScenarioSource } from '../../store/session/openRun.ts'
 import { type ParsedLink, parseLink } from '../../store/url/link.ts'
 import { loadLabViews, loadLabWithContents } from '../shell/labLoaders.ts'
 
-/** The loaded scenario and layer that a link points to. */
+/**
+ * The loaded scenario that a link points to. If the link selects one layer of the run, such as HDFS, `lens` is that
+ * layer.
+ */
 export interface LinkTarget {
   readonly link: ParsedLink
   readonly scenario: Scenario

@@ -16,7 +16,10 @@ import { loadLabsWithContents, loadLabViews } from '../shell/labLoaders.ts'
 import { openLabPage } from './links.ts'
 import { openScenario, showScenarioWarnings } from './openScenario.ts'
 
-/** The size limit for any file, chosen to allow large histories. Scenarios have their own limit. */
+/**
+ * The size limit for any opened file. It is high because a history of reads and writes can be large. Scenario files
+ * have their own limit.
+ */
 const MAX_FILE_BYTES = 64_000_000
 
 /** Opens `file` and tells the user that the `others` were ignored. */
@@ -63,8 +66,8 @@ export async function openFile(file: File, others: readonly File[], isCurrent: (
 }
 
 /**
- * If a run of the same lab is open, applies the dropped text as an edit, so that Undo can restore the run. Returns
- * whether the edit was applied.
+ * Replaces the open scenario with the one created from a dropped text file, if both belong to the same lab. The change
+ * counts as an edit, so Undo restores the previous run. Returns whether the scenario was replaced.
  */
 function replaceInput(scenario: Scenario): boolean {
   const { opened, edit } = useSession.getState()
@@ -106,7 +109,10 @@ const findPageForText = (name: string, text: string) => findPage((page) => page.
 
 const hasJsonNameOrType = ({ name, type }: File) => /\.json$/i.test(name) || type === 'application/json'
 
-/** Any other text is treated as the input of a job. */
+/**
+ * Returns whether the file looks like JSON, and therefore like a scenario. Any other text is used as the input of a
+ * MapReduce job.
+ */
 const isScenarioFile = (file: File, text: string) => hasJsonNameOrType(file) || /^\s*\{/.test(text)
 
 function parseScenarioOrText(file: File, text: string): Promise<ScenarioParseResult> {

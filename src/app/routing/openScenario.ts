@@ -34,14 +34,17 @@ export async function openScenario(
 ): Promise<{ readonly stepExists: boolean } | undefined> {
   stopPlayback()
   try {
-    // The branch tree of a link was built from the unchanged scenario, so its actions must not be moved.
+    // User actions are normally moved to the current step number of the event that they were saved after. Skip this if
+    // a link supplied a branch tree, because that tree was built with the original step numbers.
     const placed = place?.tree
       ? { scenario, strays: [] }
       : remapUserActionsByEventName(getLoadedProtocol(scenario.lab), scenario)
-    // A layer applies only to the runs of one lab, so leave it.
+    // The previous run may have shown only one of its layers. The new run may not have that layer, so return to the
+    // normal view.
     setActiveProtocolLayer(undefined)
     const opening = useSession.getState().open(placed.scenario, source, place)
-    // The selected node and the followed word belong to the previous scenario.
+    // Clear the selected node and the word that the user followed through MapReduce. Both belong to the previous
+    // scenario.
     useView.getState().select(undefined)
     useView.getState().followWord(undefined)
     useView.getState().showPage(undefined)

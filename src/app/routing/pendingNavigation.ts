@@ -7,11 +7,11 @@ const usePendingNavigation = create<{ readonly awaited: boolean }>(() => ({ awai
 let latestRequestId = 0
 
 /**
- * Starts a navigation and supersedes any earlier one. Until the navigation finishes, the run on screen ignores clicks
- * and keys, because they would act on a run that is about to be replaced.
+ * Starts a navigation and supersedes any earlier one. The run on screen is about to be replaced, so it ignores clicks
+ * and keys until the navigation finishes.
  *
- * @param open loads the new content and calls `finishNavigation` once it is on screen. Its argument is a function that
- * returns whether this navigation is still the latest.
+ * @param open loads the new content and calls `finishNavigation` when the content is on screen. It receives
+ * `isCurrent`, which returns false once a newer navigation has started.
  */
 export async function startNavigation(open: (isCurrent: () => boolean) => Promise<void>): Promise<void> {
   const requestId = ++latestRequestId

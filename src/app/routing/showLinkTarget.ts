@@ -21,7 +21,9 @@ import { openScenario, showScenarioWarnings } from './openScenario.ts'
 import { finishNavigation } from './pendingNavigation.ts'
 
 export interface LinkNavigationResult {
-  /** Whether the linked step now has a different number. */
+  /**
+   * True if the link was made by an earlier version of the app, and its step has a different number in this version.
+   */
   readonly hasMoved: boolean
 }
 
@@ -58,7 +60,8 @@ export async function showLinkTarget(
       useView.getState().showPage(undefined)
       finishNavigation()
     }
-    // If the run fails to open, the previous run stays on screen, and that run may have no layers.
+    // Select the linked layer only if the run was opened. After a failure, the previous run is still on screen and may
+    // have no layers.
     if (useSession.getState().opened?.scenario.lab === scenario.lab) setActiveProtocolLayer(target.lens)
   })
   const failedToOpen = opening !== undefined && (await opening) === undefined
@@ -80,14 +83,16 @@ export async function showLinkTarget(
 
 async function setMode({ link, hasStep }: LinkTarget): Promise<void> {
   if (hasStep) return applySteppingModeFromLink(link.pace)
-  // A presenter in Key steps mode keeps that mode even in a short run. A lecture keeps either mode.
+  // Normally the run chooses its default stepping mode. Keep the current mode instead during a lecture, or if the user
+  // is presenting in Key steps mode.
   const isPresentingKeySteps = useView.getState().presenting && usePlayer.getState().steppingMode === 'beats'
   return isInLecture() || isPresentingKeySteps ? goToFirstKeyStepWhenReady() : showRunInDefaultSteppingMode()
 }
 
 /**
- * Returns the step of an event as soon as it is recorded, or undefined if the run has no such event. If no event is
- * given, returns the expected step, which may be beyond the end of the run.
+ * Returns the number of the step at which the linked event occurs, waiting for the recording if necessary. Returns
+ * undefined if the run has no such event. If the link names no event, returns `expected`, which may be beyond the end
+ * of the run.
  */
 async function findLinkedStep(
   event: string | undefined,
@@ -109,7 +114,7 @@ function waitUntilRecorded(recording: Recording<unknown>, step: number): Promise
   )
 }
 
-/** Returns whether the link points into the snapshot's branch tree. */
+/** Returns whether the snapshot has the link's scenario and all of the link's branches. */
 function isInSnapshot({ link, scenario, source }: LinkTarget, state: SessionSnapshot): boolean {
   if (source.builtIn !== state.source.builtIn) return false
   if (source.builtIn === undefined && !isSameJson(scenario, state.scenario)) return false
@@ -121,7 +126,11 @@ function isSameJson(a: unknown, b: unknown): boolean {
   return JSON.stringify(a) === JSON.stringify(b)
 }
 
-/** @param step the step that is shown instead of a linked step that no longer exists. */
+/**
+ * Tells the user that the run is no longer the same as when the link was created.
+ *
+ * @param step set only if the linked event no longer occurs. It is the step number from the link.
+ */
 function notifyRunChanged(step: number | undefined): void {
   const { cursor = 0, recording } = useSession.getState().opened ?? {}
   showInfoNotice(

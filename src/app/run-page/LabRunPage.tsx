@@ -33,13 +33,19 @@ export { FEATURES }
 
 /** In presenter mode, a figure without a sidebar is this many times larger than a figure beside the code. */
 const FULL_WIDTH_ZOOM = 1.433
-/** A panel needs less height than the code, so the figure beside it keeps almost its full size. */
+/**
+ * The zoom of the figure in presenter mode when a panel, such as "What if?", is open beside it. The figure keeps almost
+ * its full size.
+ */
 const ZOOM_BESIDE_PANEL = 1.29
 
 interface Props {
   readonly lab: Pick<Lab, 'id' | 'title'> & Partial<Pick<LabContents, 'scenarios'>>
   readonly views: LabViews
-  /** Set when a single layer is shown. Wraps the open panel, which refers to the whole run. */
+  /**
+   * Set when the page shows only one layer of a run. The open panel, such as "What if?", is wrapped in this component
+   * so that it still sees all layers.
+   */
   readonly WholeRunScope?: ComponentType<{ children: ReactNode }>
   /** Content shown above the stage and the sidebar. */
   readonly children?: ReactNode
@@ -51,7 +57,7 @@ export function LabRunPage({ lab, views, WholeRunScope = Fragment, children }: P
   const presenting = useView((view) => view.presenting)
   const said = useView((view) => view.narrationOverride)
   const pane = useView((view) => view.pane)
-  // In presenter mode, a key step shows only its headline. The stuck notice is for All messages mode.
+  // When presenting in Key steps mode, only the key step's headline is shown, so `StuckRunNotice` is hidden.
   const isKeyStepMode = usePlayer((player) => player.steppingMode === 'beats')
   const pageZoom = usePresenterZoom()
   const figure = useRef<HTMLDivElement>(null)
@@ -59,7 +65,8 @@ export function LabRunPage({ lab, views, WholeRunScope = Fragment, children }: P
   const run = useInertWhileNavigating()
   const panel = useCurrentPanel(({ id }) => FEATURES.find((feature) => id && feature.panel?.id === id)?.panel)
   const isLayer = WholeRunScope !== Fragment
-  // A single layer of the stack has only some of the milestones.
+  // Skip this warning when only one layer of the run is shown, because the key steps of the other layers would seem to
+  // be missing.
   useUnreachedKeyStepWarning(isLayer ? undefined : opened)
   const summaryTarget = useSummaryCardContainer(isLayer ? undefined : opened)
   const currentLab = useMemo(() => ({ views, scenarios: lab.scenarios ?? [] }), [views, lab.scenarios])
@@ -70,7 +77,7 @@ export function LabRunPage({ lab, views, WholeRunScope = Fragment, children }: P
   const hasSummary = summaryTarget === 'sidebar' && (!presenting || pane === 'Summary')
   const panes = panel ? [panel] : hasSummary ? [SUMMARY_PANE, ...labPanes] : labPanes
   const { revealsFuture } = opened.frame
-  // The lab's panes would give away later steps.
+  // Hide the sidebar while the user predicts the next step, because the lab's panes would reveal the answer.
   const showsSidebar = revealsFuture || presenting || panel !== undefined
   const SidebarWrapper = panel ? WholeRunScope : Fragment
   const isFullWidth = panes.length === 0

@@ -102,7 +102,10 @@ function formatNextEvent({ cursor, recording, protocol, frame }: LoadedRun): str
   return step && (frame.revealsFuture ? describeStepBriefly(step, protocol) : '?')
 }
 
-/** The label names the next key step without giving away its headline. */
+/**
+ * Returns a short label for the next key step. It does not use the headline, which would tell the audience what happens
+ * next.
+ */
 function formatNextKeyStep(
   keySteps: readonly KeyStepWithStepNumber[],
   { cursor, frame }: LoadedRun,
@@ -128,7 +131,7 @@ interface CompactTimelineSliderProps {
   look?: TimelineSliderSizes
 }
 
-/** The scrubber without the diagram and labels. It fills the height of its container. */
+/** A timeline slider without the diagram and labels. It fills the height of its container. */
 export function CompactTimelineSlider({ opened, look = TRACK_SIZES }: CompactTimelineSliderProps) {
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)

@@ -17,7 +17,7 @@ interface StuckRunNoticeProps {
 
 /**
  * At the end of a run, reports any violated invariant or unfinished work, with the reason and a suggested fix. Shows
- * nothing if all work finished. An error in the user's own part of the scenario is shown at every step.
+ * nothing if there is no such problem. If code written by the user failed, shows that error at every step.
  */
 export function StuckRunNotice({ opened, views, presenting }: StuckRunNoticeProps) {
   const { frame, recording, protocol, tree, branch, cursor } = opened

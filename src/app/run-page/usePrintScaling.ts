@@ -1,8 +1,8 @@
 import { type RefObject, useEffect } from 'react'
 
 /**
- * The space for the figure on both A4 and Letter paper, in pixels. The figure is below the narration, and beside or
- * above the state.
+ * The size in pixels that the figure may use when printed. It fits both A4 and Letter paper, and leaves space for the
+ * narration and the node state.
  */
 const PRINT_AREA = {
   portrait: { width: 690, height: 470 },
@@ -10,8 +10,8 @@ const PRINT_AREA = {
 } as const
 
 /**
- * A figure is laid out for its size on screen, which does not apply on paper. Before printing, this hook sets CSS
- * variables with that size and with the scale that fits the figure on the sheet.
+ * Scales the figure to fit the paper when the user prints. The figure keeps its on-screen layout. Just before printing,
+ * this hook writes the on-screen size and the scale factors to CSS variables.
  */
 export function usePrintScaling(figure: RefObject<HTMLElement | null>): void {
   useEffect(() => {

@@ -5,8 +5,8 @@ import { SHOW_UNTIL_NAVIGATION, showInfoNotice } from '../../store/notices.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 
 /**
- * Warns the author of a scenario about key steps that do not occur in its run. A branch or an edited built-in scenario
- * is expected to miss some, and gets derived key steps instead.
+ * Warns the author of a scenario if some of its key steps never occur in the run. There is no warning for a branch or
+ * an edited built-in scenario, where missing key steps are normal.
  */
 export function useUnreachedKeyStepWarning(opened: LoadedRun | undefined): void {
   const isChecked = opened !== undefined && opened.branch === 0 && opened.recording.complete

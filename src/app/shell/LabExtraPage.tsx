@@ -56,11 +56,11 @@ export function LabExtraPage({ lab, page }: { lab: LabWithContents; page: Extrac
 }
 
 /**
- * Returns the headline of the key step that matches the page's URL state, once the headline is verified to be true.
- * Returns undefined outside Key steps mode.
+ * Finds the key step that matches the page's URL state and checks its headline against the page's results. Returns the
+ * headline if it is true. Returns undefined otherwise, and outside Key steps mode.
  */
 function useVerifiedClaim(entry: LabPageEntry | undefined, rest: string): Sentence | undefined {
-  // The mode may be left over from an earlier run, so it applies only during a lecture.
+  // Use Key steps mode only during a lecture. Outside a lecture, the mode may simply be left over from an earlier run.
   const isKeyStepMode = usePlayer((player) => player.steppingMode === 'beats') && isInLecture()
   const [verified, setVerified] = useState<{ readonly rest: string; readonly claim: Sentence }>()
   useEffect(() => {

@@ -4,14 +4,19 @@ import { type Notice, useNotices } from '../../store/notices.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import styles from './NoticeList.module.css'
 
-/** Further lines are only counted, because nobody fixes that many errors at once. */
+/** A notice shows at most this many lines, followed by "… and N more". Nobody fixes more errors than that at once. */
 const MAX_LINES = 12
-/** The time to read an informational notice that has no action. Other notices stay until they are dismissed. */
+/**
+ * An informational notice without a button disappears after this time. Other notices stay until the user dismisses
+ * them.
+ */
 const AUTO_DISMISS_ms = 6000
 
 /**
- * Shows error and information notices. Both live regions are always mounted, because screen readers announce only
- * additions to an existing region. Mount it between the header and the page, where it takes up space on a phone.
+ * Shows error and information notices. Mount this component between the header and the page, because on a phone the
+ * notices appear there.
+ *
+ * Both `aria-live` regions are always mounted, because screen readers announce only additions to an existing region.
  *
  * @param onlyErrors hides the informational notices.
  */

@@ -49,10 +49,16 @@ export const loadLabWithContents = (lab: Lab): Promise<LabWithContents> => conte
 export const loadLabsWithContents = (labs: readonly Lab[]): Promise<LabWithContents[]> =>
   Promise.all(labs.map(loadLabWithContents))
 
-/** Returns a lab's views, or undefined until they are loaded. Code that opens a scenario loads them first. */
+/**
+ * Returns the UI components of a lab, or undefined until they are loaded. They are usually loaded already, because
+ * opening a scenario loads them.
+ */
 export const useLabViews = (lab: Lab | undefined): LabViews | undefined => useLabResource(viewsResource, lab)
 
-/** Returns a lab with its scenarios and pages, or undefined until they are loaded. Opening a URL loads them first. */
+/**
+ * Returns a lab with its list of scenarios and pages, or undefined until the list is loaded. It is usually loaded
+ * already, because opening a URL loads it.
+ */
 export const useLabWithContents = (lab: Lab | undefined): LabWithContents | undefined =>
   useLabResource(contentsResource, lab)
 
@@ -60,7 +66,8 @@ function useLabResource<Part>(resource: LazyLabResource<Part>, lab: Lab | undefi
   const [, setLoaded] = useState(false)
   const part = lab && resource.loaded(lab)
   useEffect(() => {
-    // The scenario was not opened from a URL. For example, the user dropped a file.
+    // Opening a URL normally loads the resource in advance. Load it here if the scenario was opened in another way, for
+    // example from a dropped file.
     if (lab !== undefined && part === undefined) {
       resource.load(lab).then(
         () => setLoaded((old) => !old),

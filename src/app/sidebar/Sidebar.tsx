@@ -32,8 +32,8 @@ export function Sidebar({ panes, presenting, QuickSettings }: Props) {
   const inFront = useActiveTabbedPane(tabbedPanes)
   const heightOf = (pane: SidebarPane) =>
     tabbedPanes.includes(pane) ? 'tabbed' : TALL_PANES.includes(pane.id) ? 'full' : pane.kind
-  // A summary that opens automatically takes the height of the pane that it replaces, so that the figure keeps its
-  // size.
+  // The Summary pane opens automatically at the end of a run. It then takes the height of the pane that it replaces, so
+  // that the figure keeps its size.
   const replaced = tab === 'Summary' && chosen !== 'Summary' ? tabPanes[1] : undefined
   return (
     <aside className={styles.sidebar} aria-label="Code, state and invariants">
@@ -109,7 +109,8 @@ function useActiveTabbedPane(tabbedPanes: readonly SidebarPane[]): PaneId | unde
 function TabbedPaneSwitcher({ panes, inFront }: { panes: readonly SidebarPane[]; inFront: PaneId | undefined }) {
   const showPane = useView((view) => view.showPane)
   const hasChosen = useView((view) => panes.some(({ id }) => id === view.pane))
-  // A challenge puts all its panes in these tabs, so it keeps the full row of buttons.
+  // While the State pane is in front by default, the row of tabs collapses to one button that opens another pane. A
+  // challenge has a different pane in front, so it keeps the full row.
   const opener = hasChosen || inFront !== 'State' ? undefined : panes.find((pane) => pane.collapsedLabel)
   return (
     <div className={styles.shared} role="group" aria-label="Sidebar tabs">

@@ -16,8 +16,8 @@ const excludeOtherLazyModules: Plugin = {
 }
 
 /**
- * The QuickJS loader refers to its binary but never reads it (see interpreter.ts). Inlining that reference would put
- * the binary in the file twice.
+ * Removes the QuickJS loader's reference to its WebAssembly file. The loader never uses this reference, because
+ * interpreter.ts supplies the binary. Without this plugin, the bundle would contain the binary twice.
  */
 const avoidDuplicateWasm: Plugin = {
   name: 'interpreter-once',

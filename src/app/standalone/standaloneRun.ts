@@ -13,13 +13,13 @@ export interface StandaloneRun {
   readonly pace: SteppingMode
 }
 
-/** The opening tag of the element that holds the run data. It is empty in `playerHtml.html`. */
+/** The opening tag of the element that holds the run data. The element is empty in `player.html`. */
 const RUN_SCRIPT_TAG = '<script type="application/json" id="run">'
 
 /**
  * Returns a single HTML page that contains the player and a run.
  *
- * @param playerHtml the contents of `playerHtml.html`.
+ * @param playerHtml the contents of `player.html`.
  */
 export function createStandaloneHtml(
   playerHtml: string,

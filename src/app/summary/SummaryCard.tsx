@@ -47,7 +47,7 @@ function Outcome({ opened: { recording, protocol, scenario }, views }: { opened:
   return useMemo(() => summarizeRun(recording, protocol, scenario, views), [recording, protocol, scenario, views])
 }
 
-/** During a lecture, the button goes to the next lecture stop instead of the next topic. */
+/** During a lecture, the button continues the lecture instead of opening the next topic. */
 function NextButton({ next }: { next: LessonLink }) {
   const isInLecture = useLecture(() => adjacentLectureItem(1) !== undefined)
   return (

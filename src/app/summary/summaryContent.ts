@@ -11,6 +11,6 @@ export function getSummaryContent(opened: LoadedRun, lessons: LabLessons): LabLe
     lessons.forEdited?.(opened) ??
     lessons.fallbackFor?.(opened) ??
     lessons.fallback
-  // An edited run keeps the user's position in the sequence of lessons.
+  // After an edit, "Next" still leads to the lesson that follows the original scenario.
   return { ...content, next: original?.next ?? content.next }
 }

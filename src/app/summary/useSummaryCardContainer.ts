@@ -10,7 +10,8 @@ import { SummaryCard } from './SummaryCard.tsx'
 export const SUMMARY_PANE: SidebarPane = { id: 'Summary', label: 'Summary', Content: SummaryCard, kind: 'state' }
 
 /**
- * Returns where to render the summary: the stage's slot or the sidebar. Returns undefined before the end of the run.
+ * Returns where to render the summary card: an element that the figure reserves for it, or else the sidebar. Returns
+ * undefined before the end of the run.
  */
 export function useSummaryCardContainer(opened: LoadedRun | undefined): HTMLElement | 'sidebar' | undefined {
   const slot = useSummaryContainerStore(({ element }) => element)

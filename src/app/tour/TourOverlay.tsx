@@ -13,8 +13,8 @@ const TABBED_LAYOUT = '(max-width: 899px) and (min-height: 600px)'
 const EDGES = ['top', 'right', 'bottom', 'left'] as const
 
 /**
- * A note beside one part of the page. It measures its anchor and passes the edges to tour.css, because many browsers in
- * use do not support CSS anchor positioning.
+ * A note of the tour, shown beside the element that it describes (its anchor). The component measures the anchor and
+ * passes its edges to tour.css, because many browsers do not support CSS anchor positioning.
  */
 function TourNote({ part }: { part: IntroTourItem }) {
   const note = useRef<HTMLParagraphElement>(null)

@@ -10,7 +10,10 @@ export interface IntroTourItem {
   /** The step at which the part first becomes useful and is revealed. */
   readonly at: number
   readonly words: string
-  /** Selects the element that the note appears beside: the last match that is displayed. */
+  /**
+   * A CSS selector for the element that the note appears beside. If several visible elements match, the last one is
+   * used.
+   */
   readonly anchor: string
   /** Replaces `anchor` when the panes are shown as tabs. */
   readonly tabAnchor?: string

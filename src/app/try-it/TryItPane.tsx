@@ -11,7 +11,7 @@ export const TRY_IT_PANE: SidebarPane = { id: 'TryIt', label: 'Try it', Content:
 
 /** Lists the experiments that the user can try on a run. Each entry goes to a suitable step and starts its feature. */
 function TryItPane() {
-  // Planning searches the run, so it happens only while the tab is open.
+  // Building the entries searches the run for suitable steps, which takes time. So do it only while the tab is open.
   const isOpen = useSidebar(({ tab }) => tab === 'try')
   const opened = useSession((session) => (isOpen ? session.opened : undefined))
   const lab = use(LabContext)

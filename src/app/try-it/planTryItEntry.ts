@@ -3,14 +3,18 @@ import type { TryItEntryDefinition, TryItExampleScenario, TryItTabContext } from
 import { navigateToPath } from '../routing/openPath.ts'
 
 /**
- * An entry of the "Try it" tab for the current run. If `start` is absent, the description explains why it cannot start.
+ * An entry of the "Try it" tab for the current run. `start` is absent if the feature cannot be used in this run, and
+ * `description` then explains why.
  */
 export interface TryItEntry {
   readonly description: string
   readonly start?: () => void
 }
 
-/** Returns undefined if the lab does not have the feature. */
+/**
+ * Builds the entry for one feature in the "Try it" tab. If the feature cannot be used in this run, the entry opens an
+ * example scenario, when there is one. Returns undefined if the lab does not have the feature.
+ */
 export function buildTryItEntry(feature: TryItEntryDefinition, context: TryItTabContext): TryItEntry | undefined {
   const plan = feature.plan(context)
   if (plan === undefined) return undefined
@@ -34,7 +38,7 @@ function startInExample(
   const unsubscribe = useSession.subscribe(({ opened }) => {
     if (opened === undefined || opened.tree === context.opened.tree || opened.isRecording) return
     unsubscribe()
-    // Wait, because a run that has just opened first moves to its first key step.
+    // A newly opened run first moves to its first key step. Start the feature only after that move.
     setTimeout(() => {
       const now = useSession.getState().opened
       const plan = now?.source.builtIn === name ? feature.plan({ ...context, opened: now }) : undefined

@@ -14,20 +14,26 @@ import {
 
 type AnyStep = Step<unknown>
 
-/** An earlier step whose write to the node's state changed the outcome of the step that is being explained. */
+/**
+ * An earlier step that wrote to a node's state and so changed the outcome of a later step. The later step is the one
+ * whose causes are being searched for.
+ */
 export interface OutcomeChangingWrite {
   readonly step: AnyStep
   readonly paths: readonly StatePath[]
   /** The node state from which the handler read `paths`. */
   readonly state: unknown
   /**
-   * The notes that the handler would have produced without this write. Undefined if unknown, for example because later
-   * steps changed the same fields.
+   * The notes (narration) that the later step would have produced without this write. Undefined if unknown, for example
+   * because other steps changed the same fields in between.
    */
   readonly otherwise: readonly StepNote[] | undefined
 }
 
-/** A message that had not reached a node before a step, with the notes that the step would have produced if it had. */
+/**
+ * A message that had not yet reached a node when a step ran there. `otherwise` holds the notes (narration) that the
+ * step would have produced if the message had arrived first.
+ */
 export interface NotYetReceivedMessage {
   readonly record: MessageRecord
   readonly otherwise: readonly StepNote[]
@@ -39,9 +45,11 @@ export interface NotYetReceivedMessage {
 const MAX_CANDIDATES = 12
 
 /**
- * Finds the causes of a step's outcome. It reruns the step's handler on a state that records which fields are read.
- * Then it undoes each earlier step that wrote one of those fields. An earlier step counts as a cause only if the
- * handler's notes change without it, so irrelevant writes such as counters are ignored.
+ * Finds out why a step had its outcome. First, it reruns the step's handler and records which state fields the handler
+ * reads. Then, for each earlier step that wrote one of these fields, it undoes the write and reruns the handler again.
+ *
+ * The earlier step is a cause only if undoing its write changes the handler's notes (its narration). So irrelevant
+ * writes, such as those to counters, are ignored.
  */
 export class CauseAnalyzer {
   readonly #recording: Recording<unknown>
@@ -53,8 +61,9 @@ export class CauseAnalyzer {
   }
 
   /**
-   * Returns the step that sent this step's message or set its timer, skipping routine steps. One round of a periodic
-   * timer does not count as the cause of the next round.
+   * Returns the step that sent this step's message or set its timer. If the step found is routine (hidden from the user
+   * as uninteresting), the search continues backward. One round of a periodic timer does not count as the cause of the
+   * next round.
    */
   trigger(step: AnyStep): AnyStep | undefined {
     for (let effect = step; ; ) {
@@ -68,15 +77,20 @@ export class CauseAnalyzer {
     }
   }
 
-  /** Returns the command that sent the step's message, even if `trigger` skips that command as routine. */
+  /**
+   * If a command step sent this step's message, returns the command step. Unlike `trigger`, it also returns routine
+   * commands, which are hidden from the user as uninteresting.
+   */
   sendingCommand(step: AnyStep): AnyStep | undefined {
     const cause = step.kind === 'message' ? this.#recording.step(step.causedBy ?? 0) : undefined
     return cause?.kind === 'command' ? cause : undefined
   }
 
   /**
-   * Returns the earlier writes that affected the step, latest first. If the step receives a reply from a routine step
-   * (such as a memory read in the threads lab), the writes that affected that reply are included.
+   * Returns the earlier writes that affected the step, latest first.
+   *
+   * The step may receive a reply from a routine (hidden) step at another node, such as the result of a memory read in
+   * the threads lab. Then the writes that affected the reply are returned too.
    */
   writers(step: AnyStep): OutcomeChangingWrite[] {
     const sender = step.kind === 'message' ? this.#recording.step(step.causedBy ?? 0) : undefined
@@ -86,8 +100,9 @@ export class CauseAnalyzer {
   }
 
   /**
-   * Returns the step to show in place of a routine step: the step that receives its reply before step `until`, or else
-   * the step that triggered it.
+   * Routine steps are hidden from the user, so this returns a visible step to show instead. The first choice is the
+   * step that receives the routine step's reply, if it comes before step `until`. The second choice is the step that
+   * triggered the routine step.
    */
   #visibleStepFor(routine: AnyStep, until: number): AnyStep | undefined {
     const replyStep = routine.sent
@@ -126,8 +141,9 @@ export class CauseAnalyzer {
   }
 
   /**
-   * Returns the lost or late messages that would have changed the step. Late messages of the same request are ignored,
-   * because it is normal for replies to one request to overtake each other.
+   * Returns the lost or late messages that would have changed the step's outcome if they had arrived before it. A late
+   * message is ignored if it belongs to the same request as the step, because replies to one request often arrive out
+   * of order.
    */
   missed(step: AnyStep): NotYetReceivedMessage[] {
     const actual = this.#rerun(step, step.before)

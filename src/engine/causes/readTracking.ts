@@ -24,14 +24,17 @@ export const valueAtStatePath = (state: unknown, path: StatePath): unknown =>
     state,
   )
 
-/** A handler might loop forever on an artificial state, so it is stopped after this many reads. */
+/**
+ * The handler is rerun on modified states that never occurred in the run, so it might loop forever. It is stopped after
+ * this many reads.
+ */
 const MAX_READS = 300_000
 
 const nothingRead = (): TrackedFieldReads => ({ parts: new Map(), listed: false })
 
 /**
- * Returns a copy of the state that records every field that is read before it is written. The original state is not
- * modified.
+ * Returns a copy of the state for a handler to run on, and the record of the fields that the handler reads. A field is
+ * not recorded if the handler writes it first. The original state is not modified.
  */
 export function createReadTrackingCopy(state: unknown): { readonly copy: unknown; readonly reads: TrackedFieldReads } {
   let readsLeft = MAX_READS
@@ -68,8 +71,8 @@ export function createReadTrackingCopy(state: unknown): { readonly copy: unknown
 }
 
 /**
- * Returns the paths in `reads` that changed between `before` and `after`. Removes them from `reads`, because this
- * change overwrote any earlier write to them.
+ * Returns the paths in `reads` whose values differ between `before` and `after`, and removes these paths from `reads`.
+ * The caller walks backward through the steps, and only the latest write to a path can have affected the read.
  */
 export function removeOverwrittenReads(
   reads: TrackedFieldReads,

@@ -3,7 +3,10 @@ import type { ScenarioAction } from '../scenario/scenario.ts'
 
 /** The scripted actions of one node, which performs them in order. */
 interface ActionSequence {
-  /** Undefined for an environment action, which forms a sequence of its own. */
+  /**
+   * The node that performs the actions. Undefined for an external event such as a crash or a partition; each such event
+   * is a sequence with only one action.
+   */
   readonly node: Address | undefined
   readonly actions: readonly ScenarioAction[]
 }
@@ -11,7 +14,10 @@ interface ActionSequence {
 /** Actions that affect nodes or the network regardless of what the nodes are doing. */
 const ENVIRONMENT_ACTIONS = ['crash', 'fail', 'recover', 'partition', 'heal', 'advance']
 
-/** The actions available to the model checker: each scripted action once, and each `may` action any number of times. */
+/**
+ * The actions that the model checker can try. Each action in the scenario's `actions` list runs once. Each action in
+ * its `may` list can run any number of times.
+ */
 export class ModelCheckerActions {
   readonly parts: readonly ActionSequence[]
   readonly may: readonly ScenarioAction[]

@@ -11,8 +11,9 @@ export type ModelCheckOptions = Pick<
 >
 
 /**
- * Returns the unscripted actions that may happen, and whether operations run one at a time. If the scenario has a `may`
- * field, even an empty one, that field replaces the protocol's defaults.
+ * Returns the default search settings, such as the extra actions that may happen at any time (`may`) and whether
+ * operations run one at a time (`settles`). The protocol supplies these defaults. If the scenario has its own `may`
+ * list, even an empty one, only that list is returned.
  */
 export function defaultModelCheckSettings<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
@@ -26,8 +27,8 @@ export function defaultModelCheckSettings<S, M, T, C>(
 }
 
 /**
- * Creates the query whether a run can violate a property, starting from `step`. The page and the command line both use
- * it.
+ * Creates the input for a model check that starts at `step` and searches for a violation of a property. The page and
+ * the command line both use it.
  */
 export function createModelCheckQuery<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
@@ -40,7 +41,8 @@ export function createModelCheckQuery<S, M, T, C>(
     first,
     settles: settlesByDefault = false,
   } = defaultModelCheckSettings(protocol, scenario, options.property)
-  // If messages may be lost or duplicated, each message must be a separate transition.
+  // Faults can be injected only between transitions. So if messages may be lost or duplicated, each delivery must be
+  // its own transition, and operations cannot run as a whole.
   const { losses = 0, duplicates = 0 } = options.bounds ?? {}
   const settles = settlesByDefault && losses + duplicates === 0
   const fullScenario = { ...scenario, ...(may && { may }) }

@@ -4,7 +4,10 @@ import { createStateSpace, type ModelCheckQuery, type StateSpace } from './state
 import type { StateVector } from './stateVector.ts'
 import { VisitedStateSet } from './visitedStates.ts'
 
-/** The final result of a run in which no node has work left. Outcomes with the same `words` count as one. */
+/**
+ * The final result of a run in which no node has work left. `words` describes the result, and two outcomes with the
+ * same description count as one.
+ */
 export interface InterleavingOutcome {
   readonly words: string
   readonly isWrong: boolean
@@ -15,20 +18,23 @@ export interface InterleavingGroup extends InterleavingOutcome {
   /** The number of interleavings. Undefined if the state graph has a cycle, which makes the number infinite. */
   readonly count: bigint | undefined
   /**
-   * The probability of the outcome if the next node is chosen uniformly among those with work. Undefined if `count` is
-   * undefined.
+   * The probability of this outcome if, at each step, every node that has work is equally likely to run next. Undefined
+   * if `count` is undefined.
    */
   readonly chance: number | undefined
   /**
-   * Each interleaving as a sequence of nodes. Contains all of them if `isListed` is true, and otherwise one of the
-   * shortest.
+   * The interleavings, each as the order in which the nodes run. If `InterleavingSummary.isListed` is true, all
+   * interleavings are included. Otherwise only one of the shortest is.
    */
   readonly orders: readonly (readonly Address[])[]
 }
 
 export interface InterleavingSummary {
   readonly states: number
-  /** For each distance from the initial state, the number of states and how many of them are wrong outcomes. */
+  /**
+   * Entry n describes the states that are n transitions away from the initial state: how many there are, and how many
+   * of them end the run with a wrong result.
+   */
   readonly levels: readonly { readonly states: number; readonly wrong: number }[]
   readonly count: bigint | undefined
   readonly isListed: boolean
@@ -44,9 +50,9 @@ interface State {
 }
 
 /**
- * Counts all interleavings of the nodes' work. Unlike the model checker, which stops at the first violation, this class
- * builds the whole state graph and counts its paths. So billions of interleavings cost only as much as their few
- * thousand states.
+ * Counts all interleavings of the nodes' work. It builds the whole state graph and counts the paths in it, without
+ * running each path. So billions of interleavings are cheap to count if they share a few thousand states. Unlike the
+ * model checker, it does not stop at the first violation.
  */
 export class InterleavingCounter<S, M, T, C> {
   readonly #space: StateSpace<S, M, T, C>

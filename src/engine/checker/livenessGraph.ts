@@ -1,14 +1,15 @@
 /**
- * The status of a liveness property in a state. `waiting`: it is false, and only timer events beyond the bounds could
- * make it true.
+ * The status of a liveness property in a state. `waiting` means that the property is false now, but might become true
+ * if more timers fired than the search allows.
  */
 export type LivenessStatus = 'true' | 'false' | 'waiting'
 
 const NO_EDGE = -1
 
 /**
- * The transitions out of the states in which a liveness property is false. States without a successor are not enough to
- * tell whether the property can stay false: a run can also be trapped in a cycle.
+ * A graph of the transitions that leave states in which a liveness property is false. It is used to find out whether
+ * the property can stay false forever. Checking only the final states is not enough, because a run can also loop in a
+ * cycle.
  */
 export class LivenessGraph {
   readonly #statuses: LivenessStatus[] = []

@@ -9,12 +9,18 @@ const BYTES_PER_MB = 2 ** 20
 
 /** Upper estimates of the heap bytes that each kind of stored item takes in V8 on a 64-bit machine. */
 export const ESTIMATED_HEAP_BYTES = {
-  /** The hash, parent and table slots of a state, with spare capacity for the arrays to double. */
+  /**
+   * One visited state: its hash, its parent and its slots in the hash table. The estimate includes the unused space in
+   * arrays that grow by doubling.
+   */
   state: 100,
   edge: 32,
   cacheEntry: 100,
   queuedRow: (length: number) => 64 + 8 * length,
-  /** The text that identifies a value, and the parts of the value that it shares with no other value. */
+  /**
+   * One value in a `ValueInterningTable`: the text that serves as its key, plus the objects that only this value refers
+   * to.
+   */
   interned: (textLength: number) => 200 + 7 * textLength,
   localStep: (sentMessages: number) => 500 + 16 * sentMessages,
 } as const
@@ -24,7 +30,10 @@ export class MemoryBudget {
   #freeBytes: number
   #onAllocate: (() => void) | undefined
 
-  /** @param onAllocate lets the caller report progress, even while a large first state is being read. */
+  /**
+   * @param onAllocate Called after each allocation. It lets the caller report progress even before the search starts,
+   * while a large initial state is being encoded.
+   */
   constructor(megabytes = Number.POSITIVE_INFINITY, onAllocate?: () => void) {
     this.#freeBytes = megabytes * BYTES_PER_MB
     this.#onAllocate = onAllocate
@@ -40,7 +49,10 @@ export class MemoryBudget {
     this.#freeBytes += bytes
   }
 
-  /** A violation that has been found must be reported, however little memory is left. */
+  /**
+   * Turns off the memory limit. Called once a violation is found, so that building the counterexample cannot fail for
+   * lack of memory.
+   */
   removeLimit(): void {
     this.#freeBytes = Number.POSITIVE_INFINITY
     this.#onAllocate = undefined

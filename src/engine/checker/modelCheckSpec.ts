@@ -4,20 +4,32 @@ import type { ScenarioAction } from '../scenario/scenario.ts'
 
 /**
  * Determines when a timer may fire in the model checker, which has no clock.
- * - `work`: at any time, interleaved with all other events.
- * - `timeout`: only when no pending message or work could produce the awaited reply.
- * - `periodic`: a bounded number of times, when no message is in flight and no timeout is pending.
- * - `watch`: a failure detector. Under the same conditions, all such timers fire together, any number of times, and
- * heartbeats are delivered before any other event.
- * - `never`: the timer is irrelevant, such as a failure detector for a node that cannot fail.
+ *
+ * A `work` timer may fire at any time.
+ *
+ * A `timeout` fires only when no message is in flight and no work timer is pending, so the awaited reply can no longer
+ * arrive.
+ *
+ * A `periodic` timer fires a limited number of times, and only when no message is in flight and no timeout is pending.
+ *
+ * A `watch` timer is a failure detector. It has the same conditions as a periodic timer, but no limit. All watch timers
+ * fire together, and their heartbeats are delivered before any other event.
+ *
+ * A `never` timer is ignored, such as a failure detector for a node that cannot fail.
  */
 export type TimerCategory = 'work' | 'timeout' | 'periodic' | 'watch' | 'never'
 
 /** A protocol's settings for the model checker. They select the relevant transitions and merge equivalent states. */
 export interface ModelCheckSpec<S, M, T> {
-  /** By default, foreground timers are `timeout` and background timers are `periodic`. */
+  /**
+   * Returns the category of a timer. By default, a timer that was set as "foreground" (such as a request timeout) is a
+   * `timeout`, and one set as "background" (such as a heartbeat) is `periodic`.
+   */
   classifyTimer?(timer: T): TimerCategory
-  /** Whether a message is a heartbeat for the `watch` timers. */
+  /**
+   * Whether a message is a heartbeat of a failure detector. The model checker delivers heartbeats right after the
+   * failure detector timers (category `watch`) fire.
+   */
   isHeartbeat?(message: M): boolean
   /**
    * Whether a message is delivered at once, because it only confirms what the receiver expects and its timing is
@@ -40,8 +52,8 @@ export interface ModelCheckSpec<S, M, T> {
   /** Whether an unscripted action, such as a crash, may be tried in this state. By default, every action may. */
   allows?(action: ScenarioAction, world: World<S>): boolean
   /**
-   * Whether a scripted action only selects the order of events. Such actions are omitted, because the search tries
-   * every order.
+   * Whether the only purpose of a scenario action is to force a certain order of events. The search omits such actions,
+   * because it tries every order anyway.
    */
   isOrderingOnly?(action: ScenarioAction): boolean
   /** Actions that may happen at any time, such as maintenance. Used if the scenario has no `may` field. */
@@ -49,8 +61,8 @@ export interface ModelCheckSpec<S, M, T> {
   /** A short description of `may`, for lists that are too long to show. */
   readonly mayDescription?: string
   /**
-   * An action that stops all timers. Before the search starts, it is applied as a user action and all messages in
-   * flight are delivered.
+   * An action that stops the protocol's timers. It runs before the search, and all messages in flight are then
+   * delivered. The search starts from the resulting state.
    */
   readonly first?: ScenarioAction
   /**
@@ -59,13 +71,19 @@ export interface ModelCheckSpec<S, M, T> {
    */
   readonly settles?: boolean
   /**
-   * The noun for one whole operation. If given, the length of a trace is reported in these operations instead of in
-   * steps.
+   * What to call one whole operation in results. If given, the length of a trace is reported as a number of such
+   * operations, not as a number of steps.
    */
   readonly move?: string
-  /** Bounds that the protocol enforces through `allows`. `name` is the field in results, `unit` a singular noun. */
+  /**
+   * Extra limits of this protocol, such as the number of Raft terms. `allows` enforces them; this list only reports
+   * them. `name` is the field name in results, and `unit` is a singular noun such as "term".
+   */
   readonly ownBounds?: readonly { readonly name: string; readonly value: number; readonly unit: string }[]
-  /** Further restrictions that every result must state, a few words each. */
+  /**
+   * Further assumptions of the search, a few words each. They are appended to the sentence "The search assumes …" in
+   * every result.
+   */
   readonly restrictions?: readonly string[]
   /** Further rules about which runs the search covers or omits, one sentence each. */
   readonly rules?: readonly string[]

@@ -24,8 +24,9 @@ import { VisitedStateSet } from './visitedStates.ts'
 const SPENT_ON = { losses: 'drop', duplicates: 'duplicate', crashes: 'crash', rounds: 'fire' } as const
 
 /**
- * Why a search has no verdict. `settling`: an operation never finished. `timers`: a liveness property depends on timers
- * that the bounds do not let fire.
+ * Why a search ended without a verdict. `states`, `depth` and `memory` name the limit that it reached. `settling` means
+ * that an operation never finished. `timers` means that deciding a liveness property needs more timer events than the
+ * search allows.
  */
 export type ModelCheckLimitKind = 'states' | 'depth' | 'memory' | 'settling' | 'timers'
 
@@ -42,8 +43,8 @@ export interface ModelCheckResult {
   /** The name of the violated property, or else of the property that was requested. */
   readonly property?: string
   /**
-   * The search covered every state within the bounds, but some states have work left that needs more periodic timer
-   * events.
+   * Set if the search finished, but some runs were cut short. These runs still had work to do, and needed more periodic
+   * timer events than the search allows.
    */
   readonly waitsForTimers?: true
   readonly limit?: ModelCheckLimitKind
@@ -51,11 +52,17 @@ export interface ModelCheckResult {
   readonly temporarilyFalse?: true
 }
 
-/** A state whose transitions are being tried. One state of a large system has thousands, so a search can pause here. */
+/**
+ * A state whose outgoing transitions are being tried one by one. A state of a large system can have thousands of
+ * transitions, so this object stores the progress and lets the search pause between them.
+ */
 interface Expansion {
   readonly stateIndex: number
   readonly row: StateVector
-  /** The transitions, as two lists of the same length. */
+  /**
+   * The transitions to try. Transition i has the kind `kinds[i]` and acts on `targets[i]`, such as a message or a
+   * timer.
+   */
   readonly kinds: readonly TransitionKind[]
   readonly targets: readonly number[]
   tried: number
@@ -93,7 +100,10 @@ export class ModelChecker<S, M, T, C> {
   readonly #queue: (StateVector | undefined)[] = []
   #nextToExpand = 0
   #expansion: Expansion | undefined
-  /** Whether some path ended with work left that needs periodic timers, which the bounds do not let fire again. */
+  /**
+   * Whether some run was cut short: it still had work to do, but had used up the allowed number of periodic timer
+   * events.
+   */
   #isLimitedByTimers = false
   #depth = 0
   #levelEnd = 1
@@ -127,7 +137,8 @@ export class ModelChecker<S, M, T, C> {
     if (properties.some(({ kind, alwaysIn }) => kind === 'eventually' && alwaysIn?.(scenario.config) !== true)) {
       this.#recovery = new LivenessGraph()
       this.#isLimitedByTimers = query.areTimersStopped === true
-      // The page shows every step, so a property that is false only during an operation is temporarily false too.
+      // Also check the states in the middle of an operation. The page shows these states, so the result must report if
+      // the property is temporarily false in one of them.
       successors.onIntermediate = (row) => {
         this.#wasFalse ||= this.#verdicts.findFalse(row) !== null
       }
@@ -237,7 +248,7 @@ export class ModelChecker<S, M, T, C> {
     const { size } = this.#seen
     const stateIndex = this.#seen.add(this.#symmetry.hashOf(row), before, event)
     if (stateIndex < size) return stateIndex
-    // A copy has no spare capacity, which can be larger than the state vector itself.
+    // Store a copy to save memory. `row` may have more unused capacity than content, and a copy has none.
     this.#queue.push(row.slice())
     this.#memory.allocate(ESTIMATED_HEAP_BYTES.state + ESTIMATED_HEAP_BYTES.queuedRow(row.length))
     const falseProperty = this.#verdicts.findFalse(row)
@@ -251,7 +262,8 @@ export class ModelChecker<S, M, T, C> {
   }
 
   #beginExpansion(row: StateVector, stateIndex: number): Expansion | undefined {
-    // If the properties depend only on operation results, they cannot change after every operation has returned.
+    // Skip this state if all operations have returned and the properties hold because of their results alone. No later
+    // transition can change these results.
     if (this.#verdicts.holdsByHistory(row) && this.#isAllAnswered(row)) return undefined
     const kinds: TransitionKind[] = []
     const targets: number[] = []
@@ -291,7 +303,10 @@ export class ModelChecker<S, M, T, C> {
     else this.#isLimitedByTimers ||= this.#needsTimers(row)
   }
 
-  /** Whether work is left for periodic timers that the bounds do not let fire again. */
+  /**
+   * Whether the state has unfinished work that needs periodic timers, although the allowed number of periodic timer
+   * events is used up.
+   */
   #needsTimers(row: StateVector): boolean {
     const isStopped = this.#stateCodec.timersOf(row).periodic.length > 0 && !this.#hasBudget(row, 'rounds')
     return isStopped && this.#query.protocol.progress?.hasUnfinishedWork?.(this.#stateCodec.worldOf(row)) === true

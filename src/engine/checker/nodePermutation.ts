@@ -70,7 +70,8 @@ export class NodePermutation<S, M, T, C> {
     if (typeof value !== 'object' || value === null) return value
     if (Array.isArray(value)) {
       const items = value.map((item) => this.#rename(item))
-      // A list of permuted addresses is treated as a set, so its order is normalized.
+      // A list that contains only interchangeable nodes is treated as a set. Sort it, so that its order cannot make
+      // equivalent states look different.
       return items.every((item) => this.#names.has(item as Address)) ? items.sort(byText) : items
     }
     return Object.fromEntries(Object.entries(value).map(([name, inner]) => [this.#rename(name), this.#rename(inner)]))

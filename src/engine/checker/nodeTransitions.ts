@@ -62,7 +62,10 @@ export interface NodeTransition {
 
 /** Timers that are set during a search get ids from this number upward. */
 const FIRST_TIMER_ID = 2 ** 32
-/** Operations that start during a search get ids that are greater than every other number in a state. */
+/**
+ * The ids of operations that start during a search are above this number. No other number in a state is this large, so
+ * an operation id can be recognized by its value.
+ */
 const FIRST_OPERATION_ID = 2 ** 40
 const OPERATION_IDS_PER_NODE = 2 ** 20
 /**
@@ -76,8 +79,8 @@ export const isModelCheckerOperationId = (value: unknown): boolean =>
   typeof value === 'number' && value > FIRST_OPERATION_ID
 
 /**
- * If a random choice has more outcomes than this, only the first is tried. Such choices are delays, and the model
- * checker does not model time.
+ * If a random choice has more outcomes than this, only the first outcome is tried. In practice, a choice with so many
+ * outcomes is a random delay, and delays do not matter because the model checker has no clock.
  */
 export const MAX_RANDOM_CHOICE_OUTCOMES = 12
 const MAX_DISTINCT_INPUTS = 2 ** 23

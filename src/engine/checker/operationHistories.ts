@@ -14,15 +14,19 @@ interface Entry {
   readonly operation: UserOperation
 }
 
-/** The user operations and their results, in one of the orders that can produce them. */
+/**
+ * A history of user operations and their results. Several orders of events can give equivalent histories, and this
+ * snapshot stores the first order that the search found.
+ */
 export interface OperationHistorySnapshot {
   readonly entries: readonly Entry[]
   readonly operations: readonly UserOperation[]
 }
 
 /**
- * Interns the operation histories of all paths in a search. Two histories are equal if they have the same results and
- * the same operations returned before others started, because a client can observe nothing else.
+ * Gives each distinct history of operations an integer id. Two histories get the same id if no client could tell them
+ * apart. This means that the operations have the same results, and that "A returned before B started" is true for the
+ * same pairs A and B.
  */
 export class OperationHistoryTable {
   readonly #known: ValueInterningTable<OperationHistorySnapshot>

@@ -8,11 +8,17 @@ export interface PropertyVerdict {
   readonly holds: boolean
   /** The nodes or keys at which the property is false. */
   readonly where?: readonly Address[]
-  /** The reason why a false result is not a violation: an assumption of the property is not yet met. */
+  /**
+   * Set if the property is false but this is not a violation, because one of the property's assumptions is not met. The
+   * text gives the reason.
+   */
   readonly outside?: string
   /** The result is unknown, because there is nothing to check or the check would take too long. */
   readonly isUndecided?: true
-  /** The result is undecided only because there is nothing to check, so it meets an expectation of `holds`. */
+  /**
+   * Set if the result is unknown only because there is nothing to check, as in a run without reads. A scenario that
+   * expects the property to hold accepts this verdict.
+   */
   readonly isVacuous?: true
 }
 
@@ -26,12 +32,15 @@ export const nothingToCheckVerdict = (why: string): PropertyVerdict => ({ ...und
 
 export const VERDICT_UNDECIDED: PropertyVerdict = undecidedVerdict('undecided')
 
-/** The verdict of a property that belongs to another protocol of the same lab. Results omit such properties. */
+/**
+ * A lab may offer several protocols. This is the verdict of a property that does not apply to the selected one. Results
+ * omit such properties.
+ */
 export const VERDICT_NOT_APPLICABLE: PropertyVerdict = undecidedVerdict('does not apply to this protocol')
 
 /**
- * The verdict while one action crashes several nodes, one per step. The crashes count as simultaneous, so the states
- * between them are not checked.
+ * The verdict between the steps of a simultaneous crash of several nodes. The simulator crashes one node per step, so
+ * the intermediate states are artificial and are not checked.
  */
 export const VERDICT_DURING_CRASHES: PropertyVerdict = undecidedVerdict('not checked while nodes are crashing')
 
@@ -62,23 +71,32 @@ export interface Property {
    * false.
    */
   readonly kind: 'always' | 'eventually'
-  /** For an `eventually` property: whether it must hold in every state of a run with this configuration. */
+  /**
+   * Makes an `eventually` property stricter for some configurations. If it returns true for a scenario's `config`, the
+   * property must hold in every state, like an invariant.
+   */
   readonly alwaysIn?: (config: unknown) => boolean
   /**
    * Whether the property stays violated once it is violated. If so, a run that ends without a violation needs no check
    * of earlier steps.
    */
   readonly isViolationPermanent?: true
-  /** The milestone for a step after which the property holds again. */
+  /** The milestone (timeline marker) to show when the property was false and becomes true again. */
   readonly restored?: Milestone | MilestoneRule
-  /** The milestone for a step after which the property no longer holds, unless the step has its own milestone. */
+  /**
+   * The milestone (timeline marker) to show when the property becomes false. It is not used if the step already has
+   * another milestone.
+   */
   readonly lost?: MilestoneRule
 }
 
 /** A step that has changed the verdict of a property. */
 export interface VerdictChange {
   readonly event: StepEvent
-  /** The latest event, up to this one, that started or stopped a node, or partitioned or healed the network. */
+  /**
+   * The most recent event that started or stopped a node, or partitioned or healed the network. It may be `event`
+   * itself.
+   */
   readonly topologyChange: StepEvent | undefined
   readonly config: unknown
   /** Whether the property with this name holds after the step. */
@@ -123,7 +141,10 @@ export interface IncrementalChecker {
   verdicts(): readonly PropertyVerdict[]
 }
 
-/** Creates a suite whose properties share one summary of the world, which `survey` computes. */
+/**
+ * Creates a suite whose properties share their input. `survey` computes one summary of the system's state, and the
+ * `check` function of each property receives this summary.
+ */
 export function createPropertySuite<S, V>(
   survey: (world: World<S>) => V,
   properties: readonly (Property & { readonly check: (survey: V) => PropertyVerdict })[],

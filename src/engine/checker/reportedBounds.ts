@@ -7,8 +7,8 @@ export interface ReportedModelCheckBounds {
   /** The general bounds and the protocol's own bounds, such as `terms`. */
   readonly values: ModelCheckBounds & Readonly<Record<string, number>>
   /**
-   * A sentence about the bounds that select the runs to check. It omits the limits on states, depth and memory, which
-   * matter only when reached.
+   * A sentence that states which runs were checked, such as "The search assumes no crashes, …". It omits the limits on
+   * states, depth and memory, because a result mentions those only if the search reaches them.
    */
   readonly text: string
 }

@@ -14,8 +14,8 @@ export interface ModelCheckQuery<S, M, T, C> {
   readonly protocol: Protocol<S, M, T, C>
   readonly scenario: Scenario
   /**
-   * The run, paused at the step where the search starts. The search first lets the nodes finish starting. The caller
-   * must not advance the run.
+   * The run, paused at the step where the search starts. If the nodes have startup steps left, the search executes them
+   * on this run first. The caller must not advance the run.
    */
   readonly run: ScenarioRun<S, M, T, C>
   /** The name of the property to check. By default, all invariants are checked. */
@@ -23,7 +23,10 @@ export interface ModelCheckQuery<S, M, T, C> {
   readonly bounds?: Partial<ModelCheckBounds>
   /** Whether each action finishes before the next starts, so that only the order of whole operations varies. */
   readonly settles?: boolean
-  /** Whether the timers were stopped before the search. If so, liveness properties cannot be decided. */
+  /**
+   * Whether the protocol's timers were stopped before the search. If so, a liveness property cannot be decided, because
+   * the timers might have made it true.
+   */
   readonly areTimersStopped?: boolean
 }
 

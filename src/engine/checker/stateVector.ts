@@ -1,16 +1,20 @@
 /**
- * A global state of the model checker as an array of integers. In order, it holds the operation history, the used fault
- * budget, the network partition, the progress of each script sequence, the nodes, and the messages in flight (sorted).
+ * A global state of the model checker, encoded as an array of integers. In order, the array holds the id of the
+ * operation history, the counts of faults injected so far, the id of the network partition, the position in each node's
+ * list of scenario actions, the id of each node's state, and the sorted ids of the messages in flight.
  */
 export type StateVector = readonly number[]
 
 /**
- * Indices in a state vector. The script sequences start at `FIRST_SCRIPT_SLOT`, followed by the nodes and then the
- * messages.
+ * Indices in a state vector. From `FIRST_SCRIPT_SLOT` on, there is one entry per sequence of scenario actions, which
+ * counts the actions done. The nodes come next, and then the messages.
  */
 export const [HISTORY_SLOT, BUDGET_SLOT, PARTITION_SLOT, FIRST_SCRIPT_SLOT] = [0, 1, 2, 3]
 
-/** The budget slot holds an 8-bit counter for each bound, at these bit offsets. */
+/**
+ * The number at `BUDGET_SLOT` packs four 8-bit counters, at these bit offsets. They count the lost messages,
+ * duplicates, crashes and periodic timer events so far.
+ */
 const BUDGET_BIT_OFFSETS = { drop: 0, duplicate: 8, crash: 16, fire: 24 } as const
 type BudgetKind = keyof typeof BUDGET_BIT_OFFSETS
 export const MAX_FAULT_BUDGET = 255
@@ -28,7 +32,10 @@ export function insertIntoSortedSuffix(vector: number[], number: number, start: 
   vector[index] = number
 }
 
-/** `act` is the next action of a script sequence. `may` is an unscripted action that may happen at any time. */
+/**
+ * The kinds of transition. `fire` fires one timer, and `watch` fires all failure detector timers. `act` runs the next
+ * action from the scenario's list. `may` runs an extra action that may happen at any time.
+ */
 const TRANSITION_KINDS = ['deliver', 'drop', 'duplicate', 'fire', 'act', 'may', 'crash', 'watch'] as const
 export type TransitionKind = (typeof TRANSITION_KINDS)[number]
 

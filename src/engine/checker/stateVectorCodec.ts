@@ -12,7 +12,10 @@ import { OperationHistoryTable } from './operationHistories.ts'
 import { FIRST_SCRIPT_SLOT, HISTORY_SLOT, PARTITION_SLOT, type StateVector } from './stateVector.ts'
 import { ReadTrackingWorld } from './trackedWorld.ts'
 
-/** Each action that reads the clock advances it by this amount, so that later puts have later timestamps. */
+/**
+ * The model checker's clock advances by this amount after each action that reads the clock. This gives later puts later
+ * timestamps.
+ */
 const TICK_us = 1000
 
 /**
@@ -64,8 +67,8 @@ export class StateVectorCodec<S, M, T, C> {
         return
       }
       const { handle, ...set } = event
-      // Keep the timer's id only if the node's state refers to it. Otherwise the timer is equal to the same timer set
-      // later.
+      // Keep the timer's id only if the node's state stores that id. An unused id would make this timer differ from an
+      // identical timer that is set during the search.
       const name = containsNumber(kernel.state(event.to), handle) ? { handle } : {}
       const timer = inputs.numberOf({ ...set, ...name, to, timer: event.timer as T })
       timers.set(event.to, [...(timers.get(event.to) ?? []), timer])
@@ -95,7 +98,10 @@ export class StateVectorCodec<S, M, T, C> {
     return this.nodeTransitions.addresses[nodeIndex] as Address
   }
 
-  /** Only actions that read the clock advance it. Otherwise the time would distinguish states that are equivalent. */
+  /**
+   * Returns the time in a state. The clock advances only for actions that read it, such as a put. If every event
+   * advanced it, states that are otherwise equal would differ in their time.
+   */
   timeOf(vector: StateVector): Microseconds {
     let ticks = 0
     this.#script.parts.forEach(({ actions }, part) => {
@@ -151,7 +157,10 @@ export class StateVectorCodec<S, M, T, C> {
     return this.#spec.classifyTimer?.(input.timer) ?? (input.isForeground ? 'timeout' : 'periodic')
   }
 
-  /** Whether a message is delivered at once: a node sends it to itself, or it is only a confirmation. */
+  /**
+   * Whether a message is delivered before any other event. This applies to a message that a node sends to itself, and
+   * to one whose timing the protocol declares irrelevant.
+   */
   takesNoTime(number: number): boolean {
     const { from, to, message } = this.message(number)
     return from === to || this.#spec.arrivesImmediately?.(message) === true

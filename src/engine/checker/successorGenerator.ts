@@ -56,8 +56,8 @@ export class SuccessorStateGenerator<S, M, T, C> {
   /** Called with each state in the middle of an operation, if only whole operations count as transitions. */
   onIntermediate: ((vector: StateVector) => void) | undefined
   /**
-   * Caches the next history for each pair of history and node transition, unless the result depends on nodes or
-   * messages.
+   * Maps a history of operations and a node's transition to the resulting history. A result is not cached if computing
+   * it read the node states or the messages in flight.
    */
   readonly #historyCache = new Map<number, number>()
   /** Caches the instructions of actions that do not depend on the state. */
@@ -113,8 +113,8 @@ export class SuccessorStateGenerator<S, M, T, C> {
   }
 
   /**
-   * Sets the time of an action that reads the clock, so that a replay reads the same time. This is not needed if each
-   * action finishes before the next, because time then advances normally.
+   * Sets `at_ms` on an action that reads the clock, so that the action sees the same time when the trace is replayed.
+   * If operations run one at a time, `at_ms` is not needed, because the replay's clock advances between them.
    */
   #timed(vector: StateVector, action: ScenarioAction): ScenarioAction {
     const { at_ms: _scripted, ...now } = action

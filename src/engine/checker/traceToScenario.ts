@@ -11,8 +11,9 @@ import type { ModelCheckQuery } from './stateSpace.ts'
 import type { ModelCheckTransition } from './successorGenerator.ts'
 
 /**
- * Converts a model checker trace into a scenario. The scenario repeats the run up to the start of the search, and then
- * performs each transition as a user action. It ends there, so that no later event can repair the violation.
+ * Converts a model checker trace into a scenario. The scenario repeats the original run up to the step where the search
+ * started. Then it performs each transition of the trace as a user action. It ends after the last transition, so that
+ * no later event can repair the violation.
  */
 export function convertTraceToScenario<S, M, T, C>(
   query: ModelCheckQuery<S, M, T, C>,
@@ -72,8 +73,8 @@ function choicesBeforeSearch<S, M, T, C>({ protocol, scenario, run }: ModelCheck
 }
 
 /**
- * Translates the model checker's messages, timers and operation ids to those of a real run, which numbers operations in
- * starting order.
+ * Finds the messages, timers and operations of a model checker trace in a real run. Their ids differ: the model checker
+ * numbers operations per node, and a real run numbers them in the order in which they start.
  */
 class TraceTranslator<S, M, T, C> {
   readonly #kernel: Kernel<S, M, T, C>

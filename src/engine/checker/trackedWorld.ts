@@ -39,7 +39,10 @@ export class ReadTrackingWorld<S> implements RunningWorld<S> {
     this.#messages = parts.messages
   }
 
-  /** This world has no history, so `touchedSince` reports every node as changed. */
+  /**
+   * Always 0, because a model checker state does not know its past steps. For the same reason, `touchedSince` reports
+   * every node as changed.
+   */
   readonly steps = 0
 
   touchedSince(): readonly Address[] {

@@ -5,16 +5,25 @@ import { HISTORY_SLOT, type StateVector } from './stateVector.ts'
 import type { StateVectorCodec } from './stateVectorCodec.ts'
 import { StateVectorHash, VisitedStateSet } from './visitedStates.ts'
 
-/** Evaluates properties once for all states that differ only in parts that the properties do not read. */
+/**
+ * Caches the results of property checks during a search. If a check read only the operations, or only the nodes and
+ * operations, its result is reused for every state that differs only in the rest.
+ */
 export class VerdictCache<S, M, T, C> {
   readonly #query: ModelCheckQuery<S, M, T, C>
   readonly #properties: readonly Property[]
   readonly #stateCodec: StateVectorCodec<S, M, T, C>
   readonly #memory: MemoryBudget
-  /** A verdict is the name of the first property that is false, or null if none is. */
+  /**
+   * The cached results that depend only on the history of operations, by history id. Each is the name of the first
+   * false property, or null if all hold.
+   */
   readonly #byHistory = new Map<number, string | null>()
   readonly #nodeStates = new VisitedStateSet()
-  /** Indexed like `#nodeStates`. Undefined: the verdict depends on the messages in flight too. */
+  /**
+   * The cached results that depend on the nodes, indexed like `#nodeStates`. An entry stays undefined if the result
+   * also depends on the messages in flight.
+   */
   readonly #byNodes: (string | null | undefined)[] = []
 
   constructor(

@@ -1,6 +1,6 @@
 /**
- * A 64-bit hash of a state vector. It sums a hash of each (index, number) pair, so numbers added with the same index
- * may come in any order.
+ * A 64-bit hash of a state vector, computed as the sum of one hash per call of `add`. A sum ignores order. So numbers
+ * that are added with the same `index`, such as the messages in flight, are hashed as an unordered collection.
  */
 export class StateVectorHash {
   low = 0

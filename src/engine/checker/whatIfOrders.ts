@@ -14,7 +14,7 @@ export interface ReorderedMessage {
   readonly id: MessageId
   readonly from: Address
   readonly to: Address
-  /** The label on the message capsule. */
+  /** The text shown on the message in the figure, such as `notify(50)`. */
   readonly label: string
   /** The protocol's name for this kind of message, such as `read`. */
   readonly kind: string
@@ -33,13 +33,18 @@ export interface DeliveryOrderOutcome {
 
 /** The maximum number of messages to reorder. The number of orders is the factorial of this number. */
 export const MAX_REORDERED_MESSAGES = 5
-/** A run that has not settled after this many steps is evaluated in its current state. */
+/**
+ * The maximum number of steps to run after the reordered messages have arrived. If the run is still busy then, its
+ * current state is used as the outcome.
+ */
 const MAX_STEPS = 5_000
 
 /**
- * Runs every order in which the messages in flight at a step can arrive (the what-if feature). Messages that are sent
- * later keep the scenario's normal delays. Background messages such as heartbeats are reordered only if at most one
- * other message is in flight.
+ * Tries every order in which the messages in flight at a step can arrive, for the what-if feature. Messages that are
+ * sent later keep their normal delays.
+ *
+ * Periodic maintenance messages, such as heartbeats, are normally not reordered. They are included only if fewer than
+ * two other messages are in flight.
  */
 export class DeliveryOrderEnumerator<S, M, T, C> {
   /** The messages that are reordered, sorted by arrival time. */

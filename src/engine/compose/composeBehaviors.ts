@@ -5,7 +5,10 @@ import type { Subprotocol, SubprotocolContext, SubprotocolEnvelope } from './pro
 
 type AnyBehavior = Behavior<unknown, unknown, unknown, unknown>
 
-/** Combines several protocols into one behavior. Each role runs unchanged and receives a `SubprotocolContext`. */
+/**
+ * Combines several protocols, such as HDFS and Mesos, so that they run in one simulation. The code of each protocol is
+ * unchanged. It receives a `SubprotocolContext`, which translates its addresses and messages.
+ */
 export function composeBehaviors(
   behaviors: ReadonlyMap<Subprotocol, AnyBehavior>,
   isBackgroundHandover: (command: unknown) => boolean,
@@ -81,7 +84,10 @@ function toGlobalNote<N extends StepNote>(part: Subprotocol, note: N): N {
   }
 }
 
-/** Prefixes the procedure names and line ids of a listing with the part's name, to make them unique among all parts. */
+/**
+ * Prefixes the procedure names and line ids of a subprotocol's pseudocode with the subprotocol's name, as in
+ * `name/line`. This keeps them unique when several protocols run together.
+ */
 export function prefixListingWithSubprotocol(
   { name }: Subprotocol,
   listing: readonly PseudocodeProcedure[],

@@ -6,14 +6,20 @@ import { type OperationRecord, Recording } from '../record/recording.ts'
 import { isRoutineStep, type MessageRecord, type Step, type TimerRecord } from '../record/step.ts'
 import { type Subprotocol, type SubprotocolEnvelope, toSubprotocolOperation } from './protocolPart.ts'
 
-/** Selects the part of a composed run to display. */
+/** Selects which subprotocol to display, in a run that combines several protocols. */
 export interface SubprotocolSelection {
   readonly part: Subprotocol
-  /** If the part contains several systems, returns whether a message or timer belongs to the selected system. */
+  /**
+   * Narrows the selection if the subprotocol contains several systems. Returns whether a message or timer belongs to
+   * the system to display.
+   */
   readonly has?: (input: unknown) => boolean
 }
 
-/** Within one part, a step of another part appears only as time passing. */
+/**
+ * Replaces the steps of other subprotocols in the recording of one subprotocol. Such a step appears only as time
+ * passing.
+ */
 const OTHER_PART_EVENT: StepEvent = {
   kind: 'advance',
   node: null,
@@ -27,9 +33,12 @@ export const isEventOfOtherSubprotocol = (event: StepEvent): boolean =>
   event instanceof RecordedStep && event.event === OTHER_PART_EVENT
 
 /**
- * Projects the recording of a composed run onto one part. The result uses the part's local addresses, messages and
- * pseudocode lines, and shows each handover as a command. Steps, messages and operations keep their numbers, so a
- * cursor refers to the same moment in both recordings. The verdicts are also unchanged.
+ * Takes the recording of a run that combines several protocols, and derives a recording of only one of them. The result
+ * uses this subprotocol's own addresses, messages and pseudocode lines. A request from another subprotocol appears as a
+ * user command.
+ *
+ * Steps, messages and operations keep their numbers, so a step number means the same moment in both recordings. The
+ * results of property checks are unchanged too.
  */
 export class SubprotocolProjection implements StepExplainer<unknown> {
   readonly #whole: Recording<unknown>
@@ -39,7 +48,10 @@ export class SubprotocolProjection implements StepExplainer<unknown> {
   readonly #names: NarrationLabels
   readonly #nodes: readonly Address[]
   readonly #read = { messages: 0, timers: 0, operations: 0 }
-  /** The records that had not ended when they were copied, and so may need an update. */
+  /**
+   * The copied messages, timers and operations that were still pending. They must be updated when the full recording
+   * grows.
+   */
   #open: { messages: MessageRecord[]; timers: TimerRecord[]; operations: OperationRecord[] } = {
     messages: [],
     timers: [],
@@ -142,7 +154,8 @@ export class SubprotocolProjection implements StepExplainer<unknown> {
     own.networkPartition = step.networkPartition?.map((group) =>
       group.flatMap((node) => this.#part.toLocal(node) ?? []),
     )
-    // The nodes of a machine crash one after another, and the step of the last crash narrates all of them.
+    // When a machine crashes, its nodes crash in separate steps, and only the last step describes the crash. Show this
+    // step even if its node belongs to another subprotocol.
     const isNarrated = isHere || (step.kind === 'crash' && step.milestone !== undefined)
     own.isRoutine = !isNarrated || isRoutineStep(step)
     if (isNarrated) own.milestone = step.milestone

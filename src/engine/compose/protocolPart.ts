@@ -2,16 +2,19 @@ import type { Address, HandlerContext } from '../kernel/role.ts'
 import type { UserOperation, World } from '../kernel/world.ts'
 
 /**
- * One of several protocols that run together in one kernel. Each part uses its own local addresses, which may be the
- * same as those of another part.
+ * One of several protocols that run together in one simulation, also called a part. Each has its own local addresses,
+ * so two subprotocols may use the same address for different nodes.
  */
 export interface Subprotocol {
   readonly name: string
   /** Converts a local address to the kernel's address. */
   toGlobal(local: Address): Address
-  /** Converts a kernel address to a local address. Returns undefined if the node belongs to another part. */
+  /** Converts a kernel address to a local address. Returns undefined if the node belongs to another subprotocol. */
   toLocal(address: Address): Address | undefined
-  /** Returns the name of a node for the part's own sentences, which already state its role: "w1" in "Agent w1". */
+  /**
+   * Returns a node's short name for this subprotocol's narration. The narration already states the node's role, so the
+   * name omits it: "w1" in "Agent w1".
+   */
   labelOf?(local: Address): string
 }
 
@@ -19,28 +22,34 @@ export interface Subprotocol {
 export interface SubprotocolEnvelope {
   /** The kind of the wrapped message. Event names are derived from it. */
   readonly kind: string
-  /** The name of the receiver's part. */
+  /** The name of the subprotocol that the receiver belongs to. */
   readonly part: string
   readonly body: unknown
-  /** Whether the body is a command, which one part sends to another as a user would. */
+  /** Set if `body` is a command from another subprotocol. The receiver handles it like a command from a user. */
   readonly isHandover?: true
 }
 
-/** A handler context that can also send commands to other parts. */
+/** A handler context that can also send commands to the nodes of other subprotocols. */
 export interface SubprotocolContext<M, T> extends HandlerContext<M, T> {
   handOver(part: Subprotocol, to: Address, command: { readonly do: string }): void
 }
 
 const localOperations = new WeakMap<UserOperation, UserOperation>()
 
-/** Returns the operation with its node's local address. The id is unchanged, so the ids within one part have gaps. */
+/**
+ * Returns the operation with its node's local address in the subprotocol. The operation keeps its global id, so the ids
+ * within one subprotocol have gaps.
+ */
 export function toSubprotocolOperation(part: Subprotocol, operation: UserOperation): UserOperation {
   const local = localOperations.get(operation) ?? { ...operation, node: part.toLocal(operation.node) as Address }
   localOperations.set(operation, local)
   return local
 }
 
-/** Returns a view of the world that contains only one part, for that part's properties and results. */
+/**
+ * Returns a view of the system that contains only the nodes, messages and operations of one subprotocol. The
+ * subprotocol's invariants and results are computed from this view.
+ */
 export function worldOfSubprotocol<S>(part: Subprotocol, world: World<unknown>): World<S> {
   const toLocalAddresses = (addresses: readonly Address[]) =>
     addresses.flatMap((address) => part.toLocal(address) ?? [])

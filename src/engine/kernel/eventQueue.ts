@@ -18,7 +18,10 @@ export interface PendingEvent {
 /** The number of bits in a due time, which is a safe integer. */
 const TIME_BITS = 53
 
-/** The events of a bucket with at most this many entries are about to be executed. */
+/**
+ * A bucket with at most this many events counts as small. When a small bucket is opened, its events will run soon, so
+ * it is worth checking right away which are canceled.
+ */
 const SMALL_BUCKET_SIZE = 32
 
 const UNKNOWN = Number.NaN
@@ -177,7 +180,8 @@ export class EventQueue {
     for (let i = 0; i < length; i++) {
       const due = dues[i] as number
       const slot = slots[i] as number
-      // Checking a few slots in a row lets the CPU load them from memory in parallel.
+      // Discard the canceled events of a small bucket now. Reading these slots together lets the CPU fetch them in
+      // parallel, which is faster than fetching each when its event runs.
       if (length <= SMALL_BUCKET_SIZE && this.#slots.isCancelled(slot)) this.#slots.release(slot)
       else (buckets[bucketNumber(due, base)] as EventQueueBucket).add(due, slot)
     }
@@ -231,9 +235,11 @@ export class EventQueue {
 }
 
 /**
- * Returns the same number as an unboxed integer if it is below 2^31, which covers the first half hour of a run. A
- * number read from a Float64Array is a heap object, and a recording that stores the number would keep that object
- * alive.
+ * Returns the same number, in a form that the JavaScript engine stores without a heap allocation. This works below 2^31
+ * µs, which is about half an hour.
+ *
+ * A number read from a Float64Array is allocated on the heap, so a recording would otherwise keep one extra object per
+ * stored time.
  */
 function asSmallInteger(time: Microseconds): Microseconds {
   const integer = time | 0

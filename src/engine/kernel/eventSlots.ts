@@ -9,8 +9,8 @@ export type EventHandle = number
 const SLOT_LIMIT = 2 ** 24
 
 /**
- * A slot takes 24 bytes: `seq` and four integers. They are adjacent, in two views of one buffer, because memory access
- * dominates the running time when a million events are pending.
+ * The size of a slot in 32-bit integers: two for the 64-bit `seq`, and four for the other fields. The fields of a slot
+ * are adjacent in one buffer, because memory access dominates the running time when a million events are pending.
  */
 const STRIDE = 6
 const SEQ_STRIDE = STRIDE / 2
@@ -22,10 +22,10 @@ const FROM = 4
 const USES = 5
 
 /**
- * Stores the data of pending events in numbered, reusable slots.
+ * Stores the data of pending events in numbered, reusable slots. Everything except the payload is kept in typed arrays,
+ * so storing an event allocates no memory once the arrays are large enough.
  *
- * Everything except the payload is stored in typed arrays. Once they have grown, even a run with a million pending
- * events allocates nothing. A free slot counts as canceled, so the handle of its last event no longer matches.
+ * A freed slot is marked as canceled, so `find` rejects the handle of the event that used it last.
  */
 export class PendingEventStorage {
   #integers = new Int32Array(64 * STRIDE)

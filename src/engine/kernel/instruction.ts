@@ -18,7 +18,8 @@ export type KernelInstruction<C> =
       readonly node: Address
       readonly command: C
       /**
-       * If a network partition is active and no group contains the node, the node joins the groups of this other node.
+       * Places a new node during a network partition. If no group of the partition contains `node`, it is added to
+       * every group that contains `beside`.
        */
       readonly beside?: Address | undefined
     }

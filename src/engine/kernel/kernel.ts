@@ -126,7 +126,10 @@ export class Kernel<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, T> 
     return this.#queue.size
   }
 
-  /** Whether no message is in flight and no foreground timer is pending. */
+  /**
+   * Whether the system is idle: no request or reply is in flight, and no timeout is pending. Periodic maintenance, such
+   * as heartbeats and their timers, is ignored.
+   */
   get settled(): boolean {
     return this.#foreground === 0
   }
@@ -151,7 +154,10 @@ export class Kernel<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, T> 
     return index
   }
 
-  /** Attaches an observer for all later steps. `adopt` may replace each node's state with an equal, shared object. */
+  /**
+   * Attaches an observer for all later steps. If `adopt` is given, each node's state is replaced with the equal object
+   * that `adopt` returns. This lets a branch share its states with an existing recording.
+   */
   attach(observer: KernelObserver<S>, adopt?: (index: number, state: S) => S): void {
     this.#observer = observer
     this.#context.explain = observer.explain && ((explanation) => observer.explain?.(explanation))
@@ -417,7 +423,8 @@ export class Kernel<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, T> 
     const receiver = to === this.#sender ? this.#senderIndex : this.#addressIndex.find(to)
     const sender = this.#context.self
     const local = receiver === from
-    // The delay is drawn even for a lost message, so that a fault does not change the delays of other messages.
+    // Draw the random delay even if the message will be lost. Otherwise a loss would shift the random sequence and
+    // change the delays of all later messages.
     const delay = local ? 0 : this.#transitTime(message, this.#network.transit, sender, to)
     if (receiver === undefined || this.#isLostInTransit(sender, to)) {
       const id = ++this.#seq
@@ -483,7 +490,8 @@ export class Kernel<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, T> 
   }
 
   #isLostInTransit(from: Address, to: Address): boolean {
-    // Random loss is drawn even during a partition, so that a partition does not change which other messages are lost.
+    // Draw the random loss before checking the partition. Otherwise a partition would shift the random sequence and
+    // change which later messages are lost.
     return from !== to && (this.#network.loses() || this.#network.separates(from, to))
   }
 
@@ -498,7 +506,10 @@ export class Kernel<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, T> 
     return id
   }
 
-  /** Updates the count of foreground events when a message is no longer in flight. */
+  /**
+   * Called when a message is no longer in flight. Decrements the count of pending events that keep the run busy.
+   * Background messages, such as heartbeats, were never counted.
+   */
   #release(message: M): void {
     if (this.#behavior.isBackground?.(message) !== true) this.#foreground--
   }
@@ -531,6 +542,9 @@ export type PendingKernelEvent =
       readonly isForeground: boolean
     }
 
-/** For a timer event, the `from` field stores whether the timer is a foreground timer. */
+/**
+ * A timer has no sender, so its `from` field holds one of these two values. A foreground timer, such as a timeout,
+ * keeps the run busy. A background timer, such as a heartbeat, does not.
+ */
 const FOREGROUND = 1
 const BACKGROUND = 0

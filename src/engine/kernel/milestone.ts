@@ -1,4 +1,7 @@
-/** A notable event of a run, marked on the timeline. Key steps refer to it by `id`. */
+/**
+ * A notable event of a run, marked on the timeline. A scenario's key steps (the moments at which a lecture stops) refer
+ * to milestones by `id`.
+ */
 export interface Milestone {
   /** The name of its entry in the protocol's table of milestones, such as `adopt`. */
   readonly kind: string
@@ -6,11 +9,17 @@ export interface Milestone {
   readonly id: string
   /** The text on the timeline. It may be reworded, so no logic reads it. */
   readonly label: string
-  /** The label at release c050a76, whose scenario files name milestones by their labels. */
+  /**
+   * The label that this milestone had in an older version of the app (commit c050a76). Scenario files from that version
+   * refer to milestones by label, so it is needed to read them.
+   */
   readonly releasedLabel: string | undefined
 }
 
-/** Facts about the run, such as a node, a key or a count. Prose would make the id depend on the wording. */
+/**
+ * An argument of a milestone, such as a node, a key or a count. Do not pass sentences: arguments become part of the id,
+ * which must not change when text is reworded.
+ */
 type MilestoneArgument = string | number | boolean | null
 
 /** For each kind of milestone, the function that formats its label. */
@@ -23,7 +32,8 @@ type MilestoneFactories<Labels extends LabelTable> = {
 /**
  * Turns a protocol's table of labels into functions that create its milestones.
  *
- * @param releasedLabels the labels of release c050a76. Kinds that were added later have no entry.
+ * @param releasedLabels The labels of an older version of the app (commit c050a76), which old scenario files refer to.
+ * Milestones that were added later have no entry.
  */
 export function defineMilestones<Labels extends LabelTable>(
   labels: Labels,

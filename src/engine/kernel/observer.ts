@@ -36,11 +36,20 @@ export interface StepEvent {
 export interface KernelObserver<S> {
   stepBegins(event: StepEvent): void
   stepEnds(): void
-  /** Runs a handler on a draft of `state` and returns the next state. */
+  /**
+   * Runs a handler and returns the node's next state. The observer decides whether the handler changes `state` itself
+   * or a copy.
+   */
   handle(node: number, state: S, handler: (draft: S) => void): S
-  /** If this hook is absent, the arguments of `ctx.explain?.(…)` are not evaluated. */
+  /**
+   * Receives a handler's narration. Omit this hook for speed: handlers call `ctx.explain?.(…)`, so they then skip
+   * building the text.
+   */
   explain?(explanation: StepExplanation): void
-  /** If this hook is absent, the arguments of `ctx.announce?.(…)` are not evaluated. */
+  /**
+   * Receives a handler's notes that mark a milestone or a routine step. Omit this hook for speed: handlers call
+   * `ctx.announce?.(…)`, so they then skip building the note.
+   */
   announce?(note: StepNote): void
   /** Called when a handler makes a random choice. */
   chose?(choice: number): void

@@ -12,8 +12,8 @@ export type TimerId = number
 export type OperationId = number
 
 /**
- * A piece of a narration sentence. The page draws `node` as a node chip, `call` as a message capsule, `key` as a
- * diamond, `change` highlighted and `wrong` in red. The command line prints all of them as plain text.
+ * A piece of a narration sentence. The page draws `node`, `call` (a message) and `key` with the same shapes as in the
+ * figure. It highlights `change` and shows `wrong` in red. The command line prints all of them as plain text.
  */
 export type SentenceSegment =
   | string
@@ -31,7 +31,8 @@ export interface StepNote extends StepExplanation {
   /** Marks the step on the timeline. Protocols create milestones with `defineMilestones`. */
   milestone?: Milestone
   /**
-   * Marks the step as uninteresting, such as a heartbeat that changes nothing. The step controls skip routine steps.
+   * Marks the step as routine (uninteresting), such as a heartbeat that changes nothing. Stepping forward or back skips
+   * routine steps.
    */
   routine?: true
 }
@@ -62,8 +63,9 @@ export interface HandlerContext<M, T> {
   /** Sends a message. The network decides whether and when it arrives. A message to the node itself has no delay. */
   send(to: Address, message: M): void
   /**
-   * Sets a timer. A run is not settled (idle) while a foreground timer, such as a request timeout, is pending.
-   * Background timers, such as those for maintenance and heartbeats, do not prevent a run from settling.
+   * Sets a timer. Use `foreground` for a timer that belongs to a request, such as a timeout: the run counts as busy
+   * until it fires or is canceled. Use `background` for periodic maintenance, such as heartbeats: the run can be idle
+   * while it is pending.
    */
   setTimer(timer: T, delay_us: Microseconds, kind: 'foreground' | 'background'): TimerId
   /** Cancels a timer. Does nothing if the timer has already fired. */
@@ -82,8 +84,8 @@ export interface HandlerContext<M, T> {
    */
   explain?(explanation: StepExplanation & { milestone?: never; routine?: never }): void
   /**
-   * Like `explain`, for a note with a milestone or the `routine` flag. The recorder receives these notes during the
-   * run, because the timeline needs them.
+   * Like `explain`, but for a note that marks a milestone or a routine (uninteresting) step. These notes are collected
+   * for every recorded step, not only the displayed one, because the timeline needs them.
    */
   announce?(note: StepNote): void
 }
@@ -109,21 +111,21 @@ export interface Behavior<S, M, T, C> {
    */
   spawn(address: Address, command: C): S | undefined
   /**
-   * Returns a message's delay, if the network's default delay is not enough. For example, the delay may depend on the
-   * message's size or path, or each leg of a request may have its own distribution. Not called for a message that a
-   * node sends to itself.
+   * Returns a custom delay for a message, in place of the network's default delay. For example, the delay may depend on
+   * the message's size, or requests and replies may have different distributions. Not called for a message that a node
+   * sends to itself.
    */
   transit?(message: M, network: MessageDelaySource, from: Address, to: Address): Microseconds
   /**
-   * Whether a message is periodic maintenance, such as a heartbeat. Like a background timer, such a message does not
-   * prevent the run from settling. The result must always be the same for the same message.
+   * Whether a message is periodic maintenance, such as a heartbeat. A run counts as idle even while such background
+   * messages are in flight. The result must always be the same for the same message.
    */
   isBackground?(message: M): boolean
 }
 
 /**
- * A template tag that builds a sentence from text, segments and other sentences:
- * say`${nodeSegment(50)} sends ${callSegment('notify(50)')}`.
+ * A template tag that builds a sentence from text, segments and other sentences: say`${nodeInSentence(50)} sends
+ * ${messageInSentence('notify(50)')}`.
  */
 export function say(strings: TemplateStringsArray, ...values: (SentenceSegment | Sentence | number)[]): Sentence {
   const sentence: SentenceSegment[] = []

@@ -1,6 +1,12 @@
-/** Far more than a correct run needs, and few enough to fit in the memory of a browser tab. */
+/**
+ * The number of pending messages and timers that every run is allowed, whatever its size. It is far more than a correct
+ * run needs, and still fits in the memory of a browser tab.
+ */
 const BASE_PENDING_EVENTS = 250_000
-/** A node may have a timer and a request for each of its 32 fingers at the same time. */
+/**
+ * The extra pending events that are allowed per node. It covers a Chord node that has a timer and a request pending for
+ * each of its 32 fingers.
+ */
 const PENDING_EVENTS_PER_NODE = 80
 
 /** Returns the maximum number of messages and timers that may be pending at once in a run with this many nodes. */

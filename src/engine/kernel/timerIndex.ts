@@ -1,16 +1,18 @@
 import { type EventHandle, EventKind, type EventQueue } from './eventQueue.ts'
 
 /**
- * Indexes timers by node, so that a crash can cancel them quickly even if half of a large ring crashes at once. The
- * index is built at the first crash and discarded when it holds too many fired timers. So it costs almost nothing in
- * runs without crashes.
+ * Finds the timers of a node, so that a crash can cancel them without scanning the event queue. This matters when
+ * thousands of nodes crash at once.
+ *
+ * The index is built at the first crash, so it costs almost nothing in runs without crashes. Fired timers are not
+ * removed from it. Instead, the whole index is discarded after many additions and rebuilt at the next crash.
  */
 export class TimerIndex {
   readonly #queue: EventQueue
   #timers: Map<number, EventHandle[]> | undefined
   /**
-   * The number of timers that may still be added before the index is discarded, because most entries could then be
-   * stale.
+   * How many more timers may be added before the index is discarded. Fired timers are never removed, so by then most
+   * entries may be outdated.
    */
   #addsUntilReset = 0
 

@@ -1,6 +1,6 @@
 /**
- * A ring buffer of the nodes on which the recent steps ran. It costs one memory write per step, and it saves an
- * incremental checker from inspecting every node after each step. It has at least as many entries as there are nodes.
+ * A ring buffer that records on which node each recent step ran. With it, an invariant checker inspects only the nodes
+ * that may have changed, not all nodes. The buffer has at least as many entries as there are nodes.
  */
 export class RecentlyActiveNodeLog {
   #nodes = new Int32Array(1024)
@@ -19,8 +19,8 @@ export class RecentlyActiveNodeLog {
   }
 
   /**
-   * Returns the nodes of steps `first` to `last`, possibly with duplicates, or undefined if those entries were
-   * discarded. A step without a node yields the node of an earlier step.
+   * Returns the nodes on which steps `first` to `last` ran, or undefined if the buffer no longer holds these steps. The
+   * list may contain duplicates and extra nodes, because a step without a node leaves an old entry in place.
    */
   between(first: number, last: number): number[] | undefined {
     if (first <= this.#discardedUpTo || last - first >= this.#nodes.length) return undefined

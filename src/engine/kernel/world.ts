@@ -20,7 +20,10 @@ export interface UserOperation {
   readonly judgement: unknown
 }
 
-/** Finds an operation by its id. The ids may have gaps if the list covers only one part of a composed protocol. */
+/**
+ * Finds an operation by its id. The id is not always the list position: if several protocols run together, the list of
+ * one protocol has gaps in its ids.
+ */
 export function findOperationById(operations: readonly UserOperation[], id: OperationId): UserOperation | undefined {
   const inPlace = operations[id - 1]
   return inPlace?.id === id ? inPlace : operations.findLast((operation) => operation.id === id)

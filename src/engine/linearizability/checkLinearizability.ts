@@ -10,8 +10,9 @@ export interface LinearizabilityResult {
   /** Whether the history is linearizable. `null` if the search reached its limit first. */
   readonly verdict: boolean | null
   /**
-   * For a linearizable history, a valid linearization, one key after another. It includes operations with an unknown
-   * outcome only if they are needed. For any other history, a small set of operations that cannot be linearized.
+   * The evidence for the verdict. If the history is linearizable, this is a valid order of its operations, grouped by
+   * key; operations with an unknown outcome appear only if the order needs them. Otherwise, it is a small set of
+   * operations that cannot be linearized.
    */
   readonly witness: readonly number[]
 }
@@ -28,9 +29,11 @@ export interface LinearizabilityProgress {
 const DEFAULT_MAX_SEARCH_STATES = 50_000
 
 /**
- * Decides whether a history of registers is linearizable (Herlihy and Wing 1990): whether each operation can take
- * effect at one instant between its call and its return, so that every result is correct. Each key is checked
- * separately, which is equivalent because linearizability is a local property. Registers start as NIL (`null`).
+ * Decides whether a history of register operations is linearizable (Herlihy and Wing 1990). It is linearizable if each
+ * operation can take effect at one instant between its call and its return, so that every result is correct.
+ *
+ * Each key is checked separately, because a history is linearizable exactly if the history of each key is. Registers
+ * start as NIL (`null`).
  */
 export function checkLinearizability(
   history: readonly HistoryEntry[],

@@ -99,8 +99,8 @@ function sortByTime(events: readonly HistoryEvent[]): readonly HistoryEvent[] {
 }
 
 /**
- * Returns the record's event as a one-item list. The list is empty if the record is invalid or comes from Jepsen's
- * nemesis.
+ * Returns the record's event as a one-item list. The list is empty if the record is invalid or comes from the nemesis,
+ * which is Jepsen's fault injector and not a client.
  */
 function parseEvent({ line, value: record }: ValueWithLineNumber, errors: LineValidationError[]): HistoryEvent[] {
   const reportError = (field: string, expected: string, got: unknown, known?: readonly string[]) => {

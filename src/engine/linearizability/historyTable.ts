@@ -19,7 +19,8 @@ export function parseTabularHistory(text: string, errors: LineValidationError[])
     const line = index + 1
     const [, process, type, f, rest] = ROW.exec(row) ?? []
     if (process === undefined) {
-      // An error is printed without escapes, so it can continue on the following lines.
+      // Skip blank lines and the continuation of an error text. The error column may contain line breaks, so it can
+      // span several lines.
       if (row.trim() === '' || (isInErrorText && !EVENT_TYPE.test(row))) continue
       errors.push({
         line,
@@ -31,8 +32,8 @@ export function parseTabularHistory(text: string, errors: LineValidationError[])
     isInErrorText = row.split('\t').length > ERROR_COLUMN
     if (process === ':nemesis') continue
     try {
-      // The bracket turns the columns into a list. Only the first item is parsed, because the error column may not be
-      // valid EDN.
+      // `rest` holds the value column and possibly an error column, which may not be valid EDN. Prefixing "[" makes
+      // them look like a list, of which only the first item is parsed.
       const value = readFirstEdnOrJsonValue(`[${rest}`, 'edn')
       records.push({ line, value: { process: readFirstEdnOrJsonValue(process, 'edn'), type, f, value } })
     } catch (error) {

@@ -5,9 +5,11 @@ export interface OperationInterval {
 }
 
 /**
- * Chooses a linearization point (Herlihy and Wing 1990) for each operation of a linearization. Each point lies within
- * the operation's interval, in the middle of the possible range, and not before the previous point. `order` must
- * respect real time: an operation that returned before another was called must come first.
+ * Chooses a linearization point for each operation: the instant at which it appears to take effect (Herlihy and Wing
+ * 1990). Each point lies between the operation's call and return, and is not earlier than the previous point. The
+ * middle of the possible range is chosen.
+ *
+ * `order` must respect real time: if A returned before B was called, A must come first.
  */
 export function linearizationPoints(order: readonly OperationInterval[]): number[] {
   // The latest possible point of each operation: the earliest return time among that operation and all later ones.
@@ -23,8 +25,8 @@ export function linearizationPoints(order: readonly OperationInterval[]): number
   return order.map(({ call }, i) => {
     earliest = Math.max(earliest, call)
     const end = latest[i] as number
-    // An unbounded range has no middle. The point must still not precede the previous point, which may be later than
-    // `earliest`.
+    // If neither this operation nor any later one returned, the range has no end and so no middle. Use the earliest
+    // possible time that is not before the previous point.
     point = end === Number.POSITIVE_INFINITY ? Math.max(point, earliest) : (earliest + end) / 2
     return point
   })

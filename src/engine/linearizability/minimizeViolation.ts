@@ -16,7 +16,7 @@ export function shrinkNonLinearizableHistory(
   blocked: number,
   bound: number,
 ): number[] {
-  // Operations that were called later did not cause any attempt to fail.
+  // Start with the operations that were called by time `blocked`. Later operations played no part in the violation.
   let kept = operations.flatMap(({ call }, i) => (call <= blocked ? [i] : []))
   let budget = bound
   const fails = (indices: readonly number[]) => {

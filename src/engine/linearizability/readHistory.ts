@@ -150,7 +150,8 @@ function parseOperations(
     given,
     call: positions[2 * i] as number,
     return: given.return === null ? null : (positions[2 * i + 1] as number),
-    // A failed compare-and-set still gives information: the register did not hold the expected value.
+    // An operation that failed had no effect and is ignored, except a compare-and-set. Its failure shows that the
+    // register did not hold the expected value.
     isVoid: given.ok === false && given.return !== null && given.do !== 'cas',
   }))
 }

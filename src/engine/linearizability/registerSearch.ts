@@ -2,7 +2,8 @@ import type { RegisterOperation } from './registerOperation.ts'
 import { RemainingReadWriteCounts } from './valueUsage.ts'
 
 /**
- * The average number of list entries that the search may visit per allowed search state. This limits time and memory.
+ * Limits the work of a search in addition to its number of states. A search that may try n states may visit at most n
+ * times this many operations.
  */
 const MAX_VISITS_PER_STATE = 64
 /** The number of search states between two progress reports, which takes a few milliseconds. */
@@ -17,22 +18,31 @@ interface ChoicePoint {
   readonly length: number
   /** The list position that was tried last. Initially the head of the list. */
   place: number
-  /** The earliest return time among the positions tried so far. */
+  /**
+   * The earliest return time among the operations tried so far. An operation that was called after this time cannot be
+   * linearized next.
+   */
   earliest: number
 }
 
 /**
  * Searches for a linearization of the operations on one register. This is the algorithm of Wing and Gong (1993) with
- * Lowe's cache of visited configurations (2017).
+ * Lowe's cache of visited configurations (2017). Three rules reduce the search.
  *
- * An operation that does not change the register is linearized as soon as it is valid, because delaying it never helps.
- * So the search branches only on writes. A put whose value is never read goes directly before another put. No write may
- * replace a value that must still be read and cannot be written again.
+ * First, a read is linearized as soon as the register holds its value, because delaying it never helps. So the search
+ * branches only on writes.
+ *
+ * Second, a put whose value is never read is placed directly before another put, which overwrites it.
+ *
+ * Third, a value is never overwritten if a remaining operation must read it and none can write it again.
  */
 export class LinearizationSearch {
   /** The linearization that was found, as indices of the operations. */
   readonly order: number[] = []
-  /** Operations called after this time played no part in any failed attempt. */
+  /**
+   * If the search fails, the violation lies among the operations that were called by this time. Later operations can be
+   * ignored when the history is shrunk.
+   */
   blocked = Number.NEGATIVE_INFINITY
   #tried = 1
   #visited = 0
@@ -42,8 +52,8 @@ export class LinearizationSearch {
   /** The same linearization as `order`, as positions in the linked list. */
   readonly #positions: number[] = []
   /**
-   * The operations that are not yet linearized, sorted by call time. They form a doubly linked list whose head is the
-   * last array entry.
+   * `#next` and `#previous` form a doubly linked list of the operations that are not yet linearized, sorted by call
+   * time. The last entry of each array is the list's head and stands for no operation.
    */
   readonly #next: number[]
   readonly #previous: number[]
@@ -53,7 +63,10 @@ export class LinearizationSearch {
   readonly #demand: RemainingReadWriteCounts
   #required: number
 
-  /** @param bound The maximum number of search states, assuming a few dozen operations per state. */
+  /**
+   * @param bound The maximum number of search states. The search also gives up if it visits more than `bound *
+   * MAX_VISITS_PER_STATE` operations.
+   */
   constructor(operations: readonly RegisterOperation[], bound: number) {
     this.#operations = operations
     this.#bound = bound
@@ -129,8 +142,9 @@ export class LinearizationSearch {
   }
 
   /**
-   * Returns the next write that can take effect at a choice point. It must have been called before every remaining
-   * operation returned. The list must be in the same state as when the choice point was created.
+   * Returns the next write to try at a choice point. A write can be linearized next only if no remaining operation
+   * returned before the write was called. The caller must first undo all changes to the list since the choice point was
+   * created.
    */
   #nextCandidate(choice: ChoicePoint): number | undefined {
     for (;;) {
@@ -161,8 +175,8 @@ export class LinearizationSearch {
   }
 
   /**
-   * Linearizes the puts whose values are never read directly before the next put. That put overwrites them, so no other
-   * position is better.
+   * Linearizes the completed puts whose values are never read. They are placed directly before the put at position
+   * `next`, which overwrites them at once, so they cannot affect any read.
    */
   #takeUnseen(next: number, from: number): number {
     return this.#takeAll(
@@ -193,8 +207,8 @@ export class LinearizationSearch {
   }
 
   /**
-   * Returns the positions of the operations that satisfy `fits` and were called before every remaining operation
-   * returned.
+   * Returns the positions of the operations that satisfy `fits` and can be linearized next. An operation can be next
+   * only if no remaining operation returned before it was called.
    */
   #fitting(fits: (operation: RegisterOperation, position: number) => boolean): number[] {
     const positions: number[] = []
@@ -237,8 +251,9 @@ export class LinearizationSearch {
   }
 
   /**
-   * Returns the cache key of the current configuration: the furthest position taken, the remaining positions before it,
-   * and the register's value if a remaining operation depends on it.
+   * Returns a cache key that identifies the current search state. The key has three parts: the highest list position
+   * that is linearized, the lower positions that are not linearized yet, and the register's value. The value is omitted
+   * if no remaining operation depends on it.
    */
   #configuration(value: string | null, furthest: number): string {
     const remaining: number[] = []

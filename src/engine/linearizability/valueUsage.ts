@@ -17,7 +17,10 @@ interface Counts {
  */
 export class RemainingReadWriteCounts {
   readonly #counts = new Map<string | null, Counts>()
-  /** A failed compare-and-set depends on all values except one, so every value counts as possibly read. */
+  /**
+   * Whether the history has a failed compare-and-set. Its failure can be explained by any value except the expected
+   * one, so every value then counts as possibly read.
+   */
   readonly #isAnyWanted: boolean
 
   constructor(operations: readonly RegisterOperation[]) {
@@ -38,8 +41,8 @@ export class RemainingReadWriteCounts {
   }
 
   /**
-   * Whether `next` would overwrite a value that another operation must still read and that no remaining operation
-   * writes.
+   * Whether linearizing `next` now would lose `value` for good. This is the case if `next` overwrites the value,
+   * another operation must still read it, and no remaining operation writes it again.
    */
   isLostWith(next: RegisterOperation, value: string | null): boolean {
     const counts = this.#counts.get(value)

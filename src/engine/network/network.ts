@@ -21,8 +21,8 @@ export class SimulatedNetwork {
   /** The source of delays for original messages. */
   readonly transit: MessageDelaySource
   /**
-   * The source of delays for duplicates. It uses the duplication stream, so duplicates do not change the delays of
-   * other messages.
+   * The source of delays for duplicated messages. It has a separate random stream, so a duplicate does not change the
+   * delays of other messages.
    */
   readonly duplicateTransit: MessageDelaySource
   #config: NetworkConfig

@@ -1,8 +1,8 @@
 import type { Address } from '../kernel/role.ts'
 
 /**
- * Groups of nodes. Two nodes can communicate if some group contains both, so overlapping groups can take down a single
- * link. A node that is in no group is isolated.
+ * A network partition, as groups of nodes. Two nodes can communicate if some group contains both. Groups may overlap:
+ * [[a, b], [b, c]] takes down only the link between a and c. A node that is in no group is isolated.
  */
 export type NetworkPartition = readonly (readonly Address[])[]
 
@@ -42,7 +42,10 @@ export function* brokenLinks(partition: NetworkPartition): Generator<readonly [A
   }
 }
 
-/** Merges overlapping groups. No message can pass between two of the results, even through other nodes. */
+/**
+ * Merges the groups that share a node. No message can pass from one merged group to another, even if other nodes
+ * forward it.
+ */
 export function connectedComponents(partition: NetworkPartition): NetworkPartition {
   let components: Set<Address>[] = []
   for (const group of partition) {

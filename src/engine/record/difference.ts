@@ -4,7 +4,10 @@ export interface ValueDifference {
   readonly after: unknown
 }
 
-/** A value with more nested entries than this is too large to compare by reading both versions. */
+/**
+ * A value with more nested entries than this counts as large. A user cannot compare two large versions by eye, so only
+ * their differing entries are shown.
+ */
 const MAX_SMALL_VALUE_LEAVES = 500
 
 /** Whether two values serialize to the same JSON. Shared objects are not traversed. */
@@ -59,8 +62,8 @@ function isLarge(value: unknown): boolean {
 }
 
 /**
- * Returns two lists as records keyed by index, without their common prefix. If the lengths differ, the common suffix is
- * removed too, because it has only shifted.
+ * Returns the differing middle parts of two lists, as records keyed by index. Equal items at the start are removed. If
+ * the lengths differ, equal items at the end are removed too, because an insertion or deletion has only moved them.
  */
 function trimCommonEnds(before: readonly unknown[], after: readonly unknown[]): [Compound, Compound] {
   let start = 0

@@ -32,7 +32,8 @@ class Draft {
 
   read(key: PropertyKey): unknown {
     const value = this.current[key]
-    // A value that this handler wrote is not shared, so it needs no draft.
+    // Plain values need no copy-on-write wrapper. Neither does a value that this handler wrote, because no earlier
+    // state shares it.
     if (!needsDraft(value) || this.#written?.has(key)) return value
     const known = this.#children?.get(key)
     if (known !== undefined) return known.proxy
@@ -59,8 +60,8 @@ class Draft {
     this.#isFinished = true
     for (const [key, child] of this.#children ?? []) {
       const after = child.finish()
-      // Skip a child that is no longer at this key. It was either removed or moved to another key, which the next loop
-      // handles.
+      // Store the child's changes only if the child is still at this key. If the handler moved it to another key, the
+      // next loop stores it there.
       if (after !== child.base && this.current[key] === child.base) this.#copied()[key] = after
     }
     for (const key of this.#written ?? []) {
@@ -126,7 +127,10 @@ export function isStateDraftProxy(value: unknown): boolean {
   return typeof value === 'object' && value !== null && draftOf(value) !== undefined
 }
 
-/** Replaces every draft inside a value that a handler created with that draft's final value. */
+/**
+ * A handler may put draft proxies inside a new array or object. This replaces each such proxy, at any depth, with its
+ * final plain value.
+ */
 function withoutDrafts(value: Container): Container {
   const draft = draftOf(value)
   if (draft !== undefined) return draft.finish()

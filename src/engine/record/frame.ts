@@ -6,13 +6,16 @@ import type { NodeStatus, UserOperation, World } from '../kernel/world.ts'
 import type { NetworkPartition } from '../network/partition.ts'
 import type { MessageRecord, Step, TimerRecord } from './step.ts'
 
-/** The lookups that a frame needs from a recording. */
+/** The part of a recording that a `Frame` reads to look up the state at one step. */
 export interface FrameDataSource<S> {
   /** The state fields that views omit when they show a step's changes. */
   readonly bookkeeping: readonly string[]
   readonly config?: unknown
   readonly initialVerdicts: readonly PropertyVerdict[]
-  /** Checks a world from scratch. Present if the recorded verdicts do not list the offending nodes. */
+  /**
+   * Checks all properties on a whole state. Some protocols record only whether a property holds; a frame then calls
+   * this function to find the nodes that violate it.
+   */
   check?(world: World<S>): readonly PropertyVerdict[]
   readonly timers: readonly TimerRecord[]
   /** All messages, in sending order. */
@@ -33,7 +36,7 @@ export interface FrameDataSource<S> {
 export class Frame<S> implements World<S> {
   readonly recording: FrameDataSource<S>
   readonly cursor: number
-  /** Whether views may show what the next step does. False while the user is predicting that step. */
+  /** Whether views may show what the next step does. False in Predict mode, where the user must guess the next step. */
   readonly revealsFuture: boolean
   #addresses: readonly Address[] | undefined
   #operations: readonly UserOperation[] | undefined
@@ -51,7 +54,10 @@ export class Frame<S> implements World<S> {
     return this.recording.step(this.cursor)
   }
 
-  /** The next non-routine step. Undefined if the recording has no more such steps. */
+  /**
+   * The next step that the user would see, skipping routine steps such as heartbeats. Undefined if the recording has no
+   * such step.
+   */
   get next(): Step<S> | undefined {
     const stop = this.recording.stopAfter(this.cursor)
     return stop > this.cursor ? this.recording.step(stop) : undefined

@@ -4,7 +4,8 @@ import { numberRepeatedMilestones } from './milestoneNames.ts'
 import type { Recording } from './recording.ts'
 
 /**
- * Returns the step number of each key step, or undefined if the run has no such milestone or event.
+ * Returns the step number of each key step (a moment at which a lecture stops). An entry is undefined if the run has no
+ * milestone or event with the key step's name.
  *
  * @param byEvent Whether to match event names too. This is slow, because it computes the name of every event in the
  * run.

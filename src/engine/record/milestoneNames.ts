@@ -9,7 +9,7 @@ interface Numbered {
   readonly numberReleasedLabel: (label: string) => string
 }
 
-/** A recording grows while it is being made, so only its new milestones are numbered. */
+/** Caches the numbered milestones of each recording. When the recording grows, only its new milestones need numbers. */
 const numbered = new WeakMap<readonly RecordedMilestone[], Numbered>()
 
 /** Gives each repetition of a milestone a number: `adopt(58, 50) #2` as its id, "58 adopts 50 (2)" as its label. */

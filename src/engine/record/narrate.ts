@@ -124,7 +124,10 @@ export function nodeNounPhrase(address: Address, isSentenceStart = false): Sente
 
 const subject = (address: Address): Sentence => nodeNounPhrase(address, true)
 
-/** A label such as 1 or ok is quoted, so that it does not read as part of the sentence. A call needs no quotes. */
+/**
+ * Puts quotes around a message label such as 1 or ok, so that it does not read as part of the sentence. A label such as
+ * notify(50) is clear without them.
+ */
 const quoted = (label: string): Sentence =>
   /[("“]/.test(label) ? [messageInSentence(label)] : ['“', messageInSentence(label), '”']
 

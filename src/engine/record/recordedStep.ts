@@ -35,7 +35,10 @@ export class RecordedStep<S> implements Step<S> {
   declare milestone: Milestone | undefined
   declare action: number | undefined
   declare networkPartition: NetworkPartition | undefined
-  /** The values that the kernel returned to the handler: random choices and the ids of new operations. */
+  /**
+   * The values that the kernel returned to the handler: random choices and the ids of new operations. A rerun of the
+   * handler receives the same values.
+   */
   declare answers: number[] | undefined
   /** The text from `Protocol.narration.remark` that is appended to the step's notes. */
   declare remark: Sentence | undefined

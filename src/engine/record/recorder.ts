@@ -35,8 +35,8 @@ export interface RecordingBranchPoint<S> {
  * Runs a scenario and records every step. Handlers run on copy-on-write drafts, so consecutive states share their
  * unchanged parts and each step's changes are easy to find.
  *
- * For a fork, the recorder replays the scenario up to the fork at full speed and records from there. The replay
- * restores the kernel, so only the shared steps need to be kept from the original recording.
+ * To record a branch of another recording, it copies the steps before the branch point. It rebuilds the kernel's state
+ * by replaying these steps without recording them, and records from there.
  */
 export class Recorder<S, M, T, C> {
   readonly recording: Recording<S>
@@ -48,7 +48,7 @@ export class Recorder<S, M, T, C> {
   #step: RecordedStep<S> | undefined
   /** The current step's message, if it has one. */
   #message: MessageRecord | undefined
-  /** The notes that the current step announced. */
+  /** The notes that the current step's handler passed to `ctx.announce`. They mark milestones and routine steps. */
   #notes: StepNote[] = []
   #sent: MessageId[] | undefined
   #touched = -1
@@ -57,7 +57,10 @@ export class Recorder<S, M, T, C> {
   /** Whether the current step started an operation. */
   #hasStartedOperation = false
   #verdicts: readonly PropertyVerdict[]
-  /** The most recent verdicts that were actually computed, rather than skipped during simultaneous crashes. */
+  /**
+   * The latest verdicts that were really computed. They differ from `#verdicts` only in the middle of a simultaneous
+   * crash of several nodes, where checks are skipped.
+   */
   #lastChecked: readonly PropertyVerdict[]
   #topologyChange: StepEvent | undefined
   readonly #verdictsDuringCrashes: readonly PropertyVerdict[]
@@ -238,8 +241,8 @@ export class Recorder<S, M, T, C> {
     step.isRoutine =
       hasRoutineNote(this.#notes) ||
       (step.kind === 'lost' && this.#protocol.narration?.isLossRoutine?.(step.input as M) === true)
-    // Simultaneous crashes are checked only after the last crash. Operations and lost messages can also change a
-    // verdict.
+    // If several nodes crash at once, check the properties only after the last crash. Otherwise, check them if a node
+    // changed, a message was lost, or an operation started or returned.
     const verdictsBefore = this.#lastChecked
     if (step.kind === 'crash' && step.isRoutine) this.#verdicts = this.#verdictsDuringCrashes
     else if (isChanged || lost !== undefined || this.#hasStartedOperation || this.#answered !== undefined)

@@ -57,10 +57,16 @@ export class Recording<S> implements FrameDataSource<S> {
   readonly #recordIndices: number[] = []
   /** For each step, the index in `messages` of the oldest message still in flight after that step. */
   readonly #oldestInFlight: number[] = [0]
-  /** The positions at which the step controls stop: step 0 and every non-routine step. */
+  /**
+   * The step numbers that the user visits when stepping forward or back, in ascending order. These are step 0 and all
+   * steps except routine ones, such as heartbeats.
+   */
   readonly #stops: number[] = [0]
 
-  /** @param bookkeeping The value of `Protocol.display.bookkeeping`. */
+  /**
+   * @param bookkeeping The state fields that views omit when they show a step's changes
+   * (`Protocol.display.bookkeeping`).
+   */
   constructor(bookkeeping: readonly string[] = []) {
     this.bookkeeping = bookkeeping
   }
@@ -75,19 +81,27 @@ export class Recording<S> implements FrameDataSource<S> {
     return this.steps[index - 1]
   }
 
-  /** Returns the first non-routine step after `cursor`, or `cursor` itself if there is none. */
+  /**
+   * Returns the step that stepping forward from `cursor` leads to, skipping routine steps such as heartbeats. Returns
+   * `cursor` itself if there is no such step.
+   */
   stopAfter(cursor: number): number {
     return this.#stops[lastAtMost(this.#stops, cursor, (stop) => stop) + 1] ?? cursor
   }
 
-  /** Returns the last non-routine step before `cursor`, or 0 if there is none. */
+  /**
+   * Returns the step that stepping back from `cursor` leads to, skipping routine steps such as heartbeats. Returns 0 if
+   * there is no such step.
+   */
   stopBefore(cursor: number): number {
     return this.#stops[lastAtMost(this.#stops, cursor - 1, (stop) => stop)] ?? 0
   }
 
   /**
-   * Returns a step's position on an axis where non-routine steps are one unit apart and routine steps are interpolated
-   * between them. `step` may be fractional. After the end of the recording, each step adds one unit.
+   * Returns a step's position on the timeline, where routine steps such as heartbeats take no space of their own. For
+   * example, if steps 1 to 3 are routine, step 4 is at position 1 and step 2 at 0.5.
+   *
+   * `step` may be fractional. After the end of the recording, each step adds one unit.
    */
   timelinePositionOf(step: number): number {
     if (step > this.length) return this.timelinePositionOf(this.length) + step - this.length
@@ -97,7 +111,10 @@ export class Recording<S> implements FrameDataSource<S> {
     return number + (step - stop) / (next - stop)
   }
 
-  /** Returns the `number`th non-routine step, or the last step if there are not that many. */
+  /**
+   * Returns the step number at a whole timeline position. Positions count all steps except routine ones, such as
+   * heartbeats. Returns the last step if `number` is too large.
+   */
   stopAt(number: number): number {
     return this.#stops[number] ?? this.length
   }
@@ -260,7 +277,10 @@ export class Recording<S> implements FrameDataSource<S> {
     return copy
   }
 
-  /** Uses binary search, because operation ids have gaps in one part of a composed protocol. */
+  /**
+   * Finds an operation by binary search. Its id cannot serve as an index, because the ids have gaps in the recording of
+   * one subprotocol.
+   */
   #operation(id: OperationId): MutableOperationRecord | undefined {
     const all = this.#operations
     const found = all[lastAtMost(all, id, ({ operation }) => operation.id)]

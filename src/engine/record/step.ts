@@ -14,7 +14,10 @@ export interface Step<S> extends StepEvent {
   readonly time_us: Microseconds
   /** The notes that the handler produced, in order. */
   readonly notes: readonly StepNote[]
-  /** Whether a note marks the step as routine. If present, it avoids computing the notes. */
+  /**
+   * Whether the step is routine (uninteresting), such as a heartbeat that changes nothing. If absent, `isRoutineStep`
+   * finds out from `notes`, which is slower.
+   */
   readonly isRoutine?: boolean
   /** The node's state before the step. It shares unchanged parts with `after`. Both are undefined if no handler ran. */
   readonly before: S | undefined
@@ -26,7 +29,10 @@ export interface Step<S> extends StepEvent {
   readonly lost: LossReason | undefined
   /** The messages that this step sent, including lost messages. */
   readonly sent: readonly MessageId[]
-  /** In the view of one part of a composed run: whether the step also sent messages that `sent` omits. */
+  /**
+   * Set only in the recording of one subprotocol: whether the step also sent messages outside the displayed system.
+   * `sent` omits those messages.
+   */
   readonly sendsMore?: boolean
   /** The step that sent the message or set the timer. */
   readonly causedBy: number | null
@@ -57,7 +63,10 @@ export interface MessageRecord {
   readonly sentAt_us: Microseconds
   /** The currently scheduled arrival time. Undefined if the message was lost immediately. */
   dueAt_us: Microseconds | undefined
-  /** The arrival times before the message was delayed. Each was valid until step `untilStep`. */
+  /**
+   * The earlier scheduled arrival times, if the user delayed the message. Each entry was the schedule until step
+   * `untilStep` delayed the message.
+   */
   earlierPlans?: readonly { readonly untilStep: number; readonly dueAt_us: Microseconds | undefined }[]
   /** The step in which the message was delivered or lost. `Infinity` while it is in flight. */
   endStep: number
@@ -106,7 +115,10 @@ export function hasRoutineNote(notes: readonly StepNote[]): boolean {
   return notes.some((note) => note.routine === true)
 }
 
-/** Whether a step is routine, so the step controls skip it. A step with a milestone is never routine. */
+/**
+ * Whether a step is routine (uninteresting), such as a heartbeat that changes nothing. Stepping forward or back skips
+ * routine steps. A step with a milestone is never routine.
+ */
 export function isRoutineStep<S>(step: Step<S>): boolean {
   return step.milestone === undefined && (step.isRoutine ?? hasRoutineNote(step.notes))
 }

@@ -24,8 +24,8 @@ export type SentMessage = Pick<MessageRecord, 'id' | 'to' | 'message' | 'dueAt_u
 /** A step with the messages that it sent and their final arrival times. */
 export interface StreamedStep<S> {
   /**
-   * The step's verdicts may be outdated, because properties are checked only when a milestone or remark depends on
-   * them.
+   * The step. Do not rely on its `verdicts`: to save time, properties are checked only when the step's milestone or
+   * narration depends on them.
    */
   readonly step: Step<S>
   readonly sent: readonly SentMessage[]
@@ -46,7 +46,10 @@ export class StepStream<S, M, T, C> {
   readonly #causes = new Map<number, number>()
   /** The current status of each node whose status has ever changed. */
   readonly #statuses = new Map<number, NodeStatus>()
-  /** Whether any property has a `restored` milestone. If so, properties must be checked during the run. */
+  /**
+   * Whether any property puts a milestone on the step where it becomes true again (`Property.restored`). If so, the
+   * properties must be checked after every change.
+   */
   readonly #hasRestorable: boolean
   readonly #incrementalChecker: IncrementalChecker | undefined
   readonly #tracker: ViolationTracker<S>

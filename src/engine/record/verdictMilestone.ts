@@ -20,8 +20,8 @@ export function changesTopology({ kind, statusAfter }: Pick<Step<unknown>, 'kind
 }
 
 /**
- * Chooses a step's milestone. The priority is: a restored property, then the announced milestone, then a property that
- * became false.
+ * Chooses a step's milestone (timeline marker). The first choice is the milestone of a property that became true again.
+ * The second is the one that the step's handler announced. The third is the milestone of a property that became false.
  */
 export function milestoneOfStep(
   properties: readonly Property[],

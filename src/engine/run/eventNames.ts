@@ -25,8 +25,8 @@ export interface TracedMessage {
 }
 
 /**
- * Returns a step's name, made of its kind, its nodes and its occurrence number, such as `notify 50>58 #2`. Names are
- * more stable than step numbers, which shift when a protocol fix adds a step.
+ * Returns a step's name, such as `notify 50>58 #2` for the arrival of the second notify message from node 50 at node
+ * 58. Names are more stable than step numbers, which shift when a change to the protocol adds a step.
  */
 export function eventName(run: RunEventTrace, step: number): string | undefined {
   const event = run.steps[step - 1]
@@ -81,7 +81,10 @@ function isMessageArrival({ kind }: TracedEvent): boolean {
   return kind === 'message' || kind === 'lost'
 }
 
-/** Returns an event's name without its occurrence number: `join @50`, `crash @58`, `drop notify 50>`, `heal`. */
+/**
+ * Returns an event's name without its occurrence number. Examples are `join @50` (a command at node 50), `crash @58`,
+ * `drop notify 50>` (a message from node 50 is dropped) and `heal`.
+ */
 function baseEventName({ kind, node, from, input }: TracedEvent): string {
   const description = kind === 'command' ? kindOfHandlerInput(input) : `${kind} ${kindOfHandlerInput(input)}`.trim()
   if (from !== null) return `${description} ${from}>${node ?? ''}`

@@ -4,10 +4,10 @@ import type { Protocol } from './protocol.ts'
 import { ScenarioRun } from './run.ts'
 import { checkableValuesOfWorld, doAllResultChecksPass } from './runFacts.ts'
 
-/** The parts of a challenge's goal that a run has met. */
+/** Whether a run has met a challenge's goal, overall and for each of the goal's conditions. */
 export interface ChallengeGoalVerdict {
   readonly met: boolean
-  /** One entry for each part of the goal, in the same order. */
+  /** One entry for each condition of the goal, in the same order. */
   readonly parts: readonly { readonly says: string; readonly met: boolean }[]
 }
 

@@ -2,8 +2,9 @@ import type { Address } from '../kernel/role.ts'
 import type { UserOperation } from '../kernel/world.ts'
 
 /**
- * Checks one invariant by looking only at what a step changed. It is created on a world in which the invariant is not
- * violated, and is dropped at the first violation. States may change in place between calls.
+ * Checks one invariant cheaply, by looking only at what each step changed. A monitor may assume that the invariant has
+ * held so far, because it is discarded at the first violation. Node states may be mutated in place between calls, so a
+ * monitor must copy any value that it keeps.
  */
 export interface InvariantMonitor {
   /** Whether the invariant is violated after a step on `node`. `input` is the message, timer or command. */

@@ -33,14 +33,14 @@ export interface StuckWork {
   readonly remedy?: {
     /** The button label, such as "Stabilize 8". */
     readonly label: string
-    /** The actions to perform in order. Each starts when the previous action has settled. */
+    /** The actions to perform, in order. Each starts when the previous action has finished. */
     readonly actions: readonly ScenarioAction[]
   }
 }
 
 /**
  * Everything that the runner, the recorder and the views need from a protocol. The required members are enough to run,
- * record and model check it. Each optional part, and each member of a part, refines a default.
+ * record and model check it. The optional members, such as `progress` and `narration`, override default behavior.
  *
  * `S` is a node's state, `M` a message, `T` a timer and `C` a command.
  */
@@ -54,8 +54,8 @@ export interface Protocol<S, M, T, C> {
   /** Returns the nodes that exist at the start, in creation order. */
   initialNodes(scenario: Scenario, workload: RandomStream): Iterable<readonly [Address, S]>
   /**
-   * Converts a lab-specific action to instructions. Each instruction is requested only after the previous one was
-   * executed. So a generator sees the current world, and a long sequence needs no extra memory.
+   * Converts a lab-specific action to kernel instructions. The runner takes the next instruction only after it has
+   * executed the previous one. So if this is a generator, it can read the updated `world` between instructions.
    */
   instructions(action: ScenarioAction, world: World<S>, scenario: Scenario): Iterable<KernelInstruction<C>>
   /** Returns the pseudocode of the protocol variant that the scenario selects. */
@@ -72,7 +72,7 @@ export interface Protocol<S, M, T, C> {
   readonly display?: ProtocolDisplay
 }
 
-/** How the script, which is the scenario's list of actions, is executed. By default, every action is possible. */
+/** Optional hooks that control how the scenario's actions are executed. Without these hooks, no action is rejected. */
 interface ProtocolScript<S, T, C> {
   /** Returns the instructions that run before the scenario's first action, one step each, in order. */
   startupInstructions?(scenario: Scenario, world: World<S>): Iterable<KernelInstruction<C>>
@@ -82,8 +82,8 @@ interface ProtocolScript<S, T, C> {
    */
   checkPreconditions?(action: ScenarioAction, world: World<S>): readonly ValidationError[]
   /**
-   * Whether an action that is due now finds nothing to act on, such as an answer without an offer. Undefined means the
-   * default: an action is skipped if it causes no step.
+   * Whether to report an action as skipped because it has nothing to act on now, such as accepting a Mesos offer when
+   * none is pending. If the result is undefined, the action counts as skipped when it produces no step.
    */
   skipsAction?(action: ScenarioAction, world: World<S>): boolean | undefined
   /**
@@ -92,34 +92,44 @@ interface ProtocolScript<S, T, C> {
    */
   readonly hasMachines?: true
   /**
-   * Returns the instructions that the scenario gave to all nodes while this node was down. They run when the node
-   * recovers.
+   * Returns the instructions that a node missed while it was down, because the scenario addressed them to all nodes.
+   * They run when the node recovers.
    */
   missedWhileDown?(node: Address, world: World<S>): readonly KernelInstruction<C>[]
   /**
-   * Whether this timer did not exist in the first release. Step and message numbers in links from that release do not
-   * count it.
+   * Whether this timer was added after the first published version of the app. Links made with that version refer to
+   * steps and messages by number, and their numbers do not count such timers.
    */
   isTimerAddedAfterRelease?(timer: T): boolean
 }
 
 /**
- * When a run ends, and which work it leaves unfinished. By default, a run ends when it has settled after its last
- * action: only background messages and timers remain.
+ * Optional hooks that decide when a run ends and report the work that it leaves unfinished. By default, a run ends when
+ * it has settled after its last action. "Settled" means that only periodic maintenance, such as heartbeats, is still
+ * pending.
  */
 interface ProtocolProgress<S, C> {
-  /** Whether a settled run must continue, because it has remaining work that only background timers can advance. */
+  /**
+   * Whether the run must continue although no request is in progress. Return true if work remains that periodic timers
+   * will advance, such as detecting a crashed node.
+   */
   hasUnfinishedWork?(world: World<S>): boolean
   /**
-   * Returns an instruction that starts on-demand background work. Called whenever the run has settled, until it returns
-   * undefined.
+   * Called whenever no request is in progress. Returns an instruction that starts maintenance work, or undefined if
+   * none is needed. It is called again until it returns undefined.
    */
   whenSettled?(world: World<S>, scenario: Scenario): KernelInstruction<C> | undefined
-  /** For runs that may never settle: whether to stop waiting, given the time since the scenario's last action. */
+  /**
+   * Whether to stop waiting for a run that may never become idle. If true, the next action starts, or the run ends.
+   * `waited_us` is the time since the scenario's last action.
+   */
   shouldStopWaiting?(world: World<S>, waited_us: number, scenario: Scenario): boolean
   /** Returns the unfinished work at the end of a run, most important first. The list is empty if all work is done. */
   stuck?(world: World<S>, scenario: Scenario): readonly StuckWork[]
-  /** Given the final state, returns the failure of the scenario's own code, if any. The page shows it at every step. */
+  /**
+   * Returns the error, if any, of a function that the scenario defines, such as its map function. It is found from the
+   * final state, but the page shows it at every step.
+   */
   userCodeFailure?(end: World<S>): StuckWork | undefined
 }
 
@@ -140,12 +150,13 @@ export interface ProtocolNarration<S, M> {
   /** Returns a more detailed narration of a crash, such as which node will detect it and when. */
   explainCrash?(node: Address, world: World<S>): Sentence | undefined
   /**
-   * Returns a clause that explains the effect of a lost message on its sender, or undefined if the sender will detect
-   * the loss.
+   * Returns a sentence about what a lost message means for its sender. Returns undefined if no explanation is needed,
+   * because the sender will notice the loss.
    */
   explainLoss?(message: M, from: Address): Sentence | undefined
   /**
-   * Whether losing this message is routine, because such messages are sent repeatedly. The step controls skip the loss.
+   * Whether losing this message is uninteresting, because it is sent repeatedly, like a heartbeat. Stepping forward or
+   * back skips such a loss.
    */
   isLossRoutine?(message: M): boolean
   /**
@@ -153,7 +164,10 @@ export interface ProtocolNarration<S, M> {
    * appended to the step's narration. Called after the step's properties have been checked.
    */
   remark?(operation: UserOperation, world: World<S>): Sentence | undefined
-  /** The kind of milestone that ends the setup of a run. Derived key steps start at its first occurrence. */
+  /**
+   * The kind of milestone that ends the setup phase of a run, such as `inputWritten`. When key steps are chosen
+   * automatically, the first milestone of this kind is their default starting point.
+   */
   readonly lessonStartsAt?: string
 }
 
@@ -175,6 +189,9 @@ interface ProtocolDisplay {
 /** A protocol that has a lab, and therefore also a scenario file format. */
 export interface LabProtocol<S, M, T, C> extends Protocol<S, M, T, C> {
   readonly format: ScenarioFormat
-  /** The number of steps that the page records automatically. Set it if steps are small, a few hundred bytes each. */
+  /**
+   * The maximum number of steps that the page records automatically. The default is 200,000. Raise it only if the steps
+   * of this protocol use little memory (a few hundred bytes each).
+   */
   readonly recordedSteps?: number
 }

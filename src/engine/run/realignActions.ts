@@ -6,8 +6,8 @@ import { ScenarioRun } from './run.ts'
 import { runAndTraceEvents } from './runTrace.ts'
 
 /**
- * Realigning needs a separate run for each action. If there are more actions than this, they all keep their step
- * numbers.
+ * Updating the step numbers of user actions takes one run of the scenario per action. If there are more actions than
+ * this, that would be too slow, and no numbers are updated.
  */
 const MAX_REALIGNED_ACTIONS = 200
 
@@ -24,12 +24,13 @@ export interface ScenarioWithRemappedActions {
 }
 
 /**
- * A user action refers to a step, and possibly a message, by number. If it also has the name of that event or message,
- * this function updates the numbers to match the names in the current run.
+ * Updates the step and message numbers in a scenario's user actions. These numbers can shift when the scenario or the
+ * protocol changes. Each action also stores the names of its step and message (`at_event`, `message_name`), so the new
+ * numbers are looked up by name. Returns the same scenario object if no number changes.
  *
- * @param before The scenario before an edit. An action at the end of the old run moves to the end of the new run. An
- * action on a message that no longer exists will be removed, so the other actions are realigned without it.
- * @returns The same scenario object if all actions are already aligned.
+ * @param before The scenario before the user edited it. Passing it has two effects. An action at the end of the old run
+ * moves to the end of the new run. And an action whose message no longer exists is ignored while the others are
+ * located, because the caller is expected to delete it.
  */
 export function remapUserActionsByEventName<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
@@ -77,7 +78,7 @@ export function withEventNames(action: ScenarioAction, run: RunEventTrace): Scen
   return { ...plain, ...(at_event && { at_event }), ...(message_name && { message_name }) } as ScenarioAction
 }
 
-/** Whether the run would have ended by this step without the user actions from this step onward. */
+/** Whether the run ends by `step` if the user actions at `step` and later are removed. */
 function endsAt<S, M, T, C>(protocol: Protocol<S, M, T, C>, scenario: Scenario, step: number): boolean {
   return new ScenarioRun(protocol, { ...scenario, actions: actionsBeforeStep(scenario, step) }).toEnd(step + 1)
 }

@@ -11,11 +11,17 @@ import type { SkippedAction } from './skippedActions.ts'
 
 /** Identifies the action that an instruction came from. */
 interface ActionOrigin {
-  /** The action's milestone. It is cleared once the action's first step has received it. */
+  /**
+   * The milestone (timeline marker) that the scenario puts on this action. Only the action's first step gets the
+   * marker, so the field is cleared after that step.
+   */
   mark: Milestone | undefined
   /** The action's index in the scenario. Undefined for the protocol's startup instructions. */
   readonly action: number | undefined
-  /** Whether the action counts as skipped unless one of its instructions takes effect. */
+  /**
+   * True until one of the action's instructions has an effect. If it is still true when the action ends, the action is
+   * reported as skipped.
+   */
   awaitsEffect?: boolean
 }
 
@@ -41,9 +47,11 @@ interface Wait {
 /**
  * One run of a scenario. It owns the kernel and feeds it the scenario's actions at the right times.
  *
- * An action without a time waits until the previous action has settled, which means that no foreground message or timer
- * is pending. If an action expands to several instructions (`"node": "all"`), each waits until the previous one has
- * settled. With `at_ms`, they all run at that time.
+ * An action without `at_ms` waits until the run has settled, which means that only periodic maintenance, such as
+ * heartbeats, is still pending.
+ *
+ * An action may expand to several instructions, as with `"node": "all"`. Without `at_ms`, each instruction waits until
+ * the run has settled again. With `at_ms`, they all run at that time.
  */
 export class ScenarioRun<S, M, T, C> {
   readonly kernel: Kernel<S, M, T, C>
@@ -99,7 +107,10 @@ export class ScenarioRun<S, M, T, C> {
     this.#until_us = scenario.until_ms === undefined ? Number.POSITIVE_INFINITY : fromMilliseconds(scenario.until_ms)
   }
 
-  /** Whether all actions started so far, and the foreground events that they caused, have finished. */
+  /**
+   * Whether all actions started so far have finished, including the requests, replies and timeouts that they caused.
+   * Periodic maintenance, such as heartbeats, may still be pending.
+   */
   get isSettled(): boolean {
     return this.kernel.settled && !this.isIntervening
   }
@@ -109,7 +120,10 @@ export class ScenarioRun<S, M, T, C> {
     return this.#planned.slice(this.#next).map(({ action }) => action)
   }
 
-  /** Whether a user action or the protocol's startup has instructions left. */
+  /**
+   * Whether instructions are waiting that must run before any other event. They come from a user action or from the
+   * protocol's startup.
+   */
   get isIntervening(): boolean {
     return this.#urgent[this.#nextUrgent] !== undefined
   }
@@ -159,7 +173,10 @@ export class ScenarioRun<S, M, T, C> {
     this.#userActionsByStep.set(steps, [...(this.#userActionsByStep.get(steps) ?? []), { action, index }])
   }
 
-  /** Executes the next step of the user actions at the current step. User actions do not wait for the run to settle. */
+  /**
+   * Executes one instruction of the user actions that are due now. Unlike the scenario's ordinary actions, user actions
+   * run even while messages are in flight. Returns false if there is none to execute.
+   */
   #runUserActions(): boolean {
     const actions = this.#userActionsByStep.size > 0 ? this.#userActionsByStep.get(this.kernel.steps) : undefined
     if (actions !== undefined) {
@@ -289,7 +306,8 @@ export function instructionsForAction<S, M, T, C>(
   world: World<S>,
 ): Iterable<KernelInstruction<C>> {
   if (action.do === 'advance') return [{ do: 'advance', duration_us: fromSeconds(action.seconds as number) }]
-  // The lab decides what "all" or a machine name means, unless a node has that name.
+  // If the target is "all" or the name of a machine, the protocol expands it to several nodes. The exception is a node
+  // that has this exact name.
   const mayMeanMany =
     action.node === 'all' || (protocol.script?.hasMachines && action.node !== undefined && action.do !== 'fire')
   const meansMany = mayMeanMany && world.status(action.node) === undefined

@@ -10,10 +10,13 @@ import type { World } from '../kernel/world.ts'
 import type { ScenarioKeyStep } from '../scenario/scenario.ts'
 import type { Protocol } from './protocol.ts'
 
-/** The data that key steps and goals are checked against: the result fields that `run` prints, and the last `event`. */
+/**
+ * The result of a run as it stands at one step: the fields that the `run` command prints, plus the step's `event`. The
+ * conditions of key steps and challenge goals are compared with these values.
+ */
 export type CheckableRunValues = Readonly<Record<string, unknown>>
 
-/** Returns the facts at one frame of a recording. */
+/** Returns the run's result as it stands at one step of a recording. */
 export function checkableValuesOfFrame<S>(
   protocol: Pick<Protocol<S, never, never, never>, 'suite' | 'result'>,
   frame: World<S> & {
@@ -26,7 +29,7 @@ export function checkableValuesOfFrame<S>(
 
 type EventFacts = Pick<StepEvent, 'kind' | 'node' | 'from'>
 
-/** Returns the facts of a run that is not recorded. */
+/** Returns the run's result as it stands in the given state. Use it for a run that is not recorded. */
 export function checkableValuesOfWorld<S>(
   protocol: Pick<Protocol<S, never, never, never>, 'suite' | 'result'>,
   world: World<S>,

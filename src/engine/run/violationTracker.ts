@@ -17,8 +17,8 @@ import {
 /** Finds the first violation of each invariant in a run that is not recorded. */
 export interface ViolationTracker<S> {
   /**
-   * If present, the observer must run handlers with this function, because the checker needs states that are never
-   * mutated.
+   * If present, the observer must use this function as its `handle` hook. It runs handlers on copies, because the
+   * incremental checker requires that states are never mutated in place.
    */
   readonly handle?: KernelObserver<S>['handle']
   /** Wraps an observer so that it also reports to the tracker. Attach the result before the first step. */
@@ -28,8 +28,11 @@ export interface ViolationTracker<S> {
 }
 
 /**
- * Checks each invariant with the cheapest method that its protocol offers: its monitor, a check only at the end if a
- * violation is permanent, the suite's incremental checker, or else a full check after each step.
+ * Creates a tracker that checks each invariant with the cheapest method available.
+ *
+ * The first choice is the invariant's own monitor. Without a monitor, an invariant that stays violated once it is
+ * violated is checked only at the end of the run. Any other invariant is checked after each step, with the suite's
+ * incremental checker if there is one.
  */
 export function createViolationTracker<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
@@ -46,7 +49,8 @@ export function createViolationTracker<S, M, T, C>(
   /** The invariants without a monitor, with their positions in the suite. */
   const unmonitored = new Map<string, number>()
   const available = protocol.checking?.monitors?.(kernel) ?? {}
-  // Suites cache by world, and the cache of this check must not affect the final verdicts.
+  // A suite may cache its results per world object. Check a separate view of the kernel, so that the final check does
+  // not get these initial results from the cache.
   const initial = suite.check(viewOf(kernel))
   for (const [index, { name, kind, isViolationPermanent }] of suite.properties.entries()) {
     if (kind !== 'always' || initial[index] === VERDICT_NOT_APPLICABLE) continue
@@ -135,7 +139,10 @@ function viewOf<S>(world: World<S>): World<S> {
 /** Each replay narrows the range of steps by this factor. */
 const CHECKS_PER_REPLAY = 16
 
-/** Replays the run to find the first step of a violation that is known to last from that step to `lastStep`. */
+/**
+ * Finds the first step at which a property is violated, by replaying the run several times. It assumes that the
+ * property stays violated from that step until `lastStep`.
+ */
 function locatePermanentViolation<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
   scenario: Scenario,

@@ -11,7 +11,10 @@ export interface ViolationTrackingOptions {
   readonly violations?: boolean | undefined
 }
 
-/** In a larger system, checking every step can cost much more than the run itself. */
+/**
+ * By default, invariants are checked after every step only in systems with at most this many nodes. In a larger system,
+ * the checks can cost much more than the run itself.
+ */
 export const MAX_NODES_CHECKED_BY_DEFAULT = 1000
 
 export function shouldTrackViolations({ violations }: ViolationTrackingOptions, nodeCount: number): boolean {

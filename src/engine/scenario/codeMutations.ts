@@ -22,7 +22,10 @@ export interface CodeVariant {
   formOf(line: string): string | undefined
 }
 
-/** Roles should query the result once, when they are created, because a handler runs millions of times. */
+/**
+ * Returns which pseudocode lines a scenario disables or replaces. Query the result once, when a role is created, and
+ * not inside its handlers, which run millions of times.
+ */
 export function codeVariantOf({ without = [], instead = {} }: Pick<Scenario, 'without' | 'instead'>): CodeVariant {
   const disabled = new Set(without)
   const forms = new Map(Object.entries(instead))

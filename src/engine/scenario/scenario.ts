@@ -8,20 +8,25 @@ export const SCENARIO_SCHEMA_VERSION = 'clusterscope/1'
 export interface ScenarioAction {
   readonly do: string
   /**
-   * The virtual time of the action. By default, the action starts when the previous action has settled. If `at_step` is
-   * also given, the clock advances to this time, and events that were due earlier happen later.
+   * The virtual time of the action. By default, the action starts when the previous action has finished.
+   *
+   * If `at_step` is also given, the action runs after that step and the clock first jumps to this time. Events that
+   * were due before this time are postponed until after the action.
    */
   readonly at_ms?: number
   /**
-   * Marks a user action, which happens right after this step even if messages are in flight. It is not ordered with the
-   * scripted actions.
+   * Marks a user action: one that the user performed during the run. It happens right after the step with this number,
+   * even if messages are in flight. It does not wait for the actions before it in the list.
    */
   readonly at_step?: number
-  /** The name of the event at `at_step`. Protocol fixes can shift step numbers; see `remapUserActionsByEventName`. */
+  /**
+   * The name of the step `at_step`, such as `notify 50>58`. If a change to the protocol shifts the step numbers,
+   * `remapUserActionsByEventName` uses this name to find the step again.
+   */
   readonly at_event?: string
   /** A name for this action, such as "N3 recovers". The app’s timeline shows the name at the step in which the action starts. */
   readonly mark?: string
-  /** The id of that milestone, if it differs from its label. */
+  /** The id by which key steps refer to this action. By default, the text of `mark` is the id. */
   readonly mark_id?: string
   readonly node?: Address
   readonly [field: string]: unknown
@@ -34,11 +39,11 @@ interface PropertyExpectation {
 
 /** A key step: a moment at which a lecture stops, with a one-sentence claim. */
 export interface ScenarioKeyStep {
-  /** The id of a milestone, the name of an event such as `notify 50>58`, `start` or `end`. */
+  /** Where the lecture stops: `start`, `end`, the id of a milestone, or the name of an event such as `notify 50>58`. */
   readonly at: string
   /** A short name for the timeline. */
   readonly label?: string
-  /** The headline. `*…*` highlights a phrase, and `[…]` draws a node. */
+  /** The headline, a statement about the run at this step. `*phrase*` highlights a phrase, and `[N3]` draws node N3. */
   readonly claim: string
   /** The conditions under which the claim is true. If an edited run does not meet them, the claim is not shown. */
   readonly check: readonly ExpectedResultValue[]
@@ -54,7 +59,7 @@ export interface ExpectedResultValue {
    * index.
    */
   readonly path: string
-  /** The expected value. A number is compared only to as many decimal places as it has. */
+  /** The expected value. For a number, the actual value is rounded to the same decimal places: 0.33 matches 0.333. */
   readonly equals: unknown
 }
 
@@ -123,10 +128,10 @@ export interface Scenario {
 }
 
 /**
- * Returns the scripted actions and the user actions before `step`. Later user actions belong to only one of the
- * branches that start at that step.
+ * Returns the actions of a branch that starts at `step`: the scenario's ordinary actions, and the user actions (those
+ * with `at_step`) before that step. Later user actions are omitted, because they belong to the original run only.
  *
- * @param scriptedCount The number of scripted actions to include. By default, all of them.
+ * @param scriptedCount The number of ordinary actions to include. By default, all of them.
  */
 export function actionsBeforeStep(
   { actions }: Pick<Scenario, 'actions'>,

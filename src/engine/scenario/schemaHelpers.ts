@@ -6,7 +6,7 @@ export function withDescription<S extends v.GenericSchema>(description: string, 
   return v.pipe(schema, v.description(description))
 }
 
-/** Returns the schema of a described field that may be omitted. If it is, it gets `defaultValue`. */
+/** Returns the schema of an optional field, with a description. If the field is omitted, it gets `defaultValue`. */
 export function optionalField<S extends v.GenericSchema, const Default extends v.Default<S, undefined> = undefined>(
   description: string,
   schema: S,
@@ -43,7 +43,7 @@ export function strictObjectSchema<const E extends v.ObjectEntries>(entries: E) 
       const path: [v.ObjectPathItem] = [{ type: 'object', origin: 'key', input, key, value: input[key] }]
       v._addIssue(plain, 'key', output, config, { input: key, expected: 'never', path })
     }
-    // An unknown field carries the names of the known fields, for "Did you mean …?".
+    // Attach the names of the known fields to each "unknown field" issue. They are used to suggest "Did you mean …?".
     for (const issue of output.issues ?? []) {
       if (issue.expected === 'never' && issue.path?.length === 1)
         Object.assign(issue, { requirement: Object.keys(entries) })

@@ -7,9 +7,15 @@ export interface ValidationError {
   readonly path: string
   /** The error message, such as `expected …, got …`. */
   readonly text: string
-  /** The parts of `text`, for a form that words the error differently. `got` is absent if the field is missing. */
+  /**
+   * The expected and the actual value from `text` as separate strings, so that an input form can build its own
+   * sentence. `got` is absent if the field is missing.
+   */
   readonly mismatch?: { readonly expected: string; readonly got?: string }
-  /** Present where a caller handles this error differently from the others. */
+  /**
+   * Identifies an error that callers handle specially. `newerVersion` means that the file needs a newer version of the
+   * app.
+   */
   readonly code?: 'newerVersion'
   /** An unknown name and the valid alternatives. `withSpellingSuggestions` replaces this field with `suggestions`. */
   readonly spelling?: { readonly given: string; readonly known: Iterable<unknown> }
@@ -39,7 +45,10 @@ export function validationError(
   return { path, text: `expected ${expected}, got ${formatValueForError(got)}`, mismatch, ...spelling }
 }
 
-/** A file can have thousands of errors and thousands of names; comparing every pair would take minutes. */
+/**
+ * Spelling suggestions are computed for at most this many errors. A file can have thousands of errors and thousands of
+ * names, and comparing every pair would take minutes.
+ */
 const MAX_SPELL_CHECKS = 20
 
 /** Adds "Did you mean …?" to the first validation errors that are about a misspelled name. */

@@ -64,8 +64,9 @@ export function decodeToUtf8(
 export const FILE_SNIFF_BYTES = 65_536
 
 /**
- * Given the first bytes of a file, returns the offset of its text after any byte order mark, so that the file can be
- * streamed. Returns undefined if the file does not start with UTF-8 lines and must be decoded as a whole.
+ * Given the first bytes of a file, returns the offset at which its UTF-8 text starts, after any byte order mark. The
+ * caller can then stream the file from that offset. Returns undefined if these bytes are not UTF-8 or contain no
+ * complete line; the file must then be decoded as a whole.
  */
 export function findUtf8TextOffset(head: Uint8Array<ArrayBuffer>): number | undefined {
   const decoded = decodeToUtf8(head.subarray(0, head.lastIndexOf(LF) + 1))
@@ -195,8 +196,8 @@ function* splitIntoChunks(bytes: Uint8Array): Generator<Uint8Array> {
 const isContinuationByte = (byte: number | undefined) => byte !== undefined && byte >> 6 === 0b10
 
 /**
- * Whether most bytes above 127 have no such byte next to them, as is typical of accented letters in Western European
- * text.
+ * Whether most non-ASCII bytes stand alone between ASCII bytes. This is typical of Western European text in
+ * Windows-1252, where accented letters appear singly, as in "café".
  */
 function areHighBytesIsolated(bytes: Uint8Array): boolean {
   let [single, all] = [0, 0]

@@ -16,8 +16,8 @@ export function findSimilarNames(given: string, names: readonly string[]): strin
 }
 
 /**
- * A stricter `findSimilarNames`, for lists with very short or numbered names: "x" is not a misspelling of "n", and "S9"
- * is equally close to every server.
+ * Like `findSimilarNames`, but stricter, for lists of very short or numbered names. It does not suggest "n" for "x",
+ * because they share no letter. It suggests nothing for "S9" if S1, S2 and S3 are all equally close.
  */
 export function findSpellingCorrections(given: string, names: readonly string[]): string[] {
   if (given.length > MAX_NAME_LENGTH || names.includes(given)) return []

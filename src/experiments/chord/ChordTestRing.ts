@@ -44,15 +44,18 @@ export const NO_LOOKUP_ANSWERED_NOTE =
 /** The result of one lookup. */
 export interface ChordLookupStats {
   readonly owner: DhtId | null
-  /** The number of forwardings on the path to the key's predecessor. The last hop, to the owner, is not counted. */
+  /**
+   * The number of hops until the lookup reached the key's predecessor. The last hop, from the predecessor to the key's
+   * owner, is not counted.
+   */
   readonly forwardings: number
-  /** The number of times that a dead node was contacted on that path. */
+  /** The number of times that the lookup contacted a dead node on its way to the key's predecessor. */
   readonly timeouts: number
 }
 
 /**
- * Creates a kernel with all nodes of a ring, in the state in which a scenario would start. It checks no invariants,
- * because the experiments compare the answers with the live nodes themselves.
+ * Creates a simulation kernel that holds all nodes of a ring in their initial state. No invariants are checked while it
+ * runs, because each experiment checks the lookup results itself.
  */
 export async function createPopulatedChordKernel(
   config: ChordTestRingConfig,
@@ -73,8 +76,8 @@ export async function createPopulatedChordKernel(
 }
 
 /**
- * Returns the number of work slices needed to build a ring. Every node and every key is processed twice: generated,
- * then added.
+ * Returns the number of batches in which a ring is built, for reporting progress. Every node and every key counts
+ * twice, because it is first generated and then added.
  */
 function countBuildSlices({ nodes, virtualNodes, keys }: ChordConfig): number {
   const ids = (nodes as ChordNodes).count * virtualNodes
@@ -155,7 +158,8 @@ export function toChordLookupStats(result: unknown): ChordLookupStats {
   if (answer === undefined || answer.owner === null) {
     return { owner: null, forwardings: 0, timeouts: answer?.timeouts ?? 0 }
   }
-  // The path includes the owner, and the hop to the owner is not a forwarding.
+  // `path` lists nodes, so it has `length - 1` hops. Subtract one more, because the last hop, to the owner, is not
+  // counted.
   return {
     owner: answer.owner,
     forwardings: Math.max(0, answer.path.length - 2),

@@ -22,7 +22,10 @@ import {
 } from './lookupMetrics.ts'
 import { CHORD_SERIES_NAMES } from './seriesNames.ts'
 
-/** The paper's means for each churn rate (joins per second, with as many leaves). `failed` is per 10,000 lookups. */
+/**
+ * The means in table III of the Chord paper. `rate` is the number of joins per second, and also the number of leaves
+ * per second. `failed` is the number of failed lookups per 10,000.
+ */
 const TABLE_III = [
   { rate: 0.05, path: 3.9, timeouts: 0.05, failed: 0 },
   { rate: 0.1, path: 3.83, timeouts: 0.11, failed: 0 },
@@ -48,14 +51,14 @@ const RATE_SWEEP = {
 } as const
 
 /**
- * The latency of one hop. In the authors' simulator, a packet travels for 50 ms on average and then waits until the
- * node next processes its queue, which it does every 250 to 750 ms.
+ * The latency of one hop, chosen to match the simulator of the Chord paper. There, a packet travels for 50 ms on
+ * average and then waits in the receiver's queue. The receiver processes its queue every 250 to 750 ms.
  */
 const HOP_LATENCY_ms = { kind: 'uniform', min: 50, max: 600 } as const
 
 /**
- * In the authors' simulator, each round refreshes the successor and one other entry, alternating between a finger and
- * the successor list. A finger is therefore fixed in every second round.
+ * A node refreshes a finger in every second stabilization round, as in the simulator of the Chord paper. That simulator
+ * uses the other rounds to refresh the successor list.
  */
 const ROUNDS_PER_FINGER_FIX = 2
 
@@ -136,7 +139,8 @@ export const chordChurnExperiment = defineExperiment({
     const ring = new ChurningRing(kernel, seed)
     await ring.start(() => yieldControl(0))
     const { lookups, rate } = values
-    // Three Poisson processes are merged: lookups at one per second, and joins and leaves at `rate` each.
+    // The total number of events per second: 1 lookup, `rate` joins and `rate` leaves. The loop waits a random time for
+    // the next event (a Poisson process), and then draws the kind of the event.
     const totalRate = 1 + 2 * rate
     let started = 0
     while (started < lookups) {
@@ -231,8 +235,8 @@ class ChurningRing extends ChordTestRing {
   }
 
   /**
-   * Returns the nodes that count as a correct answer for a key: its owner, and the next node as long as the owner's
-   * predecessor does not point to the owner yet.
+   * Returns the nodes that count as a correct answer for a key. The first is the key's owner. If the owner has just
+   * joined, its predecessor may not point to it yet, so the node after the owner is accepted too.
    */
   #ownersOf(key: DhtId): DhtId[] {
     const { live } = this

@@ -11,7 +11,7 @@ import {
 } from './lookupMetrics.ts'
 import { CHORD_SERIES_LABELS, CHORD_SERIES_NAMES } from './seriesNames.ts'
 
-/** Fewer lookups would say too little about a single ring. */
+/** With fewer lookups than this, the mean of a single ring would be too noisy. */
 const MIN_LOOKUPS_PER_RING = 50
 /** The limit for the number of nodes in all rings of a run together. */
 const MAX_TOTAL_NODES = 200_000
@@ -44,11 +44,12 @@ const FAILED_SWEEP = {
 /**
  * Measures lookups after many nodes have failed at once, before any repair (Stoica et al. 2003, section V-E, table II).
  *
- * A timeout is counted each time a node contacts a dead node on the path to the key's predecessor, because every node
- * must detect the failure itself. The paper counts timeouts like this: a path of l forwardings has l p / (1 - p)
- * timeouts. Rings differ from each other, and the table uses one ring per fraction. With a tenth of the nodes dead, the
- * mean timeouts of 60 rings ranged from 0.40 to 0.68. The result therefore also includes the means of the individual
- * rings.
+ * Every contact with a dead node on the way to the key's predecessor counts as a timeout, because each node must detect
+ * a failure itself. The paper counts the same way: if a fraction p of the nodes is dead, each hop causes p / (1 − p)
+ * timeouts on average.
+ *
+ * The paper measured only one ring for each p, but random rings differ a lot. With p = 0.1, the mean timeouts of 60
+ * rings ranged from 0.40 to 0.68. The result therefore also includes the mean of each ring.
  */
 export const chordFailuresExperiment = defineExperiment({
   name: 'chord/failures',
@@ -179,8 +180,8 @@ export const chordFailuresExperiment = defineExperiment({
 })
 
 /**
- * Returns the mean of each ring in ascending order. With few lookups per ring, sampling noise adds to the spread. The
- * means are therefore shrunk toward their average, to the spread that very many lookups would give.
+ * Returns the mean of each ring's samples, in ascending order. With few lookups per ring, random noise makes the rings
+ * look more different than they are. To remove this extra spread, each mean is moved toward the average of all rings.
  */
 function ringMeans(samples: readonly (readonly number[])[]): number[] {
   const means = sortSamples(samples.map(arithmeticMean))

@@ -9,8 +9,9 @@ import { buildChordTestRing, type ChordTestRing } from './ChordTestRing.ts'
 import { CHORD_SERIES_NAMES } from './seriesNames.ts'
 
 /**
- * A machine owns one exponentially distributed arc per identifier, so their total length is gamma-distributed. These
- * are its percentiles, as multiples of the mean.
+ * The theoretical 1st and 99th percentiles of a machine's load, as multiples of the mean load. `shape` is the number of
+ * virtual nodes per machine. Each virtual node owns a key range of exponentially distributed length, so the sum of
+ * these lengths follows a gamma distribution.
  */
 const GAMMA = [
   { shape: 1, p1: 0.0101, p99: 4.605 },
@@ -21,7 +22,7 @@ const GAMMA = [
 ]
 const GAMMA_SOURCE = 'gamma distribution (the total size of a machine’s key ranges, if identifiers are random)'
 
-/** The limit for the identifiers of all machines together. A larger ring takes too long to build. */
+/** The maximum number of virtual nodes in the ring, over all machines. A larger ring takes too long to build. */
 const MAX_IDENTIFIERS = 1_000_000
 
 /** Measures how evenly keys are spread over the nodes (Stoica et al. 2003, section V-B, figures 8 and 9). */
@@ -126,14 +127,20 @@ const SHARES = Array.from({ length: 99 }, (_, i) => (i + 1) / 100)
 const quantiles = (sorted: readonly number[]) =>
   SHARES.map((share): [number, number] => [share, percentileOfSorted(sorted, share)])
 
-/** With one identifier per node, the lengths of the nodes' arcs are approximately exponentially distributed. */
+/**
+ * Returns the theoretical load curve without virtual nodes. Each node then owns one key range, whose length is
+ * approximately exponentially distributed.
+ */
 const EXPONENTIAL: ReferenceSeries = {
   name: CHORD_SERIES_NAMES.exponential,
   source: 'the distribution of key range sizes, if node identifiers are random',
   points: SHARES.map((share) => [share, -Math.log(1 - share)]),
 }
 
-/** Returns the identifiers in random order. Assigning them round robin then gives each machine a random set. */
+/**
+ * Returns the IDs of the virtual nodes in random order. The caller assigns them to the machines in turn, so that each
+ * machine gets a random set of virtual nodes.
+ */
 function shuffled({ live, random }: ChordTestRing): number[] {
   const ids = [...live]
   for (let i = ids.length - 1; i > 0; i--) {

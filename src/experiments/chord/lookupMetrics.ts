@@ -19,7 +19,7 @@ export const chordLookupHistogram = (label: 'Hops' | 'Timeouts', ...shows: strin
   shows,
 })
 
-/** Returns the series for both histograms. */
+/** Returns the data for two histograms: hops per lookup and timeouts per lookup. */
 export const chordLookupSeries = (lengths: readonly number[], timeouts: readonly number[]): ExperimentSeries[] => [
   { name: CHORD_SERIES_NAMES.pathLength, points: relativeFrequencies(lengths) },
   { name: CHORD_SERIES_NAMES.timeouts, points: relativeFrequencies(timeouts) },

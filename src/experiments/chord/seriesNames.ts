@@ -15,7 +15,7 @@ export const CHORD_SERIES_NAMES = {
   publishedRing: 'published ring',
 } as const
 
-/** The text that readers see in place of a name. */
+/** The legend text for those series whose name in `CHORD_SERIES_NAMES` is not shown to readers. */
 export const CHORD_SERIES_LABELS = {
   halfLogN: '½ log₂ N',
   publishedPath: 'mean hops in the Chord paper',

@@ -3,7 +3,7 @@ import { defineExperiment } from '../defineExperiment.ts'
 import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { cumulativeDistribution, verticalLineAt } from '../statistics.ts'
 
-/** The replication factor. One replica of each block was lost. */
+/** The replication factor. Each block in this experiment has lost one of its replicas. */
 const REPLICAS = 3
 const SOURCE = 'Ghemawat et al. 2003, section 6.2.5'
 const PUBLISHED_s = 23.2 * 60
@@ -60,8 +60,8 @@ export const rereplicationExperiment = defineExperiment({
   async run(values, yieldControl) {
     const { nodes, blocks, block_mb, clone_mb_s: rate, concurrent } = values
     const random = new RandomStream(values.seed, 'workload')
-    // The times at which each node can next send, each node can next receive, and each of the cluster's transfer slots
-    // is free.
+    // The times at which resources become free: per node for sending, per node for receiving, and per transfer slot.
+    // The cluster has one slot for each transfer that may run concurrently.
     const [sendFreeAt, receiveFreeAt, slotFreeAt] = [nodes, nodes, concurrent].map(
       (length) => new Float64Array(length),
     ) as [Float64Array, Float64Array, Float64Array]
@@ -81,7 +81,7 @@ export const rereplicationExperiment = defineExperiment({
     }
     const seconds = Math.max(...ends)
     const share = cumulativeDistribution(ends, PUBLISHED_s)
-    // A curve needs no more points than it has pixels.
+    // Keep only about 500 points, because a chart cannot show more detail.
     const stride = Math.ceil(share.length / 500)
     const points = share.filter((_, i) => i % stride === 0 || i >= share.length - 2)
     return {

@@ -12,8 +12,9 @@ const WITHOUT = { name: 'without', label: 'Without a combiner' }
 const POINTS = 12
 
 /**
- * Measures how many bytes a combiner saves by summing each map task's counts before the shuffle (OSDI 2004, section
- * 4.3; R2). It uses the lab's own map and combine functions, and counts bytes like Hadoop's REDUCE_SHUFFLE_BYTES.
+ * Measures how many bytes a combiner saves by summing each map task's counts before the shuffle (MapReduce paper, OSDI
+ * 2004, section 4.3). It uses the map and combine functions of the MapReduce lab, and counts bytes like Hadoop's
+ * REDUCE_SHUFFLE_BYTES counter.
  */
 export const combinerExperiment = defineExperiment({
   name: 'mapreduce/combiner',

@@ -25,10 +25,15 @@ const LOCALITY_LEVELS: readonly {
   },
   { figure: 'remote', locality: 'remote', name: 'elsewhere', label: 'Block in another rack' },
 ]
-/** The chart shows only these levels. All other map tasks ran on a node that stores their block. */
+/**
+ * The chart shows only the map tasks that read their block over the network, from the same rack or from another rack.
+ */
 const NON_LOCAL_LEVELS = LOCALITY_LEVELS.slice(1)
 const Y = { label: 'Fraction of map tasks', scale: 'linear', from: 0, to: 1 } as const
-/** Every split and every block consists of exactly this line. */
+/**
+ * The input file repeats this line. The block size equals the line's length, so each line becomes one block and one map
+ * task.
+ */
 const LINE = 'a b\n'
 
 const PARAMETERS = [
@@ -48,8 +53,9 @@ const PARAMETERS = [
 type Values = ParameterValuesOf<typeof PARAMETERS>
 
 /**
- * Measures how often the master schedules map tasks near their input (R4, "moves processes to data"; OSDI 2004, section
- * 3.4). Workers differ in speed, so a worker that finishes early takes the remaining tasks, wherever their input is.
+ * Measures how often the master schedules a map task near its input (MapReduce paper, OSDI 2004, section 3.4). Some
+ * tasks run far from their input because workers differ in speed. A fast worker finishes its local tasks early and then
+ * takes tasks whose input is on other nodes.
  */
 export const dataLocalityExperiment = defineExperiment({
   name: 'mapreduce/locality',
@@ -93,7 +99,8 @@ export const dataLocalityExperiment = defineExperiment({
   async run(values, yieldControl) {
     const { maps } = values
     const { job } = await runMapReduceJob(scenarioOf(values), ({ mapsDone }) => yieldControl(mapsDone / maps))
-    // Operations are numbered in the order in which the attempts start.
+    // Take the first attempt of each map task. Sorting these attempts by `operation` number puts them in the order in
+    // which they started.
     const first = job.maps.flatMap(({ attempts }) => attempts.slice(0, 1))
     const started = first.sort((a, b) => a.operation - b.operation).map((attempt) => attempt.locality)
     const series = NON_LOCAL_LEVELS.map(({ name, label, locality: level }) => {

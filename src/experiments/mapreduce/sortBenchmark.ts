@@ -34,7 +34,7 @@ const PARAMETERS = [
 type Values = ParameterValuesOf<typeof PARAMETERS>
 
 const DONE = { name: 'reduces done', label: 'Reducers finished' }
-/** The number of killed workers that corresponds to the paper's 200 at this scale. */
+/** The paper kills 200 workers. This simulation is 40 times smaller, so it kills 5. */
 export const SORT_BENCHMARK_KILLED_WORKERS = 5
 
 /** The job times in the paper, each with the equivalent parameter values at this scale. */
@@ -159,8 +159,8 @@ function sortScenario(values: Values): Scenario {
   // The bytes that each reducer fetches: one key with its count from every map task.
   const fetched = maps * (KEY_LETTERS + 4)
   const config = {
-    // The leading space shifts each line, because a line that starts exactly at a split boundary belongs to the
-    // previous split.
+    // The leading space makes each line start one byte after a split boundary, so that each split gets exactly one
+    // line. A line that starts exactly at a boundary would be read by the previous split.
     input: { text: ` ${line.repeat(maps)}` },
     split_bytes: line.length,
     block_bytes: line.length,
@@ -191,7 +191,11 @@ function sortScenario(values: Values): Scenario {
 }
 
 const KEY_LETTERS = 5
-/** With fewer map tasks, `reduce_mb_s` would be below the lowest rate that a scenario allows, 1 byte per second. */
+/**
+ * The smallest allowed number of map tasks. A reducer must stay busy for `REDUCE_s`, so less input means a lower
+ * processing rate (`reduce_mb_s`). With fewer map tasks, this rate would fall below 1 byte per second, the minimum that
+ * a scenario allows.
+ */
 const MIN_MAPS = Math.ceil((REDUCE_s - MAP_s) / (KEY_LETTERS + 4))
 
 /** Finds one key for each reducer, so that all reducers have the same amount of work. */

@@ -6,12 +6,15 @@ import { type AgentResources, NO_RESOURCES, sumResources } from '../../protocols
 import { defineExperiment } from '../defineExperiment.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 
-/** The numbers of frameworks on the comparisons curve. */
+/** The x values of the chart that counts how often the allocator compares two frameworks. */
 const FRAMEWORK_COUNTS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000]
 
-/** The numbers of agents on the timing curve (CS162 slide 53: up to tens of thousands). */
+/**
+ * The x values of the chart that shows the time per allocation round. CS162 slide 53 mentions clusters of up to tens of
+ * thousands of agents.
+ */
 const AGENT_COUNTS = [100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 50_000]
-/** The number of frameworks that share the agents on the timing curve. */
+/** The number of frameworks in the chart that shows the time per allocation round. */
 const TIMED_FRAMEWORKS = 20
 /** A measurement lasts at least this long, because the clock's resolution may be as coarse as 0.1 ms. */
 const MIN_MEASUREMENT_ms = 2

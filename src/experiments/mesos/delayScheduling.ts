@@ -12,7 +12,10 @@ import { mesosExperimentScenario, runAndCollectTaskAttempts, type TimedTaskAttem
 const REPLICAS = 3
 /** The number of tasks that an agent runs at a time. */
 const SLOTS = 4
-/** The duration of a refusal, which is also the interval between allocation rounds. */
+/**
+ * After a framework declines an offer, the master does not offer it the same resources for this long. The interval
+ * between allocation rounds has the same value.
+ */
 const REFUSAL_s = 0.5
 const SOURCE = 'Hindman et al. 2011, section 6.3'
 const WAITS_s = [0, 0.25, 0.5, 1, 2, 5]
@@ -47,9 +50,9 @@ const PARAMETERS = [
 type Values = ParameterValuesOf<typeof PARAMETERS>
 
 /**
- * Jobs of several Hadoop frameworks read files that are spread over all agents. Each job waits a limited time for an
- * agent that stores its input (Zaharia et al., EuroSys 2010). The cluster, the frameworks and the waiting times follow
- * the Mesos paper.
+ * Measures delay scheduling (Zaharia et al., EuroSys 2010), in which a job waits a limited time for an agent that
+ * stores its input. Several Hadoop frameworks share the cluster, and their files are spread over all agents. The
+ * settings follow the Mesos paper.
  */
 export const delaySchedulingExperiment = defineExperiment({
   name: 'mesos/delay-scheduling',
@@ -120,8 +123,8 @@ function clusterOf(values: Values) {
   const policy = wait_s === 0 ? ('greedy' as const) : ('delay' as const)
   return {
     agents: { count: values.nodes, cpus: SLOTS, mem_gb: 15 },
-    // Refused resources skip the next allocation round. They must be offered again within the waiting times under test,
-    // because an agent that lacks one job's input may have the next job's.
+    // Keep this interval and `refuse_s` short. A framework declines an agent that lacks the current job's input, but
+    // its next job may need exactly this agent. The agent must be offered again before that job stops waiting.
     allocation_interval_s: REFUSAL_s,
     frameworks: frameworkNames(values).map((name) => ({ name, policy, wait_s, refuse_s: REFUSAL_s })),
     scheduler: values.scheduler,

@@ -6,7 +6,10 @@ export const TASK_SLOTS_PER_AGENT = 4
 export const LARGE_JOB_FRAMEWORK = 'Hadoop'
 export const SMALL_JOB_FRAMEWORK = 'Spark'
 
-/** Large jobs arrive at this multiple of their duration, which leaves a pause of a quarter of that duration. */
+/**
+ * The time between the arrivals of two large jobs, as a multiple of a job's duration. With 1.25, a job of 200 s is
+ * followed by a pause of 50 s.
+ */
 const JOB_INTERVAL_FACTOR = 1.25
 /** A crashed agent recovers after this time. */
 const DOWNTIME_s = 60

@@ -14,8 +14,8 @@ export type MesosConfigInput = v.InferInput<typeof mesosConfigSchema>
 export type MesosActionInput = v.InferInput<typeof mesosActionSchema>
 
 /**
- * Builds a scenario that is validated only against the schema, because an experiment may have more tasks than the page
- * can show.
+ * Builds the scenario for an experiment. Only the schema is checked. The other scenario checks are skipped, because an
+ * experiment may have more tasks than the page can show.
  */
 export function mesosExperimentScenario(
   config: MesosConfigInput,

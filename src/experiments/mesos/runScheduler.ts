@@ -13,7 +13,10 @@ import {
   schedulerWorkloadScenario,
 } from './schedulerWorkloads.ts'
 
-/** The four architectures in the order of the lecture (CS162 slides 48 to 57). Shared state is a later addition. */
+/**
+ * The four scheduler architectures. The first three are in the order of the lecture (CS162 slides 48 to 57). Shared
+ * state was proposed after Mesos, so it comes last.
+ */
 export const SCHEDULER_ARCHITECTURES = [
   'static',
   'global',
@@ -62,8 +65,8 @@ export interface SchedulerMetrics {
   /** The time from the arrival of the first task to the end of the last task. */
   readonly makespan_s: number
   /**
-   * The number of scheduling decisions. Depending on the architecture, a decision is a plan, a placed job, an answered
-   * offer or a commit.
+   * The number of scheduling decisions. One decision is one placed job (static partitioning), one plan (global
+   * scheduler), one answered offer (Mesos) or one commit (shared state).
    */
   readonly decisions: number
   readonly conflicts: number

@@ -13,7 +13,7 @@ type PerFramework<T> = Readonly<Record<WorkloadFramework, T>>
 /** Tasks that arrive at the same time, as one job per framework. */
 interface Burst {
   readonly at_s: number
-  /** The number of tasks per eight machines. */
+  /** The number of tasks in a cluster of eight machines. It is scaled in proportion for other cluster sizes. */
   readonly tasks: PerFramework<number>
   /** The shortest task duration in seconds. */
   readonly least_s: PerFramework<number>
@@ -21,11 +21,14 @@ interface Burst {
 
 interface Load {
   /**
-   * A framework whose work can be divided into any number of tasks. The waiting times of its tasks are therefore
-   * meaningless and are not counted.
+   * The framework whose tasks are left out of the mean waiting time. Its work is one large batch, so its waiting times
+   * would mainly depend on how many tasks the batch is divided into.
    */
   readonly batch?: WorkloadFramework
-  /** Each task duration is extended by a random whole number of seconds below this value. */
+  /**
+   * The random variation of task durations. A random whole number of seconds is added to `least_s`: 0, 1 or 2 if this
+   * value is 3.
+   */
   readonly varies_s: number
   readonly thinks_s: PerFramework<number>
   readonly bursts: readonly Burst[]
@@ -66,7 +69,7 @@ const loadWithTaskCount = (tasks: number): Load => ({
 export const JOB_MIXES_BY_GRANULARITY = { coarse: loadWithTaskCount(10), fine: loadWithTaskCount(100) }
 export type TaskGranularity = keyof typeof JOB_MIXES_BY_GRANULARITY
 
-/** A load, with the size of the cluster and the random seed. */
+/** The input for comparing schedulers: the name of a job mix (`load`), the number of machines and the random seed. */
 export interface SchedulerWorkload {
   readonly load: SchedulerJobMixName | TaskGranularity
   readonly nodes: number
@@ -97,8 +100,8 @@ export const jobArrivalTimes = ({ load }: SchedulerWorkload): ReadonlyMap<string
   new Map(getSchedulerJobMix(load).bursts.map(({ at_s }, i) => [jobName(i), at_s * 1e6]))
 
 /**
- * Returns the workload as a scenario. Only the scheduler differs between the architectures. Each task occupies a whole
- * machine.
+ * Returns a scenario that runs the workload with the given scheduler. The jobs are the same for every scheduler. Each
+ * task occupies a whole machine.
  */
 export function schedulerWorkloadScenario(
   scheduler: SchedulerArchitecture,

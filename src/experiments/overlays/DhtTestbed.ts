@@ -28,9 +28,9 @@ export interface DhtLookupOutcome {
 }
 
 /**
- * A simulated DHT in which some nodes have failed. The routing tables are restored after every lookup or join.
- * Otherwise measuring would repair Kademlia, which learns from every message, and each join would meet more nodes than
- * the previous join.
+ * A simulated DHT for measuring lookups and joins, optionally with failed nodes. The routing tables are restored after
+ * every lookup or join, so that all measurements start from the same state. Otherwise, Kademlia would repair its tables
+ * during the lookups, and each join would make the network larger.
  */
 export class DhtTestbed {
   readonly adapter: DhtAdapter
@@ -41,7 +41,10 @@ export class DhtTestbed {
   readonly #kernel: AnyDhtKernel
   readonly #groundTruth: ReturnType<DhtAdapter['groundTruth']>
 
-  /** Fails the same nodes as the `crashRandomNodes` action would, so they are the same in every DHT. */
+  /**
+   * Crashes `percent` percent of the nodes. They are chosen from the seed, as in the `crashRandomNodes` action, so the
+   * same nodes fail in every DHT.
+   */
   constructor(adapter: DhtAdapter, tables: DhtNodeStates, percent = 0) {
     this.adapter = adapter
     this.tables = tables
@@ -78,7 +81,8 @@ export class DhtTestbed {
 
   #runAndRestore(commands: Iterable<DhtNodeCommand>): DhtSentMessage[] {
     const sent: DhtSentMessage[] = []
-    // Tables are frozen and always replaced as a whole, so a shallow copy of a state preserves them.
+    // A copy of each node's state from before the commands, for restoring it afterward. A shallow copy is enough,
+    // because handlers replace a routing table instead of modifying it.
     const before = new Map<object, object>()
     let cause: unknown
     this.#kernel.attach({

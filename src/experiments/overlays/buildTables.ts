@@ -42,8 +42,8 @@ export async function buildDhtNodeStates(
 }
 
 /**
- * Yields each node's state as the node joins by messages. Later joins continue to modify the states that were already
- * yielded.
+ * Lets the nodes join one after another with the real join protocol, and yields each node's state. The states are live
+ * objects: later joins still update the routing tables of nodes that were already yielded.
  */
 function* statesAfterJoins(
   adapter: DhtAdapter,

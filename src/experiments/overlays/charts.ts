@@ -13,7 +13,10 @@ export interface TheoreticalCurve {
   at(x: number): number
 }
 
-/** Repeats the descriptions of shared metrics for all five DHTs, with the DHT's name as a prefix of each key. */
+/**
+ * Copies each metric description once per DHT, and puts the DHT's name in front of the key. For example, `Hops` becomes
+ * `chordHops`, `canHops` and so on.
+ */
 export const describeMetricsPerDht = (meanings: Readonly<Record<string, string>>): Record<string, string> =>
   Object.fromEntries(
     COMPARED_DHTS.flatMap((name) => Object.entries(meanings).map(([figure, meaning]) => [name + figure, meaning])),

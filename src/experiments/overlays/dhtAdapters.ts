@@ -33,19 +33,31 @@ export type AnyDhtKernel = Kernel<object, unknown, unknown, Command>
 /** A common interface to one of the five DHTs, configured for a workload. `S` is the state of a node. */
 export interface DhtAdapter<S extends object = object> {
   readonly name: ComparedDhtName
-  /** A scenario without actions that has the same nodes and tables as a run in the DHT's lab. */
+  /**
+   * A scenario without actions. Opened in the DHT's lab, it gives the same nodes and routing tables as in the
+   * experiment.
+   */
   readonly scenario: Scenario
   readonly behavior: Behavior<S, unknown, unknown, Command>
-  /** Absent if following the routing tables does not give the path that the protocol's messages take. */
+  /**
+   * Computes a lookup's path directly from the routing tables, without sending messages. Absent for Kademlia, where the
+   * path can only be found by running the protocol.
+   */
   readonly router?: OverlayRouter<S>
   computeTables(ids: readonly DhtId[]): Iterable<readonly [DhtId, S]>
   /** Returns the commands, in order, that make a node join. */
   join(id: DhtId, via: DhtId, members: readonly DhtId[]): Iterable<DhtNodeCommand>
-  /** Returns the periodic maintenance commands, for a DHT in which a join does not update all members. */
+  /**
+   * Returns the commands for one round of periodic maintenance. Only Chord needs them, because a Chord join does not
+   * update the tables of all affected nodes.
+   */
   maintenance(ids: readonly DhtId[]): Iterable<DhtNodeCommand>
   /** Returns the number of distinct other nodes in a node's routing tables. */
   countEntries(n: S, self: DhtId): number
-  /** Computes the owner of each key directly from the live nodes. */
+  /**
+   * Returns an object that knows the correct owner of each key, for checking lookup results. It uses the full list of
+   * live nodes instead of routing.
+   */
   groundTruth(members: ReadonlyMap<DhtId, S>): { ownerOf(key: DhtId): DhtId | undefined }
 }
 
@@ -69,8 +81,9 @@ function chordAdapter({ nodes: count, placement, bits, successors, seed }: DhtWo
       yield [id, { do: 'fixFingers' }]
     },
     *maintenance(ids) {
-      // A node copies its successor list from its successor, so go backward. Two passes are needed for the lists that
-      // wrap around 0.
+      // A node copies its successor list from its successor, so update the nodes from the highest ID to the lowest.
+      // `reconcile` runs twice, because in the first pass the highest node copies from the lowest node, which is not
+      // updated yet.
       const backwards = sortIdsAscending(ids).reverse()
       for (const verb of ['reconcile', 'reconcile', 'fixFingers'] as const)
         for (const id of backwards) yield [id, { do: verb }]

@@ -13,7 +13,7 @@ import { collectLookupStats } from './lookupStats.ts'
 import { measureEachDht } from './measure.ts'
 import { dhtExperimentParameters, validateDhtWorkload } from './parameters.ts'
 
-/** Equal to the size of Pastry's leaf set. */
+/** The length of Chord's successor list. It equals the size of Pastry's leaf set, so that the comparison is fair. */
 const SUCCESSORS = 8
 /** Every curve extends to at least this many hops, because readers compare the curves' final values. */
 const MIN_SHOWN_HOPS = 40

@@ -8,7 +8,10 @@ import type { DhtWorkload } from './workload.ts'
 const MAX_BITS = 32
 const DEFAULT_DIGIT_BITS = 2
 
-/** The length of an identifier in digits, which is the logarithm of the namespace size. Tapestry's bounds depend on it. */
+/**
+ * The number of digits in a Pastry or Tapestry ID with the default settings. Tapestry's maximum path length and maximum
+ * table size are proportional to this number.
+ */
 export const DEFAULT_ID_DIGIT_COUNT = MAX_BITS / DEFAULT_DIGIT_BITS
 
 /** Returns the shared workload parameters together with an experiment's own parameters. */
@@ -40,7 +43,10 @@ export function dhtExperimentParameters<Own extends ExperimentParameter = never>
   ]
 }
 
-/** Converts parameter values into a workload. Identifiers get as many whole digits as fit into 32 bits. */
+/**
+ * Converts parameter values into a workload. The ID length is 32 bits, rounded down to a whole number of digits. For
+ * example, 3-bit digits give 30-bit IDs.
+ */
 export function toDhtWorkload(values: ParameterValues): DhtWorkload {
   const { nodes, placement, tables, successors, dimensions, digitBits, leaves, backups, k, alpha, seed } =
     values as Omit<DhtWorkload, 'bits'>

@@ -30,7 +30,8 @@ export function generateLookupRequests(
   live: readonly DhtId[],
   count: number,
 ): DhtLookupRequest[] {
-  // Use a different random stream from those that chose the nodes, their tables and the failures.
+  // Use `seed + 1`, so that the lookups are independent of the random numbers that chose the nodes, their tables and
+  // the failures.
   const random = new RandomStream(seed + 1, 'workload')
   return Array.from({ length: count }, (_, i) => ({
     from: live[random.below(live.length)] as DhtId,

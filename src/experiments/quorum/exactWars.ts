@@ -4,7 +4,10 @@ import type { QuorumMessageDelayRates } from './latencyFits.ts'
 import { exponentialRoundTripDistribution, probabilityOfAtLeastKSuccesses } from './probability.ts'
 import type { QuorumSystemSizes } from './wars.ts'
 
-/** The distributions of the WARS model, computed without simulation. */
+/**
+ * The probability of a fresh read, and the read and write latencies, of a quorum system. They are computed from
+ * formulas instead of by simulation.
+ */
 export interface ExactStalenessDistributions {
   /** Returns the probability that a get is fresh if it starts t milliseconds after the put returned. */
   fresh(t_ms: number): number
@@ -15,14 +18,17 @@ export interface ExactStalenessDistributions {
 }
 
 /**
- * Solves the WARS model for exponential delays. This is our own derivation from the model in Bailis et al. 2012,
- * section 4.
+ * Computes staleness and latency from formulas, for exponentially distributed message delays. The formulas are our own
+ * derivation from the WARS model (Bailis et al. 2012, section 4). WARS stands for the four delays: write,
+ * acknowledgment, read and response.
  *
- * A get is stale if all its R responses come from replicas that had not acknowledged when the put returned, and that
- * the read reaches before the write. By symmetry, the first condition has probability C(N − W, R) / C(N, R) for any
- * delays. The write delay is memoryless, so the second condition is a product of exp(−R rateW t), an integral over the
- * time of the W-th acknowledgment, and an integral over the time of the R-th response. Staleness therefore decays
- * exponentially with t. Both integrals are computed numerically, to within 1e-9.
+ * A get that starts t ms after the put returned is stale if four conditions hold, so their probabilities are
+ * multiplied. (1) None of the R replicas that answer the get was among the first W to acknowledge the put:
+ * `missChance`. (2) The write is still in flight to all R replicas when the put returns: `afterTheAcks`. (3) It is
+ * still in flight t ms later: exp(−R × rates.W × t). (4) The read then reaches all R replicas before the write:
+ * `beforeTheWrite`.
+ *
+ * The factors 2 and 4 are integrated numerically, to within 1e-9.
  */
 export function computeExactStaleness(
   { n, w, r }: QuorumSystemSizes,
@@ -44,8 +50,8 @@ export function computeExactStaleness(
 }
 
 /**
- * Returns the probability that the write is still in flight to R given replicas at the W-th acknowledgment, given that
- * they have not acknowledged. For each replica, this is exp(−rateW put) / P(round trip > put).
+ * Considers R replicas that have not acknowledged when the put returns. Returns the probability that the write has not
+ * even reached any of them by then. The integral runs over `put`, the time at which the put returns.
  */
 function afterTheAcks(
   { n, w, r }: QuorumSystemSizes,
@@ -61,9 +67,11 @@ function afterTheAcks(
 }
 
 /**
- * Returns the probability that the read reaches the first R responders before the write does, given that all R writes
- * are in flight when the get starts. The read wins at one replica with probability rateR / (rateR + rateW), and its
- * delay is then exponential with rate rateR + rateW.
+ * Assumes that the write is still in flight to R replicas when the get starts. Returns the probability that the read
+ * reaches each of them before the write, given that they are the first R to respond.
+ *
+ * At one replica, the read arrives first with probability `share`. The delay of such a read is exponentially
+ * distributed with the rate `rates.R + rates.W`.
  */
 function beforeTheWrite(n: number, r: number, rates: QuorumMessageDelayRates, scales: IntegrationScaleRange): number {
   const all = exponentialRoundTripDistribution(rates.R, rates.S)

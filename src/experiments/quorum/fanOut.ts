@@ -104,9 +104,9 @@ function summaryOf({ shard_ms, plain_ms, hedged_ms, ...rest }: FanOutSamples) {
 }
 
 /**
- * Returns the mean latency of the slowest of k exponential shards. Hedged requests are sent at the `hedge` quantile of
- * the latency, and from then on a shard responds at twice the rate. The mean is the sum of (1 + hedge^j) / (2 rate j)
- * for j = 1 .. k. Without hedging, this is H_k / rate.
+ * Returns the exact mean latency of the slowest shard, for exponentially distributed latencies. `hedge` is the quantile
+ * after which a second request is sent to a shard, such as 0.95. From then on, two requests race, so the shard responds
+ * at twice the rate. A `hedge` of 1 means no hedging.
  */
 export function meanSlowestShardLatency(shards: number, rate: number, hedge: number): number {
   let sum = 0

@@ -17,7 +17,10 @@ export interface FanOutModel {
   readonly hedge: number
 }
 
-/** The results of many simulated requests. The variants with and without hedging use the same first requests. */
+/**
+ * The results of many simulated requests, with and without hedging. Both variants use the same random latencies for the
+ * original requests, so any difference is caused by hedging.
+ */
 export interface FanOutSamples {
   /** The latency of a single shard. */
   readonly shard_ms: EmpiricalDistribution

@@ -8,7 +8,11 @@ export type QuorumMessageDelayRates = Readonly<Record<keyof QuorumMessageLatenci
 
 const exponential = (rate: number) => ({ kind: 'exponential', mean: 1 / rate }) as const
 
-/** A mixture of a Pareto body with weight `body` and an exponential tail. Every fit in the paper has this form. */
+/**
+ * Returns a latency distribution of the form that Bailis et al. 2012 fit to their measurements. A fraction `body` of
+ * the delays follows a Pareto distribution (`xm`, `alpha`). The other delays follow an exponential distribution
+ * (`rate`).
+ */
 const fitted = (body: number, xm: number, alpha: number, rate: number): LatencyDistribution => ({
   kind: 'mixture',
   parts: [
@@ -28,7 +32,10 @@ const YMMR: QuorumMessageLatencies = { W: fitted(0.939, 3, 3.35, 0.0028), A: YMM
 export const LATENCY_PRESETS = ['exponential', 'SSD', 'DISK', 'YMMR', 'WAN'] as const
 export type LatencyPreset = (typeof LATENCY_PRESETS)[number]
 
-/** The message delays of the WARS model. */
+/**
+ * The message delays of a quorum system. `legs` has one distribution for each kind of message: write, acknowledgment,
+ * read and response.
+ */
 export interface QuorumDelayModel {
   readonly legs: QuorumMessageLatencies
   /** The extra one-way delay of a message between two sites, in milliseconds. */
@@ -36,9 +43,9 @@ export interface QuorumDelayModel {
 }
 
 /**
- * Returns the delays of a fit. `rates` is used only for `exponential`. SSD and DISK come from LinkedIn, and YMMR from
- * Yammer. In WAN, each replica is at its own site, 75 ms from the others, with the delays of DISK within a site (Bailis
- * et al. 2012, section 5).
+ * Returns the message delays for a preset from Bailis et al. 2012, section 5. SSD and DISK are based on measurements at
+ * LinkedIn, and YMMR on measurements at Yammer. WAN is like DISK, but the replicas are at separate sites, 75 ms apart.
+ * `rates` is used only for the preset `exponential`.
  */
 export function quorumDelayModelForPreset(fit: LatencyPreset, rates: QuorumMessageDelayRates): QuorumDelayModel {
   const legs = fit === 'exponential' ? exponentialLegs(rates) : { SSD, DISK, YMMR, WAN: DISK }[fit]

@@ -98,7 +98,8 @@ function drawRoundTrip(legs: number, random: RandomStream): number {
  * mean 1.
  */
 export function meanTimeOfKthReply(k: number, n: number, legs: number): number {
-  // Fewer than k replicas have replied if at least n − k + 1 have not.
+  // The mean is the integral over x of the probability that the k-th reply has not arrived by time x. This is the
+  // probability that at least n − k + 1 replies take longer than x.
   return integrateToInfinity((x) => probabilityOfAtLeastKSuccesses(n - k + 1, n, erlangTail(legs, x)), {
     shortest: 1 / n,
     longest: legs,

@@ -11,14 +11,20 @@ import { probabilityOfReadingLastKVersions } from './versionStaleness.ts'
 
 /** Up to this N, all pairs of quorums are enumerated. */
 const MAX_ENUMERATED_N = 7
-/** Up to this N, the number of pairs, a product of two binomial coefficients, fits into a floating-point number. */
+/**
+ * The largest allowed N. With a much larger N, the number of (write quorum, read quorum) pairs would overflow a
+ * floating-point number.
+ */
 const MAX_REPLICAS = 500
 /** The chart shows at most this many lost replicas, because each point needs its own simulation. */
 const MAX_CHARTED_LOSSES = 50
-/** The largest k on the k-staleness curve. */
+/** The largest k in the chart of reads that return one of the last k versions. */
 const MAX_VERSIONS = 10
 
-/** Measures how often a read quorum misses the latest put, if no write arrives late. */
+/**
+ * Measures how often a read quorum contains no replica with the latest write. The model assumes that a write reaches
+ * only its write quorum, and never spreads to the other replicas.
+ */
 export const quorumOverlapExperiment = defineExperiment({
   name: 'quorum/subsets',
   title: 'Overlap of write and read quorums',

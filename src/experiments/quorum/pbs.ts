@@ -15,7 +15,10 @@ import { type QuorumStalenessSamples, simulateQuorumStaleness } from './wars.ts'
 
 /** The limit for the number of replicas times the number of trials. This much work takes minutes. */
 const MAX_WORK = 2e8
-/** The number of gets in the k-staleness simulation, and the largest k. */
+/**
+ * The number of simulated gets for the chart of reads that return one of the last k versions. `MAX_VERSIONS` is the
+ * largest k.
+ */
 const VERSION_TRIALS = 50_000
 const MAX_VERSIONS = 10
 
@@ -48,8 +51,8 @@ const PARAMETERS = [
 type Values = ParameterValuesOf<typeof PARAMETERS>
 
 /**
- * Probabilistically bounded staleness (Bailis et al., VLDB 2012). Measures how consistent partial quorums are, and how
- * soon after a write.
+ * Measures how likely a read is to be fresh t ms after a write, when the read and write quorums need not overlap. This
+ * is called probabilistically bounded staleness (Bailis et al., VLDB 2012).
  */
 export const boundedStalenessExperiment = defineExperiment({
   name: 'quorum/pbs',
@@ -147,5 +150,5 @@ function exactReferences({ t_ms, latency_ms }: Grids, exact: ExactStalenessDistr
   ]
 }
 
-/** Pairs a fraction with its number of versions, which starts at 1. */
+/** Returns the chart point for the fraction of reads that return one of the last i + 1 versions. */
 const toVersionPoint = (share: number, i: number): [number, number] => [i + 1, share]

@@ -22,9 +22,9 @@ const fresh = (fit: string, value: number): PublishedMetric => ({
   when: paperSettings(fit, 1),
 })
 /**
- * The authors' simulator runs new trials for each t in turn and stops at the first t that looks fresh enough, so it
- * picks the luckiest of many estimates. With 50,000 trials per step, that gives 45 ms for DISK, although the true
- * percentile is 52 ms.
+ * Explains why the paper's times are lower than ours. The authors' simulator tries increasing times t, with new random
+ * trials for each, and stops at the first t where 99.9% of the reads are fresh. A lucky sample makes it stop too early.
+ * For the DISK delays, it finds 45 ms with 50,000 trials per t, but the true value is 52 ms.
  */
 const LOW_ESTIMATE_NOTE =
   'the paper’s estimate is too low: its simulator tries longer and longer times t, and a lucky random sample can make it stop too early'

@@ -7,8 +7,8 @@ export interface RoundTripDistribution {
 
 export function exponentialRoundTripDistribution(a: number, b: number): RoundTripDistribution {
   return {
-    // At time x, either the first message is still in flight, or the second message started at some earlier time and is
-    // still in flight.
+    // The sum of two cases. The first term is the probability that the request is still in flight at time x. The second
+    // term is the probability that the request has arrived but the reply is still in flight.
     longerThan: (x) => Math.exp(-a * x) + a * exponentialConvolution(a, b, x),
     density: (x) => a * b * exponentialConvolution(a, b, x),
   }

@@ -1,6 +1,4 @@
-/**
- * Charts and other programs select series by these names. To reword a legend, change `QUORUM_SERIES_LABELS` instead.
- */
+/** Charts and other programs select series by these names. To reword a legend, change `LABELS` below instead. */
 export const QUORUM_SERIES_NAMES = {
   freshness: 'freshness',
   exactFreshness: 'exact freshness',
@@ -23,7 +21,7 @@ export const QUORUM_SERIES_NAMES = {
   exactSlowestShard: 'exact slowest shard',
 } as const
 
-/** The text that readers see in place of a name. */
+/** The legend text for those series whose name in `QUORUM_SERIES_NAMES` is not shown to readers. */
 const LABELS = {
   withinVersions: 'one of the last k versions',
   withinVersionsFormula: '1 − P(stale)^k',

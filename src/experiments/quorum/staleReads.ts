@@ -4,13 +4,15 @@ import type { YieldToEventLoop } from '../experiment.ts'
 import { doesRandomQuorumMiss } from './versionStaleness.ts'
 
 const TRIALS_PER_YIELD = 10_000
-/** The limit for the number of random draws in one stepwise simulation. */
+/** The maximum number of random draws in one call of `estimateRareMissProbability`. */
 const MAX_DRAWS = 20_000_000
 
 /**
- * Enumerates all pairs of a write quorum and a read quorum, and counts those in which the read misses every replica
- * that still has the write. The first `lost` replicas of each write quorum have lost the write. The count is the same
- * for any other choice of replicas.
+ * Counts the pairs of a write quorum and a read quorum that give a stale read, by trying all pairs. In each write
+ * quorum, `lost` replicas have lost the write. A read is stale if its quorum contains no replica that still has the
+ * write.
+ *
+ * The code lets the first `lost` replicas lose the write. By symmetry, any other choice would give the same count.
  */
 export function countStaleQuorumPairs(n: number, w: number, r: number, lost: number): number {
   const readQuorums = listSubsetsAsBitMasks(n, r)
@@ -23,7 +25,10 @@ export function countStaleQuorumPairs(n: number, w: number, r: number, lost: num
   return stale
 }
 
-/** Draws `trials` random read quorums, and returns how many of them miss all `held` replicas that have the write. */
+/**
+ * Draws `trials` random read quorums, and returns how many of them contain no replica with the latest write. `held` is
+ * the number of replicas that have this write.
+ */
 export async function simulateQuorumMisses(
   n: number,
   held: number,
@@ -41,9 +46,11 @@ export async function simulateQuorumMisses(
 }
 
 /**
- * Estimates the probability that a read quorum misses all `held` replicas that have the write, even if that is very
- * rare. The quorum is drawn one replica at a time. Each step is simulated separately, given that all earlier steps
- * missed, and the estimate is the product of the miss rates. `error` is its standard error.
+ * Estimates the probability that a read quorum contains none of the `held` replicas that have the write. A direct
+ * simulation might never see such a rare event. This function instead simulates each of the r members separately: how
+ * often does this member lack the write, if all earlier members lacked it?
+ *
+ * The estimate is the product of these r fractions, and `error` is its standard error.
  */
 export async function estimateRareMissProbability(
   n: number,

@@ -7,15 +7,16 @@ import type { QuorumSystemSizes } from './wars.ts'
 const TRIALS_PER_YIELD = 10_000
 
 /**
- * Returns the probability that a get returns one of the last k versions: 1 − miss^k (Bailis et al. 2012, section 3.1).
+ * Returns the probability that a get returns one of the last k versions (Bailis et al. 2012, section 3.1). The get
+ * fails to do so only if its read quorum misses all k write quorums.
  */
 export function probabilityOfReadingLastKVersions({ n, w, r }: QuorumSystemSizes, k: number): number {
   return 1 - quorumMissProbability(n, w, r) ** k
 }
 
 /**
- * Draws `drawn` of n replicas at random, and returns whether they miss all of `others` given replicas. It stops at the
- * first hit. Until then, each draw is uniform over the remaining replicas.
+ * Draws a random quorum of `drawn` out of n replicas. Returns true if it has no replica in common with another, fixed
+ * quorum of size `others`.
  */
 export function doesRandomQuorumMiss(n: number, drawn: number, others: number, random: RandomStream): boolean {
   for (let i = 0; i < drawn; i++) if (random.below(n - i) < others) return false

@@ -64,13 +64,15 @@ export async function simulateQuorumStaleness(
 type TrialArrays = Readonly<Record<keyof QuorumStalenessSamples, Float64Array>>
 
 /**
- * Returns a function that runs the trials from `from` up to `end` and stores their results in the arrays.
+ * Returns a function that runs the trials from `from` up to `end` and stores their results in the arrays. One trial is
+ * a put followed by a get.
  *
- * A put starts at time 0, reaches replica i at W[i], and is acknowledged at W[i] + A[i]. It returns at the W-th
- * acknowledgment. A get that starts t later asks every replica and returns after the first R responses. The order of
- * the responses does not depend on t, and replica i returns the new value if W[i] ≤ put + t + R[i]. A trial is
- * therefore stale up to some t and fresh afterward. That t is the smallest W[i] − R[i] − put among the first R
- * responders, or 0. One trial thus covers all values of t.
+ * The put starts at time 0, and its write reaches replica i at time W[i]. The put returns at time `put`, after w
+ * acknowledgments. The get starts t ms later, and its read needs R[i] ms to reach replica i. Replica i therefore
+ * returns the new value if t ≥ W[i] − R[i] − put.
+ *
+ * The get is fresh if this holds for one of the first r replicas to respond. Each trial stores the smallest such t, or
+ * 0 if that t is negative, so there is no need to simulate each t separately.
  */
 function createTrialRunner(
   { n, w, r, legs, remote_ms }: QuorumStalenessModel,
@@ -80,7 +82,10 @@ function createTrialRunner(
   const [drawW, drawA] = [createUnroundedDelaySampler(legs.W), createUnroundedDelaySampler(legs.A)]
   const [drawR, drawS] = [createUnroundedDelaySampler(legs.R), createUnroundedDelaySampler(legs.S)]
   const { freshAfter_ms, read_ms, write_ms } = into
-  /** Holds W[i] at first, and later W[i] − R[i]. */
+  /**
+   * For each replica: the delay of the write minus the delay of the read. Until the read delay is drawn, it holds only
+   * the write delay.
+   */
   const gap = new Float64Array(n)
   const answered = new Float64Array(n)
   const acks = new Float64Array(w)

@@ -11,7 +11,8 @@ import { decimalParameter } from '../parameters.ts'
 export type RaftTestCluster = Kernel<RaftNodeState, RaftMessage, RaftTimer, RaftCommand>
 
 /**
- * The paper gives only the total, a broadcast time of about 15 ms. This breakdown was chosen to match its figure 16.
+ * The delays that reproduce figure 16 of the Raft paper. The paper only says that a broadcast and its replies take
+ * about 15 ms. We divided this time into network delay, jitter and disk time.
  */
 export const RAFT_TIMING_MATCHING_PAPER = { delay_ms: 2.25, jitter_ms: 0.5, disk_ms: 10 } as const
 

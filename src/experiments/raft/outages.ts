@@ -50,8 +50,9 @@ export function createAvailabilityTrial(values: OutageValues): () => Availabilit
 }
 
 /**
- * Returns a variant of `runClusterUntil` in which servers crash and recover after exponentially distributed times.
- * Their initial status is drawn from the steady state.
+ * Returns a function like `runClusterUntil` that also crashes and recovers servers. Uptimes and downtimes are
+ * exponentially distributed. At the start, each server is down with probability `down`, the fraction of the time that
+ * it is down in the long run.
  */
 function withOutages(
   cluster: RaftTestCluster,

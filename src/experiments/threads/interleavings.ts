@@ -22,7 +22,7 @@ function scenarioOf({ program: both, threads, rounds }: ParameterValues): Scenar
   )
 }
 
-/** K8: counts the outcomes of all interleavings of a program. */
+/** Counts the interleavings of a multithreaded program, grouped by their outcome. */
 export const interleavingsExperiment = defineExperiment({
   name: 'threads/orders',
   title: 'All interleavings of a program',

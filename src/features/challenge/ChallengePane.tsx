@@ -13,7 +13,10 @@ import { describeUserAction } from '../../ui/timeline/actionText.ts'
 import styles from './ChallengePane.module.css'
 import { type ChallengeAttempt, evaluateChallengeAttempt, listChallengeAttempts } from './evaluateAttempts.ts'
 
-/** The number of revealed hints, by the text of the goal. The counts persist when the student opens another run. */
+/**
+ * The number of hints revealed for each challenge, keyed by the text of its goal. The counts persist when the student
+ * opens another run.
+ */
 const useRevealedHints = create<Readonly<Record<string, number>>>()(() => ({}))
 
 /** The menu labels of the actions on a message in flight. */

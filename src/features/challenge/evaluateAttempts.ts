@@ -15,7 +15,10 @@ export interface ChallengeAttempt extends ChallengeGoalVerdict {
   readonly isSampleSolution: boolean
 }
 
-/** Extending a branch creates a new object, so a cached verdict never becomes stale. */
+/**
+ * The verdict of each branch. An entry cannot become outdated, because a branch that changes is replaced by a new
+ * object.
+ */
 const verdictCache = new WeakMap<Branch, ChallengeGoalVerdict>()
 
 /** Evaluates a branch against the goal. Returns undefined if the scenario is not a challenge. */
@@ -30,7 +33,8 @@ export function evaluateChallengeAttempt(
   verdictCache.set(branch, verdict)
   const moves = userActionsInBranch(tree, id)
   const { allowed, solution } = scenario
-  // Check the moves again, because a branch from a link or from the model checker bypasses the challenge's limits.
+  // Check that the moves are allowed. The UI refuses forbidden moves, but a branch can also come from a link or from
+  // the model checker.
   const left = allowed === undefined ? Number.POSITIVE_INFINITY : countChallengeActionsLeft(allowed, moves)
   const isSampleSolution = id !== 0 && moves[0] === solution?.[0]
   return {
@@ -43,7 +47,7 @@ export function evaluateChallengeAttempt(
   }
 }
 
-/** Returns an attempt for each leaf branch, except the original run. */
+/** Returns one attempt for each branch from which no other branch forks. The original run is not an attempt. */
 export function listChallengeAttempts(
   opened: Pick<SessionSnapshot, 'protocol' | 'scenario' | 'tree'>,
 ): readonly ChallengeAttempt[] {

@@ -3,7 +3,7 @@ import type { Property } from '../../engine/checker/property.ts'
 import styles from './ModelCheckButton.module.css'
 import { useModelCheckStore } from './modelCheckStore.ts'
 
-/** Closing the result returns the focus to the button of this property. */
+/** The property that the user checked last. When its result is closed, its button gets the keyboard focus again. */
 let lastCheckedProperty: string | undefined
 
 /** The "Can this break?" button beside an invariant. While the result is open, the same button closes it. */

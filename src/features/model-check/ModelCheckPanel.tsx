@@ -22,8 +22,8 @@ interface FaultControl {
 }
 
 /**
- * The faults that the model checker can inject. Message-level faults are hidden if the search runs each operation to
- * completion.
+ * The faults that the model checker can inject. In some labs, the search runs each operation to its end instead of
+ * delivering single messages. The controls marked `isMessageLevel` are hidden there.
  */
 const FAULT_CONTROLS: readonly FaultControl[] = [
   {
@@ -123,7 +123,7 @@ function ResultSummary({ found, property }: { found: ModelCheckProgress; propert
   )
 }
 
-/** Returns the current step if the current branch is this counterexample, and undefined otherwise. */
+/** Returns the current step if the user is viewing this counterexample's branch, and undefined otherwise. */
 const useCounterexampleCursor = (counterexample: NarratedCounterexample): number | undefined =>
   useSession(({ opened }) => {
     const origin = opened?.tree.branch(opened.branch).origin

@@ -15,7 +15,8 @@ export function PseudocodeMutationMenu({ mutation, variant, text }: FeatureSlotP
   const [opening, setOpening] = useState<{ readonly instruction?: string }>()
   const trigger = useRef<HTMLButtonElement>(null)
   useMenuRequestHandler((request) => {
-    // A lab can render its listing twice, for wide and for narrow screens.
+    // A lab can render its pseudocode twice, for wide and for narrow screens. Only the visible copy (with an
+    // `offsetParent`) opens the menu.
     if (!('line' in request) || request.line !== mutation.line || !trigger.current?.offsetParent) return false
     trigger.current.scrollIntoView({ block: 'nearest' })
     setOpening(request)

@@ -31,12 +31,15 @@ export function withPseudocodeLineVariant(
   }
 }
 
-/** The changed run is searched for the current event up to this many steps past the event's old position. */
+/**
+ * After a code change, the current event may happen later than before. The search for it continues this many steps past
+ * its old position.
+ */
 const MAX_EXTRA_STEPS = 1000
 
 /**
- * Returns the step of the current event in the changed run. If the event no longer happens, uses the last earlier event
- * that does.
+ * Returns the step at which the current event happens in the changed run. If it no longer happens, returns the step of
+ * the closest earlier event that still happens.
  */
 function stepOfSameEvent({ protocol, recording, cursor }: LoadedRun, changed: Scenario): number {
   const { steps, messages } = recording

@@ -30,17 +30,23 @@ export interface ModelCheckProgress extends ModelCheckResult {
 }
 
 /**
- * The shortest trace that violates the property. There is no trace if the property is already violated at the starting
- * step.
+ * The shortest sequence of steps that violates the property, with a sentence for each step. There is no counterexample
+ * if the property is already violated at the starting step.
  */
 export interface NarratedCounterexample {
   readonly origin: Omit<BranchOrigin, 'parent'>
-  /** See `ModelCheckSpec.move`. If it is set, `steps` omits background events. */
+  /**
+   * The noun for one whole operation, such as "turn", if the lab counts operations instead of steps (see
+   * `ModelCheckSpec.move`). In that case, `steps` omits the steps that playback skips.
+   */
   readonly move: string | undefined
   readonly steps: readonly { readonly step: number; readonly says: Sentence }[]
 }
 
-/** Continuing a search that has reached its bounds multiplies the depth and state bounds by this factor. */
+/**
+ * When a search has reached its depth or state limit and the user continues it, both limits are multiplied by this
+ * factor.
+ */
 const BOUND_GROWTH_FACTOR = 4
 
 /** Runs the model checker in short time slices to find a violation of a property. */

@@ -11,7 +11,10 @@ import { MODEL_CHECK_TRY_IT_ENTRIES } from './tryItEntries.ts'
 import type { VerdictChangedByMutation } from './useVerdictsChangedByMutation.ts'
 import { useVerdictsChangedByMutation } from './useVerdictsChangedByMutation.ts'
 
-/** "Can this break?" searches for a violation of an invariant, and mutations show why a line of code is needed. */
+/**
+ * Two tools: "Can this break?" searches for a violation of an invariant. The line menu disables or replaces a line of
+ * pseudocode, to show why the line is needed.
+ */
 export const modelCheckFeature: RunPageFeature = {
   InvariantList: CheckableInvariantList,
   ListingLineMenu: PseudocodeMutationMenu,

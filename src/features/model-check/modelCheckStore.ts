@@ -16,7 +16,10 @@ const NO_FAULTS: FaultBudget = { losses: 0, duplicates: 0, crashes: 0, rounds: 0
 /** The search pauses after this many states, which takes a few seconds. The user can then continue it. */
 const INITIAL_STATE_LIMIT = 250_000
 
-/** A worker that runs out of memory takes the whole tab with it, and phones allow a tab about 1 GB. */
+/**
+ * The memory limit of the search. If a Web Worker runs out of memory, the whole tab crashes, and phones allow a tab
+ * only about 1 GB.
+ */
 const MAX_MEMORY_MB = 600
 
 /** The property to check, and the branch and step at which the search starts. */
@@ -119,7 +122,10 @@ export const useModelCheckStore = create<ModelCheckState>()((set, get) => {
   }
 })
 
-/** Keeps an open check in step with the page. Returns a function that stops watching. */
+/**
+ * Updates the open model check when the scenario or the display mode changes. Returns a function that stops watching
+ * for such changes.
+ */
 function watchOpenCheck(): () => void {
   // The result applies only to one run. Restart the check after an edit, and close it when another scenario opens.
   const stopSession = useSession.subscribe(({ opened, undoHistory }, before) => {

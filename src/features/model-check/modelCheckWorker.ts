@@ -20,8 +20,8 @@ let isRunning = false
 const postReport = (message: ModelCheckWorkerReport) => self.postMessage(message)
 
 /**
- * Runs the search and reports its progress. Even a search that was stopped before it began checks its first states, so
- * that there is a result to report.
+ * Runs the search and reports its progress. The loop runs at least once, even if the user has already pressed Stop, so
+ * that there is always a result to report.
  */
 async function runSearch(search: CounterexampleSearch): Promise<void> {
   do {

@@ -13,8 +13,9 @@ const createWorker = () => new Worker(new URL('./finalVerdictsWorker.ts', import
 export type VerdictChangedByMutation = Readonly<Record<keyof VerdictsWithAndWithoutMutation, PropertyVerdict>>
 
 /**
- * Returns one entry per property, which is defined only if the user's code changes alter that property's final verdict.
- * Returns undefined if the code is unchanged or the comparison has not finished.
+ * Compares each property's verdict at the end of the run, with and without the user's code changes. The entry of a
+ * property is undefined if both verdicts agree. Returns undefined if the code is unchanged or the comparison has not
+ * finished.
  */
 export function useVerdictsChangedByMutation(
   opened: LoadedRun | undefined,

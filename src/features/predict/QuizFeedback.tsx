@@ -3,7 +3,10 @@ import { explainCorrectAnswer } from './answers.ts'
 import styles from './Quiz.module.css'
 import type { QuizState } from './useQuiz.ts'
 
-/** Shows the parts of the question that the narration omits. After the answer, shows whether it was correct and why. */
+/**
+ * Before the answer, shows whatever part of the question is not already above the figure. After the answer, shows
+ * whether it was correct and why.
+ */
 export function QuizFeedback({ quiz: { question, guess, isPosed, context } }: { quiz: QuizState }) {
   return (
     <div className={styles.verdict} aria-live="polite" data-testid="verdict">

@@ -43,6 +43,7 @@ export function submitQuizAnswer(run: Run, answer: QuizAnswer): void {
 /** Asks the question about the next step. */
 export function askQuizQuestionAboutNextStep(): void {
   const step = getVisibleRun()?.frame.next?.index
-  // Keep an existing question, because the speaker window's mirror receives its question from the main window.
+  // Do not replace an existing question. The copy of the page in the speaker window gets its question from the main
+  // window.
   if (step !== undefined) useView.setState(({ posedQuestion }) => ({ posedQuestion: posedQuestion ?? { step } }))
 }

@@ -8,8 +8,8 @@ export interface QuizAnswer {
 }
 
 /**
- * Explains the correct answer with the lab's reason, or else with the step's last condition. Returns an empty string if
- * neither exists, because the narration then explains the step.
+ * Returns a sentence that explains the correct answer. It is the question's own `reason` if there is one, or else the
+ * result of the last condition that the step evaluated. If neither exists, returns an empty string.
  */
 export function explainCorrectAnswer(
   { step: index, kind, reason }: QuizQuestion,
@@ -17,7 +17,8 @@ export function explainCorrectAnswer(
 ): string {
   const step = recording.step(index)
   if (reason !== undefined || step === undefined) return reason ?? ''
-  // A reply goes to the sender of the request regardless of the condition, so the condition explains nothing.
+  // The question was "who receives the message?", and the message is a reply. A reply always goes back to the sender,
+  // so no condition explains the answer.
   if (kind === 'receiver' && step.sent.some((id) => recording.message(id)?.to === step.from)) return ''
   const condition = step.notes.findLast(({ outcome, value }) => outcome !== undefined && value !== undefined)
   if (condition === undefined) return ''

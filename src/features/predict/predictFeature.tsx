@@ -9,7 +9,7 @@ import type { FeatureSlotProps, RunPageFeature } from '../../ui/slots.tsx'
 import type { PredictionQuizView } from './PredictionQuizView.tsx'
 import type { LabQuizQuestions, QuestionGenerator } from './question.ts'
 
-/** Predict mode: hides the future of the run and asks the user what the next step does. */
+/** Predict mode: hides the steps after the current one, and asks the user what the next step does. */
 export const predictionQuizFeature: RunPageFeature = {
   PageOverlay: (props) => !props.opened.frame.revealsFuture && <LazyPredictView {...props} />,
 }
@@ -43,8 +43,8 @@ function LazyPredictView(props: FeatureSlotProps['PageOverlay']) {
 }
 
 /**
- * Keeps a question open until the user moves to another step, even while a panel covers it. Returns a cleanup function
- * that also withdraws the question.
+ * Closes the open question when the user moves to another step or run. This continues to work while a panel covers the
+ * quiz. Returns a cleanup function, which also closes the question.
  */
 function watchPosedQuestion(): () => void {
   const withdraw = () => useView.setState({ posedQuestion: undefined })

@@ -58,7 +58,10 @@ export function createQuizChoiceForNode(address: Address, isRight: boolean): Qui
   return { label, isRight, figureSelector: `[data-node=${JSON.stringify(label)}]` }
 }
 
-/** Returns the procedure in which a step begins. Showing the procedure in which it ends could reveal the answer. */
+/**
+ * Returns the pseudocode procedure in which a step begins. A question shows this one, because the procedure in which
+ * the step ends could reveal the answer.
+ */
 export function findProcedureWhereStepBegins(
   step: Step<unknown>,
   { listing }: QuizContext,
@@ -86,8 +89,8 @@ export function messagesSentByStep(step: Step<unknown>, { recording }: QuizConte
  */
 export function limitQuizChoices(choices: readonly QuizChoice[], max: number, step: number): readonly QuizChoice[] {
   if (choices.length <= max) return choices
-  // Neighbors in the list are the most plausible wrong answers. Hashing the step number keeps the position of the
-  // correct choice unpredictable.
+  // Keep `max` consecutive choices around the correct one, because its neighbors in the list are the most plausible
+  // wrong answers. A hash of the step number decides where the correct choice is among them.
   const position = (Math.imul(step, 0x9e3779b1) >>> 16) % max
   const first = choices.findIndex(({ isRight }) => isRight) - position
   return choices.filter((_, i) => (i - first + choices.length) % choices.length < max)

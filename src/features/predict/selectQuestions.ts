@@ -20,7 +20,10 @@ const MAX_LAB_QUESTIONS = 6
 /** A quiz covers only the beginning of a long run, because inspecting a step runs its handler again. */
 const MAX_SCANNED_STEPS = 300
 
-/** The orders are used in rotation, so that similar steps get different kinds of questions. */
+/**
+ * Three different orders in which the question generators are tried. The step number selects the order, so that similar
+ * steps get different kinds of questions.
+ */
 const GENERATOR_ORDERS = [
   [
     generateCodeLineQuestion,

@@ -18,7 +18,8 @@ function useQuestions(
 ) {
   const { config } = tree.branch(branch).scenario
   const context = useMemo((): QuizContext => {
-    // The listing shows the published algorithm, so do not ask about its lines if the scenario runs different code.
+    // The pseudocode shows the published algorithm. If the scenario runs different code, pass an empty listing, so that
+    // no question is about a line of pseudocode.
     const hasModifiedCode = Object.keys((config as { code?: object }).code ?? {}).length > 0
     return { recording, names: protocol, listing: hasModifiedCode ? [] : listing, config }
   }, [recording, protocol, listing, config])
@@ -40,7 +41,8 @@ export function useQuiz(opened: LoadedRun, labGenerators: readonly QuestionGener
   const [highlighted, highlight] = useState<QuizChoice>()
   useLayoutEffect(askQuizQuestionAboutNextStep, [])
 
-  // A key step's claim may reveal the next step, so no question is shown with a claim.
+  // The headline of a key step may reveal what happens next. While such a headline is shown, a question appears only if
+  // one was explicitly asked (`posed`).
   const step = posed?.step ?? (isKeyStepMode && currentKeyStepHeadline(opened) ? undefined : frame.next?.index)
   const question = useMemo(
     () => (step === undefined ? undefined : generateQuestion(step, context, labGenerators)),
@@ -82,7 +84,10 @@ export function useQuiz(opened: LoadedRun, labGenerators: readonly QuestionGener
   return {
     context,
     question,
-    /** Whether the question replaces the narration. After plain stepping, the narration describes the last step. */
+    /**
+     * Whether the question is shown above the figure, in place of the narration. This is false if the user has only
+     * stepped forward; the narration then describes the last step.
+     */
     isPosed,
     /** The user's choice. Undefined until the step has been played. */
     guess,

@@ -30,7 +30,8 @@ function measureOutline(element: Element, origin: DOMRect): Omit<QuizChoiceOutli
   }
   const [x, y] = [left - origin.left, top - origin.top]
   const isRound = Math.abs(width - height) < 2
-  // HTML elements are rows of a card, which have no gap between them, so their outlines are inset vertically.
+  // A choice that is an HTML element is a row in a card. Rows have no gap between them, so their outlines are made
+  // slightly shorter to avoid overlapping.
   const isRow = element instanceof HTMLElement
   const margin = isRow ? -1 : 4
   return {

@@ -27,7 +27,7 @@ export function WhatIfOutcomeCard({ outcome, all, messages, onWatch }: Props) {
     setIndex(Number(value))
     previewDeliveryOrder((results[Number(value)] as DeliveryOrderOutcome).order)
   }
-  // The page's shortcuts ignore keys that are pressed in a select.
+  // Handle Enter and Escape here, because the page's keyboard shortcuts ignore keys that are pressed in a `<select>`.
   const onKeyDown = (event: KeyboardEvent) => {
     if (!(event.target instanceof HTMLSelectElement) || !['Enter', 'Escape'].includes(event.key)) return
     event.preventDefault()

@@ -6,8 +6,8 @@ import type { BranchOrigin } from '../../store/session/branchTree.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 
 /**
- * Returns the origin of a branch that delivers in-flight messages in the given order, in consecutive steps after the
- * cursor.
+ * Describes a new branch that forks at the current step and delivers the in-flight messages in the given order, one per
+ * step.
  */
 export function branchOriginForDeliveryOrder(
   { branch, cursor, recording }: Pick<LoadedRun, 'branch' | 'cursor' | 'recording'>,
@@ -17,7 +17,8 @@ export function branchOriginForDeliveryOrder(
     const first = withEventNames({ do: 'deliver', message, at_step: cursor }, recording)
     const before = order[i - 1]
     if (before === undefined) return first
-    // The previous step is the arrival of the previous message, and an arrival event has the name of its message.
+    // `at_event` names the event after which this action runs. That event is the arrival of the previous message, and
+    // it has the same name as that message.
     return { ...first, at_step: cursor + i, at_event: messageName(recording, before) as string }
   })
   return { parent: branch, action: action as ScenarioAction, later }

@@ -8,7 +8,8 @@ import { prepareScenario } from '../../protocols/prepareScenario.ts'
 import { getLoadedProtocol } from '../../protocols/registry.ts'
 
 /**
- * The step after which messages are reordered. The scenario must include the contents of the files that it refers to.
+ * A scenario, and the step after which its in-flight messages are reordered. The scenario must include the contents of
+ * the files that it refers to.
  */
 export interface WhatIfRequest {
   readonly scenario: Scenario

@@ -16,7 +16,7 @@ export function DirectCauseSection() {
         <h2>Why this step?</h2>
         <WhyButton label="Show all causes" />
       </header>
-      {/* A cause may be in a different layer from the one on screen, so it is looked up in the whole run. */}
+      {/* In the lab that combines all systems, the cause may be in another system than the one on screen. So it is looked up in the whole run. */}
       <SessionStoreContext value={mainSession}>
         <CauseInWholeRun />
       </SessionStoreContext>

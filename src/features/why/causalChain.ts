@@ -21,7 +21,10 @@ type AnyStep = Step<unknown>
 /** One step in a chain of causes or effects in the "Why?" panel. */
 export interface CausalChainEntry {
   readonly step: number
-  /** The step in the chain that this step is attached to. */
+  /**
+   * The step to which this entry is linked. In a list of causes, it is the step that this one caused. In a list of
+   * effects, it is the cause.
+   */
   readonly parentStep?: number | undefined
   /**
    * The kind of connection: a message or timer (`chain`), a node's state (`state`), or a message that did not arrive
@@ -33,7 +36,7 @@ export interface CausalChainEntry {
   readonly sentence: Sentence
   /** The pseudocode lines that the step evaluated, with their results. */
   readonly lineResults?: readonly { readonly line: string; readonly result: string }[]
-  /** The narration that the affected step would have had without this cause. */
+  /** A sentence that says what would have happened without this cause. */
   readonly counterfactual?: Sentence | undefined
 }
 
@@ -44,16 +47,20 @@ export interface CausalAnalysisContext {
   readonly names: NarrationLabels
   readonly fieldLabels?: FieldLabels | undefined
   readonly listing: readonly PseudocodeProcedure[]
-  /** The last step that may be revealed while the user is predicting. */
+  /** In Predict mode, the last step that the user may see. Undefined if all steps may be shown. */
   readonly horizon?: number | undefined
 }
 
-/** A lazy sequence of links. An `undefined` entry lets the consumer pause during a long search. */
+/**
+ * A lazy sequence of causes or effects. A long search also yields `undefined` from time to time, so that the caller can
+ * pause.
+ */
 export type CausalChain = Iterable<CausalChainEntry | undefined>
 
 const MAX_LINE_RESULTS = 2
 /**
- * Only the latest writers are listed. For example, the registrations of a hundred agents would not explain an offer.
+ * For each step, at most this many of the earlier steps that wrote its state are listed, latest first. A longer list,
+ * such as a hundred agent registrations, would explain nothing.
  */
 const MAX_WRITERS = 3
 
@@ -103,8 +110,8 @@ export function* traceCauses(
           `Without this change, in step ${formatStepNumber(run.recording, step.index)}: `,
         ),
       } as const
-      // If no message leads further back, as in a thread, continue from the only earlier step of this node that the
-      // step depends on.
+      // This is the earliest step in the chain of messages. If it depends on exactly one earlier step of the same node,
+      // continue the chain from that step. This is needed for threads, which share memory instead of sending messages.
       if (step === chain.at(-1) && localWriters.length === 1 && writer === localWriters[0])
         yield* traceCauses(run, writer.step, writerAttachment)
       else yield { ...createLink(run, writer.step), ...writerAttachment }
@@ -203,7 +210,10 @@ function describeWrittenFields(
   return value === undefined ? field : `${field} (now ${value})`
 }
 
-/** Narrates a step with alternative notes. Returns undefined if the result equals the actual narration. */
+/**
+ * Returns the narration that a step would have had with the given `notes` instead of its real ones. Returns undefined
+ * if that narration is the same as the real one.
+ */
 function describeAlternative(
   { names }: CausalAnalysisContext,
   step: AnyStep,

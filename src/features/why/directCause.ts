@@ -26,7 +26,10 @@ export function describeDirectCause(step: Step<unknown> | undefined, run: Direct
   ]
 }
 
-/** The names of recurring timers, by their `kind`. Their causes are background events, which explain nothing. */
+/**
+ * The display names of recurring timers, by their `kind`. The answer names such a timer, because the step that set it
+ * is usually just its previous firing.
+ */
 const TIMER_NAMES: ReadonlyMap<unknown, string> = new Map([
   ['allocate', 'allocation'],
   ['allocateNow', 'allocation'],
@@ -43,8 +46,8 @@ function timerFired({ node, input }: Step<unknown>): Sentence {
 }
 
 /**
- * Returns the step that lost the message, sent it or set the timer. If there is none, returns the latest step that
- * changed the outcome.
+ * Returns the step that sent this step's message, caused the message's loss, or set this step's timer. If there is
+ * none, returns the latest earlier step whose state change affected this step.
  */
 export function findDirectCause(
   step: Step<unknown>,
@@ -52,7 +55,8 @@ export function findDirectCause(
 ): Step<unknown> | undefined {
   const cause = causes.obstacle(step) ?? causes.trigger(step) ?? causes.sendingCommand(step)
   if (cause !== undefined || step.kind !== 'message') return cause
-  // A background step, such as a heartbeat, is a useful answer only if it has narration and is not just a reply.
+  // The message was sent in a step that playback skips, such as a heartbeat. That step is a useful answer only if it
+  // has narration and is not just a reply to another message.
   const sender = recording.step(step.causedBy ?? 0)
   const isNarrated = sender?.kind !== 'message' && sender?.notes.some(({ says, sends }) => says ?? sends)
   return isNarrated ? sender : causes.writers(step)[0]?.step

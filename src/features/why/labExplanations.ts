@@ -8,8 +8,8 @@ import type { CausalChainEntry } from './causalChain.ts'
 export interface LabExplanations {
   readonly glossary: Glossary
   /**
-   * For labs that can trace input data. Lists the words that the user can ask about, and returns the steps that
-   * processed a word up to a given step, latest first.
+   * Only for labs that can trace input data. `listWords` returns the words that the user can ask about. `traceWord`
+   * returns the steps up to `until` that processed a word, latest first.
    */
   readonly wordTracing?: {
     listWords(opened: LoadedRun): readonly string[]

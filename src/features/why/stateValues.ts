@@ -30,8 +30,8 @@ export function findChangedStatePaths(frame: Frame<unknown>, node: Address): Sta
 }
 
 /**
- * Finds the state path of a displayed field. Tries the field's name, and then looks one level down for the part after
- * the first space (`K14` in `copy K14`).
+ * Returns where a displayed field is stored in a node's state. It first tries `name` as a top-level key. For a name
+ * such as `copy K14`, it then looks for the key `K14` inside each top-level field.
  */
 export function findStatePathOfField(state: unknown, name: string): StatePath | undefined {
   if (!isArrayOrPlainObject(state)) return undefined

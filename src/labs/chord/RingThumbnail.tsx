@@ -5,7 +5,10 @@ import type { LabThumbnail, LabThumbnailProps } from '../lab.ts'
 import { RingFigure } from './components/ring/RingFigure.tsx'
 import { layOutChordRing } from './layout/ringShapes.ts'
 
-/** A thumbnail shows only the keys and key ranges, and those only if it shows every node. */
+/**
+ * The layers that a thumbnail never shows. The other layers (keys and key ranges) appear only if the thumbnail draws
+ * every node.
+ */
 const LAYERS = { pointers: false, route: false, table: false } as const
 const ZOOM = 0.55
 /** For a larger ring, the thumbnail shows an evenly spaced sample of the nodes. */

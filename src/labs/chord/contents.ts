@@ -9,7 +9,12 @@ const BROKEN = 'Known bugs in the original Chord (Zave)'
 /** Scenarios with a goal, ordered from easy to hard. */
 const CHALLENGES = 'Challenges'
 
-/** @param experiments creates the entry for the shared experiments page, with a hint for the scenario picker. */
+/**
+ * Returns the scenarios and pages of the Chord lab.
+ *
+ * @param experiments creates the entry for the shared experiments page. Its argument is the hint that the scenario
+ * picker shows.
+ */
 export const chordContents = (experiments: (hint: string) => LabPageEntry): LabContents => ({
   scenarios: [
     {

@@ -162,8 +162,8 @@ export const chordLessons: LabLessons = {
       suggestion: {
         question: 'Machine A has 72 of the 200 keys. How many does it have with 16 virtual nodes per machine?',
         label: 'Use 16 virtual nodes',
-        // Restart at step 0. At the end of the run, the summary would push the "Keys per machine" chart out of the
-        // sidebar.
+        // Restart at step 0. At the end of the run, the lesson's summary would appear and push the "Keys per machine"
+        // chart out of the sidebar.
         run: () =>
           editScenario(
             'virtual nodes',

@@ -6,7 +6,8 @@ import type { ChordState } from '../../protocols/chord/messages.ts'
 
 const POINTERS = ['successor', 'predecessor'] as const
 /**
- * Predict asks about these procedures even when no pointer changes, so that the question does not reveal the answer.
+ * The pseudocode lines of the procedures that can change a pointer. Predict mode asks "Which pointer changes?" at all
+ * of these lines, even if none changes. Otherwise the user would know that the answer is never "No pointer changes".
  */
 const POINTER_UPDATE_LINES = /^(?:join|stabilize|notify|rectify)\./
 

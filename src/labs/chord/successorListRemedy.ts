@@ -12,7 +12,7 @@ import type { StuckRunFix } from '../lab.ts'
 import { editConfigAndShowOutcome } from '../showOutcome.ts'
 import { listJoinedChordNodes } from './model/contacts.ts'
 
-/** A larger ring takes too long to run again and repair. */
+/** The fix is not offered for a ring with more nodes, because running the scenario again would take too long. */
 const MAX_NODES = 64
 
 /**
@@ -42,8 +42,9 @@ function stabilizeAtEnd({ recording, length, scenario }: LoadedRun): void {
 }
 
 /**
- * Returns one round of stabilization, starting at a crashed node's predecessor. The round goes counterclockwise,
- * because each node builds its successor list from the list of the next node.
+ * Returns the actions that repair the ring after a crash, mainly one stabilize() per node. The round starts at a
+ * crashed node's predecessor. It goes counterclockwise, because each node builds its successor list from its
+ * successor's list, which must be repaired first.
  */
 function repairActions(frame: Frame<unknown>, { variant }: ChordConfig): ScenarioAction[] {
   const nodes = listJoinedChordNodes(frame).toReversed()

@@ -44,7 +44,8 @@ export function DhtActionForms({ bits, world, live, selected, keys, routingChoic
   const start = latest !== undefined && live.includes(latest.from) ? latest.from : first
   const identifier = createIdentifierField(bits)
   const names = useHashedNames()
-  // A very long list would not help. The user can read the node identifiers from the figure.
+  // The nodes for the drop-down list. If there are more than `MAX_NODE_OPTIONS`, a text field replaces the list, so one
+  // extra entry is enough to detect that.
   const options = useMemo(
     () =>
       live

@@ -4,7 +4,7 @@ import { InspectorField } from '../../ui/panes/NodeInspector.tsx'
 import styles from './HashedNameList.module.css'
 import { useHashedNames } from './hashedNames.ts'
 
-/** Further names are listed only in the output of the command-line tool. */
+/** The inspector lists at most this many names. The command-line tool prints all of them. */
 const MAX_LISTED_NAMES = 200
 
 /** Lists the identifier that each name hashes to, because the figure and narration use only identifiers. */

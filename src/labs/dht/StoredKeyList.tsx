@@ -3,7 +3,10 @@ import type { DisplayedStepDetails } from '../../scene/frameFocus.ts'
 import { findFieldChangeInDisplayedStep } from '../../scene/frameFocus.ts'
 import pane from '../../ui/panes/NodeInspector.module.css'
 
-/** Up to this many keys are always shown in full. A longer list is limited by its total number of digits. */
+/**
+ * A list of up to this many keys is always shown in full. A longer list shows only as many keys as fit in
+ * `MAX_TOTAL_DIGITS` digits.
+ */
 const MIN_SHOWN_KEYS = 3
 const MAX_TOTAL_DIGITS = 10
 

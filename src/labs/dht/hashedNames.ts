@@ -30,7 +30,11 @@ export const createIdentifierField = (bits: number) =>
     ask: (text: string) => confirmUnlessKnown(text.trim(), bits),
   }) as const
 
-/** A name that the scenario already uses was confirmed before, or caused a warning when its file was opened. */
+/**
+ * Returns a question such as "Did you mean identifier 44?" if the text looks like a mistyped identifier. Skips the
+ * question for a name that the scenario already uses, because the user has already confirmed that name or seen a
+ * warning about it.
+ */
 function confirmUnlessKnown(text: string, bits: number): QuestionAboutFieldText | undefined {
   const { opened } = useSession.getState()
   const scenario = opened && scenarioOfCurrentBranch(opened)
@@ -42,7 +46,10 @@ function confirmUnlessKnown(text: string, bits: number): QuestionAboutFieldText 
 export const parseIdentifierOrName = (text = ''): DhtId | string =>
   isNumeral(text.trim()) ? Number(text) : text.trim()
 
-/** Error messages name nodes in decimal, so a node that was typed as "0x2c" needs this explanation. */
+/**
+ * Returns a line such as "“0x2c” is identifier 44." for hexadecimal or binary input. Error messages use decimal
+ * identifiers, so the user might not recognize the node otherwise.
+ */
 export function explainNonDecimalIdentifier(text = ''): string[] {
   const input = text.trim()
   return isHexOrBinaryNumber(input) ? [`“${input}” is identifier ${Number(input)}.`] : []
@@ -56,7 +63,10 @@ export function explainNonDecimalIdentifier(text = ''): string[] {
 export const hashNamesAndPerformAction = (action: ScenarioAction, bits: number, typedNode?: string): boolean =>
   performAction(replaceNamesWithHashedIds(action, bits), 1, explainNonDecimalIdentifier(typedNode))
 
-/** Returns the confirmation that a form shows before it hashes a name that looks like an identifier. */
+/**
+ * Returns the question that a form asks if the text is not a valid identifier but resembles one. The user can correct
+ * the text or use it as a name. Returns undefined for other text.
+ */
 function createIdentifierQuestion(text: string, notation: IdentifierNotation): QuestionAboutFieldText | undefined {
   const lookalike = isNumeral(text) ? undefined : detectNameResemblingId(text, notation)
   if (lookalike === undefined) return undefined

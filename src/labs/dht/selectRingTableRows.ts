@@ -1,7 +1,10 @@
 import { bisectLeft } from 'd3-array'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 
-/** A larger table takes too long to render at every step. */
+/**
+ * The maximum number of nodes for which the table lists every node. A larger table would take too long to render at
+ * every step.
+ */
 const MAX_ROWS = 200
 
 /**

@@ -19,7 +19,10 @@ const URL_DEBOUNCE_ms = 300
 /** The breakpoint from SetupPage.module.css, below which the result appears under the form. */
 const NARROW_QUERY = '(max-width: 899px)'
 
-/** The selected experiment, its values as they were typed, and the URL state that they came from. */
+/**
+ * The selected experiment and its parameter values. `drafts` holds the values as they were typed, so they may be
+ * invalid. `rest` is the part of the URL that stores this selection.
+ */
 interface Setup {
   readonly rest: string
   readonly experiment: Experiment
@@ -41,8 +44,8 @@ export function ExperimentWorkbench({
   // Cancel the running job when the user leaves the page. The results are kept for when the user returns.
   useEffect(() => useExperimentRuns.getState().cancel, [])
   const isUnchanged = hasDefaultParameters(experiment, drafts)
-  // Run automatically with the default values, which takes seconds, so that the page is not empty. Other values, such
-  // as those from a link, wait for the Run button.
+  // Start a run automatically if all parameters have their default values, so that the page is not empty. Such a run
+  // takes only seconds. Other values, for example from a link, could take much longer, so the user must press Run.
   useEffect(() => {
     if (isUnchanged) useExperimentRuns.getState().autoStart(experiment)
   }, [experiment, isUnchanged])
@@ -139,7 +142,8 @@ function useSetup(experiments: readonly Experiment[], rest: string, keep: (rest:
     const checked = validateCliParameters(experiment, drafts)
     if (!('values' in checked)) return
     const next = formatExperimentUrl(experiment, checked.values)
-    // The first experiment with default values needs no URL state. Anything else is written out in full.
+    // Skip the update if the URL is already correct. An empty URL state is correct for the first experiment with its
+    // default values.
     if (next === rest || (rest === '' && isUntouched(current, experiments))) return
     const timer = setTimeout(() => {
       setSetup((old) => ({ ...old, rest: next }))

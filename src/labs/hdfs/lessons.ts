@@ -16,7 +16,10 @@ const LOSE_A_BLOCK = suggestMapReduceScenario(
   'challenge-lost-block',
 )
 
-/** The fallback for a run that has no job or is based on an HDFS lesson. */
+/**
+ * Returns the suggestions to show after an HDFS run that has no lesson of its own. Returns undefined if the run is
+ * about a MapReduce job instead.
+ */
 export function defaultHdfsLesson(opened: LoadedRun): LabLessons['fallback'] | undefined {
   const { lab, config } = opened.scenario
   const isHdfs =

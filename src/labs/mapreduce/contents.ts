@@ -4,8 +4,10 @@ import type { LabContents, LabPageEntry } from '../lab.ts'
 const CHALLENGES = 'Challenges'
 
 /**
- * @param experiments creates the entry for the experiments page, which all labs share, from a short hint for the
- * picker.
+ * Returns the scenarios and pages of the MapReduce lab.
+ *
+ * @param experiments Creates the entry for the experiments page. Its argument is the short description to show in the
+ * scenario picker.
  */
 export const mapReduceContents = (experiments: (hint: string) => LabPageEntry): LabContents => ({
   scenarios: [

@@ -11,9 +11,9 @@ export function countSplitsOfFiles(files: readonly ByteString[], splitBytes: num
 }
 
 /**
- * Returns a split size that gives `maps` map tasks, each with at least one line. Not every count is possible, because
- * each file is divided into equal parts. In that case the next larger or smaller count is used, as `otherwise` says.
- * Returns undefined if there is no such count.
+ * Returns a split size that gives exactly `maps` map tasks, each with at least one line of text. Some counts cannot be
+ * reached with any split size. The nearest reachable count above or below is then used, depending on `otherwise`.
+ * Returns undefined if there is none.
  */
 export function findSplitSizeForMapCount(
   files: readonly ByteString[],

@@ -61,7 +61,8 @@ const askReducer: QuestionGenerator = (step, { recording, config }) => {
   const had = doneMaps(step.before).map(({ task }) => task)
   const map = doneMaps(step.after).find(({ task }) => !had.includes(task))
   if (map === undefined) return undefined
-  // Skip words that another map task has already partitioned, because the figure would give the answer away.
+  // Ask only about a word that no earlier map task has output. Otherwise the figure would already show the word's
+  // reducer.
   const shown = allDoneMaps(recording.frame(step.index - 1)).flatMap(({ output }) => output)
   const own = new Set(keysByWeight([map]))
   const others = allDoneMaps(recording.frame(recording.length)).filter(({ task }) => task !== map.task)

@@ -44,8 +44,8 @@ const DEFAULT_INPUT_BYTES = 81
 /**
  * Creates a scenario that runs a job on a text.
  *
- * @param open the open MapReduce scenario. If it has a job, its functions, cluster, script and disabled lines are kept.
- * Otherwise the job is word count.
+ * @param open The MapReduce scenario that is currently open. If it has a job, the new scenario keeps its functions,
+ * cluster, actions and disabled pseudocode lines. Otherwise the new job is word count.
  */
 export function createScenarioFromText(name: string, text: string, open: Scenario | undefined): Scenario {
   const data = encodeUtf8(text)
@@ -82,7 +82,10 @@ export function createScenarioFromText(name: string, text: string, open: Scenari
   }
 }
 
-/** A dropped text replaces the example functions of a built-in scenario with word count. The user's functions stay. */
+/**
+ * Creates a scenario for a text file that the user dropped on the page. If a built-in scenario is open, the new job is
+ * word count. If the user's own scenario is open, its map and reduce functions are kept.
+ */
 export function createScenarioFromDroppedText(
   name: string,
   text: string,

@@ -52,7 +52,7 @@ const POLICIES: readonly ActionFieldOption[] = [
   { value: 'delay', text: 'Delay: wait for data locality' },
   { value: 'manual', text: 'Manual: you answer the offers' },
 ]
-/** With more agents, the task form does not list them, and the user finds an agent by name instead. */
+/** The most agents that the task form lists. A larger cluster gets a "Find an agent" form instead. */
 const MAX_LISTED_AGENTS = 8
 
 type Values = Readonly<Record<string, string>>
@@ -85,7 +85,8 @@ export function MesosActionBar({ children }: { children?: ReactNode }) {
   const { agents, frameworks } = getMesosParticipants(world)
   const live = frameworks.filter((name) => world.status(name) === 'up')
   const names = agents.map(({ name }) => name)
-  // While an offer is open, its two buttons replace the agent actions among the primary actions.
+  // Whether an offer is waiting for the user's answer. The Answer and Decline buttons then need the space, so the agent
+  // actions move into the overflow menu.
   const isAnswering = children !== undefined && findOffersAwaitingUser(world).length > 0
   const agentActions = (
     <>

@@ -36,7 +36,7 @@ const ACTION_BAR_HEIGHT = 68
 /** The height reserved on a phone, where only the answer buttons are below the figure. */
 const ANSWER_BAR_HEIGHT = 60
 
-/** Shows the cluster, or the answer sheet while the user answers an offer. */
+/** Shows the cluster. While the user answers an offer, shows the editor for that answer instead. */
 export function MesosStage() {
   const frame = useSession((session) => session.opened?.frame)
   const draft = useOfferAnswerDraft((answering) => answering.draft)
@@ -49,7 +49,7 @@ export function MesosStage() {
       ) : (
         frame && <ClusterStage frame={frame} />
       )}
-      {/* A run that waits for an answer is not over, so its summary must not displace the goal. */}
+      {/* A run that waits for the user's answer is not over yet. Put its summary card in a hidden container, so that the card does not take the place of the goal in the sidebar. */}
       {isWaitingForUser && (
         <div hidden>
           <SummaryCardContainer className={undefined} />

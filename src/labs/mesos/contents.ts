@@ -4,7 +4,12 @@ import type { LabContents, LabPageEntry } from '../lab.ts'
 const CHALLENGES = 'Challenges'
 const SIMPLER = 'Without competition for resources'
 
-/** @param experiments Creates the entry for the experiments page, which all labs share, with a hint for the picker. */
+/**
+ * Lists the scenarios and pages of the Mesos lab.
+ *
+ * @param experiments Creates the entry for the experiments page, which every lab has. `hint` is the short description
+ * shown with that entry.
+ */
 export const mesosContents = (experiments: (hint: string) => LabPageEntry): LabContents => ({
   scenarios: [
     {

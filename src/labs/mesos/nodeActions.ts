@@ -18,7 +18,10 @@ const ALLOCATE: MenuItem = createActionMenuItem(
   { do: 'allocate' },
 )
 
-/** Returns the inspector's buttons for a node: its menu items without those that also appear below the figure. */
+/**
+ * Returns the buttons that the inspector shows for a node, such as Crash and Remove. The node's menu has these items
+ * too, and adds the actions that also appear below the figure.
+ */
 export function getMesosNodeButtons(node: string, world: World<MesosNodeState>): MenuItem[] {
   const state = world.state(node)
   if (state === undefined) return []

@@ -20,21 +20,24 @@ function keySteps() {
 }
 
 /**
- * Changes the configuration and moves to the step where the first tasks are placed, because every agent is empty at the
- * end of the run.
+ * Changes the configuration and runs the scenario again. Then shows the step at which the first tasks have been placed.
+ * The last step would be less useful, because all agents are empty by then.
  */
 export function rerunWithMesosConfig(description: string, change: (config: MesosConfig) => MesosConfig): void {
   editScenarioConfig(description, change, LAST_STEP)
   void whenRunIsFullyRecorded(({ recording }) => usePlayer.getState().seek(firstTasksPlacedStep(recording)))
 }
 
-/** The last step at which a task reaches its agent before any task has finished. */
+/** Returns the last step at which a task reaches its agent, among the steps before the first task ends. */
 function firstTasksPlacedStep({ steps }: Recording<unknown>): number {
   const kinds = steps.map(({ input }) => kindOfHandlerInput(input))
   return kinds.lastIndexOf('runTask', kinds.indexOf('taskEnds')) + 1 || LAST_STEP
 }
 
-/** Returns to the key step whose position is `at`, and performs the action there. */
+/**
+ * Moves to a key step, and performs the action there. `at` names the key step, for example "becomeLeader(master 2)".
+ * Does nothing if the run has no such key step.
+ */
 export function performAtMesosKeyStep(at: string, action: ScenarioAction): void {
   const found = keySteps().find(({ beat }) => beat.at === at)
   if (found === undefined) return
@@ -42,7 +45,7 @@ export function performAtMesosKeyStep(at: string, action: ScenarioAction): void 
   performAction(action)
 }
 
-/** Opens the answer sheet for the first offer that waits for the user. */
+/** Opens the answer editor for the first offer that waits for the user. */
 export function startAnsweringFirstOffer(): void {
   const frame = useSession.getState().opened?.frame
   const [answer] = frame === undefined ? [] : findOffersAwaitingUser(frame as World<MesosNodeState>)

@@ -31,7 +31,8 @@ export function describeFrameworkStatus(
     return `${formatCount(placed.length, 'task')}: ${formatShortList(placed)}`
   if (placed.length > 0) return `${placed.length} launched, ${queue.length} waiting`
   if (next !== undefined) {
-    // More than CPU and memory would not fit in the framework's box.
+    // If the task needs more kinds of resources than CPU and memory, the list would not fit in the framework's box.
+    // Show only the number of tasks.
     if (resourceKindsOf(next).length > 2) return `${formatCount(queue.length, 'task')} waiting`
     return queue.length === 1
       ? `${first} waiting: ${formatResources(next)}`
@@ -57,7 +58,7 @@ function formatJobCounts(tasks: FrameworkState['tasks']): string | undefined {
 
 const isPlaced = (state: FrameworkTask['state']) => state === 'staging' || state === 'running'
 
-/** Returns a short label for a message's capsule in the figure. */
+/** Returns the short label that is drawn on a message in the figure. */
 export function formatShortMesosMessage(message: MesosMessage): string {
   switch (message.kind) {
     case 'registerAgent':

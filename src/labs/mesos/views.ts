@@ -30,7 +30,8 @@ export const mesosViews: LabViews = {
     createSidebarPane('Answer', PlacementGoalPane, {
       label: 'Goal',
       tabbed: true,
-      // A challenge has its own goal.
+      // Show this pane only if the user answers offers and the scenario has no `goal`. A scenario with a `goal` is a
+      // challenge, which shows that goal instead.
       appliesTo: (scenario) => scenario.goal === undefined && hasUserControlledFramework(scenario),
     }),
     createSidebarPane('Shares', FrameworkSharesPane, { tabbed: true }),
@@ -56,7 +57,10 @@ function addressesOf(frame: Frame<unknown>, role: MesosNodeState['role']): Addre
   return world.addresses.filter((address) => world.state(address)?.role === role)
 }
 
-/** Returns the timeline's lanes: the frameworks, the masters, and then the agents that are involved in any step. */
+/**
+ * Returns the nodes that get a row in the timeline: the frameworks, the masters, and the agents that take part in at
+ * least one step.
+ */
 function getLanes(recording: Recording<unknown>, length: number): readonly Address[] {
   const frame = recording.frame(length)
   const involved = new Set(recording.steps.slice(0, length).map((step) => nodeOfStep(recording, step)))

@@ -18,7 +18,7 @@ import { getOverlayNodeStatus } from './model/nodeStatus.ts'
 import { OverlayCodePane } from './panes/OverlayCodePane.tsx'
 import { OverlayInspector } from './panes/OverlayInspector.tsx'
 
-/** Returns the invariants of the other overlays. */
+/** Returns the invariants to hide, because they apply only to other overlays than the one in `config`. */
 const hiddenProperties = (config: unknown) => inapplicableOverlayProperties((config as OverlayConfig).overlay)
 
 /** The views of the lab for CAN, Pastry, Tapestry and Kademlia. */

@@ -11,8 +11,10 @@ const LEADERS = 'Leaders and update order'
 const CHALLENGES = 'Challenges'
 
 /**
- * @param experiments Creates the entry for the Experiments page, which all labs share, from a short hint for the
- * picker.
+ * Lists the scenarios and pages of the quorum lab.
+ *
+ * @param experiments Creates the entry for the Experiments page, which every lab has. `hint` is the short description
+ * shown with that entry.
  */
 export const quorumContents = (experiments: (hint: string) => LabPageEntry): LabContents => ({
   scenarios: [

@@ -9,9 +9,10 @@ import { quorumSliderLesson } from './sliders/sliderLesson.ts'
 import { isQuorumSliderRun } from './sliders/sliderRun.ts'
 
 /**
- * Runs a changed scenario and shows the step that answers the question.
+ * Runs a changed scenario, and shows the step that answers the lesson's question.
  *
- * @param operation The index of the read or write whose return is that step. By default, the last step is shown.
+ * @param operation The index of a read or write. The step in which it returns is shown. By default, the last step is
+ * shown.
  */
 function rerun(change: (scenario: Scenario) => Scenario, operation?: number): void {
   editAndShowOutcome('the scenario', change)

@@ -17,7 +17,7 @@ export const formatOrdinal = (position: number) => `${position}${SUFFIXES[RULES.
 /** The read repair policy. It determines the label of the messages that a get writes to outdated replicas. */
 export type ReadRepairPolicy = QuorumConfig['read']
 
-/** Returns a label that is short enough for a message capsule. */
+/** Returns the short label that is drawn on a message in the figure. */
 export function shortQuorumMessageLabel(message: QuorumMessage, read: ReadRepairPolicy = 'none'): string {
   const text = truncateLabel(formatQuorumMessage(message), 10)
   if (message.kind === 'repair') return `${read === 'writeBack' ? 'write back' : 'repair'} ${text}`

@@ -35,6 +35,9 @@ export function withStackSubprotocolConfig<P extends keyof Parts>(
   return withValidSizes(scenario, { machines, parts: { ...parts, [part]: { ...parts[part], ...values } } })
 }
 
-/** Returns the smallest machine count that includes every machine named by the scenario's actions. It is at least 4. */
+/**
+ * Returns the lowest machine count that the user may choose. It is at least 4, and high enough to keep every machine
+ * that an action refers to. For example, an action that crashes w6 requires 6 machines.
+ */
 export const minStackMachineCount = ({ actions }: Scenario): number =>
   Math.max(4, ...actions.map(({ node }) => (isStackMachineName(node) ? Number(String(node).slice(1)) : 0)))

@@ -46,7 +46,8 @@ export const stackViews: LabViews = {
   panes: [
     createCodePane(CodePane, { appliesTo: hasNoCrash }),
     { ...LAYERS_PANE, appliesTo: hasNoCrash },
-    // The table of crash effects needs the whole height, so the code moves to a tab.
+    // In a scenario with a crash, the Layers pane shows a tall table. That pane and the code then become tabs, so that
+    // each gets the sidebar's full height.
     { ...LAYERS_PANE, tabbed: true, appliesTo: hasCrash },
     createCodePane(CodePane, { tabbed: true, appliesTo: hasCrash }),
     createSidebarPane('State', StackStatePane, { onlyNarrow: true }),

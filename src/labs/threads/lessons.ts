@@ -5,7 +5,10 @@ import { editAndShowOutcome, editConfigAndShowOutcome } from '../showOutcome.ts'
 
 const CLOUD: LessonLink = { title: 'Cloud tiers', path: '/tiers/slowest' }
 
-/** @param order The name of the thread that runs each line, one letter per line. */
+/**
+ * Returns the actions that schedule threads in the given order. For example, `AAB` runs two lines of thread A and then
+ * one line of thread B.
+ */
 const runInOrder = (order: string) => order.split('').map((node) => ({ do: 'run', node }))
 
 /** Runs another variant of the program, with the threads scheduled in the same order. */

@@ -3,7 +3,8 @@ import { lastPseudocodeLineId } from '../../engine/record/step.ts'
 import { findProcedureWhereStepBegins, type QuestionGenerator } from '../../features/predict/question.ts'
 import { generateValueQuestion } from '../../features/predict/questionGenerators.ts'
 
-// The page shows each line as one step, so questions do not mention the messages between a thread and the memory.
+// Asks for the result of the line that a thread runs. The prompt names the line instead of the simulated message to the
+// shared memory, because the page never shows such messages.
 
 const askResult: QuestionGenerator = (step, trace) => {
   const draft = generateValueQuestion(step, trace)

@@ -10,7 +10,10 @@ import { useView } from '../../store/view.ts'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
 import { lastStepOfCodeLine } from './model/threadsViewModel.ts'
 
-/** Performs an action between two lines, after all threads have started, and moves the cursor to its result. */
+/**
+ * Performs an action when the current line of code has finished, and then shows the action's result. If some threads
+ * have not started yet, the action is performed after they have started.
+ */
 function performBetweenLines(action: ScenarioAction): boolean {
   const { opened } = useSession.getState()
   if (opened === undefined) return false
@@ -19,7 +22,8 @@ function performBetweenLines(action: ScenarioAction): boolean {
   const at_step = lastStepOfCodeLine(recording, Math.max(started, cursor))
   usePlayer.getState().seek(at_step)
   if (!performAction({ ...action, at_step })) return false
-  // The new branch may not be fully recorded yet.
+  // The action creates a new run, which is recorded in the background. Wait until the recording is complete, and then
+  // go to the action's result.
   const show = () => {
     const now = useSession.getState().opened
     if (now?.isRecording) return
@@ -38,7 +42,8 @@ export const scheduleThreadsRandomly = (): boolean => performBetweenLines({ do: 
 
 /** Replaces the scenario's interleaving with this order and goes back to the start. */
 export function applyInterleaving(order: readonly Address[]): void {
-  // Keep the list open in presenter mode, although the run is no longer at its end.
+  // Presenter mode shows the list of interleavings only at the end of a run. Turn the list on explicitly, so that it
+  // stays visible after the jump to the start.
   useView.getState().setLayer('orders', true)
   editScenario('the interleaving', (old) => ({ ...old, actions: order.map((node) => ({ do: 'run', node })) }), 0)
 }

@@ -23,7 +23,8 @@ export const threadsViews: LabViews = {
   panes: [
     createCodePane(ThreadsCodePane),
     createSidebarPane('State', ThreadsStatePane, { appliesTo: hasInterleavingPathGrid }),
-    // On a wide screen, the code needs the height, and the figure and the code already show the same information.
+    // This pane is only for narrow screens. On a wide screen, the figure and the code already show the threads' state,
+    // and the code needs the space.
     createSidebarPane('State', ThreadsStatePane, {
       onlyNarrow: true,
       appliesTo: (scenario) => !hasInterleavingPathGrid(scenario),

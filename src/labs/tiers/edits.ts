@@ -17,7 +17,10 @@ export function withTiersConfig(scenario: Scenario, values: Partial<TiersConfig>
   }
 }
 
-/** Returns the smallest shard and replica counts that include every replica named by the scenario's actions. */
+/**
+ * Returns the lowest numbers of shards and replicas that the user may choose. Every replica that an action refers to
+ * must still exist. For example, an action on replica `3b` requires 3 shards and 2 replicas.
+ */
 export function minShardAndReplicaCounts({ actions }: Scenario): Partial<TiersConfig> {
   const named = actions
     .flatMap(({ node, groups }) => [node, groups].flat(2))

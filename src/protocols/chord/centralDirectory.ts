@@ -3,7 +3,10 @@ import { type DhtId, findKeyOwner } from '../dht/identifiers.ts'
 
 export const CENTRAL_DIRECTORY_ADDRESS = 'directory'
 
-/** The node identifiers in ascending order. With consistent hashing, one entry per node is enough (slide 11). */
+/**
+ * The identifiers of all nodes, in ascending order. With consistent hashing, these identifiers are enough to find the
+ * owner of any key, so the directory needs no entry per key (slide 11).
+ */
 export interface CentralDirectoryState {
   readonly entries: readonly DhtId[]
 }

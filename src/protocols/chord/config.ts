@@ -25,7 +25,9 @@ import {
   startNodeSchema,
 } from '../dht/schema.ts'
 
-/** In one round, every node runs all of its maintenance procedures. */
+/**
+ * The most rounds that one `maintain` action may run. In one round, every node runs all of its maintenance procedures.
+ */
 const MAX_ROUNDS = 10_000
 export const MAX_SUCCESSOR_LIST_LENGTH = 64
 const nodeState = strictObjectSchema({

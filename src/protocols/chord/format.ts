@@ -21,8 +21,8 @@ import { initialRingIdentifiers } from './initialNodes.ts'
  * result.
  */
 const chordMutations: readonly CodeMutation[] = [
-  // If the successor's predecessor is the node itself, this mutation makes the node its own successor, forming a
-  // separate ring.
+  // With this mutation, x = n passes the test. On a correct ring x is always n, so the node becomes its own successor
+  // and forms a separate ring.
   { line: 'stabilize.if', instead: { withSelf: 'if x ∈ [n, succ)' } },
   { line: 'stabilize.adopt', canDisable: true },
   { line: 'stabilize.notify', canDisable: true },
@@ -84,7 +84,9 @@ function machineCount(config: ChordConfig, isValid: IsValidAtPath): number | und
   return Array.isArray(config.nodes) ? config.nodes.length : (config.nodes as { count: number }).count
 }
 
-/** The limit on all pointers of a ring together. More would exhaust the page's memory. */
+/**
+ * The limit on the total number of fingers and successors, summed over all nodes. More would exhaust the page's memory.
+ */
 const MAX_POINTERS = 40_000_000
 
 function validateTablesAndTimers(config: ChordConfig, count: number, isValid: IsValidAtPath): ValidationError[] {

@@ -18,8 +18,8 @@ export function* chordInitialNodes(config: ChordConfig, workload: RandomStream):
 }
 
 /**
- * Like `chordInitialNodes`, for callers that must not block. Yields `undefined` after every `ITEMS_PER_BATCH` random
- * numbers or keys, until the first node is ready.
+ * Like `chordInitialNodes`, but lets the caller pause during the slow preparation. Before the first node is ready, it
+ * yields `undefined` after every `ITEMS_PER_BATCH` random numbers or keys.
  */
 export function* chordInitialNodesInBatches(
   config: ChordConfig,
@@ -71,7 +71,10 @@ function* identifiersInSlices(
   return sortIdsAscending(yield* pickDistinctIntegersInBatches(wanted, size, workload))
 }
 
-/** Caches the last hashed ring, because every branch and edit of a run starts with the same nodes. */
+/**
+ * The identifiers from the last call of `hashed`. They are cached because each edit of a scenario restarts the run,
+ * usually with the same nodes.
+ */
 let lastHashed: { readonly name: string; readonly ids: DhtId[] } | undefined
 
 function hashed(count: number, virtualNodes: number, bits: number): DhtId[] {

@@ -106,8 +106,8 @@ const RECONCILE: readonly PseudocodeProcedure[] = [
 ]
 
 /**
- * As in the authors' simulator, a new node copies the list of its successor, which must be alive, and stabilizes
- * immediately.
+ * The pseudocode of join in the `paper` variant, which follows the simulator of Chord's authors. The new node copies
+ * its successor's list and then runs stabilize at once. The join fails if the successor is dead.
  */
 const JOIN_WITH_LIST = defineProcedure('join', 'n.join(n′)', {
   clear: 'pred = nil',
@@ -213,7 +213,10 @@ export function chordListing(
   return [...shown.values()]
 }
 
-/** find_successor in Stoica et al. (figure 5) does not check whether the node itself owns the key. */
+/**
+ * Removes the lines in which a node checks whether it owns the key itself. The paper's find_successor has no such check
+ * (Stoica et al., figure 5).
+ */
 function withoutOwnKeyCheck(lookup: PseudocodeProcedure): PseudocodeProcedure {
   const lines = lookup.lines.filter(({ id }) => id !== 'lookup.own' && id !== 'lookup.answer')
   return { ...lookup, lines }
@@ -226,7 +229,10 @@ const LIST_OF_SUCCESSOR: PseudocodeLine = {
   text: 'succ_list = [succ] + succ.succ_list',
 }
 
-/** A node in the successor list may be closer to the key than any finger (section IV-E.3). */
+/**
+ * Adds a line that also searches the successor list. A node in that list may be closer to the key than any finger
+ * (Stoica et al. 2003, section IV-E.3).
+ */
 function withList(closest: PseudocodeProcedure): PseudocodeProcedure {
   return withLine(closest, { id: 'closest.list', indent: 1, text: 'or a closer node from succ_list' }, 1)
 }

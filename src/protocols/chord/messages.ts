@@ -27,7 +27,10 @@ export interface ChordState extends PendingDhtRequestsState<PendingChordRequest>
   periodic?: boolean
   /** The timeout timer of each user operation that is waiting for its result. */
   unanswered?: Record<OperationId, TimerId>
-  /** Requests for this node's state that wait until its own request is answered (`corrected` variant). */
+  /**
+   * Other nodes' requests for this node's pointers. This node answers them only after its own stabilize has finished
+   * (`corrected` variant).
+   */
   deferred?: DeferredChordRequest[]
 }
 
@@ -35,8 +38,11 @@ export type PendingChordRequest = PendingDhtRequest & ChordRequestPurpose
 
 export type ChordRequestPurpose =
   /**
-   * A query was sent to `to`, the hop that `via` suggested. `to` equals `via` when that node is asked for another
-   * suggestion. `dead` lists the nodes that timed out and could be suggested again.
+   * The node has sent a query to the next hop and waits for a reply. `via` is the node that suggested this hop. `dead`
+   * lists the nodes that have timed out, so that the lookup does not try them again.
+   *
+   * If a hop times out in an iterative lookup, the node asks `via` for another hop. In that request, `via` is also the
+   * receiver.
    */
   | {
       readonly for: 'hop'
@@ -56,7 +62,10 @@ export type ChordRequestPurpose =
   | { readonly for: 'handOver'; readonly keys: ChordKeyValueStore }
   /** A leaving node has sent its keys. It stops when the transfer is acknowledged. */
   | { readonly for: 'leave'; readonly keys: ChordKeyValueStore }
-  /** `tries` is set if stabilize removed a dead successor and continues after it gets the next successor's list. */
+  /**
+   * `tries` is set only if this request is part of a stabilize that has just removed a dead successor. It counts the
+   * dead successors so far. Stabilize continues when the next successor's list arrives.
+   */
   | { readonly for: 'reconcile'; readonly tries?: number }
   | { readonly for: 'update' }
   | { readonly for: 'checkPredecessor' }
@@ -64,8 +73,8 @@ export type ChordRequestPurpose =
   | { readonly for: 'rectify'; readonly candidate: DhtId }
 
 /**
- * Marks everything that a maintenance action causes in a run with periodic maintenance, so that the script waits for
- * it.
+ * `isAwaited` marks the messages and timers of maintenance that a scenario action started. The next action waits until
+ * they are handled. It does not wait for periodic maintenance, which never ends.
  */
 interface Awaitable {
   readonly isAwaited?: boolean
@@ -93,12 +102,18 @@ export interface ChordQuery {
   readonly path: readonly DhtId[]
   /** The number of visited nodes that are omitted from `path`. */
   readonly skipped?: number
-  /** The index of the finger that is being looked up, and whether the whole table is being rebuilt. */
+  /**
+   * `finger` is the index of the finger that this query looks up. `pass` is true if the lookup is part of rebuilding
+   * the whole finger table.
+   */
   readonly finger?: number
   readonly pass?: boolean
   /** Overrides the scenario's routing mode for this query. */
   readonly routing?: ChordRoutingMethod
-  /** The number of timeouts before the query reached the current node, and the number at the current node. */
+  /**
+   * `timeouts` counts the timeouts at earlier nodes on the path. `lastTimeouts` counts the timeouts at the node that
+   * holds the query now.
+   */
   readonly timeouts?: number
   readonly lastTimeouts?: number
 }
@@ -156,7 +171,9 @@ type MessageBody =
   | { readonly kind: 'answer'; readonly query: ChordQuery; readonly owner: DhtId; readonly value: string | null }
   /** Reports that no next hop is left for a query. `request` is set if this is the reply to an `ask`. */
   | ({ readonly kind: 'failed'; readonly query: ChordQuery } & Numbered)
-  /** Announces a departure. The successor receives the node's keys, and the predecessor receives its successors. */
+  /**
+   * Announces that `node` is leaving. Its successor takes over `keys`. Its predecessor takes over its successor list.
+   */
   | ({
       readonly kind: 'leaving'
       readonly node: DhtId
@@ -180,7 +197,10 @@ export type ChordTimer = TimerBody & Awaitable
 
 type TimerBody =
   | { readonly kind: 'timeout'; readonly request: number }
-  /** The extended timeout after a `wait` reply has expired. */
+  /**
+   * The receiver of a request replied with `wait`, so the sender extended its timeout. This timer marks the end of the
+   * extra time.
+   */
   | { readonly kind: 'patience'; readonly request: number }
   /** A user's operation has timed out. */
   | { readonly kind: 'unanswered'; readonly operation: OperationId }
@@ -204,7 +224,7 @@ export interface ChordOperation extends DhtOperation {
   readonly routing?: ChordRoutingMethod
 }
 
-/** Returns the text that a message capsule shows. */
+/** Returns the label that is drawn on a message while it travels between nodes. */
 export function chordMessageLabel(message: ChordMessage): string {
   switch (message.kind) {
     case 'join':
@@ -246,7 +266,7 @@ export function chordMessageLabel(message: ChordMessage): string {
   }
 }
 
-/** The label of a message without the arguments of its call, for a capsule with little space. */
+/** Returns a shorter label for a message that is drawn in little space, such as "notify" instead of "notify(50)". */
 export function shortChordMessageLabel(message: ChordMessage): string {
   switch (message.kind) {
     case 'join':

@@ -14,14 +14,18 @@ export function chordModelCheckSpec(
   scenario: Scenario,
   property?: string,
 ): ModelCheckSpec<ChordState, ChordMessage, ChordTimer> {
-  // Fingers only shorten lookups. No other pointer depends on them.
+  // The maintenance procedures that the model checker may run. `fixFingers` is left out unless the fingers are being
+  // checked, because no other pointer depends on them.
   const verbs = new Set(phasesOfMaintenanceRound(chordSettingsOf(scenario)).flat())
   if (property !== 'FingersCorrect') verbs.delete('fixFingers')
   const may = [...verbs].map((verb) => ({ do: verb, node: 'all' }))
   return { canonicalState: withoutRequestCounter, allows, may, settles: true }
 }
 
-/** Drops the request counter, which is irrelevant once all of a node's requests are answered. */
+/**
+ * Removes the request counter from a node that has no pending requests. The model checker then treats two states as
+ * equal if only this counter differs.
+ */
 function withoutRequestCounter(n: ChordState): ChordState {
   if (n.requests === undefined || (n.waiting ?? []).length > 0) return n
   const { requests: _requests, waiting: _waiting, ...rest } = n

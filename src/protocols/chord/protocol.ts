@@ -235,8 +235,8 @@ function result(world: World<ChordState>): Record<string, unknown> {
 }
 
 /**
- * Explains that a lost query will not be retried, because the lecture's Chord has no timeouts (slide 13). Returns
- * undefined with successor lists (slide 30), where requests are numbered and their senders wait for a reply.
+ * Returns a sentence that explains why a lost query is not retried: the lecture's basic Chord has no timeouts (slide
+ * 13). Returns undefined if the message is not a user's query, or if its sender has a timeout and will retry.
  */
 function explainChordMessageLoss(message: ChordMessage, from: Address): Sentence | undefined {
   const isForUser = message.kind === 'query' && message.query.operation !== 0

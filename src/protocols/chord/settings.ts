@@ -22,8 +22,9 @@ export interface ChordSettings {
   /** Whether requests have timeouts, after which a node tries another node. */
   readonly waits: boolean
   /**
-   * Whether a node first checks if it owns the key, as in the lecture. find_successor in Stoica et al. (figure 5) does
-   * not check: it routes to the key's predecessor, around the whole ring if necessary.
+   * Whether a node that receives a query first checks if it owns the key itself, as in the lecture. The paper's
+   * find_successor has no such check (Stoica et al., figure 5). It always routes to the key's predecessor, even if the
+   * query must travel around the whole ring.
    */
   readonly looksAtItself: boolean
   /** The request timeout, which is longer than a round trip. */
@@ -47,7 +48,8 @@ export function chordSettingsOf(scenario: Pick<Scenario, 'config' | 'network' | 
     variant,
     routing,
     mode,
-    // With one successor and no failure handling, as on slides 13 to 28, there is no other node to try after a timeout.
+    // The basic protocol of slides 13 to 28 needs no timeouts. A node has only one successor, so it has no other node
+    // to try.
     waits: variant !== 'lecture' || successors > 1,
     looksAtItself: variant === 'lecture',
     timeout_us: dhtRequestTimeoutFor(scenario.network.latency_ms),
@@ -77,8 +79,11 @@ export function phasesOfMaintenanceRound({
     case 'lecture':
       return [successors === 1 ? ['stabilize', 'fixFingers'] : ['checkPredecessor', 'stabilize', 'fixFingers']]
     case 'paper':
-      // The paper's stabilize adopts a node without checking that it is alive. All dead predecessors must therefore be
-      // cleared first, and a list that update has shortened must be refilled before its head is replaced.
+      // The paper's stabilize adopts the successor's predecessor without checking that it is alive. So all nodes first
+      // forget their dead predecessors.
+      //
+      // Stabilize also overwrites the first entry of the successor list. If update has shortened the list, reconcile
+      // must refill it before that.
       return [['checkPredecessor'], ['update', 'reconcile', 'stabilize', 'reconcile', 'fixFingers']]
     case 'corrected':
       return [['stabilize', 'fixFingers']]

@@ -25,11 +25,13 @@ export const SEQUENCE_NUMBER_FIELDS: readonly (keyof SequenceNumberState)[] = ['
 const NOTHING_RECEIVED: ReceivedSequences = { highest: 0, missing: [] }
 
 /**
- * Gives a role at-most-once delivery by sequence numbers. Without it, a node forwards both copies of a duplicated
- * request, the network duplicates those again, and their number grows exponentially with the length of the path.
+ * Wraps a role, so that it numbers its messages and discards duplicates. Without this, a node would forward both copies
+ * of a duplicated request. The network would duplicate those again, so the copies would grow exponentially with the
+ * length of the path.
  *
- * @param isRelayed whether a message can be one link of a long chain. Only these messages are numbered.
- * @param discardNote added to a step that discards a duplicate, for example to name a line of the listing.
+ * @param isRelayed whether a message may be forwarded over many hops. Only these messages are numbered.
+ *
+ * @param discardNote added to a step that discards a duplicate, for example to highlight a line of pseudocode.
  */
 export function withDuplicateSuppression<S extends SequenceNumberState, M extends MessageWithSequenceNumber, T, C>(
   role: Role<S, M, T, C>,

@@ -5,7 +5,10 @@ import type { DhtId } from './identifiers.ts'
 import { hashNameToId, isHexOrBinaryNumber, isValidNodeOrKeyName, MAX_HASHED_NAMES } from './nameHashing.ts'
 import { type ScenarioSectionWithNames, validateHashedNames } from './nameValidation.ts'
 
-/** The names from which identifiers were hashed. A configuration or an action stores the names that appeared in it. */
+/**
+ * The original names of nodes and keys, such as "ada", before they were hashed to identifiers. The configuration and
+ * each action keep their own list.
+ */
 export interface NodeAndKeyNames {
   readonly nodes?: readonly string[]
   readonly keys?: readonly string[]
@@ -27,8 +30,8 @@ export const FIELDS_THAT_ACCEPT_NAMES: Readonly<Record<string, Kind>> = {
 const SCRIPTS = ['actions', 'may', 'solution'] as const
 
 /**
- * Returns a configuration or an action with every node and key replaced. The input has not been validated, so it may
- * have any shape.
+ * Returns a copy of a configuration or an action in which `replace` has been applied to every node and key. The input
+ * has not been validated, so it may have any shape.
  */
 export function replaceNodesAndKeys(part: Fields, replace: Replace): Fields {
   const replaceAll = (found: unknown, kind: Kind): unknown =>
@@ -116,7 +119,8 @@ export function namesFieldForRunResult(scenario: Scenario): Fields {
 
 /** Replaces a scenario's identifiers with their names, so that the names are hashed again if `bits` changes. */
 export function restoreNodeAndKeyNames(scenario: Scenario): Scenario {
-  // Older files contain hashed names such as "0x2c". If they were restored, they would be read as numbers.
+  // In older files, a text such as "0x2c" was a name and was hashed. Such names are not restored, because today they
+  // would be read as numbers.
   const byIdentifier = (names: readonly NamedIdentifier[]) =>
     new Map(
       names
@@ -124,7 +128,8 @@ export function restoreNodeAndKeyNames(scenario: Scenario): Scenario {
         .map(({ kind, name, identifier }) => [`${kind}s ${identifier}`, name]),
     )
   if (listNamedIdentifiers(scenario).length === 0) return scenario
-  // If a node or a stored key has a name, its identifier is replaced with that name everywhere.
+  // The names of nodes and stored keys, which are restored in the whole scenario. A name that occurs only in a lookup
+  // or a get is restored only in that action.
   const all = byIdentifier(
     listNamedIdentifiers({
       ...scenario,
@@ -148,8 +153,8 @@ export function withIdentifierBits(scenario: Scenario, bits: number): Scenario {
 }
 
 /**
- * Appends bits to every identifier without moving it on the ring. Numbers get zeros, and names get more bits of their
- * hash.
+ * Makes all identifiers `bits` bits long, without moving nodes or keys on the ring. A numeric identifier gets zero bits
+ * at its end. A name gets more bits of its hash.
  */
 export function appendBitsToIdentifiers(scenario: Scenario, bits: number): Scenario {
   const factor = 2 ** (bits - (scenario.config as { readonly bits: number }).bits)

@@ -11,11 +11,14 @@ export interface IdentifierNotation {
 /** A name that its author probably meant as an identifier, or as a list of identifiers. */
 export interface NameResemblingId {
   readonly isList: boolean
-  /** The identifier that the name resembles, if it is in range, and the text that means this identifier. */
+  /**
+   * The identifier that the author probably meant, and how to write it correctly, such as `{ id: 44, text: '0x2c' }`.
+   * Absent if the name is a list or the number is out of range.
+   */
   readonly intended?: { readonly id: DhtId; readonly text: string }
 }
 
-/** As on slides and in the narration: N50, K37, #12, "node 58". */
+/** Matches a number with a label, as slides and the narration write it: N50, K37, #12, "node 58". */
 const LABELED = /^(?:(?:[nk]|id|#)[\s_:=-]*|(?:node|key)\s+)(\d+)$/i
 const HEXADECIMAL = /^(?:0x)?([\da-f]+)$/i
 const LIST_ITEM = /^(?:[nk]?\d+|(?:0x)?[a-f]*\d[\da-f]*)$/i
@@ -33,7 +36,8 @@ export function detectNameResemblingId(name: string, notation: IdentifierNotatio
   if (decimal !== undefined) return single(String(Number(decimal)))
   if (/^0b[01]+$/.test(text)) return single(text)
   const digits = HEXADECIMAL.exec(text)?.[1]
-  // Letters alone are a word, unless the page writes identifiers with exactly that many hexadecimal digits.
+  // A text without digits, such as "face", is normally a word. It counts as a number only if the page displays
+  // identifiers in hexadecimal, with exactly this length.
   const isAsDisplayed = notation.digitBits === 4 && text.length === notation.bits / 4
   if (digits !== undefined && (/\d/.test(text) || isAsDisplayed)) return single(`0x${digits}`)
   if (/^[-+]?0[xb]/i.test(text)) return { isList: false }

@@ -15,7 +15,9 @@ export function pickRandomNodesToCrash(world: World<unknown>, percent: number, s
   return live.filter((_, i) => drawn.has(i))
 }
 
-/** Crashes several nodes, one per step. The last step narrates all of the crashes. */
+/**
+ * Crashes several nodes, one per step. Only the last step gets a sentence, which describes all of the crashes together.
+ */
 function* crashInstructions(nodes: readonly DhtId[], world: World<unknown>): Generator<KernelInstruction<never>> {
   const live = liveDhtNodes(world).length
   const [count, of] = [nodes.length, live].map((number) => number.toLocaleString('en'))

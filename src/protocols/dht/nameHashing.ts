@@ -19,8 +19,11 @@ function nameOfVirtualNode(machine: string, number: number): string {
 }
 
 /**
- * Yields `count` × `virtualNodes` distinct identifiers of the machines "node 0", "node 1", …, each with its machine.
- * After a hash collision, a machine with virtual nodes uses its next name, and a machine without them is skipped.
+ * Yields `count` × `virtualNodes` distinct identifiers, each with the number of its machine. They are hashes of the
+ * names "node 0", "node 1", and so on.
+ *
+ * If a hash is already taken, a machine with virtual nodes tries its next name, such as "node 0/1". A machine without
+ * virtual nodes is skipped.
  */
 export function* generateHashedMachineIds(
   count: number,
@@ -46,10 +49,16 @@ export const NODE_OR_KEY_NAME_PATTERN = /^(?=.{1,100}$)(?!(?:all|count|\s*[-+]?\
 export const isValidNodeOrKeyName = (found: unknown): found is string =>
   typeof found === 'string' && NODE_OR_KEY_NAME_PATTERN.test(found)
 
-/** More names would take too long to hash each time that a scenario is validated. */
+/**
+ * The most names that one list may contain. More names would take too long to hash each time that a scenario is
+ * validated.
+ */
 export const MAX_HASHED_NAMES = 10_000
 
-/** A hexadecimal or binary identifier. `0B…` is not binary: the page shows hexadecimal identifiers such as 0B10. */
+/**
+ * Matches a hexadecimal or binary number, such as 0x2c or 0b101. The binary prefix must be lowercase, because the page
+ * displays hexadecimal identifiers that start with 0B, such as 0B10.
+ */
 export const HEX_OR_BINARY_PATTERN = /^(?:0[xX][\da-fA-F]{1,64}|0b[01]{1,64})$/
 
 export const isHexOrBinaryNumber = (found: unknown): found is string =>

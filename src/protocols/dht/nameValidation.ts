@@ -14,7 +14,11 @@ export interface ScenarioSectionWithNames {
   readonly keys: readonly string[]
 }
 
-/** @param config the configuration before hashing. */
+/**
+ * Reports too many names, hash collisions, and names that match no node or key.
+ *
+ * @param config the configuration before hashing.
+ */
 export function validateHashedNames(
   parts: readonly ScenarioSectionWithNames[],
   config: Fields,
@@ -42,8 +46,8 @@ const collisionError = (path: string, kind: string, other: string, name: string,
 })
 
 /**
- * Reports a name that matches no node or key. A saved file contains numbers, which do not change when its `bits` are
- * edited.
+ * Reports a name in `config.names` whose hash matches no node or key. This happens when someone edits `bits` in a saved
+ * file: the hash of the name changes, but the saved identifiers do not.
  */
 function validateSavedNames([first]: readonly ScenarioSectionWithNames[], bits: number): ValidationError[] {
   if (first?.path !== 'config') return []
@@ -61,8 +65,8 @@ function validateSavedNames([first]: readonly ScenarioSectionWithNames[], bits: 
 }
 
 /**
- * Reports hash collisions between nodes, and names that no listed or joined node has. A misspelled name could otherwise
- * hash to any other node.
+ * Reports two node names with the same hash. Also reports an unknown name: one that is neither an initial node nor a
+ * node that joins. Without this check, a misspelled name could hash to another node's identifier and go unnoticed.
  */
 function validateNodeNames(
   parts: readonly ScenarioSectionWithNames[],

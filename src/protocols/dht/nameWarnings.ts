@@ -22,7 +22,8 @@ export function warningsForNamesResemblingIds(scenario: Scenario): ScenarioLintW
         if (lookalike === undefined || warnings.has(name)) continue
         const hash = hashNameToId(name, notation.bits)
         const field = path === 'config' ? kind : fieldWith(part, kind, hash)
-        // The author of a saved file has already replaced the hash with another number.
+        // No field contains the hash of this name, because the author has edited the saved file. The name is no longer
+        // used, so it needs no warning.
         if (field === undefined) continue
         warnings.set(name, {
           code: 'nameLikeIdentifier',

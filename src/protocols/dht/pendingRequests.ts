@@ -15,8 +15,8 @@ export interface PendingDhtRequestsState<W extends PendingDhtRequest> {
   /** The number of requests that the node has sent, used to number them. */
   requests?: number
   /**
-   * The requests that are waiting for a reply. The list and its entries are frozen, so messages may share parts of
-   * them.
+   * The requests that are waiting for a reply. The list and its entries are frozen, so a message can safely refer to
+   * the same objects without copying them.
    */
   waiting?: readonly W[]
 }

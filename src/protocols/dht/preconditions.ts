@@ -19,7 +19,7 @@ export function dhtPreconditionErrors<S>(
     if (typeof found !== 'number') return []
     const live = world.status(found) === 'up'
     const isNew = joins && field === 'node'
-    // A lost join may be retried: the node is running, but is not a member yet.
+    // A running node may join again if it is not a member yet, because its first join request may have been lost.
     if (isNew && live && !isMember(world.state(found) as S)) return []
     const name = (action.names as NodeAndKeyNames | undefined)?.nodes?.[0]
     const subject = name === undefined ? `Node ${found}` : `“${name}” hashes to identifier ${found}. Node ${found}`

@@ -37,7 +37,10 @@ function withNumbersIn(object: unknown, fields: readonly string[]): unknown {
   return Object.fromEntries(entries.map(([name, value]) => [name, fields.includes(name) ? toNumber(value) : value]))
 }
 
-/** In an object indexed by identifier, the value of "0x10" would silently replace the value of "16". */
+/**
+ * Reports two spellings of the same identifier among an object's keys, such as "0x10" and "16". One value would
+ * otherwise silently replace the other.
+ */
 function collisions(config: Fields, field: string): ValidationError[] {
   const record = config[field]
   if (!isObject(record)) return []

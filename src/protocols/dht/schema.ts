@@ -18,8 +18,8 @@ import {
 const MAX_ID = 2 ** 32 - 1
 const idNumber = integerSchema(0, MAX_ID, 'an identifier')
 /**
- * An identifier that cannot be a name. The string form is listed only for editors, because it is converted to a number
- * before validation.
+ * The schema of an identifier in a field that does not accept names. Strings such as "0x2c" are converted to numbers
+ * before validation. The schema lists them only so that JSON editors accept them.
  */
 export const numericIdSchema = shapeBasedUnionSchema(
   [
@@ -34,8 +34,8 @@ export const numericIdSchema = shapeBasedUnionSchema(
 ) as v.GenericSchema<number>
 const name = v.pipe(v.string(), v.regex(NODE_OR_KEY_NAME_PATTERN, 'a name'))
 /**
- * An identifier or a name. The name form is listed only for editors, because names are hashed to numbers before
- * validation.
+ * The schema of an identifier or a name. Names are hashed to numbers before validation. The schema lists them only so
+ * that JSON editors accept them.
  */
 export const dhtIdSchema = shapeBasedUnionSchema(
   [

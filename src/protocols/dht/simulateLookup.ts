@@ -1,6 +1,6 @@
 import type { DhtId } from './identifiers.ts'
 
-/** The next node for a query. `owner` is true if the current node believes that this node owns the key. */
+/** The node that a query goes to next. `owner` is true if the sender believes that `next` owns the key. */
 export interface DhtNextHop {
   readonly next: DhtId
   readonly owner: boolean
@@ -24,7 +24,10 @@ export interface OverlayRouter<S> {
 /** The states of the nodes. A node without a state does not answer. */
 export type OverlayMembers<S> = ReadonlyMap<DhtId, S | undefined>
 
-/** A longer lookup is either looping or moving neighbor by neighbor through too many nodes to measure. */
+/**
+ * A simulated lookup counts as failed after this many hops. A longer lookup is either in a loop, or is visiting every
+ * node of a very large ring.
+ */
 const MAX_HOPS = 4096
 
 /** Simulates one lookup on fixed routing tables, without messages. Returns undefined if the lookup would fail. */

@@ -3,7 +3,10 @@ import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 
 const MAINTENANCE = new Set(['stabilize', 'reconcile', 'update', 'fixFingers', 'checkPredecessor', 'repair'])
 
-/** A node that has not joined has no routing state to maintain. See `Protocol.script.skipsAction`. */
+/**
+ * Returns true if a maintenance action targets a node that has not joined. The action is skipped, because such a node
+ * has no routing state to maintain.
+ */
 export function shouldSkipMaintenanceAction<S>(
   action: ScenarioAction,
   world: World<S>,

@@ -3,7 +3,7 @@ import type { Protocol } from '../../engine/run/protocol.ts'
 import { ScenarioRun } from '../../engine/run/run.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 
-/** Larger worlds are not copied. */
+/** The simulator copies the state of every node, so it does not run with more nodes than this. */
 const MAX_NODES = 5000
 const MAX_STEPS = 40_000
 

@@ -45,7 +45,10 @@ interface InitialOverlay {
   readonly whole: string
 }
 
-/** Tracks the membership through the script. A node must be present to receive a request, and absent to join. */
+/**
+ * Checks the identifiers in a scenario's actions, and follows which nodes are members after each action. A request must
+ * start at a member. A node that joins must not be a member already.
+ */
 export function validateDhtActions(
   actions: readonly Fields[],
   { size, first, whole }: InitialOverlay,

@@ -4,7 +4,9 @@ import type { HdfsFailure } from './failures.ts'
 import type { BlockId, BlockInfo, BlockSegment } from './state.ts'
 import { formatBlockPositionInFile } from './text/blockOrdinal.ts'
 
-/** The messages of HDFS. Messages that carry file data never pass through the namenode (H2). */
+/**
+ * The messages of HDFS. Messages that carry file data never pass through the namenode (claim H2 in docs/lectures.md).
+ */
 export type HdfsMessage =
   /** Writer to namenode: requests a new block, avoiding the `excluded` datanodes. Answered by `allocated`. */
   | {
@@ -13,7 +15,9 @@ export type HdfsMessage =
       readonly file: string
       readonly index: number
       readonly excluded: readonly string[]
-      /** The size of the block, for a user's write. If omitted, as in a job, a full block is assumed. */
+      /**
+       * The size of the block. Only a user's write sets it. A job omits it, and the namenode then assumes a full block.
+       */
       readonly bytes?: number
     }
   | {
@@ -59,7 +63,7 @@ export type HdfsMessage =
       readonly file: string
       readonly blocks: readonly BlockInfo[]
     }
-  /** `taken`: the user's file was discarded, because a file with that name already exists. */
+  /** `taken` is set if another file already has this name. The namenode has then discarded the user's file. */
   | {
       readonly kind: 'completed'
       readonly writer: string
@@ -80,12 +84,15 @@ export type HdfsMessage =
       readonly index: number
       readonly block: BlockId | null
       /**
-       * The size of the block. For a block with appends this is the maximum size, because only its datanodes know the
-       * current length.
+       * The size of the block. If records were appended to the block, only its datanodes know its current length. The
+       * namenode then sends the maximum block size instead.
        */
       readonly bytes: number
       readonly locations: readonly string[]
-      /** Whether the block has had appends. If so, a replica that is not in `locations` is stale. */
+      /**
+       * Set if records were appended to the block. A replica on a datanode that is not in `locations` may then lack
+       * some records.
+       */
       readonly grows?: true
       /** Set if the file does not exist. */
       readonly gone?: true
@@ -108,12 +115,15 @@ export type HdfsMessage =
       readonly from: number
       readonly data: string | null
     }
-  /** Datanode to namenode: a heartbeat. It includes a block report if block maintenance is active. */
+  /**
+   * Datanode to namenode: a heartbeat. `blocks` is the block report, which lists the blocks on the datanode's disk. It
+   * is omitted until the namenode starts to monitor replicas.
+   */
   | {
       readonly kind: 'heartbeat'
       readonly blocks?: readonly BlockId[]
       readonly isBack?: true
-      /** The current length and stamp of each block that has had appends. */
+      /** The current length and stamp (version number) of each block to which records were appended. */
       readonly grown?: Readonly<Record<BlockId, { readonly bytes: number; readonly stamp: number }>>
     }
   /**
@@ -144,7 +154,10 @@ export type HdfsMessage =
   | {
       readonly kind: 'discard'
       readonly blocks: readonly BlockId[]
-      /** The stamps of the blocks that have had appends. The datanode keeps a replica that has a newer stamp. */
+      /**
+       * The stamps (version numbers) of the blocks to which records were appended. If the datanode's replica has a
+       * newer stamp, the datanode does not delete it.
+       */
       readonly stamps?: Readonly<Record<BlockId, number>>
     }
   | RecordAppendMessage
@@ -152,8 +165,10 @@ export type HdfsMessage =
 /** The messages of record append, following figure 2 of GFS (SOSP 2003). Only `push` carries data. */
 type RecordAppendMessage =
   /**
-   * User to namenode: requests the primary of the file's last block. `full` is the block into which the record did not
-   * fit. `failed` is a datanode that failed an append while the block had this `stamp`. Answered by `primary`.
+   * User to namenode: asks which datanode is the primary of the file's last block. Answered by `primary`.
+   *
+   * A retry gives its reason: the record did not fit into the block `full`, or the datanode `failed` did not complete
+   * the append. `stamp` is the version number that the block had in that attempt.
    */
   | {
       readonly kind: 'findPrimary'
@@ -197,9 +212,10 @@ type RecordAppendMessage =
       readonly stamp: number
     }
   /**
-   * Datanode to namenode: requests the lease to act as the block's primary. `asked` is the timer that ends the lease.
-   * It starts with the request, so the lease never lasts longer at the primary than at the namenode. Answered by
-   * `lease`.
+   * Datanode to namenode: requests the lease to act as the block's primary. Answered by `lease`.
+   *
+   * `asked` is the datanode's timer for the end of the lease. The timer starts when the request is sent, so the lease
+   * expires at the datanode before it expires at the namenode.
    */
   | {
       readonly kind: 'askLease'
@@ -226,8 +242,8 @@ type RecordAppendMessage =
   | { readonly kind: 'revoke'; readonly block: BlockId }
   | { readonly kind: 'returned'; readonly block: BlockId; readonly stamp: number }
   /**
-   * Primary to secondaries: write the record at this offset or, if `isFull`, pad from this offset to the end of the
-   * block.
+   * Primary to secondaries: write the record at `offset`. If `isFull` is true, the record does not fit, so fill the
+   * rest of the block with padding instead.
    */
   | {
       readonly kind: 'apply'
@@ -267,13 +283,16 @@ export type HdfsTimer =
   | { readonly kind: 'beat' }
   /** A user's delete request has timed out. */
   | { readonly kind: 'noDelete'; readonly user: string }
-  /** A request of an append has timed out, or the wait for an old lease to expire is over. */
+  /**
+   * One of the requests of an append has timed out. This timer also fires when the user has finished waiting for the
+   * old primary's lease to expire.
+   */
   | { readonly kind: 'noAppend'; readonly writer: string }
   /** A secondary has not acknowledged a record to its primary in time. */
   | { readonly kind: 'noApply'; readonly writer: string }
   | { readonly kind: 'leaseEnds'; readonly block: BlockId }
 
-/** Returns the text that the message capsule of an HDFS message shows. */
+/** Returns the short label that the figure shows on an HDFS message. */
 export function hdfsMessageLabel(message: HdfsMessage): string {
   switch (message.kind) {
     case 'allocate':

@@ -27,13 +27,18 @@ export interface NamenodeState {
   nextBlock: number
   /** The round-robin index of the datanode that gets the first replica of the next block. */
   nextDatanode: number
-  /** The under-replicated blocks, in re-replication order. Absent until maintenance has started. */
+  /**
+   * The blocks that have too few replicas, the most urgent first. Absent until the namenode starts to monitor replicas.
+   */
   lacking?: UnderReplicatedBlock[]
-  /** Whether maintenance was started on demand, in a scenario with a job. */
+  /**
+   * Set if the namenode started to monitor replicas in the middle of the run. In a scenario with a MapReduce job, it
+   * starts only when there is something to repair.
+   */
   isOnDemand?: true
   /** Write leases that ended before their files were complete, by writer. Absent until there is one. */
   revokedLeases?: Record<string, RevokedLease>
-  /** The primary lease of each block. Absent until a user appends. */
+  /** For each block, the lease of the datanode that acts as its primary. Absent until a user appends a record. */
   leases?: Record<BlockId, PrimaryLease>
   /** The latest run of the balancer. Absent until a user starts the balancer. */
   balancing?: BalancerRun
@@ -48,7 +53,9 @@ interface PrimaryLease {
   readonly primary: string
   /** The tick from which the namenode may grant the lease to another datanode. */
   readonly until: number
-  /** The block's stamp when the lease was granted, or 0 if the primary has not requested the lease yet. */
+  /**
+   * The block's stamp (version number) when the lease was granted, or 0 if the primary has not requested the lease yet.
+   */
   readonly stamp: number
   /** Whether no other datanode has ever held a lease on this block. */
   readonly isFirst?: true
@@ -61,7 +68,7 @@ interface PrimaryLease {
 export interface BalancerRun {
   readonly operation: OperationId
   phase: 'running' | 'done'
-  /** The number of rounds so far, and the number of consecutive recent rounds that moved nothing. */
+  /** `round` is the number of rounds so far. `idle` counts the most recent rounds in a row that moved no block. */
   round: number
   idle: number
   /** The moves of all rounds, in the order in which they were planned. */
@@ -70,7 +77,9 @@ export interface BalancerRun {
   outcome: BalancerOutcome | null
 }
 
-/** The reason why the balancer ended. `meanUse` is the used fraction of all live disks. */
+/**
+ * The reason why the balancer ended. `meanUse` is the fraction of disk space that is in use, over all live datanodes.
+ */
 export type BalancerOutcome =
   | { readonly kind: 'balanced' | 'alreadyBalanced'; readonly meanUse: number }
   | { readonly kind: 'noMovableBlock' }
@@ -136,8 +145,8 @@ export interface BlockInfo {
    */
   readonly replicas: readonly string[]
   /**
-   * The generation stamp, which increases with each lease and each excluded replica. A replica with an older stamp is
-   * stale. Absent if the block has had no appends.
+   * The block's version number (HDFS calls it the generation stamp). It increases when a lease is granted or a failed
+   * replica is excluded. A replica with an older stamp is stale. Absent if no record was appended to the block.
    */
   readonly stamp?: number
 }
@@ -146,16 +155,22 @@ export interface HdfsFileBeingWritten {
   readonly file: string
   /** The blocks allocated so far, by index. */
   blocks: BlockId[]
-  /** The tick at which the writer is presumed dead. Absent for the temporary files of the MapReduce lab's job. */
+  /**
+   * The tick at which the namenode assumes that the writer has died. Absent for the temporary files that a job writes
+   * in the MapReduce lab.
+   */
   until?: number
-  /** Absent for a job's temporary files, which readers cannot see. */
+  /** The writer's lease. A job's temporary files have no lease, and readers cannot see them. */
   lease?: WriteLease
 }
 
 /** A user's exclusive right to write a file. Each block request renews it. */
 export interface WriteLease {
   readonly holder: Address
-  /** By block index: the datanodes of the block's pipelines, and the datanodes that have reported the block. */
+  /**
+   * One entry for each block of the file. `targets` are the datanodes that the namenode chose for the block.
+   * `reportedBy` are the datanodes that have reported storing it.
+   */
   blocks: { readonly bytes: number; readonly targets: readonly string[]; reportedBy: string[] }[]
 }
 
@@ -178,8 +193,8 @@ export interface StoredBlock {
   /** The contents, with one character per byte. */
   readonly data: string
   /**
-   * The appended records and padding, up to the end of `data`. Any bytes before them come from the original write.
-   * Absent if the block has had no appends.
+   * The appended records and the padding between them, in order. The bytes before the first segment come from the write
+   * that created the file. Absent if no record was appended to the block.
    */
   readonly parts?: readonly BlockSegment[]
   readonly stamp?: number
@@ -191,7 +206,8 @@ export interface BlockSegment {
   readonly from: number
   readonly bytes: number
   /**
-   * The operation that appended the record, or null for padding. Two segments with the same operation are duplicates.
+   * The operation that appended the record, or null for padding. If two segments have the same operation, a retry has
+   * stored the record twice.
    */
   readonly record: OperationId | null
 }
@@ -206,7 +222,10 @@ export interface DatanodeAppendState {
   ordered?: Record<string, PendingAppend>
 }
 
-/** The primary's record of its lease, which exists from the moment of the request. */
+/**
+ * A lease as the primary stores it. The primary creates this entry when it requests the lease, before the namenode has
+ * granted it.
+ */
 export interface HeldPrimaryLease {
   /** Fires when the lease expires. */
   readonly timer: TimerId

@@ -10,9 +10,14 @@ import {
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from './state.ts'
 
 /**
- * The size limits of a scenario. `publicBytes` is the assumed size of a built-in text, because a scenario is validated
- * before its files are loaded. `fetches` limits map tasks × reducers, because each reducer fetches from each map task.
- * `heartbeats` limits workers × job duration, because each heartbeat is a step.
+ * The size limits of a scenario.
+ *
+ * `publicBytes` is the size that is assumed for a built-in text, because a scenario is validated before its files are
+ * loaded.
+ *
+ * `fetches` limits map tasks × reducers, because each reducer fetches from each map task.
+ *
+ * `heartbeats` limits the total number of heartbeats of all workers, because each one is a step of the simulation.
  */
 export const MAPREDUCE_LIMITS = {
   bytes: 8_000_000,

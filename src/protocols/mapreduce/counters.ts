@@ -12,7 +12,8 @@ export function hadoopTaskCounters(maps: readonly MapTaskReport[], reduces: read
     REDUCE_INPUT_RECORDS: sum(reduces, ({ inputRecords }) => inputRecords),
     REDUCE_OUTPUT_RECORDS: sum(reduces, ({ outputRecords }) => outputRecords),
     REDUCE_SHUFFLE_BYTES: sum(reduces, ({ shuffledBytes }) => shuffledBytes),
-    // Not a Hadoop counter: the bytes of keys and values only. Kept for users of the first release's results.
+    // Not a Hadoop counter: the bytes of keys and values only. It is kept because the first version of Clusterscope
+    // printed it, and scripts may rely on it.
     SHUFFLED_BYTES: sum(reduces, ({ pairBytes }) => pairBytes),
   }
 }

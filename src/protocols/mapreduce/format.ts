@@ -27,7 +27,8 @@ const mapReduceMutations: readonly CodeMutation[] = [
   // Without the barrier, a reducer uses only the outputs that exist so far, and finishes before the other map tasks.
   { line: 'schedule.barrier', instead: { early: 'if any map task is done (no barrier)' } },
   { line: 'map.finish', canDisable: true },
-  // A combiner is a partial reduce. An average of averages is neither the overall average nor the sum.
+  // A combiner does part of the reducer's work in advance. This wrong version averages the values, so the final result
+  // is no longer their sum.
   { line: 'map.combine', instead: { average: 'average the values of each key' } },
   { line: 'reduce.sort', canDisable: true },
   { line: 'tick.rerun', canDisable: true },
@@ -60,7 +61,8 @@ export const mapReduceScenarioFormat: ScenarioFormat = {
         ...validateActions(document, config, isValid),
       ]
     }
-    // A config that the schema rejected may have any shape, but its worker names may still be valid.
+    // The schema rejected the config. If its `workers` field is valid, the actions can still be checked against the
+    // worker names.
     if (!isValid(['config', 'workers']) || !isObject(document.config)) return []
     const { workers } = document.config as { workers?: MapReduceConfig['workers'] }
     return workers === undefined ? [] : validateActions(document, { workers }, isValid)
@@ -108,7 +110,8 @@ function validateSizes(config: MapReduceConfig, document: Fields): ValidationErr
     ...validateAtMost(splitPath, MAPREDUCE_LIMITS.splits, 'splits', maps),
     ...validateAtMost('config.reducers', MAPREDUCE_LIMITS.fetches, 'shuffle fetches (map tasks × reducers)', fetches),
   ]
-  // Reduce output is also stored in blocks. Each word needs up to its own bytes plus a count.
+  // The job's output is also stored in blocks. It contains each word plus a count, so it is estimated at four times the
+  // size of the input.
   const outputBlocks = Math.ceil((4 * bytes) / block_bytes) + reducers
   if (errors.length === 0 && outputBlocks > 4 * MAPREDUCE_LIMITS.blocks + MAPREDUCE_LIMITS.reducers) {
     errors.push(validationError('config.block_bytes', `at most ${MAPREDUCE_LIMITS.blocks} output blocks`, outputBlocks))
@@ -147,7 +150,8 @@ function estimateHeartbeats(config: MapReduceConfig, bytes: number, maps: number
   const factors = actions.map((action) => (typeof action?.factor === 'number' ? action.factor : 1))
   const slowest = Math.max(1, ...factors) / Math.min(...workers.map(({ speed }) => speed))
   const { read_mb_s, map_mb_s, reduce_mb_s, net_mb_s, task_start_s } = config.costs
-  // Pairs are at most five times as large as their text. The worst case is a one-letter key plus its value.
+  // The key-value pairs are at most five times as large as the input text. The worst case is a word of one letter,
+  // which gets a 4-byte count.
   const perByte = 1 / read_mb_s + 1 / map_mb_s + 5 / reduce_mb_s + 10 / net_mb_s
   const work_s = slowest * ((maps + config.reducers) * task_start_s + (bytes / 1e6) * perByte)
   const fetches_s = (2 * maps * typicalDelay_ms(document)) / 1000

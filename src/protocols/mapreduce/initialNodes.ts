@@ -14,7 +14,7 @@ import {
 } from './state.ts'
 
 /**
- * Returns the initial cluster (H4): the client, the master, the namenode, and the workers, which are already
+ * Returns the initial cluster: the client, the master, the namenode and the workers. The workers are already
  * registered. HDFS is empty, and the client holds the input.
  */
 export function mapReduceInitialNodes(

@@ -18,7 +18,7 @@ export interface FileBlockLocations {
 
 /** Messages of the job, between the client, the master and the workers. */
 export type JobMessage =
-  /** Client to master: step (1) of the execution overview. */
+  /** Client to master: submits the job. This is step (1) in figure 1 of the MapReduce paper. */
   | { readonly kind: 'submit'; readonly run: number; readonly files: readonly string[] }
   | { readonly kind: 'submitted'; readonly run: number }
   /** Master to namenode: requests the block locations of the input. Answered by `blocks`. */
@@ -26,13 +26,14 @@ export type JobMessage =
   /** `files` is null if one of the files does not exist. */
   | { readonly kind: 'blocks'; readonly files: readonly FileBlockLocations[] | null }
   /**
-   * The master's liveness check, sent to each worker every `heartbeat_s` (section 3.3). Lists the attempts that should
-   * be running there.
+   * Master to worker: checks that the worker is alive, every `heartbeat_s` (MapReduce paper, section 3.3). Lists the
+   * task attempts that should be running on the worker.
    */
   | { readonly kind: 'ping'; readonly attempts: readonly TaskAttemptId[] }
   /**
-   * The worker's heartbeat. `unknown` lists the pinged attempts that the worker never received. `versions` gives the
-   * latest map output update that each of its reducers has seen.
+   * The worker's reply to a ping. `unknown` lists the attempts from the ping whose assignment the worker never
+   * received. `versions` gives, for each reducer on the worker, the number of the last `outputs` message that it has
+   * processed.
    */
   | {
       readonly kind: 'pong'
@@ -57,7 +58,7 @@ export type JobMessage =
       readonly forget: boolean
       readonly pings: boolean
     }
-  /** Master to worker: step (2). */
+  /** Master to worker: assigns a task. This is step (2) in figure 1 of the MapReduce paper. */
   | { readonly kind: 'assignMap'; readonly task: number; readonly attempt: number; readonly split: InputSplit }
   | {
       readonly kind: 'assignReduce'
@@ -91,7 +92,9 @@ export type JobMessage =
   | { readonly kind: 'attemptFailed'; readonly attempt: TaskAttemptId; readonly why: EncodedJobFailure }
   /** Master to worker: stop an attempt that is no longer needed. */
   | { readonly kind: 'kill'; readonly attempt: TaskAttemptId }
-  /** Reducer to the worker of a map task: step (5). Answered by `piece`. */
+  /**
+   * Reducer to the worker that ran a map task: requests the reducer's partition of the map output. Answered by `piece`.
+   */
   | {
       readonly kind: 'fetch'
       readonly map: number
@@ -131,7 +134,7 @@ export type MapReduceTimer =
   | { readonly kind: 'tick' }
   /** A request about the job, sent by the client or the master, has timed out. */
   | { readonly kind: 'noAnswer' }
-  /** A map task has emitted its pairs. `worked` follows immediately. */
+  /** A map task has emitted its pairs. The timer `worked` fires immediately afterward. */
   | { readonly kind: 'mapped'; readonly attempt: TaskAttemptId }
   /** A task's computation time has elapsed. */
   | { readonly kind: 'worked'; readonly attempt: TaskAttemptId }
@@ -173,7 +176,7 @@ export type MapReduceOperation =
   | { readonly do: 'rebalance' }
   | HdfsUserCommand
 
-/** Returns the text that a message capsule shows. */
+/** Returns the short label that the figure shows on a message. */
 export function mapReduceMessageLabel(message: MapReduceMessage): string {
   switch (message.kind) {
     case 'submit':

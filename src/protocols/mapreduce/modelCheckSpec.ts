@@ -25,8 +25,9 @@ const TIMINGS: Partial<Record<MapReduceTimer['kind'], TimerCategory>> = {
 const LIVENESS_MESSAGES: ReadonlySet<MapReduceMessage['kind']> = new Set(['ping', 'pong', 'heartbeat'])
 
 /**
- * Returns the model checker's settings for a job, or for HDFS alone. With backup tasks, the master's behavior depends
- * on its clock. The state space is then infinite, and the search stops at its bounds.
+ * Returns the model checker's settings for a MapReduce or HDFS scenario. If backup tasks are enabled, the state
+ * includes how long each task has been running. There are then infinitely many states, and the search ends only at its
+ * limits.
  */
 export function mapReduceModelCheckSpec({
   config,
@@ -61,7 +62,10 @@ function canonicalState(state: MapReduceState, settings: MapReduceSettings): Map
   }
 }
 
-/** Replaces absolute ticks with ages, capped at the largest age that affects behavior. */
+/**
+ * Replaces each tick number with its distance from the current tick, so that states that differ only in the time are
+ * equal. All heartbeats that are older than the timeout get the same value.
+ */
 function canonicalMaster(m: MapReduceMasterState, { patience, speculative }: MapReduceSettings): MapReduceMasterState {
   const { job } = m
   if (job === null) return m

@@ -45,8 +45,8 @@ interface SequentialResult {
 const sequentialResults = new WeakMap<MapReduceClientState['input'], SequentialResult>()
 
 /**
- * Returns the expected result for a client's input. The built-in word count is checked by an independent implementation
- * that reads each file whole. User functions are run on the whole input without a combiner.
+ * Returns the result that the job should produce for the client's input. For the built-in word count, a separate
+ * implementation counts each file in one piece. User-defined functions are run on the whole input without a combiner.
  */
 export function sequentialJobResult({
   input,
@@ -76,7 +76,8 @@ function runSequentially(
     return executeReduceTask(pieces, pieces.length, own).output
   })
   if (done instanceof UserFunctionError) return { counts: new Map(), sum: 0, hasFailed: true }
-  // Output files have no types, so the expected pairs are written and read in the same way.
+  // An output file is plain text, so the string "3" is read back as the number 3. Format and parse the expected pairs
+  // too, so that both sides are converted in the same way.
   const pairs = parsePairs(formatOutputFile(done))
   return { counts: new Map(pairs.map(([key, value]) => [decodeUtf8(key), value])), sum: sumOf(pairs) }
 }
@@ -86,7 +87,10 @@ function sumOf(pairs: readonly KeyValuePair[]): number {
   return pairs.reduce((sum, [, value]) => (typeof value === 'number' ? sum + value : sum), 0)
 }
 
-/** Floating-point addition depends on the order, so the same pairs in several files can give a slightly different sum. */
+/**
+ * Whether the output has the expected total. If all pairs are correct, a different sum is accepted, because
+ * floating-point addition in another order can round differently.
+ */
 function hasExpectedSum({ sum, words, wrong, expected }: OutputCheck): boolean {
   return sum === expected.sum || (wrong.length === 0 && words === expected.counts.size)
 }
@@ -199,8 +203,8 @@ function survey(world: World<MapReduceState>): Survey {
 const repeated = new WeakMap<readonly number[], { readonly length: number; readonly where: readonly string[] }>()
 
 /**
- * Returns the reduce attempt's id if it has fetched a map output twice, or else an empty list. `copied` only grows, so
- * the result is cached by its length.
+ * Returns a list with the reduce attempt's id if the attempt has fetched a map output twice, or else an empty list.
+ * Items are only ever added to `copied`, so the cached result is valid while its length is the same.
  */
 export function attemptIdsWithDuplicateFetch({ copied, id }: ReduceAttempt): readonly string[] {
   const known = repeated.get(copied)

@@ -97,7 +97,8 @@ export const mapReduceProtocol: MapReduceProtocol = {
       role: (address: Address) => roles[address] ?? workerRole,
       spawn: () => undefined,
       transit: settings.transit,
-      // The first heartbeat of a recovered datanode is a foreground message, so the run waits for it.
+      // A run can end while background messages, such as regular heartbeats, are in flight. The first heartbeat after a
+      // recovery (`isBack`) is not one of them, because the namenode must receive it.
       isBackground: (message) =>
         message.kind === 'heartbeat' && message.blocks !== undefined && message.isBack !== true,
     }
@@ -157,8 +158,8 @@ export const mapReduceProtocol: MapReduceProtocol = {
 }
 
 /**
- * The client ignores a submission if it has no job to submit. A refused HDFS request is not skipped: the result lists
- * its outcome. See `Protocol.script.skipsAction`.
+ * Skips a submit or resubmit action that the client cannot perform. An HDFS request is never skipped, even if it will
+ * be refused, because the run's result lists its outcome. See `Protocol.script.skipsAction`.
  */
 function mapReduceSkipsAction(action: ScenarioAction, world: World<MapReduceState>): true | undefined {
   const isSubmission = action.do === 'submit' || action.do === 'resubmit'

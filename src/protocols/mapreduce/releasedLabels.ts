@@ -1,4 +1,7 @@
-/** The milestone labels of release c050a76. Stored key steps contain them, so they never change. */
+/**
+ * The milestone labels of an earlier version (commit c050a76). Saved scenarios refer to milestones by these labels, so
+ * they must never change.
+ */
 export const LEGACY_MAPREDUCE_MILESTONE_LABELS = {
   inputWritten: () => 'written to HDFS',
   backupTask: (task: string) => `backup of ${task}`,

@@ -92,7 +92,7 @@ function grouped({ reduces }: MapReduceJob, { workers }: MapReduceCluster): Reco
 
 /**
  * Returns Hadoop's counters: `TaskCounter` for the successful attempts, and `JobCounter` for all launched attempts. An
- * attempt that was lost with its worker, or stopped because another attempt won, counts as killed instead of failed.
+ * attempt counts as killed, not as failed, if its worker died or another attempt finished first.
  */
 export function hadoopJobCounters(job: MapReduceJob | null): Record<string, number> {
   const maps = job?.maps ?? []

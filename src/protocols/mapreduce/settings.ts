@@ -35,15 +35,18 @@ export interface MapReduceSettings {
   transit(message: MapReduceMessage, network: MessageDelaySource, from: Address, to: Address): Microseconds
   readonly isHdfsOnly: boolean
   /**
-   * Whether block reports and re-replication run from the start. In the MapReduce lab's jobs, they start on demand
-   * (`nextCommandToStartMaintenance`).
+   * Whether block reports and re-replication are active from the start of the run. For a job in the MapReduce lab this
+   * is false: they start only when needed (see `nextCommandToStartMaintenance`).
    */
   readonly keepsBlocks: boolean
   /** Whether the master chooses the workers for its tasks. On Mesos, the resource offers determine the workers. */
   readonly placesTasks: boolean
   /** The effects of the pseudocode lines that the user can disable or replace. */
   readonly lines: {
-    /** Whether a reducer proceeds with the output of only one map task. */
+    /**
+     * Whether a reducer starts to reduce as soon as it has the output of one map task, instead of waiting for all map
+     * tasks.
+     */
     readonly skipsBarrier: boolean
     readonly finishesRecords: boolean
     readonly sorts: boolean

@@ -11,8 +11,8 @@ import type {
 import type { EncodedJobFailure } from './text/failureCodes.ts'
 
 /**
- * The addresses of the nodes other than the workers. The master is Hadoop's jobtracker, and the client is the paper's
- * user program.
+ * The addresses of the nodes that are not workers. Hadoop calls the master the jobtracker. The MapReduce paper calls
+ * the client the user program.
  */
 export const MAPREDUCE_CLIENT = 'client'
 export const MAPREDUCE_MASTER = 'master'
@@ -47,8 +47,8 @@ export interface JobInputFile {
 }
 
 /**
- * How map treats a record: count the words of a line as they are (`words`), count them without case and punctuation
- * (`splitIntoNormalizedWords`), or parse the line as a pair (`pairs`).
+ * How the map function treats a line of input. `words`: counts the words exactly as written. `plainWords`: counts the
+ * words, ignoring case and punctuation. `pairs`: parses the line as a key-value pair.
  */
 export type MapInputMode = 'words' | 'plainWords' | 'pairs'
 
@@ -133,7 +133,10 @@ export interface MapReduceJob {
   /** The durations of the finished attempts in ticks, used to detect stragglers. */
   mapTicks: TaskDurations
   reduceTicks: TaskDurations
-  /** The number of map output updates sent to reducers, used to detect lost updates. */
+  /**
+   * The number of updates about map output locations that the master has sent to the reducers. A reducer that reports a
+   * lower number has missed an update.
+   */
   version: number
   /** The number of requests to the namenode, or notifications to the client, that timed out. */
   tries: number
@@ -225,7 +228,7 @@ export interface ReduceTaskReport {
   readonly stringLines?: string
 }
 
-// ---- A worker: a tasktracker and a datanode on one node (see the slide of H4)
+// ---- A worker: one node that runs tasks (Hadoop's tasktracker) and stores blocks (a datanode)
 
 export interface MapReduceWorkerState extends HdfsClientState, DatanodeAppendState {
   role: 'worker'
@@ -240,7 +243,10 @@ export interface MapReduceWorkerState extends HdfsClientState, DatanodeAppendSta
   blocks: Record<string, StoredBlock>
   /** The blocks forwarded down a write pipeline that the next datanode has not acknowledged yet. */
   relays: Record<string, BlockAwaitingPipelineAck>
-  /** Whether it has started to send block reports on demand, in a scenario with a job. */
+  /**
+   * Set once this datanode has started to send block reports. Used only in scenarios with a job, where the reports
+   * start when a repair is needed.
+   */
   reportsBlocks?: true
   /** The tasktracker's map attempts, with their output on the local disk. A crash loses them. */
   maps: Record<TaskAttemptId, MapAttempt>
@@ -286,7 +292,10 @@ export interface ReduceAttempt {
   phase: 'copying' | 'sorting' | 'writing' | 'done' | 'failed' | 'killed'
   /** The location of each map output, indexed by map task. Null if not known yet. */
   sources: (MapOutputLocation | null)[]
-  /** The version of the last map output update that arrived in order. */
+  /**
+   * The number of the master's last update about map output locations. It does not advance past a missed update, so
+   * that the master notices the gap.
+   */
   version: number
   /** The map tasks whose output is ready to be fetched, in order. */
   queue: number[]
@@ -300,7 +309,10 @@ export interface ReduceAttempt {
   pieces: FetchedPartition[]
   /** The sorted groups, as one `key\tvalue value …\n` line per key (see `parseKeysWithValues`). Null before the sort. */
   grouped: ByteString | null
-  /** The output pairs, `key\tvalue\n` each. They are written to HDFS without their string marks. */
+  /**
+   * The output pairs, one `key\tvalue\n` line each. String values may have `STRING_TYPE_PREFIX` here, but not in the
+   * file in HDFS.
+   */
   output: ByteString | null
   /** The write of the output file to HDFS. */
   write: FileWriteProgress | null

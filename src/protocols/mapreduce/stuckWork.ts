@@ -12,7 +12,10 @@ import { rootCauseOfFailure } from './text/failures.ts'
 import { formatTruncatedList } from './text/phrases.ts'
 import { findResultChangeByCombiner } from './user-functions/combinerMismatch.ts'
 
-/** Returns the work that is unfinished when the run can make no more progress, with possible remedies. */
+/**
+ * Returns the work that is still unfinished when the simulation has nothing left to do. Each item may suggest actions
+ * that would let the work finish.
+ */
 export function findMapReduceStuckWork(world: World<MapReduceState>, { actions, until_ms }: Scenario): StuckWork[] {
   const cluster = mapReduceClusterOf(world)
   const { client, master, namenode } = cluster
@@ -53,7 +56,7 @@ export function findUserFunctionFailure(end: World<MapReduceState>): StuckWork |
   return { says: say`The job has failed: ${formatEncodedFailure(job.why)}` }
 }
 
-/** Describes a job that was submitted while the client was down. */
+/** Describes a job that never started, because the client was down when it should have submitted the job. */
 const neverSubmitted = (isDown: boolean): StuckWork => ({
   says: isDown
     ? say`The job has not started, because the ${nodeInSentence(MAPREDUCE_CLIENT)} is down`

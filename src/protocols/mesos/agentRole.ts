@@ -139,7 +139,7 @@ function scheduleReport(a: AgentState, ctx: MesosContext): void {
   ctx.setTimer({ kind: 'report' }, a.report_us, 'background')
 }
 
-/** `agent.sendReport()`: sends the agent's periodic status report to the master (slide 60). */
+/** `agent.report()`: sends the agent's periodic status report to the master (CS162 slide 60). */
 function sendReport(a: AgentState, ctx: MesosContext): void {
   scheduleReport(a, ctx)
   for (const update of a.updates) update.sent++
@@ -209,7 +209,8 @@ function runTask(
 }
 
 /**
- * Finishes a task. Its resources are free on the agent immediately, and at the master when the status update arrives.
+ * Finishes a task. The agent frees the task's resources immediately. The master frees them only when it receives the
+ * status update.
  */
 function finishTask(a: AgentState, task: AgentTask, ctx: MesosContext): void {
   const name = `${task.framework}’s ${formatTaskWithJob(task)}`

@@ -1,7 +1,10 @@
 import type { World } from '../../engine/kernel/world.ts'
 import { FIRST_MESOS_MASTER, MAX_MASTER_EPOCH, type MesosMasterState, type MesosNodeState } from './state.ts'
 
-/** Returns the name of the most recent leader: the leading master with the highest epoch, even if it has crashed. */
+/**
+ * Returns the name of the most recently elected master, even if it has crashed. If several masters believe that they
+ * are the leader, the one with the highest epoch is chosen.
+ */
 export function mesosLeaderOf(world: World<MesosNodeState>): string {
   const { masters } = world.state(FIRST_MESOS_MASTER) as MesosMasterState
   const epochOf = (name: string) => {

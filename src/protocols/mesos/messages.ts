@@ -27,7 +27,10 @@ export interface TaskStatusUpdate extends MesosTaskAttempt {
   readonly state: 'running' | TerminalTaskState
 }
 
-/** A task that its framework considers staging or running, with the offer that was used to launch it. */
+/**
+ * A task that its framework believes to be starting or running. `offer` is the ID of the offer that was used to launch
+ * it.
+ */
 export interface TaskAssumedActive extends MesosTaskAttempt {
   readonly agent: string
   readonly offer: number
@@ -41,7 +44,10 @@ export interface OfferPayload {
   readonly parts: readonly AgentResources[]
   /** The tasks to launch on these resources. Set only by a global scheduler. */
   readonly tasks?: readonly MesosTaskPlacement[] | undefined
-  /** Whether earlier offers went unused so often that the run does not wait for the answer to this offer. */
+  /**
+   * Set if many offers in a row have launched no task. This offer will probably fail too, so the simulation may end
+   * without waiting for the answer.
+   */
   readonly again: boolean
 }
 
@@ -119,7 +125,10 @@ export type MesosMessage =
   | ({ readonly kind: 'offer' } & OfferPayload)
   | OfferReply
   | { readonly kind: 'rescind'; readonly offer: number; readonly again: boolean }
-  /** Shared state only: the resources chosen for these tasks are no longer free. */
+  /**
+   * Sent only in the shared-state architecture: another framework has already taken the resources that were chosen for
+   * these tasks.
+   */
   | { readonly kind: 'conflict'; readonly offer: number; readonly tasks: readonly string[] }
   | { readonly kind: 'suppress'; readonly wishes: number }
   | { readonly kind: 'revive'; readonly wishes: number }
@@ -135,7 +144,10 @@ export type MesosMessage =
 export type MesosTimer =
   /** `epoch` lets a master ignore timers left over from an earlier period as the leader. */
   | { readonly kind: 'allocate' | 'watch'; readonly epoch: number }
-  /** Resources or demand have changed, and this architecture does not wait for the next periodic allocation round. */
+  /**
+   * Starts an allocation round immediately, because resources or demand have changed. Only the scheduler architectures
+   * other than Mesos use it.
+   */
   | { readonly kind: 'allocateNow' }
   /** The global scheduler has finished planning a job. */
   | { readonly kind: 'decided'; readonly tasks: readonly string[] }
@@ -189,7 +201,7 @@ export type MesosCommand =
   // Commands for an agent
   | { readonly do: 'finish'; readonly framework: string; readonly task: string }
 
-/** Returns the text shown on a message capsule. */
+/** Returns the short label that the figure shows on a message. */
 export function formatMesosMessage(message: MesosMessage): string {
   switch (message.kind) {
     case 'registerAgent':
@@ -236,7 +248,7 @@ export function formatMesosMessage(message: MesosMessage): string {
   }
 }
 
-/** Formats launches briefly enough to fit beside a line of the listing: "task 1 on S1, task 2 on S2", or "7 tasks". */
+/** Formats launches briefly enough to fit beside a line of pseudocode: "task 1 on S1, task 2 on S2", or "7 tasks". */
 export function formatTaskLaunches(launches: readonly { readonly task: string; readonly agent: string }[]): string {
   return launches.length > 2
     ? `${launches.length} tasks`

@@ -78,7 +78,8 @@ function canonicalState(state: MesosNodeState, isReliable: boolean): MesosNodeSt
 function canonicalMaster(m: MesosMasterState, isReliable: boolean): MesosMasterState {
   const agents = Object.entries(m.agents).map(([name, entry], index): [string, AgentTrackedByMaster] => [
     name,
-    // The order of agent registration affects behavior, and no other field records it.
+    // The order in which agents registered affects the master's behavior. Store it in `operation`, so that states with
+    // different orders are not treated as equal.
     {
       ...entry,
       operation: index,
@@ -87,8 +88,8 @@ function canonicalMaster(m: MesosMasterState, isReliable: boolean): MesosMasterS
     },
   ])
   const entries = Object.values(m.frameworks)
-  // Ties go to the framework with fewer allocations. Within a single role, only the differences between the counts
-  // matter.
+  // If two shares are equal, the framework with fewer allocations goes first. With only one role, the counts (5, 7)
+  // therefore behave like (0, 2), so the smallest count is subtracted.
   const isOneRole = new Set(entries.map(({ group }) => group)).size === 1
   const least = isOneRole ? Math.min(...entries.map(({ allocations }) => allocations)) : 0
   const frameworks = Object.entries(m.frameworks).map(([name, entry]) => [

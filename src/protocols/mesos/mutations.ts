@@ -1,6 +1,6 @@
 import type { CodeMutation, CodeVariant } from '../../engine/scenario/codeMutations.ts'
 
-/** The lines of the Mesos listing that a scenario can disable or replace. */
+/** The lines of the Mesos pseudocode that a scenario can disable or replace. */
 export const mesosMutations: readonly CodeMutation[] = [
   { line: 'register.agent', instead: { twice: 'master: count the resources twice' } },
   { line: 'accept.book', canDisable: true },
@@ -11,7 +11,10 @@ export const mesosMutations: readonly CodeMutation[] = [
   { line: 'rescind.back', canDisable: true },
 ]
 
-/** The behavior that remains after a scenario's mutations, as flags that the roles read. */
+/**
+ * One flag for each pseudocode line that a scenario can disable or replace. The message handlers read the flags to
+ * decide how to behave.
+ */
 export interface MesosMutationFlags {
   readonly countsTwice: boolean
   readonly recordsAllocations: boolean

@@ -109,8 +109,8 @@ function checkFrameworkAction(action: MesosFrameworkAction, world: World<MesosNo
 }
 
 /**
- * Checks that each task is waiting or is a new task with resource amounts, and that the tasks together fit the open
- * offers.
+ * Checks that the user can launch these tasks. Each must be a waiting task, or a new task whose CPUs and memory are
+ * given. Together they must fit into the open offers.
  */
 function checkLaunches(
   { framework, launches }: Extract<MesosAction, { do: 'accept' }>,

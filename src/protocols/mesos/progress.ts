@@ -22,9 +22,10 @@ import {
 const MAX_SILENT_ROUNDS = 2 * MAX_MESOS_SEND_ATTEMPTS
 
 /**
- * Returns whether the run must continue for an event that only background timers trigger: a task ending, a task being
- * placed, a failure being detected, or a lost message being resent. Every such condition is bounded: retries are
- * counted, and the run stops waiting for offers that repeatedly go unused, although the master keeps making them.
+ * Returns whether the simulation must continue although only periodic timers and heartbeats are left. It must if a task
+ * will still end or be placed, a failure will be detected, or a lost message will be resent.
+ *
+ * The result cannot stay true forever, because only a limited number of retries and unused offers is waited for.
  */
 export function mesosHasPendingWork(world: World<MesosNodeState>): boolean {
   const master = leadingMasterState(world)
@@ -68,8 +69,8 @@ function agentIsUnsettled(
   master: MesosMasterState,
 ): boolean {
   const entry = master.agents[name]
-  // A new master eventually marks dead an agent that does not re-register. Only then are the agent's tasks lost and run
-  // elsewhere.
+  // If an agent does not re-register, the new master marks it dead after a timeout. The simulation must wait for that,
+  // because only then can the agent's tasks run elsewhere.
   if (entry?.state === 'recovering' && hasUnfinishedTasks(world, name)) return true
   if (!isUp) return entry?.state === 'active'
   if (!state.registered) return state.tries < MAX_MESOS_SEND_ATTEMPTS
@@ -146,8 +147,8 @@ function hasUnfinishedTasks(world: World<MesosNodeState>, agent?: string): boole
 }
 
 /**
- * Returns whether more offers could lead to a launch: offers have not gone unused too often, or the user has just sent
- * a command to a framework.
+ * Returns whether more offers could still launch a task. This is assumed until too many offers in a row have gone
+ * unused. It is assumed again when the user sends a command to a framework.
  */
 function offersMayHelp(world: World<MesosNodeState>, master: MesosMasterState): boolean {
   const isInstructed = (name: string) => (world.state(name) as FrameworkState).instructed

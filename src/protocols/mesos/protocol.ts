@@ -80,8 +80,8 @@ const MAX_DELAY_us = fromSeconds(60)
 type MesosInstruction = KernelInstruction<MesosCommand>
 
 /**
- * Returns a role that dispatches on `state.role`. The address cannot determine the role, because agents and frameworks
- * may join under any name.
+ * Returns one set of handlers for all nodes. It passes each event to the master, agent or framework code, depending on
+ * `state.role`. The node's address would not tell which, because agents and frameworks can have any name.
  */
 function createDispatchingRole(scenario: Scenario): MesosRole<MesosNodeState> {
   const flags = mesosMutationFlagsOf(codeVariantOf(scenario))
@@ -132,7 +132,8 @@ export const mesosProtocol: MesosProtocol = {
   narration: {
     lessonStartsAt: 'offer',
     explainCrash: (node, world) => describeMesosCrash(String(node), world),
-    // A new master repeats its announcement to the nodes that have not registered.
+    // The loss of these messages is not worth showing, because they are sent again anyway. For example, a new master
+    // repeats its announcement until every node has registered.
     isLossRoutine: (message) => message.kind === 'newMaster' || isMaintenance(message),
   },
   display: { fieldLabels: mesosFieldLabels, parameters: describeMesosParameters },

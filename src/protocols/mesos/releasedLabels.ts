@@ -1,6 +1,9 @@
 import type { Address } from '../../engine/kernel/role.ts'
 
-/** The milestone labels of release c050a76. Stored key steps contain them, so they must never change. */
+/**
+ * The milestone labels of an earlier version (commit c050a76). Saved scenarios refer to milestones by these labels, so
+ * they must never change.
+ */
 export const LEGACY_MESOS_MILESTONE_LABELS = {
   offer: (framework: Address) => `offer to ${framework}`,
   rescindOffer: (framework: Address) => `offer to ${framework} rescinded`,

@@ -1,12 +1,12 @@
 /**
- * The resources that an agent has or a task needs. Amounts are multiples of 1/1000, and every sum is rounded to that
- * precision, so amounts can be compared exactly and rounding errors do not accumulate (0.1 + 0.2 is 0.3 here).
+ * The resources that an agent has or a task needs. All amounts and sums are rounded to three decimal places, so they
+ * can be compared exactly. For example, 0.1 + 0.2 equals 0.3 here.
  */
 export interface Resources {
   readonly cpus: number
   /** Memory in GB. */
   readonly mem_gb: number
-  /** Optional, like `net_mbps`. An omitted kind counts as 0 and is not displayed. */
+  /** The number of GPUs. If `gpus` or `net_mbps` is omitted, it counts as 0 and is not displayed. */
   readonly gpus?: number
   /** Network bandwidth in Mb/s. */
   readonly net_mbps?: number
@@ -104,8 +104,9 @@ export function resourcesEqual(a: Resources, b: Resources): boolean {
 }
 
 /**
- * Returns whether the resources are large enough to be offered: at least 0.01 CPU and 32 MB. Current Mesos requires
- * only one of the two. Its first allocator required both, and row M8 of the lecture depends on that.
+ * Returns whether the resources are large enough to be offered: at least 0.01 CPU and at least 32 MB. Today's Mesos
+ * requires only one of the two minimums. The first version required both, and the lecture's example depends on that (M8
+ * in docs/lectures.md).
  */
 export function isLargeEnoughToOffer({ cpus, mem_gb }: Resources): boolean {
   return cpus >= 0.01 && mem_gb >= 0.032

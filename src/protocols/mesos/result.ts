@@ -15,8 +15,9 @@ import {
 } from './resources.ts'
 import type { MesosMasterState, MesosNodeState, MesosTaskAttempt } from './state.ts'
 
-// Roles cannot read the clock, so all times in the result come from operations. An operation spans an offer from
-// creation to outcome, a task from start to end, or an agent from registration to loss.
+// The nodes' handlers cannot read the simulation clock. All times in the result therefore come from operations, whose
+// start and end the simulator records. There is one operation for each offer, for each task attempt, and for each
+// period in which an agent is registered.
 
 /** The subject of an operation: an offer, a task attempt or an agent's membership. */
 export type MesosOperationDescription =
@@ -119,8 +120,8 @@ function dominantSharesOf(master: MesosMasterState): Record<string, { dominant: 
 }
 
 /**
- * Returns the fraction of each resource that tasks used, averaged over the run: the time integral of the resources in
- * use, divided by the time integral of the registered agents' capacity. The fraction is 0 if there was no capacity.
+ * Returns the fraction of each resource that tasks used, averaged over the run. For CPUs, this is the CPU-seconds used
+ * by tasks divided by the CPU-seconds that the registered agents provided. The fraction is 0 if they provided none.
  */
 function utilization(world: World<MesosNodeState>): Partial<Record<ResourceKind, number>> {
   const memberships = operationsOf(world, 'agent')

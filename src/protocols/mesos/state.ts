@@ -33,7 +33,7 @@ export type TerminalTaskState = 'finished' | 'killed' | 'lost'
 export interface AgentTask extends MesosTaskAttempt, Resources {
   readonly job: string | null
   readonly duration_us: Microseconds | null
-  /** The operation that records this attempt's start and end for the result. */
+  /** The operation that records when this attempt starts and ends. The run's result lists these times. */
   readonly operation: OperationId
   /** Fires when the task finishes. Null if the task runs until a finish action ends it. */
   readonly timer: TimerId | null
@@ -134,13 +134,13 @@ export interface FrameworkState extends FrameworkInfo {
   /** Whether the framework has asked the master to stop sending offers. */
   suppressed: boolean
   /**
-   * Whether the user has sent a command since the last heartbeat reply. If so, the framework may now accept offers that
-   * it declined before.
+   * Whether the user has sent a command to this framework since it last answered a heartbeat. If so, the framework may
+   * now accept offers that it declined before.
    */
   instructed: boolean
   /**
-   * Sequence number of the framework's suppress and revive requests. It lets the master apply the latest request
-   * despite reordering or loss.
+   * The sequence number of the framework's latest request to stop offers (suppress) or resume them (revive). The master
+   * uses it to ignore older requests that arrive late.
    */
   wishes: number
   /** All tasks by name, in the order of submission. */
@@ -148,8 +148,8 @@ export interface FrameworkState extends FrameworkInfo {
   /** Names of the tasks that are waiting for resources, in FIFO order. */
   queue: string[]
   /**
-   * The jobs that delay scheduling has skipped. The timer ends a job's wait. A null timer means that the wait is over
-   * and the job may run on any agent.
+   * The jobs that are waiting for an agent that stores their input (delay scheduling). When a job's timer has fired, it
+   * is set to null, and the job may run on any agent.
    */
   waits: Record<string, { readonly timer: TimerId | null }>
   /** Offers that the framework has not answered yet. */
@@ -188,7 +188,10 @@ export type OfferReply =
       readonly offers: readonly number[]
       /** The agents whose resources are declined. Null means all agents in the offers. */
       readonly agents: readonly string[] | null
-      /** Copied from the `again` flag of the offer. */
+      /**
+       * Copied from the offer: true if many offers in a row have launched no task. The simulation may then end without
+       * waiting for this reply.
+       */
       readonly again: boolean
       readonly refuse_us: Microseconds
     }
@@ -200,7 +203,10 @@ export interface AllocatedTask extends MesosTaskAttempt, Resources {
   readonly job: string | null
   readonly duration_us: Microseconds | null
   state: 'staging' | 'running'
-  /** Number of agent reports that did not list this task. After the second one, the master resends the launch. */
+  /**
+   * The number of agent reports that did not list this task. From the second such report on, the master sends the
+   * launch request again.
+   */
   missing: number
 }
 
@@ -222,14 +228,17 @@ export interface AgentTrackedByMaster {
   silent: number
   /** The frameworks that have an executor on this agent. */
   executors: string[]
-  /** The operation that spans the agent's membership. Used to compute utilization over time. */
+  /**
+   * The operation that lasts as long as the agent is registered. Its start and end times are used to compute
+   * utilization.
+   */
   operation: OperationId
 }
 
 export interface FrameworkTrackedByMaster extends FrameworkInfo {
   /**
-   * `recovering`: agents have told a new master about the framework's executors, and the master waits for the framework
-   * to re-register.
+   * `recovering`: a new master has learned about the framework from the agents, and waits for the framework itself to
+   * register again.
    */
   state: 'active' | 'recovering' | 'removed'
   suppressed: boolean
@@ -248,8 +257,8 @@ export interface FrameworkTrackedByMaster extends FrameworkInfo {
   /** Total resources in the framework's open offers. */
   offered: Resources
   /**
-   * Number of allocations so far, counting one per agent per offer. If shares are equal, the framework with fewer
-   * allocations goes first.
+   * The number of allocations so far. An offer with resources on three agents counts as three. If two shares are equal,
+   * the framework with fewer allocations goes first.
    */
   allocations: number
   /**
@@ -268,7 +277,10 @@ export interface UnansweredOffer {
   timer: TimerId | null
   /** The tasks that a global scheduler has assigned to these resources. */
   readonly tasks: readonly MesosTaskPlacement[] | undefined
-  /** Whether earlier offers went unused so often that the run does not wait for the answer to this offer. */
+  /**
+   * Set if many offers in a row have launched no task. This offer will probably fail too, so the simulation may end
+   * without waiting for the answer.
+   */
   readonly again: boolean
 }
 
@@ -278,7 +290,10 @@ export interface MesosTaskPlacement {
   readonly agent: string
 }
 
-/** Until the filter expires, the master does not offer the framework this amount, or less, of an agent's resources. */
+/**
+ * Resources that a framework has declined on one agent. Until the filter expires, the master offers that agent to the
+ * framework only if more than this amount is free.
+ */
 export interface OfferFilter extends Resources {
   readonly id: number
 }
@@ -296,7 +311,10 @@ export interface AllocationDecision {
   readonly reason: AllocationOrderReason | null
 }
 
-/** The criterion that ordered two frameworks, or their roles if they belong to different roles. */
+/**
+ * Why one framework ranks above another. If the two frameworks belong to different roles, `first` and `second` are
+ * these roles.
+ */
 export interface AllocationOrderReason {
   readonly by: 'figure' | 'allocations' | 'name'
   readonly first: AllocationCandidate
@@ -321,7 +339,10 @@ interface RegisteredAgent {
   readonly session: number
   /** `lost`: the agent was marked dead, so a new master does not wait for it. */
   readonly state: 'admitted' | 'lost' | 'removed'
-  /** The operation that spans the agent's membership. Used to compute utilization over time. */
+  /**
+   * The operation that lasts as long as the agent is registered. Its start and end times are used to compute
+   * utilization.
+   */
   readonly operation: OperationId
 }
 
@@ -355,8 +376,8 @@ export interface MesosMasterState {
   /** IDs of the most recently accepted offers, used to ignore duplicate replies. */
   accepted: number[]
   /**
-   * Number of consecutive allocation rounds and offers that launched no task while nothing changed. It does not affect
-   * allocation; it only determines when the run ends.
+   * The number of offers and allocation rounds in a row that launched no task. A change in the cluster resets it. It
+   * does not affect allocation; it only tells the simulation when to stop.
    */
   fruitless: number
   /** The most recent allocation decisions, newest last. */

@@ -31,7 +31,10 @@ import {
 
 type Cluster = World<MesosNodeState>
 
-/** The statement that a diagnosis makes about tasks, in a form that can be checked against the run. */
+/**
+ * What an explanation of stuck work claims about a framework's tasks. The claim is stored as data, so that it can be
+ * compared with what really happened in the run.
+ */
 type StuckTaskClaim =
   | { readonly kind: 'tasksWait'; readonly framework: string }
   | { readonly kind: 'taskWaits' | 'finishedUnnoticed'; readonly framework: string; readonly task: string }
@@ -41,8 +44,8 @@ export interface MesosStuckWork extends StuckWork {
 }
 
 /**
- * When the run can make no more progress, returns why each framework's tasks are still waiting and which actions would
- * help.
+ * Explains, for each framework, why its tasks are unfinished and which actions would help. Returns an empty list while
+ * the simulation can still make progress.
  */
 export function findMesosStuckWork(world: Cluster): MesosStuckWork[] {
   if (mesosHasPendingWork(world)) return []
@@ -61,15 +64,16 @@ export function findMesosStuckWork(world: Cluster): MesosStuckWork[] {
 }
 
 /**
- * Returns a task that has finished although its framework has not been notified. Returns undefined if the framework has
- * other tasks left to run.
+ * Returns a task that has finished on its agent, although its framework does not know that yet. Returns undefined
+ * unless this is true of all the framework's unfinished tasks.
  */
 function findUnreportedFinish(framework: string, world: Cluster): string | undefined {
   const finished = world.operations
     .filter(({ result }) => (result as { state?: string } | undefined)?.state === 'finished')
     .map(({ description }) => description as MesosTaskAttempt)
   const tasks = unfinishedMesosTasks(world.state(framework) as FrameworkState)
-  // A task that was declared lost waits for another attempt, even if the earlier attempt finished.
+  // A waiting task does not count as finished. Its last attempt may have finished after it was reported lost, but the
+  // framework will run it again anyway.
   const hasFinished = ([task, { state, attempt }]: [string, FrameworkTask]) =>
     state !== 'waiting' && finished.some((item) => isSameAttempt(item, { framework, task, attempt }))
   return tasks.every(hasFinished) ? tasks[0]?.[0] : undefined

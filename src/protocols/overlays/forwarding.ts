@@ -47,14 +47,14 @@ export interface QueryForwarder<S> {
 }
 
 /**
- * The origin waits this many hop timeouts for the answer. Even the longest route, around a one-dimensional CAN, takes
- * less time.
+ * The node that starts a query waits for the final answer this many times as long as it waits for one hop. That is
+ * enough even for the longest route, which goes around a one-dimensional CAN.
  */
 const ANSWER_TIMEOUT_FACTOR = 2000
 
 /**
- * The last pseudocode lines of `route`. These lines and the two procedures below are the same in CAN, Pastry and
- * Tapestry.
+ * The last lines in the pseudocode of `route`. CAN, Pastry and Tapestry share these lines, and also the procedures
+ * `deliver` and `answered`.
  */
 export const QUERY_FORWARDING_PSEUDOCODE = {
   forward: 'next.route(key, msg)',
@@ -81,8 +81,8 @@ export function startOverlayQuery<S extends OverlayPeer>(
 }
 
 /**
- * A joining node asks a member to route a query to the joining node's own ID. The query lists that ID as dead, because
- * routing tables may still contain it from an earlier membership.
+ * Starts a join: asks the member `via` to route a query to the joining node's own ID. The query tells all nodes to skip
+ * this ID as a next hop, because their routing tables may still list the node from before a crash.
  */
 export function sendOverlayJoinQuery(n: OverlayPeer, via: DhtId, ctx: OverlayContext): void {
   const query = createQuery(n, { do: 'join', key: dhtIdOfCurrentNode(ctx) }, [dhtIdOfCurrentNode(ctx)], ctx)

@@ -10,7 +10,10 @@ export type OverlayNodeInvariantName = RoutingTableInvariantName | 'NoDeadEntrie
 interface KeyStatus {
   /** Whether any member stores a key. */
   readonly hasKeys: boolean
-  /** The members that store a key whose owner has no pointer to it and has either no value or an older value. */
+  /**
+   * The members that store a key that the key's owner cannot serve. The owner neither has this value or a newer one,
+   * nor has a pointer to the member (Tapestry).
+   */
   readonly misplacedKeyHolders: readonly DhtId[]
   /** The members that should hold a replica of a key, but lack its latest value. */
   readonly missingReplicas: readonly DhtId[]

@@ -76,10 +76,10 @@ export type OverlayContext = HandlerContext<OverlayMessage, DhtRequestTimeout>
 
 export const formatOverlayKeyOperation = (task: OverlayKeyOperation): string => `${task.do}(${task.key})`
 
-/** A label counts the nodes of a longer list instead of naming them. */
+/** A message label names at most this many nodes. For a longer list, it shows only the count, such as "5 nodes". */
 const MAX_LISTED_NODES = 3
 
-/** Returns the label of a message's capsule. */
+/** Returns the label that the figure shows on a message. */
 export function formatOverlayMessage(message: OverlayMessage): string {
   switch (message.kind) {
     case 'route':
@@ -112,7 +112,7 @@ export function formatOverlayMessage(message: OverlayMessage): string {
   }
 }
 
-/** The label of a message without its arguments or value, for a capsule with little space. */
+/** Returns the label of a message without its arguments or value, for figures with little space. */
 export function formatShortOverlayMessage(message: OverlayMessage): string {
   switch (message.kind) {
     case 'route':

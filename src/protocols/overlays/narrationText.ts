@@ -20,7 +20,7 @@ export function mentionOverlayNodes(ids: readonly DhtId[]): Sentence {
 export const formatShortNodeList = (ids: readonly DhtId[]): string =>
   ids.length > 3 ? `${ids.length} nodes` : ids.join(', ') || 'none'
 
-/** Returns the target of a task for a sentence: a key, or an ID for a join or a refresh. */
+/** Returns how a sentence names the target of an operation: "key 14", or "ID 14" for a join or a bucket refresh. */
 export const mentionTargetKeyOrId = (task: OverlayKeyOperation): SentenceSegment =>
   task.do === 'join' || task.do === 'refresh' ? `ID ${task.key}` : keyInSentence(task.key)
 
@@ -38,7 +38,10 @@ export function explainLateReply(from: DhtId, line: string, ctx: OverlayContext)
 export const mentionOverlayKeys = (ids: readonly DhtId[]): SentenceSegment =>
   ids.length === 1 ? keyInSentence(ids[0] as DhtId) : `${ids.length} keys`
 
-/** Returns a context without `explain` and `announce`, for a part of a step that the caller summarizes itself. */
+/**
+ * Returns a context that discards narration. Use it for work whose details would make the step's text too long; the
+ * caller then describes that work itself.
+ */
 export function contextWithoutNarration(ctx: OverlayContext): OverlayContext {
   return {
     self: ctx.self,

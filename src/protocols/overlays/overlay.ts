@@ -52,11 +52,14 @@ export interface OverlayAlgorithm<S extends OverlayPeer> {
   /** Returns a node's routing tables in the format of the run's result. */
   tables(n: S): Record<string, unknown>
   groundTruth(members: ReadonlyMap<DhtId, S>, rules: OverlaySettings): OverlayGroundTruth<S>
-  /** Returns the part of a node's state that `groundTruth` depends on, apart from membership. */
+  /**
+   * Returns the part of a node's state that `groundTruth` reads, such as a CAN node's zones. The cached ground truth is
+   * recomputed when this value or the set of members changes.
+   */
   groundTruthInput?(n: S): unknown
   /**
-   * For overlays in which a key stays on the node that put it: maps each key to the nodes that store it, as known by
-   * this node.
+   * Returns this node's pointers, which map a key to the nodes that store it. Only Tapestry has them, because it leaves
+   * a value on the node that put it.
    */
   pointers?(n: S): Readonly<Record<DhtId, readonly DhtId[]>>
   /** Whether a get may be answered by any replica of the key, not only by its owner. */

@@ -28,7 +28,9 @@ export interface OverlayKeyOperation {
   readonly operation?: OperationId
 }
 
-/** A task that is being forwarded from node to node. */
+/**
+ * A key operation, such as a lookup or a join, that is being forwarded from node to node. `errand` is the operation.
+ */
 export interface OverlayQuery {
   readonly errand: OverlayKeyOperation
   readonly origin: DhtId
@@ -47,7 +49,10 @@ export type OverlayRequestPurpose =
   | { readonly for: 'hop'; readonly query: OverlayQuery }
   | { readonly for: 'probe' | 'takeover' | 'turn' }
   | { readonly for: 'multicast'; readonly newcomer: DhtId }
-  /** `read` is set if another node has already returned the value. */
+  /**
+   * A request of a Kademlia lookup. `search` is the lookup's number. `read` holds the value if another node has already
+   * returned it.
+   */
   | { readonly for: 'find' | 'store'; readonly search: number; readonly read?: string }
 
 export type PendingOverlayRequest = PendingDhtRequest & OverlayRequestPurpose

@@ -26,7 +26,8 @@ export function getOverlayJoinOrder(
   const { count, placement } = nodes
   if (placement === 'hash') return Array.from(generateHashedMachineIds(count, 1, bits), ([, id]) => id)
   if (placement !== 'even') return [...pickDistinctRandomIntegers(count, 2 ** bits, workload)]
-  // IDs at 0, 1/2, 1/4, 3/4, … of the ID space. Each ID halves a largest gap, so a CAN of 2^i nodes has equal zones.
+  // Generate IDs at 0, 1/2, 1/4, 3/4, … of the ID space by reversing the bits of `i`. Each new ID splits one of the
+  // largest gaps, so a CAN with 4, 8 or 16 nodes has zones of equal size.
   return Array.from({ length: count }, (_, i) =>
     Number.parseInt(i.toString(2).padStart(bits, '0').split('').reverse().join(''), 2),
   )
@@ -55,8 +56,8 @@ function runToCompletion(kernel: OverlayKernel, node: DhtId, command: OverlayCom
 let cachedOverlay: { readonly name: string; readonly kernel: OverlayKernel } | undefined
 
 /**
- * Yields the initial nodes with their keys. Joins before the run use the full algorithm, even if the scenario disables
- * lines.
+ * Yields the initial nodes with their keys. These nodes joined with the correct algorithm, even if the scenario
+ * disables pseudocode lines for the run itself.
  */
 export function* createInitialOverlayNodes(
   scenario: Scenario,

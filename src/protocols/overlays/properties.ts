@@ -79,8 +79,8 @@ const TABLE_PROPERTIES: readonly (Property & { readonly name: RoutingTableInvari
 ]
 
 /**
- * A property with a check, `against`, that returns the violating nodes or a verdict that says why the property does not
- * apply.
+ * A property with its check. `checkView` returns the nodes that violate the property, or a verdict that says why the
+ * property cannot be checked.
  */
 type CheckedProperty = Property & {
   readonly checkView: (view: OverlayGlobalView) => ReadonlySet<DhtId> | PropertyVerdict

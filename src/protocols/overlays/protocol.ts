@@ -37,14 +37,14 @@ const OVERLAY_RECEIVE_PROCEDURE: PseudocodeProcedure = defineProcedure('receive'
 })
 
 /**
- * Only runs with random duplication need sequence numbers. A message that the user duplicates is copied once, not again
- * at every hop.
+ * Whether the network duplicates messages at random. Only then are sequence numbers needed: a query could be duplicated
+ * at every hop, and its copies would multiply. A user's "duplicate" action makes only one copy.
  */
 const hasNetworkDuplication = ({ network }: Scenario): boolean => network.duplication > 0
 
 /**
- * Adds sequence numbers to every kind of message, because updates, announcements and multicasts trigger further
- * messages, just as queries do.
+ * Makes every node discard duplicates, using sequence numbers. This covers all kinds of message, because a duplicate of
+ * an update or a multicast would trigger further messages, just like a duplicate query.
  */
 function addOverlayDuplicateSuppression(behavior: OverlayBehavior): OverlayBehavior {
   return {
@@ -91,7 +91,8 @@ export const overlayProtocol: OverlayProtocol = {
   },
   narration: {
     remark: explainWrongOverlayAnswer,
-    // The loss of a maintenance message is routine, because the timeout that follows is narrated.
+    // Do not show the loss of a maintenance message as a step of its own. The user sees the timeout that follows
+    // instead.
     isLossRoutine: (message) =>
       message.kind === 'find_node' ? message.isUpkeep : ['probe', 'survey', 'ping'].includes(message.kind),
   },
@@ -118,7 +119,7 @@ function* instructions(action: OverlayAction, world: World<OverlayPeer>): Genera
   switch (action.do) {
     case 'join':
       if (world.status(action.node) === 'crashed') yield { do: 'recover', node: action.node }
-      // A script may retry a join that turns out to have succeeded.
+      // The node is already a member, so do nothing. A scenario may repeat a join in case the first attempt failed.
       else if (world.state(action.node)?.isMember) return
       return yield createCommandInstruction(action.node, { do: 'join', via: action.via })
     case 'repair':

@@ -1,6 +1,9 @@
 import { formatCount } from '../../engine/text/plural.ts'
 
-/** The milestone labels of release c050a76. Stored key steps contain them, so they must never change. */
+/**
+ * The milestone labels of an older version of the app (commit c050a76). Scenario files from that version refer to
+ * milestones by these labels, so they must never change.
+ */
 export const LEGACY_OVERLAY_MILESTONE_LABELS = {
   sendJoin: (node: number, via: number) => `${node} asks ${via}`,
   hopTimeout: (node: number) => `${node} is silent`,

@@ -36,8 +36,9 @@ function countBits(bits: number): number {
 }
 
 /**
- * Returns the probability that a read quorum misses the write quorum of the last put: C(N − W, R) / C(N, R). Assumes
- * that all read quorums are equally likely and that no late write arrives (Bailis et al. 2012, section 3.1).
+ * Returns the probability that a random read quorum does not overlap the write quorum of the last put. Of the C(N, R)
+ * read quorums, C(N − W, R) contain only replicas that missed the put. This assumes that the put never reaches more
+ * than W replicas (Bailis et al. 2012, section 3.1).
  */
 export function quorumMissProbability(n: number, w: number, r: number): number {
   return binomialCoefficient(n - w, r) / binomialCoefficient(n, r)
@@ -67,8 +68,8 @@ export interface QuorumOverlapMatrix {
 }
 
 /**
- * Compares every write quorum with every read quorum, for n ≤ 7. The last `lost` members of each write quorum have lost
- * the value. The choice of members does not affect the number of stale pairs.
+ * Compares every write quorum with every read quorum, for n ≤ 7. In each write quorum, the last `lost` replicas have
+ * lost the written value. Choosing other replicas would give the same number of stale reads.
  */
 export function computeQuorumOverlapMatrix(n: number, w: number, r: number, lost: number): QuorumOverlapMatrix {
   const writeQuorums = listSubsetsAsBitMasks(n, w)
@@ -86,14 +87,17 @@ export function clearHighestBits(bits: number, count: number): number {
 }
 
 /**
- * Returns the probability that a read quorum misses the last put after `lost` of its W replicas lose the value: C(N − W
- * + lost, R) / C(N, R). This is the worst case for that number of losses.
+ * Returns the probability that a read misses the last put after `lost` replicas have lost their data. It assumes the
+ * worst case, in which all of them were in the write quorum. Only W − lost replicas then still have the value.
  */
 export function worstQuorumMissProbability(n: number, w: number, r: number, lost: number): number {
   return quorumMissProbability(n, w - lost, r)
 }
 
-/** Like `worstQuorumMissProbability`, but averaged over all choices of `lost` of the N replicas, each equally likely. */
+/**
+ * Returns the probability that a read misses the last put after `lost` replicas have lost their data. Unlike
+ * `worstQuorumMissProbability`, it assumes that these replicas are chosen at random from all N.
+ */
 export function meanQuorumMissProbability(n: number, w: number, r: number, lost: number): number {
   let mean = 0
   for (let hit = Math.max(0, lost - (n - w)); hit <= Math.min(w, lost); hit++) {

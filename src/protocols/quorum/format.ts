@@ -43,7 +43,7 @@ export const quorumScenarioFormat: ScenarioFormat = {
   check(document, isValidAt) {
     const given = document.config as Partial<QuorumConfig> | undefined
     if (!isValidAt(['config', 'nodes']) || !Array.isArray(given?.nodes)) return []
-    // If the document has a schema error elsewhere, the defaults may not have been applied.
+    // Apply the defaults here, because the schema does not apply them if the document has an error in another field.
     const config = { ...DEFAULTS, ...given } as QuorumConfig
     const errors = validateConfig(config, isValidAt)
     if (!Array.isArray(document.actions)) return errors
@@ -120,8 +120,8 @@ function validatePlacement({ nodes, n, placement }: QuorumConfig, isValidAt: IsV
 }
 
 /**
- * Checks the limits on a run's size. Each operation sends to N replicas, or to all nodes, so the number of steps grows
- * with both factors.
+ * Checks the limits on a run's size. Several limits apply to a product. For example, each operation contacts N
+ * replicas, so the number of steps grows with operations × N.
  */
 function validateWorkload(
   actions: readonly ScenarioAction[],

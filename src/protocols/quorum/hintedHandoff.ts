@@ -113,7 +113,10 @@ export function attemptHintedHandoff(n: QuorumReplicaState, quorum: QuorumSettin
   })
 }
 
-/** The first and the last attempt for a hint are milestones. The attempts in between are routine. */
+/**
+ * Returns how a handoff attempt appears on the timeline. The first and the last attempt get a milestone (marker). The
+ * attempts in between are marked as routine, so stepping skips them.
+ */
 function getHandoffAnnouncement(self: QuorumNodeName, first: HandoffHint, exhaustedCount: number) {
   if (exhaustedCount > 0) return { milestone: quorumMilestones.abandonHints(self, exhaustedCount) }
   return first.tries > 1 ? { routine: true as const } : { milestone: quorumMilestones.startHandoff(self) }

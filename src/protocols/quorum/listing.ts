@@ -10,8 +10,10 @@ type Options = Pick<
 >
 
 /**
- * Returns the pseudocode of quorum consensus as in CS162 slide 3, with the coordinator in the client library (Dynamo
- * 2007, section 6.4). `verbs` holds the `do` values of the scenario's actions.
+ * Returns the pseudocode for the scenario's replication scheme. The quorum scheme follows slide 3 of the Berkeley CS162
+ * lecture, and the client coordinates its own requests (Dynamo 2007, section 6.4).
+ *
+ * @param verbs The `do` values of the scenario's actions.
  */
 export function createQuorumPseudocode(
   options: Options,

@@ -36,8 +36,8 @@ export interface QuorumReplicaState {
   /** Fires at the next handoff attempt. Null if there is no hint to deliver. */
   handoffTimer: TimerId | null
   /**
-   * The replica's Merkle tree comparisons, oldest first: the most recent comparison and any earlier ones that are
-   * unfinished.
+   * The replica's Merkle tree comparisons, oldest first. The list keeps all unfinished comparisons and the most recent
+   * one.
    */
   comparisons: MerkleComparison[]
   /** The number of anti-entropy rounds that this replica has started or skipped. */
@@ -93,11 +93,11 @@ export interface ReadRepairState {
   /** The replicas that the repair is sent to. */
   readonly to: QuorumNodeName[]
   /**
-   * The replicas that are known to have this value or a newer one, because they acked it or, in a blocking read repair,
-   * responded with it.
+   * The replicas that are known to have this value or a newer one. A replica is added when it acknowledges the repair.
+   * In a blocking read repair, the replicas that returned this value to the get are included from the start.
    */
   acks: QuorumNodeName[]
-  /** Set if one of those replicas has a newer version. */
+  /** Set if a replica acknowledged the repair but kept a newer version than `copy`. */
   isSuperseded?: true
   refused: QuorumNodeName[]
   /** The number of replicas that must have the value before the get returns. 0 if the get has already returned. */
@@ -116,7 +116,10 @@ export interface QuorumGetState {
   /** The number of responses that the get waits for (R). */
   readonly need: number
   status: QuorumOperationStatus
-  /** The nodes that have been sent a request. A leader appears once per request. */
+  /**
+   * The nodes that this get has sent a request to. In the leader scheme, the get retries after a timeout or a change of
+   * leader, and every attempt adds an entry. So the same node can appear twice.
+   */
   asked: QuorumNodeName[]
   /** The responses in arrival order, including late ones. */
   answers: QuorumReadResponse[]
@@ -138,13 +141,13 @@ export interface QuorumClientState {
   /** The number of puts that the client has invoked. Distinguishes puts with the same timestamp. */
   puts: number
   /**
-   * For each key, the vector clock of the versions that the client has seen. The next put builds on it. Empty when
-   * versions are timestamps.
+   * For each key, the vector clock of the versions that the client has seen. The client's next put extends this clock,
+   * so that it supersedes those versions. Empty when versions are timestamps.
    */
   contexts: Record<string, Record<string, number>>
   /**
-   * For each key, the term whose leader the client contacts. A missing entry means term 1. Empty in schemes without a
-   * leader.
+   * For each key, the term that the client believes to be current. It determines which replica the client treats as the
+   * leader. A missing entry means term 1. Empty in schemes without a leader.
    */
   terms: Record<string, number>
   /** Sorted by id. */
@@ -156,8 +159,8 @@ export interface QuorumClientState {
 export type QuorumNodeState = QuorumClientState | QuorumReplicaState
 
 /**
- * The messages of puts and gets. They form the four legs of the WARS model: W and A for a put, R and S for a get
- * (Bailis et al. 2012, section 4).
+ * The messages of puts and gets. Their four main kinds are those of the WARS latency model: write (W), acknowledgment
+ * (A), read (R) and response (S). See Bailis et al. 2012, section 4.
  */
 type OperationMessage =
   | {
@@ -165,7 +168,10 @@ type OperationMessage =
       readonly operation: OperationId
       readonly key: string
       readonly copy: ReplicaValue
-      /** Set if the receiver should store the write as a hint for this replica. */
+      /**
+       * Set if the write is meant for another replica, which did not respond. The field names that replica, and the
+       * receiver stores the write as a hint for it.
+       */
       readonly home?: QuorumNodeName
     }
   | {
@@ -173,7 +179,10 @@ type OperationMessage =
       readonly operation: OperationId
       /** Set if the replica stored nothing because it has a newer version. */
       readonly hasNewer?: true
-      /** Set if the sender stored a hint for this replica. In a strict quorum, such an ack does not count toward W. */
+      /**
+       * Set if the sender stored the write only as a hint, to deliver later to the replica named here. In a strict
+       * quorum, such an ack does not count toward W.
+       */
       readonly hintFor?: QuorumNodeName
     }
   | { readonly kind: 'refused'; readonly operation: OperationId }
@@ -209,7 +218,7 @@ export type QuorumTimer =
   | { readonly operation: OperationId; readonly do?: undefined }
   /** The client replaces unresponsive replicas with fallback nodes. */
   | { readonly operation: OperationId; readonly do: 'standIn' }
-  /** The client has hints stored for unresponsive replicas. */
+  /** The client asks a responsive replica to store hints for the replicas that have not responded. */
   | { readonly operation: OperationId; readonly do: 'hint' }
   /** A node tries to deliver its hints. */
   | { readonly operation?: undefined; readonly do: 'handoff' }
@@ -263,7 +272,7 @@ export const formatReplicaValue = (copy: ReplicaValue | null | undefined): strin
         .map(({ value }) => value)
         .join(' | ')
 
-/** Returns the label of a message's capsule. A message that carries a value is labeled with that value. */
+/** Returns the label that the figure shows on a message. A message that carries a value is labeled with that value. */
 export function formatQuorumMessage(message: QuorumMessage): string {
   switch (message.kind) {
     case 'write':

@@ -49,7 +49,10 @@ export const quorumMilestones = defineMilestones(
   LEGACY_QUORUM_MILESTONE_LABELS,
 )
 
-/** A get through a leader has the same id as any other get, but its released label truncates long values earlier. */
+/**
+ * The milestone of a successful get in the leader scheme. It has the same id and label as in `quorumMilestones`. Only
+ * its legacy label, which old scenario files refer to, is different.
+ */
 export const quorumLeaderMilestones = defineMilestones(
   {
     getOk: (...values: string[]) => `Read returns ${truncateQuorumLabel(formatValues(values))}`,

@@ -25,14 +25,15 @@ export function createQuorumModelCheckSpec(
   property: string | undefined,
 ): QuorumModelCheckSpec {
   const { nodes, n, read, scheme, placement } = config as QuorumConfig
-  // Apply no reduction when arrival order matters: a late response may trigger a repair, a leader orders the writes, or
-  // the get returns the first response.
+  // The model checker must not merge states if the arrival order of messages affects the result. This is the case with
+  // asynchronous read repair, with a non-quorum scheme, and if a get returns its first response.
   const isOrderRelevant = read === 'asyncRepair' || scheme !== 'quorum' || instead?.['get.return'] !== undefined
   if (isOrderRelevant) return {}
   const named = JSON.stringify([actions, placement])
   const isNamed = nodes.some((name) => named.includes(JSON.stringify(name)))
   return {
-    // Replicas are interchangeable if each stores every key and no action or placement names one.
+    // Replicas are interchangeable if each of them stores every key, and the scenario mentions no specific replica in
+    // its actions or its placement.
     symmetricNodes: nodes.length === n && !isNamed ? nodes : [],
     relevantResult: ({ description, result, judgement }) => {
       const { status } = result as QuorumPutResult | QuorumGetResult
@@ -50,8 +51,9 @@ function withoutReturned(client: QuorumClientState): QuorumClientState {
 }
 
 /**
- * The newest response does not depend on arrival order. A get that is already repairing needs only its first R
- * responses.
+ * Normalizes a get's responses, so that equivalent states compare equal. They are sorted by sender, because their
+ * arrival order does not change which is newest. Once the get has started a repair, responses after the first R are
+ * dropped.
  */
 function withSortedAnswers(op: QuorumGetState): QuorumGetState {
   const answers = op.repair === null ? op.answers : op.answers.slice(0, op.need)

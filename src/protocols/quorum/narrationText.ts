@@ -15,7 +15,10 @@ export function mentionReplicas(names: readonly Address[]): Sentence {
 
 /** Clients that are named after their role take an article. */
 const ROLE_NAMES: ReadonlySet<Address> = new Set(['writer', 'reader', 'client'])
-/** The client that is named after the key-value store, as in the stack lab. */
+/**
+ * The name of the client in the lab that combines all systems. Sentences call it "the store client", because "the
+ * store" would mean the whole key-value store.
+ */
 const STORE_CLIENT = 'store'
 
 /** Names a client at the start of a sentence: "The writer", "The store client", "Client alice". */

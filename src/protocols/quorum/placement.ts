@@ -22,8 +22,9 @@ export function createReplicaPlacement({
 }
 
 /**
- * Returns a function that gives a key's fallback nodes in order of preference (Dynamo 2007, section 4.6). They follow
- * the replicas on the ring. If the scenario lists the key's replicas, they follow the order of `nodes` instead.
+ * Returns a function that gives a key's fallback nodes in order of preference (Dynamo 2007, section 4.6). Normally,
+ * these are the nodes that come after the key's replicas on the hash ring. If the scenario places the key explicitly,
+ * they are the remaining nodes in the order of `nodes`.
  */
 export function createFallbackPlacement(
   config: Pick<QuorumConfig, 'nodes' | 'n' | 'placement'>,

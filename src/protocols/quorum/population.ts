@@ -4,7 +4,8 @@ import type { QuorumClientState, QuorumNodeName, QuorumNodeState, QuorumReplicaS
 
 /**
  * Returns the initial nodes: first the clients that put, then the replicas, then the other clients. Clients are ordered
- * by their first action. A client that appears only in a manual action is created when that action runs.
+ * by their first action. A client that appears only in user actions (those with `at_step`) is created later, when its
+ * first action runs.
  */
 export function createInitialQuorumNodes(
   config: QuorumConfig,
@@ -35,7 +36,10 @@ function newReplica(): QuorumReplicaState {
   }
 }
 
-/** Returns the clients that appear in planned (not manual) actions. */
+/**
+ * Returns the clients that the scenario's actions name, split into those that put and the others. Actions that the user
+ * added during the run (those with `at_step`) are ignored.
+ */
 export function getClientsOfScriptedActions(actions: readonly ScenarioAction[]): {
   writers: QuorumNodeName[]
   others: QuorumNodeName[]

@@ -147,7 +147,10 @@ function isBackground(message: QuorumMessage): boolean {
   }
 }
 
-/** The leg of the WARS model that each kind of message belongs to. Messages between replicas have none. */
+/**
+ * Maps each kind of message to its delay setting in `config.legs`: write (W), acknowledgment (A), read (R) or response
+ * (S). Messages between replicas have no such setting.
+ */
 const LEGS: Readonly<Partial<Record<QuorumMessage['kind'], keyof QuorumConfig['legs']>>> = {
   write: 'W',
   repair: 'W',
@@ -157,7 +160,10 @@ const LEGS: Readonly<Partial<Record<QuorumMessage['kind'], keyof QuorumConfig['l
   answer: 'S',
 }
 
-/** Each leg uses its own delay distribution if the scenario defines one, and otherwise the network's latency. */
+/**
+ * Returns the function that draws a message's delay. The scenario can set separate delays for writes, acknowledgments,
+ * reads and responses (`legs`). Any other message uses the network's latency.
+ */
 function createMessageDelay({ legs }: QuorumConfig): NonNullable<QuorumBehavior['transit']> {
   const samplers = new Map(
     Object.entries(legs).flatMap(([leg, latency]) =>

@@ -1,4 +1,5 @@
-// The milestone labels of release c050a76. Stored key steps contain them, so this file never changes.
+// This file holds the milestone labels of an older version of the app (commit c050a76). Scenario files from that
+// version refer to milestones by these labels, so they must never change.
 import type { Address } from '../../engine/kernel/role.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 

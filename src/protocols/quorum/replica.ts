@@ -103,8 +103,9 @@ export function wipeReplicaDisk(n: QuorumReplicaState, ctx: QuorumContext): void
 }
 
 /**
- * `replica.write(k, v, t)`: keeps the newer version. An older write is also acked, because it is already superseded
- * here. A write that is meant for another replica is stored separately, as a hint.
+ * `replica.write(k, v, t)`: keeps the newer of the stored and the incoming version. The replica acknowledges an older
+ * write too, because a newer value has already replaced it. A write that is meant for another replica is stored
+ * separately, as a hint.
  */
 function write(
   n: QuorumReplicaState,

@@ -70,8 +70,10 @@ function siblingsOf(copy: ReplicaValue | null | undefined): { siblings?: string[
 }
 
 /**
- * Classifies an operation's result and whether it was up to date (CAP). Returns null while the client is waiting. A put
- * without enough acks is `unknown`: the replicas that it reached keep the value, and a later get may return it.
+ * Classifies an operation's result, such as a fresh or a stale read. Returns null while the client is waiting.
+ *
+ * A put without enough acks is `unknown`, not failed: the replicas that it reached keep the value, and a later get may
+ * return it.
  */
 export function classifyQuorumOperationResult(
   operation: UserOperation,

@@ -11,8 +11,8 @@ export interface QuorumSettings {
   readonly w: number
   readonly r: number
   /**
-   * The number of acks and responses that clients wait for. These are W and R, unless the user changed the line to wait
-   * for one less.
+   * The number of acks that a put waits for, and of responses that a get waits for (`answers`). Normally these are W
+   * and R. The user can edit the pseudocode to wait for W − 1 or R − 1.
    */
   readonly acks: number
   readonly answers: number

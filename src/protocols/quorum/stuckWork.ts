@@ -82,7 +82,8 @@ function suggestRetry(operation: UserOperation, world: QuorumWorld, { read }: Qu
   const clientObstacles = world.status(client) === 'up' ? [] : [crashObstacle(client)]
   const obstacles = [...clientObstacles, ...request.replicas.flatMap((home) => findObstacles(client, home, world))]
   const text = messageInSentence(request.do === 'put' ? `put(${request.key}, ${request.value})` : `get(${request.key})`)
-  // A replica that replied and went down later is not the cause.
+  // Look for the cause only among the replicas that did not reply. A replica that replied and crashed afterward did not
+  // make the operation fail.
   const unresponsive = request.replicas.filter((home) => !hasReplied(operation, home, isWriting))
   const [first] = [...clientObstacles, ...unresponsive.flatMap((home) => findObstacles(client, home, world))]
   const why = first?.why ?? (unresponsive.length > 0 ? say`${mentionReplicas(unresponsive)} did not reply` : TOO_FEW)
@@ -164,7 +165,8 @@ function findDivergedReplicas(world: QuorumWorld): StuckWork[] {
     const live = replicas.filter((name) => world.status(name) === 'up')
     const best = mergeNewestVersions(live.map((name) => copyOf(world, name, key)))
     const outdated = live.filter((name) => !haveSameVersions(copyOf(world, name, key), best))
-    // If no replica has all siblings, the first live replica collects them.
+    // Choose a replica with the latest value as the source of the repair. If the concurrent versions are spread over
+    // several replicas, none has them all, so the first live replica is used.
     const source = live.find((name) => !outdated.includes(name)) ?? live[0]
     if (outdated.length === 0 || source === undefined) return []
     const others = outdated.filter((name) => name !== source)
@@ -207,7 +209,10 @@ function obstaclesToWrites(from: Address, home: QuorumNodeName, world: QuorumWor
   return [...before, accept]
 }
 
-/** The number of obstacles that a long button label names before it is abbreviated. */
+/**
+ * The button that fixes a stuck run lists its actions, such as "Recover N1, recover N2, …, retry the write". A long
+ * list is cut after this many actions.
+ */
 const MAX_LABEL_STEPS = 2
 
 function createRemedy(

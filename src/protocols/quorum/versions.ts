@@ -1,4 +1,7 @@
-/** A vector clock: for each writer, the number of its puts that a version has seen (Dynamo 2007, section 4.4). */
+/**
+ * A vector clock. For each writer, it counts the puts of that writer that this version includes or replaces (Dynamo
+ * 2007, section 4.4).
+ */
 export type QuorumVectorClock = Readonly<Record<string, number>>
 
 /**
@@ -47,7 +50,10 @@ export function compareVersions(a: WriteVersion, b: WriteVersion): number {
   )
 }
 
-/** Whether `a` replaces `b`: `a` is newer or, with vector clocks, `a` has seen `b`. */
+/**
+ * Whether version `a` replaces version `b`. With timestamps, `a` must be newer. With vector clocks, the writer of `a`
+ * must have seen `b`.
+ */
 export function versionSupersedes(a: WriteVersion, b: WriteVersion): boolean {
   if (a.clock === undefined || b.clock === undefined) return compareVersions(a, b) > 0
   return !isSamePut(a, b) && clockDescendsFrom(a.clock, b.clock)
@@ -77,12 +83,18 @@ export function hasVersionOrNewer(copy: OptionalValue, version: WriteVersion): b
   return listVersions(copy).some((held) => isSamePut(held.version, version) || versionSupersedes(held.version, version))
 }
 
-/** Whether `copy` contains every version of `other` exactly. A superseding version does not count. */
+/**
+ * Whether `copy` contains every version that `other` contains. Only the identical version counts, not a newer one that
+ * replaces it.
+ */
 export function includesAllVersions(copy: OptionalValue, other: ReplicaValue): boolean {
   return listVersions(other).every(({ version }) => listVersions(copy).some((held) => isSamePut(held.version, version)))
 }
 
-/** Whether `copy` has a version that `than` neither contains nor supersedes. Any value is newer than NIL. */
+/**
+ * Whether `copy` would add anything to `than`. This is true if `copy` has a version that is newer than, or concurrent
+ * with, all versions in `than`. Any value is newer than NIL (no value).
+ */
 export function hasNewerVersion(copy: ReplicaValue, than: OptionalValue): boolean {
   return listVersions(copy).some(({ version }) => !hasVersionOrNewer(than, version))
 }

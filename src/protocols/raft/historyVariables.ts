@@ -5,7 +5,10 @@ import type { RaftLogEntry, RaftServerState } from './state.ts'
 export const isSameLogEntry = (a: RaftLogEntry | undefined, b: RaftLogEntry | undefined): boolean =>
   a === b || (a?.term === b?.term && isSameData(a, b))
 
-/** Runs a server's step, and then updates `past`: the history variables that the safety properties need. */
+/**
+ * Calls `step`, and then records in `s.past` what the step did: becoming leader, applying entries, or overwriting
+ * entries as leader. The safety properties are checked against this record.
+ */
 export function runAndUpdateHistoryVariables(s: RaftServerState, step: () => void): void {
   const { role, currentTerm, commitIndex, log, snapshot } = s
   step()

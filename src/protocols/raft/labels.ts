@@ -17,8 +17,8 @@ export function encodeRaftCommand(command: RaftClientRequest | RaftLogEntry['com
 }
 
 /**
- * Formats a command for display. The output of `encodeRaftCommand` is part of a run's result, so that text cannot
- * change.
+ * Formats a command for display. It differs from `encodeRaftCommand` only for reads: `get(x)` instead of `x?`. The
+ * older form must stay, because it appears in exported results.
  */
 export const formatRaftCommand = (command: RaftClientRequest | RaftLogEntry['command']): string =>
   command.do === 'get' ? `get(${command.key})` : encodeRaftCommand(command)

@@ -10,8 +10,11 @@ import type { RaftClientRequest, RaftRequestOutcome } from './state.ts'
 let latest: { readonly text: string; readonly found: LinearizabilityResult } | undefined
 
 /**
- * Checks the clients' operations for linearizability, and returns the witness as operations. When an operation returns,
- * the protocol records how many operations have started. This orders events that have the same timestamp.
+ * Checks whether the clients' operations are linearizable. The `witness` lists the operations that are the evidence for
+ * the verdict.
+ *
+ * Timestamps can be equal, so they are not used to order calls and returns. Instead, each operation records how many
+ * operations had started when it returned.
  */
 export function checkRaftLinearizability(operations: readonly UserOperation[]): {
   readonly verdict: boolean | null

@@ -3,7 +3,10 @@ import type { CodeMutation } from '../../engine/scenario/codeMutations.ts'
 import { defineProcedure } from '../defineProcedure.ts'
 import type { RaftConfig } from './config.ts'
 
-/** This rule applies to all servers, and comes first in each procedure that receives a term. */
+/**
+ * The pseudocode line for a message with a higher term. It is the first line of the procedures that handle RequestVote,
+ * AppendEntries and InstallSnapshot, and their replies.
+ */
 const newer = 'if term > currentTerm: become follower'
 const older = 'if term < currentTerm: reply false'
 

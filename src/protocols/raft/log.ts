@@ -25,7 +25,10 @@ export function appendLogEntry(s: RaftServerState, entry: Omit<RaftLogEntry, 'te
   s.log = Object.freeze([...s.log, Object.freeze({ term: s.currentTerm, ...entry })])
 }
 
-/** Returns the log including the entries that the snapshot replaced. Only views and property checks may use it. */
+/**
+ * Returns the whole log, including the entries that the snapshot replaced. The protocol's rules must not use it,
+ * because a real server has deleted those entries.
+ */
 export const logIncludingSnapshot = ({
   snapshot: { covers },
   log,

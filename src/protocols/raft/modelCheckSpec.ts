@@ -4,20 +4,27 @@ import { raftServersOf } from './cluster.ts'
 import type { RaftConfig } from './config.ts'
 import type { RaftMessage, RaftNodeState, RaftTimer } from './state.ts'
 
-/** Figure 8 of the paper needs four successive leaders. */
+/**
+ * How many new terms the model checker explores by default. The failure in figure 8 of the Raft paper needs four
+ * successive leaders.
+ */
 const DEFAULT_TERMS = 4
 
 /**
- * Choosing which servers receive each RequestVote multiplies the states, so fewer terms are checked. Without
- * `append.older`, three terms are needed: a deposed leader overwrites an entry that its successor has committed, and a
- * third leader lacks that entry.
+ * How many new terms the model checker explores when a RequestVote may reach only some servers. This multiplies the
+ * number of states, so the limit is lower.
+ *
+ * Three terms are still needed to find the bug that disabling the line `append.older` causes. The first leader
+ * overwrites an entry that the second leader has committed, and the third leader then lacks this entry.
  */
 const TERMS_WITH_PARTIAL_DELIVERY = 3
 
 /**
- * Returns the model checker's settings. Figure 8 is about 60 events deep, so the checker freezes the timers and takes
- * larger moves: a whole election, or one entry replicated to one follower. A server that gets no move is equivalent to
- * a crashed server.
+ * Returns the model checker's settings. The failure in figure 8 of the Raft paper takes about 60 events, which is too
+ * deep for a search event by event. So the checker freezes the timers and takes larger moves: a whole election, or
+ * sending one entry to one follower.
+ *
+ * Crashes are usually not needed as moves. A server that takes part in no move behaves like a crashed server.
  */
 export function raftModelCheckSpec(
   { config, actions, without = [] }: Scenario,
@@ -28,7 +35,8 @@ export function raftModelCheckSpec(
   const changesMembers = members !== undefined || actions.some((action) => action.do === 'change')
   const checksClients = property === 'Linearizable'
   const forgetsVotes = without.includes('restart.vote')
-  // If every server receives each RequestVote, a term never has a second candidate, and no old leader remains.
+  // Whether the search also tries elections in which RequestVote reaches only some servers. Two candidates in one term,
+  // or an old leader that is still active, are possible only after such an election.
   const hasPartialDelivery =
     property === 'ElectionSafety' ||
     checksClients ||
@@ -55,7 +63,8 @@ export function raftModelCheckSpec(
     isOrderingOnly: (action) =>
       !(action.do === 'change' || (checksClients && (action.do === 'put' || action.do === 'get'))),
     allows({ do: verb, node }, world) {
-      // The first call receives the initial state of the search.
+      // Computes the highest allowed term once, in the first call. At that point, `world` is still the initial state of
+      // the search.
       lastTerm ??= Math.max(...raftServersOf(world).map(([, s]) => s.currentTerm)) + terms
       const s = world.state(node as string)
       if (s === undefined || s.role === 'client') return verb !== 'crash'

@@ -12,7 +12,10 @@ import { checkRaftLinearizability } from './linearizability.ts'
 import { logIncludingSnapshot } from './log.ts'
 import type { RaftNodeState, RaftServerState } from './state.ts'
 
-/** Builds a check that is violated at each server that conflicts with any server, including itself. */
+/**
+ * Builds a check that calls `conflicts` for every pair of servers, and also for each server paired with itself. The
+ * check fails if there is a conflict, and reports the servers that have one.
+ */
 const noServer =
   (conflicts: (s: RaftServerState, other: RaftServerState, isSelf: boolean) => boolean) =>
   (world: World<RaftNodeState>): PropertyVerdict => {

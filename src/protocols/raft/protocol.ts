@@ -209,15 +209,18 @@ function result(world: World<RaftNodeState>): Record<string, unknown> {
   }
 }
 
-/** A leader has no election timeout, and only a leader replicates. See `Protocol.script.skipsAction`. */
+/**
+ * Skips a `timeout` action on a leader, which has no election timeout. Also skips a `replicate` action on any other
+ * server, because only a leader replicates.
+ */
 function raftSkipsAction({ do: verb, node }: ScenarioAction, world: World<RaftNodeState>): true | undefined {
   const isLeader = node !== undefined && world.state(node)?.role === 'leader'
   return verb === (isLeader ? 'timeout' : 'replicate') ? true : undefined
 }
 
 /**
- * Checks these invariants only when their inputs change. Most steps are heartbeats and timers, which change nothing
- * that they read.
+ * Returns monitors that check an invariant again only when the fields that it reads have changed. Most steps are
+ * heartbeats and timers, which leave those fields unchanged.
  */
 function raftMonitors(world: World<RaftNodeState>): InvariantMonitors {
   /** @param inputs the fields that the invariant reads. Servers replace them and never change them in place. */

@@ -1,4 +1,5 @@
-// The milestone labels of release c050a76. Stored key steps contain them, so they must never change.
+// The milestone labels of an earlier release (commit c050a76). Saved scenarios identify their key steps by these texts,
+// so the texts must never change.
 export const LEGACY_RAFT_MILESTONE_LABELS = {
   becomeCandidate: (server: string, term: number) => `${server} stands for ${term}`,
   becomeLeader: (server: string, term: number) => `${server} leads term ${term}`,

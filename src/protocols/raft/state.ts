@@ -48,7 +48,8 @@ interface RaftSnapshot {
 }
 
 /**
- * History variables for the safety properties. The protocol's rules never read them, and a crash does not erase them.
+ * A record of what the server has done in the past, kept only for checking the safety properties. The protocol's rules
+ * never read it, and a crash does not erase it.
  */
 interface RaftServerHistory {
   readonly ledTerms: readonly number[]
@@ -79,8 +80,8 @@ export interface RaftServerState {
   nextIndex: Record<string, number>
   matchIndex: Record<string, number>
   /**
-   * The reads that are waiting for a heartbeat round, the latest round, and the latest round that each follower has
-   * answered.
+   * Before a leader answers a read, a majority must answer a new round of heartbeats. `reads` holds the waiting reads,
+   * and `round` is the number of the latest round. `heardRound` is the latest round that each follower has answered.
    */
   reads: (RaftRequestId & { readonly key: string; readonly round: number })[]
   round: number
@@ -124,7 +125,10 @@ export interface RaftRequestOutcome {
   readonly value: string | null
 }
 
-/** `isBeat` marks a periodic heartbeat or the reply to one. For `round`, see `RaftServerState.reads`. */
+/**
+ * `isBeat` is true for a periodic heartbeat and for the reply to one. `round` is the number of the leader's heartbeat
+ * round. The follower repeats it, so that the leader knows which waiting reads it may answer.
+ */
 interface ReplicationFields {
   readonly term: number
   readonly isBeat: boolean

@@ -8,8 +8,8 @@ export const STORE_CLIENT_ADDRESS = 'store'
 export const isStackMachineName = (name: unknown): boolean => /^w\d$/.test(String(name))
 
 /**
- * Defines a part's addresses in the kernel. Nodes on machines get a prefix, as in `agent w1`, and `others` maps the
- * remaining nodes to their addresses.
+ * Defines how one system (such as Mesos) names its nodes in the combined simulation. A node on a machine gets a prefix:
+ * `w1` becomes `agent w1`. `others` gives the addresses of the remaining nodes, such as the master.
  */
 function definePart(name: string, nodePrefix: string, others: Readonly<Record<string, string>>): Subprotocol {
   const inners = new Map<Address, string>(Object.entries(others).map(([local, outer]) => [outer, local]))
@@ -30,7 +30,7 @@ export const MAPREDUCE_SUBPROTOCOL = definePart('mapreduce', 'worker', {
 })
 export const QUORUM_SUBPROTOCOL = definePart('quorum', 'replica', { [STORE_CLIENT_ADDRESS]: STORE_CLIENT_ADDRESS })
 
-/** Chord IDs need no prefix, because no other part uses numeric addresses. */
+/** Chord IDs need no prefix, because no other system uses numbers as addresses. */
 export const CHORD_SUBPROTOCOL: Subprotocol = {
   name: 'chord',
   toGlobal: (id) => id,

@@ -17,8 +17,9 @@ export const ringNeighborsOf = (n: ChordState): RingNeighbors =>
   Object.freeze({ predecessor: n.predecessor, successors: successorListOf(n) })
 
 /**
- * Creates the Chord role of the stack, which stores no data. It finds a key's owner, and the owner returns the key's
- * replicas: itself and its successors.
+ * Creates the handlers of a Chord node for the lab that combines all systems. Here Chord stores no data and only finds
+ * a key's owner. The owner then tells the store client which nodes hold the replicas: the owner itself and its
+ * successors.
  */
 export function createChordLayerRole(lab: AnyRole, replicaCount: number, machineOf: (id: DhtId) => string): AnyRole {
   return wrapRoleForStackLayer<ChordState>(lab, (n, { input, request, runOriginal }, ctx) => {

@@ -12,7 +12,10 @@ function pickFields<E extends v.ObjectEntries, K extends keyof E>(
   return Object.fromEntries(names.map((name) => [name, entries[name]])) as Pick<E, K>
 }
 
-/** Every heartbeat of every layer is a step, so the stack restricts its intervals more than the individual labs do. */
+/**
+ * The schema of an interval in seconds. The minimum is higher than in the individual labs, because each heartbeat of
+ * each system is a step of the simulation.
+ */
 const seconds = (meaning: string, defaultValue: number, max: number) =>
   optionalField(meaning, numberSchema(1, max), defaultValue)
 

@@ -16,7 +16,10 @@ import { stackProperties } from './properties.ts'
 const LIMITS = { characters: 20_000, words: 200, blocks: 24, reducers: 8, tasks: 100, delay_ms: 100 } as const
 const JOB_PATH = 'config.parts.mapreduce'
 
-/** The format of stack scenarios. Each lab validates its own part, and this format adds the checks that span parts. */
+/**
+ * The scenario format of the lab that combines all systems. Each system's settings are validated by its own lab. This
+ * format adds the checks that involve several systems.
+ */
 export const stackScenarioFormat: ScenarioFormat = {
   schema: scenarioSchema('stack', stackConfigSchema, stackActionSchema),
   properties: stackProperties.properties.map(({ name }) => name),

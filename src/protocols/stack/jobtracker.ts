@@ -18,11 +18,11 @@ import { stackMilestones } from './milestones.ts'
 
 interface StackJobtrackerState extends MapReduceMasterState {
   /**
-   * The Mesos tasks that reserve resources for the job's tasks, named `m0`, then `m0.1` and so on. The value is the
-   * machine, or null until the launch.
+   * The slots: Mesos tasks that reserve resources for MapReduce tasks. The first slot for map task 0 is named `m0`, the
+   * second `m0.1`, and so on. The value is the slot's machine, or null until Mesos has launched it.
    */
   slots: Record<string, string | null>
-  /** Number of slots requested so far, by task. */
+  /** The number of slots (Mesos tasks that reserve resources) requested so far for each MapReduce task. */
   slotsAsked: Record<string, number>
 }
 
@@ -82,7 +82,10 @@ function onSlotLaunched(m: StackJobtrackerState, slot: string, worker: string, c
   })
 }
 
-/** Marks a lost slot as pending again, because Hadoop's scheduler requeues a lost task automatically. */
+/**
+ * Handles the loss of a slot (a Mesos task that reserves resources). Hadoop's scheduler requests the slot again
+ * automatically, so the jobtracker only marks it as not launched.
+ */
 function onSlotLost(
   m: StackJobtrackerState,
   slot: string,

@@ -12,8 +12,8 @@ export interface RingNeighbors {
 }
 
 /**
- * A request from one layer of the stack to another. `submit`, `finish` and `lookup` are existing commands of the
- * receiving labs.
+ * A request from one system to another, such as from MapReduce to Mesos. `submit`, `finish` and `lookup` are commands
+ * that the receiving system also has in its own lab.
  */
 export type RequestBetweenLayers =
   // `submit`: from the jobtracker to Hadoop's scheduler. `finish`: from the jobtracker to a Mesos agent.
@@ -21,8 +21,9 @@ export type RequestBetweenLayers =
   | { readonly do: 'finish'; readonly framework: string; readonly task: string }
   // To the jobtracker, from a Mesos agent (`launched`) or from Hadoop's scheduler (`lost`).
   | { readonly do: 'launched' | 'lost'; readonly slot: string; readonly machine: string }
-  // A reducer sends `results` to the store client, which sends `lookup` to the ring. The ring sends `introduce` to the
-  // key's owner, which answers the client with `placed`.
+  // The requests that store a job's output, in order. A reducer sends `results` to the store client. For each word, the
+  // client sends `lookup` to a Chord node, which finds the key's owner and sends it `introduce`. The owner sends the
+  // client `placed`, which lists the replica nodes.
   | {
       readonly do: 'results'
       readonly reduce: number
@@ -73,7 +74,7 @@ export interface StackContext extends SubprotocolContext<unknown, unknown> {
   handOver(part: Subprotocol, to: Address, request: RequestBetweenLayers): void
 }
 
-/** An input to a node, together with a function that runs the original lab's handler for that input. */
+/** An event that a node must handle. `runOriginal` runs the handler that the node has in its own lab. */
 export interface LayerHandlerInput {
   readonly kind: 'message' | 'timer' | 'command' | 'recover'
   readonly input: unknown
@@ -83,7 +84,8 @@ export interface LayerHandlerInput {
 }
 
 /**
- * Wraps a lab's role so that every input goes to `step`, which decides whether and when to run the original handler.
+ * Wraps a node's handlers from its own lab, so that they can interact with the other systems. Every event goes to
+ * `step`, which decides whether and when to run the original handler.
  */
 export function wrapRoleForStackLayer<S>(
   lab: unknown,
@@ -115,7 +117,8 @@ export function wrapRoleForStackLayer<S>(
 }
 
 /**
- * Drops a layer's milestones, except the kinds in `kept`, because showing all of them would crowd the stack's timeline.
+ * Returns a context that drops the milestones (timeline markers) that a handler announces, except the kinds in `kept`.
+ * The timeline has no space for the milestones of all systems.
  */
 export function contextWithoutMilestones(ctx: StackContext, kept: readonly string[] = []): StackContext {
   const { announce } = ctx

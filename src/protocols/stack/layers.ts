@@ -18,7 +18,7 @@ import { ringIdOfMachineOrWord } from './parts.ts'
 import type { KeyValueStoreClientState } from './storeClient.ts'
 import type { KeyValueStoreReplicaState } from './storeReplica.ts'
 
-/** The layers from top to bottom. HDFS belongs to the part `mapreduce`. */
+/** The systems from top to bottom. HDFS is shown as its own layer, but the MapReduce protocol simulates it. */
 export const STACK_LAYERS = ['mapreduce', 'mesos', 'hdfs', 'chord', 'quorum'] as const
 export type StackLayer = (typeof STACK_LAYERS)[number]
 

@@ -29,8 +29,8 @@ const ADDED_PROCEDURES: Readonly<Record<StackSubprotocolName, readonly Pseudocod
 }
 
 /**
- * Returns a lab's listing plus the procedures that the stack adds. Dummy actions are passed because some labs list only
- * the procedures that their actions use.
+ * Returns one system's pseudocode, plus the procedures that connect it to the other systems. Some labs list only the
+ * procedures that a scenario's actions use, so dummy actions are passed to get them all.
  */
 export function pseudocodeForSubprotocol(scenario: Scenario, part: StackSubprotocolName): PseudocodeProcedure[] {
   const actions = ['lookup', 'put', 'get', 'crash'].map((verb) => ({ do: verb }))

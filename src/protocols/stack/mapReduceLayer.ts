@@ -19,9 +19,10 @@ import { createStackJobtracker } from './jobtracker.ts'
 import { type AnyRole, wrapRoleForStackLayer } from './layerRequests.ts'
 
 /**
- * Returns how many seconds the client waits for its job before the scenario continues with the actions after `submit`.
- * The time is enough for the layers to recover from a failure, and for one machine to do all the work twice, assuming
- * that the pairs are twice the size of the input.
+ * Returns how many seconds the client waits for its job. After that, the scenario continues with its next action.
+ *
+ * The time allows 120 s for recovery from a failure, plus four times the time that one machine needs for the input. The
+ * factor covers running the job twice, with pairs that are twice as large as the input.
  */
 function stackJobTimeout_s({
   input,
@@ -33,8 +34,8 @@ function stackJobTimeout_s({
 }
 
 /**
- * Creates the MapReduce and HDFS roles of the stack. Mesos places the tasks, lost blocks are re-replicated, and the
- * results go to the key-value store.
+ * Creates the MapReduce and HDFS handlers for the lab that combines all systems. Here Mesos places the tasks, lost
+ * blocks are re-replicated, and the results go to the key-value store.
  */
 export function createMapReduceLayerRoles(
   config: MapReduceConfig,
@@ -74,12 +75,13 @@ function clientWithTimeout(settings: MapReduceSettings, timeout_s: number): AnyR
 }
 
 /**
- * Returns a worker that sends its results to the store in the same step in which it reports the reduce task as done, so
- * no crash can occur between the two.
+ * Returns a worker that also sends its reduce output to the key-value store. It does so in the same step in which it
+ * reports the task as done, so a crash cannot separate the two.
  */
 function storingWorker(settings: MapReduceSettings): AnyRole {
   return wrapRoleForStackLayer<MapReduceWorkerState>(mapReduceWorkerRole(settings), (w, { kind, runOriginal }, ctx) => {
-    // The worker is the last node on a machine to restart, so the replica is already up.
+    // Tell the store client that this machine is back. The machine's store replica is already running, because the
+    // worker restarts last.
     if (kind === 'recover') ctx.handOver(QUORUM_SUBPROTOCOL, STORE_CLIENT_ADDRESS, { do: 'back' })
     const open = Object.keys(w.reduces).filter((id) => w.reduces[id]?.phase !== 'done')
     runOriginal(ctx)

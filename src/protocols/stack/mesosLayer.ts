@@ -9,8 +9,8 @@ import { type AnyRole, contextWithoutMilestones, type StackContext, wrapRoleForS
 const KEPT_MILESTONES: readonly (keyof typeof mesosMilestones)[] = ['markDead']
 
 /**
- * Creates the Mesos role of the stack. An agent notifies the jobtracker when one of Hadoop's tasks starts, and Hadoop's
- * scheduler notifies it when a task is lost.
+ * Creates the Mesos handlers for the lab that combines all systems. They notify the jobtracker when one of Hadoop's
+ * tasks starts on an agent, and when Hadoop's scheduler learns that a task is lost.
  */
 export function createMesosLayerRole(lab: AnyRole): AnyRole {
   return wrapRoleForStackLayer<MesosNodeState>(lab, (state, { kind, input, runOriginal }, ctx) => {
@@ -41,8 +41,8 @@ export function createMesosLayerRole(lab: AnyRole): AnyRole {
 }
 
 /**
- * Narrates "Offers to Hadoop resume" only if no offer follows in the same step, because the two sentences do not fit in
- * two lines.
+ * Runs the handler, but omits the sentence "Offers to Hadoop resume" if another sentence follows in the same step. The
+ * narration has only two lines of space.
  */
 function withBriefRevive(ctx: StackContext, run: (ctx: StackContext) => void): void {
   const { explain } = ctx

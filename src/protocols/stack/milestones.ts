@@ -1,7 +1,7 @@
 import { defineMilestones } from '../../engine/kernel/milestone.ts'
 import { LEGACY_STACK_MILESTONE_LABELS } from './releasedLabels.ts'
 
-/** The milestones that the stack adds to those of its layers. */
+/** The milestones that exist only in the lab that combines all systems. */
 export const stackMilestones = defineMilestones(
   {
     crashMachine: (machine: string) => `${machine} crashes`,

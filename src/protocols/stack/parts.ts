@@ -27,7 +27,9 @@ export const LAB_PROTOCOLS_IN_STACK = {
 
 const STACK_RING_BITS = 8
 
-/** Machines get fixed ring IDs, because so few hashed IDs would cluster on one side of the ring. */
+/**
+ * Machines get fixed, evenly spaced ring IDs. With so few machines, hashed IDs could all fall on one side of the ring.
+ */
 const ringIds = new Map<string, DhtId>([20, 50, 80, 110, 140, 170, 200, 230].map((id, i) => [`w${i + 1}`, id]))
 
 /** Returns the ring ID of a machine or a word. The ID of a word is its hash. */
@@ -72,7 +74,9 @@ function configsOf(config: StackConfig): Record<StackSubprotocolName, object> {
   }
 }
 
-/** Builds a standalone scenario for one part and validates it with that lab's format. */
+/**
+ * Builds a scenario that contains only one of the systems, and validates it with the format of that system's own lab.
+ */
 export function parseSubprotocolScenario(config: StackConfig, lab: StackSubprotocolName): ScenarioParseResult {
   return validateScenario(
     { schema: SCENARIO_SCHEMA_VERSION, lab, title: lab, config: configsOf(config)[lab], actions: [] },
@@ -82,7 +86,10 @@ export function parseSubprotocolScenario(config: StackConfig, lab: StackSubproto
 
 const partScenarioCache = new WeakMap<object, Readonly<Record<StackSubprotocolName, Scenario>>>()
 
-/** Returns the standalone scenario of one part of an already validated stack scenario. The result has no actions. */
+/**
+ * Returns a scenario that contains only one of the systems, without actions. The combined scenario must already be
+ * validated.
+ */
 export function scenarioForSubprotocol(
   { config, network, seed, title }: Scenario,
   part: StackSubprotocolName,

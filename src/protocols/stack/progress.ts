@@ -20,8 +20,8 @@ import { LAYER_HEALTH_PROPERTIES, stackProperties } from './properties.ts'
 const MAX_REPAIR_WAIT_us = fromSeconds(180)
 
 /**
- * Returns whether the run should stop waiting, because a repair that cannot succeed would continue forever. The job
- * client and the store client have their own timeouts.
+ * Returns whether the simulation should stop waiting for repairs, which may retry forever. It never stops while the job
+ * client or the store client is waiting, because these have their own timeouts.
  */
 export const shouldStopAwaitingRepairs = (world: World<unknown>, waited_us: number): boolean =>
   waited_us > MAX_REPAIR_WAIT_us &&

@@ -23,7 +23,7 @@ import {
 } from './layers.ts'
 import { LAB_PROTOCOLS_IN_STACK, ringIdOfMachineOrWord } from './parts.ts'
 
-/** Returns a lab's property, evaluated by that lab on its own part of the world. */
+/** Returns an invariant from one system's own lab, adapted so that it checks only that system's nodes. */
 function propertyOfPart(
   part: StackSubprotocolName,
   name: string,

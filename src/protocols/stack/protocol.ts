@@ -39,7 +39,7 @@ import { LAB_PROTOCOLS_IN_STACK, nodesOnMachine, ringIdOfMachineOrWord } from '.
 import { findStackStuckWork, shouldStopAwaitingRepairs, stackHasPendingWork } from './progress.ts'
 import { stackProperties } from './properties.ts'
 
-/** Display names of the state fields of all layers, and of the fields that the stack adds. */
+/** Display names of the state fields of all systems, and of the fields that connect them. */
 const stackFieldLabels: Readonly<Record<string, string>> = {
   ...Object.fromEntries(
     STACK_SUBPROTOCOL_NAMES.flatMap((part) => Object.entries(LAB_PROTOCOLS_IN_STACK[part].display?.fieldLabels ?? {})),
@@ -158,7 +158,8 @@ function instructions(action: ScenarioAction): KernelInstruction<unknown>[] {
 }
 
 function checkOperation(operation: UserOperation, world: RunningWorld<unknown>): unknown {
-  // The quorum checker orders operations by their IDs, so `invoked` must count all operations of the kernel.
+  // The quorum checker uses `invoked`, the number of operations started so far, to compare with operation IDs. The IDs
+  // are shared by all systems, so `invoked` must count the operations of all systems.
   if (operation.node === STORE_CLIENT_ADDRESS)
     return {
       ...checkQuorumOperation(

@@ -1,4 +1,7 @@
-/** The milestone labels of release c050a76. Stored key steps contain them, so they must never change. */
+/**
+ * The milestone labels of an earlier version (commit c050a76). Saved scenarios refer to milestones by these labels, so
+ * they must never change.
+ */
 export const LEGACY_STACK_MILESTONE_LABELS = {
   crashMachine: (machine: string) => `${machine} dies`,
   jobLosesMachine: (machine: string) => `job loses ${machine}`,

@@ -21,7 +21,10 @@ export interface KeyValueStoreReplicaState extends QuorumReplicaState {
   neighbours: RingNeighbors
 }
 
-/** Returns the stored entries whose ring IDs are in the interval (`after`, `owner`]. */
+/**
+ * Returns the stored entries that belong to `owner`: those whose ring ID comes after `after`, up to and including the
+ * ring ID of `owner`.
+ */
 function entriesOwnedBy({ copies }: KeyValueStoreReplicaState, after: DhtId, owner: string): [string, ReplicaValue][] {
   return Object.entries(copies).flatMap(([word, copy]): [string, ReplicaValue][] =>
     inHalfOpenInterval(ringIdOfMachineOrWord(word), after, ringIdOfMachineOrWord(owner))
@@ -31,9 +34,9 @@ function entriesOwnedBy({ copies }: KeyValueStoreReplicaState, after: DhtId, own
 }
 
 /**
- * Creates a quorum replica that follows the Chord ring. It periodically sends the words that it owns to its successors,
- * which store the entries that they lack and reply with the entries that the owner lacks. Surplus replicas are never
- * deleted.
+ * Creates a store replica that keeps its data where the Chord ring says it belongs. It periodically sends the entries
+ * that it owns to its successors. Each successor stores the entries that it lacks, and sends back those that the owner
+ * lacks. Entries are never deleted.
  */
 export function createKeyValueStoreReplicaRole(
   quorum: QuorumSettings,
@@ -54,8 +57,8 @@ export function createKeyValueStoreReplicaRole(
       }
       if (kind !== 'recover' && Object(input).do !== 'round') return runOriginal(ctx)
       const { predecessor: after, successors } = n.neighbours
-      // With N = 1, the successor gets no entries. It is still contacted, because it may have stored some while this node
-      // was down.
+      // With N = 1 (one replica per word), the successor gets an empty list. It is still contacted, because it may have
+      // stored entries for this node while this node was down.
       if (after !== null)
         for (const id of successors.slice(0, Math.max(1, quorum.n - 1)))
           ctx.handOver(QUORUM_SUBPROTOCOL, machineOf(id), {

@@ -12,8 +12,8 @@ export function threadInterleavingsOf(
   const question = createModelCheckQuery(threadsProtocol, { ...scenario, actions: [], may: [] }, 0, { settles: true })
   return new InterleavingCounter(question, (world) => {
     const { code, isWrong } = new ThreadsSnapshot(world).outcome as NonNullable<ThreadsSnapshot['outcome']>
-    // Results are grouped and sorted by this text, so it holds the outcome code. Display it with
-    // `formatThreadsOutcome`.
+    // `words` is the text by which results are grouped and sorted. Here it is the outcome code, so use
+    // `formatThreadsOutcome` to display it.
     return { words: code, isWrong }
   })
 }

@@ -9,7 +9,8 @@ export function createSharedMemoryRole(code: ThreadProgramCode): ThreadsRole<Sha
     onMessage(memory, access, from, ctx) {
       if (access.kind !== 'access') return
       const answer = performAccess(code, memory, access, from as string)
-      // Wake the other threads first, so that the line has had all its effects when the calling thread gets its answer.
+      // Wake the other threads before answering the calling thread. The answer completes the line of code, so all
+      // effects of the line must be visible by then.
       for (const name of answer.woken)
         if (findObjectBlockingThread(memory, name) === undefined) ctx.send(name, { kind: 'wake' })
       ctx.send(from, answer)
@@ -57,7 +58,8 @@ function performAccess(
       break
     case 'unlock':
       woken = release(cell, thread)
-      // An unlock by a thread that did not back off means progress, so reset livelock detection.
+      // `gaveWay` lists the threads that failed to get a lock and will retry. If any other thread unlocks, it has
+      // finished its work. That is progress, so there is no livelock yet.
       if (memory.gaveWay.length > 0 && !memory.gaveWay.includes(thread)) memory.gaveWay = []
       break
     case 'down':

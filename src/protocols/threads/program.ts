@@ -40,7 +40,10 @@ export interface ProgramLine {
   readonly says?: (local: ThreadLocalContext, received: ReceivedValue) => Sentence
   /** Whether the user can disable the line. */
   readonly canDisable?: true
-  /** Whether blocking here means that the thread has no work, so blocking forever is not a deadlock. */
+  /**
+   * Whether a thread that blocks on this line is only waiting for work, like the sleeping barber. If it waits forever,
+   * that is not a deadlock.
+   */
   readonly isIdle?: true
 }
 
@@ -57,8 +60,8 @@ export interface ThreadRoutine {
 
 export interface SharedObjectSpec {
   /**
-   * A `tally` is a counter used only to observe the run. No thread's behavior depends on it, so it is excluded from
-   * race detection.
+   * A `tally` is a counter that only records what happened, such as the number of haircuts. No thread's behavior
+   * depends on it, so it is not checked for data races.
    */
   readonly kind: 'variable' | 'tally' | 'lock' | 'semaphore' | 'condition' | 'barrier'
   /** The initial value. For a barrier, the number of threads that must arrive. */
@@ -89,7 +92,10 @@ export interface ThreadProgram {
   readonly lockNoun?: string
   shared(setup: ThreadProgramSetup): Readonly<Record<string, SharedObjectSpec>>
   routines(setup: ThreadProgramSetup): readonly ThreadRoutine[]
-  /** Returns an outcome code if work remains although no thread is waiting to do it. */
+  /**
+   * Returns an outcome code if the threads have stopped but some work is left undone, such as a customer who was never
+   * served. Otherwise returns false.
+   */
   leftoverWork?(cells: Readonly<Record<string, SharedObjectState>>): string | false
   /** Returns the outcome code of a run in which all threads finish. */
   outcome(cells: Readonly<Record<string, SharedObjectState>>, wrong: ThreadState['wrong']): string

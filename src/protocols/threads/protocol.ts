@@ -181,8 +181,8 @@ function result(world: World<ThreadsNodeState>): Record<string, unknown> {
 /** Skips a `run` action for a thread that is blocked or finished. See `Protocol.script.skipsAction`. */
 function skipsThreadsAction(action: ScenarioAction, world: World<ThreadsNodeState>): boolean | undefined {
   if (action.do !== 'run' && action.do !== 'chance') return undefined
-  // When the user schedules the threads, the scenario's schedule is replaced on purpose, so its actions do not count as
-  // skipped.
+  // If the user has taken over scheduling, the scenario's own `run` actions are ignored on purpose. They are not
+  // reported as skipped.
   if (action.at_step === undefined && (world.state(SHARED_MEMORY_ADDRESS) as SharedMemoryState).isTakenOver)
     return false
   return action.do === 'run' && !new ThreadsSnapshot(world).ready.includes(String(action.node)) ? true : undefined

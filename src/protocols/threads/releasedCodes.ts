@@ -1,8 +1,8 @@
 import { formatCount } from '../../engine/text/plural.ts'
 
-// These strings look like English, but they are codes. A thread's state contains them, so they affect the run's hash,
-// and scenario files compare the result's `outcome` with them. Never reword them. The page shows
-// `formatThreadsOutcome(code)` instead.
+// These strings look like English, but they are codes, and must never be reworded. They are stored in thread states, so
+// they are included in the hash that identifies a run. Scenario files also use them as expected outcomes. The page
+// shows `formatThreadsOutcome(code)` instead.
 
 /** The codes of the safety violations that a line can cause. */
 export const THREAD_VIOLATION_CODES = {

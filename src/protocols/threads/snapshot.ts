@@ -81,8 +81,8 @@ export class ThreadsSnapshot {
   }
 
   /**
-   * The threads that wait for each other's locks in a cycle. Empty until the last of them has received its answer and
-   * blocked.
+   * The threads that wait for each other's locks in a cycle. The list stays empty until the last of these threads has
+   * learned from shared memory that it is blocked.
    */
   get deadlockCycle(): string[] {
     const cycle = this.threads.filter(({ name }) => isInDeadlockCycle(this.memory, name))
@@ -97,7 +97,10 @@ export class ThreadsSnapshot {
       : this.deadlockCycle
   }
 
-  /** All busy threads, if each of them has backed off and none has made progress since. Otherwise empty. */
+  /**
+   * The threads in a livelock. If every thread with work left has failed a `tryLock` since the last progress, these
+   * threads are returned. Otherwise the list is empty.
+   */
   get livelocked(): string[] {
     const { busy } = this
     return busy.every((name) => this.memory.gaveWay.includes(name)) ? busy : []

@@ -93,7 +93,9 @@ export interface SharedMemoryState {
   readonly role: 'memory'
   readonly setup: ThreadProgramSetup
   cells: Record<string, SharedObjectState>
-  /** The threads that have failed a `try` since any thread last made progress. Used to detect livelock. */
+  /**
+   * The threads whose `tryLock` has failed since the last time that any thread made progress. Used to detect livelock.
+   */
   gaveWay: string[]
   scheduler: ThreadsConfig['scheduler']
   /** Whether the user has taken over scheduling. If so, the scenario's schedule is ignored. */

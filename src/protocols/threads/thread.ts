@@ -25,9 +25,10 @@ const RANDOM_RESOLUTION = 4096
 const NO_VALUE: ReceivedValue = { value: 0, before: 0 }
 
 /**
- * Creates the role of a thread, which runs one line per turn. A line that uses shared memory consists of three
- * instantaneous events: the thread sends the access, memory performs it, and the thread receives the answer. The first
- * two are routine steps.
+ * Creates the handlers of a thread, which runs one line each time it is scheduled.
+ *
+ * A line that uses shared memory takes three steps: the thread sends the access, memory performs it, and the thread
+ * receives the answer. No simulated time passes between them, and playback stops only at the last.
  */
 export function createThreadRole(code: ThreadProgramCode): ThreadsRole<ThreadState> {
   return {

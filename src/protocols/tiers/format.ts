@@ -24,7 +24,7 @@ export const tiersScenarioFormat: ScenarioFormat = {
       !['shards', 'replicas', 'fanOut', 'keys'].every((name) => isValidAt(['config', name]))
     )
       return []
-    // A document with a schema error elsewhere arrives without its defaults.
+    // Apply the defaults here, because the schema does not apply them if the document has an error in another field.
     const { shards, replicas, fanOut, keys } = document.config as TiersConfig
     const config = createTiersConfig({ shards, replicas, fanOut, keys })
     const nodes = new Set<unknown>(getAllTiersNodes(config))

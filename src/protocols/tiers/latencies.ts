@@ -15,8 +15,8 @@ const fast = (random: RandomStream) => fromMilliseconds(8 + 25 * random.float() 
 const stalled = (random: RandomStream) => fromMilliseconds(SLOW_REPLY_THRESHOLD_ms + 30 * random.float())
 
 /**
- * Processing time is modeled as part of a reply's network delay. All randomness is then in the delays, so the model
- * checker covers it by trying every delivery order.
+ * Returns the function that draws a message's delay. A server's processing time is added to the delay of its reply. So
+ * the nodes make no random choices, and the model checker covers all timings by trying every delivery order.
  */
 export function createTiersMessageDelaySampler({
   slow,

@@ -17,7 +17,10 @@ export interface TiersRequestIdAndKey {
   readonly key: number
 }
 
-/** A cache miss that travels through the second tier and back. */
+/**
+ * A request for data that was not in a cache. These fields are passed to the index server, on to the database, and
+ * back.
+ */
 interface CacheMiss extends TiersRequestIdAndKey {
   readonly shard: number
   readonly web: Address
@@ -50,7 +53,10 @@ export interface PendingWebRequest extends TiersRequest, TiersRequestIdAndKey {
   /** The request's sequence number at the load balancer. It determines which replica is asked first. */
   readonly turn: number
   tries: number
-  /** The pending replies. For a read, these are shards. For an update, first the database and then the replicas. */
+  /**
+   * The senders whose replies are still missing. A read waits for shards, listed by number. An update waits first for
+   * the database and then for the cache replicas.
+   */
   missing: Address[]
   version: number | null
   timers: TimerId[]

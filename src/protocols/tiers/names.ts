@@ -31,7 +31,10 @@ export const getAllTiersNodes = (config: TiersConfig): string[] => [
   BACKGROUND_JOBS_NODE,
 ]
 
-/** Returns the shards that store the parts of a page: k consecutive shards, starting at shard i for page i. */
+/**
+ * Returns the shards that store the parts of a page. They are `fanOut` consecutive shards, starting at the page's
+ * number and wrapping around. With 8 shards and a fan-out of 3, page 7 is on shards 7, 8 and 1.
+ */
 export function getShardsStoringPage(key: number, { shards, fanOut }: TiersConfig): number[] {
   return rangeFromOne(fanOut).map((i) => ((key + i - 2) % shards) + 1)
 }

@@ -11,7 +11,10 @@ export const getTiersRequest = ({ description }: UserOperation): TiersRequest =>
 export const getTiersResponse = ({ result }: UserOperation): TiersResponse | undefined =>
   result as TiersResponse | undefined
 
-/** Whether a page has a part that is older than an update that was confirmed before the page was requested. */
+/**
+ * Whether a returned page is stale. It is stale if an update had been confirmed before the page was requested, and some
+ * part of the page is older than that update.
+ */
 export function didPageMissConfirmedUpdate(page: UserOperation, { operations }: World<TiersNodeState>): boolean {
   const { do: verb, key } = getTiersRequest(page)
   const version = getTiersResponse(page)?.version ?? null

@@ -1,6 +1,9 @@
 import type { Address } from '../../engine/kernel/role.ts'
 
-/** The milestone labels of release c050a76. Stored key steps contain them, so they never change. */
+/**
+ * The milestone labels of an older version of the app (commit c050a76). Scenario files from that version refer to
+ * milestones by these labels, so they must never change.
+ */
 export const LEGACY_TIERS_MILESTONE_LABELS = {
   askShard: (web: Address, shard: Address) => `${web} asks shard ${shard}`,
   fanOut: (web: Address, shards: number) => `${web} asks ${shards} shards`,

@@ -20,7 +20,10 @@ import {
 import { tiersMilestones } from './milestones.ts'
 import { DATABASE_NODE, INDEX_NODE } from './names.ts'
 
-/** Requests queued beyond this would most likely time out anyway. */
+/**
+ * The maximum number of requests in the index server's queue. Further requests are dropped, because they would most
+ * likely time out before their turn.
+ */
 const MAX_QUEUE_LENGTH = 50
 
 const startWorkTimer = (ms: number, ctx: TiersContext) =>

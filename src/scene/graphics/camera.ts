@@ -32,8 +32,9 @@ export function isPointInBounds({ left, top, right, bottom }: PixelBounds, { x, 
 }
 
 /**
- * Returns the part of a quadratic curve from where it first enters `box` to where it last leaves, or undefined if the
- * curve never enters. With this, a message between off-screen nodes moves across the visible area.
+ * Returns the visible part of a quadratic curve: from where it first enters `box` to where it last leaves `box`.
+ * Returns undefined if the curve never enters. Used to keep a message on screen when its sender or receiver is off
+ * screen.
  */
 export function clipCurve(curve: BezierCurve, box: PixelBounds): BezierCurve | undefined {
   const cuts = [

@@ -2,8 +2,9 @@
 export type FigureFont = 'ui' | 'code'
 
 /**
- * The advance widths of `public/fonts/inter-variable.woff2` at weight 600 with tabular digits, in hundredths of the font
- * size. Regular text is about 3% narrower. Kerning is ignored.
+ * Maps a width to the characters that have this width, in hundredths of the font size. The widths were measured in
+ * `public/fonts/inter-variable.woff2` at weight 600 with tabular digits. Regular text is about 3% narrower. Kerning is
+ * ignored.
  */
 const UI_CHARACTERS_BY_WIDTH = {
   27: 'ijlI ,.:;',

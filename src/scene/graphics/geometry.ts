@@ -56,8 +56,8 @@ export function curveSection(curve: BezierCurve, start: number, end: number): Be
 }
 
 /**
- * Returns a part of a cubic curve. Each new control point is offset from its endpoint by a third of the derivative
- * there.
+ * Returns the part of a cubic curve from `start` to `end`. Each new control point lies on the tangent at its endpoint,
+ * so the part has the same shape as the original curve.
  */
 function cubicSection(curve: BezierCurve, control2: Point, start: number, end: number): BezierCurve {
   const { control } = curve

@@ -20,7 +20,10 @@ import {
   transformTravelPath,
 } from './travelPath.ts'
 
-/** Sizes in pixels before zoom. `cross` is the width of the cross before the label of a lost message. */
+/**
+ * The sizes of a drawn message, in pixels before zoom. A message is drawn as a capsule (a rounded box with a label) or
+ * as a dot. `cross` is the width of the ✕ before the label of a lost message.
+ */
 export const MESSAGE_LABEL_DIMENSIONS = {
   height: 28,
   fontSize: 15,
@@ -30,7 +33,7 @@ export const MESSAGE_LABEL_DIMENSIONS = {
   margin: 2,
 } as const
 
-/** Where a message waits between steps. */
+/** The place where a message in flight is drawn while no animation is running. */
 export interface MessagePositionOnPath<Path extends TravelPath = BezierCurve> {
   readonly curve: Path
   /** The position along the curve, from 0 to 1. */
@@ -39,13 +42,19 @@ export interface MessagePositionOnPath<Path extends TravelPath = BezierCurve> {
 
 interface MessageContent {
   readonly label: string
-  /** The words in the message that the user can follow through the run. */
+  /**
+   * The words in the message that the user can select to highlight them throughout the run, such as the keys of a word
+   * count job.
+   */
   readonly words?: readonly string[]
-  /** Draws the message as a dot without a label. Used for routine messages and when there are very many. */
+  /**
+   * Draws the message as a dot without a label. Used for unimportant messages such as heartbeats, and when there are
+   * too many messages to label.
+   */
   readonly small?: boolean
   /**
-   * Whether this is a data message rather than a control message. Its capsule is shaped like a sheet of paper, and its
-   * path is thicker.
+   * Whether the message carries data rather than control information. A data message is drawn as a sheet of paper, and
+   * its path is thicker.
    */
   readonly isData?: boolean
 }
@@ -59,29 +68,38 @@ export interface DrawnMessage<Path extends TravelPath = BezierCurve>
   readonly width: number
 }
 
-/** An area that messages avoid. With a `weight`, a capsule may cover it, at that cost per square pixel. */
+/**
+ * An area that message labels should not cover. Without a `weight`, covering it is normally forbidden. With a `weight`,
+ * it is allowed, and the weight is the penalty per square pixel.
+ */
 interface MessageObstacle extends PixelRect {
   readonly weight?: number
 }
 
-/** A lab's description of one message. */
+/** A message that a lab wants to draw, with its possible positions. `placeMessages` chooses one of them. */
 export interface MessageToPlace<Path extends TravelPath = BezierCurve> extends VisibleMessage, MessageContent {
-  /** Returns the positions that the message may take as a dot or as a capsule, best first. A dot needs at least one. */
+  /**
+   * Returns the possible positions of the message, best first. `isDot` says whether it is drawn as a dot or with a
+   * label. For a dot, there must be at least one position.
+   */
   candidates(isDot: boolean): Iterable<MessagePositionOnPath<Path>>
   /** Obstacles that only this message avoids. */
   readonly obstacles?: readonly MessageObstacle[]
-  /** If no position is free, the capsule takes the one that covers least instead of becoming a dot. */
+  /**
+   * Whether the message keeps its label when no position is free. It then takes the position with the least overlap. By
+   * default, it becomes a dot.
+   */
   readonly mayOverlap?: boolean
 }
 
 export interface MessagePlacementConstraints {
   readonly zoom?: number
   readonly obstacles?: readonly MessageObstacle[]
-  /** The edges that capsules must not cross. */
+  /** The area within which message labels must stay. */
   readonly area?: Partial<PixelBounds> | undefined
   /** Chooses among positions that are otherwise equally good. */
   isPreferred?(box: PixelRect): boolean
-  /** Less important messages than these are drawn as dots. */
+  /** At most this many messages get a label, the most important first. The others are drawn as dots. */
   readonly maxLabels?: number
   /** Longer labels are truncated. The message's menu shows the full label. */
   readonly maxLabelLength?: number
@@ -94,12 +112,18 @@ export const MESSAGE_POSITION_FRACTIONS = [...MIDDLE_FRACTIONS, ...OUTER_FRACTIO
 
 /** Covering another message is worse than covering the same area of an obstacle. */
 const MESSAGE_WEIGHT = 10
-/** The cost of a position that is not preferred. It is lower than that of any visible overlap. */
+/** The penalty for a position that `isPreferred` rejects. It is tiny, so avoiding an overlap always matters more. */
 const UNPREFERRED_COST = 0.01
-/** Further dots take their first candidate, because so many dots cannot be told apart anyway. */
+/**
+ * Only this many dots are moved to avoid overlaps. Any further dot takes its first possible position, because so many
+ * dots cannot be told apart anyway.
+ */
 const MAX_SEPARATED_DOTS = 120
 
-/** Lists the `fractions` of each path in turn. By default, it tries the middles of all paths before their ends. */
+/**
+ * Yields possible positions for a message. A fraction gives a position along a path, such as 0.5 for the middle.
+ * Without `fractions`, positions near the middle of every path come first, followed by positions near the ends.
+ */
 export function* candidatePositionsAlongPaths<Path extends TravelPath>(
   paths: readonly Path[],
   fractions?: readonly number[],
@@ -108,7 +132,10 @@ export function* candidatePositionsAlongPaths<Path extends TravelPath>(
     for (const curve of paths) for (const rest of group) yield { curve, rest }
 }
 
-/** Returns the position at the last point of `behind`, on a polyline that continues through `ahead`. */
+/**
+ * Joins two lists of points into one path, and returns the position where they meet. `behind` is the part that the
+ * message has traveled, and `ahead` is the remaining part.
+ */
 export function positionAtJunctionOfPaths(
   behind: readonly Point[],
   ahead: readonly Point[],
@@ -118,9 +145,10 @@ export function positionAtJunctionOfPaths(
 }
 
 /**
- * Places the messages of a frame. Each message takes its first free candidate, or else the one that covers least.
- * Capsules are placed before dots, and important messages before others. The result is in drawing order, with the most
- * important message last.
+ * Chooses a position for each message of a frame. A message takes its first free position, or else the one with the
+ * least overlap. Labeled messages choose before dots, and important messages choose before others.
+ *
+ * The result is in drawing order, with the most important message last.
  */
 export function placeMessages<Path extends TravelPath>(
   routes: readonly MessageToPlace<Path>[],
@@ -183,11 +211,17 @@ export function placeMessages<Path extends TravelPath>(
 export const messageLabelWidth = (label: string): number =>
   estimateTextWidth(label, MESSAGE_LABEL_DIMENSIONS.fontSize, 'code') + MESSAGE_LABEL_DIMENSIONS.padding
 
-/** Whether a cross precedes the label. A message that was lost at its receiver has its cross there instead. */
+/**
+ * Whether a ✕ is drawn before the label to mark a lost message. If the message was lost because its receiver was down,
+ * the ✕ is drawn at the receiver instead.
+ */
 export const showsLostIconBeforeLabel = ({ tone, lostAtReceiver }: MessageAppearance) =>
   tone === 'lost' && !lostAtReceiver
 
-/** Returns the rectangle that a message's capsule or dot covers at `center`, extended by `margin` on each side. */
+/**
+ * Returns the rectangle that a message's label or dot covers when it is centered on `center`. The rectangle is extended
+ * by `margin` on each side.
+ */
 export function messageRect(
   message: Omit<DrawnMessage, keyof MessagePositionOnPath>,
   zoom: number,

@@ -18,7 +18,10 @@ export interface RoundedPolyline {
 
 /** A curve that leaves the figure at one edge and re-enters at the opposite edge. */
 export interface WraparoundCurve {
-  /** Copies of the whole curve, each shifted so that its part from `start` to `end` is visible. */
+  /**
+   * The visible pieces. Each piece holds a shifted copy of the whole curve. Only the part from `start` to `end` (both
+   * in 0..1) of that copy is drawn.
+   */
   readonly pieces: readonly { readonly curve: BezierCurve; readonly start: number; readonly end: number }[]
 }
 

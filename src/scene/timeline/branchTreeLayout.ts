@@ -14,11 +14,13 @@ export interface BranchTreeLine {
 }
 
 /**
- * Lays out the branch tree, one row per branch. The latest fork is placed next to its parent so that no lines cross.
+ * Lays out the branch tree with one row per branch. Among the children of a branch, the one that forks latest gets the
+ * row directly below the parent. This order keeps the lines from crossing.
  */
 export function layOutBranchTree(branches: readonly BranchWithOrigin[]): BranchTreeLine[] {
   const stepOf = ({ origin }: BranchWithOrigin) => (origin ? (origin.action.at_step ?? 0) : -1)
-  // A branch that forks before its parent begins is attached to an ancestor instead.
+  // A branch can fork at a step that its parent still shares with an ancestor. Draw such a branch as a child of that
+  // ancestor.
   const reparented = branches.map((branch) => {
     let parent = branches[branch.origin?.parent ?? -1]
     while (parent?.origin && stepOf(parent) >= stepOf(branch)) parent = branches[parent.origin.parent]

@@ -12,7 +12,8 @@ export interface ForkPoint {
 }
 
 /**
- * Returns the fork points of a branch in step order, including those in the history that it shares with its ancestors.
+ * Returns the steps at which branches fork off the branch `current`, in order. This includes forks in the early steps
+ * that `current` shares with its ancestors.
  */
 export function findForkPoints(branches: readonly BranchWithOrigin[], current: number): ForkPoint[] {
   const sharedUntil = new Map<number, number>()

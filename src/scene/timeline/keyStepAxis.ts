@@ -1,9 +1,10 @@
 import type { StepAxis, StepToPositionMapping } from './stepAxis.ts'
 
 /**
- * An axis on which the key steps are evenly spaced. The steps between two key steps share that interval.
+ * Creates an axis on which the key steps are equally far apart. The ordinary steps between two key steps are spread
+ * over the space between them.
  *
- * @param stops at least two steps, ascending.
+ * @param stops the step numbers of at least two key steps, in ascending order.
  */
 export function createAxisOfKeySteps(
   stops: readonly number[],

@@ -8,7 +8,7 @@ export interface VisibleLanes {
   readonly addresses: readonly Address[]
   /** The number of hidden lanes. */
   readonly folded: number
-  /** Whether all hidden lanes are idle within the window. */
+  /** True if no hidden lane has any activity in the visible range of steps. */
   readonly foldedAreIdle: boolean
 }
 
@@ -17,11 +17,14 @@ export interface LaneVisibilityOptions {
   readonly lanes: number
   /** Whether to hide idle lanes even if they would fit. */
   readonly hideIdle: boolean
-  /** The nodes that have something to show on their lanes. Defaults to all nodes involved in the window's steps. */
+  /** The nodes that have something to show on their lanes. Defaults to all nodes involved in the visible steps. */
   readonly nodesWithContent?: ReadonlySet<Address> | undefined
 }
 
-/** The node at which a step happens. For a drop it is the receiver, whose lane is needed to draw the lost message. */
+/**
+ * Returns the node at which a step happens. For a dropped message, returns the receiver, because the lost message is
+ * drawn toward the receiver's lane.
+ */
 export function nodeOfStep(recording: Recording<unknown>, { kind, node, messageId }: Step<unknown>): Address | null {
   return kind === 'drop' && messageId !== null ? (recording.message(messageId)?.to ?? null) : node
 }
@@ -57,9 +60,11 @@ function nodesAtCursor(recording: Recording<unknown>, cursor: number): Set<Addre
 }
 
 /**
- * Chooses the lanes to show for a window: all lanes if they fit, otherwise the lanes of the involved nodes, nearest to
- * the cursor first. Keeps the previous lanes as long as they include the current steps, so that the lanes do not jump
- * at every step.
+ * Chooses which lanes to show for the visible range of steps (`window`). If not all lanes fit, it prefers the nodes
+ * that are active closest to the cursor.
+ *
+ * The previous choice is kept while it includes the nodes of the current and the next step. Otherwise the lanes would
+ * change at every step.
  *
  * @param lanes all lanes, from top to bottom.
  * @param previous the lanes shown so far. The same object is returned if they are still suitable.
@@ -76,7 +81,7 @@ export function chooseVisibleLanes(
   const involved = new Set([...participants(recording, window, cursor)].filter(hasContent))
   const active = lanes.filter((address) => involved.has(address))
   if (lanes.length <= limit.lanes && !limit.hideIdle) return reuseIfEqual(previous, lanes, lanes, active)
-  // A timeline without lanes is useless, so an idle window shows the first few lanes.
+  // If no node is active in the visible steps, show the first few lanes, so that the timeline is not empty.
   if (active.length === 0) return reuseIfEqual(previous, lanes.slice(0, limit.lanes), lanes, active)
   if (active.length <= limit.lanes) {
     const filled = limit.hideIdle ? active : addIdleLanes(active, lanes, limit.lanes)

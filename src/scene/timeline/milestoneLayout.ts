@@ -28,8 +28,8 @@ export interface MilestoneLabelSpace {
 const OVERHANG = 2
 
 /**
- * Returns the milestones in a window of the trace, numbered so that their names are unique. `milestones` must be
- * ordered by step.
+ * Returns the milestones from step `first` to step `last`. Milestones with the same label get a number to tell them
+ * apart. `milestones` must be ordered by step.
  */
 export function milestonesInStepRange(
   milestones: readonly RecordedMilestone[],
@@ -39,9 +39,11 @@ export function milestonesInStepRange(
 }
 
 /**
- * Places milestones on an axis. Keeps as many labels as fit, starting from the right, because a run leads up to its
- * last milestone. Each label is centered under its dot as far as its neighbors allow. Omits labels that would overlap
- * or overflow, and dots that would cover another dot.
+ * Places each milestone on the axis as a dot with a label below it. A label is centered under its dot, unless a
+ * neighboring label is in the way.
+ *
+ * Labels and dots that do not fit are omitted. Later labels have priority, because the last milestone usually shows the
+ * outcome of the run.
  */
 export function placeMilestones(
   milestones: readonly Pick<RecordedMilestone, 'step' | 'label'>[],
@@ -80,7 +82,10 @@ function toCandidate(step: number, text: string, x: number, space: MilestoneLabe
   return { step, text, x, width, low, high, start: low }
 }
 
-/** Places each label as far right as possible, which fits the largest number of labels. */
+/**
+ * Returns the labels that fit. Works from right to left and pushes each label as far right as possible, to leave the
+ * most space for the remaining labels.
+ */
 function keepFitting(candidates: readonly Candidate[], gap: number): Candidate[] {
   const kept: Candidate[] = []
   let free = Number.POSITIVE_INFINITY

@@ -27,7 +27,8 @@ export function findPropertyStatusChanges(
     if (step.verdicts[index] === VERDICT_DURING_CRASHES) continue
     const now = outcomeOfVerdict(step.verdicts[index] ?? VERDICT_HOLDS)
     if (now === outcome) continue
-    // The first verdict does not count as a change if the property holds, or if it only has to hold eventually.
+    // A property may be undecided at the start of the run. Its first verdict is not reported as a change if it is the
+    // expected one: the property holds, or it only has to hold eventually.
     const isExpected = now === 'holds' || kind === 'eventually'
     const isFirst = outcome === 'undecided' && isExpected && changes.length === 0
     outcome = now

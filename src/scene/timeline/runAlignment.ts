@@ -3,14 +3,15 @@ import { isRoutineStep } from '../../engine/record/step.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 
 /**
- * A run, split at its scripted actions. Part 0 precedes the first action, and part k begins with the k-th action. Each
- * part lists its stops (the steps that are not background events) in order.
+ * The step numbers of a run, with one list (a "part") per action of the scenario. Part 0 has the steps before the first
+ * action, and part k begins with the k-th action. Background events, such as regular heartbeats, are left out.
  */
 export type StepsGroupedByAction = readonly (readonly number[])[]
 
 /**
- * Splits a run at its scripted actions. User actions (`at_step`) do not begin a part, because they occur at different
- * points in each run. An action that causes no step has an empty part.
+ * Groups the steps of a run into one list per action of the scenario. An action that causes no step gets an empty list.
+ * Actions that the user added (those with `at_step`) start no new list, because they occur at different points in each
+ * run.
  */
 export function splitRunByActions(
   recording: Recording<unknown>,
@@ -23,7 +24,8 @@ export function splitRunByActions(
   const parts = Array.from({ length: partOf.size + 1 }, (): number[] => [])
   let part = 0
   for (const step of recording.steps) {
-    // A timed action can start before the previous action ends, so their steps may interleave.
+    // Never return to an earlier action's list. An action with a start time can begin before the previous action ends,
+    // so the steps of the two may be mixed.
     part = Math.max(part, (step.action !== undefined && partOf.get(step.action)) || 0)
     if (!isRoutineStep(step)) parts[part]?.push(step.index)
   }
@@ -31,32 +33,39 @@ export function splitRunByActions(
 }
 
 /**
- * A shared timeline for several runs of the same script. A position identifies an action and a number of stops within
- * that action. A run that finishes an action first waits for the other runs. Position 0 is the start.
+ * One timeline for several runs of the same actions, so that the runs can be compared side by side. The timeline has
+ * one section (a "part") per action, and position 0 is the start. If a run needs fewer steps for an action, it waits
+ * until the other runs finish that action.
  */
 export interface SharedTimelineOfRuns {
   /** The last position. */
   readonly length: number
-  /** For each part, the position just before the part begins. */
+  /**
+   * The start of each part (the section of the timeline for one action). The part's first step is at the following
+   * position.
+   */
   readonly starts: readonly number[]
   /** Returns the step that run number `run` shows at a position. */
   cursorAt(run: number, position: number): number
   /** Whether a run has finished the current action and is waiting for the other runs. */
   isWaitingAt(run: number, position: number): boolean
   /**
-   * Returns the first position at which a run has reached step `cursor`, or the last position if that step is after the
-   * run's last stop.
+   * Returns the first position at which run number `run` has reached step `cursor`. If the timeline never reaches that
+   * step, returns the last position.
    */
   positionOf(run: number, cursor: number): number
-  /** Returns the part that contains a position. */
+  /** Returns the number of the part (the section for one action) that contains a position. */
   partAt(position: number): number
-  /** Returns the number of positions in a part. */
+  /** Returns the number of positions in a part (the section for one action). */
   widthOf(part: number): number
-  /** Returns the number of stops that a run has in a part. */
+  /** Returns the number of steps that a run has in a part, not counting background events such as heartbeats. */
   stopsIn(run: number, part: number): number
 }
 
-/** Aligns runs of the same script on one timeline. All runs must have the same number of parts. */
+/**
+ * Aligns several runs on one timeline, so that each action starts at the same position in all runs. All runs must have
+ * the same number of actions.
+ */
 export function alignRuns(runs: readonly StepsGroupedByAction[]): SharedTimelineOfRuns {
   const parts = Math.max(0, ...runs.map((run) => run.length))
   const widths = Array.from({ length: parts }, (_, part) =>
@@ -91,7 +100,7 @@ export function alignRuns(runs: readonly StepsGroupedByAction[]): SharedTimeline
   }
 }
 
-/** Returns the last stop before each part, or 0 (the start) if there is no earlier stop. */
+/** For each list of steps in `run`, returns the last step of the lists before it, or 0 if they are all empty. */
 function lastStopsBeforeParts(run: StepsGroupedByAction): number[] {
   let last = 0
   return run.map((stops) => {

@@ -21,13 +21,17 @@ export interface GanttTaskBar {
   /** The step in which the work ended, or Infinity if it is still running at the end of the recording. */
   readonly to: number
   readonly label: string
-  /** For a bar that is too short for its label, longest first. Without them, the label's first word is used. */
+  /**
+   * Shorter labels to use if `label` does not fit into the bar, longest first. Defaults to the first word of `label`.
+   */
   readonly shortLabels?: readonly string[]
   /** The bar's style: ordinary work, one of the five category colors, failed work, or repeated work. */
   readonly tone: 'plain' | 'cat-1' | 'cat-2' | 'cat-3' | 'cat-4' | 'cat-5' | 'failed' | 'again'
 }
 
-/** A step that involves the word that the user is following. */
+/**
+ * A step that involves the word that the user selected to follow through the run, such as a key in a word count job.
+ */
 export interface StepInvolvingFollowedWord {
   readonly step: number
   readonly address: Address
@@ -43,14 +47,17 @@ export interface TimelineLaneProvider {
   laneState(frame: Frame<unknown>, address: Address): LaneState
   /** The label of a lane, if the node's name needs a noun other than "node". */
   formatLane?(address: Address, recording: Recording<unknown>): string
-  /** Set if each lane represents many nodes. There are few such lanes, and they are never hidden. */
+  /**
+   * Set if several nodes share one lane. `laneOf` returns the lane of a node. A lab has only a few shared lanes, so
+   * they are never hidden.
+   */
   readonly shared?: {
     laneOf(node: Address, input: unknown): Address
     stateAt(recording: Recording<unknown>, step: number, lane: Address): LaneState
   }
   /** Returns the task bars. A run that has bars is drawn as a Gantt chart instead of with message arrows. */
   bars?(recording: Recording<unknown>, length: number): readonly GanttTaskBar[] | undefined
-  /** Returns the steps that involve the word that the user is following. */
+  /** Returns the steps that involve `word`, which the user selected to follow through the run. */
   touches?(
     recording: Recording<unknown>,
     length: number,
@@ -58,7 +65,8 @@ export interface TimelineLaneProvider {
     word: string,
   ): readonly StepInvolvingFollowedWord[]
   /**
-   * Returns the names of the properties that do not apply to a configuration. The track does not show their violations.
+   * Returns the names of the properties that do not apply to a configuration. The timeline does not mark their
+   * violations.
    */
   hiddenProperties?(config: unknown): readonly string[]
 }
@@ -101,7 +109,10 @@ type EventGlyph = 'dot' | 'clock' | 'ring' | 'cross' | 'back'
 export interface EventMarker extends Point {
   readonly step: number
   readonly glyph: EventGlyph
-  /** Whether the event changed its node's state, ignoring bookkeeping fields. */
+  /**
+   * Whether the event changed its node's state. Changes to internal bookkeeping fields, such as pending requests, do
+   * not count.
+   */
   readonly changed: boolean
 }
 
@@ -130,8 +141,8 @@ export interface MessageArrow {
 }
 
 /**
- * The space-time diagram of a window of the trace. The layout does not depend on the cursor; only the `TimeRelativeToCursor` of
- * each item does.
+ * The layout of the space-time diagram for the visible range of steps. Moving the cursor does not change the layout. It
+ * only changes whether an item is styled as past, current or future.
  */
 export interface SpaceTimeLayout {
   readonly lanes: readonly SpaceTimeLane[]
@@ -168,8 +179,8 @@ const ARROW_GAP = 5.5
 const LOSS_POSITION = 0.7
 
 /**
- * Returns the y coordinate of each lane. Lanes are evenly spaced, centered in the band, and on half pixels so that the
- * lines are sharp.
+ * Returns the y coordinate of each lane. The lanes are evenly spaced and centered between `top` and `bottom`. Each
+ * coordinate ends in .5, so that a 1 px line looks sharp.
  */
 export function laneYPositions(count: number, { top, bottom }: VerticalRangeOfLanes): number[] {
   const spacing = count > 1 ? Math.min(MAX_LANE_SPACING, (bottom - top) / (count - 1)) : 0
@@ -177,7 +188,10 @@ export function laneYPositions(count: number, { top, bottom }: VerticalRangeOfLa
   return Array.from({ length: count }, (_, i) => Math.floor(first + i * spacing) + 0.5)
 }
 
-/** Lays out the events and messages in the axis window on the given lanes. Omits those that need a hidden lane. */
+/**
+ * Lays out the events and messages of the steps that `axis` shows, with one lane per node in `addresses`. Events and
+ * messages that involve other nodes are omitted.
+ */
 export function layOutSpaceTimeDiagram(
   recording: Recording<unknown>,
   extent: RecordedLengthAndStatus,
@@ -195,7 +209,8 @@ export function layOutSpaceTimeDiagram(
   const messages = messagesInStepRange(recording, axis)
     .filter(({ sentStep, endStep }) => sentStep <= extent.recorded && !isRoutineAt(recording, endStep))
     .flatMap((record) => layOutMessageArrow(record, extent, heightOf, axis, spacing, scale) ?? [])
-    // Messages within a shared lane would hide the lane's events.
+    // If several nodes share a lane, omit the messages between them, because the arrows would hide the lane's events.
+    // Lost messages are still drawn.
     .filter(({ bump, lost }) => source.shared === undefined || bump === 0 || lost)
     .slice(0, MAX_MESSAGES)
   const lineOf = new Map(messages.map((message) => [message.id, message]))
@@ -230,7 +245,10 @@ function isChange(step: Step<unknown>, recording: Recording<unknown>): boolean {
   return step.before !== step.after && visibleStateChanges(step, recording).some(({ field }) => field !== 'status')
 }
 
-/** Whether a step is a background event. Messages that arrive in such steps are not drawn. */
+/**
+ * Whether step `index` is a background event, such as a regular heartbeat. Messages that arrive in such steps are not
+ * drawn.
+ */
 function isRoutineAt(recording: Recording<unknown>, index: number): boolean {
   const step = recording.step(index)
   return step !== undefined && isRoutineStep(step)
@@ -353,7 +371,8 @@ function layOutMessageArrow(
 }
 
 /**
- * Returns the point between two lanes at which a message is lost: partway to its arrival, or at the step that drops it.
+ * Returns the point between two lanes at which a lost message's line ends. With `atItsEnd`, the point is at the step of
+ * the loss (`to.x`). Otherwise it lies partway along the line from `from` to `to`.
  */
 function lossPoint(from: Point, to: Point, atItsEnd: boolean): Point {
   return {

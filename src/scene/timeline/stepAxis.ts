@@ -6,16 +6,19 @@ export interface VisibleStepRange {
 
 /** With more steps on one axis, the steps would be too close together to distinguish. */
 export const MAX_VISIBLE_STEPS = 120
-/** The window moves when the cursor is fewer than this many steps from one of its ends. */
+/** The visible range of steps (the window) moves when the cursor is fewer than this many steps from one of its ends. */
 const MARGIN = 8
-/** The number of steps between the cursor and the trailing edge of the window after the window moves. */
+/**
+ * After the visible range moves, it still shows this many steps behind the cursor. The rest of the range lies in the
+ * direction of stepping.
+ */
 const LEAD = 20
 
 /**
- * Returns a window that contains the cursor. The window stays fixed while the cursor is well inside, and then jumps by
- * a page. Scrolling continuously would move everything at every step.
+ * Returns the range of steps to show, which always contains the cursor. The range stays fixed until the cursor comes
+ * close to one of its ends, and then jumps. Continuous scrolling would move the whole diagram at every step.
  *
- * @param previous the current window. The same object is returned if it is still suitable.
+ * @param previous the range shown so far. The same object is returned if it is still suitable.
  */
 export function visibleStepRangeForCursor(
   previous: VisibleStepRange | undefined,
@@ -56,12 +59,13 @@ function reuseIfEqual(previous: VisibleStepRange | undefined, wanted: VisibleSte
 }
 
 /**
- * Maps steps to axis positions. Stops (the steps that → visits) are one unit apart, and background events fall between
- * them. `Recording` implements this interface.
+ * Maps steps to positions on the timeline. A step that the → key visits (a "stop") has an integer position. Skipped
+ * steps, such as regular heartbeats, have fractional positions between the stops. `Recording` implements this
+ * interface.
  */
 export interface StepToPositionMapping {
   timelinePositionOf(step: number): number
-  /** Returns the step of stop number `number`. */
+  /** Returns the step at the integer position `number`. */
   stopAt(number: number): number
 }
 
@@ -70,25 +74,32 @@ export interface StepAxis extends VisibleStepRange {
   readonly width: number
   /** Pixels between two key steps, if the axis spaces them evenly. */
   readonly keyStepInterval?: number
-  /** Pixels between two stops. */
+  /** The distance in pixels between two consecutive steps that the → key visits. */
   readonly spacing: number
   readonly x: (step: number) => number
-  /** Returns the stop nearest to `x` within the window. */
+  /** Returns the visible step nearest to `x`. Only steps that the → key visits are considered. */
   readonly stepAt: (x: number) => number
-  /** Returns the x coordinates of ticks that are `every` stops apart. */
+  /** Returns the x coordinates of the tick marks, with one mark per `every` timeline positions. */
   readonly ticks: (every: number) => number[]
 }
 
-/** Treats every step as a stop. */
+/** The default mapping, which skips no steps: the position of a step is its number. */
 const EVERY_STEP: StepToPositionMapping = { timelinePositionOf: (step) => step, stopAt: (number) => number }
 
-/** @param openEnd whether to leave space for one more step, for messages that are still in flight at the end. */
+/**
+ * Creates an axis that spreads a range of steps over `width` pixels.
+ *
+ * @param openEnd whether to leave space for one more step, for messages that are still in flight at the end.
+ */
 export function createStepAxis(
   { first, last }: VisibleStepRange,
   width: number,
   openEnd = false,
   positions: StepToPositionMapping = EVERY_STEP,
-  /** The position of the last step, which changes while background events are recorded after it. */
+  /**
+   * The timeline position of step `last`. It can change while the run is being recorded, if unimportant steps such as
+   * heartbeats are added after `last`.
+   */
   lastPosition = positions.timelinePositionOf(last),
 ): StepAxis {
   const start = positions.timelinePositionOf(first)

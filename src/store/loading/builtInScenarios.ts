@@ -20,11 +20,14 @@ export async function loadBuiltInScenario(name: string): Promise<ScenarioLoadRes
 export const getCachedBuiltInScenario = (name: string | undefined): Scenario | undefined =>
   name === undefined ? undefined : loaded.get(name)
 
-/** Whether a scenario has the key steps of the built-in scenario that it was edited from. */
+/** Whether an edited scenario still has the same key steps as the built-in scenario that it is based on. */
 export const hasKeyStepsOfOriginal = ({ beats, basedOn }: Pick<Scenario, 'beats' | 'basedOn'>): boolean =>
   JSON.stringify(beats) === JSON.stringify(getCachedBuiltInScenario(basedOn)?.beats)
 
-/** The names of the built-in scenarios for which some edits generate new key steps. */
+/**
+ * The names of the built-in scenarios whose lab generates new key steps after certain edits, such as moving a quorum
+ * slider.
+ */
 export const scenariosWithGeneratedKeySteps = new Set<string | undefined>()
 
 async function load(url: URL): Promise<ScenarioLoadResult> {

@@ -20,7 +20,10 @@ interface CacheEntry {
   readonly beats: readonly KeyStepWithStepNumber[]
 }
 
-/** A recording grows, so an entry is valid for one length only. */
+/**
+ * Caches the key steps of each recording. An entry becomes outdated when more steps are recorded, so it also stores the
+ * recording's length.
+ */
 const cache = new WeakMap<Recording<unknown>, CacheEntry>()
 
 const NONE: readonly KeyStepWithStepNumber[] = []
@@ -33,8 +36,8 @@ export function hasKeySteps(opened: LoadedRun): boolean {
 }
 
 /**
- * Returns the key steps in the recorded part of a run: those from the scenario file, or derived ones for the user's own
- * input.
+ * Returns the key steps in the recorded part of a run. They normally come from the scenario file. If the file has none,
+ * or if the user changed the run, they are chosen automatically.
  */
 export function keyStepsOfRun(opened: LoadedRun): readonly KeyStepWithStepNumber[] {
   if (!hasKeySteps(opened)) return NONE
@@ -47,14 +50,20 @@ export function keyStepsOfRun(opened: LoadedRun): readonly KeyStepWithStepNumber
   return beats
 }
 
-/** False for a branch, for an edited built-in scenario, and for a file without key steps. */
+/**
+ * Whether the key steps in the scenario file were written for exactly this run. False for a branch, for an edited
+ * built-in scenario, and for a file without key steps.
+ */
 function isWrittenForRun({ scenario, branch }: LoadedRun): boolean {
   return branch === 0 && Boolean(scenario.beats?.length) && !hasKeyStepsOfOriginal(scenario)
 }
 
 /**
- * Keeps the written key steps that are still true, and adds the user's actions and the run's milestones. An edited
- * built-in scenario keeps only their positions, because a check does not cover every word of a headline.
+ * Chooses key steps for a run that the user has changed. Keeps the key steps from the scenario file whose checks still
+ * pass, and adds the user's actions and the run's milestones.
+ *
+ * In an edited built-in scenario, the written headlines are replaced by the ordinary narration. A headline could be
+ * wrong even if its checks pass.
  */
 function adaptKeySteps(opened: LoadedRun, written: readonly KeyStepWithStepNumber[]): readonly KeyStepWithStepNumber[] {
   const { scenario, protocol, recording, isRecording, length } = opened
@@ -67,9 +76,11 @@ function adaptKeySteps(opened: LoadedRun, written: readonly KeyStepWithStepNumbe
     return { step, beat: { at, claim, check: [] }, isDerived: true }
   }
   const reuse = (located: KeyStepWithStepNumber) => (isEdited ? derive(located.step, located.beat.at) : located)
-  // Key steps after an action depend on the rest of the run.
+  // While the run is still being recorded, return only the key steps before the user's first action. Choosing the later
+  // ones requires the complete run.
   if (isRecording) return written.filter(({ step }) => actions.every((action) => step < action)).map(reuse)
-  // The step of a user's action must describe that action, whatever else has become true with it.
+  // Keep the written key steps whose checks still pass. Drop any that falls on a user's action, because that step must
+  // describe the action instead.
   const kept = written.filter(
     ({ step, beat }) =>
       !actions.includes(step) && doAllResultChecksPass(beat, checkableValuesOfFrame(protocol, recording.frame(step))),
@@ -93,7 +104,10 @@ function adaptKeySteps(opened: LoadedRun, written: readonly KeyStepWithStepNumbe
   return steps.map((step) => reused.find((item) => item.step === step) ?? derive(step))
 }
 
-/** The steps of the user's first and latest action in a branch, or of the last action of the user's own scenario. */
+/**
+ * Returns the step numbers of the user's actions that should become key steps. In a branch, these are the first and the
+ * latest action. In a scenario that the user extended, it is the last action.
+ */
 function userActionSteps(opened: LoadedRun): number[] {
   const { tree, branch, scenario, recording } = opened
   const { origin } = tree.branch(branch)
@@ -105,17 +119,23 @@ function userActionSteps(opened: LoadedRun): number[] {
   return [recording.steps.findLastIndex(({ kind }) => !['message', 'lost', 'timer'].includes(kind)) + 1]
 }
 
-/** The headline of the key step on screen. Undefined if there is none, or if its claim is false or derived. */
+/**
+ * Returns the headline of the key step on screen. Returns undefined if the step is not a key step, if it was chosen
+ * automatically, or if its checks fail in this run.
+ */
 export function currentKeyStepHeadline(opened: LoadedRun): Sentence | undefined {
   const { cursor, frame, protocol, recording } = opened
   const found = keyStepsOfRun(opened).find(({ step }) => step === cursor)
   if (found === undefined || found.isDerived) return undefined
   if (!doAllResultChecksPass(found.beat, checkableValuesOfFrame(protocol, frame))) return undefined
-  // The claim may name a node that does not exist yet at this step.
+  // Use the nodes of the whole run, because the headline may name a node that does not exist yet at this step.
   return parseKeyStepHeadline(found.beat.claim, recording.addressesAt(recording.length))
 }
 
-/** At the end of a run, the headline of the last key step if it is still true. The last event is often a heartbeat. */
+/**
+ * At the end of a run, returns the headline of the last key step if its checks still pass. It is more informative than
+ * the narration of the last event, which is often just a heartbeat.
+ */
 export function finalKeyStepHeadline(opened: LoadedRun): Sentence | undefined {
   const last = keyStepsOfRun(opened).at(-1)
   const isAtEnd = opened.recording.complete && opened.cursor === opened.length && !isEmbedded

@@ -21,7 +21,10 @@ const READING_ms = 700
 /** The same pause on a key step, whose headline is longer. */
 const KEY_STEP_READING_ms = 4000
 export const PLAYBACK_SPEEDS = [0.5, 1, 2, 4] as const
-/** The total duration and the maximum number of moves for the animation from one key step to the next. */
+/**
+ * The animation from one key step to the next takes this long in total. It shows at most `MAX_MOVES_BETWEEN_KEY_STEPS`
+ * steps.
+ */
 const BETWEEN_KEY_STEPS_ms = 1500
 const MAX_MOVES_BETWEEN_KEY_STEPS = 12
 
@@ -36,16 +39,19 @@ interface Player {
   toggle: () => void
   setSpeed: (speed: number) => void
   setSteppingMode: (mode: SteppingMode) => void
-  /** Animates to the next stop. If an animation is running, finishes it immediately first. */
+  /**
+   * Animates to the next step or key step, depending on the stepping mode. A running animation is finished immediately
+   * first.
+   */
   forward: () => void
-  /** Jumps to the previous stop, without animation. */
+  /** Jumps to the previous step or key step, without animation. */
   back: () => void
   /** Like `forward` and `back`, but in the stepping mode that is not selected. */
   forwardInOtherMode: () => void
   backInOtherMode: () => void
   /** Whether Key steps mode is on and the cursor is at or after the last key step. */
   isPastKeySteps: () => boolean
-  /** Whether recording is still in progress and has not reached the next stop yet. */
+  /** Whether the user cannot move forward yet, because the next step or key step is still being recorded. */
   isWaitingForRecording: () => boolean
   /** Whether there is no earlier step to go back to in the current mode. */
   isAtStart: () => boolean
@@ -56,7 +62,10 @@ interface Player {
 }
 
 const reducedMotion = () => matchMedia('(prefers-reduced-motion: reduce)').matches
-/** A hidden window gets no animation frames and would stall, but another window may still be controlling it. */
+/**
+ * Also skip animations in a hidden window. It gets no animation frames, so an animation would never end, yet another
+ * window may still tell it to change steps.
+ */
 const shouldSkipAnimation = () => reducedMotion() || document.hidden
 
 let pauseTimer: ReturnType<typeof setTimeout> | undefined
@@ -67,7 +76,10 @@ function stopMotion(): void {
   endStepAnimation()
 }
 
-/** Returns the stops to animate up to and including a key step. Skips some stops if there are too many. */
+/**
+ * Returns the steps to animate between the cursor and a key step, ending with the key step. If there are too many,
+ * returns an evenly spaced selection.
+ */
 function stopsUpToKeyStep({ recording, cursor }: LoadedRun, keyStep: number): number[] {
   const [from, to] = [recording.timelinePositionOf(cursor), recording.timelinePositionOf(keyStep)]
   const count = Math.max(1, Math.min(MAX_MOVES_BETWEEN_KEY_STEPS, Math.floor(to - from)))
@@ -80,7 +92,7 @@ function stopsUpToKeyStep({ recording, cursor }: LoadedRun, keyStep: number): nu
 /** The playback state and controls for the session's run. */
 export const usePlayer = create<Player>()((set, get) => {
   const cursor = () => getVisibleRun()?.cursor ?? 0
-  /** Whether there is no later stop. */
+  /** Whether there is no later step to move to. */
   const atEnd = () => {
     const opened = getVisibleRun()
     return opened === undefined || nextPlaybackStop(opened) <= opened.cursor
@@ -95,7 +107,7 @@ export const usePlayer = create<Player>()((set, get) => {
     useSession.getState().goTo(next)
   }
 
-  /** Animates the step from the cursor to the next stop. */
+  /** Animates the move from the cursor to the next step. Background events, such as regular heartbeats, are skipped. */
   function animateStep(): void {
     const opened = getVisibleRun()
     if (opened === undefined || atEnd()) {
@@ -110,9 +122,10 @@ export const usePlayer = create<Player>()((set, get) => {
     move(opened, next, get().speed, afterStep)
   }
 
-  /** Animates one stop: the arriving message, then the state changes, then the departing messages. */
+  /** Animates the move to step `next`: the arriving message, then the state changes, then the departing messages. */
   function move(opened: LoadedRun, next: number, speed: number, after: () => void): void {
-    // A message that was sent in a skipped background event is not on screen yet.
+    // Animate the arriving message only if it is on screen. It is not on screen if it is sent in one of the steps that
+    // this move skips.
     const arriving = next === opened.recording.stopAfter(opened.cursor) ? nextArrivingMessage(opened.frame) : null
     const lands = opened.frame.inFlight.some(({ id }) => id === arriving)
     const step = opened.recording.step(next)
@@ -147,7 +160,7 @@ export const usePlayer = create<Player>()((set, get) => {
       const startTime = performance.now()
       move(now, next, ((ARRIVAL_ms + CHANGING_ms + DEPARTURE_ms) / each_ms) * get().speed, () => {
         endStepAnimation()
-        // Wait for the rest of the move's time, so that a step without any animation is also visible.
+        // Give each step its full share of the time. Otherwise a step that has nothing to animate would not be seen.
         pauseTimer = setTimeout(go, stops.length === 0 ? 0 : startTime + each_ms / get().speed - performance.now())
       })
     }

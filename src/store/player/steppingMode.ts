@@ -5,28 +5,31 @@ import { hasKeySteps, keyStepsOfRun, MAX_SHORT_RUN_STEPS } from './keySteps.ts'
 import { usePlayer } from './player.ts'
 import { playbackStopsInKeyStepMode, type SteppingMode } from './stops.ts'
 
-/** The names of the built-in scenarios that open in key steps even if their run is short. */
+/** The names of the built-in scenarios that open in Key steps mode even if their run is short. */
 export const scenariosOpeningInKeyStepMode = new Set<string | undefined>()
 
 /** The mode in which a run opens. */
 function defaultSteppingMode(opened: LoadedRun): SteppingMode {
   const { scenario, source, length } = opened
-  // A built-in scenario without key steps is a challenge, a blank scenario, or a scenario that waits for the user's
-  // answers.
+  // Do not use automatically chosen key steps for a built-in scenario. If it has none of its own, it is a challenge, a
+  // blank scenario or a quiz that waits for the user's answers.
   if (!hasKeySteps(opened) || (source.builtIn !== undefined && !scenario.beats)) return 'events'
   return length > MAX_SHORT_RUN_STEPS || scenariosOpeningInKeyStepMode.has(builtInScenarioNameOf(opened))
     ? 'beats'
     : 'events'
 }
 
-/** The mode of a link to the current step, if the link names no mode. */
+/** Returns the stepping mode to use when a link to the current step does not specify one. */
 export function steppingModeImpliedByLink(opened: LoadedRun): SteppingMode {
   return defaultSteppingMode(opened) === 'beats' && playbackStopsInKeyStepMode(opened).includes(opened.cursor)
     ? 'beats'
     : 'events'
 }
 
-/** The mode that a link to the current step must name. Undefined if the step implies it. */
+/**
+ * Returns the stepping mode to write into a link to the current step. Returns undefined if the link would open in that
+ * mode anyway.
+ */
 export function steppingModeForLink(opened: LoadedRun): SteppingMode | undefined {
   const { steppingMode } = usePlayer.getState()
   return isEmbedded || !hasKeySteps(opened) || steppingMode === steppingModeImpliedByLink(opened)
@@ -52,7 +55,10 @@ export function whenRunMeetsCondition(
   })
 }
 
-/** Sets the mode for a link to the current step. Some key steps are known only when the run is fully recorded. */
+/**
+ * Sets the stepping mode after a link is opened. If the link names no mode, the mode depends on whether the linked step
+ * is a key step. Some key steps are known only after recording ends, so the mode is then set again.
+ */
 export function applySteppingModeFromLink(named: SteppingMode | undefined): void {
   const linked = useSession.getState().opened
   if (linked === undefined || isEmbedded) return
@@ -68,9 +74,10 @@ export function applySteppingModeFromLink(named: SteppingMode | undefined): void
 }
 
 /**
- * In Key steps mode, moves from step 0 to the first key step as soon as that is recorded.
+ * In Key steps mode, moves from step 0 to the first key step as soon as that step is recorded.
  *
- * @param replaced a run that is still on screen while its edited version is prepared.
+ * @param replaced the run from before an edit. It may still be on screen, so this function waits until the edited run
+ * replaces it.
  */
 export function goToFirstKeyStepWhenReady(replaced?: LoadedRun): Promise<void> {
   const isWanted = ({ cursor }: LoadedRun) =>
@@ -89,7 +96,10 @@ export function goToFirstKeyStepWhenReady(replaced?: LoadedRun): Promise<void> {
 export const whenRunIsFullyRecorded = (then: (opened: LoadedRun) => void): Promise<void> =>
   whenRunMeetsCondition((opened) => !opened.isRecording, then)
 
-/** Shows the run that was just opened in its default mode, from the start of its lesson. */
+/**
+ * Selects the default stepping mode for the run that was just opened. In Key steps mode, also moves to the first key
+ * step.
+ */
 export function showRunInDefaultSteppingMode(): Promise<void> {
   const { opened } = useSession.getState()
   if (opened !== undefined && !isEmbedded) usePlayer.getState().setSteppingMode(defaultSteppingMode(opened))

@@ -12,13 +12,19 @@ export function playbackStopsInKeyStepMode(opened: LoadedRun): number[] {
   return [...new Set(endsOnSummary ? [...steps, opened.length] : steps)]
 }
 
-/** The step that → visits next in All messages mode, or the cursor if there is none. An embed has no summary to go to. */
+/**
+ * Returns the step that the → key visits next in All messages mode, or the cursor if there is none. The last move goes
+ * to the very end of the run, where the summary appears. An embedded page has no summary and omits that move.
+ */
 export function nextPlaybackStop({ recording, cursor, length, isRecording }: LoadedRun): number {
   const next = recording.stopAfter(cursor)
   return next > cursor || isEmbedded || isRecording ? next : length
 }
 
-/** The step at which ← and Home stop. In Key steps mode they do not enter the setup before the first key step. */
+/**
+ * Returns the earliest step that the ← and Home keys go back to. In Key steps mode this is the first key step, because
+ * earlier steps only set up the scenario. If the cursor is already before that step, returns 0.
+ */
 export function firstPlaybackStop(opened: LoadedRun, mode: SteppingMode): number {
   const first = mode === 'beats' && !isEmbedded ? (keyStepsOfRun(opened)[0]?.step ?? 0) : 0
   return first <= opened.cursor ? first : 0

@@ -57,7 +57,10 @@ const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five']
 const LIST = new Intl.ListFormat('en-GB')
 const EITHER = new Intl.ListFormat('en-GB', { type: 'disjunction' })
 
-/** The phrase and nouns for each action, worded as in the menus. `…` is replaced by a node name or a count. */
+/**
+ * For each kind of action: its phrase as worded in the menus, and the singular and plural noun for counting it. `…` is
+ * replaced by a node name or a count, as in "drop two messages".
+ */
 const MOVE_PHRASES: Readonly<Record<string, readonly [one: string, thing: string, things: string]>> = {
   drop: ['drop …', 'message', 'messages'],
   delay: ['delay …', 'message', 'messages'],

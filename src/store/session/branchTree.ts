@@ -13,13 +13,17 @@ export interface BranchOrigin {
   readonly action: ScenarioAction
   /** Actions that the user added at the end of the branch later, each with its own `at_step`. */
   readonly later?: readonly ScenarioAction[]
-  /** Set if the branch replays a counterexample from the model checker. No other events happen in such a branch. */
+  /**
+   * Set if the branch replays a counterexample from the model checker. Only the events of the counterexample happen in
+   * such a branch.
+   */
   readonly way?: CounterexampleSetup
 }
 
 export interface CounterexampleSetup {
   /**
-   * The number of scripted actions that start before the counterexample. The remaining scripted actions are omitted.
+   * How many of the scenario's actions start before the counterexample. The scenario's later actions are omitted from
+   * the branch.
    */
   readonly begun: number
   /** The nondeterministic choices that nodes make from the start of the run, if any. */
@@ -35,8 +39,8 @@ export interface Branch {
   /** The opened scenario plus all user actions that lead to this branch. */
   readonly scenario: Scenario
   /**
-   * The branch version whose first `steps` steps this branch shares. Undefined if the branch is recorded from the
-   * start.
+   * Where this branch can copy its first `steps` steps from: its parent, or its own earlier version from before actions
+   * were appended. Undefined if the branch must be recorded from the start.
    */
   readonly past: { readonly branch: Branch; readonly steps: number } | undefined
 }
@@ -60,7 +64,10 @@ export function actionsForNewBranch(parent: Scenario, intervention: ScenarioActi
 export class BranchTree {
   readonly branches: readonly Branch[]
   readonly #protocol: AnyProtocol
-  /** Has an entry for every version of a branch, so that undo does not need to record the run again. */
+  /**
+   * Keyed by branch object instead of by id. An earlier version of a branch thus keeps its recorder, and undo does not
+   * need to record the run again.
+   */
   readonly #recorders: WeakMap<Branch, AnyRecorder>
 
   private constructor(protocol: AnyProtocol, branches: readonly Branch[], recorders: WeakMap<Branch, AnyRecorder>) {
@@ -87,8 +94,8 @@ export class BranchTree {
       id: this.branches.length,
       origin,
       scenario: { ...parent.scenario, actions, ...(choices && { choices }), ...(until_ms && { until_ms }) },
-      // The set of nodes may depend on the script. A counterexample omits part of the script, so it is recorded from
-      // the start.
+      // A counterexample cannot reuse the parent's steps. It omits some of the scenario's actions, and that can change
+      // which nodes exist from the start.
       past: way === undefined ? { branch: parent, steps: action.at_step ?? 0 } : undefined,
     }
     return this.#with([...this.branches, branch])

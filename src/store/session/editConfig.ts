@@ -20,9 +20,9 @@ export function editScenarioConfig<Config extends object>(
 }
 
 /**
- * Returns a function that gives the `value` and `onChange` props for the control of one configuration field.
+ * Returns a function that creates the `value` and `onChange` props for an input that edits one field of `config`.
  *
- * @param edit applies a change, for a lab that must adjust other parts of the scenario too.
+ * @param edit applies a change. A lab passes its own function if it must also adjust other parts of the scenario.
  */
 export function createConfigFieldBinder<Config extends object>(
   config: Config,

@@ -9,7 +9,7 @@ const MAX_TITLE_LENGTH = 120
 
 /** The new and old value of a parameter, as text. `before` is undefined if the original did not have the parameter. */
 interface ParameterChange {
-  /** The parameter's name, or the id of a line of the listing. */
+  /** The parameter's name, or the id of a line of pseudocode. */
   readonly name: string
   readonly now: string
   readonly before: string | undefined

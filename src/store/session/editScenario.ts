@@ -9,7 +9,9 @@ import type { LoadedRun, SessionSnapshot } from './openRun.ts'
 import { showRemovedActionsNotice, useSession } from './session.ts'
 import { applyScenarioEdit } from './userEdits.ts'
 
-/** A run outside the session, with a callback that receives its edited version. */
+/**
+ * A run other than the main run, such as one side of a comparison. `onEdited` receives the edited version of the run.
+ */
 interface EditTarget {
   readonly opened: LoadedRun
   onEdited(next: SessionSnapshot): void
@@ -45,8 +47,8 @@ function editRedirected(
 /**
  * Changes a parameter and runs the scenario again. Shows an error notice if the value is invalid.
  *
- * @param cursor the step to show. By default the step number is kept if that step exists; in Key steps mode, the edited
- * run starts at its first key step.
+ * @param cursor the step to show afterward. By default, the current step number is kept if possible. In Key steps mode,
+ * the default is the first key step.
  */
 export function editScenario(parameterName: string, change: (scenario: Scenario) => Scenario, cursor?: number): void {
   const opened = getRunBeingEdited()

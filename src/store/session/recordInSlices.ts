@@ -4,22 +4,25 @@ import type { Recorder } from '../../engine/record/recorder.ts'
  * The time for which one slice may block the page. It is shorter than an animation frame, so the page stays responsive.
  */
 const SLICE_ms = 8
-/** This many steps are always recorded in the first slice, even on a slow machine. */
+/** At least this many steps are recorded before the page may render, even on a slow machine. */
 const MAX_SYNCHRONOUS_STEPS = 32
 
-/** The minimum time between progress reports. Each report redraws the timeline, which takes longer than a slice. */
+/**
+ * The minimum time between progress reports. Each report redraws the timeline, and frequent redrawing would slow down
+ * the recording.
+ */
 const MIN_PROGRESS_INTERVAL_ms = 250
 /**
- * The next progress report waits this many times the duration of the last render, so that recording gets most of the
- * time.
+ * Recording gets about this many times as much time as rendering. For example, if a progress report took 50 ms to
+ * render, the next report follows after 500 ms.
  */
 const RECORD_TO_RENDER_RATIO = 10
 
 /** Callbacks for the progress of a recording. */
 export interface RecordingListener {
   /**
-   * Called after the first slice, periodically, when the awaited step is recorded, and at the end. The argument is
-   * whether recording continues.
+   * Called after the first steps are recorded, then periodically, and at the end. Also called as soon as `awaitedStep`
+   * is recorded. `inProgress` is false on the last call.
    */
   onProgress(inProgress: boolean): void
   /** Returns the step that the user is waiting for, if known. */
@@ -41,7 +44,10 @@ export function recordRunIncrementally(
 ): () => void {
   let stopped = false
   let nextReportTime = 0
-  /** The time of the last progress report. Reset to undefined once the resulting render time has been measured. */
+  /**
+   * The time of the last progress report, used to measure how long the page took to render it. Undefined after the
+   * measurement.
+   */
   let lastReportTime: number | undefined
   const shortEnd = recorder.recording.length + MAX_SYNCHRONOUS_STEPS
   const isShort = () => recorder.recording.length < shortEnd

@@ -52,7 +52,7 @@ export function assertNodeCountFitsInBrowser({ format }: AnyProtocol, scenario: 
   )
 }
 
-/** The undo history does not keep recordings with more steps than this. */
+/** To save memory, the undo history discards a recording with more steps than this. Undo then records the run again. */
 const MAX_KEPT_STEPS = 5_000
 
 export interface SessionPosition {
@@ -73,9 +73,10 @@ export interface SessionState {
     position?: SessionPosition,
   ) => Promise<{ readonly stepExists: boolean }>
   /**
-   * Edits the scenario, including the user's actions in the current branch, and runs it again immediately. Shows step
-   * `cursor`, or else keeps the step number if that step exists.
+   * Applies `change` to the scenario of the current branch, which includes the user's actions, and runs it again
+   * immediately.
    *
+   * @param cursor the step to show. By default, the current step number is kept if possible.
    * @param what the name of the changed parameter, for the undo history.
    */
   edit: (change: (scenario: Scenario) => Scenario, cursor?: number, what?: string) => readonly ValidationError[]
@@ -98,7 +99,10 @@ export interface SessionState {
   cancelRecording: () => void
   /** Continues a recording that was stopped or that reached the step limit. */
   resumeRecording: () => void
-  /** Computes the current frame again, because Predict mode changes whether it reveals the next step. */
+  /**
+   * Computes the current frame again. Needed when Predict mode is switched on or off, because that mode hides the next
+   * step from the user.
+   */
   refreshFrame: () => void
 }
 
@@ -132,7 +136,10 @@ export function showRemovedActionsNotice(
 export const createSessionStore = (initial?: LoadedRun) =>
   createStore<SessionState>()((set, get) => {
     let cancel: (() => void) | undefined
-    /** Cancels the loading of the original scenario, or the evaluation of user functions, when another run is requested. */
+    /**
+     * Aborts the preparation of a run when another run is requested. Preparation means loading the original scenario,
+     * or running the user's map and reduce functions.
+     */
     let waiting: AbortController | undefined
     /** The most recently requested step, which may not be recorded yet. */
     let requestedStep = initial?.cursor ?? 0
@@ -170,8 +177,8 @@ export const createSessionStore = (initial?: LoadedRun) =>
       requestedStep = shown.cursor
       const publish = (recordingOn: boolean) => {
         const now = get().opened
-        // Keep the current frame until the requested step is recorded. Rendering after each slice would slow down the
-        // recording.
+        // Keep the current frame until the requested step is recorded. Rendering the intermediate steps would slow down
+        // the recording.
         const keepsCursor = recordingOn && requestedStep > recording.length && now?.recording === recording
         const cursor = keepsCursor ? now.cursor : Math.min(requestedStep, recording.length)
         const frame = now?.recording === recording && now.cursor === cursor ? now.frame : frameOf(recording, cursor)
@@ -185,9 +192,11 @@ export const createSessionStore = (initial?: LoadedRun) =>
           awaitedStep: () => requestedStep,
           onProgress(inProgress) {
             publish(inProgress)
-            // Deferred, because the caller may still change the page, which clears the notices about the previous run.
+            // Show the notice about skipped actions in a microtask. The caller may still switch to another page, and
+            // that would remove a notice shown now.
             queueMicrotask(() => {
-              // A user's move often leaves a later scripted action with nothing to do. That is no mistake in the file.
+              // Report skipped actions only for the unchanged scenario. A change by the user often makes a later action
+              // pointless, and that is not a mistake in the file.
               if (get().opened?.recording === recording)
                 showSkippedActions(
                   inProgress || branch > 0 || undoHistory.position > 0 ? [] : recorder.skippedActions(),
@@ -214,8 +223,8 @@ export const createSessionStore = (initial?: LoadedRun) =>
       if (opened === undefined) return []
       const { next, removedActions } = outcome
       const before = toSessionSnapshot(opened)
-      // An edited scenario shares no steps with the previous run, which may never be shown again, so free a large
-      // recording.
+      // After an edit, the previous run is needed only for undo. If its recording is large, discard the recording to
+      // free memory.
       const isLarge = next.tree.branches.length === 1 && opened.length > MAX_KEPT_STEPS
       const entry = {
         change: what,
@@ -250,7 +259,8 @@ export const createSessionStore = (initial?: LoadedRun) =>
 
       edit(change, cursor, what = 'the scenario') {
         const { opened } = get()
-        // Use the requested step, which may be beyond the end of the previous run.
+        // Default to the step that the user last asked for. The previous run may have been too short to show that step,
+        // but the edited run may be long enough.
         return opened === undefined ? [] : finish(applyScenarioEdit(opened, change, cursor ?? requestedStep), what)
       },
 
@@ -258,7 +268,8 @@ export const createSessionStore = (initial?: LoadedRun) =>
         const { opened } = get()
         if (opened === undefined) return
         const cursor = Math.min(Math.max(0, step), opened.recording.length)
-        // If an edit made the run shorter and the user stays at its end, remember the step that was requested earlier.
+        // If the cursor does not move, keep `requestedStep`. An edit may have shortened the run, and a later edit can
+        // then return to the requested step.
         if (cursor === opened.cursor && !opened.isRecording) return
         requestedStep = opened.isRecording ? Math.max(0, step) : cursor
         if (cursor === opened.cursor) return
@@ -333,7 +344,10 @@ export const createSessionStore = (initial?: LoadedRun) =>
 /** The session of the main run, which the URL, the player and the keyboard shortcuts control. */
 export const mainSession = createSessionStore()
 
-/** Provides the session of another open run: one side of a comparison, or a layer that is opened in its own lab. */
+/**
+ * Provides the session store to components. The default is the main run. Each side of a comparison provides its own
+ * store, as does the view of one system in a run that combines several.
+ */
 export const SessionStoreContext = createContext<ReadableRunStore<SessionState>>(mainSession)
 
 /** Selects from the session of the run that the component belongs to. `useSession.getState()` reads the main run. */

@@ -19,8 +19,8 @@ import { producesSameRun, serializeRunParameters, withEditDescription } from './
 import type { LoadedRun, ScenarioSource, SessionSnapshot } from './openRun.ts'
 
 /**
- * Returns the actions of a built-in scenario. Actions with `at_step` get their event names from the original run, not
- * from an edited run.
+ * Returns the actions of a built-in scenario. Each action with `at_step` also gets the name of the event at that step.
+ * The name is looked up in the original run, because step numbers differ in an edited run.
  */
 function scriptedActionsOf(protocol: AnyProtocol, original: Scenario | undefined): readonly ScenarioAction[] {
   if (original === undefined) return []
@@ -30,18 +30,23 @@ function scriptedActionsOf(protocol: AnyProtocol, original: Scenario | undefined
   return original.actions.map((action) => (action.at_step === undefined ? action : withEventNames(action, run)))
 }
 
-/** Whether two actions are of the same kind and apply to the same message, or both to no message. */
+/**
+ * Whether two actions are of the same kind and apply to the same message. Two actions without a message also count as
+ * applying to the same message.
+ */
 const isEquivalentAction = (a: ScenarioAction, b: ScenarioAction): boolean =>
   a.do === b.do && a.message_name === b.message_name && (a.at_step === undefined) === (b.at_step === undefined)
 
 /**
- * Restores the scripted actions that earlier edits removed because their messages did not exist. As a result, a run
- * depends only on the chosen parameters and not on the order of the edits.
+ * Restores actions of the built-in scenario that an earlier edit removed. An edit removes an action, such as a drop, if
+ * its message is no longer sent. The next edit may bring the message back, and the result should not depend on the
+ * order of the edits.
  */
 function restoreScriptedActions(scenario: Scenario, script: readonly ScenarioAction[]): Scenario {
   const isScripted = (action: ScenarioAction) => script.some((item) => isEquivalentAction(item, action))
   const userActions = scenario.actions.filter((action) => action.at_step !== undefined && !isScripted(action))
-  // Do not restore actions that come after a user action, because a branch does not inherit its parent's later actions.
+  // Restore an action only if it comes before all of the user's actions. A user's action starts a branch, and a branch
+  // omits the later `at_step` actions of its parent.
   const precedesUserActions = ({ at_step = 0 }: ScenarioAction) =>
     userActions.every((action) => (action.at_step ?? 0) > at_step)
   const actions = [...scenario.actions]
@@ -64,14 +69,17 @@ export type SessionChangeResult =
     }
   | { readonly ok: false; readonly faults: readonly ValidationError[] }
 
-/** Which actions on messages an edit removed: the user's actions, or all or some of the scenario's scripted actions. */
+/**
+ * Says which actions on messages (such as drops) an edit removed. `byHand`: actions that the user added. `allOfScript`
+ * and `someOfScript`: all or some of the scenario's own actions on messages.
+ */
 export type RemovedActionsKind = 'byHand' | 'allOfScript' | 'someOfScript'
 
 /**
- * Applies actions after the current step. At the end of the user's own scenario or of a branch, the actions are
- * appended there. Anywhere else, they create a new branch.
+ * Applies the user's actions after the current step. This normally creates a new branch. At the end of a branch or of
+ * the user's own scenario, the actions are appended instead.
  *
- * @param actions applied in order, each after the previous action has settled.
+ * @param actions applied in order. Each waits until the previous action and the events that it caused have finished.
  * @param steps the number of steps that the first action takes. The last of these steps is shown.
  */
 export function applyUserActions(
@@ -110,7 +118,10 @@ export function applyUserActions(
   return others.length === 0 ? { ok: true, next } : actWhenSettled(next, others)
 }
 
-/** Appends actions to a branch, each at the step at which the previous action has settled. */
+/**
+ * Appends actions to a branch. Each action is placed at the step where the previous action and the events that it
+ * caused have finished.
+ */
 function actWhenSettled(next: SessionSnapshot, actions: readonly ScenarioAction[]): SessionChangeResult {
   const { protocol, branch } = next
   let { tree } = next
@@ -180,8 +191,8 @@ export function applyScenarioEdit(
     branch: 0,
     cursor: cursor ?? opened.cursor,
   })
-  // If the parameters are unchanged (the user only extended or renamed the run), do not report actions that were
-  // already missing.
+  // Report the removed actions if the parameters changed, or if the run on screen still had one of these actions.
+  // Otherwise an earlier edit has already reported them.
   const shouldNotify =
     serializeRunParameters(scenario) !== serializeRunParameters(shown) ||
     removed.some((item) => actions.some((old) => isEquivalentAction(old, item)))
@@ -192,7 +203,8 @@ export function applyScenarioEdit(
   if (original === undefined) return { ok: true, next: next(scenario, { builtIn: undefined }), removedActions: leftOut }
   // If all values match the original again, restore the original with its title and summary.
   if (producesSameRun(scenario, original)) return { ok: true, next: next(original, { builtIn: basedOn }) }
-  // Generated key steps describe one run. Inherited ones are adapted to any run.
+  // Key steps that a lab generated fit only the run that they were generated for. If the run has changed, use the
+  // original scenario's key steps, which are adapted to any run.
   const isOutdated =
     scenariosWithGeneratedKeySteps.has(basedOn) && changed.beats === shown.beats && !producesSameRun(scenario, shown)
   const edited = isOutdated ? { ...scenario, beats: original.beats ?? [] } : scenario
@@ -204,7 +216,10 @@ export function applyScenarioEdit(
 }
 
 /**
- * @param script the actions of the built-in scenario. If it is empty, the user's actions are taken from the branches.
+ * Determines whether the removed actions were the user's or the scenario's own.
+ *
+ * @param script the actions of the built-in scenario. Any other action counts as the user's. If `script` is empty, the
+ * actions that created the branches count as the user's.
  */
 function classifyRemovedActions(
   removed: readonly ScenarioAction[],
@@ -248,14 +263,19 @@ function isAtEndOfScenario({ source, tree, recording, isRecording, cursor, scena
 /** The kinds of steps that happen without an action. */
 const AUTOMATIC_STEP_KINDS: readonly StepKind[] = ['message', 'lost', 'timer']
 
-/** Whether the cursor is at the last stop of a branch, so that appending an action discards nothing. */
+/**
+ * Whether the cursor is at the end of a branch, so that an action can be appended without discarding steps. Remaining
+ * background events, such as heartbeats, are ignored.
+ */
 function isAtEndOfBranch({ branch, recording, cursor }: LoadedRun): boolean {
   return branch !== 0 && recording.complete && recording.stopAfter(cursor) <= cursor
 }
 
 /**
- * Schedules an action at the current point after all other actions. If timers keep the clock running, the previous
- * action may have settled much earlier, so the time is set explicitly.
+ * Returns the action with the step or time that makes it happen at the cursor, after all other actions.
+ *
+ * By default, an action starts as soon as the previous one has finished. In a lab with periodic timers, that can be
+ * long before the end of the run, so `at_ms` is set.
  */
 function scheduleAtEnd(action: ScenarioAction, { protocol, frame, cursor, recording }: LoadedRun): ScenarioAction {
   if (cursor < recording.length) return withEventNames({ ...action, at_step: cursor }, recording)

@@ -11,8 +11,8 @@ export function hashEventName(name: string): string {
 }
 
 /**
- * Whether a URL segment is an event hash. A lone "x" names no event and means that the step number uses the current
- * numbering.
+ * Whether a URL segment is an event hash. "x" alone is also accepted. It identifies no event, and only marks the link
+ * as not using the step numbers of Clusterscope's first release.
  */
 export function isEventHash(text: string): boolean {
   return /^x[0-9a-z]{0,7}$/.test(text)

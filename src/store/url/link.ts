@@ -39,8 +39,8 @@ type LinkedScenario =
   | { readonly kind: 'own'; readonly scenario: Scenario }
 
 /**
- * The contents of a link: `/LAB/SCENARIO/STEP[/EVENT]`, or `/LAB/SCENARIO/STEP/BRANCHES`, where BRANCHES includes the
- * event. `/in-LAYER` and a stepping mode may follow.
+ * The contents of a link. Its path is `/LAB/SCENARIO/STEP`, optionally followed by `/EVENT` (an event hash) or
+ * `/BRANCHES` (compressed data that also contains the event hash). `/in-LAYER` and a stepping mode may follow.
  */
 export interface ParsedLink {
   /** Undefined for the empty link. */
@@ -54,9 +54,12 @@ export interface ParsedLink {
   readonly event: string | undefined
   readonly branches: readonly BranchOrigin[]
   readonly branch: BranchId
-  /** Whether the link's step and message numbers are those of the first release. */
+  /**
+   * Whether the link numbers its steps and messages as the first version of Clusterscope did. `upgradeLegacyLink`
+   * converts such a link.
+   */
   readonly usesV1Numbering: boolean
-  /** The layer to open. */
+  /** In a run that combines several systems, the id of the system (layer) to show. */
   readonly layer?: string
   /** The stepping mode, if the link names one. */
   readonly pace?: SteppingMode
@@ -100,8 +103,10 @@ export function formatLink(place: SessionStateInLink, layer?: string, pace?: Ste
 
 /**
  * Parses the URL path of a link. Links are untrusted input, so any defect is returned as a `LinkError`. The protocol of
- * the link's lab must already be loaded. Branches can be fully validated only with the scenario and its files: see
- * `resolveLink`.
+ * the link's lab must already be loaded.
+ *
+ * Only the structure of the branches is checked here. `resolveLink` validates their actions once the scenario is
+ * loaded.
  */
 export function parseLink(path: string): LinkParseResult {
   if (path.length > MAX_LINK_LENGTH) {
@@ -157,7 +162,10 @@ function linkTo(
   return { ok: true, link: { lab, scenario, cursor, event, branches, branch, usesV1Numbering } }
 }
 
-/** Parses the scenario segment. Also returns whether the link's step number appears to be from the first release. */
+/**
+ * Parses the scenario segment of a link. `isOld` is true if the link may come from the first version of Clusterscope,
+ * which numbered steps differently.
+ */
 function readScenario(lab: string, name: string): { scenario: LinkedScenario; isOld: boolean } {
   // Some programs encode the tilde in a link as %7E.
   const packed = /^(?:~|%7E)(.*)$/i.exec(name)?.[1]

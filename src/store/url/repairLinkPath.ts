@@ -30,8 +30,8 @@ function percentDecode(text: string): string {
 }
 
 /**
- * Removes quoted-printable soft line breaks. Email ends a wrapped line with "=", and the browser drops only the
- * newline.
+ * Removes the "=" that an email program adds where it wraps a long line (quoted-printable encoding). The browser
+ * removes the line break but keeps the "=".
  */
 function withoutSoftBreaks(part: string): string {
   return /^[~e][\w=-]{60,}$/.test(part) ? part.replaceAll('=', '') : part

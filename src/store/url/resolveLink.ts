@@ -16,12 +16,15 @@ import { hashEventName } from './eventHash.ts'
 import { createLinkError, type LinkError, type ParsedLink } from './link.ts'
 
 /**
- * The maximum number of steps to simulate to locate forks, which takes about a second. Any remaining forks keep their
- * step numbers.
+ * Finding the step at which a branch forks requires simulating the run. At most this many steps are simulated per link,
+ * which takes about a second. Any remaining branches use the step numbers from the link.
  */
 const MAX_STEPS = 1_000_000
 
-/** The position that a link refers to, in the run that the current code produces. */
+/**
+ * The scenario, branch and step that a link refers to. Step numbers can change between versions of Clusterscope, so
+ * they are adjusted to the current version.
+ */
 export interface ResolvedLinkTarget {
   /** The link's scenario, with each user action placed after the same event as when the link was created. */
   readonly scenario: Scenario
@@ -63,8 +66,8 @@ export async function resolveLink(
 }
 
 /**
- * Adds event names to a link from the first release, which has only step numbers. Only events of the original run can
- * be named.
+ * Adds event names to a link from the first version of Clusterscope, which identified steps only by number. Names are
+ * known only for the original run, so steps after a fork keep just their numbers.
  */
 export async function upgradeLegacyLink(
   link: ParsedLink,
@@ -104,7 +107,10 @@ function stepsSharedWithOriginal(branches: readonly BranchOrigin[], id: BranchId
   return Math.min(origin.action.at_step as number, stepsSharedWithOriginal(branches, origin.parent))
 }
 
-/** Returns how far to move a step that has no event name: as far as the fork of its branch has moved. */
+/**
+ * Returns the correction for a step number in a link that has no event name for the step. For example, if the branch
+ * forked at step 10 and now forks at step 12, all later steps move by 2.
+ */
 function stepOffset(before: readonly BranchOrigin[], { branches }: BranchTree, id: BranchId, step: number): number {
   const [was, is] = [before[id - 1]?.action.at_step, branches[id]?.origin?.action.at_step]
   return was === undefined || is === undefined || step <= was ? 0 : is - was

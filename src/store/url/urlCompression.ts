@@ -8,7 +8,8 @@ export type DecompressionResult =
 const HEADER_bytes = 2
 const CHECKSUM_bytes = 4
 /**
- * Deflate expands data at most about 1,000 times, so one chunk yields at most about 1 MB before the size is checked.
+ * The input is decompressed in chunks of this size, and the output size is checked after each chunk. Deflate expands
+ * data at most about 1,000 times, so the output exceeds its limit by at most about 1 MB.
  */
 const CHUNK_bytes = 1024
 

@@ -2,9 +2,10 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../../protocols/registry.ts'
 
 /**
- * Runs the slow user functions of a prepared scenario in a worker, so that the page finds their results in its cache and
- * never waits for them. Returns undefined if the scenario can run at once. If the controller is aborted, by the
- * caller or by the user, the scenario must not be run.
+ * Runs the user's functions (such as map and reduce) in a worker and caches their results, so that slow functions do
+ * not block the page. Returns undefined if there is nothing to wait for.
+ *
+ * Both the caller and the user can abort `controller`. The scenario must not be run after an abort.
  */
 export function precomputeUserFunctions(scenario: Scenario, controller: AbortController): Promise<void> | undefined {
   const { userCode } = getLoadedProtocol(scenario.lab).format
@@ -12,7 +13,8 @@ export function precomputeUserFunctions(scenario: Scenario, controller: AbortCon
   return import('./runInWorker.ts')
     .then(({ runUserFunctionsInWorker }) => runUserFunctionsInWorker(scenario, controller))
     .then((results) => {
-      // Without a worker there are no results. The functions then run on the page, within the same limits.
+      // `results` is undefined if no worker could start. The functions then run on the main thread, with the same time
+      // and memory limits.
       if (!controller.signal.aborted) userCode.adopt(scenario, results)
     })
 }

@@ -3,10 +3,10 @@ import { showInfoNotice, useNotices } from '../notices.ts'
 import { runWorkerTask } from '../worker/runWorkerTask.ts'
 import type { userFunctionsWorkerTask } from './worker.ts'
 
-/** A worker that finishes sooner needs no notice. */
+/** A notice with a Cancel button appears if the worker has not finished after this time. */
 const NOTICE_DELAY_ms = 700
 
-/** Undefined where the page may not start workers, as in an exported HTML file. */
+/** Returns undefined if the browser does not allow the page to start a worker, as in an exported HTML file. */
 function startWorker(): Worker | undefined {
   try {
     return new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })
@@ -16,8 +16,11 @@ function startWorker(): Worker | undefined {
 }
 
 /**
- * Resolves with the results of the scenario's user functions, or with undefined if aborted or if no worker can start.
- * Rejects if the worker crashes, because the functions must then not be tried again on the page's thread.
+ * Runs the user's functions (such as map and reduce) in a worker and resolves with their results. Resolves with
+ * undefined after an abort, or if no worker can start.
+ *
+ * Rejects if the worker crashes. The caller must not retry on the main thread, because the functions could crash the
+ * page too.
  */
 export async function runUserFunctionsInWorker(scenario: Scenario, controller: AbortController): Promise<unknown> {
   if (controller.signal.aborted) return undefined

@@ -8,7 +8,8 @@ import { serveWorkerTask } from '../worker/serveWorkerTask.ts'
 export async function userFunctionsWorkerTask(scenario: Scenario): Promise<unknown> {
   await prepareScenario(scenario, { now: () => performance.now() })
   const protocol = getLoadedProtocol(scenario.lab)
-  // A disabled or mutated line can pass other inputs to the functions, which only the run itself reveals.
+  // If a line of pseudocode is disabled or changed, the user's functions may get different inputs. Simulate the run to
+  // find those inputs.
   const isMutated = (scenario.without?.length ?? 0) + Object.keys(scenario.instead ?? {}).length > 0
   if (isMutated) simulate(protocol, scenario)
   return protocol.format.userCode?.precompute(scenario)

@@ -15,9 +15,11 @@ export interface WorkerTaskListeners<Task extends WebWorkerTask> {
 
 /**
  * Sends one request to a worker that calls `serveWorkerTask`, and terminates the worker after its result or error. The
- * caller creates the worker, because Vite bundles a worker only where its URL is written in the constructor call.
+ * caller must create the worker, because Vite bundles a worker's script only if its URL appears directly in `new
+ * Worker(…)`.
  *
- * @returns a function that cancels the task by terminating the worker. Unlike a message, this also stops a busy worker.
+ * @returns a function that cancels the task. It terminates the worker, because a busy worker would not read a cancel
+ * message.
  */
 export function runWorkerTask<Task extends WebWorkerTask>(
   worker: Worker,

@@ -20,7 +20,7 @@ export type ChartPoint = readonly [x: number, y: number]
  */
 export type CurveColor = 'now' | 'plain' | 'cat-2' | 'cat-3' | 'cat-4' | 'cat-5' | 'reference'
 
-/** The tones to assign, in order, to curves that are compared in one chart. */
+/** The colors to assign, in order, to curves that are compared in one chart. */
 export const CURVE_COLORS: readonly CurveColor[] = ['now', 'cat-2', 'cat-3', 'cat-4', 'cat-5']
 
 export interface ChartCurve {

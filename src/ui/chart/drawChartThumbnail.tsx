@@ -8,7 +8,7 @@ import { THEMED_CHART_PALETTE } from './palette.ts'
 
 const FONT_px = 20
 
-/** Draws a chart without tick labels and reference curves, as the thumbnail of a lecture stop. */
+/** Draws a chart without tick labels and reference curves, as the thumbnail of a page in a lecture's guided tour. */
 export function drawChartThumbnail(fullChart: ChartModel, size: ElementSize): ReactNode {
   const chart = { ...fullChart, curves: fullChart.curves.filter(({ tone }) => tone !== 'reference') }
   const measure = (text: string) => estimateTextWidth(text, FONT_px)

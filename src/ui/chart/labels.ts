@@ -98,10 +98,10 @@ function placeLabelsAtEnds(placed: readonly PlacedChartCurve[], area: PlotArea, 
     row,
     area.bottom,
   )
-  // With more than two labels, each needs a marker to show which line it belongs to.
+  // With more than two labels, each label repeats its line's point marker, to show which line it belongs to.
   const marked = ends.length > 2
-  // A label that has a marker, or was moved near the end of another line, goes to the right edge, where it covers
-  // nothing.
+  // A label normally starts where its line ends. It goes to the right of the plot instead if it has a marker or was
+  // moved by more than one row. There it cannot cover another line.
   return ends.map(({ curve, x, y }, i): ChartLabel => {
     const at = ys[i] as number
     const from = marked || Math.abs(at - y) > row ? area.right + 10 : x
@@ -110,7 +110,10 @@ function placeLabelsAtEnds(placed: readonly PlacedChartCurve[], area: PlotArea, 
   })
 }
 
-/** Moves sorted positions until they are at least `gap` apart and none is greater than `lowest`, the bottom edge. */
+/**
+ * Moves sorted y positions apart until neighbors are at least `gap` pixels from each other. No position ends up below
+ * the bottom edge, `lowest`.
+ */
 export function spreadPositionsApart(positions: readonly number[], gap: number, lowest: number): number[] {
   const result: number[] = []
   for (const position of positions) result.push(Math.max(position, (result.at(-1) ?? Number.NEGATIVE_INFINITY) + gap))

@@ -3,7 +3,10 @@ import { placeChartLabels } from './labels.ts'
 import type { ChartLayout, ChartLayoutOptions, PlacedChartCurve, PlacedChartPoint, PlotArea } from './layoutTypes.ts'
 import { type AxisScaleOptions, createAxisScale } from './scales.ts'
 
-/** The fraction of the distance between two consecutive integers that the bars fill. */
+/**
+ * Bars stand at integer x values. Together, the bars of one value take up this fraction of the distance to the next
+ * value.
+ */
 const BAR_SHARE = 0.82
 
 /** Computes the pixel positions of a chart's axes, curves and labels. */

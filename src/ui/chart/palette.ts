@@ -8,10 +8,10 @@ export interface ChartPalette {
   /** The color of the tick labels. */
   readonly quiet: string
   readonly ink: string
-  /** The stroke color of a curve, by tone. `fill` is the color of its bars. */
+  /** The line color for each kind of curve. `fill` gives the colors of bars. */
   readonly line: Readonly<Record<CurveColor, string>>
   readonly fill: Readonly<Record<CurveColor, string>>
-  /** The color of a curve's label, by tone. */
+  /** The label color for each kind of curve. */
   readonly text: Readonly<Record<CurveColor, string>>
 }
 

@@ -7,7 +7,7 @@ export interface ChartValuesAtX {
   readonly values: readonly { readonly name: string; readonly y: number }[]
 }
 
-/** Returns a reading for each x at which a curve has a point, in ascending order. */
+/** Returns each x at which any curve has a point, in ascending order, with the values of the curves there. */
 export function getChartValuesByX({ x, y, curves }: ChartModel): readonly ChartValuesAtX[] {
   const byX = new Map<number, { name: string; y: number }[]>()
   for (const curve of curves) {
@@ -21,7 +21,7 @@ export function getChartValuesByX({ x, y, curves }: ChartModel): readonly ChartV
   return [...byX].sort(([a], [b]) => a - b).map(([at, values]) => ({ x: at, values }))
 }
 
-/** Returns the index of the reading nearest to a pixel position, or -1 if there are no readings. */
+/** Returns the index of the entry whose x is nearest to a pixel position, or -1 if the list is empty. */
 export function findIndexOfNearestX(
   readings: readonly ChartValuesAtX[],
   pixelX: number,
@@ -31,13 +31,13 @@ export function findIndexOfNearestX(
   return positions.length === 0 ? -1 : bisectCenter(positions, pixelX)
 }
 
-/** Formats a reading for screen readers. */
+/** Formats the values of all curves at one x, for screen readers. */
 export function formatChartValuesAtX({ x, y }: ChartModel, reading: ChartValuesAtX): string {
   const values = reading.values.map(({ name, y: value }) => `${name} ${formatAxisValue(y, value)}`)
   return `${x.label} ${formatAxisValue(x, reading.x)}: ${values.join(', ')} (${y.label})`
 }
 
-/** Returns the index of the reading that a key press moves to, or undefined if the key is not a navigation key. */
+/** Returns the index of the data point that a key press moves to, or undefined if the key is not a navigation key. */
 export function chartIndexAfterKeyPress(key: string, index: number, count: number): number | undefined {
   const page = Math.max(1, Math.round(count / 10))
   const moves: Readonly<Record<string, number>> = {

@@ -97,7 +97,8 @@ function domainOf(axis: ChartAxis, values: readonly number[], { zero, margin = 0
   }
   if (min > max) [min, max] = isLog ? [1, baseOf(axis)] : [0, 1]
   if (zero && !isLog) [min, max] = [Math.min(0, min), Math.max(0, max)]
-  // Fixed ends refer to data values, so the margin for bars is added outside them too.
+  // A fixed end is the first or last data value, not the edge of the axis. So the margin for bars is added to fixed
+  // ends too.
   const [first, last] = applyFixedEnds(axis, [min, max])
   const [low, high] = isLog ? [first / (1 + margin), last * (1 + margin)] : [first - margin, last + margin]
   if (low < high) return [low, high]
@@ -105,8 +106,8 @@ function domainOf(axis: ChartAxis, values: readonly number[], { zero, margin = 0
 }
 
 /**
- * Returns as many powers of the base between `low` and `high` as fit. A short base-10 axis also gets ticks at 2 and 5
- * times each power.
+ * Returns at most `count` ticks for a logarithmic axis, at powers of the base. If there is enough space, a base-10 axis
+ * gets the ticks 1, 2, 5, 10, 20, 50, … instead.
  */
 function getLogTicks(base: number, low: number, high: number, count: number): readonly number[] {
   const log = (value: number) => Math.log(value) / Math.log(base)

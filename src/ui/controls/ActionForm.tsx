@@ -18,8 +18,8 @@ export interface ActionFormProps {
   /** Returns the label of the submit button, if the label depends on the form's values. */
   submitLabel?(values: Readonly<Record<string, string>>): string
   /**
-   * Either an action, which is performed with the form's values as further arguments, or a function that performs the
-   * action and returns false if it was rejected.
+   * What happens on submit. If it is an action, the form's values are added to it as arguments, and it is performed. If
+   * it is a function, it must perform the action itself and return false if the action was rejected.
    */
   onSubmit: ScenarioAction | ((values: Readonly<Record<string, string>>) => boolean)
 }
@@ -69,9 +69,11 @@ export function ActionForm({ label, fields, submitLabel = () => label, onSubmit,
     if (!(input instanceof HTMLInputElement)) return
     answers.current.set(field, value)
     input.value = value
-    // Fields that follow this one are updated as if the user had typed the answer.
+    // Fire an input event as if the user had typed the answer, so that fields that are computed from this field are
+    // updated.
     input.dispatchEvent(new Event('input', { bubbles: true }))
-    // The clicked button is about to be unmounted, and the form stays open if the action is refused.
+    // Move the focus to the input, because the clicked button is about to be removed. Otherwise the focus would be lost
+    // if the action is refused and the form stays open.
     input.focus()
     form?.requestSubmit()
   }

@@ -1,6 +1,9 @@
 import { ParameterSlider } from './ParameterSlider.tsx'
 
-/** A slider that takes only the listed values, at equal distances. Any other value is shown at the nearest stop. */
+/**
+ * A slider that takes only the values in `stops`, spaced evenly. If `value` is not in the list, the thumb is shown at
+ * the nearest listed value.
+ */
 export function DiscreteValueSlider({
   stops,
   value,

@@ -11,7 +11,7 @@ export function useActionFormOpenState(label: string) {
   const [openLabel, setOpenLabel] = use(ExpandedActionFormContext) ?? standalone
   return {
     open: openLabel === label,
-    // A form that closes because another form opened must not close the new form.
+    // Clear the label only if it is this form's. If another form has just opened, it must stay open.
     onOpenChange: (isOpen: boolean) =>
       setOpenLabel((current) => (isOpen ? label : current === label ? undefined : current)),
   }

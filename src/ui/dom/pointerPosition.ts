@@ -3,8 +3,8 @@ import type { Point } from '../../scene/graphics/geometry.ts'
 import { getViewportRect } from './cssZoom.ts'
 
 /**
- * Returns the pointer's position relative to the event's `currentTarget`, in that element's layout pixels. Presenter
- * mode zooms these, so they can differ from viewport pixels.
+ * Returns the pointer's position relative to the event's `currentTarget`, in CSS pixels before zoom. In presenter mode,
+ * the page is zoomed, so these differ from viewport pixels.
  */
 export function getPointerPosition({
   currentTarget,

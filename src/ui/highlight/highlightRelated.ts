@@ -70,8 +70,8 @@ export function highlightRelatedElements(
     ),
   ]
   for (const element of highlighted) element.dataset.meant = ''
-  // The style sheet dims the rest of the figure only if the pointer is outside it. Otherwise the figure would flicker
-  // as the pointer crosses it.
+  // Record where the pointer is. The style sheet dims the other parts of the figure only while the pointer is outside
+  // the figure. Otherwise the figure would flicker as the pointer moves across it.
   if (highlighted.length > 0) page.dataset.pointing = source.closest('[data-figure]') ? 'figure' : 'words'
   return () => {
     for (const element of highlighted) delete element.dataset.meant

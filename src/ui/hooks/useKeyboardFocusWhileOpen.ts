@@ -1,9 +1,10 @@
 import { type RefObject, useEffect } from 'react'
 
 /**
- * Focuses a panel while it is open, and then returns the focus to the element that had it.
+ * Gives a panel the keyboard focus when it opens. When it closes, the focus returns to the element that had it before.
  *
- * @param opener selects the button that opens the panel. It gets the focus if that element was unmounted.
+ * @param opener A CSS selector for the button that opens the panel. The button gets the focus if the earlier element no
+ * longer exists.
  */
 export function useKeyboardFocusWhileOpen(panel: RefObject<HTMLElement | null>, opener: string): void {
   useEffect(() => {

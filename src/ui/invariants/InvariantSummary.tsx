@@ -20,7 +20,10 @@ interface Row {
   readonly label: string
   readonly status: InvariantStatus
   readonly verdict: PropertyVerdict
-  /** It holds at the end of the original run, but not with the user's changes to the code. */
+  /**
+   * Whether the invariant holds at the end of the original run, but not at the end of the run with the user's code
+   * changes.
+   */
   readonly failsWithChangedCode?: boolean
 }
 

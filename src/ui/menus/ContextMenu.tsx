@@ -1,7 +1,10 @@
 import { DropdownMenu } from 'radix-ui'
 import styles from './ContextMenu.module.css'
 
-/** The minimum window width, in pixels, at which the widest menu fits on one side of any point. */
+/**
+ * In a window at least this wide (in pixels), a menu always fits either to the left or to the right of the point where
+ * it opens.
+ */
 const MIN_WIDTH_FOR_SIDE = 900
 
 export interface MenuItem {
@@ -34,7 +37,8 @@ interface ContextMenuProps {
 
 /** A menu that opens at a point on the page, for a shape in a figure. Closing it restores the previous focus. */
 export function ContextMenu({ at, title, instruction, items, onClose }: ContextMenuProps) {
-  // An instruction makes the menu so tall that it would flip upward and cover the narration.
+  // A menu with an instruction is too tall to fit below the point. It would open upward and cover the narration, so
+  // open it to the side.
   const side = instruction !== undefined && window.innerWidth >= MIN_WIDTH_FOR_SIDE ? 'right' : 'bottom'
   return (
     <DropdownMenu.Root open modal={false} onOpenChange={(open) => !open && onClose()}>

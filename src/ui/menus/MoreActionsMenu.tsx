@@ -7,7 +7,8 @@ import { Popup } from './Popup.tsx'
 /** The buttons and forms of a lab beyond its three primary actions. */
 export function MoreActionsMenu({ children }: { children: ReactNode }) {
   const [isOpen, setOpen] = useState(false)
-  // A form is anchored to its button, so the menu stays open until the form has been submitted.
+  // Close the menu after a click on one of its buttons. The exception is a button that opens a form, because the form
+  // is positioned next to that button.
   const closeAfterAction = ({ target, currentTarget }: MouseEvent<HTMLElement>) => {
     const button = (target as Element).closest('button')
     if (button?.parentElement === currentTarget && !button.hasAttribute('aria-haspopup')) setOpen(false)

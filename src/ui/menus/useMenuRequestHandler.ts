@@ -1,7 +1,10 @@
 import { useEffect, useRef } from 'react'
 import { type RequestToOpenMenu, sendRequestToOpenMenu, useRequestToOpenMenu } from '../../store/menuRequest.ts'
 
-/** Time for the page to draw the step first, because a menu opens next to its node or message. */
+/**
+ * A menu opens this long after it was requested. It is placed next to a node or message, so the page must draw the step
+ * first.
+ */
 const LAYOUT_DELAY_ms = 80
 
 /** Passes each request for a menu to `open`, which returns whether it has opened the menu. */

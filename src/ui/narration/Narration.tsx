@@ -9,8 +9,8 @@ import { NodeChip, type NodeChipStyle } from './NodeChip.tsx'
 import { useNodeChipStyle } from './useNodeChipStyle.ts'
 
 /**
- * Describes the current step in at most two sentences. The first mention of a node is drawn as a chip. A live region
- * gives screen readers the same sentence as plain text.
+ * Shows the sentences that describe the current step. The first mention of each node is drawn as a chip. An ARIA live
+ * region gives screen readers the same text.
  */
 export function Narration({ sentence, isLive = true }: { sentence: Sentence; isLive?: boolean }) {
   const toneOf = useNodeChipStyle()
@@ -38,7 +38,10 @@ interface StaticNarrationProps {
   toneOf: (address: Address) => NodeChipStyle
 }
 
-/** Narration without a live region, for a sentence that never changes or is one of several. */
+/**
+ * Shows a sentence like `Narration`, but screen readers do not announce its changes. Use it for text that never
+ * changes, or for items in a list.
+ */
 export function StaticNarration({ sentence, toneOf }: StaticNarrationProps) {
   return (
     <p className={classOf(sentence)}>
@@ -87,7 +90,10 @@ function isFirstMention(segment: SentenceSegment, mentioned: Set<Address>): bool
   return true
 }
 
-/** The number of characters that fit in one line on a phone. The message list shows a longer call in full. */
+/**
+ * The number of characters that fit in one line on a phone. A longer message label is truncated here; the list of
+ * in-flight messages shows it in full.
+ */
 const MAX_LINE_LENGTH = 36
 
 const truncateCall = (call: string) => truncateLabel(call, MAX_LINE_LENGTH)

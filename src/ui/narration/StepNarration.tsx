@@ -6,8 +6,8 @@ import { useView } from '../../store/view.ts'
 import { Narration } from './Narration.tsx'
 
 /**
- * The narration of the current step. In order of priority: a preview of the user's pending action, a question to the
- * user, the key step's headline, or a description of the event.
+ * The sentence above the figure. It is the first of these that exists: a preview of the user's pending action, a
+ * question to the user, the key step's headline, or a description of the event.
  */
 export function StepNarration({ opened }: { opened: LoadedRun }) {
   const said = useView((view) => view.narrationOverride)

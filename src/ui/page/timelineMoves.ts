@@ -1,9 +1,10 @@
 import type { PageNavigationHandlers } from '../../store/player/pageStepHandlers.ts'
 
 /**
- * Returns the navigation callbacks, for buttons and keys, at a position on a page's timeline from 0 to `length`.
+ * Returns the callbacks for the navigation buttons and keys of a page's timeline, which runs from 0 to `length`. A
+ * callback is undefined if there is nowhere to move.
  *
- * @param neighbors the targets of one step back and one step forward.
+ * @param neighbors The positions that one step back and one step forward lead to.
  */
 export function createPageNavigationHandlers(
   length: number,

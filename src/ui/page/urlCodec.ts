@@ -1,4 +1,7 @@
-/** The state in an untrusted URL. Each invalid value is replaced by its default and adds a message to `errors`. */
+/**
+ * The result of parsing a page's state from a URL. Each invalid value is replaced by its default, and `errors` has a
+ * message about it.
+ */
 export interface ParsedUrlState<State> {
   readonly state: State
   readonly errors: readonly string[]
@@ -29,7 +32,10 @@ export interface UrlField<Value> {
   error?(quoted: string, name: string, text: string): string
 }
 
-/** The fields in URL order. A field whose range depends on earlier fields is a function of their values. */
+/**
+ * The fields, in the order in which they appear in the URL. If a field's valid values depend on earlier fields, it is
+ * given as a function of those fields.
+ */
 type UrlFields<State> = {
   readonly [Name in keyof State]-?: UrlField<State[Name]> | ((earlier: State) => UrlField<State[Name]>)
 }
@@ -76,7 +82,9 @@ export function createUrlCodecFromFields<State extends object>(
   return createUrlCodec(parse, format)
 }
 
-/** Creates the codec for a URL that is more than a list of fields. */
+/**
+ * Creates a codec from custom parse and format functions. Use it if `createUrlCodecFromFields` cannot describe the URL.
+ */
 export function createUrlCodec<State>(
   parse: (text: string) => ParsedUrlState<State>,
   format: (state: State) => string,

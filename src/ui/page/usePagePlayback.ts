@@ -3,7 +3,10 @@ import { createPageNavigationHandlers } from './timelineMoves.ts'
 import { useAutoplay } from './useAutoplay.ts'
 import { useTimelineKeyboardShortcuts } from './useTimelineKeyboardShortcuts.ts'
 
-/** The timeline of a page, from 0 to `last`. `stops` and `milestones` are in ascending order. */
+/**
+ * The timeline of a page, from 0 to `last`. `stops` are the positions at which stepping stops, and `milestones` are the
+ * marked positions. Both are in ascending order.
+ */
 interface PageTimeline {
   readonly stops: readonly number[]
   readonly milestones: readonly number[]

@@ -15,9 +15,10 @@ interface InvalidUrlNotice {
 const DEFAULT_NOTICE: InvalidUrlNotice = { advice: 'The rest of the link was used as usual.' }
 
 /**
- * The state of a lab page, stored in its URL. Shows an error notice if the URL contains invalid values.
+ * Returns the state of a lab page, which is stored in its URL. Shows an error notice if the URL contains invalid
+ * values.
  *
- * @param notice must keep its identity between renders.
+ * @param notice Must be the same object on every render, or the notice is shown again.
  */
 export function usePageState<State>(
   { urlState, saveUrlState }: { readonly urlState: string; saveUrlState(text: string): void },

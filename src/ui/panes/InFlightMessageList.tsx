@@ -7,12 +7,12 @@ import { FeatureSlot } from '../slots.tsx'
 import { MessageMenu } from '../stage/MessageMenu.tsx'
 import styles from './InFlightMessageList.module.css'
 
-/** One row holds two messages if their labels together have at most this many characters. */
+/** The list shows two messages if their labels together have at most this many characters. Otherwise it shows one. */
 const MAX_ROW_CHARACTERS = 12
 
 /**
- * Lists the messages in flight as buttons, the narrated message first. Gives keyboard and screen reader users the same
- * menus as the message capsules in the figure.
+ * Lists the messages in flight as buttons, starting with the one that the narration describes. This gives keyboard and
+ * screen reader users access to the message menus.
  */
 export function InFlightMessageList() {
   const opened = useSession((session) => session.opened)

@@ -20,8 +20,8 @@ interface ShownProcedure {
 }
 
 /**
- * Maps a line id to the nodes that are paused at that line. Used by labs whose nodes pause in the middle of their code;
- * the listing then shows all procedures.
+ * Maps a line id to the nodes that are paused at that line, as threads can be. If a lab provides this map, all
+ * procedures are shown, not only the running one.
  */
 export type NodesByCodeLine = ReadonlyMap<string, readonly Address[]>
 
@@ -52,8 +52,8 @@ export function PseudocodeListing({ lastStep, listing, toneOf, nodesAtLine, idle
     if (lastStep === undefined || height === undefined || line == null || box.current === null) return
     const { offsetTop, offsetHeight } = line
     const start = (line.closest<HTMLElement>('[data-procedure]')?.offsetTop ?? 0) - PADDING
-    // Scroll to the start of the procedure if the running line is then visible. Otherwise show as many whole lines
-    // above it as fit.
+    // If the procedure fits from its start down to the running line, scroll to its start. Otherwise put the running
+    // line at the bottom of the pane.
     const availableHeight = box.current.clientHeight - PADDING
     const fits = offsetTop + offsetHeight - start <= availableHeight
     const linesAbove = Math.floor(availableHeight / offsetHeight) - 1
@@ -143,8 +143,8 @@ function LineResult({ note, lineText }: { note: StepNote | undefined; lineText: 
 const MAX_ROW_CHARACTERS = 38
 
 /**
- * Removes the name or number before `is` or `∈` if that makes the value fit next to its line, which already contains
- * the name. A value that still does not fit is returned unchanged and wraps below the line.
+ * Shortens a value so that it fits beside its line of pseudocode. For example, "54 ∈ (42, 58]" becomes "∈ (42, 58]". If
+ * the value would not fit even then, it is returned unchanged and wraps below the line.
  */
 function shortenValue(value: string, lineText: string): string {
   const short = value.replace(/^(?:\D\S* is |\S+ (?=∈ ))/, '')

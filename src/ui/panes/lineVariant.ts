@@ -16,8 +16,8 @@ export function getPseudocodeLineVariant(
 }
 
 /**
- * Returns the possible mutations of a pseudocode line and its current variant, or undefined if the line cannot be
- * changed.
+ * Returns the ways in which the user can change a pseudocode line, and how it is currently changed. Returns undefined
+ * if the line cannot be changed.
  */
 export function usePseudocodeLineMutation(
   line: string,

@@ -18,7 +18,10 @@ export interface SidebarPane {
   readonly onlyNarrow?: true
   /** On a wide screen, all tabbed panes share one area of the sidebar, which shows one of them at a time. */
   readonly tabbed?: true
-  /** Until the user has chosen a pane, this pane's button replaces the whole row of tabs and has this label. */
+  /**
+   * If set, the row of tabs starts out hidden. A single button with this label is shown instead, until the user chooses
+   * a pane.
+   */
   readonly collapsedLabel?: string
   /** Whether presenter mode shows the pane beside the figure when the user has selected it. */
   readonly showsInPresenterMode?: true

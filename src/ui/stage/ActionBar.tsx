@@ -17,8 +17,8 @@ interface ActionBarProps {
 }
 
 /**
- * A lab's buttons and forms, followed by the View menu on a phone. A layer of another lab's run does not support these
- * actions, so only the View menu remains there.
+ * A lab's buttons and forms, followed by the View menu on a phone. If the figure shows one layer of the lab that
+ * combines all systems, these actions do not apply, and only the View menu is shown.
  */
 export function ActionBar({ layers, className, children }: ActionBarProps) {
   const openForm = useState<string>()

@@ -21,15 +21,16 @@ interface AnimatedMessagesLayerProps {
 }
 
 /**
- * Draws the messages in flight. Only this component animates them: a capsule's position is a function of the
- * animation's progress and is written to the DOM on every animation frame, outside React.
+ * Draws and animates the messages in flight. On every animation frame, each message's position is computed from the
+ * animation's progress and written directly to the DOM, without a React render.
  */
 export function AnimatedMessagesLayer({ messages, zoom, onOpen }: AnimatedMessagesLayerProps) {
   return (
     <g>
       {/* Draw all paths first, so that no path crosses the label of another message. */}
       {messages.map((message) => (
-        // The key remounts the path when the message is lost, because it then has no remaining path and no arrowhead.
+        // The key changes when the message is lost, so React creates a new path without the remaining route and the
+        // arrowhead.
         <MessagePath key={`${message.id} ${message.tone === 'lost'}`} message={message} zoom={zoom} />
       ))}
       {messages.map((message) => (
@@ -48,7 +49,10 @@ function useMessagePosition(message: DrawnMessage<TravelPath>, write: (t: number
   }, [message, write])
 }
 
-/** The stroke width of a message's path for each tone, in pixels before zoom. */
+/**
+ * The stroke width of a message's path, in pixels before zoom. `told` is the message that the narration describes, and
+ * `next` is the one that arrives next.
+ */
 const PATH_WIDTH = { told: 3.5, next: 2.25, waiting: 1.5, lost: 2 } as const
 /** The path of a data message is this many times thicker. */
 const DATA_WIDTH_FACTOR = 1.7
@@ -155,7 +159,10 @@ function MessageCapsule({ message, zoom, onOpen }: MessageCapsuleProps) {
   )
 }
 
-/** Returns the SVG path of a sheet with a clipped corner, centered on the origin. Data blocks have the same shape. */
+/**
+ * Returns the SVG path of a rectangle with one corner cut off, like a sheet of paper, centered on the origin. Data
+ * blocks have the same shape.
+ */
 function sheetPath(width: number, height: number): string {
   const cut = height / 3
   return `M${-width / 2} ${-height / 2}h${width - cut}l${cut} ${cut}v${height - cut}h${-width}z`

@@ -60,7 +60,10 @@ function ColorPatterns({ colour }: { colour: string }) {
 }
 
 const SOLID_HEAD = 'M1 1 9 5 1 9z'
-/** A filled outline, not a stroke: WebKit gives a marker's stroke the dashes of its line. */
+/**
+ * The open arrowhead is a filled shape, not a stroked line. In WebKit, a stroked arrowhead would inherit the dashes of
+ * its line.
+ */
 const OPEN_HEAD = 'M1.4 .2 11 5 1.4 9.8 .6 8.2 7 5 .6 1.8z'
 
 interface ArrowHeadProps {

@@ -1,12 +1,15 @@
 import { create } from 'zustand'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 
-/** The element in which the summary of the run is drawn. Without one, the summary goes into the sidebar. */
+/**
+ * Stores the DOM element into which the end-of-run summary is rendered. If there is no such element, the summary
+ * appears in the sidebar.
+ */
 export const useSummaryContainerStore = create<{ readonly element: HTMLElement | null }>()(() => ({ element: null }))
 
 const register = (element: HTMLElement | null): void => useSummaryContainerStore.setState({ element })
 
-/** A stage renders this where it has space for the summary beside its figure. It is empty until the run ends. */
+/** An empty container for the end-of-run summary. A lab renders it if there is space beside its figure. */
 export function SummaryCardContainer({ className }: { className: string | undefined }) {
   return <div ref={register} className={className} />
 }

@@ -26,8 +26,8 @@ export function useCanvasRepaintKey(): number {
 }
 
 /**
- * A media query for the current pixel ratio fires only when that ratio stops matching, so each change needs a new
- * query.
+ * Calls `changed` whenever the device pixel ratio changes. A media query can watch only one specific ratio, so a new
+ * query is created after each change.
  */
 function onPixelRatioChange(changed: () => void): () => void {
   let query: MediaQueryList

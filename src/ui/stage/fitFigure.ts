@@ -3,9 +3,12 @@ import type { Point } from '../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../hooks/useElementSize.ts'
 import type { StageState } from './useStage.ts'
 
-/** A narrower stage has the phone layout, in which the actions move to the inspector. */
+/**
+ * If the stage (the area that holds the figure) is narrower than this, it uses the phone layout. The action buttons
+ * then move to the node inspector.
+ */
 export const STAGE_PHONE_BREAKPOINT_px = 560
-/** A narrower stage has smaller margins. */
+/** If the stage is narrower than this, the figure gets smaller margins. */
 export const STAGE_WIDE_BREAKPOINT_px = 860
 
 /** The size that is assumed until the stage has been measured. */
@@ -25,7 +28,10 @@ interface StageConditions extends ElementSize {
   readonly margin: number
 }
 
-/** Describes how a figure uses the stage. Margins are in screen pixels, and minimum sizes in figure units. */
+/**
+ * Returns a figure's zoom limits, margins and minimum size for a given stage (the area that holds the figure). Margins
+ * are in screen pixels. Minimum sizes are in the figure's own units, before zoom.
+ */
 export type FigureSizingRule = (stage: StageConditions) => {
   readonly normal: ZoomLimits
   readonly presenter: ZoomLimits

@@ -19,7 +19,7 @@ import styles from './Timeline.module.css'
 import { TimelinePlot } from './TimelinePlot.tsx'
 import { formatInFlightCount, formatShortSimulatedTime } from './timelineText.ts'
 
-/** A longer counter gets a smaller font. */
+/** If the step counter's text has more characters than this, it gets a smaller font. */
 const MAX_CHARACTERS = 17
 
 /** "Key step 6 of 8", "Step 8 of 16" or "End of run", and the simulated time. */

@@ -46,9 +46,12 @@ function labelOf({ recording, protocol }: RecordedRun, { step, beat }: KeyStepWi
   return milestone?.label ?? `Step ${formatStepNumber(recording, step)}`
 }
 
-/** The font of the current mark's label, which is the widest, as in Scrubber.module.css. */
+/**
+ * The font used to measure the timeline's labels. It is that of the current label, which is the widest. It must match
+ * TimelineSlider.module.css.
+ */
 const LABEL_FONT = '650 13.5px Inter, system-ui, sans-serif'
-/** The size from the design, in pixels. Used until the plot has been measured. */
+/** The assumed size of the plot in pixels, until it has been measured. */
 export const DEFAULT_PLOT_SIZE = { width: 1064, height: 176 }
 
 /**
@@ -68,13 +71,16 @@ export function useStepAxis(opened: LoadedRun, { first, last }: VisibleStepRange
   )
 }
 
-/** Labels are shortened to fit between two key steps only if this many pixels remain. Otherwise some are left out. */
+/**
+ * If the labels of the key steps do not all fit, they are shortened, but not below this width in pixels. If that is not
+ * enough, some labels are left out instead.
+ */
 const MIN_LABEL_WIDTH = 70
 const LABEL_GAP = 10
 
 /**
- * Returns the markers on the track: the key steps, plus the milestones if the key steps alone are too few to navigate
- * by.
+ * Returns the markers on the timeline's track, with their positions. If the whole run is visible and labeled, only its
+ * key steps are marked. Otherwise its milestones (notable events, such as "Job done") are marked too.
  */
 export function usePlacedMilestones(
   opened: LoadedRun,
@@ -91,7 +97,7 @@ export function usePlacedMilestones(
     const milestones = keyStepsOnly
       ? []
       : milestonesInStepRange(recording.milestones, { first: axis.first, last: recorded })
-    // An embed and the presenter bar draw only the milestones of a run in All messages mode.
+    // In All messages mode, a track without labels shows only the milestones, not the key steps.
     const keyStepMarkers =
       keyStepsOnly || labels
         ? sliceByKeyRange(

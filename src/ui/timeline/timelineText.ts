@@ -78,7 +78,9 @@ export function describeStepEvent(step: Step<unknown>, names: NarrationLabels): 
 
 const MESSAGE_ACTION_RESULTS = { drop: 'dropped', delay: 'delayed', duplicate: 'duplicated', deliver: 'delivered now' }
 
-/** The phrases for commands that "starts <verb>" does not fit, such as commands that complete immediately. */
+/**
+ * Most commands are described as "starts <verb>", such as "starts lookup". These are the exceptions, by command name.
+ */
 const COMMAND_PHRASES: Readonly<Record<string, string>> = {
   start: 'starts',
   timeout: 'times out',

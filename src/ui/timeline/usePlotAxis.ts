@@ -7,7 +7,7 @@ import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useStepAxis } from './axisHooks.ts'
 import { countPlaybackStops, useVisibleStepRange } from './useVisibleStepRange.ts'
 
-/** In Key steps mode, the diagram of a longer run is drawn only around the cursor. */
+/** In Key steps mode, a run with more steps than this has its diagram drawn only around the current step. */
 const MAX_DRAWN_STEPS = 400
 
 interface PlotAxis {
@@ -26,7 +26,8 @@ export function usePlotAxis(opened: LoadedRun, width: number, dragging: boolean)
   const evenAxis = useStepAxis(opened, nearCursor, width)
   const stops = byKeySteps ? playbackStopsInKeyStepMode(opened) : []
   if (cursor < (stops[0] ?? 0)) stops.unshift(0)
-  // A string, so that the axis is rebuilt only when its stops change.
+  // The steps are joined into a string, because `useMemo` compares strings by value. An array would rebuild the axis on
+  // every render.
   const stopList = stops.length > 1 ? stops.join() : undefined
   const axis = useMemo(
     () =>

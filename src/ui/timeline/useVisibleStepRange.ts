@@ -2,14 +2,16 @@ import { useMemo, useState } from 'react'
 import { type VisibleStepRange, visibleStepRangeForCursor } from '../../scene/timeline/stepAxis.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 
-/** Returns the number of steps at which playback stops in a trace, including the end. */
+/** Returns how many times playback stops in the first `length` steps of a run, including the stop at the end. */
 export function countPlaybackStops(recording: LoadedRun['recording'], length = recording.length): number {
   return Math.ceil(recording.timelinePositionOf(length))
 }
 
 /**
- * Returns the window of steps that the axis shows. Its length is counted in playback stops. The window moves when the
- * cursor nears its end, but not while `frozen`, so that a dragged thumb stays under the pointer.
+ * Returns the range of steps that the timeline shows. Steps that playback skips do not count toward its size.
+ *
+ * The range moves when the current step nears its end. While `frozen` is true, it stays in place, so that a dragged
+ * thumb stays under the pointer.
  */
 export function useVisibleStepRange(opened: LoadedRun, frozen: boolean): VisibleStepRange {
   const { recording, length, cursor } = opened

@@ -91,8 +91,8 @@ function useNow(): number {
 }
 
 /**
- * Returns a function that gives the number of key steps of the lecture stop at a path, or undefined until the counts
- * are loaded.
+ * Returns a function that maps the path of a lecture item to its number of key steps. Returns undefined until these
+ * numbers are loaded.
  */
 function useKeyStepCounts(): ((path: string) => number) | undefined {
   const [counts, setCounts] = useState<Readonly<Record<string, { readonly beats: number }>>>()

@@ -18,7 +18,7 @@ import { SpeakerClock } from './SpeakerClock.tsx'
 import styles from './SpeakerView.module.css'
 import { type PresentationWindow, usePresentationWindow } from './usePresentationWindow.ts'
 
-/** The width at which the mirror renders before it is scaled down. */
+/** The preview of the presentation window is rendered at this width and then scaled down. */
 const PRESENTATION_WIDTH_px = 1920
 
 interface PresentationMirrorProps {
@@ -133,7 +133,7 @@ function SpeakerHeader({ shown }: { shown: PresentationState | undefined }) {
   )
 }
 
-/** Shown instead of the mirror when no presentation window is open. */
+/** Replaces the preview of the audience's screen when no presentation window is open. */
 function NoPresentationMessage({ shown }: { shown: PresentationState | undefined }) {
   const hash = shown?.link === undefined ? '' : new URL(shown.link).hash
   return (
@@ -165,7 +165,7 @@ function Notes({ shown }: { shown: PresentationState }) {
   )
 }
 
-/** A row with the key steps of the run, followed by the next lecture stop. */
+/** A row with the key steps of the run, followed by the next item of the lecture. */
 function KeyStepOutline({ shown }: { shown: PresentationState }) {
   return (
     <ol className={styles.line} aria-label="Key steps">

@@ -17,7 +17,8 @@ export interface PresentationState {
   /** The absolute URL of the current step, or undefined if the scenario is too large for a link. */
   readonly link: string | undefined
   /**
-   * The absolute URL of the next key step or lecture stop. Undefined if nothing follows or the link would be too large.
+   * The absolute URL of the next key step, or else of the next lecture item. Undefined if nothing follows or the link
+   * would be too long.
    */
   readonly ahead: string | undefined
   /** Whether the QR code covers the slide. */
@@ -28,7 +29,7 @@ export interface PresentationState {
   readonly beats: readonly SpeakerKeyStep[]
   /** The headline of the key step at the cursor. Undefined between key steps, or if an edit made the headline false. */
   readonly claim: Sentence | undefined
-  /** The active lecture, if the window shows one of its stops. */
+  /** The lecture in progress, if the window shows one of its runs or pages. */
   readonly lecture: LectureProgress | undefined
 }
 
@@ -39,7 +40,7 @@ export function countReachedKeySteps({ beats, cursor }: Pick<PresentationState, 
 
 const nextStop = ({ lecture }: PresentationState) => lecture?.stops[lecture.at + 1]
 
-/** Returns the target of →: the next key step or, after the last one, the next lecture stop. */
+/** Returns what the → key will show next: the next key step, or the next lecture item if no key step is left. */
 export function findNextKeyStepOrLectureItem(
   shown: PresentationState,
 ): { readonly kind: 'beat' | 'stop'; readonly words: string } | undefined {
@@ -53,7 +54,7 @@ export function findNextKeyStepOrLectureItem(
 export interface SpeakerOutlineItem {
   readonly name: string
   readonly tense: 'past' | 'now' | 'future'
-  /** True if the entry is the next lecture stop instead of a key step of this run. */
+  /** True if the entry stands for the next run or page of the lecture. False if it is a key step of the current run. */
   readonly isStop: boolean
 }
 

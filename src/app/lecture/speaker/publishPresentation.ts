@@ -16,8 +16,8 @@ import type { PresentationState } from './presentationState.ts'
 import { type MirroredViewState, openSpeakerViewChannel } from './speakerChannel.ts'
 
 /**
- * Sends this window's state to the speaker view once that view requests it, and runs the commands that it forwards.
- * Returns a cleanup function.
+ * Connects this window to the speaker view. After the speaker view's first request, this window sends every state
+ * change to it. This window also runs the commands that the speaker view sends. Returns a cleanup function.
  */
 export function syncPresentationToSpeakerView(): () => void {
   let hasSubscriber = false
@@ -55,10 +55,12 @@ function runForwardedCommand(id: string): void {
   if (useImageCaptureStatus.getState().isCapturing) return
   const { open, close } = useDialogs.getState()
   close()
-  // A second press closes the QR code.
+  // If the command would open the dialog that was just closed, do nothing more. This way, pressing R again hides the QR
+  // code.
   if (id === open) return
   const command = keyboardCommands.find((command) => command.id === id)
-  // Only this window knows whether B answers a question or switches the mode.
+  // One key can have several commands: B answers a quiz question or switches the stepping mode. The speaker view cannot
+  // know which command is enabled, so choose it here.
   const sameKeyCommands = keyboardCommands.filter(
     ({ group, keys }) => group === 'steps' && keys[0] === command?.keys[0],
   )
@@ -84,7 +86,10 @@ function getPresentationState(): PresentationState {
   }
 }
 
-/** Returns the path of the next key step of the run or page, or else of the next lecture stop. */
+/**
+ * Returns the path of the next key step of the run or page. If there is none, returns the path of the next lecture
+ * item.
+ */
 function findNextPath(run: LoadedRun | undefined): string | undefined {
   const beat = run && keyStepsOfRun(run).find(({ step }) => step > run.cursor)
   if (beat) return formatLink({ ...run, cursor: beat.step }, undefined, usePlayer.getState().steppingMode)

@@ -10,9 +10,10 @@ export interface KeyStepProgress {
 }
 
 /**
- * Returns the completed and total key steps of the lecture, or undefined if no lecture is active.
+ * Returns the completed and total key steps of the lecture, or undefined if no lecture is active. A lecture item
+ * without key steps counts as one key step.
  *
- * @param countKeySteps returns the number of key steps of the stop at a path. A stop without key steps counts as one.
+ * @param countKeySteps returns the number of key steps of the lecture item with the given path.
  */
 export function computeKeyStepProgress(
   shown: PresentationState,
@@ -43,7 +44,7 @@ export function computeTimeAheadOfSchedule(
   return (planned_ms * Math.max(0, done - doneAtStart)) / (all - doneAtStart) - elapsed_ms
 }
 
-/** A difference of less than a minute counts as on schedule. */
+/** Returns a text such as "3 minutes behind schedule". A difference of less than a minute counts as on schedule. */
 export function formatTimeAheadOfSchedule(ahead_ms: number): string {
   const minutes = Math.trunc(ahead_ms / MINUTE_ms)
   if (minutes === 0) return 'On schedule'

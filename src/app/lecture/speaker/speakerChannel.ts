@@ -1,7 +1,7 @@
 import type { ViewState } from '../../../store/view.ts'
 import type { PresentationState } from './presentationState.ts'
 
-/** The parts of the view state that a mirror copies from the presentation window. */
+/** The view state that the speaker view's previews copy from the presentation window. */
 export type MirroredViewState = Pick<
   ViewState,
   | 'selected'
@@ -15,11 +15,14 @@ export type MirroredViewState = Pick<
 >
 
 /**
- * A message between windows of this app. It never leaves the origin. Each presentation window has an ID, so that it is
- * not confused with another open window.
+ * A message between the speaker view and a presentation window. Several presentation windows may be open, so `from` and
+ * `to` contain a window ID.
  */
 export type SpeakerViewMessage =
-  /** "here" announces a newly opened window or answers `who`. "left" announces that a window is closing. */
+  /**
+   * A presentation window sends "here" when it opens, and as a reply to a "who" message. It sends "left" when it
+   * closes.
+   */
   | { readonly kind: 'here' | 'left'; readonly from: string }
   | {
       readonly kind: 'shown'

@@ -6,8 +6,8 @@ import { syncPresentationToSpeakerView } from './publishPresentation.ts'
 import { openSpeakerViewChannel } from './speakerChannel.ts'
 
 /**
- * Connects the page to the speaker view: as a mirror if the URL has `?follow`, and otherwise as a presentation window.
- * Call it once per page.
+ * Connects the page to the speaker view. If the URL has `?follow`, this page is a preview inside the speaker view and
+ * copies a presentation window. Otherwise this page is the presentation window. Call it once per page.
  */
 export function useSpeakerViewSync(): void {
   useEffect(() => {
@@ -23,7 +23,8 @@ export function useSpeakerViewSync(): void {
  * @param isAhead whether to show the next key step instead.
  */
 function mirrorPresentation(windowId: string, isAhead: boolean): () => void {
-  // Otherwise a page change would move the focus into the mirror, and the speaker view would stop receiving keys.
+  // This page is a preview iframe and must never take the focus. Otherwise the speaker view around it would stop
+  // receiving key presses.
   document.body.inert = true
   let currentUrl: string | undefined
   const channel = openSpeakerViewChannel((message) => {
@@ -36,7 +37,7 @@ function mirrorPresentation(windowId: string, isAhead: boolean): () => void {
     const link = isAhead ? shown.ahead : shown.link
     if (link === undefined || link === currentUrl) return
     currentUrl = link
-    // Do not add a history entry, because the mirror shares its history with the speaker view.
+    // Do not add a history entry, because this iframe shares its browser history with the speaker view.
     location.replace(new URL(currentUrl).hash)
   })
   channel.send({ kind: 'show', to: windowId })

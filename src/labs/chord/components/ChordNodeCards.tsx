@@ -19,7 +19,7 @@ import styles from './ChordNodeCards.module.css'
 /** A card lists at most this many keys. With more, it shows the node's key range. */
 const MAX_LISTED_KEYS = 2
 
-/** The number of characters that a card has for the successor list, including its first entry. */
+/** The number of characters that fit on a card for the whole successor list, including the first successor. */
 const MAX_LIST_LENGTH = 10
 
 interface ChordNodeCardsProps {
@@ -35,7 +35,8 @@ interface ChordNodeCardsProps {
 }
 
 /**
- * Shows a card for the clicked node and for each node in `focus`, with its successor and predecessor and their changes.
+ * Shows a card for the clicked node and for each node in the displayed step (`focus`). A card gives the node's
+ * successor and predecessor, and highlights a pointer that the step changes.
  */
 export function ChordNodeCards({ frame, focus, size, hasTwoColumns, isFull, showsKeys }: ChordNodeCardsProps) {
   const world = frame as World<ChordState>
@@ -128,7 +129,8 @@ function FurtherSuccessors({ id, state, focus }: ChordNodeInStep) {
   const { before, after } = getSuccessorListChange(id, state, focus)
   const [old, rest] = [before.slice(1), after.slice(1)]
   if (rest.length === 0) return null
-  // An old and a new successor leave space for only two more digits.
+  // When the successor changes, the row shows both its old and its new value. Only two more digits fit after them, so
+  // hide longer identifiers.
   if (findFieldChangeInDisplayedStep(focus, id, 'successor') !== undefined && String(rest[0]).length > 2) return null
   const changed = !isShallowEqualList(rest, old)
   const maxLength = MAX_LIST_LENGTH - String(after[0]).length

@@ -44,7 +44,10 @@ import { useChordStageLayout } from './useChordStageLayout.ts'
 import { useInspectedChordNode } from './useInspectedNode.ts'
 import { useShownLookupPaths } from './useShownLookupPaths.ts'
 
-/** Larger rings are not checked for splits after every step. */
+/**
+ * The stage checks after every step whether the ring has split. It skips this check for a ring with more nodes than
+ * this.
+ */
 const MAX_NODES_FOR_SPLIT_CHECK = 64
 const CRASH_ACTIONS: readonly string[] = ['crash', 'fail', 'failPart']
 
@@ -72,8 +75,8 @@ function Stage({ opened }: { opened: LoadedRun }) {
   const candidate = useFingerTable(frame, clicked, config.bits)
   const isSearching = candidate?.table.search !== undefined
   const showsFingers = config.routing === 'finger' ? layers.fingers : isSearching
-  // The compared lookups share the side panel with the finger table. The table wins when a node is clicked or searches
-  // its fingers.
+  // The side panel shows either the compared lookups or the finger table. The table has priority if the user has
+  // clicked a node, or if a node is searching its fingers for the next hop.
   const hasTable = showsFingers && !layers.table && (comparison === undefined || isSearching || clicked !== undefined)
   const fingers = hasTable ? candidate : undefined
   const hasSidePanel = fingers !== undefined || (comparison !== undefined && !layers.table)
@@ -129,7 +132,8 @@ function Stage({ opened }: { opened: LoadedRun }) {
   const width = size?.width ?? 0
   const columns = size && !side && hasTwoCardColumns(size, zoom, presenting) ? 'two' : undefined
   const hasOuterIntervals = hasFingerTable && shapes !== undefined && isSpaceAroundRingEmpty(shapes)
-  // On a phone, the statistics of the whole ring appear in the State pane instead.
+  // Whether to show the notice about crashed nodes and the lookup success rate. On a phone, this notice appears in the
+  // State pane instead.
   const hasSurvivors =
     !layers.table &&
     width >= RING_STAGE_MEDIUM_BREAKPOINT_px &&
@@ -163,7 +167,8 @@ function Stage({ opened }: { opened: LoadedRun }) {
         ...getMoveNodeMenuItems(visibleShapes, id as DhtId),
       ]}
       getDragBehavior={(target) =>
-        // If dragging pans the camera, only the selected node can be dragged.
+        // On a ring that can be panned, dragging normally moves the view. The user must select a node before dragging
+        // it.
         visibleShapes && 'node' in target && (!ring.movable || target.node === clicked)
           ? createRingNodeDragBehavior(visibleShapes, target.node as DhtId)
           : undefined
@@ -179,7 +184,8 @@ function Stage({ opened }: { opened: LoadedRun }) {
               chosen={fingers?.table.owner ?? clicked}
               hasInnerDial={hasOuterIntervals}
               beneath={
-                // A ring that is drawn on a canvas has too many machines to tell apart.
+                // Only very large rings are drawn on a canvas. They have too many machines to tell apart by color, so
+                // the machines' arcs are left out.
                 shapes.scene.usesCanvas || (
                   <MachineKeyRangeArcs world={world} scene={shapes.scene} scenario={opened.scenario} />
                 )

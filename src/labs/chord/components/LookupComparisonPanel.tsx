@@ -90,7 +90,7 @@ function LookupPath({ path }: { path: readonly DhtId[] }) {
   return (
     <ol className={styles.route} aria-label={path.join(', ')}>
       {first.map((id, i) => (
-        // A path may visit a node twice, so the key is the index.
+        // A path may visit a node twice, so the React key is the index instead of the node's identifier.
         <li key={i}>
           <NodeChip address={id} tone={i === 0 ? 'plain' : 'faint'} />
         </li>

@@ -78,7 +78,10 @@ export function describeSuccessRateMethod(reach: Pick<ChordLookupStatistics, 'co
     : 'Measured by simulating a sample of lookups from the live nodes'
 }
 
-/** Formats a fraction such as "97.3%". It never rounds to 100% or 0%. */
+/**
+ * Formats a fraction as a percentage, such as "97.3%". Only exactly 0 and 1 give 0% and 100%, so 0.9999 becomes
+ * "99.9%".
+ */
 export function formatLookupSuccessRate(share: number): string {
   if (share === 1) return '100%'
   const percent = Math.min(99.9, Math.max(share === 0 ? 0 : 0.1, 100 * share))

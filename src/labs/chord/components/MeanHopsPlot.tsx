@@ -15,9 +15,15 @@ const GAP = 6
 const AXIS_MAX_NODES = 1000
 const SAMPLES = 40
 
-/** ½ N: an average lookup visits half of the nodes, one by one (CS162 slide 13). */
+/**
+ * With successors only, a lookup takes N / 2 hops on average, because it visits half of the N nodes one by one (CS162
+ * slide 13).
+ */
 const expectedSuccessorHops = (n: number) => n / 2
-/** ½ log2 N: on average, half of the bits of the distance are already zero (Stoica et al. 2003, section IV-D). */
+/**
+ * With fingers, a lookup takes log2(N) / 2 hops on average (Stoica et al. 2003, section IV-D). Write the distance to
+ * the key in binary: each 1 bit costs one hop. About log2(N) bits matter, and half of them are 1.
+ */
 const expectedFingerHops = (n: number) => Math.log2(n) / 2
 
 /**
@@ -29,7 +35,8 @@ export function MeanHopsPlot({ frame, scenario }: { frame: Frame<unknown>; scena
   const successors = getLookupStatistics(frame, scenario, 'successor')
   const n = frame.addresses.filter((address) => frame.status(address) === 'up').length
   if (fingers === undefined || successors === undefined) return null
-  // Successor-only paths can be as long as the ring, so a small sample of a large ring does not give a reliable mean.
+  // Show the mean for successor-only routing only if all lookups were measured. These paths vary widely in length, so
+  // the mean of a small sample would be unreliable.
   const measured = [
     ...(successors.complete ? [{ name: 'successors', hops: successors.meanForwardings }] : []),
     { name: 'fingers', hops: fingers.meanForwardings },

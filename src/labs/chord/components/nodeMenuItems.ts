@@ -63,7 +63,8 @@ function repeatLookupItems(node: DhtId, world: World<ChordState>, scenario: Scen
       label: `Look up key ${key} with ${other}s`,
       hint: 'Compare how many hops the lookup takes with finger tables and with successors only',
       run() {
-        // The finger table of a selected node would hide the comparison.
+        // Clear the selection. Otherwise the side panel would show the selected node's finger table instead of the two
+        // lookups.
         useView.getState().select(undefined)
         performAction({ do: 'lookup', key, from: node, routing: other })
       },

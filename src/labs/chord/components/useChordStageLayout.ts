@@ -14,7 +14,10 @@ import {
   withSpaceForMachineLabels,
 } from '../layout/stageLayout.ts'
 
-/** The division of the stage. Beside the ring there is either a side panel, or node cards and space for the summary. */
+/**
+ * The positions of the ring and of the content beside it. That content is either a side panel (`side`), or node cards
+ * and an optional summary card.
+ */
 export interface ChordStageLayout {
   readonly ring: RingLayout
   readonly side?: { readonly panel: RingSidePanelLayout; readonly bounds: PixelBounds }
@@ -31,7 +34,8 @@ export function useChordStageLayout(
   hasSidePanel: boolean,
   nodeCount: number,
 ): ChordStageLayout | undefined {
-  // A dense ring needs the width for its zoom buttons.
+  // Whether to reserve space for the summary card beside the ring. A ring with many nodes needs that space for its zoom
+  // buttons.
   const hasSummary =
     !isRingDense(nodeCount) &&
     use(ComparedRunNameContext) === undefined &&

@@ -8,8 +8,10 @@ import { useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
 import { findLookupComparison } from '../model/lookupComparison.ts'
 
 /**
- * Returns the node that the inspector shows. The user's selection has priority. Otherwise it is the node that has just
- * chosen a next hop, if that node searched its fingers, retried after a timeout, or is part of a compared lookup.
+ * Returns the node that the inspector shows. A node that the user has selected has priority.
+ *
+ * Otherwise the inspector follows the node that has just forwarded a lookup, in three cases: the node searched its
+ * fingers, it retried after a timeout, or two lookups are being compared.
  */
 export function useInspectedChordNode(): DhtId | undefined {
   const selected = useSelectedNode() as DhtId | undefined

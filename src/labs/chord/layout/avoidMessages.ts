@@ -7,7 +7,10 @@ import type { ChordMessageShape } from './messageShapes.ts'
 /** The number of segments into which a message's path is divided for collision tests. */
 const PATH_SAMPLES = 40
 
-/** Returns the capsules of the messages, and small squares along their paths. */
+/**
+ * Returns the rectangles that the messages cover: one for each message's label (its capsule), and small squares along
+ * each path.
+ */
 export function rectsCoveredByMessages(messages: readonly ChordMessageShape[], zoom: number): PixelRect[] {
   return messages.flatMap(({ curve, rest, width }) => [
     rectAround(pointOnCurve(curve, rest), width, MESSAGE_LABEL_DIMENSIONS.height * zoom),
@@ -16,8 +19,8 @@ export function rectsCoveredByMessages(messages: readonly ChordMessageShape[], z
 }
 
 /**
- * Moves each finger label that a message's path crosses. The label moves along its curve, or beside the curve if the
- * message follows it.
+ * Moves the finger labels that a message's path crosses. A label first tries other positions along the finger's arrow.
+ * If none is free, it moves beside the arrow.
  */
 export function moveFingerLabelsOffMessages(
   fingers: readonly FingerArrow[],

@@ -10,10 +10,11 @@ import type { RingPointerArrow } from './pointerArrows.ts'
 import type { ChordRingShapes } from './ringShapes.ts'
 
 /**
- * Draws the successor pointers of all nodes at full strength, unless the ring is dense.
+ * Shows which rings the nodes form. Rings are defined by each node's first live successor, which Zave 2017 calls the
+ * best successor.
  *
- * Rings are counted by best successors, the first live entry of each successor list (Zave 2017). If a node's successor
- * is down, the pointer to it is therefore drawn as old, and a pointer to the best successor is added.
+ * If a node's successor is down, the arrow to it gets the `old` style, and a second arrow points to the first live
+ * successor. Pale background arrows get the normal color, unless the ring has many nodes.
  */
 export function withFirstLiveSuccessorArrows(shapes: ChordRingShapes, frame: Frame<unknown>): ChordRingShapes {
   const dense = isRingDense(shapes.nodes.length)

@@ -9,7 +9,7 @@ export interface RingKeyTransfer {
   readonly keys: readonly string[]
 }
 
-/** More moving keys would blur together. */
+/** At most this many keys are animated, because more would blur together. */
 const MAX_ANIMATED_KEYS = 8
 
 export function findKeyTransfer({ last, recording }: Frame<ChordState>): RingKeyTransfer | undefined {
@@ -39,7 +39,8 @@ export function interpolatePointerTarget(
 ): number {
   const direction = isClockwise ? 1 : -1
   const distanceTo = (id: DhtId) => (direction * (id - node) + size) % size
-  // A pointer that was nil grows out of its node.
+  // If the pointer was nil before, it has no old target. The animation then starts halfway between the node and the new
+  // target.
   const first = distanceTo(old ?? node) || distanceTo(next) / 2
   return (node + direction * (first + (distanceTo(next) - first) * t) + size) % size
 }

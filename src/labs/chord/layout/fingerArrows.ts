@@ -30,7 +30,8 @@ export interface FingerArrow {
   readonly labelAt: Point
   readonly curve: BezierCurve
   /**
-   * `old` means that the event replaced this finger and no other entry points to its target. An old arrow has no label.
+   * `old` marks an arrow that is disappearing: after this step, no finger points to its target. An old arrow has no
+   * label.
    */
   readonly tone: 'plain' | 'new' | 'old'
 }

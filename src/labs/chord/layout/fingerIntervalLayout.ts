@@ -7,14 +7,17 @@ import type { FingerRow } from '../model/fingerRows.ts'
 import type { FingerRange } from '../model/fingerTable.ts'
 
 /**
- * The distance of the intervals from the ring, in pixels before zoom. They are drawn inside if the ring has labels
- * around it.
+ * The distance of the finger intervals from the ring, in pixels before zoom. If labels occupy the space outside the
+ * ring, the intervals are drawn inside.
  */
 export const FINGER_INTERVAL_OFFSET = { outside: 32, inside: -15 } as const
 /** The gap at the end of an interval, which shows that the end is excluded. */
 const END_GAP = 5
 const LABEL = { fontSize: 13, highlightedFontSize: 15, height: 17, gap: 8 } as const
-/** The diagonal directions, where a circle leaves space for a long label. In turns from the top. */
+/**
+ * The four diagonal directions, as fractions of a full turn from the top. The corners of the figure have the most space
+ * for a long label.
+ */
 const CORNERS = [0.1, 0.4, 0.6, 0.9] as const
 
 /** A label outside the intervals, centered on `at`. */
@@ -38,7 +41,8 @@ export function fingerIntervalPath(layout: RingLayout, start: DhtId, end: DhtId,
 }
 
 /**
- * Places labels for the highlighted interval and for as many starts as fit. No label covers another or leaves `bounds`.
+ * Places the labels of the highlighted interval, then labels the starts of as many other fingers as fit. No label
+ * covers another or leaves `bounds`.
  */
 export function layOutFingerIntervalLabels(
   layout: RingLayout,

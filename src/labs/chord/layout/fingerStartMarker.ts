@@ -11,7 +11,7 @@ import type { ChordRingShapes } from './ringShapes.ts'
 
 /** The candidate distances of the label inside the ring, best first, in pixels before zoom. */
 const LABEL_DEPTHS = [30, 52, 74, 96] as const
-/** In pixels before zoom. */
+/** The font size of the label, in pixels before zoom. */
 const FONT_SIZE = 15
 
 /**

@@ -15,7 +15,7 @@ export type FingerColumn = 'index' | 'start' | 'interval' | 'node' | 'result'
 
 /** A layout that fits a whole finger table without scrolling. Lengths are in pixels at a font size of 15. */
 export interface FingerTableLayout {
-  /** A strip shows the fingers side by side and wraps like text. */
+  /** `rows` is a normal table with one row per finger. `strip` shows the fingers side by side, and wraps like text. */
   readonly shape: 'rows' | 'strip'
   readonly lines: readonly DisplayedFingerRow[]
   readonly columns: readonly { readonly name: FingerColumn; readonly width: number }[]
@@ -32,8 +32,8 @@ const MIN_RESULT_WIDTH = 93
 const STRIP_HEADING_WIDTH = 42
 
 /**
- * Lays out a finger table. If width is short, drops the calculations and then the intervals. If height is short, merges
- * equal fingers.
+ * Lays out a finger table. If the panel is too narrow, the table omits the calculations of the starts, and then the
+ * intervals. If the panel is too short, consecutive fingers with the same target share one row.
  */
 export function layOutFingerTable(table: FingerTableModel, { width, height }: ElementSize): FingerTableLayout {
   const bits = table.rows.length
@@ -42,7 +42,8 @@ export function layOutFingerTable(table: FingerTableModel, { width, height }: El
   const lines = mergeRows(table, bits * ROW_HEIGHT.unmerged <= space ? bits : space / ROW_HEIGHT.merged)
   const rowHeight = Math.min(ROW_HEIGHT.max, Math.floor(space / lines.length))
   const number = digits * DIGIT_WIDTH
-  // With short identifiers, always reserve space for a changed entry, so that the columns do not move between steps.
+  // A changed entry shows "old → new" and needs a wider column. If identifiers are short, reserve that width even
+  // without a change, so that the columns do not move between steps.
   const hasChange = table.rows.some(isFingerChanged) || (digits <= 4 && table.search === undefined)
   const fitting = firstFitting(width, (hasSums, hasIntervals) => [
     ...leadingColumns(number, lines.length < bits, hasSums, hasIntervals),
@@ -54,8 +55,8 @@ export function layOutFingerTable(table: FingerTableModel, { width, height }: El
 }
 
 /**
- * Lays out the table for presenter mode, where columns and rows do not move between steps. The search results use the
- * space that is otherwise reserved for a changed entry.
+ * Lays out the table for presenter mode, where columns and rows must not move between steps. One area is reserved for
+ * two uses: the result column during a search, and "old → new" when a finger changes.
  */
 export function layOutPresenterFingerTable(table: FingerTableModel, size: ElementSize): FingerTableLayout {
   const bits = table.rows.length
@@ -104,7 +105,10 @@ function stripLayout(table: FingerTableModel, width: number, cellWidth: number):
   return { shape: 'strip', lines, columns, hasSums: false, rowHeight: ROW_HEIGHT.min }
 }
 
-/** Merges equal neighbors, from finger 0 onward, until at most `max` lines remain or no neighbors are equal. */
+/**
+ * Merges consecutive fingers that would look the same into one row, starting at finger 0. Stops merging as soon as the
+ * table fits in `max` rows.
+ */
 function mergeRows({ rows, stale, search, highlight }: FingerTableModel, max: number): DisplayedFingerRow[] {
   const isHighlighted = (range: FingerRange) => highlight !== undefined && fingerRangesOverlap(range, highlight)
   const lines: DisplayedFingerRow[] = []

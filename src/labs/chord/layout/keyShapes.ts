@@ -87,7 +87,8 @@ export function layOutRingKeys(
   { snapshot, layout, usesCanvas }: RingViewport,
   target: ChordLookupTarget | undefined,
 ): RingKeyShape[] {
-  // On a large ring, collect the stored keys only when they are needed to check whether the target is one of them.
+  // Listing the stored keys is slow on a large ring, which is drawn on a canvas. There, the list is needed only for the
+  // target of a join or finger lookup, to check whether a key has that identifier.
   const stored = usesCanvas && target?.isKey !== false ? [] : listStoredRingKeys(snapshot)
   const keys = new Set<DhtId>(target === undefined ? [] : [target.key])
   if (!usesCanvas) for (const key of stored) keys.add(key)

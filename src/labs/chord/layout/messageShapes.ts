@@ -31,7 +31,10 @@ export interface RouteHopShape {
   readonly curve: BezierCurve
 }
 
-/** The route is drawn between the predecessor pointers and the messages. */
+/**
+ * How far a route's hops curve toward the ring's center (0: straight, 1: to the center). This value puts them between
+ * the predecessor pointers and the messages.
+ */
 const ROUTE_DEPTH = 0.4
 
 /** Lays out the hops of a route. A longer hop curves deeper into the ring. */
@@ -53,8 +56,8 @@ export function layOutRouteHops(
 }
 
 /**
- * The maximum width of a message capsule, relative to the ring's radius. A wider capsule would cover the nodes on both
- * sides.
+ * The maximum width of a message's label (its capsule), as a multiple of the ring's radius. A wider label would cover
+ * the nodes on both sides.
  */
 const MAX_CAPSULE_WIDTH = { betweenCircles: 1.1, betweenDots: 1.5 } as const
 
@@ -87,7 +90,8 @@ export function layOutChordMessages(
         candidatePositionsAlongPaths(RING_MESSAGE_CURVATURES.slice(0, isDot ? 1 : undefined).map(curveAt)),
     }
   })
-  // The box includes the capsule's margin, which may overlap the ring.
+  // A message label's bounding box includes an empty margin. That margin may overlap the ring, so add it to the allowed
+  // radius.
   const innerRadius = layout.radius - (KEY_RANGE_BAND_WIDTH / 2 - MESSAGE_LABEL_DIMENSIONS.margin) * zoom
   const isInsideRing = ({ x, y, width, height }: PixelRect) =>
     Math.hypot(Math.max(centre.x - x, x + width - centre.x), Math.max(centre.y - y, y + height - centre.y)) <
@@ -97,7 +101,8 @@ export function layOutChordMessages(
     obstacles: [
       ...nodes.map(({ at, radius }) => rectAround(at, 2 * radius)),
       ...fingers.map(({ labelAt }) => rectAround(labelAt, FINGER_LABEL_SIZE.height * zoom)),
-      // A covered label is unreadable, so a capsule that must overlap something takes the edge of a node instead.
+      // Finger labels have a high weight because they are unreadable when covered. If a message has no free position,
+      // it covers the edge of a node instead.
       ...fingerLabelRects(fingers, zoom).map((rect) => ({ ...rect, weight: 5 })),
     ],
     area,

@@ -31,8 +31,8 @@ export interface RingNodeLabel {
 }
 
 /**
- * Lays out all visible nodes. If a canvas draws the ring, returns only the nodes in the event, the nodes on its route,
- * and the selected node with its finger targets.
+ * Lays out all visible nodes. If a canvas draws the ring, only a few nodes need their own shape: the nodes of the
+ * current step, the nodes on the lookup's route, the selected node and its finger targets.
  */
 export function layOutRingNodes(
   { snapshot, layout, visible, usesCanvas }: RingViewport,
@@ -59,7 +59,7 @@ export function layOutRingNodes(
       const plain = ringNodeRadius(layout, snapshot.ids, index)
       const enlarged = enlargedRadius(plain, dense, layout.zoom)
       const radius = isEnlarged ? enlarged : plain
-      // Labels grow with the zoom, but do not shrink below their readable size on a small page.
+      // Labels grow with a zoom above 1. They do not shrink with a zoom below 1, because they would become unreadable.
       const zoom = Math.max(1, layout.zoom)
       const fitsInside = idFitsInsideNode({ ...layout, zoom: layout.zoom / zoom }, plain / zoom, count)
       const needsLabel = isEnlarged || id === hovered || (usesCanvas && onRoute.has(id))
@@ -84,8 +84,8 @@ function enlargedRadius(radius: number, dense: boolean, zoom: number): number {
 }
 
 /**
- * Places a label beside a node, using the node's enlarged radius so that the label never moves. Returns undefined if
- * another label is there.
+ * Places a label beside a node, or returns undefined if another label is in the way. `radius` is the node's size when
+ * highlighted, so that the label does not move when the node grows.
  */
 function placeLabel(layout: RingLayout, id: DhtId, radius: number, taken: RingNodeLabel[]): Point | undefined {
   const label = { id, at: ringLabelPosition(layout, id, radius) }
@@ -97,7 +97,7 @@ function placeLabel(layout: RingLayout, id: DhtId, radius: number, taken: RingNo
 /** A node that is about to join, drawn at its future position on the ring. */
 export type JoiningNodeShape = Pick<RingNodeShape, 'id' | 'at' | 'radius'> & { readonly nameAt: Point }
 
-/** The node gets the size that it will have after joining. */
+/** Lays out a node that is about to join. It gets the size that it will have after joining. */
 export function layOutJoiningNode({ snapshot, layout }: RingViewport, id: DhtId): JoiningNodeShape {
   const ids = [...snapshot.ids, id].sort((a, b) => a - b)
   const radius = ringNodeRadius(layout, ids, ids.indexOf(id))
@@ -106,7 +106,10 @@ export function layOutJoiningNode({ snapshot, layout }: RingViewport, id: DhtId)
   return { id, at, radius, nameAt: fitsInside ? at : ringLabelPosition(layout, id, radius) }
 }
 
-/** Places the labels of the remaining nodes where there is space. */
+/**
+ * Places the labels of the nodes that `layOutRingNodes` has not labeled. A label that would overlap another is left
+ * out.
+ */
 export function layOutRingNodeLabels(
   { snapshot, layout, labeled }: RingViewport,
   nodes: readonly RingNodeShape[],

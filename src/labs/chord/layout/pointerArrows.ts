@@ -28,12 +28,18 @@ export interface RingPointerArrow {
   readonly swing?: (t: number) => string
 }
 
-/** On a dense ring, a shorter unchanged pointer would be only a blob, so it is not drawn. In pixels before zoom. */
+/**
+ * On a ring with many nodes, an unchanged pointer shorter than this is not drawn, because only its arrowhead would
+ * show. In pixels before zoom.
+ */
 const MIN_POINTER_LENGTH = 12
 
 /**
- * Lays out the pointers of the active and selected nodes, or of all nodes if that layer is on. A node that is its own
- * successor always shows its loop, so that a one-node ring is not mistaken for part of another ring.
+ * Lays out the pointers of the active and selected nodes. If the "All successors" layer is on, adds the successor
+ * pointers of the other nodes.
+ *
+ * A node that is its own successor always shows its loop. Otherwise it would seem to belong to the same ring as the
+ * other nodes.
  */
 export function layOutPointerArrows(
   world: World<ChordState>,

@@ -18,24 +18,24 @@ export interface RingReplicaShape {
   readonly tone: 'plain' | 'come' | 'gone'
 }
 
-/** More keys would hide the ring. Above this limit only changed keys are drawn, and the inspector lists the rest. */
-const MAX_SHAPES = 48
 /**
- * The maximum number of keys beside one node, then their spacing and their distance from the ring in pixels before
- * zoom.
+ * The maximum number of keys drawn, because more would hide the ring. Above this limit, only the keys that the step
+ * adds or removes are drawn.
  */
+const MAX_SHAPES = 48
+/** The maximum number of keys beside one node. The next two constants are in pixels before zoom. */
 const MAX_PER_NODE = 4
 const SPACING = 17
 const RING_OFFSET = 37
 /**
- * Within this fraction of the radius above or below the center, the outward direction is too horizontal to stack labels
- * along it.
+ * A node counts as being on the left or right side of the ring if its vertical distance from the center is below this
+ * fraction of the radius. Its keys are then stacked vertically, because their labels would overlap in a horizontal row.
  */
 const SIDE_ZONE = 0.68
 
 /**
- * Lays out keys beside the nodes that store them. With replication, shows all keys. Otherwise shows only the keys that
- * the event moves and the keys that a node hides on the ring.
+ * Lays out keys beside the nodes that store them. With replication, shows all keys. Without replication, shows only the
+ * keys that this step moves, and the keys whose position on the ring is covered by a node.
  */
 export function layOutRingReplicas(
   world: World<ChordState>,
@@ -78,7 +78,10 @@ function layOutNodeKeys(
   return shown.map((shape, i) => ({ ...shape, side, at: keyPosition(layout, id, i, shown.length) }))
 }
 
-/** Stacks the keys outward from the ring, or vertically where they would run into each other's labels. */
+/**
+ * Returns the position of a node's `i`-th key. Near the top and bottom of the ring, keys are stacked away from the
+ * center. At the sides they are stacked vertically, so that their labels do not overlap.
+ */
 function keyPosition(layout: RingLayout, id: DhtId, i: number, count: number): Point {
   const { centre, radius, zoom } = layout
   const isAtSide = Math.abs(ringPointOf(layout, id).y - centre.y) < SIDE_ZONE * radius

@@ -137,7 +137,10 @@ export function layOutChordRing(
   }
 }
 
-/** Replaces the pointers with the numbered paths of the compared lookups. A lookup does not change any pointer. */
+/**
+ * Replaces the pointer arrows with the numbered paths of the compared lookups. The arrows can be hidden because a
+ * lookup does not change any pointer.
+ */
 export function withLookupPaths(
   shapes: ChordRingShapes,
   comparison: LookupComparison,

@@ -34,8 +34,7 @@ export interface RingViewport {
   /** The ring's layout after the camera's zoom and pan. */
   readonly layout: RingLayout
   /**
-   * The area in which message capsules can be placed without covering other parts of the stage. Undefined means
-   * anywhere.
+   * The area in which message labels can be placed without covering other parts of the stage. Undefined means anywhere.
    */
   readonly area: PixelBounds | undefined
   /** The visible area, or undefined if the whole ring is visible. */

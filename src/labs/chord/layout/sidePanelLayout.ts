@@ -17,12 +17,15 @@ export interface RingSidePanelLayout extends ElementSize {
 const PANEL_WIDTH = { min: 280, max: 432 } as const
 /** The fraction of the stage's width that the panel takes, within those limits. */
 const PANEL_SHARE = 0.49
-/** Smaller text would be under 13 px. */
+/** The minimum scale of the panel. It shrinks the panel's 15 px text to 13 px, the smallest readable size. */
 const MIN_SCALE = 13 / 15
 const MAX_ENLARGEMENT = 1.3
 /** A stage up to this size shows the panel at its normal size. */
 const NORMAL_STAGE = { width: 1000, height: 480 } as const
-/** Below the ring, a table of long identifiers wraps onto three lines. */
+/**
+ * The height of the panel when it is below the ring. With long identifiers, the finger table wraps onto three lines and
+ * needs the larger height.
+ */
 const HEIGHT_BELOW_RING = { oneLine: 88, wrapped: 140 } as const
 const MAX_RING_SIZE_FOR_ONE_LINE = 1024
 /** The space around the ring for finger intervals and their labels, in pixels before zoom. */

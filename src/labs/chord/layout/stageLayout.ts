@@ -3,8 +3,8 @@ import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
 import { spaceNeededForTickLabels } from '../../dht/ring/ringTicks.ts'
 
 /**
- * From the wide breakpoint, the node cards have their full size. Below the medium breakpoint, they appear under the
- * ring.
+ * Stage widths at which the layout changes. On a stage at least as wide as the first value, the node cards have their
+ * full size. On a stage narrower than the second value, the cards appear under the ring.
  */
 export const RING_STAGE_WIDE_BREAKPOINT_px = 860
 export const RING_STAGE_MEDIUM_BREAKPOINT_px = 560
@@ -56,9 +56,11 @@ export function summaryCardWidthBesideRing(stage: ElementSize, size: number): nu
 }
 
 /**
- * Returns the largest ring that fits between the cards, beside them, or across a narrow stage.
+ * Returns the largest ring that fits on the stage with the node cards. The cards are on both sides of the ring, on its
+ * left, or below it on a narrow stage.
  *
- * @param summary the width to keep free during the whole run, so that the ring does not move when the summary appears.
+ * @param summary the width of the summary card. It is kept free during the whole run, so that the ring does not move
+ * when the card appears.
  */
 export function layOutRingWithCards(
   stage: ElementSize,

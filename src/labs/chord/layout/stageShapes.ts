@@ -43,12 +43,14 @@ export function buildChordStageShapes(scene: RingViewport, content: ChordStageCo
   }
   const all = layOutChordRing(frame, focus, scene.layout, selected, shown, scene, hovered)
   if (comparison) return withLookupPaths(all, comparison, (scenario.config as ChordConfig).mode, content.shownPaths)
-  // Unchanged pointers would cross the finger arrows and intervals.
+  // While the finger table is shown, hide the pointers that this step does not change. They would cross the finger
+  // arrows and intervals.
   const hidesUnchanged = content.hasFingerTable && !shown.pointers && isSpaceAroundRingEmpty(all)
   const pointers = all.pointers.filter(
     ({ tone }) => !(tone === 'old' && content.showsWholeRun) && !(tone === 'plain' && hidesUnchanged),
   )
-  // The hatched key range means that keys are moving now, so hide it in the overview of the whole run.
+  // A hatched key range means that its keys are moving in this step. That would be misleading when the figure shows the
+  // changes of the whole run, so hide the hatching then.
   const arcs = all.arcs.filter(({ tone }) => !(tone === 'moving' && content.showsWholeRun))
   const filtered = { ...all, pointers, arcs }
   const shapes = broken ? withFirstLiveSuccessorArrows(filtered, frame) : filtered
@@ -62,8 +64,8 @@ export function isSpaceAroundRingEmpty({ scene: { snapshot, layout }, paths = []
 }
 
 /**
- * Highlights the successor pointers that a code mutation has left wrong at the end of a run. Beside each wrong pointer,
- * a dotted arrow shows the correct successor.
+ * Highlights the successor pointers that are wrong at the end of a run because the user has changed or disabled a line
+ * of the pseudocode. Beside each wrong pointer, a dotted arrow shows the correct successor.
  */
 function withWrongSuccessorArrows(shapes: ChordRingShapes, frame: Frame<unknown>): ChordRingShapes {
   const { live, states } = analyzeChordRing(frame as World<ChordState>)

@@ -12,8 +12,8 @@ export type CardSlotPreference = (id: DhtId) => readonly number[]
 export const CARD_SLOTS_IN_COLUMN: CardSlotPreference = () => [0, 1, 2]
 
 /**
- * The positions of the four slots around the ring, in turns from the top: upper left, lower left, upper right, lower
- * right.
+ * The positions of the four card slots around the ring, as fractions of a full clockwise turn from the top: upper left,
+ * lower left, upper right, lower right.
  */
 const SLOT_TURNS = [0.875, 0.625, 0.125, 0.375] as const
 
@@ -29,8 +29,8 @@ export function cardSlotsAroundRing(size: number): CardSlotPreference {
 }
 
 /**
- * Slots are computed by replaying from the last multiple of this many steps. The result therefore does not depend on
- * how the user reached a step.
+ * A card's slot depends on the earlier steps, so those steps are replayed. The replay starts at the latest multiple of
+ * this number, such as step 512 for step 600. A step therefore always gets the same slots, however the user reached it.
  */
 export const MAX_STEPS_REPLAYED_FOR_CARDS = 256
 
@@ -38,8 +38,8 @@ export const MAX_STEPS_REPLAYED_FOR_CARDS = 256
 export type NodeCardSlots = readonly (DhtId | undefined)[]
 
 /**
- * Assigns card slots to the selected node and the nodes in the current event. A node keeps its slot while it is in the
- * event, and gets the same slot when it returns, unless another node needed it.
+ * Assigns a card slot to the selected node and to each node in the current step. A node keeps its slot over consecutive
+ * steps. If its card disappears and later returns, it gets the same slot again if that slot is free.
  */
 export function assignNodeCardSlots(
   frame: Frame<unknown>,
@@ -70,8 +70,10 @@ function nodesOf(frame: Frame<unknown>, chosen: DhtId | undefined, focus = getDi
 }
 
 /**
- * A node keeps a slot that it still owns. Any other node takes its previous slot if the owner is not shown, or else the
- * best unowned slot, or else the best slot whose owner is not shown.
+ * Assigns a slot to each node in `ids`. A node that has a slot in `before` keeps it.
+ *
+ * Any other node chooses among the slots that the nodes in `ids` do not hold. It prefers the slot that it had last
+ * time, then an empty slot, then the slot of a node that is no longer shown.
  */
 function assignSlots(
   before: NodeCardSlots,

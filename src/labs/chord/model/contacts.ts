@@ -11,8 +11,8 @@ export function listJoinedChordNodes(frame: Frame<unknown>): readonly DhtId[] {
 }
 
 /**
- * Returns the node that forms suggest as the first contact: the selected node, unless it is not a full member of the
- * ring.
+ * Returns the node at which a lookup or join starts by default in the forms. This is the selected node if it is a
+ * member of the ring, or else the first member.
  */
 export function defaultContactNode(
   frame: Frame<unknown>,

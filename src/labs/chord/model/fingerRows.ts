@@ -6,7 +6,7 @@ import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../..
 /** One entry of a node's finger table. */
 export interface FingerRow {
   readonly i: number
-  /** n + 2^i. */
+  /** The start of the finger's interval: (n + 2^i) mod 2^m for node n. */
   readonly start: DhtId
   /**
    * The exclusive end of the finger's interval: the start of the next finger, or the node itself for the last finger.

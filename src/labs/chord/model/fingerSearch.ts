@@ -6,7 +6,10 @@ import type { FingerRow } from './fingerRows.ts'
 /** The result of checking one finger in `closest_preceding_node`. */
 export type NextHopCheckResult = 'yes' | 'no' | 'dead' | 'untried'
 
-/** A node's search for the next hop in the last step, reconstructed from the step's notes. */
+/**
+ * The fingers that a node checked in the last step to choose a lookup's next hop. They are read from the step's notes,
+ * which record the pseudocode lines that ran.
+ */
 export interface FingersTriedForNextHop {
   /** The interval in which a finger must lie, such as "(80, 42)". */
   readonly interval: string
@@ -14,7 +17,10 @@ export interface FingersTriedForNextHop {
   readonly tries: ReadonlyMap<DhtId, Exclude<NextHopCheckResult, 'untried'>>
 }
 
-/** Returns the search that the node performed in the frame's last step, or undefined if it performed none. */
+/**
+ * Returns the fingers that the node checked in the frame's last step to choose the next hop, or undefined if it checked
+ * none.
+ */
 export function getFingersTriedForNextHop(frame: Frame<unknown>, id: DhtId): FingersTriedForNextHop | undefined {
   const { last } = frame
   if (last?.node !== id) return undefined

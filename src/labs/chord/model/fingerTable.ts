@@ -42,7 +42,8 @@ export function buildFingerTableModel(
 ): FingerTableModel {
   const fingers = (frame.state(owner) as ChordState | undefined)?.fingers ?? []
   const rows = buildFingerRows(owner, { fingers }, focus, bits)
-  // A step that fills the table also searches it, to look up the next finger. The new entries matter more.
+  // A step can both set a finger and search the table for the next finger's lookup. In such a step, show only the
+  // changed fingers and not the search.
   const decision = rows.some(isFingerChanged) ? undefined : getFingersTriedForNextHop(frame, owner)
   const search = decision && { interval: decision.interval, results: getNextHopCheckResults(rows, decision) }
   const joined = listJoinedChordNodes(frame)

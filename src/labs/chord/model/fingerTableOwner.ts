@@ -10,8 +10,8 @@ const COMMANDS_WITH_LOOKUPS: readonly string[] = ['join', 'fixFingers', 'lookup'
 const MAX_STEPS_BACK = 256
 
 /**
- * Returns the node whose finger table is shown: the clicked node, or else the node that uses its table at this step.
- * Between such steps, the table stays with the node that started the latest join or lookup.
+ * Returns the node whose finger table is shown: the clicked node, or else the node that uses its table at this step. If
+ * no node uses its table, returns the node that started the latest join or lookup.
  */
 export function findNodeOfShownFingerTable(
   frame: Frame<unknown>,
@@ -30,7 +30,10 @@ export function findNodeOfShownFingerTable(
   return firstActor ?? candidates.find((id) => id !== undefined && frame.status(id) === 'up')
 }
 
-/** While a node fills its table, that table stays on the stage, even during the steps of the nodes that it queries. */
+/**
+ * Returns whether a step handles a query that another node sent to fill its finger table. During such a step, the stage
+ * keeps showing the table that is being filled.
+ */
 function isFingerQuery({ kind, input }: Step<unknown>): boolean {
   const message = input as ChordMessage
   return kind === 'message' && 'query' in message && message.query.do === 'finger'

@@ -36,7 +36,7 @@ export interface ChordLookupProgress {
   readonly repeatNote?: string
 }
 
-/** Lookups of the same key from the same node. The frame's event belongs to one of them. */
+/** Two lookups of the same key from the same node, shown side by side. The current step belongs to one of them. */
 export interface LookupComparison {
   readonly key: DhtId
   readonly from: DhtId
@@ -45,9 +45,11 @@ export interface LookupComparison {
 }
 
 /**
- * Pairs the current lookup with the latest other lookup of the same key from the same node, preferring one with the
- * other routing method. Returns undefined if there is no other lookup and the current lookup does not specify its
- * routing.
+ * Pairs the current lookup with another lookup of the same key from the same node. Prefers the latest one that uses the
+ * other routing method.
+ *
+ * If there is no other lookup, the current lookup is returned alone, but only if its action names a routing method.
+ * Otherwise returns undefined.
  */
 export function findLookupComparison(frame: Frame<unknown>, config: ChordConfig): LookupComparison | undefined {
   // Use the operation that the last step belongs to, or else the operation of the next step.
@@ -97,13 +99,13 @@ export function findVisibleLookupComparison(frame: Frame<unknown>, config: Chord
   return frame.addresses.length > MAX_SVG_RING_ITEMS ? undefined : findLookupComparison(frame, config)
 }
 
-/**
- * The maximum length of the cause chain to follow. Each message of a lookup causes the next message and its
- * acknowledgment.
- */
+/** The maximum number of `causedBy` links to follow back from a step when searching for its operation. */
 const MAX_CAUSE_DEPTH = 64
 
-/** Returns the wrong result of the lookup that the last step belongs to. Later, unrelated steps do not show it. */
+/**
+ * Returns the wrong result of a lookup, if the last step is part of that lookup. The warning therefore disappears at
+ * the next unrelated step.
+ */
 export function findCurrentWrongLookupResult(frame: Frame<unknown>): WrongLookupResult | undefined {
   const id = findCausingOperation(frame)
   const operation = frame.operations.find((operation) => operation.id === id)
@@ -152,7 +154,8 @@ function getLookupProgress(
 }
 
 /**
- * Returns the longest path of a lookup that is found in a message in flight, in the last event, or at a waiting node.
+ * Returns the nodes that an unfinished lookup has visited. Each copy of its query carries a path, so this function
+ * takes the longest one. It searches the messages in flight, the last step, and the nodes that are waiting for a reply.
  */
 function pathSoFar(frame: Frame<unknown>, { id, node }: UserOperation): readonly DhtId[] {
   let longest: readonly DhtId[] = [node as DhtId]

@@ -17,9 +17,11 @@ interface Memberships {
 const cache = new WeakMap<FrameDataSource<unknown>, Memberships>()
 
 /**
- * Returns whether a node is a member of the ring. A node becomes a member once it has both neighbors, and stays a
- * member if it later loses its predecessor. The current state alone cannot distinguish that case from a joining node,
- * so this function scans the history.
+ * Returns whether a node is a member of the ring. A node becomes a member once it has a successor and a predecessor. It
+ * stays a member if it later loses its predecessor.
+ *
+ * A member without a predecessor has the same state as a joining node. To tell them apart, this function scans the
+ * earlier steps.
  */
 export function isRingMember({ recording, cursor }: Frame<unknown>, id: DhtId): boolean {
   const changes = membershipsOf(recording, cursor).changes.get(id)

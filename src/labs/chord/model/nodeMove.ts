@@ -16,8 +16,10 @@ const MAX_NAMED_KEYS = 3
 const LIST = new Intl.ListFormat('en-GB')
 
 /**
- * Chord cannot change an identifier, so the node joins under the new identifier and leaves under the old one. It joins
- * first, while all pointers are correct. This order also lets the only node of a ring move.
+ * Returns the actions that move a node to a new identifier. Chord cannot change an identifier, so a new node joins at
+ * `newId` and the old node leaves.
+ *
+ * The join comes first, while all pointers are still correct. This order also works for a ring with only one node.
  */
 export function createNodeMoveActions({ ids, statuses }: RingSnapshot, id: DhtId, newId: DhtId): ScenarioAction[] {
   const members = ids.filter((_, i) => statuses[i] === 'member')

@@ -9,8 +9,8 @@ const POINTERS = ['successor', 'predecessor'] as const
 /** The pointers that are highlighted at the end of a run. */
 export interface PointerChangesDuringRun {
   /**
-   * The baseline for the changes. After a crash, the baseline is the crash, because the repair may restore the initial
-   * pointers.
+   * The point from which changes are counted: the latest crash, or the start if no node crashed. A repair may restore
+   * the initial pointers, so counting from the start could miss it.
    */
   readonly since: 'start' | 'crash'
   readonly changes: readonly StateFieldChange[]

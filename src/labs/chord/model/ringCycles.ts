@@ -5,14 +5,17 @@ import type { ChordState } from '../../../protocols/chord/messages.ts'
 
 const COUNTS = ['no ring', 'one ring', 'two rings', 'three rings'] as const
 
-/** Formats the number of cycles that the best successors form, such as "two rings". */
+/**
+ * Formats the number of rings, such as "two rings". A ring is a cycle found by following each node's first live
+ * successor.
+ */
 export function formatRingCount(frame: Frame<unknown>): string {
   const { live, cycles } = analyzeChordRing(frame as World<ChordState>)
   if (live.length === 0) return 'no live nodes'
   return COUNTS[cycles.length] ?? `${cycles.length} rings`
 }
 
-/** A longer list of members is not useful in a table. */
+/** At most this many members of a ring are listed. A longer list would not fit in a table cell. */
 const MAX_LISTED_MEMBERS = 12
 
 /** Lists the members of each ring, such as "25 → 60 → 25". */

@@ -10,7 +10,10 @@ export function ChordCodePane() {
   return <CodePane idleProcedure={idleProcedure} />
 }
 
-/** Falls back to lookup() if the run begins with a crash, has no steps, or is in Predict mode. */
+/**
+ * Returns the name of the procedure that the first step runs. Returns "lookup" if the run has no steps or begins with a
+ * crash, or if Predict mode hides the next step.
+ */
 function firstProcedure({ frame, listing }: LoadedRun): string {
   const line = frame.revealsFuture && frame.next ? lastPseudocodeLineId(frame.next) : undefined
   return findPseudocodeLine(listing, line ?? '')?.procedure.name ?? 'lookup'

@@ -98,8 +98,8 @@ function NodePane({ frame, scenario, config }: TypedLabRun<ChordState, ChordConf
   const onPhone = useMediaQuery(PHONE_MEDIA_QUERY)
   const id = useInspectedChordNode()
   const state = id === undefined ? undefined : frame.state(id)
-  // The node cards normally show the key range, but the finger table replaces them. Show the range here, unless the
-  // successor list needs the row.
+  // The node cards normally show the key range, but with finger routing the finger table replaces the cards. The
+  // inspector then shows the key range, unless it needs the space for a successor list.
   const hasKeyRange = config.routing === 'finger' && config.successors === 1
   const actionBar = <ChordActionBar config={config} frame={frame} selected={state && id} />
   if (id === undefined || state === undefined) {

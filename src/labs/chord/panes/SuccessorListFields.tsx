@@ -7,7 +7,10 @@ import { countFittingEntries, formatIdList } from '../layout/formatIdList.ts'
 import { findSuccessorListInputs } from '../model/successorListSource.ts'
 import { type ChordNodeInStep, getSuccessorListChange } from '../model/successorLists.ts'
 
-/** The pane's width for one list in pixels, and the length of each list in an old → new pair in characters. */
+/**
+ * The width available for the successor list, in pixels. A changed list is shown as "old → new", and each side gets
+ * `MAX_DIFF_LENGTH` characters.
+ */
 const LIST_WIDTH_px = 272
 const MAX_DIFF_LENGTH = 12
 /** The width of "and 3 more". */
@@ -31,7 +34,7 @@ export function SuccessorListFields({ id, state, focus }: ChordNodeInStep) {
         ) : (
           <>
             {after.slice(0, shown).map((one, i) => (
-              // A list can contain a node twice in a very small or artificial ring, so the key is the index.
+              // A very small or hand-made ring can have the same node twice in a list, so the React key is the index.
               <NodeChip key={i} address={one} />
             ))}
             {after.length === 0 && <span className={pane.none}>empty</span>}

@@ -9,7 +9,8 @@ import { IdentifierBitsStepper } from './IdentifierBitsStepper.tsx'
 /** The settings of a Chord scenario. Each change runs the scenario again. */
 export function ChordParameters() {
   const scenario = useSession((session) => session.opened?.scenario)
-  // The comparison page has no quick settings, where m is normally set, so show the stepper here.
+  // The number of identifier bits, m, is normally set in the quick settings. The comparison page has no quick settings,
+  // so show the control here.
   const isCompared = use(ComparedRunNameContext) !== undefined
   if (scenario === undefined) return null
   return (

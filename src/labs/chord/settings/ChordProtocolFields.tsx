@@ -68,7 +68,10 @@ export function ChordProtocolFields({ config }: { config: ChordConfig }) {
   )
 }
 
-/** Limits the virtual nodes to a quarter of the identifier space. The figure cannot show more of them clearly. */
+/**
+ * Returns the maximum number of virtual nodes per machine. Together, the nodes may use at most a quarter of the
+ * identifiers, because the figure cannot show more clearly.
+ */
 function maxVirtualNodes(machines: number, size: number): number {
   return Math.max(1, Math.min(100, Math.floor(size / (4 * Math.max(1, machines)))))
 }

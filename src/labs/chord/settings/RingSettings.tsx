@@ -16,13 +16,16 @@ const MAX_LISTED_NODES = 64
 interface Draft {
   readonly text: string
   readonly error?: string
-  /** The user pressed Enter on exactly this text, so it is tried again when m changes. */
+  /**
+   * Set if the user submitted this text and it was rejected. The text is submitted again when the number of bits, m,
+   * changes, because a larger m may make it valid.
+   */
   readonly isSubmitted?: true
 }
 
 /**
- * Quick settings for the node list and m. Submitting a new list replaces the scenario with a stable ring of those
- * nodes.
+ * Quick settings for the node list and the number of identifier bits, m. Submitting a new list replaces the scenario
+ * with a stable ring of those nodes.
  */
 export function RingSettings() {
   const opened = useSession((session) => session.opened)

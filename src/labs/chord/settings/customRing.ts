@@ -6,7 +6,10 @@ import { isHexOrBinaryNumber } from '../../../protocols/dht/nameHashing.ts'
 import { minIdentifierBits } from '../../dht/minIdentifierBits.ts'
 
 export const MAX_CUSTOM_RING_BITS = 32
-/** A title with a longer node list does not fit in the scenario picker. */
+/**
+ * The maximum length of the node list in a title such as "Ring of nodes 1, 4, 7". A longer title would not fit in the
+ * scenario picker.
+ */
 const MAX_TITLE_LIST_LENGTH = 30
 
 /** Parses identifiers separated by commas, semicolons or spaces. Returns the nodes in ascending order. */
@@ -64,13 +67,13 @@ export function createStableRingScenario(scenario: Scenario, nodes: readonly Dht
 }
 
 /**
- * Returns the smallest m that fits all identifiers of the nodes and actions. Stored keys do not count, because
- * `resizeRing` drops them.
+ * Returns the smallest number of bits that can hold every identifier in the scenario's nodes and actions. Stored keys
+ * do not count, because `resizeRing` drops the keys that do not fit.
  */
 export const minRingIdentifierBits = (scenario: Scenario): number =>
   minIdentifierBits({ ...scenario, config: { ...(scenario.config as ChordConfig), keys: {} } })
 
-/** Changes m, and drops the stored keys that no longer fit. */
+/** Changes the number of bits in an identifier, and drops the stored keys that no longer fit. */
 export function resizeRing(scenario: Scenario, bits: number): Scenario {
   const resized = withIdentifierBits(scenario, bits)
   const config = resized.config as ChordConfig

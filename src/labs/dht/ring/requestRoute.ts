@@ -14,9 +14,11 @@ export interface RouteHop {
 const MAX_HOPS = 64
 
 /**
- * Returns the route of the current request so far, oldest hop first: a chain of messages with the same label, each
- * caused by the previous one. The route remains while the reply is in flight and when the reply arrives. A request that
- * was never forwarded has no route.
+ * Returns the hops that the current request has taken so far, oldest first. The hops are messages with the same label,
+ * each caused by the previous one.
+ *
+ * The route is still returned while the reply is in flight and in the step where it arrives. The result is empty if the
+ * request was never forwarded.
  */
 export function findRequestRoute(frame: Frame<unknown>, names: NarrationLabels): RouteHop[] {
   const { last } = frame

@@ -7,17 +7,20 @@ export interface RingLayout {
   readonly radius: number
   /** Number of identifiers: 2^bits. */
   readonly size: number
-  /** The scale factor for everything except the ring itself. */
+  /** The scale factor for nodes, labels and lines. It does not affect `radius`. */
   readonly zoom: number
   /** The radius when the whole ring is visible. Defaults to `radius`. */
   readonly unzoomedRadius?: number
   /** The height of the figure, which pointers outside the ring must stay within. Undefined means no limit. */
   readonly height?: number
-  /** Whether a letter is drawn between each node and its identifier. Nodes are then always drawn as dots. */
+  /**
+   * Whether each virtual node is labeled with the letter of its physical machine. The letter is between the node and
+   * its identifier, and the node is drawn as a dot.
+   */
   readonly lettered?: boolean
 }
 
-/** The distance of node letters from the ring and the space that they need, in pixels before zoom. */
+/** The distance of the machine letters (A, B, …) from the ring, and the space that they need, in pixels before zoom. */
 export const RING_MACHINE_LABEL_SPACING = { outside: 27, space: 36 } as const
 
 /** The width of the band that shows which node owns which keys, in pixels before zoom. */

@@ -39,9 +39,12 @@ export function ringLabelsOverlap(a: RingLabel, b: RingLabel, zoom: number): boo
 }
 
 /**
- * Chooses the nodes that get an identifier label: going clockwise from 0, each node whose label does not overlap the
- * previous label. The choice depends only on the zoom, so labels do not change during panning. `sorted` holds the
- * identifiers in ascending order. Returns a predicate on its indices.
+ * Chooses the nodes that get an identifier label. Going clockwise from 0, a node gets a label if it does not overlap
+ * the previous label. Labels do not change during panning, because the choice ignores which nodes are visible.
+ *
+ * @param sorted the node identifiers in ascending order.
+ *
+ * @returns a function that tells whether the node at an index of `sorted` gets a label.
  */
 export function selectNodesToLabelOnRing(layout: RingLayout, sorted: readonly number[]): (index: number) => boolean {
   const { radius, zoom } = layout

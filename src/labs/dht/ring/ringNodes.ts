@@ -20,7 +20,9 @@ export const MIN_LABELED_NODE_SPACING = 32
 /** The maximum radius of a node that is too small to contain its identifier, in pixels before zoom. */
 const MAX_DOT_RADIUS = 8
 
-/** The minimum and maximum radius of a node with a letter next to it, in pixels before zoom. */
+/**
+ * The minimum and maximum radius of a virtual node that is labeled with its machine's letter, in pixels before zoom.
+ */
 const LETTERED_RADIUS_RANGE = [4, 6] as const
 
 /** Returns the minimum radius of a circle that can contain an identifier of this ring, in pixels before zoom. */
@@ -28,7 +30,7 @@ function minRadiusForId({ size }: RingLayout): number {
   return Math.max(9, 3.7 * String(size - 1).length)
 }
 
-/** Returns the radius of node number `i`. Nodes with close neighbors are smaller so that they do not overlap. */
+/** Returns the radius of the node `sorted[i]`. Nodes with close neighbors are smaller so that they do not overlap. */
 export function ringNodeRadius(layout: RingLayout, sorted: readonly number[], i: number): number {
   const { zoom, radius } = layout
   const count = sorted.length
@@ -52,7 +54,8 @@ export function ringNodeRadius(layout: RingLayout, sorted: readonly number[], i:
 export function idFitsInsideNode(layout: RingLayout, radius: number, nodes: number): boolean {
   if (layout.lettered) return false
   if (isRingDense(nodes)) return radius >= minRadiusForId(layout) * layout.zoom
-  // On a sparse ring a long identifier may overflow its circle, except where nodes are close together.
+  // On a ring with few nodes, a long identifier may stick out of its circle a little. It counts as not fitting only if
+  // close neighbors have shrunk the circle below this radius.
   const crowded = Math.min(12, 3.7 * String(layout.size - 1).length - 3)
   return radius >= Math.max(8.5, crowded)
 }

@@ -49,7 +49,8 @@ export function successorArc(layout: RingLayout, from: number, to: number, rFrom
   const start = ringAngleOf(layout, from) + Math.min(leave.angle, span / 3)
   const sweep = span - Math.min(leave.angle, span / 3) - Math.min(meet.angle, span / 3)
   const endsAt = (t: number) => (1 - t) * leave.offset + t * meet.offset
-  // Lower the whole arc to fit its tightest spot. Clipping only that spot would flatten one side of the arc.
+  // If part of the arc would leave the figure, lower the whole arc. Lowering only that part would make the arc
+  // lopsided.
   const height = SAMPLE_POSITIONS.reduce(
     (min, t) => {
       const shape = arcShape(t)
@@ -71,8 +72,8 @@ function selfLoop(layout: RingLayout, id: number, r: number): BezierCurve {
   const leave = onCircle(layout, r + 1, Math.PI * 0.2)
   const meet = onCircle(layout, r + 3 * zoom, Math.PI * 0.2)
   const height = r + LOOP.outside * zoom
-  // Keep the loop inside the figure. The middle of the curve reaches three quarters of the height of its control
-  // points.
+  // Limit the height of the control points so that the loop stays inside the figure. A cubic Bézier curve rises only
+  // 3/4 of the way to its control points, so they may be 4/3 as high as the free space.
   const max = (4 * spaceOutsideRing(layout, angle) - leave.offset) / 3
   const control = Math.max(r, Math.min(height, max))
   const beside = (LOOP.beside * zoom) / layout.radius
@@ -84,7 +85,7 @@ function selfLoop(layout: RingLayout, id: number, r: number): BezierCurve {
   }
 }
 
-/** Returns the relative length of a pointer: 1 for an eighth of the ring, and at most 2. */
+/** Returns the length of a pointer that spans the angle `span`, in eighths of the ring. The result is capped at 2. */
 function reachOf(span: number): number {
   return Math.min(span / (Math.PI / 4), 2)
 }
@@ -129,8 +130,8 @@ export function fingerCurve(layout: RingLayout, from: number, to: number, rFrom:
 }
 
 /**
- * How far message paths curve toward the center of the ring. The next depth is tried if a message capsule would overlap
- * something.
+ * How far a message's path may curve toward the center of the ring, in order of preference. The next value is tried if
+ * the message's label would overlap another shape.
  */
 export const RING_MESSAGE_CURVATURES = [0.72, 0.9, 1.1, 1.3] as const
 
@@ -158,9 +159,10 @@ export function ringMessageCurve(
 }
 
 /**
- * Returns a curve between two nodes whose control point is pulled toward the center by `depth` (0: straight, 1: at the
- * center). When zoomed in, a short curve is pulled no further than on the unzoomed ring, because it would look like a
- * spike.
+ * Returns a curve between two nodes. `depth` says how far its control point is pulled toward the ring's center: 0 gives
+ * a straight line, and 1 puts the point at the center.
+ *
+ * Zooming in does not increase the pull on a short curve, because a short, deep curve would look like a spike.
  */
 function curveBetween(
   layout: RingLayout,

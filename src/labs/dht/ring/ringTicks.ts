@@ -33,8 +33,12 @@ function ticksOf({ size, radius, unzoomedRadius = radius }: RingLayout) {
 }
 
 /**
- * Returns the SVG path of the ring's ticks, and their labels. Omits labels that are close to a `taken` identifier or
- * under one of the `crossed` (from, to) pointers outside the ring.
+ * Returns the SVG path of the ring's ticks, and their labels.
+ *
+ * @param taken identifiers that already have a label. Tick labels near them are omitted.
+ *
+ * @param crossed the successor pointers, as (from, to) pairs. Tick labels that they cross are omitted.
+ *
  * @param pieces the visible arcs of the ring.
  */
 export function layOutRingTicks(

@@ -26,8 +26,9 @@ export function convertCameraToNewRingLayout(
 }
 
 /**
- * The maximum distance from the unzoomed center to the nearest part of the zoomed ring, in unzoomed radii. It is above
- * 1 so that a point of the ring can stay under the mouse pointer during zooming.
+ * Limits panning: some part of the zoomed ring must stay within this distance of the view's center. The unit is the
+ * radius of the unzoomed ring. The limit is above 1 so that zooming in on a point of the ring can keep that point under
+ * the mouse pointer.
  */
 const MAX_RING_DISTANCE = 1.1
 
@@ -42,7 +43,8 @@ export function keepRingVisible({ centre, radius }: RingLayout, camera: Camera):
   const maxOffset = radius * (k + MAX_RING_DISTANCE)
   const minOffset = radius * (k - MAX_RING_DISTANCE)
   if (k <= 1 || (away >= minOffset && away <= maxOffset)) return camera
-  // At the exact center all directions are equally near, so move to the top of the ring.
+  // If the view is exactly at the ring's center, no part of the ring is nearest. Move toward the top of the ring in
+  // that case.
   const out = away < 1e-6 ? { x: 0, y: 1 } : { x: (from.x - centre.x) / away, y: (from.y - centre.y) / away }
   const by = (away < minOffset ? minOffset : maxOffset) - away
   return { k, x: x + out.x * by, y: y + out.y * by }
@@ -57,7 +59,10 @@ export function maxRingZoom({ radius }: RingLayout, nodes: number): number {
   return Math.max(MIN_ZOOM_LIMIT, (NODE_SPACING_AT_MAX_ZOOM * nodes) / (2 * Math.PI * radius))
 }
 
-/** A range of fractional identifiers on the ring. `from` is in [0, size), and `to` may exceed size. */
+/**
+ * An arc of the ring, given by two identifiers that may be fractional. If the arc passes identifier 0, `to` exceeds the
+ * ring's size: on a ring of 64 identifiers, the arc from 60 to 4 has `to` = 68.
+ */
 export interface RingArc {
   readonly from: number
   readonly to: number

@@ -92,7 +92,8 @@ function assembleChart(
   const names = new Set(measured.map(({ name }) => name))
   const published = references.map(labeled).map(
     ({ name, points, source }, i): ChartCurve => ({
-      // A measured curve and its published curve often have the same name.
+      // A published curve often has the same name as the measured curve. In that case, append its source to the name,
+      // so that the legend can tell them apart.
       name: uniqueName(names.has(name) ? `${name}, ${shortSource(source)}` : name, names),
       points,
       source,
@@ -111,7 +112,7 @@ function assembleChart(
   return { title, x, y, curves: [...measured, ...published, ...before] }
 }
 
-/** A chart shows the name of each curve, so the label replaces the name. */
+/** Returns a copy of the series with its label as its name, because the chart's legend shows the `name` field. */
 function labeled<S extends ExperimentSeries>(series: S): S {
   return { ...series, name: seriesLabel(series) }
 }

@@ -23,7 +23,7 @@ export interface ExperimentJobStatus {
   readonly entry: ExperimentRunEntry
   readonly title: string
   readonly state: 'running' | 'done' | 'cancelled' | 'failed'
-  /** Whether the page started the job by itself. Any job that the user starts replaces it. */
+  /** Whether the page started this job automatically. An automatic job is canceled when the user starts another job. */
   readonly isAutomatic: boolean
   /** The progress from 0 to 1. */
   readonly share: number
@@ -102,7 +102,8 @@ export const useExperimentRuns = create<ExperimentRunsState>()((set, get) => {
           const isFirst = entry.results.length === 0
           entry = { ...entry, results: [...entry.results, report.result] }
           const key = experimentRunKey(entry)
-          // Keep the previously shown run for comparison if it is of the same kind and has different values.
+          // When a new run delivers its first result, add the previously shown run to the comparison. Do this only if
+          // their parameter values differ, and both are single runs or both are the same sweep.
           const isComparable =
             before !== undefined && before.sweep === sweep && toCanonicalJson(before.values) !== toCanonicalJson(values)
           return set({
@@ -167,7 +168,10 @@ export function findShownRunEntry(
   return own.find(({ number }) => number === shown[experiment]) ?? own.at(-1)
 }
 
-/** Keeps at most `MAX_ENTRIES` entries of the newest entry's experiment. */
+/**
+ * Drops the oldest entries of one experiment, so that at most `MAX_ENTRIES` remain. That experiment is the one to which
+ * the last entry belongs.
+ */
 function dropOldestEntries(entries: readonly ExperimentRunEntry[]): readonly ExperimentRunEntry[] {
   const newest = entries.at(-1)
   const own = entries.filter((entry) => entry.experiment === newest?.experiment)

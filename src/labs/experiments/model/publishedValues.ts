@@ -17,8 +17,9 @@ export interface PublishedValueToCompare {
 }
 
 /**
- * Returns the published values for a summary metric. They come from the experiment's own list, and from the sweeps'
- * reference curves at the run's parameter value.
+ * Returns the published values to compare with the metric `figure` of a run. There are two sources: the experiment's
+ * `published` list, and the reference curves of its sweeps. From a curve, it takes the point whose x equals the run's
+ * value of the swept parameter.
  */
 export function findPublishedValues(
   experiment: Experiment,

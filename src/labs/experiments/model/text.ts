@@ -110,7 +110,10 @@ export function formatExperimentProgress(
   }
 }
 
-/** Returns the text for screen readers. It changes only at every quarter of the progress and at the end. */
+/**
+ * Returns the progress text for screen readers. To limit announcements, the text changes only in steps of 25% and when
+ * the job ends.
+ */
 export function formatProgressAnnouncement({ title, state, share, why }: ExperimentJobStatus): string {
   if (state === 'failed') return `${title} failed: ${why ?? 'unknown error'}.`
   if (state !== 'running') return `${title}: ${state === 'done' ? 'done' : 'canceled'}.`

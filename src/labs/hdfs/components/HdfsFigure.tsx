@@ -20,7 +20,7 @@ export const HdfsFigure = memo(function HdfsFigure({
 }: {
   drawing: HdfsFigureShapes
   selected: Address | undefined
-  /** Contains the client's and the namenode's address if that node is down. */
+  /** The addresses of the nodes that are down. Only the client and the namenode can be listed here. */
   down: readonly Address[]
 }) {
   const { layout, datanodes } = drawing

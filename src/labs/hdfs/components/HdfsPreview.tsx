@@ -15,8 +15,8 @@ const GAP = 6
 const BLOCK = { width: 19, maxHeight: 22, gap: 4 } as const
 
 /**
- * The position of a message's dot, as a fraction of its line. It lies before the datanodes, which cover the rest of the
- * line.
+ * The position of a message's dot, as a fraction of its line. The dot is near the start, because the datanodes are
+ * drawn over the far end of the line.
  */
 const DOT_POSITION = 0.35
 

@@ -29,8 +29,8 @@ export function HdfsStage({ opened }: { opened: LoadedRun }) {
     const replicas = viewModel.racks.flatMap((rack) => rack.datanodes).flatMap((datanode) => datanode.blocks)
     return [...new Set(replicas.map(({ id }) => id))]
   }, [viewModel])
-  // Presenter mode reserves a slot for every block, so that nothing jumps between steps. Otherwise the current blocks
-  // use all the space.
+  // In presenter mode, every block of the run gets a fixed position in advance, so that blocks do not move between
+  // steps. In normal mode, only the current blocks are laid out.
   const slots = useMemo(
     () => (presenting && !isRecording ? reserveBlockSlots(recording, config) : undefined),
     [presenting, isRecording, recording, config],

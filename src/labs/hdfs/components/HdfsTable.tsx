@@ -2,7 +2,7 @@ import { formatBlockPositionInFile } from '../../../protocols/hdfs/text/blockOrd
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import type { HdfsBlockViewModel, HdfsViewModel } from '../model/hdfsViewModel.ts'
 
-/** Nobody reads a longer table. The figure still counts the remaining blocks. */
+/** The maximum number of blocks in the table. A longer table would be too long to read. */
 const MAX_ROWS = 200
 
 /** The table view of HDFS. It lists the block locations, the re-replication queue and the blocks on each datanode. */

@@ -49,7 +49,10 @@ export function NamenodeBox({ drawing, isUp }: { drawing: HdfsFigureShapes; isUp
   )
 }
 
-/** Smaller blocks are scaled down for teaching, and the subtitle says so. */
+/**
+ * The smallest block size that counts as realistic. If a scenario uses smaller blocks, the subtitle explains that they
+ * stand for 64 MB blocks.
+ */
 const MIN_REALISTIC_BLOCK_BYTES = 2 ** 20
 
 function subtitleOf({ layers, viewModel }: HdfsFigureShapes): string {

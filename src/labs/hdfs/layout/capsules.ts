@@ -15,15 +15,22 @@ import type { DatanodeShape } from './diskBlocks.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
 import { findHdfsMessageWaypoints } from './messageRoutes.ts'
 
-/** The minimum height of a lane of the corridor, in pixels before zoom. */
+/**
+ * Messages travel in the corridor, the horizontal gap between the namenode and the racks. It is divided into lanes of
+ * at least this height, in pixels before zoom.
+ */
 const LANE_HEIGHT = 33
 
-/** The positions that a capsule may take, as fractions of the horizontal segment of its path, best first. */
+/**
+ * The positions to try for a message's label, best first. Each is a fraction of the horizontal segment of the message's
+ * path.
+ */
 const CANDIDATE_POSITIONS = [0.5, 0.4, 0.6, 0.25, 0.75, 0.1, 0.9, 0, 1]
 
 /**
- * Lays out the messages in flight. All of them pass through the corridor between the namenode and the racks. Each
- * capsule gets a position there that touches no other capsule. If no position is free, the message is drawn as a dot.
+ * Lays out the messages in flight. They all pass through the corridor, the horizontal gap between the namenode and the
+ * racks. Each message label is placed there so that it touches no other label. If no position is free, the message is
+ * drawn as a dot.
  */
 export function layOutHdfsMessages(
   frame: Frame<unknown>,
@@ -46,7 +53,7 @@ export function layOutHdfsMessages(
     }
     return { route, from, to, xs: [(from.at(-1) as Point).x, (to[0] as Point).x] as const }
   })
-  // Heartbeats are hidden while the narration is about a message in flight.
+  // While the narration describes a message in flight, hide the heartbeats so that this message stands out.
   const hasNarrated = inFlight.some(({ route }) => route.look.tone === 'told')
   const shown = inFlight.filter(({ route }) => !route.small || (layers.heartbeats && !hasNarrated))
   const height = corridor.bottom - corridor.top
@@ -62,7 +69,7 @@ export function layOutHdfsMessages(
               [{ x: end, y }, ...to],
             )
       },
-      // A capsule should not cover the vertical segments of other paths.
+      // A message's label should not cover the vertical segments of other messages' paths.
       obstacles: route.small
         ? []
         : shown

@@ -6,10 +6,7 @@ export interface HdfsLayerVisibility {
   readonly daemons: boolean
 }
 
-/**
- * The boxes for the software on a worker machine: a tasktracker and a datanode above the local file system (lecture row
- * H4).
- */
+/** The boxes for the software on a worker machine: a tasktracker and a datanode, above the local file system. */
 export interface DaemonBoxesLayout {
   readonly tasktracker: PixelRect
   readonly datanode: PixelRect

@@ -33,11 +33,15 @@ const BLOCK_SIZES = [
 ] as const
 
 /**
- * A block size must fit at least this many blocks. Otherwise the size would change as soon as another block arrives.
+ * A block size is chosen only if at least this many blocks of that size fit on a disk. Otherwise, the drawing would
+ * have to shrink as soon as another block arrives.
  */
 const MIN_SLOTS = 3
 
-/** With more free slots than this, none are drawn, because their exact number no longer matters. */
+/**
+ * A disk's free space is drawn as one empty slot per block that would fit. If more than this many would fit, no empty
+ * slots are drawn.
+ */
 const MAX_FREE_SLOTS = 24
 
 /** Lays out all datanodes with one block size: the largest size at which the blocks of the fullest disk fit. */

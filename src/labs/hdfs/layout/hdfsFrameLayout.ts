@@ -16,7 +16,7 @@ interface ReplicationQueueRow {
   readonly y: number
 }
 
-/** Everything that the HDFS figure draws for one frame. */
+/** Everything that the HDFS figure draws at one step of the run. */
 export interface HdfsFigureShapes {
   readonly viewModel: HdfsViewModel
   readonly layout: HdfsLayout

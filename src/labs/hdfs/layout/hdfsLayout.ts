@@ -5,8 +5,8 @@ import { GAP_BEFORE_CODE_PANE_PX } from '../../mapreduce/layout/jobLayout.ts'
 import type { RackViewModel } from '../model/hdfsViewModel.ts'
 
 /**
- * The position of a datanode in its rack. `left` and `right` are the x coordinates of the gaps through which messages
- * reach cards below the top row.
+ * The position of a datanode's card in its rack. Messages reach the lower cards through the vertical gaps beside them.
+ * `left` and `right` are the x coordinates of these gaps.
  */
 export interface DatanodeCardBox extends PixelRect {
   readonly name: string

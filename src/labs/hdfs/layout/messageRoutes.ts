@@ -5,22 +5,25 @@ import type { DatanodeShape } from './diskBlocks.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
 
 /**
- * The corners of a message's path outside the corridor: from the sender to the corridor, and from the corridor to the
- * receiver.
+ * The two ends of a message's path. Every message passes through the corridor, the horizontal gap between the namenode
+ * and the racks. `from` leads from the sender to the corridor, and `to` from the corridor to the receiver.
  */
 export interface HdfsMessageWaypoints {
   readonly from: readonly Point[]
   readonly to: readonly Point[]
 }
 
-/** A horizontal range of the corridor. */
+/** A range of x coordinates. */
 type Span = readonly [left: number, right: number]
 
 /** Incoming and outgoing paths are offset from each other, so that they do not overlap. */
 const DIRECTION_OFFSET_PX = 5
-/** Two paths closer than this share the same gap. Racks are always further apart. */
+/**
+ * Two vertical paths that are closer than this count as using the same gap between cards. Different gaps are always
+ * farther apart.
+ */
 const SAME_GAP_TOLERANCE_PX = 12
-/** A message takes a detour of up to this length to avoid sharing a gap with another message. */
+/** A message may take a path this much longer, if that avoids a gap between cards that another message already uses. */
 const MAX_DETOUR_PX = 100
 
 /**
@@ -64,7 +67,8 @@ export function findHdfsMessageWaypoints(
     }
     return [{ x: client.x + client.width * (isReceiver ? 0.4 : 0.6), y: client.y + client.height }]
   }
-  // The namenode is nearly as wide as the corridor, so its end of the path is directly above the other end.
+  // Returns the point on the namenode's bottom edge that is closest to `x`. The namenode is wide, so a message can
+  // usually leave or enter it vertically.
   const above = (x: number): readonly Point[] => [{ x: clamp(x, ...over), y: namenode.y + namenode.height }]
   const start = from === NAMENODE ? undefined : portOf(from, false)
   const end = to === NAMENODE ? undefined : portOf(to, true)
@@ -75,8 +79,9 @@ export function findHdfsMessageWaypoints(
 }
 
 /**
- * Returns the connection points of a datanode. A card in the top row is reached from above, at the block if the card
- * shows it. A lower card is reached from the side that is nearer to the other end.
+ * Returns the points at which a message's path enters or leaves a datanode's card. A card in the top row is connected
+ * at its top, directly at the message's block if that is drawn. A lower card is connected at the side that is nearer to
+ * the message's other end.
  */
 function datanodePort(
   { x, y, width, height, isOnTop, left, right, blockShapes }: DatanodeShape,

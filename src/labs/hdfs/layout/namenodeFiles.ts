@@ -61,7 +61,8 @@ export function layOutNamenodeFiles(
     width: map.width - 2 * inset,
     height: map.height - head - (layout.isShort ? 2 : 6) * zoom,
   }
-  // A surplus replica goes into the same row as the others if a second row does not fit.
+  // A block may temporarily have more replicas than normal. If they do not fit in two rows, the second attempt below
+  // puts them all in one row.
   const maxCount = Math.max(0, ...files.flatMap(({ blocks }) => blocks.map(({ locations }) => locations.length)))
   return (
     layOutWithReplicas(area, files, wanted, Math.min(wanted, 3), layout) ??
@@ -72,7 +73,10 @@ export function layOutNamenodeFiles(
   )
 }
 
-/** Lays out the current files in slots that stay fixed for the whole run. Returns undefined if a block has no slot. */
+/**
+ * Lays out the current files at positions that stay fixed for the whole run. Returns undefined if no position was
+ * reserved for some block.
+ */
 export function layOutFilesInReservedSlots(
   layout: HdfsLayout,
   { files, targetReplicas }: HdfsViewModel,
@@ -178,8 +182,8 @@ function layOutWithReplicas(
 const BOLD_WIDTH_FACTOR = 1.06
 
 /**
- * Lays out many single-block files, as a job produces them, with one line per file and up to `places` replica
- * locations. Returns undefined if that does not fit.
+ * Lays out many files that have one block each, such as the output of a job. Each file gets one line, with up to
+ * `places` replica locations. Returns undefined if the files do not fit.
  */
 function layOutInColumns(
   area: PixelRect,

@@ -32,8 +32,8 @@ export interface HdfsBlockViewModel {
 export interface HdfsFileViewModel {
   readonly name: string
   /**
-   * Whether the file is being written. The namenode has then only allocated its blocks, so their locations are taken
-   * from the disks.
+   * Whether the file is still being written. The namenode does not know the replicas of such a file yet, so their
+   * locations are read from the datanodes' disks.
    */
   readonly isOpen: boolean
   /** The user who holds the lease on an open file. */
@@ -74,7 +74,7 @@ export interface RackViewModel {
 
 type Sizes = Pick<MapReduceConfig, 'heartbeat_s' | 'block_bytes'>
 
-/** The state of HDFS for one frame: the namenode's metadata and the contents of the disks. */
+/** The state of HDFS at one step of the run: the namenode's metadata and the contents of the disks. */
 export interface HdfsViewModel {
   /** The replication factor, limited to the number of datanodes. */
   readonly targetReplicas: number

@@ -41,14 +41,17 @@ export function findLastHdfsRequest(
     const words = CLIENT_PHASE_LABELS[client.phase]
     return { user: MAPREDUCE_CLIENT, words, detail: '', file: '', isOver: false, text: undefined }
   }
-  // Writing a job's input is not a numbered operation, so it needs a special case.
+  // The client writes a job's input without starting a user operation, so the code below would not find this request.
   if (requests.length === 0 && client.write)
     return requestsOf(MAPREDUCE_CLIENT, { writes: { input: client.write } }, namenode)[0]?.use
   const isRelevant = ({ use }: (typeof requests)[number]) => !use.isOver || Object.hasOwn(namenode.files, use.file)
   return [...requests.filter(isRelevant), ...deletions].sort((a, b) => b.number - a.number)[0]?.use
 }
 
-/** A client forgets a deletion once it has ended, so only the list of operations has it. */
+/**
+ * Returns the summary of an operation if it is a finished deletion, and otherwise an empty list. Finished deletions are
+ * read from the run's operations, because the client's state does not keep them.
+ */
 function finishedDeletion({ id, node, description, result, returned_us }: UserOperation) {
   const { do: action, file } = description as { do: string; file: string }
   if (action !== 'delete' || returned_us === undefined) return []
@@ -80,7 +83,8 @@ function requestsOf(
           text: decodeUtf8(data),
         }),
       ),
-    // The reason for a refusal is out of date once the lease has ended.
+    // Omit a write that was refused because another writer held the lease, once that file is complete. The error
+    // message would no longer be true.
     ...Object.values(writes)
       .filter(({ file, why }) => why?.kind !== 'fileLeased' || !Object.hasOwn(files, file))
       .map(({ writer, file, phase, why, data }) => {

@@ -50,7 +50,8 @@ export function evaluatePlacementCandidates(
     if (namenode.datanodes[datanode]?.alive !== true) return 'dead'
     const excluded = names.filter((name) => name !== datanode)
     const request = { source: copy.from, has, count: has.length + 1, bytes: info.bytes, excluded }
-    // Pass a copy, because the rule advances the round-robin position and the frame must not change.
+    // Pass a copy of the namenode's state. The placement rule advances its round-robin counter, and the recorded state
+    // must not change.
     const [place] = chooseReplicaTargets({ ...namenode }, request)
     if (place === undefined) return 'full'
     return isSameData(place.reason, copy.reason) || copy.reason.kind === 'fallback' ? 'eligible' : 'wrongRack'
@@ -84,8 +85,9 @@ export function explainPlacementRule(reason: PlacementReason): string {
 }
 
 /**
- * Returns a short reason for each datanode that was given a replica of the block, such as "in another rack". It reruns
- * the namenode's placement rule on the namenode's state at that time.
+ * Returns, for each datanode that received a replica of the block, a short reason such as "in another rack". For a
+ * block's first replicas, the reasons come from rerunning the placement rule on the namenode's state when the block was
+ * allocated.
  */
 export function explainReplicaLocations(
   { recording, cursor }: Frame<unknown>,

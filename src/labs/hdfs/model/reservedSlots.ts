@@ -10,17 +10,23 @@ import {
 } from './hdfsViewModel.ts'
 
 /**
- * All files and blocks that appear at any time in a run. A layout that reserves these slots does not have to move
- * anything when a block appears or disappears.
+ * Fixed drawing positions (slots) for all files and blocks that appear at any time in a run. With them, nothing in the
+ * figure moves when a block appears or disappears.
  */
 export interface ReservedBlockSlots {
-  /** Every file with every block. Each block is taken from the moment when it has the most replicas. */
+  /**
+   * Every file with all of its blocks. Each block is stored as it was when it had the most replicas, so that enough
+   * space is reserved.
+   */
   readonly files: readonly HdfsFileViewModel[]
   /** The slot number of each block on each disk, by datanode. */
   readonly disks: ReadonlyMap<string, ReadonlyMap<BlockId, number>>
 }
 
-/** The limit for the number of frames times the number of nodes. Scanning more would block the page. */
+/**
+ * Slots are reserved only if the number of steps to scan times the number of nodes is at most this. A longer scan would
+ * freeze the page.
+ */
 const MAX_NODE_STATES = 5000
 
 /** Scans a whole run and assigns a slot to every block. Returns undefined if the run is too long. */
@@ -55,7 +61,10 @@ function blocksAtPeakReplication(snapshots: readonly HdfsFileViewModel[]): HdfsB
   return [...found.values()]
 }
 
-/** Gives each block the first slot that is not taken by any block that is ever on the disk at the same time. */
+/**
+ * Assigns a slot number to each block that is ever on one disk. A block gets the lowest slot available. Two blocks may
+ * share a slot only if they are never on the disk at the same time.
+ */
 function assignDiskSlots(snapshots: readonly DatanodeViewModel[]): Map<BlockId, number> {
   const disks = snapshots.map(({ blocks }) => blocks.map(({ id }) => id))
   const slots = new Map<BlockId, number>()

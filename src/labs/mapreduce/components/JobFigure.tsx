@@ -145,7 +145,9 @@ function JobColumns({ drawing }: { drawing: JobFigureShapes }) {
   )
 }
 
-/** Returns the key of the box in which a step affects the followed word. */
+/**
+ * Returns the name of the figure's box in which an event of the followed word happens, such as `map 0` or `reduce 1`.
+ */
 function boxKeyOfEvent({ kind, map, reducer }: FollowedWordEvent): string {
   if (kind === 'map') return `map ${map}`
   if (kind === 'combine') return `partition ${map}`
@@ -178,7 +180,10 @@ function TaskTextRows({ drawing: { tiles, layout, viewModel } }: { drawing: JobF
   )
 }
 
-/** Returns the first key that the headline of the current key step quotes. The figure highlights this key. */
+/**
+ * Returns the key that the figure should highlight, which is the first quoted word in the current headline. Headlines
+ * are shown only in Key steps mode.
+ */
 function useFeaturedKey(): string | undefined {
   const opened = useSession((session) => session.opened)
   const isInKeySteps = usePlayer((player) => player.steppingMode === 'beats')

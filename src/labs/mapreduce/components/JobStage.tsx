@@ -43,14 +43,15 @@ export function JobStage({ opened: { frame, scenario, recording, length } }: { o
   const hasNodes = layers.nodes
   const world = frame as World<MapReduceState>
   const config = scenario.config as MapReduceConfig
-  // On a narrow stage, the section that the user picks stays selected until the step changes.
+  // A narrow stage shows only one group of columns. The user's choice of group lasts until the step changes.
   const [chosen, setChosen] = useState<{ cursor: number; part: JobColumnGroup }>()
 
   const focus = useMemo(() => getDisplayedStepDetails(frame), [frame])
   const followed = useMemo(() => findCurrentJobColumnGroup(frame), [frame])
   const part = chosen?.cursor === frame.cursor ? chosen.part : followed
   const { maps, reducers } = useMemo(() => countJobTasks(world, config), [world, config])
-  // Each reducer's box has its final height from the start, so that nothing moves during the run.
+  // The number of keys that each reducer has at the end of the run. With it, each reducer's box gets its final height
+  // from the start, so that nothing moves.
   const keys = useMemo(() => {
     const job = findJobOnMaster(recording.frame(length) as World<MapReduceState>)
     return job?.reduces.map(({ winner }) => winner?.report.inputGroups ?? 0)

@@ -9,7 +9,7 @@ import type { JobViewModel } from '../model/jobViewModel.ts'
 import type { MapTaskViewModel } from '../model/mapTasks.ts'
 import { type ReduceTaskViewModel, valuesInReduceOrder } from '../model/reduceTasks.ts'
 
-/** Nobody reads a longer table. The caption gives the total number of rows. */
+/** The maximum number of rows in a table. If there are more, the caption gives the total. */
 const MAX_ROWS = 200
 
 /** The table view of a job. It has the same content as the figure, for screen readers and for reading exact values. */

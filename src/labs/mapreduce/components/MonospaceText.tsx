@@ -12,7 +12,10 @@ interface MonospaceTextProps {
   children?: ReactNode
 }
 
-/** Monospaced text with narrow punctuation. `children` may color the same characters as `text`. */
+/**
+ * Monospaced text with narrow punctuation. `text` determines the spacing. To color parts of the text, pass the same
+ * characters as `children`, wrapped in `tspan` elements.
+ */
 export function MonospaceText({ text, x, y, size, className, children = text }: MonospaceTextProps) {
   return (
     <text className={className} x={x} y={y} dx={punctuationLetterOffsets(text, size)} fontSize={size}>
@@ -21,7 +24,10 @@ export function MonospaceText({ text, x, y, size, className, children = text }: 
   )
 }
 
-/** The characters of `formatKeyValuePair`, with the key and the value in their own colors. */
+/**
+ * Draws a pair such as ("rose", 1) with the key and the value in different colors. The characters are the same as those
+ * of `formatKeyValuePair`.
+ */
 export function KeyValuePairSpans({ pair: [key, value] }: { pair: KeyValuePair }) {
   return (
     <>

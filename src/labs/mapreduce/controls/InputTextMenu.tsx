@@ -31,7 +31,8 @@ export function InputTextMenu() {
   const config = scenario?.config as MapReduceConfig | undefined
   const words = config?.words ?? 'asTheyStand'
   const hasOwnFunctions = config !== undefined && config.job !== 'wordcount'
-  // Kept here, because the popup unmounts its form when it closes.
+  // The text that the user has typed. It is stored here, outside the popup, so that closing the popup does not discard
+  // it.
   const [edited, setEdited] = useState<string>()
   const typed = edited ?? (open && scenario ? editableText(scenario) : '')
   const openLargeFile = hasOwnFunctions ? refuseLargeFile : openWordCountPage
@@ -123,7 +124,7 @@ export function InputTextMenu() {
   )
 }
 
-/** A longer text would make the field slow. */
+/** The input is put into the text field for editing only up to this size. A longer text would make the field slow. */
 const MAX_EDITABLE_BYTES = 20_000
 
 /** Returns the job's input as one text, or an empty string if the input is large or a list of pairs. */
@@ -134,12 +135,18 @@ function editableText(scenario: Scenario): string {
   return files.map((data) => decodeUtf8(data).trimEnd()).join('\n')
 }
 
-/** Opens a file that is too large to simulate step by step on the page that counts all its words. */
+/**
+ * Navigates to the page that counts the words of a file without simulating a job. Used for files that are too large to
+ * simulate.
+ */
 function openWordCountPage(file: File): void {
   location.hash = `/mapreduce/result/${urlSegmentForFile(file)}`
 }
 
-/** The page for large texts can only count words, so it would ignore the user's functions. */
+/**
+ * Shows an error for a file that is too large to simulate. The page for large files is no alternative here, because it
+ * can only count words and would ignore the user's functions.
+ */
 function refuseLargeFile({ name }: File): void {
   useNotices.getState().show({
     kind: 'error',

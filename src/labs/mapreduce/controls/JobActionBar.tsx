@@ -62,7 +62,8 @@ export function JobActionBar({ world, selected }: { world: World<MapReduceState>
       />
     </>
   )
-  // A challenge is solved by injecting faults, and its text cannot be edited.
+  // In a challenge, the user must reach the goal by injecting faults. So the fault buttons replace the button that
+  // edits the input text.
   const isChallenge = scenario?.goal !== undefined
   return (
     <ActionBar className={styles.bar} layers={layers}>

@@ -51,7 +51,7 @@ function MappersStepper({ scenario }: { scenario: Scenario }) {
   const files = jobInputFiles(config, scenario.files).map(({ data }) => data)
   const bytes = configuredSplitBytes(config)
   const mappers = countSplitsOfFiles(files, bytes)
-  // Each list of pairs goes to exactly one mapper, regardless of its size.
+  // If the input is given as lists of pairs, each list has its own mapper, so the number of mappers cannot be changed.
   const fixed = config.input !== undefined && 'pairs' in config.input
   const more = fixed ? undefined : findSplitSizeForMapCount(files, mappers + 1, 'more')
   const fewer = fixed ? undefined : findSplitSizeForMapCount(files, mappers - 1, 'fewer')
@@ -69,8 +69,8 @@ function MappersStepper({ scenario }: { scenario: Scenario }) {
       onChange={(wanted) => {
         const split_bytes = wanted > mappers ? more : fewer
         if (split_bytes === undefined) return
-        // Several sizes give the same number of splits. Prefer the built-in scenario's size, so that stepping back
-        // restores that scenario.
+        // Several split sizes can give the same number of splits. If the original scenario's size is one of them, use
+        // it. Then pressing + and − in turn restores the original scenario.
         const original = getCachedBuiltInScenario(scenario.basedOn)?.config as MapReduceConfig | undefined
         const isBack =
           original &&

@@ -34,7 +34,8 @@ export function useMapReduceLayers(): {
       ]
       return { layers, showsMachines: true }
     }
-    // Key steps follow the data, and need the row of nodes only if a headline points to the master.
+    // In Key steps mode, the row of nodes is hidden by default, because the headlines are about the data. It is shown
+    // if any headline mentions the master.
     const on = !isInKeySteps || (scenario?.beats ?? []).some(({ claim }) => claim.includes('[master]'))
     return {
       layers: [{ name: 'nodes', label: 'Nodes and control messages', on }, machines],

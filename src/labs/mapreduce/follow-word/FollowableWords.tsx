@@ -5,10 +5,10 @@ import type { TextTokenAtPixel } from '../layout/text/boxText.ts'
 import type { FigureTextToken } from '../layout/text/flowTokens.ts'
 import styles from './FollowableWords.module.css'
 
-/** The word that the user follows. */
+/** The word that the user has chosen to follow (highlight) through the job. */
 export const FollowedWordContext = createContext<string | undefined>(undefined)
 
-/** The key that the headline quotes. */
+/** The key to highlight in the figure, because the current headline quotes it. */
 export const KeyInHeadlineContext = createContext<string | undefined>(undefined)
 
 interface FollowableWordsProps {

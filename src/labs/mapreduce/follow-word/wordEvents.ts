@@ -22,7 +22,10 @@ export type FollowedWordEventKind = 'map' | 'combine' | 'shuffle' | 'reduce' | '
 export interface FollowedWordEvent {
   readonly step: number
   readonly kind: FollowedWordEventKind
-  /** The timeline lane on which the event is marked. An output event is marked on the reducer's worker. */
+  /**
+   * The node on whose timeline row the event is marked. For an `output` event, this is the reducer's worker, although
+   * the step runs on the namenode.
+   */
   readonly address: Address
   /** The map task that produced the pairs. */
   readonly map?: number
@@ -131,7 +134,7 @@ function withByteSize(key: ByteString, values: readonly ValueOfPair[]): Pick<Fol
   return { values: values.map(pairValueForDisplay), bytes }
 }
 
-/** Returns the values of a key in sorted pairs, each serialized as `key\tvalue\n`. */
+/** Returns all values of one key. `data` holds pairs sorted by key, each serialized as `key\tvalue\n`. */
 export function findValuesForKey(data: ByteString, key: ByteString): ValueOfPair[] {
   const head = `${key}\t`
   const start = data.startsWith(head) ? 0 : data.indexOf(`\n${head}`) + 1

@@ -29,7 +29,10 @@ export interface FollowedWordPath {
   readonly reducer: number
 }
 
-/** Stroke widths in pixels: per occurrence of the word, the maximum for all occurrences together, and the minimum. */
+/**
+ * Line widths in pixels. A line is `each` wide per occurrence of the word, and at least `least`. For a frequent word,
+ * the widths are scaled down so that they add up to `all`.
+ */
 const THICKNESS = { each: 2.4, all: 16, least: 1.75 } as const
 
 /** Computes the path of a word through the boxes of the figure. */
@@ -61,7 +64,7 @@ export function layOutFollowedWordPath(viewModel: JobViewModel, layout: JobLayou
   if (box === undefined || own === undefined) return { segments, boxKeys, reducer }
   const rowOf = layOutReducerRows(own, layout, word)?.rows.find(({ row }) => row.word === word)
   const mono = layout.fontSizes.mono
-  // The lines arrive stacked below each other, centered on the word's row in the reducer.
+  // The lines from the map tasks end one below the other. Together they are centered on the word's row in the reducer.
   let y = rowOf && rowOf.y - mono * 0.33 - thickness(total) / 2
   counts.forEach((count, i) => {
     const row = findPartitionRowBox(maps[i], reducer, layout)
@@ -86,8 +89,8 @@ export function layOutFollowedWordPath(viewModel: JobViewModel, layout: JobLayou
 }
 
 /**
- * Returns the SVG path from each occurrence in the text, under its emitted pair, to the partition that holds the
- * combined pairs.
+ * Returns the SVG path of the followed word through one map task. From each occurrence in the input text, a line leads
+ * to the emitted pair, underlines it, and continues to the task's output partition.
  */
 function pathThroughMap(
   inText: readonly TextTokenAtPixel[],

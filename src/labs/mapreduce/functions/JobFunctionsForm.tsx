@@ -155,7 +155,8 @@ function validateFunctions(job: UserJobFunctions): string[] {
     const source = job[name]
     if (source === undefined) return []
     let read: unknown
-    // A source that is slow to evaluate is left to the run, which evaluates it in a worker.
+    // Stop checking a function that takes too long to evaluate, and report no error for it. The run will evaluate it
+    // later, in a web worker.
     finishesWithinWorkLimit(MAX_WORK_UNITS_ON_MAIN_THREAD, () => {
       read = catchUserFunctionError(() => runFunctionInSandbox(name, source, []))
     })

@@ -20,9 +20,10 @@ const syntaxColors = HighlightStyle.define([
 ])
 
 /**
- * Creates a JavaScript editor inside `host`. The editor uses a shadow root, because only there does CodeMirror use
- * adopted style sheets. Elsewhere it writes a style element, which the Content Security Policy forbids. Tab moves the
- * focus out of the editor, as in any other field.
+ * Creates a JavaScript editor inside `host`. The Tab key moves the focus out of the editor, as in any other field.
+ *
+ * The editor is placed in a shadow root because of the Content Security Policy. Outside a shadow root, CodeMirror would
+ * insert a style element, which the policy forbids.
  */
 export function createJavaScriptEditor(
   host: HTMLElement,

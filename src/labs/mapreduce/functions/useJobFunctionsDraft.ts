@@ -7,13 +7,13 @@ export type JobFunctionsDraft = Required<UserJobFunctions>
 
 interface DraftState {
   readonly draft: JobFunctionsDraft
-  /** The user's own functions, which an example has replaced in the editors. */
+  /** The user's own functions, saved when the user loaded an example over them, so that they can be restored. */
   readonly replaced?: JobFunctionsDraft | undefined
 }
 
 /**
- * Drafts that have not been run, keyed by the job that they started from. They outlive the form, which closes on any
- * outside click.
+ * Edits that the user has not run yet, keyed by the job that was being edited. They are stored outside the form,
+ * because any click outside the form closes it.
  */
 const drafts = new Map<string, DraftState>()
 
@@ -22,7 +22,8 @@ export function useJobFunctionsDraft(job: MapReduceConfig['job'], initial: JobFu
   const [key] = useState(() => JSON.stringify(job))
   const [state, setState] = useState<DraftState>(() => drafts.get(key) ?? { draft: initial })
   const update = (change: (old: DraftState) => DraftState) => {
-    // The editors report changes one after another, before React renders again.
+    // Read the latest draft from `drafts`, not from `state`. Several editors may report changes before React renders
+    // again, so `state` can be outdated.
     const next = change(drafts.get(key) ?? state)
     drafts.set(key, next)
     setState(next)

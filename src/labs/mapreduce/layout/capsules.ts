@@ -26,7 +26,8 @@ const MAX_LABEL_LENGTH = 16
 const MAX_LABELED_MESSAGES = 10
 
 /**
- * Lays out the messages in flight. Each capsule is placed so that it covers no other capsule and no node, if possible.
+ * Lays out the messages in flight. If possible, each message's label is placed so that it covers no other label and no
+ * node.
  */
 export function layOutJobMessages(
   frame: Frame<unknown>,
@@ -102,7 +103,7 @@ function capsuleLabel(message: MapReduceMessage): string {
   return all.length <= MAX_LABEL_LENGTH ? all : formatCount(message.piece.records, 'pair')
 }
 
-/** Returns the boxes that contain text. A capsule should avoid covering them. */
+/** Returns the boxes that contain text. Message labels should avoid covering them. */
 function boxesWithText({ splits, maps, reduces }: JobViewModel, layout: JobLayout): PixelRect[] {
   const boxes = [
     ...splits.map(({ index }) => jobCellBox(layout, 'split', index)),
@@ -113,7 +114,10 @@ function boxesWithText({ splits, maps, reduces }: JobViewModel, layout: JobLayou
   return boxes.filter((box) => box !== undefined)
 }
 
-/** Returns the areas of the text on both sides of the shuffle gap, which is narrower than a capsule. */
+/**
+ * Returns the text areas on both sides of the gap between the partitions and the reducers. A message label is wider
+ * than this gap, so it needs these areas as obstacles to avoid.
+ */
 function textBesideShuffle({ maps, reduces }: JobViewModel, layout: JobLayout): PixelRect[] {
   const height = layout.fontSizes.mono
   const pairs = maps.flatMap((map) =>
@@ -134,5 +138,5 @@ export interface FollowedWord {
   readonly isNarrated: boolean
 }
 
-/** The positions that a capsule may take, as fractions of its path, best first. */
+/** The positions to try for a message's label, as fractions of the message's path, best first. */
 const CANDIDATE_POSITIONS = [...MESSAGE_POSITION_FRACTIONS, 0.22, 0.78, 0.14, 0.86, 0.3, 0.7, 0.38, 0.62, 0.46, 0.54]

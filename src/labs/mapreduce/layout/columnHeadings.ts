@@ -32,7 +32,8 @@ function headingsOf(layout: JobLayout, combiner: boolean, isWriting: boolean): r
   const input: Heading = ['Input', 'input', columns.split.x]
   const output: Heading = ['Output', 'output', columns.output.x]
   if (isWriting) return [input, ['Replicas', 'map', columns.map.x], ['Reduce', 'reduce', reduce], output]
-  // The gap is narrower than the word, so the heading of the shuffle overlaps its neighbors' columns.
+  // The shuffle has only a narrow gap between two columns. To fit the word "Shuffle", its heading extends this far into
+  // both columns.
   const overlap = 10 * zoom
   return [
     input,
@@ -44,7 +45,10 @@ function headingsOf(layout: JobLayout, combiner: boolean, isWriting: boolean): r
   ]
 }
 
-/** Lays out the column headings. While the input is being written, its replicas replace the map tasks. */
+/**
+ * Lays out the column headings. While the input is being written to HDFS, the figure shows block replicas in place of
+ * the map tasks, so the heading there is "Replicas".
+ */
 export function layOutColumnHeadings(
   layout: JobLayout,
   combiner: boolean,

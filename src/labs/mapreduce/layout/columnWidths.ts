@@ -9,7 +9,10 @@ export type JobColumnWidths = Readonly<Record<JobColumn, { readonly width: numbe
 /** The kind of data in a job: words and counts, a list of pairs, or the results of custom functions. */
 export type JobContentKind = 'words' | 'pairs' | 'custom'
 
-/** Each set of widths for a wide stage adds up to this total, at which 13 px text fits. */
+/**
+ * The column widths are designed for a figure of this width, at which 13 px text fits. A wider figure scales its
+ * columns and text proportionally.
+ */
 export const NOMINAL_JOB_FIGURE_WIDTH_PX = 784
 
 function widths(

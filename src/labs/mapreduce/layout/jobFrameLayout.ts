@@ -37,7 +37,7 @@ export interface InputReplicaShape extends PixelRect {
   readonly stored: boolean
 }
 
-/** Everything that the job figure draws for one frame. */
+/** Everything that the job figure draws at one step of the run. */
 export interface JobFigureShapes {
   readonly viewModel: JobViewModel
   readonly layout: JobLayout
@@ -53,7 +53,7 @@ export interface JobFigureShapes {
   readonly messages: readonly DrawnMessage[]
 }
 
-/** Positions the contents of one frame within the job's column layout. */
+/** Positions the nodes, boxes and messages of one step within the job's columns. */
 export function layOutJobFigureShapes(
   frame: Frame<unknown>,
   focus: DisplayedStepDetails,
@@ -104,7 +104,8 @@ export function layOutJobFigureShapes(
 }
 
 /**
- * Places the replicas of each block in a row to the right of its split, with enough space for capsules between them.
+ * Places the replicas of each input block in a row to the right of its split, with enough space between them for
+ * message labels.
  */
 function layOutReplicas({ pipelines }: JobViewModel, layout: JobLayout): InputReplicaShape[] {
   const { columns, zoom, fontSizes } = layout

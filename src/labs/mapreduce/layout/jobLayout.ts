@@ -38,7 +38,7 @@ export interface JobLayout {
   readonly withPairs: boolean
   /** Whether each task is drawn as a row of text, because the stage is narrow and boxes do not fit. */
   readonly usesTextRows: boolean
-  /** The section that a narrow stage shows. Undefined if all columns are visible. */
+  /** The group of columns that a narrow stage shows. Undefined if all columns are visible. */
   readonly part: JobColumnGroup | undefined
   readonly margin: number
   /** The right edge of the nodes and the columns. */
@@ -47,7 +47,10 @@ export interface JobLayout {
   readonly hasNodes: boolean
   /** The row of nodes at the top. It wraps to two lines on a narrow stage. */
   readonly nodeRow: { readonly y: number; readonly height: number; readonly lines: 1 | 2 }
-  /** The vertical center of the corridor for messages between the nodes and the column headings. */
+  /**
+   * The y coordinate at which messages travel between nodes, in the gap between the row of nodes and the column
+   * headings.
+   */
   readonly corridorY: number
   readonly headings: { readonly y: number; readonly height: number }
   /** The baseline of the column headings. */
@@ -76,14 +79,17 @@ export interface JobLayoutInputs {
   readonly hasBackups?: boolean
 }
 
-/** A smaller stage or row, before zoom, has no space for the pairs that map emits. */
+/**
+ * The pairs that map emits are drawn only if the stage is at least `width` wide and a map task's row is at least `row`
+ * high. Both are pixels before zoom.
+ */
 const MIN_SIZE_FOR_PAIRS = { width: 840, row: 50 } as const
 
 /** The line height as a multiple of the font size. */
 export const JOB_TEXT_LINE_HEIGHT = { high: 1.35, low: 1.14 } as const
 /** The height that the title of a box and its padding take, in lines. */
 const TITLE_LINES = 1.55
-/** A reducer with more keys than this gets no extra height for them. */
+/** A reducer's box grows with its number of keys, up to this many keys. */
 const MAX_WEIGHTED_KEYS = 10
 
 /** The first and last column of each section on a narrow stage. */
@@ -96,11 +102,14 @@ const SECTION_COLUMNS: Readonly<Record<JobColumnGroup, readonly [JobColumn, JobC
 export const JOB_STAGE_NARROW_BREAKPOINT_PX = 600
 /** A stage shorter than this, such as on a 1280 x 720 projector, uses tighter spacing. */
 const SHORT_STAGE_PX = 460
-/** A stage shorter than this has space for only one line of nodes. */
+/**
+ * The minimum stage height for drawing the nodes on two lines. `upright` applies to a very narrow stage, such as a
+ * phone held upright, and `wide` to any other.
+ */
 const MIN_TWO_ROW_HEIGHT_PX = { upright: 260, wide: 320 } as const
 /** At this width and above, the node names fit on one line. */
 const ONE_NODE_ROW_WIDTH_PX = 460
-/** On a stage narrower than this, the action buttons are placed elsewhere (see `Figure`). */
+/** A stage narrower than this is laid out for a phone, with smaller margins and less space for the action buttons. */
 const PHONE_WIDTH_PX = 560
 
 /** The height of a task that is drawn as a row of text. */
@@ -131,7 +140,7 @@ export function layOutJob(
   const lines = narrow && size.height >= minTwoRowHeight(size) ? 2 : 1
   const strip = { y: isShort ? 4 : 5, height: chip, lines } as const
   const stripEnd = strip.y + lines * chip + (lines - 1) * 5
-  // A message between two nodes fits between the nodes and the headings.
+  // Leave enough space between the nodes and the column headings for a message label.
   const corridorY = stripEnd + 16 * zoom
   const headings = {
     y: hasNodes ? stripEnd + 31 * zoom : strip.y,
@@ -142,12 +151,14 @@ export function layOutJob(
   const shown = narrow ? SECTION_COLUMNS[part] : (['split', 'output'] as const)
   // In presenter mode, the code pane may be directly to the right of the figure.
   const right = size.width - margin - (presenting && !narrow ? GAP_BEFORE_CODE_PANE_PX : 0)
-  // In presenter mode, the map rows extend to the bottom edge, because a reducer's backup task is in another column.
+  // In presenter mode, the map rows can extend to the bottom edge. There are no action buttons, and the space for a
+  // backup task is needed only under the reducers.
   const mapBottom = presenting ? size.height - 8 : bottom
   const gap = (isShort || presenting ? 6 : 12) * zoom
   const rows = layOutRows(shape.maps, top, mapBottom, 150 * zoom, gap)
   const evenRows = layOutRows(shape.reducers, top, bottom, 260 * zoom, gap)
-  // An empty text has no map tasks, and an HDFS-only scenario has no reducers. Missing rows do not limit the height.
+  // There may be no rows: an empty text has no map tasks, and an HDFS-only scenario has no reducers. Use an infinite
+  // height then, so that the checks for a minimum row height pass.
   const row = rows[0]?.height ?? Number.POSITIVE_INFINITY
   const reduceRow = evenRows[0]?.height ?? Number.POSITIVE_INFINITY
   const hasTooManyTasks = shape.maps > MAX_MAP_BOXES || shape.reducers > MAX_REDUCER_BOXES
@@ -159,7 +170,8 @@ export function layOutJob(
   const columns = layOutColumns(widths, margin, right, shown)
   const keys = evenRows.map((_, i) => Math.min(MAX_WEIGHTED_KEYS, Math.max(1, shape.keys?.[i] ?? 1)))
   const smallest = 13 * Math.max(1, zoom)
-  // Text grows with the columns, as long as three lines of a split and the keys of the reducers still fit.
+  // The font size grows with the width of the columns. It is limited so that a split can still show three lines of
+  // text, and each reducer can show its keys.
   const reduceLines = sum(keys, (count) => count + TITLE_LINES)
   const fitting = Math.min(
     presenting ? Number.POSITIVE_INFINITY : 17 * zoom,
@@ -209,8 +221,8 @@ export function layOutJob(
 }
 
 /**
- * Redistributes the height of equal rows by their number of keys. Every row gets at least `minHeight`, if there is
- * space.
+ * Resizes rows of equal height so that a reducer with more keys gets a taller row. The total height stays the same.
+ * Every row gets at least `minHeight`, if there is space.
  */
 function weightRowsByKeys(rows: JobLayout['rows'], keys: readonly number[], minHeight: number): JobLayout['rows'] {
   const even = rows[0]?.height ?? 0

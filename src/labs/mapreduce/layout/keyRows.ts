@@ -50,7 +50,8 @@ function takeIncludingWanted<T>(rows: readonly T[], count: number, isWanted: (ro
 }
 
 /**
- * Lays out a reducer's keys. If not all keys fit, the followed word stays visible, or else a key that has just arrived.
+ * Lays out a reducer's keys. If not all keys fit, one key is kept visible: the word that the user follows or, if there
+ * is none, a key that has just arrived.
  */
 export function layOutReducerRows(
   { index, rows }: Pick<ReduceTaskViewModel, 'index' | 'rows'>,

@@ -20,9 +20,15 @@ export interface JobMessageEndpointPositions {
 
 /** The gap between the tip of an arrow and its target. */
 const ARROW_GAP_PX = 5
-/** The horizontal distance between a box and a curve that comes down to it from the nodes, in pixels before zoom. */
+/**
+ * A message from the row of nodes curves down beside its target box. This is how far to the side its control point
+ * lies, in pixels before zoom.
+ */
 const SIDE_OFFSET_PX = 64
-/** The horizontal distance from the box at which that curve passes between two column headings. */
+/**
+ * A message from the row of nodes must cross the column headings. It does so this far beside its target box, where it
+ * passes between two headings.
+ */
 const HEADING_OFFSET_PX = 6
 
 /** Returns the curve of a message between its two endpoints. */
@@ -87,7 +93,8 @@ function curveBetweenNodes(from: Address, to: Address, { chips, layout }: JobMes
   const [start, end] = [rectCenter(a), rectCenter(b)]
   // A message from a node to itself leaves on one side and returns on the other.
   const aside = a === b ? a.width / 4 : 0
-  // Choose the depth so that the curve's midpoint, where the capsule is drawn, lies in the corridor below the nodes.
+  // Choose the control points so that the curve's midpoint, where the message's label is drawn, lies at `corridorY`.
+  // The midpoint of this cubic curve is 75% as deep as its control points.
   const stripEnd = Math.max(a.y + a.height, b.y + b.height)
   const deep = stripEnd + (layout.corridorY - stripEnd) / 0.75
   return {
@@ -119,12 +126,12 @@ function curveFromNode(
     const end = { x: rectCenter(box).x, y: box.y - ARROW_GAP_PX }
     return { from: start, control: { x: end.x, y: layout.corridorY }, to: end }
   }
-  // The arrow between two replicas is at half their height, so this curve ends higher. A replica is also narrower than
-  // its column heading.
+  // A replica needs two adjustments. The curve ends higher, to avoid the arrow at the replica's mid-height. It also
+  // passes farther to the side, because the column heading is wider than the replica.
   const isReplica = endpoint.at === 'replica'
   const y = box.y + Math.min(box.height / (isReplica ? 4 : 2), 32 * layout.zoom)
   const fromLeft = (endpoint.at === 'reduce' || endpoint.at === 'backup') && layout.part !== 'output'
-  // The curve comes down far enough from the box that a capsule does not cover the box.
+  // The curve comes down this far beside the box, so that the message's label does not cover the box.
   const aside = SIDE_OFFSET_PX * layout.zoom
   const gap = fromLeft ? box.x - aside : box.x + box.width + aside
   const end = { x: fromLeft ? box.x - ARROW_GAP_PX : box.x + box.width + ARROW_GAP_PX, y }

@@ -89,7 +89,10 @@ export function findJobMessagePath({ from, to, message }: SentMessage, viewModel
   }
 }
 
-/** Returns the box of a task attempt, or the node itself if the reader or writer is not an attempt. */
+/**
+ * Returns the figure's box for the task attempt `id`, such as `m2.1`. If `id` is not an attempt, as for a client's own
+ * read or write, returns the node.
+ */
 function attemptEndpoint(id: string, node: Address, viewModel: JobViewModel): JobMessageEndpoint {
   const name = tryParseAttemptId(id)
   if (name === undefined) return { at: 'node', address: node }
@@ -118,7 +121,10 @@ function pipelineEndpoints(writer: string, isBlock: (block: InputWritePipeline) 
   }
 }
 
-/** Returns a label that is short enough for a message capsule. `fallback` is the protocol's own label. */
+/**
+ * Returns a short label for drawing a message in the job figure. `fallback` is the protocol's own label, used for
+ * messages that need no shorter one.
+ */
 export function shortJobMessageLabel(message: MapReduceMessage, fallback: string): string {
   switch (message.kind) {
     case 'allocate':

@@ -31,8 +31,8 @@ export function layOutNodeChips(
   const widthOf = (name: string) => widthOfName(name.length, zoom)
   const inTwo = nodeRow.lines === 2
   const needed = sum(services, (name) => widthOf(name) + 6 * zoom)
-  // On a single line, try giving the workers more and more of the width until their names fit. The other nodes start
-  // with two thirds.
+  // If all nodes share one line, first give the client, namenode and master 66% of the width. If the workers' names do
+  // not fit in the rest, try 50% and then 40%.
   const halves = (inTwo ? [1] : [0.66, 0.5, 0.4]).map((share) => {
     const end = margin + Math.max((right - margin) * share, Math.min(needed, right - margin))
     const x = inTwo ? margin : end + 12 * zoom

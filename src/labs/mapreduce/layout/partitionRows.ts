@@ -15,7 +15,10 @@ export interface PartitionRow extends PixelRect {
 
 const MAX_LINE_HEIGHT = 1.6
 
-/** The distance from the left edge of the box to the pairs, which leaves space for the reducer's swatch. */
+/**
+ * The distance from the left edge of the box to the pairs. It leaves space for the colored square that identifies the
+ * reducer.
+ */
 export const partitionRowIndent = ({ fontSizes }: JobLayout) => fontSizes.mono * 2
 
 const columnsIn = (layout: JobLayout) =>
@@ -26,7 +29,10 @@ function tokensOf({ pairs, records }: MapPartitionViewModel): FigureTextToken[] 
   return [...pairs.map(tokenOfPair), ...(records > pairs.length ? [ELLIPSIS_TOKEN] : [])]
 }
 
-/** Returns one row for each partition that has pairs. Spare lines go to the rows that need them. */
+/**
+ * Returns one row for each partition that has pairs. Every row gets one line of text. If the box has space for more
+ * lines, they go to the rows whose pairs do not fit on one.
+ */
 export function layOutPartitionRows({ index, partitions = [] }: MapTaskViewModel, layout: JobLayout): PartitionRow[] {
   const box = jobCellBox(layout, 'partition', index)
   if (box === undefined || !layout.detailed.maps) return []

@@ -27,7 +27,7 @@ export interface JobTaskTileGrids {
 
 const GAP = 2
 const MAX_TILE_PX = 52
-/** The width reserved for messages beside the rows of text. */
+/** On a narrow stage, tasks are drawn as rows of text. This width is left free beside them for the shuffle messages. */
 const MESSAGE_AREA_PX = 128
 
 export function layOutJobTaskTileGrids(viewModel: JobViewModel, layout: JobLayout): JobTaskTileGrids {

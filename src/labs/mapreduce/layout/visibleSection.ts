@@ -8,8 +8,8 @@ import type { JobColumnGroup } from './jobLayout.ts'
 const MAX_LOOKBACK_STEPS = 500
 
 /**
- * Returns the section of columns in which the current event happens, for a narrow stage to show. If the event involves
- * only nodes, such as a heartbeat, the most recent event within the columns decides.
+ * Returns the group of columns that a narrow stage should show: the one in which the current event happens. Some
+ * events, such as heartbeats, belong to no column. The latest earlier event that does belong to one is then used.
  */
 export function findCurrentJobColumnGroup(frame: Frame<unknown>): JobColumnGroup {
   for (let index = frame.cursor; index > 0 && index > frame.cursor - MAX_LOOKBACK_STEPS; index--) {

@@ -57,13 +57,14 @@ export function emittedValuesForKey({ split, read }: MapAttempt, key: ByteString
 }
 
 /**
- * Returns a filter for the parts of a line that may contain the key. Running map again on a whole large text would take
- * seconds.
+ * Returns a function that extracts the parts of a line that may contain the key. Only these parts are mapped again,
+ * because mapping a large text again would take seconds.
  */
 function partsContainingKey(key: ByteString, mapFunction: MapInputMode): (record: ByteString) => ByteString[] {
   if (mapFunction !== 'plainWords') return (record) => (record.includes(key) ? [record] : [])
   const word = decodeUtf8(key)
-  // The lowercase form of Σ depends on the next character, so a substring test is unreliable for such words.
+  // Skip the quick substring test for a word with a Greek sigma. Σ becomes σ or ς in lowercase, depending on its
+  // position, so the test could miss the word.
   const skipsPrefilter = /[σς]/.test(word)
   const mayHave = (part: ByteString) => skipsPrefilter || decodeUtf8(part).toLowerCase().includes(word)
   return (record) =>

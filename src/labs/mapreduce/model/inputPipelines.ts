@@ -7,7 +7,10 @@ import { fileBlockKey, type InputSplitViewModel } from './inputSplits.ts'
 export interface InputWritePipeline {
   /** The index of the split. */
   readonly split: number
-  /** The block's ID in HDFS, and its key made of file and index (see `fileBlockKey`). */
+  /**
+   * The block's ID in HDFS. `name` identifies the same block by its file and its index in that file (see
+   * `fileBlockKey`).
+   */
   readonly id: string
   readonly name: string
   readonly replicas: readonly { readonly worker: string; readonly stored: boolean }[]

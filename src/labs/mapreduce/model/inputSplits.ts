@@ -29,14 +29,15 @@ export interface InputSplitViewModel {
   /** The datanodes that stored that block and are down now. */
   readonly lostHosts: readonly string[]
   /**
-   * Set if no line starts in this split. It is the index of the earlier split whose map task reads this split's text.
+   * Set if this split lies inside a line that started in an earlier split. It is the index of that earlier split, whose
+   * map task reads the whole line.
    */
   readonly lineOf: number | undefined
   /** The text that the map task reads, limited to what the figure can show. */
   readonly text: string
 }
 
-/** The figure never has space for more of a split's text. */
+/** At most this many bytes of a split's text are decoded, because the figure never has space for more. */
 const MAX_SHOWN_BYTES = 600
 
 /** A split without the block locations that the namenode adds. */
@@ -96,8 +97,8 @@ export function formatSplitHosts({ hosts, lostHosts }: Pick<InputSplitViewModel,
 }
 
 /**
- * Returns the earlier split that reads this split's text, if no line starts here. A line belongs to the split in which
- * it starts, or at whose end it starts (see `readRecordsOfSplit`).
+ * If this split has no line of its own, returns the index of the earlier split that reads its text. A split reads every
+ * line that starts inside it, and also a line that starts exactly at its end (see `readRecordsOfSplit`).
  */
 function findReadingSplit(data: string, ranges: readonly InputSplitRange[], index: number): number | undefined {
   const { file, offset, length } = ranges[index] as InputSplitRange
@@ -132,8 +133,8 @@ function hostsOfBlocks(world: World<MapReduceState>, areUp: boolean): Map<string
 }
 
 /**
- * Returns the text of a byte range, limited to what the figure can show. The range starts at a character boundary, but
- * its end may need to be moved to one.
+ * Returns the text of a byte range, truncated to what the figure can show. If the cut falls inside a multi-byte
+ * character, that character is included.
  */
 function textOf(data: string, { offset, length }: Pick<InputSplitRange, 'offset' | 'length'>): string {
   const end = nextCharacterStart(data, offset + Math.min(length, MAX_SHOWN_BYTES))

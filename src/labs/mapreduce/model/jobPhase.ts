@@ -5,7 +5,10 @@ import type { JobViewModel } from './jobViewModel.ts'
 export const JOB_DISPLAY_PHASES = ['input', 'map', 'combine', 'shuffle', 'reduce', 'output'] as const
 export type JobDisplayPhase = (typeof JOB_DISPLAY_PHASES)[number]
 
-/** Returns the phase that a job is in. Tasks overlap, so the last step decides between map and combine. */
+/**
+ * Returns the phase to highlight for a job. Different tasks can be in different phases at once, so the last step is
+ * used to choose between map, combine and shuffle.
+ */
 export function currentJobPhase({ maps, reduces }: JobViewModel, last: Step<unknown> | undefined): JobDisplayPhase {
   if (maps.every(({ status }) => status === 'planned')) return 'input'
   if (reduces.every(({ status }) => status === 'done')) return 'output'

@@ -17,7 +17,10 @@ import { buildMapTaskViewModels, type MapTaskViewModel } from './mapTasks.ts'
 import { buildOutputFileViewModels, type OutputFileViewModel } from './outputFiles.ts'
 import { buildReduceTaskViewModels, type ReduceTaskViewModel } from './reduceTasks.ts'
 
-/** The state of a job for one frame, column by column, collected from the states of all nodes. */
+/**
+ * The state of a job at one step of the run, for each column of the figure. It is collected from the states of all
+ * nodes.
+ */
 export interface JobViewModel {
   readonly job: MapReduceJob | null
   /** The job's functions and partitioning settings. */

@@ -55,7 +55,7 @@ export interface MapTaskViewModel {
   readonly partitions: readonly MapPartitionViewModel[] | undefined
 }
 
-/** The figure never has space for more pairs per partition. */
+/** At most this many pairs per partition are decoded, because the figure never has space for more. */
 const MAX_SHOWN_PAIRS = 12
 
 /** Returns the job's map tasks. Before the job starts, returns one planned task per split. */

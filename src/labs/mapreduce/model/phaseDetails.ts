@@ -23,7 +23,10 @@ export interface JobPhaseDetails {
 const MAX_ROWS = 5
 const MAX_LISTED_PAIRS = 3
 
-/** Describes the input splits before the job starts, and afterward the task that the last step concerns. */
+/**
+ * Returns the details table for the sidebar. Before the job starts, it lists the input splits. Afterward, it describes
+ * the task that the last step concerns.
+ */
 export function buildPhaseDetails(
   viewModel: JobViewModel,
   phase: JobDisplayPhase,

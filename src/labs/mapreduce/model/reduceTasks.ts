@@ -40,14 +40,17 @@ export interface ReducerKeyWithValues {
 }
 
 /**
- * Returns the values of a row in the order in which reduce gets them. The simulator fixes that order to make runs
- * repeatable.
+ * Returns a key's values in the order in which reduce receives them. The simulator sorts the values, so that the order
+ * does not depend on when they arrived.
  */
 export function valuesInReduceOrder({ values, fresh, sum }: ReducerKeyWithValues): readonly ValueOfPair[] {
   return sum === undefined ? [...values, ...fresh].sort(comparePairValues) : values
 }
 
-/** How far a reducer has got with fetching one map task's partition. */
+/**
+ * The status of one map task's partition at a reducer. `here`: fetched. `asked`: being fetched. `coming`: ready but not
+ * requested yet. `none`: empty or not produced yet.
+ */
 export type PartitionFetchStatus = 'here' | 'asked' | 'coming' | 'none'
 
 /** A reduce task as the figure shows it. */
@@ -113,7 +116,8 @@ export function describeReducerKeys(
 ): string {
   if (partitioner === 'firstLetter') {
     const letters = formatReducerLetterRange(reducer, reducers)
-    // Such keys go to the first reducer. The short form fits beside the reducer's name.
+    // Keys that do not start with a letter go to reducer 0, and are called "others". Use "a–i" instead of "a to i", so
+    // that the text fits beside the reducer's name.
     if (reducer === 0 && others)
       return letters === '' ? 'others' : `${formatReducerLetterRange(reducer, reducers, '–')}, others`
     return letters || 'no keys'

@@ -14,7 +14,10 @@ export interface ShuffleSizeComparison {
   /** The bytes and pairs with the combiner, and without it. */
   readonly with: ShuffleDataSize
   readonly without: ShuffleDataSize
-  /** Whether the combiner is on. The amount for the other setting is derived from the map tasks' reports or output. */
+  /**
+   * Whether the run uses the combiner. The size for the opposite setting was not simulated, so it is computed from the
+   * map tasks' reports or output.
+   */
   readonly combiner: boolean
   /** The bytes that the reducers have fetched so far. */
   readonly fetched: number

@@ -3,10 +3,16 @@ import { useSession } from '../../../store/session/session.ts'
 import { useNodeChipStyle } from '../../../ui/narration/useNodeChipStyle.ts'
 import { PseudocodeListing } from '../../../ui/panes/PseudocodeListing.tsx'
 
-/** The lines that run the user's combine and reduce. The same step goes on to write their output. */
+/**
+ * The pseudocode lines that call the combine and reduce functions. The step that runs one of them continues with the
+ * line that writes the output.
+ */
 const FUNCTION_LINES: readonly (string | undefined)[] = ['map.combine', 'reduce.emit']
 
-/** The pseudocode. In key steps it stops at the line of combine or reduce, which the headline is about. */
+/**
+ * Shows the pseudocode. Normally, the last line that the step ran is highlighted. In Key steps mode, a step that runs
+ * combine or reduce highlights that line instead, because the headline is about it.
+ */
 export function JobCodePane() {
   const opened = useSession((session) => session.opened)
   const isInKeySteps = usePlayer((player) => player.steppingMode === 'beats')

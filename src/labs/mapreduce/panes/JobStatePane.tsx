@@ -20,10 +20,16 @@ import { WorkerStatusTable } from './WorkerStatusTable.tsx'
 
 type Section = 'task' | 'workers' | 'bytes'
 
-/** Reading the pairs of more tasks than this at every step is too slow. */
+/**
+ * The pane shows individual pairs only for jobs with at most this many tasks. For a larger job, reading them at every
+ * step would be too slow.
+ */
 const MAX_DETAILED_TASKS = 20
 
-/** The state that matters in the current phase: one task's data, the workers, or the bytes shuffled. */
+/**
+ * The sidebar pane for a job. It shows one task's data, the workers or the shuffled bytes, and by default picks the
+ * section that fits the job's current phase.
+ */
 export function JobStatePane() {
   const opened = useTypedLabRun<MapReduceState, MapReduceConfig>()
   return opened && <Sections key={opened.scenario.title} opened={opened} />

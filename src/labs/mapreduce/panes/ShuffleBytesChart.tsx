@@ -66,8 +66,8 @@ interface BarProps {
 }
 
 /**
- * The bar for the current setting is solid up to the bytes fetched so far, and pale beyond. The bar for the other
- * setting is an outline.
+ * One bar of the comparison. `counted` is true for the combiner setting that the run uses; that bar is solid for the
+ * bytes fetched so far and pale for the rest. The bar for the other setting is only an outline.
  */
 function Bar({ name, amount, bytes, counted }: BarProps) {
   const maxBytes = Math.max(1, bytes.with.bytes, bytes.without.bytes)

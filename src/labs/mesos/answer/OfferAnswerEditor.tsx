@@ -28,8 +28,8 @@ import { TaskResourceBars, WaitingTaskTray } from './WaitingTaskTray.tsx'
 const MIN_DRAWING_SIZE = { width: 700, height: 370 } as const
 
 /**
- * Lets the user act as the framework's scheduler by dragging or clicking tasks onto the offered agents. The sheet
- * replaces the figure, so that nothing covers the choices.
+ * Lets the user act as the framework's scheduler, by dragging or clicking tasks onto the offered agents. The editor
+ * replaces the cluster figure while it is open.
  */
 export function OfferAnswerEditor({ world, answer, draft }: OfferAnswerProps & { world: World<MesosNodeState> }) {
   const { framework, waiting } = answer
@@ -47,7 +47,7 @@ export function OfferAnswerEditor({ world, answer, draft }: OfferAnswerProps & {
   }, [answer, draft, identity, feedback, say])
   useEffect(() => () => say(undefined), [say])
   const isLaidOut = size !== undefined
-  // The button that opened the sheet was unmounted, so move the focus into the sheet.
+  // The button that opened this editor no longer exists, so move the keyboard focus into the editor.
   useEffect(() => {
     if (!isLaidOut || document.activeElement !== document.body) return
     const first = sheet.current?.querySelector<HTMLElement>('li button:enabled')

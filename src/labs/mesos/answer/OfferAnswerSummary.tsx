@@ -15,8 +15,8 @@ import styles from './OfferAnswerEditor.module.css'
 const MAX_ROWS = 4
 
 /**
- * Summarizes the answer to the master: the launched tasks, the declined resources and the filter time. Contains the
- * send button.
+ * Summarizes the user's answer to an offer, and shows the button that sends it. The summary lists the tasks to launch,
+ * the resources to decline, and how long the master should not offer those resources again.
  */
 export function OfferAnswerSummary({ answer, draft, labelOf }: OfferAnswerProps & { labelOf(task: string): string }) {
   const { places, held, over, refuse_s } = draft

@@ -83,7 +83,7 @@ export function OfferedAgents({ world, answer, draft, zoom, onPlace, onScale }: 
                   style={{ left: AGENT_PADDING + i * column, width: column - AGENT_PADDING }}
                   data-agent={name}
                   data-fits={held === undefined ? undefined : isPossible}
-                  // The first agent is always a tab stop, so that keyboard users can scroll to the others.
+                  // The Tab key always reaches the first agent, so that keyboard users can scroll to the other agents.
                   tabIndex={isPossible || i === 0 ? 0 : -1}
                   aria-disabled={!isPossible}
                   aria-label={`${held === undefined ? 'Agent ' : `Place ${held} on agent `}${name}: ${formatResources(left.get(name) ?? NO_RESOURCES)} available`}

@@ -60,8 +60,8 @@ export function WaitingTaskTray({ answer, draft, drag, onPlaceRemaining, ...appe
             <button
               type="button"
               className={styles.task}
-              // The height is fixed, because the agents above get the remaining space and the tasks are drawn to the
-              // agents' scale.
+              // The height must not depend on the task's bars. The bars use the scale of the agents above, and that
+              // scale depends on the height that this row leaves free.
               style={{ height: BAR.most * zoom + 14 }}
               data-task={name}
               data-placed={places[name]}

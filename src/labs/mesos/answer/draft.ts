@@ -13,14 +13,17 @@ import {
 import type { FrameworkState, FrameworkTask, MesosNodeState } from '../../../protocols/mesos/state.ts'
 import { createDeclineAction, findOffersAwaitingUser, type OfferAwaitingUser } from '../model/openOffers.ts'
 
-/** The answer to an offer that the user is composing. It does not affect the run until it is sent. */
+/** The user's unfinished answer to an offer. It does not affect the run until it is sent. */
 export interface OfferAnswerDraft {
   readonly framework: string
   /** The ids of the offers that this draft answers. */
   readonly offers: string
   /** Maps each placed task to its agent, in the order in which the tasks were placed. */
   readonly places: Readonly<Record<string, string>>
-  /** The task that the user has picked up. `over` is the agent that the task is currently over. */
+  /**
+   * `held` is the task that the user is dragging or has clicked. `over` is the agent on which the user is about to
+   * place it.
+   */
   readonly held: string | undefined
   readonly over: string | undefined
   /** How long the unused resources must not be offered to this framework again, in seconds. */

@@ -8,7 +8,10 @@ import { formatMesosTaskLabel, getActiveFrameworkStyles } from '../model/framewo
 import { getMesosParticipants } from '../model/participants.ts'
 import { findAgentsThatFit, type OfferAnswerDraft } from './draft.ts'
 
-/** One condition of a good answer to an offer, with feedback on the user's placement. */
+/**
+ * One condition that the user's answer to an offer should meet, such as "Place all your tasks". Includes feedback on
+ * whether the answer meets it.
+ */
 export interface PlacementGoalCondition {
   readonly id: 'launch' | 'locality' | 'room'
   readonly label: string
@@ -16,7 +19,10 @@ export interface PlacementGoalCondition {
   readonly feedback: string
 }
 
-/** A task of the user's framework, with the agent that it was launched on or is placed on in the draft. */
+/**
+ * A task of the user's framework. `agent` is where the task was launched, or where the user has placed it in the unsent
+ * answer.
+ */
 interface PlacedTask {
   readonly label: string
   readonly task: FrameworkTask
@@ -51,7 +57,10 @@ export function checkPlacementConditions(
 export const isPlacementGoalMet = (parts: readonly PlacementGoalCondition[]): boolean =>
   parts.length > 0 && parts.every(({ status }) => status === 'holds')
 
-/** One sentence about the first mistake or about success; undefined while neither is certain. */
+/**
+ * Returns one sentence of feedback: either the first violated condition, or that the goal is met. Returns undefined if
+ * the answer has no mistake so far but is incomplete.
+ */
 export function formatPlacementFeedback(parts: readonly PlacementGoalCondition[]): string | undefined {
   if (isPlacementGoalMet(parts)) return 'This answer meets the goal.'
   return parts.find(({ status }) => status === 'violated')?.feedback

@@ -27,8 +27,8 @@ import type { OfferAwaitingUser } from '../model/openOffers.ts'
 import { getRemainingResources, getWaitingTask, type OfferAnswerDraft, previewTaskPlacement } from './draft.ts'
 
 /**
- * Returns the offered agents as the master would record them if the draft were sent now. Includes the task that the
- * user is dragging over an agent.
+ * Returns the shapes of the offered agents, as they would look if the user's answer were sent now. If the user is
+ * dragging a task over an agent, that task is shown on the agent too.
  */
 export function buildOfferedAgentShapes(
   world: World<MesosNodeState>,
@@ -95,7 +95,8 @@ export function getResourceBarScale(
   for (const { name, bars } of positions) {
     for (const { kind, box } of bars) {
       const unit = box.height / resourceAmount(offeredBy(name), kind)
-      // Use the smallest unit, because very small bars are drawn taller than their true size.
+      // Use the smallest scale of all agents. A very small bar is stretched to a minimum height, so its scale would be
+      // too large.
       scale[kind] = Math.min(scale[kind] ?? unit, unit)
     }
   }

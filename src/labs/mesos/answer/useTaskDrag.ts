@@ -8,7 +8,7 @@ const DRAG_THRESHOLD = 6
  * Handles dragging tasks onto agents with mouse, pen or touch. The drop target is the element with `data-agent` under
  * the pointer.
  *
- * @param dragImage The element inside the sheet that follows the pointer.
+ * @param dragImage The element that follows the pointer during a drag.
  */
 export function useTaskDrag(
   dragImage: RefObject<HTMLElement | null>,
@@ -31,7 +31,7 @@ export function useTaskDrag(
       moved.current = false
       if (event.button !== 0) return
       start.current = { x: event.clientX, y: event.clientY }
-      // Capture immediately, because a fast drag may have left the button by its first move event.
+      // Capture the pointer now. In a fast drag, the pointer may already be outside the button at the first move event.
       event.currentTarget.setPointerCapture(event.pointerId)
     },
     onPointerMove(event: PointerEvent<HTMLElement>) {

@@ -19,7 +19,7 @@ import { getOfferCardOutline } from '../layout/offerCardOutline.ts'
 import type { OfferCardShape } from '../layout/offerCards.ts'
 import styles from './AnimatedOfferCards.module.css'
 
-/** The scale of a card at the moment when it leaves the master or enters the framework. */
+/** The scale of an offer card when it leaves the master, and when it enters the framework. */
 const MIN_SCALE = 0.25
 
 interface OfferCardProps {
@@ -34,8 +34,8 @@ interface OfferCardProps {
 type AnimatedOfferCardsProps = Omit<OfferCardProps, 'mark'> & { tickets: readonly OfferCardShape[] }
 
 /**
- * Draws the offers as cards. As with message capsules, a card's position is a function of the animation's progress. It
- * grows out of the master, waits next to it, and then moves to its framework.
+ * Draws the offers as cards. A card grows out of the master, waits next to it, and then moves to its framework. Its
+ * position is computed from the progress of the step's animation.
  */
 export function AnimatedOfferCards({ tickets, ...shared }: AnimatedOfferCardsProps) {
   return (
@@ -136,7 +136,8 @@ function CardBody({ mark, zoom }: { mark: OfferCardShape; zoom: number }) {
   const [notch, fold] = [8 * zoom, Math.min(34 * zoom, height * 0.32)]
   const kinds = resourceKindsOf(sumResources(mark.rows))
   const availableHeight = height - fold - 8 * zoom
-  // With GPUs or bandwidth, an agent takes two lines if they fit, and otherwise smaller text.
+  // Whether each agent's row is split into two lines. This is done if there are more than two kinds of resources and
+  // the card is tall enough. Otherwise such a row gets smaller text.
   const isWrapped = kinds.length > 2 && mark.more === 0 && mark.rows.length * 40 * zoom <= availableHeight
   const groups = isWrapped ? [kinds.slice(0, 2), kinds.slice(2)] : [kinds]
   const lines = mark.rows.length * groups.length + (mark.more > 0 ? 1 : 0)
@@ -183,7 +184,10 @@ function CardBody({ mark, zoom }: { mark: OfferCardShape; zoom: number }) {
   )
 }
 
-/** Returns the right edge of each amount column, from 0 to 1. Column widths are proportional to their longest text. */
+/**
+ * Returns the right edge of each column of resource amounts, as a fraction of the total width. Each column's width is
+ * proportional to its longest text.
+ */
 function columnEnds(kinds: readonly ResourceKind[], rows: readonly Resources[]): number[] {
   const widths = kinds.map((kind) =>
     Math.max(...rows.map((part) => estimateTextWidth(formatResourceAmount(kind, resourceAmount(part, kind)), 15))),

@@ -9,7 +9,10 @@ import styles from './MesosFigure.module.css'
 import { type MesosFigureProps, MesosMasterBox } from './MesosMasterBox.tsx'
 import { MesosNodeFrame } from './MesosNodeFrame.tsx'
 
-/** Draws the static part of the cluster: the frameworks, the master, the agents and the lines between them. */
+/**
+ * Draws the frameworks, the master, the agents and the lines between them. Messages and offers are animated, and are
+ * drawn separately.
+ */
 export const MesosFigure = memo(function MesosFigure({ shapes, layout }: MesosFigureProps) {
   return (
     <>

@@ -115,7 +115,10 @@ interface ShareValueProps extends Point, Pick<FrameworkShareRow, 'words' | 'befo
   showsOldValue: boolean
 }
 
-/** Draws the share at the end of a row. A changed share is highlighted and follows its old value. */
+/**
+ * Draws a framework's share at the end of its row. If the step changed the share, it is highlighted and shown after its
+ * old value: "20% → 40%".
+ */
 function ShareValue({ x, y, words, before, size, showsOldValue }: ShareValueProps) {
   const width = estimateTextWidth(words, size) + 8
   return (

@@ -63,15 +63,15 @@ export interface AgentShape {
   readonly lines: readonly string[]
   readonly executors: readonly ExecutorShape[]
   /**
-   * The name of the input that the agent stores for the tasks that prefer it. Shown before, while and after those tasks
-   * run.
+   * The name of the input file that is stored on this agent. It is shown for the whole run, not only while a task reads
+   * it.
    */
   readonly file: string | undefined
 }
 
 /**
- * Returns the agents as the master's allocation state records them, with their tasks and offered resources. A crashed
- * agent keeps these until the master detects the crash.
+ * Returns the shapes of the agents, with the tasks and offers that the master has recorded for them. A crashed agent
+ * therefore still shows its tasks until the master detects the crash.
  */
 export function buildAgentShapes(
   frame: Frame<unknown>,

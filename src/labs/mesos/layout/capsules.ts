@@ -17,12 +17,18 @@ import { getAgentCellBox } from '../components/agent-map/grid.ts'
 import { formatShortMesosMessage } from '../text.ts'
 import type { MesosStageLayout } from './stageLayout.ts'
 
-/** The positions along its path, from 0 to 1, at which a capsule or a dot may wait. The first free position is used. */
+/**
+ * Where a message in flight may be drawn, as fractions of its path from sender to receiver. The first free position is
+ * used. A `capsule` is a message with a label, and a `dot` is one without.
+ */
 const REST_POSITIONS = { capsule: [0.5, 0.7, 0.3, 0.8, 0.2], dot: [0.5, 0.86, 0.14, 0.72, 0.28] } as const
-/** A dot can move sideways when a capsule blocks its path: by `step` pixels at a time, at most `maxSteps` times. */
+/**
+ * A message drawn as a dot moves sideways if another message's label blocks its path. It moves `step` pixels at a time,
+ * at most `maxSteps` times.
+ */
 const SIDE_OFFSET = { step: 16, maxSteps: 8 } as const
 
-/** Messages whose arrival is a background event. */
+/** Messages that only keep the cluster running, such as heartbeats. They are drawn as dots without a label. */
 const ROUTINE_MESSAGES = new Set<MesosMessage['kind']>([
   'report',
   'agentRegistered',
@@ -34,7 +40,10 @@ const ROUTINE_MESSAGES = new Set<MesosMessage['kind']>([
   'registry',
 ])
 
-/** The maximum number of characters in a capsule. The message list next to the figure shows the full label. */
+/**
+ * The maximum number of characters in the label of a message in the figure. The message list next to the figure shows
+ * the full label.
+ */
 const MAX_LABEL_LENGTH = { wide: 20, narrow: 14 } as const
 
 /** More arrows than these would hide the agents of a large cluster. */
@@ -51,10 +60,10 @@ export function countHiddenAgentMessages(frame: Frame<unknown>, layout: MesosSta
 }
 
 /**
- * Lays out the messages in flight, except offer cards. A message is drawn as a dot if it is routine, the cluster is
- * large, or its capsule does not fit. Dots are placed next to the capsules.
+ * Lays out the messages in flight. A message normally has a label. It is drawn as a dot if it is unimportant (such as a
+ * heartbeat), if the cluster is large, or if its label does not fit.
  *
- * @param offerCards The messages that are drawn as offer cards.
+ * @param offerCards The messages to leave out, because they are drawn as offer cards.
  */
 export function layOutMesosMessages(
   frame: Frame<unknown>,
@@ -75,7 +84,8 @@ export function layOutMesosMessages(
     const path = isHidden ? undefined : getMessagePath(record.from, record.to, layout)
     if (path === undefined) return []
     const message = record.message as MesosMessage
-    // A framework that is still registering must not distract from an offer.
+    // While an offer card is visible, draw a framework's registration as a dot, so that it does not distract from the
+    // offer. The exception is a registration that the narration mentions.
     const isMinor = offerCards.size > 0 && look.tone !== 'told' && message.kind === 'registerFramework'
     const isShort = Math.abs(path.to.y - path.from.y) < (MESSAGE_LABEL_DIMENSIONS.height + 4) * layout.zoom
     const candidates = (isDot: boolean) =>
@@ -96,7 +106,9 @@ function isRoutine(message: MesosMessage): boolean {
   return ROUTINE_MESSAGES.has(message.kind) || (message.kind === 'statusUpdate' && message.update.state === 'running')
 }
 
-/** Returns a message's own path, followed by offset paths between the same two nodes. */
+/**
+ * Returns the direct path of a message, followed by alternative paths that are shifted to the left and to the right.
+ */
 function getOffsetPaths({ from, to }: MessageRecord, leg: BezierCurve, layout: MesosStageLayout): BezierCurve[] {
   const paths = [leg]
   for (let i = 1; i <= SIDE_OFFSET.maxSteps; i++) {

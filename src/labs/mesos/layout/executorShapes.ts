@@ -5,7 +5,11 @@ import { type FrameworkStyle, formatMesosTaskLabel, getFrameworkFill } from '../
 /** The process that runs one framework's tasks on an agent. */
 export type ExecutorShape = ReturnType<typeof buildExecutorShapes>[number]
 
-/** @param before the agent's executors before the last step. */
+/**
+ * Returns the shapes of the executors on one agent.
+ *
+ * @param before the agent's executors before the last step.
+ */
 export function buildExecutorShapes(
   agent: AgentState,
   before: AgentState['executors'],
@@ -20,7 +24,10 @@ export function buildExecutorShapes(
       framework,
       letters: style?.letters ?? framework.slice(0, 1),
       fill: style === undefined ? 'var(--band-b)' : getFrameworkFill(style),
-      /** The tasks that it runs, or the resources of its only task. */
+      /**
+       * The text in the executor's box: the labels of its tasks, such as "H1, H2". For a single task, the text may also
+       * include the task's resources.
+       */
       tasks: only?.job === null ? `${labels}: ${formatResourceAmounts(only)}` : labels || 'idle',
       /** Whether the last step started this executor. */
       isNew: before[framework] === undefined,

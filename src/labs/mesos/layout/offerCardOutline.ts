@@ -1,8 +1,8 @@
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 
 /**
- * Returns the SVG path of an offer card, which is shaped like a ticket: a rounded rectangle with a round notch at each
- * end of its fold.
+ * Returns the SVG path of an offer card, which is shaped like a ticket: a rounded rectangle with a round notch on each
+ * side. `fold` is the distance from the top edge to the notches.
  */
 export function getOfferCardOutline(
   { x, y, width, height }: PixelRect,

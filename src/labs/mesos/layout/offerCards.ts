@@ -34,7 +34,10 @@ export interface OfferCardShape {
   readonly thinks?: boolean
 }
 
-/** More cards would cover the figure, so further offers are drawn as capsules. */
+/**
+ * The most offers that are drawn as cards. More cards would cover the figure, so further offers are drawn like other
+ * messages.
+ */
 const MAX_OFFER_CARDS = 2
 
 const isOffer = ({ record }: VisibleMessage) => (record.message as MesosMessage).kind === 'offer'

@@ -34,7 +34,7 @@ export interface FrameworkShareRow {
   /** The filled fraction of the bar, from 0 to 1. */
   readonly share: number
   readonly words: string
-  /** The text before the last step. Undefined if the step did not change it. */
+  /** The value of `words` before the last step. Undefined if the step did not change it. */
   readonly before: string | undefined
   readonly picked: boolean
 }
@@ -81,7 +81,7 @@ export function buildMesosShapes(
     shareTable: layout.shareTable && buildDominantShareTable(master, identities),
     /** The caption that names the allocation module or the scheduler architecture. */
     scheduling: master.scheduler === undefined ? `Allocation module: ${shortScheduling}` : shortScheduling,
-    /** The caption without its prefix, for a narrow box. */
+    /** The `scheduling` caption without "Allocation module:", for a narrow box. */
     shortScheduling,
     /** The leading master. */
     master: {
@@ -97,7 +97,10 @@ export function buildMesosShapes(
   }
 }
 
-/** Returns the first `maxRows` rows, making sure that the picked framework is among them. */
+/**
+ * Returns the first `maxRows` rows. If the framework with the open offer is not among them, its row replaces the last
+ * one.
+ */
 function limitRows(rows: readonly FrameworkShareRow[], maxRows: number): readonly FrameworkShareRow[] {
   const picked = rows.findIndex((row) => row.picked)
   return picked < maxRows ? rows.slice(0, maxRows) : [...rows.slice(0, maxRows - 1), rows[picked] as FrameworkShareRow]

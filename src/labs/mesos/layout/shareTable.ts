@@ -9,7 +9,10 @@ export type DominantShareTable = NonNullable<ReturnType<typeof buildDominantShar
 
 export type ResourceShare = DominantShareTable['rows'][number]['shares'][number]
 
-/** Undefined until an agent has registered. A framework that has not registered holds nothing. */
+/**
+ * Returns each framework's share of each resource, or undefined if no agent has registered yet. A framework that has
+ * not registered has shares of 0.
+ */
 export function buildDominantShareTable(master: MesosMasterState, identities: ReadonlyMap<string, FrameworkStyle>) {
   const total = totalClusterResources(master)
   if (total.cpus === 0) return undefined

@@ -88,7 +88,8 @@ export function layOutMesosStage(
   const rows = Math.min(participants.frameworks.length, narrow || isCompact ? 3 : 4)
   const ticketRows = OFFER_CARD_ROWS[isCompact || narrow ? 'small' : 'large']
   const ticketHeight = (isCompact || narrow ? 92 : 40 + 23 * ticketRows) * zoom
-  // The offer card next to the master needs space for its three columns.
+  // The fraction of the width that the master's box gets. The rest must be wide enough for the three columns of the
+  // offer card.
   const share = narrow ? 0.52 : width < 700 * zoom ? 0.5 : 0.56
   const beside = (narrow ? 30 : width < 700 * zoom ? 40 : 70) * zoom
   const masterHeight = Math.max(ticketHeight * 0.8, (46 + rows * (narrow || isCompact ? 24 : 30)) * zoom)
@@ -131,7 +132,11 @@ export function layOutMesosStage(
   }
 }
 
-/** Sizes before zoom: the agent with two kinds of resources or with more, and the table beside it. */
+/**
+ * The sizes for placing the dominant share table beside a single agent, in pixels before zoom. `agent` is the width
+ * reserved for an agent with two kinds of resources, and `wideAgent` for one with more. The other sizes belong to the
+ * table.
+ */
 const SHARE_TABLE = {
   agent: 345,
   wideAgent: 470,
@@ -165,7 +170,8 @@ function layOutFrameworks(
   const fitting = Math.floor((width + gap) / (96 * zoom + gap))
   const perRow = Math.max(1, many ? Math.ceil(names.length / MAX_FRAMEWORK_ROWS) : Math.min(names.length, fitting))
   const boxWidth = Math.min(354 * zoom, (width - gap * (perRow - 1)) / perRow)
-  // Put two boxes at opposite ends, so that the messages of one framework do not pass between the other and the master.
+  // The horizontal distance from one box to the next. Two frameworks are placed at opposite ends of the row, so that
+  // their messages to the master do not overlap.
   const step = names.length === 2 ? width - boxWidth : boxWidth + gap
   const wordy = !tight && boxWidth >= 190 * zoom && names.length <= perRow
   const height = (wordy ? 78 : many ? 26 : 40) * zoom
@@ -185,7 +191,10 @@ function layOutFrameworks(
   return { boxes, bottom: y + (lines - 1) * rowHeight + height, wordy }
 }
 
-/** The minimum column width for text next to an agent's bars. Below `roomy`, the spacing is tighter. */
+/**
+ * The width that an agent's column needs for text next to its bars. From `tight` on, the text fits with small gaps.
+ * From `roomy` on, it fits with normal gaps.
+ */
 const SIDE_TEXT_MIN_WIDTH = { tight: 215, roomy: 250 } as const
 
 /** The height needed for the name, the capacity and three executors next to an agent's bars. */

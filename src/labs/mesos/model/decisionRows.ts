@@ -3,8 +3,9 @@ import type { AllocationCandidate, FrameworkShare } from '../../../protocols/mes
 export type OfferRankingRow = AllocationCandidate & { readonly isRole: boolean }
 
 /**
- * Returns the frameworks in ranking order, each under its roles, because roles are compared first. If all frameworks
- * share one role, that role decides nothing and is omitted.
+ * Returns the rows of the ranking table, best first. Each framework is listed under its role, which is a group of
+ * frameworks. The master ranks roles first, and then the frameworks in each role. If there is only one role, it gets no
+ * row.
  */
 export function buildOfferRankingRows(rankings: readonly FrameworkShare[]): OfferRankingRow[] {
   const roles = new Set<string>()

@@ -29,8 +29,9 @@ export function getFrameworkFill({ look }: Pick<FrameworkStyle, 'look'>): string
 }
 
 /**
- * Derives a style index from a name, so that a framework looks the same in every scenario. Consecutive letters and
- * numbered names get consecutive indices. The constants give Hadoop and MPI the first two styles, and A and B too.
+ * Derives a style index from a name, so that a framework looks the same in every scenario. Names in a series, such as
+ * A, B or F1, F2, get consecutive indices. The constants are chosen so that Hadoop and A get the first style, and MPI
+ * and B get the second.
  */
 function hashNameToStyle(name: string): number {
   const number = getNumericSuffix(name) ?? ''

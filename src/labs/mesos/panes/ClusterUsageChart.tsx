@@ -11,7 +11,10 @@ import styles from './ClusterUsageChart.module.css'
 /** Sizes in SVG units. The chart is scaled to the width of the pane. */
 const SIZE = { width: 184, height: 68, left: 40, right: 4, top: 6, bottom: 18 } as const
 
-/** Maps the steps of a recording to positions. Steps at which playback stops are one unit apart. */
+/**
+ * Maps a step number to its position on the timeline. The position grows by 1 from one displayed step to the next.
+ * Steps that playback skips take less space.
+ */
 type StepPositions = Pick<Recording<unknown>, 'timelinePositionOf'>
 
 interface ClusterUsageChartProps {

@@ -32,7 +32,8 @@ export function PlacementGoalPane() {
   const canPlaceTasks = findOffersAwaitingUser(world).some(
     (open) => open.framework === framework && open.waiting.length > 0,
   )
-  // Checked at the step of the answer: later, finished tasks free the resources that the answer took from others.
+  // The step at which the user answered. The goal is checked at that step, not at the current one. Later, the user's
+  // tasks finish and free their resources, which would hide that they blocked another framework.
   const answerStep = canPlaceTasks ? undefined : lastAnswerStep(opened, framework)
   const checkedWorld = answerStep === undefined ? world : (opened.recording.frame(answerStep) as World<MesosNodeState>)
   const parts = checkPlacementConditions(checkedWorld, framework, (answer && draft?.places) ?? {})

@@ -47,8 +47,8 @@ function withFramework(old: Scenario, name: string, settings: Partial<FrameworkS
 const DEFAULT_ROLE = '*'
 
 /**
- * Returns the roles that can have a quota, each with its guaranteed resources (`kept`). A framework without a role
- * counts as its own role.
+ * Returns the roles that can have a quota, each with its guaranteed resources (`kept`). A role is a group of
+ * frameworks. A framework that has no role is listed under its own name.
  */
 export function listRoleQuotas(scenario: Scenario): { role: string; kept: Resources | undefined }[] {
   const { quota = [] } = scenario.config as MesosConfig
@@ -61,7 +61,10 @@ export function listRoleQuotas(scenario: Scenario): { role: string; kept: Resour
   })
 }
 
-/** Sets or removes a role's quota and runs the scenario again. A framework without a role is given its own role. */
+/**
+ * Sets or removes a role's quota and runs the scenario again. If `role` is the name of a framework that has no role,
+ * the framework first gets a role with that name.
+ */
 export function editRoleQuota(role: string, kept: Resources | undefined): void {
   editScenario('the quota', (old) => {
     const hasDefaultRole = findFrameworkSettings(old, role)?.role === DEFAULT_ROLE

@@ -41,7 +41,7 @@ function withoutRemovedAgents(
   }))
 }
 
-/** Returns a name such as `F3`, with the first unused number after the existing items. */
+/** Returns an unused name such as `F3`. The search starts at the number `kept.length + 1`. */
 function findUnusedName(stem: string, config: MesosConfig, kept: readonly { readonly name: string }[]): string {
   const taken = new Set([...toAgentSpecs(config.agents), ...config.frameworks, ...kept].map(({ name }) => name))
   let number = kept.length + 1

@@ -20,7 +20,8 @@ export function KademliaDistances({ request, rules, tree, box }: OverlayRequestP
   const { task, candidates, origin } = request
   const { key } = task
 
-  // For long IDs, the leading bits are more informative than a decimal distance, so the distance column is omitted.
+  // The width of the column with the XOR distance. Above 16 bits the column is omitted, because the leading bits are
+  // easier to compare than a long decimal number.
   const distanceWidth = bits <= 16 ? Math.max(32, estimateTextWidth(String(2 ** bits), OVERLAY_FONT_SIZE) + 8) : 0
   const statusWidth = box.width > 204 ? 84 : 0
   const distanceX = box.x + box.width - 6 - statusWidth

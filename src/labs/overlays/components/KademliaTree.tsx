@@ -36,7 +36,10 @@ interface KademliaBucketAreasProps {
   labelWidth: number
 }
 
-/** Shades the part of the tree that each k-bucket of the focused node covers. Labels must fit in `labelWidth`. */
+/**
+ * Shades the part of the ID tree that each k-bucket covers, for the node whose routing table is shown. Labels must fit
+ * in `labelWidth`.
+ */
 export function KademliaBucketAreas({ bands, bits, labelWidth }: KademliaBucketAreasProps) {
   return bands.map(({ bucket, box, known, live, isChanged }) => {
     const name = `bucket ${bucket}`

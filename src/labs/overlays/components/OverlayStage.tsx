@@ -23,7 +23,10 @@ export function OverlayStage() {
   return picture && <Stage picture={picture} />
 }
 
-/** On a small stage, showing the whole figure matters more than large text. A large stage has space for both. */
+/**
+ * The rules for zooming the figure. In a small window, showing the whole figure matters more than large text. A large
+ * window has space for both.
+ */
 const SIZING: FigureSizingRule = ({ width, presenting, pageZoom, isPhone, margin }) => ({
   normal: { maxZoom: 1.3, width: 930, height: 520 },
   presenter: { maxZoom: pageZoom, width: 600, height: 340 },

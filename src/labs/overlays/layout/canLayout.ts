@@ -60,7 +60,11 @@ export const getCanZones = (state: OverlayPeer | undefined): readonly CanZone[] 
 export const isZoneInDrawnPlane = ({ low, high }: CanZone, slice: readonly number[]): boolean =>
   slice.every((at, i) => at >= (low[i + 2] as number) && at < (high[i + 2] as number))
 
-/** @param margin The area beside the square, for nodes that have no zone in it. */
+/**
+ * Lays out CAN's zones, nodes and keys.
+ *
+ * @param margin The area beside the square, for nodes that have no zone in the square.
+ */
 export function layOutCanFigure(picture: OverlayViewModel, square: PixelRect, margin: PixelRect): CanLayout {
   const { frame, ids, allIds, featured, request, rules } = picture
   const slice = chooseSlice(picture)
@@ -85,7 +89,7 @@ export function layOutCanFigure(picture: OverlayViewModel, square: PixelRect, ma
     usedZones.add(anchorZone.code)
     const box = canZoneToPixelRect(square, anchorZone)
     const mark = createOverlayNodeShape(id, rectCenter(box), Math.max(22, Math.min(height, box.width - 4)))
-    // A label much larger than its zone would hide the lookup path.
+    // How many times larger than its zone a node's label may be. A much larger label would hide the lookup path.
     const slack = important.has(id) ? 2 : 1
     const isNamed = mark.width <= slack * box.width && mark.height <= slack * box.height
     return isNamed || important.has(id) || messageEndpoints.has(id) ? { ...mark, isNamed } : []
@@ -98,11 +102,12 @@ export function layOutCanFigure(picture: OverlayViewModel, square: PixelRect, ma
     spots: layOutCanKeys(picture, square, tiles),
     aside: beside.length > 0 ? margin : undefined,
     marks: shrinkOverlappingNodes([...beside, ...marks]),
-    // If the stage has space to the right of the square, a message that crosses the right edge may be placed on that
-    // edge.
+    // The area in which messages may be drawn. If there is space to the right of the square, the area extends into it,
+    // so that a message can be drawn on the right edge.
     area: { ...square, x: square.x - 4, width: square.width + (margin.x > square.x + square.width ? 48 : 8) },
     pathBetween(from, to, variant) {
-      // A reply goes directly to the requester's network address, so it does not wrap around the coordinate space.
+      // Only a message between neighboring zones may wrap around the edges of the square. Any other message, such as a
+      // reply, goes directly to a network address.
       const abut =
         anyZonesTouch(getCanZones(frame.state(from.id)), getCanZones(frame.state(to.id))) ||
         request?.hops.some(({ id, forwarded }) => id === from.id && forwarded?.to === to.id)
@@ -126,8 +131,9 @@ function crosses(path: TravelPath, marks: readonly OverlayNodeShape[]): boolean 
 }
 
 /**
- * Chooses the slice to draw. It passes through the focused node's zone, and through the target point on each axis where
- * the zone includes that point.
+ * Chooses which 2-D slice of a space with 3 or 4 dimensions is drawn, and returns its coordinates on the extra axes.
+ * The slice always cuts through the focused node's zone. On each axis, it uses the target's coordinate if that lies
+ * inside the zone.
  */
 function chooseSlice({ after, focusedNode, request, rules }: OverlayViewModel): number[] {
   const [zone = zoneFromBinaryCode('', rules.dimensions)] = getCanZones(after)
@@ -140,8 +146,8 @@ function chooseSlice({ after, focusedNode, request, rules }: OverlayViewModel): 
 }
 
 /**
- * Returns the part of a node's zone that the node owns throughout the run. The node is drawn there, so a split or a
- * takeover does not move it.
+ * Returns the part of a node's zone that the node owns for the whole run. The node is drawn in this part, so that it
+ * does not move when its zone shrinks or grows.
  */
 function findAnchorZone(frame: Frame<OverlayPeer>, id: DhtId, slice: readonly number[]): CanZone | undefined {
   const at = (cursor: number) => getCanZones(frame.recording.stateAt(id, cursor))

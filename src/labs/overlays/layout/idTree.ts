@@ -27,6 +27,8 @@ export interface IdTreeLayout {
 }
 
 /**
+ * Lays out the binary tree of the given IDs.
+ *
  * @param ids At least one ID, in ascending order.
  * @param gutter The width to the left of the leaves that is kept free of branch points.
  */

@@ -14,7 +14,10 @@ import { createOverlayNodeShape, OVERLAY_NARROW_WIDTH } from './overlayLayout.ts
 export interface KademliaBucketArea {
   readonly bucket: number
   readonly box: PixelRect
-  /** The number of live contacts in the bucket. `live` counts all live nodes in the bucket's range. */
+  /**
+   * `known` is the number of live contacts in the bucket. `live` is the number of all live nodes in the bucket's ID
+   * range.
+   */
   readonly known: number
   readonly live: number
   readonly isChanged: boolean
@@ -26,7 +29,9 @@ export interface KademliaLayout extends OverlayLayout {
 }
 
 /**
- * @param columns The x coordinates of the root, the leaves, and the right edge of the message area.
+ * Lays out Kademlia's tree of IDs and the k-buckets. The third argument holds the x coordinates of the root, the
+ * leaves, and the right edge of the message area.
+ *
  * @param pitch The minimum height of a row.
  */
 export function layOutKademlia(

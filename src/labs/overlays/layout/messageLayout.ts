@@ -30,9 +30,9 @@ export const HOP_BADGE_RADIUS = 9
  * The maximum number of hops, and of messages, to draw. The oldest hops and the least important messages are omitted.
  */
 const MAX_DRAWN_ITEMS = 64
-/** Any further messages are drawn as dots. */
+/** The most messages that are drawn with a label. Any further messages are drawn as dots. */
 const MAX_LABELED_MESSAGES = 3
-/** If capsules had to avoid more points than this, there would be no space left for them. */
+/** The most key markers that message labels must not cover. With more, there would be no space left for the labels. */
 const MAX_AVOIDED_POINTS = 6
 
 export function layOutOverlayHops({ request }: OverlayViewModel, layout: OverlayLayout): OverlayHopArrowShape[] {
@@ -82,7 +82,7 @@ export function layOutOverlayMessages(
       const candidates = (isDot: boolean) => {
         if (!isDot) return candidatePositionsAlongPaths([0, 1, 2, 3].map(pathOf), MESSAGE_POSITION_FRACTIONS)
         const path = pathOf(isAck ? 1 : 0)
-        // A dot stays away from the edge where its path wraps around.
+        // Do not put a dot at the middle of a path that wraps around, because it would lie on the edge of the square.
         return candidatePositionsAlongPaths(
           [path],
           'pieces' in path && path.pieces.length > 1 ? [0.3, 0.7, 0.8] : [0.5, 0.7, 0.3, 0.8],
@@ -110,7 +110,7 @@ export function layOutOverlayMessages(
   return scaleMessages(messages, zoom)
 }
 
-/** Returns the boxes that hop numbers and message capsules cover, in pixels before zoom. */
+/** Returns the boxes that hop numbers and messages cover, in pixels before zoom. */
 export function getBoxesCoveredByMessages(
   hops: readonly OverlayHopArrowShape[],
   messages: readonly DrawnMessage<TravelPath>[],

@@ -23,11 +23,15 @@ export interface OverlayNodeShape extends CenterAndSize {
 /** The layout data that the CAN, prefix and Kademlia figures share. Lengths are in pixels before zoom. */
 export interface OverlayLayout {
   readonly marks: ReadonlyMap<DhtId, OverlayNodeShape>
-  /** Points that message capsules must not cover, the most important first. */
+  /** Points that message labels must not cover, the most important first. */
   readonly spots?: readonly { readonly at: Point }[]
-  /** The area in which message capsules may be placed. */
+  /** The area in which message labels may be placed. */
   readonly area: PixelRect
-  /** @param variant 0 for the most direct path, or 1 to 3 for detours that make space for a message capsule. */
+  /**
+   * Returns the path of a message between two nodes.
+   *
+   * @param variant 0 for the most direct path, or 1 to 3 for detours that make space for the message's label.
+   */
   pathBetween(from: OverlayNodeShape, to: OverlayNodeShape, variant: number): BezierCurve | WraparoundCurve
   /** Returns the node to select when the user points outside all node shapes. */
   nodeAt?(point: Point): DhtId | undefined
@@ -46,7 +50,7 @@ export interface OverlayRequestPanelProps {
   box: PixelRect
 }
 
-/** The smallest font size in a figure, in pixels. The next constant is its line height. */
+/** The smallest font size in a figure, in pixels. `OVERLAY_LINE_HEIGHT` is the line height for this size. */
 export const OVERLAY_FONT_SIZE = 13
 export const OVERLAY_LINE_HEIGHT = 19
 

@@ -19,7 +19,11 @@ export interface PrefixRoutingRingLayout extends OverlayLayout {
   readonly crowd: readonly DhtId[]
 }
 
-/** @param inset The margin around the ring, in pixels. */
+/**
+ * Lays out the nodes of Pastry or Tapestry on a ring.
+ *
+ * @param inset The margin around the ring, in pixels.
+ */
 export function layOutPrefixRoutingRing(
   { allIds, ids, featured, rules, frame, focusedNode, request }: OverlayViewModel,
   bounds: PixelRect,

@@ -33,7 +33,8 @@ export function canZoneToPixelRect(
 /**
  * Returns the shortest path between two points in a box whose opposite edges are joined.
  *
- * @param curveTo Returns the unwrapped curve to an end point, which may lie in a copy of the box beyond an edge.
+ * @param curveTo Returns a curve from `from` to the given end point. If the path wraps around an edge, that end point
+ * lies outside the box.
  */
 export function shortestCurveOnTorus(
   box: PixelRect,

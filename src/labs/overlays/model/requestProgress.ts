@@ -26,7 +26,10 @@ export interface OverlayRequestProgress {
   readonly candidates: readonly KademliaCandidate[]
 }
 
-/** The effects of a request follow within this many steps. Searching further back would slow down every step. */
+/**
+ * How many earlier steps are searched for the Kademlia lookup to display. All effects of a lookup follow within this
+ * many steps, and a longer search would slow down the page.
+ */
 const MAX_LOOK_BACK_STEPS = 64
 
 export function findDisplayedOverlayRequest(
@@ -138,7 +141,7 @@ function findKademliaLookup({ recording, cursor }: Frame<OverlayPeer>): OverlayR
   return undefined
 }
 
-/** Returns whether the request's target is a key, as opposed to the ID of a join or a refresh. */
+/** Whether the request looks for a key. A join or a bucket refresh looks for a node ID instead. */
 export const isRequestTargetAKey = ({ task }: OverlayRequestProgress): boolean =>
   task.do !== 'join' && task.do !== 'refresh'
 

@@ -32,7 +32,9 @@ export function listOverlayRoutingEntries(state: OverlayPeer) {
   ].filter(({ nodes }) => nodes.length > 0)
 }
 
-/** Orders a leaf set clockwise from the farthest smaller leaf, as in the Pastry paper. */
+/**
+ * Sorts a leaf set clockwise, as the Pastry paper shows it: first the leaves before the node, then the leaves after it.
+ */
 export function sortLeafSetClockwise(leaves: readonly DhtId[]): DhtId[] {
   const half = Math.ceil(leaves.length / 2)
   return [...leaves.slice(half), ...leaves.slice(0, half)]

@@ -26,9 +26,11 @@ export function withOverlayConfig(scenario: Scenario, values: Partial<OverlayCon
 }
 
 /**
- * Returns the scenario with `count` nodes. Nodes that appear in its actions are kept. The most recently joined other
- * nodes are removed, or nodes with hashed IDs are added. If the ID space would be more than half full, bits are
- * appended to every ID, which keeps its relative position.
+ * Returns the scenario with `count` nodes. To shrink it, removes the nodes that joined last, except those that appear
+ * in an action. To grow it, adds nodes with hashed IDs.
+ *
+ * If the nodes would fill more than half of the ID space, all IDs get more bits at the end. This keeps their relative
+ * positions.
  */
 export function withOverlayNodeCount(scenario: Scenario, count: number): Scenario {
   const old = scenario.config as OverlayConfig

@@ -26,8 +26,8 @@ const formatValues = (keys: OverlayPeer['keys']): string =>
     .join(', ')
 
 /**
- * The state of one node, before and after the event. The figure shows the routing state, so this pane lists only
- * the entries that change, unless the user has selected the node.
+ * Shows the state of one node, before and after the event. For a node that the user has selected, it lists all routing
+ * entries. Otherwise it lists only those that changed, because the figure shows the rest.
  */
 export function OverlayInspector() {
   const model = useOverlayViewModel()

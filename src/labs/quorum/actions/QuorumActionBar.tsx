@@ -23,9 +23,11 @@ import { usePartitionDrawingMode } from './usePartitionDrawingMode.ts'
 const MAX_LISTED_NAMES = 4
 
 /**
- * Returns the form field that selects a new client's side of the partition, or no field if there is no partition. Each
- * option is a side that has replicas, and its value is one of those replicas. The default is a side without clients,
- * because only a new client can send requests there.
+ * Returns the form field in which the user chooses a new client's side of a network partition. Returns no field if
+ * there is no partition.
+ *
+ * Each side is identified by one of its replicas. The default is a side that has no client yet, because no existing
+ * client can send requests there.
  */
 function partitionSideFields(frame: Frame<unknown>, { nodes }: QuorumConfig): ActionFormField[] {
   const sides = getLabeledPartitionSides(frame).flatMap(({ letter, members }) => {
@@ -109,7 +111,8 @@ function PartitionAction({ frame, config }: { frame: Frame<unknown>; config: Quo
       initialSide={config.nodes.slice(Math.ceil(config.nodes.length / 2))}
       healHint="End the partition, so that all nodes can communicate again"
       submitLabel={() => 'Partition'}
-      // Drawing a line closes the form. The form must stay closed after the partition has healed.
+      // The form is open only while `armed` is true. Drawing a line resets `armed`, so the form closes and does not
+      // reappear when the partition heals.
       open={open && armed}
       onOpenChange={(on) => {
         onOpenChange(on)

@@ -6,10 +6,16 @@ import type { QuorumSizes } from '../sliders/worstCase.ts'
 import { createReplicaCountEditor } from './replicaCountEditor.ts'
 import { formatChangedSizeNames, withQuorumConfig } from './scenarioEdits.ts'
 
-/** One shared instance for the page, so that restoring N also restores the scenario. */
+/**
+ * Changes N in a scenario. The whole page shares this one editor, because it remembers the original scenario. Setting N
+ * back to its old value then restores that scenario.
+ */
 const withN = createReplicaCountEditor()
 
-/** Reruns the open scenario with a different N, W or R. The slider scenario continues to show the worst case. */
+/**
+ * Reruns the open scenario with a different N, W or R. If it is the scenario of the slider screen, its actions are
+ * rebuilt, so that it shows the worst case for the new sizes.
+ */
 export function editQuorumSizes(change: Pick<QuorumSizes, 'n'> | Partial<Omit<QuorumSizes, 'n'>>): void {
   const run = getRunBeingEdited()
   if (run !== undefined && isQuorumSliderRun(run))

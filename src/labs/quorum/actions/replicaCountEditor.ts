@@ -3,11 +3,11 @@ import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { withQuorumConfig, withReplicaCount } from './scenarioEdits.ts'
 
 /**
- * Changes N reversibly. A smaller N removes replicas from gets and a larger N adds nodes, so applying each change to
- * the previous result would lose information. Instead, each change starts from the scenario before the first change,
- * unless the user has since edited the nodes, the placement or the actions.
+ * Creates a function that changes N in a scenario without losing information. For example, going from N = 5 to 3 and
+ * back to 5 restores the original scenario.
  *
- * @returns A function that returns a scenario with a different N.
+ * Lowering N removes replicas from the scenario's reads, so the function applies every change to the original scenario.
+ * If the user edits the nodes, the placement or the actions, the edited scenario becomes the new original.
  */
 export function createReplicaCountEditor(): (scenario: Scenario, n: number) => Scenario {
   let base: Scenario | undefined
@@ -44,8 +44,8 @@ function updateBase(base: Scenario, scenario: Scenario): Scenario | undefined {
 }
 
 /**
- * Whether `actions` equals `all`, except for missing user actions on messages. An edit removes such actions if their
- * messages no longer exist (`edit` in store/session/userEdits.ts).
+ * Whether `actions` equals `all`, except that actions on a single message, such as dropping it, may be missing. An edit
+ * removes such an action if its message no longer exists (`edit` in store/session/userEdits.ts).
  */
 function matchesIgnoringMessageActions(actions: readonly ScenarioAction[], all: readonly ScenarioAction[]): boolean {
   let found = 0
@@ -58,8 +58,8 @@ function matchesIgnoringMessageActions(actions: readonly ScenarioAction[], all: 
 }
 
 /**
- * Returns an action without its milestone. For a user action, also removes the step and message numbers, which change
- * between runs.
+ * Returns an action without the fields that a comparison should ignore: its timeline label and, for a user's action,
+ * the step and message numbers. These numbers change from run to run.
  */
 function comparableAction({
   mark: _mark,

@@ -2,7 +2,10 @@ import type { Scenario, ScenarioAction } from '../../../engine/scenario/scenario
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 
-/** The largest N that a slider offers, unless the scenario has more nodes. The W by R table is complete up to it. */
+/**
+ * The largest N that a slider offers, unless the scenario has more nodes. Up to this N, the table of stale reads shows
+ * every W and R.
+ */
 export const MAX_REPLICAS_ON_SLIDER = 12
 
 /** Returns the sizes 1 to n, or only `maxCount` of them centered on the chosen size. */
@@ -18,7 +21,10 @@ export const formatChangedSizeNames = (change: object): string =>
     .map((name) => name.toUpperCase())
     .join(' and ')
 
-/** Returns the scenario with a changed configuration. Removes action milestones whose labels may no longer be true. */
+/**
+ * Returns the scenario with a changed configuration. An action may have a label for the timeline (`mark`). Labels that
+ * may no longer be true are removed.
+ */
 export function withQuorumConfig(scenario: Scenario, change: Partial<QuorumConfig>): Scenario {
   const old = scenario.config as QuorumConfig
   const config: QuorumConfig = { ...old, ...change }
@@ -31,8 +37,9 @@ export function withQuorumConfig(scenario: Scenario, change: Partial<QuorumConfi
 }
 
 /**
- * Whether an action's milestone label is still true with different quorums or policies. The action itself is repeated,
- * but a refused write may lead to a different write quorum, and a get may contact more replicas than it lists.
+ * Whether an action's label on the timeline (`mark`) is still true after the quorum sizes or policies have changed. The
+ * label of a refused write may name a write quorum that is now different. The label of a get is wrong if the get must
+ * now ask more replicas than it lists.
  */
 function isMarkStillValid({ do: verb, from }: ScenarioAction, { r }: QuorumConfig, hasOtherScheme: boolean): boolean {
   if (verb === 'put') return true
@@ -46,8 +53,8 @@ function withoutMark(marked: ScenarioAction): ScenarioAction {
 }
 
 /**
- * Returns the scenario with a different N. W and R are limited to N, and nodes are added if there are too few. Each
- * explicit placement is truncated, or extended with the next nodes.
+ * Returns the scenario with a different N. W and R are limited to N, and nodes are added if there are too few. If the
+ * scenario lists the replicas of a key, that list is shortened or extended to N nodes.
  */
 export function withReplicaCount(scenario: Scenario, n: number): Scenario {
   const old = scenario.config as QuorumConfig
@@ -83,8 +90,8 @@ function withMinimumNodeCount(nodes: readonly string[], count: number, taken: Re
 }
 
 /**
- * Restricts a get to the replicas that still store its key. Removes its milestone, whose label may name the removed
- * replicas.
+ * Removes from a get's `from` list the nodes that no longer store its key. If the list changes, also removes the
+ * action's timeline label, which may name those nodes.
  */
 function withinPlacement(action: ScenarioAction, replicasOf: (key: string) => readonly string[]): ScenarioAction {
   if (action.do !== 'get' || action.from === undefined) return action

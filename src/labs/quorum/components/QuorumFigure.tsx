@@ -154,7 +154,7 @@ function ClientBox({ box, zoom }: { box: QuorumClientShape; zoom: number }) {
         )}
         {outcome !== '' && (
           <tspan className={`${styles.outcome} ${outcomeTone}`} dx="0.45em">
-            {/* A separate element keeps the arrow between the call and the outcome, whatever the outcome's writing direction. */}
+            {/* The arrow is a separate element, so that it stays between the call and the outcome even if the outcome is in a right-to-left script. */}
             <tspan>→</tspan> <tspan>{outcome}</tspan>
           </tspan>
         )}

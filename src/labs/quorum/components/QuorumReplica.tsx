@@ -129,7 +129,10 @@ function Siblings({ replica: { lines, radius, changed }, zoom }: { replica: Quor
   )
 }
 
-/** Draws the writes that a fallback node stores for hinted handoff, in the shape of a ticket. */
+/**
+ * Draws a label, shaped like a ticket, that lists a node's hints. A hint is a write that the node stores for an
+ * unreachable replica.
+ */
 function HintTicket({ hint, zoom, y }: { hint: HandoffHintShape; zoom: number; y: number }) {
   const [half, height, notch] = [hint.width / 2, 22 * zoom, 4 * zoom]
   const side = height / 2 - notch

@@ -44,7 +44,8 @@ function Stage({ opened }: { opened: LoadedRun }) {
   const { frame, scenario, recording, length, protocol } = opened
   const config = scenario.config as QuorumConfig
   const stage = useStage(QUORUM_LAYERS)
-  // Only the `chosen` node gets a double ring. The `selected` node also follows the current event.
+  // `chosen` is the node that the user has clicked, and only this node gets a double ring. If the user has clicked
+  // none, `selected` is the node of the current event.
   const { size, zoom, presenting, selected, chosen, layers } = stage
   const asTabs = useMediaQuery(TABBED_SIDEBAR_QUERY)
   const isLow = useMediaQuery(SHORT_SCREEN_MEDIA_QUERY)
@@ -71,10 +72,12 @@ function Stage({ opened }: { opened: LoadedRun }) {
     () => (presenting && size ? layOutQuorumForPresenterMode(participants, size, zoom, hasAntiEntropy) : undefined),
     [presenting, participants, size, zoom, hasAntiEntropy],
   )
-  // In a side-by-side comparison, the figure also uses the space of the replies table.
+  // Whether the figure takes the full height. When two runs are compared side by side, the table of replies is hidden
+  // and the figure uses its space.
   const fills = use(ComparedRunNameContext) !== undefined && !hasAntiEntropy
   const drawnHeight = size ? (fills ? size.height - 8 : figureHeight(size, zoom, presenting, asTabs)) : 0
-  // If the run has a violation, reserve the space for its explanation from the first step.
+  // The height reserved for the explanation of a wrong result. If the run has a violation at any step, it is reserved
+  // from the start, so that the figure does not move.
   const strip = hasViolation && size && !isLow && !presenterLayout ? stripHeight(size) : 0
   const comparison = useMemo(
     () => merkleComparisonAt(frame, selected as QuorumNodeName | undefined, createStoredByBothPredicate(config)),

@@ -9,7 +9,8 @@ export function nextOrPreviousReadQuorum(
   set: readonly QuorumNodeName[],
   side: -1 | 1,
 ): readonly QuorumNodeName[] {
-  // The previous quorum is the complement of the quorum that follows this quorum's complement.
+  // Marks the members of the quorum. To move backward, marks the non-members instead: moving the non-members forward
+  // moves the members backward.
   const flags = row.map((name) => set.includes(name) === side > 0)
   const last = flags.findLastIndex((flag, i) => flag && flags[i + 1] === false)
   if (last < 0) return set
@@ -18,8 +19,8 @@ export function nextOrPreviousReadQuorum(
 }
 
 /**
- * Adds the replicas that the outline is dragged across, and removes the members farthest from the pointer to keep the
- * size.
+ * Returns the read quorum after its outline was dragged from x = `from` to x = `to`. Replicas that the drag passed are
+ * added. The members farthest from the pointer are removed, so that the size stays the same.
  */
 export function readQuorumAfterDrag(
   row: readonly QuorumNodeName[],

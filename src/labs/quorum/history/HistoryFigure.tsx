@@ -7,14 +7,14 @@ import { useFontsLoaded } from '../../../ui/hooks/useFontsLoaded.ts'
 import styles from './HistoryFigure.module.css'
 import { HISTORY_ROW_DIMENSIONS, type HistoryOperationShape, type KeyHistoryShapes } from './historyShapes.ts'
 
-/** The minimum distance between the cursor and the edges of the visible area when the figure scrolls, in pixels. */
+/** The figure scrolls to keep the line of the current step at least this many pixels from its left and right edges. */
 const SCROLL_MARGIN = 60
 /** The distance from the top of a row to the middle of its bar. */
 const BAR_MIDDLE = HISTORY_ROW_DIMENSIONS.bar + HISTORY_ROW_DIMENSIONS.barHeight / 2
 
 /**
- * Draws a history as intervals, with one lane per client. The figure is one tab stop: the up and down keys move between
- * operations, and Enter selects one.
+ * Draws a history of operations as bars, with one row per client. The Tab key focuses the figure as a whole. The up and
+ * down keys move between operations, and Enter selects one.
  */
 export function OperationHistoryFigure({
   marks,

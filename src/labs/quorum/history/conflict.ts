@@ -16,8 +16,8 @@ export type LinearizabilityConflict =
   /** A put or get of some value completed, but a later get returned NIL. */
   | { readonly kind: 'nil'; readonly done: ConflictingOperation; readonly get: ConflictingOperation }
   /**
-   * For two values, an operation on each value returned before an operation on the other began. So each value would
-   * have to precede the other.
+   * Two values must each be older than the other. For example, an operation on A returned before an operation on B
+   * began, and an operation on B returned before another operation on A began.
    */
   | { readonly kind: 'crossed'; readonly one: RealTimePrecedence; readonly other: RealTimePrecedence }
 
@@ -27,7 +27,10 @@ export interface RealTimePrecedence {
   readonly next: ConflictingOperation
 }
 
-/** The put of a value and the gets that returned it. They are adjacent in every linearization. */
+/**
+ * The put of one value and the gets that returned this value. In any valid order of the operations, no other put comes
+ * between them.
+ */
 interface ValueCluster {
   readonly put: ConflictingOperation | undefined
   readonly gets: readonly ConflictingOperation[]
@@ -37,10 +40,13 @@ interface ValueCluster {
 }
 
 /**
- * Finds the reason why operations on one register are not linearizable, using zones (Gibbons and Korach 1997). The
- * operations on one value are adjacent in a linearization, so the values are ordered too. The order is contradictory if
- * each of two values has an operation that returned before an operation on the other began. Returns undefined if there
- * is no conflict, a value was written twice, or the history has a compare-and-set.
+ * Finds the reason why operations on one key are not linearizable (the method of Gibbons and Korach 1997).
+ *
+ * The operations are grouped by the value that they wrote or read. If an operation on value A returned before an
+ * operation on value B began, A must be older than B. There is a conflict if B must also be older than A.
+ *
+ * Returns undefined if there is no conflict. Also returns undefined if the method does not apply: a value was written
+ * twice, or the history has a compare-and-set.
  */
 export function findLinearizabilityConflict(
   operations: readonly ConflictingOperation[],
@@ -59,7 +65,8 @@ export function findLinearizabilityConflict(
   }
   const nil = clusters.find(({ put }) => put === undefined)
   const others = clusters.filter((cluster) => cluster !== nil)
-  // NIL precedes every other value, so any operation on another value that returns before a get of NIL is a conflict.
+  // NIL is the initial value. Once any operation on another value has returned, a get that begins later must not return
+  // NIL.
   if (nil !== undefined) {
     const before = firstToReturn(others.map(({ first }) => first))
     if (before !== undefined && before.end < nil.last.call) return { kind: 'nil', done: before, get: nil.last }

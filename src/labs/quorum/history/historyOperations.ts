@@ -21,7 +21,10 @@ export interface OperationOnKey {
   readonly verb: 'put' | 'get' | 'cas'
   /** The get's ordinal, such as "2nd", if its client reads the key more than once. */
   readonly place?: string | undefined
-  /** The value that was written or read, or `null` for NIL. For siblings, this is the value that the checker uses. */
+  /**
+   * The value that was written or read, or `null` for NIL. If a get returned several concurrent values, this is the one
+   * that the linearizability checker uses.
+   */
   readonly value: string | null
   /** The text for the value in a sentence, if it differs from `value`. */
   readonly valueText?: string

@@ -13,18 +13,18 @@ export type KeyHistoryShapes = ReturnType<typeof buildKeyHistoryShapes>
 /** The height of a row, and the vertical offsets of its label and its bar. */
 export const HISTORY_ROW_DIMENSIONS = { height: 38, words: 12, bar: 17, barHeight: 17 } as const
 
-/** The maximum number of operations that are drawn, and how many of them may be in the future. */
+/** `drawn` is the most operations that are drawn. `ahead` is how many of them may start after the current step. */
 const MAX_OPERATIONS = { drawn: 60, ahead: 12 } as const
 /** The minimum width of a pending operation, in pixels. */
 const MIN_PENDING_WIDTH = 12
 
-/** At least this many other operations are drawn, to give a violation some context. */
+/** Besides the operations of a linearizability violation, at least this many operations are drawn. */
 const MIN_CONTEXT_OPERATIONS = 8
 
 /**
- * Selects the operations to draw: all of them, or those nearest to the cursor and those in a violation. If there is a
- * violation, the total is limited to about `fit` operations, so that the violation stays in view. `operations` must be
- * sorted by call time.
+ * Selects the operations to draw. In a long history, these are the operations nearest to step `cursor`, plus those of a
+ * linearizability violation. If there is a violation, only about `fit` operations are selected, so that it is visible
+ * without scrolling. `operations` must be sorted by call time.
  */
 export function selectVisibleOperations(
   operations: readonly OperationOnKey[],
@@ -92,11 +92,14 @@ export function buildKeyHistoryShapes(
       labelX: mark.labelX,
       y: mark.y,
       /**
-       * For a put with an unknown outcome: the x coordinate of the end of the line that shows when it may still take
-       * effect.
+       * A put with an unknown outcome may still take effect later. A line after its bar shows this, and `tailTo` is the
+       * x coordinate at which the line ends.
        */
       tailTo: status === 'unknown' && operation.verb === 'put' ? now : undefined,
-      /** The linearization point, and the operation's position in the linearization. */
+      /**
+       * The point at which the operation takes effect. `number` is its position in the order in which the operations
+       * take effect.
+       */
       point: points.get(operation.id),
       /** Whether the operation is part of a linearizability violation. */
       violates: violation.has(operation.id),

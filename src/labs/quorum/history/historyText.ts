@@ -18,8 +18,10 @@ const clientText = ({ client }: DescribedOperation) =>
 type DescribedOperation = Pick<ConflictingOperation, 'client' | 'verb' | 'place' | 'value' | 'valueText'>
 
 /**
- * An operation in a sentence: "the write of 1 by client alice", "the 2nd read by client bob". If the reads are not numbered and the
- * sentence mentions earlier reads of the same client: "the later read by client bob", "the last read by client bob".
+ * Names an operation in a sentence, such as "the write of 1 by client alice" or "the 2nd read by client bob".
+ *
+ * `earlier` holds the operations that the sentence has already mentioned. If it has reads by the same client, a read
+ * without a number becomes "the later read" or "the last read".
  */
 function describeOperation(one: DescribedOperation, ...earlier: readonly DescribedOperation[]): string {
   const client = clientText(one)
@@ -75,7 +77,7 @@ function explainContradiction(one: RealTimePrecedence, other: RealTimePrecedence
 }
 
 /**
- * Explains the case in which an operation lies between two operations on another value, the second of which is a get.
+ * Explains this pattern: an operation on value A, then an operation on value B, and then a get that returns A again.
  */
 function explainOverwrittenValue(
   { done: before, next: middle }: RealTimePrecedence,

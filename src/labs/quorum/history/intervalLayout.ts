@@ -39,8 +39,8 @@ export interface IntervalLayout {
   /** Returns the x coordinate of a step. */
   x(step: number): number
   /**
-   * Returns the rank of a step among all interval endpoints, counted from 0. Steps between endpoints get fractional
-   * ranks.
+   * Returns the position of a step in the sorted list of all interval starts and ends, counted from 0. A step between
+   * two of them gets a fractional position, such as 1.5.
    */
   rankOf(step: number): number
   /** Returns the x coordinate of a rank. */
@@ -56,9 +56,9 @@ const MARGIN = 10
 export const maxIntervalsInWidth = (available: number) => Math.floor(((available - 2 * MARGIN) / GAP + 1) / 2)
 
 /**
- * Lays out intervals on an axis of steps. Only the order of the endpoints matters, so the axis is stretched to fit the
- * labels and to fill the `available` width. If the labels need more width than that, they are stacked in extra rows
- * instead. Lanes are in the order of `names`.
+ * Lays out intervals along a horizontal axis of steps, with one lane for each of `names`. The axis is not to scale: it
+ * keeps the order of starts and ends, but stretches so that each label fits above its interval. If that needs more than
+ * the `available` width, overlapping labels move to extra rows instead.
  */
 export function layOutIntervals(
   intervals: readonly HistoryInterval[],

@@ -13,7 +13,8 @@ export type KeyLinearizabilityVerdict =
   /** `order` is a valid linearization. It is empty until an operation has returned. */
   | { readonly linearizable: true; readonly order: readonly OperationId[] }
   /**
-   * `violation` is a minimal set of operations that cannot be linearized. `since` is the step whose response caused it.
+   * `violation` is a minimal set of operations that cannot be linearized. `since` is the step at which a returning
+   * operation made the history non-linearizable.
    */
   | { readonly linearizable: false; readonly violation: readonly OperationId[]; readonly since: number }
   /** The search stopped after `bound` search states. */
@@ -40,8 +41,9 @@ function verdictCacheOf(recording: Recording<unknown>): VerdictCache {
 const EMPTY_HISTORY_VERDICT: KeyLinearizabilityVerdict = { linearizable: true, order: [] }
 
 /**
- * Returns the verdict on the operations of a key after `cursor` steps. Only returns can change the verdict, because a
- * new put cannot explain an earlier response. After a violation, the verdict always reports that first violation.
+ * Returns whether the operations on a key are linearizable after `cursor` steps. The history is checked only at steps
+ * where an operation returns, because starting an operation cannot change the verdict. Once there is a violation, all
+ * later steps report that first violation.
  */
 export function linearizabilityVerdictAt(
   recording: Recording<unknown>,

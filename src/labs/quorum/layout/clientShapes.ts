@@ -17,7 +17,8 @@ export function layOutQuorumClient(name: QuorumNodeName, box: ClientBoxBounds, s
   const { frame, shown, focus, selected, cast, labelled = false } = scene
   const isDown = frame.status(name) === 'crashed'
   const lastOperation = lastOperationOfClient(frame, name, shown.key)
-  // In a run with a partition, keep an old result, because it is the latest result on the client's side.
+  // A get that returned before the displayed put began is normally hidden. In a run with a partition it stays visible,
+  // because it is the latest result on that client's side.
   const last =
     lastOperation !== undefined && precedesShownPut(lastOperation, scene) && !labelled ? undefined : lastOperation
   const missed = last === undefined || isPut(last) ? undefined : findPutMissedByGet(frame, last)
@@ -72,11 +73,11 @@ function precedesShownPut(lastOperation: ShownOperation, { frame, shown }: Quoru
   return returned_us !== undefined && returned_us <= begun_us
 }
 
-/** The normal height of a box, its total horizontal padding, and the width of one character. */
+/** The normal height of a client's box, its total horizontal padding, and the width of one character. */
 const BOX_HEIGHT = 42
 const PADDING = 34
 const CHAR_WIDTH = 9.2
-/** The smaller padding and character width for boxes narrower than `below`. */
+/** A box that is narrower than `NARROW.below` pixels uses this smaller padding and character width. */
 const NARROW = { below: 160, padding: 18, letter: 9 } as const
 /** The width of the arrow before the outcome, in characters. */
 const ARROW_CHARS = 3

@@ -3,13 +3,16 @@ import { formatReplicaValue } from '../../../protocols/quorum/messages.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
 
-/** The writes that a fallback node stores for hinted handoff, drawn as a ticket with a dashed outline. */
+/**
+ * A label, shaped like a ticket, that lists a node's hints. A hint is a write that the node stores for an unreachable
+ * replica.
+ */
 export type HandoffHintShape = NonNullable<ReturnType<typeof layOutHandoffHint>>
 
 /** The ticket's font size and padding, before zoom. */
 const FONT_SIZE = 13
 const PADDING = 22
-/** If replicas are closer together than this, the ticket shows only a symbol. */
+/** If replicas are closer together than this, the label for hints shows only a symbol. */
 const MIN_TICKET_SPACING = 60
 
 /** Returns the ticket for a node's hints, or undefined if it has none. */

@@ -23,17 +23,18 @@ import {
 import type { QuorumStageLayout } from './stageLayout.ts'
 
 /**
- * The resting position of a message, as a fraction of its path. It is nearer to the replicas, where the paths are
- * further apart.
+ * Where a message in flight is drawn between two steps, as a fraction of the path from the client to the replica. It is
+ * nearer to the replica, where the paths are further apart.
  */
 const DEFAULT_POSITION = 0.6
-/** Each further message on the same path rests this fraction behind the previous message. */
+/** If several messages are on the same path, each is drawn this fraction of the path behind the previous one. */
 const QUEUE_OFFSET = 0.26
 /** The minimum distance from either end of the path, as a fraction. */
 const MIN_POSITION = 0.1
 
 /**
- * Lays out the messages in flight as capsules, or as dots if the paths are too close together.
+ * Lays out the messages in flight. A message is drawn with a label, or as a dot if the paths are too close together for
+ * labels.
  */
 export function layOutQuorumMessages(
   frame: Frame<unknown>,
@@ -64,7 +65,10 @@ export function layOutQuorumMessages(
   return placeMessages(routes, { zoom: layout.zoom, obstacles })
 }
 
-/** The distance from the center of a capsule to the nearest outline or box, in pixels before zoom. */
+/**
+ * The minimum distance from the center of a message's label to a quorum outline or a client's box, in pixels before
+ * zoom.
+ */
 const CLEARANCE = MESSAGE_LABEL_DIMENSIONS.height / 2 + 1
 /** The distance between candidate positions, as a fraction of the path. */
 const POSITION_STEP = 0.05
@@ -77,15 +81,15 @@ function candidatePositions(rest: number): number[] {
 }
 
 /**
- * Returns a message's resting position: near the replica in both directions, and behind earlier messages on the same
- * path.
+ * Returns where a message in flight is drawn, as a fraction of its path. Requests and replies are both drawn near the
+ * replica. `before` is the number of earlier messages on the same path, which this message stays behind.
  */
 function restingPosition(layout: QuorumStageLayout, record: MessageRecord, curve: BezierCurve, before: number): number {
   if (!isClientMessage(record, layout)) return Math.max(MIN_POSITION, 0.5 - ((before * QUEUE_OFFSET) % 0.5))
   const back = (before * QUEUE_OFFSET) % DEFAULT_POSITION
   const isSent = layout.boxes.has(record.from as QuorumNodeName)
   const part = isSent ? DEFAULT_POSITION : 1 - DEFAULT_POSITION
-  // A dense layout has no quorum outlines to avoid.
+  // With many replicas (`dense`), the quorum outlines are not drawn, so the message does not need to avoid them.
   const clearOfLabel = layout.dense
     ? part
     : pathFractionOutsideOutlines(curve, part, replicaInvolvedInMessage(record, layout), layout, CLEARANCE)
@@ -94,7 +98,7 @@ function restingPosition(layout: QuorumStageLayout, record: MessageRecord, curve
   return isSent ? Math.max(MIN_POSITION, rest - back) : Math.min(1 - MIN_POSITION, rest + back)
 }
 
-/** Returns the fraction of the path that a capsule needs to stay clear of the client's box. */
+/** Returns the fraction of the path that a message's label must keep away from the client's box. */
 function clientClearance({ from, to }: BezierCurve, zoom: number): number {
   return Math.min(1, (CLEARANCE * zoom) / Math.max(1, Math.abs(to.y - from.y)))
 }

@@ -33,18 +33,19 @@ export function quorumMessagePath(
 /** The height of an arc between neighboring replicas, and the extra height for each replica in between. */
 const RISE = { least: 46, each: 22 } as const
 
-/** Half the height of a capsule, including its margin. */
+/** Half the height of a message's label, including its margin. */
 const CAPSULE = 17
 
 /**
- * Returns an arc over the replicas in between. The right-to-left arc is flatter, so that both directions stay visible.
+ * Returns the path of a message between two replicas: an arc above the row. An arc from right to left is flatter, so
+ * that arcs in both directions stay visible.
  */
 function arcBetween(from: Point, to: Point, { radius, spacing, clientGap, zoom }: QuorumStageLayout): BezierCurve {
   const [right, distanceX] = [to.x >= from.x, Math.abs(to.x - from.x)]
   const lean = 0.6 * radius * (right ? 1 : -1)
   const top = 0.86 * radius
   const between = Math.max(0, distanceX / spacing - 1)
-  // Keep the arc and its capsule below the client boxes.
+  // Keep the arc and the message's label below the client boxes.
   const maxOffset = Math.max(4, 2 * (clientGap - CAPSULE * zoom))
   const rise = Math.min(maxOffset, (RISE.least + RISE.each * between + (right ? 24 : 0)) * zoom)
   return {

@@ -1,5 +1,6 @@
 /**
- * The distance from the quorum outlines to the circles and names. The two outlines differ, so that both stay visible.
+ * The distance from a quorum's outline to the circles and names of its replicas. The write and read quorums use
+ * different distances, so that their outlines do not cover each other.
  */
 const DEFAULT_PADDING = {
   write: { above: 25, below: 15, side: 0.46 },

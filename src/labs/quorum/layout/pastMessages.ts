@@ -63,7 +63,8 @@ export function layOutPastMessages(
     layout.spacing >= MIN_SPACING_FOR_LABELS * layout.zoom && layout.clientGap >= MIN_LENGTH_FOR_LABELS * layout.zoom
   const records = [put, get].flatMap((item) => (item === undefined ? [] : messagesOfQuorumOperation(frame, item.id)))
   const replies = repliesTo(records, frame)
-  // A client's put and get use the same paths, which have space for the labels of only one operation.
+  // If one client has done both the put and the get, their arrows use the same paths. There is space for only one label
+  // on each, so the labels of a finished, earlier put are hidden.
   const isOver = put !== undefined && put.status !== 'pending' && put.client === get?.client
   const hidden = isOver && put.id < get.id ? put.id : undefined
   // A message in flight draws its own line, so skip its path.
@@ -74,7 +75,7 @@ export function layOutPastMessages(
     const curve = quorumMessagePath(record.from as QuorumNodeName, record.to as QuorumNodeName, layout)
     if (curve === undefined || !isClientMessage(record, layout)) continue
     if (shapes.has(name) || busy.has(undirectedLinkId(record))) continue
-    // Hide a message that was sent before the partition, because it would appear to cross the partition.
+    // Hide a message that was delivered before the partition began. Its arrow would appear to cross the partition.
     if (record.lost !== 'partition' && partitionCrossingFraction(curve, layout) !== undefined) continue
     const shape = isLost(record, frame)
       ? lostMessageShape(record, curve, layout, showsText)
@@ -130,7 +131,7 @@ function removeOverlappingLabels(
 export const isClientMessage = ({ from, to }: MessageRecord, { boxes }: QuorumStageLayout): boolean =>
   boxes.has(from as QuorumNodeName) || boxes.has(to as QuorumNodeName)
 
-/** Returns a key for the two ends of a message that is the same in both directions. */
+/** Returns a string that identifies the two nodes of a message. It is the same for both directions. */
 export const undirectedLinkId = ({ from, to }: MessageRecord): string => [from, to].map(String).sort().join(' ')
 
 /** Returns each replica's ack or refusal, if the client has received it. */
@@ -144,7 +145,7 @@ function repliesTo(records: readonly MessageRecord[], frame: Frame<unknown>): Ma
   )
 }
 
-/** Returns the key for a replica's reply to an operation. */
+/** Returns a string that identifies one replica's reply to one operation, for use as a map key. */
 const replyKey = ({ message }: MessageRecord, replica: Address) => `${(message as QuorumMessage).operation} ${replica}`
 
 type ShapeDetails = Omit<PastMessageShape, 'name' | 'message' | 'curve'>
@@ -243,5 +244,8 @@ function deliveredMessageShape(
 const hasArrived = ({ endStep, lost }: MessageRecord, { cursor }: Frame<unknown>) =>
   endStep <= cursor && lost === undefined
 
-/** Whether the message was lost before the last step. A message lost in the last step is still drawn as a capsule. */
+/**
+ * Whether the message was lost before the last step. A message that was lost in the last step is still drawn like a
+ * message in flight.
+ */
 const isLost = ({ endStep, lost }: MessageRecord, { cursor }: Frame<unknown>) => lost !== undefined && endStep < cursor

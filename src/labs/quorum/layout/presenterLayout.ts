@@ -1,12 +1,16 @@
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import type { QuorumParticipants } from './replicaRow.ts'
 
-/** The division of a wide, short stage in presenter mode. It is the same at every step of a run. */
+/**
+ * How presenter mode divides a wide, short screen between the figure and the notes. It is the same at every step of a
+ * run.
+ */
 export interface QuorumPresenterModeLayout {
   /** The size of the area for clients and replicas, which starts in the upper left corner. */
   readonly figure: ElementSize
   /**
-   * The position of the replies and the explanation of a wrong result. They go below the figure if no client is there.
+   * Where the notes go: the replies, and the explanation of a wrong result. They go under the figure only if no client
+   * is drawn below the replicas.
    */
   readonly notes: 'beside' | 'under'
   /** Whether half of the stage is reserved for two Merkle trees. */
@@ -19,11 +23,19 @@ const MAX_HEIGHT = 480
 /** The width of the notes beside the figure, and their height below it. */
 const NOTES_WIDTH = 222
 const NOTES_HEIGHT = 66
-/** The fraction of the width that the replicas get beside the trees, and the number of nodes that fit there. */
+/**
+ * When Merkle trees are shown, the figure gets this fraction of the width. At most `MAX_NODES_WITH_TREES` nodes fit in
+ * that space.
+ */
 const FIGURE_FRACTION_WITH_TREES = 0.5
 const MAX_NODES_WITH_TREES = 4
 
-/** @param isCompared Whether replicas compare Merkle trees at any time in the run. */
+/**
+ * Divides the screen between the figure and the notes in presenter mode. Returns undefined unless the screen is wide
+ * and short.
+ *
+ * @param isCompared Whether replicas compare Merkle trees at any time in the run.
+ */
 export function layOutQuorumForPresenterMode(
   { replicas, others, bottom }: Pick<QuorumParticipants, 'replicas' | 'others' | 'bottom'>,
   { width, height }: ElementSize,

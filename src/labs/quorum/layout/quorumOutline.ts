@@ -5,7 +5,7 @@ import type { QuorumStageLayout } from './stageLayout.ts'
 /** The outline around a quorum of replicas in a row: its SVG path and its outer edges. */
 export type QuorumOutline = NonNullable<ReturnType<typeof layOutQuorumOutline>>
 
-/** The height of the narrow band that bypasses a replica outside the quorum. */
+/** The height of the narrow band with which an outline passes a replica that is not in the quorum. */
 const CORRIDOR = 11
 const CORNER = 18
 

@@ -18,8 +18,8 @@ interface LabeledQuorumOutline extends QuorumOutline {
   readonly needed: number
   readonly label: string
   /**
-   * The label is on the outline, away from the messages: at the bottom for the write quorum, and at the top for the
-   * read quorum.
+   * The position and size of the label. It lies on the outline, away from the messages: at the bottom for the write
+   * quorum, and at the top for the read quorum.
    */
   readonly labelAt: Point & { readonly width: number; readonly height: number }
 }
@@ -124,7 +124,10 @@ function labelOf(
   return fits ? fullLabel : `${letter} = ${need}`
 }
 
-/** Returns the shaded areas: the replicas of the write quorum at which the get has seen the put or may still see it. */
+/**
+ * Returns the shaded areas where the write and read quorums overlap. `effectiveReadQuorum` is the read quorum without
+ * the replicas that responded before they had the new value.
+ */
 export function layOutQuorumOverlaps(
   sets: readonly LabeledQuorumOutline[],
   inWrite: ReadonlySet<QuorumNodeName>,

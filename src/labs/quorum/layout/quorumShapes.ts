@@ -44,7 +44,8 @@ export function layOutQuorumShapes(scene: QuorumDrawingContext, layers: QuorumFi
     ...layOutQuorumReplica(name, scene, latest, missed, notes.get(name)),
     rings: ringsOf(name),
   }))
-  // A replica that responded before it stored the put is in both quorums, but the get did not see the put there.
+  // The read quorum without the replicas that responded before they stored the put. Such a replica may be in both
+  // quorums, but the get did not see the new value there.
   const effectiveReadQuorum = new Set(
     replicas.flatMap(({ name, readStatus }) => (inRead.has(name) && readStatus !== 'updatedSince' ? [name] : [])),
   )

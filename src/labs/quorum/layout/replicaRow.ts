@@ -9,8 +9,8 @@ export interface QuorumParticipants {
   /** Nodes that do not store the key. */
   readonly others: readonly QuorumNodeName[]
   /**
-   * All storage nodes from left to right. They follow the key's explicit placement if it has one, and otherwise the
-   * scenario's order.
+   * All storage nodes from left to right. If the scenario lists the replicas of the key, those come first. Otherwise
+   * the nodes are in the scenario's order.
    */
   readonly order: readonly QuorumNodeName[]
   /** The clients above the replicas: the writers. */
@@ -34,7 +34,10 @@ export interface QuorumParticipants {
 const GAP = 0.45
 const PARTITION_GAP = 0.5
 
-/** The storage nodes in order, each with its slot. A node's center is at its slot plus 0.5. */
+/**
+ * The storage nodes from left to right. A slot is a horizontal position, measured in node widths. A node's center is at
+ * its slot plus 0.5.
+ */
 export interface ReplicaRow {
   readonly names: readonly QuorumNodeName[]
   readonly slotOf: ReadonlyMap<QuorumNodeName, number>

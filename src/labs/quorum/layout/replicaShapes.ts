@@ -16,7 +16,10 @@ import type { QuorumParticipants } from './replicaRow.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
 
 export type QuorumReplicaShape = ReturnType<typeof layOutQuorumReplica> & {
-  /** The quorum rings around the replica, which replace the outlines in a dense layout. */
+  /**
+   * The rings that mark the replica as a member of the write or read quorum. They replace the quorum outlines when
+   * there are too many replicas for one row.
+   */
   readonly rings: readonly ('write' | 'read')[]
 }
 
@@ -27,7 +30,7 @@ export const TEXT_WIDTH_TO_RADIUS_RATIO = 1.8
 const NAME_WIDTH = 0.86
 const NOTE_FONT_SIZE = 13
 
-/** A frame with the derived data that all shapes need. */
+/** The state at one step (`frame`), with the data derived from it that all shapes need. */
 export interface QuorumDrawingContext {
   readonly frame: Frame<unknown>
   readonly focus: DisplayedStepDetails
@@ -80,7 +83,10 @@ export function layOutQuorumReplica(
     lines: linesOf(copy, fitted),
     /** The writes that the node stores for hinted handoff. */
     hint,
-    /** The replica's role and the updates that it has applied. Used only in the leader and unordered schemes. */
+    /**
+     * The caption that names the replica's role and the updates that it has applied. The `quorum` scheme has no such
+     * captions.
+     */
     note:
       note && !layout.dense && !isDown
         ? { ...note, text: truncateTextToWidth(note.text, Math.max(44, layout.spacing / layout.zoom), NOTE_FONT_SIZE) }

@@ -61,7 +61,7 @@ const SLACK = 5
 const DENSE_RADIUS = { most: 24, least: 5 } as const
 /** The distance that the quorum rings extend beyond a circle in a dense layout. */
 const RINGS = 7
-/** The distance that a selected client's halo extends beyond its box. */
+/** How far the ring around a selected client extends beyond its box. */
 const HALO = 7
 const MIN_RADIUS = 9
 const READABLE_RADIUS = 22
@@ -73,7 +73,9 @@ const MIN_HEIGHT_FOR_EMPTY_ROW = 310
 
 /**
  * Lays out the replicas of a key with the clients above and below them. `height` excludes the stage's footer.
- * @param isPresenting Keeps each name centered below its circle by moving the status label to its own line.
+ *
+ * @param isPresenting Whether presenter mode is on. Each replica's status then gets its own line, so that the name
+ * stays centered below the circle.
  */
 export function layOutQuorumStage(
   participants: QuorumParticipants,

@@ -14,13 +14,18 @@ export type MerkleComparisonView = ReturnType<typeof buildComparisonView>
 
 type StoredByBoth = (key: string, a: QuorumNodeName, b: QuorumNodeName) => boolean
 
-/** Returns a function that tests whether two replicas both store a key. Only such keys are compared. */
+/**
+ * Returns a function that tests whether a key belongs on both of two replicas. Anti-entropy compares only such keys.
+ */
 export function createStoredByBothPredicate(config: QuorumConfig): StoredByBoth {
   const replicasOf = createReplicaPlacement(config)
   return (key, a, b) => [a, b].every((name) => replicasOf(key).includes(name))
 }
 
-/** Returns the comparison that the last step belongs to, or else the selected replica's latest comparison. */
+/**
+ * Returns the Merkle tree comparison to display: the one that the last step changed, or else the latest one of the
+ * selected replica.
+ */
 export function merkleComparisonAt(
   frame: Frame<unknown>,
   selected: QuorumNodeName | undefined,

@@ -22,13 +22,14 @@ interface DisplayMode {
 }
 
 /**
- * From the width `BESIDE.from`, the trees go beside the code. From the smaller width `ABOVE.from`, they go above it.
+ * If the stage is at least `BESIDE.from` pixels wide, the trees go beside the pseudocode. Otherwise, if it is at least
+ * `ABOVE.from` pixels wide, they go above the pseudocode.
  */
 const BESIDE = { from: 860, left: 488, right: 28, bottom: 108 } as const
 const ABOVE = { from: 560, margin: 40 } as const
 /**
- * The height of the trees beside the code, beside the code on a short stage, and above the code. `head` is the height
- * of their caption.
+ * The height of the trees in each position: `beside` the pseudocode or `above` it. `low` replaces `beside` on a stage
+ * that is shorter than `lowBelow`. `head` is the height of the caption.
  */
 const HEIGHT = { beside: 176, low: 116, lowBelow: 480, above: 114, head: 30 } as const
 

@@ -32,7 +32,9 @@ export interface DisplayedOperations {
   readonly key: string | undefined
   readonly put: DisplayedPut | undefined
   readonly get: DisplayedGet | undefined
-  /** The operation that the last step belongs to. If it belongs to neither, the later operation. */
+  /**
+   * Which of the two operations the last step belongs to. If it belongs to neither, the operation that started later.
+   */
   readonly current: 'put' | 'get' | undefined
 }
 
@@ -120,7 +122,7 @@ function toDisplayedGet(frame: Frame<unknown>, operation: UserOperation) {
     status: result?.status ?? 'pending',
     need: request.need,
     asked: state?.asked ?? answers.map(({ from }) => from),
-    /** The responses with which the get returned. While it is pending, the responses so far. */
+    /** The responses that the get used for its result. While the get is pending, the responses so far. */
     answers,
     /** The value that the get returned. Undefined while it is pending. */
     copy: result?.copy,
@@ -133,8 +135,8 @@ function toDisplayedGet(frame: Frame<unknown>, operation: UserOperation) {
 export const writeQuorumOf = (put: DisplayedPut | undefined): readonly QuorumNodeName[] => put?.acks ?? []
 
 /**
- * Returns the replicas that responded to the get. If the get asked exactly R replicas, returns those replicas from the
- * start.
+ * Returns the read quorum: the replicas that responded to the get. If a pending get asked exactly R replicas, its
+ * quorum is already known, so those replicas are returned.
  */
 export function readQuorumOf(get: DisplayedGet | undefined): readonly QuorumNodeName[] {
   if (get === undefined) return []
@@ -145,7 +147,7 @@ export function readQuorumOf(get: DisplayedGet | undefined): readonly QuorumNode
 /** How a replica's value compares with the newest put of the key, or with several concurrent newest puts. */
 type ReplicaFreshness =
   | { readonly kind: 'missing' | 'old' }
-  /** The replica holds only some of the latest concurrent versions. */
+  /** The replica holds only `held` of the `latest` newest versions, which were written concurrently. */
   | { readonly kind: 'partial'; readonly held: number; readonly latest: number }
   | { readonly kind: 'current'; readonly siblings: number }
 

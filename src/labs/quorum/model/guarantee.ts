@@ -49,7 +49,10 @@ export function replicationGuaranteeOf(sizes: Sizes, conditions: readonly string
 
 /** Whether the quorums of the displayed put and get actually overlapped. */
 export interface QuorumOverlapOutcome {
-  /** `disjointButFresh`: a write reached the read quorum after its put had returned. */
+  /**
+   * `disjointButFresh`: the quorums do not overlap, but the get still saw the value. The write reached a replica of the
+   * read quorum after the put had returned.
+   */
   readonly kind: 'putNotOk' | 'overlap' | 'disjointButFresh' | 'disjoint'
   /** The value of the put. */
   readonly value: string
@@ -58,8 +61,10 @@ export interface QuorumOverlapOutcome {
 }
 
 /**
- * If W + R > N (`isGuaranteed`), reports only a put that did not return ok, which the guarantee does not cover.
- * Otherwise compares the read quorum with the write quorum of the last put before the get.
+ * Reports whether the displayed get's read quorum overlapped the write quorum of the last put before it.
+ *
+ * If W + R > N (`isGuaranteed`), an overlap is certain and is not reported. The function then reports only a put that
+ * failed, because the guarantee does not cover it.
  */
 export function quorumOverlapOutcome(
   { operations }: Frame<unknown>,

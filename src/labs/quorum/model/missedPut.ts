@@ -62,7 +62,10 @@ export function findPutMissedByGet(frame: Frame<unknown>, get: Pick<DisplayedGet
   }
 }
 
-/** Without vector clocks, the version order alone decides which of two values a replica keeps. */
+/**
+ * Whether a replica would keep the value `than` and discard `version` as older. This is always false with vector
+ * clocks, which do not depend on timestamps.
+ */
 const isOlder = (version: WriteVersion, than: ReplicaValue | null) =>
   than !== null && version.clock === undefined && compareVersions(version, than.version) < 0
 

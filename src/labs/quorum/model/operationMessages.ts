@@ -4,8 +4,8 @@ import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { QuorumMessage } from '../../../protocols/quorum/messages.ts'
 
 /**
- * The first `sorted` messages of a recording, grouped by operation. It stores indices rather than records, because a
- * record may be replaced when its message arrives or is lost.
+ * An index of a recording's messages by operation. `sorted` is the number of messages indexed so far. The index stores
+ * positions instead of records, because a record may be replaced when its message arrives or is lost.
  */
 interface Index {
   sorted: number

@@ -42,8 +42,8 @@ export function quorumParticipantsOf(
 }
 
 /**
- * Returns the replicas of the key's latest operation, and any other node that stores the key. If a ring places the
- * keys, the scenario alone does not determine the replicas.
+ * Returns the replicas of the key's latest operation, and any other node that stores the key. The scenario alone is not
+ * enough, because a Chord ring may choose the replicas during the run.
  */
 function replicasAt(frame: Frame<unknown>, config: QuorumConfig, key: string): readonly QuorumNodeName[] {
   const last = frame.operations.findLast(({ description }) => (description as QuorumRequest).key === key)

@@ -3,7 +3,10 @@ import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import type { QuorumNodeName, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
 import { appliedValuesByReplica, replicasWithOtherUpdateOrder } from './appliedUpdates.ts'
 
-/** The note below a replica in the leader and unordered schemes. */
+/**
+ * The caption below a replica, which shows its role and the updates that it has applied. The `quorum` scheme has no
+ * such captions.
+ */
 export interface ReplicaCaption {
   readonly text: string
   readonly leads: boolean
@@ -11,7 +14,10 @@ export interface ReplicaCaption {
   readonly differs: boolean
 }
 
-/** Returns the leader of a key with the highest term. Until a replica has become leader, returns the first replica. */
+/**
+ * Returns the leader for a key. If several replicas believe that they are the leader, returns the one with the highest
+ * term. If none does yet, returns the first replica.
+ */
 export function leaderOfKeyAt(
   frame: Frame<unknown>,
   replicas: readonly QuorumNodeName[],

@@ -7,10 +7,10 @@ import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 const MAX_KEY_LENGTH = 6
 
 /**
- * Returns the text that replaces an invariant's name while it is violated. It may identify a read by its position in
- * the run, or a key.
+ * Returns the text that is shown instead of an invariant's name while the invariant is violated, such as "Read 2 is
+ * stale".
  *
- * @param where The nodes or keys that the verdict lists.
+ * @param where The nodes or keys that violate the invariant.
  */
 export function quorumViolationLabel(
   property: string,

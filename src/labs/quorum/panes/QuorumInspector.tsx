@@ -38,7 +38,8 @@ import { formatGetResult, formatPutStatus, formatVersion } from '../text.ts'
 export function QuorumInspector() {
   const opened = useTypedLabRun<QuorumNodeState, QuorumConfig>()
   const name = useSelectedNode() as QuorumNodeName | undefined
-  // The inspector also follows the current event. Its buttons appear only for a node that the user has selected.
+  // Whether the user has clicked a node. Otherwise the inspector shows the node of the current event, without action
+  // buttons.
   const isChosen = useView((view) => view.selected !== undefined)
   if (opened === undefined) return null
   const { frame, config } = opened

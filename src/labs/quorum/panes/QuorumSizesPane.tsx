@@ -90,7 +90,10 @@ export function QuorumSizesPane() {
   )
 }
 
-/** A leader waits for follower acks instead of quorums. */
+/**
+ * The slider for the number of followers that must acknowledge a write. In the leader scheme, it replaces the sliders
+ * for W and R.
+ */
 function FollowerAcksSlider({ config }: { config: QuorumConfig }) {
   return (
     <ParameterSlider

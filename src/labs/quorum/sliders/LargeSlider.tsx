@@ -4,7 +4,10 @@ import styles from './LargeSlider.module.css'
 
 const OWN_KEYS = /^(Arrow|Home$|End$)/
 
-/** After a click, the page would use these keys to step through the run. Here they always move the slider. */
+/**
+ * Keeps the arrow keys, Home and End for the slider. Otherwise, after a click on the slider, the page would use them to
+ * step through the run.
+ */
 function keepKeys(event: KeyboardEvent): void {
   if (OWN_KEYS.test(event.key)) event.stopPropagation()
 }

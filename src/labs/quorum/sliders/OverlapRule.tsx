@@ -3,7 +3,10 @@ import { QuorumRuleVerdict } from './RuleVerdict.tsx'
 import { describeOppositeOutcome } from './sliderText.ts'
 import { type QuorumSizes, sizesWithOppositeOutcome, worstCaseQuorums } from './worstCase.ts'
 
-/** The rule W + R > N, and a sketch of the nearest sizes with the opposite outcome. */
+/**
+ * Shows whether W + R > N holds. Also sketches the nearest sizes with the opposite result: sizes that allow a stale
+ * read if the chosen ones do not, and the reverse.
+ */
 export function QuorumOverlapRule({ sizes }: { sizes: QuorumSizes }) {
   const { n, w, r } = sizes
   const holds = !worstCaseQuorums(sizes).isStale

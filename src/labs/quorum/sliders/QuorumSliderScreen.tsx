@@ -23,7 +23,7 @@ const SLIDERS = [
 const choose = (change: Partial<QuorumSizes>) => setQuorumSizesFromSliders(change, 0)
 
 function watch({ currentTarget }: MouseEvent<HTMLElement>): void {
-  // The button is about to be unmounted.
+  // This button is about to disappear, so move the keyboard focus to the main area.
   currentTarget.closest('main')?.focus({ preventScroll: true })
   playQuorumSliderRun()
 }

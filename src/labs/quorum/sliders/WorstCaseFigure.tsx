@@ -32,7 +32,8 @@ function Drawing({ sizes, size }: { sizes: QuorumSizes; size: ElementSize }) {
   const { writer, reader, writeQuorum, readQuorum, hasTwoLines } = layout
   const corner = Math.min(24, layout.pitch / 4)
   const writeEnd = writeQuorum.x + writeQuorum.width
-  // If there is space, the label stays clear of the read quorum's outline.
+  // The width of the part of the write quorum that is outside the read quorum. If the label fits there, it is drawn
+  // there.
   const unshared = Math.min(writeEnd, readQuorum.x) - writeQuorum.x
   const writeLabelSpan = unshared >= MIN_LABEL_SPAN ? { ...writeQuorum, width: unshared } : writeQuorum
   return (

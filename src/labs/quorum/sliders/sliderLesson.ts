@@ -3,7 +3,10 @@ import { playQuorumSliderRun, setQuorumSizesFromSliders } from './sliderRun.ts'
 import { formatSizeChange } from './sliderText.ts'
 import { type QuorumSizes, sizesWithOppositeOutcome, WORST_CASE_NEW_VALUE, worstCaseQuorums } from './worstCase.ts'
 
-/** Returns the lesson for a slider run. It suggests the nearest sizes with the opposite outcome. */
+/**
+ * Returns the lesson for the run that the N, W and R sliders create. If the read is fresh, the lesson suggests sizes
+ * that make it stale, and the reverse.
+ */
 export function quorumSliderLesson(sizes: QuorumSizes): Lesson {
   const { isStale } = worstCaseQuorums(sizes)
   const change = formatSizeChange(sizes, sizesWithOppositeOutcome(sizes))

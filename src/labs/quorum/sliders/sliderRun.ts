@@ -11,7 +11,10 @@ import type { QuorumSizes } from './worstCase.ts'
 
 scenariosWithGeneratedKeySteps.add(QUORUM_SLIDER_SCENARIO)
 
-/** Whether the open run is the worst case for its sizes. Any other edit or any user action makes this false. */
+/**
+ * Whether the open run is the one that the N, W and R sliders create: the worst case for those sizes. It is false after
+ * any other edit or any user action.
+ */
 export function isQuorumSliderRun(opened: LoadedRun): boolean {
   const { scenario, branch } = opened
   if (builtInScenarioNameOf(opened) !== QUORUM_SLIDER_SCENARIO || branch !== 0) return false
@@ -20,7 +23,7 @@ export function isQuorumSliderRun(opened: LoadedRun): boolean {
 }
 
 /**
- * Replaces the open slider run with the run for other sizes. W and R are lowered to N if necessary.
+ * Replaces the open run with the worst-case run for other quorum sizes. W and R are lowered to N if necessary.
  *
  * @param cursor The step to show. By default, the step number does not change.
  */
@@ -36,7 +39,7 @@ export function setQuorumSizesFromSliders(change: Partial<QuorumSizes>, cursor?:
   )
 }
 
-/** Plays the write and the read of the open slider run, one message at a time. */
+/** Plays the write and the read of the open worst-case run, one message at a time. */
 export function playQuorumSliderRun(): void {
   void whenRunIsFullyRecorded(({ scenario }) => {
     const { setSteppingMode, seek, play } = usePlayer.getState()

@@ -50,7 +50,8 @@ export function buildWorstCaseScenario(sizes: QuorumSizes): Scenario {
 function actionsFor(sizes: QuorumSizes): ScenarioAction[] {
   const { n, w } = sizes
   const writeStep = lastStepOfInitialWrite(n) + 1
-  // The first put uses the ids up to 2N + 1: N writes, one timer and N acknowledgments.
+  // The id of the second put's first message. Messages and timers share one sequence of ids, and the first put uses 2N
+  // + 1 of them: N writes, one timer and N acknowledgments.
   const firstWriteId = 2 * n + 2
   return [
     { do: 'put', client: 'writer', key: WORST_CASE_KEY, value: WORST_CASE_OLD_VALUE },

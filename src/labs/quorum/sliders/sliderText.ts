@@ -24,7 +24,10 @@ export const formatSizeChange = (from: QuorumSizes, to: QuorumSizes): string =>
     .map((name) => `${name.toUpperCase()} = ${to[name]}`)
     .join(' and ')
 
-/** Describes the effect of a small change to the sizes. */
+/**
+ * Describes a small change to the sizes that would turn a stale read into a fresh one, or a fresh read into a stale
+ * one.
+ */
 export function describeOppositeOutcome(sizes: QuorumSizes): string {
   const opposite = sizesWithOppositeOutcome(sizes)
   const changes = formatSizeChange(sizes, opposite)
@@ -34,7 +37,10 @@ export function describeOppositeOutcome(sizes: QuorumSizes): string {
     : `With ${changes}, the quorums would overlap at replica ${formatReplicaIndices(overlap)}.`
 }
 
-/** Describes the count behind the chance of a stale read: C(N − W, R) of the C(N, R) read quorums. */
+/**
+ * Says how many of the possible read quorums miss the write. There are "N choose R" read quorums, and "N − W choose R"
+ * of them miss it.
+ */
 export function formatCountOfStaleQuorums({ n, w, r }: QuorumSizes): string {
   const [misses, all] = [binomialCoefficient(n - w, r), binomialCoefficient(n, r)]
   if (all === 1) return 'The read asks every replica, so it cannot miss the write.'

@@ -9,7 +9,10 @@ const MAX_PITCH = 230
 const MAX_RADIUS = 40
 const CLIENT_WIDTH = 300
 const CLIENT_GAP = 12
-/** Overlapping outlines are shifted against each other, so that both outlines and both labels stay readable. */
+/**
+ * If the quorums overlap, the read quorum's outline is shifted down by these amounts, so that both outlines and both
+ * labels stay readable.
+ */
 const READ_SHIFT = { top: 8, bottom: 24 } as const
 /** Inside an outline: the space above a replica, and below it for its name. */
 const PADDING = { top: 20, bottom: 48 } as const

@@ -12,7 +12,8 @@ const PARTITION_LABEL_WIDTH = 112
 export function RaftClusterAnnotations({ model: { frame }, layout }: { model: RaftViewModel; layout: RaftLayout }) {
   const { lines, sides } = layOutRaftPartition(frame.networkPartition, layout)
   const { width, height, x, isNarrow } = layout
-  // If the rows are short, the partition label would touch their text, so it goes below the logs instead.
+  // Whether the word "partition" is written on the partition line. If the rows are short, it would touch their text, so
+  // it goes below the logs instead.
   const isNamed = !isNarrow && layout.rowHeight >= 68
   const areTimersFrozen = areRaftTimersFrozen(frame)
   const free = width - x.logs - (areTimersFrozen ? 120 : 0)

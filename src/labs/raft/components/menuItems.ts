@@ -20,8 +20,8 @@ export function getRaftRecoverAction(node: Address, { frame }: RaftViewModel): A
     return {
       label: 'Restart',
       hint: 'Crash the node and recover it immediately',
-      // These are two separate calls. In a single action list, the recovery would wait until the other nodes had
-      // reacted to the crash.
+      // These are two separate calls. If both actions were performed in one call, the recovery would wait until the
+      // other nodes had reacted to the crash.
       run: () => performAction({ do: 'crash', node }) && performAction({ do: 'recover', node }),
     }
   return s.role !== 'client' && s.isPaused

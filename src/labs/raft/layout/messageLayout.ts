@@ -54,8 +54,8 @@ function truncateAtLines(lines: readonly number[], path: BezierCurve): BezierCur
 }
 
 /**
- * Lays out the in-flight messages, the most important last. A heartbeat is drawn as a dot unless it is the subject of
- * the step.
+ * Lays out the messages in flight, the most important last. A heartbeat is drawn as a dot without a label, unless the
+ * narration mentions it or it is arriving.
  */
 export function layOutRaftMessages(
   { frame }: RaftViewModel,

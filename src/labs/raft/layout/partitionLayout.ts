@@ -8,8 +8,8 @@ import {
 import type { RaftLayout, RaftNodeBox } from './raftLayout.ts'
 
 /**
- * Returns the y coordinates of the partition lines between rows. If the lines alone would be misleading, also returns
- * each node's group number.
+ * Returns the y coordinates of the lines that show a network partition between the rows. Lines are enough only if each
+ * group's nodes are in adjacent rows. Otherwise `sides` gives each node a group number to display.
  */
 export function layOutRaftPartition(
   partition: NetworkPartition | undefined,

@@ -95,8 +95,8 @@ export function layOutRaftStage(
 }
 
 /**
- * Returns the log indices to show. If the logs are too long, returns a window that contains `index` and scrolls in
- * steps of half its length.
+ * Returns the log indices to show. If the logs are too long, returns a range that contains `index`. The range moves by
+ * half its length at a time.
  */
 export function getVisibleLogIndices({ columns }: RaftLayout, index: number): number[] {
   const stride = Math.ceil(columns / 2)

@@ -42,8 +42,8 @@ export function buildRaftViewModel(frame: Frame<RaftNodeState>, config: RaftConf
       configuration,
       isMember: votersInConfiguration(configuration).includes(name),
       /**
-       * The time until the election timeout, or undefined if no election timer is running. `part` is a fraction of the
-       * longest possible timeout, so the server with the shortest arc times out first.
+       * The time until the election timeout, or undefined if no election timer is running. `part` is this time as a
+       * fraction of the longest possible timeout, and is drawn as an arc around the server.
        */
       timeLeft: due && { ms: Math.ceil(ms), part: ms / (config.timeout_ms + config.spread_ms) },
     }

@@ -46,7 +46,8 @@ export const formatRaftStateMachine = ({ machine }: RaftServerState): string =>
   machine.values.map((value) => value.join('=')).join(', ') || 'empty'
 
 /**
- * Describes a server's progress toward a majority: the votes for a candidate, or the replicas of a leader's last entry.
+ * Describes a server's progress toward a majority. For a candidate, counts its votes. For a leader, counts the servers
+ * that store its last entry.
  */
 export function describeProgressToMajority(
   server: RaftServerViewModel,

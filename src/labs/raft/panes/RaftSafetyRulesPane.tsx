@@ -13,8 +13,8 @@ const RULES = [
 ] as const
 
 /**
- * Lists the pseudocode lines that safety depends on, so that the user can disable them whichever procedure the listing
- * shows.
+ * Lists the pseudocode lines that Raft's safety depends on, each with a checkbox that disables it. The user can then
+ * disable a line even while the code pane shows another procedure.
  */
 export function RaftSafetyRulesPane() {
   const opened = useSession((session) => session.opened)
@@ -28,7 +28,8 @@ export function RaftSafetyRulesPane() {
   const checkWithout = (disabledLine: string, property: string) => {
     const { startCheck, close } = useModelCheckStore.getState()
     close()
-    // Re-enable the other rules. Otherwise the counterexample might be caused by one of them.
+    // Disable the chosen rule and enable all others. Otherwise another disabled rule could be the cause of the
+    // counterexample.
     for (const { line, text, isEnabled } of rules)
       if (isEnabled === (line === disabledLine)) setPseudocodeLineVariant(line, text, isEnabled ? 'out' : 'own')
     startCheck(property)

@@ -37,7 +37,7 @@ export function RaftStatePane() {
     </InspectorField>
   )
   const members = (s: RaftServerState) => formatRaftMembers(latestConfiguration(s, config.servers))
-  // The "members" row is omitted as long as every server has always been a member.
+  // Whether the cluster has ever had a membership other than all servers. If not, the "members" row is omitted.
   const hasOtherMembers = config.members !== undefined || server?.log.some(({ command }) => command.do === 'configure')
   const followers = Object.keys(server?.s.nextIndex ?? {}).filter((item) => item !== name)
   return (

@@ -6,7 +6,10 @@ import type { StackViewModel } from '../model/stackViewModel.ts'
 import styles from './figure.module.css'
 import type { StackCellProps } from './LayerCells.tsx'
 
-/** A node sits at the bottom of its cell, so that other nodes' pointers can pass above it. */
+/**
+ * Returns the ellipse of a Chord node. It is at the bottom of its cell, so that the arrows between other nodes can pass
+ * above it.
+ */
 function ellipseIn(cell: PixelRect) {
   const ry = Math.max(8, Math.min(18, cell.height / 2 - 5, cell.width / 2 - 5))
   return { cx: rectCenter(cell).x, cy: cell.y + cell.height - ry, rx: Math.max(14, ry), ry }

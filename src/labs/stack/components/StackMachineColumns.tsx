@@ -21,7 +21,8 @@ const OVERHANG = 8
 /** Highlights the row of the layer in which the current step happens. */
 function ActiveLayerBand({ layer, plan }: { layer: StackLayer; plan: StackLayout }) {
   const { head, y, height, street } = plan.rows[layer]
-  // The message line is in the middle of the space below the cells.
+  // The bottom edge of the row. `street`, the line on which messages travel, is halfway between the bottom of the cells
+  // and this edge.
   const bottom = 2 * street - (y + height)
   return (
     <rect

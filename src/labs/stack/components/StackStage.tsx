@@ -28,7 +28,7 @@ import { StackActions } from './StackActions.tsx'
 import { StackMachineColumns } from './StackMachineColumns.tsx'
 import { StackSideItems } from './StackSideItems.tsx'
 
-/** At a zoom of 2.08, the smallest text in presenter mode is 27 px. */
+/** The presenter mode's `maxZoom` of 2.08 enlarges the smallest text from 13 px to 27 px. */
 const SIZING: FigureSizingRule = ({ presenting, isPhone, margin }) => ({
   normal: { maxZoom: 1.4, width: 1010, height: 570 },
   presenter: { maxZoom: 2.08, width: 570, height: 345 },

@@ -24,8 +24,8 @@ interface StackTileProps {
 }
 
 /**
- * Draws one item in a cell, labeled with the first of its `wordings` that fits. Without `round`, it has the clipped
- * corner of an HDFS block.
+ * Draws one item, such as a task or a block, as a small box. The label is the first text in `wordings` that fits.
+ * `round` is the corner radius. Without it, one corner is cut off, which is the symbol for an HDFS block.
  */
 export function StackTile({ box, tone, round, wordings }: StackTileProps) {
   const { x, y, width, height } = box

@@ -15,15 +15,15 @@ import { machineHostingNode, STACK_LAYER_MASTERS, stackLayerOfNode } from '../mo
 import type { StackViewModel } from '../model/stackViewModel.ts'
 import { GAP_BESIDE_MACHINE_COLUMNS, type StackLayerRow, type StackLayout, stackCellRect } from './stackLayout.ts'
 
-/** Scales capsules to the font size of the figure, so that they fit between two rows. */
+/** Shrinks message labels from their normal 15 px font to the figure's 13 px, so that they fit between two rows. */
 export const STACK_MESSAGE_LABEL_SCALE = 13 / 15
 const MAX_LABELED_MESSAGES = 3
-/** The distance that a capsule may extend beyond the columns toward the masters. */
+/** How far a message label may extend to the left of the machine columns, toward the masters, in pixels. */
 const OVERHANG = 38
 
 /**
- * Returns the path from a node to a horizontal message line. At a cell, the path is offset from the center by
- * `offsetX`, so that outgoing and incoming messages use separate lines.
+ * Returns the path from a node to the horizontal line at `messageY`, along which messages travel. If the path starts at
+ * a box above or below that line, it is shifted sideways by `offsetX`. This keeps outgoing and incoming messages apart.
  */
 function connectorPath(
   { config }: StackViewModel,
@@ -58,7 +58,10 @@ function connectorPath(
   ]
 }
 
-/** Returns the paths at both ends of a message. The message travels along the line below the upper of its two rows. */
+/**
+ * Returns the first and the last part of a message's path: from the sender to a horizontal line, and from that line to
+ * the receiver. The line runs below the sender's row or the receiver's row, whichever is higher.
+ */
 function connectorPathsOf(
   model: StackViewModel,
   layout: StackLayout,
@@ -72,7 +75,7 @@ function connectorPathsOf(
   ]
 }
 
-/** Lists x coordinates by their distance from `middle`, up to `reach`. */
+/** Yields `middle`, and then x coordinates further and further to its left and right, up to a distance of `reach`. */
 function* coordinatesAround(middle: number, reach: number): Generator<number> {
   yield middle
   for (let offset = 4; offset <= reach; offset += 4) yield* [middle - offset, middle + offset]
@@ -93,7 +96,8 @@ export function layOutStackMessages(
     const [start, end] = [out.at(-1), into[0]] as [Point, Point]
     if (polylineLength([...out, ...into]) < 0.01) return []
     function* candidates(isDot: boolean) {
-      // Only the most important capsule may lie beyond the ends of its path.
+      // A label must stay between its sender and its receiver. Only the label of the most important message (rank 0)
+      // may move further to find free space.
       const reach = rank === 0 ? layout.right : Math.abs(end.x - start.x) / 2
       const xs = isDot
         ? [0.7, 0.5, 0.3].map((t) => interpolatePoints(start, end, t).x)
@@ -101,7 +105,7 @@ export function layOutStackMessages(
       for (const x of xs) yield positionAtJunctionOfPaths([...out, { x, y: start.y }], into)
     }
     const label = stackProtocol.label(record.message as SubprotocolEnvelope)
-    // The obstacle keeps the arrowhead visible.
+    // Mark the end of the horizontal line as an obstacle, so that labels do not cover the arrowhead.
     return [{ record, look, small, label, candidates, obstacles: [rectAround(end, 18)] }]
   })
   return placeMessages(routes, {

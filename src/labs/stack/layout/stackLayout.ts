@@ -17,7 +17,7 @@ export interface StackLayerRow {
   /** The y coordinate of the row's cells. */
   readonly y: number
   readonly height: number
-  /** The y coordinate below the cells along which messages travel. */
+  /** The y coordinate of the horizontal line along which messages travel. The line runs below the row's cells. */
   readonly street: number
   readonly nodeBoxes: readonly StackNodeBox[]
 }

@@ -28,7 +28,10 @@ export interface CrashEffectOnLayer {
   readonly why: string
   readonly lost: string | undefined
   readonly repair: string | undefined
-  /** The time until the layer's property held again, if the layer lost something. */
+  /**
+   * The formatted time from the crash until the layer had repaired the damage. Undefined if the layer lost nothing or
+   * is not repaired yet.
+   */
   readonly recoveryTime: string | undefined
 }
 
@@ -66,7 +69,10 @@ export function getCrashEffectsOnLayers(model: StackViewModel): CrashEffectOnLay
   })
 }
 
-/** Returns the first step from `start` at which the layer's property becomes true again. */
+/**
+ * Returns the first step, from `start` up to the cursor, at which the layer is healthy again. A layer is healthy if its
+ * property in `LAYER_HEALTH_PROPERTIES` holds, such as "all blocks are replicated" for HDFS.
+ */
 function findRecoveryStep(
   { recording, cursor }: Frame<unknown>,
   layer: StackLayer,
@@ -133,7 +139,8 @@ function repairs({ frame, config }: StackViewModel, failure: Failure): Record<St
   const hasRemovedMachine = (layer: StackLayer) =>
     !stepIfReached(recoveryStep, frame.cursor) && stepIfReached(detectionSteps.get(layer), frame.cursor) !== undefined
   const copied = (layer: StackLayer, kind: 'blocks' | 'words') => {
-    // Replicas that are copied after the layer has recovered belong to a different crash.
+    // Count the new replicas only up to the step at which the layer recovered. Replicas that are copied later repair a
+    // different crash.
     const end = findRecoveryStep(frame, layer, crashStep.index + 1)
     const { machines } = buildStackViewModel(end ? new Frame(frame.recording, end.index) : frame, config, failure)
     const count = roundedSumBy(machines, ({ inherited }) => inherited[kind].length)

@@ -18,7 +18,9 @@ import {
 import { machineHostingNode } from './layerNodes.ts'
 import { taskOfAttemptId } from './machineContents.ts'
 
-/** The task that a step concerns, with the machine and the block that it uses in the lower layers. */
+/**
+ * The MapReduce task that the current step is about, with the machine that runs it and the HDFS block that it reads.
+ */
 export interface StackTaskPlacement {
   readonly task: string
   readonly machine: string
@@ -53,7 +55,10 @@ export function currentStackTask(frame: Frame<unknown>, config: StackConfig): St
   }
 }
 
-/** The put or get that a step concerns. If there is none, the request in progress or the latest request. */
+/**
+ * The put or get that the figure shows for the key-value store. It is the request that the current step belongs to. For
+ * other steps, it is the request in progress, or else the latest request.
+ */
 export interface KeyValueStoreRequest {
   readonly verb: 'put' | 'get'
   readonly word: string

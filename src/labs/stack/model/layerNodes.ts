@@ -68,7 +68,10 @@ const HDFS_EVENT_KINDS = new Set<(HdfsMessage | HdfsTimer)['kind']>([
   'beat',
 ])
 
-/** Workers and the client belong to both MapReduce and HDFS, so the message or timer determines the layer. */
+/**
+ * Returns the layer that a node belongs to. Workers and the client belong to both MapReduce and HDFS. For them, the
+ * layer depends on `input`, the message or timer that they are handling.
+ */
 export function stackLayerOfNode(node: Address, input?: unknown): StackLayer {
   if (typeof node === 'number') return 'chord'
   if (QUORUM_SUBPROTOCOL.toLocal(node) !== undefined) return 'quorum'

@@ -15,7 +15,10 @@ interface StackTaskAttempt {
   readonly is: 'running' | 'again' | 'done' | 'lost'
 }
 
-/** The data that all layers have on a machine. For a crashed machine, the data that they had. */
+/**
+ * Everything that the five layers keep on one machine. For a crashed machine, this is its content at the time of the
+ * crash.
+ */
 export interface StackMachineContents {
   readonly name: string
   readonly isUp: boolean
@@ -41,7 +44,8 @@ export function stackMachineContentsOf(world: World<unknown>, name: string): Sta
     name,
     isUp: isAlive,
     tasks: Object.values({ ...maps, ...reduces }).map(({ id, attempt, phase }) => {
-      // A map task's output is only on its own machine, but a reducer's output is in HDFS.
+      // A finished map task is lost when its machine crashes, because its output is on the local disk. A finished
+      // reduce task stays done, because its output is in HDFS.
       const isDone = phase === 'done' && (isAlive || id in reduces)
       const isLost = !isAlive || phase === 'failed' || phase === 'killed'
       return {

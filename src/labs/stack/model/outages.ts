@@ -10,8 +10,9 @@ export interface MachineOutage {
   readonly crashStep: Step<unknown>
   recoveryStep: Step<unknown> | undefined
   /**
-   * For each layer, the step at which it stopped using the machine. The latest such step counts, because a Chord node
-   * may re-add a dead node based on another node's outdated state.
+   * For each layer, the step at which the layer detected the crash and stopped using the machine. Chord can add a dead
+   * node again because of outdated information, and then detect the crash a second time. In that case, the later step
+   * is stored.
    */
   readonly detectionSteps: Map<StackLayer, Step<unknown>>
 }

@@ -27,7 +27,10 @@ export interface StackViewModel {
   readonly active: { readonly layer: StackLayer | undefined; readonly machine: string | undefined }
   readonly currentTask: StackTaskPlacement | undefined
   readonly request: KeyValueStoreRequest | undefined
-  /** The crash that is being described, with the world at the time of the crash. */
+  /**
+   * The crash that the page describes. `world` is the state of the simulation at the crash, and `lost` is what the
+   * machine held at that time.
+   */
   readonly failure:
     | (MachineOutage & { readonly world: Frame<unknown>; readonly lost: StackMachineContents })
     | undefined

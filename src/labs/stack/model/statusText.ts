@@ -42,7 +42,10 @@ export function describeStackCell(
 
 type Lines = readonly [first: string, second: string]
 
-/** Returns two lines of status for each layer. If the step concerns a task, the top three layers describe that task. */
+/**
+ * Returns two lines of status text for each layer. If the current step is about a task, the lines for MapReduce, Mesos
+ * and HDFS describe that task.
+ */
 export function describeLayerStatuses(model: StackViewModel): Readonly<Record<StackLayer, Lines>> {
   const { frame, config, machines, request } = model
   const { master, client } = getMapReduceClusterOfStack(frame)

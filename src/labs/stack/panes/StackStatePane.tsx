@@ -16,7 +16,8 @@ import { useStackViewModel } from '../model/useStackViewModel.ts'
 import { stackNodeActions } from '../nodeActions.ts'
 
 /**
- * For each layer: the field's title, and the state fields that "Why?" traces for a node on a machine and for a master.
+ * For each layer: the title of its row in the inspector, and the names of two state fields. The "Why?" button shows the
+ * history of the field `own` for a node on a machine, and of the field `masters` for the layer's master.
  */
 const FIELDS: Readonly<Record<StackLayer, readonly [title: string, own: string, masters?: string]>> = {
   mapreduce: ['Tasks', 'maps', 'workers'],

@@ -24,13 +24,16 @@ import { stackLayerOfNode } from '../model/layerNodes.ts'
 export const subprotocolOfStackLayer = (layer: StackLayer): StackSubprotocolName =>
   layer === 'hdfs' ? 'mapreduce' : layer
 
-/** Whether a message or timer of the MapReduce part belongs to HDFS. */
+/**
+ * Whether a message or timer belongs to HDFS. The MapReduce protocol simulates both MapReduce and HDFS, so its events
+ * must be separated.
+ */
 const isHdfsInput = (input: unknown): boolean =>
   stackLayerOfNode(MAPREDUCE_CLIENT, input) === 'hdfs' || Object(input).kind === 'datanodeTick'
 
 /**
- * Returns a function that converts the stack's run to a run that one layer's lab can draw. Views memoize by object
- * identity, so each unchanged part is created only once.
+ * Returns a function that extracts one layer from a run of the whole stack, so that the layer's own lab can draw it.
+ * The results are cached, because the views rerender whenever they get a new object.
  */
 export function createLayerRunExtractor(layer: StackLayer): (full: LoadedRun) => LoadedRun {
   const name = subprotocolOfStackLayer(layer)
@@ -74,7 +77,11 @@ export function createLayerRunExtractor(layer: StackLayer): (full: LoadedRun) =>
   }))
 }
 
-/** The client's `submit` command is a user action, not the handover with the same name. */
+/**
+ * Describes an event in which a node receives a request from another layer. Returns undefined for other events.
+ * Commands to the MapReduce client are excluded: its `submit` comes from the user, although a request between layers
+ * has the same name.
+ */
 function describeHandover({ kind, node, input }: StepEvent): string | undefined {
   const label =
     kind === 'command' && node !== MAPREDUCE_CLIENT
@@ -83,14 +90,18 @@ function describeHandover({ kind, node, input }: StepEvent): string | undefined 
   return label && `${node} receives “${label}”`
 }
 
-/** Returns the scenario that the layer's lab views read. It is never run, and its `lab` is still the stack. */
+/**
+ * Returns the scenario from which the views of the layer's lab read their settings. This scenario is never run, and its
+ * `lab` field stays `stack`.
+ */
 function layerScenario(full: Scenario, layer: StackLayer): Scenario {
   const own = { ...scenarioForSubprotocol(full, subprotocolOfStackLayer(layer)), lab: full.lab, summary: full.summary }
   if (layer === 'hdfs') {
     const timeout_s = (full.config as StackConfig).parts.mapreduce.datanode_timeout_s
     return { ...own, config: { ...(own.config as object), input: undefined, timeout_s } }
   }
-  // A placeholder put makes the quorum figure show the store as a writer from the start.
+  // The quorum figure draws a client as a writer if the scenario has a put for it. Add a dummy put, so that the store's
+  // client is drawn from the first step.
   return layer === 'quorum' ? { ...own, actions: [{ do: 'put', client: STORE_CLIENT_ADDRESS }] } : own
 }
 

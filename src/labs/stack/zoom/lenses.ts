@@ -13,7 +13,10 @@ import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { STACK_LAYER_TITLES } from '../model/layerNodes.ts'
 import { createLayerRunExtractor, subprotocolOfStackLayer } from './layerProjector.ts'
 
-/** The quorum lab's Sizes and Staleness panes are omitted, because they configure and simulate a standalone store. */
+/**
+ * The sidebar panes to show when a layer is opened in its own lab, and optionally a second invariant to list. The
+ * quorum lab's Sizes and Staleness panes are left out, because they only work for a store that runs by itself.
+ */
 const LENS_CONTENTS: Readonly<Record<StackLayer, Pick<ProtocolLayerView, 'panes'> & { readonly alsoChecks?: string }>> =
   {
     mapreduce: { panes: ['Code', 'Word', 'Master'] },
@@ -42,7 +45,7 @@ export const STACK_LAYER_LENSES: readonly ProtocolLayerView[] = STACK_LAYERS.map
   }
 })
 
-/** A node crashes and recovers together with its machine. */
+/** Returns the menu action for a node: crash or recover the whole machine that the node runs on. */
 function actionsAt(address: Address, { frame }: LoadedRun): ReturnType<ProtocolLayerView['actionsAt']> {
   const node = getStackMachinesInWorld(frame).find((machine) => nodesOnMachine(machine).includes(address))
   if (node === undefined) return []

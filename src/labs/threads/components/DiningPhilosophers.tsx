@@ -22,7 +22,10 @@ export function DiningPhilosophers({ picture, table, chosen }: DiningPhilosopher
   const names = survey.code.threads
   const top = radius - PHILOSOPHER_RADIUS - 6
   const scale = Math.min(1.1, top / 130)
-  /** Converts a distance along a circle from pixels to seats. */
+  /**
+   * Converts a distance in pixels, along a circle with the radius `circle`, into an angle. The unit of the angle is the
+   * distance from one seat to the next.
+   */
   const arcToSeats = (pixels: number, circle: number) => (pixels / circle / (2 * Math.PI)) * seats
   const { deadlocked } = survey
   return (

@@ -34,8 +34,8 @@ import { SharedMemoryFigure } from './SharedMemoryFigure.tsx'
 import styles from './ThreadsStage.module.css'
 
 /**
- * The list of all interleavings reveals the result, so it is off unless `showsInterleavings` is true. It replaces the
- * trace.
+ * Returns the switches for the side panel. The list of all interleavings gives away the result, so it is off unless
+ * `showsInterleavings` is true. When it is on, it replaces the list of lines run so far.
  */
 const threadsViewLayers = (showsInterleavings: boolean) =>
   [
@@ -49,7 +49,7 @@ export function ThreadsStage() {
   return model && <Stage picture={model} />
 }
 
-/** The action bar stays on the stage on a phone. */
+/** The figure's size and margins. The bottom margin leaves space for the action buttons, even on a phone. */
 const SIZING: FigureSizingRule = ({ presenting, pageZoom, isPhone, margin }) => ({
   normal: { maxZoom: 1.25, width: 1000, height: 540 },
   presenter: { maxZoom: pageZoom, width: 400, height: 320 },
@@ -58,7 +58,10 @@ const SIZING: FigureSizingRule = ({ presenting, pageZoom, isPhone, margin }) => 
   minHeight: 160,
 })
 
-/** Returns the figure's area before zoom, and the side panel's area in pixels. A phone has no side panel. */
+/**
+ * Divides the stage between the figure (`room`) and the side panel (`side`). `room` is in the figure's coordinates,
+ * before zooming, and `side` is in screen pixels. A narrow stage has no side panel.
+ */
 function divideSpace(
   { zoom, origin, width, height }: FigureSpace,
   stageWidth: number,

@@ -4,9 +4,15 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { programSetupOf } from '../../../protocols/threads/code.ts'
 import { threadInterleavingsOf } from '../../../protocols/threads/interleavings.ts'
 
-/** With more interleavings than this, they are only counted, and one example of each result is offered. */
+/**
+ * The maximum number of interleavings that are listed one by one. If there are more, the page shows only their number
+ * and one example for each result.
+ */
 const MAX_LISTED = 24
-/** This many states take a few seconds. The experiment has a higher limit. */
+/**
+ * The search for interleavings stops after this many program states, which takes a few seconds. The Experiments page
+ * has a higher limit.
+ */
 export const MAX_THREAD_STATES_TO_EXPLORE = 80_000
 /** This many states are searched immediately, so that small programs finish before the first render. */
 const INITIAL_STATES = 150
@@ -15,7 +21,10 @@ const SLICE_ms = 12
 /** The finished results, keyed by the program's setup. */
 const resultCache = new Map<string, InterleavingSummary>()
 
-/** The stage and the pane on a phone share one search. */
+/**
+ * The most recent search. It is stored outside the components, so that the stage and the sidebar pane do not each run
+ * the same search.
+ */
 let latest: { readonly key: string; readonly search: ReturnType<typeof threadInterleavingsOf> } | undefined
 
 function searchOf(key: string, scenario: Scenario): ReturnType<typeof threadInterleavingsOf> {

@@ -33,8 +33,8 @@ export interface DiningTableLayout extends Point {
 export const PHILOSOPHER_RADIUS = 22
 
 /**
- * Returns a point at a seat's angle. Seat 0 is at the top and the others follow counterclockwise, so the next seat is
- * on each philosopher's right.
+ * Returns the point at distance `radius` from the table's center, in the direction of a seat. Seat 0 is at the top, and
+ * the numbers increase counterclockwise. A fractional `seat` gives a point between two seats.
  */
 export function pointAtDiningSeat({ x, y, seats }: DiningTableLayout, seat: number, radius: number): Point {
   const angle = (2 * Math.PI * seat) / seats

@@ -44,7 +44,10 @@ export function scheduledThreadStepsOf(steps: readonly Step<unknown>[]): Schedul
   )
 }
 
-/** Returns the last step of a line, after the memory has replied and all messages have arrived. */
+/**
+ * Running one line of code takes several simulation steps, such as a request to the shared memory and its reply. Given
+ * one of these steps, returns the last of them.
+ */
 export function lastStepOfCodeLine(recording: Pick<Recording<unknown>, 'step'>, step: number): number {
   const kind = recording.step(step + 1)?.kind
   return kind === 'message' || kind === 'lost' ? lastStepOfCodeLine(recording, step + 1) : step

@@ -6,8 +6,9 @@ import styles from './ThreadsStatePane.module.css'
 const [LEFT, TOP, WIDTH, HEIGHT] = [72, 8, 230, 90]
 
 /**
- * Draws an interleaving of two threads as a path: A's lines move right, and B's lines move up. In the marked square,
- * both threads have read and neither has written.
+ * Draws an interleaving of the threads A and B as a path through a grid. The path goes right when A runs a line, and up
+ * when B runs a line. In the red square, both threads have read the counter and neither has written it, so an update
+ * will be lost.
  */
 export function InterleavingPathGrid({ picture: { frame, survey } }: { picture: ThreadsViewModel }) {
   const { code } = survey

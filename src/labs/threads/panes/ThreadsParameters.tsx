@@ -19,8 +19,9 @@ const TITLES = Object.fromEntries(THREAD_PROGRAM_NAMES.map((name) => [name, THRE
 >
 
 /**
- * Edits the configuration. An interleaving that the user chose becomes the scenario's scripted actions, because its
- * step numbers no longer apply. Actions of removed threads are dropped.
+ * Changes the configuration and keeps the order in which the user scheduled the threads. The user's choices are tied to
+ * step numbers, which the change makes invalid. They are therefore replaced by a plain list of `run` and `crash`
+ * actions. Actions of removed threads are dropped.
  */
 function edit(description: string, change: (config: ThreadsConfig) => ThreadsConfig): void {
   editScenario(description, (old) => {

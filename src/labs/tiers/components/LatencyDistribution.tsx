@@ -97,8 +97,8 @@ function summaryLines(
 type DotsProps = Scale & { tally: MultiTierLoadTestStats; height: number; below: number; isHedged: boolean }
 
 /**
- * Draws one dot per percentile, except for the maximum. Near the right edge, the dots leave `below` pixels free for the
- * summary text.
+ * Draws a histogram of dots, with one dot for each percentile from 1 to 99. The columns near the right edge are `below`
+ * pixels shorter, to leave space for the summary text above them.
  */
 function Dots({ tally, height, below, isHedged, xOf, span_ms }: DotsProps) {
   const width = (xOf(span_ms) - xOf(0)) / BINS

@@ -3,7 +3,10 @@ import { TIERS_HEADER_HEIGHT, type TiersLayout } from '../layout/tiersLayout.ts'
 import type { TiersViewModel } from '../model/tiersViewModel.ts'
 import styles from './figure.module.css'
 
-/** The width that the column heading and the total need side by side. */
+/**
+ * The minimum width for showing both the "Reply time" heading and the user's total waiting time. In a narrower column,
+ * the total replaces the heading.
+ */
 const BOTH_HEADINGS_WIDTH = 230
 
 interface ReplyTimeBarsProps {
@@ -15,7 +18,8 @@ interface ReplyTimeBarsProps {
 /** Draws the time that the web server has waited for each reply, in the row of the reply's shard. */
 export function ReplyTimeBars({ picture: { waits, operation, elapsed_ms }, plan, xOf }: ReplyTimeBarsProps) {
   const latest_ms = Math.max(...waits.map(({ to_ms }) => to_ms))
-  // The bars end at the web server. The user's latency also includes the two hops back, so it is shown separately.
+  // The total time that the user waited. It is longer than the longest bar, because the response must still travel from
+  // the web server through the load balancer to the user.
   const total = operation?.returned_us === undefined ? undefined : `${Math.round(elapsed_ms)} ms`
   return (
     <>

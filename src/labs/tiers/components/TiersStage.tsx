@@ -28,7 +28,7 @@ export function TiersStage() {
   return run && <Stage {...run} />
 }
 
-/** At a zoom of 2.1, the smallest text in presenter mode is 27 px. */
+/** The presenter mode's `maxZoom` of 2.1 enlarges the smallest text from 13 px to 27 px. */
 const SIZING: FigureSizingRule = ({ presenting, margin }) => ({
   normal: { maxZoom: 1.3, width: 930, height: 500 },
   presenter: { maxZoom: 2.1, width: 520, height: 300 },

@@ -25,7 +25,7 @@ export interface TiersLayout {
   readonly height: number
   /** Whether the figure is too narrow for long labels. */
   readonly isNarrow: boolean
-  /** Whether the figure is too narrow for the cache bars as well. */
+  /** Whether the figure is so narrow that even the bars that show the caches are hidden. */
   readonly isTiny: boolean
   /** Whether the rows are tall enough for text. */
   readonly hasRowLabels: boolean

@@ -3,7 +3,7 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { DATA_CENTER_NETWORK, type MultiTierLoadTestConfig } from '../../../experiments/tiers/loadTest.ts'
 import { createTiersConfig, TIERS_USERS, type TiersConfig } from '../../../protocols/tiers/config.ts'
 
-/** The maximum number of shard reads in one load test. They take one or two seconds. */
+/** The maximum number of shard reads in one load test. Simulating this many reads takes one or two seconds. */
 const MAX_SHARD_READS = 500_000
 
 /**

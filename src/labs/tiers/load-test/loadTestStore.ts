@@ -7,7 +7,10 @@ import { runWorkerTask } from '../../../store/worker/runWorkerTask.ts'
 import { type LoadTestProgress, runLoadTestsIncrementally } from './runLoadTests.ts'
 import type { loadTestWorkerTask } from './worker.ts'
 
-/** Identifies a set of load tests: for the open run, for the published examples, or for one side of a comparison. */
+/**
+ * Identifies a group of load tests. `own` is for the open run, and `published` is for the examples from the paper "The
+ * Tail at Scale". `A` and `B` are for the two sides of a comparison.
+ */
 export type LoadTestGroupId = 'own' | 'published' | ComparedRunName
 
 /** Returns the set of load tests that the figure shows. */
@@ -22,12 +25,15 @@ export const useLoadTests = create<Record<LoadTestGroupId, LoadTestProgress>>(()
   B: NONE,
 }))
 
-/** Waits briefly, because the user may still be moving a slider. */
+/** The delay before a load test starts. It avoids restarting the test many times while the user drags a slider. */
 const DEBOUNCE_ms = 120
 const SLICE_ms = 12
 const cancelCallbacks = new Map<LoadTestGroupId, () => void>()
 
-/** Runs load tests in a worker, replacing any earlier load tests in this slot. */
+/**
+ * Starts load tests, normally in a web worker. Any earlier tests of the same group (`slot`) are stopped and their
+ * results are cleared.
+ */
 export function startLoadTests(slot: LoadTestGroupId, loadTests: readonly MultiTierLoadTestConfig[]): void {
   stopLoadTests(slot)
   useLoadTests.setState({ [slot]: { state: 'playing', tallies: [] } })
@@ -38,7 +44,10 @@ export function startLoadTests(slot: LoadTestGroupId, loadTests: readonly MultiT
   cancelCallbacks.set(slot, () => clearTimeout(timer))
 }
 
-/** Runs in short time slices, because a run exported as one HTML file has no script from which to start a worker. */
+/**
+ * Runs the load tests on the main thread, in short time slices. Embedded pages use this, because a page exported as a
+ * single HTML file has no separate script for a web worker.
+ */
 function runOnMainThread(slot: LoadTestGroupId, updates: Iterator<LoadTestProgress, undefined>): void {
   const { value } = updates.next()
   if (value === undefined) return

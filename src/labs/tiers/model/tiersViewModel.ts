@@ -13,7 +13,10 @@ interface ShardReplyWait {
   readonly shard: number
   readonly target: Address
   readonly from_ms: number
-  /** The end of the wait: when the reply arrived, when the server responded without it, or the current time. */
+  /**
+   * The time at which the wait ended. This is when the reply arrived, or when the web server answered the user without
+   * this reply. If the server is still waiting, it is the current time.
+   */
   readonly to_ms: number
   readonly outcome: 'answered' | 'waiting' | 'unused'
   /** Whether this is a hedged request or a retry after a timeout. */
@@ -97,7 +100,10 @@ function cacheResultOf({ recording }: Frame<TiersNodeState>, record: MessageReco
     : CACHE_RESULT_BY_KIND[message.kind]
 }
 
-/** The first message that a replica sends reveals the result of its cache lookup. */
+/**
+ * Maps the kind of a replica's first message to what happened in its cache. For example, `part` returns the data at
+ * once, so it was a hit. `find` asks the index for the data, so it was a miss.
+ */
 const CACHE_RESULT_BY_KIND: Partial<Record<TiersMessage['kind'], ShardReplyWait['found']>> = {
   part: 'hit',
   find: 'miss',

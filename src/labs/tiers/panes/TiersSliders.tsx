@@ -44,7 +44,7 @@ export const FanOutSlider = () => <Sliders settings={[FAN_OUT]} />
 
 export const TiersSettingSliders = () => <Sliders settings={OTHER_SETTINGS} />
 
-/** A change reruns both the single request and the load test. */
+/** Shows one slider per setting. Moving a slider reruns both the scenario and the load test. */
 function Sliders({ settings }: { settings: readonly Setting[] }) {
   const run = useTiersRun()
   if (run === undefined) return null

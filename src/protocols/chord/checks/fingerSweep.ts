@@ -1,13 +1,17 @@
 import type { DhtId } from '../../dht/identifiers.ts'
 
 /**
- * Computes the correct finger tables of all nodes, in ascending order. Finger i only moves forward as n increases, so
- * all tables together need one sweep around the ring for each i.
+ * Computes the correct finger tables of all nodes, from the lowest identifier to the highest. Finger i of a node is
+ * never behind finger i of the previous node. So each search continues where the previous search ended, instead of
+ * starting again.
  */
 export class CorrectFingerCalculator {
   readonly #ids: readonly DhtId[]
   readonly #size: number
-  /** For each i, the node index that finger i has reached. Indexes keep increasing after a full turn. */
+  /**
+   * For each finger i, the position in `#ids` at which the last search ended. A position past the end of `#ids` means
+   * that the search has wrapped around the ring.
+   */
   readonly #at: number[]
 
   constructor(ids: readonly DhtId[], bits: number) {
@@ -30,7 +34,10 @@ export class CorrectFingerCalculator {
     return true
   }
 
-  /** Returns the first node at or after `start`. For each `i`, successive starts must not decrease. */
+  /**
+   * Returns the first node at or after `start`. `start` must not be smaller than in the previous call with the same
+   * `i`.
+   */
   #finger(i: number, start: DhtId): DhtId {
     let at = this.#at[i] as number
     while (this.#unrolled(at) < start) at++

@@ -5,15 +5,19 @@ import { nodesWithWrongFingers } from './fingerSweep.ts'
 import type { CircularIdSet } from './idCircle.ts'
 
 /**
- * Checks `FingersCorrect` incrementally. A step that changes a table rechecks that table. A node that appears or
- * disappears rechecks the tables with an entry that starts in its range: O(log n) tables on average.
+ * Checks the `FingersCorrect` property without reading every finger table after each step. If a step changes one table,
+ * only that table is checked again. If a node joins, crashes or recovers, the tables with a finger that is affected are
+ * checked again: O(log n) tables on average.
  */
 export class FingerCorrectnessTracker {
   readonly #world: World<ChordState>
   readonly #live: CircularIdSet
   readonly #bits: number
   readonly #size: number
-  /** The last seen table of each live node. Nodes replace their tables as a whole, so identity shows a change. */
+  /**
+   * The last seen finger table of each live node. A node never edits its table in place, so `===` is enough to detect a
+   * change.
+   */
   readonly #tables = new Map<DhtId, readonly DhtId[]>()
   readonly #wrongNodes: Set<DhtId>
 
@@ -51,7 +55,10 @@ export class FingerCorrectnessTracker {
     }
   }
 
-  /** Adds each live node n with a finger start n + 2^i in (the live node before `id`, `id`]. */
+  /**
+   * Adds to `nodes` each live node that should have a finger to node `id` while `id` is alive. Such a finger starts
+   * between the live predecessor of `id` (excluded) and `id` (included).
+   */
   #addNodesPointingAt(id: DhtId, nodes: Set<DhtId>): void {
     const live = this.#live
     const predecessor = live.before(id)

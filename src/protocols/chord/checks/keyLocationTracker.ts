@@ -10,7 +10,7 @@ export class KeyLocationTracker {
   readonly #ring: ChordRingTopology
   /** Returns the keys that a node stores. */
   readonly #storeOf: (id: DhtId) => ChordKeyValueStore | undefined
-  /** For each key, the number of nodes and messages that hold it. */
+  /** For each key, the number of its copies: on nodes, and in messages that are in flight. */
   readonly #copies = new Map<DhtId, number>()
   readonly #unreachable = new Set<DhtId>()
   #signature = ''

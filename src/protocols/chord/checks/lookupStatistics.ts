@@ -21,7 +21,10 @@ type Rules = Pick<ChordSettings, 'routing' | 'bits' | 'looksAtItself' | 'waits' 
 
 /** The maximum number of start nodes, and of key ranges, in a sample. */
 const MAX_SAMPLES = 96
-/** The approximate hop budget for all lookups together. Views repeat the measurement at every step. */
+/**
+ * The approximate limit on the total hops of all simulated lookups. It keeps the measurement fast, because views repeat
+ * it at every step.
+ */
 const MAX_TOTAL_HOPS = 200_000
 
 /**

@@ -35,7 +35,7 @@ function requireLiveNodes(
 }
 
 /**
- * Returns the ring members whose best successor skips another ring member. A node that forms a ring by itself is not
+ * Returns the ring members whose first live successor skips another ring member. A node that points to itself is not
  * included.
  */
 function disordered({ ring, best }: ChordRingAnalysis): DhtId[] {
@@ -85,8 +85,11 @@ function lostAppendages({ members, best, ring }: ChordRingAnalysis): DhtId[] {
 }
 
 /**
- * Returns the ring members whose best successor skips another ring member, and the members whose list skips a live node
- * that is in the list of a node directly before them.
+ * Returns the nodes that violate `ValidSuccessorList`. There are two cases:
+ *
+ * The first live successor of a ring member skips another ring member.
+ *
+ * Node A points to node B, and B's successor list skips a live node that is in A's list. Then B is returned.
  */
 function skippingLists(survey: ChordRingAnalysis): DhtId[] {
   const { ring, members, states, best } = survey
@@ -113,8 +116,10 @@ function withoutLiveSuccessor({ members, best }: ChordRingAnalysis): DhtId[] {
 }
 
 /**
- * Checks Zave's stable base: with lists of length r > 1, at least r + 1 members are skipped by no list. If the ring has
- * never had that many members, the verdict says that her assumption does not apply.
+ * Checks Zave's "stable base" assumption: at least r + 1 members are principals. A principal is a member that no
+ * successor list skips, and r > 1 is the length of a successor list.
+ *
+ * If fewer than r + 1 nodes have ever joined, the verdict says that the ring is too small for her proof.
  */
 function checkPrincipals(survey: ChordRingAnalysis): PropertyVerdict {
   const { listLength, joined } = survey
@@ -129,7 +134,10 @@ function checkPrincipalsIncrementally({ listLength, joined, hasBase }: RingPrope
   return joined > listLength ? { holds: false } : { holds: false, outside: TOO_FEW }
 }
 
-/** Whether the corrected protocol guarantees the stable base. Zave's proof requires the initial ring to have one. */
+/**
+ * Whether the scenario meets the conditions of Zave's proof: it uses the corrected protocol, and it starts with more
+ * nodes than a successor list has entries.
+ */
 function beginsWithBase({ variant, nodes, virtualNodes, successors }: ChordConfig): boolean {
   const members = 'count' in nodes ? nodes.count * virtualNodes : nodes.length
   return variant === 'corrected' && members > successors
@@ -229,7 +237,8 @@ const properties: readonly ChordProperty[] = [
     meaning: 'From any node that has joined, the successor pointers lead to the ring (Zave 2017).',
     kind: 'always',
     check: requireLiveNodes((survey) => verdictFromOffenders(lostAppendages(survey))),
-    // A path that does not lead to a ring must end at a node without a live successor.
+    // A path of successors that never reaches a ring must end at a node without a live successor. So it is enough to
+    // count those nodes (`cutOff`).
     checkIncrementally: incrementalCheck(({ ring }) => ring.cutOff === 0),
   },
   {

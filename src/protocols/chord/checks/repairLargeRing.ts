@@ -9,13 +9,18 @@ type Remedy = NonNullable<StuckWork['remedy']>
 
 /** If more nodes than this have wrong pointers, maintenance runs on the whole ring. */
 const MAX_NODES_FOR_LOCAL_REPAIR = 16
-/** The round counts to try for a local repair: one, or enough for a node that must first drop its dead successor. */
+/**
+ * The numbers of maintenance rounds to try in a local repair. One round is often enough. A node that must first drop a
+ * dead successor needs up to three.
+ */
 const ROUNDS = [1, 3] as const
 
 /**
- * Finds a remedy for a ring that is too large for a trial of full maintenance. First tries maintenance on only the
- * nodes that are wrong after `actions`. Otherwise suggests maintenance on all nodes, if that is known to work. Returns
- * undefined if neither helps.
+ * Suggests actions that repair a large ring. Simulating maintenance on all of its nodes would take too long.
+ *
+ * First simulates maintenance only near the nodes whose pointers are still wrong after `actions`. If that fails,
+ * suggests maintenance on all nodes without simulating it, but only if it is certain to work. Otherwise returns
+ * undefined.
  *
  * @param after returns the ring after some actions, or undefined if simulating them would take too long.
  */
@@ -37,15 +42,16 @@ export function findRepairForLargeRing(
       if (then !== undefined && nodesWithWrongPointers(then).length === 0) return { label, actions: all }
     }
   }
-  // Each copy of a successor's list corrects one more entry of every list. One extra round corrects the heads.
+  // How often a node copies its successor's list in one round. Each copy makes one more entry of the node's list
+  // correct. One extra round is needed to correct the first entry.
   const copies = settings.variant === 'paper' ? 2 : 1
   const all = maintenanceActions(['all'], Math.ceil(settings.successors / copies) + 1, settings)
   return hasCorrectBestSuccessors(view) ? { label, actions: [...actions, ...all] } : undefined
 }
 
 /**
- * Returns the nodes and their neighbors in descending order, so that each node runs maintenance after its successor and
- * learns correct information.
+ * Returns the given nodes and their neighbors, highest identifier first. In this order, a node runs maintenance after
+ * its successor has done so, and copies pointers that are already repaired.
  */
 function withNeighbors(nodes: readonly DhtId[], { live }: ChordRingAnalysis): DhtId[] {
   const [chosen, count] = [new Set(nodes), live.length]
@@ -62,7 +68,8 @@ function hasCorrectBestSuccessors({ live, best }: ChordRingAnalysis): boolean {
 }
 
 /**
- * Returns the actions of `maintain` without fix_fingers, which is the slowest part and is not needed for an ideal ring.
+ * Returns the same steps as a `maintain` action, but without fix_fingers. It is the slowest procedure, and successors
+ * and predecessors become correct without it.
  */
 function maintenanceActions(
   nodes: readonly (DhtId | 'all')[],

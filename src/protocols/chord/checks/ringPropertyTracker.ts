@@ -19,10 +19,10 @@ const UNSEEN: NodeSnapshot = { state: emptyChordState(), isLive: false }
 const NO_KEYS: ChordKeyValueStore = {}
 
 /**
- * Incrementally tracks everything that Chord's properties need. The cost of a step depends only on the neighborhood of
- * its node, because the nodes with wrong pointers are stored instead of searched for.
+ * Keeps the data for checking Chord's properties up to date during a run. It stores which nodes have wrong pointers.
+ * After a step, it checks only the changed node and its neighbors, not the whole ring.
  *
- * Changes are detected by object identity, so node states must not be modified in place.
+ * Changes are detected with `===`, so node states must not be modified in place.
  */
 export class RingPropertyTracker {
   readonly ring: ChordRingTopology
@@ -42,11 +42,11 @@ export class RingPropertyTracker {
   readonly #wrongLists = new Set<DhtId>()
   /** Maps each successor list length to the number of live nodes with that length. */
   readonly #lengths = new Map<number, number>()
-  /** The members whose list contains a node that their best successor's list skips. */
+  /** Each member A whose successor list contains a node that the list of A's first live successor skips. */
   readonly #knowSkipped = new Set<DhtId>()
   /**
-   * r + 1 members that no list skips, if that many exist. A new base is searched for only when this one becomes
-   * invalid.
+   * Zave's "stable base": r + 1 members that no successor list skips, where r is `listLength`. Empty if there are too
+   * few such members. The set is kept until a change makes it invalid.
    */
   #base = new CircularIdSet()
 
@@ -103,7 +103,7 @@ export class RingPropertyTracker {
     return this.#keys.hasUnreachableKey
   }
 
-  /** Whether a successor list skips a live node that is in the list of a node directly before it. */
+  /** Whether some node A points to a node B whose successor list skips a live node that is in A's list. */
   get skipsKnownNodes(): boolean {
     return this.listLength > 1 && this.#knowSkipped.size > 0
   }
@@ -115,7 +115,7 @@ export class RingPropertyTracker {
     return this.#wrongLists.size > 0 || this.#lengths.get(this.listLength) !== this.ring.live.size
   }
 
-  /** Whether more than r members are skipped by no list. */
+  /** Whether Zave's "stable base" exists: more than `listLength` members that no successor list skips. */
   get hasBase(): boolean {
     return this.#base.size > this.listLength
   }
@@ -195,7 +195,10 @@ export class RingPropertyTracker {
     return known.some((entry) => pointers.has(entry) && isSkippedBySuccessorList(entry, list))
   }
 
-  /** Whether a node was in the base and is no longer a member, or its list skips a node of the base. */
+  /**
+   * Whether a change at node `id` makes `#base` invalid. This happens if the node is in `#base` but is no longer a
+   * member, or if its successor list now skips a node in `#base`.
+   */
   #invalidatesBase(id: DhtId): boolean {
     const pointers = this.ring.pointers.get(id)
     if (pointers === undefined) return this.#base.has(id)

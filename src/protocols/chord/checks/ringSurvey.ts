@@ -17,7 +17,7 @@ export interface ChordRingAnalysis {
   readonly states: ReadonlyMap<DhtId, ChordState>
   /** The first live member in each member's successor list, or null if there is none. */
   readonly best: ReadonlyMap<DhtId, DhtId | null>
-  /** Members that reach themselves through best successors: Zave's ring members, ascending. */
+  /** The members that lie on a cycle of `best` pointers, in ascending order. Zave calls them ring members. */
   readonly ring: readonly DhtId[]
   /** The cycles that the ring members form. */
   readonly cycles: readonly (readonly DhtId[])[]
@@ -70,7 +70,10 @@ function bestSuccessor(state: ChordState, states: ReadonlyMap<DhtId, ChordState>
   return state.backups.find(isMember) ?? null
 }
 
-/** Each node has one best successor, so walking from every node finds every cycle once. */
+/**
+ * Returns the cycles that the successor pointers in `best` form. Each node has only one pointer, so it lies on at most
+ * one cycle.
+ */
 export function findSuccessorCycles(members: readonly DhtId[], best: ReadonlyMap<DhtId, DhtId | null>): DhtId[][] {
   const walkOf = new Map<DhtId, number>()
   const cycles: DhtId[][] = []
@@ -110,8 +113,8 @@ export function extendedSuccessorList(id: DhtId, { states }: Lists): DhtId[] {
 }
 
 /**
- * Returns Zave's principals: the members that no extended successor list skips. A list (…, a, b, …) skips the
- * identifiers between a and b.
+ * Returns the members that no successor list skips. Zave calls them principals. For example, if node 10 has the list
+ * [20, 40], it skips identifiers 11 to 19 and 21 to 39.
  */
 export function findPrincipalNodes(view: Lists): DhtId[] {
   const { members } = view
@@ -127,7 +130,7 @@ export function findPrincipalNodes(view: Lists): DhtId[] {
     const list = extendedSuccessorList(id, view)
     for (let i = 0; i + 1 < list.length; i++) {
       const [a, b] = [list[i] as DhtId, list[i + 1] as DhtId]
-      // In the common case, the entry is the next member and skips nothing.
+      // In the common case, `b` is the next member after `a`, so no member is skipped.
       const after = indexOf.get(a)
       if (after !== undefined && members[(after + 1) % count] === b && (a !== b || count === 1)) continue
       const first = countAtMost(members, a)

@@ -6,8 +6,8 @@ import { CircularIdSet } from './idCircle.ts'
 import { findSuccessorCycles } from './ringSurvey.ts'
 
 /**
- * A run of members that each point to the next member. The last member points into another segment, or back to the
- * first member.
+ * A range of consecutive members, in which each member points to the next one. Only the last member is different: it
+ * points into another segment, or back into its own.
  */
 interface Segment {
   readonly first: DhtId
@@ -17,11 +17,11 @@ interface Segment {
 const NOBODY: readonly DhtId[] = []
 
 /**
- * Incrementally tracks which nodes are alive, which are members, and which members form a ring. It gives the same
- * results as `analyzeChordRing`, which inspects all nodes.
+ * Tracks which nodes are alive, which have joined (the members), and which members form a ring. It gives the same
+ * results as `analyzeChordRing`, without inspecting all nodes after each step.
  *
- * For almost every member, the best successor is the next member. The exceptions (`#irregular`) divide the members into
- * segments, so the cycle search needs to visit only the exceptions.
+ * For almost every member, the first live successor is the next member in identifier order. The few exceptions are
+ * stored in `#irregular`. The search for cycles visits only these exceptions.
  */
 export class ChordRingTopology {
   readonly live: CircularIdSet
@@ -189,7 +189,7 @@ export class ChordRingTopology {
       return []
     }
     const ends = new CircularIdSet([...this.#irregular].sort((a, b) => a - b))
-    /** Maps each irregular member to the end of the segment that it points into. */
+    /** For each member in `#irregular`, the next such member that is reached by following successor pointers. */
     const next = new Map(
       ends.ids.map((id) => {
         const best = this.bestSuccessor(id)

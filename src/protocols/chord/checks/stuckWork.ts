@@ -10,7 +10,10 @@ import { nodesWithWrongPointers } from './properties.ts'
 import { findRepairForLargeRing } from './repairLargeRing.ts'
 import { analyzeChordRing, type ChordRingAnalysis } from './ringSurvey.ts'
 
-/** Repeated trials of full maintenance on a larger ring would block the page. */
+/**
+ * The largest ring on which a repair is tested by simulating maintenance on all nodes. On a larger ring, these
+ * simulations would block the page.
+ */
 const MAX_NODES_FOR_FULL_TRIAL = 64
 
 type Remedy = NonNullable<StuckWork['remedy']>
@@ -19,7 +22,8 @@ type Remedy = NonNullable<StuckWork['remedy']>
 export type ChordWhatIfSimulator = (actions: readonly ScenarioAction[]) => World<ChordState> | undefined
 
 /**
- * Returns the smallest remedy that starts with these actions and makes the ring ideal, or undefined if there is none.
+ * Appends to `actions` the least maintenance that makes all successors and predecessors correct. Returns undefined if
+ * maintenance does not help.
  */
 type Repair = (label: string, actions: readonly ScenarioAction[]) => Remedy | undefined
 
@@ -154,8 +158,8 @@ function describeWrongPointers(
 }
 
 /**
- * Explains why a node has not joined. It gets its successor from the preceding node, which may still point to a dead
- * node.
+ * Explains why node `outside` has not joined. One cause: a joining node gets its successor from the node before it on
+ * the ring, and that node still points to a dead node.
  */
 function explainFailedJoin(outside: DhtId, world: World<ChordState>, { members, states }: ChordRingAnalysis): Sentence {
   const before = members.findLast((id) => id < outside) ?? members.at(-1)
@@ -183,7 +187,7 @@ function createRepair(world: World<ChordState>, config: ChordConfig, trial: Chor
 const isLarge = (world: World<ChordState>) => world.addresses.length > MAX_NODES_FOR_FULL_TRIAL
 const isIdeal = (view: ChordRingAnalysis | undefined) => view !== undefined && nodesWithWrongPointers(view).length === 0
 
-/** Returns the smallest remedy that makes the ring ideal, or undefined if there is none. */
+/** Returns the simplest actions that make all successors and predecessors correct, or undefined if none are found. */
 function findSmallestRemedy(
   world: World<ChordState>,
   view: ChordRingAnalysis,

@@ -14,7 +14,10 @@ import { asFingerTableExplanation } from './fingerNote.ts'
 
 /** The inputs to the choice of a hop, other than the node's state and the query. */
 export interface HopChoiceInputs {
-  /** Whether the next node is only asked for the following hop (iterative lookup) instead of receiving the query. */
+  /**
+   * True in an iterative lookup: the sender keeps the query, and only asks the next node which node to contact after
+   * it.
+   */
   readonly asks: boolean
   /** The nodes that did not answer. */
   readonly dead: readonly DhtId[]
@@ -44,7 +47,8 @@ export function explainChordHop(
   ctx.explain({
     line: owner ? 'lookup.last' : `${procedure}.forward`,
     value: owner ? `${next}` : `${next}.${procedure === 'find' ? 'find_successor' : procedure}(${k})`,
-    // fix_fingers has already narrated which identifier it looks up.
+    // A finger lookup needs no reason at its first node, because fix_fingers has already written a sentence for this
+    // step.
     ...(query.do === 'finger' && query.origin === self ? {} : { says: reason() }),
     sends: asks
       ? say`asks node ${nodeInSentence(next)} for the next hop`
@@ -52,7 +56,8 @@ export function explainChordHop(
   })
 
   function reason(): Sentence {
-    // After a timeout, the sentence has already named this node.
+    // After a timeout, the previous sentence of this step has already named the current node, so this sentence starts
+    // with "It".
     if (dead.length > 0)
       return owner || routing === 'successor'
         ? say`It tries its next successor`
@@ -76,9 +81,9 @@ export function describeNextHop(n: Readonly<ChordState>, next: DhtId): Sentence 
 }
 
 /**
- * Annotates the lines of `closest_preceding_node` with each distinct finger that it tested, farthest first, and the
- * result of the test. Nodes that did not answer are skipped. The successor counts as the first finger, even if the node
- * has no table yet.
+ * Annotates the pseudocode of `closest_preceding_node` with the fingers that it tested, farthest first, and with the
+ * result of each test. A finger that did not answer fails its test. If no finger passes, the successor is shown as the
+ * last one tested.
  */
 export function explainClosestPrecedingNode(
   { fingers, successor }: Readonly<ChordState>,

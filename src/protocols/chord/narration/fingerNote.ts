@@ -1,7 +1,10 @@
 import type { StepExplanation } from '../../../engine/kernel/role.ts'
 import type { DhtId } from '../../dht/identifiers.ts'
 
-/** A note about a finger table. Views read these fields, because the text in `value` may be reworded. */
+/**
+ * An explanation of a step that uses the finger table. Views read the fields below instead of parsing the text in
+ * `value`, because that text may be reworded.
+ */
 export interface FingerTableExplanation extends StepExplanation {
   /** The index of the finger that the node looks up or selects. */
   readonly fingerIndex?: number

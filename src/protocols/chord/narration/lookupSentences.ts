@@ -26,7 +26,10 @@ export function describeQueryResult(query: ChordQuery, owner: DhtId, value: stri
   return say`receives the result of its lookup: node ${nodeInSentence(owner)} is responsible for ${keyInSentence(query.key)}`
 }
 
-/** Describes how the owner executes a query, continuing "is responsible for key 14". `old` is the previous value. */
+/**
+ * Returns the end of a sentence that starts like "Node 20 is responsible for key 14". For example: " and reads its
+ * value". `old` is the value that the key had before the query.
+ */
 export function describeHowOwnerServesQuery({ do: verb, value }: ChordQuery, old: string | undefined): Sentence {
   if (verb === 'get') return old === undefined ? say`, but has no value for it` : say` and reads its value`
   if (verb !== 'put') return []
@@ -49,8 +52,8 @@ export function describeChordAck(waiting: PendingChordRequest, from: DhtId, ctx:
 }
 
 /**
- * Returns whether a node answers as the key's owner or as a replica, as a phrase. If the owner has failed and the ring
- * is not repaired yet, the next node is asked for a key that it does not consider its own.
+ * Returns "is responsible for" or "holds a replica of", for the sentence about a node that answers a query. A replica
+ * answers a read when the key's owner has failed and the ring is not repaired yet.
  */
 export function describeKeyOwnership(n: ChordState, { do: verb, key: k }: ChordQuery, ctx: ChordContext): string {
   const isOwn = n.predecessor === null || inHalfOpenInterval(k, n.predecessor, dhtIdOfCurrentNode(ctx))

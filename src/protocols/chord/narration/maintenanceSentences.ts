@@ -2,7 +2,10 @@ import { changedValueInSentence, nodeInSentence, type Sentence, say } from '../.
 import type { DhtId } from '../../dht/identifiers.ts'
 import { formatSuccessorList } from '../messages.ts'
 
-/** The reason for a pointer change. It is empty in a ring of one node, where the interval is the whole ring. */
+/**
+ * Returns the reason for a pointer change, such as ", because 50 lies between 44 and 58". Returns an empty string in a
+ * ring of one node, where the interval is the whole ring.
+ */
 export function explainIdLiesBetween(id: DhtId, from: DhtId, to: DhtId): string {
   return from === to || id === from ? '' : `, because ${id} lies between ${from} and ${to}`
 }
@@ -14,7 +17,7 @@ export function explainUnchangedSuccessor(x: DhtId | null, self: DhtId, isBetwee
   return isBetween ? `, although node ${x} lies between them` : `, because node ${x} does not lie between them`
 }
 
-/** The `sends` clause of a reply to stabilize(). */
+/** Describes a node's reply to stabilize(), such as "replies to node 50 that its predecessor is node 44". */
 export function describePredecessorReply(
   self: DhtId,
   to: DhtId,

@@ -26,7 +26,8 @@ export const chordMilestones = defineMilestones(
   LEGACY_CHORD_MILESTONE_LABELS,
 )
 
-// The milestones below differ from an entry of the table only in their label, because stored key steps contain the id.
+// The milestones below copy an entry of `chordMilestones` and change only its label. They keep the entry's id, because
+// saved scenarios refer to milestones by id.
 
 export const successorChangedMilestone = (node: number, successor: number): Milestone => ({
   ...chordMilestones.adopt(node, successor),
@@ -38,10 +39,10 @@ export const predecessorChangedMilestone = (node: number, predecessor: number): 
   label: `${node}.pred = ${predecessor}`,
 })
 
-/** The ring is ideal again, and no crash made a repair necessary. */
+/** All successors and predecessors are correct again, and the cause of the change was not a crash. */
 export const RING_STABILIZED_MILESTONE: Milestone = { ...chordMilestones.ringRepaired(), label: 'Ring stabilized' }
 
-/** The ring is ideal again after a join. */
+/** All successors and predecessors are correct again after a join. */
 export const JOIN_COMPLETE_MILESTONE: Milestone = { ...chordMilestones.ringRepaired(), label: 'Join complete' }
 
 export const JOINED_WITH_STALE_FINGERS_MILESTONE: Milestone = {
@@ -49,7 +50,10 @@ export const JOINED_WITH_STALE_FINGERS_MILESTONE: Milestone = {
   label: 'Join complete, fingers stale',
 }
 
-/** The ring is ideal again after a failure or a departure, but lookups use stale fingers. */
+/**
+ * All successors and predecessors are correct again after a crash or a departure, but some fingers are still out of
+ * date.
+ */
 export const ONLY_FINGERS_STALE_MILESTONE: Milestone = {
   ...chordMilestones.ringRepaired(),
   label: 'Ring correct, fingers stale',

@@ -1,6 +1,9 @@
 import { formatCount } from '../../../engine/text/plural.ts'
 
-/** The milestone labels of release c050a76. Stored key steps contain them, so they must never change. */
+/**
+ * The milestone labels of an earlier release (commit c050a76). Saved scenarios identify their key steps by these texts,
+ * so the texts must never change.
+ */
 export const LEGACY_CHORD_MILESTONE_LABELS = {
   createRing: (node: number) => `${node} starts a ring`,
   sendJoin: () => 'join sent',

@@ -10,7 +10,8 @@ import {
   RING_STABILIZED_MILESTONE,
 } from './milestones.ts'
 
-// The timeline calls a ring repaired only if `Ideal` holds and, where lookups use fingers, `FingersCorrect` holds too.
+// Whether lookups use finger tables. If they do, the timeline calls a ring repaired only when its fingers are correct
+// too.
 
 const usesFingers = (config: unknown): boolean => (config as ChordConfig).routing === 'finger'
 
@@ -22,7 +23,10 @@ export const idealRingRestoredMilestone: MilestoneRule = ({ config, holds, topol
   return cause?.kind === 'crash' ? chordMilestones.ringRepaired() : RING_STABILIZED_MILESTONE
 }
 
-/** Without this milestone, "Ring repaired" would remain the last label of a ring that has broken again. */
+/**
+ * Marks the step at which a successor or predecessor becomes wrong. Without this milestone, the timeline would still
+ * show "Ring repaired" for a ring that has broken again.
+ */
 export const ringNoLongerIdealMilestone: MilestoneRule = ({ event }) =>
   event.kind === 'crash' ? chordMilestones.crash(event.node as DhtId) : chordMilestones.repairNeeded()
 

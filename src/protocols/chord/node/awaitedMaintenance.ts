@@ -11,14 +11,18 @@ import type { ChordContext } from './requests.ts'
 
 type ChordRole = Role<ChordState, ChordMessage, ChordTimer, ChordCommand>
 
-/** A context whose messages and timers keep the run from settling. */
+/**
+ * A context that marks its messages and timers as `isAwaited`. The scenario's next action waits until they have been
+ * handled.
+ */
 interface AwaitedContext extends ChordContext {
   readonly original: ChordContext
 }
 
 /**
- * Periodic maintenance runs in the background, so the script does not wait for it. The same procedures must run to
- * completion when an action starts them. This role marks everything that such an action causes as `isAwaited`.
+ * Wraps a role, so that the scenario waits for maintenance that one of its actions started. Normally the scenario does
+ * not wait for maintenance, because periodic maintenance never ends. The wrapper marks all messages and timers that
+ * such an action causes as `isAwaited`.
  */
 export function withWaitingForManualMaintenance(role: ChordRole): ChordRole {
   return {
@@ -38,7 +42,10 @@ export function isManualMaintenanceContext(ctx: ChordContext): ctx is AwaitedCon
   return 'original' in ctx
 }
 
-/** The same context, marking its messages and timers only if `isAwaited` is true. */
+/**
+ * Returns a version of `ctx` that marks its messages and timers as `isAwaited`. If `isAwaited` is not true, returns the
+ * original context, which marks nothing.
+ */
 export function markContextAsAwaitedIf(isAwaited: boolean | undefined, ctx: ChordContext): ChordContext {
   const original = isManualMaintenanceContext(ctx) ? ctx.original : ctx
   if (!isAwaited) return original

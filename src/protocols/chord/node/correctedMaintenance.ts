@@ -68,7 +68,10 @@ export function createZaveMaintenanceRules(
     query(n, n.successor, 0, ctx)
   }
 
-  /** An action restarts a stabilize in progress, because the script cannot wait for one that runs in the background. */
+  /**
+   * Cancels a stabilize in progress, so that a scenario action can start a new one. The scenario can wait only for a
+   * stabilize that one of its own actions started.
+   */
   function cancelStabilize(n: ChordState, ctx: ChordContext): void {
     const pending = n.waiting?.find((waiting) => STABILIZE_REQUESTS.includes(waiting.for))
     endDhtRequest(n, pending?.request, ctx)
@@ -99,7 +102,10 @@ export function createZaveMaintenanceRules(
     })
   }
 
-  /** Stabilize from the successor's predecessor: that node has replied, so it becomes the new successor. */
+  /**
+   * The second phase of stabilize. The successor's predecessor has sent its list, so it is alive and becomes the new
+   * successor.
+   */
   const onSuccessorListReply: ChordMaintenanceRules['onSuccessorListReply'] = (n, message, from, ctx) => {
     if (endDhtRequest(n, message.request, ctx) === undefined) return
     adoptList(n, [from, ...message.successors], 'sfp.adopt', ctx)
@@ -144,7 +150,8 @@ export function createZaveMaintenanceRules(
     if (waiting === undefined || waiting.length === 0) return
     n.deferred = []
     for (const { from, about, request, isAwaited } of waiting) {
-      // A reply belongs to the operation that sent the request, not to the operation that has just ended.
+      // The scenario waits for this reply only if it was waiting for the deferred request. Whether it waited for the
+      // stabilize that has just ended does not matter.
       const answering = markContextAsAwaitedIf(isAwaited, ctx)
       if (about === 'predecessor') rules.sendPredecessor(n, from, request, answering)
       else if (about === 'successors') rules.sendSuccessorList(n, from, request, answering)

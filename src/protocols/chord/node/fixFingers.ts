@@ -12,8 +12,10 @@ export function fingerStart(id: DhtId, i: number, size: number): DhtId {
 }
 
 /**
- * `n.fix_fingers()` (Stoica et al. 2003, figure 6): sets finger[i] = find_successor(n + 2^i), one entry at a time. If
- * an entry starts at or before the previous entry's node, it gets the same node without a lookup.
+ * `n.fix_fingers()` (Stoica et al. 2003, figure 6): sets finger[i] = find_successor(n + 2^i), one entry at a time.
+ *
+ * One lookup can fill several entries. If finger i points to node 20, every later finger that starts at or before
+ * identifier 20 also points to node 20.
  */
 export function createFixFingersHandlers(
   { bits, size, routing }: ChordSettings,
@@ -46,7 +48,8 @@ export function createFixFingersHandlers(
         line: 'fix.ask',
         fingerIndex: i,
         value: `find_successor(${ctx.self} + 2^${i} = ${start})`,
-        // During a full rebuild, the sentence has already named this node for the entries that needed no lookup.
+        // Use "It" if the previous sentence of this step has already named the node. That sentence describes the
+        // fingers that were just set.
         says: say`${pass || first === 0 ? 'It' : say`Node ${nodeInSentence(ctx.self)}`} looks up identifier ${start} to find finger ${i}`,
       }),
     )
@@ -65,8 +68,8 @@ export function createFixFingersHandlers(
   }
 
   /**
-   * Sets finger `i`, and all later fingers that start at or before `finger`, to that node. Returns the index of the
-   * first finger that was not set.
+   * Points finger `i` to the node `finger`. Does the same for each later entry whose start lies at or before that node.
+   * Returns the index of the first entry that was not set.
    */
   function setFingerRun(n: ChordState, i: number, finger: DhtId, ctx: ChordContext): number {
     const self = dhtIdOfCurrentNode(ctx)

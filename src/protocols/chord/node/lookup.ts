@@ -213,8 +213,8 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
     const isAskedAgain = asked?.via === from
     const query = isAskedAgain ? message.query : addNodeToQueryPath(message.query, from)
     const { next, owner } = message
-    // Keep the full list of dead nodes while asking the same node again, or it could alternate between two dead nodes
-    // forever. After moving on, drop the dead nodes that the lookup has already passed.
+    // If the same node is asked again, keep all known dead nodes. Otherwise that node could suggest two dead nodes in
+    // turn forever. If the lookup has moved on to a new node, forget the dead nodes that it has already passed.
     const told = asked?.dead ?? NONE
     const dead = isAskedAgain ? told : told.filter((id) => inOpenInterval(id, from, dhtIdOfCurrentNode(ctx)))
     if (owner && query.do === 'finger') {
@@ -258,7 +258,8 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
       value: `no reply from ${to}`,
       says: say`Node ${nodeInSentence(ctx.self)} gets no reply from node ${nodeInSentence(to)} within ${String(settings.timeout_us / 1000)} ms`,
     })
-    // If the node that suggested the hop is the one that timed out, choose another hop locally.
+    // If this node chose the hop itself, or if `via` has timed out too, there is no other node to ask. Choose another
+    // hop from this node's own pointers.
     if (via === ctx.self || via === to) return forwardQuery(n, counted, dead, ctx)
     askNext(n, counted, { next: via, owner: false }, via, dead, ctx)
     ctx.explain?.({ sends: say`asks node ${nodeInSentence(via)} for a different next hop` })
@@ -380,7 +381,10 @@ function finish(n: ChordState, query: ChordQuery, answer: Message<'answer'>, ctx
   ctx.announce?.({ milestone: answerMilestone(query, answer) })
 }
 
-/** The answer to a get does not tell whether the node owns the key or holds a replica. */
+/**
+ * Returns the milestone for a completed query. The label of a get does not name an owner, because the answer may come
+ * from a replica.
+ */
 function answerMilestone(query: ChordQuery, { owner, value }: Message<'answer'>): Milestone {
   if (query.do === 'lookup') return chordMilestones.findOwner(owner, countLookupHops(owner, query))
   if (query.do === 'put') return chordMilestones.store(owner, query.key)

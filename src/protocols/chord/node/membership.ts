@@ -34,8 +34,9 @@ import { deleteTransferredKeys, replicateOwnedKeys, transferKeysToPredecessor } 
 type Message<K extends ChordMessage['kind']> = Extract<ChordMessage, { kind: K }>
 
 /**
- * Returns the successor for a node that joins right after this node. A node that rejoins after a crash may still be in
- * this node's list, so it is skipped. If the result is too far ahead, stabilize corrects it.
+ * Returns the successor for a node that joins directly after `self`. After a crash, the joining node may still be in
+ * the list of `self`. It is skipped there, so that it does not become its own successor. If the chosen node is too far
+ * ahead, stabilize corrects this later.
  */
 function successorForJoiner(n: ChordState, joining: DhtId, self: DhtId): DhtId {
   return [...successorListOf(n), ...n.fingers].find((id) => id !== joining) ?? self
@@ -250,7 +251,10 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: Z
     transferAllKeys(n, next, ctx)
   }
 
-  /** Departs after a key transfer. Keys that users have written since then are transferred first. */
+  /**
+   * Completes a departure after the keys were transferred. If users have written more keys in the meantime, the node
+   * first transfers those keys too.
+   */
   function departAfter(n: ChordState, transferred: ChordKeyValueStore, ctx: ChordContext): void {
     deleteTransferredKeys(n, transferred)
     if (isKeyValueStoreEmpty(n.keys) || n.successor === null) depart(n, ctx)
@@ -304,7 +308,8 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: Z
         line: 'left.keys',
         says: say`It ${changedValueInSentence(`takes over ${formatKeysForSentence(message.keys)}`)}`,
       })
-      // These keys arrive here even if a closer predecessor has joined, so pass on the keys that it owns.
+      // The leaving node may not know that a new node has joined between it and this node. Pass on any keys that belong
+      // to that new predecessor.
       if (settings.replicas === 1 && n.predecessor !== null) transferKeysToPredecessor(n, n.predecessor, settings, ctx)
     }
     replicateOwnedKeys(n, settings, ctx)

@@ -4,8 +4,8 @@ import type { ChordSettings } from '../settings.ts'
 import type { ChordContext } from './requests.ts'
 
 /**
- * A generous average for the dead nodes that a lookup meets per hop. Reaching it requires more than half of the ring to
- * be down.
+ * How many timeouts a lookup may spend on each hop, on average. The limit is generous: a lookup meets this many dead
+ * nodes only if more than half of the ring is down.
  */
 const MAX_TIMEOUTS_PER_HOP = 8
 /** Lookups by successors are not expected to take more hops than this. */

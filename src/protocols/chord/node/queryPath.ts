@@ -2,8 +2,8 @@ import type { DhtId } from '../../dht/identifiers.ts'
 import { type ChordQuery, MAX_QUERY_PATH_LENGTH } from '../messages.ts'
 
 /**
- * Returns the query with the current node appended to its path. Unless that node is the owner, the last node's timeouts
- * are added to the total.
+ * Returns the query with node `id` appended to its path. Also adds the timeouts at the previous node to the query's
+ * total, unless `id` is the key's owner.
  */
 export function addNodeToQueryPath(arriving: ChordQuery, id: DhtId, isOwner = false): ChordQuery {
   const query = isOwner ? arriving : withTimeoutsAccumulated(arriving)

@@ -52,7 +52,10 @@ export function isPeriodicMaintenanceMessage(message: ChordMessage): boolean {
 
 const RELAYED_KINDS: ReadonlySet<ChordMessage['kind']> = new Set(['join', 'query', 'ask', 'next', 'answer', 'transfer'])
 
-/** Whether a message can be one link of a long chain: a lookup, a join, a pass over the fingers or a key transfer. */
+/**
+ * Whether handling this message may send another message in a long chain. Such chains occur in lookups, joins, finger
+ * table rebuilds and key transfers.
+ */
 export function isRelayedChordMessage(message: ChordMessage): boolean {
   return RELAYED_KINDS.has(message.kind)
 }

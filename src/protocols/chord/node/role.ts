@@ -27,7 +27,7 @@ import { deleteReplicasOfKeys, deleteTransferredKeys, receiveTransferredKeys, st
 
 export type ChordRole = Role<ChordState, ChordMessage, ChordTimer, ChordCommand>
 
-/** A node waits at least this many timeouts for a deferred reply. */
+/** After a `wait` reply, a node waits at least this many times the normal request timeout for the real reply. */
 const DEFERRED_REPLY_TIMEOUTS = 10
 
 /**

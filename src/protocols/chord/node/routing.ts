@@ -24,8 +24,8 @@ export function chordNextHop(
 }
 
 /**
- * Returns the first successor that is not known to be dead. If the whole list is dead, returns the nearest finger,
- * which may be too far ahead (Stoica et al. 2003, section IV-E.3).
+ * Returns the first successor that is not known to be dead. If the whole successor list is dead, returns the nearest
+ * finger that is not known to be dead. That finger may skip some live nodes (Stoica et al. 2003, section IV-E.3).
  */
 function firstLiveSuccessor(n: Readonly<ChordState>, dead: readonly DhtId[]): DhtId | null {
   const { successor, backups, fingers } = n
@@ -67,7 +67,8 @@ function closestPreceding(
  * Returns the index of the highest finger that can precede the key, or -1 if none can. Finger i is at least 2^i away.
  */
 function furthestFinger(self: DhtId, key: DhtId, bits: number): number {
-  // Shift the distance minus 1 into the top `bits` bits. The number of leading zeros then gives its bit length.
+  // Finger i can precede the key only if 2^i ≤ key - self - 1, so the result is the position of that number's highest 1
+  // bit. The left shift drops all but the lowest `bits` bits, which handles the wrap around the ring.
   const distance = (key - self - 1) << (32 - bits)
   return bits - 1 - Math.clz32(distance)
 }

@@ -35,7 +35,7 @@ export function createChordMaintenanceRules(settings: ChordSettings) {
   const adoptsItself = code.formOf('stabilize.if') === 'withSelf'
   const adoptsOnlyIfNil = code.formOf('notify.if') === 'nilOnly'
   const clearsDeadPredecessor = code.has('check.nil')
-  /** With periodic maintenance, a round that changes nothing is a background event. */
+  /** With periodic maintenance, a step that changes nothing is marked as routine, so that the step controls skip it. */
   const routine = settings.periods === undefined ? {} : ({ routine: true } as const)
 
   /** The first line of `n.stabilize()` (slide 14). `x = succ.pred` takes a request and a reply. */
@@ -149,7 +149,11 @@ export function createChordMaintenanceRules(settings: ChordSettings) {
     }
   }
 
-  /** @param isOldDead whether the old predecessor timed out. If so, the step's sentence has already named this node. */
+  /**
+   * Makes `candidate` the predecessor, and transfers to it the keys that it now owns.
+   *
+   * @param isOldDead whether the old predecessor timed out. This changes only the narration.
+   */
   function adoptPredecessor(n: ChordState, candidate: DhtId, ctx: ChordContext, isOldDead = false): void {
     const old = n.predecessor
     n.predecessor = candidate
@@ -339,9 +343,11 @@ export function createChordMaintenanceRules(settings: ChordSettings) {
   }
 
   /**
-   * Continues stabilize after a dead successor was removed. The `paper` variant first reconciles with the new successor
-   * (Stoica et al. 2003, section IV-E.3). Otherwise the new successor's predecessor, which may be the dead node, would
-   * replace the only live entry.
+   * Continues stabilize after a dead successor was removed.
+   *
+   * The `paper` variant first copies the new successor's list (Stoica et al. 2003, section IV-E.3). The new successor
+   * may still name the dead node as its predecessor, and stabilize would then adopt the dead node again. Without the
+   * copied list, this could overwrite the only live entry.
    */
   function stabilizeWithNextSuccessor(n: ChordState, tries: number, ctx: ChordContext): void {
     const successor = n.successor as DhtId

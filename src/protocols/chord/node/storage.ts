@@ -52,8 +52,8 @@ export function deleteTransferredKeys(n: ChordState, keys: ChordKeyValueStore): 
 }
 
 /**
- * Forwards a key that was just written if this node's predecessor owns it. This happens when the predecessor is new and
- * the node before it does not know about it yet.
+ * Passes a key that was just written on to this node's predecessor, if the predecessor owns the key. This happens when
+ * the predecessor has just joined, and other nodes still send its keys to this node.
  */
 export function forwardKeyToOwner(n: ChordState, k: DhtId, settings: ChordSettings, ctx: ChordContext): void {
   const { predecessor } = n
@@ -81,7 +81,8 @@ export function receiveTransferredKeys(
     says: say`Node ${nodeInSentence(ctx.self)} receives and stores ${changedValueInSentence(formatKeysForSentence(keys))}, which node ${nodeInSentence(from)} has transferred to it`,
   })
   if (settings.replicas > 1) return replicateOwnedKeys(n, settings, ctx)
-  // A closer predecessor may have joined while the keys were in flight. If the predecessor sent them, it is leaving.
+  // A new predecessor may have joined while the keys were in flight, so pass on the keys that it owns. Never send keys
+  // back to their sender: a predecessor sends keys only when it is leaving.
   if (n.predecessor !== null && n.predecessor !== from) transferKeysToPredecessor(n, n.predecessor, settings, ctx)
 }
 
@@ -92,8 +93,8 @@ function replicaHolders(n: ChordState, settings: ChordSettings, self: DhtId): Dh
 }
 
 /**
- * Restores the replicas of this node's keys after its range or its successors have changed. Sends the keys to the
- * replica holders, and tells the next successor to delete its replicas.
+ * Restores the replicas of this node's keys after its predecessor or its successors have changed. Sends the keys to the
+ * successors that should store replicas. Tells the first successor after those to delete its replicas.
  */
 export function replicateOwnedKeys(n: ChordState, settings: ChordSettings, ctx: ChordContext): void {
   if (settings.replicas === 1 || n.predecessor === null) return

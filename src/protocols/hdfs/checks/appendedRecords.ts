@@ -2,14 +2,19 @@ import { BLOCK_PADDING_BYTE } from '../datanode/blockRecords.ts'
 
 export interface AppendedRecord {
   readonly text: string
-  /** The acknowledged offset of the record in the file, or null if no offset is guaranteed. */
+  /**
+   * The file offset at which the append reported storing the record. Null if the record does not have to be at a
+   * specific offset.
+   */
   readonly at: number | null
 }
 
 /**
- * Whether `text`, read from offset `from` up to `to` or the end of the file, is a valid result of record appends (GFS,
- * SOSP 2003, section 3.3). It must consist of padding and whole, possibly duplicated records, with each acknowledged
- * record at its offset. The range may truncate the first and the last record.
+ * Whether `text` is a valid result of record appends (GFS, SOSP 2003, section 3.3). `text` was read from offset `from`
+ * up to offset `to` or the end of the file.
+ *
+ * It must contain only padding and whole records, and a record may appear twice. Each acknowledged record must be at
+ * its offset. The first and the last record may be cut off by the ends of the range.
  */
 export function consistsOfWholeRecords(
   text: string,

@@ -20,8 +20,8 @@ import { lengthsOfFilesWritten } from './writeOutcomes.ts'
 
 interface ReplicationCacheEntry {
   /**
-   * The workers that were down when the entry was computed. The result depends on nothing else, because disks never
-   * lose data.
+   * The workers that were down when the entry was computed. The entry stays valid while the same workers are down,
+   * because disks never lose data.
    */
   readonly down: string
   readonly where: readonly string[]
@@ -73,7 +73,7 @@ const readCheckCache = new WeakMap<object, boolean>()
  */
 export function findFilesReadIncorrectly(world: World<MapReduceState>, cluster: MapReduceCluster): readonly string[] {
   const { client, workers } = cluster
-  // Return early if there are no reads, because a job has thousands of other operations.
+  // Return early if no user has read a file. The search below would be slow, because a job has thousands of operations.
   const users = [client, ...workers.map(({ state }) => state)]
   if (users.every(({ reads }) => reads === undefined || Object.keys(reads).length === 0)) return []
   return world.operations.flatMap((read) => {
@@ -104,7 +104,7 @@ function isWhatWasWritten(
       return lengthsOfFilesWritten(operation, asked.bytes, namenode).map((bytes) => generateSampleFileText(file, bytes))
     }),
   ]
-  // A job's output files are checked by comparing them with the sequential result instead.
+  // No user wrote this file, so it is an output file of the job. Another invariant checks the job's output.
   if (written.length === 0) return true
   const wasDeleted = fileOperations.some(({ asked }) => asked.do === 'delete')
   const records = fileOperations.flatMap(({ operation, asked }): AppendedRecord[] => {
@@ -127,8 +127,8 @@ function isWhatWasWritten(
 const recordOffsetCache = new WeakMap<readonly BlockSegment[], ReadonlySet<string>>()
 
 /**
- * Returns the positions of the records in a block, as "RECORD at OFFSET" strings. The result is cached, because the
- * list is never modified in place.
+ * Returns the positions of the records in a block, as strings such as "3 at 128" (record 3 at offset 128). The result
+ * can be cached, because `parts` is never modified in place.
  */
 function recordOffsetsIn(parts: readonly BlockSegment[]): ReadonlySet<string> {
   const known = recordOffsetCache.get(parts)

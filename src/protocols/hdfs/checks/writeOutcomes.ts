@@ -15,7 +15,10 @@ export interface HdfsWriteResult {
   readonly stored_bytes: number
 }
 
-/** The outcome of a user's write. A crashed writer reports nothing, so the namenode's state decides then. */
+/**
+ * Returns the outcome of a user's write. If the writer crashed and never reported a result, the outcome is read from
+ * the namenode's state.
+ */
 export function hdfsWriteResultOf({ id, result }: UserOperation, n: NamenodeState): HdfsWriteResult {
   const reply = result as { bytes?: number; outcome?: HdfsWriteOutcome } | undefined
   if (reply?.bytes !== undefined) return { outcome: 'written', stored_bytes: reply.bytes }
@@ -30,7 +33,10 @@ export function hdfsWriteResultOf({ id, result }: UserOperation, n: NamenodeStat
   return { outcome: reply === undefined && revoked === undefined ? 'pending' : 'failed', stored_bytes: 0 }
 }
 
-/** The lengths of the files that a write of `bytes` has created. A late duplicate of its first request may create a second file. */
+/**
+ * Returns the length of each file that this write has created. There is usually at most one. If a duplicate of the
+ * write's first request arrives late, it can create the file a second time.
+ */
 export function lengthsOfFilesWritten(write: UserOperation, bytes: number, n: NamenodeState): number[] {
   const { outcome } = hdfsWriteResultOf(write, n)
   const revoked = n.revokedLeases?.[writerIdForUserOperation(write.id)]

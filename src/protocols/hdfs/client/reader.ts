@@ -13,7 +13,7 @@ type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 /** The blocks on the reading node's disk. The client has none. */
 type Disk = Readonly<Record<BlockId, StoredBlock>>
 
-/** Starts reading the bytes `from` .. `to` of a file (H2). `reader` identifies this read. */
+/** Starts reading the bytes `from` .. `to` of a file. `reader` is the id of this read. */
 export function startFileRead(
   reader: string,
   file: string,
@@ -144,7 +144,8 @@ function retryLocate(read: FileReadProgress, settings: MapReduceSettings, ctx: M
 function acceptData(read: FileReadProgress, data: string, settings: MapReduceSettings, ctx: MapReduceContext): void {
   const [from, to] = rangeInBlock(read, settings)
   read.data += data
-  // A short reply marks the end of the file. Only datanodes know the current length of a file with appends.
+  // If a datanode returns fewer bytes than requested, the file ends here. This happens after appends, because the
+  // namenode does not know the file's current length.
   if (data.length < to - from) return finish(read, ctx)
   readNextBlock(read, settings, ctx)
 }

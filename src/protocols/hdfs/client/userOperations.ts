@@ -54,7 +54,7 @@ export const generateSampleRecordText = (operation: number, bytes: number) =>
 
 /**
  * Starts a user's HDFS operation. Metadata requests go to the namenode, and file data goes directly to or from
- * datanodes (H2).
+ * datanodes.
  */
 export function startHdfsOperation(
   u: HdfsClientState,

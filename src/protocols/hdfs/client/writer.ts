@@ -98,7 +98,8 @@ export function onFileCompleted(write: FileWriteProgress, message: Received<'com
 }
 
 /**
- * Handles the namenode's refusal of a write. The refusal of a duplicated request must not fail a file that is complete.
+ * Fails the write, because the namenode has refused it. One refusal is ignored: "file exists" while the writer is
+ * closing the file. It answers a duplicate of an earlier request, and the existing file is the writer's own.
  */
 export function onFileWriteRefused(
   write: FileWriteProgress,

@@ -11,8 +11,8 @@ interface Record {
 }
 
 /**
- * Returns a block of length `bytes` with the `added` record and all existing records that still fit completely. Gaps
- * are filled with padding, so a replica that missed a record has padding in its place.
+ * Returns a copy of the block that is `bytes` long. It contains the `added` record, and each existing record that still
+ * fits and does not overlap `added`. All gaps are filled with padding.
  */
 export function rebuildBlock(block: StoredBlock, bytes: number, added?: Record): StoredBlock {
   const { parts: before = [] } = block

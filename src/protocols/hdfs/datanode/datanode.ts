@@ -70,8 +70,8 @@ export function onPipelineAck(d: Datanode, message: Received<'stored'>, ctx: Map
 }
 
 /**
- * Handles a timeout of the next datanode in the pipeline: reports it to the writer or, without a job, bypasses that
- * datanode.
+ * Handles a timeout of the next datanode in the pipeline. In a scenario with a MapReduce job, this datanode reports the
+ * failure to the writer. In a scenario with only HDFS, it skips the failed datanode.
  */
 export function onPipelineTimeout(
   d: Datanode,
@@ -88,7 +88,8 @@ export function onPipelineTimeout(
   ctx.explain?.({
     says: say`Datanode ${nodeInSentence(ctx.self)} times out waiting for an acknowledgment from ${nodeInSentence(next)}`,
   })
-  // The block is gone if its file was deleted meanwhile. The writer learns that when it asks for a new pipeline.
+  // `stored` is undefined if the file was deleted in the meantime. The writer learns of the deletion when it asks the
+  // namenode for a new pipeline.
   const stored = d.blocks[block]
   if (!settings.isHdfsOnly || stored === undefined)
     return acknowledge(block, writer, [ctx.self as string], next, route, at, ctx)
@@ -126,7 +127,8 @@ export function sendDatanodeHeartbeat(
 export function sendReplica(d: Datanode, { block, to, stamp, moves }: Received<'copy'>, ctx: MapReduceContext): void {
   const stored = Object.hasOwn(d.blocks, block) ? d.blocks[block] : undefined
   if (stored === undefined) return
-  // Use the stamp from the request, because records appended after the request may be missing from this transfer.
+  // The replica is sent with the stamp (version number) from the request, not with the stamp on disk. If a record is
+  // appended after the request, this older stamp tells the namenode that the new replica is stale.
   const { file, index, data, parts } = stored
   const grown = parts === undefined ? {} : { parts: parts.map((part) => ({ ...part })) }
   const extraFields = { ...(stamp === undefined ? {} : { stamp }), ...(moves ? { moves } : {}) }

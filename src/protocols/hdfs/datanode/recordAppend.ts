@@ -78,15 +78,16 @@ export function onRecordAppendRequest(
     return answer(d, d.ordered[writer], null, ctx)
   }
   const lease = d.primaryOf?.[block]
-  // A newer stamp in the request means that the block has lost replicas since the lease was granted.
+  // The lease is valid only if its stamp (version number) is at least that of the request. A newer stamp in the request
+  // means that the block has lost replicas since the lease was granted.
   if (lease?.stamp != null && lease.stamp >= stamp && Object.hasOwn(d.blocks, block))
     return appendAsPrimary(d, writer, lease, settings, ctx)
   requestLease(d, block, ctx)
 }
 
 /**
- * Requests the lease on a block. The lease timer starts now instead of at the grant, so that a delayed grant cannot
- * result in two primaries.
+ * Requests the lease on a block. The lease timer starts now, not when the grant arrives. Otherwise a delayed grant
+ * could keep this datanode primary after the namenode has chosen another.
  */
 function requestLease(d: Datanode, block: BlockId, ctx: MapReduceContext): void {
   const isOld = d.primaryOf?.[block] !== undefined
@@ -214,12 +215,14 @@ export function applyWriteAsSecondary(
   ctx: MapReduceContext,
 ): void {
   const { writer, file, index, block, stamp, base, offset, isFull } = message
-  // Create a missing replica only if the block was empty when the lease began.
+  // If this datanode has no replica, it may start with an empty one, but only if the block was empty when the lease
+  // began (`base` is 0).
   const stored = d.blocks[block] ?? (base === 0 ? { file, index, data: '', parts: [] } : undefined)
   const known = stored?.stamp ?? 0
   let ok = stored !== undefined && known <= stamp
   if (ok) {
-    // On a new lease, discard the unacknowledged records that an earlier primary wrote beyond `base`.
+    // A newer stamp means a new lease. `base` is the block's length when this lease began. Records after `base` come
+    // from an earlier primary and were never acknowledged, so they are discarded.
     d.blocks[block] = { ...(stored as StoredBlock), stamp }
     if (known < stamp) d.blocks[block] = rebuildBlock(d.blocks[block], base)
     ok = writeRecord(d, block, message, settings)
@@ -295,8 +298,8 @@ export function onPrimaryLeaseExpired(d: Datanode, block: BlockId, ctx: MapReduc
 }
 
 /**
- * Drops a lease and fails the block's pending appends. If the lease is being renewed, appends that have no offset yet
- * keep waiting.
+ * Drops the lease on a block, and fails the appends that are in progress on that block. If `isRenewed` is true, the
+ * appends that have no offset yet wait for the new lease instead.
  */
 function dropLease(d: Datanode, block: BlockId, isRenewed: boolean, ctx: MapReduceContext): void {
   const lease = d.primaryOf?.[block]

@@ -19,7 +19,8 @@ import { findLeasedFile } from './writeLeases.ts'
 type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 
 /**
- * Returns the number of ticks after which a new lease has certainly expired, even if it starts in the middle of a tick.
+ * Returns the duration of a lease in ticks of the namenode's clock. One tick is added, because a lease can start in the
+ * middle of a tick.
  */
 export const leaseDurationInTicks = ({ heartbeat_us }: MapReduceSettings, more_us = 0) =>
   Math.ceil((fromSeconds(PRIMARY_LEASE_DURATION_s) + more_us) / heartbeat_us) + 1
@@ -128,7 +129,8 @@ function addBlock(
   const id = `blk_${n.nextBlock++}`
   const replicas = placements.map(({ datanode }) => datanode)
   n.files[file] = Object.freeze([...(n.files[file] ?? []), freezeBlockInfo({ id, bytes: 0, replicas, stamp: 0 })])
-  // No datanode stores the block yet. While the lease lasts, its replicas do not count as lost.
+  // No datanode stores the new block until the first record is written. Give it a lease now, because the namenode does
+  // not treat the replicas of a leased block as lost.
   n.leases ??= {}
   n.leases[id] = {
     primary: replicas[0] as string,
@@ -145,8 +147,8 @@ function addBlock(
 }
 
 /**
- * Removes a failed datanode from the block's replicas, unless it holds the lease. The new stamp makes its replica
- * stale.
+ * Removes a failed datanode from the block's replicas, unless that datanode holds the lease. Also increases the block's
+ * stamp (version number), which marks the failed datanode's replica as stale.
  */
 function excludeReplica(n: NamenodeState, file: string, failed: string, stamp: number, ctx: MapReduceContext): void {
   const info = lastBlockOf(n, file)
@@ -193,7 +195,8 @@ export function grantPrimaryLease(
     stamp,
     ...(isFirst ? { isFirst } : {}),
   }
-  // Datanodes that are down will miss appends, so the new stamp makes their replicas stale.
+  // Datanodes that are down will miss the next appends. The block gets a new stamp (version number), so that their
+  // replicas are recognized as stale later.
   updateBlockInfos(n, file, (one) =>
     one.id === block ? { bytes, replicas: [from, ...secondaries], stamp } : undefined,
   )
@@ -206,7 +209,10 @@ export function grantPrimaryLease(
   })
 }
 
-/** Ends a lease that the primary has returned early. From now on, a new replica cannot miss an acknowledged append. */
+/**
+ * Ends a lease that the primary has returned early. No record can be appended without a lease, so the namenode can now
+ * copy the block safely.
+ */
 export function onLeaseGivenBack(
   n: NamenodeState,
   { block, stamp }: Received<'returned'>,

@@ -14,7 +14,10 @@ import { datanodeCapacity, datanodeFreeBytes } from './replicaPlacement.ts'
  */
 const THRESHOLD = 0.1
 
-/** In one round, a datanode sends or receives at most this many bytes, and at most this fraction of its disk. */
+/**
+ * In one round, a datanode sends or receives at most `MAX_ROUND_BYTES`, and at most `MAX_ROUND_FRACTION` of its disk
+ * capacity.
+ */
 const MAX_ROUND_BYTES = 10e9
 const MAX_ROUND_FRACTION = 0.1
 
@@ -24,7 +27,10 @@ const MAX_CONCURRENT_MOVES = 5
 /** The balancer stops after this many consecutive rounds without a successful move. */
 const MAX_IDLE_ROUNDS = 5
 
-/** A datanode's disk usage relative to the mean. `over` and `under` are beyond the threshold. */
+/**
+ * A datanode's disk usage compared with the mean. `above` and `below` are within `THRESHOLD` of the mean. `over` and
+ * `under` are further away.
+ */
 type UsageGroup = 'over' | 'above' | 'below' | 'under'
 
 interface Datanode {
@@ -37,7 +43,10 @@ interface Datanode {
   left: number
 }
 
-/** The source and target groups to pair, in order. All pairs are tried within a rack first, then across racks. */
+/**
+ * Pairs of [source group, target group] between which blocks are moved, the most urgent first. The balancer tries all
+ * pairs within each rack first, and then across racks.
+ */
 const SOURCE_TARGET_GROUPS: readonly (readonly [UsageGroup, UsageGroup])[] = [
   ['over', 'under'],
   ['over', 'below'],
@@ -187,8 +196,8 @@ function startMoves(n: NamenodeState, b: BalancerRun, ctx: MapReduceContext): vo
 const infoOf = (n: NamenodeState, { file, block }: BlockMove) => n.files[file]?.find(({ id }) => id === block)
 
 /**
- * Handles a newly received replica. If it belongs to a move, tells the source to delete its replica. Returns whether it
- * belonged to a move.
+ * Handles a new replica that a datanode has stored. If the balancer ordered this copy, tells the source datanode to
+ * delete its replica and returns true. Otherwise returns false.
  */
 export function completeBlockMove(n: NamenodeState, block: BlockId, from: Address, ctx: MapReduceContext): boolean {
   const b = n.balancing

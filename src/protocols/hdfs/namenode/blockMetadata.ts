@@ -11,8 +11,8 @@ export function blockLeaseHolder(n: NamenodeState, block: BlockId): string | und
 }
 
 /**
- * Freezes a block's metadata. The namenode scans all blocks at every heartbeat, and frozen objects need no
- * copy-on-write draft.
+ * Freezes a block's metadata for speed. The simulator wraps each unfrozen object that a handler reads in a
+ * copy-on-write proxy, and the namenode reads all blocks at every heartbeat.
  */
 export const freezeBlockInfo = (info: BlockInfo): BlockInfo =>
   Object.freeze({ ...info, replicas: Object.freeze([...info.replicas]) })
@@ -40,8 +40,8 @@ export function registerReplicasOnDatanode(n: NamenodeState, datanode: string, b
 }
 
 /**
- * Returns the `stamps` field of a `discard` message, which limits the deletion to the current versions of blocks with
- * appends.
+ * Returns the `stamps` field of a `discard` message: the version number of each block that has one. The datanode keeps
+ * a replica whose version is newer.
  */
 export function blockVersionsForDiscard(
   blocks: readonly BlockId[],

@@ -20,8 +20,8 @@ type Report = Required<Pick<Extract<HdfsMessage, { kind: 'heartbeat' }>, 'blocks
   Pick<Extract<HdfsMessage, { kind: 'heartbeat' }>, 'grown'>
 
 /**
- * Processes the block report in a datanode's heartbeat. Tells the datanode to delete blocks that belong to no file
- * (GFS, SOSP 2003, section 4.4), and stale or surplus replicas. Returns whether there is anything to delete.
+ * Processes the block report in a datanode's heartbeat. Tells the datanode to delete stale replicas, surplus replicas,
+ * and blocks that belong to no file (GFS, SOSP 2003, section 4.4). Returns whether there is anything to delete.
  */
 export function processBlockReport(
   n: NamenodeState,
@@ -109,8 +109,8 @@ function findStaleReplicas(
 }
 
 /**
- * Updates the lengths of blocks with appends, and removes the replicas that the datanode should have but did not
- * report.
+ * Updates the namenode's metadata from a block report. It records the new lengths of blocks that have grown, and
+ * removes the replicas that the datanode should have but did not report.
  */
 function reconcileReplicas(
   n: NamenodeState,
@@ -119,7 +119,8 @@ function reconcileReplicas(
   grown: NonNullable<Report['grown']>,
 ): void {
   const onDisk = new Set(blocks)
-  // A new, leased block has no replicas until its first record is written, so they do not count as missing.
+  // A new block is not on any disk until its first record is written. The block has a lease during that time, so leased
+  // blocks never count as missing.
   const isMissing = ({ id, replicas }: BlockInfo) =>
     replicas.includes(from) && !onDisk.has(id) && blockLeaseHolder(n, id) === undefined
   const lengthOf = ({ id, bytes, replicas }: BlockInfo) =>

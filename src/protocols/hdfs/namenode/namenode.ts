@@ -110,7 +110,8 @@ function allocate(
   const placements = chooseReplicaTargets(n, { source: from, has: [], count: n.replication, bytes, excluded })
   const pipeline = placements.map(({ datanode }) => datanode)
   if (open.lease !== undefined) rememberWritePipeline(open.lease, index, bytes, pipeline)
-  // Omit the placement reasons in a job, where the narration focuses on other things.
+  // In a scenario with a MapReduce job, the narration is about the job, so it does not say why each datanode was
+  // chosen.
   const targets = isHdfsOnly
     ? placements.map(({ datanode, reason }) => `${datanode} (${formatPlacementReason(reason)})`)
     : pipeline
@@ -123,7 +124,8 @@ function allocate(
   ctx.explain?.({
     line: 'allocate.return',
     value: block,
-    // `grantWriteLease` has already made the namenode the subject of the sentence.
+    // If the file was just created, `grantWriteLease` has already begun the sentence with "The namenode". Only the rest
+    // is added here.
     ...(isCreated
       ? { sends: placement }
       : {
@@ -158,8 +160,8 @@ function complete(n: NamenodeState, message: Received<'complete'>, from: Address
     })
     return
   }
-  // If several reduce attempts write the same file, the first one wins. Only a user is told that the name is taken, and
-  // a repeated request for the same blocks is not a conflict.
+  // If several reduce attempts write the same file, the first one wins, and the others get no error. Only a user is
+  // told that the name is taken. A repeated request with the same blocks is not a conflict.
   const isTaken = isWriterIdOfUser(writer) && !isFirst && n.files[file]?.[0]?.id !== blocks[0]?.id
   if (isFirst) n.files[file] = Object.freeze(blocks.map(freezeBlockInfo))
   delete n.open[writer]
@@ -264,9 +266,11 @@ function startClock(n: NamenodeState, settings: MapReduceSettings, ctx: MapReduc
 function startMaintenance(n: NamenodeState, settings: MapReduceSettings, ctx: MapReduceContext): void {
   n.isOnDemand = true
   n.lacking = []
-  // Heartbeats stop with the job, so the silence since then proves nothing.
+  // Heartbeats stop when the job ends, so a datanode may be silent although it is alive. Count missed heartbeats from
+  // now on.
   for (const datanode of Object.values(n.datanodes)) if (datanode.alive) datanode.heard = n.tick
-  // Lease recovery needs block reports, which start only now.
+  // Extend the leases, so that none expires immediately. To close a file whose lease has expired, the namenode needs
+  // block reports, and these start only now.
   for (const open of Object.values(n.open)) {
     if (open.until !== undefined) open.until = Math.max(open.until, n.tick + leaseDurationInTicks(settings))
   }
@@ -315,7 +319,8 @@ function checkDatanodes(n: NamenodeState, settings: MapReduceSettings, ctx: MapR
   const missedHeartbeatsOf = (name: string) => n.tick - (n.datanodes[name]?.heard ?? 0) - 1
   const hasRecentHeartbeat = names.some((name) => missedHeartbeatsOf(name) < settings.patience)
   if (!hasRecentHeartbeat) {
-    // If all datanodes are silent, nothing is pinging them anymore, so their silence does not indicate a failure.
+    // During a job, datanodes send heartbeats only when the master pings them. If all are silent, the pings have
+    // probably stopped, so no datanode is marked dead.
     n.ticking = false
     ctx.announce?.({
       routine: true,

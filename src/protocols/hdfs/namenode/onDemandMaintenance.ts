@@ -1,5 +1,6 @@
-// In a scenario with a job, block reports and re-replication start only when they are needed. Until then they would
-// change nothing and bury the job's steps. Once started, they continue as in a scenario without a job.
+// In a scenario with a MapReduce job, block reports and re-replication start only when there is something to repair.
+// Before that, they would change nothing and only add many steps between those of the job. Once started, they work as
+// in a scenario with only HDFS.
 import type { KernelInstruction } from '../../../engine/kernel/instruction.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import { partitionSeparates } from '../../../engine/network/partition.ts'
@@ -12,10 +13,16 @@ import { MAPREDUCE_MASTER, type MapReduceState, NAMENODE } from '../../mapreduce
 import type { NamenodeState } from '../state.ts'
 import { canAddReplica, hasPendingBlockWork } from './reReplication.ts'
 
-/** While a job runs, re-replication waits until a datanode has been silent this long: Hadoop's stale interval. */
+/**
+ * While a job runs, re-replication starts only after a datanode has been silent for this many seconds (Hadoop's stale
+ * interval).
+ */
 const STALE_s = 30
 
-/** The number of heartbeats and of timeouts after which a run stops waiting for a repair that a partition blocks. */
+/**
+ * How long a run waits for a re-replication that a network partition blocks: this many heartbeat intervals plus this
+ * many timeouts.
+ */
 const MAX_BLOCKED = { heartbeats: 1000, timeouts: 100 } as const
 
 const hasLeasedFile = (n: NamenodeState) => Object.values(n.open).some(({ lease }) => lease !== undefined)
@@ -26,7 +33,10 @@ function reachableDatanodes(world: World<MapReduceState>, { workers }: MapReduce
   )
 }
 
-/** Whether the namenode could recover a lease or re-create a replica. */
+/**
+ * Whether the namenode has something that it can repair: a file that a user has not closed, or a block with too few
+ * replicas.
+ */
 export function needsBlockMaintenance(world: World<MapReduceState>, cluster: MapReduceCluster): boolean {
   const { namenode: n } = cluster
   const reachable = reachableDatanodes(world, cluster)
@@ -47,12 +57,16 @@ function shouldStart(world: World<MapReduceState>, cluster: MapReduceCluster, sc
     )
     if (!hasStaleDatanode) return false
   }
-  // Without a failure, re-replication would only hide the effect of the disabled line.
+  // If the user has disabled the pseudocode line that forwards blocks, each block has only one replica. Do not repair
+  // that while all workers are up, so that the user sees the effect.
   if (!codeVariantOf(scenario).has('store.forward') && workers.every(({ isUp }) => isUp)) return false
   return needsBlockMaintenance(world, cluster)
 }
 
-/** The next command that starts maintenance: first to the namenode, then to each datanode that sends no block reports. */
+/**
+ * Returns the next command that is needed to start block reports and re-replication. The first command goes to the
+ * namenode. Then one goes to each datanode that does not send block reports yet.
+ */
 export function nextCommandToStartMaintenance(
   world: World<MapReduceState>,
   scenario: Scenario,
@@ -67,7 +81,10 @@ export function nextCommandToStartMaintenance(
   return node === undefined ? undefined : { do: 'command', node, command: { do: 'beat' } }
 }
 
-/** Whether a run must continue for the namenode. After a job, it does not wait for garbage collection. */
+/**
+ * Whether the namenode still has work to do on blocks, so that the simulation must not stop yet. In a scenario with a
+ * MapReduce job (`isOnDemand`), only repairs count as work. Deleting unused blocks does not.
+ */
 export function isMaintenancePending(world: World<MapReduceState>, cluster: MapReduceCluster): boolean {
   if (world.status(NAMENODE) !== 'up' || !hasPendingBlockWork(cluster)) return false
   return !cluster.namenode.isOnDemand || needsBlockMaintenance(world, cluster)

@@ -26,7 +26,10 @@ export const targetReplicaCount = (n: NamenodeState) => Math.min(n.replication, 
 /** Whether the namenode re-creates lost replicas and expires leases. */
 export const isBlockMaintenanceActive = (n: NamenodeState): boolean => n.lacking !== undefined
 
-/** Whether a block has too few replicas on these datanodes, and one of them could copy it to another. */
+/**
+ * Whether a new replica of the block is needed and possible, counting only the given `datanodes`. One of them must have
+ * the block, and another must have space for it.
+ */
 export function canAddReplica(n: NamenodeState, { replicas, bytes }: BlockInfo, datanodes: readonly string[]): boolean {
   const count = replicas.filter((name) => datanodes.includes(name)).length
   if (count === 0 || count >= n.replication) return false
@@ -34,8 +37,8 @@ export function canAddReplica(n: NamenodeState, { replicas, bytes }: BlockInfo, 
 }
 
 /**
- * Returns the priority queue of an under-replicated block, as in Hadoop's `LowRedundancyBlocks`. The blocks most at
- * risk come first.
+ * Returns the priority of a block with too few replicas, as in Hadoop's `LowRedundancyBlocks`. Priority 0 is the most
+ * urgent (one replica left). Priority 4 means that no replica is left to copy.
  */
 export function reReplicationPriority(live: number, wanted: number): number {
   if (live === 0) return 4
@@ -179,7 +182,10 @@ export function onReplicaReceived(
     })
 }
 
-/** Whether the namenode has block maintenance left that needs further heartbeats. */
+/**
+ * Whether the namenode has unfinished work that needs more heartbeats, such as an open file, an undetected crash, or a
+ * block with too few or too many replicas.
+ */
 export function hasPendingBlockWork({ namenode: n, workers }: MapReduceCluster): boolean {
   if (n.lacking === undefined || !n.ticking) return false
   const wanted = targetReplicaCount(n)

@@ -115,9 +115,9 @@ export function datanodeFreeBytes(n: NamenodeState, datanode: string): number {
 const OVERDUE_HEARTBEATS = 4
 
 /**
- * Chooses replicas to delete, in order, until `wanted` remain (Hadoop's `chooseReplicasToDelete`). With only two racks,
- * keeps a replica that is alone in its rack. Prefers datanodes with an overdue heartbeat, then those with the least
- * free space.
+ * Chooses replicas to delete until `wanted` replicas remain (Hadoop's `chooseReplicasToDelete`). It first chooses
+ * datanodes whose heartbeat is overdue, and then those with the least free space. If the replicas are in exactly two
+ * racks, it keeps one in each rack.
  */
 export function chooseSurplusReplicas(
   n: Pick<NamenodeState, 'datanodes' | 'tick'>,

@@ -1,5 +1,6 @@
-// A file exists from its first block request on, and its writer holds a lease on it (Shvachko et al., MSST 2010, section
-// III.A). Only users' writes have leases. A job writes temporary files, which get their names when they are complete.
+// The namenode creates a file when the writer requests its first block, and gives the writer a lease on the file
+// (Shvachko et al., MSST 2010, section III.A). Only users' writes have leases. A job writes temporary files, which get
+// their names when they are complete.
 import { type Address, changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { mapReduceMilestones } from '../../mapreduce/milestones.ts'
@@ -44,7 +45,8 @@ export function allocationRefusalReason(n: NamenodeState, { writer, file, index 
   if (Object.hasOwn(n.files, file)) return { kind: 'fileExists', file }
   const other = findLeasedFile(n, file)
   if (other !== undefined) return { kind: 'fileLeased', file, node: other.lease.holder }
-  // Only the request for the first block creates a file. This request is a late duplicate.
+  // Only the request for the first block creates a file. A request for a later block of an unknown file must be a
+  // delayed duplicate.
   return index > 0 ? { kind: 'noSuchFile', file } : undefined
 }
 
@@ -57,7 +59,10 @@ export function grantWriteLease(open: HdfsFileBeingWritten, holder: Address, ctx
   })
 }
 
-/** Remembers the size and the pipeline of a block, because the writer may never report them. */
+/**
+ * Records the size of a block and the datanodes chosen for it. If the writer crashes, the namenode needs both to close
+ * the file.
+ */
 export function rememberWritePipeline(
   lease: WriteLease,
   index: number,
@@ -81,7 +86,10 @@ export function rememberReplicasOfOpenFiles(n: NamenodeState, datanode: string, 
   }
 }
 
-/** The blocks that readers can see. A writer asks for a block only after the pipeline has acknowledged the previous block. */
+/**
+ * Returns the blocks of an open file that readers can see: all but the last. These are known to be stored, because a
+ * writer requests a new block only after the previous block was acknowledged.
+ */
 export function acknowledgedBlocks({ blocks, lease }: LeasedFile): BlockInfo[] {
   return lease.blocks.slice(0, -1).map(({ bytes, targets }, index) => ({
     id: blocks[index] as BlockId,
@@ -90,7 +98,10 @@ export function acknowledgedBlocks({ blocks, lease }: LeasedFile): BlockInfo[] {
   }))
 }
 
-/** The acknowledged blocks, and the last block if a datanode has it: its acknowledgment may have reached the writer. */
+/**
+ * Returns the blocks to keep when the writer's lease has expired. The last block is kept only if a datanode has
+ * reported it, because the writer may then have been told that it is stored.
+ */
 function recoverableBlocks({ blocks, lease }: LeasedFile): BlockInfo[] {
   return lease.blocks.flatMap(({ bytes, targets, reportedBy }, index) => {
     const isReported = reportedBy.length > 0
@@ -109,7 +120,10 @@ export function deleteOpenFile(n: NamenodeState, file: string): boolean {
   return true
 }
 
-/** Closes the files whose leases have expired, and forgets abandoned temporary files. Returns their number. */
+/**
+ * Closes the files whose leases have expired, and forgets abandoned temporary files. Returns the total number of these
+ * files.
+ */
 export function expireWriteLeases(n: NamenodeState, ctx: MapReduceContext): number {
   const expired = Object.entries(n.open).filter(([, { until = Number.POSITIVE_INFINITY }]) => n.tick >= until)
   for (const [writer, { file, blocks, lease }] of expired) {

@@ -32,9 +32,9 @@ export function decodeUtf8(bytes: ByteString): string {
 }
 
 /**
- * Pairs are transferred as lines of text, which have no types. This prefix distinguishes the string "3" from the number
- * 3, and the string "[1]" from the list [1]. Values contain no other tabs. `VALUE_CONVERSION_SCRIPT` adds and removes
- * the prefix.
+ * Marks a value as a string. Pairs are transferred as plain text, in which the string "3" would look like the number 3,
+ * and the string "[1]" like a list. A tab is a safe mark, because values cannot contain tabs. `VALUE_CONVERSION_SCRIPT`
+ * adds and removes it.
  */
 export const STRING_TYPE_PREFIX = '\t'
 

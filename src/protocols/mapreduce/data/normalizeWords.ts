@@ -1,11 +1,14 @@
-/** Matches the common case that needs no segmenter: ASCII letters and digits, surrounded only by punctuation. */
+/**
+ * Matches a simple word: ASCII letters and digits, with optional punctuation before and after them. Such words do not
+ * need the slow `Intl.Segmenter`.
+ */
 export const SIMPLE_WORD_PATTERN = /^[!-/:-@[-`{-~]*([A-Za-z0-9]+)[!-/:-@[-`{-~]*$/
 
 /** `Intl.Segmenter` copies the whole text for each word, so it is given at most this many characters at a time. */
 export const MAX_SEGMENTER_INPUT_LENGTH = 1000
 /**
- * Divides a longer token into windows. If possible, each window ends after a character that ends words in every
- * language.
+ * Divides a long text into chunks of at most `MAX_SEGMENTER_INPUT_LENGTH` characters. If possible, a chunk ends after a
+ * punctuation mark, so that no word is cut in two.
  */
 export const SEGMENTER_CHUNK_PATTERN = new RegExp(
   `[^]{0,${MAX_SEGMENTER_INPUT_LENGTH - 1}}(?:[-+*/=<>()[\\]{}|!?、。！？]|[,;，；](?!\\p{N}))|[^]{1,${MAX_SEGMENTER_INPUT_LENGTH}}`,

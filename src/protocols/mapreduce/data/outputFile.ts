@@ -16,7 +16,10 @@ export function formatOutputFile(pairs: readonly KeyValuePair[]): ByteString {
   )
 }
 
-/** The type information that an output file lacks. The reduce task reports it to the master. */
+/**
+ * Returns the indexes of the output lines whose value is a string that looks like a number, such as "3". The output
+ * file does not show this difference, so the reduce task reports it to the master.
+ */
 export function linesWithNumberLikeStrings(pairs: readonly KeyValuePair[]): Pick<ReduceTaskReport, 'stringLines'> {
   const lines = pairs.flatMap(([, value], line) =>
     typeof value === 'string' && value.startsWith(STRING_TYPE_PREFIX) && Number.isFinite(Number(value)) ? [line] : [],
@@ -30,7 +33,10 @@ export function parseOutputFile(content: ByteString, stringLines: string | undef
   return parsePairs(content).map((pair, line) => (lines.has(line) ? [pair[0], STRING_TYPE_PREFIX + pair[1]] : pair))
 }
 
-/** The report of a reduce task. Its file is complete before the master has the report, so workers are searched too. */
+/**
+ * Returns the report of a reduce task. The output file can be complete before the report has reached the master, so
+ * this also looks for the report on the workers.
+ */
 export function findReportOfReduceTask(world: World<MapReduceState>, task: number): ReduceTaskReport | undefined {
   const master = world.state(MAPREDUCE_MASTER)
   const winner = master?.role === 'master' ? master.job?.reduces[task]?.winner : undefined

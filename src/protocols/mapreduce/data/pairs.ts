@@ -11,7 +11,10 @@ function valueBytes(value: ValueOfPair): number {
   return lengthBytes(length) + length
 }
 
-/** Returns the size of a key and its value without framing. Transfer and sort times are based on this size. */
+/**
+ * Returns the bytes of a key and its value, without the fields that store the key's length or separate the pairs.
+ * Transfer and sort times are based on this size.
+ */
 export function payloadSizeOfPair([key, value]: KeyValuePair): number {
   return key.length + valueBytes(value)
 }
@@ -24,7 +27,10 @@ export function serializedSizeOfPair(pair: KeyValuePair): number {
 /** The overhead of Hadoop's uncompressed partition file (IFile): two end markers and a checksum. */
 export const PARTITION_FILE_OVERHEAD_BYTES = 2 + 4
 
-/** Returns the size of a pair in an IFile, where the lengths of its key and value precede it. */
+/**
+ * Returns the size of a pair in Hadoop's partition file (IFile). The file stores the key's length and the value's
+ * length before each pair.
+ */
 export function sizeOfPairInPartitionFile(pair: KeyValuePair): number {
   const bytes = serializedSizeOfPair(pair)
   const value = valueBytes(pair[1])
@@ -32,8 +38,8 @@ export function sizeOfPairInPartitionFile(pair: KeyValuePair): number {
 }
 
 /**
- * Returns the size of a length in Hadoop's variable-length encoding: one byte up to 127, otherwise a count byte plus
- * the digits.
+ * Returns how many bytes Hadoop needs to store the number `length`. A number up to 127 takes one byte. A larger number
+ * takes its own bytes, plus one byte that says how many follow.
  */
 function lengthBytes(length: number): number {
   return length <= 127 ? 1 : 1 + Math.ceil(Math.log2(length + 1) / 8)

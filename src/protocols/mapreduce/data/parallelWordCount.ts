@@ -24,7 +24,7 @@ export interface WordCountOptions extends InputSplitSizeAndCount {
   readonly words?: MapReduceConfig['words']
 }
 
-/** A chunk of text for a worker to process. Its buffer is transferred to the worker. */
+/** A chunk of text for a Web Worker to process. Its buffer is transferred to the Web Worker, not copied. */
 export interface TextChunkTask {
   readonly index: number
   readonly piece: TextChunk
@@ -66,7 +66,7 @@ export function buffersToTransferWithTask({ piece, spent }: WordCountTask): Arra
   return [piece.bytes.buffer, ...(spent ? [spent.records.buffer, spent.letters.buffer] : [])]
 }
 
-/** The size of a chunk. A chunk grows if a single word is longer. */
+/** The size of a chunk of text. A chunk is larger only if a single word does not fit into it. */
 export const TEXT_CHUNK_BYTES = 4 * 2 ** 20
 /** Each worker processes one chunk while its next chunk is being read. */
 const CHUNKS_PER_WORKER = 2
@@ -173,8 +173,8 @@ export class ChunkWordCounter {
       this.#rawWords.count(piece, options)
       return this.#rawWords.take(spent)
     }
-    // All spellings of a word within one split form a single pair, so normalize and merge the words of each split
-    // separately.
+    // "Rose" and "rose," in the same input split must become one pair, as they do in a combiner. So the words of each
+    // split are normalized and merged separately.
     for (const part of divideAtSplits(piece, options)) {
       this.#rawWords.count(part, options)
       this.#spent = this.#rawWords.take(this.#spent)

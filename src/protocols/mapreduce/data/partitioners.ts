@@ -38,8 +38,8 @@ const LETTERS = 26
 const CODE_OF_A = 97
 
 /**
- * Returns the first letter of a reducer's range, with 0 for "a". Passing `reducers` as the reducer gives 26, the end of
- * the alphabet.
+ * Returns the index of the first letter that a reducer receives, with 0 for "a". For `reducer === reducers`, it returns
+ * 26, which is the end of the last range.
  */
 function rangeStart(reducer: number, reducers: number): number {
   return Math.round((LETTERS * reducer) / reducers)
@@ -52,7 +52,8 @@ function rangeStart(reducer: number, reducers: number): number {
 function reducerForFirstLetter(key: ByteString, reducers: number): number {
   const letter = alphabetIndexOfFirstLetter(key)
   if (letter === undefined) return 0
-  // The last reducer whose range starts at or before the letter: `rangeStart` solved for the reducer.
+  // Find the last reducer with `rangeStart(reducer) <= letter`. Because `rangeStart` rounds, this condition is the same
+  // as `reducer < (letter + 0.5) * reducers / 26`.
   return Math.ceil(((2 * letter + 1) * reducers) / (2 * LETTERS)) - 1
 }
 

@@ -6,9 +6,11 @@ import { isLineEnding } from './lineEndings.ts'
 type SplitBounds = Pick<InputSplit, 'offset' | 'length' | 'fileBytes'>
 
 /**
- * Returns the records (lines) of a split. A line belongs to the split in which it begins, so a map task reads past the
- * end of its split to finish the last line. As in Hadoop's LineRecordReader, every split except the first discards its
- * first line. A line that begins exactly at a boundary therefore belongs to the preceding split.
+ * Returns the records (lines) of an input split. A line belongs to the split in which it begins, so a map task reads
+ * past the end of its split to finish the last line.
+ *
+ * There is one exception, as in Hadoop's LineRecordReader: a line that begins exactly at the start of a split belongs
+ * to the previous split.
  */
 export function readRecordsOfSplit(split: SplitBounds, data: ByteString, map?: MapInputMode): ByteString[] {
   const records: ByteString[] = []

@@ -31,9 +31,11 @@ export interface WordCountTableData {
 }
 
 /**
- * The fields of a word's record: eight numbers, which fill half a CPU cache line. `LOW` and `HIGH` hold the word's last
- * eight bytes, so most words can be compared without reading their letters. `FIRST` and `LAST` are the first and last
- * split that contain the word.
+ * The positions of the fields in a word's record. A record has eight numbers, so two records fit into one CPU cache
+ * line.
+ *
+ * `LOW` and `HIGH` hold the word's last eight bytes, so most words can be compared without reading their letters.
+ * `FIRST` and `LAST` are the first and last input split that contain the word.
  */
 const [LENGTH, LOW, HIGH, COUNT, SPLITS, FIRST, LAST, START, FIELDS] = [0, 1, 2, 3, 4, 5, 6, 7, 8] as const
 /** The number of bytes stored in `LOW` and `HIGH`. */
@@ -55,9 +57,10 @@ export function indexOfSplitContainingLine(start: number, { splitBytes, splits }
 }
 
 /**
- * A hash table that counts words directly in a byte buffer, without creating a string per word. It also counts the
- * splits that contain each word, which equals the number of pairs that the combiners emit for it. The tables of chunks
- * must be added in text order.
+ * A hash table that counts words directly in a byte buffer, without creating a string per word.
+ *
+ * It also counts how many input splits contain each word. A combiner emits one pair per word and split, so this gives
+ * the size of the combiners' output. When tables are merged with `add`, they must be in the order of the text.
  */
 export class WordCountTable {
   /** Open addressing with linear probing. A record with length 0 is free. */

@@ -91,7 +91,10 @@ function isInputGone({ why }: MapReduceClientState): boolean {
   return cause === 'inputMissing' || cause === 'noSuchFile'
 }
 
-/** "Clients can check for this condition and retry the MapReduce operation" (OSDI 2004, section 3.3). */
+/**
+ * Runs a failed job again, as the MapReduce paper suggests: "Clients can check for this condition and retry the
+ * MapReduce operation" (OSDI 2004, section 3.3).
+ */
 function resubmit(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapReduceContext): void {
   // The client was down when it should have submitted the job.
   if (c.phase === 'idle') return run(c, settings, ctx)
@@ -121,7 +124,10 @@ function writeNext(c: MapReduceClientState, settings: MapReduceSettings, ctx: Ma
   c.write = startFileWrite(MAPREDUCE_CLIENT, name, data, settings, ctx)
 }
 
-/** Called after each event of the input write. Starts the next file, submits the job, or fails. */
+/**
+ * Called after each message or timeout while the client writes an input file. When the file is complete, writes the
+ * next file or submits the job. If the write has failed, the job fails.
+ */
 function continueInputWrite(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapReduceContext): void {
   const { write } = c
   if (write === null) return
@@ -143,7 +149,7 @@ function continueInputWrite(c: MapReduceClientState, settings: MapReduceSettings
   submit(c, settings, ctx)
 }
 
-/** Step (1) of the execution overview. */
+/** Sends the job to the master. This is step (1) in figure 1 of the MapReduce paper. */
 function submit(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapReduceContext): void {
   c.phase = 'submitting'
   ctx.send(MAPREDUCE_MASTER, { kind: 'submit', run: c.run, files: c.input.map(({ name }) => name) })

@@ -49,7 +49,8 @@ export function onJobSubmitted(
     files: [...files],
     operation: ctx.begin({ do: 'job' } satisfies MapReduceOperation),
     tick: 0,
-    // Workers remember the attempts of a failed run, so attempt numbers continue from there.
+    // Keep the tasks of the failed run, so that new attempts get new numbers. A worker would ignore an attempt whose
+    // number it has already seen.
     maps: previous?.maps ?? [],
     reduces: previous?.reduces ?? [],
     waitingMaps: [],

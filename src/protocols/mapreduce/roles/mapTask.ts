@@ -29,7 +29,10 @@ import { reportAttemptFailure } from './reportAttemptFailure.ts'
 /** The number of bytes that a map task requests at a time to finish its last record: Hadoop's `io.file.buffer.size`. */
 const BUFFER_BYTES = 4096
 
-/** Starts a map task that the master has assigned to this worker: step (3), read the input split. */
+/**
+ * Starts a map task that the master has assigned to this worker. The task first reads its input split (step 3 in figure
+ * 1 of the MapReduce paper).
+ */
 export function startMapAttempt(
   w: MapReduceWorkerState,
   message: Extract<MapReduceMessage, { kind: 'assignMap' }>,
@@ -68,8 +71,8 @@ export function startMapAttempt(
 }
 
 /**
- * Called after each event of the attempt's read. Keeps reading to the end of the last record, then starts the map
- * phase.
+ * Called after each message or timeout while the attempt reads its input split. Keeps reading to the end of the last
+ * line, and then starts the map function.
  */
 export function continueMapAttempt(
   w: MapReduceWorkerState,
@@ -138,7 +141,10 @@ function explainEmittedPairs(a: MapAttempt, { shape }: MapReduceSettings, ctx: M
   return { line: 'map.map', value: formatCount(pairs.length, 'pair'), says }
 }
 
-/** Combines, partitions and sorts the pairs, and performs step (4), the local write. */
+/**
+ * Combines, partitions and sorts the pairs, and writes them to the local disk (step 4 in figure 1 of the MapReduce
+ * paper).
+ */
 export function finishMapAttempt(a: MapAttempt, settings: MapReduceSettings, ctx: MapReduceContext): void {
   const records = readRecordsOfSplit(a.split, a.read.data, settings.shape.map)
   const done = catchUserFunctionError(() =>
@@ -178,7 +184,10 @@ function describeLocalWrite(
   return say`Worker ${nodeInSentence(ctx.self)} ${changedValueInSentence(`combines ${formatCount(emitted, 'pair')} into ${written}`)} and writes the result to its local disk`
 }
 
-/** Reports to the master that the map task is done. The report is repeated if a ping still lists the attempt. */
+/**
+ * Reports to the master that the map task is done. If a later ping shows that the master still thinks the attempt is
+ * running, the worker sends the report again.
+ */
 export function reportMapDone(a: MapAttempt, ctx: MapReduceContext): void {
   const { task, attempt } = a
   ctx.send(MAPREDUCE_MASTER, { kind: 'mapDone', task, attempt, report: cloneReport(a.report as MapTaskReport) })

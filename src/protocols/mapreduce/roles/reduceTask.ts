@@ -192,7 +192,10 @@ function storePartition(
   a.pieces.push({ map, attempt, worker, ...piece })
 }
 
-/** Sends a reducer its partition of a map output: step (5), the remote read. */
+/**
+ * Sends a reducer its partition of a map output. This is the "remote read", step (5) in figure 1 of the MapReduce
+ * paper.
+ */
 export function serveMapOutput(
   w: MapReduceWorkerState,
   message: Received<'fetch'>,
@@ -316,7 +319,10 @@ function reducePieces({ pieces, sources }: ReduceAttempt, { shape, lines }: MapR
   return { groups, output, report: { ...whole.report, outputRecords: output.length } }
 }
 
-/** Called when the computation time has elapsed. Sorts, reduces, and starts step (6), writing the output to HDFS. */
+/**
+ * Called when the reducer's simulated computation time has passed. Sorts and reduces the pairs, and starts to write the
+ * output to HDFS.
+ */
 export function sortAndReduce(a: ReduceAttempt, settings: MapReduceSettings, ctx: MapReduceContext): void {
   a.timer = null
   const done = catchUserFunctionError(() => checkReduceOutputSize(reducePieces(a, settings), settings))
@@ -335,7 +341,10 @@ export function sortAndReduce(a: ReduceAttempt, settings: MapReduceSettings, ctx
   a.write = startFileWrite(a.id, nameOfOutputFile(a.task), formatOutputFile(output), settings, ctx)
 }
 
-/** Called after each event of the output write. Finishes or fails the attempt when the write ends. */
+/**
+ * Called after each message or timeout while the attempt writes its output file. When the write ends, the attempt
+ * finishes or fails.
+ */
 export function continueReduceAttempt(a: ReduceAttempt, ctx: MapReduceContext): void {
   if (a.phase !== 'writing' || a.write === null) return
   if (a.write.phase === 'failed') return failReduce(a, a.write.why as JobFailure, ctx)
@@ -347,7 +356,10 @@ export function continueReduceAttempt(a: ReduceAttempt, ctx: MapReduceContext): 
   reportReduceDone(a, ctx)
 }
 
-/** Reports to the master that the reduce task is done. The report is repeated if a ping still lists the attempt. */
+/**
+ * Reports to the master that the reduce task is done. If a later ping shows that the master still thinks the attempt is
+ * running, the worker sends the report again.
+ */
 export function reportReduceDone(a: ReduceAttempt, ctx: MapReduceContext): void {
   const { task, attempt } = a
   ctx.send(MAPREDUCE_MASTER, { kind: 'reduceDone', task, attempt, report: { ...(a.report as ReduceTaskReport) } })

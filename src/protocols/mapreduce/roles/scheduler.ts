@@ -17,7 +17,10 @@ import {
   workersWithFreeSlot,
 } from './chooseWorker.ts'
 
-/** In order of preference, because MapReduce "moves processes to data" (R4). */
+/**
+ * Where a map task may run, relative to its input, in order of preference. MapReduce moves the computation to the data
+ * to save network traffic.
+ */
 const LOCALITIES: readonly DataLocality[] = ['node', 'rack', 'remote']
 
 /** An attempt is a straggler if it takes more than this multiple of the mean duration of the finished attempts. */
@@ -27,8 +30,8 @@ const STRAGGLER_FACTOR = 1.5
 const MAX_NAMED_ASSIGNMENTS = 4
 
 /**
- * Step (2): assigns waiting tasks to free workers. Map tasks go near their data, and reduce tasks wait for the barrier
- * (R5).
+ * Assigns waiting tasks to free workers. Map tasks are placed near their input data. Reduce tasks wait until enough map
+ * tasks have finished.
  */
 export function scheduleWaitingTasks(
   m: MapReduceMasterState,

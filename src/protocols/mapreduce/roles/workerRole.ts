@@ -62,7 +62,7 @@ import { reportAttemptFailure } from './reportAttemptFailure.ts'
 /** A worker stops trying to register after this many unanswered attempts. */
 const MAX_REGISTRATIONS = 10
 
-/** A worker node (a "slave" on the slide of H4). It is both a tasktracker, which runs tasks, and a datanode. */
+/** A worker node. It is both a tasktracker, which runs tasks, and a datanode, which stores HDFS blocks. */
 export function mapReduceWorkerRole(settings: MapReduceSettings): MapReduceRole<MapReduceWorkerState> {
   return {
     onMessage(w, message, from, ctx) {

@@ -4,7 +4,8 @@ import type { JobFunctionName } from '../text/failures.ts'
 import { VALUE_CONVERSION_SCRIPT } from '../user-functions/prelude.ts'
 import { SANDBOX_POLYFILL_SOURCE } from './sandboxBuiltIns.ts'
 
-// Hadoop links each file of a job into the task's folder from a different place, so the scripts cannot require each other.
+// Code for reading and writing lines, which is copied into every script. The scripts cannot share it with `require`,
+// because Hadoop stores each file of a job in a different folder.
 
 const LINE_IO = String.raw`// Calls onLine for each line of standard input, until it returns false. Only one chunk is in memory at a time.
 async function forEachLine(lineEnd, onLine) {
@@ -175,7 +176,7 @@ await forEachGroup((key, values) => {
   )
 }
 
-/** The same functions as in `partition.ts`. */
+/** The same functions as in `partitioners.ts`, as source code for the exported job. */
 const PARTITION_FUNCTIONS: Readonly<Record<Partitioner, string>> = {
   hash: `// Java's String.hashCode.
 function partitionOf(key, reducers) {

@@ -10,8 +10,9 @@ const quote = (text: string) => `'${text.replaceAll("'", String.raw`'\''`)}'`
 const FIND_FOLDER = 'here=$(CDPATH= cd -- "$(dirname -- "$0")" && pwd)'
 
 /**
- * One command for each of the page's map tasks, because the result of a combiner can depend on the splits. The last task
- * of a file reads to its end, so the script still reads every line if the user edits the file.
+ * Returns one shell command for each map task that the simulator runs on this file. The same input splits are needed,
+ * because a combiner's result can depend on them. The last command reads to the end of the file, so no line is missed
+ * if the user adds lines.
  */
 function mapCommands({ name, data }: JobInputFile, config: MapReduceConfig): string[] {
   const command = `map_task "$here"/${quote(`input/${name}`)}`
@@ -31,7 +32,10 @@ function mapCommands({ name, data }: JobInputFile, config: MapReduceConfig): str
   })
 }
 
-/** Runs the job locally. Stages exchange files, because a POSIX shell reports only the last status of a pipeline. */
+/**
+ * Returns a shell script that runs the job on one machine. Its stages use temporary files instead of pipes, because a
+ * POSIX shell notices only the failure of the last command in a pipe.
+ */
 export function localPipelineScript(config: MapReduceConfig, inputs: readonly JobInputFile[]): string {
   const { combiner, reducers } = config
   const mapper = 'mapreduce_map_input_file=$1 node "$here/mapper.cjs" $2 $3 < "$1"'

@@ -1,5 +1,6 @@
-// The `why` fields of a job's states and messages are part of the hash of a run. They therefore hold fixed codes: the
-// sentences of release c050a76, which must never change. The text that users read is in failures.ts.
+// The `why` fields in a job's states and messages hold fixed codes, because they are included in the hash that
+// identifies a run. The codes look like sentences, because an earlier version (commit c050a76) showed them to users.
+// They must never change. The text that users read now is in failures.ts.
 import { formatJobFailure, type JobFailure, type JobFunctionName, type SandboxLimit } from './failures.ts'
 
 /** An encoded `JobFailure`. */

@@ -4,13 +4,16 @@ import { parsePairs } from '../data/pairs.ts'
 import type { KeyValuePair, MapOutputPartition } from '../state.ts'
 import { mapReduceTaskNoun, mapReduceTaskNumber } from './taskNames.ts'
 
-/** The maximum number of pairs in a message capsule or a sentence. */
+/** The maximum number of pairs that a message label or a sentence lists. */
 const MAX_SHOWN_PAIRS = 3
 
 /** A pair as the page writes it: `("rose", 1)`. */
 export const formatKeyValuePair = (key: string, value: string | number) => `("${key}", ${value})`
 
-/** The longest list of pairs, in characters, that a sentence spells out beside other clauses. */
+/**
+ * The maximum number of characters for a list of pairs inside a sentence. A longer list is replaced by a count, such as
+ * "5 pairs".
+ */
 const MAX_BRIEF_LENGTH = 26
 
 /** The first three pairs of a partition: `("a", 3), ("is", 2)`. */

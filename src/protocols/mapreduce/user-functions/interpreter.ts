@@ -13,17 +13,26 @@ const MAX_PAGES = 32_768
 const MAX_STACK_BYTES = 256 * 1024
 /** Limits recursion in C, such as JSON.stringify of a nested list, before the stack of the host overflows. */
 const MAX_FRAMES = 2500
-/** The resources reserved for our own code, which starts the interpreter and reads stack traces. */
+/**
+ * The work units (fuel) and memory pages that are reserved for our own code, which starts the interpreter and reads
+ * stack traces.
+ */
 const RESERVE = { fuel: 10_000_000n, pages: 16 } as const
 
 /** QuickJS with hard limits on work, memory and recursion. */
 export interface SandboxInterpreter {
-  /** Its handles are never disposed: `reset` discards them all. */
+  /**
+   * The QuickJS context. There is no need to dispose the value handles that it returns, because `reset` discards them
+   * all.
+   */
   readonly context: QuickJSContext
-  /** Restores the snapshot taken after the prelude, and sets the fuel to 0. */
+  /**
+   * Resets the interpreter's memory to its state right after the setup script ran. Also sets the fuel (the work that
+   * the code may still do) to 0.
+   */
   reset(memoryBytes: number): void
   addFuel(amount: number): void
-  /** Returns the remaining fuel. */
+  /** Returns the remaining fuel: the units of work that the code may still do. */
   fuel(): number
   /** The limit that made a call into `context` throw this error; undefined if the error has another cause. */
   exceededLimit(error: unknown): SandboxLimit | undefined
@@ -31,7 +40,7 @@ export interface SandboxInterpreter {
   stackAtLimit(): string
 }
 
-/** Loads the interpreter and runs the prelude in it. */
+/** Loads the interpreter and runs the setup script `prelude` in it. */
 export async function loadInterpreter(prelude: string): Promise<SandboxInterpreter> {
   const compiled = await WebAssembly.compile(addWasmUsageCounters(await readQuickJsBinary()))
   const memory = new WebAssembly.Memory({ initial: INITIAL_PAGES, maximum: MAX_PAGES })
@@ -53,7 +62,8 @@ export async function loadInterpreter(prelude: string): Promise<SandboxInterpret
   })
   const runtime = engine.newRuntime()
   runtime.setMaxStackSize(MAX_STACK_BYTES)
-  // Interrupts are switched on before the snapshot, and the handle of the global object is allocated before it.
+  // `reset` restores a snapshot of the memory, which undoes everything that happens after the snapshot. So enable
+  // interrupts and create the handle of the global object first.
   runtime.setInterruptHandler(() => false)
   const context = runtime.newContext()
   context.getProp(context.global, 'globalThis')
@@ -67,18 +77,23 @@ export async function loadInterpreter(prelude: string): Promise<SandboxInterpret
     refill(meters, pages)
   }
 
-  // The allocator asks for more memory only when it has used up the pages that it sees.
+  // The allocator calls `memory.grow` only when it has used all the pages that it is allowed. Outside `reserve`, such a
+  // call therefore means that the memory limit is exceeded.
   let mayGrow = false
   let isOutOfMemory = false
   const grow = memory.grow.bind(memory)
   memory.grow = (pages) => {
     if (mayGrow) return grow(pages)
-    // Without fuel, the code cannot catch the failed allocation and continue.
+    // Set the fuel (the remaining work budget) to 0, which stops the user's code. Otherwise it could catch the
+    // out-of-memory error and continue.
     isOutOfMemory = true
     meters.fuel.value = 0n
     throw new RangeError('memory')
   }
-  /** Grows the memory through the allocator, so that Emscripten renews its views. Untouched pages cost nothing. */
+  /**
+   * Grows the memory to at least `pages` pages. It uses `malloc`, because Emscripten then updates its typed arrays
+   * (`HEAPU8`) to the new size. Pages that are never written use no real memory.
+   */
   const reserve = (pages: number) => {
     const present = memory.buffer.byteLength / PAGE_BYTES
     if (present >= pages) return
@@ -108,7 +123,8 @@ export async function loadInterpreter(prelude: string): Promise<SandboxInterpret
       return meters.frames.value < 0 || isHostStackOverflow(error) ? 'nesting' : undefined
     },
     stackAtLimit() {
-      // A trap leaves the frames of QuickJS in memory, so a new error still lists them.
+      // When a limit stops the WebAssembly code, the QuickJS call stack stays in memory. An error that is created now
+      // therefore has the stack trace of the stopped function.
       refill(meters, meters.pages.value + RESERVE.pages)
       runtime.setMaxStackSize(0)
       try {
@@ -136,6 +152,9 @@ function usedPartOf({ buffer }: WebAssembly.Memory): Uint8Array {
   return new Uint8Array(buffer.slice(0, length * words.BYTES_PER_ELEMENT))
 }
 
-/** For hosts whose stack is too small for `MAX_FRAMES`. Firefox throws an InternalError. */
+/**
+ * Whether the stack of the browser or Node.js overflowed before `MAX_FRAMES` was reached. Firefox throws an
+ * InternalError instead of a RangeError.
+ */
 const isHostStackOverflow = (error: unknown) =>
   error instanceof RangeError || (error instanceof Error && error.name === 'InternalError')

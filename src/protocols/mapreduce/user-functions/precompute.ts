@@ -15,14 +15,17 @@ import { checkMapOutputSize, checkReduceOutputSize } from './outputLimit.ts'
 import { cachedFunctionOutcomes, isJobCached, markJobCached, type UserFunctionOutcomes } from './resultCache.ts'
 import { catchUserFunctionError, finishesWithinWorkLimit, UserFunctionError } from './sandbox.ts'
 
-/** A job with more input always runs in a worker, without a trial on the main thread. */
+/** Small jobs are first tried on the main thread. A job with more input than this always runs in a Web Worker. */
 const MAX_QUICK_INPUT_BYTES = 50_000
 
 const configOf = (scenario: Scenario) => scenario.config as MapReduceConfig
 const filesOf = (scenario: Scenario) => jobInputFiles(configOf(scenario), scenario.files)
 const keyOf = ({ config, without, instead }: Scenario) => JSON.stringify([config, without, instead])
 
-/** Calls the job's functions with the inputs that a run, its narration and its invariants will pass to them. */
+/**
+ * Calls the job's functions in advance to fill the result cache. It passes the same inputs that the simulation, the
+ * narration and the invariant checks will pass later.
+ */
 function callFunctions(scenario: Scenario, input: readonly JobInputFile[]): void {
   const settings = mapReduceSettingsOf(configOf(scenario), codeVariantOf(scenario))
   const { shape, splitBytes } = settings

@@ -23,7 +23,10 @@ const read = (value) => {
 }
 `
 
-/** Values are transferred as JSON, which has no BigInt. This message is part of the hash of a run. */
+/**
+ * The error message for a function that uses BigInt. Values are transferred as JSON, which has no BigInt. Do not reword
+ * the message, because it is included in the hash that identifies a run.
+ */
 export const BIGINT_UNSUPPORTED_MESSAGE = 'a function of a job has numbers, whose arithmetic takes no time'
 
 /**

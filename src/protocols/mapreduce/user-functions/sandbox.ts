@@ -26,7 +26,10 @@ interface SandboxInputBatch {
 
 const BATCH_CHARACTERS = 32_768
 
-/** Returns at least one batch, so that a function without inputs is still looked up. */
+/**
+ * Divides the inputs into batches. Returns at least one batch even if there are no inputs, so that a missing function
+ * is still reported as an error.
+ */
 function toSandboxBatches(inputs: readonly unknown[]): SandboxInputBatch[] {
   const batches: SandboxInputBatch[] = []
   let next = 0
@@ -78,9 +81,12 @@ export function catchUserFunctionError<T>(work: () => T): T | UserFunctionError 
 let interpreter: SandboxInterpreter | undefined
 let loading: Promise<SandboxInterpreter> | undefined
 let clock: (() => number) | undefined
-/** The milliseconds that each function has left, by its source. */
+/** The remaining time budget of each user function in milliseconds, keyed by the function's source code. */
 const timeLeft = new Map<string, number>()
-/** The fuel that is left for all calls within `finishesWithinWorkLimit`; infinite outside it. */
+/**
+ * The units of work (fuel) that user functions may still use in the current call of `finishesWithinWorkLimit`. Infinite
+ * at all other times.
+ */
 let trialFuel = Number.POSITIVE_INFINITY
 
 /**
@@ -101,7 +107,10 @@ export async function loadSandbox(now?: () => number): Promise<void> {
 
 class TrialExceeded extends Error {}
 
-/** Runs `work`, but abandons it as soon as its calls of user functions have used `fuel` in total. */
+/**
+ * Runs `work` and returns true if it finishes. Stops it and returns false as soon as the user functions that it calls
+ * have used `fuel` units of work in total.
+ */
 export function finishesWithinWorkLimit(fuel: number, work: () => void): boolean {
   trialFuel = fuel
   try {
@@ -135,10 +144,13 @@ export function runFunctionInSandbox(name: JobFunctionName, source: string, inpu
   }
 }
 
-/** This message is part of the hash of a run. */
+/** Do not reword this message, because it is included in the hash that identifies a run. */
 const MALFORMED_RESULTS = 'its results cannot be read, because it changes a built-in prototype'
 
-/** A longer JavaScript stack means that the function recurses, for example through `Array.prototype.map`. */
+/**
+ * If a stack trace has more frames than this, the error is reported as too deep recursion instead of a value that is
+ * nested too deeply.
+ */
 const MAX_FRAMES_WITHOUT_RECURSION = 100
 
 interface Task {

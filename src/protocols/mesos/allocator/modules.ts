@@ -22,7 +22,7 @@ export interface FrameworkShare {
   readonly figure: number
   /** The framework's weight among the frameworks of its role. */
   readonly weight: number
-  /** Number of allocations so far, counting one per agent per offer. */
+  /** The number of allocations so far. An offer with resources on three agents counts as three. */
   readonly allocations: number
   /** The roles that contain the framework, starting at the top level. Roles are compared before their frameworks. */
   readonly roles: readonly AllocationCandidate[]
@@ -83,7 +83,8 @@ export const ALLOCATION_MODULES: Readonly<Record<AllocatorName, AllocationModule
 const roundForComparison = (sortKey: number) => Math.round(sortKey * 1e9) / 1e9
 
 /**
- * Returns the largest share of any resource that `allocated` has in `total`. On a tie, the first resource kind wins.
+ * Returns the dominant share: the largest fraction of any one resource in `total` that `allocated` takes up. If two
+ * resources tie, the first in `RESOURCE_KINDS` is returned.
  */
 export function dominantShare(allocated: Resources, total: Resources): { dominant: number; resource: ResourceKind } {
   let [resource, dominant]: [ResourceKind, number] = [RESOURCE_KINDS[0], shareOf(allocated, total, RESOURCE_KINDS[0])]

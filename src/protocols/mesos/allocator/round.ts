@@ -30,7 +30,10 @@ export interface SkippedFramework {
   readonly because: 'suppressed' | 'filtered' | 'quota' | 'kept'
 }
 
-/** The resources that one framework receives in a round, and why it was picked for the first of those agents. */
+/**
+ * The resources that one framework receives in an allocation round, possibly on several agents. The other fields
+ * explain why it was chosen for the first of these agents.
+ */
 export interface ResourcesGrantedInRound {
   readonly framework: string
   readonly parts: AgentResources[]
@@ -55,9 +58,11 @@ export interface AllocationRoundInput {
 }
 
 /**
- * Runs one allocation round as Mesos does (`__generateOffers`). For each agent, the highest-ranked framework gets all
- * free resources, and its share is updated before the next agent is considered. Roles with an unmet guarantee go first.
- * Then all roles get resources, up to their limits, as long as enough stays free for the guarantees of other roles.
+ * Runs one allocation round as Mesos does (`__generateOffers`). The highest-ranked framework gets all free resources of
+ * the first agent. Then the ranking is updated, and the next agent follows.
+ *
+ * With quotas, there are two passes. The first serves the roles that have less than their guarantee. The second serves
+ * all roles up to their limits, but leaves enough free for the remaining guarantees.
  */
 export function runAllocationRound(round: AllocationRoundInput): ResourcesGrantedInRound[] {
   const grants = new Map<string, ResourcesGrantedInRound>()
@@ -84,8 +89,8 @@ function allocateGuarantees(
       for (const framework of members) {
         const missing = resourcesMissingForGuarantee(quota, role.allocated)
         if (!RESOURCE_KINDS.some((kind) => missing[kind] > 0) || !isLargeEnoughToOffer(part)) break
-        // The role gets its unmet guarantee, the resource kinds for which it has no guarantee, and any surplus that is
-        // not reserved for other roles, all up to its limit.
+        // For a resource with a guarantee, the role gets the amount that it still lacks, plus any amount that no
+        // guarantee reserves. For other resources, it gets all that the agent has free. The role's limit caps both.
         const spare = subtractResources(state.free, totalUnmetGuarantees(round))
         const beyond = computeForEachResourceKind((kind) => {
           const wanted = quota.guarantee[kind] === undefined ? resourceAmount(part, kind) : missing[kind]
@@ -112,8 +117,8 @@ function allocateInOrder(
   if (!isLargeEnoughToOffer(part)) return
   const { sorter, quotas } = round
   const hasQuotas = Object.keys(quotas).length > 0
-  // Without quotas, the order need not be copied: the first eligible framework takes everything, so the loop ends as
-  // soon as the order changes.
+  // Granting resources changes the order, so the loop needs a copy of it. Without quotas, no copy is needed, because
+  // the first grant takes everything and ends the loop.
   for (const framework of hasQuotas ? [...sorter.order()] : sorter.order()) {
     let amount: Resources = part
     if (hasQuotas) {

@@ -6,7 +6,10 @@ export interface FrameworkToRank {
   readonly framework: string
   /** The framework's role. `a/b` is a role nested in the role `a`. */
   readonly role: string
-  /** The top-level role whose quota applies to the framework, even if the allocation order ignores roles. */
+  /**
+   * The top-level role that contains the framework. Its quota applies even with the `priority` allocator, which ignores
+   * roles when it ranks frameworks.
+   */
   readonly topRole: string
   /** The framework's weight among the frameworks of its role. */
   readonly weight: number
@@ -40,7 +43,10 @@ export interface TopLevelRole {
   allocated: Resources
 }
 
-/** Why one client ranks above another: `by` names the first criterion in which they differ. */
+/**
+ * Why one framework or role ranks above another. `by` names the first criterion in which they differ; `figure` is the
+ * sort key.
+ */
 export interface RankingReason {
   readonly by: 'figure' | 'allocations' | 'name'
   readonly first: SorterTreeNode
@@ -120,7 +126,10 @@ export class AllocationSorter {
     }
   }
 
-  /** Adds resources to a framework and its roles, which moves them back in the allocation order. */
+  /**
+   * Adds resources to a framework and to the roles that contain it. Their shares grow, so they may come later in the
+   * allocation order.
+   */
   charge(framework: string, resources: Resources): void {
     const topRole = this.topLevelRoleOf(framework)
     topRole.allocated = addResources(topRole.allocated, resources)
@@ -194,7 +203,7 @@ export class AllocationSorter {
     return a.figure - b.figure || a.allocations - b.allocations || (a.name < b.name ? -1 : 1)
   }
 
-  /** Moves a client whose sort key has changed to its new position. */
+  /** Moves a framework or role to its new position among its siblings, after its sort key has changed. */
   #reinsert(siblings: SorterTreeNode[], moved: SorterTreeNode): void {
     if (siblings.length === 1) return
     siblings.splice(siblings.indexOf(moved), 1)

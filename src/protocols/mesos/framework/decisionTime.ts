@@ -25,8 +25,8 @@ export function decisionTimeForOffer(f: FrameworkState, parts: readonly AgentRes
 }
 
 /**
- * Marks jobs as planned, so that they take no more decision time. Applies only to static partitioning, where no other
- * framework can invalidate a plan.
+ * Remembers that these jobs have been planned, so that they take no decision time on later offers. This applies only to
+ * static partitioning, where no other framework can take the resources in the plan.
  */
 export function markJobsPlanned(f: FrameworkState, parts: readonly AgentResources[]): void {
   if (f.thinking?.planned !== undefined) f.thinking.planned.push(...unplannedJobsFor(f, parts))

@@ -4,8 +4,9 @@ import type { FrameworkState, FrameworkTask } from '../state.ts'
 import { jobNameOfTask, type TaskLaunchPlan } from './placement.ts'
 import { reviveOffers } from './queue.ts'
 
-// Delay scheduling (Zaharia et al., EuroSys 2010): a job is skipped, for a limited time, while it is offered only
-// agents that do not store its input. After that time, it accepts any agent until it launches a local task again.
+// Delay scheduling (Zaharia et al., EuroSys 2010): for a limited time, a job refuses agents that do not store its
+// input. After that time, the job accepts any agent. The wait starts again once the job launches a task on an agent
+// that stores the input.
 
 /** Returns whether a task of the framework is waiting for an agent that stores its input. */
 export const isWaitingForLocality = ({ queue, tasks, waits }: FrameworkState): boolean =>

@@ -16,7 +16,8 @@ export function onMasterHeartbeat(
   ctx: MesosContext,
 ): void {
   const isOpen = (id: number) => offers.some(({ offer }) => offer === id)
-  // A newer offer may have overtaken this heartbeat, in which case the heartbeat does not list it.
+  // An offer with an ID above `latest` was sent after this heartbeat but arrived before it. Such an offer may be open
+  // although the heartbeat does not list it.
   const mayBeOpen = (id: number) => id > latest || isOpen(id)
   discardOffers(f, ({ id }) => !mayBeOpen(id), ctx)
   f.answers = f.answers.filter((answer) => answer.offers.some(mayBeOpen))

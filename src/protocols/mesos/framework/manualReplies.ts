@@ -30,8 +30,8 @@ export function acceptOffersManually(
 }
 
 /**
- * Creates or updates the task for a manual launch. Returns false unless the task is waiting, or is new and has resource
- * amounts.
+ * Prepares a task that the user wants to launch, and creates it if it is new. Returns false if an existing task is not
+ * waiting, or if a new task has no CPU or memory amount.
  */
 function prepareTask(f: FrameworkState, { task: name, duration_us, ...given }: UserRequestedTaskLaunch): boolean {
   const known = f.tasks[name]

@@ -25,14 +25,12 @@ const hasWaited = ({ waits }: Pick<FrameworkState, 'waits'>, job: string): boole
 export type TaskLaunchPlanInput = Pick<FrameworkState, 'policy' | 'tasksPerOffer' | 'queue' | 'tasks' | 'waits'>
 
 /**
- * Picks tasks that fit the offer, one job at a time, as Zaharia et al. do for a node n with a free slot (EuroSys 2010,
- * algorithms 1 and 2):
+ * Chooses the tasks to launch on an offer, one job at a time (Zaharia et al., EuroSys 2010, algorithms 1 and 2).
  *
- * - If job j has an unlaunched task t with data on n, launch t on n.
- * - Otherwise, the greedy policy launches any unlaunched task of j on n. The delay policy does so only after j has
- * waited.
+ * A task goes to an agent that stores its input, if the offer includes one. Otherwise, the greedy policy uses any agent
+ * at once, and the delay policy does so only after the job has waited.
  *
- * Tasks that can run anywhere are spread over the agents round-robin.
+ * Tasks that can run anywhere are spread over the agents in round-robin order.
  */
 export function planTaskLaunches(planner: TaskLaunchPlanInput, parts: readonly AgentResources[]): TaskLaunchPlan {
   const { policy, tasksPerOffer, tasks } = planner

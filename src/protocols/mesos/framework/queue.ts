@@ -4,7 +4,10 @@ import { mesosMilestones } from '../milestones.ts'
 import { copyResources } from '../resources.ts'
 import { type FrameworkState, type FrameworkTask, MAX_LAUNCH_ATTEMPTS, type TaskLaunch } from '../state.ts'
 
-/** Marks a waiting task as staging, removes it from the queue, and returns its launch request. */
+/**
+ * Marks a waiting task as staging (launched but not yet running), removes it from the queue, and returns its launch
+ * request.
+ */
 export function markTaskLaunched(
   f: FrameworkState,
   name: string,

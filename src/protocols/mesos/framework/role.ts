@@ -195,7 +195,10 @@ function submit(f: FrameworkState, tasks: readonly MesosTaskSpec[], ctx: MesosCo
   if (names.length > 0) reviveOffersIfSuppressed(f, ctx)
 }
 
-/** Discards an offer that the master has rescinded, and requeues the tasks that are still staging on that offer. */
+/**
+ * Discards an offer that the master has withdrawn. Tasks that were launched on this offer but have not started go back
+ * into the queue.
+ */
 function onOfferRescinded(f: FrameworkState, offer: number, ctx: MesosContext): void {
   discardOffers(f, ({ id }) => id === offer, ctx)
   const launched = Object.keys(f.tasks).filter((name) => {

@@ -6,9 +6,11 @@ import type { AgentTrackedByMaster, MesosMasterState, MesosNodeState } from '../
 import { checkAgentEntry, isAgentOverloaded, offeredResourcesByAgent } from './violations.ts'
 
 /**
- * Creates invariant monitors that work on mutable states. `MesosViolationTracker` needs immutable states, and copying
- * the master's state at every step takes several times as long as the run itself. These monitors keep shallow copies
- * instead, which is safe because the master replaces resource amounts and never changes them in place.
+ * Creates invariant checks for runs in which node states are changed in place. `MesosViolationTracker` would need a
+ * full copy of the master's state after every step, which is too slow.
+ *
+ * These checks detect changes with shallow copies instead. That is enough, because the master always replaces a
+ * `Resources` object and never modifies it.
  */
 export function createMesosMonitors(world: RunningWorld<MesosNodeState>): InvariantMonitors {
   const lastEntries = new Map<string, AgentTrackedByMaster & { readonly taskCount: number }>()

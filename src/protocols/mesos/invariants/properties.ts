@@ -48,7 +48,7 @@ const properties: readonly (Property & { readonly check: (found: MesosViolations
   },
 ]
 
-/** Drops the list of violating nodes from a verdict. That list is computed again when it is displayed. */
+/** Removes the list of violating nodes from a verdict. The list is computed again when the verdict is displayed. */
 function withoutViolators(verdict: PropertyVerdict): PropertyVerdict {
   return verdict.where === undefined ? verdict : VIOLATED
 }

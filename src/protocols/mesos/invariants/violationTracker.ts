@@ -14,9 +14,9 @@ import {
 } from './violations.ts'
 
 /**
- * Tracks incrementally which nodes violate the invariants. After a step, it checks only the node that ran and the
- * agents whose entries changed at the master. States must be immutable, because an object with the same identity is not
- * checked again.
+ * Tracks which nodes violate the invariants. After a step, it checks only the node that ran and the agents whose
+ * entries changed at the master. It detects changes by comparing object references, so states must never be modified in
+ * place.
  */
 export class MesosViolationTracker implements MesosViolations {
   hasAgents: boolean
@@ -101,8 +101,8 @@ export class MesosViolationTracker implements MesosViolations {
   }
 
   /**
-   * Returns whether a framework has a task that has never run. Searches again only after the task found last time has
-   * run.
+   * Returns whether a framework has a task that has never run. To save time, it first checks the task that it found in
+   * the previous call.
    */
   #hasUnstartedTask(framework: string, tasks: FrameworkState['tasks']): boolean {
     const known = this.#unstartedTask.get(framework)

@@ -14,8 +14,8 @@ import type {
 /** The names of the nodes that violate each invariant. */
 export interface MesosViolations {
   /**
-   * Whether the master has any agent; `hasTasks` says whether any framework has a task. Without them, the invariants
-   * are vacuous.
+   * `hasAgents`: whether the master knows any agent. `hasTasks`: whether any framework has a task. If not, the
+   * invariants about agents or tasks have nothing to check.
    */
   readonly hasAgents: boolean
   readonly hasTasks: boolean
@@ -32,8 +32,8 @@ export interface MesosViolations {
 }
 
 /**
- * Returns the total resources in open offers, by agent. The map is empty with shared state, where offers do not lock
- * resources.
+ * Returns the total resources in open offers, by agent. In the shared-state architecture, offers do not lock resources,
+ * so the map is empty.
  */
 export function offeredResourcesByAgent(master: MesosMasterState): Map<string, Resources> {
   const offered = new Map<string, Resources>()
@@ -80,7 +80,10 @@ const attemptsKey = (tasks: readonly MesosTaskAttempt[]) =>
     .sort()
     .join()
 
-/** Returns the agent's own state, or undefined if the agent is down or its session differs from the master's entry. */
+/**
+ * Returns the agent's own state. Returns undefined if the agent is down, or if it has restarted and the master's entry
+ * still describes the time before the restart.
+ */
 export function agentStateIfLive(world: World<MesosNodeState>, name: string, { session }: AgentTrackedByMaster) {
   const state = world.state(name)
   const isSameSession = world.status(name) === 'up' && state?.role === 'agent' && state.session === session

@@ -30,11 +30,12 @@ type MessageOfKind<K extends MesosMessage['kind']> = Extract<MesosMessage, { kin
  * Apache Mesos.
  */
 export const MAX_MISSED_AGENT_REPORTS = 5
-/** Agents have so long to come back to a new master (Apache Mesos docs, "High Availability"). */
-const REREGISTER_TIMEOUT_us = fromSeconds(600)
 /**
- * Once the cluster has more agents than this, agent registrations are routine steps, at which playback does not stop.
+ * How long a new master waits for an agent to register again before it marks the agent dead (Apache Mesos docs, "High
+ * Availability").
  */
+const REREGISTER_TIMEOUT_us = fromSeconds(600)
+/** In a cluster with more agents than this, playback does not stop at each further agent registration. */
 const MAX_NARRATED_AGENTS = 6
 
 /** Registers an agent that joins for the first time, after a crash, or after a leader change. */
@@ -47,7 +48,8 @@ export function registerAgent(
 ): void {
   const known = m.agents[agent]
   const { session, total } = message
-  // A dropped session can never become active again, because its tasks may still be using resources.
+  // If the master has marked an agent dead, it has reported the agent's tasks as lost, but they may still be running.
+  // The agent must kill them and register with a new session number.
   const wasDropped = known !== undefined && known.state !== 'active' && known.state !== 'recovering'
   const isStale = known !== undefined && (session < known.session || (session === known.session && wasDropped))
   if (isStale || known?.state === 'removed') return rejectAgent(m, agent, session, ctx)
@@ -90,7 +92,10 @@ export function registerAgent(
   allocateResources(m, ctx, agent)
 }
 
-/** Tells a dropped agent to register again, or to stop if the operator removed it. */
+/**
+ * Rejects an agent that the master no longer counts as a member. The agent is told to register again, or to stop if the
+ * operator has removed it.
+ */
 function rejectAgent(m: MesosMasterState, agent: string, session: number, ctx: MesosContext): void {
   const stop = m.agents[agent]?.state === 'removed'
   ctx.send(agent, { kind: 'shutdownAgent', session, stop })
@@ -157,8 +162,8 @@ export function sendTaskLaunch(m: MesosMasterState, launch: TaskLaunch, ctx: Mes
 }
 
 /**
- * Resends each launch that two consecutive reports did not list, assuming that the message was lost. Returns whether
- * any launch was resent.
+ * Sends a launch request again if the task is missing from two of the agent's reports, because the first request was
+ * probably lost. Returns whether any request was sent.
  */
 function resendLostLaunches(
   m: MesosMasterState,
@@ -189,8 +194,10 @@ function resendLostLaunches(
 }
 
 /**
- * `master.statusUpdate(task)`: frees the resources of a task that has ended and forwards the update. An update repeated
- * in a report is not a routine step, because it shows that the original or its acknowledgment was lost.
+ * `master.statusUpdate(task)`: frees the resources of a task that has ended, and forwards the update to the framework.
+ *
+ * `isRepeated` means that the agent repeated the update in its report. This shows that a message was lost, so playback
+ * does not skip the step.
  */
 export function onTaskStatusAtMaster(
   m: MesosMasterState,
@@ -212,8 +219,8 @@ export function onTaskStatusAtMaster(
   const allocatedTask = entry.tasks.find((task) => isSameAttempt(task, update))
   const { framework, task, state } = update
   const isFrameworkGone = isFrameworkRemoved(m, framework)
-  // The master itself acknowledges updates for a removed framework. A framework that has yet to re-register gets the
-  // update when the agent repeats it.
+  // A removed framework cannot acknowledge the update, so the master does it. If the framework has not re-registered
+  // yet, nothing is sent, and the agent will repeat the update later.
   const forwardText = isFrameworkGone
     ? say`acknowledges the update to agent ${nodeInSentence(agent)}`
     : say`forwards the status update to ${nodeInSentence(framework)}`

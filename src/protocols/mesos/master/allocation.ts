@@ -62,9 +62,9 @@ export function allocateResources(m: MesosMasterState, ctx: MesosContext, only?:
 }
 
 /**
- * Returns how many more agents must re-register before a new master makes offers. With only part of the cluster, the
- * master would give too much to roles with a quota. Apache Mesos waits until 80% of the agents are back or the others
- * are marked dead (`recover` in its hierarchical allocator).
+ * Returns how many more agents must re-register before a new master makes offers. If it knew only a few agents, it
+ * would give most of their resources to the roles that have a quota. Like Apache Mesos, it waits until 80% of the
+ * agents have re-registered or been marked dead.
  */
 function countAwaitedAgents(m: MesosMasterState): number {
   if (Object.keys(m.registry.quotas).length === 0) return 0
@@ -83,7 +83,7 @@ export function describeWhyAllocationIsPaused(m: MesosMasterState, ctx: MesosCon
 }
 
 /**
- * Runs an allocation round as a step of its own, and explains why if no offer is made. That step is routine unless the
+ * Runs an allocation round. If no offer is made, the narration explains why. Playback skips that explanation unless the
  * user requested the round.
  */
 export function allocateOrExplainWhyNot(m: MesosMasterState, ctx: MesosContext, isUserRequest = false): void {
@@ -176,7 +176,7 @@ function makeOffer(m: MesosMasterState, grant: ResourcesGrantedInRound, isFirst:
   explainOffer(m, grant, isFirst, ctx)
 }
 
-/** Converts the sorter's comparison into the plain data that the ledger stores. */
+/** Converts the sorter's comparison into plain data for the master's history of allocation decisions (`ledger`). */
 function reasonOf({ by, first, second }: RankingReason): AllocationOrderReason {
   const of = ({ name, figure, allocations, weight }: RankingReason['first']) => ({
     name,
@@ -255,7 +255,10 @@ export function runPeriodicAllocation(m: MesosMasterState, ctx: MesosContext): v
   })
 }
 
-/** Called when resources or demand have changed, so the next allocation round may succeed again. */
+/**
+ * Called when resources or demand have changed. Offers may now succeed again, so this resets the count of unsuccessful
+ * offers.
+ */
 export function onClusterChanged(m: MesosMasterState, ctx: MesosContext): void {
   m.fruitless = 0
   scheduleImmediateAllocation(m, ctx)

@@ -44,7 +44,10 @@ export function frameworksWantingOffers(m: MesosMasterState): string[] {
   })
 }
 
-/** False only with shared state, where the resources shown to a framework stay free until it commits. */
+/**
+ * Whether offered resources are reserved until the framework answers. This is false only in the shared-state
+ * architecture, where they stay free until a framework claims them.
+ */
 export const doOffersLockResources = (m: MesosMasterState): boolean => m.scheduler?.kind !== 'sharedState'
 
 /** Moves resources from free to offered. */

@@ -128,8 +128,8 @@ export function cancelFailoverTimer(entry: FrameworkTrackedByMaster, ctx: MesosC
 }
 
 /**
- * Applies a framework's suppress or revive request, unless its sequence number shows that it is outdated or repeated.
- * Returns true for a new revive request, which also clears the framework's filters.
+ * Applies a framework's request to stop offers (suppress) or resume them (revive). A request with an old sequence
+ * number is ignored. Returns true if offers were resumed; the framework's filters are then cleared too.
  */
 export function applySuppressOrRevive(
   entry: FrameworkTrackedByMaster,
@@ -189,8 +189,8 @@ export function onFailoverTimeout(m: MesosMasterState, framework: string, ctx: M
 }
 
 /**
- * Handles a heartbeat reply. It repeats whether the framework wants offers and which tasks it expects to be running, so
- * the master can detect lost requests and lost tasks.
+ * Handles a framework's reply to a heartbeat. The reply states whether the framework wants offers and which tasks it
+ * expects to be running. From this, the master detects lost requests and lost tasks.
  */
 export function onFrameworkHeartbeatReply(
   m: MesosMasterState,
@@ -212,8 +212,8 @@ export function onFrameworkHeartbeatReply(
   if (message.instructed) onClusterChanged(m, ctx)
   const unknown = message.tasks.filter((task) => !isTaskPossiblyRunning(m, task))
   const names = unknown.map(({ task, attempt }) => `${task} ${attempt}`)
-  // A launch or a status update may still be in flight, so a task counts as lost only if it is unknown in two
-  // consecutive replies.
+  // The master may not know a task only because a message is still in flight. So a task counts as lost only if it is
+  // unknown to the master in two heartbeat replies in a row.
   const lost = unknown.filter((_, i) => entry.doubts.includes(names[i] as string))
   entry.doubts = names
   for (const { agent, task, attempt } of lost) {

@@ -51,7 +51,8 @@ export function startOrRecoverMaster(m: MesosMasterState, ctx: MesosContext): vo
  */
 function becomeLeadingMaster(m: MesosMasterState, ctx: MesosContext): void {
   m.leading = true
-  // Each master uses its own set of epoch numbers, so two partitioned masters never choose the same epoch.
+  // Two masters must never choose the same epoch, even during a network partition. With three masters, the first uses
+  // 1, 4, 7, …, the second 2, 5, 8, …, and the third 3, 6, 9, ….
   do m.epoch++
   while ((m.epoch - 1) % m.masters.length !== m.masters.indexOf(String(ctx.self)))
   for (const offer of m.offers) closeOffer(m, offer, 'rescinded', ctx)
@@ -118,7 +119,8 @@ export function onLeaderHeartbeatTimer(m: MesosMasterState, ctx: MesosContext): 
     return
   }
   m.missed++
-  // The timeouts are staggered, so that the next master in line takes over before the following one times out.
+  // Each standby waits longer than the one before it in the list. So only one of them takes over, and the others hear
+  // from it before their own timeouts.
   const successionRank = m.masters.indexOf(String(ctx.self)) || m.masters.length
   if (m.missed >= HEARTBEATS_PER_SESSION * successionRank && m.epoch < MAX_MASTER_EPOCH)
     return becomeLeadingMaster(m, ctx)

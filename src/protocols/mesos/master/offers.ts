@@ -4,10 +4,10 @@ import type { FrameworkTrackedByMaster, MesosMasterState, MesosTaskPlacement } f
 import { activeAgents, frameworksWantingOffers, markResourcesOffered } from './allocationState.ts'
 
 /**
- * Offers resources to a framework. They stay locked until the framework answers, except with shared state.
+ * Offers resources to a framework. They stay locked until the framework answers, except in the shared-state
+ * architecture. Returns the ID of the offer.
  *
  * @param tasks The tasks to launch, if a global scheduler has already chosen them.
- * @returns The ID of the offer.
  */
 export function sendResourceOffer(
   m: MesosMasterState,
@@ -35,8 +35,8 @@ export function sendResourceOffer(
 }
 
 /**
- * Returns whether so many offers or rounds have launched nothing that the run need not wait for another. A top-ranked
- * framework that always declines can starve the others forever, so the run would otherwise never end.
+ * Returns whether so many offers in a row have launched no task that the simulation may stop. Without this limit, it
+ * would never end if the top-ranked framework declined every offer while the others had tasks waiting.
  */
 export function haveTooManyOffersFailed(m: MesosMasterState): boolean {
   const frameworkCount = frameworksWantingOffers(m).length
@@ -44,8 +44,8 @@ export function haveTooManyOffersFailed(m: MesosMasterState): boolean {
 }
 
 /**
- * Returns why a framework must not be offered these resources, or undefined if it may be. As in Mesos, a filter blocks
- * only amounts up to the declined amount, so an agent with more free resources is offered again.
+ * Returns why a framework must not be offered these resources, or undefined if it may be. As in Mesos, a decline blocks
+ * only offers of the same size or smaller. If the agent now has more free resources, it is offered again.
  */
 export function reasonNotToOffer(
   m: MesosMasterState,

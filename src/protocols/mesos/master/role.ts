@@ -132,8 +132,8 @@ export const createMesosMasterRole = (flags: MesosMutationFlags): MesosRole<Meso
   },
 
   /**
-   * A single master becomes the leader again, with only its registry. One of several masters becomes a standby, because
-   * another master may have taken over.
+   * After a crash, a master has only its registry (the stored list of agents and frameworks). If it is the only master,
+   * it becomes the leader again. Otherwise it becomes a standby, because another master may have taken over.
    */
   onRecover: startOrRecoverMaster,
 })
@@ -147,8 +147,8 @@ function setWeight(m: MesosMasterState, role: string, weight: number, ctx: Mesos
 }
 
 /**
- * Takes effect at the next allocation. Tasks that run keep what they have: a limit below that is refused, and offers that
- * would lead beyond it are taken back (Apache Mesos docs, "Quota").
+ * Sets a role's quota for future allocations (Apache Mesos docs, "Quota"). Running tasks keep their resources, so the
+ * quota is rejected if they already exceed its limit. Open offers that would exceed the limit are withdrawn.
  */
 function setQuota(m: MesosMasterState, role: string, quota: RoleQuota, ctx: MesosContext): void {
   const members = Object.entries(m.frameworks).filter(([, { group }]) => `${group}/`.startsWith(`${role}/`))

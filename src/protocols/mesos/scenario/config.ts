@@ -16,11 +16,11 @@ import {
 /** Size limits of a scenario, chosen so that the page can display the run and the recording fits in memory. */
 export const MESOS_LIMITS = {
   /**
-   * Every step that changes the master's allocation state stores a list of all agents. With 2,000 tasks, a recording
-   * takes 0.4 GB for 1,000 agents and 1.1 GB for 2,000 agents.
+   * Memory limits the number of agents, because each step that changes an allocation records a list of all agents. A
+   * run with 2,000 tasks takes 0.4 GB with 1,000 agents, and 1.1 GB with 2,000 agents.
    */
   agents: 1000,
-  /** The names of 50 frameworks would not fit on the stage. */
+  /** The figure has limited space for the names of frameworks. For example, 50 would not fit. */
   frameworks: 20,
   tasks: 2000,
   prefers: 20,
@@ -49,8 +49,8 @@ const taskName = name('a task name')
 const isThousandths = (amount: number) => Math.abs(amount * 1000 - Math.round(amount * 1000)) < 1e-6
 
 /**
- * Returns the schema of a positive resource amount with at most 3 decimal places. The description precedes the rounding
- * step, which JSON Schema cannot represent.
+ * Returns the schema of a positive resource amount with at most 3 decimal places. In `quantity`, the description must
+ * come before `v.transform`, because the conversion to JSON Schema cannot represent a transform.
  */
 const amount = (meaning: string, max: number) => quantity(meaning, 0.001, max)
 

@@ -13,9 +13,9 @@ type TaskInFile = Partial<Pick<MesosTaskConfig, 'count' | 'duration_s'>> & Resou
 const MAX_REPORTS = 500_000
 
 /**
- * Rejects a scenario that would produce too many agent reports. Agents report throughout a run, so a long run with many
- * agents and a short interval would consist almost entirely of reports. The error names the shortest allowed interval.
- * The check is skipped unless the schema has accepted the config, the actions and `until_ms`.
+ * Rejects a scenario that would produce too many agent reports, such as a long run with many agents and a short report
+ * interval. The error names the shortest allowed interval. The check is skipped if the config, the actions or
+ * `until_ms` are already invalid.
  */
 export function validateReportInterval(document: RawScenarioObject, isValidAt: IsValidAtPath): ValidationError[] {
   if (!isValidAt(['config']) || !isValidAt(['actions']) || !isValidAt(['until_ms'])) return []

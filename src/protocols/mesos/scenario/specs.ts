@@ -84,8 +84,8 @@ export function toFrameworkSpec(config: FrameworkConfig, cluster: MesosConfig): 
 }
 
 /**
- * Returns the scheduler's decision times, or undefined if decisions are instant. With static partitioning, each job is
- * planned only once.
+ * Returns the scheduler's decision times, or undefined if decisions take no time. With static partitioning, the result
+ * also has a `planned` list, because each job is planned only once.
  */
 export function decisionTimeOf({
   decision_s = 0,
@@ -110,8 +110,8 @@ export function toMesosTaskSpecs(tasks: readonly MesosTaskConfig[], before = 0):
 }
 
 /**
- * Returns `count` consecutive names. "task 4" continues with "task 5", and a repeated name without a number is numbered
- * from 1. Without a name, the names start at "task N", where N is `before` + 1.
+ * Returns `count` numbered task names. For a count of 2, "task 4" gives "task 4" and "task 5", and "map" gives "map 1"
+ * and "map 2". Without a name, the first name is "task N", where N is `before` + 1.
  */
 export function generateTaskNames(name: string | undefined, count: number, before: number): string[] {
   if (name !== undefined && count === 1) return [name]

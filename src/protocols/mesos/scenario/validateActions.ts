@@ -9,9 +9,10 @@ import { validatePartitionGroups } from '../../validatePartitionGroups.ts'
 import { type DeclaredClusterMembers, objectListInField, type RawScenarioObject } from './roster.ts'
 
 /**
- * Validates the actions in order and tracks which nodes are in the cluster after each one. Interventions (`at_step`)
- * happen at an unknown point in that order, so only their names are checked, and the nodes that they add count as
- * present.
+ * Validates the actions in order, and tracks which nodes are in the cluster after each action.
+ *
+ * An action with `at_step` runs at a given step of the simulation, so its place in the order is unknown. For such an
+ * action, it is enough that each node that it names exists at some time.
  */
 export function validateMesosActions(
   document: RawScenarioObject,
@@ -51,7 +52,7 @@ function validateAndApplyAction(
   const errors = [...registerAdditions(action, path, roster), ...validateNames(action, path, roster, currentRoleOf)]
   const { do: verb, node } = action
   if (verb === 'crash' || verb === 'fail') down.crash(node)
-  // Which master is the leader at that time is known only during the run.
+  // The action crashes the leader, but the leader is known only during the run. So any master may be down afterward.
   else if (verb === 'failMaster') down.crashSomeOf(roster.masters)
   else if (verb === 'recover' && errors.length === 0) errors.push(...down.recover(node, [...path, 'node']))
   else if (verb === 'removeAgent' || verb === 'removeFramework') roster.removeNode(action.agent ?? action.framework)

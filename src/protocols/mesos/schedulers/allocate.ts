@@ -11,7 +11,8 @@ import { offerStaticPartitions } from './staticPartition.ts'
 /** `master.allocate()` for the architectures other than Mesos. Returns whether any offer was made. */
 export function runAlternativeScheduler(m: MesosMasterState, scheduler: SchedulerState, ctx: MesosContext): boolean {
   const hasOffered = allocateByArchitecture(m, scheduler, ctx)
-  // While a framework is still deciding or has an active filter, more offers can follow without any other change.
+  // A round without an offer counts as unsuccessful only if no offer is open and no filter is active. Otherwise an
+  // answer or an expiring filter can still lead to new offers.
   const isQuiet = m.offers.length === 0 && !hasOfferFilters(m)
   if (!hasOffered && isQuiet && activeAgents(m).some(([, { free }]) => isLargeEnoughToOffer(free))) m.fruitless++
   return hasOffered

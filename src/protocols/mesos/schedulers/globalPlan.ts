@@ -18,7 +18,10 @@ const MAX_SEARCH_ITERATIONS = 400
 /** Maximum number of task-agent comparisons for the search. Larger workloads get fewer attempts or none. */
 const MAX_SEARCH_WORK = 4_000_000
 
-/** Cached per scenario, because a run, its forks and all its masters need the same plan. */
+/**
+ * The plan of each scenario. Computing a plan is slow, and every master in every run of the scenario needs the same
+ * plan.
+ */
 const planCache = new WeakMap<Scenario, readonly string[]>()
 
 /**
@@ -63,8 +66,9 @@ function toPlannedTask(
 }
 
 /**
- * Returns a start order with a short makespan. It begins with the longest task first and improves that order by moving
- * single tasks. Finding the optimum would take too long, but the result is never worse than longest first.
+ * Returns a start order in which all tasks finish early (a short makespan). It first sorts the tasks from longest to
+ * shortest. Then it repeatedly moves a random task, and keeps the change unless the order gets worse. The result may
+ * not be optimal.
  */
 export function optimizeTaskOrder(tasks: readonly PlannedTask[], agents: readonly Resources[]): string[] {
   let best = [...tasks].sort((a, b) => b.duration_us - a.duration_us)

@@ -3,7 +3,7 @@ import { defineProcedure } from '../../defineProcedure.ts'
 import { ALLOCATION_MODULES } from '../allocator/modules.ts'
 import type { MesosConfig } from '../scenario/config.ts'
 
-/** Returns the procedures of the listing that differ between the scheduler architectures. */
+/** Returns the pseudocode procedures that differ between the scheduler architectures. */
 export function schedulerPseudocode(config: MesosConfig): readonly PseudocodeProcedure[] {
   const think = hasDecisionTime(config) && { think: 'plan the jobs (takes time)' }
   switch (config.scheduler) {

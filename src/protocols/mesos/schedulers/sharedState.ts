@@ -8,14 +8,14 @@ import { formatResources, resourcesFit, sumResources } from '../resources.ts'
 import type { MesosMasterState, TaskLaunch } from '../state.ts'
 
 /**
- * The ID of a milestone names only this many frameworks. Stored key steps contain the ID, so this number must never
- * change.
+ * The ID of the milestone "Cluster state sent to …" lists at most this many frameworks. Saved scenarios contain that
+ * ID, so this number must never change.
  */
 const FRAMEWORKS_IN_MILESTONE = 3
 
-// Omega (Schwarzkopf et al., EuroSys 2013, section 3.4): a scheduler copies the cell state, places tasks on its copy,
-// and commits. The master accepts each task that still fits. The other tasks are conflicts, which the scheduler
-// retries.
+// The shared-state architecture of Omega (Schwarzkopf et al., EuroSys 2013, section 3.4). A scheduler gets a copy of
+// the cluster's state, places tasks on that copy, and sends the placements to the master. The master accepts each task
+// that still fits. The other tasks are conflicts, which the scheduler retries.
 
 /**
  * Sends a copy of all free resources to every framework that wants resources and is not already deciding. Nothing is

@@ -10,8 +10,8 @@ export interface SchedulerDecisionTime {
   readonly decision_us: Microseconds
   readonly perTask_us: Microseconds
   /**
-   * The jobs that are already planned, with static partitioning. Undefined in architectures where other frameworks can
-   * invalidate a plan.
+   * The jobs that are already planned and need no more decision time. Used only with static partitioning. In the other
+   * architectures, another framework can take the resources, so plans are not kept.
    */
   planned: string[] | undefined
 }

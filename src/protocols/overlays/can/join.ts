@@ -27,8 +27,8 @@ export const queryForwarderForCan: QueryForwarder<CanNodeState> = {
 }
 
 /**
- * Handles a join that has reached its point by giving the new node half of the zone. A node with several zones gives
- * away the whole zone instead.
+ * Handles a join request at the node that owns the new node's point. This node gives the new node the half of its zone
+ * that contains the point. If this node owns several zones, it gives away the whole zone that contains the point.
  */
 function splitZone(n: CanNodeState, { origin, request }: OverlayQuery, ctx: OverlayContext): void {
   const point = idToCanPoint(origin, n.rules)

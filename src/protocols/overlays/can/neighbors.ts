@@ -43,7 +43,10 @@ export function sendCanZoneUpdate(
   ctx.explain?.({ line, sends: say`sends an ${messageInSentence('update')} to ${mentionOverlayNodes(others)}` })
 }
 
-/** Removes the dead neighbors whose zones overlap `zones`, which now have a live owner. */
+/**
+ * Removes the neighbors that are listed in `dead` and whose zones overlap `zones`. A live node has taken over `zones`,
+ * so these entries are outdated.
+ */
 export function removeReplacedNeighbors(n: CanNodeState, dead: readonly DhtId[], zones: readonly CanZone[]): void {
   if (dead.length > 0)
     setCanNeighbors(
@@ -89,9 +92,12 @@ export function mergeAdvertisedNeighborInfo(
 }
 
 /**
- * Returns the zones that `own` keeps. Two nodes can own the same area after one of them was wrongly marked dead. The
- * smaller zone stays intact. If the zones are equal, a node that has other zones gives up this zone; if neither has
- * others, they split it. So no node is left without a zone.
+ * Resolves an overlap between two nodes' zones, and returns the zones that `own` keeps. An overlap arises when a node
+ * was wrongly marked dead and another node took over its zone.
+ *
+ * If one zone contains the other, the owner of the larger zone gives up the shared area. If the zones are identical, a
+ * node that owns further zones gives this one up. If neither node has further zones, they split it. So every node keeps
+ * at least one zone.
  */
 function resolveZoneConflict(own: CanZoneOwner, other: CanZoneOwner): readonly CanZone[] {
   return other.zones.reduce(
@@ -108,8 +114,8 @@ function resolveZoneConflict(own: CanZoneOwner, other: CanZoneOwner): readonly C
 }
 
 /**
- * Handles an update from another node. If both nodes changed their zones concurrently, they correct each other's
- * information.
+ * Handles another node's announcement of its zones. The sender may have outdated information about this node, if both
+ * changed their zones at the same time. This node then replies with a correction.
  */
 export function handleCanZoneUpdate(
   n: CanNodeState,

@@ -27,11 +27,12 @@ import { addAndMergeZone, anyZonesOverlap, anyZonesTouch, formatCanZone, totalVo
 import { CanZoneTree } from './zoneTree.ts'
 
 /**
- * Starts a repair (Ratnasamy et al. 2001, section 2.3). A node that finds an unowned area next to it runs an expanding
- * ring search for the live nodes around that area. Each unowned zone goes to its neighbor with the smallest volume.
+ * Starts a repair (Ratnasamy et al. 2001, section 2.3). The node probes its neighbors. If it finds an adjacent area
+ * without a live owner, it probes more and more distant nodes to find the live nodes around that area. Each unowned
+ * zone then goes to the adjacent node that owns the least space.
  *
- * The paper selects that neighbor with timers proportional to volume. Here the searching node knows all volumes and
- * selects the neighbor directly.
+ * The paper chooses the new owner with timers proportional to each node's space. Here, the repairing node knows all the
+ * sizes and chooses directly.
  */
 export function startCanZoneRepair(n: CanNodeState, besides: readonly DhtId[], ctx: OverlayContext, turns = 0): void {
   const hearsay = n.neighbours.flatMap(({ neighbours }) => neighbours)
@@ -124,8 +125,8 @@ const getKnownOwners = (n: CanNodeState, ctx: OverlayContext): CanZoneOwner[] =>
 ]
 
 /**
- * Once all probes of a ring have been answered or timed out, probes the next ring: the reported nodes that border this
- * node or lie in the unowned area.
+ * Starts the next round of probes, once every probe of the current round has been answered or has timed out. The next
+ * round goes to the nodes that replies have mentioned, if they border this node or lie in the unowned area.
  */
 function probeNextRing(n: CanNodeState, ctx: OverlayContext): void {
   if (hasPendingRequestFor(n, 'probe')) return

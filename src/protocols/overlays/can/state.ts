@@ -14,7 +14,7 @@ export interface CanZoneOwner {
  */
 export interface AdvertisedCanNodeInfo {
   readonly zones: readonly CanZone[]
-  /** Incremented whenever the node's zones change. Receivers use it to ignore a view that arrives out of order. */
+  /** Incremented whenever the node's zones change. Receivers use it to ignore older information that arrives late. */
   readonly version: number
   readonly neighbours: readonly CanZoneOwner[]
 }
@@ -37,8 +37,8 @@ export interface CanZoneRepairProgress {
   /** The nodes that other nodes reported and that have not been probed yet. */
   readonly hearsay: readonly CanZoneOwner[]
   /**
-   * Extra nodes that the user asked this node to contact. It is unknown where their overlay borders this one, so the
-   * repair searches all of it.
+   * Extra nodes that the user asked this node to contact. They may belong to a disconnected part of the overlay that
+   * could border this node anywhere. So if any are given, the repair probes every node that it hears about.
    */
   readonly besides: readonly DhtId[]
   /**

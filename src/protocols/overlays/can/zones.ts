@@ -31,8 +31,9 @@ export function zoneFromBinaryCode(code: string, dimensions: number): CanZone {
 }
 
 /**
- * Maps a key or the ID of a joining node to a point. An ID is already a hash, so its bits are assigned to the axes in
- * turn, which selects a cell. The point lies off-center in that cell, away from the lines that would halve it.
+ * Maps a key or the ID of a joining node to a point. The ID's bits select a small cell: the first bit picks a half of
+ * the x axis, the second a half of the y axis, and so on. The point lies at 3/8 of the cell's width, so it is not on
+ * the border if the cell is split in half.
  */
 export function idToCanPoint(id: DhtId, { bits, dimensions }: Pick<OverlaySettings, 'bits' | 'dimensions'>): CanPoint {
   const { low, high } = zoneFromBinaryCode(id.toString(2).padStart(bits, '0'), dimensions)
@@ -63,7 +64,7 @@ export const totalVolumeOfZones = (zones: readonly CanZone[]): number =>
 /** Two zones overlap only if one contains the other, so comparing their codes is enough. */
 const zonesOverlap = (a: CanZone, b: CanZone): boolean => a.code.startsWith(b.code) || b.code.startsWith(a.code)
 
-/** Whether two zones abut along one axis and overlap along all others, or overlap along every axis. */
+/** Whether two zones share a border or overlap. Zones that meet only at a corner do not count. */
 export function zonesTouch(a: CanZone, b: CanZone): boolean {
   let abutting = 0
   for (let axis = 0; axis < a.low.length; axis++) {

@@ -56,8 +56,10 @@ export function getBucketRange(self: DhtId, i: number): IdRange {
 }
 
 /**
- * The nearest subtree of a node is the smallest subtree around it that has at least k nodes, including the node itself. It
- * consists of the buckets below the returned height. `sizeOf(i)` counts the nodes of bucket i.
+ * Returns the height h of a node's nearest subtree, which consists of the node and its buckets 0 to h - 1. The nearest
+ * subtree is the smallest subtree of the ID tree that contains the node and has at least k nodes.
+ *
+ * @param sizeOf Returns the number of nodes in bucket i.
  */
 export function nearestSubtreeHeight({ k, bits }: OverlaySettings, sizeOf: (i: number) => number): number {
   let height = 0
@@ -66,8 +68,10 @@ export function nearestSubtreeHeight({ k, bits }: OverlaySettings, sizeOf: (i: n
 }
 
 /**
- * The relaxed routing table of section 2.4: a node keeps every contact in its nearest subtree. The paper splits the
- * buckets there; here they grow beyond k, which keeps the same contacts. Returns how many buckets may grow.
+ * Returns how many of the lowest buckets may hold more than k contacts.
+ *
+ * A node must know every node in the smallest subtree around it that has k nodes (Kademlia paper, section 2.4). The
+ * paper makes room by splitting the buckets of this subtree. Here they grow instead, which keeps the same contacts.
  */
 export function countBucketsWithoutSizeLimit({ buckets, rules }: KademliaNodeState): number {
   return nearestSubtreeHeight(rules, (i) => (buckets[i] as readonly DhtId[]).length)
@@ -88,8 +92,8 @@ export function findClosestContacts(
     if (found.length >= rules.k || (((self ^ key) >>> i) & 1) !== differs) return
     for (const id of buckets[i] ?? EMPTY_LIST) if (!except.includes(id)) found.push(id)
   }
-  // If the key differs from the node's ID in bit i, bucket i is closer to the key than the node is. Among those
-  // buckets, a higher index is closer.
+  // Visit the buckets from closest to farthest from the key. First come the buckets i where the key and this node's ID
+  // differ in bit i, highest first. The other buckets follow, lowest first.
   for (let i = rules.bits - 1; i >= 0; i--) take(i, 1)
   for (let i = 0; i < rules.bits; i++) take(i, 0)
   return closestByXor(found, key, rules.k)
@@ -126,7 +130,10 @@ export function recordKademliaContact(n: KademliaNodeState, self: DhtId, other: 
   return !isKnown
 }
 
-/** A new contact can shrink the nearest subtree. A bucket that is no longer in it keeps only its first k contacts. */
+/**
+ * Cuts buckets back to k contacts where needed. Only the buckets nearest to this node may exceed k, and a new contact
+ * can reduce the number of such buckets (see `countBucketsWithoutSizeLimit`).
+ */
 function trimBuckets(n: KademliaNodeState): void {
   const { k } = n.rules
   const relaxed = countBucketsWithoutSizeLimit(n)

@@ -60,7 +60,8 @@ export const kademliaOverlayAlgorithm: OverlayAlgorithm<KademliaNodeState> = {
     return {
       ownerOf(key) {
         if (sorted.length === 0) return undefined
-        // Go from the highest bit down. Keep the key's bit, unless no node has that prefix.
+        // Build the closest node's ID from the highest bit down. At each position, keep the key's bit if some node has
+        // the resulting prefix, and flip it otherwise.
         let nearest = key
         for (let size = 2 ** (bits - 1); size >= 1; size /= 2) {
           if (countIdsInRange(sorted, { low: nearest - (nearest % size), size }) === 0)
@@ -96,7 +97,10 @@ export function hasContactInWrongBucket(n: KademliaNodeState, self: DhtId): bool
   })
 }
 
-/** Returns the other nodes in a node's nearest subtree, grouped by bucket. */
+/**
+ * Returns the other nodes in the smallest subtree around `self` that has at least k nodes. Entry i lists the nodes that
+ * belong in bucket i.
+ */
 function nearestSubtreeOf(self: DhtId, sorted: readonly DhtId[], rules: OverlaySettings): DhtId[][] {
   const height = nearestSubtreeHeight(rules, (i) => countIdsInRange(sorted, getBucketRange(self, i)))
   return Array.from({ length: height }, (_, i) => listIdsInRange(sorted, getBucketRange(self, i)))

@@ -55,8 +55,8 @@ export function startKademliaLookup(
   ctx: OverlayContext,
 ): KademliaLookup | undefined {
   const self = dhtIdOfCurrentNode(ctx)
-  // A node that looks for contacts is not a candidate itself. A node that looks for a key may be among the closest
-  // nodes.
+  // A join or a refresh searches for other nodes, so this node is not a candidate. In a search for a key, this node may
+  // itself be among the closest, so it is a candidate.
   const seeksOthers = task.do === 'join' || task.do === 'refresh'
   const candidates: KademliaCandidate[] = seeksOthers ? [] : [{ id: self, via: self, status: 'answered' }]
   // A lookup is identified by the number of its first request.

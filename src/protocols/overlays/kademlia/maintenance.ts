@@ -111,8 +111,11 @@ function createLookupTask(
 }
 
 /**
- * Refreshes the bucket of the nearest neighbor and all buckets farther away. The node must meet every node of its nearest
- * subtree. One lookup finds only k nodes, so a range there that may have more is split and refreshed again (section 2.4).
+ * Returns the bucket refreshes to run after a maintenance lookup. After a node has looked up its own ID, it refreshes
+ * its lowest non-empty bucket and all higher ones.
+ *
+ * A node must know every node in its nearest buckets, but one lookup finds at most k. So if refreshing such a range
+ * finds k nodes, each half of the range is refreshed again (Kademlia paper, section 2.4).
  */
 function getFollowUpTasks(n: KademliaNodeState, lookup: KademliaLookup, self: DhtId): KademliaMaintenanceTask[] {
   const { k, bits } = n.rules

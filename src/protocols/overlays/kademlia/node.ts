@@ -79,7 +79,10 @@ function explainNewContact(
   if (dropped.length > 0) ctx.explain?.({ line: 'seen.trim', value: `drops ${formatShortNodeList(dropped)}` })
 }
 
-/** Returns whether playback should stop at this step even if no state changed. */
+/**
+ * Handles a message according to its kind. Returns whether the step is worth showing to the user even if it changed no
+ * state.
+ */
 function handle(n: KademliaNodeState, message: OverlayMessage, from: DhtId, ctx: OverlayContext): boolean {
   switch (message.kind) {
     case 'find_node':
@@ -191,8 +194,9 @@ function findActiveLookup(
 }
 
 /**
- * Sends a new contact each key for which it is among the k closest nodes. Only the closest of the other nodes sends the
- * key (section 2.5).
+ * Sends a new contact the keys that it should store, because it is among their k closest nodes. To avoid duplicates,
+ * this node sends a key only if it is the closest node to that key apart from the new contact (Kademlia paper, section
+ * 2.5).
  */
 function shareKeys(n: KademliaNodeState, newcomer: DhtId, ctx: OverlayContext): void {
   const self = dhtIdOfCurrentNode(ctx)
@@ -212,8 +216,8 @@ export function handleKademliaTimeout(n: KademliaNodeState, waiting: PendingOver
   const { to } = waiting
   const i = getBucketIndex(dhtIdOfCurrentNode(ctx), to)
   const spare = n.spares[i]
-  // A lookup timeout evicts a contact only if there is a replacement, because this node itself may be the one that is
-  // disconnected (section 4.1).
+  // One timeout during a lookup does not prove that the contact is dead, because this node may be the disconnected one.
+  // So such a timeout evicts the contact only if a replacement is available (Kademlia paper, section 4.1).
   const isConsideredDead = spare !== undefined || waiting.for === 'probe' || !n.isMember
   const evicts =
     isConsideredDead && n.buckets[i]?.includes(to) === true && isOverlayCodeLineEnabled(n.rules, 'repair.forget')

@@ -29,7 +29,8 @@ export const queryForwarderForPastry: QueryForwarder<PastryNodeState> = {
     const hop = getPastryNextHop(n, dhtIdOfCurrentNode(ctx), errand.key, dead, path)
     if (ctx.explain !== undefined) explainHop(n, errand, hop, ctx)
     if (errand.do === 'join' && !hop.owner) {
-      // This node's rows are valid for the joining node up to the length of their shared prefix.
+      // Send the joining node the table rows that it can reuse. If both IDs share l leading digits, these are rows 0 to
+      // l.
       const rows = n.table.slice(0, sharedPrefixLength(dhtIdOfCurrentNode(ctx), origin, n.rules) + 1)
       ctx.send(origin, { kind: 'state', nodes: rows.flat(2) })
       ctx.explain?.({ sends: say`sends table rows to node ${nodeInSentence(origin)}` })

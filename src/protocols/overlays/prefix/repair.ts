@@ -27,8 +27,8 @@ interface RepairState {
   readonly asked: readonly DhtId[]
   readonly dead: readonly DhtId[]
   /**
-   * Whether an entry was removed during this round of probes. Earlier replies may have offered a replacement that did
-   * not fit then, so another round is needed.
+   * Whether this round of probes removed a dead node from the tables. If so, another round is needed: earlier replies
+   * may have named a replacement that was rejected because the entry was still full.
    */
   readonly hasGaps: boolean
 }
@@ -60,8 +60,8 @@ export const createTableRepairPseudocode = (keys: string): PseudocodeProcedure[]
 ]
 
 /**
- * Starts a repair as both papers describe it. A node replaces unresponsive entries with nodes that its other contacts
- * know, and adds a node only after that node has replied.
+ * Starts a repair, as in the Pastry and Tapestry papers. The node probes its contacts and removes those that time out.
+ * It finds replacements in the replies of the other contacts, and adds a replacement only after probing it too.
  */
 export function startRoutingTableRepair<S extends PrefixRoutingPeer>(
   maintainer: RoutingTableMaintainer<S>,
@@ -98,8 +98,8 @@ export function handleLivenessProbe<S extends PrefixRoutingPeer>(
   from: DhtId,
   ctx: OverlayContext,
 ): void {
-  // Reply before adding the sender: the sender may displace a table entry, and that entry is a node that the sender
-  // needs.
+  // Reply first, and add the sender afterward. Adding the sender may push another node out of the tables, and the
+  // sender needs to learn about that node.
   ctx.send(from, { kind: 'alive', nodes: maintainer.contacts(n), request })
   if (!addLiveContact(maintainer, n, from, 'probe.learn', ctx)) ctx.announce?.({ routine: true })
   ctx.explain?.({ line: 'probe.reply', sends: say`replies with the nodes that it knows` })
@@ -184,7 +184,7 @@ export function addLiveContact<S extends PrefixRoutingPeer>(
   return isAdded
 }
 
-/** Fills a joining node's tables with a member and the nodes that this member sent. */
+/** Adds the member `from` and the nodes that it sent to a joining node's tables, where they fit. */
 export function copyTableEntries<S extends PrefixRoutingPeer>(
   maintainer: RoutingTableMaintainer<S>,
   n: S,

@@ -54,8 +54,8 @@ export const withoutNodeInRoutingTable = (table: PrefixRoutingTable, removed: Dh
   Object.freeze(table.map((row) => row.map((entry) => entry.filter((id) => id !== removed))))
 
 /**
- * Returns the ID range of each table entry, down to the last row whose prefix the node shares with another node. The
- * entry for the node's own digit is undefined.
+ * Returns, for each row and digit of a routing table, the range of IDs that belong in that entry. Rows are omitted from
+ * the point where no other node shares the prefix. The entry for the node's own digit is undefined.
  */
 export function getIdRangesOfTableEntries(
   self: DhtId,
@@ -76,8 +76,8 @@ export function getIdRangesOfTableEntries(
 }
 
 /**
- * Computes a complete table. The papers fill each entry by network proximity. Proximity is independent of IDs, so a
- * random choice models it.
+ * Computes a complete routing table. Among the nodes that fit an entry, the papers choose those that are closest in the
+ * network. This simulation chooses randomly, which is equivalent because network distance is unrelated to IDs.
  */
 export function computePrefixRoutingTable(
   self: DhtId,

@@ -16,8 +16,11 @@ import { isOverlayCodeLineEnabled } from '../settings.ts'
 import type { TapestryMulticast, TapestryNodeState } from './routing.ts'
 
 /**
- * The acknowledged multicast, which announces a joining node to all nodes that share `level` digits with this node.
- * This node forwards it to one node for each longer prefix, and acknowledges it when all of them have acknowledged.
+ * Starts this node's part of the multicast that announces a joining node. The multicast must reach all nodes that share
+ * the first `level` digits with this node.
+ *
+ * This node forwards it to one node per routing table entry, in rows `level` and higher. When all of them have
+ * acknowledged, it acknowledges to `parent`.
  */
 export function startTapestryMulticast(
   n: TapestryNodeState,

@@ -28,8 +28,8 @@ export const queryForwarderForTapestry: QueryForwarder<TapestryNodeState> = {
     ctx.send(origin, { kind: 'welcome', nodes: n.table.flat(2), request })
     ctx.announce?.({ milestone: overlayMilestones.reachSurrogate(dhtIdOfCurrentNode(ctx)) })
     insert(n, origin, ctx)
-    // The nodes that share as many digits with the joining node as its surrogate does have an empty table entry that
-    // the joining node fills.
+    // This node is the surrogate: the member at which the join was delivered. Notify all nodes that share at least as
+    // many digits with the joining node as this node does. Each has an empty table entry that the joining node fills.
     startTapestryMulticast(n, origin, sharedPrefixLength(dhtIdOfCurrentNode(ctx), origin, n.rules), null, ctx)
   },
 }

@@ -89,7 +89,10 @@ function addPointers(n: TapestryNodeState, object: DhtId, servers: readonly DhtI
   if (all.join() !== known.join()) n.pointers = Object.freeze({ ...n.pointers, [object]: all })
 }
 
-/** Sends a new node the pointers of all objects whose route to the root now goes through that node. */
+/**
+ * Sends a new node some of this node's pointers, which record where objects are stored. A pointer is sent if the new
+ * node is now the next hop toward the object's root.
+ */
 export function sendTapestryPointers(n: TapestryNodeState, newcomer: DhtId, ctx: OverlayContext): void {
   const self = dhtIdOfCurrentNode(ctx)
   const objects = Object.keys({ ...n.pointers, ...n.keys })

@@ -23,14 +23,15 @@ export interface TapestryNodeState extends PrefixRoutingPeer {
 /** A node's state in the multicast that announces a joining node. */
 export interface TapestryMulticast {
   readonly newcomer: DhtId
-  /** The node that waits for this node's acknowledgment. Null at the surrogate, which started the multicast. */
+  /** The node that waits for this node's acknowledgment. Null at the node that started the multicast. */
   readonly parent: { readonly id: DhtId; readonly request: number } | null
   readonly reached: readonly DhtId[]
 }
 
 /**
- * NextHop of Zhao et al. 2004: matches the key one digit at a time. If no node has the key's digit, it uses the next
- * higher digit that some node has (surrogate routing). The entry that was used is `getPrefixSlot(self, next)`.
+ * Returns the next hop toward a key (NextHop in Zhao et al. 2004). It matches the key one digit at a time. If no node
+ * has the key's digit, it uses the next higher digit that some node has (surrogate routing). `findRoutingTablePosition`
+ * gives the table entry that was used.
  */
 export function getTapestryNextHop(
   { table, rules }: TapestryNodeState,

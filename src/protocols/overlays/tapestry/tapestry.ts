@@ -71,7 +71,10 @@ export const tapestryOverlayAlgorithm: OverlayAlgorithm<TapestryNodeState> = {
         ),
       )
 
-    /** All routes end at the same root if every other node forwards to a node that shares more digits with the root. */
+    /**
+     * Whether this node routes some object in the wrong direction. A correct hop reaches the object's root, or a node
+     * that shares more digits with the root than this node does.
+     */
     function leadsAstray(n: TapestryNodeState, self: DhtId): boolean {
       const dead = tapestryOverlayAlgorithm.contacts(n).filter((id) => !members.has(id))
       return objects.some((object) => {
@@ -83,7 +86,8 @@ export const tapestryOverlayAlgorithm: OverlayAlgorithm<TapestryNodeState> = {
 
     return {
       ownerOf: (key) => findTapestryRoot(key, sorted, rules),
-      // A table with no missing entry routes exactly like the global rule, so only other tables can violate `OneRoot`.
+      // A node with a complete routing table always routes toward the correct root. So `OneRoot` is checked only if an
+      // entry is missing.
       violationsAt: (n, self) => (hasFalseHole(n, self) ? ['NoFalseHoles', leadsAstray(n, self) && 'OneRoot'] : []),
     }
   },

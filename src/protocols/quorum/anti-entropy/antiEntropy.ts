@@ -67,7 +67,8 @@ export function handleMerkleHashes(
   quorum: QuorumSettings,
   ctx: QuorumContext,
 ): void {
-  // Do not restart a comparison that is already known, or that a later one between the same two replicas has replaced.
+  // Start a new comparison only for a new root hash message. Ignore a duplicate, and a message that was overtaken by a
+  // later comparison between the same two replicas.
   const isKnown = n.comparisons.some(
     (comparison) => belongsToComparison(comparison, message, from) || isLaterComparison(comparison, message, from),
   )

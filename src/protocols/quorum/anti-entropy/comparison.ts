@@ -35,12 +35,14 @@ export function beginMerkleComparison(
     spent: { ...spent },
     keys: shared.length,
     waited: 0,
-    // A restarted comparison gets twice the timeout, so that a comparison eventually finishes on any slow network.
+    // Each restart doubles the timeout, so the comparison eventually has enough time to finish, however slow the
+    // network is.
     patience: replaced === undefined ? INITIAL_TIMEOUT_ROUNDS : 2 * replaced.patience,
     done: false,
   }
   n.comparisons = [...open, comparison]
-  // Return the object from the state (the draft), so that changes to it update the state.
+  // Read the comparison back from the node's state, so that the caller's changes to it are recorded as changes of that
+  // state.
   return n.comparisons.at(-1) as MerkleComparison
 }
 

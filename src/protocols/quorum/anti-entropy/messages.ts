@@ -35,7 +35,10 @@ export interface MerkleComparison {
    * values.
    */
   keys: number
-  /** The number of rounds with this partner since the last message of the comparison. Counted only at the initiator. */
+  /**
+   * How many anti-entropy rounds were skipped since this comparison last received a message. Only the replica that
+   * started the comparison counts them.
+   */
   waited: number
   /**
    * When `waited` reaches this number, a new comparison replaces this one, because a message was lost or is very slow.

@@ -31,7 +31,10 @@ export function runAntiEntropyRound(n: QuorumReplicaState, quorum: QuorumSetting
   scheduleAntiEntropy(n, quorum, ctx)
 }
 
-/** A skipped round still counts toward the limit, so that the rounds also end on a slow network. */
+/**
+ * Skips a round because the previous comparison is still running. The skipped round counts toward the limit on rounds,
+ * so a run on a slow network still ends.
+ */
 function skipRound(n: QuorumReplicaState, open: MerkleComparison, ctx: QuorumContext): void {
   n.rounds++
   open.waited++

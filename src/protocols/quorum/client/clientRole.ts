@@ -30,8 +30,8 @@ import {
 import { narrateStoredHandoffHint, sendStrictQuorumHints } from './strictQuorumHints.ts'
 
 /**
- * Returns the client role. The client library coordinates its own operations (Dynamo 2007, section 6.4), so it talks to
- * the replicas directly, as in CS162 slides 4 and 5.
+ * Returns the client role. The client coordinates its own operations and talks to the replicas directly (Dynamo 2007,
+ * section 6.4; Berkeley CS162, slides 4 and 5).
  */
 export function createQuorumClientRole(quorum: QuorumSettings): QuorumRole<QuorumClientState> {
   const leaderHandlers = quorum.scheme === 'leader' ? createLeaderBasedClientHandlers(quorum) : undefined

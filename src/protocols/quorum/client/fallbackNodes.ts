@@ -17,8 +17,8 @@ export function assignFallbackNodes(
 }
 
 /**
- * Returns the replicas for which neither the replica nor its latest fallback node has responded. An unresponsive
- * fallback node is thus replaced too.
+ * Returns the replicas that need a fallback node. A replica is included if it has not responded, and its latest
+ * fallback node (if any) has not responded either.
  */
 export function findUnresponsiveReplicas(
   op: QuorumPutState | QuorumGetState,

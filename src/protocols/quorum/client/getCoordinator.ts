@@ -142,8 +142,8 @@ export function handleReadResponse(
 }
 
 /**
- * Returns the newest value among the responses. Returns the first response instead if writes are unordered or the user
- * changed that line.
+ * Returns the newest value among the responses. It returns the first response instead in two cases: the scheme does not
+ * order writes, or the user replaced the pseudocode line `get.return`.
  */
 function chooseResult(
   { answers }: Pick<QuorumGetState, 'answers'>,
@@ -170,14 +170,18 @@ function handleLateResponse(
   if (read === 'asyncRepair' && op.status === 'ok' && code.has('get.repair')) runAsyncReadRepair(op, ctx)
 }
 
-/** States the outcome of the read, because a late response is often the last step of a run. */
+/**
+ * Returns the narration for a response that arrives after the get has chosen its result. It repeats that result,
+ * because this step is often the last one that the user sees.
+ */
 function lateResponseText(
   op: QuorumGetState,
   from: QuorumNodeName,
   copy: ReplicaValue | null,
   quorum: QuorumSettings,
 ): Sentence {
-  // With `answerLocal`, the read may have returned with fewer than R responses.
+  // Use a general sentence if the get has not succeeded, or if the setting `answerLocal` allowed it to return with
+  // fewer than R responses.
   if (op.status !== 'ok' || quorum.unreachable === 'answerLocal')
     return say`receives the value ${formatReplicaValue(copy)} from replica ${nodeInSentence(from)} too late to change the result of ${formatCall(op)}`
   const result = chooseResult({ answers: op.answers.slice(0, op.need) }, quorum)
@@ -380,8 +384,8 @@ export function handleGetTimeout(
 }
 
 /**
- * The get has R responses but could not write the value back to W replicas, so it cannot guarantee that a later get
- * sees that value.
+ * Ends a get as unavailable when its repair times out. Fewer than W replicas confirmed the value, so returning it would
+ * be unsafe: a later get might return an older value.
  */
 function handleRepairTimeout(client: QuorumClientState, op: QuorumGetState, ctx: QuorumContext): void {
   const { copy, acks, need } = op.repair as NonNullable<QuorumGetState['repair']>

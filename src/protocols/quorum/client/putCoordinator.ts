@@ -204,7 +204,8 @@ export function sendWriteToFallbackNodes(op: QuorumPutState, quorum: QuorumSetti
   op.standInTimer = null
   const fallbacks = assignFallbackNodes(op, findUnresponsiveReplicas(op, op.acks), quorum)
   if (fallbacks.length === 0) return
-  // If a replica refused the write, the unresponsive node is its fallback node.
+  // Find the nodes to name in the narration. A replica that refused the write did respond, so name the fallback node
+  // that replaced it and then did not respond.
   const unresponsive = fallbacks.map(({ home }) =>
     op.refused.includes(home) ? (op.standIns.findLast((item) => item.home === home)?.node ?? home) : home,
   )

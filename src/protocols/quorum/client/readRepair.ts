@@ -46,9 +46,10 @@ export function runAsyncReadRepair(op: QuorumGetState, ctx: QuorumContext): void
 }
 
 /**
- * Writes the newest value to W replicas before the get returns. With `isWriteBack`, the value goes to all N replicas
- * and only acks count (Attiya, Bar-Noy and Dolev 1995). Otherwise, replicas that responded with the value already count
- * and are not sent it.
+ * Starts a repair that must reach W replicas before the get returns.
+ *
+ * With `isWriteBack`, the value is sent to all N replicas, and the get waits for W acks (Attiya, Bar-Noy and Dolev
+ * 1995). Otherwise, the replicas that already returned this value count toward W, and only the others receive it.
  */
 export function startBlockingReadRepair(
   op: QuorumGetState,
@@ -89,7 +90,10 @@ function sendRepair(
 export const formatReadRepairValue = ({ copy, isSuperseded }: ReadRepairState) =>
   `the value ${formatReplicaValue(copy)}${isSuperseded ? ' or a newer one' : ''}`
 
-/** If the repair was sent twice, the ack may belong to the first value, so the text names no value. */
+/**
+ * Describes what a replica has after it acknowledged a repair. If the get sent two different repair values, it is
+ * unknown which one the ack refers to, so the text names no value.
+ */
 function repairedText({ copy, isRevised }: ReadRepairState, hasNewer: boolean): string {
   if (hasNewer) return 'a newer version'
   return isRevised ? 'stored a repaired value' : `stored the value ${formatReplicaValue(copy)}`

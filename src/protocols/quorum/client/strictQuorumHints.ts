@@ -7,9 +7,9 @@ import { cloneReplicaValue } from '../versions.ts'
 import { describeMissingReplies } from './fallbackNodes.ts'
 
 /**
- * Starts the timer for hinted handoff in a strict quorum, as in Cassandra. When it fires, a replica that has acked
- * stores a hint for each replica that has not. A hint does not count as an ack, and may be stored after the put has
- * returned.
+ * Starts the timer for hinted handoff in a strict quorum, as in Cassandra. When it fires, the client asks one
+ * responsive replica to keep a hint for each unresponsive replica. A hint does not count as an ack, and may be stored
+ * after the put has returned.
  */
 export function startHintedHandoffTimer(
   op: QuorumPutState,

@@ -13,8 +13,8 @@ import {
 /** The facts that are recorded when an operation returns. */
 export interface QuorumOperationVerdict {
   /**
-   * The number of operations that had been invoked at the return. Operations with a higher id started later, even if
-   * the timestamps are equal.
+   * The number of operations that had started when this operation returned. Any operation with a higher id started
+   * after this return, even if the two events have the same timestamp.
    */
   readonly invoked: number
   /** Present only for a get that returned ok. */
@@ -24,11 +24,11 @@ export interface QuorumOperationVerdict {
 /** The checks on a get's result, evaluated when it returns. */
 export interface QuorumReadVerdict {
   /**
-   * The newest version among the puts that the get missed. If it missed none, the newest version among the puts that
-   * returned ok before the get started. Null if there is no such put.
+   * The version that the get should have returned. If the read was stale, it is the newest version that the get missed.
+   * Otherwise, it is the newest version whose put succeeded before the get started. Null if there is no such put.
    */
   readonly newest: WriteVersion | null
-  /** Whether the result is up to date: no later put returned ok before the get started. */
+  /** Whether the result is up to date. It is stale if a newer put had already succeeded when the get started. */
   readonly fresh: boolean
   /** Whether one of the responding replicas had acknowledged the put of `newest`. True if there is no such put. */
   readonly overlaps: boolean
@@ -68,9 +68,11 @@ function checkGet(operation: UserOperation, operations: readonly UserOperation[]
 }
 
 /**
- * Returns the completed puts that started after the put of the get's result had returned. Compares real time, because
- * clock skew can make versions wrong. Of two concurrent puts, either may count as the last (regular register, Lamport
- * 1986).
+ * Returns the completed puts that a get should have seen but did not. Suppose that put A wrote the value that the get
+ * returned. The get missed each completed put that started after A had returned.
+ *
+ * Real time is compared, not versions, because clock skew can put versions in the wrong order. A put that overlaps A is
+ * not missed, because either may count as the last (regular register, Lamport 1986).
  */
 function findMissedPuts(
   completed: readonly UserOperation[],
@@ -80,7 +82,8 @@ function findMissedPuts(
   if (copy === null) return [...completed]
   const source = puts.find((put) => isSamePut(versionWrittenByPut(put), copy.version))
   if (source === undefined) return [...completed]
-  // A put that did not return ok may take effect at any later time.
+  // If the put that wrote the returned value never succeeded, it may have taken effect after all the others. Then the
+  // get missed nothing.
   return didOperationSucceed(source) ? completed.filter((put) => isBefore(source, put)) : []
 }
 

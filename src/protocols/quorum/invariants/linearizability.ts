@@ -22,9 +22,11 @@ interface WitnessOperation {
 }
 
 /**
- * Converts an operation for the linearizability checker. A put that did not return ok may still have taken effect, and
- * a get without a result is omitted. Times are positions in the order of all invocations, so that equal timestamps do
- * not hide which event came first.
+ * Converts an operation for the linearizability checker. A put that did not succeed gets no return time, because it may
+ * still take effect. A get without a result is omitted.
+ *
+ * Operation ids replace timestamps, which can be equal. Operation 3 is called at time 3, and a return between the calls
+ * of operations 5 and 6 has time 5.5.
  */
 function toHistoryEntry(operation: UserOperation, operations: readonly UserOperation[]): HistoryEntry | undefined {
   const { id, description, result, judgement } = operation
@@ -61,7 +63,8 @@ export function checkQuorumLinearizability(
       })),
     )
     ofKey.forEach(({ id }, i) => {
-      // Rounding down stays inside the interval, because both of its ends are whole microseconds.
+      // Rounding down cannot move the point before the operation's call, because the call time is a whole number of
+      // microseconds.
       points.set(id, Math.floor(at[i] as number))
     })
   }
@@ -97,8 +100,8 @@ export interface ClientsViolatingLinearizability {
 }
 
 /**
- * The maximum number of search states per key for the check after each return. The check for the final result uses a
- * higher bound.
+ * Limits the linearizability search that runs each time an operation returns, in search states per key. The check at
+ * the end of the run has a higher limit.
  */
 export const MAX_LINEARIZABILITY_STATES_PER_KEY = 2_000
 
@@ -110,7 +113,8 @@ const verdicts = new WeakMap<World<unknown>, Map<string, KeyVerdict>>()
  * it.
  */
 export function findClientsViolatingLinearizability(world: World<unknown>): ClientsViolatingLinearizability {
-  // A run at full speed is checked only once, at its end, so the first check uses the same bound as the final result.
+  // The first check of a world uses the higher default limit. A run that is not recorded is checked only once, at its
+  // end, and that check must agree with the final result.
   const bound = verdicts.has(world) ? MAX_LINEARIZABILITY_STATES_PER_KEY : undefined
   const known = verdicts.get(world) ?? new Map<string, KeyVerdict>()
   verdicts.set(world, known)
@@ -119,7 +123,8 @@ export function findClientsViolatingLinearizability(world: World<unknown>): Clie
   for (const [key, operations] of groupByKey(world.operations)) {
     const returned = operations.filter((operation) => operation.returned_us !== undefined).length
     const before = known.get(key)
-    // A put that has just started cannot explain an earlier read, so only a return can change the verdict.
+    // Check again only if an operation has returned since the last check. Starting an operation cannot change the
+    // verdict, and a violation is permanent.
     const needsCheck = before === undefined || (before.violators.length === 0 && before.returned !== returned)
     const checked = needsCheck ? checkKey(operations, returned, bound) : before
     if (needsCheck) known.set(key, checked)

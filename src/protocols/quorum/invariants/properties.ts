@@ -136,8 +136,8 @@ function createSummaryCache(world: World<QuorumNodeState>): () => OperationSumma
 }
 
 /**
- * Whether each of the latest successful puts, or a newer version, is on W replicas. Older puts need no check, because
- * all puts of a run have the same W and versions only increase.
+ * Whether W replicas store each of the latest successful puts, or a newer version. Older puts need no check: a replica
+ * with the latest put has a version that is newer than theirs.
  */
 export function areLatestPutsOnWriteQuorum({ latest, copies }: Omit<KeyState, 'key'>): boolean {
   return latest.every((put) => {

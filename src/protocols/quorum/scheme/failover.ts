@@ -16,9 +16,11 @@ import type { ClientRequestToLeader, PerKeyLeaderState, PutAwaitingReplication }
 import { getLeaderOfTerm } from './terms.ts'
 
 /**
- * The number of replicas, including itself, whose values a new leader needs, so that every acknowledged put is on at
- * least one of them. With `ackAfter` 0 it would need all replicas, but the old leader is down, so it settles for the
- * others.
+ * Returns how many replicas a new leader must hear from, including itself. An acknowledged put is on `ackAfter`
+ * followers and the old leader, so any N − `ackAfter` replicas include one that has it.
+ *
+ * With `ackAfter` 0, this would require the old leader too, which is down. So N − 1 replicas are accepted, and a put
+ * may be lost.
  */
 const getFailoverQuorum = ({ n, ackAfter }: QuorumSettings): number => Math.max(1, n - Math.max(1, ackAfter))
 
@@ -144,8 +146,9 @@ export function handleFailoverValueReply(
 }
 
 /**
- * Returns whether the new leader has enough values to start leading. If `ackAfter` is above 0, it first replicates the
- * newest value to that many followers and returns false.
+ * Continues a failover, and returns whether this replica can start leading now. It must first have the values of enough
+ * replicas. If `ackAfter` is above 0, it must also replicate the newest value; it then starts that replication and
+ * returns false.
  */
 function advanceFailover(
   n: QuorumReplicaState,

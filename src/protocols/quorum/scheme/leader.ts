@@ -24,9 +24,10 @@ import { adoptLeaderTerm, forwardToFollowers, getFollowersForKey, getLeaderState
 import type { ClientRequestToLeader, PerKeyLeaderState, PutAwaitingReplication } from './messages.ts'
 
 /**
- * Returns the replica role for leader-based replication (primary copy). The leader orders the puts of a key,
- * acknowledges them and forwards them. `ackAfter` followers must store a put before it is acknowledged. With 0, an
- * acknowledged put is lost if the leader crashes (CS162: "what if the leader replies to the user and then crashes?").
+ * Returns the replica role for leader-based replication (primary copy). The leader orders the puts of a key and
+ * forwards them to the other replicas, its followers. It acknowledges a put once `ackAfter` followers have stored it.
+ *
+ * If `ackAfter` is 0, the leader acknowledges first, so its crash can lose an acknowledged put.
  */
 export function createLeaderReplicaRole(quorum: QuorumSettings): QuorumRole<QuorumReplicaState> {
   return {
@@ -61,7 +62,10 @@ export function createLeaderReplicaRole(quorum: QuorumSettings): QuorumRole<Quor
   }
 }
 
-/** `leader.request(k, v, t)`. */
+/**
+ * Handles a client's put or get at the replica that the client believes to be the leader (`leader.request` in the
+ * pseudocode).
+ */
 function handleRequest(
   n: QuorumReplicaState,
   message: ClientRequestToLeader,

@@ -185,8 +185,9 @@ function resendToNewLeader(
 }
 
 /**
- * The leader did not respond, so the client moves to the next term, whose leader takes over when it is contacted. A get
- * is retried. A put is not, because it may already have been applied.
+ * Handles a timeout of the leader. The client moves to the next term, whose leader will take over when it receives a
+ * request. A get is retried with the new leader. A put is not retried, because the old leader may already have applied
+ * it.
  */
 function handleTimeout(
   client: QuorumClientState,

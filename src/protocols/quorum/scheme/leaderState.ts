@@ -26,8 +26,8 @@ export function getLeaderStateForKey(
 }
 
 /**
- * Moves a replica to a later term. The replica stops leading. Even if the new term is its own, it must first complete a
- * failover.
+ * Moves a replica to a later term and ends its leadership. Even if it is the designated leader of the new term, it must
+ * complete a failover before it serves requests.
  */
 export function adoptLeaderTerm(
   order: PerKeyLeaderState,

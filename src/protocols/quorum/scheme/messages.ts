@@ -24,8 +24,8 @@ export interface ClientRequestToLeader {
 }
 
 /**
- * A replica's leader-based replication state for one key. The leader of term t is the key's replica number t, wrapping
- * around.
+ * A replica's state for one key in leader-based replication. Leadership rotates: the key's first replica leads term 1,
+ * the second leads term 2, and after the last replica the first leads again.
  */
 export interface PerKeyLeaderState {
   term: number

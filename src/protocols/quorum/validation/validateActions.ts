@@ -23,7 +23,8 @@ export function validateQuorumActions(
 ): ValidationError[] {
   const parsed = actions.map((action, i) => (isValidAt(['actions', i]) ? action : undefined))
   const validActions = parsed.filter((action) => action !== undefined)
-  // Include the clients of manual actions, because a later partition may name them.
+  // Include the clients that appear only in user actions (those with `at_step`), because a partition action may name
+  // them too.
   const clients = new Set(validActions.flatMap(getClientOfAction))
   const replicas = new Set<unknown>(config.nodes)
   const replicasOf = isConfigValid ? createReplicaPlacement(config) : undefined
@@ -87,7 +88,8 @@ function validateNames(
       [...replicas, ...clients],
     )
   }
-  // A manual action may create a client and crash it between the planned actions.
+  // Accept any node name in a user action (one with `at_step`). Such an action runs at an arbitrary step, so its target
+  // is not checked here.
   if (action.node === undefined || isKnown(action.node) || action.at_step !== undefined) return []
   return [validationError(at('node'), KNOWN_NODE, action.node, [...replicas, ...clients])]
 }

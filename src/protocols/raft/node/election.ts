@@ -18,8 +18,8 @@ import { expireLeaderLease, isStaleTerm, resetRaftServerTimer, updateTerm } from
 type VoteRequest = RaftMessageOfKind<'requestVote' | 'requestPreVote'>
 
 /**
- * Starts an election (§5.2). A server that is not a member does not start one, unless the entry that removes it is
- * uncommitted and may still need this server.
+ * Starts an election (§5.2), unless the server is not a cluster member. A removed server still counts as a member until
+ * the entry that removes it is committed, because the cluster may need it to commit that entry.
  */
 export function onElectionTimeout(turn: RaftStepContext, campaign: RaftElectionOptions): void {
   const { s, self, ctx, settings } = turn
@@ -90,8 +90,10 @@ function compareLogs(
 
 export function onRequestVote(turn: RaftStepContext, request: VoteRequest, candidate: string): void {
   const { s, self, ctx, settings } = turn
-  // §6: a removed server receives no heartbeats and would keep deposing leaders, so ignore it. The exception is a
-  // candidate with a newer log, which may have become a member through an entry that this server lacks.
+  // Ignore a candidate that is not a member while there is a leader (§6). A removed server gets no heartbeats, so it
+  // would keep starting elections and forcing leaders to step down.
+  //
+  // A candidate with a newer log is not ignored. Its log may contain the entry that made it a member.
   const { its, own } = compareLogs(s, request)
   if (
     s.leaderId !== null &&
@@ -177,7 +179,8 @@ export function onVoteReply(
   voter: string,
 ): void {
   const { s, self, ctx, settings } = turn
-  // A granted pre-vote carries a term that has not started yet.
+  // A granted pre-vote carries the term of the planned election, which has not started yet. The server must not adopt
+  // that term.
   const isAhead = kind === 'preVote' && voteGranted
   const termChange = isAhead ? '' : updateTerm(turn, term, 'count')
   if (termChange)

@@ -42,7 +42,8 @@ export function onLeaderMessage(
     : message.kind === 'appendEntries'
       ? appendEntries(turn, message)
       : installSnapshot(turn, message)
-  // Do not echo the round of an earlier term, because it must not count toward a term that the same server leads now.
+  // The reply repeats the heartbeat round, unless the message is from an old term. The sender may be leader again by
+  // now, and must not count an old round as a confirmation in its new term.
   const answer = {
     kind: 'appended',
     term: s.currentTerm,
@@ -59,7 +60,8 @@ export function onLeaderMessage(
       : message.entries.length > 0
         ? 'AppendEntries'
         : 'a heartbeat'
-  // The message and the reply are named only while the sentence stays within two lines.
+  // The sentence mentions the received message and the reply only if there are fewer than three other actions. This
+  // keeps it within two lines.
   const all = actions.length < 3 ? [say`receives ${received}`, ...actions] : actions
   const clauses = all.flatMap((action, i) => [i === 0 ? ' ' : i === all.length - 1 ? ' and ' : ', ', ...action])
   ctx.announce?.({

@@ -73,7 +73,8 @@ export function onRaftClientRequest(
       says: say`Leader ${nodeInSentence(self)} ${changedValueInSentence(`appends ${formatRaftCommand(asked)}`)} to its log as entry ${lastLogIndex(s)}`,
     })
   }
-  // A leader learns what is committed only by committing an entry of its own term.
+  // A new leader does not know which entries are committed until it commits an entry of its own term. So it appends a
+  // no-op entry if its log has no entry of this term.
   if (lastLogTerm(s) !== s.currentTerm) appendLogEntry(s, { command: { do: 'noop' } })
   broadcastAppendEntries(turn, asked.do === 'change' ? 'change.catchUp' : 'serve.send')
   processPendingLeaderWork(turn)
@@ -136,7 +137,10 @@ const storesEntry =
   (name: string) =>
     name === self || (s.matchIndex[name] ?? 0) >= index
 
-/** Returns the highest index up to `upTo` that a majority stores, or `commitIndex` if there is no later index. */
+/**
+ * Returns the highest log index, at most `upTo`, whose entry is stored on a majority. The search stops at
+ * `commitIndex`.
+ */
 function lastOnMajority(turn: RaftStepContext, upTo: number): number {
   const configuration = latestConfiguration(turn.s, turn.settings.servers)
   let index = upTo
@@ -183,8 +187,9 @@ function tryCommit(turn: RaftStepContext, upTo: number): void {
 }
 
 /**
- * Commits entries, serves reads and continues a membership change as far as possible without another reply. This
- * matters if the leader alone is a majority, or if the configuration has changed.
+ * Does all the work that a leader can do without waiting for another reply: commits entries, answers reads and
+ * continues a membership change. Such work exists if the leader alone is a majority, or if a new configuration has
+ * changed which servers form a majority.
  */
 export function processPendingLeaderWork(turn: RaftStepContext): void {
   const { s } = turn

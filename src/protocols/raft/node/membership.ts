@@ -18,7 +18,8 @@ export function advanceMembershipChange(turn: RaftStepContext): boolean {
   const { s, self, ctx, settings } = turn
   const { members, old, index } = latestConfiguration(s, settings.servers)
   if (index > s.commitIndex) return false
-  // Until the leader commits an entry of its own term, an earlier leader's change could still take effect.
+  // A new leader must commit an entry of its own term before it changes the membership. Until then, an uncommitted
+  // change by an earlier leader could still take effect.
   if (settings.code.has('change.ownTerm') && logTermAt(s, s.commitIndex) !== s.currentTerm) {
     if (s.goal) ctx.explain?.({ line: 'change.ownTerm', value: `no commit in term ${s.currentTerm}` })
     return false

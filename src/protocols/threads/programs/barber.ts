@@ -11,8 +11,8 @@ import { outcomeCodeForHaircutCount, THREADS_OUTCOME_CODES } from '../releasedCo
 const CHAIRS = 2
 
 /**
- * Dijkstra's sleeping barber. The barber misses a notification that is sent just before he sleeps, whereas a semaphore
- * stores the signal.
+ * Dijkstra's sleeping barber. In the buggy variant, the barber misses a notification that is sent just before he
+ * sleeps. The other variant uses a semaphore, which remembers the signal.
  */
 export const sleepingBarberProgram: ThreadProgram = {
   title: 'Sleeping barber',

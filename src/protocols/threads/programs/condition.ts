@@ -8,8 +8,8 @@ import {
 import { THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
 
 /**
- * As in pthreads, a notified thread must reacquire the lock. By then, another thread may have taken the item that it
- * was waiting for.
+ * Consumers wait on a condition variable for items. As in pthreads, a notified consumer must first get the lock again.
+ * By then, another consumer may have taken the item.
  */
 export const conditionVariableProgram: ThreadProgram = {
   title: 'Condition variable',

@@ -11,7 +11,9 @@ import { THREADS_OUTCOME_CODES } from '../releasedCodes.ts'
 
 const INGREDIENTS = ['tobacco', 'paper', 'matches'] as const
 
-/** Smoker i has the i-th ingredient and needs the two that follow it. */
+/**
+ * Returns the first or second ingredient that smoker `i` lacks. Smoker 1 has tobacco, so it lacks paper and matches.
+ */
 const missingIngredient = (i: number, which: 0 | 1) => INGREDIENTS[(i + which) % 3] as string
 /** The agent serves the smokers in round-robin order. */
 const smokerInRound = (round: number) => (round % 3) + 1
@@ -78,7 +80,10 @@ const BOTH: typeof ONE_BY_ONE = {
   },
 }
 
-/** Patil's cigarette smokers. */
+/**
+ * The cigarette smokers problem (Patil, 1971): each smoker needs two ingredients from the table, and taking them one at
+ * a time can deadlock.
+ */
 export const cigaretteSmokersProgram: ThreadProgram = {
   title: 'Cigarette smokers',
   variants: { oneByOne: 'Take one at a time', both: 'Take both at once' },

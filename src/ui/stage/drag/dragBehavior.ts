@@ -14,8 +14,8 @@ export interface DropPreview {
 }
 
 /**
- * Defines how one item is dragged. The pointer and the arrow keys reach the same drop targets, so both can do the same
- * things.
+ * Defines how one item is dragged. `targetAt` finds the drop target for the pointer, and `adjacentTarget` finds it for
+ * the arrow keys. Both must reach the same targets.
  */
 export interface DragBehavior<Place = unknown> {
   /** Describes the operation, such as "Move 32 along the ring". */

@@ -12,8 +12,13 @@ import { listMessageDropTargets, type MessageDropTarget, previewMessageDrop } fr
 type Drawn = DrawnMessage<TravelPath>
 
 /**
- * Distances in pixels before zoom: how close the pointer must be to hit a message, how far it may overshoot a message
- * and still reorder with it, and how far it must leave the path to lose the message.
+ * Distances in pixels before zoom.
+ *
+ * `SNAP_DISTANCE`: how close the pointer must be to hit a message.
+ *
+ * `MAX_OVERSHOOT`: how far it may pass another message and still swap the order with that message.
+ *
+ * `MIN_LOSS_DISTANCE`: how far it must be from the path to make the dragged message get lost.
  */
 const SNAP_DISTANCE = 20
 const MAX_OVERSHOOT = 48

@@ -12,8 +12,8 @@ import type { LoadedRun } from '../../../store/session/openRun.ts'
 import type { DropPreview } from './dragBehavior.ts'
 
 /**
- * The result of dragging a message: it is delivered now, lost, or reordered with the message that has this id. The
- * dragged message's own id means no change.
+ * Where a dragged message is released. `now` delivers it immediately, and `lost` loses it. The id of another message
+ * swaps the arrival order of the two. Its own id changes nothing.
  */
 export type MessageDropTarget = 'now' | 'lost' | MessageId
 

@@ -13,10 +13,10 @@ interface Press {
 }
 
 /**
- * Handles dragging the items of a figure with mouse, pen or touch. A press that does not move is left to clicks and
- * menus, and a press on the background is left to the camera.
+ * Handles dragging the items of a figure with mouse, pen or touch. It ignores a press that does not move (a click) and
+ * a press on the background (which pans the figure).
  *
- * Uses native listeners, because React's listeners run after the camera's and cannot prevent scrolling.
+ * It uses native listeners, because React's listeners would run after those for panning, and cannot prevent scrolling.
  */
 export function useFigureDrag(
   box: RefObject<HTMLElement | null>,

@@ -6,7 +6,9 @@ import type { Point } from '../../../scene/graphics/geometry.ts'
 import { type CameraControls, useCamera } from '../../../store/cameraStore.ts'
 import type { ElementSize } from '../../hooks/useElementSize.ts'
 
-/** The minimum distance between a revealed point and the edge of the stage, in pixels. */
+/**
+ * When the view pans to keep a point visible, the point must be at least this many pixels from the edge of the stage.
+ */
 const REVEAL_MARGIN = 48
 /** A press that moves fewer pixels than this counts as a click. */
 const MAX_CLICK_DISTANCE = 5
@@ -21,11 +23,11 @@ export interface StageCameraOptions<L> {
   readonly maxZoom: number
   /** Returns the camera that keeps the same content centered after the layout changes. */
   mapToLayout(camera: Camera, before: LayoutWithSize<L>, after: LayoutWithSize<L>): Camera
-  /** Keeps the camera on the content. Needed if the content does not fill the whole drawing. */
+  /** Corrects a camera position so that some content stays in view. Needed if the drawing has large empty areas. */
   constrain?(camera: Camera, layout: L): Camera
   /**
-   * Returns the point of the drawing that keys and buttons zoom toward while it is visible, and the screen position to
-   * move it to.
+   * Returns the target of zooming with keys or buttons. If `point` (in the drawing) is visible, zooming in moves it to
+   * `place` (on the screen).
    */
   anchor(): { readonly point: Point; readonly place: Point } | undefined
   /** Whether the element under the pointer handles double clicks itself. */
@@ -38,8 +40,8 @@ export interface LayoutWithSize<L> {
 }
 
 /**
- * Adds zoom and pan to a figure: wheel, pinch, drag, double click, and the controls that `useCamera` offers to keys and
- * buttons. Camera changes are not animated.
+ * Lets the user zoom and pan a figure with the wheel, a pinch, a drag or a double click. It also registers controls
+ * with `useCamera`, for the zoom keys and buttons. Camera changes are not animated.
  */
 export function useStageCamera<L>(
   box: RefObject<HTMLDivElement | null>,
@@ -66,7 +68,8 @@ export function useStageCamera<L>(
       createCameraControls(element, behavior, size, () => latestCallbacks.current.anchor()),
       maxZoom,
     )
-    // Keep the same part of the drawing visible after a layout change. Show a new subject in full.
+    // After a layout change, keep the same part of the drawing visible. If the figure now shows different content
+    // (`subject`), zoom out completely.
     const sized = { layout, size }
     const before = shown.current
     shown.current = { subject, sized }

@@ -9,7 +9,7 @@ type DiagramTableProps = { recording: Recording<unknown>; first: number; last: n
 /** The space-time diagram as a table for screen readers, with a row for each step in the window. */
 export const DiagramTable = memo(function DiagramTable({ recording, first, last, names }: DiagramTableProps) {
   const steps = recording.steps.slice(Math.max(0, first - 1), last)
-  // The wrapper hides the table: Firefox does not clip a caption to its table's box.
+  // The div is hidden instead of the table itself, because Firefox would still show the caption of a hidden table.
   return (
     <div className="visually-hidden">
       <table>

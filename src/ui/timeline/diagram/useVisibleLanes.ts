@@ -4,7 +4,10 @@ import type { TimelineLaneProvider } from '../../../scene/timeline/spaceTimeLayo
 import type { VisibleStepRange } from '../../../scene/timeline/stepAxis.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 
-/** More lanes than this would be too close together. The overview of a long trace takes the space of one lane. */
+/**
+ * The maximum number of lanes (one per node), because more would be too close together. In a long run, the overview
+ * strip replaces one lane.
+ */
 const MAX_LANES = 7
 const MAX_LANES_COMPACT = 5
 /** The minimum plot height, in pixels, that fits `MAX_LANES` lanes. */
@@ -25,8 +28,8 @@ export function useVisibleLanes(
   // While recording, new nodes may still appear after the window, so use only the nodes up to its end.
   const known = isRecording ? Math.min(length, window.last) : length
   const lanes = useMemo(() => lab.lanes(recording, known), [lab, recording, known])
-  // In a Gantt chart, a node that only reports or stores data has an empty lane. A crashed node's lane has a marker, so
-  // it is relevant.
+  // In a Gantt chart, only the lanes of nodes that run tasks or have crashed show anything. The other lanes are empty,
+  // so they are not relevant.
   const relevantLanes = useMemo(() => {
     const busyNodes = lab.bars?.(recording, known)?.map(({ address }) => address)
     if (busyNodes === undefined) return undefined

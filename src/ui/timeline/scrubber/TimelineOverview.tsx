@@ -7,8 +7,9 @@ import styles from './TimelineSlider.module.css'
 const MIN_WINDOW_WIDTH = 10
 
 /**
- * Returns the number of steps that the overview spans: the whole trace or, while recording, the length at the end of
- * the current batch.
+ * Returns the number of steps that the overview strip represents, which is normally the whole run. While the run is
+ * still being simulated, the length is rounded up to a whole batch of steps, so that the scale does not change
+ * constantly.
  */
 export function countStepsInTimelineOverview(run: Pick<LoadedRun, 'isRecording' | 'length' | 'protocol'>): number {
   const { isRecording, length, protocol } = run

@@ -5,7 +5,10 @@ import type { StepAnimation } from '../../../store/player/stepAnimation.ts'
 import { currentStepAnimation, onStepAnimation } from '../../../store/player/stepAnimation.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 
-/** While messages are in flight, the playhead waits at this fraction of the distance to the next stop. */
+/**
+ * While messages are in flight, the playhead is drawn between the current step and the next one, at this fraction of
+ * the distance.
+ */
 const IN_FLIGHT_OFFSET = 0.5
 const AT_REST: StepAnimation = { phase: 'rest', progress: 1 }
 
@@ -23,8 +26,8 @@ export function getCursorPosition({ cursor, recording, frame }: LoadedRun): Curs
 }
 
 /**
- * Returns the position of the scrubber's thumb. When key steps are evenly spaced, the thumb stays on its marker even
- * with messages in flight.
+ * Returns the position of the timeline slider's thumb. Normally it is drawn past the current step while messages are in
+ * flight. In Key steps mode, it stays exactly on the step's marker.
  */
 export function getSliderThumbPosition(opened: LoadedRun, axis: StepAxis): PlayheadPosition {
   const position = { axis, ...getCursorPosition(opened) }
@@ -32,9 +35,11 @@ export function getSliderThumbPosition(opened: LoadedRun, axis: StepAxis): Playh
 }
 
 /**
- * Returns the playhead's position as a fractional step. When idle, the playhead is at the cursor, or halfway to the
- * next stop if messages are in flight. The `landing` phase moves it to the next stop, and the `settingOut` phase moves
- * it from the cursor to its idle position.
+ * Returns the playhead's position as a fractional step number. At rest, it is at the current step, or halfway to the
+ * next step if messages are in flight.
+ *
+ * While a message arrives (`landing`), it moves on to the next step. While new messages leave (`settingOut`), it moves
+ * from the current step to its resting position.
  */
 export function getFractionalStepOfPlayhead(
   { cursor, next, messagesInFlight }: CursorPosition,

@@ -10,7 +10,7 @@ import styles from './FingerTable.module.css'
 import tones from './fingerHighlight.module.css'
 import type { FingerTableView } from './useFingerTable.ts'
 
-/** A shorter row shows a node as a plain number instead of a chip. */
+/** In a row that is less tall than this, a node appears as a plain number instead of a chip. */
 const MIN_CHIP_ROW_HEIGHT = 28
 
 /** The whole finger table of a node, finger 0 first, as on slide 29. */

@@ -16,12 +16,15 @@ import { FingerTable } from './FingerTable.tsx'
 import styles from './FingerTablePanel.module.css'
 import type { FingerTableView } from './useFingerTable.ts'
 
-/** In pixels before scaling. */
+/** The height of the area below the table, in pixels before scaling. */
 const FOOTER_HEIGHT = 48
-/** The explanation is left out if the rows would be shorter than this, or if it would need a third line. */
+/**
+ * The minimum sizes for showing the explanation below the table. The table's rows must keep this height, and the panel
+ * must be wide enough for the text to fit on two lines.
+ */
 const MIN_SIZE_FOR_EXPLANATION = { rowHeight: 24, width: 400 } as const
 
-/** The finger table with its title. Below it is a notice, a shortcut to the complete table, or an explanation. */
+/** The finger table with its title. The footer shows a notice, a "Skip to the full table" button, or an explanation. */
 export function FingerTablePanel({
   view,
   frame,
@@ -33,7 +36,7 @@ export function FingerTablePanel({
   frame: Frame<unknown>
   panel: RingSidePanelLayout
   notice: ReactNode
-  /** Whether a later step will have a notice. Presenter mode reserves its space. */
+  /** Whether a later step will show a notice. Presenter mode then reserves space for the notice from the start. */
   expectsNotice: boolean
 }) {
   const { owner, rows, stale, search } = view.table

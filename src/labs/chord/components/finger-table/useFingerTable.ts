@@ -13,12 +13,15 @@ import { findNodeOfShownFingerTable } from '../../model/fingerTableOwner.ts'
 /** The state that the finger table shares with its intervals and arrows on the ring. */
 export interface FingerTableView {
   readonly table: FingerTableModel
-  /** The fingers that the user points at, or else the fingers of the current step. */
+  /** The fingers to highlight: those under the mouse pointer, or else those that the current step uses or changes. */
   readonly highlight: FingerHighlight | undefined
   readonly select: (range: FingerRange | undefined) => void
 }
 
-/** Returns undefined for an empty ring. The user's selection is cleared when the step or the node changes. */
+/**
+ * Returns the finger table to show and its highlighted rows, or undefined for an empty ring. The user's row selection
+ * is cleared when the step or the node changes.
+ */
 export function useFingerTable(
   frame: Frame<unknown>,
   clicked: DhtId | undefined,

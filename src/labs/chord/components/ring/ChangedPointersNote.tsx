@@ -3,7 +3,10 @@ import type { ChordRingShapes } from '../../layout/ringShapes.ts'
 import type { PointerChangesDuringRun } from '../../model/pointerChanges.ts'
 import styles from './RingOverlay.module.css'
 
-/** Explains the highlight at the end of a run. It is left out if an arrow or a message would cover it. */
+/**
+ * A note inside the ring at the end of a run, such as "4 pointers changed during this run." It explains why those
+ * pointers are highlighted. The note is left out if an arrow or a message would cover it.
+ */
 export function ChangedPointersNote({ marks, changes, since }: { marks: ChordRingShapes } & PointerChangesDuringRun) {
   const count = changes.length
   const { centre, zoom } = marks.scene.layout

@@ -14,8 +14,8 @@ import styles from './RingFigure.module.css'
 import { AnimatedKeyTransfer, AnimatedPointerPath } from './ringAnimations.tsx'
 
 /**
- * Draws the ring without messages: dial, key ranges, keys, pointers and nodes. On top of a canvas, it draws only the
- * parts in the current event.
+ * Draws the ring without messages: tick marks, key ranges, keys, pointers and nodes. For a very large ring, a canvas
+ * draws the static parts, and this component adds only the shapes of the current step.
  */
 export const RingFigure = memo(function RingFigure({
   marks,
@@ -27,7 +27,7 @@ export const RingFigure = memo(function RingFigure({
   marks: ChordRingShapes
   /** The node that the user has selected. Only this node gets a double circle. */
   chosen?: DhtId | undefined
-  /** Moves the dial's labels inside the ring, to leave the outside to finger intervals. */
+  /** Moves the tick labels inside the ring, because the finger intervals need the space outside. */
   hasInnerDial?: boolean
   /** Content drawn on the band, below the keys, pointers and nodes. */
   beneath?: ReactNode
@@ -76,8 +76,8 @@ const isOutside = ({ kind, tone }: RingPointerArrow) => kind === 'successor' && 
 const spanText = ({ from, to }: RingPointerArrow) => `${from}-${to}`
 
 /**
- * Draws the ticks and their labels. The labeled identifiers and the pointers are passed as strings, so that `memo` sees
- * equal props while nothing changes.
+ * Draws the ticks and their labels. `named` and `pointers` list the nodes and arrows that a label must avoid. They are
+ * strings instead of arrays, so that `memo` can compare them by value.
  */
 const Dial = memo(function Dial({
   scene: { layout, pieces, usesCanvas },

@@ -16,7 +16,10 @@ interface RingOverlayProps {
   config: ChordConfig
   /** Whether keys are shown. */
   keys: boolean
-  /** Whether to mark the start of the finger in use. The finger intervals show it otherwise. */
+  /**
+   * Whether to mark the start, n + 2^i, of the finger in use. False if the finger intervals around the ring already
+   * show the start.
+   */
   hasFingerStart: boolean
 }
 

@@ -14,10 +14,13 @@ import { findRingNodeIndex } from '../../model/ringSnapshot.ts'
 const SNAP_BACK_DISTANCE = 90
 /** An arrow key moves a node by one identifier, or by this many pixels if one identifier is too small to see. */
 const MIN_STEP_px = 4
-/** Further keys are not marked. The narration still counts them. */
+/** The drag preview outlines at most this many of the keys that would move. The narration still counts all of them. */
 const MAX_MARKED_KEYS = 200
 
-/** Describes dragging a member along the ring, with a preview of the keys that would move. */
+/**
+ * Returns the behavior for dragging a node along the ring to a new identifier. The preview shows which keys would get a
+ * new owner. Returns undefined if the node is not a member of the ring.
+ */
 export function createRingNodeDragBehavior(
   { scene: { snapshot, layout }, keys }: ChordRingShapes,
   id: DhtId,
@@ -64,7 +67,10 @@ export function createRingNodeDragBehavior(
   }
 }
 
-/** Returns the menu item that starts the same drag from a node's menu. */
+/**
+ * Returns the "Move along the ring" menu item, which starts dragging the node. The list is empty if the node cannot be
+ * moved.
+ */
 export function getMoveNodeMenuItems(shapes: ChordRingShapes | undefined, id: DhtId): MenuItem[] {
   if (shapes === undefined || createRingNodeDragBehavior(shapes, id) === undefined) return []
   return [

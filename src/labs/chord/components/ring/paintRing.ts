@@ -23,12 +23,16 @@ export const RING_COLOR_TOKENS = [
 export type RingColors = Readonly<Record<(typeof RING_COLOR_TOKENS)[number], string>>
 
 /**
- * If the mean spacing in pixels is smaller, nodes are drawn as strokes across the band, which shows where they cluster.
+ * Nodes are drawn as dots if their mean spacing is at least this many pixels. Closer nodes are drawn as thin strokes
+ * across the ring, which show where the nodes cluster.
  */
 const MIN_DOT_SPACING = 5
-/** If the mean arc is narrower in pixels, the two grays would only flicker, so arcs are not drawn. */
+/**
+ * Key ranges are drawn as arcs in two alternating grays. If the mean arc is narrower than this many pixels, the grays
+ * would only flicker, so no arcs are drawn.
+ */
 const MIN_ARC_WIDTH = 4
-/** A shorter pointer, in pixels, cannot be distinguished from the ring. */
+/** A pointer shorter than this many pixels is not drawn, because it would blend into the ring. */
 const MIN_POINTER_LENGTH = 6
 
 /** Paints the static parts of a very large ring. The SVG shapes on top of the canvas use the same viewport. */
@@ -138,8 +142,8 @@ function groupByStatus({ snapshot, visible }: RingViewport): Map<RingNodeStatus,
 }
 
 /**
- * The radial extent of a stroke, relative to the middle of the band. Crashed nodes are drawn outside the band, so that
- * they do not hide the live nodes.
+ * Where a node's stroke starts and ends, in pixels outward from the middle of the ring's band. Crashed nodes are drawn
+ * outside the band, so that they do not hide the live nodes.
  */
 const STROKE_SPANS: Readonly<Record<RingNodeStatus, readonly [from: number, to: number]>> = {
   member: [-7.5, 7.5],
@@ -147,7 +151,10 @@ const STROKE_SPANS: Readonly<Record<RingNodeStatus, readonly [from: number, to: 
   joining: [-11, 11],
   down: [9, 17],
 }
-/** If more nodes have the same status, their strokes are as thin as those of members. */
+/**
+ * The strokes of nodes that are not members, such as crashed nodes, are drawn thicker. If more nodes than this have the
+ * same status, their strokes are thin too.
+ */
 const MAX_THICK_STROKES = 100
 
 function paintNodeStrokes(context: CanvasRenderingContext2D, scene: RingViewport, colors: RingColors) {

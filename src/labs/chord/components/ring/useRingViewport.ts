@@ -26,7 +26,10 @@ interface ViewportInput {
   readonly layers: { readonly keys: boolean; readonly table: boolean }
 }
 
-/** Returns the ring as seen through the camera. The viewport object keeps its identity while only the event changes. */
+/**
+ * Returns the visible part of the ring after zooming and panning. `scene` remains the same object across steps that do
+ * not change the ring, so the ring need not be redrawn.
+ */
 export function useRingViewport(
   box: RefObject<HTMLDivElement | null>,
   { frame, focus, selected, layout, size, layers: { keys, table } }: ViewportInput,

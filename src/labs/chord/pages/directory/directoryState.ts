@@ -10,10 +10,13 @@ export const LECTURE_EXAMPLE_KEY: DhtId = 14
 export const DIRECTORY_KEY_COUNT_LIMITS = { min: 12, max: DIRECTORY_RING_SIZE, step: 4 } as const
 const DIRECTORY_NODE_LIMITS = { min: 2, max: 16 } as const
 export const MAX_DIRECTORY_PAGE_SEED = 1_000_000
-/** Far more changes than a user would step through. */
+/** The maximum number of joins and leaves on the page. It is far more than a user would step through. */
 export const MAX_MEMBERSHIP_CHANGES = 60
 
-/** A node that joins or leaves. On the ring it has this identifier. With modulo hashing it is always the last node. */
+/**
+ * A node that joins or leaves. In the consistent hashing figure, the node has the identifier `id`. The modulo hashing
+ * figure ignores `id`, and always adds or removes its last node.
+ */
 export interface RingMembershipChange {
   readonly do: 'add' | 'remove'
   readonly id: DhtId
@@ -24,7 +27,7 @@ export interface KeyPlacementState {
   /** The number of keys. */
   readonly keys: number
   readonly seed: number
-  /** The selected key, whose node is calculated as an example. */
+  /** The selected key. The page uses it as the example of how a key's node is calculated. */
   readonly key: DhtId
   readonly changes: readonly RingMembershipChange[]
   /** The number of changes that have been applied. */

@@ -89,7 +89,9 @@ function keyPlacementFacts(state: KeyPlacementState) {
   }
 }
 
-/** Measures a design and the earlier designs that it is compared with. */
+/**
+ * Measures the selected lookup design and the designs before it in `LOOKUP_METHODS`, because the text compares them.
+ */
 async function queryFacts({ power, design, trouble }: LookupMethodSectionState) {
   const results: Partial<Record<LookupMethod, object>> = {}
   for (const compared of LOOKUP_METHODS.slice(0, LOOKUP_METHODS.indexOf(design) + 1)) {

@@ -70,7 +70,8 @@ export function ChordVariantsPage(props: LabPageProps) {
   const [asTable, setAsTable] = useState(false)
   const last = comparison?.alignment.length
   const position = Math.min(pageState.position, last ?? 0)
-  // The URL may contain an event to find, or a position beyond the end of the runs.
+  // Once the runs are recorded, correct the position from the URL. If the URL names an event, go to that event. If the
+  // position is past the end, go to the end.
   useEffect(() => {
     if (comparison === undefined || last === undefined) return
     if (pageState.event !== undefined) go(findEventTimelinePosition(comparison, pageState.event, pageState.position))

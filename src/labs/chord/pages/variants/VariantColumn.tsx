@@ -23,7 +23,10 @@ interface VariantColumnProps {
   /** The index of the variant. */
   index: number
   position: number
-  /** The source of the scenario. Only the run of the scenario's original variant links to it. */
+  /**
+   * Where the scenario came from, such as its built-in name. Only the column that runs the unmodified scenario uses it
+   * for its "Open in the lab" link.
+   */
   source: ScenarioSource
   /** Whether this is the visible column on a narrow screen, which shows one column at a time. */
   chosen: boolean
@@ -41,7 +44,8 @@ export function VariantColumn({ comparison, index, position, source, chosen, onG
 
   const waits = alignment.isWaitingAt(index, position)
   const { bits, successors } = column.scenario.config as ChordConfig
-  // The scenario's summary describes only the run of its original variant.
+  // The scenario's summary was written for the variant that the scenario specifies. The other two columns show a
+  // description of their variant instead.
   const isOriginalVariant = column.scenario === scenario
   const opening =
     isOriginalVariant && scenario.summary !== '' ? scenario.summary : describeChordVariant(variant.id, successors)

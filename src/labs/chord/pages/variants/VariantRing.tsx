@@ -53,7 +53,7 @@ export function VariantRing({ frame, bits, label, faint }: VariantRingProps) {
   )
 }
 
-/** Messages are not interactive here, because the figure ignores pointer events. */
+/** The click handler for messages. It is never called, because this figure ignores pointer events. */
 function noop(): void {}
 
 function layoutFor({ width, height }: ElementSize, size: number): RingLayout {

@@ -2,7 +2,7 @@ import type { StepAxis } from '../../../../scene/timeline/stepAxis.ts'
 import styles from './VariantsTimeline.module.css'
 import type { ComparedVariant, VariantComparison } from './variantComparison.ts'
 
-/** Sizes in pixels. */
+/** The top margin, the height of one variant's lane, and the thickness of its bar, in pixels. */
 const VARIANT_LANE_SIZES = { top: 8, lane: 17, bar: 7 } as const
 
 /** Ticks that are closer than this many pixels would merge into a gray band. */

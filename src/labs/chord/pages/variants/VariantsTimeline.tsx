@@ -109,8 +109,8 @@ export function VariantsTimeline({ comparison, position, onGo }: VariantsTimelin
 }
 
 /**
- * Returns the scenario's milestones. A scripted action is placed at its start, and a user action at its step in the
- * original variant's run.
+ * Returns the timeline's labels, one for each action that has a `mark`. A scripted action's label is at the start of
+ * the action. A user action's label is at the step where it happened in the run of the unmodified scenario.
  */
 function findMilestones({ alignment, scenario, columns }: VariantComparison) {
   const own = columns.findIndex((column) => column.scenario === scenario)

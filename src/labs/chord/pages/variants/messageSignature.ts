@@ -1,8 +1,9 @@
 import type { ChordMessage } from '../../../../protocols/chord/messages.ts'
 
 /**
- * Identifies a message across the runs of different variants: its kind and its main arguments. Request numbers,
- * paths and the tails of lists are left out, because they differ between variants.
+ * Returns a key that is equal for corresponding messages in the runs of different Chord variants. The key consists of
+ * the message's kind and main arguments. It omits request numbers, paths and the later entries of lists, because those
+ * differ between variants.
  */
 export function chordMessageComparisonKey(message: ChordMessage): string {
   return JSON.stringify([message.kind, ...mainArguments(message)])

@@ -15,14 +15,18 @@ import { adaptScenarioToVariant, CHORD_VARIANTS } from './variants.ts'
 const MAX_VARIANT_STEPS = 10_000
 
 /**
- * The maximum number of user actions that are replayed in the other variants. Placing each action takes an extra run.
+ * The maximum number of user actions that are repeated in the other two variants. The limit is low because each action
+ * requires simulating the run again.
  */
 const MAX_REPLAYED_ACTIONS = 20
 
 /** The run of a scenario under one protocol variant. */
 export interface VariantRun extends RunSplitByAction {
   readonly variant: ChordVariant
-  /** Describes the changes to the scenario other than the variant. */
+  /**
+   * Sentences for the user about what else had to change to run the scenario in this variant, such as a longer
+   * successor list.
+   */
   readonly notes: readonly string[]
 }
 
@@ -36,8 +40,10 @@ export interface VariantRecordingListener {
 }
 
 /**
- * Records a scenario under all three variants, in time slices. The scenario's own variant runs first, because the
- * user's actions refer to the steps and messages of that run.
+ * Records a scenario under all three variants, in short time slices so that the page stays responsive.
+ *
+ * The variant that the scenario specifies runs first. The user's actions refer to steps and messages of that run, and
+ * are then mapped to the other two runs.
  *
  * @returns a function that stops the recording.
  */

@@ -5,7 +5,10 @@ import type { ChordMessage } from '../../../../protocols/chord/messages.ts'
 import type { StepsGroupedByAction } from '../../../../scene/timeline/runAlignment.ts'
 import { chordMessageComparisonKey } from './messageSignature.ts'
 
-/** A run, divided into one part per scripted action. */
+/**
+ * A run whose steps are grouped by the scenario's scripted actions. Each group is called a part. It contains the steps
+ * from one action up to the next.
+ */
 export interface RunSplitByAction {
   readonly scenario: Scenario
   readonly recording: Recording<unknown>
@@ -13,11 +16,17 @@ export interface RunSplitByAction {
 }
 
 /**
- * Translates a user action from one run to another run of the same script. An action on a message targets the message
- * with the same sender, receiver, signature and occurrence number within the scripted action. Any other action happens
- * at the same offset into the scripted action, or after its end if the original did.
+ * Maps a user action from one run to another run of the same scenario. Both runs are divided into parts, one per
+ * scripted action.
  *
- * @param earliest the step of the previous translated action, so that the actions keep their order.
+ * An action on a message is applied to the matching message. For example, the second notify from node 50 to node 58 in
+ * part 3 maps to the second such message in part 3 of the other run.
+ *
+ * Any other action happens the same number of steps into the same part. If the part had already finished in the
+ * original run, the action happens at the end of the part.
+ *
+ * @param earliest the step of the previously mapped action, so that the actions keep their order.
+ *
  * @returns undefined if the other run sends no matching message.
  */
 export function mapUserActionToOtherRun(
@@ -42,8 +51,8 @@ export function mapUserActionToOtherRun(
 }
 
 /**
- * Returns the messages of one scripted action with the same sender, receiver and signature, in the order they were
- * sent.
+ * Returns the messages that match `original` in sender, receiver, kind and main arguments, in the order they were sent.
+ * Searches only the steps of one scripted action (`part`).
  */
 function findSimilarMessages(
   original: MessageRecord,
@@ -72,7 +81,10 @@ function findCorrespondingStep(step: number, from: RunSplitByAction, to: RunSpli
   return stops[Math.min(done, stops.length) - 1] ?? to.parts.slice(0, part).flat().at(-1) ?? 0
 }
 
-/** Returns whether the scripted action has finished by this step, so that later steps have another cause. */
+/**
+ * Returns whether a scripted action has finished by this step: no message is in flight, and the action starts no later
+ * step.
+ */
 function isActionFinished(step: number, part: number, { recording, parts, scenario }: RunSplitByAction): boolean {
   if (recording.inFlightAt(step).length > 0) return false
   const later = (parts[part] ?? []).filter((stop) => stop > step)
@@ -82,7 +94,7 @@ function isActionFinished(step: number, part: number, { recording, parts, scenar
   })
 }
 
-/** Returns the index of the last part that has started by this step. */
+/** Returns the index of the part that contains a step. A part is the steps of one scripted action. */
 function partOfStep(step: number, parts: StepsGroupedByAction): number {
   const part = parts.findLastIndex((stops) => (stops[0] ?? Number.POSITIVE_INFINITY) <= step)
   return Math.max(0, part)

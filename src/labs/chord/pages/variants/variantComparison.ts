@@ -24,7 +24,10 @@ export interface VariantComparison {
   readonly scenario: Scenario
   readonly columns: readonly ComparedVariant[]
   readonly alignment: SharedTimelineOfRuns
-  /** The scripted actions. Each starts one part of the timeline, and part 0 is the time before the first action. */
+  /**
+   * The scenario's scripted actions. They divide the timeline into parts: part 0 is the time before the first action,
+   * and part k starts with the k-th action.
+   */
   readonly script: readonly ScenarioAction[]
 }
 
@@ -56,8 +59,9 @@ export function compareVariants(
 }
 
 /**
- * Returns a variant's step at a timeline position. At the last position, this is the run's very last step, including
- * background events.
+ * Returns the step that a variant shows at a timeline position. The timeline skips background steps, such as periodic
+ * maintenance that changes nothing. A run may end with such steps, so the last position maps to the run's very last
+ * step.
  */
 export function variantStepAt({ alignment, columns }: VariantComparison, column: number, position: number): number {
   const { recording } = columns[column] as ComparedVariant
@@ -65,8 +69,8 @@ export function variantStepAt({ alignment, columns }: VariantComparison, column:
 }
 
 /**
- * Returns the position of an event in the run of the scenario's original variant, or `expected` if that run has no such
- * event.
+ * Returns the timeline position of the event whose hash is `mark`. Searches the run of the variant that the scenario
+ * specifies. Returns `expected` if that run has no such event.
  */
 export function findEventTimelinePosition(
   { alignment, columns, scenario }: VariantComparison,

@@ -21,7 +21,10 @@ export type VariantsLoadResult =
       readonly ok: true
       readonly chosen: VariantComparisonScenario
       readonly position: number
-      /** The mark of the linked event. It is set for links from older releases, whose position may have changed. */
+      /**
+       * A hash that identifies the linked event. It is set only for links from an older version of Clusterscope, which
+       * numbered the positions differently.
+       */
       readonly event?: string | undefined
     }
   | { readonly ok: false; readonly title: string; readonly lines: readonly string[] }
@@ -62,8 +65,8 @@ export async function loadVariantComparisonScenario(name: string, position: numb
 }
 
 /**
- * Formats the page's URL state. It is empty if the scenario is too large for a link. The `/x` suffix marks a position
- * in the current step numbering.
+ * Formats the page's URL state, or returns an empty string if the scenario is too large for a link. Older versions of
+ * Clusterscope numbered the positions differently, so the suffix `/x` marks a link that uses the current numbering.
  */
 export function formatVariantsUrlState({ scenario, source }: VariantComparisonScenario, position: number): string {
   const path = formatChordStepLink(scenario, source, position)?.slice(`/${LAB}/`.length) ?? ''

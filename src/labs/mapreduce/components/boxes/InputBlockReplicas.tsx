@@ -7,7 +7,10 @@ import styles from './boxes.module.css'
 interface InputBlockReplicasProps {
   marks: readonly InputReplicaShape[]
   layout: JobLayout
-  /** Returns the CSS class for the replicas of a split's block while a word is followed. */
+  /**
+   * Returns the CSS class for a split's replicas. It dims or highlights them while the user follows a word through the
+   * job.
+   */
   look: (split: number) => string | undefined
 }
 

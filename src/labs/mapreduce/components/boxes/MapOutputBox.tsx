@@ -62,7 +62,10 @@ function PartitionRows({ map, layout, active }: Pick<MapOutputBoxProps, 'map' | 
   })
 }
 
-/** The compact form for a small box: one swatch per reducer, with the number of pairs if it fits. */
+/**
+ * The compact form of a map task's output, for a small box: one colored square per reducer, with the number of pairs if
+ * it fits.
+ */
 function PartitionCounts({ map: { partitions = [] }, box, layout, reducers }: Omit<MapOutputBoxProps, 'active'>) {
   const { zoom, fontSizes } = layout
   const cell = (box.width - 12 * zoom) / reducers

@@ -55,7 +55,10 @@ export const lastBaselineAboveFooter = (box: PixelRect, layout: JobLayout) =>
 export const shouldShowInputSplitLocation = ({ hosts }: InputSplitViewModel, { hasNodes }: JobLayout) =>
   hasNodes || hosts.length === 0
 
-/** A split that has space for fewer lines above its location puts the location in its title instead. */
+/**
+ * The footer that says where a split is stored gets its own space only if this many lines of text still fit above it.
+ * Otherwise the location may move into the title.
+ */
 const MIN_LINES_ABOVE_FOOT = 5
 
 /** Positions the words of a split's text inside its box. */
@@ -141,7 +144,7 @@ function layOutInBox(
 ): TextTokenAtPixel[] {
   const { mono } = layout.fontSizes
   const pad = boxPadding(box, layout)
-  // The same line height in every box keeps the pairs beside the text that they come from.
+  // Use the same line height in every box, so that the emitted pairs line up with the input text that they come from.
   const { maxLines: most, lineHeight } = measureTextLinesInBox(box, layout, Number.POSITIVE_INFINITY)
   if (most < 1) return []
   const maxColumns = (box.width - 2 * pad) / estimateTextWidth('0', mono, 'code')

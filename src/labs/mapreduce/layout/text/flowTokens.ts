@@ -3,7 +3,7 @@ import type { KeyValuePair } from '../../../../protocols/mapreduce/state.ts'
 import { formatKeyValuePair } from '../../../../protocols/mapreduce/text/phrases.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 
-/** A piece of figure text that is kept on one line, with the job's keys that it represents. */
+/** A word or pair in the figure, which is wrapped as one unit. `keys` are the MapReduce keys that it stands for. */
 export interface FigureTextToken {
   readonly text: string
   readonly keys: readonly string[]
@@ -34,7 +34,10 @@ const NARROW_CHARACTERS = /[()[\]", ]/
 
 const squeezeOf = (character = '') => (NARROW_CHARACTERS.test(character) ? SQUEEZE : 0)
 
-/** Returns the SVG `dx` attribute that narrows the punctuation, so that the text is `widthInColumns(text)` wide. */
+/**
+ * Returns the SVG `dx` attribute that narrows the punctuation, so that the drawn text has the width that
+ * `textWidthInCharacters` computes.
+ */
 export function punctuationLetterOffsets(text: string, size: number): string | undefined {
   if (!NARROW_CHARACTERS.test(text)) return undefined
   const half = estimateTextWidth('0', size, 'code') / 2

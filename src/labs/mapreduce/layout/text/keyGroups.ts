@@ -15,8 +15,8 @@ const GAP = 0.8
 const MAX_LIST_SHARE = 0.6
 
 /**
- * Formats rows for lines of `maxColumns` characters. If a row does not fit, the result of reduce is dropped before any
- * value is.
+ * Formats rows such as `"rose" → [1, 3] → 4` to fit `maxColumns` characters. If a row is too long, the result (`→ 4`)
+ * is removed first, and then values from the list.
  */
 export function formatReducerRows(rows: readonly ReducerKeyWithValues[], maxColumns: number): ReducerRowTexts {
   const widest = (texts: readonly string[]) => Math.max(0, ...texts.map(textWidthInCharacters))

@@ -19,7 +19,8 @@ import styles from './SequentialAccessPage.module.css'
 import { DATABASE_WORKLOAD_FIELDS, databaseWorkloadUrlCodec } from './urlState.ts'
 
 /**
- * Compares sequential with random access (R7): updating some records in place, or reading and rewriting all of them.
+ * Compares two ways to update some records on a disk: seeking to each record, or reading and rewriting all records
+ * sequentially.
  */
 export function SequentialAccessPage(props: LabPageProps) {
   const [update, set] = usePageState(props, databaseWorkloadUrlCodec, 'silent')

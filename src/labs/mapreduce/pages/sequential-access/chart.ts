@@ -8,7 +8,7 @@ import {
 } from './accessTimes.ts'
 import { MIN_UPDATED_PERCENT } from './urlState.ts'
 
-/** Six sample points per power of ten. */
+/** The x values to plot within each power of ten, such as 0.1, 0.15, 0.2, 0.3, 0.5 and 0.7. */
 const STEPS = [1, 1.5, 2, 3, 5, 7]
 const PERCENTS = [0, 1, 2, 3, 4, 5]
   .flatMap((power) => STEPS.map((step) => Number((step * MIN_UPDATED_PERCENT * 10 ** power).toPrecision(2))))

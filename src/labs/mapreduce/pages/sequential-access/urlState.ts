@@ -13,7 +13,10 @@ function workloadField(title: string, min: number, max: number, defaultValue: nu
   return { title, min, max, default: defaultValue, parse }
 }
 
-/** The fields in display order. The defaults are Doug Cutting's example: one terabyte, of which one percent changes. */
+/**
+ * The input fields, in display order. The defaults follow an example by Doug Cutting, the creator of Hadoop: a 1 TB
+ * database in which 1% of the records change.
+ */
 export const DATABASE_WORKLOAD_FIELDS = {
   records: workloadField('Number of records', 1, 1e15, 1e10),
   bytes: workloadField('Record size (bytes)', 1, 1e9, 100),

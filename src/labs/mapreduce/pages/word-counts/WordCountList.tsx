@@ -32,8 +32,8 @@ export function WordCountList({ words, all, chosen, onChoose }: WordCountListPro
   const last = Math.min(words.length, MAX_ROWS, Math.ceil((top + height) / ROW_HEIGHT_PX))
   const shown = words.slice(first, last)
   const chosenIndex = chosen === undefined ? -1 : words.indexOf(chosen)
-  // Use the full height here, not the list's current height. Pinning shrinks the list, so the pinned row could
-  // otherwise flicker.
+  // Compute this from the space for the whole list, not from the list's current height. Pinning a row makes the list
+  // shorter, which could change the result and make the row flicker.
   const isPinned =
     chosenIndex >= 0 &&
     (chosenIndex * ROW_HEIGHT_PX < top - ROW_HEIGHT_PX / 2 ||

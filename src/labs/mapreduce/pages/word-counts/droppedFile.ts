@@ -4,8 +4,9 @@ import { MAPREDUCE_LIMITS } from '../../../../protocols/mapreduce/config.ts'
 import { urlSegmentForFile } from './inputUrl.ts'
 
 /**
- * Returns the URL segment for a text file that is too large to simulate or was dropped on the word counts page. Returns
- * undefined for any other file.
+ * Decides whether the word counts page should open a dropped file, and returns the file's URL segment if so. The page
+ * takes a text file that is too large to simulate, or one dropped on the page itself (`isHere`). Returns undefined for
+ * any other file.
  */
 export async function urlSegmentForDroppedFile(file: File, isHere: boolean): Promise<string | undefined> {
   if (/\.json$/i.test(file.name) || (!isHere && file.size <= MAPREDUCE_LIMITS.bytes)) return undefined
@@ -13,7 +14,7 @@ export async function urlSegmentForDroppedFile(file: File, isHere: boolean): Pro
     .slice(0, FILE_SNIFF_BYTES)
     .arrayBuffer()
     .catch(() => undefined)
-  // The read fails for a folder. The next handler that tries to read it reports the error.
+  // Reading fails if the user dropped a folder. Leave it to the default drop handler, which reports the error.
   if (read === undefined) return undefined
   const head = new Uint8Array(read)
   const decoded = decodeTextFile(head.subarray(0, head.lastIndexOf(10) + 1 || head.length))

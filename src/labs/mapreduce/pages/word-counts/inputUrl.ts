@@ -34,9 +34,9 @@ export type WordCountInput =
       readonly files?: Readonly<Record<string, string>> | undefined
     }
 
-/** Longer URLs are not generated, because few programs can pass them on. */
+/** Content that would need a longer URL is kept in memory instead, because many programs cannot handle such links. */
 const MAX_URL_LENGTH = 30_000
-/** A longer text is not even compressed, because it is unlikely to fit into a URL. */
+/** A text longer than this is unlikely to fit into a URL, so no time is spent on compressing it. */
 const MAX_PACKED_CHARS = 1_000_000
 
 /**

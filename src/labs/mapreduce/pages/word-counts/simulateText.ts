@@ -18,7 +18,10 @@ export function simulateWordCount(title: string, text: string, words: WordMatchi
   if (path !== undefined) location.hash = path
 }
 
-/** Enough bytes for the text that the figure shows, even at two bytes per character, plus the end of a line. */
+/**
+ * The number of bytes to read from the start of the file. This is more than the figure can show, even in a file with
+ * two bytes per character.
+ */
 const HEAD_BYTES = 8192
 
 /** Opens a simulated word count job on the first lines of a file. */

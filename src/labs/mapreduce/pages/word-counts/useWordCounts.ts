@@ -57,7 +57,8 @@ export function useWordSearch({ workers }: TextWithWordCounts, word: string | un
     workers
       .find(word, mode, (done) => setState((old) => ({ ...old, share: done })))
       .then((result) => result && setState({ found: { ...result, word, mode }, share: 1 }))
-      // The file may have been moved since it was counted. The counts stay, and the checks show no verdict.
+      // The search fails if the file was moved after it was counted. The page then keeps the counts, but shows no
+      // result for their checks.
       .catch(() => setState({ share: 0 }))
   }, [workers, word, mode])
   return { found: found?.word === word && found?.mode === mode ? found : undefined, share }

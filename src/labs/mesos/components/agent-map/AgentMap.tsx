@@ -11,8 +11,10 @@ interface AgentMapProps extends Omit<AgentCanvasProps, 'grid'> {
 }
 
 /**
- * Shows many agents as squares, each filled according to the frameworks' allocations. The map is a single tab stop. The
- * up and down arrows or a click select an agent, and a click on the background clears the selection.
+ * Shows many agents as squares. Each square is filled with the colors of the frameworks that use the agent.
+ *
+ * The Tab key focuses the map as a whole. The up and down arrows or a click select an agent, and a click on the
+ * background clears the selection.
  */
 export function AgentMap({ cells, identities, size, selected, onChoose }: AgentMapProps) {
   const { width, height } = size

@@ -9,13 +9,14 @@ export interface AgentGrid {
   readonly pitch: number
 }
 
-/** Larger squares would show no additional information. */
+/** The largest distance from one square to the next, in pixels. Larger squares would show no additional information. */
 const MAX_PITCH = 40
 
 /** Returns the grid with the largest squares that fits `count` squares into an area. */
 export function layOutAgentGrid(count: number, area: PixelRect, zoom = 1): AgentGrid {
   const [width, height] = [Math.max(1, area.width), Math.max(1, area.height)]
-  // Either the rows or the columns fill the area exactly.
+  // Try two grids: one whose columns fill the width, and one whose rows fill the height. Use the grid with the larger
+  // squares.
   const across = Math.max(1, Math.ceil(Math.sqrt((count * width) / height)))
   const down = Math.max(1, Math.ceil(Math.sqrt((count * height) / width)))
   const byColumns = Math.min(width / across, height / Math.ceil(count / across))

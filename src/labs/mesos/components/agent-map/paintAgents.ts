@@ -110,7 +110,7 @@ function paintLetters(
   cells.forEach(({ held, offeredTo }, index) => {
     const [largest] = held
     const text = identities.get(largest?.framework ?? offeredTo[0] ?? '')?.letters
-    // A label on a partly filled square would hide how full it is.
+    // Label a square only if it is nearly full. Otherwise the label would hide how full it is.
     if (text === undefined || (largest !== undefined && largest.share < MIN_LETTERED_SHARE)) return
     const { x, y, width, height } = getAgentCellBox(grid, index)
     const [middle, line] = [x + width / 2, y + height / 2]

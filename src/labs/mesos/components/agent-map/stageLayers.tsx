@@ -13,7 +13,8 @@ import { type AgentMapCell, buildAgentMapCells } from './cells.ts'
 import { findAgentCellAt } from './grid.ts'
 import { describeAgentCell, describeAgentMap } from './summary.ts'
 
-// The parts of the agent map as used on the lab's stage, where the stage figure handles clicks and keys.
+// The props of the agent map in the lab's main figure. That figure handles clicks and keys itself, so the map needs no
+// handlers.
 
 interface AgentMapLayerProps {
   world: World<MesosNodeState>
@@ -46,7 +47,9 @@ export function AgentMapSummary({ world, squares: { grid, names }, zoom, undrawn
   )
 }
 
-/** More outlines than these would hide the allocation. */
+/**
+ * If a step involves more agents than this, they are not outlined. The outlines would hide the colors of the squares.
+ */
 const MAX_OUTLINES = 12
 
 interface AgentMapOutlinesProps extends AgentMapLayerProps {

@@ -7,7 +7,7 @@ import { usePagePlayback } from '../../../../ui/page/usePagePlayback.ts'
 import styles from './SchedulersTimeline.module.css'
 import { getSchedulerEventTimes } from './snapshot.ts'
 
-/** How long playback pauses at each stop. */
+/** How long automatic playback shows one event before it moves to the next. */
 const STOP_DURATION_ms = 700
 
 interface SchedulersTimelineProps {
@@ -27,7 +27,10 @@ export function SchedulersTimeline({ outcomes, now_us, last_us, onGo }: Schedule
     onGo,
   )
   const tasks = outcomes[0]?.tasks ?? []
-  /** The runs may split the same work into different numbers of tasks, so list each distinct count. */
+  /**
+   * Counts the matching tasks. The runs may split the same work into different numbers of tasks, so the result lists
+   * each distinct count, such as "10 or 100".
+   */
   const count = (predicate: (task: TaskExecutionInterval) => boolean, separator: string) =>
     [...new Set(outcomes.map((outcome) => outcome.tasks.filter(predicate).length))].join(separator)
   const work_s = tasks.reduce((sum, { from_us, to_us }) => sum + to_us - from_us, 0) / 1e6

@@ -6,7 +6,10 @@ import { getSchedulerSnapshot } from './snapshot.ts'
 import { schedulersUrl, taskGranularityUrl } from './urlState.ts'
 import { getSchedulerRunResult, SCHEDULER_RUNS_BY_WORKLOAD, TASK_GRANULARITY_RUNS } from './useSchedulerRunResults.ts'
 
-/** The key steps of the schedulers page: first the cost of static partitioning, then the alternatives. */
+/**
+ * The steps of the guided tour through the schedulers page: first the cost of static partitioning, then the
+ * alternatives.
+ */
 export const schedulersKeySteps: LabPageKeySteps = {
   beats: [
     {
@@ -90,7 +93,10 @@ export const schedulersKeySteps: LabPageKeySteps = {
   },
 }
 
-/** The key steps of the granularity page, which runs the same work as a few long tasks and as many short tasks. */
+/**
+ * The steps of the guided tour through the granularity page. That page runs the same work as a few long tasks and as
+ * many short tasks.
+ */
 export const granularityKeySteps: LabPageKeySteps = {
   beats: [
     {
@@ -130,7 +136,10 @@ export const granularityKeySteps: LabPageKeySteps = {
     factsOf(TASK_GRANULARITY_RUNS.map(getSchedulerRunResult), taskGranularityUrl.read(rest).now_us, ({ load }) => load),
 }
 
-/** Returns the values that key steps check, keyed by run: its status at `now_us` and its final metrics. */
+/**
+ * Returns the values against which the claims of the guided tour are checked. For each run, these are its status at
+ * `now_us` and its final metrics.
+ */
 function factsOf(
   outcomes: readonly SchedulerRunResult[],
   now_us: number,

@@ -10,7 +10,10 @@ interface RunLabels {
   readonly decisions: (figures: SchedulerMetrics) => string
 }
 
-/** Returns a run's labels: those of its task granularity if it has one, and otherwise those of its architecture. */
+/**
+ * Returns the name and description of a run. On the granularity page, a run is named after its task size, such as
+ * "Coarse-grained". Otherwise it is named after its scheduler architecture.
+ */
 export const getSchedulerRunLabels = ({ load, scheduler }: SchedulerRunResult): RunLabels =>
   SCHEDULER_RUN_LABELS[load in JOB_MIXES_BY_GRANULARITY ? (load as TaskGranularity) : scheduler]
 

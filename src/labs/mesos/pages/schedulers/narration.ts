@@ -86,7 +86,7 @@ function describeBusyMachines(outcomes: readonly SchedulerRunResult[], now_us: n
 const formatUtilization = (outcomes: readonly SchedulerRunResult[], wanted: Scheduler) =>
   `${Math.round((outcomes.find(({ scheduler }) => scheduler === wanted)?.figures.utilization ?? 0) * 100)}%`
 
-/** Explains why the workload favors one run over another. */
+/** Explains why the compared runs give different results for this workload. */
 export function explainSchedulerWorkload(outcomes: readonly SchedulerRunResult[]): string {
   const load = outcomes[0]?.load ?? 'bursts'
   const [partition, offers] = [formatUtilization(outcomes, 'static'), formatUtilization(outcomes, 'mesos')]

@@ -43,7 +43,10 @@ export function getSchedulerEventTimes(outcomes: readonly SchedulerRunResult[]):
   return [...new Set([0, ...times])].sort((a, b) => a - b)
 }
 
-/** A period in which adjacent machines are idle even though tasks are waiting. */
+/**
+ * A period in which machines are idle even though tasks are waiting. It covers `rows` adjacent rows of the Gantt chart,
+ * starting at `row`. Each row is one machine.
+ */
 export interface WastedCapacityPeriod {
   readonly row: number
   readonly rows: number

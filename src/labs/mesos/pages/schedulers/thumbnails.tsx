@@ -8,8 +8,8 @@ import { getSchedulerRunResult, SCHEDULER_RUNS_BY_WORKLOAD, TASK_GRANULARITY_RUN
 const MARGIN = 14
 
 /**
- * Draws static partitioning next to the global scheduler, or next to Mesos for the workload in which MPI decides
- * slowly.
+ * Draws the run with static partitioning above one other run. The other run uses Mesos for the `slow` workload, and the
+ * global scheduler for all other workloads.
  */
 export function drawSchedulersThumbnail(rest: string, size: ElementSize): ReactNode {
   const { load, now_us } = schedulersUrl.read(rest)

@@ -25,7 +25,7 @@ const TIME_FIELD: UrlField<number> = {
   error: (text) => `“${text}” is not a valid time.`,
 }
 
-/** A path such as `bursts/10`. */
+/** Parses and formats the page's URL path, such as `bursts/10`: the workload, then the time in seconds. */
 export const schedulersUrl = createUrlCodecFromFields<SchedulersUrlState>(
   {
     load: urlChoiceField(SCHEDULER_JOB_MIX_NAMES, 'bursts', {

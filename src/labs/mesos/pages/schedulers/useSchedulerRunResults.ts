@@ -29,8 +29,8 @@ const nameOf = ({ scheduler, load }: OneRun) => `${scheduler} ${load}`
 const isCached = (spec: OneRun) => outcomeCache.has(nameOf(spec))
 
 /**
- * Returns a run's cached outcome, computing it if necessary. It equals the result of `experiment mesos/utilization`
- * with default parameters.
+ * Returns a run's result from the cache, and computes it first if necessary. The command `experiment mesos/utilization`
+ * gives the same result with its default parameters.
  */
 export function getSchedulerRunResult(spec: OneRun): SchedulerRunResult {
   const { scheduler, load } = spec

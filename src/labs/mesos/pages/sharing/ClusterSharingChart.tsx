@@ -15,8 +15,8 @@ interface ClusterSharingChartProps {
 }
 
 /**
- * A stacked area chart of each framework's agents over time. The part after the playhead is pale and shows Hadoop's
- * forecast for the selected remedy.
+ * A stacked area chart of how many agents each framework uses over time. The part after the current time is pale. A
+ * line in that part shows how many agents Hadoop would get with the selected remedy.
  */
 export function ClusterSharingChart({ history, forecast, now_s, onGo }: ClusterSharingChartProps) {
   const box = useRef<HTMLDivElement>(null)

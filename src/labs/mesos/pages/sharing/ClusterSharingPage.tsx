@@ -22,8 +22,8 @@ import { CLUSTER_SHARING_DURATION_s, SHARED_CLUSTER_AGENT_COUNT, type Starvation
 const SECOND_ms = 120
 
 /**
- * Shows 100 agents that three kinds of frameworks share over time (CS162 slide 62). Hadoop starves, and applying a
- * remedy recomputes the rest of the run.
+ * Shows how Hadoop, MPI and Spark share 100 agents over time (CS162 slide 62). Hadoop gets too few agents. The user can
+ * apply a remedy, such as a quota, and the rest of the run is then simulated again.
  */
 export function ClusterSharingPage(props: LabPageProps) {
   const [{ now_s, tried, applied }, set] = usePageState(props, clusterSharingUrl)

@@ -48,7 +48,8 @@ export async function simulateClusterSharing(
       for (let at_s = first_s; at_s < end_s; at_s++) rows[at_s]?.tasks.set(info.agent, info.framework)
       if (info.framework === HADOOP_NAME_IN_SHARED_CLUSTER) starts.push(first_s)
     } else if (info.of === 'offer' && SPARK_NOTEBOOKS.includes(info.framework)) {
-      // The master sometimes skips a second when all frameworks have declined, so count each offer for two seconds.
+      // The master makes offers every second, but sometimes skips a second when all frameworks have declined. Count
+      // each offer for two seconds, so that the chart has no gaps.
       for (const agent of Object.keys(info.resources))
         for (const at_s of [first_s, first_s + 1]) rows[at_s]?.offers.set(agent, info.framework)
     }

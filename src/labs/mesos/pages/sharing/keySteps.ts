@@ -3,7 +3,10 @@ import type { LabPageKeySteps } from '../../../lab.ts'
 import { clusterSharingUrl } from './urlState.ts'
 import { loadClusterSharingHistory } from './useHistories.ts'
 
-/** The key steps of the sharing page: how the 100 agents are shared, how Hadoop starves, and what helps. */
+/**
+ * The steps of the guided tour through the sharing page: how the 100 agents are shared, how Hadoop starves, and what
+ * helps.
+ */
 export const clusterSharingKeySteps: LabPageKeySteps = {
   beats: [
     {

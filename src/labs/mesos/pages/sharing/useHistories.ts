@@ -4,7 +4,7 @@ import { type ClusterSharingHistory, simulateClusterSharing } from './history.ts
 import { formatAppliedRemedies } from './urlState.ts'
 import { type AppliedRemedy, STARVATION_REMEDIES, type StarvationRemedy } from './workload.ts'
 
-/** The size of the cache below, which keeps the most recently used run last. */
+/** The most runs that `historyCache` keeps. The least recently used run is removed first. */
 const MAX_CACHED_RUNS = 24
 const historyCache = new Map<string, ClusterSharingHistory>()
 

@@ -45,10 +45,11 @@ export const LONG_OFFER_REFUSAL_s = 60
 export const HADOOP_QUOTA_IN_AGENTS = 50
 
 /**
- * Returns the scenario in which Hadoop starves. Hadoop always has short tasks waiting, MPI takes its agents once and
- * keeps them, and the notebooks occasionally need a few agents. An idle notebook does not suppress offers; it declines
- * them for 5 s. With eight notebooks, there is always one that has a smaller share than Hadoop and has not declined
- * recently.
+ * Returns the scenario in which Hadoop starves. Hadoop always has short tasks waiting. MPI takes its agents once and
+ * keeps them. The Spark notebooks need a few agents from time to time.
+ *
+ * An idle notebook still receives offers. It declines them, and is offered the same agents again 5 s later. With eight
+ * notebooks, there is always one that has a smaller share than Hadoop and is ready for the next offer.
  */
 export function createClusterSharingScenario(applied: readonly AppliedRemedy[]): Scenario {
   const actions: MesosActionInput[] = [
@@ -76,7 +77,7 @@ export function createClusterSharingScenario(applied: readonly AppliedRemedy[]):
   return { ...scenario, until_ms: CLUSTER_SHARING_DURATION_s * 1000 }
 }
 
-/** Returns the actions that run a cell in a random notebook every few seconds. */
+/** Returns actions that submit a few short tasks to a random Spark notebook every 5 s. */
 function createNotebookTasks(): MesosActionInput[] {
   const random = new RandomStream(1, 'workload')
   const every_s = 5

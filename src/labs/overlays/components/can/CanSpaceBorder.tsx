@@ -14,8 +14,9 @@ interface CanSpaceBorderProps {
 }
 
 /**
- * Draws the border of the square: the nodes at the opposite edge, the coordinates, and the slice shown if there are
- * more than two dimensions.
+ * Draws the border around CAN's square. The space wraps around, so each side of the border names the nodes at the
+ * opposite edge. Also draws the coordinates and, with more than two dimensions, a caption that says which 2-D slice is
+ * shown.
  */
 export function CanSpaceBorder({ plan: { square, tiles, slice }, dimensions }: CanSpaceBorderProps) {
   const { x, y, width, height } = square
@@ -66,7 +67,10 @@ export function CanSpaceBorder({ plan: { square, tiles, slice }, dimensions }: C
   )
 }
 
-/** A note beside the square. It explains why some nodes are drawn there or, if there are none, explains the border. */
+/**
+ * A note beside CAN's square. If some nodes are drawn outside the square, the note says why. Otherwise it explains that
+ * the space wraps around.
+ */
 export function CanFigureSideNote({ plan: { aside, slice }, box }: { plan: CanLayout; box: PixelRect }) {
   const lines = aside
     ? [slice.length > 0 ? 'Not in this slice' : 'No zone yet']

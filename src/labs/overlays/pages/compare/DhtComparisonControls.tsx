@@ -36,7 +36,7 @@ const DEFINITIONS = {
   From: 'The node that starts the lookup. A name such as “node 0” is hashed to an ID. If no live node has that ID, the next live node is used.',
 }
 
-/** Defines the numbers in the columns and the routing rule of each DHT. */
+/** A popup that explains the metrics in the columns and the routing rule of each DHT. */
 function DhtMetricDefinitions({ lookups }: { lookups: readonly DhtLookupRun[] }) {
   const rules = lookups.map(({ name, workload }) => [comparedDhtTitle(name), DHT_DESCRIPTIONS[name].rule(workload)])
   return (

@@ -9,7 +9,10 @@ import { dhtComparisonUrl } from './urlState.ts'
 
 /** A step number beyond the end of any lookup. It is clamped to the last step. */
 const LAST_STEP = 9999
-/** Claims are checked on the main thread, so the computation must still yield to keep the page responsive. */
+/**
+ * Options for a computation that shows no progress and cannot be canceled. It still pauses regularly, because it runs
+ * on the main thread and would otherwise block the page.
+ */
 const NO_PROGRESS_REPORTS = { progress: () => {}, cancelled: () => false }
 
 async function loadComparison(rest: string): Promise<{ comparison: DhtLookupComparison; step: number }> {
@@ -21,7 +24,10 @@ async function loadComparison(rest: string): Promise<{ comparison: DhtLookupComp
   return { comparison, step: Math.min(state.step, comparison.end) }
 }
 
-/** The key steps first show the similarities of the five DHTs, and then the costs of each. */
+/**
+ * The steps of the guided tour through the comparison page: first what the five DHTs have in common, then the costs of
+ * each.
+ */
 export const dhtComparisonKeySteps: LabPageKeySteps = {
   beats: [
     {

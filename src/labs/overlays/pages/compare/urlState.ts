@@ -42,7 +42,11 @@ export function withDhtComparisonNodeCount(state: DhtComparisonUrlState, nodes: 
   return { ...state, nodes, key: fitted(state.key), from: fitted(state.from), step: 0 }
 }
 
-/** @param validate returns a description of the expected input, or undefined if the text is valid. */
+/**
+ * Creates a URL field whose text is validated before it is converted.
+ *
+ * @param validate returns a description of the expected input, or undefined if the text is valid.
+ */
 function validatedField<Value>(
   defaultValue: Value,
   convert: (text: string) => Value,
@@ -67,8 +71,8 @@ const query = createUrlCodecFromFields<DhtComparisonUrlState>({
 })
 
 /**
- * Escapes start with ~ instead of %, because % escapes are decoded before the page receives its URL, which would cut
- * off a name that contains &.
+ * Parses and formats the page's state in the URL. Escapes start with ~ instead of %, because % escapes are decoded
+ * before the page receives the text. A name with an escaped & would then be split into two fields.
  */
 export const dhtComparisonUrl = createUrlCodec(
   (text) => query.parse(text.replace(/~(?=[0-9A-F]{2})/g, '%')),

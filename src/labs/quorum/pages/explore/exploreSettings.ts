@@ -6,7 +6,10 @@ import {
 } from '../../../../ui/page/urlCodec.ts'
 import { QUORUM_METRICS, type QuorumMetricId, type QuorumSystemParameters } from './metrics.ts'
 
-/** The largest N. Up to `listed`, the page lists every quorum. For larger N, it uses the formula. */
+/**
+ * `most` is the largest N that the page allows. Up to N = `listed`, the page lists every quorum. For larger N, it only
+ * uses the formula.
+ */
 export const CALCULATOR_REPLICA_LIMITS = { most: 100, listed: 7 } as const
 
 /** The state of the Explore page: a quorum system, and the metric shown in the table. */
@@ -60,7 +63,10 @@ const describeUnknownSettings = (text: string) =>
     .filter((name) => !['n', 'w', 'r', 'p', 'lost', 'show'].includes(name))
     .map((name) => `This page has no setting named “${name.slice(0, 30)}”. Remove it from the link.`)
 
-/** A query such as `n=3&w=2&r=2&p=0.01&lost=0&show=stale`. Unlike on other pages, an unknown name is an error. */
+/**
+ * Parses and formats the page's URL query, such as `n=3&w=2&r=2&p=0.01&lost=0&show=stale`. Unlike on other pages, an
+ * unknown name is an error.
+ */
 export const quorumCalculatorUrl = createUrlCodec(
   (text) => {
     const { state, errors } = query.parse(text)

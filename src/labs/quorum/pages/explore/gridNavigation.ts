@@ -4,7 +4,8 @@ export interface GridCellPosition {
 }
 
 /**
- * Returns the cell that a key moves to in a grid of `rows` by `columns`, or undefined if it is not a navigation key.
+ * Returns the cell that gets the focus when the user presses a key, such as an arrow key, in a grid. Returns undefined
+ * if the key does not move the focus.
  */
 export function gridCellAfterKeyPress(
   { key, ctrlKey }: Pick<KeyboardEvent, 'key' | 'ctrlKey'>,

@@ -110,8 +110,8 @@ export function quorumMetricById(id: QuorumMetricId): QuorumMetric {
 }
 
 /**
- * Returns the probability that fewer than `need` of n replicas are up. Unlike 1 minus the availability, it stays
- * precise when it is small.
+ * Returns the probability that fewer than `need` of n replicas are up. It is computed directly, because 1 minus the
+ * availability would round very small results to 0.
  */
 function probabilityUnavailable(n: number, need: number, p: number): number {
   return probabilityOfAtLeastKSuccesses(n - need + 1, n, p)
@@ -119,7 +119,10 @@ function probabilityUnavailable(n: number, need: number, p: number): number {
 
 const meanWaitCache = new Map<string, number>()
 
-/** The result is cached, because the integral is slow for 100 replicas and a table shows each value several times. */
+/**
+ * Returns the mean time until k of n replicas have replied. The result is cached, because it is slow to compute for 100
+ * replicas and a table needs each value several times.
+ */
 function meanWait(k: number, n: number): number {
   const name = `${k} of ${n}`
   const known = meanWaitCache.get(name) ?? meanTimeOfKthReply(k, n, 2)

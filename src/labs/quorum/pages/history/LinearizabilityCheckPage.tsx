@@ -35,7 +35,7 @@ export function LinearizabilityCheckPage({ lab, urlState }: LabPageProps) {
   const found = useMemo(() => decodeHistoryUrlState(urlState), [urlState])
   const own = typeof found === 'object' ? found : undefined
   const show = (history: UserHistory) => {
-    // Create a browser history entry, so that Back returns to the previous history.
+    // Add an entry to the browser's history, so that the Back button returns to the previous input.
     location.hash = `/${lab}/history/${encodeHistoryUrlState(history)}`
   }
   return (

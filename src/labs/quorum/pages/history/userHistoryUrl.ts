@@ -10,7 +10,10 @@ export interface UserHistory {
   readonly initial: string
 }
 
-/** The maximum length of a text to compress, and of the resulting URL state. Few programs accept longer URLs. */
+/**
+ * `characters` is the longest text that is compressed for a URL. `address` is the longest result that is put in the
+ * URL, because few programs accept longer URLs.
+ */
 const MAX_LENGTH = { characters: 1_000_000, address: 30_000 } as const
 
 /** Histories that are too large for the URL, by the id that the URL contains instead. */

@@ -25,10 +25,10 @@ export interface CheckedKeyHistory {
   readonly verdict: KeyLinearizabilityVerdict
 }
 
-/** The search limit for each key, which takes about a second. */
+/** The most states that the linearizability check explores for each key. This takes about a second. */
 const MAX_SEARCH_STATES = 50_000
 
-/** A cursor after all operations. */
+/** A time that is later than every operation. */
 const END = Number.MAX_SAFE_INTEGER
 
 /**
@@ -62,7 +62,8 @@ function checkKey(
   const { verdict, witness } = checkHistoryLinearizability([...ids.keys()], initial, MAX_SEARCH_STATES)
   const found = witness.map((item) => ids.get(item) as number)
   if (verdict === false) {
-    // The violation occurs at the last response. Puts are ignored, because they may return later.
+    // The violation becomes visible when the last of these operations returns. Puts are left out, because a put may
+    // return long after its value was read.
     const answers = witness.filter(({ given }) => given.do !== 'put')
     const since = Math.max(...answers.map((answer) => answer.return ?? answer.call))
     return { linearizable: false, violation: found, since }
@@ -142,7 +143,10 @@ export function describeUserOperation({ client, label, source }: UserHistoryOper
 const formatHistoryTime = (time: number | Pick<HighPrecisionNumber, 'text'>) =>
   typeof time === 'number' ? String(time) : time.text
 
-/** Returns the shapes of a key's history. The cursor marks the time at which linearizability was violated. */
+/**
+ * Returns the shapes of a key's history. The vertical line (`now`) marks the time at which linearizability was
+ * violated.
+ */
 export function buildUserHistoryShapes(
   drawn: readonly UserHistoryOperation[],
   layout: IntervalLayout,
@@ -155,7 +159,8 @@ export function buildUserHistoryShapes(
   return {
     ...shapes,
     now: verdict.linearizable === false ? layout.x(verdict.since) : 0,
-    // An operation that is known to have failed cannot take effect later, so it has no tail.
+    // A line after a bar (`tailTo`) means that the operation may still take effect. An operation that is known to have
+    // failed gets no such line.
     operations: shapes.operations.map((shape) =>
       byId.get(shape.id)?.source.isVoid ? { ...shape, tailTo: undefined } : shape,
     ),

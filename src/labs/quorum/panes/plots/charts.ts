@@ -43,8 +43,8 @@ export function buildReadLatencyChart(result: StalenessSimulationResult | undefi
 }
 
 /**
- * Returns the chart of the fraction of gets that are fresh when they start at time t after a put returned. It has only
- * axes until a result exists.
+ * Returns the chart of how many reads see a write, depending on the time t between the end of the write and the start
+ * of the read. Until the simulation has a result, the chart has only axes.
  */
 export function buildReadFreshnessChart(result: StalenessSimulationResult | undefined): ChartModel {
   const title = 'Fresh reads t ms after a write'
@@ -56,7 +56,8 @@ export function buildReadFreshnessChart(result: StalenessSimulationResult | unde
   const { end_ms } = fresh
   const own: ChartCurve = {
     ...CHOSEN_STYLE,
-    // With constant delays, every write has arrived before the first ack, unless a write is lost.
+    // Even with W + R ≤ N, all reads are fresh if the delays are constant. The write then reaches every replica before
+    // the first acknowledgment arrives, unless a message is lost.
     name: w + r > n ? `${sizes}, always` : isAlwaysFresh(fresh.chosen) ? 'if no write is lost' : sizes,
     points: fresh.chosen,
   }

@@ -22,10 +22,16 @@ export const TRIALS_PER_CURVE = 20_000
 /** All curves use the same seed, so they differ only because of their quorum sizes. */
 const SEED = 1
 const POINTS_PER_CURVE = 100
-/** The axes end near these percentiles, because the tail of a slow curve would compress all other curves. */
+/**
+ * Each time axis ends near this percentile of its data. If it showed the slowest samples too, the rest of the curves
+ * would be too narrow to read.
+ */
 const VISIBLE_PERCENTILES = { answered: 0.97, fresh: 0.98 } as const
 
-/** Simulates puts and gets with a scenario's delays, using the WARS model (Bailis et al. 2012, section 4). */
+/**
+ * Simulates puts and gets with a scenario's delays. Four kinds of messages each have their own delay: write,
+ * acknowledgment, read request and read response (the WARS model, Bailis et al. 2012, section 4).
+ */
 export async function simulateLatencyAndFreshness({ n, w, r, legs }: StalenessSimulationInput, trials: number) {
   const sampled = (sizes: QuorumSystemSizes) =>
     simulateQuorumStaleness({ ...sizes, legs, remote_ms: 0 }, trials, SEED, async () => {})
@@ -60,8 +66,8 @@ export async function simulateLatencyAndFreshness({ n, w, r, legs }: StalenessSi
 const ROUND_MANTISSAS = [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10] as const
 
 /**
- * Returns a round number at least 10% above the given percentile of every sample. The margin keeps the step of a
- * constant delay visible.
+ * Returns the end of a time axis: a round number at least 10% above the given percentile of every sample. With a
+ * constant delay, the curve jumps to 1 at that percentile, and the margin keeps this jump visible.
  */
 function axisEnd(samples: readonly EmpiricalDistribution[], fraction: number): number {
   const least = 1.1 * Math.max(...samples.map((sample) => sample.percentile(fraction)))
@@ -71,8 +77,8 @@ function axisEnd(samples: readonly EmpiricalDistribution[], fraction: number): n
 }
 
 /**
- * Returns the cumulative distribution from 0 to `end_ms`. The points are percentiles, so many equal values give a
- * vertical step.
+ * Returns the points of the cumulative distribution from 0 to `end_ms`, one for each percentile. If many samples have
+ * the same value, the curve rises vertically there.
  */
 function cdfPoints(sample: EmpiricalDistribution, end_ms: number): CdfPoints {
   const points: ChartPoint[] = [[0, sample.fractionAtMost(0)]]
@@ -80,7 +86,8 @@ function cdfPoints(sample: EmpiricalDistribution, end_ms: number): CdfPoints {
     const x = sample.percentile(i / POINTS_PER_CURVE)
     if (x > 0 && x <= end_ms) points.push([x, i / POINTS_PER_CURVE])
   }
-  // Add a point so that each step starts at the curve's previous height.
+  // Before each vertical rise, add a point at the curve's previous height. Otherwise the line would slope up to the
+  // rise.
   const upright = points.flatMap((point, i): ChartPoint[] => {
     const before = points[i - 1]
     const next = points[i + 1]

@@ -5,8 +5,8 @@ import { LATENCY_PRESETS, quorumDelayModelForPreset } from '../../../../experime
 import type { QuorumConfig } from '../../../../protocols/quorum/config.ts'
 
 /**
- * Returns the delays of the four WARS legs. A leg without its own delay uses the network's delay. Message loss is
- * ignored.
+ * Returns the delays of the four kinds of messages: write (W), acknowledgment (A), read request (R) and read response
+ * (S). A kind without its own delay uses the network's delay. Message loss is ignored.
  */
 export function quorumMessageLatenciesOf(
   { legs }: Pick<QuorumConfig, 'legs'>,
@@ -69,7 +69,10 @@ export function stalenessExperimentLink(
   return { href: `#/quorum/experiments/pbs/${new URLSearchParams(values)}`, exact }
 }
 
-/** Whether the delays have the same parameters as one of the published distributions. */
+/**
+ * Whether the delays equal the preset `fit`. A preset is a delay distribution that was measured in a real system and
+ * published.
+ */
 function matchesPublishedFit(fit: (typeof LATENCY_PRESETS)[number], legs: QuorumMessageLatencies): boolean {
   const fitted = quorumDelayModelForPreset(fit, { W: 1, A: 1, R: 1, S: 1 }).legs
   return JSON.stringify(numbersOf(fitted)) === JSON.stringify(numbersOf(legs))

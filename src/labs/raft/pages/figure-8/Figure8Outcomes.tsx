@@ -16,8 +16,8 @@ interface Figure8OutcomesProps {
 }
 
 /**
- * The table of outcomes. The timing of a crash, not the current-term rule, decides between (d) and (e), so there are
- * four outcomes.
+ * The table of the four outcomes: ending (d) or (e), each with and without the rule that a leader commits only entries
+ * of its current term. The ending depends only on when the leader crashes, not on the rule.
  */
 export function Figure8Outcomes({ runsByRule, state }: Figure8OutcomesProps) {
   const c = buildFigure8Panel(runsByRule.in, 'c')

@@ -16,7 +16,10 @@ import { FIGURE8_SCENARIOS, type Figure8RunsByRuleSetting, recordFigure8Runs } f
 import { narrateFigure8Panel } from './text.ts'
 import { CURRENT_TERM_RULE_LABELS, FIGURE8_PARTS, type Figure8Part, figure8Url } from './urlState.ts'
 
-/** Figure 8 of the Raft paper, built from four runs: two endings, each with and without the current-term rule. */
+/**
+ * Figure 8 of the Raft paper, built from four runs. Each of its two endings is run with and without the rule that a
+ * leader commits only entries of its current term.
+ */
 export function Figure8Page(props: LabPageProps) {
   const [state, set] = usePageState(props, figure8Url)
   const goTo = (part: Figure8Part) => () => set({ part })

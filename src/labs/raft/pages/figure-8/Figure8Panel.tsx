@@ -14,7 +14,7 @@ interface Figure8PanelProps {
   onChoose(): void
 }
 
-/** One panel of the figure: a button that selects it, and the logs at the end of that part. */
+/** One panel of the paper's figure, (a) to (e): a button that selects it, and the servers' logs at that point. */
 export function Figure8Panel({ panel, isChosen, onChoose }: Figure8PanelProps) {
   const { part, rows, isLost } = panel
   return (

@@ -75,6 +75,9 @@ export function findLastElection({ recording }: Figure8Run) {
   }
 }
 
-/** Returns the pseudocode notes from the leader's last replica count, up to the end of the given part. */
+/**
+ * Returns the pseudocode notes of the last step in which the leader checked whether it could commit. Only steps up to
+ * the end of panel `part` count.
+ */
 export const getNotesOfLastCommitCheck = ({ recording }: Figure8Run, part: Figure8Part): readonly StepNote[] =>
   findStepOfLastCommitCheck(recording, part)?.notes ?? []

@@ -28,7 +28,11 @@ export interface Figure8Run {
 export type Figure8RunsByEnding = Readonly<Record<Figure8Ending, Figure8Run>>
 export type Figure8RunsByRuleSetting = Readonly<Record<CurrentTermRuleSetting, Figure8RunsByEnding>>
 
-/** @param scenarios The scenarios named in `FIGURE8_SCENARIOS`, in that order. */
+/**
+ * Records the four runs of Figure 8.
+ *
+ * @param scenarios The scenarios named in `FIGURE8_SCENARIOS`, in that order.
+ */
 export function recordFigure8Runs(scenarios: readonly Scenario[]): Figure8RunsByRuleSetting {
   const [d, lost, e] = scenarios.map((scenario, i) => recordRun(scenario, FIGURE8_SCENARIOS[i])) as [
     Figure8Run,
@@ -61,7 +65,7 @@ function recordRun(scenario: Scenario, builtIn?: string): Figure8Run {
 }
 
 /**
- * Returns the cursor at which a part ends. The paper shows each part just before the next part begins or its leader
+ * Returns the step that panel `part` of the figure shows: the last step before the next panel begins or a server
  * crashes.
  */
 function findFigure8PartEnd({ steps }: Recording<RaftNodeState>, part: Figure8Part): number {
@@ -78,7 +82,10 @@ export function getFigure8Frame(runs: Figure8RunsByEnding, part: Figure8Part): F
   return recording.frame(findFigure8PartEnd(recording, part))
 }
 
-/** Returns the last step in which the leader counted replicas, up to the end of the given part. */
+/**
+ * Returns the last step in which the leader counted the replicas of an entry. Only steps up to the end of panel `part`
+ * count.
+ */
 export const findStepOfLastCommitCheck = (
   recording: Recording<RaftNodeState>,
   part: Figure8Part,

@@ -11,7 +11,10 @@ import { annualGrowthPercent } from './growth.ts'
 import { dataGrowthHeadline } from './headline.ts'
 import { DATA_GROWTH_CHARTS, dataGrowthUrl } from './urlState.ts'
 
-/** The data deluge (S1). Shows when one machine can no longer store the data, or read it within a day. */
+/**
+ * The page about data growth. It shows the year from which one machine can no longer store the data, or read it within
+ * a day.
+ */
 export function DataGrowthPage(props: LabPageProps) {
   const [settings, set] = usePageState(props, dataGrowthUrl)
   const chart = useMemo(() => dataGrowthChart(settings), [settings])

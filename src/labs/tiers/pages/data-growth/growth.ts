@@ -29,7 +29,10 @@ export const annualGrowthPercent = (times: number, years: number): number => 100
 
 export const MOORES_LAW_percent = annualGrowthPercent(2, 2)
 
-/** Rounds up, but ignores floating-point error, so that an exact integer does not add a machine. */
+/**
+ * Rounds up to a whole number of machines. The value is first reduced very slightly, so that a floating-point result
+ * such as 3.0000000000000004 gives 3 machines and not 4.
+ */
 const machinesFor = (quotient: number) => Math.ceil(quotient * (1 - 1e-12))
 
 /** Returns the projected values for one year. */

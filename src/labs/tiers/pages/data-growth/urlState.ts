@@ -9,7 +9,7 @@ export interface DataGrowthSettings extends DataGrowthParameters {
   readonly show: keyof typeof DATA_GROWTH_CHARTS
 }
 
-/** Returns 1, 2, 5, 10, … from one power of ten to another. */
+/** Returns the sequence 1, 2, 5, 10, 20, 50, …, starting at 10^from and ending at 10^to. */
 const oneTwoFive = (from: number, to: number) =>
   integersBetween(from, to)
     .flatMap((power) => [1, 2, 5].map((digit) => Number(`${digit}e${power}`)))
@@ -32,7 +32,10 @@ export const DATA_GROWTH_SLIDER_VALUES: Readonly<Record<DataGrowthSliderName, re
 const sliderField = (name: DataGrowthSliderName, defaultValue: number) =>
   urlChoiceField(DATA_GROWTH_SLIDER_VALUES[name], defaultValue)
 
-/** `DataGrowthSources` explains where the default values come from. */
+/**
+ * Reads and writes the page's settings in the URL. The `DataGrowthSources` component explains where the default values
+ * come from.
+ */
 export const dataGrowthUrl = createUrlCodecFromFields<DataGrowthSettings>({
   show: urlChoiceField(typedKeys(DATA_GROWTH_CHARTS), 'pass'),
   year: sliderField('year', 2020),

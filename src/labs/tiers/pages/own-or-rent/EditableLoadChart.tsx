@@ -24,7 +24,10 @@ interface EditableLoadChartProps {
   onOwn(machines: number): void
 }
 
-/** A chart on which the user can draw the load and drag the line of owned machines. */
+/**
+ * A bar chart of the machines needed over time. The user can redraw the bars, and drag the horizontal line that shows
+ * the number of owned machines.
+ */
 export function EditableLoadChart({ load, costs, size, onStroke, onOwn }: EditableLoadChartProps) {
   const [pointed, setPointed] = useState<number>()
   const { owned, cheapest, peak } = costs

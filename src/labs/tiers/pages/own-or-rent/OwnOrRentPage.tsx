@@ -35,7 +35,10 @@ const TITLES = {
   year: { shop: 'Gift shop', startup: 'Start-up' },
 } satisfies Record<string, Partial<Record<LoadPresetName, string>>>
 
-/** Utility computing (K1). Compares owning enough machines for the peak with renting machines as needed. */
+/**
+ * The page about utility computing. It compares the cost of owning enough machines for the peak load with the cost of
+ * renting machines as needed.
+ */
 export function OwnOrRentPage(props: LabPageProps) {
   const [settings, set] = usePageState(props, ownOrRentUrl)
   const presenting = useView((view) => view.presenting)

@@ -1,6 +1,9 @@
 import { type LoadProfile, periodOfLoadProfile } from './loadProfiles.ts'
 
-/** A load, the number of machines bought for it, and the hourly prices of a machine. */
+/**
+ * The input of the cost calculation: the demand over time (`load`), the number of machines owned, and the hourly prices
+ * of owning and renting a machine.
+ */
 export interface CapacityPlan {
   readonly load: LoadProfile
   readonly owned: number | 'peak'
@@ -15,7 +18,10 @@ export interface OwnedAndRentedCosts {
   readonly rent_ct: number
 }
 
-/** The results of a capacity plan. Hours are machine-hours, and fractions range from 0 to 1. */
+/**
+ * The costs and the utilization of a capacity plan. Fields that end in `_h` are in machine-hours. Fractions range from
+ * 0 to 1.
+ */
 export type CapacityPlanCosts = Readonly<ReturnType<typeof computeCapacityCosts>>
 
 export const totalCostInCents = ({ own_ct, rent_ct }: OwnedAndRentedCosts): number => own_ct + rent_ct
@@ -33,7 +39,9 @@ export function computeCapacityCosts({ load, owned: wanted, own_ct, rent_ct }: C
   const needed_h = above_h(0)
   const paid_h = owned * span_h
   const used_h = needed_h - above_h(owned)
-  // Another machine is worth owning if it is busy in more than the fraction own_ct / rent_ct of the time slots.
+  // The cheapest number of machines to own. Owning the n-th machine pays off if it is busy for more than the fraction
+  // own_ct / rent_ct of the time. For example, at 4 cents versus 10 cents, choose the highest load that is reached in
+  // more than 40% of the time slots.
   const best = load.toSorted((a, b) => b - a)[Math.floor((load.length * own_ct) / rent_ct)] ?? 0
   return {
     peak,

@@ -3,10 +3,10 @@ import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { type LoadProfile, MAX_MACHINES_NEEDED } from './loadProfiles.ts'
 
 /**
- * Returns the center of a card between the bars and the line of owned machines, as close to the middle of the plot as
- * possible. Returns undefined if the card fits nowhere.
+ * Returns the center for the label that shows the idle capacity. The label goes in the empty area between the bars and
+ * the line of owned machines, as close to the middle as possible. Returns undefined if it fits nowhere.
  *
- * @param floor The number of machines up to which the plot contains other content.
+ * @param floor the label must stay above this value on the y axis, so that it does not cover other labels.
  */
 export function placeIdleCapacityLabel(
   load: LoadProfile,

@@ -23,7 +23,7 @@ export interface LoadProfilePeriod {
   readonly slot: string
   readonly slot_h: number
   readonly slots: readonly string[]
-  /** The preposition before a slot's name. */
+  /** The word that precedes a slot's name in a sentence: "At" for an hour, "In" for a month. */
   readonly when: string
 }
 

@@ -6,12 +6,16 @@ import { type LoadProfile, periodOfLoadProfile } from './loadProfiles.ts'
 /** Formats a percentage, with extra digits near the ends so that it is not rounded to 0% or 100%. */
 export function formatCapacityPercent(fraction: number): string {
   const isNearAnEnd = fraction < 0.01 || (fraction > 0.99 && fraction < 1)
-  // If both percentages ended in .5 and were rounded up, utilization and idle time would add up to 101%.
+  // Show decimals for a value such as 37.5%. Otherwise, 37.5% utilization and 62.5% idle time would both be rounded up,
+  // and would add up to 101%.
   const isHalf = (fraction * 100).toFixed(2).endsWith('.50')
   return `${Number((fraction * 100).toFixed(isNearAnEnd || isHalf ? 2 : 0))}%`
 }
 
-/** `$96`, `$19.06`, `$33,288`. */
+/**
+ * Formats an amount in cents as dollars, such as `$96`, `$19.06` or `$33,288`. Amounts of $1,000 or more are rounded to
+ * whole dollars.
+ */
 export function formatCentsAsDollars(ct: number): string {
   const digits = ct % 100 === 0 || ct >= 100_000 ? 0 : 2
   return `$${(ct / 100).toLocaleString('en', { minimumFractionDigits: digits, maximumFractionDigits: digits })}`

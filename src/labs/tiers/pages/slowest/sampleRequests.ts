@@ -12,8 +12,8 @@ export const SLOW_REPLY_PROBABILITY = 0.01
 const SAMPLE_SIZE = 20
 
 /**
- * A sample of 20 requests can differ a lot from the exact chance. The seeds starting here stay close to it at every
- * fan-out.
+ * The seed of the first sample request. In a sample of only 20, the fraction of slow requests can be far from the true
+ * probability. This seed was chosen because its sample is close to the true probability at every fan-out.
  */
 const FIRST_SEED = 59
 

@@ -24,8 +24,8 @@ import {
 import { softwareStacksUrl } from './urlState.ts'
 
 /**
- * Big data stacks (S2). Shows each component's purpose, its dependencies, and the components that stop working without
- * it.
+ * The page about big data software stacks. It shows each component's purpose, its dependencies, and the components that
+ * stop working without it.
  */
 export function SoftwareStacksPage(props: LabPageProps) {
   const [selection, set] = usePageState(props, softwareStacksUrl)

@@ -1,6 +1,9 @@
 import type { BigDataComponent, BigDataLayer, BigDataStack } from './stackComponents.ts'
 
-/** The grid of components in each layer, row by row. */
+/**
+ * The layout of the components in each layer, written like CSS `grid-template-areas`. Each string is one row of
+ * component ids. A component whose id is repeated spans several cells.
+ */
 const GRID_AREAS: Readonly<Record<BigDataStack, Readonly<Record<BigDataLayer, readonly string[]>>>> = {
   generic: { processing: ['processing'], resources: ['resources'], storage: ['storage'] },
   hadoop: {

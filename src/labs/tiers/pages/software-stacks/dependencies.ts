@@ -19,7 +19,10 @@ export function isComponentWorking(part: BigDataComponent, without: readonly Big
   )
 }
 
-/** Whether a component can depend on another, directly or indirectly. */
+/**
+ * Whether `part` uses `base`, directly or through other components. This is also true if `base` is only one of several
+ * alternatives.
+ */
 export function componentDependsOn(part: BigDataComponent, base: BigDataComponent): boolean {
   return componentDependencies(part)
     .flat()
@@ -27,8 +30,8 @@ export function componentDependsOn(part: BigDataComponent, base: BigDataComponen
 }
 
 /**
- * Returns the components with the same job in the other stack. For a generic layer, returns all components in that
- * layer.
+ * Returns the components that do the same job in the other stack, such as Mesos for Yarn. A box of the generic stack
+ * stands for a whole layer, so for such a box, all components of that layer are returned.
  */
 export function equivalentComponents({ stack, layer, job }: BigDataComponent): readonly BigDataComponent[] {
   const others = BIG_DATA_COMPONENTS.filter((other) => other.stack !== stack && other.layer === layer)

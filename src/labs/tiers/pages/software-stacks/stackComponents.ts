@@ -12,11 +12,14 @@ export interface BigDataComponent {
   readonly name: string
   readonly stack: BigDataStack
   readonly layer: BigDataLayer
-  /** A sentence about the component's purpose, without its subject. */
+  /** The component's purpose, worded to follow its name, such as "translates SQL-like queries into MapReduce jobs". */
   readonly does: string
   /** Components in different stacks that have the same job are equivalent. */
   readonly job?: string
-  /** The dependencies. The component needs at least one component from each list. */
+  /**
+   * The ids of the components that this component depends on. Each inner list holds alternatives. For example,
+   * `[['mesos', 'bdas-yarn'], ['tachyon']]` means Mesos or Yarn, and also Tachyon.
+   */
   readonly needs?: readonly (readonly string[])[]
   readonly isThirdParty?: true
   /** A link to the lab that runs this component. */

@@ -126,7 +126,10 @@ export function KeyPlacementSection({ state: given, onState, onPart }: KeyPlacem
   )
 }
 
-/** If the selected key is not stored, it cannot be drawn, so select the key from the slides instead. */
+/**
+ * Changing the seed or the number of keys can remove the selected key. In that case, select the example key from the
+ * slides, which always exists.
+ */
 function withStoredKey(state: KeyPlacementState): KeyPlacementState {
   return generateDirectoryKeys(state.keys, state.seed).includes(state.key)
     ? state

@@ -17,9 +17,7 @@ interface ModuloHashingFigureProps {
   inMotion: boolean
 }
 
-/**
- * Shows modulo hashing (CS162 slide 8): nodes 1 to M as boxes, each with the keys that `key mod M + 1` assigns to it.
- */
+/** Shows modulo hashing (CS162 slide 8). Nodes 1 to M are drawn as boxes, and each key is in box `(key mod M) + 1`. */
 export function ModuloHashingFigure({ placement, counts, selected, inMotion }: ModuloHashingFigureProps) {
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)

@@ -10,12 +10,12 @@ import { computeRingViewport } from '../../../layout/ringViewport.ts'
 import { DIRECTORY_RING_SIZE } from '../directoryState.ts'
 import type { KeyPlacement } from './keyPlacement.ts'
 
-/** A key on the ring, lined up before the node that owns it. */
+/** A key on the ring. A node's keys are drawn in a row that ends at the node. */
 interface HashRingKey {
   readonly key: DhtId
   /**
-   * Degrees clockwise from the top. It is measured onward from the key's own angle and may exceed 360, so that the
-   * animation does not wrap backward.
+   * The drawn position, in degrees clockwise from the top. It exceeds 360 if the key's owner lies past identifier 0.
+   * The key then slides forward across the top, instead of backward around the whole ring.
    */
   readonly angle: number
 }
@@ -41,7 +41,8 @@ export function keyDistanceFromRingCenter({ radius, zoom }: RingLayout): number 
 }
 
 /**
- * The angle between adjacent keys. It is smaller than the angle of one identifier, so that a move is always visible.
+ * The angle between adjacent keys in a row. It is slightly less than the angle of one identifier, so a key that changes
+ * its owner always changes its position too.
  */
 const KEY_SPACING_deg = (360 / DIRECTORY_RING_SIZE) * 0.9
 
@@ -51,8 +52,8 @@ export function keySpacingAtRadius(radius: number): number {
 }
 
 /**
- * Lines up each node's keys before that node, with the last key at the node. When a node leaves, its keys slide on to
- * the next node.
+ * Draws each node's keys in a row along the ring, with the row ending at the node. When a node leaves, its keys slide
+ * to the row of the next node.
  */
 export function layOutHashRingKeys(keys: readonly DhtId[], nodes: readonly DhtId[]): HashRingKey[] {
   return groups(keys, (key) => findKeyOwner(key, nodes) as DhtId).flatMap(([owner, row]) =>

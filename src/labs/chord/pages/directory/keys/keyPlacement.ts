@@ -33,12 +33,12 @@ export interface MovedKeys {
 
 /** The state of both hashing schemes at one step: the nodes, the keys, and the keys that the step moved. */
 export interface KeyPlacement {
-  /** In ascending order. Always includes the key from the slides. */
+  /** The stored keys in ascending order. They always include key 14, the example from the lecture slides. */
   readonly keys: readonly DhtId[]
   /** The ring's nodes before and after the change, in ascending order. Modulo hashing uses the same number of nodes. */
   readonly before: readonly DhtId[]
   readonly after: readonly DhtId[]
-  /** Undefined at the start. */
+  /** The join or leave of this step. Undefined before the first change. */
   readonly change: RingMembershipChange | undefined
   readonly modulo: MovedKeys
   readonly hashing: MovedKeys
@@ -55,7 +55,9 @@ export function computeKeyPlacement({ keys: count, seed, changes, cursor }: KeyP
   const after = nodesAfterChanges(changes, cursor)
   const before = nodesAfterChanges(changes, Math.max(0, cursor - 1))
   const made = cursor === 0 ? undefined : changes[cursor - 1]
-  // Between M and M + 1 nodes, a key keeps its remainder in only M of the M (M + 1) cases.
+  // When the node count changes from M to M + 1 or back, `larger` is M + 1. Modulo hashing leaves only 1 / `larger` of
+  // the keys in place, and consistent hashing moves only that fraction. For example, going from 8 to 9 nodes moves 8/9
+  // of the keys with modulo hashing and 1/9 with consistent hashing.
   const larger = Math.max(before.length, after.length)
   return {
     keys,

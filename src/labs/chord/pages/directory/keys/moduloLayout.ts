@@ -95,7 +95,7 @@ function gridPenalty({ width, height, empty }: Grid): number {
   return Math.abs(Math.log(Math.max(1, width) / Math.max(1, height))) + empty * 0.25
 }
 
-/** The extra penalty that is acceptable in exchange for larger keys. */
+/** A grid may have this much more `gridPenalty` than the best grid, if it allows the keys to be drawn larger. */
 const TOLERANCE = 0.7
 
 const columnsIn = (width: number, cell: ElementSize) => Math.max(0, Math.floor((width - 2 * PADDING) / cell.width))

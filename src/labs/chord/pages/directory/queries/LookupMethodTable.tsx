@@ -15,7 +15,10 @@ interface Row {
   readonly id: 'entries' | 'steps' | 'load' | 'correct'
   readonly label: string
   readonly text: (measured: LookupMeasurement) => string
-  /** The value to compare with the same design without the fault. */
+  /**
+   * The number used to decide whether the injected fault changed this metric. If it did, the cell shows the values
+   * without and with the fault.
+   */
   readonly value?: (measured: LookupMeasurement) => number
   /** A smaller note in the same cell. */
   readonly note?: (measured: LookupMeasurement) => string
@@ -53,7 +56,8 @@ const ROWS: readonly Row[] = [
     label: 'Correct answers',
     text: ({ right }) => formatQueryPercentage(right),
     value: ({ right }) => right,
-    // With successors only, a query crosses half of the ring on average, so fewer queries are measured.
+    // With successors only, each query takes many hops, so a large ring runs fewer queries. The note then calls them
+    // "sampled queries".
     note: ({ queries, system }) =>
       `of ${formatLookupMetric(queries)} ${system.design === 'successors' && queries < QUERIES_PER_MEASUREMENT ? 'sampled queries' : 'queries'}`,
   },

@@ -20,7 +20,7 @@ const MAX_DRAWN_NODES = 128
 /** A path with more hops than this is drawn as a single arc. */
 const MAX_DRAWN_HOPS = 40
 
-/** In pixels. */
+/** The size of the box that represents the central directory, in pixels. */
 export const DIRECTORY_BOX_SIZE: ElementSize = { width: 92, height: 46 }
 
 /** Lays out the figure of one lookup design. */
@@ -49,7 +49,10 @@ export function layOutLookupMethod(measured: LookupMeasurement, size: ElementSiz
     from: positionOf(first),
     /** The position where the query finds its key, or undefined if it fails. */
     to: example.length > 1 ? positionOf(last) : undefined,
-    /** The position of the crashed node. A crashed directory shows its status in its own box instead. */
+    /**
+     * The position of the crashed node. Undefined if nothing crashed, or if the directory crashed, because the
+     * directory's own box shows that.
+     */
     crashed: crashed === undefined || crashed === CENTRAL_DIRECTORY_ADDRESS ? undefined : positionOf(crashed),
     /** The path of a query to the crashed directory. */
     lost: crashed === CENTRAL_DIRECTORY_ADDRESS ? directoryHop(first, CENTRAL_DIRECTORY_ADDRESS, layout) : undefined,

@@ -6,7 +6,10 @@ import { CENTRAL_DIRECTORY_ADDRESS } from '../../../../../protocols/chord/centra
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import { buildLookupSystem, LOOKUP_SYSTEM_ID_BITS, type LookupSystemSpec, runLookupQuery } from './lookupSystem.ts'
 
-/** Fewer queries are run if each one crosses half of a large ring. */
+/**
+ * The normal number of queries per measurement. With successors only, a large ring runs fewer, because each query takes
+ * many hops.
+ */
 export const QUERIES_PER_MEASUREMENT = 2000
 const MAX_TOTAL_HOPS = 150_000
 const MIN_QUERIES = 64
@@ -49,8 +52,8 @@ export async function measureLookupSystem(
 }
 
 /**
- * Builds a system and runs the queries. If the system should have a crash, first crashes the first hop of the example
- * query.
+ * Builds a system and runs the queries. To simulate a crash, it runs the example query once and crashes the first
+ * machine that received it. The measured queries run after that.
  */
 async function runMeasurement(system: LookupSystemSpec, control: ExperimentCallbacks): Promise<LookupMeasurement> {
   const yieldToBrowser = createYieldToEventLoop(control)

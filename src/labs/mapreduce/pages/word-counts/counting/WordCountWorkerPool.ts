@@ -18,7 +18,7 @@ import {
   type WordMatchingMode,
 } from './wordTables.ts'
 
-/** Additional workers would only wait for the file to be read. */
+/** The maximum number of web workers. Reading the file is the bottleneck beyond this, so more workers would be idle. */
 const MAX_WORKERS = 8
 
 /** The web workers that process one text while its page is open. */
@@ -27,7 +27,10 @@ export class WordCountWorkerPool {
   readonly #workers: readonly Worker[]
   readonly #channels: readonly WorkerRequestQueue<WordCountPageTask, unknown>[]
   #searchId = 0
-  /** The total number of words from a direct count, for each matching mode. */
+  /**
+   * The total number of words in the text, for each matching mode. The first search counts it independently of the word
+   * table, so that the page can check the table against it.
+   */
   readonly #wordTotals = new Map<WordMatchingMode, number>()
 
   constructor(text: TextPreparedForCounting) {

@@ -11,7 +11,10 @@ import { defaultWordCountJob, type WordCountInput, type WordCountJobConfig } fro
 export interface WordCountInputSplit {
   readonly offset: number
   readonly length: number
-  /** The first byte offset at which a line of this split can start. */
+  /**
+   * The first byte offset at which a line of this split can start. It is `offset + 1`, except at the start of a file,
+   * because a line that starts exactly at a boundary belongs to the previous split.
+   */
   readonly border: number
 }
 
@@ -29,9 +32,12 @@ export interface TextPreparedForCounting {
 
 /** The number of splits if the job does not specify a size. This many fit in one row on the page. */
 const DEFAULT_SPLIT_COUNT = 15
-/** For a larger text, every split is assumed to contain a line, without checking. */
+/**
+ * A text up to this size is inspected, to choose splits that each contain a line. A larger text is simply divided into
+ * equal splits.
+ */
 const MAX_INSPECTED_BYTES = 1_000_000
-/** This limit keeps the count of any word within 32 bits. */
+/** The maximum file size. It ensures that the count of any word fits in 32 bits. */
 const MAX_FILE_BYTES = 4_000_000_000
 /** The size limit for a file that is not UTF-8, because such a file must be converted in memory. */
 const MAX_IN_MEMORY_BYTES = 512_000_000

@@ -38,7 +38,10 @@ interface SplitOccurrences {
   readonly count: number
   /** The first occurrences, up to `MAX_LISTED_OCCURRENCES`. */
   readonly hits: readonly WordOccurrence[]
-  /** The positions of the occurrences in ascending order, in units of `bytesPerTickMark` from the start of the text. */
+  /**
+   * The tick marks to draw for the occurrences, in ascending order. Each is a byte offset in the text divided by
+   * `bytesPerTickMark`.
+   */
   readonly places: readonly number[]
 }
 
@@ -50,7 +53,10 @@ export interface ChunkSearchResult {
   readonly splits: ReadonlyMap<number, SplitOccurrences>
 }
 
-/** The search result for the whole text. It is a direct count, computed independently of the table of word counts. */
+/**
+ * The search result for the whole text. Its counts come from a separate pass over the text, so they can be used to
+ * check the table of word counts.
+ */
 export interface WordSearchResult {
   readonly words: number
   readonly count: number
@@ -98,7 +104,8 @@ export function createChunkSearcher({
     }
     return found
   }
-  // The lowercase form of Σ depends on the next character, so a substring test is unreliable for such words.
+  // Skip the quick substring test if all words must be counted, or if the word has a Greek sigma. Σ becomes σ or ς in
+  // lowercase, depending on its position, so the test could miss the word.
   const skipsPrefilter = countsAll || /[σς]/.test(word)
   const mayHave = (text: string) => skipsPrefilter || (mode === 'plain' ? text.toLowerCase() : text).includes(word)
   return ({ bytes, offset, line }) => {
@@ -135,7 +142,10 @@ export function createChunkSearcher({
   }
 }
 
-/** Returns the text around an occurrence. If the token is longer than the word, only the word itself is marked. */
+/**
+ * Returns the text around an occurrence, and the range to highlight. If `form` includes punctuation, as in "rose,",
+ * only the word itself is highlighted.
+ */
 function contextAround(line: string, start: number, form: string, word: string) {
   const within = form.toLowerCase().indexOf(word.toLowerCase())
   const at = start + Math.max(0, within)

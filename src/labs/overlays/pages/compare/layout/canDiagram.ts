@@ -11,14 +11,15 @@ import { createDhtDiagramLabel, createDhtDiagramNodeLabel, getVisitedDhtNodes } 
 const MAX_OUTLINED_ZONES = 64
 
 /**
- * Lays out CAN as a square of zones. In a large network a label would cover several hops, so the start zone is outlined
- * instead.
+ * Lays out CAN as a square of zones. In a large network, the start node gets no label, because a label would cover
+ * several hops. Its zone is outlined instead.
  */
 export const layOutCanDiagram: DhtDiagramLayoutFunction = (run, step, { width, height }, isNamed) => {
   const { workload, testbed, responsible } = run
   const side = Math.min(width, height) - 2
   const square = { x: (width - side) / 2, y: (height - side) / 2, width: side, height: side }
-  // No takeover happens on this page, so each node has exactly one zone.
+  // Returns the box of a node's zone. On this page no node takes over a crashed node's zone, so each node has exactly
+  // one.
   const boxOf = (id: DhtId) => canZoneToPixelRect(square, (testbed.tables.get(id) as CanNodeState).zones[0] as CanZone)
   const middle = (id: DhtId) => rectCenter(boxOf(id))
   const outline = (ids: Iterable<DhtId>) => Array.from(ids, (id) => svgBoxPath(boxOf(id))).join('')

@@ -9,8 +9,8 @@ import { createDhtDiagramLabel, createDhtDiagramNodeLabel, estimateIdWidth } fro
 const MIN_ROW_HEIGHT = 15
 
 /**
- * Lays out Kademlia as a binary tree of IDs. In a large network, the tree has only as many queried nodes as fit,
- * preferring the nodes queried closest to this step.
+ * Lays out Kademlia as a binary tree of IDs. In a large network, the tree shows only the nodes that the lookup queries.
+ * If these do not all fit, it prefers those that are queried at or near `step`.
  */
 export const layOutKademliaDiagram: DhtDiagramLayoutFunction = (run, step, { width, height }, isNamed) => {
   const { workload, testbed, queries, from, owner } = run

@@ -13,8 +13,8 @@ const TOP = 44
 const LINE_SPACING = { least: 44, most: 100 }
 
 /**
- * Lays out Pastry or Tapestry. Each node on the path has one line, with its digits below the key's digits and the
- * routing table row from which it chooses the next hop.
+ * Lays out a lookup in Pastry or Tapestry, with the key's digits at the top. Each node on the path gets one line below
+ * them. The line shows the node's digits, and the routing table row from which the node chooses the next hop.
  */
 export const layOutPrefixRoutingDiagram: DhtDiagramLayoutFunction = (run, step, { width, height }) => {
   const path = getNodesReachedByStep(run, run.end)

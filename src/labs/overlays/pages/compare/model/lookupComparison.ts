@@ -39,7 +39,8 @@ export function compareDhtLookups(
   input: Pick<DhtComparisonUrlState, 'key' | 'from'>,
 ): DhtLookupComparison {
   const { workload, live, testbeds } = field
-  // The old networks remain on the page while larger networks are built, so an ID may exceed their ID space.
+  // Converts the user's text to an ID, modulo the size of the ID space. The text may be meant for a larger network that
+  // is still being built, while the page shows the old one.
   const idOf = (text: string) => idFromNumberOrName(text, workload.bits) % 2 ** workload.bits
   const lookup = { key: idOf(input.key), from: findKeyOwner(idOf(input.from), live) as DhtId }
   const trips = testbeds.map((testbed): DhtLookupRun => {

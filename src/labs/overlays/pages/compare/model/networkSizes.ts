@@ -12,8 +12,10 @@ export const FAILED_NODE_PERCENT_LABELS: Readonly<Record<number, string>> = {
 
 /**
  * Returns the DHT parameters for a network size. About a quarter of the IDs belong to nodes, which keeps IDs short
- * enough to read. Lists and buckets grow with the network, because with the sizes from the papers, each of 16 nodes
- * would know all the others.
+ * enough to read.
+ *
+ * Small networks get shorter successor lists, leaf sets and buckets. With the sizes from the papers, each node of a
+ * 16-node network would know all the others.
  */
 export function createDhtComparisonWorkload(nodes: number): DhtWorkload {
   const redundancy = Math.min(8, Math.sqrt(nodes) / 2)
