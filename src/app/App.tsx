@@ -125,6 +125,6 @@ function AppShell() {
 }
 
 /** Returns the ID of the lab that the page belongs to. While a run is shown, returns the run's lab. */
-function findCurrentLabId(page: PageRoute | undefined, opened: string | undefined): string | undefined {
-  return page === undefined ? opened : page.kind === 'lab' ? page.lab : undefined
+function findCurrentLabId(page: PageRoute | undefined, runLabId: string | undefined): string | undefined {
+  return page === undefined ? runLabId : page.kind === 'lab' ? page.lab : undefined
 }

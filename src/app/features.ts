@@ -6,7 +6,7 @@ import { whyPanelFeature } from '../features/why/whyFeature.tsx'
 import type { RunPageFeature } from '../ui/slots.tsx'
 
 /** The features of the run page. This list is loaded with that page, so it is not part of the first load. */
-export const FEATURES: readonly RunPageFeature[] = [
+export const RUN_PAGE_FEATURES: readonly RunPageFeature[] = [
   predictionQuizFeature,
   whyPanelFeature,
   modelCheckFeature,

@@ -6,7 +6,7 @@ import type { Scenario } from '../engine/scenario/scenario.ts'
 import { formatErrorLines, type ValidationError } from '../engine/scenario/validationError.ts'
 import type { ScenarioLintWarning } from '../engine/scenario/warning.ts'
 import { decodeTextFile, decodeToUtf8 } from '../engine/text/decode.ts'
-import { formatMigratedAction, migrateLegacyBranch } from '../protocols/migrateBranch.ts'
+import { formatMigratedAction, migrateLegacyUserActions } from '../protocols/migrateBranch.ts'
 import { prepareScenario } from '../protocols/prepareScenario.ts'
 import { readScenario } from '../protocols/readScenario.ts'
 import { getLoadedProtocol } from '../protocols/registry.ts'
@@ -126,7 +126,7 @@ export async function loadScenarioFromText(
     readFile: (name) => readInputText(resolvePublicFile(name)),
     now: hasTimeLimit ? cpuTime_ms : undefined,
   })
-  const { scenario, migrated } = await migrateLegacyBranch(prepared)
+  const { scenario, migrated } = await migrateLegacyUserActions(prepared)
   for (const action of migrated) console.error(formatMigratedAction(action))
   const placed = remapUserActionsByEventName(getLoadedProtocol(scenario.lab), scenario)
   for (const { at_step, at_event = 'its message' } of placed.strays) {

@@ -8,9 +8,9 @@ import {
   createSameThreadWordCounter,
   TEXT_CHUNK_BYTES,
   type TextSource,
+  WebWorkerRequestQueue,
   type WordCountOptions,
   type WordCountTask,
-  WorkerRequestQueue,
 } from '../protocols/mapreduce/data/parallelWordCount.ts'
 import type { WordCountTable } from '../protocols/mapreduce/data/wordCountTable.ts'
 import type { WordCountWorkerTask } from './wordCountWorker.ts'
@@ -39,7 +39,7 @@ export async function countWordsInParallel(
 }
 
 function connectWorker(worker: Worker, settings: WordCountOptions) {
-  const thread = new WorkerRequestQueue<WordCountTask, ChunkResult<ChunkWordCounts>>((task) => {
+  const thread = new WebWorkerRequestQueue<WordCountTask, ChunkResult<ChunkWordCounts>>((task) => {
     const message: WordCountWorkerTask = { ...task, how: settings }
     worker.postMessage(message, buffersToTransferWithTask(task))
   })

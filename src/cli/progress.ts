@@ -12,7 +12,7 @@ const TERMINAL_INTERVAL_ms = 500
 const CLEAR_LINE = '\r\u001b[K'
 
 /** The stream that receives the progress lines. */
-type ProgressOutput = { readonly isTTY?: boolean; write(getText: string): unknown }
+type ProgressOutput = { readonly isTTY?: boolean; write(text: string): unknown }
 
 /**
  * Reports the progress of long work on standard error. On a terminal, it updates a single line. Otherwise it prints

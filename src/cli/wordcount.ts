@@ -1,6 +1,6 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs'
 import { type ValidationError, validationError } from '../engine/scenario/validationError.ts'
-import { FILE_SNIFF_BYTES, findUtf8TextOffset } from '../engine/text/decode.ts'
+import { FILE_TYPE_SAMPLE_BYTES, findUtf8TextOffset } from '../engine/text/decode.ts'
 import type { MapReduceConfig, Partitioner } from '../protocols/mapreduce/config.ts'
 import { countInputSplits } from '../protocols/mapreduce/data/inputSplits.ts'
 import type { TextSource } from '../protocols/mapreduce/data/parallelWordCount.ts'
@@ -71,11 +71,11 @@ export async function runWordcountCommand(file: string, options: CliOptionValues
 async function countFile(name: string, job: Job): Promise<WordCountReport | undefined> {
   const path = resolveInputPath(name)
   const found = name === '-' ? undefined : statSync(path, { throwIfNoEntry: false })
-  if (found === undefined || !found.isFile() || found.size <= FILE_SNIFF_BYTES) return undefined
+  if (found === undefined || !found.isFile() || found.size <= FILE_TYPE_SAMPLE_BYTES) return undefined
   if (found.size > MAX_BYTES) throw inputTooLargeError(name, found.size, MAX_BYTES)
   const file = openSync(path, 'r')
   try {
-    const head = new Uint8Array(FILE_SNIFF_BYTES)
+    const head = new Uint8Array(FILE_TYPE_SAMPLE_BYTES)
     readFully(file, head, 0)
     const start = findUtf8TextOffset(head)
     if (start === undefined) return undefined

@@ -1,6 +1,6 @@
 import type { ComponentType, ReactNode } from 'react'
 import type { Frame } from '../engine/record/frame.ts'
-import type { CheckableRunValues } from '../engine/run/runFacts.ts'
+import type { RunResultSnapshot } from '../engine/run/runFacts.ts'
 import type { Scenario, ScenarioKeyStep } from '../engine/scenario/scenario.ts'
 import type { LabQuizQuestions } from '../features/predict/question.ts'
 import type { LabExplanations } from '../features/why/labExplanations.ts'
@@ -54,7 +54,7 @@ export interface LabPageKeySteps {
    * Computes the page's results for a URL state, using the page's own code. The claims are checked against these
    * results.
    */
-  facts(rest: string): Promise<CheckableRunValues>
+  facts(rest: string): Promise<RunResultSnapshot>
   /** Draws a thumbnail of the page for a URL state, without text or `style` attributes. Called at build time. */
   draw(rest: string, size: { readonly width: number; readonly height: number }): Promise<ReactNode>
 }

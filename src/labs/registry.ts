@@ -52,7 +52,7 @@ export const LABS: readonly Lab[] = [
     id: 'mapreduce',
     title: 'MapReduce',
     firstScenario: 'mapreduce-word-count',
-    loadContents: async () => (await import('./mapreduce/contents.ts')).mapReduceContents(experimentsPage),
+    loadContents: async () => (await import('./mapreduce/contents.ts')).mapReduceScenariosAndPages(experimentsPage),
     load: async () => (await import('./mapreduce/views.ts')).mapReduceViews,
   },
   {
@@ -73,8 +73,8 @@ export const LABS: readonly Lab[] = [
     id: 'stack',
     title: 'Whole stack',
     firstScenario: 'stack-word-count',
-    loadContents: async () => (await import('./stack/contents.ts')).stackContents,
-    load: async () => (await import('./stack/views.ts')).stackViews,
-    loadLenses: async () => (await import('./stack/zoom/lenses.ts')).STACK_LAYER_LENSES,
+    loadContents: async () => (await import('./stack/contents.ts')).wholeStackLabContents,
+    load: async () => (await import('./stack/views.ts')).wholeStackViews,
+    loadLenses: async () => (await import('./stack/zoom/lenses.ts')).SINGLE_LAYER_VIEWS,
   },
 ]

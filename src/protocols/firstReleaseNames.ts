@@ -9,7 +9,7 @@ import { getLoadedProtocol } from './registry.ts'
  * Translates the step and message numbers in old links into names that still work. The numbers are those that a
  * built-in scenario had in the first published version of the app.
  */
-export interface LegacyLinkNameLookup {
+export interface NamesForLegacyNumbers {
   event(step: number): string | undefined
   message(id: MessageId): string | undefined
   /** Returns the step that sent a message. */
@@ -37,7 +37,7 @@ interface FirstReleaseRun {
  * the step that sent it. `steps` has each step's message id, or a description if no message arrived. `variants` has the
  * step at each position of the variant comparison page.
  */
-export async function loadLegacyLinkNameLookup(scenario: string): Promise<LegacyLinkNameLookup | undefined> {
+export async function loadNamesForLegacyNumbers(scenario: string): Promise<NamesForLegacyNumbers | undefined> {
   const { default: runs } = await import('./firstRelease.json')
   const run = (runs as Readonly<Record<string, FirstReleaseRun>>)[scenario]
   if (run === undefined) return undefined
@@ -61,16 +61,16 @@ export async function loadLegacyLinkNameLookup(scenario: string): Promise<Legacy
 }
 
 /**
- * Like `loadLegacyLinkNameLookup`, but for a custom scenario that is encoded in an old link. It recovers the old
+ * Like `loadNamesForLegacyNumbers`, but for a custom scenario that is encoded in an old link. It recovers the old
  * numbers by running the scenario and not counting the timers that were added since the first published version.
  * Returns undefined if the protocol has no added timers, because the numbers are then unchanged.
  *
  * @param step The highest old step number that the caller will look up.
  */
-export function deriveLegacyLinkNameLookup(
+export function deriveNamesForLegacyNumbers(
   scenario: Scenario,
   step: number,
-): Pick<LegacyLinkNameLookup, 'event' | 'message'> | undefined {
+): Pick<NamesForLegacyNumbers, 'event' | 'message'> | undefined {
   const protocol = getLoadedProtocol(scenario.lab)
   if (protocol.script?.isTimerAddedAfterRelease === undefined) return undefined
   const isLater = (timer: unknown) => protocol.script?.isTimerAddedAfterRelease?.(timer) === true

@@ -1,4 +1,4 @@
-import { eventNames, messageNames, type RunEventTrace, type TracedMessage } from '../engine/run/eventNames.ts'
+import { type EventTraceOfRun, eventNames, messageNames, type TracedMessage } from '../engine/run/eventNames.ts'
 import { withEventNames } from '../engine/run/realignActions.ts'
 import { ScenarioRun } from '../engine/run/run.ts'
 import { runAndTraceEvents } from '../engine/run/runTrace.ts'
@@ -11,7 +11,11 @@ import {
   withScenarioFiles,
 } from '../engine/scenario/scenario.ts'
 import { toCanonicalJson } from '../engine/text/canonical.ts'
-import { deriveLegacyLinkNameLookup, type LegacyLinkNameLookup, loadLegacyLinkNameLookup } from './firstReleaseNames.ts'
+import {
+  deriveNamesForLegacyNumbers,
+  loadNamesForLegacyNumbers,
+  type NamesForLegacyNumbers,
+} from './firstReleaseNames.ts'
 import { getLoadedProtocol, scenarioFormats } from './registry.ts'
 
 /**
@@ -72,12 +76,12 @@ export interface MigratedAction {
   readonly after: ScenarioAction
 }
 
-export interface BranchMigration {
+export interface UserActionMigrationResult {
   readonly scenario: Scenario
   readonly migrated: readonly MigratedAction[]
 }
 
-type Names = Pick<LegacyLinkNameLookup, 'event' | 'message'>
+type Names = Pick<NamesForLegacyNumbers, 'event' | 'message'>
 
 /** An action with the numbers of the first release, and the same action with the current numbers. */
 interface Translation {
@@ -93,14 +97,14 @@ interface Translation {
  * but no `at_event`. The rest of the scenario equals an old built-in scenario. And the action has no effect with its
  * current numbers.
  */
-export async function migrateLegacyBranch(scenario: Scenario): Promise<BranchMigration> {
+export async function migrateLegacyUserActions(scenario: Scenario): Promise<UserActionMigrationResult> {
   const unchanged = { scenario, migrated: [] }
   const candidates = [...scenario.actions.entries()]
     .filter(([, { at_step, at_event }]) => at_step !== undefined && at_event === undefined)
     .sort(([, a], [, b]) => stepOf(a) - stepOf(b))
   if (candidates.length === 0 || candidates.length > MAX_ACTIONS) return unchanged
   const builtIn = await findFirstReleaseScenario(scenario)
-  const trunk = builtIn && (await loadLegacyLinkNameLookup(builtIn.name))
+  const trunk = builtIn && (await loadNamesForLegacyNumbers(builtIn.name))
   if (builtIn === undefined || trunk === undefined || !haveNumbersMoved(builtIn.scenario, trunk)) return unchanged
 
   const script = scenario.actions.filter(({ at_step }) => at_step === undefined)
@@ -137,7 +141,7 @@ export function formatMigratedAction({ index, before, after }: MigratedAction): 
 
 const stepOf = ({ at_step = 0 }: ScenarioAction): number => at_step
 
-const outlineRun = (scenario: Scenario): RunEventTrace =>
+const outlineRun = (scenario: Scenario): EventTraceOfRun =>
   runAndTraceEvents(getLoadedProtocol(scenario.lab), scenario, MAX_STEPS)
 
 function haveNumbersMoved(builtIn: Scenario, released: Names): boolean {
@@ -167,7 +171,7 @@ function hasEffect(action: ScenarioAction, scenario: Scenario): boolean {
 function translate(
   action: ScenarioAction,
   scenario: Scenario,
-  trunk: LegacyLinkNameLookup,
+  trunk: NamesForLegacyNumbers,
   earlier: readonly Translation[],
 ): ScenarioAction | undefined {
   const run = outlineRun(scenario)
@@ -177,7 +181,7 @@ function translate(
   if (previous === undefined) {
     return action.message === undefined || wasSentInTrunk ? translateByNames(action, trunk, run) : undefined
   }
-  const names = deriveLegacyLinkNameLookup(scenario, Math.min(stepOf(action), MAX_STEPS))
+  const names = deriveNamesForLegacyNumbers(scenario, Math.min(stepOf(action), MAX_STEPS))
   if (names !== undefined) return translateByNames(action, names, run)
   // The old step numbers after the first user action are unknown. Assume that this action comes as many steps after the
   // previous action as it did before.
@@ -190,7 +194,7 @@ function translate(
   return message && retargetToMessage(action, message, expected, run)
 }
 
-function translateByNames(action: ScenarioAction, names: Names, run: RunEventTrace): ScenarioAction | undefined {
+function translateByNames(action: ScenarioAction, names: Names, run: EventTraceOfRun): ScenarioAction | undefined {
   const oldEvents = Array.from({ length: Math.min(stepOf(action), MAX_STEPS) }, (_, i) => names.event(i + 1))
   if (oldEvents.includes(undefined)) return undefined
   const at_step = stepAfter(stepOf(action), names, run)
@@ -208,7 +212,7 @@ function translateByNames(action: ScenarioAction, names: Names, run: RunEventTra
  * accepted only if it lies between the same two non-timer events as before. Otherwise, the earlier of these two events
  * is used.
  */
-function stepAfter(oldStep: number, names: Names, run: RunEventTrace): number {
+function stepAfter(oldStep: number, names: Names, run: EventTraceOfRun): number {
   const events = eventNames(run)
   const stepToday = (step: number) => events.indexOf(names.event(step) ?? '') + 1
   const nearestAnchor = (direction: 1 | -1) => {
@@ -256,7 +260,7 @@ function carryOver(action: ScenarioAction, scenario: Scenario): ScenarioAction |
   return message && retargetToMessage(action, message, at_step, run)
 }
 
-function findMessage(run: RunEventTrace, name: unknown): TracedMessage | undefined {
+function findMessage(run: EventTraceOfRun, name: unknown): TracedMessage | undefined {
   return run.messages[messageNames(run).indexOf(String(name))]
 }
 
@@ -265,7 +269,7 @@ function retargetToMessage(
   action: ScenarioAction,
   { id, sentStep, endStep }: TracedMessage,
   step: number,
-  run: RunEventTrace,
+  run: EventTraceOfRun,
 ): ScenarioAction {
   return withEventNames({ ...action, message: id, at_step: Math.max(sentStep, Math.min(step, endStep - 1)) }, run)
 }

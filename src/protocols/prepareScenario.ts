@@ -1,7 +1,7 @@
 import { type Scenario, withScenarioFiles } from '../engine/scenario/scenario.ts'
 import { getLoadedProtocol, loadProtocol } from './registry.ts'
 
-export interface ScenarioEnvironment {
+export interface ScenarioLoadingOptions {
   /** Reads a file that the scenario names. Not needed if the scenario already has its `files`. */
   readFile?(name: string): Promise<string>
   /**
@@ -17,7 +17,7 @@ export interface ScenarioEnvironment {
  */
 export async function prepareScenario(
   scenario: Scenario,
-  { readFile, now }: ScenarioEnvironment = {},
+  { readFile, now }: ScenarioLoadingOptions = {},
 ): Promise<Scenario> {
   await loadProtocol(scenario.lab)
   const { format } = getLoadedProtocol(scenario.lab)

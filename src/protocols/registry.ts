@@ -14,7 +14,7 @@ const loaders: Readonly<Record<string, () => Promise<unknown>>> = {
   mapreduce: async () => (await import('./mapreduce/protocol.ts')).mapReduceProtocol,
   tiers: async () => (await import('./tiers/protocol.ts')).tiersProtocol,
   threads: async () => (await import('./threads/protocol.ts')).threadsProtocol,
-  stack: async () => (await import('./stack/protocol.ts')).stackProtocol,
+  stack: async () => (await import('./stack/protocol.ts')).wholeStackProtocol,
 }
 
 const loaded = new Map<string, AnyProtocol>()

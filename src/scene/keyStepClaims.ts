@@ -5,7 +5,7 @@ import type { Recording } from '../engine/record/recording.ts'
 import type { ScenarioKeyStep } from '../engine/scenario/scenario.ts'
 
 /** A key step together with its step number in a recorded run. */
-export interface KeyStepWithStepNumber {
+export interface LocatedKeyStep {
   readonly step: number
   readonly beat: ScenarioKeyStep
   /**
@@ -24,7 +24,7 @@ export function locateKeySteps(
   recording: Recording<unknown>,
   beats: readonly ScenarioKeyStep[],
   byEvent: boolean,
-): KeyStepWithStepNumber[] {
+): LocatedKeyStep[] {
   const steps = findStepNumbersOfKeySteps(recording, beats, byEvent)
   return beats
     .flatMap((beat, i) => {

@@ -14,7 +14,7 @@ export interface MentionedItem {
  * The items to highlight in the figure, the pseudocode and the timeline for one part of a narration sentence, such as a
  * node name.
  */
-export interface HighlightTargetsOfMention {
+export interface NarrationHighlightTargets {
   readonly nodes: readonly string[]
   readonly messages: readonly MessageRecord[]
   readonly steps: readonly number[]
@@ -27,11 +27,11 @@ export interface HighlightTargetsOfMention {
 const hasWord = (text: string | undefined, word: string) => text?.split(/[\s,:()[\]]+/).includes(word) === true
 
 /** Finds what to highlight for a node, call, key or changed value that the narration of a frame mentions. */
-export function findHighlightTargetsOfMention(
+export function findNarrationHighlightTargets(
   { kind, text }: MentionedItem,
   frame: Frame<unknown>,
   names: NarrationLabels,
-): HighlightTargetsOfMention {
+): NarrationHighlightTargets {
   const lastStep = frame.last
   const narratedSteps = lastStep === undefined ? [] : [lastStep]
   const matchingNotes = (step: Step<unknown>) =>

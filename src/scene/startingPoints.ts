@@ -15,7 +15,7 @@ const MAX_SEARCHED_STEPS = 400
  * Calls `find` on one frame after another and returns the first defined result. The search begins at the cursor; if
  * that fails, it begins again at the start of the run. It skips background events, such as regular heartbeats.
  */
-export function findInFramesFromCurrentStep<Found>(
+export function searchFramesFromCursor<Found>(
   recording: AnyRecording,
   cursor: number,
   find: (frame: Frame<unknown>) => Found | undefined,

@@ -28,7 +28,7 @@ export interface TryItTabContext {
  * Either a function that starts a feature in this run, or the reason why the feature cannot start. Undefined if the lab
  * does not have the feature.
  */
-export type TryItActionOrObstacle = { start(): void } | { readonly obstacle: string } | undefined
+export type TryItActionOrWhyNot = { start(): void } | { readonly obstacle: string } | undefined
 
 /** A built-in scenario that an entry of the Try it tab opens if it cannot be tried in the current run. */
 export interface TryItExampleScenario {
@@ -47,5 +47,5 @@ export interface TryItEntryDefinition {
   readonly Icon: LucideIcon
   /** The fallback for labs that have no example of their own. */
   readonly example?: TryItExampleScenario
-  plan(context: TryItTabContext): TryItActionOrObstacle
+  plan(context: TryItTabContext): TryItActionOrWhyNot
 }

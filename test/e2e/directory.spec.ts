@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 import { sentenceToText } from '../../src/engine/kernel/role.ts'
 import { directoryPageUrlCodec } from '../../src/labs/chord/pages/directory/directoryState.ts'
 import { computeKeyPlacement, narrateKeyPlacement } from '../../src/labs/chord/pages/directory/keys/keyPlacement.ts'
-import { LOOKUP_METHOD_STEPS, narrateLookupMethod } from '../../src/labs/chord/pages/directory/queries/designSteps.ts'
+import { LOOKUP_SECTION_STEPS, narrateLookupMethod } from '../../src/labs/chord/pages/directory/queries/designSteps.ts'
 import { measureLookupSystem } from '../../src/labs/chord/pages/directory/queries/measureLookupSystem.ts'
 import { directory } from './locators/chord.ts'
 import { common } from './locators/common.ts'
@@ -154,7 +154,7 @@ test('D4 (CS162 slides 11 and 12): the page steps from a central directory to a 
   // A small ring is measured quickly. The unit tests check the figures of larger rings.
   await open(page, '#/chord/directory/queries/5/directory/none')
   await expect(figure(page, 'directory entries')).toContainText('32')
-  for (const [i, { design, trouble }] of LOOKUP_METHOD_STEPS.entries()) {
+  for (const [i, { design, trouble }] of LOOKUP_SECTION_STEPS.entries()) {
     if (i > 0) await page.keyboard.press('ArrowRight')
     await expectQueriesNarration(page, { power: 5, design, trouble })
   }

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises'
 import type { Locator, Page } from '@playwright/test'
 import { formatExperimentCsv } from '../../src/experiments/csv.ts'
 import { loadExperiment } from '../../src/experiments/registry.ts'
-import { parseExperimentUrl } from '../../src/labs/experiments/model/urlState.ts'
+import { parseExperimentUrlState } from '../../src/labs/experiments/model/urlState.ts'
 import { runExperiment } from '../support/experiments.ts'
 import { common } from './locators/common.ts'
 import { experiments as ui } from './locators/experiments.ts'
@@ -123,7 +123,7 @@ test('a link with invalid values shows an error and is corrected, and a reload k
   page,
 }) => {
   const query = 'nodes=-5&seed=4&shape=round'
-  const { error } = parseExperimentUrl(`path-length/${query}`, [await loadExperiment('chord/path-length')])
+  const { error } = parseExperimentUrlState(`path-length/${query}`, [await loadExperiment('chord/path-length')])
   expect(error.lines).toHaveLength(2)
   await openExperiment(page, `${route}/${query}`)
   const notice = page.getByRole('alert').or(page.locator('[data-kind="error"]')).first()

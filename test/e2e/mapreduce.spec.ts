@@ -3,7 +3,7 @@ import { sentenceToText } from '../../src/engine/kernel/role.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { describeFollowedWordEvent } from '../../src/labs/mapreduce/follow-word/describeWordEvent.ts'
 import { summarizeWordByPhase } from '../../src/labs/mapreduce/follow-word/phaseSummaries.ts'
-import { findFollowedWordEvents } from '../../src/labs/mapreduce/follow-word/wordEvents.ts'
+import { findEventsOfWord } from '../../src/labs/mapreduce/follow-word/wordEvents.ts'
 import { describeReducerKeys } from '../../src/labs/mapreduce/model/reduceTasks.ts'
 import { describeWorkerActivity } from '../../src/labs/mapreduce/text/statusText.ts'
 import { mapReduceSettingsOf } from '../../src/protocols/mapreduce/settings.ts'
@@ -106,7 +106,7 @@ test('a frame is the same however it is reached: forward, back, and by scrubbing
 test('a student follows "rose" from the text to the output', async ({ page }) => {
   const { recording, scenario } = await modelOf('mapreduce-word-count')
   const { shape } = mapReduceSettingsOf(scenario.config)
-  const trailOfWord = (word: string) => findFollowedWordEvents(recording, recording.length, word, shape)
+  const trailOfWord = (word: string) => findEventsOfWord(recording, recording.length, word, shape)
   const pane = job.wordPane(page)
   const stage = (kind: string) => pane.locator(`[data-stage="${kind}"]`)
   const expectStage = (word: string, kind: string) => {

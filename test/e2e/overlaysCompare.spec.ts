@@ -4,7 +4,7 @@ import { compareDhtLookups } from '../../src/labs/overlays/pages/compare/model/l
 import { getPercentCorrect } from '../../src/labs/overlays/pages/compare/model/lookupMetrics.ts'
 import { createLookupScenario } from '../../src/labs/overlays/pages/compare/model/lookupScenario.ts'
 import { describeDhtLookupStep, narrateDhtComparison } from '../../src/labs/overlays/pages/compare/model/narration.ts'
-import { dhtComparisonUrl, validateIdOrName } from '../../src/labs/overlays/pages/compare/urlState.ts'
+import { dhtComparisonUrlCodec, validateIdOrName } from '../../src/labs/overlays/pages/compare/urlState.ts'
 import { overlayComparison as controls } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { expect, open, test } from './support/fixtures.ts'
@@ -14,7 +14,7 @@ import { clickMoreAction } from './support/stageMenus.ts'
 const noPause = async () => {}
 
 async function modelAt(changes) {
-  const settings = { ...dhtComparisonUrl.defaults, ...changes }
+  const settings = { ...dhtComparisonUrlCodec.defaults, ...changes }
   return compareDhtLookups(await buildDhtNetworks(settings.nodes, settings.fail, noPause), settings)
 }
 

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 import { sentenceToText } from '../../src/engine/kernel/role.ts'
 import { formatErrorSentences } from '../../src/engine/scenario/validationError.ts'
 import { displayedOperationsAt } from '../../src/labs/quorum/model/displayedOperations.ts'
-import { explainStaleRead, findPutMissedByGet } from '../../src/labs/quorum/model/missedPut.ts'
+import { explainStaleRead, findWriteMissedByRead } from '../../src/labs/quorum/model/missedPut.ts'
 import { explainStaleReadChance } from '../../src/labs/quorum/model/stalenessText.ts'
 import { formatWorstCaseHeadline } from '../../src/labs/quorum/sliders/sliderText.ts'
 import { validateQuorumRequest } from '../../src/protocols/quorum/validation/validateRequest.ts'
@@ -92,7 +92,7 @@ test('a stale get, the table of sizes, and the N slider', async ({ page }) => {
     const frame = model.recording.frame(model.lastStep)
     const { get } = displayedOperationsAt(frame)
     await expect(page.locator('[data-trouble="stale"]')).toContainText(
-      explainStaleRead(get, findPutMissedByGet(frame, get), frame.recording),
+      explainStaleRead(get, findWriteMissedByRead(frame, get), frame.recording),
     )
     await expect(quorum.staleReply(page)).toBeVisible()
     await expect(quorum.invariant(page, 'FreshReads')).toHaveAttribute('data-holds', 'false')

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { quorumCalculatorUrl } from '../../src/labs/quorum/pages/explore/exploreSettings.ts'
+import { quorumCalculatorUrlCodec } from '../../src/labs/quorum/pages/explore/exploreSettings.ts'
 import {
   describeQuorumPair,
   formatReplicaIndices,
@@ -144,7 +144,7 @@ test('pairs and sizes by keyboard and pointer, lost replicas, links, and layout'
 
   await test.step('an invalid value in a link is reported, and the valid values are used', async () => {
     await open(page, '#/quorum/explore/n=5&w=9&r=1')
-    await expect(page.getByText(quorumCalculatorUrl.parse('n=5&w=9&r=1').errors[0])).toBeVisible()
+    await expect(page.getByText(quorumCalculatorUrlCodec.parse('n=5&w=9&r=1').errors[0])).toBeVisible()
     await expect(quorum.rSlider(page)).toHaveValue('1')
   })
 })

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import { formatAntiEntropyCost, formatCostOfSendingAllValues } from '../../src/labs/quorum/merkle/costText.ts'
 import { createStoredByBothPredicate, merkleComparisonAt } from '../../src/labs/quorum/merkle/merkleComparison.ts'
-import { replicaCaptionsForScheme } from '../../src/labs/quorum/model/schemeNotes.ts'
+import { buildReplicaCaptions } from '../../src/labs/quorum/model/schemeNotes.ts'
 import { common } from './locators/common.ts'
 import { quorum } from './locators/quorum.ts'
 import { enterPresenterMode, expect, open, showState, test } from './support/fixtures.ts'
@@ -172,7 +172,7 @@ test('network partitions and other replication schemes', async ({ page }) => {
   await test.step('with a leader there is no W slider, and the label moves to the new leader', async () => {
     const { model } = await openAt(page, 'quorum-leader-lost', () => 0)
     const noteOf = (name: string, step: number) =>
-      replicaCaptionsForScheme(model.recording.frame(step), 'leader', ['N1', 'N2', 'N3'], 'x').get(name).text
+      buildReplicaCaptions(model.recording.frame(step), 'leader', ['N1', 'N2', 'N3'], 'x').get(name).text
     await expect(node(page, 'N1').locator('title')).toContainText(noteOf('N1', 0))
     await expect(node(page, 'N1')).toHaveAttribute('data-note', /1/)
     await expect(quorum.wSlider(page)).toHaveCount(0)

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { dataGrowthHeadline } from '../../src/labs/tiers/pages/data-growth/headline.ts'
-import { DATA_GROWTH_SLIDER_VALUES, dataGrowthUrl } from '../../src/labs/tiers/pages/data-growth/urlState.ts'
+import { DATA_GROWTH_SLIDER_VALUES, dataGrowthUrlCodec } from '../../src/labs/tiers/pages/data-growth/urlState.ts'
 import { computeCapacityCosts } from '../../src/labs/tiers/pages/own-or-rent/costs.ts'
 import { ownOrRentKeySteps } from '../../src/labs/tiers/pages/own-or-rent/keySteps.ts'
 import {
@@ -9,7 +9,7 @@ import {
   formatCapacityPercent,
   formatCentsAsDollars,
 } from '../../src/labs/tiers/pages/own-or-rent/text.ts'
-import { ownOrRentUrl } from '../../src/labs/tiers/pages/own-or-rent/urlState.ts'
+import { ownOrRentUrlCodec } from '../../src/labs/tiers/pages/own-or-rent/urlState.ts'
 import { findBigDataComponent } from '../../src/labs/tiers/pages/software-stacks/stackComponents.ts'
 import { formatByteSize, formatReadableDuration } from '../../src/ui/page/formatQuantities.ts'
 import { publicText } from '../support/scenarios.ts'
@@ -44,10 +44,10 @@ test('K1: a load is drawn by mouse and keyboard, the line of owned machines is d
   await open(page, '#/tiers/rent')
   await expectNarration(
     page,
-    describeLoadProfile(ownOrRentUrl.defaults.load, computeCapacityCosts(ownOrRentUrl.defaults)),
+    describeLoadProfile(ownOrRentUrlCodec.defaults.load, computeCapacityCosts(ownOrRentUrlCodec.defaults)),
   )
   await expect(
-    page.getByRole('heading', { name: describeBreakEven(computeCapacityCosts(ownOrRentUrl.defaults)) }),
+    page.getByRole('heading', { name: describeBreakEven(computeCapacityCosts(ownOrRentUrlCodec.defaults)) }),
   ).toBeVisible()
   await drag(page, await plotPoint(page, 0.01, 50), await plotPoint(page, 0.99, 50))
   await expect(rent.owningCost(page)).toHaveText(formatCentsAsDollars(4800))
@@ -98,14 +98,14 @@ test('S1: a faster disk delays the year in which a scan exceeds a day, and more 
   page,
 }) => {
   const faster = {
-    ...dataGrowthUrl.defaults,
+    ...dataGrowthUrlCodec.defaults,
     rate_mb_s:
       DATA_GROWTH_SLIDER_VALUES.rate_mb_s[
-        DATA_GROWTH_SLIDER_VALUES.rate_mb_s.indexOf(dataGrowthUrl.defaults.rate_mb_s) + 1
+        DATA_GROWTH_SLIDER_VALUES.rate_mb_s.indexOf(dataGrowthUrlCodec.defaults.rate_mb_s) + 1
       ],
   }
   await open(page, '#/tiers/deluge')
-  await expectNarration(page, dataGrowthHeadline(dataGrowthUrl.defaults))
+  await expectNarration(page, dataGrowthHeadline(dataGrowthUrlCodec.defaults))
   await dataGrowth.diskRate(page).press('ArrowRight')
   await expectNarration(page, dataGrowthHeadline(faster))
   await dataGrowth.machines(page).press('ArrowRight')

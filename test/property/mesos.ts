@@ -9,7 +9,7 @@ import { leadingMasterState } from '../../src/protocols/mesos/leader.ts'
 import { mesosProtocol } from '../../src/protocols/mesos/protocol.ts'
 import { type Resources, resourcesFit, sumResources } from '../../src/protocols/mesos/resources.ts'
 import type { FrameworkState, MesosNodeState, MesosTaskAttempt } from '../../src/protocols/mesos/state.ts'
-import { findMesosStuckWork } from '../../src/protocols/mesos/stuck.ts'
+import { findStuckMesosWork } from '../../src/protocols/mesos/stuck.ts'
 import { scenarioFormats } from '../../src/protocols/registry.ts'
 import { recorded } from '../support/scenarios.ts'
 import { demand, demandEqual, engineLaws, type Law, law } from './laws.ts'
@@ -291,7 +291,7 @@ export const mesosLaws: readonly Law[] = [
             state === 'finished'
           )
         })
-      for (const { claim, says } of findMesosStuckWork(kernel)) {
+      for (const { claim, says } of findStuckMesosWork(kernel)) {
         if (claim === undefined) continue
         const { kind, framework } = claim
         const tasks = kind === 'tasksWait' ? Object.keys(tasksOf(framework)) : [claim.task]

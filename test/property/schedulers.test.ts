@@ -9,7 +9,7 @@ import { mesosProtocol } from '../../src/protocols/mesos/protocol.ts'
 import { type Resources, resourcesFit, sumResources } from '../../src/protocols/mesos/resources.ts'
 import type { MesosConfig, SchedulerArchitecture } from '../../src/protocols/mesos/scenario/config.ts'
 import { toAgentSpecs } from '../../src/protocols/mesos/scenario/specs.ts'
-import { partitionAgents } from '../../src/protocols/mesos/schedulers/staticPartition.ts'
+import { divideAgentsAmongFrameworks } from '../../src/protocols/mesos/schedulers/staticPartition.ts'
 import type { MesosNodeState } from '../../src/protocols/mesos/state.ts'
 import { recorded } from '../support/scenarios.ts'
 import { demand, demandEqual, describeFailure, law } from './laws.ts'
@@ -79,7 +79,7 @@ describe.each(['static', 'global', 'sharedState', 'mesos'] as const)('scheduler 
         const { agents, frameworks } = scenario.config as MesosConfig
         const machines = toAgentSpecs(agents)
         const names = (all: readonly { name: string }[]) => all.map(({ name }) => name)
-        const owners = partitionAgents(names(machines), names(frameworks))
+        const owners = divideAgentsAmongFrameworks(names(machines), names(frameworks))
         const mayUse = (framework: string, agent: string) => scheduler !== 'static' || owners[agent] === framework
         const { tasks } = simulate(mesosProtocol, scenario) as unknown as {
           tasks: readonly ({ framework: string; state: string; ended_us: number | null } & Resources)[]

@@ -3,19 +3,15 @@ import { beforeAll, describe, expect, test } from 'vitest'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { propertyOutcomesByName } from '../../src/engine/run/runFacts.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
-import {
-  LAB_PROTOCOLS_IN_STACK,
-  ringIdOfMachineOrWord,
-  scenarioForSubprotocol,
-} from '../../src/protocols/stack/parts.ts'
-import { stackProtocol } from '../../src/protocols/stack/protocol.ts'
+import { PROTOCOLS_OF_LAYERS, ringIdOfMachineOrWord, scenarioForSubprotocol } from '../../src/protocols/stack/parts.ts'
+import { wholeStackProtocol } from '../../src/protocols/stack/protocol.ts'
 import { publicScenario, publicText, read, validationErrors } from '../support/scenarios.ts'
 
 const faultFreeScenario = publicScenario('stack-word-count')
 let whole: ReturnType<typeof simulate>
 let pairs: [string, number][]
 beforeAll(() => {
-  whole = simulate(stackProtocol, faultFreeScenario)
+  whole = simulate(wholeStackProtocol, faultFreeScenario)
   pairs = whole.parts.mapreduce.output.flatMap((file) => file.pairs)
 })
 
@@ -26,13 +22,13 @@ const edited = (change) => {
 }
 
 function expectCorrectAndRecovered(scenario) {
-  const run = new ScenarioRun(stackProtocol, scenario)
+  const run = new ScenarioRun(wholeStackProtocol, scenario)
   expect(run.toEnd(50_000)).toBe(true)
   const broken = Object.entries(
-    propertyOutcomesByName(stackProtocol.suite, stackProtocol.suite.check(run.kernel)),
+    propertyOutcomesByName(wholeStackProtocol.suite, wholeStackProtocol.suite.check(run.kernel)),
   ).filter(([, outcome]) => outcome !== 'holds')
   expect(broken).toEqual([])
-  const { gets, parts, machines } = stackProtocol.result(run.kernel)
+  const { gets, parts, machines } = wholeStackProtocol.result(run.kernel)
   expect(gets).toMatchObject([{ key: 'rose', count: 4 }])
   expect(parts.mapreduce.output).toEqual(whole.parts.mapreduce.output)
   // A finished job holds no resources.
@@ -88,7 +84,7 @@ describe('each layer gives the same result as when it runs alone', () => {
   const alone = (part, actions, config = {}) => {
     const scenario = scenarioForSubprotocol(faultFreeScenario, part)
     return simulate(
-      LAB_PROTOCOLS_IN_STACK[part],
+      PROTOCOLS_OF_LAYERS[part],
       read({ ...scenario, config: { ...scenario.config, ...config }, actions }),
     )
   }
@@ -134,7 +130,7 @@ test('the job waits while another framework holds all resources', () => {
     Object.assign(mesos.frameworks[0], { tasks: [{ cpus: 4, mem_gb: 8, duration_s: 20, count: 6 }] }),
   )
   const at = (until_ms) =>
-    simulate(stackProtocol, { ...read(full), until_ms }).parts.mapreduce.counters.MAP_OUTPUT_RECORDS
+    simulate(wholeStackProtocol, { ...read(full), until_ms }).parts.mapreduce.counters.MAP_OUTPUT_RECORDS
   expect([at(19_000), at(30_000)]).toEqual([0, 26])
 })
 
@@ -148,7 +144,7 @@ test('a run that cannot recover ends, even if a heartbeat is always in flight', 
     mapreduce.heartbeat_s = 1
     one.actions = ['w2', 'w3', 'w4'].map((node) => ({ do: 'crash', node }))
   })
-  expect(new ScenarioRun(stackProtocol, read(busy)).toEnd(50_000)).toBe(true)
+  expect(new ScenarioRun(wholeStackProtocol, read(busy)).toEnd(50_000)).toBe(true)
 })
 
 describe('the count is correct', { tags: ['slow'] }, () => {
@@ -184,7 +180,7 @@ describe('the count is correct', { tags: ['slow'] }, () => {
 
   test('for a job that takes minutes', () => {
     const long = edited((_, { mapreduce }) => Object.assign(mapreduce, { input: { text: 'a rose is\n'.repeat(200) } }))
-    expect(simulate(stackProtocol, read(long)).gets).toMatchObject([{ count: 200 }])
+    expect(simulate(wholeStackProtocol, read(long)).gets).toMatchObject([{ count: 200 }])
   })
 })
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../src/engine/run/simulation.ts'
-import { formatMigratedAction, migrateLegacyBranch } from '../../src/protocols/migrateBranch.ts'
+import { formatMigratedAction, migrateLegacyUserActions } from '../../src/protocols/migrateBranch.ts'
 import { getLoadedProtocol } from '../../src/protocols/registry.ts'
 import { read, recorded, withPublicFiles } from '../support/scenarios.ts'
 import { folder } from './support.ts'
@@ -26,7 +26,7 @@ const accept = (task, agent, at_step) => ({
 
 describe('a branch exported by release e3e8da9', () => {
   test.each(branches)('$name acts on $meant', { tags: ['slow'] }, async ({ name, actions, meant }) => {
-    const { scenario, migrated } = await migrateLegacyBranch(branchOf(name, actions))
+    const { scenario, migrated } = await migrateLegacyUserActions(branchOf(name, actions))
     expect(migrated.map(({ after }) => after.message_name)).toEqual(meant)
     let skipped: unknown
     simulate(getLoadedProtocol(scenario.lab), scenario, {
@@ -38,7 +38,7 @@ describe('a branch exported by release e3e8da9', () => {
   })
 
   test('drops the same message as in that release', async () => {
-    const { scenario, migrated } = await migrateLegacyBranch(branchOf('mapreduce-word-count', [DROP]))
+    const { scenario, migrated } = await migrateLegacyUserActions(branchOf('mapreduce-word-count', [DROP]))
     const drops = recorded(getLoadedProtocol('mapreduce'), scenario).steps.filter(({ kind }) => kind === 'drop')
     expect(drops).toMatchObject([{ from: 'w1', input: { kind: 'mapDone' } }])
     expect(migrated.map(formatMigratedAction)).toMatchSnapshot()
@@ -46,7 +46,7 @@ describe('a branch exported by release e3e8da9', () => {
 
   test('launches the same tasks as in that release', async () => {
     const actions = [accept('task 1', 'S1', 18), accept('task 2', 'S2', 48)]
-    const { scenario } = await migrateLegacyBranch(branchOf('mesos-answer-yourself', actions))
+    const { scenario } = await migrateLegacyUserActions(branchOf('mesos-answer-yourself', actions))
     const { tasks } = simulate(getLoadedProtocol('mesos'), scenario)
     expect(tasks.filter(({ framework }) => framework === 'Hadoop')).toMatchObject([{ agent: 'S1' }, { agent: 'S2' }])
   })
@@ -54,14 +54,14 @@ describe('a branch exported by release e3e8da9', () => {
   test('is recognized with the defaults of that release spelled out', async () => {
     const { config } = readJson(new URL('mesos-answer-yourself.json', folder))
     const change = { config: { ...config, report_interval_s: 10 } }
-    const { migrated } = await migrateLegacyBranch(
+    const { migrated } = await migrateLegacyUserActions(
       branchOf('mesos-answer-yourself', [accept('task 1', 'S1', 18)], change),
     )
     expect(migrated).toHaveLength(1)
   })
 
   test('is recognized under another title', async () => {
-    const { migrated } = await migrateLegacyBranch(
+    const { migrated } = await migrateLegacyUserActions(
       branchOf('mapreduce-word-count', [DROP], { title: 'Mine', expect: [] }),
     )
     expect(migrated).toHaveLength(1)
@@ -78,6 +78,6 @@ describe('a branch exported by release e3e8da9', () => {
     ['the numbering has not changed', 'chord-join-50', [{ do: 'drop', message: 9, at_step: 2 }], {}],
   ])('is not migrated if %s', async (_, name, actions, change) => {
     const written = branchOf(name, actions, change)
-    expect(await migrateLegacyBranch(written)).toEqual({ scenario: written, migrated: [] })
+    expect(await migrateLegacyUserActions(written)).toEqual({ scenario: written, migrated: [] })
   })
 })

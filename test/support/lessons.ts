@@ -1,5 +1,5 @@
 import { expect, vi } from 'vitest'
-import { checkableValuesOfFrame, valueAtResultPath } from '../../src/engine/run/runFacts.ts'
+import { resultSnapshotOfFrame, valueAtResultPath } from '../../src/engine/run/runFacts.ts'
 import type { LabLessons } from '../../src/labs/lesson.ts'
 import { useSession } from '../../src/store/session/session.ts'
 import { publicScenario } from './scenarios.ts'
@@ -19,6 +19,6 @@ export async function factsAfterSuggestion({ byScenario }: LabLessons, name: str
   await recordingEnds()
   const { protocol, recording, length } = opened()
   expect(recording === before, 'the run is unchanged').toBe(false)
-  const facts = checkableValuesOfFrame(protocol as never, recording.frame(length) as never)
+  const facts = resultSnapshotOfFrame(protocol as never, recording.frame(length) as never)
   return (path: string) => valueAtResultPath(facts, path.split('.'))
 }

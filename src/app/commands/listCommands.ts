@@ -11,7 +11,7 @@ import { lectureCommands } from '../lecture/lectureCommands.ts'
 import { copyEmbedCode, copyLinkToCurrentStep, openBuiltInScenario, openLabPage } from '../routing/links.ts'
 import { openNewScenario } from '../routing/newScenario.ts'
 import { navigateToPath } from '../routing/openPath.ts'
-import { exportScenario, openFilePicker } from '../routing/scenarioFiles.ts'
+import { downloadScenario, openFilePicker } from '../routing/scenarioFiles.ts'
 import { toggleTheme } from '../shell/useTheme.ts'
 import { startTour } from '../tour/tourStore.ts'
 import {
@@ -51,7 +51,7 @@ const otherCommands: readonly AppCommand[] = [
     export: {
       title: 'Save scenario as a file',
       keywords: 'export download json',
-      run: exportScenario,
+      run: downloadScenario,
       enabled: isRunActive,
     },
     'take-along': {

@@ -12,7 +12,7 @@ import { Popup } from '../../ui/menus/Popup.tsx'
 import styles from './CompareSide.module.css'
 import { formatComparedRunTitle } from './compareText.ts'
 import { formatLinkToRunStart } from './compareUrlState.ts'
-import { CompareRunMenuItems } from './RunMenuItems.tsx'
+import { RunChoiceMenuItems } from './RunMenuItems.tsx'
 import type { LoadedComparedRun } from './useLoadedComparedRun.ts'
 
 interface Props {
@@ -41,7 +41,7 @@ export function ComparedRunHeader({ name, side, other, opened, waits, onChoose }
         </DropdownMenu.Trigger>
         <DropdownMenu.Portal>
           <DropdownMenu.Content className={menu.menu} align="start" sideOffset={6} collisionPadding={8}>
-            <CompareRunMenuItems side={side} other={other} onChoose={onChoose} />
+            <RunChoiceMenuItems side={side} other={other} onChoose={onChoose} />
           </DropdownMenu.Content>
         </DropdownMenu.Portal>
       </DropdownMenu.Root>

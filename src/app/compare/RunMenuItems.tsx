@@ -14,7 +14,7 @@ interface CompareRunMenuItemsProps {
 }
 
 /** Menu items for choosing the run of one side: a branch, an earlier edit or a built-in scenario. */
-export function CompareRunMenuItems({ side, other, onChoose }: CompareRunMenuItemsProps) {
+export function RunChoiceMenuItems({ side, other, onChoose }: CompareRunMenuItemsProps) {
   const undoHistory = useStore(mainSession, (session) => session.undoHistory)
   const branched = [side.opened, other.opened].find(({ tree }) => tree.branches.length > 1)
   const edited = snapshotsInUndoHistory(undoHistory).filter(

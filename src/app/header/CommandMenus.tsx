@@ -10,7 +10,7 @@ import { createDialogOpener, type DialogName } from '../dialogs/dialogStore.ts'
 import { openSpeakerView } from '../lecture/speaker/openSpeakerView.ts'
 import { userManualUrl } from '../manualUrl.ts'
 import { copyEmbedCode, copyLinkToCurrentStep } from '../routing/links.ts'
-import { exportScenario, openFilePicker } from '../routing/scenarioFiles.ts'
+import { downloadScenario, openFilePicker } from '../routing/scenarioFiles.ts'
 import { toggleTheme } from '../shell/useTheme.ts'
 import styles from './AppHeader.module.css'
 import { HeaderMenu } from './HeaderMenu.tsx'
@@ -21,7 +21,7 @@ const SHARE_ITEMS: readonly MenuItem[] = [
   { label: 'Copy link to this step', run: () => void copyLinkToCurrentStep() },
   dialogItem('Show a QR code (R)', 'qr'),
   { label: 'Copy embed code', run: () => void copyEmbedCode() },
-  { label: 'Save scenario as a file', run: exportScenario },
+  { label: 'Save scenario as a file', run: downloadScenario },
   dialogItem('Export…', 'take-along'),
 ]
 

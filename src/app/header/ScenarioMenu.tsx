@@ -7,7 +7,7 @@ import { useDialogs } from '../dialogs/dialogStore.ts'
 import { LECTURE_ITEM_THUMBNAIL_SIZE, type LectureItemThumbnail } from '../home/thumbnailData.ts'
 import { openNewScenario } from '../routing/newScenario.ts'
 import { navigateToPath } from '../routing/openPath.ts'
-import { exportScenario, openFilePicker } from '../routing/scenarioFiles.ts'
+import { downloadScenario, openFilePicker } from '../routing/scenarioFiles.ts'
 import { buildScenarioPickerSections, MAX_THUMBNAILS } from './pickerSections.ts'
 import styles from './ScenarioMenu.module.css'
 
@@ -71,7 +71,7 @@ export function ScenarioMenu({ lab, topic, current, isRun }: ScenarioMenuProps) 
             <span className={menu.hint}>Or drop it on the page</span>
           </DropdownMenu.Item>
           {isRun && (
-            <DropdownMenu.Item className={menu.item} onSelect={exportScenario}>
+            <DropdownMenu.Item className={menu.item} onSelect={downloadScenario}>
               Save scenario as a file
               <span className={menu.hint}>Includes your actions in this run</span>
             </DropdownMenu.Item>

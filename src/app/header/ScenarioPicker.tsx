@@ -12,11 +12,11 @@ import styles from './ScenarioPicker.module.css'
 
 /** The header's button with the title of the open scenario or page. Its menu is loaded when it is first opened. */
 export function ScenarioPicker({ lab, page }: { lab: LabWithContents; page: PageRoute | undefined }) {
-  const opened = useSession((session) => session.opened?.scenario.title)
+  const scenarioTitle = useSession((session) => session.opened?.scenario.title)
   const openedFrom = useSession((session) => session.opened?.source.builtIn)
   const basedOn = useSession((session) => session.opened?.scenario.basedOn)
   const entry = page?.kind === 'lab' ? lab.pages.find(({ id }) => id === page.id) : undefined
-  const title = entry?.title ?? opened
+  const title = entry?.title ?? scenarioTitle
   const source = entry?.id ?? openedFrom
   // Show "edited" only for a changed built-in scenario, not for a scenario that the user created or renamed.
   const isEdited =

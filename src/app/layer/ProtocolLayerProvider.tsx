@@ -4,7 +4,7 @@ import type { ProtocolLayerView } from '../../store/layerLens.ts'
 import { deriveRunStore } from '../../store/runStore.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { mainSession, SessionStoreContext, useSession } from '../../store/session/session.ts'
-import { StackLayerContext } from '../../ui/stage/stackLayerContext.ts'
+import { WholeStackLayerContext } from '../../ui/stage/stackLayerContext.ts'
 
 interface ProtocolLayerProviderProps {
   lens: ProtocolLayerView | undefined
@@ -39,7 +39,7 @@ export function ProtocolLayerProvider({ lens, children }: ProtocolLayerProviderP
   )
   return (
     <SessionStoreContext value={layerSession}>
-      <StackLayerContext value={layerContext}>{children}</StackLayerContext>
+      <WholeStackLayerContext value={layerContext}>{children}</WholeStackLayerContext>
     </SessionStoreContext>
   )
 }

@@ -144,9 +144,9 @@ function open(stop: LectureItem | undefined, beat: number): void {
  */
 function seekToEndOfNextRun(): void {
   const before = useSession.getState().opened?.scenario
-  const stop = useSession.subscribe(({ opened }) => {
+  const unsubscribe = useSession.subscribe(({ opened }) => {
     if (opened === undefined || opened.scenario === before || opened.isRecording) return
-    stop()
+    unsubscribe()
     usePlayer.getState().seek(opened.length)
   })
 }

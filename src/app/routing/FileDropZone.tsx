@@ -2,14 +2,14 @@ import { FileJson } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import styles from './FileDropZone.module.css'
-import { openFiles, setFileInput } from './scenarioFiles.ts'
+import { openFirstFile, setFileInput } from './scenarioFiles.ts'
 
 /**
  * Accepts scenario files, text files, and histories of reads and writes. The user can drop a file anywhere on the page,
  * or choose it in the file picker (see `openFilePicker`). Render this component once per page.
  */
 export function FileDropZone() {
-  const isOver = useFileDrop(openFiles)
+  const isOver = useFileDrop(openFirstFile)
   return (
     <>
       <input
@@ -22,7 +22,7 @@ export function FileDropZone() {
           const files = [...(event.target.files ?? [])]
           // Reset the input, so that the user can choose the same file again after editing it.
           event.target.value = ''
-          void openFiles(files)
+          void openFirstFile(files)
         }}
       />
       {isOver && (

@@ -5,7 +5,7 @@ import { loadProtocol } from '../../protocols/registry.ts'
 import { isEmbedded } from '../../store/embedded.ts'
 import type { ProtocolLayerView } from '../../store/layerLens.ts'
 import { loadBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
-import { attachScenarioFiles } from '../../store/loading/scenarioFiles.ts'
+import { prepareScenarioInBrowser } from '../../store/loading/scenarioFiles.ts'
 import { scenariosOpeningInKeyStepMode } from '../../store/player/steppingMode.ts'
 import type { ScenarioSource } from '../../store/session/openRun.ts'
 import { type ParsedLink, parseLink } from '../../store/url/link.ts'
@@ -76,7 +76,7 @@ async function loadRun(path: string, labs: readonly Lab[]): Promise<LinkTarget |
   for (const { name, opensInKeySteps } of lab.scenarios) if (opensInKeySteps) scenariosOpeningInKeyStepMode.add(name)
   const hasStep = Boolean(path.split('/')[3])
   if (link.scenario.kind === 'own') {
-    const own = await attachScenarioFiles(await withOriginalKeySteps(link.scenario.scenario))
+    const own = await prepareScenarioInBrowser(await withOriginalKeySteps(link.scenario.scenario))
     if (!own.ok) return { title: 'Could not open the scenario in this link', lines: own.lines }
     return { link, hasStep, scenario: own.scenario, source: { builtIn: undefined } }
   }

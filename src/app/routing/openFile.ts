@@ -6,7 +6,7 @@ import { LABS } from '../../labs/registry.ts'
 import { readScenario } from '../../protocols/readScenario.ts'
 import { loadProtocol, scenarioFormats } from '../../protocols/registry.ts'
 import { readTextFile } from '../../store/loading/readTextFile.ts'
-import { attachScenarioFiles } from '../../store/loading/scenarioFiles.ts'
+import { prepareScenarioInBrowser } from '../../store/loading/scenarioFiles.ts'
 import { SHOW_UNTIL_NAVIGATION, showErrorNotice, showInfoNotice, useNotices } from '../../store/notices.ts'
 import { stopPlayback } from '../../store/player/player.ts'
 import { showRunInDefaultSteppingMode } from '../../store/player/steppingMode.ts'
@@ -53,7 +53,7 @@ export async function openFile(file: File, others: readonly File[], isCurrent: (
   if ('page' in parsed) openLabPage(parsed.lab, parsed.page, parsed.rest)
   else {
     if (!parsed.ok) return showError(formatErrorLines(parsed.faults))
-    const attached = await attachScenarioFiles(parsed.scenario)
+    const attached = await prepareScenarioInBrowser(parsed.scenario)
     if (!isCurrent()) return
     if (!attached.ok) return showError(attached.lines)
     const isEdit = !isScenarioFile(file, text) && replaceInput(attached.scenario)
@@ -145,7 +145,7 @@ async function openStoredScenario(written: Scenario, isCurrent: () => boolean): 
 
 async function migrate(written: Scenario): Promise<{ scenario: Scenario; lines: string[] } | undefined> {
   if (written.actions.every(({ at_step }) => at_step === undefined)) return undefined
-  const { migrateLegacyBranch, formatMigratedAction } = await import('../../protocols/migrateBranch.ts')
-  const { scenario, migrated } = await migrateLegacyBranch(written)
+  const { migrateLegacyUserActions, formatMigratedAction } = await import('../../protocols/migrateBranch.ts')
+  const { scenario, migrated } = await migrateLegacyUserActions(written)
   return { scenario, lines: migrated.map(formatMigratedAction) }
 }

@@ -20,7 +20,7 @@ export function openFilePicker(): void {
  * Opens the first of the files. It can be a scenario file, a text for the lab that processes text, or a file that a lab
  * page can read. On any error, the current content stays on screen.
  */
-export async function openFiles(files: readonly File[]): Promise<void> {
+export async function openFirstFile(files: readonly File[]): Promise<void> {
   const [file, ...others] = files
   if (file === undefined) return
   await startNavigation(async (isCurrent) => {
@@ -35,7 +35,7 @@ export async function openFiles(files: readonly File[]): Promise<void> {
 }
 
 /** Downloads the scenario of the current branch, including the user's actions. Opening the file reproduces the run. */
-export function exportScenario(): void {
+export function downloadScenario(): void {
   const { opened } = useSession.getState()
   if (opened === undefined) return
   const { scenario } = opened.tree.branch(opened.branch)

@@ -14,7 +14,7 @@ import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { FigureZoomContext } from '../../ui/stage/zoom/figureZoom.ts'
 import { formatStepPosition } from '../../ui/timeline/controls/stepCounterText.ts'
 import { Timeline } from '../../ui/timeline/Timeline.tsx'
-import { FEATURES } from '../features.ts'
+import { RUN_PAGE_FEATURES } from '../features.ts'
 import { useInertWhileNavigating } from '../routing/pendingNavigation.ts'
 import sidebar from '../sidebar/Sidebar.module.css'
 import { Sidebar } from '../sidebar/Sidebar.tsx'
@@ -29,7 +29,7 @@ import { TopicBreadcrumb } from './TopicBreadcrumb.tsx'
 import { usePrintScaling } from './usePrintScaling.ts'
 import { useUnreachedKeyStepWarning } from './useUnreachedKeyStepWarning.ts'
 
-export { FEATURES }
+export { RUN_PAGE_FEATURES }
 
 /** In presenter mode, a figure without a sidebar is this many times larger than a figure beside the code. */
 const FULL_WIDTH_ZOOM = 1.433
@@ -63,7 +63,7 @@ export function LabRunPage({ lab, views, WholeRunScope = Fragment, children }: P
   const figure = useRef<HTMLDivElement>(null)
   usePrintScaling(figure)
   const run = useInertWhileNavigating()
-  const panel = useCurrentPanel(({ id }) => FEATURES.find((feature) => id && feature.panel?.id === id)?.panel)
+  const panel = useCurrentPanel(({ id }) => RUN_PAGE_FEATURES.find((feature) => id && feature.panel?.id === id)?.panel)
   const isLayer = WholeRunScope !== Fragment
   // Skip this warning when only one layer of the run is shown, because the key steps of the other layers would seem to
   // be missing.
@@ -88,7 +88,7 @@ export function LabRunPage({ lab, views, WholeRunScope = Fragment, children }: P
   return (
     <TimelineLaneProviderContext value={views}>
       <LabContext value={currentLab}>
-        <RunPageFeaturesContext value={FEATURES}>
+        <RunPageFeaturesContext value={RUN_PAGE_FEATURES}>
           <main
             ref={run}
             className={`${styles.page} ${presenting ? styles.presenting : ''}`}

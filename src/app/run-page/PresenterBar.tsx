@@ -1,6 +1,6 @@
 import { ArrowLeft, ArrowRight } from 'lucide-react'
 import { useRef, useState } from 'react'
-import type { KeyStepWithStepNumber } from '../../scene/keyStepClaims.ts'
+import type { LocatedKeyStep } from '../../scene/keyStepClaims.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { nextPlaybackStop } from '../../store/player/stops.ts'
@@ -9,7 +9,7 @@ import { useSession } from '../../store/session/session.ts'
 import { showSummary, useRunSummaryAvailability } from '../../store/summary.ts'
 import { useView } from '../../store/view.ts'
 import { useElementSize } from '../../ui/hooks/useElementSize.ts'
-import { DEFAULT_PLOT_SIZE, usePlacedMilestones, useStepAxis } from '../../ui/timeline/axisHooks.ts'
+import { DEFAULT_PLOT_SIZE, useStepAxis, useTimelineMarkers } from '../../ui/timeline/axisHooks.ts'
 import { KeyStepDotsTrack } from '../../ui/timeline/scrubber/KeyStepDotsTrack.tsx'
 import { TimelineSlider } from '../../ui/timeline/scrubber/TimelineSlider.tsx'
 import type { TimelineSliderSizes } from '../../ui/timeline/scrubber/TimelineSliderTrack.tsx'
@@ -106,17 +106,14 @@ function formatNextEvent({ cursor, recording, protocol, frame }: LoadedRun): str
  * Returns a short label for the next key step. It does not use the headline, which would tell the audience what happens
  * next.
  */
-function formatNextKeyStep(
-  keySteps: readonly KeyStepWithStepNumber[],
-  { cursor, frame }: LoadedRun,
-): string | undefined {
+function formatNextKeyStep(keySteps: readonly LocatedKeyStep[], { cursor, frame }: LoadedRun): string | undefined {
   const index = keySteps.findIndex(({ step }) => step > cursor)
   const next = keySteps[index]?.beat
   return next && (frame.revealsFuture ? (next.label ?? `Key step ${index + 1}`) : '?')
 }
 
 /** The track of a run's key steps. A click on a dot moves the cursor to that key step. */
-export function KeyStepProgressTrack({ beats, cursor }: { beats: readonly KeyStepWithStepNumber[]; cursor: number }) {
+export function KeyStepProgressTrack({ beats, cursor }: { beats: readonly LocatedKeyStep[]; cursor: number }) {
   return (
     <KeyStepDotsTrack
       claims={beats.map(({ beat }) => beat.claim)}
@@ -136,9 +133,9 @@ export function CompactTimelineSlider({ opened, look = TRACK_SIZES }: CompactTim
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
   const [dragging, setDragging] = useState(false)
-  const window = useVisibleStepRange(opened, dragging)
-  const axis = useStepAxis(opened, window, size?.width || DEFAULT_PLOT_SIZE.width)
-  const milestones = usePlacedMilestones(opened, axis, { labels: false, dotGap: MIN_DOT_GAP, fonts: true })
+  const stepRange = useVisibleStepRange(opened, dragging)
+  const axis = useStepAxis(opened, stepRange, size?.width || DEFAULT_PLOT_SIZE.width)
+  const milestones = useTimelineMarkers(opened, axis, { labels: false, dotGap: MIN_DOT_GAP, fonts: true })
   const trackY = (size?.height || 96) / 2
   return (
     <div className={styles.progress} ref={box}>

@@ -28,8 +28,8 @@ class LazyLabResource<Part> {
 }
 
 const viewsResource = new LazyLabResource<LabViews>(async (lab) => {
-  const [loaded, { FEATURES }] = await Promise.all([lab.load(), loadLabRunPage()])
-  return { ...loaded, panes: [...FEATURES.flatMap(({ pane }) => pane ?? []), ...loaded.panes] }
+  const [loaded, { RUN_PAGE_FEATURES }] = await Promise.all([lab.load(), loadLabRunPage()])
+  return { ...loaded, panes: [...RUN_PAGE_FEATURES.flatMap(({ pane }) => pane ?? []), ...loaded.panes] }
 })
 const COMPARE_PAGE_ENTRY = {
   id: COMPARISON_PAGE_ID,

@@ -49,15 +49,15 @@ function Outcome({ opened: { recording, protocol, scenario }, views }: { opened:
 
 /** During a lecture, the button continues the lecture instead of opening the next topic. */
 function NextButton({ next }: { next: LessonLink }) {
-  const isInLecture = useLecture(() => adjacentLectureItem(1) !== undefined)
+  const hasNextLectureItem = useLecture(() => adjacentLectureItem(1) !== undefined)
   return (
     <Button
       weight="solid"
       className={styles.next}
-      onClick={() => (isInLecture ? stepThroughLecture(1) : navigateToPath(next.path))}
+      onClick={() => (hasNextLectureItem ? stepThroughLecture(1) : navigateToPath(next.path))}
       data-next-topic
     >
-      {isInLecture ? 'Continue the lecture' : `Next: ${next.title}`}
+      {hasNextLectureItem ? 'Continue the lecture' : `Next: ${next.title}`}
       <ArrowRight size={16} aria-hidden="true" />
     </Button>
   )

@@ -16,7 +16,7 @@ export const SUMMARY_PANE: SidebarPane = { id: 'Summary', label: 'Summary', Cont
 export function useSummaryCardContainer(opened: LoadedRun | undefined): HTMLElement | 'sidebar' | undefined {
   const slot = useSummaryContainerStore(({ element }) => element)
   const revealsFuture = useView((view) => view.revealsFuture)
-  const isExporting = useImageCaptureStatus((walk) => walk.isCapturing)
+  const isExporting = useImageCaptureStatus((status) => status.isCapturing)
   const isDue =
     opened !== undefined && isAtEndOfRun(opened) && opened.scenario.goal === undefined && revealsFuture && !isExporting
   const isForSidebar = isDue && slot === null

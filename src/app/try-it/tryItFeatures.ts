@@ -1,7 +1,7 @@
 import { CircleX, Columns2, Flag, MailX } from 'lucide-react'
 import { findTopic } from '../../labs/topics.ts'
 import {
-  findInFramesFromCurrentStep,
+  searchFramesFromCursor,
   suggestMessageToDrop,
   suggestNodesToCrash,
   suggestStepForFault,
@@ -10,15 +10,15 @@ import { openComparisonPage } from '../../store/compareSide.ts'
 import { sendRequestToOpenMenu } from '../../store/menuRequest.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { builtInScenarioNameOf } from '../../store/session/openRun.ts'
-import type { TryItActionOrObstacle, TryItEntryDefinition, TryItTabContext } from '../../ui/tryIt.ts'
-import { FEATURES } from '../features.ts'
+import type { TryItActionOrWhyNot, TryItEntryDefinition, TryItTabContext } from '../../ui/tryIt.ts'
+import { RUN_PAGE_FEATURES } from '../features.ts'
 import { navigateToPath } from '../routing/openPath.ts'
 
 const seek = (step: number) => usePlayer.getState().seek(step)
 
-function planDrop({ opened: { recording, cursor }, views }: TryItTabContext): TryItActionOrObstacle {
+function planDrop({ opened: { recording, cursor }, views }: TryItTabContext): TryItActionOrWhyNot {
   if (views.tryIt?.hasNoNetwork) return undefined
-  const point = findInFramesFromCurrentStep(recording, cursor, suggestMessageToDrop)
+  const point = searchFramesFromCursor(recording, cursor, suggestMessageToDrop)
   if (point === undefined) return { obstacle: 'No node sends a message in this run.' }
   return {
     start() {
@@ -32,7 +32,7 @@ function planDrop({ opened: { recording, cursor }, views }: TryItTabContext): Tr
   }
 }
 
-function planCrash({ opened: { recording, cursor }, views }: TryItTabContext): TryItActionOrObstacle {
+function planCrash({ opened: { recording, cursor }, views }: TryItTabContext): TryItActionOrWhyNot {
   const step = suggestStepForFault(recording, cursor)
   const nodes = suggestNodesToCrash(recording, step)
   if (nodes.length === 0) return { obstacle: 'No node is running at this step.' }
@@ -48,7 +48,7 @@ function planCrash({ opened: { recording, cursor }, views }: TryItTabContext): T
   }
 }
 
-function planChallenge({ opened, scenarios }: TryItTabContext): TryItActionOrObstacle {
+function planChallenge({ opened, scenarios }: TryItTabContext): TryItActionOrWhyNot {
   const { lab } = opened.scenario
   const challenges = scenarios.filter(({ name }) => name.startsWith(`${lab}-challenge-`))
   const topic = findTopic(lab, builtInScenarioNameOf(opened))
@@ -71,7 +71,7 @@ export const TRY_IT_FEATURES: readonly TryItEntryDefinition[] = [
     Icon: CircleX,
     plan: planCrash,
   },
-  ...FEATURES.flatMap(({ tryIt = [] }) => tryIt),
+  ...RUN_PAGE_FEATURES.flatMap(({ tryIt = [] }) => tryIt),
   {
     id: 'compare',
     title: 'Compare two runs',

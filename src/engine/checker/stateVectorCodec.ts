@@ -2,7 +2,7 @@ import type { Kernel } from '../kernel/kernel.ts'
 import type { Address } from '../kernel/role.ts'
 import type { Microseconds } from '../kernel/time.ts'
 import type { UserOperation } from '../kernel/world.ts'
-import { type NetworkPartition, partitionSeparates } from '../network/partition.ts'
+import { areSeparatedByPartition, type NetworkPartition } from '../network/partition.ts'
 import type { ScenarioAction } from '../scenario/scenario.ts'
 import type { ModelCheckerActions } from './checkerScript.ts'
 import { ValueInterningTable } from './internTable.ts'
@@ -175,7 +175,13 @@ export class StateVectorCodec<S, M, T, C> {
     const { from, to, message } = this.message(number)
     const receiver = this.node(vector, to)
     if (receiver.status !== 'up') return false
-    if (partitionSeparates(this.partitions.get(vector[PARTITION_SLOT] as number), this.address(from), this.address(to)))
+    if (
+      areSeparatedByPartition(
+        this.partitions.get(vector[PARTITION_SLOT] as number),
+        this.address(from),
+        this.address(to),
+      )
+    )
       return false
     const { isMessageRelevant } = this.#spec
     if (isMessageRelevant === undefined) return true

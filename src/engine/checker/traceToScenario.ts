@@ -1,7 +1,7 @@
 import type { Kernel, PendingKernelEvent } from '../kernel/kernel.ts'
 import { noopObserver } from '../kernel/observer.ts'
 import type { Address, OperationId } from '../kernel/role.ts'
-import { partitionSeparates } from '../network/partition.ts'
+import { areSeparatedByPartition } from '../network/partition.ts'
 import { ScenarioRun } from '../run/run.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import { toCanonicalJson } from '../text/canonical.ts'
@@ -107,7 +107,7 @@ class TraceTranslator<S, M, T, C> {
     this.#kernel.eachPending((event) => {
       if (event.kind !== 'message') return
       const isDown = this.#kernel.status(event.to) !== 'up'
-      if (isDown || partitionSeparates(networkPartition, event.from, event.to)) lost.push(event.id)
+      if (isDown || areSeparatedByPartition(networkPartition, event.from, event.to)) lost.push(event.id)
     })
     return lost
   }

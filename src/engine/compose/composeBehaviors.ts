@@ -88,7 +88,7 @@ function toGlobalNote<N extends StepNote>(part: Subprotocol, note: N): N {
  * Prefixes the procedure names and line ids of a subprotocol's pseudocode with the subprotocol's name, as in
  * `name/line`. This keeps them unique when several protocols run together.
  */
-export function prefixListingWithSubprotocol(
+export function addPrefixToPseudocode(
   { name }: Subprotocol,
   listing: readonly PseudocodeProcedure[],
 ): PseudocodeProcedure[] {

@@ -6,7 +6,7 @@ export interface LineValidationError extends ValidationError {
 }
 
 /** Sorts validation errors by line, and puts the line number in front of each path. */
-export function formatLineErrors(errors: readonly LineValidationError[]): ValidationError[] {
+export function addLineNumbersToErrorPaths(errors: readonly LineValidationError[]): ValidationError[] {
   const located = errors
     .toSorted((a, b) => a.line - b.line)
     .map(({ line, path, text, spelling }) => ({

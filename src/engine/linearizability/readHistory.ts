@@ -18,7 +18,7 @@ import { HighPrecisionNumber, timestampsToRanks } from '../text/longNumber.ts'
 import { combineEventsIntoOperations, isInvocationOrCompletion } from './historyEvents.ts'
 import type { ParsedHistoryOperation, RawHistoryOperation } from './historyOperation.ts'
 import { isTabularHistory, parseTabularHistory } from './historyTable.ts'
-import { formatLineErrors, type LineValidationError } from './lineError.ts'
+import { addLineNumbersToErrorPaths, type LineValidationError } from './lineError.ts'
 
 /** Size limits for a history, which must fit in memory. */
 export const HISTORY_LIMITS = { bytes: 64_000_000, operations: 200_000 } as const
@@ -43,7 +43,7 @@ export function parseOperationHistory(text: string): HistoryParseResult {
     }
   }
   const operations = areEvents ? combineEventsIntoOperations(records, errors) : parseOperations(records, errors)
-  return errors.length > 0 ? { ok: false, faults: formatLineErrors(errors) } : { ok: true, operations }
+  return errors.length > 0 ? { ok: false, faults: addLineNumbersToErrorPaths(errors) } : { ok: true, operations }
 }
 
 /** Guesses from the first record whether a text is a history. */

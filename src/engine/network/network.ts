@@ -1,7 +1,7 @@
 import type { RandomStream, RandomStreams } from '../kernel/random.ts'
 import type { Address } from '../kernel/role.ts'
 import { createLatencySampler, type LatencyDistribution, type LatencySampler } from './latency.ts'
-import { type NetworkPartition, partitionSeparates } from './partition.ts'
+import { areSeparatedByPartition, type NetworkPartition } from './partition.ts'
 import type { MessageDelaySource } from './transit.ts'
 
 /** A scenario's network settings. */
@@ -82,6 +82,6 @@ export class SimulatedNetwork {
 
   /** Whether the current partition prevents `a` and `b` from communicating. */
   separates(a: Address, b: Address): boolean {
-    return partitionSeparates(this.#networkPartition, a, b)
+    return areSeparatedByPartition(this.#networkPartition, a, b)
   }
 }

@@ -6,11 +6,11 @@ import type { Address } from '../kernel/role.ts'
  */
 export type NetworkPartition = readonly (readonly Address[])[]
 
-/** Caches the result of `partitionGroupsByNode`, because every message needs it and a partition never changes. */
+/** Caches the result of `groupMembershipsOfNodes`, because every message needs it and a partition never changes. */
 const indices = new WeakMap<NetworkPartition, ReadonlyMap<Address, readonly number[]>>()
 
 /** Returns, for each node, the indices of the groups that contain it. */
-export function partitionGroupsByNode(partition: NetworkPartition): ReadonlyMap<Address, readonly number[]> {
+export function groupMembershipsOfNodes(partition: NetworkPartition): ReadonlyMap<Address, readonly number[]> {
   const known = indices.get(partition)
   if (known !== undefined) return known
   const groups = new Map<Address, number[]>()
@@ -22,23 +22,23 @@ export function partitionGroupsByNode(partition: NetworkPartition): ReadonlyMap<
 }
 
 /** Whether the link between `a` and `b` is down. A node can always reach itself. */
-export function partitionSeparates(partition: NetworkPartition | undefined, a: Address, b: Address): boolean {
+export function areSeparatedByPartition(partition: NetworkPartition | undefined, a: Address, b: Address): boolean {
   if (partition === undefined || a === b) return false
-  const groups = partitionGroupsByNode(partition)
+  const groups = groupMembershipsOfNodes(partition)
   const groupsOfB = groups.get(b)
   return groups.get(a)?.some((group) => groupsOfB?.includes(group)) !== true
 }
 
 /** Whether some node is in more than one group. */
 export function hasOverlappingGroups(partition: NetworkPartition): boolean {
-  return [...partitionGroupsByNode(partition).values()].some((groups) => groups.length > 1)
+  return [...groupMembershipsOfNodes(partition).values()].some((groups) => groups.length > 1)
 }
 
 /** Yields the links that are down between the nodes of the partition. */
 export function* brokenLinks(partition: NetworkPartition): Generator<readonly [Address, Address]> {
-  const nodes = [...partitionGroupsByNode(partition).keys()]
+  const nodes = [...groupMembershipsOfNodes(partition).keys()]
   for (const [i, a] of nodes.entries()) {
-    for (const b of nodes.slice(i + 1)) if (partitionSeparates(partition, a, b)) yield [a, b]
+    for (const b of nodes.slice(i + 1)) if (areSeparatedByPartition(partition, a, b)) yield [a, b]
   }
 }
 

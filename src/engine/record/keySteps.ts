@@ -1,6 +1,6 @@
 import { eventNames } from '../run/eventNames.ts'
 import type { ScenarioKeyStep } from '../scenario/scenario.ts'
-import { numberRepeatedMilestones } from './milestoneNames.ts'
+import { addNumbersToRepeatedMilestones } from './milestoneNames.ts'
 import type { Recording } from './recording.ts'
 
 /**
@@ -16,7 +16,7 @@ export function findStepNumbersOfKeySteps(
   byEvent: boolean,
 ): (number | undefined)[] {
   const steps = new Map<string, number>()
-  for (const { id, releasedLabel, step } of numberRepeatedMilestones(recording.milestones)) {
+  for (const { id, releasedLabel, step } of addNumbersToRepeatedMilestones(recording.milestones)) {
     if (releasedLabel !== undefined) steps.set(releasedLabel, step)
     steps.set(id, step)
   }

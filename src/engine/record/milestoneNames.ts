@@ -13,7 +13,7 @@ interface Numbered {
 const numbered = new WeakMap<readonly RecordedMilestone[], Numbered>()
 
 /** Gives each repetition of a milestone a number: `adopt(58, 50) #2` as its id, "58 adopts 50 (2)" as its label. */
-export function numberRepeatedMilestones(all: readonly RecordedMilestone[]): readonly RecordedMilestone[] {
+export function addNumbersToRepeatedMilestones(all: readonly RecordedMilestone[]): readonly RecordedMilestone[] {
   const known = numbered.get(all) ?? {
     milestones: [],
     numberId: createDuplicateNameNumberer(),

@@ -20,7 +20,7 @@ import type { Scenario } from '../scenario/scenario.ts'
 import { produceNextState } from './draft.ts'
 import { RecordedStep, type StepExplainer } from './recordedStep.ts'
 import { Recording } from './recording.ts'
-import { RerunningStepExplainer } from './rerunExplainer.ts'
+import { HandlerRerunExplainer } from './rerunExplainer.ts'
 import { assertMessageSharesNoState } from './sharedState.ts'
 import { hasRoutineNote, type MessageRecord } from './step.ts'
 import { changesTopology, milestoneOfStep } from './verdictMilestone.ts'
@@ -70,7 +70,7 @@ export class Recorder<S, M, T, C> {
     this.#protocol = protocol
     this.#scenario = scenario
     this.#run = new ScenarioRun(protocol, scenario)
-    this.#explainer = new RerunningStepExplainer(protocol.behavior(scenario))
+    this.#explainer = new HandlerRerunExplainer(protocol.behavior(scenario))
     const { kernel } = this.#run
     if (fork === undefined) {
       this.recording = new Recording(protocol.display?.bookkeeping)

@@ -9,7 +9,7 @@ const NO_NOTES: readonly StepNote[] = []
  * and the values that the kernel returned (random choices and operation ids), so it produces the same notes again. The
  * rerun has no side effects.
  */
-export class RerunningStepExplainer<S, M, T, C> implements StepExplainer<S> {
+export class HandlerRerunExplainer<S, M, T, C> implements StepExplainer<S> {
   readonly #behavior: Behavior<S, M, T, C>
   /** Caches the most recently requested step, because views request its notes repeatedly. */
   #last: { readonly step: RecordedStep<S>; readonly notes: readonly StepNote[] } | undefined

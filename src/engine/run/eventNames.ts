@@ -6,7 +6,7 @@ import type { Address } from '../kernel/role.ts'
  * The steps and messages of a run, from which event names are derived. Both a recording and `runAndTraceEvents` provide
  * them.
  */
-export interface RunEventTrace {
+export interface EventTraceOfRun {
   readonly steps: readonly TracedEvent[]
   /** All messages, in sending order. */
   readonly messages: readonly TracedMessage[]
@@ -28,7 +28,7 @@ export interface TracedMessage {
  * Returns a step's name, such as `notify 50>58 #2` for the arrival of the second notify message from node 50 at node
  * 58. Names are more stable than step numbers, which shift when a change to the protocol adds a step.
  */
-export function eventName(run: RunEventTrace, step: number): string | undefined {
+export function eventName(run: EventTraceOfRun, step: number): string | undefined {
   const event = run.steps[step - 1]
   if (event === undefined) return undefined
   if (isMessageArrival(event)) return messageName(run, event.messageId as MessageId)
@@ -38,7 +38,7 @@ export function eventName(run: RunEventTrace, step: number): string | undefined 
 }
 
 /** Returns a message's name, such as `notify 50>58`. The step in which the message arrives has the same name. */
-export function messageName({ messages }: RunEventTrace, id: MessageId): string | undefined {
+export function messageName({ messages }: EventTraceOfRun, id: MessageId): string | undefined {
   const target = messages.find((message) => message.id === id)
   if (target === undefined) return undefined
   const baseName = baseMessageName(target)
@@ -48,7 +48,7 @@ export function messageName({ messages }: RunEventTrace, id: MessageId): string 
 }
 
 /** Returns the names of all steps, in order. */
-export function eventNames(run: RunEventTrace): string[] {
+export function eventNames(run: EventTraceOfRun): string[] {
   const names = messageNames(run)
   const ofMessages = new Map(run.messages.map(({ id }, i) => [id, names[i]]))
   const name = createDuplicateNameNumberer()
@@ -58,7 +58,7 @@ export function eventNames(run: RunEventTrace): string[] {
 }
 
 /** Returns the names of all messages, in sending order. */
-export function messageNames({ messages }: RunEventTrace): string[] {
+export function messageNames({ messages }: EventTraceOfRun): string[] {
   return messages.map(baseMessageName).map(createDuplicateNameNumberer())
 }
 

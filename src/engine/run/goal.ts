@@ -2,7 +2,7 @@ import { noopObserver, type StepEvent } from '../kernel/observer.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Protocol } from './protocol.ts'
 import { ScenarioRun } from './run.ts'
-import { checkableValuesOfWorld, doAllResultChecksPass } from './runFacts.ts'
+import { doAllResultChecksPass, resultSnapshotOfWorld } from './runFacts.ts'
 
 /** Whether a run has met a challenge's goal, overall and for each of the goal's conditions. */
 export interface ChallengeGoalVerdict {
@@ -33,7 +33,7 @@ export function evaluateChallengeGoal<S, M, T, C>(
       last = event
     },
   })
-  const facts = () => checkableValuesOfWorld(protocol, kernel, protocol.suite.check(kernel), last)
+  const facts = () => resultSnapshotOfWorld(protocol, kernel, protocol.suite.check(kernel), last)
   const unmetEverParts = new Set(goal.parts.filter(({ ever }) => ever))
   while (kernel.steps < maxSteps && run.step()) {
     if (unmetEverParts.size === 0) continue

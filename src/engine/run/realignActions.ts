@@ -1,6 +1,6 @@
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import { actionsBeforeStep } from '../scenario/scenario.ts'
-import { eventName, eventNames, messageName, messageNames, type RunEventTrace } from './eventNames.ts'
+import { type EventTraceOfRun, eventName, eventNames, messageName, messageNames } from './eventNames.ts'
 import type { Protocol } from './protocol.ts'
 import { ScenarioRun } from './run.ts'
 import { runAndTraceEvents } from './runTrace.ts'
@@ -72,7 +72,7 @@ export function remapUserActionsByEventName<S, M, T, C>(
 }
 
 /** Returns a user action with `at_event` and `message_name` set to their names in the given run. */
-export function withEventNames(action: ScenarioAction, run: RunEventTrace): ScenarioAction {
+export function withEventNames(action: ScenarioAction, run: EventTraceOfRun): ScenarioAction {
   const { at_event: _, message_name: __, ...plain } = action
   const [at_event, message_name] = namesOf(action, run)
   return { ...plain, ...(at_event && { at_event }), ...(message_name && { message_name }) } as ScenarioAction
@@ -87,17 +87,17 @@ function stepOf({ at_step }: ScenarioAction): number {
   return at_step ?? 0
 }
 
-function namesOf(action: ScenarioAction, run: RunEventTrace): readonly (string | undefined)[] {
+function namesOf(action: ScenarioAction, run: EventTraceOfRun): readonly (string | undefined)[] {
   const { message } = action
   return [eventName(run, stepOf(action)), message === undefined ? undefined : messageName(run, Number(message))]
 }
 
-function isAligned(action: ScenarioAction, run: RunEventTrace): boolean {
+function isAligned(action: ScenarioAction, run: EventTraceOfRun): boolean {
   const [at_event, message_name] = namesOf(action, run)
   return at_event === action.at_event && message_name === action.message_name
 }
 
-function realignAction(action: ScenarioAction, run: RunEventTrace): { action: ScenarioAction; isStray: boolean } {
+function realignAction(action: ScenarioAction, run: EventTraceOfRun): { action: ScenarioAction; isStray: boolean } {
   const event = action.at_event === undefined ? stepOf(action) : eventNames(run).indexOf(action.at_event) + 1
   const isGone = event === 0 && action.at_event !== undefined
   const at_step = Math.min(isGone ? stepOf(action) : event, run.steps.length)

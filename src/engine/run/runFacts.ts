@@ -14,28 +14,28 @@ import type { Protocol } from './protocol.ts'
  * The result of a run as it stands at one step: the fields that the `run` command prints, plus the step's `event`. The
  * conditions of key steps and challenge goals are compared with these values.
  */
-export type CheckableRunValues = Readonly<Record<string, unknown>>
+export type RunResultSnapshot = Readonly<Record<string, unknown>>
 
 /** Returns the run's result as it stands at one step of a recording. */
-export function checkableValuesOfFrame<S>(
+export function resultSnapshotOfFrame<S>(
   protocol: Pick<Protocol<S, never, never, never>, 'suite' | 'result'>,
   frame: World<S> & {
     readonly verdicts: readonly PropertyVerdict[]
     readonly last: EventFacts | undefined
   },
-): CheckableRunValues {
-  return checkableValuesOfWorld(protocol, frame, frame.verdicts, frame.last)
+): RunResultSnapshot {
+  return resultSnapshotOfWorld(protocol, frame, frame.verdicts, frame.last)
 }
 
 type EventFacts = Pick<StepEvent, 'kind' | 'node' | 'from'>
 
 /** Returns the run's result as it stands in the given state. Use it for a run that is not recorded. */
-export function checkableValuesOfWorld<S>(
+export function resultSnapshotOfWorld<S>(
   protocol: Pick<Protocol<S, never, never, never>, 'suite' | 'result'>,
   world: World<S>,
   verdicts: readonly PropertyVerdict[],
   last: EventFacts | undefined,
-): CheckableRunValues {
+): RunResultSnapshot {
   const { kind, node, from } = last ?? {}
   const properties = propertyOutcomesByName(protocol.suite, verdicts)
   return { time_us: world.now_us, ...protocol.result(world), properties, event: { kind, node, from } }
@@ -53,7 +53,7 @@ export function propertyOutcomesByName<S>(
 }
 
 /** Whether all checks of a key step or goal condition pass. */
-export function doAllResultChecksPass({ check }: Pick<ScenarioKeyStep, 'check'>, facts: CheckableRunValues): boolean {
+export function doAllResultChecksPass({ check }: Pick<ScenarioKeyStep, 'check'>, facts: RunResultSnapshot): boolean {
   return check.every(({ path, equals }) => matchesExpected(valueAtResultPath(facts, path.split('.')) ?? null, equals))
 }
 

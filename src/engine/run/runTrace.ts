@@ -2,7 +2,7 @@ import type { MessageId } from '../kernel/instruction.ts'
 import { type KernelObserver, noopObserver, type StepEvent } from '../kernel/observer.ts'
 import type { Microseconds } from '../kernel/time.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import type { RunEventTrace, TracedMessage } from './eventNames.ts'
+import type { EventTraceOfRun, TracedMessage } from './eventNames.ts'
 import type { Protocol } from './protocol.ts'
 import { ScenarioRun } from './run.ts'
 
@@ -14,7 +14,7 @@ export function runAndTraceEvents<S, M, T, C>(
   protocol: Protocol<S, M, T, C>,
   scenario: Scenario,
   maxSteps: number,
-): RunEventTrace {
+): EventTraceOfRun {
   const run = new ScenarioRun(protocol, scenario)
   const trace = attachEventTraceToRun(run)
   run.toEnd(maxSteps)
@@ -29,7 +29,7 @@ export function runAndTraceEvents<S, M, T, C>(
 export function attachEventTraceToRun<S, M, T, C>(
   run: ScenarioRun<S, M, T, C>,
   timerSet?: KernelObserver<S>['timerSet'],
-): RunEventTrace {
+): EventTraceOfRun {
   const steps: StepEvent[] = []
   const messages = new Map<number, { -readonly [F in keyof TracedMessage]: TracedMessage[F] }>()
   const observer: KernelObserver<S> = {

@@ -61,7 +61,7 @@ export function decodeToUtf8(
 }
 
 /** The number of bytes at the start of a file that are inspected to detect its type. */
-export const FILE_SNIFF_BYTES = 65_536
+export const FILE_TYPE_SAMPLE_BYTES = 65_536
 
 /**
  * Given the first bytes of a file, returns the offset at which its UTF-8 text starts, after any byte order mark. The

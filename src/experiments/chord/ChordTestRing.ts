@@ -42,7 +42,7 @@ export const NO_LOOKUP_ANSWERED_NOTE =
   'No lookup was answered, so the path length could not be measured and is shown as 0.'
 
 /** The result of one lookup. */
-export interface ChordLookupStats {
+export interface ChordLookupOutcome {
   readonly owner: DhtId | null
   /**
    * The number of hops until the lookup reached the key's predecessor. The last hop, from the predecessor to the key's
@@ -137,11 +137,11 @@ export class ChordTestRing {
   }
 
   /** Runs one lookup to completion. No other lookup may be in progress. */
-  lookup(from: DhtId, key: DhtId): ChordLookupStats {
+  lookup(from: DhtId, key: DhtId): ChordLookupOutcome {
     this.startLookup(from, key)
     const { kernel } = this
     while (!kernel.settled) kernel.step()
-    const found = toChordLookupStats(kernel.operations[kernel.operations.length - 1]?.result)
+    const found = toChordLookupOutcome(kernel.operations[kernel.operations.length - 1]?.result)
     kernel.forgetOperations()
     return found
   }
@@ -153,7 +153,7 @@ export class ChordTestRing {
 }
 
 /** Converts the result of a lookup operation. An unanswered lookup has no owner. */
-export function toChordLookupStats(result: unknown): ChordLookupStats {
+export function toChordLookupOutcome(result: unknown): ChordLookupOutcome {
   const answer = result as DhtLookupResult | undefined
   if (answer === undefined || answer.owner === null) {
     return { owner: null, forwardings: 0, timeouts: answer?.timeouts ?? 0 }

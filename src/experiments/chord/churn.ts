@@ -12,7 +12,7 @@ import {
   ChordTestRing,
   createPopulatedChordKernel,
   NO_LOOKUP_ANSWERED_NOTE,
-  toChordLookupStats,
+  toChordLookupOutcome,
 } from './ChordTestRing.ts'
 import {
   CHORD_LOOKUP_METRICS,
@@ -225,7 +225,7 @@ class ChurningRing extends ChordTestRing {
     this.#pending = this.#pending.filter(({ index, key, owners }) => {
       const operation = operations[index]
       if (operation?.returned_us === undefined) return true
-      const { owner, forwardings, timeouts } = toChordLookupStats(operation.result)
+      const { owner, forwardings, timeouts } = toChordLookupOutcome(operation.result)
       this.#timeouts.push(timeouts)
       if (owner === null) return false
       this.#lengths.push(forwardings)

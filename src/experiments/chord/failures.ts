@@ -186,10 +186,10 @@ export const chordFailuresExperiment = defineExperiment({
 function ringMeans(samples: readonly (readonly number[])[]): number[] {
   const means = sortSamples(samples.map(arithmeticMean))
   const middle = arithmeticMean(means)
-  const all = sampleVariance(means)
+  const totalVariance = sampleVariance(means)
   const samplingVariance = arithmeticMean(samples.map((sample) => sampleVariance(sample) / sample.length))
-  const share = all === 0 ? 0 : Math.sqrt(Math.max(0, 1 - samplingVariance / all))
-  return means.map((mean) => middle + (mean - middle) * share)
+  const shrinkFactor = totalVariance === 0 ? 0 : Math.sqrt(Math.max(0, 1 - samplingVariance / totalVariance))
+  return means.map((mean) => middle + (mean - middle) * shrinkFactor)
 }
 
 /** Returns vertical lines at the published means, if the run uses the paper's settings. */

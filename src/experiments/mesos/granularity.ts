@@ -7,7 +7,7 @@ import { arithmeticMean } from '../statistics.ts'
 import {
   cpuSecondsLostInCrashes,
   createGranularityWorkload,
-  type GranularityExperimentJob,
+  type GranularityWorkloadJob,
   granularityWorkloadToActions,
   LARGE_JOB_FRAMEWORK,
   SMALL_JOB_FRAMEWORK,
@@ -100,7 +100,7 @@ export const taskGranularityExperiment = defineExperiment({
     const tasks = [...large, ...small].reduce((sum, job) => sum + job.tasks, 0)
     const attempts = await runAndCollectTaskAttempts(scenario, tasks, yieldControl)
     const byJob = group(attempts, ({ task }) => task.slice(0, task.indexOf('.')))
-    const timesOf = (jobs: readonly GranularityExperimentJob[], at: (all: readonly TimedTaskAttempt[]) => number) =>
+    const timesOf = (jobs: readonly GranularityWorkloadJob[], at: (all: readonly TimedTaskAttempt[]) => number) =>
       jobs.map(({ name, at_s }) => at(byJob.get(name) ?? []) - at_s)
     const firstStart = (all: readonly TimedTaskAttempt[]) => Math.min(...all.map(({ started_s }) => started_s))
     const lastEnd = (all: readonly TimedTaskAttempt[]) => Math.max(...all.map(({ ended_s }) => ended_s))

@@ -18,7 +18,7 @@ const SMALL_JOB = { every_s: 15, tasks: 4, task_s: 5 }
 
 type WorkloadValues = Readonly<Record<'task_s' | 'job_s' | 'jobs' | 'agents' | 'crashes' | 'seed', number>>
 
-export interface GranularityExperimentJob {
+export interface GranularityWorkloadJob {
   readonly name: string
   readonly framework: string
   readonly at_s: number
@@ -27,7 +27,7 @@ export interface GranularityExperimentJob {
 }
 
 /** Returns the large jobs. Their total work is the same at every granularity. */
-function largeJobs(values: WorkloadValues): GranularityExperimentJob[] {
+function largeJobs(values: WorkloadValues): GranularityWorkloadJob[] {
   const { job_s } = values
   const work_s = job_s * values.agents * TASK_SLOTS_PER_AGENT
   const tasks = Math.max(1, Math.round(work_s / values.task_s))
@@ -40,7 +40,7 @@ function largeJobs(values: WorkloadValues): GranularityExperimentJob[] {
   }))
 }
 
-function smallJobs(end_s: number): GranularityExperimentJob[] {
+function smallJobs(end_s: number): GranularityWorkloadJob[] {
   const { every_s, tasks, task_s } = SMALL_JOB
   return Array.from({ length: Math.floor(end_s / every_s) }, (_, i) => ({
     name: `small ${i + 1}`,
@@ -58,8 +58,8 @@ interface Crash {
 
 /** The jobs that arrive at the cluster, and the agent crashes. */
 export interface GranularityWorkload {
-  readonly large: readonly GranularityExperimentJob[]
-  readonly small: readonly GranularityExperimentJob[]
+  readonly large: readonly GranularityWorkloadJob[]
+  readonly small: readonly GranularityWorkloadJob[]
   readonly crashes: readonly Crash[]
 }
 

@@ -12,7 +12,7 @@ const DEFAULT_DIGIT_BITS = 2
  * The number of digits in a Pastry or Tapestry ID with the default settings. Tapestry's maximum path length and maximum
  * table size are proportional to this number.
  */
-export const DEFAULT_ID_DIGIT_COUNT = MAX_BITS / DEFAULT_DIGIT_BITS
+export const DEFAULT_DIGITS_PER_ID = MAX_BITS / DEFAULT_DIGIT_BITS
 
 /** Returns the shared workload parameters together with an experiment's own parameters. */
 export function dhtExperimentParameters<Own extends ExperimentParameter = never>(own: readonly Own[], successors = 1) {

@@ -11,7 +11,7 @@ import {
 } from './charts.ts'
 import type { DhtTestbed } from './DhtTestbed.ts'
 import { measureEachDht } from './measure.ts'
-import { DEFAULT_ID_DIGIT_COUNT, dhtExperimentParameters, validateDhtWorkload } from './parameters.ts'
+import { DEFAULT_DIGITS_PER_ID, dhtExperimentParameters, validateDhtWorkload } from './parameters.ts'
 import type { DhtLookupRequest } from './workload.ts'
 
 const FORMULAS: readonly TheoreticalCurve[] = [
@@ -35,11 +35,11 @@ const FORMULAS: readonly TheoreticalCurve[] = [
     at: (n) => Math.log2(n) / 2,
   },
   {
-    name: `Tapestry: at most ${DEFAULT_ID_DIGIT_COUNT}`,
+    name: `Tapestry: at most ${DEFAULT_DIGITS_PER_ID}`,
     overlays: ['tapestry'],
     source:
       'Zhao et al. 2004, section III: a route takes at most one hop per digit, for any number of nodes. A 32-bit ID has 16 digits in base 4',
-    at: () => DEFAULT_ID_DIGIT_COUNT,
+    at: () => DEFAULT_DIGITS_PER_ID,
   },
   {
     name: 'Kademlia: log2 N',

@@ -8,7 +8,7 @@ import {
   type TheoreticalCurve,
 } from './charts.ts'
 import { measureEachDht } from './measure.ts'
-import { DEFAULT_ID_DIGIT_COUNT, dhtExperimentParameters, validateDhtWorkload } from './parameters.ts'
+import { DEFAULT_DIGITS_PER_ID, dhtExperimentParameters, validateDhtWorkload } from './parameters.ts'
 
 const FORMULAS: readonly TheoreticalCurve[] = [
   {
@@ -31,11 +31,11 @@ const FORMULAS: readonly TheoreticalCurve[] = [
     at: (n) => 1.5 * Math.log2(n) + 8,
   },
   {
-    name: `Tapestry: at most ${12 * DEFAULT_ID_DIGIT_COUNT}`,
+    name: `Tapestry: at most ${12 * DEFAULT_DIGITS_PER_ID}`,
     overlays: ['tapestry'],
     source:
       'Zhao et al. 2004, section III: a table has one row for each of the 16 digits of an ID. A row has 4 entries of at most 3 nodes each',
-    at: () => 12 * DEFAULT_ID_DIGIT_COUNT,
+    at: () => 12 * DEFAULT_DIGITS_PER_ID,
   },
   {
     name: 'Kademlia: 20 log2 N',

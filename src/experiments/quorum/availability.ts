@@ -4,7 +4,7 @@ import { defineExperiment } from '../defineExperiment.ts'
 import { decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { probabilityOfAtLeastKSuccesses } from './probability.ts'
 import { logarithmicallySpacedValues, tabulateFunction } from './samplePoints.ts'
-import { labeledQuorumSeries, QUORUM_SERIES_NAMES } from './seriesNames.ts'
+import { QUORUM_SERIES_NAMES, quorumSeriesNameAndLabel } from './seriesNames.ts'
 import { validateParameterLimit } from './sizeParameters.ts'
 
 const TRIALS_PER_YIELD = 5000
@@ -87,7 +87,10 @@ export const quorumAvailabilityExperiment = defineExperiment({
           points: tabulateFunction(sizes, (size) => probabilityOfAtLeastKSuccesses(size, n, 1 - p)),
         },
         { name: QUORUM_SERIES_NAMES.load, points: tabulateFunction(sizes, (size) => size / n) },
-        { ...labeledQuorumSeries('simulated'), points: tabulateFunction(sizes, (size) => simulated[size] as number) },
+        {
+          ...quorumSeriesNameAndLabel('simulated'),
+          points: tabulateFunction(sizes, (size) => simulated[size] as number),
+        },
         {
           name: QUORUM_SERIES_NAMES.unavailability,
           points: tabulateFunction(PROBABILITIES, (down) => unavailable(q, n, down)),

@@ -1,6 +1,6 @@
 import { binomialCoefficient, quorumMissProbability } from '../../protocols/quorum/combinatorics.ts'
-import { type IntegrationScaleRange, integrateToInfinity } from '../integrate.ts'
-import type { QuorumMessageDelayRates } from './latencyFits.ts'
+import { type IntegrandScales, integrateToInfinity } from '../integrate.ts'
+import type { ExponentialDelayRates } from './latencyFits.ts'
 import { exponentialRoundTripDistribution, probabilityOfAtLeastKSuccesses } from './probability.ts'
 import type { QuorumSystemSizes } from './wars.ts'
 
@@ -32,7 +32,7 @@ export interface ExactStalenessDistributions {
  */
 export function computeExactStaleness(
   { n, w, r }: QuorumSystemSizes,
-  rates: QuorumMessageDelayRates,
+  rates: ExponentialDelayRates,
 ): ExactStalenessDistributions {
   const scales = scalesOf(rates)
   const [write, read] = [
@@ -53,11 +53,7 @@ export function computeExactStaleness(
  * Considers R replicas that have not acknowledged when the put returns. Returns the probability that the write has not
  * even reached any of them by then. The integral runs over `put`, the time at which the put returns.
  */
-function afterTheAcks(
-  { n, w, r }: QuorumSystemSizes,
-  rates: QuorumMessageDelayRates,
-  scales: IntegrationScaleRange,
-): number {
+function afterTheAcks({ n, w, r }: QuorumSystemSizes, rates: ExponentialDelayRates, scales: IntegrandScales): number {
   const { longerThan, density } = exponentialRoundTripDistribution(rates.W, rates.A)
   const chance = (put: number) => {
     const later = longerThan(put)
@@ -73,7 +69,7 @@ function afterTheAcks(
  * At one replica, the read arrives first with probability `share`. The delay of such a read is exponentially
  * distributed with the rate `rates.R + rates.W`.
  */
-function beforeTheWrite(n: number, r: number, rates: QuorumMessageDelayRates, scales: IntegrationScaleRange): number {
+function beforeTheWrite(n: number, r: number, rates: ExponentialDelayRates, scales: IntegrandScales): number {
   const all = exponentialRoundTripDistribution(rates.R, rates.S)
   const overtaking = exponentialRoundTripDistribution(rates.R + rates.W, rates.S)
   const share = rates.R / (rates.R + rates.W)
@@ -82,7 +78,7 @@ function beforeTheWrite(n: number, r: number, rates: QuorumMessageDelayRates, sc
   return share ** r * r * binomialCoefficient(n, r) * integrateToInfinity(chance, scales)
 }
 
-function scalesOf(rates: QuorumMessageDelayRates): IntegrationScaleRange {
+function scalesOf(rates: ExponentialDelayRates): IntegrandScales {
   const all = Object.values(rates)
   return { shortest: 1 / (2 * Math.max(...all)), longest: 1 / Math.min(...all) }
 }

@@ -5,7 +5,7 @@ import { choiceParameter, decimalParameter, integerParameter, SEED_PARAMETER } f
 import { FAN_OUT_CHARTS, FAN_OUT_SWEEPS } from './fanOutCharts.ts'
 import { type FanOutSamples, SHARD_LATENCY_MODELS, simulateFanOut } from './fanOutTrials.ts'
 import { logarithmicallySpacedValues, tabulateFunction } from './samplePoints.ts'
-import { labeledQuorumSeries, QUORUM_SERIES_NAMES } from './seriesNames.ts'
+import { QUORUM_SERIES_NAMES, quorumSeriesNameAndLabel } from './seriesNames.ts'
 
 /** The limit for the number of shards times the number of trials. */
 const MAX_WORK = 1e8
@@ -79,7 +79,7 @@ export const fanOutExperiment = defineExperiment({
       series: [
         { name: QUORUM_SERIES_NAMES.oneShard, points: samples.shard_ms.curveAt(xs) },
         { name: QUORUM_SERIES_NAMES.slowestShard, points: samples.plain_ms.curveAt(xs) },
-        { ...labeledQuorumSeries('slowestHedged'), points: samples.hedged_ms.curveAt(xs) },
+        { ...quorumSeriesNameAndLabel('slowestHedged'), points: samples.hedged_ms.curveAt(xs) },
       ],
       reference: exponential ? [exactSlowest(xs, shards, rate)] : [],
     }
@@ -115,7 +115,7 @@ export function meanSlowestShardLatency(shards: number, rate: number, hedge: num
 }
 
 const exactSlowest = (xs: readonly number[], shards: number, rate: number): ReferenceSeries => ({
-  ...labeledQuorumSeries('exactSlowestShard'),
+  ...quorumSeriesNameAndLabel('exactSlowestShard'),
   source: '(1 − exp(−rate x))^k',
   points: tabulateFunction(xs, (x) => (-Math.expm1(-rate * x)) ** shards),
 })

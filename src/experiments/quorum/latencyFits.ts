@@ -4,7 +4,7 @@ import type { LatencyDistribution } from '../../engine/network/latency.ts'
 export type QuorumMessageLatencies = Readonly<Record<'W' | 'A' | 'R' | 'S', LatencyDistribution>>
 
 /** The rates of the four delays if they are exponential, per millisecond. */
-export type QuorumMessageDelayRates = Readonly<Record<keyof QuorumMessageLatencies, number>>
+export type ExponentialDelayRates = Readonly<Record<keyof QuorumMessageLatencies, number>>
 
 const exponential = (rate: number) => ({ kind: 'exponential', mean: 1 / rate }) as const
 
@@ -47,12 +47,12 @@ export interface QuorumDelayModel {
  * LinkedIn, and YMMR on measurements at Yammer. WAN is like DISK, but the replicas are at separate sites, 75 ms apart.
  * `rates` is used only for the preset `exponential`.
  */
-export function quorumDelayModelForPreset(fit: LatencyPreset, rates: QuorumMessageDelayRates): QuorumDelayModel {
+export function quorumDelayModelForPreset(fit: LatencyPreset, rates: ExponentialDelayRates): QuorumDelayModel {
   const legs = fit === 'exponential' ? exponentialLegs(rates) : { SSD, DISK, YMMR, WAN: DISK }[fit]
   return { legs, remote_ms: fit === 'WAN' ? 75 : 0 }
 }
 
-const exponentialLegs = ({ W, A, R, S }: QuorumMessageDelayRates): QuorumMessageLatencies => ({
+const exponentialLegs = ({ W, A, R, S }: ExponentialDelayRates): QuorumMessageLatencies => ({
   W: exponential(W),
   A: exponential(A),
   R: exponential(R),

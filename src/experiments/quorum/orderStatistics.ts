@@ -4,7 +4,7 @@ import { integrateToInfinity } from '../integrate.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { probabilityOfAtLeastKSuccesses } from './probability.ts'
 import { tabulateFunction } from './samplePoints.ts'
-import { labeledQuorumSeries, QUORUM_SERIES_NAMES } from './seriesNames.ts'
+import { QUORUM_SERIES_NAMES, quorumSeriesNameAndLabel } from './seriesNames.ts'
 import { validateParameterLimit } from './sizeParameters.ts'
 
 const TRIALS_PER_YIELD = 2000
@@ -72,7 +72,7 @@ export const orderStatisticsExperiment = defineExperiment({
       summary: { mean: meanTimeOfKthReply(k, n, legs), simulated: (sums[k - 1] as number) / trials },
       series: [
         {
-          ...labeledQuorumSeries('simulated'),
+          ...quorumSeriesNameAndLabel('simulated'),
           points: tabulateFunction(ranks, (rank) => (sums[rank - 1] as number) / trials),
         },
       ],

@@ -4,7 +4,7 @@ import { defineExperiment } from '../defineExperiment.ts'
 import { integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { wilsonConfidenceInterval95 } from '../statistics.ts'
 import { QUORUM_OVERLAP_CHARTS, QUORUM_OVERLAP_SWEEPS } from './overlapCharts.ts'
-import { labeledQuorumSeries, QUORUM_SERIES_NAMES } from './seriesNames.ts'
+import { QUORUM_SERIES_NAMES, quorumSeriesNameAndLabel } from './seriesNames.ts'
 import { quorumSizeParameters, validateParameterLimit } from './sizeParameters.ts'
 import { countStaleQuorumPairs, estimateRareMissProbability, simulateQuorumMisses } from './staleReads.ts'
 import { probabilityOfReadingLastKVersions } from './versionStaleness.ts'
@@ -94,9 +94,9 @@ export const quorumOverlapExperiment = defineExperiment({
         within10: probabilityOfReadingLastKVersions({ n, w: held, r }, 10),
       },
       series: [
-        { ...labeledQuorumSeries('simulated'), points: drawn },
+        { ...quorumSeriesNameAndLabel('simulated'), points: drawn },
         {
-          ...labeledQuorumSeries('withinVersions'),
+          ...quorumSeriesNameAndLabel('withinVersions'),
           points: versionsOf((k) => probabilityOfReadingLastKVersions({ n, w: held, r }, k)),
         },
       ],

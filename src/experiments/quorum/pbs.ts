@@ -4,11 +4,11 @@ import type { ExperimentSeries, ReferenceSeries } from '../experiment.ts'
 import { valueAboveLimitError } from '../parameterErrors.ts'
 import { choiceParameter, decimalParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { computeExactStaleness, type ExactStalenessDistributions } from './exactWars.ts'
-import { LATENCY_PRESETS, type QuorumMessageDelayRates, quorumDelayModelForPreset } from './latencyFits.ts'
+import { type ExponentialDelayRates, LATENCY_PRESETS, quorumDelayModelForPreset } from './latencyFits.ts'
 import { BOUNDED_STALENESS_CHARTS, BOUNDED_STALENESS_SWEEPS } from './pbsCharts.ts'
 import { PUBLISHED_STALENESS_METRICS, STALENESS_METRIC_DESCRIPTIONS } from './pbsMetrics.ts'
 import { logarithmicallySpacedValues, quadraticallySpacedValues, tabulateFunction } from './samplePoints.ts'
-import { labeledQuorumSeries, QUORUM_SERIES_NAMES } from './seriesNames.ts'
+import { QUORUM_SERIES_NAMES, quorumSeriesNameAndLabel } from './seriesNames.ts'
 import { quorumSizeParameters, validateParameterLimit } from './sizeParameters.ts'
 import { probabilityOfReadingLastKVersions, simulateVersionStaleness } from './versionStaleness.ts'
 import { type QuorumStalenessSamples, simulateQuorumStaleness } from './wars.ts'
@@ -86,12 +86,12 @@ export const boundedStalenessExperiment = defineExperiment({
       summary: { ...summaryOf(samples), ...(exact ? { exactFreshAt0: exact.fresh(0) } : {}) },
       series: [
         ...measuredSeries(grids, samples),
-        { ...labeledQuorumSeries('withinVersions'), points: versions.map(toVersionPoint) },
+        { ...quorumSeriesNameAndLabel('withinVersions'), points: versions.map(toVersionPoint) },
       ],
       reference: [
         ...(exact ? exactReferences(grids, exact) : []),
         {
-          ...labeledQuorumSeries('withinVersionsFormula'),
+          ...quorumSeriesNameAndLabel('withinVersionsFormula'),
           source: 'Bailis et al. 2012, section 3.1',
           points: versions.map((_, i) => toVersionPoint(probabilityOfReadingLastKVersions(sizes, i + 1), i)),
         },
@@ -100,7 +100,7 @@ export const boundedStalenessExperiment = defineExperiment({
   },
 })
 
-function ratesOf(values: Values): QuorumMessageDelayRates {
+function ratesOf(values: Values): ExponentialDelayRates {
   return { W: values.rateW, A: values.rateA, R: values.rateR, S: values.rateS }
 }
 

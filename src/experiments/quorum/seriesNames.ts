@@ -31,7 +31,7 @@ const LABELS = {
 } as const
 
 /** Returns the name and the label of a series that has both. */
-export const labeledQuorumSeries = (key: keyof typeof LABELS) => ({
+export const quorumSeriesNameAndLabel = (key: keyof typeof LABELS) => ({
   name: QUORUM_SERIES_NAMES[key],
   label: LABELS[key],
 })

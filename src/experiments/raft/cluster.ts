@@ -14,7 +14,7 @@ export type RaftTestCluster = Kernel<RaftNodeState, RaftMessage, RaftTimer, Raft
  * The delays that reproduce figure 16 of the Raft paper. The paper only says that a broadcast and its replies take
  * about 15 ms. We divided this time into network delay, jitter and disk time.
  */
-export const RAFT_TIMING_MATCHING_PAPER = { delay_ms: 2.25, jitter_ms: 0.5, disk_ms: 10 } as const
+export const RAFT_DELAYS_FITTED_TO_PAPER = { delay_ms: 2.25, jitter_ms: 0.5, disk_ms: 10 } as const
 
 export const raftTimingParameters = (spread_ms: number) => [
   decimalParameter(
@@ -25,17 +25,17 @@ export const raftTimingParameters = (spread_ms: number) => [
     5,
   ),
   decimalParameter('spread_ms', 'Maximum random time that is added to each election timeout.', spread_ms, 1000),
-  decimalParameter('delay_ms', 'Minimum one-way message delay.', RAFT_TIMING_MATCHING_PAPER.delay_ms, 100, 0.01),
+  decimalParameter('delay_ms', 'Minimum one-way message delay.', RAFT_DELAYS_FITTED_TO_PAPER.delay_ms, 100, 0.01),
   decimalParameter(
     'jitter_ms',
     'Maximum random time that is added to each message delay.',
-    RAFT_TIMING_MATCHING_PAPER.jitter_ms,
+    RAFT_DELAYS_FITTED_TO_PAPER.jitter_ms,
     100,
   ),
   decimalParameter(
     'disk_ms',
     'Time to write a vote or log entries to disk before replying.',
-    RAFT_TIMING_MATCHING_PAPER.disk_ms,
+    RAFT_DELAYS_FITTED_TO_PAPER.disk_ms,
     100,
   ),
 ]

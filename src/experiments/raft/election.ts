@@ -7,7 +7,7 @@ import type { ParameterSweep } from '../experiment.ts'
 import { choiceParameter, integerParameter, SEED_PARAMETER } from '../parameters.ts'
 import { arithmeticMean, percentileOfSorted, sortSamples } from '../statistics.ts'
 import {
-  RAFT_TIMING_MATCHING_PAPER,
+  RAFT_DELAYS_FITTED_TO_PAPER,
   raftClusterFactory,
   raftExperimentServerNames,
   raftTimingParameters,
@@ -57,7 +57,7 @@ function createLeaderCrashTrial(values: Values): () => LeaderCrashResult {
 }
 
 const source = 'Ongaro and Ousterhout 2014, section 9.3'
-const PAPER_SETTINGS = { servers: 5, logs: 'different', ...RAFT_TIMING_MATCHING_PAPER }
+const PAPER_SETTINGS = { servers: 5, logs: 'different', ...RAFT_DELAYS_FITTED_TO_PAPER }
 const TIME = { label: 'Time without a leader (ms)', scale: 'log10' } as const
 const CURVES = {
   figures: [

@@ -10,7 +10,7 @@ import { rangeFromOne } from '../../protocols/tiers/names.ts'
 import { createInitialTiersNodes } from '../../protocols/tiers/population.ts'
 import { getTiersResponse } from '../../protocols/tiers/properties.ts'
 import { createTiersBehavior } from '../../protocols/tiers/protocol.ts'
-import { getTiersCacheStats, getTiersLatency, type TiersCacheStats } from '../../protocols/tiers/result.ts'
+import { getRequestLatency_ms, getTiersCacheStats, type TiersCacheStats } from '../../protocols/tiers/result.ts'
 import { percentileOfSorted, sortSamples } from '../statistics.ts'
 
 /** The settings for sending many requests to one cloud service. */
@@ -80,7 +80,7 @@ export function startMultiTierLoadTest(loadTest: MultiTierLoadTestConfig): {
 function latencyStats(
   operations: readonly UserOperation[],
 ): Omit<MultiTierLoadTestStats, keyof TiersCacheStats | 'sent' | 'lost'> {
-  const times = sortSamples(operations.flatMap((operation) => getTiersLatency(operation) ?? []))
+  const times = sortSamples(operations.flatMap((operation) => getRequestLatency_ms(operation) ?? []))
   return {
     answered: times.length,
     slow: times.filter((ms) => ms >= SLOW_REPLY_THRESHOLD_ms).length,

@@ -8,7 +8,7 @@ import type { AnyProtocol } from '../../protocols/registry.ts'
  * The verdict of each property at the end of a run, with the original code (`written`) and with the modified code
  * (`changed`).
  */
-export interface VerdictsWithAndWithoutMutation {
+export interface VerdictsBeforeAndAfterCodeChange {
   readonly written: readonly PropertyVerdict[]
   readonly changed: readonly PropertyVerdict[]
 }
@@ -16,7 +16,10 @@ export interface VerdictsWithAndWithoutMutation {
 /** A run that never ends is checked after this many steps. */
 const MAX_STEPS = 200_000
 
-export function computeMutationVerdicts(protocol: AnyProtocol, mutated: Scenario): VerdictsWithAndWithoutMutation {
+export function compareVerdictsForCodeChange(
+  protocol: AnyProtocol,
+  mutated: Scenario,
+): VerdictsBeforeAndAfterCodeChange {
   const { without: _without, instead: _instead, ...whole } = mutated
   const checkAtEnd = (scenario: Scenario) => {
     const run = new ScenarioRun(protocol, scenario)

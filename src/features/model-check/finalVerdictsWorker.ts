@@ -2,12 +2,12 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { prepareScenario } from '../../protocols/prepareScenario.ts'
 import { getLoadedProtocol } from '../../protocols/registry.ts'
 import { serveWorkerTask } from '../../store/worker/serveWorkerTask.ts'
-import { computeMutationVerdicts } from './finalVerdicts.ts'
+import { compareVerdictsForCodeChange } from './finalVerdicts.ts'
 
 /** Runs a scenario to its end twice: with the original code and with the modified code. */
-export async function mutationVerdictsWorkerTask(scenario: Scenario) {
+export async function compareVerdictsInWorker(scenario: Scenario) {
   await prepareScenario(scenario)
-  return computeMutationVerdicts(getLoadedProtocol(scenario.lab), scenario)
+  return compareVerdictsForCodeChange(getLoadedProtocol(scenario.lab), scenario)
 }
 
-serveWorkerTask(mutationVerdictsWorkerTask)
+serveWorkerTask(compareVerdictsInWorker)

@@ -1,10 +1,10 @@
 import { ListX, Search } from 'lucide-react'
-import { findInFramesFromCurrentStep, suggestLineToDisable, suggestStepForFault } from '../../scene/startingPoints.ts'
+import { searchFramesFromCursor, suggestLineToDisable, suggestStepForFault } from '../../scene/startingPoints.ts'
 import { sendRequestToOpenMenu } from '../../store/menuRequest.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { useSidebar } from '../../store/sidebar.ts'
 import { useView } from '../../store/view.ts'
-import type { TryItActionOrObstacle, TryItEntryDefinition, TryItTabContext } from '../../ui/tryIt.ts'
+import type { TryItActionOrWhyNot, TryItEntryDefinition, TryItTabContext } from '../../ui/tryIt.ts'
 import { useModelCheckStore } from './modelCheckStore.ts'
 
 export const MODEL_CHECK_TRY_IT_ENTRIES: readonly TryItEntryDefinition[] = [
@@ -24,10 +24,10 @@ export const MODEL_CHECK_TRY_IT_ENTRIES: readonly TryItEntryDefinition[] = [
   },
 ]
 
-function planDisableLine({ opened: { recording, cursor, protocol, listing } }: TryItTabContext): TryItActionOrObstacle {
+function planDisableLine({ opened: { recording, cursor, protocol, listing } }: TryItTabContext): TryItActionOrWhyNot {
   const lines = (protocol.format.mutations ?? []).filter(({ canDisable }) => canDisable).map(({ line }) => line)
   if (lines.length === 0) return undefined
-  const point = findInFramesFromCurrentStep(recording, cursor, (frame) => suggestLineToDisable(frame, listing, lines))
+  const point = searchFramesFromCursor(recording, cursor, (frame) => suggestLineToDisable(frame, listing, lines))
   if (point === undefined) return { obstacle: 'This run uses no line that can be disabled.' }
   return {
     start() {
@@ -46,7 +46,7 @@ function planDisableLine({ opened: { recording, cursor, protocol, listing } }: T
 function planModelCheck({
   opened: { recording, cursor, protocol, scenario },
   views,
-}: TryItTabContext): TryItActionOrObstacle {
+}: TryItTabContext): TryItActionOrWhyNot {
   const step = suggestStepForFault(recording, cursor)
   const { verdicts } = recording.frame(step)
   const hidden = views.hiddenProperties?.(scenario.config) ?? []

@@ -4,13 +4,13 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
 import { useWorkerTask } from '../../ui/hooks/useWorkerTask.ts'
-import type { VerdictsWithAndWithoutMutation } from './finalVerdicts.ts'
-import type { mutationVerdictsWorkerTask } from './finalVerdictsWorker.ts'
+import type { VerdictsBeforeAndAfterCodeChange } from './finalVerdicts.ts'
+import type { compareVerdictsInWorker } from './finalVerdictsWorker.ts'
 
 const createWorker = () => new Worker(new URL('./finalVerdictsWorker.ts', import.meta.url), { type: 'module' })
 
 /** The verdicts of one property at the end of the run, with the original code and with the modified code. */
-export type VerdictChangedByMutation = Readonly<Record<keyof VerdictsWithAndWithoutMutation, PropertyVerdict>>
+export type VerdictChangedByMutation = Readonly<Record<keyof VerdictsBeforeAndAfterCodeChange, PropertyVerdict>>
 
 /**
  * Compares each property's verdict at the end of the run, with and without the user's code changes. The entry of a
@@ -22,9 +22,9 @@ export function useVerdictsChangedByMutation(
 ): readonly (VerdictChangedByMutation | undefined)[] | undefined {
   const shown = opened && scenarioOfCurrentBranch(opened)
   const scenario = shown?.without === undefined && shown?.instead === undefined ? undefined : shown
-  const [known, setKnown] = useState<{ readonly of: Scenario; readonly ends: VerdictsWithAndWithoutMutation }>()
+  const [known, setKnown] = useState<{ readonly of: Scenario; readonly ends: VerdictsBeforeAndAfterCodeChange }>()
   // If the worker fails, only the comparison is missing. The invariants are still shown.
-  useWorkerTask<typeof mutationVerdictsWorkerTask>(createWorker, scenario, {
+  useWorkerTask<typeof compareVerdictsInWorker>(createWorker, scenario, {
     onResult: (ends) => setKnown(scenario && { of: scenario, ends }),
   })
   if (known === undefined || known.of !== scenario) return undefined

@@ -21,7 +21,7 @@ const stepsNear = ({ index }: Step<unknown>, { recording }: QuizContext) =>
 
 const byName = new Intl.Collator('en', { numeric: true })
 
-export const generateReceiverQuestion: QuestionGenerator = (step, context) => {
+export const generateWhoReceivesQuestion: QuestionGenerator = (step, context) => {
   if (step.sendsMore) return undefined
   const receivers = new Set(messagesSentByStep(step, context).map(({ to }) => to))
   // Skip the question if the incoming message's label already reveals the receiver.
@@ -73,7 +73,7 @@ export const generateCodeLineQuestion: QuestionGenerator = (step, context) => {
   }
 }
 
-export const generateValueQuestion: QuestionGenerator = (step, context) => {
+export const generateLineResultQuestion: QuestionGenerator = (step, context) => {
   const line = findPseudocodeLine(context.listing, lastPseudocodeLineId(step) ?? '')?.line
   if (line === undefined) return undefined
   const valuesOf = ({ notes }: Step<unknown>) =>

@@ -8,9 +8,9 @@ import {
 import {
   generateCodeLineQuestion,
   generateConditionQuestion,
-  generateReceiverQuestion,
+  generateLineResultQuestion,
   generateStateChangeQuestion,
-  generateValueQuestion,
+  generateWhoReceivesQuestion,
 } from './questionGenerators.ts'
 
 const MAX_CHOICES = 12
@@ -28,20 +28,20 @@ const GENERATOR_ORDERS = [
   [
     generateCodeLineQuestion,
     generateConditionQuestion,
-    generateValueQuestion,
-    generateReceiverQuestion,
+    generateLineResultQuestion,
+    generateWhoReceivesQuestion,
     generateStateChangeQuestion,
   ],
   [
     generateConditionQuestion,
-    generateValueQuestion,
+    generateLineResultQuestion,
     generateCodeLineQuestion,
     generateStateChangeQuestion,
-    generateReceiverQuestion,
+    generateWhoReceivesQuestion,
   ],
   [
-    generateReceiverQuestion,
-    generateValueQuestion,
+    generateWhoReceivesQuestion,
+    generateLineResultQuestion,
     generateCodeLineQuestion,
     generateConditionQuestion,
     generateStateChangeQuestion,

@@ -3,7 +3,7 @@ import { laneOfNode, pointOnMessageArrow } from '../../scene/timeline/spaceTimeL
 import { useSession } from '../../store/session/session.ts'
 import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
 import type { FeatureSlotProps } from '../../ui/slots.tsx'
-import { getCursorPosition, getFractionalStepOfPlayhead } from '../../ui/timeline/scrubber/playhead.ts'
+import { getFractionalStepOfPlayhead, getPlaybackPosition } from '../../ui/timeline/scrubber/playhead.ts'
 import { ARRIVAL_BADGE_RADIUS, ArrivalOrderBadge } from './ArrivalOrderBadge.tsx'
 import styles from './DeliveryOrderPreviewOverlay.module.css'
 import { usePreviewedDeliveryOrder } from './whatIfStore.ts'
@@ -22,7 +22,7 @@ export function DeliveryOrderPreviewOverlay({
   const order = usePreviewedDeliveryOrder((preview) => preview.order)
   if (opened === undefined || order.length === 0) return null
   const spacing = Math.max(MIN_BADGE_SPACING, axis.spacing)
-  const now = axis.x(getFractionalStepOfPlayhead(getCursorPosition(opened)))
+  const now = axis.x(getFractionalStepOfPlayhead(getPlaybackPosition(opened)))
   const next = Math.max(axis.x(opened.cursor) + spacing, now + MIN_BADGE_SPACING)
   const first = Math.min(next, axis.width - (order.length - 1) * spacing)
   const arrivals = order.map((id, i) => {

@@ -1,8 +1,8 @@
 import { Split } from 'lucide-react'
-import { findInFramesFromCurrentStep } from '../../scene/startingPoints.ts'
+import { searchFramesFromCursor } from '../../scene/startingPoints.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import type { FeatureSlotProps, RunPageFeature } from '../../ui/slots.tsx'
-import type { TryItActionOrObstacle, TryItTabContext } from '../../ui/tryIt.ts'
+import type { TryItActionOrWhyNot, TryItTabContext } from '../../ui/tryIt.ts'
 import { ArrivalOrderBadge } from './ArrivalOrderBadge.tsx'
 import { DeliveryOrderPreviewOverlay } from './DeliveryOrderPreviewOverlay.tsx'
 import { WhatIfPanel } from './WhatIfPanel.tsx'
@@ -49,9 +49,9 @@ function PreviewedPositionBadge({ message, ...position }: FeatureSlotProps['Mess
   return number > 0 && <ArrivalOrderBadge {...position} number={number} />
 }
 
-function planDeliveryOrders({ opened: { recording, cursor }, views }: TryItTabContext): TryItActionOrObstacle {
+function planDeliveryOrders({ opened: { recording, cursor }, views }: TryItTabContext): TryItActionOrWhyNot {
   if (views.tryIt?.hasNoNetwork) return undefined
-  const point = findInFramesFromCurrentStep(recording, cursor, (frame) => isWhatIfAvailable({ frame }) || undefined)
+  const point = searchFramesFromCursor(recording, cursor, (frame) => isWhatIfAvailable({ frame }) || undefined)
   if (point === undefined) return { obstacle: 'This run sends only one message at a time.' }
   return {
     start() {

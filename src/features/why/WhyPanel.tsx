@@ -13,7 +13,7 @@ import { CausalChainList } from './CausalChainList.tsx'
 import { useLabExplanations } from './labExplanations.ts'
 import { WhyPanelValuesTab } from './ValuesTab.tsx'
 import styles from './WhyPanel.module.css'
-import { selectWhyPanelTab, showPreviousWhyPanelQuestion, useWhyPanelStore } from './whyStore.ts'
+import { goBackInWhyPanel, selectWhyPanelTab, useWhyPanelStore } from './whyStore.ts'
 
 const TABS = [
   ['causes', 'Causes'],
@@ -56,7 +56,7 @@ export function WhyPanel() {
         <PanelCloseButton />
       </header>
       {questions.length > 1 && (
-        <Button weight="quiet" onClick={showPreviousWhyPanelQuestion}>
+        <Button weight="quiet" onClick={goBackInWhyPanel}>
           <ArrowLeft size={16} aria-hidden="true" /> Back to the previous question
         </Button>
       )}

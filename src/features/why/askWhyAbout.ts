@@ -1,4 +1,4 @@
-import { findHighlightTargetsOfMention, type MentionedItem } from '../../scene/mention.ts'
+import { findNarrationHighlightTargets, type MentionedItem } from '../../scene/mention.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useView } from '../../store/view.ts'
@@ -8,7 +8,7 @@ import { openQuestionInWhyPanel } from './whyStore.ts'
 /** Opens the causes of an item that the narration mentions. For a node, opens the list of its values instead. */
 export function showCausesOfMentionedItem(mention: MentionedItem, { frame, protocol }: LoadedRun): void {
   if (mention.kind === 'node') showCausesOfNodeField(mention.text, '')
-  else openQuestionInWhyPanel({ step: findHighlightTargetsOfMention(mention, frame, protocol).origin ?? 0 })
+  else openQuestionInWhyPanel({ step: findNarrationHighlightTargets(mention, frame, protocol).origin ?? 0 })
 }
 
 /**

@@ -1,4 +1,4 @@
-import { findHighlightTargetsOfMention } from '../../scene/mention.ts'
+import { findNarrationHighlightTargets } from '../../scene/mention.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import type { FeatureSlotProps, RunPageFeature } from '../../ui/slots.tsx'
 import { showCausesOfMentionedItem, showCausesOfNodeField } from './askWhyAbout.ts'
@@ -28,7 +28,7 @@ function WhyHoverActions({ opened, mention }: FeatureSlotProps['HoverActions']) 
   const askEffects = () =>
     openQuestionInWhyPanel({
       tab: 'effects',
-      step: findHighlightTargetsOfMention(mention, opened.frame, opened.protocol).origin ?? 0,
+      step: findNarrationHighlightTargets(mention, opened.frame, opened.protocol).origin ?? 0,
     })
   return (
     <>

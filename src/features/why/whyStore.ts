@@ -36,7 +36,7 @@ export function openQuestionInWhyPanel(question: Partial<WhyPanelQuestion> = {})
   openPanel('Why', repeatQuestionAt)
 }
 
-export const showPreviousWhyPanelQuestion = (): void =>
+export const goBackInWhyPanel = (): void =>
   useWhyPanelStore.setState(({ questions }) => ({ questions: questions.slice(0, -1) }))
 
 export const selectWhyPanelTab = (tab: WhyPanelQuestion['tab']): void =>

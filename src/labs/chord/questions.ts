@@ -1,6 +1,6 @@
 import { say } from '../../engine/kernel/role.ts'
 import { describeStepTrigger, type QuestionGenerator, type QuizChoice } from '../../features/predict/question.ts'
-import { generateReceiverQuestion } from '../../features/predict/questionGenerators.ts'
+import { generateWhoReceivesQuestion } from '../../features/predict/questionGenerators.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
 
@@ -49,7 +49,7 @@ const askHop: QuestionGenerator = (step, trace) => {
   if ((trace.config as ChordConfig).routing === 'successor') return undefined
   const fingers = [...new Set(stateBefore.fingers)].filter((id) => id !== null)
   if (fingers.length < 2 || !step.notes.some(({ line }) => /^(?:find|lookup)\./.test(line ?? ''))) return undefined
-  const draft = generateReceiverQuestion(step, trace)
+  const draft = generateWhoReceivesQuestion(step, trace)
   return draft && { ...draft, given: `The fingers of node ${step.node} point to nodes ${fingers.join(', ')}.` }
 }
 

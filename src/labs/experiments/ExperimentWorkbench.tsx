@@ -11,7 +11,12 @@ import { ExperimentRunList } from './components/ExperimentRunList.tsx'
 import styles from './ExperimentsPage.module.css'
 import { MAX_COMPARED_RUNS } from './model/charts.ts'
 import { experimentRunKey, findShownRunEntry, useExperimentRuns } from './model/experimentRunsStore.ts'
-import { experimentSlug, formatExperimentUrl, hasDefaultParameters, parseExperimentUrl } from './model/urlState.ts'
+import {
+  experimentSlug,
+  formatExperimentUrlState,
+  hasDefaultParameters,
+  parseExperimentUrlState,
+} from './model/urlState.ts'
 
 /** The delay between an edit and the URL update. Browsers refuse to update the URL on every keystroke. */
 const URL_DEBOUNCE_ms = 300
@@ -133,7 +138,7 @@ function useSetup(experiments: readonly Experiment[], rest: string, keep: (rest:
   if (current !== setup) setSetup(current)
 
   useEffect(() => {
-    const { error } = parseExperimentUrl(rest, experiments)
+    const { error } = parseExperimentUrlState(rest, experiments)
     if (error !== undefined) useNotices.getState().show({ kind: 'error', clearsOnNavigation: true, ...error })
   }, [rest, experiments])
 
@@ -141,7 +146,7 @@ function useSetup(experiments: readonly Experiment[], rest: string, keep: (rest:
   useEffect(() => {
     const checked = validateCliParameters(experiment, drafts)
     if (!('values' in checked)) return
-    const next = formatExperimentUrl(experiment, checked.values)
+    const next = formatExperimentUrlState(experiment, checked.values)
     // Skip the update if the URL is already correct. An empty URL state is correct for the first experiment with its
     // default values.
     if (next === rest || (rest === '' && isUntouched(current, experiments))) return
@@ -161,7 +166,7 @@ function useSetup(experiments: readonly Experiment[], rest: string, keep: (rest:
 }
 
 function setupOf(rest: string, experiments: readonly Experiment[]): Setup {
-  const { experiment, values } = parseExperimentUrl(rest, experiments)
+  const { experiment, values } = parseExperimentUrlState(rest, experiments)
   return { rest, experiment, drafts: values }
 }
 

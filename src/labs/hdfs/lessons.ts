@@ -2,15 +2,15 @@ import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { builtInScenarioNameOf, type LoadedRun } from '../../store/session/openRun.ts'
 import type { LabLessons, LessonLink } from '../lesson.ts'
 import {
+  createMapReduceSuggestion,
   createRerunButtonWithConfig,
   mapReduceScenarioLink,
-  suggestMapReduceScenario,
 } from '../mapreduce/text/lessonLinks.ts'
 import { findTopic } from '../topics.ts'
 
 const LECTURE = 'Lecture 2'
 const OTHER_DHTS: LessonLink = { title: 'Other DHTs', path: '/overlays/compare' }
-const LOSE_A_BLOCK = suggestMapReduceScenario(
+const LOSE_A_BLOCK = createMapReduceSuggestion(
   'Can you crash datanodes so that a block is lost?',
   'Start the challenge',
   'challenge-lost-block',
@@ -20,7 +20,7 @@ const LOSE_A_BLOCK = suggestMapReduceScenario(
  * Returns the suggestions to show after an HDFS run that has no lesson of its own. Returns undefined if the run is
  * about a MapReduce job instead.
  */
-export function defaultHdfsLesson(opened: LoadedRun): LabLessons['fallback'] | undefined {
+export function fallbackHdfsSuggestions(opened: LoadedRun): LabLessons['fallback'] | undefined {
   const { lab, config } = opened.scenario
   const isHdfs =
     (config as MapReduceConfig).input === undefined || findTopic(lab, builtInScenarioNameOf(opened))?.id === 'hdfs'

@@ -9,7 +9,7 @@ const CHALLENGES = 'Challenges'
  * @param experiments Creates the entry for the experiments page. Its argument is the short description to show in the
  * scenario picker.
  */
-export const mapReduceContents = (experiments: (hint: string) => LabPageEntry): LabContents => ({
+export const mapReduceScenariosAndPages = (experiments: (hint: string) => LabPageEntry): LabContents => ({
   scenarios: [
     { name: 'mapreduce-word-count', title: 'Word count' },
     {

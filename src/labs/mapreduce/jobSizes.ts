@@ -2,7 +2,7 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../protocols/mapreduce/config.ts'
 import { countInputSplits, inputSplitRanges } from '../../protocols/mapreduce/data/inputSplits.ts'
 import { splitTextIntoLines } from '../../protocols/mapreduce/data/lineEndings.ts'
-import { byteRangeReadForSplit } from '../../protocols/mapreduce/data/recordReader.ts'
+import { byteRangeOfLinesInSplit } from '../../protocols/mapreduce/data/recordReader.ts'
 import type { ByteString } from '../../protocols/mapreduce/state.ts'
 
 /** Returns the total number of splits that the files are divided into. */
@@ -47,7 +47,7 @@ function smallestSplitSize(files: readonly ByteString[], count: number): number 
 /** Whether every map task of the file gets at least one line. Always true for a file with a single split. */
 function hasLineInEverySplit(data: ByteString, splitBytes: number): boolean {
   const splits = inputSplitRanges(data.length, splitBytes)
-  return splits.length === 1 || splits.every((split) => byteRangeReadForSplit(split, data).length > 0)
+  return splits.length === 1 || splits.every((split) => byteRangeOfLinesInSplit(split, data).length > 0)
 }
 
 /** Returns the split size of a scenario, which defaults to the block size. */
@@ -74,5 +74,5 @@ export function withWorkerCount(config: MapReduceConfig, count: number): MapRedu
 /** Returns the smallest number of workers that still includes every worker named in the scenario's actions. */
 export function minWorkerCount({ config, actions }: Pick<Scenario, 'config' | 'actions'>): number {
   const names = workerConfigsOf(config as MapReduceConfig).map(({ name }) => name)
-  return actions.reduce((maxSplits, { node }) => Math.max(maxSplits, names.indexOf(String(node)) + 1), 1)
+  return actions.reduce((count, { node }) => Math.max(count, names.indexOf(String(node)) + 1), 1)
 }

@@ -1,6 +1,6 @@
-import { defaultHdfsLesson, hdfsLessons } from '../hdfs/lessons.ts'
+import { fallbackHdfsSuggestions, hdfsLessons } from '../hdfs/lessons.ts'
 import type { LabLessons } from '../lesson.ts'
-import { createRerunButtonWithConfig, mapReduceScenarioLink, suggestMapReduceScenario } from './text/lessonLinks.ts'
+import { createMapReduceSuggestion, createRerunButtonWithConfig, mapReduceScenarioLink } from './text/lessonLinks.ts'
 
 const LECTURE = 'Lecture 2'
 const PAPER = 'MapReduce paper'
@@ -15,7 +15,7 @@ const workerCrash = {
   source: LECTURE,
   summary:
     'Map output exists only on its worker’s disk, so a crash loses it. The master runs the map task again on another worker, and the result does not change.',
-  suggestion: suggestMapReduceScenario(
+  suggestion: createMapReduceSuggestion(
     'What does the master do about a worker that is slow but has not crashed?',
     'Run with a straggler',
     'slow-worker',
@@ -53,7 +53,7 @@ export const mapReduceLessons: LabLessons = {
       source: LECTURE,
       summary:
         'A combiner merges the values of a key within one map task. The shuffle moved 7 pairs instead of 8, and the sums stayed the same.',
-      suggestion: suggestMapReduceScenario('Does a combiner also work for an average?', 'Compute averages', 'average'),
+      suggestion: createMapReduceSuggestion('Does a combiner also work for an average?', 'Compute averages', 'average'),
       next: CRASH,
     },
     'mapreduce-worker-crash': workerCrash,
@@ -139,9 +139,9 @@ export const mapReduceLessons: LabLessons = {
     },
     ...hdfsLessons,
   },
-  fallbackFor: defaultHdfsLesson,
+  fallbackFor: fallbackHdfsSuggestions,
   fallback: {
-    suggestion: suggestMapReduceScenario(
+    suggestion: createMapReduceSuggestion(
       'What happens when a worker crashes during a job?',
       'See a worker crash',
       'worker-crash',

@@ -21,7 +21,7 @@ import { MapReduceStage } from './components/MapReduceStage.tsx'
 import { MapReduceParameters } from './controls/MapReduceParameters.tsx'
 import { countOccurrences } from './follow-word/countOccurrences.ts'
 import { FollowedWordPane } from './follow-word/FollowedWordPane.tsx'
-import { findFollowedWordEvents } from './follow-word/wordEvents.ts'
+import { findEventsOfWord } from './follow-word/wordEvents.ts'
 import { followedWordExplainer } from './follow-word/wordExplainer.ts'
 import { mapReduceLessons } from './lessons.ts'
 import { JobCodePane } from './panes/JobCodePane.tsx'
@@ -29,7 +29,7 @@ import { JobInvariants } from './panes/JobInvariants.tsx'
 import { JobStatePane } from './panes/JobStatePane.tsx'
 import { mapReduceLegend } from './text/legend.tsx'
 import { createScenarioFromDroppedText } from './textScenario.ts'
-import { formatMapReduceLane, mapReduceLanes, mapReduceTaskBars } from './timeline/taskBars.ts'
+import { formatMapReduceTimelineRow, mapReduceTaskBars, nodesOnMapReduceTimeline } from './timeline/taskBars.ts'
 
 /** The maximum stroke width of a line between two lanes. */
 const MAX_STROKE_PX = 5
@@ -41,7 +41,7 @@ function wordTimelineMarkers(
   config: unknown,
   word: string,
 ): readonly StepInvolvingFollowedWord[] {
-  const events = findFollowedWordEvents(recording, length, word, mapReduceSettingsOf(config as MapReduceConfig).shape)
+  const events = findEventsOfWord(recording, length, word, mapReduceSettingsOf(config as MapReduceConfig).shape)
   return events.map(({ step, address, kind, map, values }) => {
     if (kind !== 'shuffle') return { step, address }
     const source = events.findLast((event) => event.kind === 'combine' && event.map === map && event.step < step)
@@ -79,11 +79,11 @@ export const mapReduceViews: LabViews = {
   glossary: mapReduceGlossary,
   wordTracing: followedWordExplainer,
   legend: mapReduceLegend,
-  lanes: mapReduceLanes,
+  lanes: nodesOnMapReduceTimeline,
   laneState: (frame: Frame<unknown>, address: Address) =>
     frame.status(address) === undefined ? 'absent' : frame.status(address) === 'up' ? 'member' : 'down',
   bars: mapReduceTaskBars,
-  formatLane: formatMapReduceLane,
+  formatLane: formatMapReduceTimelineRow,
   touches: wordTimelineMarkers,
   createTextScenario: createScenarioFromDroppedText,
 }

@@ -19,7 +19,7 @@ import {
 import { Button } from '../../ui/controls/Button.tsx'
 import { MoreActionsMenu } from '../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar } from '../../ui/stage/ActionBar.tsx'
-import { startOfferAnswer } from './answer/draft.ts'
+import { openOfferAnswerEditor } from './answer/draft.ts'
 import { MESOS_LAYERS } from './layers.ts'
 import styles from './MesosActionBar.module.css'
 import { createDeclineAction, findOffersAwaitingUser } from './model/openOffers.ts'
@@ -61,7 +61,7 @@ type Values = Readonly<Record<string, string>>
 export function OfferAnswerButtons({ world }: { world: World<MesosNodeState> }) {
   return findOffersAwaitingUser(world).map((answer) => (
     <Fragment key={answer.framework}>
-      <Button weight="solid" onClick={() => startOfferAnswer(answer)}>
+      <Button weight="solid" onClick={() => openOfferAnswerEditor(answer)}>
         Answer for {answer.framework}
       </Button>
       <Button

@@ -11,7 +11,7 @@ import { MessageMenu } from '../../ui/stage/MessageMenu.tsx'
 import { StageFigure } from '../../ui/stage/StageFigure.tsx'
 import { SummaryCardContainer } from '../../ui/stage/SummaryCardContainer.tsx'
 import { useStage } from '../../ui/stage/useStage.ts'
-import { findOfferAnsweredByDraft, startOfferAnswer, useOfferAnswerDraft } from './answer/draft.ts'
+import { findOfferAnsweredByDraft, openOfferAnswerEditor, useOfferAnswerDraft } from './answer/draft.ts'
 import { OfferAnswerEditor } from './answer/OfferAnswerEditor.tsx'
 import { AnimatedOfferCards } from './components/AnimatedOfferCards.tsx'
 import {
@@ -112,7 +112,7 @@ function ClusterStage({ frame }: { frame: Frame<unknown> }) {
               onOpen={(message, at) => setMenu({ message, at })}
               onAnswer={(framework) => {
                 const open = findOffersAwaitingUser(world).find((item) => item.framework === framework)
-                if (open) startOfferAnswer(open)
+                if (open) openOfferAnswerEditor(open)
               }}
             />
           </g>

@@ -1,6 +1,6 @@
 import type { LabLessons, LessonLink, LessonSuggestion } from '../lesson.ts'
 import { withAgentCount } from './parameters/resizeCluster.ts'
-import { performAtMesosKeyStep, rerunWithMesosConfig, startAnsweringFirstOffer } from './suggestions.ts'
+import { performActionAtKeyStep, rerunWithMesosConfig, startAnsweringFirstOffer } from './suggestions.ts'
 
 const scenario = (title: string, name: string): LessonLink => ({ title, path: `/mesos/${name}` })
 
@@ -73,7 +73,7 @@ export const mesosLessons: LabLessons = {
       suggestion: {
         question: 'Agent S3 runs tasks of both frameworks. What happens to these tasks if S3 crashes?',
         label: 'Crash agent S3',
-        run: () => performAtMesosKeyStep('runTask master>S3 #3', { do: 'crash', node: 'S3' }),
+        run: () => performActionAtKeyStep('runTask master>S3 #3', { do: 'crash', node: 'S3' }),
       },
       next: scenario('Sharing one agent', 'mesos-remainder'),
     },
@@ -109,7 +109,7 @@ export const mesosLessons: LabLessons = {
       suggestion: {
         question: 'Do the tasks still finish if the new leader crashes too?',
         label: 'Crash master 2',
-        run: () => performAtMesosKeyStep('becomeLeader(master 2)', { do: 'failMaster' }),
+        run: () => performActionAtKeyStep('becomeLeader(master 2)', { do: 'failMaster' }),
       },
       next: scenario('DRF with GPUs', 'mesos-gpus'),
     },
@@ -122,7 +122,7 @@ export const mesosLessons: LabLessons = {
         question: 'Two GPUs stayed free. Does DRF let Torch go above 50% if no other framework wants them?',
         label: 'Submit two GPU tasks',
         run: () =>
-          performAtMesosKeyStep('runTask master>S1 #6', {
+          performActionAtKeyStep('runTask master>S1 #6', {
             do: 'submit',
             framework: 'Torch',
             task: { cpus: 4, mem_gb: 12, gpus: 1, duration_s: 12, count: 2 },

@@ -11,7 +11,7 @@ import { editScenarioConfig } from '../../store/session/editConfig.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { useSession } from '../../store/session/session.ts'
 import { LAST_STEP } from '../showOutcome.ts'
-import { startOfferAnswer } from './answer/draft.ts'
+import { openOfferAnswerEditor } from './answer/draft.ts'
 import { findOffersAwaitingUser } from './model/openOffers.ts'
 
 function keySteps() {
@@ -38,7 +38,7 @@ function firstTasksPlacedStep({ steps }: Recording<unknown>): number {
  * Moves to a key step, and performs the action there. `at` names the key step, for example "becomeLeader(master 2)".
  * Does nothing if the run has no such key step.
  */
-export function performAtMesosKeyStep(at: string, action: ScenarioAction): void {
+export function performActionAtKeyStep(at: string, action: ScenarioAction): void {
   const found = keySteps().find(({ beat }) => beat.at === at)
   if (found === undefined) return
   usePlayer.getState().seek(found.step)
@@ -49,5 +49,5 @@ export function performAtMesosKeyStep(at: string, action: ScenarioAction): void 
 export function startAnsweringFirstOffer(): void {
   const frame = useSession.getState().opened?.frame
   const [answer] = frame === undefined ? [] : findOffersAwaitingUser(frame as World<MesosNodeState>)
-  if (answer !== undefined) startOfferAnswer(answer)
+  if (answer !== undefined) openOfferAnswerEditor(answer)
 }

@@ -6,7 +6,7 @@ import type { LabLessons, LessonLink } from '../lesson.ts'
 import { editAndShowOutcome, LAST_STEP } from '../showOutcome.ts'
 import { withQuorumConfig } from './actions/scenarioEdits.ts'
 import { quorumSliderLesson } from './sliders/sliderLesson.ts'
-import { isQuorumSliderRun } from './sliders/sliderRun.ts'
+import { isWorstCaseQuorumRun } from './sliders/sliderRun.ts'
 
 /**
  * Runs a changed scenario, and shows the step that answers the lesson's question.
@@ -287,7 +287,7 @@ export const quorumLessons: LabLessons = {
     },
   },
   forEdited: (opened) =>
-    isQuorumSliderRun(opened) ? quorumSliderLesson(opened.scenario.config as QuorumConfig) : undefined,
+    isWorstCaseQuorumRun(opened) ? quorumSliderLesson(opened.scenario.config as QuorumConfig) : undefined,
   fallback: {
     suggestion: {
       question: 'For which values of N, W and R can a read be stale?',

@@ -17,7 +17,7 @@ import {
   type QuorumPutResult,
   type QuorumRequest,
 } from '../../protocols/quorum/messages.ts'
-import { mentionClientAtSentenceStart } from '../../protocols/quorum/narrationText.ts'
+import { clientAtSentenceStart } from '../../protocols/quorum/narrationText.ts'
 
 const askOverlap: QuestionGenerator = (step, trace) => {
   const { recording } = trace
@@ -37,7 +37,7 @@ const askOverlap: QuestionGenerator = (step, trace) => {
   const both = read.filter((name) => acks.includes(name))
   return {
     kind: 'overlap',
-    prompt: say`${mentionClientAtSentenceStart(step.node)} will read from ${read.join(', ')}. Which of these replicas is in the write quorum of ${messageInSentence(`put(${get.key}, ${value})`)}?`,
+    prompt: say`${clientAtSentenceStart(step.node)} will read from ${read.join(', ')}. Which of these replicas is in the write quorum of ${messageInSentence(`put(${get.key}, ${value})`)}?`,
     choices: [
       ...read.map((name) => createQuizChoiceForNode(name, both.includes(name))),
       { label: 'None of them', isRight: both.length === 0 },

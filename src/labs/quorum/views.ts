@@ -13,12 +13,12 @@ import { QuorumParameters } from './panes/QuorumParameters.tsx'
 import { QuorumSizesPane } from './panes/QuorumSizesPane.tsx'
 import { StalenessPane } from './panes/StalenessPane.tsx'
 import { QuorumSliderScreen } from './sliders/QuorumSliderScreen.tsx'
-import { isQuorumSliderRun } from './sliders/sliderRun.ts'
+import { isWorstCaseQuorumRun } from './sliders/sliderRun.ts'
 
 export const quorumViews: LabViews = {
   Stage: QuorumStage,
   Parameters: QuorumParameters,
-  intro: { isFor: isQuorumSliderRun, Screen: QuorumSliderScreen },
+  intro: { isFor: isWorstCaseQuorumRun, Screen: QuorumSliderScreen },
   lessons: quorumLessons,
   compareView: { Sliders: QuorumSizesPane },
   loadQuestions: () => import('./questions.ts'),

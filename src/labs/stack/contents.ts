@@ -1,6 +1,6 @@
 import type { LabContents } from '../lab.ts'
 
-export const stackContents: LabContents = {
+export const wholeStackLabContents: LabContents = {
   scenarios: [
     { name: 'stack-word-count', title: 'Word count through all layers', keywords: 'together hadoop rose' },
     {

@@ -1,30 +1,29 @@
 import type { Address } from '../../engine/kernel/role.ts'
-import { getMapReduceClusterOfStack, isStackMachineUp, wordCountsWrittenToStore } from '../../protocols/stack/layers.ts'
+import { isMachineUp, mapReduceLayerOf, wordCountsWrittenToStore } from '../../protocols/stack/layers.ts'
 import { nodesOnMachine } from '../../protocols/stack/parts.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
 import { createActionMenuItem } from '../../ui/stage/nodeMenu.ts'
-import { machineHostingNode, STACK_LAYER_TITLES, stackLayerOfNode } from './model/layerNodes.ts'
-import type { StackViewModel } from './model/stackViewModel.ts'
+import { layerOfNode, machineHostingNode, STACK_LAYER_TITLES } from './model/layerNodes.ts'
+import type { WholeStackViewModel } from './model/stackViewModel.ts'
 import { openLayerInLab } from './zoom/openLayerInLab.ts'
 
 /** Crashes or recovers a machine. This takes one step for each node on the machine. */
 export const crashOrRecoverMachine = (verb: 'crash' | 'recover', node: string): boolean =>
   performAction({ do: verb, node }, nodesOnMachine(node).length)
 
-export const canSubmitStackJob = ({ frame }: StackViewModel): boolean =>
-  getMapReduceClusterOfStack(frame).client.phase === 'idle'
+export const canSubmitJob = ({ frame }: WholeStackViewModel): boolean => mapReduceLayerOf(frame).client.phase === 'idle'
 
 const MAX_READ_ITEMS = 4
 
 /** Returns the menu items for a node, with the most common action first. */
-export function stackNodeActions(node: Address, model: StackViewModel): MenuItem[] {
+export function stackNodeActions(node: Address, model: WholeStackViewModel): MenuItem[] {
   const { frame, config, machines } = model
-  const [name, layer] = [machineHostingNode(node, config), stackLayerOfNode(node)]
+  const [name, layer] = [machineHostingNode(node, config), layerOfNode(node)]
   const items: MenuItem[] = []
   if (name !== undefined)
     items.push(
-      isStackMachineUp(frame, name)
+      isMachineUp(frame, name)
         ? {
             label: `Crash ${name}`,
             hint: 'Stops everything that runs on this machine, in all layers',
@@ -36,7 +35,7 @@ export function stackNodeActions(node: Address, model: StackViewModel): MenuItem
             run: () => crashOrRecoverMachine('recover', name),
           },
     )
-  else if (layer === 'mapreduce' && canSubmitStackJob(model))
+  else if (layer === 'mapreduce' && canSubmitJob(model))
     items.push(createActionMenuItem('Submit', 'The client submits its MapReduce job', { do: 'submit' }))
   if (layer === 'quorum') {
     const words = machines.find((machine) => machine.name === name)?.words ?? wordCountsWrittenToStore(frame)

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { STACK_LAYERS } from '../../protocols/stack/layers.ts'
+import { WHOLE_STACK_LAYERS } from '../../protocols/stack/layers.ts'
 import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.ts'
 import type { TimelineLaneProvider } from '../../scene/timeline/spaceTimeLayout.ts'
 import { InvariantsPane } from '../../ui/invariants/InvariantsPane.tsx'
@@ -10,7 +10,7 @@ import { StackStage } from './components/StackStage.tsx'
 import { stackGlossary } from './glossary.ts'
 import { stackLegend } from './legend.tsx'
 import { stackLessons } from './lessons.ts'
-import { STACK_LAYER_TITLES, stackLayerOfNode } from './model/layerNodes.ts'
+import { layerOfNode, STACK_LAYER_TITLES } from './model/layerNodes.ts'
 import { isOutageUndetected, machineOutagesOf } from './model/outages.ts'
 import { StackLayersPane } from './panes/StackLayersPane.tsx'
 import { StackParameters } from './panes/StackParameters.tsx'
@@ -22,11 +22,11 @@ const LANES = { ...STACK_LAYER_TITLES, mapreduce: 'Job' }
 /** One timeline lane per layer. A lane is red while its layer has not yet detected a machine's crash. */
 const stackTimelineLanes: TimelineLaneProvider = {
   ...defaultTimelineLaneProvider,
-  lanes: () => STACK_LAYERS.map((layer) => LANES[layer]),
+  lanes: () => WHOLE_STACK_LAYERS.map((layer) => LANES[layer]),
   shared: {
-    laneOf: (node, input) => LANES[stackLayerOfNode(node, input)],
+    laneOf: (node, input) => LANES[layerOfNode(node, input)],
     stateAt: (recording, step, lane) =>
-      STACK_LAYERS.some(
+      WHOLE_STACK_LAYERS.some(
         (layer) =>
           LANES[layer] === lane && machineOutagesOf(recording).some((item) => isOutageUndetected(item, layer, step)),
       )
@@ -40,7 +40,7 @@ const LAYERS_PANE = createSidebarPane('Layers', StackLayersPane, { showsInPresen
 const hasCrash = ({ actions }: Scenario) => actions.some((action) => action.do === 'crash')
 const hasNoCrash = (scenario: Scenario) => !hasCrash(scenario)
 
-export const stackViews: LabViews = {
+export const wholeStackViews: LabViews = {
   Stage: StackStage,
   Parameters: StackParameters,
   panes: [

@@ -1,13 +1,13 @@
 import { messageInSentence, nodeInSentence, say } from '../../engine/kernel/role.ts'
 import { lastPseudocodeLineId } from '../../engine/record/step.ts'
 import { findProcedureWhereStepBegins, type QuestionGenerator } from '../../features/predict/question.ts'
-import { generateValueQuestion } from '../../features/predict/questionGenerators.ts'
+import { generateLineResultQuestion } from '../../features/predict/questionGenerators.ts'
 
 // Asks for the result of the line that a thread runs. The prompt names the line instead of the simulated message to the
 // shared memory, because the page never shows such messages.
 
 const askResult: QuestionGenerator = (step, trace) => {
-  const draft = generateValueQuestion(step, trace)
+  const draft = generateLineResultQuestion(step, trace)
   const line = findProcedureWhereStepBegins(step, trace)?.lines.find(({ id }) => id === lastPseudocodeLineId(step))
   return (
     draft &&

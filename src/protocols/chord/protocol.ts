@@ -14,7 +14,7 @@ import { shouldSkipMaintenanceAction } from '../dht/skipsMaintenance.ts'
 import { createDhtWhatIfSimulator } from '../dht/trialRun.ts'
 import { chordProperties } from './checks/properties.ts'
 import { ChordRingTopology } from './checks/ringTopology.ts'
-import { findChordStuckWork } from './checks/stuckWork.ts'
+import { findChordProblems } from './checks/stuckWork.ts'
 import type { ChordAction, ChordConfig } from './config.ts'
 import { chordFieldLabels } from './fieldLabels.ts'
 import { chordScenarioFormat } from './format.ts'
@@ -29,7 +29,7 @@ import {
   chordMessageLabel,
 } from './messages.ts'
 import { chordModelCheckSpec } from './modelCheckSpec.ts'
-import { withWaitingForManualMaintenance } from './node/awaitedMaintenance.ts'
+import { withAwaitedMaintenance } from './node/awaitedMaintenance.ts'
 import { clearChordRequests, isPeriodicMaintenanceMessage, isRelayedChordMessage } from './node/requests.ts'
 import { chordNodeRole } from './node/role.ts'
 import { chordSettingsOf, phasesOfMaintenanceRound } from './settings.ts'
@@ -116,7 +116,7 @@ export const chordProtocol: ChordProtocol = {
   behavior(scenario) {
     const settings = chordSettingsOf(scenario)
     let role = chordNodeRole(settings)
-    if (settings.periods !== undefined) role = withWaitingForManualMaintenance(role)
+    if (settings.periods !== undefined) role = withAwaitedMaintenance(role)
     if (scenario.network.duplication > 0) role = withDuplicateSuppression(role, isRelayedChordMessage)
     return {
       role: () => role,
@@ -140,7 +140,7 @@ export const chordProtocol: ChordProtocol = {
     stuck(world, scenario) {
       const config = scenario.config as ChordConfig
       const onCommand = { ...scenario, config: { ...config, maintenance: 'manual' } }
-      return findChordStuckWork(
+      return findChordProblems(
         world,
         config,
         createDhtWhatIfSimulator(chordProtocol, world, onCommand, clearChordRequests),

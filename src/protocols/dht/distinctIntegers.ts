@@ -24,9 +24,9 @@ export function* pickDistinctIntegersInBatches(
 }
 
 /** Runs a generator to completion without pausing, and returns its result. */
-export function runGeneratorToCompletion<T>(slices: Generator<undefined, T>): T {
+export function runGeneratorToCompletion<T>(generator: Generator<undefined, T>): T {
   for (;;) {
-    const { done, value } = slices.next()
+    const { done, value } = generator.next()
     if (done) return value
   }
 }

@@ -22,7 +22,7 @@ export interface OverlayRouter<S> {
 }
 
 /** The states of the nodes. A node without a state does not answer. */
-export type OverlayMembers<S> = ReadonlyMap<DhtId, S | undefined>
+export type OverlayNodeStates<S> = ReadonlyMap<DhtId, S | undefined>
 
 /**
  * A simulated lookup counts as failed after this many hops. A longer lookup is either in a loop, or is visiting every
@@ -32,7 +32,7 @@ const MAX_HOPS = 4096
 
 /** Simulates one lookup on fixed routing tables, without messages. Returns undefined if the lookup would fail. */
 export function simulateDhtLookup<S>(
-  members: OverlayMembers<S>,
+  members: OverlayNodeStates<S>,
   from: DhtId,
   key: DhtId,
   router: OverlayRouter<S>,

@@ -27,12 +27,12 @@ export function validateDhtNodes(nodes: readonly DhtId[], size: number): Validat
   })
 }
 
-export function validateDhtKeys(keys: Fields, size: number, whole: string): ValidationError[] {
+export function validateDhtKeys(keys: Fields, size: number, overlayName: string): ValidationError[] {
   const { count } = keys
   if (typeof count !== 'number')
     return Object.keys(keys).flatMap((key) => validateIdRange(size, ['config', 'keys', key], Number(key)))
   return count > size
-    ? [validationError('config.keys.count', `at most ${size}, the number of identifiers in the ${whole}`, count)]
+    ? [validationError('config.keys.count', `at most ${size}, the number of identifiers in the ${overlayName}`, count)]
     : []
 }
 
@@ -101,15 +101,15 @@ function validateMembership(
   action: Fields,
   index: number,
   { present, down, joined }: Members,
-  whole: string,
+  overlayName: string,
 ): ValidationError[] {
   const errors: ValidationError[] = []
   const expected = (field: string, found: DhtId): string | undefined => {
     if (down.isUncertain(found)) return undefined
     if (field === 'node' && ARRIVALS.includes(action.do)) {
-      return present.has(found) && !joined.has(found) ? `a node that is not in the ${whole} yet` : undefined
+      return present.has(found) && !joined.has(found) ? `a node that is not in the ${overlayName} yet` : undefined
     }
-    return present.has(found) ? undefined : `a node that is in the ${whole} when this action runs`
+    return present.has(found) ? undefined : `a node that is in the ${overlayName} when this action runs`
   }
   const { node } = action
   for (const field of ['node', 'via', 'from']) {

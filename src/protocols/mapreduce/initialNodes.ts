@@ -2,7 +2,7 @@ import type { Address } from '../../engine/kernel/role.ts'
 import type { NamenodeState } from '../hdfs/state.ts'
 import { type MapReduceConfig, type MapReduceWorkerConfig, workerConfigsOf } from './config.ts'
 import { jobInputFiles } from './data/inputFiles.ts'
-import { mapInputModeOf } from './settings.ts'
+import { inputModeOfMapFunction } from './settings.ts'
 import {
   MAPREDUCE_CLIENT,
   MAPREDUCE_MASTER,
@@ -37,7 +37,7 @@ function clientState(
   return {
     role: 'client',
     input: jobInputFiles(config, texts),
-    map: mapInputModeOf(config),
+    map: inputModeOfMapFunction(config),
     ...(config.job === 'wordcount' ? {} : { own: config.job }),
     phase: 'idle',
     written: 0,

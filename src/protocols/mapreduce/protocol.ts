@@ -39,7 +39,7 @@ import { mapReduceMasterRole } from './roles/master.ts'
 import { mapReduceWorkerRole } from './roles/workerRole.ts'
 import { fileDataBytesInMessage, type MapReduceRole, mapReduceSettingsOf } from './settings.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, type MapReduceState, NAMENODE } from './state.ts'
-import { findMapReduceStuckWork, findUserFunctionFailure } from './stuckWork.ts'
+import { findStuckMapReduceWork, findUserFunctionFailure } from './stuckWork.ts'
 
 const PARTITIONERS = {
   hash: 'partitioning by String hash',
@@ -149,7 +149,7 @@ export const mapReduceProtocol: MapReduceProtocol = {
     },
     whenSettled: nextCommandToStartMaintenance,
     shouldStopWaiting: isRepairBlockedByPartition,
-    stuck: findMapReduceStuckWork,
+    stuck: findStuckMapReduceWork,
     userCodeFailure: findUserFunctionFailure,
   },
   checking: { monitors: mapReduceMonitors, modelCheckSpec: mapReduceModelCheckSpec },

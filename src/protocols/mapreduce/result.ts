@@ -16,13 +16,13 @@ import {
   type ValueOfPair,
 } from './state.ts'
 import { formatEncodedFailure } from './text/failureCodes.ts'
-import { findResultChangeByCombiner } from './user-functions/combinerMismatch.ts'
+import { findCombinerOutputMismatch } from './user-functions/combinerMismatch.ts'
 
 /** Returns the result of a run as the command-line tool prints it. The field names are part of the result format. */
 export function mapReduceResult(world: World<MapReduceState>): Record<string, unknown> {
   const cluster = mapReduceClusterOf(world)
   const { job } = cluster.master
-  const mismatch = findResultChangeByCombiner(cluster)
+  const mismatch = findCombinerOutputMismatch(cluster)
   const jobOperation = job === null ? undefined : findOperationById(world.operations, job.operation)
   const failure = job?.why ?? cluster.client.why
   return {

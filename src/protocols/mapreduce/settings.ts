@@ -56,7 +56,11 @@ export interface MapReduceSettings {
 }
 
 /** Returns how map treats the input: pairs are passed through, and text is split into words. */
-export function mapInputModeOf({ input, job, words }: Pick<MapReduceConfig, 'input' | 'job' | 'words'>): MapInputMode {
+export function inputModeOfMapFunction({
+  input,
+  job,
+  words,
+}: Pick<MapReduceConfig, 'input' | 'job' | 'words'>): MapInputMode {
   if (input !== undefined && 'pairs' in input) return 'pairs'
   return job === 'wordcount' && words === 'plain' ? 'plainWords' : 'words'
 }
@@ -79,7 +83,7 @@ export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantO
   const work_us = (bytes_us: number, speed: number) => Math.round((fromSeconds(task_start_s) + bytes_us) / speed)
   return {
     shape: {
-      map: mapInputModeOf(config),
+      map: inputModeOfMapFunction(config),
       ...(config.job === 'wordcount' ? {} : { own: config.job }),
       combiner: config.combiner,
       ...(code.formOf('map.combine') === 'average' ? { averages: true } : {}),

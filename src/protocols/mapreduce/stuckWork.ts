@@ -1,6 +1,6 @@
 import { type Address, nodeInSentence, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import { partitionSeparates } from '../../engine/network/partition.ts'
+import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { describeUnavailableBlocks } from '../hdfs/checks/unavailableBlocks.ts'
@@ -10,13 +10,13 @@ import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, type MapReduceState } from './state
 import { decodeFailure, formatEncodedFailure } from './text/failureCodes.ts'
 import { rootCauseOfFailure } from './text/failures.ts'
 import { formatTruncatedList } from './text/phrases.ts'
-import { findResultChangeByCombiner } from './user-functions/combinerMismatch.ts'
+import { findCombinerOutputMismatch } from './user-functions/combinerMismatch.ts'
 
 /**
  * Returns the work that is still unfinished when the simulation has nothing left to do. Each item may suggest actions
  * that would let the work finish.
  */
-export function findMapReduceStuckWork(world: World<MapReduceState>, { actions, until_ms }: Scenario): StuckWork[] {
+export function findStuckMapReduceWork(world: World<MapReduceState>, { actions, until_ms }: Scenario): StuckWork[] {
   const cluster = mapReduceClusterOf(world)
   const { client, master, namenode } = cluster
   // A scenario with only HDFS has no job to wait for.
@@ -32,7 +32,7 @@ export function findMapReduceStuckWork(world: World<MapReduceState>, { actions, 
   }
   const isOver = client.phase === 'idle' || client.phase === 'done'
   if (isOver && !isReading) {
-    const mismatch = findResultChangeByCombiner(cluster)
+    const mismatch = findCombinerOutputMismatch(cluster)
     return mismatch === undefined ? describeUnavailableBlocks(cluster) : [{ says: say`${mismatch.change}` }]
   }
   if (isDown(MAPREDUCE_CLIENT)) return [waitsForClient]
@@ -103,7 +103,7 @@ function failedJob(why: string, world: World<MapReduceState>): StuckWork {
 /** Returns a heal action if a network partition separates any node from the master. */
 function healActions(world: World<MapReduceState>): ScenarioAction[] {
   const isPartitioned = world.addresses.some((address) =>
-    partitionSeparates(world.networkPartition, address, MAPREDUCE_MASTER),
+    areSeparatedByPartition(world.networkPartition, address, MAPREDUCE_MASTER),
   )
   return isPartitioned ? [{ do: 'heal' }] : []
 }

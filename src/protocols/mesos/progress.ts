@@ -1,14 +1,14 @@
 import type { World } from '../../engine/kernel/world.ts'
-import { partitionSeparates } from '../../engine/network/partition.ts'
+import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import { isWaitingForLocality } from './framework/delayScheduling.ts'
 import { tasksAssumedActive } from './framework/heartbeat.ts'
 import { hasStandbyMaster, leadingMasterState, mesosLeaderOf } from './leader.ts'
 import { activeAgents, frameworksWantingOffers, isFrameworkRemoved } from './master/allocationState.ts'
 import { didFrameworkMissTaskStart, isTaskPossiblyRunning } from './master/frameworks.ts'
-import { haveTooManyOffersFailed } from './master/offers.ts'
+import { wereTooManyOffersUnused } from './master/offers.ts'
 import { isLargeEnoughToOffer } from './resources.ts'
 import { canOfferAgentTo } from './schedulers/allocate.ts'
-import { hasAllWaitingTasksOf } from './schedulers/global.ts'
+import { globalQueueHasAllTasksOf } from './schedulers/global.ts'
 import {
   type AgentState,
   type FrameworkState,
@@ -55,7 +55,7 @@ function willLearnOfLeader(
   world: World<MesosNodeState>,
 ): boolean {
   const master = leadingMasterState(world)
-  const isPartitioned = partitionSeparates(world.networkPartition, name, mesosLeaderOf(world))
+  const isPartitioned = areSeparatedByPartition(world.networkPartition, name, mesosLeaderOf(world))
   return epoch < master.epoch && master.calls < MAX_SILENT_ROUNDS && !isPartitioned
 }
 
@@ -96,7 +96,7 @@ function frameworkIsUnsettled(
 ): boolean {
   const entry = master.frameworks[name]
   if (isFrameworkRemoved(master, name)) {
-    const isPartitioned = partitionSeparates(world.networkPartition, name, mesosLeaderOf(world))
+    const isPartitioned = areSeparatedByPartition(world.networkPartition, name, mesosLeaderOf(world))
     return isUp && !isPartitioned && (entry?.silent ?? master.calls) < MAX_SILENT_ROUNDS
   }
   const open = master.offers.filter(({ framework }) => framework === name)
@@ -115,7 +115,7 @@ function frameworkIsUnsettled(
     entry.wishes !== state.wishes ||
     (hasUndeliveredOffer && offersMayHelp(world, master)) ||
     expected.some((task) => !isTaskPossiblyRunning(master, task) || didFrameworkMissTaskStart(master, task)) ||
-    (master.scheduler?.kind === 'global' && !hasAllWaitingTasksOf(master, master.scheduler, name, state))
+    (master.scheduler?.kind === 'global' && !globalQueueHasAllTasksOf(master, master.scheduler, name, state))
   )
 }
 
@@ -152,7 +152,7 @@ function hasUnfinishedTasks(world: World<MesosNodeState>, agent?: string): boole
  */
 function offersMayHelp(world: World<MesosNodeState>, master: MesosMasterState): boolean {
   const isInstructed = (name: string) => (world.state(name) as FrameworkState).instructed
-  return !haveTooManyOffersFailed(master) || frameworksWantingOffers(master).some(isInstructed)
+  return !wereTooManyOffersUnused(master) || frameworksWantingOffers(master).some(isInstructed)
 }
 
 /**

@@ -46,7 +46,7 @@ import {
   toRoleQuota,
 } from './scenario/specs.ts'
 import type { MesosNodeState } from './state.ts'
-import { findMesosStuckWork } from './stuck.ts'
+import { findStuckMesosWork } from './stuck.ts'
 
 const POLICIES = {
   greedy: 'scheduling greedily',
@@ -127,7 +127,7 @@ export const mesosProtocol: MesosProtocol = {
       createMesosNodes(scenario).map(([address]) => createCommandInstruction(String(address), { do: 'start' })),
     checkPreconditions: checkMesosPreconditions,
   },
-  progress: { hasUnfinishedWork: mesosHasPendingWork, stuck: findMesosStuckWork },
+  progress: { hasUnfinishedWork: mesosHasPendingWork, stuck: findStuckMesosWork },
   checking: { monitors: createMesosMonitors, modelCheckSpec: mesosModelCheckSpec },
   narration: {
     lessonStartsAt: 'offer',

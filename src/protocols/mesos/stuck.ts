@@ -1,6 +1,6 @@
 import { nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import { partitionSeparates } from '../../engine/network/partition.ts'
+import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { resourcesLeftUnderQuotaLimit, resourcesMissingForGuarantee } from './allocator/quota.ts'
@@ -39,7 +39,7 @@ type StuckTaskClaim =
   | { readonly kind: 'tasksWait'; readonly framework: string }
   | { readonly kind: 'taskWaits' | 'finishedUnnoticed'; readonly framework: string; readonly task: string }
 
-export interface MesosStuckWork extends StuckWork {
+export interface StuckMesosWork extends StuckWork {
   readonly claim?: StuckTaskClaim | undefined
 }
 
@@ -47,7 +47,7 @@ export interface MesosStuckWork extends StuckWork {
  * Explains, for each framework, why its tasks are unfinished and which actions would help. Returns an empty list while
  * the simulation can still make progress.
  */
-export function findMesosStuckWork(world: Cluster): MesosStuckWork[] {
+export function findStuckMesosWork(world: Cluster): StuckMesosWork[] {
   if (mesosHasPendingWork(world)) return []
   const waiting = world.addresses.map(String).filter((name) => {
     const state = world.state(name)
@@ -100,12 +100,12 @@ function diagnoseUnreachable(
 ): { why: string; label: string; action: ScenarioAction } | undefined {
   if (world.status(name) === 'crashed')
     return { why: 'is down', label: `Recover ${name}`, action: { do: 'recover', node: name } }
-  return partitionSeparates(world.networkPartition, name, mesosLeaderOf(world))
+  return areSeparatedByPartition(world.networkPartition, name, mesosLeaderOf(world))
     ? { why: 'cannot reach the master', label: 'Heal the network', action: { do: 'heal' } }
     : undefined
 }
 
-function diagnoseFramework(name: string, world: Cluster): MesosStuckWork {
+function diagnoseFramework(name: string, world: Cluster): StuckMesosWork {
   const f = world.state(name) as FrameworkState
   const master = leadingMasterState(world)
   const unreachable = diagnoseUnreachable(name, world)

@@ -9,7 +9,7 @@ import { validateDhtActions, validateDhtKeys, validateDhtNodes } from '../dht/va
 import { MAX_SIMULATED_JOINS, type OverlayConfig, overlayActionSchema, overlayConfigSchema } from './config.ts'
 import { getOverlayJoinOrder } from './population.ts'
 import { overlayProperties } from './properties.ts'
-import { OPTIONAL_OVERLAY_CODE_LINES } from './settings.ts'
+import { OVERLAY_LINES_USER_CAN_DISABLE } from './settings.ts'
 
 const MAX_OVERLAY_NODES = 4096
 /** Limited because Tapestry publishes each initial key with simulated messages before the run starts. */
@@ -20,7 +20,7 @@ export const overlayScenarioFormat: ScenarioFormat = {
   schema: scenarioSchema('overlays', overlayConfigSchema, overlayActionSchema),
   resolve: convertIdentifiersToNumbers,
   warnings: warningsForNamesResemblingIds,
-  mutations: OPTIONAL_OVERLAY_CODE_LINES.map((line) => ({ line, canDisable: true })),
+  mutations: OVERLAY_LINES_USER_CAN_DISABLE.map((line) => ({ line, canDisable: true })),
   properties: overlayProperties.properties.map(({ name }) => name),
   check(document, isValidAt) {
     if (!isObject(document.config) || !isValidAt(['config', 'bits'])) return []

@@ -21,9 +21,13 @@ import {
   type OverlayMessageOf,
 } from './messages.ts'
 import { overlayMilestones } from './milestones.ts'
-import { contextWithoutNarration, explainLateReply, mentionCurrentNode, mentionOverlayKeys } from './narrationText.ts'
 import {
-  awaitOverlayReply,
+  contextWithoutNarration,
+  currentNodeInSentence,
+  explainLateReply,
+  overlayKeysInSentence,
+} from './narrationText.ts'
+import {
   deleteKeyAfterTransfer,
   EMPTY_LIST,
   getKeysStoredOnPeer,
@@ -31,6 +35,7 @@ import {
   type OverlayPeer,
   type OverlayQuery,
   type PendingOverlayRequest,
+  registerPendingRequest,
   storeOverlayKey,
 } from './peer.ts'
 import { isOverlayCodeLineEnabled } from './settings.ts'
@@ -86,11 +91,11 @@ export function startOverlayQuery<S extends OverlayPeer>(
  */
 export function sendOverlayJoinQuery(n: OverlayPeer, via: DhtId, ctx: OverlayContext): void {
   const query = createQuery(n, { do: 'join', key: dhtIdOfCurrentNode(ctx) }, [dhtIdOfCurrentNode(ctx)], ctx)
-  ctx.send(via, { kind: 'route', query, request: awaitOverlayReply(n, via, { for: 'hop', query }, ctx) })
+  ctx.send(via, { kind: 'route', query, request: registerPendingRequest(n, via, { for: 'hop', query }, ctx) })
   ctx.announce?.({
     line: 'join.ask',
     value: `via ${via}`,
-    says: say`${mentionCurrentNode(ctx)} runs join()`,
+    says: say`${currentNodeInSentence(ctx)} runs join()`,
     sends: say`sends ${messageInSentence(formatOverlayKeyOperation(query.errand))} to node ${nodeInSentence(via)}, the only member that it knows`,
     milestone: overlayMilestones.sendJoin(dhtIdOfCurrentNode(ctx), via),
   })
@@ -106,7 +111,7 @@ function createQuery(
   return {
     errand: task,
     origin,
-    request: awaitOverlayReply(n, origin, { for: 'answer', errand: task }, ctx, ANSWER_TIMEOUT_FACTOR),
+    request: registerPendingRequest(n, origin, { for: 'answer', errand: task }, ctx, ANSWER_TIMEOUT_FACTOR),
     path: EMPTY_LIST,
     dead,
   }
@@ -121,7 +126,7 @@ function route<S extends OverlayPeer>(
   const hop = forwarder.chooseNextHop(n, query, ctx)
   if (hop === null) return respond(n, query, FAILED_DHT_LOOKUP, ctx)
   if (hop.owner) return forwarder.deliver(n, query, ctx)
-  const request = awaitOverlayReply(n, hop.next, { for: 'hop', query }, ctx)
+  const request = registerPendingRequest(n, hop.next, { for: 'hop', query }, ctx)
   ctx.send(hop.next, { kind: 'route', query: { ...query, path: [...query.path, dhtIdOfCurrentNode(ctx)] }, request })
   ctx.explain?.({
     line: 'route.forward',
@@ -184,13 +189,13 @@ function finish(n: OverlayPeer, task: OverlayKeyOperation, answer: DhtLookupResu
   if (owner === null)
     return ctx.explain?.({
       line: 'route.retry',
-      says: say`${mentionCurrentNode(ctx)} reports that ${messageInSentence(formatOverlayKeyOperation(task))} ${errorInSentence('failed')}`,
+      says: say`${currentNodeInSentence(ctx)} reports that ${messageInSentence(formatOverlayKeyOperation(task))} ${errorInSentence('failed')}`,
     })
   if (owner === ctx.self && task.do !== 'get') return
   ctx.explain?.({
     line: 'answered.return',
     value: `${owner}`,
-    says: say`${mentionCurrentNode(ctx)} learns that node ${nodeInSentence(owner)} ${describeResult(task, answer)} ${keyInSentence(task.key)}`,
+    says: say`${currentNodeInSentence(ctx)} learns that node ${nodeInSentence(owner)} ${describeResult(task, answer)} ${keyInSentence(task.key)}`,
   })
   if (task.do === 'move' && deleteKeyAfterTransfer(n, task))
     ctx.explain?.({
@@ -218,7 +223,7 @@ export function transferKeysToOwners<S extends OverlayPeer>(
   const foreign = getKeysStoredOnPeer(n).filter((item) => isForeign(item) && !moving.has(item))
   for (const one of foreign)
     startOverlayQuery(forwarder, n, { do: 'move', key: one, item: n.keys[one] }, contextWithoutNarration(ctx))
-  if (foreign.length > 0) ctx.explain?.({ sends: say`hands over ${mentionOverlayKeys(foreign)}` })
+  if (foreign.length > 0) ctx.explain?.({ sends: say`hands over ${overlayKeysInSentence(foreign)}` })
 }
 
 /** Handles `route`, `ack` and `answer` messages, and ignores all others. */
@@ -237,7 +242,7 @@ export function handleQueryMessage<S extends OverlayPeer>(
       endDhtRequest(n, message.request, ctx)
       return ctx.announce?.({
         line: 'route.forward',
-        says: say`${mentionCurrentNode(ctx)} receives an acknowledgment from node ${nodeInSentence(from)}, so it knows that the request has arrived`,
+        says: say`${currentNodeInSentence(ctx)} receives an acknowledgment from node ${nodeInSentence(from)}, so it knows that the request has arrived`,
         routine: true,
       })
     case 'answer':

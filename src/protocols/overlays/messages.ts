@@ -3,7 +3,7 @@ import type { MessageWithSequenceNumber } from '../dht/duplicateSuppression.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import type { DhtLookupResult } from '../dht/lookupResults.ts'
 import type { DhtRequestTimeout } from '../dht/pendingRequests.ts'
-import type { AdvertisedCanNodeInfo, CanNeighbor, CanVacantZone } from './can/state.ts'
+import type { AdvertisedCanNodeInfo, CanNeighbor, VacantCanZone } from './can/state.ts'
 import type { CanZone } from './can/zones.ts'
 import type { OverlayKeyOperation, OverlayQuery, OverlayStoredValue } from './peer.ts'
 
@@ -39,7 +39,7 @@ type MessageBody =
       readonly isRepairing: boolean
       readonly request: number
     }
-  | { readonly kind: 'takeover'; readonly vacancy: CanVacantZone; readonly request: number }
+  | { readonly kind: 'takeover'; readonly vacancy: VacantCanZone; readonly request: number }
   // Pastry and Tapestry
   | { readonly kind: 'state'; readonly nodes: readonly DhtId[] }
   | { readonly kind: 'welcome'; readonly nodes: readonly DhtId[]; readonly request: number }

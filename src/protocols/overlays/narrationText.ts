@@ -4,10 +4,10 @@ import type { OverlayContext } from './messages.ts'
 import type { OverlayKeyOperation } from './peer.ts'
 
 /** Returns "Node 4" for the node that runs the handler, as the subject of a sentence. */
-export const mentionCurrentNode = (ctx: OverlayContext): Sentence => say`Node ${nodeInSentence(ctx.self)}`
+export const currentNodeInSentence = (ctx: OverlayContext): Sentence => say`Node ${nodeInSentence(ctx.self)}`
 
 /** Returns "node 4", "nodes 4 and 8" or "nodes 4, 8 and 12". For more than three nodes, returns only their count. */
-export function mentionOverlayNodes(ids: readonly DhtId[]): Sentence {
+export function overlayNodesInSentence(ids: readonly DhtId[]): Sentence {
   if (ids.length === 0) return ['no nodes']
   if (ids.length > 3) return [`${ids.length} nodes`]
   const list = ids.flatMap((id, i) =>
@@ -21,21 +21,21 @@ export const formatShortNodeList = (ids: readonly DhtId[]): string =>
   ids.length > 3 ? `${ids.length} nodes` : ids.join(', ') || 'none'
 
 /** Returns how a sentence names the target of an operation: "key 14", or "ID 14" for a join or a bucket refresh. */
-export const mentionTargetKeyOrId = (task: OverlayKeyOperation): SentenceSegment =>
+export const targetKeyOrIdInSentence = (task: OverlayKeyOperation): SentenceSegment =>
   task.do === 'join' || task.do === 'refresh' ? `ID ${task.key}` : keyInSentence(task.key)
 
 export const describeNoReply = (of: DhtId, ctx: OverlayContext): Sentence =>
-  say`${mentionCurrentNode(ctx)} gets no reply from node ${nodeInSentence(of)}`
+  say`${currentNodeInSentence(ctx)} gets no reply from node ${nodeInSentence(of)}`
 
 export function explainLateReply(from: DhtId, line: string, ctx: OverlayContext): void {
   ctx.announce?.({
     line,
-    says: say`${mentionCurrentNode(ctx)} ignores the reply from node ${nodeInSentence(from)}, because the reply is no longer needed`,
+    says: say`${currentNodeInSentence(ctx)} ignores the reply from node ${nodeInSentence(from)}, because the reply is no longer needed`,
     routine: true,
   })
 }
 
-export const mentionOverlayKeys = (ids: readonly DhtId[]): SentenceSegment =>
+export const overlayKeysInSentence = (ids: readonly DhtId[]): SentenceSegment =>
   ids.length === 1 ? keyInSentence(ids[0] as DhtId) : `${ids.length} keys`
 
 /**

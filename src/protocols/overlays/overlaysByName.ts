@@ -1,4 +1,4 @@
-import { canOverlayAlgorithm } from './can/can.ts'
+import { overlayAlgorithmForCan } from './can/can.ts'
 import type { OverlayName } from './config.ts'
 import { kademliaOverlayAlgorithm } from './kademlia/kademlia.ts'
 import type { OverlayAlgorithm } from './overlay.ts'
@@ -8,7 +8,7 @@ import { tapestryOverlayAlgorithm } from './tapestry/tapestry.ts'
 
 /** The four DHT protocols, keyed by the value of `config.overlay`. */
 export const OVERLAYS_BY_NAME: Readonly<Record<OverlayName, OverlayAlgorithm<OverlayPeer>>> = {
-  can: canOverlayAlgorithm,
+  can: overlayAlgorithmForCan,
   pastry: pastryOverlayAlgorithm,
   tapestry: tapestryOverlayAlgorithm,
   kademlia: kademliaOverlayAlgorithm,

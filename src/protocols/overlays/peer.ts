@@ -81,7 +81,7 @@ export const createOverlayPeer = (rules: OverlaySettings): Pick<OverlayPeer, 'ru
 })
 
 /** Starts waiting for a reply from `to`, for `timeouts` times the normal timeout. Returns the request number. */
-export function awaitOverlayReply(
+export function registerPendingRequest(
   n: OverlayPeer,
   to: DhtId,
   purpose: OverlayRequestPurpose,

@@ -28,7 +28,7 @@ import { createInitialOverlayNodes } from './population.ts'
 import { overlayProperties } from './properties.ts'
 import { createOverlayBehavior } from './role.ts'
 import { getOverlaySettings } from './settings.ts'
-import { findOverlayStuckWork } from './stuckWork.ts'
+import { findUnfinishedOverlayWork } from './stuckWork.ts'
 
 type OverlayBehavior = Behavior<OverlayPeer, OverlayMessage, DhtRequestTimeout, OverlayCommand>
 
@@ -82,7 +82,10 @@ export const overlayProtocol: OverlayProtocol = {
   },
   progress: {
     stuck: (world, scenario) =>
-      findOverlayStuckWork(world, createDhtWhatIfSimulator(overlayProtocol, world, scenario, clearPendingOverlayWork)),
+      findUnfinishedOverlayWork(
+        world,
+        createDhtWhatIfSimulator(overlayProtocol, world, scenario, clearPendingOverlayWork),
+      ),
   },
   checking: {
     monitors: createOverlayMonitors,

@@ -9,7 +9,7 @@ import {
   type OverlayContext,
   type OverlayMessage,
 } from './messages.ts'
-import { mentionCurrentNode } from './narrationText.ts'
+import { currentNodeInSentence } from './narrationText.ts'
 import type { OverlayAlgorithm } from './overlay.ts'
 import { OVERLAYS_BY_NAME } from './overlaysByName.ts'
 import { clearPendingOverlayWork, EMPTY_LIST, type OverlayKeyOperation, type OverlayPeer } from './peer.ts'
@@ -71,7 +71,7 @@ function repair(
   else
     ctx.announce?.({
       line: 'repair.probe',
-      says: say`${mentionCurrentNode(ctx)} is already running repair()`,
+      says: say`${currentNodeInSentence(ctx)} is already running repair()`,
       routine: true,
     })
 }
@@ -94,6 +94,6 @@ function startUserOperation(
 function explainNotJoined(operationName: string, ctx: OverlayContext): void {
   ctx.explain?.({
     line: 'join.ask',
-    says: say`${mentionCurrentNode(ctx)} cannot run ${messageInSentence(operationName)}, because it has not joined yet`,
+    says: say`${currentNodeInSentence(ctx)} cannot run ${messageInSentence(operationName)}, because it has not joined yet`,
   })
 }

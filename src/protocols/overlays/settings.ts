@@ -33,7 +33,7 @@ export function getOverlaySettings({
 }
 
 /** The lines of the listing that the user can disable. */
-export const OPTIONAL_OVERLAY_CODE_LINES = [
+export const OVERLAY_LINES_USER_CAN_DISABLE = [
   'route.retry',
   'repair.forget',
   'split.update',
@@ -47,5 +47,5 @@ export const OPTIONAL_OVERLAY_CODE_LINES = [
 
 export const isOverlayCodeLineEnabled = (
   { without }: OverlaySettings,
-  line: (typeof OPTIONAL_OVERLAY_CODE_LINES)[number],
+  line: (typeof OVERLAY_LINES_USER_CAN_DISABLE)[number],
 ): boolean => !without.includes(line)

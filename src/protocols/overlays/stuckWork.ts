@@ -6,7 +6,7 @@ import { type DhtId, sortIdsAscending } from '../dht/identifiers.ts'
 import { liveDhtNodes } from '../dht/liveNodes.ts'
 import { toCheckedDhtLookup } from '../dht/lookupResults.ts'
 import { OverlayGlobalView } from './globalView.ts'
-import { mentionOverlayNodes } from './narrationText.ts'
+import { overlayNodesInSentence } from './narrationText.ts'
 import type { OverlayPeer } from './peer.ts'
 
 type TrialRun = (actions: readonly ScenarioAction[]) => World<OverlayPeer> | undefined
@@ -18,7 +18,7 @@ const MAX_TRIAL_NODES = 32
 const MAX_REPAIR_ROUNDS = 4
 
 /** Returns the work that is unfinished at the end of a run, with suggested remedies. */
-export function findOverlayStuckWork(world: World<OverlayPeer>, trial: TrialRun): StuckWork[] {
+export function findUnfinishedOverlayWork(world: World<OverlayPeer>, trial: TrialRun): StuckWork[] {
   const view = new OverlayGlobalView(world)
   const [member] = sortIdsAscending(view.members.keys())
   if (member === undefined)
@@ -54,7 +54,7 @@ function findOutdatedNodes(view: OverlayGlobalView): DhtId[] {
 }
 
 function suggestRepair(view: OverlayGlobalView, outdated: readonly DhtId[], via: DhtId, trial: TrialRun): StuckWork {
-  const says = say`Routing tables or keys are out of date at ${mentionOverlayNodes(outdated)}`
+  const says = say`Routing tables or keys are out of date at ${overlayNodesInSentence(outdated)}`
   const repair: ScenarioAction = { do: 'repair', node: 'all' }
   if (view.members.size > MAX_TRIAL_NODES) return { says, remedy: { label: 'Repair all', actions: [repair] } }
   for (const [label, action] of [

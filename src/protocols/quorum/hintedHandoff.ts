@@ -6,7 +6,7 @@ import {
   say,
 } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import { partitionSeparates } from '../../engine/network/partition.ts'
+import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import {
   formatReplicaValue,
@@ -17,7 +17,7 @@ import {
   type QuorumReplicaState,
 } from './messages.ts'
 import { quorumMilestones } from './milestones.ts'
-import { mentionReplicas } from './narrationText.ts'
+import { replicasInSentence } from './narrationText.ts'
 import type { QuorumSettings } from './settings.ts'
 import {
   cloneReplicaValue,
@@ -99,7 +99,7 @@ export function attemptHintedHandoff(n: QuorumReplicaState, quorum: QuorumSettin
   if (exhausted.length > 0) {
     const homes = [...new Set(exhausted.map(({ home }) => home))]
     ctx.explain?.({
-      says: say`Node ${nodeInSentence(ctx.self)} makes the ${changedValueInSentence(`last of ${MAX_TRIES} attempts`)} to reach ${mentionReplicas(homes)}`,
+      says: say`Node ${nodeInSentence(ctx.self)} makes the ${changedValueInSentence(`last of ${MAX_TRIES} attempts`)} to reach ${replicasInSentence(homes)}`,
     })
   } else ctx.explain?.({ says: say`Node ${nodeInSentence(ctx.self)} tries to deliver its hints (hinted handoff)` })
   ctx.announce?.({
@@ -160,7 +160,7 @@ export function hasHintToDeliver(world: World<QuorumNodeState>): boolean {
       (hint) =>
         hasAttemptsLeft(hint) &&
         world.status(hint.home) === 'up' &&
-        !partitionSeparates(world.networkPartition, address, hint.home),
+        !areSeparatedByPartition(world.networkPartition, address, hint.home),
     )
   })
 }

@@ -5,7 +5,7 @@ import { formatCount } from '../../engine/text/plural.ts'
 const MAX_NAMES = 5
 
 /** Returns "N1, N3 and N4" with each name drawn as a node, or only the count if there are many. */
-export function mentionReplicas(names: readonly Address[]): Sentence {
+export function replicasInSentence(names: readonly Address[]): Sentence {
   if (names.length > MAX_NAMES) return [`${names.length} replicas`]
   return names.flatMap((name, i): Sentence => {
     const before = i === 0 ? '' : i === names.length - 1 ? ' and ' : ', '
@@ -22,13 +22,13 @@ const ROLE_NAMES: ReadonlySet<Address> = new Set(['writer', 'reader', 'client'])
 const STORE_CLIENT = 'store'
 
 /** Names a client at the start of a sentence: "The writer", "The store client", "Client alice". */
-export function mentionClientAtSentenceStart(name: Address): Sentence {
+export function clientAtSentenceStart(name: Address): Sentence {
   if (name === STORE_CLIENT) return say`The ${nodeInSentence(name)} client`
   return ROLE_NAMES.has(name) ? say`The ${nodeInSentence(name)}` : say`Client ${nodeInSentence(name)}`
 }
 
 /** Names a client inside a sentence: "the writer", "client alice". */
-export function mentionClient(name: Address): Sentence {
+export function clientInSentence(name: Address): Sentence {
   if (name === STORE_CLIENT) return say`the ${nodeInSentence(name)} client`
   return ROLE_NAMES.has(name) ? say`the ${nodeInSentence(name)}` : say`client ${nodeInSentence(name)}`
 }
@@ -41,7 +41,7 @@ export function formatReplyProgress(have: number, need: number, noun: string): s
 /** Returns a sentence about the replicas that keep the value of an unsuccessful put, as far as the client knows. */
 export function describePartialWrite(acks: readonly Address[]): Sentence {
   if (acks.length === 0) return say`. Some replicas may still store the value`
-  return say`. The value stays on ${mentionReplicas(acks)}`
+  return say`. The value stays on ${replicasInSentence(acks)}`
 }
 
 const MAX_LABEL_LENGTH = 24

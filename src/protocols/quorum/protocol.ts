@@ -35,9 +35,9 @@ import { createQuorumModelCheckSpec } from './modelCheckSpec.ts'
 import { createInitialQuorumNodes, createQuorumClientState, getClientOfAction } from './population.ts'
 import { createQuorumReplicaRole } from './replica.ts'
 import { buildQuorumResult } from './result.ts'
-import { createLeaderReplicaRole } from './scheme/leader.ts'
+import { createLeaderBasedReplicaRole } from './scheme/leader.ts'
 import { createQuorumSettings } from './settings.ts'
-import { findQuorumStuckWork } from './stuckWork.ts'
+import { findUnfinishedQuorumWork } from './stuckWork.ts'
 
 const SCHEMES = {
   quorum: 'quorum consensus',
@@ -99,7 +99,7 @@ export const quorumProtocol: QuorumProtocol = {
   label: formatQuorumMessage,
   result: buildQuorumResult,
   script: { startupInstructions: opening, checkPreconditions: checkQuorumPreconditions },
-  progress: { hasUnfinishedWork: hasHintToDeliver, stuck: findQuorumStuckWork },
+  progress: { hasUnfinishedWork: hasHintToDeliver, stuck: findUnfinishedQuorumWork },
   checking: {
     monitors: createQuorumInvariantMonitors,
     modelCheckSpec: createQuorumModelCheckSpec,
@@ -116,7 +116,7 @@ function createBehavior(scenario: Scenario): QuorumBehavior {
   const replicas = new Set<unknown>(config.nodes)
   const quorum = createQuorumSettings(config, codeVariantOf(scenario))
   const client = createQuorumClientRole(quorum)
-  const replica = quorum.scheme === 'leader' ? createLeaderReplicaRole(quorum) : createQuorumReplicaRole(quorum)
+  const replica = quorum.scheme === 'leader' ? createLeaderBasedReplicaRole(quorum) : createQuorumReplicaRole(quorum)
   return {
     role: (address) => (replicas.has(address) ? replica : client) as ReturnType<QuorumBehavior['role']>,
     spawn: (_, { do: verb }) =>

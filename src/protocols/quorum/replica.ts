@@ -23,7 +23,7 @@ import {
   type QuorumRole,
 } from './messages.ts'
 import { quorumMilestones } from './milestones.ts'
-import { mentionClient } from './narrationText.ts'
+import { clientInSentence } from './narrationText.ts'
 import { applyUnorderedUpdate } from './scheme/unordered.ts'
 import type { QuorumSettings } from './settings.ts'
 import {
@@ -117,7 +117,7 @@ function write(
   const { operation, key: k, copy } = message
   if (failWriteIfSetToRefuse(n, k, copy, ctx)) {
     ctx.send(from, { kind: 'refused', operation })
-    ctx.explain?.({ sends: say`sends a ${messageInSentence('refusal')} to ${mentionClient(from)}` })
+    ctx.explain?.({ sends: say`sends a ${messageInSentence('refusal')} to ${clientInSentence(from)}` })
     return
   }
   const home = message.kind === 'write' ? message.home : undefined
@@ -132,7 +132,7 @@ function write(
     ...(isKept ? {} : { hasNewer: true as const }),
     ...(isHint ? { hintFor: home } : {}),
   })
-  ctx.explain?.({ line: 'write.ack', sends: say`sends an ${messageInSentence('ack')} to ${mentionClient(from)}` })
+  ctx.explain?.({ line: 'write.ack', sends: say`sends an ${messageInSentence('ack')} to ${clientInSentence(from)}` })
 }
 
 /**
@@ -211,7 +211,7 @@ function read(
       copy === null
         ? say`Replica ${nodeInSentence(ctx.self)} has no value for ${keyInSentence(k)}`
         : say`Replica ${nodeInSentence(ctx.self)} reads the value ${formatReplicaValue(copy)} for ${keyInSentence(k)}`,
-    sends: say`responds to ${mentionClient(from)} with ${messageInSentence(formatReplicaValue(copy))}`,
+    sends: say`responds to ${clientInSentence(from)} with ${messageInSentence(formatReplicaValue(copy))}`,
   })
 }
 

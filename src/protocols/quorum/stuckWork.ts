@@ -7,7 +7,7 @@ import {
   say,
 } from '../../engine/kernel/role.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
-import { partitionSeparates } from '../../engine/network/partition.ts'
+import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from './config.ts'
@@ -22,7 +22,7 @@ import {
   type QuorumReplicaState,
   type QuorumRequest,
 } from './messages.ts'
-import { mentionClient, mentionReplicas } from './narrationText.ts'
+import { clientInSentence, replicasInSentence } from './narrationText.ts'
 import {
   hasVersionOrNewer,
   haveSameVersions,
@@ -44,7 +44,7 @@ interface Obstacle {
  * Returns the work that is unfinished at the end of a run: unsuccessful operations, undelivered hints and diverged
  * replicas.
  */
-export function findQuorumStuckWork(world: QuorumWorld, { config, actions }: Scenario): StuckWork[] {
+export function findUnfinishedQuorumWork(world: QuorumWorld, { config, actions }: Scenario): StuckWork[] {
   const quorum = config as QuorumConfig
   const compares = quorum.antiEntropy_s !== undefined || actions.some((action) => action.do === 'antiEntropy')
   const repairs = quorum.scheme === 'quorum' && (quorum.read !== 'none' || compares)
@@ -86,8 +86,8 @@ function suggestRetry(operation: UserOperation, world: QuorumWorld, { read }: Qu
   // make the operation fail.
   const unresponsive = request.replicas.filter((home) => !hasReplied(operation, home, isWriting))
   const [first] = [...clientObstacles, ...unresponsive.flatMap((home) => findObstacles(client, home, world))]
-  const why = first?.why ?? (unresponsive.length > 0 ? say`${mentionReplicas(unresponsive)} did not reply` : TOO_FEW)
-  const says = say`The call ${text} by ${mentionClient(client)} ${result === undefined ? 'never returns' : 'did not succeed'}, because ${why}`
+  const why = first?.why ?? (unresponsive.length > 0 ? say`${replicasInSentence(unresponsive)} did not reply` : TOO_FEW)
+  const says = say`The call ${text} by ${clientInSentence(client)} ${result === undefined ? 'never returns' : 'did not succeed'}, because ${why}`
   const retry: ScenarioAction =
     request.do === 'put'
       ? { do: 'put', client, key: request.key, value: request.value }
@@ -171,7 +171,7 @@ function findDivergedReplicas(world: QuorumWorld): StuckWork[] {
     if (outdated.length === 0 || source === undefined) return []
     const others = outdated.filter((name) => name !== source)
     const has = outdated.length === 1 ? 'has' : 'have'
-    const says = say`${mentionReplicas(outdated)} ${has} not yet received the latest value of ${keyInSentence(key)}, ${messageInSentence(formatReplicaValue(best))}`
+    const says = say`${replicasInSentence(outdated)} ${has} not yet received the latest value of ${keyInSentence(key)}, ${messageInSentence(formatReplicaValue(best))}`
     const obstacles = others.flatMap((name) => obstaclesBetween(source, name, world))
     const comparisons = others.map((name): ScenarioAction => ({ do: 'antiEntropy', node: source, with: name }))
     return [{ says, remedy: createRemedy(obstacles, `run anti-entropy with ${source}`, comparisons) }]
@@ -191,7 +191,7 @@ const crashObstacle = (name: Address): Obstacle => ({
 function obstaclesBetween(from: Address, home: QuorumNodeName, world: QuorumWorld): Obstacle[] {
   return [
     ...[from, home].filter((name) => world.status(name) === 'crashed').map((name) => crashObstacle(name)),
-    ...(partitionSeparates(world.networkPartition, from, home)
+    ...(areSeparatedByPartition(world.networkPartition, from, home)
       ? [{ why: say`the network is partitioned`, label: 'heal the network', action: { do: 'heal' } }]
       : []),
   ]

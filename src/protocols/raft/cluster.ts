@@ -1,5 +1,5 @@
 import type { World } from '../../engine/kernel/world.ts'
-import { partitionSeparates } from '../../engine/network/partition.ts'
+import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import {
   hasMajorityInConfiguration,
   lastLogIndex,
@@ -19,7 +19,7 @@ export function raftServersOf(world: World<RaftNodeState>): NamedRaftServer[] {
 }
 
 const reaches = (world: World<RaftNodeState>, from: string) => (to: string) =>
-  world.status(to) === 'up' && !partitionSeparates(world.networkPartition, from, to)
+  world.status(to) === 'up' && !areSeparatedByPartition(world.networkPartition, from, to)
 
 /** Returns the live servers that can reach a majority of the members in their own configuration. */
 export function serversReachingMajority(world: World<RaftNodeState>): NamedRaftServer[] {

@@ -9,7 +9,7 @@ export const isSameLogEntry = (a: RaftLogEntry | undefined, b: RaftLogEntry | un
  * Calls `step`, and then records in `s.past` what the step did: becoming leader, applying entries, or overwriting
  * entries as leader. The safety properties are checked against this record.
  */
-export function runAndUpdateHistoryVariables(s: RaftServerState, step: () => void): void {
+export function runStepAndRecordHistory(s: RaftServerState, step: () => void): void {
   const { role, currentTerm, commitIndex, log, snapshot } = s
   step()
   const staysLeader = role === 'leader' && s.role === 'leader' && s.currentTerm === currentTerm

@@ -38,7 +38,7 @@ export function hasRaftPendingWork(world: World<RaftNodeState>): boolean {
 }
 
 /** Explains why a run ended without a leader, and suggests a remedy. */
-export function findRaftStuckWork(world: World<RaftNodeState>): StuckWork[] {
+export function explainMissingRaftLeader(world: World<RaftNodeState>): StuckWork[] {
   if (findRaftLeader(world)) return []
   const down = raftServersOf(world).filter(([name]) => world.status(name) !== 'up')
   if (serversReachingMajority(world).length > 0) {

@@ -19,7 +19,7 @@ import { latestConfiguration, logIncludingSnapshot } from './log.ts'
 import { raftModelCheckSpec } from './modelCheckSpec.ts'
 import { raftClientRole } from './node/client.ts'
 import { raftServerRole } from './node/server.ts'
-import { findRaftStuckWork, hasRaftPendingWork, hasRaftWaitedTooLong } from './progress.ts'
+import { explainMissingRaftLeader, hasRaftPendingWork, hasRaftWaitedTooLong } from './progress.ts'
 import { raftProperties } from './properties.ts'
 import type {
   RaftClientRequest,
@@ -67,7 +67,7 @@ export const raftProtocol: LabProtocol<RaftNodeState, RaftMessage, RaftTimer, Ra
   progress: {
     hasUnfinishedWork: hasRaftPendingWork,
     shouldStopWaiting: (world, waited_us, scenario) => hasRaftWaitedTooLong(world, waited_us, configOf(scenario)),
-    stuck: findRaftStuckWork,
+    stuck: explainMissingRaftLeader,
   },
   checking: {
     monitors: raftMonitors,

@@ -5,7 +5,7 @@ import type { Address } from '../../engine/kernel/role.ts'
 export const HADOOP_FRAMEWORK_NAME = 'Hadoop'
 export const STORE_CLIENT_ADDRESS = 'store'
 
-export const isStackMachineName = (name: unknown): boolean => /^w\d$/.test(String(name))
+export const isMachineName = (name: unknown): boolean => /^w\d$/.test(String(name))
 
 /**
  * Defines how one system (such as Mesos) names its nodes in the combined simulation. A node on a machine gets a prefix:
@@ -45,23 +45,23 @@ const AGENTS = definePart('mesos', 'agent', { master: 'Mesos' })
  */
 export const isValidFrameworkName = (name: Address): boolean =>
   name !== 'master' &&
-  !isStackMachineName(name) &&
+  !isMachineName(name) &&
   [MAPREDUCE_SUBPROTOCOL, QUORUM_SUBPROTOCOL, CHORD_SUBPROTOCOL, AGENTS].every(
     (part) => part.toLocal(name) === undefined,
   )
 
 export const MESOS_SUBPROTOCOL: Subprotocol = {
   name: 'mesos',
-  toGlobal: (local) => (local === 'master' || isStackMachineName(local) ? AGENTS.toGlobal(local) : local),
+  toGlobal: (local) => (local === 'master' || isMachineName(local) ? AGENTS.toGlobal(local) : local),
   labelOf: (local) => (local === 'master' ? 'Mesos master' : String(local)),
   toLocal: (address) => AGENTS.toLocal(address) ?? (isValidFrameworkName(address) ? address : undefined),
 }
 
-export const STACK_SUBPROTOCOLS = {
+export const SUBPROTOCOLS_BY_NAME = {
   mapreduce: MAPREDUCE_SUBPROTOCOL,
   mesos: MESOS_SUBPROTOCOL,
   chord: CHORD_SUBPROTOCOL,
   quorum: QUORUM_SUBPROTOCOL,
 } as const
-export type StackSubprotocolName = keyof typeof STACK_SUBPROTOCOLS
-export const STACK_SUBPROTOCOL_NAMES = Object.keys(STACK_SUBPROTOCOLS) as readonly StackSubprotocolName[]
+export type SubprotocolName = keyof typeof SUBPROTOCOLS_BY_NAME
+export const SUBPROTOCOL_NAMES = Object.keys(SUBPROTOCOLS_BY_NAME) as readonly SubprotocolName[]

@@ -8,9 +8,9 @@ import { CHORD_SUBPROTOCOL, QUORUM_SUBPROTOCOL, STORE_CLIENT_ADDRESS } from './a
 import {
   type AnyRole,
   contextWithoutMilestones,
+  type LayerHandlerContext,
   type RingNeighbors,
-  type StackContext,
-  wrapRoleForStackLayer,
+  wrapRoleAsLayer,
 } from './layerRequests.ts'
 
 export const ringNeighborsOf = (n: ChordState): RingNeighbors =>
@@ -22,7 +22,7 @@ export const ringNeighborsOf = (n: ChordState): RingNeighbors =>
  * successors.
  */
 export function createChordLayerRole(lab: AnyRole, replicaCount: number, machineOf: (id: DhtId) => string): AnyRole {
-  return wrapRoleForStackLayer<ChordState>(lab, (n, { input, request, runOriginal }, ctx) => {
+  return wrapRoleAsLayer<ChordState>(lab, (n, { input, request, runOriginal }, ctx) => {
     if (request?.do === 'introduce') return sendReplicaList(n, request.key, replicaCount, ctx)
     const before = ringNeighborsOf(n)
     const lookupKey: DhtId | undefined = request?.do === 'lookup' ? request.key : Object(input).query?.key
@@ -42,7 +42,7 @@ export function createChordLayerRole(lab: AnyRole, replicaCount: number, machine
   })
 }
 
-function sendReplicaList(n: ChordState, id: DhtId, replicaCount: number, ctx: StackContext): void {
+function sendReplicaList(n: ChordState, id: DhtId, replicaCount: number, ctx: LayerHandlerContext): void {
   const nodes = [...new Set([ctx.self as DhtId, ...successorListOf(n)])].slice(0, replicaCount)
   ctx.handOver(QUORUM_SUBPROTOCOL, STORE_CLIENT_ADDRESS, { do: 'placed', key: id, nodes })
   ctx.explain?.({

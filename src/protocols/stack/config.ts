@@ -19,7 +19,7 @@ function pickFields<E extends v.ObjectEntries, K extends keyof E>(
 const seconds = (meaning: string, defaultValue: number, max: number) =>
   optionalField(meaning, numberSchema(1, max), defaultValue)
 
-export const stackConfigSchema = strictObjectSchema({
+export const wholeStackConfigSchema = strictObjectSchema({
   machines: withDescription(
     'The machines, named w1, w2 and so on. Each runs a MapReduce worker, a datanode, a Mesos agent, a Chord node and a replica of the store.',
     strictObjectSchema({
@@ -89,11 +89,11 @@ export const stackConfigSchema = strictObjectSchema({
   ),
 })
 
-export type StackConfig = v.InferOutput<typeof stackConfigSchema>
+export type WholeStackConfig = v.InferOutput<typeof wholeStackConfigSchema>
 
 const word = v.pipe(v.string(), v.minLength(1, 'at least one character'), v.maxLength(40, 'at most 40 characters'))
 
-export const stackActionSchema = v.variant('do', [
+export const wholeStackActionSchema = v.variant('do', [
   defineActionSchema(
     'submit',
     'The client submits the MapReduce job that counts words. The action is complete when all counts are in the key-value store.',

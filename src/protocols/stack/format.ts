@@ -7,10 +7,10 @@ import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { formatDocumentPath, type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
 import { dhtRequestTimeoutFor } from '../dht/pendingRequests.ts'
 import { actionsAcceptedBySchema, validateAtMost } from '../formatChecks.ts'
-import { HADOOP_FRAMEWORK_NAME, isValidFrameworkName, STACK_SUBPROTOCOL_NAMES } from './addresses.ts'
-import { type StackConfig, stackActionSchema, stackConfigSchema } from './config.ts'
-import { parseSubprotocolScenario, stackMachineNames } from './parts.ts'
-import { stackProperties } from './properties.ts'
+import { HADOOP_FRAMEWORK_NAME, isValidFrameworkName, SUBPROTOCOL_NAMES } from './addresses.ts'
+import { type WholeStackConfig, wholeStackActionSchema, wholeStackConfigSchema } from './config.ts'
+import { machineNamesInConfig, parseSubprotocolScenario } from './parts.ts'
+import { wholeStackProperties } from './properties.ts'
 
 /** The limits are low because each word costs a lookup and a put, and each split and each reducer is a Mesos task. */
 const LIMITS = { characters: 20_000, words: 200, blocks: 24, reducers: 8, tasks: 100, delay_ms: 100 } as const
@@ -20,11 +20,11 @@ const JOB_PATH = 'config.parts.mapreduce'
  * The scenario format of the lab that combines all systems. Each system's settings are validated by its own lab. This
  * format adds the checks that involve several systems.
  */
-export const stackScenarioFormat: ScenarioFormat = {
-  schema: scenarioSchema('stack', stackConfigSchema, stackActionSchema),
-  properties: stackProperties.properties.map(({ name }) => name),
+export const wholeStackScenarioFormat: ScenarioFormat = {
+  schema: scenarioSchema('stack', wholeStackConfigSchema, wholeStackActionSchema),
+  properties: wholeStackProperties.properties.map(({ name }) => name),
   check({ config: given, actions, network }, isValidAt) {
-    const { success, output: config } = v.safeParse(stackConfigSchema, given)
+    const { success, output: config } = v.safeParse(wholeStackConfigSchema, given)
     if (!success) return []
     const errors = [...validateJob(config), ...validateFrameworks(config)]
     return [
@@ -48,8 +48,8 @@ function validateLatency(latency: LatencyDistribution = 0): ValidationError[] {
   return [validationError('network.latency_ms', expected, latency)]
 }
 
-function validateParts(config: StackConfig): ValidationError[] {
-  return STACK_SUBPROTOCOL_NAMES.flatMap((part) => {
+function validateParts(config: WholeStackConfig): ValidationError[] {
+  return SUBPROTOCOL_NAMES.flatMap((part) => {
     const read = parseSubprotocolScenario(config, part)
     const prefixPath = (text: string) => text.replace(/^config/, `config.parts.${part}`)
     return read.ok
@@ -65,7 +65,7 @@ const validateKey = (path: string, word: string): ValidationError[] =>
 const atMost = (path: string, what: keyof typeof LIMITS, count: number): ValidationError[] =>
   validateAtMost(path, LIMITS[what], what, count)
 
-function validateJob({ parts }: StackConfig): ValidationError[] {
+function validateJob({ parts }: WholeStackConfig): ValidationError[] {
   const { input, block_bytes, reducers } = parts.mapreduce
   const path = `${JOB_PATH}.input`
   const texts = input && ('text' in input ? [input.text] : 'files' in input && input.files.map(({ text }) => text))
@@ -82,7 +82,7 @@ function validateJob({ parts }: StackConfig): ValidationError[] {
   ]
 }
 
-function validateFrameworks({ parts }: StackConfig): ValidationError[] {
+function validateFrameworks({ parts }: WholeStackConfig): ValidationError[] {
   const { frameworks } = parts.mesos
   const path = 'config.parts.mesos.frameworks'
   const taskCount = frameworks.flatMap(({ tasks }) => tasks).reduce((sum, { count }) => sum + count, 0)
@@ -97,8 +97,8 @@ function validateFrameworks({ parts }: StackConfig): ValidationError[] {
   ]
 }
 
-function validateAction(action: ScenarioAction, path: string, config: StackConfig): ValidationError[] {
-  const machines = stackMachineNames(config)
+function validateAction(action: ScenarioAction, path: string, config: WholeStackConfig): ValidationError[] {
+  const machines = machineNamesInConfig(config)
   if (action.do === 'get') return validateKey(`${path}.key`, action.key as string)
   if (action.do === 'partition') {
     const expected = 'an action other than partition, because requests between layers are not retried'

@@ -13,8 +13,8 @@ import {
 } from '../mapreduce/state.ts'
 import { formatShortList } from '../mesos/messages.ts'
 import { HADOOP_FRAMEWORK_NAME, MESOS_SUBPROTOCOL } from './addresses.ts'
-import { type AnyRole, type StackContext, wrapRoleForStackLayer } from './layerRequests.ts'
-import { stackMilestones } from './milestones.ts'
+import { type AnyRole, type LayerHandlerContext, wrapRoleAsLayer } from './layerRequests.ts'
+import { wholeStackMilestones } from './milestones.ts'
 
 interface StackJobtrackerState extends MapReduceMasterState {
   /**
@@ -37,8 +37,8 @@ function taskIn(job: MapReduceJob, slot: string): MapReduceTask {
  * Creates the MapReduce master that runs on Mesos (NSDI 2011, section 5.1). It does not place tasks itself, but runs
  * each task where Mesos has allocated resources.
  */
-export function createStackJobtracker(settings: MapReduceSettings): AnyRole {
-  return wrapRoleForStackLayer<StackJobtrackerState>(
+export function createJobtrackerOnMesos(settings: MapReduceSettings): AnyRole {
+  return wrapRoleAsLayer<StackJobtrackerState>(
     mapReduceMasterRole(settings),
     (m, { kind, request, runOriginal }, ctx) => {
       if (request?.do === 'launched') onSlotLaunched(m, request.slot, request.machine, ctx)
@@ -56,7 +56,7 @@ export function createStackJobtracker(settings: MapReduceSettings): AnyRole {
   )
 }
 
-function onSlotLaunched(m: StackJobtrackerState, slot: string, worker: string, ctx: StackContext): void {
+function onSlotLaunched(m: StackJobtrackerState, slot: string, worker: string, ctx: LayerHandlerContext): void {
   const job = m.job as MapReduceJob
   const { id, state } = taskIn(job, slot)
   m.slots[slot] = worker
@@ -91,7 +91,7 @@ function onSlotLost(
   slot: string,
   machine: string,
   settings: MapReduceSettings,
-  ctx: StackContext,
+  ctx: LayerHandlerContext,
 ): void {
   const hasRun = m.slots[slot] === machine
   if (slot in m.slots) m.slots[slot] = null
@@ -105,7 +105,7 @@ function onSlotLost(
     line: 'slots.lost',
     value: machine,
     says: say`It ${changedValueInSentence(`marks ${machine} dead`)}`,
-    milestone: stackMilestones.jobLosesMachine(machine),
+    milestone: wholeStackMilestones.jobLosesMachine(machine),
   }
   const narratingContext = announce
     ? { ...ctx, announce: (note: StepNote) => announce(note.line === 'tick.lost' ? lostNote : note) }
@@ -115,7 +115,7 @@ function onSlotLost(
   if (hasRun) for (const [other, on] of Object.entries(m.slots)) if (on === machine) m.slots[other] = null
 }
 
-function releaseUnusedSlots(m: StackJobtrackerState, job: MapReduceJob, ctx: StackContext): void {
+function releaseUnusedSlots(m: StackJobtrackerState, job: MapReduceJob, ctx: LayerHandlerContext): void {
   for (const [slot, machine] of Object.entries(m.slots)) {
     if (machine === null) continue
     const { id, attempts } = taskIn(job, slot)
@@ -131,7 +131,7 @@ function requestSlots(
   m: StackJobtrackerState,
   job: MapReduceJob,
   settings: MapReduceSettings,
-  ctx: StackContext,
+  ctx: LayerHandlerContext,
 ): void {
   const waiting = [
     ...job.waitingMaps.map((i) => `m${i}`),

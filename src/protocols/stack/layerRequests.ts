@@ -70,7 +70,7 @@ export function formatRequestBetweenLayers(request: RequestBetweenLayers): strin
 
 export type AnyRole<S = unknown> = Role<S, unknown, unknown, unknown>
 
-export interface StackContext extends SubprotocolContext<unknown, unknown> {
+export interface LayerHandlerContext extends SubprotocolContext<unknown, unknown> {
   handOver(part: Subprotocol, to: Address, request: RequestBetweenLayers): void
 }
 
@@ -80,16 +80,16 @@ export interface LayerHandlerInput {
   readonly input: unknown
   /** Undefined if the input is not a command. */
   readonly request: RequestBetweenLayers | undefined
-  runOriginal(ctx: StackContext): void
+  runOriginal(ctx: LayerHandlerContext): void
 }
 
 /**
  * Wraps a node's handlers from its own lab, so that they can interact with the other systems. Every event goes to
  * `step`, which decides whether and when to run the original handler.
  */
-export function wrapRoleForStackLayer<S>(
+export function wrapRoleAsLayer<S>(
   lab: unknown,
-  step: (state: S, event: LayerHandlerInput, ctx: StackContext) => void,
+  step: (state: S, event: LayerHandlerInput, ctx: LayerHandlerContext) => void,
 ): AnyRole {
   const role = lab as AnyRole
   const run = (
@@ -102,7 +102,7 @@ export function wrapRoleForStackLayer<S>(
     step(
       state as S,
       { kind, input, request: kind === 'command' ? (input as RequestBetweenLayers) : undefined, runOriginal },
-      ctx as StackContext,
+      ctx as LayerHandlerContext,
     )
   return {
     onMessage: (state, message, from, ctx) =>
@@ -120,7 +120,7 @@ export function wrapRoleForStackLayer<S>(
  * Returns a context that drops the milestones (timeline markers) that a handler announces, except the kinds in `kept`.
  * The timeline has no space for the milestones of all systems.
  */
-export function contextWithoutMilestones(ctx: StackContext, kept: readonly string[] = []): StackContext {
+export function contextWithoutMilestones(ctx: LayerHandlerContext, kept: readonly string[] = []): LayerHandlerContext {
   const { announce } = ctx
   if (announce === undefined) return ctx
   return {

@@ -8,7 +8,7 @@ import type { MapReduceState } from '../mapreduce/state.ts'
 import type { MesosMasterState } from '../mesos/state.ts'
 import type { QuorumRequest } from '../quorum/messages.ts'
 import {
-  isStackMachineName,
+  isMachineName,
   MAPREDUCE_SUBPROTOCOL,
   MESOS_SUBPROTOCOL,
   QUORUM_SUBPROTOCOL,
@@ -19,14 +19,14 @@ import type { KeyValueStoreClientState } from './storeClient.ts'
 import type { KeyValueStoreReplicaState } from './storeReplica.ts'
 
 /** The systems from top to bottom. HDFS is shown as its own layer, but the MapReduce protocol simulates it. */
-export const STACK_LAYERS = ['mapreduce', 'mesos', 'hdfs', 'chord', 'quorum'] as const
-export type StackLayer = (typeof STACK_LAYERS)[number]
+export const WHOLE_STACK_LAYERS = ['mapreduce', 'mesos', 'hdfs', 'chord', 'quorum'] as const
+export type WholeStackLayer = (typeof WHOLE_STACK_LAYERS)[number]
 
-export const getStackMachinesInWorld = ({ addresses }: World<unknown>): string[] =>
-  addresses.map((address) => QUORUM_SUBPROTOCOL.toLocal(address)).filter(isStackMachineName) as string[]
-export const isStackMachineUp = (world: World<unknown>, machine: string): boolean =>
+export const machineNamesInWorld = ({ addresses }: World<unknown>): string[] =>
+  addresses.map((address) => QUORUM_SUBPROTOCOL.toLocal(address)).filter(isMachineName) as string[]
+export const isMachineUp = (world: World<unknown>, machine: string): boolean =>
   world.status(MAPREDUCE_SUBPROTOCOL.toGlobal(machine)) === 'up'
-export const getMapReduceClusterOfStack = (world: World<unknown>): MapReduceCluster =>
+export const mapReduceLayerOf = (world: World<unknown>): MapReduceCluster =>
   mapReduceClusterOf(worldOfSubprotocol<MapReduceState>(MAPREDUCE_SUBPROTOCOL, world))
 export const getStoreReplicaOnMachine = (world: World<unknown>, machine: string): KeyValueStoreReplicaState =>
   world.state(QUORUM_SUBPROTOCOL.toGlobal(machine)) as KeyValueStoreReplicaState
@@ -34,8 +34,8 @@ export const getStoreClientState = (world: World<unknown>): KeyValueStoreClientS
   world.state(STORE_CLIENT_ADDRESS) as KeyValueStoreClientState
 
 export const liveMachinesInRingOrder = (world: World<unknown>): string[] =>
-  getStackMachinesInWorld(world)
-    .filter((name) => isStackMachineUp(world, name))
+  machineNamesInWorld(world)
+    .filter((name) => isMachineUp(world, name))
     .sort((a, b) => ringIdOfMachineOrWord(a) - ringIdOfMachineOrWord(b))
 
 /** Returns the machines that should store a word: its owner among the live machines, and the owner's successors. */
@@ -68,15 +68,15 @@ export function underReplicatedWords(world: World<unknown>): string[] {
 }
 
 /** Returns whether a layer still considers a machine alive. */
-export function isMachineAliveForLayer(world: World<unknown>, layer: StackLayer, machine: string): boolean {
+export function layerConsidersMachineAlive(world: World<unknown>, layer: WholeStackLayer, machine: string): boolean {
   const others = liveMachinesInRingOrder(world).filter((name) => name !== machine)
   switch (layer) {
     case 'mapreduce':
-      return getMapReduceClusterOfStack(world).master.workers[machine]?.alive === true
+      return mapReduceLayerOf(world).master.workers[machine]?.alive === true
     case 'mesos':
       return (world.state(MESOS_SUBPROTOCOL.toGlobal('master')) as MesosMasterState).agents[machine]?.state === 'active'
     case 'hdfs':
-      return getMapReduceClusterOfStack(world).namenode.datanodes[machine]?.alive === true
+      return mapReduceLayerOf(world).namenode.datanodes[machine]?.alive === true
     case 'chord':
       return others.some(
         (name) =>

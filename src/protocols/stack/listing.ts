@@ -1,10 +1,10 @@
 import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { defineProcedure } from '../defineProcedure.ts'
-import type { StackSubprotocolName } from './addresses.ts'
-import { LAB_PROTOCOLS_IN_STACK, scenarioForSubprotocol } from './parts.ts'
+import type { SubprotocolName } from './addresses.ts'
+import { PROTOCOLS_OF_LAYERS, scenarioForSubprotocol } from './parts.ts'
 
-const ADDED_PROCEDURES: Readonly<Record<StackSubprotocolName, readonly PseudocodeProcedure[]>> = {
+const ADDED_PROCEDURES: Readonly<Record<SubprotocolName, readonly PseudocodeProcedure[]>> = {
   mapreduce: [
     defineProcedure('slots', 'jobtracker on Mesos', {
       ask: 'if a task waits: request resources',
@@ -32,10 +32,10 @@ const ADDED_PROCEDURES: Readonly<Record<StackSubprotocolName, readonly Pseudocod
  * Returns one system's pseudocode, plus the procedures that connect it to the other systems. Some labs list only the
  * procedures that a scenario's actions use, so dummy actions are passed to get them all.
  */
-export function pseudocodeForSubprotocol(scenario: Scenario, part: StackSubprotocolName): PseudocodeProcedure[] {
+export function pseudocodeForSubprotocol(scenario: Scenario, part: SubprotocolName): PseudocodeProcedure[] {
   const actions = ['lookup', 'put', 'get', 'crash'].map((verb) => ({ do: verb }))
   return [
-    ...LAB_PROTOCOLS_IN_STACK[part].listing({ ...scenarioForSubprotocol(scenario, part), actions }),
+    ...PROTOCOLS_OF_LAYERS[part].listing({ ...scenarioForSubprotocol(scenario, part), actions }),
     ...ADDED_PROCEDURES[part],
   ]
 }

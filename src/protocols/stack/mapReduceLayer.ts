@@ -15,8 +15,8 @@ import {
   NAMENODE,
 } from '../mapreduce/state.ts'
 import { QUORUM_SUBPROTOCOL, STORE_CLIENT_ADDRESS } from './addresses.ts'
-import { createStackJobtracker } from './jobtracker.ts'
-import { type AnyRole, wrapRoleForStackLayer } from './layerRequests.ts'
+import { createJobtrackerOnMesos } from './jobtracker.ts'
+import { type AnyRole, wrapRoleAsLayer } from './layerRequests.ts'
 
 /**
  * Returns how many seconds the client waits for its job. After that, the scenario continues with its next action.
@@ -44,7 +44,7 @@ export function createMapReduceLayerRoles(
   const settings: MapReduceSettings = { ...mapReduceSettingsOf(config), keepsBlocks: true, placesTasks: false }
   const roles: Readonly<Record<Address, AnyRole>> = {
     [MAPREDUCE_CLIENT]: clientWithTimeout(settings, stackJobTimeout_s(config)),
-    [MAPREDUCE_MASTER]: createStackJobtracker(settings),
+    [MAPREDUCE_MASTER]: createJobtrackerOnMesos(settings),
     [NAMENODE]: namenodeRole({
       ...settings,
       patience: Math.ceil(datanode_timeout_s / config.heartbeat_s),
@@ -55,7 +55,7 @@ export function createMapReduceLayerRoles(
 }
 
 function clientWithTimeout(settings: MapReduceSettings, timeout_s: number): AnyRole {
-  return wrapRoleForStackLayer<MapReduceClientState & { patience?: TimerId }>(
+  return wrapRoleAsLayer<MapReduceClientState & { patience?: TimerId }>(
     mapReduceClientRole(settings),
     (c, { input, runOriginal }, ctx) => {
       const wasIdle = c.phase === 'idle'
@@ -79,7 +79,7 @@ function clientWithTimeout(settings: MapReduceSettings, timeout_s: number): AnyR
  * reports the task as done, so a crash cannot separate the two.
  */
 function storingWorker(settings: MapReduceSettings): AnyRole {
-  return wrapRoleForStackLayer<MapReduceWorkerState>(mapReduceWorkerRole(settings), (w, { kind, runOriginal }, ctx) => {
+  return wrapRoleAsLayer<MapReduceWorkerState>(mapReduceWorkerRole(settings), (w, { kind, runOriginal }, ctx) => {
     // Tell the store client that this machine is back. The machine's store replica is already running, because the
     // worker restarts last.
     if (kind === 'recover') ctx.handOver(QUORUM_SUBPROTOCOL, STORE_CLIENT_ADDRESS, { do: 'back' })

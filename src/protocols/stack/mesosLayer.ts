@@ -4,7 +4,7 @@ import type { MesosMessage } from '../mesos/messages.ts'
 import type { mesosMilestones } from '../mesos/milestones.ts'
 import type { MesosNodeState } from '../mesos/state.ts'
 import { HADOOP_FRAMEWORK_NAME, MAPREDUCE_SUBPROTOCOL } from './addresses.ts'
-import { type AnyRole, contextWithoutMilestones, type StackContext, wrapRoleForStackLayer } from './layerRequests.ts'
+import { type AnyRole, contextWithoutMilestones, type LayerHandlerContext, wrapRoleAsLayer } from './layerRequests.ts'
 
 const KEPT_MILESTONES: readonly (keyof typeof mesosMilestones)[] = ['markDead']
 
@@ -13,7 +13,7 @@ const KEPT_MILESTONES: readonly (keyof typeof mesosMilestones)[] = ['markDead']
  * tasks starts on an agent, and when Hadoop's scheduler learns that a task is lost.
  */
 export function createMesosLayerRole(lab: AnyRole): AnyRole {
-  return wrapRoleForStackLayer<MesosNodeState>(lab, (state, { kind, input, runOriginal }, ctx) => {
+  return wrapRoleAsLayer<MesosNodeState>(lab, (state, { kind, input, runOriginal }, ctx) => {
     const message = kind === 'message' ? (input as MesosMessage) : undefined
     const count = () =>
       state.role === 'agent' ? state.tasks.length : state.role === 'framework' ? state.queue.length : 0
@@ -44,7 +44,7 @@ export function createMesosLayerRole(lab: AnyRole): AnyRole {
  * Runs the handler, but omits the sentence "Offers to Hadoop resume" if another sentence follows in the same step. The
  * narration has only two lines of space.
  */
-function withBriefRevive(ctx: StackContext, run: (ctx: StackContext) => void): void {
+function withBriefRevive(ctx: LayerHandlerContext, run: (ctx: LayerHandlerContext) => void): void {
   const { explain } = ctx
   if (explain === undefined) return run(ctx)
   let pending: Sentence | undefined

@@ -17,17 +17,17 @@ import { createQuorumSettings } from '../quorum/settings.ts'
 import {
   MAPREDUCE_SUBPROTOCOL,
   QUORUM_SUBPROTOCOL,
-  STACK_SUBPROTOCOL_NAMES,
-  STACK_SUBPROTOCOLS,
   STORE_CLIENT_ADDRESS,
-  type StackSubprotocolName,
+  SUBPROTOCOL_NAMES,
+  SUBPROTOCOLS_BY_NAME,
+  type SubprotocolName,
 } from './addresses.ts'
 import { createChordLayerRole, ringNeighborsOf } from './chordLayer.ts'
-import type { StackConfig } from './config.ts'
+import type { WholeStackConfig } from './config.ts'
 import type { AnyRole, RequestBetweenLayers } from './layerRequests.ts'
 import { createMapReduceLayerRoles } from './mapReduceLayer.ts'
 import { createMesosLayerRole } from './mesosLayer.ts'
-import { LAB_PROTOCOLS_IN_STACK, ringIdOfMachineOrWord, scenarioForSubprotocol, stackMachineNames } from './parts.ts'
+import { machineNamesInConfig, PROTOCOLS_OF_LAYERS, ringIdOfMachineOrWord, scenarioForSubprotocol } from './parts.ts'
 import { createKeyValueStoreClientRole, type KeyValueStoreClientState } from './storeClient.ts'
 import { createKeyValueStoreReplicaRole } from './storeReplica.ts'
 
@@ -35,13 +35,13 @@ export const isMaintenanceRequest = (request: unknown): boolean =>
   ['share', 'neighbours'].includes((request as RequestBetweenLayers).do)
 
 /** Combines the roles of the four labs, each wrapped in the code that connects it to the other layers. */
-export function createStackBehavior(scenario: Scenario): Behavior<unknown, SubprotocolEnvelope, unknown, unknown> {
-  const config = scenario.config as StackConfig
+export function createWholeStackBehavior(scenario: Scenario): Behavior<unknown, SubprotocolEnvelope, unknown, unknown> {
+  const config = scenario.config as WholeStackConfig
   const { parts } = config
-  const standaloneBehavior = (part: StackSubprotocolName) =>
-    LAB_PROTOCOLS_IN_STACK[part].behavior(scenarioForSubprotocol(scenario, part))
+  const standaloneBehavior = (part: SubprotocolName) =>
+    PROTOCOLS_OF_LAYERS[part].behavior(scenarioForSubprotocol(scenario, part))
   const machineOf = (id: DhtId) =>
-    stackMachineNames(config).find((name) => ringIdOfMachineOrWord(name) === id) as string
+    machineNamesInConfig(config).find((name) => ringIdOfMachineOrWord(name) === id) as string
   const quorum = createQuorumSettings(
     scenarioForSubprotocol(scenario, 'quorum').config as QuorumConfig,
     codeVariantOf({}),
@@ -52,7 +52,7 @@ export function createStackBehavior(scenario: Scenario): Behavior<unknown, Subpr
   ]
   const mesos = createMesosLayerRole(standaloneBehavior('mesos').role(MAPREDUCE_MASTER))
   const ring = createChordLayerRole(standaloneBehavior('chord').role(0), quorum.n, machineOf)
-  const roles: Readonly<Record<StackSubprotocolName, (address: Address) => AnyRole>> = {
+  const roles: Readonly<Record<SubprotocolName, (address: Address) => AnyRole>> = {
     mapreduce: createMapReduceLayerRoles(
       scenarioForSubprotocol(scenario, 'mapreduce').config as MapReduceConfig,
       parts.mapreduce.datanode_timeout_s,
@@ -63,29 +63,26 @@ export function createStackBehavior(scenario: Scenario): Behavior<unknown, Subpr
   }
   return composeBehaviors(
     new Map(
-      STACK_SUBPROTOCOL_NAMES.map((part) => [
-        STACK_SUBPROTOCOLS[part],
-        { ...standaloneBehavior(part), role: roles[part] },
-      ]),
+      SUBPROTOCOL_NAMES.map((part) => [SUBPROTOCOLS_BY_NAME[part], { ...standaloneBehavior(part), role: roles[part] }]),
     ),
     isMaintenanceRequest,
   )
 }
 
 /** Returns the initial nodes of the four labs, with the state fields that the stack adds. */
-export function createStackNodes(scenario: Scenario, workload: RandomStream): Map<Address, unknown> {
-  const config = scenario.config as StackConfig
+export function createWholeStackNodes(scenario: Scenario, workload: RandomStream): Map<Address, unknown> {
+  const config = scenario.config as WholeStackConfig
   const nodes = new Map<Address, unknown>()
-  for (const part of STACK_SUBPROTOCOL_NAMES)
-    for (const [local, state] of LAB_PROTOCOLS_IN_STACK[part].initialNodes(
+  for (const part of SUBPROTOCOL_NAMES)
+    for (const [local, state] of PROTOCOLS_OF_LAYERS[part].initialNodes(
       scenarioForSubprotocol(scenario, part),
       workload,
     ))
-      nodes.set(STACK_SUBPROTOCOLS[part].toGlobal(local), state)
+      nodes.set(SUBPROTOCOLS_BY_NAME[part].toGlobal(local), state)
   const add = (address: Address, more: object) => nodes.set(address, { ...(nodes.get(address) as object), ...more })
   add(MAPREDUCE_SUBPROTOCOL.toGlobal(MAPREDUCE_MASTER), { slots: {}, slotsAsked: {} })
   add(NAMENODE, { lacking: [] })
-  for (const name of stackMachineNames(config))
+  for (const name of machineNamesInConfig(config))
     add(QUORUM_SUBPROTOCOL.toGlobal(name), {
       neighbours: ringNeighborsOf(nodes.get(ringIdOfMachineOrWord(name)) as ChordState),
     })
@@ -99,17 +96,17 @@ export function createStackNodes(scenario: Scenario, workload: RandomStream): Ma
   } satisfies KeyValueStoreClientState)
 }
 
-export function* initialInstructionsForStack(
+export function* instructionsToStartLayers(
   scenario: Scenario,
   world: World<unknown>,
 ): Generator<KernelInstruction<unknown>> {
-  for (const part of STACK_SUBPROTOCOL_NAMES)
-    for (const one of LAB_PROTOCOLS_IN_STACK[part].script?.startupInstructions?.(
+  for (const part of SUBPROTOCOL_NAMES)
+    for (const one of PROTOCOLS_OF_LAYERS[part].script?.startupInstructions?.(
       scenarioForSubprotocol(scenario, part),
-      worldOfSubprotocol(STACK_SUBPROTOCOLS[part], world),
+      worldOfSubprotocol(SUBPROTOCOLS_BY_NAME[part], world),
     ) ?? [])
-      if (one.do === 'command') yield { ...one, node: STACK_SUBPROTOCOLS[part].toGlobal(one.node) }
-  for (const name of stackMachineNames(scenario.config as StackConfig)) {
+      if (one.do === 'command') yield { ...one, node: SUBPROTOCOLS_BY_NAME[part].toGlobal(one.node) }
+  for (const name of machineNamesInConfig(scenario.config as WholeStackConfig)) {
     yield { do: 'command', node: MAPREDUCE_SUBPROTOCOL.toGlobal(name), command: { do: 'beat' } }
     yield { do: 'command', node: QUORUM_SUBPROTOCOL.toGlobal(name), command: { do: 'round' } }
   }

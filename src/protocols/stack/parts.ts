@@ -13,17 +13,17 @@ import {
   MAPREDUCE_SUBPROTOCOL,
   MESOS_SUBPROTOCOL,
   QUORUM_SUBPROTOCOL,
-  STACK_SUBPROTOCOL_NAMES,
-  type StackSubprotocolName,
+  SUBPROTOCOL_NAMES,
+  type SubprotocolName,
 } from './addresses.ts'
-import type { StackConfig } from './config.ts'
+import type { WholeStackConfig } from './config.ts'
 
-export const LAB_PROTOCOLS_IN_STACK = {
+export const PROTOCOLS_OF_LAYERS = {
   mapreduce: mapReduceProtocol,
   mesos: mesosProtocol,
   chord: chordProtocol,
   quorum: quorumProtocol,
-} as unknown as Readonly<Record<StackSubprotocolName, LabProtocol<unknown, unknown, unknown, unknown>>>
+} as unknown as Readonly<Record<SubprotocolName, LabProtocol<unknown, unknown, unknown, unknown>>>
 
 const STACK_RING_BITS = 8
 
@@ -39,7 +39,7 @@ export function ringIdOfMachineOrWord(name: string): DhtId {
   return id
 }
 
-export const stackMachineNames = ({ machines }: StackConfig): string[] =>
+export const machineNamesInConfig = ({ machines }: WholeStackConfig): string[] =>
   Array.from({ length: machines.count }, (_, i) => `w${i + 1}`)
 
 /** Returns the addresses of the nodes on a machine, from the bottom layer to the top. */
@@ -50,10 +50,10 @@ export const nodesOnMachine = (machine: string): Address[] => [
   MAPREDUCE_SUBPROTOCOL.toGlobal(machine),
 ]
 
-function configsOf(config: StackConfig): Record<StackSubprotocolName, object> {
+function configsOf(config: WholeStackConfig): Record<SubprotocolName, object> {
   const { parts } = config
   const { cpus, mem_gb } = config.machines
-  const names = stackMachineNames(config)
+  const names = machineNamesInConfig(config)
   const { datanode_timeout_s: _, ...job } = parts.mapreduce
   const period_ms = 1000 * parts.chord.stabilize_s
   return {
@@ -77,32 +77,29 @@ function configsOf(config: StackConfig): Record<StackSubprotocolName, object> {
 /**
  * Builds a scenario that contains only one of the systems, and validates it with the format of that system's own lab.
  */
-export function parseSubprotocolScenario(config: StackConfig, lab: StackSubprotocolName): ScenarioParseResult {
+export function parseSubprotocolScenario(config: WholeStackConfig, lab: SubprotocolName): ScenarioParseResult {
   return validateScenario(
     { schema: SCENARIO_SCHEMA_VERSION, lab, title: lab, config: configsOf(config)[lab], actions: [] },
-    { [lab]: LAB_PROTOCOLS_IN_STACK[lab].format },
+    { [lab]: PROTOCOLS_OF_LAYERS[lab].format },
   )
 }
 
-const partScenarioCache = new WeakMap<object, Readonly<Record<StackSubprotocolName, Scenario>>>()
+const partScenarioCache = new WeakMap<object, Readonly<Record<SubprotocolName, Scenario>>>()
 
 /**
  * Returns a scenario that contains only one of the systems, without actions. The combined scenario must already be
  * validated.
  */
-export function scenarioForSubprotocol(
-  { config, network, seed, title }: Scenario,
-  part: StackSubprotocolName,
-): Scenario {
-  const stackConfig = config as StackConfig
+export function scenarioForSubprotocol({ config, network, seed, title }: Scenario, part: SubprotocolName): Scenario {
+  const stackConfig = config as WholeStackConfig
   const all =
     partScenarioCache.get(stackConfig) ??
     (Object.fromEntries(
-      STACK_SUBPROTOCOL_NAMES.map((name) => [
+      SUBPROTOCOL_NAMES.map((name) => [
         name,
         (parseSubprotocolScenario(stackConfig, name) as { scenario: Scenario }).scenario,
       ]),
-    ) as Record<StackSubprotocolName, Scenario>)
+    ) as Record<SubprotocolName, Scenario>)
   partScenarioCache.set(stackConfig, all)
   return { ...all[part], network, seed, title }
 }

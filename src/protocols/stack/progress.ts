@@ -4,18 +4,18 @@ import { fromSeconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { StuckWork } from '../../engine/run/protocol.ts'
 import { formatEncodedFailure } from '../mapreduce/text/failureCodes.ts'
-import { STACK_SUBPROTOCOLS, STORE_CLIENT_ADDRESS } from './addresses.ts'
+import { STORE_CLIENT_ADDRESS, SUBPROTOCOLS_BY_NAME } from './addresses.ts'
 import {
-  getMapReduceClusterOfStack,
-  getStackMachinesInWorld,
   getStoreClientState,
-  isMachineAliveForLayer,
-  isStackMachineUp,
-  STACK_LAYERS,
+  isMachineUp,
+  layerConsidersMachineAlive,
+  machineNamesInWorld,
+  mapReduceLayerOf,
   underReplicatedWords,
+  WHOLE_STACK_LAYERS,
 } from './layers.ts'
-import { LAB_PROTOCOLS_IN_STACK } from './parts.ts'
-import { LAYER_HEALTH_PROPERTIES, stackProperties } from './properties.ts'
+import { PROTOCOLS_OF_LAYERS } from './parts.ts'
+import { LAYER_HEALTH_PROPERTIES, wholeStackProperties } from './properties.ts'
 
 const MAX_REPAIR_WAIT_us = fromSeconds(180)
 
@@ -25,34 +25,36 @@ const MAX_REPAIR_WAIT_us = fromSeconds(180)
  */
 export const shouldStopAwaitingRepairs = (world: World<unknown>, waited_us: number): boolean =>
   waited_us > MAX_REPAIR_WAIT_us &&
-  !('patience' in getMapReduceClusterOfStack(world).client) &&
+  !('patience' in mapReduceLayerOf(world).client) &&
   getStoreClientState(world).errands.length === 0 &&
   world.messagesInFlight(STORE_CLIENT_ADDRESS).length === 0
 
 /** Returns whether any layer still has work to finish, a failure to detect, or a repair to make. */
-export function stackHasPendingWork(world: World<unknown>): boolean {
-  const live = getStackMachinesInWorld(world).filter((name) => isStackMachineUp(world, name))
+export function anyLayerHasPendingWork(world: World<unknown>): boolean {
+  const live = machineNamesInWorld(world).filter((name) => isMachineUp(world, name))
   if (live.length === 0) return false
   return (
     (['mapreduce', 'mesos'] as const).some((part) =>
-      LAB_PROTOCOLS_IN_STACK[part].progress?.hasUnfinishedWork?.(worldOfSubprotocol(STACK_SUBPROTOCOLS[part], world)),
+      PROTOCOLS_OF_LAYERS[part].progress?.hasUnfinishedWork?.(worldOfSubprotocol(SUBPROTOCOLS_BY_NAME[part], world)),
     ) ||
-    live.some((name) => !isMachineAliveForLayer(world, 'hdfs', name)) ||
-    !stackProperties.checkProperty(world, LAYER_HEALTH_PROPERTIES.chord).holds ||
+    live.some((name) => !layerConsidersMachineAlive(world, 'hdfs', name)) ||
+    !wholeStackProperties.checkProperty(world, LAYER_HEALTH_PROPERTIES.chord).holds ||
     underReplicatedWords(world).length > 0
   )
 }
 
-export function findStackStuckWork(world: World<unknown>): StuckWork[] {
-  const { phase, why } = getMapReduceClusterOfStack(world).client
+export function findStuckWorkInLayers(world: World<unknown>): StuckWork[] {
+  const { phase, why } = mapReduceLayerOf(world).client
   if (phase === 'idle') return []
   if (phase === 'failed') return [{ says: say`The job has failed: ${formatEncodedFailure(why)}` }]
-  const broken = STACK_LAYERS.find(
-    (layer) => !stackProperties.checkProperty(world, LAYER_HEALTH_PROPERTIES[layer]).holds,
+  const broken = WHOLE_STACK_LAYERS.find(
+    (layer) => !wholeStackProperties.checkProperty(world, LAYER_HEALTH_PROPERTIES[layer]).holds,
   )
-  const label = stackProperties.properties.find(({ name }) => broken && name === LAYER_HEALTH_PROPERTIES[broken])?.label
+  const label = wholeStackProperties.properties.find(
+    ({ name }) => broken && name === LAYER_HEALTH_PROPERTIES[broken],
+  )?.label
   if (label === undefined) return []
-  const down = getStackMachinesInWorld(world).filter((name) => !isStackMachineUp(world, name))
+  const down = machineNamesInWorld(world).filter((name) => !isMachineUp(world, name))
   if (down.length === 0)
     return [
       {

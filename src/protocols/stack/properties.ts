@@ -10,25 +10,25 @@ import type { World } from '../../engine/kernel/world.ts'
 import type { ChordState } from '../chord/messages.ts'
 import { successorListOf } from '../chord/state.ts'
 import { sequentialJobResult } from '../mapreduce/properties.ts'
-import { STACK_SUBPROTOCOLS, type StackSubprotocolName } from './addresses.ts'
+import { SUBPROTOCOLS_BY_NAME, type SubprotocolName } from './addresses.ts'
 import {
-  getMapReduceClusterOfStack,
-  getStackMachinesInWorld,
-  isMachineAliveForLayer,
-  isStackMachineUp,
+  isMachineUp,
+  layerConsidersMachineAlive,
   liveMachinesInRingOrder,
-  type StackLayer,
+  machineNamesInWorld,
+  mapReduceLayerOf,
   underReplicatedWords,
+  type WholeStackLayer,
   wordCountsWrittenToStore,
 } from './layers.ts'
-import { LAB_PROTOCOLS_IN_STACK, ringIdOfMachineOrWord } from './parts.ts'
+import { PROTOCOLS_OF_LAYERS, ringIdOfMachineOrWord } from './parts.ts'
 
 /** Returns an invariant from one system's own lab, adapted so that it checks only that system's nodes. */
 function propertyOfPart(
-  part: StackSubprotocolName,
+  part: SubprotocolName,
   name: string,
 ): Property & { check(world: World<unknown>): PropertyVerdict } {
-  const { suite } = LAB_PROTOCOLS_IN_STACK[part]
+  const { suite } = PROTOCOLS_OF_LAYERS[part]
   const { label, meaning, kind, isViolationPermanent } = suite.properties.find(
     (property) => property.name === name,
   ) as Property
@@ -38,14 +38,14 @@ function propertyOfPart(
     meaning,
     kind,
     ...(isViolationPermanent && { isViolationPermanent }),
-    check: (world) => suite.checkProperty(worldOfSubprotocol(STACK_SUBPROTOCOLS[part], world), name),
+    check: (world) => suite.checkProperty(worldOfSubprotocol(SUBPROTOCOLS_BY_NAME[part], world), name),
   }
 }
 
 const masterMatchesAgents = propertyOfPart('mesos', 'BooksAgree')
 
 /** For each layer, the name of the property that holds when the layer is healthy. */
-export const LAYER_HEALTH_PROPERTIES: Readonly<Record<StackLayer, string>> = {
+export const LAYER_HEALTH_PROPERTIES: Readonly<Record<WholeStackLayer, string>> = {
   mapreduce: 'OutputIsDirectCount',
   mesos: 'BooksAgree',
   hdfs: 'BlocksReplicated',
@@ -53,15 +53,15 @@ export const LAYER_HEALTH_PROPERTIES: Readonly<Record<StackLayer, string>> = {
   quorum: 'ResultsStored',
 }
 
-export const stackProperties = createPropertySuite(
+export const wholeStackProperties = createPropertySuite(
   (world: World<unknown>) => world,
   [
     propertyOfPart('mapreduce', 'OutputIsDirectCount'),
     {
       ...masterMatchesAgents,
       check(world) {
-        const mistaken = getStackMachinesInWorld(world).filter(
-          (name) => isStackMachineUp(world, name) !== isMachineAliveForLayer(world, 'mesos', name),
+        const mistaken = machineNamesInWorld(world).filter(
+          (name) => isMachineUp(world, name) !== layerConsidersMachineAlive(world, 'mesos', name),
         )
         return mistaken.length > 0 ? verdictFromOffenders(mistaken) : masterMatchesAgents.check(world)
       },
@@ -93,9 +93,8 @@ export const stackProperties = createPropertySuite(
         'The correct count of every word is stored on N machines: the machine responsible for the word, and the next N − 1 live machines on the ring.',
       check(world) {
         const put = wordCountsWrittenToStore(world)
-        if (put.size === 0 && getMapReduceClusterOfStack(world).client.phase !== 'done')
-          return undecidedVerdict('no results yet')
-        const wrong = [...sequentialJobResult(getMapReduceClusterOfStack(world).client).counts].filter(
+        if (put.size === 0 && mapReduceLayerOf(world).client.phase !== 'done') return undecidedVerdict('no results yet')
+        const wrong = [...sequentialJobResult(mapReduceLayerOf(world).client).counts].filter(
           ([word, count]) => put.get(word) !== String(count),
         )
         return verdictFromOffenders([...underReplicatedWords(world), ...wrong.map(([word]) => word)])

@@ -1,4 +1,4 @@
-import { prefixListingWithSubprotocol } from '../../engine/compose/composeBehaviors.ts'
+import { addPrefixToPseudocode } from '../../engine/compose/composeBehaviors.ts'
 import {
   type SubprotocolEnvelope,
   toSubprotocolOperation,
@@ -17,32 +17,37 @@ import type { QuorumGetResult, QuorumRequest } from '../quorum/messages.ts'
 import {
   MAPREDUCE_SUBPROTOCOL,
   QUORUM_SUBPROTOCOL,
-  STACK_SUBPROTOCOL_NAMES,
-  STACK_SUBPROTOCOLS,
   STORE_CLIENT_ADDRESS,
-  type StackSubprotocolName,
+  SUBPROTOCOL_NAMES,
+  SUBPROTOCOLS_BY_NAME,
+  type SubprotocolName,
 } from './addresses.ts'
-import type { StackConfig } from './config.ts'
-import { stackScenarioFormat } from './format.ts'
+import type { WholeStackConfig } from './config.ts'
+import { wholeStackScenarioFormat } from './format.ts'
 import { formatRequestBetweenLayers, type RequestBetweenLayers } from './layerRequests.ts'
 import {
-  getStackMachinesInWorld,
-  isMachineAliveForLayer,
-  isStackMachineUp,
+  isMachineUp,
+  layerConsidersMachineAlive,
   liveMachinesInRingOrder,
-  STACK_LAYERS,
+  machineNamesInWorld,
+  WHOLE_STACK_LAYERS,
 } from './layers.ts'
 import { pseudocodeForSubprotocol } from './listing.ts'
-import { stackMilestones } from './milestones.ts'
-import { createStackBehavior, createStackNodes, initialInstructionsForStack, isMaintenanceRequest } from './nodes.ts'
-import { LAB_PROTOCOLS_IN_STACK, nodesOnMachine, ringIdOfMachineOrWord } from './parts.ts'
-import { findStackStuckWork, shouldStopAwaitingRepairs, stackHasPendingWork } from './progress.ts'
-import { stackProperties } from './properties.ts'
+import { wholeStackMilestones } from './milestones.ts'
+import {
+  createWholeStackBehavior,
+  createWholeStackNodes,
+  instructionsToStartLayers,
+  isMaintenanceRequest,
+} from './nodes.ts'
+import { nodesOnMachine, PROTOCOLS_OF_LAYERS, ringIdOfMachineOrWord } from './parts.ts'
+import { anyLayerHasPendingWork, findStuckWorkInLayers, shouldStopAwaitingRepairs } from './progress.ts'
+import { wholeStackProperties } from './properties.ts'
 
 /** Display names of the state fields of all systems, and of the fields that connect them. */
 const stackFieldLabels: Readonly<Record<string, string>> = {
   ...Object.fromEntries(
-    STACK_SUBPROTOCOL_NAMES.flatMap((part) => Object.entries(LAB_PROTOCOLS_IN_STACK[part].display?.fieldLabels ?? {})),
+    SUBPROTOCOL_NAMES.flatMap((part) => Object.entries(PROTOCOLS_OF_LAYERS[part].display?.fieldLabels ?? {})),
   ),
   slots: 'Mesos allocations',
   slotsAsked: 'resource requests',
@@ -54,34 +59,34 @@ const stackFieldLabels: Readonly<Record<string, string>> = {
   neighbours: 'neighbors',
 }
 
-const mapReduceScript = LAB_PROTOCOLS_IN_STACK.mapreduce.script
+const mapReduceScript = PROTOCOLS_OF_LAYERS.mapreduce.script
 const mapReduceWorld = (world: World<unknown>) => worldOfSubprotocol(MAPREDUCE_SUBPROTOCOL, world)
 
 /** Runs MapReduce, HDFS, Mesos, Chord and a quorum store in one kernel, on the same machines. */
-export const stackProtocol: LabProtocol<unknown, SubprotocolEnvelope, unknown, unknown> = {
+export const wholeStackProtocol: LabProtocol<unknown, SubprotocolEnvelope, unknown, unknown> = {
   lab: 'stack',
-  format: stackScenarioFormat,
-  suite: stackProperties,
+  format: wholeStackScenarioFormat,
+  suite: wholeStackProperties,
   listing: (scenario) =>
-    STACK_SUBPROTOCOL_NAMES.flatMap((part) =>
-      prefixListingWithSubprotocol(STACK_SUBPROTOCOLS[part], pseudocodeForSubprotocol(scenario, part)),
+    SUBPROTOCOL_NAMES.flatMap((part) =>
+      addPrefixToPseudocode(SUBPROTOCOLS_BY_NAME[part], pseudocodeForSubprotocol(scenario, part)),
     ),
-  behavior: createStackBehavior,
-  initialNodes: createStackNodes,
+  behavior: createWholeStackBehavior,
+  initialNodes: createWholeStackNodes,
   instructions,
   label: ({ part, body, isHandover }) =>
     isHandover
       ? formatRequestBetweenLayers(body as RequestBetweenLayers)
-      : LAB_PROTOCOLS_IN_STACK[part as StackSubprotocolName].label(body),
+      : PROTOCOLS_OF_LAYERS[part as SubprotocolName].label(body),
   result,
   script: {
     hasMachines: true,
-    startupInstructions: initialInstructionsForStack,
+    startupInstructions: instructionsToStartLayers,
     checkPreconditions(action, world) {
       if (action.do === 'submit') return mapReduceScript?.checkPreconditions?.(action, mapReduceWorld(world)) ?? []
       const isRedundant =
         ['crash', 'fail', 'recover'].includes(action.do) &&
-        isStackMachineUp(world, action.node as string) === (action.do === 'recover')
+        isMachineUp(world, action.node as string) === (action.do === 'recover')
       const status = action.do === 'recover' ? 'running' : 'down'
       return isRedundant ? [{ path: '', text: `Machine ${action.node} is already ${status}.` }] : []
     },
@@ -89,9 +94,9 @@ export const stackProtocol: LabProtocol<unknown, SubprotocolEnvelope, unknown, u
       action.do === 'submit' ? mapReduceScript?.skipsAction?.(action, mapReduceWorld(world)) : undefined,
   },
   progress: {
-    hasUnfinishedWork: stackHasPendingWork,
+    hasUnfinishedWork: anyLayerHasPendingWork,
     shouldStopWaiting: shouldStopAwaitingRepairs,
-    stuck: findStackStuckWork,
+    stuck: findStuckWorkInLayers,
   },
   checking: {
     evaluateResult: checkOperation,
@@ -110,18 +115,18 @@ export const stackProtocol: LabProtocol<unknown, SubprotocolEnvelope, unknown, u
         ? isMaintenanceRequest(body)
         : kind === 'ping' ||
           (part === 'chord' && kind !== 'query' && kind !== 'notify') ||
-          LAB_PROTOCOLS_IN_STACK[part as StackSubprotocolName].narration?.isLossRoutine?.(body) === true,
+          PROTOCOLS_OF_LAYERS[part as SubprotocolName].narration?.isLossRoutine?.(body) === true,
   },
   display: {
     bookkeeping: [
-      ...STACK_SUBPROTOCOL_NAMES.flatMap((part) => LAB_PROTOCOLS_IN_STACK[part].display?.bookkeeping ?? []),
+      ...SUBPROTOCOL_NAMES.flatMap((part) => PROTOCOLS_OF_LAYERS[part].display?.bookkeeping ?? []),
       'slotsAsked',
       'patience',
       'lookupTimer',
     ],
     fieldLabels: stackFieldLabels,
     parameters({ config }) {
-      const { machines, parts } = config as StackConfig
+      const { machines, parts } = config as WholeStackConfig
       const { n, w, r } = parts.quorum
       return {
         machines: `${machines.count} machines`,
@@ -142,7 +147,7 @@ function instructions(action: ScenarioAction): KernelInstruction<unknown>[] {
   if (action.do === 'recover') return nodes.map((node) => ({ do: 'recover', node }))
   const crashNote = {
     says: say`${errorInSentence(`Machine ${machine} crashes`)}, with its worker, datanode, Mesos agent, Chord node and replica. No layer has detected the crash yet`,
-    milestone: stackMilestones.crashMachine(machine),
+    milestone: wholeStackMilestones.crashMachine(machine),
   }
   return nodes.map((node) => ({
     do: 'crash',
@@ -176,11 +181,11 @@ function checkOperation(operation: UserOperation, world: RunningWorld<unknown>):
 
 function result(world: World<unknown>): Record<string, unknown> {
   return {
-    machines: getStackMachinesInWorld(world).map((name) => ({
+    machines: machineNamesInWorld(world).map((name) => ({
       name,
       ringId: ringIdOfMachineOrWord(name),
-      alive: isStackMachineUp(world, name),
-      countedOnBy: STACK_LAYERS.filter((layer) => isMachineAliveForLayer(world, layer, name)),
+      alive: isMachineUp(world, name),
+      countedOnBy: WHOLE_STACK_LAYERS.filter((layer) => layerConsidersMachineAlive(world, layer, name)),
     })),
     gets: world.operations.flatMap(({ node: client, description, result: answer }) => {
       const request = description as QuorumRequest
@@ -190,9 +195,9 @@ function result(world: World<unknown>): Record<string, unknown> {
         : []
     }),
     parts: Object.fromEntries(
-      STACK_SUBPROTOCOL_NAMES.map((part) => [
+      SUBPROTOCOL_NAMES.map((part) => [
         part,
-        LAB_PROTOCOLS_IN_STACK[part].result(worldOfSubprotocol(STACK_SUBPROTOCOLS[part], world)),
+        PROTOCOLS_OF_LAYERS[part].result(worldOfSubprotocol(SUBPROTOCOLS_BY_NAME[part], world)),
       ]),
     ),
   }

@@ -3,11 +3,11 @@ import type { DhtId } from '../dht/identifiers.ts'
 import { createQuorumClientRole } from '../quorum/client/clientRole.ts'
 import type { QuorumClientState, QuorumGetResult, QuorumPutResult } from '../quorum/messages.ts'
 import type { quorumMilestones } from '../quorum/milestones.ts'
-import { mentionClientAtSentenceStart } from '../quorum/narrationText.ts'
+import { clientAtSentenceStart } from '../quorum/narrationText.ts'
 import type { QuorumSettings } from '../quorum/settings.ts'
 import { CHORD_SUBPROTOCOL } from './addresses.ts'
-import { type AnyRole, contextWithoutMilestones, type StackContext, wrapRoleForStackLayer } from './layerRequests.ts'
-import { stackMilestones } from './milestones.ts'
+import { type AnyRole, contextWithoutMilestones, type LayerHandlerContext, wrapRoleAsLayer } from './layerRequests.ts'
+import { wholeStackMilestones } from './milestones.ts'
 import { ringIdOfMachineOrWord } from './parts.ts'
 
 /** A put or a get that has not succeeded yet. A get has the value null. */
@@ -51,7 +51,7 @@ const MAX_LOOKUP_ATTEMPTS = 30
  * those replicas.
  */
 export function createKeyValueStoreClientRole(quorum: QuorumSettings, machineOf: (id: DhtId) => string): AnyRole {
-  function lookUp(c: KeyValueStoreClientState, ctx: StackContext): void {
+  function lookUp(c: KeyValueStoreClientState, ctx: LayerHandlerContext): void {
     const [request] = c.errands
     if (request === undefined) return
     if (request.tries++ === MAX_LOOKUP_ATTEMPTS) {
@@ -59,7 +59,7 @@ export function createKeyValueStoreClientRole(quorum: QuorumSettings, machineOf:
       c.errands = c.errands.slice(1).filter(({ value }) => value === null)
       ctx.announce?.({
         sends: say`${errorInSentence('abandons the request')}, because too few replicas respond`,
-        milestone: stackMilestones.storeUnavailable(),
+        milestone: wholeStackMilestones.storeUnavailable(),
       })
       return lookUp(c, ctx)
     }
@@ -76,23 +76,28 @@ export function createKeyValueStoreClientRole(quorum: QuorumSettings, machineOf:
   function enqueue(
     c: KeyValueStoreClientState,
     pairs: readonly (readonly [string, string | null])[],
-    ctx: StackContext,
+    ctx: LayerHandlerContext,
   ): void {
     const isIdle = c.errands.length === 0
     c.errands.push(...pairs.map(([word, value]) => ({ word, value, tries: 0 })))
     if (isIdle) lookUp(c, ctx)
   }
 
-  function onReplicasFound(c: KeyValueStoreClientState, id: DhtId, nodes: readonly DhtId[], ctx: StackContext): void {
+  function onReplicasFound(
+    c: KeyValueStoreClientState,
+    id: DhtId,
+    nodes: readonly DhtId[],
+    ctx: LayerHandlerContext,
+  ): void {
     const [request] = c.errands
     if (request === undefined || c.lookupTimer === null || ringIdOfMachineOrWord(request.word) !== id)
       return ctx.announce?.({
         routine: true,
-        says: say`${mentionClientAtSentenceStart(ctx.self)} ignores this late lookup result`,
+        says: say`${clientAtSentenceStart(ctx.self)} ignores this late lookup result`,
       })
     if (nodes.length < (request.value === null ? quorum.r : quorum.w))
       return ctx.explain?.({
-        says: say`${mentionClientAtSentenceStart(ctx.self)} finds too few replicas for a quorum, so it waits for more nodes to rejoin the ring`,
+        says: say`${clientAtSentenceStart(ctx.self)} finds too few replicas for a quorum, so it waits for more nodes to rejoin the ring`,
       })
     ctx.cancelTimer(c.lookupTimer)
     c.lookupTimer = null
@@ -109,14 +114,14 @@ export function createKeyValueStoreClientRole(quorum: QuorumSettings, machineOf:
     )
   }
 
-  return wrapRoleForStackLayer<KeyValueStoreClientState>(
+  return wrapRoleAsLayer<KeyValueStoreClientState>(
     createQuorumClientRole(quorum),
     (c, { kind, input, request, runOriginal }, ctx) => {
       const received: { do?: string; key: string } = Object(input)
       if (request?.do === 'placed') return onReplicasFound(c, request.key, request.nodes, ctx)
       if (request?.do === 'results') {
         ctx.explain?.({
-          says: say`${mentionClientAtSentenceStart(ctx.self)} receives ${request.pairs.length} word ${request.pairs.length === 1 ? 'count' : 'counts'} from reducer ${request.reduce}`,
+          says: say`${clientAtSentenceStart(ctx.self)} receives ${request.pairs.length} word ${request.pairs.length === 1 ? 'count' : 'counts'} from reducer ${request.reduce}`,
         })
         return enqueue(c, request.pairs, ctx)
       }
@@ -124,19 +129,19 @@ export function createKeyValueStoreClientRole(quorum: QuorumSettings, machineOf:
         const pairs = c.postponed.splice(0).map(({ word, value }) => [word, value] as const)
         ctx.announce?.({
           ...(pairs.length === 0 && { routine: true }),
-          says: say`${mentionClientAtSentenceStart(ctx.self)} learns that a replica has recovered`,
+          says: say`${clientAtSentenceStart(ctx.self)} learns that a replica has recovered`,
         })
         return enqueue(c, pairs, ctx)
       }
       if (received.do === 'get') {
-        ctx.explain?.({ says: say`${mentionClientAtSentenceStart(ctx.self)} receives a read request` })
+        ctx.explain?.({ says: say`${clientAtSentenceStart(ctx.self)} receives a read request` })
         return enqueue(c, [[received.key, null]], ctx)
       }
       if (received.do === 'noPlace') {
         c.lookupTimer = null
         c.entry = (c.entry + 1) % quorum.nodes.length
         ctx.explain?.({
-          says: say`${mentionClientAtSentenceStart(ctx.self)} gets no usable lookup result, so it starts the lookup again at machine ${quorum.nodes[c.entry] as string}`,
+          says: say`${clientAtSentenceStart(ctx.self)} gets no usable lookup result, so it starts the lookup again at machine ${quorum.nodes[c.entry] as string}`,
         })
         return lookUp(c, ctx)
       }

@@ -9,10 +9,10 @@ import { cloneReplicaValue, includesAllVersions, type ReplicaValue } from '../qu
 import { QUORUM_SUBPROTOCOL } from './addresses.ts'
 import {
   type AnyRole,
+  type LayerHandlerContext,
   type RequestBetweenLayers,
   type RingNeighbors,
-  type StackContext,
-  wrapRoleForStackLayer,
+  wrapRoleAsLayer,
 } from './layerRequests.ts'
 import { ringIdOfMachineOrWord } from './parts.ts'
 
@@ -43,7 +43,7 @@ export function createKeyValueStoreReplicaRole(
   period_us: Microseconds,
   machineOf: (id: DhtId) => string,
 ): AnyRole {
-  return wrapRoleForStackLayer<KeyValueStoreReplicaState>(
+  return wrapRoleAsLayer<KeyValueStoreReplicaState>(
     createQuorumReplicaRole(quorum),
     (n, { kind, input, request, runOriginal }, ctx) => {
       const self = ctx.self as string
@@ -80,7 +80,7 @@ export function createKeyValueStoreReplicaRole(
 function mergeSharedKeys(
   n: KeyValueStoreReplicaState,
   { from, after, copies }: RequestBetweenLayers & { do: 'share' },
-  ctx: StackContext,
+  ctx: LayerHandlerContext,
 ): void {
   const theirs = new Map(copies)
   const missing = copies.filter(([word, copy]) => !includesAllVersions(n.copies[word], copy))

@@ -21,7 +21,7 @@ import {
   type ThreadsRole,
   type ThreadsTimer,
 } from './state.ts'
-import { findThreadsStuckWork } from './stuck.ts'
+import { findStuckThreads } from './stuck.ts'
 import { formatThreadsMessage } from './text.ts'
 import { createThreadRole, MEAN_SCHEDULING_DELAY_us } from './thread.ts'
 
@@ -89,7 +89,7 @@ export const threadsProtocol: LabProtocol<ThreadsNodeState, ThreadsMessage, Thre
       const { memory, ready } = new ThreadsSnapshot(world)
       return memory.scheduler === 'chance' && ready.length > 0 && world.now_us < MAX_RUN_TIME_us
     },
-    stuck: findThreadsStuckWork,
+    stuck: findStuckThreads,
   },
   checking: {
     modelCheckSpec: () => ({

@@ -13,7 +13,7 @@ export function describeWhatThreadWaitsFor({ memory }: ThreadsSnapshot, { waitsA
 }
 
 /** Returns why a run ended with work left. A run that is only waiting for the user to pick a thread is not stuck. */
-export function findThreadsStuckWork(world: World<ThreadsNodeState>): StuckWork[] {
+export function findStuckThreads(world: World<ThreadsNodeState>): StuckWork[] {
   const snapshot = new ThreadsSnapshot(world)
   const { deadlocked, deadlockCycle, ready } = snapshot
   if (deadlockCycle.length > 1)

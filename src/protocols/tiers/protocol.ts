@@ -30,7 +30,7 @@ import { BACKGROUND_JOBS_NODE, DATABASE_NODE, INDEX_NODE, LOAD_BALANCER_NODE, WE
 import { describeTiersParameters } from './parameters.ts'
 import { createInitialTiersNodes } from './population.ts'
 import { didPageMissConfirmedUpdate, getTiersRequest, tiersProperties, wasPageJudgedStale } from './properties.ts'
-import { buildTiersResult, getTiersLatency } from './result.ts'
+import { buildTiersResult, getRequestLatency_ms } from './result.ts'
 import { backgroundJobsRole, indexServerRole, tiersDatabaseRole } from './secondTier.ts'
 import { loadBalancerRole, tiersUserRole } from './userAndBalancer.ts'
 import { createWebServerRole } from './webServer.ts'
@@ -101,7 +101,7 @@ export const tiersProtocol: LabProtocol<TiersNodeState, TiersMessage, TiersTimer
   checking: { evaluateResult: didPageMissConfirmedUpdate, modelCheckSpec: () => tiersModelCheckSpec },
   narration: {
     remark: (one) =>
-      say` after ${Math.round(getTiersLatency(one) ?? 0)} ms${wasPageJudgedStale(one) ? say`. This is ${errorInSentence('a stale read')}: a newer version was confirmed before the request` : ''}`,
+      say` after ${Math.round(getRequestLatency_ms(one) ?? 0)} ms${wasPageJudgedStale(one) ? say`. This is ${errorInSentence('a stale read')}: a newer version was confirmed before the request` : ''}`,
   },
   display: { fieldLabels: tiersFieldLabels, parameters: describeTiersParameters },
 }

@@ -3,7 +3,7 @@ import type { CacheReplicaState, IndexServerState, TiersDatabaseState, TiersNode
 import { DATABASE_NODE, INDEX_NODE } from './names.ts'
 import { getTiersRequest, getTiersResponse, wasPageJudgedStale } from './properties.ts'
 
-export function getTiersLatency({ invoked_us, returned_us }: UserOperation): number | null {
+export function getRequestLatency_ms({ invoked_us, returned_us }: UserOperation): number | null {
   return returned_us === undefined ? null : (returned_us - invoked_us) / 1000
 }
 
@@ -54,7 +54,7 @@ export function buildTiersResult(world: World<TiersNodeState>): Record<string, u
       version: null,
       missing: null,
       ...getTiersResponse(operation),
-      latency_ms: getTiersLatency(operation),
+      latency_ms: getRequestLatency_ms(operation),
       stale: wasPageJudgedStale(operation),
     })),
   }

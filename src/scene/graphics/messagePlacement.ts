@@ -108,7 +108,7 @@ export interface MessagePlacementConstraints {
 const MIDDLE_FRACTIONS = [0.5, 0.42, 0.58, 0.34, 0.66]
 const OUTER_FRACTIONS = [0.26, 0.74, 0.18, 0.82, 0.9, 0.1]
 /** The default positions along a path, best first. */
-export const MESSAGE_POSITION_FRACTIONS = [...MIDDLE_FRACTIONS, ...OUTER_FRACTIONS]
+export const DEFAULT_POSITIONS_ON_PATH = [...MIDDLE_FRACTIONS, ...OUTER_FRACTIONS]
 
 /** Covering another message is worse than covering the same area of an obstacle. */
 const MESSAGE_WEIGHT = 10
@@ -235,7 +235,7 @@ export function messageRect(
 }
 
 /** Returns the rectangle that a message covers between steps, with its margin. */
-export const messageRectBetweenSteps = (message: DrawnMessage<TravelPath>, zoom: number): PixelRect =>
+export const stationaryMessageRect = (message: DrawnMessage<TravelPath>, zoom: number): PixelRect =>
   messageRect(message, zoom, MESSAGE_LABEL_DIMENSIONS.margin, pointOnTravelPath(message.curve, message.rest))
 
 /** Converts messages from the units of a figure to screen pixels. `origin` is the figure's corner on screen. */

@@ -1,4 +1,4 @@
-import { numberRepeatedMilestones } from '../../engine/record/milestoneNames.ts'
+import { addNumbersToRepeatedMilestones } from '../../engine/record/milestoneNames.ts'
 import type { RecordedMilestone } from '../../engine/record/recording.ts'
 import { type StepAxis, sliceByKeyRange } from './stepAxis.ts'
 
@@ -35,7 +35,7 @@ export function milestonesInStepRange(
   milestones: readonly RecordedMilestone[],
   { first, last }: { readonly first: number; readonly last: number },
 ): readonly RecordedMilestone[] {
-  return sliceByKeyRange(numberRepeatedMilestones(milestones), first, last, (milestone) => milestone.step)
+  return sliceByKeyRange(addNumbersToRepeatedMilestones(milestones), first, last, (milestone) => milestone.step)
 }
 
 /**

@@ -14,7 +14,7 @@ export interface TimelineRowOptions {
 }
 
 /** The vertical positions of the timeline's parts, measured from its top. */
-export interface TimelineRows {
+export interface TimelineRowPositions {
   readonly lanes: VerticalRangeOfLanes
   readonly hintY: number
   readonly overviewY: number
@@ -26,7 +26,13 @@ export interface TimelineRows {
 /**
  * Stacks the parts of the timeline from the bottom up: labels, track, overview, and then lanes in the remaining space.
  */
-export function layOutTimelineRows({ height, overview, hint, scrubberOnly, touch }: TimelineRowOptions): TimelineRows {
+export function layOutTimelineRows({
+  height,
+  overview,
+  hint,
+  scrubberOnly,
+  touch,
+}: TimelineRowOptions): TimelineRowPositions {
   if (scrubberOnly) {
     const trackY = overview ? 29.5 : 21.5
     return { lanes: { top: 0, bottom: 0 }, hintY: 0, overviewY: 8.5, trackY, dragAreaTop: overview ? 16 : 0 }

@@ -3,7 +3,7 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { formatErrorLines } from '../../engine/scenario/validationError.ts'
 import { readScenario } from '../../protocols/readScenario.ts'
 import { readResponseText } from './readResponseText.ts'
-import { attachScenarioFiles, type ScenarioLoadResult } from './scenarioFiles.ts'
+import { prepareScenarioInBrowser, type ScenarioLoadResult } from './scenarioFiles.ts'
 
 const loaded = new Map<string, Scenario>()
 
@@ -44,7 +44,7 @@ async function load(url: URL): Promise<ScenarioLoadResult> {
   if (text === undefined) return failure(`${url.pathname} is too large to load.`)
   try {
     const parsed = await readScenario(text)
-    return parsed.ok ? await attachScenarioFiles(parsed.scenario) : failure(...formatErrorLines(parsed.faults))
+    return parsed.ok ? await prepareScenarioInBrowser(parsed.scenario) : failure(...formatErrorLines(parsed.faults))
   } catch {
     return failure('Could not load the lab for this scenario.', 'Check your connection, then try again.')
   }

@@ -12,7 +12,7 @@ export type ScenarioLoadResult =
 const texts = new Map<string, string>()
 
 /** Loads the files that a scenario refers to, and precomputes the results of its user functions. */
-export async function attachScenarioFiles(scenario: Scenario): Promise<ScenarioLoadResult> {
+export async function prepareScenarioInBrowser(scenario: Scenario): Promise<ScenarioLoadResult> {
   try {
     const prepared = await prepareScenario(scenario, { readFile: fetchTextFile, now: () => performance.now() })
     const controller = new AbortController()

@@ -1,9 +1,9 @@
 import type { Sentence } from '../../engine/kernel/role.ts'
 import { narrateStepAsText } from '../../engine/record/narrate.ts'
 import type { Recording } from '../../engine/record/recording.ts'
-import { checkableValuesOfFrame, doAllResultChecksPass } from '../../engine/run/runFacts.ts'
+import { doAllResultChecksPass, resultSnapshotOfFrame } from '../../engine/run/runFacts.ts'
 import { deriveKeySteps, stepsShowingEffectOfAction } from '../../scene/derivedKeySteps.ts'
-import { type KeyStepWithStepNumber, locateKeySteps, parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
+import { type LocatedKeyStep, locateKeySteps, parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
 import { isEmbedded } from '../embedded.ts'
 import { getCachedBuiltInScenario, hasKeyStepsOfOriginal } from '../loading/builtInScenarios.ts'
 import { producesSameRun } from '../session/editDescription.ts'
@@ -17,7 +17,7 @@ const DEFAULT_KEY_STEPS = 8
 interface CacheEntry {
   readonly length: number
   readonly isRecording: boolean
-  readonly beats: readonly KeyStepWithStepNumber[]
+  readonly beats: readonly LocatedKeyStep[]
 }
 
 /**
@@ -26,7 +26,7 @@ interface CacheEntry {
  */
 const cache = new WeakMap<Recording<unknown>, CacheEntry>()
 
-const NONE: readonly KeyStepWithStepNumber[] = []
+const NONE: readonly LocatedKeyStep[] = []
 
 const canDerive = ({ scenario }: LoadedRun) => !isEmbedded && scenario.goal === undefined
 
@@ -39,7 +39,7 @@ export function hasKeySteps(opened: LoadedRun): boolean {
  * Returns the key steps in the recorded part of a run. They normally come from the scenario file. If the file has none,
  * or if the user changed the run, they are chosen automatically.
  */
-export function keyStepsOfRun(opened: LoadedRun): readonly KeyStepWithStepNumber[] {
+export function keyStepsOfRun(opened: LoadedRun): readonly LocatedKeyStep[] {
   if (!hasKeySteps(opened)) return NONE
   const { scenario, recording, length, isRecording } = opened
   const known = cache.get(recording)
@@ -65,17 +65,17 @@ function isWrittenForRun({ scenario, branch }: LoadedRun): boolean {
  * In an edited built-in scenario, the written headlines are replaced by the ordinary narration. A headline could be
  * wrong even if its checks pass.
  */
-function adaptKeySteps(opened: LoadedRun, written: readonly KeyStepWithStepNumber[]): readonly KeyStepWithStepNumber[] {
+function adaptKeySteps(opened: LoadedRun, written: readonly LocatedKeyStep[]): readonly LocatedKeyStep[] {
   const { scenario, protocol, recording, isRecording, length } = opened
   const actions = userActionSteps(opened)
   const original = getCachedBuiltInScenario(scenario.basedOn)
   const isEdited = original !== undefined && hasKeyStepsOfOriginal(scenario) && !producesSameRun(scenario, original)
-  const derive = (step: number, at = ''): KeyStepWithStepNumber => {
+  const derive = (step: number, at = ''): LocatedKeyStep => {
     const event = recording.step(step)
     const claim = event === undefined ? scenario.title : narrateStepAsText(event, protocol)
     return { step, beat: { at, claim, check: [] }, isDerived: true }
   }
-  const reuse = (located: KeyStepWithStepNumber) => (isEdited ? derive(located.step, located.beat.at) : located)
+  const reuse = (located: LocatedKeyStep) => (isEdited ? derive(located.step, located.beat.at) : located)
   // While the run is still being recorded, return only the key steps before the user's first action. Choosing the later
   // ones requires the complete run.
   if (isRecording) return written.filter(({ step }) => actions.every((action) => step < action)).map(reuse)
@@ -83,7 +83,7 @@ function adaptKeySteps(opened: LoadedRun, written: readonly KeyStepWithStepNumbe
   // describe the action instead.
   const kept = written.filter(
     ({ step, beat }) =>
-      !actions.includes(step) && doAllResultChecksPass(beat, checkableValuesOfFrame(protocol, recording.frame(step))),
+      !actions.includes(step) && doAllResultChecksPass(beat, resultSnapshotOfFrame(protocol, recording.frame(step))),
   )
   const start =
     written.find(({ beat }) => beat === scenario.beats?.[0])?.step ??
@@ -127,7 +127,7 @@ export function currentKeyStepHeadline(opened: LoadedRun): Sentence | undefined 
   const { cursor, frame, protocol, recording } = opened
   const found = keyStepsOfRun(opened).find(({ step }) => step === cursor)
   if (found === undefined || found.isDerived) return undefined
-  if (!doAllResultChecksPass(found.beat, checkableValuesOfFrame(protocol, frame))) return undefined
+  if (!doAllResultChecksPass(found.beat, resultSnapshotOfFrame(protocol, frame))) return undefined
   // Use the nodes of the whole run, because the headline may name a node that does not exist yet at this step.
   return parseKeyStepHeadline(found.beat.claim, recording.addressesAt(recording.length))
 }

@@ -19,10 +19,10 @@ let current: Partial<PageNavigationHandlers> | undefined
  *
  * @returns a function that unregisters the handlers.
  */
-export function registerPageNavigationHandlers(steps: Partial<PageNavigationHandlers>): () => void {
-  current = steps
+export function registerPageNavigationHandlers(handlers: Partial<PageNavigationHandlers>): () => void {
+  current = handlers
   return () => {
-    if (current === steps) current = undefined
+    if (current === handlers) current = undefined
   }
 }
 

@@ -175,16 +175,16 @@ export const createSessionStore = (initial?: LoadedRun) =>
       // Use the branch's scenario, because user actions may run code that the original scenario does not.
       const listing = protocol.listing(tree.branch(branch).scenario)
       requestedStep = shown.cursor
-      const publish = (recordingOn: boolean) => {
+      const publish = (isStillRecording: boolean) => {
         const now = get().opened
         // Keep the current frame until the requested step is recorded. Rendering the intermediate steps would slow down
         // the recording.
-        const keepsCursor = recordingOn && requestedStep > recording.length && now?.recording === recording
+        const keepsCursor = isStillRecording && requestedStep > recording.length && now?.recording === recording
         const cursor = keepsCursor ? now.cursor : Math.min(requestedStep, recording.length)
         const frame = now?.recording === recording && now.cursor === cursor ? now.frame : frameOf(recording, cursor)
         const { length } = recording
         const position = { source, protocol, scenario, tree, branch, cursor }
-        set({ opened: { ...position, listing, recording, length, isRecording: recordingOn, frame }, undoHistory })
+        set({ opened: { ...position, listing, recording, length, isRecording: isStillRecording, frame }, undoHistory })
       }
       const isStepRecorded = () => recording.length >= shown.cursor
       return new Promise((resolve, reject) => {

@@ -16,8 +16,8 @@ const MAX_CHECKED_ACTIONS = 400_000
 /** Whether there are few enough branches and actions to validate them quickly for this scenario. */
 export function areBranchesWithinSizeLimits(scenario: Scenario, branches: readonly BranchOrigin[]): boolean {
   const userActionCount = branches.reduce((sum, { later = [] }) => sum + 1 + later.length, 0)
-  const longest = scenario.actions.length + userActionCount
-  return branches.length <= MAX_BRANCHES && branches.length * longest <= MAX_CHECKED_ACTIONS
+  const maxActionsPerBranch = scenario.actions.length + userActionCount
+  return branches.length <= MAX_BRANCHES && branches.length * maxActionsPerBranch <= MAX_CHECKED_ACTIONS
 }
 
 /** Parses the branch origins in a link. Returns an error message if they are malformed. */

@@ -1,4 +1,4 @@
-import { eventName, eventNames, type RunEventTrace } from '../../engine/run/eventNames.ts'
+import { type EventTraceOfRun, eventName, eventNames } from '../../engine/run/eventNames.ts'
 
 /**
  * Returns the identifier of an event in a link: "x" plus the FNV-1a hash of its name. The name itself contains
@@ -19,7 +19,7 @@ export function isEventHash(text: string): boolean {
 }
 
 /** Returns the event hash of a step. Returns undefined for step 0, whose number never changes. */
-export function eventHashOfStep(run: RunEventTrace, step: number): string | undefined {
+export function eventHashOfStep(run: EventTraceOfRun, step: number): string | undefined {
   const name = eventName(run, step)
   return name && hashEventName(name)
 }
@@ -27,8 +27,8 @@ export function eventHashOfStep(run: RunEventTrace, step: number): string | unde
 /**
  * Returns the step with the given event hash, trying the `expected` step first. Returns undefined if no step matches.
  */
-export function findStepByEventHash(run: RunEventTrace, mark: string, expected: number): number | undefined {
-  if (eventHashOfStep(run, expected) === mark) return expected
-  const index = eventNames(run).findIndex((name) => hashEventName(name) === mark)
+export function findStepByEventHash(run: EventTraceOfRun, eventHash: string, expected: number): number | undefined {
+  if (eventHashOfStep(run, expected) === eventHash) return expected
+  const index = eventNames(run).findIndex((name) => hashEventName(name) === eventHash)
   return index < 0 ? undefined : index + 1
 }

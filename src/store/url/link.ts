@@ -1,4 +1,4 @@
-import type { RunEventTrace } from '../../engine/run/eventNames.ts'
+import type { EventTraceOfRun } from '../../engine/run/eventNames.ts'
 import { MAX_SCENARIO_CHARACTERS, validateScenario } from '../../engine/scenario/parse.ts'
 import { type Scenario, toScenarioDocument } from '../../engine/scenario/scenario.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
@@ -84,12 +84,12 @@ export interface SessionStateInLink {
   readonly branch: BranchId
   readonly cursor: number
   /** The run that contains the step. If omitted, the link has a step number but no event hash. */
-  readonly recording?: RunEventTrace | undefined
+  readonly recording?: EventTraceOfRun | undefined
 }
 
 /** Returns the URL path for a session state, or undefined if the scenario or the branches are too large for a link. */
-export function formatLink(place: SessionStateInLink, layer?: string, pace?: SteppingMode): string | undefined {
-  const { source, scenario, tree, branch, cursor, recording } = place
+export function formatLink(session: SessionStateInLink, layer?: string, pace?: SteppingMode): string | undefined {
+  const { source, scenario, tree, branch, cursor, recording } = session
   const name = source.builtIn ?? packedScenario(scenario)
   if (name === undefined) return undefined
   const origins = tree.branches.flatMap(({ origin }) => (origin === undefined ? [] : [origin]))

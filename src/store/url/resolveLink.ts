@@ -8,7 +8,7 @@ import {
   withScenarioFiles,
 } from '../../engine/scenario/scenario.ts'
 import { formatErrorLines } from '../../engine/scenario/validationError.ts'
-import { deriveLegacyLinkNameLookup, loadLegacyLinkNameLookup } from '../../protocols/firstReleaseNames.ts'
+import { deriveNamesForLegacyNumbers, loadNamesForLegacyNumbers } from '../../protocols/firstReleaseNames.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../protocols/registry.ts'
 import { type BranchId, type BranchOrigin, BranchTree } from '../session/branchTree.ts'
 import { areBranchesWithinSizeLimits } from './branchValidation.ts'
@@ -80,8 +80,8 @@ export async function upgradeLegacyLink(
   const last = Math.max(cursor, ...branches.map(({ action }) => action.at_step as number))
   const names =
     builtIn === undefined
-      ? deriveLegacyLinkNameLookup(scenario, Math.min(last, MAX_STEPS))
-      : await loadLegacyLinkNameLookup(builtIn)
+      ? deriveNamesForLegacyNumbers(scenario, Math.min(last, MAX_STEPS))
+      : await loadNamesForLegacyNumbers(builtIn)
   if (names === undefined) return link
   const withName = (action: ScenarioAction): ScenarioAction => {
     const at_event = names.event(action.at_step as number)

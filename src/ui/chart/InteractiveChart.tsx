@@ -21,7 +21,7 @@ import {
 const LARGE_FONT_MIN_WIDTH_px = 940
 
 /** An x value that the user selects on the chart by dragging or with the arrow keys. */
-export interface SelectableChartX {
+export interface ChartXAxisSelection {
   /** The selected value. Must be the x of a point on a curve. */
   readonly x: number
   choose(x: number): void
@@ -31,7 +31,7 @@ interface InteractiveChartProps {
   chart: ChartModel
   height: number
   small?: boolean
-  choice?: SelectableChartX | undefined
+  choice?: ChartXAxisSelection | undefined
 }
 
 /**
@@ -70,7 +70,7 @@ interface ChartCrosshairProps {
   chart: ChartModel
   layout: ChartLayout
   width: number
-  choice: SelectableChartX | undefined
+  choice: ChartXAxisSelection | undefined
 }
 
 /** Shows a vertical line at the nearest data point and a tooltip with the values of the curves there. */

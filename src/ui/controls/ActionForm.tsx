@@ -5,7 +5,7 @@ import { performAction } from '../../store/session/performAction.ts'
 import { CloseMoreActionsMenuContext } from '../menus/MoreActionsMenu.tsx'
 import { Popup } from '../menus/Popup.tsx'
 import styles from './ActionForm.module.css'
-import { type ActionFormField, type QuestionAboutFieldText, toActionArguments } from './actionFields.ts'
+import { type ActionFormField, type ClarifyingQuestion, toActionArguments } from './actionFields.ts'
 import { Button } from './Button.tsx'
 import { useActionFormOpenState } from './openActionForm.ts'
 
@@ -32,7 +32,7 @@ export function ActionForm({ label, fields, submitLabel = () => label, onSubmit,
   const initial = submitLabel(Object.fromEntries(fields.map((field) => [field.name, field.initial])))
   const [submitText, setSubmitText] = useState(initial)
   const [refusal, setRefusal] = useState<readonly string[]>([])
-  const [question, setQuestion] = useState<QuestionAboutFieldText & { readonly field: string }>()
+  const [question, setQuestion] = useState<ClarifyingQuestion & { readonly field: string }>()
   /** The answer that the user chose for each field. */
   const answers = useRef(new Map<string, string>())
   const setOpen = (isOpen: boolean) => {

@@ -8,14 +8,14 @@ export type ActionFormField = { readonly name: string; readonly label: string; r
       readonly hint?: string
       readonly follows?: (values: Readonly<Record<string, string>>) => string
       /** Returns a question if the text is ambiguous. The form is submitted only after the answer. */
-      readonly ask?: (text: string) => QuestionAboutFieldText | undefined
+      readonly ask?: (text: string) => ClarifyingQuestion | undefined
     }
   /** Checkboxes. The value is the comma-separated list of the checked options. */
   | { readonly kind: 'set'; readonly options: readonly string[]; readonly hint?: string }
 )
 
 /** A question about the text in a field. The `value` of the chosen answer replaces that text. */
-export interface QuestionAboutFieldText {
+export interface ClarifyingQuestion {
   readonly text: string
   readonly answers: readonly { readonly label: string; readonly value: string }[]
 }

@@ -1,7 +1,7 @@
 import {
-  findHighlightTargetsOfMention,
-  type HighlightTargetsOfMention,
+  findNarrationHighlightTargets,
   type MentionedItem,
+  type NarrationHighlightTargets,
 } from '../../scene/mention.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 
@@ -14,7 +14,7 @@ export const HIGHLIGHTABLE_ELEMENT_SELECTOR =
   '[data-node], [data-card], [data-lane-of], [data-message], [data-flying], [data-event], [data-line], [data-field], [data-key]'
 const HIGHLIGHTABLE_SELECTOR = `${HIGHLIGHTABLE_ELEMENT_SELECTOR}, [data-lane], [data-flight], [data-pointer]`
 
-export const getMentionedItemOfElement = ({ dataset }: HighlightableElement): MentionedItem | undefined =>
+export const readNarrationMention = ({ dataset }: HighlightableElement): MentionedItem | undefined =>
   dataset.mention === undefined
     ? undefined
     : { kind: dataset.mention as MentionedItem['kind'], text: dataset.text ?? '' }
@@ -24,7 +24,7 @@ const nodeOf = ({ dataset }: HighlightableElement) => dataset.node ?? dataset.ca
 function matchesMention(
   element: HighlightableElement,
   { kind, text }: MentionedItem,
-  { nodes, messages, steps, lines, fields }: HighlightTargetsOfMention,
+  { nodes, messages, steps, lines, fields }: NarrationHighlightTargets,
 ): boolean {
   const { message, flight, flying, event, line, field, key, pointer } = element.dataset
   if (key !== undefined) return kind !== 'node' && key === text
@@ -56,10 +56,9 @@ export function highlightRelatedElements(
 ): () => void {
   const pieces = [...page.querySelectorAll<HighlightableElement>('[data-testid="narration"] [data-mention]')]
   const node = nodeOf(source)
-  const own =
-    getMentionedItemOfElement(source) ?? (node === undefined ? undefined : { kind: 'node' as const, text: node })
-  const mentions = (own ? [own] : pieces.flatMap((piece) => getMentionedItemOfElement(piece) ?? []))
-    .map((mention) => [mention, findHighlightTargetsOfMention(mention, frame, protocol)] as const)
+  const own = readNarrationMention(source) ?? (node === undefined ? undefined : { kind: 'node' as const, text: node })
+  const mentions = (own ? [own] : pieces.flatMap((piece) => readNarrationMention(piece) ?? []))
+    .map((mention) => [mention, findNarrationHighlightTargets(mention, frame, protocol)] as const)
     .filter((pair) => own !== undefined || matchesMention(source, ...pair))
   const highlighted = [
     ...pieces.filter(({ dataset }) =>

@@ -4,13 +4,13 @@ import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 
 /** An open run with the node state and configuration types of its lab. */
-export interface TypedLabRun<State, Config> extends LoadedRun {
+export interface RunWithLabTypes<State, Config> extends LoadedRun {
   readonly frame: Frame<State>
   readonly config: Config
 }
 
 /** Returns the open run. If `lab` is given, returns undefined for a run of another lab. */
-export function useTypedLabRun<State, Config = unknown>(lab?: string): TypedLabRun<State, Config> | undefined {
+export function useTypedLabRun<State, Config = unknown>(lab?: string): RunWithLabTypes<State, Config> | undefined {
   const opened = useSession((session) => session.opened)
   return useMemo(() => {
     if (opened === undefined || (lab !== undefined && opened.scenario.lab !== lab)) return undefined

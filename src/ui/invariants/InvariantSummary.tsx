@@ -11,7 +11,7 @@ import { INVARIANT_STATUS_ICONS } from './InvariantStatusIcon.tsx'
 import styles from './InvariantSummary.module.css'
 
 /** The sidebar elements that show the status of the invariants while the Invariants tab is closed. */
-export const InvariantSummaryContainersContext = createContext<{
+export const InvariantSummaryPortalsContext = createContext<{
   readonly badge: HTMLElement | null
   readonly alert: HTMLElement | null
 }>({ badge: null, alert: null })
@@ -29,7 +29,7 @@ interface Row {
 
 /** The count on the Invariants tab, and a warning on the other tabs while an invariant is violated. */
 export function InvariantSummary({ rows }: { rows: readonly Row[] }) {
-  const { badge, alert } = use(InvariantSummaryContainersContext)
+  const { badge, alert } = use(InvariantSummaryPortalsContext)
   const violated = rows.filter(({ status }) => status === 'violated')
   const worst = countInvariantsWithWorstStatus(rows)
   const reported = violated.length > 0 ? violated : rows.filter((row) => row.failsWithChangedCode)

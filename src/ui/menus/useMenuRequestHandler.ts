@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react'
-import { type RequestToOpenMenu, sendRequestToOpenMenu, useRequestToOpenMenu } from '../../store/menuRequest.ts'
+import { type RequestToOpenMenu, sendRequestToOpenMenu, usePendingMenuRequest } from '../../store/menuRequest.ts'
 
 /**
  * A menu opens this long after it was requested. It is placed next to a node or message, so the page must draw the step
@@ -9,7 +9,7 @@ const LAYOUT_DELAY_ms = 80
 
 /** Passes each request for a menu to `open`, which returns whether it has opened the menu. */
 export function useMenuRequestHandler(open: (request: RequestToOpenMenu) => boolean): void {
-  const request = useRequestToOpenMenu((state) => state.request)
+  const request = usePendingMenuRequest((state) => state.request)
   const latest = useRef(open)
   useEffect(() => {
     latest.current = open

@@ -7,7 +7,7 @@ import { usePlayer } from '../../store/player/player.ts'
 import { useElementSize } from '../hooks/useElementSize.ts'
 import { NodeChip, type NodeChipStyle } from '../narration/NodeChip.tsx'
 import { FeatureSlot } from '../slots.tsx'
-import { usePseudocodeLineMutation } from './lineVariant.ts'
+import { useEditOptionsOfCodeLine } from './lineVariant.ts'
 import styles from './PseudocodeListing.module.css'
 
 type ListedStep = Pick<Step<unknown>, 'node' | 'notes'>
@@ -94,7 +94,7 @@ const Line = memo(function Line({
   const running = step !== undefined && lastPseudocodeLineId(step) === line.id
   const skipped = notes.length === 0 && nodesHere === undefined
   const tone = running ? styles.running : skipped ? styles.skipped : ''
-  const lineMutation = usePseudocodeLineMutation(line.id)
+  const lineMutation = useEditOptionsOfCodeLine(line.id)
   const { mutation, variant = 'own' } = lineMutation ?? {}
   const text = typeof variant === 'string' ? line.text : (mutation?.instead?.[variant.as] ?? line.text)
   const isDisabled = variant === 'out'

@@ -7,7 +7,7 @@ import { ActionForm, type ActionFormProps } from '../controls/ActionForm.tsx'
 import { checkboxesField } from '../controls/actionFields.ts'
 import { Button } from '../controls/Button.tsx'
 import { ExpandedActionFormContext } from '../controls/openActionForm.ts'
-import { StackLayerContext } from './stackLayerContext.ts'
+import { WholeStackLayerContext } from './stackLayerContext.ts'
 import { PhoneViewMenu, type ToggleableFigureLayer } from './ViewMenu.tsx'
 
 interface ActionBarProps {
@@ -22,7 +22,7 @@ interface ActionBarProps {
  */
 export function ActionBar({ layers, className, children }: ActionBarProps) {
   const openForm = useState<string>()
-  if (use(StackLayerContext)) return <PhoneViewMenu layers={layers} />
+  if (use(WholeStackLayerContext)) return <PhoneViewMenu layers={layers} />
   return (
     <div className={className}>
       <ExpandedActionFormContext value={openForm}>{children}</ExpandedActionFormContext>

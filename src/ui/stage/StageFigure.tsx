@@ -24,7 +24,7 @@ import { DragLayer } from './drag/DragLayer.tsx'
 import type { DragBehaviorFactory } from './drag/dragBehavior.ts'
 import { MessageMenu } from './MessageMenu.tsx'
 import styles from './StageFigure.module.css'
-import { StackLayerContext } from './stackLayerContext.ts'
+import { WholeStackLayerContext } from './stackLayerContext.ts'
 import type { StageState } from './useStage.ts'
 import { ViewMenu } from './ViewMenu.tsx'
 
@@ -107,7 +107,7 @@ export function StageFigure({
 }) {
   const select = useView((view) => view.select)
   const { box, size, chosen, selected, presenting, layers } = stage
-  const layer = use(StackLayerContext)
+  const layer = use(WholeStackLayerContext)
   const [menu, setMenu] = useState<OpenMenu>()
   // A click also focuses the figure, but only keyboard users need to see the focus ring.
   const [clicked, setClicked] = useState(false)

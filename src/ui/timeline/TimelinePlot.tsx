@@ -18,14 +18,14 @@ import { useElementSize } from '../hooks/useElementSize.ts'
 import { useFontsLoaded } from '../hooks/useFontsLoaded.ts'
 import { COMPACT_MEDIA_QUERY, PHONE_MEDIA_QUERY, TOUCH_MEDIA_QUERY, useMediaQuery } from '../hooks/useMediaQuery.ts'
 import { FeatureSlot } from '../slots.tsx'
-import { DEFAULT_PLOT_SIZE, usePlacedMilestones } from './axisHooks.ts'
+import { DEFAULT_PLOT_SIZE, useTimelineMarkers } from './axisHooks.ts'
 import { CurrentStepDetailsButton } from './diagram/CurrentStepDetailsButton.tsx'
 import { DiagramTable } from './diagram/DiagramTable.tsx'
 import { DiagramTooltip, type DiagramTooltipAnchor } from './diagram/DiagramTooltip.tsx'
 import { SpaceTimeDiagram } from './diagram/SpaceTimeDiagram.tsx'
 import { useDiagramHover } from './diagram/useDiagramHover.ts'
 import { useVisibleLanes } from './diagram/useVisibleLanes.ts'
-import { getCursorPosition, getFractionalStepOfPlayhead } from './scrubber/playhead.ts'
+import { getFractionalStepOfPlayhead, getPlaybackPosition } from './scrubber/playhead.ts'
 import { countStepsInTimelineOverview, TimelineOverview } from './scrubber/TimelineOverview.tsx'
 import { TimelineSlider } from './scrubber/TimelineSlider.tsx'
 import { useOverviewDrag } from './scrubber/useTimelineSliderDrag.ts'
@@ -82,7 +82,7 @@ export function TimelinePlot({ opened, lab }: { opened: LoadedRun; lab: Timeline
     () => (followed === undefined ? [] : (lab.touches?.(recording, length, config, followed) ?? [])),
     [lab, recording, length, config, followed],
   )
-  const milestones = usePlacedMilestones(opened, axis, { labels: !phone, dotGap: MIN_DOT_GAP, fonts: fontsLoaded })
+  const milestones = useTimelineMarkers(opened, axis, { labels: !phone, dotGap: MIN_DOT_GAP, fonts: fontsLoaded })
   const violations = useMemo(() => {
     const steps = { first: axis.first, last: lastOnAxis }
     return findViolationRanges(recording, protocol.suite.properties, steps, config, lab.hiddenProperties?.(config))
@@ -92,7 +92,7 @@ export function TimelinePlot({ opened, lab }: { opened: LoadedRun; lab: Timeline
 
   const hover = useDiagramHover(box, layout, recording)
   const overviewDrag = useOverviewDrag(box, countStepsInTimelineOverview(opened), width, length)
-  const playheadX = axis.x(getFractionalStepOfPlayhead(getCursorPosition(opened)))
+  const playheadX = axis.x(getFractionalStepOfPlayhead(getPlaybackPosition(opened)))
   const tipAt = hover.target && getTooltipAnchor(hover.target, layout, width)
 
   return (

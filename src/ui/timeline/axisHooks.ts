@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
-import { numberRepeatedMilestones } from '../../engine/record/milestoneNames.ts'
-import type { KeyStepWithStepNumber } from '../../scene/keyStepClaims.ts'
+import { addNumbersToRepeatedMilestones } from '../../engine/record/milestoneNames.ts'
+import type { LocatedKeyStep } from '../../scene/keyStepClaims.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { milestonesInStepRange, type PlacedMilestone, placeMilestones } from '../../scene/timeline/milestoneLayout.ts'
 import { createStepAxis, type StepAxis, sliceByKeyRange, type VisibleStepRange } from '../../scene/timeline/stepAxis.ts'
@@ -27,7 +27,7 @@ type RecordedRun = Pick<LoadedRun, 'recording' | 'protocol'>
 /** Takes only values that do not change with the cursor, so that a caller can memoize the markers. */
 function buildKeyStepMarkers(
   run: RecordedRun,
-  keySteps: readonly KeyStepWithStepNumber[],
+  keySteps: readonly LocatedKeyStep[],
   summaryAt: number | undefined,
 ): TimelineSliderMarker[] {
   const labels = new Map(keySteps.map((placed) => [placed.step, labelOf(run, placed)]))
@@ -35,14 +35,14 @@ function buildKeyStepMarkers(
   return [...labels].map(([step, label]) => ({ step, label }))
 }
 
-function labelOf({ recording, protocol }: RecordedRun, { step, beat }: KeyStepWithStepNumber): string {
+function labelOf({ recording, protocol }: RecordedRun, { step, beat }: LocatedKeyStep): string {
   if (beat.label !== undefined) return beat.label
   const event = recording.step(step)
   if (event === undefined) return 'Start'
   const isAction = event.kind !== 'message' && event.kind !== 'timer'
   const action = isAction ? describeStepEvent(event, protocol).replace(/^node /, 'Node ') : undefined
   if (action !== undefined && action.length <= MAX_LABEL_LENGTH) return action
-  const milestone = numberRepeatedMilestones(recording.milestones).find((item) => item.step === step)
+  const milestone = addNumbersToRepeatedMilestones(recording.milestones).find((item) => item.step === step)
   return milestone?.label ?? `Step ${formatStepNumber(recording, step)}`
 }
 
@@ -82,7 +82,7 @@ const LABEL_GAP = 10
  * Returns the markers on the timeline's track, with their positions. If the whole run is visible and labeled, only its
  * key steps are marked. Otherwise its milestones (notable events, such as "Job done") are marked too.
  */
-export function usePlacedMilestones(
+export function useTimelineMarkers(
   opened: LoadedRun,
   axis: StepAxis,
   { labels, dotGap, fonts }: { labels: boolean; dotGap: number; fonts: boolean },

@@ -1,25 +1,25 @@
 import { experimentNames, loadExperiment } from '../../../src/experiments/registry.ts'
 import { directoryPageUrlCodec } from '../../../src/labs/chord/pages/directory/directoryState.ts'
-import { parseExperimentUrl } from '../../../src/labs/experiments/model/urlState.ts'
-import { schedulersUrl } from '../../../src/labs/mesos/pages/schedulers/urlState.ts'
-import { dhtComparisonUrl } from '../../../src/labs/overlays/pages/compare/urlState.ts'
-import { figure8Url } from '../../../src/labs/raft/pages/figure-8/urlState.ts'
-import { dataGrowthUrl } from '../../../src/labs/tiers/pages/data-growth/urlState.ts'
-import { ownOrRentUrl } from '../../../src/labs/tiers/pages/own-or-rent/urlState.ts'
-import { slowestServerUrl } from '../../../src/labs/tiers/pages/slowest/urlState.ts'
-import { softwareStacksUrl } from '../../../src/labs/tiers/pages/software-stacks/urlState.ts'
+import { parseExperimentUrlState } from '../../../src/labs/experiments/model/urlState.ts'
+import { schedulersUrlCodec } from '../../../src/labs/mesos/pages/schedulers/urlState.ts'
+import { dhtComparisonUrlCodec } from '../../../src/labs/overlays/pages/compare/urlState.ts'
+import { figure8UrlCodec } from '../../../src/labs/raft/pages/figure-8/urlState.ts'
+import { dataGrowthUrlCodec } from '../../../src/labs/tiers/pages/data-growth/urlState.ts'
+import { ownOrRentUrlCodec } from '../../../src/labs/tiers/pages/own-or-rent/urlState.ts'
+import { slowestServerUrlCodec } from '../../../src/labs/tiers/pages/slowest/urlState.ts'
+import { softwareStacksUrlCodec } from '../../../src/labs/tiers/pages/software-stacks/urlState.ts'
 import { TOPICS } from '../../../src/labs/topics.ts'
 
 /** The parsers that report invalid settings in a URL. For other pages, only the page id is checked. */
 const PARSERS: Readonly<Record<string, (rest: string) => { readonly errors: readonly string[] }>> = {
   'chord/directory': directoryPageUrlCodec.parse,
-  'mesos/four': schedulersUrl.parse,
-  'overlays/compare': dhtComparisonUrl.parse,
-  'raft/figure-8': figure8Url.parse,
-  'tiers/deluge': dataGrowthUrl.parse,
-  'tiers/rent': ownOrRentUrl.parse,
-  'tiers/slowest': slowestServerUrl.parse,
-  'tiers/stacks': softwareStacksUrl.parse,
+  'mesos/four': schedulersUrlCodec.parse,
+  'overlays/compare': dhtComparisonUrlCodec.parse,
+  'raft/figure-8': figure8UrlCodec.parse,
+  'tiers/deluge': dataGrowthUrlCodec.parse,
+  'tiers/rent': ownOrRentUrlCodec.parse,
+  'tiers/slowest': slowestServerUrlCodec.parse,
+  'tiers/stacks': softwareStacksUrlCodec.parse,
 }
 
 /** Checks the part of a URL that follows `#/LAB/PAGE/`. */
@@ -29,7 +29,7 @@ export async function checkLabPage(lab: string, page: string, rest: string): Pro
   const topics = TOPICS.filter((topic) => topic.lab === lab)
   const names = experimentNames.filter((name) => topics.some(({ id }) => name.startsWith(`${id}/`)))
   const experiments = await Promise.all(names.map(loadExperiment))
-  const { error } = parseExperimentUrl(
+  const { error } = parseExperimentUrlState(
     rest,
     experiments.filter((experiment) => experiment !== undefined),
   )

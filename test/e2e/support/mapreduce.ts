@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { mapReduceContents } from '../../../src/labs/mapreduce/contents.ts'
+import { mapReduceScenariosAndPages } from '../../../src/labs/mapreduce/contents.ts'
 import { common } from '../locators/common.ts'
 import { job } from '../locators/mapreduce.ts'
 import { expect } from './fixtures.ts'
@@ -22,7 +22,7 @@ export const stepOnLine = (model: RunModel, line: string, node?: string) =>
 
 /** Opens a scenario or page of the lab through the scenario picker, and returns its title. */
 export async function openFromPicker(page: Page, name: string): Promise<string> {
-  const { scenarios, pages } = mapReduceContents(() => ({ id: 'experiments' }))
+  const { scenarios, pages } = mapReduceScenariosAndPages(() => ({ id: 'experiments' }))
   const { title } = [...scenarios, ...pages].find((item) => (item.name ?? item.id) === name)
   await job.scenarioPicker(page).click()
   await job.scenarioItem(page, title).click()

@@ -2,7 +2,7 @@ import { fireEvent, render, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { FileDropZone } from '../../../src/app/routing/FileDropZone.tsx'
-import { exportScenario, formatFileName, openFiles } from '../../../src/app/routing/scenarioFiles.ts'
+import { downloadScenario, formatFileName, openFirstFile } from '../../../src/app/routing/scenarioFiles.ts'
 import { useNotices } from '../../../src/store/notices.ts'
 import { useSession } from '../../../src/store/session/session.ts'
 import { dismissAllNotices, noticeTitles, opened, scenarioOf, scenarioText } from './testLab.ts'
@@ -62,7 +62,7 @@ test('a file can be chosen through the hidden input, which is then reset so that
 describe('opening an unusable file keeps the current run', () => {
   const openAndExpectUnchanged = async (...files: File[]) => {
     const before = opened()
-    await openFiles(files)
+    await openFirstFile(files)
     expect(opened()).toBe(before)
     return lastNotice()
   }
@@ -150,7 +150,7 @@ describe('opening an unusable file keeps the current run', () => {
 
   test('the error disappears when the next file opens', async () => {
     await openAndExpectUnchanged(new File([], 'empty.txt'))
-    await openFiles([lookup])
+    await openFirstFile([lookup])
     expect(noticeTitles()).toEqual([])
   })
 
@@ -160,13 +160,13 @@ describe('opening an unusable file keeps the current run', () => {
 })
 
 test('a text file opens in the MapReduce lab', async () => {
-  await openFiles([new File(['to be or\nnot to be\n'], 'hamlet.txt', { type: 'text/plain' })])
+  await openFirstFile([new File(['to be or\nnot to be\n'], 'hamlet.txt', { type: 'text/plain' })])
   expect(opened().scenario.lab).toBe('mapreduce')
   expect(JSON.stringify(opened().scenario.config)).toContain('not to be')
 })
 
 test('a Windows-1252 file opens with a notice about its encoding, and a UTF-16 file opens without one', async () => {
-  await openFiles([new File([new Uint8Array([0xe9, 32, 0xe8, 10])], 'fr.txt')])
+  await openFirstFile([new File([new Uint8Array([0xe9, 32, 0xe8, 10])], 'fr.txt')])
   expect(opened().scenario.config).toMatchObject({ input: { text: 'é è\n' } })
   expect(lastNotice()).toMatchObject({ kind: 'info', title: expect.stringContaining('fr.txt') })
   expect(noticeText()).toMatchInlineSnapshot(`
@@ -176,21 +176,21 @@ test('a Windows-1252 file opens with a notice about its encoding, and a UTF-16 f
     ]
   `)
   dismissAllNotices()
-  await openFiles([new File([new Uint8Array([0xff, 0xfe, 0xe9, 0, 10, 0])], 'win.txt')])
+  await openFirstFile([new File([new Uint8Array([0xff, 0xfe, 0xe9, 0, 10, 0])], 'win.txt')])
   expect(opened().scenario.config).toMatchObject({ input: { text: 'é\n' } })
   expect(noticeTitles()).toEqual([])
 })
 
 test('a text that is too long to step through opens on the word count result page', async () => {
   const before = opened()
-  await openFiles([new File(['to be or '.repeat(1_000_000)], 'long.txt')])
+  await openFirstFile([new File(['to be or '.repeat(1_000_000)], 'long.txt')])
   expect(opened()).toBe(before)
   expect(noticeTitles()).toEqual([])
   expect(location.hash).toMatch(/^#\/mapreduce\/result\/kept-\d+$/)
 })
 
 test('if several files are given, the first opens and a notice lists the others', async () => {
-  await openFiles([lookup, new File([], 'b.json'), new File([], 'c.json')])
+  await openFirstFile([lookup, new File([], 'b.json'), new File([], 'c.json')])
   expect(opened().scenario.title).toBe(scenarioOf('chord-lookup-37').title)
   expect(lastNotice()).toMatchObject({
     kind: 'info',
@@ -210,7 +210,7 @@ test('a user action whose event no longer occurs stays at its step, with a notic
   const crash = (at_event) => ({ do: 'crash', node: 4, at_step: 9, at_event })
   const fileWith = (action) =>
     new File([JSON.stringify({ ...document, actions: [...document.actions, action] })], 'mine.json')
-  await openFiles([fileWith(crash('join 50>8'))])
+  await openFirstFile([fileWith(crash('join 50>8'))])
   expect(lastNotice()?.lines).toEqual([expect.stringMatching(/\b9\b/)])
   expect(opened().scenario.actions.at(-1)).toMatchObject({ do: 'crash', at_step: 9 })
   expect(noticeText()).toMatchInlineSnapshot(`
@@ -220,7 +220,7 @@ test('a user action whose event no longer occurs stays at its step, with a notic
     ]
   `)
   dismissAllNotices()
-  await openFiles([fileWith(crash('join @50'))])
+  await openFirstFile([fileWith(crash('join @50'))])
   expect(noticeTitles()).toEqual([])
 })
 
@@ -238,11 +238,11 @@ test('an export contains the branch’s user actions, and importing it gives the
   const click = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(function (this: HTMLAnchorElement) {
     expect(this.download).toBe(formatFileName(exported.title))
   })
-  exportScenario()
+  downloadScenario()
   expect(click).toHaveBeenCalledOnce()
   create.mockRestore()
 
-  await openFiles([new File([blob as Blob], 'join-50.json')])
+  await openFirstFile([new File([blob as Blob], 'join-50.json')])
   expect(noticeTitles()).toEqual([])
   expect(opened().scenario).toEqual(exported)
   expect(opened().length).toBe(steps)

@@ -7,7 +7,7 @@ import { groupByOutcome } from '../../../src/features/what-if/outcomes.ts'
 import { isWhatIfAvailable } from '../../../src/features/what-if/whatIfStore.ts'
 import type { Lab } from '../../../src/labs/lab.ts'
 import { LABS } from '../../../src/labs/registry.ts'
-import { useRequestToOpenMenu } from '../../../src/store/menuRequest.ts'
+import { usePendingMenuRequest } from '../../../src/store/menuRequest.ts'
 import { isPanelOpen } from '../../../src/store/panel.ts'
 import { useSession } from '../../../src/store/session/session.ts'
 import { publicScenario } from '../../support/scenarios.ts'
@@ -29,7 +29,7 @@ async function entriesAtEnd(name: string) {
   }
 }
 
-const request = () => useRequestToOpenMenu.getState().request
+const request = () => usePendingMenuRequest.getState().request
 
 test('from the end of a run, Drop goes to a step at which its message is in flight', async () => {
   const { entries } = await entriesAtEnd('chord-join-50')

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { act, render, renderHook, waitFor } from '@testing-library/react'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { useUrlSync } from '../../../src/app/routing/links.ts'
-import { openFiles } from '../../../src/app/routing/scenarioFiles.ts'
+import { openFirstFile } from '../../../src/app/routing/scenarioFiles.ts'
 import { NoticeList } from '../../../src/app/shell/NoticeList.tsx'
 import { useNotices } from '../../../src/store/notices.ts'
 import { useSession } from '../../../src/store/session/session.ts'
@@ -11,7 +11,7 @@ import { dismissAllNotices, noticeTitles, opened, scenarioText, testLab } from '
 
 const source = `{"schema": "clusterscope/1", "lab": "chord", "title": "t", "seed": 1, "seed": 2,
   "config": {"bits": 6, "nodes": [4, 8]}, "actions": [{"do": "lookup", "from": 4, "key": "K37"}]}`
-const openSource = () => openFiles([new File([source], 'slides.json')])
+const openSource = () => openFirstFile([new File([source], 'slides.json')])
 const warnedPaths = () => useNotices.getState().notices.flatMap(({ lines }) => lines.map((line) => line.split(':')[0]))
 
 beforeEach(dismissAllNotices)
@@ -25,7 +25,7 @@ test('a file opens with its warnings, which stay until another file is opened', 
   act(() => void vi.advanceTimersByTime(60_000))
   vi.useRealTimers()
   expect(warnedPaths()).toEqual(['seed', 'actions[0].key'])
-  await act(() => openFiles([new File([scenarioText('chord-join-50')], 'join.json')]))
+  await act(() => openFirstFile([new File([scenarioText('chord-join-50')], 'join.json')]))
   expect(noticeTitles()).toEqual([])
 })
 
@@ -41,6 +41,6 @@ test('a link opens with the warnings of its scenario', async () => {
 })
 
 test('history.txt opens on the history page', async () => {
-  await openFiles([new File([readFileSync('test/cases/lin-maelstrom-history.txt', 'utf8')], 'history.txt')])
+  await openFirstFile([new File([readFileSync('test/cases/lin-maelstrom-history.txt', 'utf8')], 'history.txt')])
   expect(location.hash).toMatch(/^#\/quorum\/history\/~/)
 })

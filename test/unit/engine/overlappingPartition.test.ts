@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { brokenLinks, connectedComponents, partitionSeparates } from '../../../src/engine/network/partition.ts'
+import { areSeparatedByPartition, brokenLinks, connectedComponents } from '../../../src/engine/network/partition.ts'
 import { narrateStepAsText } from '../../../src/engine/record/narrate.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../../src/protocols/registry.ts'
@@ -14,9 +14,9 @@ const groups = [
 test('overlapping groups take down only the links that no group contains', () => {
   expect([...brokenLinks(groups)]).toEqual([['A', 'C']])
   expect([
-    partitionSeparates(groups, 'C', 'A'),
-    partitionSeparates(groups, 'B', 'C'),
-    partitionSeparates(groups, 'B', 'D'),
+    areSeparatedByPartition(groups, 'C', 'A'),
+    areSeparatedByPartition(groups, 'B', 'C'),
+    areSeparatedByPartition(groups, 'B', 'D'),
   ]).toEqual([true, false, true])
 })
 

@@ -5,7 +5,7 @@ import { withAgentCount, withFrameworkCount } from '../../../src/labs/mesos/para
 import { withOverlayConfig, withOverlayNodeCount } from '../../../src/labs/overlays/model/scenarioEdits.ts'
 import { withQuorumConfig, withReplicaCount } from '../../../src/labs/quorum/actions/scenarioEdits.ts'
 import { withRaftServerCount } from '../../../src/labs/raft/model/scenarioEdits.ts'
-import { withStackMachineCount, withStackSubprotocolConfig } from '../../../src/labs/stack/edits.ts'
+import { withMachineCount, withSubprotocolConfig } from '../../../src/labs/stack/edits.ts'
 import { toAgentSpecs } from '../../../src/protocols/mesos/scenario/specs.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { captionBeforeFirstStep } from '../../../src/scene/caption.ts'
@@ -55,9 +55,9 @@ const CHANGES = {
     ...configs([{ spread_ms: 50 }, { preVote: true }, { batch: 2 }, { membership: 'single' }])(old),
   ],
   stack: (old) => [
-    ...upTo(8, 5).map((count) => withStackMachineCount(old, count)),
-    withStackSubprotocolConfig(old, 'quorum', { n: 1 }),
-    withStackSubprotocolConfig(old, 'mapreduce', { replication: 2 }),
+    ...upTo(8, 5).map((count) => withMachineCount(old, count)),
+    withSubprotocolConfig(old, 'quorum', { n: 1 }),
+    withSubprotocolConfig(old, 'mapreduce', { replication: 2 }),
   ],
   tiers: configs([
     { shards: 200 },

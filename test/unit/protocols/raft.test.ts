@@ -5,7 +5,7 @@ import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import { CounterexampleSearch } from '../../../src/features/model-check/counterexampleSearch.ts'
 import { quorumProtocol } from '../../../src/protocols/quorum/protocol.ts'
-import { runAndUpdateHistoryVariables } from '../../../src/protocols/raft/historyVariables.ts'
+import { runStepAndRecordHistory } from '../../../src/protocols/raft/historyVariables.ts'
 import { raftProtocol } from '../../../src/protocols/raft/protocol.ts'
 import { BranchTree } from '../../../src/store/session/branchTree.ts'
 import { raftDocument, raftScenario } from '../../support/raft.ts'
@@ -128,7 +128,7 @@ test('a paused leader is still the leader when it resumes, but a crashed leader 
 test('LeaderAppendOnly detects a leader that truncates its log', () => {
   const { kernel } = new ScenarioRun(raftProtocol, builtIn('figure-7'))
   const leader = kernel.state('L')
-  runAndUpdateHistoryVariables(leader, () => Object.assign(leader, { log: leader.log.slice(0, -1) }))
+  runStepAndRecordHistory(leader, () => Object.assign(leader, { log: leader.log.slice(0, -1) }))
   expect(raftProtocol.suite.checkProperty(kernel, 'LeaderAppendOnly')).toEqual({ holds: false, where: ['L'] })
 })
 

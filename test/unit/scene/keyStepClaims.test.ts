@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../src/engine/kernel/role.ts'
-import { checkableValuesOfFrame, doAllResultChecksPass, valueAtResultPath } from '../../../src/engine/run/runFacts.ts'
+import { doAllResultChecksPass, resultSnapshotOfFrame, valueAtResultPath } from '../../../src/engine/run/runFacts.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
 import { locateKeySteps, parseKeyStepHeadline, shortenKeyStepHeadline } from '../../../src/scene/keyStepClaims.ts'
 import { publicScenario, publicScenarioNames, recorded, recordedChord } from '../../support/scenarios.ts'
@@ -20,8 +20,7 @@ describe('the key steps of a scenario', () => {
     expect(new Set(placed.map(({ step }) => step)).size).toBe(beats.length)
     const protocol = getLoadedProtocol(scenario.lab)
     const wrong = placed.filter(
-      ({ step, beat }) =>
-        !doAllResultChecksPass(beat, checkableValuesOfFrame(protocol, recording.frame(step) as never)),
+      ({ step, beat }) => !doAllResultChecksPass(beat, resultSnapshotOfFrame(protocol, recording.frame(step) as never)),
     )
     expect(wrong.map(({ beat }) => beat.claim)).toEqual([])
     expect(beats.at(-1)?.question).toBeDefined()

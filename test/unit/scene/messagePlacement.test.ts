@@ -4,8 +4,8 @@ import { rectAround, rectsOverlap } from '../../../src/scene/graphics/geometry.t
 import {
   candidatePositionsAlongPaths,
   type MessageToPlace,
-  messageRectBetweenSteps,
   placeMessages,
+  stationaryMessageRect,
 } from '../../../src/scene/graphics/messagePlacement.ts'
 import type { MessageEmphasis } from '../../../src/scene/visibleMessages.ts'
 
@@ -32,7 +32,7 @@ describe('placeMessages', () => {
   it('draws messages beyond the label limit as dots beside the capsules', () => {
     const messages = placeMessages([route(1, 'told'), route(2, 'next')], { maxLabels: 1 })
     expect(messages.map(({ small }) => small)).toEqual([true, false])
-    const [dot, capsule] = messages.map((message) => messageRectBetweenSteps(message, 1))
+    const [dot, capsule] = messages.map((message) => stationaryMessageRect(message, 1))
     expect(dot && capsule && rectsOverlap(dot, capsule)).toBe(false)
   })
 

@@ -9,7 +9,7 @@ import {
 import { successorPointerPath } from '../../../src/labs/dht/ring/ringPointers.ts'
 import { layOutRingTicks } from '../../../src/labs/dht/ring/ringTicks.ts'
 import {
-  convertCameraToNewRingLayout,
+  adjustCameraToResizedRing,
   findNearestRingNode,
   keepRingVisible,
   maxRingZoom,
@@ -61,7 +61,7 @@ describe('a zoomed ring', () => {
     }
     fc.assert(
       fc.property(camera, (seen) => {
-        const moved = convertCameraToNewRingLayout(seen, before, after)
+        const moved = adjustCameraToResizedRing(seen, before, after)
         expect(moved.k).toBe(seen.k)
         // Returns a point's offset from the center of the ring, in units of the radius.
         const middleOf = ({ centre, radius }: RingLayout, { x, y }: { x: number; y: number }) => [

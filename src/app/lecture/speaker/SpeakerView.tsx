@@ -16,7 +16,7 @@ import {
 } from './presentationState.ts'
 import { SpeakerClock } from './SpeakerClock.tsx'
 import styles from './SpeakerView.module.css'
-import { type PresentationWindow, usePresentationWindow } from './usePresentationWindow.ts'
+import { type PresentationConnection, usePresentationWindow } from './usePresentationWindow.ts'
 
 /** The preview of the presentation window is rendered at this width and then scaled down. */
 const PRESENTATION_WIDTH_px = 1920
@@ -98,7 +98,7 @@ const SHORTCUT_HINTS = [
 ] as const
 
 /** Forwards the step shortcuts and the QR code shortcut to the presentation window. */
-function useForwardedKeys(run: PresentationWindow['run']): void {
+function useForwardedKeys(run: PresentationConnection['run']): void {
   useEffect(() => {
     const unwatch = trackPointerOrKeyboardUse()
     const press = (event: KeyboardEvent) => {
@@ -199,7 +199,7 @@ function NextPreview({ shown, name }: { shown: PresentationState; name: string |
   )
 }
 
-function QrSection({ shown, run }: { shown: PresentationState; run: PresentationWindow['run'] }) {
+function QrSection({ shown, run }: { shown: PresentationState; run: PresentationConnection['run'] }) {
   return (
     <section className={styles.code} aria-label="QR code">
       <QrCode link={shown.link} className={styles.modules}>

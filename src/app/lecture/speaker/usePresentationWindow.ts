@@ -3,7 +3,7 @@ import type { PresentationState } from './presentationState.ts'
 import { openSpeakerViewChannel, type SpeakerViewChannel } from './speakerChannel.ts'
 
 /** The speaker view's connection to the presentation window. */
-export interface PresentationWindow {
+export interface PresentationConnection {
   /** The window's ID, or undefined if no presentation window is open. */
   readonly name: string | undefined
   /** The last state that the window sent. */
@@ -13,7 +13,7 @@ export interface PresentationWindow {
 }
 
 /** Connects to the window that opened the speaker view. If that window closes, connects to the next one that opens. */
-export function usePresentationWindow(): PresentationWindow {
+export function usePresentationWindow(): PresentationConnection {
   const [name, setName] = useState<string>()
   const [shown, setShown] = useState<PresentationState>()
   const channel = useRef<SpeakerViewChannel>(undefined)
@@ -25,10 +25,10 @@ export function usePresentationWindow(): PresentationWindow {
       if (next !== undefined) history.replaceState(null, '', `?speaker=${next}`)
       setName(next)
     }
-    const opened = openSpeakerViewChannel((message) => {
+    const newChannel = openSpeakerViewChannel((message) => {
       if (message.kind === 'here' && followed === undefined) {
         follow(message.from)
-        opened.send({ kind: 'present', to: message.from })
+        newChannel.send({ kind: 'present', to: message.from })
       } else if (message.kind === 'shown' && (followed ?? message.from) === message.from) {
         follow(message.from)
         setShown(message.shown)
@@ -36,10 +36,10 @@ export function usePresentationWindow(): PresentationWindow {
         follow(undefined)
       }
     })
-    channel.current = opened
+    channel.current = newChannel
     const opener = new URLSearchParams(location.search).get('speaker') ?? ''
-    opened.send({ kind: opener === '' ? 'who' : 'present', to: opener })
-    return opened.close
+    newChannel.send({ kind: opener === '' ? 'who' : 'present', to: opener })
+    return newChannel.close
   }, [])
   const run = useCallback(
     (command: string) => {

@@ -36,9 +36,9 @@ import { getChordNodeMenuItems } from './nodeMenuItems.ts'
 import { ChangedPointersNote } from './ring/ChangedPointersNote.tsx'
 import { MachineKeyRangeArcs } from './ring/MachineKeyRangeArcs.tsx'
 import { createRingNodeDragBehavior, getMoveNodeMenuItems } from './ring/nodeDrag.tsx'
+import { RingAnnotations } from './ring/RingAnnotations.tsx'
 import { RingCanvas } from './ring/RingCanvas.tsx'
 import { RingFigure } from './ring/RingFigure.tsx'
-import { RingOverlay } from './ring/RingOverlay.tsx'
 import { useKeepRingNodeVisible, useRingViewport } from './ring/useRingViewport.ts'
 import { useChordStageLayout } from './useChordStageLayout.ts'
 import { useInspectedChordNode } from './useInspectedNode.ts'
@@ -134,7 +134,7 @@ function Stage({ opened }: { opened: LoadedRun }) {
   const hasOuterIntervals = hasFingerTable && shapes !== undefined && isSpaceAroundRingEmpty(shapes)
   // Whether to show the notice about crashed nodes and the lookup success rate. On a phone, this notice appears in the
   // State pane instead.
-  const hasSurvivors =
+  const showsSuccessRate =
     !layers.table &&
     width >= RING_STAGE_MEDIUM_BREAKPOINT_px &&
     (side !== undefined || !presenting || width >= RING_STAGE_WIDE_BREAKPOINT_px) &&
@@ -144,7 +144,7 @@ function Stage({ opened }: { opened: LoadedRun }) {
       {describeWrongLookup(wrongAnswer)}
     </p>
   ) : (
-    hasSurvivors && <LookupSuccessRateNotice frame={frame} scenario={opened.scenario} broken={broken} />
+    showsSuccessRate && <LookupSuccessRateNotice frame={frame} scenario={opened.scenario} broken={broken} />
   )
   const panelNotice = side !== undefined && !side.panel.isBelowRing && notice
   const lookups = comparison && (
@@ -195,7 +195,7 @@ function Stage({ opened }: { opened: LoadedRun }) {
                   {fingers && side && (
                     <FingerIntervals view={fingers} marks={shapes} bounds={side.bounds} isOutside={hasOuterIntervals} />
                   )}
-                  <RingOverlay
+                  <RingAnnotations
                     frame={frame}
                     focus={stepFocus}
                     marks={shapes}

@@ -2,7 +2,7 @@ import { use, useMemo } from 'react'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { PixelBounds } from '../../../scene/graphics/camera.ts'
 import { ComparedRunNameContext } from '../../../store/compareSide.ts'
-import { StackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
+import { WholeStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
 import type { StageState } from '../../../ui/stage/useStage.ts'
 import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
 import { isRingDense } from '../../dht/ring/ringNodes.ts'
@@ -39,7 +39,7 @@ export function useChordStageLayout(
   const hasSummary =
     !isRingDense(nodeCount) &&
     use(ComparedRunNameContext) === undefined &&
-    use(StackLayerContext) === undefined &&
+    use(WholeStackLayerContext) === undefined &&
     !presenting
   return useMemo(() => {
     if (size === undefined) return undefined

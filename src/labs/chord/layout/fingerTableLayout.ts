@@ -2,13 +2,13 @@ import { sum } from 'd3-array'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { type FingerRow, isFingerChanged } from '../model/fingerRows.ts'
-import type { NextHopCheckResult } from '../model/fingerSearch.ts'
+import type { FingerCheckResult } from '../model/fingerSearch.ts'
 import { type FingerRange, type FingerTableModel, fingerRangesOverlap } from '../model/fingerTable.ts'
 
 /** One displayed row: one finger, or consecutive fingers that point to the same node. */
 export interface DisplayedFingerRow extends FingerRange, Omit<FingerRow, 'i'> {
   readonly isStale: boolean
-  readonly result: NextHopCheckResult | undefined
+  readonly result: FingerCheckResult | undefined
 }
 
 export type FingerColumn = 'index' | 'start' | 'interval' | 'node' | 'result'
@@ -41,17 +41,17 @@ export function layOutFingerTable(table: FingerTableModel, { width, height }: El
   const space = height - FINGER_TABLE_HEADING_HEIGHT
   const lines = mergeRows(table, bits * ROW_HEIGHT.unmerged <= space ? bits : space / ROW_HEIGHT.merged)
   const rowHeight = Math.min(ROW_HEIGHT.max, Math.floor(space / lines.length))
-  const number = digits * DIGIT_WIDTH
+  const idWidth = digits * DIGIT_WIDTH
   // A changed entry shows "old → new" and needs a wider column. If identifiers are short, reserve that width even
   // without a change, so that the columns do not move between steps.
   const hasChange = table.rows.some(isFingerChanged) || (digits <= 4 && table.search === undefined)
   const fitting = firstFitting(width, (hasSums, hasIntervals) => [
-    ...leadingColumns(number, lines.length < bits, hasSums, hasIntervals),
-    { name: 'node', width: hasChange ? 2 * number + 52 : number + 30 },
+    ...leadingColumns(idWidth, lines.length < bits, hasSums, hasIntervals),
+    { name: 'node', width: hasChange ? 2 * idWidth + 52 : idWidth + 30 },
     ...(table.search ? [{ name: 'result', width: 104 } as const] : []),
   ])
   if (fitting !== undefined && rowHeight >= ROW_HEIGHT.min) return { shape: 'rows', lines, rowHeight, ...fitting }
-  return stripLayout(table, width, number + 10)
+  return stripLayout(table, width, idWidth + 10)
 }
 
 /**
@@ -60,14 +60,14 @@ export function layOutFingerTable(table: FingerTableModel, { width, height }: El
  */
 export function layOutPresenterFingerTable(table: FingerTableModel, size: ElementSize): FingerTableLayout {
   const bits = table.rows.length
-  const number = String(2 ** bits - 1).length * DIGIT_WIDTH
+  const idWidth = String(2 ** bits - 1).length * DIGIT_WIDTH
   const space = size.height - FINGER_TABLE_HEADING_HEIGHT
   const capacity = Math.floor(space / ROW_HEIGHT.min)
   const lines = mergeRows(table, capacity)
-  const entry = Math.max(42, number + 12)
-  const result = Math.max(MIN_RESULT_WIDTH, number + 50)
+  const entry = Math.max(42, idWidth + 12)
+  const result = Math.max(MIN_RESULT_WIDTH, idWidth + 50)
   const fitting = firstFitting(size.width, (hasSums, hasIntervals) => [
-    ...leadingColumns(number, capacity < bits, hasSums, hasIntervals),
+    ...leadingColumns(idWidth, capacity < bits, hasSums, hasIntervals),
     { name: 'node', width: table.search ? entry : entry + result },
     ...(table.search ? [{ name: 'result', width: result } as const] : []),
   ])

@@ -9,7 +9,7 @@ const HALF_SIZE = { width: 72, height: 22 } as const
 const CANDIDATE_OFFSETS = [0, 0.3, -0.3] as const
 
 /** Returns a y coordinate at which a note inside the ring covers no arrow or message, or undefined if there is none. */
-export function findFreeYForRingNote({
+export function findNotePositionInRing({
   scene,
   pointers,
   route,

@@ -6,7 +6,7 @@ import type { Point } from '../../../scene/graphics/geometry.ts'
 import { type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
 
 /** A stored key, drawn beside the node that stores it. */
-export interface RingReplicaShape {
+export interface KeyBesideNodeShape {
   readonly node: DhtId
   readonly key: DhtId
   readonly at: Point
@@ -37,14 +37,14 @@ const SIDE_ZONE = 0.68
  * Lays out keys beside the nodes that store them. With replication, shows all keys. Without replication, shows only the
  * keys that this step moves, and the keys whose position on the ring is covered by a node.
  */
-export function layOutRingReplicas(
+export function layOutKeysBesideNodes(
   world: World<ChordState>,
   focus: DisplayedStepDetails,
   layout: RingLayout,
   ids: readonly DhtId[],
   replicas: number,
   covered: ReadonlySet<DhtId> = new Set(),
-): RingReplicaShape[] {
+): KeyBesideNodeShape[] {
   const isShown = (key: DhtId) => replicas > 1 || covered.has(key)
   const shapes = ids.flatMap((id) => layOutNodeKeys(world, focus, layout, id, isShown))
   return shapes.length > MAX_SHAPES ? shapes.filter(({ tone }) => tone !== 'plain').slice(0, MAX_SHAPES) : shapes
@@ -56,7 +56,7 @@ function layOutNodeKeys(
   layout: RingLayout,
   id: DhtId,
   isShown: (key: DhtId) => boolean,
-): RingReplicaShape[] {
+): KeyBesideNodeShape[] {
   const state = world.state(id)
   if (state === undefined || world.status(id) !== 'up') return []
   const change = findFieldChangeInDisplayedStep(focus, id, 'keys')
@@ -65,7 +65,7 @@ function layOutNodeKeys(
   const moved = findFieldChangeInDisplayedStep(focus, id, 'predecessor')
   const oldPredecessor = moved === undefined ? state.predecessor : (moved.before as DhtId | null)
   const keys = [...new Set([...Object.keys(before), ...Object.keys(after)])]
-  const shapes = keys.flatMap((text): Omit<RingReplicaShape, 'at' | 'side'>[] => {
+  const shapes = keys.flatMap((text): Omit<KeyBesideNodeShape, 'at' | 'side'>[] => {
     const tone = text in before ? (text in after ? 'plain' : 'gone') : 'come'
     const key = Number(text)
     if (tone === 'plain' && !isShown(key)) return []

@@ -16,7 +16,7 @@ import { type ChordRingShapes, layOutChordRing, withLookupPaths } from './ringSh
 import type { RingViewport } from './ringViewport.ts'
 
 /** The inputs that determine which shapes the Chord stage draws. */
-export interface ChordStageContent {
+export interface ChordStageInputs {
   readonly frame: Frame<unknown>
   readonly scenario: Scenario
   readonly focus: DisplayedStepDetails
@@ -32,7 +32,7 @@ export interface ChordStageContent {
   readonly hasFingerTable: boolean
 }
 
-export function buildChordStageShapes(scene: RingViewport, content: ChordStageContent): ChordRingShapes {
+export function buildChordStageShapes(scene: RingViewport, content: ChordStageInputs): ChordRingShapes {
   const { frame, scenario, focus, layers, selected, hovered, comparison, broken } = content
   const shown = {
     ...layers,

@@ -105,6 +105,6 @@ export function machineColorIndex(machine: number): PhysicalMachineOnRing['color
 }
 
 /** Formats a machine's load, such as "60 keys, 30%". */
-export function formatPhysicalMachineLoad({ keys, share }: PhysicalMachineOnRing): string {
+export function formatMachineKeyCount({ keys, share }: PhysicalMachineOnRing): string {
   return `${formatCount(keys, 'key')}, ${Math.round(100 * share)}%`
 }

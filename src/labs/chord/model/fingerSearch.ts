@@ -4,7 +4,7 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { FingerRow } from './fingerRows.ts'
 
 /** The result of checking one finger in `closest_preceding_node`. */
-export type NextHopCheckResult = 'yes' | 'no' | 'dead' | 'untried'
+export type FingerCheckResult = 'yes' | 'no' | 'dead' | 'untried'
 
 /**
  * The fingers that a node checked in the last step to choose a lookup's next hop. They are read from the step's notes,
@@ -14,7 +14,7 @@ export interface FingersTriedForNextHop {
   /** The interval in which a finger must lie, such as "(80, 42)". */
   readonly interval: string
   /** The result for each distinct node that was checked, starting with the furthest finger. */
-  readonly tries: ReadonlyMap<DhtId, Exclude<NextHopCheckResult, 'untried'>>
+  readonly tries: ReadonlyMap<DhtId, Exclude<FingerCheckResult, 'untried'>>
 }
 
 /**
@@ -24,7 +24,7 @@ export interface FingersTriedForNextHop {
 export function getFingersTriedForNextHop(frame: Frame<unknown>, id: DhtId): FingersTriedForNextHop | undefined {
   const { last } = frame
   if (last?.node !== id) return undefined
-  const tries = new Map<DhtId, Exclude<NextHopCheckResult, 'untried'>>()
+  const tries = new Map<DhtId, Exclude<FingerCheckResult, 'untried'>>()
   let interval: string | undefined
   for (const { candidate, outcome } of last.notes as readonly FingerTableExplanation[]) {
     if (candidate === undefined) continue
@@ -35,22 +35,22 @@ export function getFingersTriedForNextHop(frame: Frame<unknown>, id: DhtId): Fin
 }
 
 /** Returns the result for each finger. The search starts at the last finger and stops at the first match. */
-export function getNextHopCheckResults(
+export function getFingerCheckResults(
   rows: readonly FingerRow[],
   { tries }: FingersTriedForNextHop,
-): Map<number, NextHopCheckResult> {
-  const found = new Map<number, NextHopCheckResult>()
+): Map<number, FingerCheckResult> {
+  const found = new Map<number, FingerCheckResult>()
   let stopped = false
   for (const { i, after: finger } of rows.toSorted((a, b) => b.i - a.i)) {
     // Use the finger's new value, because the step changed the table before searching it.
-    const tried: NextHopCheckResult | undefined = stopped || finger === undefined ? undefined : tries.get(finger)
+    const tried: FingerCheckResult | undefined = stopped || finger === undefined ? undefined : tries.get(finger)
     found.set(i, tried ?? 'untried')
     stopped ||= tried === 'yes'
   }
   return found
 }
 
-export const NEXT_HOP_CHECK_LABELS: Readonly<Record<NextHopCheckResult, string>> = {
+export const FINGER_CHECK_LABELS: Readonly<Record<FingerCheckResult, string>> = {
   yes: 'yes, chosen',
   no: 'no',
   dead: 'no reply',

@@ -5,7 +5,7 @@ import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { listJoinedChordNodes } from './contacts.ts'
 import { buildFingerRows, type FingerRow, isFingerChanged } from './fingerRows.ts'
-import { getFingersTriedForNextHop, getNextHopCheckResults, type NextHopCheckResult } from './fingerSearch.ts'
+import { type FingerCheckResult, getFingerCheckResults, getFingersTriedForNextHop } from './fingerSearch.ts'
 
 /** Consecutive fingers, by index. Both ends are included. */
 export interface FingerRange {
@@ -29,7 +29,7 @@ export interface FingerTableModel {
   /** The fingers that point to a live node, but no longer to the first node at or after their start. */
   readonly stale: ReadonlySet<number>
   /** Present if the node searches the table at this step: the interval, and the result for each finger. */
-  readonly search: { readonly interval: string; readonly results: ReadonlyMap<number, NextHopCheckResult> } | undefined
+  readonly search: { readonly interval: string; readonly results: ReadonlyMap<number, FingerCheckResult> } | undefined
   /** The fingers that this step is about. */
   readonly highlight: FingerHighlight | undefined
 }
@@ -45,7 +45,7 @@ export function buildFingerTableModel(
   // A step can both set a finger and search the table for the next finger's lookup. In such a step, show only the
   // changed fingers and not the search.
   const decision = rows.some(isFingerChanged) ? undefined : getFingersTriedForNextHop(frame, owner)
-  const search = decision && { interval: decision.interval, results: getNextHopCheckResults(rows, decision) }
+  const search = decision && { interval: decision.interval, results: getFingerCheckResults(rows, decision) }
   const joined = listJoinedChordNodes(frame)
   const isStale = ({ start, after }: FingerRow) =>
     after !== undefined && frame.status(after) === 'up' && after !== findKeyOwner(start, joined)

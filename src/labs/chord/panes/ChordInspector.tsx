@@ -6,7 +6,7 @@ import { type ChordState, formatKeysForLabel } from '../../../protocols/chord/me
 import { machinesOfVirtualNodes } from '../../../protocols/chord/virtualNodes.ts'
 import { findFieldChangeInDisplayedStep, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
-import { type TypedLabRun, useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
+import { type RunWithLabTypes, useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import pane from '../../../ui/panes/NodeInspector.module.css'
 import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
@@ -19,7 +19,7 @@ import { MeanHopsPlot } from '../components/MeanHopsPlot.tsx'
 import { getChordNodeButtons } from '../components/nodeMenuItems.ts'
 import { useInspectedChordNode } from '../components/useInspectedNode.ts'
 import {
-  formatPhysicalMachineLoad,
+  formatMachineKeyCount,
   listPhysicalMachinesOnRing,
   type PhysicalMachineOnRing,
 } from '../layout/virtualNodeMachines.ts'
@@ -64,7 +64,7 @@ function KeysPerMachineChart({ world, scenario }: { world: World<ChordState>; sc
               />
               <path className={styles.mean} d={`M${(100 * mean) / maxKeys} 0V12`} vectorEffect="non-scaling-stroke" />
             </svg>
-            <span>{formatPhysicalMachineLoad(machine)}</span>
+            <span>{formatMachineKeyCount(machine)}</span>
           </li>
         ))}
       </ul>
@@ -94,7 +94,7 @@ export function ChordInspector() {
 const PHONE_MEDIA_QUERY = '(max-width: 559px)'
 
 /** The state of one node, before and after the event. */
-function NodePane({ frame, scenario, config }: TypedLabRun<ChordState, ChordConfig>) {
+function NodePane({ frame, scenario, config }: RunWithLabTypes<ChordState, ChordConfig>) {
   const onPhone = useMediaQuery(PHONE_MEDIA_QUERY)
   const id = useInspectedChordNode()
   const state = id === undefined ? undefined : frame.state(id)

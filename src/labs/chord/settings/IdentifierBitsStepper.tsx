@@ -2,7 +2,7 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import { editScenario } from '../../../store/session/editScenario.ts'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
-import { MAX_CUSTOM_RING_BITS, minRingIdentifierBits, resizeRing } from './customRing.ts'
+import { MAX_CUSTOM_RING_BITS, minRingIdentifierBits, resizeRingIdSpace } from './customRing.ts'
 
 interface IdentifierBitsStepperProps {
   scenario: Scenario
@@ -19,7 +19,7 @@ export function IdentifierBitsStepper({ scenario, onChanged }: IdentifierBitsSte
       min={minRingIdentifierBits(scenario)}
       max={MAX_CUSTOM_RING_BITS}
       onChange={(bits) => {
-        editScenario('m', (old) => resizeRing(old, bits))
+        editScenario('m', (old) => resizeRingIdSpace(old, bits))
         onChanged?.(bits)
       }}
     />

@@ -68,13 +68,13 @@ export function createStableRingScenario(scenario: Scenario, nodes: readonly Dht
 
 /**
  * Returns the smallest number of bits that can hold every identifier in the scenario's nodes and actions. Stored keys
- * do not count, because `resizeRing` drops the keys that do not fit.
+ * do not count, because `resizeRingIdSpace` drops the keys that do not fit.
  */
 export const minRingIdentifierBits = (scenario: Scenario): number =>
   minIdentifierBits({ ...scenario, config: { ...(scenario.config as ChordConfig), keys: {} } })
 
 /** Changes the number of bits in an identifier, and drops the stored keys that no longer fit. */
-export function resizeRing(scenario: Scenario, bits: number): Scenario {
+export function resizeRingIdSpace(scenario: Scenario, bits: number): Scenario {
   const resized = withIdentifierBits(scenario, bits)
   const config = resized.config as ChordConfig
   const size = 2 ** bits

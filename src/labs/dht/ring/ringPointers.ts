@@ -175,8 +175,8 @@ function curveBetween(
   const from = ringPointOf(layout, a)
   const to = ringPointOf(layout, b)
   const { centre, radius, unzoomedRadius = radius } = layout
-  const max = Math.min(1, Math.max(unzoomedRadius, distance(from, to)) / radius)
-  const control = interpolatePoints(interpolatePoints(from, to, 0.5), centre, depth * max)
+  const depthScale = Math.min(1, Math.max(unzoomedRadius, distance(from, to)) / radius)
+  const control = interpolatePoints(interpolatePoints(from, to, 0.5), centre, depth * depthScale)
   return {
     from: pointAtDistanceBeforeEnd(control, from, cutFrom),
     control,

@@ -12,7 +12,7 @@ export function zoomRingLayout(layout: RingLayout, { k, x, y }: Camera): RingLay
 }
 
 /** Converts a camera from one layout to another so that the same point stays in the middle of the viewport. */
-export function convertCameraToNewRingLayout(
+export function adjustCameraToResizedRing(
   { k, x, y }: Camera,
   before: { readonly layout: RingLayout; readonly middle: Point },
   after: { readonly layout: RingLayout; readonly middle: Point },

@@ -64,7 +64,7 @@ export function ExperimentMetricsTable({ experiment, result }: { experiment: Exp
 }
 
 function labelInSweep({ sweeps = [] }: Experiment, figure: string): string | undefined {
-  const curve = sweeps.flatMap(({ figures }) => figures).find((comparison) => comparison.figure === figure)
+  const curve = sweeps.flatMap(({ figures }) => figures).find((metric) => metric.figure === figure)
   return curve && seriesLabel(curve)
 }
 

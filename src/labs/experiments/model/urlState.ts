@@ -19,7 +19,7 @@ export function experimentSlug({ name }: Experiment): string {
  * Returns URL state such as `path-length/nodes=1024&seed=1`. It includes every value, so that a link keeps its meaning
  * if a default changes.
  */
-export function formatExperimentUrl(experiment: Experiment, values: ParameterValues): string {
+export function formatExperimentUrlState(experiment: Experiment, values: ParameterValues): string {
   const query = new URLSearchParams(Object.entries(values).map(([name, value]) => [name, String(value)]))
   return `${experimentSlug(experiment)}/${query}`
 }
@@ -29,7 +29,7 @@ export function formatExperimentUrl(experiment: Experiment, values: ParameterVal
  *
  * @param experiments the lab's experiments. There must be at least one.
  */
-export function parseExperimentUrl(urlState: string, experiments: readonly Experiment[]): ExperimentUrlState {
+export function parseExperimentUrlState(urlState: string, experiments: readonly Experiment[]): ExperimentUrlState {
   const [slug, query] = split(urlState)
   const found = experiments.find((experiment) => experimentSlug(experiment) === slug)
   const experiment = found ?? (experiments[0] as Experiment)

@@ -3,7 +3,7 @@ import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/
 import { crossPath } from '../../../scene/graphics/geometry.ts'
 import type { DaemonBoxesLayout } from '../layout/datanodeCard.ts'
 import type { DatanodeShape, DiskBlockShape } from '../layout/diskBlocks.ts'
-import type { HdfsFigureShapes } from '../layout/hdfsFrameLayout.ts'
+import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
 import type { HdfsLayout } from '../layout/hdfsLayout.ts'
 import styles from './figure.module.css'
 import { type BlockIconStyle, HdfsBlockIcon } from './HdfsBlockIcon.tsx'
@@ -47,7 +47,7 @@ function DatanodeHeartbeats({ mark, y, layout }: { mark: DatanodeShape; y: numbe
 }
 
 /** A datanode with the blocks on its disk. */
-export function DatanodeCard({ mark, drawing }: { mark: DatanodeShape; drawing: HdfsFigureShapes }) {
+export function DatanodeCard({ mark, drawing }: { mark: DatanodeShape; drawing: HdfsFigureAtStep }) {
   const { viewModel, x, y, width, height, id, blockShapes, free, count, disk } = mark
   const { layout, block, viewModel: hdfs } = drawing
   const { zoom, fontSizes } = layout

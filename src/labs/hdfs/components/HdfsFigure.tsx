@@ -3,7 +3,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { type PixelRect, padRect } from '../../../scene/graphics/geometry.ts'
 import { layOutClientCard } from '../layout/clientCard.ts'
-import type { HdfsFigureShapes } from '../layout/hdfsFrameLayout.ts'
+import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
 import { formatRackName } from '../model/placementReasons.ts'
 import { DatanodeCard } from './DatanodeCard.tsx'
 import styles from './figure.module.css'
@@ -18,7 +18,7 @@ export const HdfsFigure = memo(function HdfsFigure({
   selected,
   down,
 }: {
-  drawing: HdfsFigureShapes
+  drawing: HdfsFigureAtStep
   selected: Address | undefined
   /** The addresses of the nodes that are down. Only the client and the namenode can be listed here. */
   down: readonly Address[]
@@ -55,7 +55,7 @@ export const HdfsFigure = memo(function HdfsFigure({
 })
 
 /** Draws the client with the latest request and the data that a read returned. */
-function HdfsClientCard({ drawing, isUp }: { drawing: HdfsFigureShapes; isUp: boolean }) {
+function HdfsClientCard({ drawing, isUp }: { drawing: HdfsFigureAtStep; isUp: boolean }) {
   const { layout, viewModel } = drawing
   const { client, zoom } = layout
   const looks = [styles.card, !isUp && styles.down, viewModel.active.has(MAPREDUCE_CLIENT) && styles.active]

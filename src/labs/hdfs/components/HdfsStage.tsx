@@ -9,10 +9,10 @@ import { JobActionBar } from '../../mapreduce/controls/JobActionBar.tsx'
 import { useMapReduceLayers } from '../../mapreduce/controls/useMapReduceLayers.ts'
 import { HdfsActionBar } from '../controls/HdfsActionBar.tsx'
 import { hdfsMenuItems } from '../controls/menuItems.ts'
-import { layOutHdfsFigureShapes } from '../layout/hdfsFrameLayout.ts'
+import { layOutHdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
 import { layOutHdfs } from '../layout/hdfsLayout.ts'
 import { buildHdfsViewModel } from '../model/hdfsViewModel.ts'
-import { reserveBlockSlots } from '../model/reservedSlots.ts'
+import { assignFixedBlockPositions } from '../model/reservedSlots.ts'
 import { HdfsFigure } from './HdfsFigure.tsx'
 import { HdfsTable } from './HdfsTable.tsx'
 
@@ -32,14 +32,14 @@ export function HdfsStage({ opened }: { opened: LoadedRun }) {
   // In presenter mode, every block of the run gets a fixed position in advance, so that blocks do not move between
   // steps. In normal mode, only the current blocks are laid out.
   const slots = useMemo(
-    () => (presenting && !isRecording ? reserveBlockSlots(recording, config) : undefined),
+    () => (presenting && !isRecording ? assignFixedBlockPositions(recording, config) : undefined),
     [presenting, isRecording, recording, config],
   )
   const frameLayout = useMemo(() => {
     if (size === undefined) return undefined
     const block = blocks.find((id) => id === chosen) ?? viewModel.block
     const layout = layOutHdfs(size, zoom, viewModel.racks, presenting)
-    return layOutHdfsFigureShapes(frame, viewModel, layout, layers, block, slots)
+    return layOutHdfsFigureAtStep(frame, viewModel, layout, layers, block, slots)
   }, [frame, viewModel, blocks, chosen, size, zoom, presenting, layers, slots])
   const world = frame as World<MapReduceState>
   const datanodes = viewModel.racks.flatMap((rack) => rack.datanodes.map(({ name }) => name))

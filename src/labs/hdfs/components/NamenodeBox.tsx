@@ -1,13 +1,13 @@
 import { formatCount } from '../../../engine/text/plural.ts'
 import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
-import type { HdfsFigureShapes } from '../layout/hdfsFrameLayout.ts'
+import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
 import { type NamenodeBlockShape, type NamenodeFileShape, namenodePadding } from '../layout/namenodeFiles.ts'
 import styles from './figure.module.css'
 import { HdfsBlockIcon } from './HdfsBlockIcon.tsx'
 import { ReReplicationQueue } from './ReReplicationQueue.tsx'
 
 /** Draws the namenode's metadata: the location of every replica, and the re-replication queue. */
-export function NamenodeBox({ drawing, isUp }: { drawing: HdfsFigureShapes; isUp: boolean }) {
+export function NamenodeBox({ drawing, isUp }: { drawing: HdfsFigureAtStep; isUp: boolean }) {
   const { layout, map, viewModel } = drawing
   const { namenode, queue, fontSizes, zoom } = layout
   const inset = namenodePadding(layout)
@@ -55,13 +55,13 @@ export function NamenodeBox({ drawing, isUp }: { drawing: HdfsFigureShapes; isUp
  */
 const MIN_REALISTIC_BLOCK_BYTES = 2 ** 20
 
-function subtitleOf({ layers, viewModel }: HdfsFigureShapes): string {
+function subtitleOf({ layers, viewModel }: HdfsFigureAtStep): string {
   if (layers.daemons) return 'and jobtracker (master), on one machine'
   if (viewModel.blockBytes >= MIN_REALISTIC_BLOCK_BYTES) return 'files and block locations'
   return `Here ${viewModel.blockBytes} bytes stand in for 64 MB`
 }
 
-function FileRow({ mark, drawing }: { mark: NamenodeFileShape; drawing: HdfsFigureShapes }) {
+function FileRow({ mark, drawing }: { mark: NamenodeFileShape; drawing: HdfsFigureAtStep }) {
   const { fontSizes } = drawing.layout
   return (
     <g data-file={mark.file.name}>
@@ -80,7 +80,7 @@ function FileRow({ mark, drawing }: { mark: NamenodeFileShape; drawing: HdfsFigu
   )
 }
 
-function Block({ mark, drawing, isOpen }: { mark: NamenodeBlockShape; drawing: HdfsFigureShapes; isOpen: boolean }) {
+function Block({ mark, drawing, isOpen }: { mark: NamenodeBlockShape; drawing: HdfsFigureAtStep; isOpen: boolean }) {
   const { layout, block: chosen } = drawing
   const { block, label, replicas } = mark
   const { zoom, fontSizes } = layout

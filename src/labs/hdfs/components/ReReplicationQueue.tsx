@@ -1,10 +1,10 @@
 import type { UnderReplicatedBlock } from '../../../protocols/hdfs/state.ts'
-import type { HdfsFigureShapes } from '../layout/hdfsFrameLayout.ts'
+import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
 import styles from './figure.module.css'
 import { HdfsBlockIcon } from './HdfsBlockIcon.tsx'
 
 /** Draws the under-replicated blocks in the order in which they will be copied. */
-export function ReReplicationQueue({ drawing }: { drawing: HdfsFigureShapes }) {
+export function ReReplicationQueue({ drawing }: { drawing: HdfsFigureAtStep }) {
   const { layout, queue, block, viewModel } = drawing
   const { fontSizes, zoom } = layout
   const box = layout.queue

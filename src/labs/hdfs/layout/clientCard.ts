@@ -7,7 +7,7 @@ import type { HdfsLayout } from './hdfsLayout.ts'
 const PADDING = '\0'
 
 /** A line of text on the client's card. */
-export interface ClientCardTextLine {
+export interface TextLineOnClientCard {
   readonly text: string
   readonly look: 'title' | 'ink' | 'plain' | 'data'
   readonly x: number
@@ -22,7 +22,7 @@ export interface ClientCardTextLine {
 export function layOutClientCard(
   { client, fontSizes, zoom }: HdfsLayout,
   request: HdfsRequestSummary | undefined,
-): ClientCardTextLine[] {
+): TextLineOnClientCard[] {
   const isLine = client.height < 30
   const inset = (client.width < 150 * zoom || isLine ? 9 : 14) * zoom
   const x = client.x + inset

@@ -2,7 +2,7 @@ import type { BlockId } from '../../../protocols/hdfs/state.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { DatanodeViewModel, DiskBlockViewModel } from '../model/hdfsViewModel.ts'
-import type { ReservedBlockSlots } from '../model/reservedSlots.ts'
+import type { FixedBlockPositions } from '../model/reservedSlots.ts'
 import { type DatanodeCardLayout, type HdfsLayerVisibility, layOutDatanodeCard } from './datanodeCard.ts'
 import type { DatanodeCardBox, HdfsLayout } from './hdfsLayout.ts'
 
@@ -49,7 +49,7 @@ export function layOutDatanodes(
   { cards, zoom }: HdfsLayout,
   datanodes: readonly DatanodeViewModel[],
   layers: HdfsLayerVisibility,
-  reserved?: ReservedBlockSlots,
+  reserved?: FixedBlockPositions,
 ): DatanodeShape[] {
   const slotsOn = ({ blocks, freeBlocks }: DatanodeViewModel) =>
     blocks.length + (freeBlocks === undefined || freeBlocks > MAX_FREE_SLOTS ? 0 : freeBlocks)

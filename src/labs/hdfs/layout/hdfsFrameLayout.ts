@@ -3,12 +3,12 @@ import type { UnderReplicatedBlock } from '../../../protocols/hdfs/state.ts'
 import type { DrawnMessage } from '../../../scene/graphics/messagePlacement.ts'
 import type { RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
 import type { HdfsViewModel } from '../model/hdfsViewModel.ts'
-import type { ReservedBlockSlots } from '../model/reservedSlots.ts'
+import type { FixedBlockPositions } from '../model/reservedSlots.ts'
 import { layOutHdfsMessages } from './capsules.ts'
 import type { HdfsLayerVisibility } from './datanodeCard.ts'
 import { type DatanodeShape, layOutDatanodes } from './diskBlocks.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
-import { layOutFilesInReservedSlots, layOutNamenodeFiles, type NamenodeFilesLayout } from './namenodeFiles.ts'
+import { layOutFilesAtFixedPositions, layOutNamenodeFiles, type NamenodeFilesLayout } from './namenodeFiles.ts'
 
 /** One row of the re-replication queue. */
 interface ReplicationQueueRow {
@@ -17,7 +17,7 @@ interface ReplicationQueueRow {
 }
 
 /** Everything that the HDFS figure draws at one step of the run. */
-export interface HdfsFigureShapes {
+export interface HdfsFigureAtStep {
   readonly viewModel: HdfsViewModel
   readonly layout: HdfsLayout
   readonly layers: HdfsLayerVisibility
@@ -29,14 +29,14 @@ export interface HdfsFigureShapes {
   readonly messages: readonly DrawnMessage<RoundedPolyline>[]
 }
 
-export function layOutHdfsFigureShapes(
+export function layOutHdfsFigureAtStep(
   frame: Frame<unknown>,
   viewModel: HdfsViewModel,
   layout: HdfsLayout,
   layers: HdfsLayerVisibility,
   block: string | undefined,
-  slots?: ReservedBlockSlots,
-): HdfsFigureShapes {
+  slots?: FixedBlockPositions,
+): HdfsFigureAtStep {
   const datanodeModels = viewModel.racks.flatMap((rack) => rack.datanodes)
   const datanodes = layOutDatanodes(layout, datanodeModels, layers, slots)
   return {
@@ -45,7 +45,7 @@ export function layOutHdfsFigureShapes(
     layers,
     block,
     map:
-      (slots && layOutFilesInReservedSlots(layout, viewModel, slots)) ??
+      (slots && layOutFilesAtFixedPositions(layout, viewModel, slots)) ??
       layOutNamenodeFiles(layout, viewModel.files, viewModel.targetReplicas),
     queue: layOutQueue(viewModel.lacking, layout),
     datanodes,
@@ -56,7 +56,7 @@ export function layOutHdfsFigureShapes(
 function layOutQueue(
   lacking: readonly UnderReplicatedBlock[],
   { queue, fontSizes, zoom, isShort }: HdfsLayout,
-): HdfsFigureShapes['queue'] {
+): HdfsFigureAtStep['queue'] {
   const rowHeight = isShort ? fontSizes.text + 6 * zoom : 31 * zoom
   const top = queue.y + fontSizes.text + (isShort ? 9 : 22) * zoom
   const fits = Math.max(1, Math.floor((queue.y + queue.height - top - (isShort ? 0 : 4 * zoom)) / rowHeight))

@@ -8,7 +8,7 @@ import type {
   HdfsFileViewModel,
   HdfsViewModel,
 } from '../model/hdfsViewModel.ts'
-import type { ReservedBlockSlots } from '../model/reservedSlots.ts'
+import type { FixedBlockPositions } from '../model/reservedSlots.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
 
 interface ReplicaLocationChip extends PixelRect, BlockReplicaLocation {
@@ -77,10 +77,10 @@ export function layOutNamenodeFiles(
  * Lays out the current files at positions that stay fixed for the whole run. Returns undefined if no position was
  * reserved for some block.
  */
-export function layOutFilesInReservedSlots(
+export function layOutFilesAtFixedPositions(
   layout: HdfsLayout,
   { files, targetReplicas }: HdfsViewModel,
-  slots: ReservedBlockSlots,
+  slots: FixedBlockPositions,
 ): NamenodeFilesLayout | undefined {
   const openFile = (name: string) => files.find((file) => file.name === name && file.isOpen)
   const whole = layOutNamenodeFiles(

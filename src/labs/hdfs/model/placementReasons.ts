@@ -2,7 +2,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { isSameData } from '../../../engine/record/difference.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { HdfsMessage } from '../../../protocols/hdfs/messages.ts'
-import { liveReplicasOf } from '../../../protocols/hdfs/namenode/blockMetadata.ts'
+import { liveDatanodesOfBlock } from '../../../protocols/hdfs/namenode/blockMetadata.ts'
 import {
   chooseReplicaTargets,
   type ReplicaPlacementRequest,
@@ -43,7 +43,7 @@ export function evaluatePlacementCandidates(
   const info = namenode.files[file]?.[index]
   if (copy === null || info === undefined) return []
   const names = Object.keys(namenode.datanodes)
-  const has = liveReplicasOf(namenode, info).filter((name) => name !== copy.to)
+  const has = liveDatanodesOfBlock(namenode, info).filter((name) => name !== copy.to)
   const statusOf = (datanode: string): PlacementCandidateStatus => {
     if (datanode === copy.to) return 'chosen'
     if (has.includes(datanode)) return 'hasReplica'

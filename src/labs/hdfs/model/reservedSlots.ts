@@ -13,7 +13,7 @@ import {
  * Fixed drawing positions (slots) for all files and blocks that appear at any time in a run. With them, nothing in the
  * figure moves when a block appears or disappears.
  */
-export interface ReservedBlockSlots {
+export interface FixedBlockPositions {
   /**
    * Every file with all of its blocks. Each block is stored as it was when it had the most replicas, so that enough
    * space is reserved.
@@ -30,10 +30,10 @@ export interface ReservedBlockSlots {
 const MAX_NODE_STATES = 5000
 
 /** Scans a whole run and assigns a slot to every block. Returns undefined if the run is too long. */
-export function reserveBlockSlots(
+export function assignFixedBlockPositions(
   recording: Recording<unknown>,
   config: MapReduceConfig,
-): ReservedBlockSlots | undefined {
+): FixedBlockPositions | undefined {
   const { length } = recording
   const stops = Array.from({ length: Math.ceil(recording.timelinePositionOf(length)) + 1 }, (_, i) =>
     recording.stopAt(i),

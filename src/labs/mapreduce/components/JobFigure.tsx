@@ -4,14 +4,14 @@ import { currentKeyStepHeadline } from '../../../store/player/keySteps.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
-import { FollowableWords, FollowedWordContext, KeyInHeadlineContext } from '../follow-word/FollowableWords.tsx'
+import { ClickableWords, FollowedWordContext, KeyInHeadlineContext } from '../follow-word/ClickableWords.tsx'
 import { FollowedWordPathLines } from '../follow-word/FollowedWordPathLines.tsx'
 import { useFollowedWordEvents, useFollowedWordNarration } from '../follow-word/useFollowedWordEvents.ts'
 import type { FollowedWordEvent } from '../follow-word/wordEvents.ts'
 import { layOutFollowedWordPath } from '../follow-word/wordPath.ts'
 import type { JobColumn } from '../layout/columnWidths.ts'
-import type { JobFigureShapes } from '../layout/jobFrameLayout.ts'
-import { jobCellBox } from '../layout/jobLayout.ts'
+import type { JobFigureAtStep } from '../layout/jobFrameLayout.ts'
+import { boxAtJobColumnAndRow } from '../layout/jobLayout.ts'
 import { layOutTaskTextRow } from '../layout/text/boxText.ts'
 import { BackupReduceAttempts } from './boxes/BackupReduceAttempts.tsx'
 import styles from './boxes/boxes.module.css'
@@ -32,7 +32,7 @@ import ink from './textStyles.module.css'
  * Draws the static part of a job: the nodes, and the columns from the splits to the output. Messages are drawn
  * separately.
  */
-export const JobFigure = memo(function JobFigure({ drawing }: { drawing: JobFigureShapes }) {
+export const JobFigure = memo(function JobFigure({ drawing }: { drawing: JobFigureAtStep }) {
   const { layout, chips, titles } = drawing
   return (
     <>
@@ -57,7 +57,7 @@ export const JobFigure = memo(function JobFigure({ drawing }: { drawing: JobFigu
   )
 })
 
-function JobColumns({ drawing }: { drawing: JobFigureShapes }) {
+function JobColumns({ drawing }: { drawing: JobFigureAtStep }) {
   const { layout, viewModel, active, shuffle, replicas } = drawing
   const reducers = viewModel.reduces.length
   const writing = new Set(viewModel.pipelines.map(({ split }) => split))
@@ -81,7 +81,7 @@ function JobColumns({ drawing }: { drawing: JobFigureShapes }) {
     reducer === wordPath?.reducer && wordPath.segments.some(({ name }) => name === `shuffle ${map}`)
   const drawCell = (column: JobColumn, index: number, draw: (props: JobBoxProps) => ReactNode) => {
     const name = `${column} ${index}`
-    const box = jobCellBox(layout, column, index)
+    const box = boxAtJobColumnAndRow(layout, column, index)
     return (
       box && (
         <g key={name} className={look(name)}>
@@ -155,7 +155,7 @@ function boxKeyOfEvent({ kind, map, reducer }: FollowedWordEvent): string {
 }
 
 /** Draws a small job on a phone, with one row of text for each task in the visible section. */
-function TaskTextRows({ drawing: { tiles, layout, viewModel } }: { drawing: JobFigureShapes }) {
+function TaskTextRows({ drawing: { tiles, layout, viewModel } }: { drawing: JobFigureAtStep }) {
   const follow = useView((view) => view.followWord)
   const { part, fontSizes } = layout
   const [grid, tasks, letter] =
@@ -172,7 +172,7 @@ function TaskTextRows({ drawing: { tiles, layout, viewModel } }: { drawing: JobF
               {letter}
               {index}
             </text>
-            <FollowableWords words={layOutTaskTextRow(viewModel, index, box, layout)} size={fontSizes.mono} />
+            <ClickableWords words={layOutTaskTextRow(viewModel, index, box, layout)} size={fontSizes.mono} />
           </g>
         )
       })}

@@ -1,10 +1,10 @@
 import { memo } from 'react'
 import { columnHeadingFontSize } from '../layout/columnHeadings.ts'
-import type { JobFigureShapes } from '../layout/jobFrameLayout.ts'
+import type { JobFigureAtStep } from '../layout/jobFrameLayout.ts'
 import styles from './JobPhaseHeadings.module.css'
 
 /** The phases as column headings. The current phase is highlighted. */
-export const JobPhaseHeadings = memo(function Headings({ layout, titles }: Pick<JobFigureShapes, 'layout' | 'titles'>) {
+export const JobPhaseHeadings = memo(function Headings({ layout, titles }: Pick<JobFigureAtStep, 'layout' | 'titles'>) {
   const { y, height } = layout.headings
   const tip = height / 4
   return (

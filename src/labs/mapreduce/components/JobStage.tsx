@@ -17,9 +17,9 @@ import { mapReduceNodeActions } from '../controls/nodeActions.ts'
 import { useMapReduceLayers } from '../controls/useMapReduceLayers.ts'
 import { useFollowedWord } from '../follow-word/useFollowedWordEvents.ts'
 import type { JobContentKind } from '../layout/columnWidths.ts'
-import { layOutJobFigureShapes } from '../layout/jobFrameLayout.ts'
+import { layOutJobFigureAtStep } from '../layout/jobFrameLayout.ts'
 import { JOB_STAGE_NARROW_BREAKPOINT_PX, type JobColumnGroup, layOutJob } from '../layout/jobLayout.ts'
-import { findCurrentJobColumnGroup } from '../layout/visibleSection.ts'
+import { findColumnGroupOfCurrentEvent } from '../layout/visibleSection.ts'
 import { buildJobViewModel, countJobTasks, findJobOnMaster, listWorkerNames } from '../model/jobViewModel.ts'
 import { JobFigure } from './JobFigure.tsx'
 import styles from './JobStage.module.css'
@@ -47,7 +47,7 @@ export function JobStage({ opened: { frame, scenario, recording, length } }: { o
   const [chosen, setChosen] = useState<{ cursor: number; part: JobColumnGroup }>()
 
   const focus = useMemo(() => getDisplayedStepDetails(frame), [frame])
-  const followed = useMemo(() => findCurrentJobColumnGroup(frame), [frame])
+  const followed = useMemo(() => findColumnGroupOfCurrentEvent(frame), [frame])
   const part = chosen?.cursor === frame.cursor ? chosen.part : followed
   const { maps, reducers } = useMemo(() => countJobTasks(world, config), [world, config])
   // The number of keys that each reducer has at the end of the run. With it, each reducer's box gets its final height
@@ -71,7 +71,7 @@ export function JobStage({ opened: { frame, scenario, recording, length } }: { o
     () =>
       viewModel &&
       layout &&
-      layOutJobFigureShapes(frame, focus, viewModel, layout, selectedByUser, config.combiner, word),
+      layOutJobFigureAtStep(frame, focus, viewModel, layout, selectedByUser, config.combiner, word),
     [frame, focus, config, viewModel, layout, selectedByUser, word],
   )
   const ids = [MAPREDUCE_CLIENT, NAMENODE, MAPREDUCE_MASTER, ...listWorkerNames(world)].filter(

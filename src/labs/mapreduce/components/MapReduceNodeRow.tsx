@@ -1,10 +1,10 @@
 import { memo } from 'react'
-import type { JobFigureShapes, MapReduceNodeChip } from '../layout/jobFrameLayout.ts'
+import type { JobFigureAtStep, MapReduceNodeChip } from '../layout/jobFrameLayout.ts'
 import { nodeChipFontSize } from '../layout/nodeChips.ts'
 import styles from './MapReduceNodeRow.module.css'
 
 /** Draws the client, the namenode, the master and the workers. Each worker is both a tasktracker and a datanode. */
-export const MapReduceNodeRow = memo(function NodeRow({ chips, layout }: Pick<JobFigureShapes, 'chips' | 'layout'>) {
+export const MapReduceNodeRow = memo(function NodeRow({ chips, layout }: Pick<JobFigureAtStep, 'chips' | 'layout'>) {
   return (
     <g>
       {chips.map((chip) => (

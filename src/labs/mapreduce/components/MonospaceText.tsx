@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { KeyValuePair } from '../../../protocols/mapreduce/state.ts'
-import { punctuationLetterOffsets } from '../layout/text/flowTokens.ts'
+import { offsetsToNarrowPunctuation } from '../layout/text/flowTokens.ts'
 import ink from './textStyles.module.css'
 
 interface MonospaceTextProps {
@@ -18,7 +18,7 @@ interface MonospaceTextProps {
  */
 export function MonospaceText({ text, x, y, size, className, children = text }: MonospaceTextProps) {
   return (
-    <text className={className} x={x} y={y} dx={punctuationLetterOffsets(text, size)} fontSize={size}>
+    <text className={className} x={x} y={y} dx={offsetsToNarrowPunctuation(text, size)} fontSize={size}>
       {children}
     </text>
   )

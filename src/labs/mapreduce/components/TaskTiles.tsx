@@ -1,12 +1,12 @@
 import { sum } from 'd3-array'
-import type { JobFigureShapes } from '../layout/jobFrameLayout.ts'
+import type { JobFigureAtStep } from '../layout/jobFrameLayout.ts'
 import type { TaskTileGrid } from '../layout/taskTiles.ts'
 import { CenteredText, reducerFillStyle } from './shapes.tsx'
 import styles from './TaskTiles.module.css'
 import ink from './textStyles.module.css'
 
 /** Draws a job that has too many tasks for boxes, with one tile per task and the number of tasks in each state. */
-export function TaskTiles({ drawing: { tiles, layout, viewModel } }: { drawing: JobFigureShapes }) {
+export function TaskTiles({ drawing: { tiles, layout, viewModel } }: { drawing: JobFigureAtStep }) {
   if (tiles === undefined) return null
   const { maps, reduces, copied } = tiles
   const y = layout.top + 12 * layout.zoom

@@ -3,7 +3,7 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { decodeUtf8, encodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { jobInputFiles } from '../../../protocols/mapreduce/data/inputFiles.ts'
-import { mapInputModeOf } from '../../../protocols/mapreduce/settings.ts'
+import { inputModeOfMapFunction } from '../../../protocols/mapreduce/settings.ts'
 import { readTextFile } from '../../../store/loading/readTextFile.ts'
 import { fetchTextFile } from '../../../store/loading/scenarioFiles.ts'
 import { useNotices } from '../../../store/notices.ts'
@@ -79,7 +79,7 @@ export function InputTextMenu() {
             onChange={({ target }) => setEdited(target.value)}
           />
         </label>
-        {hasOwnFunctions && mapInputModeOf(config) === 'pairs' && (
+        {hasOwnFunctions && inputModeOfMapFunction(config) === 'pairs' && (
           <p className={styles.hint}>
             If you enter text, your map function receives (file, line) instead of (key, value).
           </p>
@@ -130,7 +130,8 @@ const MAX_EDITABLE_BYTES = 20_000
 /** Returns the job's input as one text, or an empty string if the input is large or a list of pairs. */
 function editableText(scenario: Scenario): string {
   const config = scenario.config as MapReduceConfig
-  const files = mapInputModeOf(config) === 'pairs' ? [] : jobInputFiles(config, scenario.files).map(({ data }) => data)
+  const files =
+    inputModeOfMapFunction(config) === 'pairs' ? [] : jobInputFiles(config, scenario.files).map(({ data }) => data)
   if (files.reduce((sum, { length }) => sum + length, 0) > MAX_EDITABLE_BYTES) return ''
   return files.map((data) => decodeUtf8(data).trimEnd()).join('\n')
 }

@@ -16,9 +16,9 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { Popup } from '../../../ui/menus/Popup.tsx'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
-import { StackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
+import { WholeStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
 import { PhoneViewMenu } from '../../../ui/stage/ViewMenu.tsx'
-import { FollowedWordPicker } from '../follow-word/FollowedWordPane.tsx'
+import { WordToFollowPicker } from '../follow-word/FollowedWordPane.tsx'
 import { JobFunctionsMenu } from '../functions/JobFunctionsMenu.tsx'
 import { listWorkerNames } from '../model/jobViewModel.ts'
 import { isWordCountJob, urlSegmentForJob, urlSegmentForOutput } from '../pages/word-counts/inputUrl.ts'
@@ -38,7 +38,7 @@ export function JobActionBar({ world, selected }: { world: World<MapReduceState>
   const hasResult = hasJob && client.phase === 'done'
   const { layers } = useMapReduceLayers()
   const canSubmit = mapReducePreconditionErrors({ do: 'submit' }, world).length === 0
-  if (use(StackLayerContext))
+  if (use(WholeStackLayerContext))
     return (
       <div className={styles.bar}>
         <FollowWordMenu />
@@ -138,7 +138,7 @@ function FollowWordMenu() {
       aria-label="Choose a word to follow"
       trigger={<Button>Follow a word</Button>}
     >
-      <FollowedWordPicker />
+      <WordToFollowPicker />
     </Popup>
   )
 }

@@ -76,7 +76,7 @@ export function FollowedWordPane() {
 }
 
 /** The search field and the suggested words, for choosing a word to follow. */
-export function FollowedWordPicker() {
+export function WordToFollowPicker() {
   return (
     <div className={styles.search}>
       <WordSearchField />

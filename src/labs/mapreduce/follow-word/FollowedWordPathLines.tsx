@@ -1,4 +1,4 @@
-import styles from './FollowableWords.module.css'
+import styles from './ClickableWords.module.css'
 import type { FollowedWordPath } from './wordPath.ts'
 
 /** Draws the path of the followed word. The line is thicker for a higher count. */

@@ -5,7 +5,7 @@ import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import type { FollowedWord } from '../layout/capsules.ts'
 import { describeFollowedWordEvent } from './describeWordEvent.ts'
-import { type FollowedWordEvent, findFollowedWordEvents } from './wordEvents.ts'
+import { type FollowedWordEvent, findEventsOfWord } from './wordEvents.ts'
 
 /**
  * Replaces the narration of the current step with a sentence about the followed word, if the step affects that word.
@@ -37,7 +37,7 @@ export function useFollowedWordEvents(): readonly FollowedWordEvent[] {
   const end = revealsFuture ? length : cursor
   return useMemo(() => {
     if (recording === undefined || word === undefined || config === undefined) return NO_EVENTS
-    return findFollowedWordEvents(recording, length, word, mapReduceSettingsOf(config).shape).filter(
+    return findEventsOfWord(recording, length, word, mapReduceSettingsOf(config).shape).filter(
       ({ step }) => step <= end,
     )
   }, [recording, length, word, config, end])

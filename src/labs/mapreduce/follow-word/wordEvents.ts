@@ -47,7 +47,7 @@ const scanCache = new WeakMap<Recording<unknown>, Map<string, ScanProgress>>()
  * Returns the steps that affect a word, in order, among the first `length` steps of a run. The run can still grow, so
  * each call scans only the new steps.
  */
-export function findFollowedWordEvents(
+export function findEventsOfWord(
   recording: Recording<unknown>,
   length: number,
   word: string,

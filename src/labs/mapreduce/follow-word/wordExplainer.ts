@@ -14,7 +14,7 @@ import { mapReduceSettingsOf } from '../../../protocols/mapreduce/settings.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { outputPairsSortedByCount } from '../model/outputKeys.ts'
 import { describeFollowedWordEvent } from './describeWordEvent.ts'
-import { type FollowedWordEventKind, findFollowedWordEvents } from './wordEvents.ts'
+import { type FollowedWordEventKind, findEventsOfWord } from './wordEvents.ts'
 
 const MAX_SUGGESTED_WORDS = 60
 const NEXT_EVENT_KIND: Partial<Record<FollowedWordEventKind, FollowedWordEventKind>> = {
@@ -39,7 +39,7 @@ export const followedWordExplainer: NonNullable<LabExplanations['wordTracing']> 
   },
   traceWord({ recording, length, scenario }, word, until) {
     const { shape } = mapReduceSettingsOf(scenario.config as MapReduceConfig)
-    const events = findFollowedWordEvents(recording, length, word, shape).filter(({ step }) => step <= until)
+    const events = findEventsOfWord(recording, length, word, shape).filter(({ step }) => step <= until)
     const chain = events
       .map(
         (event): CausalChainEntry => ({

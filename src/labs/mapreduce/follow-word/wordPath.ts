@@ -1,7 +1,7 @@
 import { encodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { reducerForKey } from '../../../protocols/mapreduce/data/partitioners.ts'
 import { curveToSvgPath, type PixelRect, type Point } from '../../../scene/graphics/geometry.ts'
-import { type JobLayout, jobCellBox } from '../layout/jobLayout.ts'
+import { boxAtJobColumnAndRow, type JobLayout } from '../layout/jobLayout.ts'
 import { layOutOutputRows, layOutReducerRows } from '../layout/keyRows.ts'
 import { shuffleCurve, shuffleLineEndAtReducer } from '../layout/messageCurves.ts'
 import { findPartitionRowBox } from '../layout/partitionRows.ts'
@@ -56,10 +56,16 @@ export function layOutFollowedWordPath(viewModel: JobViewModel, layout: JobLayou
     const isThere = (combined[i] ?? []).length > 0
     if (inText.length > 0 || isThere || emitted.length > 0) boxKeys.add(`split ${i}`).add(`map ${i}`)
     if (isThere) boxKeys.add(`partition ${i}`)
-    const line = pathThroughMap(inText, emitted, jobCellBox(layout, 'map', i), isThere ? row : undefined, layout)
+    const line = pathThroughMap(
+      inText,
+      emitted,
+      boxAtJobColumnAndRow(layout, 'map', i),
+      isThere ? row : undefined,
+      layout,
+    )
     if (line !== '') segments.push({ name: `map ${i}`, line, width: thickness(1), isTraveled: true })
   })
-  const box = jobCellBox(layout, 'reduce', reducer)
+  const box = boxAtJobColumnAndRow(layout, 'reduce', reducer)
   const own = reduces[reducer]
   if (box === undefined || own === undefined) return { segments, boxKeys, reducer }
   const rowOf = layOutReducerRows(own, layout, word)?.rows.find(({ row }) => row.word === word)

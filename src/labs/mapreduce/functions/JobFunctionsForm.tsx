@@ -1,7 +1,7 @@
 import { strToU8, zipSync } from 'fflate'
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { mapInputModeOf } from '../../../protocols/mapreduce/settings.ts'
+import { inputModeOfMapFunction } from '../../../protocols/mapreduce/settings.ts'
 import type { UserJobFunctions } from '../../../protocols/mapreduce/state.ts'
 import { createHadoopStreamingFiles } from '../../../protocols/mapreduce/streaming/bundle.ts'
 import type { JobFunctionName } from '../../../protocols/mapreduce/text/failures.ts'
@@ -34,7 +34,7 @@ const isSameDraft = (a: JobFunctionsDraft, b: JobFunctionsDraft) => NAMES.every(
  */
 export function JobFunctionsForm({ onDone }: { onDone(): void }) {
   const config = useSession((session) => session.opened?.scenario.config as MapReduceConfig | undefined)
-  const inputKind = config !== undefined && mapInputModeOf(config) === 'pairs' ? 'pairs' : 'words'
+  const inputKind = config !== undefined && inputModeOfMapFunction(config) === 'pairs' ? 'pairs' : 'words'
   const running: JobFunctionsDraft =
     config === undefined || config.job === 'wordcount'
       ? exampleJobFunctions(EXAMPLE_JOBS[0] as (typeof EXAMPLE_JOBS)[0], inputKind)

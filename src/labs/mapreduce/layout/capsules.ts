@@ -7,15 +7,15 @@ import { formatKeyValuePair } from '../../../protocols/mapreduce/text/phrases.ts
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import {
   candidatePositionsAlongPaths,
+  DEFAULT_POSITIONS_ON_PATH,
   type DrawnMessage,
-  MESSAGE_POSITION_FRACTIONS,
   type MessageToPlace,
   placeMessages,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import { findValuesForKey } from '../follow-word/wordEvents.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
-import { type JobLayout, jobCellBox } from './jobLayout.ts'
+import { boxAtJobColumnAndRow, type JobLayout } from './jobLayout.ts'
 import { type JobMessageEndpointPositions, jobMessageCurve } from './messageCurves.ts'
 import { findJobMessagePath, shortJobMessageLabel } from './messageEndpoints.ts'
 import { layOutPartitionPairs, layOutPartitionRows } from './partitionRows.ts'
@@ -106,10 +106,10 @@ function capsuleLabel(message: MapReduceMessage): string {
 /** Returns the boxes that contain text. Message labels should avoid covering them. */
 function boxesWithText({ splits, maps, reduces }: JobViewModel, layout: JobLayout): PixelRect[] {
   const boxes = [
-    ...splits.map(({ index }) => jobCellBox(layout, 'split', index)),
-    ...maps.map(({ index }) => jobCellBox(layout, 'map', index)),
-    ...maps.map(({ index, partitions }) => partitions && jobCellBox(layout, 'partition', index)),
-    ...reduces.map(({ index }) => jobCellBox(layout, 'reduce', index)),
+    ...splits.map(({ index }) => boxAtJobColumnAndRow(layout, 'split', index)),
+    ...maps.map(({ index }) => boxAtJobColumnAndRow(layout, 'map', index)),
+    ...maps.map(({ index, partitions }) => partitions && boxAtJobColumnAndRow(layout, 'partition', index)),
+    ...reduces.map(({ index }) => boxAtJobColumnAndRow(layout, 'reduce', index)),
   ]
   return boxes.filter((box) => box !== undefined)
 }
@@ -128,7 +128,7 @@ function textBesideShuffle({ maps, reduces }: JobViewModel, layout: JobLayout): 
   )
   return [
     ...pairs.map(({ x, y, width }) => ({ x, y: y - height, width, height })),
-    ...reduces.flatMap(({ index }) => jobCellBox(layout, 'reduce', index) ?? []),
+    ...reduces.flatMap(({ index }) => boxAtJobColumnAndRow(layout, 'reduce', index) ?? []),
   ]
 }
 
@@ -139,4 +139,4 @@ export interface FollowedWord {
 }
 
 /** The positions to try for a message's label, as fractions of the message's path, best first. */
-const CANDIDATE_POSITIONS = [...MESSAGE_POSITION_FRACTIONS, 0.22, 0.78, 0.14, 0.86, 0.3, 0.7, 0.38, 0.62, 0.46, 0.54]
+const CANDIDATE_POSITIONS = [...DEFAULT_POSITIONS_ON_PATH, 0.22, 0.78, 0.14, 0.86, 0.3, 0.7, 0.38, 0.62, 0.46, 0.54]

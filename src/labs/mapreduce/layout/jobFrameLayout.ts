@@ -13,13 +13,13 @@ import { currentJobPhase } from '../model/jobPhase.ts'
 import { type JobViewModel, listWorkerNames } from '../model/jobViewModel.ts'
 import { type FollowedWord, layOutJobMessages } from './capsules.ts'
 import { type JobColumnHeading, layOutColumnHeadings } from './columnHeadings.ts'
-import { type JobLayout, jobCellBox } from './jobLayout.ts'
+import { boxAtJobColumnAndRow, type JobLayout } from './jobLayout.ts'
 import type { JobMessageEndpointPositions } from './messageCurves.ts'
 import { findJobMessagePath, type JobMessageEndpoint } from './messageEndpoints.ts'
 import { layOutNodeChips, type NodeChipBox } from './nodeChips.ts'
 import { findPartitionRowBox } from './partitionRows.ts'
 import { layOutShuffleLines, type ShuffleLineShape } from './shuffleLines.ts'
-import { type JobTaskTileGrids, layOutJobTaskTileGrids } from './taskTiles.ts'
+import { layOutMapAndReduceTiles, type MapAndReduceTiles } from './taskTiles.ts'
 
 /** A node in the row above the columns. */
 export interface MapReduceNodeChip extends NodeChipBox {
@@ -38,7 +38,7 @@ export interface InputReplicaShape extends PixelRect {
 }
 
 /** Everything that the job figure draws at one step of the run. */
-export interface JobFigureShapes {
+export interface JobFigureAtStep {
   readonly viewModel: JobViewModel
   readonly layout: JobLayout
   readonly chips: readonly MapReduceNodeChip[]
@@ -47,14 +47,14 @@ export interface JobFigureShapes {
   readonly replicas: readonly InputReplicaShape[]
   readonly shuffle: readonly ShuffleLineShape[]
   /** Undefined if the tasks are drawn as boxes. */
-  readonly tiles: JobTaskTileGrids | undefined
+  readonly tiles: MapAndReduceTiles | undefined
   /** The elements that the current event involves, keyed by `jobEndpointKey`. */
   readonly active: ReadonlySet<string>
   readonly messages: readonly DrawnMessage[]
 }
 
 /** Positions the nodes, boxes and messages of one step within the job's columns. */
-export function layOutJobFigureShapes(
+export function layOutJobFigureAtStep(
   frame: Frame<unknown>,
   focus: DisplayedStepDetails,
   viewModel: JobViewModel,
@@ -62,7 +62,7 @@ export function layOutJobFigureShapes(
   selected: Address | undefined,
   combiner = false,
   followed?: FollowedWord,
-): JobFigureShapes {
+): JobFigureAtStep {
   const world = frame as Frame<MapReduceState>
   const services = [MAPREDUCE_CLIENT, NAMENODE, MAPREDUCE_MASTER].filter(
     (address) => world.status(address) !== undefined,
@@ -80,7 +80,7 @@ export function layOutJobFigureShapes(
     }
   })
   const replicas = layOutReplicas(viewModel, layout)
-  const tiles = layout.scale === 'tiles' ? layOutJobTaskTileGrids(viewModel, layout) : undefined
+  const tiles = layout.scale === 'tiles' ? layOutMapAndReduceTiles(viewModel, layout) : undefined
   const titles = layOutColumnHeadings(layout, combiner, replicas.length > 0, currentJobPhase(viewModel, frame.last))
   const anchors: JobMessageEndpointPositions = {
     layout,
@@ -111,7 +111,7 @@ function layOutReplicas({ pipelines }: JobViewModel, layout: JobLayout): InputRe
   const { columns, zoom, fontSizes } = layout
   const end = Math.min(columns.reduce.x - 24 * zoom, layout.size.width - layout.margin)
   return pipelines.flatMap(({ split, replicas }) => {
-    const row = jobCellBox(layout, 'map', split)
+    const row = boxAtJobColumnAndRow(layout, 'map', split)
     if (row === undefined) return []
     const longest = Math.max(...replicas.map(({ worker }) => worker.length))
     const width = Math.max(40 * zoom, (longest * 0.6 + 1.6) * fontSizes.text)

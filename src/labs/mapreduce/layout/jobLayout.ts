@@ -294,7 +294,7 @@ function layOutRows(count: number, top: number, bottom: number, maxHeight: numbe
 }
 
 /** Returns the box at the given column and row. */
-export function jobCellBox(layout: JobLayout, column: JobColumn, index: number): PixelRect | undefined {
+export function boxAtJobColumnAndRow(layout: JobLayout, column: JobColumn, index: number): PixelRect | undefined {
   const row = (column === 'reduce' || column === 'output' ? layout.reduceRows : layout.rows)[index]
   return row && { ...layout.columns[column], ...row }
 }

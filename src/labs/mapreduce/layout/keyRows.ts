@@ -1,6 +1,6 @@
 import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
 import type { ReducerKeyWithValues, ReduceTaskViewModel } from '../model/reduceTasks.ts'
-import { type JobLayout, jobCellBox } from './jobLayout.ts'
+import { boxAtJobColumnAndRow, type JobLayout } from './jobLayout.ts'
 import { boxPadding, boxTitleBaseline, measureTextLinesInBox } from './text/boxText.ts'
 
 /** One row of a box, with its position. */
@@ -58,7 +58,7 @@ export function layOutReducerRows(
   layout: JobLayout,
   followed: string | undefined,
 ): KeyRowsLayout<ReducerKeyWithValues> | undefined {
-  const box = jobCellBox(layout, 'reduce', index)
+  const box = boxAtJobColumnAndRow(layout, 'reduce', index)
   if (box === undefined || !layout.detailed.reduces) return undefined
   const isWanted = ({ word, fresh }: ReducerKeyWithValues) =>
     followed === undefined ? fresh.length > 0 : word === followed
@@ -71,7 +71,7 @@ export function layOutOutputRows<T extends readonly [string, unknown]>(
   layout: JobLayout,
   followed: string | undefined,
 ): KeyRowsLayout<T> | undefined {
-  const box = jobCellBox(layout, 'output', index)
+  const box = boxAtJobColumnAndRow(layout, 'output', index)
   if (box === undefined || !layout.detailed.reduces) return undefined
   return placeRows(pairs, box, layout, ([word]) => word === followed)
 }

@@ -1,6 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { type BezierCurve, type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
-import { type JobLayout, jobCellBox } from './jobLayout.ts'
+import { boxAtJobColumnAndRow, type JobLayout } from './jobLayout.ts'
 import type { JobMessageEndpoint, JobMessagePath } from './messageEndpoints.ts'
 import type { NodeChipBox } from './nodeChips.ts'
 
@@ -61,14 +61,18 @@ function endpointBox(endpoint: JobMessageEndpoint, anchors: JobMessageEndpointPo
       return anchors.chips.get(endpoint.address) ?? fallback
     case 'split':
     case 'map':
-      return jobCellBox(layout, endpoint.at, endpoint.index) ?? anchors.tile('map', endpoint.index) ?? fallback
+      return (
+        boxAtJobColumnAndRow(layout, endpoint.at, endpoint.index) ?? anchors.tile('map', endpoint.index) ?? fallback
+      )
     case 'replica':
       return anchors.replica(endpoint.split, endpoint.worker) ?? anchors.chips.get(endpoint.worker) ?? fallback
     case 'partition':
       return anchors.partition(endpoint.map, endpoint.reducer) ?? anchors.tile('map', endpoint.map) ?? fallback
     case 'reduce':
     case 'output':
-      return jobCellBox(layout, endpoint.at, endpoint.index) ?? anchors.tile('reduce', endpoint.index) ?? fallback
+      return (
+        boxAtJobColumnAndRow(layout, endpoint.at, endpoint.index) ?? anchors.tile('reduce', endpoint.index) ?? fallback
+      )
     case 'backup':
       return layout.backup
   }

@@ -3,8 +3,8 @@ import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { findValuesForKey } from '../follow-word/wordEvents.ts'
 import type { MapPartitionViewModel, MapTaskViewModel } from '../model/mapTasks.ts'
-import { JOB_TEXT_LINE_HEIGHT, type JobLayout, jobCellBox } from './jobLayout.ts'
-import { positionTokenLines, type TextTokenAtPixel } from './text/boxText.ts'
+import { boxAtJobColumnAndRow, JOB_TEXT_LINE_HEIGHT, type JobLayout } from './jobLayout.ts'
+import { layOutLinesOfTokens, type TextTokenAtPixel } from './text/boxText.ts'
 import { ELLIPSIS_TOKEN, type FigureTextToken, tokenOfPair, wrapTextTokensIntoLines } from './text/flowTokens.ts'
 
 /** The lines of a map task's output that go to one reducer. */
@@ -34,7 +34,7 @@ function tokensOf({ pairs, records }: MapPartitionViewModel): FigureTextToken[] 
  * lines, they go to the rows whose pairs do not fit on one.
  */
 export function layOutPartitionRows({ index, partitions = [] }: MapTaskViewModel, layout: JobLayout): PartitionRow[] {
-  const box = jobCellBox(layout, 'partition', index)
+  const box = boxAtJobColumnAndRow(layout, 'partition', index)
   if (box === undefined || !layout.detailed.maps) return []
   const { mono } = layout.fontSizes
   const space = box.height - 4 * layout.zoom
@@ -72,7 +72,7 @@ export function findPartitionRowBox(
   if (map === undefined) return undefined
   return (
     layOutPartitionRows(map, layout).find((row) => row.reducer === reducer) ??
-    jobCellBox(layout, 'partition', map.index)
+    boxAtJobColumnAndRow(layout, 'partition', map.index)
   )
 }
 
@@ -92,7 +92,7 @@ export function layOutPartitionPairs(
     lines = set([...own, ...tokensOf(partition).filter(({ keys }) => keys[0] !== followed)])
   }
   const lineHeight = row.height / row.lines
-  return positionTokenLines(
+  return layOutLinesOfTokens(
     lines,
     { x: row.x + partitionRowIndent(layout), y: row.y + lineHeight / 2 + mono * 0.35 },
     lineHeight,

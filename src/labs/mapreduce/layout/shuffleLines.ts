@@ -1,7 +1,7 @@
 import type { BezierCurve, PixelRect, Point } from '../../../scene/graphics/geometry.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
 import type { PartitionFetchStatus, ReduceTaskViewModel } from '../model/reduceTasks.ts'
-import { type JobLayout, jobCellBox } from './jobLayout.ts'
+import { boxAtJobColumnAndRow, type JobLayout } from './jobLayout.ts'
 import { shuffleCurve, shuffleLineEndAtReducer } from './messageCurves.ts'
 import { findPartitionRowBox } from './partitionRows.ts'
 
@@ -21,7 +21,7 @@ export interface ShuffleLineShape {
 export function layOutShuffleLines({ maps, reduces }: JobViewModel, layout: JobLayout): ShuffleLineShape[] {
   if (layout.scale === 'tiles') return []
   return reduces.flatMap((reduce) => {
-    const box = jobCellBox(layout, 'reduce', reduce.index)
+    const box = boxAtJobColumnAndRow(layout, 'reduce', reduce.index)
     if (box === undefined) return []
     return reduce.pieces.flatMap((status, map): ShuffleLineShape[] => {
       const row = findPartitionRowBox(maps[map], reduce.index, layout)

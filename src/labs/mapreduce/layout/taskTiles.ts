@@ -18,7 +18,7 @@ export interface TaskTileGrid {
 }
 
 /** The tiles for the tasks of a large job. */
-export interface JobTaskTileGrids {
+export interface MapAndReduceTiles {
   readonly maps: TaskTileGrid
   readonly reduces: TaskTileGrid
   /** The fraction of each reducer's input that has arrived, from 0 to 1. */
@@ -30,7 +30,7 @@ const MAX_TILE_PX = 52
 /** On a narrow stage, tasks are drawn as rows of text. This width is left free beside them for the shuffle messages. */
 const MESSAGE_AREA_PX = 128
 
-export function layOutJobTaskTileGrids(viewModel: JobViewModel, layout: JobLayout): JobTaskTileGrids {
+export function layOutMapAndReduceTiles(viewModel: JobViewModel, layout: JobLayout): MapAndReduceTiles {
   const tiles = layOutGrids(viewModel, layout)
   if (!layout.usesTextRows) return tiles
   const { top, bottom, margin, right, part } = layout
@@ -45,7 +45,7 @@ export function layOutJobTaskTileGrids(viewModel: JobViewModel, layout: JobLayou
     : { ...tiles, reduces: { ...tiles.reduces, boxOf: lines(viewModel.reduces.length) } }
 }
 
-function layOutGrids(viewModel: JobViewModel, layout: JobLayout): JobTaskTileGrids {
+function layOutGrids(viewModel: JobViewModel, layout: JobLayout): MapAndReduceTiles {
   const { columns, bottom, zoom } = layout
   // Leave space above the tiles for the task counts.
   const top = layout.top + 30 * zoom

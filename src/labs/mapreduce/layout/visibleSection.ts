@@ -11,7 +11,7 @@ const MAX_LOOKBACK_STEPS = 500
  * Returns the group of columns that a narrow stage should show: the one in which the current event happens. Some
  * events, such as heartbeats, belong to no column. The latest earlier event that does belong to one is then used.
  */
-export function findCurrentJobColumnGroup(frame: Frame<unknown>): JobColumnGroup {
+export function findColumnGroupOfCurrentEvent(frame: Frame<unknown>): JobColumnGroup {
   for (let index = frame.cursor; index > 0 && index > frame.cursor - MAX_LOOKBACK_STEPS; index--) {
     const found = sectionOfStep(frame.recording.step(index) as Step<unknown>)
     if (found !== undefined) return found

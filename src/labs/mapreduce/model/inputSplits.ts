@@ -4,7 +4,7 @@ import { decodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { inputSplitRanges } from '../../../protocols/mapreduce/data/inputSplits.ts'
 import { splitTextIntoLines } from '../../../protocols/mapreduce/data/lineEndings.ts'
 import {
-  byteRangeReadForSplit,
+  byteRangeOfLinesInSplit,
   findLineStart,
   firstRecordOffset,
 } from '../../../protocols/mapreduce/data/recordReader.ts'
@@ -80,7 +80,7 @@ export function buildSplitViewModels(
       hosts: hosts.get(block) ?? [],
       lostHosts: lostHosts.get(block) ?? [],
       lineOf: findReadingSplit(data, ranges, index),
-      text: textOf(data, byteRangeReadForSplit({ offset, length }, data)),
+      text: textOf(data, byteRangeOfLinesInSplit({ offset, length }, data)),
     }
   })
 }

@@ -4,7 +4,7 @@ import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { useView } from '../../../store/view.ts'
-import { type TypedLabRun, useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
+import { type RunWithLabTypes, useTypedLabRun } from '../../../ui/hooks/useTypedLabRun.ts'
 import shared from '../../../ui/panes/NodeInspector.module.css'
 import { NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { JobActionBar } from '../controls/JobActionBar.tsx'
@@ -35,7 +35,7 @@ export function JobStatePane() {
   return opened && <Sections key={opened.scenario.title} opened={opened} />
 }
 
-function Sections({ opened }: { opened: TypedLabRun<MapReduceState, MapReduceConfig> }) {
+function Sections({ opened }: { opened: RunWithLabTypes<MapReduceState, MapReduceConfig> }) {
   const selected = useView((view) => view.selected)
   const isFollowing = useView((view) => view.followedWord !== undefined)
   const [chosen, setChosen] = useState<Section>()

@@ -3,10 +3,10 @@ import type { World } from '../../../engine/kernel/world.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
-import { findResultChangeByCombiner } from '../../../protocols/mapreduce/user-functions/combinerMismatch.ts'
+import { findCombinerOutputMismatch } from '../../../protocols/mapreduce/user-functions/combinerMismatch.ts'
 import { editScenarioConfig } from '../../../store/session/editConfig.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
-import { StackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
+import { WholeStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
 import { findJobOnMaster } from '../model/jobViewModel.ts'
 import { compareShuffleSizes, type ShuffleDataSize, type ShuffleSizeComparison } from '../model/shuffleVolume.ts'
 import { JobCountersPopup } from './JobCountersPopup.tsx'
@@ -25,14 +25,14 @@ export function ShuffleBytesChart({ opened }: { opened: LoadedRun }) {
     <>
       <header className={styles.head}>
         <span>With and without a combiner</span>
-        {!use(StackLayerContext) && <CombinerSwitch on={config.combiner} />}
+        {!use(WholeStackLayerContext) && <CombinerSwitch on={config.combiner} />}
       </header>
       <div className={styles.bars}>
         <Bar name="with" amount={bytes.with} bytes={bytes} counted={bytes.combiner} />
         <Bar name="without" amount={bytes.without} bytes={bytes} counted={!bytes.combiner} />
       </div>
       <p className={styles.note}>
-        <span>{findResultChangeByCombiner(mapReduceClusterOf(world))?.reason ?? describeCombinerEffect(bytes)}</span>
+        <span>{findCombinerOutputMismatch(mapReduceClusterOf(world))?.reason ?? describeCombinerEffect(bytes)}</span>
         <JobCountersPopup job={job} />
       </p>
     </>

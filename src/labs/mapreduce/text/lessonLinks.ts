@@ -7,7 +7,7 @@ const pathOf = (name: string) => `/mapreduce/mapreduce-${name}`
 /** @param name the name of a built-in scenario, without the lab's prefix. */
 export const mapReduceScenarioLink = (name: string, title: string): LessonLink => ({ title, path: pathOf(name) })
 
-export const suggestMapReduceScenario = (question: string, label: string, name: string): LessonSuggestion => ({
+export const createMapReduceSuggestion = (question: string, label: string, name: string): LessonSuggestion => ({
   question,
   label,
   path: pathOf(name),

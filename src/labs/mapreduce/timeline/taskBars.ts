@@ -131,14 +131,14 @@ function hasJob(recording: Recording<unknown>): boolean {
  * Returns the timeline lanes: the workers in the order of the scenario. Without a job, the client and the namenode come
  * first.
  */
-export function mapReduceLanes(recording: Recording<unknown>): readonly Address[] {
+export function nodesOnMapReduceTimeline(recording: Recording<unknown>): readonly Address[] {
   const workers = recording
     .addressesAt(0)
     .filter((address) => (recording.stateAt(address, 0) as MapReduceState | undefined)?.role === 'worker')
   return hasJob(recording) ? workers : [MAPREDUCE_CLIENT, NAMENODE, ...workers]
 }
 
-export function formatMapReduceLane(address: Address, recording: Recording<unknown>): string {
+export function formatMapReduceTimelineRow(address: Address, recording: Recording<unknown>): string {
   if (address === MAPREDUCE_CLIENT || address === NAMENODE) return address
   return `${hasJob(recording) ? 'worker' : 'datanode'} ${address}`
 }

@@ -8,7 +8,7 @@ import { useFigureZoom } from '../../../ui/stage/zoom/figureZoom.ts'
 import { type FrameworkStyle, formatMesosTaskLabel, getActiveFrameworkStyles } from '../model/frameworkStyle.ts'
 import type { OfferAwaitingUser } from '../model/openOffers.ts'
 import {
-  closeOfferAnswer,
+  closeOfferAnswerEditor,
   type OfferAnswerProps,
   placeRemainingTasks,
   previewTaskPlacement,
@@ -68,7 +68,7 @@ export function OfferAnswerEditor({ world, answer, draft }: OfferAnswerProps & {
   const handleEscape = (event: KeyboardEvent) => {
     if (event.key !== 'Escape') return
     event.preventDefault()
-    if (draft.held === undefined) closeOfferAnswer()
+    if (draft.held === undefined) closeOfferAnswerEditor()
     else {
       drag.stop()
       focusOn(taskButtonSelector(draft.held))

@@ -2,7 +2,7 @@ import { formatResources, NO_RESOURCES, resourcesEqual, sumResources } from '../
 import { performAction } from '../../../store/session/performAction.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import {
-  closeOfferAnswer,
+  closeOfferAnswerEditor,
   getRemainingResources,
   type OfferAnswerProps,
   offerDraftToAction,
@@ -71,7 +71,7 @@ export function OfferAnswerSummary({ answer, draft, labelOf }: OfferAnswerProps 
         weight="solid"
         data-send=""
         onClick={() => {
-          if (performAction(offerDraftToAction(answer, draft))) closeOfferAnswer()
+          if (performAction(offerDraftToAction(answer, draft))) closeOfferAnswerEditor()
         }}
       >
         {launches.length === 0 ? 'Decline the offer' : 'Launch tasks'}

@@ -9,7 +9,7 @@ import { AgentBars } from '../components/AgentBars.tsx'
 import { layOutAgentsWithLargeBars } from '../layout/stageLayout.ts'
 import { getAllFrameworkStyles } from '../model/frameworkStyle.ts'
 import {
-  closeOfferAnswer,
+  closeOfferAnswerEditor,
   getRemainingResources,
   type OfferAnswerProps,
   previewTaskPlacement,
@@ -59,7 +59,7 @@ export function OfferedAgents({ world, answer, draft, zoom, onPlace, onScale }: 
         <p className={styles.title}>
           <b>Offer to {framework}</b> {formatResources(sumResources([...offered.values()]))}
         </p>
-        <Button weight="quiet" onClick={closeOfferAnswer}>
+        <Button weight="quiet" onClick={closeOfferAnswerEditor}>
           Back to the cluster
         </Button>
       </div>

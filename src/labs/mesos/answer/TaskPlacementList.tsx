@@ -1,6 +1,6 @@
 import { formatResources } from '../../../protocols/mesos/resources.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import { closeOfferAnswer, type OfferAnswerProps, previewTaskPlacement, updateOfferAnswerDraft } from './draft.ts'
+import { closeOfferAnswerEditor, type OfferAnswerProps, previewTaskPlacement, updateOfferAnswerDraft } from './draft.ts'
 import styles from './TaskPlacementList.module.css'
 
 /** The maximum number of agent buttons per task. Agents on which the task fits come first. */
@@ -13,7 +13,7 @@ export function TaskPlacementList({ answer, draft, labelOf }: OfferAnswerProps &
     <div className={styles.list}>
       <div className={styles.head}>
         <h2>Choose an agent for each task</h2>
-        <Button weight="quiet" onClick={closeOfferAnswer}>
+        <Button weight="quiet" onClick={closeOfferAnswerEditor}>
           Back
         </Button>
       </div>

@@ -42,7 +42,7 @@ export const useOfferAnswerDraft = create<{ readonly draft: OfferAnswerDraft | u
 }))
 
 /** Starts an empty draft for a framework's open offers. */
-export function startOfferAnswer({ framework, offers, refuse_s }: OfferAwaitingUser): void {
+export function openOfferAnswerEditor({ framework, offers, refuse_s }: OfferAwaitingUser): void {
   const draft = { framework, offers, places: {}, held: undefined, over: undefined, refuse_s }
   useOfferAnswerDraft.setState({ draft })
 }
@@ -56,7 +56,7 @@ export function releaseHeldTask(change: Partial<OfferAnswerDraft> = {}): void {
   updateOfferAnswerDraft({ ...change, held: undefined, over: undefined })
 }
 
-export function closeOfferAnswer(): void {
+export function closeOfferAnswerEditor(): void {
   useOfferAnswerDraft.setState({ draft: undefined })
 }
 

@@ -89,12 +89,12 @@ export type ResourceBarScale = Readonly<Partial<Record<ResourceKind, number>>>
 
 export function getResourceBarScale(
   positions: readonly AgentLayout[],
-  offeredBy: (agent: string) => Resources,
+  capacityOf: (agent: string) => Resources,
 ): ResourceBarScale {
   const scale: Partial<Record<ResourceKind, number>> = {}
   for (const { name, bars } of positions) {
     for (const { kind, box } of bars) {
-      const unit = box.height / resourceAmount(offeredBy(name), kind)
+      const unit = box.height / resourceAmount(capacityOf(name), kind)
       // Use the smallest scale of all agents. A very small bar is stretched to a minimum height, so its scale would be
       // too large.
       scale[kind] = Math.min(scale[kind] ?? unit, unit)

@@ -148,7 +148,7 @@ function CardBody({ mark, zoom }: { mark: OfferCardShape; zoom: number }) {
   const lineY = (row: number, line = 0) => first + (row * groups.length + line) * step
   const cells = groups.flatMap((group, line) => {
     const ends = columnEnds(group, mark.rows)
-    return group.map((kind, update) => ({ kind, line, end: ends[update] as number }))
+    return group.map((kind, index) => ({ kind, line, end: ends[index] as number }))
   })
   const characters = Math.max(0, ...mark.rows.map((row) => formatResourceAmounts(row).length))
   const rowText = kinds.length > 2 && !isWrapped ? Math.max(12.5, Math.min(text, (1.1 * width) / characters)) : text

@@ -5,7 +5,7 @@ import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../..
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { InspectorField } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
-import { StackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
+import { WholeStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
 import type { FrameworkStyle } from '../model/frameworkStyle.ts'
 import {
   describeAgentExecutors,
@@ -55,7 +55,7 @@ export function MesosFrameworkFields({ name, state, focus }: NodeFieldsProps<Fra
       <InspectorField title="policy" name="policy">
         <Text>{state.suppressed ? 'offers suppressed' : POLICIES[state.policy]}</Text>
       </InspectorField>
-      {!use(StackLayerContext) && <FrameworkControls name={String(name)} />}
+      {!use(WholeStackLayerContext) && <FrameworkControls name={String(name)} />}
     </>
   )
 }

@@ -4,11 +4,11 @@ import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
 import { compareIdDigits } from '../layout/digitBoxes.ts'
 import type { IdTreeLayout } from '../layout/idTree.ts'
-import { OVERLAY_FONT_SIZE, type OverlayRequestPanelProps } from '../layout/overlayLayout.ts'
+import { DHT_FIGURE_FONT_SIZE, type OverlayRequestPanelProps } from '../layout/overlayLayout.ts'
 import { CANDIDATE_STATUS_LABELS } from '../model/progressTable.ts'
 import { formatRequestTarget } from '../model/requestProgress.ts'
+import { DhtFigureText } from './DhtFigureText.tsx'
 import { IdDigitRow } from './IdDigitRow.tsx'
-import { OverlayLabel } from './OverlayLabel.tsx'
 
 const TONES = { heard: 'faint', asked: 'ofMessage', answered: 'plain', silent: 'failed' } as const
 
@@ -22,7 +22,7 @@ export function KademliaDistances({ request, rules, tree, box }: OverlayRequestP
 
   // The width of the column with the XOR distance. Above 16 bits the column is omitted, because the leading bits are
   // easier to compare than a long decimal number.
-  const distanceWidth = bits <= 16 ? Math.max(32, estimateTextWidth(String(2 ** bits), OVERLAY_FONT_SIZE) + 8) : 0
+  const distanceWidth = bits <= 16 ? Math.max(32, estimateTextWidth(String(2 ** bits), DHT_FIGURE_FONT_SIZE) + 8) : 0
   const statusWidth = box.width > 204 ? 84 : 0
   const distanceX = box.x + box.width - 6 - statusWidth
   const bitsWidth = box.width - 6 - distanceWidth - statusWidth
@@ -42,14 +42,14 @@ export function KademliaDistances({ request, rules, tree, box }: OverlayRequestP
   const best = candidates.filter(({ status }) => status !== 'silent').slice(0, k)
   return (
     <>
-      <OverlayLabel x={box.x - 8} y={box.y} anchor="end" tone="ofKey">
+      <DhtFigureText x={box.x - 8} y={box.y} anchor="end" tone="ofKey">
         {formatRequestTarget(request)}
-      </OverlayLabel>
+      </DhtFigureText>
       {row(key, box.y, 'prefix')}
       {distanceWidth > 0 && (
-        <OverlayLabel x={distanceX} y={box.y} anchor="end" tone="faint">
+        <DhtFigureText x={distanceX} y={box.y} anchor="end" tone="faint">
           XOR
-        </OverlayLabel>
+        </DhtFigureText>
       )}
       {candidates.map((candidate) => {
         const y = tree.leaves.get(candidate.id)?.y
@@ -58,14 +58,14 @@ export function KademliaDistances({ request, rules, tree, box }: OverlayRequestP
           <g key={candidate.id} data-candidate={candidate.id}>
             {row(candidate.id, y, 'difference')}
             {distanceWidth > 0 && (
-              <OverlayLabel x={distanceX} y={y} anchor="end" tone={best.includes(candidate) ? 'strong' : 'faint'}>
+              <DhtFigureText x={distanceX} y={y} anchor="end" tone={best.includes(candidate) ? 'strong' : 'faint'}>
                 {xorDistance(candidate.id, key)}
-              </OverlayLabel>
+              </DhtFigureText>
             )}
             {statusWidth > 0 && (
-              <OverlayLabel x={distanceX + 9} y={y} tone={TONES[candidate.status]}>
+              <DhtFigureText x={distanceX + 9} y={y} tone={TONES[candidate.status]}>
                 {candidate.id === origin ? 'origin' : CANDIDATE_STATUS_LABELS[candidate.status]}
-              </OverlayLabel>
+              </DhtFigureText>
             )}
           </g>
         )

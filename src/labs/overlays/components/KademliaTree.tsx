@@ -1,8 +1,8 @@
 import type { IdTreeLayout } from '../layout/idTree.ts'
 import type { KademliaBucketArea } from '../layout/kademliaLayout.ts'
 import type { OverlayRequestProgress } from '../model/requestProgress.ts'
+import { DhtFigureText, pickFirstLabelThatFits } from './DhtFigureText.tsx'
 import styles from './figure.module.css'
-import { OverlayLabel, pickFirstLabelThatFits } from './OverlayLabel.tsx'
 import { OverlayTargetMarker } from './OverlayTargetMarker.tsx'
 
 interface KademliaTreeProps {
@@ -20,9 +20,9 @@ export function KademliaTree({ tree: { edges, key, level }, request }: KademliaT
         edges.map(({ path, bit, bitAt, leadsToKey }) => (
           <g key={path}>
             <rect className={styles.underBit} x={bitAt.x - 6} y={bitAt.y - 7} width={12} height={14} rx={3} />
-            <OverlayLabel {...bitAt} anchor="middle" tone={leadsToKey ? 'ofKey' : 'faint'}>
+            <DhtFigureText {...bitAt} anchor="middle" tone={leadsToKey ? 'ofKey' : 'faint'}>
               {bit}
-            </OverlayLabel>
+            </DhtFigureText>
           </g>
         ))}
       {key && request && <OverlayTargetMarker request={request} at={key.at} />}
@@ -49,17 +49,17 @@ export function KademliaBucketAreas({ bands, bits, labelWidth }: KademliaBucketA
     return (
       <g key={bucket} data-bucket={bucket}>
         <rect className={isChanged ? styles.changed : styles.band} {...box} rx={5} />
-        <OverlayLabel {...at} tone="strong">
+        <DhtFigureText {...at} tone="strong">
           {pickFirstLabelThatFits(
             labelWidth,
             isHigh ? `${name}: 1/${2 ** (bits - bucket)} of IDs` : `${name}: ${count}`,
             name,
           )}
-        </OverlayLabel>
+        </DhtFigureText>
         {isHigh && (
-          <OverlayLabel x={at.x} y={at.y + 17}>
+          <DhtFigureText x={at.x} y={at.y + 17}>
             {pickFirstLabelThatFits(labelWidth, `knows ${count} live nodes`, `knows ${count} nodes`, count)}
-          </OverlayLabel>
+          </DhtFigureText>
         )}
       </g>
     )

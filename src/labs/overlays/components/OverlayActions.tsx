@@ -2,18 +2,18 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
 import { DhtActionForms } from '../../dht/DhtActionForms.tsx'
 import { runMaintenanceOnAllNodes } from '../../dht/maintenance.ts'
-import { OVERLAY_LAYERS } from '../model/layers.ts'
+import { LAYER_SWITCHES_BY_DHT } from '../model/layers.ts'
 import { getOverlayNodeStatus } from '../model/nodeStatus.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
-import { isRequestTargetAKey } from '../model/requestProgress.ts'
+import { requestTargetsKey } from '../model/requestProgress.ts'
 import styles from './OverlayActions.module.css'
 
 /** The action bar: forms for the requests that the user can send to the overlay at any step. */
 export function OverlayActions({ model: { frame, ids, rules, focusedNode, request } }: { model: OverlayViewModel }) {
   const live = ids.filter((id) => getOverlayNodeStatus(frame, id) === 'member')
-  const key = request && isRequestTargetAKey(request) ? request.task.key : Math.floor((5 / 16) * 2 ** rules.bits)
+  const key = request && requestTargetsKey(request) ? request.task.key : Math.floor((5 / 16) * 2 ** rules.bits)
   return (
-    <ActionBar className={styles.bar} layers={OVERLAY_LAYERS[rules.overlay]}>
+    <ActionBar className={styles.bar} layers={LAYER_SWITCHES_BY_DHT[rules.overlay]}>
       {live.length > 0 && (
         <DhtActionForms
           bits={rules.bits}

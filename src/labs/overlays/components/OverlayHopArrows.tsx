@@ -1,7 +1,7 @@
 import type { OverlayHopArrowShape } from '../layout/messageLayout.ts'
 import { HOP_BADGE_RADIUS } from '../layout/messageLayout.ts'
+import { DhtFigureText } from './DhtFigureText.tsx'
 import styles from './figure.module.css'
-import { OverlayLabel } from './OverlayLabel.tsx'
 
 /** Draws the path of a query so far, as numbered arrows. */
 export function OverlayHopArrows({ hops }: { hops: readonly OverlayHopArrowShape[] }) {
@@ -15,9 +15,9 @@ export function OverlayHopArrows({ hops }: { hops: readonly OverlayHopArrowShape
           at && (
             <g key={number}>
               <circle cx={at.x} cy={at.y} r={HOP_BADGE_RADIUS} />
-              <OverlayLabel {...at} anchor="middle">
+              <DhtFigureText {...at} anchor="middle">
                 {number}
-              </OverlayLabel>
+              </DhtFigureText>
             </g>
           ),
       )}

@@ -5,7 +5,7 @@ import { svgDiamondPath } from '../layout/curves.ts'
 import { getOverlayNodeFontSize, type OverlayLayerProps, type OverlayNodeShape } from '../layout/overlayLayout.ts'
 import { getOverlayNodeStatus } from '../model/nodeStatus.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
-import { isRequestTargetAKey } from '../model/requestProgress.ts'
+import { requestTargetsKey } from '../model/requestProgress.ts'
 import styles from './figure.module.css'
 
 /** Draws the nodes. If `badges` is true, a badge marks each node that stores the target key or a pointer to it. */
@@ -18,7 +18,7 @@ export function OverlayNodes({ picture, plan, badges }: OverlayLayerProps & { ba
 function badgeOf({ frame, request }: OverlayViewModel, id: DhtId): 'stored' | 'pointer' | undefined {
   const { keys = {}, pointers = {} } = (frame.state(id) ?? {}) as Partial<TapestryNodeState>
   const has = (record: object) =>
-    request && isRequestTargetAKey(request) ? request.task.key in record : Object.keys(record).length > 0
+    request && requestTargetsKey(request) ? request.task.key in record : Object.keys(record).length > 0
   return has(keys) ? 'stored' : has(pointers) ? 'pointer' : undefined
 }
 

@@ -7,10 +7,10 @@ import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { getBoxesCoveredByMessages, layOutOverlayHops, layOutOverlayMessages } from '../layout/messageLayout.ts'
 import { findOverlayNodeAt } from '../layout/overlayLayout.ts'
-import { OVERLAY_LAYERS } from '../model/layers.ts'
+import { LAYER_SWITCHES_BY_DHT } from '../model/layers.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import { useOverlayViewModel } from '../model/useOverlayViewModel.ts'
-import { FIGURE_BUILDERS_BY_OVERLAY } from './composeFigure.tsx'
+import { FIGURE_BUILDERS_BY_DHT } from './composeFigure.tsx'
 import { getOverlayNodeActions } from './nodeMenuItems.ts'
 import { OverlayActions } from './OverlayActions.tsx'
 import { OverlayHopArrows } from './OverlayHopArrows.tsx'
@@ -41,13 +41,13 @@ const TOP = 8
 function Stage({ picture }: { picture: OverlayViewModel }) {
   const { frame, ids, focusedNode } = picture
   const { overlay } = picture.rules
-  const stage = useStage(OVERLAY_LAYERS[overlay])
+  const stage = useStage(LAYER_SWITCHES_BY_DHT[overlay])
   const { size, layers } = stage
   const { zoom, origin, width, height } = useFigureSpace(stage, SIZING)
   const drawn = useMemo(() => {
     if (size === undefined || layers.table) return undefined
     const bounds = { x: origin.x / zoom, y: TOP, width, height: height - TOP }
-    const figure = FIGURE_BUILDERS_BY_OVERLAY[picture.rules.overlay](picture, bounds, layers)
+    const figure = FIGURE_BUILDERS_BY_DHT[picture.rules.overlay](picture, bounds, layers)
     const hops = layers.route ? layOutOverlayHops(picture, figure.plan) : []
     return { ...figure, hops, messages: layOutOverlayMessages(picture, figure.plan, hops, zoom) }
   }, [picture, size, zoom, origin, width, height, layers])

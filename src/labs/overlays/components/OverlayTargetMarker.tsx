@@ -1,12 +1,12 @@
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import { svgDiamondPath } from '../layout/curves.ts'
 import type { OverlayRequestProgress } from '../model/requestProgress.ts'
-import { isRequestTargetAKey } from '../model/requestProgress.ts'
+import { requestTargetsKey } from '../model/requestProgress.ts'
 import styles from './figure.module.css'
 
 /** Marks the target of a request, with a diamond for a key or a small circle for any other ID. */
 export function OverlayTargetMarker({ request, at }: { request: OverlayRequestProgress; at: Point }) {
-  return isRequestTargetAKey(request) ? (
+  return requestTargetsKey(request) ? (
     <path className={styles.sought} d={svgDiamondPath(at, 7.5)} />
   ) : (
     <circle className={styles.pointer} cx={at.x} cy={at.y} r={4} />

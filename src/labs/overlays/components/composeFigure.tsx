@@ -4,31 +4,31 @@ import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { getCanFigureAreas, layOutCanFigure } from '../layout/canLayout.ts'
 import { getKademliaColumns, layOutKademlia } from '../layout/kademliaLayout.ts'
-import type { CenterAndSize, OverlayLayout } from '../layout/overlayLayout.ts'
-import { OVERLAY_FONT_SIZE } from '../layout/overlayLayout.ts'
+import type { CenterAndSize, DhtFigureLayout } from '../layout/overlayLayout.ts'
+import { DHT_FIGURE_FONT_SIZE } from '../layout/overlayLayout.ts'
 import { getPrefixRoutingFigureAreas, layOutPrefixRoutingRing } from '../layout/prefixLayout.ts'
-import type { OverlayLayers } from '../model/layers.ts'
+import type { DhtLayerVisibility } from '../model/layers.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import { CanDistanceChart } from './can/CanDistanceChart.tsx'
 import { CanKeyMarkers } from './can/CanKeyMarkers.tsx'
 import { CanFigureSideNote, CanSpaceBorder } from './can/CanSpaceBorder.tsx'
 import { CanExtraZoneLabels, CanZones } from './can/CanZones.tsx'
+import { DhtFigureText, pickFirstLabelThatFits } from './DhtFigureText.tsx'
 import { KademliaDistances } from './KademliaDistances.tsx'
 import { KademliaBucketAreas, KademliaTree } from './KademliaTree.tsx'
-import { OverlayLabel, pickFirstLabelThatFits } from './OverlayLabel.tsx'
 import { PrefixRoutingPath } from './prefix/PrefixRoutingPath.tsx'
 import { PrefixRoutingRing } from './prefix/PrefixRoutingRing.tsx'
 import { PrefixRoutingTableGrid } from './prefix/PrefixRoutingTableGrid.tsx'
 
 /** The parts of an overlay's figure: the node layout, and the layers below and above the nodes. */
 export interface OverlayFigureParts {
-  readonly plan: OverlayLayout
+  readonly plan: DhtFigureLayout
   readonly background: ReactNode
   /** Draws the content that nodes must not hide. Its labels avoid the `covered` boxes. */
   foreground?(covered: readonly CenterAndSize[]): ReactNode
 }
 
-type FigureComposer = (picture: OverlayViewModel, bounds: PixelRect, layers: OverlayLayers) => OverlayFigureParts
+type FigureComposer = (picture: OverlayViewModel, bounds: PixelRect, layers: DhtLayerVisibility) => OverlayFigureParts
 
 const composeCanFigure: FigureComposer = (picture, bounds, layers) => {
   const { rules, request } = picture
@@ -72,12 +72,12 @@ const composeKademliaFigure: FigureComposer = (picture, bounds, layers) => {
     plan,
     background: (
       <>
-        <OverlayLabel x={bounds.x} y={y}>
+        <DhtFigureText x={bounds.x} y={y}>
           {pickFirstLabelThatFits(
-            end - bounds.x - estimateTextWidth(`key ${2 ** rules.bits}`, OVERLAY_FONT_SIZE) - 16,
+            end - bounds.x - estimateTextWidth(`key ${2 ** rules.bits}`, DHT_FIGURE_FONT_SIZE) - 16,
             ...alternatives,
           )}
-        </OverlayLabel>
+        </DhtFigureText>
         {layers.contacts && (
           <KademliaBucketAreas bands={plan.bands} bits={rules.bits} labelWidth={root - bounds.x - 10} />
         )}
@@ -115,7 +115,7 @@ const composePrefixFigure: FigureComposer = (picture, bounds, layers) => {
   }
 }
 
-export const FIGURE_BUILDERS_BY_OVERLAY: Readonly<Record<OverlayName, FigureComposer>> = {
+export const FIGURE_BUILDERS_BY_DHT: Readonly<Record<OverlayName, FigureComposer>> = {
   can: composeCanFigure,
   pastry: composePrefixFigure,
   tapestry: composePrefixFigure,

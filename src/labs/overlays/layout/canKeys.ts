@@ -1,13 +1,13 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { CanZone } from '../../../protocols/overlays/can/zones.ts'
-import { CAN_SPACE_SIDE_LENGTH, idToCanPoint, zoneContains } from '../../../protocols/overlays/can/zones.ts'
+import { COORDINATE_SPACE_WIDTH, idToCanPoint, zoneContains } from '../../../protocols/overlays/can/zones.ts'
 import type { OverlayPeer } from '../../../protocols/overlays/peer.ts'
 import { getKeysStoredOnPeer } from '../../../protocols/overlays/peer.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, type Point, rectContains } from '../../../scene/graphics/geometry.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import type { CenterAndSize } from './overlayLayout.ts'
-import { OVERLAY_FONT_SIZE, OVERLAY_LINE_HEIGHT } from './overlayLayout.ts'
+import { DHT_FIGURE_FONT_SIZE, DHT_FIGURE_LINE_HEIGHT } from './overlayLayout.ts'
 import { canPointToPixels } from './torus.ts'
 
 export interface CanKeyPosition {
@@ -27,7 +27,7 @@ export function layOutCanKeys(
   return [...new Set(request ? [request.task.key, ...stored] : stored)].flatMap((key) => {
     const point = idToCanPoint(key, rules)
     // In one dimension the nodes occupy the center line, so keys are drawn below it.
-    const [x = 0, y = CAN_SPACE_SIDE_LENGTH / 10] = point
+    const [x = 0, y = COORDINATE_SPACE_WIDTH / 10] = point
     return rules.dimensions <= 2 || tiles.some(({ zone }) => zoneContains(zone, point))
       ? { key, at: canPointToPixels(square, [x, y]) }
       : []
@@ -42,7 +42,7 @@ export function layOutCanKeyLabels(
 ): CanKeyPosition[] {
   const taken = [...covered, ...spots.map(({ at }) => ({ at, width: 12, height: 12 }))]
   return (spots.length > MAX_LABELED_KEYS ? [] : spots).flatMap(({ key, at: { x, y } }) => {
-    const width = estimateTextWidth(String(key), OVERLAY_FONT_SIZE)
+    const width = estimateTextWidth(String(key), DHT_FIGURE_FONT_SIZE)
     const zone = zones.findLast((box) => rectContains(box, { x, y }))
     if (zone === undefined) return []
     const isFree = (one: Point) =>
@@ -57,7 +57,7 @@ export function layOutCanKeyLabels(
       { x, y: y - 16 },
       { x: x - width / 2 - 9, y },
     ].find(isFree)
-    if (at) taken.push({ at, width, height: OVERLAY_LINE_HEIGHT })
+    if (at) taken.push({ at, width, height: DHT_FIGURE_LINE_HEIGHT })
     return at ? { key, at } : []
   })
 }

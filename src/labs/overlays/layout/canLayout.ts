@@ -18,11 +18,11 @@ import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import type { CanKeyPosition } from './canKeys.ts'
 import { layOutCanKeys } from './canKeys.ts'
 import { createArcBetween, trimCurveAtNodeEdges } from './curves.ts'
-import type { OverlayLayout, OverlayNodeShape } from './overlayLayout.ts'
+import type { DhtFigureLayout, OverlayNodeShape } from './overlayLayout.ts'
 import {
   createOverlayNodeShape,
-  OVERLAY_LINE_HEIGHT,
-  OVERLAY_NARROW_WIDTH,
+  DHT_FIGURE_LINE_HEIGHT,
+  DHT_FIGURE_NARROW_WIDTH,
   shrinkOverlappingNodes,
 } from './overlayLayout.ts'
 import { canZoneToPixelRect, shortestCurveOnTorus } from './torus.ts'
@@ -34,7 +34,7 @@ export interface CanZoneTile {
   readonly isDead: boolean
 }
 
-export interface CanLayout extends OverlayLayout {
+export interface CanLayout extends DhtFigureLayout {
   readonly square: PixelRect
   readonly spots: readonly CanKeyPosition[]
   /** The third and fourth coordinates of the 2-D slice that is drawn. */
@@ -170,7 +170,7 @@ function layOutInMargin(ids: readonly DhtId[], margin: PixelRect): OverlayNodeSh
     .map((id, i) =>
       createOverlayNodeShape(
         id,
-        { x: margin.x + width / 2 + i * step.x, y: margin.y + OVERLAY_LINE_HEIGHT + 16 + i * step.y },
+        { x: margin.x + width / 2 + i * step.x, y: margin.y + DHT_FIGURE_LINE_HEIGHT + 16 + i * step.y },
         24,
       ),
     )
@@ -190,9 +190,9 @@ export function getCanFigureAreas(
 ): { square: PixelRect; panel: PixelRect | undefined; margin: PixelRect } {
   const { x, y, width, height } = bounds
   const around = CAN_BORDER_WIDTH + 22
-  const top = y + CAN_BORDER_WIDTH + (dimensions > 2 ? OVERLAY_LINE_HEIGHT + 4 : 2)
+  const top = y + CAN_BORDER_WIDTH + (dimensions > 2 ? DHT_FIGURE_LINE_HEIGHT + 4 : 2)
   const bottom = y + height
-  if (dimensions === 1 || (width < OVERLAY_NARROW_WIDTH && height > width * 0.7)) {
+  if (dimensions === 1 || (width < DHT_FIGURE_NARROW_WIDTH && height > width * 0.7)) {
     const side = Math.max(60, Math.min(width - around - CAN_BORDER_WIDTH, bottom - top - around - 48))
     const square =
       dimensions === 1
@@ -204,7 +204,7 @@ export function getCanFigureAreas(
     const left = panel ? panel.width + 24 : 0
     return { square, panel, margin: { x: x + left, y: under, width: width - left, height: 48 } }
   }
-  const left = width < OVERLAY_NARROW_WIDTH ? 0 : clamp(width * 0.23, 150, 210)
+  const left = width < DHT_FIGURE_NARROW_WIDTH ? 0 : clamp(width * 0.23, 150, 210)
   const side = Math.max(60, Math.min(bottom - top - around, width - left - around - CAN_BORDER_WIDTH - 112))
   const square = {
     x: Math.max(x + left + around, x + (width - side) / 2 - (left ? 0 : 40)),

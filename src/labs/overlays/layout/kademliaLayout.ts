@@ -7,8 +7,8 @@ import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import type { IdTreeLayout } from './idTree.ts'
 import { layOutIdTree } from './idTree.ts'
-import type { OverlayLayout, OverlayNodeShape } from './overlayLayout.ts'
-import { createOverlayNodeShape, OVERLAY_NARROW_WIDTH } from './overlayLayout.ts'
+import type { DhtFigureLayout, OverlayNodeShape } from './overlayLayout.ts'
+import { createOverlayNodeShape, DHT_FIGURE_NARROW_WIDTH } from './overlayLayout.ts'
 
 /** The part of the tree that one k-bucket of the focused node covers. */
 export interface KademliaBucketArea {
@@ -23,7 +23,7 @@ export interface KademliaBucketArea {
   readonly isChanged: boolean
 }
 
-export interface KademliaLayout extends OverlayLayout {
+export interface KademliaLayout extends DhtFigureLayout {
   readonly tree: IdTreeLayout
   readonly bands: readonly KademliaBucketArea[]
 }
@@ -111,6 +111,6 @@ function chooseRows({ allIds, featured, after, frame }: OverlayViewModel, maxRow
  * Returns the boundaries between the columns. From left to right, these are bucket labels, tree, messages and ID bits.
  */
 export function getKademliaColumns({ x, width }: PixelRect): readonly [root: number, leaf: number, end: number] {
-  if (width < OVERLAY_NARROW_WIDTH) return [x + 78, x + width * 0.46, x + width - 48]
+  if (width < DHT_FIGURE_NARROW_WIDTH) return [x + 78, x + width * 0.46, x + width - 48]
   return width < 780 ? [x + 84, x + width * 0.39, x + width * 0.66] : [x + 170, x + width * 0.43, x + width * 0.665]
 }

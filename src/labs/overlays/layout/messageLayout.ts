@@ -5,9 +5,9 @@ import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { type BezierCurve, distance, type Point, rectAround } from '../../../scene/graphics/geometry.ts'
 import {
   candidatePositionsAlongPaths,
+  DEFAULT_POSITIONS_ON_PATH,
   type DrawnMessage,
   MESSAGE_LABEL_DIMENSIONS,
-  MESSAGE_POSITION_FRACTIONS,
   type MessageToPlace,
   placeMessages,
   scaleMessages,
@@ -15,7 +15,7 @@ import {
 import { pointOnTravelPath, type TravelPath, travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
-import type { CenterAndSize, OverlayLayout, OverlayNodeShape } from './overlayLayout.ts'
+import type { CenterAndSize, DhtFigureLayout, OverlayNodeShape } from './overlayLayout.ts'
 
 /** The numbered arrow for one hop of a query. */
 export interface OverlayHopArrowShape {
@@ -35,7 +35,7 @@ const MAX_LABELED_MESSAGES = 3
 /** The most key markers that message labels must not cover. With more, there would be no space left for the labels. */
 const MAX_AVOIDED_POINTS = 6
 
-export function layOutOverlayHops({ request }: OverlayViewModel, layout: OverlayLayout): OverlayHopArrowShape[] {
+export function layOutOverlayHops({ request }: OverlayViewModel, layout: DhtFigureLayout): OverlayHopArrowShape[] {
   const ends = (request?.hops ?? []).map(({ id }) => layout.marks.get(id))
   const taken = getObstacles(layout)
   return ends.flatMap((to, number) => {
@@ -55,7 +55,7 @@ export function layOutOverlayHops({ request }: OverlayViewModel, layout: Overlay
 }
 
 /** Returns the nodes as circular obstacles. A pill-shaped node is approximated by a row of circles. */
-function getObstacles({ marks }: OverlayLayout): { at: Point; radius: number }[] {
+function getObstacles({ marks }: DhtFigureLayout): { at: Point; radius: number }[] {
   return [...marks.values()].flatMap(({ at, width, height }) =>
     (width > height ? [-1, -0.5, 0, 0.5, 1] : [0]).map((side) => ({
       at: { x: at.x + (side * (width - height)) / 2, y: at.y },
@@ -67,7 +67,7 @@ function getObstacles({ marks }: OverlayLayout): { at: Point; radius: number }[]
 /** Lays out the in-flight messages in screen pixels. The most important message comes last. */
 export function layOutOverlayMessages(
   { frame }: OverlayViewModel,
-  layout: OverlayLayout,
+  layout: DhtFigureLayout,
   hops: readonly OverlayHopArrowShape[],
   zoom: number,
 ): DrawnMessage<TravelPath>[] {
@@ -80,7 +80,7 @@ export function layOutOverlayMessages(
       const isAck = message.kind === 'ack' && look.tone !== 'lost'
       const pathOf = (variant: number) => (from === to ? loopAt(from) : layout.pathBetween(from, to, variant))
       const candidates = (isDot: boolean) => {
-        if (!isDot) return candidatePositionsAlongPaths([0, 1, 2, 3].map(pathOf), MESSAGE_POSITION_FRACTIONS)
+        if (!isDot) return candidatePositionsAlongPaths([0, 1, 2, 3].map(pathOf), DEFAULT_POSITIONS_ON_PATH)
         const path = pathOf(isAck ? 1 : 0)
         // Do not put a dot at the middle of a path that wraps around, because it would lie on the edge of the square.
         return candidatePositionsAlongPaths(

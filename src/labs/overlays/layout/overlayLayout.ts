@@ -21,7 +21,7 @@ export interface OverlayNodeShape extends CenterAndSize {
 }
 
 /** The layout data that the CAN, prefix and Kademlia figures share. Lengths are in pixels before zoom. */
-export interface OverlayLayout {
+export interface DhtFigureLayout {
   readonly marks: ReadonlyMap<DhtId, OverlayNodeShape>
   /** Points that message labels must not cover, the most important first. */
   readonly spots?: readonly { readonly at: Point }[]
@@ -38,7 +38,7 @@ export interface OverlayLayout {
 }
 
 /** The props of a component that draws one layer of a figure. */
-export interface OverlayLayerProps<Layout = OverlayLayout> {
+export interface OverlayLayerProps<Layout = DhtFigureLayout> {
   picture: OverlayViewModel
   plan: Layout
 }
@@ -50,12 +50,12 @@ export interface OverlayRequestPanelProps {
   box: PixelRect
 }
 
-/** The smallest font size in a figure, in pixels. `OVERLAY_LINE_HEIGHT` is the line height for this size. */
-export const OVERLAY_FONT_SIZE = 13
-export const OVERLAY_LINE_HEIGHT = 19
+/** The smallest font size in a figure, in pixels. `DHT_FIGURE_LINE_HEIGHT` is the line height for this size. */
+export const DHT_FIGURE_FONT_SIZE = 13
+export const DHT_FIGURE_LINE_HEIGHT = 19
 
 /** Below this width, the explanatory panels go below the figure instead of beside it. */
-export const OVERLAY_NARROW_WIDTH = 520
+export const DHT_FIGURE_NARROW_WIDTH = 520
 
 export function createOverlayNodeShape(id: DhtId, at: Point, height: number): OverlayNodeShape {
   return {
@@ -67,7 +67,7 @@ export function createOverlayNodeShape(id: DhtId, at: Point, height: number): Ov
   }
 }
 
-export const getOverlayNodeFontSize = (height: number): number => (height >= 28 ? 15 : OVERLAY_FONT_SIZE)
+export const getOverlayNodeFontSize = (height: number): number => (height >= 28 ? 15 : DHT_FIGURE_FONT_SIZE)
 
 /** Takes node shapes in order of importance, and shrinks a shape to a dot if it would overlap an earlier shape. */
 export function shrinkOverlappingNodes(wanted: readonly OverlayNodeShape[]): Map<DhtId, OverlayNodeShape> {
@@ -87,7 +87,7 @@ export function shrinkOverlappingNodes(wanted: readonly OverlayNodeShape[]): Map
   )
 }
 
-export function findOverlayNodeAt(layout: OverlayLayout, point: Point): DhtId | undefined {
+export function findOverlayNodeAt(layout: DhtFigureLayout, point: Point): DhtId | undefined {
   const hit = [...layout.marks.values()].find(
     ({ at, width, height }) => Math.abs(at.x - point.x) <= width / 2 && Math.abs(at.y - point.y) <= height / 2,
   )

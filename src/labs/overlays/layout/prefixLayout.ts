@@ -5,10 +5,10 @@ import type { RingLayout } from '../../dht/ring/ringGeometry.ts'
 import { ringAngleOf, ringPointAtAngle } from '../../dht/ring/ringGeometry.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
 import { trimCurveAtNodeEdges } from './curves.ts'
-import type { OverlayLayout, OverlayNodeShape } from './overlayLayout.ts'
-import { createOverlayNodeShape, OVERLAY_NARROW_WIDTH, shrinkOverlappingNodes } from './overlayLayout.ts'
+import type { DhtFigureLayout, OverlayNodeShape } from './overlayLayout.ts'
+import { createOverlayNodeShape, DHT_FIGURE_NARROW_WIDTH, shrinkOverlappingNodes } from './overlayLayout.ts'
 
-export interface PrefixRoutingRingLayout extends OverlayLayout {
+export interface PrefixRoutingRingLayout extends DhtFigureLayout {
   readonly ring: RingLayout
   /**
    * Maps an ID to its drawn position on the ring. Nodes that would touch are moved apart, and the IDs between them
@@ -101,7 +101,7 @@ function createSpreadFunction(sorted: readonly DhtId[], gap: number, size: numbe
  */
 export function getPrefixRoutingFigureAreas(bounds: PixelRect): { ring: PixelRect; table: PixelRect; way: PixelRect } {
   const { x, y, width, height } = bounds
-  if (width < OVERLAY_NARROW_WIDTH && height > width * 0.7) {
+  if (width < DHT_FIGURE_NARROW_WIDTH && height > width * 0.7) {
     const under = { x, y: y + height - 136, width, height: 136 }
     return { ring: { ...bounds, height: height - under.height }, table: under, way: under }
   }

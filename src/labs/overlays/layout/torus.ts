@@ -1,5 +1,5 @@
 import type { CanZone } from '../../../protocols/overlays/can/zones.ts'
-import { CAN_SPACE_SIDE_LENGTH } from '../../../protocols/overlays/can/zones.ts'
+import { COORDINATE_SPACE_WIDTH } from '../../../protocols/overlays/can/zones.ts'
 import {
   type BezierCurve,
   type PixelRect,
@@ -14,19 +14,22 @@ import { bisectUnitInterval } from './curves.ts'
  * Maps a point in CAN's coordinate space into a box, with x to the right and y upward. A one-dimensional point lies on
  * the center line.
  */
-export function canPointToPixels(box: PixelRect, [x = 0, y = CAN_SPACE_SIDE_LENGTH / 2]: readonly number[]): Point {
-  return { x: box.x + (x / CAN_SPACE_SIDE_LENGTH) * box.width, y: box.y + (1 - y / CAN_SPACE_SIDE_LENGTH) * box.height }
+export function canPointToPixels(box: PixelRect, [x = 0, y = COORDINATE_SPACE_WIDTH / 2]: readonly number[]): Point {
+  return {
+    x: box.x + (x / COORDINATE_SPACE_WIDTH) * box.width,
+    y: box.y + (1 - y / COORDINATE_SPACE_WIDTH) * box.height,
+  }
 }
 
 /** Maps the first two axes of a zone into a box. A one-dimensional zone takes the full height. */
 export function canZoneToPixelRect(
   box: PixelRect,
-  { low: [left = 0, bottom = 0], high: [right = CAN_SPACE_SIDE_LENGTH, top = CAN_SPACE_SIDE_LENGTH] }: CanZone,
+  { low: [left = 0, bottom = 0], high: [right = COORDINATE_SPACE_WIDTH, top = COORDINATE_SPACE_WIDTH] }: CanZone,
 ): PixelRect {
   return {
     ...canPointToPixels(box, [left, top]),
-    width: ((right - left) / CAN_SPACE_SIDE_LENGTH) * box.width,
-    height: ((top - bottom) / CAN_SPACE_SIDE_LENGTH) * box.height,
+    width: ((right - left) / COORDINATE_SPACE_WIDTH) * box.width,
+    height: ((top - bottom) / COORDINATE_SPACE_WIDTH) * box.height,
   }
 }
 

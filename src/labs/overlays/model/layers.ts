@@ -2,9 +2,9 @@ import type { OverlayName } from '../../../protocols/overlays/config.ts'
 import type { ToggleableFigureLayer } from '../../../ui/stage/ViewMenu.tsx'
 
 /** The visibility of each optional layer of the figure. `contacts` shows the nodes that the focused node knows. */
-export type OverlayLayers = Readonly<Record<'contacts' | 'keys' | 'route', boolean>>
+export type DhtLayerVisibility = Readonly<Record<'contacts' | 'keys' | 'route', boolean>>
 
-type LayerSwitch = ToggleableFigureLayer<keyof OverlayLayers>
+type LayerSwitch = ToggleableFigureLayer<keyof DhtLayerVisibility>
 
 const createLayerSwitches = (route: string, contacts?: string): readonly LayerSwitch[] => [
   ...(contacts === undefined ? [] : [{ name: 'contacts', label: contacts, on: true } as const]),
@@ -12,7 +12,7 @@ const createLayerSwitches = (route: string, contacts?: string): readonly LayerSw
   { name: 'route', label: route, on: true },
 ]
 
-export const OVERLAY_LAYERS: Readonly<Record<OverlayName, readonly LayerSwitch[]>> = {
+export const LAYER_SWITCHES_BY_DHT: Readonly<Record<OverlayName, readonly LayerSwitch[]>> = {
   can: createLayerSwitches('Route', 'Neighbors'),
   pastry: createLayerSwitches('Route', 'Leaf set'),
   tapestry: createLayerSwitches('Route'),

@@ -142,8 +142,8 @@ function findKademliaLookup({ recording, cursor }: Frame<OverlayPeer>): OverlayR
 }
 
 /** Whether the request looks for a key. A join or a bucket refresh looks for a node ID instead. */
-export const isRequestTargetAKey = ({ task }: OverlayRequestProgress): boolean =>
+export const requestTargetsKey = ({ task }: OverlayRequestProgress): boolean =>
   task.do !== 'join' && task.do !== 'refresh'
 
 export const formatRequestTarget = (request: OverlayRequestProgress): string =>
-  `${isRequestTargetAKey(request) ? 'key ' : ''}${request.task.key}`
+  `${requestTargetsKey(request) ? 'key ' : ''}${request.task.key}`

@@ -1,10 +1,10 @@
 import { editScenario, getRunBeingEdited } from '../../../store/session/editScenario.ts'
 import { isAtEndOfRun } from '../../../ui/stage/SummaryCardContainer.tsx'
 import { LAST_STEP } from '../../showOutcome.ts'
-import { isQuorumSliderRun, setQuorumSizesFromSliders } from '../sliders/sliderRun.ts'
+import { isWorstCaseQuorumRun, setQuorumSizesFromSliders } from '../sliders/sliderRun.ts'
 import type { QuorumSizes } from '../sliders/worstCase.ts'
 import { createReplicaCountEditor } from './replicaCountEditor.ts'
-import { formatChangedSizeNames, withQuorumConfig } from './scenarioEdits.ts'
+import { formatChangedQuorumParameters, withQuorumConfig } from './scenarioEdits.ts'
 
 /**
  * Changes N in a scenario. The whole page shares this one editor, because it remembers the original scenario. Setting N
@@ -18,8 +18,8 @@ const withN = createReplicaCountEditor()
  */
 export function editQuorumSizes(change: Pick<QuorumSizes, 'n'> | Partial<Omit<QuorumSizes, 'n'>>): void {
   const run = getRunBeingEdited()
-  if (run !== undefined && isQuorumSliderRun(run))
+  if (run !== undefined && isWorstCaseQuorumRun(run))
     setQuorumSizesFromSliders(change, isAtEndOfRun(run) ? LAST_STEP : undefined)
   else if ('n' in change) editScenario('N', (old) => withN(old, change.n))
-  else editScenario(formatChangedSizeNames(change), (old) => withQuorumConfig(old, change))
+  else editScenario(formatChangedQuorumParameters(change), (old) => withQuorumConfig(old, change))
 }

@@ -16,7 +16,7 @@ export function quorumSizesCenteredOn(chosen: number, n: number, maxCount: numbe
 }
 
 /** Names the sizes that an edit changes, such as "W and R", for the Undo label. */
-export const formatChangedSizeNames = (change: object): string =>
+export const formatChangedQuorumParameters = (change: object): string =>
   Object.keys(change)
     .map((name) => name.toUpperCase())
     .join(' and ')

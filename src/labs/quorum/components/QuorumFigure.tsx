@@ -10,7 +10,7 @@ import {
 } from '../../../scene/graphics/geometry.ts'
 import { useView } from '../../../store/view.ts'
 import type { QuorumClientShape } from '../layout/clientShapes.ts'
-import type { PastMessageShape } from '../layout/pastMessages.ts'
+import type { PastMessageArrowShape } from '../layout/pastMessages.ts'
 import type { QuorumShapes } from '../layout/quorumShapes.ts'
 import { OUTCOME_BADGE_SYMBOLS, type OutcomeBadgeKind } from '../model/outcomeBadge.ts'
 import { QuorumPartitionLine } from './PartitionLine.tsx'
@@ -95,7 +95,7 @@ export const QuorumFigure = memo(function QuorumFigure({
   )
 })
 
-function PastMessageArrow({ way, zoom }: { way: PastMessageShape; zoom: number }) {
+function PastMessageArrow({ way, zoom }: { way: PastMessageArrowShape; zoom: number }) {
   const marked = useView((view) => view.markedMessages.has(way.message)) || undefined
   if (way.tone === 'plain') {
     return (

@@ -12,7 +12,7 @@ import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { STAGE_PHONE_BREAKPOINT_px } from '../../../ui/stage/fitFigure.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
-import { StackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
+import { WholeStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { quorumNodeActions } from '../actions/nodeActions.ts'
 import { QuorumActionBar } from '../actions/QuorumActionBar.tsx'
@@ -130,7 +130,7 @@ function Stage({ opened }: { opened: LoadedRun }) {
     </p>
   )
   const drag =
-    shapes && placed && config.scheme !== 'leader' && !layers.table && !use(StackLayerContext)
+    shapes && placed && config.scheme !== 'leader' && !layers.table && !use(WholeStackLayerContext)
       ? createReadQuorumDragBehavior(shown, placed, shapes.layout)
       : undefined
   const answers = (

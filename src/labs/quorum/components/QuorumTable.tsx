@@ -18,9 +18,9 @@ import {
   replicaFreshnessOf,
   writeQuorumOf,
 } from '../model/displayedOperations.ts'
-import { findPutMissedByGet, summarizeMissedPut } from '../model/missedPut.ts'
+import { findWriteMissedByRead, summarizeMissedPut } from '../model/missedPut.ts'
 import { findPartitionSide, getLabeledPartitionSides } from '../model/partitionSides.ts'
-import { replicaCaptionsForScheme } from '../model/schemeNotes.ts'
+import { buildReplicaCaptions } from '../model/schemeNotes.ts'
 import { formatGetResult, formatPutStatus } from '../text.ts'
 import styles from './QuorumTable.module.css'
 
@@ -39,9 +39,9 @@ interface QuorumTableProps {
 export function QuorumTable({ frame, shown, config, placed, comparison }: QuorumTableProps) {
   const { key, put, get } = shown
   const latest = latestVersionsOfKey(frame, key)
-  const missed = findPutMissedByGet(frame, get)
+  const missed = findWriteMissedByRead(frame, get)
   const sides = getLabeledPartitionSides(frame)
-  const notes = replicaCaptionsForScheme(frame, config.scheme, placed ?? [], key)
+  const notes = buildReplicaCaptions(frame, config.scheme, placed ?? [], key)
   const hasHints = config.nodes.some((name) => hintsOf(frame.state(name)).length > 0)
   const [inWrite, inRead] = [writeQuorumOf(put), readQuorumOf(get)]
   const putRow = put && [

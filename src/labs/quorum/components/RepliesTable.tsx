@@ -6,8 +6,8 @@ import { formatReplyProgress } from '../../../protocols/quorum/narrationText.ts'
 import { mergeNewestVersions } from '../../../protocols/quorum/versions.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
-import type { DisplayedGet, DisplayedOperations, DisplayedPut } from '../model/displayedOperations.ts'
-import { findPutMissedByGet } from '../model/missedPut.ts'
+import type { DisplayedOperations, ReadViewModel, WriteViewModel } from '../model/displayedOperations.ts'
+import { findWriteMissedByRead } from '../model/missedPut.ts'
 import { messagesOfQuorumOperation } from '../model/operationMessages.ts'
 import { formatPutStatus } from '../text.ts'
 import styles from './RepliesTable.module.css'
@@ -34,12 +34,12 @@ interface OperationRepliesProps {
   replicas: readonly QuorumNodeName[]
 }
 
-function GetReplies({ frame, get, replicas }: OperationRepliesProps & { get: DisplayedGet }) {
+function GetReplies({ frame, get, replicas }: OperationRepliesProps & { get: ReadViewModel }) {
   const copies = get.answers.map(({ copy }) => copy)
   const best = formatReplicaValue(mergeNewestVersions(copies))
   const before = formatReplicaValue(mergeNewestVersions(copies.slice(0, -1)))
   const hasJustChanged = arrivedNow(frame, get.id) && copies.length > 1 && best !== before
-  const missed = findPutMissedByGet(frame, get)
+  const missed = findWriteMissedByRead(frame, get)
   // The get is writing the newest value to outdated replicas before it returns.
   const isRepairing = get.status === 'pending' && (get.repair?.need ?? 0) > 0
   const outcome = get.status === 'unavailable' ? 'unavailable' : copies.length === 0 ? 'waiting' : best
@@ -65,7 +65,7 @@ function GetReplies({ frame, get, replicas }: OperationRepliesProps & { get: Dis
   )
 }
 
-function PutReplies({ frame, put, replicas }: OperationRepliesProps & { put: DisplayedPut }) {
+function PutReplies({ frame, put, replicas }: OperationRepliesProps & { put: WriteViewModel }) {
   const replies = [
     ...put.acks.map((from) => ({ from, text: '✓' })),
     ...put.refused.map((from) => ({ from, text: 'refused' })),

@@ -2,7 +2,7 @@ import { group } from 'd3-array'
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { OperationRecord, Recording } from '../../../engine/record/recording.ts'
-import { didOperationSucceed, readResultAsSingleValue } from '../../../protocols/quorum/invariants/checkOperation.ts'
+import { didOperationSucceed, singleValueOfReadResult } from '../../../protocols/quorum/invariants/checkOperation.ts'
 import {
   formatReplicaValue,
   type QuorumGetResult,
@@ -87,7 +87,7 @@ export function historyOperationsOfKey(recording: Recording<unknown>, key: strin
       key,
       verb: request.do,
       place: ordinals.get(operation.id),
-      value: request.do === 'put' ? request.value : readResultAsSingleValue(copy ?? null, all),
+      value: request.do === 'put' ? request.value : singleValueOfReadResult(copy ?? null, all),
       call: invokedStep,
       end: returnedStep,
       ok,

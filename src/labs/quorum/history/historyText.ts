@@ -1,6 +1,6 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
 import { sentenceToText } from '../../../engine/kernel/role.ts'
-import { mentionClient } from '../../../protocols/quorum/narrationText.ts'
+import { clientInSentence } from '../../../protocols/quorum/narrationText.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import type { StepToPositionMapping } from '../../../scene/timeline/stepAxis.ts'
@@ -13,7 +13,7 @@ const MAX_NAME_LENGTH = 14
 const textOf = ({ value, valueText }: DescribedOperation) => truncateLabel(valueText ?? value ?? 'NIL', MAX_NAME_LENGTH)
 
 const clientText = ({ client }: DescribedOperation) =>
-  sentenceToText(mentionClient(truncateLabel(client, MAX_NAME_LENGTH)))
+  sentenceToText(clientInSentence(truncateLabel(client, MAX_NAME_LENGTH)))
 
 type DescribedOperation = Pick<ConflictingOperation, 'client' | 'verb' | 'place' | 'value' | 'valueText'>
 

@@ -4,8 +4,8 @@ import type { Step } from '../../../engine/record/step.ts'
 import type { QuorumClientState, QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { classifyQuorumOperationResult } from '../../../protocols/quorum/result.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
-import { type DisplayedGet, type DisplayedPut, lastOperationOfClient } from '../model/displayedOperations.ts'
-import { findPutMissedByGet, summarizeMissedPut } from '../model/missedPut.ts'
+import { lastOperationOfClient, type ReadViewModel, type WriteViewModel } from '../model/displayedOperations.ts'
+import { findWriteMissedByRead, summarizeMissedPut } from '../model/missedPut.ts'
 import { formatGetResult, formatPutStatus } from '../text.ts'
 import type { QuorumDrawingContext } from './replicaShapes.ts'
 import type { ClientBoxBounds } from './stageLayout.ts'
@@ -21,7 +21,7 @@ export function layOutQuorumClient(name: QuorumNodeName, box: ClientBoxBounds, s
   // because it is the latest result on that client's side.
   const last =
     lastOperation !== undefined && precedesShownPut(lastOperation, scene) && !labelled ? undefined : lastOperation
-  const missed = last === undefined || isPut(last) ? undefined : findPutMissedByGet(frame, last)
+  const missed = last === undefined || isPut(last) ? undefined : findWriteMissedByRead(frame, last)
   const isStale = missed !== undefined
   const operation = last && findOperationById(frame.operations, last.id)
   const label = (labelled && operation && classifyQuorumOperationResult(operation)) || undefined
@@ -100,9 +100,9 @@ function maxCharsIn(box: ClientBoxBounds): number {
 const fitOrOmit = (text: string, availableChars: number): string =>
   availableChars < MIN_TEXT_CHARS ? '' : truncateLabel(text, availableChars)
 
-type ShownOperation = DisplayedPut | DisplayedGet
+type ShownOperation = WriteViewModel | ReadViewModel
 
-const isPut = (operation: ShownOperation): operation is DisplayedPut => 'value' in operation
+const isPut = (operation: ShownOperation): operation is WriteViewModel => 'value' in operation
 
 function formatCall(operation: ShownOperation, longest = Number.POSITIVE_INFINITY): string {
   const key = truncateLabel(operation.key, longest)

@@ -14,7 +14,7 @@ import { compareMessageImportance, visibleMessages } from '../../../scene/visibl
 import { type ReadRepairPolicy, shortQuorumMessageLabel } from '../text.ts'
 import { quorumMessagePath } from './messagePath.ts'
 import {
-  isClientMessage,
+  isToOrFromClient,
   partitionCrossingFraction,
   pathFractionOutsideOutlines,
   replicaInvolvedInMessage,
@@ -85,7 +85,7 @@ function candidatePositions(rest: number): number[] {
  * replica. `before` is the number of earlier messages on the same path, which this message stays behind.
  */
 function restingPosition(layout: QuorumStageLayout, record: MessageRecord, curve: BezierCurve, before: number): number {
-  if (!isClientMessage(record, layout)) return Math.max(MIN_POSITION, 0.5 - ((before * QUEUE_OFFSET) % 0.5))
+  if (!isToOrFromClient(record, layout)) return Math.max(MIN_POSITION, 0.5 - ((before * QUEUE_OFFSET) % 0.5))
   const back = (before * QUEUE_OFFSET) % DEFAULT_POSITION
   const isSent = layout.boxes.has(record.from as QuorumNodeName)
   const part = isSent ? DEFAULT_POSITION : 1 - DEFAULT_POSITION

@@ -46,8 +46,8 @@ function arcBetween(from: Point, to: Point, { radius, spacing, clientGap, zoom }
   const top = 0.86 * radius
   const between = Math.max(0, distanceX / spacing - 1)
   // Keep the arc and the message's label below the client boxes.
-  const maxOffset = Math.max(4, 2 * (clientGap - CAPSULE * zoom))
-  const rise = Math.min(maxOffset, (RISE.least + RISE.each * between + (right ? 24 : 0)) * zoom)
+  const maxRise = Math.max(4, 2 * (clientGap - CAPSULE * zoom))
+  const rise = Math.min(maxRise, (RISE.least + RISE.each * between + (right ? 24 : 0)) * zoom)
   return {
     from: { x: from.x + lean, y: from.y - top },
     control: { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 - radius - rise },

@@ -20,7 +20,7 @@ import { maxQuorumOutlinePadding } from './outlinePadding.ts'
 import type { QuorumStageLayout } from './stageLayout.ts'
 
 /** The arrow of a message that has arrived or was lost. */
-export interface PastMessageShape {
+export interface PastMessageArrowShape {
   readonly name: string
   /** The id of the message. */
   readonly message: MessageId
@@ -58,7 +58,7 @@ export function layOutPastMessages(
   layout: QuorumStageLayout,
   read: ReadRepairPolicy,
   taken: readonly PixelRect[],
-): PastMessageShape[] {
+): PastMessageArrowShape[] {
   const showsText =
     layout.spacing >= MIN_SPACING_FOR_LABELS * layout.zoom && layout.clientGap >= MIN_LENGTH_FOR_LABELS * layout.zoom
   const records = [put, get].flatMap((item) => (item === undefined ? [] : messagesOfQuorumOperation(frame, item.id)))
@@ -69,11 +69,11 @@ export function layOutPastMessages(
   const hidden = isOver && put.id < get.id ? put.id : undefined
   // A message in flight draws its own line, so skip its path.
   const busy = new Set(frame.inFlight.map(undirectedLinkId))
-  const shapes = new Map<string, PastMessageShape>()
+  const shapes = new Map<string, PastMessageArrowShape>()
   for (const record of records) {
     const name = `${record.from} ${record.to} ${(record.message as QuorumMessage).kind}`
     const curve = quorumMessagePath(record.from as QuorumNodeName, record.to as QuorumNodeName, layout)
-    if (curve === undefined || !isClientMessage(record, layout)) continue
+    if (curve === undefined || !isToOrFromClient(record, layout)) continue
     if (shapes.has(name) || busy.has(undirectedLinkId(record))) continue
     // Hide a message that was delivered before the partition began. Its arrow would appear to cross the partition.
     if (record.lost !== 'partition' && partitionCrossingFraction(curve, layout) !== undefined) continue
@@ -93,7 +93,7 @@ export function layOutPastMessages(
   }
   removeOverlappingLabels(shapes, layout, taken)
   // Hide the labels while messages between replicas are in flight, because their arcs cross the labels.
-  const isQuiet = frame.inFlight.some((record) => !isClientMessage(record, layout))
+  const isQuiet = frame.inFlight.some((record) => !isToOrFromClient(record, layout))
   return [...shapes.values()].map((shape) => (isQuiet ? { ...shape, label: '' } : shape))
 }
 
@@ -107,14 +107,14 @@ const LINE_HEIGHT = 17
  * Labels also avoid the `taken` areas.
  */
 function removeOverlappingLabels(
-  shapes: Map<string, PastMessageShape>,
+  shapes: Map<string, PastMessageArrowShape>,
   layout: QuorumStageLayout,
   taken: readonly PixelRect[],
 ): void {
-  const kept: PastMessageShape[] = []
-  const boundsOf = ({ label, labelAt }: PastMessageShape, gap = 0) =>
+  const kept: PastMessageArrowShape[] = []
+  const boundsOf = ({ label, labelAt }: PastMessageArrowShape, gap = 0) =>
     rectAround(labelAt, estimateTextWidth(label, FONT_SIZE * layout.zoom) + gap, LINE_HEIGHT * layout.zoom)
-  const isCrowded = (shape: PastMessageShape) =>
+  const isCrowded = (shape: PastMessageArrowShape) =>
     taken.some((bounds) => rectsOverlap(bounds, boundsOf(shape))) ||
     kept.some((other) => rectsOverlap(boundsOf(other, LABEL_GAP), boundsOf(shape, LABEL_GAP)))
   for (const shape of [...shapes.values()].reverse()) {
@@ -128,7 +128,7 @@ function removeOverlappingLabels(
 }
 
 /** Whether a message is between a client and a replica. */
-export const isClientMessage = ({ from, to }: MessageRecord, { boxes }: QuorumStageLayout): boolean =>
+export const isToOrFromClient = ({ from, to }: MessageRecord, { boxes }: QuorumStageLayout): boolean =>
   boxes.has(from as QuorumNodeName) || boxes.has(to as QuorumNodeName)
 
 /** Returns a string that identifies the two nodes of a message. It is the same for both directions. */
@@ -148,7 +148,7 @@ function repliesTo(records: readonly MessageRecord[], frame: Frame<unknown>): Ma
 /** Returns a string that identifies one replica's reply to one operation, for use as a map key. */
 const replyKey = ({ message }: MessageRecord, replica: Address) => `${(message as QuorumMessage).operation} ${replica}`
 
-type ShapeDetails = Omit<PastMessageShape, 'name' | 'message' | 'curve'>
+type ShapeDetails = Omit<PastMessageArrowShape, 'name' | 'message' | 'curve'>
 
 /** Returns the fraction of a path at which it crosses a line of the current partition, if any. */
 export function partitionCrossingFraction({ from, to }: BezierCurve, layout: QuorumStageLayout): number | undefined {

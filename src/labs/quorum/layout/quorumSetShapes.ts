@@ -2,10 +2,10 @@ import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import {
-  type DisplayedGet,
   type DisplayedOperations,
-  type DisplayedPut,
+  type ReadViewModel,
   readQuorumOf,
+  type WriteViewModel,
 } from '../model/displayedOperations.ts'
 import { quorumMessagePath } from './messagePath.ts'
 import { contiguousMemberRanges, layOutQuorumOutline, type QuorumOutline } from './quorumOutline.ts'
@@ -45,7 +45,7 @@ export function layOutWriteAndReadQuorums(
   })
 }
 
-const memberCount = (operation: DisplayedPut | DisplayedGet): number =>
+const memberCount = (operation: WriteViewModel | ReadViewModel): number =>
   'acks' in operation ? operation.acks.length : readQuorumOf(operation).length
 
 /** The distance from the corner of an outline to its label. */
@@ -113,7 +113,7 @@ function labelOf(
   { left, right }: QuorumOutline,
   name: string,
   letter: string,
-  operation: DisplayedPut | DisplayedGet,
+  operation: WriteViewModel | ReadViewModel,
   { zoom, low }: QuorumStageLayout,
 ): string {
   const { need } = operation

@@ -1,9 +1,9 @@
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { rectAround } from '../../../scene/graphics/geometry.ts'
-import { messageRectBetweenSteps } from '../../../scene/graphics/messagePlacement.ts'
+import { stationaryMessageRect } from '../../../scene/graphics/messagePlacement.ts'
 import { latestVersionsOfKey, readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
-import { findPutMissedByGet } from '../model/missedPut.ts'
-import { replicaCaptionsForScheme } from '../model/schemeNotes.ts'
+import { findWriteMissedByRead } from '../model/missedPut.ts'
+import { buildReplicaCaptions } from '../model/schemeNotes.ts'
 import { layOutQuorumClient } from './clientShapes.ts'
 import { layOutQuorumMessages } from './messageCapsules.ts'
 import { layOutPartitionLines } from './partitionLines.ts'
@@ -34,8 +34,8 @@ export function layOutQuorumShapes(scene: QuorumDrawingContext, layers: QuorumFi
   ]
   const messages = layOutQuorumMessages(frame, layout, taken, read)
   const latest = latestVersionsOfKey(frame, shown.key)
-  const missed = findPutMissedByGet(frame, shown.get)
-  const notes = replicaCaptionsForScheme(frame, scheme, cast.replicas, shown.key)
+  const missed = findWriteMissedByRead(frame, shown.get)
+  const notes = buildReplicaCaptions(frame, scheme, cast.replicas, shown.key)
   const ringsOf = (name: QuorumNodeName): QuorumReplicaShape['rings'] => {
     if (!layers.sets || !layout.dense) return []
     return [...(inWrite.has(name) ? (['write'] as const) : []), ...(inRead.has(name) ? (['read'] as const) : [])]
@@ -57,7 +57,7 @@ export function layOutQuorumShapes(scene: QuorumDrawingContext, layers: QuorumFi
     pastMessages: layers.ways
       ? layOutPastMessages(frame, shown, layout, read, [
           ...taken,
-          ...messages.map((message) => messageRectBetweenSteps(message, layout.zoom)),
+          ...messages.map((message) => stationaryMessageRect(message, layout.zoom)),
         ])
       : [],
     messages,

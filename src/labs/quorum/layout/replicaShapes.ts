@@ -7,7 +7,7 @@ import { type DisplayedStepDetails, findFieldChangeInDisplayedStep } from '../..
 import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import { type DisplayedOperations, formatReplicaFreshness, replicaFreshnessOf } from '../model/displayedOperations.ts'
-import type { PutMissedByGet } from '../model/missedPut.ts'
+import type { WriteMissedByRead } from '../model/missedPut.ts'
 import { findWhyReplicaWasNotRead, NOT_READ_REASON_LABELS } from '../model/replicaReadStatus.ts'
 import type { ReplicaCaption } from '../model/schemeNotes.ts'
 import type { ReadRepairPolicy } from '../text.ts'
@@ -50,7 +50,7 @@ export function layOutQuorumReplica(
   name: QuorumNodeName,
   { frame, focus, shown, cast, layout, selected, scheme }: QuorumDrawingContext,
   latest: readonly WriteVersion[],
-  missed: PutMissedByGet | undefined,
+  missed: WriteMissedByRead | undefined,
   note: ReplicaCaption | undefined,
 ) {
   const { key } = shown

@@ -93,20 +93,20 @@ export function layOutQuorumStage(
   const edge = 8 * zoom
   const below = participants.bottom.length === 0 && height < MIN_HEIGHT_FOR_EMPTY_ROW * zoom ? 0 : boxHeight
   const availableHeight = height - 2 * edge - boxHeight - below
-  const oneRow = Math.min(MAX_SPACING * zoom, usable / Math.max(slots, 1))
-  const dense = oneRow < MIN_SPACING * zoom
+  const singleRowSpacing = Math.min(MAX_SPACING * zoom, usable / Math.max(slots, 1))
+  const dense = singleRowSpacing < MIN_SPACING * zoom
   const low = !dense && availableHeight < COMPACT_HEIGHT * zoom
   const label = LABEL.small * zoom
   const grid = dense
     ? gridOf(names.length, usable, availableHeight - 2 * HALO * zoom, MIN_SPACING * zoom)
-    : { columns: names.length, rows: 1, spacing: oneRow, pitch: availableHeight }
+    : { columns: names.length, rows: 1, spacing: singleRowSpacing, pitch: availableHeight }
   const maxRadius = Math.min((dense ? DENSE_RADIUS.most : MAX_RADIUS) * zoom, grid.spacing * 0.36)
   const radius = dense
     ? clamp((grid.pitch - label - RINGS) / 2, DENSE_RADIUS.least, maxRadius)
     : clamp(low ? lowRadius(availableHeight, zoom) : availableHeight * 0.16, MIN_RADIUS, maxRadius)
   const statusPosition = dense
     ? 'none'
-    : !isPresenting && oneRow >= minSpacingForInlineStatus(names) * zoom
+    : !isPresenting && singleRowSpacing >= minSpacingForInlineStatus(names) * zoom
       ? 'beside'
       : 'under'
   const name = ((statusPosition === 'under' ? LABEL.two : LABEL.one) + (participants.hasNotes ? LABEL.note : 0)) * zoom
@@ -114,7 +114,12 @@ export function layOutQuorumStage(
   const { above, below: under } = maxQuorumOutlinePadding(low)
   const lift = dense ? (label - RINGS) / 2 : low ? (name + (under - above - SLACK) * zoom) / 2 : 8 * zoom
   const middle = { x: width / 2, y: edge + boxHeight + availableHeight / 2 - lift }
-  const areas = layOutClientPlacementAreas(participants, row, dense ? undefined : { spacing: oneRow, middle }, width)
+  const areas = layOutClientPlacementAreas(
+    participants,
+    row,
+    dense ? undefined : { spacing: singleRowSpacing, middle },
+    width,
+  )
   const clientRow = (clients: readonly QuorumNodeName[], y: number) =>
     areas.flatMap((area) => boxRow(clients.filter(area.holds), area, y, boxHeight, zoom))
   return {
@@ -131,8 +136,8 @@ export function layOutQuorumStage(
     partitionXs:
       dense || !participants.isPartitioned
         ? []
-        : row.partitionSlots.map((slot) => replicaSlotLeftEdge(slot, row, oneRow, middle)),
-    positions: dense ? gridPositions(names, grid, middle) : replicaRowPositions(row, oneRow, middle),
+        : row.partitionSlots.map((slot) => replicaSlotLeftEdge(slot, row, singleRowSpacing, middle)),
+    positions: dense ? gridPositions(names, grid, middle) : replicaRowPositions(row, singleRowSpacing, middle),
     boxes: new Map([
       ...clientRow(participants.top, edge + boxHeight / 2),
       ...clientRow(participants.bottom, height - edge - boxHeight / 2),

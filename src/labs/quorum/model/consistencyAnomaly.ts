@@ -3,11 +3,11 @@ import { historyOperationsOfKey } from '../history/historyOperations.ts'
 import { explainHistoryViolation } from '../history/historyText.ts'
 import { linearizabilityVerdictAt } from '../history/keyVerdict.ts'
 import type { DisplayedOperations } from './displayedOperations.ts'
-import { explainStaleRead, findPutMissedByGet } from './missedPut.ts'
+import { explainStaleRead, findWriteMissedByRead } from './missedPut.ts'
 
 /** Reports that the displayed get is stale, or else that the history of its key is not linearizable. */
 export function consistencyAnomalyAt({ frame, recording, cursor }: LoadedRun, { key, get }: DisplayedOperations) {
-  const missed = findPutMissedByGet(frame, get)
+  const missed = findWriteMissedByRead(frame, get)
   if (missed !== undefined && get !== undefined)
     return { kind: 'stale', label: 'Stale read', why: explainStaleRead(get, missed, recording) }
   const verdict = key === undefined ? undefined : linearizabilityVerdictAt(recording, key, cursor)

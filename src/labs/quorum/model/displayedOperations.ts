@@ -22,16 +22,16 @@ import {
 } from '../../../protocols/quorum/versions.ts'
 
 /** The view model of a put. */
-export type DisplayedPut = ReturnType<typeof toDisplayedPut>
+export type WriteViewModel = ReturnType<typeof toDisplayedPut>
 
 /** The view model of a get. */
-export type DisplayedGet = ReturnType<typeof toDisplayedGet>
+export type ReadViewModel = ReturnType<typeof toDisplayedGet>
 
 /** The operations that the figure shows: the current or latest put of a key, and the get that follows it. */
 export interface DisplayedOperations {
   readonly key: string | undefined
-  readonly put: DisplayedPut | undefined
-  readonly get: DisplayedGet | undefined
+  readonly put: WriteViewModel | undefined
+  readonly get: ReadViewModel | undefined
   /**
    * Which of the two operations the last step belongs to. If it belongs to neither, the operation that started later.
    */
@@ -132,13 +132,13 @@ function toDisplayedGet(frame: Frame<unknown>, operation: UserOperation) {
 }
 
 /** Returns the replicas that have acknowledged the put so far. */
-export const writeQuorumOf = (put: DisplayedPut | undefined): readonly QuorumNodeName[] => put?.acks ?? []
+export const writeQuorumOf = (put: WriteViewModel | undefined): readonly QuorumNodeName[] => put?.acks ?? []
 
 /**
  * Returns the read quorum: the replicas that responded to the get. If a pending get asked exactly R replicas, its
  * quorum is already known, so those replicas are returned.
  */
-export function readQuorumOf(get: DisplayedGet | undefined): readonly QuorumNodeName[] {
+export function readQuorumOf(get: ReadViewModel | undefined): readonly QuorumNodeName[] {
   if (get === undefined) return []
   const isFixed = get.status === 'pending' && get.asked.length === get.need
   return isFixed ? get.asked : get.answers.map(({ from }) => from)
@@ -193,7 +193,7 @@ export function lastOperationOfClient(
   frame: Frame<unknown>,
   client: QuorumNodeName,
   key: string | undefined,
-): DisplayedPut | DisplayedGet | undefined {
+): WriteViewModel | ReadViewModel | undefined {
   const last = frame.operations.findLast(
     ({ node, description }) => node === client && (description as QuorumRequest).key === key,
   )

@@ -66,7 +66,7 @@ export interface QuorumOverlapOutcome {
  * If W + R > N (`isGuaranteed`), an overlap is certain and is not reported. The function then reports only a put that
  * failed, because the guarantee does not cover it.
  */
-export function quorumOverlapOutcome(
+export function checkQuorumOverlap(
   { operations }: Frame<unknown>,
   { put: drawn, get }: Pick<DisplayedOperations, 'put' | 'get'>,
   isGuaranteed: boolean,

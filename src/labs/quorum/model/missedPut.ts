@@ -14,14 +14,14 @@ import { compareVersions, type ReplicaValue, type WriteVersion } from '../../../
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import type { StepToPositionMapping } from '../../../scene/timeline/stepAxis.ts'
 import { formatReplicaNames } from '../text.ts'
-import type { DisplayedGet } from './displayedOperations.ts'
+import type { ReadViewModel } from './displayedOperations.ts'
 import { messagesOfQuorumOperation } from './operationMessages.ts'
 
 /**
  * A put that a get should have seen: it returned ok before the get began, and it is more recent than the value that the
  * get returned.
  */
-export type PutMissedByGet = NonNullable<ReturnType<typeof findPutMissedByGet>>
+export type WriteMissedByRead = NonNullable<ReturnType<typeof findWriteMissedByRead>>
 
 /** The messages that acknowledge a put: a replica's ack or the leader's reply. */
 const REPLIES: ReadonlySet<QuorumMessage['kind']> = new Set(['ack', 'reply'])
@@ -30,7 +30,7 @@ const REPLIES: ReadonlySet<QuorumMessage['kind']> = new Set(['ack', 'reply'])
  * Returns the put that a stale get missed, or undefined if the get is fresh or has not returned ok. This needs global
  * knowledge, because each client sees only its own messages.
  */
-export function findPutMissedByGet(frame: Frame<unknown>, get: Pick<DisplayedGet, 'id' | 'key'> | undefined) {
+export function findWriteMissedByRead(frame: Frame<unknown>, get: Pick<ReadViewModel, 'id' | 'key'> | undefined) {
   const operation = get && findOperationById(frame.operations, get.id)
   const evaluation = (operation?.judgement as QuorumOperationVerdict | undefined)?.get
   if (get === undefined || operation === undefined) return undefined
@@ -70,7 +70,7 @@ const isOlder = (version: WriteVersion, than: ReplicaValue | null) =>
   than !== null && version.clock === undefined && compareVersions(version, than.version) < 0
 
 /** Explains in two sentences why a get is stale. */
-export function explainStaleRead(get: DisplayedGet, missed: PutMissedByGet, places: StepToPositionMapping): string {
+export function explainStaleRead(get: ReadViewModel, missed: WriteMissedByRead, places: StepToPositionMapping): string {
   const { value, acks, returnedStep, isDropped } = missed
   const step = formatStepNumber(places, returnedStep)
   const answer = formatReplicaValue(get.copy ?? undefined)
@@ -83,5 +83,5 @@ export function explainStaleRead(get: DisplayedGet, missed: PutMissedByGet, plac
 }
 
 /** Explains in a few words why a get is stale. */
-export const summarizeMissedPut = ({ value, isDropped }: PutMissedByGet): string =>
+export const summarizeMissedPut = ({ value, isDropped }: WriteMissedByRead): string =>
   isDropped ? `${value} has an older timestamp` : `missed the write of ${value}`

@@ -1,8 +1,8 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { QuorumMessage, QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { compareVersions, type ReplicaValue } from '../../../protocols/quorum/versions.ts'
-import type { DisplayedGet } from './displayedOperations.ts'
-import type { PutMissedByGet } from './missedPut.ts'
+import type { ReadViewModel } from './displayedOperations.ts'
+import type { WriteMissedByRead } from './missedPut.ts'
 import { messagesOfQuorumOperation } from './operationMessages.ts'
 
 /** The reason why a completed get did not return the value that a replica now holds. */
@@ -27,8 +27,8 @@ const UPDATED_SINCE: ReplicaNotReadReason = { kind: 'updatedSince', isMissed: fa
  */
 export function findWhyReplicaWasNotRead(
   frame: Frame<unknown>,
-  get: DisplayedGet | undefined,
-  missed: PutMissedByGet | undefined,
+  get: ReadViewModel | undefined,
+  missed: WriteMissedByRead | undefined,
   name: QuorumNodeName,
   copy: ReplicaValue | undefined,
 ): ReplicaNotReadReason | undefined {
@@ -56,7 +56,7 @@ const isNewer = (copy: ReplicaValue, than: ReplicaValue | null) =>
 function hadReceivedWriteBy(
   step: number,
   frame: Frame<unknown>,
-  { id }: PutMissedByGet,
+  { id }: WriteMissedByRead,
   name: QuorumNodeName,
 ): boolean {
   return messagesOfQuorumOperation(frame, id).some(
@@ -66,7 +66,7 @@ function hadReceivedWriteBy(
 }
 
 /** Returns the step in which the last response used by a get arrived. */
-function returnStep(frame: Frame<unknown>, { id, answers }: DisplayedGet): number {
+function returnStep(frame: Frame<unknown>, { id, answers }: ReadViewModel): number {
   const ends = messagesOfQuorumOperation(frame, id).flatMap(({ from, message, endStep }) =>
     kindOf(message) === 'answer' && answers.some((answer) => answer.from === from) ? [endStep] : [],
   )

@@ -32,7 +32,7 @@ export function leaderOfKeyAt(
 }
 
 /** Returns the notes below the replicas of a key. The quorum scheme has none, because versions determine the order. */
-export function replicaCaptionsForScheme(
+export function buildReplicaCaptions(
   frame: Frame<unknown>,
   scheme: QuorumConfig['scheme'],
   replicas: readonly QuorumNodeName[],

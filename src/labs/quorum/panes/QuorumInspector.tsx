@@ -31,7 +31,7 @@ import { QuorumRepliesTable } from '../components/RepliesTable.tsx'
 import { MerkleTrees } from '../merkle/MerkleTrees.tsx'
 import { createStoredByBothPredicate, merkleComparisonAt } from '../merkle/merkleComparison.ts'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
-import { findPutMissedByGet, summarizeMissedPut } from '../model/missedPut.ts'
+import { findWriteMissedByRead, summarizeMissedPut } from '../model/missedPut.ts'
 import { formatGetResult, formatPutStatus, formatVersion } from '../text.ts'
 
 /** Shows the state of one replica or client before and after the current event. */
@@ -186,7 +186,7 @@ function OperationOutcome({ operation, frame }: { operation: QuorumPutState | Qu
   if (operation.status === 'pending') return <span>{waiting}</span>
   const result = findOperationById(frame.operations, operation.id)?.result as { copy?: ReplicaValue | null } | undefined
   const text = isPut ? formatPutStatus(operation.status) : formatGetResult(operation.status, result?.copy)
-  const missed = isPut ? undefined : findPutMissedByGet(frame, operation)
+  const missed = isPut ? undefined : findWriteMissedByRead(frame, operation)
   return (
     <>
       <b>{truncateLabel(text, 14)}</b>

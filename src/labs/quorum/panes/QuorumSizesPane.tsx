@@ -14,13 +14,13 @@ import { SHORT_SCREEN_MEDIA_QUERY } from '../layout/stageLayout.ts'
 import { consistencyAnomalyAt } from '../model/consistencyAnomaly.ts'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
 import {
+  checkQuorumOverlap,
   formatOverlapOutcome,
-  quorumOverlapOutcome,
   replicationGuaranteeOf,
   requiredFollowerAcks,
 } from '../model/guarantee.ts'
 import { overlapGuaranteeConditions } from '../model/stalenessText.ts'
-import { isQuorumSliderRun } from '../sliders/sliderRun.ts'
+import { isWorstCaseQuorumRun } from '../sliders/sliderRun.ts'
 import styles from './QuorumSizesPane.module.css'
 import box from './Verdict.module.css'
 
@@ -39,7 +39,7 @@ export function QuorumSizesPane() {
   const { n, scheme } = config
   const maxN = Math.max(MAX_REPLICAS_ON_SLIDER, config.nodes.length)
   const { on, text, kept } = replicationGuaranteeOf(config, overlapGuaranteeConditions(scenario))
-  const overlap = scheme === 'quorum' ? quorumOverlapOutcome(frame, displayedOperationsAt(frame), kept) : undefined
+  const overlap = scheme === 'quorum' ? checkQuorumOverlap(frame, displayedOperationsAt(frame), kept) : undefined
   const slider = (size: 'n' | 'w' | 'r', description: string, max: number) => (
     <ParameterSlider
       letter={size.toUpperCase()}
@@ -55,7 +55,7 @@ export function QuorumSizesPane() {
       aria-label="Quorum sizes"
       data-key-object={scenario.goal === undefined || undefined}
     >
-      {!isCompared && opened.cursor > 0 && isQuorumSliderRun(opened) && (
+      {!isCompared && opened.cursor > 0 && isWorstCaseQuorumRun(opened) && (
         <Button weight="quiet" className={styles.back} onClick={() => usePlayer.getState().seek(0)}>
           <ArrowLeft size={15} aria-hidden="true" />
           Back to the overview

@@ -1,7 +1,7 @@
 import styles from './OverlapRule.module.css'
 import { QuorumRuleVerdict } from './RuleVerdict.tsx'
 import { describeOppositeOutcome } from './sliderText.ts'
-import { type QuorumSizes, sizesWithOppositeOutcome, worstCaseQuorums } from './worstCase.ts'
+import { type QuorumSizes, sizesThatFlipStaleness, worstCaseQuorums } from './worstCase.ts'
 
 /**
  * Shows whether W + R > N holds. Also sketches the nearest sizes with the opposite result: sizes that allow a stale
@@ -17,7 +17,7 @@ export function QuorumOverlapRule({ sizes }: { sizes: QuorumSizes }) {
         <QuorumRuleVerdict id="overlap" inequality={`${w} + ${r} > ${n}`} holds={holds} />
       </div>
       <div className={styles.opposite}>
-        <Sketch sizes={sizesWithOppositeOutcome(sizes)} />
+        <Sketch sizes={sizesThatFlipStaleness(sizes)} />
         <p>{describeOppositeOutcome(sizes)}</p>
       </div>
     </section>

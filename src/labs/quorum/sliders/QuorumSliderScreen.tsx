@@ -9,7 +9,7 @@ import { LargeQuorumSlider } from './LargeSlider.tsx'
 import { QuorumOverlapRule } from './OverlapRule.tsx'
 import { QuorumSizeConsequences } from './QuorumSizeConsequences.tsx'
 import styles from './QuorumSliderScreen.module.css'
-import { playQuorumSliderRun, setQuorumSizesFromSliders } from './sliderRun.ts'
+import { playWorstCaseQuorumRun, setQuorumSizesFromSliders } from './sliderRun.ts'
 import { formatWorstCaseHeadline } from './sliderText.ts'
 import { WorstCaseFigure } from './WorstCaseFigure.tsx'
 import type { QuorumSizes } from './worstCase.ts'
@@ -25,7 +25,7 @@ const choose = (change: Partial<QuorumSizes>) => setQuorumSizesFromSliders(chang
 function watch({ currentTarget }: MouseEvent<HTMLElement>): void {
   // This button is about to disappear, so move the keyboard focus to the main area.
   currentTarget.closest('main')?.focus({ preventScroll: true })
-  playQuorumSliderRun()
+  playWorstCaseQuorumRun()
 }
 
 /** The first screen of the lab: N, W and R on sliders, their worst case, and a button that plays it. */

@@ -1,7 +1,7 @@
 import type { Lesson } from '../../lesson.ts'
-import { playQuorumSliderRun, setQuorumSizesFromSliders } from './sliderRun.ts'
+import { playWorstCaseQuorumRun, setQuorumSizesFromSliders } from './sliderRun.ts'
 import { formatSizeChange } from './sliderText.ts'
-import { type QuorumSizes, sizesWithOppositeOutcome, WORST_CASE_NEW_VALUE, worstCaseQuorums } from './worstCase.ts'
+import { type QuorumSizes, sizesThatFlipStaleness, WORST_CASE_NEW_VALUE, worstCaseQuorums } from './worstCase.ts'
 
 /**
  * Returns the lesson for the run that the N, W and R sliders create. If the read is fresh, the lesson suggests sizes
@@ -9,7 +9,7 @@ import { type QuorumSizes, sizesWithOppositeOutcome, WORST_CASE_NEW_VALUE, worst
  */
 export function quorumSliderLesson(sizes: QuorumSizes): Lesson {
   const { isStale } = worstCaseQuorums(sizes)
-  const change = formatSizeChange(sizes, sizesWithOppositeOutcome(sizes))
+  const change = formatSizeChange(sizes, sizesThatFlipStaleness(sizes))
   return {
     subject: 'Choosing N, W and R',
     source: 'slide 3',
@@ -20,8 +20,8 @@ export function quorumSliderLesson(sizes: QuorumSizes): Lesson {
       question: `Does the read ${isStale ? '' : 'still '}return ${WORST_CASE_NEW_VALUE} with ${change}?`,
       label: `Set ${change}`,
       run: () => {
-        setQuorumSizesFromSliders(sizesWithOppositeOutcome(sizes))
-        playQuorumSliderRun()
+        setQuorumSizesFromSliders(sizesThatFlipStaleness(sizes))
+        playWorstCaseQuorumRun()
       },
     },
     next: { title: 'All quorum pairs', path: '/quorum/quorum-overlap' },

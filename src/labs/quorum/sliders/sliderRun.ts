@@ -5,7 +5,7 @@ import { whenRunIsFullyRecorded } from '../../../store/player/steppingMode.ts'
 import { producesSameRun } from '../../../store/session/editDescription.ts'
 import { editScenario } from '../../../store/session/editScenario.ts'
 import { builtInScenarioNameOf, type LoadedRun } from '../../../store/session/openRun.ts'
-import { formatChangedSizeNames, MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
+import { formatChangedQuorumParameters, MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
 import { buildWorstCaseScenario, lastStepOfInitialWrite, QUORUM_SLIDER_SCENARIO } from './sliderScenario.ts'
 import type { QuorumSizes } from './worstCase.ts'
 
@@ -15,7 +15,7 @@ scenariosWithGeneratedKeySteps.add(QUORUM_SLIDER_SCENARIO)
  * Whether the open run is the one that the N, W and R sliders create: the worst case for those sizes. It is false after
  * any other edit or any user action.
  */
-export function isQuorumSliderRun(opened: LoadedRun): boolean {
+export function isWorstCaseQuorumRun(opened: LoadedRun): boolean {
   const { scenario, branch } = opened
   if (builtInScenarioNameOf(opened) !== QUORUM_SLIDER_SCENARIO || branch !== 0) return false
   const config = scenario.config as QuorumConfig
@@ -29,7 +29,7 @@ export function isQuorumSliderRun(opened: LoadedRun): boolean {
  */
 export function setQuorumSizesFromSliders(change: Partial<QuorumSizes>, cursor?: number): void {
   editScenario(
-    formatChangedSizeNames(change),
+    formatChangedQuorumParameters(change),
     (old) => {
       const { n, w, r } = { ...(old.config as QuorumConfig), ...change }
       const { config, actions, beats = [] } = buildWorstCaseScenario({ n, w: Math.min(w, n), r: Math.min(r, n) })
@@ -40,7 +40,7 @@ export function setQuorumSizesFromSliders(change: Partial<QuorumSizes>, cursor?:
 }
 
 /** Plays the write and the read of the open worst-case run, one message at a time. */
-export function playQuorumSliderRun(): void {
+export function playWorstCaseQuorumRun(): void {
   void whenRunIsFullyRecorded(({ scenario }) => {
     const { setSteppingMode, seek, play } = usePlayer.getState()
     setSteppingMode('events')

@@ -2,7 +2,7 @@ import { changedValueInSentence, errorInSentence, type Sentence, say } from '../
 import { formatCount } from '../../../engine/text/plural.ts'
 import { binomialCoefficient } from '../../../protocols/quorum/combinatorics.ts'
 import { formatReplicaIndices } from '../pages/explore/quorumPair.ts'
-import { type QuorumSizes, sizesWithOppositeOutcome, worstCaseQuorums } from './worstCase.ts'
+import { type QuorumSizes, sizesThatFlipStaleness, worstCaseQuorums } from './worstCase.ts'
 
 export function formatWorstCaseHeadline(sizes: QuorumSizes): Sentence {
   const { n, w, r } = sizes
@@ -29,7 +29,7 @@ export const formatSizeChange = (from: QuorumSizes, to: QuorumSizes): string =>
  * one.
  */
 export function describeOppositeOutcome(sizes: QuorumSizes): string {
-  const opposite = sizesWithOppositeOutcome(sizes)
+  const opposite = sizesThatFlipStaleness(sizes)
   const changes = formatSizeChange(sizes, opposite)
   const { isStale, overlap } = worstCaseQuorums(opposite)
   return isStale

@@ -29,7 +29,7 @@ export function worstCaseQuorums(sizes: QuorumSizes) {
  * Returns similar sizes with the opposite result: they allow a stale read if the given sizes do not, and the reverse.
  * Changes R if that is enough, and otherwise W or N.
  */
-export function sizesWithOppositeOutcome({ n, w, r }: QuorumSizes): QuorumSizes {
+export function sizesThatFlipStaleness({ n, w, r }: QuorumSizes): QuorumSizes {
   if (w + r <= n) return { n, w, r: n - w + 1 }
   if (w < n) return { n, w, r: n - w }
   if (r < n) return { n, w: n - r, r }

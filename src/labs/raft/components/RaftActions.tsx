@@ -8,7 +8,7 @@ import { ActionBar, NetworkPartitionForm } from '../../../ui/stage/ActionBar.tsx
 import { RAFT_LAYERS } from '../model/layers.ts'
 import type { RaftServerViewModel, RaftViewModel } from '../model/raftViewModel.ts'
 import styles from '../panes/panes.module.css'
-import { getRaftPauseAction, getRaftRecoverAction, getRaftTimerActions, getValueForNextRaftPut } from './menuItems.ts'
+import { getRaftPauseAction, getRaftRecoverAction, getRaftTimerActions, suggestValueToWrite } from './menuItems.ts'
 
 const MEMBERS_HINT =
   'Select the servers that will be voting members. The other servers keep running, but do not vote. To add servers, use the “Servers” setting.'
@@ -34,7 +34,7 @@ export function RaftActions({ model }: { model: RaftViewModel }) {
     <ActionBar className={styles.actions} layers={RAFT_LAYERS}>
       <ActionForm
         label="Write a value"
-        fields={[...requestFields, textField('value', 'Value', getValueForNextRaftPut(model))]}
+        fields={[...requestFields, textField('value', 'Value', suggestValueToWrite(model))]}
         onSubmit={{ do: 'put' }}
       />
       <ActionForm label="Crash a server" fields={serverFields(leader.name)} onSubmit={{ do: 'crash' }} />

@@ -7,7 +7,7 @@ import { type ActionMenuItem, createActionMenuItem } from '../../../ui/stage/nod
 import type { RaftViewModel } from '../model/raftViewModel.ts'
 
 /** Returns a value that distinguishes the next put from earlier puts. */
-export const getValueForNextRaftPut = ({ frame, servers }: RaftViewModel): string =>
+export const suggestValueToWrite = ({ frame, servers }: RaftViewModel): string =>
   String(Math.max(frame.operations.length, ...servers.map(({ log }) => log.length)) + 1)
 
 /**
@@ -41,7 +41,7 @@ export function getRaftNodeActions(node: Address, model: RaftViewModel): MenuIte
     node,
   })
   const sender = s.role === 'client' ? { client: node } : { via: node }
-  const value = getValueForNextRaftPut(model)
+  const value = suggestValueToWrite(model)
   const put = createActionMenuItem('Put', `Write x = ${value}`, { do: 'put', key: 'x', value, ...sender })
   const get = createActionMenuItem('Get', 'Read the value of x', { do: 'get', key: 'x', ...sender })
   if (s.role === 'client') return [put, get, crash]

@@ -1,5 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { partitionSeparates } from '../../../engine/network/partition.ts'
+import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import { raftMessageLabel } from '../../../protocols/raft/labels.ts'
 import type { RaftMessage } from '../../../protocols/raft/state.ts'
 import {
@@ -68,7 +68,7 @@ export function layOutRaftMessages(
     const message = record.message as RaftMessage
     const small = 'isBeat' in message && message.isBeat && look.tone !== 'told' && !look.arrives
     if (small && !showsHeartbeats) return []
-    const isPartitioned = showsLostIconBeforeLabel(look) && partitionSeparates(frame.networkPartition, from, to)
+    const isPartitioned = showsLostIconBeforeLabel(look) && areSeparatedByPartition(frame.networkPartition, from, to)
     const path = truncateAtLines(isPartitioned ? lines : [], findMessagePath(layout, from, to))
     return [
       { record, look, small, label: raftMessageLabel(message), candidates: () => candidatePositionsAlongPaths([path]) },

@@ -1,9 +1,9 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import {
+  areSeparatedByPartition,
+  groupMembershipsOfNodes,
   hasOverlappingGroups,
   type NetworkPartition,
-  partitionGroupsByNode,
-  partitionSeparates,
 } from '../../../engine/network/partition.ts'
 import type { RaftLayout, RaftNodeBox } from './raftLayout.ts'
 
@@ -19,13 +19,13 @@ export function layOutRaftPartition(
   if (partition !== undefined && hasOverlappingGroups(partition)) {
     // No line can show overlapping groups, so each node shows the numbers of its groups.
     const numbersOf = (name: Address) =>
-      partitionGroupsByNode(partition)
+      groupMembershipsOfNodes(partition)
         .get(name)
         ?.map((group) => group + 1)
         .join(',') ?? '✕'
     return { lines: [], sides: nodes.map(([name, box]) => ({ ...box, side: numbersOf(name) })) }
   }
-  const firsts = nodes.map(([name]) => nodes.findIndex(([other]) => !partitionSeparates(partition, name, other)))
+  const firsts = nodes.map(([name]) => nodes.findIndex(([other]) => !areSeparatedByPartition(partition, name, other)))
   const groups = [...new Set(firsts)]
   const sides = nodes.map(([, box], i) => ({
     ...box,

@@ -1,5 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { type NetworkPartition, partitionSeparates } from '../../../engine/network/partition.ts'
+import { areSeparatedByPartition, type NetworkPartition } from '../../../engine/network/partition.ts'
 import type { RaftConfig } from '../../../protocols/raft/config.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 
@@ -63,7 +63,7 @@ export function layOutRaftStage(
     })
   })
   const isBelow = (name: string, i: number) => {
-    const [first, last] = [0, -1].map((end) => partitionSeparates(extent.cut, name, servers.at(end) as string))
+    const [first, last] = [0, -1].map((end) => areSeparatedByPartition(extent.cut, name, servers.at(end) as string))
     return clients.length > 2 || first === last ? i % 2 === 1 : first
   }
   for (const below of [false, true])

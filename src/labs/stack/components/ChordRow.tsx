@@ -1,10 +1,10 @@
 import { ringIdOfMachineOrWord } from '../../../protocols/stack/parts.ts'
 import { clamp, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
-import { type StackLayout, stackCellRect } from '../layout/stackLayout.ts'
-import type { StackViewModel } from '../model/stackViewModel.ts'
+import { machineCellRect, type WholeStackLayout } from '../layout/stackLayout.ts'
+import type { WholeStackViewModel } from '../model/stackViewModel.ts'
 import styles from './figure.module.css'
-import type { StackCellProps } from './LayerCells.tsx'
+import type { MachineCellProps } from './LayerCells.tsx'
 
 /**
  * Returns the ellipse of a Chord node. It is at the bottom of its cell, so that the arrows between other nodes can pass
@@ -15,7 +15,7 @@ function ellipseIn(cell: PixelRect) {
   return { cx: rectCenter(cell).x, cy: cell.y + cell.height - ry, rx: Math.max(14, ry), ry }
 }
 
-export function StackChordCell({ cell, machine: { name, isUp, ring, before }, picture: { request } }: StackCellProps) {
+export function ChordNodeCell({ cell, machine: { name, isUp, ring, before }, picture: { request } }: MachineCellProps) {
   const ellipse = ellipseIn(cell)
   const isChanged = ring.predecessor !== before.ring.predecessor || ring.successor !== before.ring.successor
   return (
@@ -32,15 +32,24 @@ export function StackChordCell({ cell, machine: { name, isUp, ring, before }, pi
 }
 
 /** Draws each live node's successor pointer. The last pointer passes above all other nodes to close the ring. */
-export function StackSuccessorArrows({ picture: { machines }, plan }: { picture: StackViewModel; plan: StackLayout }) {
+export function ChordSuccessorArrows({
+  picture: { machines },
+  plan,
+}: {
+  picture: WholeStackViewModel
+  plan: WholeStackLayout
+}) {
   const top = plan.rows.chord.y
   return machines.map(({ name, isUp, ring, before }, i) => {
     const k = machines.findIndex((machine) => ringIdOfMachineOrWord(machine.name) === ring.successor)
     const next = machines[k]
     if (!isUp || next === undefined) return null
-    const [a, b] = [ellipseIn(stackCellRect(plan, 'chord', name)), ellipseIn(stackCellRect(plan, 'chord', next.name))]
+    const [a, b] = [
+      ellipseIn(machineCellRect(plan, 'chord', name)),
+      ellipseIn(machineCellRect(plan, 'chord', next.name)),
+    ]
     const [start, end] = [a.cx + a.rx, b.cx - b.rx - 1]
-    const out = clamp(stackCellRect(plan, 'chord', name).width / 2 - a.rx, 2, 26)
+    const out = clamp(machineCellRect(plan, 'chord', name).width / 2 - a.rx, 2, 26)
     const over = k > i ? a.cy - a.ry - 4 : top
     const detour =
       k === i + 1

@@ -3,27 +3,27 @@ import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/
 import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { layOutCellTiles, type MaxItemsPerMachine } from '../layout/tiles.ts'
 import { taskOfAttemptId } from '../model/machineContents.ts'
-import type { StackMachineViewModel, StackViewModel } from '../model/stackViewModel.ts'
+import type { MachineViewModel, WholeStackViewModel } from '../model/stackViewModel.ts'
 import { roundedSumBy } from '../model/statusText.ts'
 import styles from './figure.module.css'
-import { StackTile, type StackTileStyle } from './StackTile.tsx'
+import { type ItemTileStyle, StackTile } from './StackTile.tsx'
 
-export interface StackCellProps {
-  readonly picture: StackViewModel
-  readonly machine: StackMachineViewModel
+export interface MachineCellProps {
+  readonly picture: WholeStackViewModel
+  readonly machine: MachineViewModel
   readonly cell: PixelRect
   readonly extent: MaxItemsPerMachine
 }
 
-export const taskTileRects = ({ cell, extent, machine }: StackCellProps): PixelRect[] =>
+export const taskTileRects = ({ cell, extent, machine }: MachineCellProps): PixelRect[] =>
   layOutCellTiles(cell, Math.max(extent.tasks, machine.tasks.length), 1.7)
-export const blockTileRects = ({ cell, extent, machine }: StackCellProps): PixelRect[] =>
+export const blockTileRects = ({ cell, extent, machine }: MachineCellProps): PixelRect[] =>
   layOutCellTiles(cell, Math.max(extent.blocks, machine.blocks.length + machine.incomingBlocks.length), 1)
 
-const isCurrentTask = ({ picture: { currentTask }, machine }: StackCellProps, task: string) =>
+const isCurrentTask = ({ picture: { currentTask }, machine }: MachineCellProps, task: string) =>
   currentTask?.machine === machine.name && currentTask.task === task
 
-export function StackTasksCell(props: StackCellProps) {
+export function MapReduceTasksCell(props: MachineCellProps) {
   const rects = taskTileRects(props)
   return props.machine.tasks.map(({ id, task, is }, i) => (
     <StackTile
@@ -42,7 +42,7 @@ const BARS = [
 ] as const
 
 /** Draws a machine's CPU and memory as bars that fill from the bottom. A narrow cell shows only the CPU. */
-export function StackResourcesCell(props: StackCellProps) {
+export function MesosResourcesCell(props: MachineCellProps) {
   const { cell } = props
   const { isUp, mesosTasks, offered } = props.machine
   const bars = BARS.slice(0, cell.width < 66 ? 1 : 2)
@@ -99,11 +99,11 @@ export function StackResourcesCell(props: StackCellProps) {
   })
 }
 
-export function StackBlocksCell(props: StackCellProps) {
+export function HdfsBlocksCell(props: MachineCellProps) {
   const { name, isUp, blocks, incomingBlocks, before, inherited } = props.machine
   const { currentTask } = props.picture
   const rects = blockTileRects(props)
-  const toneOf = (id: string): StackTileStyle => {
+  const toneOf = (id: string): ItemTileStyle => {
     if (!isUp) return 'lost'
     if (incomingBlocks.includes(id)) return 'due'
     if (!before.blocks.includes(id)) return 'new'
@@ -116,14 +116,14 @@ export function StackBlocksCell(props: StackCellProps) {
 }
 
 /** Draws the word that the store is currently reading or writing, and lists the machine's other words above it. */
-export function StackWordCountsCell({ cell, machine, picture: { request } }: StackCellProps) {
+export function WordCountsCell({ cell, machine, picture: { request } }: MachineCellProps) {
   const { name, isUp, words, before, inherited } = machine
   const word = [...words.keys()].find((item) => !before.words.has(item)) ?? request?.word
   if (word === undefined) return null
   const count = words.get(word)
   const height = Math.min(cell.height, cell.height > 50 ? 30 : 20)
   const box = { ...cell, y: cell.y + cell.height - height, height }
-  const toneOf = (): StackTileStyle => {
+  const toneOf = (): ItemTileStyle => {
     if (!isUp) return 'lost'
     if (count === undefined) return 'due'
     if (!before.words.has(word)) return 'new'

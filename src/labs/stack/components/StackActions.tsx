@@ -5,13 +5,13 @@ import { choiceField, textField } from '../../../ui/controls/actionFields.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
-import type { StackViewModel } from '../model/stackViewModel.ts'
-import { canSubmitStackJob, crashOrRecoverMachine } from '../nodeActions.ts'
+import type { WholeStackViewModel } from '../model/stackViewModel.ts'
+import { canSubmitJob, crashOrRecoverMachine } from '../nodeActions.ts'
 import styles from '../panes/panes.module.css'
 import { STACK_VIEW_OPTIONS } from '../viewOptions.ts'
 
 /** The actions that the user can perform at any step: crash or recover a machine, read a count, and submit the job. */
-export function StackActions({ model }: { model: StackViewModel }) {
+export function StackActions({ model }: { model: WholeStackViewModel }) {
   const { machines, active, frame } = model
   const machineAction = (label: string, verb: 'crash' | 'recover') => {
     const options = machines
@@ -34,7 +34,7 @@ export function StackActions({ model }: { model: StackViewModel }) {
       <MoreActionsMenu>
         <ActionForm label="Read a word count" fields={[textField('key', 'Word', word)]} onSubmit={{ do: 'get' }} />
         {machineAction('Recover a machine', 'recover')}
-        <Button disabled={!canSubmitStackJob(model)} onClick={() => performAction({ do: 'submit' })}>
+        <Button disabled={!canSubmitJob(model)} onClick={() => performAction({ do: 'submit' })}>
           Submit the job
         </Button>
       </MoreActionsMenu>

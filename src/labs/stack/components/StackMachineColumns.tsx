@@ -1,25 +1,25 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { STACK_LAYERS, type StackLayer } from '../../../protocols/stack/layers.ts'
+import { WHOLE_STACK_LAYERS, type WholeStackLayer } from '../../../protocols/stack/layers.ts'
 import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
-import { type StackLayout, stackCellRect } from '../layout/stackLayout.ts'
+import { machineCellRect, type WholeStackLayout } from '../layout/stackLayout.ts'
 import type { MaxItemsPerMachine } from '../layout/tiles.ts'
 import { nodeOfLayerOnMachine } from '../model/layerNodes.ts'
-import type { StackViewModel } from '../model/stackViewModel.ts'
-import { StackChordCell, StackSuccessorArrows } from './ChordRow.tsx'
+import type { WholeStackViewModel } from '../model/stackViewModel.ts'
+import { ChordNodeCell, ChordSuccessorArrows } from './ChordRow.tsx'
 import styles from './figure.module.css'
 import {
   blockTileRects,
-  StackBlocksCell,
-  StackResourcesCell,
-  StackTasksCell,
-  StackWordCountsCell,
+  HdfsBlocksCell,
+  MapReduceTasksCell,
+  MesosResourcesCell,
   taskTileRects,
+  WordCountsCell,
 } from './LayerCells.tsx'
 
 const OVERHANG = 8
 
 /** Highlights the row of the layer in which the current step happens. */
-function ActiveLayerBand({ layer, plan }: { layer: StackLayer; plan: StackLayout }) {
+function ActiveLayerBand({ layer, plan }: { layer: WholeStackLayer; plan: WholeStackLayout }) {
   const { head, y, height, street } = plan.rows[layer]
   // The bottom edge of the row. `street`, the line on which messages travel, is halfway between the bottom of the cells
   // and this edge.
@@ -38,16 +38,16 @@ function ActiveLayerBand({ layer, plan }: { layer: StackLayer; plan: StackLayout
 }
 
 const CELLS = {
-  mapreduce: StackTasksCell,
-  mesos: StackResourcesCell,
-  hdfs: StackBlocksCell,
-  chord: StackChordCell,
-  quorum: StackWordCountsCell,
+  mapreduce: MapReduceTasksCell,
+  mesos: MesosResourcesCell,
+  hdfs: HdfsBlocksCell,
+  chord: ChordNodeCell,
+  quorum: WordCountsCell,
 } as const
 
 interface Props {
-  readonly picture: StackViewModel
-  readonly plan: StackLayout
+  readonly picture: WholeStackViewModel
+  readonly plan: WholeStackLayout
   readonly extent: MaxItemsPerMachine
   readonly chosen?: Address | undefined
 }
@@ -75,7 +75,7 @@ export function StackMachineColumns({ picture, plan, extent, chosen }: Props) {
         )
       })}
       {plan.masterPlacement === 'above' &&
-        STACK_LAYERS.map((layer) => (
+        WHOLE_STACK_LAYERS.map((layer) => (
           <rect
             key={layer}
             className={styles.strip}
@@ -88,9 +88,9 @@ export function StackMachineColumns({ picture, plan, extent, chosen }: Props) {
       {active.layer && <ActiveLayerBand layer={active.layer} plan={plan} />}
       <BlockReadArrow picture={picture} plan={plan} extent={extent} />
       {machines.flatMap((machine) =>
-        STACK_LAYERS.map((layer) => {
+        WHOLE_STACK_LAYERS.map((layer) => {
           const Cell = CELLS[layer]
-          const cell = stackCellRect(plan, layer, machine.name)
+          const cell = machineCellRect(plan, layer, machine.name)
           const node = nodeOfLayerOnMachine(layer, machine.name)
           return (
             <g
@@ -113,7 +113,7 @@ export function StackMachineColumns({ picture, plan, extent, chosen }: Props) {
           )
         }),
       )}
-      <StackSuccessorArrows picture={picture} plan={plan} />
+      <ChordSuccessorArrows picture={picture} plan={plan} />
     </>
   )
 }
@@ -123,7 +123,12 @@ function BlockReadArrow({ picture, plan, extent }: Props) {
   const { currentTask, machines } = picture
   const machine = machines.find(({ name }) => name === currentTask?.machine)
   if (!machine?.isUp || currentTask?.block === undefined || plan.masterPlacement !== 'beside') return null
-  const inRow = (layer: StackLayer) => ({ picture, machine, extent, cell: stackCellRect(plan, layer, machine.name) })
+  const inRow = (layer: WholeStackLayer) => ({
+    picture,
+    machine,
+    extent,
+    cell: machineCellRect(plan, layer, machine.name),
+  })
   const block = blockTileRects(inRow('hdfs'))[machine.blocks.indexOf(currentTask.block)]
   const task = taskTileRects(inRow('mapreduce'))[machine.tasks.findLastIndex((task) => task.task === currentTask.task)]
   if (block === undefined || task === undefined) return null

@@ -1,17 +1,17 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { STACK_LAYERS, type StackLayer } from '../../../protocols/stack/layers.ts'
+import { WHOLE_STACK_LAYERS, type WholeStackLayer } from '../../../protocols/stack/layers.ts'
 import { ringIdOfMachineOrWord } from '../../../protocols/stack/parts.ts'
 import { truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { rectCenter } from '../../../scene/graphics/geometry.ts'
-import { GAP_BESIDE_MACHINE_COLUMNS, type StackLayout } from '../layout/stackLayout.ts'
+import { GAP_BESIDE_MACHINE_COLUMNS, type WholeStackLayout } from '../layout/stackLayout.ts'
 import { getCrashEffectsOnLayers } from '../model/crashEffects.ts'
 import type { KeyValueStoreRequest } from '../model/currentActivity.ts'
-import { STACK_LAYER_MASTERS } from '../model/layerNodes.ts'
-import type { StackViewModel } from '../model/stackViewModel.ts'
+import { MASTER_NODE_BY_LAYER } from '../model/layerNodes.ts'
+import type { WholeStackViewModel } from '../model/stackViewModel.ts'
 import { formatKeyValueStoreCall, formatKeyValueStoreResult } from '../model/statusText.ts'
 import styles from './figure.module.css'
 
-const LAYER_PURPOSES: Readonly<Record<StackLayer, string>> = {
+const LAYER_PURPOSES: Readonly<Record<WholeStackLayer, string>> = {
   mapreduce: 'runs the job',
   mesos: 'offers resources',
   hdfs: 'stores the files',
@@ -20,8 +20,8 @@ const LAYER_PURPOSES: Readonly<Record<StackLayer, string>> = {
 }
 
 interface StackSideItemsProps {
-  picture: StackViewModel
-  plan: StackLayout
+  picture: WholeStackViewModel
+  plan: WholeStackLayout
   chosen: Address | undefined
 }
 
@@ -35,7 +35,7 @@ export function StackSideItems({ picture, plan, chosen }: StackSideItemsProps) {
   const isBeside = plan.masterPlacement === 'beside'
   return (
     <>
-      {STACK_LAYERS.map((layer, i) => {
+      {WHOLE_STACK_LAYERS.map((layer, i) => {
         const { head, height, nodeBoxes } = plan.rows[layer]
         const { isUndetected, detectionStep, when } = effects[i] ?? {}
         return (
@@ -51,7 +51,7 @@ export function StackSideItems({ picture, plan, chosen }: StackSideItemsProps) {
                 {isUndetected ? 'crash undetected' : detectionStep ? `detected in ${when}` : LAYER_PURPOSES[layer]}
               </text>
             )}
-            {isBeside && height > 46 && !STACK_LAYER_MASTERS[layer] && (
+            {isBeside && height > 46 && !MASTER_NODE_BY_LAYER[layer] && (
               <text className={styles.quiet} y={head + 57}>
                 no master
               </text>
@@ -79,7 +79,7 @@ export function StackSideItems({ picture, plan, chosen }: StackSideItemsProps) {
   )
 }
 
-function RequestSummary({ request, plan }: { request: KeyValueStoreRequest; plan: StackLayout }) {
+function RequestSummary({ request, plan }: { request: KeyValueStoreRequest; plan: WholeStackLayout }) {
   const { masterPlacement, right, width } = plan
   const { chord, quorum } = plan.rows
   const word = truncateTextToWidth(request.word, 46, 13)

@@ -1,6 +1,6 @@
 import { ZoomIn } from 'lucide-react'
 import { use, useMemo } from 'react'
-import { STACK_LAYERS } from '../../../protocols/stack/layers.ts'
+import { WHOLE_STACK_LAYERS } from '../../../protocols/stack/layers.ts'
 import { nodesOnMachine } from '../../../protocols/stack/parts.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import { scaleMessages } from '../../../scene/graphics/messagePlacement.ts'
@@ -11,14 +11,14 @@ import { type FigureSizingRule, useFigureSpace } from '../../../ui/stage/fitFigu
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
-import { layOutStackMessages, STACK_MESSAGE_LABEL_SCALE } from '../layout/messages.ts'
-import type { StackLayout } from '../layout/stackLayout.ts'
-import { layOutStack } from '../layout/stackLayout.ts'
+import { layOutWholeStackMessages, MESSAGE_LABEL_SCALE } from '../layout/messages.ts'
+import type { WholeStackLayout } from '../layout/stackLayout.ts'
+import { layOutWholeStack } from '../layout/stackLayout.ts'
 import { findMaxItemsPerMachine } from '../layout/tiles.ts'
 import { getCrashEffectsOnLayers } from '../model/crashEffects.ts'
 import { machineHostingNode, STACK_LAYER_TITLES } from '../model/layerNodes.ts'
-import type { StackViewModel } from '../model/stackViewModel.ts'
-import { describeLayerStatuses, describeStackCell } from '../model/statusText.ts'
+import type { WholeStackViewModel } from '../model/stackViewModel.ts'
+import { describeLayerOnMachine, describeLayerStatuses } from '../model/statusText.ts'
 import { useStackViewModel } from '../model/useStackViewModel.ts'
 import { stackNodeActions } from '../nodeActions.ts'
 import { STACK_VIEW_OPTIONS } from '../viewOptions.ts'
@@ -50,7 +50,7 @@ export function StackStage() {
   const { zoom, origin: corner, width, height, transform } = useFigureSpace(stage, SIZING)
   if (model === undefined) return null
   const { config, frame, machines } = model
-  const layout = layOutStack(config, width, height)
+  const layout = layOutWholeStack(config, width, height)
   return (
     <StageFigure
       label={`${machines.length} machines as columns, five layers as rows`}
@@ -64,8 +64,8 @@ export function StackStage() {
           <StackSideItems picture={model} plan={layout} chosen={chosen} />
         </g>
       }
-      messages={scaleMessages(layOutStackMessages(model, layout, layers.upkeep), zoom, corner)}
-      zoom={zoom * STACK_MESSAGE_LABEL_SCALE}
+      messages={scaleMessages(layOutWholeStackMessages(model, layout, layers.upkeep), zoom, corner)}
+      zoom={zoom * MESSAGE_LABEL_SCALE}
       tableView={<StackTables model={model} />}
       actions={<StackActions model={model} />}
     >
@@ -75,7 +75,7 @@ export function StackStage() {
 }
 
 interface StackLayerTitlesProps {
-  plan: StackLayout
+  plan: WholeStackLayout
   corner: Point
   zoom: number
 }
@@ -85,7 +85,7 @@ interface StackLayerTitlesProps {
  */
 function StackLayerTitles({ plan: { rows, masterPlacement }, corner, zoom }: StackLayerTitlesProps) {
   const isClickable = use(ComparedRunNameContext) === undefined && !isEmbedded
-  return STACK_LAYERS.map((layer) => {
+  return WHOLE_STACK_LAYERS.map((layer) => {
     const { head, height } = rows[layer]
     const top = head + { none: height / 2 - 12, above: -1, beside: height < 46 ? -1 : 2 }[masterPlacement]
     const style = {
@@ -118,16 +118,16 @@ function StackLayerTitles({ plan: { rows, masterPlacement }, corner, zoom }: Sta
 }
 
 /** The table view of the stack figure. */
-function StackTables({ model }: { model: StackViewModel }) {
+function StackTables({ model }: { model: WholeStackViewModel }) {
   const lines = describeLayerStatuses(model)
   return (
     <TableView>
       <DataTable
         caption="Machines"
-        titles={['Machine', ...STACK_LAYERS.map((layer) => STACK_LAYER_TITLES[layer])]}
+        titles={['Machine', ...WHOLE_STACK_LAYERS.map((layer) => STACK_LAYER_TITLES[layer])]}
         rows={model.machines.map((machine) => [
           machine.isUp ? machine.name : `${machine.name} (crashed)`,
-          ...STACK_LAYERS.map((layer) => describeStackCell(layer, machine)),
+          ...WHOLE_STACK_LAYERS.map((layer) => describeLayerOnMachine(layer, machine)),
         ])}
       />
       {model.failure && (
@@ -150,7 +150,7 @@ function StackTables({ model }: { model: StackViewModel }) {
       <DataTable
         caption="Layers"
         titles={['Layer', 'Status']}
-        rows={STACK_LAYERS.map((layer) => [STACK_LAYER_TITLES[layer], lines[layer].join(', ')])}
+        rows={WHOLE_STACK_LAYERS.map((layer) => [STACK_LAYER_TITLES[layer], lines[layer].join(', ')])}
       />
     </TableView>
   )

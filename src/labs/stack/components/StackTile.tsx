@@ -2,7 +2,7 @@ import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import styles from './figure.module.css'
 
-export type StackTileStyle =
+export type ItemTileStyle =
   | 'plain'
   | 'running'
   | 'done'
@@ -18,7 +18,7 @@ export type StackTileStyle =
 
 interface StackTileProps {
   box: PixelRect
-  tone: StackTileStyle
+  tone: ItemTileStyle
   round?: number
   wordings: readonly string[]
 }

@@ -1,7 +1,7 @@
 import type { SubprotocolEnvelope } from '../../../engine/compose/protocolPart.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isRoutineStep, type MessageRecord } from '../../../engine/record/step.ts'
-import { stackProtocol } from '../../../protocols/stack/protocol.ts'
+import { wholeStackProtocol } from '../../../protocols/stack/protocol.ts'
 import { interpolatePoints, type Point, rectAround, rectCenter } from '../../../scene/graphics/geometry.ts'
 import {
   type DrawnMessage,
@@ -11,12 +11,17 @@ import {
 } from '../../../scene/graphics/messagePlacement.ts'
 import { polylineLength, type RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
-import { machineHostingNode, STACK_LAYER_MASTERS, stackLayerOfNode } from '../model/layerNodes.ts'
-import type { StackViewModel } from '../model/stackViewModel.ts'
-import { GAP_BESIDE_MACHINE_COLUMNS, type StackLayerRow, type StackLayout, stackCellRect } from './stackLayout.ts'
+import { layerOfNode, MASTER_NODE_BY_LAYER, machineHostingNode } from '../model/layerNodes.ts'
+import type { WholeStackViewModel } from '../model/stackViewModel.ts'
+import {
+  GAP_BESIDE_MACHINE_COLUMNS,
+  type LayerRowLayout,
+  machineCellRect,
+  type WholeStackLayout,
+} from './stackLayout.ts'
 
 /** Shrinks message labels from their normal 15 px font to the figure's 13 px, so that they fit between two rows. */
-export const STACK_MESSAGE_LABEL_SCALE = 13 / 15
+export const MESSAGE_LABEL_SCALE = 13 / 15
 const MAX_LABELED_MESSAGES = 3
 /** How far a message label may extend to the left of the machine columns, toward the masters, in pixels. */
 const OVERHANG = 38
@@ -26,16 +31,16 @@ const OVERHANG = 38
  * a box above or below that line, it is shifted sideways by `offsetX`. This keeps outgoing and incoming messages apart.
  */
 function connectorPath(
-  { config }: StackViewModel,
-  layout: StackLayout,
+  { config }: WholeStackViewModel,
+  layout: WholeStackLayout,
   node: Address,
-  row: StackLayerRow,
+  row: LayerRowLayout,
   messageY: number,
   offsetX: number,
 ): Point[] {
   const machine = machineHostingNode(node, config)
   const nodeBox = row.nodeBoxes.find((box) => box.node === node)
-  const box = machine ? stackCellRect(layout, row.layer, machine) : layout.masterPlacement === 'above' && nodeBox
+  const box = machine ? machineCellRect(layout, row.layer, machine) : layout.masterPlacement === 'above' && nodeBox
   if (box) {
     const x = rectCenter(box).x + offsetX
     return [
@@ -43,7 +48,7 @@ function connectorPath(
       { x, y: messageY },
     ]
   }
-  const isMaster = node === STACK_LAYER_MASTERS[row.layer]
+  const isMaster = node === MASTER_NODE_BY_LAYER[row.layer]
   const edge = isMaster ? layout.left : layout.right
   if (nodeBox === undefined)
     return [
@@ -63,11 +68,11 @@ function connectorPath(
  * the receiver. The line runs below the sender's row or the receiver's row, whichever is higher.
  */
 function connectorPathsOf(
-  model: StackViewModel,
-  layout: StackLayout,
+  model: WholeStackViewModel,
+  layout: WholeStackLayout,
   { from, to, message }: MessageRecord,
 ): [Point[], Point[]] {
-  const [a, b] = [layout.rows[stackLayerOfNode(from, message)], layout.rows[stackLayerOfNode(to, message)]]
+  const [a, b] = [layout.rows[layerOfNode(from, message)], layout.rows[layerOfNode(to, message)]]
   const messageY = Math.min(a.street, b.street)
   return [
     connectorPath(model, layout, from, a, messageY, -10),
@@ -82,9 +87,9 @@ function* coordinatesAround(middle: number, reach: number): Generator<number> {
 }
 
 /** Lays out the messages in flight, with the most important message last. */
-export function layOutStackMessages(
-  model: StackViewModel,
-  layout: StackLayout,
+export function layOutWholeStackMessages(
+  model: WholeStackViewModel,
+  layout: WholeStackLayout,
   showsHeartbeats: boolean,
 ): DrawnMessage<RoundedPolyline>[] {
   const { frame } = model
@@ -104,12 +109,12 @@ export function layOutStackMessages(
         : coordinatesAround((start.x + end.x) / 2, reach)
       for (const x of xs) yield positionAtJunctionOfPaths([...out, { x, y: start.y }], into)
     }
-    const label = stackProtocol.label(record.message as SubprotocolEnvelope)
+    const label = wholeStackProtocol.label(record.message as SubprotocolEnvelope)
     // Mark the end of the horizontal line as an obstacle, so that labels do not cover the arrowhead.
     return [{ record, look, small, label, candidates, obstacles: [rectAround(end, 18)] }]
   })
   return placeMessages(routes, {
-    zoom: STACK_MESSAGE_LABEL_SCALE,
+    zoom: MESSAGE_LABEL_SCALE,
     area: { left: layout.left - OVERHANG - 2, right: layout.right + 2 },
     maxLabels: layout.masterPlacement === 'beside' ? MAX_LABELED_MESSAGES : 0,
     maxLabelLength: 25,

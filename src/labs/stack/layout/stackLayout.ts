@@ -1,17 +1,17 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import type { StackConfig } from '../../../protocols/stack/config.ts'
-import { STACK_LAYERS, type StackLayer } from '../../../protocols/stack/layers.ts'
-import { stackMachineNames } from '../../../protocols/stack/parts.ts'
+import type { WholeStackConfig } from '../../../protocols/stack/config.ts'
+import { WHOLE_STACK_LAYERS, type WholeStackLayer } from '../../../protocols/stack/layers.ts'
+import { machineNamesInConfig } from '../../../protocols/stack/parts.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
-import { clientsOfStackLayer, STACK_LAYER_MASTERS } from '../model/layerNodes.ts'
+import { clientsOfLayer, MASTER_NODE_BY_LAYER } from '../model/layerNodes.ts'
 
 interface StackNodeBox extends PixelRect {
   readonly node: Address
 }
 
-export interface StackLayerRow {
-  readonly layer: StackLayer
+export interface LayerRowLayout {
+  readonly layer: WholeStackLayer
   /** The y coordinate of the top of the row's title. */
   readonly head: number
   /** The y coordinate of the row's cells. */
@@ -22,7 +22,7 @@ export interface StackLayerRow {
   readonly nodeBoxes: readonly StackNodeBox[]
 }
 
-export interface StackLayout {
+export interface WholeStackLayout {
   /**
    * The position of the masters and clients: to the left and right of their row, in a line above it, or hidden if
    * neither fits.
@@ -33,7 +33,7 @@ export interface StackLayout {
   readonly left: number
   readonly right: number
   readonly columns: ReadonlyMap<string, PixelRect>
-  readonly rows: Readonly<Record<StackLayer, StackLayerRow>>
+  readonly rows: Readonly<Record<WholeStackLayer, LayerRowLayout>>
 }
 
 const NODE_BOX_HEIGHT = 22
@@ -49,26 +49,26 @@ const SPACES = {
 /**
  * Lays out the machines as columns and the layers as rows. The layout does not depend on the step, so nothing moves.
  */
-export function layOutStack(config: StackConfig, width: number, availableHeight: number): StackLayout {
+export function layOutWholeStack(config: WholeStackConfig, width: number, availableHeight: number): WholeStackLayout {
   const height = Math.min(availableHeight, 580)
-  const names = stackMachineNames(config)
+  const names = machineNamesInConfig(config)
   const masterPlacement = height < 272 ? 'none' : width < 238 + 50 * names.length ? 'above' : 'beside'
   const { left, above, street } = SPACES[masterPlacement]
   const right = width - SPACES[masterPlacement].right
   const top = height > 420 ? 32 : 22
   const gap = (right - left) / names.length > 80 ? 8 : 3
   const pitch = (right - left + gap) / names.length
-  const defaultHeight = (height - top) / STACK_LAYERS.length - above - street
+  const defaultHeight = (height - top) / WHOLE_STACK_LAYERS.length - above - street
   // Move some height from the Chord row to the Mesos row, whose bars need it more.
   const spare = clamp(defaultHeight - 44, 0, 14)
   let next = top
-  const rows = STACK_LAYERS.map((layer): [StackLayer, StackLayerRow] => {
+  const rows = WHOLE_STACK_LAYERS.map((layer): [WholeStackLayer, LayerRowLayout] => {
     const head = next
     const rowHeight = defaultHeight + (layer === 'mesos' ? spare : layer === 'chord' ? -spare : 0)
     next += above + rowHeight + street
     const row = { layer, head, y: head + above, height: rowHeight, street: next - street / 2 }
     const placeNodeBoxes = masterPlacement === 'above' ? nodeBoxesAbove : nodeBoxesBeside
-    const nodeBoxes = masterPlacement === 'none' ? [] : placeNodeBoxes(row, clientsOfStackLayer(layer, config), width)
+    const nodeBoxes = masterPlacement === 'none' ? [] : placeNodeBoxes(row, clientsOfLayer(layer, config), width)
     return [layer, { ...row, nodeBoxes }]
   })
   return {
@@ -77,7 +77,7 @@ export function layOutStack(config: StackConfig, width: number, availableHeight:
     left,
     right,
     columns: new Map(names.map((name, i) => [name, { x: left + i * pitch, y: 0, width: pitch - gap, height }])),
-    rows: Object.fromEntries(rows) as Record<StackLayer, StackLayerRow>,
+    rows: Object.fromEntries(rows) as Record<WholeStackLayer, LayerRowLayout>,
   }
 }
 
@@ -85,11 +85,11 @@ const nodeBoxWidth = (node: Address) =>
   Math.min(SPACES.beside.right - GAP_BESIDE_MACHINE_COLUMNS, estimateTextWidth(String(node), 13) + 14)
 
 function nodeBoxesBeside(
-  { layer, head, street, height }: Omit<StackLayerRow, 'nodeBoxes'>,
+  { layer, head, street, height }: Omit<LayerRowLayout, 'nodeBoxes'>,
   clients: readonly string[],
   width: number,
 ): StackNodeBox[] {
-  const master = STACK_LAYER_MASTERS[layer]
+  const master = MASTER_NODE_BY_LAYER[layer]
   const wide = SPACES.beside.right - GAP_BESIDE_MACHINE_COLUMNS
   const first = { y: street - NODE_BOX_HEIGHT / 2, width: wide, height: NODE_BOX_HEIGHT }
   return [
@@ -101,12 +101,12 @@ function nodeBoxesBeside(
 }
 
 function nodeBoxesAbove(
-  { layer, head }: Omit<StackLayerRow, 'nodeBoxes'>,
+  { layer, head }: Omit<LayerRowLayout, 'nodeBoxes'>,
   clients: readonly string[],
   width: number,
 ): StackNodeBox[] {
   let x = width + 4
-  return [STACK_LAYER_MASTERS[layer] ?? [], clients]
+  return [MASTER_NODE_BY_LAYER[layer] ?? [], clients]
     .flat()
     .map((node) => {
       x -= nodeBoxWidth(node) + 4
@@ -115,7 +115,11 @@ function nodeBoxesAbove(
     .filter((box) => box.x > SPACES.none.left + 16)
 }
 
-export function stackCellRect({ columns, rows }: StackLayout, layer: StackLayer, machine: string): PixelRect {
+export function machineCellRect(
+  { columns, rows }: WholeStackLayout,
+  layer: WholeStackLayer,
+  machine: string,
+): PixelRect {
   const { x, width } = columns.get(machine) as PixelRect
   const inset = width > 90 ? 7 : width > 54 ? 3 : 1
   return { x: x + inset, y: rows[layer].y, width: width - 2 * inset, height: rows[layer].height }

@@ -4,22 +4,22 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import { isJobRunning } from '../../../protocols/mapreduce/cluster.ts'
 import { formatShortList } from '../../../protocols/mesos/messages.ts'
 import {
-  getMapReduceClusterOfStack,
-  isMachineAliveForLayer,
-  STACK_LAYERS,
-  type StackLayer,
+  layerConsidersMachineAlive,
+  mapReduceLayerOf,
+  WHOLE_STACK_LAYERS,
+  type WholeStackLayer,
 } from '../../../protocols/stack/layers.ts'
 import { ringIdOfMachineOrWord } from '../../../protocols/stack/parts.ts'
-import { LAYER_HEALTH_PROPERTIES, stackProperties } from '../../../protocols/stack/properties.ts'
+import { LAYER_HEALTH_PROPERTIES, wholeStackProperties } from '../../../protocols/stack/properties.ts'
 import { stepIfReached } from './outages.ts'
-import { buildStackViewModel, type StackViewModel } from './stackViewModel.ts'
+import { buildWholeStackViewModel, type WholeStackViewModel } from './stackViewModel.ts'
 import { roundedSumBy } from './statusText.ts'
 
-type Failure = NonNullable<StackViewModel['failure']>
+type Failure = NonNullable<WholeStackViewModel['failure']>
 
 /** The effect of a crash on one layer up to the current step. It reveals nothing about later steps. */
 export interface CrashEffectOnLayer {
-  readonly layer: StackLayer
+  readonly layer: WholeStackLayer
   readonly detectionStep: Step<unknown> | undefined
   /** The time for which the layer has considered the crashed machine alive, in seconds. */
   readonly undetected_s: number
@@ -39,13 +39,13 @@ const secondsBetween = (died: Step<unknown>, time_us: number) => (time_us - died
 export const formatSecondsSince = (died: Step<unknown>, time_us: number): string =>
   `${secondsBetween(died, time_us).toFixed(1)} s`
 
-export function getCrashEffectsOnLayers(model: StackViewModel): CrashEffectOnLayer[] {
+export function getCrashEffectsOnLayers(model: WholeStackViewModel): CrashEffectOnLayer[] {
   const { frame, failure } = model
   if (failure === undefined) return []
   const { crashStep, machine } = failure
   const back = stepIfReached(failure.recoveryStep, frame.cursor)
   const [why, lost, repair] = [detectionReasons(model, failure), losses(model, failure), repairs(model, failure)]
-  return STACK_LAYERS.map((layer) => {
+  return WHOLE_STACK_LAYERS.map((layer) => {
     const step = stepIfReached(failure.detectionSteps.get(layer), frame.cursor)
     const noticed = step === crashStep ? undefined : step
     const end = step ?? back
@@ -63,7 +63,7 @@ export function getCrashEffectsOnLayers(model: StackViewModel): CrashEffectOnLay
       lost: lost[layer] || undefined,
       repair:
         repair[layer] ||
-        (back && recoveryStep && isMachineAliveForLayer(frame, layer, machine) ? 'machine recovered' : undefined),
+        (back && recoveryStep && layerConsidersMachineAlive(frame, layer, machine) ? 'machine recovered' : undefined),
       recoveryTime: recoveryStep && formatSecondsSince(crashStep, recoveryStep.time_us),
     }
   })
@@ -75,22 +75,22 @@ export function getCrashEffectsOnLayers(model: StackViewModel): CrashEffectOnLay
  */
 function findRecoveryStep(
   { recording, cursor }: Frame<unknown>,
-  layer: StackLayer,
+  layer: WholeStackLayer,
   start: number,
 ): Step<unknown> | undefined {
-  const propertyIndex = stackProperties.properties.findIndex(({ name }) => name === LAYER_HEALTH_PROPERTIES[layer])
+  const propertyIndex = wholeStackProperties.properties.findIndex(({ name }) => name === LAYER_HEALTH_PROPERTIES[layer])
   const holds = (index: number) => recording.step(index)?.verdicts[propertyIndex]?.holds
   for (let index = start; index <= cursor; index++) if (holds(index) && !holds(index - 1)) return recording.step(index)
   return undefined
 }
 
 function detectionReasons(
-  { frame, config: { parts } }: StackViewModel,
+  { frame, config: { parts } }: WholeStackViewModel,
   { detectionSteps }: Failure,
-): Record<StackLayer, string> {
+): Record<WholeStackLayer, string> {
   const step = stepIfReached(detectionSteps.get('mapreduce'), frame.cursor)
   const pings = `${parts.mapreduce.timeout_s} s`
-  const waiting = isJobRunning(getMapReduceClusterOfStack(frame))
+  const waiting = isJobRunning(mapReduceLayerOf(frame))
     ? `Needs a Mesos report or ${pings} timeout`
     : 'Pings workers only during a job'
   return {
@@ -108,10 +108,10 @@ function detectionReasons(
 }
 
 function losses(
-  { config: { machines } }: StackViewModel,
+  { config: { machines } }: WholeStackViewModel,
   { lost, world }: Failure,
-): Record<StackLayer, string | false> {
-  const job = getMapReduceClusterOfStack(world)
+): Record<WholeStackLayer, string | false> {
+  const job = mapReduceLayerOf(world)
   const copies = roundedSumBy(
     job.workers.filter(({ name, isUp }) => isUp || name === lost.name),
     ({ state }) => Object.keys(state.blocks).length,
@@ -126,23 +126,23 @@ function losses(
   }
 }
 
-function repairs({ frame, config }: StackViewModel, failure: Failure): Record<StackLayer, string | false> {
+function repairs({ frame, config }: WholeStackViewModel, failure: Failure): Record<WholeStackLayer, string | false> {
   const { machine, crashStep, detectionSteps, recoveryStep, world } = failure
   const tasksAt = (at: Frame<unknown>) => {
-    const { job } = getMapReduceClusterOfStack(at).master
+    const { job } = mapReduceLayerOf(at).master
     return [...(job?.maps ?? []), ...(job?.reduces ?? [])]
   }
   const then = tasksAt(world)
   const restarted = tasksAt(frame).filter(({ attempts }, i) =>
     attempts.slice((then[i]?.attempts.length || 1) - 1, -1).some(({ worker }) => worker === machine),
   )
-  const hasRemovedMachine = (layer: StackLayer) =>
+  const hasRemovedMachine = (layer: WholeStackLayer) =>
     !stepIfReached(recoveryStep, frame.cursor) && stepIfReached(detectionSteps.get(layer), frame.cursor) !== undefined
-  const copied = (layer: StackLayer, kind: 'blocks' | 'words') => {
+  const copied = (layer: WholeStackLayer, kind: 'blocks' | 'words') => {
     // Count the new replicas only up to the step at which the layer recovered. Replicas that are copied later repair a
     // different crash.
     const end = findRecoveryStep(frame, layer, crashStep.index + 1)
-    const { machines } = buildStackViewModel(end ? new Frame(frame.recording, end.index) : frame, config, failure)
+    const { machines } = buildWholeStackViewModel(end ? new Frame(frame.recording, end.index) : frame, config, failure)
     const count = roundedSumBy(machines, ({ inherited }) => inherited[kind].length)
     return count > 0 && `${count} re-replicated`
   }

@@ -8,11 +8,11 @@ import {
   type QuorumRequest,
 } from '../../../protocols/quorum/messages.ts'
 import { HADOOP_FRAMEWORK_NAME, STORE_CLIENT_ADDRESS } from '../../../protocols/stack/addresses.ts'
-import type { StackConfig } from '../../../protocols/stack/config.ts'
+import type { WholeStackConfig } from '../../../protocols/stack/config.ts'
 import {
-  getMapReduceClusterOfStack,
   getStoreClientState,
   liveMachinesInRingOrder,
+  mapReduceLayerOf,
   replicaMachinesForWord,
 } from '../../../protocols/stack/layers.ts'
 import { machineHostingNode } from './layerNodes.ts'
@@ -21,14 +21,14 @@ import { taskOfAttemptId } from './machineContents.ts'
 /**
  * The MapReduce task that the current step is about, with the machine that runs it and the HDFS block that it reads.
  */
-export interface StackTaskPlacement {
+export interface TaskAndItsLocation {
   readonly task: string
   readonly machine: string
   /** The input block of a map task. */
   readonly block: string | undefined
 }
 
-export function currentStackTask(frame: Frame<unknown>, config: StackConfig): StackTaskPlacement | undefined {
+export function findTaskOfCurrentStep(frame: Frame<unknown>, config: WholeStackConfig): TaskAndItsLocation | undefined {
   const { last } = frame
   const body: { slot?: string; machine?: string; launch?: { framework: string; task: string } } = Object(
     Object(last?.input).body,
@@ -45,7 +45,7 @@ export function currentStackTask(frame: Frame<unknown>, config: StackConfig): St
       : (slot ?? Object.keys(now).find((item) => now[item] !== old[item]))
   if (id === undefined || machine === undefined || Object(last?.input).kind === 'lost' || last?.kind === 'lost')
     return undefined
-  const { master, namenode } = getMapReduceClusterOfStack(frame)
+  const { master, namenode } = mapReduceLayerOf(frame)
   const task = taskOfAttemptId(id)
   const split = master.job?.maps.find((map) => map.id === task)?.split
   return {
@@ -72,7 +72,7 @@ export interface KeyValueStoreRequest {
 
 export function currentKeyValueStoreRequest(
   frame: Frame<unknown>,
-  { parts: { quorum } }: StackConfig,
+  { parts: { quorum } }: WholeStackConfig,
 ): KeyValueStoreRequest | undefined {
   const { errands, lookupTimer, operations } = getStoreClientState(frame)
   const [errand] = errands

@@ -8,11 +8,11 @@ import {
   QUORUM_SUBPROTOCOL,
   STORE_CLIENT_ADDRESS,
 } from '../../../protocols/stack/addresses.ts'
-import type { StackConfig } from '../../../protocols/stack/config.ts'
-import type { StackLayer } from '../../../protocols/stack/layers.ts'
-import { nodesOnMachine, ringIdOfMachineOrWord, stackMachineNames } from '../../../protocols/stack/parts.ts'
+import type { WholeStackConfig } from '../../../protocols/stack/config.ts'
+import type { WholeStackLayer } from '../../../protocols/stack/layers.ts'
+import { machineNamesInConfig, nodesOnMachine, ringIdOfMachineOrWord } from '../../../protocols/stack/parts.ts'
 
-export const STACK_LAYER_TITLES: Readonly<Record<StackLayer, string>> = {
+export const STACK_LAYER_TITLES: Readonly<Record<WholeStackLayer, string>> = {
   mapreduce: 'MapReduce',
   mesos: 'Mesos',
   hdfs: 'HDFS',
@@ -20,13 +20,13 @@ export const STACK_LAYER_TITLES: Readonly<Record<StackLayer, string>> = {
   quorum: 'Quorum',
 }
 
-export const STACK_LAYER_MASTERS: Readonly<Partial<Record<StackLayer, Address>>> = {
+export const MASTER_NODE_BY_LAYER: Readonly<Partial<Record<WholeStackLayer, Address>>> = {
   mapreduce: MAPREDUCE_SUBPROTOCOL.toGlobal(MAPREDUCE_MASTER),
   mesos: MESOS_SUBPROTOCOL.toGlobal(MAPREDUCE_MASTER),
   hdfs: NAMENODE,
 }
 
-export function clientsOfStackLayer(layer: StackLayer, { parts }: StackConfig): string[] {
+export function clientsOfLayer(layer: WholeStackLayer, { parts }: WholeStackConfig): string[] {
   const frameworks = [HADOOP_FRAMEWORK_NAME, ...parts.mesos.frameworks.map(({ name }) => name)]
   return {
     mapreduce: [MAPREDUCE_CLIENT],
@@ -37,10 +37,10 @@ export function clientsOfStackLayer(layer: StackLayer, { parts }: StackConfig): 
   }[layer]
 }
 
-export const machineHostingNode = (node: Address | null | undefined, config: StackConfig): string | undefined =>
-  stackMachineNames(config).find((name) => nodesOnMachine(name).some((item) => item === node))
+export const machineHostingNode = (node: Address | null | undefined, config: WholeStackConfig): string | undefined =>
+  machineNamesInConfig(config).find((name) => nodesOnMachine(name).some((item) => item === node))
 
-export function nodeOfLayerOnMachine(layer: StackLayer, machine: string): Address {
+export function nodeOfLayerOnMachine(layer: WholeStackLayer, machine: string): Address {
   if (layer === 'chord') return ringIdOfMachineOrWord(machine)
   const subprotocols = { mapreduce: MAPREDUCE_SUBPROTOCOL, mesos: MESOS_SUBPROTOCOL, quorum: QUORUM_SUBPROTOCOL }
   return subprotocols[layer === 'hdfs' ? 'mapreduce' : layer].toGlobal(machine)
@@ -72,7 +72,7 @@ const HDFS_EVENT_KINDS = new Set<(HdfsMessage | HdfsTimer)['kind']>([
  * Returns the layer that a node belongs to. Workers and the client belong to both MapReduce and HDFS. For them, the
  * layer depends on `input`, the message or timer that they are handling.
  */
-export function stackLayerOfNode(node: Address, input?: unknown): StackLayer {
+export function layerOfNode(node: Address, input?: unknown): WholeStackLayer {
   if (typeof node === 'number') return 'chord'
   if (QUORUM_SUBPROTOCOL.toLocal(node) !== undefined) return 'quorum'
   if (MAPREDUCE_SUBPROTOCOL.toLocal(node) === undefined) return 'mesos'

@@ -5,7 +5,7 @@ import { MAPREDUCE_MASTER, type MapReduceWorkerState, NAMENODE } from '../../../
 import type { Resources } from '../../../protocols/mesos/resources.ts'
 import type { AgentState, AgentTask, MesosMasterState } from '../../../protocols/mesos/state.ts'
 import { MAPREDUCE_SUBPROTOCOL, MESOS_SUBPROTOCOL } from '../../../protocols/stack/addresses.ts'
-import { getStoreReplicaOnMachine, isStackMachineUp } from '../../../protocols/stack/layers.ts'
+import { getStoreReplicaOnMachine, isMachineUp } from '../../../protocols/stack/layers.ts'
 import { ringIdOfMachineOrWord } from '../../../protocols/stack/parts.ts'
 
 interface StackTaskAttempt {
@@ -19,7 +19,7 @@ interface StackTaskAttempt {
  * Everything that the five layers keep on one machine. For a crashed machine, this is its content at the time of the
  * crash.
  */
-export interface StackMachineContents {
+export interface MachineContents {
   readonly name: string
   readonly isUp: boolean
   readonly tasks: readonly StackTaskAttempt[]
@@ -35,11 +35,11 @@ export interface StackMachineContents {
 /** Returns the task that an attempt or a Mesos task belongs to. */
 export const taskOfAttemptId = (id: string): string => id.replace(/\.\d+$/, '')
 
-export function stackMachineContentsOf(world: World<unknown>, name: string): StackMachineContents {
+export function machineContentsOf(world: World<unknown>, name: string): MachineContents {
   const { maps, reduces, blocks } = world.state(MAPREDUCE_SUBPROTOCOL.toGlobal(name)) as MapReduceWorkerState
   const { lacking = [] } = world.state(NAMENODE) as NamenodeState
   const { agents } = world.state(MESOS_SUBPROTOCOL.toGlobal(MAPREDUCE_MASTER)) as MesosMasterState
-  const isAlive = isStackMachineUp(world, name)
+  const isAlive = isMachineUp(world, name)
   return {
     name,
     isUp: isAlive,

@@ -1,8 +1,12 @@
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { Step } from '../../../engine/record/step.ts'
-import { isStackMachineName, MAPREDUCE_SUBPROTOCOL } from '../../../protocols/stack/addresses.ts'
-import { isMachineAliveForLayer, STACK_LAYERS, type StackLayer } from '../../../protocols/stack/layers.ts'
-import { STACK_LAYER_MASTERS, stackLayerOfNode } from './layerNodes.ts'
+import { isMachineName, MAPREDUCE_SUBPROTOCOL } from '../../../protocols/stack/addresses.ts'
+import {
+  layerConsidersMachineAlive,
+  WHOLE_STACK_LAYERS,
+  type WholeStackLayer,
+} from '../../../protocols/stack/layers.ts'
+import { layerOfNode, MASTER_NODE_BY_LAYER } from './layerNodes.ts'
 
 /** A period during which a machine is down. */
 export interface MachineOutage {
@@ -14,7 +18,7 @@ export interface MachineOutage {
    * node again because of outdated information, and then detect the crash a second time. In that case, the later step
    * is stored.
    */
-  readonly detectionSteps: Map<StackLayer, Step<unknown>>
+  readonly detectionSteps: Map<WholeStackLayer, Step<unknown>>
 }
 
 const known = new WeakMap<Recording<unknown>, { read: number; readonly outages: MachineOutage[] }>()
@@ -26,7 +30,7 @@ export function machineOutagesOf(recording: Recording<unknown>): readonly Machin
   while (found.read < recording.length) {
     const step = recording.step(++found.read) as Step<unknown>
     const machine = String(MAPREDUCE_SUBPROTOCOL.toLocal(step.node ?? ''))
-    if (step.kind === 'crash' && isStackMachineName(machine))
+    if (step.kind === 'crash' && isMachineName(machine))
       found.outages.push({ machine, crashStep: step, recoveryStep: undefined, detectionSteps: new Map() })
     for (const outage of found.outages.filter(({ recoveryStep }) => recoveryStep === undefined))
       if (step.kind === 'recover' && machine === outage.machine) outage.recoveryStep = step
@@ -41,13 +45,10 @@ function updateDetection(
   recording: Recording<unknown>,
 ): void {
   const { node, before, after, index } = step
-  const mayLearn = (layer: StackLayer) =>
-    node !== null &&
-    before !== after &&
-    (STACK_LAYER_MASTERS[layer] ?? node) === node &&
-    stackLayerOfNode(node) === layer
-  for (const layer of step === crashStep ? STACK_LAYERS : STACK_LAYERS.filter(mayLearn))
-    if (isMachineAliveForLayer(recording.frame(index), layer, machine)) detectionSteps.delete(layer)
+  const mayLearn = (layer: WholeStackLayer) =>
+    node !== null && before !== after && (MASTER_NODE_BY_LAYER[layer] ?? node) === node && layerOfNode(node) === layer
+  for (const layer of step === crashStep ? WHOLE_STACK_LAYERS : WHOLE_STACK_LAYERS.filter(mayLearn))
+    if (layerConsidersMachineAlive(recording.frame(index), layer, machine)) detectionSteps.delete(layer)
     else if (!detectionSteps.has(layer)) detectionSteps.set(layer, step)
 }
 
@@ -57,7 +58,7 @@ export const stepIfReached = (step: Step<unknown> | undefined, cursor: number): 
 
 export const isOutageUndetected = (
   { crashStep, recoveryStep, detectionSteps }: MachineOutage,
-  layer: StackLayer,
+  layer: WholeStackLayer,
   cursor: number,
 ): boolean =>
   crashStep.index <= cursor && !stepIfReached(recoveryStep, cursor) && !stepIfReached(detectionSteps.get(layer), cursor)

@@ -1,15 +1,11 @@
 import { sum } from 'd3-array'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { formatShortList } from '../../../protocols/mesos/messages.ts'
-import {
-  getMapReduceClusterOfStack,
-  type StackLayer,
-  wordCountsWrittenToStore,
-} from '../../../protocols/stack/layers.ts'
+import { mapReduceLayerOf, type WholeStackLayer, wordCountsWrittenToStore } from '../../../protocols/stack/layers.ts'
 import { ringIdOfMachineOrWord } from '../../../protocols/stack/parts.ts'
 import type { KeyValueStoreRequest } from './currentActivity.ts'
-import type { StackMachineContents } from './machineContents.ts'
-import type { StackViewModel } from './stackViewModel.ts'
+import type { MachineContents } from './machineContents.ts'
+import type { WholeStackViewModel } from './stackViewModel.ts'
 
 export const roundedSumBy = <T>(items: readonly T[], amount: (one: T) => number): number =>
   Number(sum(items, amount).toFixed(3))
@@ -19,9 +15,9 @@ export const formatKeyValueStoreResult = ({ answer, responders, need }: KeyValue
   answer === undefined ? `${responders.length} of ${need}` : `→ ${answer}`
 
 /** Describes the data that one layer has on a machine. */
-export function describeStackCell(
-  layer: StackLayer,
-  { name, tasks, mesosTasks, offered, blocks, incomingBlocks, ring, words }: StackMachineContents,
+export function describeLayerOnMachine(
+  layer: WholeStackLayer,
+  { name, tasks, mesosTasks, offered, blocks, incomingBlocks, ring, words }: MachineContents,
 ): string {
   const items = {
     mapreduce: tasks.map(({ task, is }) => `${task} ${is}`),
@@ -46,13 +42,13 @@ type Lines = readonly [first: string, second: string]
  * Returns two lines of status text for each layer. If the current step is about a task, the lines for MapReduce, Mesos
  * and HDFS describe that task.
  */
-export function describeLayerStatuses(model: StackViewModel): Readonly<Record<StackLayer, Lines>> {
+export function describeLayerStatuses(model: WholeStackViewModel): Readonly<Record<WholeStackLayer, Lines>> {
   const { frame, config, machines, request } = model
-  const { master, client } = getMapReduceClusterOfStack(frame)
+  const { master, client } = mapReduceLayerOf(frame)
   const { job } = master
   const live = machines.filter(({ isUp }) => isUp)
   const copies = live.flatMap(({ blocks }) => blocks)
-  const rooms = live.flatMap((item) => item.mesosTasks)
+  const mesosTasks = live.flatMap((item) => item.mesosTasks)
   const { n, w, r } = config.parts.quorum
   return {
     mapreduce: job
@@ -67,7 +63,7 @@ export function describeLayerStatuses(model: StackViewModel): Readonly<Record<St
             : 'the client stores the input, then submits the job',
         ],
     mesos: [
-      `${roundedSumBy(rooms, ({ cpus }) => cpus)} of ${live.length * config.machines.cpus} CPUs in use`,
+      `${roundedSumBy(mesosTasks, ({ cpus }) => cpus)} of ${live.length * config.machines.cpus} CPUs in use`,
       `open offers: ${formatShortList(live.filter(({ offered }) => offered.cpus > 0).map(({ name }) => name)) || 'none'}`,
     ],
     hdfs: [formatCount(new Set(copies).size, 'block'), `${formatCount(copies.length, 'replica')} on live machines`],
@@ -89,10 +85,10 @@ export function describeLayerStatuses(model: StackViewModel): Readonly<Record<St
   }
 }
 
-function describeCurrentTask({ currentTask, machines }: StackViewModel): Partial<Record<StackLayer, Lines>> {
+function describeCurrentTask({ currentTask, machines }: WholeStackViewModel): Partial<Record<WholeStackLayer, Lines>> {
   if (currentTask === undefined) return {}
   const { task, machine, block } = currentTask
-  const own = machines.find(({ name }) => name === machine) as StackMachineContents
+  const own = machines.find(({ name }) => name === machine) as MachineContents
   const hosts = machines.filter(({ isUp, blocks }) => isUp && blocks.includes(block ?? '')).map(({ name }) => name)
   const isLocal = hosts.includes(machine)
   return {
@@ -102,7 +98,7 @@ function describeCurrentTask({ currentTask, machines }: StackViewModel): Partial
         ? `it reads its block ${isLocal ? 'from the local disk' : 'over the network'}`
         : 'it sums the counts from all map tasks',
     ],
-    mesos: [`Mesos offered ${machine}`, describeStackCell('mesos', own)],
+    mesos: [`Mesos offered ${machine}`, describeLayerOnMachine('mesos', own)],
     ...(block && {
       hdfs: [
         isLocal ? `${machine} stores ${block}` : `${machine} does not store ${block}`,

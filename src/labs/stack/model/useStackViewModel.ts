@@ -1,23 +1,23 @@
 import { useMemo } from 'react'
-import type { StackConfig } from '../../../protocols/stack/config.ts'
+import type { WholeStackConfig } from '../../../protocols/stack/config.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import { machineHostingNode } from './layerNodes.ts'
 import { machineOutagesOf } from './outages.ts'
-import { buildStackViewModel, type StackViewModel } from './stackViewModel.ts'
+import { buildWholeStackViewModel, type WholeStackViewModel } from './stackViewModel.ts'
 
 /**
  * Returns the view model of the current frame. If several machines have crashed, it describes the crash of the selected
  * machine, or else the latest crash.
  */
-export function useStackViewModel(): StackViewModel | undefined {
+export function useStackViewModel(): WholeStackViewModel | undefined {
   const { frame, scenario, recording } = useSession(({ opened }) => opened) ?? {}
   const chosen = useView((view) => view.selected)
   return useMemo(() => {
     if (scenario?.lab !== 'stack' || !frame || !recording) return undefined
-    const config = scenario.config as StackConfig
+    const config = scenario.config as WholeStackConfig
     const past = machineOutagesOf(recording).filter(({ crashStep }) => crashStep.index <= frame.cursor)
     const outage = past.findLast(({ machine }) => machine === machineHostingNode(chosen, config)) ?? past.at(-1)
-    return buildStackViewModel(frame, config, outage)
+    return buildWholeStackViewModel(frame, config, outage)
   }, [frame, scenario, recording, chosen])
 }

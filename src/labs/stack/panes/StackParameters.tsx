@@ -1,20 +1,20 @@
-import type { StackSubprotocolName } from '../../../protocols/stack/addresses.ts'
-import type { StackConfig } from '../../../protocols/stack/config.ts'
+import type { SubprotocolName } from '../../../protocols/stack/addresses.ts'
+import type { WholeStackConfig } from '../../../protocols/stack/config.ts'
 import { editScenario } from '../../../store/session/editScenario.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { SeedStepper } from '../../../ui/controls/SeedStepper.tsx'
-import { minStackMachineCount, withStackMachineCount, withStackSubprotocolConfig } from '../edits.ts'
+import { minMachineCount, withMachineCount, withSubprotocolConfig } from '../edits.ts'
 
-const setting = (label: string, part: StackSubprotocolName, field: string) => (value: number | string) =>
-  editScenario(`“${label}”`, (old) => withStackSubprotocolConfig(old, part, { [field]: Number(value) }))
+const setting = (label: string, part: SubprotocolName, field: string) => (value: number | string) =>
+  editScenario(`“${label}”`, (old) => withSubprotocolConfig(old, part, { [field]: Number(value) }))
 
 /** Form fields for the stack's parameters. A change reruns the scenario immediately. */
 export function StackParameters() {
   const scenario = useSession(({ opened }) => opened?.scenario)
   if (scenario?.lab !== 'stack') return null
-  const { machines, parts } = scenario.config as StackConfig
+  const { machines, parts } = scenario.config as WholeStackConfig
   const { count } = machines
   const { mapreduce, mesos, chord, quorum } = parts
   const sizes = [
@@ -42,9 +42,9 @@ export function StackParameters() {
         label="Machines"
         title="Number of machines. You cannot remove a machine that an action in this scenario refers to"
         value={count}
-        min={minStackMachineCount(scenario)}
+        min={minMachineCount(scenario)}
         max={8}
-        onChange={(to) => editScenario('machines', (old) => withStackMachineCount(old, to))}
+        onChange={(to) => editScenario('machines', (old) => withMachineCount(old, to))}
       />
       {sizes.map(([label, title, part, field, value, max]) => (
         <NumberStepper

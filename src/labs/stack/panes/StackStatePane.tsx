@@ -1,17 +1,21 @@
 import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
-import { isMachineAliveForLayer, STACK_LAYERS, type StackLayer } from '../../../protocols/stack/layers.ts'
+import {
+  layerConsidersMachineAlive,
+  WHOLE_STACK_LAYERS,
+  type WholeStackLayer,
+} from '../../../protocols/stack/layers.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import { StackActions } from '../components/StackActions.tsx'
 import {
+  layerOfNode,
+  MASTER_NODE_BY_LAYER,
   machineHostingNode,
   nodeOfLayerOnMachine,
-  STACK_LAYER_MASTERS,
   STACK_LAYER_TITLES,
-  stackLayerOfNode,
 } from '../model/layerNodes.ts'
-import { describeLayerStatuses, describeStackCell } from '../model/statusText.ts'
+import { describeLayerOnMachine, describeLayerStatuses } from '../model/statusText.ts'
 import { useStackViewModel } from '../model/useStackViewModel.ts'
 import { stackNodeActions } from '../nodeActions.ts'
 
@@ -19,7 +23,7 @@ import { stackNodeActions } from '../nodeActions.ts'
  * For each layer: the title of its row in the inspector, and the names of two state fields. The "Why?" button shows the
  * history of the field `own` for a node on a machine, and of the field `masters` for the layer's master.
  */
-const FIELDS: Readonly<Record<StackLayer, readonly [title: string, own: string, masters?: string]>> = {
+const FIELDS: Readonly<Record<WholeStackLayer, readonly [title: string, own: string, masters?: string]>> = {
   mapreduce: ['Tasks', 'maps', 'workers'],
   mesos: ['Resources', 'tasks', 'agents'],
   hdfs: ['Blocks', 'blocks', 'datanodes'],
@@ -34,7 +38,7 @@ export function StackStatePane() {
   if (model === undefined) return null
   const { frame, config, machines } = model
   const machine = machines.find(({ name }) => name === machineHostingNode(node, config))
-  const layer = stackLayerOfNode(node)
+  const layer = layerOfNode(node)
   return (
     <NodeInspector
       address={node}
@@ -45,8 +49,11 @@ export function StackStatePane() {
       below={!machine && <p>{describeLayerStatuses({ ...model, currentTask: undefined })[layer].join(', ')}.</p>}
     >
       {machine &&
-        STACK_LAYERS.filter((layer) => nodeOfLayerOnMachine(layer, machine.name) === node).map((layer) => {
-          const [before, after] = [describeStackCell(layer, machine.before), describeStackCell(layer, machine)]
+        WHOLE_STACK_LAYERS.filter((layer) => nodeOfLayerOnMachine(layer, machine.name) === node).map((layer) => {
+          const [before, after] = [
+            describeLayerOnMachine(layer, machine.before),
+            describeLayerOnMachine(layer, machine),
+          ]
           return (
             <InspectorField key={layer} title={FIELDS[layer][0]} name={FIELDS[layer][1]} wraps>
               {before === after || before.length + after.length > 26 ? (
@@ -57,10 +64,10 @@ export function StackStatePane() {
             </InspectorField>
           )
         })}
-      {node === STACK_LAYER_MASTERS[layer] && (
+      {node === MASTER_NODE_BY_LAYER[layer] && (
         <InspectorField title="Believed alive" name={FIELDS[layer][2] ?? ''} wraps>
           {machines
-            .filter(({ name }) => isMachineAliveForLayer(frame, layer, name))
+            .filter(({ name }) => layerConsidersMachineAlive(frame, layer, name))
             .map(({ name, isUp }) => (isUp ? name : `${name} (crashed)`))
             .join(', ') || 'none'}
         </InspectorField>

@@ -6,56 +6,51 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { HDFS_LISTING } from '../../../protocols/mapreduce/listing.ts'
 import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
 import type { AnyProtocol } from '../../../protocols/registry.ts'
-import {
-  STACK_SUBPROTOCOLS,
-  STORE_CLIENT_ADDRESS,
-  type StackSubprotocolName,
-} from '../../../protocols/stack/addresses.ts'
-import type { StackConfig } from '../../../protocols/stack/config.ts'
+import { STORE_CLIENT_ADDRESS, SUBPROTOCOLS_BY_NAME, type SubprotocolName } from '../../../protocols/stack/addresses.ts'
+import type { WholeStackConfig } from '../../../protocols/stack/config.ts'
 import { formatRequestBetweenLayers, type RequestBetweenLayers } from '../../../protocols/stack/layerRequests.ts'
-import type { StackLayer } from '../../../protocols/stack/layers.ts'
+import type { WholeStackLayer } from '../../../protocols/stack/layers.ts'
 import { pseudocodeForSubprotocol } from '../../../protocols/stack/listing.ts'
-import { LAB_PROTOCOLS_IN_STACK, scenarioForSubprotocol } from '../../../protocols/stack/parts.ts'
-import { stackProtocol } from '../../../protocols/stack/protocol.ts'
+import { PROTOCOLS_OF_LAYERS, scenarioForSubprotocol } from '../../../protocols/stack/parts.ts'
+import { wholeStackProtocol } from '../../../protocols/stack/protocol.ts'
 import type { BranchTree } from '../../../store/session/branchTree.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
-import { stackLayerOfNode } from '../model/layerNodes.ts'
+import { layerOfNode } from '../model/layerNodes.ts'
 
-export const subprotocolOfStackLayer = (layer: StackLayer): StackSubprotocolName =>
-  layer === 'hdfs' ? 'mapreduce' : layer
+export const subprotocolOfLayer = (layer: WholeStackLayer): SubprotocolName => (layer === 'hdfs' ? 'mapreduce' : layer)
 
 /**
  * Whether a message or timer belongs to HDFS. The MapReduce protocol simulates both MapReduce and HDFS, so its events
  * must be separated.
  */
 const isHdfsInput = (input: unknown): boolean =>
-  stackLayerOfNode(MAPREDUCE_CLIENT, input) === 'hdfs' || Object(input).kind === 'datanodeTick'
+  layerOfNode(MAPREDUCE_CLIENT, input) === 'hdfs' || Object(input).kind === 'datanodeTick'
 
 /**
  * Returns a function that extracts one layer from a run of the whole stack, so that the layer's own lab can draw it.
  * The results are cached, because the views rerender whenever they get a new object.
  */
-export function createLayerRunExtractor(layer: StackLayer): (full: LoadedRun) => LoadedRun {
-  const name = subprotocolOfStackLayer(layer)
-  const lab = LAB_PROTOCOLS_IN_STACK[name]
+export function createLayerRunExtractor(layer: WholeStackLayer): (full: LoadedRun) => LoadedRun {
+  const name = subprotocolOfLayer(layer)
+  const lab = PROTOCOLS_OF_LAYERS[name]
   const share = {
-    part: STACK_SUBPROTOCOLS[name],
+    part: SUBPROTOCOLS_BY_NAME[name],
     ...(layer === 'hdfs' && { has: isHdfsInput }),
   }
   const protocol: AnyProtocol = {
-    ...(stackProtocol as AnyProtocol),
+    ...(wholeStackProtocol as AnyProtocol),
     label: (message) => lab.label(message),
     narration: {
-      ...stackProtocol.narration,
+      ...wholeStackProtocol.narration,
       describeEvent: (event) =>
         isEventOfOtherSubprotocol(event)
           ? 'event in another layer'
           : (describeHandover(event) ?? lab.narration?.describeEvent?.(event)),
     },
-    progress: { ...stackProtocol.progress, stuck: () => [] },
+    progress: { ...wholeStackProtocol.progress, stuck: () => [] },
   }
   const projectionOf = memoizeByIdentity(
-    (full: Recording<unknown>) => new SubprotocolProjection(full, share, stackProtocol),
+    (full: Recording<unknown>) => new SubprotocolProjection(full, share, wholeStackProtocol),
   )
   const recordingOf = (full: Recording<unknown>) => projectionOf(full).recording()
   const frameOf = memoizeByIdentity(({ recording, cursor, revealsFuture }: Frame<unknown>) =>
@@ -94,10 +89,10 @@ function describeHandover({ kind, node, input }: StepEvent): string | undefined 
  * Returns the scenario from which the views of the layer's lab read their settings. This scenario is never run, and its
  * `lab` field stays `stack`.
  */
-function layerScenario(full: Scenario, layer: StackLayer): Scenario {
-  const own = { ...scenarioForSubprotocol(full, subprotocolOfStackLayer(layer)), lab: full.lab, summary: full.summary }
+function layerScenario(full: Scenario, layer: WholeStackLayer): Scenario {
+  const own = { ...scenarioForSubprotocol(full, subprotocolOfLayer(layer)), lab: full.lab, summary: full.summary }
   if (layer === 'hdfs') {
-    const timeout_s = (full.config as StackConfig).parts.mapreduce.datanode_timeout_s
+    const timeout_s = (full.config as WholeStackConfig).parts.mapreduce.datanode_timeout_s
     return { ...own, config: { ...(own.config as object), input: undefined, timeout_s } }
   }
   // The quorum figure draws a client as a writer if the scenario has a put for it. Add a dummy put, so that the store's

@@ -1,7 +1,7 @@
-import type { StackLayer } from '../../../protocols/stack/layers.ts'
+import type { WholeStackLayer } from '../../../protocols/stack/layers.ts'
 import { setActiveProtocolLayer } from '../../../store/activeLayer.ts'
-import { STACK_LAYER_LENSES } from './lenses.ts'
+import { SINGLE_LAYER_VIEWS } from './lenses.ts'
 
 /** Opens a layer in its own lab, at the same step. */
-export const openLayerInLab = (layer: StackLayer): void =>
-  setActiveProtocolLayer(STACK_LAYER_LENSES.find(({ id }) => id === layer))
+export const openLayerInLab = (layer: WholeStackLayer): void =>
+  setActiveProtocolLayer(SINGLE_LAYER_VIEWS.find(({ id }) => id === layer))

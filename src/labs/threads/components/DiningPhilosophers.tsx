@@ -20,8 +20,8 @@ export function DiningPhilosophers({ picture, table, chosen }: DiningPhilosopher
   const { survey, lastAccess } = picture
   const { radius, seats } = table
   const names = survey.code.threads
-  const top = radius - PHILOSOPHER_RADIUS - 6
-  const scale = Math.min(1.1, top / 130)
+  const tableRadius = radius - PHILOSOPHER_RADIUS - 6
+  const scale = Math.min(1.1, tableRadius / 130)
   /**
    * Converts a distance in pixels, along a circle with the radius `circle`, into an angle. The unit of the angle is the
    * distance from one seat to the next.
@@ -30,16 +30,16 @@ export function DiningPhilosophers({ picture, table, chosen }: DiningPhilosopher
   const { deadlocked } = survey
   return (
     <>
-      <circle className={styles.ground} cx={table.x} cy={table.y} r={top} />
-      <TableStatus survey={survey} table={table} isSmall={top < 150} />
+      <circle className={styles.ground} cx={table.x} cy={table.y} r={tableRadius} />
+      <TableStatus survey={survey} table={table} isSmall={tableRadius < 150} />
       {survey.threads.map((thread, i) => {
         const { name, waitsAt } = thread
         const fork = `fork ${i + 1}`
         const holder = survey.memory.cells[fork]?.holder
-        const handOffset = arcToSeats(30 * scale, top - 24 * scale)
+        const handOffset = arcToSeats(30 * scale, tableRadius - 24 * scale)
         const forkSeat = holder == null ? i - 0.5 : holder === name ? i - handOffset : i - 1 + handOffset
-        const forkAt = pointAtDiningSeat(table, forkSeat, top - (holder == null ? 30 : 12) * scale)
-        const plate = pointAtDiningSeat(table, i, top - 26 * scale)
+        const forkAt = pointAtDiningSeat(table, forkSeat, tableRadius - (holder == null ? 30 : 12) * scale)
+        const plate = pointAtDiningSeat(table, i, tableRadius - 26 * scale)
         const side = waitsAt === fork ? -1 : 1
         const gap = arcToSeats(PHILOSOPHER_RADIUS + 6, radius)
         const [from, to] = [gap, 1 - gap].map((part) =>
@@ -66,7 +66,7 @@ export function DiningPhilosophers({ picture, table, chosen }: DiningPhilosopher
               <text
                 className={styles.strong}
                 dy="0.35em"
-                {...pointAtDiningSeat(table, forkSeat, top - (holder == null ? 50 : 34) * scale - 11)}
+                {...pointAtDiningSeat(table, forkSeat, tableRadius - (holder == null ? 50 : 34) * scale - 11)}
               >
                 {i + 1}
               </text>

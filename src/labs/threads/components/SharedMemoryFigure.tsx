@@ -12,10 +12,10 @@ import {
   rectAround,
 } from '../../../scene/graphics/geometry.ts'
 import {
+  type CenteredBox,
   curveBetweenShapes,
   curveOfWaitForGraphEdge,
   type ThreadsLayout,
-  type ThreadsShapeBounds,
 } from '../layout/threadsLayout.ts'
 import {
   formatSharedValue,
@@ -26,7 +26,7 @@ import {
 import styles from './figure.module.css'
 import { threadCssClasses, WaitForGraphArrow } from './threadShapes.tsx'
 
-const centeredRect = ({ width, height }: ThreadsShapeBounds, padding = 0) =>
+const centeredRect = ({ width, height }: CenteredBox, padding = 0) =>
   padRect(rectAround(ORIGIN_POINT, width, height), padding)
 
 interface SharedMemoryFigureProps {
@@ -40,8 +40,8 @@ interface SharedMemoryFigureProps {
 export function SharedMemoryFigure({ picture, plan, room, chosen }: SharedMemoryFigureProps) {
   const { survey, actor, lastAccess } = picture
   const { deadlocked, race } = survey
-  const at = (name: string) => plan.nodes.get(name) as ThreadsShapeBounds
-  const cell = (name: string) => plan.cells.get(name) as ThreadsShapeBounds
+  const at = (name: string) => plan.nodes.get(name) as CenteredBox
+  const cell = (name: string) => plan.cells.get(name) as CenteredBox
   const band = plan.nodes.get(SHARED_MEMORY_ADDRESS)
   const isLastAccess = (name: string, on: string) => name === actor && on === lastAccess?.on
   return (
@@ -126,7 +126,7 @@ export function SharedMemoryFigure({ picture, plan, room, chosen }: SharedMemory
 
 interface ThreadCardProps {
   seen: ThreadStatus
-  spot: ThreadsShapeBounds
+  spot: CenteredBox
   className: string
   isChosen: boolean
 }
@@ -169,8 +169,8 @@ function Connector({ way, look, words }: { way: BezierCurve; look: string | unde
 }
 
 interface AccessArrowProps {
-  thread: ThreadsShapeBounds
-  cell: ThreadsShapeBounds
+  thread: CenteredBox
+  cell: CenteredBox
   used: NonNullable<ThreadsViewModel['lastAccess']>
 }
 

@@ -18,12 +18,7 @@ import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { PhoneViewMenu } from '../../../ui/stage/ViewMenu.tsx'
 import { InterleavingList } from '../interleavings/InterleavingList.tsx'
-import {
-  curveBetweenShapes,
-  layOutThreads,
-  type ThreadsLayout,
-  type ThreadsShapeBounds,
-} from '../layout/threadsLayout.ts'
+import { type CenteredBox, curveBetweenShapes, layOutThreads, type ThreadsLayout } from '../layout/threadsLayout.ts'
 import type { ThreadsViewModel } from '../model/threadsViewModel.ts'
 import { describeThreadStatus, formatSharedValue, formatThreadLocals } from '../model/threadsViewModel.ts'
 import { useThreadsViewModel } from '../model/useThreadsViewModel.ts'
@@ -192,8 +187,8 @@ function ThreadsTables({ survey }: { survey: ThreadsSnapshot }) {
 
 /** Lays out the messages in flight, in screen pixels. */
 function layOutThreadMessages({ frame }: ThreadsViewModel, { nodes }: ThreadsLayout, zoom: number): DrawnMessage[] {
-  const onScreen = (name: string): ThreadsShapeBounds => {
-    const { x, y, width, height } = nodes.get(name) as ThreadsShapeBounds
+  const onScreen = (name: string): CenteredBox => {
+    const { x, y, width, height } = nodes.get(name) as CenteredBox
     return { x: x * zoom, y: y * zoom, width: width * zoom, height: height * zoom }
   }
   const routes = visibleMessages(frame).map(({ record, look }) => ({

@@ -10,7 +10,7 @@ import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import { scheduledThreadStepsOf } from '../model/threadsViewModel.ts'
+import { threadTurnsOf } from '../model/threadsViewModel.ts'
 import { applyInterleaving } from '../scheduling.ts'
 import styles from './InterleavingList.module.css'
 import { ReachableStatesChart } from './ReachableStatesChart.tsx'
@@ -57,7 +57,7 @@ function Results({
   all: InterleavingSummary
   opened: LoadedRun
 }) {
-  const turns = scheduledThreadStepsOf(recording.steps)
+  const turns = threadTurnsOf(recording.steps)
   const taken = turns.filter(({ step }) => step <= cursor).map(({ name }) => name)
   const currentOrder = frame.revealsFuture ? turns.map(({ name }) => name).join() : undefined
   return (
@@ -136,7 +136,7 @@ function tilesOf(scenario: Scenario, order: readonly Address[]) {
   const code = ThreadProgramCode.of(programSetupOf(scenario))
   const recorder = new Recorder(threadsProtocol, { ...scenario, actions: order.map((node) => ({ do: 'run', node })) })
   while (!recorder.advance(100));
-  return scheduledThreadStepsOf(recorder.recording.steps).map(({ name, line }) => {
+  return threadTurnsOf(recorder.recording.steps).map(({ name, line }) => {
     const verb = line.slice(line.indexOf('.') + 1)
     return { name, verb, thread: code.threads.indexOf(name) % 2 }
   })

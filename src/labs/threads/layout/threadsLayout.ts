@@ -10,7 +10,7 @@ import {
 } from '../../../scene/graphics/geometry.ts'
 
 /** The center and size of a shape. */
-export interface ThreadsShapeBounds extends Point {
+export interface CenteredBox extends Point {
   readonly width: number
   readonly height: number
 }
@@ -18,8 +18,8 @@ export interface ThreadsShapeBounds extends Point {
 /** The positions of all shapes. They stay the same for the whole run. */
 export interface ThreadsLayout {
   /** The threads, and the shared memory as a whole. */
-  readonly nodes: ReadonlyMap<string, ThreadsShapeBounds>
-  readonly cells: ReadonlyMap<string, ThreadsShapeBounds>
+  readonly nodes: ReadonlyMap<string, CenteredBox>
+  readonly cells: ReadonlyMap<string, CenteredBox>
   /** Present only for the dining philosophers. */
   readonly table?: DiningTableLayout
 }
@@ -46,7 +46,7 @@ export function layOutThreads({ code, memory }: ThreadsSnapshot, area: PixelRect
   if (memory.setup.program === 'philosophers') {
     const radius = Math.min(area.width, area.height) / 2 - PHILOSOPHER_RADIUS - 6
     const table = { ...middle, radius, seats: code.threads.length }
-    const seats = code.threads.map((name, i): [string, ThreadsShapeBounds] => [
+    const seats = code.threads.map((name, i): [string, CenteredBox] => [
       name,
       { ...pointAtDiningSeat(table, i, table.radius), width: 2 * PHILOSOPHER_RADIUS, height: 2 * PHILOSOPHER_RADIUS },
     ])
@@ -61,7 +61,7 @@ export function layOutThreads({ code, memory }: ThreadsSnapshot, area: PixelRect
   const row = (names: readonly string[], y: number, maxWidth: number, boxHeight: number) => {
     const pitch = Math.min(area.width / names.length, 1.7 * maxWidth)
     const size = { width: Math.min(maxWidth, pitch - 8), height: boxHeight }
-    return names.map((name, i): [string, ThreadsShapeBounds] => [
+    return names.map((name, i): [string, CenteredBox] => [
       name,
       { x: middle.x + (i - (names.length - 1) / 2) * pitch, y, ...size },
     ])
@@ -87,9 +87,9 @@ export function layOutThreads({ code, memory }: ThreadsSnapshot, area: PixelRect
  * Returns a line between the edges of two shapes in different rows. Lines in opposite directions are offset from each
  * other.
  */
-export function curveBetweenShapes(a: ThreadsShapeBounds, b: ThreadsShapeBounds): BezierCurve {
+export function curveBetweenShapes(a: CenteredBox, b: CenteredBox): BezierCurve {
   const down = Math.sign(b.y - a.y)
-  const port = (own: ThreadsShapeBounds, other: ThreadsShapeBounds, side: number) => ({
+  const port = (own: CenteredBox, other: CenteredBox, side: number) => ({
     x: own.x + clamp((other.x - own.x) / 7, -own.width / 3, own.width / 3) + 5 * down,
     y: own.y + side * (own.height / 2 + 3),
   })
@@ -101,7 +101,7 @@ export function curveBetweenShapes(a: ThreadsShapeBounds, b: ThreadsShapeBounds)
  * Returns an edge of the wait-for graph. Within a row, it is an arc whose height grows with its length. Between rows,
  * it is straight.
  */
-export function curveOfWaitForGraphEdge(a: ThreadsShapeBounds, b: ThreadsShapeBounds, area: PixelRect): BezierCurve {
+export function curveOfWaitForGraphEdge(a: CenteredBox, b: CenteredBox, area: PixelRect): BezierCurve {
   if (a.y !== b.y) return curveBetweenShapes(a, b)
   const y = a.y - a.height / 2 - 2
   const span = Math.abs(b.x - a.x) / area.width

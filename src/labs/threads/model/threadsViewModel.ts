@@ -32,13 +32,13 @@ export function buildThreadsViewModel(frame: Frame<ThreadsNodeState>): ThreadsVi
 }
 
 /** A step in which a thread is scheduled, with the line that it runs. */
-export interface ScheduledThreadStep {
+export interface ThreadTurn {
   readonly step: number
   readonly name: string
   readonly line: string
 }
 
-export function scheduledThreadStepsOf(steps: readonly Step<unknown>[]): ScheduledThreadStep[] {
+export function threadTurnsOf(steps: readonly Step<unknown>[]): ThreadTurn[] {
   return steps.flatMap(({ kind, index, node, before }) =>
     kind === 'timer' ? { step: index, name: node as string, line: (before as ThreadState).line as string } : [],
   )

@@ -4,7 +4,7 @@ import {
   type SharedMemoryState,
   type ThreadsNodeState,
 } from '../../../protocols/threads/state.ts'
-import { lastStepOfCodeLine, scheduledThreadStepsOf, type ThreadsViewModel } from './threadsViewModel.ts'
+import { lastStepOfCodeLine, type ThreadsViewModel, threadTurnsOf } from './threadsViewModel.ts'
 
 /** A line that a thread has run. */
 export interface ThreadTraceRow {
@@ -29,7 +29,7 @@ export function threadTraceRows(model: ThreadsViewModel, count: number): ThreadT
   const { recording, cursor } = model.frame
   const variable = findOnlySharedVariable(model)
   const steps = Array.from({ length: cursor }, (_, i) => recording.step(i + 1) as Step<ThreadsNodeState>)
-  const turns = scheduledThreadStepsOf(steps)
+  const turns = threadTurnsOf(steps)
   const skipped = Math.max(0, turns.length - count)
   return turns.slice(skipped).map(({ step, name, line }, i) => {
     const end = Math.min(cursor, lastStepOfCodeLine(recording, step))

@@ -11,7 +11,7 @@ import { useSession } from '../../../store/session/session.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { SeedStepper } from '../../../ui/controls/SeedStepper.tsx'
-import { scheduledThreadStepsOf } from '../model/threadsViewModel.ts'
+import { threadTurnsOf } from '../model/threadsViewModel.ts'
 
 const TITLES = Object.fromEntries(THREAD_PROGRAM_NAMES.map((name) => [name, THREAD_PROGRAMS[name].title])) as Record<
   ThreadProgramName,
@@ -38,7 +38,7 @@ function edit(description: string, change: (config: ThreadsConfig) => ThreadsCon
       .map(({ index, node }) => ({ do: 'crash', step: index, name: node as string }))
     const actions = old.actions.every(({ at_step }) => at_step === undefined)
       ? old.actions
-      : [...scheduledThreadStepsOf(steps).map((turn) => ({ do: 'run', ...turn })), ...kills]
+      : [...threadTurnsOf(steps).map((turn) => ({ do: 'run', ...turn })), ...kills]
           .sort((a, b) => a.step - b.step)
           .map((item) => ({ do: item.do, node: item.name }))
     return {

@@ -1,6 +1,6 @@
 import { useEffect, useMemo } from 'react'
 import { LOAD_BALANCER_NODE, WEB_SERVER_NODES } from '../../../protocols/tiers/names.ts'
-import { getTiersLatency } from '../../../protocols/tiers/result.ts'
+import { getRequestLatency_ms } from '../../../protocols/tiers/result.ts'
 import { scaleMessages } from '../../../scene/graphics/messagePlacement.ts'
 import { type FigureSizingRule, useFigureSpace } from '../../../ui/stage/fitFigure.ts'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
@@ -42,7 +42,7 @@ const BAR_LABEL_WIDTH = 32
 
 /** Returns the end of the time axis for the whole run, rounded up to a multiple of 120 ms. */
 function getTimeAxisEnd(operations: CurrentTiersRun['frame']['operations']): number {
-  return 120 * Math.ceil(Math.max(1, ...operations.map((item) => getTiersLatency(item) ?? 0)) / 120)
+  return 120 * Math.ceil(Math.max(1, ...operations.map((item) => getRequestLatency_ms(item) ?? 0)) / 120)
 }
 
 function Stage({ scenario, config, frame, recording, length }: CurrentTiersRun) {

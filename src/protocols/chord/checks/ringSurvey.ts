@@ -131,8 +131,8 @@ export function findPrincipalNodes(view: Lists): DhtId[] {
     for (let i = 0; i + 1 < list.length; i++) {
       const [a, b] = [list[i] as DhtId, list[i + 1] as DhtId]
       // In the common case, `b` is the next member after `a`, so no member is skipped.
-      const after = indexOf.get(a)
-      if (after !== undefined && members[(after + 1) % count] === b && (a !== b || count === 1)) continue
+      const indexOfA = indexOf.get(a)
+      if (indexOfA !== undefined && members[(indexOfA + 1) % count] === b && (a !== b || count === 1)) continue
       const first = countAtMost(members, a)
       const end = countBelow(members, b)
       if (a < b) {

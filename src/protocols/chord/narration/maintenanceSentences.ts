@@ -6,7 +6,7 @@ import { formatSuccessorList } from '../messages.ts'
  * Returns the reason for a pointer change, such as ", because 50 lies between 44 and 58". Returns an empty string in a
  * ring of one node, where the interval is the whole ring.
  */
-export function explainIdLiesBetween(id: DhtId, from: DhtId, to: DhtId): string {
+export function formatIdBetweenReason(id: DhtId, from: DhtId, to: DhtId): string {
   return from === to || id === from ? '' : `, because ${id} lies between ${from} and ${to}`
 }
 
@@ -35,5 +35,5 @@ export function describeNewPredecessor(self: DhtId, old: DhtId | null, next: Dht
     return say`Node ${nodeInSentence(self)} has no predecessor when node ${nodeInSentence(next)} notifies it, so it ${changedValueInSentence(`sets its predecessor to node ${next}`)}`
   const fromTo = changedValueInSentence(`from ${old} to ${next}`)
   if (isOldDead) return say`It marks that node dead and changes its predecessor ${fromTo}`
-  return say`Node ${nodeInSentence(self)} changes its predecessor ${fromTo}${explainIdLiesBetween(next, old, self)}`
+  return say`Node ${nodeInSentence(self)} changes its predecessor ${fromTo}${formatIdBetweenReason(next, old, self)}`
 }

@@ -15,7 +15,7 @@ import {
 
 const usesFingers = (config: unknown): boolean => (config as ChordConfig).routing === 'finger'
 
-export const idealRingRestoredMilestone: MilestoneRule = ({ config, holds, topologyChange: cause }) => {
+export const milestoneWhenRingIdeal: MilestoneRule = ({ config, holds, topologyChange: cause }) => {
   const isJoin = cause?.kind === 'command' && (cause.input as ChordCommand).do === 'join'
   if (usesFingers(config) && !holds('FingersCorrect'))
     return isJoin ? JOINED_WITH_STALE_FINGERS_MILESTONE : ONLY_FINGERS_STALE_MILESTONE
@@ -27,11 +27,11 @@ export const idealRingRestoredMilestone: MilestoneRule = ({ config, holds, topol
  * Marks the step at which a successor or predecessor becomes wrong. Without this milestone, the timeline would still
  * show "Ring repaired" for a ring that has broken again.
  */
-export const ringNoLongerIdealMilestone: MilestoneRule = ({ event }) =>
+export const milestoneWhenRingNotIdeal: MilestoneRule = ({ event }) =>
   event.kind === 'crash' ? chordMilestones.crash(event.node as DhtId) : chordMilestones.repairNeeded()
 
-export const fingersCorrectAgainMilestone: MilestoneRule = ({ config, holds }) =>
+export const milestoneWhenFingersCorrect: MilestoneRule = ({ config, holds }) =>
   usesFingers(config) && holds('Ideal') ? chordMilestones.fingersRepaired() : undefined
 
-export const fingersBecameStaleMilestone: MilestoneRule = ({ config, holds }) =>
+export const milestoneWhenFingersStale: MilestoneRule = ({ config, holds }) =>
   usesFingers(config) && holds('Ideal') ? chordMilestones.repairNeeded() : undefined

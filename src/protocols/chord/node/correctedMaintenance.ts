@@ -19,7 +19,7 @@ import { replicateOwnedKeys } from './storage.ts'
 /** The requests of the two phases of stabilize. */
 const STABILIZE_REQUESTS: readonly PendingChordRequest['for'][] = ['stabilize', 'better']
 
-export interface ZaveMaintenanceRules extends ChordMaintenanceRules {
+export interface CorrectedMaintenanceRules extends ChordMaintenanceRules {
   /**
    * Whether the node is in the middle of stabilize. If so, it must `defer` requests for its state until it has
    * finished.
@@ -41,11 +41,11 @@ export interface ZaveMaintenanceRules extends ChordMaintenanceRules {
  * While a node waits for another node's state, it defers requests for its own state. This makes reading and updating a
  * list appear atomic.
  */
-export function createZaveMaintenanceRules(
+export function createCorrectedMaintenanceRules(
   rules: ChordMaintenanceRules,
   settings: ChordSettings,
   resumeJoin: (n: ChordState, joining: DhtId, ctx: ChordContext) => void,
-): ZaveMaintenanceRules {
+): CorrectedMaintenanceRules {
   const { successors: length, size } = settings
   const notifies = settings.code.has('stabilize.notify')
   const checksPredecessor = settings.code.has('rectify.query')

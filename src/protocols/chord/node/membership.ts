@@ -26,7 +26,7 @@ import {
   storeChordKeys,
   successorListOf,
 } from '../state.ts'
-import type { ZaveMaintenanceRules } from './correctedMaintenance.ts'
+import type { CorrectedMaintenanceRules } from './correctedMaintenance.ts'
 import { beginChordRequest, type ChordContext, hasPendingChordRequest } from './requests.ts'
 import { chordNextHop } from './routing.ts'
 import { deleteTransferredKeys, replicateOwnedKeys, transferKeysToPredecessor } from './storage.ts'
@@ -43,7 +43,7 @@ function successorForJoiner(n: ChordState, joining: DhtId, self: DhtId): DhtId {
 }
 
 /** Membership changes: create, join (slides 15 and 16) and leave (Stoica et al. 2003, section IV-E.4). */
-export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: ZaveMaintenanceRules | undefined) {
+export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: CorrectedMaintenanceRules | undefined) {
   const { successors: length, size } = settings
 
   function create(n: ChordState, ctx: ChordContext): void {

@@ -10,7 +10,7 @@ import {
   type PendingChordRequest,
 } from '../messages.ts'
 import type { ChordSettings } from '../settings.ts'
-import { createZaveMaintenanceRules } from './correctedMaintenance.ts'
+import { createCorrectedMaintenanceRules } from './correctedMaintenance.ts'
 import { createFixFingersHandlers } from './fixFingers.ts'
 import { createLookupHandlers } from './lookup.ts'
 import { createJoinAndLeaveHandlers } from './membership.ts'
@@ -38,7 +38,7 @@ const DEFERRED_REPLY_TIMEOUTS = 10
 export function chordNodeRole(settings: ChordSettings): ChordRole {
   const standardRules = createChordMaintenanceRules(settings)
   const corrected =
-    settings.variant === 'corrected' ? createZaveMaintenanceRules(standardRules, settings, resumeJoin) : undefined
+    settings.variant === 'corrected' ? createCorrectedMaintenanceRules(standardRules, settings, resumeJoin) : undefined
   const rules = corrected ?? standardRules
   const members = createJoinAndLeaveHandlers(settings, corrected)
   const lookup = createLookupHandlers(settings, {

@@ -11,8 +11,8 @@ import {
 import {
   describeNewPredecessor,
   describePredecessorReply,
-  explainIdLiesBetween,
   explainUnchangedSuccessor,
+  formatIdBetweenReason,
 } from '../narration/maintenanceSentences.ts'
 import { chordMilestones, predecessorChangedMilestone, successorChangedMilestone } from '../narration/milestones.ts'
 import type { ChordSettings } from '../settings.ts'
@@ -94,7 +94,7 @@ export function createChordMaintenanceRules(settings: ChordSettings) {
     if (closer) {
       ctx.announce?.({
         line: 'stabilize.adopt',
-        says: say`Node ${nodeInSentence(ctx.self)} changes its successor ${changedValueInSentence(`from ${old} to ${x}`)}${listChanged ? '' : explainIdLiesBetween(x, dhtIdOfCurrentNode(ctx), old)}`,
+        says: say`Node ${nodeInSentence(ctx.self)} changes its successor ${changedValueInSentence(`from ${old} to ${x}`)}${listChanged ? '' : formatIdBetweenReason(x, dhtIdOfCurrentNode(ctx), old)}`,
         milestone: successorChangedMilestone(dhtIdOfCurrentNode(ctx), x),
       })
     } else {

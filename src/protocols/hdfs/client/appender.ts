@@ -77,7 +77,7 @@ export function onPrimaryReplicaLocated(
  * Handles a replica's confirmation that it has buffered the record. Once all replicas have, asks the primary to append
  * the record.
  */
-export function onReplicaBufferedRecord(
+export function onRecordBufferedByReplica(
   append: RecordAppendProgress,
   from: string,
   settings: MapReduceSettings,

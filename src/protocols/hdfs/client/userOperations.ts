@@ -20,7 +20,7 @@ import {
   onPrimaryReplicaLocated,
   onRecordAppendReply,
   onRecordAppendTimeout,
-  onReplicaBufferedRecord,
+  onRecordBufferedByReplica,
   startRecordAppend,
 } from './appender.ts'
 import { onBlockData, onBlockLocated, onFileReadTimeout, startFileRead } from './reader.ts'
@@ -133,7 +133,7 @@ export function handleHdfsClientEvent(
       return updateAppend(u, event.writer, ctx, (append) => onPrimaryReplicaLocated(append, event, settings, ctx))
     case 'pushed':
       return updateAppend(u, event.writer, ctx, (append) =>
-        onReplicaBufferedRecord(append, event.datanode, settings, ctx),
+        onRecordBufferedByReplica(append, event.datanode, settings, ctx),
       )
     case 'appended':
       return updateAppend(u, event.writer, ctx, (append) => onRecordAppendReply(append, event, settings, ctx))

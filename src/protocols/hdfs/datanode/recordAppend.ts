@@ -12,7 +12,7 @@ import { formatTruncatedList } from '../../mapreduce/text/phrases.ts'
 import type { HdfsMessage } from '../messages.ts'
 import type { BlockId, DatanodeAppendState, HeldPrimaryLease, PendingAppend, StoredBlock } from '../state.ts'
 import { nodeAsSentenceObject } from '../text/nodePhrases.ts'
-import { rebuildBlock } from './blockRecords.ts'
+import { rebuildBlockFromRecords } from './blockRecords.ts'
 
 /** The part of a datanode's state that record append uses. */
 type Datanode = Pick<MapReduceWorkerState, 'blocks'> & DatanodeAppendState
@@ -197,10 +197,10 @@ function writeRecord(
   const stored = d.blocks[block] as StoredBlock
   const data = d.buffers?.[writer]
   const isAlreadyWritten = stored.parts?.some((part) => part.from === offset && part.record === record)
-  if (isFull) d.blocks[block] = rebuildBlock(stored, blockBytes)
+  if (isFull) d.blocks[block] = rebuildBlockFromRecords(stored, blockBytes)
   else if (data !== undefined) {
     const bytes = Math.max(stored.data.length, offset + data.length)
-    d.blocks[block] = rebuildBlock(stored, bytes, { from: offset, record, data })
+    d.blocks[block] = rebuildBlockFromRecords(stored, bytes, { from: offset, record, data })
   }
   if (d.buffers !== undefined) delete d.buffers[writer]
   return isFull || data !== undefined || isAlreadyWritten === true
@@ -224,7 +224,7 @@ export function applyWriteAsSecondary(
     // A newer stamp means a new lease. `base` is the block's length when this lease began. Records after `base` come
     // from an earlier primary and were never acknowledged, so they are discarded.
     d.blocks[block] = { ...(stored as StoredBlock), stamp }
-    if (known < stamp) d.blocks[block] = rebuildBlock(d.blocks[block], base)
+    if (known < stamp) d.blocks[block] = rebuildBlockFromRecords(d.blocks[block], base)
     ok = writeRecord(d, block, message, settings)
   }
   ctx.send(from, { kind: 'applied', writer, block, ok })

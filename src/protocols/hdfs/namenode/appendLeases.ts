@@ -12,7 +12,7 @@ import { PRIMARY_LEASE_DURATION_s } from '../datanode/recordAppend.ts'
 import type { HdfsMessage } from '../messages.ts'
 import type { BlockInfo, NamenodeState } from '../state.ts'
 import { nodeAsSentenceObject } from '../text/nodePhrases.ts'
-import { blockLeaseHolder, freezeBlockInfo, liveReplicasOf, updateBlockInfos } from './blockMetadata.ts'
+import { blockLeaseHolder, freezeBlockInfo, liveDatanodesOfBlock, updateBlockInfos } from './blockMetadata.ts'
 import { chooseReplicaTargets } from './replicaPlacement.ts'
 import { findLeasedFile } from './writeLeases.ts'
 
@@ -26,7 +26,7 @@ export const leaseDurationInTicks = ({ heartbeat_us }: MapReduceSettings, more_u
   Math.ceil((fromSeconds(PRIMARY_LEASE_DURATION_s) + more_us) / heartbeat_us) + 1
 
 /** Answers an append request with the last block of the file and its replicas, with the primary first. */
-export function onFindPrimaryRequest(
+export function onPrimaryLookupRequest(
   n: NamenodeState,
   message: Received<'findPrimary'>,
   from: Address,
@@ -77,7 +77,7 @@ export function onFindPrimaryRequest(
   }
   if (failed !== null) excludeReplica(n, file, failed, stamp, ctx)
   const info = lastBlockOf(n, file)
-  const live = liveReplicasOf(n, info)
+  const live = liveDatanodesOfBlock(n, info)
   const holder = blockLeaseHolder(n, info.id)
   if (holder !== undefined && !live.includes(holder)) {
     const left_us = ((n.leases?.[info.id]?.until ?? 0) - n.tick) * settings.heartbeat_us
@@ -154,7 +154,8 @@ function excludeReplica(n: NamenodeState, file: string, failed: string, stamp: n
   const info = lastBlockOf(n, file)
   const { id, replicas, stamp: now = 0 } = info
   const others = replicas.filter((datanode) => datanode !== failed)
-  if (stamp !== now || others.length === replicas.length || liveReplicasOf(n, { replicas: others }).length === 0) return
+  if (stamp !== now || others.length === replicas.length || liveDatanodesOfBlock(n, { replicas: others }).length === 0)
+    return
   if (blockLeaseHolder(n, id) === failed) return
   updateBlockInfos(n, file, (one) => (one.id === id ? { replicas: others, stamp: now + 1 } : undefined))
   ctx.explain?.({
@@ -185,7 +186,7 @@ export function grantPrimaryLease(
     })
     return
   }
-  const secondaries = liveReplicasOf(n, { replicas }).filter((datanode) => datanode !== from)
+  const secondaries = liveDatanodesOfBlock(n, { replicas }).filter((datanode) => datanode !== from)
   const stamp = before + 1
   const isFirst = holder === from && n.leases?.[block]?.isFirst === true
   n.leases ??= {}

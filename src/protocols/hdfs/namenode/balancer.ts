@@ -5,7 +5,7 @@ import { mapReduceMilestones } from '../../mapreduce/milestones.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
 import type { BalancerOutcome, BalancerRun, BlockId, BlockInfo, BlockMove, NamenodeState } from '../state.ts'
 import { formatBalancerOutcome, formatBlockMoveReason, formatDiskUsage } from '../text/reasonTexts.ts'
-import { blockLeaseHolder, blockVersionsForDiscard, liveReplicasOf, updateBlockInfos } from './blockMetadata.ts'
+import { blockLeaseHolder, liveDatanodesOfBlock, updateBlockInfos, versionsOfBlocksToDelete } from './blockMetadata.ts'
 import { datanodeCapacity, datanodeFreeBytes } from './replicaPlacement.ts'
 
 /**
@@ -208,11 +208,12 @@ export function completeBlockMove(n: NamenodeState, block: BlockId, from: Addres
   // Keep the source replica if another replica was lost in the meantime. Redundancy matters more than balance.
   const isSafe =
     info !== undefined &&
-    liveReplicasOf(n, { replicas: others }).length >= Math.min(liveReplicasOf(n, info).length, n.replication)
+    liveDatanodesOfBlock(n, { replicas: others }).length >=
+      Math.min(liveDatanodesOfBlock(n, info).length, n.replication)
   move.phase = isSafe && others.includes(move.to) ? 'done' : 'failed'
   if (move.phase === 'done') {
     updateBlockInfos(n, move.file, ({ id }) => (id === block ? { replicas: others } : undefined))
-    ctx.send(move.from, { kind: 'discard', blocks: [block], ...blockVersionsForDiscard([block], () => info?.stamp) })
+    ctx.send(move.from, { kind: 'discard', blocks: [block], ...versionsOfBlocksToDelete([block], () => info?.stamp) })
     ctx.explain?.({
       line: 'balance.delete',
       value: move.from,

@@ -1,7 +1,7 @@
 import type { BlockId, BlockInfo, NamenodeState } from '../state.ts'
 
 /** Returns the live datanodes that have a block. */
-export const liveReplicasOf = (n: NamenodeState, { replicas }: Pick<BlockInfo, 'replicas'>) =>
+export const liveDatanodesOfBlock = (n: NamenodeState, { replicas }: Pick<BlockInfo, 'replicas'>) =>
   replicas.filter((datanode) => n.datanodes[datanode]?.alive)
 
 /** Returns the datanode that holds the lease on a block, or undefined if there is no valid lease. */
@@ -43,7 +43,7 @@ export function registerReplicasOnDatanode(n: NamenodeState, datanode: string, b
  * Returns the `stamps` field of a `discard` message: the version number of each block that has one. The datanode keeps
  * a replica whose version is newer.
  */
-export function blockVersionsForDiscard(
+export function versionsOfBlocksToDelete(
   blocks: readonly BlockId[],
   stampOf: (block: BlockId) => number | undefined,
 ): { readonly stamps?: Readonly<Record<BlockId, number>> } {

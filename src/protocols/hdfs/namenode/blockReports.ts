@@ -8,10 +8,10 @@ import type { BlockId, BlockInfo, NamenodeState, ReplicaDeletionReason } from '.
 import { REPLICA_DELETION_REASON_TEXTS } from '../text/reasonTexts.ts'
 import {
   blockLeaseHolder,
-  blockVersionsForDiscard,
-  liveReplicasOf,
+  liveDatanodesOfBlock,
   registerReplicasOnDatanode,
   updateBlockInfos,
+  versionsOfBlocksToDelete,
 } from './blockMetadata.ts'
 import { chooseSurplusReplicas, datanodeFreeBytes } from './replicaPlacement.ts'
 import { rememberReplicasOfOpenFiles } from './writeLeases.ts'
@@ -41,7 +41,7 @@ export function processBlockReport(
     const tooMany = infos.filter((info) => {
       used.add(info.id)
       if (!onDisk.has(info.id) || info.replicas.length <= wanted) return false
-      const live = liveReplicasOf(n, info)
+      const live = liveDatanodesOfBlock(n, info)
       if (live.length <= wanted || blockLeaseHolder(n, info.id) !== undefined) return false
       const choices = chooseSurplusReplicas(n, live, wanted, (datanode) => datanodeFreeBytes(n, datanode))
       const choice = choices.find(({ datanode }) => datanode === from)
@@ -59,7 +59,7 @@ export function processBlockReport(
   ctx.send(from, {
     kind: 'discard',
     blocks: discarded,
-    ...blockVersionsForDiscard(discarded, (id) => grown[id]?.stamp),
+    ...versionsOfBlocksToDelete(discarded, (id) => grown[id]?.stamp),
   })
   if (garbage.length > 0) {
     ctx.explain?.({
@@ -134,7 +134,7 @@ function reconcileReplicas(
     // Drop an empty last block to which nothing was ever appended.
     const now = n.files[file] ?? []
     const last = now.at(-1) as BlockInfo
-    if (isMissing(infos.at(-1) as BlockInfo) && last.bytes === 0 && liveReplicasOf(n, last).length === 0) {
+    if (isMissing(infos.at(-1) as BlockInfo) && last.bytes === 0 && liveDatanodesOfBlock(n, last).length === 0) {
       n.files[file] = Object.freeze(now.slice(0, -1))
     }
   }
@@ -150,7 +150,7 @@ export function hasUnreportedBlockChanges({
   const isUnknown = (name: string, blocks: MapReduceWorkerState['blocks']) =>
     Object.keys(blocks).some((id) => infos.get(id)?.replicas.includes(name) !== true)
   const isOutdated = (info: BlockInfo) =>
-    liveReplicasOf(n, info).some((name) => {
+    liveDatanodesOfBlock(n, info).some((name) => {
       const stored = disks.get(name)?.[info.id]
       return stored === undefined || (stored.stamp !== undefined && stored.data.length > info.bytes)
     })

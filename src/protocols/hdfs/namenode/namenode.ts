@@ -14,9 +14,9 @@ import type { NamenodeState } from '../state.ts'
 import { formatBlockPositionInFile } from '../text/blockOrdinal.ts'
 import { nodeAsSentenceObject } from '../text/nodePhrases.ts'
 import { formatPlacementReason } from '../text/reasonTexts.ts'
-import { grantPrimaryLease, leaseDurationInTicks, onFindPrimaryRequest, onLeaseGivenBack } from './appendLeases.ts'
+import { grantPrimaryLease, leaseDurationInTicks, onLeaseGivenBack, onPrimaryLookupRequest } from './appendLeases.ts'
 import { abortBalancer, expireBlockMoves, startBalancer } from './balancer.ts'
-import { freezeBlockInfo, liveReplicasOf } from './blockMetadata.ts'
+import { freezeBlockInfo, liveDatanodesOfBlock } from './blockMetadata.ts'
 import { processBlockReport } from './blockReports.ts'
 import { chooseReplicaTargets } from './replicaPlacement.ts'
 import {
@@ -60,7 +60,7 @@ export function namenodeRole(settings: MapReduceSettings): MapReduceRole<Namenod
         case 'delete':
           return deleteFile(n, message, from, ctx)
         case 'findPrimary':
-          return onFindPrimaryRequest(n, message, from, settings, ctx)
+          return onPrimaryLookupRequest(n, message, from, settings, ctx)
         case 'askLease':
           return grantPrimaryLease(n, message, from as string, settings, ctx)
         case 'returned':
@@ -191,7 +191,7 @@ function locate(
   const isGone = !isClosed && open === undefined
   const grows = info?.stamp !== undefined
   const bytes = grows ? settings.blockBytes : (info?.bytes ?? 0)
-  const locations = info === undefined ? [] : liveReplicasOf(n, info)
+  const locations = info === undefined ? [] : liveDatanodesOfBlock(n, info)
   const isNear = sameRackAs(n, from)
   locations.sort((a, b) => Number(isNear(b)) - Number(isNear(a)))
   const flags = {
@@ -225,7 +225,7 @@ function listBlocks(n: NamenodeState, files: readonly string[], from: Address, c
   const blocks = known
     ? files.map((file) => ({
         file,
-        blocks: (n.files[file] ?? []).map((info) => ({ bytes: info.bytes, hosts: liveReplicasOf(n, info) })),
+        blocks: (n.files[file] ?? []).map((info) => ({ bytes: info.bytes, hosts: liveDatanodesOfBlock(n, info) })),
       }))
     : null
   ctx.send(from, { kind: 'blocks', files: blocks })

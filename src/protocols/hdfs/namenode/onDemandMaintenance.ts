@@ -3,7 +3,7 @@
 // in a scenario with only HDFS.
 import type { KernelInstruction } from '../../../engine/kernel/instruction.ts'
 import type { World } from '../../../engine/kernel/world.ts'
-import { partitionSeparates } from '../../../engine/network/partition.ts'
+import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import { codeVariantOf } from '../../../engine/scenario/codeMutations.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { isJobRunning, type MapReduceCluster, mapReduceClusterOf } from '../../mapreduce/cluster.ts'
@@ -29,7 +29,7 @@ const hasLeasedFile = (n: NamenodeState) => Object.values(n.open).some(({ lease 
 
 function reachableDatanodes(world: World<MapReduceState>, { workers }: MapReduceCluster): string[] {
   return workers.flatMap(({ name, isUp }) =>
-    isUp && !partitionSeparates(world.networkPartition, name, NAMENODE) ? [name] : [],
+    isUp && !areSeparatedByPartition(world.networkPartition, name, NAMENODE) ? [name] : [],
   )
 }
 
@@ -104,7 +104,7 @@ export function isRepairBlockedByPartition(
   if (waited_us / 1e6 <= MAX_BLOCKED.heartbeats * heartbeat_s + MAX_BLOCKED.timeouts * timeout_s) return false
   const cluster = mapReduceClusterOf(world)
   const isCopying = cluster.namenode.lacking?.some(
-    ({ copy }) => copy !== null && partitionSeparates(world.networkPartition, copy.from, copy.to),
+    ({ copy }) => copy !== null && areSeparatedByPartition(world.networkPartition, copy.from, copy.to),
   )
   return isCopying === true && !isJobRunning(cluster) && world.messagesInFlight().length === 0
 }

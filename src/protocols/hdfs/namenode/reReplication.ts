@@ -6,7 +6,7 @@ import { formatTruncatedList } from '../../mapreduce/text/phrases.ts'
 import type { HdfsMessage } from '../messages.ts'
 import type { BlockId, BlockInfo, NamenodeState, UnderReplicatedBlock } from '../state.ts'
 import { completeBlockMove } from './balancer.ts'
-import { blockLeaseHolder, liveReplicasOf, registerReplicasOnDatanode } from './blockMetadata.ts'
+import { blockLeaseHolder, liveDatanodesOfBlock, registerReplicasOnDatanode } from './blockMetadata.ts'
 import { hasUnreportedBlockChanges } from './blockReports.ts'
 import { chooseReplicaTargets, datanodeFreeBytes } from './replicaPlacement.ts'
 
@@ -59,7 +59,7 @@ export function updateUnderReplicatedBlocks(n: NamenodeState, settings: MapReduc
   const found: UnderReplicatedBlock[] = []
   for (const [file, blocks] of Object.entries(n.files)) {
     for (const [index, info] of blocks.entries()) {
-      const live = liveReplicasOf(n, info)
+      const live = liveDatanodesOfBlock(n, info)
       const isInOneRack = racks.size > 1 && new Set(live.map((name) => n.datanodes[name]?.rack)).size === 1
       if (live.length >= wanted && !(wanted > 1 && isInOneRack)) continue
       const copy = copies.get(info.id) ?? null
@@ -106,7 +106,7 @@ export function reReplicateBlocks(n: NamenodeState, settings: MapReduceSettings,
       continue
     }
     const info = n.files[lack.file]?.[lack.index] as BlockInfo
-    const holders = liveReplicasOf(n, info)
+    const holders = liveDatanodesOfBlock(n, info)
     const maxStreams = lack.queue === 0 ? MAX_URGENT_STREAMS : MAX_STREAMS
     const from = holders
       .filter((datanode) => outgoingStreamsOf(datanode) < maxStreams)
@@ -196,7 +196,7 @@ export function hasPendingBlockWork({ namenode: n, workers }: MapReduceCluster):
     workers.some(({ name, isUp }) => !isUp && n.datanodes[name]?.alive) ||
     hasUnreportedBlockChanges({ namenode: n, workers }) ||
     Object.values(n.files).some((infos) =>
-      infos.some((info) => liveReplicasOf(n, info).length > wanted || canAddReplica(n, info, live)),
+      infos.some((info) => liveDatanodesOfBlock(n, info).length > wanted || canAddReplica(n, info, live)),
     )
   )
 }

@@ -40,7 +40,7 @@ export type ChunkProcessor<R> = (task: TextChunkTask) => Promise<ChunkResult<R>>
  * Wraps a worker's messages in promises. `send` posts a task, and the replies must be passed to `onReply` in the same
  * order.
  */
-export class WorkerRequestQueue<T, R> {
+export class WebWorkerRequestQueue<T, R> {
   readonly #send: (task: T) => void
   readonly #waiting: { resolve(done: R): void; reject(error: unknown): void }[] = []
 

@@ -34,7 +34,10 @@ export function isLastRecordIncomplete(split: SplitBounds, data: ByteString, map
  * Returns the byte range of the lines that a split's map task reads. The range may start and end later than the split.
  * It is empty if the task reads no lines.
  */
-export function byteRangeReadForSplit({ offset, length }: InputSplitByteRange, file: ByteString): InputSplitByteRange {
+export function byteRangeOfLinesInSplit(
+  { offset, length }: InputSplitByteRange,
+  file: ByteString,
+): InputSplitByteRange {
   const first = firstRecordOffset(offset, file, offset)
   const start = Math.max(first, bomLength(offset, file))
   if (first > offset + length || start >= file.length) return { offset: offset + length, length: 0 }

@@ -77,7 +77,7 @@ function eligibleWorkers(
 }
 
 /** Removes a worker from `free` if its last slot has just been filled. */
-export function removeFromFreeSetIfFull(
+export function markWorkerBusyIfFull(
   m: MapReduceMasterState,
   worker: string,
   kind: MapReduceTaskKind,

@@ -73,7 +73,7 @@ export function startReduceAttempt(
 }
 
 /** Handles the master's update about map outputs that are available or lost. */
-export function onMapOutputLocations(
+export function onMapOutputUpdate(
   w: MapReduceWorkerState,
   a: ReduceAttempt,
   message: Received<'outputs'>,

@@ -13,7 +13,7 @@ import {
   attemptsOfTask,
   chooseWorkerForMap,
   chooseWorkerForReduce,
-  removeFromFreeSetIfFull,
+  markWorkerBusyIfFull,
   workersWithFreeSlot,
 } from './chooseWorker.ts'
 
@@ -59,7 +59,7 @@ function scheduleMaps(m: MapReduceMasterState, job: MapReduceJob, ctx: MapReduce
         continue
       }
       assigned.push(assignMapTask(m, job, { task, worker, locality, backup: false }, ctx))
-      removeFromFreeSetIfFull(m, worker, 'map', free)
+      markWorkerBusyIfFull(m, worker, 'map', free)
     }
     if (left.length < waiting.length) job.waitingMaps = left
   }
@@ -87,7 +87,7 @@ function scheduleReduces(
     if (worker === undefined) break
     job.waitingReduces.shift()
     assigned.push(assignReduceTask(m, job, { task, worker, locality: null, backup: false }, ctx))
-    removeFromFreeSetIfFull(m, worker, 'reduce', free)
+    markWorkerBusyIfFull(m, worker, 'reduce', free)
   }
   return assigned
 }

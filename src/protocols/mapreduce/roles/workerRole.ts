@@ -49,7 +49,7 @@ import {
   continueReduceAttempt,
   killReduceAttempt,
   onFetchTimeout,
-  onMapOutputLocations,
+  onMapOutputUpdate,
   onPartitionFetched,
   reportReduceDone,
   retryFailedFetches,
@@ -108,7 +108,7 @@ export function mapReduceWorkerRole(settings: MapReduceSettings): MapReduceRole<
         case 'assignReduce':
           return startReduceAttempt(w, message, settings, ctx)
         case 'outputs':
-          return withReduceAttempt(w, message.attempt, (a) => onMapOutputLocations(w, a, message, settings, ctx))
+          return withReduceAttempt(w, message.attempt, (a) => onMapOutputUpdate(w, a, message, settings, ctx))
         case 'fetch':
           return serveMapOutput(w, message, from as string, ctx)
         case 'piece':

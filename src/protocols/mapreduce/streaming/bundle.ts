@@ -2,7 +2,7 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../config.ts'
 import { jobInputFiles } from '../data/inputFiles.ts'
 import { MAX_SEGMENTER_INPUT_LENGTH, SEGMENTER_CHUNK_PATTERN, SIMPLE_WORD_PATTERN } from '../data/normalizeWords.ts'
-import { mapInputModeOf } from '../settings.ts'
+import { inputModeOfMapFunction } from '../settings.ts'
 import type { UserJobFunctions } from '../state.ts'
 import { EXAMPLE_JOBS, type ExampleJob, exampleJobFunctions } from '../user-functions/exampleJobs.ts'
 import { combinerScript, mapperScript, partitionerScript, reducerScript } from './nodeScripts.ts'
@@ -25,7 +25,7 @@ export function createHadoopStreamingFiles(scenario: Scenario): HadoopStreamingF
     'map.js': map,
     ...(hasCombine ? { 'combine.js': combine } : {}),
     'reduce.js': reduce,
-    'mapper.cjs': mapperScript(mapInputModeOf(config)),
+    'mapper.cjs': mapperScript(inputModeOfMapFunction(config)),
     ...(config.combiner ? { 'combiner.cjs': combinerScript(hasCombine ? 'combine' : 'reduce') } : {}),
     'reducer.cjs': reducerScript(),
   }
@@ -44,7 +44,7 @@ export function createHadoopStreamingFiles(scenario: Scenario): HadoopStreamingF
 /** Returns the user-defined functions, or equivalent source code for the built-in word count. */
 function sourcesOf(config: MapReduceConfig): UserJobFunctions {
   if (config.job !== 'wordcount') return config.job
-  const mode = mapInputModeOf(config)
+  const mode = inputModeOfMapFunction(config)
   const wordCount = exampleJobFunctions(EXAMPLE_JOBS[0] as ExampleJob, mode)
   return mode === 'plainWords' ? { ...wordCount, map: PLAIN_WORDS_MAP } : wordCount
 }

@@ -1,7 +1,7 @@
 import type { MapReduceConfig } from '../config.ts'
 import { inputSplitRanges } from '../data/inputSplits.ts'
 import { readRecordsOfSplit } from '../data/recordReader.ts'
-import { mapInputModeOf } from '../settings.ts'
+import { inputModeOfMapFunction } from '../settings.ts'
 import type { JobInputFile } from '../state.ts'
 
 /** Quotes text so that the shell reads it as one literal word. */
@@ -19,8 +19,11 @@ function mapCommands({ name, data }: JobInputFile, config: MapReduceConfig): str
   const lineCounts = inputSplitRanges(data.length, config.split_bytes ?? config.block_bytes)
     .map(
       (range) =>
-        readRecordsOfSplit({ ...range, fileBytes: data.length }, data.slice(range.offset), mapInputModeOf(config))
-          .length,
+        readRecordsOfSplit(
+          { ...range, fileBytes: data.length },
+          data.slice(range.offset),
+          inputModeOfMapFunction(config),
+        ).length,
     )
     .filter((count) => count > 0)
   if (lineCounts.length <= 1) return [command]

@@ -6,7 +6,7 @@ import { sequentialJobResult } from '../properties.ts'
 import type { KeyValuePair } from '../state.ts'
 
 /** Describes how a user-defined combiner changed the result of a job, and why that is wrong. */
-export interface ResultChangeByCombiner {
+export interface CombinerOutputMismatch {
   readonly change: string
   readonly reason: string
 }
@@ -17,12 +17,12 @@ const REASON =
 /**
  * Compares the job's output with a run without the combiner. Returns undefined if they match or the job is not done.
  */
-export function findResultChangeByCombiner({
+export function findCombinerOutputMismatch({
   client,
   master,
   namenode,
   workers,
-}: MapReduceCluster): ResultChangeByCombiner | undefined {
+}: MapReduceCluster): CombinerOutputMismatch | undefined {
   const { job } = master
   if (client.own === undefined || job?.phase !== 'done') return undefined
   if (!job.maps.some(({ report }) => report !== null && report.combineInputRecords > 0)) return undefined

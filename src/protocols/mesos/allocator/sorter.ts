@@ -22,9 +22,9 @@ export interface FrameworkToRank {
 }
 
 /** A node of the sorter's tree: a role or a framework. Its totals include all its descendants. */
-export interface SorterTreeNode {
+export interface RoleOrFrameworkNode {
   readonly name: string
-  readonly parent: SorterTreeNode | undefined
+  readonly parent: RoleOrFrameworkNode | undefined
   readonly weight: number
   readonly rank: number
   allocated: Resources
@@ -32,7 +32,7 @@ export interface SorterTreeNode {
   /** The sort key. The sibling with the smallest key gets the next offer. */
   figure: number
   /** Sorted in allocation order. */
-  readonly children: SorterTreeNode[]
+  readonly children: RoleOrFrameworkNode[]
   /** True for a framework, false for a role. */
   readonly isFramework: boolean
 }
@@ -49,8 +49,8 @@ export interface TopLevelRole {
  */
 export interface RankingReason {
   readonly by: 'figure' | 'allocations' | 'name'
-  readonly first: SorterTreeNode
-  readonly second: SorterTreeNode
+  readonly first: RoleOrFrameworkNode
+  readonly second: RoleOrFrameworkNode
 }
 
 /**
@@ -60,8 +60,8 @@ export interface RankingReason {
 export class AllocationSorter {
   readonly #module: AllocationModule
   readonly #total: Resources
-  readonly #root: SorterTreeNode
-  readonly #frameworks = new Map<string, SorterTreeNode>()
+  readonly #root: RoleOrFrameworkNode
+  readonly #frameworks = new Map<string, RoleOrFrameworkNode>()
   readonly topLevelRoles: readonly TopLevelRole[]
   /** The top-level role of each framework, by framework name. */
   readonly #topLevelRoleOf = new Map<string, TopLevelRole>()
@@ -77,7 +77,7 @@ export class AllocationSorter {
     this.#module = module
     this.#total = total
     this.#root = createClient('', undefined, 1, 0)
-    const roles = new Map<string, SorterTreeNode>()
+    const roles = new Map<string, RoleOrFrameworkNode>()
     for (const { role } of claims) this.#role(role, roles, weightOf)
     const topRoles = new Map<string, TopLevelRole>()
     for (const claim of claims) {
@@ -85,14 +85,14 @@ export class AllocationSorter {
       topRoles.set(claim.topRole, topRole)
       topRole.allocated = addResources(topRole.allocated, claim.allocated)
       this.#topLevelRoleOf.set(claim.framework, topRole)
-      const role = roles.get(claim.role) as SorterTreeNode
+      const role = roles.get(claim.role) as RoleOrFrameworkNode
       // If a role has subroles, its own frameworks go into a virtual subrole "." that competes with the other subroles.
       const hasRoles = role.children.some(({ isFramework }) => !isFramework)
       const parent = hasRoles ? this.#role(`${claim.role}/.`, roles, () => 1) : role
       const client = createClient(claim.framework, parent, claim.weight, claim.rank, true)
       parent.children.push(client)
       this.#frameworks.set(claim.framework, client)
-      for (let one: SorterTreeNode | undefined = client; one !== undefined; one = one.parent) {
+      for (let one: RoleOrFrameworkNode | undefined = client; one !== undefined; one = one.parent) {
         one.allocated = addResources(one.allocated, claim.allocated)
         one.allocations += claim.allocations
       }
@@ -119,7 +119,7 @@ export class AllocationSorter {
    * Yields all frameworks, or those under `from`, in allocation order. Do not call `charge` while iterating; copy the
    * result first.
    */
-  *order(from: SorterTreeNode = this.#root): Generator<string> {
+  *order(from: RoleOrFrameworkNode = this.#root): Generator<string> {
     for (const child of from.children) {
       if (child.isFramework) yield child.name
       else yield* this.order(child)
@@ -133,7 +133,7 @@ export class AllocationSorter {
   charge(framework: string, resources: Resources): void {
     const topRole = this.topLevelRoleOf(framework)
     topRole.allocated = addResources(topRole.allocated, resources)
-    let client = this.#frameworks.get(framework) as SorterTreeNode
+    let client = this.#frameworks.get(framework) as RoleOrFrameworkNode
     while (client.parent !== undefined) {
       const { children } = client.parent
       client.allocated = addResources(client.allocated, resources)
@@ -145,7 +145,7 @@ export class AllocationSorter {
   }
 
   /** Returns the current shares of all frameworks, in allocation order. */
-  shares(from: SorterTreeNode = this.#root, roles: readonly AllocationCandidate[] = []): FrameworkShare[] {
+  shares(from: RoleOrFrameworkNode = this.#root, roles: readonly AllocationCandidate[] = []): FrameworkShare[] {
     return from.children.flatMap((child) => {
       const { name, allocated, figure, weight, allocations } = child
       if (!child.isFramework) return this.shares(child, [...roles, { name, figure, weight, allocations }])
@@ -161,20 +161,24 @@ export class AllocationSorter {
   precedence(first: string, second: string): RankingReason {
     const [a, b] = [this.#pathTo(first), this.#pathTo(second)]
     const level = a.findIndex((one, i) => one !== b[i])
-    const [x, y] = [a[level] as SorterTreeNode, b[level] as SorterTreeNode]
+    const [x, y] = [a[level] as RoleOrFrameworkNode, b[level] as RoleOrFrameworkNode]
     const by = x.figure !== y.figure ? 'figure' : x.allocations !== y.allocations ? 'allocations' : 'name'
     return { by, first: { ...x }, second: { ...y } }
   }
 
   /** Returns the path from the root of the tree down to the framework. */
-  #pathTo(framework: string): SorterTreeNode[] {
-    const path: SorterTreeNode[] = []
+  #pathTo(framework: string): RoleOrFrameworkNode[] {
+    const path: RoleOrFrameworkNode[] = []
     for (let client = this.#frameworks.get(framework); client !== undefined; client = client.parent)
       path.unshift(client)
     return path
   }
 
-  #role(path: string, roles: Map<string, SorterTreeNode>, weightOf: (role: string) => number): SorterTreeNode {
+  #role(
+    path: string,
+    roles: Map<string, RoleOrFrameworkNode>,
+    weightOf: (role: string) => number,
+  ): RoleOrFrameworkNode {
     const known = roles.get(path)
     if (known !== undefined) return known
     const lastSlash = path.lastIndexOf('/')
@@ -185,11 +189,11 @@ export class AllocationSorter {
     return client
   }
 
-  #sortKeyOf(one: SorterTreeNode): number {
+  #sortKeyOf(one: RoleOrFrameworkNode): number {
     return this.#module.sortKey(one.allocated, one.weight, one.rank, this.#total)
   }
 
-  #sort(from: SorterTreeNode): void {
+  #sort(from: RoleOrFrameworkNode): void {
     for (const child of from.children) {
       this.#sort(child)
       child.figure = this.#sortKeyOf(child)
@@ -198,19 +202,19 @@ export class AllocationSorter {
   }
 
   /** Orders by sort key, then by number of allocations, then by name, like the Mesos sorter. */
-  #compare(a: SorterTreeNode, b: SorterTreeNode): number {
+  #compare(a: RoleOrFrameworkNode, b: RoleOrFrameworkNode): number {
     this.comparisons++
     return a.figure - b.figure || a.allocations - b.allocations || (a.name < b.name ? -1 : 1)
   }
 
   /** Moves a framework or role to its new position among its siblings, after its sort key has changed. */
-  #reinsert(siblings: SorterTreeNode[], moved: SorterTreeNode): void {
+  #reinsert(siblings: RoleOrFrameworkNode[], moved: RoleOrFrameworkNode): void {
     if (siblings.length === 1) return
     siblings.splice(siblings.indexOf(moved), 1)
     let [from, to] = [0, siblings.length]
     while (from < to) {
       const middle = (from + to) >> 1
-      if (this.#compare(siblings[middle] as SorterTreeNode, moved) < 0) from = middle + 1
+      if (this.#compare(siblings[middle] as RoleOrFrameworkNode, moved) < 0) from = middle + 1
       else to = middle
     }
     siblings.splice(from, 0, moved)
@@ -219,11 +223,11 @@ export class AllocationSorter {
 
 function createClient(
   name: string,
-  parent: SorterTreeNode | undefined,
+  parent: RoleOrFrameworkNode | undefined,
   weight: number,
   rank: number,
   isFramework = false,
-): SorterTreeNode {
+): RoleOrFrameworkNode {
   const counts = { allocated: NO_RESOURCES, allocations: 0, figure: 0 }
   return { name, parent, weight, rank, ...counts, children: [], isFramework }
 }

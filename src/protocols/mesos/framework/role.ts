@@ -30,7 +30,7 @@ import {
   submitToGlobalScheduler,
   suppressOffers,
 } from './queue.ts'
-import { onTaskStatusAtFramework } from './statusUpdates.ts'
+import { onStatusUpdateAtFramework } from './statusUpdates.ts'
 
 const REGISTRATION_RETRY_us = fromSeconds(1)
 
@@ -88,7 +88,7 @@ export const createFrameworkRole = ({ requeuesLostTasks }: MesosMutationFlags): 
       case 'conflict':
         return onSharedStateConflict(f, message, ctx)
       case 'statusUpdate':
-        return onTaskStatusAtFramework(f, message, requeuesLostTasks, ctx)
+        return onStatusUpdateAtFramework(f, message, requeuesLostTasks, ctx)
     }
   },
 

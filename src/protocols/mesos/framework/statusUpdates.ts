@@ -7,7 +7,7 @@ import { requeueTask, reviveOffersIfSuppressed } from './queue.ts'
 type StatusUpdate = Extract<MesosMessage, { kind: 'statusUpdate' }>
 
 /** `f.statusUpdate(task)`: updates the framework's record of a task that it launched. */
-export function onTaskStatusAtFramework(
+export function onStatusUpdateAtFramework(
   f: FrameworkState,
   message: StatusUpdate,
   requeues: boolean,

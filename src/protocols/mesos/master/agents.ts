@@ -136,7 +136,7 @@ export function onAgentReport(
   }
   if (entry.state !== 'active') return rejectAgent(m, agent, message.session, ctx)
   if (entry.silent !== 0) entry.silent = 0
-  for (const update of message.updates) onTaskStatusAtMaster(m, agent, message.session, update, flags, ctx, true)
+  for (const update of message.updates) onStatusUpdateAtMaster(m, agent, message.session, update, flags, ctx, true)
   const hasRepeated = resendLostLaunches(m, agent, message, ctx)
   const gone = new Set(
     message.tasks.filter(({ framework }) => isFrameworkRemoved(m, framework)).map(({ framework }) => framework),
@@ -199,7 +199,7 @@ function resendLostLaunches(
  * `isRepeated` means that the agent repeated the update in its report. This shows that a message was lost, so playback
  * does not skip the step.
  */
-export function onTaskStatusAtMaster(
+export function onStatusUpdateAtMaster(
   m: MesosMasterState,
   agent: string,
   session: number,

@@ -23,7 +23,7 @@ export function describeEqualShares(m: MesosMasterState, framework: string): str
  * framework that accepts a whole offer may end up with far more than the others. Returns undefined if the other
  * frameworks can still reach the same share.
  */
-export function describeShareAboveFairShare(
+export function describeUnfairShare(
   m: MesosMasterState,
   framework: string,
   launched: readonly TaskLaunch[],

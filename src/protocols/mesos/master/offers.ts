@@ -27,7 +27,7 @@ export function sendResourceOffer(
       ? null
       : ctx.setTimer({ kind: 'offerTimeout', offer: id }, m.offerTimeout_us, 'background')
   const copyParts = () => parts.map((part) => ({ ...part }))
-  const again = haveTooManyOffersFailed(m)
+  const again = wereTooManyOffersUnused(m)
   m.offers.push({ id, framework, operation, parts: copyParts(), timer, tasks, again })
   const placements = tasks?.map((task) => ({ ...task }))
   ctx.send(framework, { kind: 'offer', offer: id, parts: copyParts(), tasks: placements, again })
@@ -38,7 +38,7 @@ export function sendResourceOffer(
  * Returns whether so many offers in a row have launched no task that the simulation may stop. Without this limit, it
  * would never end if the top-ranked framework declined every offer while the others had tasks waiting.
  */
-export function haveTooManyOffersFailed(m: MesosMasterState): boolean {
+export function wereTooManyOffersUnused(m: MesosMasterState): boolean {
   const frameworkCount = frameworksWantingOffers(m).length
   return frameworkCount > 0 && m.fruitless >= 3 * frameworkCount
 }

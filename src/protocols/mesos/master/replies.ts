@@ -43,7 +43,7 @@ import {
   isFrameworkActive,
   markOfferedResourcesFree,
 } from './allocationState.ts'
-import { describeEqualShares, describeShareAboveFairShare } from './fairness.ts'
+import { describeEqualShares, describeUnfairShare } from './fairness.ts'
 import { applySuppressOrRevive } from './frameworks.ts'
 
 type ReplyOfKind<K extends 'accept' | 'decline'> = Extract<MesosMessage, { kind: K }>
@@ -114,7 +114,7 @@ function describeAllocationEffect(
   if (m.scheduler !== undefined) return ''
   return (
     describeEqualShares(m, framework) ??
-    describeShareAboveFairShare(m, framework, launched) ??
+    describeUnfairShare(m, framework, launched) ??
     (rest.length === 0 ? '' : ` and frees the remaining ${formatResources(sumResources(rest))}`)
   )
 }

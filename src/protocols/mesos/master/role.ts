@@ -13,7 +13,7 @@ import {
 } from '../resources.ts'
 import { onGlobalSchedulerDecided, onTasksSentToGlobalScheduler } from '../schedulers/global.ts'
 import type { MesosMasterState } from '../state.ts'
-import { detectClusterFailures, onAgentReport, onTaskStatusAtMaster, registerAgent, removeAgent } from './agents.ts'
+import { detectClusterFailures, onAgentReport, onStatusUpdateAtMaster, registerAgent, removeAgent } from './agents.ts'
 import {
   allocateOrExplainWhyNot,
   onClusterChanged,
@@ -77,7 +77,7 @@ export const createMesosMasterRole = (flags: MesosMutationFlags): MesosRole<Meso
       case 'report':
         return onAgentReport(m, sender, message, flags, ctx)
       case 'statusUpdate':
-        return onTaskStatusAtMaster(m, sender, message.session ?? 0, message.update, flags, ctx)
+        return onStatusUpdateAtMaster(m, sender, message.session ?? 0, message.update, flags, ctx)
       case 'acknowledge':
         ctx.send(message.agent, message)
         ctx.announce?.({

@@ -11,7 +11,7 @@ import { mesosProperties } from '../invariants/properties.ts'
 import { mesosMutations } from '../mutations.ts'
 import { MESOS_LIMITS, mesosActionSchema, mesosConfigSchema } from './config.ts'
 import { validateReportInterval } from './reportInterval.ts'
-import { DeclaredClusterMembers, objectListInField, type RawScenarioObject } from './roster.ts'
+import { DeclaredClusterMembers, type RawScenarioObject, readObjectListField } from './roster.ts'
 import { validateMesosActions } from './validateActions.ts'
 
 /** The format of Mesos scenarios: the schema and the checks that involve several fields. */
@@ -64,7 +64,7 @@ function validateFrameworks(
   isValidAt: IsValidAtPath,
 ): ValidationError[] {
   if (!isValidAt(['config', 'frameworks'])) roster.isIncomplete = true
-  return objectListInField(config, 'frameworks').flatMap((framework, i) => {
+  return readObjectListField(config, 'frameworks').flatMap((framework, i) => {
     const path = ['config', 'frameworks', i]
     if (!isValidAt(path)) return []
     return [...roster.addNode(framework.name, 'framework', [...path, 'name']), ...roster.addTasks(framework, path)]
@@ -75,8 +75,8 @@ function validateFrameworks(
 function validateQuotas(document: RawScenarioObject, isValidAt: IsValidAtPath): ValidationError[] {
   const validQuotas = (quotas: RawScenarioObject[], path: DocumentPath) =>
     quotas.map((quota, i) => ({ quota, path: [...path, i] })).filter((item) => isValidAt(item.path))
-  const given = validQuotas(objectListInField(document.config as RawScenarioObject, 'quota'), ['config', 'quota'])
-  const set = validQuotas(objectListInField(document, 'actions'), ['actions']).filter(
+  const given = validQuotas(readObjectListField(document.config as RawScenarioObject, 'quota'), ['config', 'quota'])
+  const set = validQuotas(readObjectListField(document, 'actions'), ['actions']).filter(
     ({ quota }) => quota.do === 'setQuota',
   )
   const roles = given.map(({ quota }) => quota.role)
@@ -103,8 +103,8 @@ function validatePreferredAgents(
   roster: DeclaredClusterMembers,
   isValidAt: IsValidAtPath,
 ): ValidationError[] {
-  return objectListInField(config, 'frameworks').flatMap((framework, f) =>
-    objectListInField(framework, 'tasks').flatMap((task, t) => {
+  return readObjectListField(config, 'frameworks').flatMap((framework, f) =>
+    readObjectListField(framework, 'tasks').flatMap((task, t) => {
       const path = ['config', 'frameworks', f, 'tasks', t, 'prefers']
       return isValidAt(path) && isValidAt(path.slice(0, 5)) ? roster.validateAgentNames(task.prefers, path) : []
     }),

@@ -1,7 +1,7 @@
 import { type IsValidAtPath, type ValidationError, validationError } from '../../../engine/scenario/validationError.ts'
 import { RESOURCE_KINDS, type Resources, resourceAmount, sumResources } from '../resources.ts'
 import { DEFAULT_REPORT_INTERVAL_s, type MesosConfig, type MesosTaskConfig } from './config.ts'
-import { objectListInField, type RawScenarioObject } from './roster.ts'
+import { type RawScenarioObject, readObjectListField } from './roster.ts'
 import { toAgentSpecs } from './specs.ts'
 
 type TaskInFile = Partial<Pick<MesosTaskConfig, 'count' | 'duration_s'>> & Resources
@@ -21,7 +21,7 @@ export function validateReportInterval(document: RawScenarioObject, isValidAt: I
   if (!isValidAt(['config']) || !isValidAt(['actions']) || !isValidAt(['until_ms'])) return []
   const config = document.config as RawScenarioObject
   const agents = toAgentSpecs(config.agents as MesosConfig['agents'])
-  const tasks = [...objectListInField(config, 'frameworks').flatMap(tasksOf), ...tasksOfScript(document)]
+  const tasks = [...readObjectListField(config, 'frameworks').flatMap(tasksOf), ...tasksOfScript(document)]
   const seconds = scriptedSeconds(document) + estimateWorkSeconds(tasks, sumResources(agents))
   const minInterval_s = Math.ceil((seconds * agents.length * 10) / MAX_REPORTS) / 10
   const interval_s = (config.report_interval_s as number | undefined) ?? DEFAULT_REPORT_INTERVAL_s
@@ -37,20 +37,20 @@ export function validateReportInterval(document: RawScenarioObject, isValidAt: I
 
 /** Returns how many seconds the scenario's actions and `until_ms` make the run wait. */
 function scriptedSeconds(document: RawScenarioObject): number {
-  const ends_ms = [document, ...objectListInField(document, 'actions')].map(({ until_ms, at_ms }) =>
+  const ends_ms = [document, ...readObjectListField(document, 'actions')].map(({ until_ms, at_ms }) =>
     Number(until_ms ?? at_ms ?? 0),
   )
-  const waits_s = objectListInField(document, 'actions').map(({ seconds }) => Number(seconds ?? 0))
+  const waits_s = readObjectListField(document, 'actions').map(({ seconds }) => Number(seconds ?? 0))
   return Math.max(...ends_ms) / 1000 + waits_s.reduce((all, one) => all + one, 0)
 }
 
 /** Returns a framework's tasks as written in the file, before defaults are applied. */
 function tasksOf(framework: RawScenarioObject): TaskInFile[] {
-  return objectListInField(framework, 'tasks') as unknown as TaskInFile[]
+  return readObjectListField(framework, 'tasks') as unknown as TaskInFile[]
 }
 
 function tasksOfScript(document: RawScenarioObject): TaskInFile[] {
-  return objectListInField(document, 'actions').flatMap(({ do: verb, task, framework }) => {
+  return readObjectListField(document, 'actions').flatMap(({ do: verb, task, framework }) => {
     if (verb === 'submit') return [task as TaskInFile]
     return verb === 'addFramework' ? tasksOf(framework as RawScenarioObject) : []
   })

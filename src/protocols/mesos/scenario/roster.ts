@@ -5,7 +5,7 @@ import { generateTaskNames } from './specs.ts'
 export type RawScenarioObject = Record<string, unknown>
 
 /** Returns the list of objects in the field `name`, or an empty list if that field is not an array. */
-export function objectListInField(fields: RawScenarioObject, name: string): RawScenarioObject[] {
+export function readObjectListField(fields: RawScenarioObject, name: string): RawScenarioObject[] {
   const found = fields?.[name]
   return Array.isArray(found) ? found : []
 }
@@ -65,7 +65,7 @@ export class DeclaredClusterMembers {
 
   /** Adds the tasks of a framework. Returns validation errors for duplicate task names. */
   addTasks(framework: RawScenarioObject, path: DocumentPath): ValidationError[] {
-    return objectListInField(framework, 'tasks').flatMap((task, i) =>
+    return readObjectListField(framework, 'tasks').flatMap((task, i) =>
       this.addTask(framework.name, task, [...path, 'tasks', i]),
     )
   }

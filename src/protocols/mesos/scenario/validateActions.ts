@@ -6,7 +6,7 @@ import {
 } from '../../../engine/scenario/validationError.ts'
 import { DownNodeTracker } from '../../downNodes.ts'
 import { validatePartitionGroups } from '../../validatePartitionGroups.ts'
-import { type DeclaredClusterMembers, objectListInField, type RawScenarioObject } from './roster.ts'
+import { type DeclaredClusterMembers, type RawScenarioObject, readObjectListField } from './roster.ts'
 
 /**
  * Validates the actions in order, and tracks which nodes are in the cluster after each action.
@@ -108,7 +108,7 @@ function validateNames(
     ...requireRole(action.node, 'node', ['node']),
     ...requireRole(action.agent, 'agent', ['agent']),
     ...requireRole(action.framework, 'framework', ['framework']),
-    ...objectListInField(action, 'launches').flatMap(({ agent }, i) =>
+    ...readObjectListField(action, 'launches').flatMap(({ agent }, i) =>
       requireRole(agent, 'agent', ['launches', i, 'agent']),
     ),
     ...agents.flatMap((agent, i) => requireRole(agent, 'agent', ['agents', i])),

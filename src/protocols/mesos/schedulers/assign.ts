@@ -14,19 +14,19 @@ import {
   sumResources,
 } from '../resources.ts'
 import type { MesosMasterState, MesosTaskPlacement } from '../state.ts'
-import type { GlobalQueueTask, GlobalSchedulerState } from './state.ts'
+import type { GlobalSchedulerState, TaskInGlobalQueue } from './state.ts'
 
-export const taskIdWithFramework = (framework: string, task: string) => `${framework}/${task}`
+export const qualifiedTaskId = (framework: string, task: string) => `${framework}/${task}`
 
 /**
  * Returns the waiting tasks whose decision time has elapsed, in the order of the plan. Tasks that are not in the plan
  * come last, longest first.
  */
-function tasksInPlanOrder({ order, waiting }: GlobalSchedulerState): GlobalQueueTask[] {
+function tasksInPlanOrder({ order, waiting }: GlobalSchedulerState): TaskInGlobalQueue[] {
   const positions = new Map(order.map((key, i) => [key, i]))
-  const positionOf = ({ framework, name }: GlobalQueueTask) =>
-    positions.get(taskIdWithFramework(framework, name)) ?? order.length
-  const length = ({ duration_us }: GlobalQueueTask) => duration_us ?? Number.MAX_SAFE_INTEGER
+  const positionOf = ({ framework, name }: TaskInGlobalQueue) =>
+    positions.get(qualifiedTaskId(framework, name)) ?? order.length
+  const length = ({ duration_us }: TaskInGlobalQueue) => duration_us ?? Number.MAX_SAFE_INTEGER
   return waiting.filter(({ decided }) => decided).sort((a, b) => positionOf(a) - positionOf(b) || length(b) - length(a))
 }
 

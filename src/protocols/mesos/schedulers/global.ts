@@ -6,7 +6,7 @@ import { masterAsSentenceSubject } from '../masterSubject.ts'
 import type { MesosContext } from '../messages.ts'
 import type { MesosTaskSpec } from '../scenario/specs.ts'
 import type { FrameworkState, MesosMasterState } from '../state.ts'
-import { taskIdWithFramework } from './assign.ts'
+import { qualifiedTaskId } from './assign.ts'
 import type { GlobalSchedulerState } from './state.ts'
 
 // A monolithic scheduler (Schwarzkopf et al., EuroSys 2013, section 3.1): it has one queue and plans one job at a time.
@@ -61,7 +61,7 @@ function assignedTo(m: MesosMasterState, framework: string): Set<string> {
 }
 
 /** Returns whether the global scheduler has received every task in the framework's queue. */
-export function hasAllWaitingTasksOf(
+export function globalQueueHasAllTasksOf(
   m: MesosMasterState,
   { waiting }: GlobalSchedulerState,
   framework: string,
@@ -79,7 +79,7 @@ function startNextDecision(scheduler: GlobalSchedulerState, ctx: MesosContext): 
   const { decision_us, perTask_us } = scheduler.thinking
   const tasks = scheduler.waiting
     .filter(({ framework, job, decided }) => !decided && framework === next.framework && job === next.job)
-    .map(({ framework, name }) => taskIdWithFramework(framework, name))
+    .map(({ framework, name }) => qualifiedTaskId(framework, name))
   scheduler.busy = true
   ctx.setTimer({ kind: 'decided', tasks }, decision_us + perTask_us * tasks.length, 'foreground')
 }
@@ -91,8 +91,7 @@ export function onGlobalSchedulerDecided(
   ctx: MesosContext,
 ): void {
   scheduler.busy = false
-  for (const one of scheduler.waiting)
-    if (tasks.includes(taskIdWithFramework(one.framework, one.name))) one.decided = true
+  for (const one of scheduler.waiting) if (tasks.includes(qualifiedTaskId(one.framework, one.name))) one.decided = true
   ctx.explain?.({
     line: 'handOver.decide',
     value: formatCount(tasks.length, 'task'),

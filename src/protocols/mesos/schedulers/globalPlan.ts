@@ -4,7 +4,7 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { addResources, copyResources, type Resources, resourcesFit, subtractResources } from '../resources.ts'
 import type { FrameworkConfig, MesosConfig, MesosTaskConfig } from '../scenario/config.ts'
 import { type MesosTaskSpec, toAgentSpecs, toMesosTaskSpecs } from '../scenario/specs.ts'
-import { taskIdWithFramework } from './assign.ts'
+import { qualifiedTaskId } from './assign.ts'
 
 /** A task that the global scheduler knows in advance, with its arrival time. */
 export interface PlannedTask extends Resources {
@@ -62,7 +62,7 @@ function toPlannedTask(
 ): PlannedTask {
   // A task without a duration holds its resources forever.
   const length_us = duration_us ?? Number.MAX_SAFE_INTEGER / 4
-  return { key: taskIdWithFramework(framework, name), ...copyResources(task), arrives_us, duration_us: length_us }
+  return { key: qualifiedTaskId(framework, name), ...copyResources(task), arrives_us, duration_us: length_us }
 }
 
 /**

@@ -3,7 +3,7 @@ import type { MesosConfig } from '../scenario/config.ts'
 import { decisionTimeOf, toAgentSpecs } from '../scenario/specs.ts'
 import { planGlobalTaskOrder } from './globalPlan.ts'
 import type { SchedulerState } from './state.ts'
-import { partitionAgents } from './staticPartition.ts'
+import { divideAgentsAmongFrameworks } from './staticPartition.ts'
 
 /** Returns the initial state of the scenario's scheduler architecture, or undefined for Mesos. */
 export function createSchedulerState(scenario: Scenario): SchedulerState | undefined {
@@ -15,7 +15,7 @@ export function createSchedulerState(scenario: Scenario): SchedulerState | undef
       const names = (all: readonly { readonly name: string }[]) => all.map(({ name }) => name)
       return {
         kind: 'static',
-        owners: partitionAgents(names(toAgentSpecs(config.agents)), names(config.frameworks)),
+        owners: divideAgentsAmongFrameworks(names(toAgentSpecs(config.agents)), names(config.frameworks)),
       }
     }
     case 'global':

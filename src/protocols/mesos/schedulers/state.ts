@@ -24,7 +24,7 @@ export interface StaticPartitionState {
 }
 
 /** A task that a framework has submitted to the global scheduler. */
-export interface GlobalQueueTask extends Resources {
+export interface TaskInGlobalQueue extends Resources {
   readonly framework: string
   readonly name: string
   readonly job: string | null
@@ -40,7 +40,7 @@ export interface GlobalSchedulerState {
   /** The plan: the tasks in start order, each as `framework/task`. */
   readonly order: readonly string[]
   readonly thinking: SchedulerDecisionTime | undefined
-  waiting: GlobalQueueTask[]
+  waiting: TaskInGlobalQueue[]
   /** Whether the scheduler is deciding on a job. Other jobs wait until it has finished. */
   busy: boolean
 }

@@ -9,7 +9,7 @@ import type { MesosMasterState } from '../state.ts'
 import type { StaticPartitionState } from './state.ts'
 
 /** Splits the agents evenly among the frameworks, giving each framework a contiguous range. */
-export function partitionAgents(
+export function divideAgentsAmongFrameworks(
   agents: readonly string[],
   frameworks: readonly string[],
 ): StaticPartitionState['owners'] {

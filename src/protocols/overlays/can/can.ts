@@ -14,7 +14,7 @@ import {
   startCanZoneRepair,
 } from './repair.ts'
 import { getCanNextHop } from './routing.ts'
-import type { CanNeighbor, CanNodeState, CanZoneOwner } from './state.ts'
+import type { CanNeighbor, CanNodeState, NodeWithCanZones } from './state.ts'
 import { anyZonesOverlap, areZonesEqual, type CanZone, idToCanPoint, splitZoneAroundPoint } from './zones.ts'
 import { CanZoneTree } from './zoneTree.ts'
 
@@ -22,7 +22,7 @@ import { CanZoneTree } from './zoneTree.ts'
  * CAN (Ratnasamy et al. 2001): a key is a point in a coordinate space and belongs to the node whose zone contains that
  * point.
  */
-export const canOverlayAlgorithm: OverlayAlgorithm<CanNodeState> = {
+export const overlayAlgorithmForCan: OverlayAlgorithm<CanNodeState> = {
   title: 'CAN',
   listing: pseudocodeForCan,
   properties: ['ZonesTile', 'NeighboursAgree'],
@@ -84,7 +84,7 @@ export const canOverlayAlgorithm: OverlayAlgorithm<CanNodeState> = {
 /** Computes the zones and neighbors that result when the nodes join in the given order. */
 function* computeStates(ids: readonly DhtId[], rules: OverlaySettings): Generator<readonly [DhtId, CanNodeState]> {
   const tree = CanZoneTree.of([], rules.dimensions)
-  const holdings = new Map<DhtId, CanZoneOwner>()
+  const holdings = new Map<DhtId, NodeWithCanZones>()
   const assignZone = (id: DhtId, zone: CanZone) => {
     tree.getOrCreateSubtree(zone).holders.push(id)
     holdings.set(id, { id, zones: Object.freeze([zone]) })
@@ -105,7 +105,7 @@ function* computeStates(ids: readonly DhtId[], rules: OverlaySettings): Generato
       id,
       zones: holding.zones,
       version: 0,
-      neighbours: tree.findNeighbors(holding).map((other) => holdings.get(other) as CanZoneOwner),
+      neighbours: tree.findNeighbors(holding).map((other) => holdings.get(other) as NodeWithCanZones),
     })
   }
   for (const { id, zones, neighbours } of views.values()) {

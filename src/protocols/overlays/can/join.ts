@@ -4,7 +4,7 @@ import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
 import { type QueryForwarder, serveOverlayQuery, transferKeysToOwners } from '../forwarding.ts'
 import type { OverlayContext, OverlayMessageOf } from '../messages.ts'
 import { overlayMilestones } from '../milestones.ts'
-import { explainLateReply, mentionCurrentNode } from '../narrationText.ts'
+import { currentNodeInSentence, explainLateReply } from '../narrationText.ts'
 import type { OverlayQuery } from '../peer.ts'
 import { isOverlayCodeLineEnabled } from '../settings.ts'
 import { getAdvertisedCanNodeInfo, getCanNeighborIds, sendCanZoneUpdate, setCanZones } from './neighbors.ts'
@@ -79,7 +79,7 @@ export function handleZoneGrantedOnJoin(
   setCanZones(n, [zone], neighbours)
   ctx.announce?.({
     line: 'join.zone',
-    says: say`${mentionCurrentNode(ctx)} ${changedValueInSentence('now owns the zone')} ${formatCanZone(zone)}`,
+    says: say`${currentNodeInSentence(ctx)} ${changedValueInSentence('now owns the zone')} ${formatCanZone(zone)}`,
     milestone: overlayMilestones.receiveZone(dhtIdOfCurrentNode(ctx)),
   })
   if (isOverlayCodeLineEnabled(n.rules, 'join.announce'))

@@ -3,9 +3,9 @@ import type { DhtId } from '../../dht/identifiers.ts'
 import { dhtIdOfCurrentNode } from '../../dht/pendingRequests.ts'
 import type { OverlayContext, OverlayMessage, OverlayMessageOf } from '../messages.ts'
 import { overlayMilestones } from '../milestones.ts'
-import { mentionCurrentNode, mentionOverlayNodes } from '../narrationText.ts'
+import { currentNodeInSentence, overlayNodesInSentence } from '../narrationText.ts'
 import { EMPTY_LIST } from '../peer.ts'
-import type { AdvertisedCanNodeInfo, CanNeighbor, CanNodeState, CanZoneOwner } from './state.ts'
+import type { AdvertisedCanNodeInfo, CanNeighbor, CanNodeState, NodeWithCanZones } from './state.ts'
 import { anyZonesOverlap, anyZonesTouch, areZonesEqual, type CanZone, splitZoneInHalf, subtractZone } from './zones.ts'
 
 export const getCanNeighborIds = (n: CanNodeState): DhtId[] => n.neighbours.map(({ id }) => id)
@@ -40,7 +40,7 @@ export function sendCanZoneUpdate(
   if (others.length === 0) return
   const message: OverlayMessage = { kind: 'update', view: getAdvertisedCanNodeInfo(n), ...more }
   for (const id of others) ctx.send(id, message)
-  ctx.explain?.({ line, sends: say`sends an ${messageInSentence('update')} to ${mentionOverlayNodes(others)}` })
+  ctx.explain?.({ line, sends: say`sends an ${messageInSentence('update')} to ${overlayNodesInSentence(others)}` })
 }
 
 /**
@@ -70,7 +70,7 @@ export function mergeAdvertisedNeighborInfo(
     const previousNeighbors = getCanNeighborIds(n)
     setCanZones(n, kept)
     ctx.announce?.({
-      says: say`${mentionCurrentNode(ctx)} ${changedValueInSentence('gives up')} the area that node ${nodeInSentence(from)} also owns`,
+      says: say`${currentNodeInSentence(ctx)} ${changedValueInSentence('gives up')} the area that node ${nodeInSentence(from)} also owns`,
       milestone: overlayMilestones.yieldZone(dhtIdOfCurrentNode(ctx), from),
     })
     sendCanZoneUpdate(n, previousNeighbors, 'update.yield', ctx)
@@ -85,8 +85,8 @@ export function mergeAdvertisedNeighborInfo(
     value: `${from}`,
     outcome: abuts,
     says: hasChanged
-      ? say`${mentionCurrentNode(ctx)} ${changedValueInSentence(changeText)} node ${nodeInSentence(from)}`
-      : say`${mentionCurrentNode(ctx)} checks the zones of node ${nodeInSentence(from)}: no change`,
+      ? say`${currentNodeInSentence(ctx)} ${changedValueInSentence(changeText)} node ${nodeInSentence(from)}`
+      : say`${currentNodeInSentence(ctx)} checks the zones of node ${nodeInSentence(from)}: no change`,
   })
   return hasChanged
 }
@@ -99,7 +99,7 @@ export function mergeAdvertisedNeighborInfo(
  * node that owns further zones gives this one up. If neither node has further zones, they split it. So every node keeps
  * at least one zone.
  */
-function resolveZoneConflict(own: CanZoneOwner, other: CanZoneOwner): readonly CanZone[] {
+function resolveZoneConflict(own: NodeWithCanZones, other: NodeWithCanZones): readonly CanZone[] {
   return other.zones.reduce(
     (zones, theirs) =>
       zones.flatMap((zone) => {

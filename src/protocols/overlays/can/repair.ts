@@ -4,13 +4,13 @@ import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
 import type { OverlayContext, OverlayMessageOf } from '../messages.ts'
 import { overlayMilestones } from '../milestones.ts'
 import {
+  currentNodeInSentence,
   describeNoReply,
   explainLateReply,
   formatShortNodeList,
-  mentionCurrentNode,
-  mentionOverlayNodes,
+  overlayNodesInSentence,
 } from '../narrationText.ts'
-import { awaitOverlayReply, EMPTY_LIST, hasPendingRequestFor, type PendingOverlayRequest } from '../peer.ts'
+import { EMPTY_LIST, hasPendingRequestFor, type PendingOverlayRequest, registerPendingRequest } from '../peer.ts'
 import { isOverlayCodeLineEnabled } from '../settings.ts'
 import { transferKeysToZoneOwners } from './join.ts'
 import {
@@ -22,7 +22,7 @@ import {
   setCanNeighbors,
   setCanZones,
 } from './neighbors.ts'
-import type { CanNodeState, CanZoneOwner, CanZoneRepairProgress } from './state.ts'
+import type { CanNodeState, NodeWithCanZones, ZoneRepairProgress } from './state.ts'
 import { addAndMergeZone, anyZonesOverlap, anyZonesTouch, formatCanZone, totalVolumeOfZones } from './zones.ts'
 import { CanZoneTree } from './zoneTree.ts'
 
@@ -48,15 +48,15 @@ export function startCanZoneRepair(n: CanNodeState, besides: readonly DhtId[], c
   })
   ctx.explain?.({
     line: 'repair.probe',
-    says: say`${mentionCurrentNode(ctx)} runs repair() to check that its neighbors are alive`,
+    says: say`${currentNodeInSentence(ctx)} runs repair() to check that its neighbors are alive`,
   })
   probe(n, [...getCanNeighborIds(n), ...besides], 'repair.probe', ctx)
   probeNextRing(n, ctx)
 }
 
-const getRepairState = (n: CanNodeState): CanZoneRepairProgress => n.upkeep as CanZoneRepairProgress
+const getRepairState = (n: CanNodeState): ZoneRepairProgress => n.upkeep as ZoneRepairProgress
 
-function updateRepairState(n: CanNodeState, found: Partial<CanZoneRepairProgress>): void {
+function updateRepairState(n: CanNodeState, found: Partial<ZoneRepairProgress>): void {
   n.upkeep = Object.freeze({ ...getRepairState(n), ...found })
 }
 
@@ -66,11 +66,11 @@ function probe(n: CanNodeState, ids: readonly DhtId[], line: string, ctx: Overla
   const view = getAdvertisedCanNodeInfo(n)
   updateRepairState(n, { asked: [...getRepairState(n).asked, ...ring] })
   for (const id of ring)
-    ctx.send(id, { kind: 'survey', view, request: awaitOverlayReply(n, id, { for: 'probe' }, ctx) })
+    ctx.send(id, { kind: 'survey', view, request: registerPendingRequest(n, id, { for: 'probe' }, ctx) })
   ctx.explain?.({
     line,
     value: formatShortNodeList(ring),
-    sends: say`sends a ${messageInSentence('probe')} to ${mentionOverlayNodes(ring)}${line === 'repair.ring' ? ' farther away' : ''}`,
+    sends: say`sends a ${messageInSentence('probe')} to ${overlayNodesInSentence(ring)}${line === 'repair.ring' ? ' farther away' : ''}`,
   })
 }
 
@@ -119,7 +119,7 @@ export function handleCanZoneRepairTimeout(n: CanNodeState, waiting: PendingOver
   probeNextRing(n, ctx)
 }
 
-const getKnownOwners = (n: CanNodeState, ctx: OverlayContext): CanZoneOwner[] => [
+const getKnownOwners = (n: CanNodeState, ctx: OverlayContext): NodeWithCanZones[] => [
   { id: dhtIdOfCurrentNode(ctx), zones: n.zones },
   ...getRepairState(n).alive,
 ]
@@ -135,7 +135,7 @@ function probeNextRing(n: CanNodeState, ctx: OverlayContext): void {
   if (hole.length > 0 && hasRival) {
     // Two nodes that repair the same area would assign its zones twice, so this node waits. Each wait is longer,
     // because repairing a large area takes time.
-    awaitOverlayReply(n, dhtIdOfCurrentNode(ctx), { for: 'turn' }, ctx, 4 * (turns + 1) ** 2)
+    registerPendingRequest(n, dhtIdOfCurrentNode(ctx), { for: 'turn' }, ctx, 4 * (turns + 1) ** 2)
     return ctx.explain?.({
       line: 'repair.wait',
       says: say`It waits, because another node is repairing the same area`,
@@ -173,15 +173,15 @@ function assignVacantZones(n: CanNodeState, ctx: OverlayContext): void {
   ctx.send(newOwner.id, {
     kind: 'takeover',
     vacancy,
-    request: awaitOverlayReply(n, newOwner.id, { for: 'takeover' }, ctx),
+    request: registerPendingRequest(n, newOwner.id, { for: 'takeover' }, ctx),
   })
   ctx.explain?.({
     line: 'repair.takeover',
     value: `${newOwner.id}`,
     says:
       newOwner.id === ctx.self
-        ? say`But zone ${formatCanZone(zone)} has no owner, so ${mentionOverlayNodes([newOwner.id])}, its smallest neighbor, will take over`
-        : say`But zone ${formatCanZone(zone)} has no owner, so its smallest neighbor, ${mentionOverlayNodes([newOwner.id])}, is asked to take over`,
+        ? say`But zone ${formatCanZone(zone)} has no owner, so ${overlayNodesInSentence([newOwner.id])}, its smallest neighbor, will take over`
+        : say`But zone ${formatCanZone(zone)} has no owner, so its smallest neighbor, ${overlayNodesInSentence([newOwner.id])}, is asked to take over`,
   })
 }
 
@@ -196,14 +196,14 @@ export function handleCanTakeover(
   if ([n, ...live].some(({ zones }) => anyZonesOverlap(zones, [zone]))) {
     ctx.explain?.({
       line: 'takeover.take',
-      says: say`${mentionCurrentNode(ctx)} does not take over zone ${formatCanZone(zone)}, because that zone already has an owner`,
+      says: say`${currentNodeInSentence(ctx)} does not take over zone ${formatCanZone(zone)}, because that zone already has an owner`,
     })
   } else {
     setCanZones(n, addAndMergeZone(n.zones, zone))
     removeReplacedNeighbors(n, dead, [zone])
     ctx.announce?.({
       line: 'takeover.take',
-      says: say`${mentionCurrentNode(ctx)} ${changedValueInSentence('takes over')} the zone ${formatCanZone(zone)}`,
+      says: say`${currentNodeInSentence(ctx)} ${changedValueInSentence('takes over')} the zone ${formatCanZone(zone)}`,
       milestone: overlayMilestones.takeOverZone(dhtIdOfCurrentNode(ctx)),
     })
     sendCanZoneUpdate(n, [...live.map(({ id }) => id), ...around], 'takeover.update', ctx, { dead })
@@ -224,7 +224,7 @@ function finishRepair(n: CanNodeState, ctx: OverlayContext): void {
     ctx.explain?.({
       line: 'repair.forget',
       value: formatShortNodeList(deadNeighbors),
-      says: say`It ${changedValueInSentence('removes')} ${mentionOverlayNodes(deadNeighbors)} from its neighbors`,
+      says: say`It ${changedValueInSentence('removes')} ${overlayNodesInSentence(deadNeighbors)} from its neighbors`,
     })
   }
   transferKeysToZoneOwners(n, ctx)

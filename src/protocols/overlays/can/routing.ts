@@ -3,7 +3,7 @@ import type { DhtId } from '../../dht/identifiers.ts'
 import { dhtIdOfCurrentNode } from '../../dht/pendingRequests.ts'
 import type { DhtNextHop } from '../../dht/simulateLookup.ts'
 import type { OverlayContext } from '../messages.ts'
-import { mentionCurrentNode, mentionTargetKeyOrId } from '../narrationText.ts'
+import { currentNodeInSentence, targetKeyOrIdInSentence } from '../narrationText.ts'
 import type { OverlayQuery } from '../peer.ts'
 import type { CanNodeState } from './state.ts'
 import { anyZoneContains, distanceToZones, formatCanPoint, idToCanPoint } from './zones.ts'
@@ -42,21 +42,24 @@ export function chooseCanNextHop(
   const hop = getCanNextHop(n, dhtIdOfCurrentNode(ctx), errand.key, dead, path)
   if (ctx.explain === undefined) return hop
   const point = idToCanPoint(errand.key, n.rules)
-  const target = mentionTargetKeyOrId(errand)
+  const target = targetKeyOrIdInSentence(errand)
   ctx.explain({ line: 'route.if', value: formatCanPoint(point), outcome: hop?.owner === true })
   if (hop?.owner)
-    ctx.explain({ line: 'route.deliver', says: say`${mentionCurrentNode(ctx)} owns the zone that contains ${target}` })
+    ctx.explain({
+      line: 'route.deliver',
+      says: say`${currentNodeInSentence(ctx)} owns the zone that contains ${target}`,
+    })
   else if (hop === null)
     ctx.explain({
       line: 'route.nearest',
       value: 'none',
-      says: say`${mentionCurrentNode(ctx)} has no more neighbors to try on the way to ${target}`,
+      says: say`${currentNodeInSentence(ctx)} has no more neighbors to try on the way to ${target}`,
     })
   else
     ctx.explain({
       line: 'route.nearest',
       value: `${hop.next}`,
-      says: say`${mentionCurrentNode(ctx)} picks its neighbor ${nodeInSentence(hop.next)}, whose zone is closest to ${target}`,
+      says: say`${currentNodeInSentence(ctx)} picks its neighbor ${nodeInSentence(hop.next)}, whose zone is closest to ${target}`,
     })
   return hop
 }

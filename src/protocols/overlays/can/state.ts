@@ -3,7 +3,7 @@ import type { OverlayPeer } from '../peer.ts'
 import type { CanZone } from './zones.ts'
 
 /** A node with its zones. A node has more than one zone only after a takeover. */
-export interface CanZoneOwner {
+export interface NodeWithCanZones {
   readonly id: DhtId
   readonly zones: readonly CanZone[]
 }
@@ -16,26 +16,26 @@ export interface AdvertisedCanNodeInfo {
   readonly zones: readonly CanZone[]
   /** Incremented whenever the node's zones change. Receivers use it to ignore older information that arrives late. */
   readonly version: number
-  readonly neighbours: readonly CanZoneOwner[]
+  readonly neighbours: readonly NodeWithCanZones[]
 }
 
-export type CanNeighbor = CanZoneOwner & AdvertisedCanNodeInfo
+export type CanNeighbor = NodeWithCanZones & AdvertisedCanNodeInfo
 
 export interface CanNodeState extends OverlayPeer {
   zones: readonly CanZone[]
   /** Sorted by ID. */
   neighbours: readonly CanNeighbor[]
   version?: number
-  upkeep?: CanZoneRepairProgress
+  upkeep?: ZoneRepairProgress
 }
 
 /** The progress of a node's repair. */
-export interface CanZoneRepairProgress {
+export interface ZoneRepairProgress {
   readonly asked: readonly DhtId[]
-  readonly alive: readonly CanZoneOwner[]
+  readonly alive: readonly NodeWithCanZones[]
   readonly dead: readonly DhtId[]
   /** The nodes that other nodes reported and that have not been probed yet. */
-  readonly hearsay: readonly CanZoneOwner[]
+  readonly hearsay: readonly NodeWithCanZones[]
   /**
    * Extra nodes that the user asked this node to contact. They may belong to a disconnected part of the overlay that
    * could border this node anywhere. So if any are given, the repair probes every node that it hears about.
@@ -52,7 +52,7 @@ export interface CanZoneRepairProgress {
 }
 
 /** A zone to take over, with the live nodes around it. */
-export interface CanVacantZone {
+export interface VacantCanZone {
   readonly zone: CanZone
   readonly around: readonly DhtId[]
   readonly dead: readonly DhtId[]

@@ -2,7 +2,7 @@ import type { DhtId } from '../../dht/identifiers.ts'
 import type { OverlaySettings } from '../settings.ts'
 
 /** Every coordinate runs from 0 to this value and then wraps around, so the space is a torus. */
-export const CAN_SPACE_SIDE_LENGTH = 64
+export const COORDINATE_SPACE_WIDTH = 64
 export const CAN_AXES = ['x', 'y', 'z', 'w'] as const
 
 export type CanPoint = readonly number[]
@@ -21,7 +21,7 @@ export interface CanZone {
 
 export function zoneFromBinaryCode(code: string, dimensions: number): CanZone {
   const low = CAN_AXES.slice(0, dimensions).map((): number => 0)
-  const high = low.map((): number => CAN_SPACE_SIDE_LENGTH)
+  const high = low.map((): number => COORDINATE_SPACE_WIDTH)
   for (let i = 0; i < code.length; i++) {
     const axis = i % dimensions
     const moved = code[i] === '1' ? low : high
@@ -73,7 +73,7 @@ export function zonesTouch(a: CanZone, b: CanZone): boolean {
     const bLow = b.low[axis] as number
     const bHigh = b.high[axis] as number
     if (aLow < bHigh && bLow < aHigh) continue
-    if (aHigh % CAN_SPACE_SIDE_LENGTH !== bLow && bHigh % CAN_SPACE_SIDE_LENGTH !== aLow) return false
+    if (aHigh % COORDINATE_SPACE_WIDTH !== bLow && bHigh % COORDINATE_SPACE_WIDTH !== aLow) return false
     abutting++
   }
   return abutting <= 1
@@ -97,8 +97,8 @@ export function distanceToZones(zones: readonly CanZone[], point: CanPoint): num
         below <= 0 && above <= 0
           ? 0
           : Math.min(
-              (below + CAN_SPACE_SIDE_LENGTH) % CAN_SPACE_SIDE_LENGTH,
-              (above + CAN_SPACE_SIDE_LENGTH) % CAN_SPACE_SIDE_LENGTH,
+              (below + COORDINATE_SPACE_WIDTH) % COORDINATE_SPACE_WIDTH,
+              (above + COORDINATE_SPACE_WIDTH) % COORDINATE_SPACE_WIDTH,
             )
       return sum + gap * gap
     }, 0)

@@ -2,7 +2,7 @@ import { messageInSentence, say } from '../../../engine/kernel/role.ts'
 import { type DhtId, sortIdsAscending } from '../../dht/identifiers.ts'
 import { countIdsInRange, type IdRange, isInIdRange, listIdsInRange, sampleIdsInRange } from '../idRanges.ts'
 import { formatOverlayKeyOperation } from '../messages.ts'
-import { mentionCurrentNode } from '../narrationText.ts'
+import { currentNodeInSentence } from '../narrationText.ts'
 import type { OverlayAlgorithm } from '../overlay.ts'
 import { createOverlayPeer, EMPTY_LIST } from '../peer.ts'
 import type { OverlaySettings } from '../settings.ts'
@@ -45,7 +45,9 @@ export const kademliaOverlayAlgorithm: OverlayAlgorithm<KademliaNodeState> = {
     }
   },
   startTask(n, task, ctx) {
-    ctx.explain?.({ says: say`${mentionCurrentNode(ctx)} runs ${messageInSentence(formatOverlayKeyOperation(task))}` })
+    ctx.explain?.({
+      says: say`${currentNodeInSentence(ctx)} runs ${messageInSentence(formatOverlayKeyOperation(task))}`,
+    })
     startKademliaLookup(n, task, undefined, ctx)
   },
   join: startKademliaJoin,

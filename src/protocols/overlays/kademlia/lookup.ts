@@ -12,13 +12,13 @@ import { type DhtLookupResult, FAILED_DHT_LOOKUP } from '../../dht/lookupResults
 import { dhtIdOfCurrentNode } from '../../dht/pendingRequests.ts'
 import { milestoneForOverlayAnswer } from '../answerMilestone.ts'
 import { formatOverlayKeyOperation, type OverlayContext, type OverlayMessageOf } from '../messages.ts'
-import { formatShortNodeList, mentionCurrentNode, mentionOverlayNodes } from '../narrationText.ts'
+import { currentNodeInSentence, formatShortNodeList, overlayNodesInSentence } from '../narrationText.ts'
 import {
-  awaitOverlayReply,
   deleteKeyAfterTransfer,
   EMPTY_LIST,
   type OverlayKeyOperation,
   type OverlayStoredValue,
+  registerPendingRequest,
   storeOverlayKey,
 } from '../peer.ts'
 import {
@@ -116,14 +116,14 @@ function advance(n: KademliaNodeState, lookup: KademliaLookup, ctx: OverlayConte
       kind,
       key: errand.key,
       isUpkeep: isMaintenanceLookup(lookup),
-      request: awaitOverlayReply(n, id, { for: 'find', search: number }, ctx),
+      request: registerPendingRequest(n, id, { for: 'find', search: number }, ctx),
     })
   if (next.length === 0) ctx.explain?.({ line: 'lookup.while', value: 'waiting' })
   else
     ctx.explain?.({
       line: 'lookup.ask',
       value: formatShortNodeList(next),
-      sends: say`sends ${messageInSentence(`${kind.toUpperCase()}(${errand.key})`)} to the next closest ${next.length === 1 ? 'candidate' : 'candidates'}, ${mentionOverlayNodes(next)}`,
+      sends: say`sends ${messageInSentence(`${kind.toUpperCase()}(${errand.key})`)} to the next closest ${next.length === 1 ? 'candidate' : 'candidates'}, ${overlayNodesInSentence(next)}`,
     })
   return replaceLookup(n, number, withCandidateStatus(lookup, next, 'asked'))
 }
@@ -151,8 +151,8 @@ export function handleKademliaLookupReply(
       value: formatShortNodeList(idsOf(best)),
       says:
         nearer.length === 0
-          ? say`${mentionCurrentNode(ctx)} finds no closer nodes in the reply from node ${nodeInSentence(from)}`
-          : say`${mentionCurrentNode(ctx)} learns about ${mentionOverlayNodes(nearer)} from node ${nodeInSentence(from)}`,
+          ? say`${currentNodeInSentence(ctx)} finds no closer nodes in the reply from node ${nodeInSentence(from)}`
+          : say`${currentNodeInSentence(ctx)} learns about ${overlayNodesInSentence(nearer)} from node ${nodeInSentence(from)}`,
     })
   }
   return advance(n, merged, ctx)
@@ -192,20 +192,20 @@ function storeAt(
   const isReplicaHolder = others.length < nearest.length
   if ((isReplicaHolder || errand.key in n.keys) && storeOverlayKey(n, errand.key, item))
     ctx.explain?.({
-      says: say`${mentionCurrentNode(ctx)} ${changedValueInSentence('stores')} a replica of ${keyInSentence(errand.key)}`,
+      says: say`${currentNodeInSentence(ctx)} ${changedValueInSentence('stores')} a replica of ${keyInSentence(errand.key)}`,
     })
   for (const id of others)
     ctx.send(id, {
       kind: 'store',
       key: errand.key,
       item,
-      request: awaitOverlayReply(n, id, { for: 'store', search: number }, ctx),
+      request: registerPendingRequest(n, id, { for: 'store', search: number }, ctx),
     })
   if (others.length > 0)
     ctx.explain?.({
       line: 'put.send',
       value: formatShortNodeList(nearest),
-      sends: say`sends ${messageInSentence(`STORE(${errand.key})`)} to ${mentionOverlayNodes(others)}, which ${others.length === 1 ? 'is among the' : 'are'} closest to the key`,
+      sends: say`sends ${messageInSentence(`STORE(${errand.key})`)} to ${overlayNodesInSentence(others)}, which ${others.length === 1 ? 'is among the' : 'are'} closest to the key`,
     })
   return handleKademliaStoreResult(n, lookup, isReplicaHolder ? [dhtIdOfCurrentNode(ctx)] : EMPTY_LIST, ctx)
 }
@@ -259,9 +259,9 @@ function finishLookup(
 
 function describeOutcome(task: OverlayKeyOperation, { owner, value }: DhtLookupResult, ctx: OverlayContext): Sentence {
   if (owner === null)
-    return say`${mentionCurrentNode(ctx)} reports that ${messageInSentence(formatOverlayKeyOperation(task))} ${errorInSentence('failed')}`
+    return say`${currentNodeInSentence(ctx)} reports that ${messageInSentence(formatOverlayKeyOperation(task))} ${errorInSentence('failed')}`
   if (value !== null)
-    return say`${mentionCurrentNode(ctx)} receives the value ${value} for ${keyInSentence(task.key)} from node ${nodeInSentence(owner)}`
+    return say`${currentNodeInSentence(ctx)} receives the value ${value} for ${keyInSentence(task.key)} from node ${nodeInSentence(owner)}`
   return say`${task.do === 'get' ? 'No value was found' : 'The lookup is complete'}: node ${nodeInSentence(owner)} is closest to ${keyInSentence(task.key)}`
 }
 

@@ -4,13 +4,13 @@ import { dhtIdOfCurrentNode } from '../../dht/pendingRequests.ts'
 import { isInIdRange } from '../idRanges.ts'
 import type { OverlayContext } from '../messages.ts'
 import { overlayMilestones } from '../milestones.ts'
-import { contextWithoutNarration, mentionCurrentNode, mentionOverlayNodes } from '../narrationText.ts'
+import { contextWithoutNarration, currentNodeInSentence, overlayNodesInSentence } from '../narrationText.ts'
 import {
-  awaitOverlayReply,
   EMPTY_LIST,
   getKeysStoredOnPeer,
   hasPendingRequestFor,
   type OverlayKeyOperation,
+  registerPendingRequest,
 } from '../peer.ts'
 import { isOverlayCodeLineEnabled } from '../settings.ts'
 import {
@@ -29,7 +29,7 @@ export function startKademliaJoin(n: KademliaNodeState, via: DhtId, ctx: Overlay
   ctx.announce?.({
     line: 'join.ask',
     value: `w = ${via}`,
-    says: say`${mentionCurrentNode(ctx)} joins by looking up its own ID`,
+    says: say`${currentNodeInSentence(ctx)} joins by looking up its own ID`,
     milestone: overlayMilestones.sendJoin(dhtIdOfCurrentNode(ctx), via),
   })
   n.upkeep = Object.freeze([{ do: 'findSelf' }])
@@ -44,15 +44,16 @@ export function startKademliaRepair(n: KademliaNodeState, extraContacts: readonl
   ])
   ctx.explain?.({
     line: 'repair.probe',
-    says: say`${mentionCurrentNode(ctx)} runs repair() to check that its contacts are alive`,
+    says: say`${currentNodeInSentence(ctx)} runs repair() to check that its contacts are alive`,
   })
   pingKademliaContacts(n, contacts, ctx)
   runKademliaMaintenance(n, ctx)
 }
 
 export function pingKademliaContacts(n: KademliaNodeState, ids: readonly DhtId[], ctx: OverlayContext): void {
-  for (const id of ids) ctx.send(id, { kind: 'ping', request: awaitOverlayReply(n, id, { for: 'probe' }, ctx) })
-  if (ids.length > 0) ctx.explain?.({ sends: say`sends ${messageInSentence('PING')} to ${mentionOverlayNodes(ids)}` })
+  for (const id of ids) ctx.send(id, { kind: 'ping', request: registerPendingRequest(n, id, { for: 'probe' }, ctx) })
+  if (ids.length > 0)
+    ctx.explain?.({ sends: say`sends ${messageInSentence('PING')} to ${overlayNodesInSentence(ids)}` })
 }
 
 /**

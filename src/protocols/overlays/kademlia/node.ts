@@ -9,11 +9,11 @@ import type { DhtId } from '../../dht/identifiers.ts'
 import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
 import type { OverlayContext, OverlayMessage, OverlayMessageOf } from '../messages.ts'
 import {
+  currentNodeInSentence,
   describeNoReply,
   formatShortNodeList,
-  mentionCurrentNode,
-  mentionOverlayKeys,
-  mentionOverlayNodes,
+  overlayKeysInSentence,
+  overlayNodesInSentence,
 } from '../narrationText.ts'
 import {
   EMPTY_LIST,
@@ -67,7 +67,7 @@ function explainNewContact(
 ): void {
   const i = getBucketIndex(dhtIdOfCurrentNode(ctx), contact)
   const bucket = `bucket ${i}`
-  const takes = say`${mentionCurrentNode(ctx)} ${changedValueInSentence('adds')} node ${nodeInSentence(contact)} to ${bucket}`
+  const takes = say`${currentNodeInSentence(ctx)} ${changedValueInSentence('adds')} node ${nodeInSentence(contact)} to ${bucket}`
   const exceedsK = (n.buckets[i] as readonly DhtId[]).length > n.rules.k
   ctx.explain?.({
     line: 'seen.append',
@@ -95,7 +95,7 @@ function handle(n: KademliaNodeState, message: OverlayMessage, from: DhtId, ctx:
       ctx.explain?.({
         line: 'put.store',
         value: message.item.value,
-        says: say`${mentionCurrentNode(ctx)} ${isStored ? changedValueInSentence('stores') : 'already has'} a replica of ${keyInSentence(message.key)}`,
+        says: say`${currentNodeInSentence(ctx)} ${isStored ? changedValueInSentence('stores') : 'already has'} a replica of ${keyInSentence(message.key)}`,
       })
       return false
     }
@@ -103,14 +103,14 @@ function handle(n: KademliaNodeState, message: OverlayMessage, from: DhtId, ctx:
       ctx.send(from, { kind: 'pong', request: message.request })
       ctx.explain?.({
         line: 'repair.probe',
-        says: say`${mentionCurrentNode(ctx)} receives ${messageInSentence('PING')}`,
+        says: say`${currentNodeInSentence(ctx)} receives ${messageInSentence('PING')}`,
         sends: say`sends ${messageInSentence('PONG')} to node ${nodeInSentence(from)} to show that it is alive`,
       })
       return false
     case 'pong':
       ctx.explain?.({
         line: 'repair.probe',
-        says: say`${mentionCurrentNode(ctx)} receives ${messageInSentence('PONG')}, so node ${nodeInSentence(from)} is alive`,
+        says: say`${currentNodeInSentence(ctx)} receives ${messageInSentence('PONG')}, so node ${nodeInSentence(from)} is alive`,
       })
       if (endDhtRequest(n, message.request, ctx) !== undefined) runKademliaMaintenance(n, ctx)
       return false
@@ -135,7 +135,7 @@ function handleFind(
     return ctx.explain?.({
       line: 'find.value',
       value,
-      says: say`${mentionCurrentNode(ctx)} has a replica of ${keyInSentence(target)}`,
+      says: say`${currentNodeInSentence(ctx)} has a replica of ${keyInSentence(target)}`,
       sends: say`returns the value to node ${nodeInSentence(from)}`,
     })
   }
@@ -144,7 +144,7 @@ function handleFind(
   ctx.explain?.({
     line: 'find.nodes',
     value: formatShortNodeList(nodes),
-    says: say`${mentionCurrentNode(ctx)} returns its contacts closest to ID ${target}: ${nodes.length === 0 ? 'none' : mentionOverlayNodes(nodes)}`,
+    says: say`${currentNodeInSentence(ctx)} returns its contacts closest to ID ${target}: ${nodes.length === 0 ? 'none' : overlayNodesInSentence(nodes)}`,
   })
 }
 
@@ -163,7 +163,7 @@ function handleLookupReply(
         : 'the reply is no longer needed'
     ctx.explain?.({
       line: 'lookup.return',
-      says: say`${mentionCurrentNode(ctx)} ignores the reply from node ${nodeInSentence(from)}, because ${reason}`,
+      says: say`${currentNodeInSentence(ctx)} ignores the reply from node ${nodeInSentence(from)}, because ${reason}`,
     })
     return false
   }
@@ -171,7 +171,7 @@ function handleLookupReply(
   if (message.kind === 'stored')
     ctx.explain?.({
       line: 'put.store',
-      says: say`${mentionCurrentNode(ctx)} learns that node ${nodeInSentence(from)} has stored ${keyInSentence(lookup.errand.key)}`,
+      says: say`${currentNodeInSentence(ctx)} learns that node ${nodeInSentence(from)} has stored ${keyInSentence(lookup.errand.key)}`,
     })
   continueMaintenanceAfterLookup(
     n,
@@ -208,7 +208,7 @@ function shareKeys(n: KademliaNodeState, newcomer: DhtId, ctx: OverlayContext): 
   if (shared.length > 0)
     ctx.explain?.({
       line: 'seen.keys',
-      sends: say`sends ${shared.length === 1 ? 'a replica' : 'replicas'} of ${mentionOverlayKeys(shared)} to node ${nodeInSentence(newcomer)}`,
+      sends: say`sends ${shared.length === 1 ? 'a replica' : 'replicas'} of ${overlayKeysInSentence(shared)} to node ${nodeInSentence(newcomer)}`,
     })
 }
 

@@ -3,7 +3,7 @@ import { type DhtId, inOpenInterval } from '../../dht/identifiers.ts'
 import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
 import { handleQueryMessage, type QueryForwarder, serveOverlayQuery, transferKeysToOwners } from '../forwarding.ts'
 import type { OverlayContext, OverlayMessage } from '../messages.ts'
-import { mentionCurrentNode, mentionTargetKeyOrId } from '../narrationText.ts'
+import { currentNodeInSentence, targetKeyOrIdInSentence } from '../narrationText.ts'
 import { EMPTY_LIST, type OverlayKeyOperation } from '../peer.ts'
 import { formatIdDigits, sharedPrefixLength } from '../prefix/digits.ts'
 import {
@@ -53,7 +53,7 @@ function explainHop(
   const range = getLeafSetRange(n)
   const l = sharedPrefixLength(errand.key, dhtIdOfCurrentNode(ctx), n.rules)
   const prefix = formatIdDigits(errand.key, n.rules).slice(0, l + 1)
-  const target = mentionTargetKeyOrId(errand)
+  const target = targetKeyOrIdInSentence(errand)
   ctx.explain?.({
     line: 'route.inLeaves',
     value: range === undefined ? 'all nodes in L' : `${errand.key} ∈ [${range.join(', ')}]`,
@@ -64,12 +64,12 @@ function explainHop(
   if (owner)
     return ctx.explain?.({
       line: 'route.deliver',
-      says: say`${mentionCurrentNode(ctx)} knows no node that is numerically closer to ${target}`,
+      says: say`${currentNodeInSentence(ctx)} knows no node that is numerically closer to ${target}`,
     })
   const says = {
-    leaves: say`${mentionCurrentNode(ctx)} finds ${target} in the range of its leaf set, where node ${nodeInSentence(next)} is closest`,
-    table: say`${mentionCurrentNode(ctx)} picks node ${nodeInSentence(next)} from routing table row ${l} to match the prefix “${prefix}” of ${target}`,
-    rare: say`${mentionCurrentNode(ctx)} has no usable entry for prefix “${prefix}”, but node ${nodeInSentence(next)} is closer to ${target}`,
+    leaves: say`${currentNodeInSentence(ctx)} finds ${target} in the range of its leaf set, where node ${nodeInSentence(next)} is closest`,
+    table: say`${currentNodeInSentence(ctx)} picks node ${nodeInSentence(next)} from routing table row ${l} to match the prefix “${prefix}” of ${target}`,
+    rare: say`${currentNodeInSentence(ctx)} has no usable entry for prefix “${prefix}”, but node ${nodeInSentence(next)} is closer to ${target}`,
   }[by]
   ctx.explain?.({ says })
 }

@@ -6,13 +6,13 @@ import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
 import type { OverlayContext, OverlayMessageOf } from '../messages.ts'
 import { overlayMilestones } from '../milestones.ts'
 import {
+  currentNodeInSentence,
   describeNoReply,
   explainLateReply,
   formatShortNodeList,
-  mentionCurrentNode,
-  mentionOverlayNodes,
+  overlayNodesInSentence,
 } from '../narrationText.ts'
-import { awaitOverlayReply, EMPTY_LIST, hasPendingRequestFor, type OverlayPeer } from '../peer.ts'
+import { EMPTY_LIST, hasPendingRequestFor, type OverlayPeer, registerPendingRequest } from '../peer.ts'
 import { isOverlayCodeLineEnabled } from '../settings.ts'
 import { sharedPrefixLength } from './digits.ts'
 import type { PrefixRoutingTable } from './table.ts'
@@ -72,7 +72,7 @@ export function startRoutingTableRepair<S extends PrefixRoutingPeer>(
   n.upkeep = Object.freeze({ asked: EMPTY_LIST, dead: EMPTY_LIST, hasGaps: false })
   ctx.explain?.({
     line: 'repair.probe',
-    says: say`${mentionCurrentNode(ctx)} runs repair() to check that the nodes in its tables are alive`,
+    says: say`${currentNodeInSentence(ctx)} runs repair() to check that the nodes in its tables are alive`,
   })
   probe(n, [...maintainer.contacts(n), ...extraContacts], 'repair.probe', ctx)
   continueRepair(maintainer, n, ctx)
@@ -83,11 +83,11 @@ function probe(n: PrefixRoutingPeer, ids: readonly DhtId[], line: string, ctx: O
   const fresh = [...new Set(ids)].filter((id) => !upkeep.asked.includes(id))
   if (fresh.length === 0) return
   n.upkeep = Object.freeze({ ...upkeep, asked: [...upkeep.asked, ...fresh] })
-  for (const id of fresh) ctx.send(id, { kind: 'probe', request: awaitOverlayReply(n, id, { for: 'probe' }, ctx) })
+  for (const id of fresh) ctx.send(id, { kind: 'probe', request: registerPendingRequest(n, id, { for: 'probe' }, ctx) })
   ctx.explain?.({
     line,
     value: formatShortNodeList(fresh),
-    sends: say`sends a ${messageInSentence('probe')} to ${mentionOverlayNodes(fresh)}`,
+    sends: say`sends a ${messageInSentence('probe')} to ${overlayNodesInSentence(fresh)}`,
   })
 }
 
@@ -178,8 +178,8 @@ export function addLiveContact<S extends PrefixRoutingPeer>(
     line,
     value: `${other}`,
     says: isAdded
-      ? say`${mentionCurrentNode(ctx)} ${changedValueInSentence('adds')} node ${nodeInSentence(other)} to ${tableName}`
-      : say`${mentionCurrentNode(ctx)} learns that node ${nodeInSentence(other)} is alive; its tables do not change`,
+      ? say`${currentNodeInSentence(ctx)} ${changedValueInSentence('adds')} node ${nodeInSentence(other)} to ${tableName}`
+      : say`${currentNodeInSentence(ctx)} learns that node ${nodeInSentence(other)} is alive; its tables do not change`,
   })
   return isAdded
 }
@@ -199,8 +199,8 @@ export function copyTableEntries<S extends PrefixRoutingPeer>(
     value: formatShortNodeList(added),
     says:
       added.length === 0
-        ? say`${mentionCurrentNode(ctx)} finds no new entries in the list from node ${nodeInSentence(from)}`
-        : say`${mentionCurrentNode(ctx)} receives a list from node ${nodeInSentence(from)} and ${changedValueInSentence('adds')} ${mentionOverlayNodes(added)} to its tables`,
+        ? say`${currentNodeInSentence(ctx)} finds no new entries in the list from node ${nodeInSentence(from)}`
+        : say`${currentNodeInSentence(ctx)} receives a list from node ${nodeInSentence(from)} and ${changedValueInSentence('adds')} ${overlayNodesInSentence(added)} to its tables`,
   })
 }
 
@@ -218,6 +218,6 @@ export function announcePeerArrival<S extends PrefixRoutingPeer>(
   ctx.explain?.({
     line: 'join.announce',
     value: formatShortNodeList(known),
-    sends: say`announces its arrival to ${mentionOverlayNodes(known)}`,
+    sends: say`announces its arrival to ${overlayNodesInSentence(known)}`,
   })
 }

@@ -3,17 +3,17 @@ import type { DhtId } from '../../dht/identifiers.ts'
 import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
 import type { OverlayContext, OverlayMessageOf } from '../messages.ts'
 import {
+  currentNodeInSentence,
   describeNoReply,
   explainLateReply,
   formatShortNodeList,
-  mentionCurrentNode,
-  mentionOverlayNodes,
+  overlayNodesInSentence,
 } from '../narrationText.ts'
-import { awaitOverlayReply, EMPTY_LIST } from '../peer.ts'
+import { EMPTY_LIST, registerPendingRequest } from '../peer.ts'
 import { getIdDigitCount, sharedPrefixLength } from '../prefix/digits.ts'
 import { findRoutingTablePosition, getRoutingTableEntry } from '../prefix/table.ts'
 import { isOverlayCodeLineEnabled } from '../settings.ts'
-import type { TapestryMulticast, TapestryNodeState } from './routing.ts'
+import type { JoinMulticastState, TapestryNodeState } from './routing.ts'
 
 /**
  * Starts this node's part of the multicast that announces a joining node. The multicast must reach all nodes that share
@@ -22,11 +22,11 @@ import type { TapestryMulticast, TapestryNodeState } from './routing.ts'
  * This node forwards it to one node per routing table entry, in rows `level` and higher. When all of them have
  * acknowledged, it acknowledges to `parent`.
  */
-export function startTapestryMulticast(
+export function startJoinMulticast(
   n: TapestryNodeState,
   newcomer: DhtId,
   level: number,
-  parent: TapestryMulticast['parent'],
+  parent: JoinMulticastState['parent'],
   ctx: OverlayContext,
 ): void {
   if (findMulticast(n, newcomer) !== undefined) return
@@ -52,14 +52,14 @@ function sendToChildren(
       kind: 'multicast',
       newcomer,
       level,
-      request: awaitOverlayReply(n, child, { for: 'multicast', newcomer }, ctx, timeouts),
+      request: registerPendingRequest(n, child, { for: 'multicast', newcomer }, ctx, timeouts),
     })
   }
   if (children.length > 0)
     ctx.explain?.({
       line: 'insert.multicast',
       value: formatShortNodeList(children),
-      sends: say`multicasts to ${mentionOverlayNodes(children)}`,
+      sends: say`multicasts to ${overlayNodesInSentence(children)}`,
     })
 }
 
@@ -71,11 +71,11 @@ export function handleTapestryMulticastAck(
 ): void {
   const waiting = endDhtRequest(n, request, ctx)
   if (waiting?.for !== 'multicast') return explainLateReply(from, 'insert.ack', ctx)
-  const state = findMulticast(n, waiting.newcomer) as TapestryMulticast
+  const state = findMulticast(n, waiting.newcomer) as JoinMulticastState
   replaceMulticast(n, state.newcomer, { ...state, reached: [...state.reached, ...nodes] })
   ctx.explain?.({
     line: 'insert.ack',
-    says: say`${mentionCurrentNode(ctx)} learns that the multicast about node ${nodeInSentence(state.newcomer)} has reached ${mentionOverlayNodes(nodes)}`,
+    says: say`${currentNodeInSentence(ctx)} learns that the multicast about node ${nodeInSentence(state.newcomer)} has reached ${overlayNodesInSentence(nodes)}`,
   })
   finishIfAcknowledged(n, state.newcomer, ctx)
 }
@@ -96,7 +96,7 @@ export function handleTapestryMulticastTimeout(
 
 function finishIfAcknowledged(n: TapestryNodeState, newcomer: DhtId, ctx: OverlayContext): void {
   if (n.waiting?.some((item) => item.for === 'multicast' && item.newcomer === newcomer)) return
-  const { parent, reached } = findMulticast(n, newcomer) as TapestryMulticast
+  const { parent, reached } = findMulticast(n, newcomer) as JoinMulticastState
   replaceMulticast(n, newcomer)
   if (parent !== null) {
     ctx.send(parent.id, { kind: 'reached', nodes: reached, request: parent.request })
@@ -110,9 +110,9 @@ function finishIfAcknowledged(n: TapestryNodeState, newcomer: DhtId, ctx: Overla
   }
 }
 
-const findMulticast = (n: TapestryNodeState, newcomer: DhtId): TapestryMulticast | undefined =>
+const findMulticast = (n: TapestryNodeState, newcomer: DhtId): JoinMulticastState | undefined =>
   n.underWay?.find((item) => item.newcomer === newcomer)
 
-function replaceMulticast(n: TapestryNodeState, newcomer: DhtId, ...state: TapestryMulticast[]): void {
+function replaceMulticast(n: TapestryNodeState, newcomer: DhtId, ...state: JoinMulticastState[]): void {
   n.underWay = Object.freeze([...(n.underWay ?? EMPTY_LIST).filter((item) => item.newcomer !== newcomer), ...state])
 }

@@ -4,7 +4,7 @@ import { dhtIdOfCurrentNode, endDhtRequest } from '../../dht/pendingRequests.ts'
 import { handleQueryMessage, type QueryForwarder, serveOverlayQuery, startOverlayQuery } from '../forwarding.ts'
 import type { OverlayContext, OverlayMessage } from '../messages.ts'
 import { overlayMilestones } from '../milestones.ts'
-import { contextWithoutNarration, mentionCurrentNode, mentionOverlayKeys } from '../narrationText.ts'
+import { contextWithoutNarration, currentNodeInSentence, overlayKeysInSentence } from '../narrationText.ts'
 import { getKeysStoredOnPeer, type OverlayKeyOperation, storeOverlayKey } from '../peer.ts'
 import { sharedPrefixLength } from '../prefix/digits.ts'
 import {
@@ -16,8 +16,8 @@ import {
   type RoutingTableMaintainer,
 } from '../prefix/repair.ts'
 import { type PrefixRoutingTable, withNodeInRoutingTable, withoutNodeInRoutingTable } from '../prefix/table.ts'
-import { handleTapestryMulticastAck, startTapestryMulticast } from './multicast.ts'
-import { chooseTapestryNextHop, sendTapestryPointers, storeTapestryPointers } from './objects.ts'
+import { handleTapestryMulticastAck, startJoinMulticast } from './multicast.ts'
+import { chooseTapestryNextHop, sendObjectPointers, storeObjectPointers } from './objects.ts'
 import type { TapestryNodeState } from './routing.ts'
 
 export const queryForwarderForTapestry: QueryForwarder<TapestryNodeState> = {
@@ -30,7 +30,7 @@ export const queryForwarderForTapestry: QueryForwarder<TapestryNodeState> = {
     insert(n, origin, ctx)
     // This node is the surrogate: the member at which the join was delivered. Notify all nodes that share at least as
     // many digits with the joining node as this node does. Each has an empty table entry that the joining node fills.
-    startTapestryMulticast(n, origin, sharedPrefixLength(dhtIdOfCurrentNode(ctx), origin, n.rules), null, ctx)
+    startJoinMulticast(n, origin, sharedPrefixLength(dhtIdOfCurrentNode(ctx), origin, n.rules), null, ctx)
   },
 }
 
@@ -52,7 +52,7 @@ export const tapestryTableMaintainer: RoutingTableMaintainer<TapestryNodeState> 
     const objects = getKeysStoredOnPeer(n)
     for (const object of objects)
       startOverlayQuery(queryForwarderForTapestry, n, { do: 'republish', key: object }, contextWithoutNarration(ctx))
-    if (objects.length > 0) ctx.explain?.({ sends: say`republishes ${mentionOverlayKeys(objects)}` })
+    if (objects.length > 0) ctx.explain?.({ sends: say`republishes ${overlayKeysInSentence(objects)}` })
   },
 }
 
@@ -67,7 +67,7 @@ export function startTapestryKeyOperation(
     ctx.explain?.({
       line: 'publish.keep',
       value: item.value,
-      says: say`${mentionCurrentNode(ctx)} ${changedValueInSentence('stores')} ${keyInSentence(errand.key)} and publishes it`,
+      says: say`${currentNodeInSentence(ctx)} ${changedValueInSentence('stores')} ${keyInSentence(errand.key)} and publishes it`,
     })
   }
   startOverlayQuery(queryForwarderForTapestry, n, errand, ctx)
@@ -75,7 +75,7 @@ export function startTapestryKeyOperation(
 
 function insert(n: TapestryNodeState, newcomer: DhtId, ctx: OverlayContext): boolean {
   const isAdded = addLiveContact(tapestryTableMaintainer, n, newcomer, 'insert.learn', ctx)
-  if (isAdded) sendTapestryPointers(n, newcomer, ctx)
+  if (isAdded) sendObjectPointers(n, newcomer, ctx)
   return isAdded
 }
 
@@ -97,11 +97,11 @@ export function handleTapestryMessage(
       return
     case 'multicast':
       insert(n, message.newcomer, ctx)
-      return startTapestryMulticast(n, message.newcomer, message.level, { id: from, request: message.request }, ctx)
+      return startJoinMulticast(n, message.newcomer, message.level, { id: from, request: message.request }, ctx)
     case 'reached':
       return handleTapestryMulticastAck(n, message, from, ctx)
     case 'pointers':
-      return storeTapestryPointers(n, message, from, ctx)
+      return storeObjectPointers(n, message, from, ctx)
     case 'probe':
       return handleLivenessProbe(tapestryTableMaintainer, n, message, from, ctx)
     case 'alive':

@@ -4,7 +4,7 @@ import { dhtIdOfCurrentNode } from '../../dht/pendingRequests.ts'
 import type { DhtNextHop } from '../../dht/simulateLookup.ts'
 import type { OverlayContext, OverlayMessageOf } from '../messages.ts'
 import { overlayMilestones } from '../milestones.ts'
-import { mentionCurrentNode, mentionOverlayKeys, mentionTargetKeyOrId } from '../narrationText.ts'
+import { currentNodeInSentence, overlayKeysInSentence, targetKeyOrIdInSentence } from '../narrationText.ts'
 import { EMPTY_LIST, type OverlayKeyOperation, type OverlayQuery } from '../peer.ts'
 import { formatIdDigits, sharedPrefixLength } from '../prefix/digits.ts'
 import { isOverlayCodeLineEnabled } from '../settings.ts'
@@ -24,7 +24,7 @@ export function chooseTapestryNextHop(
     if (n.keys[errand.key] !== undefined) {
       ctx.explain?.({
         line: 'locate.here',
-        says: say`${mentionCurrentNode(ctx)} is a server for ${keyInSentence(errand.key)}: it stores the object`,
+        says: say`${currentNodeInSentence(ctx)} is a server for ${keyInSentence(errand.key)}: it stores the object`,
       })
       return { next: self, owner: true }
     }
@@ -33,7 +33,7 @@ export function chooseTapestryNextHop(
       ctx.announce?.({
         line: 'locate.pointer',
         value: `${server}`,
-        says: say`${mentionCurrentNode(ctx)} has a pointer to node ${nodeInSentence(server)}, the server of ${keyInSentence(errand.key)}`,
+        says: say`${currentNodeInSentence(ctx)} has a pointer to node ${nodeInSentence(server)}, the server of ${keyInSentence(errand.key)}`,
         milestone: overlayMilestones.findPointer(self),
       })
       return { next: server, owner: false }
@@ -64,8 +64,8 @@ function explainHop(
       line: 'route.deliver',
       says:
         errand.do === 'join'
-          ? say`${mentionCurrentNode(ctx)}, the surrogate of ${mentionTargetKeyOrId(errand)}, sends its table`
-          : say`${mentionCurrentNode(ctx)} is the root of ${mentionTargetKeyOrId(errand)}`,
+          ? say`${currentNodeInSentence(ctx)}, the surrogate of ${targetKeyOrIdInSentence(errand)}, sends its table`
+          : say`${currentNodeInSentence(ctx)} is the root of ${targetKeyOrIdInSentence(errand)}`,
     })
   const row = sharedPrefixLength(dhtIdOfCurrentNode(ctx), next, rules)
   const wanted = formatIdDigits(errand.key, rules).charAt(row)
@@ -78,8 +78,8 @@ function explainHop(
     value: `${next}`,
     says:
       found === wanted
-        ? say`${mentionCurrentNode(ctx)} picks node ${nodeInSentence(next)}, its entry for digit ${wanted} in routing table row ${row}`
-        : say`${mentionCurrentNode(ctx)} has no usable entry for digit ${wanted} in row ${row}, so it takes the next digit, ${found}`,
+        ? say`${currentNodeInSentence(ctx)} picks node ${nodeInSentence(next)}, its entry for digit ${wanted} in routing table row ${row}`
+        : say`${currentNodeInSentence(ctx)} has no usable entry for digit ${wanted} in row ${row}, so it takes the next digit, ${found}`,
   })
 }
 
@@ -93,7 +93,7 @@ function addPointers(n: TapestryNodeState, object: DhtId, servers: readonly DhtI
  * Sends a new node some of this node's pointers, which record where objects are stored. A pointer is sent if the new
  * node is now the next hop toward the object's root.
  */
-export function sendTapestryPointers(n: TapestryNodeState, newcomer: DhtId, ctx: OverlayContext): void {
+export function sendObjectPointers(n: TapestryNodeState, newcomer: DhtId, ctx: OverlayContext): void {
   const self = dhtIdOfCurrentNode(ctx)
   const objects = Object.keys({ ...n.pointers, ...n.keys })
     .map(Number)
@@ -104,10 +104,10 @@ export function sendTapestryPointers(n: TapestryNodeState, newcomer: DhtId, ctx:
     kind: 'pointers',
     pointers: Object.fromEntries(objects.map((object) => [object, serversOf(object)])),
   })
-  ctx.explain?.({ line: 'insert.pointers', sends: say`hands over pointers for ${mentionOverlayKeys(objects)}` })
+  ctx.explain?.({ line: 'insert.pointers', sends: say`hands over pointers for ${overlayKeysInSentence(objects)}` })
 }
 
-export function storeTapestryPointers(
+export function storeObjectPointers(
   n: TapestryNodeState,
   { pointers }: OverlayMessageOf<'pointers'>,
   from: DhtId,
@@ -116,6 +116,6 @@ export function storeTapestryPointers(
   for (const [object, servers] of Object.entries(pointers)) addPointers(n, Number(object), servers)
   ctx.explain?.({
     line: 'insert.pointers',
-    says: say`${mentionCurrentNode(ctx)} ${changedValueInSentence('stores the pointers')} for ${mentionOverlayKeys(Object.keys(pointers).map(Number))}, received from node ${nodeInSentence(from)}`,
+    says: say`${currentNodeInSentence(ctx)} ${changedValueInSentence('stores the pointers')} for ${overlayKeysInSentence(Object.keys(pointers).map(Number))}, received from node ${nodeInSentence(from)}`,
   })
 }

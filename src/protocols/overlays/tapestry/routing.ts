@@ -17,11 +17,11 @@ export interface TapestryNodeState extends PrefixRoutingPeer {
    * are in `keys`.
    */
   pointers: Readonly<Record<DhtId, readonly DhtId[]>>
-  underWay?: readonly TapestryMulticast[]
+  underWay?: readonly JoinMulticastState[]
 }
 
 /** A node's state in the multicast that announces a joining node. */
-export interface TapestryMulticast {
+export interface JoinMulticastState {
   readonly newcomer: DhtId
   /** The node that waits for this node's acknowledgment. Null at the node that started the multicast. */
   readonly parent: { readonly id: DhtId; readonly request: number } | null

@@ -18,9 +18,9 @@ import {
 } from '../versions.ts'
 import {
   type AntiEntropySession,
+  addMessageToTrafficCounts,
   beginMerkleComparison,
   belongsToComparison,
-  countAntiEntropyMessage,
   getValuesOfSharedKeys,
   isLaterComparison,
   matchMessageToComparison,
@@ -128,7 +128,7 @@ function replyInSync(
   ctx: QuorumContext,
 ): void {
   comparison.done = true
-  ctx.send(to, { kind: 'inSync', by, round, periodic, spent: countAntiEntropyMessage(comparison, 0, 0) })
+  ctx.send(to, { kind: 'inSync', by, round, periodic, spent: addMessageToTrafficCounts(comparison, 0, 0) })
   ctx.announce?.({
     line: 'sync.same',
     says: say`Replica ${nodeInSentence(ctx.self)} finds that its hash matches the hash from ${nodeInSentence(to)}, so their data is the same`,
@@ -200,7 +200,7 @@ export function handleAntiEntropyValues(
   )
   const { by, round, periodic } = message
   if (missing.length > 0) sendValues(comparison, message.leaves, missing, true, message, ctx)
-  else ctx.send(from, { kind: 'inSync', by, round, periodic, spent: countAntiEntropyMessage(comparison, 0, 0) })
+  else ctx.send(from, { kind: 'inSync', by, round, periodic, spent: addMessageToTrafficCounts(comparison, 0, 0) })
   ctx.explain?.({
     line: 'sync.merge',
     value: formatCount(changes.length, 'key'),
@@ -240,7 +240,7 @@ function sendHashes(
   comparison.asked = [...paths]
   const hashes = Object.fromEntries(paths.map((path) => [path, comparison.tree[path] as string]))
   const level = getMerkleLevel(paths[0] as string)
-  const spent = countAntiEntropyMessage(comparison, paths.length, 0)
+  const spent = addMessageToTrafficCounts(comparison, paths.length, 0)
   ctx.send(comparison.with, { kind: 'tree', by, round, periodic, level, hashes, spent })
 }
 
@@ -252,7 +252,7 @@ function sendValues(
   { by, round, periodic }: AntiEntropySession,
   ctx: QuorumContext,
 ): void {
-  const spent = countAntiEntropyMessage(comparison, 0, copies.length)
+  const spent = addMessageToTrafficCounts(comparison, 0, copies.length)
   ctx.send(comparison.with, {
     kind: 'copies',
     by,

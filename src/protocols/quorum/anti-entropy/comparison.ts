@@ -82,7 +82,7 @@ export function recordHashComparisonResults(comparison: MerkleComparison, differ
 }
 
 /** Adds a message to the comparison's traffic counts, and returns a copy of the counts to send with the message. */
-export function countAntiEntropyMessage(
+export function addMessageToTrafficCounts(
   comparison: MerkleComparison,
   hashes: number,
   copies: number,

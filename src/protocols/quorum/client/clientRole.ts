@@ -8,7 +8,7 @@ import {
   type QuorumRole,
 } from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
-import { mentionClient, mentionClientAtSentenceStart } from '../narrationText.ts'
+import { clientAtSentenceStart, clientInSentence } from '../narrationText.ts'
 import { createLeaderBasedClientHandlers, startOperationViaLeader } from '../scheme/leaderClient.ts'
 import type { QuorumSettings } from '../settings.ts'
 import {
@@ -27,7 +27,7 @@ import {
   sendWriteToFallbackNodes,
   startQuorumPut,
 } from './putCoordinator.ts'
-import { narrateStoredHandoffHint, sendStrictQuorumHints } from './strictQuorumHints.ts'
+import { narrateStoredHandoffHint, sendHintsForMissingReplicas } from './strictQuorumHints.ts'
 
 /**
  * Returns the client role. The client coordinates its own operations and talks to the replicas directly (Dynamo 2007,
@@ -50,7 +50,7 @@ export function createQuorumClientRole(quorum: QuorumSettings): QuorumRole<Quoru
       const op = findClientOperation(client, message.operation)
       if (op === undefined) {
         ctx.explain?.({
-          says: say`${mentionClientAtSentenceStart(ctx.self)} ignores the message ${messageInSentence(formatQuorumMessage(message))} from ${nodeInSentence(from)}, because it no longer tracks that operation`,
+          says: say`${clientAtSentenceStart(ctx.self)} ignores the message ${messageInSentence(formatQuorumMessage(message))} from ${nodeInSentence(from)}, because it no longer tracks that operation`,
         })
       } else if (op.do === 'put') {
         if (message.kind === 'ack' && message.hintFor !== undefined)
@@ -69,7 +69,7 @@ export function createQuorumClientRole(quorum: QuorumSettings): QuorumRole<Quoru
       if (leaderHandlers !== undefined) return leaderHandlers.onTimer(client, timer, ctx)
       const op = timer.operation === undefined ? undefined : findClientOperation(client, timer.operation)
       if (timer.do === 'hint') {
-        if (op?.do === 'put') sendStrictQuorumHints(op, ctx)
+        if (op?.do === 'put') sendHintsForMissingReplicas(op, ctx)
         return
       }
       if (op?.status !== 'pending') return
@@ -86,7 +86,7 @@ export function createQuorumClientRole(quorum: QuorumSettings): QuorumRole<Quoru
       client.returned = []
       if (pending === 0) return
       ctx.explain?.({
-        says: say`${mentionClientAtSentenceStart(ctx.self)} recovers, but it ${changedValueInSentence(`has lost track of ${formatCount(pending, 'pending operation')}`)}`,
+        says: say`${clientAtSentenceStart(ctx.self)} recovers, but it ${changedValueInSentence(`has lost track of ${formatCount(pending, 'pending operation')}`)}`,
       })
     },
   }
@@ -97,7 +97,7 @@ function setClock(client: QuorumClientState, skew_us: number, ctx: QuorumContext
   const skew_ms = Math.abs(skew_us) / 1000
   const skewText = skew_us === 0 ? 'correct again' : `${skew_ms} ms ${skew_us > 0 ? 'ahead' : 'behind'}`
   ctx.announce?.({
-    says: say`The clock of ${mentionClient(ctx.self)} is now ${changedValueInSentence(skewText)}. The timestamps of its writes come from this clock`,
+    says: say`The clock of ${clientInSentence(ctx.self)} is now ${changedValueInSentence(skewText)}. The timestamps of its writes come from this clock`,
     milestone: quorumMilestones.clockSkew(ctx.self, skew_us === 0 ? 'none' : skew_us > 0 ? 'ahead' : 'behind'),
   })
 }

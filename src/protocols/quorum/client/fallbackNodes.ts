@@ -1,6 +1,6 @@
 import { type Sentence, say } from '../../../engine/kernel/role.ts'
 import type { FallbackAssignment, QuorumContext, QuorumGetState, QuorumNodeName, QuorumPutState } from '../messages.ts'
-import { mentionClientAtSentenceStart, mentionReplicas } from '../narrationText.ts'
+import { clientAtSentenceStart, replicasInSentence } from '../narrationText.ts'
 import type { QuorumSettings } from '../settings.ts'
 
 /**
@@ -48,5 +48,5 @@ export function startFallbackTimer(
 
 /** Returns a sentence such as "The writer gets no reply from a and b in time". */
 export function describeMissingReplies(self: QuorumNodeName, unresponsive: readonly QuorumNodeName[]): Sentence {
-  return say`${mentionClientAtSentenceStart(self)} gets no reply from ${mentionReplicas(unresponsive)} in time`
+  return say`${clientAtSentenceStart(self)} gets no reply from ${replicasInSentence(unresponsive)} in time`
 }

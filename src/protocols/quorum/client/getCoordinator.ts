@@ -19,7 +19,7 @@ import {
   type QuorumRequest,
 } from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
-import { formatReplyProgress, mentionClientAtSentenceStart, mentionReplicas } from '../narrationText.ts'
+import { clientAtSentenceStart, formatReplyProgress, replicasInSentence } from '../narrationText.ts'
 import type { QuorumSettings } from '../settings.ts'
 import {
   cloneReplicaValue,
@@ -89,8 +89,8 @@ export function startQuorumGet(
   ctx.announce?.({
     line: 'get.send',
     value: asked.length <= 4 ? asked.join(', ') : `${asked.length} replicas`,
-    says: say`${mentionClientAtSentenceStart(ctx.self)} calls ${messageInSentence(`get(${key})`)}`,
-    sends: say`sends a read request to ${mentionReplicas(asked)} and waits for ${formatCount(answers, 'response')}`,
+    says: say`${clientAtSentenceStart(ctx.self)} calls ${messageInSentence(`get(${key})`)}`,
+    sends: say`sends a read request to ${replicasInSentence(asked)} and waits for ${formatCount(answers, 'response')}`,
     milestone: from.length === 0 ? quorumMilestones.getSent(ctx.self) : quorumMilestones.getSentTo(...asked),
   })
 }
@@ -121,7 +121,7 @@ export function handleReadResponse(
   if (op.answers.some((reply) => reply.from === from)) {
     ctx.explain?.({
       line: 'get.wait',
-      says: say`${mentionClientAtSentenceStart(ctx.self)} ignores a duplicate response from replica ${nodeInSentence(from)}`,
+      says: say`${clientAtSentenceStart(ctx.self)} ignores a duplicate response from replica ${nodeInSentence(from)}`,
     })
     return
   }
@@ -132,7 +132,7 @@ export function handleReadResponse(
   ctx.explain?.({ line: 'get.wait', value: progressText, outcome: done })
   if (!done) {
     ctx.explain?.({
-      says: say`${mentionClientAtSentenceStart(ctx.self)} receives the value ${formatReplicaValue(copy)} from replica ${nodeInSentence(from)}. It has ${changedValueInSentence(progressText)} for ${formatCall(op)} and keeps waiting`,
+      says: say`${clientAtSentenceStart(ctx.self)} receives the value ${formatReplicaValue(copy)} from replica ${nodeInSentence(from)}. It has ${changedValueInSentence(progressText)} for ${formatCall(op)} and keeps waiting`,
     })
     return
   }
@@ -165,7 +165,7 @@ function handleLateResponse(
   ctx.explain?.({
     line: 'get.wait',
     value: 'late response',
-    says: say`${mentionClientAtSentenceStart(ctx.self)} ${lateResponseText(op, from, copy, quorum)}`,
+    says: say`${clientAtSentenceStart(ctx.self)} ${lateResponseText(op, from, copy, quorum)}`,
   })
   if (read === 'asyncRepair' && op.status === 'ok' && code.has('get.repair')) runAsyncReadRepair(op, ctx)
 }
@@ -209,7 +209,7 @@ function startRepairIfNeeded(
     if (!differs) return false
   }
   ctx.explain?.({
-    says: say`${mentionClientAtSentenceStart(ctx.self)} has ${progressText}, and ${changedValueInSentence(`the newest value is ${formatReplicaValue(best)}`)}`,
+    says: say`${clientAtSentenceStart(ctx.self)} has ${progressText}, and ${changedValueInSentence(`the newest value is ${formatReplicaValue(best)}`)}`,
   })
   ctx.cancelTimer(op.timer)
   cancelFallbackTimer(op, ctx)
@@ -240,7 +240,7 @@ function completeGet(
   ctx.announce?.({
     line: 'get.return',
     value: formatReplicaValue(best),
-    says: say`${mentionClientAtSentenceStart(ctx.self)} has ${progressText}${formatResponseValues(op.answers)}, so ${formatCall(op)} ${changedValueInSentence(`returns ${formatReplicaValue(best)}`)}${reason}`,
+    says: say`${clientAtSentenceStart(ctx.self)} has ${progressText}${formatResponseValues(op.answers)}, so ${formatCall(op)} ${changedValueInSentence(`returns ${formatReplicaValue(best)}`)}${reason}`,
     milestone: quorumMilestones.getOk(...listSiblingValues(best)),
   })
   if (read === 'asyncRepair' && code.has('get.repair')) runAsyncReadRepair(op, ctx)
@@ -281,7 +281,7 @@ function afterRepair(
     finish(client, op, 'failed', null, ctx)
     ctx.announce?.({
       line: 'get.acks',
-      says: say`${mentionClientAtSentenceStart(ctx.self)} can no longer store the value ${formatReplicaValue(repair.copy)} on ${formatCount(repair.need, 'replica')}, because too many refused it, so ${formatCall(op)} ${errorInSentence('fails')}`,
+      says: say`${clientAtSentenceStart(ctx.self)} can no longer store the value ${formatReplicaValue(repair.copy)} on ${formatCount(repair.need, 'replica')}, because too many refused it, so ${formatCall(op)} ${errorInSentence('fails')}`,
       milestone: quorumMilestones.getFailed(op.key),
     })
     return
@@ -290,7 +290,7 @@ function afterRepair(
   ctx.announce?.({
     line: 'get.return',
     value: formatReplicaValue(repair.copy),
-    says: say`${mentionClientAtSentenceStart(ctx.self)} now knows that ${mentionReplicas(repair.acks)} ${repair.acks.length === 1 ? 'has' : 'have'} ${formatReadRepairValue(repair)}. That is a write quorum, so ${formatCall(op)} ${changedValueInSentence(`returns ${formatReplicaValue(repair.copy)}`)}`,
+    says: say`${clientAtSentenceStart(ctx.self)} now knows that ${replicasInSentence(repair.acks)} ${repair.acks.length === 1 ? 'has' : 'have'} ${formatReadRepairValue(repair)}. That is a write quorum, so ${formatCall(op)} ${changedValueInSentence(`returns ${formatReplicaValue(repair.copy)}`)}`,
     milestone: quorumMilestones.getOk(...listSiblingValues(repair.copy)),
   })
 }
@@ -331,7 +331,7 @@ export function sendReadToFallbackNodes(op: QuorumGetState, quorum: QuorumSettin
       ctx.self as QuorumNodeName,
       fallbacks.map(({ home }) => home),
     ),
-    sends: say`asks ${mentionReplicas(fallbacks.map((fallback) => fallback.node))} instead (sloppy quorum)`,
+    sends: say`asks ${replicasInSentence(fallbacks.map((fallback) => fallback.node))} instead (sloppy quorum)`,
     milestone: quorumMilestones.getSloppy(),
   })
 }
@@ -357,8 +357,8 @@ export function handleGetTimeout(
     ctx.announce?.({
       line: 'get.timeout',
       value: progressText,
-      says: say`${mentionClientAtSentenceStart(ctx.self)} times out with only ${progressText}`,
-      sends: say`sends the read request to the rest of the replica set: ${mentionReplicas(others)}`,
+      says: say`${clientAtSentenceStart(ctx.self)} times out with only ${progressText}`,
+      sends: say`sends the read request to the rest of the replica set: ${replicasInSentence(others)}`,
       milestone: quorumMilestones.getRetry(),
     })
     return
@@ -369,7 +369,7 @@ export function handleGetTimeout(
     ctx.announce?.({
       line: 'get.local',
       value: formatReplicaValue(best),
-      says: say`${mentionClientAtSentenceStart(ctx.self)} reaches only ${mentionReplicas(op.answers.map(({ from }) => from))}. To stay available, ${formatCall(op)} ${changedValueInSentence(`returns ${formatReplicaValue(best)}`)} without a quorum`,
+      says: say`${clientAtSentenceStart(ctx.self)} reaches only ${replicasInSentence(op.answers.map(({ from }) => from))}. To stay available, ${formatCall(op)} ${changedValueInSentence(`returns ${formatReplicaValue(best)}`)} without a quorum`,
       milestone: quorumMilestones.getOk(...listSiblingValues(best)),
     })
     return
@@ -378,7 +378,7 @@ export function handleGetTimeout(
   ctx.announce?.({
     line: 'get.unavailable',
     value: progressText,
-    says: say`${mentionClientAtSentenceStart(ctx.self)} times out with only ${progressText}. Without a read quorum, ${formatCall(op)} ${errorInSentence('is unavailable')}`,
+    says: say`${clientAtSentenceStart(ctx.self)} times out with only ${progressText}. Without a read quorum, ${formatCall(op)} ${errorInSentence('is unavailable')}`,
     milestone: quorumMilestones.getUnavailable(op.key),
   })
 }
@@ -393,7 +393,7 @@ function handleRepairTimeout(client: QuorumClientState, op: QuorumGetState, ctx:
   ctx.announce?.({
     line: 'get.unavailable',
     value: formatReplyProgress(acks.length, need, 'replica'),
-    says: say`${mentionClientAtSentenceStart(ctx.self)} times out before ${formatCount(need, 'replica')} ${need === 1 ? 'confirms' : 'confirm'} the value ${formatReplicaValue(copy)}, so ${formatCall(op)} ${errorInSentence('is unavailable')}`,
+    says: say`${clientAtSentenceStart(ctx.self)} times out before ${formatCount(need, 'replica')} ${need === 1 ? 'confirms' : 'confirm'} the value ${formatReplicaValue(copy)}, so ${formatCall(op)} ${errorInSentence('is unavailable')}`,
     milestone: quorumMilestones.getUnavailable(op.key),
   })
 }

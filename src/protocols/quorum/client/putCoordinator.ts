@@ -18,10 +18,10 @@ import type {
 } from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
 import {
+  clientAtSentenceStart,
   describePartialWrite,
   formatReplyProgress,
-  mentionClientAtSentenceStart,
-  mentionReplicas,
+  replicasInSentence,
 } from '../narrationText.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { cloneReplicaValue, formatVectorClock, type ReplicaValue, type WriteVersion } from '../versions.ts'
@@ -80,8 +80,8 @@ export function startQuorumPut(
   ctx.announce?.({
     line: 'put.send',
     value: replicas.length <= 3 ? replicas.join(', ') : `${replicas.length} replicas`,
-    says: say`${mentionClientAtSentenceStart(ctx.self)} calls ${formatCall(command)}${clock}`,
-    sends: say`sends the write to ${replicas.length > 3 ? `all ${replicas.length} replicas` : mentionReplicas(replicas)} and waits for ${formatCount(acks, version.clock === undefined ? 'acknowledgment' : 'ack')}`,
+    says: say`${clientAtSentenceStart(ctx.self)} calls ${formatCall(command)}${clock}`,
+    sends: say`sends the write to ${replicas.length > 3 ? `all ${replicas.length} replicas` : replicasInSentence(replicas)} and waits for ${formatCount(acks, version.clock === undefined ? 'acknowledgment' : 'ack')}`,
     milestone: quorumMilestones.putSent(op.value),
   })
 }
@@ -116,7 +116,7 @@ export function handlePutAck(
   if (op.acks.includes(from)) {
     ctx.explain?.({
       line: 'put.wait',
-      says: say`${mentionClientAtSentenceStart(ctx.self)} ignores a duplicate acknowledgment from replica ${nodeInSentence(from)}`,
+      says: say`${clientAtSentenceStart(ctx.self)} ignores a duplicate acknowledgment from replica ${nodeInSentence(from)}`,
     })
     return
   }
@@ -131,14 +131,14 @@ export function handlePutAck(
   ctx.explain?.({ line: 'put.wait', value: progressText, outcome: done })
   if (!done) {
     ctx.explain?.({
-      says: say`${mentionClientAtSentenceStart(ctx.self)} learns that replica ${nodeInSentence(from)} ${hasNewer ? 'has a newer version' : 'stored the value'}. It has ${changedValueInSentence(progressText)} for ${formatCall(op)} and keeps waiting`,
+      says: say`${clientAtSentenceStart(ctx.self)} learns that replica ${nodeInSentence(from)} ${hasNewer ? 'has a newer version' : 'stored the value'}. It has ${changedValueInSentence(progressText)} for ${formatCall(op)} and keeps waiting`,
     })
     return
   }
   finish(client, op, 'ok', ctx)
   ctx.announce?.({
     line: 'put.ok',
-    says: say`${mentionClientAtSentenceStart(ctx.self)} has ${progressText}, from ${mentionReplicas(op.acks)}. The write quorum is complete, so ${formatCall(op)} ${changedValueInSentence('returns ok')}`,
+    says: say`${clientAtSentenceStart(ctx.self)} has ${progressText}, from ${replicasInSentence(op.acks)}. The write quorum is complete, so ${formatCall(op)} ${changedValueInSentence('returns ok')}`,
     milestone: quorumMilestones.putOk(op.value, op.need),
   })
 }
@@ -159,7 +159,7 @@ export function handlePutRefusal(
   if (hasReplied || op.status !== 'pending') {
     ctx.explain?.({
       line: 'put.wait',
-      says: say`${mentionClientAtSentenceStart(ctx.self)} ignores the refusal from replica ${nodeInSentence(from)}, because ${formatCall(op)} ${hasReplied ? 'has already counted a reply from it' : 'has already returned'}`,
+      says: say`${clientAtSentenceStart(ctx.self)} ignores the refusal from replica ${nodeInSentence(from)}, because ${formatCall(op)} ${hasReplied ? 'has already counted a reply from it' : 'has already returned'}`,
     })
     return
   }
@@ -176,7 +176,7 @@ export function handlePutRefusal(
     const fallbacks = assignFallbackNodes(op, [home], quorum)
     if (fallbacks.length > 0) {
       ctx.explain?.({
-        says: say`${mentionClientAtSentenceStart(ctx.self)} learns that node ${nodeInSentence(from)} refused the write`,
+        says: say`${clientAtSentenceStart(ctx.self)} learns that node ${nodeInSentence(from)} refused the write`,
       })
       return sendHintedWrites(op, fallbacks, quorum, ctx)
     }
@@ -185,13 +185,13 @@ export function handlePutRefusal(
     ctx.explain?.({
       line: 'put.wait',
       value: formatReplyProgress(op.acks.length, op.need, 'ack'),
-      says: say`${mentionClientAtSentenceStart(ctx.self)} learns that ${nodeInSentence(from)} refused the write. It keeps waiting, because ${formatCount(candidateCount - op.refused.length, isSloppy ? 'other node' : 'other replica')} can still form a write quorum`,
+      says: say`${clientAtSentenceStart(ctx.self)} learns that ${nodeInSentence(from)} refused the write. It keeps waiting, because ${formatCount(candidateCount - op.refused.length, isSloppy ? 'other node' : 'other replica')} can still form a write quorum`,
     })
     return
   }
   finish(client, op, 'failed', ctx)
   ctx.announce?.({
-    says: say`${mentionClientAtSentenceStart(ctx.self)} can no longer get ${formatCount(op.need, 'acknowledgment')}, so ${formatCall(op)} ${errorInSentence('fails')}${describePartialWrite(storedAt(op))}`,
+    says: say`${clientAtSentenceStart(ctx.self)} can no longer get ${formatCount(op.need, 'acknowledgment')}, so ${formatCall(op)} ${errorInSentence('fails')}${describePartialWrite(storedAt(op))}`,
     milestone: quorumMilestones.putFailed(op.value),
   })
 }
@@ -229,7 +229,7 @@ function sendHintedWrites(
   ctx.announce?.({
     line: 'put.standIn',
     value: fallbacks.map(({ home, node: name }) => `${name} for ${home}`).join(', '),
-    sends: say`sends the write to ${mentionReplicas(fallbacks.map((fallback) => fallback.node))} as a fallback, with a hint (sloppy quorum)`,
+    sends: say`sends the write to ${replicasInSentence(fallbacks.map((fallback) => fallback.node))} as a fallback, with a hint (sloppy quorum)`,
     milestone: quorumMilestones.putSloppy(),
   })
 }
@@ -247,7 +247,7 @@ export function handlePutTimeout(
     ctx.announce?.({
       line: 'put.local',
       value: progressText,
-      says: say`${mentionClientAtSentenceStart(ctx.self)} reaches only ${mentionReplicas(op.acks)}. To stay available, ${formatCall(op)} ${changedValueInSentence('returns ok')} with only ${progressText}`,
+      says: say`${clientAtSentenceStart(ctx.self)} reaches only ${replicasInSentence(op.acks)}. To stay available, ${formatCall(op)} ${changedValueInSentence('returns ok')} with only ${progressText}`,
       milestone: quorumMilestones.putOkBelowQuorum(op.value, op.acks.length, op.need),
     })
     return
@@ -256,7 +256,7 @@ export function handlePutTimeout(
   ctx.announce?.({
     line: 'put.timeout',
     value: progressText,
-    says: say`${mentionClientAtSentenceStart(ctx.self)} times out with only ${progressText}, so ${formatCall(op)} ${errorInSentence('is unavailable')}${describePartialWrite(storedAt(op))}`,
+    says: say`${clientAtSentenceStart(ctx.self)} times out with only ${progressText}, so ${formatCall(op)} ${errorInSentence('is unavailable')}${describePartialWrite(storedAt(op))}`,
     milestone: quorumMilestones.putUnavailable(op.value),
   })
 }
@@ -269,7 +269,7 @@ function explainLateAck(op: QuorumPutState, from: QuorumNodeName, hasNewer: bool
   ctx.explain?.({
     line: 'put.wait',
     value: 'late ack',
-    says: say`${mentionClientAtSentenceStart(ctx.self)} ${outcome} ${formatCall(op)}, so the late acknowledgment from ${hasNewer ? say`${nodeInSentence(from)}, which keeps a newer version,` : say`replica ${nodeInSentence(from)}`} changes nothing`,
+    says: say`${clientAtSentenceStart(ctx.self)} ${outcome} ${formatCall(op)}, so the late acknowledgment from ${hasNewer ? say`${nodeInSentence(from)}, which keeps a newer version,` : say`replica ${nodeInSentence(from)}`} changes nothing`,
   })
 }
 

@@ -7,7 +7,7 @@ import {
   type QuorumNodeName,
   type ReadRepairState,
 } from '../messages.ts'
-import { formatReplyProgress, mentionClientAtSentenceStart, mentionReplicas } from '../narrationText.ts'
+import { clientAtSentenceStart, formatReplyProgress, replicasInSentence } from '../narrationText.ts'
 import {
   cloneReplicaValue,
   hasNewerVersion,
@@ -41,7 +41,7 @@ export function runAsyncReadRepair(op: QuorumGetState, ctx: QuorumContext): void
   ctx.explain?.({
     line: 'get.repair',
     value: stale.join(', '),
-    sends: say`sends ${messageInSentence(formatReplicaValue(best))} to ${mentionReplicas(stale)} as a read repair`,
+    sends: say`sends ${messageInSentence(formatReplicaValue(best))} to ${replicasInSentence(stale)} as a read repair`,
   })
 }
 
@@ -71,8 +71,8 @@ export function startBlockingReadRepair(
     line: 'get.repair',
     value: formatReplicaValue(copy),
     sends: isWriteBack
-      ? say`writes ${messageInSentence(formatReplicaValue(copy))} back to ${mentionReplicas(to)}${waits}`
-      : say`sends ${messageInSentence(formatReplicaValue(copy))} to ${mentionReplicas(to)}${waits}`,
+      ? say`writes ${messageInSentence(formatReplicaValue(copy))} back to ${replicasInSentence(to)}${waits}`
+      : say`sends ${messageInSentence(formatReplicaValue(copy))} to ${replicasInSentence(to)}${waits}`,
   })
   return op.repair
 }
@@ -120,8 +120,8 @@ export function recordReadRepairAck(
       line: repair.need === 0 ? 'get.repair' : 'get.acks',
       value: 'late ack',
       says: isKnown
-        ? say`${mentionClientAtSentenceStart(ctx.self)} ignores this acknowledgment, because it already knows that replica ${nodeInSentence(from)} has ${formatReadRepairValue(repair)}`
-        : say`${mentionClientAtSentenceStart(ctx.self)} learns that replica ${nodeInSentence(from)} has ${repairedText(repair, hasNewer)}. The read ${formatCall(op)} has already returned`,
+        ? say`${clientAtSentenceStart(ctx.self)} ignores this acknowledgment, because it already knows that replica ${nodeInSentence(from)} has ${formatReadRepairValue(repair)}`
+        : say`${clientAtSentenceStart(ctx.self)} learns that replica ${nodeInSentence(from)} has ${repairedText(repair, hasNewer)}. The read ${formatCall(op)} has already returned`,
     })
     return 'waits'
   }
@@ -130,7 +130,7 @@ export function recordReadRepairAck(
   ctx.explain?.({ line: 'get.acks', value: have, outcome: isDone })
   if (isDone) return 'done'
   ctx.explain?.({
-    says: say`${mentionClientAtSentenceStart(ctx.self)} learns that replica ${nodeInSentence(from)} has ${formatReadRepairValue(repair)}. Only ${changedValueInSentence(have)} ${repair.acks.length === 1 ? 'has' : 'have'} confirmed it, so ${formatCall(op)} keeps waiting`,
+    says: say`${clientAtSentenceStart(ctx.self)} learns that replica ${nodeInSentence(from)} has ${formatReadRepairValue(repair)}. Only ${changedValueInSentence(have)} ${repair.acks.length === 1 ? 'has' : 'have'} confirmed it, so ${formatCall(op)} keeps waiting`,
   })
   return 'waits'
 }
@@ -144,7 +144,7 @@ export function recordReadRepairRefusal(
   const { repair } = op
   if (repair === null || op.status !== 'pending' || repair.acks.includes(from)) {
     ctx.explain?.({
-      says: say`${mentionClientAtSentenceStart(ctx.self)} learns that replica ${nodeInSentence(from)} refused the repair. The result of ${formatCall(op)} does not depend on that repair`,
+      says: say`${clientAtSentenceStart(ctx.self)} learns that replica ${nodeInSentence(from)} refused the repair. The result of ${formatCall(op)} does not depend on that repair`,
     })
     return 'waits'
   }
@@ -154,7 +154,7 @@ export function recordReadRepairRefusal(
   ctx.explain?.({
     line: 'get.acks',
     value: formatReplyProgress(repair.acks.length, repair.need, 'replica'),
-    says: say`${mentionClientAtSentenceStart(ctx.self)} learns that replica ${nodeInSentence(from)} refused the value ${formatReplicaValue(repair.copy)}. It keeps waiting for the other replicas`,
+    says: say`${clientAtSentenceStart(ctx.self)} learns that replica ${nodeInSentence(from)} refused the value ${formatReplicaValue(repair.copy)}. It keeps waiting for the other replicas`,
   })
   return 'waits'
 }

@@ -1,7 +1,7 @@
 import { messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { QuorumContext, QuorumNodeName, QuorumPutState } from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
-import { formatReplyProgress, mentionClientAtSentenceStart } from '../narrationText.ts'
+import { clientAtSentenceStart, formatReplyProgress } from '../narrationText.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { cloneReplicaValue } from '../versions.ts'
 import { describeMissingReplies } from './fallbackNodes.ts'
@@ -28,7 +28,7 @@ export function cancelHintTimerIfAllAcked(op: QuorumPutState, ctx: QuorumContext
   delete op.hintTimer
 }
 
-export function sendStrictQuorumHints(op: QuorumPutState, ctx: QuorumContext): void {
+export function sendHintsForMissingReplicas(op: QuorumPutState, ctx: QuorumContext): void {
   delete op.hintTimer
   const unresponsive = getUnresponsiveReplicas(op)
   const [hintHolder] = op.acks
@@ -60,6 +60,6 @@ export function narrateStoredHandoffHint(
   ctx.explain?.({
     line: 'put.hint',
     value: formatReplyProgress(op.acks.length, op.need, 'ack'),
-    says: say`${mentionClientAtSentenceStart(ctx.self)} learns that replica ${nodeInSentence(from)} stores a hint for ${nodeInSentence(home)}. The quorum is not sloppy, so a hint does not count toward W`,
+    says: say`${clientAtSentenceStart(ctx.self)} learns that replica ${nodeInSentence(from)} stores a hint for ${nodeInSentence(home)}. The quorum is not sloppy, so a hint does not count toward W`,
   })
 }

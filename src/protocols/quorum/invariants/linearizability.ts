@@ -2,7 +2,7 @@ import type { UserOperation, World } from '../../../engine/kernel/world.ts'
 import { checkLinearizability, type HistoryEntry } from '../../../engine/linearizability/checkLinearizability.ts'
 import { linearizationPoints } from '../../../engine/linearizability/linearizationPoints.ts'
 import type { QuorumGetResult, QuorumRequest } from '../messages.ts'
-import { didOperationSucceed, type QuorumOperationVerdict, readResultAsSingleValue } from './checkOperation.ts'
+import { didOperationSucceed, type QuorumOperationVerdict, singleValueOfReadResult } from './checkOperation.ts'
 
 /** The result of the linearizability check for a whole run. Becomes the `linearizable` field of the run's result. */
 export interface QuorumLinearizabilityVerdict {
@@ -35,7 +35,7 @@ function toHistoryEntry(operation: UserOperation, operations: readonly UserOpera
   const end = isOk ? (judgement as QuorumOperationVerdict).invoked + 0.5 : null
   if (request.do === 'put') return { do: 'put', key: request.key, value: request.value, call: id, return: end }
   if (end === null) return undefined
-  const value = readResultAsSingleValue((result as QuorumGetResult).copy, operations)
+  const value = singleValueOfReadResult((result as QuorumGetResult).copy, operations)
   return { do: 'get', key: request.key, value, call: id, return: end }
 }
 

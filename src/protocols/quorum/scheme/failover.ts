@@ -8,7 +8,7 @@ import {
   type QuorumReplicaState,
 } from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
-import { mentionClient, mentionReplicas } from '../narrationText.ts'
+import { clientInSentence, replicasInSentence } from '../narrationText.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { mergeNewestVersions, type ReplicaValue } from '../versions.ts'
 import { adoptLeaderTerm, forwardToFollowers, getFollowersForKey, getLeaderStateForKey } from './leaderState.ts'
@@ -48,7 +48,7 @@ export function startLeaderFailover(
   if (!isNew) {
     ctx.explain?.({
       line: 'take.adopt',
-      says: say`Replica ${nodeInSentence(ctx.self)} queues the request from ${mentionClient(from)} until the failover is complete`,
+      says: say`Replica ${nodeInSentence(ctx.self)} queues the request from ${clientInSentence(from)} until the failover is complete`,
     })
     resendFailoverMessages(order, k, quorum, ctx)
     return false
@@ -60,7 +60,7 @@ export function startLeaderFailover(
     line: 'take.collect',
     value: `term ${term}`,
     says: say`Replica ${nodeInSentence(ctx.self)} ${changedValueInSentence(`starts the failover`)} to become the leader of term ${term}`,
-    ...(others.length > 0 ? { sends: say`asks ${mentionReplicas(others)} for the latest value` } : {}),
+    ...(others.length > 0 ? { sends: say`asks ${replicasInSentence(others)} for the latest value` } : {}),
     milestone: quorumMilestones.startFailover(self),
   })
   return advanceFailover(n, order, k, quorum, ctx)
@@ -83,12 +83,12 @@ function resendFailoverMessages(order: PerKeyLeaderState, k: string, quorum: Quo
   ctx.explain?.({
     line: 'take.collect',
     value: `term ${order.term}`,
-    sends: say`asks ${mentionReplicas(unresponsive)} for the latest value again`,
+    sends: say`asks ${replicasInSentence(unresponsive)} for the latest value again`,
   })
 }
 
 /** Sends the new leader this replica's newest value, including unacknowledged puts, and adopts the new term. */
-export function handleFailoverValueRequest(
+export function handleLatestValueRequest(
   n: QuorumReplicaState,
   { key: k, term }: Extract<QuorumMessage, { kind: 'collect' }>,
   from: QuorumNodeName,
@@ -120,7 +120,7 @@ export function handleFailoverValueRequest(
  * Handles another replica's value during a failover. Returns the key's leader state if this replica is now ready to
  * lead.
  */
-export function handleFailoverValueReply(
+export function handleLatestValueReply(
   n: QuorumReplicaState,
   { key: k, term, copy }: Extract<QuorumMessage, { kind: 'collected' }>,
   from: QuorumNodeName,

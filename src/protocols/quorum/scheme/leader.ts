@@ -15,11 +15,11 @@ import {
   type QuorumRole,
 } from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
-import { mentionClient } from '../narrationText.ts'
+import { clientInSentence } from '../narrationText.ts'
 import { failWriteIfSetToRefuse, refuseNextWrites, wipeReplicaDisk } from '../replica.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { cloneReplicaValue, hasNewerVersion, mergeNewestVersions, type ReplicaValue } from '../versions.ts'
-import { handleFailoverValueReply, handleFailoverValueRequest, startLeaderFailover } from './failover.ts'
+import { handleLatestValueReply, handleLatestValueRequest, startLeaderFailover } from './failover.ts'
 import { adoptLeaderTerm, forwardToFollowers, getFollowersForKey, getLeaderStateForKey } from './leaderState.ts'
 import type { ClientRequestToLeader, PerKeyLeaderState, PutAwaitingReplication } from './messages.ts'
 
@@ -29,7 +29,7 @@ import type { ClientRequestToLeader, PerKeyLeaderState, PutAwaitingReplication }
  *
  * If `ackAfter` is 0, the leader acknowledges first, so its crash can lose an acknowledged put.
  */
-export function createLeaderReplicaRole(quorum: QuorumSettings): QuorumRole<QuorumReplicaState> {
+export function createLeaderBasedReplicaRole(quorum: QuorumSettings): QuorumRole<QuorumReplicaState> {
   return {
     onCommand(n, command, ctx) {
       if (command.do === 'refuse') refuseNextWrites(n, command.count, ctx)
@@ -41,9 +41,9 @@ export function createLeaderReplicaRole(quorum: QuorumSettings): QuorumRole<Quor
       if (message.kind === 'request') handleRequest(n, message, sender, quorum, ctx)
       else if (message.kind === 'forward') handleForward(n, message, sender, quorum, ctx)
       else if (message.kind === 'stored') handleStored(n, message, sender, quorum, ctx)
-      else if (message.kind === 'collect') handleFailoverValueRequest(n, message, sender, quorum, ctx)
+      else if (message.kind === 'collect') handleLatestValueRequest(n, message, sender, quorum, ctx)
       else if (message.kind === 'collected') {
-        const order = handleFailoverValueReply(n, message, sender, quorum, ctx)
+        const order = handleLatestValueReply(n, message, sender, quorum, ctx)
         if (order !== undefined) becomeLeader(n, order, quorum, ctx)
       } else if (message.kind === 'deposed') stepDown(n, message.key, message.term, sender, quorum, ctx)
     },
@@ -81,7 +81,7 @@ function handleRequest(
     ctx.send(from, { kind: 'deposed', operation, key: k, term: order.term })
     ctx.explain?.({
       says: say`Replica ${nodeInSentence(ctx.self)} rejects the request, because term ${term} is over`,
-      sends: say`tells ${mentionClient(from)} that the current term is ${order.term}`,
+      sends: say`tells ${clientInSentence(from)} that the current term is ${order.term}`,
     })
     return
   }
@@ -115,7 +115,7 @@ function serveRequest(
         : {
             says: say`The leader ${nodeInSentence(ctx.self)} reads the value ${formatReplicaValue(copy)} for ${keyInSentence(k)}`,
           }),
-      sends: say`responds to ${mentionClient(from)} with ${messageInSentence(formatReplicaValue(copy))}`,
+      sends: say`responds to ${clientInSentence(from)} with ${messageInSentence(formatReplicaValue(copy))}`,
     })
     return
   }
@@ -133,7 +133,7 @@ function serveRequest(
   const copy: ReplicaValue = { value: put.value, version }
   if (failWriteIfSetToRefuse(n, k, copy, ctx)) {
     ctx.send(from, { kind: 'refused', operation })
-    ctx.explain?.({ sends: say`sends a ${messageInSentence('refusal')} to ${mentionClient(from)}` })
+    ctx.explain?.({ sends: say`sends a ${messageInSentence('refusal')} to ${clientInSentence(from)}` })
     return
   }
   const entry: PutAwaitingReplication = {
@@ -187,7 +187,7 @@ function commitEntry(
   ctx.announce?.({
     line: 'lead.reply',
     value: 'ok',
-    sends: say`replies ${messageInSentence('ok')} to ${mentionClient(entry.client)}`,
+    sends: say`replies ${messageInSentence('ok')} to ${clientInSentence(entry.client)}`,
     milestone: quorumMilestones.ackPut(ctx.self),
   })
 }

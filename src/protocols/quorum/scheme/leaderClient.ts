@@ -22,7 +22,7 @@ import {
   type QuorumRole,
 } from '../messages.ts'
 import { quorumLeaderMilestones, quorumMilestones } from '../milestones.ts'
-import { mentionClientAtSentenceStart, mentionReplicas } from '../narrationText.ts'
+import { clientAtSentenceStart, replicasInSentence } from '../narrationText.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { cloneReplicaValue, listSiblingValues, type ReplicaValue } from '../versions.ts'
 import type { ClientRequestToLeader } from './messages.ts'
@@ -51,7 +51,7 @@ export function startOperationViaLeader(
   ctx.announce?.({
     line: 'ask.send',
     value: `${leader}, term ${termOf(client, key)}`,
-    says: say`${mentionClientAtSentenceStart(ctx.self)} calls ${formatCall(op)}`,
+    says: say`${clientAtSentenceStart(ctx.self)} calls ${formatCall(op)}`,
     sends: say`sends the request to the leader ${nodeInSentence(leader)}`,
     milestone: op.do === 'put' ? quorumMilestones.putSent(op.value) : quorumMilestones.getSent(ctx.self),
   })
@@ -116,7 +116,7 @@ export function createLeaderBasedClientHandlers(
       if (op?.status !== 'pending') {
         ctx.explain?.({
           line: 'ask.return',
-          says: say`${mentionClientAtSentenceStart(ctx.self)} ignores the message ${messageInSentence(formatQuorumMessage(message))} from ${nodeInSentence(from)}, because the operation has already ended`,
+          says: say`${clientAtSentenceStart(ctx.self)} ignores the message ${messageInSentence(formatQuorumMessage(message))} from ${nodeInSentence(from)}, because the operation has already ended`,
         })
       } else if (message.kind === 'reply') handleReply(client, op, message, from as QuorumNodeName, ctx)
       else if (message.kind === 'refused') handleRefusal(client, op, from as QuorumNodeName, ctx)
@@ -141,11 +141,11 @@ function handleReply(
   else op.answers.push({ from, copy: copy && cloneReplicaValue(copy) })
   finish(client, op, 'ok', copy, ctx)
   const outcome = op.do === 'put' ? 'returns ok' : `returns ${formatReplicaValue(copy)}`
-  const where = op.do === 'put' ? say`. The write is confirmed on ${mentionReplicas(acks)}` : []
+  const where = op.do === 'put' ? say`. The write is confirmed on ${replicasInSentence(acks)}` : []
   ctx.announce?.({
     line: 'ask.return',
     value: op.do === 'put' ? 'ok' : formatReplicaValue(copy),
-    says: say`${mentionClientAtSentenceStart(ctx.self)} receives the reply of the leader ${nodeInSentence(from)}, so ${formatCall(op)} ${changedValueInSentence(outcome)}${where}`,
+    says: say`${clientAtSentenceStart(ctx.self)} receives the reply of the leader ${nodeInSentence(from)}, so ${formatCall(op)} ${changedValueInSentence(outcome)}${where}`,
     milestone:
       op.do === 'put'
         ? quorumMilestones.putOkViaLeader(op.value, acks.length)
@@ -163,7 +163,7 @@ function handleRefusal(
   ctx.announce?.({
     line: 'ask.return',
     value: 'refused',
-    says: say`${mentionClientAtSentenceStart(ctx.self)} learns that the leader ${nodeInSentence(from)} refused the write, so ${formatCall(op)} ${errorInSentence('fails')}`,
+    says: say`${clientAtSentenceStart(ctx.self)} learns that the leader ${nodeInSentence(from)} refused the write, so ${formatCall(op)} ${errorInSentence('fails')}`,
     milestone: op.do === 'put' ? quorumMilestones.putFailed(op.value) : quorumMilestones.getFailed(op.key),
   })
 }
@@ -179,7 +179,7 @@ function resendToNewLeader(
   ctx.explain?.({
     line: 'ask.deposed',
     value: `term ${termOf(client, op.key)}`,
-    says: say`${mentionClientAtSentenceStart(ctx.self)} learns from ${nodeInSentence(from)} that ${changedValueInSentence(`${leader} is the leader`)} of term ${termOf(client, op.key)}`,
+    says: say`${clientAtSentenceStart(ctx.self)} learns from ${nodeInSentence(from)} that ${changedValueInSentence(`${leader} is the leader`)} of term ${termOf(client, op.key)}`,
     sends: say`resends ${formatCall(op)} to ${nodeInSentence(leader)}`,
   })
 }
@@ -207,7 +207,7 @@ function handleTimeout(
     ctx.announce?.({
       line: 'ask.timeout',
       value: `term ${term}`,
-      says: say`${mentionClientAtSentenceStart(ctx.self)} times out waiting for the leader ${nodeInSentence(oldLeader)}`,
+      says: say`${clientAtSentenceStart(ctx.self)} times out waiting for the leader ${nodeInSentence(oldLeader)}`,
       sends: say`asks replica ${nodeInSentence(next)} to become the leader of ${changedValueInSentence(`term ${term}`)} and to handle ${formatCall(op)}`,
       milestone: quorumMilestones.requestFailover(next),
     })
@@ -217,7 +217,7 @@ function handleTimeout(
   ctx.announce?.({
     line: 'ask.timeout',
     value: `term ${term}`,
-    says: say`${mentionClientAtSentenceStart(ctx.self)} times out waiting for the leader ${nodeInSentence(oldLeader)}, so ${formatCall(op)} ${errorInSentence('is unavailable')}. Its next request will go to ${nodeInSentence(next)}`,
+    says: say`${clientAtSentenceStart(ctx.self)} times out waiting for the leader ${nodeInSentence(oldLeader)}, so ${formatCall(op)} ${errorInSentence('is unavailable')}. Its next request will go to ${nodeInSentence(next)}`,
     milestone: op.do === 'put' ? quorumMilestones.putUnavailable(op.value) : quorumMilestones.getUnavailable(op.key),
   })
 }

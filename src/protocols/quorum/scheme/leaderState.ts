@@ -1,6 +1,6 @@
 import { messageInSentence, say } from '../../../engine/kernel/role.ts'
 import { formatReplicaValue, type QuorumContext, type QuorumNodeName, type QuorumReplicaState } from '../messages.ts'
-import { mentionReplicas } from '../narrationText.ts'
+import { replicasInSentence } from '../narrationText.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { cloneReplicaValue } from '../versions.ts'
 import type { PerKeyLeaderState, PutAwaitingReplication } from './messages.ts'
@@ -65,6 +65,6 @@ export function forwardToFollowers(
   ctx.explain?.({
     line: 'lead.forward',
     value: formatReplicaValue(entry.copy),
-    sends: say`forwards the value ${messageInSentence(formatReplicaValue(entry.copy))} to ${mentionReplicas(followers)}`,
+    sends: say`forwards the value ${messageInSentence(formatReplicaValue(entry.copy))} to ${replicasInSentence(followers)}`,
   })
 }

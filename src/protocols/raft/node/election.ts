@@ -13,7 +13,7 @@ import { raftMilestones } from '../milestones.ts'
 import type { RaftElectionOptions, RaftMessageOfKind, RaftServerState, RaftStepContext } from '../state.ts'
 import { processPendingLeaderWork } from './leader.ts'
 import { broadcastAppendEntries } from './replication.ts'
-import { expireLeaderLease, isStaleTerm, resetRaftServerTimer, updateTerm } from './termsAndTimers.ts'
+import { cancelLeaderAliveTimer, isStaleTerm, resetRaftServerTimer, updateTerm } from './termsAndTimers.ts'
 
 type VoteRequest = RaftMessageOfKind<'requestVote' | 'requestPreVote'>
 
@@ -27,7 +27,7 @@ export function onElectionTimeout(turn: RaftStepContext, campaign: RaftElectionO
     votersInConfiguration(latestConfiguration(s, settings.servers, index)).includes(self),
   )
   s.leaderId = null
-  expireLeaderLease(turn)
+  cancelLeaderAliveTimer(turn)
   if (!canBeCandidate)
     return ctx.announce?.({
       routine: true,

@@ -1,5 +1,5 @@
 import { nodeInSentence, say } from '../../../engine/kernel/role.ts'
-import { runAndUpdateHistoryVariables } from '../historyVariables.ts'
+import { runStepAndRecordHistory } from '../historyVariables.ts'
 import type {
   RaftCommand,
   RaftContext,
@@ -15,7 +15,7 @@ import { onLeaderMessage } from './follower.ts'
 import { onAppendEntriesReply, onRaftClientRequest } from './leader.ts'
 import { replicateToFollower, sendLeaderHeartbeats } from './replication.ts'
 import { takeRaftSnapshot } from './stateMachine.ts'
-import { expireLeaderLease, initialFollowerFields, resetRaftServerTimer } from './termsAndTimers.ts'
+import { cancelLeaderAliveTimer, initialFollowerFields, resetRaftServerTimer } from './termsAndTimers.ts'
 
 /**
  * A Raft server (Ongaro and Ousterhout 2014). Section numbers in the Raft code refer to the extended version of the
@@ -23,7 +23,7 @@ import { expireLeaderLease, initialFollowerFields, resetRaftServerTimer } from '
  */
 export function raftServerRole(settings: RaftSettings): RaftNodeRole<RaftServerState> {
   const step = (s: RaftServerState, ctx: RaftContext, rule: (turn: RaftStepContext) => void) =>
-    runAndUpdateHistoryVariables(s, () => {
+    runStepAndRecordHistory(s, () => {
       const turn = { s, self: ctx.self as string, ctx, settings }
       const before = s.commitIndex
       rule(turn)
@@ -98,7 +98,7 @@ function onCommand(turn: RaftStepContext, command: RaftCommand): void {
       return ctx.announce?.({ routine: true, says: say`Server ${nodeInSentence(self)} is about to be paused` })
     default:
       if (command.do !== 'start') s.isHeld = command.do === 'hold'
-      expireLeaderLease(turn)
+      cancelLeaderAliveTimer(turn)
       resetRaftServerTimer(turn)
       ctx.announce?.({
         routine: true,

@@ -20,7 +20,7 @@ export function resetRaftServerTimer({
     )
 }
 
-export function expireLeaderLease({ s, ctx }: RaftStepContext): void {
+export function cancelLeaderAliveTimer({ s, ctx }: RaftStepContext): void {
   if (s.loyalty !== null) ctx.cancelTimer(s.loyalty)
   s.loyalty = null
 }
@@ -79,6 +79,6 @@ export function followLeader(turn: RaftStepContext, leader: string): void {
   s.leaderId = leader
   resetRaftServerTimer(turn)
   if (!settings.preVote || s.isHeld) return
-  expireLeaderLease(turn)
+  cancelLeaderAliveTimer(turn)
   s.loyalty = ctx.setTimer({ kind: 'loyalty' }, fromMilliseconds(settings.timeout_ms), 'background')
 }

@@ -7,7 +7,7 @@ import type { DragGesture } from '../../../store/dragStore.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { DragPreviewLabel, DropTargetOutline } from './DragGhost.tsx'
 import type { DragBehavior } from './dragBehavior.ts'
-import { listMessageDropTargets, type MessageDropTarget, previewMessageDrop } from './messageDropTargets.ts'
+import { listMessageDragDestinations, type MessageDragDestination, previewMessageDrag } from './messageDropTargets.ts'
 
 type Drawn = DrawnMessage<TravelPath>
 
@@ -37,7 +37,7 @@ export function createMessageDragBehavior(
   id: MessageId,
   messages: readonly Drawn[],
   zoom: number,
-): DragBehavior<MessageDropTarget> | undefined {
+): DragBehavior<MessageDragDestination> | undefined {
   const record = opened.frame.inFlight.find((item) => item.id === id)
   if (record === undefined) return undefined
   const drawn = messages.find((message) => message.id === id)
@@ -47,7 +47,7 @@ export function createMessageDragBehavior(
     start: id,
     targetAt: (pull) => (drawn ? findDropTarget(drawn, others, pull, zoom) : id),
     adjacentTarget(target, side) {
-      const targets = listMessageDropTargets(opened)
+      const targets = listMessageDragDestinations(opened)
       return targets[targets.indexOf(target) + side] ?? target
     },
     preview(target, pointer) {
@@ -72,7 +72,7 @@ export function createMessageDragBehavior(
           />
         </>
       )
-      return { ...previewMessageDrop(opened, record, target), ghost }
+      return { ...previewMessageDrag(opened, record, target), ghost }
     },
   }
 }
@@ -82,7 +82,7 @@ function findDropTarget(
   others: readonly Drawn[],
   { from, to }: DragGesture,
   zoom: number,
-): MessageDropTarget {
+): MessageDragDestination {
   const length = distance(from, to)
   if (length < SNAP_DISTANCE * zoom) return dragged.id
   const findMessageAt = (point: Point) => {

@@ -15,7 +15,7 @@ import type { DropPreview } from './dragBehavior.ts'
  * Where a dragged message is released. `now` delivers it immediately, and `lost` loses it. The id of another message
  * swaps the arrival order of the two. Its own id changes nothing.
  */
-export type MessageDropTarget = 'now' | 'lost' | MessageId
+export type MessageDragDestination = 'now' | 'lost' | MessageId
 
 const byArrival = (a: MessageRecord, b: MessageRecord) => (a.dueAt_us ?? 0) - (b.dueAt_us ?? 0) || a.id - b.id
 
@@ -23,15 +23,15 @@ const byArrival = (a: MessageRecord, b: MessageRecord) => (a.dueAt_us ?? 0) - (b
  * Returns the drop targets, from earliest delivery to loss. In Predict mode the messages are not sorted, because that
  * would reveal their arrival order.
  */
-export function listMessageDropTargets({ frame }: LoadedRun): MessageDropTarget[] {
+export function listMessageDragDestinations({ frame }: LoadedRun): MessageDragDestination[] {
   const inFlight = frame.revealsFuture ? frame.inFlight.toSorted(byArrival) : frame.inFlight
   return ['now', ...inFlight.map(({ id }) => id), 'lost']
 }
 
-export function previewMessageDrop(
+export function previewMessageDrag(
   opened: LoadedRun,
   dragged: MessageRecord,
-  target: MessageDropTarget,
+  target: MessageDragDestination,
 ): Omit<DropPreview, 'ghost'> {
   const { frame, protocol } = opened
   const other = frame.inFlight.find(({ id }) => id === target && id !== dragged.id)

@@ -14,14 +14,14 @@ import {
   type TimelineLaneProvider,
 } from '../../../scene/timeline/spaceTimeLayout.ts'
 import type { StepAxis } from '../../../scene/timeline/stepAxis.ts'
-import type { TimelineRows } from '../../../scene/timeline/timelineRows.ts'
+import type { TimelineRowPositions } from '../../../scene/timeline/timelineRows.ts'
 import type { MessageEmphasis } from '../../../scene/visibleMessages.ts'
 import { visibleMessages } from '../../../scene/visibleMessages.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useView } from '../../../store/view.ts'
 import { TimelineLaneProviderContext } from '../../narration/useNodeChipStyle.ts'
 import type { PlayheadPosition } from '../scrubber/playhead.ts'
-import { getCursorPosition, getSliderThumbPosition, usePlayheadAnimation } from '../scrubber/playhead.ts'
+import { getPlaybackPosition, getSliderThumbPosition, usePlayheadAnimation } from '../scrubber/playhead.ts'
 import { DiagramLaneNames, DiagramLanes } from './DiagramLanes.tsx'
 import { FollowedWordTrail } from './FollowedWordTrail.tsx'
 import { GanttBars } from './GanttBars.tsx'
@@ -82,7 +82,7 @@ interface SpaceTimeDiagramProps {
   gantt: readonly GanttBarShape[] | undefined
   touches: readonly StepInvolvingFollowedWord[]
   shown: VisibleLanes
-  rows: TimelineRows
+  rows: TimelineRowPositions
   hover: DiagramHover
   hint: boolean
 }
@@ -98,7 +98,7 @@ export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
   const hoveredEvent = hover.target && 'event' in hover.target ? hover.target.event : undefined
   const inFlight = layout.messages.filter((message) => messageTimeRelativeToCursor(message, cursor) === 'now')
   const tones = new Map(visibleMessages(frame).map(({ record, look }) => [record.id, look.tone]))
-  const playhead = { axis, ...getCursorPosition(opened) }
+  const playhead = { axis, ...getPlaybackPosition(opened) }
   const { top, bottom } = rows.lanes
   return (
     // Pointer interaction is only a shortcut. The step input and the button at the playhead give the same information.

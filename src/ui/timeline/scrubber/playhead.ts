@@ -13,14 +13,14 @@ const IN_FLIGHT_OFFSET = 0.5
 const AT_REST: StepAnimation = { phase: 'rest', progress: 1 }
 
 /** The inputs that determine the playhead's position, apart from the animation. */
-export interface CursorPosition {
+export interface PlaybackPosition {
   readonly cursor: number
   /** The next step at which playback stops. */
   readonly next: number
   readonly messagesInFlight: boolean
 }
 
-export function getCursorPosition({ cursor, recording, frame }: LoadedRun): CursorPosition {
+export function getPlaybackPosition({ cursor, recording, frame }: LoadedRun): PlaybackPosition {
   const next = Math.max(cursor + 1, recording.stopAfter(cursor))
   return { cursor, next, messagesInFlight: frame.inFlight.length > 0 }
 }
@@ -30,7 +30,7 @@ export function getCursorPosition({ cursor, recording, frame }: LoadedRun): Curs
  * flight. In Key steps mode, it stays exactly on the step's marker.
  */
 export function getSliderThumbPosition(opened: LoadedRun, axis: StepAxis): PlayheadPosition {
-  const position = { axis, ...getCursorPosition(opened) }
+  const position = { axis, ...getPlaybackPosition(opened) }
   return axis.keyStepInterval === undefined ? position : { ...position, messagesInFlight: false }
 }
 
@@ -42,7 +42,7 @@ export function getSliderThumbPosition(opened: LoadedRun, axis: StepAxis): Playh
  * from the current step to its resting position.
  */
 export function getFractionalStepOfPlayhead(
-  { cursor, next, messagesInFlight }: CursorPosition,
+  { cursor, next, messagesInFlight }: PlaybackPosition,
   motion: StepAnimation = AT_REST,
 ): number {
   const idleOffset = messagesInFlight ? IN_FLIGHT_OFFSET * (next - cursor) : 0
@@ -54,7 +54,7 @@ export function getFractionalStepOfPlayhead(
 }
 
 /** A cursor position together with the axis that maps it to pixels. */
-export interface PlayheadPosition extends CursorPosition {
+export interface PlayheadPosition extends PlaybackPosition {
   readonly axis: StepAxis
 }
 

@@ -26,7 +26,7 @@ import {
   MODULO_BOX_HEADER_HEIGHT,
 } from '../../../../src/labs/chord/pages/directory/keys/moduloLayout.ts'
 import {
-  LOOKUP_METHOD_STEPS,
+  LOOKUP_SECTION_STEPS,
   narrateLookupMethod,
 } from '../../../../src/labs/chord/pages/directory/queries/designSteps.ts'
 import {
@@ -188,7 +188,7 @@ describe('D4 (CS162 slides 11 and 12): measurements from a central directory to 
     expect(crashed).toMatchObject({ crashed: 'directory', answered: 0, right: 0 })
   })
 
-  test.each(LOOKUP_METHOD_STEPS)(
+  test.each(LOOKUP_SECTION_STEPS)(
     'the narration for the design $design with the fault $trouble',
     async ({ design, trouble }) => {
       const [measured, base] = [await now(design, 16, trouble), await now(design, 16)]

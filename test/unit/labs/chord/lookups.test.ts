@@ -5,7 +5,7 @@ import { layOutFingerStartMarker } from '../../../../src/labs/chord/layout/finge
 import { layOutLookupPaths } from '../../../../src/labs/chord/layout/lookupPathShapes.ts'
 import type { ChordRingShapes } from '../../../../src/labs/chord/layout/ringShapes.ts'
 import { buildFingerRows } from '../../../../src/labs/chord/model/fingerRows.ts'
-import { getFingersTriedForNextHop, getNextHopCheckResults } from '../../../../src/labs/chord/model/fingerSearch.ts'
+import { getFingerCheckResults, getFingersTriedForNextHop } from '../../../../src/labs/chord/model/fingerSearch.ts'
 import { findLookupComparison, formatLookupProgress } from '../../../../src/labs/chord/model/lookupComparison.ts'
 import { ringPointOf } from '../../../../src/labs/dht/ring/ringGeometry.ts'
 import type { ChordConfig } from '../../../../src/protocols/chord/config.ts'
@@ -185,7 +185,7 @@ describe('the explanation of the chosen finger', () => {
     const frame = recording.frame(step)
     const decision = getFingersTriedForNextHop(frame, id)
     const rows = buildFingerRows(id, frame.state(id) as ChordState, getDisplayedStepDetails(frame), 7)
-    return decision && [decision.interval, ...[...getNextHopCheckResults(rows, decision)].map(String)]
+    return decision && [decision.interval, ...[...getFingerCheckResults(rows, decision)].map(String)]
   }
 
   test('C4: node 80 picks finger 6 and does not try the others', () => {

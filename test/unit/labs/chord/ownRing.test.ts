@@ -6,7 +6,7 @@ import {
   createStableRingScenario,
   minRingIdentifierBits,
   parseNodeList,
-  resizeRing,
+  resizeRingIdSpace,
 } from '../../../../src/labs/chord/settings/customRing.ts'
 import { suggestSuccessorListFix } from '../../../../src/labs/chord/successorListRemedy.ts'
 import { nodesWithWrongPointers } from '../../../../src/protocols/chord/checks/properties.ts'
@@ -71,7 +71,7 @@ describe('the node list', () => {
   test('stored keys do not prevent m from shrinking to fit the nodes', () => {
     const ring = createStableRingScenario(publicScenario('chord-join-50'), [0, 1, 3])
     expect(minRingIdentifierBits(ring)).toBe(3)
-    expect(Object.keys(read(toScenarioDocument(resizeRing(ring, 3))).config.keys)).toEqual(['2', '6'])
+    expect(Object.keys(read(toScenarioDocument(resizeRingIdSpace(ring, 3))).config.keys)).toEqual(['2', '6'])
   })
 })
 

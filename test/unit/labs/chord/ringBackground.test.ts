@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { World } from '../../../../src/engine/kernel/world.ts'
 import { Recorder } from '../../../../src/engine/record/recorder.ts'
-import { layOutRingReplicas } from '../../../../src/labs/chord/layout/replicaShapes.ts'
+import { layOutKeysBesideNodes } from '../../../../src/labs/chord/layout/replicaShapes.ts'
 import { findRingNodeAtPoint, layOutChordRing } from '../../../../src/labs/chord/layout/ringShapes.ts'
 import { computeRingViewport } from '../../../../src/labs/chord/layout/ringViewport.ts'
 import {
@@ -152,7 +152,7 @@ describe('the figure shows the subject of a claim', () => {
     const { keys, nodes } = marksOf('chord-key-mapping', 0)
     const covered = new Set(keys.filter((key) => key.covered).map(({ key }) => key))
     const ids = nodes.map(({ id }) => id)
-    const [mark, ...more] = layOutRingReplicas(
+    const [mark, ...more] = layOutKeysBesideNodes(
       frame as World<ChordState>,
       getDisplayedStepDetails(frame),
       layout,

@@ -5,12 +5,12 @@ import {
   describeRoutingSettings,
   formatLookupSuccessRate,
 } from '../../../../src/labs/chord/components/LookupSuccessRateNotice.tsx'
-import { layOutRingReplicas } from '../../../../src/labs/chord/layout/replicaShapes.ts'
+import { layOutKeysBesideNodes } from '../../../../src/labs/chord/layout/replicaShapes.ts'
 import { layOutChordRing } from '../../../../src/labs/chord/layout/ringShapes.ts'
 import { withSpaceForMachineLabels } from '../../../../src/labs/chord/layout/stageLayout.ts'
 import {
+  formatMachineKeyCount,
   formatMachineLabel,
-  formatPhysicalMachineLoad,
   layOutMachineLabels,
   listPhysicalMachinesOnRing,
 } from '../../../../src/labs/chord/layout/virtualNodeMachines.ts'
@@ -28,7 +28,7 @@ import { chordScenario, LECTURE_NODES, publicScenario, recordedChord } from '../
 const layout = { centre: { x: 400, y: 300 }, radius: 220, size: 64, zoom: 1 }
 const stores = (recording: Recording<ChordState>, step: number, replicas: number) => {
   const frame = recording.frame(step)
-  return layOutRingReplicas(frame, getDisplayedStepDetails(frame), layout, [...LECTURE_NODES, 50], replicas).map(
+  return layOutKeysBesideNodes(frame, getDisplayedStepDetails(frame), layout, [...LECTURE_NODES, 50], replicas).map(
     ({ node, key, kind, tone }) => `${key} on ${node}: ${kind} ${tone}`,
   )
 }
@@ -50,7 +50,7 @@ describe('keys beside the nodes that store them', () => {
 
   test('at the side of the ring, the keys are stacked vertically', () => {
     const frame = recordedChord(publicScenario('chord-join-50')).frame(12)
-    const marks = layOutRingReplicas(frame, getDisplayedStepDetails(frame), layout, [...LECTURE_NODES, 50], 1)
+    const marks = layOutKeysBesideNodes(frame, getDisplayedStepDetails(frame), layout, [...LECTURE_NODES, 50], 1)
     const [one, other] = marks.map(({ at }) => at)
     expect(marks.map(({ key, side }) => `${key} ${side}`)).toEqual(['46 left', '48 left'])
     expect(other?.x).toBe(one?.x)
@@ -116,7 +116,7 @@ describe('machines of a ring with virtual nodes', () => {
     const stored = a?.ids.flatMap((id) => Object.keys(recording.frame(0).state(id)?.keys ?? {}))
     expect(a?.keys).toBe(stored?.length)
     expect(a?.keys).toBe(72)
-    expect(a && formatPhysicalMachineLoad(a)).toMatchInlineSnapshot(`"72 keys, 36%"`)
+    expect(a && formatMachineKeyCount(a)).toMatchInlineSnapshot(`"72 keys, 36%"`)
   })
 
   test('a replicated key is counted once, even after a node fails', () => {

@@ -22,7 +22,7 @@ import {
   formatParameterSetting,
   formatProgressAnnouncement,
 } from '../../../../src/labs/experiments/model/text.ts'
-import { formatExperimentUrl, parseExperimentUrl } from '../../../../src/labs/experiments/model/urlState.ts'
+import { formatExperimentUrlState, parseExperimentUrlState } from '../../../../src/labs/experiments/model/urlState.ts'
 import { COIN_VALUES, coinExperiment, coinResult } from '../../../support/coin.ts'
 
 const other = { ...coinExperiment, name: 'chord/other' }
@@ -39,7 +39,7 @@ const entry = (number: number, more: Partial<ExperimentRunEntry> = {}): Experime
 
 describe('the URL state of an experiment', () => {
   test('contains the experiment’s name and every value', () => {
-    expect(formatExperimentUrl(coinExperiment, COIN_VALUES)).toBe('coin/tosses=10&side=heads&fairCoin=true&seed=1')
+    expect(formatExperimentUrlState(coinExperiment, COIN_VALUES)).toBe('coin/tosses=10&side=heads&fairCoin=true&seed=1')
   })
 
   test('survives a round trip for any values', () => {
@@ -51,7 +51,10 @@ describe('the URL state of an experiment', () => {
     })
     fc.assert(
       fc.property(values, (given) => {
-        expect(parseExperimentUrl(formatExperimentUrl(other, given), all)).toEqual({ experiment: other, values: given })
+        expect(parseExperimentUrlState(formatExperimentUrlState(other, given), all)).toEqual({
+          experiment: other,
+          values: given,
+        })
       }),
     )
   })
@@ -60,8 +63,8 @@ describe('the URL state of an experiment', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         for (const rest of [text, `coin/${text}`, `coin/tosses=${text}`, `coin/${text}=1`]) {
-          const { experiment, values } = parseExperimentUrl(rest, all)
-          expect(parseExperimentUrl(formatExperimentUrl(experiment, values), all).error).toBeUndefined()
+          const { experiment, values } = parseExperimentUrlState(rest, all)
+          expect(parseExperimentUrlState(formatExperimentUrlState(experiment, values), all).error).toBeUndefined()
         }
       }),
       { numRuns },
@@ -73,14 +76,14 @@ describe('the URL state of an experiment', () => {
   test('a few arbitrary texts parse to values that can be run', () => expectRunnableValues(5))
 
   test('an empty state gives the first experiment with its default values, without an error', () => {
-    expect(parseExperimentUrl('', all)).toEqual({
+    expect(parseExperimentUrlState('', all)).toEqual({
       experiment: coinExperiment,
       values: defaultParameterValues(coinExperiment),
     })
   })
 
   test('an invalid value is reported and replaced by its default, and the other values are kept', () => {
-    const asked = parseExperimentUrl('coin/tosses=5000&seed=7&color=red', all)
+    const asked = parseExperimentUrlState('coin/tosses=5000&seed=7&color=red', all)
     expect(asked.values).toEqual({ ...COIN_VALUES, seed: 7 })
     expect(asked.error?.lines).toHaveLength(2)
     expect(asked.error?.lines).toMatchInlineSnapshot(`
@@ -92,7 +95,7 @@ describe('the URL state of an experiment', () => {
   })
 
   test('an unknown experiment is reported with the list of available experiments', () => {
-    const { experiment, error } = parseExperimentUrl('dice/sides=6', all)
+    const { experiment, error } = parseExperimentUrlState('dice/sides=6', all)
     expect(experiment).toBe(coinExperiment)
     expect(error).toEqual({
       title: expect.stringContaining('dice'),

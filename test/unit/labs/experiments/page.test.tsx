@@ -14,7 +14,7 @@ import {
   formatParameterSetting,
   formatProgressAnnouncement,
 } from '../../../../src/labs/experiments/model/text.ts'
-import { parseExperimentUrl } from '../../../../src/labs/experiments/model/urlState.ts'
+import { parseExperimentUrlState } from '../../../../src/labs/experiments/model/urlState.ts'
 import { useNotices } from '../../../../src/store/notices.ts'
 import { describeChart } from '../../../../src/ui/chart/chartModel.ts'
 import { COIN_VALUES, coinExperiment, coinResult } from '../../../support/coin.ts'
@@ -110,7 +110,7 @@ describe('the form', () => {
     open('coin/tosses=0')
     expect(ui.field('tosses')).toHaveValue('10')
     const [{ title, lines }] = useNotices.getState().notices
-    expect({ title, lines }).toEqual(parseExperimentUrl('coin/tosses=0', [coinExperiment]).error)
+    expect({ title, lines }).toEqual(parseExperimentUrlState('coin/tosses=0', [coinExperiment]).error)
     expect([title, ...lines]).toMatchInlineSnapshot(`
       [
         "This link has invalid parameter values",

@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, test } from 'vitest'
 import type { Frame } from '../../../../src/engine/record/frame.ts'
 import { describeHdfsNode } from '../../../../src/labs/hdfs/describeHdfsNode.ts'
 import { layOutHdfsMessages } from '../../../../src/labs/hdfs/layout/capsules.ts'
-import { type HdfsFigureShapes, layOutHdfsFigureShapes } from '../../../../src/labs/hdfs/layout/hdfsFrameLayout.ts'
+import { type HdfsFigureAtStep, layOutHdfsFigureAtStep } from '../../../../src/labs/hdfs/layout/hdfsFrameLayout.ts'
 import { layOutHdfs } from '../../../../src/labs/hdfs/layout/hdfsLayout.ts'
 import { buildHdfsViewModel } from '../../../../src/labs/hdfs/model/hdfsViewModel.ts'
 import {
@@ -13,7 +13,7 @@ import {
   explainReplicaLocations,
   formatPlacementCandidateStatus,
 } from '../../../../src/labs/hdfs/model/placementReasons.ts'
-import { reserveBlockSlots } from '../../../../src/labs/hdfs/model/reservedSlots.ts'
+import { assignFixedBlockPositions } from '../../../../src/labs/hdfs/model/reservedSlots.ts'
 import { withRackCount } from '../../../../src/labs/hdfs/racks.ts'
 import thumbnail from '../../../../src/labs/mapreduce/JobThumbnail.tsx'
 import type { NamenodeState } from '../../../../src/protocols/hdfs/state.ts'
@@ -36,11 +36,11 @@ beforeAll(() => {
 const viewModelAt = ({ recording, config }: RecordedJob, cursor: number) =>
   buildHdfsViewModel(recording.frame(cursor) as Frame<unknown>, config)
 
-function drawingAt(recorded: RecordedJob, cursor: number, size = { width: 1008, height: 564 }): HdfsFigureShapes {
+function drawingAt(recorded: RecordedJob, cursor: number, size = { width: 1008, height: 564 }): HdfsFigureAtStep {
   const picture = viewModelAt(recorded, cursor)
   const layers = { heartbeats: true, daemons: false }
   const layout = layOutHdfs(size, 1, picture.racks)
-  return layOutHdfsFigureShapes(
+  return layOutHdfsFigureAtStep(
     recorded.recording.frame(cursor) as Frame<unknown>,
     picture,
     layout,
@@ -58,11 +58,11 @@ for (const name of ['silent', 'rebalance', 'append'])
   }, () => {
     const recorded = runOf(`mapreduce-hdfs-${name}`)
     const { recording, config } = recorded
-    const seating = reserveBlockSlots(recording, config)
+    const seating = assignFixedBlockPositions(recording, config)
     const positions = new Map<string, string>()
     for (let cursor = 0; cursor <= recording.length; cursor++) {
       const { viewModel, layout, layers } = drawingAt(recorded, cursor)
-      const { map, datanodes } = layOutHdfsFigureShapes(
+      const { map, datanodes } = layOutHdfsFigureAtStep(
         recording.frame(cursor),
         viewModel,
         layout,

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { act, render, renderHook, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest'
-import { openFiles } from '../../../../src/app/routing/scenarioFiles.ts'
+import { openFirstFile } from '../../../../src/app/routing/scenarioFiles.ts'
 import { InputTextMenu } from '../../../../src/labs/mapreduce/controls/InputTextMenu.tsx'
 import { useJobFunctionsDraft } from '../../../../src/labs/mapreduce/functions/useJobFunctionsDraft.ts'
 import { loadSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
@@ -45,7 +45,7 @@ test('the text menu keeps functions and disabled lines, and keeps typed text whi
 })
 
 test('a dropped text keeps functions and disabled lines', { tags: ['slow'] }, async () => {
-  await openFiles([new File(['to be\n'], 'hamlet.txt')])
+  await openFirstFile([new File(['to be\n'], 'hamlet.txt')])
   expectUndoableChangeTo('to be\n')
 })
 

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import {
+  boxAtJobColumnAndRow,
   JOB_STAGE_NARROW_BREAKPOINT_PX,
-  jobCellBox,
   layOutJob,
 } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
 import { layOutNodeChips } from '../../../../src/labs/mapreduce/layout/nodeChips.ts'
 import { layOutTileGrid, type TaskTileState } from '../../../../src/labs/mapreduce/layout/taskTiles.ts'
-import { findCurrentJobColumnGroup } from '../../../../src/labs/mapreduce/layout/visibleSection.ts'
+import { findColumnGroupOfCurrentEvent } from '../../../../src/labs/mapreduce/layout/visibleSection.ts'
 import { type PixelRect, pointOnCurve } from '../../../../src/scene/graphics/geometry.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { arrivalStep, jobLayoutAt, milestoneStep, recordJob, runOf } from './support.ts'
@@ -37,7 +37,7 @@ describe('the layout', () => {
           const columns = ['split', 'map', 'partition', 'reduce', 'output'] as const
           const boxes = columns.flatMap((column) =>
             Array.from({ length: column === 'reduce' || column === 'output' ? shape.reducers : shape.maps }, (_, i) =>
-              jobCellBox(layout, column, i),
+              boxAtJobColumnAndRow(layout, column, i),
             ).filter((box) => box !== undefined),
           )
           if (layout.scale === 'tiles') expect(boxes).toEqual([])
@@ -223,7 +223,7 @@ describe('the phase that a narrow stage shows', () => {
   const recorded = runOf('mapreduce-word-count')
   const partAt = (cursor: number) => {
     const frame = recorded.recording.frame(cursor)
-    return findCurrentJobColumnGroup(frame)
+    return findColumnGroupOfCurrentEvent(frame)
   }
 
   test('follows the event, and does not change for heartbeats', () => {

@@ -3,7 +3,7 @@ import { Recorder } from '../../../../src/engine/record/recorder.ts'
 import type { Recording } from '../../../../src/engine/record/recording.ts'
 import type { Step } from '../../../../src/engine/record/step.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
-import { type JobFigureShapes, layOutJobFigureShapes } from '../../../../src/labs/mapreduce/layout/jobFrameLayout.ts'
+import { type JobFigureAtStep, layOutJobFigureAtStep } from '../../../../src/labs/mapreduce/layout/jobFrameLayout.ts'
 import { type JobColumnGroup, layOutJob } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
 import {
   buildJobViewModel,
@@ -62,12 +62,12 @@ export function jobLayoutAt(
   cursor: number,
   size = { width: 1008, height: 564 },
   part: JobColumnGroup = 'map',
-): JobFigureShapes {
+): JobFigureAtStep {
   const frame = recording.frame(cursor) as Frame<unknown>
   const focus = getDisplayedStepDetails(frame)
   const layout = layOutJob(size, 1, countJobTasks(recording.frame(cursor), config), part)
   const picture = buildJobViewModel(frame, focus, config, layout.scale === 'boxes')
-  return layOutJobFigureShapes(frame, focus, picture, layout, undefined)
+  return layOutJobFigureAtStep(frame, focus, picture, layout, undefined)
 }
 
 /** Returns the first step that matches. Throws if there is none. */

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import type { Recording } from '../../../../src/engine/record/recording.ts'
 import { findRecentHeartbeats, heartbeatSvgPath } from '../../../../src/labs/mapreduce/timeline/heartbeats.ts'
-import { mapReduceLanes, mapReduceTaskBars } from '../../../../src/labs/mapreduce/timeline/taskBars.ts'
+import { mapReduceTaskBars, nodesOnMapReduceTimeline } from '../../../../src/labs/mapreduce/timeline/taskBars.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { arrivalStep, milestoneStep, type RecordedJob, recordJob, runOf, stepWhere } from './support.ts'
 
@@ -13,7 +13,14 @@ describe('the bars of the timeline', () => {
   const slow = runOf('mapreduce-slow-worker')
 
   test('the lanes are the workers', () => {
-    expect(mapReduceLanes(wordCount.recording as Recording<unknown>)).toEqual(['w1', 'w2', 'w3', 'w4', 'w5', 'w6'])
+    expect(nodesOnMapReduceTimeline(wordCount.recording as Recording<unknown>)).toEqual([
+      'w1',
+      'w2',
+      'w3',
+      'w4',
+      'w5',
+      'w6',
+    ])
   })
 
   test('a bar spans the steps from the start of its task to its end', () => {

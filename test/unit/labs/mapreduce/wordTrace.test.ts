@@ -2,9 +2,9 @@ import { describe, expect, test, vi } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
 import { describeFollowedWordEvent } from '../../../../src/labs/mapreduce/follow-word/describeWordEvent.ts'
 import { summarizeWordByPhase } from '../../../../src/labs/mapreduce/follow-word/phaseSummaries.ts'
-import { findFollowedWordEvents } from '../../../../src/labs/mapreduce/follow-word/wordEvents.ts'
+import { findEventsOfWord } from '../../../../src/labs/mapreduce/follow-word/wordEvents.ts'
 import { layOutFollowedWordPath } from '../../../../src/labs/mapreduce/follow-word/wordPath.ts'
-import { layOutJobFigureShapes } from '../../../../src/labs/mapreduce/layout/jobFrameLayout.ts'
+import { layOutJobFigureAtStep } from '../../../../src/labs/mapreduce/layout/jobFrameLayout.ts'
 import { layOutJob } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
 import {
   layOutEmittedPairs,
@@ -22,7 +22,7 @@ import { arrivalStep, jobViewModelAt, type RecordedJob, recordJob, runOf } from 
 const wordCount = runOf('mapreduce-word-count')
 const shapeIn = ({ config }: RecordedJob) => mapReduceSettingsOf(config).shape
 const trailIn = (recorded: RecordedJob, word: string) =>
-  findFollowedWordEvents(recorded.recording, recorded.recording.length, word, shapeIn(recorded))
+  findEventsOfWord(recorded.recording, recorded.recording.length, word, shapeIn(recorded))
 const journeyIn = (recorded: RecordedJob, word: string) =>
   summarizeWordByPhase(word, trailIn(recorded, word), shapeIn(recorded))
 const countsOf = (journey) => Object.fromEntries(journey.map(({ kind, count }) => [kind, count]))
@@ -63,8 +63,8 @@ describe('the steps that process a word', () => {
   test('are extended as the run grows, and an absent word has none', () => {
     const { recording } = withConfig({})
     const shape = shapeIn(wordCount)
-    const half = findFollowedWordEvents(recording, 125, 'rose', shape).length
-    expect(findFollowedWordEvents(recording, recording.length, 'rose', shape).length).toBeGreaterThan(half)
+    const half = findEventsOfWord(recording, 125, 'rose', shape).length
+    expect(findEventsOfWord(recording, recording.length, 'rose', shape).length).toBeGreaterThan(half)
     expect(trailIn(wordCount, 'ros')).toEqual([])
   })
 
@@ -192,7 +192,7 @@ test('a message with many pairs includes the followed word', () => {
   const layout = layOutJob({ width: 1008, height: 564 }, 1, { maps: 3, reducers: 1 }, 'map')
   const picture = jobViewModelAt(many, frame.cursor)
   const followed = { word: 'e', isNarrated: false }
-  const { messages } = layOutJobFigureShapes(
+  const { messages } = layOutJobFigureAtStep(
     frame,
     getDisplayedStepDetails(frame),
     picture,

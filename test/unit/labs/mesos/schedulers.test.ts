@@ -7,10 +7,10 @@ import {
 } from '../../../../src/labs/mesos/pages/schedulers/narration.ts'
 import {
   findWastedCapacityPeriods,
+  getClusterStatusAt,
   getSchedulerEventTimes,
-  getSchedulerSnapshot,
 } from '../../../../src/labs/mesos/pages/schedulers/snapshot.ts'
-import { schedulersUrl, taskGranularityUrl } from '../../../../src/labs/mesos/pages/schedulers/urlState.ts'
+import { schedulersUrlCodec, taskGranularityUrlCodec } from '../../../../src/labs/mesos/pages/schedulers/urlState.ts'
 import { runExperiment } from '../../../support/experiments.ts'
 
 const outcomesOf = (load) =>
@@ -19,7 +19,7 @@ const outcomesOf = (load) =>
 describe('the URL state of the scheduler architectures page', () => {
   test('survives a round trip', () => {
     const place = { load: 'slow', now_us: 17e6 } as const
-    expect(schedulersUrl.parse(schedulersUrl.format(place))).toEqual({ state: place, errors: [] })
+    expect(schedulersUrlCodec.parse(schedulersUrlCodec.format(place))).toEqual({ state: place, errors: [] })
   })
 
   test.each([
@@ -27,7 +27,7 @@ describe('the URL state of the scheduler architectures page', () => {
     ['even/-1', { load: 'even', now_us: 0 }],
     ['even/x', { load: 'even', now_us: 0 }],
   ])('%s: an invalid value is reported and replaced by its default', (rest, place) => {
-    const read = schedulersUrl.parse(rest)
+    const read = schedulersUrlCodec.parse(rest)
     expect(read.state).toEqual(place)
     expect(read.errors).toHaveLength(1)
     expect(read.errors[0]).toMatchSnapshot()
@@ -41,7 +41,7 @@ describe('the URL state of the task granularity page', () => {
     ['3/x', 0],
     ['-1', 0],
   ])('“%s” opens the page at %d µs', (rest, now_us) => {
-    expect(taskGranularityUrl.read(rest)).toEqual({ now_us })
+    expect(taskGranularityUrlCodec.read(rest)).toEqual({ now_us })
   })
 })
 
@@ -51,7 +51,7 @@ describe('the four runs at one point in time', () => {
     outcomes = outcomesOf('bursts')
   })
   const momentAt = (wanted, now_us) =>
-    getSchedulerSnapshot(
+    getClusterStatusAt(
       outcomes.find(({ scheduler }) => scheduler === wanted),
       now_us,
     )
@@ -59,7 +59,7 @@ describe('the four runs at one point in time', () => {
   test('each machine is running a task, locked or idle, and each submitted task is running, waiting or done', () => {
     for (const outcome of outcomes) {
       for (const now_us of getSchedulerEventTimes(outcomes)) {
-        const { running, locked, idle, waits } = getSchedulerSnapshot(outcome, now_us)
+        const { running, locked, idle, waits } = getClusterStatusAt(outcome, now_us)
         expect(running + locked + idle).toBe(8)
         expect(idle).toBeGreaterThanOrEqual(0)
         const come = outcome.tasks.filter(({ arrived_us, to_us }) => arrived_us <= now_us && now_us < to_us)
@@ -119,7 +119,7 @@ test('M4 (CS162 slide 52): splitting the same work into short tasks lets small j
     [87, 153],
   ])
   const arrival_us = getSchedulerJobMix('coarse').bursts.find(({ at_s }) => at_s > 0).at_s * 1e6
-  expect(getSchedulerSnapshot(outcomes[0], arrival_us).waiting.MPI).toBe(2)
+  expect(getClusterStatusAt(outcomes[0], arrival_us).waiting.MPI).toBe(2)
   expect(narrateSchedulerRuns(outcomes, arrival_us)).toMatchInlineSnapshot(
     `"In the coarse-grained run, 2 MPI tasks must wait until a long Hadoop task ends. With short tasks, a machine becomes free every few seconds."`,
   )

@@ -6,7 +6,7 @@ import {
   simulateClusterSharing,
 } from '../../../../src/labs/mesos/pages/sharing/history.ts'
 import { narrateClusterSharing } from '../../../../src/labs/mesos/pages/sharing/text.ts'
-import { clusterSharingUrl } from '../../../../src/labs/mesos/pages/sharing/urlState.ts'
+import { clusterSharingUrlCodec } from '../../../../src/labs/mesos/pages/sharing/urlState.ts'
 import { STARVATION_REMEDIES } from '../../../../src/labs/mesos/pages/sharing/workload.ts'
 
 const alwaysContinue = async () => true
@@ -69,8 +69,8 @@ describe('100 agents shared over time (CS162 slide 62)', () => {
 describe('the URL state', () => {
   test('survives a round trip', () => {
     const place = { now_s: 200, tried: 'quota', applied: [{ remedy: 'refuse', at_s: 180 }] } as const
-    expect(clusterSharingUrl.read(clusterSharingUrl.format(place))).toEqual(place)
-    expect(clusterSharingUrl.read('')).toEqual(clusterSharingUrl.defaults)
+    expect(clusterSharingUrlCodec.read(clusterSharingUrlCodec.format(place))).toEqual(place)
+    expect(clusterSharingUrlCodec.read('')).toEqual(clusterSharingUrlCodec.defaults)
   })
 
   test.each([
@@ -81,6 +81,6 @@ describe('the URL state', () => {
       { now_s: 10, tried: undefined, applied: [{ remedy: 'refuse', at_s: 200 }] },
     ],
   ])('ignores invalid values: %s', (rest, place) => {
-    expect(clusterSharingUrl.read(rest)).toEqual(place)
+    expect(clusterSharingUrlCodec.read(rest)).toEqual(place)
   })
 })

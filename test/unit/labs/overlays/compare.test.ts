@@ -22,7 +22,10 @@ import {
   narrateDhtComparison,
 } from '../../../../src/labs/overlays/pages/compare/model/narration.ts'
 import { getPrefixRoutingCandidates } from '../../../../src/labs/overlays/pages/compare/model/routingChoice.ts'
-import { dhtComparisonUrl, withDhtComparisonNodeCount } from '../../../../src/labs/overlays/pages/compare/urlState.ts'
+import {
+  dhtComparisonUrlCodec,
+  withDhtComparisonNodeCount,
+} from '../../../../src/labs/overlays/pages/compare/urlState.ts'
 import { chordProtocol } from '../../../../src/protocols/chord/protocol.ts'
 import { overlayProtocol } from '../../../../src/protocols/overlays/protocol.ts'
 import { read } from '../../../support/scenarios.ts'
@@ -59,8 +62,8 @@ test('with 64 nodes and a third of them failed, each column matches the run in i
 
 test('the default lookup: Pastry goes from node 46 to node 43, and the five overlays name two owners', async () => {
   const race = compareDhtLookups(
-    await buildDhtNetworks(dhtComparisonUrl.defaults.nodes, dhtComparisonUrl.defaults.fail, NO_OP_YIELD),
-    dhtComparisonUrl.defaults,
+    await buildDhtNetworks(dhtComparisonUrlCodec.defaults.nodes, dhtComparisonUrlCodec.defaults.fail, NO_OP_YIELD),
+    dhtComparisonUrlCodec.defaults,
   )
   const pastry = race.runs.find(({ name }) => name === 'pastry')
   expect(getLookupHopsAtStep(pastry, 2)).toMatchObject([{ from: 46, to: 43 }])
@@ -87,7 +90,7 @@ test('when 500 of 1,000 nodes fail, Chord still answers 98% of the lookups corre
   const [chordMeans] = await measureDhtMeanMetrics(field, NO_OP_YIELD)
   expect([field.live.length, getPercentCorrect(chordMeans)]).toEqual([500, 98])
   expect(
-    sentenceToText(narrateDhtComparison(compareDhtLookups(field, dhtComparisonUrl.defaults), 0)),
+    sentenceToText(narrateDhtComparison(compareDhtLookups(field, dhtComparisonUrlCodec.defaults), 0)),
   ).toMatchInlineSnapshot(
     `"Node 541 looks up key 2587 in five DHTs with the same 1,000 nodes. 500 nodes have crashed, and no routing table has been repaired."`,
   )
@@ -129,11 +132,11 @@ test.each([16, 256])(
 
 test('the URL keeps any key name, and invalid values fall back to their defaults', () => {
   const place = { nodes: 1000, fail: 33, key: 'a/b & 100% ü~41', from: '4095', step: 3 }
-  expect(dhtComparisonUrl.parse(decodeURIComponent(dhtComparisonUrl.format(place)))).toEqual({
+  expect(dhtComparisonUrlCodec.parse(decodeURIComponent(dhtComparisonUrlCodec.format(place)))).toEqual({
     state: place,
     errors: [],
   })
   expect(withDhtComparisonNodeCount(place, 16).from).toBe('63')
-  const bad = dhtComparisonUrl.parse(`nodes=1e9&fail=constructor&key=64&from=${'x'.repeat(41)}&step=-1`)
-  expect([bad.state, bad.errors.length]).toEqual([dhtComparisonUrl.defaults, 5])
+  const bad = dhtComparisonUrlCodec.parse(`nodes=1e9&fail=constructor&key=64&from=${'x'.repeat(41)}&step=-1`)
+  expect([bad.state, bad.errors.length]).toEqual([dhtComparisonUrlCodec.defaults, 5])
 })

@@ -1,6 +1,6 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, test } from 'vitest'
-import { FIGURE_BUILDERS_BY_OVERLAY } from '../../../../src/labs/overlays/components/composeFigure.tsx'
+import { FIGURE_BUILDERS_BY_DHT } from '../../../../src/labs/overlays/components/composeFigure.tsx'
 import { createArcBetween } from '../../../../src/labs/overlays/layout/curves.ts'
 import { layOutIdTree } from '../../../../src/labs/overlays/layout/idTree.ts'
 import { layOutOverlayHops, layOutOverlayMessages } from '../../../../src/labs/overlays/layout/messageLayout.ts'
@@ -141,7 +141,7 @@ describe.each([1, 200])('with %i nodes and 32-bit identifiers', (count) => {
       const recording = recorded(overlayProtocol, overlayScenario(config, actions))
       for (let step = 0; step <= recording.length; step += Math.ceil(recording.length / 12)) {
         const picture = buildOverlayViewModel(recording.frame(step))
-        const { plan, background } = FIGURE_BUILDERS_BY_OVERLAY[variant.overlay](picture, AREA, LAYERS)
+        const { plan, background } = FIGURE_BUILDERS_BY_DHT[variant.overlay](picture, AREA, LAYERS)
         const messages = layOutOverlayMessages(picture, plan, layOutOverlayHops(picture, plan), 1)
         expect(
           renderToStaticMarkup(background) + messages.map(({ curve }) => travelPathToSvg(curve)).join(),

@@ -3,8 +3,8 @@ import { toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
 import { withQuorumConfig, withReplicaCount } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
 import { displayedOperationsAt } from '../../../../src/labs/quorum/model/displayedOperations.ts'
 import {
+  checkQuorumOverlap,
   formatOverlapOutcome,
-  quorumOverlapOutcome,
   replicationGuaranteeOf,
 } from '../../../../src/labs/quorum/model/guarantee.ts'
 import { overlapGuaranteeConditions } from '../../../../src/labs/quorum/model/stalenessText.ts'
@@ -87,14 +87,14 @@ function compare(scenario, frame) {
   // The overlap guarantee does not cover a put that too few replicas acknowledged.
   const putEnded = put && frame.operations[put.id - 1].result
   if (kept && putEnded)
-    expect(quorumOverlapOutcome(frame, { put, get }, kept) === undefined).toBe(putEnded.status === 'ok')
+    expect(checkQuorumOverlap(frame, { put, get }, kept) === undefined).toBe(putEnded.status === 'ok')
   if (judgement === undefined) return
   const isDrawn =
     put && judgement.newest && isSamePut(versionWrittenByPut(frame.operations[put.id - 1]), judgement.newest)
   if (isDrawn && marks.sets.length === 2) expect(marks.overlaps.length > 0).toBe(judgement.overlaps)
   const gets = frame.operations.filter(({ description }) => description.do === 'get')
   const position = gets.findIndex(({ id }) => id === get.id) + 1
-  const met = quorumOverlapOutcome(frame, { put, get }, kept)
+  const met = checkQuorumOverlap(frame, { put, get }, kept)
   if (met !== undefined && !kept) expect(met.kind === 'overlap').toBe(judgement.overlaps)
   for (const [name, isRight] of [
     ['SetsOverlap', judgement.overlaps],

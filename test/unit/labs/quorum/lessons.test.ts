@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import { checkableValuesOfFrame, valueAtResultPath } from '../../../../src/engine/run/runFacts.ts'
+import { resultSnapshotOfFrame, valueAtResultPath } from '../../../../src/engine/run/runFacts.ts'
 import { editQuorumSizes } from '../../../../src/labs/quorum/actions/editSizes.ts'
 import { withQuorumConfig } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
 import { quorumLessons } from '../../../../src/labs/quorum/lessons.ts'
-import { isQuorumSliderRun } from '../../../../src/labs/quorum/sliders/sliderRun.ts'
+import { isWorstCaseQuorumRun } from '../../../../src/labs/quorum/sliders/sliderRun.ts'
 import { loadBuiltInScenario } from '../../../../src/store/loading/builtInScenarios.ts'
 import { editScenario } from '../../../../src/store/session/editScenario.ts'
 import { useSession } from '../../../../src/store/session/session.ts'
@@ -19,7 +19,7 @@ afterAll(() => vi.unstubAllGlobals())
 const opened = () => useSession.getState().opened
 const recorded = () => vi.waitFor(() => expect(opened().isRecording).toBe(false), { timeout: 60_000 })
 const fact = (path: string) =>
-  valueAtResultPath(checkableValuesOfFrame(opened().protocol, opened().frame), path.split('.'))
+  valueAtResultPath(resultSnapshotOfFrame(opened().protocol, opened().frame), path.split('.'))
 
 async function openAtEnd(name: string) {
   const { scenario } = await loadBuiltInScenario(name)
@@ -59,11 +59,11 @@ test('a slider run stays the worst case when its sizes change, but not when a po
   await openAtEnd('quorum-sliders')
   editQuorumSizes({ n: 5 })
   await recorded()
-  expect(isQuorumSliderRun(opened())).toBe(true)
+  expect(isWorstCaseQuorumRun(opened())).toBe(true)
   expect(fact('operations.2.outcome')).toBe('stale')
   editQuorumSizes({ n: 3 })
   await recorded()
   expect(opened().source.builtIn).toBe('quorum-sliders')
   editScenario('the read policy', (old) => withQuorumConfig(old, { read: 'writeBack' }))
-  expect(isQuorumSliderRun(opened())).toBe(false)
+  expect(isWorstCaseQuorumRun(opened())).toBe(false)
 })

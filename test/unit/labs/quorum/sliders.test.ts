@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
-import { checkableValuesOfFrame, doAllResultChecksPass } from '../../../../src/engine/run/runFacts.ts'
+import { doAllResultChecksPass, resultSnapshotOfFrame } from '../../../../src/engine/run/runFacts.ts'
 import { MAX_REPLICAS_ON_SLIDER } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
 import { replicaNameAt } from '../../../../src/labs/quorum/pages/explore/quorumPair.ts'
 import { buildWorstCaseScenario, lastStepOfInitialWrite } from '../../../../src/labs/quorum/sliders/sliderScenario.ts'
@@ -11,7 +11,7 @@ import {
   formatWorstCaseHeadline,
   isWriteQuorumMajority,
 } from '../../../../src/labs/quorum/sliders/sliderText.ts'
-import { sizesWithOppositeOutcome, worstCaseQuorums } from '../../../../src/labs/quorum/sliders/worstCase.ts'
+import { sizesThatFlipStaleness, worstCaseQuorums } from '../../../../src/labs/quorum/sliders/worstCase.ts'
 import { layOutWorstCase } from '../../../../src/labs/quorum/sliders/worstCaseLayout.ts'
 import { countQuorumPairs } from '../../../../src/protocols/quorum/combinatorics.ts'
 import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
@@ -27,7 +27,7 @@ function expectDrawnCases(n: number) {
   for (const sizes of sizesFor(n)) {
     const scenario = buildWorstCaseScenario(sizes)
     const recording = recorded(protocol, scenario)
-    const factsAt = (step: number) => checkableValuesOfFrame(protocol, recording.frame(step))
+    const factsAt = (step: number) => resultSnapshotOfFrame(protocol, recording.frame(step))
     const valuesAt = (step: number) => Object.values(factsAt(step).replicas.k14).map(({ value }) => value)
     const { write, read, isStale, result } = worstCaseQuorums(sizes)
     const [, put, get] = factsAt(recording.length).operations
@@ -68,7 +68,7 @@ test('W > N/2 holds exactly when any two write quorums overlap', () => {
 
 test('the suggested sizes are valid and have the opposite outcome', () => {
   const wrong = ALL_SIZES.filter((sizes) => {
-    const { n, w, r } = sizesWithOppositeOutcome(sizes)
+    const { n, w, r } = sizesThatFlipStaleness(sizes)
     const isValid = Math.min(w, r) >= 1 && Math.max(w, r) <= n
     return !isValid || worstCaseQuorums({ n, w, r }).isStale === worstCaseQuorums(sizes).isStale
   })

@@ -6,7 +6,7 @@ import { layOutQuorumStage } from '../../../../src/labs/quorum/layout/stageLayou
 import { displayedOperationsAt } from '../../../../src/labs/quorum/model/displayedOperations.ts'
 import {
   explainStaleRead,
-  findPutMissedByGet,
+  findWriteMissedByRead,
   summarizeMissedPut,
 } from '../../../../src/labs/quorum/model/missedPut.ts'
 import { quorumParticipantsOf } from '../../../../src/labs/quorum/model/participants.ts'
@@ -25,7 +25,7 @@ function at(scenario: Scenario, cursor: number) {
   return {
     ...shown,
     recording: frame.recording,
-    missed: findPutMissedByGet(frame, shown.get),
+    missed: findWriteMissedByRead(frame, shown.get),
     marks: layOutQuorumShapes(scene, { sets: true, ways: true }),
   }
 }
@@ -115,7 +115,7 @@ describe('a stale get', () => {
       let stale = false
       for (let cursor = 0; cursor <= recording.length; cursor++) {
         const frame = recording.frame(cursor)
-        const isReported = findPutMissedByGet(frame, displayedOperationsAt(frame).get) !== undefined
+        const isReported = findWriteMissedByRead(frame, displayedOperationsAt(frame).get) !== undefined
         stale ||= isReported
         expect(outcomeOfVerdict(frame.verdicts[fresh]) === 'violated', `step ${cursor}`).toBe(stale)
       }

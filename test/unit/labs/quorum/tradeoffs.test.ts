@@ -1,5 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { quorumCalculatorUrl, withQuorumParameters } from '../../../../src/labs/quorum/pages/explore/exploreSettings.ts'
+import {
+  quorumCalculatorUrlCodec,
+  withQuorumParameters,
+} from '../../../../src/labs/quorum/pages/explore/exploreSettings.ts'
 import { gridCellAfterKeyPress } from '../../../../src/labs/quorum/pages/explore/gridNavigation.ts'
 import {
   formatPreciseProbability,
@@ -15,10 +18,10 @@ import {
   describeOverlapGuarantee,
   describeQuorumPair,
   formatReplicaIndices,
-  overlapReplicasHoldingValue,
   quorumPairFromBitmasks,
   quorumPairWithLeastOverlap,
   replicasInBothQuorums,
+  sharedReplicasWithValue,
 } from '../../../../src/labs/quorum/pages/explore/quorumPair.ts'
 import { computeQuorumOverlapMatrix } from '../../../../src/protocols/quorum/combinatorics.ts'
 import { parseLink } from '../../../../src/store/url/link.ts'
@@ -98,18 +101,23 @@ describe('the metrics for a choice of N, W and R', () => {
 describe('the URL state of the page', () => {
   test('contains every value and survives a round trip', () => {
     const choice = { n: 100, w: 30, r: 31, lost: 2, p: 0.013, figure: 'load' } as const
-    expect(quorumCalculatorUrl.format(choice)).toBe('n=100&w=30&r=31&p=0.013&lost=2&show=load')
-    expect(quorumCalculatorUrl.parse(quorumCalculatorUrl.format(choice))).toEqual({ state: choice, errors: [] })
-    expect(quorumCalculatorUrl.parse('')).toEqual({ state: quorumCalculatorUrl.defaults, errors: [] })
-    expect(quorumCalculatorUrl.parse('n=3&w=2&r=2&p=0.01&lost=0')).toEqual({
-      state: quorumCalculatorUrl.defaults,
+    expect(quorumCalculatorUrlCodec.format(choice)).toBe('n=100&w=30&r=31&p=0.013&lost=2&show=load')
+    expect(quorumCalculatorUrlCodec.parse(quorumCalculatorUrlCodec.format(choice))).toEqual({
+      state: choice,
+      errors: [],
+    })
+    expect(quorumCalculatorUrlCodec.parse('')).toEqual({ state: quorumCalculatorUrlCodec.defaults, errors: [] })
+    expect(quorumCalculatorUrlCodec.parse('n=3&w=2&r=2&p=0.01&lost=0')).toEqual({
+      state: quorumCalculatorUrlCodec.defaults,
       errors: [],
     })
   })
 
   test('is validated: invalid values are reported, and the other values are used', () => {
-    const { state: settings, errors: faults } = quorumCalculatorUrl.parse('n=5&w=6&r=x&lost=9&p=-1&show=all&size=3')
-    expect(settings).toEqual({ ...quorumCalculatorUrl.defaults, n: 5 })
+    const { state: settings, errors: faults } = quorumCalculatorUrlCodec.parse(
+      'n=5&w=6&r=x&lost=9&p=-1&show=all&size=3',
+    )
+    expect(settings).toEqual({ ...quorumCalculatorUrlCodec.defaults, n: 5 })
     expect(faults).toHaveLength(6)
     expect(faults).toMatchInlineSnapshot(`
       [
@@ -122,14 +130,14 @@ describe('the URL state of the page', () => {
       ]
     `)
     for (const rest of ['n=', 'n=101', 'n=1e3', 'n=2.5', 'w=0', 'p=NaN', '%%%', '/'.repeat(5)]) {
-      expect(quorumCalculatorUrl.read(rest), rest).toEqual(quorumCalculatorUrl.defaults)
-      expect(quorumCalculatorUrl.parse(rest).errors, rest).toHaveLength(1)
+      expect(quorumCalculatorUrlCodec.read(rest), rest).toEqual(quorumCalculatorUrlCodec.defaults)
+      expect(quorumCalculatorUrlCodec.parse(rest).errors, rest).toHaveLength(1)
     }
-    expect(quorumCalculatorUrl.read('n=1')).toMatchObject({ n: 1, w: 1, r: 1 })
+    expect(quorumCalculatorUrlCodec.read('n=1')).toMatchObject({ n: 1, w: 1, r: 1 })
   })
 
   test('reducing N also reduces W, R and the number of lost replicas', () => {
-    const choice = { ...quorumCalculatorUrl.defaults, n: 7, w: 5, r: 6, lost: 4 }
+    const choice = { ...quorumCalculatorUrlCodec.defaults, n: 7, w: 5, r: 6, lost: 4 }
     expect(withQuorumParameters(choice, { n: 3 })).toMatchObject({ n: 3, w: 3, r: 3, lost: 3 })
     expect(withQuorumParameters(choice, { w: 2 })).toMatchObject({ n: 7, w: 2, r: 6, lost: 2 })
   })
@@ -157,7 +165,7 @@ describe('a pair of quorums', () => {
       quorumPairFromBitmasks(0b011, 0b011, 2),
     ]
     expect(pairs.map(replicasInBothQuorums)).toEqual([[1], [1], [], [0, 1], [0, 1]])
-    expect(pairs.map(overlapReplicasHoldingValue)).toEqual([[1], [], [], [0], []])
+    expect(pairs.map(sharedReplicasWithValue)).toEqual([[1], [], [], [0], []])
     expect(pairs.map(describeQuorumPair)).toMatchInlineSnapshot(`
       [
         "The quorums overlap in N2, so the read sees the write.",
@@ -210,7 +218,7 @@ describe('a pair of quorums', () => {
                   const [, put, get] = operations
                   expect(put).toMatchObject({ status: 'ok', acks: pair.write.map((i) => `N${i + 1}`) })
                   expect(get?.answers.map(({ from }) => from).sort()).toEqual(pair.read.map((i) => `N${i + 1}`))
-                  const isStale = overlapReplicasHoldingValue(pair).length === 0
+                  const isStale = sharedReplicasWithValue(pair).length === 0
                   // A replica that has lost its disk does not have v1 either.
                   const old = pair.read.every((i) => pair.lost.includes(i)) ? null : 'v1'
                   expect(get?.value).toBe(isStale ? old : 'v2')

@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, test } from 'vitest'
 import {
   buildFigure8Panel,
   findLastElection,
-  getLogTerms,
+  getTermsOfLogEntries,
 } from '../../../../src/labs/raft/pages/figure-8/panelModel.ts'
 import {
   FIGURE8_ENDINGS,
@@ -15,7 +15,7 @@ import {
   describeFigure8EntryStatus,
   narrateFigure8Panel,
 } from '../../../../src/labs/raft/pages/figure-8/text.ts'
-import { FIGURE8_PARTS, figure8Url } from '../../../../src/labs/raft/pages/figure-8/urlState.ts'
+import { FIGURE8_PARTS, figure8UrlCodec } from '../../../../src/labs/raft/pages/figure-8/urlState.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
 let stories: Figure8RunsByRuleSetting
@@ -26,7 +26,7 @@ beforeAll(() => {
 describe.each(['in', 'out'] as const)('Ongaro and Ousterhout 2014, figure 8, with the line %s', (line) => {
   test('the five parts have the leaders and logs of the paper', () => {
     const drawn = FIGURE8_PARTS.map((part) => buildFigure8Panel(stories[line], part)).map(
-      ({ leader, rows }) => `${leader}: ${rows.map((row) => getLogTerms(row).join('')).join(' ')}`,
+      ({ leader, rows }) => `${leader}: ${rows.map((row) => getTermsOfLogEntries(row).join('')).join(' ')}`,
     )
     expect(drawn).toEqual([
       'S1: 12 12 1 1 1',
@@ -69,7 +69,7 @@ describe.each(['in', 'out'] as const)('Ongaro and Ousterhout 2014, figure 8, wit
 })
 
 test('valid values in the URL are kept, and invalid values are reported', () => {
-  const { state: place, errors: faults } = figure8Url.parse('part=z&line=out')
+  const { state: place, errors: faults } = figure8UrlCodec.parse('part=z&line=out')
   expect(place).toEqual({ part: 'a', line: 'out' })
   expect(faults).toHaveLength(1)
   expect(faults).toMatchInlineSnapshot(`

@@ -1,14 +1,14 @@
 import { beforeAll, expect, test } from 'vitest'
 import { isRoutineStep } from '../../../../src/engine/record/step.ts'
-import { withStackMachineCount, withStackSubprotocolConfig } from '../../../../src/labs/stack/edits.ts'
-import { layOutStackMessages } from '../../../../src/labs/stack/layout/messages.ts'
-import { layOutStack } from '../../../../src/labs/stack/layout/stackLayout.ts'
+import { withMachineCount, withSubprotocolConfig } from '../../../../src/labs/stack/edits.ts'
+import { layOutWholeStackMessages } from '../../../../src/labs/stack/layout/messages.ts'
+import { layOutWholeStack } from '../../../../src/labs/stack/layout/stackLayout.ts'
 import { getCrashEffectsOnLayers } from '../../../../src/labs/stack/model/crashEffects.ts'
 import { machineOutagesOf } from '../../../../src/labs/stack/model/outages.ts'
-import { buildStackViewModel } from '../../../../src/labs/stack/model/stackViewModel.ts'
+import { buildWholeStackViewModel } from '../../../../src/labs/stack/model/stackViewModel.ts'
 import { describeLayerStatuses } from '../../../../src/labs/stack/model/statusText.ts'
-import { isMachineAliveForLayer } from '../../../../src/protocols/stack/layers.ts'
-import { stackProtocol } from '../../../../src/protocols/stack/protocol.ts'
+import { layerConsidersMachineAlive } from '../../../../src/protocols/stack/layers.ts'
+import { wholeStackProtocol } from '../../../../src/protocols/stack/protocol.ts'
 import { pointOnTravelPath } from '../../../../src/scene/graphics/travelPath.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
@@ -17,21 +17,21 @@ const scenario = publicScenario('stack-machine-dies')
 let recording: ReturnType<typeof recorded>
 let outage: ReturnType<typeof machineOutagesOf>[number]
 beforeAll(() => {
-  recording = recorded(stackProtocol, scenario)
+  recording = recorded(wholeStackProtocol, scenario)
   outage = machineOutagesOf(recording)[0]
 }, 300_000)
 
 const tasksIn = (text: string) => text.match(/\b[mr]\d+/g)
 const at = (step: number) =>
-  buildStackViewModel(recording.frame(step), scenario.config, step < outage.crashStep.index ? undefined : outage)
+  buildWholeStackViewModel(recording.frame(step), scenario.config, step < outage.crashStep.index ? undefined : outage)
 const marked = (mark: string) => at(recording.milestones.find(({ id }) => id === mark).step)
 
 test('each layer detects the crash in the step in which it stops relying on the machine, with Chord first and HDFS last', () => {
   const costs = getCrashEffectsOnLayers(at(recording.length))
   for (const { layer, detectionStep } of costs)
-    expect([-1, 0].map((by) => isMachineAliveForLayer(recording.frame(detectionStep.index + by), layer, 'w3'))).toEqual(
-      [true, false],
-    )
+    expect(
+      [-1, 0].map((by) => layerConsidersMachineAlive(recording.frame(detectionStep.index + by), layer, 'w3')),
+    ).toEqual([true, false])
   expect(costs.toSorted((a, b) => a.undetected_s - b.undetected_s).map(({ layer }) => layer)).toEqual([
     'chord',
     'quorum',
@@ -81,7 +81,7 @@ test('the table reveals no event in advance, and later work does not change the 
 })
 
 test('HDFS never detects a crash if the machine recovers quickly', () => {
-  const brief = recorded(stackProtocol, {
+  const brief = recorded(wholeStackProtocol, {
     ...scenario,
     actions: [
       { do: 'crash', node: 'w3', at_ms: 500 },
@@ -89,7 +89,7 @@ test('HDFS never detects a crash if the machine recovers quickly', () => {
     ],
   })
   const [, , hdfs] = getCrashEffectsOnLayers(
-    buildStackViewModel(brief.frame(brief.length), scenario.config, machineOutagesOf(brief)[0]),
+    buildWholeStackViewModel(brief.frame(brief.length), scenario.config, machineOutagesOf(brief)[0]),
   )
   expect(hdfs).toMatchObject({ detectionStep: undefined, isUndetected: false, undetected_s: 0.4 })
   expect([hdfs.when, hdfs.why]).toMatchInlineSnapshot(`
@@ -101,7 +101,7 @@ test('HDFS never detects a crash if the machine recovers quickly', () => {
 })
 
 test('the repairs after one crash are not attributed to another crash', { tags: ['slow'] }, () => {
-  const twice = recorded(stackProtocol, {
+  const twice = recorded(wholeStackProtocol, {
     ...scenario,
     actions: [
       { do: 'submit' },
@@ -111,7 +111,7 @@ test('the repairs after one crash are not attributed to another crash', { tags: 
     ],
   })
   const [first, second] = machineOutagesOf(twice).map((item) =>
-    getCrashEffectsOnLayers(buildStackViewModel(twice.frame(twice.length), scenario.config, item)).map(
+    getCrashEffectsOnLayers(buildWholeStackViewModel(twice.frame(twice.length), scenario.config, item)).map(
       ({ repair }) => repair,
     ),
   )
@@ -129,9 +129,9 @@ test('a task is traced down to its block, and a get to its result', () => {
 test('at every stop, the messages are inside the figure and the narrated message has a label', {
   tags: ['slow'],
 }, () => {
-  const plan = layOutStack(scenario.config, 860, 350)
+  const plan = layOutWholeStack(scenario.config, 860, 350)
   const faulty = recording.steps.filter((step) => {
-    const messages = isRoutineStep(step) ? [] : layOutStackMessages(at(step.index), plan, true)
+    const messages = isRoutineStep(step) ? [] : layOutWholeStackMessages(at(step.index), plan, true)
     const isInside = messages
       .map(({ curve, rest }) => pointOnTravelPath(curve, rest))
       .every(({ x, y }) => x > 0 && x < 860 && y > 0 && y < 350)
@@ -141,9 +141,7 @@ test('at every stop, the messages are inside the figure and the narrated message
 })
 
 test('reducing the number of machines also reduces N and W', () => {
-  expect(
-    withStackMachineCount(withStackSubprotocolConfig(scenario, 'quorum', { n: 6, w: 5 }), 4).config.parts.quorum,
-  ).toEqual({
+  expect(withMachineCount(withSubprotocolConfig(scenario, 'quorum', { n: 6, w: 5 }), 4).config.parts.quorum).toEqual({
     n: 4,
     w: 4,
     r: 2,

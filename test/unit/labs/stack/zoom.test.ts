@@ -6,10 +6,10 @@ import { findPseudocodeLine } from '../../../../src/engine/record/narrate.ts'
 import { lastPseudocodeLineId } from '../../../../src/engine/record/step.ts'
 import { layOutChordRing } from '../../../../src/labs/chord/layout/ringShapes.ts'
 import { layOutRingWithCards } from '../../../../src/labs/chord/layout/stageLayout.ts'
-import { layOutHdfsFigureShapes } from '../../../../src/labs/hdfs/layout/hdfsFrameLayout.ts'
+import { layOutHdfsFigureAtStep } from '../../../../src/labs/hdfs/layout/hdfsFrameLayout.ts'
 import { layOutHdfs } from '../../../../src/labs/hdfs/layout/hdfsLayout.ts'
 import { buildHdfsViewModel } from '../../../../src/labs/hdfs/model/hdfsViewModel.ts'
-import { layOutJobFigureShapes } from '../../../../src/labs/mapreduce/layout/jobFrameLayout.ts'
+import { layOutJobFigureAtStep } from '../../../../src/labs/mapreduce/layout/jobFrameLayout.ts'
 import { layOutJob } from '../../../../src/labs/mapreduce/layout/jobLayout.ts'
 import { buildJobViewModel, countJobTasks } from '../../../../src/labs/mapreduce/model/jobViewModel.ts'
 import { buildMesosShapes } from '../../../../src/labs/mesos/layout/shapes.ts'
@@ -20,11 +20,11 @@ import { layOutQuorumStage } from '../../../../src/labs/quorum/layout/stageLayou
 import { displayedOperationsAt } from '../../../../src/labs/quorum/model/displayedOperations.ts'
 import { quorumParticipantsOf } from '../../../../src/labs/quorum/model/participants.ts'
 import { createLayerRunExtractor } from '../../../../src/labs/stack/zoom/layerProjector.ts'
-import { STACK_LAYER_LENSES } from '../../../../src/labs/stack/zoom/lenses.ts'
+import { SINGLE_LAYER_VIEWS } from '../../../../src/labs/stack/zoom/lenses.ts'
 import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
 import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
-import type { StackLayer } from '../../../../src/protocols/stack/layers.ts'
+import type { WholeStackLayer } from '../../../../src/protocols/stack/layers.ts'
 import { captionForFrame } from '../../../../src/scene/caption.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { BranchTree } from '../../../../src/store/session/branchTree.ts'
@@ -57,7 +57,7 @@ function completeRun(name: string): LoadedRun {
     recorder.advance(37)
     const { length } = recording
     const opened = { ...run, length, cursor: length, frame: recording.frame(length) }
-    for (const lens of STACK_LAYER_LENSES) lens.project(opened)
+    for (const lens of SINGLE_LAYER_VIEWS) lens.project(opened)
     runs.set(name, opened)
   }
   return completeRun(name)
@@ -69,12 +69,12 @@ const SIZE = { width: 1008, height: 520 }
 const ALL_ON = new Proxy({}, { get: () => true }) as never
 
 const DRAW: Readonly<
-  Record<StackLayer, (run: LoadedRun) => { readonly messages: readonly { readonly id: number }[] }>
+  Record<WholeStackLayer, (run: LoadedRun) => { readonly messages: readonly { readonly id: number }[] }>
 > = {
   mapreduce({ frame, scenario }) {
     const [config, focus] = [scenario.config as MapReduceConfig, getDisplayedStepDetails(frame)]
     const layout = layOutJob(SIZE, 1, countJobTasks(frame as World<never>, config), 'map', false)
-    return layOutJobFigureShapes(
+    return layOutJobFigureAtStep(
       frame,
       focus,
       buildJobViewModel(frame, focus, config, true),
@@ -94,7 +94,7 @@ const DRAW: Readonly<
     ),
   hdfs({ frame, scenario }) {
     const picture = buildHdfsViewModel(frame, scenario.config as MapReduceConfig)
-    return layOutHdfsFigureShapes(
+    return layOutHdfsFigureAtStep(
       frame,
       picture,
       layOutHdfs(SIZE, 1, picture.racks, false),
@@ -125,7 +125,7 @@ const DRAW: Readonly<
   },
 }
 
-describe.each(STACK_LAYER_LENSES)('inside $id', (lens) => {
+describe.each(SINGLE_LAYER_VIEWS)('inside $id', (lens) => {
   for (const name of publicScenarioNames.filter((name) => name.startsWith('stack-')))
     test(`each stop and each kind of background event in ${name} has a figure, a narration and a pseudocode line`, {
       tags: name === 'stack-new' ? [] : ['slow'],
@@ -142,7 +142,7 @@ describe.each(STACK_LAYER_LENSES)('inside $id', (lens) => {
       )
       for (const step of distinct.values()) {
         const shown = at(run, step.index)
-        DRAW[lens.id as StackLayer](shown)
+        DRAW[lens.id as WholeStackLayer](shown)
         const [caption, line] = [
           sentenceToText(captionForFrame(shown.frame, run.protocol, '')),
           lastPseudocodeLineId(step),
@@ -166,7 +166,7 @@ describe.each(STACK_LAYER_LENSES)('inside $id', (lens) => {
     }
     const [followed, atOnce] = [
       lens.project(run).recording,
-      createLayerRunExtractor(lens.id as StackLayer)(run).recording,
+      createLayerRunExtractor(lens.id as WholeStackLayer)(run).recording,
     ]
     for (const list of ['messages', 'timers', 'operationRecords'] as const) expect(followed[list]).toEqual(atOnce[list])
   })

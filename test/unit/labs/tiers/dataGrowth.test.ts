@@ -2,11 +2,11 @@ import { expect, test } from 'vitest'
 import { dataGrowthChart } from '../../../../src/labs/tiers/pages/data-growth/chart.ts'
 import { firstYearWithTooFewMachines, projectDataGrowth } from '../../../../src/labs/tiers/pages/data-growth/growth.ts'
 import { dataGrowthHeadline } from '../../../../src/labs/tiers/pages/data-growth/headline.ts'
-import { DATA_GROWTH_SLIDER_VALUES, dataGrowthUrl } from '../../../../src/labs/tiers/pages/data-growth/urlState.ts'
+import { DATA_GROWTH_SLIDER_VALUES, dataGrowthUrlCodec } from '../../../../src/labs/tiers/pages/data-growth/urlState.ts'
 import { describeChart } from '../../../../src/ui/chart/chartModel.ts'
 
 test('S1, White, Hadoop: The Definitive Guide: reading a terabyte takes over 2.5 hours on one disk, and under 2 minutes on 100 disks', () => {
-  expect(projectDataGrowth({ ...dataGrowthUrl.defaults, data_tb: 1 }, 2010)).toMatchObject({
+  expect(projectDataGrowth({ ...dataGrowthUrlCodec.defaults, data_tb: 1 }, 2010)).toMatchObject({
     alone_s: 10_000,
     together_s: 100,
     toHold: 1,
@@ -14,14 +14,14 @@ test('S1, White, Hadoop: The Definitive Guide: reading a terabyte takes over 2.5
 })
 
 test('S1, White: extrapolating twenty years back gives the disk of 1990, with 1,370 MB and 4.4 MB/s', () => {
-  const { disk_bytes, rate_bytes_s } = projectDataGrowth(dataGrowthUrl.defaults, 1990)
+  const { disk_bytes, rate_bytes_s } = projectDataGrowth(dataGrowthUrlCodec.defaults, 1990)
   expect(disk_bytes / 1370e6).toBeCloseTo(1, 1)
   expect(rate_bytes_s / 4.4e6).toBeCloseTo(1, 1)
 })
 
 test('S1: the first year in which a scan takes more than a day follows from the data size, transfer rate and number of machines', () => {
   // One disk reads 8.64 TB per day, and the data grows through 1, 2, 4, 8 and 16 TB.
-  const doubling = { ...dataGrowthUrl.defaults, data_tb: 1, data_percent: 100, rate_percent: 0 }
+  const doubling = { ...dataGrowthUrlCodec.defaults, data_tb: 1, data_percent: 100, rate_percent: 0 }
   expect([1, 2, 100].map((machines) => firstYearWithTooFewMachines(doubling, 'toRead', machines))).toEqual([
     2014, 2015, 2020,
   ])
@@ -34,16 +34,16 @@ test('S1: the first year in which a scan takes more than a day follows from the 
 
 test('S1: a faster disk postpones that year from 2020 to 2022, and 200 machines read the data in 4.2 minutes', () => {
   const faster = {
-    ...dataGrowthUrl.defaults,
+    ...dataGrowthUrlCodec.defaults,
     rate_mb_s:
       DATA_GROWTH_SLIDER_VALUES.rate_mb_s[
-        DATA_GROWTH_SLIDER_VALUES.rate_mb_s.indexOf(dataGrowthUrl.defaults.rate_mb_s) + 1
+        DATA_GROWTH_SLIDER_VALUES.rate_mb_s.indexOf(dataGrowthUrlCodec.defaults.rate_mb_s) + 1
       ],
   }
   expect(
-    [dataGrowthUrl.defaults, faster].map((settings) => firstYearWithTooFewMachines(settings, 'toRead', 1)),
+    [dataGrowthUrlCodec.defaults, faster].map((settings) => firstYearWithTooFewMachines(settings, 'toRead', 1)),
   ).toEqual([2020, 2022])
-  expect(dataGrowthHeadline(dataGrowthUrl.defaults)).toMatchInlineSnapshot(
+  expect(dataGrowthHeadline(dataGrowthUrlCodec.defaults)).toMatchInlineSnapshot(
     `"In 2020, one machine needs 1.2 days to scan 48 TB of data. From *2020* on, a scan takes more than a day."`,
   )
   const { together_s } = projectDataGrowth({ ...faster, machines: 200 }, faster.year)
@@ -51,7 +51,7 @@ test('S1: a faster disk postpones that year from 2020 to 2022, and 200 machines 
 })
 
 test('the chart formats years without separators, and sizes with their units', () => {
-  const picture = dataGrowthChart({ ...dataGrowthUrl.defaults, show: 'size' })
+  const picture = dataGrowthChart({ ...dataGrowthUrlCodec.defaults, show: 'size' })
   expect(picture.curves.slice(0, 3).map(({ points }) => points[0])).toEqual([
     [2010, 500e9],
     [2010, 1e12],
@@ -63,9 +63,9 @@ test('the chart formats years without separators, and sizes with their units', (
 })
 
 test('the URL keeps the values, and reports values that no slider offers', () => {
-  const settings = { ...dataGrowthUrl.defaults, data_tb: 0.02, machines: 10_000 }
-  expect(dataGrowthUrl.parse(dataGrowthUrl.format(settings))).toEqual({ state: settings, errors: [] })
-  const refused = dataGrowthUrl.parse('machines=0')
-  expect(refused).toEqual({ state: dataGrowthUrl.defaults, errors: [expect.stringContaining('machines')] })
+  const settings = { ...dataGrowthUrlCodec.defaults, data_tb: 0.02, machines: 10_000 }
+  expect(dataGrowthUrlCodec.parse(dataGrowthUrlCodec.format(settings))).toEqual({ state: settings, errors: [] })
+  const refused = dataGrowthUrlCodec.parse('machines=0')
+  expect(refused).toEqual({ state: dataGrowthUrlCodec.defaults, errors: [expect.stringContaining('machines')] })
   expect(refused.errors[0]).toMatchInlineSnapshot(`"“0” is not a valid value for “machines”."`)
 })

@@ -13,7 +13,7 @@ import {
   describeLoadProfile,
   formatCapacityPercent,
 } from '../../../../src/labs/tiers/pages/own-or-rent/text.ts'
-import { ownOrRentUrl } from '../../../../src/labs/tiers/pages/own-or-rent/urlState.ts'
+import { ownOrRentUrlCodec } from '../../../../src/labs/tiers/pages/own-or-rent/urlState.ts'
 
 const price = fc.integer({ min: 1, max: 20 })
 const plans = fc.record({
@@ -24,7 +24,7 @@ const plans = fc.record({
 })
 
 test('K1: if the peak load is ten times the mean, owning costs ten times as much as renting at the same price', () => {
-  const costs = computeCapacityCosts({ ...ownOrRentUrl.defaults, own_ct: 10, rent_ct: 10 })
+  const costs = computeCapacityCosts({ ...ownOrRentUrlCodec.defaults, own_ct: 10, rent_ct: 10 })
   expect(costs).toMatchObject({ peak: 100, mean: 10, use: 0.1, turnedAway: 0 })
   expect([costs.owning, costs.renting].map(totalCostInCents)).toEqual([24_000, 2400])
 })
@@ -38,13 +38,13 @@ test('K1: owning is cheaper than renting exactly above the break-even utilizatio
     }),
   )
   const [cheap, expensive] = [
-    computeCapacityCosts(ownOrRentUrl.defaults),
-    computeCapacityCosts({ ...ownOrRentUrl.defaults, own_ct: 10 }),
+    computeCapacityCosts(ownOrRentUrlCodec.defaults),
+    computeCapacityCosts({ ...ownOrRentUrlCodec.defaults, own_ct: 10 }),
   ]
   expect([cheap.breakEven, expensive.breakEven]).toEqual([0.4, 1])
   expect(describeBreakEven(cheap)).toMatchInlineSnapshot(`"Owning is cheaper above 40% utilization"`)
   expect(describeBreakEven(expensive)).toMatchInlineSnapshot(`"Owning is never cheaper"`)
-  expect(describeLoadProfile(ownOrRentUrl.defaults.load, cheap)).toMatchInlineSnapshot(
+  expect(describeLoadProfile(ownOrRentUrlCodec.defaults.load, cheap)).toMatchInlineSnapshot(
     `"At 20:00 the load peaks at *100 machines*; the average is 10. If you own enough for the peak, you pay for 10 times as many machine-hours as you use."`,
   )
 })
@@ -74,11 +74,11 @@ test('the reported cheapest plan is the minimum over all numbers of owned machin
 
 test('zero load, zero owned machines and very small fractions are described correctly', () => {
   const load = LOAD_PRESETS.sale.map(() => 0)
-  expect(computeCapacityCosts({ ...ownOrRentUrl.defaults, load })).toMatchObject({ use: 0, turnedAway: 0 })
-  expect(describeLoadProfile(load, computeCapacityCosts({ ...ownOrRentUrl.defaults, load }))).toMatchInlineSnapshot(
-    `"The load is zero for the whole day. Drag on the chart to draw a load."`,
-  )
-  expect(computeCapacityCosts({ ...ownOrRentUrl.defaults, owned: 0 })).toMatchObject({ use: 0, turnedAway: 1 })
+  expect(computeCapacityCosts({ ...ownOrRentUrlCodec.defaults, load })).toMatchObject({ use: 0, turnedAway: 0 })
+  expect(
+    describeLoadProfile(load, computeCapacityCosts({ ...ownOrRentUrlCodec.defaults, load })),
+  ).toMatchInlineSnapshot(`"The load is zero for the whole day. Drag on the chart to draw a load."`)
+  expect(computeCapacityCosts({ ...ownOrRentUrlCodec.defaults, owned: 0 })).toMatchObject({ use: 0, turnedAway: 1 })
   expect([1 / 2400, 0.475, 0.999].map(formatCapacityPercent).map(Number.parseFloat)).toEqual([0.04, 47.5, 99.9])
 })
 
@@ -99,8 +99,8 @@ test('the label for the idle share covers no bar', () => {
 test('every plan survives a round trip through the URL', () => {
   fc.assert(
     fc.property(plans, (plan) => {
-      const place = { ...ownOrRentUrl.defaults, ...plan }
-      expect(ownOrRentUrl.parse(ownOrRentUrl.format(place))).toEqual({ state: place, errors: [] })
+      const place = { ...ownOrRentUrlCodec.defaults, ...plan }
+      expect(ownOrRentUrlCodec.parse(ownOrRentUrlCodec.format(place))).toEqual({ state: place, errors: [] })
     }),
   )
 })
@@ -113,8 +113,8 @@ test.each([
   'rent_ct=0',
   'show=x',
 ])('%s is rejected with a message', (rest) => {
-  expect(ownOrRentUrl.parse(rest)).toEqual({
-    state: ownOrRentUrl.defaults,
+  expect(ownOrRentUrlCodec.parse(rest)).toEqual({
+    state: ownOrRentUrlCodec.defaults,
     errors: [expect.stringContaining(rest.split('=')[0])],
   })
 })

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { formatChanceOfSlowRequest, slowestServerHeadline } from '../../../../src/labs/tiers/pages/slowest/headline.ts'
 import { pickExampleRequest, simulateSampleRequests } from '../../../../src/labs/tiers/pages/slowest/sampleRequests.ts'
-import { FAN_OUT_SLIDER_VALUES, slowestServerUrl } from '../../../../src/labs/tiers/pages/slowest/urlState.ts'
+import { FAN_OUT_SLIDER_VALUES, slowestServerUrlCodec } from '../../../../src/labs/tiers/pages/slowest/urlState.ts'
 import { tiersProtocol } from '../../../../src/protocols/tiers/protocol.ts'
-import { getTiersLatency } from '../../../../src/protocols/tiers/result.ts'
+import { getRequestLatency_ms } from '../../../../src/protocols/tiers/result.ts'
 import { recorded } from '../../../support/scenarios.ts'
 
 const slowCount = (fanOut: number) => simulateSampleRequests(fanOut).filter(({ isSlow }) => isSlow).length
@@ -26,10 +26,13 @@ test('the simulated request is the request that is drawn', () => {
   expect(isSlow).toBe(true)
   expect(replies_ms).toHaveLength(20)
   // The page takes two more hops of 1 ms to reach the user.
-  expect(getTiersLatency(recording.frame(recording.length).operations[0])).toBeCloseTo(slowest_ms + 2)
+  expect(getRequestLatency_ms(recording.frame(recording.length).operations[0])).toBeCloseTo(slowest_ms + 2)
 })
 
 test('a link sets k, and a value that is not on the slider is reported', () => {
-  expect(slowestServerUrl.parse('k=10')).toEqual({ state: { fanOut: 10 }, errors: [] })
-  expect(slowestServerUrl.parse('k=1e9')).toEqual({ state: { fanOut: 100 }, errors: [expect.stringContaining('1e9')] })
+  expect(slowestServerUrlCodec.parse('k=10')).toEqual({ state: { fanOut: 10 }, errors: [] })
+  expect(slowestServerUrlCodec.parse('k=1e9')).toEqual({
+    state: { fanOut: 100 },
+    errors: [expect.stringContaining('1e9')],
+  })
 })

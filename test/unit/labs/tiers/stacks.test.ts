@@ -12,7 +12,7 @@ import {
   findBigDataComponent,
 } from '../../../../src/labs/tiers/pages/software-stacks/stackComponents.ts'
 import { softwareStacksHeadline } from '../../../../src/labs/tiers/pages/software-stacks/text.ts'
-import { softwareStacksUrl } from '../../../../src/labs/tiers/pages/software-stacks/urlState.ts'
+import { softwareStacksUrlCodec } from '../../../../src/labs/tiers/pages/software-stacks/urlState.ts'
 
 const layersOf = (stack: BigDataStack) =>
   BIG_DATA_LAYERS.map((layer) =>
@@ -45,15 +45,15 @@ test.each([
   ['part=spark&without=mesos.bdas-yarn', 9],
   ['part=hive&without=hdfs', 5],
 ])('a part stops working when one of its dependencies has no alternative left: %s', (rest, count) => {
-  const place = softwareStacksUrl.read(rest)
+  const place = softwareStacksUrlCodec.read(rest)
   expect(componentsBrokenByRemoval(place.without).filter(({ stack }) => stack === place.part.stack)).toHaveLength(count)
   expect(isComponentWorking(place.part, place.without)).toBe(false)
   expect(softwareStacksHeadline(place)).toMatchSnapshot()
 })
 
 test('unknown parts in the URL are reported as errors', () => {
-  expect(softwareStacksUrl.parse('part=x&without=mr.y')).toMatchObject({
-    state: softwareStacksUrl.read(''),
+  expect(softwareStacksUrlCodec.parse('part=x&without=mr.y')).toMatchObject({
+    state: softwareStacksUrlCodec.read(''),
     errors: { length: 2 },
   })
 })

@@ -10,7 +10,7 @@ import {
   createSameThreadWordCounter,
 } from '../../../../src/protocols/mapreduce/data/parallelWordCount.ts'
 import {
-  byteRangeReadForSplit,
+  byteRangeOfLinesInSplit,
   findLineStart,
   isLastRecordIncomplete,
   readRecordsOfSplit,
@@ -44,7 +44,7 @@ describe('a line ends at CR, LF or CRLF', () => {
 
   test('a CRLF across a split boundary is one line ending', () => {
     expect(linesBySplit('abc\r\nde\n', 4)).toEqual([['abc'], ['de']])
-    expect(byteRangeReadForSplit({ offset: 4, length: 4 }, 'abc\r\ndef\r\n')).toEqual({ offset: 5, length: 3 })
+    expect(byteRangeOfLinesInSplit({ offset: 4, length: 4 }, 'abc\r\ndef\r\n')).toEqual({ offset: 5, length: 3 })
     expect([3, 4, 5].map((at) => findLineStart('abc\r\nde\n', at))).toEqual([0, 0, 5])
   })
 

@@ -8,7 +8,7 @@ import {
   serializeKeysWithValues,
 } from '../../../../src/protocols/mapreduce/data/pairs.ts'
 import {
-  byteRangeReadForSplit,
+  byteRangeOfLinesInSplit,
   isLastRecordIncomplete,
   readRecordsOfSplit,
 } from '../../../../src/protocols/mapreduce/data/recordReader.ts'
@@ -44,7 +44,7 @@ describe('records of a split', () => {
       fc.property(texts, fc.integer({ min: 1, max: 30 }), (text, splitBytes) => {
         for (const { offset, length } of inputSplitRanges(text.length, splitBytes)) {
           const records = readRecordsOfSplit({ offset, length, fileBytes: text.length }, text.slice(offset))
-          const read = byteRangeReadForSplit({ offset, length }, text)
+          const read = byteRangeOfLinesInSplit({ offset, length }, text)
           const lines = text.slice(read.offset, read.offset + read.length).split('\n')
           expect(lines.filter(Boolean)).toEqual(records.filter(Boolean))
         }

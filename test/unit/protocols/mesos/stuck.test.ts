@@ -3,7 +3,7 @@ import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { type Scenario, toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
 import { mesosProtocol } from '../../../../src/protocols/mesos/protocol.ts'
-import { findMesosStuckWork } from '../../../../src/protocols/mesos/stuck.ts'
+import { findStuckMesosWork } from '../../../../src/protocols/mesos/stuck.ts'
 import { type Document, publicScenario, read, recorded } from '../../../support/scenarios.ts'
 import { findStep, mesosScenario, run } from './support.ts'
 
@@ -23,7 +23,7 @@ function applyRemedy(scenario: Scenario): Scenario {
 function diagnosisOf(scenario: Scenario) {
   const finished = new ScenarioRun(mesosProtocol, scenario)
   finished.toEnd()
-  const [{ claim, remedy, says }] = findMesosStuckWork(finished.kernel)
+  const [{ claim, remedy, says }] = findStuckMesosWork(finished.kernel)
   return { claim, remedy: remedy?.actions ?? [], says: sentenceToText(says) }
 }
 

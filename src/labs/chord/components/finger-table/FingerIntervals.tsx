@@ -12,7 +12,7 @@ import { groupFingersByTarget } from '../../model/fingerRows.ts'
 import type { FingerRange } from '../../model/fingerTable.ts'
 import styles from './FingerIntervals.module.css'
 import tones from './fingerHighlight.module.css'
-import type { FingerTableView } from './useFingerTable.ts'
+import type { FingerTableState } from './useFingerTable.ts'
 
 const ARROWHEADS = { changed: 'head-changed', used: 'head-message', selected: 'head-successor' } as const
 
@@ -23,7 +23,7 @@ export function FingerIntervals({
   bounds,
   isOutside,
 }: {
-  view: FingerTableView
+  view: FingerTableState
   marks: ChordRingShapes
   bounds: PixelBounds
   /**

@@ -4,11 +4,11 @@ import type { Frame } from '../../../../engine/record/frame.ts'
 import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
 import type { DisplayedFingerRow, FingerColumn, FingerTableLayout } from '../../layout/fingerTableLayout.ts'
 import { formatFingerStartFormula, isFingerChanged } from '../../model/fingerRows.ts'
-import { NEXT_HOP_CHECK_LABELS } from '../../model/fingerSearch.ts'
+import { FINGER_CHECK_LABELS } from '../../model/fingerSearch.ts'
 import { fingerRangesOverlap } from '../../model/fingerTable.ts'
 import styles from './FingerTable.module.css'
 import tones from './fingerHighlight.module.css'
-import type { FingerTableView } from './useFingerTable.ts'
+import type { FingerTableState } from './useFingerTable.ts'
 
 /** In a row that is less tall than this, a node appears as a plain number instead of a chip. */
 const MIN_CHIP_ROW_HEIGHT = 28
@@ -19,7 +19,7 @@ export function FingerTable({
   layout: { shape, lines, columns, hasSums, rowHeight },
   frame,
 }: {
-  view: FingerTableView
+  view: FingerTableState
   layout: FingerTableLayout
   frame: Frame<unknown>
 }) {
@@ -62,7 +62,7 @@ export function FingerTable({
   }
   const cell = (name: FingerColumn, line: DisplayedFingerRow): ReactNode => {
     if (name === 'interval') return `[${line.start}, ${line.end})`
-    if (name === 'result') return NEXT_HOP_CHECK_LABELS[line.result ?? 'untried']
+    if (name === 'result') return FINGER_CHECK_LABELS[line.result ?? 'untried']
     if (name === 'node') return <Entry line={line} frame={frame} isChip={rowHeight >= MIN_CHIP_ROW_HEIGHT} />
     return (
       <>

@@ -11,7 +11,7 @@ import {
 import { findNodeOfShownFingerTable } from '../../model/fingerTableOwner.ts'
 
 /** The state that the finger table shares with its intervals and arrows on the ring. */
-export interface FingerTableView {
+export interface FingerTableState {
   readonly table: FingerTableModel
   /** The fingers to highlight: those under the mouse pointer, or else those that the current step uses or changes. */
   readonly highlight: FingerHighlight | undefined
@@ -26,7 +26,7 @@ export function useFingerTable(
   frame: Frame<unknown>,
   clicked: DhtId | undefined,
   bits: number,
-): FingerTableView | undefined {
+): FingerTableState | undefined {
   const table = useMemo(() => {
     const focus = getDisplayedStepDetails(frame)
     const owner = findNodeOfShownFingerTable(frame, focus, clicked)

@@ -1,7 +1,7 @@
-import { findFreeYForRingNote } from '../../layout/placeRingNote.ts'
+import { findNotePositionInRing } from '../../layout/placeRingNote.ts'
 import type { ChordRingShapes } from '../../layout/ringShapes.ts'
 import type { PointerChangesDuringRun } from '../../model/pointerChanges.ts'
-import styles from './RingOverlay.module.css'
+import styles from './RingAnnotations.module.css'
 
 /**
  * A note inside the ring at the end of a run, such as "4 pointers changed during this run." It explains why those
@@ -11,7 +11,7 @@ export function ChangedPointersNote({ marks, changes, since }: { marks: ChordRin
   const count = changes.length
   const { centre, zoom } = marks.scene.layout
   const scale = Math.max(1, zoom)
-  const y = findFreeYForRingNote(marks)
+  const y = findNotePositionInRing(marks)
   if (y === undefined) return null
   return (
     <text className={styles.note} x={centre.x} y={y} fontSize={13.5 * scale} data-changed-pointers={count}>

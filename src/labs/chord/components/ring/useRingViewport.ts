@@ -12,7 +12,7 @@ import { useStableValue } from '../../../../ui/hooks/useStableValue.ts'
 import { type LayoutWithSize, useStageCamera } from '../../../../ui/stage/zoom/useStageCamera.ts'
 import { type RingLayout, ringPointOf } from '../../../dht/ring/ringGeometry.ts'
 import { isRingDense } from '../../../dht/ring/ringNodes.ts'
-import { convertCameraToNewRingLayout, keepRingVisible, maxRingZoom } from '../../../dht/ring/ringViewport.ts'
+import { adjustCameraToResizedRing, keepRingVisible, maxRingZoom } from '../../../dht/ring/ringViewport.ts'
 import { computeRingViewport, MAX_SVG_RING_ITEMS } from '../../layout/ringViewport.ts'
 import { buildRingSnapshot, isSameRingSnapshot, listStoredRingKeys } from '../../model/ringSnapshot.ts'
 
@@ -65,7 +65,7 @@ export function useRingViewport(
 }
 
 function carryCameraOver(camera: Camera, before: LayoutWithSize<RingLayout>, after: LayoutWithSize<RingLayout>) {
-  return convertCameraToNewRingLayout(camera, framed(before), framed(after))
+  return adjustCameraToResizedRing(camera, framed(before), framed(after))
 }
 
 function keepRing(camera: Camera, layout: RingLayout) {

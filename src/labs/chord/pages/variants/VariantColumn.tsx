@@ -16,7 +16,7 @@ import { VariantInvariantList } from './VariantInvariantList.tsx'
 import { VariantRing } from './VariantRing.tsx'
 import { getVariantInvariantStatuses, type VariantComparison, variantStepAt } from './variantComparison.ts'
 import { CHORD_VARIANTS, describeChordVariant } from './variants.ts'
-import { formatChordStepLink } from './variantsUrl.ts'
+import { formatLinkToChordStep } from './variantsUrl.ts'
 
 interface VariantColumnProps {
   comparison: VariantComparison
@@ -50,7 +50,7 @@ export function VariantColumn({ comparison, index, position, source, chosen, onG
   const opening =
     isOriginalVariant && scenario.summary !== '' ? scenario.summary : describeChordVariant(variant.id, successors)
   const linkSource = isOriginalVariant ? source : { builtIn: undefined }
-  const link = formatChordStepLink(column.scenario, linkSource, cursor, column.recording)
+  const link = formatLinkToChordStep(column.scenario, linkSource, cursor, column.recording)
   const { length } = column.recording
   const toneOf = (node: Address) =>
     frame.status(node) === undefined ? 'plain' : chipStyleForRingNodeStatus(getRingNodeStatus(frame, node as DhtId))

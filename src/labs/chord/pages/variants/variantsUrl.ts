@@ -1,6 +1,6 @@
 import type { Recording } from '../../../../engine/record/recording.ts'
 import type { Scenario } from '../../../../engine/scenario/scenario.ts'
-import { loadLegacyLinkNameLookup } from '../../../../protocols/firstReleaseNames.ts'
+import { loadNamesForLegacyNumbers } from '../../../../protocols/firstReleaseNames.ts'
 import { loadProtocol } from '../../../../protocols/registry.ts'
 import { loadBuiltInScenario } from '../../../../store/loading/builtInScenarios.ts'
 import type { ScenarioSource } from '../../../../store/session/openRun.ts'
@@ -50,7 +50,7 @@ export async function loadVariantsFromUrl(rest: string): Promise<VariantsLoadRes
   const name = scenario.kind === 'builtIn' ? scenario.name : VARIANTS_PRESETS[0].name
   const opened = await loadVariantComparisonScenario(name, cursor)
   if (!opened.ok || !usesV1Numbering || cursor === 0) return opened
-  const event = (await loadLegacyLinkNameLookup(name))?.variantComparisonEvent(cursor)
+  const event = (await loadNamesForLegacyNumbers(name))?.variantComparisonEvent(cursor)
   return { ...opened, event: event && hashEventName(event) }
 }
 
@@ -69,7 +69,7 @@ export async function loadVariantComparisonScenario(name: string, position: numb
  * Clusterscope numbered the positions differently, so the suffix `/x` marks a link that uses the current numbering.
  */
 export function formatVariantsUrlState({ scenario, source }: VariantComparisonScenario, position: number): string {
-  const path = formatChordStepLink(scenario, source, position)?.slice(`/${LAB}/`.length) ?? ''
+  const path = formatLinkToChordStep(scenario, source, position)?.slice(`/${LAB}/`.length) ?? ''
   return source.builtIn === undefined || position === 0 ? path : `${path}/x`
 }
 
@@ -78,7 +78,7 @@ export function formatVariantsUrlState({ scenario, source }: VariantComparisonSc
  *
  * @param recording the scenario's run. If given, the link also identifies the step by its event.
  */
-export function formatChordStepLink(
+export function formatLinkToChordStep(
   scenario: Scenario,
   source: ScenarioSource,
   cursor: number,

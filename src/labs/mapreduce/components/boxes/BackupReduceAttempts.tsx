@@ -1,11 +1,11 @@
 import { truncateTextToWidth } from '../../../../scene/graphics/fitText.ts'
-import type { JobFigureShapes } from '../../layout/jobFrameLayout.ts'
+import type { JobFigureAtStep } from '../../layout/jobFrameLayout.ts'
 import { CenteredText } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
 
 /** Draws the backup attempts of slow reducers below the reducer column. */
-export function BackupReduceAttempts({ drawing: { viewModel, layout, active } }: { drawing: JobFigureShapes }) {
+export function BackupReduceAttempts({ drawing: { viewModel, layout, active } }: { drawing: JobFigureAtStep }) {
   const running = viewModel.reduces.filter(({ backup, status }) => backup !== undefined && status !== 'done')
   const [first, ...others] = running
   if (first?.backup === undefined) return null

@@ -1,6 +1,6 @@
 import type { MapInputMode } from '../../../../protocols/mapreduce/state.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../../scene/graphics/fitText.ts'
-import { FollowableWords } from '../../follow-word/FollowableWords.tsx'
+import { ClickableWords } from '../../follow-word/ClickableWords.tsx'
 import {
   boxPadding,
   boxTitleBaseline,
@@ -52,7 +52,7 @@ export function InputSplitBox({
           </tspan>
         )}
       </text>
-      <FollowableWords words={words} tone={stored ? ink.data : (ink.dataPale ?? '')} size={fontSizes.mono} />
+      <ClickableWords words={words} tone={stored ? ink.data : (ink.dataPale ?? '')} size={fontSizes.mono} />
       <ColumnArrow from={box.x + box.width} to={columns.map.x - 2} y={middle} pale={!stored} />
     </g>
   )

@@ -1,7 +1,7 @@
 import { useContext } from 'react'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
-import { FollowableWords, FollowedWordContext } from '../../follow-word/FollowableWords.tsx'
+import { ClickableWords, FollowedWordContext } from '../../follow-word/ClickableWords.tsx'
 import type { JobLayout } from '../../layout/jobLayout.ts'
 import { layOutPartitionPairs, layOutPartitionRows, partitionRowIndent } from '../../layout/partitionRows.ts'
 import type { MapPartitionViewModel, MapTaskViewModel } from '../../model/mapTasks.ts'
@@ -56,7 +56,7 @@ function PartitionRows({ map, layout, active }: Pick<MapOutputBoxProps, 'map' | 
           y={y + (height / lines - side) / 2}
           side={side}
         />
-        <FollowableWords words={layOutPartitionPairs(partition, row, layout, followed)} size={mono} />
+        <ClickableWords words={layOutPartitionPairs(partition, row, layout, followed)} size={mono} />
       </g>
     )
   })

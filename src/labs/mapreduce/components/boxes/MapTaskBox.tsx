@@ -1,6 +1,6 @@
 import { formatCountWithSeparators } from '../../../../engine/text/plural.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../../scene/graphics/fitText.ts'
-import { FollowableWords } from '../../follow-word/FollowableWords.tsx'
+import { ClickableWords } from '../../follow-word/ClickableWords.tsx'
 import { boxPadding, boxTitleBaseline, layOutEmittedPairs } from '../../layout/text/boxText.ts'
 import type { MapTaskViewModel } from '../../model/mapTasks.ts'
 import { ColumnArrow } from '../shapes.tsx'
@@ -86,7 +86,7 @@ function MapTaskBoxWithPairs({
           {second.text}
         </text>
       )}
-      <FollowableWords words={layOutEmittedPairs(map, layout)} size={fontSizes.mono} />
+      <ClickableWords words={layOutEmittedPairs(map, layout)} size={fontSizes.mono} />
       {lineOf !== undefined && (
         <WrappedBoxText text={`Map task ${lineOf} reads this text.`} box={box} layout={layout} />
       )}

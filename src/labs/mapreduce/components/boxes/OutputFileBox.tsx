@@ -2,7 +2,7 @@ import { useContext } from 'react'
 import { formatCountWithSeparators } from '../../../../engine/text/plural.ts'
 import type { KeyValuePair } from '../../../../protocols/mapreduce/state.ts'
 import { countMonospaceCharsThatFit, estimateTextWidth, truncateLabel } from '../../../../scene/graphics/fitText.ts'
-import { FollowableWordClickArea, FollowedWordContext, rowHighlightBox } from '../../follow-word/FollowableWords.tsx'
+import { FollowedWordContext, rowHighlightBox, WordClickTarget } from '../../follow-word/ClickableWords.tsx'
 import type { JobLayout } from '../../layout/jobLayout.ts'
 import { layOutOutputRows } from '../../layout/keyRows.ts'
 import { boxPadding, boxTitleBaseline } from '../../layout/text/boxText.ts'
@@ -10,7 +10,7 @@ import type { OutputFileViewModel } from '../../model/outputFiles.ts'
 import { DocumentShape } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
-import { type JobBoxProps, MoreKeysLabel, WrappedBoxText } from './boxParts.tsx'
+import { HiddenKeyCountLabel, type JobBoxProps, WrappedBoxText } from './boxParts.tsx'
 
 const STATUS_LABELS = { none: 'empty', writing: 'writing', gone: 'no live replica' } as const
 
@@ -51,17 +51,17 @@ function Pairs({ output, layout }: { output: OutputFileViewModel; layout: JobLay
         const charsIn = (space: number) => countMonospaceCharsThatFit(space, mono)
         const number = truncateLabel(String(count), Math.max(charsIn(width * 0.6), charsIn(width) - word.length - 1))
         return (
-          <FollowableWordClickArea key={word} keys={[word]} highlightBox={rowHighlightBox({ x, y, width }, mono)}>
+          <WordClickTarget key={word} keys={[word]} highlightBox={rowHighlightBox({ x, y, width }, mono)}>
             <text className={ink.data} x={x} y={y} fontSize={mono}>
               {truncateLabel(word, charsIn(width - estimateTextWidth(number, mono, 'code') - 6))}
             </text>
             <text className={ink.count} x={x + width} y={y} textAnchor="end" fontSize={mono}>
               {number}
             </text>
-          </FollowableWordClickArea>
+          </WordClickTarget>
         )
       })}
-      <MoreKeysLabel rows={placed} layout={layout} />
+      <HiddenKeyCountLabel rows={placed} layout={layout} />
     </>
   )
 }

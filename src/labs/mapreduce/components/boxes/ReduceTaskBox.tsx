@@ -2,11 +2,11 @@ import { useContext } from 'react'
 import { formatCountWithSeparators } from '../../../../engine/text/plural.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import {
-  FollowableWordClickArea,
   FollowedWordContext,
   KeyInHeadlineContext,
   rowHighlightBox,
-} from '../../follow-word/FollowableWords.tsx'
+  WordClickTarget,
+} from '../../follow-word/ClickableWords.tsx'
 import type { JobLayout } from '../../layout/jobLayout.ts'
 import { layOutReducerRows } from '../../layout/keyRows.ts'
 import { boxPadding, boxTitleBaseline } from '../../layout/text/boxText.ts'
@@ -16,7 +16,7 @@ import { MonospaceText } from '../MonospaceText.tsx'
 import { ColumnArrow, ReducerColorSquare } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
-import { type JobBoxProps, MoreKeysLabel, WrappedBoxText } from './boxParts.tsx'
+import { HiddenKeyCountLabel, type JobBoxProps, WrappedBoxText } from './boxParts.tsx'
 
 /** Draws a reduce task with its key range, and each key with its values and result. */
 export function ReduceTaskBox({ reduce, box, layout, active }: JobBoxProps & { reduce: ReduceTaskViewModel }) {
@@ -113,7 +113,7 @@ function ReducerKeyRows({ reduce, layout }: { reduce: ReduceTaskViewModel; layou
         const isHighlighted = values !== '' && (featured === undefined ? isFresh : row.word === featured)
         const area = rowHighlightBox(place, mono)
         return (
-          <FollowableWordClickArea key={i} keys={[row.word]} highlightBox={area}>
+          <WordClickTarget key={i} keys={[row.word]} highlightBox={area}>
             <g data-word={row.word} data-fresh={isFresh || undefined}>
               {isHighlighted && followed === undefined && (
                 <>
@@ -124,10 +124,10 @@ function ReducerKeyRows({ reduce, layout }: { reduce: ReduceTaskViewModel; layou
               <MonospaceText text={key} className={values === '' ? ink.faintMono : ink.data} x={x} y={y} size={mono} />
               <MonospaceText text={values} className={ink.count} x={x + groups.valuesAt * cell} y={y} size={mono} />
             </g>
-          </FollowableWordClickArea>
+          </WordClickTarget>
         )
       })}
-      <MoreKeysLabel rows={placed} layout={layout} />
+      <HiddenKeyCountLabel rows={placed} layout={layout} />
     </>
   )
 }

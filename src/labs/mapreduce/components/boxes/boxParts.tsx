@@ -28,7 +28,13 @@ export function WrappedBoxText({ text, box, layout }: { text: string; box: Pixel
 }
 
 /** The last line of a box that cannot show all its keys. */
-export function MoreKeysLabel({ rows: { more, moreAt }, layout }: { rows: KeyRowsLayout<unknown>; layout: JobLayout }) {
+export function HiddenKeyCountLabel({
+  rows: { more, moreAt },
+  layout,
+}: {
+  rows: KeyRowsLayout<unknown>
+  layout: JobLayout
+}) {
   if (more === 0) return null
   return (
     <text className={ink.faint} {...moreAt} fontSize={layout.fontSizes.text}>

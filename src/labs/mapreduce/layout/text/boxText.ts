@@ -7,7 +7,7 @@ import type { InputSplitViewModel } from '../../model/inputSplits.ts'
 import type { JobViewModel } from '../../model/jobViewModel.ts'
 import type { MapTaskViewModel } from '../../model/mapTasks.ts'
 import { valuesInReduceOrder } from '../../model/reduceTasks.ts'
-import { JOB_TEXT_LINE_HEIGHT, type JobLayout, jobCellBox } from '../jobLayout.ts'
+import { boxAtJobColumnAndRow, JOB_TEXT_LINE_HEIGHT, type JobLayout } from '../jobLayout.ts'
 import {
   ELLIPSIS_TOKEN,
   type FigureTextToken,
@@ -67,7 +67,7 @@ export function layOutInputSplitText(
   mapFunction: MapInputMode,
   layout: JobLayout,
 ): TextTokenAtPixel[] {
-  const box = jobCellBox(layout, 'split', split.index)
+  const box = boxAtJobColumnAndRow(layout, 'split', split.index)
   if (box === undefined) return []
   const { lineHeight } = measureTextLinesInBox(box, layout, Number.POSITIVE_INFINITY)
   const aboveFoot = Math.floor((lastBaselineAboveFooter(box, layout) - boxTitleBaseline(box, layout)) / lineHeight)
@@ -77,7 +77,7 @@ export function layOutInputSplitText(
 
 /** Positions the pairs that map emits. Each input line starts a new line of pairs. */
 export function layOutEmittedPairs({ index, emission }: MapTaskViewModel, layout: JobLayout): TextTokenAtPixel[] {
-  const box = jobCellBox(layout, 'map', index)
+  const box = boxAtJobColumnAndRow(layout, 'map', index)
   if (box === undefined || emission === undefined || !layout.withPairs) return []
   const lines = emission.lines.filter((line) => line.length > 0).map((line) => line.map(tokenOfPair))
   return layOutInBox(emission.count === undefined ? [...lines, [ELLIPSIS_TOKEN]] : lines, box, layout)
@@ -115,11 +115,11 @@ export function layOutTaskTextRow(
   const maxColumns = countMonospaceCharsThatFit(box.x + box.width - x, fontSizes.mono)
   const most = Math.max(1, Math.floor(box.height / lineHeight))
   const lines = wrapTextTokensIntoLines([part === 'map' ? ofMap() : ofReduce()], maxColumns, most)
-  return positionTokenLines(lines, { x, y: box.y + lineHeight }, lineHeight, fontSizes.mono)
+  return layOutLinesOfTokens(lines, { x, y: box.y + lineHeight }, lineHeight, fontSizes.mono)
 }
 
 /** Gives pixel positions to lines of tokens, whose first baseline starts at `start`. */
-export function positionTokenLines(
+export function layOutLinesOfTokens(
   lines: readonly (readonly TextTokenAtColumn[])[],
   start: Point,
   lineHeight: number,
@@ -149,7 +149,12 @@ function layOutInBox(
   if (most < 1) return []
   const maxColumns = (box.width - 2 * pad) / estimateTextWidth('0', mono, 'code')
   const flowed = wrapTextTokensIntoLines(lines, maxColumns, maxLines ?? most)
-  return positionTokenLines(flowed, { x: box.x + pad, y: boxTitleBaseline(box, layout) + lineHeight }, lineHeight, mono)
+  return layOutLinesOfTokens(
+    flowed,
+    { x: box.x + pad, y: boxTitleBaseline(box, layout) + lineHeight },
+    lineHeight,
+    mono,
+  )
 }
 
 const tokenCache = new Map<string, readonly (readonly FigureTextToken[])[]>()

@@ -1,5 +1,5 @@
 import { looksLikeHistory } from '../../../../engine/linearizability/readHistory.ts'
-import { decodeTextFile, FILE_SNIFF_BYTES } from '../../../../engine/text/decode.ts'
+import { decodeTextFile, FILE_TYPE_SAMPLE_BYTES } from '../../../../engine/text/decode.ts'
 import { MAPREDUCE_LIMITS } from '../../../../protocols/mapreduce/config.ts'
 import { urlSegmentForFile } from './inputUrl.ts'
 
@@ -11,7 +11,7 @@ import { urlSegmentForFile } from './inputUrl.ts'
 export async function urlSegmentForDroppedFile(file: File, isHere: boolean): Promise<string | undefined> {
   if (/\.json$/i.test(file.name) || (!isHere && file.size <= MAPREDUCE_LIMITS.bytes)) return undefined
   const read = await file
-    .slice(0, FILE_SNIFF_BYTES)
+    .slice(0, FILE_TYPE_SAMPLE_BYTES)
     .arrayBuffer()
     .catch(() => undefined)
   // Reading fails if the user dropped a folder. Leave it to the default drop handler, which reports the error.

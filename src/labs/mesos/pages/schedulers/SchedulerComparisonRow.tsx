@@ -6,7 +6,7 @@ import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { getSchedulerRunLabels } from './labels.ts'
 import styles from './SchedulerComparisonRow.module.css'
 import { getSchedulerGanttScale, SchedulerGantt } from './SchedulerGantt.tsx'
-import { getSchedulerSnapshot } from './snapshot.ts'
+import { getClusterStatusAt } from './snapshot.ts'
 
 interface SchedulerComparisonRowProps {
   outcome: SchedulerRunResult
@@ -28,7 +28,7 @@ export function SchedulerComparisonRow({ outcome, outcomes, now_us }: SchedulerC
     [scheduler, load],
   )
   const isFastest = outcomes.every((other) => other.figures.makespan_s >= figures.makespan_s)
-  const { idle, locked, waits, conflicts } = getSchedulerSnapshot(outcome, now_us)
+  const { idle, locked, waits, conflicts } = getClusterStatusAt(outcome, now_us)
   return (
     <section className={styles.row} aria-label={name} data-scheduler={scheduler} data-load={load}>
       <div className={styles.now}>

@@ -4,7 +4,7 @@ import { WORKLOAD_FRAMEWORKS } from '../../../../experiments/mesos/schedulerWork
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { getFrameworkFill } from '../../model/frameworkStyle.ts'
 import styles from './SchedulerGantt.module.css'
-import { findWastedCapacityPeriods, getSchedulerEventTimes, getSchedulerSnapshot } from './snapshot.ts'
+import { findWastedCapacityPeriods, getClusterStatusAt, getSchedulerEventTimes } from './snapshot.ts'
 
 /** The scale of a Gantt chart. Machines are drawn above the baseline and queued tasks below it. */
 type SchedulerGanttScale = ReturnType<typeof getSchedulerGanttScale>
@@ -23,7 +23,7 @@ export function getSchedulerGanttScale(outcomes: readonly SchedulerRunResult[], 
   const machines = outcomes[0]?.machines.length ?? 1
   const maxQueueLength = Math.max(
     ...outcomes.flatMap((outcome) =>
-      getSchedulerEventTimes([outcome]).map((at_us) => getSchedulerSnapshot(outcome, at_us).waits),
+      getSchedulerEventTimes([outcome]).map((at_us) => getClusterStatusAt(outcome, at_us).waits),
     ),
   )
   const availableHeight = height - TOP - 6
@@ -57,17 +57,17 @@ export function SchedulerGantt({ outcome, scale, now_us, size }: SchedulerGanttP
 type BarsProps = Pick<SchedulerGanttProps, 'outcome' | 'scale'>
 
 const Bars = memo(({ outcome, scale }: BarsProps) => {
-  const { x, machine: high } = scale
+  const { x, machine: rowHeight } = scale
   const { machines, tasks, locked, conflicts, figures, scheduler } = outcome
   const idleSpans = useMemo(() => findWastedCapacityPeriods(outcome), [outcome])
-  const y = (name: string) => TOP + machines.indexOf(name) * high
-  const line = TOP + machines.length * high
+  const y = (name: string) => TOP + machines.indexOf(name) * rowHeight
+  const line = TOP + machines.length * rowHeight
   const end = x(figures.makespan_s * 1e6)
   const box = (from_us: number, to_us: number, top: number, rows = 1) => ({
     x: x(from_us) + GAP / 2,
     y: top + GAP / 2,
     width: Math.max(0, x(to_us) - x(from_us) - GAP),
-    height: Math.max(1, rows * high - GAP),
+    height: Math.max(1, rows * rowHeight - GAP),
     rx: 1.5,
   })
   return (
@@ -88,10 +88,10 @@ const Bars = memo(({ outcome, scale }: BarsProps) => {
         />
       ))}
       {idleSpans.map(({ row, rows, from_us, to_us }) => (
-        <rect key={`${row} ${from_us}`} className={styles.hole} {...box(from_us, to_us, TOP + row * high, rows)} />
+        <rect key={`${row} ${from_us}`} className={styles.hole} {...box(from_us, to_us, TOP + row * rowHeight, rows)} />
       ))}
       {scheduler === 'static' && (
-        <path className={styles.border} d={`M0 ${TOP + (machines.length / 2) * high}H${end}`} />
+        <path className={styles.border} d={`M0 ${TOP + (machines.length / 2) * rowHeight}H${end}`} />
       )}
       <QueuedTasks outcome={outcome} scale={scale} top={line + 2} />
       <path className={styles.line} d={`M0 ${line + 1}H${end}M${end} ${TOP - 6}V${line + 5}`} />
@@ -99,7 +99,7 @@ const Bars = memo(({ outcome, scale }: BarsProps) => {
         <path
           key={i}
           className={styles.conflict}
-          d={`M${x(at_us) - 3.5} ${y(machine) + high / 2 - 3.5}l7 7m0 -7l-7 7`}
+          d={`M${x(at_us) - 3.5} ${y(machine) + rowHeight / 2 - 3.5}l7 7m0 -7l-7 7`}
         />
       ))}
     </>
@@ -111,7 +111,7 @@ function QueuedTasks({ outcome, scale, top }: BarsProps & { top: number }) {
   const stops = getSchedulerEventTimes([outcome])
   return stops.flatMap((from_us, i) => {
     const to_us = stops[i + 1] ?? from_us
-    const { waiting } = getSchedulerSnapshot(outcome, from_us)
+    const { waiting } = getClusterStatusAt(outcome, from_us)
     let y = top
     return WORKLOAD_FRAMEWORKS.map((name) => {
       const height = waiting[name] * scale.task

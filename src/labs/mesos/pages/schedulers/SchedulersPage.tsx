@@ -3,7 +3,7 @@ import { LabeledSelect } from '../../../../ui/controls/LabeledSelect.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { SchedulerComparison } from './SchedulerComparison.tsx'
-import { schedulersUrl } from './urlState.ts'
+import { schedulersUrlCodec } from './urlState.ts'
 import { SCHEDULER_RUNS_BY_WORKLOAD, useSchedulerRunResults } from './useSchedulerRunResults.ts'
 
 const INVALID_URL_NOTICE = {
@@ -18,7 +18,7 @@ const WORKLOAD_LABELS: Readonly<Record<SchedulerJobMixName, string>> = {
 
 /** Compares four scheduler architectures on one workload (CS162 slides 48 to 57). */
 export function SchedulersPage(props: LabPageProps) {
-  const [{ load, now_us }, set] = usePageState(props, schedulersUrl, INVALID_URL_NOTICE)
+  const [{ load, now_us }, set] = usePageState(props, schedulersUrlCodec, INVALID_URL_NOTICE)
   const outcomes = useSchedulerRunResults(SCHEDULER_RUNS_BY_WORKLOAD[load])
   return (
     <SchedulerComparison

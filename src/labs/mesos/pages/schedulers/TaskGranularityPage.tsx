@@ -1,12 +1,12 @@
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { SchedulerComparison } from './SchedulerComparison.tsx'
-import { taskGranularityUrl } from './urlState.ts'
+import { taskGranularityUrlCodec } from './urlState.ts'
 import { TASK_GRANULARITY_RUNS, useSchedulerRunResults } from './useSchedulerRunResults.ts'
 
 /** Compares the same work as a few long tasks and as many short tasks (CS162 slide 52). */
 export function TaskGranularityPage(props: LabPageProps) {
-  const [{ now_us }, set] = usePageState(props, taskGranularityUrl, 'silent')
+  const [{ now_us }, set] = usePageState(props, taskGranularityUrlCodec, 'silent')
   const outcomes = useSchedulerRunResults(TASK_GRANULARITY_RUNS)
   return (
     <SchedulerComparison

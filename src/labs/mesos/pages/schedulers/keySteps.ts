@@ -2,8 +2,8 @@ import type { SchedulerRunResult } from '../../../../experiments/mesos/runSchedu
 import { WORKLOAD_FRAMEWORKS } from '../../../../experiments/mesos/schedulerWorkloads.ts'
 import { checksFromExpectedValues } from '../../../expectFacts.ts'
 import type { LabPageKeySteps } from '../../../lab.ts'
-import { getSchedulerSnapshot } from './snapshot.ts'
-import { schedulersUrl, taskGranularityUrl } from './urlState.ts'
+import { getClusterStatusAt } from './snapshot.ts'
+import { schedulersUrlCodec, taskGranularityUrlCodec } from './urlState.ts'
 import { getSchedulerRunResult, SCHEDULER_RUNS_BY_WORKLOAD, TASK_GRANULARITY_RUNS } from './useSchedulerRunResults.ts'
 
 /**
@@ -88,7 +88,7 @@ export const schedulersKeySteps: LabPageKeySteps = {
   ],
   draw: async (...of) => (await import('./thumbnails.tsx')).drawSchedulersThumbnail(...of),
   async facts(rest) {
-    const { load, now_us } = schedulersUrl.read(rest)
+    const { load, now_us } = schedulersUrlCodec.read(rest)
     return factsOf(SCHEDULER_RUNS_BY_WORKLOAD[load].map(getSchedulerRunResult), now_us, ({ scheduler }) => scheduler)
   },
 }
@@ -133,7 +133,11 @@ export const granularityKeySteps: LabPageKeySteps = {
   ],
   draw: async (...of) => (await import('./thumbnails.tsx')).drawGranularityThumbnail(...of),
   facts: async (rest) =>
-    factsOf(TASK_GRANULARITY_RUNS.map(getSchedulerRunResult), taskGranularityUrl.read(rest).now_us, ({ load }) => load),
+    factsOf(
+      TASK_GRANULARITY_RUNS.map(getSchedulerRunResult),
+      taskGranularityUrlCodec.read(rest).now_us,
+      ({ load }) => load,
+    ),
 }
 
 /**
@@ -151,7 +155,7 @@ function factsOf(
       const tasks = Object.fromEntries(
         WORKLOAD_FRAMEWORKS.map((name) => [name, outcome.tasks.filter(({ framework }) => framework === name).length]),
       )
-      return [nameOf(outcome), { ...getSchedulerSnapshot(outcome, now_us), utilization, meanWait_s, makespan_s, tasks }]
+      return [nameOf(outcome), { ...getClusterStatusAt(outcome, now_us), utilization, meanWait_s, makespan_s, tasks }]
     }),
   )
 }

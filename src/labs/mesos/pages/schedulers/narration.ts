@@ -1,16 +1,16 @@
 import { formatCount } from '../../../../engine/text/plural.ts'
 import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
 import { SCHEDULER_JOB_MIXES, WORKLOAD_FRAMEWORKS } from '../../../../experiments/mesos/schedulerWorkloads.ts'
-import { partitionAgents } from '../../../../protocols/mesos/schedulers/staticPartition.ts'
+import { divideAgentsAmongFrameworks } from '../../../../protocols/mesos/schedulers/staticPartition.ts'
 import { getSchedulerRunLabels, SCHEDULER_RUN_LABELS } from './labels.ts'
-import { getSchedulerSnapshot, type SchedulerSnapshot } from './snapshot.ts'
+import { type ClusterStatusAtTime, getClusterStatusAt } from './snapshot.ts'
 
 type Scheduler = SchedulerRunResult['scheduler']
 
 /** Describes the runs at a point in time, in at most two sentences. */
 export function narrateSchedulerRuns(outcomes: readonly SchedulerRunResult[], now_us: number): string {
   if (outcomes.every(({ figures }) => now_us >= figures.makespan_s * 1e6)) return describeResults(outcomes)
-  const at = new Map(outcomes.map((outcome) => [outcome.scheduler, getSchedulerSnapshot(outcome, now_us)]))
+  const at = new Map(outcomes.map((outcome) => [outcome.scheduler, getClusterStatusAt(outcome, now_us)]))
   return (
     describePartitionWaste(outcomes, now_us, at) ??
     describeLockedMachines(at) ??
@@ -32,12 +32,12 @@ function describeResults(outcomes: readonly SchedulerRunResult[]): string {
 function describePartitionWaste(
   outcomes: readonly SchedulerRunResult[],
   now_us: number,
-  at: ReadonlyMap<Scheduler, SchedulerSnapshot>,
+  at: ReadonlyMap<Scheduler, ClusterStatusAtTime>,
 ): string | undefined {
   const partition = outcomes.find(({ scheduler }) => scheduler === 'static')
   if (partition === undefined) return undefined
   const { machines, tasks } = partition
-  const owners = partitionAgents(machines, WORKLOAD_FRAMEWORKS)
+  const owners = divideAgentsAmongFrameworks(machines, WORKLOAD_FRAMEWORKS)
   const busy = new Set(
     tasks.filter(({ from_us, to_us }) => from_us <= now_us && now_us < to_us).map(({ machine }) => machine),
   )
@@ -58,7 +58,7 @@ function describePartitionWaste(
   return undefined
 }
 
-function describeLockedMachines(at: ReadonlyMap<Scheduler, SchedulerSnapshot>): string | undefined {
+function describeLockedMachines(at: ReadonlyMap<Scheduler, ClusterStatusAtTime>): string | undefined {
   const offers = at.get('mesos')
   if (offers === undefined || offers.locked === 0 || offers.waits === 0) return undefined
   return `With Mesos, ${formatCount(offers.locked, 'machine is', 'machines are')} locked by an offer while ${formatCount(offers.waits, 'task waits', 'tasks wait')}. The global scheduler has ${formatCount(at.get('global')?.running ?? 0, 'busy machine')}.`
@@ -68,7 +68,7 @@ function describeLockedMachines(at: ReadonlyMap<Scheduler, SchedulerSnapshot>): 
 function describeCoarseGrainedRun(outcomes: readonly SchedulerRunResult[], now_us: number): string | undefined {
   const coarse = outcomes.find(({ load }) => load === 'coarse')
   if (coarse === undefined) return undefined
-  const { waits, idle } = getSchedulerSnapshot(coarse, now_us)
+  const { waits, idle } = getClusterStatusAt(coarse, now_us)
   if (waits > 0)
     return `In the coarse-grained run, ${formatCount(waits, 'MPI task')} must wait until a long Hadoop task ends. With short tasks, a machine becomes free every few seconds.`
   return idle === 0
@@ -78,7 +78,7 @@ function describeCoarseGrainedRun(outcomes: readonly SchedulerRunResult[], now_u
 
 function describeBusyMachines(outcomes: readonly SchedulerRunResult[], now_us: number): string {
   const parts = outcomes.map(
-    (item) => `${getSchedulerSnapshot(item, now_us).running} (${getSchedulerRunLabels(item).nameInSentence})`,
+    (item) => `${getClusterStatusAt(item, now_us).running} (${getSchedulerRunLabels(item).nameInSentence})`,
   )
   return `Busy machines out of ${outcomes[0]?.machines.length ?? 0}: ${parts.join(', ')}.`
 }

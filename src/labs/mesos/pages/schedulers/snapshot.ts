@@ -9,10 +9,10 @@ const isWaiting =
   ({ arrived_us, from_us }: TaskExecutionInterval) =>
     arrived_us <= now_us && now_us < from_us
 
-export type SchedulerSnapshot = ReturnType<typeof getSchedulerSnapshot>
+export type ClusterStatusAtTime = ReturnType<typeof getClusterStatusAt>
 
 /** Returns the status of a cluster at one point in time. */
-export function getSchedulerSnapshot(
+export function getClusterStatusAt(
   { tasks, awaited, locked, machines, conflicts }: SchedulerRunResult,
   now_us: number,
 ) {

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { getSchedulerGanttScale, SchedulerGantt } from './SchedulerGantt.tsx'
-import { schedulersUrl, taskGranularityUrl } from './urlState.ts'
+import { schedulersUrlCodec, taskGranularityUrlCodec } from './urlState.ts'
 import { getSchedulerRunResult, SCHEDULER_RUNS_BY_WORKLOAD, TASK_GRANULARITY_RUNS } from './useSchedulerRunResults.ts'
 
 const MARGIN = 14
@@ -12,7 +12,7 @@ const MARGIN = 14
  * global scheduler for all other workloads.
  */
 export function drawSchedulersThumbnail(rest: string, size: ElementSize): ReactNode {
-  const { load, now_us } = schedulersUrl.read(rest)
+  const { load, now_us } = schedulersUrlCodec.read(rest)
   const other = load === 'slow' ? 'mesos' : 'global'
   const shown = SCHEDULER_RUNS_BY_WORKLOAD[load].filter(
     ({ scheduler }) => scheduler === 'static' || scheduler === other,
@@ -21,7 +21,7 @@ export function drawSchedulersThumbnail(rest: string, size: ElementSize): ReactN
 }
 
 export function drawGranularityThumbnail(rest: string, size: ElementSize): ReactNode {
-  return drawRows(TASK_GRANULARITY_RUNS.map(getSchedulerRunResult), taskGranularityUrl.read(rest).now_us, size)
+  return drawRows(TASK_GRANULARITY_RUNS.map(getSchedulerRunResult), taskGranularityUrlCodec.read(rest).now_us, size)
 }
 
 function drawRows(outcomes: readonly SchedulerRunResult[], now_us: number, { width, height }: ElementSize): ReactNode {

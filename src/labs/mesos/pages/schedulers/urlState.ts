@@ -26,7 +26,7 @@ const TIME_FIELD: UrlField<number> = {
 }
 
 /** Parses and formats the page's URL path, such as `bursts/10`: the workload, then the time in seconds. */
-export const schedulersUrl = createUrlCodecFromFields<SchedulersUrlState>(
+export const schedulersUrlCodec = createUrlCodecFromFields<SchedulersUrlState>(
   {
     load: urlChoiceField(SCHEDULER_JOB_MIX_NAMES, 'bursts', {
       error: (text) => `“${text}” is not a workload on this page.`,
@@ -37,7 +37,7 @@ export const schedulersUrl = createUrlCodecFromFields<SchedulersUrlState>(
 )
 
 /** The whole path is the time, so a path such as `3/x` is invalid and opens the page at time 0. */
-export const taskGranularityUrl = createUrlCodec(
+export const taskGranularityUrlCodec = createUrlCodec(
   (text) => ({ state: { now_us: TIME_FIELD.parse(text) ?? TIME_FIELD.default }, errors: [] }),
   ({ now_us }) => formatTime(now_us),
 )

@@ -14,7 +14,7 @@ import { AGENT_USAGE_CATEGORIES } from './history.ts'
 import { StarvationRemedyPicker } from './StarvationRemedyPicker.tsx'
 import { CLUSTER_SHARING_STYLES, getAgentUsageFill } from './styles.ts'
 import { AGENT_USAGE_LABELS, narrateClusterSharing } from './text.ts'
-import { clusterSharingUrl, EARLIEST_REMEDY_TIME_s } from './urlState.ts'
+import { clusterSharingUrlCodec, EARLIEST_REMEDY_TIME_s } from './urlState.ts'
 import { useClusterSharingHistory, useRemedyForecasts } from './useHistories.ts'
 import { CLUSTER_SHARING_DURATION_s, SHARED_CLUSTER_AGENT_COUNT, type StarvationRemedy } from './workload.ts'
 
@@ -26,7 +26,7 @@ const SECOND_ms = 120
  * apply a remedy, such as a quota, and the rest of the run is then simulated again.
  */
 export function ClusterSharingPage(props: LabPageProps) {
-  const [{ now_s, tried, applied }, set] = usePageState(props, clusterSharingUrl)
+  const [{ now_s, tried, applied }, set] = usePageState(props, clusterSharingUrlCodec)
   const history = useClusterSharingHistory(applied)
   const [playing, play] = useAutoplay(SECOND_ms, () => {
     set((old) => ({ now_s: Math.min(CLUSTER_SHARING_DURATION_s, old.now_s + 1) }))

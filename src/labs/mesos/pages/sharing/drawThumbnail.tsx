@@ -3,13 +3,13 @@ import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { getStackedAreaPath } from './ClusterSharingChart.tsx'
 import { AGENT_USAGE_CATEGORIES } from './history.ts'
 import { getAgentUsageFill } from './styles.ts'
-import { clusterSharingUrl } from './urlState.ts'
+import { clusterSharingUrlCodec } from './urlState.ts'
 import { loadClusterSharingHistory } from './useHistories.ts'
 import { CLUSTER_SHARING_DURATION_s, SHARED_CLUSTER_AGENT_COUNT } from './workload.ts'
 
 /** Draws each framework's number of agents over the whole run. */
 export async function drawClusterSharingThumbnail(rest: string, { width, height }: ElementSize): Promise<ReactNode> {
-  const history = (await loadClusterSharingHistory(clusterSharingUrl.read(rest).applied, () => true)) ?? []
+  const history = (await loadClusterSharingHistory(clusterSharingUrlCodec.read(rest).applied, () => true)) ?? []
   const x = (at_s: number) =>
     Math.round((Math.min(at_s, CLUSTER_SHARING_DURATION_s) / CLUSTER_SHARING_DURATION_s) * width)
   const y = (agents: number) => Math.round(height * (1 - agents / SHARED_CLUSTER_AGENT_COUNT))

@@ -1,6 +1,6 @@
 import { checksFromExpectedValues } from '../../../expectFacts.ts'
 import type { LabPageKeySteps } from '../../../lab.ts'
-import { clusterSharingUrl } from './urlState.ts'
+import { clusterSharingUrlCodec } from './urlState.ts'
 import { loadClusterSharingHistory } from './useHistories.ts'
 
 /**
@@ -43,7 +43,7 @@ export const clusterSharingKeySteps: LabPageKeySteps = {
   ],
   draw: async (...of) => (await import('./drawThumbnail.tsx')).drawClusterSharingThumbnail(...of),
   async facts(rest) {
-    const { now_s, applied } = clusterSharingUrl.read(rest)
+    const { now_s, applied } = clusterSharingUrlCodec.read(rest)
     const snapshot = (await loadClusterSharingHistory(applied, () => true))?.[now_s]
     return { ...snapshot?.counts, waiting: snapshot?.waiting }
   },

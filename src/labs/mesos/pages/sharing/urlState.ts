@@ -45,7 +45,7 @@ const formatSharingUrl = ({ now_s, tried, applied }: ClusterSharingUrlState): st
 export const formatAppliedRemedies = (applied: readonly AppliedRemedy[]): string =>
   applied.map(({ remedy, at_s }) => `${remedy}@${at_s}`).join(',')
 
-export const clusterSharingUrl = createUrlCodec(
+export const clusterSharingUrlCodec = createUrlCodec(
   (text) => ({ state: parseSharingUrl(text), errors: [] }),
   formatSharingUrl,
 )

@@ -41,7 +41,7 @@ export interface AppliedRemedy {
 }
 
 /** The values that the `refuse` and `quota` remedies set. */
-export const LONG_OFFER_REFUSAL_s = 60
+export const LONG_REFUSAL_DURATION_s = 60
 export const HADOOP_QUOTA_IN_AGENTS = 50
 
 /**
@@ -94,7 +94,7 @@ function createNotebookTasks(): MesosActionInput[] {
 }
 
 const REMEDY_ACTIONS: Readonly<Record<StarvationRemedy, readonly MesosActionInput[]>> = {
-  refuse: SPARK_NOTEBOOKS.map((framework) => ({ do: 'configure', framework, refuse_s: LONG_OFFER_REFUSAL_s })),
+  refuse: SPARK_NOTEBOOKS.map((framework) => ({ do: 'configure', framework, refuse_s: LONG_REFUSAL_DURATION_s })),
   suppress: SPARK_NOTEBOOKS.map((framework) => ({ do: 'configure', framework, suppresses: true })),
   quota: [{ do: 'setQuota', role: 'hadoop', cpus: HADOOP_QUOTA_IN_AGENTS, mem_gb: HADOOP_QUOTA_IN_AGENTS }],
 }

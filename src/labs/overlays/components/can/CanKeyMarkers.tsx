@@ -2,9 +2,9 @@ import { layOutCanKeyLabels } from '../../layout/canKeys.ts'
 import type { CanLayout } from '../../layout/canLayout.ts'
 import { svgDiamondPath } from '../../layout/curves.ts'
 import type { CenterAndSize, OverlayLayerProps } from '../../layout/overlayLayout.ts'
-import { isRequestTargetAKey } from '../../model/requestProgress.ts'
+import { requestTargetsKey } from '../../model/requestProgress.ts'
+import { DhtFigureText } from '../DhtFigureText.tsx'
 import styles from '../figure.module.css'
-import { OverlayLabel } from '../OverlayLabel.tsx'
 import { OverlayTargetMarker } from '../OverlayTargetMarker.tsx'
 
 interface CanKeyMarkersProps extends OverlayLayerProps<CanLayout> {
@@ -15,7 +15,7 @@ interface CanKeyMarkersProps extends OverlayLayerProps<CanLayout> {
 /** Draws the request's target point. If `stored` is true, also draws the points of all stored keys. */
 export function CanKeyMarkers({ picture: { request }, plan, stored, covered }: CanKeyMarkersProps) {
   const target = plan.spots.find(({ key }) => key === request?.task.key)
-  const keys = plan.spots.filter((spot) => (request && spot === target ? isRequestTargetAKey(request) : stored))
+  const keys = plan.spots.filter((spot) => (request && spot === target ? requestTargetsKey(request) : stored))
   return (
     <>
       <path className={styles.stored} d={keys.map(({ at }) => svgDiamondPath(at, keys.length > 80 ? 3 : 6)).join('')} />
@@ -25,9 +25,9 @@ export function CanKeyMarkers({ picture: { request }, plan, stored, covered }: C
         plan.tiles.map(({ box }) => box),
         [...plan.marks.values(), ...covered],
       ).map(({ key, at }) => (
-        <OverlayLabel key={key} {...at} anchor="middle" tone="ofKey">
+        <DhtFigureText key={key} {...at} anchor="middle" tone="ofKey">
           {key}
-        </OverlayLabel>
+        </DhtFigureText>
       ))}
     </>
   )

@@ -1,12 +1,12 @@
-import { CAN_AXES, CAN_SPACE_SIDE_LENGTH } from '../../../../protocols/overlays/can/zones.ts'
+import { CAN_AXES, COORDINATE_SPACE_WIDTH } from '../../../../protocols/overlays/can/zones.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { type PixelRect, rectCenter } from '../../../../scene/graphics/geometry.ts'
 import type { CanLayout } from '../../layout/canLayout.ts'
 import { CAN_BORDER_WIDTH } from '../../layout/canLayout.ts'
 import { svgBoxPath } from '../../layout/curves.ts'
-import { OVERLAY_FONT_SIZE, OVERLAY_LINE_HEIGHT } from '../../layout/overlayLayout.ts'
+import { DHT_FIGURE_FONT_SIZE, DHT_FIGURE_LINE_HEIGHT } from '../../layout/overlayLayout.ts'
+import { DhtFigureText } from '../DhtFigureText.tsx'
 import styles from '../figure.module.css'
-import { OverlayLabel } from '../OverlayLabel.tsx'
 
 interface CanSpaceBorderProps {
   plan: CanLayout
@@ -24,9 +24,9 @@ export function CanSpaceBorder({ plan: { square, tiles, slice }, dimensions }: C
   const beyond = tiles.flatMap(({ id, zone: { low, high }, box, isDead }) =>
     [
       low[0] === 0 && { ...box, x: x + width, width: CAN_BORDER_WIDTH },
-      high[0] === CAN_SPACE_SIDE_LENGTH && { ...box, x: x - CAN_BORDER_WIDTH, width: CAN_BORDER_WIDTH },
+      high[0] === COORDINATE_SPACE_WIDTH && { ...box, x: x - CAN_BORDER_WIDTH, width: CAN_BORDER_WIDTH },
       low[1] === 0 && { ...box, y: y - CAN_BORDER_WIDTH, height: CAN_BORDER_WIDTH },
-      high[1] === CAN_SPACE_SIDE_LENGTH && { ...box, y: y + height, height: CAN_BORDER_WIDTH },
+      high[1] === COORDINATE_SPACE_WIDTH && { ...box, y: y + height, height: CAN_BORDER_WIDTH },
     ].flatMap((cell) => (cell && !isDead ? { id, cell } : [])),
   )
   return (
@@ -34,34 +34,34 @@ export function CanSpaceBorder({ plan: { square, tiles, slice }, dimensions }: C
       <path className={styles.rim} d={beyond.map(({ cell }) => svgBoxPath(cell)).join('')} />
       {beyond.map(
         ({ id, cell }, i) =>
-          estimateTextWidth(String(id), OVERLAY_FONT_SIZE) + 3 < cell.width &&
-          cell.height >= OVERLAY_LINE_HEIGHT && (
-            <OverlayLabel key={i} {...rectCenter(cell)} anchor="middle" tone="faint">
+          estimateTextWidth(String(id), DHT_FIGURE_FONT_SIZE) + 3 < cell.width &&
+          cell.height >= DHT_FIGURE_LINE_HEIGHT && (
+            <DhtFigureText key={i} {...rectCenter(cell)} anchor="middle" tone="faint">
               {id}
-            </OverlayLabel>
+            </DhtFigureText>
           ),
       )}
       {(width < 160 ? [0, 1] : [0, 0.25, 0.5, 0.75, 1]).map((part) => (
         <g key={part}>
-          <OverlayLabel
+          <DhtFigureText
             x={x + part * width}
             y={y + height + (isStrip ? 0 : CAN_BORDER_WIDTH) + 12}
             anchor="middle"
             tone="faint"
           >
-            {part === 1 ? `x = ${CAN_SPACE_SIDE_LENGTH}` : part * CAN_SPACE_SIDE_LENGTH}
-          </OverlayLabel>
+            {part === 1 ? `x = ${COORDINATE_SPACE_WIDTH}` : part * COORDINATE_SPACE_WIDTH}
+          </DhtFigureText>
           {!isStrip && (
-            <OverlayLabel x={x - CAN_BORDER_WIDTH - 5} y={y + (1 - part) * height} anchor="end" tone="faint">
-              {part * CAN_SPACE_SIDE_LENGTH}
-            </OverlayLabel>
+            <DhtFigureText x={x - CAN_BORDER_WIDTH - 5} y={y + (1 - part) * height} anchor="end" tone="faint">
+              {part * COORDINATE_SPACE_WIDTH}
+            </DhtFigureText>
           )}
         </g>
       ))}
       {slice.length > 0 && (
-        <OverlayLabel x={x + width / 2} y={y - CAN_BORDER_WIDTH - 13} anchor="middle" tone="strong">
+        <DhtFigureText x={x + width / 2} y={y - CAN_BORDER_WIDTH - 13} anchor="middle" tone="strong">
           {`2-D slice of the ${dimensions}-D space at ${slice.map((at, i) => `${CAN_AXES[i + 2]} = ${Number(at.toFixed(1))}`).join(', ')}`}
-        </OverlayLabel>
+        </DhtFigureText>
       )}
     </>
   )
@@ -78,8 +78,8 @@ export function CanFigureSideNote({ plan: { aside, slice }, box }: { plan: CanLa
       ? ['The space wraps around (a torus)', 'The border shows the opposite edge.']
       : ['Edges wrap', 'The border', 'shows the', 'opposite edge.']
   return lines.map((line, i) => (
-    <OverlayLabel key={line} x={box.x} y={box.y + 8 + i * OVERLAY_LINE_HEIGHT} tone={i === 0 ? 'strong' : 'plain'}>
+    <DhtFigureText key={line} x={box.x} y={box.y + 8 + i * DHT_FIGURE_LINE_HEIGHT} tone={i === 0 ? 'strong' : 'plain'}>
       {line}
-    </OverlayLabel>
+    </DhtFigureText>
   ))
 }

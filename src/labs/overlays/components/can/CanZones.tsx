@@ -6,10 +6,10 @@ import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { rectContains } from '../../../../scene/graphics/geometry.ts'
 import { type CanLayout, type CanZoneTile, getCanZones, isZoneInDrawnPlane } from '../../layout/canLayout.ts'
 import { svgBoxPath } from '../../layout/curves.ts'
-import { OVERLAY_FONT_SIZE, type OverlayLayerProps } from '../../layout/overlayLayout.ts'
+import { DHT_FIGURE_FONT_SIZE, type OverlayLayerProps } from '../../layout/overlayLayout.ts'
 import { canZoneToPixelRect } from '../../layout/torus.ts'
+import { DhtFigureText } from '../DhtFigureText.tsx'
 import styles from '../figure.module.css'
-import { OverlayLabel } from '../OverlayLabel.tsx'
 
 const outlines = (tiles: readonly Pick<CanZoneTile, 'box'>[]): string =>
   tiles.map(({ box }) => svgBoxPath(box)).join('')
@@ -60,11 +60,11 @@ export function CanExtraZoneLabels({ plan: { tiles, marks } }: { plan: CanLayout
       mark === undefined ||
       rectContains(box, mark.at) ||
       box.height < 56 ||
-      estimateTextWidth(`${id}’s`, OVERLAY_FONT_SIZE) + 8 > box.width
+      estimateTextWidth(`${id}’s`, DHT_FIGURE_FONT_SIZE) + 8 > box.width
     )
       return null
     return (
-      <OverlayLabel key={`${id} ${zone.code}`} x={box.x + 5} y={box.y + 11} tone="strong">{`${id}’s`}</OverlayLabel>
+      <DhtFigureText key={`${id} ${zone.code}`} x={box.x + 5} y={box.y + 11} tone="strong">{`${id}’s`}</DhtFigureText>
     )
   })
 }

@@ -4,19 +4,23 @@ import { getIdDigitCount, getRadixOfIdDigits } from '../../../../protocols/overl
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { compareIdDigits } from '../../layout/digitBoxes.ts'
-import { OVERLAY_FONT_SIZE, type OverlayRequestPanelProps, takeLastItemsThatFit } from '../../layout/overlayLayout.ts'
+import {
+  DHT_FIGURE_FONT_SIZE,
+  type OverlayRequestPanelProps,
+  takeLastItemsThatFit,
+} from '../../layout/overlayLayout.ts'
 import { formatRequestTarget } from '../../model/requestProgress.ts'
 import { getPrefixRoutingReason } from '../../model/routingReason.ts'
+import { DhtFigureText, pickFirstLabelThatFits } from '../DhtFigureText.tsx'
 import styles from '../figure.module.css'
 import { IdDigitRow } from '../IdDigitRow.tsx'
-import { OverlayLabel, pickFirstLabelThatFits } from '../OverlayLabel.tsx'
 
 /** Lists the key's digits and, below them, the digits of each node on the path and the reason for its next hop. */
 export function PrefixRoutingPath({ request, rules, box: { x, y, width, height } }: OverlayRequestPanelProps) {
   const { task, hops } = request
   const line = clamp(height / 5.2, 24, 36)
   const { shown, earlier } = takeLastItemsThatFit(hops, height / line - 1)
-  const names = estimateTextWidth(`key ${2 ** rules.bits - 1}`, OVERLAY_FONT_SIZE) + 14
+  const names = estimateTextWidth(`key ${2 ** rules.bits - 1}`, DHT_FIGURE_FONT_SIZE) + 14
   const digitsWidth = Math.max(60, width - names - 116)
   const pitch = Math.max(15, Math.min(line - 4, digitsWidth / getIdDigitCount(rules)))
   const maxDigits = Math.min(getIdDigitCount(rules), Math.floor(digitsWidth / pitch + 0.01))
@@ -34,16 +38,16 @@ export function PrefixRoutingPath({ request, rules, box: { x, y, width, height }
   )
   return (
     <>
-      <OverlayLabel x={x} y={yOf(0)} tone="ofKey">
+      <DhtFigureText x={x} y={yOf(0)} tone="ofKey">
         {formatRequestTarget(request)}
-      </OverlayLabel>
+      </DhtFigureText>
       {digits(task.key, 0)}
-      <OverlayLabel x={reasons} y={yOf(0)} tone="faint">{`in base ${getRadixOfIdDigits(rules)}`}</OverlayLabel>
+      <DhtFigureText x={reasons} y={yOf(0)} tone="faint">{`in base ${getRadixOfIdDigits(rules)}`}</DhtFigureText>
       <path className={styles.rule} d={`M${x} ${y + line}h${width}`} />
       {earlier > 0 && (
-        <OverlayLabel x={x} y={yOf(1)} tone="faint">
+        <DhtFigureText x={x} y={yOf(1)} tone="faint">
           {formatCount(earlier, 'earlier node')}
-        </OverlayLabel>
+        </DhtFigureText>
       )}
       {shown.map((hop, i) => {
         const row = i + 1 + Math.sign(earlier)
@@ -52,18 +56,18 @@ export function PrefixRoutingPath({ request, rules, box: { x, y, width, height }
         const left = x + width - reasons
         return (
           <g key={i} data-station={id}>
-            <OverlayLabel x={x} y={yOf(row)} tone="strong">
+            <DhtFigureText x={x} y={yOf(row)} tone="strong">
               {id}
-            </OverlayLabel>
+            </DhtFigureText>
             {digits(id, row)}
-            <OverlayLabel
+            <DhtFigureText
               x={reasons}
               y={yOf(row)}
               maxWidth={left + 12}
               tone={forwarded === undefined ? 'ofKey' : i === shown.length - 1 ? 'ofMessage' : 'plain'}
             >
               {forwarded ? pickFirstLabelThatFits(left, `${label} → ${forwarded.to}`, label) : label}
-            </OverlayLabel>
+            </DhtFigureText>
           </g>
         )
       })}

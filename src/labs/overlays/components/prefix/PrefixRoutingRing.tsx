@@ -4,8 +4,8 @@ import { distance, formatSvgPoint } from '../../../../scene/graphics/geometry.ts
 import { keyRangeBandSvgPath, ringAngleOf, ringPointAtAngle } from '../../../dht/ring/ringGeometry.ts'
 import type { OverlayLayerProps } from '../../layout/overlayLayout.ts'
 import type { PrefixRoutingRingLayout } from '../../layout/prefixLayout.ts'
+import { DhtFigureText } from '../DhtFigureText.tsx'
 import styles from '../figure.module.css'
-import { OverlayLabel } from '../OverlayLabel.tsx'
 import { OverlayTargetMarker } from '../OverlayTargetMarker.tsx'
 
 /**
@@ -55,9 +55,9 @@ export function PrefixRoutingRing({
         if (!isFree) return null
         const label = `${formatIdDigits(first, rules)[0]}…`
         return (
-          <OverlayLabel key={first} {...at} anchor="middle" tone="faint">
+          <DhtFigureText key={first} {...at} anchor="middle" tone="faint">
             {label}
-          </OverlayLabel>
+          </DhtFigureText>
         )
       })}
       {request && target && <OverlayTargetMarker request={request} at={target} />}

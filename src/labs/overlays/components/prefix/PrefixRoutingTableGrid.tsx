@@ -1,11 +1,11 @@
 import { formatIdDigits, getRadixOfIdDigits } from '../../../../protocols/overlays/prefix/digits.ts'
 import { type PixelRect, rectCenter } from '../../../../scene/graphics/geometry.ts'
-import { OVERLAY_LINE_HEIGHT } from '../../layout/overlayLayout.ts'
+import { DHT_FIGURE_LINE_HEIGHT } from '../../layout/overlayLayout.ts'
 import type { OverlayViewModel } from '../../model/overlayViewModel.ts'
 import type { PrefixRoutingTableRow } from '../../model/prefixTable.ts'
 import { buildPrefixRoutingTableModel } from '../../model/prefixTable.ts'
+import { DhtFigureText, pickFirstLabelThatFits } from '../DhtFigureText.tsx'
 import styles from '../figure.module.css'
-import { OverlayLabel, pickFirstLabelThatFits } from '../OverlayLabel.tsx'
 
 const LABEL_WIDTH = 60
 
@@ -21,7 +21,7 @@ interface PrefixRoutingTableGridProps {
 export function PrefixRoutingTableGrid({ picture, box: { x, y, width, height } }: PrefixRoutingTableGridProps) {
   const { rules, focusedNode } = picture
   const { rows, more } = buildPrefixRoutingTableModel(picture)
-  const top = y + 2 * OVERLAY_LINE_HEIGHT + 4
+  const top = y + 2 * DHT_FIGURE_LINE_HEIGHT + 4
   const availableHeight = y + height - top - 4
   const maxRows = Math.max(1, Math.floor(availableHeight / 22) - 1)
   const first = Math.max(
@@ -35,19 +35,19 @@ export function PrefixRoutingTableGrid({ picture, box: { x, y, width, height } }
   const part = shown.length < rows.length ? `, ${shown.length} of ${rows.length} rows` : ''
   return (
     <g data-table-of={focusedNode}>
-      <OverlayLabel x={x} y={y + 10} tone="strong">
+      <DhtFigureText x={x} y={y + 10} tone="strong">
         {pickFirstLabelThatFits(
           width,
           `Routing table of node ${focusedNode} = ${formatIdDigits(focusedNode, rules)}${part}`,
           `${name} = ${formatIdDigits(focusedNode, rules)}${part}`,
           name + part,
         )}
-      </OverlayLabel>
-      <OverlayLabel x={x} y={top - 10} tone="faint">
+      </DhtFigureText>
+      <DhtFigureText x={x} y={top - 10} tone="faint">
         digit
-      </OverlayLabel>
+      </DhtFigureText>
       {Array.from({ length: base }, (_, digit) => (
-        <OverlayLabel
+        <DhtFigureText
           key={digit}
           x={x + LABEL_WIDTH + ((digit + 0.5) * (width - LABEL_WIDTH)) / base}
           y={top - 10}
@@ -55,7 +55,7 @@ export function PrefixRoutingTableGrid({ picture, box: { x, y, width, height } }
           tone="faint"
         >
           {digit.toString(base).toUpperCase()}
-        </OverlayLabel>
+        </DhtFigureText>
       ))}
       {shown.map((row, i) => (
         <Row key={row.id} row={row} box={{ x, y: top + i * pitch, width, height: pitch - 3 }} columns={base} />
@@ -80,13 +80,13 @@ function Row({ row: { id, label, cells, isUsed }, box, columns }: RowProps) {
   const { y } = rectCenter(box)
   return (
     <g data-grid-row={id}>
-      <OverlayLabel x={box.x} y={y} tone={isUsed ? 'ofMessage' : 'faint'}>
+      <DhtFigureText x={box.x} y={y} tone={isUsed ? 'ofMessage' : 'faint'}>
         {label}
-      </OverlayLabel>
+      </DhtFigureText>
       {cells.length === 0 && (
-        <OverlayLabel x={box.x + LABEL_WIDTH + 8} y={y} tone="faint">
+        <DhtFigureText x={box.x + LABEL_WIDTH + 8} y={y} tone="faint">
           none
-        </OverlayLabel>
+        </DhtFigureText>
       )}
       {cells.map(({ labels, look, isDead }, i) => {
         const cell = { ...box, x: box.x + LABEL_WIDTH + i * pitch + 1.5, width: Math.max(1, pitch - 3) }
@@ -97,7 +97,7 @@ function Row({ row: { id, label, cells, isUsed }, box, columns }: RowProps) {
               {...cell}
               rx={4}
             />
-            <OverlayLabel
+            <DhtFigureText
               {...rectCenter(cell)}
               anchor="middle"
               tone={isDead ? 'failed' : look === 'used' ? 'ofMessage' : look === 'itself' ? 'faint' : 'plain'}
@@ -107,7 +107,7 @@ function Row({ row: { id, label, cells, isUsed }, box, columns }: RowProps) {
                 ...labels.map((label) => (isDead ? `✕ ${label}` : label)),
                 isDead ? '✕' : (labels.at(-1) ?? ''),
               )}
-            </OverlayLabel>
+            </DhtFigureText>
           </g>
         )
       })}

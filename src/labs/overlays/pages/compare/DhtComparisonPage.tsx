@@ -24,7 +24,7 @@ import type { DhtLookupComparison } from './model/lookupComparison.ts'
 import { compareDhtLookups } from './model/lookupComparison.ts'
 import { getDhtLookupMetrics } from './model/lookupMetrics.ts'
 import { describeDhtLookupStep, formatDhtStepLabel, narrateDhtComparison } from './model/narration.ts'
-import { type DhtComparisonUrlState, dhtComparisonUrl, withDhtComparisonNodeCount } from './urlState.ts'
+import { type DhtComparisonUrlState, dhtComparisonUrlCodec, withDhtComparisonNodeCount } from './urlState.ts'
 
 const MANY_NODES = 1000
 
@@ -54,7 +54,7 @@ function DhtCompareSuggestion({ state, onChange }: DhtCompareSuggestionProps) {
 
 /** Steps through the same lookup in Chord, CAN, Pastry, Tapestry and Kademlia side by side (CS162 slide 12). */
 export function DhtComparisonPage(props: LabPageProps) {
-  const [state, set] = usePageState(props, dhtComparisonUrl)
+  const [state, set] = usePageState(props, dhtComparisonUrlCodec)
   const { nodes, fail, key, from } = state
   const { networks, means, share } = useDhtNetworks(nodes, fail)
   const comparison = useMemo(() => networks && compareDhtLookups(networks, { key, from }), [networks, key, from])

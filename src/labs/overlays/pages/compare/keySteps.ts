@@ -5,7 +5,7 @@ import { DHT_DESCRIPTIONS } from './model/dhtDescriptions.ts'
 import { buildDhtNetworks, type DhtMeanMetrics, measureDhtMeanMetrics } from './model/dhtNetworks.ts'
 import { compareDhtLookups, type DhtLookupComparison } from './model/lookupComparison.ts'
 import { getPercentCorrect } from './model/lookupMetrics.ts'
-import { dhtComparisonUrl } from './urlState.ts'
+import { dhtComparisonUrlCodec } from './urlState.ts'
 
 /** A step number beyond the end of any lookup. It is clamped to the last step. */
 const LAST_STEP = 9999
@@ -16,7 +16,7 @@ const LAST_STEP = 9999
 const NO_PROGRESS_REPORTS = { progress: () => {}, cancelled: () => false }
 
 async function loadComparison(rest: string): Promise<{ comparison: DhtLookupComparison; step: number }> {
-  const state = dhtComparisonUrl.read(rest)
+  const state = dhtComparisonUrlCodec.read(rest)
   const comparison = compareDhtLookups(
     await buildDhtNetworks(state.nodes, state.fail, createYieldToEventLoop(NO_PROGRESS_REPORTS)),
     state,
@@ -31,13 +31,13 @@ async function loadComparison(rest: string): Promise<{ comparison: DhtLookupComp
 export const dhtComparisonKeySteps: LabPageKeySteps = {
   beats: [
     {
-      rest: dhtComparisonUrl.formatWith({}),
+      rest: dhtComparisonUrlCodec.formatWith({}),
       claim: 'Five DHTs have the same 16 nodes and look up key 40. Each DHT *arranges the IDs in its own way*.',
       check: checksFromExpectedValues({ 'chord.key': '40', 'pastry.key': '220', 'kademlia.key': '101000' }),
       notes: 'Key 40 is the hash of “tulip”. In all five DHTs, a node knows only some of the other nodes.',
     },
     {
-      rest: dhtComparisonUrl.formatWith({ step: 1 }),
+      rest: dhtComparisonUrlCodec.formatWith({ step: 1 }),
       claim: 'Each lookup moves to a node that is closer to the key, but *each DHT measures distance differently*.',
       check: checksFromExpectedValues({
         'chord.distance': 15,
@@ -48,7 +48,7 @@ export const dhtComparisonKeySteps: LabPageKeySteps = {
       question: 'Will all five lookups end at the same node?',
     },
     {
-      rest: dhtComparisonUrl.formatWith({ step: LAST_STEP }),
+      rest: dhtComparisonUrlCodec.formatWith({ step: LAST_STEP }),
       claim:
         'Four lookups end at node 43, but *the CAN lookup ends at node 12*. All are correct: each DHT assigns keys by its own rule.',
       check: checksFromExpectedValues({
@@ -62,7 +62,7 @@ export const dhtComparisonKeySteps: LabPageKeySteps = {
       question: 'How many hops will a lookup take with 1,000 nodes?',
     },
     {
-      rest: dhtComparisonUrl.formatWith({ nodes: 1000, key: 'rose', step: LAST_STEP }),
+      rest: dhtComparisonUrlCodec.formatWith({ nodes: 1000, key: 'rose', step: LAST_STEP }),
       claim:
         'With 1,000 nodes, a lookup takes about *13 hops* in CAN and *2 hops* in Kademlia, where each node knows many more nodes.',
       check: checksFromExpectedValues({
@@ -75,7 +75,7 @@ export const dhtComparisonKeySteps: LabPageKeySteps = {
         'On average, a CAN node knows 5 nodes and a Kademlia node knows 63. Larger routing tables give shorter paths. However, Kademlia queries several nodes per hop, so compare the message counts too.',
     },
     {
-      rest: dhtComparisonUrl.formatWith({ nodes: 1000, fail: 50, key: 'rose', step: LAST_STEP }),
+      rest: dhtComparisonUrlCodec.formatWith({ nodes: 1000, fail: 50, key: 'rose', step: LAST_STEP }),
       claim:
         'Half of the nodes crash. Before any repair, *98%* of the lookups are correct in Chord, but only *3%* in CAN.',
       check: checksFromExpectedValues({ 'chord.mean.right': 98, 'can.mean.right': 3 }),

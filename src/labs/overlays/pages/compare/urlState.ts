@@ -74,7 +74,7 @@ const query = createUrlCodecFromFields<DhtComparisonUrlState>({
  * Parses and formats the page's state in the URL. Escapes start with ~ instead of %, because % escapes are decoded
  * before the page receives the text. A name with an escaped & would then be split into two fields.
  */
-export const dhtComparisonUrl = createUrlCodec(
+export const dhtComparisonUrlCodec = createUrlCodec(
   (text) => query.parse(text.replace(/~(?=[0-9A-F]{2})/g, '%')),
   (state) => query.format(state).replaceAll('%', '~'),
 )

@@ -6,7 +6,7 @@ import { QuorumCalculatorControls } from './ExploreControls.tsx'
 import {
   CALCULATOR_REPLICA_LIMITS,
   type QuorumCalculatorSettings,
-  quorumCalculatorUrl,
+  quorumCalculatorUrlCodec,
   withQuorumParameters,
 } from './exploreSettings.ts'
 import type { GridCellPosition } from './gridNavigation.ts'
@@ -29,7 +29,7 @@ const INVALID_URL_NOTICE = { title: 'This link has invalid settings' }
 
 /** A page with sliders for N, W and R that shows the resulting overlap, staleness and availability. */
 export function QuorumCalculatorPage(props: LabPageProps) {
-  const [settings, change] = usePageState(props, quorumCalculatorUrl, INVALID_URL_NOTICE)
+  const [settings, change] = usePageState(props, quorumCalculatorUrlCodec, INVALID_URL_NOTICE)
   const set = (sizes: Partial<QuorumSystemParameters>) => change((old) => withQuorumParameters(old, sizes))
   const { n, w, r, lost } = settings
   const staleChance = formatPreciseProbability(quorumMetricById('stale').of(settings))
@@ -45,7 +45,7 @@ export function QuorumCalculatorPage(props: LabPageProps) {
         <h1>Explore N, W and R</h1>
         <QuorumCalculatorControls settings={settings} onChange={change} />
       </div>
-      <div className={styles.result} data-choice={quorumCalculatorUrl.format(settings)}>
+      <div className={styles.result} data-choice={quorumCalculatorUrlCodec.format(settings)}>
         <p className={styles.narration} aria-live="polite">
           {describeOverlapGuarantee(settings, staleChance)}
         </p>

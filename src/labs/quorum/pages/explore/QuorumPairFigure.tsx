@@ -6,10 +6,10 @@ import styles from './QuorumPairFigure.module.css'
 import {
   describeQuorumPair,
   formatReplicaIndices,
-  overlapReplicasHoldingValue,
   type QuorumPair,
   replicaNameAt,
   replicasInBothQuorums,
+  sharedReplicasWithValue,
 } from './quorumPair.ts'
 
 /** With more replicas than this, their names do not fit. */
@@ -57,7 +57,7 @@ function FewReplicas({ n, pair, width }: ReplicaRowProps) {
   const write = layOutQuorumOutline('write', row, (i) => pair.write.includes(i), layout)
   const read = layOutQuorumOutline('read', row, (i) => pair.read.includes(i), layout)
   const both = replicasInBothQuorums(pair)
-  const held = overlapReplicasHoldingValue(pair)
+  const held = sharedReplicasWithValue(pair)
   return (
     <>
       {contiguousMemberRanges(n, (i) => both.includes(i)).map(([from, to]) => (

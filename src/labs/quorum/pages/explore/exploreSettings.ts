@@ -67,7 +67,7 @@ const describeUnknownSettings = (text: string) =>
  * Parses and formats the page's URL query, such as `n=3&w=2&r=2&p=0.01&lost=0&show=stale`. Unlike on other pages, an
  * unknown name is an error.
  */
-export const quorumCalculatorUrl = createUrlCodec(
+export const quorumCalculatorUrlCodec = createUrlCodec(
   (text) => {
     const { state, errors } = query.parse(text)
     return { state, errors: [...describeUnknownSettings(text), ...errors] }

@@ -27,7 +27,7 @@ export function quorumPairFromBitmasks(write: number, read: number, lost: number
 export const replicasInBothQuorums = ({ write, read }: QuorumPair): number[] => write.filter((i) => read.includes(i))
 
 /** Returns the replicas that are in both quorums and still have the value. */
-export const overlapReplicasHoldingValue = (pair: QuorumPair): number[] =>
+export const sharedReplicasWithValue = (pair: QuorumPair): number[] =>
   replicasInBothQuorums(pair).filter((i) => !pair.lost.includes(i))
 
 export const replicaNameAt = (index: number): string => `N${index + 1}`
@@ -38,7 +38,7 @@ export const formatReplicaIndices = (indices: readonly number[]) => formatReplic
 /** Explains whether a read with this pair of quorums sees the write, and why. */
 export function describeQuorumPair(pair: QuorumPair): string {
   const both = replicasInBothQuorums(pair)
-  const surviving = overlapReplicasHoldingValue(pair)
+  const surviving = sharedReplicasWithValue(pair)
 
   if (both.length === 0) return 'The quorums do not overlap, so the read is stale.'
   if (surviving.length === 0) {

@@ -14,14 +14,14 @@ import { Figure8Sidebar } from './Figure8Sidebar.tsx'
 import { buildFigure8Panel } from './panelModel.ts'
 import { FIGURE8_SCENARIOS, type Figure8RunsByRuleSetting, recordFigure8Runs } from './runs.ts'
 import { narrateFigure8Panel } from './text.ts'
-import { CURRENT_TERM_RULE_LABELS, FIGURE8_PARTS, type Figure8Part, figure8Url } from './urlState.ts'
+import { CURRENT_TERM_RULE_LABELS, FIGURE8_PARTS, type Figure8Part, figure8UrlCodec } from './urlState.ts'
 
 /**
  * Figure 8 of the Raft paper, built from four runs. Each of its two endings is run with and without the rule that a
  * leader commits only entries of its current term.
  */
 export function Figure8Page(props: LabPageProps) {
-  const [state, set] = usePageState(props, figure8Url)
+  const [state, set] = usePageState(props, figure8UrlCodec)
   const goTo = (part: Figure8Part) => () => set({ part })
   const [back, forward] = [-1, 1]
     .map((by) => FIGURE8_PARTS[FIGURE8_PARTS.indexOf(state.part) + by])
@@ -80,7 +80,7 @@ export function Figure8Page(props: LabPageProps) {
 }
 
 function useFigure8Runs(): Figure8RunsByRuleSetting | undefined {
-  const [runsByRule, setStories] = useState<Figure8RunsByRuleSetting>()
+  const [runsByRule, setRunsByRule] = useState<Figure8RunsByRuleSetting>()
   useEffect(() => {
     return runCancelable(async (isCanceled) => {
       const files = await Promise.all(FIGURE8_SCENARIOS.map(loadBuiltInScenario))
@@ -90,7 +90,7 @@ function useFigure8Runs(): Figure8RunsByRuleSetting | undefined {
         useNotices
           .getState()
           .show({ kind: 'error', clearsOnNavigation: true, title: 'Figure 8 could not be loaded', lines: failed.lines })
-      else setStories(recordFigure8Runs(files.flatMap((file) => (file.ok ? [file.scenario] : []))))
+      else setRunsByRule(recordFigure8Runs(files.flatMap((file) => (file.ok ? [file.scenario] : []))))
     })
   }, [])
   return runsByRule

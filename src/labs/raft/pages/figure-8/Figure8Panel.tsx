@@ -2,11 +2,16 @@ import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import { RaftLogEntryCell } from '../../components/RaftLogEntryCell.tsx'
 import styles from './Figure8.module.css'
-import { FIGURE8_TRACKED_LOG_ENTRY, type Figure8PanelModel, type Figure8ServerRow, getLogTerms } from './panelModel.ts'
+import {
+  FIGURE8_TRACKED_LOG_ENTRY,
+  type Figure8PanelModel,
+  type Figure8ServerRow,
+  getTermsOfLogEntries,
+} from './panelModel.ts'
 import { describeFigure8EntryStatus, FIGURE8_ENTRY_LABEL, FIGURE8_ROLE_LABELS, formatFigure8Caption } from './text.ts'
 
 const formatRow = ({ log, role, commitIndex }: Figure8ServerRow) =>
-  `${getLogTerms({ log }).join(' ')} (${role === 'follows' ? '' : `${FIGURE8_ROLE_LABELS[role]}, `}commitIndex ${commitIndex})`
+  `${getTermsOfLogEntries({ log }).join(' ')} (${role === 'follows' ? '' : `${FIGURE8_ROLE_LABELS[role]}, `}commitIndex ${commitIndex})`
 
 interface Figure8PanelProps {
   panel: Figure8PanelModel

@@ -14,7 +14,7 @@ export type Figure8ServerRow = Figure8PanelModel['rows'][number]
 
 export type Figure8PanelModel = ReturnType<typeof buildFigure8Panel>
 
-export const getLogTerms = ({ log }: Pick<RaftServerState, 'log'>): number[] => log.map(({ term }) => term)
+export const getTermsOfLogEntries = ({ log }: Pick<RaftServerState, 'log'>): number[] => log.map(({ term }) => term)
 
 export function buildFigure8Panel(runs: Figure8RunsByEnding, part: Figure8Part) {
   const [frame, before] = [getFigure8Frame(runs, part), getFigure8Frame(runs, PREVIOUS_PART[part])]
@@ -35,7 +35,9 @@ export function buildFigure8Panel(runs: Figure8RunsByEnding, part: Figure8Part) 
           role: name === leader ? 'leads' : frame.status(name) === 'up' ? 'follows' : 'down',
           log: s.log,
           /** The terms of the entries that the server has deleted since the previous panel. */
-          deleted: getLogTerms(before.state(name) as RaftServerState).filter((term, i) => term !== logTermAt(s, i + 1)),
+          deleted: getTermsOfLogEntries(before.state(name) as RaftServerState).filter(
+            (term, i) => term !== logTermAt(s, i + 1),
+          ),
           commitIndex: s.commitIndex,
         }) as const,
     ),

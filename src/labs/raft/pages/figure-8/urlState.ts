@@ -13,7 +13,7 @@ export interface Figure8UrlState {
 }
 
 /** Parses and formats the page's state in the URL, such as `part=d&line=out`. */
-export const figure8Url = createUrlCodecFromFields<Figure8UrlState>({
+export const figure8UrlCodec = createUrlCodecFromFields<Figure8UrlState>({
   part: urlChoiceField(FIGURE8_PARTS, 'a'),
   line: urlChoiceField(typedKeys(CURRENT_TERM_RULE_LABELS), 'in'),
 })

@@ -9,14 +9,14 @@ import { dataGrowthChart } from './chart.ts'
 import { DataGrowthSidebar } from './DataGrowthSidebar.tsx'
 import { annualGrowthPercent } from './growth.ts'
 import { dataGrowthHeadline } from './headline.ts'
-import { DATA_GROWTH_CHARTS, dataGrowthUrl } from './urlState.ts'
+import { DATA_GROWTH_CHARTS, dataGrowthUrlCodec } from './urlState.ts'
 
 /**
  * The page about data growth. It shows the year from which one machine can no longer store the data, or read it within
  * a day.
  */
 export function DataGrowthPage(props: LabPageProps) {
-  const [settings, set] = usePageState(props, dataGrowthUrl)
+  const [settings, set] = usePageState(props, dataGrowthUrlCodec)
   const chart = useMemo(() => dataGrowthChart(settings), [settings])
   return (
     <CalculatorPage
@@ -52,9 +52,9 @@ function DataGrowthSources() {
         <p>
           In 1990 a typical disk stored 1,370 MB and read 4.4 MB/s. About 20 years later, it stored 1 TB and read 100
           MB/s (Tom White, <cite>Hadoop: The Definitive Guide</cite>). So capacity grew by{' '}
-          {dataGrowthUrl.defaults.disk_percent}% per year and read speed by {dataGrowthUrl.defaults.rate_percent}%. IDC
-          forecast that the world’s data would grow tenfold from 2006 to 2011, which is{' '}
-          {dataGrowthUrl.defaults.data_percent}% per year.
+          {dataGrowthUrlCodec.defaults.disk_percent}% per year and read speed by{' '}
+          {dataGrowthUrlCodec.defaults.rate_percent}%. IDC forecast that the world’s data would grow tenfold from 2006
+          to 2011, which is {dataGrowthUrlCodec.defaults.data_percent}% per year.
         </p>
       </CalculatorSection>
       <CalculatorSection title="Assumptions">

@@ -2,13 +2,13 @@ import { checksFromExpectedValues } from '../../../expectFacts.ts'
 import type { LabPageKeySteps } from '../../../lab.ts'
 import { dataGrowthChart } from './chart.ts'
 import { firstYearWithTooFewMachines, growthFactorUpToYear, MOORES_LAW_percent, projectDataGrowth } from './growth.ts'
-import { dataGrowthUrl } from './urlState.ts'
+import { dataGrowthUrlCodec } from './urlState.ts'
 
 /** The key steps that show why one machine is not enough. */
 export const dataGrowthKeySteps: LabPageKeySteps = {
   beats: [
     {
-      rest: dataGrowthUrl.formatWith({ show: 'growth', year: 2015 }),
+      rest: dataGrowthUrlCodec.formatWith({ show: 'growth', year: 2015 }),
       claim:
         'The *data deluge*: in five years, data grows 10×, but the number of transistors on a chip (Moore’s law) grows only 5.7×.',
       check: checksFromExpectedValues({ data_times: 10, moore_times: 5.7 }),
@@ -16,21 +16,21 @@ export const dataGrowthKeySteps: LabPageKeySteps = {
         'The market research firm IDC forecast this tenfold growth for 2006 to 2011. All curves assume a constant growth rate; they are not measurements.',
     },
     {
-      rest: dataGrowthUrl.formatWith({ show: 'size', year: 2016, machines: 1 }),
+      rest: dataGrowthUrlCodec.formatWith({ show: 'size', year: 2016, machines: 1 }),
       claim:
         'Data grows faster than disks. A data set that filled half a disk in 2010 *no longer fits on one disk* in 2016.',
       check: checksFromExpectedValues({ full_year: 2016 }),
       question: 'Would a larger disk solve the problem?',
     },
     {
-      rest: dataGrowthUrl.formatWith({ machines: 1 }),
+      rest: dataGrowthUrlCodec.formatWith({ machines: 1 }),
       claim:
         'Disk read speed grows even more slowly than capacity. From 2020 on, one machine needs *more than a day* to read all the data.',
       check: checksFromExpectedValues({ day_year: 2020 }),
       question: 'How long would 100 machines need?',
     },
     {
-      rest: dataGrowthUrl.formatWith({}),
+      rest: dataGrowthUrlCodec.formatWith({}),
       claim:
         'A cluster of 100 machines scans the same data in *17 minutes*, because each machine reads 1% of it in parallel.',
       check: checksFromExpectedValues({ together_minutes: 17 }),
@@ -40,11 +40,11 @@ export const dataGrowthKeySteps: LabPageKeySteps = {
   ],
   draw: async (rest, size) =>
     (await import('../../../../ui/chart/drawChartThumbnail.tsx')).drawChartThumbnail(
-      dataGrowthChart({ ...dataGrowthUrl.read(rest), show: 'growth' }),
+      dataGrowthChart({ ...dataGrowthUrlCodec.read(rest), show: 'growth' }),
       size,
     ),
   async facts(rest) {
-    const settings = dataGrowthUrl.read(rest)
+    const settings = dataGrowthUrlCodec.read(rest)
     return {
       data_times: growthFactorUpToYear(settings.data_percent, settings.year),
       moore_times: growthFactorUpToYear(MOORES_LAW_percent, settings.year),

@@ -36,7 +36,7 @@ const sliderField = (name: DataGrowthSliderName, defaultValue: number) =>
  * Reads and writes the page's settings in the URL. The `DataGrowthSources` component explains where the default values
  * come from.
  */
-export const dataGrowthUrl = createUrlCodecFromFields<DataGrowthSettings>({
+export const dataGrowthUrlCodec = createUrlCodecFromFields<DataGrowthSettings>({
   show: urlChoiceField(typedKeys(DATA_GROWTH_CHARTS), 'pass'),
   year: sliderField('year', 2020),
   machines: sliderField('machines', 100),

@@ -3,7 +3,7 @@ import { patternTileAttributes } from '../../../../ui/dom/patternTile.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { computeCapacityCosts } from './costs.ts'
 import { type LoadProfile, MAX_MACHINES_NEEDED } from './loadProfiles.ts'
-import { ownOrRentUrl } from './urlState.ts'
+import { ownOrRentUrlCodec } from './urlState.ts'
 
 interface MachineDemandBarsProps {
   load: LoadProfile
@@ -50,7 +50,7 @@ export function MachineDemandBars({ load, owned, marked, size: { width, height }
 }
 
 export function drawOwnOrRentThumbnail(rest: string, { width, height }: ElementSize): ReactNode {
-  const settings = ownOrRentUrl.read(rest)
+  const settings = ownOrRentUrlCodec.read(rest)
   return (
     <g transform="translate(16 16)">
       <MachineDemandBars

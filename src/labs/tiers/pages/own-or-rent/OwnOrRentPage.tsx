@@ -28,7 +28,7 @@ import {
   SERVICE_LAYER_LABELS,
 } from './serviceModels.ts'
 import { describeBreakEven, describeLoadProfile, describeUtilization } from './text.ts'
-import { OWN_OR_RENT_CHARTS, ownOrRentUrl } from './urlState.ts'
+import { OWN_OR_RENT_CHARTS, ownOrRentUrlCodec } from './urlState.ts'
 
 const TITLES = {
   day: { sale: 'Ticket sale', office: 'Office', steady: 'Steady' },
@@ -40,7 +40,7 @@ const TITLES = {
  * renting machines as needed.
  */
 export function OwnOrRentPage(props: LabPageProps) {
-  const [settings, set] = usePageState(props, ownOrRentUrl)
+  const [settings, set] = usePageState(props, ownOrRentUrlCodec)
   const presenting = useView((view) => view.presenting)
   const choose = (name: LoadPresetName) => set({ load: LOAD_PRESETS[name], owned: 'peak' })
   const { load } = settings

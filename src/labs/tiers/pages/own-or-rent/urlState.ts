@@ -31,7 +31,7 @@ function parseLoad(text: string): LoadProfile | undefined {
 
 const PRICES_ct = integersBetween(1, MAX_HOURLY_PRICE_IN_CENTS)
 
-export const ownOrRentUrl = createUrlCodecFromFields<OwnOrRentSettings>({
+export const ownOrRentUrlCodec = createUrlCodecFromFields<OwnOrRentSettings>({
   load: { default: LOAD_PRESETS.sale, parse: parseLoad, format: (load) => findLoadPresetName(load) ?? load.join('.') },
   owned: urlChoiceField<CapacityPlan['owned']>(['peak', ...integersBetween(0, MAX_MACHINES_NEEDED)], 'peak'),
   own_ct: urlChoiceField(PRICES_ct, 4),

@@ -23,7 +23,7 @@ import {
   SLOW_REPLY_PROBABILITY,
   simulateSampleRequests,
 } from './sampleRequests.ts'
-import { FAN_OUT_SLIDER_VALUES, slowestServerUrl } from './urlState.ts'
+import { FAN_OUT_SLIDER_VALUES, slowestServerUrlCodec } from './urlState.ts'
 
 const MAX_FAN_OUT = Math.max(...FAN_OUT_SLIDER_VALUES)
 
@@ -58,7 +58,7 @@ const pathOf = (scenario: Scenario) => {
 
 /** The first lesson of the lab: the more servers a request needs, the more often one of them is slow. */
 export function SlowestServerPage(props: LabPageProps) {
-  const [{ fanOut: chosenFanOut }, set] = usePageState(props, slowestServerUrl)
+  const [{ fanOut: chosenFanOut }, set] = usePageState(props, slowestServerUrlCodec)
   // Deferred, so that simulating the sample does not block the slider.
   const fanOut = useDeferredValue(chosenFanOut)
   const requests = useMemo(() => simulateSampleRequests(fanOut), [fanOut])

@@ -2,16 +2,16 @@ import { Equal, Layers2, Play, X } from 'lucide-react'
 import { typedKeys } from '../../../../ui/page/collections.ts'
 import { componentGridArea } from './componentGrid.ts'
 import {
+  type ComponentSelection,
   getRelationToSelectedComponent,
   type RelationToSelectedComponent,
-  type StackComponentSelection,
 } from './dependencies.ts'
 import styles from './SoftwareStacks.module.css'
 import { BIG_DATA_COMPONENTS, BIG_DATA_LAYERS, BIG_DATA_STACK_NAMES, type BigDataComponent } from './stackComponents.ts'
 import { COMPONENT_RELATION_LABELS } from './text.ts'
 
 interface SoftwareStacksFigureProps {
-  selection: StackComponentSelection
+  selection: ComponentSelection
   onChoose(part: BigDataComponent): void
 }
 
@@ -39,7 +39,7 @@ export function SoftwareStacksFigure({ selection, onChoose }: SoftwareStacksFigu
 
 interface ComponentBoxProps {
   part: BigDataComponent
-  selection: StackComponentSelection
+  selection: ComponentSelection
   onChoose(): void
 }
 

@@ -6,11 +6,11 @@ import { usePageState } from '../../../../ui/page/usePageState.ts'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../../lab.ts'
 import {
+  type ComponentSelection,
   componentDependencies,
   componentDependsOn,
   equivalentComponents,
   getRelationToSelectedComponent,
-  type StackComponentSelection,
 } from './dependencies.ts'
 import styles from './SoftwareStacks.module.css'
 import { SoftwareStacksFigure, SoftwareStacksLegend } from './SoftwareStacksFigure.tsx'
@@ -21,14 +21,14 @@ import {
   formatComponentNames,
   softwareStacksHeadline,
 } from './text.ts'
-import { softwareStacksUrl } from './urlState.ts'
+import { softwareStacksUrlCodec } from './urlState.ts'
 
 /**
  * The page about big data software stacks. It shows each component's purpose, its dependencies, and the components that
  * stop working without it.
  */
 export function SoftwareStacksPage(props: LabPageProps) {
-  const [selection, set] = usePageState(props, softwareStacksUrl)
+  const [selection, set] = usePageState(props, softwareStacksUrlCodec)
   const { part, without } = selection
   const isRemoved = without.includes(part)
   const setRemoved = (parts: readonly BigDataComponent[]) => set({ without: parts })
@@ -90,7 +90,7 @@ export function SoftwareStacksPage(props: LabPageProps) {
   )
 }
 
-function SoftwareStacksTables({ selection }: { selection: StackComponentSelection }) {
+function SoftwareStacksTables({ selection }: { selection: ComponentSelection }) {
   return typedKeys(BIG_DATA_STACK_NAMES).map((stack) => (
     <DataTable
       key={stack}

@@ -3,7 +3,7 @@ import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { componentGridArea } from './componentGrid.ts'
 import { getRelationToSelectedComponent } from './dependencies.ts'
 import { BIG_DATA_COMPONENTS } from './stackComponents.ts'
-import { softwareStacksUrl } from './urlState.ts'
+import { softwareStacksUrlCodec } from './urlState.ts'
 
 /** The start and size of each stack and each layer, as fractions of the thumbnail. */
 const STACK_X_RANGES = { generic: [0.05, 0.1], hadoop: [0.19, 0.3], bdas: [0.53, 0.43] } as const
@@ -18,7 +18,7 @@ const FILLS = {
 }
 
 export function drawSoftwareStacksThumbnail(rest: string, { width, height }: ElementSize): ReactNode {
-  const selection = softwareStacksUrl.read(rest)
+  const selection = softwareStacksUrlCodec.read(rest)
   return BIG_DATA_COMPONENTS.map((part) => {
     const { row, column, high, wide, rows, columns } = componentGridArea(part)
     const [left, across] = STACK_X_RANGES[part.stack]

@@ -2,7 +2,7 @@ import { checksFromExpectedValues } from '../../../expectFacts.ts'
 import type { LabPageKeySteps } from '../../../lab.ts'
 import { componentDependsOn, componentsBrokenByRemoval, equivalentComponents } from './dependencies.ts'
 import { BIG_DATA_COMPONENTS, type BigDataComponent } from './stackComponents.ts'
-import { softwareStacksUrl } from './urlState.ts'
+import { softwareStacksUrlCodec } from './urlState.ts'
 
 const ids = (parts: readonly BigDataComponent[]) => parts.map(({ id }) => id)
 
@@ -45,7 +45,7 @@ export const softwareStacksKeySteps: LabPageKeySteps = {
   ],
   draw: async (...of) => (await import('./drawThumbnail.tsx')).drawSoftwareStacksThumbnail(...of),
   async facts(rest) {
-    const { part, without } = softwareStacksUrl.read(rest)
+    const { part, without } = softwareStacksUrlCodec.read(rest)
     return {
       base: ids(BIG_DATA_COMPONENTS.filter((component) => componentDependsOn(part, component))),
       counterparts: ids(equivalentComponents(part)),

@@ -1,5 +1,5 @@
 import { createUrlCodecFromFields } from '../../../../ui/page/urlCodec.ts'
-import type { StackComponentSelection } from './dependencies.ts'
+import type { ComponentSelection } from './dependencies.ts'
 import { BIG_DATA_COMPONENTS, type BigDataComponent, findBigDataComponent } from './stackComponents.ts'
 
 function parseComponents(text: string): readonly BigDataComponent[] | undefined {
@@ -8,7 +8,7 @@ function parseComponents(text: string): readonly BigDataComponent[] | undefined 
 }
 
 /** URL state such as `part=spark&without=mesos.s3`. */
-export const softwareStacksUrl = createUrlCodecFromFields<StackComponentSelection>({
+export const softwareStacksUrlCodec = createUrlCodecFromFields<ComponentSelection>({
   part: {
     default: findBigDataComponent('mr') as BigDataComponent,
     parse: findBigDataComponent,

@@ -1,7 +1,7 @@
 import { useMemo, useRef } from 'react'
 import { type BezierCurve, curveToSvgPath, distance, type Point } from '../../../../../scene/graphics/geometry.ts'
 import { useElementSize } from '../../../../../ui/hooks/useElementSize.ts'
-import { DIRECTORY_BOX_SIZE, layOutLookupMethod } from './designLayout.ts'
+import { DIRECTORY_BOX_SIZE, layOutLookupFigure } from './designLayout.ts'
 import { formatQueryPercentage } from './designSteps.ts'
 import styles from './LookupMethodFigure.module.css'
 import type { LookupMeasurement } from './measureLookupSystem.ts'
@@ -10,7 +10,7 @@ import type { LookupMeasurement } from './measureLookupSystem.ts'
 export function LookupMethodFigure({ measured, label }: { measured: LookupMeasurement | undefined; label: string }) {
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
-  const shapes = useMemo(() => size && measured && layOutLookupMethod(measured, size), [measured, size])
+  const shapes = useMemo(() => size && measured && layOutLookupFigure(measured, size), [measured, size])
   return (
     <div ref={box} className={styles.figure} role="img" aria-label={label}>
       {size && shapes && measured && (

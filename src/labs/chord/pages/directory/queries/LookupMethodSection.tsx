@@ -10,7 +10,7 @@ import {
   type LookupMethodSectionState,
 } from '../directoryState.ts'
 import bar from '../Toolbar.module.css'
-import { findLookupMethodStepIndex, LOOKUP_METHOD_STEPS, narrateLookupMethod } from './designSteps.ts'
+import { findLookupSectionStepIndex, LOOKUP_SECTION_STEPS, narrateLookupMethod } from './designSteps.ts'
 import { LookupMethodFigure, QueryLegendIcon } from './LookupMethodFigure.tsx'
 import styles from './LookupMethodSection.module.css'
 import { LOOKUP_METHOD_TITLES, LookupMethodTable } from './LookupMethodTable.tsx'
@@ -35,9 +35,9 @@ export function LookupMethodSection({ state, onState, onPart }: LookupMethodSect
   const { power, design, trouble } = state
   const { pairs, progress, isCurrent } = useLookupMeasurements(state)
   const pair = isCurrent(design) ? pairs[design] : undefined
-  const step = findLookupMethodStepIndex(state)
+  const step = findLookupSectionStepIndex(state)
   const goToStep = (to: number) => {
-    const next = LOOKUP_METHOD_STEPS[to]
+    const next = LOOKUP_SECTION_STEPS[to]
     if (next) onState({ ...state, design: next.design, trouble: next.trouble })
   }
   const toggleFault = (fault: InjectedLookupFault) => {
@@ -49,7 +49,7 @@ export function LookupMethodSection({ state, onState, onPart }: LookupMethodSect
       part="queries"
       onPart={onPart}
       sentence={pair ? narrateLookupMethod(state, pair.now, pair.base) : say`Running queries to measure each design…`}
-      steps={<DirectoryStepBar label="Designs" steps={LOOKUP_METHOD_STEPS} current={step} onGo={goToStep} />}
+      steps={<DirectoryStepBar label="Designs" steps={LOOKUP_SECTION_STEPS} current={step} onGo={goToStep} />}
       bar={
         <>
           <NodeCountSlider power={power} onPower={(to) => onState({ ...state, power: to })} />
@@ -110,8 +110,8 @@ export function LookupMethodSection({ state, onState, onPart }: LookupMethodSect
 }
 
 function describeFigure(design: LookupMethod, nodes: number, trouble: InjectedLookupFault): string {
-  const state = trouble === 'crashed' ? ', one machine crashed' : ''
-  return `${LOOKUP_METHOD_TITLES[design]}, ${nodes} nodes${state}. Bars outside the ring show each node’s share of the queries.`
+  const crashNote = trouble === 'crashed' ? ', one machine crashed' : ''
+  return `${LOOKUP_METHOD_TITLES[design]}, ${nodes} nodes${crashNote}. Bars outside the ring show each node’s share of the queries.`
 }
 
 /** Sets the number of nodes to a power of two. */

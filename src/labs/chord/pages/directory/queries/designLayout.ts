@@ -24,7 +24,7 @@ const MAX_DRAWN_HOPS = 40
 export const DIRECTORY_BOX_SIZE: ElementSize = { width: 92, height: 46 }
 
 /** Lays out the figure of one lookup design. */
-export function layOutLookupMethod(measured: LookupMeasurement, size: ElementSize) {
+export function layOutLookupFigure(measured: LookupMeasurement, size: ElementSize) {
   const extent = Math.min(size.width, size.height)
   const fullBarLength = extent * 0.17
   const layout: RingLayout = {

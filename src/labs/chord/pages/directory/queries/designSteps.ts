@@ -13,7 +13,7 @@ interface LookupMethodStep extends Omit<LookupMethodSectionState, 'power'> {
  * The steps go from a central directory to a distributed lookup, then show the effects of a crash and of wrong fingers
  * (CS162 slides 11 and 12).
  */
-export const LOOKUP_METHOD_STEPS: readonly LookupMethodStep[] = [
+export const LOOKUP_SECTION_STEPS: readonly LookupMethodStep[] = [
   { design: 'directory', trouble: 'none', text: 'Directory', description: 'A central directory' },
   { design: 'successors', trouble: 'none', text: 'Successors', description: 'A ring with successors only' },
   { design: 'fingers', trouble: 'none', text: 'Fingers', description: 'A ring with finger tables' },
@@ -26,9 +26,9 @@ export const LOOKUP_METHOD_STEPS: readonly LookupMethodStep[] = [
  * Returns the index of the step that matches a state. If none matches exactly, returns the first step with the same
  * design.
  */
-export function findLookupMethodStepIndex({ design, trouble }: LookupMethodSectionState): number {
-  const exact = LOOKUP_METHOD_STEPS.findIndex((step) => step.design === design && step.trouble === trouble)
-  return exact === -1 ? LOOKUP_METHOD_STEPS.findIndex((step) => step.design === design) : exact
+export function findLookupSectionStepIndex({ design, trouble }: LookupMethodSectionState): number {
+  const exact = LOOKUP_SECTION_STEPS.findIndex((step) => step.design === design && step.trouble === trouble)
+  return exact === -1 ? LOOKUP_SECTION_STEPS.findIndex((step) => step.design === design) : exact
 }
 
 /** Formats a fraction as a percentage. It never rounds up to 100%. */

@@ -4,12 +4,12 @@ import {
   type ChunkWordCounts,
   countWordsInChunks,
   type TextChunkTask,
+  WebWorkerRequestQueue,
   type WordCountTask,
-  WorkerRequestQueue,
 } from '../../../../../protocols/mapreduce/data/parallelWordCount.ts'
 import { listenToWorker } from '../../../../../store/worker/runWorkerTask.ts'
 import type { TextPreparedForCounting } from './openText.ts'
-import type { WordCountPageTask } from './wordCountWorker.ts'
+import type { WordCountWorkerRequest } from './wordCountWorker.ts'
 import { type ChunkSearchResult, searchTextForWord, type WordSearchQuery, type WordSearchResult } from './wordSearch.ts'
 import {
   type NormalizedWord,
@@ -25,7 +25,7 @@ const MAX_WORKERS = 8
 export class WordCountWorkerPool {
   readonly #text: TextPreparedForCounting
   readonly #workers: readonly Worker[]
-  readonly #channels: readonly WorkerRequestQueue<WordCountPageTask, unknown>[]
+  readonly #channels: readonly WebWorkerRequestQueue<WordCountWorkerRequest, unknown>[]
   #searchId = 0
   /**
    * The total number of words in the text, for each matching mode. The first search counts it independently of the word
@@ -41,7 +41,7 @@ export class WordCountWorkerPool {
       () => new Worker(new URL('./wordCountWorker.ts', import.meta.url), { type: 'module' }),
     )
     this.#channels = this.#workers.map((worker) => {
-      const thread = new WorkerRequestQueue<WordCountPageTask, unknown>((task) =>
+      const thread = new WebWorkerRequestQueue<WordCountWorkerRequest, unknown>((task) =>
         worker.postMessage(task, 'piece' in task ? buffersToTransferWithTask(task) : []),
       )
       listenToWorker(

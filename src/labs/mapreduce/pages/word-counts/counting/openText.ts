@@ -1,4 +1,4 @@
-import { decodeToUtf8, FILE_SNIFF_BYTES, findUtf8TextOffset } from '../../../../../engine/text/decode.ts'
+import { decodeToUtf8, FILE_TYPE_SAMPLE_BYTES, findUtf8TextOffset } from '../../../../../engine/text/decode.ts'
 import { jobInputFiles } from '../../../../../protocols/mapreduce/data/inputFiles.ts'
 import { inputSplitRanges } from '../../../../../protocols/mapreduce/data/inputSplits.ts'
 import type { TextSource } from '../../../../../protocols/mapreduce/data/parallelWordCount.ts'
@@ -57,8 +57,8 @@ async function openFile(file: File, asWhole: boolean): Promise<TextPreparedForCo
   const job = defaultWordCountJob(undefined)
   if (file.size > MAX_FILE_BYTES) throw new RangeError(`${name} is too large. The limit is ${MAX_FILE_BYTES / 1e9} GB.`)
   try {
-    const head = new Uint8Array(await file.slice(0, FILE_SNIFF_BYTES).arrayBuffer())
-    const start = asWhole || file.size <= FILE_SNIFF_BYTES ? undefined : findUtf8TextOffset(head)
+    const head = new Uint8Array(await file.slice(0, FILE_TYPE_SAMPLE_BYTES).arrayBuffer())
+    const start = asWhole || file.size <= FILE_TYPE_SAMPLE_BYTES ? undefined : findUtf8TextOffset(head)
     if (start !== undefined) return await withSplits(name, file.slice(start), false, { encoding: 'UTF-8', job })
     if (file.size > MAX_IN_MEMORY_BYTES) {
       throw new RangeError(

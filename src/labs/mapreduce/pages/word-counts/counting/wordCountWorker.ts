@@ -11,7 +11,7 @@ import { mergeWordSpellingVariants, type WordCountsByExactSpelling } from './wor
  * A task for the page's web worker: count the words in a chunk, search a chunk for a word, or merge the spellings of
  * words.
  */
-export type WordCountPageTask =
+export type WordCountWorkerRequest =
   | (WordCountTask & { readonly how: WordCountOptions })
   | (TextChunkTask & { readonly wanted: WordSearchQuery })
   | { readonly standing: WordCountsByExactSpelling }
@@ -20,7 +20,7 @@ const counter = new ChunkWordCounter()
 const decoder = new TextDecoder('utf-8', { fatal: true })
 let find: { readonly wanted: string; readonly in: ReturnType<typeof createChunkSearcher> } | undefined
 
-self.addEventListener('message', ({ data }: MessageEvent<WordCountPageTask>) => {
+self.addEventListener('message', ({ data }: MessageEvent<WordCountWorkerRequest>) => {
   if ('standing' in data) return self.postMessage(mergeWordSpellingVariants(data.standing))
   const { index, piece } = data
   if ('wanted' in data) {

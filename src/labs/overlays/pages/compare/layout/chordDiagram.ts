@@ -9,13 +9,7 @@ import {
 import { type RingLayout, ringPointOf } from '../../../../dht/ring/ringGeometry.ts'
 import { svgDiamondPath, trimCurveAtNodeEdges } from '../../../layout/curves.ts'
 import type { DhtDiagramLayoutFunction } from './diagramLayout.ts'
-import {
-  createDhtDiagramLabel,
-  createDhtDiagramNodeLabel,
-  getVisitedDhtNodes,
-  svgCirclePath,
-  ZERO_SIZE,
-} from './nodeShapes.ts'
+import { createDhtDiagramLabel, createDhtNodePill, getVisitedDhtNodes, svgCirclePath, ZERO_SIZE } from './nodeShapes.ts'
 
 /** More dots than this would merge into a second ring, so larger networks show only the nodes on the lookup path. */
 const MAX_NODE_DOTS = 64
@@ -66,7 +60,7 @@ export const layOutChordDiagram: DhtDiagramLayoutFunction = (run, step, { width,
       return { leg, curves: [trimCurveAtNodeEdges({ from, control, to }, ZERO_SIZE, { width: 6, height: 6 })] }
     }),
     words: named.filter((id) => !visited.includes(id)).map((id) => createDhtDiagramLabel(run, id, beside(id))),
-    pills: named.filter((id) => visited.includes(id)).map((id) => createDhtDiagramNodeLabel(id, beside(id), 19)),
+    pills: named.filter((id) => visited.includes(id)).map((id) => createDhtNodePill(id, beside(id), 19)),
   }
 }
 

@@ -4,7 +4,7 @@ import { svgDiamondPath } from '../../../layout/curves.ts'
 import { layOutIdTree } from '../../../layout/idTree.ts'
 import { getLookupHopsAtStep } from '../model/lookupComparison.ts'
 import type { DhtDiagramLayoutFunction } from './diagramLayout.ts'
-import { createDhtDiagramLabel, createDhtDiagramNodeLabel, estimateIdWidth } from './nodeShapes.ts'
+import { createDhtDiagramLabel, createDhtNodePill, estimateIdWidth } from './nodeShapes.ts'
 
 const MIN_ROW_HEIGHT = 15
 
@@ -44,6 +44,6 @@ export const layOutKademliaDiagram: DhtDiagramLayoutFunction = (run, step, { wid
       .map((id) => createDhtDiagramLabel(run, id, at(id, right - label / 2))),
     pills: ids
       .filter((id) => highlighted.includes(id))
-      .map((id) => createDhtDiagramNodeLabel(id, at(id, right - label / 2), Math.max(14, Math.min(24, tree.pitch)))),
+      .map((id) => createDhtNodePill(id, at(id, right - label / 2), Math.max(14, Math.min(24, tree.pitch)))),
   }
 }

@@ -9,7 +9,7 @@ export const ZERO_SIZE: ElementSize = { width: 0, height: 0 }
 
 export const estimateIdWidth = (id: DhtId): number => estimateTextWidth(String(id), 13)
 
-export const createDhtDiagramNodeLabel = (id: DhtId, at: Point, height = 24): DhtDiagramNodeLabel => ({
+export const createDhtNodePill = (id: DhtId, at: Point, height = 24): DhtDiagramNodeLabel => ({
   id,
   at,
   height,

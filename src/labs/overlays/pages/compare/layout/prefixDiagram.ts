@@ -6,7 +6,7 @@ import { compareIdDigits } from '../../../layout/digitBoxes.ts'
 import { type DhtLookupHop, type DhtLookupRun, getNodesReachedByStep } from '../model/lookupComparison.ts'
 import { getPrefixRoutingCandidates } from '../model/routingChoice.ts'
 import type { DhtDiagramLabel, DhtDiagramLayout, DhtDiagramLayoutFunction, DhtDiagramShape } from './diagramLayout.ts'
-import { createDhtDiagramLabel, createDhtDiagramNodeLabel, estimateIdWidth, svgCirclePath } from './nodeShapes.ts'
+import { createDhtDiagramLabel, createDhtNodePill, estimateIdWidth, svgCirclePath } from './nodeShapes.ts'
 
 const CELL_HEIGHT = 22
 const TOP = 44
@@ -40,9 +40,7 @@ export const layOutPrefixRoutingDiagram: DhtDiagramLayoutFunction = (run, step, 
     const at = { x, y: TOP + line * pitch }
     parts.push(
       layOutDigits(run, id, at.y, digits),
-      first + line < reached
-        ? { pills: [createDhtDiagramNodeLabel(id, at)] }
-        : { words: [createDhtDiagramLabel(run, id, at)] },
+      first + line < reached ? { pills: [createDhtNodePill(id, at)] } : { words: [createDhtDiagramLabel(run, id, at)] },
     )
     const tries = run.queries.filter((hop) => getNodesReachedByStep(run, hop.step - 1).length === first + line + 1)
     const hop = tries.find((candidate) => candidate.step === step) ?? tries.at(-1)

@@ -35,21 +35,21 @@ export interface DhtLookupComparison extends DhtLookupRequest {
  * Runs the lookup in all five DHTs. If the start ID is not a live node, the next live node clockwise starts the lookup.
  */
 export function compareDhtLookups(
-  field: DhtNetworks,
+  networks: DhtNetworks,
   input: Pick<DhtComparisonUrlState, 'key' | 'from'>,
 ): DhtLookupComparison {
-  const { workload, live, testbeds } = field
+  const { workload, live, testbeds } = networks
   // Converts the user's text to an ID, modulo the size of the ID space. The text may be meant for a larger network that
   // is still being built, while the page shows the old one.
   const idOf = (text: string) => idFromNumberOrName(text, workload.bits) % 2 ** workload.bits
   const lookup = { key: idOf(input.key), from: findKeyOwner(idOf(input.from), live) as DhtId }
-  const trips = testbeds.map((testbed): DhtLookupRun => {
+  const runs = testbeds.map((testbed): DhtLookupRun => {
     const outcome = testbed.lookup(lookup)
     const legs = extractHops(outcome.sent, testbed.failed)
     const end = 1 + Math.max(0, ...legs.map(({ step }) => step))
     return { ...lookup, ...outcome, name: testbed.adapter.name, workload, testbed, queries: legs, end }
   })
-  return { ...lookup, networks: field, runs: trips, end: Math.max(...trips.map(({ end }) => end)) }
+  return { ...lookup, networks, runs, end: Math.max(...runs.map(({ end }) => end)) }
 }
 
 /**

@@ -5,9 +5,9 @@ import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import type { DisplayedStepDetails } from '../../../../scene/frameFocus.ts'
 import { layOutFingerStartMarker } from '../../layout/fingerStartMarker.ts'
 import type { LookupHopShape } from '../../layout/lookupPathShapes.ts'
-import { layOutRingReplicas, type RingReplicaShape } from '../../layout/replicaShapes.ts'
+import { type KeyBesideNodeShape, layOutKeysBesideNodes } from '../../layout/replicaShapes.ts'
 import type { ChordRingShapes } from '../../layout/ringShapes.ts'
-import styles from './RingOverlay.module.css'
+import styles from './RingAnnotations.module.css'
 
 interface RingOverlayProps {
   frame: Frame<unknown>
@@ -26,13 +26,13 @@ interface RingOverlayProps {
 /**
  * Draws annotations on the ring: the compared lookups, the start of a finger, and the stored keys beside their nodes.
  */
-export function RingOverlay({ frame, focus, marks, config, keys, hasFingerStart }: RingOverlayProps) {
+export function RingAnnotations({ frame, focus, marks, config, keys, hasFingerStart }: RingOverlayProps) {
   const world = frame as World<ChordState>
   const { nodes, paths = [], scene } = marks
   const { layout } = scene
   const ids = nodes.map(({ id }) => id)
   const covered = new Set(marks.keys.filter((key) => key.covered).map(({ key }) => key))
-  const copies = keys ? layOutRingReplicas(world, focus, layout, ids, config.replicas, covered) : []
+  const copies = keys ? layOutKeysBesideNodes(world, focus, layout, ids, config.replicas, covered) : []
   return (
     <g pointerEvents="none">
       <LookupPaths paths={paths} zoom={layout.zoom} />
@@ -101,7 +101,7 @@ function FingerStart({ frame, marks }: { frame: Frame<unknown>; marks: ChordRing
 
 const REPLICA_TONE = { plain: '', come: styles.come, gone: styles.gone } as const
 
-function Replicas({ copies, zoom }: { copies: readonly RingReplicaShape[]; zoom: number }) {
+function Replicas({ copies, zoom }: { copies: readonly KeyBesideNodeShape[]; zoom: number }) {
   const half = 5.5 * zoom
   return (
     <g>

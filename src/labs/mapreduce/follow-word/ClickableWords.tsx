@@ -3,7 +3,7 @@ import { KeyValuePairSpans, MonospaceText } from '../components/MonospaceText.ts
 import ink from '../components/textStyles.module.css'
 import type { TextTokenAtPixel } from '../layout/text/boxText.ts'
 import type { FigureTextToken } from '../layout/text/flowTokens.ts'
-import styles from './FollowableWords.module.css'
+import styles from './ClickableWords.module.css'
 
 /** The word that the user has chosen to follow (highlight) through the job. */
 export const FollowedWordContext = createContext<string | undefined>(undefined)
@@ -19,9 +19,9 @@ interface FollowableWordsProps {
 }
 
 /** Draws words that the user can click to follow. The followed word is highlighted. */
-export function FollowableWords({ words, tone = ink.data, size }: FollowableWordsProps) {
+export function ClickableWords({ words, tone = ink.data, size }: FollowableWordsProps) {
   return words.map(({ text, keys, pair, x, y, width }, i) => (
-    <FollowableWordClickArea
+    <WordClickTarget
       key={i}
       keys={keys}
       highlightBox={{ x: x - 2, y: y - size * 0.9, width: width + 4, height: size * 1.16 }}
@@ -29,7 +29,7 @@ export function FollowableWords({ words, tone = ink.data, size }: FollowableWord
       <MonospaceText text={text} className={pair ? ink.faintMono : tone} x={x} y={y} size={size}>
         {pair && <KeyValuePairSpans pair={pair} />}
       </MonospaceText>
-    </FollowableWordClickArea>
+    </WordClickTarget>
   ))
 }
 
@@ -43,7 +43,7 @@ interface FollowableWordClickAreaProps {
 /**
  * Wraps content that represents a word. Clicking it follows the word, and it is highlighted while the word is followed.
  */
-export function FollowableWordClickArea({ keys, highlightBox, children }: FollowableWordClickAreaProps) {
+export function WordClickTarget({ keys, highlightBox, children }: FollowableWordClickAreaProps) {
   const followed = useContext(FollowedWordContext)
   const isFollowed = followed !== undefined && keys.includes(followed)
   const featured = useContext(KeyInHeadlineContext)

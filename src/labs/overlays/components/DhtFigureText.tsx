@@ -1,6 +1,6 @@
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
-import { OVERLAY_FONT_SIZE } from '../layout/overlayLayout.ts'
+import { DHT_FIGURE_FONT_SIZE } from '../layout/overlayLayout.ts'
 import styles from './figure.module.css'
 
 interface OverlayLabelProps extends Point {
@@ -11,8 +11,8 @@ interface OverlayLabelProps extends Point {
 }
 
 /** One line of text, vertically centered on `y`. Text wider than `maxWidth` is truncated. */
-export function OverlayLabel({ x, y, tone = 'plain', anchor = 'start', maxWidth, children }: OverlayLabelProps) {
-  const fontSize = OVERLAY_FONT_SIZE * (tone === 'plain' || tone === 'faint' ? 0.93 : 1)
+export function DhtFigureText({ x, y, tone = 'plain', anchor = 'start', maxWidth, children }: OverlayLabelProps) {
+  const fontSize = DHT_FIGURE_FONT_SIZE * (tone === 'plain' || tone === 'faint' ? 0.93 : 1)
   return (
     <text className={`${styles.text} ${styles[tone] ?? ''}`} x={x} y={y} dy="0.35em" textAnchor={anchor}>
       {maxWidth === undefined ? children : truncateTextToWidth(String(children), maxWidth, fontSize)}
@@ -22,5 +22,5 @@ export function OverlayLabel({ x, y, tone = 'plain', anchor = 'start', maxWidth,
 
 /** Returns the first alternative that fits in `maxWidth`, or the last alternative if none fits. */
 export const pickFirstLabelThatFits = (maxWidth: number, ...alternatives: string[]): string =>
-  alternatives.find((alternative) => estimateTextWidth(alternative, OVERLAY_FONT_SIZE) <= maxWidth) ??
+  alternatives.find((alternative) => estimateTextWidth(alternative, DHT_FIGURE_FONT_SIZE) <= maxWidth) ??
   (alternatives.at(-1) as string)
