@@ -36,13 +36,9 @@ export function App() {
 
 // Pages are loaded lazily, because only one of them is shown at a time.
 const HomePage = lazy(async () => ({ default: (await import('./home/HomePage.tsx')).HomePage }))
-const LecturePage = lazy(async () => ({
-  default: (await import('./lecture/LecturePage.tsx')).LecturePage,
-}))
+const LecturePage = lazy(async () => ({ default: (await import('./lecture/LecturePage.tsx')).LecturePage }))
 const SpeakerView = lazy(async () => ({ default: (await import('./lecture/speaker/SpeakerView.tsx')).SpeakerView }))
-const EmbeddedPage = lazy(async () => ({
-  default: (await import('./embed/EmbeddedPage.tsx')).EmbeddedPage,
-}))
+const EmbeddedPage = lazy(async () => ({ default: (await import('./embed/EmbeddedPage.tsx')).EmbeddedPage }))
 const LabPage = lazy(async () => ({ default: (await loadLabRunPage()).LabRunPage }))
 const LabExtraPage = lazy(async () => ({ default: (await import('./shell/LabExtraPage.tsx')).LabExtraPage }))
 const LectureBar = lazy(async () => ({

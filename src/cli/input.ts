@@ -95,10 +95,7 @@ async function readStandardInput(max: number): Promise<Buffer<ArrayBuffer>> {
 export function inputTooLargeError(name: string, size: number, max: number): InputError {
   const limit = max / 1e6
   return new InputError([
-    {
-      path: name,
-      text: `the input is too large (at least ${Math.round(size / 1e6)} MB); the limit is ${limit} MB`,
-    },
+    { path: name, text: `the input is too large (at least ${Math.round(size / 1e6)} MB); the limit is ${limit} MB` },
   ])
 }
 

@@ -61,13 +61,7 @@ export function startProgressWatchdog(timing: WatchdogTiming = DEFAULT_TIMING): 
   // On a terminal, first erase the current line, because it may contain a progress message.
   const prefix = process.stderr.isTTY ? '\r\u001b[K' : ''
   const workerData = { counters, prefix, ...timing }
-  const worker = new Worker(THREAD_SOURCE, {
-    eval: true,
-    execArgv: [],
-    workerData,
-    stdout: true,
-    stderr: true,
-  })
+  const worker = new Worker(THREAD_SOURCE, { eval: true, execArgv: [], workerData, stdout: true, stderr: true })
   // A progress line that cannot be written must not end the command.
   worker.on('error', () => {})
   worker.unref()

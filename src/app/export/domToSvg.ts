@@ -72,12 +72,7 @@ function drawBox(box: DOMRect, style: CSSStyleDeclaration, origin: Origin): SVGE
     const borderWidth = Number.parseFloat(style.getPropertyValue(`border-${side}-width`))
     const kind = style.getPropertyValue(`border-${side}-style`)
     const stroke = toRgbColor(style.getPropertyValue(`border-${side}-color`))
-    return {
-      side,
-      wide: kind === 'none' || stroke === 'none' ? 0 : borderWidth,
-      stroke,
-      isDashed: kind === 'dashed',
-    }
+    return { side, wide: kind === 'none' || stroke === 'none' ? 0 : borderWidth, stroke, isDashed: kind === 'dashed' }
   })
   const [first] = borders
   const isUniform = borders.every(({ wide, stroke }) => wide === first?.wide && stroke === first.stroke)

@@ -29,13 +29,7 @@ export async function createHandoutPdf(
     if (Array.from(text).every((letter) => known.has(letter.codePointAt(0) ?? 0))) {
       const lines = wrapText(text, font, size)
       lines.forEach((line, i) => {
-        page.drawText(line, {
-          x: MARGIN,
-          y: top - size - 1.35 * size * i,
-          size,
-          font,
-          color: rgb(0.07, 0.09, 0.11),
-        })
+        page.drawText(line, { x: MARGIN, y: top - size - 1.35 * size * i, size, font, color: rgb(0.07, 0.09, 0.11) })
       })
       return top - 1.35 * size * lines.length
     }

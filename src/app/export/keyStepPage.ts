@@ -3,11 +3,7 @@ export interface ExportedKeyStep {
   readonly claim: string
   readonly question: string | undefined
   readonly notes: string | undefined
-  readonly picture: {
-    readonly png: Uint8Array
-    readonly width: number
-    readonly height: number
-  }
+  readonly picture: { readonly png: Uint8Array; readonly width: number; readonly height: number }
 }
 
 /** Returns the largest size that fits in the box and keeps the aspect ratio. */

@@ -79,11 +79,7 @@ async function renderPageThumbnail({ place }: ThumbnailTarget): Promise<LectureI
   const middle = beats?.[beats.length >> 1]
   if (page === undefined || beats === undefined || middle === undefined) return undefined
   const drawing = renderToStaticMarkup(await page.draw(middle.rest, LECTURE_ITEM_THUMBNAIL_SIZE))
-  return {
-    svg: assertNoInlineStyles(drawing, place.name),
-    beats: beats.length,
-    pageKeySteps: beats,
-  }
+  return { svg: assertNoInlineStyles(drawing, place.name), beats: beats.length, pageKeySteps: beats }
 }
 
 /** Runs a built-in scenario to its end. */

@@ -58,10 +58,7 @@ async function loadCssModules(server: ViteDevServer): Promise<Style[]> {
   return Promise.all(
     files
       .filter((file) => file.endsWith('.module.css'))
-      .map(async (file) => ({
-        file,
-        classes: (await server.ssrLoadModule(file)).default as Style['classes'],
-      })),
+      .map(async (file) => ({ file, classes: (await server.ssrLoadModule(file)).default as Style['classes'] })),
   )
 }
 

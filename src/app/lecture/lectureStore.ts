@@ -38,10 +38,7 @@ const NONE: LectureProgress = { lecture: undefined, stops: [], at: 0, beat: 0 }
 
 /** The lecture in progress in this browser tab. The state survives a reload. */
 export const useLecture = create<LectureProgress>()(
-  persist(() => NONE, {
-    name: 'clusterscope.lecture',
-    storage: storageUnlessEmbedded(() => sessionStorage),
-  }),
+  persist(() => NONE, { name: 'clusterscope.lecture', storage: storageUnlessEmbedded(() => sessionStorage) }),
 )
 
 /**

@@ -4,10 +4,7 @@ import { type RefObject, useEffect } from 'react'
  * The size in pixels that the figure may use when printed. It fits both A4 and Letter paper, and leaves space for the
  * narration and the node state.
  */
-const PRINT_AREA = {
-  portrait: { width: 690, height: 470 },
-  landscape: { width: 590, height: 500 },
-} as const
+const PRINT_AREA = { portrait: { width: 690, height: 470 }, landscape: { width: 590, height: 500 } } as const
 
 /**
  * Scales the figure to fit the paper when the user prints. The figure keeps its on-screen layout. Just before printing,

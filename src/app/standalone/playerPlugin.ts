@@ -63,10 +63,7 @@ async function buildPlayerHtml(notices: readonly string[]): Promise<string> {
       cssCodeSplit: false,
       modulePreload: false,
       license: { fileName: 'licenses.txt' },
-      rolldownOptions: {
-        input: 'src/app/standalone/main.tsx',
-        output: { format: 'iife', codeSplitting: false },
-      },
+      rolldownOptions: { input: 'src/app/standalone/main.tsx', output: { format: 'iife', codeSplitting: false } },
     },
   })) as Rolldown.RolldownOutput
   const textOf = (suffix: string) => {

@@ -137,12 +137,7 @@ export class StateVectorCodec<S, M, T, C> {
 
   /** Returns the pending timers, grouped by category. */
   timersOf(vector: StateVector): Record<Exclude<TimerCategory, 'never'>, number[]> {
-    const timers: Record<Exclude<TimerCategory, 'never'>, number[]> = {
-      work: [],
-      timeout: [],
-      periodic: [],
-      watch: [],
-    }
+    const timers: Record<Exclude<TimerCategory, 'never'>, number[]> = { work: [], timeout: [], periodic: [], watch: [] }
     for (let at = this.nodesAt; at < this.messagesAt; at++) {
       for (const timer of this.nodeTransitions.snapshots.get(vector[at] as number).timers) {
         const kind = timers[this.timingOf(timer) as Exclude<TimerCategory, 'never'>]

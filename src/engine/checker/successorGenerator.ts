@@ -20,12 +20,7 @@ import type { StateVectorCodec } from './stateVectorCodec.ts'
 
 /** One transition of a model checker trace, in decoded form. */
 export type ModelCheckTransition<M, T> =
-  | {
-      readonly do: 'deliver' | 'drop' | 'duplicate'
-      readonly from: Address
-      readonly to: Address
-      readonly message: M
-    }
+  | { readonly do: 'deliver' | 'drop' | 'duplicate'; readonly from: Address; readonly to: Address; readonly message: M }
   | { readonly do: 'fire'; readonly node: Address; readonly timer: T }
   | { readonly do: 'act'; readonly action: ScenarioAction }
 

@@ -12,11 +12,7 @@ export class ReadTrackingWorld<S> implements RunningWorld<S> {
   readonly #addresses: readonly Address[]
   readonly #cells: ReadonlyMap<Address, NodeSnapshot<S>>
   readonly #operations: readonly UserOperation[]
-  readonly #messages: () => readonly {
-    readonly from: Address
-    readonly to: Address
-    readonly message: unknown
-  }[]
+  readonly #messages: () => readonly { readonly from: Address; readonly to: Address; readonly message: unknown }[]
   /** Whether the clock has been read. The next two flags record the same for the nodes and the messages in flight. */
   wasClockRead = false
   wereNodesRead = false

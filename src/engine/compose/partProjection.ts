@@ -186,13 +186,7 @@ export class SubprotocolProjection implements StepExplainer<unknown> {
       return isSelected || (kind !== 'timer' && kind !== 'command') || this.#has?.(input) ? event : OTHER_PART_EVENT
     if (kind !== 'message' || !isSelected) return OTHER_PART_EVENT
     const { kind: verb, body } = input as SubprotocolEnvelope
-    return {
-      ...event,
-      kind: 'command',
-      from: null,
-      messageId: null,
-      input: { do: verb, ...(body as object) },
-    }
+    return { ...event, kind: 'command', from: null, messageId: null, input: { do: verb, ...(body as object) } }
   }
 }
 

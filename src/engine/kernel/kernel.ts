@@ -244,14 +244,7 @@ export class Kernel<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, T> 
         : undefined
     if (this.#observer !== undefined) {
       const kind = lost === undefined ? 'message' : 'lost'
-      this.#observer.stepBegins({
-        kind,
-        node: receiver,
-        from: sender,
-        input: message,
-        messageId: id,
-        timerSeq: null,
-      })
+      this.#observer.stepBegins({ kind, node: receiver, from: sender, input: message, messageId: id, timerSeq: null })
       this.#observer.ended(id, lost)
     }
     if (lost === undefined) {

@@ -41,15 +41,7 @@ export class OperationLog {
     if (pending === undefined || pending.returned_us !== undefined) return undefined
     // The fields are copied one by one, because an object spread would take as long as the rest of the step.
     const { node, description, invoked_us } = pending
-    const returned: UserOperation = {
-      id,
-      node,
-      description,
-      invoked_us,
-      returned_us,
-      result,
-      judgement: undefined,
-    }
+    const returned: UserOperation = { id, node, description, invoked_us, returned_us, result, judgement: undefined }
     const operation = evaluate === undefined ? returned : { ...returned, judgement: evaluate(returned, world) }
     this.operations[index] = operation
     return operation

@@ -8,10 +8,5 @@ export type RegisterOperation = { readonly call: number; readonly return: number
   /**
    * Compare-and-set. `ok` says whether the register held the expected value. It may be absent only if `return` is null.
    */
-  | {
-      readonly do: 'cas'
-      readonly expect: string | null
-      readonly value: string | null
-      readonly ok?: boolean
-    }
+  | { readonly do: 'cas'; readonly expect: string | null; readonly value: string | null; readonly ok?: boolean }
 )

@@ -172,14 +172,7 @@ export class Recorder<S, M, T, C> {
         record.dueAt_us = dueAt
       },
       timerSet: (seq, node, timer, dueAt_us) => {
-        recording.addTimer({
-          seq,
-          node,
-          timer,
-          setStep: current(),
-          dueAt_us,
-          endStep: Number.POSITIVE_INFINITY,
-        })
+        recording.addTimer({ seq, node, timer, setStep: current(), dueAt_us, endStep: Number.POSITIVE_INFINITY })
       },
       timerCancelled: (seq) => {
         const record = recording.timer(seq)

@@ -91,12 +91,7 @@ export function stateChangesOf<S>(step: Step<S>): StateFieldChange[] {
   if (node === null) return []
   const changes: StateFieldChange[] = []
   if (step.statusAfter !== step.statusBefore) {
-    changes.push({
-      node,
-      field: 'status',
-      before: step.statusBefore ?? null,
-      after: step.statusAfter ?? null,
-    })
+    changes.push({ node, field: 'status', before: step.statusBefore ?? null, after: step.statusAfter ?? null })
   }
   // If the handler changed nothing, the states before and after are the same object.
   if (step.before === step.after) return changes

@@ -59,12 +59,7 @@ export function buildRunResult<S, M, T, C>(
     })),
     expect: scenario.expect.map(({ property, outcome }) => {
       const actual = outcomes[property] ?? 'unknown'
-      return {
-        property,
-        outcome,
-        actual,
-        met: actual === outcome || (outcome === 'holds' && isVacuous(property)),
-      }
+      return { property, outcome, actual, met: actual === outcome || (outcome === 'holds' && isVacuous(property)) }
     }),
     ...(goal && { goal }),
   }

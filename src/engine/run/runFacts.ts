@@ -19,10 +19,7 @@ export type RunResultSnapshot = Readonly<Record<string, unknown>>
 /** Returns the run's result as it stands at one step of a recording. */
 export function resultSnapshotOfFrame<S>(
   protocol: Pick<Protocol<S, never, never, never>, 'suite' | 'result'>,
-  frame: World<S> & {
-    readonly verdicts: readonly PropertyVerdict[]
-    readonly last: EventFacts | undefined
-  },
+  frame: World<S> & { readonly verdicts: readonly PropertyVerdict[]; readonly last: EventFacts | undefined },
 ): RunResultSnapshot {
   return resultSnapshotOfWorld(protocol, frame, frame.verdicts, frame.last)
 }

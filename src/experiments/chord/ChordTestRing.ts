@@ -160,11 +160,7 @@ export function toChordLookupOutcome(result: unknown): ChordLookupOutcome {
   }
   // `path` lists nodes, so it has `length - 1` hops. Subtract one more, because the last hop, to the owner, is not
   // counted.
-  return {
-    owner: answer.owner,
-    forwardings: Math.max(0, answer.path.length - 2),
-    timeouts: answer.timeouts ?? 0,
-  }
+  return { owner: answer.owner, forwardings: Math.max(0, answer.path.length - 2), timeouts: answer.timeouts ?? 0 }
 }
 
 /** Returns the scenario for an experiment that sends its commands directly to the kernel. */

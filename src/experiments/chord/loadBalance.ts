@@ -90,11 +90,7 @@ export const chordLoadBalanceExperiment = defineExperiment({
   async run(values, yieldControl) {
     const { nodes, virtualNodes } = values
     const ring = await buildChordTestRing(
-      {
-        nodes: { count: nodes, placement: 'random' },
-        virtualNodes,
-        keys: { count: values.keys },
-      },
+      { nodes: { count: nodes, placement: 'random' }, virtualNodes, keys: { count: values.keys } },
       values.seed,
       (share) => yieldControl(0.9 * share),
     )

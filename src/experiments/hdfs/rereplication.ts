@@ -87,13 +87,7 @@ export const rereplicationExperiment = defineExperiment({
     return {
       summary: { seconds },
       series: [{ ...COPIED, points }],
-      reference: [
-        {
-          ...ALL_COPIED,
-          source: SOURCE,
-          points: verticalLineAt(PUBLISHED_s),
-        },
-      ],
+      reference: [{ ...ALL_COPIED, source: SOURCE, points: verticalLineAt(PUBLISHED_s) }],
     }
   },
 })

@@ -31,10 +31,7 @@ export const combinerExperiment = defineExperiment({
     integerParameter('splits', 'Number of input splits. One map task processes each split.', 4, 1000),
     integerParameter('reducers', 'Number of reducers. Each reducer fetches data from every map task.', 3, 100),
   ],
-  figures: {
-    bytesWith: 'Bytes shuffled with a combiner.',
-    bytesWithout: 'Bytes shuffled without a combiner.',
-  },
+  figures: { bytesWith: 'Bytes shuffled with a combiner.', bytesWithout: 'Bytes shuffled without a combiner.' },
   charts: [
     {
       title: 'Bytes shuffled vs. input size',
@@ -73,10 +70,7 @@ export const combinerExperiment = defineExperiment({
       }
     }
     const [bytesWith, bytesWithout] = curves.map(({ points }) => points.at(-1)?.[1] ?? 0) as [number, number]
-    return {
-      summary: { bytesWith, bytesWithout },
-      series: curves,
-    }
+    return { summary: { bytesWith, bytesWithout }, series: curves }
   },
 })
 

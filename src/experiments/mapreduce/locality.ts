@@ -11,18 +11,8 @@ const LOCALITY_LEVELS: readonly {
   readonly name: string
   readonly label: string
 }[] = [
-  {
-    figure: 'dataLocal',
-    locality: 'node',
-    name: 'on a node with the block',
-    label: 'Block on the same node',
-  },
-  {
-    figure: 'rackLocal',
-    locality: 'rack',
-    name: 'in a rack with the block',
-    label: 'Block in the same rack',
-  },
+  { figure: 'dataLocal', locality: 'node', name: 'on a node with the block', label: 'Block on the same node' },
+  { figure: 'rackLocal', locality: 'rack', name: 'in a rack with the block', label: 'Block in the same rack' },
   { figure: 'remote', locality: 'remote', name: 'elsewhere', label: 'Block in another rack' },
 ]
 /**

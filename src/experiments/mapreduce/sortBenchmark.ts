@@ -39,12 +39,7 @@ export const SORT_BENCHMARK_KILLED_WORKERS = 5
 
 /** The job times in the paper, each with the equivalent parameter values at this scale. */
 const PAPER_RESULTS = [
-  {
-    name: 'as usual',
-    label: 'Paper: normal run',
-    value: 891,
-    when: { speculative: true, slow: 1, killed: 0 },
-  },
+  { name: 'as usual', label: 'Paper: normal run', value: 891, when: { speculative: true, slow: 1, killed: 0 } },
   {
     name: 'without backups',
     label: 'Paper: no backup tasks',
@@ -173,12 +168,7 @@ function sortScenario(values: Values): Scenario {
     })),
     speculative: values.speculative,
     slowstart: 0.05,
-    costs: {
-      task_start_s: MAP_s,
-      reduce_mb_s: fetched / (REDUCE_s - MAP_s) / 1e6,
-      map_mb_s: 1e6,
-      read_mb_s: 1e6,
-    },
+    costs: { task_start_s: MAP_s, reduce_mb_s: fetched / (REDUCE_s - MAP_s) / 1e6, map_mb_s: 1e6, read_mb_s: 1e6 },
   }
   // Stragglers are never killed.
   const victims = names.slice(slow, slow + killed)

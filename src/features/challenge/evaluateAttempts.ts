@@ -37,14 +37,7 @@ export function evaluateChallengeAttempt(
   // the model checker.
   const left = allowed === undefined ? Number.POSITIVE_INFINITY : countChallengeActionsLeft(allowed, moves)
   const isSampleSolution = id !== 0 && moves[0] === solution?.[0]
-  return {
-    ...verdict,
-    met: verdict.met && left !== undefined,
-    branch: id,
-    moves,
-    isOver: !left,
-    isSampleSolution,
-  }
+  return { ...verdict, met: verdict.met && left !== undefined, branch: id, moves, isOver: !left, isSampleSolution }
 }
 
 /** Returns one attempt for each branch from which no other branch forks. The original run is not an attempt. */

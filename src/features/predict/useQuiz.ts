@@ -69,10 +69,7 @@ export function useQuiz(opened: LoadedRun, labGenerators: readonly QuestionGener
   useLayoutEffect(() => {
     const byLetter = (index: number) =>
       choices.length > CHOICE_LETTERS.length ? setNarrowed(true) : choose(choices[index])
-    useQuizControls.setState({
-      choose: isOpen ? byLetter : undefined,
-      goToNextQuestion,
-    })
+    useQuizControls.setState({ choose: isOpen ? byLetter : undefined, goToNextQuestion })
     return () => useQuizControls.setState({}, true)
   })
   const narrationPrompt = isOpen && isPosed ? question.prompt : narration

@@ -35,13 +35,7 @@ function measureOutline(element: Element, origin: DOMRect): Omit<QuizChoiceOutli
   const isRow = element instanceof HTMLElement
   const margin = isRow ? -1 : 4
   return {
-    shape: {
-      x: x - 4,
-      y: y - margin,
-      width: width + 8,
-      height: height + 2 * margin,
-      rx: isRound ? width : 8,
-    },
+    shape: { x: x - 4, y: y - margin, width: width + 8, height: height + 2 * margin, rx: isRound ? width : 8 },
     badge: isRow ? { x: x + width + height * 0.7, y: y + height / 2 } : { x: x + width, y },
   }
 }

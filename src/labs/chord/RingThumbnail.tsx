@@ -42,7 +42,4 @@ function RingThumbnail({ frame, config, width, height }: LabThumbnailProps<unkno
   )
 }
 
-export default {
-  lab: 'chord',
-  Drawing: RingThumbnail,
-} satisfies LabThumbnail<unknown, ChordConfig>
+export default { lab: 'chord', Drawing: RingThumbnail } satisfies LabThumbnail<unknown, ChordConfig>

@@ -22,17 +22,9 @@ export const chordContents = (experiments: (hint: string) => LabPageEntry): LabC
       title: 'Node 50 joins the ring',
       keywords: 'join(50) stabilize stabilization notify predecessor successor',
     },
-    {
-      name: 'chord-key-mapping',
-      title: 'Consistent hashing maps keys to nodes',
-      keywords: 'key to node mapping',
-    },
+    { name: 'chord-key-mapping', title: 'Consistent hashing maps keys to nodes', keywords: 'key to node mapping' },
     { name: 'chord-lookup-37', title: 'A lookup follows successors', keywords: 'lookup(37) hops' },
-    {
-      name: 'chord-lost-notify',
-      title: 'A lost notify only delays the join',
-      keywords: 'drop message stabilize',
-    },
+    { name: 'chord-lost-notify', title: 'A lost notify only delays the join', keywords: 'drop message stabilize' },
     {
       name: 'chord-fingers-80',
       title: 'The finger table of node 80',
@@ -40,12 +32,7 @@ export const chordContents = (experiments: (hint: string) => LabPageEntry): LabC
       keywords: 'fingers',
       opensInKeySteps: true,
     },
-    {
-      name: 'chord-lookup-42',
-      title: 'Fingers vs. successors',
-      group: FINGERS,
-      keywords: 'lookup(42) key 42 from 80',
-    },
+    { name: 'chord-lookup-42', title: 'Fingers vs. successors', group: FINGERS, keywords: 'lookup(42) key 42 from 80' },
     { name: 'chord-lookup-54', title: 'Fingers shorten a lookup', group: FINGERS, keywords: 'lookup(54)' },
     {
       name: 'chord-replicas-15',
@@ -53,18 +40,8 @@ export const chordContents = (experiments: (hint: string) => LabPageEntry): LabC
       group: STORAGE,
       keywords: 'node 15 fails key 14 replication successor list failure durability',
     },
-    {
-      name: 'chord-virtual-nodes',
-      title: 'Virtual nodes balance the load',
-      group: STORAGE,
-      keywords: 'load balance',
-    },
-    {
-      name: 'chord-64-nodes',
-      title: 'A slow lookup among 64 nodes',
-      group: LARGE,
-      keywords: 'fingers log N',
-    },
+    { name: 'chord-virtual-nodes', title: 'Virtual nodes balance the load', group: STORAGE, keywords: 'load balance' },
+    { name: 'chord-64-nodes', title: 'A slow lookup among 64 nodes', group: LARGE, keywords: 'fingers log N' },
     {
       name: 'chord-half-fails',
       title: 'Half of 1,024 nodes crash',
@@ -80,11 +57,7 @@ export const chordContents = (experiments: (hint: string) => LabPageEntry): LabC
     { name: 'chord-broken-two-rings', title: 'Bug: the ring splits in two', group: BROKEN },
     { name: 'chord-broken-two-rings-corrected', title: 'Corrected: the ring does not split', group: BROKEN },
     { name: 'chord-broken-no-ring', title: 'Bug: one crash breaks the ring', group: BROKEN },
-    {
-      name: 'chord-broken-no-ring-corrected',
-      title: 'Corrected: the ring survives the crash',
-      group: BROKEN,
-    },
+    { name: 'chord-broken-no-ring-corrected', title: 'Corrected: the ring survives the crash', group: BROKEN },
     {
       name: 'chord-challenge-unheard',
       title: 'Hide node 50 from node 58',

@@ -8,10 +8,7 @@ import type { DhtId } from '../../protocols/dht/identifiers.ts'
  */
 export function minIdentifierBits(scenario: Scenario): number {
   const { config, actions } = restoreNodeAndKeyNames(scenario)
-  const { nodes, keys } = config as {
-    nodes: readonly DhtId[] | { count: number }
-    keys: Record<string, unknown>
-  }
+  const { nodes, keys } = config as { nodes: readonly DhtId[] | { count: number }; keys: Record<string, unknown> }
   const actionIds = actions.flatMap(({ node, via, from, key }) => [node, via, from, key])
   const nodeIds = 'count' in nodes ? [nodes.count - 1] : nodes
   const stored = typeof keys.count === 'number' ? [keys.count - 1] : Object.keys(keys).map(Number)

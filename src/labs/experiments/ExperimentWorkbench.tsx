@@ -39,9 +39,7 @@ export function ExperimentWorkbench({
   experiments,
   urlState,
   saveUrlState,
-}: {
-  experiments: readonly Experiment[]
-} & Pick<LabPageProps, 'urlState' | 'saveUrlState'>) {
+}: { experiments: readonly Experiment[] } & Pick<LabPageProps, 'urlState' | 'saveUrlState'>) {
   const [setup, change] = useSetup(experiments, urlState, saveUrlState)
   const { experiment, drafts } = setup
   const busy = useExperimentRuns(({ work }) => work?.state === 'running' && !work.isAutomatic)

@@ -112,7 +112,4 @@ function ShuffleLine({ piece: { curve, status, reducer, isNext } }: { piece: Thu
   )
 }
 
-export default {
-  lab: 'mapreduce',
-  Drawing: JobThumbnail,
-} satisfies LabThumbnail<unknown, MapReduceConfig>
+export default { lab: 'mapreduce', Drawing: JobThumbnail } satisfies LabThumbnail<unknown, MapReduceConfig>

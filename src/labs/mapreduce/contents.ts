@@ -68,11 +68,7 @@ export const mapReduceScenariosAndPages = (experiments: (hint: string) => LabPag
       title: 'A combiner that changes the result',
       keywords: 'functions JavaScript average mean wrong',
     },
-    {
-      name: 'mapreduce-text-file',
-      title: 'Early fetching and the barrier',
-      keywords: 'HDFS a whole text slowstart',
-    },
+    { name: 'mapreduce-text-file', title: 'Early fetching and the barrier', keywords: 'HDFS a whole text slowstart' },
     { name: 'mapreduce-worker-fails', title: 'A worker crash, with another text' },
     {
       name: 'mapreduce-challenge-backup',

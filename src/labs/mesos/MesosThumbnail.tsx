@@ -95,7 +95,4 @@ function MesosThumbnail({ frame, width, height }: LabThumbnailProps<MesosNodeSta
   )
 }
 
-export default {
-  lab: 'mesos',
-  Drawing: MesosThumbnail,
-} satisfies LabThumbnail<MesosNodeState>
+export default { lab: 'mesos', Drawing: MesosThumbnail } satisfies LabThumbnail<MesosNodeState>

@@ -17,11 +17,7 @@ export const mesosContents = (experiments: (hint: string) => LabPageEntry): LabC
       title: 'Resource offers to two frameworks',
       keywords: 'allocation module two-level three agents slaves',
     },
-    {
-      name: 'mesos-drf-contended',
-      title: 'Dominant resource fairness (DRF)',
-      keywords: 'dominant shares 9 CPU 18 GB',
-    },
+    { name: 'mesos-drf-contended', title: 'Dominant resource fairness (DRF)', keywords: 'dominant shares 9 CPU 18 GB' },
     {
       name: 'mesos-drf-priority',
       title: 'Strict priority instead of DRF',

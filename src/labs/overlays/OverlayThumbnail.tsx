@@ -85,7 +85,4 @@ function OverlayThumbnail({ frame, width, height }: LabThumbnailProps<OverlayPee
   )
 }
 
-export default {
-  lab: 'overlays',
-  Drawing: OverlayThumbnail,
-} satisfies LabThumbnail<OverlayPeer>
+export default { lab: 'overlays', Drawing: OverlayThumbnail } satisfies LabThumbnail<OverlayPeer>

@@ -36,12 +36,7 @@ export const overlayContents = (experiments: (hint: string) => LabPageEntry): La
       keywords: 'leaf set node 27 joins',
       opensInKeySteps: true,
     },
-    {
-      name: 'overlays-pastry-failure',
-      title: 'Pastry: routing around a crash',
-      group: 'Pastry',
-      keywords: 'repair',
-    },
+    { name: 'overlays-pastry-failure', title: 'Pastry: routing around a crash', group: 'Pastry', keywords: 'repair' },
     {
       name: 'overlays-tapestry-lookup',
       title: 'Tapestry: publish and locate an object',

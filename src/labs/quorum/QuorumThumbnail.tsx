@@ -30,7 +30,4 @@ function QuorumThumbnail({ frame, config, width, height }: LabThumbnailProps<unk
   )
 }
 
-export default {
-  lab: 'quorum',
-  Drawing: QuorumThumbnail,
-} satisfies LabThumbnail<unknown, QuorumConfig>
+export default { lab: 'quorum', Drawing: QuorumThumbnail } satisfies LabThumbnail<unknown, QuorumConfig>

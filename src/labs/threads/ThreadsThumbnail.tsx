@@ -25,7 +25,4 @@ function ThreadsThumbnail({ frame, width, height }: LabThumbnailProps<ThreadsNod
   )
 }
 
-export default {
-  lab: 'threads',
-  Drawing: ThreadsThumbnail,
-} satisfies LabThumbnail<ThreadsNodeState>
+export default { lab: 'threads', Drawing: ThreadsThumbnail } satisfies LabThumbnail<ThreadsNodeState>

@@ -9,12 +9,7 @@ export const threadsContents = (experiments: (hint: string) => LabPageEntry): La
       keywords: 'two threads add 1 counter lost update interleaving',
       opensInKeySteps: true,
     },
-    {
-      name: 'threads-counter-lock',
-      title: 'A lock prevents the lost update',
-      group: 'Shared data',
-      keywords: 'mutex',
-    },
+    { name: 'threads-counter-lock', title: 'A lock prevents the lost update', group: 'Shared data', keywords: 'mutex' },
     { name: 'threads-semaphore', title: 'A semaphore admits two threads', group: 'Shared data' },
     {
       name: 'threads-condition',
@@ -48,18 +43,8 @@ export const threadsContents = (experiments: (hint: string) => LabPageEntry): La
       keywords: 'lost wake-up deadlock',
       opensInKeySteps: true,
     },
-    {
-      name: 'threads-smokers',
-      title: 'Cigarette smokers',
-      group: 'Classic problems',
-      keywords: 'broadcast deadlock',
-    },
-    {
-      name: 'threads-buffer',
-      title: 'Producer-consumer',
-      group: 'Design patterns',
-      keywords: 'bounded buffer',
-    },
+    { name: 'threads-smokers', title: 'Cigarette smokers', group: 'Classic problems', keywords: 'broadcast deadlock' },
+    { name: 'threads-buffer', title: 'Producer-consumer', group: 'Design patterns', keywords: 'bounded buffer' },
     {
       name: 'threads-master',
       title: 'Master-worker with message passing',

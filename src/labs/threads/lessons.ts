@@ -36,11 +36,7 @@ export const threadsLessons: LabLessons = {
         suggestion: {
           question: 'What is the result if thread A finishes before thread B starts?',
           label: 'Run A, then B',
-          run: () =>
-            editAndShowOutcome('the interleaving', (old) => ({
-              ...old,
-              actions: runInOrder('AAABBB'),
-            })),
+          run: () => editAndShowOutcome('the interleaving', (old) => ({ ...old, actions: runInOrder('AAABBB') })),
         },
       },
       'threads-counter-lock': {

@@ -11,10 +11,7 @@ export function withTiersConfig(scenario: Scenario, values: Partial<TiersConfig>
   // A hedged request needs a second replica.
   const replicas = Math.max(config.replicas, values.hedge_ms ? 2 : 1)
   const hedge_ms = replicas > 1 ? config.hedge_ms : 0
-  return {
-    ...scenario,
-    config: { ...config, hedge_ms, shards, replicas, fanOut: Math.min(config.fanOut, shards) },
-  }
+  return { ...scenario, config: { ...config, hedge_ms, shards, replicas, fanOut: Math.min(config.fanOut, shards) } }
 }
 
 /**

@@ -172,9 +172,7 @@ const ownActions = [
   defineActionSchema(
     'maintain',
     'Every live node runs stabilize() and its other maintenance procedures. The nodes take turns in identifier order.',
-    {
-      rounds: withDescription('How many times each node runs its maintenance.', integerSchema(1, MAX_ROUNDS)),
-    },
+    { rounds: withDescription('How many times each node runs its maintenance.', integerSchema(1, MAX_ROUNDS)) },
   ),
   defineActionSchema('lookup', 'Finds the node that is responsible for a key.', {
     from: startNodeSchema,

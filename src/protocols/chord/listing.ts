@@ -8,10 +8,7 @@ import type { ChordSettings } from './settings.ts'
  * 13 and 16 in the same style.
  */
 const LECTURE: readonly PseudocodeProcedure[] = [
-  defineProcedure('join', 'n.join(n′)', {
-    clear: 'pred = nil',
-    ask: 'succ = n′.find_successor(n)',
-  }),
+  defineProcedure('join', 'n.join(n′)', { clear: 'pred = nil', ask: 'succ = n′.find_successor(n)' }),
   defineProcedure('find', 'n.find_successor(id)', {
     if: 'if id ∈ (n, succ]',
     return: '  return succ',
@@ -47,10 +44,7 @@ const LECTURE: readonly PseudocodeProcedure[] = [
     successor: 'send pred and all keys to succ',
     predecessor: 'send succ to pred',
   }),
-  defineProcedure('create', 'n.create()', {
-    pred: 'pred = nil',
-    succ: 'succ = n',
-  }),
+  defineProcedure('create', 'n.create()', { pred: 'pred = nil', succ: 'succ = n' }),
 ]
 
 /**
@@ -74,11 +68,7 @@ const FINGER_LOOKUP: readonly PseudocodeProcedure[] = [
 ]
 
 /** An extra line for scenarios in which some lookups follow successors and others use fingers. */
-const BY_SUCCESSORS: PseudocodeLine = {
-  id: 'lookup.successor',
-  indent: 1,
-  text: 'if not using fingers: n′ = succ',
-}
+const BY_SUCCESSORS: PseudocodeLine = { id: 'lookup.successor', indent: 1, text: 'if not using fingers: n′ = succ' }
 
 /** Stoica et al. 2003, figure 6. */
 const FIX_FINGERS = defineProcedure('fix_fingers', 'n.fix_fingers()', {

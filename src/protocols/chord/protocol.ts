@@ -41,10 +41,7 @@ const VARIANTS = {
   corrected: 'Zave’s corrected protocol',
 } as const
 const ROUTINGS = { successor: 'routing by successors', finger: 'routing by finger tables' } as const
-const MODES = {
-  recursive: 'recursive lookups',
-  iterative: 'iterative lookups',
-} as const
+const MODES = { recursive: 'recursive lookups', iterative: 'iterative lookups' } as const
 
 /** Returns a short description of each Chord parameter that a user can set. */
 function describeChordParameters({ config }: Scenario): Record<string, string> {
@@ -220,15 +217,7 @@ function result(world: World<ChordState>): Record<string, unknown> {
       const state = world.state(id) as ChordState
       const { successor, predecessor, fingers, keys } = state
       const alive = world.status(id) === 'up'
-      return {
-        id,
-        alive,
-        successor,
-        predecessor,
-        successors: successorListOf(state),
-        fingers,
-        keys,
-      }
+      return { id, alive, successor, predecessor, successors: successorListOf(state), fingers, keys }
     }),
     operations: world.operations.map(toCheckedDhtLookup),
   }

@@ -4,8 +4,6 @@ import { LEGACY_DHT_MILESTONE_LABELS } from './releasedLabels.ts'
 
 /** The milestones of the actions that Chord and the other overlays share. */
 export const dhtMilestones = defineMilestones(
-  {
-    failNodes: (count: number) => formatCountWithSeparators(count, 'node crashes', 'nodes crash'),
-  },
+  { failNodes: (count: number) => formatCountWithSeparators(count, 'node crashes', 'nodes crash') },
   LEGACY_DHT_MILESTONE_LABELS,
 )

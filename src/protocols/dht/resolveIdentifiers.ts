@@ -20,10 +20,7 @@ export function convertIdentifiersToNumbers(document: Fields): ResolvedScenarioD
   }
   if (Array.isArray(allowed)) numeric.allowed = allowed.map((item: unknown) => withNumbersIn(item, ['nodes']))
   const named = hashNodeAndKeyNames(numeric)
-  return {
-    ...named,
-    faults: [...collisions(config, 'keys'), ...collisions(config, 'state'), ...named.faults],
-  }
+  return { ...named, faults: [...collisions(config, 'keys'), ...collisions(config, 'state'), ...named.faults] }
 }
 
 function toNumber(value: unknown): unknown {

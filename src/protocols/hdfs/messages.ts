@@ -57,12 +57,7 @@ export type HdfsMessage =
       readonly at: number
     }
   /** Writer to namenode: the file is complete. The first writer to complete a name wins. Answered by `completed`. */
-  | {
-      readonly kind: 'complete'
-      readonly writer: string
-      readonly file: string
-      readonly blocks: readonly BlockInfo[]
-    }
+  | { readonly kind: 'complete'; readonly writer: string; readonly file: string; readonly blocks: readonly BlockInfo[] }
   /** `taken` is set if another file already has this name. The namenode has then discarded the user's file. */
   | {
       readonly kind: 'completed'

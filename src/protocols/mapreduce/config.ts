@@ -310,10 +310,7 @@ const ownActions = [
   defineActionSchema(
     'delete',
     'Deletes a file. The namenode forgets the file name immediately, and the datanodes delete the blocks later.',
-    {
-      client: user,
-      file: anyFile,
-    },
+    { client: user, file: anyFile },
   ),
 ] as const
 

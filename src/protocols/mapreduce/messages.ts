@@ -52,12 +52,7 @@ export type JobMessage =
    * `forget`: the master had marked the worker dead, so the worker must discard its tasks. `pings`: a job is running,
    * so the worker should expect pings.
    */
-  | {
-      readonly kind: 'registered'
-      readonly epoch: number
-      readonly forget: boolean
-      readonly pings: boolean
-    }
+  | { readonly kind: 'registered'; readonly epoch: number; readonly forget: boolean; readonly pings: boolean }
   /** Master to worker: assigns a task. This is step (2) in figure 1 of the MapReduce paper. */
   | { readonly kind: 'assignMap'; readonly task: number; readonly attempt: number; readonly split: InputSplit }
   | {
@@ -77,18 +72,8 @@ export type JobMessage =
       readonly complete: boolean
       readonly sources: readonly MapOutputLocation[]
     }
-  | {
-      readonly kind: 'mapDone'
-      readonly task: number
-      readonly attempt: number
-      readonly report: MapTaskReport
-    }
-  | {
-      readonly kind: 'reduceDone'
-      readonly task: number
-      readonly attempt: number
-      readonly report: ReduceTaskReport
-    }
+  | { readonly kind: 'mapDone'; readonly task: number; readonly attempt: number; readonly report: MapTaskReport }
+  | { readonly kind: 'reduceDone'; readonly task: number; readonly attempt: number; readonly report: ReduceTaskReport }
   | { readonly kind: 'attemptFailed'; readonly attempt: TaskAttemptId; readonly why: EncodedJobFailure }
   /** Master to worker: stop an attempt that is no longer needed. */
   | { readonly kind: 'kill'; readonly attempt: TaskAttemptId }
@@ -167,12 +152,7 @@ export type HdfsUserCommand =
 /** The description of an operation in a run: the job, a task attempt, or a user's HDFS request. */
 export type MapReduceOperation =
   | { readonly do: 'job' }
-  | {
-      readonly do: 'attempt'
-      readonly attempt: TaskAttemptId
-      readonly worker: string
-      readonly backup: boolean
-    }
+  | { readonly do: 'attempt'; readonly attempt: TaskAttemptId; readonly worker: string; readonly backup: boolean }
   | { readonly do: 'rebalance' }
   | HdfsUserCommand
 

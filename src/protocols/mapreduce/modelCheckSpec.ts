@@ -78,10 +78,7 @@ function canonicalMaster(m: MapReduceMasterState, { patience, speculative }: Map
     ...task,
     attempts: isOver
       ? []
-      : task.attempts.map((record) => ({
-          ...record,
-          startedTick: speculative ? record.startedTick - job.tick : 0,
-        })),
+      : task.attempts.map((record) => ({ ...record, startedTick: speculative ? record.startedTick - job.tick : 0 })),
   })
   const ticks = speculative && !isOver ? {} : { mapTicks: NO_TICKS, reduceTicks: NO_TICKS }
   return {
@@ -124,11 +121,7 @@ function canonicalWorker(w: MapReduceWorkerState): MapReduceWorkerState {
 
 function canonicalMapAttempt(a: MapAttempt): MapAttempt {
   if (a.phase === 'reading' || a.phase === 'mapping') return a
-  return {
-    ...a,
-    read: { ...a.read, data: '', block: null, blockBytes: 0, locations: [], timer: null },
-    timers: [],
-  }
+  return { ...a, read: { ...a.read, data: '', block: null, blockBytes: 0, locations: [], timer: null }, timers: [] }
 }
 
 function canonicalReduceAttempt(a: ReduceAttempt): ReduceAttempt {
@@ -136,14 +129,7 @@ function canonicalReduceAttempt(a: ReduceAttempt): ReduceAttempt {
   // The order and origin of the fetched partitions do not affect the result.
   const pieces = a.pieces.map((piece) => ({ ...piece, attempt: 0, worker: '' })).sort((x, y) => x.map - y.map)
   if (a.phase === 'copying') return { ...a, copied, pieces }
-  const past = {
-    copied,
-    sources: a.sources.map(() => null),
-    version: 0,
-    queue: [],
-    stalled: [],
-    fetching: null,
-  }
+  const past = { copied, sources: a.sources.map(() => null), version: 0, queue: [], stalled: [], fetching: null }
   if (a.phase === 'sorting') return { ...a, ...past, pieces }
   const written = { ...past, pieces: [], grouped: null, output: null, timer: null }
   return { ...a, ...written, write: a.phase === 'writing' ? a.write : null }

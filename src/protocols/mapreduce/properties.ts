@@ -138,11 +138,7 @@ function checkOutputFile(
   const known = outputFileChecks.get(blocks)
   if (known !== undefined) return known
   const pairs = parsePairs(readHdfsFileContent(blocks, cluster.workers) ?? '')
-  const part = {
-    words: pairs.length,
-    sum: sumOf(pairs),
-    wrong: wrongPairs(pairs, expected),
-  }
+  const part = { words: pairs.length, sum: sumOf(pairs), wrong: wrongPairs(pairs, expected) }
   outputFileChecks.set(blocks, part)
   return part
 }

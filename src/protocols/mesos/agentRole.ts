@@ -193,11 +193,7 @@ function runTask(
       : ctx.setTimer({ kind: 'taskEnds', framework, task, attempt }, duration_us, 'background')
   a.tasks.push({ framework, task, job, attempt, ...copyResources(launch), duration_us, operation, timer })
   sendStatusUpdate(a, { framework, task, attempt, state: 'running' }, ctx)
-  ctx.explain?.({
-    line: 'run.executor',
-    value: 'no executor',
-    outcome: isFirst,
-  })
+  ctx.explain?.({ line: 'run.executor', value: 'no executor', outcome: isFirst })
   ctx.explain?.({
     line: 'run.start',
     value: `${framework}, ${task}`,

@@ -25,10 +25,7 @@ export function mesosListing(config: MesosConfig): readonly PseudocodeProcedure[
       state: 'task.state = state; acknowledge',
       requeue: 'if task was lost: requeue it',
     }),
-    defineProcedure('submit', 'f.submit(tasks)', {
-      queue: 'add tasks to the queue',
-      revive: 'send revive to master',
-    }),
+    defineProcedure('submit', 'f.submit(tasks)', { queue: 'add tasks to the queue', revive: 'send revive to master' }),
     defineProcedure('wishes', 'master.suppress(f), master.revive(f)', {
       'suppress.note': 'suppress: stop offers to f',
       'revive.note': 'revive: resume, clear f’s filters',

@@ -71,12 +71,7 @@ export type MesosMessage =
       readonly tasks: readonly MesosTaskAttempt[]
       readonly updates: readonly TaskStatusUpdate[]
     }
-  | {
-      readonly kind: 'runTask'
-      readonly session: number
-      readonly launch: TaskLaunch
-      readonly info: FrameworkInfo
-    }
+  | { readonly kind: 'runTask'; readonly session: number; readonly launch: TaskLaunch; readonly info: FrameworkInfo }
   /**
    * Sent by an agent to the master, which forwards it to the framework. `session` is null if the master created the
    * update.
@@ -186,18 +181,10 @@ export type MesosCommand =
       readonly launches: readonly UserRequestedTaskLaunch[]
       readonly refuse_us: Microseconds | null
     }
-  | {
-      readonly do: 'decline'
-      readonly agents: readonly string[] | null
-      readonly refuse_us: Microseconds | null
-    }
+  | { readonly do: 'decline'; readonly agents: readonly string[] | null; readonly refuse_us: Microseconds | null }
   | { readonly do: 'revive' }
   | { readonly do: 'suppress' }
-  | {
-      readonly do: 'configure'
-      readonly refuse_us: Microseconds | null
-      readonly suppresses: boolean | null
-    }
+  | { readonly do: 'configure'; readonly refuse_us: Microseconds | null; readonly suppresses: boolean | null }
   // Commands for an agent
   | { readonly do: 'finish'; readonly framework: string; readonly task: string }
 

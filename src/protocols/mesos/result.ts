@@ -21,11 +21,7 @@ import type { MesosMasterState, MesosNodeState, MesosTaskAttempt } from './state
 
 /** The subject of an operation: an offer, a task attempt or an agent's membership. */
 export type MesosOperationDescription =
-  | {
-      readonly of: 'offer'
-      readonly framework: string
-      readonly resources: Readonly<Record<string, Resources>>
-    }
+  | { readonly of: 'offer'; readonly framework: string; readonly resources: Readonly<Record<string, Resources>> }
   | ({ readonly of: 'task'; readonly agent: string; readonly session: number } & MesosTaskAttempt & Resources)
   | { readonly of: 'agent'; readonly agent: string; readonly session: number; readonly total: Resources }
 
@@ -95,15 +91,7 @@ function agentRows(world: World<MesosNodeState>, master: MesosMasterState) {
     const { allocated, offered, free } = entry ?? { allocated: NO_RESOURCES, offered: NO_RESOURCES, free: NO_RESOURCES }
     const status = world.status(address) === 'up' ? (entry?.state ?? 'unregistered') : 'down'
     return [
-      {
-        name,
-        total: state.total,
-        allocated,
-        offered,
-        free,
-        state: status,
-        executors: Object.keys(state.executors),
-      },
+      { name, total: state.total, allocated, offered, free, state: status, executors: Object.keys(state.executors) },
     ]
   })
 }

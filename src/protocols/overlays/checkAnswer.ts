@@ -19,10 +19,7 @@ export function checkOverlayAnswer(
   const { owner, value } = result as DhtLookupResult
   const { groundTruth, overlay } = getOverlayGlobalView(world)
   const responsible = groundTruth.ownerOf((description as DhtOperation).key) ?? null
-  return {
-    ok: owner !== null && (owner === responsible || (value !== null && overlay.readsAnyReplica)),
-    responsible,
-  }
+  return { ok: owner !== null && (owner === responsible || (value !== null && overlay.readsAnyReplica)), responsible }
 }
 
 /** Whether an answer names the wrong node. A failed lookup names no node, so it does not count as wrong. */

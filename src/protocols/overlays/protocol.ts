@@ -50,10 +50,7 @@ function addOverlayDuplicateSuppression(behavior: OverlayBehavior): OverlayBehav
   return {
     ...behavior,
     role: (address) =>
-      withDuplicateSuppression(behavior.role(address), () => true, {
-        line: 'receive.duplicate',
-        routine: true,
-      }),
+      withDuplicateSuppression(behavior.role(address), () => true, { line: 'receive.duplicate', routine: true }),
   }
 }
 

@@ -46,10 +46,7 @@ export function createOverlayBehavior(
     },
     onRecover: clearPendingOverlayWork,
   }
-  return {
-    role: () => role,
-    spawn: (_, command) => (command.do === 'join' ? overlay.initialState(rules) : undefined),
-  }
+  return { role: () => role, spawn: (_, command) => (command.do === 'join' ? overlay.initialState(rules) : undefined) }
 }
 
 /** A node that rejoins discards its routing tables but keeps its keys. */

@@ -18,18 +18,7 @@ export function getOverlaySettings({
 }: Pick<Scenario, 'config' | 'network' | 'without'>): OverlaySettings {
   const { overlay, bits, dimensions, digitBits, leaves, backups, k, alpha } = config as OverlayConfig
   const timeout_us = dhtRequestTimeoutFor(network.latency_ms)
-  return Object.freeze({
-    overlay,
-    bits,
-    dimensions,
-    digitBits,
-    leaves,
-    backups,
-    k,
-    alpha,
-    timeout_us,
-    without,
-  })
+  return Object.freeze({ overlay, bits, dimensions, digitBits, leaves, backups, k, alpha, timeout_us, without })
 }
 
 /** The lines of the listing that the user can disable. */

@@ -27,13 +27,7 @@ const quorumMutations: readonly CodeMutation[] = [
 ]
 
 /** The defaults that the validation below depends on. */
-const DEFAULTS = {
-  placement: {},
-  scheme: 'quorum',
-  ackAfter: 0,
-  merkleDepth: 3,
-  versions: 'timestamp',
-} as const
+const DEFAULTS = { placement: {}, scheme: 'quorum', ackAfter: 0, merkleDepth: 3, versions: 'timestamp' } as const
 
 /** The scenario format of the quorum lab: the schema and the checks that involve several fields. */
 export const quorumScenarioFormat: ScenarioFormat = {

@@ -195,18 +195,8 @@ type OperationMessage =
  * `handoff` delivers a hint to its intended replica, and `handedOff` acknowledges it. Neither belongs to an operation.
  */
 type HandoffMessage =
-  | {
-      readonly kind: 'handoff'
-      readonly operation?: undefined
-      readonly key: string
-      readonly copy: ReplicaValue
-    }
-  | {
-      readonly kind: 'handedOff'
-      readonly operation?: undefined
-      readonly key: string
-      readonly copy: ReplicaValue
-    }
+  | { readonly kind: 'handoff'; readonly operation?: undefined; readonly key: string; readonly copy: ReplicaValue }
+  | { readonly kind: 'handedOff'; readonly operation?: undefined; readonly key: string; readonly copy: ReplicaValue }
 
 export type QuorumMessage = OperationMessage | HandoffMessage | AntiEntropyMessage | LeaderBasedReplicationMessage
 

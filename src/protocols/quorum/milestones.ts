@@ -54,8 +54,6 @@ export const quorumMilestones = defineMilestones(
  * its legacy label, which old scenario files refer to, is different.
  */
 export const quorumLeaderMilestones = defineMilestones(
-  {
-    getOk: (...values: string[]) => `Read returns ${truncateQuorumLabel(formatValues(values))}`,
-  },
+  { getOk: (...values: string[]) => `Read returns ${truncateQuorumLabel(formatValues(values))}` },
   LEGACY_LEADER_MILESTONE_LABELS,
 )

@@ -39,11 +39,7 @@ import { createLeaderBasedReplicaRole } from './scheme/leader.ts'
 import { createQuorumSettings } from './settings.ts'
 import { findUnfinishedQuorumWork } from './stuckWork.ts'
 
-const SCHEMES = {
-  quorum: 'quorum consensus',
-  leader: 'a leader',
-  everyone: 'unordered writes',
-} as const
+const SCHEMES = { quorum: 'quorum consensus', leader: 'a leader', everyone: 'unordered writes' } as const
 const READS = {
   none: 'no read repair',
   asyncRepair: 'asynchronous read repair',
@@ -51,10 +47,7 @@ const READS = {
   writeBack: 'write-back',
 } as const
 const VERSIONS = { timestamp: 'timestamps', vectorClock: 'vector clocks' } as const
-const UNREACHABLE = {
-  refuse: 'failing without a quorum',
-  answerLocal: 'responding without a quorum',
-} as const
+const UNREACHABLE = { refuse: 'failing without a quorum', answerLocal: 'responding without a quorum' } as const
 
 /**
  * Returns the display text of each parameter of a quorum scenario. Omits the parameters that the scheme does not use.
@@ -243,11 +236,7 @@ function createQuorumInvariantMonitors(world: World<QuorumNodeState>): Invariant
     const replicas = (latest[0]?.description as QuorumRequest | undefined)?.replicas ?? []
     const copies = replicas.map((name) => {
       const state = world.state(name)
-      return {
-        name,
-        up: world.status(name) === 'up',
-        copy: state?.role === 'replica' ? state.copies[key] : undefined,
-      }
+      return { name, up: world.status(name) === 'up', copy: state?.role === 'replica' ? state.copies[key] : undefined }
     })
     return !areLatestPutsOnWriteQuorum({ latest, copies })
   }

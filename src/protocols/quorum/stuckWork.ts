@@ -92,10 +92,7 @@ function suggestRetry(operation: UserOperation, world: QuorumWorld, { read }: Qu
     request.do === 'put'
       ? { do: 'put', client, key: request.key, value: request.value }
       : { do: 'get', client, key: request.key }
-  return {
-    says,
-    remedy: createRemedy(obstacles, request.do === 'put' ? 'retry the write' : 'retry the read', [retry]),
-  }
+  return { says, remedy: createRemedy(obstacles, request.do === 'put' ? 'retry the write' : 'retry the read', [retry]) }
 }
 
 const TOO_FEW = say`too few replicas replied`

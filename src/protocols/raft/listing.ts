@@ -52,10 +52,7 @@ export function createRaftPseudocode({ preVote, readIndex, noop, membership }: R
     defineProcedure('serve', 'on client request', {
       redirect: 'if not leader: redirect the client',
       known: 'if duplicate: resend the saved reply',
-      ...(readIndex && {
-        read: 'if read: wait for heartbeat replies',
-        confirm: '  from a majority, then reply',
-      }),
+      ...(readIndex && { read: 'if read: wait for heartbeat replies', confirm: '  from a majority, then reply' }),
       append: 'append the command to the log',
       send: 'send AppendEntries to all',
     }),

@@ -50,10 +50,5 @@ export function explainMissingRaftLeader(world: World<RaftNodeState>): StuckWork
   const remedy = world.networkPartition
     ? { label: 'Heal the network', actions: [{ do: 'heal' }] }
     : { label: 'Recover all servers', actions: down.map(([node]) => ({ do: 'recover', node })) }
-  return [
-    {
-      says: say`Too few servers can reach each other to form a majority, so no entry can be committed`,
-      remedy,
-    },
-  ]
+  return [{ says: say`Too few servers can reach each other to form a majority, so no entry can be committed`, remedy }]
 }

@@ -24,11 +24,7 @@ export type RequestBetweenLayers =
   // The requests that store a job's output, in order. A reducer sends `results` to the store client. For each word, the
   // client sends `lookup` to a Chord node, which finds the key's owner and sends it `introduce`. The owner sends the
   // client `placed`, which lists the replica nodes.
-  | {
-      readonly do: 'results'
-      readonly reduce: number
-      readonly pairs: readonly (readonly [string, string])[]
-    }
+  | { readonly do: 'results'; readonly reduce: number; readonly pairs: readonly (readonly [string, string])[] }
   | { readonly do: 'lookup' | 'introduce'; readonly key: DhtId }
   | { readonly do: 'placed'; readonly key: DhtId; readonly nodes: readonly DhtId[] }
   // From a restarted machine to the store client.

@@ -45,10 +45,7 @@ export function createMapReduceLayerRoles(
   const roles: Readonly<Record<Address, AnyRole>> = {
     [MAPREDUCE_CLIENT]: clientWithTimeout(settings, stackJobTimeout_s(config)),
     [MAPREDUCE_MASTER]: createJobtrackerOnMesos(settings),
-    [NAMENODE]: namenodeRole({
-      ...settings,
-      patience: Math.ceil(datanode_timeout_s / config.heartbeat_s),
-    }) as AnyRole,
+    [NAMENODE]: namenodeRole({ ...settings, patience: Math.ceil(datanode_timeout_s / config.heartbeat_s) }) as AnyRole,
   }
   const onMachine = storingWorker(settings)
   return (address) => roles[address] ?? onMachine

@@ -45,9 +45,7 @@ export const threadsActionSchema = v.variant('do', [
   defineActionSchema(
     'run',
     'Runs the next line of code of one thread. Nothing happens if that thread is blocked or finished.',
-    {
-      node: withDescription('The name of the thread.', name),
-    },
+    { node: withDescription('The name of the thread.', name) },
   ),
   defineActionSchema('chance', 'From now on, the scheduler picks a random thread to run each line.', {}),
   ...commonActionSchemas(name),

@@ -78,10 +78,7 @@ export function createCacheReplicaRole({ cacheSize }: TiersConfig, code: CodeVar
 function clearCache(replica: CacheReplicaState, ctx: TiersContext, says: ReturnType<typeof say>): void {
   replica.cache = []
   replica.versions = {}
-  ctx.announce?.({
-    says,
-    milestone: tiersMilestones.clearCache(ctx.self),
-  })
+  ctx.announce?.({ says, milestone: tiersMilestones.clearCache(ctx.self) })
 }
 
 /** Marks a key as the most recently used. Returns false if the key is not cached. */

@@ -21,15 +21,7 @@ export function* createInitialTiersNodes(config: TiersConfig): Generator<[string
     for (const name of getShardReplicas(shard, config))
       yield [
         name,
-        {
-          role: 'copy',
-          shard,
-          cache: popular.toReversed(),
-          versions: {},
-          hits: 0,
-          misses: 0,
-          isStalled: false,
-        },
+        { role: 'copy', shard, cache: popular.toReversed(), versions: {}, hits: 0, misses: 0, isStalled: false },
       ]
   }
   yield [INDEX_NODE, { role: 'index', line: [], versions: {}, refused: 0 }]

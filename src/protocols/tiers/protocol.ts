@@ -46,10 +46,7 @@ const tiersModelCheckSpec: ModelCheckSpec<TiersNodeState, TiersMessage, TiersTim
     if (state.role === 'web')
       return {
         ...state,
-        open: state.open.map((item) => ({
-          ...item,
-          missing: item.missing.toSorted((a, b) => (a < b ? -1 : 1)),
-        })),
+        open: state.open.map((item) => ({ ...item, missing: item.missing.toSorted((a, b) => (a < b ? -1 : 1)) })),
       }
     return state.role === 'database' ? { ...state, reads: 0 } : state
   },

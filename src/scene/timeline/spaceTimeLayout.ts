@@ -229,11 +229,7 @@ export function layOutSpaceTimeDiagram(
     events.push({ step: index, glyph, changed: isChange(step, recording), x: axis.x(index), y })
   }
   const states = (address: Address) => laneSegments(recording, address, { first: axis.first, last }, axis, source)
-  const lanes = addresses.map((address, i) => ({
-    address,
-    y: heights[i] as number,
-    stretches: states(address),
-  }))
+  const lanes = addresses.map((address, i) => ({ address, y: heights[i] as number, stretches: states(address) }))
   return { lanes, events, world, messages, scale }
 }
 
@@ -363,11 +359,7 @@ function layOutMessageArrow(
   const to = isLostInTransit || endStep === sentStep ? lossPoint(from, arrives, endStep > sentStep) : arrives
   const bump = y1 === y2 ? Math.min(8, spacing * 0.45) : 0
   const marks = { id, sentStep, endStep, lost, from, to, bump }
-  return {
-    ...marks,
-    line: linePath(marks, scale),
-    head: lost ? crossPath(to, 4 * scale) : headPath(marks, scale),
-  }
+  return { ...marks, line: linePath(marks, scale), head: lost ? crossPath(to, 4 * scale) : headPath(marks, scale) }
 }
 
 /**
@@ -375,10 +367,7 @@ function layOutMessageArrow(
  * the loss (`to.x`). Otherwise it lies partway along the line from `from` to `to`.
  */
 function lossPoint(from: Point, to: Point, atItsEnd: boolean): Point {
-  return {
-    x: atItsEnd ? to.x : from.x + (to.x - from.x) * LOSS_POSITION,
-    y: from.y + (to.y - from.y) * LOSS_POSITION,
-  }
+  return { x: atItsEnd ? to.x : from.x + (to.x - from.x) * LOSS_POSITION, y: from.y + (to.y - from.y) * LOSS_POSITION }
 }
 
 function linePath(
@@ -400,10 +389,7 @@ function headPath({ from, to, bump }: Pick<MessageArrow, 'from' | 'to' | 'bump'>
   const ux = (to.x - origin.x) / length
   const uy = (to.y - origin.y) / length
   const wing = (side: number) =>
-    formatSvgPoint({
-      x: tip.x - (ux * 7.5 + side * uy * 3.7) * scale,
-      y: tip.y - (uy * 7.5 - side * ux * 3.7) * scale,
-    })
+    formatSvgPoint({ x: tip.x - (ux * 7.5 + side * uy * 3.7) * scale, y: tip.y - (uy * 7.5 - side * ux * 3.7) * scale })
   return `M${formatSvgPoint(tip)}L${wing(1)}L${wing(-1)}Z`
 }
 

@@ -25,10 +25,7 @@ export function validateChallengeActions(
   const isUsedUp = countChallengeActionsLeft(allowed, actions) !== undefined
   const text = `In this challenge, you may only ${describeAllowedChallengeActions(allowed)}.`
   return [
-    {
-      path: '',
-      text: isUsedUp ? `${text} You have already used that move. Step back, or click “Try again”.` : text,
-    },
+    { path: '', text: isUsedUp ? `${text} You have already used that move. Step back, or click “Try again”.` : text },
   ]
 }
 

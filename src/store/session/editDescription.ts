@@ -23,11 +23,7 @@ export function withEditDescription(protocol: AnyProtocol, edited: Scenario, ori
   const changes = [...findParameterChanges(protocol, edited, original), ...restoredLines(protocol, edited, original)]
   const from = `“${original.title}”`
   if (changes.length === 0) {
-    return {
-      ...edited,
-      title: `${from} with your actions`,
-      summary: `This is ${from} with your own actions added.`,
-    }
+    return { ...edited, title: `${from} with your actions`, summary: `This is ${from} with your own actions added.` }
   }
   const whole = `${LIST.format(changes.map(({ now }) => now))} in ${from}`
   return {

@@ -134,11 +134,7 @@ export function StageFigure({
     if (box.current === null || 'line' in request) return false
     const { instruction } = request
     if ('message' in request) {
-      setMenu({
-        message: request.message,
-        at: getMenuPosition(box.current, 'message', request.message),
-        instruction,
-      })
+      setMenu({ message: request.message, at: getMenuPosition(box.current, 'message', request.message), instruction })
       return true
     }
     const node = request.nodes.find((node) => ids.includes(node)) ?? ids[0]

@@ -138,10 +138,7 @@ export function TimelinePlot({ opened, lab }: { opened: LoadedRun; lab: Timeline
       {!phone && lastRevealedStep < length && (
         <HiddenAnswerPlaceholder
           className={styles.cover}
-          style={{
-            left: playheadX + 10,
-            height: rows.lanes.bottom + 4,
-          }}
+          style={{ left: playheadX + 10, height: rows.lanes.bottom + 4 }}
         >
           Hidden while you predict
         </HiddenAnswerPlaceholder>

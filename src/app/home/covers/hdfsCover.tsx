@@ -12,12 +12,7 @@ const EXPECTED = { fill: 'var(--join-tint)', stroke: 'var(--join)', strokeDashar
 function Drawing({ frame }: { frame: Frame<unknown> }) {
   const { racks } = buildHdfsViewModel(frame, frame.config as MapReduceConfig)
   const datanodes = racks.flatMap(({ datanodes }, column) =>
-    datanodes.map(({ name, blocks }, row) => ({
-      name,
-      blocks,
-      x: 6 + RACK_PITCH * column,
-      y: 53 + 36 * row,
-    })),
+    datanodes.map(({ name, blocks }, row) => ({ name, blocks, x: 6 + RACK_PITCH * column, y: 53 + 36 * row })),
   )
   const transfers = frame.inFlight.flatMap((message) => {
     const [from, to] = [message.from, message.to].map((end) => datanodes.find(({ name }) => name === end))

@@ -14,10 +14,7 @@ import {
 
 /** The planned length of the lecture in minutes. It is stored for this window only. */
 const usePlannedDuration = create<{ readonly minutes: number }>()(
-  persist(() => ({ minutes: 90 }), {
-    name: 'clusterscope.planned',
-    storage: createJSONStorage(() => sessionStorage),
-  }),
+  persist(() => ({ minutes: 90 }), { name: 'clusterscope.planned', storage: createJSONStorage(() => sessionStorage) }),
 )
 
 const MINUTE_ms = 60_000

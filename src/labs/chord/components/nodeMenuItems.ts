@@ -25,10 +25,7 @@ const MAINTENANCE_ITEMS: Partial<Record<ChordMaintenanceProcedure, Pick<MenuItem
     label: 'Check predecessor',
     hint: 'Ping the predecessor. If it does not reply, set the predecessor pointer to nil.',
   },
-  reconcile: {
-    label: 'Reconcile',
-    hint: 'Rebuild this node’s successor list from the list that its successor keeps',
-  },
+  reconcile: { label: 'Reconcile', hint: 'Rebuild this node’s successor list from the list that its successor keeps' },
   update: { label: 'Update', hint: 'Remove dead nodes from the front of the successor list' },
 }
 

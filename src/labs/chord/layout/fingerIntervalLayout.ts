@@ -57,10 +57,7 @@ export function layOutFingerIntervalLabels(
     const width = estimateTextWidth(text, (isHighlighted ? LABEL.highlightedFontSize : LABEL.fontSize) * zoom)
     const edge = ringPointAtAngle(layout, angle, (FINGER_INTERVAL_OFFSET.outside + LABEL.gap) * layout.zoom)
     const side = (value: number) => clamp(2.5 * value, -1, 1)
-    const at = {
-      x: edge.x + (side(Math.sin(angle)) * width) / 2,
-      y: edge.y - (side(Math.cos(angle)) * height) / 2.5,
-    }
+    const at = { x: edge.x + (side(Math.sin(angle)) * width) / 2, y: edge.y - (side(Math.cos(angle)) * height) / 2.5 }
     return { text, at, width, isHighlighted }
   }
   const isFree = ({ at, width }: FingerIntervalLabel) =>

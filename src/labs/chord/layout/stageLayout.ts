@@ -37,14 +37,7 @@ const CARDS_RIGHT = { full: 236, long: 256, small: 180 } as const
 const BESIDE_RING = { left: 72, right: 54 } as const
 /** A larger ring has longer identifiers, which need wider cards. */
 export const MAX_RING_SIZE_FOR_NARROW_CARDS = 10_000
-const SUMMARY = {
-  minWidth: 264,
-  maxWidth: 340,
-  share: 0.3,
-  margin: 24,
-  minHeight: 410,
-  minRadius: 130,
-} as const
+const SUMMARY = { minWidth: 264, maxWidth: 340, share: 0.3, margin: 24, minHeight: 410, minRadius: 130 } as const
 
 const cardsRight = (size: number) => (size > MAX_RING_SIZE_FOR_NARROW_CARDS ? CARDS_RIGHT.long : CARDS_RIGHT.full)
 

@@ -3,11 +3,7 @@ import { createConfigFieldBinder, editScenarioConfig } from '../../../store/sess
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 
-const VARIANTS = {
-  lecture: 'Lecture slides',
-  paper: 'Chord paper (2003)',
-  corrected: 'Corrected (Zave 2017)',
-} as const
+const VARIANTS = { lecture: 'Lecture slides', paper: 'Chord paper (2003)', corrected: 'Corrected (Zave 2017)' } as const
 const ROUTINGS = { successor: 'Successors only', finger: 'Finger tables' } as const
 const MODES = { recursive: 'Recursive', iterative: 'Iterative' } as const
 

@@ -126,12 +126,7 @@ interface FieldProps {
 function Field({ parameter, draft, isMain, isIdle, error, onChange }: FieldProps) {
   const id = useId()
   const title = formatParameterName(parameter.name)
-  const shared = {
-    id,
-    disabled: isIdle,
-    'aria-describedby': `${id}-help`,
-    'aria-invalid': error !== undefined,
-  }
+  const shared = { id, disabled: isIdle, 'aria-describedby': `${id}-help`, 'aria-invalid': error !== undefined }
   return (
     <div className={styles.field} data-parameter={parameter.name} data-aside={isMain ? undefined : true}>
       {parameter.name === 'seed' && parameter.kind === 'number' ? (

@@ -81,12 +81,7 @@ export const useExperimentRuns = create<ExperimentRunsState>()((set, get) => {
     const earlier = get().entries.filter((entry) => entry.experiment === name)
     const number = 1 + (max(earlier, (entry) => entry.number) ?? 0)
     let entry: ExperimentRunEntry = { number, experiment: name, values, sweep, results: [] }
-    const work = {
-      entry,
-      title: definition?.title ?? experiment.title,
-      isAutomatic,
-      startedAt_ms: performance.now(),
-    }
+    const work = { entry, title: definition?.title ?? experiment.title, isAutomatic, startedAt_ms: performance.now() }
     set({ work: { ...work, state: 'running', share: 0 } })
     let isOver = false
     const terminate = startExperimentWorker({ experiment: name, points, folder: document.baseURI }, (report) => {

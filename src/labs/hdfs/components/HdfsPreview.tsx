@@ -42,12 +42,7 @@ export function HdfsPreview({ frame, config, width, height }: LabThumbnailProps<
     const rack = racks[i] as PixelRect
     const each = (rack.height - GAP) / datanodes.length
     datanodes.forEach(({ name }, k) => {
-      boxes.set(name, {
-        x: rack.x + GAP,
-        y: rack.y + GAP + k * each,
-        width: rack.width - 2 * GAP,
-        height: each - GAP,
-      })
+      boxes.set(name, { x: rack.x + GAP, y: rack.y + GAP + k * each, width: rack.width - 2 * GAP, height: each - GAP })
     })
   })
   const datanodes = viewModel.racks.flatMap((rack) => rack.datanodes)

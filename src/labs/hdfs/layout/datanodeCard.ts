@@ -74,12 +74,7 @@ export function layOutDatanodeCard(
     height: card.height - head - inset - (hasHeartbeats ? 24 * zoom : inset),
   }
   const { daemons, disk } = layers.daemons && !isTiny ? layOutDaemons(area, zoom) : { daemons: undefined, disk: area }
-  const id = {
-    x: card.x + margin,
-    y: isNarrow ? card.y + inset : area.y + (area.height - height) / 2,
-    width,
-    height,
-  }
+  const id = { x: card.x + margin, y: isNarrow ? card.y + inset : area.y + (area.height - height) / 2, width, height }
   const hasFill = !isNarrow && area.height >= height + 16 * zoom
   return {
     id,

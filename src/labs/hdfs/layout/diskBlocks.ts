@@ -92,11 +92,7 @@ export function layOutDatanodes(
     const empty = Array.from({ length: slotCount }, (_, k) => k).filter((k) => !slots.includes(k))
     return {
       ...shape,
-      blockShapes: blocks.map((block, k) => ({
-        ...block,
-        ...slotBox(slots[k] as number),
-        label: label(block.id),
-      })),
+      blockShapes: blocks.map((block, k) => ({ ...block, ...slotBox(slots[k] as number), label: label(block.id) })),
       free: empty.slice(0, Math.max(0, slotsOn(viewModel) - blocks.length)).map(slotBox),
       count: undefined,
     }

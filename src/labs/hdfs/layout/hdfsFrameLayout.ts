@@ -60,8 +60,5 @@ function layOutQueue(
   const rowHeight = isShort ? fontSizes.text + 6 * zoom : 31 * zoom
   const top = queue.y + fontSizes.text + (isShort ? 9 : 22) * zoom
   const fits = Math.max(1, Math.floor((queue.y + queue.height - top - (isShort ? 0 : 4 * zoom)) / rowHeight))
-  return {
-    rows: lacking.slice(0, fits).map((lack, i) => ({ lack, y: top + i * rowHeight })),
-    rowHeight,
-  }
+  return { rows: lacking.slice(0, fits).map((lack, i) => ({ lack, y: top + i * rowHeight })), rowHeight }
 }

@@ -101,10 +101,7 @@ function stacked({ x, y, width, height }: PixelRect): Pick<HdfsLayout, 'client' 
 
 function splitNamenodeBox({ x, y, width, height }: PixelRect, zoom: number): Pick<HdfsLayout, 'map' | 'queue'> {
   const right = Math.min(0.54 * width, Math.max(230 * zoom, Math.min(300 * zoom, 0.37 * width)))
-  return {
-    map: { x, y, width: width - right, height },
-    queue: { x: x + width - right, y, width: right, height },
-  }
+  return { map: { x, y, width: width - right, height }, queue: { x: x + width - right, y, width: right, height } }
 }
 
 /** Places the racks side by side. Each rack is as wide as its columns of datanodes. */
@@ -126,11 +123,7 @@ function placeRacks(
     const count = sum(columns)
     const free = area.width - (racks.length - 1) * between - racks.length * 2 * pad
     const inner = (count - racks.length) * 2 * gap
-    return {
-      columns,
-      width: (free - inner) / count,
-      height: (area.height - label - pad - (rows - 1) * gap) / rows,
-    }
+    return { columns, width: (free - inner) / count, height: (area.height - label - pad - (rows - 1) * gap) / rows }
   }
   const maxRows = Math.max(1, ...racks.map(({ datanodes }) => datanodes.length))
   const fits = Array.from({ length: maxRows }, (_, i) => ({ rows: i + 1, ...cardFor(i + 1) }))

@@ -189,10 +189,7 @@ function datanodeOf(
   )
   const isCounted = (id: BlockId) => counted.has(id) || open.has(id) || incoming.get(id)?.includes(name)
   const stored = Object.keys(state.blocks).map(
-    (id): DiskBlockViewModel => ({
-      id,
-      status: !isUp ? 'lost' : isCounted(id) ? 'stored' : 'garbage',
-    }),
+    (id): DiskBlockViewModel => ({ id, status: !isUp ? 'lost' : isCounted(id) ? 'stored' : 'garbage' }),
   )
   const arriving = [...incoming].flatMap(([id, to]): DiskBlockViewModel[] =>
     to.includes(name) && state.blocks[id] === undefined ? [{ id, status: 'coming' }] : [],

@@ -18,10 +18,7 @@ import styles from './Menus.module.css'
 
 const WORD_MODES = {
   asTheyStand: { title: 'Keep', hint: '“It”, “it” and “it,” count as three different words.' },
-  plain: {
-    title: 'Ignore',
-    hint: '“It”, “it” and “it,” count as the same word. “e-mail” counts as two words.',
-  },
+  plain: { title: 'Ignore', hint: '“It”, “it” and “it,” count as the same word. “e-mail” counts as two words.' },
 } as const satisfies Record<NonNullable<MapReduceConfig['words']>, unknown>
 
 /** A popup that runs the job on another text. The user can type it, open a file, or pick a built-in text. */

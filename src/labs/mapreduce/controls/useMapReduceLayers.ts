@@ -11,10 +11,7 @@ type StageLayer = ToggleableFigureLayer<'nodes' | 'machines' | 'heartbeats' | 'd
 const CLUSTER_SCENARIO = 'mapreduce-hdfs-cluster'
 
 /** The entries of the View menu. They depend on the figure that is shown: a job's columns, or the machines. */
-export function useMapReduceLayers(): {
-  readonly layers: readonly StageLayer[]
-  readonly showsMachines: boolean
-} {
+export function useMapReduceLayers(): { readonly layers: readonly StageLayer[]; readonly showsMachines: boolean } {
   const scenario = useSession((session) => session.opened?.scenario)
   const builtIn = useSession((session) => session.opened?.source.builtIn)
   const isInKeySteps = usePlayer((player) => player.steppingMode === 'beats')
@@ -37,9 +34,6 @@ export function useMapReduceLayers(): {
     // In Key steps mode, the row of nodes is hidden by default, because the headlines are about the data. It is shown
     // if any headline mentions the master.
     const on = !isInKeySteps || (scenario?.beats ?? []).some(({ claim }) => claim.includes('[master]'))
-    return {
-      layers: [{ name: 'nodes', label: 'Nodes and control messages', on }, machines],
-      showsMachines: false,
-    }
+    return { layers: [{ name: 'nodes', label: 'Nodes and control messages', on }, machines], showsMachines: false }
   }, [scenario, builtIn, isInKeySteps, chosen])
 }

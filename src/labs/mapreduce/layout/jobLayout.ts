@@ -142,10 +142,7 @@ export function layOutJob(
   const stripEnd = strip.y + lines * chip + (lines - 1) * 5
   // Leave enough space between the nodes and the column headings for a message label.
   const corridorY = stripEnd + 16 * zoom
-  const headings = {
-    y: hasNodes ? stripEnd + 31 * zoom : strip.y,
-    height: Math.max(20, (isShort ? 24 : 28) * zoom),
-  }
+  const headings = { y: hasNodes ? stripEnd + 31 * zoom : strip.y, height: Math.max(20, (isShort ? 24 : 28) * zoom) }
   const top = headings.y + headings.height + (isShort ? 6 : 9) * zoom
   const bottom = size.height - spaceBelowColumns(size, phone, presenting, zoom, shape.hasBackups ?? true)
   const shown = narrow ? SECTION_COLUMNS[part] : (['split', 'output'] as const)

@@ -61,13 +61,7 @@ function layOutNamedChips(
     const gap = Math.min(26 * zoom, (box.width - width * workers.length) / Math.max(1, workers.length - 1))
     if (gap < 4) continue
     const start = fromLeft ? box.x : box.x + box.width - width * workers.length - gap * (workers.length - 1)
-    return workers.map((address, i) => ({
-      ...box,
-      address,
-      label: address,
-      x: start + i * (width + gap),
-      width,
-    }))
+    return workers.map((address, i) => ({ ...box, address, label: address, x: start + i * (width + gap), width }))
   }
   return undefined
 }

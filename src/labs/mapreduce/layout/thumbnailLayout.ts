@@ -17,13 +17,7 @@ export interface ThumbnailShuffleLine {
 }
 
 /** The start and width of each column. The whole thumbnail is `UNITS` wide. */
-const COLUMNS = {
-  split: [2, 40],
-  map: [60, 36],
-  partition: [114, 52],
-  reduce: [272, 62],
-  output: [356, 42],
-} as const
+const COLUMNS = { split: [2, 40], map: [60, 36], partition: [114, 52], reduce: [272, 62], output: [356, 42] } as const
 const UNITS = 400
 /** The fraction of each row that stays empty. */
 const ROW_GAP = 0.2

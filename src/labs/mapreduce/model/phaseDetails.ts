@@ -87,10 +87,7 @@ function reduceDetails(
       const name = `From map task ${map.index}`
       const isHere = pieces[map.index] === 'here'
       if (partition && (isHere || partition.records === 0)) return { name, ...formatPartition(partition) }
-      return {
-        name,
-        text: isHere ? 'fetched' : pieces[map.index] === 'asked' ? 'fetching' : 'not fetched yet',
-      }
+      return { name, text: isHere ? 'fetched' : pieces[map.index] === 'asked' ? 'fetching' : 'not fetched yet' }
     }),
   }
 }

@@ -84,11 +84,7 @@ function checkLocality(tasks: readonly PlacedTask[]): PlacementGoalCondition | u
   const part = { id: 'locality', label: 'Run each task where its input is stored' } as const
   const remote = readers.find(({ task, agent }) => agent !== undefined && !task.prefers.includes(agent))
   if (remote !== undefined)
-    return {
-      ...part,
-      status: 'violated',
-      feedback: `Agent ${remote.agent} does not store ${remote.label}’s input.`,
-    }
+    return { ...part, status: 'violated', feedback: `Agent ${remote.agent} does not store ${remote.label}’s input.` }
   const feedback = `Local input for ${countPlaced(readers)} of ${formatCount(readers.length, 'task')}.`
   return { ...part, status: statusOfProgress(readers), feedback }
 }

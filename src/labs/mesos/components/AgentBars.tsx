@@ -61,12 +61,7 @@ function getFileIconPosition(name: string, { x, y }: Point, zoom: number): Point
 function getClickTarget({ frame, port, textArea, maxTextWidth }: AgentShape['place']): PixelRect {
   const bottom = frame.y + frame.height
   const right = textArea === undefined ? frame.x + frame.width : textArea.x + maxTextWidth
-  return {
-    x: frame.x - 4,
-    y: port.y,
-    width: right - frame.x + 8,
-    height: bottom - port.y + 22,
-  }
+  return { x: frame.x - 4, y: port.y, width: right - frame.x + 8, height: bottom - port.y + 22 }
 }
 
 function Bar({ bar: { box, segments, free, kind }, zoom, large }: AgentBarsOptions & { bar: ResourceBarShape }) {

@@ -152,15 +152,7 @@ export function buildResourceBar(
     const place = stack(offered)
     // The label must fit inside the dashed outline.
     const label = fitsLabel(place.height - 5 * layout.zoom) ? String(offered) : ''
-    segments.push({
-      id: 'offered',
-      kind: 'offered',
-      box: place,
-      fill: '',
-      label,
-      staging: false,
-      fresh: false,
-    })
+    segments.push({ id: 'offered', kind: 'offered', box: place, fill: '', label, staging: false, fresh: false })
   }
   const free = resourceAmount(entry.free, kind)
   const height = free * perUnit

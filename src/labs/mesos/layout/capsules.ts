@@ -142,10 +142,7 @@ function getEndpoints(
     const middle = box.x + box.width / 2
     const above = (x: number) => clamp(x, box.x + 24 * zoom, box.x + box.width - 24 * zoom)
     const x = above(inside(middle))
-    return {
-      master: { x: inside(x + offset), y: master.y },
-      other: { x: above(x + offset), y: box.y + box.height },
-    }
+    return { master: { x: inside(x + offset), y: master.y }, other: { x: above(x + offset), y: box.y + box.height } }
   }
   const square = map?.indexOf.get(name)
   if (map !== undefined && square !== undefined) {
@@ -157,8 +154,5 @@ function getEndpoints(
   if (agent === undefined) return undefined
   const { frame, port } = agent
   const x = clamp(port.x + offset, frame.x, frame.x + frame.width)
-  return {
-    master: { x: inside(port.x + offset), y: master.y + master.height },
-    other: { x, y: port.y },
-  }
+  return { master: { x: inside(port.x + offset), y: master.y + master.height }, other: { x, y: port.y } }
 }

@@ -137,14 +137,7 @@ export function layOutMesosStage(
  * reserved for an agent with two kinds of resources, and `wideAgent` for one with more. The other sizes belong to the
  * table.
  */
-const SHARE_TABLE = {
-  agent: 345,
-  wideAgent: 470,
-  minWidth: 330,
-  maxWidth: 560,
-  header: 20,
-  minRow: 26,
-} as const
+const SHARE_TABLE = { agent: 345, wideAgent: 470, minWidth: 330, maxWidth: 560, header: 20, minRow: 26 } as const
 
 function shareTableBox(
   { agents, frameworks }: MesosParticipants,
@@ -179,12 +172,7 @@ function layOutFrameworks(
   const boxes: ReadonlyMap<string, PixelRect> = new Map(
     names.map((name, i) => [
       name,
-      {
-        x: x + (i % perRow) * step,
-        y: y + Math.floor(i / perRow) * rowHeight,
-        width: boxWidth,
-        height,
-      },
+      { x: x + (i % perRow) * step, y: y + Math.floor(i / perRow) * rowHeight, width: boxWidth, height },
     ]),
   )
   const lines = Math.max(1, Math.ceil(names.length / perRow))
@@ -251,11 +239,7 @@ export function layOutAgentsWithLargeBars(
 
 function layOutAgentMap(agents: MesosParticipants['agents'], area: PixelRect, zoom: number) {
   const names = agents.map(({ name }) => name)
-  return {
-    grid: layOutAgentGrid(names.length, area, zoom),
-    names,
-    indexOf: new Map(names.map((name, i) => [name, i])),
-  }
+  return { grid: layOutAgentGrid(names.length, area, zoom), names, indexOf: new Map(names.map((name, i) => [name, i])) }
 }
 
 /** The minimum size of a small agent with its name, in pixels before zoom. */
@@ -281,10 +265,7 @@ function layOutSmallAgents(
     (best, one) => (fits(one) > fits(best) ? one : best),
     1,
   )
-  const cell = {
-    width: area.width / columns,
-    height: Math.min(120 * zoom, area.height / Math.ceil(count / columns)),
-  }
+  const cell = { width: area.width / columns, height: Math.min(120 * zoom, area.height / Math.ceil(count / columns)) }
   if (cell.width < named.width || cell.height < named.height) return undefined
   const kinds = resourceKindsOf(sumResources(agents.map(({ total }) => total)))
   const bar = Math.min(16 * zoom, (cell.width * 0.64) / kinds.length)

@@ -19,10 +19,7 @@ const usageCaches = new WeakMap<Recording<unknown>, UsageCache>()
 
 /** Returns the frameworks' allocations after each step that changes them, up to step `length`. */
 export function getClusterUsageHistory(recording: Recording<unknown>, length: number): readonly ClusterUsagePoint[] {
-  const cache = usageCaches.get(recording) ?? {
-    scanned: 0,
-    points: [{ step: 0, shares: sharesOf(undefined) }],
-  }
+  const cache = usageCaches.get(recording) ?? { scanned: 0, points: [{ step: 0, shares: sharesOf(undefined) }] }
   usageCaches.set(recording, cache)
   const found: ClusterUsagePoint[] = []
   let last = cache.points.at(-1)?.shares

@@ -34,10 +34,7 @@ function withoutRemovedAgents(
   const names = new Set(agents.map(({ name }) => name))
   return frameworks.map((framework) => ({
     ...framework,
-    tasks: framework.tasks.map((task) => ({
-      ...task,
-      prefers: task.prefers.filter((name) => names.has(name)),
-    })),
+    tasks: framework.tasks.map((task) => ({ ...task, prefers: task.prefers.filter((name) => names.has(name)) })),
   }))
 }
 

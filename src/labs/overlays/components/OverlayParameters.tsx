@@ -18,13 +18,7 @@ import {
 const NUMERIC_PARAMETERS = {
   dimensions: { label: 'd', title: 'Number of dimensions of the coordinate space', min: 1, max: 4 },
   digitBits: { label: 'b', title: 'Bits per digit of an ID', min: 1, max: 4 },
-  leaves: {
-    label: 'Leaf set',
-    title: 'Number of nodes in a leaf set, half on each side',
-    min: 2,
-    max: 32,
-    step: 2,
-  },
+  leaves: { label: 'Leaf set', title: 'Number of nodes in a leaf set, half on each side', min: 2, max: 32, step: 2 },
   backups: { label: 'Backups', title: 'Backup nodes per routing table entry', min: 0, max: 4 },
   k: { label: 'k', title: 'Contacts per k-bucket, and replicas per key', min: 2, max: 20 },
   alpha: { label: 'α', title: 'Number of nodes that a lookup queries in parallel', min: 1, max: 8 },

@@ -24,11 +24,7 @@ export function listOverlayRoutingEntries(state: OverlayPeer) {
     ...buckets.map((nodes, i) => ({ id: `bucket-${i}`, label: `bucket ${i}`, nodes })).reverse(),
     { id: 'leaves', label: 'leaf set', nodes: sortLeafSetClockwise(leaves) },
     ...table.map((row, i) => ({ id: `row-${i}`, label: `row ${i}`, nodes: row.flat() })),
-    ...Object.entries(pointers).map(([key, nodes]) => ({
-      id: `pointer-${key}`,
-      label: `pointer for ${key}`,
-      nodes,
-    })),
+    ...Object.entries(pointers).map(([key, nodes]) => ({ id: `pointer-${key}`, label: `pointer for ${key}`, nodes })),
   ].filter(({ nodes }) => nodes.length > 0)
 }
 

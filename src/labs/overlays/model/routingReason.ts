@@ -34,8 +34,5 @@ export function getPrefixRoutingReason(
   }
   if (errand.do === 'get' && (state as TapestryNodeState).pointers[errand.key]?.includes(to))
     return { label: 'pointer', source: 'pointers' }
-  return {
-    label: digit === getIdDigit(errand.key, row, rules) ? `row ${row}` : `row ${row}, next digit`,
-    source: row,
-  }
+  return { label: digit === getIdDigit(errand.key, row, rules) ? `row ${row}` : `row ${row}, next digit`, source: row }
 }

@@ -66,14 +66,7 @@ export function withReplicaCount(scenario: Scenario, n: number): Scenario {
       return [key, [...replicas, ...others].slice(0, n)]
     }),
   )
-  const config: QuorumConfig = {
-    ...old,
-    nodes,
-    n,
-    w: Math.min(old.w, n),
-    r: Math.min(old.r, n),
-    placement,
-  }
+  const config: QuorumConfig = { ...old, nodes, n, w: Math.min(old.w, n), r: Math.min(old.r, n), placement }
   const replicasOf = createReplicaPlacement(config)
   const actions = scenario.actions.map((action) => withinPlacement(action, replicasOf))
   return { ...scenario, config, actions }

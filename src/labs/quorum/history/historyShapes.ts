@@ -124,10 +124,7 @@ function layOutLinearizationPoints(
     return operation === undefined ? [] : [{ one: operation, number: i + 1 }]
   })
   const positions = linearizationPoints(
-    order.map(({ one }) => ({
-      call: layout.rankOf(one.call),
-      return: one.ok ? layout.rankOf(one.end) : null,
-    })),
+    order.map(({ one }) => ({ call: layout.rankOf(one.call), return: one.ok ? layout.rankOf(one.end) : null })),
   )
   return new Map(order.map(({ one, number }, i) => [one.id, { x: layout.xOfRank(positions[i] as number), number }]))
 }

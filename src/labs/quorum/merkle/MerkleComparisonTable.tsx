@@ -4,12 +4,7 @@ import { formatAntiEntropyCost, formatCostOfSendingAllValues } from './costText.
 import type { MerkleComparisonView } from './merkleComparison.ts'
 import { layOutMerkleTrees } from './treeShapes.ts'
 
-const OUTCOMES = {
-  same: '✓ equal',
-  different: '≠ different',
-  asked: 'in flight',
-  unseen: 'not compared',
-} as const
+const OUTCOMES = { same: '✓ equal', different: '≠ different', asked: 'in flight', unseen: 'not compared' } as const
 
 /** The table view of two Merkle trees. It lists each tree node with both hashes. */
 export function MerkleComparisonTable({ shown }: { shown: MerkleComparisonView }) {

@@ -85,9 +85,6 @@ function buildComparisonView(
     hash: (path: string, of: QuorumNodeName) => (of === name ? mine : theirs)?.tree[path],
     /** Returns the keys in a leaf, and whether the two replicas had different values for each key. */
     keysOf: (leaf: string) =>
-      (leaves.get(leaf) ?? []).map((key) => ({
-        key,
-        differs: sides.some(({ repaired }) => repaired.includes(key)),
-      })),
+      (leaves.get(leaf) ?? []).map((key) => ({ key, differs: sides.some(({ repaired }) => repaired.includes(key)) })),
   }
 }

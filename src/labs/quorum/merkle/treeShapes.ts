@@ -36,10 +36,7 @@ export function layOutMerkleTrees(shown: MerkleComparisonView, width: number, he
   return {
     radius,
     trees: [shown.by, shown.other].map((name, side) => {
-      const at = (path: string): Point => ({
-        x: side === 0 ? xOf(path) : width - xOf(path),
-        y: ys.get(path) as number,
-      })
+      const at = (path: string): Point => ({ x: side === 0 ? xOf(path) : width - xOf(path), y: ys.get(path) as number })
       return {
         nodes: placed.map((path) => ({
           path,

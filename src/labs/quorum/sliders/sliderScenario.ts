@@ -56,11 +56,7 @@ function actionsFor(sizes: QuorumSizes): ScenarioAction[] {
   return [
     { do: 'put', client: 'writer', key: WORST_CASE_KEY, value: WORST_CASE_OLD_VALUE },
     { do: 'put', client: 'writer', key: WORST_CASE_KEY, value: WORST_CASE_NEW_VALUE },
-    ...Array.from({ length: n - w }, (_, i) => ({
-      do: 'drop',
-      message: firstWriteId + w + i,
-      at_step: writeStep,
-    })),
+    ...Array.from({ length: n - w }, (_, i) => ({ do: 'drop', message: firstWriteId + w + i, at_step: writeStep })),
     { do: 'get', client: 'reader', key: WORST_CASE_KEY, from: worstCaseQuorums(sizes).read.map(replicaNameAt) },
   ]
 }

@@ -27,10 +27,7 @@ export function layOutRaftPartition(
   }
   const firsts = nodes.map(([name]) => nodes.findIndex(([other]) => !areSeparatedByPartition(partition, name, other)))
   const groups = [...new Set(firsts)]
-  const sides = nodes.map(([, box], i) => ({
-    ...box,
-    side: String(groups.indexOf(firsts[i] as number) + 1),
-  }))
+  const sides = nodes.map(([, box], i) => ({ ...box, side: String(groups.indexOf(firsts[i] as number) + 1) }))
   const turns = sides.filter(({ side }, i) => i > 0 && side !== sides[i - 1]?.side)
   const between = turns.filter((turn) => sides.find(({ row }) => row === turn.row) === turn)
   const isPlain = turns.length === groups.length - 1 && between.length === turns.length

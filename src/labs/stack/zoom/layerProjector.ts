@@ -33,10 +33,7 @@ const isHdfsInput = (input: unknown): boolean =>
 export function createLayerRunExtractor(layer: WholeStackLayer): (full: LoadedRun) => LoadedRun {
   const name = subprotocolOfLayer(layer)
   const lab = PROTOCOLS_OF_LAYERS[name]
-  const share = {
-    part: SUBPROTOCOLS_BY_NAME[name],
-    ...(layer === 'hdfs' && { has: isHdfsInput }),
-  }
+  const share = { part: SUBPROTOCOLS_BY_NAME[name], ...(layer === 'hdfs' && { has: isHdfsInput }) }
   const protocol: AnyProtocol = {
     ...(wholeStackProtocol as AnyProtocol),
     label: (message) => lab.label(message),

@@ -20,14 +20,7 @@ export function loadTestsForScenario(
   )
   const requests = Math.min(10_000, Math.round(MAX_SHARD_READS / config.fanOut))
   const hedges = config.hedge_ms > 0 && config.replicas > 1 ? [0, config.hedge_ms] : [0]
-  return hedges.map((hedge_ms) => ({
-    config: { ...config, hedge_ms },
-    network,
-    seed,
-    without,
-    down,
-    requests,
-  }))
+  return hedges.map((hedge_ms) => ({ config: { ...config, hedge_ms }, network, seed, without, down, requests }))
 }
 
 /** The two examples from Dean and Barroso 2013, "The Tail at Scale". */

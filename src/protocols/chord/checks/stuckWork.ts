@@ -59,10 +59,7 @@ export function findChordProblems(
   const heal: readonly ScenarioAction[] = isPartitioned ? [{ do: 'heal' }] : []
   const found: StuckWork[] = []
   if (isPartitioned)
-    found.push({
-      says: say`The network is partitioned`,
-      remedy: { label: 'Heal the network', actions: heal },
-    })
+    found.push({ says: say`The network is partitioned`, remedy: { label: 'Heal the network', actions: heal } })
   if (allDown) found.push(withRemedy(say`All nodes are down`, repair))
   else if (wrong.length > 0) {
     const after = repair && { ...repair, actions: [...heal, ...repair.actions] }

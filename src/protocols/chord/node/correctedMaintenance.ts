@@ -192,11 +192,7 @@ export function createCorrectedMaintenanceRules(
   function rectify(n: ChordState, candidate: DhtId, ctx: ChordContext): void {
     const old = n.predecessor
     const closer = old === null || inOpenInterval(candidate, old, dhtIdOfCurrentNode(ctx))
-    ctx.explain?.({
-      line: 'rectify.if',
-      value: `${candidate} ∈ (${old ?? 'nil'}, ${ctx.self})`,
-      outcome: closer,
-    })
+    ctx.explain?.({ line: 'rectify.if', value: `${candidate} ∈ (${old ?? 'nil'}, ${ctx.self})`, outcome: closer })
     if (closer) return rules.adoptPredecessor(n, candidate, ctx)
     if (old === candidate || old === ctx.self || !checksPredecessor) {
       ctx.announce?.({
@@ -224,9 +220,7 @@ export function createCorrectedMaintenanceRules(
         return finish(n, ctx)
       case 'rectify':
         if (n.predecessor !== to) {
-          ctx.explain?.({
-            says: say`${says}, but that node is no longer its predecessor, so nothing changes`,
-          })
+          ctx.explain?.({ says: say`${says}, but that node is no longer its predecessor, so nothing changes` })
           return
         }
         ctx.explain?.({ line: 'rectify.dead', says })

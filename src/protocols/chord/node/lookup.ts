@@ -104,11 +104,7 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
   function owns(n: ChordState, k: DhtId, ctx: ChordContext): boolean {
     if (!settings.looksAtItself) return false
     const isOwner = n.predecessor !== null && inHalfOpenInterval(k, n.predecessor, dhtIdOfCurrentNode(ctx))
-    ctx.explain?.({
-      line: 'lookup.own',
-      value: `${k} ∈ (${n.predecessor ?? 'nil'}, ${ctx.self}]`,
-      outcome: isOwner,
-    })
+    ctx.explain?.({ line: 'lookup.own', value: `${k} ∈ (${n.predecessor ?? 'nil'}, ${ctx.self}]`, outcome: isOwner })
     return isOwner
   }
 

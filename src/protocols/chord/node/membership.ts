@@ -90,11 +90,7 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: C
       return
     }
     const successor = hop.owner ? successorForJoiner(n, joining, dhtIdOfCurrentNode(ctx)) : (n.successor as DhtId)
-    ctx.explain?.({
-      line: 'find.if',
-      value: `${joining} ∈ (${ctx.self}, ${successor}]`,
-      outcome: hop.owner,
-    })
+    ctx.explain?.({ line: 'find.if', value: `${joining} ∈ (${ctx.self}, ${successor}]`, outcome: hop.owner })
     if (hop.owner) {
       ctx.send(joining, { kind: 'joined', successor })
       ctx.explain?.({

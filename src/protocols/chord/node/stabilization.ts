@@ -179,14 +179,8 @@ export function createChordMaintenanceRules(settings: ChordSettings) {
     request: Extract<ChordRequestPurpose, { for: 'reconcile' }>,
     ctx: ChordContext,
   ): void {
-    ctx.send(successor, {
-      kind: 'askSuccessors',
-      request: beginChordRequest(n, successor, request, settings, ctx),
-    })
-    ctx.explain?.({
-      line: 'reconcile.ask',
-      sends: say`asks for node ${nodeInSentence(successor)}’s successor list`,
-    })
+    ctx.send(successor, { kind: 'askSuccessors', request: beginChordRequest(n, successor, request, settings, ctx) })
+    ctx.explain?.({ line: 'reconcile.ask', sends: say`asks for node ${nodeInSentence(successor)}’s successor list` })
   }
 
   function sendSuccessorList(n: ChordState, to: DhtId, request: number | undefined, ctx: ChordContext): void {
@@ -358,11 +352,7 @@ export function createChordMaintenanceRules(settings: ChordSettings) {
   /** Handles the reply to `askPredecessor`. A reply that arrives after its timeout is ignored. */
   function onPredecessorReply(
     n: ChordState,
-    message: {
-      readonly predecessor: DhtId | null
-      readonly successors?: readonly DhtId[]
-      readonly request?: number
-    },
+    message: { readonly predecessor: DhtId | null; readonly successors?: readonly DhtId[]; readonly request?: number },
     from: DhtId,
     ctx: ChordContext,
   ): void {

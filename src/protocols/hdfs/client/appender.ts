@@ -170,11 +170,7 @@ function retry(
   append.tries++
   if (append.tries >= MAX_REQUEST_TRIES) return giveUp(append, ctx)
   append.phase = 'locate'
-  ctx.explain?.({
-    line: 'append.retry',
-    value: failed === null ? 'failed' : `without ${failed}`,
-    outcome: true,
-  })
+  ctx.explain?.({ line: 'append.retry', value: failed === null ? 'failed' : `without ${failed}`, outcome: true })
   requestPrimary(append, settings, ctx)
 }
 

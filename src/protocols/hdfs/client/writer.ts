@@ -57,9 +57,7 @@ export function onBlockAllocated(
   write.block = block
   write.pipeline = [...pipeline]
   write.tries = 0
-  ctx.explain?.({
-    says: say`${nodeAsSentenceSubject(ctx.self)} learns which datanodes will store ${block}`,
-  })
+  ctx.explain?.({ says: say`${nodeAsSentenceSubject(ctx.self)} learns which datanodes will store ${block}` })
   sendRequest(write, settings, ctx)
 }
 

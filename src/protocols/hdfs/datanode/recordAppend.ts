@@ -63,16 +63,7 @@ export function onRecordAppendRequest(
     return
   }
   d.ordered ??= {}
-  d.ordered[writer] = {
-    writer,
-    user: from,
-    record,
-    block,
-    offset: null,
-    isFull: false,
-    waitsFor: [],
-    timer: null,
-  }
+  d.ordered[writer] = { writer, user: from, record, block, offset: null, isFull: false, waitsFor: [], timer: null }
   if (d.buffers?.[writer] === undefined) {
     ctx.explain?.({ says: say`Datanode ${nodeInSentence(ctx.self)} no longer has the record in its buffer` })
     return answer(d, d.ordered[writer], null, ctx)
@@ -323,14 +314,7 @@ function answer(
 ): void {
   if (timer !== null) ctx.cancelTimer(timer)
   const isDone = offset !== null && waitsFor.length === 0
-  ctx.send(user, {
-    kind: 'appended',
-    writer,
-    block,
-    offset: isDone ? offset : null,
-    isFull: isDone && isFull,
-    failed,
-  })
+  ctx.send(user, { kind: 'appended', writer, block, offset: isDone ? offset : null, isFull: isDone && isFull, failed })
   ctx.explain?.({
     line: 'order.return',
     value: isDone ? (isFull ? 'full' : `${offset}`) : 'failed',

@@ -71,15 +71,7 @@ export function updateUnderReplicatedBlocks(n: NamenodeState, settings: MapReduc
         !live.includes(copy.to) &&
         n.datanodes[copy.to]?.alive
       const queue = reReplicationPriority(live.length, wanted)
-      found.push({
-        block: info.id,
-        file,
-        index,
-        live: live.length,
-        wanted,
-        queue,
-        copy: isInProgress ? copy : null,
-      })
+      found.push({ block: info.id, file, index, live: live.length, wanted, queue, copy: isInProgress ? copy : null })
     }
   }
   if (n.lacking.length + found.length > 0) n.lacking = found.sort((a, b) => a.queue - b.queue)
@@ -174,12 +166,7 @@ export function onReplicaReceived(
       says: say`${says}. Every block is fully replicated again`,
       milestone: mapReduceMilestones.fullyReplicated(),
     })
-  else
-    ctx.explain?.({
-      line: 'received.note',
-      value: lack ? `${lack.live} of ${lack.wanted}` : 'complete',
-      says,
-    })
+  else ctx.explain?.({ line: 'received.note', value: lack ? `${lack.live} of ${lack.wanted}` : 'complete', says })
 }
 
 /**

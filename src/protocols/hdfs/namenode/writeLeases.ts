@@ -70,11 +70,7 @@ export function rememberWritePipeline(
   pipeline: readonly string[],
 ): void {
   const { targets = [], reportedBy = [] } = lease.blocks[index] ?? {}
-  lease.blocks[index] = {
-    bytes,
-    targets: [...new Set([...targets, ...pipeline])],
-    reportedBy: [...reportedBy],
-  }
+  lease.blocks[index] = { bytes, targets: [...new Set([...targets, ...pipeline])], reportedBy: [...reportedBy] }
 }
 
 /** Records which blocks of open files a datanode has reported. */
@@ -91,11 +87,9 @@ export function rememberReplicasOfOpenFiles(n: NamenodeState, datanode: string, 
  * writer requests a new block only after the previous block was acknowledged.
  */
 export function acknowledgedBlocks({ blocks, lease }: LeasedFile): BlockInfo[] {
-  return lease.blocks.slice(0, -1).map(({ bytes, targets }, index) => ({
-    id: blocks[index] as BlockId,
-    bytes,
-    replicas: [...targets],
-  }))
+  return lease.blocks
+    .slice(0, -1)
+    .map(({ bytes, targets }, index) => ({ id: blocks[index] as BlockId, bytes, replicas: [...targets] }))
 }
 
 /**

@@ -240,9 +240,5 @@ export function createSameThreadWordCounter(
   options: WordCountOptions,
 ): (task: WordCountTask) => Promise<ChunkResult<ChunkWordCounts>> {
   const counter = new ChunkWordCounter()
-  return async ({ spent, ...task }) => ({
-    ...task,
-    table: counter.count(task.piece, options, spent),
-    isPlain: true,
-  })
+  return async ({ spent, ...task }) => ({ ...task, table: counter.count(task.piece, options, spent), isPlain: true })
 }

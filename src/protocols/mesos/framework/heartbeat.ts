@@ -41,13 +41,7 @@ export function onMasterHeartbeat(
   if (f.queue.length > 0) submitToGlobalScheduler(f, ctx)
   const { suppressed, wishes, instructed } = f
   f.instructed = false
-  ctx.send(f.master, {
-    kind: 'alive',
-    suppressed,
-    wishes,
-    instructed,
-    tasks: tasksAssumedActive(f, String(ctx.self)),
-  })
+  ctx.send(f.master, { kind: 'alive', suppressed, wishes, instructed, tasks: tasksAssumedActive(f, String(ctx.self)) })
 }
 
 const copyOffer = ({ offer, parts, tasks, again }: OfferPayload): OfferPayload => ({

@@ -114,13 +114,7 @@ export const createFrameworkRole = ({ requeuesLostTasks }: MesosMutationFlags): 
 function register(f: FrameworkState, failover: boolean, ctx: MesosContext): void {
   f.tries++
   const info = copyFrameworkInfo(f)
-  ctx.send(f.master, {
-    kind: 'registerFramework',
-    info,
-    suppressed: f.suppressed,
-    wishes: f.wishes,
-    failover,
-  })
+  ctx.send(f.master, { kind: 'registerFramework', info, suppressed: f.suppressed, wishes: f.wishes, failover })
   f.retry =
     f.tries < MAX_MESOS_SEND_ATTEMPTS ? ctx.setTimer({ kind: 'register' }, REGISTRATION_RETRY_us, 'background') : null
   ctx.announce?.({

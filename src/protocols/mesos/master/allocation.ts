@@ -178,12 +178,7 @@ function makeOffer(m: MesosMasterState, grant: ResourcesGrantedInRound, isFirst:
 
 /** Converts the sorter's comparison into plain data for the master's history of allocation decisions (`ledger`). */
 function reasonOf({ by, first, second }: RankingReason): AllocationOrderReason {
-  const of = ({ name, figure, allocations, weight }: RankingReason['first']) => ({
-    name,
-    figure,
-    allocations,
-    weight,
-  })
+  const of = ({ name, figure, allocations, weight }: RankingReason['first']) => ({ name, figure, allocations, weight })
   return { by, first: of(first), second: of(second) }
 }
 

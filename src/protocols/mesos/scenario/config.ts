@@ -318,9 +318,7 @@ const ownActions = [
   defineActionSchema(
     'suppress',
     'Makes the master stop sending offers to a framework until the framework asks for them again.',
-    {
-      framework: frameworkName,
-    },
+    { framework: frameworkName },
   ),
   defineActionSchema('configure', 'Changes how a framework answers future offers.', {
     framework: frameworkName,

@@ -136,10 +136,7 @@ function probeNextRing(n: CanNodeState, ctx: OverlayContext): void {
     // Two nodes that repair the same area would assign its zones twice, so this node waits. Each wait is longer,
     // because repairing a large area takes time.
     registerPendingRequest(n, dhtIdOfCurrentNode(ctx), { for: 'turn' }, ctx, 4 * (turns + 1) ** 2)
-    return ctx.explain?.({
-      line: 'repair.wait',
-      says: say`It waits, because another node is repairing the same area`,
-    })
+    return ctx.explain?.({ line: 'repair.wait', says: say`It waits, because another node is repairing the same area` })
   }
   const done = new Set(asked)
   const hearsay = getRepairState(n).hearsay.filter(({ id }) => !done.has(id))

@@ -82,11 +82,7 @@ export function handleMerkleHashes(
   )
   const different = paths.filter((path) => message.hashes[path] !== comparison.tree[path])
   for (const path of paths) comparison.compared[path] = different.includes(path) ? 'different' : 'same'
-  ctx.explain?.({
-    line: 'sync.if',
-    value: hashText(paths, message, comparison),
-    outcome: different.length > 0,
-  })
+  ctx.explain?.({ line: 'sync.if', value: hashText(paths, message, comparison), outcome: different.length > 0 })
   if (different.length === 0) return replyInSync(comparison, message, from, ctx)
   const where = message.level === 0 ? 'the root hash' : `${different.length} of ${paths.length} hashes`
   const says = say`Replica ${nodeInSentence(ctx.self)} compares Merkle trees with ${nodeInSentence(from)} and finds that ${changedValueInSentence(`${where} ${different.length === 1 ? 'differs' : 'differ'}`)}`
@@ -253,16 +249,7 @@ function sendValues(
   ctx: QuorumContext,
 ): void {
   const spent = addMessageToTrafficCounts(comparison, 0, copies.length)
-  ctx.send(comparison.with, {
-    kind: 'copies',
-    by,
-    round,
-    periodic,
-    leaves: [...leaves],
-    copies,
-    reply,
-    spent,
-  })
+  ctx.send(comparison.with, { kind: 'copies', by, round, periodic, leaves: [...leaves], copies, reply, spent })
 }
 
 /** Compares the data that anti-entropy sent with the data that a full transfer would send. */

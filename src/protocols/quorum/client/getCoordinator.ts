@@ -62,12 +62,7 @@ export function startQuorumGet(
   const { replicasOf, r, answers, timeout_us } = quorum
   const replicas = replicasOf(key)
   const asked = chooseInitialReplicas(replicas, from, r)
-  const description: QuorumRequest = {
-    do: 'get',
-    key,
-    replicas: [...replicas],
-    need: r,
-  }
+  const description: QuorumRequest = { do: 'get', key, replicas: [...replicas], need: r }
   const id = ctx.begin(description)
   for (const replica of asked) ctx.send(replica, { kind: 'read', operation: id, key })
   const op: QuorumGetState = {

@@ -166,11 +166,7 @@ export function handlePutRefusal(
   const isSloppy = quorum.sloppy
   const candidateCount = op.replicas.length + (isSloppy ? quorum.fallbacksOf(op.key).length : 0)
   const fails = op.refused.length > candidateCount - op.need
-  ctx.explain?.({
-    line: 'put.failed',
-    value: `${op.refused.length} > ${candidateCount} − ${op.need}`,
-    outcome: fails,
-  })
+  ctx.explain?.({ line: 'put.failed', value: `${op.refused.length} > ${candidateCount} − ${op.need}`, outcome: fails })
   if (isSloppy && !fails) {
     const home = op.standIns.find((item) => item.node === from)?.home ?? from
     const fallbacks = assignFallbackNodes(op, [home], quorum)

@@ -54,12 +54,7 @@ export type LeaderBasedReplicationMessage =
       readonly acks: readonly string[]
     }
   /** Rejects a message from an old term and reports the current term. */
-  | {
-      readonly kind: 'deposed'
-      readonly operation?: OperationId
-      readonly key: string
-      readonly term: number
-    }
+  | { readonly kind: 'deposed'; readonly operation?: OperationId; readonly key: string; readonly term: number }
   | {
       readonly kind: 'forward'
       readonly operation?: OperationId

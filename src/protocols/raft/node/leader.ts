@@ -168,11 +168,7 @@ function tryCommit(turn: RaftStepContext, upTo: number): void {
   if (!isOnMajority) return ctx.explain?.({ says: say`${knows}, which is not enough to commit it` })
   if (settings.code.has('commit.ownTerm')) {
     const term = logTermAt(s, n) as number
-    ctx.explain?.({
-      line: 'commit.ownTerm',
-      value: `${term} = ${s.currentTerm}`,
-      outcome: term === s.currentTerm,
-    })
+    ctx.explain?.({ line: 'commit.ownTerm', value: `${term} = ${s.currentTerm}`, outcome: term === s.currentTerm })
     if (term !== s.currentTerm)
       return ctx.explain?.({
         says: say`${knows}, but does not commit it: the entry is from term ${term}, not the current term ${s.currentTerm}`,

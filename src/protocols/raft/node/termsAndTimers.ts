@@ -65,11 +65,7 @@ export function updateTerm(turn: RaftStepContext, term: number, procedure: strin
 }
 
 export function isStaleTerm({ s, ctx }: RaftStepContext, term: number, procedure: string): boolean {
-  ctx.explain?.({
-    line: `${procedure}.older`,
-    value: `${term} < ${s.currentTerm}`,
-    outcome: term < s.currentTerm,
-  })
+  ctx.explain?.({ line: `${procedure}.older`, value: `${term} < ${s.currentTerm}`, outcome: term < s.currentTerm })
   return term < s.currentTerm
 }
 

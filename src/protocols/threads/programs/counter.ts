@@ -17,10 +17,7 @@ export const sharedCounterProgram: ThreadProgram = {
     label: 'No update is lost',
     meaning: 'Every write increases the counter by 1, so no increment is overwritten.',
   },
-  shared: ({ variant }) => ({
-    counter: { kind: 'variable' },
-    ...(variant === 'lock' && { m: { kind: 'lock' } }),
-  }),
+  shared: ({ variant }) => ({ counter: { kind: 'variable' }, ...(variant === 'lock' && { m: { kind: 'lock' } }) }),
   routines: ({ variant, threads, rounds }) => [
     {
       name: 'add',

@@ -35,13 +35,7 @@ export const philosophersProgram: ThreadProgram = {
       putFirst: { text: `unlock(${first.text})`, access: using('unlock', first), canDisable: true },
     })
     const names = numberedThreadNames('P', threads)
-    const leftFirst = {
-      name: 'dine',
-      signature: 'philosopher(i)',
-      threads: names,
-      rounds,
-      lines: meal(left, right),
-    }
+    const leftFirst = { name: 'dine', signature: 'philosopher(i)', threads: names, rounds, lines: meal(left, right) }
     if (variant !== 'oneRight') return [leftFirst]
     const fork = (number: number): Fork => ({ text: `fork[${number}]`, of: () => `fork ${number}` })
     return [

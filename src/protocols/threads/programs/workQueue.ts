@@ -32,10 +32,7 @@ export const workQueueProgram: ThreadProgram = {
       lines: {
         lock: variant === 'lock' && createSynchronizationCallLine('lock', 'm'),
         read: { text: 'j = next', access: createMemoryReadAccess('next'), sets: (_, { value }) => ({ j: value }) },
-        write: {
-          text: 'next = j + 1',
-          access: ({ locals: { j = 0 } }) => ({ op: 'write', on: 'next', value: j + 1 }),
-        },
+        write: { text: 'next = j + 1', access: ({ locals: { j = 0 } }) => ({ op: 'write', on: 'next', value: j + 1 }) },
         unlock: variant === 'lock' && createSynchronizationCallLine('unlock', 'm'),
         look: {
           text: `if j > ${JOBS}: stop`,

@@ -22,10 +22,7 @@ export function getStepCounterText(opened: LoadedRun, mode: SteppingMode, step: 
   const isWaiting = mode === 'beats' && opened.isRecording && hasKeySteps(opened)
   if (isWaiting && keySteps.length === 0) return { position: 'Before key step 1' }
   if (keySteps.length === 0) {
-    return {
-      position: `Step ${formatStepNumber(recording, step)}`,
-      total: `of ${formatStepNumber(recording, length)}`,
-    }
+    return { position: `Step ${formatStepNumber(recording, step)}`, total: `of ${formatStepNumber(recording, length)}` }
   }
   const reached = keySteps.filter((keyStep) => keyStep <= step).length
   const total = Math.max(keySteps.length, isWaiting ? (opened.scenario.beats?.length ?? 0) : 0)

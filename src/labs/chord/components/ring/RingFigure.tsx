@@ -121,12 +121,7 @@ const Dial = memo(function Dial({
   )
 })
 
-const ARC_TONE = {
-  a: styles.arcA,
-  b: styles.arcB,
-  selected: styles.arcSelected,
-  moving: styles.arcMoving,
-} as const
+const ARC_TONE = { a: styles.arcA, b: styles.arcB, selected: styles.arcSelected, moving: styles.arcMoving } as const
 
 const Arcs = memo(function Arcs({ arcs, layout }: { arcs: readonly KeyRangeArc[]; layout: RingLayout }) {
   return (

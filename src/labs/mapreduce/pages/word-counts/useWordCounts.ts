@@ -49,9 +49,7 @@ export function useWordSearch({ workers }: TextWithWordCounts, word: string | un
   const [{ found, share }, setState] = useState<{
     found?: WordSearchResult & { word: string; mode: WordMatchingMode }
     share: number
-  }>({
-    share: 0,
-  })
+  }>({ share: 0 })
   useEffect(() => {
     if (word === undefined) return
     workers

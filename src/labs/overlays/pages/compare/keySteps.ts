@@ -91,11 +91,7 @@ export const dhtComparisonKeySteps: LabPageKeySteps = {
         const { name, key, workload, owner, isCorrect } = lookup
         const { keyText, distance } = DHT_DESCRIPTIONS[name]
         const many = means[i] as DhtMeanMetrics
-        const mean = {
-          hops: Math.round(many.hops),
-          entries: Math.round(many.entries),
-          right: getPercentCorrect(many),
-        }
+        const mean = { hops: Math.round(many.hops), entries: Math.round(many.entries), right: getPercentCorrect(many) }
         return [
           name,
           { key: keyText(key, workload), distance: distance(lookup, step), owner, isRight: isCorrect, mean },

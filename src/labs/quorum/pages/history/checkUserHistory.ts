@@ -26,11 +26,7 @@ export function checkUserHistory(
   const read = parseOperationHistory(text)
   if (!read.ok) {
     const lines = formatErrorLines(read.faults)
-    return {
-      kind: 'refused',
-      lines: lines.slice(0, MAX_ERRORS),
-      more: Math.max(0, lines.length - MAX_ERRORS),
-    }
+    return { kind: 'refused', lines: lines.slice(0, MAX_ERRORS), more: Math.max(0, lines.length - MAX_ERRORS) }
   }
   const histories = checkHistoriesByKey(read.operations, initial === '' ? null : parseHistoryValue(initial), onProgress)
   return { kind: 'judged', count: read.operations.length, histories }

@@ -12,12 +12,7 @@ export function quorumMessageLatenciesOf(
   { legs }: Pick<QuorumConfig, 'legs'>,
   { latency_ms }: NetworkConfig,
 ): QuorumMessageLatencies {
-  return {
-    W: legs.W ?? latency_ms,
-    A: legs.A ?? latency_ms,
-    R: legs.R ?? latency_ms,
-    S: legs.S ?? latency_ms,
-  }
+  return { W: legs.W ?? latency_ms, A: legs.A ?? latency_ms, R: legs.R ?? latency_ms, S: legs.S ?? latency_ms }
 }
 
 /** Returns the mean of a delay in milliseconds. It is infinite for a Pareto distribution with alpha ≤ 1. */

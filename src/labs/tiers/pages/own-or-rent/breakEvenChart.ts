@@ -9,13 +9,7 @@ export function breakEvenChart({ own_ct, rent_ct }: CapacityPlan, { use, owned }
   const percents = integersBetween(0, 10).map((tenth) => tenth * 10)
   return {
     title: 'Cost by utilization',
-    x: {
-      label: 'Utilization',
-      scale: 'linear',
-      from: 0,
-      to: 100,
-      text: (percent) => `${Math.round(percent)}%`,
-    },
+    x: { label: 'Utilization', scale: 'linear', from: 0, to: 100, text: (percent) => `${Math.round(percent)}%` },
     y: {
       label: 'Cost per machine per hour',
       scale: 'linear',

@@ -24,12 +24,7 @@ const PLATFORM: readonly ServiceModelLayer[] = ['app', 'platform', 'guestOs', 'h
 
 /** The examples come from the slides. */
 export const CLOUD_SERVICE_MODELS: readonly CloudServiceModel[] = [
-  {
-    name: 'Traditional',
-    example: 'Your data center',
-    layers: ['app', 'hostOs', 'hardware'],
-    yours: 3,
-  },
+  { name: 'Traditional', example: 'Your data center', layers: ['app', 'hostOs', 'hardware'], yours: 3 },
   { name: 'Virtualized', example: 'Your data center', layers: VIRTUAL, yours: 4 },
   { name: 'Infrastructure as a service', example: 'IaaS: Amazon EC2', layers: VIRTUAL, yours: 2 },
   { name: 'Platform as a service', example: 'PaaS: Google App Engine', layers: PLATFORM, yours: 1 },

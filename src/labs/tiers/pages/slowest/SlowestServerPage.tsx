@@ -37,13 +37,7 @@ function chanceOfSlowRequestChart(fanOut: number): ChartModel {
   return {
     title: 'Chance of a slow request',
     x: { label: 'Servers per request (k)', scale: 'linear', from: 0, to: MAX_FAN_OUT },
-    y: {
-      label: 'Slow requests',
-      scale: 'linear',
-      from: 0,
-      to: 100,
-      text: (percent) => `${Math.round(percent)}%`,
-    },
+    y: { label: 'Slow requests', scale: 'linear', from: 0, to: 100, text: (percent) => `${Math.round(percent)}%` },
     curves: [
       { name: 'Chance', shape: 'line', tone: 'now', mark: 0, points: rangeFromOne(MAX_FAN_OUT).map(pointAt) },
       createVerticalLine(`k = ${fanOut}`, fanOut),

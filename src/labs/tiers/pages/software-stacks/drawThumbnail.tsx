@@ -8,14 +8,7 @@ import { softwareStacksUrlCodec } from './urlState.ts'
 /** The start and size of each stack and each layer, as fractions of the thumbnail. */
 const STACK_X_RANGES = { generic: [0.05, 0.1], hadoop: [0.19, 0.3], bdas: [0.53, 0.43] } as const
 const LAYER_Y_RANGES = { processing: [0.1, 0.42], resources: [0.55, 0.13], storage: [0.71, 0.2] } as const
-const FILLS = {
-  chosen: 'ink',
-  base: 'cat-1',
-  counterpart: 'chg',
-  stopped: 'fail',
-  gone: 'paper',
-  none: 'band-b',
-}
+const FILLS = { chosen: 'ink', base: 'cat-1', counterpart: 'chg', stopped: 'fail', gone: 'paper', none: 'band-b' }
 
 export function drawSoftwareStacksThumbnail(rest: string, { width, height }: ElementSize): ReactNode {
   const selection = softwareStacksUrlCodec.read(rest)

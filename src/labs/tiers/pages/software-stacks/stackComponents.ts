@@ -148,12 +148,7 @@ export const BIG_DATA_COMPONENTS: readonly BigDataComponent[] = [
       does: 'plans SQL queries and runs them as Spark jobs',
       needs: ON_SPARK,
     },
-    {
-      id: 'r',
-      name: 'SparkR',
-      does: 'lets programs written in R run on a cluster',
-      needs: ON_SPARK,
-    },
+    { id: 'r', name: 'SparkR', does: 'lets programs written in R run on a cluster', needs: ON_SPARK },
     {
       id: 'graphx',
       name: 'GraphX',

@@ -24,12 +24,7 @@ export const layOutChordDiagram: DhtDiagramLayoutFunction = (run, step, { width,
   const size = 2 ** workload.bits
   const centre = { x: width / 2, y: height / 2 }
   const margin = isNamed ? LABEL_OFFSET + 7 : 8
-  const ring: RingLayout = {
-    centre,
-    radius: Math.min(width / 2 - margin, height / 2 - margin - 4),
-    size,
-    zoom: 1,
-  }
+  const ring: RingLayout = { centre, radius: Math.min(width / 2 - margin, height / 2 - margin - 4), size, zoom: 1 }
   const on = (id: DhtId) => ringPointOf(ring, id)
   const named = isNamed ? sortIdsAscending(testbed.tables.keys()) : []
   const positions = spread(named, (LABEL_GAP * size) / (2 * Math.PI * (ring.radius + LABEL_OFFSET)))

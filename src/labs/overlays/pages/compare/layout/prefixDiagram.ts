@@ -33,9 +33,7 @@ export const layOutPrefixRoutingDiagram: DhtDiagramLayoutFunction = (run, step, 
     },
   ]
   if (first > 0)
-    parts.push({
-      words: [{ kind: 'plain', text: `+${first} earlier`, at: { x: width - 1, y: 8 }, anchor: 'end' }],
-    })
+    parts.push({ words: [{ kind: 'plain', text: `+${first} earlier`, at: { x: width - 1, y: 8 }, anchor: 'end' }] })
   for (const [line, id] of path.slice(first, first + lines).entries()) {
     const at = { x, y: TOP + line * pitch }
     parts.push(

@@ -9,13 +9,7 @@ export interface DhtLookupMetric {
   readonly mean: string
 }
 
-const LABELS = {
-  hops: 'Hops',
-  messages: 'Messages',
-  entries: 'Entries',
-  timeouts: 'Timeouts',
-  right: 'Correct',
-}
+const LABELS = { hops: 'Hops', messages: 'Messages', entries: 'Entries', timeouts: 'Timeouts', right: 'Correct' }
 
 const PENDING_TEXT = '…'
 
