@@ -50,7 +50,7 @@ export function ReduceTaskBox({ reduce, box, layout, active }: JobBoxProps & { r
           {workerLabel}
         </tspan>
       </text>
-      {estimateTextWidth(reduce.keys, fontSizes.text) * 0.9 <= spare && (
+      {estimateTextWidth(reduce.keys, fontSizes.text) <= spare && (
         <text className={ink.faint} x={right} y={head} textAnchor="end" fontSize={fontSizes.text}>
           {reduce.keys}
         </text>
