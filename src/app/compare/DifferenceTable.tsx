@@ -14,7 +14,7 @@ interface DifferenceTableProps {
  */
 export function DifferenceTable({ differences: { checks, values, isPartial }, summary }: DifferenceTableProps) {
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll this region
     <section className={styles.differences} aria-label="Differences" tabIndex={0}>
       <p className={styles.summary} aria-live="polite">
         {summary}

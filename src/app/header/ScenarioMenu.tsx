@@ -114,7 +114,7 @@ function MenuThumbnail({ picture }: { picture: LectureItemThumbnail | undefined 
         className={styles.thumbnail}
         viewBox={`0 0 ${width} ${height}`}
         aria-hidden="true"
-        // biome-ignore lint/security/noDangerouslySetInnerHtml: the build drew it; no text of a user's is in it
+        // biome-ignore lint/security/noDangerouslySetInnerHtml: the build generates this markup, and it contains no user input
         dangerouslySetInnerHTML={{ __html: picture.svg }}
       />
     )

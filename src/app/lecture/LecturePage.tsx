@@ -79,7 +79,7 @@ function StopCard({ stop, isNow, onOpen }: { stop: LectureItemSpec; isNow: boole
           <svg
             viewBox={`0 0 ${width} ${height}`}
             aria-hidden="true"
-            // biome-ignore lint/security/noDangerouslySetInnerHtml: the build drew it; no text of a user's is in it
+            // biome-ignore lint/security/noDangerouslySetInnerHtml: the build generates this markup, and it contains no user input
             dangerouslySetInnerHTML={{ __html: picture.svg }}
           />
         ) : (

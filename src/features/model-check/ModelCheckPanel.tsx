@@ -157,7 +157,7 @@ function CounterexampleSteps({ counterexample }: { counterexample: NarratedCount
       list.current?.scrollTo({ top: row.offsetTop - (list.current.clientHeight - row.offsetHeight) / 2 })
   }, [cursor])
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a long list scrolls
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll a long list
     <ol ref={list} className={styles.steps} tabIndex={0} aria-label="Steps of the counterexample">
       {counterexample.steps.map(({ step, says }, i) => (
         <li key={step} aria-current={step === cursor ? 'step' : undefined}>

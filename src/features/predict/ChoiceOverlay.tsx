@@ -26,7 +26,7 @@ export function QuizChoiceOverlay({ quiz, question, figure }: Props) {
         }[state]
         const at = choiceOutlines[0]?.badge
         return (
-          // biome-ignore lint/a11y/noStaticElementInteractions: each has a button in the list of answers
+          // biome-ignore lint/a11y/noStaticElementInteractions: each choice also has a button in the list of answers
           <g
             key={choice.label}
             data-choice={choice.label}

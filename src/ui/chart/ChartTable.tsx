@@ -13,7 +13,7 @@ export function ChartTable({ chart }: { chart: ChartModel }) {
   const verticalLines = chart.curves.filter(isVerticalLine)
   const omittedRows = readings.length - MAX_ROWS
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll this region
     <section className={styles.rows} tabIndex={0} aria-label={`${chart.title} (table view)`}>
       <DataTable
         caption={chart.y.label}

@@ -14,7 +14,7 @@ const findClosest = ({ target }: Event, selector: string) =>
 export function useHoveredElement(resetKey: unknown) {
   const [hovered, setHovered] = useState<HighlightableElement>()
   const [pinned, setPinned] = useState<HighlightableElement>()
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another sentence stands under the pointer then
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new step puts a different sentence under the pointer
   useEffect(() => {
     const controller = new AbortController()
     const { signal } = controller

@@ -41,7 +41,7 @@ export function CalculatorPage({
       </div>
       <div ref={box} className={styles.figure}>
         {asTable ? (
-          // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
+          // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll this region
           <section className={styles.table} tabIndex={0} aria-label={`${title} (table view)`}>
             {table}
           </section>

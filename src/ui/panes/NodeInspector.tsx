@@ -114,7 +114,7 @@ export function InspectorField({ title, name, hint, wraps = false, children }: I
       {name === 'flying' || onFieldClick === undefined ? (
         <dt>{title}</dt>
       ) : (
-        // biome-ignore lint/a11y/useKeyWithClickEvents: the keyboard has the values in the pane of "Why?"
+        // biome-ignore lint/a11y/useKeyWithClickEvents: keyboard users reach these values in the "Why?" panel
         <dt
           className={styles.asks}
           title="Click to see why this field has this value"

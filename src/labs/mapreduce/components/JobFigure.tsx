@@ -161,7 +161,7 @@ function TaskTextRows({ drawing: { tiles, layout, viewModel } }: { drawing: JobF
   const [grid, tasks, letter] =
     part === 'map' ? [tiles?.maps, viewModel.maps, 'm'] : [tiles?.reduces, viewModel.reduces, 'r']
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: the rail has the words as buttons, and a field that finds one
+    // biome-ignore lint/a11y/noStaticElementInteractions: keyboard users choose a word with the sidebar's buttons or search field
     <g onClick={(event) => follow((event.target as Element).closest<SVGElement>('[data-key]')?.dataset.key)}>
       {tasks.map(({ index, status }) => {
         const box = grid?.boxOf(index)

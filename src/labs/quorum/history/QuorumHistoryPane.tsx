@@ -122,7 +122,7 @@ function KeyHistoryView({ opened, historyKey: key }: { opened: LoadedRun; histor
 function useMessageHighlight({ recording }: LoadedRun): (id: OperationId | undefined) => void {
   const mark = useView((view) => view.markMessages)
   // Clear the highlight when the operations are no longer shown.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: with the recording its operations go
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new recording has different operations
   useEffect(() => () => mark([]), [mark, recording])
   return (id) => {
     const end = recording.frame(recording.length)

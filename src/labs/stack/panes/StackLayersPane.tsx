@@ -24,7 +24,7 @@ export function StackLayersPane() {
   const back = stepIfReached(failure?.recoveryStep, frame.cursor)
   const span_s = Math.max(config.parts.mapreduce.datanode_timeout_s, ...effects.map(({ undetected_s }) => undetected_s))
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: where it is higher than the rail, the keyboard must scroll it
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll a pane that overflows the sidebar
     <section className={styles.layers} aria-label="Status of each layer" tabIndex={0}>
       {showsNode && (
         <div className={styles.selectedNode}>

@@ -47,7 +47,7 @@ export function useInterleavings(scenario: Scenario): {
   const [slice, next] = useReducer((count: number) => count + 1, 0)
   const search = resultCache.has(key) ? undefined : searchOf(key, scenario)
   const all = resultCache.get(key)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each slice asks for the next
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each batch of results triggers the next batch
   useEffect(() => {
     if (search === undefined || all !== undefined || search.states > MAX_THREAD_STATES_TO_EXPLORE) return
     const timer = setTimeout(() => {

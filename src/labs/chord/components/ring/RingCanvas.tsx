@@ -17,7 +17,7 @@ export const RingCanvas = memo(function RingCanvas({
 }) {
   const canvas = useRef<HTMLCanvasElement>(null)
   const look = useCanvasRepaintKey()
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another look has other colours and pixels
+  // biome-ignore lint/correctness/useExhaustiveDependencies: repaint when the theme or the pixel ratio changes
   useLayoutEffect(() => {
     const context = canvas.current?.getContext('2d')
     if (context == null) return

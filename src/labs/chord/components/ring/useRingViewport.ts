@@ -84,7 +84,7 @@ export function useKeepRingNodeVisible(activeNode: DhtId | undefined, layout: Ri
   const { controls, following } = useCamera()
   const frame = useSession((session) => session.opened?.frame)
   const chosen = useView((view) => view.selected) as DhtId | undefined
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each frame anew, wherever the user has looked since
+  // biome-ignore lint/correctness/useExhaustiveDependencies: run at every step, even if the user has moved the camera
   useLayoutEffect(() => {
     if (following && activeNode !== undefined && layout !== undefined)
       controls?.reveal(ringPointOf(layout, activeNode), layout.centre)

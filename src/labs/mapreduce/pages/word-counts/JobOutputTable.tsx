@@ -61,7 +61,7 @@ function Rows({ pairs }: { pairs: readonly ReducerOutputPair[] }) {
   const height = useElementSize(box)?.height ?? 0
   const [top, setTop] = useState(0)
   // Scroll to the top when the order or the search changes.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the list itself is what changes.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the effect must run again when the list changes
   useEffect(() => {
     if (box.current !== null) box.current.scrollTop = 0
   }, [pairs])
@@ -70,7 +70,7 @@ function Rows({ pairs }: { pairs: readonly ReducerOutputPair[] }) {
     <section
       ref={box}
       className={own.rows}
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard scrolls it.
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll this region
       tabIndex={0}
       aria-label="Pairs"
       onScroll={({ currentTarget }) => setTop(currentTarget.scrollTop)}

@@ -46,7 +46,7 @@ export function WordCountList({ words, all, chosen, onChoose }: WordCountListPro
     current.scrollTop = Math.max(below, Math.min(above, current.scrollTop))
   }
   // Scroll to the top when the order or the search changes.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the list itself is what changes.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the effect must run again when the list changes
   useEffect(() => {
     if (box.current !== null) box.current.scrollTop = 0
   }, [words])

@@ -20,7 +20,7 @@ export const AgentCanvas = memo(function AgentCanvas({ cells, grid, identities, 
   const canvas = useRef<HTMLCanvasElement>(null)
   const repaintKey = useCanvasRepaintKey()
   const zoom = useFigureZoom()
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another look has other colours and pixels
+  // biome-ignore lint/correctness/useExhaustiveDependencies: repaint when the theme or the pixel ratio changes
   useLayoutEffect(() => {
     const context = canvas.current?.getContext('2d')
     if (context == null) return

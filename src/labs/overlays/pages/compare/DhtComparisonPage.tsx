@@ -84,7 +84,7 @@ export function DhtComparisonPage(props: LabPageProps) {
         />
       </div>
       {asTable && comparison ? (
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll this region
         <section className={styles.tables} aria-label="Table view of the lookups" tabIndex={0}>
           <DhtComparisonTables comparison={comparison} step={step} means={means} />
         </section>

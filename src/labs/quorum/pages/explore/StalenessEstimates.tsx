@@ -32,7 +32,7 @@ function useStalenessSimulation({
   const key = `${n} ${w} ${r} ${lost}`
   const [latest, setLatest] = useState({ key, status: NONE })
   const cancel = useRef<() => void>(() => {})
-  // biome-ignore lint/correctness/useExhaustiveDependencies: it ends with the system that it was started for.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: cancel the estimate when the settings change
   useEffect(() => () => cancel.current(), [key])
   const start = () => {
     cancel.current()

@@ -60,7 +60,7 @@ export function HashRingFigure({ placement, selected, inMotion, onChange }: Hash
     onChange({ do: 'add', id: Math.round(turn * DIRECTORY_RING_SIZE) % DIRECTORY_RING_SIZE })
   }
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the bar under the figure has the same for the keyboard
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the bar below the figure offers the same actions to keyboard users
     <div
       ref={box}
       className={styles.figure}

@@ -9,7 +9,7 @@ import { formatHashRingRange, type KeyPlacement } from './keyPlacement.ts'
 export function KeyPlacementTables({ placement }: { placement: KeyPlacement }) {
   const { keys, before, after } = placement
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll this region
     <div className={styles.tables} role="region" aria-label="Tables" tabIndex={0}>
       <DataTable
         caption="The node that stores each key, before → after the change"
