@@ -41,11 +41,11 @@ const otherCommands: readonly AppCommand[] = [
     'open-file': { title: 'Open a scenario file', run: openFilePicker },
   }),
   ...defineCommands('share', {
-    'copy-link': { title: 'Copy link to this step', run: copyLinkToCurrentStep, enabled: isRunActive },
+    'copy-link': { title: 'Copy link to this step', run: () => void copyLinkToCurrentStep(), enabled: isRunActive },
     'copy-embed-code': {
       title: 'Copy embed code for a web page or slides',
       keywords: 'iframe slides reveal.js',
-      run: copyEmbedCode,
+      run: () => void copyEmbedCode(),
       enabled: isRunActive,
     },
     export: {

@@ -17,6 +17,7 @@ const DIALOGS: Partial<Record<DialogName, ComponentType<{ legend: readonly Legen
 
 /** Shows the open dialog. These dialogs share one lazily loaded chunk, which keeps them out of the initial bundle. */
 export function CommonDialogs({ legend }: { legend: readonly LegendEntry[] }) {
-  const OpenDialog = useDialogs(({ open }) => open && DIALOGS[open])
+  const open = useDialogs((dialogs) => dialogs.open)
+  const OpenDialog = open && DIALOGS[open]
   return OpenDialog && <OpenDialog legend={legend} />
 }

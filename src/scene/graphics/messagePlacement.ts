@@ -185,7 +185,14 @@ export function placeMessages<Path extends TravelPath>(
   return routes
     .toSorted((a, b) => compareMessageImportance(a.look, b.look))
     .map((route) => {
-      const { record, look, candidates, obstacles, mayOverlap, ...content } = route
+      const {
+        record,
+        look,
+        candidates: _candidates,
+        obstacles: _obstacles,
+        mayOverlap: _mayOverlap,
+        ...content
+      } = route
       const label = truncateLabel(content.label, maxLabelLength)
       const message = {
         ...look,

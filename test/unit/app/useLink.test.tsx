@@ -171,7 +171,7 @@ describe('the first load', () => {
 
   test('a notice about the linked step disappears at another step, but a general notice stays', async () => {
     await load('/chord/chord-join-50/40')
-    act(() => useNotices.getState().show({ kind: 'info', title: 'A new version is ready', lines: [] }))
+    act(() => void useNotices.getState().show({ kind: 'info', title: 'A new version is ready', lines: [] }))
     expect(noticeTitles()).toEqual([naming('40'), 'A new version is ready'])
     await act(async () => useSession.getState().goTo(15))
     expect(noticeTitles()).toEqual(['A new version is ready'])
@@ -182,7 +182,7 @@ describe('the first load', () => {
     ['another page is shown', '/'],
   ])('a notice about the link disappears when %s, but a general notice stays', async (_, path) => {
     await load('/chord/nothing/3')
-    act(() => useNotices.getState().show({ kind: 'info', title: 'A new version is ready', lines: [] }))
+    act(() => void useNotices.getState().show({ kind: 'info', title: 'A new version is ready', lines: [] }))
     await act(async () => useSession.getState().goTo(3))
     expect(noticeTitles()).toEqual([naming('nothing'), 'A new version is ready'])
     await follow(path)

@@ -93,7 +93,7 @@ export function ChordVariantsPage(props: LabPageProps) {
         </p>
       )}
       <div className={styles.top} data-aside={comparison && true}>
-        <VariantsScenarioMenu chosen={chosen} onChoose={pageState.choose} />
+        <VariantsScenarioMenu chosen={chosen} onChoose={(loading) => void pageState.choose(loading)} />
         {comparison ? (
           <VariantSummaryLine summaries={summaries} />
         ) : (

@@ -40,8 +40,9 @@ export function useVariantsPageState({ urlState, saveUrlState }: LabPageProps) {
 
   const loadFromUrl = useEffectEvent((text: string) => void choose(loadVariantsFromUrl(text)))
   useEffect(() => {
+    const requests = latestRequest
     loadFromUrl(request.text)
-    return () => void latestRequest.current++
+    return () => void requests.current++
   }, [request])
 
   const path = chosen && event === undefined ? formatVariantsUrlState(chosen, position) : undefined
