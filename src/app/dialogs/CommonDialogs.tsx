@@ -1,4 +1,4 @@
-import type { ComponentType } from 'react'
+import { type ComponentType, createElement } from 'react'
 import type { LegendEntry } from '../../labs/lab.ts'
 import { AboutRunDialog } from './AboutRunDialog.tsx'
 import { type DialogName, useDialogs } from './dialogStore.ts'
@@ -18,6 +18,6 @@ const DIALOGS: Partial<Record<DialogName, ComponentType<{ legend: readonly Legen
 /** Shows the open dialog. These dialogs share one lazily loaded chunk, which keeps them out of the initial bundle. */
 export function CommonDialogs({ legend }: { legend: readonly LegendEntry[] }) {
   const open = useDialogs((dialogs) => dialogs.open)
-  const OpenDialog = open && DIALOGS[open]
-  return OpenDialog && <OpenDialog legend={legend} />
+  const dialog = open && DIALOGS[open]
+  return dialog && createElement(dialog, { legend })
 }

@@ -1,11 +1,14 @@
 import { eventNames } from '../../engine/run/eventNames.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { truncateLabel } from '../../scene/graphics/fitText.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 
 /** The longest headline that the scenario format allows. */
 const MAX_CLAIM_LENGTH = 200
+
+/** The format counts UTF-16 units, so an emoji counts twice. `truncateLabel` would count it once. */
+const truncateClaim = (claim: string): string =>
+  claim.length <= MAX_CLAIM_LENGTH ? claim : `${claim.slice(0, MAX_CLAIM_LENGTH - 1)}…`
 
 /**
  * Returns the scenario of the current branch, ready for export. If the app generated key steps for this run, they are
@@ -21,7 +24,7 @@ export function scenarioWithShownKeySteps(opened: LoadedRun): Scenario {
     // The scenario format requires a `check` that verifies each key step's headline. A generated headline only
     // describes its event, so it is enough to check the kind of the event.
     const check = [{ path: 'event.kind', equals: opened.recording.step(step)?.kind ?? null }]
-    return { at: names[step] ?? 'end', claim: truncateLabel(beat.claim, MAX_CLAIM_LENGTH), check }
+    return { at: names[step] ?? 'end', claim: truncateClaim(beat.claim), check }
   })
   return { ...scenario, beats }
 }

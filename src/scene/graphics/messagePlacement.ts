@@ -193,7 +193,7 @@ export function placeMessages<Path extends TravelPath>(
         mayOverlap: _mayOverlap,
         ...content
       } = route
-      const label = truncateLabel(content.label, maxLabelLength)
+      const label = truncateLabel(content.label, maxLabelLength).replace(/\s+…$/, '…')
       const message = {
         ...look,
         ...content,

@@ -93,17 +93,19 @@ export function layOutWholeStackMessages(
   showsHeartbeats: boolean,
 ): DrawnMessage<RoundedPolyline>[] {
   const { frame } = model
-  const routes = messagesByImportance(frame).flatMap(({ record, look }, rank): MessageToPlace<RoundedPolyline>[] => {
+  let labelCount = 0
+  const routes = messagesByImportance(frame).flatMap(({ record, look }): MessageToPlace<RoundedPolyline>[] => {
     const arrival = frame.recording.step(record.endStep)
     const small = look.tone === 'waiting' && (arrival === undefined || isRoutineStep(arrival))
     if (small && !showsHeartbeats) return []
     const [out, into] = connectorPathsOf(model, layout, record)
     const [start, end] = [out.at(-1), into[0]] as [Point, Point]
     if (polylineLength([...out, ...into]) < 0.01) return []
+    const isFirstLabel = !small && labelCount++ === 0
     function* candidates(isDot: boolean) {
-      // A label must stay between its sender and its receiver. Only the label of the most important message (rank 0)
-      // may move further to find free space.
-      const reach = rank === 0 ? layout.right : Math.abs(end.x - start.x) / 2
+      // A label must stay between its sender and its receiver. Only the most important label may move further
+      // to find free space.
+      const reach = isFirstLabel ? layout.right : Math.abs(end.x - start.x) / 2
       const xs = isDot
         ? [0.7, 0.5, 0.3].map((t) => interpolatePoints(start, end, t).x)
         : coordinatesAround((start.x + end.x) / 2, reach)

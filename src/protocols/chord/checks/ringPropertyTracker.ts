@@ -42,7 +42,10 @@ export class RingPropertyTracker {
   readonly #wrongLists = new Set<DhtId>()
   /** Maps each successor list length to the number of live nodes with that length. */
   readonly #lengths = new Map<number, number>()
-  /** Each member A whose successor list contains a node that the list of A's first live successor skips. */
+  /**
+   * The members that know a node which their successor does not know. For example, node 8 lists node 20, but its first
+   * live successor 15 lists only 32 and 35, and so skips node 20.
+   */
   readonly #knowSkipped = new Set<DhtId>()
   /**
    * Zave's "stable base": r + 1 members that no successor list skips, where r is `listLength`. Empty if there are too
