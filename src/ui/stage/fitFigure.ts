@@ -55,7 +55,12 @@ export interface FigureSpace extends ElementSize {
 }
 
 /** Returns a figure's zoom, and the space that remains after the margins and the action bar. */
-function fitFigure(size: ElementSize, presenting: boolean, pageZoom: number, sizing: FigureSizingRule): FigureSpace {
+export function fitFigure(
+  size: ElementSize,
+  presenting: boolean,
+  pageZoom: number,
+  sizing: FigureSizingRule,
+): FigureSpace {
   const isPhone = size.width < STAGE_PHONE_BREAKPOINT_px
   const margin = isPhone ? 12 : size.width < STAGE_WIDE_BREAKPOINT_px ? 20 : 32
   const rules = sizing({ ...size, presenting, pageZoom, isPhone, margin })

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { World } from '../../../../src/engine/kernel/world.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { getAgentCellBox } from '../../../../src/labs/mesos/components/agent-map/grid.ts'
-import { type Box, layOutMesosStage } from '../../../../src/labs/mesos/layout/stageLayout.ts'
+import { layOutMesosStage } from '../../../../src/labs/mesos/layout/stageLayout.ts'
 import { buildOfferRankingRows } from '../../../../src/labs/mesos/model/decisionRows.ts'
 import { findOffersAwaitingUser } from '../../../../src/labs/mesos/model/openOffers.ts'
 import { getMesosParticipants } from '../../../../src/labs/mesos/model/participants.ts'
@@ -333,7 +333,7 @@ describe('no shapes overlap', () => {
       test(`${name} at ${size.width} by ${size.height}: boxes and bars are on the stage and do not overlap`, () => {
         const cast = getMesosParticipants(new ScenarioRun(mesosProtocol, scenario).kernel)
         const layout = layOutMesosStage(cast, size, 1, 76)
-        const boxes: Box[] = [
+        const boxes = [
           ...layout.frameworks.values(),
           layout.master,
           layout.ticket,
