@@ -18,6 +18,9 @@ import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
 import { HiddenKeyCountLabel, type JobBoxProps, WrappedBoxText } from './boxParts.tsx'
 
+/** A key range that is slightly too wide is condensed, down to this share of its width. A wider one is hidden. */
+const MIN_KEY_RANGE_SCALE = 0.9
+
 /** Draws a reduce task with its key range, and each key with its values and result. */
 export function ReduceTaskBox({ reduce, box, layout, active }: JobBoxProps & { reduce: ReduceTaskViewModel }) {
   const { fontSizes, zoom, columns, detailed } = layout
@@ -35,6 +38,7 @@ export function ReduceTaskBox({ reduce, box, layout, active }: JobBoxProps & { r
   const title = `Reducer ${reduce.index}`
   const workerLabel = isLost ? `${worker} ✕` : formatWorkerLabel(reduce, layout.hasNodes)
   const spare = right - titleX - estimateTextWidth(`${title} ${workerLabel}`.trim(), fontSizes.text)
+  const keysWidth = estimateTextWidth(reduce.keys, fontSizes.text)
   return (
     <g
       className={`${styles.task} ${look} ${active ? styles.activeBox : ''}`}
@@ -50,8 +54,16 @@ export function ReduceTaskBox({ reduce, box, layout, active }: JobBoxProps & { r
           {workerLabel}
         </tspan>
       </text>
-      {estimateTextWidth(reduce.keys, fontSizes.text) <= spare && (
-        <text className={ink.faint} x={right} y={head} textAnchor="end" fontSize={fontSizes.text}>
+      {keysWidth * MIN_KEY_RANGE_SCALE <= spare && (
+        <text
+          className={ink.faint}
+          x={right}
+          y={head}
+          textAnchor="end"
+          fontSize={fontSizes.text}
+          textLength={keysWidth > spare ? spare - 2 : undefined}
+          lengthAdjust="spacingAndGlyphs"
+        >
           {reduce.keys}
         </text>
       )}
