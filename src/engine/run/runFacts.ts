@@ -11,12 +11,12 @@ import type { ScenarioKeyStep } from '../scenario/scenario.ts'
 import type { Protocol } from './protocol.ts'
 
 /**
- * The result of a run as it stands at one step: the fields that the `run` command prints, plus the step's `event`. The
+ * The result of a run up to one step: the fields that the `run` command prints, plus the step's `event`. The
  * conditions of key steps and challenge goals are compared with these values.
  */
 export type RunResultSnapshot = Readonly<Record<string, unknown>>
 
-/** Returns the run's result as it stands at one step of a recording. */
+/** Returns the run's result up to one step of a recording. */
 export function resultSnapshotOfFrame<S>(
   protocol: Pick<Protocol<S, never, never, never>, 'suite' | 'result'>,
   frame: World<S> & { readonly verdicts: readonly PropertyVerdict[]; readonly last: EventFacts | undefined },

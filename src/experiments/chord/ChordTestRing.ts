@@ -49,7 +49,7 @@ export interface ChordLookupOutcome {
    * owner, is not counted.
    */
   readonly forwardings: number
-  /** The number of times that the lookup contacted a dead node on its way to the key's predecessor. */
+  /** The number of times that the lookup contacted a dead node before it reached the key's predecessor. */
   readonly timeouts: number
 }
 

@@ -4,7 +4,7 @@ import type { ChartLayout, ChartLayoutOptions, PlacedChartCurve, PlacedChartPoin
 import { type AxisScaleOptions, createAxisScale } from './scales.ts'
 
 /**
- * Bars stand at integer x values. Together, the bars of one value take up this fraction of the distance to the next
+ * Bars are placed at integer x values. Together, the bars of one value take up this fraction of the distance to the next
  * value.
  */
 const BAR_SHARE = 0.82

@@ -54,7 +54,7 @@ export function findNextKeyStepOrLectureItem(
 export interface SpeakerOutlineItem {
   readonly name: string
   readonly tense: 'past' | 'now' | 'future'
-  /** True if the entry stands for the next run or page of the lecture. False if it is a key step of the current run. */
+  /** True if the entry represents the next run or page of the lecture. False if it is a key step of the current run. */
   readonly isStop: boolean
 }
 

@@ -3,7 +3,7 @@ import type { KeyValuePair } from '../../../../protocols/mapreduce/state.ts'
 import { formatKeyValuePair } from '../../../../protocols/mapreduce/text/phrases.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 
-/** A word or pair in the figure, which is wrapped as one unit. `keys` are the MapReduce keys that it stands for. */
+/** A word or pair in the figure, which is wrapped as one unit. `keys` are the MapReduce keys that it represents. */
 export interface FigureTextToken {
   readonly text: string
   readonly keys: readonly string[]
