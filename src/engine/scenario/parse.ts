@@ -170,7 +170,7 @@ function failWith(error: ValidationError): ScenarioParseResult {
 }
 
 /** Detects nesting that would overflow the stack of recursive code. `JSON.parse` itself accepts such nesting. */
-function isDeeperThan(levels: number, value: unknown): boolean {
+export function isDeeperThan(levels: number, value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return false
   return levels === 0 || Object.values(value).some((inner) => isDeeperThan(levels - 1, inner))
 }

@@ -51,6 +51,10 @@ export interface ScenarioKeyStep {
   readonly question?: string
   /** Speaker notes, which the audience does not see. */
   readonly notes?: string
+  /** The parts of the screen to switch on or off: `pseudocode`, `table`, or the name of a layer of the lab's figure. */
+  readonly show?: Readonly<Record<string, boolean>>
+  /** Whether to stop halfway through the step, while its message is still in flight. */
+  readonly in_flight?: boolean
 }
 
 export interface ExpectedResultValue {

@@ -179,9 +179,9 @@ export function commonActionSchemas<A extends Schema, B extends Schema = A>(addr
   ] as const
 }
 
-const text = (max: number) => v.pipe(v.string(), v.maxLength(max, `at most ${max} characters`))
+export const textSchema = (max: number) => v.pipe(v.string(), v.maxLength(max, `at most ${max} characters`))
 
-const checks = (meaning: string) =>
+export const resultChecksSchema = (meaning: string, minimum = 1) =>
   withDescription(
     meaning,
     v.pipe(
@@ -189,48 +189,53 @@ const checks = (meaning: string) =>
         strictObjectSchema({
           path: withDescription(
             'The path of a field in the result of the run, such as "nodes.50.successor". List items are selected by id, name or index.',
-            text(200),
+            textSchema(200),
           ),
           equals: withDescription(
             'The expected value. A number is compared only up to the last decimal place that you write.',
             v.union(
-              [v.null(), v.boolean(), v.number(), text(SCENARIO_LIMITS.text), v.array(v.unknown())],
+              [v.null(), v.boolean(), v.number(), textSchema(SCENARIO_LIMITS.text), v.array(v.unknown())],
               'a value or a list of values',
             ),
           ),
         }),
       ),
-      v.minLength(1, 'at least one check'),
+      v.minLength(minimum, 'at least one check'),
       v.maxLength(20, 'at most 20 checks'),
     ),
   )
 
-const keyStepSchema = strictObjectSchema({
+export const keyStepSchema = strictObjectSchema({
   at: withDescription(
     'The step at which the lecture stops. Write "start", "end", a message such as "notify 50>58" (the notify message from node 50 arrives at node 58), or the mark_id that the command "clusterscope trace" prints for the step.',
     nameSchema,
   ),
-  label: optionalField('A short name for the key step, shown on the timeline.', text(40)),
+  label: optionalField('A short name for the key step, shown on the timeline.', textSchema(40)),
   claim: withDescription(
     'The headline of the key step. Write `*phrase*` to highlight a phrase, and `[N3]` to draw node N3.',
-    text(200),
+    textSchema(200),
   ),
-  check: checks(
+  check: resultChecksSchema(
     'Conditions that the run must meet for the headline to be true. If a condition is not met, the headline is not shown.',
   ),
-  question: optionalField('A question that the lecturer can ask the class at this key step.', text(200)),
-  notes: optionalField('Speaker notes, which the audience does not see.', text(SCENARIO_LIMITS.text)),
+  question: optionalField('A question that the lecturer can ask the class at this key step.', textSchema(200)),
+  notes: optionalField('Speaker notes, which the audience does not see.', textSchema(SCENARIO_LIMITS.text)),
+  show: optionalField(
+    'The parts of the screen to switch on (true) or off (false) in presenter mode: "pseudocode", "table", or the name of a layer of the figure.',
+    v.pipe(v.record(textSchema(40), v.boolean()), v.maxEntries(20, 'at most 20 parts')),
+  ),
+  in_flight: optionalField('If true, the key step stops while its message is still in flight.', v.boolean()),
 })
 
 const goal = strictObjectSchema({
-  says: withDescription('The goal of the challenge, in one sentence.', text(200)),
+  says: withDescription('The goal of the challenge, in one sentence.', textSchema(200)),
   parts: withDescription(
     'The conditions that must hold at the end of the run. Each is checked separately.',
     v.pipe(
       v.array(
         strictObjectSchema({
-          says: withDescription('A short description of the condition.', text(100)),
-          check: checks('The checks that decide whether the condition is met.'),
+          says: withDescription('A short description of the condition.', textSchema(100)),
+          check: resultChecksSchema('The checks that decide whether the condition is met.'),
           ever: optionalField(
             'If true, the condition is met if it holds at any step of the run, not only at the end.',
             v.boolean(),
@@ -270,7 +275,7 @@ function challengeFields<Step extends Schema>(step: Step) {
     ),
     hints: optionalField(
       'Hints for a student who is stuck. They are revealed one at a time.',
-      v.pipe(v.array(text(300)), v.maxLength(10, 'at most 10 hints')),
+      v.pipe(v.array(textSchema(300)), v.maxLength(10, 'at most 10 hints')),
     ),
     solution: optionalField(
       'One of the shortest solutions: a list of actions that reach the goal. In each action, at_step is the number of the step after which the action happens.',
@@ -302,7 +307,7 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
     ),
   })
   const expectation = strictObjectSchema({
-    property: withDescription('The name of one of the lab’s invariants.', text(60)),
+    property: withDescription('The name of one of the lab’s invariants.', textSchema(60)),
     outcome: withDescription(
       'The expected status of the invariant at the end of the run: "holds" (true), "violated" (false) or "undecided" (unknown). If the invariant has nothing to check, for example in a run without reads, both "holds" and "undecided" are accepted.',
       v.picklist(['holds', 'violated', 'undecided']),
@@ -312,10 +317,10 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
     $schema: optionalField('The JSON Schema of this format, for editors.', v.string()),
     schema: withDescription('The version of the file format.', v.literal(SCENARIO_SCHEMA_VERSION)),
     lab: withDescription('The lab that runs this scenario.', v.literal(lab)),
-    title: withDescription('The title shown in the scenario picker.', text(120)),
+    title: withDescription('The title shown in the scenario picker.', textSchema(120)),
     summary: optionalField(
       'A one-paragraph description, shown in the scenario picker.',
-      text(SCENARIO_LIMITS.text),
+      textSchema(SCENARIO_LIMITS.text),
       '',
     ),
     basedOn: optionalField(
@@ -335,11 +340,11 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
     ),
     without: optionalField(
       'Turns off lines of the algorithm’s pseudocode, to show why they are needed. Name each line by its id, such as "vote.once" in Raft.',
-      v.pipe(v.array(text(60)), v.maxLength(100, 'at most 100 lines')),
+      v.pipe(v.array(textSchema(60)), v.maxLength(100, 'at most 100 lines')),
     ),
     instead: optionalField(
       'The pseudocode lines to replace. Each key is the id of a line, and its value names a built-in replacement. For example, "put.wait" with the value "oneLess" makes a quorum write wait for one acknowledgment too few.',
-      v.record(text(60), text(60)),
+      v.record(textSchema(60), textSchema(60)),
     ),
     may: optionalField(
       'Extra actions for the model checker, which searches many runs for a violated invariant. It may try these actions at any time and any number of times.',

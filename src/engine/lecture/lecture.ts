@@ -1,0 +1,71 @@
+import { type Scenario, type ScenarioKeyStep, toScenarioDocument } from '../scenario/scenario.ts'
+
+export const LECTURE_SCHEMA_VERSION = 'clusterscope-lecture/1'
+
+/** A validated lecture file, in which every stop lists its key steps. */
+export interface LectureDocument {
+  readonly schema: typeof LECTURE_SCHEMA_VERSION
+  readonly title: string
+  readonly summary?: string
+  readonly sections: readonly LectureSection[]
+}
+
+export interface LectureSection {
+  readonly title: string
+  /** One sentence for the section's title screen. */
+  readonly summary?: string
+  readonly stops: readonly LectureStop[]
+}
+
+/** One run or page of a lecture. Exactly one of `scenario` and `page` is present. */
+export interface LectureStop {
+  /** A short name. The topic line shows it after the section's title. */
+  readonly title: string
+  /** The question that the stop answers. The lecture's overview shows it. */
+  readonly question?: string
+  /** The matching slides of the course, such as "slides 15 to 28". */
+  readonly slides?: string
+  /** The labels of the course's figures that the stop shows, such as "C3". docs/lectures.md lists them. */
+  readonly figures?: readonly string[]
+  /** If true, presenting and exporting skip this stop. */
+  readonly optional?: boolean
+  /** The name of a built-in scenario, or a whole scenario. */
+  readonly scenario?: string | Scenario
+  /** A page that is not a run, as `LAB/PAGE`. */
+  readonly page?: string
+  /** The key steps. On a page, `at` is the rest of the page's URL, which holds its settings. */
+  readonly beats: readonly ScenarioKeyStep[]
+}
+
+/** One projected screen: a section's title, or a key step. The fields are indexes into the lecture's lists. */
+export type LectureScreen =
+  | { readonly section: number; readonly stop?: undefined; readonly keyStep?: undefined }
+  | { readonly section: number; readonly stop: number; readonly keyStep: number }
+
+/** Lists the screens of the stops that are not optional, in order. A section without such stops has no title screen. */
+export function listLectureScreens({ sections }: LectureDocument): LectureScreen[] {
+  return sections.flatMap(({ stops }, section) => {
+    const screens = stops.flatMap(({ optional, beats }, stop) =>
+      optional ? [] : beats.map((_, keyStep) => ({ section, stop, keyStep })),
+    )
+    return screens.length === 0 ? [] : [{ section }, ...screens]
+  })
+}
+
+export function countIncludedStops({ sections }: LectureDocument): number {
+  return sections.flatMap(({ stops }) => stops).filter(({ optional }) => !optional).length
+}
+
+/** Converts a lecture to the JSON value of its file. */
+export function toLectureFile(lecture: LectureDocument): unknown {
+  const toFileStop = (stop: LectureStop) =>
+    typeof stop.scenario === 'object' ? { ...stop, scenario: toScenarioDocument(stop.scenario) } : stop
+  return {
+    ...lecture,
+    sections: lecture.sections.map((section) => ({ ...section, stops: section.stops.map(toFileStop) })),
+  }
+}
+
+export function serializeLecture(lecture: LectureDocument): string {
+  return `${JSON.stringify(toLectureFile(lecture), null, 2)}\n`
+}

@@ -1,0 +1,77 @@
+import * as v from 'valibot'
+import { keyStepSchema, resultChecksSchema, textSchema } from '../scenario/schema.ts'
+import {
+  isObject,
+  optionalField,
+  shapeBasedUnionSchema,
+  strictObjectSchema,
+  withDescription,
+} from '../scenario/schemaHelpers.ts'
+import { LECTURE_SCHEMA_VERSION } from './lecture.ts'
+
+/** The limits of a lecture file. `stops` applies to the whole lecture, and `keySteps` to each stop. */
+export const LECTURE_LIMITS = { characters: 5_000_000, sections: 50, stops: 200, keySteps: 100, title: 200 } as const
+
+function limitedList<Item extends v.GenericSchema>(item: Item, max: number, noun: string) {
+  return v.pipe(v.array(item), v.maxLength(max, `at most ${max} ${noun}`))
+}
+
+const title = textSchema(LECTURE_LIMITS.title)
+
+const keyStep = strictObjectSchema({
+  ...keyStepSchema.entries,
+  at: withDescription(
+    'In a run, the step to show, as in the key steps of a scenario. On a page, the part of the URL after the name of the page.',
+    textSchema(2_000),
+  ),
+  check: v.optional(
+    resultChecksSchema('Conditions that the run or page must meet for the headline to be true.', 0),
+    [],
+  ),
+})
+
+const scenario = shapeBasedUnionSchema(
+  [v.pipe(v.string(), v.regex(/^[a-z0-9-]{1,80}$/, 'the name of a built-in scenario')), v.looseObject({})],
+  'the name of a built-in scenario, or a scenario',
+  (value) => (typeof value === 'string' ? 0 : isObject(value) ? 1 : undefined),
+)
+
+const stop = strictObjectSchema({
+  title: withDescription('A short name for the stop, shown in the topic line of its screens.', title),
+  question: optionalField('The question that the stop answers, shown in the overview of the lecture.', title),
+  slides: optionalField('The matching slides of your course, such as "slides 15 to 28".', title),
+  figures: optionalField(
+    'Labels for the figures of your course that the stop shows, such as "C3".',
+    limitedList(textSchema(20), 20, 'figures'),
+  ),
+  optional: optionalField('If true, presenting and exporting skip this stop.', v.boolean()),
+  scenario: optionalField('The name of a built-in scenario, or a whole scenario. Give this field or "page".', scenario),
+  page: optionalField(
+    'A page that is not a run, such as "mesos/sharing". Give this field or "scenario".',
+    v.pipe(v.string(), v.regex(/^[a-z]{1,40}\/[a-z0-9-]{1,40}$/, 'a page such as "mesos/sharing"')),
+  ),
+  beats: optionalField(
+    "The key steps, one for each screen. The default for a scenario is the scenario's own key steps.",
+    limitedList(keyStep, LECTURE_LIMITS.keySteps, 'key steps'),
+  ),
+})
+
+const section = strictObjectSchema({
+  title: withDescription('The title of the section, shown on its first screen and in the topic line.', title),
+  summary: optionalField('One sentence for the first screen of the section.', textSchema(300)),
+  stops: withDescription(
+    'The runs and pages of the section, in order.',
+    limitedList(stop, LECTURE_LIMITS.stops, 'stops'),
+  ),
+})
+
+export const lectureSchema = strictObjectSchema({
+  $schema: optionalField('The location of the JSON Schema, for editors.', textSchema(2_000)),
+  schema: withDescription('The version of the file format.', v.literal(LECTURE_SCHEMA_VERSION)),
+  title: withDescription('The title of the lecture.', title),
+  summary: optionalField('One or two sentences for the overview of the lecture.', textSchema(500)),
+  sections: withDescription('The sections, in order.', limitedList(section, LECTURE_LIMITS.sections, 'sections')),
+})
+
+/** A lecture file that matches the schema. Its scenarios are not validated yet. */
+export type LectureFile = v.InferOutput<typeof lectureSchema>

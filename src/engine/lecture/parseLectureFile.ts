@@ -1,0 +1,90 @@
+import * as v from 'valibot'
+import { describeJsonSyntaxError } from '../scenario/jsonSyntaxError.ts'
+import { isDeeperThan } from '../scenario/parse.ts'
+import { isObject } from '../scenario/schemaHelpers.ts'
+import {
+  errorsFromSchemaIssues,
+  formatValueForError,
+  type ValidationError,
+  validationError,
+  withSpellingSuggestions,
+} from '../scenario/validationError.ts'
+import { LECTURE_SCHEMA_VERSION } from './lecture.ts'
+import { LECTURE_LIMITS, type LectureFile, lectureSchema } from './lectureSchema.ts'
+
+/** Deeper than any valid field, and far below the stack limit. */
+const MAX_DEPTH = 100
+
+type ParsedLectureFile =
+  | { readonly ok: true; readonly file: LectureFile }
+  | { readonly ok: false; readonly errors: readonly ValidationError[] }
+
+/** Whether a text claims to be a lecture file of any version. The text does not have to be valid JSON. */
+export function looksLikeLectureFile(text: string): boolean {
+  return /"schema"\s*:\s*"clusterscope-lecture\\?\//.test(text)
+}
+
+/** Checks the size, the syntax and the schema of a lecture file. `readLecture` also validates its scenarios. */
+export function parseLectureFile(text: string): ParsedLectureFile {
+  if (text.length > LECTURE_LIMITS.characters) {
+    const [size, limit] = [(text.length / 1e6).toFixed(1), LECTURE_LIMITS.characters / 1e6]
+    return refuse({ path: '', text: `the lecture has ${size} million characters, but the limit is ${limit} million` })
+  }
+  // Some editors put a byte order mark at the start.
+  const json = text.replace(/^\uFEFF/, '')
+  let document: unknown
+  try {
+    document = JSON.parse(json)
+  } catch {
+    return refuse({ path: '', text: `invalid JSON: ${describeJsonSyntaxError(json)}` })
+  }
+  const error = findDocumentError(document)
+  if (error !== undefined) return refuse(error)
+  const parsed = v.safeParse(lectureSchema, document)
+  if (!parsed.success) return refuse(...errorsFromSchemaIssues(parsed.issues))
+  return { ok: true, file: parsed.output }
+}
+
+/** Finds the errors that make it pointless, or too slow, to check each field. */
+function findDocumentError(document: unknown): ValidationError | undefined {
+  if (isDeeperThan(MAX_DEPTH, document)) {
+    return { path: '', text: `lists and objects are nested more than ${MAX_DEPTH} levels deep` }
+  }
+  if (!isObject(document)) return validationError('', 'an object with the fields schema, title and sections', document)
+  const { schema, sections } = document
+  if (typeof schema === 'string' && Number(/^clusterscope-lecture\/(\d+)$/.exec(schema)?.[1]) > 1) {
+    const text = `the format ${formatValueForError(schema)} needs a newer version of Clusterscope; this version reads "${LECTURE_SCHEMA_VERSION}"`
+    return { path: 'schema', code: 'newerVersion', text }
+  }
+  if (schema !== LECTURE_SCHEMA_VERSION) return validationError('schema', `"${LECTURE_SCHEMA_VERSION}"`, schema)
+  return findLongList(listOf(sections))
+}
+
+/** The schema checks every item before it checks a list's length, so a huge list is refused here first. */
+function findLongList(sections: readonly unknown[]): ValidationError | undefined {
+  const limits = LECTURE_LIMITS
+  if (sections.length > limits.sections) {
+    return validationError('sections', `at most ${limits.sections} sections`, sections.length)
+  }
+  let stopCount = 0
+  for (const [i, section] of sections.entries()) {
+    const stops = listOf(Object(section).stops)
+    stopCount += stops.length
+    if (stopCount > limits.stops) {
+      return validationError(['sections', i, 'stops'], `at most ${limits.stops} stops in the whole lecture`, stopCount)
+    }
+    for (const [j, stop] of stops.entries()) {
+      const { length } = listOf(Object(stop).beats)
+      if (length > limits.keySteps) {
+        return validationError(['sections', i, 'stops', j, 'beats'], `at most ${limits.keySteps} key steps`, length)
+      }
+    }
+  }
+  return undefined
+}
+
+const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : [])
+
+function refuse(...errors: ValidationError[]): ParsedLectureFile {
+  return { ok: false, errors: withSpellingSuggestions(errors) }
+}

@@ -1,0 +1,66 @@
+import type { LectureDocument, LectureStop } from '../engine/lecture/lecture.ts'
+import type { LectureFile } from '../engine/lecture/lectureSchema.ts'
+import { parseLectureFile } from '../engine/lecture/parseLectureFile.ts'
+import type { ScenarioKeyStep } from '../engine/scenario/scenario.ts'
+import { type ValidationError, validationError, withSpellingSuggestions } from '../engine/scenario/validationError.ts'
+import { readScenario } from './readScenario.ts'
+
+/** The built-in scenarios and pages that a lecture can refer to. The app and the command line load them differently. */
+export interface LectureCatalog {
+  /** The names of the built-in scenarios. */
+  readonly scenarios: readonly string[]
+  /** The pages, as `LAB/PAGE`. */
+  readonly pages: readonly string[]
+  loadKeySteps(scenario: string): Promise<readonly ScenarioKeyStep[] | undefined>
+}
+
+export type LectureReadResult =
+  | { readonly ok: true; readonly lecture: LectureDocument }
+  | { readonly ok: false; readonly errors: readonly ValidationError[] }
+
+type FileStop = LectureFile['sections'][number]['stops'][number]
+
+/** Reads a lecture from JSON text. Returns either the whole lecture or the validation errors with their paths. */
+export async function readLecture(text: string, catalog: LectureCatalog): Promise<LectureReadResult> {
+  const parsed = parseLectureFile(text)
+  if (!parsed.ok) return parsed
+  const { $schema: _location, ...file } = parsed.file
+  const read = await Promise.all(
+    file.sections.map(({ stops }, i) =>
+      Promise.all(stops.map((stop, j) => readStop(stop, `sections[${i}].stops[${j}]`, catalog))),
+    ),
+  )
+  const errors = read.flat().flatMap((stop) => (Array.isArray(stop) ? stop : []))
+  if (errors.length > 0) return { ok: false, errors: withSpellingSuggestions(errors) }
+  const sections = file.sections.map((section, i) => ({ ...section, stops: read[i] as LectureStop[] }))
+  return { ok: true, lecture: { ...file, sections } }
+}
+
+async function readStop(
+  stop: FileStop,
+  path: string,
+  catalog: LectureCatalog,
+): Promise<LectureStop | ValidationError[]> {
+  const { scenario, beats, ...rest } = stop
+  const { page } = rest
+  if ((scenario === undefined) === (page === undefined)) {
+    return [{ path, text: 'expected exactly one of the fields "scenario" and "page"' }]
+  }
+  const withKeySteps = (source: Pick<LectureStop, 'scenario'>, keySteps: readonly ScenarioKeyStep[] | undefined) =>
+    keySteps?.length
+      ? { ...rest, ...source, beats: keySteps }
+      : [validationError(`${path}.beats`, 'at least one key step', beats)]
+  if (page !== undefined) {
+    if (catalog.pages.includes(page)) return withKeySteps({}, beats)
+    return [validationError(`${path}.page`, 'the name of a page', page, catalog.pages)]
+  }
+  if (typeof scenario === 'string') {
+    if (catalog.scenarios.includes(scenario)) {
+      return withKeySteps({ scenario }, beats ?? (await catalog.loadKeySteps(scenario)))
+    }
+    return [validationError(`${path}.scenario`, 'the name of a built-in scenario', scenario, catalog.scenarios)]
+  }
+  const read = await readScenario(JSON.stringify(scenario))
+  if (read.ok) return withKeySteps({ scenario: read.scenario }, beats ?? read.scenario.beats)
+  return read.faults.map((error) => ({ ...error, path: [`${path}.scenario`, error.path].filter(Boolean).join('.') }))
+}
