@@ -78,6 +78,11 @@ export interface LabPageEntry {
    * this page.
    */
   readonly loadKeySteps?: () => Promise<LabPageKeySteps>
+  /** Draws a thumbnail of the page for a URL state, without text or `style` attributes. Called at build time. */
+  readonly drawThumbnail?: (
+    urlState: string,
+    size: { readonly width: number; readonly height: number },
+  ) => Promise<ReactNode>
   /**
    * Offers a file that the user opened to this page. The page reads the file itself, so there is no size limit.
    * `isHere` is true if the page is already open.

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
+import type { UrlCodec } from '../../engine/text/urlCodec.ts'
 import { useNotices } from '../../store/notices.ts'
-import type { UrlCodec } from './urlCodec.ts'
 import { useUrlState } from './useUrlState.ts'
 
 /** Merges changes into the state of a page. */

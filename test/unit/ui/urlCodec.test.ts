@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { createUrlCodecFromFields, urlChoiceField } from '../../../src/ui/page/urlCodec.ts'
+import { createUrlCodecFromFields, urlChoiceField } from '../../../src/engine/text/urlCodec.ts'
 
 interface Settings {
   readonly size: number

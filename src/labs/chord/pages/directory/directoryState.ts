@@ -1,5 +1,5 @@
+import { createUrlCodec, type ParsedUrlState } from '../../../../engine/text/urlCodec.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
-import { createUrlCodec, type ParsedUrlState } from '../../../../ui/page/urlCodec.ts'
 
 /** The ring of CS162 slide 10 has m = 6 and eight nodes. */
 export const DIRECTORY_RING_SIZE = 64

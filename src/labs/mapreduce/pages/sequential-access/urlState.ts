@@ -1,4 +1,4 @@
-import { createUrlCodecFromFields } from '../../../../ui/page/urlCodec.ts'
+import { createUrlCodecFromFields } from '../../../../engine/text/urlCodec.ts'
 import type { DatabaseUpdateWorkload } from './accessTimes.ts'
 
 /** The smallest percentage of updated records that the chart shows. */

@@ -1,10 +1,10 @@
-import { SCHEDULER_JOB_MIX_NAMES, type SchedulerJobMixName } from '../../../../experiments/mesos/schedulerWorkloads.ts'
 import {
   createUrlCodec,
   createUrlCodecFromFields,
   type UrlField,
   urlChoiceField,
-} from '../../../../ui/page/urlCodec.ts'
+} from '../../../../engine/text/urlCodec.ts'
+import { SCHEDULER_JOB_MIX_NAMES, type SchedulerJobMixName } from '../../../../experiments/mesos/schedulerWorkloads.ts'
 
 /** The workload and the playhead time that the page shows. */
 export interface SchedulersUrlState {

@@ -1,4 +1,4 @@
-import { createUrlCodec } from '../../../../ui/page/urlCodec.ts'
+import { createUrlCodec } from '../../../../engine/text/urlCodec.ts'
 import {
   type AppliedRemedy,
   CLUSTER_SHARING_DURATION_s,

@@ -1,6 +1,6 @@
+import { createUrlCodec, createUrlCodecFromFields, type UrlField } from '../../../../engine/text/urlCodec.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { hashNameToId, isNumeral } from '../../../../protocols/dht/nameHashing.ts'
-import { createUrlCodec, createUrlCodecFromFields, type UrlField } from '../../../../ui/page/urlCodec.ts'
 import {
   createDhtComparisonWorkload,
   DHT_COMPARISON_NODE_COUNTS,

@@ -1,7 +1,7 @@
 import { useId } from 'react'
+import { integersBetween } from '../../../../engine/text/collections.ts'
 import { DiscreteValueSlider } from '../../../../ui/controls/DiscreteValueSlider.tsx'
 import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
-import { integersBetween } from '../../../../ui/page/collections.ts'
 import box from '../../panes/Verdict.module.css'
 import styles from './ExploreControls.module.css'
 import { CALCULATOR_REPLICA_LIMITS, type QuorumCalculatorSettings, withQuorumParameters } from './exploreSettings.ts'

@@ -3,7 +3,7 @@ import {
   createUrlCodecFromFields,
   type UrlField,
   urlChoiceField,
-} from '../../../../ui/page/urlCodec.ts'
+} from '../../../../engine/text/urlCodec.ts'
 import { QUORUM_METRICS, type QuorumMetricId, type QuorumSystemParameters } from './metrics.ts'
 
 /**

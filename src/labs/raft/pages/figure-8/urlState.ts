@@ -1,5 +1,5 @@
-import { typedKeys } from '../../../../ui/page/collections.ts'
-import { createUrlCodecFromFields, urlChoiceField } from '../../../../ui/page/urlCodec.ts'
+import { typedKeys } from '../../../../engine/text/collections.ts'
+import { createUrlCodecFromFields, urlChoiceField } from '../../../../engine/text/urlCodec.ts'
 
 export const FIGURE8_PARTS = ['a', 'b', 'c', 'd', 'e'] as const
 export type Figure8Part = (typeof FIGURE8_PARTS)[number]

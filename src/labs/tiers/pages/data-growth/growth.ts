@@ -1,4 +1,4 @@
-import { integersBetween } from '../../../../ui/page/collections.ts'
+import { integersBetween } from '../../../../engine/text/collections.ts'
 
 /** The base year of the chart on slide 37. */
 export const GROWTH_FIRST_YEAR = 2010

@@ -1,5 +1,5 @@
-import { integersBetween, typedKeys } from '../../../../ui/page/collections.ts'
-import { createUrlCodecFromFields, urlChoiceField } from '../../../../ui/page/urlCodec.ts'
+import { integersBetween, typedKeys } from '../../../../engine/text/collections.ts'
+import { createUrlCodecFromFields, urlChoiceField } from '../../../../engine/text/urlCodec.ts'
 import { annualGrowthPercent, type DataGrowthParameters, GROWTH_YEARS } from './growth.ts'
 
 export const DATA_GROWTH_CHARTS = { growth: 'Growth', size: 'Data size', pass: 'Scan time' } as const

@@ -1,6 +1,6 @@
+import { integersBetween } from '../../../../engine/text/collections.ts'
 import type { ChartModel } from '../../../../ui/chart/chartModel.ts'
 import { createVerticalLine } from '../../../../ui/chart/chartModel.ts'
-import { integersBetween } from '../../../../ui/page/collections.ts'
 import type { CapacityPlan, CapacityPlanCosts } from './costs.ts'
 import { formatCentsAsDollars } from './text.ts'
 

@@ -1,4 +1,4 @@
-import { createUrlCodecFromFields, urlChoiceField } from '../../../../ui/page/urlCodec.ts'
+import { createUrlCodecFromFields, urlChoiceField } from '../../../../engine/text/urlCodec.ts'
 
 export const FAN_OUT_SLIDER_VALUES: readonly number[] = [1, 2, 5, 10, 20, 50, 100, 200]
 

@@ -1,5 +1,5 @@
 import { Equal, Layers2, Play, X } from 'lucide-react'
-import { typedKeys } from '../../../../ui/page/collections.ts'
+import { typedKeys } from '../../../../engine/text/collections.ts'
 import { componentGridArea } from './componentGrid.ts'
 import {
   type ComponentSelection,

@@ -1,7 +1,7 @@
+import { typedKeys } from '../../../../engine/text/collections.ts'
 import buttons from '../../../../ui/controls/Button.module.css'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { CalculatorPage, CalculatorSection } from '../../../../ui/page/CalculatorPage.tsx'
-import { typedKeys } from '../../../../ui/page/collections.ts'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../../lab.ts'

@@ -1,4 +1,4 @@
-import { createUrlCodecFromFields } from '../../../../ui/page/urlCodec.ts'
+import { createUrlCodecFromFields } from '../../../../engine/text/urlCodec.ts'
 import type { ComponentSelection } from './dependencies.ts'
 import { BIG_DATA_COMPONENTS, type BigDataComponent, findBigDataComponent } from './stackComponents.ts'
 

@@ -1,0 +1,15 @@
+import type { RunResultSnapshot } from '../engine/run/runFacts.ts'
+
+/** Computes the results that a page shows for a URL state. A lecture's headlines are checked against these results. */
+export type PageFacts = (urlState: string) => Promise<RunResultSnapshot>
+
+/** The pages that a lecture can show, as `LAB/PAGE`. Each loads on demand. */
+export const PAGE_FACT_LOADERS: Readonly<Record<string, () => Promise<PageFacts>>> = {
+  // Chord and the other DHTs
+
+  // Mesos
+
+  // MapReduce
+
+  // Cloud computing and concurrency
+}
