@@ -71,7 +71,6 @@ function AppShell() {
   const panes = layer?.views.panes.filter(({ id }) => id === 'Checks' || layer.lens.panes.includes(id))
   usePageTitle(page, lab)
   const dialog = useDialogs((dialogs) => dialogs.open)
-  const lecture = /^slides:(.+)/.exec(dialog ?? '')?.[1]
   return (
     <div className={`${styles.app} ${presenting ? styles.presenting : ''}`}>
       {!presenting && <AppHeader lab={lab} page={page} views={views} />}
@@ -113,7 +112,7 @@ function AppShell() {
           <CommonDialogs legend={views ? (layer?.views ?? views).legend : EMPTY_LEGEND} />
         )}
         {dialog === 'take-along' && <ExportDialog />}
-        {lecture && <LectureExportDialog id={lecture} />}
+        {dialog === 'export-lecture' && <LectureExportDialog />}
       </Suspense>
       <AppUpdatePrompt />
     </div>
