@@ -12,4 +12,7 @@ export const PAGE_FACT_LOADERS: Readonly<Record<string, () => Promise<PageFacts>
   // MapReduce
 
   // Cloud computing and concurrency
+  'tiers/deluge': async () => (await import('./tiers/pages/data-growth/facts.ts')).dataGrowthFacts,
+  'tiers/rent': async () => (await import('./tiers/pages/own-or-rent/facts.ts')).ownOrRentFacts,
+  'tiers/stacks': async () => (await import('./tiers/pages/software-stacks/facts.ts')).softwareStacksFacts,
 }

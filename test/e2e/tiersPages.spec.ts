@@ -1,7 +1,12 @@
 import type { Page } from '@playwright/test'
+import {
+  DATA_GROWTH_SLIDER_VALUES,
+  dataGrowthUrlCodec,
+} from '../../src/experiments/tiers/pages/data-growth/urlState.ts'
+import { computeCapacityCosts } from '../../src/experiments/tiers/pages/own-or-rent/costs.ts'
+import { ownOrRentUrlCodec } from '../../src/experiments/tiers/pages/own-or-rent/urlState.ts'
+import { findBigDataComponent } from '../../src/experiments/tiers/pages/software-stacks/stackComponents.ts'
 import { dataGrowthHeadline } from '../../src/labs/tiers/pages/data-growth/headline.ts'
-import { DATA_GROWTH_SLIDER_VALUES, dataGrowthUrlCodec } from '../../src/labs/tiers/pages/data-growth/urlState.ts'
-import { computeCapacityCosts } from '../../src/labs/tiers/pages/own-or-rent/costs.ts'
 import { ownOrRentKeySteps } from '../../src/labs/tiers/pages/own-or-rent/keySteps.ts'
 import {
   describeBreakEven,
@@ -9,8 +14,6 @@ import {
   formatCapacityPercent,
   formatCentsAsDollars,
 } from '../../src/labs/tiers/pages/own-or-rent/text.ts'
-import { ownOrRentUrlCodec } from '../../src/labs/tiers/pages/own-or-rent/urlState.ts'
-import { findBigDataComponent } from '../../src/labs/tiers/pages/software-stacks/stackComponents.ts'
 import { formatByteSize, formatReadableDuration } from '../../src/ui/page/formatQuantities.ts'
 import { publicText } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'

@@ -6,6 +6,8 @@ const tiersCalculatorPages: readonly LabPageEntry[] = [
     id: 'rent',
     title: 'Own or rent',
     hint: 'Compare the cost of owning and renting machines; IaaS, PaaS and SaaS',
+    drawThumbnail: async (...args) =>
+      (await import('./pages/own-or-rent/LoadBars.tsx')).drawOwnOrRentThumbnail(...args),
     load: async () => (await import('./pages/own-or-rent/OwnOrRentPage.tsx')).OwnOrRentPage,
     loadKeySteps: async () => (await import('./pages/own-or-rent/keySteps.ts')).ownOrRentKeySteps,
   },
@@ -13,6 +15,8 @@ const tiersCalculatorPages: readonly LabPageEntry[] = [
     id: 'deluge',
     title: 'Data growth',
     hint: 'Why big data needs a cluster: data grows faster than one machine',
+    drawThumbnail: async (...args) =>
+      (await import('./pages/data-growth/drawThumbnail.tsx')).drawDataGrowthThumbnail(...args),
     load: async () => (await import('./pages/data-growth/DataGrowthPage.tsx')).DataGrowthPage,
     loadKeySteps: async () => (await import('./pages/data-growth/keySteps.ts')).dataGrowthKeySteps,
   },
@@ -20,6 +24,8 @@ const tiersCalculatorPages: readonly LabPageEntry[] = [
     id: 'stacks',
     title: 'Software stacks',
     hint: 'The layers of the Hadoop and Berkeley (BDAS) stacks',
+    drawThumbnail: async (...args) =>
+      (await import('./pages/software-stacks/drawThumbnail.tsx')).drawSoftwareStacksThumbnail(...args),
     load: async () => (await import('./pages/software-stacks/SoftwareStacksPage.tsx')).SoftwareStacksPage,
     loadKeySteps: async () => (await import('./pages/software-stacks/keySteps.ts')).softwareStacksKeySteps,
   },

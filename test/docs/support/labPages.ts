@@ -1,13 +1,13 @@
 import { experimentNames, loadExperiment } from '../../../src/experiments/registry.ts'
+import { dataGrowthUrlCodec } from '../../../src/experiments/tiers/pages/data-growth/urlState.ts'
+import { ownOrRentUrlCodec } from '../../../src/experiments/tiers/pages/own-or-rent/urlState.ts'
+import { softwareStacksUrlCodec } from '../../../src/experiments/tiers/pages/software-stacks/urlState.ts'
 import { directoryPageUrlCodec } from '../../../src/labs/chord/pages/directory/directoryState.ts'
 import { parseExperimentUrlState } from '../../../src/labs/experiments/model/urlState.ts'
 import { schedulersUrlCodec } from '../../../src/labs/mesos/pages/schedulers/urlState.ts'
 import { dhtComparisonUrlCodec } from '../../../src/labs/overlays/pages/compare/urlState.ts'
 import { figure8UrlCodec } from '../../../src/labs/raft/pages/figure-8/urlState.ts'
-import { dataGrowthUrlCodec } from '../../../src/labs/tiers/pages/data-growth/urlState.ts'
-import { ownOrRentUrlCodec } from '../../../src/labs/tiers/pages/own-or-rent/urlState.ts'
 import { slowestServerUrlCodec } from '../../../src/labs/tiers/pages/slowest/urlState.ts'
-import { softwareStacksUrlCodec } from '../../../src/labs/tiers/pages/software-stacks/urlState.ts'
 import { TOPICS } from '../../../src/labs/topics.ts'
 
 /** The parsers that report invalid settings in a URL. For other pages, only the page id is checked. */

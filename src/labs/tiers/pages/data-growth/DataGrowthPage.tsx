@@ -1,4 +1,6 @@
 import { useMemo } from 'react'
+import { annualGrowthPercent } from '../../../../experiments/tiers/pages/data-growth/growth.ts'
+import { DATA_GROWTH_CHARTS, dataGrowthUrlCodec } from '../../../../experiments/tiers/pages/data-growth/urlState.ts'
 import { ChartTable } from '../../../../ui/chart/ChartTable.tsx'
 import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'
 import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'
@@ -7,9 +9,7 @@ import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { dataGrowthChart } from './chart.ts'
 import { DataGrowthSidebar } from './DataGrowthSidebar.tsx'
-import { annualGrowthPercent } from './growth.ts'
 import { dataGrowthHeadline } from './headline.ts'
-import { DATA_GROWTH_CHARTS, dataGrowthUrlCodec } from './urlState.ts'
 
 /**
  * The page about data growth. It shows the year from which one machine can no longer store the data, or read it within

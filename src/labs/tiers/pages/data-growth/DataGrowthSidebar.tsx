@@ -1,10 +1,14 @@
+import { GROWTH_FIRST_YEAR, projectDataGrowth } from '../../../../experiments/tiers/pages/data-growth/growth.ts'
+import {
+  DATA_GROWTH_SLIDER_VALUES,
+  type DataGrowthSettings,
+  type DataGrowthSliderName,
+} from '../../../../experiments/tiers/pages/data-growth/urlState.ts'
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
 import { DiscreteValueSlider } from '../../../../ui/controls/DiscreteValueSlider.tsx'
 import { CalculatorSection, LabeledValueList } from '../../../../ui/page/CalculatorPage.tsx'
 import { formatByteSize, formatLargeNumber, formatReadableDuration } from '../../../../ui/page/formatQuantities.ts'
 import { formatMachineCount } from '../../formatMachineCount.ts'
-import { GROWTH_FIRST_YEAR, projectDataGrowth } from './growth.ts'
-import { DATA_GROWTH_SLIDER_VALUES, type DataGrowthSettings, type DataGrowthSliderName } from './urlState.ts'
 
 const terabytes = (tb: number) => formatByteSize(tb * 1e12)
 const percent = (value: number) => `${value}%`

@@ -1,7 +1,3 @@
-import type { ChartCurve, ChartModel, CurveColor } from '../../../../ui/chart/chartModel.ts'
-import { createVerticalLine } from '../../../../ui/chart/chartModel.ts'
-import { formatByteSize } from '../../../../ui/page/formatQuantities.ts'
-import { formatMachineCount } from '../../formatMachineCount.ts'
 import {
   GROWTH_FIRST_YEAR,
   GROWTH_LAST_YEAR,
@@ -10,8 +6,12 @@ import {
   MOORES_LAW_percent,
   projectDataGrowth,
   SECONDS_PER_DAY,
-} from './growth.ts'
-import type { DataGrowthSettings } from './urlState.ts'
+} from '../../../../experiments/tiers/pages/data-growth/growth.ts'
+import type { DataGrowthSettings } from '../../../../experiments/tiers/pages/data-growth/urlState.ts'
+import type { ChartCurve, ChartModel, CurveColor } from '../../../../ui/chart/chartModel.ts'
+import { createVerticalLine } from '../../../../ui/chart/chartModel.ts'
+import { formatByteSize } from '../../../../ui/page/formatQuantities.ts'
+import { formatMachineCount } from '../../formatMachineCount.ts'
 
 const line = (name: string, tone: CurveColor, mark: number, of: (year: number) => number): ChartCurve => ({
   name,

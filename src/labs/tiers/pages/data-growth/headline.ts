@@ -1,17 +1,17 @@
 import {
-  formatByteSize,
-  formatReadableDuration,
-  formatTwoSignificantDigits,
-} from '../../../../ui/page/formatQuantities.ts'
-import {
   firstYearWithTooFewMachines,
   GROWTH_FIRST_YEAR,
   GROWTH_LAST_YEAR,
   growthFactorUpToYear,
   MOORES_LAW_percent,
   projectDataGrowth,
-} from './growth.ts'
-import type { DataGrowthSettings } from './urlState.ts'
+} from '../../../../experiments/tiers/pages/data-growth/growth.ts'
+import type { DataGrowthSettings } from '../../../../experiments/tiers/pages/data-growth/urlState.ts'
+import {
+  formatByteSize,
+  formatReadableDuration,
+  formatTwoSignificantDigits,
+} from '../../../../ui/page/formatQuantities.ts'
 
 /** Returns the headline for the selected chart and year. */
 export function dataGrowthHeadline(settings: DataGrowthSettings): string {

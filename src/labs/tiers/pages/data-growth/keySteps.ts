@@ -1,8 +1,8 @@
+import { dataGrowthFacts } from '../../../../experiments/tiers/pages/data-growth/facts.ts'
+import { dataGrowthUrlCodec } from '../../../../experiments/tiers/pages/data-growth/urlState.ts'
 import { checksFromExpectedValues } from '../../../expectFacts.ts'
 import type { LabPageKeySteps } from '../../../lab.ts'
 import { dataGrowthChart } from './chart.ts'
-import { firstYearWithTooFewMachines, growthFactorUpToYear, MOORES_LAW_percent, projectDataGrowth } from './growth.ts'
-import { dataGrowthUrlCodec } from './urlState.ts'
 
 /** The key steps that show why one machine is not enough. */
 export const dataGrowthKeySteps: LabPageKeySteps = {
@@ -43,14 +43,5 @@ export const dataGrowthKeySteps: LabPageKeySteps = {
       dataGrowthChart({ ...dataGrowthUrlCodec.read(rest), show: 'growth' }),
       size,
     ),
-  async facts(rest) {
-    const settings = dataGrowthUrlCodec.read(rest)
-    return {
-      data_times: growthFactorUpToYear(settings.data_percent, settings.year),
-      moore_times: growthFactorUpToYear(MOORES_LAW_percent, settings.year),
-      full_year: firstYearWithTooFewMachines(settings, 'toHold', 1),
-      day_year: firstYearWithTooFewMachines(settings, 'toRead', 1),
-      together_minutes: projectDataGrowth(settings, settings.year).together_s / 60,
-    }
-  },
+  facts: dataGrowthFacts,
 }

@@ -1,14 +1,19 @@
 import { Pencil } from 'lucide-react'
 import { type PointerEvent, useState } from 'react'
+import type { CapacityPlanCosts } from '../../../../experiments/tiers/pages/own-or-rent/costs.ts'
+import {
+  type LoadChartPoint,
+  type LoadProfile,
+  MAX_MACHINES_NEEDED,
+  periodOfLoadProfile,
+} from '../../../../experiments/tiers/pages/own-or-rent/loadProfiles.ts'
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { formatMachineCount } from '../../formatMachineCount.ts'
-import type { CapacityPlanCosts } from './costs.ts'
 import styles from './EditableLoadChart.module.css'
 import { placeIdleCapacityLabel } from './idleCardPosition.ts'
 import { MachineDemandBars } from './LoadBars.tsx'
 import { LoadProfileDrawingArea, machineCountAtPointer } from './LoadProfileDrawingArea.tsx'
-import { type LoadChartPoint, type LoadProfile, MAX_MACHINES_NEEDED, periodOfLoadProfile } from './loadProfiles.ts'
 import { formatCapacityPercent } from './text.ts'
 
 const MARGIN = { left: 36, right: 22, top: 30, bottom: 26 }

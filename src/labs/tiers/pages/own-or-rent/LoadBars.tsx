@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
+import { computeCapacityCosts } from '../../../../experiments/tiers/pages/own-or-rent/costs.ts'
+import { type LoadProfile, MAX_MACHINES_NEEDED } from '../../../../experiments/tiers/pages/own-or-rent/loadProfiles.ts'
+import { ownOrRentUrlCodec } from '../../../../experiments/tiers/pages/own-or-rent/urlState.ts'
 import { patternTileAttributes } from '../../../../ui/dom/patternTile.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
-import { computeCapacityCosts } from './costs.ts'
-import { type LoadProfile, MAX_MACHINES_NEEDED } from './loadProfiles.ts'
-import { ownOrRentUrlCodec } from './urlState.ts'
 
 interface MachineDemandBarsProps {
   load: LoadProfile

@@ -1,10 +1,15 @@
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react'
+import {
+  type LoadChartPoint,
+  type LoadProfile,
+  MAX_MACHINES_NEEDED,
+  periodOfLoadProfile,
+} from '../../../../experiments/tiers/pages/own-or-rent/loadProfiles.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { chartIndexAfterKeyPress } from '../../../../ui/chart/readings.ts'
 import { getPointerPosition } from '../../../../ui/dom/pointerPosition.ts'
 import { formatMachineCount } from '../../formatMachineCount.ts'
 import styles from './EditableLoadChart.module.css'
-import { type LoadChartPoint, type LoadProfile, MAX_MACHINES_NEEDED, periodOfLoadProfile } from './loadProfiles.ts'
 
 /** Converts the pointer's height to a number of machines. The element must have the same height as the plot. */
 export function machineCountAtPointer(event: PointerEvent<HTMLElement>): number {

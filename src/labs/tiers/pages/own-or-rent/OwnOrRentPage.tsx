@@ -1,3 +1,20 @@
+import { computeCapacityCosts } from '../../../../experiments/tiers/pages/own-or-rent/costs.ts'
+import {
+  findLoadPresetName,
+  LOAD_PRESETS,
+  type LoadPresetName,
+  type LoadProfile,
+  periodOfLoadProfile,
+  withLineDrawnOnLoad,
+} from '../../../../experiments/tiers/pages/own-or-rent/loadProfiles.ts'
+import {
+  CLOUD_SERVICE_MODELS,
+  formatProviderManagedLayers,
+  formatUserManagedLayers,
+  hasMultipleInstances,
+  SERVICE_LAYER_LABELS,
+} from '../../../../experiments/tiers/pages/own-or-rent/serviceModels.ts'
+import { OWN_OR_RENT_CHARTS, ownOrRentUrlCodec } from '../../../../experiments/tiers/pages/own-or-rent/urlState.ts'
 import { useView } from '../../../../store/view.ts'
 import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'
 import { Button } from '../../../../ui/controls/Button.tsx'
@@ -9,26 +26,9 @@ import { DataTable } from '../../../../ui/stage/TableView.tsx'
 import type { LabPageProps } from '../../../lab.ts'
 import { breakEvenChart } from './breakEvenChart.ts'
 import styles from './CloudServiceModelsFigure.module.css'
-import { computeCapacityCosts } from './costs.ts'
 import { EditableLoadChart } from './EditableLoadChart.tsx'
-import {
-  findLoadPresetName,
-  LOAD_PRESETS,
-  type LoadPresetName,
-  type LoadProfile,
-  periodOfLoadProfile,
-  withLineDrawnOnLoad,
-} from './loadProfiles.ts'
 import { OwnOrRentSidebar } from './OwnOrRentSidebar.tsx'
-import {
-  CLOUD_SERVICE_MODELS,
-  formatProviderManagedLayers,
-  formatUserManagedLayers,
-  hasMultipleInstances,
-  SERVICE_LAYER_LABELS,
-} from './serviceModels.ts'
 import { describeBreakEven, describeLoadProfile, describeUtilization } from './text.ts'
-import { OWN_OR_RENT_CHARTS, ownOrRentUrlCodec } from './urlState.ts'
 
 const TITLES = {
   day: { sale: 'Ticket sale', office: 'Office', steady: 'Steady' },

@@ -1,13 +1,16 @@
+import type { CapacityPlan, CapacityPlanCosts } from '../../../../experiments/tiers/pages/own-or-rent/costs.ts'
+import { totalCostInCents } from '../../../../experiments/tiers/pages/own-or-rent/costs.ts'
+import {
+  MAX_MACHINES_NEEDED,
+  periodOfLoadProfile,
+} from '../../../../experiments/tiers/pages/own-or-rent/loadProfiles.ts'
+import { MAX_HOURLY_PRICE_IN_CENTS } from '../../../../experiments/tiers/pages/own-or-rent/urlState.ts'
 import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'
 import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
 import { CalculatorSection, LabeledValueList } from '../../../../ui/page/CalculatorPage.tsx'
 import { breakEvenChart } from './breakEvenChart.ts'
 import styles from './CostComparisonBars.module.css'
-import type { CapacityPlan, CapacityPlanCosts } from './costs.ts'
-import { totalCostInCents } from './costs.ts'
-import { MAX_MACHINES_NEEDED, periodOfLoadProfile } from './loadProfiles.ts'
 import { describeBreakEven, describeUtilization, formatCapacityPercent, formatCentsAsDollars } from './text.ts'
-import { MAX_HOURLY_PRICE_IN_CENTS } from './urlState.ts'
 
 interface OwnOrRentSidebarProps {
   plan: CapacityPlan

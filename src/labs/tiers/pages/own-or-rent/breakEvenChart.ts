@@ -1,7 +1,7 @@
 import { integersBetween } from '../../../../engine/text/collections.ts'
+import type { CapacityPlan, CapacityPlanCosts } from '../../../../experiments/tiers/pages/own-or-rent/costs.ts'
 import type { ChartModel } from '../../../../ui/chart/chartModel.ts'
 import { createVerticalLine } from '../../../../ui/chart/chartModel.ts'
-import type { CapacityPlan, CapacityPlanCosts } from './costs.ts'
 import { formatCentsAsDollars } from './text.ts'
 
 /** Returns a chart of the hourly cost of an owned and a rented machine, as a function of utilization. */

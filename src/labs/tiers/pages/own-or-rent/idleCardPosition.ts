@@ -1,6 +1,6 @@
+import { type LoadProfile, MAX_MACHINES_NEEDED } from '../../../../experiments/tiers/pages/own-or-rent/loadProfiles.ts'
 import type { Point } from '../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
-import { type LoadProfile, MAX_MACHINES_NEEDED } from './loadProfiles.ts'
 
 /**
  * Returns the center for the label that shows the idle capacity. The label goes in the empty area between the bars and

@@ -1,9 +1,8 @@
+import { ownOrRentFacts } from '../../../../experiments/tiers/pages/own-or-rent/facts.ts'
+import { LOAD_PRESETS } from '../../../../experiments/tiers/pages/own-or-rent/loadProfiles.ts'
+import { ownOrRentUrlCodec } from '../../../../experiments/tiers/pages/own-or-rent/urlState.ts'
 import { checksFromExpectedValues } from '../../../expectFacts.ts'
 import type { LabPageKeySteps } from '../../../lab.ts'
-import { computeCapacityCosts } from './costs.ts'
-import { LOAD_PRESETS } from './loadProfiles.ts'
-import { CLOUD_SERVICE_MODELS } from './serviceModels.ts'
-import { ownOrRentUrlCodec } from './urlState.ts'
 
 /** The key steps that show when renting is cheaper than owning. */
 export const ownOrRentKeySteps: LabPageKeySteps = {
@@ -50,12 +49,5 @@ export const ownOrRentKeySteps: LabPageKeySteps = {
     },
   ],
   draw: async (...of) => (await import('./LoadBars.tsx')).drawOwnOrRentThumbnail(...of),
-  async facts(rest) {
-    const costs = computeCapacityCosts(ownOrRentUrlCodec.read(rest))
-    return {
-      ...costs,
-      owningIsCheaper: costs.use > costs.breakEven,
-      yours: CLOUD_SERVICE_MODELS.map(({ yours }) => yours),
-    }
-  },
+  facts: ownOrRentFacts,
 }

@@ -1,7 +1,7 @@
+import type { CapacityPlanCosts } from '../../../../experiments/tiers/pages/own-or-rent/costs.ts'
+import { type LoadProfile, periodOfLoadProfile } from '../../../../experiments/tiers/pages/own-or-rent/loadProfiles.ts'
 import { formatTwoSignificantDigits } from '../../../../ui/page/formatQuantities.ts'
 import { formatMachineCount } from '../../formatMachineCount.ts'
-import type { CapacityPlanCosts } from './costs.ts'
-import { type LoadProfile, periodOfLoadProfile } from './loadProfiles.ts'
 
 /** Formats a percentage, with extra digits near the ends so that it is not rounded to 0% or 100%. */
 export function formatCapacityPercent(fraction: number): string {

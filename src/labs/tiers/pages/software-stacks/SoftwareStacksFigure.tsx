@@ -1,13 +1,18 @@
 import { Equal, Layers2, Play, X } from 'lucide-react'
 import { typedKeys } from '../../../../engine/text/collections.ts'
-import { componentGridArea } from './componentGrid.ts'
 import {
   type ComponentSelection,
   getRelationToSelectedComponent,
   type RelationToSelectedComponent,
-} from './dependencies.ts'
+} from '../../../../experiments/tiers/pages/software-stacks/dependencies.ts'
+import {
+  BIG_DATA_COMPONENTS,
+  BIG_DATA_LAYERS,
+  BIG_DATA_STACK_NAMES,
+  type BigDataComponent,
+} from '../../../../experiments/tiers/pages/software-stacks/stackComponents.ts'
+import { componentGridArea } from './componentGrid.ts'
 import styles from './SoftwareStacks.module.css'
-import { BIG_DATA_COMPONENTS, BIG_DATA_LAYERS, BIG_DATA_STACK_NAMES, type BigDataComponent } from './stackComponents.ts'
 import { COMPONENT_RELATION_LABELS } from './text.ts'
 
 interface SoftwareStacksFigureProps {

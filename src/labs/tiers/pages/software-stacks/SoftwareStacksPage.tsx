@@ -1,27 +1,31 @@
 import { typedKeys } from '../../../../engine/text/collections.ts'
-import buttons from '../../../../ui/controls/Button.module.css'
-import { Button } from '../../../../ui/controls/Button.tsx'
-import { CalculatorPage, CalculatorSection } from '../../../../ui/page/CalculatorPage.tsx'
-import { usePageState } from '../../../../ui/page/usePageState.ts'
-import { DataTable } from '../../../../ui/stage/TableView.tsx'
-import type { LabPageProps } from '../../../lab.ts'
 import {
   type ComponentSelection,
   componentDependencies,
   componentDependsOn,
   equivalentComponents,
   getRelationToSelectedComponent,
-} from './dependencies.ts'
+} from '../../../../experiments/tiers/pages/software-stacks/dependencies.ts'
+import {
+  BIG_DATA_COMPONENTS,
+  BIG_DATA_STACK_NAMES,
+  type BigDataComponent,
+} from '../../../../experiments/tiers/pages/software-stacks/stackComponents.ts'
+import { softwareStacksUrlCodec } from '../../../../experiments/tiers/pages/software-stacks/urlState.ts'
+import buttons from '../../../../ui/controls/Button.module.css'
+import { Button } from '../../../../ui/controls/Button.tsx'
+import { CalculatorPage, CalculatorSection } from '../../../../ui/page/CalculatorPage.tsx'
+import { usePageState } from '../../../../ui/page/usePageState.ts'
+import { DataTable } from '../../../../ui/stage/TableView.tsx'
+import type { LabPageProps } from '../../../lab.ts'
 import styles from './SoftwareStacks.module.css'
 import { SoftwareStacksFigure, SoftwareStacksLegend } from './SoftwareStacksFigure.tsx'
-import { BIG_DATA_COMPONENTS, BIG_DATA_STACK_NAMES, type BigDataComponent } from './stackComponents.ts'
 import {
   COMPONENT_RELATION_LABELS,
   formatComponentDependencies,
   formatComponentNames,
   softwareStacksHeadline,
 } from './text.ts'
-import { softwareStacksUrlCodec } from './urlState.ts'
 
 /**
  * The page about big data software stacks. It shows each component's purpose, its dependencies, and the components that

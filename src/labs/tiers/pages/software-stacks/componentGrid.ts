@@ -1,4 +1,8 @@
-import type { BigDataComponent, BigDataLayer, BigDataStack } from './stackComponents.ts'
+import type {
+  BigDataComponent,
+  BigDataLayer,
+  BigDataStack,
+} from '../../../../experiments/tiers/pages/software-stacks/stackComponents.ts'
 
 /**
  * The layout of the components in each layer, written like CSS `grid-template-areas`. Each string is one row of

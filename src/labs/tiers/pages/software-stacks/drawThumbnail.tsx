@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
+import { getRelationToSelectedComponent } from '../../../../experiments/tiers/pages/software-stacks/dependencies.ts'
+import { BIG_DATA_COMPONENTS } from '../../../../experiments/tiers/pages/software-stacks/stackComponents.ts'
+import { softwareStacksUrlCodec } from '../../../../experiments/tiers/pages/software-stacks/urlState.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { componentGridArea } from './componentGrid.ts'
-import { getRelationToSelectedComponent } from './dependencies.ts'
-import { BIG_DATA_COMPONENTS } from './stackComponents.ts'
-import { softwareStacksUrlCodec } from './urlState.ts'
 
 /** The start and size of each stack and each layer, as fractions of the thumbnail. */
 const STACK_X_RANGES = { generic: [0.05, 0.1], hadoop: [0.19, 0.3], bdas: [0.53, 0.43] } as const

@@ -1,10 +1,6 @@
+import { softwareStacksFacts } from '../../../../experiments/tiers/pages/software-stacks/facts.ts'
 import { checksFromExpectedValues } from '../../../expectFacts.ts'
 import type { LabPageKeySteps } from '../../../lab.ts'
-import { componentDependsOn, componentsBrokenByRemoval, equivalentComponents } from './dependencies.ts'
-import { BIG_DATA_COMPONENTS, type BigDataComponent } from './stackComponents.ts'
-import { softwareStacksUrlCodec } from './urlState.ts'
-
-const ids = (parts: readonly BigDataComponent[]) => parts.map(({ id }) => id)
 
 /** The key steps that introduce the three layers, and then the Hadoop and Berkeley stacks. */
 export const softwareStacksKeySteps: LabPageKeySteps = {
@@ -44,12 +40,5 @@ export const softwareStacksKeySteps: LabPageKeySteps = {
     },
   ],
   draw: async (...of) => (await import('./drawThumbnail.tsx')).drawSoftwareStacksThumbnail(...of),
-  async facts(rest) {
-    const { part, without } = softwareStacksUrlCodec.read(rest)
-    return {
-      base: ids(BIG_DATA_COMPONENTS.filter((component) => componentDependsOn(part, component))),
-      counterparts: ids(equivalentComponents(part)),
-      stopped: ids(componentsBrokenByRemoval(without)),
-    }
-  },
+  facts: softwareStacksFacts,
 }

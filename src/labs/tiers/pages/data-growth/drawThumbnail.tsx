@@ -1,0 +1,9 @@
+import type { ReactNode } from 'react'
+import { dataGrowthUrlCodec } from '../../../../experiments/tiers/pages/data-growth/urlState.ts'
+import { drawChartThumbnail } from '../../../../ui/chart/drawChartThumbnail.tsx'
+import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { dataGrowthChart } from './chart.ts'
+
+export function drawDataGrowthThumbnail(urlState: string, size: ElementSize): ReactNode {
+  return drawChartThumbnail(dataGrowthChart(dataGrowthUrlCodec.read(urlState)), size)
+}
