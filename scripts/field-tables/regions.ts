@@ -10,6 +10,7 @@ import {
   fieldOf,
   filterFields,
   labOf,
+  readLectureSchema,
   type Schema,
 } from './schema.ts'
 
@@ -43,7 +44,23 @@ export function generateRegions(root: Schema): Map<string, string> {
     [`config ${topic}`, configRegion(root, topic)],
     [`actions ${topic}`, actionsRegion(root, topic)],
   ])
-  return new Map([...Object.entries(commonRegions(root, labs)), ...topics])
+  return new Map([...Object.entries(commonRegions(root, labs)), ...topics, ...lectureRegions()])
+}
+
+/** One table for each level of a lecture file, because the full paths would be too long to read. */
+function lectureRegions(): [string, string][] {
+  const itemOf = (object: Schema, list: string) => fieldOf(object, list).items ?? {}
+  const types: Readonly<Record<string, string>> = { scenario: 'string or object', page: 'string' }
+  const lecture = readLectureSchema()
+  const section = itemOf(lecture, 'sections')
+  return Object.entries({ lecture, section, stop: itemOf(section, 'stops') }).map(([name, object]) => [
+    `${name} fields`,
+    formatFieldTable(
+      fieldRows(object)
+        .filter(({ path }) => !path.includes('.'))
+        .map((row) => ({ ...row, type: types[row.path] ?? row.type })),
+    ),
+  ])
 }
 
 function commonRegions(root: Schema, labs: readonly string[]): Record<string, string> {

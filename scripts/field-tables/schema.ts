@@ -25,9 +25,12 @@ export interface Schema {
   readonly pattern?: string
 }
 
-export function readScenarioSchema(): Schema {
-  return JSON.parse(readFileSync(new URL('../../public/scenario.schema.json', import.meta.url), 'utf8'))
-}
+const readSchema = (name: string): Schema =>
+  JSON.parse(readFileSync(new URL(`../../public/${name}.schema.json`, import.meta.url), 'utf8'))
+
+export const readScenarioSchema = (): Schema => readSchema('scenario')
+
+export const readLectureSchema = (): Schema => readSchema('lecture')
 
 /** The alternatives of a union, with nested unions flattened. Any other schema is its own only alternative. */
 export function alternativesOf(schema: Schema): Schema[] {

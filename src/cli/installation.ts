@@ -40,6 +40,7 @@ export function resolveInputPath(name: string): string {
     resolve(name),
     resolvePublicFile(name),
     resolvePublicFile(`scenarios/${name}.json`),
+    resolvePublicFile(`lectures/${name}.json`),
   ]
   return candidates.find((candidate) => existsSync(candidate)) ?? name
 }

@@ -1,9 +1,15 @@
-import { toJsonSchema } from '@valibot/to-json-schema'
+import { type ConversionConfig, toJsonSchema } from '@valibot/to-json-schema'
+import { LECTURE_SCHEMA_VERSION } from '../engine/lecture/lecture.ts'
+import { lectureSchema } from '../engine/lecture/lectureSchema.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../engine/scenario/scenario.ts'
 import { loadAllProtocols, scenarioFormats } from '../protocols/registry.ts'
 
-/** Checks that JSON Schema cannot express. The scenario parser still performs them. */
-const UNSUPPORTED_CHECKS = ['check', 'finite']
+const CONVERSION: ConversionConfig = {
+  target: 'draft-2020-12',
+  typeMode: 'input',
+  // JSON Schema cannot express these checks. The parsers still perform them.
+  ignoreActions: ['check', 'finite'],
+}
 
 type JsonSchema = Readonly<Record<string, unknown>>
 
@@ -11,11 +17,7 @@ type JsonSchema = Readonly<Record<string, unknown>>
 export async function scenarioJsonSchema() {
   await loadAllProtocols()
   const labs = Object.entries(scenarioFormats).map(([lab, format], i) => {
-    const { $schema: _dialect, ...schema } = toJsonSchema(format.schema, {
-      target: 'draft-2020-12',
-      typeMode: 'input',
-      ignoreActions: UNSUPPORTED_CHECKS,
-    })
+    const { $schema: _dialect, ...schema } = toJsonSchema(format.schema, CONVERSION)
     const { properties } = schema as { properties: Record<string, JsonSchema> }
     // The scenario field `may` also holds a list of actions. Refer to the schema of `actions` instead of repeating it.
     const may = { ...properties.may, items: { $ref: `#/oneOf/${i}/properties/actions/items` } }
@@ -27,5 +29,16 @@ export async function scenarioJsonSchema() {
     description:
       'Describes one run of a distributed system: its initial configuration, its network and the actions to perform.',
     oneOf: labs,
+  }
+}
+
+/** Returns the lecture format as a JSON Schema. The scenario schema describes the scenarios that a lecture embeds. */
+export function lectureJsonSchema(): JsonSchema {
+  const { $schema, ...schema } = toJsonSchema(lectureSchema, CONVERSION)
+  return {
+    $schema,
+    title: `Clusterscope lecture (${LECTURE_SCHEMA_VERSION})`,
+    description: 'Describes a lecture: its sections, their stops, and the key steps to project at each stop.',
+    ...schema,
   }
 }

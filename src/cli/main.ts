@@ -22,7 +22,7 @@ FILE is a path, - for standard input, or the name of a built-in scenario, such a
 VERB --help lists the options of a verb. experiment NAME --help lists the options of an experiment.${
   isInstalledPackage ? '\nWithout a verb, Clusterscope runs the verb page.' : ''
 }
-Exit status: 0 success; 1 an "expect" entry of the scenario failed; 2 invalid input; 3 internal error;
+Exit status: 0 success; 1 an expectation, invariant or claim failed; 2 invalid input; 3 internal error;
 4 the output could not be written.`
 
 /** Returns the output of `VERB --help`, which lists the verb's options for the given operand. */

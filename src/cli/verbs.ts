@@ -83,6 +83,14 @@ export const CLI_SUBCOMMANDS: Readonly<Record<string, CliSubcommand>> = {
     options: async (name) => (await import('./experiment.ts')).loadExperimentOptions(name),
     run: async (name, options) => (await import('./experiment.ts')).runExperimentCommand(name, options),
   },
+  lecture: {
+    ...FILE_OPERAND,
+    description: [
+      'checks every claim of a lecture file, or of lecture-1 or lecture-2, and counts its stops and screens;',
+      'exits with status 1 if a claim fails',
+    ],
+    run: async (file) => (await import('./lecture.ts')).runLectureCommand(file),
+  },
   page: {
     operand: '',
     needsOperand: false,

@@ -1,6 +1,9 @@
 import { writeFile } from 'node:fs/promises'
-import { scenarioJsonSchema } from './jsonSchema.ts'
+import { lectureJsonSchema, scenarioJsonSchema } from './jsonSchema.ts'
 
-// `npm run schema`: generates the file that scenarios refer to in "$schema" from the schemas in the code.
-const target = new URL('../../public/scenario.schema.json', import.meta.url)
-await writeFile(target, `${JSON.stringify(await scenarioJsonSchema(), null, 2)}\n`)
+// `npm run schema`: generates the files that scenarios and lectures refer to in "$schema" from the schemas in the code.
+const schemas = { scenario: await scenarioJsonSchema(), lecture: lectureJsonSchema() }
+for (const [name, schema] of Object.entries(schemas)) {
+  const target = new URL(`../../public/${name}.schema.json`, import.meta.url)
+  await writeFile(target, `${JSON.stringify(schema, null, 2)}\n`)
+}

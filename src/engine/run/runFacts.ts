@@ -7,7 +7,7 @@ import {
 } from '../checker/property.ts'
 import type { StepEvent } from '../kernel/observer.ts'
 import type { World } from '../kernel/world.ts'
-import type { ScenarioKeyStep } from '../scenario/scenario.ts'
+import type { ExpectedResultValue, ScenarioKeyStep } from '../scenario/scenario.ts'
 import type { Protocol } from './protocol.ts'
 
 /**
@@ -51,7 +51,17 @@ export function propertyOutcomesByName<S>(
 
 /** Whether all checks of a key step or goal condition pass. */
 export function doAllResultChecksPass({ check }: Pick<ScenarioKeyStep, 'check'>, facts: RunResultSnapshot): boolean {
-  return check.every(({ path, equals }) => matchesExpected(valueAtResultPath(facts, path.split('.')) ?? null, equals))
+  return findFailedResultChecks(check, facts).length === 0
+}
+
+/** Returns the checks that fail, each with the value that the result has instead. */
+export function findFailedResultChecks(
+  checks: readonly ExpectedResultValue[],
+  facts: RunResultSnapshot,
+): (ExpectedResultValue & { readonly actual: unknown })[] {
+  return checks
+    .map((check) => ({ ...check, actual: valueAtResultPath(facts, check.path.split('.')) ?? null }))
+    .filter(({ actual, equals }) => !matchesExpected(actual, equals))
 }
 
 /** Returns the value at a path in a run's result, or undefined if the path does not exist. */

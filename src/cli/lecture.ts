@@ -1,0 +1,50 @@
+import { countIncludedStops, type LectureDocument, listLectureScreens } from '../engine/lecture/lecture.ts'
+import { LECTURE_LIMITS } from '../engine/lecture/lectureSchema.ts'
+import { serializeScenario } from '../engine/scenario/parse.ts'
+import type { Scenario } from '../engine/scenario/scenario.ts'
+import { checkLectureClaims } from '../experiments/checkLecture.ts'
+import { PAGE_FACT_LOADERS } from '../experiments/pageFacts.ts'
+import { readLecture } from '../protocols/readLecture.ts'
+import { InputError, loadScenarioFromText, readInputText } from './input.ts'
+import { listBuiltInScenarioNames, resolvePublicFile } from './installation.ts'
+import { writeJsonLine } from './output.ts'
+
+/** A character takes at most 4 bytes in any encoding that the reader accepts. */
+const MAX_FILE_BYTES = 4 * LECTURE_LIMITS.characters
+
+/** `lecture FILE`: checks every claim of a lecture. Returns 1 if a claim fails. */
+export async function runLectureCommand(file: string): Promise<number> {
+  const read = await readLecture(await readInputText(file, MAX_FILE_BYTES), {
+    scenarios: listBuiltInScenarioNames(),
+    pages: Object.keys(PAGE_FACT_LOADERS),
+    loadKeySteps: async (name) => (await loadStopScenario(name)).beats,
+  })
+  if (!read.ok) throw new InputError(read.errors)
+  const { lecture } = read
+  const failures = await checkLectureClaims(lecture, loadStopScenario)
+  const { title } = lecture
+  await writeJsonLine({
+    title,
+    stops: countIncludedStops(lecture),
+    screens: listLectureScreens(lecture).length,
+    failures,
+  })
+  for (const { path, reason } of failures) console.error(`${path}: ${reason}`)
+  warnOfUncheckedClaims(lecture)
+  return failures.length > 0 ? 1 : 0
+}
+
+async function loadStopScenario(scenario: string | Scenario): Promise<Scenario> {
+  const text =
+    typeof scenario === 'string'
+      ? await readInputText(resolvePublicFile(`scenarios/${scenario}.json`))
+      : serializeScenario(scenario)
+  return loadScenarioFromText(text, { printsWarnings: false })
+}
+
+/** An empty list of failures must not suggest that a claim without a check is true. */
+function warnOfUncheckedClaims({ sections }: LectureDocument): void {
+  const keySteps = sections.flatMap(({ stops }) => stops).flatMap(({ beats }) => beats)
+  const count = keySteps.filter(({ check }) => check.length === 0).length
+  if (count > 0) console.error(`Warning: key steps without a check: ${count}. Their claims were not checked.`)
+}

@@ -1,0 +1,43 @@
+import { spawnSync } from 'node:child_process'
+import { describe, expect, inject, test } from 'vitest'
+
+function lecture(file, stops) {
+  const input = JSON.stringify({ schema: 'clusterscope-lecture/1', title: 'T', sections: [{ title: 'S', stops }] })
+  const { status, stdout, stderr } = spawnSync(process.execPath, [inject('cli'), 'lecture', file], {
+    input,
+    encoding: 'utf8',
+  })
+  return { status, stderr, result: stdout && JSON.parse(stdout) }
+}
+
+const claim = (at, path, equals) => ({ at, claim: `${path} is ${equals}`, check: [{ path, equals }] })
+
+describe('lecture', { tags: ['slow'] }, () => {
+  test.each(['lecture-1', 'lecture-2'])('%s has at most 80 screens, and every claim is checked and holds', (name) => {
+    const { status, result, stderr } = lecture(name)
+    expect({ status, stderr, failures: result.failures }).toEqual({ status: 0, stderr: '', failures: [] })
+    expect(result.screens).toBeLessThanOrEqual(80)
+  })
+
+  test('lists the false claims of runs, optional stops and pages, and exits with 1', () => {
+    const successor = (at, equals) => claim(at, 'nodes.44.successor', equals)
+    const { status, result } = lecture('-', [
+      { title: 'Join', scenario: 'chord-join-50', beats: [successor('start', 58), successor('end', 58)] },
+      { title: 'Extra', scenario: 'chord-join-50', optional: true, beats: [successor('no such step', 50)] },
+      { title: 'Page', page: 'mesos/sharing', beats: [100, 99].map((count) => claim('20/nothing', 'Hadoop', count)) },
+    ])
+    expect(status).toBe(1)
+    expect(result).toMatchObject({ title: 'T', stops: 2, screens: 5 })
+    expect(result.failures.map(({ path }) => path)).toEqual([
+      'sections[0].stops[0].beats[1]',
+      'sections[0].stops[1].beats[0]',
+      'sections[0].stops[2].beats[1]',
+    ])
+  })
+
+  test('refuses an invalid file with the path of the field, and prints no result', () => {
+    const { status, result, stderr } = lecture('-', [{ title: 5, scenario: 'chord-join-50' }])
+    expect({ status, result }).toEqual({ status: 2, result: '' })
+    expect(stderr).toContain('sections[0].stops[0].title')
+  })
+})

@@ -1,0 +1,92 @@
+import { readFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import { lectureJsonSchema } from '../../../src/cli/jsonSchema.ts'
+import { countIncludedStops, listLectureScreens, serializeLecture } from '../../../src/engine/lecture/lecture.ts'
+import { LECTURE_LIMITS } from '../../../src/engine/lecture/lectureSchema.ts'
+import { readLecture } from '../../../src/protocols/readLecture.ts'
+import { removeAccents } from '../../reword/removeAccents.ts'
+import { accepts } from '../../support/jsonSchema.ts'
+import { chordDocument, publicText } from '../../support/scenarios.ts'
+
+const catalog = {
+  scenarios: ['chord-join-50'],
+  pages: ['mesos/sharing'],
+  loadKeySteps: async (name) => JSON.parse(publicText(name)).beats,
+}
+const keyStep = { at: 'start', claim: 'The ring.' }
+const stop = (fields = {}) => ({ title: 'Stop', scenario: 'chord-join-50', beats: [keyStep], ...fields })
+const lectureOf = (...sections) => ({
+  schema: 'clusterscope-lecture/1',
+  title: 'Week 5',
+  sections: sections.map((stops) => ({ title: 'Section', stops })),
+})
+const read = (value) => readLecture(typeof value === 'string' ? value : JSON.stringify(value), catalog)
+
+describe('a valid lecture', () => {
+  test('has a title screen for each section with an included stop, and a screen for each key step', async () => {
+    const optional = stop({ optional: true })
+    const { lecture } = await read(lectureOf([optional], [optional, stop({ beats: [keyStep, keyStep] })], []))
+    expect(countIncludedStops(lecture)).toBe(1)
+    expect(listLectureScreens(lecture)).toEqual([
+      { section: 1 },
+      { section: 1, stop: 1, keyStep: 0 },
+      { section: 1, stop: 1, keyStep: 1 },
+    ])
+  })
+
+  test("uses the scenario's key steps if a stop lists none", async () => {
+    const { lecture } = await read(lectureOf([stop({ beats: undefined })]))
+    expect(lecture.sections[0].stops[0].beats).toEqual(JSON.parse(publicText('chord-join-50')).beats)
+  })
+
+  test('is unchanged after saving and reading, also with a byte order mark and CRLF', async () => {
+    const page = stop({ scenario: undefined, page: 'mesos/sharing', beats: [{ at: '', claim: '<b>&' }] })
+    const { lecture } = await read(lectureOf([stop({ scenario: chordDocument([]) }), page, stop()]))
+    const saved = `\uFEFF${serializeLecture(lecture).replaceAll('\n', '\r\n')}`
+    expect(await read(saved)).toEqual({ ok: true, lecture })
+  })
+})
+
+describe('an invalid lecture is refused with the path of the field', () => {
+  const first = 'sections[0].stops[0]'
+  test.each([
+    ['a list', [], ''],
+    ['broken JSON', '{"schema"', ''],
+    ['too many characters', ' '.repeat(LECTURE_LIMITS.characters + 1), ''],
+    ['deep nesting', `${'['.repeat(5000)}${']'.repeat(5000)}`, ''],
+    ['a scenario', chordDocument([]), 'schema'],
+    ['a newer version', { schema: 'clusterscope-lecture/2' }, 'schema'],
+    ['too many stops', lectureOf(Array(150).fill(0), Array(51).fill(0)), 'sections[1].stops'],
+    ['too many key steps', lectureOf([stop({ beats: Array(101).fill(0) })]), `${first}.beats`],
+    ['no key steps', lectureOf([stop({ beats: [] })]), `${first}.beats`],
+    ['a misspelled field', lectureOf([stop({ optinal: true })]), `${first}.optinal`],
+    ['a missing claim', lectureOf([stop({ beats: [{ at: 'end' }] })]), `${first}.beats[0].claim`],
+    ['an unknown scenario', lectureOf([stop({ scenario: 'chord-join-5' })]), `${first}.scenario`],
+    ['a path as the scenario', lectureOf([stop({ scenario: '../x' })]), `${first}.scenario`],
+    ['an unknown page', lectureOf([stop({ scenario: undefined, page: 'mesos/x' })]), `${first}.page`],
+    ['both a scenario and a page', lectureOf([stop({ page: 'mesos/sharing' })]), first],
+    [
+      'an invalid embedded scenario',
+      lectureOf([stop({ scenario: { ...chordDocument([]), seed: 'x' } })]),
+      `${first}.scenario.seed`,
+    ],
+  ])('%s', async (_name, file, path) => {
+    expect((await read(file)).errors.map((error) => error.path)).toEqual([path])
+  })
+})
+
+describe('public/lecture.schema.json', () => {
+  const publicJson = (name) => JSON.parse(readFileSync(new URL(`../../../public/${name}`, import.meta.url), 'utf8'))
+
+  test('equals the output of `npm run schema`', () => {
+    const expected = removeAccents(JSON.stringify(lectureJsonSchema()))
+    expect(publicJson('lecture.schema.json')).toEqual(JSON.parse(expected))
+  })
+
+  test('accepts the built-in lectures and rejects an unknown field', () => {
+    const schema = publicJson('lecture.schema.json')
+    expect(accepts(schema, publicJson('lectures/lecture-1.json'))).toBe(true)
+    expect(accepts(schema, publicJson('lectures/lecture-2.json'))).toBe(true)
+    expect(accepts(schema, lectureOf([stop({ optinal: true })]))).toBe(false)
+  })
+})
