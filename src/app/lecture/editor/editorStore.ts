@@ -1,0 +1,118 @@
+import { create } from 'zustand'
+import { serializeLecture } from '../../../engine/lecture/lecture.ts'
+import { parseLectureFile } from '../../../engine/lecture/parseLectureFile.ts'
+import { formatErrorLines } from '../../../engine/scenario/validationError.ts'
+import { showErrorNotice } from '../../../store/notices.ts'
+import { listLectureDrafts } from './draftList.ts'
+import { deleteStoredDraft, rememberOpenDraft, storeDraft } from './draftStorage.ts'
+import { type DraftItemId, draftToLecture, type LectureDraft, listDraftStops } from './model/lectureDraft.ts'
+
+interface Snapshot {
+  readonly draft: LectureDraft
+  readonly selected: DraftItemId | undefined
+}
+
+interface EditorState {
+  /** The id under which the open draft is stored. */
+  readonly draftId: string
+  /** Undefined until a draft is opened. */
+  readonly draft: LectureDraft | undefined
+  readonly selected: DraftItemId | undefined
+  readonly undoStack: readonly Snapshot[]
+  readonly redoStack: readonly Snapshot[]
+  /** The text field that the last edit changed. Consecutive edits of one field are undone together. */
+  readonly typedField: string | undefined
+  /** False if the browser refused to store the last change. */
+  readonly isStored: boolean
+  /** Describes the last change for screen readers. */
+  readonly announcement: string
+}
+
+interface EditOptions {
+  readonly select?: DraftItemId
+  readonly typedField?: string
+  readonly announcement?: string
+}
+
+const MAX_UNDO_STEPS = 200
+
+const CLOSED: EditorState = {
+  draftId: '',
+  draft: undefined,
+  selected: undefined,
+  undoStack: [],
+  redoStack: [],
+  typedField: undefined,
+  isStored: true,
+  announcement: '',
+}
+
+export const useLectureEditor = create<EditorState>()(() => CLOSED)
+
+/** Opens a stored draft with an empty undo history. */
+export function showDraft(draftId: string, draft: LectureDraft, isStored: boolean): void {
+  const selected = (listDraftStops(draft)[0] ?? draft.sections[0])?.id
+  rememberOpenDraft(draftId)
+  useLectureEditor.setState({ ...CLOSED, draftId, draft, selected, isStored })
+}
+
+/** Opens a new draft. Every draft that the user has changed stays in the list of drafts. */
+export function startDraft(draft: LectureDraft): void {
+  for (const { id, isEdited } of listLectureDrafts()) if (isEdited === false) deleteStoredDraft(id)
+  const draftId = crypto.getRandomValues(new Uint32Array(2)).join('-')
+  showDraft(draftId, draft, storeDraft(draftId, draft, false))
+}
+
+export function selectDraftItem(selected: DraftItemId): void {
+  useLectureEditor.setState({ selected, typedField: undefined })
+}
+
+/** Applies an edit, unless the result would be an invalid lecture file. Returns whether the draft changed. */
+export function editDraft(change: (draft: LectureDraft) => LectureDraft, options: EditOptions = {}): boolean {
+  const { draft, selected, undoStack, typedField } = useLectureEditor.getState()
+  if (draft === undefined) return false
+  const changed = change(draft)
+  if (changed === draft) return false
+  const parsed = parseLectureFile(serializeLecture(draftToLecture(changed)))
+  if (!parsed.ok) {
+    showErrorNotice('This change exceeds a limit of lecture files', formatErrorLines(parsed.errors))
+    return false
+  }
+  const isStillTyping = typedField !== undefined && typedField === options.typedField
+  commit(
+    { draft: changed, selected: options.select ?? selected },
+    {
+      undoStack: isStillTyping ? undoStack : [...undoStack, { draft, selected }].slice(-MAX_UNDO_STEPS),
+      redoStack: [],
+      typedField: options.typedField,
+      announcement: options.announcement ?? '',
+    },
+  )
+  return true
+}
+
+export const undoDraftEdit = (): void => restore('undoStack', 'redoStack', 'Undid the last change.')
+
+export const redoDraftEdit = (): void => restore('redoStack', 'undoStack', 'Redid the change.')
+
+type StackName = 'undoStack' | 'redoStack'
+
+function restore(from: StackName, to: StackName, announcement: string): void {
+  const state = useLectureEditor.getState()
+  const { draft, selected } = state
+  const snapshot = state[from].at(-1)
+  if (snapshot === undefined || draft === undefined) return
+  const stacks = { [from]: state[from].slice(0, -1), [to]: [...state[to], { draft, selected }] }
+  commit(snapshot, { ...stacks, typedField: undefined, announcement })
+}
+
+function commit(snapshot: Snapshot, changes: Partial<EditorState>): void {
+  const { draftId, isStored: wasStored } = useLectureEditor.getState()
+  const isStored = storeDraft(draftId, snapshot.draft, true)
+  useLectureEditor.setState({ ...snapshot, ...changes, isStored })
+  if (wasStored && !isStored) {
+    showErrorNotice('Could not save the draft in this browser', [
+      'The browser’s storage is full or blocked. Choose “Save file” to keep your changes, or delete old drafts.',
+    ])
+  }
+}

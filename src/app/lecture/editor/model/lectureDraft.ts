@@ -1,0 +1,91 @@
+import {
+  LECTURE_SCHEMA_VERSION,
+  type LectureDocument,
+  type LectureScreen,
+  type LectureSection,
+  type LectureStop,
+} from '../../../../engine/lecture/lecture.ts'
+import type { ScenarioKeyStep } from '../../../../engine/scenario/scenario.ts'
+
+/** Identifies a section, stop or key step while it moves around. Files do not contain these ids. */
+export type DraftItemId = number
+
+export interface DraftKeyStep extends ScenarioKeyStep {
+  readonly id: DraftItemId
+  /** The headline that the Reset button restores. */
+  readonly originalClaim: string
+}
+
+export interface DraftStop extends LectureStop {
+  readonly id: DraftItemId
+  readonly beats: readonly DraftKeyStep[]
+}
+
+export interface DraftSection extends LectureSection {
+  readonly id: DraftItemId
+  readonly stops: readonly DraftStop[]
+}
+
+/** A lecture in the editor. */
+export interface LectureDraft extends LectureDocument {
+  readonly sections: readonly DraftSection[]
+}
+
+/** An item with the items that contain it. For a stop, `keyStep` is its first key step. */
+export interface DraftLocation {
+  readonly section: DraftSection
+  readonly stop?: DraftStop
+  readonly keyStep?: DraftKeyStep
+  readonly screen: LectureScreen
+}
+
+export const EMPTY_LECTURE: LectureDocument = {
+  schema: LECTURE_SCHEMA_VERSION,
+  title: 'Untitled lecture',
+  sections: [{ title: 'Introduction', stops: [] }],
+}
+
+let lastId = 0
+
+export function createDraftKeyStep(keyStep: ScenarioKeyStep, originalClaim = keyStep.claim): DraftKeyStep {
+  return { ...keyStep, id: ++lastId, originalClaim }
+}
+
+export function createDraftStop(stop: LectureStop, originalClaims: string[] = []): DraftStop {
+  const beats = stop.beats.map((keyStep) => createDraftKeyStep(keyStep, originalClaims.shift()))
+  return { ...stop, id: ++lastId, beats }
+}
+
+export function createDraftSection(section: LectureSection, originalClaims: string[] = []): DraftSection {
+  return { ...section, id: ++lastId, stops: section.stops.map((stop) => createDraftStop(stop, originalClaims)) }
+}
+
+/** @param originalClaims the result of `listOriginalClaims`, if the lecture is a stored draft. */
+export function createLectureDraft(lecture: LectureDocument, originalClaims: readonly string[] = []): LectureDraft {
+  const remaining = [...originalClaims]
+  return { ...lecture, sections: lecture.sections.map((section) => createDraftSection(section, remaining)) }
+}
+
+export const listDraftStops = ({ sections }: LectureDraft): DraftStop[] => sections.flatMap(({ stops }) => stops)
+
+export const listOriginalClaims = (draft: LectureDraft): string[] =>
+  listDraftStops(draft).flatMap(({ beats }) => beats.map(({ originalClaim }) => originalClaim))
+
+/** Removes the fields that only the editor uses. */
+export function draftToLecture(draft: LectureDraft): LectureDocument {
+  const toKeyStep = ({ id: _id, originalClaim: _claim, ...keyStep }: DraftKeyStep) => keyStep
+  const toStop = ({ id: _id, ...stop }: DraftStop) => ({ ...stop, beats: stop.beats.map(toKeyStep) })
+  const toSection = ({ id: _id, ...section }: DraftSection) => ({ ...section, stops: section.stops.map(toStop) })
+  return { ...draft, sections: draft.sections.map(toSection) }
+}
+
+export function locateDraftItem(draft: LectureDraft, id: DraftItemId | undefined): DraftLocation | undefined {
+  for (const [i, section] of draft.sections.entries()) {
+    if (section.id === id) return { section, screen: { section: i } }
+    for (const [j, stop] of section.stops.entries()) {
+      const k = stop.id === id ? 0 : stop.beats.findIndex((keyStep) => keyStep.id === id)
+      if (k >= 0) return { section, stop, keyStep: stop.beats[k], screen: { section: i, stop: j, keyStep: k } }
+    }
+  }
+  return undefined
+}
