@@ -10,6 +10,7 @@ export const PAGE_FACT_LOADERS: Readonly<Record<string, () => Promise<PageFacts>
   // Mesos
 
   // MapReduce
+  'mapreduce/scan': async () => (await import('./mapreduce/pages/scan/facts.ts')).computeSequentialAccessFacts,
 
   // Cloud computing and concurrency
   'tiers/deluge': async () => (await import('./tiers/pages/data-growth/facts.ts')).dataGrowthFacts,

@@ -95,6 +95,8 @@ export const mapReduceScenariosAndPages = (experiments: (hint: string) => LabPag
       title: 'Sequential vs. random access',
       hint: 'Why reading a whole file can be faster than seeking',
       load: async () => (await import('./pages/sequential-access/SequentialAccessPage.tsx')).SequentialAccessPage,
+      drawThumbnail: async (urlState, size) =>
+        (await import('./pages/sequential-access/thumbnail.ts')).drawSequentialAccessThumbnail(urlState, size),
       loadKeySteps: async () => (await import('./pages/sequential-access/keySteps.ts')).sequentialAccessKeySteps,
     },
     {

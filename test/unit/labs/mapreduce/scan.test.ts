@@ -3,10 +3,10 @@ import {
   breakEvenPercent,
   randomAccessSeconds,
   sequentialScanSeconds,
-} from '../../../../src/labs/mapreduce/pages/sequential-access/accessTimes.ts'
+} from '../../../../src/experiments/mapreduce/pages/scan/accessTimes.ts'
+import { databaseWorkloadUrlCodec } from '../../../../src/experiments/mapreduce/pages/scan/urlState.ts'
 import { buildAccessTimeChart } from '../../../../src/labs/mapreduce/pages/sequential-access/chart.ts'
 import { describeAccessTimes } from '../../../../src/labs/mapreduce/pages/sequential-access/comparisonText.ts'
-import { databaseWorkloadUrlCodec } from '../../../../src/labs/mapreduce/pages/sequential-access/urlState.ts'
 import { numbersIn } from '../../../support/numbersIn.ts'
 
 test('R7, Doug Cutting’s terabyte (stuartsierra.com, 17 April 2008): updating 1% by random access takes 35 days, and a scan takes 5.6 hours', () => {

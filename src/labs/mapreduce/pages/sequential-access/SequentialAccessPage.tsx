@@ -1,22 +1,25 @@
 import { useId, useMemo, useState } from 'react'
 import { typedKeys } from '../../../../engine/text/collections.ts'
-import { ChartPanel } from '../../../../ui/chart/ChartPanel.tsx'
-import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
-import { PageNarration } from '../../../../ui/narration/Narration.tsx'
-import { formatByteSize, formatLargeNumber, formatReadableDuration } from '../../../../ui/page/formatQuantities.ts'
-import { usePageState } from '../../../../ui/page/usePageState.ts'
-import type { LabPageProps } from '../../../lab.ts'
 import {
   countUpdatedRecords,
   type DatabaseUpdateWorkload,
   DISK_SEEKS_PER_UPDATE,
   randomAccessSeconds,
   sequentialScanSeconds,
-} from './accessTimes.ts'
+} from '../../../../experiments/mapreduce/pages/scan/accessTimes.ts'
+import {
+  DATABASE_WORKLOAD_FIELDS,
+  databaseWorkloadUrlCodec,
+} from '../../../../experiments/mapreduce/pages/scan/urlState.ts'
+import { ChartPanel } from '../../../../ui/chart/ChartPanel.tsx'
+import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
+import { PageNarration } from '../../../../ui/narration/Narration.tsx'
+import { formatByteSize, formatLargeNumber, formatReadableDuration } from '../../../../ui/page/formatQuantities.ts'
+import { usePageState } from '../../../../ui/page/usePageState.ts'
+import type { LabPageProps } from '../../../lab.ts'
 import { buildAccessTimeChart } from './chart.ts'
 import { describeAccessTimes } from './comparisonText.ts'
 import styles from './SequentialAccessPage.module.css'
-import { DATABASE_WORKLOAD_FIELDS, databaseWorkloadUrlCodec } from './urlState.ts'
 
 /**
  * Compares two ways to update some records on a disk: seeking to each record, or reading and rewriting all records

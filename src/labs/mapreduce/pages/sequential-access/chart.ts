@@ -1,12 +1,12 @@
-import type { ChartModel, ChartPoint } from '../../../../ui/chart/chartModel.ts'
-import { createVerticalLine } from '../../../../ui/chart/chartModel.ts'
 import {
   breakEvenPercent,
   type DatabaseUpdateWorkload,
   randomAccessSeconds,
   sequentialScanSeconds,
-} from './accessTimes.ts'
-import { MIN_UPDATED_PERCENT } from './urlState.ts'
+} from '../../../../experiments/mapreduce/pages/scan/accessTimes.ts'
+import { MIN_UPDATED_PERCENT } from '../../../../experiments/mapreduce/pages/scan/urlState.ts'
+import type { ChartModel, ChartPoint } from '../../../../ui/chart/chartModel.ts'
+import { createVerticalLine } from '../../../../ui/chart/chartModel.ts'
 
 /** The x values to plot within each power of ten, such as 0.1, 0.15, 0.2, 0.3, 0.5 and 0.7. */
 const STEPS = [1, 1.5, 2, 3, 5, 7]

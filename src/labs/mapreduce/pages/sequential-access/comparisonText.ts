@@ -1,11 +1,11 @@
-import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
-import { formatReadableDuration, formatTwoSignificantDigits } from '../../../../ui/page/formatQuantities.ts'
 import {
   breakEvenPercent,
   type DatabaseUpdateWorkload,
   randomAccessSeconds,
   sequentialScanSeconds,
-} from './accessTimes.ts'
+} from '../../../../experiments/mapreduce/pages/scan/accessTimes.ts'
+import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
+import { formatReadableDuration, formatTwoSignificantDigits } from '../../../../ui/page/formatQuantities.ts'
 
 /** Returns a few sentences that compare random access with a sequential scan. */
 export function describeAccessTimes(update: DatabaseUpdateWorkload): readonly string[] {

@@ -1,8 +1,8 @@
+import { computeSequentialAccessFacts } from '../../../../experiments/mapreduce/pages/scan/facts.ts'
+
+import { databaseWorkloadUrlCodec } from '../../../../experiments/mapreduce/pages/scan/urlState.ts'
 import { checksFromExpectedValues } from '../../../expectFacts.ts'
 import type { LabPageKeySteps } from '../../../lab.ts'
-import { breakEvenPercent, randomAccessSeconds, sequentialScanSeconds } from './accessTimes.ts'
-import { buildAccessTimeChart } from './chart.ts'
-import { databaseWorkloadUrlCodec } from './urlState.ts'
 
 /** The key steps that explain why MapReduce reads all its input sequentially. */
 export const sequentialAccessKeySteps: LabPageKeySteps = {
@@ -40,19 +40,6 @@ export const sequentialAccessKeySteps: LabPageKeySteps = {
         'This drive needs 0.1 ms for a seek and transfers 500 MB/s. Compared with the hard disk, it seeks 100 times as fast but transfers data only 5 times as fast.',
     },
   ],
-  draw: async (rest, size) =>
-    (await import('../../../../ui/chart/drawChartThumbnail.tsx')).drawChartThumbnail(
-      buildAccessTimeChart(databaseWorkloadUrlCodec.read(rest)),
-      size,
-    ),
-  async facts(rest) {
-    const update = databaseWorkloadUrlCodec.read(rest)
-    return {
-      bytes: update.records * update.bytes,
-      percent: update.percent,
-      seeking_days: randomAccessSeconds(update) / 86_400,
-      scanning_hours: sequentialScanSeconds(update) / 3600,
-      turning_percent: breakEvenPercent(update),
-    }
-  },
+  draw: async (rest, size) => (await import('./thumbnail.ts')).drawSequentialAccessThumbnail(rest, size),
+  facts: computeSequentialAccessFacts,
 }
