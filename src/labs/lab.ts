@@ -8,6 +8,7 @@ import type { TimelineLaneProvider } from '../scene/timeline/spaceTimeLayout.ts'
 import type { ProtocolLayerView } from '../store/layerLens.ts'
 import type { LoadedRun } from '../store/session/openRun.ts'
 import type { SidebarPane } from '../ui/panes/sidebarPane.ts'
+import type { ToggleableFigureLayer } from '../ui/stage/ViewMenu.tsx'
 import type { TryItTabOptions } from '../ui/tryIt.ts'
 import type { LabLessons } from './lesson.ts'
 
@@ -156,6 +157,8 @@ export interface StuckRunFix {
 export interface LabViews extends LabExplanations, LabQuizQuestions, TimelineLaneProvider {
   /** The figure with its actions and layer switches, shown below the narration. */
   readonly Stage: ComponentType
+  /** Lists the layers of the figure that a key step's `show` can switch on or off. */
+  listLayers?(scenario: Scenario): readonly ToggleableFigureLayer[]
   /** The content of the header's Settings menu. On a narrow screen it is a pane. */
   readonly Parameters: ComponentType
   /** Settings for the side-by-side comparison, where a run has half the space and no sidebar. */

@@ -1,5 +1,6 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Frame } from '../../engine/record/frame.ts'
+import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { chordGlossaryTerms } from '../../scene/glossary/chord.ts'
 import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
@@ -18,6 +19,7 @@ import { ChordStage } from './components/ChordStage.tsx'
 import { chordLegend } from './legend.tsx'
 import { chordLessons } from './lessons.ts'
 import { inapplicableChordProperties } from './model/hiddenProperties.ts'
+import { getChordLayerOptions } from './model/ringLayers.ts'
 import { getRingNodeStatus } from './model/ringSnapshot.ts'
 import { ChordCodePane } from './panes/ChordCodePane.tsx'
 import { ChordInspector } from './panes/ChordInspector.tsx'
@@ -30,6 +32,7 @@ const chordGlossary: Glossary = { ...commonGlossaryTerms, ...dhtGlossaryTerms, .
 /** The components and hooks that the Chord lab provides to the run page. */
 export const chordViews: LabViews = {
   Stage: ChordStage,
+  listLayers: ({ config }) => getChordLayerOptions((config as ChordConfig).routing),
   Parameters: ChordParameters,
   QuickSettings: RingSettings,
   lessons: chordLessons,

@@ -19,6 +19,7 @@ import {
 } from '../sidebarPanes.tsx'
 import { MapReduceStage } from './components/MapReduceStage.tsx'
 import { MapReduceParameters } from './controls/MapReduceParameters.tsx'
+import { listMapReduceLayers } from './controls/useMapReduceLayers.ts'
 import { countOccurrences } from './follow-word/countOccurrences.ts'
 import { FollowedWordPane } from './follow-word/FollowedWordPane.tsx'
 import { findEventsOfWord } from './follow-word/wordEvents.ts'
@@ -62,6 +63,7 @@ const JOB_INVARIANTS = ['EachSplitCountedOnce', 'CountsAddUp', 'OutputIsDirectCo
 /** The components and callbacks that make up the page of the MapReduce lab. */
 export const mapReduceViews: LabViews = {
   Stage: MapReduceStage,
+  listLayers: listMapReduceLayers,
   Parameters: MapReduceParameters,
   loadQuestions: () => import('./questions.ts'),
   panes: [

@@ -8,6 +8,7 @@ import { nodeOfStep } from '../../scene/timeline/laneFolding.ts'
 import type { LabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { mesosGlossary } from './glossary.ts'
+import { MESOS_LAYERS } from './layers.ts'
 import { mesosLegend } from './legend.tsx'
 import { mesosLessons } from './lessons.ts'
 import { MesosStage } from './MesosStage.tsx'
@@ -21,6 +22,7 @@ import { MesosParameters } from './parameters/MesosParameters.tsx'
 /** The components and settings of the Mesos lab's page. */
 export const mesosViews: LabViews = {
   Stage: MesosStage,
+  listLayers: () => MESOS_LAYERS,
   Parameters: MesosParameters,
   lessons: mesosLessons,
   hasOpenEndedOperations: true,

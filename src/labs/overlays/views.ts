@@ -1,4 +1,4 @@
-import type { OverlayConfig } from '../../protocols/overlays/config.ts'
+import type { OverlayConfig, OverlayConfig } from '../../protocols/overlays/config.ts'
 import { inapplicableOverlayProperties } from '../../protocols/overlays/properties.ts'
 import { createDhtCommands } from '../dht/commands.ts'
 import { dhtTimelineLanes } from '../dht/lanes.ts'
@@ -14,6 +14,7 @@ import { OverlayStage } from './components/OverlayStage.tsx'
 import { overlayGlossary } from './glossary.ts'
 import { overlayLegend } from './legend.tsx'
 import { overlayLessons } from './lessons.ts'
+import { LAYER_SWITCHES_BY_DHT } from './model/layers.ts'
 import { getOverlayNodeStatus } from './model/nodeStatus.ts'
 import { OverlayCodePane } from './panes/OverlayCodePane.tsx'
 import { OverlayInspector } from './panes/OverlayInspector.tsx'
@@ -24,6 +25,7 @@ const hiddenProperties = (config: unknown) => inapplicableOverlayProperties((con
 /** The views of the lab for CAN, Pastry, Tapestry and Kademlia. */
 export const overlayViews: LabViews = {
   Stage: OverlayStage,
+  listLayers: ({ config }) => LAYER_SWITCHES_BY_DHT[(config as OverlayConfig).overlay],
   Parameters: OverlayParameters,
   panes: [
     createCodePane(OverlayCodePane),

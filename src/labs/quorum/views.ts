@@ -4,6 +4,7 @@ import { createCodePane, createInvariantsPane, createSidebarPane } from '../side
 import { QuorumStage } from './components/QuorumStage.tsx'
 import { quorumGlossary } from './glossary.ts'
 import { QuorumHistoryPane } from './history/QuorumHistoryPane.tsx'
+import { QUORUM_LAYERS } from './layers.ts'
 import { quorumLegend } from './legend.tsx'
 import { quorumLessons } from './lessons.ts'
 import { QuorumCodePane } from './panes/QuorumCodePane.tsx'
@@ -17,6 +18,7 @@ import { isWorstCaseQuorumRun } from './sliders/sliderRun.ts'
 
 export const quorumViews: LabViews = {
   Stage: QuorumStage,
+  listLayers: () => QUORUM_LAYERS,
   Parameters: QuorumParameters,
   intro: { isFor: isWorstCaseQuorumRun, Screen: QuorumSliderScreen },
   lessons: quorumLessons,

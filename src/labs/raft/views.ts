@@ -7,12 +7,14 @@ import { raftGlossary } from './glossary.ts'
 import { raftLegend } from './legend.tsx'
 import { raftLessons } from './lessons.ts'
 import { describeRaftViolation } from './model/describeViolation.ts'
+import { RAFT_LAYERS } from './model/layers.ts'
 import { RaftCodePane } from './panes/RaftCodePane.tsx'
 import { RaftInvariants } from './panes/RaftInvariants.tsx'
 import { RaftStatePane } from './panes/RaftStatePane.tsx'
 
 export const raftViews: LabViews = {
   Stage: RaftStage,
+  listLayers: () => RAFT_LAYERS,
   Parameters: RaftParameters,
   panes: [
     createCodePane(RaftCodePane),

@@ -15,6 +15,7 @@ import { isOutageUndetected, machineOutagesOf } from './model/outages.ts'
 import { StackLayersPane } from './panes/StackLayersPane.tsx'
 import { StackParameters } from './panes/StackParameters.tsx'
 import { StackStatePane } from './panes/StackStatePane.tsx'
+import { STACK_VIEW_OPTIONS } from './viewOptions.ts'
 
 /** “MapReduce” is too long for a lane name. */
 const LANES = { ...STACK_LAYER_TITLES, mapreduce: 'Job' }
@@ -42,6 +43,7 @@ const hasNoCrash = (scenario: Scenario) => !hasCrash(scenario)
 
 export const wholeStackViews: LabViews = {
   Stage: StackStage,
+  listLayers: () => STACK_VIEW_OPTIONS,
   Parameters: StackParameters,
   panes: [
     createCodePane(CodePane, { appliesTo: hasNoCrash }),

@@ -6,7 +6,7 @@ import { concurrencyGlossaryTerms } from '../../scene/glossary/concurrency.ts'
 import type { Glossary } from '../../scene/glossary/terms.ts'
 import type { LabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
-import { ThreadsStage } from './components/ThreadsStage.tsx'
+import { ThreadsStage, threadsViewLayers } from './components/ThreadsStage.tsx'
 import { threadsLegend } from './legend.tsx'
 import { threadsLessons } from './lessons.ts'
 import { InterleavingsPane, ThreadsCodePane, ThreadsInvariantsPane } from './panes/ThreadsPanes.tsx'
@@ -17,6 +17,7 @@ const threadsGlossary: Glossary = { ...commonGlossaryTerms, ...concurrencyGlossa
 
 export const threadsViews: LabViews = {
   Stage: ThreadsStage,
+  listLayers: () => threadsViewLayers(false),
   Parameters: ThreadsParameters,
   compareView: { layers: { orders: false, trace: false } },
   loadQuestions: () => import('./questions.ts'),

@@ -5,6 +5,7 @@ import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.t
 import type { LabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { TiersStage } from './components/TiersStage.tsx'
+import { TIERS_VIEW_LAYERS } from './layers.ts'
 import { tiersLegend } from './legend.tsx'
 import { tiersLessons } from './lessons.ts'
 import { LoadTestPane } from './panes/LoadTestPane.tsx'
@@ -18,6 +19,7 @@ const tiersGlossary: Glossary = { ...commonGlossaryTerms, ...cloudGlossaryTerms 
 
 export const tiersViews: LabViews = {
   Stage: TiersStage,
+  listLayers: () => TIERS_VIEW_LAYERS,
   Parameters: TiersParameters,
   QuickSettings: FanOutSlider,
   compareView: { Sliders: FanOutSlider },

@@ -1,4 +1,5 @@
 import { useMemo } from 'react'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { useSession } from '../../../store/session/session.ts'
@@ -7,33 +8,52 @@ import type { ToggleableFigureLayer } from '../../../ui/stage/ViewMenu.tsx'
 
 type StageLayer = ToggleableFigureLayer<'nodes' | 'machines' | 'heartbeats' | 'daemons'>
 
+interface ShownLayers {
+  readonly layers: readonly StageLayer[]
+  readonly showsMachines: boolean
+}
+
 /** The built-in job that teaches the structure of the cluster. It opens with the machines view. */
 const CLUSTER_SCENARIO = 'mapreduce-hdfs-cluster'
 
 /** The entries of the View menu. They depend on the figure that is shown: a job's columns, or the machines. */
-export function useMapReduceLayers(): { readonly layers: readonly StageLayer[]; readonly showsMachines: boolean } {
+export function useMapReduceLayers(): ShownLayers {
   const scenario = useSession((session) => session.opened?.scenario)
   const builtIn = useSession((session) => session.opened?.source.builtIn)
   const isInKeySteps = usePlayer((player) => player.steppingMode === 'beats')
   const chosen = useView((view) => view.layers.machines)
-  return useMemo(() => {
-    const hasJob = (scenario?.config as MapReduceConfig | undefined)?.input !== undefined
-    const machines: StageLayer = {
-      name: 'machines',
-      label: 'Machines and racks',
-      on: (builtIn ?? scenario?.basedOn) === CLUSTER_SCENARIO,
-    }
-    if (!hasJob || (chosen ?? machines.on)) {
-      const layers: StageLayer[] = [
-        ...(hasJob ? [machines] : []),
-        { name: 'heartbeats', label: 'Heartbeats', on: !hasJob },
-        { name: 'daemons', label: 'Daemons', on: hasJob },
-      ]
-      return { layers, showsMachines: true }
-    }
-    // In Key steps mode, the row of nodes is hidden by default, because the headlines are about the data. It is shown
-    // if any headline mentions the master.
-    const on = !isInKeySteps || (scenario?.beats ?? []).some(({ claim }) => claim.includes('[master]'))
-    return { layers: [{ name: 'nodes', label: 'Nodes and control messages', on }, machines], showsMachines: false }
-  }, [scenario, builtIn, isInKeySteps, chosen])
+  return useMemo(() => selectLayers(scenario, builtIn, isInKeySteps, chosen), [scenario, builtIn, isInKeySteps, chosen])
+}
+
+/** Lists the layers of both figures, because a key step can switch from one figure to the other. */
+export function listMapReduceLayers(scenario: Scenario): readonly StageLayer[] {
+  const all = [false, true].flatMap((machines) => selectLayers(scenario, undefined, true, machines).layers)
+  return [...new Map(all.map((layer) => [layer.name, layer])).values()]
+}
+
+/** @param chosen whether the user has switched the machines view on or off. */
+function selectLayers(
+  scenario: Scenario | undefined,
+  builtIn: string | undefined,
+  isInKeySteps: boolean,
+  chosen: boolean | undefined,
+): ShownLayers {
+  const hasJob = (scenario?.config as MapReduceConfig | undefined)?.input !== undefined
+  const machines: StageLayer = {
+    name: 'machines',
+    label: 'Machines and racks',
+    on: (builtIn ?? scenario?.basedOn) === CLUSTER_SCENARIO,
+  }
+  if (!hasJob || (chosen ?? machines.on)) {
+    const layers: StageLayer[] = [
+      ...(hasJob ? [machines] : []),
+      { name: 'heartbeats', label: 'Heartbeats', on: !hasJob },
+      { name: 'daemons', label: 'Daemons', on: hasJob },
+    ]
+    return { layers, showsMachines: true }
+  }
+  // In Key steps mode, the row of nodes is hidden by default, because the headlines are about the data. It is shown
+  // if any headline mentions the master.
+  const on = !isInKeySteps || (scenario?.beats ?? []).some(({ claim }) => claim.includes('[master]'))
+  return { layers: [{ name: 'nodes', label: 'Nodes and control messages', on }, machines], showsMachines: false }
 }

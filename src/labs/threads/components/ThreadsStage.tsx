@@ -32,7 +32,7 @@ import styles from './ThreadsStage.module.css'
  * Returns the switches for the side panel. The list of all interleavings gives away the result, so it is off unless
  * `showsInterleavings` is true. When it is on, it replaces the list of lines run so far.
  */
-const threadsViewLayers = (showsInterleavings: boolean) =>
+export const threadsViewLayers = (showsInterleavings: boolean) =>
   [
     { name: 'trace', label: 'Lines run so far', on: true },
     { name: 'orders', label: 'All interleavings', on: showsInterleavings },
