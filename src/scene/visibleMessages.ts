@@ -20,6 +20,8 @@ export interface MessageAppearance {
   readonly sentNow: boolean
   /** Whether the message was lost because its receiver was down. */
   readonly lostAtReceiver: boolean
+  /** Set if a key step stops to show this message in flight. The message then always keeps its label. */
+  readonly isFeatured?: true
 }
 
 export interface VisibleMessage {
@@ -36,6 +38,7 @@ export function visibleMessages(frame: Frame<unknown>): VisibleMessage[] {
     arrives: record.id === arriving,
     sentNow: record.sentStep === frame.cursor,
     lostAtReceiver: lost && record.lost === 'receiverDown',
+    ...(frame.featuredMessages?.includes(record.id) && { isFeatured: true }),
   })
   return [
     ...frame.inFlight.map((record) => ({ record, look: look(record, false) })),
@@ -56,7 +59,9 @@ export function messagesByImportance(frame: Frame<unknown>): VisibleMessage[] {
  * included if the narration names a call and all sent messages are of one kind, because the call must then mean those
  * messages.
  */
-export function messagesMentionedInNarration({ last, inFlight, recording }: Frame<unknown>): MessageRecord[] {
+export function messagesMentionedInNarration(frame: Frame<unknown>): MessageRecord[] {
+  const { last, inFlight, recording, featuredMessages } = frame
+  if (featuredMessages) return inFlight.filter(({ id }) => featuredMessages.includes(id))
   if (last === undefined) return []
   const sends =
     last.notes.some((note) => note.sends !== undefined || note.says !== undefined) || last.kind === 'duplicate'

@@ -21,6 +21,7 @@ function onSessionChange({ opened }: SessionState, { opened: before }: SessionSt
   // step.
   cancelDrag()
   sendRequestToOpenMenu(undefined)
+  if (mainView.getState().switchesChangedAtStep.length > 0) mainView.setState({ switchesChangedAtStep: [] })
 }
 
 function onViewChange(view: ViewState, before: ViewState): void {

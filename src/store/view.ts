@@ -59,6 +59,8 @@ export interface ViewState {
   readonly followedWord: string | undefined
   /** The figure layers that the user switched on or off, by lab-specific name. */
   readonly layers: Readonly<Record<string, boolean>>
+  /** The layers, and `pseudocode`, that the user switched at this step. They take priority over a key step's `show`. */
+  readonly switchesChangedAtStep: readonly string[]
   select: (address: Address | undefined) => void
   hoverMessage: (id: MessageId | undefined) => void
   markMessages: (ids: readonly MessageId[]) => void
@@ -71,6 +73,10 @@ export interface ViewState {
 }
 
 const NONE: ReadonlySet<MessageId> = new Set()
+
+const markSwitchChanged = (view: ViewState, name: string) => ({
+  switchesChangedAtStep: [...view.switchesChangedAtStep, name],
+})
 
 /** Creates the view store of one open run. */
 export const createViewStore = (initial?: Partial<ViewState>) =>
@@ -88,17 +94,19 @@ export const createViewStore = (initial?: Partial<ViewState>) =>
     narrationPrompt: undefined,
     followedWord: undefined,
     layers: {},
+    switchesChangedAtStep: [],
     select: (selected) => set({ selected }),
     hoverMessage: (hoveredMessage) => set({ hoveredMessage }),
     markMessages: (ids) => set({ markedMessages: ids.length === 0 ? NONE : new Set(ids) }),
     present: (presenting) => set({ presenting }),
-    showPane: (pane) => set({ pane }),
+    showPane: (pane) => set((view) => ({ pane, ...markSwitchChanged(view, 'pseudocode') })),
     overrideNarration: (said) => set({ narrationOverride: said }),
     // The home page and a lecture's overview end presenter mode. A lab's page does not, because it can be part of a
     // lecture.
     showPage: (page) => set(page && page.kind !== 'lab' ? { page, presenting: false } : { page }),
     followWord: (followed) => set({ followedWord: followed }),
-    setLayer: (name, on) => set(({ layers }) => ({ layers: { ...layers, [name]: on } })),
+    setLayer: (name, on) =>
+      set((view) => ({ layers: { ...view.layers, [name]: on }, ...markSwitchChanged(view, name) })),
     ...initial,
   }))
 

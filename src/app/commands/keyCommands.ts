@@ -5,7 +5,9 @@ import { setActiveProtocolLayer } from '../../store/activeLayer.ts'
 import { useCamera, ZOOM_STEP_FACTOR } from '../../store/cameraStore.ts'
 import { openComparisonPage } from '../../store/compareSide.ts'
 import { isEmbedded } from '../../store/embedded.ts'
+import { applyKeyStepSwitches, findDisplayedKeyStep } from '../../store/player/keyStepDisplay.ts'
 import { getPageNavigationHandlers } from '../../store/player/pageStepHandlers.ts'
+import { usePlayer } from '../../store/player/player.ts'
 import { useSession } from '../../store/session/session.ts'
 import { entryToRedo, entryToUndo } from '../../store/session/undoHistory.ts'
 import { useView, type ViewState } from '../../store/view.ts'
@@ -42,6 +44,13 @@ const zoomBy = (factor: number) => ({ repeats: true, run: () => camera().control
  */
 function onEscape(title: string, run: () => void, enabled: () => boolean): CommandSpec {
   return { title, keys: ['Escape'], run, enabled }
+}
+
+function togglePseudocode(): void {
+  const run = getActiveRun()
+  const keyStep = run && findDisplayedKeyStep(run, usePlayer.getState())
+  const { pane } = applyKeyStepSwitches(view(), keyStep?.beat.show)
+  view().showPane(pane === 'Code' ? undefined : 'Code')
 }
 
 function togglePresenterMode(): void {
@@ -83,7 +92,7 @@ export const keyboardCommands: readonly AppCommand[] = [
     code: {
       title: 'Show or hide the code in presenter mode',
       keys: ['c'],
-      run: () => view().showPane(view().pane === 'Code' ? undefined : 'Code'),
+      run: togglePseudocode,
       enabled: () => isRunActive() && view().presenting,
     },
     speaker: {

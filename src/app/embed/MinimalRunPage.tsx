@@ -15,6 +15,7 @@ import { formatNumberWithSeparators } from '../../ui/timeline/timelineText.ts'
 import { type AppCommand, isRunActive } from '../commands/appCommand.ts'
 import { keyboardCommands } from '../commands/keyCommands.ts'
 import { findCommandForKeyEvent } from '../commands/keyEvents.ts'
+import { InFlightScope, KeyStepSwitchesScope } from '../presenter/KeyStepScope.tsx'
 import { useInertWhileNavigating } from '../routing/pendingNavigation.ts'
 import { CompactTimelineSlider, KeyStepProgressTrack } from '../run-page/PresenterBar.tsx'
 import { NoticeList } from '../shell/NoticeList.tsx'
@@ -98,7 +99,11 @@ function RunView({ opened, views, home }: { opened: LoadedRun; views: LabViews; 
           <StepNarration opened={opened} />
         </div>
         <div className={styles.figure}>
-          <views.Stage />
+          <KeyStepSwitchesScope>
+            <InFlightScope>
+              <views.Stage />
+            </InFlightScope>
+          </KeyStepSwitchesScope>
         </div>
         <footer className={styles.bar}>
           <Button aria-label="Step back" title="Step back (←)" disabled={cursor === 0} onClick={back}>

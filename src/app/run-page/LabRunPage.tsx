@@ -15,6 +15,7 @@ import { FigureZoomContext } from '../../ui/stage/zoom/figureZoom.ts'
 import { formatStepPosition } from '../../ui/timeline/controls/stepCounterText.ts'
 import { Timeline } from '../../ui/timeline/Timeline.tsx'
 import { RUN_PAGE_FEATURES } from '../features.ts'
+import { InFlightScope, KeyStepSwitchesScope } from '../presenter/KeyStepScope.tsx'
 import { useInertWhileNavigating } from '../routing/pendingNavigation.ts'
 import sidebar from '../sidebar/Sidebar.module.css'
 import { Sidebar } from '../sidebar/Sidebar.tsx'
@@ -52,7 +53,15 @@ interface Props {
 }
 
 /** The page for a run of any lab: narration and figure, with the sidebar beside them and the timeline below. */
-export function LabRunPage({ lab, views, WholeRunScope = Fragment, children }: Props) {
+export function LabRunPage(props: Props) {
+  return (
+    <KeyStepSwitchesScope>
+      <RunPageLayout {...props} />
+    </KeyStepSwitchesScope>
+  )
+}
+
+function RunPageLayout({ lab, views, WholeRunScope = Fragment, children }: Props) {
   const opened = useSession((session) => session.opened)
   const presenting = useView((view) => view.presenting)
   const said = useView((view) => view.narrationOverride)
@@ -131,7 +140,9 @@ export function LabRunPage({ lab, views, WholeRunScope = Fragment, children }: P
                   style={{ '--zoom': zoom } as CSSProperties}
                 >
                   <FigureZoomContext value={zoom}>
-                    <views.Stage />
+                    <InFlightScope>
+                      <views.Stage />
+                    </InFlightScope>
                   </FigureZoomContext>
                 </div>
               </section>

@@ -38,15 +38,23 @@ export class Frame<S> implements World<S> {
   readonly cursor: number
   /** Whether views may show what the next step does. False in Predict mode, where the user must guess the next step. */
   readonly revealsFuture: boolean
+  /** The in-flight messages that a key step is about. The figure labels them, and draws the others as unimportant. */
+  readonly featuredMessages: readonly MessageId[] | undefined
   #addresses: readonly Address[] | undefined
   #operations: readonly UserOperation[] | undefined
   #inFlight: readonly MessageRecord[] | undefined
   #verdicts: readonly PropertyVerdict[] | undefined
 
-  constructor(recording: FrameDataSource<S>, cursor: number, revealsFuture = true) {
+  constructor(
+    recording: FrameDataSource<S>,
+    cursor: number,
+    revealsFuture = true,
+    featuredMessages?: readonly MessageId[],
+  ) {
     this.recording = recording
     this.cursor = cursor
     this.revealsFuture = revealsFuture
+    this.featuredMessages = featuredMessages
   }
 
   /** The step that led to this frame. Undefined at the start. */

@@ -181,6 +181,13 @@ export function placeMessages<Path extends TravelPath>(
     return best?.drawn
   }
 
+  /** A featured message keeps its label even if no position is free. It may then take the positions of a dot. */
+  function placeIfFeatured(route: MessageToPlace<Path>, message: Parameters<typeof place>[1]) {
+    if (!route.look.isFeatured) return undefined
+    const candidates = () => [...route.candidates(false), ...route.candidates(true)]
+    return place({ ...route, mayOverlap: true, candidates }, message)
+  }
+
   let [labelCount, dotCount] = [0, 0]
   return routes
     .toSorted((a, b) => compareMessageImportance(a.look, b.look))
@@ -202,8 +209,9 @@ export function placeMessages<Path extends TravelPath>(
         width: messageLabelWidth(label) * zoom,
         small: false,
       }
-      const hasLabel = !route.small && labelCount++ < maxLabels
-      return { route, dot: { ...message, small: true }, capsule: hasLabel ? place(route, message) : undefined }
+      const hasLabel = (!route.small && labelCount++ < maxLabels) || look.isFeatured
+      const capsule = hasLabel ? place(route, message) : undefined
+      return { route, dot: { ...message, small: true }, capsule: capsule ?? placeIfFeatured(route, message) }
     })
     .map(({ route, dot, capsule }) => {
       const separated = capsule ?? (dotCount++ < MAX_SEPARATED_DOTS ? place(route, dot) : undefined)

@@ -5,6 +5,7 @@ import { getVisibleRun } from '../activeLayer.ts'
 import { isEmbedded } from '../embedded.ts'
 import type { LoadedRun } from '../session/openRun.ts'
 import { useSession } from '../session/session.ts'
+import { findMessageEndingAtStep } from './keyStepDisplay.ts'
 import { hasKeySteps, keyStepsOfRun } from './keySteps.ts'
 import { currentStepAnimation, endStepAnimation, runAnimationPhase } from './stepAnimation.ts'
 import { firstPlaybackStop, nextPlaybackStop, playbackStopsInKeyStepMode, type SteppingMode } from './stops.ts'
@@ -149,11 +150,16 @@ export const usePlayer = create<Player>()((set, get) => {
     }
     const stops = stopsUpToKeyStep(opened, keyStep)
     const each_ms = BETWEEN_KEY_STEPS_ms / stops.length
+    const isInFlight = keyStepsOfRun(opened).find(({ step }) => step === keyStep)?.beat.in_flight
+    const stopsBeforeArrival = isInFlight && findMessageEndingAtStep(opened, keyStep) !== undefined
     set({ targetKeyStep: keyStep })
     const go = () => {
       const now = getVisibleRun()
       const next = stops.shift()
-      if (now === undefined || next === undefined) {
+      // Do not animate the arrival of a message that the key step shows in flight.
+      const skipsArrival = stopsBeforeArrival && next === keyStep
+      if (skipsArrival) commit(keyStep)
+      if (now === undefined || next === undefined || skipsArrival) {
         stopMotion()
         return afterStep()
       }

@@ -1,0 +1,54 @@
+import { Frame } from '../../engine/record/frame.ts'
+import type { LocatedKeyStep } from '../../scene/keyStepClaims.ts'
+import type { LoadedRun } from '../session/openRun.ts'
+import type { ViewState } from '../view.ts'
+import { keyStepsOfRun } from './keySteps.ts'
+import type { SteppingMode } from './stops.ts'
+
+interface PlayerPosition {
+  readonly steppingMode: SteppingMode
+  readonly targetKeyStep: number | undefined
+}
+
+/**
+ * Returns the key step whose `show` and `in_flight` apply. During an animation this is the target, so that the layout
+ * changes together with the headline.
+ */
+export function findDisplayedKeyStep(opened: LoadedRun, player: PlayerPosition): LocatedKeyStep | undefined {
+  if (player.steppingMode !== 'beats') return undefined
+  const shownStep = player.targetKeyStep ?? opened.cursor
+  return keyStepsOfRun(opened).find(({ step }) => step === shownStep)
+}
+
+/** Applies a key step's `show` to a view. A switch that the user has changed at this step keeps the user's value. */
+export function applyKeyStepSwitches(view: ViewState, show: Readonly<Record<string, boolean>> | undefined): ViewState {
+  if (show === undefined) return view
+  const switches = Object.entries(show).filter(([name]) => !view.switchesChangedAtStep.includes(name))
+  const { pseudocode, ...layers } = Object.fromEntries(switches)
+  // Outside presenter mode, the sidebar shows the pseudocode anyway.
+  const keepsPane = pseudocode === undefined || !view.presenting || (!pseudocode && view.pane !== 'Code')
+  return {
+    ...view,
+    layers: { ...view.layers, ...layers },
+    pane: keepsPane ? view.pane : pseudocode ? 'Code' : undefined,
+  }
+}
+
+/** Returns the message that a step delivers or loses, if that message was in flight before the step. */
+export function findMessageEndingAtStep({ recording }: LoadedRun, step: number) {
+  const id = recording.step(step)?.messageId
+  const record = id == null ? undefined : recording.message(id)
+  return record?.endStep === step && record.sentStep < step ? record : undefined
+}
+
+/**
+ * Returns the run as the figure of an `in_flight` key step draws it. If the current step delivers a message, this is
+ * the moment before the delivery. Otherwise it is the current step, with the messages that the step sends.
+ */
+export function pauseWithMessageInFlight(opened: LoadedRun): LoadedRun {
+  const { frame } = opened
+  const arriving = findMessageEndingAtStep(opened, opened.cursor)
+  const cursor = arriving ? opened.cursor - 1 : opened.cursor
+  const featured = arriving ? [arriving.id] : (frame.last?.sent ?? [])
+  return { ...opened, cursor, frame: new Frame(frame.recording, cursor, frame.revealsFuture, featured) }
+}
