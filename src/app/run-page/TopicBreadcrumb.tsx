@@ -1,10 +1,18 @@
 import type { LabLessons } from '../../labs/lesson.ts'
 import { findTopic } from '../../labs/topics.ts'
+import { usePresentedStop } from '../../store/presentedStop.ts'
 import { builtInScenarioNameOf, type LoadedRun } from '../../store/session/openRun.ts'
 import styles from './TopicBreadcrumb.module.css'
 
 /** The line above the narration, such as "Chord · Finger tables · slide 29". */
 export function TopicBreadcrumb({ opened, lessons }: { opened: LoadedRun; lessons: LabLessons | undefined }) {
+  const lectureTopic = usePresentedStop((stop) => stop.topic)
+  if (lectureTopic !== undefined)
+    return (
+      <p className={styles.topic} data-topic-line>
+        {lectureTopic}
+      </p>
+    )
   const { lab, title } = opened.scenario
   const name = builtInScenarioNameOf(opened)
   const lesson = name === undefined ? undefined : lessons?.byScenario[name]

@@ -1,22 +1,25 @@
-import { type ComponentType, useEffect, useState } from 'react'
+import { type ComponentType, useEffect, useMemo, useState } from 'react'
 import type { Sentence } from '../../engine/kernel/role.ts'
 import { doAllResultChecksPass } from '../../engine/run/runFacts.ts'
-import type { LabPageEntry, LabPageProps, LabWithContents } from '../../labs/lab.ts'
+import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
+import type { LabPageProps, LabWithContents } from '../../labs/lab.ts'
 import { parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
-import { usePlayer } from '../../store/player/player.ts'
-import type { PageRoute } from '../../store/view.ts'
+import { usePresentedStop } from '../../store/presentedStop.ts'
+import { type PageRoute, useView } from '../../store/view.ts'
 import { LectureHeadlineContext } from '../../ui/narration/lectureClaimContext.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
-import { isInLecture } from '../lecture/lectureStore.ts'
+import { TopicLine } from '../presenter/TopicLine.tsx'
 import { savePageStateInUrl } from '../routing/links.ts'
 import styles from './LabExtraPage.module.css'
+
+type LabPageRoute = Extract<PageRoute, { kind: 'lab' }>
 
 const loadComparePage = async (): Promise<ComponentType<LabPageProps>> =>
   (await import('../compare/CompareRunsPage.tsx')).CompareRunsPage
 
 /** A lab page that is not a run, such as an experiment. It is loaded on demand and fills the space below the header. */
-export function LabExtraPage({ lab, page }: { lab: LabWithContents; page: Extract<PageRoute, { kind: 'lab' }> }) {
+export function LabExtraPage({ lab, page }: { lab: LabWithContents; page: LabPageRoute }) {
   const entry = lab.pages.find(({ id }) => id === page.id)
   const [Content, setContent] = useState<ComponentType<LabPageProps>>()
   useEffect(() => {
@@ -31,7 +34,8 @@ export function LabExtraPage({ lab, page }: { lab: LabWithContents; page: Extrac
       isCurrent = false
     }
   }, [entry])
-  const claim = useVerifiedClaim(entry, page.rest)
+  const claim = useKeyStepHeadline(page)
+  const presenting = useView((view) => view.presenting)
   return (
     <main
       className={styles.page}
@@ -40,6 +44,7 @@ export function LabExtraPage({ lab, page }: { lab: LabWithContents; page: Extrac
       data-ready={Content ? 'true' : undefined}
     >
       <SharedSvgDefs />
+      {presenting && <TopicLine topic={`${lab.title} · ${entry?.title ?? ''}`} />}
       {Content && (
         <LectureHeadlineContext value={claim}>
           <Content
@@ -56,27 +61,29 @@ export function LabExtraPage({ lab, page }: { lab: LabWithContents; page: Extrac
 }
 
 /**
- * Finds the key step that matches the page's URL state and checks its headline against the page's results. Returns the
- * headline if it is true. Returns undefined otherwise, and outside Key steps mode.
+ * Returns the headline of the lecture's current key step. Returns undefined if the user has changed the page's
+ * settings, or if the key step's checks fail. The checks can take seconds, so the headline is shown while they run.
  */
-function useVerifiedClaim(entry: LabPageEntry | undefined, rest: string): Sentence | undefined {
-  // Use Key steps mode only during a lecture. Outside a lecture, the mode may simply be left over from an earlier run.
-  const isKeyStepMode = usePlayer((player) => player.steppingMode === 'beats') && isInLecture()
-  const [verified, setVerified] = useState<{ readonly rest: string; readonly claim: Sentence }>()
+function useKeyStepHeadline({ lab, id, rest }: LabPageRoute): Sentence | undefined {
+  const current = usePresentedStop(({ page }) => page?.keySteps[page.currentIndex])
+  const keyStep = current?.at === rest ? current : undefined
+  const [refuted, setRefuted] = useState<ScenarioKeyStep>()
   useEffect(() => {
-    let isCurrent = isKeyStepMode
+    if (keyStep === undefined || keyStep.check.length === 0) return
+    let isCurrent = true
     const verify = async () => {
-      const page = await entry?.loadKeySteps?.()
-      const keyStep = page?.beats.find((beat) => beat.rest === rest)
-      if (!isCurrent || page === undefined || keyStep === undefined) return
-      const holds = doAllResultChecksPass(keyStep, await page.facts(rest))
-      if (isCurrent && holds) setVerified({ rest, claim: parseKeyStepHeadline(keyStep.claim, []) })
+      const { PAGE_FACT_LOADERS } = await import('../../experiments/pageFacts.ts')
+      const computeFacts = await PAGE_FACT_LOADERS[`${lab}/${id}`]?.()
+      const facts = isCurrent ? await computeFacts?.(keyStep.at) : undefined
+      if (isCurrent && facts && !doAllResultChecksPass(keyStep, facts)) setRefuted(keyStep)
     }
-    // If the key steps fail to load, the page still shows its own description.
-    verify().catch(() => undefined)
+    verify().catch(() => isCurrent && setRefuted(keyStep))
     return () => {
       isCurrent = false
     }
-  }, [entry, rest, isKeyStepMode])
-  return isKeyStepMode && verified?.rest === rest ? verified.claim : undefined
+  }, [lab, id, keyStep])
+  return useMemo(
+    () => (keyStep === undefined || keyStep === refuted ? undefined : parseKeyStepHeadline(keyStep.claim, [])),
+    [keyStep, refuted],
+  )
 }

@@ -1,4 +1,4 @@
-import type { OverlayConfig, OverlayConfig } from '../../protocols/overlays/config.ts'
+import type { OverlayConfig } from '../../protocols/overlays/config.ts'
 import { inapplicableOverlayProperties } from '../../protocols/overlays/properties.ts'
 import { createDhtCommands } from '../dht/commands.ts'
 import { dhtTimelineLanes } from '../dht/lanes.ts'

@@ -1,0 +1,68 @@
+import { ChevronLeft, ChevronRight } from 'lucide-react'
+import type { ComponentProps, ReactNode } from 'react'
+import { stepCommands } from '../commands/stepCommands.ts'
+import styles from './PresenterFooter.module.css'
+
+interface PresenterFooterProps extends ComponentProps<'section'> {
+  /** The question to the class. */
+  readonly question?: string | undefined
+  /** A remark that is shown if there is no question, such as "End of run". */
+  readonly status?: string | undefined
+  /** The dots of the key steps, or a slider. */
+  readonly progress?: ReactNode
+  readonly canGoBack?: boolean
+  readonly canGoForward?: boolean
+}
+
+/** The footer of every projected screen. It never describes the next step, which only the speaker view shows. */
+export function PresenterFooter({
+  question,
+  status,
+  progress,
+  canGoBack = true,
+  canGoForward = true,
+  ...attributes
+}: PresenterFooterProps) {
+  return (
+    <section className={styles.footer} aria-label="Timeline" data-presenter-footer {...attributes}>
+      <p className={styles.caption}>
+        {question === undefined ? (
+          <span>{status}</span>
+        ) : (
+          <>
+            <span>Question</span> <b data-long={question.length > MAX_LARGE_QUESTION_LENGTH || undefined}>{question}</b>
+          </>
+        )}
+      </p>
+      <div className={styles.progress}>{progress}</div>
+      <button
+        type="button"
+        className={styles.button}
+        aria-label="Step back"
+        title="Step back (←)"
+        disabled={!canGoBack}
+        onClick={() => runStepKey('ArrowLeft')}
+      >
+        <ChevronLeft aria-hidden="true" />
+      </button>
+      <button
+        type="button"
+        className={styles.button}
+        aria-label="Step forward"
+        title="Step forward (→)"
+        disabled={!canGoForward}
+        onClick={() => runStepKey('ArrowRight')}
+      >
+        <ChevronRight aria-hidden="true" />
+      </button>
+    </section>
+  )
+}
+
+/** A longer question gets a smaller font, so that it fits on two lines. */
+const MAX_LARGE_QUESTION_LENGTH = 60
+
+/** Runs the command of an arrow key, so that the buttons always act like the keys. */
+function runStepKey(key: 'ArrowLeft' | 'ArrowRight'): void {
+  stepCommands.find(({ keys, enabled }) => keys.includes(key) && enabled())?.run()
+}
