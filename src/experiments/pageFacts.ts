@@ -6,6 +6,8 @@ export type PageFacts = (urlState: string) => Promise<RunResultSnapshot>
 /** The pages that a lecture can show, as `LAB/PAGE`. Each loads on demand. */
 export const PAGE_FACT_LOADERS: Readonly<Record<string, () => Promise<PageFacts>>> = {
   // Chord and the other DHTs
+  'chord/directory': async () => (await import('./chord/pages/directory/facts.ts')).computeDirectoryPageFacts,
+  'overlays/compare': async () => (await import('./overlays/pages/compare/facts.ts')).computeDhtComparisonFacts,
 
   // Mesos
 

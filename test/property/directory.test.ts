@@ -8,7 +8,7 @@ import {
   LOG2_NODE_COUNT_LIMITS,
   MAX_DIRECTORY_PAGE_SEED,
   nodesAfterChanges,
-} from '../../src/labs/chord/pages/directory/directoryState.ts'
+} from '../../src/experiments/chord/pages/directory/directoryState.ts'
 import {
   keysMovedByConsistentHashing,
   keysMovedByModuloHashing,

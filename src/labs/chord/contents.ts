@@ -89,6 +89,8 @@ export const chordContents = (experiments: (hint: string) => LabPageEntry): LabC
       title: 'Which node has the key?',
       hint: 'From a central directory to consistent hashing',
       load: async () => (await import('./pages/directory/DirectoryPage.tsx')).DirectoryPage,
+      drawThumbnail: async (...args) =>
+        (await import('./pages/directory/drawThumbnail.tsx')).drawDirectoryThumbnail(...args),
       loadKeySteps: async () => (await import('./pages/directory/keySteps.ts')).directoryPageKeySteps,
     },
     {

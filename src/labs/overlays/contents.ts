@@ -83,6 +83,8 @@ export const overlayContents = (experiments: (hint: string) => LabPageEntry): La
       title: 'Five DHTs side by side',
       hint: 'The same lookup in Chord, CAN, Pastry, Tapestry and Kademlia',
       load: async () => (await import('./pages/compare/DhtComparisonPage.tsx')).DhtComparisonPage,
+      drawThumbnail: async (...args) =>
+        (await import('./pages/compare/drawThumbnail.tsx')).drawDhtComparisonThumbnail(...args),
       loadKeySteps: async () => (await import('./pages/compare/keySteps.ts')).dhtComparisonKeySteps,
     },
     experiments('Measure path length, table size, failures and join cost'),

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { buildScenarioPickerSections } from '../../../src/app/header/pickerSections.ts'
 import { TOPIC_CARDS, TOPIC_SUBTITLES } from '../../../src/app/home/homeContent.ts'
 import { loadLabsWithContents } from '../../../src/app/shell/labLoaders.ts'
-import { DHT_DESCRIPTIONS } from '../../../src/labs/overlays/pages/compare/model/dhtDescriptions.ts'
+import { DHT_DESCRIPTIONS } from '../../../src/experiments/overlays/pages/compare/dhtDescriptions.ts'
 import { LABS } from '../../../src/labs/registry.ts'
 import { findTopic, TOPICS } from '../../../src/labs/topics.ts'
 

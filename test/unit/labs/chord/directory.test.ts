@@ -8,19 +8,28 @@ import {
   LECTURE_EXAMPLE_NODE_IDS,
   type LookupMethod,
   nodesAfterChanges,
-} from '../../../../src/labs/chord/pages/directory/directoryState.ts'
+} from '../../../../src/experiments/chord/pages/directory/directoryState.ts'
+import {
+  computeKeyPlacement,
+  generateDirectoryKeys,
+  narrateKeyPlacement,
+  pickRandomMembershipChange,
+} from '../../../../src/experiments/chord/pages/directory/keyPlacement.ts'
+import {
+  buildLookupSystem,
+  LOOKUP_SYSTEM_ID_BITS,
+  runLookupQuery,
+} from '../../../../src/experiments/chord/pages/directory/lookupSystem.ts'
+import {
+  type LookupMeasurement,
+  measureLookupSystem,
+} from '../../../../src/experiments/chord/pages/directory/measureLookupSystem.ts'
 import {
   keyDistanceFromRingCenter,
   layOutHashRing,
   layOutHashRingKeys,
   placeHashRingKeyLabels,
 } from '../../../../src/labs/chord/pages/directory/keys/hashRingLayout.ts'
-import {
-  computeKeyPlacement,
-  generateDirectoryKeys,
-  narrateKeyPlacement,
-  pickRandomMembershipChange,
-} from '../../../../src/labs/chord/pages/directory/keys/keyPlacement.ts'
 import {
   layOutModuloHashingBoxes,
   MODULO_BOX_HEADER_HEIGHT,
@@ -29,15 +38,6 @@ import {
   LOOKUP_SECTION_STEPS,
   narrateLookupMethod,
 } from '../../../../src/labs/chord/pages/directory/queries/designSteps.ts'
-import {
-  buildLookupSystem,
-  LOOKUP_SYSTEM_ID_BITS,
-  runLookupQuery,
-} from '../../../../src/labs/chord/pages/directory/queries/lookupSystem.ts'
-import {
-  type LookupMeasurement,
-  measureLookupSystem,
-} from '../../../../src/labs/chord/pages/directory/queries/measureLookupSystem.ts'
 import { nodeByModuloHashing } from '../../../../src/protocols/chord/keyAssignment.ts'
 import { findKeyOwner } from '../../../../src/protocols/dht/identifiers.ts'
 import { chordResult, read } from '../../../support/scenarios.ts'

@@ -2,30 +2,30 @@ import { expect, test } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/kernel/role.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { NO_OP_YIELD } from '../../../../src/experiments/chord/ChordTestRing.ts'
+import { DHT_DESCRIPTIONS } from '../../../../src/experiments/overlays/pages/compare/dhtDescriptions.ts'
+import {
+  buildDhtNetworks,
+  measureDhtMeanMetrics,
+} from '../../../../src/experiments/overlays/pages/compare/dhtNetworks.ts'
+import {
+  compareDhtLookups,
+  getLookupHopsAtStep,
+} from '../../../../src/experiments/overlays/pages/compare/lookupComparison.ts'
+import { getPercentCorrect } from '../../../../src/experiments/overlays/pages/compare/lookupMetrics.ts'
+import {
+  dhtComparisonUrlCodec,
+  withDhtComparisonNodeCount,
+} from '../../../../src/experiments/overlays/pages/compare/urlState.ts'
 import { layOutCanDiagram } from '../../../../src/labs/overlays/pages/compare/layout/canDiagram.ts'
 import { layOutChordDiagram } from '../../../../src/labs/overlays/pages/compare/layout/chordDiagram.ts'
 import { layOutKademliaDiagram } from '../../../../src/labs/overlays/pages/compare/layout/kademliaDiagram.ts'
 import { layOutPrefixRoutingDiagram } from '../../../../src/labs/overlays/pages/compare/layout/prefixDiagram.ts'
-import { DHT_DESCRIPTIONS } from '../../../../src/labs/overlays/pages/compare/model/dhtDescriptions.ts'
-import {
-  buildDhtNetworks,
-  measureDhtMeanMetrics,
-} from '../../../../src/labs/overlays/pages/compare/model/dhtNetworks.ts'
-import {
-  compareDhtLookups,
-  getLookupHopsAtStep,
-} from '../../../../src/labs/overlays/pages/compare/model/lookupComparison.ts'
-import { getPercentCorrect } from '../../../../src/labs/overlays/pages/compare/model/lookupMetrics.ts'
 import { createLookupScenario } from '../../../../src/labs/overlays/pages/compare/model/lookupScenario.ts'
 import {
   describeDhtLookupStep,
   narrateDhtComparison,
 } from '../../../../src/labs/overlays/pages/compare/model/narration.ts'
 import { getPrefixRoutingCandidates } from '../../../../src/labs/overlays/pages/compare/model/routingChoice.ts'
-import {
-  dhtComparisonUrlCodec,
-  withDhtComparisonNodeCount,
-} from '../../../../src/labs/overlays/pages/compare/urlState.ts'
 import { chordProtocol } from '../../../../src/protocols/chord/protocol.ts'
 import { overlayProtocol } from '../../../../src/protocols/overlays/protocol.ts'
 import { read } from '../../../support/scenarios.ts'

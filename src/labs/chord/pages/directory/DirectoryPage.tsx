@@ -1,6 +1,9 @@
+import {
+  type DirectoryPageState,
+  directoryPageUrlCodec,
+} from '../../../../experiments/chord/pages/directory/directoryState.ts'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
-import { type DirectoryPageState, directoryPageUrlCodec } from './directoryState.ts'
 import { KeyPlacementSection } from './keys/KeyPlacementSection.tsx'
 import { LookupMethodSection } from './queries/LookupMethodSection.tsx'
 

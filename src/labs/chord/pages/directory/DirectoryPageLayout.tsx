@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import type { Sentence } from '../../../../engine/kernel/role.ts'
+import type { DirectoryPageState } from '../../../../experiments/chord/pages/directory/directoryState.ts'
 import { PageNarration } from '../../../../ui/narration/Narration.tsx'
 import styles from './DirectoryPageLayout.module.css'
-import type { DirectoryPageState } from './directoryState.ts'
 
 export type DirectorySection = DirectoryPageState['part']
 

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
+import { directoryPageUrlCodec } from '../../../../experiments/chord/pages/directory/directoryState.ts'
+import { computeKeyPlacement } from '../../../../experiments/chord/pages/directory/keyPlacement.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
-import { directoryPageUrlCodec } from './directoryState.ts'
-import { computeKeyPlacement } from './keys/keyPlacement.ts'
 
 const COLUMNS = 8
 

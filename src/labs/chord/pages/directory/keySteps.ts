@@ -1,15 +1,6 @@
-import { nodeByModuloHashing } from '../../../../protocols/chord/keyAssignment.ts'
+import { computeDirectoryPageFacts } from '../../../../experiments/chord/pages/directory/facts.ts'
 import { checksFromExpectedValues } from '../../../expectFacts.ts'
 import type { LabPageKeySteps } from '../../../lab.ts'
-import {
-  directoryPageUrlCodec,
-  type KeyPlacementState,
-  LOOKUP_METHODS,
-  type LookupMethod,
-  type LookupMethodSectionState,
-} from './directoryState.ts'
-import { computeKeyPlacement } from './keys/keyPlacement.ts'
-import { measureLookupSystem } from './queries/measureLookupSystem.ts'
 
 /**
  * The key steps of the directory page. They show which keys move when a node joins or leaves, and what happens when a
@@ -73,34 +64,5 @@ export const directoryPageKeySteps: LabPageKeySteps = {
     },
   ],
   draw: async (...of) => (await import('./drawThumbnail.tsx')).drawDirectoryThumbnail(...of),
-  async facts(rest) {
-    const { part, keys, queries } = directoryPageUrlCodec.read(rest)
-    return part === 'keys' ? keyPlacementFacts(keys) : queryFacts(queries)
-  },
-}
-
-function keyPlacementFacts(state: KeyPlacementState) {
-  const { keys, after, modulo, hashing } = computeKeyPlacement(state)
-  return {
-    keys: keys.length,
-    nodes: after.length,
-    modulo: { moved: modulo.moved.size, node: nodeByModuloHashing(state.key, after.length) },
-    ring: { moved: hashing.moved.size },
-  }
-}
-
-/**
- * Measures the selected lookup design and the designs before it in `LOOKUP_METHODS`, because the text compares them.
- */
-async function queryFacts({ power, design, trouble }: LookupMethodSectionState) {
-  const results: Partial<Record<LookupMethod, object>> = {}
-  for (const compared of LOOKUP_METHODS.slice(0, LOOKUP_METHODS.indexOf(design) + 1)) {
-    const system = { design: compared, nodes: 2 ** power, trouble }
-    const { entries, steps, load, answered } = await measureLookupSystem(system, {
-      progress() {},
-      cancelled: () => false,
-    })
-    results[compared] = { entries: entries.mean, steps: steps.mean, busiest: load.max, answered }
-  }
-  return results
+  facts: computeDirectoryPageFacts,
 }

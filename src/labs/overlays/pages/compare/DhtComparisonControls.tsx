@@ -1,5 +1,22 @@
 import { type ReactNode, useId, useState } from 'react'
 import { comparedDhtTitle } from '../../../../experiments/overlays/dhtAdapters.ts'
+import { DHT_DESCRIPTIONS } from '../../../../experiments/overlays/pages/compare/dhtDescriptions.ts'
+import { SAMPLE_LOOKUP_COUNT } from '../../../../experiments/overlays/pages/compare/dhtNetworks.ts'
+import type {
+  DhtLookupComparison,
+  DhtLookupRun,
+} from '../../../../experiments/overlays/pages/compare/lookupComparison.ts'
+import {
+  createDhtComparisonWorkload,
+  DHT_COMPARISON_NODE_COUNTS,
+  FAILED_NODE_PERCENT_LABELS,
+} from '../../../../experiments/overlays/pages/compare/networkSizes.ts'
+import {
+  type DhtComparisonUrlState,
+  MAX_NODE_OR_KEY_NAME_LENGTH,
+  validateIdOrName,
+  withDhtComparisonNodeCount,
+} from '../../../../experiments/overlays/pages/compare/urlState.ts'
 import { detectNameResemblingId } from '../../../../protocols/dht/identifierLookalikes.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { isNumeral } from '../../../../protocols/dht/nameHashing.ts'
@@ -9,21 +26,7 @@ import { LabeledSelect } from '../../../../ui/controls/LabeledSelect.tsx'
 import { MoreActionsMenu } from '../../../../ui/menus/MoreActionsMenu.tsx'
 import { Popup } from '../../../../ui/menus/Popup.tsx'
 import styles from './DhtComparisonControls.module.css'
-import { DHT_DESCRIPTIONS } from './model/dhtDescriptions.ts'
-import { SAMPLE_LOOKUP_COUNT } from './model/dhtNetworks.ts'
-import type { DhtLookupComparison, DhtLookupRun } from './model/lookupComparison.ts'
 import { createLookupScenario } from './model/lookupScenario.ts'
-import {
-  createDhtComparisonWorkload,
-  DHT_COMPARISON_NODE_COUNTS,
-  FAILED_NODE_PERCENT_LABELS,
-} from './model/networkSizes.ts'
-import {
-  type DhtComparisonUrlState,
-  MAX_NODE_OR_KEY_NAME_LENGTH,
-  validateIdOrName,
-  withDhtComparisonNodeCount,
-} from './urlState.ts'
 
 const DEFINITIONS = {
   Step: 'One hop, or one attempt to reach a crashed node. In Kademlia, one round of parallel queries.',

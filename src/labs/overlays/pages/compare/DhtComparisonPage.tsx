@@ -2,6 +2,22 @@ import { ArrowRight } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
 import { createYieldToEventLoop } from '../../../../experiments/experiment.ts'
 import { comparedDhtTitle } from '../../../../experiments/overlays/dhtAdapters.ts'
+import { DHT_DESCRIPTIONS } from '../../../../experiments/overlays/pages/compare/dhtDescriptions.ts'
+import {
+  buildDhtNetworks,
+  type DhtMeanMetrics,
+  type DhtNetworks,
+  measureDhtMeanMetrics,
+  SAMPLE_LOOKUP_COUNT,
+} from '../../../../experiments/overlays/pages/compare/dhtNetworks.ts'
+import type { DhtLookupComparison } from '../../../../experiments/overlays/pages/compare/lookupComparison.ts'
+import { compareDhtLookups } from '../../../../experiments/overlays/pages/compare/lookupComparison.ts'
+import { getDhtLookupMetrics } from '../../../../experiments/overlays/pages/compare/lookupMetrics.ts'
+import {
+  type DhtComparisonUrlState,
+  dhtComparisonUrlCodec,
+  withDhtComparisonNodeCount,
+} from '../../../../experiments/overlays/pages/compare/urlState.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { PageNarration } from '../../../../ui/narration/Narration.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
@@ -12,19 +28,7 @@ import { DhtComparisonColumn } from './DhtComparisonColumn.tsx'
 import { DhtComparisonControls } from './DhtComparisonControls.tsx'
 import styles from './DhtComparisonPage.module.css'
 import { DhtComparisonTimeline } from './DhtComparisonTimeline.tsx'
-import { DHT_DESCRIPTIONS } from './model/dhtDescriptions.ts'
-import {
-  buildDhtNetworks,
-  type DhtMeanMetrics,
-  type DhtNetworks,
-  measureDhtMeanMetrics,
-  SAMPLE_LOOKUP_COUNT,
-} from './model/dhtNetworks.ts'
-import type { DhtLookupComparison } from './model/lookupComparison.ts'
-import { compareDhtLookups } from './model/lookupComparison.ts'
-import { getDhtLookupMetrics } from './model/lookupMetrics.ts'
 import { describeDhtLookupStep, formatDhtStepLabel, narrateDhtComparison } from './model/narration.ts'
-import { type DhtComparisonUrlState, dhtComparisonUrlCodec, withDhtComparisonNodeCount } from './urlState.ts'
 
 const MANY_NODES = 1000
 

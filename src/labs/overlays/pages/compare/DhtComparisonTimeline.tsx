@@ -1,14 +1,14 @@
 import type { ReactNode } from 'react'
 import { useRef } from 'react'
 import { comparedDhtTitle } from '../../../../experiments/overlays/dhtAdapters.ts'
+import type { DhtLookupComparison } from '../../../../experiments/overlays/pages/compare/lookupComparison.ts'
+import { getLookupHopsAtStep } from '../../../../experiments/overlays/pages/compare/lookupComparison.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { PlayButton } from '../../../../ui/controls/PlayButton.tsx'
 import { TimelineNavigationButtons } from '../../../../ui/controls/TimelineNavigationButtons.tsx'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { usePagePlayback } from '../../../../ui/page/usePagePlayback.ts'
 import styles from './DhtComparisonTimeline.module.css'
-import type { DhtLookupComparison } from './model/lookupComparison.ts'
-import { getLookupHopsAtStep } from './model/lookupComparison.ts'
 import { formatDhtStepLabel } from './model/narration.ts'
 
 /** Draws the paths of the five lookups above the slider. A step shows a symbol if its node IDs do not fit. */

@@ -1,5 +1,6 @@
 import type { SVGProps } from 'react'
 import type { ComparedDhtName } from '../../../../experiments/overlays/dhtAdapters.ts'
+import type { DhtLookupRun } from '../../../../experiments/overlays/pages/compare/lookupComparison.ts'
 import {
   type BezierCurve,
   curveSection,
@@ -19,7 +20,6 @@ import type {
 } from './layout/diagramLayout.ts'
 import { layOutKademliaDiagram } from './layout/kademliaDiagram.ts'
 import { layOutPrefixRoutingDiagram } from './layout/prefixDiagram.ts'
-import type { DhtLookupRun } from './model/lookupComparison.ts'
 
 const LAYOUT_BY_DHT: Readonly<Record<ComparedDhtName, DhtDiagramLayoutFunction>> = {
   chord: layOutChordDiagram,

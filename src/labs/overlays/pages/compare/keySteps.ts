@@ -1,28 +1,10 @@
-import { createYieldToEventLoop } from '../../../../experiments/experiment.ts'
+import { computeDhtComparisonFacts } from '../../../../experiments/overlays/pages/compare/facts.ts'
+import { dhtComparisonUrlCodec } from '../../../../experiments/overlays/pages/compare/urlState.ts'
 import { checksFromExpectedValues } from '../../../expectFacts.ts'
 import type { LabPageKeySteps } from '../../../lab.ts'
-import { DHT_DESCRIPTIONS } from './model/dhtDescriptions.ts'
-import { buildDhtNetworks, type DhtMeanMetrics, measureDhtMeanMetrics } from './model/dhtNetworks.ts'
-import { compareDhtLookups, type DhtLookupComparison } from './model/lookupComparison.ts'
-import { getPercentCorrect } from './model/lookupMetrics.ts'
-import { dhtComparisonUrlCodec } from './urlState.ts'
 
 /** A step number beyond the end of any lookup. It is clamped to the last step. */
 const LAST_STEP = 9999
-/**
- * Options for a computation that shows no progress and cannot be canceled. It still pauses regularly, because it runs
- * on the main thread and would otherwise block the page.
- */
-const NO_PROGRESS_REPORTS = { progress: () => {}, cancelled: () => false }
-
-async function loadComparison(rest: string): Promise<{ comparison: DhtLookupComparison; step: number }> {
-  const state = dhtComparisonUrlCodec.read(rest)
-  const comparison = compareDhtLookups(
-    await buildDhtNetworks(state.nodes, state.fail, createYieldToEventLoop(NO_PROGRESS_REPORTS)),
-    state,
-  )
-  return { comparison, step: Math.min(state.step, comparison.end) }
-}
 
 /**
  * The steps of the guided tour through the comparison page: first what the five DHTs have in common, then the costs of
@@ -83,24 +65,6 @@ export const dhtComparisonKeySteps: LabPageKeySteps = {
         'About half of CAN’s space now has no owner. Most lookups for keys in the other half also fail. A CAN node has few neighbors, so often no live neighbor is closer to the key. The CAN paper describes remedies, but these lookups do not use them.',
     },
   ],
-  async facts(rest) {
-    const { comparison, step } = await loadComparison(rest)
-    const means = await measureDhtMeanMetrics(comparison.networks, createYieldToEventLoop(NO_PROGRESS_REPORTS))
-    return Object.fromEntries(
-      comparison.runs.map((lookup, i) => {
-        const { name, key, workload, owner, isCorrect } = lookup
-        const { keyText, distance } = DHT_DESCRIPTIONS[name]
-        const many = means[i] as DhtMeanMetrics
-        const mean = { hops: Math.round(many.hops), entries: Math.round(many.entries), right: getPercentCorrect(many) }
-        return [
-          name,
-          { key: keyText(key, workload), distance: distance(lookup, step), owner, isRight: isCorrect, mean },
-        ]
-      }),
-    )
-  },
-  async draw(rest, size) {
-    const { comparison, step } = await loadComparison(rest)
-    return (await import('./drawThumbnail.tsx')).drawDhtComparisonThumbnail(comparison, step, size)
-  },
+  facts: computeDhtComparisonFacts,
+  draw: async (...of) => (await import('./drawThumbnail.tsx')).drawDhtComparisonThumbnail(...of),
 }

@@ -1,10 +1,18 @@
 import { type MouseEvent, useMemo, useRef, useState } from 'react'
+import {
+  canApplyMembershipChange,
+  DIRECTORY_RING_SIZE,
+  type RingMembershipChange,
+} from '../../../../../experiments/chord/pages/directory/directoryState.ts'
+import {
+  formatHashRingRange,
+  type KeyPlacement,
+} from '../../../../../experiments/chord/pages/directory/keyPlacement.ts'
 import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
 import { getPointerPosition } from '../../../../../ui/dom/pointerPosition.ts'
 import { type ElementSize, useElementSize } from '../../../../../ui/hooks/useElementSize.ts'
 import { ContextMenu } from '../../../../../ui/menus/ContextMenu.tsx'
 import { RingFigure } from '../../../components/ring/RingFigure.tsx'
-import { canApplyMembershipChange, DIRECTORY_RING_SIZE, type RingMembershipChange } from '../directoryState.ts'
 import { toSvgCssTranslate } from './cssTranslate.ts'
 import { HashedKeyIcon } from './HashedKeyIcon.tsx'
 import styles from './HashRingFigure.module.css'
@@ -17,7 +25,6 @@ import {
   placeHashRingKeyLabels,
   radiusOfEmptyRingCenter,
 } from './hashRingLayout.ts'
-import { formatHashRingRange, type KeyPlacement } from './keyPlacement.ts'
 
 interface HashRingFigureProps {
   placement: KeyPlacement

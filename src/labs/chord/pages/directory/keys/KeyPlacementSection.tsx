@@ -1,8 +1,4 @@
 import { useMemo, useState } from 'react'
-import { nodeByModuloHashing } from '../../../../../protocols/chord/keyAssignment.ts'
-import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
-import { DirectoryPageLayout, type DirectorySection } from '../DirectoryPageLayout.tsx'
-import { DirectoryStepBar } from '../DirectoryStepBar.tsx'
 import {
   canApplyMembershipChange,
   type KeyPlacementState,
@@ -10,12 +6,20 @@ import {
   MAX_MEMBERSHIP_CHANGES,
   nodesAfterChanges,
   type RingMembershipChange,
-} from '../directoryState.ts'
+} from '../../../../../experiments/chord/pages/directory/directoryState.ts'
+import {
+  computeKeyPlacement,
+  generateDirectoryKeys,
+  narrateKeyPlacement,
+} from '../../../../../experiments/chord/pages/directory/keyPlacement.ts'
+import { nodeByModuloHashing } from '../../../../../protocols/chord/keyAssignment.ts'
+import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
+import { DirectoryPageLayout, type DirectorySection } from '../DirectoryPageLayout.tsx'
+import { DirectoryStepBar } from '../DirectoryStepBar.tsx'
 import { HashRingFigure } from './HashRingFigure.tsx'
 import styles from './KeyPlacementSection.module.css'
 import { KeyPlacementTables } from './KeyPlacementTables.tsx'
 import { getMembershipChangeLabels, KeyPlacementToolbar } from './KeyPlacementToolbar.tsx'
-import { computeKeyPlacement, generateDirectoryKeys, narrateKeyPlacement } from './keyPlacement.ts'
 import { ModuloHashingFigure } from './ModuloHashingFigure.tsx'
 import { MovedKeysCount } from './MovedKeysCount.tsx'
 

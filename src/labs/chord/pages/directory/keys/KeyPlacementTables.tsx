@@ -1,9 +1,12 @@
+import {
+  formatHashRingRange,
+  type KeyPlacement,
+} from '../../../../../experiments/chord/pages/directory/keyPlacement.ts'
 import { nodeByModuloHashing } from '../../../../../protocols/chord/keyAssignment.ts'
 import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
 import { renderValueChange } from '../../../../../ui/panes/ValueDiff.tsx'
 import { DataTable } from '../../../../../ui/stage/TableView.tsx'
 import styles from './KeyPlacementTables.module.css'
-import { formatHashRingRange, type KeyPlacement } from './keyPlacement.ts'
 
 /** The table view of both figures: the old and new node of each key, and the key range of each node in the ring. */
 export function KeyPlacementTables({ placement }: { placement: KeyPlacement }) {

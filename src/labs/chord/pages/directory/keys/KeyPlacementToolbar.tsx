@@ -1,8 +1,5 @@
 import { Minus, Plus } from 'lucide-react'
 import { useState } from 'react'
-import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
-import { Button } from '../../../../../ui/controls/Button.tsx'
-import { NumberStepper } from '../../../../../ui/controls/NumberStepper.tsx'
 import {
   canApplyMembershipChange,
   DIRECTORY_KEY_COUNT_LIMITS,
@@ -11,9 +8,12 @@ import {
   MAX_DIRECTORY_PAGE_SEED,
   nodesAfterChanges,
   type RingMembershipChange,
-} from '../directoryState.ts'
+} from '../../../../../experiments/chord/pages/directory/directoryState.ts'
+import { pickRandomMembershipChange } from '../../../../../experiments/chord/pages/directory/keyPlacement.ts'
+import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
+import { Button } from '../../../../../ui/controls/Button.tsx'
+import { NumberStepper } from '../../../../../ui/controls/NumberStepper.tsx'
 import styles from '../Toolbar.module.css'
-import { pickRandomMembershipChange } from './keyPlacement.ts'
 
 interface KeyPlacementToolbarProps {
   state: KeyPlacementState

@@ -1,10 +1,10 @@
 import { useMemo, useRef } from 'react'
+import type { KeyPlacement } from '../../../../../experiments/chord/pages/directory/keyPlacement.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import type { Point } from '../../../../../scene/graphics/geometry.ts'
 import { useElementSize } from '../../../../../ui/hooks/useElementSize.ts'
 import { toSvgCssTranslate } from './cssTranslate.ts'
 import { HashedKeyIcon } from './HashedKeyIcon.tsx'
-import type { KeyPlacement } from './keyPlacement.ts'
 import styles from './ModuloHashingFigure.module.css'
 import { layOutModuloHashingBoxes } from './moduloLayout.ts'
 

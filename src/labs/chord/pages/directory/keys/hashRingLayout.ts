@@ -1,4 +1,6 @@
 import { groups } from 'd3-array'
+import { DIRECTORY_RING_SIZE } from '../../../../../experiments/chord/pages/directory/directoryState.ts'
+import type { KeyPlacement } from '../../../../../experiments/chord/pages/directory/keyPlacement.ts'
 import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
 import type { ElementSize } from '../../../../../ui/hooks/useElementSize.ts'
 import { keyRangeBandSvgPath, type RingLayout, ringPointOf } from '../../../../dht/ring/ringGeometry.ts'
@@ -7,8 +9,6 @@ import type { KeyRangeArc } from '../../../layout/keyShapes.ts'
 import type { RingNodeShape } from '../../../layout/nodeShapes.ts'
 import type { ChordRingShapes } from '../../../layout/ringShapes.ts'
 import { computeRingViewport } from '../../../layout/ringViewport.ts'
-import { DIRECTORY_RING_SIZE } from '../directoryState.ts'
-import type { KeyPlacement } from './keyPlacement.ts'
 
 /** A key on the ring. A node's keys are drawn in a row that ends at the node. */
 interface HashRingKey {

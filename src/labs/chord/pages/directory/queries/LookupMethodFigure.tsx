@@ -1,10 +1,10 @@
 import { useMemo, useRef } from 'react'
+import type { LookupMeasurement } from '../../../../../experiments/chord/pages/directory/measureLookupSystem.ts'
 import { type BezierCurve, curveToSvgPath, distance, type Point } from '../../../../../scene/graphics/geometry.ts'
 import { useElementSize } from '../../../../../ui/hooks/useElementSize.ts'
 import { DIRECTORY_BOX_SIZE, layOutLookupFigure } from './designLayout.ts'
 import { formatQueryPercentage } from './designSteps.ts'
 import styles from './LookupMethodFigure.module.css'
-import type { LookupMeasurement } from './measureLookupSystem.ts'
 
 /** Draws a lookup design: its machines, the share of queries that each handles, and the path of one example query. */
 export function LookupMethodFigure({ measured, label }: { measured: LookupMeasurement | undefined; label: string }) {

@@ -1,14 +1,14 @@
 import { say } from '../../../../../engine/kernel/role.ts'
-import { Button } from '../../../../../ui/controls/Button.tsx'
-import { DirectoryPageLayout, type DirectorySection } from '../DirectoryPageLayout.tsx'
-import { DirectoryStepBar } from '../DirectoryStepBar.tsx'
 import {
   type InjectedLookupFault,
   LOG2_NODE_COUNT_LIMITS,
   LOOKUP_METHODS,
   type LookupMethod,
   type LookupMethodSectionState,
-} from '../directoryState.ts'
+} from '../../../../../experiments/chord/pages/directory/directoryState.ts'
+import { Button } from '../../../../../ui/controls/Button.tsx'
+import { DirectoryPageLayout, type DirectorySection } from '../DirectoryPageLayout.tsx'
+import { DirectoryStepBar } from '../DirectoryStepBar.tsx'
 import bar from '../Toolbar.module.css'
 import { findLookupSectionStepIndex, LOOKUP_SECTION_STEPS, narrateLookupMethod } from './designSteps.ts'
 import { LookupMethodFigure, QueryLegendIcon } from './LookupMethodFigure.tsx'

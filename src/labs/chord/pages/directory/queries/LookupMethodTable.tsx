@@ -1,8 +1,11 @@
+import { LOOKUP_METHODS, type LookupMethod } from '../../../../../experiments/chord/pages/directory/directoryState.ts'
+import {
+  type LookupMeasurement,
+  QUERIES_PER_MEASUREMENT,
+} from '../../../../../experiments/chord/pages/directory/measureLookupSystem.ts'
 import { ValueDiff } from '../../../../../ui/panes/ValueDiff.tsx'
-import { LOOKUP_METHODS, type LookupMethod } from '../directoryState.ts'
 import { formatLookupMetric, formatQueryPercentage } from './designSteps.ts'
 import styles from './LookupMethodTable.module.css'
-import { type LookupMeasurement, QUERIES_PER_MEASUREMENT } from './measureLookupSystem.ts'
 import type { MeasurementsWithAndWithoutFault } from './useLookupMeasurements.ts'
 
 export const LOOKUP_METHOD_TITLES = {

@@ -1,4 +1,6 @@
 import type { Address } from '../../../../../engine/kernel/role.ts'
+import { LOOKUP_SYSTEM_ID_BITS } from '../../../../../experiments/chord/pages/directory/lookupSystem.ts'
+import type { LookupMeasurement } from '../../../../../experiments/chord/pages/directory/measureLookupSystem.ts'
 import { CENTRAL_DIRECTORY_ADDRESS } from '../../../../../protocols/chord/centralDirectory.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import {
@@ -10,8 +12,6 @@ import {
 import type { ElementSize } from '../../../../../ui/hooks/useElementSize.ts'
 import { clockwiseAngle, type RingLayout, ringPointOf } from '../../../../dht/ring/ringGeometry.ts'
 import { ringMessageCurve } from '../../../../dht/ring/ringPointers.ts'
-import { LOOKUP_SYSTEM_ID_BITS } from './lookupSystem.ts'
-import type { LookupMeasurement } from './measureLookupSystem.ts'
 
 /** With more nodes than this, each bar shows the mean load of several nodes. */
 const MAX_BARS = 128

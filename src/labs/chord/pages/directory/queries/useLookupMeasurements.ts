@@ -1,18 +1,18 @@
 import { useEffect, useState } from 'react'
-import { runCancelable } from '../../../../runCancelable.ts'
 import {
   type InjectedLookupFault,
   LOOKUP_METHODS,
   type LookupMethod,
   type LookupMethodSectionState,
-} from '../directoryState.ts'
-import type { LookupSystemSpec } from './lookupSystem.ts'
+} from '../../../../../experiments/chord/pages/directory/directoryState.ts'
+import type { LookupSystemSpec } from '../../../../../experiments/chord/pages/directory/lookupSystem.ts'
 import {
   getLookupSystemCacheKey,
   type LookupMeasurement,
   lookupMeasurementCache,
   measureLookupSystem,
-} from './measureLookupSystem.ts'
+} from '../../../../../experiments/chord/pages/directory/measureLookupSystem.ts'
+import { runCancelable } from '../../../../runCancelable.ts'
 
 /** The measurements of a design with the fault (`now`) and without it (`base`). */
 export interface MeasurementsWithAndWithoutFault {

@@ -1,7 +1,7 @@
+import type { DhtLookupHop, DhtLookupRun } from '../../../../../experiments/overlays/pages/compare/lookupComparison.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import type { BezierCurve, Point } from '../../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../../ui/hooks/useElementSize.ts'
-import type { DhtLookupHop, DhtLookupRun } from '../model/lookupComparison.ts'
 
 export interface DhtDiagramShape {
   readonly kind: 'band' | 'line' | 'mesh' | 'cell' | 'chosen' | 'owned' | 'keyWay' | 'key' | 'dot' | 'vacant' | 'cross'

@@ -1,8 +1,8 @@
+import { getLookupHopsAtStep } from '../../../../../experiments/overlays/pages/compare/lookupComparison.ts'
 import { type DhtId, sortIdsAscending } from '../../../../../protocols/dht/identifiers.ts'
 import type { Point } from '../../../../../scene/graphics/geometry.ts'
 import { svgDiamondPath } from '../../../layout/curves.ts'
 import { layOutIdTree } from '../../../layout/idTree.ts'
-import { getLookupHopsAtStep } from '../model/lookupComparison.ts'
 import type { DhtDiagramLayoutFunction } from './diagramLayout.ts'
 import { createDhtDiagramLabel, createDhtNodePill, estimateIdWidth } from './nodeShapes.ts'
 

@@ -1,8 +1,12 @@
+import {
+  type DhtLookupRun,
+  getLookupHopsAtStep,
+  getNodesReachedByStep,
+} from '../../../../../experiments/overlays/pages/compare/lookupComparison.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import { estimateTextWidth } from '../../../../../scene/graphics/fitText.ts'
 import { formatSvgPoint, type Point } from '../../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../../ui/hooks/useElementSize.ts'
-import { type DhtLookupRun, getLookupHopsAtStep, getNodesReachedByStep } from '../model/lookupComparison.ts'
 import type { DhtDiagramLabel, DhtDiagramNodeLabel } from './diagramLayout.ts'
 
 export const ZERO_SIZE: ElementSize = { width: 0, height: 0 }

@@ -1,9 +1,13 @@
+import {
+  type DhtLookupHop,
+  type DhtLookupRun,
+  getNodesReachedByStep,
+} from '../../../../../experiments/overlays/pages/compare/lookupComparison.ts'
 import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
 import { getIdDigitCount } from '../../../../../protocols/overlays/prefix/digits.ts'
 import { crossPath, type PixelRect, type Point, rectCenter } from '../../../../../scene/graphics/geometry.ts'
 import { svgBoxPath, svgDiamondPath } from '../../../layout/curves.ts'
 import { compareIdDigits } from '../../../layout/digitBoxes.ts'
-import { type DhtLookupHop, type DhtLookupRun, getNodesReachedByStep } from '../model/lookupComparison.ts'
 import { getPrefixRoutingCandidates } from '../model/routingChoice.ts'
 import type { DhtDiagramLabel, DhtDiagramLayout, DhtDiagramLayoutFunction, DhtDiagramShape } from './diagramLayout.ts'
 import { createDhtDiagramLabel, createDhtNodePill, estimateIdWidth, svgCirclePath } from './nodeShapes.ts'

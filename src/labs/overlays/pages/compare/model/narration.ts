@@ -6,7 +6,11 @@ import {
   say,
 } from '../../../../../engine/kernel/role.ts'
 import { comparedDhtTitle } from '../../../../../experiments/overlays/dhtAdapters.ts'
-import { type DhtLookupComparison, type DhtLookupRun, getLookupHopsAtStep } from './lookupComparison.ts'
+import {
+  type DhtLookupComparison,
+  type DhtLookupRun,
+  getLookupHopsAtStep,
+} from '../../../../../experiments/overlays/pages/compare/lookupComparison.ts'
 
 const LIST = new Intl.ListFormat('en-GB')
 const formatTitles = (runs: readonly DhtLookupRun[]): string =>

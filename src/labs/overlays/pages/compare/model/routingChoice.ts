@@ -1,9 +1,13 @@
+import {
+  type DhtLookupHop,
+  type DhtLookupRun,
+  getNodesReachedByStep,
+} from '../../../../../experiments/overlays/pages/compare/lookupComparison.ts'
 import { type DhtId, sortIdsAscending } from '../../../../../protocols/dht/identifiers.ts'
 import { getPastryNextHop, type PastryNodeState } from '../../../../../protocols/overlays/pastry/routing.ts'
 import { getIdDigit } from '../../../../../protocols/overlays/prefix/digits.ts'
 import type { PrefixRoutingPeer } from '../../../../../protocols/overlays/prefix/repair.ts'
 import { findRoutingTablePosition } from '../../../../../protocols/overlays/prefix/table.ts'
-import { type DhtLookupHop, type DhtLookupRun, getNodesReachedByStep } from './lookupComparison.ts'
 
 /** The part of a Pastry or Tapestry node's routing state from which the next hop was chosen. */
 export interface PrefixRoutingCandidates {

@@ -1,9 +1,9 @@
 import { sum } from 'd3-array'
-import { RandomStream } from '../../../../../engine/kernel/random.ts'
-import type { Address } from '../../../../../engine/kernel/role.ts'
-import { createYieldToEventLoop, type ExperimentCallbacks } from '../../../../../experiments/experiment.ts'
-import { CENTRAL_DIRECTORY_ADDRESS } from '../../../../../protocols/chord/centralDirectory.ts'
-import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
+import { RandomStream } from '../../../../engine/kernel/random.ts'
+import type { Address } from '../../../../engine/kernel/role.ts'
+import { CENTRAL_DIRECTORY_ADDRESS } from '../../../../protocols/chord/centralDirectory.ts'
+import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
+import { createYieldToEventLoop, type ExperimentCallbacks } from '../../../experiment.ts'
 import { buildLookupSystem, LOOKUP_SYSTEM_ID_BITS, type LookupSystemSpec, runLookupQuery } from './lookupSystem.ts'
 
 /**

@@ -1,9 +1,9 @@
-import type { DhtLookupOutcome, DhtSentMessage, DhtTestbed } from '../../../../../experiments/overlays/DhtTestbed.ts'
-import type { ComparedDhtName } from '../../../../../experiments/overlays/dhtAdapters.ts'
-import type { DhtLookupRequest, DhtWorkload } from '../../../../../experiments/overlays/workload.ts'
-import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
-import { type DhtComparisonUrlState, idFromNumberOrName } from '../urlState.ts'
+import { type DhtId, findKeyOwner } from '../../../../protocols/dht/identifiers.ts'
+import type { DhtLookupOutcome, DhtSentMessage, DhtTestbed } from '../../DhtTestbed.ts'
+import type { ComparedDhtName } from '../../dhtAdapters.ts'
+import type { DhtLookupRequest, DhtWorkload } from '../../workload.ts'
 import type { DhtNetworks } from './dhtNetworks.ts'
+import { type DhtComparisonUrlState, idFromNumberOrName } from './urlState.ts'
 
 /** A message that carries the lookup's query to a node. */
 export interface DhtLookupHop {

@@ -1,20 +1,20 @@
 import { range } from 'd3-array'
-import { RandomStream } from '../../../../../engine/kernel/random.ts'
+import { RandomStream } from '../../../../engine/kernel/random.ts'
 import {
   changedValueInSentence,
   keyInSentence,
   nodeInSentence,
   type Sentence,
   say,
-} from '../../../../../engine/kernel/role.ts'
+} from '../../../../engine/kernel/role.ts'
 import {
   keysMovedByConsistentHashing,
   keysMovedByModuloHashing,
   nodeByModuloHashing,
   ownedKeyRange,
-} from '../../../../../protocols/chord/keyAssignment.ts'
-import { pickDistinctRandomIntegers } from '../../../../../protocols/dht/distinctIntegers.ts'
-import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../../../protocols/dht/identifiers.ts'
+} from '../../../../protocols/chord/keyAssignment.ts'
+import { pickDistinctRandomIntegers } from '../../../../protocols/dht/distinctIntegers.ts'
+import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../../protocols/dht/identifiers.ts'
 import {
   canApplyMembershipChange,
   DIRECTORY_RING_SIZE,
@@ -22,7 +22,7 @@ import {
   LECTURE_EXAMPLE_KEY,
   nodesAfterChanges,
   type RingMembershipChange,
-} from '../directoryState.ts'
+} from './directoryState.ts'
 
 /** The keys that one hashing scheme moves at a join or leave. */
 export interface MovedKeys {

@@ -1,4 +1,4 @@
-import type { DhtWorkload } from '../../../../../experiments/overlays/workload.ts'
+import type { DhtWorkload } from '../../workload.ts'
 
 export const DHT_COMPARISON_NODE_COUNTS = [16, 64, 256, 1000, 4096] as const
 

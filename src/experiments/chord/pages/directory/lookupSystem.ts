@@ -1,20 +1,20 @@
-import { Kernel } from '../../../../../engine/kernel/kernel.ts'
-import { RandomStream } from '../../../../../engine/kernel/random.ts'
-import type { Address, Behavior } from '../../../../../engine/kernel/role.ts'
-import { DEFAULT_NETWORK } from '../../../../../engine/network/network.ts'
-import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../../../../engine/scenario/scenario.ts'
+import { Kernel } from '../../../../engine/kernel/kernel.ts'
+import { RandomStream } from '../../../../engine/kernel/random.ts'
+import type { Address, Behavior } from '../../../../engine/kernel/role.ts'
+import { DEFAULT_NETWORK } from '../../../../engine/network/network.ts'
+import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../../../engine/scenario/scenario.ts'
 import {
   CENTRAL_DIRECTORY_ADDRESS,
   centralDirectoryBehavior,
   centralDirectoryNodes,
-} from '../../../../../protocols/chord/centralDirectory.ts'
-import type { ChordConfig } from '../../../../../protocols/chord/config.ts'
-import { initialRingIdentifiers } from '../../../../../protocols/chord/initialNodes.ts'
-import type { ChordState } from '../../../../../protocols/chord/messages.ts'
-import { chordProtocol } from '../../../../../protocols/chord/protocol.ts'
-import { successorListOf } from '../../../../../protocols/chord/state.ts'
-import { type DhtId, findKeyOwner } from '../../../../../protocols/dht/identifiers.ts'
-import type { InjectedLookupFault, LookupMethod } from '../directoryState.ts'
+} from '../../../../protocols/chord/centralDirectory.ts'
+import type { ChordConfig } from '../../../../protocols/chord/config.ts'
+import { initialRingIdentifiers } from '../../../../protocols/chord/initialNodes.ts'
+import type { ChordState } from '../../../../protocols/chord/messages.ts'
+import { chordProtocol } from '../../../../protocols/chord/protocol.ts'
+import { successorListOf } from '../../../../protocols/chord/state.ts'
+import { type DhtId, findKeyOwner } from '../../../../protocols/dht/identifiers.ts'
+import type { InjectedLookupFault, LookupMethod } from './directoryState.ts'
 
 /** The identifier length: enough for a few thousand nodes, while the numbers stay readable. */
 export const LOOKUP_SYSTEM_ID_BITS = 16

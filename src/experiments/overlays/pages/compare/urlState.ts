@@ -1,11 +1,7 @@
 import { createUrlCodec, createUrlCodecFromFields, type UrlField } from '../../../../engine/text/urlCodec.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { hashNameToId, isNumeral } from '../../../../protocols/dht/nameHashing.ts'
-import {
-  createDhtComparisonWorkload,
-  DHT_COMPARISON_NODE_COUNTS,
-  FAILED_NODE_PERCENT_LABELS,
-} from './model/networkSizes.ts'
+import { createDhtComparisonWorkload, DHT_COMPARISON_NODE_COUNTS, FAILED_NODE_PERCENT_LABELS } from './networkSizes.ts'
 
 /** The state of the comparison page, which is stored in the URL. */
 export interface DhtComparisonUrlState {

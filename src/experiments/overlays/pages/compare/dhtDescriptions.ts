@@ -1,10 +1,10 @@
-import type { ComparedDhtName } from '../../../../../experiments/overlays/dhtAdapters.ts'
-import type { DhtWorkload } from '../../../../../experiments/overlays/workload.ts'
-import type { DhtId } from '../../../../../protocols/dht/identifiers.ts'
-import type { CanNodeState } from '../../../../../protocols/overlays/can/state.ts'
-import { distanceToZones, idToCanPoint } from '../../../../../protocols/overlays/can/zones.ts'
-import { xorDistance } from '../../../../../protocols/overlays/kademlia/buckets.ts'
-import { formatIdDigits, sharedPrefixLength } from '../../../../../protocols/overlays/prefix/digits.ts'
+import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
+import type { CanNodeState } from '../../../../protocols/overlays/can/state.ts'
+import { distanceToZones, idToCanPoint } from '../../../../protocols/overlays/can/zones.ts'
+import { xorDistance } from '../../../../protocols/overlays/kademlia/buckets.ts'
+import { formatIdDigits, sharedPrefixLength } from '../../../../protocols/overlays/prefix/digits.ts'
+import type { ComparedDhtName } from '../../dhtAdapters.ts'
+import type { DhtWorkload } from '../../workload.ts'
 import { type DhtLookupRun, getNodesReachedByStep } from './lookupComparison.ts'
 
 /** Describes one DHT for the page, including how it formats a key and measures distance. */
