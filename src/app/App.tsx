@@ -11,6 +11,8 @@ import { type DialogName, useDialogs } from './dialogs/dialogStore.ts'
 import { AppHeader } from './header/AppHeader.tsx'
 import { useCurrentProtocolLayer } from './layer/useCurrentProtocolLayer.ts'
 import { useSpeakerViewSync } from './lecture/speaker/useSpeakerViewSync.ts'
+import { BlankScreen } from './presenter/BlankScreen.tsx'
+import { useFullScreenSync } from './presenter/presenterMode.ts'
 import { FileDropZone } from './routing/FileDropZone.tsx'
 import { useUrlSync } from './routing/links.ts'
 import { usePageTitle } from './routing/usePageTitle.ts'
@@ -61,6 +63,7 @@ function AppShell() {
   useUrlSync(LABS)
   useSpeakerViewSync()
   useApplyTheme()
+  useFullScreenSync()
   const presenting = useView((view) => view.presenting)
   const page = useView((view) => view.page)
   const labId = useSession((session) => session.opened?.scenario.lab)
@@ -115,6 +118,7 @@ function AppShell() {
         {dialog === 'export-lecture' && <LectureExportDialog />}
       </Suspense>
       <AppUpdatePrompt />
+      <BlankScreen />
     </div>
   )
 }

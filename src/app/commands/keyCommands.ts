@@ -14,6 +14,7 @@ import { useView, type ViewState } from '../../store/view.ts'
 import { redoLastAction, undoLastAction } from '../../ui/timeline/controls/undoRedo.ts'
 import { createDialogOpener } from '../dialogs/dialogStore.ts'
 import { openSpeakerView } from '../lecture/speaker/openSpeakerView.ts'
+import { enterPresenterMode, exitFullScreen, setScreenBlank } from '../presenter/presenterMode.ts'
 import { isNavigationPending } from '../routing/pendingNavigation.ts'
 import { endTour, isTourActive } from '../tour/tourStore.ts'
 import {
@@ -55,20 +56,16 @@ function togglePseudocode(): void {
 
 function togglePresenterMode(): void {
   const { page, presenting, present } = view()
-  present(!presenting)
+  if (presenting) present(false)
+  else enterPresenterMode()
   // The overview page of a lecture is not meant for the audience. So continue the lecture, as if the user had pressed
   // →.
   if (page?.kind === 'lecture') getPageNavigationHandlers()?.forward?.()
 }
 
-/**
- * Returns whether presenter mode is available. It is available for a run, during a navigation, on a lecture's overview
- * page, and on a page that contains an element with `data-projected`.
- */
 function canPresent(): boolean {
-  const { page } = view()
-  if (isRunActive() || isNavigationPending() || page?.kind === 'lecture') return true
-  return page !== undefined && document.querySelector('[data-projected]') !== null
+  const { page, presenting } = view()
+  return presenting || isRunActive() || isNavigationPending() || page?.kind === 'lecture' || page?.kind === 'lab'
 }
 
 /** The commands that have keyboard shortcuts. The help dialog lists them in this order. */
@@ -88,18 +85,35 @@ export const keyboardCommands: readonly AppCommand[] = [
   }),
   ...WHY_PANEL_COMMANDS.map(featureCommandToAppCommand),
   ...defineCommands('view', {
-    present: { title: 'Present', keys: ['p', 'f'], run: togglePresenterMode, enabled: canPresent },
+    present: {
+      title: 'Present',
+      keys: ['p', 'f'],
+      keywords: 'full screen',
+      run: togglePresenterMode,
+      enabled: canPresent,
+    },
     code: {
       title: 'Show or hide the code in presenter mode',
       keys: ['c'],
       run: togglePseudocode,
       enabled: () => isRunActive() && view().presenting,
     },
+    blank: {
+      title: 'Blank the screen in presenter mode',
+      keys: ['k'],
+      keywords: 'black hide pause',
+      run: () => setScreenBlank(true),
+      enabled: () => view().presenting,
+    },
     speaker: {
       title: 'Open the speaker view (notes, next step, timer)',
       keys: ['s'],
       keywords: 'presenter view second screen',
-      run: openSpeakerView,
+      run() {
+        // A new window ends full screen. Leave it first, so that presenter mode does not end with it.
+        exitFullScreen()
+        openSpeakerView()
+      },
     },
     'whole-page': onEscape('End the tour', endTour, isTourActive),
     'follow-nothing': onEscape(

@@ -58,7 +58,7 @@ const otherCommands: readonly AppCommand[] = [
       title: 'Export as an image, slides, a handout or a trace',
       keywords: 'svg png powerpoint pptx pdf gif jsonl download',
       run: createDialogOpener('take-along'),
-      enabled: isRunActive,
+      enabled: () => isRunActive() || useView.getState().page?.kind === 'lab',
     },
   }),
   ...defineCommands('view', {

@@ -1,5 +1,4 @@
-import { Link, Monitor } from 'lucide-react'
-import { useView } from '../../store/view.ts'
+import { Link } from 'lucide-react'
 import { Button } from '../../ui/controls/Button.tsx'
 import { PlayButton } from '../../ui/controls/PlayButton.tsx'
 import { TimelineNavigationButtons } from '../../ui/controls/TimelineNavigationButtons.tsx'
@@ -29,7 +28,6 @@ interface Props {
 /** A timeline that steps through both runs together. */
 export function RunComparisonTimeline({ pairing, position, revealedUntil, onSeek }: Props) {
   const { length } = pairing.alignment
-  const presenting = useView((view) => view.presenting)
   const [playing, setPlaying] = useAutoplay(STEP_ms, () => {
     onSeek(Math.min(length, position + 1))
     return position + 1 < length
@@ -70,15 +68,6 @@ export function RunComparisonTimeline({ pairing, position, revealedUntil, onSeek
           data-aside
         >
           <Link size={18} aria-hidden="true" />
-        </Button>
-        <Button
-          weight="quiet"
-          aria-label="Present"
-          title="Presenter mode (P)"
-          aria-pressed={presenting}
-          onClick={() => useView.getState().present(!presenting)}
-        >
-          <Monitor size={18} aria-hidden="true" />
         </Button>
       </div>
     </section>

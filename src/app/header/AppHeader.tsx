@@ -1,11 +1,13 @@
-import { MessageCircleQuestion, Monitor, Settings2 } from 'lucide-react'
+import { Download, MessageCircleQuestion, Monitor, Settings2 } from 'lucide-react'
 import { setPredicting, useIsPredicting } from '../../features/predict/quizControls.ts'
 import type { LabViews, LabWithContents } from '../../labs/lab.ts'
 import { useSession } from '../../store/session/session.ts'
-import { type PageRoute, useView } from '../../store/view.ts'
+import type { PageRoute } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import parameterMenu from '../../ui/menus/ParameterMenu.module.css'
 import { Popup } from '../../ui/menus/Popup.tsx'
+import { createDialogOpener } from '../dialogs/dialogStore.ts'
+import { enterPresenterMode } from '../presenter/presenterMode.ts'
 import { useInertWhileNavigating } from '../routing/pendingNavigation.ts'
 import { Logo } from '../shell/Logo.tsx'
 import styles from './AppHeader.module.css'
@@ -24,6 +26,7 @@ interface Props {
 /** The bar at the top of every page: navigation on the left, commands on the right. */
 export function AppHeader({ lab, page, views }: Props) {
   const isRun = lab !== undefined && page === undefined
+  const isLabPage = page?.kind === 'lab'
   const isChallenge = useSession(({ opened }) => opened?.scenario.goal !== undefined)
   return (
     <header className={styles.bar} data-part="header">
@@ -35,17 +38,21 @@ export function AppHeader({ lab, page, views }: Props) {
       {lab && <ScenarioPicker lab={lab} page={page} />}
       {views && !isChallenge && <SettingsMenu views={views} />}
       <span className={styles.tools}>
-        {isRun && (
-          <>
-            <PredictButton />
-            <ShareMenu />
-            <Button weight="quiet" title="Presenter mode (P)" onClick={() => useView.getState().present(true)}>
-              <Monitor size={18} aria-hidden="true" />
-              <span className={styles.label}>Present</span>
-            </Button>
-          </>
+        {isRun && <PredictButton />}
+        {(isRun || isLabPage) && <ShareMenu isRun={isRun} />}
+        {isLabPage && (
+          <Button weight="quiet" title="Export this page" onClick={createDialogOpener('take-along')}>
+            <Download size={18} aria-hidden="true" />
+            <span className={styles.label}>Export</span>
+          </Button>
         )}
-        <MainMenu lab={isRun ? lab : undefined} />
+        {(isRun || isLabPage) && (
+          <Button weight="quiet" title="Presenter mode (P)" onClick={enterPresenterMode}>
+            <Monitor size={18} aria-hidden="true" />
+            <span className={styles.label}>Present</span>
+          </Button>
+        )}
+        <MainMenu lab={isRun ? lab : undefined} isLabPage={isLabPage} />
       </span>
     </header>
   )

@@ -3,13 +3,13 @@ import { DropdownMenu } from 'radix-ui'
 import { setPredicting, useIsPredicting } from '../../features/predict/quizControls.ts'
 import type { Lab } from '../../labs/lab.ts'
 import { openComparisonPage } from '../../store/compareSide.ts'
-import { useView } from '../../store/view.ts'
 import menu from '../../ui/menus/ContextMenu.module.css'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
 import { createDialogOpener, type DialogName } from '../dialogs/dialogStore.ts'
 import { openSpeakerView } from '../lecture/speaker/openSpeakerView.ts'
 import { userManualUrl } from '../manualUrl.ts'
-import { copyEmbedCode, copyLinkToCurrentStep } from '../routing/links.ts'
+import { enterPresenterMode } from '../presenter/presenterMode.ts'
+import { copyEmbedCode, copyLinkToCurrentStep, copyPageLink } from '../routing/links.ts'
 import { downloadScenario, openFilePicker } from '../routing/scenarioFiles.ts'
 import { toggleTheme } from '../shell/useTheme.ts'
 import styles from './AppHeader.module.css'
@@ -24,6 +24,13 @@ const SHARE_ITEMS: readonly MenuItem[] = [
   { label: 'Save scenario as a file', run: downloadScenario },
   dialogItem('Export…', 'take-along'),
 ]
+
+const SHARE_PAGE_ITEMS: readonly MenuItem[] = [
+  { label: 'Copy link to this page', run: () => void copyPageLink('this page with these settings') },
+  dialogItem('Show a QR code (R)', 'qr'),
+]
+
+const PRESENT_ITEM: MenuItem = { label: 'Present (P)', run: enterPresenterMode }
 
 const PAGE_ITEMS: readonly MenuItem[] = [
   dialogItem('Search commands… (/)', 'palette'),
@@ -42,7 +49,7 @@ const renderItems = (items: readonly MenuItem[]) =>
     </DropdownMenu.Item>
   ))
 
-export function ShareMenu() {
+export function ShareMenu({ isRun }: { isRun: boolean }) {
   return (
     <HeaderMenu
       label={
@@ -53,27 +60,32 @@ export function ShareMenu() {
       }
       align="end"
     >
-      {renderItems(SHARE_ITEMS)}
+      {renderItems(isRun ? SHARE_ITEMS : SHARE_PAGE_ITEMS)}
     </HeaderMenu>
   )
 }
 
 /**
- * The menu with help and page commands. While a run is open, it also repeats the header's buttons, which do not fit on
- * a phone.
+ * The menu with help and page commands. On a run or a lab page, it also repeats the header's buttons, which do not
+ * fit on a phone.
  */
-export function MainMenu({ lab }: { lab: Lab | undefined }) {
-  const { present } = useView.getState()
+export function MainMenu({ lab, isLabPage }: { lab: Lab | undefined; isLabPage: boolean }) {
   const predicting = useIsPredicting()
   return (
     <HeaderMenu label={<Menu size={18} aria-hidden="true" />} name="More" align="end">
       {renderItems(PAGE_ITEMS)}
+      {isLabPage && (
+        <>
+          <DropdownMenu.Separator className={menu.separator} />
+          {renderItems([PRESENT_ITEM, ...SHARE_PAGE_ITEMS, dialogItem('Export…', 'take-along')])}
+        </>
+      )}
       {lab && (
         <>
           <DropdownMenu.Separator className={menu.separator} />
           {renderItems([
             dialogItem('About this run', 'run'),
-            { label: 'Present (P)', run: () => present(true) },
+            PRESENT_ITEM,
             {
               label: predicting ? 'Stop predicting (Q)' : 'Predict the next step (Q)',
               run: () => setPredicting(!predicting),

@@ -1,5 +1,6 @@
-import { ChevronLeft, ChevronRight } from 'lucide-react'
+import { ChevronLeft, ChevronRight, X } from 'lucide-react'
 import type { ComponentProps, ReactNode } from 'react'
+import { useView } from '../../store/view.ts'
 import { stepCommands } from '../commands/stepCommands.ts'
 import styles from './PresenterFooter.module.css'
 
@@ -23,6 +24,7 @@ export function PresenterFooter({
   canGoForward = true,
   ...attributes
 }: PresenterFooterProps) {
+  const presenting = useView((view) => view.presenting)
   return (
     <section className={styles.footer} aria-label="Timeline" data-presenter-footer {...attributes}>
       <p className={styles.caption}>
@@ -55,6 +57,16 @@ export function PresenterFooter({
       >
         <ChevronRight aria-hidden="true" />
       </button>
+      {presenting && (
+        <button
+          type="button"
+          className={`${styles.button} ${styles.exit}`}
+          aria-label="Exit presenter mode"
+          onClick={() => useView.getState().present(false)}
+        >
+          <X aria-hidden="true" />
+        </button>
+      )}
     </section>
   )
 }

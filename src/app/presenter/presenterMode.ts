@@ -1,0 +1,63 @@
+import { useEffect } from 'react'
+import { create } from 'zustand'
+import { useCurrentPanel } from '../../store/panel.ts'
+import { useView } from '../../store/view.ts'
+import { combineCleanups } from '../../ui/dom/listenToWindow.ts'
+import { useDialogs } from '../dialogs/dialogStore.ts'
+
+/** Whether the projected screen is black, so that the class looks at the lecturer. */
+export const useBlankScreen = create(() => ({ isBlank: false }))
+
+export const setScreenBlank = (isBlank: boolean): void => useBlankScreen.setState({ isBlank })
+
+/** Whether presenter mode asked for the current full screen. Any other full screen is left alone. */
+let hasRequestedFullScreen = false
+
+/** Starts presenter mode in full screen. Browsers allow full screen only in response to a key press or a click. */
+export function enterPresenterMode(): void {
+  useView.getState().present(true)
+  if (!document.fullscreenEnabled || document.fullscreenElement) return
+  hasRequestedFullScreen = true
+  document.documentElement.requestFullscreen().then(
+    // The user may have left presenter mode while the browser was switching.
+    () => useView.getState().presenting || exitFullScreen(),
+    // Presenter mode also works in a window, so a refusal needs no notice.
+    () => {
+      hasRequestedFullScreen = false
+    },
+  )
+}
+
+/** Leaves full screen, but stays in presenter mode. */
+export function exitFullScreen(): void {
+  if (!hasRequestedFullScreen || !document.fullscreenElement) return
+  hasRequestedFullScreen = false
+  document.exitFullscreen().catch(() => undefined)
+}
+
+/**
+ * In full screen, the browser handles Esc itself and the page gets no key event. So the end of full screen also ends
+ * presenter mode, unless the user probably pressed Esc to close something else.
+ */
+function onFullScreenChange(): void {
+  if (document.fullscreenElement || !hasRequestedFullScreen) return
+  hasRequestedFullScreen = false
+  const isCovered = useDialogs.getState().open !== undefined || useCurrentPanel.getState().id !== undefined
+  if (useBlankScreen.getState().isBlank) setScreenBlank(false)
+  else if (!isCovered) useView.getState().present(false)
+}
+
+/** Ends full screen and presenter mode together. Call it once per page. */
+export function useFullScreenSync(): void {
+  useEffect(() => {
+    document.addEventListener('fullscreenchange', onFullScreenChange)
+    return combineCleanups(
+      () => document.removeEventListener('fullscreenchange', onFullScreenChange),
+      useView.subscribe(({ presenting }, before) => {
+        if (presenting || !before.presenting) return
+        setScreenBlank(false)
+        exitFullScreen()
+      }),
+    )
+  }, [])
+}
