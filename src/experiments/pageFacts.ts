@@ -15,6 +15,7 @@ export const PAGE_FACT_LOADERS: Readonly<Record<string, () => Promise<PageFacts>
   'mapreduce/scan': async () => (await import('./mapreduce/pages/scan/facts.ts')).computeSequentialAccessFacts,
 
   // Cloud computing and concurrency
+  'threads/divide': async () => (await import('./threads/pages/divide-and-conquer/facts.ts')).divideAndConquerFacts,
   'tiers/deluge': async () => (await import('./tiers/pages/data-growth/facts.ts')).dataGrowthFacts,
   'tiers/rent': async () => (await import('./tiers/pages/own-or-rent/facts.ts')).ownOrRentFacts,
   'tiers/stacks': async () => (await import('./tiers/pages/software-stacks/facts.ts')).softwareStacksFacts,

@@ -55,6 +55,16 @@ export const threadsContents = (experiments: (hint: string) => LabPageEntry): La
     { name: 'threads-queue', title: 'A shared work queue', group: 'Design patterns' },
     { name: 'threads-challenge-deadlock', title: 'Make two philosophers deadlock', group: 'Challenges' },
   ],
-  pages: [experiments('Count all interleavings of a program')],
+  pages: [
+    {
+      id: 'divide',
+      title: 'Divide and conquer',
+      hint: 'Partition the work, compute the parts in parallel, and combine the results',
+      load: async () => (await import('./pages/divide-and-conquer/DivideAndConquerPage.tsx')).DivideAndConquerPage,
+      drawThumbnail: async (...args) =>
+        (await import('./pages/divide-and-conquer/drawThumbnail.tsx')).drawDivideAndConquerThumbnail(...args),
+    },
+    experiments('Count all interleavings of a program'),
+  ],
   blankScenario: 'threads-new',
 })
