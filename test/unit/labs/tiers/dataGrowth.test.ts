@@ -3,6 +3,7 @@ import {
   firstYearWithTooFewMachines,
   projectDataGrowth,
 } from '../../../../src/experiments/tiers/pages/data-growth/growth.ts'
+import { growthRatesOfChart } from '../../../../src/experiments/tiers/pages/data-growth/growthRates.ts'
 import {
   DATA_GROWTH_SLIDER_VALUES,
   dataGrowthUrlCodec,
@@ -17,6 +18,20 @@ test('S1, White, Hadoop: The Definitive Guide: reading a terabyte takes over 2.5
     together_s: 100,
     toHold: 1,
   })
+})
+
+test('S1, slide 37: from 2010 to 2015, every data curve rises above Moore’s law on a linear axis', () => {
+  const { x, y, curves } = dataGrowthChart(dataGrowthUrlCodec.read('show=science'))
+  expect([x.from, x.to, y.scale]).toEqual([2010, 2015, 'linear'])
+  expect(curves.map(({ points }) => points.at(-1)[1].toFixed(1))).toEqual(['32.0', '18.9', '9.8', '5.7'])
+})
+
+test('S1: a rate is assumed unless it is published, and a changed rate loses its source', () => {
+  const assumed = (url) =>
+    growthRatesOfChart(dataGrowthUrlCodec.read(url)).flatMap(({ id, source }) => (source ? [] : [id]))
+  expect(assumed('show=science')).toEqual(['sequencers', 'accelerators'])
+  expect(assumed('show=pass')).toEqual([])
+  expect(assumed('show=pass&rate_percent=30')).toEqual(['speed'])
 })
 
 test('S1, White: extrapolating twenty years back gives the disk of 1990, with 1,370 MB and 4.4 MB/s', () => {

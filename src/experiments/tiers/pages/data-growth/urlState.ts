@@ -2,7 +2,12 @@ import { integersBetween, typedKeys } from '../../../../engine/text/collections.
 import { createUrlCodecFromFields, urlChoiceField } from '../../../../engine/text/urlCodec.ts'
 import { annualGrowthPercent, type DataGrowthParameters, GROWTH_YEARS } from './growth.ts'
 
-export const DATA_GROWTH_CHARTS = { growth: 'Growth', size: 'Data size', pass: 'Scan time' } as const
+export const DATA_GROWTH_CHARTS = {
+  science: 'Data sources',
+  growth: 'Growth',
+  size: 'Data size',
+  pass: 'Scan time',
+} as const
 
 export interface DataGrowthSettings extends DataGrowthParameters {
   readonly year: number

@@ -9,6 +9,7 @@ export async function ownOrRentFacts(urlState: string): Promise<RunResultSnapsho
   return {
     ...costs,
     owningIsCheaper: costs.use > costs.breakEven,
+    stacks: Object.fromEntries(CLOUD_SERVICE_MODELS.map(({ name, layers }) => [name, layers])),
     yours: CLOUD_SERVICE_MODELS.map(({ yours }) => yours),
   }
 }

@@ -9,7 +9,12 @@ import {
   periodOfLoadProfile,
 } from './loadProfiles.ts'
 
-export const OWN_OR_RENT_CHARTS = { load: 'Load', even: 'Break-even', layers: 'Layers' } as const
+export const OWN_OR_RENT_CHARTS = {
+  load: 'Load',
+  even: 'Break-even',
+  virtual: 'Virtualization',
+  layers: 'Layers',
+} as const
 
 export interface OwnOrRentSettings extends CapacityPlan {
   /** The figure to show in presenter mode, which has space for only one. The normal page shows all of them. */

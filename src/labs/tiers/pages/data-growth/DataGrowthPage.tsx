@@ -1,5 +1,4 @@
 import { useMemo } from 'react'
-import { annualGrowthPercent } from '../../../../experiments/tiers/pages/data-growth/growth.ts'
 import { DATA_GROWTH_CHARTS, dataGrowthUrlCodec } from '../../../../experiments/tiers/pages/data-growth/urlState.ts'
 import { ChartTable } from '../../../../ui/chart/ChartTable.tsx'
 import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'
@@ -26,7 +25,7 @@ export function DataGrowthPage(props: LabPageProps) {
         <InteractiveChart
           chart={chart}
           height={height}
-          choice={{ x: settings.year, choose: (year) => set({ year }) }}
+          choice={settings.show === 'science' ? undefined : { x: settings.year, choose: (year) => set({ year }) }}
         />
       )}
       table={<ChartTable chart={chart} />}
@@ -66,9 +65,8 @@ function DataGrowthSources() {
       </CalculatorSection>
       <CalculatorSection title="Comparison with the slide">
         <p>
-          Slide 37 compares the data from particle accelerators and DNA sequencers with Moore’s law, from 2010 to 2015,
-          on a linear axis that ends at 60×. Those curves are not drawn here. To reach 60× in five years, set the data
-          growth to {Math.round(annualGrowthPercent(60, 5))}% per year.
+          Slide 37 compares the data from particle accelerators and DNA sequencers with Moore’s law, from 2010 to 2015.
+          The chart “Data sources” draws these curves with assumed rates, so its values differ from those on the slide.
         </p>
       </CalculatorSection>
     </>

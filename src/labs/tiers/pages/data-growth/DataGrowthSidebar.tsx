@@ -1,14 +1,17 @@
 import { GROWTH_FIRST_YEAR, projectDataGrowth } from '../../../../experiments/tiers/pages/data-growth/growth.ts'
+import { growthRatesOfChart } from '../../../../experiments/tiers/pages/data-growth/growthRates.ts'
 import {
   DATA_GROWTH_SLIDER_VALUES,
   type DataGrowthSettings,
   type DataGrowthSliderName,
 } from '../../../../experiments/tiers/pages/data-growth/urlState.ts'
+import { useView } from '../../../../store/view.ts'
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
 import { DiscreteValueSlider } from '../../../../ui/controls/DiscreteValueSlider.tsx'
 import { CalculatorSection, LabeledValueList } from '../../../../ui/page/CalculatorPage.tsx'
 import { formatByteSize, formatLargeNumber, formatReadableDuration } from '../../../../ui/page/formatQuantities.ts'
 import { formatMachineCount } from '../../formatMachineCount.ts'
+import { GrowthRateList } from './GrowthRateList.tsx'
 
 const terabytes = (tb: number) => formatByteSize(tb * 1e12)
 const percent = (value: number) => `${value}%`
@@ -19,8 +22,17 @@ interface DataGrowthSidebarProps {
 }
 
 export function DataGrowthSidebar({ settings, onChange }: DataGrowthSidebarProps) {
-  const { year, machines } = settings
+  const { show, year, machines } = settings
+  const presenting = useView((view) => view.presenting)
   const projection = projectDataGrowth(settings, year)
+  // Presenter mode has space only for the values that the chart shows.
+  const scanTimes = [...new Set([1, machines])].map(
+    (count) => [formatMachineCount(count), formatReadableDuration(projection.alone_s / count)] as const,
+  )
+  const sizes = [
+    ['Data', formatByteSize(projection.data_bytes)],
+    ['One disk', formatByteSize(projection.disk_bytes)],
+  ] as const
   const slider = (name: DataGrowthSliderName, letter: string, label: string, text: (value: number) => string) => (
     <DiscreteValueSlider
       letter={letter}
@@ -37,7 +49,18 @@ export function DataGrowthSidebar({ settings, onChange }: DataGrowthSidebarProps
         {slider('year', 't', 'Year', String)}
         {slider('machines', 'n', 'Machines', formatChartNumber)}
       </CalculatorSection>
-      <CalculatorSection title={`Projection for ${year}`} showInPresenterMode>
+      <CalculatorSection title="Yearly growth and its source" showInPresenterMode>
+        <GrowthRateList rates={growthRatesOfChart(settings)} />
+      </CalculatorSection>
+      {presenting && (show === 'size' || show === 'pass') && (
+        <CalculatorSection title={show === 'pass' ? `Scan time in ${year}` : `Size in ${year}`} showInPresenterMode>
+          <LabeledValueList rows={show === 'pass' ? scanTimes : sizes} />
+          <p>
+            Assumed: {terabytes(settings.data_tb)} of data in {GROWTH_FIRST_YEAR}.
+          </p>
+        </CalculatorSection>
+      )}
+      <CalculatorSection title={`Projection for ${year}`}>
         <LabeledValueList
           rows={[
             ['Data size', formatByteSize(projection.data_bytes)],

@@ -7,11 +7,17 @@ import {
   projectDataGrowth,
   SECONDS_PER_DAY,
 } from '../../../../experiments/tiers/pages/data-growth/growth.ts'
+import {
+  growthRatesOfChart,
+  SLIDE_CHART_LAST_YEAR,
+} from '../../../../experiments/tiers/pages/data-growth/growthRates.ts'
 import type { DataGrowthSettings } from '../../../../experiments/tiers/pages/data-growth/urlState.ts'
 import type { ChartCurve, ChartModel, CurveColor } from '../../../../ui/chart/chartModel.ts'
 import { createVerticalLine } from '../../../../ui/chart/chartModel.ts'
 import { formatByteSize } from '../../../../ui/page/formatQuantities.ts'
 import { formatMachineCount } from '../../formatMachineCount.ts'
+
+const YEAR_AXIS_LABEL = 'Year (projected, not measured)'
 
 const line = (name: string, tone: CurveColor, mark: number, of: (year: number) => number): ChartCurve => ({
   name,
@@ -21,15 +27,35 @@ const line = (name: string, tone: CurveColor, mark: number, of: (year: number) =
   points: GROWTH_YEARS.map((year) => [year, of(year)]),
 })
 
-/** Returns the selected chart over all years, with a vertical line at the selected year. */
+const SOURCE_CURVE_COLORS: readonly CurveColor[] = ['cat-2', 'cat-3', 'now', 'cat-5']
+
+/** Returns the chart of slide 37: the growth of several sources of data and of Moore's law, on a linear axis. */
+function dataSourcesChart(settings: DataGrowthSettings): ChartModel {
+  const years = GROWTH_YEARS.filter((year) => year <= SLIDE_CHART_LAST_YEAR)
+  return {
+    title: 'Data sources',
+    x: { label: YEAR_AXIS_LABEL, scale: 'linear', from: GROWTH_FIRST_YEAR, to: SLIDE_CHART_LAST_YEAR, text: String },
+    y: { label: `Growth factor since ${GROWTH_FIRST_YEAR}`, scale: 'linear', from: 0 },
+    curves: growthRatesOfChart(settings).map(({ name, percent }, i) => ({
+      name,
+      tone: SOURCE_CURVE_COLORS[i] ?? 'plain',
+      mark: i,
+      shape: 'line',
+      points: years.map((year) => [year, growthFactorUpToYear(percent, year)]),
+    })),
+  }
+}
+
+/** Returns the selected chart. A chart that covers all years has a vertical line at the selected year. */
 export function dataGrowthChart(settings: DataGrowthSettings): ChartModel {
+  if (settings.show === 'science') return dataSourcesChart(settings)
   const { title, y, curves } = selectedCurves(settings)
   const { year } = settings
   return {
     title,
     y,
     x: {
-      label: 'Year (projected, not measured)',
+      label: YEAR_AXIS_LABEL,
       scale: 'linear',
       from: GROWTH_FIRST_YEAR,
       to: GROWTH_LAST_YEAR,

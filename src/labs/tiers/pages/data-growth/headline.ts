@@ -6,6 +6,7 @@ import {
   MOORES_LAW_percent,
   projectDataGrowth,
 } from '../../../../experiments/tiers/pages/data-growth/growth.ts'
+import { SLIDE_CHART_LAST_YEAR } from '../../../../experiments/tiers/pages/data-growth/growthRates.ts'
 import type { DataGrowthSettings } from '../../../../experiments/tiers/pages/data-growth/urlState.ts'
 import {
   formatByteSize,
@@ -17,6 +18,10 @@ import {
 export function dataGrowthHeadline(settings: DataGrowthSettings): string {
   const { show, year } = settings
   const { data_bytes, disk_bytes, alone_s } = projectDataGrowth(settings, year)
+  if (show === 'science') {
+    const factor = (percent: number) => formatTwoSignificantDigits(growthFactorUpToYear(percent, SLIDE_CHART_LAST_YEAR))
+    return `From ${GROWTH_FIRST_YEAR} to ${SLIDE_CHART_LAST_YEAR}, the amount of all data grows *${factor(settings.data_percent)}×*, and transistor counts (Moore’s law) grow ${factor(MOORES_LAW_percent)}×.`
+  }
   if (show === 'growth') {
     const factor = (percent: number) => formatTwoSignificantDigits(growthFactorUpToYear(percent, year))
     return `From ${GROWTH_FIRST_YEAR} to ${year}, data grows *${factor(settings.data_percent)}×*, transistor counts (Moore’s law) grow ${factor(MOORES_LAW_percent)}×, and disk read speed grows ${factor(settings.rate_percent)}×.`

@@ -29,6 +29,7 @@ import styles from './CloudServiceModelsFigure.module.css'
 import { EditableLoadChart } from './EditableLoadChart.tsx'
 import { OwnOrRentSidebar } from './OwnOrRentSidebar.tsx'
 import { describeBreakEven, describeLoadProfile, describeUtilization } from './text.ts'
+import { VirtualizationFigure } from './VirtualizationFigure.tsx'
 
 const TITLES = {
   day: { sale: 'Ticket sale', office: 'Office', steady: 'Steady' },
@@ -47,13 +48,17 @@ export function OwnOrRentPage(props: LabPageProps) {
   const costs = computeCapacityCosts(settings)
   const span = periodOfLoadProfile(load).name
   const show = presenting ? settings.show : 'load'
+  const showsCosts = show === 'load' || show === 'even'
   const sentences = {
     load: describeLoadProfile(load, costs),
     even: `${describeBreakEven(costs)}. ${describeUtilization(costs)}`,
+    virtual:
+      'A hypervisor divides one physical machine into virtual machines, each with its own operating system (OS).',
     layers:
       'A hypervisor divides one physical machine into virtual machines. A cloud provider can manage some or all of the layers for you.',
   }
   const figure = (size: ElementSize) => {
+    if (show === 'virtual') return <VirtualizationFigure />
     if (show === 'layers') return <CloudServiceModelsFigure />
     if (show === 'even') return <InteractiveChart chart={breakEvenChart(settings, costs)} height={size.height} />
     return (
@@ -83,7 +88,7 @@ export function OwnOrRentPage(props: LabPageProps) {
               onChange={(to) => set({ show: to })}
             />
           )}
-          {show !== 'layers' && (
+          {showsCosts && (
             <>
               <SegmentedControl
                 label="Time span"
@@ -104,7 +109,7 @@ export function OwnOrRentPage(props: LabPageProps) {
           </Button>
         </>
       }
-      sidebar={show !== 'layers' && <OwnOrRentSidebar plan={settings} costs={costs} onChange={set} />}
+      sidebar={showsCosts && <OwnOrRentSidebar plan={settings} costs={costs} onChange={set} />}
       footer={!presenting && <CloudServiceModelsFigure />}
     />
   )
