@@ -88,6 +88,7 @@ const pages: readonly (readonly [place: string, done: string | ((page: Page) => 
   ['#/mesos/four/bursts/10', '[data-computed] [data-scheduler] svg'],
   ['#/mesos/grain/60', '[data-computed] [data-scheduler] svg'],
   ['#/mesos/sharing/180/refuse', '[data-computed] [data-future]'],
+  ['#/threads/divide', '[data-page="threads/divide"] mark'],
   ['#/tiers/rent/owned=60', '[data-value="rent"]'],
   ['#/tiers/deluge', '[data-page="tiers/deluge"] dd[data-value]'],
   ['#/tiers/stacks/part=sql&without=mr', '[data-stack]'],

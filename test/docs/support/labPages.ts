@@ -1,6 +1,7 @@
 import { directoryPageUrlCodec } from '../../../src/experiments/chord/pages/directory/directoryState.ts'
 import { dhtComparisonUrlCodec } from '../../../src/experiments/overlays/pages/compare/urlState.ts'
 import { experimentNames, loadExperiment } from '../../../src/experiments/registry.ts'
+import { divideAndConquerUrlCodec } from '../../../src/experiments/threads/pages/divide-and-conquer/urlState.ts'
 import { dataGrowthUrlCodec } from '../../../src/experiments/tiers/pages/data-growth/urlState.ts'
 import { ownOrRentUrlCodec } from '../../../src/experiments/tiers/pages/own-or-rent/urlState.ts'
 import { softwareStacksUrlCodec } from '../../../src/experiments/tiers/pages/software-stacks/urlState.ts'
@@ -16,6 +17,7 @@ const PARSERS: Readonly<Record<string, (rest: string) => { readonly errors: read
   'mesos/four': schedulersUrlCodec.parse,
   'overlays/compare': dhtComparisonUrlCodec.parse,
   'raft/figure-8': figure8UrlCodec.parse,
+  'threads/divide': divideAndConquerUrlCodec.parse,
   'tiers/deluge': dataGrowthUrlCodec.parse,
   'tiers/rent': ownOrRentUrlCodec.parse,
   'tiers/slowest': slowestServerUrlCodec.parse,
