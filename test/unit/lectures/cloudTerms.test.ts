@@ -1,9 +1,7 @@
 // The terms come from the cloud slides of Extreme Computing (utility computing up to parallel updates) and from
 // slides 24.35 to 24.46 of CS162 (Fall 2017). Tail latency and hedged requests are from Dean and Barroso 2013.
+import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { dataGrowthKeySteps } from '../../../src/labs/tiers/pages/data-growth/keySteps.ts'
-import { ownOrRentKeySteps } from '../../../src/labs/tiers/pages/own-or-rent/keySteps.ts'
-import { softwareStacksKeySteps } from '../../../src/labs/tiers/pages/software-stacks/keySteps.ts'
 import { publicScenarioNames, publicText } from '../../support/scenarios.ts'
 
 const SCENARIO_TERMS = [
@@ -59,8 +57,32 @@ test('the headlines of the cloud scenarios use the terms of the lecture', () => 
   expect(missingTerms(SCENARIO_TERMS, beats)).toEqual([])
 })
 
-// These headlines are in src/, which `npm run test:reword` changes, so the check is a snapshot. It must stay empty.
+const stopsOfLecture = (id: string) =>
+  JSON.parse(readFileSync(`public/lectures/${id}.json`, 'utf8')).sections.flatMap(({ stops }) => stops)
+
 test('the headlines of the cloud pages use the terms of the lectures', () => {
-  const beats = [ownOrRentKeySteps, dataGrowthKeySteps, softwareStacksKeySteps].flatMap((page) => page.beats)
-  expect(missingTerms(PAGE_TERMS, beats)).toMatchInlineSnapshot(`[]`)
+  const beats = ['lecture-1', 'lecture-2']
+    .flatMap(stopsOfLecture)
+    .filter(({ page }) => page?.startsWith('tiers/'))
+    .flatMap((stop) => stop.beats)
+  expect(missingTerms(PAGE_TERMS, beats)).toEqual([])
+})
+
+test('K8: the default selection of lecture 2 names the synchronization tools, problems and patterns of the slides', () => {
+  const beats = stopsOfLecture('lecture-2')
+    .filter(({ optional, figures }) => !optional && figures?.includes('K8'))
+    .flatMap((stop) => stop.beats)
+  const terms = [
+    'semaphore',
+    'condition variable',
+    'barrier',
+    'deadlock',
+    'livelock',
+    'race condition',
+    'shared memory',
+    'message passing',
+    'producer-consumer',
+    'work queue',
+  ]
+  expect(missingTerms(terms, beats)).toEqual([])
 })
