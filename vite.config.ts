@@ -5,6 +5,7 @@ import { defineConfig, type Plugin } from 'vite'
 import { VitePWA } from 'vite-plugin-pwa'
 import { manual } from './scripts/manual/plugin.ts'
 import { thumbnailsPlugin } from './src/app/home/thumbnailsPlugin.ts'
+import { lectureOutlinesPlugin } from './src/app/lecture/lectureOutlinesPlugin.ts'
 import { standalonePlayerPlugin } from './src/app/standalone/playerPlugin.ts'
 
 const LICENSES_FILE = 'licenses.txt'
@@ -67,6 +68,7 @@ export default defineConfig({
     react(),
     strictContentSecurityPolicy(),
     thumbnailsPlugin(),
+    lectureOutlinesPlugin(),
     manual(),
     serviceWorkerLicenses(),
     standalonePlayerPlugin(['LICENSES', 'OFL'].map((name) => readFileSync(`public/fonts/${name}.txt`, 'utf8'))),
@@ -91,7 +93,7 @@ export default defineConfig({
         ],
       },
       workbox: {
-        globPatterns: ['**/*.{html,js,css,woff2,svg,png,webp,wasm}', '{scenarios,texts}/**/*.{json,txt}'],
+        globPatterns: ['**/*.{html,js,css,woff2,svg,png,webp,wasm}', '{lectures,scenarios,texts}/**/*.{json,txt}'],
         maximumFileSizeToCacheInBytes: 8 * 1024 * 1024,
         // The player is large and few users export a run, so it is cached on first use instead of in advance.
         globIgnores: ['player.html', 'keep-open-tabs.js'],

@@ -1,6 +1,6 @@
 import { lazy, Suspense } from 'react'
 import { LABS } from '../labs/registry.ts'
-import { isEmbedded } from '../store/embedded.ts'
+import { isEmbedded, isLecturePreview } from '../store/embedded.ts'
 import { useSession } from '../store/session/session.ts'
 import { type PageRoute, useView } from '../store/view.ts'
 import styles from './App.module.css'
@@ -25,7 +25,7 @@ import { TourOverlay } from './tour/TourOverlay.tsx'
 
 const searchParams = new URLSearchParams(location.search)
 const isSpeaker = searchParams.has('speaker')
-const isMirror = searchParams.has('follow')
+const isMirror = searchParams.has('follow') || isLecturePreview
 
 /** The root component. Renders the embedded player, the speaker view or the full app, depending on the URL. */
 export function App() {
@@ -39,6 +39,7 @@ export function App() {
 // Pages are loaded lazily, because only one of them is shown at a time.
 const HomePage = lazy(async () => ({ default: (await import('./home/HomePage.tsx')).HomePage }))
 const LecturePage = lazy(async () => ({ default: (await import('./lecture/LecturePage.tsx')).LecturePage }))
+const SectionPage = lazy(async () => ({ default: (await import('./lecture/SectionTitlePage.tsx')).SectionTitlePage }))
 const SpeakerView = lazy(async () => ({ default: (await import('./lecture/speaker/SpeakerView.tsx')).SpeakerView }))
 const EmbeddedPage = lazy(async () => ({ default: (await import('./embed/EmbeddedPage.tsx')).EmbeddedPage }))
 const LabPage = lazy(async () => ({ default: (await loadLabRunPage()).LabRunPage }))
@@ -85,7 +86,12 @@ function AppShell() {
       )}
       {page?.kind === 'lecture' && (
         <Suspense>
-          <LecturePage key={page.id} id={page.id} />
+          <LecturePage key={page.id} page={page} />
+        </Suspense>
+      )}
+      {page?.kind === 'section' && (
+        <Suspense>
+          <SectionPage page={page} />
         </Suspense>
       )}
       {page === undefined && lab && views && (
@@ -117,7 +123,7 @@ function AppShell() {
         {dialog === 'take-along' && <ExportDialog />}
         {dialog === 'export-lecture' && <LectureExportDialog />}
       </Suspense>
-      <AppUpdatePrompt />
+      {!isLecturePreview && <AppUpdatePrompt />}
       <BlankScreen />
     </div>
   )

@@ -11,6 +11,9 @@ const embedOption =
  */
 export const isEmbedded = embedOption !== null
 
+/** Whether the page is the iframe of a `LectureScreenPreview`. */
+export const isLecturePreview = new URLSearchParams(globalThis.location?.search).has('preview')
+
 /** The theme at page load. `?embed=light` forces the light theme, for slides that are always white. */
 export const initialTheme = embedOption === 'light' || embedOption === 'dark' ? embedOption : 'system'
 

@@ -2,6 +2,7 @@ import { createContext } from 'react'
 import { createStore } from 'zustand'
 import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Address, Sentence } from '../engine/kernel/role.ts'
+import type { LectureDocument } from '../engine/lecture/lecture.ts'
 import type { ProtocolLayerView } from './layerLens.ts'
 import type { PaneId } from './paneId.ts'
 import { type ReadableRunStore, useRunStore } from './runStore.ts'
@@ -9,8 +10,10 @@ import { type ReadableRunStore, useRunStore } from './runStore.ts'
 /** A page without a timeline that is shown instead of the open run: the home page, a lecture, or a page of a lab. */
 export type PageRoute =
   | { readonly kind: 'home' }
-  /** The overview of a lecture. `id` is its name in the URL. */
-  | { readonly kind: 'lecture'; readonly id: string }
+  /** The overview of a lecture. `id` is its URL path without the first slash. */
+  | { readonly kind: 'lecture'; readonly id: string; readonly lecture: LectureDocument }
+  /** The title screen of a lecture's section. */
+  | { readonly kind: 'section'; readonly id: string; readonly lecture: LectureDocument; readonly section: number }
   | {
       readonly kind: 'lab'
       readonly lab: string
@@ -101,9 +104,10 @@ export const createViewStore = (initial?: Partial<ViewState>) =>
     present: (presenting) => set({ presenting }),
     showPane: (pane) => set((view) => ({ pane, ...markSwitchChanged(view, 'pseudocode') })),
     overrideNarration: (said) => set({ narrationOverride: said }),
-    // The home page and a lecture's overview end presenter mode. A lab's page does not, because it can be part of a
-    // lecture.
-    showPage: (page) => set(page && page.kind !== 'lab' ? { page, presenting: false } : { page }),
+    // The home page and a lecture's overview end presenter mode. A lab's page and a section's title screen do not,
+    // because they are screens of a lecture.
+    showPage: (page) =>
+      set(page && page.kind !== 'lab' && page.kind !== 'section' ? { page, presenting: false } : { page }),
     followWord: (followed) => set({ followedWord: followed }),
     setLayer: (name, on) =>
       set((view) => ({ layers: { ...view.layers, [name]: on }, ...markSwitchChanged(view, name) })),

@@ -4,14 +4,7 @@ import { getPageNavigationHandlers, type TimelineNavigationAction } from '../../
 import { usePlayer } from '../../store/player/player.ts'
 import { nextPlaybackStop } from '../../store/player/stops.ts'
 import { canShowSummary, showSummary } from '../../store/summary.ts'
-import {
-  adjacentLectureItem,
-  adjacentPageKeyStep,
-  currentPageKeySteps,
-  isAtLastLectureItem,
-  stepThroughLecture,
-} from '../lecture/lectureStore.ts'
-import { isNavigationPending } from '../routing/pendingNavigation.ts'
+import { isLectureStep, stepThroughLecture } from '../lecture/lectureStore.ts'
 import {
   type AppCommand,
   defineCommands,
@@ -60,24 +53,12 @@ function onPageOrRun(
   }
 }
 
-/**
- * Extends a step command so that it also moves through a lecture. On a lab page, the command goes through the page's
- * key steps. When no step is left in that direction, it opens the previous or next item of the lecture.
- */
+/** Extends a step command so that it also moves through the screens of a lecture. */
 function withLectureNavigation(direction: -1 | 1, steps: CommandBehavior): CommandBehavior {
-  const hasLectureTarget = () =>
-    !isNavigationPending() &&
-    ((adjacentPageKeyStep(direction) ?? adjacentLectureItem(direction)) !== undefined ||
-      (direction > 0 && isAtLastLectureItem()))
-  const isAtBoundary = () =>
-    currentPageKeySteps() !== undefined ||
-    (direction > 0
-      ? !player().isWaitingForRecording() && (!steps.enabled() || player().isPastKeySteps())
-      : !steps.enabled())
   return {
-    run: () => (isAtBoundary() && hasLectureTarget() ? stepThroughLecture(direction) : steps.run()),
+    run: () => (isLectureStep(direction) ? stepThroughLecture(direction) : steps.run()),
     // Keep "forward" enabled while the run is still being recorded. The command then waits for the next step.
-    enabled: () => steps.enabled() || hasLectureTarget() || (direction > 0 && player().isWaitingForRecording()),
+    enabled: () => steps.enabled() || isLectureStep(direction) || (direction > 0 && player().isWaitingForRecording()),
   }
 }
 

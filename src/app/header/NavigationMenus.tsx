@@ -14,9 +14,9 @@ const CHEVRON = <ChevronDown size={15} aria-hidden="true" />
 
 /** The Lectures and Topics menus. A narrow screen lists the lectures in the Topics menu. */
 export function NavigationMenus({ lab = '', page }: { lab: string | undefined; page: PageRoute | undefined }) {
-  const followedLecture = useLecture(({ lecture }) => lecture)
+  const followedLecture = useLecture(({ id, isActive }) => (isActive ? id : undefined))
   const scenarioName = useSession(({ opened }) => opened && builtInScenarioNameOf(opened))
-  const currentLecture = page?.kind === 'lecture' ? page.id : page?.kind === 'home' ? undefined : followedLecture
+  const currentLecture = page?.kind === 'lecture' ? page.id : followedLecture
   const currentTopic = findTopic(lab, page?.kind === 'lab' ? page.id : scenarioName)
   const lectureLinks = (className?: string) =>
     [LECTURE_1, LECTURE_2].map(({ id, title, about }) => (

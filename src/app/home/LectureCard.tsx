@@ -1,28 +1,23 @@
 import { ArrowRight } from 'lucide-react'
-import type { Lecture } from '../lecture/lectures.ts'
+import type { LectureOutline } from '../lecture/lectureOutlinesPlugin.ts'
 import styles from './LectureCard.module.css'
 
-/**
- * A chapter needs at least this many items (runs or pages) to be listed on the lecture's card. This keeps the chapter
- * labels in one row.
- */
-const MIN_STOPS = 3
+/** The card lists only the sections with the most stops, so that their titles fit in one row. */
+const MAX_LISTED_SECTIONS = 4
 
-function mainChapters({ stops }: Lecture): string[] {
-  return stops.flatMap(({ chapter }, i) => {
-    const following = stops.slice(i + 1, i + MIN_STOPS).filter((stop) => stop.chapter === undefined)
-    return chapter !== undefined && following.length === MIN_STOPS - 1 ? [chapter] : []
-  })
+function listMainSections({ sections }: LectureOutline): string[] {
+  const largest = sections.toSorted((a, b) => b.stops.length - a.stops.length).slice(0, MAX_LISTED_SECTIONS)
+  return sections.filter((section) => largest.includes(section)).map(({ title }) => title)
 }
 
-export function LectureCard({ lecture }: { lecture: Lecture }) {
+export function LectureCard({ lecture }: { lecture: LectureOutline }) {
   return (
     <a className={styles.card} href={`#/${lecture.id}`} data-lecture-card={lecture.id}>
       <p>{lecture.title}</p>
-      <h2>{lecture.about}</h2>
+      <h2>{lecture.summary}</h2>
       <ol>
-        {mainChapters(lecture).map((chapter) => (
-          <li key={chapter}>{chapter}</li>
+        {listMainSections(lecture).map((title) => (
+          <li key={title}>{title}</li>
         ))}
       </ol>
       <b>

@@ -1,13 +1,13 @@
 import { renderToStaticMarkup } from 'react-dom/server'
+import type { LectureFile } from '../../engine/lecture/lectureSchema.ts'
 import { Recorder } from '../../engine/record/recorder.ts'
-import type { LabThumbnail } from '../../labs/lab.ts'
+import type { LabThumbnail, LabWithContents } from '../../labs/lab.ts'
 import { LABS } from '../../labs/registry.ts'
 import { TOPICS } from '../../labs/topics.ts'
 import { readScenario } from '../../protocols/readScenario.ts'
 import { getLoadedProtocol } from '../../protocols/registry.ts'
 import { locateKeySteps } from '../../scene/keyStepClaims.ts'
 import { buildScenarioPickerSections, MAX_THUMBNAILS } from '../header/pickerSections.ts'
-import { formatLectureItemPath, type LectureItemSpec, lectures } from '../lecture/lectures.ts'
 import { chordTopicThumbnail } from './covers/chordCover.tsx'
 import { hdfsTopicThumbnail } from './covers/hdfsCover.tsx'
 import { mapReduceTopicThumbnail } from './covers/mapReduceCover.tsx'
@@ -15,9 +15,12 @@ import { mesosTopicThumbnail } from './covers/mesosCover.tsx'
 import { quorumTopicThumbnail } from './covers/quorumCover.tsx'
 import type { TopicThumbnail } from './covers/topicCover.ts'
 import { HOME_PAGE_SCENARIO } from './homeContent.ts'
-import { type HomeThumbnails, LECTURE_ITEM_THUMBNAIL_SIZE, type LectureItemThumbnail } from './thumbnailData.ts'
-
-type ThumbnailTarget = Pick<LectureItemSpec, 'place'>
+import {
+  formatPageThumbnailPath,
+  type HomeThumbnails,
+  LECTURE_ITEM_THUMBNAIL_SIZE,
+  type LectureItemThumbnail,
+} from './thumbnailData.ts'
 
 /** The picture on the home page card of each core topic, by topic ID. */
 const COVERS: Readonly<Record<string, TopicThumbnail>> = {
@@ -32,6 +35,12 @@ const thumbnails = Object.values(
   import.meta.glob<LabThumbnail>('../../labs/*/*Thumbnail.tsx', { eager: true, import: 'default' }),
 )
 
+const lectureTexts = import.meta.glob<string>('/public/lectures/*.json', {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+})
+
 const scenarioLoaders = import.meta.glob<string>('/public/scenarios/*.json', { query: '?raw', import: 'default' })
 
 /**
@@ -39,47 +48,50 @@ const scenarioLoaders = import.meta.glob<string>('/public/scenarios/*.json', { q
  * keyed by URL path. The thumbnail of a run shows its middle key step.
  */
 export async function renderLectureItemThumbnails(): Promise<Record<string, LectureItemThumbnail>> {
-  const all = [...lectures.flatMap(({ stops }) => stops), ...(await firstLessons())]
-  const drawn = [...new Map(all.map((stop) => [formatLectureItemPath(stop), stop]))].map(async ([path, stop]) => {
-    const { lab, name } = await resolveThumbnailRoute(stop)
-    const thumbnail = thumbnails.find((thumbnail) => thumbnail.lab === lab)
-    const isRun = `/public/scenarios/${name}.json` in scenarioLoaders
-    return [
-      path,
-      thumbnail && isRun ? await renderRunThumbnail(thumbnail, name) : await renderPageThumbnail(stop),
-    ] as const
+  const labs = await Promise.all(LABS.map(async (lab) => ({ ...lab, ...(await lab.loadContents()) })))
+  const stopPaths = listStopPaths(labs)
+  const lessonPaths = listFirstLessonPaths(labs).filter(
+    (path) => !stopPaths.some((stop) => stop.startsWith(`${path}/`)),
+  )
+  const drawn = [...new Set([...stopPaths, ...lessonPaths])].map(async (path) => {
+    const svg = await renderThumbnail(path, labs)
+    return svg === undefined ? [] : [[path, { svg: assertNoInlineStyles(svg, path) }] as const]
   })
-  return Object.fromEntries((await Promise.all(drawn)).flatMap(([path, one]) => (one ? [[path, one]] : [])))
+  return Object.fromEntries((await Promise.all(drawn)).flat())
+}
+
+function listStopPaths(labs: readonly LabWithContents[]): string[] {
+  const lectures = Object.values(lectureTexts).map((text): LectureFile => JSON.parse(text))
+  const stops = lectures.flatMap(({ sections }) => sections).flatMap((section) => section.stops)
+  return stops.flatMap(({ scenario, page, beats }) => {
+    if (page !== undefined) return [formatPageThumbnailPath(page, beats)]
+    const lab = labs.find(({ scenarios }) => scenarios.some(({ name }) => name === scenario))
+    return lab === undefined ? [] : [`/${lab.id}/${String(scenario)}`]
+  })
 }
 
 /** Returns the entries that the scenario picker shows with a thumbnail. */
-async function firstLessons(): Promise<ThumbnailTarget[]> {
-  const listed = await Promise.all(LABS.map(async (lab) => ({ ...lab, ...(await lab.loadContents()) })))
+function listFirstLessonPaths(labs: readonly LabWithContents[]): string[] {
   return TOPICS.flatMap((topic) => {
-    const lab = listed.find(({ id }) => id === topic.lab)
+    const lab = labs.find(({ id }) => id === topic.lab)
     const entries = (lab && buildScenarioPickerSections(lab, topic)[0]?.entries) ?? []
-    return entries.slice(0, MAX_THUMBNAILS).map(({ name }) => ({ place: { lab: topic.lab, name } }))
+    return entries.slice(0, MAX_THUMBNAILS).map(({ name }) => `/${topic.lab}/${name}`)
   })
 }
 
-/** A comparison of two runs uses the thumbnail of the first run. */
-async function resolveThumbnailRoute({ place }: ThumbnailTarget): Promise<LectureItemSpec['place']> {
-  const [, lab, name] = (await findPageEntry(place))?.runs?.[0].split('/') ?? []
-  return lab && name ? { lab, name } : place
-}
-
-async function findPageEntry({ lab, name }: LectureItemSpec['place']) {
-  const contents = await LABS.find(({ id }) => id === lab)?.loadContents()
-  return contents?.pages.find(({ id }) => id === name)
-}
-
-async function renderPageThumbnail({ place }: ThumbnailTarget): Promise<LectureItemThumbnail | undefined> {
-  const page = await (await findPageEntry(place))?.loadKeySteps?.()
-  const beats = page?.beats.filter(({ rest }) => rest.startsWith(place.rest ?? ''))
-  const middle = beats?.[beats.length >> 1]
-  if (page === undefined || beats === undefined || middle === undefined) return undefined
-  const drawing = renderToStaticMarkup(await page.draw(middle.rest, LECTURE_ITEM_THUMBNAIL_SIZE))
-  return { svg: assertNoInlineStyles(drawing, place.name), beats: beats.length, pageKeySteps: beats }
+async function renderThumbnail(path: string, labs: readonly LabWithContents[]): Promise<string | undefined> {
+  const [, lab, name = '', ...urlState] = path.split('/')
+  const page = labs.find(({ id }) => id === lab)?.pages.find(({ id }) => id === name)
+  // A comparison of two runs uses the thumbnail of the first run.
+  if (page?.runs !== undefined) return renderThumbnail(page.runs[0], labs)
+  if (page !== undefined) {
+    const drawing = await page.drawThumbnail?.(urlState.join('/'), LECTURE_ITEM_THUMBNAIL_SIZE)
+    return drawing === undefined ? undefined : renderToStaticMarkup(drawing)
+  }
+  const thumbnail = thumbnails.find((candidate) => candidate.lab === lab)
+  return thumbnail && `/public/scenarios/${name}.json` in scenarioLoaders
+    ? renderRunThumbnail(thumbnail, name)
+    : undefined
 }
 
 /** Runs a built-in scenario to its end. */
@@ -91,16 +103,12 @@ async function record(name: string) {
   return { scenario: read.scenario, recording: recorder.recording }
 }
 
-async function renderRunThumbnail({ Drawing }: LabThumbnail, name: string): Promise<LectureItemThumbnail> {
+async function renderRunThumbnail({ Drawing }: LabThumbnail, name: string): Promise<string> {
   const { scenario, recording } = await record(name)
   const { config, beats = [] } = scenario
   const placed = locateKeySteps(recording, beats, true)
   const frame = recording.frame(placed[placed.length >> 1]?.step ?? 0)
-  const svg = assertNoInlineStyles(
-    renderToStaticMarkup(<Drawing frame={frame} config={config} {...LECTURE_ITEM_THUMBNAIL_SIZE} />),
-    name,
-  )
-  return { svg, beats: placed.length }
+  return renderToStaticMarkup(<Drawing frame={frame} config={config} {...LECTURE_ITEM_THUMBNAIL_SIZE} />)
 }
 
 /** Renders the thumbnails of the home page. Only the build calls this. */

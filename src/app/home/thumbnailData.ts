@@ -1,5 +1,3 @@
-import type { LabPageKeyStep } from '../../labs/lab.ts'
-
 /** The data that the build computes for the home page. */
 export interface HomeThumbnails {
   /** The content of each core topic's SVG, by topic id. */
@@ -10,13 +8,15 @@ export interface HomeThumbnails {
 
 export const TOPIC_THUMBNAIL_SIZE = { width: 210, height: 128 } as const
 
-/** The thumbnail and the number of key steps of one run or page in a lecture, computed at build time. */
+/** The thumbnail of one run or page, drawn at build time. */
 export interface LectureItemThumbnail {
   /** The inner markup of the SVG element. */
   readonly svg: string
-  readonly beats: number
-  /** The key steps, if the lecture item is a page. Absent for a run, because a run's key steps are in its scenario. */
-  readonly pageKeySteps?: readonly LabPageKeyStep[]
+}
+
+/** Returns the URL path that the thumbnail of a lecture stop on a page shows: the page at the middle key step. */
+export function formatPageThumbnailPath(page: string, keySteps: readonly { readonly at: string }[] = []): string {
+  return `/${page}/${keySteps[keySteps.length >> 1]?.at ?? ''}`
 }
 
 /** The size at which thumbnails are rendered, large enough for a lab's shapes. The page scales them down. */

@@ -7,3 +7,8 @@ declare module 'virtual:lecture-pictures' {
   const pictures: Readonly<Record<string, import('./thumbnailData.ts').LectureItemThumbnail>>
   export default pictures
 }
+
+declare module 'virtual:lecture-outlines' {
+  const outlines: readonly import('../lecture/lectureOutlinesPlugin.ts').LectureOutline[]
+  export default outlines
+}

@@ -1,104 +1,94 @@
-import pictures from 'virtual:lecture-pictures'
-import { Play, Search } from 'lucide-react'
-import { formatCountWithSeparators } from '../../engine/text/plural.ts'
+import { Download, Link, Pencil, Play } from 'lucide-react'
+import { useMemo } from 'react'
+import { countIncludedStops, type LectureDocument, listLectureScreens } from '../../engine/lecture/lecture.ts'
+import { formatCount } from '../../engine/text/plural.ts'
+import { showErrorNotice } from '../../store/notices.ts'
+import { type PageRoute, useView } from '../../store/view.ts'
+import { Button } from '../../ui/controls/Button.tsx'
 import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardShortcuts.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
-import { useDialogs } from '../dialogs/dialogStore.ts'
-import { LECTURE_ITEM_THUMBNAIL_SIZE } from '../home/thumbnailData.ts'
+import { openLectureExport } from '../export/openLectureExport.ts'
+import { copyAndNotify } from '../routing/links.ts'
+import { editLecture } from './editor/editLecture.ts'
 import styles from './LecturePage.module.css'
+import { LectureSectionOverview } from './LectureSectionOverview.tsx'
+import { formatLectureLink, isLectureLinkTooLong } from './lectureLink.ts'
+import { countScreensBefore, withStopIncluded } from './lectureScreens.ts'
 import { useLecture } from './lectureStore.ts'
-import { formatLectureItemPath, type LectureItemSpec, lectures } from './lectures.ts'
-import { startLectureAt } from './startLectureAt.ts'
+import { openLectureAt, presentLecture } from './presentLecture.ts'
 
-/**
- * The overview page of a lecture. It lists the lecture's runs and pages in slide order and highlights the current one.
- */
-export function LecturePage({ id }: { id: string }) {
-  const lecture = lectures.find((lecture) => lecture.id === id) ?? lectures[0]
-  const stops = lecture?.stops ?? []
-  const activeLecture = useLecture()
-  const currentStop = activeLecture.lecture === id ? (stops[activeLecture.at] ?? stops[0]) : stops[0]
-  const startAt = (stop: LectureItemSpec | undefined) => void (lecture && stop && startLectureAt(lecture, stop))
-  useTimelineKeyboardShortcuts({ forward: () => startAt(currentStop) })
-  if (lecture === undefined) return null
-  const currentIndex = stops.indexOf(currentStop as LectureItemSpec)
+/** The overview of a lecture: its sections and stops, and the buttons to present, edit, share and export it. */
+export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lecture' }> }) {
+  const { id } = page
+  const open = useLecture()
+  const lecture = (open.id === id ? open.lecture : undefined) ?? page.lecture
+  const current = open.id === id ? open.screen : undefined
+  const screens = listLectureScreens(lecture)
+  const isStarted = current !== undefined && countScreensBefore(lecture, current) > 0
+  useTimelineKeyboardShortcuts(
+    useMemo(() => ({ forward: () => continueLecture(lecture, current) }), [lecture, current]),
+  )
+  const setIncluded = (section: number, stop: number, isIncluded: boolean) =>
+    useLecture.setState({ id, lecture: withStopIncluded(lecture, section, stop, isIncluded), screen: current })
   return (
-    <main className={styles.page} tabIndex={-1} data-ready="true" data-lecture={id}>
+    <main className={styles.page} tabIndex={-1} data-ready="true" data-lecture={id.split('/')[0]}>
       <SharedSvgDefs />
-      <section className={styles.opening}>
-        <p>
-          {lecture.title}: {lecture.about}
-        </p>
-        <h1>{currentStop?.question}</h1>
-        <p>
-          <button type="button" className={styles.start} onClick={() => startAt(currentStop)}>
+      <header className={styles.opening}>
+        <div>
+          <h1>{lecture.title}</h1>
+          {lecture.summary && <p className={styles.summary}>{lecture.summary}</p>}
+          <p className={styles.count} role="status">
+            {formatCount(countIncludedStops(lecture), 'stop')}, {formatCount(screens.length, 'screen')}. A stop is one
+            run or page. Each press of → shows the next screen.
+          </p>
+        </div>
+        <div className={styles.actions}>
+          <Button weight="solid" onClick={() => presentLecture(lecture)}>
             <Play size={16} fill="currentColor" aria-hidden="true" />
-            {currentIndex === 0 ? 'Start' : 'Continue'}
-          </button>
-          {currentStop !== stops[0] && (
-            <button type="button" className={styles.again} onClick={() => startAt(stops[0])}>
-              Start from the beginning
-            </button>
+            Present
+          </Button>
+          {isStarted && (
+            <Button onClick={() => presentLecture(lecture, current)}>
+              Continue at screen {Math.min(countScreensBefore(lecture, current) + 1, screens.length)}
+            </Button>
           )}
-          {currentStop?.slides && <span className={styles.slides}>{currentStop.slides}</span>}
-        </p>
-        <button type="button" className={styles.find} onClick={() => useDialogs.getState().show('palette')}>
-          <Search size={16} aria-hidden="true" />
-          Search topics or slides
-          <kbd>/</kbd>
-        </button>
-        <button type="button" className={styles.again} onClick={() => useDialogs.getState().show(`slides:${id}`)}>
-          Export as PowerPoint…
-        </button>
-      </section>
-      <ol className={styles.sections} aria-label={`Contents of ${lecture.title}`}>
-        {stops.map((stop, i) => (
-          <li
-            key={`${stop.rows.join()} ${stop.question}`}
-            data-tense={i < currentIndex ? 'past' : i === currentIndex ? 'now' : 'future'}
-          >
-            <StopCard stop={stop} isNow={i === currentIndex} onOpen={() => startAt(stop)} />
-          </li>
-        ))}
-      </ol>
+          <Button onClick={() => void editLecture(lecture)}>
+            <Pencil size={16} aria-hidden="true" />
+            Edit
+          </Button>
+          <Button title="Copy a link to this lecture" onClick={() => copyLectureLink(lecture)}>
+            <Link size={16} aria-hidden="true" />
+            Share
+          </Button>
+          <Button onClick={() => openLectureExport(lecture)}>
+            <Download size={16} aria-hidden="true" />
+            Export…
+          </Button>
+        </div>
+      </header>
+      {lecture.sections.map((section, i) => (
+        <LectureSectionOverview
+          key={i}
+          section={section}
+          number={i + 1}
+          screenCount={screens.filter((screen) => screen.section === i).length}
+          currentStop={current?.section === i ? current.stop : undefined}
+          onOpen={(stop) => openLectureAt(lecture, { section: i, stop, keyStep: 0 })}
+          onInclude={(stop, isIncluded) => setIncluded(i, stop, isIncluded)}
+        />
+      ))}
     </main>
   )
 }
 
-function StopCard({ stop, isNow, onOpen }: { stop: LectureItemSpec; isNow: boolean; onOpen: () => void }) {
-  const { chapter, slides, question } = stop
-  const picture = pictures[formatLectureItemPath(stop)]
-  const { width, height } = LECTURE_ITEM_THUMBNAIL_SIZE
-  const card = (
-    <>
-      <span className={styles.head}>
-        {chapter && <b>{chapter}</b>} {slides}
-      </span>
-      <span className={styles.frame}>
-        {picture ? (
-          <svg
-            viewBox={`0 0 ${width} ${height}`}
-            aria-hidden="true"
-            // biome-ignore lint/security/noDangerouslySetInnerHtml: the build generates this markup, and it contains no user input
-            dangerouslySetInnerHTML={{ __html: picture.svg }}
-          />
-        ) : (
-          <span>Interactive page</span>
-        )}
-      </span>
-      <span className={styles.dots} aria-hidden="true">
-        {Array.from({ length: picture?.beats || 1 }, (_, i) => (
-          <i key={i} />
-        ))}
-      </span>
-      <span className={styles.question}>
-        {question} {picture && <small>{formatCountWithSeparators(picture.beats, 'key step')}</small>}
-      </span>
-    </>
-  )
-  return (
-    <button type="button" className={styles.stop} aria-current={isNow ? 'step' : undefined} onClick={onOpen}>
-      {card}
-    </button>
-  )
+/** → opens the screen that was shown last. The P key also calls this, after it has switched on presenter mode. */
+function continueLecture(lecture: LectureDocument, screen = listLectureScreens(lecture)[0]): void {
+  if (screen === undefined) useView.getState().present(false)
+  else openLectureAt(lecture, screen)
+}
+
+function copyLectureLink(lecture: LectureDocument): void {
+  const link = formatLectureLink(lecture)
+  if (!isLectureLinkTooLong(link)) void copyAndNotify('link', link, `“${lecture.title}”`)
+  else showErrorNotice('This lecture is too large for a link', ['Export it as a lecture file and share the file.'])
 }

@@ -1,30 +1,48 @@
+import outlines from 'virtual:lecture-outlines'
+import type { LectureDocument, LectureScreen } from '../../engine/lecture/lecture.ts'
+import { showLoadErrorNotice } from '../../store/notices.ts'
 import { type AppCommand, defineCommand } from '../commands/appCommand.ts'
-import { createDialogOpener } from '../dialogs/dialogStore.ts'
-import { type LectureItemSpec, lectures } from './lectures.ts'
-import { startLectureAt } from './startLectureAt.ts'
+import { openLectureExport } from '../export/openLectureExport.ts'
+import { useLecture } from './lectureStore.ts'
+import { loadBuiltInLecture } from './loadLecture.ts'
+import { openLectureAt } from './presentLecture.ts'
+
+/** Calls `use` with a built-in lecture. If that lecture is open, it keeps the stops that the user has ticked. */
+function withLecture(id: string, use: (lecture: LectureDocument) => void): void {
+  const open = useLecture.getState()
+  if (open.id === id && open.lecture !== undefined) use(open.lecture)
+  else loadBuiltInLecture(id).then(use, () => showLoadErrorNotice('the lecture'))
+}
 
 /**
- * The palette commands for lectures: one to export each lecture, and one to open each item (run or page) in it. The
- * user can search for an item by its question, chapter, slide numbers or scenario name.
+ * The palette commands for the built-in lectures: one to export each lecture, and one to open each stop. The user can
+ * search for a stop by its title, question, section, slide numbers or scenario name.
  */
-export const lectureCommands: readonly AppCommand[] = lectures.flatMap((lecture) => [
-  defineCommand('lectures', `slides-${lecture.id}`, {
-    title: `${lecture.title} as PowerPoint slides`,
-    keywords: 'pptx export download',
-    run: createDialogOpener(`slides:${lecture.id}`),
+export const lectureCommands: readonly AppCommand[] = outlines.flatMap(({ id, title, sections }) => [
+  defineCommand('lectures', `slides-${id}`, {
+    title: `Export ${title}…`,
+    keywords: 'PowerPoint slides pptx PDF handout download',
+    run: () => withLecture(id, openLectureExport),
   }),
-  ...lecture.stops.map((stop, i) =>
-    defineCommand('lectures', `${lecture.id}-${i}-${stop.place.name}`, {
-      title: `${lecture.title}: ${stop.question}`,
-      keywords: [formatSlideKeywords(stop), stop.chapter, stop.place.name, ...stop.rows].join(' '),
-      run: () => void startLectureAt(lecture, stop),
+  ...sections.flatMap((section, i) =>
+    section.stops.map((stop, j) => {
+      const name = String(stop.scenario ?? stop.page?.split('/')[1] ?? '')
+      const screen: LectureScreen = { section: i, stop: j, keyStep: 0 }
+      return defineCommand('lectures', `${id}-${i}-${j}-${name}`, {
+        title: `${title}: ${stop.question ?? stop.title}`,
+        keywords: [formatSlideKeywords(stop.slides), section.title, stop.title, name, ...(stop.figures ?? [])].join(
+          ' ',
+        ),
+        run: () => withLecture(id, (lecture) => openLectureAt(lecture, screen)),
+      })
     }),
   ),
 ])
 
 /** Lists every slide number, so that a search for "slide 20" also finds "slides 15 to 28". */
-function formatSlideKeywords({ slideRange }: LectureItemSpec): string {
-  if (slideRange === undefined) return ''
-  const [first, last] = slideRange
-  return Array.from({ length: last - first + 1 }, (_, i) => `slide ${first + i}`).join(' ')
+function formatSlideKeywords(slides = ''): string {
+  // Numbers after a colon or in a formula are not slide numbers.
+  const numbers = (slides.replace(/[:=].*/, '').match(/\d+/g) ?? []).map(Number)
+  const [first, last] = [Math.min(...numbers), Math.max(...numbers)]
+  return Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => `slide ${first + i}`).join(' ')
 }

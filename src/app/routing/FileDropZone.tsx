@@ -5,7 +5,7 @@ import styles from './FileDropZone.module.css'
 import { openFirstFile, setFileInput } from './scenarioFiles.ts'
 
 /**
- * Accepts scenario files, text files, and histories of reads and writes. The user can drop a file anywhere on the page,
+ * Accepts scenarios, lectures, text files, and histories of reads and writes. The user can drop a file anywhere on the page,
  * or choose it in the file picker (see `openFilePicker`). Render this component once per page.
  */
 export function FileDropZone() {
@@ -29,7 +29,7 @@ export function FileDropZone() {
         <div className={styles.target}>
           <div className={styles.frame}>
             <FileJson size={32} aria-hidden="true" />
-            <p>Drop a scenario file, a history to check, or a text file for word count</p>
+            <p>Drop a scenario or lecture file, a history to check, or a text file for word count</p>
           </div>
         </div>
       )}

@@ -10,8 +10,10 @@ import { formatLink, MAX_LINK_LENGTH } from '../../store/url/link.ts'
 import { repairLinkPath } from '../../store/url/repairLinkPath.ts'
 import { type PageRoute, useView } from '../../store/view.ts'
 import { combineCleanups, listenToWindow } from '../../ui/dom/listenToWindow.ts'
+import { LECTURE_POSITION_KEY } from '../lecture/lectureStore.ts'
 import { loadLabRunPage, loadLabWithContents } from '../shell/labLoaders.ts'
-import { type LinkTarget, loadLinkTarget } from './linkTarget.ts'
+import { type LinkOpeningError, type LinkTarget, loadLinkTarget } from './linkTarget.ts'
+import { formatPagePath } from './pagePath.ts'
 import { startNavigation } from './pendingNavigation.ts'
 
 /** The home page does not need this code, so it stays out of the first load. */
@@ -21,7 +23,7 @@ const loadLinkDisplay = () => import('./showLinkTarget.ts')
 const URL_WRITE_INTERVAL_ms = 300
 
 const HOME_PATH = '/'
-const LECTURE_PATH = /^\/(lecture-[12])$/
+const LECTURE_PATH = /^\/lecture(?:-[12])?(?:\/|$)/
 
 /**
  * Keeps the URL and the session in sync, in both directions. Moving within a run replaces the current history entry.
@@ -44,6 +46,8 @@ export class UrlSync {
   #loading = false
   /** True while this class changes the session itself, so that it ignores its own changes. */
   #isApplyingUrl = false
+  /** True while `replaceView` changes the session. It writes the URL once, at the end. */
+  #isReplacingView = false
   #warned: Scenario | undefined
   /** Set if the open scenario is too large for a link. `path` is the short placeholder that the URL shows instead. */
   #unlinked: { readonly path: string; readonly scenario: Scenario } | undefined
@@ -75,7 +79,12 @@ export class UrlSync {
         this.#onRunChange(opened)
       }),
       usePlayer.subscribe(({ steppingMode }, before) => {
-        if (steppingMode !== before.steppingMode && !this.#loading && useView.getState().page === undefined)
+        if (
+          steppingMode !== before.steppingMode &&
+          !this.#loading &&
+          !this.#isReplacingView &&
+          useView.getState().page === undefined
+        )
           this.#writeSoon()
       }),
       useView.subscribe(({ page, lens }, before) => {
@@ -83,7 +92,29 @@ export class UrlSync {
         if (getPageKey(page) !== getPageKey(before.page)) useNotices.getState().clearPageNotices()
       }),
     )
-    void this.#open(getPathFromUrl())
+    const openUrl = () => this.#open(getPathFromUrl())
+    if (!hasStoredLecture()) void openUrl()
+    else void import('../lecture/restoreLecture.ts').then(({ restoreLecture }) => restoreLecture(openUrl), openUrl)
+  }
+
+  /** Lets `show` open any run or page, and then writes the result to the current history entry. */
+  async replaceView(show: () => Promise<void>): Promise<void> {
+    const navigationId = ++this.#navigationId
+    clearTimeout(this.#writeTimer)
+    this.#writeTimer = undefined
+    this.#loading = false
+    this.#isReplacingView = true
+    await show()
+    if (navigationId !== this.#navigationId) return
+    this.#isReplacingView = false
+    const { page } = useView.getState()
+    this.#syncedRun = useSession.getState().opened
+    if (page === undefined) return this.#syncedRun && this.#write('replace', this.#syncedRun)
+    try {
+      this.#replace(formatPagePath(page))
+    } catch {
+      // The browser is throttling URL updates. The next screen writes the URL again.
+    }
   }
 
   stop(): void {
@@ -118,18 +149,17 @@ export class UrlSync {
   async #openPath(found: string): Promise<void> {
     const navigationId = ++this.#navigationId
     this.#requestedPath = found
+    this.#isReplacingView = false
     clearTimeout(this.#writeTimer)
     this.#writeTimer = undefined
     const path = found.length > MAX_LINK_LENGTH ? found : repairLinkPath(found)
     if (path === HOME_PATH) return this.#openHome()
-    const lecture = LECTURE_PATH.exec(path)?.[1]
-    if (lecture !== undefined) return this.#openPage({ kind: 'lecture', id: lecture }, path)
     if (this.#restoreUnlinkedRun(path)) return
     this.#loading = true
-    const page = await this.#findLabPage(path)
+    const page = await (LECTURE_PATH.test(path) ? loadLecturePage(path) : this.#findLabPage(path))
     if (navigationId !== this.#navigationId) return
-    if (page !== undefined) return this.#openPage(page, path)
-    const target = await loadLinkTarget(path, this.#labs)
+    if (page !== undefined && 'kind' in page) return this.#openPage(page, path)
+    const target = page ?? (await loadLinkTarget(path, this.#labs))
     if (navigationId !== this.#navigationId) return
     const shown = 'title' in target ? target : await this.#showTarget(target, navigationId)
     if (navigationId !== this.#navigationId) return
@@ -232,7 +262,7 @@ export class UrlSync {
   // ---- From the session to the URL
 
   #onRunChange(opened: LoadedRun | undefined): void {
-    if (opened === undefined || this.#isApplyingUrl) return
+    if (opened === undefined || this.#isApplyingUrl || this.#isReplacingView) return
     const before = this.#syncedRun
     const isOtherRun =
       before === undefined ||
@@ -269,7 +299,8 @@ export class UrlSync {
     this.flush()
     this.#layer = layer
     const { opened } = useSession.getState()
-    if (opened === undefined || this.#isApplyingUrl || useView.getState().page !== undefined) return
+    if (opened === undefined || this.#isApplyingUrl || this.#isReplacingView || useView.getState().page !== undefined)
+      return
     this.#syncedRun = opened
     this.#write('push', opened)
   }
@@ -311,6 +342,21 @@ export class UrlSync {
   }
 }
 
+function loadLecturePage(path: string): Promise<PageRoute | LinkOpeningError> {
+  return import('../lecture/lectureRoute.ts').then(
+    ({ loadLectureRoute }) => loadLectureRoute(path),
+    () => ({ title: 'Could not load the lecture', lines: ['Check your connection.'], canRetry: true }),
+  )
+}
+
+function hasStoredLecture(): boolean {
+  try {
+    return sessionStorage.getItem(LECTURE_POSITION_KEY) !== null
+  } catch {
+    return false
+  }
+}
+
 function getPathFromUrl(): string {
   const path = location.hash.slice(1)
   return path === '' ? HOME_PATH : path
@@ -319,5 +365,5 @@ function getPathFromUrl(): string {
 /** Identifies a page, ignoring its URL state. Returns undefined while a run is shown. */
 function getPageKey(page: PageRoute | undefined): string | undefined {
   if (page === undefined || page.kind === 'home') return page?.kind
-  return page.kind === 'lab' ? `${page.lab}/${page.id}` : page.id
+  return page.kind === 'lab' ? `${page.lab}/${page.id}` : formatPagePath(page)
 }

@@ -1,13 +1,16 @@
 import { useEffect } from 'react'
 import type { Lab } from '../../labs/lab.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
+import { isLecturePreview } from '../../store/embedded.ts'
 import { showErrorNotice, showInfoNotice } from '../../store/notices.ts'
 import { steppingModeForLink } from '../../store/player/steppingMode.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import { formatLink } from '../../store/url/link.ts'
-import { type PageRoute, useView } from '../../store/view.ts'
+import { useView } from '../../store/view.ts'
 import { navigateToPath, setUrlWriterBeforeNavigation } from './openPath.ts'
+import { formatPagePath } from './pagePath.ts'
+import { startNavigation } from './pendingNavigation.ts'
 import { UrlSync } from './UrlSync.ts'
 
 let sync: UrlSync | undefined
@@ -15,6 +18,8 @@ let sync: UrlSync | undefined
 /** Opens the current URL and then keeps the URL in sync with the page. Call it once, in the top-level component. */
 export function useUrlSync(labs: readonly Lab[]): void {
   useEffect(() => {
+    // A preview shares the browser's history with the window around it, so it has no URL of its own.
+    if (isLecturePreview) return
     const started = new UrlSync(labs)
     sync = started
     setUrlWriterBeforeNavigation(() => started.flush())
@@ -33,6 +38,16 @@ export const openBuiltInScenario = (lab: string, name: string): void => navigate
 export const openLabPage = (lab: string, id: string, rest = ''): void =>
   navigateToPath(`/${lab}/${id}${rest === '' ? '' : `/${rest}`}`)
 
+/** Lets `show` open another run or page without a new history entry. `isCurrent` turns false at the next navigation. */
+export const replaceView = (show: (isCurrent: () => boolean) => Promise<void>): Promise<void> =>
+  startNavigation((isCurrent) => sync?.replaceView(() => show(isCurrent)) ?? show(isCurrent))
+
+/** Makes the Back button return to the current view after a `replaceView`. */
+export function addHistoryEntry(): void {
+  sync?.flush()
+  if (sync !== undefined) history.pushState(null, '', location.href)
+}
+
 /** Saves the state of a lab page in the URL without adding a history entry. */
 export function savePageStateInUrl(lab: string, id: string, rest: string): void {
   sync?.savePageState(lab, id, rest)
@@ -48,11 +63,6 @@ export function getCurrentLink(): string | undefined {
   const path =
     page === undefined ? opened && formatLink(opened, lens?.id, steppingModeForLink(opened)) : formatPagePath(page)
   return path === undefined ? undefined : toAbsoluteLink(path)
-}
-
-function formatPagePath(page: PageRoute): string {
-  if (page.kind === 'lab') return ['', page.lab, page.id, ...(page.rest === '' ? [] : [page.rest])].join('/')
-  return page.kind === 'home' ? '/' : `/${page.id}`
 }
 
 /** Returns the absolute URL for a path. The URL always opens the full app, never the embedded player. */
@@ -107,7 +117,8 @@ async function copyForCurrentStep(
 export const copyPageLink = (description: string) =>
   copyAndNotify('link', getCurrentLink() ?? location.href, description)
 
-async function copyAndNotify(itemName: string, text: string, description: string): Promise<void> {
+/** Copies a text to the clipboard. The confirmation uses `description` to say what the text opens. */
+export async function copyAndNotify(itemName: string, text: string, description: string): Promise<void> {
   try {
     await navigator.clipboard.writeText(text)
     showInfoNotice(`Copied the ${itemName}`, [

@@ -1,3 +1,4 @@
+import { looksLikeLectureFile } from '../../engine/lecture/parseLectureFile.ts'
 import { type ScenarioParseResult, validateScenario } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { formatErrorLines } from '../../engine/scenario/validationError.ts'
@@ -37,10 +38,14 @@ export async function openFile(file: File, others: readonly File[], isCurrent: (
   } catch (error) {
     return showError([
       (error as Error).message,
-      'Choose a scenario file (such as join.json), a text file, or a history of reads and writes.',
+      'Choose a scenario file (such as join.json), a lecture file, a text file, or a history of reads and writes.',
     ])
   }
   try {
+    if (looksLikeLectureFile(text)) {
+      const errors = await (await import('../lecture/lectureRoute.ts')).openLectureFile(text, isCurrent)
+      return errors.length > 0 && isCurrent() ? showError(errors) : undefined
+    }
     parsed = (await findPageForText(file.name, text)) ?? (await parseScenarioOrText(file, text))
   } catch (error) {
     return showError([

@@ -29,7 +29,10 @@ function formatDocumentTitle(
   lab: LabWithContents | undefined,
   scenario: string | undefined,
 ): string {
-  if (shown?.kind === 'lecture') return `${shown.id.replace('lecture-', 'Lecture ')} · Clusterscope`
+  if (shown?.kind === 'lecture') return `${shown.lecture.title} · Clusterscope`
+  if (shown?.kind === 'section') {
+    return `${shown.lecture.sections[shown.section]?.title} · ${shown.lecture.title} · Clusterscope`
+  }
   const page = shown?.kind === 'lab' ? lab?.pages.find(({ id }) => id === shown.id)?.title : scenario
   const names = shown?.kind === 'home' || lab === undefined ? [] : [page, lab.title]
   return [...names.filter(Boolean), 'Clusterscope'].join(' · ')

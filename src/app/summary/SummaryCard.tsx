@@ -6,7 +6,7 @@ import { summarizeRun } from '../../scene/runSummary.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import { Button } from '../../ui/controls/Button.tsx'
-import { adjacentLectureItem, stepThroughLecture, useLecture } from '../lecture/lectureStore.ts'
+import { isInLecture, stepThroughLecture, useLecture } from '../lecture/lectureStore.ts'
 import { navigateToPath } from '../routing/openPath.ts'
 import { LabContext } from '../run-page/labContext.ts'
 import styles from './SummaryCard.module.css'
@@ -49,15 +49,15 @@ function Outcome({ opened: { recording, protocol, scenario }, views }: { opened:
 
 /** During a lecture, the button continues the lecture instead of opening the next topic. */
 function NextButton({ next }: { next: LessonLink }) {
-  const hasNextLectureItem = useLecture(() => adjacentLectureItem(1) !== undefined)
+  const continuesLecture = useLecture(isInLecture)
   return (
     <Button
       weight="solid"
       className={styles.next}
-      onClick={() => (hasNextLectureItem ? stepThroughLecture(1) : navigateToPath(next.path))}
+      onClick={() => (continuesLecture ? stepThroughLecture(1) : navigateToPath(next.path))}
       data-next-topic
     >
-      {hasNextLectureItem ? 'Continue the lecture' : `Next: ${next.title}`}
+      {continuesLecture ? 'Continue the lecture' : `Next: ${next.title}`}
       <ArrowRight size={16} aria-hidden="true" />
     </Button>
   )

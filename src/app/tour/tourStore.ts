@@ -50,7 +50,7 @@ export function syncTourWithSession(): () => void {
     const isTourRun = source.builtIn === TOUR_SCENARIO && branch === 0 && !presenting
     const { reached } = useTour.getState()
     const { isNewcomer } = usePreferences.getState()
-    if (!isTourRun || useLecture.getState().lecture !== undefined) endTour()
+    if (!isTourRun || useLecture.getState().isActive) endTour()
     else if (isNewcomer && cursor === 0) useTour.setState({ reached: 0, fresh: [] })
     else if (reached !== undefined && hasMoved) advanceTour(reached, cursor)
     // The tour is shown only once, and never to a user who started with another run.

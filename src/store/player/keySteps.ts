@@ -2,12 +2,14 @@ import type { Sentence } from '../../engine/kernel/role.ts'
 import { narrateStepAsText } from '../../engine/record/narrate.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { doAllResultChecksPass, resultSnapshotOfFrame } from '../../engine/run/runFacts.ts'
+import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import { deriveKeySteps, stepsShowingEffectOfAction } from '../../scene/derivedKeySteps.ts'
 import { type LocatedKeyStep, locateKeySteps, parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
 import { isEmbedded } from '../embedded.ts'
 import { getCachedBuiltInScenario, hasKeyStepsOfOriginal } from '../loading/builtInScenarios.ts'
 import { producesSameRun } from '../session/editDescription.ts'
 import { builtInScenarioNameOf, type LoadedRun } from '../session/openRun.ts'
+import { type LectureKeySteps, lectureKeyStepsOf } from './lectureKeySteps.ts'
 
 /** A run with more steps than this opens in Key steps mode. */
 export const MAX_SHORT_RUN_STEPS = 25
@@ -17,6 +19,7 @@ const DEFAULT_KEY_STEPS = 8
 interface CacheEntry {
   readonly length: number
   readonly isRecording: boolean
+  readonly lecture: LectureKeySteps | undefined
   readonly beats: readonly LocatedKeyStep[]
 }
 
@@ -32,22 +35,36 @@ const canDerive = ({ scenario }: LoadedRun) => !isEmbedded && scenario.goal === 
 
 /** Whether the run has key steps, or will have them once it is recorded. */
 export function hasKeySteps(opened: LoadedRun): boolean {
+  if (lectureKeyStepsOf(opened) !== undefined) return true
   return Boolean(opened.scenario.beats?.length) || (canDerive(opened) && opened.length > MAX_SHORT_RUN_STEPS)
 }
 
 /**
- * Returns the key steps in the recorded part of a run. They normally come from the scenario file. If the file has none,
- * or if the user changed the run, they are chosen automatically.
+ * Returns the key steps in the recorded part of a run. They normally come from the lecture's stop or from the scenario
+ * file. If the file has none, or if the user changed the run, they are chosen automatically.
  */
 export function keyStepsOfRun(opened: LoadedRun): readonly LocatedKeyStep[] {
   if (!hasKeySteps(opened)) return NONE
   const { scenario, recording, length, isRecording } = opened
+  const lecture = lectureKeyStepsOf(opened)
   const known = cache.get(recording)
-  if (known?.length === length && known.isRecording === isRecording) return known.beats
-  const written = locateKeySteps(recording, scenario.beats ?? [], !isRecording)
-  const beats = canDerive(opened) && !isWrittenForRun(opened) ? adaptKeySteps(opened, written) : written
-  cache.set(recording, { length, isRecording: isRecording, beats })
+  if (known?.length === length && known.isRecording === isRecording && known.lecture === lecture) return known.beats
+  const listed = lecture?.stop.beats ?? scenario.beats ?? []
+  const located = locateKeySteps(recording, listed, !isRecording)
+  const written = lecture === undefined ? located : keepOnePerStep(located, lecture.current)
+  const isWritten = lecture === undefined ? isWrittenForRun(opened) : opened.branch === 0
+  const beats = canDerive(opened) && !isWritten ? adaptKeySteps(opened, listed, written) : written
+  cache.set(recording, { length, isRecording, lecture, beats })
   return beats
+}
+
+/** Where several key steps show the same step, keeps `preferred` or else the first of them. */
+function keepOnePerStep(located: readonly LocatedKeyStep[], preferred: ScenarioKeyStep | undefined): LocatedKeyStep[] {
+  const byStep = new Map<number, LocatedKeyStep>()
+  for (const keyStep of located) {
+    if (keyStep.beat === preferred || !byStep.has(keyStep.step)) byStep.set(keyStep.step, keyStep)
+  }
+  return [...byStep.values()]
 }
 
 /**
@@ -65,11 +82,19 @@ function isWrittenForRun({ scenario, branch }: LoadedRun): boolean {
  * In an edited built-in scenario, the written headlines are replaced by the ordinary narration. A headline could be
  * wrong even if its checks pass.
  */
-function adaptKeySteps(opened: LoadedRun, written: readonly LocatedKeyStep[]): readonly LocatedKeyStep[] {
+function adaptKeySteps(
+  opened: LoadedRun,
+  listed: readonly ScenarioKeyStep[],
+  written: readonly LocatedKeyStep[],
+): readonly LocatedKeyStep[] {
   const { scenario, protocol, recording, isRecording, length } = opened
   const actions = userActionSteps(opened)
   const original = getCachedBuiltInScenario(scenario.basedOn)
-  const isEdited = original !== undefined && hasKeyStepsOfOriginal(scenario) && !producesSameRun(scenario, original)
+  const isEdited =
+    listed === scenario.beats &&
+    original !== undefined &&
+    hasKeyStepsOfOriginal(scenario) &&
+    !producesSameRun(scenario, original)
   const derive = (step: number, at = ''): LocatedKeyStep => {
     const event = recording.step(step)
     const claim = event === undefined ? scenario.title : narrateStepAsText(event, protocol)
@@ -86,7 +111,7 @@ function adaptKeySteps(opened: LoadedRun, written: readonly LocatedKeyStep[]): r
       !actions.includes(step) && doAllResultChecksPass(beat, resultSnapshotOfFrame(protocol, recording.frame(step))),
   )
   const start =
-    written.find(({ beat }) => beat === scenario.beats?.[0])?.step ??
+    written.find(({ beat }) => beat === listed[0])?.step ??
     recording.milestones.find(({ kind }) => kind === protocol.narration?.lessonStartsAt)?.step ??
     0
   const minimum = length > MAX_SHORT_RUN_STEPS ? MIN_KEY_STEPS : 0
@@ -97,7 +122,7 @@ function adaptKeySteps(opened: LoadedRun, written: readonly LocatedKeyStep[]): r
       ...actions.flatMap((at) => stepsShowingEffectOfAction(recording, at)),
     ],
     preferred: written.map(({ step }) => step),
-    target: Math.max(minimum, scenario.beats?.length || DEFAULT_KEY_STEPS),
+    target: Math.max(minimum, listed.length || DEFAULT_KEY_STEPS),
     minimum,
   })
   const reused = kept.map(reuse)

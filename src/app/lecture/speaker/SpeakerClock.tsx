@@ -2,14 +2,13 @@ import { useEffect, useState } from 'react'
 import { create } from 'zustand'
 import { createJSONStorage, persist } from 'zustand/middleware'
 import { Button } from '../../../ui/controls/Button.tsx'
-import type { PresentationState } from './presentationState.ts'
 import styles from './SpeakerView.module.css'
 import {
-  computeKeyStepProgress,
   computeTimeAheadOfSchedule,
   formatElapsedTime,
   formatTimeAheadOfSchedule,
   formatTimeOfDay,
+  type ScreenProgress,
 } from './schedule.ts'
 
 /** The planned length of the lecture in minutes. It is stored for this window only. */
@@ -21,12 +20,10 @@ const MINUTE_ms = 60_000
 const MAX_PLANNED_MINUTES = 600
 
 /** Shows the elapsed time, the time of day, and whether the lecture is on schedule. */
-export function SpeakerClock({ shown }: { shown: PresentationState | undefined }) {
+export function SpeakerClock({ progress }: { progress: ScreenProgress | undefined }) {
   const now = useNow()
-  const countKeySteps = useKeyStepCounts()
-  const progress = shown && countKeySteps && computeKeyStepProgress(shown, countKeySteps)
   const [start, setStart] = useState({ at_ms: now, done: progress?.done })
-  // A lecture may resume in the middle. Key steps from an earlier session do not count toward this session's time.
+  // A lecture may resume in the middle. Screens from an earlier session do not count toward this session's time.
   if (start.done === undefined && progress !== undefined) setStart({ ...start, done: progress.done })
   const { minutes } = usePlannedDuration()
   const planned_ms = minutes * MINUTE_ms
@@ -85,16 +82,4 @@ function useNow(): number {
     return () => clearInterval(timer)
   }, [])
   return now
-}
-
-/**
- * Returns a function that maps the path of a lecture item to its number of key steps. Returns undefined until these
- * numbers are loaded.
- */
-function useKeyStepCounts(): ((path: string) => number) | undefined {
-  const [counts, setCounts] = useState<Readonly<Record<string, { readonly beats: number }>>>()
-  useEffect(() => {
-    void import('virtual:lecture-pictures').then(({ default: pictures }) => setCounts(pictures))
-  }, [])
-  return counts && ((path) => counts[path]?.beats ?? 1)
 }

@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
+import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { parseKeyStepHeadline } from '../../../scene/keyStepClaims.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
@@ -7,43 +8,50 @@ import { KeyCaps } from '../../commands/KeyCaps.tsx'
 import { findCommandForKeyEvent, trackPointerOrKeyboardUse } from '../../commands/keyEvents.ts'
 import { QrCode } from '../../dialogs/QrCode.tsx'
 import { useApplyTheme } from '../../shell/useTheme.ts'
+import { LectureScreenPreview } from '../LectureScreenPreview.tsx'
 import { LECTURE_END_TITLE } from '../lectureStore.ts'
 import {
   buildSpeakerOutline,
   countReachedKeySteps,
-  findNextKeyStepOrLectureItem,
+  describeNextScreen,
   type PresentationState,
 } from './presentationState.ts'
 import { SpeakerClock } from './SpeakerClock.tsx'
 import styles from './SpeakerView.module.css'
+import { computeScreenProgress, type ScreenProgress } from './schedule.ts'
 import { type PresentationConnection, usePresentationWindow } from './usePresentationWindow.ts'
 
 /** The preview of the presentation window is rendered at this width and then scaled down. */
 const PRESENTATION_WIDTH_px = 1920
 
+const NEXT_PREVIEW_TITLE = 'Preview of the next step'
+
 interface PresentationMirrorProps {
   name: string
   link: string | undefined
   isAhead?: boolean
+  /** In a lecture, the iframe gets its first screen from the presentation window, and needs no link. */
+  isInLecture?: boolean
 }
 
 /** A scaled-down iframe that shows the current or the next step of the presentation window. */
-function PresentationMirror({ name, link, isAhead = false }: PresentationMirrorProps) {
+function PresentationMirror({ name, link, isAhead = false, isInLecture = false }: PresentationMirrorProps) {
   const box = useRef<HTMLDivElement>(null)
   const width = useElementSize(box)?.width ?? 0
   // Set the URL only once. After that, the iframe follows the presentation window by itself.
   const [initialUrl] = useState(
-    () => `?follow=${name}${isAhead ? '&ahead' : ''}${link === undefined ? '' : new URL(link).hash}`,
+    () =>
+      `?follow=${name}${isAhead ? '&ahead' : ''}${link === undefined || (isInLecture && link.includes('#/lecture')) ? '' : new URL(link).hash}`,
   )
   return (
     <div className={styles.mirror} ref={box}>
       <iframe
-        title={isAhead ? 'Preview of the next step' : 'Audience view'}
+        title={isAhead ? NEXT_PREVIEW_TITLE : 'Audience view'}
         src={initialUrl}
         inert
         style={{ transform: `scale(${width / PRESENTATION_WIDTH_px})` }}
       />
-      {link === undefined && <p>This run is too large to preview here.</p>}
+      {link === undefined && !isInLecture && <p>This run is too large to preview here.</p>}
     </div>
   )
 }
@@ -51,7 +59,8 @@ function PresentationMirror({ name, link, isAhead = false }: PresentationMirrorP
 /** The speaker view, for a second screen. It shows the audience's view, the notes, the next key step and a timer. */
 export function SpeakerView() {
   useApplyTheme()
-  const { name, shown, run } = usePresentationWindow()
+  const { name, shown, lecture, run } = usePresentationWindow()
+  const progress = lecture && shown?.position && computeScreenProgress(lecture, shown.position.screen)
   useForwardedKeys(run)
   useEffect(() => {
     document.title = 'Speaker view · Clusterscope'
@@ -60,20 +69,22 @@ export function SpeakerView() {
     <main className={styles.speaker} data-ready={shown !== undefined}>
       <h1 className="visually-hidden">Speaker view</h1>
       <div className={styles.stage}>
-        <SpeakerHeader shown={shown} />
+        <SpeakerHeader shown={shown} progress={progress} />
         <div className={styles.screen}>
           {name === undefined ? (
             <NoPresentationMessage shown={shown} />
           ) : (
-            shown && <PresentationMirror key={name} name={name} link={shown.link} />
+            shown && (
+              <PresentationMirror key={name} name={name} link={shown.link} isInLecture={shown.position !== undefined} />
+            )
           )}
         </div>
-        {shown && <Notes shown={shown} />}
-        {shown && <KeyStepOutline shown={shown} />}
+        {shown && <Notes shown={shown} lecture={lecture} />}
+        {shown && <KeyStepOutline shown={shown} lecture={lecture} />}
       </div>
       <div className={styles.side}>
-        <SpeakerClock shown={shown} />
-        {shown && <NextPreview shown={shown} name={name} />}
+        <SpeakerClock progress={progress} />
+        {shown && <NextPreview shown={shown} lecture={lecture} name={name} />}
         {shown && <QrSection shown={shown} run={run} />}
         <dl className={styles.keys}>
           {SHORTCUT_HINTS.map(({ keys, words }) => (
@@ -115,12 +126,27 @@ function useForwardedKeys(run: PresentationConnection['run']): void {
   }, [run])
 }
 
-function SpeakerHeader({ shown }: { shown: PresentationState | undefined }) {
-  const { lecture, beats = [], pace } = shown ?? {}
-  const title = shown?.title ?? lecture?.stops[lecture.at]?.question
+interface ShownLectureProps {
+  readonly shown: PresentationState
+  readonly lecture: LectureDocument | undefined
+}
+
+function SpeakerHeader({
+  shown,
+  progress,
+}: {
+  shown: PresentationState | undefined
+  progress: ScreenProgress | undefined
+}) {
+  const { beats = [], pace } = shown ?? {}
   return (
     <p className={styles.head}>
-      <b>{title ?? 'Clusterscope'}</b>
+      <b>{shown?.title ?? 'Clusterscope'}</b>
+      {progress && (
+        <span>
+          Screen {Math.min(progress.done + 1, progress.all)} of {progress.all}
+        </span>
+      )}
       {shown && beats.length > 0 && (
         <>
           <span>
@@ -154,23 +180,26 @@ function Headline({ words }: { words: string }) {
   return <StaticNarration sentence={parseKeyStepHeadline(words, nodes)} toneOf={plainTone} />
 }
 
-function Notes({ shown }: { shown: PresentationState }) {
+function Notes({ shown, lecture }: ShownLectureProps) {
+  const screen = shown.position?.screen
+  const summary = screen && screen.stop === undefined ? lecture?.sections[screen.section]?.summary : undefined
   const beat = shown.beats[countReachedKeySteps(shown) - 1]?.beat
   return (
     <section className={styles.notes} aria-label="Notes" tabIndex={-1}>
       {beat?.question && <p className={styles.ask}>Ask the class: {beat.question}</p>}
       {shown.claim && <StaticNarration sentence={shown.claim} toneOf={plainTone} />}
+      {summary && <p className={styles.say}>{summary}</p>}
       {beat?.notes && <p className={styles.say}>{beat.notes}</p>}
     </section>
   )
 }
 
 /** A row with the key steps of the run, followed by the next item of the lecture. */
-function KeyStepOutline({ shown }: { shown: PresentationState }) {
+function KeyStepOutline({ shown, lecture }: ShownLectureProps) {
   return (
     <ol className={styles.line} aria-label="Key steps">
-      {buildSpeakerOutline(shown).map(({ name, tense, isStop }) => (
-        <li key={name} data-tense={tense} data-stop={isStop} aria-current={tense === 'now' ? 'step' : undefined}>
+      {buildSpeakerOutline(shown, lecture).map(({ name, tense, isStop }, i) => (
+        <li key={i} data-tense={tense} data-stop={isStop} aria-current={tense === 'now' ? 'step' : undefined}>
           <span>{name}</span>
         </li>
       ))}
@@ -178,16 +207,22 @@ function KeyStepOutline({ shown }: { shown: PresentationState }) {
   )
 }
 
-function NextPreview({ shown, name }: { shown: PresentationState; name: string | undefined }) {
-  const next = findNextKeyStepOrLectureItem(shown)
+function NextPreview({ shown, lecture, name }: ShownLectureProps & { name: string | undefined }) {
+  const words = describeNextScreen(shown, lecture)
+  const screen = shown.ahead === undefined ? shown.position?.next : undefined
   return (
     <section className={styles.next} aria-label="Next">
-      <h2>{next?.kind === 'stop' ? 'Next in the lecture' : 'Next key step'}</h2>
+      <h2>{shown.position ? 'Next screen' : 'Next key step'}</h2>
       <div className={styles.coming}>
-        {next ? (
-          <Headline words={next.words} />
+        {words !== undefined ? (
+          <Headline words={words} />
         ) : (
-          <p>{shown.lecture ? LECTURE_END_TITLE : 'There are no more key steps.'}</p>
+          <p>{shown.position ? LECTURE_END_TITLE : 'There are no more key steps.'}</p>
+        )}
+        {lecture !== undefined && screen !== undefined && (
+          <div className={styles.ahead}>
+            <LectureScreenPreview lecture={lecture} screen={screen} title={NEXT_PREVIEW_TITLE} />
+          </div>
         )}
         {name !== undefined && shown.ahead !== undefined && (
           <div className={styles.ahead}>

@@ -1,5 +1,8 @@
+import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
+import { parseKeyStepHeadline } from '../../../scene/keyStepClaims.ts'
 import { getVisibleRun } from '../../../store/activeLayer.ts'
 import { currentKeyStepHeadline, keyStepsOfRun } from '../../../store/player/keySteps.ts'
+import { lectureKeyStepsOf } from '../../../store/player/lectureKeySteps.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
@@ -10,7 +13,8 @@ import { keyboardCommands } from '../../commands/keyCommands.ts'
 import { useDialogs } from '../../dialogs/dialogStore.ts'
 import { useImageCaptureStatus } from '../../export/useImageCaptureStatus.ts'
 import { getCurrentLink, toAbsoluteLink } from '../../routing/links.ts'
-import { adjacentLectureItem, adjacentPageKeyStep, currentPageKeySteps, useLecture } from '../lectureStore.ts'
+import { findAdjacentScreen, findScreenBeyondStop, formatTopicLine } from '../lectureScreens.ts'
+import { isInLecture, stopOfScreen, useLecture } from '../lectureStore.ts'
 import { BROWSER_WINDOW_ID } from './openSpeakerView.ts'
 import type { PresentationState } from './presentationState.ts'
 import { type MirroredViewState, openSpeakerViewChannel } from './speakerChannel.ts'
@@ -21,14 +25,20 @@ import { type MirroredViewState, openSpeakerViewChannel } from './speakerChannel
  */
 export function syncPresentationToSpeakerView(): () => void {
   let hasSubscriber = false
+  let sentLecture: LectureDocument | undefined
   const publish = () => {
-    if (hasSubscriber && !useImageCaptureStatus.getState().isCapturing)
-      channel.send({
-        kind: 'shown',
-        from: BROWSER_WINDOW_ID,
-        shown: getPresentationState(),
-        look: getMirroredViewState(),
-      })
+    const { lecture, isLoading } = useLecture.getState()
+    if (!hasSubscriber || isLoading || useImageCaptureStatus.getState().isCapturing) return
+    // A lecture is large, so it is sent only when it changes or when a window asks.
+    if (lecture !== undefined && lecture !== sentLecture)
+      channel.send({ kind: 'lecture', from: BROWSER_WINDOW_ID, lecture })
+    sentLecture = lecture
+    channel.send({
+      kind: 'shown',
+      from: BROWSER_WINDOW_ID,
+      shown: getPresentationState(),
+      look: getMirroredViewState(),
+    })
   }
   const channel = openSpeakerViewChannel((message) => {
     if (!('to' in message)) return
@@ -36,7 +46,9 @@ export function syncPresentationToSpeakerView(): () => void {
     if (message.to !== BROWSER_WINDOW_ID) return
     if (message.kind === 'run') return runForwardedCommand(message.command)
     hasSubscriber = true
-    if (message.kind === 'present' && useView.getState().page === undefined) useView.getState().present(true)
+    sentLecture = undefined
+    if (message.kind === 'present' && (useView.getState().page === undefined || isInLecture()))
+      useView.getState().present(true)
     publish()
   })
   const leave = () => channel.send({ kind: 'left', from: BROWSER_WINDOW_ID })
@@ -69,32 +81,44 @@ function runForwardedCommand(id: string): void {
 }
 
 function getPresentationState(): PresentationState {
-  const { page } = useView.getState()
-  const opened = page === undefined ? getVisibleRun() : undefined
-  const pageKeySteps = page && currentPageKeySteps()
-  const ahead = findNextPath(opened)
-  return {
-    title: opened?.scenario.title,
+  const run = useView.getState().page === undefined ? getVisibleRun() : undefined
+  const ahead = run && findPathOfNextKeyStep(run)
+  const state: PresentationState = {
+    title: run?.scenario.title,
     link: getCurrentLink(),
     ahead: ahead && toAbsoluteLink(ahead),
     isQrFullScreen: useDialogs.getState().open === 'qr',
     pace: usePlayer.getState().steppingMode,
-    cursor: opened?.cursor ?? pageKeySteps?.now ?? 0,
-    beats: opened ? keyStepsOfRun(opened) : (pageKeySteps?.beats.map((beat, step) => ({ step, beat })) ?? []),
-    claim: opened && currentKeyStepHeadline(opened),
-    lecture: adjacentLectureItem(-1) || adjacentLectureItem(1) ? useLecture.getState() : undefined,
+    cursor: run?.cursor ?? 0,
+    beats: run ? keyStepsOfRun(run) : [],
+    claim: run && currentKeyStepHeadline(run),
+    position: undefined,
+  }
+  const { id, lecture, screen } = useLecture.getState()
+  if (lecture === undefined || screen === undefined || !isInLecture()) return state
+  const title = formatTopicLine(lecture, screen)
+  // A run that the lecturer has changed has its own key steps. The lecture continues after the last of them.
+  if (run !== undefined && (run.branch > 0 || lectureKeyStepsOf(run) === undefined)) {
+    return { ...state, title, position: { id, screen, next: findScreenBeyondStop(lecture, screen, 1) } }
+  }
+  const beats = stopOfScreen(lecture, screen)?.beats ?? []
+  const cursor = screen.keyStep ?? 0
+  const { page } = useView.getState()
+  const pageKeyStep = page?.kind === 'lab' && beats[cursor]?.at === page.rest ? beats[cursor] : undefined
+  return {
+    ...state,
+    title,
+    ahead: undefined,
+    cursor,
+    beats: beats.map((beat, step) => ({ step, beat })),
+    claim: state.claim ?? (pageKeyStep && parseKeyStepHeadline(pageKeyStep.claim, [])),
+    position: { id, screen, next: findAdjacentScreen(lecture, screen, 1) },
   }
 }
 
-/**
- * Returns the path of the next key step of the run or page. If there is none, returns the path of the next lecture
- * item.
- */
-function findNextPath(run: LoadedRun | undefined): string | undefined {
-  const beat = run && keyStepsOfRun(run).find(({ step }) => step > run.cursor)
-  if (beat) return formatLink({ ...run, cursor: beat.step }, undefined, usePlayer.getState().steppingMode)
-  const stop = adjacentLectureItem(1)
-  return adjacentPageKeyStep(1)?.path ?? stop?.beats?.[0]?.path ?? stop?.path
+function findPathOfNextKeyStep(run: LoadedRun): string | undefined {
+  const next = keyStepsOfRun(run).find(({ step }) => step > run.cursor)
+  return next && formatLink({ ...run, cursor: next.step }, undefined, usePlayer.getState().steppingMode)
 }
 
 function getMirroredViewState(): MirroredViewState {

@@ -1,43 +1,30 @@
+import { type LectureDocument, type LectureScreen, listLectureScreens } from '../../../engine/lecture/lecture.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { countReachedKeySteps, type PresentationState } from './presentationState.ts'
+import { countScreensBefore } from '../lectureScreens.ts'
 
 const MINUTE_ms = 60_000
 
-/** The progress through a lecture, counted in key steps. */
-export interface KeyStepProgress {
+/** The progress through a lecture, counted in screens. */
+export interface ScreenProgress {
   readonly done: number
   readonly all: number
 }
 
-/**
- * Returns the completed and total key steps of the lecture, or undefined if no lecture is active. A lecture item
- * without key steps counts as one key step.
- *
- * @param countKeySteps returns the number of key steps of the lecture item with the given path.
- */
-export function computeKeyStepProgress(
-  shown: PresentationState,
-  countKeySteps: (path: string) => number,
-): KeyStepProgress | undefined {
-  if (shown.lecture === undefined) return undefined
-  const { stops, at } = shown.lecture
-  const counts = stops.map(({ path, beats }) => Math.max(1, beats?.length ?? countKeySteps(path)))
-  const sum = (values: readonly number[]) => values.reduce((a, b) => a + b, 0)
-  // The current key step does not count as completed.
-  const doneInStop = Math.min(Math.max(0, countReachedKeySteps(shown) - 1), counts[at] ?? 0)
-  return { done: sum(counts.slice(0, at)) + doneInStop, all: sum(counts) }
+/** Returns the completed and total screens of a lecture. The current screen does not count as completed. */
+export function computeScreenProgress(lecture: LectureDocument, screen: LectureScreen): ScreenProgress {
+  return { done: countScreensBefore(lecture, screen), all: listLectureScreens(lecture).length }
 }
 
 /**
  * Returns how far the speaker is ahead of schedule in milliseconds (negative when behind). The planned time is divided
- * equally among the key steps that remained when the timer started.
+ * equally among the screens that remained when the timer started.
  *
- * @param doneAtStart the key steps completed when the timer started, because a lecture may resume in the middle.
+ * @param doneAtStart the screens completed when the timer started, because a lecture may resume in the middle.
  */
 export function computeTimeAheadOfSchedule(
   elapsed_ms: number,
   planned_ms: number,
-  { done, all }: KeyStepProgress,
+  { done, all }: ScreenProgress,
   doneAtStart: number,
 ): number {
   if (all <= doneAtStart) return 0

@@ -1,3 +1,4 @@
+import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import type { ViewState } from '../../../store/view.ts'
 import type { PresentationState } from './presentationState.ts'
 
@@ -30,6 +31,7 @@ export type SpeakerViewMessage =
       readonly shown: PresentationState
       readonly look: MirroredViewState
     }
+  | { readonly kind: 'lecture'; readonly from: string; readonly lecture: LectureDocument }
   /** An empty `to` addresses all windows. */
   | { readonly kind: 'who' | 'present' | 'show'; readonly to: string }
   | { readonly kind: 'run'; readonly to: string; readonly command: string }

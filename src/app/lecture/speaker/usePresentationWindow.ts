@@ -1,4 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
+import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import type { PresentationState } from './presentationState.ts'
 import { openSpeakerViewChannel, type SpeakerViewChannel } from './speakerChannel.ts'
 
@@ -8,6 +9,8 @@ export interface PresentationConnection {
   readonly name: string | undefined
   /** The last state that the window sent. */
   readonly shown: PresentationState | undefined
+  /** The lecture that is open in the window. */
+  readonly lecture: LectureDocument | undefined
   /** Runs the command with this ID in the presentation window. */
   readonly run: (command: string) => void
 }
@@ -16,6 +19,7 @@ export interface PresentationConnection {
 export function usePresentationWindow(): PresentationConnection {
   const [name, setName] = useState<string>()
   const [shown, setShown] = useState<PresentationState>()
+  const [lecture, setLecture] = useState<LectureDocument>()
   const channel = useRef<SpeakerViewChannel>(undefined)
   useEffect(() => {
     let followed: string | undefined
@@ -32,6 +36,9 @@ export function usePresentationWindow(): PresentationConnection {
       } else if (message.kind === 'shown' && (followed ?? message.from) === message.from) {
         follow(message.from)
         setShown(message.shown)
+      } else if (message.kind === 'lecture' && (followed ?? message.from) === message.from) {
+        // Keep the known object if nothing has changed, so that the preview is not drawn again.
+        setLecture((known) => (JSON.stringify(known) === JSON.stringify(message.lecture) ? known : message.lecture))
       } else if (message.kind === 'left' && followed === message.from) {
         follow(undefined)
       }
@@ -47,5 +54,5 @@ export function usePresentationWindow(): PresentationConnection {
     },
     [name],
   )
-  return { name, shown, run }
+  return { name, shown, lecture, run }
 }

@@ -1,0 +1,37 @@
+import { useEffect, useRef } from 'react'
+import type { LectureDocument, LectureScreen } from '../../engine/lecture/lecture.ts'
+import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
+import { useElementSize } from '../../ui/hooks/useElementSize.ts'
+import styles from './LectureScreenPreview.module.css'
+import type { LecturePreviewMessage } from './receivePreviewScreens.ts'
+
+/** The screen is laid out at this width and then scaled down. */
+const SCREEN_WIDTH_px = 1920
+
+interface LectureScreenPreviewProps {
+  readonly lecture: LectureDocument
+  readonly screen: LectureScreen
+  /** The accessible name of the preview. */
+  readonly title?: string
+}
+
+/** One screen of a lecture as the audience sees it, as wide as its container. An iframe keeps its state separate. */
+export function LectureScreenPreview({ lecture, screen, title = 'Preview of the screen' }: LectureScreenPreviewProps) {
+  const box = useRef<HTMLDivElement>(null)
+  const frame = useRef<HTMLIFrameElement>(null)
+  const width = useElementSize(box)?.width ?? 0
+  const { section, stop, keyStep } = screen
+  useEffect(() => {
+    const shown = stop === undefined || keyStep === undefined ? { section } : { section, stop, keyStep }
+    const message: LecturePreviewMessage = { kind: 'lecture-preview', lecture, screen: shown }
+    const send = () => frame.current?.contentWindow?.postMessage(message, '/')
+    send()
+    // The iframe sends a message when it is ready for its first screen.
+    return listenToWindow({ message: ({ source }) => source === frame.current?.contentWindow && send() })
+  }, [lecture, section, stop, keyStep])
+  return (
+    <div className={styles.preview} ref={box}>
+      <iframe ref={frame} title={title} src="?preview" inert style={{ scale: String(width / SCREEN_WIDTH_px) }} />
+    </div>
+  )
+}

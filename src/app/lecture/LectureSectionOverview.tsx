@@ -1,0 +1,108 @@
+import pictures from 'virtual:lecture-pictures'
+import { useState } from 'react'
+import type { LectureSection, LectureStop } from '../../engine/lecture/lecture.ts'
+import { formatCount } from '../../engine/text/plural.ts'
+import { formatPageThumbnailPath, LECTURE_ITEM_THUMBNAIL_SIZE } from '../home/thumbnailData.ts'
+import styles from './LecturePage.module.css'
+
+interface LectureSectionOverviewProps {
+  readonly section: LectureSection
+  readonly number: number
+  readonly screenCount: number
+  /** The index of the stop that was shown last. */
+  readonly currentStop: number | undefined
+  onOpen(stop: number): void
+  onInclude(stop: number, isIncluded: boolean): void
+}
+
+/** One section in a lecture's overview: a card for each default stop, and a list of the optional stops. */
+export function LectureSectionOverview(props: LectureSectionOverviewProps) {
+  const { section, number, screenCount, currentStop, onOpen, onInclude } = props
+  // A stop stays in the list after the user ticks it, so that its checkbox keeps the focus and can be cleared again.
+  const [wasOptional] = useState(() => section.stops.map(({ optional }) => optional === true))
+  const stops = section.stops.map((stop, index) => ({ stop, index }))
+  const optionalStops = stops.filter(({ stop, index }) => stop.optional || wasOptional[index])
+  return (
+    <section className={styles.section} aria-label={section.title}>
+      <div>
+        <h2>
+          {number}. {section.title}
+        </h2>
+        {section.summary && <p>{section.summary}</p>}
+        <small>{formatCount(screenCount, 'screen')}</small>
+      </div>
+      <div>
+        <ol className={styles.stops}>
+          {stops
+            .filter(({ stop }) => !stop.optional)
+            .map(({ stop, index }) => (
+              <li key={index}>
+                <StopCard stop={stop} isCurrent={index === currentStop} onOpen={() => onOpen(index)} />
+              </li>
+            ))}
+        </ol>
+        {optionalStops.length > 0 && (
+          <details className={styles.optional}>
+            <summary>{formatCount(optionalStops.length, 'optional stop')}</summary>
+            <p>Tick a stop to include it in this presentation, or click its title to open it.</p>
+            <ul>
+              {optionalStops.map(({ stop, index }) => (
+                <li key={index}>
+                  <label>
+                    <input
+                      type="checkbox"
+                      aria-label={`Include “${stop.title}”`}
+                      checked={!stop.optional}
+                      onChange={({ target }) => onInclude(index, target.checked)}
+                    />
+                  </label>
+                  <button type="button" onClick={() => onOpen(index)}>
+                    <b>{stop.title}</b> {stop.question} <small>{formatStopDetails(stop)}</small>
+                  </button>
+                </li>
+              ))}
+            </ul>
+          </details>
+        )}
+      </div>
+    </section>
+  )
+}
+
+const formatStopDetails = ({ beats, slides }: LectureStop): string =>
+  [formatCount(beats.length, 'screen'), slides].filter(Boolean).join(' · ')
+
+function StopCard({ stop, isCurrent, onOpen }: { stop: LectureStop; isCurrent: boolean; onOpen: () => void }) {
+  const svg = findThumbnailOfStop(stop)
+  const { width, height } = LECTURE_ITEM_THUMBNAIL_SIZE
+  return (
+    <button type="button" className={styles.stop} aria-current={isCurrent ? 'step' : undefined} onClick={onOpen}>
+      <span className={styles.frame}>
+        {svg === undefined ? (
+          <span>{stop.page === undefined ? 'Run' : 'Interactive page'}</span>
+        ) : (
+          <svg
+            viewBox={`0 0 ${width} ${height}`}
+            aria-hidden="true"
+            // biome-ignore lint/security/noDangerouslySetInnerHtml: the build generates this markup, and it contains no user input
+            dangerouslySetInnerHTML={{ __html: svg }}
+          />
+        )}
+      </span>
+      <b>{stop.title}</b>
+      {stop.question && <span>{stop.question}</span>}
+      <small>{formatStopDetails(stop)}</small>
+    </button>
+  )
+}
+
+/** The build draws thumbnails only for built-in scenarios and pages. An embedded scenario has none. */
+function findThumbnailOfStop({ scenario, page, beats }: LectureStop): string | undefined {
+  const paths = Object.keys(pictures)
+  const path =
+    page === undefined
+      ? paths.find((candidate) => candidate.split('/')[2] === scenario)
+      : (paths.find((candidate) => candidate === formatPageThumbnailPath(page, beats)) ??
+        paths.find((candidate) => candidate.startsWith(`/${page}/`)))
+  return path === undefined ? undefined : pictures[path]?.svg
+}

@@ -1,0 +1,37 @@
+import type { PageRoute } from '../../store/view.ts'
+import { PresenterFrame } from '../presenter/PresenterFrame.tsx'
+import styles from './SectionTitlePage.module.css'
+
+/** A longer list of stops is split into two columns. */
+const MAX_STOPS_IN_ONE_COLUMN = 10
+
+/** The title screen of a section. It tells the class the topic and the stops that follow. */
+export function SectionTitlePage({ page }: { page: Extract<PageRoute, { kind: 'section' }> }) {
+  const { lecture } = page
+  const section = lecture.sections[page.section]
+  const presented = lecture.sections.filter((other) => other === section || other.stops.some((stop) => !stop.optional))
+  if (section === undefined) return null
+  const stops = section.stops.filter(({ optional }) => !optional)
+  return (
+    <PresenterFrame
+      topic={[lecture.title, lecture.summary].filter(Boolean).join(' · ')}
+      data-projected
+      data-section={page.section}
+    >
+      <div className={styles.page}>
+        <div>
+          <p className={styles.number}>
+            Section {presented.indexOf(section) + 1} of {presented.length}
+          </p>
+          <h1>{section.title}</h1>
+          {section.summary && <p className={styles.summary}>{section.summary}</p>}
+        </div>
+        <ol aria-label="Topics of this section" data-long={stops.length > MAX_STOPS_IN_ONE_COLUMN}>
+          {stops.map(({ title }, i) => (
+            <li key={i}>{title}</li>
+          ))}
+        </ol>
+      </div>
+    </PresenterFrame>
+  )
+}

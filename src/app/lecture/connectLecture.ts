@@ -1,0 +1,73 @@
+import { keyStepsOfRun } from '../../store/player/keySteps.ts'
+import { lectureKeyStepsOf, setLectureKeySteps } from '../../store/player/lectureKeySteps.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import { usePresentedStop } from '../../store/presentedStop.ts'
+import { type SessionState, useSession } from '../../store/session/session.ts'
+import { useView, type ViewState } from '../../store/view.ts'
+import { formatTopicLine, keyStepOfScreen } from './lectureScreens.ts'
+import { saveLecturePosition } from './lectureStorage.ts'
+import { isLectureScreenShown, leaveLecture, setLectureStepper, stopOfScreen, useLecture } from './lectureStore.ts'
+import { showScreen } from './showScreen.ts'
+import { stepToAdjacentScreen } from './stepToScreen.ts'
+
+/** Makes the app follow the lecture, and the lecture follow the user. Further calls have no effect. */
+export function connectLecture(): void {
+  setLectureStepper(stepToAdjacentScreen)
+  useLecture.subscribe(publishScreen)
+  useLecture.subscribe(saveLecturePosition)
+  useView.subscribe(onViewChange)
+  useSession.subscribe(onSessionChange)
+}
+
+/** Tells the run page and the lab pages which key steps and topic line to show. */
+function publishScreen(): void {
+  const { lecture, screen, isLoading } = useLecture.getState()
+  const isShown = lecture !== undefined && screen !== undefined && isLectureScreenShown()
+  // The previous screen keeps its headline until the next one replaces it.
+  if (isLoading && !isShown) return
+  const stop = isShown ? stopOfScreen(lecture, screen) : undefined
+  const current = isShown ? keyStepOfScreen(lecture, screen) : undefined
+  if (setLectureKeySteps(stop && { stop, current })) useSession.getState().refreshFrame()
+  usePresentedStop.setState({
+    topic: isShown ? formatTopicLine(lecture, screen) : undefined,
+    page:
+      stop?.page === undefined || screen?.stop === undefined
+        ? undefined
+        : {
+            keySteps: stop.beats,
+            currentIndex: screen.keyStep,
+            onSelect: (keyStep) => void showScreen({ ...screen, keyStep }),
+          },
+  })
+}
+
+function onViewChange({ page, presenting }: ViewState, before: ViewState): void {
+  if (presenting !== before.presenting) saveLecturePosition()
+  if (page === before.page) return
+  const { screen, isLoading } = useLecture.getState()
+  if (page?.kind === 'section') {
+    // The user has opened the URL of a title screen.
+    const { id, lecture, section } = page
+    if (!isLoading) useLecture.setState({ id, lecture, screen: { section }, isActive: true })
+  } else if (page !== undefined && page.kind !== 'lab' && screen !== undefined) leaveLecture()
+  publishScreen()
+}
+
+function onSessionChange({ opened }: SessionState, { opened: before }: SessionState): void {
+  if (opened?.scenario !== before?.scenario) publishScreen()
+  else if (opened?.cursor !== before?.cursor) followCursor()
+}
+
+/** Moves the lecture to the last key step that the user has reached in another way, such as with the timeline. */
+function followCursor(): void {
+  const { opened } = useSession.getState()
+  const { screen, isLoading } = useLecture.getState()
+  const keySteps = opened && lectureKeyStepsOf(opened)
+  if (opened === undefined || keySteps === undefined || screen?.stop === undefined) return
+  if (isLoading || opened.branch > 0 || usePlayer.getState().targetKeyStep !== undefined) return
+  const { beats } = keySteps.stop
+  const located = keyStepsOfRun(opened)
+  const reached = located.findLast(({ step }) => step <= opened.cursor) ?? located[0]
+  const keyStep = reached === undefined ? -1 : beats.indexOf(reached.beat)
+  if (keyStep !== -1 && keyStep !== screen.keyStep) useLecture.setState({ screen: { ...screen, keyStep } })
+}

@@ -1,0 +1,26 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import type { Plugin } from 'vite'
+import type { LectureFile } from '../../engine/lecture/lectureSchema.ts'
+
+const MODULE_ID = 'virtual:lecture-outlines'
+const FOLDER = 'public/lectures'
+
+/** A built-in lecture without its key steps. */
+export type LectureOutline = LectureFile & { readonly id: string }
+
+/** A Vite plugin that gives the home page and the command palette the contents of the built-in lectures. */
+export function lectureOutlinesPlugin(): Plugin {
+  return {
+    name: 'lecture-outlines',
+    resolveId: (id) => (id === MODULE_ID ? `\0${id}` : undefined),
+    load(id) {
+      if (id !== `\0${MODULE_ID}`) return undefined
+      const outlines = readdirSync(FOLDER)
+        .sort()
+        .map((file) => ({ id: file.replace('.json', ''), ...JSON.parse(readFileSync(`${FOLDER}/${file}`, 'utf8')) }))
+      const isLarge = (key: string, value: unknown) =>
+        key === 'beats' || (key === 'scenario' && typeof value === 'object')
+      return `export default ${JSON.stringify(outlines, (key, value) => (isLarge(key, value) ? undefined : value))}`
+    },
+  }
+}

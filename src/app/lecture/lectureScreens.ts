@@ -1,0 +1,71 @@
+import { type LectureDocument, type LectureScreen, listLectureScreens } from '../../engine/lecture/lecture.ts'
+import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
+import { stopOfScreen } from './lectureStore.ts'
+
+export function keyStepOfScreen(lecture: LectureDocument, screen: LectureScreen): ScenarioKeyStep | undefined {
+  return screen.stop === undefined ? undefined : stopOfScreen(lecture, screen)?.beats[screen.keyStep]
+}
+
+export function hasScreen(lecture: LectureDocument, screen: LectureScreen): boolean {
+  return (screen.stop === undefined ? lecture.sections[screen.section] : keyStepOfScreen(lecture, screen)) !== undefined
+}
+
+/** Orders two screens of a lecture. A section's title screen comes before its stops. */
+function compareScreens(a: LectureScreen, b: LectureScreen): number {
+  return a.section - b.section || (a.stop ?? -1) - (b.stop ?? -1) || (a.keyStep ?? 0) - (b.keyStep ?? 0)
+}
+
+/** Returns the number of default screens before a screen, which may belong to an optional stop. */
+export function countScreensBefore(lecture: LectureDocument, screen: LectureScreen): number {
+  return listLectureScreens(lecture).filter((other) => compareScreens(other, screen) < 0).length
+}
+
+/**
+ * Returns the screen after (1) or before (-1) a screen. An optional stop is shown to its end once it is open, and the
+ * lecture then continues with its default screens.
+ */
+export function findAdjacentScreen(
+  lecture: LectureDocument,
+  screen: LectureScreen,
+  direction: -1 | 1,
+): LectureScreen | undefined {
+  const inStop = screen.stop === undefined ? undefined : { ...screen, keyStep: screen.keyStep + direction }
+  return inStop && hasScreen(lecture, inStop) ? inStop : findScreenBeyondStop(lecture, screen, direction)
+}
+
+/** Returns the nearest default screen after (1) or before (-1) the whole stop that a screen belongs to. */
+export function findScreenBeyondStop(
+  lecture: LectureDocument,
+  screen: LectureScreen,
+  direction: -1 | 1,
+): LectureScreen | undefined {
+  const beyond = listLectureScreens(lecture).filter(
+    (other) =>
+      compareScreens(other, screen) * direction > 0 && (other.section !== screen.section || other.stop !== screen.stop),
+  )
+  return beyond.at(direction > 0 ? 0 : -1)
+}
+
+/** Returns "Section · Stop title", or the lecture's title for the title screen of a section. */
+export function formatTopicLine(lecture: LectureDocument, screen: LectureScreen): string {
+  const stop = stopOfScreen(lecture, screen)
+  return stop === undefined ? lecture.title : `${lecture.sections[screen.section]?.title} · ${stop.title}`
+}
+
+/** Returns a copy of the lecture in which one stop is included in the presentation or left out of it. */
+export function withStopIncluded(
+  lecture: LectureDocument,
+  sectionIndex: number,
+  stopIndex: number,
+  isIncluded: boolean,
+): LectureDocument {
+  const sections = lecture.sections.map((section, i) => ({
+    ...section,
+    stops: section.stops.map((stop, j) => {
+      if (i !== sectionIndex || j !== stopIndex) return stop
+      const { optional: _, ...included } = stop
+      return isIncluded ? included : { ...included, optional: true }
+    }),
+  }))
+  return { ...lecture, sections }
+}

@@ -1,0 +1,71 @@
+import * as v from 'valibot'
+import { type LectureDocument, toLectureFile } from '../../engine/lecture/lecture.ts'
+import { isEmbedded } from '../../store/embedded.ts'
+import { showInfoNotice } from '../../store/notices.ts'
+import { useView } from '../../store/view.ts'
+import { useImageCaptureStatus } from '../export/useImageCaptureStatus.ts'
+import { hasScreen } from './lectureScreens.ts'
+import { LECTURE_POSITION_KEY, type LectureProgress, useLecture } from './lectureStore.ts'
+import { findBuiltInLectureId, loadBuiltInLecture, readLectureText } from './loadLecture.ts'
+
+/** The lecture has its own key, because it is large and changes rarely. An unchanged built-in lecture is not stored. */
+const LECTURE_FILE_KEY = 'clusterscope.lecture.file'
+
+const index = v.pipe(v.number(), v.integer(), v.minValue(0))
+const positionSchema = v.object({
+  id: v.string(),
+  screen: v.optional(
+    v.union([v.strictObject({ section: index, stop: index, keyStep: index }), v.strictObject({ section: index })]),
+  ),
+  isActive: v.boolean(),
+  presenting: v.boolean(),
+})
+
+/** A preview shares its storage with the window around it, so it must not read or write the position. */
+const canUseStorage = () => !isEmbedded && !/[?&](?:follow|preview)\b/.test(location.search)
+
+let savedLecture: LectureDocument | undefined
+let isLectureStored = false
+
+/** Stores the open lecture and the position in it for this browser tab, so that both survive a reload. */
+export function saveLecturePosition(): void {
+  const { id, lecture, screen, isActive } = useLecture.getState()
+  if (lecture === undefined || !canUseStorage() || useImageCaptureStatus.getState().isCapturing) return
+  try {
+    if (lecture !== savedLecture) saveLecture(lecture)
+    const position = { id, screen, isActive, presenting: useView.getState().presenting }
+    if (isLectureStored) sessionStorage.setItem(LECTURE_POSITION_KEY, JSON.stringify(position))
+  } catch {
+    isLectureStored = false
+    showInfoNotice('The browser cannot store this lecture', ['If you reload the page, open the lecture again.'])
+  }
+}
+
+function saveLecture(lecture: LectureDocument): void {
+  savedLecture = lecture
+  for (const key of [LECTURE_POSITION_KEY, LECTURE_FILE_KEY]) sessionStorage.removeItem(key)
+  if (findBuiltInLectureId(lecture) === undefined) {
+    sessionStorage.setItem(LECTURE_FILE_KEY, JSON.stringify(toLectureFile(lecture)))
+  }
+  isLectureStored = true
+}
+
+/** Reads what `saveLecturePosition` has stored. Returns undefined for anything else, such as an older format. */
+export async function readStoredLecture(): Promise<
+  (Omit<LectureProgress, 'isLoading'> & { readonly presenting: boolean }) | undefined
+> {
+  if (!canUseStorage()) return undefined
+  try {
+    const { screen, ...position } = v.parse(
+      positionSchema,
+      JSON.parse(sessionStorage.getItem(LECTURE_POSITION_KEY) ?? ''),
+    )
+    const text = sessionStorage.getItem(LECTURE_FILE_KEY)
+    const read = text === null ? { lecture: await loadBuiltInLecture(position.id) } : await readLectureText(text)
+    if (!('lecture' in read)) return undefined
+    const { lecture } = read
+    return { ...position, lecture, screen: screen && hasScreen(lecture, screen) ? screen : undefined }
+  } catch {
+    return undefined
+  }
+}

@@ -1,0 +1,41 @@
+import * as v from 'valibot'
+import type { LectureDocument } from '../../engine/lecture/lecture.ts'
+import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
+import { keyStepSchema } from '../../engine/scenario/schema.ts'
+import { formatErrorLines } from '../../engine/scenario/validationError.ts'
+import { LABS } from '../../labs/registry.ts'
+import { type LectureReadResult, readLecture } from '../../protocols/readLecture.ts'
+import { fetchTextFile } from '../../store/loading/scenarioFiles.ts'
+
+/** Reads a lecture file. The text is untrusted. Rejects only if a part of the app cannot be loaded. */
+export async function readLectureText(text: string): Promise<LectureReadResult> {
+  const labs = await Promise.all(LABS.map(async ({ id, loadContents }) => ({ id, ...(await loadContents()) })))
+  return readLecture(text, {
+    scenarios: labs.flatMap(({ scenarios, blankScenario }) => [...scenarios.map(({ name }) => name), blankScenario]),
+    pages: labs.flatMap(({ id, pages }) => pages.map((page) => `${id}/${page.id}`)),
+    loadKeySteps,
+  })
+}
+
+/** Reads only the key steps, because validating the whole scenario would load the code of its lab. */
+async function loadKeySteps(scenario: string): Promise<readonly ScenarioKeyStep[]> {
+  const { beats = [] } = JSON.parse(await fetchTextFile(`scenarios/${scenario}.json`))
+  return v.parse(v.array(keyStepSchema), beats)
+}
+
+const builtInLectures = new Map<string, LectureDocument>()
+
+/** Loads `lecture-1` or `lecture-2`. Throws an error with a message for the user if that fails. */
+export async function loadBuiltInLecture(id: string): Promise<LectureDocument> {
+  const known = builtInLectures.get(id)
+  if (known !== undefined) return known
+  const read = await readLectureText(await fetchTextFile(`lectures/${encodeURIComponent(id)}.json`))
+  if (!read.ok) throw new Error(formatErrorLines(read.errors).join('\n'))
+  builtInLectures.set(id, read.lecture)
+  return read.lecture
+}
+
+/** Returns the ID of a lecture that `loadBuiltInLecture` has returned, and undefined for any other lecture. */
+export function findBuiltInLectureId(lecture: LectureDocument): string | undefined {
+  return [...builtInLectures].find(([, builtIn]) => builtIn === lecture)?.[0]
+}

@@ -1,0 +1,47 @@
+import { type LectureDocument, type LectureScreen, listLectureScreens } from '../../engine/lecture/lecture.ts'
+import { showErrorNotice } from '../../store/notices.ts'
+import { useView } from '../../store/view.ts'
+import { addHistoryEntry } from '../routing/links.ts'
+import { connectLecture } from './connectLecture.ts'
+import { OWN_LECTURE_ID, useLecture } from './lectureStore.ts'
+import { findBuiltInLectureId } from './loadLecture.ts'
+import { showScreen } from './showScreen.ts'
+import { waitUntilScreenIsDrawn } from './waitUntilScreenIsDrawn.ts'
+
+/** Makes a lecture the open lecture of this tab. */
+function selectLecture(lecture: LectureDocument): void {
+  connectLecture()
+  if (useLecture.getState().lecture === lecture) return
+  const { page } = useView.getState()
+  const overviewId = page?.kind === 'lecture' && page.lecture === lecture ? page.id : undefined
+  useLecture.setState({ id: overviewId ?? findBuiltInLectureId(lecture) ?? OWN_LECTURE_ID, lecture, screen: undefined })
+}
+
+/** Opens a screen of a lecture without switching to presenter mode. The Back button returns to the current page. */
+export function openLectureAt(lecture: LectureDocument, screen: LectureScreen): void {
+  selectLecture(lecture)
+  addHistoryEntry()
+  void showScreen(screen)
+}
+
+/** Starts presenter mode in this window, by default at the first screen of the lecture. */
+export function presentLecture(lecture: LectureDocument, screen = listLectureScreens(lecture)[0]): void {
+  if (screen === undefined) {
+    showErrorNotice('This lecture has nothing to present', ['Include at least one stop.'])
+    return
+  }
+  openLectureAt(lecture, screen)
+  useView.getState().present(true)
+}
+
+/**
+ * Shows one screen in presenter mode, without animation and without a history entry. Resolves when the screen is
+ * completely drawn, and rejects if it cannot be shown.
+ */
+export async function showLectureScreen(lecture: LectureDocument, screen: LectureScreen): Promise<void> {
+  selectLecture(lecture)
+  useView.getState().present(true)
+  const problem = await showScreen(screen)
+  if (problem !== undefined) throw new Error(problem)
+  await waitUntilScreenIsDrawn(() => useLecture.getState().screen === screen)
+}

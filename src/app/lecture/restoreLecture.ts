@@ -1,0 +1,28 @@
+import { usePlayer } from '../../store/player/player.ts'
+import { useView } from '../../store/view.ts'
+import { connectLecture } from './connectLecture.ts'
+import { readStoredLecture } from './lectureStorage.ts'
+import { isInLecture, useLecture } from './lectureStore.ts'
+
+/**
+ * Continues the lecture after a reload. The URL holds the run or page, so `openUrl` shows the same step again, even in
+ * a run that the lecturer has changed.
+ */
+export async function restoreLecture(openUrl: () => Promise<void>): Promise<void> {
+  const stored = await readStoredLecture()
+  if (stored === undefined) return openUrl()
+  const { presenting, ...progress } = stored
+  connectLecture()
+  useLecture.setState({ ...progress, isLoading: true })
+  await openUrl()
+  const { page } = useView.getState()
+  const shownSection = page?.kind === 'section' && {
+    id: page.id,
+    lecture: page.lecture,
+    screen: { section: page.section },
+  }
+  useLecture.setState({ isLoading: false, ...(shownSection && { ...shownSection, isActive: true }) })
+  if (!isInLecture()) return
+  if (!location.hash.endsWith('/all-messages')) usePlayer.getState().setSteppingMode('beats')
+  if (presenting) useView.getState().present(true)
+}

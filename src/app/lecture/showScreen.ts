@@ -1,0 +1,104 @@
+import type { LectureScreen, LectureStop } from '../../engine/lecture/lecture.ts'
+import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
+import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
+import { LABS } from '../../labs/registry.ts'
+import { loadProtocol } from '../../protocols/registry.ts'
+import { setActiveProtocolLayer } from '../../store/activeLayer.ts'
+import { loadBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
+import { prepareScenarioInBrowser } from '../../store/loading/scenarioFiles.ts'
+import { SHOW_UNTIL_NAVIGATION, showErrorNotice, useNotices } from '../../store/notices.ts'
+import { keyStepsOfRun } from '../../store/player/keySteps.ts'
+import { isRunOfStop } from '../../store/player/lectureKeySteps.ts'
+import { stopPlayback, usePlayer } from '../../store/player/player.ts'
+import { whenRunMeetsCondition } from '../../store/player/steppingMode.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
+import { useSession } from '../../store/session/session.ts'
+import { useView } from '../../store/view.ts'
+import { addHistoryEntry, replaceView } from '../routing/links.ts'
+import { openScenario } from '../routing/openScenario.ts'
+import { loadLabViews, loadLabWithContents } from '../shell/labLoaders.ts'
+import { keyStepOfScreen } from './lectureScreens.ts'
+import { stopOfScreen, useLecture } from './lectureStore.ts'
+
+/** Returns the number of the step that a key step shows, or undefined if that step is not recorded. */
+export function findStepOfKeyStep(run: LoadedRun, keyStep: ScenarioKeyStep | undefined): number | undefined {
+  return keyStepsOfRun(run).find(({ beat }) => beat === keyStep)?.step
+}
+
+let latestRequestId = 0
+
+/**
+ * Shows a screen of the open lecture without animation. A later call supersedes this one. Resolves to an error message
+ * if the screen cannot be shown. The lecture can then still go on to the next screen.
+ */
+export async function showScreen(screen: LectureScreen): Promise<string | undefined> {
+  const { id, lecture } = useLecture.getState()
+  if (lecture === undefined) return undefined
+  const requestId = ++latestRequestId
+  const stop = stopOfScreen(lecture, screen)
+  const keyStep = keyStepOfScreen(lecture, screen)
+  let problem: string | undefined
+  // The Back button must be able to return to a run that the lecturer has changed.
+  if (useView.getState().page === undefined && useSession.getState().undoHistory.position > 0) addHistoryEntry()
+  stopPlayback()
+  useNotices.getState().clearStepNotices()
+  useLecture.setState({ screen, isActive: true, isLoading: true })
+  usePlayer.getState().setSteppingMode('beats')
+  await replaceView(async (isCurrent) => {
+    const showTitle = () => useView.getState().showPage({ kind: 'section', id, lecture, section: screen.section })
+    try {
+      if (stop === undefined) showTitle()
+      else if (stop.page === undefined) await showRun(stop, keyStep, isCurrent)
+      else await showLabPage(stop.page, keyStep?.at ?? '', isCurrent)
+    } catch (error) {
+      problem = thrownErrorMessage(error)
+      if (!isCurrent()) return
+      showTitle()
+      showErrorNotice(`Could not show “${stop?.title}”`, [problem], SHOW_UNTIL_NAVIGATION)
+    }
+  })
+  if (requestId === latestRequestId) useLecture.setState({ isLoading: false })
+  return problem
+}
+
+function findLab(id: string | undefined) {
+  const lab = LABS.find((candidate) => candidate.id === id)
+  if (lab === undefined) throw new Error(`There is no lab named “${id}”.`)
+  return lab
+}
+
+async function showLabPage(path: string, rest: string, isCurrent: () => boolean): Promise<void> {
+  const [lab = '', id = ''] = path.split('/')
+  const { pages } = await loadLabWithContents(findLab(lab))
+  // Load the page first, so that the audience does not see an empty screen.
+  await pages.find((page) => page.id === id)?.load?.()
+  if (isCurrent()) useView.getState().showPage({ kind: 'lab', lab, id, rest })
+}
+
+async function showRun(stop: LectureStop, keyStep: ScenarioKeyStep | undefined, isCurrent: () => boolean) {
+  const { opened, switchTo } = useSession.getState()
+  if (opened !== undefined && isRunOfStop(opened, stop)) {
+    switchTo(0)
+    setActiveProtocolLayer(undefined)
+    useView.getState().showPage(undefined)
+  } else await openRunOfStop(stop, isCurrent)
+  await whenRunMeetsCondition(
+    (run) => !isCurrent() || (run.branch === 0 && (!run.isRecording || findStepOfKeyStep(run, keyStep) !== undefined)),
+    // If the run never reaches the key step, show its end.
+    (run) => isCurrent() && usePlayer.getState().seek(findStepOfKeyStep(run, keyStep) ?? run.length),
+  )
+}
+
+async function openRunOfStop({ scenario, beats }: LectureStop, isCurrent: () => boolean): Promise<void> {
+  if (typeof scenario === 'object') await loadProtocol(scenario.lab)
+  // An embedded scenario takes the stop's key steps, so that a link to the run has them too.
+  const loaded = await (typeof scenario === 'object'
+    ? prepareScenarioInBrowser({ ...scenario, beats })
+    : loadBuiltInScenario(scenario ?? ''))
+  if (!loaded.ok) throw new Error(loaded.lines.join(' '))
+  const lab = findLab(loaded.scenario.lab)
+  await Promise.all([loadLabWithContents(lab), loadLabViews(lab)])
+  if (!isCurrent()) return
+  const source = typeof scenario === 'string' ? { builtIn: scenario } : { builtIn: undefined }
+  if ((await openScenario(loaded.scenario, source)) === undefined) throw new Error('The scenario cannot be run.')
+}

@@ -1,0 +1,37 @@
+import { usePlayer } from '../../../store/player/player.ts'
+import { useView } from '../../../store/view.ts'
+import { connectLecture } from '../connectLecture.ts'
+import { leaveLecture, useLecture } from '../lectureStore.ts'
+import { showScreen } from '../showScreen.ts'
+import { openSpeakerViewChannel } from './speakerChannel.ts'
+
+/**
+ * Makes this window show the same step as a presentation window. Returns a cleanup function.
+ *
+ * @param isAhead whether to show the next key step instead.
+ */
+export function mirrorPresentation(windowId: string, isAhead: boolean): () => void {
+  connectLecture()
+  let currentKey: string | undefined
+  const channel = openSpeakerViewChannel((message) => {
+    if (!('from' in message) || message.from !== windowId) return
+    if (message.kind === 'lecture') useLecture.setState({ lecture: message.lecture })
+    if (message.kind !== 'shown') return
+    const { shown, look } = message
+    const { position } = shown
+    const link = isAhead ? shown.ahead : shown.link
+    const key = JSON.stringify([link, position?.screen])
+    const hasMoved = key !== currentKey
+    currentKey = key
+    if (position === undefined) leaveLecture()
+    else if (hasMoved) useLecture.setState({ id: position.id, screen: position.screen, isActive: true })
+    usePlayer.getState().setSteppingMode(shown.pace)
+    useView.setState(look)
+    if (!hasMoved) return
+    // Do not add a history entry, because this iframe shares its browser history with the speaker view.
+    if (link !== undefined) location.replace(new URL(link).hash)
+    else if (position !== undefined && !isAhead) void showScreen(position.screen)
+  })
+  channel.send({ kind: 'show', to: windowId })
+  return channel.close
+}

@@ -1,0 +1,47 @@
+import type { LectureDocument, LectureScreen } from '../../engine/lecture/lecture.ts'
+import { SHOW_UNTIL_NEXT_STEP, showInfoNotice, useNotices } from '../../store/notices.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import { playbackStopsInKeyStepMode } from '../../store/player/stops.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
+import { useSession } from '../../store/session/session.ts'
+import { useView } from '../../store/view.ts'
+import { findAdjacentScreen, findScreenBeyondStop, keyStepOfScreen } from './lectureScreens.ts'
+import { followsLectureKeySteps, LECTURE_END_TITLE, useLecture } from './lectureStore.ts'
+import { findStepOfKeyStep, showScreen } from './showScreen.ts'
+
+/** Does the work of `stepThroughLecture`. */
+export function stepToAdjacentScreen(direction: -1 | 1): void {
+  // Finish the animation to the current screen first, so that every key press moves by one screen.
+  usePlayer.getState().pause()
+  const { lecture, screen, isLoading } = useLecture.getState()
+  if (lecture === undefined || screen === undefined) return
+  const run = isLoading || useView.getState().page !== undefined ? undefined : useSession.getState().opened
+  const target = findTarget(lecture, screen, run, direction)
+  if (target === undefined) {
+    if (direction > 0) showInfoNotice(LECTURE_END_TITLE, [], SHOW_UNTIL_NEXT_STEP)
+    return
+  }
+  if (run === undefined || target.section !== screen.section || target.stop !== screen.stop) {
+    return void showScreen(target)
+  }
+  useNotices.getState().clearStepNotices()
+  useLecture.setState({ screen: target })
+  const step = findStepOfKeyStep(run, keyStepOfScreen(lecture, target))
+  if (step === undefined) void showScreen(target)
+  else if (step === playbackStopsInKeyStepMode(run).find((next) => next > run.cursor)) usePlayer.getState().forward()
+  else usePlayer.getState().seek(step)
+}
+
+function findTarget(
+  lecture: LectureDocument,
+  screen: LectureScreen,
+  run: LoadedRun | undefined,
+  direction: -1 | 1,
+): LectureScreen | undefined {
+  if (run === undefined) return findAdjacentScreen(lecture, screen, direction)
+  // The lecturer has gone through all messages or through a changed run, so the stop is finished.
+  if (!followsLectureKeySteps(run)) return findScreenBeyondStop(lecture, screen, direction)
+  // The lecturer may have moved away from the key step by single messages, and now moves back toward it.
+  const step = findStepOfKeyStep(run, keyStepOfScreen(lecture, screen)) ?? run.cursor
+  return (step - run.cursor) * direction > 0 ? screen : findAdjacentScreen(lecture, screen, direction)
+}

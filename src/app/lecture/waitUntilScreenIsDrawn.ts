@@ -1,0 +1,43 @@
+import { PAGE_FACT_LOADERS } from '../../experiments/pageFacts.ts'
+import { whenRunMeetsCondition } from '../../store/player/steppingMode.ts'
+import { useView } from '../../store/view.ts'
+
+/** A screen counts as drawn once its elements have not changed for this long. Pages compute in several rounds. */
+const QUIET_ms = { run: 60, page: 300 } as const
+/** A page that never stops changing must not block an export. */
+const MAX_WAIT_ms = 30_000
+const POLL_INTERVAL_ms = 30
+
+const BUSY_SELECTOR =
+  'main[aria-busy="true"], main :is([aria-busy="true"], [data-running="true"], [data-measured="false"])'
+
+/** Resolves when the run or page on screen has its results and has stopped moving, or when `isWanted` turns false. */
+export async function waitUntilScreenIsDrawn(isWanted: () => boolean): Promise<void> {
+  const { page } = useView.getState()
+  if (page === undefined) await whenRunMeetsCondition(({ isRecording }) => !isRecording || !isWanted())
+  else if (page.kind === 'lab') await (await PAGE_FACT_LOADERS[`${page.lab}/${page.id}`]?.())?.(page.rest)
+  await document.fonts.ready
+  const start_ms = performance.now()
+  const quiet_ms = page?.kind === 'lab' ? QUIET_ms.page : QUIET_ms.run
+  let lastChange_ms = start_ms
+  let lastMarkup: string | undefined
+  while (isWanted() && performance.now() - start_ms < MAX_WAIT_ms) {
+    await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_ms))
+    finishCssAnimations()
+    const markup = [...document.querySelectorAll('main[data-ready]')].find((main) => main.checkVisibility())?.outerHTML
+    if (markup === undefined || markup !== lastMarkup || isComputing()) lastChange_ms = performance.now()
+    else if (performance.now() - lastChange_ms >= quiet_ms) return
+    lastMarkup = markup
+  }
+}
+
+function isComputing(): boolean {
+  const progressBars = [...document.querySelectorAll<HTMLProgressElement>('main progress:not([data-running])')]
+  return document.querySelector(BUSY_SELECTOR) !== null || progressBars.some(({ position }) => position < 1)
+}
+
+function finishCssAnimations(): void {
+  for (const animation of document.getAnimations()) {
+    if (Number.isFinite(animation.effect?.getComputedTiming().endTime)) animation.finish()
+  }
+}

@@ -1,0 +1,31 @@
+import type { LectureStop } from '../../engine/lecture/lecture.ts'
+import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
+import { producesSameRun } from '../session/editDescription.ts'
+import type { SessionSnapshot } from '../session/openRun.ts'
+
+/** The key steps of the lecture stop on screen. They replace the key steps of the stop's scenario. */
+export interface LectureKeySteps {
+  readonly stop: LectureStop
+  /** The key step that the lecture has reached. Several key steps of a stop can show the same step of the run. */
+  readonly current: ScenarioKeyStep | undefined
+}
+
+let active: LectureKeySteps | undefined
+
+/** Sets or clears the lecture's key steps. Returns whether they have changed. */
+export function setLectureKeySteps(next: LectureKeySteps | undefined): boolean {
+  if (next?.stop === active?.stop && next?.current === active?.current) return false
+  active = next
+  return true
+}
+
+/** Returns the lecture's key steps if they were written for this run or for the run that it branches from. */
+export function lectureKeyStepsOf(run: SessionSnapshot): LectureKeySteps | undefined {
+  return active && isRunOfStop(run, active.stop) ? active : undefined
+}
+
+/** Whether a run has the scenario of a lecture stop, without any later edits. */
+export function isRunOfStop({ source, scenario }: SessionSnapshot, stop: LectureStop): boolean {
+  if (typeof stop.scenario !== 'object') return stop.scenario !== undefined && source.builtIn === stop.scenario
+  return source.builtIn === undefined && scenario.lab === stop.scenario.lab && producesSameRun(scenario, stop.scenario)
+}
