@@ -7,6 +7,7 @@ export type PageFacts = (urlState: string) => Promise<RunResultSnapshot>
 export const PAGE_FACT_LOADERS: Readonly<Record<string, () => Promise<PageFacts>>> = {
   // Chord and the other DHTs
   'chord/directory': async () => (await import('./chord/pages/directory/facts.ts')).computeDirectoryPageFacts,
+  'chord/lookup-success': async () => (await import('./chord/pages/lookup-success/facts.ts')).computeLookupSuccessFacts,
   'overlays/compare': async () => (await import('./overlays/pages/compare/facts.ts')).computeDhtComparisonFacts,
 
   // Mesos

@@ -2,7 +2,7 @@ import type { LabContents, LabPageEntry } from '../lab.ts'
 
 /** The group headings of the Chord scenarios, in the order of the lecture. */
 const FINGERS = 'Finger tables'
-const STORAGE = 'Replication and load balancing'
+const STORAGE = 'Fault tolerance and load balancing'
 const LARGE = 'Larger rings'
 const BROKEN = 'Known bugs in the original Chord (Zave)'
 
@@ -34,6 +34,13 @@ export const chordContents = (experiments: (hint: string) => LabPageEntry): LabC
     },
     { name: 'chord-lookup-42', title: 'Fingers vs. successors', group: FINGERS, keywords: 'lookup(42) key 42 from 80' },
     { name: 'chord-lookup-54', title: 'Fingers shorten a lookup', group: FINGERS, keywords: 'lookup(54)' },
+    {
+      name: 'chord-successor-lists',
+      title: 'Successor lists repair the ring',
+      group: STORAGE,
+      keywords: 'concatenate stabilize crash fault tolerance',
+      opensInKeySteps: true,
+    },
     {
       name: 'chord-replicas-15',
       title: 'Replicas survive a crash',
@@ -92,6 +99,14 @@ export const chordContents = (experiments: (hint: string) => LabPageEntry): LabC
       drawThumbnail: async (...args) =>
         (await import('./pages/directory/drawThumbnail.tsx')).drawDirectoryThumbnail(...args),
       loadKeySteps: async () => (await import('./pages/directory/keySteps.ts')).directoryPageKeySteps,
+    },
+    {
+      id: 'lookup-success',
+      title: 'Successor lists and crashes',
+      hint: 'How many lookups succeed when many nodes crash at once',
+      load: async () => (await import('./pages/lookup-success/LookupSuccessPage.tsx')).loadLookupSuccessPage(),
+      drawThumbnail: async (_, size) =>
+        (await import('./pages/lookup-success/drawThumbnail.ts')).drawLookupSuccessThumbnail(size),
     },
     {
       id: 'variants',

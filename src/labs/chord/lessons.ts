@@ -142,6 +142,18 @@ export const chordLessons: LabLessons = {
       },
       next: scenario('Replication', 'replicas-15'),
     },
+    'chord-successor-lists': {
+      subject: 'Successor lists',
+      source: 'slide 30',
+      summary:
+        'A node builds its successor list from its successor’s list. Stabilization therefore removes a crashed node from every list.',
+      suggestion: {
+        question: 'How long must the lists be if half of the nodes crash?',
+        label: 'Compare list lengths',
+        path: '/chord/lookup-success',
+      },
+      next: scenario('Replication', 'replicas-15'),
+    },
     'chord-replicas-15': {
       subject: 'Replication',
       source: 'slides 31 and 32',

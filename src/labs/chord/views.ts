@@ -32,7 +32,7 @@ const chordGlossary: Glossary = { ...commonGlossaryTerms, ...dhtGlossaryTerms, .
 /** The components and hooks that the Chord lab provides to the run page. */
 export const chordViews: LabViews = {
   Stage: ChordStage,
-  listLayers: ({ config }) => getChordLayerOptions((config as ChordConfig).routing),
+  listLayers: ({ config }) => getChordLayerOptions(config as ChordConfig),
   Parameters: ChordParameters,
   QuickSettings: RingSettings,
   lessons: chordLessons,

@@ -2,8 +2,14 @@ import { useSession } from '../../store/session/session.ts'
 import { useNodeChipStyle } from '../narration/useNodeChipStyle.ts'
 import { type NodesByCodeLine, PseudocodeListing } from './PseudocodeListing.tsx'
 
+interface CodePaneProps {
+  nodesAtLine?: NodesByCodeLine
+  idleProcedure?: string
+  procedureGroup?: readonly string[]
+}
+
 /** Shows the pseudocode for the current step. */
-export function CodePane({ nodesAtLine, idleProcedure }: { nodesAtLine?: NodesByCodeLine; idleProcedure?: string }) {
+export function CodePane({ nodesAtLine, idleProcedure, procedureGroup }: CodePaneProps) {
   const opened = useSession((session) => session.opened)
   const toneOf = useNodeChipStyle()
   if (opened === undefined) return null
@@ -14,6 +20,7 @@ export function CodePane({ nodesAtLine, idleProcedure }: { nodesAtLine?: NodesBy
       toneOf={toneOf}
       nodesAtLine={nodesAtLine}
       idleProcedure={idleProcedure}
+      procedureGroup={procedureGroup}
     />
   )
 }

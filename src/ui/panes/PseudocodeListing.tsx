@@ -35,14 +35,25 @@ interface PseudocodeListingProps {
   nodesAtLine?: NodesByCodeLine | undefined
   /** The name of the procedure to show in a step that runs no code. */
   idleProcedure?: string | undefined
+  /** The names of procedures that belong together. If one of them is shown, all are. */
+  procedureGroup?: readonly string[] | undefined
 }
 
 /** The pseudocode of the procedure that ran in a step, with the values that its lines computed. */
-export function PseudocodeListing({ lastStep, listing, toneOf, nodesAtLine, idleProcedure }: PseudocodeListingProps) {
+export function PseudocodeListing({
+  lastStep,
+  listing,
+  toneOf,
+  nodesAtLine,
+  idleProcedure,
+  procedureGroup = [],
+}: PseudocodeListingProps) {
   const lineId = lastStep && lastPseudocodeLineId(lastStep)
   const running = lineId === undefined ? undefined : findProcedure(listing, lineId)
+  const current = running?.name ?? idleProcedure
+  const names = procedureGroup.some((name) => name === current) ? procedureGroup : [current]
   const shown = listing
-    .filter((procedure) => nodesAtLine !== undefined || procedure.name === (running?.name ?? idleProcedure))
+    .filter((procedure) => nodesAtLine !== undefined || names.includes(procedure.name))
     .map((procedure): ShownProcedure => ({ procedure, step: procedure === running ? lastStep : undefined }))
   const box = useRef<HTMLElement>(null)
   const height = useElementSize(box)?.height

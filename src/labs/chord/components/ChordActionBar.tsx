@@ -31,7 +31,7 @@ export function ChordActionBar({ config, frame, selected }: ChordActionBarProps)
   const live = useStableValue(listJoinedChordNodes(frame), isShallowEqualList)
   const routing = (findLatestLookup(frame) as ChordOperation | undefined)?.routing ?? config.routing
   return (
-    <ActionBar className={styles.bar} layers={getChordLayerOptions(config.routing)}>
+    <ActionBar className={styles.bar} layers={getChordLayerOptions(config)}>
       {live.length === 0 ? (
         <ActionForm
           label="Add a node"

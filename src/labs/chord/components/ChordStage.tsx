@@ -40,6 +40,7 @@ import { RingAnnotations } from './ring/RingAnnotations.tsx'
 import { RingCanvas } from './ring/RingCanvas.tsx'
 import { RingFigure } from './ring/RingFigure.tsx'
 import { useKeepRingNodeVisible, useRingViewport } from './ring/useRingViewport.ts'
+import { SuccessorListPanel } from './successor-lists/SuccessorListPanel.tsx'
 import { useChordStageLayout } from './useChordStageLayout.ts'
 import { useInspectedChordNode } from './useInspectedNode.ts'
 import { useShownLookupPaths } from './useShownLookupPaths.ts'
@@ -64,7 +65,7 @@ function Stage({ opened }: { opened: LoadedRun }) {
   const config = opened.scenario.config as ChordConfig
   const identifiers = 2 ** config.bits
   const inspected = useInspectedChordNode()
-  const stage = useStage(getChordLayerOptions(config.routing))
+  const stage = useStage(useMemo(() => getChordLayerOptions(config), [config]))
   const { box, size, presenting, layers } = stage
   const clicked = stage.chosen as DhtId | undefined
   const [shownPaths] = useShownLookupPaths()
@@ -77,9 +78,12 @@ function Stage({ opened }: { opened: LoadedRun }) {
   const showsFingers = config.routing === 'finger' ? layers.fingers : isSearching
   // The side panel shows either the compared lookups or the finger table. The table has priority if the user has
   // clicked a node, or if a node is searching its fingers for the next hop.
-  const hasTable = showsFingers && !layers.table && (comparison === undefined || isSearching || clicked !== undefined)
+  // The successor lists replace both, because they appear only on request.
+  const hasLists = layers.lists === true && !layers.table
+  const hasTable =
+    showsFingers && !hasLists && !layers.table && (comparison === undefined || isSearching || clicked !== undefined)
   const fingers = hasTable ? candidate : undefined
-  const hasSidePanel = fingers !== undefined || (comparison !== undefined && !layers.table)
+  const hasSidePanel = hasLists || fingers !== undefined || (comparison !== undefined && !layers.table)
   const stageLayoutResult = useChordStageLayout(stage, config, hasSidePanel, frame.addresses.length)
   const layout = stageLayoutResult?.ring
   const side = stageLayoutResult?.side
@@ -136,6 +140,7 @@ function Stage({ opened }: { opened: LoadedRun }) {
   // State pane instead.
   const showsSuccessRate =
     !layers.table &&
+    !hasLists &&
     width >= RING_STAGE_MEDIUM_BREAKPOINT_px &&
     (side !== undefined || !presenting || width >= RING_STAGE_WIDE_BREAKPOINT_px) &&
     frame.addresses.some((id) => frame.status(id) === 'crashed')
@@ -146,7 +151,7 @@ function Stage({ opened }: { opened: LoadedRun }) {
   ) : (
     showsSuccessRate && <LookupSuccessRateNotice frame={frame} scenario={opened.scenario} broken={broken} />
   )
-  const panelNotice = side !== undefined && !side.panel.isBelowRing && notice
+  const panelNotice = side !== undefined && !side.panel.isBelowRing && !hasLists && notice
   const lookups = comparison && (
     <LookupComparisonPanel
       comparison={comparison}
@@ -244,6 +249,8 @@ function Stage({ opened }: { opened: LoadedRun }) {
               notice={panelNotice}
               expectsNotice={opened.scenario.actions.some((action) => CRASH_ACTIONS.includes(action.do))}
             />
+          ) : hasLists ? (
+            <SuccessorListPanel frame={frame} focus={stepFocus} ids={ids} />
           ) : (
             <div className={styles.lookups}>
               {lookups}

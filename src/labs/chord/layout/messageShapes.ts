@@ -61,6 +61,12 @@ export function layOutRouteHops(
  */
 const MAX_CAPSULE_WIDTH = { betweenCircles: 1.1, betweenDots: 1.5 } as const
 
+/**
+ * The square around a message's arrowhead that its own label avoids, in pixels before zoom. The weight is high, because
+ * only the arrowhead shows the direction.
+ */
+const ARROWHEAD_AREA = { size: 26, weight: 5 } as const
+
 /** Lays out the messages in flight, and places their capsules where they cover nothing. */
 export function layOutChordMessages(
   frame: Frame<unknown>,
@@ -86,6 +92,10 @@ export function layOutChordMessages(
       look,
       label: fullLabel.length <= maxLabelLength ? fullLabel : shortChordMessageLabel(message),
       mayOverlap: rank === 0,
+      obstacles: RING_MESSAGE_CURVATURES.map((depth) => ({
+        ...rectAround(curveAt(depth).to, ARROWHEAD_AREA.size * zoom),
+        weight: ARROWHEAD_AREA.weight,
+      })),
       candidates: (isDot) =>
         candidatePositionsAlongPaths(RING_MESSAGE_CURVATURES.slice(0, isDot ? 1 : undefined).map(curveAt)),
     }

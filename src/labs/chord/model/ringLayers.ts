@@ -19,14 +19,18 @@ const COMMON_LAYERS = [
   { name: 'pointers', label: 'All successors', on: false },
 ] as const
 
-const SUCCESSOR_ROUTING_LAYERS = [KEYS_LAYER, ...COMMON_LAYERS] as const
-const FINGER_ROUTING_LAYERS = [
-  KEYS_LAYER,
-  { name: 'fingers', label: 'Finger table', on: true },
-  ...COMMON_LAYERS,
-] as const
+const FINGERS_LAYER = { name: 'fingers', label: 'Finger table', on: true } as const
+const LISTS_LAYER = { name: 'lists', label: 'Successor lists', on: false } as const
 
-/** Returns the layer switches in menu order. The finger table is offered only if lookups use fingers. */
-export function getChordLayerOptions(routing: ChordConfig['routing'] | undefined) {
-  return routing === 'finger' ? FINGER_ROUTING_LAYERS : SUCCESSOR_ROUTING_LAYERS
+/**
+ * Returns the layer switches in menu order. The finger table is offered only if lookups use fingers, and the successor
+ * lists only if a node keeps several successors.
+ */
+export function getChordLayerOptions({ routing, successors }: Pick<ChordConfig, 'routing' | 'successors'>) {
+  return [
+    KEYS_LAYER,
+    ...(routing === 'finger' ? [FINGERS_LAYER] : []),
+    ...COMMON_LAYERS,
+    ...(successors > 1 ? [LISTS_LAYER] : []),
+  ]
 }

@@ -2,12 +2,17 @@ import { findPseudocodeLine } from '../../../engine/record/narrate.ts'
 import { lastPseudocodeLineId } from '../../../engine/record/step.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
+import { useView } from '../../../store/view.ts'
 import { CodePane } from '../../../ui/panes/CodePane.tsx'
+
+/** Presenter mode has space to show these procedures together, as CS162 slide 14 does. */
+const STABILIZATION_PROCEDURES = ['stabilize', 'notify']
 
 /** The pseudocode. Before the first step, it shows the procedure that the run begins with. */
 export function ChordCodePane() {
   const idleProcedure = useSession(({ opened }) => (opened?.cursor === 0 ? firstProcedure(opened) : undefined))
-  return <CodePane idleProcedure={idleProcedure} />
+  const presenting = useView((view) => view.presenting)
+  return <CodePane idleProcedure={idleProcedure} procedureGroup={presenting ? STABILIZATION_PROCEDURES : undefined} />
 }
 
 /**

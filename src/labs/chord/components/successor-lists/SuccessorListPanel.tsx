@@ -1,0 +1,90 @@
+import type { ReactNode } from 'react'
+import type { World } from '../../../../engine/kernel/world.ts'
+import type { Frame } from '../../../../engine/record/frame.ts'
+import type { ChordState } from '../../../../protocols/chord/messages.ts'
+import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
+import type { DisplayedStepDetails } from '../../../../scene/frameFocus.ts'
+import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
+import { chipStyleForRingNodeStatus } from '../../model/nodeText.ts'
+import { getRingNodeStatus } from '../../model/ringSnapshot.ts'
+import { findSuccessorListInputs } from '../../model/successorListSource.ts'
+import { getSuccessorListChange } from '../../model/successorLists.ts'
+import styles from './SuccessorListPanel.module.css'
+
+const MAX_ROWS = 8
+
+interface SuccessorListPanelProps {
+  frame: Frame<unknown>
+  focus: DisplayedStepDetails
+  /** All nodes of the ring in ascending order. */
+  ids: readonly DhtId[]
+}
+
+/**
+ * Shows the successor lists beside the ring. When a node receives its successor's list, the panel shows how the node
+ * concatenates its new list instead (CS162 slide 30).
+ */
+export function SuccessorListPanel({ frame, focus, ids }: SuccessorListPanelProps) {
+  const world = frame as World<ChordState>
+  const listOf = (id: DhtId) => getSuccessorListChange(id, world.state(id) as ChordState, focus)
+  const chips = (list: readonly DhtId[]) =>
+    // A small ring can have the same node twice in a list, so the React key is the index.
+    list.map((id, i) => (
+      <NodeChip key={i} address={id} tone={chipStyleForRingNodeStatus(getRingNodeStatus(frame, id))} />
+    ))
+  const current = ids.find((id) => id === focus.nodes[0])
+  const inputs = current === undefined ? undefined : findSuccessorListInputs(focus, current, listOf(current).after)
+
+  if (current !== undefined && inputs !== undefined) {
+    const { before, after, changed } = listOf(current)
+    const copied = after.slice(inputs.own.length)
+    return (
+      <Panel title={`Successor list of node ${current}`}>
+        <Row label="Old list">{chips(before)}</Row>
+        <Row label={`Sent by node ${inputs.from}`}>
+          <span className={styles.received}>{chips(inputs.list)}</span>
+        </Row>
+        <Row label="New list" isChanged={changed}>
+          {chips(after.slice(0, inputs.own.length))}
+          {copied.length > 0 && (
+            <>
+              +<span className={styles.received}>{chips(copied)}</span>
+            </>
+          )}
+        </Row>
+      </Panel>
+    )
+  }
+
+  const live = ids.filter((id) => frame.status(id) === 'up')
+  // A large ring lists only the nodes around the current step.
+  const first = Math.max(0, Math.min(live.indexOf(current as DhtId) - MAX_ROWS / 2, live.length - MAX_ROWS))
+  return (
+    <Panel title="Successor lists">
+      {live.slice(first, first + MAX_ROWS).map((id) => (
+        <Row key={id} label={`Node ${id}`} isChanged={listOf(id).changed}>
+          {chips(listOf(id).after)}
+        </Row>
+      ))}
+    </Panel>
+  )
+}
+
+function Panel({ title, children }: { title: string; children: ReactNode }) {
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll long lists
+    <section className={styles.panel} aria-label={title} tabIndex={0} data-successor-lists>
+      <h2>{title}</h2>
+      <dl>{children}</dl>
+    </section>
+  )
+}
+
+function Row({ label, isChanged, children }: { label: string; isChanged?: boolean; children: ReactNode }) {
+  return (
+    <div className={isChanged ? styles.changed : undefined}>
+      <dt>{label}</dt>
+      <dd>{children}</dd>
+    </div>
+  )
+}

@@ -1,0 +1,9 @@
+import type { ReactNode } from 'react'
+import { measureLookupSuccessCurves } from '../../../../experiments/chord/pages/lookup-success/successCurves.ts'
+import { drawChartThumbnail } from '../../../../ui/chart/drawChartThumbnail.tsx'
+import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { buildLookupSuccessChart } from './chart.ts'
+
+export async function drawLookupSuccessThumbnail(size: ElementSize): Promise<ReactNode> {
+  return drawChartThumbnail(buildLookupSuccessChart(await measureLookupSuccessCurves()), size)
+}
