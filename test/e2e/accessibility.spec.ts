@@ -79,6 +79,7 @@ test('the history of a run has no accessibility violation', async ({ page }) => 
 const pages: readonly (readonly [place: string, done: string | ((page: Page) => Locator)])[] = [
   ['#/chord/directory/keys/32/1/14/1/+50-15', '[data-page="chord/directory"] [data-moved-by]'],
   ['#/chord/directory/queries/6/fingers/crashed', '[data-measured="true"]'],
+  ['#/chord/lookup-success', '[data-curve]'],
   ['#/chord/variants/chord-broken-two-rings/34', '[data-recorded="true"]'],
   ['#/chord/experiments/path-length/nodes=64&lookups=200', '[data-page="chord/experiments"] h1'],
   // One case that lists every pair of quorums and has a lost replica, and one with too many quorums to list.

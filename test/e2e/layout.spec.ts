@@ -278,6 +278,7 @@ const pages = [
   '',
   '#/lecture-1',
   '#/chord/directory/keys/32/1/14/1/+50-15',
+  '#/chord/lookup-success',
   '#/chord/variants/chord-broken-two-rings/30',
   '#/chord/experiments/failures',
   '#/quorum/explore/n=5&w=2&r=2&p=0.01&lost=0',

@@ -1,4 +1,5 @@
 import { directoryPageUrlCodec } from '../../../src/experiments/chord/pages/directory/directoryState.ts'
+import { lookupSuccessUrlCodec } from '../../../src/experiments/chord/pages/lookup-success/urlState.ts'
 import { dhtComparisonUrlCodec } from '../../../src/experiments/overlays/pages/compare/urlState.ts'
 import { experimentNames, loadExperiment } from '../../../src/experiments/registry.ts'
 import { divideAndConquerUrlCodec } from '../../../src/experiments/threads/pages/divide-and-conquer/urlState.ts'
@@ -14,6 +15,7 @@ import { TOPICS } from '../../../src/labs/topics.ts'
 /** The parsers that report invalid settings in a URL. For other pages, only the page id is checked. */
 const PARSERS: Readonly<Record<string, (rest: string) => { readonly errors: readonly string[] }>> = {
   'chord/directory': directoryPageUrlCodec.parse,
+  'chord/lookup-success': lookupSuccessUrlCodec.parse,
   'mesos/four': schedulersUrlCodec.parse,
   'overlays/compare': dhtComparisonUrlCodec.parse,
   'raft/figure-8': figure8UrlCodec.parse,

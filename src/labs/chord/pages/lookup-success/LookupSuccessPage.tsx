@@ -44,7 +44,8 @@ function LookupSuccessPage({ curves, ...props }: LabPageProps & { curves: readon
         <>
           <CalculatorSection title="Settings">
             <DiscreteValueSlider
-              label="Crashed nodes"
+              letter="p"
+              description="Crashed nodes"
               stops={CRASHED_PERCENTAGES}
               value={crashed}
               text={`${crashed}%`}
