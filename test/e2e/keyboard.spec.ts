@@ -4,7 +4,6 @@ import { publicScenario } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { SPOILERS } from './locators/exercises.ts'
 import { actions, forms } from './locators/manualActions.ts'
-import { keySteps } from './locators/presenting.ts'
 import { parameters } from './locators/scenarios.ts'
 import { enterPresenterMode, expect, open, showInvariants, test } from './support/fixtures.ts'
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
@@ -82,7 +81,7 @@ test('after a click on a parameter slider, the arrow keys still step the run', a
   await expect(slider).toHaveValue('1')
 })
 
-test('P enters presenter mode, which shows the narration and the next milestone, and Escape leaves it', {
+test('P enters presenter mode, which shows the narration but not the next milestone, and Escape leaves it', {
   tag: '@quick',
 }, async ({ page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 })
@@ -91,7 +90,7 @@ test('P enters presenter mode, which shows the narration and the next milestone,
   await expect(common.labNavigation(page)).toHaveCount(0)
   await expect(common.narration(page)).toBeVisible()
   const model = await modelOf('chord-join-50')
-  await expect(keySteps.preview(page, model.recording.step(11).milestone.label)).toBeVisible()
+  await expect(common.timeline(page)).not.toContainText(model.recording.step(11).milestone.label)
   await pressTo(page, 'PageDown', 11)
   await page.keyboard.press('Escape')
   await expect(common.labNavigation(page)).toBeVisible()

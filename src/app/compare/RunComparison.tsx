@@ -23,6 +23,7 @@ interface Props {
 /** Shows two recorded runs side by side at one position of their shared timeline. */
 export function RunComparison({ sides, requestedPosition, onSeek, onChoose }: Props) {
   const revealsFuture = useView((view) => view.revealsFuture)
+  const presenting = useView((view) => view.presenting)
   const pairing = useMemo(() => alignRunPair(sides), [sides])
   const { alignment } = pairing
   const position = Math.min(alignment.length, requestedPosition ?? alignment.positionOf(1, sides[1].opened.cursor))
@@ -73,7 +74,7 @@ export function RunComparison({ sides, requestedPosition, onSeek, onChoose }: Pr
       <RunComparisonTimeline
         pairing={pairing}
         position={position}
-        revealedUntil={revealsFuture ? alignment.length : position}
+        revealedUntil={revealsFuture && !presenting ? alignment.length : position}
         onSeek={onSeek}
       />
     </div>

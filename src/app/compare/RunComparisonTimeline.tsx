@@ -18,8 +18,8 @@ interface Props {
   readonly pairing: AlignedRunPair
   readonly position: number
   /**
-   * The last position that the timeline may show. Predict mode hides later positions, because the user has to guess
-   * them.
+   * The last position that the timeline may show. Predict mode and presenter mode hide later positions, because
+   * they would give away the answer.
    */
   readonly revealedUntil: number
   onSeek(position: number): void

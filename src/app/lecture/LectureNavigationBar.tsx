@@ -11,6 +11,7 @@ export function LectureNavigationBar() {
   return (
     <PresenterFooter
       aria-label={page ? 'Lecture navigation' : 'Page navigation'}
+      isCompact={page === undefined}
       question={page?.keySteps[page.currentIndex]?.question}
       progress={
         page && (

@@ -11,6 +11,8 @@ interface PresenterFooterProps extends ComponentProps<'section'> {
   readonly status?: string | undefined
   /** The dots of the key steps, or a slider. */
   readonly progress?: ReactNode
+  /** Shows only the buttons, beside the topic line, so that a page without key steps keeps its full height. */
+  readonly isCompact?: boolean
   readonly canGoBack?: boolean
   readonly canGoForward?: boolean
 }
@@ -20,13 +22,19 @@ export function PresenterFooter({
   question,
   status,
   progress,
+  isCompact = false,
   canGoBack = true,
   canGoForward = true,
   ...attributes
 }: PresenterFooterProps) {
   const presenting = useView((view) => view.presenting)
   return (
-    <section className={styles.footer} aria-label="Timeline" data-presenter-footer {...attributes}>
+    <section
+      className={isCompact ? styles.compact : styles.footer}
+      aria-label="Timeline"
+      data-presenter-footer
+      {...attributes}
+    >
       <p className={styles.caption}>
         {question === undefined ? (
           <span>{status}</span>

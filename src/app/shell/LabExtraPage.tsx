@@ -35,12 +35,14 @@ export function LabExtraPage({ lab, page }: { lab: LabWithContents; page: LabPag
     }
   }, [entry])
   const claim = useKeyStepHeadline(page)
+  const isKeyStep = usePresentedStop((stop) => stop.page !== undefined)
   const presenting = useView((view) => view.presenting)
   return (
     <main
       className={styles.page}
       tabIndex={-1}
       data-page={`${page.lab}/${page.id}`}
+      data-key-step={isKeyStep || undefined}
       data-ready={Content ? 'true' : undefined}
     >
       <SharedSvgDefs />

@@ -191,7 +191,8 @@ export function StageFigure({
         {layers.table && tableView}
         {emptyText !== undefined && <p className={styles.empty}>{emptyText}</p>}
       </div>
-      {children}
+      {/* The projected table is so large that a lab's cards and panels would cover it. */}
+      {!(presenting && layers.table) && children}
       {!isEmbedded && (
         <DragLayer
           box={box}

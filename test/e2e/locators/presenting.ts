@@ -9,13 +9,22 @@ export const keySteps = {
   goTo: (scope: Scope, number: number) => button(new RegExp(`^Go to key step ${number}\\b`))(scope),
   /** The position counter, as in "4 of 6". */
   position: (scope: Scope, number: number | '', count: number) => scope.getByText(`${number} of ${count}`),
-  preview: (scope: Scope, text: string) => scope.getByText(`Next: ${text}`),
+}
+
+export const presenter = {
+  start: button('Present'),
+  exit: button('Exit presenter mode'),
+  stepBack: button('Step back'),
+  blankCover: button('Show the screen again'),
+  exportPage: button('Export'),
+  copyPageLink: byRole('menuitem', 'Copy link to this page'),
+  qrCodeItem: byRole('menuitem', /QR code/),
 }
 
 export const lecture = {
   start: button('Start'),
   stop: (scope: Scope, question: string) => scope.getByRole('button', { name: question }),
-  track: byRole('navigation', 'Lecture navigation'),
+  track: byRole('region', 'Lecture navigation'),
   endNote: byText('End of the lecture'),
 }
 

@@ -249,12 +249,11 @@ describe('branches', () => {
 })
 
 describe('the presenter bar', () => {
-  test('previews the next milestone', async () => {
+  test('does not name the next milestone, and its button steps forward', async () => {
     const user = userEvent.setup()
     act(() => useSession.getState().goTo(10))
     render(<PresenterBar />)
-    expect(region()).toHaveTextContent(milestoneAt(11).label)
-    expect(region().textContent).toMatchInlineSnapshot(`"Next: 58.pred = 50"`)
+    expect(region().outerHTML).not.toContain(milestoneAt(11).label)
     await user.click(timeline.stepForward())
     expect(cursor()).toBe(11)
   })

@@ -71,6 +71,7 @@ export function VariantsTimeline({ comparison, position, onGo }: VariantsTimelin
           <svg className={styles.drawing} width="100%" height="100%" aria-hidden="true">
             <VariantTimelineLanes comparison={comparison} axis={axis} />
             <g transform={`translate(${axis.x(position).toFixed(1)} 0)`}>
+              <rect className={styles.future} x={8} width={Math.max(0, width - axis.x(position))} height={bottom} />
               <path className={styles.playhead} d={`M0 0V${bottom}`} />
               <circle className={styles.focus} cy={bottom} r={11} />
               <circle className={styles.thumb} cy={bottom} r={7} />
