@@ -123,6 +123,26 @@ test('K blanks the screen, and a key or a click shows it again without stepping'
   await expectStep(page, keySteps[1].step)
 })
 
+test('the speaker view blanks the screen, and P then restores full screen', async ({ page, context }) => {
+  const { keySteps } = await presentJoin(page)
+  await expect.poll(() => isFullScreen(page)).toBe(true)
+  const opening = context.waitForEvent('page')
+  await page.keyboard.press('s')
+  const speaker = await opening
+  await expect(speakerView.notes(speaker)).toBeVisible()
+  await speaker.keyboard.press('k')
+  await expect(presenter.blankCover(page)).toBeVisible()
+  await expect(speakerView.blankNote(speaker)).toBeVisible()
+  await speaker.keyboard.press('ArrowRight')
+  await expect(presenter.blankCover(page)).toHaveCount(0)
+  await expectStep(page, keySteps[0].step)
+
+  await expect.poll(() => isFullScreen(page)).toBe(false)
+  await page.keyboard.press('p')
+  await expect.poll(() => isFullScreen(page)).toBe(true)
+  await expect(presenterMode(page)).toHaveCount(1)
+})
+
 test('a page that is not a run has Share, Export and Present', async ({ page }) => {
   await open(page, '#/tiers/rent')
   await expect(presenter.exportPage(page)).toBeVisible()
@@ -133,7 +153,7 @@ test('a page that is not a run has Share, Export and Present', async ({ page }) 
   await page.keyboard.press('Escape')
   await presenter.start(page).click()
   await expect(common.topicLine(page)).toBeVisible()
-  await expectNoViolations(page)
+  await expectNoViolations(page, 'a page in presenter mode')
 })
 
 test.describe('on a touch screen', () => {

@@ -14,7 +14,7 @@ import { useView, type ViewState } from '../../store/view.ts'
 import { redoLastAction, undoLastAction } from '../../ui/timeline/controls/undoRedo.ts'
 import { createDialogOpener } from '../dialogs/dialogStore.ts'
 import { openSpeakerView } from '../lecture/speaker/openSpeakerView.ts'
-import { enterPresenterMode, exitFullScreen, setScreenBlank } from '../presenter/presenterMode.ts'
+import { exitFullScreen, setScreenBlank, togglePresenterMode } from '../presenter/presenterMode.ts'
 import { isNavigationPending } from '../routing/pendingNavigation.ts'
 import { endTour, isTourActive } from '../tour/tourStore.ts'
 import {
@@ -54,10 +54,9 @@ function togglePseudocode(): void {
   view().showPane(pane === 'Code' ? undefined : 'Code')
 }
 
-function togglePresenterMode(): void {
-  const { page, presenting, present } = view()
-  if (presenting) present(false)
-  else enterPresenterMode()
+function presentCurrentPage(): void {
+  const { page } = view()
+  togglePresenterMode()
   // The overview page of a lecture is not meant for the audience. So continue the lecture, as if the user had pressed
   // →.
   if (page?.kind === 'lecture') getPageNavigationHandlers()?.forward?.()
@@ -65,7 +64,8 @@ function togglePresenterMode(): void {
 
 function canPresent(): boolean {
   const { page, presenting } = view()
-  return presenting || isRunActive() || isNavigationPending() || page?.kind === 'lecture' || page?.kind === 'lab'
+  const isPresentablePage = page !== undefined && ['lecture', 'section', 'lab'].includes(page.kind)
+  return presenting || isPresentablePage || isRunActive() || isNavigationPending()
 }
 
 /** The commands that have keyboard shortcuts. The help dialog lists them in this order. */
@@ -89,7 +89,7 @@ export const keyboardCommands: readonly AppCommand[] = [
       title: 'Present',
       keys: ['p', 'f'],
       keywords: 'full screen',
-      run: togglePresenterMode,
+      run: presentCurrentPage,
       enabled: canPresent,
     },
     code: {

@@ -1,6 +1,7 @@
 import { type LectureDocument, type LectureScreen, listLectureScreens } from '../../engine/lecture/lecture.ts'
 import { showErrorNotice } from '../../store/notices.ts'
 import { useView } from '../../store/view.ts'
+import { enterPresenterMode } from '../presenter/presenterMode.ts'
 import { addHistoryEntry } from '../routing/links.ts'
 import { connectLecture } from './connectLecture.ts'
 import { OWN_LECTURE_ID, useLecture } from './lectureStore.ts'
@@ -31,7 +32,7 @@ export function presentLecture(lecture: LectureDocument, screen = listLectureScr
     return
   }
   openLectureAt(lecture, screen)
-  useView.getState().present(true)
+  enterPresenterMode()
 }
 
 /**

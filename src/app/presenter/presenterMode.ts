@@ -13,9 +13,26 @@ export const setScreenBlank = (isBlank: boolean): void => useBlankScreen.setStat
 /** Whether presenter mode asked for the current full screen. Any other full screen is left alone. */
 let hasRequestedFullScreen = false
 
+/** Whether the speaker view has left this window in presenter mode without full screen. */
+let isFullScreenPostponed = false
+
+/** Starts presenter mode without full screen, so that the lecturer can first move the window to the projector. */
+export function presentInWindow(): void {
+  useView.getState().present(true)
+  isFullScreenPostponed = document.fullscreenEnabled && !hasRequestedFullScreen
+}
+
+/** Starts or ends presenter mode. After `presentInWindow`, it first switches to full screen. */
+export function togglePresenterMode(): void {
+  const { presenting, present } = useView.getState()
+  if (presenting && !isFullScreenPostponed) present(false)
+  else enterPresenterMode()
+}
+
 /** Starts presenter mode in full screen. Browsers allow full screen only in response to a key press or a click. */
 export function enterPresenterMode(): void {
   useView.getState().present(true)
+  isFullScreenPostponed = false
   if (!document.fullscreenEnabled || document.fullscreenElement) return
   hasRequestedFullScreen = true
   document.documentElement.requestFullscreen().then(

@@ -35,6 +35,7 @@ export const speakerView = {
   mirror: (page: Page) => page.frameLocator('[title="Audience view"]'),
   nextMirror: (page: Page) => page.frameLocator('[title="Preview of the next step"]'),
   nothingFollows: byText('There are no more key steps'),
+  blankNote: byText('The audience sees a blank screen'),
   onTime: byText('On schedule'),
   minutesAhead: byText(/\d minutes ahead/),
   plannedMinutes: byRole('spinbutton', /Planned length/),

@@ -103,18 +103,19 @@ export function SpeakerView() {
 
 const SHORTCUT_HINTS = [
   { keys: ['ArrowLeft', 'ArrowRight'], words: 'Back, forward' },
+  { keys: ['k'], words: 'Blank the screen' },
   { keys: ['r'], words: 'QR code' },
   { keys: ['Shift+ArrowRight'], words: 'Next message (Key steps mode)' },
   { keys: ['b'], words: 'Key steps / All messages' },
 ] as const
 
-/** Forwards the step shortcuts and the QR code shortcut to the presentation window. */
+/** Forwards the shortcuts for stepping, the QR code and the blank screen to the presentation window. */
 function useForwardedKeys(run: PresentationConnection['run']): void {
   useEffect(() => {
     const unwatch = trackPointerOrKeyboardUse()
     const press = (event: KeyboardEvent) => {
       const command = findCommandForKeyEvent(event)
-      if (command === undefined || (command.group !== 'steps' && command.id !== 'qr')) return
+      if (command === undefined || (command.group !== 'steps' && !['qr', 'blank'].includes(command.id))) return
       event.preventDefault()
       run(command.id)
     }
@@ -142,6 +143,7 @@ function SpeakerHeader({
   return (
     <p className={styles.head}>
       <b>{shown?.title ?? 'Clusterscope'}</b>
+      {shown?.isBlank && <b role="status">The audience sees a blank screen. Press K to show it again.</b>}
       {progress && (
         <span>
           Screen {Math.min(progress.done + 1, progress.all)} of {progress.all}

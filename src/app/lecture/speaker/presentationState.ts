@@ -22,6 +22,8 @@ export interface PresentationState {
   readonly ahead: string | undefined
   /** Whether the QR code covers the slide. */
   readonly isQrFullScreen: boolean
+  /** Whether the audience sees a black screen. */
+  readonly isBlank: boolean
   readonly pace: SteppingMode
   readonly cursor: number
   /** The key steps of the run or of the lecture's stop. For a stop, `cursor` is an index into this list. */

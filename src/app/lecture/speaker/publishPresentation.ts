@@ -12,6 +12,7 @@ import { combineCleanups, listenToWindow } from '../../../ui/dom/listenToWindow.
 import { keyboardCommands } from '../../commands/keyCommands.ts'
 import { useDialogs } from '../../dialogs/dialogStore.ts'
 import { useImageCaptureStatus } from '../../export/useImageCaptureStatus.ts'
+import { presentInWindow, setScreenBlank, useBlankScreen } from '../../presenter/presenterMode.ts'
 import { getCurrentLink, toAbsoluteLink } from '../../routing/links.ts'
 import { findAdjacentScreen, findScreenBeyondStop, formatTopicLine } from '../lectureScreens.ts'
 import { isInLecture, stopOfScreen, useLecture } from '../lectureStore.ts'
@@ -47,14 +48,14 @@ export function syncPresentationToSpeakerView(): () => void {
     if (message.kind === 'run') return runForwardedCommand(message.command)
     hasSubscriber = true
     sentLecture = undefined
-    if (message.kind === 'present' && (useView.getState().page === undefined || isInLecture()))
-      useView.getState().present(true)
+    const { page } = useView.getState()
+    if (message.kind === 'present' && (page === undefined || page.kind === 'lab' || isInLecture())) presentInWindow()
     publish()
   })
   const leave = () => channel.send({ kind: 'left', from: BROWSER_WINDOW_ID })
   const arrive = () => channel.send({ kind: 'here', from: BROWSER_WINDOW_ID })
   arrive()
-  const stores = [useSession, usePlayer, useView, useLecture, useDialogs, useImageCaptureStatus]
+  const stores = [useSession, usePlayer, useView, useLecture, useDialogs, useImageCaptureStatus, useBlankScreen]
   return combineCleanups(
     ...stores.map((store) => store.subscribe(publish)),
     listenToWindow({ pagehide: leave, pageshow: arrive }),
@@ -65,6 +66,10 @@ export function syncPresentationToSpeakerView(): () => void {
 function runForwardedCommand(id: string): void {
   // Ignore commands during an export, or a step would be missing from the captured images.
   if (useImageCaptureStatus.getState().isCapturing) return
+  if (useBlankScreen.getState().isBlank) {
+    setScreenBlank(false)
+    return
+  }
   const { open, close } = useDialogs.getState()
   close()
   // If the command would open the dialog that was just closed, do nothing more. This way, pressing R again hides the QR
@@ -88,6 +93,7 @@ function getPresentationState(): PresentationState {
     link: getCurrentLink(),
     ahead: ahead && toAbsoluteLink(ahead),
     isQrFullScreen: useDialogs.getState().open === 'qr',
+    isBlank: useBlankScreen.getState().isBlank,
     pace: usePlayer.getState().steppingMode,
     cursor: run?.cursor ?? 0,
     beats: run ? keyStepsOfRun(run) : [],
@@ -122,7 +128,8 @@ function findPathOfNextKeyStep(run: LoadedRun): string | undefined {
 }
 
 function getMirroredViewState(): MirroredViewState {
-  const { selected, presenting, revealsFuture, posedQuestion, pane, narrationOverride, followedWord, layers } =
-    useView.getState()
-  return { selected, presenting, revealsFuture, posedQuestion, pane, narrationOverride, followedWord, layers }
+  const view = useView.getState()
+  const { selected, presenting, revealsFuture, posedQuestion, narrationOverride, followedWord } = view
+  const switches = { pane: view.pane, layers: view.layers, switchesChangedAtStep: view.switchesChangedAtStep }
+  return { selected, presenting, revealsFuture, posedQuestion, narrationOverride, followedWord, ...switches }
 }
