@@ -136,48 +136,55 @@ test.describe('a run embedded in another page', () => {
     }
   })
 
-  test('receives the key presses of a reveal.js talk while its slide is shown', async ({ page }) => {
-    const code = await copyEmbedCode(page, LAST_STEP - 1)
-    const [, lines] = /```js\n(.*?)```/s.exec(readFileSync('docs/embed.md', 'utf8')) ?? []
-    await page.route('**/dist/reveal.*', (route) =>
-      route.fulfill({ path: `node_modules/reveal.js${new URL(route.request().url()).pathname}` }),
-    )
-    await openHostPage(
+  for (const attribute of ['src', 'data-src']) {
+    test(`receives the key presses of a reveal.js talk while its slide is shown, with ${attribute}`, async ({
       page,
-      `<link rel="stylesheet" href="/dist/reveal.css">
+    }) => {
+      const code = (await copyEmbedCode(page, LAST_STEP - 1)).replace(' src=', ` ${attribute}=`)
+      const [, lines] = /```js\n(.*?)```/s.exec(readFileSync('docs/embed.md', 'utf8')) ?? []
+      await page.route('**/dist/reveal.*', (route) =>
+        route.fulfill({ path: `node_modules/reveal.js${new URL(route.request().url()).pathname}` }),
+      )
+      await openHostPage(
+        page,
+        `<link rel="stylesheet" href="/dist/reveal.css">
       <div class="reveal"><div class="slides">
         <section>before</section><section>${code}</section><section>after</section><section>last</section>
       </div></div>
       <script src="/dist/reveal.js"></script>
       <script>Reveal.initialize({ hash: true })
       ${lines}</script>`,
-    )
-    const frame = page.frameLocator('iframe')
-    const slide = page.locator('section.present')
-    await expect(slide).toHaveText('before')
-    await page.keyboard.press('ArrowRight')
-    await expectStep(frame, LAST_STEP - 1)
-    await expect(page.locator('iframe')).toBeFocused()
-    // A reloaded talk starts at the slide in its URL, which reveal.js updates with a delay of one second.
-    await expect(page).toHaveURL(/#\/1$/)
-    await page.reload()
-    await expectStep(frame, LAST_STEP - 1)
-    await expect(page.locator('iframe')).toBeFocused()
-    await page.keyboard.press('ArrowRight')
-    await expectStep(frame, LAST_STEP)
-    await page.keyboard.press('ArrowRight')
-    await expect(slide).toHaveText('after')
-    await page.keyboard.press('ArrowRight')
-    await expect(slide).toHaveText('last')
+      )
+      const frame = page.frameLocator('iframe')
+      const slide = page.locator('section.present')
+      await expect(slide).toHaveText('before')
+      await page.keyboard.press('ArrowRight')
+      await expectStep(frame, LAST_STEP - 1)
+      await expect(page.locator('iframe')).toBeFocused()
+      // A reloaded talk starts at the slide in its URL, which reveal.js updates with a delay of one second.
+      await expect(page).toHaveURL(/#\/1$/)
+      await page.reload()
+      await expectStep(frame, LAST_STEP - 1)
+      await expect(page.locator('iframe')).toBeFocused()
+      await page.keyboard.press('ArrowRight')
+      await expectStep(frame, LAST_STEP)
+      await page.keyboard.press('ArrowRight')
+      await expect(slide).toHaveText('after')
+      await page.keyboard.press('ArrowRight')
+      await expect(slide).toHaveText('last')
 
-    await page.keyboard.press('ArrowLeft')
-    await page.keyboard.press('ArrowLeft')
-    await expect(page.locator('iframe')).toBeFocused()
-    await page.keyboard.press('ArrowLeft')
-    await expectStep(frame, LAST_STEP - 1)
-    await page.keyboard.press('Home')
-    await expectStep(frame, 0)
-    await page.keyboard.press('ArrowLeft')
-    await expect(slide).toHaveText('before')
-  })
+      await page.keyboard.press('ArrowLeft')
+      await page.keyboard.press('ArrowLeft')
+      await expect(page.locator('iframe')).toBeFocused()
+      // reveal.js loads an iframe with `data-src` again, so its run is back at the first step of the embed code.
+      const step = attribute === 'src' ? LAST_STEP : LAST_STEP - 1
+      await expectStep(frame, step)
+      await page.keyboard.press('ArrowLeft')
+      await expectStep(frame, step - 1)
+      await page.keyboard.press('Home')
+      await expectStep(frame, 0)
+      await page.keyboard.press('ArrowLeft')
+      await expect(slide).toHaveText('before')
+    })
+  }
 })

@@ -1,25 +1,16 @@
 import { execFileSync } from 'node:child_process'
-import { readFileSync } from 'node:fs'
-import type { Locator, Page } from '@playwright/test'
+import type { Page } from '@playwright/test'
 import { unzipSync } from 'fflate'
 import { PDFDocument } from 'pdf-lib'
-import { lectures } from '../../src/app/lecture/lectures.ts'
 import { common } from './locators/common.ts'
 import { exporting } from './locators/exporting.ts'
 import { expectNoViolations } from './support/accessibility.ts'
-import { delayRequests, expect, open, test } from './support/fixtures.ts'
+import { downloadExport } from './support/downloadExport.ts'
+import { expect, open, test } from './support/fixtures.ts'
 import { modelOf } from './support/model.ts'
 
 // Use reduced motion so that colors are not measured halfway through a fade.
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
-
-/** Clicks a button in the export dialog, and returns the name and content of the downloaded file. */
-async function downloadExport(page: Page, button: (dialog: Locator) => Locator) {
-  const download = page.waitForEvent('download')
-  await button(page.getByRole('dialog')).click()
-  const file = await download
-  return { name: file.suggestedFilename(), content: readFileSync(await file.path()) }
-}
 
 async function openExportDialog(page: Page) {
   await open(page, '#/chord/chord-join-50/10')
@@ -85,11 +76,11 @@ test('a run is exported as PNG, trace, slides, handout and animation', async ({ 
     const { question, notes } = model.keySteps[1].beat
     expect(textOf('ppt/slides/slide2.xml')).toContain(question)
     expect(textOf('ppt/notesSlides/notesSlide2.xml')).toContain(`${question} ${notes}`)
-    // The image uses the presenter layout: full page width, without the pseudocode.
-    const picture = Buffer.from(parts['ppt/media/image-2-1.png'] ?? [])
-    expect(picture.readUInt32BE(16)).toBeGreaterThan(2 * 0.9 * (page.viewportSize()?.width ?? 0))
-    const handout = await PDFDocument.load((await downloadExport(page, exporting.pdf)).content)
-    expect(handout.getPageCount()).toBe(6)
+    const countPages = async (button) =>
+      (await PDFDocument.load((await downloadExport(page, button)).content)).getPageCount()
+    expect(await countPages(exporting.pdfSlides)).toBe(6)
+    expect(await countPages(exporting.pdfHandout)).toBe(3)
+    await expect(page.locator('html')).not.toHaveAttribute('data-mode')
     await expect(page.locator('main')).toHaveAttribute('data-step', '10')
   })
 
@@ -123,19 +114,20 @@ test('a run is exported as PNG, trace, slides, handout and animation', async ({ 
   })
 })
 
-test('a whole lecture is exported as slides run by run, and the export can be canceled', async ({ page }) => {
-  await open(page, '#/lecture-2')
-  await exporting.lectureSlides(page).click()
-  const dialog = page.getByRole('dialog')
-  await expect(dialog).toHaveAccessibleName(new RegExp(lectures[1].title))
-  // Block the later scenarios, so that the export draws the first run, reaches the second, and cannot finish.
-  const release = await delayRequests(page, /scenarios\/(?!tiers-request|tiers-cold-cache)/)
-  const second = page.waitForURL(/tiers-cold-cache/)
-  await exporting.slides(dialog).click()
-  await second
-  await expect(page.locator('main')).toHaveAttribute('data-lab', 'tiers')
-  await exporting.cancel(dialog).click()
-  await expect(page).toHaveURL(/#\/lecture-2$/)
-  release()
-  await expect(page.getByRole('progressbar')).toBeHidden()
+test('a page that is not a run is exported as an image and as one slide', async ({ page }) => {
+  await open(page, '#/tiers/rent')
+  const headline = await page.locator('[data-testid="narration"] + p').textContent()
+  const label = await page.locator('main svg text').first().textContent()
+  const url = page.url()
+  await common.moreMenu(page).click()
+  await exporting.openItem(page).click()
+  await expectNoViolations(page, 'the dialog')
+  expect((await downloadExport(page, exporting.svg)).content.toString()).toContain(`>${label}<`)
+  const parts = unzipSync((await downloadExport(page, exporting.slides)).content)
+  expect(Buffer.from(parts['ppt/slides/slide1.xml']).toString()).toContain(headline)
+  expect(Object.keys(parts).filter((name) => name.endsWith('.png'))).toHaveLength(1)
+  expect((await PDFDocument.load((await downloadExport(page, exporting.pdfSlides)).content)).getPageCount()).toBe(1)
+  await expect(exporting.pdfSlides(page)).toBeFocused()
+  await expect(page.locator('html')).not.toHaveAttribute('data-mode')
+  expect(page.url()).toBe(url)
 })

@@ -14,6 +14,19 @@ export function explainQrUnavailable(link: string | undefined): string | undefin
     : undefined
 }
 
+/** Few people would type a longer URL. */
+const MAX_READABLE_URL_LENGTH = 100
+
+/**
+ * Returns the URL to show beside a QR code, without "https://". If the link holds a whole scenario or many settings,
+ * returns only the URL of the site, and `isComplete` is false.
+ */
+export function formatReadableUrl(link: string): { readonly text: string; readonly isComplete: boolean } {
+  const text = link.replace(/^https:\/\//, '')
+  const isComplete = text.length <= MAX_READABLE_URL_LENGTH
+  return { text: isComplete ? text : text.replace(/[?#].*/, ''), isComplete }
+}
+
 interface QrCodeProps {
   link: string | undefined
   className?: string | undefined

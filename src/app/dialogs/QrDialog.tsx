@@ -4,13 +4,14 @@ import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { getCurrentLink } from '../routing/links.ts'
 import { Dialog } from './Dialog.tsx'
 import { useDialogs } from './dialogStore.ts'
-import { explainQrUnavailable, QrCode } from './QrCode.tsx'
+import { explainQrUnavailable, formatReadableUrl, QrCode } from './QrCode.tsx'
 import styles from './QrDialog.module.css'
 
 /** Shows a QR code that opens the current step on the audience's phones. */
 export function QrDialog() {
   const { close, show } = useDialogs.getState()
   const [link] = useState(getCurrentLink)
+  const hasCode = explainQrUnavailable(link) === undefined
   // R opens the dialog, so R also closes it. The keys of a presentation remote close it too, because a remote has no
   // Esc key.
   useEffect(() => {
@@ -22,12 +23,12 @@ export function QrDialog() {
     return listenToWindow({ keydown: end })
   }, [close])
   return (
-    <Dialog title="QR code for this step">
+    <Dialog title="QR code for this step" className={hasCode ? styles.wide : undefined}>
       <div className={styles.content}>
         <QrCode link={link} className={styles.code}>
-          <p>Scan the code to open this step on your phone and continue on your own.</p>
+          {link !== undefined && <QrCaption link={link} />}
         </QrCode>
-        {explainQrUnavailable(link) !== undefined && (
+        {!hasCode && (
           <>
             <p>You can also export the run as a single HTML file and share that.</p>
             <Button onClick={() => show('take-along')}>Export…</Button>
@@ -35,5 +36,24 @@ export function QrDialog() {
         )}
       </div>
     </Dialog>
+  )
+}
+
+/** The URL in large type, for students who have a laptop and cannot scan the code. */
+function QrCaption({ link }: { link: string }) {
+  const { text, isComplete } = formatReadableUrl(link)
+  return (
+    <div>
+      <p>
+        {isComplete
+          ? 'Scan the code or type this URL to open this step and continue on your own.'
+          : 'Scan the code to open this step and continue on your own. Its full URL is too long to type. The site is at:'}
+      </p>
+      <p className={styles.url} data-testid="readable-url">
+        {text.split(/(?<=\/)/).map((part, i) => (
+          <span key={i}>{part}</span>
+        ))}
+      </p>
+    </div>
   )
 }

@@ -2,16 +2,7 @@ import { create } from 'zustand'
 import { usePlayer } from '../../store/player/player.ts'
 
 /** Identifies a dialog. At most one dialog is open at a time. */
-export type DialogName =
-  | 'palette'
-  | 'help'
-  | 'glossary'
-  | 'run'
-  | 'rename'
-  | 'qr'
-  | 'take-along'
-  | 'export-lecture'
-  | `slides:${string}`
+export type DialogName = 'palette' | 'help' | 'glossary' | 'run' | 'rename' | 'qr' | 'take-along' | 'export-lecture'
 
 interface DialogState {
   readonly open: DialogName | undefined

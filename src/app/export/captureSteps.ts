@@ -5,21 +5,20 @@ import { currentKeyStepHeadline, keyStepsOfRun } from '../../store/player/keySte
 import { usePlayer } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
-import { useView } from '../../store/view.ts'
-import type { ExportedKeyStep } from './keyStepPage.ts'
+import { captureShownScreen, inLightPresenterMode, waitForPaint } from './captureScreen.ts'
+import type { ExportedScreen } from './exportedScreen.ts'
 import type { ProgressReporter } from './progressReporter.ts'
-import { captureStageImage, encodePng, rasterizeSvg, type SvgImage } from './stageImage.ts'
+import { captureStageImage, rasterizeForSlide, readSvgPixels } from './stageImage.ts'
 import { useImageCaptureStatus } from './useImageCaptureStatus.ts'
 
 export const MAX_EXPORT_FRAMES = 100
 
-/** Shows each step on the page and yields an image of it, then returns to the original step. */
-async function* captureSteps(
+/** Shows each step on the page and yields the run at that step, then returns to the original step. */
+async function* visitSteps(
   { scenario, cursor }: LoadedRun,
   steps: readonly number[],
-  withNarration: boolean,
   progress: ProgressReporter,
-): AsyncGenerator<{ readonly opened: LoadedRun; readonly picture: SvgImage }> {
+): AsyncGenerator<LoadedRun> {
   const { seek } = usePlayer.getState()
   useImageCaptureStatus.setState({ isCapturing: true })
   try {
@@ -28,7 +27,7 @@ async function* captureSteps(
       await waitForPaint()
       const { opened } = useSession.getState()
       if (opened?.scenario !== scenario) throw new Error('another scenario was opened during the export.')
-      yield { opened: getVisibleRun() ?? opened, picture: await captureStageImage(scenario.title, withNarration) }
+      yield getVisibleRun() ?? opened
       await progress.report((i + 1) / steps.length)
     }
   } finally {
@@ -37,13 +36,6 @@ async function* captureSteps(
   }
 }
 
-/** Resolves after the next paint. A background tab is never painted, so a timeout is the fallback. */
-export const waitForPaint = () =>
-  new Promise<void>((resolve) => {
-    requestAnimationFrame(() => requestAnimationFrame(() => resolve()))
-    setTimeout(resolve, 300)
-  })
-
 /**
  * Captures the key steps of a run in presenter mode and the light theme. If the run has no key steps, captures its
  * milestones.
@@ -51,37 +43,33 @@ export const waitForPaint = () =>
 export async function captureKeyStepsForExport(
   opened: LoadedRun,
   progress: ProgressReporter,
-): Promise<readonly ExportedKeyStep[]> {
+): Promise<readonly ExportedScreen[]> {
   const shown = getVisibleRun() ?? opened
   const keySteps = keyStepsOfRun(shown)
   const { milestones } = shown.recording
   const steps = keySteps.length > 0 ? keySteps.map(({ step }) => step) : [0, ...milestones.map(({ step }) => step)]
-  const root = document.documentElement
-  const { theme } = root.dataset
-  const { presenting, present } = useView.getState()
-  const pages: ExportedKeyStep[] = []
-  root.dataset.theme = 'light'
-  present(true)
-  try {
-    const distinct = [...new Set(steps)].slice(0, MAX_EXPORT_FRAMES)
-    for await (const { opened: now, picture } of captureSteps(opened, distinct, false, progress)) {
+  const { title } = opened.scenario
+  return inLightPresenterMode(async () => {
+    const screens: ExportedScreen[] = []
+    for await (const now of visitSteps(opened, [...new Set(steps)].slice(0, MAX_EXPORT_FRAMES), progress)) {
       const claim = currentKeyStepHeadline(now)
       // The question and notes were written for the key step's headline. If the headline is not true in this run, leave
       // them out and export the step's normal narration.
       const beat = claim && keySteps.find(({ step }) => step === now.cursor)?.beat
-      const { width, height } = picture
-      pages.push({
-        claim: sentenceToText(claim ?? captionForFrame(now.frame, now.protocol, captionBeforeFirstStep(now.scenario))),
+      const { picture, altText } = await captureShownScreen(title)
+      screens.push({
+        topic: title,
+        headline: sentenceToText(
+          claim ?? captionForFrame(now.frame, now.protocol, captionBeforeFirstStep(now.scenario)),
+        ),
         question: beat?.question,
         notes: beat?.notes,
-        picture: { png: await encodePng(picture), width, height },
+        picture: await rasterizeForSlide(picture),
+        altText,
       })
     }
-  } finally {
-    present(presenting)
-    root.dataset.theme = theme
-  }
-  return pages
+    return screens
+  })
 }
 
 /**
@@ -107,9 +95,8 @@ export async function* captureAnimationFrames(
   steps: readonly number[],
   progress: ProgressReporter,
 ): AsyncGenerator<ImageData> {
-  for await (const { picture } of captureSteps(opened, steps, true, progress)) {
-    const canvas = await rasterizeSvg(picture, Math.min(1, MAX_FRAME_WIDTH_px / picture.width))
-    const context = canvas.getContext('2d')
-    if (context !== null) yield context.getImageData(0, 0, canvas.width, canvas.height)
+  for await (const { scenario } of visitSteps(opened, steps, progress)) {
+    const picture = await captureStageImage(scenario.title)
+    yield await readSvgPixels(picture, Math.min(1, MAX_FRAME_WIDTH_px / picture.width))
   }
 }

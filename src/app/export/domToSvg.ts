@@ -8,7 +8,7 @@ interface Origin {
 }
 
 /** Controls and screen reader text, which the image leaves out. */
-const EXCLUDED_SELECTOR =
+export const EXCLUDED_FROM_IMAGES =
   '[data-control], [data-view-menu], [data-asks-why], [role="note"][data-explains], .visually-hidden, fieldset, [role="status"], dialog'
 
 /**
@@ -18,7 +18,7 @@ const EXCLUDED_SELECTOR =
 export function convertDomToSvg(element: Element, origin: Origin): SVGElement {
   const group = createSvgElement('g', {})
   const style = getComputedStyle(element)
-  if (style.display === 'none' || element.matches(EXCLUDED_SELECTOR)) return group
+  if (style.display === 'none' || element.matches(EXCLUDED_FROM_IMAGES)) return group
   if (style.opacity !== '1') group.setAttribute('opacity', style.opacity)
   const { left, top, width, height } = getViewportRect(element)
   const [x, y] = [left - origin.left, top - origin.top]
@@ -46,8 +46,20 @@ export function convertDomToSvg(element: Element, origin: Origin): SVGElement {
       else if (child instanceof Text && style.visibility === 'visible')
         group.append(...drawText(child, element, style, origin))
     }
+    if (hidesContent(element, style)) return clipToBox(group, { x, y, width, height })
   }
   return group
+}
+
+/** Whether a part of the element's content is scrolled out of view or cut off. */
+function hidesContent(element: Element, style: CSSStyleDeclaration): boolean {
+  const overflows = element.scrollHeight > element.clientHeight + 1 || element.scrollWidth > element.clientWidth + 1
+  return overflows && style.overflow !== 'visible'
+}
+
+/** A nested svg element clips its content. Its viewBox equals its box, so the coordinates inside stay the same. */
+function clipToBox(content: SVGElement, box: Record<'x' | 'y' | 'width' | 'height', number>): SVGElement {
+  return createSvgElement('svg', { ...box, viewBox: `${box.x} ${box.y} ${box.width} ${box.height}` }, content)
 }
 
 /** Returns the scale transform for an svg element with its own viewBox, such as an icon. */

@@ -2,6 +2,8 @@
 export interface ProgressReporter {
   /** Reports the completed fraction (0 to 1) and yields to the browser. Throws if the task was canceled. */
   report: (fraction: number) => Promise<void>
+  /** Waits for a slow part of the task, but throws as soon as the task is canceled. */
+  unlessCanceled: <Result>(work: Promise<Result>) => Promise<Result>
 }
 
 /** Creates a reporter that cancels its task when `signal` is aborted. */
@@ -14,5 +16,12 @@ export function createProgressReporter(signal: AbortSignal, onProgress: (fractio
       })
       signal.throwIfAborted()
     },
+    unlessCanceled: (work) =>
+      new Promise((resolve, reject) => {
+        const cancel = () => reject(signal.reason)
+        if (signal.aborted) cancel()
+        signal.addEventListener('abort', cancel)
+        void work.then(resolve, reject).finally(() => signal.removeEventListener('abort', cancel))
+      }),
   }
 }

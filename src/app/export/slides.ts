@@ -1,78 +1,75 @@
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import PptxGenJS from 'pptxgenjs'
 import { stripControlCharacters } from '../../ui/dom/xml.ts'
-import { type ExportedKeyStep, scaleToFit } from './keyStepPage.ts'
+import { EXPORT_CREATOR, type ExportedScreen, formatSpeakerNotes } from './exportedScreen.ts'
+import { encodePalettePng } from './paletteImage.ts'
+import { chooseSlideFontSizes, EXPORT_COLORS, type PageBox, placeSlidePicture, SLIDE_BOXES } from './slideLayout.ts'
 
-/** The slide size in inches, the unit that the library uses. */
-const SLIDE = { width: 13.333, height: 7.5 } as const
-const MARGIN = 0.5
-const CLAIM_HEIGHT = 1.15
-const QUESTION_HEIGHT = 0.6
+const POINTS_PER_INCH = 72
+const KEY_STEP_MASTER = 'Key step'
+const SECTION_MASTER = 'Section title'
 
-/**
- * Creates a PowerPoint file with one slide per key step: the headline as the title, the image, the question and the
- * speaker notes.
- */
+/** Creates a PowerPoint file with one slide for each screen. All text stays editable, except inside the pictures. */
 export async function createSlideDeck(
   title: string,
-  pages: readonly ExportedKeyStep[],
+  screens: readonly ExportedScreen[],
 ): Promise<Uint8Array<ArrayBuffer>> {
   const file = new PptxGenJS()
   file.title = stripControlCharacters(title)
+  file.author = EXPORT_CREATOR
+  file.company = ''
+  file.subject = ''
   file.layout = 'LAYOUT_WIDE'
-  const width = SLIDE.width - 2 * MARGIN
+  file.theme = { headFontFace: 'Georgia', bodyFontFace: 'Arial' }
+  defineMaster(file, KEY_STEP_MASTER, SLIDE_BOXES.headline, 'top')
+  defineMaster(file, SECTION_MASTER, SLIDE_BOXES.sectionTitle, 'middle')
+  for (const screen of screens) addSlide(file, screen)
+  return withOwnApplicationName((await file.write({ outputType: 'uint8array' })) as Uint8Array)
+}
+
+const toInches = ({ x, y, width, height }: PageBox) => ({
+  x: x / POINTS_PER_INCH,
+  y: y / POINTS_PER_INCH,
+  w: width / POINTS_PER_INCH,
+  h: height / POINTS_PER_INCH,
+})
+
+function defineMaster(file: PptxGenJS, title: string, box: PageBox, valign: 'top' | 'middle'): void {
+  const style = { align: 'left', valign, margin: 0, fontFace: 'Georgia', color: EXPORT_COLORS.text } as const
   file.defineSlideMaster({
-    title: 'Key step',
-    objects: [
-      {
-        placeholder: {
-          options: {
-            name: 'claim',
-            type: 'title',
-            x: MARGIN,
-            y: 0.3,
-            w: width,
-            h: CLAIM_HEIGHT,
-            align: 'left',
-            valign: 'middle',
-            fontFace: 'Georgia',
-            fontSize: 28,
-            color: '12161D',
-          },
-          text: '',
-        },
-      },
-    ],
+    title,
+    objects: [{ placeholder: { options: { name: 'headline', type: 'title', ...toInches(box), ...style }, text: '' } }],
+    slideNumber: { ...toInches(SLIDE_BOXES.number), align: 'right', fontSize: 12, color: EXPORT_COLORS.mutedText },
   })
-  const top = 0.3 + CLAIM_HEIGHT + 0.1
-  const bottom = SLIDE.height - 0.2 - QUESTION_HEIGHT
-  for (const { claim, question, notes, picture } of pages) {
-    const slide = file.addSlide({ masterName: 'Key step' })
-    slide.addText(stripControlCharacters(claim), { placeholder: 'claim' })
-    const size = scaleToFit(picture, { width, height: bottom - top })
+}
+
+function addSlide(file: PptxGenJS, screen: ExportedScreen): void {
+  const { topic, headline, summary, question, picture, altText = headline } = screen
+  const sizes = chooseSlideFontSizes(screen)
+  const slide = file.addSlide({ masterName: picture ? KEY_STEP_MASTER : SECTION_MASTER })
+  const addText = (text: string | undefined, box: PageBox, style: PptxGenJS.TextPropsOptions) =>
+    text && slide.addText(stripControlCharacters(text), { ...toInches(box), margin: 0, ...style })
+  const muted = { color: EXPORT_COLORS.mutedText }
+  slide.addText(stripControlCharacters(headline), { placeholder: 'headline', fontSize: sizes.headline })
+  addText(topic, picture ? SLIDE_BOXES.topic : SLIDE_BOXES.sectionTopic, { ...muted, fontSize: sizes.topic })
+  addText(summary, SLIDE_BOXES.sectionSummary, { ...muted, fontSize: sizes.summary, valign: 'top' })
+  if (picture) {
     slide.addImage({
-      data: `data:image/png;base64,${base64(picture.png)}`,
-      altText: stripControlCharacters(claim),
-      x: (SLIDE.width - size.width) / 2,
-      y: top,
-      w: size.width,
-      h: size.height,
+      data: `data:image/png;base64,${base64(encodePalettePng(picture))}`,
+      altText: stripControlCharacters(altText),
+      ...toInches(placeSlidePicture(picture)),
     })
-    if (question !== undefined)
-      slide.addText(stripControlCharacters(question), {
-        x: MARGIN,
-        y: bottom,
-        w: width,
-        h: QUESTION_HEIGHT,
-        valign: 'middle',
-        bold: true,
-        fontSize: 20,
-        color: '12161D',
-      })
-    // Repeat the question in the speaker notes, because the notes may answer it.
-    const noteParts = [question, notes].filter((text) => text !== undefined)
-    if (noteParts.length > 0) slide.addNotes(stripControlCharacters(noteParts.join(' ')))
   }
-  return (await file.write({ outputType: 'uint8array' })) as Uint8Array<ArrayBuffer>
+  addText(question, SLIDE_BOXES.question, { color: EXPORT_COLORS.text, fontSize: sizes.question, bold: true })
+  slide.addNotes(stripControlCharacters(formatSpeakerNotes(screen)))
+}
+
+/** The library has no option for the application's name, and always claims to be PowerPoint. */
+function withOwnApplicationName(archive: Uint8Array): Uint8Array<ArrayBuffer> {
+  const { 'docProps/app.xml': properties = new Uint8Array(), ...parts } = unzipSync(archive)
+  const renamed = strFromU8(properties).replace(/(?<=<Application>)[^<]*/, EXPORT_CREATOR)
+  const files = Object.entries(parts).filter(([name]) => !name.endsWith('/'))
+  return zipSync({ ...Object.fromEntries(files), 'docProps/app.xml': strToU8(renamed) }) as Uint8Array<ArrayBuffer>
 }
 
 function base64(bytes: Uint8Array): string {

@@ -1,6 +1,8 @@
 import { serializeSvg } from '../../ui/dom/xml.ts'
 import { convertDomToSvg } from './domToSvg.ts'
 import { embedFontFaces, fontOpticalSizingCss } from './embedFonts.ts'
+import { scaleToFit } from './exportedScreen.ts'
+import { createPaletteImage, type PaletteImage } from './paletteImage.ts'
 import { collectSvgDefs, createSvgElement, toRgbColor } from './standaloneSvg.ts'
 
 /** A self-contained SVG image. */
@@ -10,26 +12,28 @@ export interface SvgImage {
   readonly height: number
 }
 
-/** The margin around a figure that is exported without its narration, in pixels. */
-const MARGIN = 12
-
-/**
- * Captures the current figure as an SVG image, as it appears on screen.
- *
- * @param withNarration whether to include the narration above the figure.
- */
-export async function captureStageImage(title: string, withNarration: boolean): Promise<SvgImage> {
+/** Captures the run's figure and narration as an SVG image, as they appear on screen. */
+export async function captureStageImage(title: string): Promise<SvgImage> {
   const stage = document.querySelector('[data-stage]')
-  const part = withNarration ? stage : stage?.querySelector('[data-figure]')
-  if (part == null) throw new Error('this page has no figure.')
-  // Jump to the end of all color and position animations.
-  for (const animation of document.getAnimations()) animation.finish()
-  const box = part.getBoundingClientRect()
-  // Shapes at the edge of the figure extend beyond its box.
-  const margin = withNarration ? 0 : MARGIN
-  const [left, top] = [box.left - margin, box.top - margin]
-  const [width, height] = [box.width + 2 * margin, box.height + 2 * margin]
-  const drawing = convertDomToSvg(part, { left, top })
+  if (stage === null) throw new Error('this page has no figure.')
+  return captureElementImage(stage, title)
+}
+
+export function captureElementImage(element: Element, title: string): Promise<SvgImage> {
+  finishAnimations()
+  return captureAreaImage([element], element.getBoundingClientRect(), title)
+}
+
+/** Jumps to the end of all color and position animations. An endless animation has no end, and would throw. */
+export function finishAnimations(): void {
+  for (const animation of document.getAnimations())
+    if (animation.effect?.getComputedTiming().endTime !== Number.POSITIVE_INFINITY) animation.finish()
+}
+
+/** Captures the parts of `elements` that lie in an area of the viewport. */
+export async function captureAreaImage(elements: readonly Element[], area: DOMRect, title: string): Promise<SvgImage> {
+  const { width, height } = area
+  const drawing = createSvgElement('g', {}, ...elements.map((element) => convertDomToSvg(element, area)))
   const { backgroundColor, fontFeatureSettings } = getComputedStyle(document.body)
   const definitions = collectSvgDefs(drawing)
   const fontRules = `text{font-feature-settings:${fontFeatureSettings}}`
@@ -48,7 +52,7 @@ export async function captureStageImage(title: string, withNarration: boolean): 
 }
 
 /** Draws an SVG image on a canvas, with `scale` canvas pixels per CSS pixel. */
-export async function rasterizeSvg({ svg, width, height }: SvgImage, scale: number): Promise<HTMLCanvasElement> {
+async function rasterizeSvg({ svg, width, height }: SvgImage, scale: number): Promise<HTMLCanvasElement> {
   const url = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }))
   try {
     const image = new Image()
@@ -57,11 +61,26 @@ export async function rasterizeSvg({ svg, width, height }: SvgImage, scale: numb
     const canvas = document.createElement('canvas')
     canvas.width = Math.round(width * scale)
     canvas.height = Math.round(height * scale)
-    canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height)
+    canvas.getContext('2d', { willReadFrequently: true })?.drawImage(image, 0, 0, canvas.width, canvas.height)
     return canvas
   } finally {
     URL.revokeObjectURL(url)
   }
+}
+
+/** Returns the pixels of an SVG image, with `scale` pixels per CSS pixel. */
+export async function readSvgPixels(picture: SvgImage, scale: number): Promise<ImageData> {
+  const canvas = await rasterizeSvg(picture, scale)
+  const context = canvas.getContext('2d')
+  if (context === null) throw new Error('the image is too large for this browser.')
+  return context.getImageData(0, 0, canvas.width, canvas.height)
+}
+
+/** A picture of this size is sharp on a projector and on paper. */
+const SLIDE_PICTURE_px = { width: 2000, height: 1200 } as const
+
+export async function rasterizeForSlide(picture: SvgImage): Promise<PaletteImage> {
+  return createPaletteImage(await readSvgPixels(picture, scaleToFit(picture, SLIDE_PICTURE_px).width / picture.width))
 }
 
 /** Converts an SVG image to PNG. */

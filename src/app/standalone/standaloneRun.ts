@@ -1,5 +1,6 @@
 import { type Scenario, toScenarioDocument } from '../../engine/scenario/scenario.ts'
 import type { SteppingMode } from '../../store/player/stops.ts'
+import { escapeHtmlText, toScriptSafeJson } from './htmlEscaping.ts'
 
 /** The run data stored in an exported HTML file. */
 export interface StandaloneRun {
@@ -30,18 +31,11 @@ export function createStandaloneHtml(
   // Drop `basedOn`, because the exported page cannot load the original scenario file.
   const { basedOn: _, ...document } = toScenarioDocument(scenario)
   const run: StandaloneRun = { scenario: document, files: scenario.files, step, pace }
-  const title = scenario.title.replaceAll('&', '&amp;').replaceAll('<', '&lt;')
+  const title = escapeHtmlText(scenario.title)
   return playerHtml
     .replace(/(?<=<title>)[^<]*/, () => title || 'Clusterscope')
     .replace(RUN_SCRIPT_TAG, () => RUN_SCRIPT_TAG + toScriptSafeJson(run))
 }
-
-/** Serializes a value as JSON that cannot close the surrounding script element, whatever strings it contains. */
-const toScriptSafeJson = (value: unknown) =>
-  JSON.stringify(value).replace(
-    /[<\u2028\u2029]/g,
-    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  )
 
 /** Returns the run stored in this page, or undefined if there is none. */
 export function readStandaloneRun(): StandaloneRun | undefined {

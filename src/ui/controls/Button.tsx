@@ -1,4 +1,4 @@
-import type { ButtonHTMLAttributes } from 'react'
+import type { ComponentProps } from 'react'
 import styles from './Button.module.css'
 
 /** The standard button. `weight` selects one of three levels of visual emphasis. */
@@ -6,7 +6,7 @@ export function Button({
   weight = 'plain',
   className = '',
   ...rest
-}: ButtonHTMLAttributes<HTMLButtonElement> & { weight?: 'plain' | 'solid' | 'quiet' }) {
+}: ComponentProps<'button'> & { weight?: 'plain' | 'solid' | 'quiet' }) {
   const tone = weight === 'plain' ? '' : styles[weight]
   return <button type="button" {...rest} className={`${styles.button} ${tone} ${className}`} />
 }

@@ -10,15 +10,22 @@ export const exporting = {
   svg: button('SVG'),
   png: button('PNG'),
   gif: button('GIF'),
-  pdf: button('PDF'),
+  pdfSlides: button('PDF slides'),
+  pdfHandout: button('PDF handout'),
+  lectureFile: button('Lecture file'),
+  includeNotes: byLabel(/^Include speaker notes/),
   slides: button('PowerPoint'),
   trace: button('JSON Lines'),
   htmlFile: button('HTML file'),
   firstStep: byLabel(/From step/),
   lastStep: byLabel('to'),
   cancel: button('Cancel'),
-  lectureSlides: button('Export as PowerPoint…'),
   copyEmbedCode: menuItem(/^Copy embed code/),
   embedCodeCopied: byText('Copied the embed code'),
   fullAppLink: byRole('link', /Clusterscope/),
+}
+
+/** The controls inside a lecture's HTML file. */
+export const exportedLecture = {
+  previous: button('Previous screen'),
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { explainQrUnavailable } from '../../../src/app/dialogs/QrCode.tsx'
+import { explainQrUnavailable, formatReadableUrl } from '../../../src/app/dialogs/QrCode.tsx'
 
 test('a link on a public server gets a QR code', () => {
   expect(explainQrUnavailable('https://example.org/clusterscope/#/chord/chord-join-50/7')).toBeUndefined()
@@ -18,4 +18,13 @@ test('a local link and a link that is too long each get a reason instead of a QR
   expect(tooLong).toMatchInlineSnapshot(
     `"The link to this run is too long for a QR code. Show a built-in scenario instead, or save this one as a file and share the file."`,
   )
+})
+
+test('the URL beside a QR code is the whole link, or only the site if the link is too long to type', () => {
+  const site = 'example.org/clusterscope/'
+  expect(formatReadableUrl(`https://${site}#/chord/chord-join-50/7`)).toEqual({
+    text: `${site}#/chord/chord-join-50/7`,
+    isComplete: true,
+  })
+  expect(formatReadableUrl(`https://${site}#/chord/~${'a'.repeat(200)}`)).toEqual({ text: site, isComplete: false })
 })

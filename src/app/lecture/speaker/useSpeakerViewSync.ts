@@ -14,6 +14,8 @@ export function useSpeakerViewSync(): void {
     if (followed === null && !isLecturePreview) return syncPresentationToSpeakerView()
     // An iframe must never take the focus. Otherwise the window around it would stop receiving key presses.
     document.body.inert = true
+    if (searchParams.get('preview') === 'capture')
+      return void import('../../export/offerScreenCapture.ts').then((loaded) => loaded.offerScreenCapture())
     const started =
       followed === null
         ? import('../receivePreviewScreens.ts').then((loaded) => loaded.receivePreviewScreens())

@@ -1,0 +1,86 @@
+import { Fragment, type ReactElement, type ReactNode, useEffect, useRef } from 'react'
+import { Button } from '../../ui/controls/Button.tsx'
+import styles from './ExportDialog.module.css'
+import type { ExportFormat } from './exportFormats.ts'
+import { useFileExport } from './useFileExport.ts'
+
+/** One row of an export dialog. */
+export interface ExportChoice {
+  readonly name: string
+  readonly hint?: string
+  /** Inputs in front of the buttons. */
+  readonly options?: ReactNode
+  readonly formats: readonly ExportFormat[]
+}
+
+interface Props {
+  /** The title of the exported item, which becomes the file name. */
+  readonly title: string
+  readonly choices: readonly ExportChoice[]
+  /** Options that apply to several rows. */
+  readonly children?: ReactNode
+}
+
+/** The content of an export dialog: a button for each format, and the progress or result of the export. */
+export function ExportChoices({ title, choices, children }: Props): ReactElement {
+  const { fraction, statusText, start, cancel } = useFileExport(title)
+  const isRunning = fraction !== undefined
+  const clickedButton = useRef<HTMLElement>(undefined)
+  const cancelButton = useRef<HTMLButtonElement>(null)
+  // The clicked button is disabled during the export, so a keyboard user would lose the focus.
+  useEffect(() => {
+    const button = isRunning ? cancelButton.current : clickedButton.current
+    button?.focus()
+  }, [isRunning])
+  return (
+    <>
+      <dl className={styles.kinds}>
+        {choices.map(({ name, hint, options, formats }) => (
+          <Fragment key={name}>
+            <dt>
+              {name} {hint && <small>{hint}</small>}
+            </dt>
+            <dd>
+              {options}
+              {formats.map((format) => (
+                <Button
+                  key={format.label}
+                  data-export={format.extension}
+                  disabled={isRunning}
+                  onClick={({ currentTarget }) => {
+                    clickedButton.current = currentTarget
+                    void start(format)
+                  }}
+                >
+                  {format.label}
+                </Button>
+              ))}
+            </dd>
+          </Fragment>
+        ))}
+      </dl>
+      {children}
+      <p className={styles.progress} role="status">
+        {isRunning ? (
+          <>
+            <progress value={fraction} aria-label="Export progress" />
+            <Button ref={cancelButton} onClick={cancel}>
+              Cancel
+            </Button>
+          </>
+        ) : (
+          statusText
+        )}
+      </p>
+    </>
+  )
+}
+
+export function SpeakerNotesOption({ isOn, onChange }: { isOn: boolean; onChange(isOn: boolean): void }): ReactElement {
+  return (
+    <label className={styles.option}>
+      <input type="checkbox" checked={isOn} onChange={({ target }) => onChange(target.checked)} />
+      Include speaker notes, which contain the answers to the questions
+    </label>
+  )
+}

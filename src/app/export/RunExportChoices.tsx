@@ -1,0 +1,100 @@
+import { type ReactElement, useState } from 'react'
+import { getVisibleRun } from '../../store/activeLayer.ts'
+import { usePlayer } from '../../store/player/player.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
+import { createStandaloneHtml } from '../standalone/standaloneRun.ts'
+import {
+  captureAnimationFrames,
+  captureKeyStepsForExport,
+  MAX_EXPORT_FRAMES,
+  selectAnimationSteps,
+} from './captureSteps.ts'
+import { type ExportChoice, ExportChoices, SpeakerNotesOption } from './ExportChoices.tsx'
+import { createDocumentFormats, createImageFormats, type ExportFormat, withoutSpeakerNotes } from './exportFormats.ts'
+import { scenarioWithShownKeySteps } from './shownKeySteps.ts'
+import { captureStageImage } from './stageImage.ts'
+import { exportTrace } from './trace.ts'
+
+const htmlFormat = (opened: LoadedRun): ExportFormat => ({
+  label: 'HTML file',
+  extension: 'html',
+  type: 'text/html',
+  make: async () => {
+    const { steppingMode } = usePlayer.getState()
+    return [createStandaloneHtml(await loadPlayer(), scenarioWithShownKeySteps(opened), opened.cursor, steppingMode)]
+  },
+})
+
+async function loadPlayer(): Promise<string> {
+  const response = await fetch('player.html').catch(() => undefined)
+  if (!response?.ok) throw new Error('the player could not be loaded. Check your connection, then try again.')
+  return response.text()
+}
+
+const gifFormat = (opened: LoadedRun, from: number, to: number): ExportFormat => ({
+  label: 'GIF',
+  extension: 'gif',
+  type: 'image/gif',
+  make: async (progress) => {
+    const { encodeGif } = await import('./gif.ts')
+    const steps = selectAnimationSteps(getVisibleRun() ?? opened, Math.min(from, to), Math.max(from, to))
+    return [await encodeGif(captureAnimationFrames(opened, steps, progress), steps.length)]
+  },
+})
+
+const traceFormat = ({ protocol, tree, branch, length }: LoadedRun): ExportFormat => ({
+  label: 'JSON Lines',
+  extension: 'jsonl',
+  type: 'application/jsonl',
+  make: (progress) => exportTrace(protocol, tree.branch(branch).scenario, length, progress),
+})
+
+/** The export formats for a run: an HTML file, an image, slides, a handout, an animation or a trace. */
+export function RunExportChoices({ opened }: { opened: LoadedRun }): ReactElement {
+  const [from, setFrom] = useState(0)
+  const [to, setTo] = useState(opened.length)
+  const [hasNotes, setHasNotes] = useState(true)
+  const { title } = opened.scenario
+  const stepField = (label: string, value: number, set: (step: number) => void) => (
+    <label>
+      {label}{' '}
+      <input
+        type="number"
+        min={0}
+        max={opened.length}
+        value={value}
+        onChange={({ target }) => set(Math.max(0, Math.min(opened.length, Math.floor(target.valueAsNumber) || 0)))}
+      />
+    </label>
+  )
+  const documentFormats = createDocumentFormats(title, async (progress) => {
+    const screens = await captureKeyStepsForExport(opened, progress)
+    return hasNotes ? screens : withoutSpeakerNotes(screens)
+  })
+  const choices: readonly ExportChoice[] = [
+    { name: 'Interactive run', hint: 'A single file that works offline', formats: [htmlFormat(opened)] },
+    { name: 'Image of the current step', formats: createImageFormats(() => captureStageImage(title)) },
+    { name: 'Key steps', hint: 'Headline, figure and question', formats: Object.values(documentFormats) },
+    {
+      name: 'Animation',
+      hint: `Up to ${MAX_EXPORT_FRAMES} steps, one per second`,
+      options: (
+        <>
+          {stepField('From step', from, setFrom)}
+          {stepField('to', to, setTo)}
+        </>
+      ),
+      formats: [gifFormat(opened, from, to)],
+    },
+    {
+      name: 'Trace of all steps',
+      hint: 'Same output as the command “clusterscope trace”',
+      formats: [traceFormat(opened)],
+    },
+  ]
+  return (
+    <ExportChoices title={title} choices={choices}>
+      <SpeakerNotesOption isOn={hasNotes} onChange={setHasNotes} />
+    </ExportChoices>
+  )
+}

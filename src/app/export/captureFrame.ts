@@ -1,0 +1,47 @@
+import type { LectureDocument, LectureScreen } from '../../engine/lecture/lecture.ts'
+import type { CapturedScreen } from './captureScreen.ts'
+
+export type LectureScreenCapturer = (lecture: LectureDocument, screen: LectureScreen) => Promise<CapturedScreen>
+
+/** The iframe fires this event on its own element once it has started. The event's `detail` is its capture function. */
+export const CAPTURE_READY_EVENT = 'capture-ready'
+
+const START_TIMEOUT_ms = 60_000
+
+/**
+ * Starts a second copy of the app in an invisible iframe of the size of a projector. Slides therefore look the same on
+ * every device, and the export cannot change the user's run, draft or browser history.
+ */
+export function openCaptureFrame(): { readonly capture: LectureScreenCapturer; close(): void } {
+  const frame = document.createElement('iframe')
+  frame.src = '?preview=capture'
+  frame.inert = true
+  // Browsers do not paint an iframe that is hidden or off screen, so this one is tiny and transparent instead.
+  Object.assign(frame.style, {
+    position: 'fixed',
+    inset: '0 auto auto 0',
+    width: '1920px',
+    height: '1080px',
+    maxWidth: 'none',
+    border: '0',
+    opacity: '0',
+    scale: '0.01',
+    transformOrigin: '0 0',
+  })
+  let timer: ReturnType<typeof setTimeout> | undefined
+  const started = new Promise<LectureScreenCapturer>((resolve, reject) => {
+    frame.addEventListener(CAPTURE_READY_EVENT, (event) =>
+      resolve((event as CustomEvent<LectureScreenCapturer>).detail),
+    )
+    const fail = () => reject(new Error('the app did not load. Check your connection, then try again.'))
+    timer = setTimeout(fail, START_TIMEOUT_ms)
+  })
+  document.body.append(frame)
+  return {
+    capture: async (lecture, screen) => (await started)(lecture, screen),
+    close() {
+      clearTimeout(timer)
+      frame.remove()
+    },
+  }
+}

@@ -1,0 +1,43 @@
+import { type LectureDocument, listLectureScreens } from '../../engine/lecture/lecture.ts'
+import { formatTopicLine, keyStepOfScreen } from '../lecture/lectureScreens.ts'
+import { openCaptureFrame } from './captureFrame.ts'
+import type { ExportedScreen } from './exportedScreen.ts'
+import type { ProgressReporter } from './progressReporter.ts'
+import type { SvgImage } from './stageImage.ts'
+
+/**
+ * Captures every screen of a lecture.
+ *
+ * @param convert turns each picture into the form that the file needs, so that only one large SVG image is in memory.
+ */
+export async function captureLecture<Picture>(
+  lecture: LectureDocument,
+  convert: (image: SvgImage) => Promise<Picture>,
+  progress: ProgressReporter,
+): Promise<ExportedScreen<Picture>[]> {
+  const screens = listLectureScreens(lecture)
+  if (screens.length === 0) throw new Error('this lecture has no screens. Add a stop, or include an optional stop.')
+  const exported: ExportedScreen<Picture>[] = []
+  const frame = openCaptureFrame()
+  try {
+    for (const [i, screen] of screens.entries()) {
+      await progress.report(i / screens.length)
+      const topic = formatTopicLine(lecture, screen)
+      const keyStep = keyStepOfScreen(lecture, screen)
+      if (keyStep === undefined) {
+        const { title = '', summary } = lecture.sections[screen.section] ?? {}
+        exported.push({ topic, headline: title, summary })
+        continue
+      }
+      const captured = frame.capture(lecture, screen).catch((error: Error) => {
+        throw new Error(`screen ${i + 1} (“${topic}”) could not be drawn: ${error.message}`)
+      })
+      const { headline, picture, altText } = await progress.unlessCanceled(captured)
+      const { question, notes } = keyStep
+      exported.push({ topic, headline, question, notes, picture: await convert(picture), altText })
+    }
+  } finally {
+    frame.close()
+  }
+  return exported
+}

@@ -1,0 +1,63 @@
+import type { ExportedScreen } from './exportedScreen.ts'
+import { rasterizeText } from './pdf/rasterizeText.ts'
+import type { ProgressReporter } from './progressReporter.ts'
+import { encodePng, type SvgImage } from './stageImage.ts'
+
+/** A kind of file that an export dialog offers. */
+export interface ExportFormat {
+  readonly label: string
+  readonly extension: string
+  readonly type: string
+  /** A word for the end of the file name, if another format has the same extension. */
+  readonly nameSuffix?: string
+  make: (progress: ProgressReporter) => Promise<readonly BlobPart[]>
+}
+
+type ScreenCapturer = (progress: ProgressReporter) => Promise<readonly ExportedScreen[]>
+
+/** Returns the formats that turn screens into slides or pages. Their libraries are large, so they load on demand. */
+export function createDocumentFormats(
+  title: string,
+  capture: ScreenCapturer,
+): Record<'powerPoint' | 'pdfSlides' | 'pdfHandout', ExportFormat> {
+  const pdf = { extension: 'pdf', type: 'application/pdf' }
+  return {
+    powerPoint: {
+      label: 'PowerPoint',
+      extension: 'pptx',
+      type: 'application/vnd.openxmlformats-officedocument.presentationml.presentation',
+      make: async (progress) => {
+        const { createSlideDeck } = await import('./slides.ts')
+        return [await createSlideDeck(title, await capture(progress))]
+      },
+    },
+    pdfSlides: {
+      ...pdf,
+      label: 'PDF slides',
+      make: async (progress) => {
+        const { createSlidesPdf } = await import('./pdf/slidesPdf.ts')
+        return [await createSlidesPdf(title, await capture(progress), rasterizeText)]
+      },
+    },
+    pdfHandout: {
+      ...pdf,
+      label: 'PDF handout',
+      nameSuffix: 'handout',
+      make: async (progress) => {
+        const { createHandoutPdf } = await import('./pdf/handoutPdf.ts')
+        return [await createHandoutPdf(title, await capture(progress), rasterizeText)]
+      },
+    },
+  }
+}
+
+/** Returns the SVG and PNG formats for one image. */
+export function createImageFormats(capture: () => Promise<SvgImage>): readonly ExportFormat[] {
+  return [
+    { label: 'SVG', extension: 'svg', type: 'image/svg+xml', make: async () => [(await capture()).svg] },
+    { label: 'PNG', extension: 'png', type: 'image/png', make: async () => [await encodePng(await capture())] },
+  ]
+}
+
+export const withoutSpeakerNotes = <Picture>(screens: readonly ExportedScreen<Picture>[]): ExportedScreen<Picture>[] =>
+  screens.map((screen) => ({ ...screen, notes: undefined }))

@@ -1,0 +1,30 @@
+import type { PaletteImage } from './paletteImage.ts'
+
+/** One screen of a lecture, run or page, as every export format receives it. A section's title has no picture. */
+export interface ExportedScreen<Picture = PaletteImage> {
+  /** The line above the headline, such as "Chord · Joining the ring". */
+  readonly topic: string
+  readonly headline: string
+  /** The sentence below a section's title. */
+  readonly summary?: string | undefined
+  readonly question?: string | undefined
+  readonly notes?: string | undefined
+  readonly picture?: Picture | undefined
+  readonly altText?: string | undefined
+}
+
+/** The name of the author and of the application in the metadata of exported files. */
+export const EXPORT_CREATOR = 'Clusterscope'
+
+/** Returns the largest size that fits in the box and keeps the aspect ratio. */
+export function scaleToFit(
+  { width, height }: { readonly width: number; readonly height: number },
+  box: { readonly width: number; readonly height: number },
+): { width: number; height: number } {
+  const scale = Math.min(box.width / width, box.height / height)
+  return { width: width * scale, height: height * scale }
+}
+
+/** Repeats the question in the speaker notes, because the notes may answer it. Returns "" if there are no notes. */
+export const formatSpeakerNotes = ({ question, notes }: ExportedScreen<unknown>): string =>
+  notes ? [question, notes].filter(Boolean).join(' ') : ''

@@ -1,0 +1,20 @@
+import type { LectureDocument } from '../../engine/lecture/lecture.ts'
+import { stripHeadlineMarkup } from '../../scene/keyStepClaims.ts'
+import { keyStepOfScreen } from '../lecture/lectureScreens.ts'
+import { showLectureScreen } from '../lecture/presentLecture.ts'
+import { CAPTURE_READY_EVENT, type LectureScreenCapturer } from './captureFrame.ts'
+import { captureShownScreen, waitForPaint } from './captureScreen.ts'
+
+/** Runs inside the iframe of `openCaptureFrame`, and gives the window around it a function that captures a screen. */
+export function offerScreenCapture(): void {
+  document.documentElement.dataset.theme = 'light'
+  // The engine recognizes plain objects by their prototype, which differs between windows. So it needs its own copy.
+  let copy: LectureDocument | undefined
+  const capture: LectureScreenCapturer = async (lecture, screen) => {
+    copy ??= structuredClone(lecture)
+    await showLectureScreen(copy, screen)
+    await waitForPaint()
+    return captureShownScreen(stripHeadlineMarkup(keyStepOfScreen(copy, screen)?.claim ?? ''))
+  }
+  window.frameElement?.dispatchEvent(new CustomEvent(CAPTURE_READY_EVENT, { detail: capture }))
+}

@@ -1,0 +1,154 @@
+import {
+  concatTransformationMatrix,
+  drawObject,
+  PDFDocument,
+  type PDFFont,
+  PDFHexString,
+  type PDFPage,
+  popGraphicsState,
+  pushGraphicsState,
+  type RGB,
+  rgb,
+  StandardFonts,
+} from 'pdf-lib'
+import { stripControlCharacters } from '../../../ui/dom/xml.ts'
+import { EXPORT_CREATOR } from '../exportedScreen.ts'
+import type { PaletteImage } from '../paletteImage.ts'
+import { EXPORT_COLORS, type PageBox } from '../slideLayout.ts'
+import { markPdfContent, PdfStructure, type PdfTag } from './PdfStructure.ts'
+import type { TextRasterizer } from './rasterizeText.ts'
+import { PDF_LINE_HEIGHT, type PdfTextStyle, wrapTextToWidth } from './wrapText.ts'
+
+/** Text or a picture that is measured but not placed yet. */
+export interface PdfBlock {
+  readonly height: number
+  /** Draws the block with its top left corner at `x` and `y`, in points from the top left corner of the page. */
+  draw(page: PDFPage, x: number, y: number): void
+}
+
+/** Builds a PDF file with our metadata, searchable text in any script, and alt text for pictures. */
+export class PdfWriter {
+  readonly #file: PDFDocument
+  readonly #fonts: Readonly<Record<PdfTextStyle['font'], PDFFont>>
+  readonly #structure: PdfStructure
+  readonly #rasterizeText: TextRasterizer
+
+  /** @param rasterizeText draws text with characters that the standard PDF fonts lack. */
+  static async create(title: string, rasterizeText: TextRasterizer): Promise<PdfWriter> {
+    const file = await PDFDocument.create()
+    file.setTitle(stripControlCharacters(title), { showInWindowTitleBar: true })
+    file.setAuthor(EXPORT_CREATOR)
+    file.setCreator(EXPORT_CREATOR)
+    file.setProducer(EXPORT_CREATOR)
+    return new PdfWriter(file, rasterizeText)
+  }
+
+  private constructor(file: PDFDocument, rasterizeText: TextRasterizer) {
+    this.#file = file
+    this.#rasterizeText = rasterizeText
+    this.#structure = new PdfStructure(file)
+    this.#fonts = {
+      serif: file.embedStandardFont(StandardFonts.TimesRoman),
+      sans: file.embedStandardFont(StandardFonts.Helvetica),
+      bold: file.embedStandardFont(StandardFonts.HelveticaBold),
+    }
+  }
+
+  addPage({ width, height }: { readonly width: number; readonly height: number }): PDFPage {
+    return this.#file.addPage([width, height])
+  }
+
+  /** Wraps text at `width` points. */
+  text(userText: string, style: PdfTextStyle, width: number, tag: PdfTag = 'P'): PdfBlock {
+    const text = stripControlCharacters(userText).replace(/[^\S\n]+/g, ' ')
+    const { size } = style
+    const font = this.#fonts[style.font]
+    const known = new Set(font.getCharacterSet())
+    const hasGlyph = (letter: string) => letter === '\n' || known.has(letter.codePointAt(0) ?? 0)
+    // Measure each letter alone. For a whole text, the library subtracts kerning, which it does not draw.
+    const measure = (part: string) =>
+      Array.from(part).reduce((sum, letter) => sum + font.widthOfTextAtSize(letter, size), 0)
+    const { lines, image } = Array.from(text).every(hasGlyph)
+      ? { lines: wrapTextToWidth(text, width, measure), image: undefined }
+      : this.#rasterizeText(text, style, width)
+    const height = PDF_LINE_HEIGHT * size * lines.length
+    const drawLines = (page: PDFPage, x: number, y: number) => {
+      if (image) this.#drawImage(page, image, { x, y, width, height })
+      for (const [i, line] of lines.entries()) {
+        const options = { x, y: page.getHeight() - y - size * (1 + PDF_LINE_HEIGHT * i), size, font }
+        if (image === undefined) {
+          page.drawText(line, { ...options, color: toPdfColor(style.color) })
+          continue
+        }
+        // Invisible letters on top of the image stand for the real text, so that readers can search and copy it.
+        const substitute = Array.from(line, (letter) => (hasGlyph(letter) ? letter : '?')).join('')
+        const drawSubstitute = () => page.drawText(substitute, { ...options, opacity: 0 })
+        markPdfContent(page, 'Span', `/ActualText ${PDFHexString.fromText(line).toString()}`, drawSubstitute)
+      }
+    }
+    return { height, draw: (page, x, y) => this.#structure.addElement(page, tag, () => drawLines(page, x, y)) }
+  }
+
+  picture(image: PaletteImage, size: Pick<PageBox, 'width' | 'height'>, altText: string): PdfBlock {
+    const draw: PdfBlock['draw'] = (page, x, y) => {
+      const drawImage = () => this.#drawImage(page, image, { ...size, x, y })
+      this.#structure.addElement(page, 'Figure', drawImage, stripControlCharacters(altText))
+    }
+    return { height: size.height, draw }
+  }
+
+  drawRule(page: PDFPage, x: number, top: number, width: number): void {
+    const y = page.getHeight() - top
+    page.drawLine({ start: { x, y }, end: { x: x + width, y }, thickness: 0.4, color: toPdfColor(EXPORT_COLORS.rule) })
+  }
+
+  /** Adds speaker notes as a comment, which a PDF viewer shows only on request and does not print. */
+  addNotes(page: PDFPage, notes: string): void {
+    const { context } = this.#file
+    const [right, top] = [page.getWidth() - 6, page.getHeight() - 6]
+    // Our own icon is a small gray square. A viewer's default icon is large and yellow, and would distract the audience.
+    const icon = context.stream('0.8 g 3 3 6 6 re f', { Type: 'XObject', Subtype: 'Form', BBox: [0, 0, 12, 12] })
+    const comment = context.obj({
+      Type: 'Annot',
+      Subtype: 'Text',
+      Rect: [right - 12, top - 12, right, top],
+      T: PDFHexString.fromText('Speaker notes'),
+      Contents: PDFHexString.fromText(stripControlCharacters(notes)),
+      AP: { N: context.register(icon) },
+    })
+    page.node.addAnnot(context.register(comment))
+  }
+
+  async save(): Promise<Uint8Array<ArrayBuffer>> {
+    this.#structure.finish()
+    return (await this.#file.save()) as Uint8Array<ArrayBuffer>
+  }
+
+  /** The library would expand a PNG to full color, so the compressed rows go into the file directly. */
+  #drawImage(page: PDFPage, { width, height, palette, compressedRows }: PaletteImage, box: PageBox): void {
+    const { context } = this.#file
+    const colors = PDFHexString.of(Array.from(palette, (byte) => byte.toString(16).padStart(2, '0')).join(''))
+    const stream = context.stream(compressedRows, {
+      Type: 'XObject',
+      Subtype: 'Image',
+      Width: width,
+      Height: height,
+      BitsPerComponent: 8,
+      ColorSpace: ['Indexed', 'DeviceRGB', palette.length / 3 - 1, colors],
+      Filter: 'FlateDecode',
+      // Predictor 15 means that each row starts with a PNG filter byte.
+      DecodeParms: { Predictor: 15, Columns: width },
+    })
+    page.pushOperators(
+      pushGraphicsState(),
+      concatTransformationMatrix(box.width, 0, 0, box.height, box.x, page.getHeight() - box.y - box.height),
+      drawObject(page.node.newXObject('Image', context.register(stream))),
+      popGraphicsState(),
+    )
+  }
+}
+
+function toPdfColor(hex: string): RGB {
+  const channel = (start: number) => Number.parseInt(hex.slice(start, start + 2), 16) / 255
+  return rgb(channel(0), channel(2), channel(4))
+}

@@ -1,0 +1,50 @@
+import { type ExportedScreen, formatSpeakerNotes } from '../exportedScreen.ts'
+import {
+  chooseSlideFontSizes,
+  EXPORT_COLORS,
+  type PageBox,
+  placeSlidePicture,
+  SLIDE_BOXES,
+  SLIDE_SIZE,
+} from '../slideLayout.ts'
+import type { PdfTag } from './PdfStructure.ts'
+import { PdfWriter } from './PdfWriter.ts'
+import type { TextRasterizer } from './rasterizeText.ts'
+import type { PdfTextStyle } from './wrapText.ts'
+
+/** Creates a PDF file with one 16:9 page for each screen. The speaker notes are comments. */
+export async function createSlidesPdf(
+  title: string,
+  screens: readonly ExportedScreen[],
+  rasterizeText: TextRasterizer,
+): Promise<Uint8Array<ArrayBuffer>> {
+  const writer = await PdfWriter.create(title, rasterizeText)
+  for (const [i, screen] of screens.entries()) addSlidePage(writer, screen, i + 1)
+  return writer.save()
+}
+
+function addSlidePage(writer: PdfWriter, screen: ExportedScreen, number: number): void {
+  const { topic, headline, summary, question, picture, altText = headline } = screen
+  const page = writer.addPage(SLIDE_SIZE)
+  const sizes = chooseSlideFontSizes(screen)
+  const write = (text: string | undefined, box: PageBox, style: PdfTextStyle, isCentered: boolean, tag?: PdfTag) => {
+    if (!text) return
+    const block = writer.text(text, style, box.width, tag)
+    block.draw(page, box.x, box.y + (isCentered ? (box.height - block.height) / 2 : 0))
+  }
+  const muted = (size: number): PdfTextStyle => ({ font: 'sans', size, color: EXPORT_COLORS.mutedText })
+  const headlineStyle: PdfTextStyle = { font: 'serif', size: sizes.headline, color: EXPORT_COLORS.text }
+  write(topic, picture ? SLIDE_BOXES.topic : SLIDE_BOXES.sectionTopic, muted(sizes.topic), true)
+  if (picture) {
+    write(headline, SLIDE_BOXES.headline, headlineStyle, false, 'H2')
+    const box = placeSlidePicture(picture)
+    writer.picture(picture, box, altText).draw(page, box.x, box.y)
+  } else {
+    write(headline, SLIDE_BOXES.sectionTitle, headlineStyle, true, 'H1')
+    write(summary, SLIDE_BOXES.sectionSummary, muted(sizes.summary), false)
+  }
+  write(question, SLIDE_BOXES.question, { font: 'bold', size: sizes.question, color: EXPORT_COLORS.text }, true)
+  write(String(number), { ...SLIDE_BOXES.number, x: SLIDE_BOXES.number.x + 34 }, muted(sizes.number), true)
+  const notes = formatSpeakerNotes(screen)
+  if (notes !== '') writer.addNotes(page, notes)
+}

@@ -1,0 +1,48 @@
+import { type ExportedScreen, scaleToFit } from './exportedScreen.ts'
+
+/** A rectangle in points. The origin is the top left corner of the page. */
+export interface PageBox {
+  readonly x: number
+  readonly y: number
+  readonly width: number
+  readonly height: number
+}
+
+/** The text colors of exported pages, as hexadecimal RGB. */
+export const EXPORT_COLORS = { text: '12161D', mutedText: '5C6573', rule: 'B9C1CC' } as const
+
+/** A 16:9 slide in points. The PowerPoint file and the PDF slides share this layout. */
+export const SLIDE_SIZE = { width: 960, height: 540 } as const
+
+const MARGIN = 36
+const row = (y: number, height: number): PageBox => ({ x: MARGIN, y, width: SLIDE_SIZE.width - 2 * MARGIN, height })
+
+export const SLIDE_BOXES = {
+  topic: row(16, 22),
+  headline: row(40, 68),
+  picture: row(110, 376),
+  question: { ...row(490, 38), width: 830 },
+  number: { x: 874, y: 490, width: 50, height: 38 },
+  sectionTopic: row(150, 30),
+  sectionTitle: row(184, 120),
+  sectionSummary: row(312, 150),
+} as const satisfies Record<string, PageBox>
+
+/** Centers a picture in the slide's picture area. */
+export function placeSlidePicture(picture: { readonly width: number; readonly height: number }): PageBox {
+  const box = SLIDE_BOXES.picture
+  const size = scaleToFit(picture, box)
+  return { x: box.x + (box.width - size.width) / 2, y: box.y + (box.height - size.height) / 2, ...size }
+}
+
+/** Returns the font sizes of a slide in points. Long text gets a smaller size, so that it stays inside its box. */
+export function chooseSlideFontSizes({ topic, headline, question = '', picture }: ExportedScreen) {
+  const [large, small, maxLargeLength] = picture === undefined ? [46, 26, 64] : [26, 18, 140]
+  return {
+    topic: topic.length > 120 ? 8 : picture === undefined ? 18 : 14,
+    headline: headline.length > maxLargeLength ? small : large,
+    question: question.length > 85 ? 14 : 18,
+    summary: 22,
+    number: 12,
+  }
+}

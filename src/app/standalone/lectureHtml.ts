@@ -1,0 +1,83 @@
+import { sha256 } from '@noble/hashes/sha2.js'
+import { EXPORT_CREATOR, type ExportedScreen } from '../export/exportedScreen.ts'
+import { escapeHtmlText, toScriptSafeJson } from './htmlEscaping.ts'
+import viewerCss from './lectureViewer.css?raw'
+import { runLectureViewer } from './lectureViewer.ts'
+
+const VIEWER_MARKUP = `<main>
+<p id="topic" dir="auto"></p>
+<h1 id="headline" dir="auto" aria-live="polite"></h1>
+<p id="summary" dir="auto"></p>
+<div id="picture" role="img"></div>
+</main>
+<section id="speaker" aria-label="Speaker notes" hidden>
+<h2>Notes</h2><p id="notes" dir="auto"></p>
+<h2>Next</h2><p id="upcoming" dir="auto"></p>
+</section>
+<footer>
+<p id="question" dir="auto"></p>
+<nav aria-label="Lecture controls">
+<button id="present" title="Full screen (P)">Present</button>
+<button id="open-speaker" title="Show the notes in a second window (S)">Speaker view</button>
+<button id="back" aria-label="Previous screen" title="Previous screen (←)">←</button>
+<button id="forward" aria-label="Next screen" title="Next screen (→)">→</button>
+</nav>
+<p id="position"></p>
+</footer>
+<div id="blank" role="status" aria-label="The screen is blank. Press K to continue." hidden></div>`
+
+/**
+ * Collects the screens of a lecture for one HTML file. Each picture brings its own copy of the fonts, so the file keeps
+ * the style rules of all pictures in one place, without duplicates.
+ */
+export class LectureHtmlBuilder {
+  readonly #pictureRules = new Set<string>()
+
+  /** Returns the SVG image without its style element, and remembers the element's rules. */
+  extractStyles(svg: string): string {
+    return svg.replace(/<style>([^<]*)<\/style>/, (_, css: string) => {
+      for (const rule of css.split(/(?<=})/)) this.#pictureRules.add(rule)
+      return ''
+    })
+  }
+
+  /** Returns a page that presents the screens and makes no request. Their pictures come from `extractStyles`. */
+  build(title: string, screens: readonly ExportedScreen<string>[]): string {
+    // The browser hashes the text after it has converted the line endings.
+    const style = (viewerCss + [...this.#pictureRules].join('')).replaceAll('\r', '')
+    const script = `(${runLectureViewer.toString()})()`.replaceAll('\r', '')
+    const policy = [
+      "default-src 'none'",
+      `script-src '${cspHashOf(script)}'`,
+      `style-src '${cspHashOf(style)}'`,
+      'font-src data:',
+      'img-src data:',
+      "base-uri 'none'",
+      "form-action 'none'",
+    ]
+    return `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${policy.join('; ')}">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="generator" content="${EXPORT_CREATOR}">
+<title>${escapeHtmlText(title)}</title>
+<link rel="icon" href="data:,">
+<style>${style}</style>
+</head>
+<body>
+<noscript>This lecture needs JavaScript.</noscript>
+${VIEWER_MARKUP}
+<script type="application/json" id="screens">${toScriptSafeJson(screens)}</script>
+<script>${script}</script>
+</body>
+</html>
+<!-- The fonts Inter, Source Serif 4 and JetBrains Mono are licensed under the SIL Open Font License 1.1. -->
+`
+  }
+}
+
+/** `crypto.subtle` is not an option here, because it is missing on a site without HTTPS. */
+const cspHashOf = (text: string): string =>
+  `sha256-${btoa(String.fromCharCode(...sha256(new TextEncoder().encode(text))))}`

@@ -1,0 +1,128 @@
+import type { ExportedScreen } from '../export/exportedScreen.ts'
+
+/**
+ * The script of an exported lecture. The file contains the source text of this function, so the function must not use
+ * any value from outside its body.
+ */
+export function runLectureViewer(): void {
+  const MIN_SWIPE_px = 50
+  const find = (id: string, page = document) => page.getElementById(id) as HTMLElement
+  const screens: readonly ExportedScreen<string>[] = JSON.parse(find('screens').textContent ?? '')
+  const indexInUrl = () => Math.max(0, Math.min(screens.length, Number.parseInt(location.hash.slice(1), 10) || 1) - 1)
+  let index = indexInUrl()
+  let isBlank = false
+  let speakerWindow: Window | null = null
+
+  function render(page: Document): void {
+    const screen = screens[index]
+    if (screen === undefined) return
+    const write = (id: string, text = '') => find(id, page).replaceChildren(text)
+    for (const id of ['topic', 'headline', 'summary', 'question'] as const) write(id, screen[id])
+    const isSpeaker = page !== document
+    write('position', `${index + 1} of ${screens.length}${isBlank && isSpeaker ? ' (blank)' : ''}`)
+    page.body.toggleAttribute('data-section', screen.picture === undefined)
+    const picture = find('picture', page)
+    picture.replaceChildren()
+    picture.ariaLabel = screen.altText ?? ''
+    if (screen.picture) picture.append(new DOMParser().parseFromString(screen.picture, 'image/svg+xml').documentElement)
+    find('blank', page).hidden = isSpeaker || !isBlank
+    // The audience's window never contains the notes or the next headline.
+    if (!isSpeaker) return
+    write('notes', screen.notes ?? 'This screen has no notes.')
+    write('upcoming', screens[index + 1]?.headline ?? 'End of the lecture')
+  }
+
+  function renderAll(): void {
+    render(document)
+    if (speakerWindow?.closed === false) render(speakerWindow.document)
+  }
+
+  /** While the screen is blank, the first step only brings the screen back. */
+  function goTo(target: number): void {
+    if (!isBlank) index = Math.max(0, Math.min(screens.length - 1, target))
+    isBlank = false
+    renderAll()
+    location.replace(`#${index + 1}`)
+  }
+
+  const forward = () => goTo(index + 1)
+  const back = () => goTo(index - 1)
+
+  function toggleBlank(): void {
+    isBlank = !isBlank
+    renderAll()
+  }
+
+  function toggleFullScreen(): void {
+    const change = document.fullscreenElement
+      ? document.exitFullscreen()
+      : document.documentElement.requestFullscreen?.()
+    // The browser refuses if the key was pressed in the speaker's window. The lecture then stays in its window.
+    change?.catch(() => undefined)
+  }
+
+  function openSpeakerWindow(): void {
+    if (speakerWindow?.closed !== false) {
+      speakerWindow = window.open('', '_blank', 'popup,width=1000,height=800')
+      const page = speakerWindow?.document
+      if (page === undefined) return
+      page.title = `Speaker view · ${document.title}`
+      page.documentElement.dataset.speaker = ''
+      for (const part of document.querySelectorAll('style, meta[name=viewport]')) page.head.append(part.cloneNode(true))
+      for (const part of document.querySelectorAll('body > :not(script, noscript)'))
+        page.body.append(part.cloneNode(true))
+      find('speaker', page).hidden = false
+      listen(page)
+      render(page)
+    }
+    speakerWindow?.focus()
+  }
+
+  const keyActions: Readonly<Record<string, () => void>> = {
+    arrowright: forward,
+    pagedown: forward,
+    ' ': forward,
+    arrowleft: back,
+    pageup: back,
+    home: () => goTo(0),
+    end: () => goTo(screens.length - 1),
+    p: toggleFullScreen,
+    f: toggleFullScreen,
+    k: toggleBlank,
+    s: openSpeakerWindow,
+  }
+
+  function listen(page: Document): void {
+    page.addEventListener('keydown', (event) => {
+      const action = keyActions[event.key.toLowerCase()]
+      const pressesButton = event.key === ' ' && page.activeElement?.tagName === 'BUTTON'
+      if (action === undefined || pressesButton || event.ctrlKey || event.metaKey || event.altKey) return
+      event.preventDefault()
+      action()
+    })
+    const clickActions = {
+      back,
+      forward,
+      present: toggleFullScreen,
+      'open-speaker': openSpeakerWindow,
+      blank: toggleBlank,
+    }
+    for (const [id, action] of Object.entries(clickActions)) find(id, page).addEventListener('click', action)
+    let swipeStart: Touch | undefined
+    page.addEventListener('touchstart', ({ touches }) => {
+      // With two fingers, or on a magnified page, the user wants to zoom or pan.
+      swipeStart = touches.length === 1 && (page.defaultView?.visualViewport?.scale ?? 1) <= 1 ? touches[0] : undefined
+    })
+    page.addEventListener('touchend', ({ changedTouches: [end] }) => {
+      if (swipeStart === undefined || end === undefined) return
+      const distance = end.clientX - swipeStart.clientX
+      if (Math.abs(distance) > Math.max(MIN_SWIPE_px, Math.abs(end.clientY - swipeStart.clientY)))
+        goTo(index - Math.sign(distance))
+    })
+  }
+
+  listen(document)
+  addEventListener('hashchange', () => indexInUrl() !== index && goTo(indexInUrl()))
+  addEventListener('pagehide', () => speakerWindow?.close())
+  renderAll()
+}

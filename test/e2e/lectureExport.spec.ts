@@ -1,0 +1,194 @@
+import { execFileSync, spawnSync } from 'node:child_process'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { pathToFileURL } from 'node:url'
+import type { Page } from '@playwright/test'
+import { strFromU8, unzipSync } from 'fflate'
+import { PDFDocument } from 'pdf-lib'
+import { exportedLecture, exporting } from './locators/exporting.ts'
+import { expectNoViolations } from './support/accessibility.ts'
+import { downloadExport } from './support/downloadExport.ts'
+import { delayRequests, expect, open, test } from './support/fixtures.ts'
+
+test.use({ fresh: true })
+
+const MARKUP = `<script>alert(1)</script> ]]> & "a" 'b'`
+const NON_LATIN = '节点 Узел 😀'
+const USER_TEXT = `${MARKUP} ${NON_LATIN}`
+const NOTES = `Secret answer ${USER_TEXT}`
+const ring = JSON.parse(readFileSync('public/scenarios/chord-join-50.json', 'utf8'))
+
+/** Five screens: two section titles, two key steps of an embedded run, and one key step of a page. */
+const LECTURE = {
+  schema: 'clusterscope-lecture/1',
+  title: `Test ${USER_TEXT}`,
+  sections: [
+    {
+      title: 'Rings',
+      summary: `Summary\u0007 ${USER_TEXT}`,
+      stops: [
+        {
+          title: 'Joining',
+          scenario: ring,
+          beats: [
+            { at: 'start', claim: `First ${USER_TEXT}`, question: `Why ${MARKUP}?`, notes: NOTES },
+            { at: 'end', claim: 'Node [50] has *joined*.', show: { pseudocode: true } },
+          ],
+        },
+        { title: 'Skipped', optional: true, scenario: 'chord-join-50' },
+      ],
+    },
+    {
+      title: 'Clusters',
+      stops: [
+        { title: 'Sharing', page: 'mesos/sharing', beats: [{ at: '20/nothing', claim: 'Frameworks share nodes.' }] },
+      ],
+    },
+  ],
+}
+const HEADLINES = ['Rings', `First ${USER_TEXT}`, 'Node 50 has joined.', 'Clusters', 'Frameworks share nodes.']
+
+async function openLectureExportDialog(page: Page) {
+  await open(page, '#/')
+  const buffer = Buffer.from(JSON.stringify(LECTURE))
+  await page.locator('input[type=file]').setInputFiles({ name: 'test.json', mimeType: 'application/json', buffer })
+  await exporting.openButton(page).click()
+  await expect(exporting.slides(page)).toBeVisible()
+}
+
+const isInstalled = (program: string, option: string) => spawnSync(program, [option]).error === undefined
+
+/** Checks that each page of a PDF file contains its screen's headline, as text. */
+function expectHeadlinesInPdf(file: string) {
+  const withoutSpaces = (text: string) => text.replace(/\s/g, '')
+  const pages = execFileSync('pdftotext', ['-raw', file, '-'], { encoding: 'utf8' }).split('\f').slice(0, -1)
+  expect(pages.map(withoutSpaces)).toEqual(HEADLINES.map((text) => expect.stringContaining(withoutSpaces(text))))
+}
+
+test('the PowerPoint file has one slide for each screen, and opens in LibreOffice', async ({ page }, testInfo) => {
+  test.slow()
+  await openLectureExportDialog(page)
+  await expectNoViolations(page, 'the dialog')
+  const readAppState = () =>
+    page.evaluate(() => [location.href, history.length, { ...localStorage }, { ...sessionStorage }])
+  const before = await readAppState()
+  const { content } = await downloadExport(page, exporting.slides)
+  expect(await readAppState()).toEqual(before)
+  await expect(page.locator('iframe')).toHaveCount(0)
+
+  const parts = unzipSync(content)
+  const textOf = (name: string) =>
+    page.evaluate(
+      (xml) => new DOMParser().parseFromString(xml, 'text/xml').documentElement.textContent,
+      strFromU8(parts[name]),
+    )
+  expect(Object.keys(parts).filter((name) => /^ppt\/slides\/[^/]+\.xml$/.test(name))).toHaveLength(5)
+  for (const [i, headline] of HEADLINES.entries())
+    expect(await textOf(`ppt/slides/slide${i + 1}.xml`)).toContain(headline)
+  expect(await textOf('ppt/notesSlides/notesSlide2.xml')).toContain(NOTES)
+  expect(Object.keys(parts).filter((name) => name.endsWith('.png'))).toHaveLength(3)
+  // At this size per figure, a lecture of 80 screens stays under 15 MB.
+  expect(content.length / 3).toBeLessThan(15e6 / 80)
+
+  test.skip(
+    !isInstalled('soffice', '--version') || !isInstalled('pdftotext', '-v'),
+    'LibreOffice or Poppler is not installed',
+  )
+  const file = testInfo.outputPath('lecture.pptx')
+  writeFileSync(file, content)
+  const profile = `-env:UserInstallation=${pathToFileURL(testInfo.outputPath('profile'))}`
+  execFileSync('soffice', [profile, '--headless', '--convert-to', 'pdf', '--outdir', testInfo.outputDir, file])
+  expectHeadlinesInPdf(testInfo.outputPath('lecture.pdf'))
+})
+
+test('the PDF slides have one page for each screen, and the handout can omit the notes', async ({ page }, testInfo) => {
+  test.slow()
+  await openLectureExportDialog(page)
+  const save = async (name: string, button) => {
+    writeFileSync(testInfo.outputPath(name), (await downloadExport(page, button)).content)
+    return testInfo.outputPath(name)
+  }
+  const slides = await save('slides.pdf', exporting.pdfSlides)
+  expect((await PDFDocument.load(readFileSync(slides))).getPageCount()).toBe(5)
+  test.skip(!isInstalled('pdftotext', '-v'), 'Poppler is not installed')
+  expectHeadlinesInPdf(slides)
+  const readHandout = async () =>
+    execFileSync('pdftotext', [await save('handout.pdf', exporting.pdfHandout), '-'], { encoding: 'utf8' })
+  expect(await readHandout()).toContain(NOTES)
+  await exporting.includeNotes(page).uncheck()
+  const forStudents = await readHandout()
+  expect(forStudents).toContain(HEADLINES[4])
+  expect(forStudents).not.toContain('Secret')
+})
+
+test('the HTML file presents the lecture from disk, with keys, touch and hidden notes', async ({
+  page,
+  browser,
+}, testInfo) => {
+  test.slow()
+  await openLectureExportDialog(page)
+  const file = testInfo.outputPath('lecture.html')
+  writeFileSync(file, (await downloadExport(page, exporting.htmlFile)).content)
+
+  const context = await browser.newContext({ offline: true, hasTouch: true })
+  const problems: string[] = []
+  context.on('console', (message) => problems.push(message.text()))
+  context.on('weberror', (error) => problems.push(error.error().message))
+  context.on('request', (request) => /^(?:file|data):/.test(request.url()) || problems.push(request.url()))
+  const audience = await context.newPage()
+  await audience.goto(pathToFileURL(file).href)
+  await expect(audience).toHaveTitle(LECTURE.title)
+  const headline = audience.getByRole('heading', { level: 1 })
+  for (const [i, text] of HEADLINES.entries()) {
+    await expect(headline).toHaveText(text)
+    await expect(audience.locator('#picture > svg')).toHaveCount(i === 0 || i === 3 ? 0 : 1)
+    await audience.keyboard.press('ArrowRight')
+  }
+  await audience.keyboard.press('ArrowLeft')
+  await audience.reload()
+  await expect(headline).toHaveText(HEADLINES[3])
+
+  const touch = await context.newCDPSession(audience)
+  await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: 100, y: 300 }] })
+  await touch.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [{ x: 300, y: 300 }] })
+  await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
+  await expect(headline).toHaveText(HEADLINES[2])
+  await expect(audience.locator('#picture')).toContainText('stabilize')
+  await exportedLecture.previous(audience).click()
+  await expect(headline).toHaveText(HEADLINES[1])
+
+  const popup = audience.waitForEvent('popup')
+  await audience.keyboard.press('s')
+  const speaker = await popup
+  await expect(speaker.getByText(NOTES)).toBeVisible()
+  await expect(audience.getByText(NOTES)).toHaveCount(0)
+  await speaker.keyboard.press('k')
+  await expect(audience.locator('#blank')).toBeInViewport({ ratio: 1 })
+  await expect(speaker.locator('#blank')).toBeHidden()
+  await speaker.keyboard.press('k')
+  await speaker.keyboard.press('ArrowRight')
+  await expect(headline).toHaveText(HEADLINES[2])
+  await expect(audience.locator('#blank')).toBeHidden()
+  await audience.keyboard.press('p')
+  await audience.waitForFunction(() => document.fullscreenElement !== null)
+  expect(problems).toEqual([])
+  await context.close()
+})
+
+test('an export that waits for a scenario can be canceled, and the dialog still works', async ({ page }) => {
+  await open(page, '#/lecture-2')
+  await exporting.openButton(page).click()
+  const release = await delayRequests(page, /\/scenarios\//)
+  const waiting = page.waitForRequest(/\/scenarios\//)
+  await exporting.slides(page).click()
+  await waiting
+  await expect(exporting.cancel(page)).toBeFocused()
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('progressbar')).toBeHidden()
+  await expect(page.locator('iframe')).toHaveCount(0)
+  await expect(page).toHaveURL(/#\/lecture-2$/)
+  release()
+  const { content } = await downloadExport(page, exporting.lectureFile)
+  expect(JSON.parse(content.toString()).title).toBe(
+    JSON.parse(readFileSync('public/lectures/lecture-2.json', 'utf8')).title,
+  )
+})
