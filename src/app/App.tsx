@@ -10,6 +10,7 @@ import { createPaneCommands } from './commands/paneCommands.ts'
 import { type DialogName, useDialogs } from './dialogs/dialogStore.ts'
 import { AppHeader } from './header/AppHeader.tsx'
 import { useCurrentProtocolLayer } from './layer/useCurrentProtocolLayer.ts'
+import { useIsChoosingStep } from './lecture/editor/editorCommands.ts'
 import { useSpeakerViewSync } from './lecture/speaker/useSpeakerViewSync.ts'
 import { BlankScreen } from './presenter/BlankScreen.tsx'
 import { useFullScreenSync } from './presenter/presenterMode.ts'
@@ -40,6 +41,12 @@ export function App() {
 const HomePage = lazy(async () => ({ default: (await import('./home/HomePage.tsx')).HomePage }))
 const LecturePage = lazy(async () => ({ default: (await import('./lecture/LecturePage.tsx')).LecturePage }))
 const SectionPage = lazy(async () => ({ default: (await import('./lecture/SectionTitlePage.tsx')).SectionTitlePage }))
+const EditorPage = lazy(async () => ({
+  default: (await import('./lecture/editor/components/LectureEditorPage.tsx')).LectureEditorPage,
+}))
+const ChooseStepBar = lazy(async () => ({
+  default: (await import('./lecture/editor/components/ChooseStepBar.tsx')).ChooseStepBar,
+}))
 const SpeakerView = lazy(async () => ({ default: (await import('./lecture/speaker/SpeakerView.tsx')).SpeakerView }))
 const EmbeddedPage = lazy(async () => ({ default: (await import('./embed/EmbeddedPage.tsx')).EmbeddedPage }))
 const LabPage = lazy(async () => ({ default: (await loadLabRunPage()).LabRunPage }))
@@ -74,10 +81,16 @@ function AppShell() {
   const layer = useCurrentProtocolLayer()
   const panes = layer?.views.panes.filter(({ id }) => id === 'Checks' || layer.lens.panes.includes(id))
   usePageTitle(page, lab)
+  const isChoosingStep = useIsChoosingStep() && page?.kind !== 'editor'
   const dialog = useDialogs((dialogs) => dialogs.open)
   return (
     <div className={`${styles.app} ${presenting ? styles.presenting : ''}`}>
-      {!presenting && <AppHeader lab={lab} page={page} views={views} />}
+      {!presenting && (
+        <div className={styles.top}>
+          <AppHeader lab={lab} page={page} views={views} />
+          <Suspense>{isChoosingStep && <ChooseStepBar />}</Suspense>
+        </div>
+      )}
       <NoticeList />
       {page?.kind === 'home' && (
         <Suspense>
@@ -87,6 +100,11 @@ function AppShell() {
       {page?.kind === 'lecture' && (
         <Suspense>
           <LecturePage key={page.id} page={page} />
+        </Suspense>
+      )}
+      {page?.kind === 'editor' && (
+        <Suspense>
+          <EditorPage />
         </Suspense>
       )}
       {page?.kind === 'section' && (

@@ -10,6 +10,8 @@ import { type ReadableRunStore, useRunStore } from './runStore.ts'
 /** A page without a timeline that is shown instead of the open run: the home page, a lecture, or a page of a lab. */
 export type PageRoute =
   | { readonly kind: 'home' }
+  /** The lecture editor. */
+  | { readonly kind: 'editor' }
   /** The overview of a lecture. `id` is its URL path without the first slash. */
   | { readonly kind: 'lecture'; readonly id: string; readonly lecture: LectureDocument }
   /** The title screen of a lecture's section. */

@@ -7,6 +7,7 @@ import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { describeBranchOrigin } from '../../ui/timeline/timelineText.ts'
 import { createDialogOpener } from '../dialogs/dialogStore.ts'
+import { ADD_STEP_COMMAND, listEditorCommands } from '../lecture/editor/editorCommands.ts'
 import { lectureCommands } from '../lecture/lectureCommands.ts'
 import { copyEmbedCode, copyLinkToCurrentStep, openBuiltInScenario, openLabPage } from '../routing/links.ts'
 import { openNewScenario } from '../routing/newScenario.ts'
@@ -54,6 +55,11 @@ const otherCommands: readonly AppCommand[] = [
       run: downloadScenario,
       enabled: isRunActive,
     },
+    'add-to-lecture': {
+      title: ADD_STEP_COMMAND.label,
+      run: ADD_STEP_COMMAND.run,
+      enabled: () => isRunActive() || useView.getState().page?.kind === 'lab',
+    },
     'take-along': {
       title: 'Export as an image, slides, a handout or a trace',
       keywords: 'svg png powerpoint pptx pdf gif jsonl download',
@@ -93,6 +99,9 @@ export function listCommands(
     ...(run === undefined ? [] : branchCommands(run)),
     ...topicCommands,
     ...lectureCommands,
+    ...listEditorCommands().map(({ id, label, run }) =>
+      defineCommand('lectures', id, { title: label, keywords: 'editor draft', run }),
+    ),
     ...labs.flatMap(createOpenCommands),
     ...otherCommands,
   ].filter((command) => command.enabled())

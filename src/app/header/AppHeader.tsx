@@ -1,4 +1,5 @@
 import { Download, MessageCircleQuestion, Monitor, Settings2 } from 'lucide-react'
+import { lazy, Suspense } from 'react'
 import { setPredicting, useIsPredicting } from '../../features/predict/quizControls.ts'
 import type { LabViews, LabWithContents } from '../../labs/lab.ts'
 import { useSession } from '../../store/session/session.ts'
@@ -14,6 +15,10 @@ import styles from './AppHeader.module.css'
 import { MainMenu, ShareMenu } from './CommandMenus.tsx'
 import { NavigationMenus } from './NavigationMenus.tsx'
 import { ScenarioPicker } from './ScenarioPicker.tsx'
+
+const EditorToolbar = lazy(async () => ({
+  default: (await import('../lecture/editor/components/EditorToolbar.tsx')).EditorToolbar,
+}))
 
 interface Props {
   /** Undefined on the home page. */
@@ -37,6 +42,7 @@ export function AppHeader({ lab, page, views }: Props) {
       <NavigationMenus lab={lab?.id} page={page} />
       {lab && <ScenarioPicker lab={lab} page={page} />}
       {views && !isChallenge && <SettingsMenu views={views} />}
+      <Suspense>{page?.kind === 'editor' && <EditorToolbar placement="header" />}</Suspense>
       <span className={styles.tools}>
         {isRun && <PredictButton />}
         {(isRun || isLabPage) && <ShareMenu isRun={isRun} />}

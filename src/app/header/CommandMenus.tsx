@@ -6,6 +6,7 @@ import { openComparisonPage } from '../../store/compareSide.ts'
 import menu from '../../ui/menus/ContextMenu.module.css'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
 import { createDialogOpener, type DialogName } from '../dialogs/dialogStore.ts'
+import { ADD_STEP_COMMAND } from '../lecture/editor/editorCommands.ts'
 import { openSpeakerView } from '../lecture/speaker/openSpeakerView.ts'
 import { userManualUrl } from '../manualUrl.ts'
 import { enterPresenterMode } from '../presenter/presenterMode.ts'
@@ -22,12 +23,14 @@ const SHARE_ITEMS: readonly MenuItem[] = [
   dialogItem('Show a QR code (R)', 'qr'),
   { label: 'Copy embed code', run: () => void copyEmbedCode() },
   { label: 'Save scenario as a file', run: downloadScenario },
+  ADD_STEP_COMMAND,
   dialogItem('Export…', 'take-along'),
 ]
 
 const SHARE_PAGE_ITEMS: readonly MenuItem[] = [
   { label: 'Copy link to this page', run: () => void copyPageLink('this page with these settings') },
   dialogItem('Show a QR code (R)', 'qr'),
+  ADD_STEP_COMMAND,
 ]
 
 const PRESENT_ITEM: MenuItem = { label: 'Present (P)', run: enterPresenterMode }

@@ -5,6 +5,7 @@ import { builtInScenarioNameOf } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import type { PageRoute } from '../../store/view.ts'
 import menu from '../../ui/menus/ContextMenu.module.css'
+import { listEditorCommands } from '../lecture/editor/editorCommands.ts'
 import { useLecture } from '../lecture/lectureStore.ts'
 import { LECTURE_1, LECTURE_2 } from '../lecture/lectureTitles.ts'
 import styles from './AppHeader.module.css'
@@ -37,6 +38,8 @@ export function NavigationMenus({ lab = '', page }: { lab: string | undefined; p
     <nav className={styles.navigation} aria-label="Lectures and topics">
       <HeaderMenu label={<>Lectures{CHEVRON}</>} align="start" className={styles.onlyWide}>
         {lectureLinks()}
+        <DropdownMenu.Separator className={menu.separator} />
+        <EditorMenuItems />
       </HeaderMenu>
       <HeaderMenu label={<>Topics{CHEVRON}</>} align="start">
         {lectureLinks(styles.onlyNarrow)}
@@ -44,9 +47,22 @@ export function NavigationMenus({ lab = '', page }: { lab: string | undefined; p
         {topicLinks(true)}
         <DropdownMenu.Label className={menu.title}>More topics</DropdownMenu.Label>
         {topicLinks(false)}
+        <DropdownMenu.Label className={`${menu.title} ${styles.link} ${styles.onlyNarrow}`}>
+          Your lectures
+        </DropdownMenu.Label>
+        <EditorMenuItems className={styles.onlyNarrow} />
       </HeaderMenu>
     </nav>
   )
+}
+
+/** A separate component, so that the drafts are listed again each time the menu opens. */
+function EditorMenuItems({ className = '' }: { className?: string }) {
+  return listEditorCommands().map(({ id, label, run }) => (
+    <DropdownMenu.Item key={id} className={`${menu.item} ${styles.link} ${className}`} onSelect={run}>
+      {label}
+    </DropdownMenu.Item>
+  ))
 }
 
 interface LinkProps {

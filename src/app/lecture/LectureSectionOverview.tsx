@@ -1,9 +1,8 @@
-import pictures from 'virtual:lecture-pictures'
 import { useState } from 'react'
 import type { LectureSection, LectureStop } from '../../engine/lecture/lecture.ts'
 import { formatCount } from '../../engine/text/plural.ts'
-import { formatPageThumbnailPath, LECTURE_ITEM_THUMBNAIL_SIZE } from '../home/thumbnailData.ts'
 import styles from './LecturePage.module.css'
+import { StopThumbnail } from './StopThumbnail.tsx'
 
 interface LectureSectionOverviewProps {
   readonly section: LectureSection
@@ -73,36 +72,14 @@ const formatStopDetails = ({ beats, slides }: LectureStop): string =>
   [formatCount(beats.length, 'screen'), slides].filter(Boolean).join(' · ')
 
 function StopCard({ stop, isCurrent, onOpen }: { stop: LectureStop; isCurrent: boolean; onOpen: () => void }) {
-  const svg = findThumbnailOfStop(stop)
-  const { width, height } = LECTURE_ITEM_THUMBNAIL_SIZE
   return (
     <button type="button" className={styles.stop} aria-current={isCurrent ? 'step' : undefined} onClick={onOpen}>
       <span className={styles.frame}>
-        {svg === undefined ? (
-          <span>{stop.page === undefined ? 'Run' : 'Interactive page'}</span>
-        ) : (
-          <svg
-            viewBox={`0 0 ${width} ${height}`}
-            aria-hidden="true"
-            // biome-ignore lint/security/noDangerouslySetInnerHtml: the build generates this markup, and it contains no user input
-            dangerouslySetInnerHTML={{ __html: svg }}
-          />
-        )}
+        <StopThumbnail stop={stop} fallback={<span>{stop.page === undefined ? 'Run' : 'Interactive page'}</span>} />
       </span>
       <b>{stop.title}</b>
       {stop.question && <span>{stop.question}</span>}
       <small>{formatStopDetails(stop)}</small>
     </button>
   )
-}
-
-/** The build draws thumbnails only for built-in scenarios and pages. An embedded scenario has none. */
-function findThumbnailOfStop({ scenario, page, beats }: LectureStop): string | undefined {
-  const paths = Object.keys(pictures)
-  const path =
-    page === undefined
-      ? paths.find((candidate) => candidate.split('/')[2] === scenario)
-      : (paths.find((candidate) => candidate === formatPageThumbnailPath(page, beats)) ??
-        paths.find((candidate) => candidate.startsWith(`/${page}/`)))
-  return path === undefined ? undefined : pictures[path]?.svg
 }

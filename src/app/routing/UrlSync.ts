@@ -154,6 +154,7 @@ export class UrlSync {
     this.#writeTimer = undefined
     const path = found.length > MAX_LINK_LENGTH ? found : repairLinkPath(found)
     if (path === HOME_PATH) return this.#openHome()
+    if (path === '/editor') return this.#openPage({ kind: 'editor' }, path)
     if (this.#restoreUnlinkedRun(path)) return
     this.#loading = true
     const page = await (LECTURE_PATH.test(path) ? loadLecturePage(path) : this.#findLabPage(path))

@@ -5,5 +5,6 @@ export function formatPagePath(page: PageRoute): string {
   if (page.kind === 'lab') return ['', page.lab, page.id, ...(page.rest === '' ? [] : [page.rest])].join('/')
   // The path of a title screen leaves out the data of a lecture link, which is long.
   if (page.kind === 'section') return `/${page.id.split('/')[0]}/section-${page.section + 1}`
+  if (page.kind === 'editor') return '/editor'
   return page.kind === 'home' ? '/' : `/${page.id}`
 }

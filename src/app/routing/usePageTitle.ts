@@ -29,6 +29,7 @@ function formatDocumentTitle(
   lab: LabWithContents | undefined,
   scenario: string | undefined,
 ): string {
+  if (shown?.kind === 'editor') return 'Lecture editor · Clusterscope'
   if (shown?.kind === 'lecture') return `${shown.lecture.title} · Clusterscope`
   if (shown?.kind === 'section') {
     return `${shown.lecture.sections[shown.section]?.title} · ${shown.lecture.title} · Clusterscope`

@@ -1,0 +1,91 @@
+import { type LectureStop, serializeLecture } from '../../../engine/lecture/lecture.ts'
+import { LECTURE_LIMITS } from '../../../engine/lecture/lectureSchema.ts'
+import { toScenarioDocument } from '../../../engine/scenario/scenario.ts'
+import { formatErrorLines } from '../../../engine/scenario/validationError.ts'
+import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
+import { PAGE_FACT_LOADERS } from '../../../experiments/pageFacts.ts'
+import { LABS } from '../../../labs/registry.ts'
+import { SHOW_UNTIL_NAVIGATION, showErrorNotice, showInfoNotice } from '../../../store/notices.ts'
+import { currentKeyStepHeadline, keyStepsOfRun } from '../../../store/player/keySteps.ts'
+import { stopPlayback, usePlayer } from '../../../store/player/player.ts'
+import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { useView } from '../../../store/view.ts'
+import { TABLE_VIEW_LAYER } from '../../../ui/stage/ViewMenu.tsx'
+import { navigateToPath } from '../../routing/openPath.ts'
+import { loadLabsWithContents } from '../../shell/labLoaders.ts'
+import { readLectureText } from '../loadLecture.ts'
+import { analyzePageState, listLayersOfScenario } from './analyzeStop.ts'
+import { formatLectureItemTitle, useIsChoosingStep } from './editorCommands.ts'
+import { editDraft, useLectureEditor } from './editorStore.ts'
+import { addStepToDraft } from './model/addStop.ts'
+import { narrationToHeadline } from './model/headlineMarkup.ts'
+import { createDraftStop, EMPTY_LECTURE } from './model/lectureDraft.ts'
+import { createKeyStepOfRun } from './model/runKeyStep.ts'
+import { ensureOpenDraft } from './openDraft.ts'
+
+/** Adds the step or page on screen to the open draft. */
+export async function addCurrentStep(): Promise<void> {
+  try {
+    const { page } = useView.getState()
+    const captured = await (page?.kind === 'lab' ? capturePage(page.lab, page.id, page.rest) : captureRun())
+    const stop = createDraftStop(await validateStop(captured))
+    await ensureOpenDraft()
+    const { selected } = useLectureEditor.getState()
+    const options = { select: stop.beats[0]?.id, announcement: 'Added the key step.' }
+    if (!editDraft((draft) => addStepToDraft(draft, stop, selected), options)) return
+  } catch (error) {
+    showErrorNotice('Could not add this step', [thrownErrorMessage(error)], SHOW_UNTIL_NAVIGATION)
+    return
+  }
+  const openEditor = () => navigateToPath('/editor')
+  if (useIsChoosingStep.getState()) return openEditor()
+  const title = formatLectureItemTitle(useLectureEditor.getState().draft ?? EMPTY_LECTURE)
+  const action = { label: 'Open the editor', run: openEditor }
+  showInfoNotice(`Added this step to “${title}”`, [], { ...SHOW_UNTIL_NAVIGATION, action })
+}
+
+/** Passes the stop through the reader of lecture files, so that the saved lecture will open again. */
+async function validateStop(stop: LectureStop): Promise<LectureStop> {
+  const read = await readLectureText(serializeLecture({ ...EMPTY_LECTURE, sections: [{ title: '', stops: [stop] }] }))
+  if (!read.ok) throw new Error(formatErrorLines(read.errors).join(' '))
+  return read.lecture.sections[0]?.stops[0] as LectureStop
+}
+
+async function captureRun(): Promise<LectureStop> {
+  stopPlayback()
+  const { opened } = useSession.getState()
+  if (opened === undefined) throw new Error('Open a run first.')
+  const { source, branch, cursor } = opened
+  const scenario = scenarioOfCurrentBranch(opened)
+  const builtIn = branch === 0 ? source.builtIn : undefined
+  const showsHeadline = usePlayer.getState().steppingMode === 'beats' && currentKeyStepHeadline(opened) !== undefined
+  const written = showsHeadline ? keyStepsOfRun(opened).find(({ step }) => step === cursor)?.beat : undefined
+  const keyStep = written ?? createKeyStepOfRun({ ...opened, scenario }, cursor)
+  if (keyStep === undefined) throw new Error('A lecture cannot refer to this step. Choose the previous or next step.')
+  // Keep the choices from the View menu, so that the lecture shows the same picture.
+  const { layers } = useView.getState()
+  const switched = [...(await listLayersOfScenario(scenario)), TABLE_VIEW_LAYER]
+    .filter(({ name, on }) => (layers[name] ?? on) !== on)
+    .map(({ name, on }) => [name, !on])
+  const show = { ...Object.fromEntries(switched), ...keyStep.show }
+  return {
+    title: scenario.title.slice(0, LECTURE_LIMITS.title),
+    // The stop has its own key steps.
+    scenario: builtIn ?? toScenarioDocument({ ...scenario, beats: undefined }),
+    beats: [Object.keys(show).length === 0 ? keyStep : { ...keyStep, show }],
+  }
+}
+
+async function capturePage(labId: string, pageId: string, urlState: string): Promise<LectureStop> {
+  const page = `${labId}/${pageId}`
+  if (!Object.hasOwn(PAGE_FACT_LOADERS, page)) {
+    throw new Error('A lecture cannot show this page. In the editor, “Add” lists the pages that a lecture can show.')
+  }
+  const narration = document.querySelector('main [data-testid="narration"] + p')?.textContent
+  const [lab] = await loadLabsWithContents(LABS.filter(({ id }) => id === labId))
+  const title = lab?.pages.find(({ id }) => id === pageId)?.title ?? pageId
+  const { proposedChecks } = await analyzePageState(page, urlState)
+  const claim = narrationToHeadline([narration || title])
+  return { title, page, beats: [{ at: urlState, claim, check: proposedChecks }] }
+}

@@ -1,0 +1,90 @@
+import type { LectureStop } from '../../../engine/lecture/lecture.ts'
+import { findStepNumbersOfKeySteps } from '../../../engine/record/keySteps.ts'
+import { Recorder } from '../../../engine/record/recorder.ts'
+import { remapUserActionsByEventName } from '../../../engine/run/realignActions.ts'
+import type { RunResultSnapshot } from '../../../engine/run/runFacts.ts'
+import type { ExpectedResultValue, Scenario } from '../../../engine/scenario/scenario.ts'
+import { PAGE_FACT_LOADERS } from '../../../experiments/pageFacts.ts'
+import { LABS } from '../../../labs/registry.ts'
+import { getLoadedProtocol } from '../../../protocols/registry.ts'
+import { loadBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
+import { prepareScenarioInBrowser } from '../../../store/loading/scenarioFiles.ts'
+import { recordRunIncrementally } from '../../../store/session/recordInSlices.ts'
+import { recordingStepLimit } from '../../../store/session/session.ts'
+import type { ToggleableFigureLayer } from '../../../ui/stage/ViewMenu.tsx'
+import { loadLabViews } from '../../shell/labLoaders.ts'
+import { proposeChecks } from './model/proposeChecks.ts'
+import { proposeChecksAtStep, resultAtStep } from './model/runKeyStep.ts'
+
+export interface KeyStepAnalysis {
+  /** The values that the key step's checks are compared with. */
+  readonly result: RunResultSnapshot
+  readonly proposedChecks: readonly ExpectedResultValue[]
+  /** Whether the step delivers or sends a message. */
+  readonly hasMessage: boolean
+}
+
+/** The facts about a stop's run or page that the editor's form needs. */
+export interface StopAnalysis {
+  /** By the key step's `at`. A key step that the run never reaches has no entry. */
+  readonly keySteps: ReadonlyMap<string, KeyStepAnalysis>
+  readonly layers: readonly ToggleableFigureLayer[]
+  readonly invariantLabels: ReadonlyMap<string, string>
+}
+
+/** Loads a stop's scenario and the files that it refers to. Throws an error with a message for the user. */
+export async function loadScenarioOfStop(source: string | Scenario): Promise<Scenario> {
+  const loaded = await (typeof source === 'string' ? loadBuiltInScenario(source) : prepareScenarioInBrowser(source))
+  if (!loaded.ok) throw new Error(loaded.lines.join(' '))
+  return loaded.scenario
+}
+
+export async function listLayersOfScenario(scenario: Scenario): Promise<readonly ToggleableFigureLayer[]> {
+  const lab = LABS.find(({ id }) => id === scenario.lab)
+  return (lab && (await loadLabViews(lab)).listLayers?.(scenario)) ?? []
+}
+
+/** Computes a page's results. The proposed checks are the results that differ from those of the default settings. */
+export async function analyzePageState(page: string, urlState: string): Promise<KeyStepAnalysis> {
+  const computeResult = await PAGE_FACT_LOADERS[page]?.()
+  const result = (await computeResult?.(urlState)) ?? {}
+  const defaults = urlState === '' ? undefined : await computeResult?.('')
+  return { result, proposedChecks: proposeChecks(result, defaults), hasMessage: false }
+}
+
+/** Runs a stop without showing it. After `signal` aborts, the promise may never settle. */
+export async function analyzeStop(stop: LectureStop, signal: AbortSignal): Promise<StopAnalysis> {
+  const keySteps = new Map<string, KeyStepAnalysis>()
+  if (stop.scenario === undefined) {
+    for (const { at } of stop.beats) {
+      signal.throwIfAborted()
+      keySteps.set(at, await analyzePageState(stop.page ?? '', at))
+    }
+    return { keySteps, layers: [], invariantLabels: new Map() }
+  }
+  const loaded = await loadScenarioOfStop(stop.scenario)
+  const layers = await listLayersOfScenario(loaded)
+  signal.throwIfAborted()
+  const protocol = getLoadedProtocol(loaded.lab)
+  const { scenario } = remapUserActionsByEventName(protocol, loaded)
+  const recorder = new Recorder(protocol, scenario)
+  await new Promise<void>((resolve, onError) => {
+    const onProgress = (inProgress: boolean) => inProgress || resolve()
+    signal.addEventListener(
+      'abort',
+      recordRunIncrementally(recorder, recordingStepLimit(protocol), { onProgress, onError }),
+    )
+  })
+  const { recording } = recorder
+  const run = { scenario, protocol, recording }
+  const steps = findStepNumbersOfKeySteps(recording, stop.beats, true)
+  for (const [i, { at }] of stop.beats.entries()) {
+    const step = steps[i]
+    if (step === undefined) continue
+    const event = recording.step(step)
+    const hasMessage = event !== undefined && (event.messageId != null || event.sent.length > 0)
+    keySteps.set(at, { result: resultAtStep(run, step), proposedChecks: proposeChecksAtStep(run, step), hasMessage })
+  }
+  const invariantLabels = new Map(protocol.suite.properties.map(({ name, label }) => [name, label]))
+  return { keySteps, layers, invariantLabels }
+}

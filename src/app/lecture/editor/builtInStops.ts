@@ -1,0 +1,55 @@
+import type { LectureStop } from '../../../engine/lecture/lecture.ts'
+import { PAGE_FACT_LOADERS } from '../../../experiments/pageFacts.ts'
+import { LABS } from '../../../labs/registry.ts'
+import { findTopic } from '../../../labs/topics.ts'
+import { captionBeforeFirstStep } from '../../../scene/caption.ts'
+import { loadLabsWithContents } from '../../shell/labLoaders.ts'
+import { LECTURE_1, LECTURE_2 } from '../lectureTitles.ts'
+import { loadBuiltInLecture } from '../loadLecture.ts'
+import { loadScenarioOfStop } from './analyzeStop.ts'
+import { narrationToHeadline } from './model/headlineMarkup.ts'
+
+/** A built-in scenario or page that the user can add as a stop. */
+export interface BuiltInStopChoice {
+  readonly id: string
+  readonly title: string
+  readonly topic: string
+  /** In lowercase. */
+  readonly searchText: string
+  load(): Promise<LectureStop>
+}
+
+export async function listBuiltInStops(): Promise<BuiltInStopChoice[]> {
+  return (await loadLabsWithContents(LABS)).flatMap((lab) => {
+    const createChoice = (name: string, title: string, keywords: string, load: BuiltInStopChoice['load']) => {
+      const topic = findTopic(lab.id, name)?.title ?? lab.title
+      const id = `${lab.id}/${name}`
+      return { id, title, topic, searchText: `${id} ${title} ${topic} ${keywords}`.toLowerCase(), load }
+    }
+    const scenarios = lab.scenarios.map(({ name, title, keywords = '' }) =>
+      createChoice(name, title, keywords, () => loadScenarioStop(name, title)),
+    )
+    const pages = lab.pages
+      .filter(({ id }) => Object.hasOwn(PAGE_FACT_LOADERS, `${lab.id}/${id}`))
+      .map(({ id, title, hint }) => createChoice(id, title, hint, () => loadPageStop(`${lab.id}/${id}`, title)))
+    return [...scenarios, ...pages]
+  })
+}
+
+/** Uses the scenario's own key steps, or else its first step. */
+async function loadScenarioStop(name: string, title: string): Promise<LectureStop> {
+  const scenario = await loadScenarioOfStop(name)
+  const start = { at: 'start', claim: narrationToHeadline([captionBeforeFirstStep(scenario)]), check: [] }
+  return { title, scenario: name, beats: scenario.beats?.length ? scenario.beats : [start] }
+}
+
+/** A page has no key steps of its own. Uses those of a built-in lecture, or else the page's default settings. */
+async function loadPageStop(page: string, title: string): Promise<LectureStop> {
+  const lectures = await Promise.all([LECTURE_1, LECTURE_2].map(({ id }) => loadBuiltInLecture(id)))
+  const stops = lectures.flatMap(({ sections }) => sections).flatMap((section) => section.stops)
+  return {
+    title,
+    page,
+    beats: stops.find((stop) => stop.page === page)?.beats ?? [{ at: '', claim: title, check: [] }],
+  }
+}

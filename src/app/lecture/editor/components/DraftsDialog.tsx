@@ -1,0 +1,82 @@
+import { useRef, useState } from 'react'
+import { showLoadErrorNotice } from '../../../../store/notices.ts'
+import { Button } from '../../../../ui/controls/Button.tsx'
+import { Dialog } from '../../../dialogs/Dialog.tsx'
+import { LECTURE_1, LECTURE_2 } from '../../lectureTitles.ts'
+import { listLectureDrafts } from '../draftList.ts'
+import { deleteStoredDraft } from '../draftStorage.ts'
+import { chooseLectureFile, formatLectureItemTitle } from '../editorCommands.ts'
+import { useLectureEditor } from '../editorStore.ts'
+import { continueDraft, editBuiltInLecture, editEmptyLecture } from '../openDraft.ts'
+import styles from './EditorDialogs.module.css'
+
+/** The buttons that start a new draft from an existing lecture. */
+export function StartLectureButtons({ onStart }: { onStart?(): void }) {
+  const button = (label: string, start: () => void) => (
+    <Button
+      key={label}
+      onClick={() => {
+        onStart?.()
+        start()
+      }}
+    >
+      {label}
+    </Button>
+  )
+  return (
+    <div className={styles.buttons}>
+      {onStart && button('New lecture', editEmptyLecture)}
+      {[LECTURE_1, LECTURE_2].map(({ id, title }) => button(`Copy ${title}`, () => editBuiltInLecture(id)))}
+      {button('Open lecture file…', chooseLectureFile)}
+    </div>
+  )
+}
+
+/** Lists the drafts in this browser. Deleting a draft needs a second click, because Undo cannot restore it. */
+export function DraftsDialog({ onClose }: { onClose(): void }) {
+  const openId = useLectureEditor((editor) => editor.draftId)
+  const [drafts, setDrafts] = useState(listLectureDrafts)
+  const [idToDelete, setIdToDelete] = useState<string>()
+  const list = useRef<HTMLUListElement>(null)
+  const open = (id: string) => {
+    onClose()
+    continueDraft(id).catch(() => showLoadErrorNotice('the draft'))
+  }
+  const remove = (id: string) => {
+    if (id !== idToDelete) return setIdToDelete(id)
+    deleteStoredDraft(id)
+    setDrafts(listLectureDrafts())
+    list.current?.focus()
+  }
+  return (
+    <Dialog title="Drafts in this browser" className={styles.dialog} onClose={onClose}>
+      <div className={styles.body}>
+        <ul ref={list} className={styles.drafts} tabIndex={-1} aria-label="Drafts">
+          {drafts.map((draft) => {
+            const title = formatLectureItemTitle(draft)
+            const deleteLabel = draft.id === idToDelete ? 'Delete permanently' : 'Delete'
+            return (
+              <li key={draft.id}>
+                <b>{title}</b>
+                {draft.id === openId ? (
+                  <small>Open now</small>
+                ) : (
+                  <>
+                    <Button aria-label={`Open “${title}”`} onClick={() => open(draft.id)}>
+                      Open
+                    </Button>
+                    <Button aria-label={`${deleteLabel} “${title}”`} onClick={() => remove(draft.id)}>
+                      {deleteLabel}
+                    </Button>
+                  </>
+                )}
+              </li>
+            )
+          })}
+        </ul>
+        <h3>Start another draft</h3>
+        <StartLectureButtons onStart={onClose} />
+      </div>
+    </Dialog>
+  )
+}

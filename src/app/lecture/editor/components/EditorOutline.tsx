@@ -1,0 +1,167 @@
+import { ChevronDown, Plus } from 'lucide-react'
+import { DropdownMenu } from 'radix-ui'
+import { type ComponentProps, useEffect, useRef, useState } from 'react'
+import { flushSync } from 'react-dom'
+import { countIncludedStops, type LectureStop } from '../../../../engine/lecture/lecture.ts'
+import { formatCount } from '../../../../engine/text/plural.ts'
+import { Button } from '../../../../ui/controls/Button.tsx'
+import menu from '../../../../ui/menus/ContextMenu.module.css'
+import { StopThumbnail } from '../../StopThumbnail.tsx'
+import { formatLectureItemTitle } from '../editorCommands.ts'
+import { editDraft, selectDraftItem } from '../editorStore.ts'
+import { NEW_SECTION } from '../model/addStop.ts'
+import { insertDraftSection, listOutlineItems, updateDraftStop } from '../model/draftEdits.ts'
+import {
+  createDraftSection,
+  type DraftItemId,
+  type DraftStop,
+  type LectureDraft,
+  listDraftStops,
+} from '../model/lectureDraft.ts'
+import { AddStopDialog } from './AddStopDialog.tsx'
+import { DragHandle, selectAdjacentRow } from './DragHandle.tsx'
+import styles from './EditorOutline.module.css'
+
+const MINUTES_PER_KEY_STEP = 1.5
+
+function formatDuration(stops: readonly LectureStop[]): string {
+  const keyStepCount = stops.reduce((sum, { optional, beats }) => sum + (optional ? 0 : beats.length), 0)
+  return `${Math.round(keyStepCount * MINUTES_PER_KEY_STEP)} min`
+}
+
+/** The list of sections and stops. Tab reaches only the selected row, and the arrow keys select another row. */
+export function EditorOutline({ draft, selected }: { draft: LectureDraft; selected: DraftItemId | undefined }) {
+  const list = useRef<HTMLDivElement>(null)
+  const stops = listDraftStops(draft)
+  const ids = listOutlineItems(draft).map(({ id }) => id)
+  useEffect(() => {
+    const row = list.current?.querySelector(`[data-select="${selected}"]`)
+    row?.scrollIntoView({ block: 'nearest' })
+  }, [selected])
+  const selectButtonProps = (id: DraftItemId) =>
+    ({
+      className: styles.select,
+      'data-select': id,
+      'aria-current': id === selected,
+      'aria-describedby': 'outline-keys',
+      tabIndex: id === selected ? 0 : -1,
+      onClick: () => selectDraftItem(id),
+      onKeyDown: (event) => selectAdjacentRow(event, ids, id),
+    }) satisfies ComponentProps<'button'> & { 'data-select': number }
+  return (
+    <section className={styles.outline} aria-label="Sections and stops">
+      <div className={styles.heading}>
+        <h2>Sections and stops</h2>
+        <AddMenu selected={selected} />
+      </div>
+      <p id="outline-keys" hidden>
+        The up and down arrow keys select another row.
+      </p>
+      <div ref={list} className={styles.list} data-scrolls-on-drag>
+        {draft.sections.map((section) => (
+          <div key={section.id} className={styles.section} data-item={section.id} data-section>
+            <div className={styles.sectionTitle} data-item={section.id} data-outline-row>
+              <DragHandle
+                id={section.id}
+                name={`section “${formatLectureItemTitle(section)}”`}
+                dropSelector="[data-section]"
+                tabIndex={section.id === selected ? 0 : -1}
+              />
+              <button type="button" {...selectButtonProps(section.id)}>
+                <b>{formatLectureItemTitle(section)}</b> <small>{formatDuration(section.stops)}</small>
+              </button>
+            </div>
+            <ul aria-label={formatLectureItemTitle(section)}>
+              {section.stops.map((stop) => (
+                <StopRow key={stop.id} stop={stop} button={selectButtonProps(stop.id)} />
+              ))}
+            </ul>
+          </div>
+        ))}
+      </div>
+      <div className={styles.total}>
+        <b>Total: {formatDuration(stops)}</b>
+        <span>
+          {countIncludedStops(draft)} of {formatCount(stops.length, 'stop')}
+        </span>
+        <small>Estimate: about {MINUTES_PER_KEY_STEP} minutes per key step</small>
+      </div>
+    </section>
+  )
+}
+
+function StopRow({ stop, button }: { stop: DraftStop; button: ComponentProps<'button'> & { tabIndex: number } }) {
+  const title = formatLectureItemTitle(stop)
+  const toggle = () => editDraft((draft) => updateDraftStop(draft, stop.id, { optional: !stop.optional || undefined }))
+  return (
+    <li className={styles.stop} data-item={stop.id} data-outline-row data-is-optional={stop.optional}>
+      <DragHandle id={stop.id} name={`stop “${title}”`} dropSelector="[data-outline-row]" tabIndex={button.tabIndex} />
+      <label className={styles.include}>
+        <input
+          type="checkbox"
+          aria-label={`Include “${title}”`}
+          checked={!stop.optional}
+          tabIndex={button.tabIndex}
+          onChange={toggle}
+        />
+      </label>
+      <button type="button" {...button}>
+        <span className={styles.thumbnail}>
+          <StopThumbnail
+            stop={stop}
+            fallback={<small aria-hidden="true">{stop.page === undefined ? 'Run' : 'Page'}</small>}
+          />
+        </span>
+        <span>
+          <b>{title}</b>{' '}
+          <small>
+            {stop.optional
+              ? 'Not included'
+              : `${formatCount(stop.beats.length, 'key step')} · ${formatDuration([stop])}`}
+          </small>
+        </span>
+      </button>
+    </li>
+  )
+}
+
+function AddMenu({ selected }: { selected: DraftItemId | undefined }) {
+  const [isAddingStop, setIsAddingStop] = useState(false)
+  const trigger = useRef<HTMLButtonElement>(null)
+  const addSection = () => {
+    const section = createDraftSection(NEW_SECTION)
+    const options = { select: section.id, announcement: 'Added a section.' }
+    editDraft((draft) => insertDraftSection(draft, section, selected), options)
+  }
+  const closeDialog = () => {
+    // The menu item that opened the dialog no longer exists, so the dialog cannot return the focus to it.
+    flushSync(() => setIsAddingStop(false))
+    trigger.current?.focus()
+  }
+  return (
+    <>
+      <DropdownMenu.Root modal={false}>
+        <DropdownMenu.Trigger ref={trigger} asChild>
+          <Button>
+            <Plus size={18} aria-hidden="true" />
+            Add
+            <ChevronDown size={15} aria-hidden="true" />
+          </Button>
+        </DropdownMenu.Trigger>
+        <DropdownMenu.Portal>
+          <DropdownMenu.Content className={menu.menu} sideOffset={6} align="end" collisionPadding={8}>
+            <DropdownMenu.Item className={menu.item} onSelect={() => setIsAddingStop(true)}>
+              Stop…
+              <span className={menu.hint}>A built-in scenario or page</span>
+            </DropdownMenu.Item>
+            <DropdownMenu.Item className={menu.item} onSelect={addSection}>
+              Section
+              <span className={menu.hint}>A group of stops with a title screen</span>
+            </DropdownMenu.Item>
+          </DropdownMenu.Content>
+        </DropdownMenu.Portal>
+      </DropdownMenu.Root>
+      {isAddingStop && <AddStopDialog onClose={closeDialog} />}
+    </>
+  )
+}

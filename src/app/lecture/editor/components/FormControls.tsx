@@ -1,0 +1,76 @@
+import { ArrowDown, ArrowUp } from 'lucide-react'
+import { type ChangeEvent, type MouseEvent, useId } from 'react'
+import { flushSync } from 'react-dom'
+import { Button } from '../../../../ui/controls/Button.tsx'
+import { moveItemBy, removeItem } from '../editorActions.ts'
+import { editDraft, useLectureEditor } from '../editorStore.ts'
+import { findAdjacentDropTarget } from '../model/draftEdits.ts'
+import type { DraftItemId, LectureDraft } from '../model/lectureDraft.ts'
+import styles from './EditorForm.module.css'
+
+interface TextFieldProps {
+  readonly label: string
+  readonly hint?: string
+  readonly value: string | undefined
+  readonly maxLength: number
+  /** The number of lines. Without it, the field has one line. */
+  readonly rows?: number
+  /** Returns the draft with the new text. */
+  apply(draft: LectureDraft, text: string): LectureDraft
+}
+
+export function DraftTextField({ label, hint, value = '', maxLength, rows, apply }: TextFieldProps) {
+  const id = useId()
+  const onChange = ({ target }: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) =>
+    editDraft((draft) => apply(draft, target.value), { typedField: id })
+  const props = { id, value, maxLength, onChange, className: styles.input, 'aria-describedby': hint && `${id}-hint` }
+  return (
+    <div className={styles.field}>
+      <label htmlFor={id}>{label}</label>
+      {hint && <small id={`${id}-hint`}>{hint}</small>}
+      {rows === undefined ? <input {...props} /> : <textarea {...props} rows={rows} />}
+    </div>
+  )
+}
+
+export function DraftSwitch({ label, isOn, onToggle }: { label: string; isOn: boolean; onToggle(): void }) {
+  return (
+    <button type="button" role="switch" aria-checked={isOn} className={styles.switch} onClick={onToggle}>
+      {label}
+    </button>
+  )
+}
+
+/** The buttons that move and remove a section, stop or key step. */
+export function ItemButtons({ id, noun, showsNoun }: { id: DraftItemId; noun: string; showsNoun?: boolean }) {
+  const draft = useLectureEditor((editor) => editor.draft)
+  const moveButton = (direction: -1 | 1) => {
+    const label = `Move ${noun} ${direction < 0 ? 'up' : 'down'}`
+    const Arrow = direction < 0 ? ArrowUp : ArrowDown
+    return (
+      <Button
+        weight="quiet"
+        aria-label={label}
+        title={label}
+        aria-disabled={draft === undefined || findAdjacentDropTarget(draft, id, direction) === undefined}
+        onClick={() => moveItemBy(id, direction)}
+      >
+        <Arrow size={16} aria-hidden="true" />
+      </Button>
+    )
+  }
+  const remove = ({ currentTarget: button }: MouseEvent) => {
+    flushSync(() => removeItem(id))
+    // The form of the removed item is gone, so continue in the outline.
+    if (!button.isConnected) document.querySelector<HTMLElement>('[data-select][aria-current="true"]')?.focus()
+  }
+  return (
+    <span className={styles.itemButtons}>
+      {moveButton(-1)}
+      {moveButton(1)}
+      <Button aria-label={`Remove ${noun}`} onClick={remove}>
+        {showsNoun ? `Remove ${noun}` : 'Remove'}
+      </Button>
+    </span>
+  )
+}

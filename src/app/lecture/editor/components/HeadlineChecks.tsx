@@ -1,0 +1,53 @@
+import { useState } from 'react'
+import type { ExpectedResultValue } from '../../../../engine/scenario/scenario.ts'
+import { editDraft } from '../editorStore.ts'
+import { describeCheck, formatCheckedValue } from '../model/describeCheck.ts'
+import { updateDraftKeyStep } from '../model/draftEdits.ts'
+import type { DraftKeyStep } from '../model/lectureDraft.ts'
+import { doesCheckPass, roundForCheck, valueForCheck } from '../model/proposeChecks.ts'
+import type { StopAnalysisState } from '../useStopAnalysis.ts'
+import styles from './EditorForm.module.css'
+
+const keyOf = ({ path, equals }: ExpectedResultValue) => JSON.stringify([path, equals])
+
+/** The checks of a headline as checkboxes: the key step's own checks, and those that the editor proposes. */
+export function HeadlineChecks({ keyStep, analysis, error }: StopAnalysisState & { keyStep: DraftKeyStep }) {
+  // An unticked check stays in the list, so that the user can tick it again.
+  const [initialChecks] = useState(keyStep.check)
+  const { result, proposedChecks = [] } = analysis?.keySteps.get(keyStep.at) ?? {}
+  const listed = new Map([...initialChecks, ...proposedChecks, ...keyStep.check].map((check) => [keyOf(check), check]))
+  const ticked = new Set(keyStep.check.map(keyOf))
+  const isFailing = (check: ExpectedResultValue) => result !== undefined && !doesCheckPass(check, result)
+  const toggle = (key: string, toggled: ExpectedResultValue) => {
+    const check = ticked.has(key) ? keyStep.check.filter((other) => keyOf(other) !== key) : [...keyStep.check, toggled]
+    editDraft((draft) => updateDraftKeyStep(draft, keyStep.id, { check }))
+  }
+  const findWarning = () => {
+    if (error !== undefined) return `Could not run this stop. ${error}`
+    if (analysis && result === undefined) return `The run has no step “${keyStep.at}”. Remove this key step.`
+    return keyStep.check.some(isFailing) && 'A check fails, so the headline will not be projected. Untick that check.'
+  }
+  const warning = findWarning()
+  return (
+    <fieldset className={styles.group} aria-busy={analysis === undefined && error === undefined}>
+      <legend>Project the headline only if</legend>
+      {[...listed].map(([key, check]) => (
+        <label key={key} className={styles.check} title={check.path}>
+          <input type="checkbox" checked={ticked.has(key)} onChange={() => toggle(key, check)} />
+          <span>
+            {describeCheck(check, analysis?.invariantLabels)}
+            {result && isFailing(check) && (
+              <strong> Fails: the value is {formatCheckedValue(roundForCheck(valueForCheck(check, result)))}.</strong>
+            )}
+          </span>
+        </label>
+      ))}
+      {ticked.size === 0 && <p className={styles.note}>Without a check, the headline is always projected.</p>}
+      {warning && (
+        <p className={styles.warning} role="alert">
+          {warning}
+        </p>
+      )}
+    </fieldset>
+  )
+}

@@ -1,0 +1,107 @@
+import { Plus } from 'lucide-react'
+import { useEffect, useMemo, useState } from 'react'
+import { showLoadErrorNotice } from '../../../../store/notices.ts'
+import { Button } from '../../../../ui/controls/Button.tsx'
+import { listenToWindow } from '../../../../ui/dom/listenToWindow.ts'
+import { LectureScreenPreview } from '../../LectureScreenPreview.tsx'
+import { chooseStepToAdd } from '../editorActions.ts'
+import { useIsChoosingStep } from '../editorCommands.ts'
+import { redoDraftEdit, undoDraftEdit, useLectureEditor } from '../editorStore.ts'
+import { draftToLecture, type LectureDraft, listDraftStops, locateDraftItem } from '../model/lectureDraft.ts'
+import { ensureOpenDraft } from '../openDraft.ts'
+import { useStopAnalysis } from '../useStopAnalysis.ts'
+import { DraftsDialog, StartLectureButtons } from './DraftsDialog.tsx'
+import { EditorOutline } from './EditorOutline.tsx'
+import { EditorToolbar } from './EditorToolbar.tsx'
+import { KeyStepForm } from './KeyStepForm.tsx'
+import styles from './LectureEditorPage.module.css'
+import { SectionForm } from './SectionForm.tsx'
+import { StopKeyStepList } from './StopKeyStepList.tsx'
+
+/** The page at `#/editor`: the outline, a preview of the selected screen, and a form for that screen. */
+export function LectureEditorPage() {
+  const { draft, draftId, announcement } = useLectureEditor()
+  const [isBackFromChoosing] = useState(useIsChoosingStep.getState)
+  useEffect(() => {
+    useIsChoosingStep.setState(false)
+    ensureOpenDraft().catch(() => showLoadErrorNotice('the draft'))
+    if (isBackFromChoosing) document.querySelector<HTMLElement>('[data-headline]')?.focus()
+    return listenToWindow({ keydown: handleUndoKeys })
+  }, [isBackFromChoosing])
+  return (
+    <main className={styles.page} tabIndex={-1} data-page="editor">
+      <h1 className="visually-hidden">Lecture editor</h1>
+      <EditorToolbar placement="page" />
+      {draft && <EditorColumns key={draftId} draft={draft} />}
+      <p className="visually-hidden" role="status">
+        {announcement}
+      </p>
+    </main>
+  )
+}
+
+/** The editor's history also covers its text fields, so it replaces the browser's undo there. */
+function handleUndoKeys(event: KeyboardEvent): void {
+  const key = event.key?.toLowerCase()
+  if (!(event.ctrlKey || event.metaKey) || event.altKey || (key !== 'z' && key !== 'y')) return
+  if (document.querySelector('dialog[open]') !== null) return
+  event.preventDefault()
+  if (key === 'y' || event.shiftKey) redoDraftEdit()
+  else undoDraftEdit()
+}
+
+function EditorColumns({ draft }: { draft: LectureDraft }) {
+  const { selected, isStored } = useLectureEditor()
+  const [showsDrafts, setShowsDrafts] = useState(false)
+  const lecture = useMemo(() => draftToLecture(draft), [draft])
+  const location = locateDraftItem(draft, selected) ?? locateDraftItem(draft, draft.sections[0]?.id)
+  const { section, stop, keyStep } = location ?? {}
+  const analysisState = useStopAnalysis(stop)
+  const isEmpty = listDraftStops(draft).length === 0
+  return (
+    <>
+      <EditorOutline draft={draft} selected={(stop ?? section)?.id} />
+      <section className={styles.middle} aria-label="Preview and key steps">
+        <div className={styles.heading}>
+          <h2>Preview</h2>
+          <span className={styles.subtitle}>as it will be projected</span>
+          <span className={isStored ? styles.saved : styles.unsaved}>
+            {isStored ? 'Draft saved in this browser' : 'Draft not saved: the storage is full or blocked'}
+          </span>
+          <Button weight="quiet" onClick={() => setShowsDrafts(true)}>
+            All drafts…
+          </Button>
+        </div>
+        {location && !isEmpty ? (
+          <div className={styles.preview}>
+            <LectureScreenPreview lecture={lecture} screen={location.screen} />
+          </div>
+        ) : (
+          <div className={styles.empty}>
+            <p>This lecture has no stops yet. A stop is one run or page that you show to the class.</p>
+            <p>Choose “Add”, or start from an existing lecture:</p>
+            <StartLectureButtons />
+          </div>
+        )}
+        {stop && <StopKeyStepList stop={stop} selected={keyStep?.id} analysis={analysisState.analysis} />}
+      </section>
+      <section className={styles.form} aria-label="Selected screen">
+        <div className={styles.fields}>
+          {stop && keyStep ? (
+            <KeyStepForm stop={stop} keyStep={keyStep} {...analysisState} />
+          ) : (
+            section && <SectionForm draft={draft} section={section} />
+          )}
+        </div>
+        <div className={styles.add}>
+          <Button onClick={() => void chooseStepToAdd(stop, keyStep?.at)}>
+            <Plus size={18} aria-hidden="true" />
+            Add the current step of any run
+          </Button>
+          <p>Choose a run and go to any step. That step is inserted after the selection.</p>
+        </div>
+      </section>
+      {showsDrafts && <DraftsDialog onClose={() => setShowsDrafts(false)} />}
+    </>
+  )
+}

@@ -1,0 +1,40 @@
+import { LECTURE_LIMITS } from '../../../../engine/lecture/lectureSchema.ts'
+import { updateDraftSection } from '../model/draftEdits.ts'
+import type { DraftSection, LectureDraft } from '../model/lectureDraft.ts'
+import styles from './EditorForm.module.css'
+import { DraftTextField, ItemButtons } from './FormControls.tsx'
+
+export function SectionForm({ draft, section }: { draft: LectureDraft; section: DraftSection }) {
+  return (
+    <>
+      <div className={styles.heading}>
+        <h2>
+          Section {draft.sections.indexOf(section) + 1} of {draft.sections.length}
+        </h2>
+        <ItemButtons id={section.id} noun="section" />
+      </div>
+      <DraftTextField
+        label="Title"
+        value={section.title}
+        maxLength={LECTURE_LIMITS.title}
+        apply={(old, title) => updateDraftSection(old, section.id, { title })}
+      />
+      <DraftTextField
+        label="Summary"
+        hint="for the title screen"
+        rows={3}
+        value={section.summary}
+        maxLength={300}
+        apply={(old, text) => updateDraftSection(old, section.id, { summary: text || undefined })}
+      />
+      <DraftTextField
+        label="Lecture summary"
+        hint="for the overview page"
+        rows={3}
+        value={draft.summary}
+        maxLength={500}
+        apply={(old, text) => ({ ...old, summary: text || undefined })}
+      />
+    </>
+  )
+}

@@ -1,0 +1,68 @@
+import { TriangleAlert } from 'lucide-react'
+import { sentenceToText } from '../../../../engine/kernel/role.ts'
+import { doAllResultChecksPass } from '../../../../engine/run/runFacts.ts'
+import { parseKeyStepHeadline } from '../../../../scene/keyStepClaims.ts'
+import type { StopAnalysis } from '../analyzeStop.ts'
+import { selectDraftItem } from '../editorStore.ts'
+import type { DraftItemId, DraftKeyStep, DraftStop } from '../model/lectureDraft.ts'
+import { DragHandle, selectAdjacentRow } from './DragHandle.tsx'
+import { ItemButtons } from './FormControls.tsx'
+import styles from './StopKeyStepList.module.css'
+
+interface Props {
+  readonly stop: DraftStop
+  readonly selected: DraftItemId | undefined
+  readonly analysis: StopAnalysis | undefined
+}
+
+export function StopKeyStepList({ stop, selected, analysis }: Props) {
+  const ids = stop.beats.map(({ id }) => id)
+  return (
+    <>
+      <div className={styles.heading}>
+        <h2>Key steps of this stop</h2>
+        <ItemButtons id={stop.id} noun="stop" showsNoun />
+      </div>
+      <ol className={styles.list} aria-label="Key steps of this stop">
+        {stop.beats.map((keyStep, i) => {
+          const { id } = keyStep
+          const tabIndex = id === selected ? 0 : -1
+          const problem = analysis && describeProblem(keyStep, analysis)
+          return (
+            <li key={id} className={styles.row} data-item={id} data-key-step-row>
+              <button
+                type="button"
+                className={styles.select}
+                data-select={id}
+                aria-current={id === selected}
+                aria-describedby="outline-keys"
+                tabIndex={tabIndex}
+                onClick={() => selectDraftItem(id)}
+                onKeyDown={(event) => selectAdjacentRow(event, ids, id)}
+              >
+                <b>{i + 1}</b> <span>{toPlainHeadline(keyStep.claim)}</span>{' '}
+                {problem && (
+                  <small>
+                    <TriangleAlert size={15} aria-hidden="true" />
+                    {problem}
+                  </small>
+                )}
+              </button>
+              <DragHandle id={id} name={`key step ${i + 1}`} dropSelector="[data-key-step-row]" tabIndex={tabIndex} />
+            </li>
+          )
+        })}
+      </ol>
+    </>
+  )
+}
+
+/** Removes the markup, but keeps the brackets of an interval such as "(80, 96]". */
+const toPlainHeadline = (claim: string) =>
+  sentenceToText(parseKeyStepHeadline(claim, [])).replace(/\[([\w.-]+)\]/g, '$1')
+
+function describeProblem(keyStep: DraftKeyStep, { keySteps }: StopAnalysis): string | undefined {
+  const result = keySteps.get(keyStep.at)?.result
+  if (result === undefined) return 'Step not found'
+  return doAllResultChecksPass(keyStep, result) ? undefined : 'A check fails'
+}

@@ -1,0 +1,112 @@
+import { listLectureScreens, serializeLecture } from '../../../engine/lecture/lecture.ts'
+import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
+import { SHOW_UNTIL_NAVIGATION, showErrorNotice } from '../../../store/notices.ts'
+import { useView } from '../../../store/view.ts'
+import { downloadFile } from '../../../ui/dom/download.ts'
+import { openLectureExport } from '../../export/openLectureExport.ts'
+import { enterPresenterMode } from '../../presenter/presenterMode.ts'
+import { copyAndNotify } from '../../routing/links.ts'
+import { navigateToPath } from '../../routing/openPath.ts'
+import { openScenario } from '../../routing/openScenario.ts'
+import { formatFileName } from '../../routing/scenarioFiles.ts'
+import { formatLectureLink, isLectureLinkTooLong } from '../lectureLink.ts'
+import { useLecture } from '../lectureStore.ts'
+import { presentLecture } from '../presentLecture.ts'
+import { loadScenarioOfStop } from './analyzeStop.ts'
+import { formatLectureItemTitle, useIsChoosingStep } from './editorCommands.ts'
+import { editDraft, selectDraftItem, useLectureEditor } from './editorStore.ts'
+import {
+  type DraftDropTarget,
+  findAdjacentDropTarget,
+  findItemAfterRemoval,
+  moveDraftItem,
+  removeDraftItem,
+} from './model/draftEdits.ts'
+import {
+  type DraftItemId,
+  type DraftStop,
+  draftToLecture,
+  type LectureDraft,
+  locateDraftItem,
+} from './model/lectureDraft.ts'
+
+function describePosition(draft: LectureDraft, id: DraftItemId): string {
+  const location = locateDraftItem(draft, id)
+  if (location === undefined) return ''
+  const { section, stop, screen } = location
+  if (stop === undefined || screen.stop === undefined)
+    return `section ${screen.section + 1} of ${draft.sections.length}`
+  if (stop.id !== id) return `key step ${screen.keyStep + 1} of ${stop.beats.length}`
+  return `stop ${screen.stop + 1} of ${section.stops.length} in “${formatLectureItemTitle(section)}”`
+}
+
+export function moveItemTo(id: DraftItemId, target: DraftDropTarget): void {
+  const { draft } = useLectureEditor.getState()
+  if (draft === undefined) return
+  const moved = moveDraftItem(draft, id, target)
+  editDraft(() => moved, { announcement: `Now ${describePosition(moved, id)}.` })
+}
+
+export function moveItemBy(id: DraftItemId, direction: -1 | 1): void {
+  const { draft } = useLectureEditor.getState()
+  const target = draft && findAdjacentDropTarget(draft, id, direction)
+  if (target !== undefined) moveItemTo(id, target)
+}
+
+export function removeItem(id: DraftItemId): void {
+  const { draft } = useLectureEditor.getState()
+  if (draft === undefined) return
+  const announcement = `Removed ${describePosition(draft, id)}. Undo restores it.`
+  editDraft(() => removeDraftItem(draft, id), { select: findItemAfterRemoval(draft, id), announcement })
+}
+
+/** Leaves the editor so that the user can choose a step. Starts at the selected stop's run or page, if there is one. */
+export async function chooseStepToAdd(stop: DraftStop | undefined, urlState = ''): Promise<void> {
+  useIsChoosingStep.setState(true)
+  if (stop?.scenario === undefined) return navigateToPath(`/${[stop?.page, urlState].filter(Boolean).join('/')}`)
+  try {
+    const scenario = await loadScenarioOfStop(stop.scenario)
+    if (typeof stop.scenario === 'string') navigateToPath(`/${scenario.lab}/${stop.scenario}`)
+    else await openScenario(scenario, { builtIn: undefined })
+  } catch (error) {
+    navigateToPath('/')
+    showErrorNotice('Could not open the run of this stop', [thrownErrorMessage(error)])
+  }
+}
+
+/** Presents the draft. When presenter mode ends, returns to the editor at the screen that was shown last. */
+export function presentDraft(draft: LectureDraft): void {
+  presentLecture(draftToLecture(draft))
+  if (!useView.getState().presenting) return
+  enterPresenterMode()
+  const unsubscribe = useView.subscribe(({ presenting, page }, before) => {
+    if (presenting) return
+    unsubscribe()
+    // Opening the home page also ends presenter mode.
+    if (page !== before.page) return
+    const { screen } = useLecture.getState()
+    const section = screen && draft.sections[screen.section]
+    const shown = screen?.stop === undefined ? section : section?.stops[screen.stop]?.beats[screen.keyStep]
+    if (shown !== undefined) selectDraftItem(shown.id)
+    navigateToPath('/editor')
+  })
+}
+
+export function exportDraft(draft: LectureDraft): void {
+  if (listLectureScreens(draft).length > 0) openLectureExport(draftToLecture(draft))
+  else showErrorNotice('This lecture has nothing to export', ['Include at least one stop.'], SHOW_UNTIL_NAVIGATION)
+}
+
+export function saveDraftAsFile(draft: LectureDraft): void {
+  const name = formatFileName(formatLectureItemTitle(draft))
+  downloadFile(name, 'application/json', serializeLecture(draftToLecture(draft)))
+}
+
+export function copyLinkToDraft(draft: LectureDraft): void {
+  const link = formatLectureLink(draftToLecture(draft))
+  if (isLectureLinkTooLong(link)) {
+    showErrorNotice('This lecture is too large for a link', ['Choose “Save file” and share the file instead.'])
+    return
+  }
+  void copyAndNotify('link', link, `a copy of “${formatLectureItemTitle(draft)}”, including the speaker notes`)
+}

@@ -1,0 +1,48 @@
+import { create } from 'zustand'
+import { showLoadErrorNotice } from '../../../store/notices.ts'
+import { listLectureDrafts } from './draftList.ts'
+
+// This file is part of the first load, so it imports the editor's code on demand.
+
+/** True from the editor's button "Add the current step of any run" until the user returns to the editor. */
+export const useIsChoosingStep = create<boolean>()(() => false)
+
+const MAX_LISTED_DRAFTS = 3
+
+export const formatLectureItemTitle = ({ title }: { readonly title: string }): string => title.trim() || 'Untitled'
+
+const reportLoadError = () => showLoadErrorNotice('the lecture editor')
+
+function withDraftOpener(action: (opener: typeof import('./openDraft.ts')) => unknown): void {
+  import('./openDraft.ts').then(action).catch(reportLoadError)
+}
+
+export function chooseLectureFile(): void {
+  const input = Object.assign(document.createElement('input'), { type: 'file', accept: '.json,application/json' })
+  input.onchange = () => {
+    const file = input.files?.[0]
+    if (file !== undefined) withDraftOpener(({ editLectureFile }) => editLectureFile(file))
+  }
+  input.click()
+}
+
+/** The commands that open the editor, for the Lectures menu and the palette. */
+export function listEditorCommands(): { readonly id: string; readonly label: string; run(): void }[] {
+  const drafts = listLectureDrafts().slice(0, MAX_LISTED_DRAFTS)
+  return [
+    { id: 'new-lecture', label: 'New lecture', run: () => withDraftOpener((opener) => opener.editEmptyLecture()) },
+    ...drafts.map((draft) => ({
+      id: `draft-${draft.id}`,
+      label: `Continue editing “${formatLectureItemTitle(draft)}”`,
+      run: () => withDraftOpener(({ continueDraft }) => continueDraft(draft.id)),
+    })),
+    { id: 'open-lecture', label: 'Open lecture file…', run: chooseLectureFile },
+  ]
+}
+
+export const ADD_STEP_COMMAND = {
+  label: 'Add this step to my lecture',
+  run(): void {
+    import('./addCurrentStep.ts').then(({ addCurrentStep }) => addCurrentStep()).catch(reportLoadError)
+  },
+}

@@ -1,0 +1,35 @@
+import { type Sentence, sentenceToText } from '../../../../engine/kernel/role.ts'
+
+/** The limit of the lecture format for a headline and for a question. */
+export const MAX_HEADLINE_LENGTH = 200
+
+/** Converts a step's narration to a headline, with the same highlights. Drops the sentences that do not fit. */
+export function narrationToHeadline(narration: Sentence): string {
+  const marked = narration
+    .map((part) => (typeof part === 'object' && 'change' in part ? `*${part.change}*` : sentenceToText([part])))
+    .join('')
+  if (marked.length <= MAX_HEADLINE_LENGTH) return marked
+  const start = sentenceToText(narration).slice(0, MAX_HEADLINE_LENGTH)
+  return /^.*[.!?](?= )/s.exec(start)?.[0] ?? `${start.slice(0, -1)}…`
+}
+
+/**
+ * Highlights the selected text, or else the word at the cursor. If the selection touches a highlight, removes that
+ * highlight instead.
+ */
+export function toggleHeadlineHighlight(headline: string, selectionStart: number, selectionEnd: number): string {
+  for (const { 0: marked, index } of headline.matchAll(/\*[^*]+\*/g)) {
+    const end = index + marked.length
+    if (selectionStart <= end && selectionEnd >= index) {
+      return headline.slice(0, index) + marked.slice(1, -1) + headline.slice(end)
+    }
+  }
+  let [start, end] = [selectionStart, selectionEnd]
+  const isWordAt = (i: number) => /[\p{L}\p{N}]/u.test(headline.charAt(i))
+  if (start === end) {
+    while (isWordAt(start - 1)) start--
+    while (isWordAt(end)) end++
+  }
+  const marked = headline.slice(start, end).replace(/\S(?:.*\S)?/s, '*$&*')
+  return headline.slice(0, start) + marked + headline.slice(end)
+}

@@ -1,0 +1,33 @@
+import { findStepNumbersOfKeySteps } from '../../../../engine/record/keySteps.ts'
+import { addNumbersToRepeatedMilestones } from '../../../../engine/record/milestoneNames.ts'
+import type { Recording } from '../../../../engine/record/recording.ts'
+import { eventName } from '../../../../engine/run/eventNames.ts'
+import { type RunResultSnapshot, resultSnapshotOfFrame } from '../../../../engine/run/runFacts.ts'
+import type { ExpectedResultValue, Scenario, ScenarioKeyStep } from '../../../../engine/scenario/scenario.ts'
+import type { AnyProtocol } from '../../../../protocols/registry.ts'
+import { captionBeforeFirstStep, captionForFrame } from '../../../../scene/caption.ts'
+import { narrationToHeadline } from './headlineMarkup.ts'
+import { proposeChecks } from './proposeChecks.ts'
+
+export interface RecordedScenarioRun {
+  readonly scenario: Scenario
+  readonly protocol: AnyProtocol
+  readonly recording: Recording<unknown>
+}
+
+export const resultAtStep = ({ protocol, recording }: RecordedScenarioRun, step: number): RunResultSnapshot =>
+  resultSnapshotOfFrame(protocol, recording.frame(step))
+
+export const proposeChecksAtStep = (run: RecordedScenarioRun, step: number): ExpectedResultValue[] =>
+  proposeChecks(resultAtStep(run, step), step === 0 ? undefined : resultAtStep(run, step - 1))
+
+/** Creates a key step whose headline is the step's narration. Returns undefined if no name identifies the step. */
+export function createKeyStepOfRun(run: RecordedScenarioRun, step: number): ScenarioKeyStep | undefined {
+  const { scenario, protocol, recording } = run
+  const claim = narrationToHeadline(captionForFrame(recording.frame(step), protocol, captionBeforeFirstStep(scenario)))
+  const milestone = addNumbersToRepeatedMilestones(recording.milestones).find((found) => found.step === step)
+  const names = ['start', milestone?.id, eventName(recording, step), 'end'].filter((name) => name !== undefined)
+  const check = proposeChecksAtStep(run, step)
+  const candidates = names.map((at) => ({ at, claim, check }))
+  return candidates[findStepNumbersOfKeySteps(recording, candidates, true).indexOf(step)]
+}

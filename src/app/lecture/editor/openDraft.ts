@@ -1,0 +1,71 @@
+import { LECTURE_LIMITS } from '../../../engine/lecture/lectureSchema.ts'
+import { formatErrorLines } from '../../../engine/scenario/validationError.ts'
+import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
+import { readTextFile } from '../../../store/loading/readTextFile.ts'
+import { SHOW_UNTIL_NAVIGATION, showErrorNotice, showLoadErrorNotice, useNotices } from '../../../store/notices.ts'
+import { downloadFile } from '../../../ui/dom/download.ts'
+import { navigateToPath } from '../../routing/openPath.ts'
+import { loadBuiltInLecture, readLectureText } from '../loadLecture.ts'
+import { unstoredDrafts } from './draftList.ts'
+import { findLastOpenDraft, readStoredDraft, storageKeyOfDraft } from './draftStorage.ts'
+import { editLecture } from './editLecture.ts'
+import { showDraft, startDraft, useLectureEditor } from './editorStore.ts'
+import { createLectureDraft, EMPTY_LECTURE } from './model/lectureDraft.ts'
+
+/** UTF-8 needs up to 3 bytes for each character that the limit counts. */
+const MAX_FILE_BYTES = 3 * LECTURE_LIMITS.characters
+
+/** Loads a stored draft into the editor. If the draft is invalid, it stays in the storage and the result is false. */
+export async function loadStoredDraft(id: string): Promise<boolean> {
+  const stored = readStoredDraft(id)
+  if (stored === undefined) {
+    showErrorNotice('Could not open the draft', ['The draft was deleted or damaged.'])
+    return false
+  }
+  const read = await readLectureText(stored.fileText)
+  if (read.ok) showDraft(id, createLectureDraft(read.lecture, stored.originalClaims), !unstoredDrafts.has(id))
+  else {
+    const run = () => downloadFile('draft.json', 'application/json', stored.fileText)
+    const action = { label: 'Save the draft as a file', run }
+    showErrorNotice('Could not open the draft', formatErrorLines(read.errors), { action })
+  }
+  return read.ok
+}
+
+/** Without this, the next edit in this tab would overwrite the changes that another tab made to the same draft. */
+function reloadDraftFromOtherTab({ key, newValue }: StorageEvent): void {
+  const { draftId, isStored } = useLectureEditor.getState()
+  if (isStored && key === storageKeyOfDraft(draftId) && newValue !== null) void loadStoredDraft(draftId)
+}
+
+/** Makes sure that the editor has a draft: the last one that was open, or else an empty lecture. */
+export async function ensureOpenDraft(): Promise<void> {
+  addEventListener('storage', reloadDraftFromOtherTab)
+  if (useLectureEditor.getState().draft !== undefined) return
+  const id = findLastOpenDraft()
+  if (id === undefined || !(await loadStoredDraft(id))) startDraft(createLectureDraft(EMPTY_LECTURE))
+}
+
+export async function continueDraft(id: string): Promise<void> {
+  if (useLectureEditor.getState().draftId === id || (await loadStoredDraft(id))) navigateToPath('/editor')
+}
+
+export const editEmptyLecture = (): void => editLecture(EMPTY_LECTURE)
+
+export function editBuiltInLecture(id: string): void {
+  loadBuiltInLecture(id).then(editLecture, () => showLoadErrorNotice('the lecture'))
+}
+
+/** Opens a lecture file as a new draft. An invalid file changes nothing. */
+export async function editLectureFile(file: File): Promise<void> {
+  useNotices.getState().clearPageNotices()
+  const refuse = (lines: readonly string[]) =>
+    showErrorNotice(`Could not open ${file.name}`, lines, SHOW_UNTIL_NAVIGATION)
+  try {
+    const read = await readLectureText(await readTextFile(file, MAX_FILE_BYTES))
+    if (read.ok) editLecture(read.lecture)
+    else refuse(formatErrorLines(read.errors))
+  } catch (error) {
+    refuse([thrownErrorMessage(error)])
+  }
+}

@@ -1,0 +1,70 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { listLectureDrafts, unstoredDrafts } from '../../../../src/app/lecture/editor/draftList.ts'
+import { readStoredDraft } from '../../../../src/app/lecture/editor/draftStorage.ts'
+import {
+  editDraft,
+  redoDraftEdit,
+  startDraft,
+  undoDraftEdit,
+  useLectureEditor,
+} from '../../../../src/app/lecture/editor/editorStore.ts'
+import { removeDraftItem } from '../../../../src/app/lecture/editor/model/draftEdits.ts'
+import { LECTURE_LIMITS } from '../../../../src/engine/lecture/lectureSchema.ts'
+import { useNotices } from '../../../../src/store/notices.ts'
+import { idOf, outlineOf, sampleDraft } from './sampleDraft.ts'
+
+const editor = useLectureEditor.getState
+const typeTitle = (title: string) => editDraft((draft) => ({ ...draft, title }), { typedField: 'title' })
+const storedTitle = (id: string) => JSON.parse(readStoredDraft(id).fileText).title
+
+beforeEach(() => {
+  localStorage.clear()
+  unstoredDrafts.clear()
+  useNotices.setState({ notices: [] })
+  startDraft({ ...sampleDraft(), title: 'start' })
+})
+
+afterEach(() => vi.unstubAllGlobals())
+
+test('undo reverts all typing in one field at once, and a new edit ends the redo history', () => {
+  typeTitle('x')
+  typeTitle('xy')
+  editDraft((draft) => removeDraftItem(draft, idOf(draft, 'A')))
+  undoDraftEdit()
+  expect([editor().draft.title, outlineOf(editor().draft)]).toEqual(['xy', 'A a123 b4 B C c5'])
+  undoDraftEdit()
+  expect(storedTitle(editor().draftId)).toBe('start')
+  redoDraftEdit()
+  expect(editor().draft.title).toBe('xy')
+  typeTitle('z')
+  redoDraftEdit()
+  expect([editor().draft.title, outlineOf(editor().draft)]).toEqual(['z', 'A a123 b4 B C c5'])
+})
+
+test('an edit that would make the file invalid is refused with the path of the field', () => {
+  const { draft } = editor()
+  const sections = Array(LECTURE_LIMITS.sections + 1).fill(draft.sections[1])
+  expect(editDraft((old) => ({ ...old, sections }))).toBe(false)
+  expect(editor().draft).toBe(draft)
+  expect(useNotices.getState().notices[0].lines[0]).toMatch(/^sections:/)
+})
+
+test('starting another draft keeps a changed draft and discards an unchanged one', () => {
+  typeTitle('changed')
+  startDraft({ ...sampleDraft(), title: 'unchanged' })
+  startDraft({ ...sampleDraft(), title: 'latest' })
+  expect(listLectureDrafts().map(({ id }) => storedTitle(id))).toEqual(['latest', 'changed'])
+})
+
+test('if the storage is full, the user is told and the draft stays available in this tab', () => {
+  const setItem = () => {
+    throw new DOMException('full', 'QuotaExceededError')
+  }
+  vi.stubGlobal('localStorage', { getItem: localStorage.getItem.bind(localStorage), setItem })
+  typeTitle('not stored')
+  const { draftId, isStored } = editor()
+  expect(isStored).toBe(false)
+  expect(useNotices.getState().notices).toMatchObject([{ kind: 'error' }])
+  startDraft(sampleDraft())
+  expect(storedTitle(draftId)).toBe('not stored')
+})

@@ -1,0 +1,94 @@
+import { expect, test } from 'vitest'
+import { describeCheck } from '../../../../src/app/lecture/editor/model/describeCheck.ts'
+import {
+  MAX_HEADLINE_LENGTH,
+  narrationToHeadline,
+  toggleHeadlineHighlight,
+} from '../../../../src/app/lecture/editor/model/headlineMarkup.ts'
+import { EMPTY_LECTURE } from '../../../../src/app/lecture/editor/model/lectureDraft.ts'
+import { proposeChecks } from '../../../../src/app/lecture/editor/model/proposeChecks.ts'
+import { createKeyStepOfRun, resultAtStep } from '../../../../src/app/lecture/editor/model/runKeyStep.ts'
+import { serializeLecture } from '../../../../src/engine/lecture/lecture.ts'
+import { parseLectureFile } from '../../../../src/engine/lecture/parseLectureFile.ts'
+import { findStepNumbersOfKeySteps } from '../../../../src/engine/record/keySteps.ts'
+import { doAllResultChecksPass } from '../../../../src/engine/run/runFacts.ts'
+import { LABS } from '../../../../src/labs/registry.ts'
+import { getLoadedProtocol } from '../../../../src/protocols/registry.ts'
+import { publicScenario, recorded } from '../../../support/scenarios.ts'
+
+function runOf(name: string) {
+  const scenario = publicScenario(name)
+  const protocol = getLoadedProtocol(scenario.lab)
+  return { scenario, protocol, recording: recorded(protocol, scenario) }
+}
+
+test('the proposed checks are the changed values, without the clock', () => {
+  const before = { time_us: 1, nodes: [{ id: 5, next: 6, keys: [1] }], mean: 0.5, same: 1 }
+  const after = { time_us: 2, nodes: [{ id: 5, next: 7, keys: [1, 2] }], mean: 1 / 3, same: 1 }
+  expect(proposeChecks(after, before)).toEqual([
+    { path: 'nodes.5.next', equals: 7 },
+    { path: 'nodes.5.keys', equals: [1, 2] },
+    { path: 'mean', equals: 0.333 },
+  ])
+})
+
+test('a step that changes nothing is checked by its event', () => {
+  const result = { same: 1, event: { kind: 'timer', node: 'S1', from: null } }
+  expect(proposeChecks(result, result)).toEqual([{ path: 'event.node', equals: 'S1' }])
+})
+
+test('the check of the step in which node 58 adopts node 50 fails one step earlier', () => {
+  const run = runOf('chord-join-50')
+  const step = run.recording.milestones.find(({ id }) => id === 'adopt(58, 50)').step
+  const keyStep = createKeyStepOfRun(run, step)
+  expect(keyStep.check).toContainEqual({ path: 'nodes.58.predecessor', equals: 50 })
+  expect(doAllResultChecksPass(keyStep, resultAtStep(run, step - 1))).toBe(false)
+})
+
+test.for(LABS.map(({ firstScenario }) => firstScenario))(
+  'each of the first 80 steps of %s becomes a valid key step whose checks pass',
+  { tags: ['slow'] },
+  (name) => {
+    const run = runOf(name)
+    const steps = Array.from({ length: Math.min(80, run.recording.length + 1) }, (_, step) => step)
+    const beats = steps.map((step) => createKeyStepOfRun(run, step))
+    expect(findStepNumbersOfKeySteps(run.recording, beats, true)).toEqual(steps)
+    const isChecked = (step) =>
+      beats[step].check.length > 0 && doAllResultChecksPass(beats[step], resultAtStep(run, step))
+    expect(steps.filter((step) => !isChecked(step))).toEqual([])
+    const sections = [{ title: '', stops: [{ title: '', scenario: name, beats }] }]
+    expect(parseLectureFile(serializeLecture({ ...EMPTY_LECTURE, sections })).ok).toBe(true)
+  },
+)
+
+test('checks are described in words', () => {
+  const checks = {
+    'nodes.50.successor': 58,
+    'nodes.50': null,
+    'servers.S4.commitIndex': 2,
+    'operations.1.acks': ['N1', 'N2'],
+    'tasks.length': 3,
+    'counters.MAP_OUTPUT_RECORDS': 26,
+    'properties.Ideal': 'holds',
+    'event.from': 'S5',
+  }
+  const labels = new Map([['Ideal', 'Ideal ring']])
+  expect(Object.entries(checks).map(([path, equals]) => describeCheck({ path, equals }, labels))).toMatchSnapshot()
+})
+
+test.each([
+  ['to node 20.', 3, 10, 'to *node 20*.'],
+  ['to node 20.', 2, 8, 'to *node* 20.'],
+  ['to node 20.', 5, 5, 'to *node* 20.'],
+  ['to *node 20*.', 6, 6, 'to node 20.'],
+  ['a  b', 2, 2, 'a  b'],
+])('Highlight turns "%s" with the selection %i to %i into "%s"', (headline, start, end, expected) => {
+  expect(toggleHeadlineHighlight(headline, start, end)).toBe(expected)
+})
+
+test('a headline keeps the highlights of the narration, and only the sentences that fit', () => {
+  const long = 'x'.repeat(MAX_HEADLINE_LENGTH)
+  expect(narrationToHeadline([{ node: 58 }, ' to ', { change: '50' }])).toBe('58 to *50*')
+  expect(narrationToHeadline([`One. Two. ${long}.`])).toBe('One. Two.')
+  expect(narrationToHeadline([long, long])).toHaveLength(MAX_HEADLINE_LENGTH)
+})
