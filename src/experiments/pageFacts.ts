@@ -11,6 +11,10 @@ export const PAGE_FACT_LOADERS: Readonly<Record<string, () => Promise<PageFacts>
   'overlays/compare': async () => (await import('./overlays/pages/compare/facts.ts')).computeDhtComparisonFacts,
 
   // Mesos
+  'mesos/design': async () => (await import('./mesos/pages/design/facts.ts')).getMesosDesignFacts,
+  'mesos/four': async () => (await import('./mesos/pages/schedulers/facts.ts')).getSchedulersPageFacts,
+  'mesos/grain': async () => (await import('./mesos/pages/schedulers/facts.ts')).getGranularityPageFacts,
+  'mesos/sharing': async () => (await import('./mesos/pages/sharing/facts.ts')).getClusterSharingFacts,
 
   // MapReduce
   'mapreduce/scan': async () => (await import('./mapreduce/pages/scan/facts.ts')).computeSequentialAccessFacts,

@@ -72,10 +72,20 @@ export const mesosContents = (experiments: (hint: string) => LabPageEntry): LabC
   ],
   pages: [
     {
+      id: 'design',
+      title: 'The design of Mesos',
+      hint: 'Why frameworks share a cluster, and why through offers',
+      load: async () => (await import('./pages/design/MesosDesignPage.tsx')).MesosDesignPage,
+      drawThumbnail: async (...args) =>
+        (await import('./pages/design/drawThumbnail.tsx')).drawMesosDesignThumbnail(...args),
+    },
+    {
       id: 'four',
       title: 'Four scheduler architectures',
       hint: 'Static partitioning, global scheduler, Mesos offers, shared state',
       load: async () => (await import('./pages/schedulers/SchedulersPage.tsx')).SchedulersPage,
+      drawThumbnail: async (...args) =>
+        (await import('./pages/schedulers/thumbnails.tsx')).drawSchedulersThumbnail(...args),
       loadKeySteps: async () => (await import('./pages/schedulers/keySteps.ts')).schedulersKeySteps,
     },
     {
@@ -83,6 +93,8 @@ export const mesosContents = (experiments: (hint: string) => LabPageEntry): LabC
       title: 'Task granularity',
       hint: 'Coarse-grained vs. fine-grained sharing',
       load: async () => (await import('./pages/schedulers/TaskGranularityPage.tsx')).TaskGranularityPage,
+      drawThumbnail: async (...args) =>
+        (await import('./pages/schedulers/thumbnails.tsx')).drawGranularityThumbnail(...args),
       loadKeySteps: async () => (await import('./pages/schedulers/keySteps.ts')).granularityKeySteps,
     },
     {
@@ -90,6 +102,8 @@ export const mesosContents = (experiments: (hint: string) => LabPageEntry): LabC
       title: 'Sharing 100 nodes',
       hint: 'Hadoop gets too few machines; try three ways to fix this',
       load: async () => (await import('./pages/sharing/ClusterSharingPage.tsx')).ClusterSharingPage,
+      drawThumbnail: async (...args) =>
+        (await import('./pages/sharing/drawThumbnail.tsx')).drawClusterSharingThumbnail(...args),
       loadKeySteps: async () => (await import('./pages/sharing/keySteps.ts')).clusterSharingKeySteps,
     },
     experiments('Utilization, data locality and task granularity'),

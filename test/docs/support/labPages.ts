@@ -1,5 +1,7 @@
 import { directoryPageUrlCodec } from '../../../src/experiments/chord/pages/directory/directoryState.ts'
 import { lookupSuccessUrlCodec } from '../../../src/experiments/chord/pages/lookup-success/urlState.ts'
+import { mesosDesignUrlCodec } from '../../../src/experiments/mesos/pages/design/urlState.ts'
+import { schedulersUrlCodec } from '../../../src/experiments/mesos/pages/schedulers/urlState.ts'
 import { dhtComparisonUrlCodec } from '../../../src/experiments/overlays/pages/compare/urlState.ts'
 import { experimentNames, loadExperiment } from '../../../src/experiments/registry.ts'
 import { divideAndConquerUrlCodec } from '../../../src/experiments/threads/pages/divide-and-conquer/urlState.ts'
@@ -7,7 +9,6 @@ import { dataGrowthUrlCodec } from '../../../src/experiments/tiers/pages/data-gr
 import { ownOrRentUrlCodec } from '../../../src/experiments/tiers/pages/own-or-rent/urlState.ts'
 import { softwareStacksUrlCodec } from '../../../src/experiments/tiers/pages/software-stacks/urlState.ts'
 import { parseExperimentUrlState } from '../../../src/labs/experiments/model/urlState.ts'
-import { schedulersUrlCodec } from '../../../src/labs/mesos/pages/schedulers/urlState.ts'
 import { figure8UrlCodec } from '../../../src/labs/raft/pages/figure-8/urlState.ts'
 import { slowestServerUrlCodec } from '../../../src/labs/tiers/pages/slowest/urlState.ts'
 import { TOPICS } from '../../../src/labs/topics.ts'
@@ -16,6 +17,7 @@ import { TOPICS } from '../../../src/labs/topics.ts'
 const PARSERS: Readonly<Record<string, (rest: string) => { readonly errors: readonly string[] }>> = {
   'chord/directory': directoryPageUrlCodec.parse,
   'chord/lookup-success': lookupSuccessUrlCodec.parse,
+  'mesos/design': mesosDesignUrlCodec.parse,
   'mesos/four': schedulersUrlCodec.parse,
   'overlays/compare': dhtComparisonUrlCodec.parse,
   'raft/figure-8': figure8UrlCodec.parse,

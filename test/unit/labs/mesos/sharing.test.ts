@@ -4,10 +4,10 @@ import {
   type ClusterSharingHistory,
   meanHadoopAgentsInNextMinute,
   simulateClusterSharing,
-} from '../../../../src/labs/mesos/pages/sharing/history.ts'
+} from '../../../../src/experiments/mesos/pages/sharing/history.ts'
+import { clusterSharingUrlCodec } from '../../../../src/experiments/mesos/pages/sharing/urlState.ts'
+import { STARVATION_REMEDIES } from '../../../../src/experiments/mesos/pages/sharing/workload.ts'
 import { narrateClusterSharing } from '../../../../src/labs/mesos/pages/sharing/text.ts'
-import { clusterSharingUrlCodec } from '../../../../src/labs/mesos/pages/sharing/urlState.ts'
-import { STARVATION_REMEDIES } from '../../../../src/labs/mesos/pages/sharing/workload.ts'
 
 const alwaysContinue = async () => true
 

@@ -74,6 +74,7 @@ function SchedulerGanttLegend({ outcomes }: { outcomes: readonly SchedulerRunRes
         </li>
       )}
       <LegendItem label="Queued tasks (below line)" className={marks.waiting} fill={getFrameworkFillByName('Hadoop')} />
+      <li>Rows: machines. Left to right: time.</li>
     </ul>
   )
 }

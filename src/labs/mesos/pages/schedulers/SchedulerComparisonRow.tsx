@@ -1,4 +1,5 @@
 import { useMemo, useRef } from 'react'
+import { getClusterStatusAt } from '../../../../experiments/mesos/pages/schedulers/snapshot.ts'
 import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
 import { schedulerWorkloadScenario } from '../../../../experiments/mesos/schedulerWorkloads.ts'
 import { linkToScenario } from '../../../../store/url/linkToScenario.ts'
@@ -6,7 +7,6 @@ import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { getSchedulerRunLabels } from './labels.ts'
 import styles from './SchedulerComparisonRow.module.css'
 import { getSchedulerGanttScale, SchedulerGantt } from './SchedulerGantt.tsx'
-import { getClusterStatusAt } from './snapshot.ts'
 
 interface SchedulerComparisonRowProps {
   outcome: SchedulerRunResult
@@ -37,7 +37,8 @@ export function SchedulerComparisonRow({ outcome, outcomes, now_us }: SchedulerC
             {name}
           </a>
         </h2>
-        <p data-aside>{description}</p>
+        {/* With more than two runs, a projected row has no space for the description. */}
+        <p data-aside={outcomes.length > 2 || undefined}>{description}</p>
         <dl>
           <Metric id="idle" label="idle" value={idle} />
           {outcome.locked.length > 0 && <Metric id="locked" label="locked" value={locked} />}

@@ -1,10 +1,14 @@
 import { memo, useMemo } from 'react'
+import {
+  findWastedCapacityPeriods,
+  getClusterStatusAt,
+  getSchedulerEventTimes,
+} from '../../../../experiments/mesos/pages/schedulers/snapshot.ts'
 import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
 import { WORKLOAD_FRAMEWORKS } from '../../../../experiments/mesos/schedulerWorkloads.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { getFrameworkFill } from '../../model/frameworkStyle.ts'
 import styles from './SchedulerGantt.module.css'
-import { findWastedCapacityPeriods, getClusterStatusAt, getSchedulerEventTimes } from './snapshot.ts'
 
 /** The scale of a Gantt chart. Machines are drawn above the baseline and queued tasks below it. */
 type SchedulerGanttScale = ReturnType<typeof getSchedulerGanttScale>

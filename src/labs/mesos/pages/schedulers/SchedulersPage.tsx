@@ -1,19 +1,15 @@
-import { SCHEDULER_JOB_MIX_NAMES, type SchedulerJobMixName } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import { SCHEDULER_RUNS_BY_WORKLOAD } from '../../../../experiments/mesos/pages/schedulers/runs.ts'
+import { schedulersUrlCodec } from '../../../../experiments/mesos/pages/schedulers/urlState.ts'
+import { SCHEDULER_JOB_MIX_NAMES } from '../../../../experiments/mesos/schedulerWorkloads.ts'
 import { LabeledSelect } from '../../../../ui/controls/LabeledSelect.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
+import { SCHEDULER_WORKLOAD_LABELS } from './labels.ts'
 import { SchedulerComparison } from './SchedulerComparison.tsx'
-import { schedulersUrlCodec } from './urlState.ts'
-import { SCHEDULER_RUNS_BY_WORKLOAD, useSchedulerRunResults } from './useSchedulerRunResults.ts'
+import { useSchedulerRunResults } from './useSchedulerRunResults.ts'
 
 const INVALID_URL_NOTICE = {
   advice: `The workload must be one of ${SCHEDULER_JOB_MIX_NAMES.join(', ')}. The time is given in seconds.`,
-}
-
-const WORKLOAD_LABELS: Readonly<Record<SchedulerJobMixName, string>> = {
-  bursts: 'Bursty',
-  even: 'Even',
-  slow: 'Bursty, MPI decides slowly',
 }
 
 /** Compares four scheduler architectures on one workload (CS162 slides 48 to 57). */
@@ -30,7 +26,7 @@ export function SchedulersPage(props: LabPageProps) {
     >
       <LabeledSelect
         label="Workload"
-        options={WORKLOAD_LABELS}
+        options={SCHEDULER_WORKLOAD_LABELS}
         value={load}
         onChange={(chosen) => set({ load: chosen, now_us: 0 })}
       />

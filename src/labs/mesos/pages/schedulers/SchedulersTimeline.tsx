@@ -1,11 +1,11 @@
 import { useMemo } from 'react'
+import { getSchedulerEventTimes } from '../../../../experiments/mesos/pages/schedulers/snapshot.ts'
 import type { SchedulerRunResult, TaskExecutionInterval } from '../../../../experiments/mesos/runScheduler.ts'
 import { getSchedulerJobMix } from '../../../../experiments/mesos/schedulerWorkloads.ts'
 import { PlayButton } from '../../../../ui/controls/PlayButton.tsx'
 import { TimelineNavigationButtons } from '../../../../ui/controls/TimelineNavigationButtons.tsx'
 import { usePagePlayback } from '../../../../ui/page/usePagePlayback.ts'
 import styles from './SchedulersTimeline.module.css'
-import { getSchedulerEventTimes } from './snapshot.ts'
 
 /** How long automatic playback shows one event before it moves to the next. */
 const STOP_DURATION_ms = 700

@@ -1,8 +1,9 @@
+import { TASK_GRANULARITY_RUNS } from '../../../../experiments/mesos/pages/schedulers/runs.ts'
+import { taskGranularityUrlCodec } from '../../../../experiments/mesos/pages/schedulers/urlState.ts'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { SchedulerComparison } from './SchedulerComparison.tsx'
-import { taskGranularityUrlCodec } from './urlState.ts'
-import { TASK_GRANULARITY_RUNS, useSchedulerRunResults } from './useSchedulerRunResults.ts'
+import { useSchedulerRunResults } from './useSchedulerRunResults.ts'
 
 /** Compares the same work as a few long tasks and as many short tasks (CS162 slide 52). */
 export function TaskGranularityPage(props: LabPageProps) {

@@ -1,10 +1,9 @@
-import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
-import { WORKLOAD_FRAMEWORKS } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import {
+  getGranularityPageFacts,
+  getSchedulersPageFacts,
+} from '../../../../experiments/mesos/pages/schedulers/facts.ts'
 import { checksFromExpectedValues } from '../../../expectFacts.ts'
 import type { LabPageKeySteps } from '../../../lab.ts'
-import { getClusterStatusAt } from './snapshot.ts'
-import { schedulersUrlCodec, taskGranularityUrlCodec } from './urlState.ts'
-import { getSchedulerRunResult, SCHEDULER_RUNS_BY_WORKLOAD, TASK_GRANULARITY_RUNS } from './useSchedulerRunResults.ts'
 
 /**
  * The steps of the guided tour through the schedulers page: first the cost of static partitioning, then the
@@ -87,10 +86,7 @@ export const schedulersKeySteps: LabPageKeySteps = {
     },
   ],
   draw: async (...of) => (await import('./thumbnails.tsx')).drawSchedulersThumbnail(...of),
-  async facts(rest) {
-    const { load, now_us } = schedulersUrlCodec.read(rest)
-    return factsOf(SCHEDULER_RUNS_BY_WORKLOAD[load].map(getSchedulerRunResult), now_us, ({ scheduler }) => scheduler)
-  },
+  facts: getSchedulersPageFacts,
 }
 
 /**
@@ -132,30 +128,5 @@ export const granularityKeySteps: LabPageKeySteps = {
     },
   ],
   draw: async (...of) => (await import('./thumbnails.tsx')).drawGranularityThumbnail(...of),
-  facts: async (rest) =>
-    factsOf(
-      TASK_GRANULARITY_RUNS.map(getSchedulerRunResult),
-      taskGranularityUrlCodec.read(rest).now_us,
-      ({ load }) => load,
-    ),
-}
-
-/**
- * Returns the values against which the claims of the guided tour are checked. For each run, these are its status at
- * `now_us` and its final metrics.
- */
-function factsOf(
-  outcomes: readonly SchedulerRunResult[],
-  now_us: number,
-  nameOf: (outcome: SchedulerRunResult) => string,
-) {
-  return Object.fromEntries(
-    outcomes.map((outcome) => {
-      const { utilization, meanWait_s, makespan_s } = outcome.figures
-      const tasks = Object.fromEntries(
-        WORKLOAD_FRAMEWORKS.map((name) => [name, outcome.tasks.filter(({ framework }) => framework === name).length]),
-      )
-      return [nameOf(outcome), { ...getClusterStatusAt(outcome, now_us), utilization, meanWait_s, makespan_s, tasks }]
-    }),
-  )
+  facts: getGranularityPageFacts,
 }

@@ -1,5 +1,9 @@
 import type { SchedulerMetrics, SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
-import { JOB_MIXES_BY_GRANULARITY, type TaskGranularity } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import {
+  JOB_MIXES_BY_GRANULARITY,
+  type SchedulerJobMixName,
+  type TaskGranularity,
+} from '../../../../experiments/mesos/schedulerWorkloads.ts'
 
 interface RunLabels {
   readonly name: string
@@ -55,4 +59,16 @@ export const SCHEDULER_RUN_LABELS: Readonly<Record<SchedulerRunResult['scheduler
     description: 'No locks; the first commit wins',
     decisions: ({ decisions, conflicts }) => `${decisions} commits, ${conflicts} conflicts`,
   },
+}
+
+export const SCHEDULER_WORKLOAD_LABELS: Readonly<Record<SchedulerJobMixName, string>> = {
+  bursts: 'Bursty',
+  even: 'Even',
+  slow: 'Bursty, MPI decides slowly',
+}
+
+/** States how long each framework's scheduler needs for one decision. */
+export function describeDecisionTimes(seconds: Readonly<Record<string, number>>): string {
+  const times = Object.entries(seconds).map(([framework, time_s]) => `${framework} ${time_s} s`)
+  return `Time per decision: ${times.join(', ')}`
 }

@@ -1,9 +1,13 @@
 import type { ReactNode } from 'react'
+import {
+  getSchedulerRunResult,
+  SCHEDULER_RUNS_BY_WORKLOAD,
+  TASK_GRANULARITY_RUNS,
+} from '../../../../experiments/mesos/pages/schedulers/runs.ts'
+import { schedulersUrlCodec, taskGranularityUrlCodec } from '../../../../experiments/mesos/pages/schedulers/urlState.ts'
 import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { getSchedulerGanttScale, SchedulerGantt } from './SchedulerGantt.tsx'
-import { schedulersUrlCodec, taskGranularityUrlCodec } from './urlState.ts'
-import { getSchedulerRunResult, SCHEDULER_RUNS_BY_WORKLOAD, TASK_GRANULARITY_RUNS } from './useSchedulerRunResults.ts'
 
 const MARGIN = 14
 

@@ -1,11 +1,18 @@
 import { useRef } from 'react'
+import {
+  AGENT_USAGE_CATEGORIES,
+  type AgentUsageCategory,
+  type ClusterSharingHistory,
+} from '../../../../experiments/mesos/pages/sharing/history.ts'
+import {
+  CLUSTER_SHARING_DURATION_s,
+  SHARED_CLUSTER_AGENT_COUNT,
+} from '../../../../experiments/mesos/pages/sharing/workload.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { getPointerPosition } from '../../../../ui/dom/pointerPosition.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import styles from './ClusterSharingChart.module.css'
-import { AGENT_USAGE_CATEGORIES, type AgentUsageCategory, type ClusterSharingHistory } from './history.ts'
 import { getAgentUsageFill } from './styles.ts'
-import { CLUSTER_SHARING_DURATION_s, SHARED_CLUSTER_AGENT_COUNT } from './workload.ts'
 
 interface ClusterSharingChartProps {
   history: ClusterSharingHistory

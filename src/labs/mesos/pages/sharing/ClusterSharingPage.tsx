@@ -1,22 +1,27 @@
-import { useRef, useState } from 'react'
+import { useMemo, useRef, useState } from 'react'
+import type { ClusterSharingSnapshot, SharedAgentUse } from '../../../../experiments/mesos/pages/sharing/history.ts'
+import { AGENT_USAGE_CATEGORIES } from '../../../../experiments/mesos/pages/sharing/history.ts'
+import { clusterSharingUrlCodec, EARLIEST_REMEDY_TIME_s } from '../../../../experiments/mesos/pages/sharing/urlState.ts'
+import {
+  CLUSTER_SHARING_DURATION_s,
+  SHARED_CLUSTER_AGENT_COUNT,
+  type StarvationRemedy,
+} from '../../../../experiments/mesos/pages/sharing/workload.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { PageNarration } from '../../../../ui/narration/Narration.tsx'
 import { useAutoplay } from '../../../../ui/page/useAutoplay.ts'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { AgentMap } from '../../components/agent-map/AgentMap.tsx'
+import type { AgentMapCell } from '../../components/agent-map/cells.ts'
 import { describeAgentCell } from '../../components/agent-map/summary.ts'
 import { ClusterSharingChart } from './ClusterSharingChart.tsx'
 import styles from './ClusterSharingPage.module.css'
 import { ClusterSharingTimeline } from './ClusterSharingTimeline.tsx'
-import type { ClusterSharingSnapshot } from './history.ts'
-import { AGENT_USAGE_CATEGORIES } from './history.ts'
 import { StarvationRemedyPicker } from './StarvationRemedyPicker.tsx'
 import { CLUSTER_SHARING_STYLES, getAgentUsageFill } from './styles.ts'
 import { AGENT_USAGE_LABELS, narrateClusterSharing } from './text.ts'
-import { clusterSharingUrlCodec, EARLIEST_REMEDY_TIME_s } from './urlState.ts'
 import { useClusterSharingHistory, useRemedyForecasts } from './useHistories.ts'
-import { CLUSTER_SHARING_DURATION_s, SHARED_CLUSTER_AGENT_COUNT, type StarvationRemedy } from './workload.ts'
 
 /** The real time for which playback shows each simulated second. */
 const SECOND_ms = 120
@@ -112,7 +117,8 @@ function SharingAgentMap({ snapshot, now_s }: { snapshot: ClusterSharingSnapshot
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box)
   const [selected, setSelected] = useState<string>()
-  const cell = snapshot.cells.find(({ name }) => name === selected)
+  const cells = useMemo(() => snapshot.agents.map(toAgentMapCell), [snapshot])
+  const cell = cells.find(({ name }) => name === selected)
   return (
     <section className={styles.agents} aria-labelledby="agents">
       <h2 id="agents">
@@ -122,7 +128,7 @@ function SharingAgentMap({ snapshot, now_s }: { snapshot: ClusterSharingSnapshot
       <div ref={box} className={styles.map}>
         {size && (
           <AgentMap
-            cells={snapshot.cells}
+            cells={cells}
             identities={CLUSTER_SHARING_STYLES}
             size={size}
             selected={selected}
@@ -132,4 +138,15 @@ function SharingAgentMap({ snapshot, now_s }: { snapshot: ClusterSharingSnapshot
       </div>
     </section>
   )
+}
+
+function toAgentMapCell({ name, framework, offeredNotebook }: SharedAgentUse): AgentMapCell {
+  return {
+    name,
+    status: 'member',
+    held: framework === undefined ? [] : [{ framework, share: 1 }],
+    offered: offeredNotebook === undefined ? 0 : 1,
+    offeredTo: offeredNotebook === undefined ? [] : [offeredNotebook],
+    declinedBy: [],
+  }
 }

@@ -1,10 +1,13 @@
 import { Pause, Play } from 'lucide-react'
+import {
+  CLUSTER_SHARING_DURATION_s,
+  CLUSTER_SHARING_EVENTS,
+} from '../../../../experiments/mesos/pages/sharing/workload.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { TimelineNavigationButtons } from '../../../../ui/controls/TimelineNavigationButtons.tsx'
 import { createPageNavigationHandlers } from '../../../../ui/page/timelineMoves.ts'
 import { useTimelineKeyboardShortcuts } from '../../../../ui/page/useTimelineKeyboardShortcuts.ts'
 import styles from './ClusterSharingTimeline.module.css'
-import { CLUSTER_SHARING_DURATION_s, CLUSTER_SHARING_EVENTS } from './workload.ts'
 
 /** The length of one manual step. */
 const STEP_s = 5

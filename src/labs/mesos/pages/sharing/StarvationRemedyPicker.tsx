@@ -1,15 +1,18 @@
 import { Check } from 'lucide-react'
-import { Button } from '../../../../ui/controls/Button.tsx'
-import { type ClusterSharingHistory, meanHadoopAgentsInNextMinute } from './history.ts'
-import styles from './StarvationRemedyPicker.module.css'
-import { REMEDY_EXPLANATIONS, REMEDY_LABELS } from './text.ts'
-import type { RemedyForecasts } from './useHistories.ts'
+import {
+  type ClusterSharingHistory,
+  meanHadoopAgentsInNextMinute,
+} from '../../../../experiments/mesos/pages/sharing/history.ts'
 import {
   type AppliedRemedy,
   SHARED_CLUSTER_AGENT_COUNT,
   STARVATION_REMEDIES,
   type StarvationRemedy,
-} from './workload.ts'
+} from '../../../../experiments/mesos/pages/sharing/workload.ts'
+import { Button } from '../../../../ui/controls/Button.tsx'
+import styles from './StarvationRemedyPicker.module.css'
+import { REMEDY_EXPLANATIONS, REMEDY_LABELS } from './text.ts'
+import type { RemedyForecasts } from './useHistories.ts'
 
 interface StarvationRemedyPickerProps {
   history: ClusterSharingHistory

@@ -1,11 +1,14 @@
 import type { ReactNode } from 'react'
+import { AGENT_USAGE_CATEGORIES } from '../../../../experiments/mesos/pages/sharing/history.ts'
+import { loadClusterSharingHistory } from '../../../../experiments/mesos/pages/sharing/historyCache.ts'
+import { clusterSharingUrlCodec } from '../../../../experiments/mesos/pages/sharing/urlState.ts'
+import {
+  CLUSTER_SHARING_DURATION_s,
+  SHARED_CLUSTER_AGENT_COUNT,
+} from '../../../../experiments/mesos/pages/sharing/workload.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { getStackedAreaPath } from './ClusterSharingChart.tsx'
-import { AGENT_USAGE_CATEGORIES } from './history.ts'
 import { getAgentUsageFill } from './styles.ts'
-import { clusterSharingUrlCodec } from './urlState.ts'
-import { loadClusterSharingHistory } from './useHistories.ts'
-import { CLUSTER_SHARING_DURATION_s, SHARED_CLUSTER_AGENT_COUNT } from './workload.ts'
 
 /** Draws each framework's number of agents over the whole run. */
 export async function drawClusterSharingThumbnail(rest: string, { width, height }: ElementSize): Promise<ReactNode> {

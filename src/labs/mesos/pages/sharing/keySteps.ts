@@ -1,7 +1,6 @@
+import { getClusterSharingFacts } from '../../../../experiments/mesos/pages/sharing/facts.ts'
 import { checksFromExpectedValues } from '../../../expectFacts.ts'
 import type { LabPageKeySteps } from '../../../lab.ts'
-import { clusterSharingUrlCodec } from './urlState.ts'
-import { loadClusterSharingHistory } from './useHistories.ts'
 
 /**
  * The steps of the guided tour through the sharing page: how the 100 agents are shared, how Hadoop starves, and what
@@ -42,9 +41,5 @@ export const clusterSharingKeySteps: LabPageKeySteps = {
     },
   ],
   draw: async (...of) => (await import('./drawThumbnail.tsx')).drawClusterSharingThumbnail(...of),
-  async facts(rest) {
-    const { now_s, applied } = clusterSharingUrlCodec.read(rest)
-    const snapshot = (await loadClusterSharingHistory(applied, () => true))?.[now_s]
-    return { ...snapshot?.counts, waiting: snapshot?.waiting }
-  },
+  facts: getClusterSharingFacts,
 }

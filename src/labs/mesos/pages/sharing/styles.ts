@@ -1,6 +1,6 @@
+import type { AgentUsageCategory } from '../../../../experiments/mesos/pages/sharing/history.ts'
+import { SPARK_NOTEBOOKS } from '../../../../experiments/mesos/pages/sharing/workload.ts'
 import { type FrameworkStyle, getFrameworkFill } from '../../model/frameworkStyle.ts'
-import type { AgentUsageCategory } from './history.ts'
-import { SPARK_NOTEBOOKS } from './workload.ts'
 
 const STYLE_INDICES = { Hadoop: 0, MPI: 1, Spark: 2 } as const
 

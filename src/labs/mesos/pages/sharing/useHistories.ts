@@ -1,64 +1,23 @@
 import { useEffect, useState } from 'react'
+import type { ClusterSharingHistory } from '../../../../experiments/mesos/pages/sharing/history.ts'
+import {
+  getCachedSharingHistory,
+  loadClusterSharingHistory,
+} from '../../../../experiments/mesos/pages/sharing/historyCache.ts'
+import { formatAppliedRemedies } from '../../../../experiments/mesos/pages/sharing/urlState.ts'
+import {
+  type AppliedRemedy,
+  STARVATION_REMEDIES,
+  type StarvationRemedy,
+} from '../../../../experiments/mesos/pages/sharing/workload.ts'
 import { runCancelable } from '../../../runCancelable.ts'
-import { type ClusterSharingHistory, simulateClusterSharing } from './history.ts'
-import { formatAppliedRemedies } from './urlState.ts'
-import { type AppliedRemedy, STARVATION_REMEDIES, type StarvationRemedy } from './workload.ts'
-
-/** The most runs that `historyCache` keeps. The least recently used run is removed first. */
-const MAX_CACHED_RUNS = 24
-const historyCache = new Map<string, ClusterSharingHistory>()
 
 /** Forecasts are computed only after the playhead has been still for this long. */
 const FORECAST_DELAY_ms = 350
 
-/** The runs that are being computed. Each has callbacks that report whether its callers still need it. */
-const pendingRuns = new Map<
-  string,
-  { readonly found: Promise<ClusterSharingHistory | undefined>; readonly wanted: (() => boolean)[] }
->()
-
-function compute(
-  applied: readonly AppliedRemedy[],
-  isWanted: () => boolean,
-): Promise<ClusterSharingHistory | undefined> {
-  const key = formatAppliedRemedies(applied)
-  const other = pendingRuns.get(key)
-  if (other !== undefined) {
-    other.wanted.push(isWanted)
-    return other.found
-  }
-  const wanted = [isWanted]
-  const shouldContinue = async () => {
-    // Yield to keep the page responsive.
-    await new Promise((resume) => setTimeout(resume, 0))
-    if (wanted.some((item) => item())) return true
-    pendingRuns.delete(key)
-    return false
-  }
-  const found = simulateClusterSharing(applied, shouldContinue).finally(() => pendingRuns.delete(key))
-  pendingRuns.set(key, { found, wanted })
-  return found
-}
-
-/**
- * Returns the run with the given remedies, from the cache if possible. Returns undefined if all callers canceled it.
- */
-export async function loadClusterSharingHistory(
-  applied: readonly AppliedRemedy[],
-  isWanted: () => boolean,
-): Promise<ClusterSharingHistory | undefined> {
-  const key = formatAppliedRemedies(applied)
-  const history = historyCache.get(key) ?? (await compute(applied, isWanted))
-  if (history === undefined) return undefined
-  historyCache.delete(key)
-  historyCache.set(key, history)
-  for (const oldest of historyCache.keys()) if (historyCache.size > MAX_CACHED_RUNS) historyCache.delete(oldest)
-  return history
-}
-
 /** Returns the run with the applied remedies. The previous run stays until the new one has been computed. */
 export function useClusterSharingHistory(applied: readonly AppliedRemedy[]): ClusterSharingHistory | undefined {
-  const [history, setHistory] = useState(historyCache.get(formatAppliedRemedies(applied)))
+  const [history, setHistory] = useState(getCachedSharingHistory(applied))
   useEffect(() => {
     return runCancelable(async (isCanceled) => {
       const found = await loadClusterSharingHistory(applied, () => !isCanceled())

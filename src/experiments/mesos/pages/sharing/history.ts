@@ -1,7 +1,6 @@
 import { ScenarioRun } from '../../../../engine/run/run.ts'
 import { mesosProtocol } from '../../../../protocols/mesos/protocol.ts'
 import type { MesosOperationDescription } from '../../../../protocols/mesos/result.ts'
-import type { AgentMapCell } from '../../components/agent-map/cells.ts'
 import {
   type AppliedRemedy,
   CLUSTER_SHARING_DURATION_s,
@@ -16,9 +15,18 @@ import {
 export const AGENT_USAGE_CATEGORIES = ['Hadoop', 'MPI', 'Spark', 'offered'] as const
 export type AgentUsageCategory = (typeof AGENT_USAGE_CATEGORIES)[number]
 
+/** The use of one agent during one second. */
+export interface SharedAgentUse {
+  readonly name: string
+  /** The framework that runs a task on the agent. */
+  readonly framework: string | undefined
+  /** The notebook that was offered the agent and declined it. */
+  readonly offeredNotebook: string | undefined
+}
+
 /** The state of the cluster during one second. */
 export interface ClusterSharingSnapshot {
-  readonly cells: readonly AgentMapCell[]
+  readonly agents: readonly SharedAgentUse[]
   /** The number of agents in each category. The remaining agents are free. */
   readonly counts: Readonly<Record<AgentUsageCategory, number>>
   /** The number of Hadoop tasks that have not started. */
@@ -71,21 +79,14 @@ const NAMES = Array.from({ length: SHARED_CLUSTER_AGENT_COUNT }, (_, i) => `S${i
 
 function toSnapshot({ tasks, offers }: Row, waiting: number): ClusterSharingSnapshot {
   const counts = { MPI: 0, Hadoop: 0, Spark: 0, offered: 0 }
-  const cells = NAMES.map((name): AgentMapCell => {
+  const agents = NAMES.map((name): SharedAgentUse => {
     const framework = tasks.get(name)
     const offeredNotebook = framework === undefined ? offers.get(name) : undefined
     if (framework !== undefined) counts[groupOf(framework)]++
     else if (offeredNotebook !== undefined) counts.offered++
-    return {
-      name,
-      status: 'member',
-      held: framework === undefined ? [] : [{ framework, share: 1 }],
-      offered: offeredNotebook === undefined ? 0 : 1,
-      offeredTo: offeredNotebook === undefined ? [] : [offeredNotebook],
-      declinedBy: [],
-    }
+    return { name, framework, offeredNotebook }
   })
-  return { cells, counts, waiting }
+  return { agents, counts, waiting }
 }
 
 const groupOf = (framework: string): Exclude<AgentUsageCategory, 'offered'> =>

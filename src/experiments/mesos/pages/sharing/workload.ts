@@ -1,6 +1,6 @@
 import { RandomStream } from '../../../../engine/kernel/random.ts'
 import type { Scenario } from '../../../../engine/scenario/scenario.ts'
-import { type MesosActionInput, mesosExperimentScenario } from '../../../../experiments/mesos/runCluster.ts'
+import { type MesosActionInput, mesosExperimentScenario } from '../../runCluster.ts'
 
 /** The length of the run that the page shows. */
 export const CLUSTER_SHARING_DURATION_s = 300

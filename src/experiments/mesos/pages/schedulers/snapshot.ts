@@ -1,5 +1,5 @@
-import type { SchedulerRunResult, TaskExecutionInterval } from '../../../../experiments/mesos/runScheduler.ts'
-import { WORKLOAD_FRAMEWORKS } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import type { SchedulerRunResult, TaskExecutionInterval } from '../../runScheduler.ts'
+import { WORKLOAD_FRAMEWORKS } from '../../schedulerWorkloads.ts'
 
 const isDuring = (now_us: number) => (span: { readonly from_us: number; readonly to_us: number }) =>
   span.from_us <= now_us && now_us < span.to_us

@@ -4,7 +4,7 @@ import {
   type UrlField,
   urlChoiceField,
 } from '../../../../engine/text/urlCodec.ts'
-import { SCHEDULER_JOB_MIX_NAMES, type SchedulerJobMixName } from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import { SCHEDULER_JOB_MIX_NAMES, type SchedulerJobMixName } from '../../schedulerWorkloads.ts'
 
 /** The workload and the playhead time that the page shows. */
 export interface SchedulersUrlState {

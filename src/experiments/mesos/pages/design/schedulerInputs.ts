@@ -1,0 +1,11 @@
+/** The information that scheduling needs (CS162 slides 54 to 56), and the party that has it. */
+export const SCHEDULER_INPUTS = [
+  { name: 'Organization policies', example: 'fair shares, priorities', source: 'cluster' },
+  { name: 'Resource availability', example: 'free CPUs and memory', source: 'cluster' },
+  { name: 'Job requirements', example: 'response time, throughput', source: 'framework' },
+  { name: 'Job execution plan', example: 'task graph, inputs, outputs', source: 'framework' },
+  { name: 'Estimates', example: 'task durations, data sizes', source: 'framework' },
+] as const
+
+/** The inputs of the Mesos master. The other inputs stay in each framework's own scheduler (slide 58). */
+export const MESOS_MASTER_INPUTS = SCHEDULER_INPUTS.filter(({ source }) => source === 'cluster')

@@ -1,0 +1,84 @@
+import { useMemo } from 'react'
+import {
+  MAX_DESIGN_TIME_s,
+  type MesosDesignFigureName,
+  mesosDesignUrlCodec,
+} from '../../../../experiments/mesos/pages/design/urlState.ts'
+import { LabeledSelect } from '../../../../ui/controls/LabeledSelect.tsx'
+import { ParameterSlider } from '../../../../ui/controls/ParameterSlider.tsx'
+import { useMediaQuery } from '../../../../ui/hooks/useMediaQuery.ts'
+import { CalculatorPage } from '../../../../ui/page/CalculatorPage.tsx'
+import { usePageState } from '../../../../ui/page/usePageState.ts'
+import { STAGE_PHONE_BREAKPOINT_px } from '../../../../ui/stage/fitFigure.ts'
+import { DataTable } from '../../../../ui/stage/TableView.tsx'
+import type { LabPageProps } from '../../../lab.ts'
+import { SCHEDULER_WORKLOAD_LABELS } from '../schedulers/labels.ts'
+import { MESOS_DESIGN_FIGURE_ENTRIES } from './figures.ts'
+import styles from './MesosDesignPage.module.css'
+import { DESIGN_PANEL } from './panel.tsx'
+
+const FIGURE_TITLES = Object.fromEntries(
+  Object.entries(MESOS_DESIGN_FIGURE_ENTRIES).map(([name, { title }]) => [name, title]),
+) as Record<MesosDesignFigureName, string>
+
+const VIEW_BOX = `0 0 ${DESIGN_PANEL.width} ${DESIGN_PANEL.height}`
+
+/** Shows the arguments for sharing a cluster through resource offers, one figure at a time (CS162 slides 49 to 58). */
+export function MesosDesignPage(props: LabPageProps) {
+  const [state, set] = usePageState(props, mesosDesignUrlCodec)
+  const isPhone = useMediaQuery(`(max-width: ${STAGE_PHONE_BREAKPOINT_px}px)`)
+  const { title, setting, build } = MESOS_DESIGN_FIGURE_ENTRIES[state.figure]
+  const { sentence, panels, table } = useMemo(() => build(state), [build, state])
+  return (
+    <CalculatorPage
+      title="The design of Mesos"
+      sentence={sentence}
+      figure={() => (
+        <div
+          className={styles.panels}
+          role="img"
+          aria-label={title}
+          data-design-figure={state.figure}
+          data-flows={isPhone || undefined}
+        >
+          {panels.map((panel, i) => (
+            <svg key={i} viewBox={VIEW_BOX} aria-hidden="true">
+              {panel}
+            </svg>
+          ))}
+        </div>
+      )}
+      table={<DataTable caption={title} {...table} />}
+      tools={
+        <div className={styles.tools} data-aside>
+          <LabeledSelect
+            label="Figure"
+            options={FIGURE_TITLES}
+            value={state.figure}
+            onChange={(figure) => set({ figure })}
+          />
+          {setting === 'load' && (
+            <LabeledSelect
+              label="Workload"
+              options={SCHEDULER_WORKLOAD_LABELS}
+              value={state.load}
+              onChange={(load) => set({ load })}
+            />
+          )}
+          {setting === 'time' && (
+            <div className={styles.time}>
+              <ParameterSlider
+                letter="t"
+                description="time in seconds"
+                min={0}
+                max={MAX_DESIGN_TIME_s}
+                value={state.now_s}
+                onChange={(now_s) => set({ now_s })}
+              />
+            </div>
+          )}
+        </div>
+      }
+    />
+  )
+}

@@ -1,0 +1,66 @@
+import { max, ticks } from 'd3-array'
+import {
+  ALLOCATION_COST_FRAMEWORK_COUNT,
+  type AllocationCost,
+  getAllocationCosts,
+} from '../../../../experiments/mesos/pages/design/allocationCost.ts'
+import styles from './MesosDesignPage.module.css'
+import { type MesosDesignFigure, PanelAxis, PanelGridLine, PanelHeading, PanelText } from './panel.tsx'
+
+const [RIGHT, TOP, BOTTOM] = [556, 92, 384]
+const formatNumber = (value: number) => value.toLocaleString('en')
+
+/** Shows how the work of one allocation round grows with the cluster (CS162 slide 53). */
+export function buildAllocationCostFigure(): MesosDesignFigure {
+  const costs = getAllocationCosts()
+  const largest = costs.at(-1) as AllocationCost
+  return {
+    sentence: `To allocate a node, Mesos compares the shares of two frameworks about *${Math.round(largest.perNode)} times*, even in a cluster of ${formatNumber(largest.nodes)} nodes.`,
+    panels: [
+      <CostPanel key="total" title="Work to allocate every node" costs={costs} field="comparisons" left={96} />,
+      <CostPanel key="each" title="Work per node" costs={costs} field="perNode" left={36} />,
+    ],
+    table: {
+      titles: ['Nodes', 'Comparisons', 'Comparisons per node'],
+      rows: costs.map(({ nodes, comparisons, perNode }) => [
+        formatNumber(nodes),
+        formatNumber(comparisons),
+        perNode.toFixed(2),
+      ]),
+    },
+  }
+}
+
+interface CostPanelProps {
+  title: string
+  costs: readonly AllocationCost[]
+  field: 'comparisons' | 'perNode'
+  /** The space for the labels of the y axis. */
+  left: number
+}
+
+function CostPanel({ title, costs, field, left }: CostPanelProps) {
+  const maxNodes = max(costs, ({ nodes }) => nodes) ?? 1
+  const maxCost = 1.25 * (max(costs, (cost) => cost[field]) ?? 1)
+  const xOf = (nodes: number) => left + (nodes / maxNodes) * (RIGHT - left)
+  const yOf = (cost: number) => BOTTOM - (cost / maxCost) * (BOTTOM - TOP)
+  return (
+    <>
+      <PanelHeading title={title} subtitle={`Comparisons among ${ALLOCATION_COST_FRAMEWORK_COUNT} frameworks`} />
+      {ticks(0, maxCost, 5).map((tick) => (
+        <PanelGridLine key={tick} from={left} to={RIGHT} y={yOf(tick)} label={formatNumber(tick)} />
+      ))}
+      <path
+        className={styles.curve}
+        d={`M${costs.map((cost) => `${xOf(cost.nodes)} ${yOf(cost[field])}`).join('L')}`}
+      />
+      {costs.map((cost) => (
+        <circle key={cost.nodes} className={styles.dot} cx={xOf(cost.nodes)} cy={yOf(cost[field])} r={7} />
+      ))}
+      <PanelAxis ticks={ticks(0, maxNodes, 5)} xOf={xOf} y={BOTTOM} format={formatNumber} />
+      <PanelText x={(left + RIGHT) / 2} y={BOTTOM + 52} anchor="middle">
+        Nodes in the cluster
+      </PanelText>
+    </>
+  )
+}

@@ -1,0 +1,49 @@
+import type { MesosDesignFigureName, MesosDesignUrlState } from '../../../../experiments/mesos/pages/design/urlState.ts'
+import { buildAllocationCostFigure } from './allocationCostFigure.tsx'
+import { buildFrameworkFigure } from './frameworkFigure.tsx'
+import { buildMultiprogrammingFigure } from './multiprogrammingFigure.tsx'
+import type { MesosDesignFigure } from './panel.tsx'
+import { buildGlobalSchedulerFigure, buildScheduleComparisonFigure, buildTwoLevelFigure } from './schedulerFigures.tsx'
+import { buildUtilizationFigure } from './utilizationFigure.tsx'
+
+interface FigureEntry {
+  readonly title: string
+  /** The setting that the user can change in this figure. */
+  readonly setting?: 'time' | 'load'
+  build(state: MesosDesignUrlState): MesosDesignFigure
+}
+
+/** The figures in the order of the page's menu. */
+export const MESOS_DESIGN_FIGURE_ENTRIES: Readonly<Record<MesosDesignFigureName, FigureEntry>> = {
+  jobs: { title: 'Frameworks, jobs and tasks', build: () => buildFrameworkFigure(false) },
+  executors: { title: 'Executors', build: () => buildFrameworkFigure(true) },
+  partition: {
+    title: 'Static partitioning',
+    setting: 'time',
+    build: ({ now_s }) => buildUtilizationFigure(false, now_s),
+  },
+  shared: { title: 'Partitioned vs. shared', build: ({ now_s }) => buildUtilizationFigure(true, now_s) },
+  multiprogramming: {
+    title: 'Multiprogramming',
+    setting: 'time',
+    build: ({ now_s }) => buildMultiprogrammingFigure(now_s),
+  },
+  scale: { title: 'Scalability', build: buildAllocationCostFigure },
+  global: { title: 'Global scheduler', setting: 'load', build: ({ load }) => buildGlobalSchedulerFigure(load, false) },
+  'global-cost': {
+    title: 'Cost of a global scheduler',
+    setting: 'load',
+    build: ({ load }) => buildGlobalSchedulerFigure(load, true),
+  },
+  'two-level': { title: 'Two-level scheduler', setting: 'load', build: ({ load }) => buildTwoLevelFigure(load) },
+  'offers-vs-global': {
+    title: 'Mesos vs. global scheduler',
+    setting: 'load',
+    build: ({ load }) => buildScheduleComparisonFigure('global', load),
+  },
+  'offers-vs-static': {
+    title: 'Mesos vs. static partitioning',
+    setting: 'load',
+    build: ({ load }) => buildScheduleComparisonFigure('static', load),
+  },
+}

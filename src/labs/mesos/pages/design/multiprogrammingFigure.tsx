@@ -1,0 +1,95 @@
+import { formatCount } from '../../../../engine/text/plural.ts'
+import {
+  CPUS_PER_PARTITIONED_NODE,
+  getPartitionRun,
+  getPartitionStatusAt,
+  PARTITIONED_CPU_COUNT,
+  type PartitionRun,
+} from '../../../../experiments/mesos/pages/design/partitionModel.ts'
+import styles from './MesosDesignPage.module.css'
+import {
+  getDesignFrameworkFill,
+  type MesosDesignFigure,
+  PanelArrow,
+  PanelHeading,
+  PanelLegendItem,
+  PanelText,
+} from './panel.tsx'
+
+/** Shows Hadoop and MPI on their own nodes beside both on all nodes, at the same time of one workload (CS162 slide 51). */
+export function buildMultiprogrammingFigure(now_s: number): MesosDesignFigure {
+  const [separate, shared] = [getPartitionRun('MPI', 'static'), getPartitionRun('MPI', 'mesos')]
+  const [left, right] = [getPartitionStatusAt(separate, now_s), getPartitionStatusAt(shared, now_s)]
+  const listTasks = (tasks: readonly string[] = []) => tasks.join(', ') || 'none'
+  return {
+    sentence: `Mesos lets several frameworks use the same nodes (*multiprogramming*). Idle CPUs at ${now_s} s: ${left.idle} without Mesos, ${right.idle} with Mesos.`,
+    panels: [
+      <NodesPanel key="separate" run={separate} now_s={now_s} hasMesos={false} />,
+      <NodesPanel key="shared" run={shared} now_s={now_s} hasMesos />,
+    ],
+    table: {
+      titles: ['Node', 'Tasks with uniprogramming', 'Tasks with multiprogramming'],
+      rows: left.nodes.map(({ name, tasks }, i) => [name, listTasks(tasks), listTasks(right.nodes[i]?.tasks)]),
+    },
+  }
+}
+
+const [NODE_WIDTH, NODE_PITCH, NODE_TOP] = [134, 148, 280]
+const nodeX = (index: number) => 2 + index * NODE_PITCH
+const widthOfNodes = (count: number) => (count - 1) * NODE_PITCH + NODE_WIDTH
+
+function NodesPanel({ run, now_s, hasMesos }: { run: PartitionRun; now_s: number; hasMesos: boolean }) {
+  const { nodes, waiting, idle } = getPartitionStatusAt(run, now_s)
+  const arrowTop = hasMesos ? 244 : 160
+  return (
+    <>
+      <PanelHeading
+        title={hasMesos ? 'Multiprogramming' : 'Uniprogramming'}
+        subtitle={`At ${now_s} s, ${idle} of ${PARTITIONED_CPU_COUNT} CPUs are idle`}
+      />
+      {run.frameworks.map((name, i) => (
+        <g key={name} transform={`translate(${nodeX(2 * i)} 78)`}>
+          <rect className={styles.box} width={widthOfNodes(2)} height={82} rx={12} />
+          <PanelLegendItem x={16} y={26} name={name} />
+          <PanelText x={16} y={58} variant="muted">
+            {formatCount(waiting[name] ?? 0, 'waiting task')}
+          </PanelText>
+          {hasMesos && <PanelArrow x={widthOfNodes(2) / 2} y={82} length={32} down />}
+        </g>
+      ))}
+      {hasMesos && (
+        <>
+          <rect className={styles.marked} x={2} y={194} width={widthOfNodes(nodes.length)} height={50} rx={12} />
+          <PanelText x={2 + widthOfNodes(nodes.length) / 2} y={219} variant="title" anchor="middle">
+            Mesos
+          </PanelText>
+        </>
+      )}
+      {nodes.map(({ name, tasks }, i) => (
+        <g key={name} transform={`translate(${nodeX(i)} 0)`}>
+          <PanelArrow x={NODE_WIDTH / 2} y={arrowTop} length={NODE_TOP - arrowTop - 2} down />
+          <rect className={styles.box} y={NODE_TOP} width={NODE_WIDTH} height={NODE_WIDTH} rx={12} />
+          {Array.from({ length: CPUS_PER_PARTITIONED_NODE }, (_, cpu) => {
+            const framework = tasks[cpu]
+            const look =
+              framework === undefined ? { className: styles.empty } : { fill: getDesignFrameworkFill(framework) }
+            return (
+              <rect
+                key={cpu}
+                x={11 + (cpu % 2) * 60}
+                y={NODE_TOP + 11 + Math.floor(cpu / 2) * 60}
+                width={52}
+                height={52}
+                rx={6}
+                {...look}
+              />
+            )
+          })}
+          <PanelText x={NODE_WIDTH / 2} y={NODE_TOP + NODE_WIDTH + 20} anchor="middle">
+            Node {name}
+          </PanelText>
+        </g>
+      ))}
+    </>
+  )
+}

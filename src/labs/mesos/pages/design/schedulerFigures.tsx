@@ -1,0 +1,178 @@
+import { MESOS_MASTER_INPUTS, SCHEDULER_INPUTS } from '../../../../experiments/mesos/pages/design/schedulerInputs.ts'
+import { getSchedulerRunResult } from '../../../../experiments/mesos/pages/schedulers/runs.ts'
+import type { SchedulerRunResult } from '../../../../experiments/mesos/runScheduler.ts'
+import {
+  getSchedulerJobMix,
+  type SchedulerJobMixName,
+  WORKLOAD_FRAMEWORKS,
+} from '../../../../experiments/mesos/schedulerWorkloads.ts'
+import { describeDecisionTimes, SCHEDULER_RUN_LABELS } from '../schedulers/labels.ts'
+import styles from './MesosDesignPage.module.css'
+import { type MesosDesignFigure, PanelArrow, PanelHeading, PanelLegendItem, PanelText } from './panel.tsx'
+import { SchedulePanel } from './SchedulePanel.tsx'
+
+const FRAMEWORK_INPUTS = SCHEDULER_INPUTS.filter(({ source }) => source === 'framework')
+
+const describeWorkload = ({ tasks, machines }: SchedulerRunResult) =>
+  `${tasks.length} tasks arrive in ${new Set(tasks.map(({ arrived_us }) => arrived_us)).size} batches, on ${machines.length} nodes`
+
+/** Shows the inputs of a global scheduler beside the schedule that it computes (CS162 slides 54 to 57). */
+export function buildGlobalSchedulerFigure(
+  load: SchedulerJobMixName,
+  marksFrameworkInputs: boolean,
+): MesosDesignFigure {
+  const run = getSchedulerRunResult({ scheduler: 'global', load })
+  const end_s = run.figures.makespan_s
+  return {
+    sentence: marksFrameworkInputs
+      ? `Every framework must supply *${FRAMEWORK_INPUTS.length} of the ${SCHEDULER_INPUTS.length} inputs*. This makes a global scheduler complex and hard to extend.`
+      : `A *global scheduler* knows all jobs and nodes, so it can search for the best schedule. This schedule takes ${end_s} s.`,
+    panels: [
+      <GlobalInputsPanel key="inputs" marksFrameworkInputs={marksFrameworkInputs} />,
+      <SchedulePanel
+        key="schedule"
+        title="Output: the task schedule"
+        subtitle={describeWorkload(run)}
+        run={run}
+        end_s={end_s}
+      />,
+    ],
+    table: {
+      titles: ['Input', 'Examples', 'Supplied by'],
+      rows: SCHEDULER_INPUTS.map(({ name, example, source }) => [name, example, `the ${source}`]),
+    },
+  }
+}
+
+function GlobalInputsPanel({ marksFrameworkInputs }: { marksFrameworkInputs: boolean }) {
+  return (
+    <>
+      <PanelHeading title="Inputs" />
+      {SCHEDULER_INPUTS.map(({ name, example, source }, i) => (
+        <g key={name} transform={`translate(2 ${46 + i * 81})`}>
+          <rect
+            className={marksFrameworkInputs && source === 'framework' ? styles.marked : styles.inner}
+            width={310}
+            height={72}
+            rx={10}
+          />
+          <PanelText x={14} y={23} variant="strong">
+            {name}
+          </PanelText>
+          <PanelText x={14} y={50} variant="muted">
+            {example}
+          </PanelText>
+          <PanelArrow x={314} y={36} length={52} />
+        </g>
+      ))}
+      <rect className={styles.box} x={370} y={46} width={166} height={396} rx={14} />
+      <PanelText x={453} y={228} variant="title" anchor="middle">
+        Global
+      </PanelText>
+      <PanelText x={453} y={260} variant="title" anchor="middle">
+        scheduler
+      </PanelText>
+      <PanelArrow x={538} y={244} length={56} />
+    </>
+  )
+}
+
+/** Shows how Mesos divides the same inputs between the master and the frameworks (CS162 slide 58). */
+export function buildTwoLevelFigure(load: SchedulerJobMixName): MesosDesignFigure {
+  const run = getSchedulerRunResult({ scheduler: 'mesos', load })
+  const end_s = run.figures.makespan_s
+  return {
+    sentence: `Mesos schedules on *two levels*. The master needs only ${MESOS_MASTER_INPUTS.length} inputs, because each framework places its own tasks.`,
+    panels: [
+      <TwoLevelPanel key="levels" />,
+      <SchedulePanel
+        key="schedule"
+        title="Output: the task schedule"
+        subtitle={describeWorkload(run)}
+        run={run}
+        end_s={end_s}
+      />,
+    ],
+    table: {
+      titles: ['Input', 'Used by'],
+      rows: SCHEDULER_INPUTS.map(({ name, source }) => [
+        name,
+        source === 'cluster' ? 'Mesos master' : 'Framework scheduler',
+      ]),
+    },
+  }
+}
+
+function TwoLevelPanel() {
+  return (
+    <>
+      <PanelHeading title="Two levels of scheduling" />
+      {MESOS_MASTER_INPUTS.map(({ name }, i) => (
+        <g key={name} transform={`translate(${2 + i * 280} 46)`}>
+          <rect className={styles.inner} width={268} height={48} rx={10} />
+          <PanelText x={134} y={24} variant="strong" anchor="middle">
+            {name}
+          </PanelText>
+          <PanelArrow x={134} y={50} length={32} down />
+        </g>
+      ))}
+      <rect className={styles.box} x={2} y={130} width={548} height={64} rx={14} />
+      <PanelText x={276} y={162} variant="title" anchor="middle">
+        Mesos master
+      </PanelText>
+      <PanelText x={276} y={226} anchor="middle">
+        offers free resources
+      </PanelText>
+      {WORKLOAD_FRAMEWORKS.map((framework, i) => (
+        <g key={framework} transform={`translate(${2 + i * 280} 260)`}>
+          <PanelArrow x={134} y={-64} length={62} down />
+          <rect className={styles.box} width={268} height={184} rx={14} />
+          <PanelLegendItem x={16} y={28} name={framework} label={`${framework} scheduler`} />
+          <rect className={styles.marked} x={12} y={54} width={244} height={118} rx={10} />
+          {FRAMEWORK_INPUTS.map(({ name }, row) => (
+            <PanelText key={name} x={26} y={79 + row * 34}>
+              {name}
+            </PanelText>
+          ))}
+        </g>
+      ))}
+      <PanelArrow x={552} y={352} length={44} />
+    </>
+  )
+}
+
+/** Compares the schedule that offers produce with the schedule of another architecture, on one time axis. */
+export function buildScheduleComparisonFigure(
+  other: 'global' | 'static',
+  load: SchedulerJobMixName,
+): MesosDesignFigure {
+  const [left, right] = [
+    getSchedulerRunResult({ scheduler: other, load }),
+    getSchedulerRunResult({ scheduler: 'mesos', load }),
+  ]
+  const end_s = Math.max(left.figures.makespan_s, right.figures.makespan_s)
+  const decisionTimes = describeDecisionTimes(getSchedulerJobMix(load).thinks_s)
+  const { name, description } = SCHEDULER_RUN_LABELS[other]
+  return {
+    sentence: `The same ${right.tasks.length} tasks take *${right.figures.makespan_s} s with Mesos* and ${left.figures.makespan_s} s with ${other === 'global' ? 'a global scheduler' : 'static partitioning'}.`,
+    panels: [
+      <SchedulePanel
+        key={other}
+        title={name}
+        subtitle={other === 'global' ? description : decisionTimes}
+        run={left}
+        end_s={end_s}
+      />,
+      <SchedulePanel key="mesos" title="Mesos" subtitle={decisionTimes} run={right} end_s={end_s} showsLocks />,
+    ],
+    table: {
+      titles: ['Architecture', 'Total time', 'Utilization', 'Mean wait'],
+      rows: [left, right].map(({ scheduler, figures }) => [
+        SCHEDULER_RUN_LABELS[scheduler].name,
+        `${figures.makespan_s} s`,
+        `${Math.round(figures.utilization * 100)}%`,
+        `${figures.meanWait_s.toFixed(1)} s`,
+      ]),
+    },
+  }
+}

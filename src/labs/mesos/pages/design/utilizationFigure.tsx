@@ -1,0 +1,173 @@
+import { sum } from 'd3-array'
+import {
+  getPartitionRun,
+  getPartitionStatusAt,
+  PARTITIONED_CPU_COUNT,
+  type PartitionRun,
+} from '../../../../experiments/mesos/pages/design/partitionModel.ts'
+import { MAX_DESIGN_TIME_s } from '../../../../experiments/mesos/pages/design/urlState.ts'
+import styles from './MesosDesignPage.module.css'
+import {
+  getDesignFrameworkFill,
+  type MesosDesignFigure,
+  PanelAxis,
+  PanelGridLine,
+  PanelHeading,
+  PanelLegendItem,
+  PanelText,
+} from './panel.tsx'
+
+const [LEFT, RIGHT, BOTTOM] = [66, 576, 410]
+const TIME_TICKS_s = [0, 30, 60, 90]
+const xOf = (time_s: number) => LEFT + (time_s / MAX_DESIGN_TIME_s) * (RIGHT - LEFT)
+const formatPercent = (fraction: number) => `${Math.round(fraction * 100)}%`
+/** The height of the whole cluster. Both panels use it, so that areas can be compared. */
+const CLUSTER_HEIGHT = 264
+
+/** Shows how much of the cluster Hadoop and Pregel use over time, in static partitions and shared (CS162 slide 50). */
+export function buildUtilizationFigure(showsSharing: boolean, now_s: number): MesosDesignFigure {
+  const [partitioned, shared] = [getPartitionRun('Pregel', 'static'), getPartitionRun('Pregel', 'mesos')]
+  const { waiting, idle } = getPartitionStatusAt(partitioned, now_s)
+  const shareRow = (run: PartitionRun, time_s: number) =>
+    Object.values(getPartitionStatusAt(run, time_s).running).map((tasks) =>
+      formatPercent(tasks / PARTITIONED_CPU_COUNT),
+    )
+  const runs = showsSharing ? [partitioned, shared] : [partitioned]
+  return {
+    sentence: showsSharing
+      ? `In a shared cluster, each framework uses the other’s idle CPUs. Utilization rises from ${formatPercent(partitioned.utilization)} to *${formatPercent(shared.utilization)}*.`
+      : `With *static partitioning*, each framework owns half of the cluster. Waiting tasks at ${now_s} s: ${sum(Object.values(waiting))}. Idle CPUs: ${idle}.`,
+    panels: [
+      <PartitionsPanel key="static" run={partitioned} now_s={showsSharing ? undefined : now_s} />,
+      showsSharing ? (
+        <SharedPanel key="shared" run={shared} />
+      ) : (
+        <QueuesPanel key="queues" run={partitioned} now_s={now_s} />
+      ),
+    ],
+    table: {
+      titles: [
+        'Time',
+        ...runs.flatMap((run) => run.frameworks.map((name) => `${name}, ${run === shared ? 'shared' : 'partitioned'}`)),
+      ],
+      rows: [5, 15, 25, 40, 50, 60, 70, 80].map((time_s) => [
+        `${time_s} s`,
+        ...runs.flatMap((run) => shareRow(run, time_s)),
+      ]),
+    },
+  }
+}
+
+const describeRun = ({ utilization, makespan_s }: PartitionRun) =>
+  `Utilization ${formatPercent(utilization)}, all jobs done after ${Math.round(makespan_s)} s`
+
+/** Returns the area under the number of CPUs that the given frameworks use. */
+function getUsagePath(run: PartitionRun, frameworks: readonly string[], bottom: number): string {
+  const heights = Array.from({ length: MAX_DESIGN_TIME_s }, (_, second) => {
+    const { running } = getPartitionStatusAt(run, second + 0.5)
+    return (sum(frameworks, (name) => running[name]) / PARTITIONED_CPU_COUNT) * CLUSTER_HEIGHT
+  })
+  return `M${LEFT} ${bottom}${heights.map((height, second) => `V${bottom - height}H${xOf(second + 1)}`).join('')}V${bottom}Z`
+}
+
+function ShareGrid({ shares, bottom }: { shares: readonly number[]; bottom: number }) {
+  return shares.map((share) => (
+    <PanelGridLine
+      key={share}
+      from={LEFT}
+      to={RIGHT}
+      y={bottom - share * CLUSTER_HEIGHT}
+      label={formatPercent(share)}
+    />
+  ))
+}
+
+/** The baseline of each framework's chart. */
+const PARTITION_BOTTOMS = [232, BOTTOM] as const
+
+function PartitionsPanel({ run, now_s }: { run: PartitionRun; now_s: number | undefined }) {
+  return (
+    <>
+      <PanelHeading
+        title="Static partitioning"
+        subtitle={now_s === undefined ? describeRun(run) : 'Share of the cluster’s CPUs in use over time'}
+      />
+      {PARTITION_BOTTOMS.map((bottom, i) => {
+        const name = run.frameworks[i] as string
+        const top = bottom - CLUSTER_HEIGHT / 2
+        return (
+          <g key={name}>
+            <PanelLegendItem x={LEFT} y={top - 17} name={name} />
+            <ShareGrid shares={[0, 0.25, 0.5]} bottom={bottom} />
+            <path d={getUsagePath(run, [name], bottom)} fill={getDesignFrameworkFill(name)} />
+            {now_s !== undefined && <path className={styles.rule} d={`M${xOf(now_s)} ${top}V${bottom}`} />}
+          </g>
+        )
+      })}
+      <PanelAxis ticks={TIME_TICKS_s} xOf={xOf} y={BOTTOM} />
+    </>
+  )
+}
+
+function SharedPanel({ run }: { run: PartitionRun }) {
+  const [first, second] = run.frameworks
+  return (
+    <>
+      <PanelHeading title="Shared cluster" subtitle={describeRun(run)} />
+      <PanelLegendItem x={LEFT} y={BOTTOM - CLUSTER_HEIGHT - 24} name={first} />
+      <PanelLegendItem x={LEFT + 140} y={BOTTOM - CLUSTER_HEIGHT - 24} name={second} />
+      <ShareGrid shares={[0, 0.25, 0.5, 0.75, 1]} bottom={BOTTOM} />
+      <path d={getUsagePath(run, run.frameworks, BOTTOM)} fill={getDesignFrameworkFill(second)} />
+      <path d={getUsagePath(run, [first], BOTTOM)} fill={getDesignFrameworkFill(first)} />
+      <PanelAxis ticks={TIME_TICKS_s} xOf={xOf} y={BOTTOM} />
+    </>
+  )
+}
+
+/** Shows the CPUs and the queue of each partition at one time, level with the partition's chart. */
+function QueuesPanel({ run, now_s }: { run: PartitionRun; now_s: number }) {
+  const { running, waiting } = getPartitionStatusAt(run, now_s)
+  const cpus = PARTITIONED_CPU_COUNT / run.frameworks.length
+  return (
+    <>
+      <PanelHeading title={`The partitions at ${now_s} s`} subtitle="Each task needs one CPU" />
+      {PARTITION_BOTTOMS.map((bottom, i) => {
+        const name = run.frameworks[i] as string
+        const [busy, queued, fill] = [running[name] ?? 0, waiting[name] ?? 0, getDesignFrameworkFill(name)]
+        return (
+          <g key={name} transform={`translate(2 ${bottom - CLUSTER_HEIGHT / 2})`}>
+            <PanelText x={0} y={-17} variant="strong">
+              {cpus - busy} of {cpus} CPUs idle
+            </PanelText>
+            <rect className={styles.box} width={256} height={132} rx={12} />
+            {Array.from({ length: cpus }, (_, cpu) => (
+              <rect
+                key={cpu}
+                x={12 + (cpu % 4) * 60}
+                y={10 + Math.floor(cpu / 4) * 60}
+                width={52}
+                height={52}
+                rx={6}
+                {...(cpu < busy ? { fill } : { className: styles.empty })}
+              />
+            ))}
+            <PanelText x={290} y={-17} variant="strong">
+              Waiting tasks: {queued}
+            </PanelText>
+            {Array.from({ length: queued }, (_, task) => (
+              <rect
+                key={task}
+                x={290 + (task % 10) * 30}
+                y={10 + Math.floor(task / 10) * 30}
+                width={25}
+                height={25}
+                rx={4}
+                fill={fill}
+              />
+            ))}
+          </g>
+        )
+      })}
+    </>
+  )
+}
