@@ -1,5 +1,4 @@
 import type { Locator, Page } from '@playwright/test'
-import { directoryPageKeySteps } from '../../src/labs/chord/pages/directory/keySteps.ts'
 import { stripHeadlineMarkup } from '../../src/scene/keyStepClaims.ts'
 import { compressForUrl } from '../../src/store/url/urlCompression.ts'
 import { common } from './locators/common.ts'
@@ -8,7 +7,7 @@ import { lecture } from './locators/presenting.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { enterPresenterMode, expect, open, setHash, test } from './support/fixtures.ts'
 import { samplesByLab, unlistedPages } from './support/labContents.ts'
-import { questionAt } from './support/lectures.ts'
+import { firstStopOnPage } from './support/lectures.ts'
 import { plainNarration } from './support/model.ts'
 
 // Use reduced motion so that colors are not measured halfway through a fade.
@@ -115,12 +114,19 @@ test('lab pages other than runs have no accessibility violation', async ({ page 
   }
 })
 
-test('a lecture, and one of its pages in presenter mode, have no accessibility violation', async ({ page }) => {
+test('a lecture, a title screen and one of its pages in presenter mode, have no accessibility violation', async ({
+  page,
+}) => {
   await open(page, '#/lecture-1')
   await expect(lecture.start(page)).toBeVisible()
   await expectNoViolations(page, 'lecture 1')
-  await lecture.stop(page, questionAt('directory')).click()
-  await expect(plainNarration(page)).toHaveText(stripHeadlineMarkup(directoryPageKeySteps.beats[0].claim))
+  await open(page, '#/lecture-1/section-1')
+  await expect(lecture.sectionTitle(page)).toBeVisible()
+  await expectNoViolations(page, 'title screen')
+  await open(page, '#/lecture-1')
+  const stop = await firstStopOnPage('lecture-1', 'chord/directory')
+  await lecture.stop(page, stop.title).click()
+  await expect(plainNarration(page)).toHaveText(stripHeadlineMarkup(stop.beats[0].claim))
   await enterPresenterMode(page)
   await expectNoViolations(page, 'chord/directory, presented')
 })

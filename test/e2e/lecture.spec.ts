@@ -1,80 +1,157 @@
-import { lectures } from '../../src/app/lecture/lectures.ts'
-import { directoryPageKeySteps } from '../../src/labs/chord/pages/directory/keySteps.ts'
+import type { Page } from '@playwright/test'
+import { listLectureScreens } from '../../src/engine/lecture/lecture.ts'
 import { stripHeadlineMarkup } from '../../src/scene/keyStepClaims.ts'
+import { compressForUrl } from '../../src/store/url/urlCompression.ts'
+import { LECTURE_IDS, publicLecture } from '../support/lectures.ts'
 import { common } from './locators/common.ts'
 import { actions } from './locators/manualActions.ts'
 import { keySteps, lecture } from './locators/presenting.ts'
-import { enterPresenterMode, expect, open, test } from './support/fixtures.ts'
-import { questionAt } from './support/lectures.ts'
+import { expect, open, setHash, test } from './support/fixtures.ts'
+import { chooseLectureFile, expectScreen, OWN_LECTURE, OWN_SCREENS, openLectureFile } from './support/lectures.ts'
 import { modelOf, plainNarration } from './support/model.ts'
 import { withoutPainting } from './support/painting.ts'
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } })
+test.use({ fresh: true, contextOptions: { reducedMotion: 'reduce' } })
 
-for (const { id, stops } of lectures) {
-  const [first, last] = [stops[0].place.name, stops.at(-1).place.name]
-  test(`in presenter mode, one key steps ${id} from its first stop to its last`, async ({ page }) => {
+async function pressThrough(page: Page, key: string, screens: readonly string[]) {
+  for (const screen of screens) {
+    await page.keyboard.press(key)
+    await expectScreen(page, screen)
+  }
+}
+
+async function presentOwnLecture(page: Page, screenCount = 1) {
+  await openLectureFile(page, OWN_LECTURE)
+  await lecture.start(page).click()
+  await expectScreen(page, OWN_SCREENS[0])
+  await pressThrough(page, 'ArrowRight', OWN_SCREENS.slice(1, screenCount))
+}
+
+for (const id of LECTURE_IDS) {
+  test(`one key shows every screen of ${id} with its topic line and headline`, async ({ page }) => {
     test.slow()
+    const file = await publicLecture(id)
     await open(page, `#/${id}`)
     await lecture.start(page).click()
-    await expect(page).toHaveURL(new RegExp(first))
-    await expect(common.narration(page)).toBeVisible()
-    await enterPresenterMode(page)
-    const visited: string[] = []
-    // A stop has at most nine key steps, and a page has a few steps of its own.
     await withoutPainting(page, async () => {
-      for (let presses = 0; presses < 600 && !visited.includes(last); presses++) {
-        const place = new URL(page.url()).hash.split('/')[2] ?? ''
-        if (visited.at(-1) !== place) visited.push(place)
-        await page.locator('main[data-ready]').waitFor()
+      for (const screen of listLectureScreens(file)) {
+        const section = file.sections[screen.section]
+        const stop = section.stops[screen.stop]
+        await expectScreen(page, stop ? stripHeadlineMarkup(stop.beats[screen.keyStep].claim) : section.title)
+        await expect(lecture.topicLine(page)).toContainText(stop ? `${section.title} · ${stop.title}` : file.title)
         await page.keyboard.press('ArrowRight')
       }
     })
-    expect(visited).toContain(last)
+    await expect(lecture.endNote(page)).toBeVisible()
   })
 }
 
-test('a page steps through its key steps, and stepping back from the next stop returns to the last one', async ({
+test('a lecture file is presented to its end and back, and the Back button returns to its overview', async ({
   page,
 }) => {
-  await open(page, '#/lecture-1')
-  await lecture.stop(page, questionAt('directory')).click()
-  const narration = plainNarration(page)
-  const claims = directoryPageKeySteps.beats.map(({ claim }) => stripHeadlineMarkup(claim))
-  await expect(narration).toHaveText(claims[0])
-  await page.keyboard.press('ArrowRight')
-  await expect(narration).toHaveText(claims[1])
-  // Values that match no key step get the page's own sentence.
-  await actions.addNode(page).click()
-  await expect(narration).not.toHaveText(claims[1])
-  expect(claims).not.toContain(await narration.textContent())
-  await page.keyboard.press('ArrowRight')
-  await expect(narration).toHaveText(claims[2])
-  await keySteps.goTo(page, 6).click()
-  await expect(narration).toHaveText(claims[5])
-  await page.keyboard.press('ArrowRight')
-  await expect(narration).toHaveText(claims[6])
-  await page.keyboard.press('ArrowRight')
-  await expect(narration).toHaveText((await modelOf('chord-key-mapping')).keySteps[0].claim)
-  await page.keyboard.press('ArrowLeft')
-  await expect(narration).toHaveText(claims[6])
+  await presentOwnLecture(page, OWN_SCREENS.length)
+  await page.keyboard.press('PageDown')
+  await expect(lecture.endNote(page)).toBeVisible()
+  await pressThrough(page, 'ArrowLeft', OWN_SCREENS.slice(0, -1).toReversed())
+  await expect(lecture.endNote(page)).toHaveCount(0)
+  await pressThrough(page, 'PageDown', OWN_SCREENS.slice(1, 3))
+  await page.goBack()
+  await lecture.resume(page).click()
+  await expectScreen(page, OWN_SCREENS[2])
 })
 
-test('after the last key step, the key shows that the lecture has ended and changes nothing else', async ({ page }) => {
-  await open(page, '#/lecture-1')
-  await lecture.stop(page, questionAt('sharing')).click()
-  const end = lecture.endNote(page)
-  const track = lecture.track(page)
-  await expect(track).toBeVisible()
-  await expect(async () => {
+test('no key press is lost while a run loads or an animation plays', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
+  await presentOwnLecture(page, 3)
+  for (let i = 0; i < 4; i++) await page.keyboard.press('ArrowRight')
+  await expectScreen(page, OWN_SCREENS[6])
+  for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowLeft')
+  await expectScreen(page, OWN_SCREENS[3])
+})
+
+test('every kind of screen survives a reload, in presenter mode', async ({ page }) => {
+  await presentOwnLecture(page)
+  for (const screen of OWN_SCREENS) {
+    await expectScreen(page, screen)
+    await page.reload()
+    await expect(page.locator('[data-mode="presenter"]')).toBeAttached()
+    await expectScreen(page, screen)
     await page.keyboard.press('ArrowRight')
-    await expect(end).toBeVisible({ timeout: 300 })
-  }).toPass()
-  const { url, narration } = { url: page.url(), narration: await common.narration(page).innerText() }
+  }
+})
+
+test('an optional stop can be opened or ticked, and a false headline is not shown', async ({ page }) => {
+  await openLectureFile(page, OWN_LECTURE)
+  await lecture.optionalStops(page).click()
+  await lecture.stop(page, 'Extra ring').click()
+  await expectScreen(page, 'An optional screen')
+  const join = await modelOf('chord-join-50')
+  await pressThrough(page, 'ArrowRight', [join.narrationAt(join.stepOf('adopt(44, 50)')), 'Node 50 has crashed'])
+  await pressThrough(page, 'ArrowLeft', ['After the join'])
+
+  await page.goBack()
+  await lecture.optionalStops(page).click()
+  await lecture.include(page, 'Extra ring').check()
+  await lecture.start(page).click()
+  await pressThrough(page, 'ArrowRight', [...OWN_SCREENS.slice(1, 4), 'An optional screen'])
+})
+
+test('the lecture carries on after single messages, All messages mode, an action and a changed page', async ({
+  page,
+}) => {
+  const main = page.locator('main')
+  await presentOwnLecture(page, 3)
+  await page.keyboard.press('Shift+ArrowRight')
+  await expect(main).toHaveAttribute('data-step', '1')
+  await pressThrough(page, 'ArrowRight', ['After the join'])
+
+  await page.keyboard.press('b')
   await page.keyboard.press('ArrowRight')
+  await expect(main).toHaveAttribute('data-step', String((await modelOf('chord-join-50')).stepOf('adopt(44, 50)') + 1))
+  await page.keyboard.press('End')
+  await pressThrough(page, 'ArrowRight', ['Node 50 has crashed'])
+
+  await pressThrough(page, 'ArrowLeft', ['After the join'])
+  await page.locator('[data-stage] [data-node="20"]').first().click({ button: 'right' })
+  await common.crashItem(page).click()
+  await expect(page.locator('[data-branch="1"]').first()).toBeAttached()
+  await page.keyboard.press('End')
+  await pressThrough(page, 'ArrowRight', OWN_SCREENS.slice(4, 7))
+
+  await page.keyboard.press('Escape')
+  await actions.addNode(page).click()
+  await expect(plainNarration(page)).not.toHaveText('First page screen')
+  await pressThrough(page, 'ArrowRight', ['Second page screen'])
+  await keySteps.goTo(page, 1).click()
+  await expectScreen(page, 'First page screen')
+})
+
+test('a shared link opens the overview, and an invalid file or link is refused with the path of the field', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  await openLectureFile(page, OWN_LECTURE)
+  await lecture.share(page).click()
+  await expect(common.infoNotices(page)).toBeVisible()
+  const other = await context.newPage()
+  await other.goto(await page.evaluate(() => navigator.clipboard.readText()))
+  await expect(other.getByRole('heading', { level: 1 })).toHaveText(OWN_LECTURE.title)
+
+  const withStops = (stops) => ({ ...OWN_LECTURE, title: 'Invalid', sections: [{ title: 'S', stops }] })
+  await chooseLectureFile(page, withStops([{ title: 'A', scenario: 'chord-nothing' }]))
+  await expect(common.errorNotices(page)).toContainText('sections[0].stops[0].scenario')
+  await chooseLectureFile(page, withStops(Array(201).fill({})))
+  await expect(common.errorNotices(page)).toContainText('201')
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(OWN_LECTURE.title)
+  await setHash(other, `/lecture/~${compressForUrl(withStops([{ title: 5 }]))}`)
+  await expect(common.errorNotices(other)).toContainText('sections[0].stops[0].title')
+})
+
+test('a position that an earlier version has stored is ignored', async ({ page }) => {
+  const state = { lecture: 'lecture-1', stops: [{ path: '/chord/chord-join-50', question: 'Old' }], at: 0, beat: 0 }
+  await page.addInitScript((text) => sessionStorage.setItem('clusterscope.lecture', text), JSON.stringify({ state }))
+  await open(page, '#/chord/chord-join-50')
   await page.keyboard.press('ArrowRight')
-  await expect(common.narration(page)).toHaveText(narration)
-  expect(page.url()).toBe(url)
-  await page.keyboard.press('ArrowLeft')
-  await expect(end).toHaveCount(0)
+  await expect(page.locator('main')).toHaveAttribute('data-step', '1')
 })

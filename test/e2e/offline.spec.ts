@@ -54,3 +54,9 @@ test('after one visit, the parts that load on demand work without a network', as
     }
   })
 })
+
+test('after one visit, a built-in lecture opens without a network', async ({ page }) => {
+  await visitThenGoOffline(page)
+  await open(page, '#/lecture-2')
+  await expect(page.locator('main')).toHaveAttribute('data-lecture', 'lecture-2')
+})

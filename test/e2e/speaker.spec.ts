@@ -1,11 +1,10 @@
 import type { Page } from '@playwright/test'
-import { directoryPageKeySteps } from '../../src/labs/chord/pages/directory/keySteps.ts'
 import { EXPORT_COMMAND, exporting } from './locators/exporting.ts'
 import { lecture, speakerView } from './locators/presenting.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { findLayoutProblems } from './support/layoutProblems.ts'
-import { questionAt } from './support/lectures.ts'
+import { expectScreen, OWN_LECTURE, openLectureFile } from './support/lectures.ts'
 import { modelOf, plainNarration } from './support/model.ts'
 import { expectStep } from './support/stepping.ts'
 
@@ -104,22 +103,42 @@ test('the speaker window follows the presentation window and can control it', as
   })
 })
 
-test('at a lecture page, the speaker window shows its notes and the progress against the schedule', async ({
+test('in the user’s own lecture, the speaker window shows the notes, the question and the next screen', async ({
   page,
   context,
 }) => {
-  await open(page, '#/lecture-1')
-  await lecture.stop(page, questionAt('directory')).click()
-  await expect(page).toHaveURL(/directory/)
+  await openLectureFile(page, OWN_LECTURE)
+  await lecture.start(page).click()
+  await expectScreen(page, 'Joining')
   const opening = context.waitForEvent('page')
   await page.keyboard.press('s')
   const speaker = await opening
+  const [notes, mirror, next] = [speakerView.notes, speakerView.mirror, speakerView.nextMirror].map((of) => of(speaker))
   await expect(speakerView.onTime(speakerView.clock(speaker))).toBeVisible()
   await speakerView.plannedMinutes(speaker).fill('600')
   await speaker.keyboard.press('Enter')
+  await expectScreen(mirror, 'Joining')
+  await expectScreen(next, 'Before the join')
+
   await speaker.keyboard.press('ArrowRight')
-  await expect(speakerView.notes(speaker)).toContainText(directoryPageKeySteps.beats[1].notes)
+  await expect(notes).toContainText('Who changes first?')
+  await expect(notes).toContainText('Node 50 does.')
+  await expectScreen(mirror, 'Before the join')
+  await expectScreen(next, 'Still before the join')
   await expect(speakerView.minutesAhead(speakerView.clock(speaker))).toBeVisible()
+
+  for (const [shown, following] of [
+    ['Still before the join', 'After the join'],
+    ['After the join', 'Node 50 has crashed'],
+    ['Node 50 has crashed', 'Costs'],
+    ['Costs', 'First page screen'],
+    ['First page screen', 'Second page screen'],
+  ]) {
+    await speaker.keyboard.press('ArrowRight')
+    await expectScreen(mirror, shown)
+    await expectScreen(next, following)
+  }
+  await expect(notes).toContainText('Notes on a page.')
   await speaker.keyboard.press('r')
   await expect(speakerView.qrDialog(page)).toBeVisible()
   await speaker.close()

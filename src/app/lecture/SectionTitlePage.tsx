@@ -1,12 +1,18 @@
 import type { PageRoute } from '../../store/view.ts'
+import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardShortcuts.ts'
 import { PresenterFrame } from '../presenter/PresenterFrame.tsx'
+import { stepThroughLecture } from './lectureStore.ts'
 import styles from './SectionTitlePage.module.css'
 
 /** A longer list of stops is split into two columns. */
 const MAX_STOPS_IN_ONE_COLUMN = 10
 
+/** A title screen has nothing to play, so Space continues the lecture. */
+const STEP_HANDLERS = { play: () => stepThroughLecture(1) }
+
 /** The title screen of a section. It tells the class the topic and the stops that follow. */
 export function SectionTitlePage({ page }: { page: Extract<PageRoute, { kind: 'section' }> }) {
+  useTimelineKeyboardShortcuts(STEP_HANDLERS)
   const { lecture } = page
   const section = lecture.sections[page.section]
   const presented = lecture.sections.filter((other) => other === section || other.stops.some((stop) => !stop.optional))

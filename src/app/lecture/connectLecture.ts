@@ -64,7 +64,9 @@ function followCursor(): void {
   const { screen, isLoading } = useLecture.getState()
   const keySteps = opened && lectureKeyStepsOf(opened)
   if (opened === undefined || keySteps === undefined || screen?.stop === undefined) return
-  if (isLoading || opened.branch > 0 || usePlayer.getState().targetKeyStep !== undefined) return
+  const { targetKeyStep = opened.cursor } = usePlayer.getState()
+  // An animation passes through other steps on its way to a key step.
+  if (isLoading || opened.branch > 0 || targetKeyStep !== opened.cursor) return
   const { beats } = keySteps.stop
   const located = keyStepsOfRun(opened)
   const reached = located.findLast(({ step }) => step <= opened.cursor) ?? located[0]

@@ -36,13 +36,18 @@ export function presentLecture(lecture: LectureDocument, screen = listLectureScr
 }
 
 /**
- * Shows one screen in presenter mode, without animation and without a history entry. Resolves when the screen is
- * completely drawn, and rejects if it cannot be shown.
+ * Shows one screen in presenter mode, without animation and without a history entry. Resolves to an error message if
+ * the screen cannot be shown.
  */
-export async function showLectureScreen(lecture: LectureDocument, screen: LectureScreen): Promise<void> {
+export function jumpToLectureScreen(lecture: LectureDocument, screen: LectureScreen): Promise<string | undefined> {
   selectLecture(lecture)
   useView.getState().present(true)
-  const problem = await showScreen(screen)
+  return showScreen(screen)
+}
+
+/** Like `jumpToLectureScreen`, but resolves when the screen is completely drawn, and rejects if it cannot be shown. */
+export async function showLectureScreen(lecture: LectureDocument, screen: LectureScreen): Promise<void> {
+  const problem = await jumpToLectureScreen(lecture, screen)
   if (problem !== undefined) throw new Error(problem)
   await waitUntilScreenIsDrawn(() => useLecture.getState().screen === screen)
 }

@@ -1,7 +1,7 @@
 import type { LectureDocument, LectureScreen } from '../../engine/lecture/lecture.ts'
 import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { hasScreen } from './lectureScreens.ts'
-import { showLectureScreen } from './presentLecture.ts'
+import { jumpToLectureScreen } from './presentLecture.ts'
 
 export interface LecturePreviewMessage {
   readonly kind: 'lecture-preview'
@@ -17,8 +17,7 @@ export function receivePreviewScreens(): () => void {
   const stop = listenToWindow({
     message: ({ data, origin, source }: MessageEvent<LecturePreviewMessage | undefined>) => {
       if (source !== window.parent || origin !== location.origin || data?.kind !== 'lecture-preview') return
-      // A screen that cannot be shown displays its own error notice.
-      if (hasScreen(data.lecture, data.screen)) showLectureScreen(data.lecture, data.screen).catch(() => undefined)
+      if (hasScreen(data.lecture, data.screen)) void jumpToLectureScreen(data.lecture, data.screen)
     },
   })
   window.parent.postMessage({ kind: 'lecture-preview-ready' }, '/')

@@ -1,4 +1,3 @@
-import { lectures } from '../../../src/app/lecture/lectures.ts'
 import { loadLabWithContents } from '../../../src/app/shell/labLoaders.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
 import type { LabWithContents } from '../../../src/labs/lab.ts'
@@ -6,6 +5,7 @@ import { LABS } from '../../../src/labs/registry.ts'
 import { findStepByEventHash } from '../../../src/store/url/eventHash.ts'
 import { type ParsedLink, parseLink } from '../../../src/store/url/link.ts'
 import { resolveLink } from '../../../src/store/url/resolveLink.ts'
+import { LECTURE_IDS } from '../../support/lectures.ts'
 import { publicScenario, withPublicFiles } from '../../support/scenarios.ts'
 import { checkLabPage } from './labPages.ts'
 import { linksOf } from './links.ts'
@@ -34,7 +34,7 @@ export async function checkAppUrls(page: Page): Promise<string[]> {
 
 /** Tries the routes in the app's order: the home page, a lecture, a page of a lab, and a run. */
 async function checkAppPath(path: string): Promise<readonly string[]> {
-  if (path === '/' || lectures.some(({ id }) => path === `/${id}`)) return []
+  if (path === '/' || LECTURE_IDS.includes(path.slice(1))) return []
   const [, labId, pageId = '', ...rest] = path.split('/')
   const named = LABS.find(({ id }) => id === labId)
   if (named === undefined) return ['no such lab']

@@ -22,9 +22,14 @@ export const presenter = {
 }
 
 export const lecture = {
-  start: button('Start'),
-  stop: (scope: Scope, question: string) => scope.getByRole('button', { name: question }),
-  track: byRole('region', 'Lecture navigation'),
+  start: button('Present'),
+  resume: button(/^Continue at screen/),
+  share: button('Share'),
+  stop: (scope: Scope, title: string) => scope.getByRole('button', { name: title }).first(),
+  optionalStops: byText(/\d optional stop/),
+  include: (scope: Scope, title: string) => scope.getByRole('checkbox', { name: title }),
+  topicLine: (scope: Scope) => scope.locator('[data-topic-line]'),
+  sectionTitle: (scope: Scope) => scope.locator('main[data-section] h1'),
   endNote: byText('End of the lecture'),
 }
 

@@ -1,20 +1,31 @@
 import { describe, expect, test } from 'vitest'
 import {
   buildSpeakerOutline,
-  findNextKeyStepOrLectureItem,
+  describeNextScreen,
   type PresentationState,
 } from '../../../src/app/lecture/speaker/presentationState.ts'
 import {
-  computeKeyStepProgress,
+  computeScreenProgress,
   computeTimeAheadOfSchedule,
   formatElapsedTime,
   formatTimeAheadOfSchedule,
 } from '../../../src/app/lecture/speaker/schedule.ts'
 
 const keyStep = (step: number, claim: string) => ({ step, beat: { at: claim, claim, check: [] } })
-const stops = ['one', 'two', 'three'].map((name) => ({ path: `/chord/${name}`, question: `${name}?` }))
+const stop = (title: string, count: number, optional = false) => ({
+  title,
+  optional,
+  beats: Array.from({ length: count }, (_, i) => ({ at: 'start', claim: `${title} ${i}`, check: [] })),
+})
+const lecture = {
+  title: 'Lecture',
+  sections: [
+    { title: 'A', stops: [stop('one', 3), stop('extra', 2, true), stop('two', 2)] },
+    { title: 'B', stops: [stop('three', 1)] },
+  ],
+}
 
-const shown = (cursor: number, lecture?: PresentationState['lecture']): PresentationState => ({
+const shown = (cursor: number, position?: PresentationState['position']): PresentationState => ({
   title: 'join(50)',
   link: undefined,
   ahead: undefined,
@@ -27,38 +38,40 @@ const shown = (cursor: number, lecture?: PresentationState['lecture']): Presenta
     keyStep(9, 'The ring is whole.'),
   ],
   claim: undefined,
-  lecture,
+  position,
 })
-const inLecture = (at: number) => ({ lecture: 'lecture-1', stops, at, beat: 0 })
+const followedBy = (next) => ({ id: 'lecture', screen: { section: 0, stop: 0, keyStep: 1 }, next })
 
 describe('the preview in the speaker window', () => {
   test.each([
-    [0, inLecture(0), { kind: 'beat', words: '50 has its successor: *58*.' }],
-    [8, inLecture(0), { kind: 'beat', words: 'The ring is whole.' }],
-    [9, inLecture(0), { kind: 'stop', words: 'two?' }],
-    [9, inLecture(2), undefined],
-    [9, undefined, undefined],
-  ])('shows the next item at step %i', (cursor, lecture, next) => {
-    expect(findNextKeyStepOrLectureItem(shown(cursor, lecture))).toEqual(next)
+    ['a run', shown(0), '50 has its successor: *58*.'],
+    ['a run between key steps', shown(8), 'The ring is whole.'],
+    ['the end of a run', shown(9), undefined],
+    ['a lecture', shown(9, followedBy({ section: 0, stop: 2, keyStep: 0 })), 'two 0'],
+    ['the end of a section', shown(9, followedBy({ section: 1 })), expect.stringMatching(/B$/)],
+    ['the end of a lecture', shown(0, followedBy(undefined)), undefined],
+    ['a changed run in a lecture', { ...shown(8, followedBy({ section: 1 })), ahead: 'link' }, 'The ring is whole.'],
+  ])('describes the next screen in %s', (_, state, next) => {
+    expect(describeNextScreen(state, lecture)).toEqual(next)
   })
 
-  test('the outline lists short names of the key steps, followed by the next stop', () => {
-    expect(buildSpeakerOutline(shown(8, inLecture(0))).map(({ name, tense }) => [name, tense])).toEqual([
+  test('the outline lists short names of the key steps, followed by the next default stop', () => {
+    expect(
+      buildSpeakerOutline(shown(8, followedBy(undefined)), lecture).map(({ name, tense }) => [name, tense]),
+    ).toEqual([
       ['50 wants to join', 'past'],
       ['50 has its successor', 'now'],
       ['The ring is whole', 'future'],
-      ['two?', 'future'],
+      ['two', 'future'],
     ])
   })
 })
 
 describe('the schedule', () => {
-  const keyStepCountAt = (path: string) => ({ '/chord/one': 5, '/chord/two': 3 })[path] ?? 0
-
-  test('a stop without key steps counts as one step, and the current key step is not yet done', () => {
-    expect(computeKeyStepProgress(shown(0, inLecture(1)), keyStepCountAt)).toEqual({ done: 5, all: 9 })
-    expect(computeKeyStepProgress(shown(9, inLecture(1)), keyStepCountAt)).toEqual({ done: 7, all: 9 })
-    expect(computeKeyStepProgress(shown(9), keyStepCountAt)).toBeUndefined()
+  test('the progress counts the default screens before the current one', () => {
+    expect(computeScreenProgress(lecture, { section: 0 })).toEqual({ done: 0, all: 8 })
+    expect(computeScreenProgress(lecture, { section: 0, stop: 1, keyStep: 1 })).toEqual({ done: 4, all: 8 })
+    expect(computeScreenProgress(lecture, { section: 1, stop: 0, keyStep: 0 })).toEqual({ done: 7, all: 8 })
   })
 
   const minutes = (count: number) => count * 60_000
@@ -70,7 +83,7 @@ describe('the schedule', () => {
     { after: 45, done: 75, first: 50, ahead: 0 },
     { after: 0, done: 100, first: 100, ahead: 0 },
   ])(
-    '$done of 100 key steps after $after of 90 minutes, starting at $first, is $ahead minutes ahead',
+    '$done of 100 screens after $after of 90 minutes, starting at $first, is $ahead minutes ahead',
     ({ after, done, first, ahead }) => {
       expect(computeTimeAheadOfSchedule(minutes(after), minutes(90), { done, all: 100 }, first)).toBe(minutes(ahead))
     },

@@ -1,0 +1,19 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { PAGE_FACT_LOADERS } from '../../src/experiments/pageFacts.ts'
+import { readLecture } from '../../src/protocols/readLecture.ts'
+import { publicScenarioNames, publicText } from './scenarios.ts'
+
+const FOLDER = new URL('../../public/lectures/', import.meta.url)
+
+export const LECTURE_IDS = readdirSync(FOLDER).map((file) => file.replace('.json', ''))
+
+/** Reads a built-in lecture, with the key steps of every stop. */
+export async function publicLecture(id: string) {
+  const read = await readLecture(readFileSync(new URL(`${id}.json`, FOLDER), 'utf8'), {
+    scenarios: publicScenarioNames,
+    pages: Object.keys(PAGE_FACT_LOADERS),
+    loadKeySteps: async (name) => JSON.parse(publicText(name)).beats,
+  })
+  if (!read.ok) throw new Error(JSON.stringify(read.errors))
+  return read.lecture
+}
