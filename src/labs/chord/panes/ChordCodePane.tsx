@@ -6,7 +6,7 @@ import { useView } from '../../../store/view.ts'
 import { CodePane } from '../../../ui/panes/CodePane.tsx'
 
 /** Presenter mode has space to show these procedures together, as CS162 slide 14 does. */
-const STABILIZATION_PROCEDURES = ['stabilize', 'notify']
+const STABILIZATION_PROCEDURES = ['stabilize', 'pred', 'notify']
 
 /** The pseudocode. Before the first step, it shows the procedure that the run begins with. */
 export function ChordCodePane() {

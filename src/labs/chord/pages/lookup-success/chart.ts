@@ -12,7 +12,7 @@ export function buildLookupSuccessChart(curves: readonly LookupSuccessCurve[]): 
   const crashedLabel = `Crashed nodes (of ${SUCCESS_CURVE_NODES.toLocaleString('en')})`
   return {
     title: 'Correct lookups before any repair',
-    x: { label: crashedLabel, scale: 'linear', from: 0, to: 90, text: formatPercent },
+    x: { label: crashedLabel, scale: 'linear', from: 0, to: Math.max(...CRASHED_PERCENTAGES), text: formatPercent },
     y: { label: 'Correct lookups', scale: 'linear', from: 0, to: 100, text: formatPercent },
     curves: curves.toReversed().map(
       ({ successors, correctPercentages }, i): ChartCurve => ({
