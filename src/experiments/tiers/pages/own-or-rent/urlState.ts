@@ -17,7 +17,7 @@ export const OWN_OR_RENT_CHARTS = {
 } as const
 
 export interface OwnOrRentSettings extends CapacityPlan {
-  /** The figure to show in presenter mode, which has space for only one. The normal page shows all of them. */
+  /** The main figure. Outside presenter mode, the break-even chart and the layers also appear beside the load. */
   readonly show: keyof typeof OWN_OR_RENT_CHARTS
 }
 

@@ -44,10 +44,9 @@ export function OwnOrRentPage(props: LabPageProps) {
   const [settings, set] = usePageState(props, ownOrRentUrlCodec)
   const presenting = useView((view) => view.presenting)
   const choose = (name: LoadPresetName) => set({ load: LOAD_PRESETS[name], owned: 'peak' })
-  const { load } = settings
+  const { load, show } = settings
   const costs = computeCapacityCosts(settings)
   const span = periodOfLoadProfile(load).name
-  const show = presenting ? settings.show : 'load'
   const showsCosts = show === 'load' || show === 'even'
   const sentences = {
     load: describeLoadProfile(load, costs),
@@ -80,7 +79,7 @@ export function OwnOrRentPage(props: LabPageProps) {
       table={<OwnOrRentTables load={load} owned={costs.owned} />}
       tools={
         <>
-          {presenting && (
+          {(presenting || show !== 'load') && (
             <SegmentedControl
               label="Chart"
               options={OWN_OR_RENT_CHARTS}
@@ -110,7 +109,7 @@ export function OwnOrRentPage(props: LabPageProps) {
         </>
       }
       sidebar={showsCosts && <OwnOrRentSidebar plan={settings} costs={costs} onChange={set} />}
-      footer={!presenting && <CloudServiceModelsFigure />}
+      footer={!presenting && show !== 'layers' && <CloudServiceModelsFigure />}
     />
   )
 }

@@ -44,7 +44,7 @@ export function SoftwareStacksPage(props: LabPageProps) {
       table={<SoftwareStacksTables selection={selection} />}
       tools={
         <>
-          <div className={styles.actions} data-aside>
+          <div className={styles.actions}>
             <Button
               onClick={() => setRemoved(isRemoved ? without.filter((item) => item !== part) : [...without, part])}
             >
