@@ -25,4 +25,12 @@ export const DATABASE_WORKLOAD_FIELDS = {
   rate_mb_s: workloadField('Transfer rate (MB/s)', 0.1, 1e6, 100),
 }
 
-export const databaseWorkloadUrlCodec = createUrlCodecFromFields<DatabaseUpdateWorkload>(DATABASE_WORKLOAD_FIELDS)
+interface SequentialAccessPageState extends DatabaseUpdateWorkload {
+  /** Set if the page shows two bars for the current setting, instead of the chart. */
+  readonly show: 'bars' | undefined
+}
+
+export const databaseWorkloadUrlCodec = createUrlCodecFromFields<SequentialAccessPageState>({
+  ...DATABASE_WORKLOAD_FIELDS,
+  show: { default: undefined, parse: (text) => (text === 'bars' ? text : undefined), format: (show) => show },
+})

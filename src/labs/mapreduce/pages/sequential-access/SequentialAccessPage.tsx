@@ -11,12 +11,14 @@ import {
   DATABASE_WORKLOAD_FIELDS,
   databaseWorkloadUrlCodec,
 } from '../../../../experiments/mapreduce/pages/scan/urlState.ts'
+import { useView } from '../../../../store/view.ts'
 import { ChartPanel } from '../../../../ui/chart/ChartPanel.tsx'
 import { formatChartNumber } from '../../../../ui/chart/chartModel.ts'
 import { PageNarration } from '../../../../ui/narration/Narration.tsx'
 import { formatByteSize, formatLargeNumber, formatReadableDuration } from '../../../../ui/page/formatQuantities.ts'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
+import { AccessTimeBars } from './AccessTimeBars.tsx'
 import { buildAccessTimeChart } from './chart.ts'
 import { describeAccessTimes } from './comparisonText.ts'
 import styles from './SequentialAccessPage.module.css'
@@ -27,6 +29,7 @@ import styles from './SequentialAccessPage.module.css'
  */
 export function SequentialAccessPage(props: LabPageProps) {
   const [update, set] = usePageState(props, databaseWorkloadUrlCodec, 'silent')
+  const isPresenting = useView((view) => view.presenting)
   const chart = useMemo(() => buildAccessTimeChart(update), [update])
   const { records, bytes, seek_ms, rate_mb_s, percent } = update
   const all = formatByteSize(records * bytes)
@@ -45,15 +48,27 @@ export function SequentialAccessPage(props: LabPageProps) {
         <p className={styles.note}>
           {formatLargeNumber(records)} records, {all} in total, on one disk.
         </p>
+        <label className={styles.showBars}>
+          <input
+            type="checkbox"
+            checked={update.show === 'bars'}
+            onChange={({ target }) => set({ show: target.checked ? 'bars' : undefined })}
+          />
+          Compare the two times as bars
+        </label>
       </form>
       <div className={styles.result} data-percent={percent}>
         <PageNarration sentence={[describeAccessTimes(update).join(' ')]} />
-        <ChartPanel
-          chart={chart}
-          height={380}
-          fileName="seek-against-scan"
-          choice={{ x: percent, choose: (to) => set({ percent: to }) }}
-        />
+        {update.show === 'bars' ? (
+          <AccessTimeBars update={update} />
+        ) : (
+          <ChartPanel
+            chart={chart}
+            height={isPresenting ? 250 : 380}
+            fileName="seek-against-scan"
+            choice={{ x: percent, choose: (to) => set({ percent: to }) }}
+          />
+        )}
         <table className={styles.methods} data-aside>
           <tbody>
             <tr data-way="seek">
