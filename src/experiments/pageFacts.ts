@@ -17,6 +17,8 @@ export const PAGE_FACT_LOADERS: Readonly<Record<string, () => Promise<PageFacts>
   'mesos/sharing': async () => (await import('./mesos/pages/sharing/facts.ts')).getClusterSharingFacts,
 
   // MapReduce
+  'mapreduce/blocks': async () => (await import('./mapreduce/pages/blocks/storedFile.ts')).computeStoredFileFacts,
+  'mapreduce/scale-out': async () => (await import('./mapreduce/pages/scale-out/jobTimes.ts')).computeScaleOutFacts,
   'mapreduce/scan': async () => (await import('./mapreduce/pages/scan/facts.ts')).computeSequentialAccessFacts,
 
   // Cloud computing and concurrency

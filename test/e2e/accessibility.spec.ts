@@ -92,6 +92,7 @@ const pages: readonly (readonly [place: string, done: string | ((page: Page) => 
   ['#/tiers/rent/owned=60', '[data-value="rent"]'],
   ['#/tiers/deluge', '[data-page="tiers/deluge"] dd[data-value]'],
   ['#/tiers/stacks/part=sql&without=mr', '[data-stack]'],
+  ['#/mapreduce/blocks', '[data-diagram="blocks"]'],
   ['#/mapreduce/scan', '[data-way="scan"]'],
   ['#/mapreduce/result/declaration/plain/people', '[data-holds="true"]'],
   [

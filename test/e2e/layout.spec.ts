@@ -291,6 +291,8 @@ const pages = [
   '#/tiers/deluge',
   '#/tiers/stacks/part=mesos&without=mr',
   '#/mapreduce/scan',
+  '#/mapreduce/scale-out',
+  '#/mapreduce/blocks',
   '#/mapreduce/result/declaration/plain/people',
   `#/mapreduce/result/~${compressForUrl({ v: 1, name: 'Inverted index', pairs: [[0, 'rose', 'd1, d2']] })}`,
 ]

@@ -100,6 +100,22 @@ export const mapReduceScenariosAndPages = (experiments: (hint: string) => LabPag
       loadKeySteps: async () => (await import('./pages/sequential-access/keySteps.ts')).sequentialAccessKeySteps,
     },
     {
+      id: 'scale-out',
+      title: 'Scale out',
+      hint: 'The same job on 1 to 16 machines',
+      load: async () => (await import('./pages/scale-out/ScaleOutPage.tsx')).ScaleOutPage,
+      drawThumbnail: async (urlState, size) =>
+        (await import('./pages/barThumbnails.tsx')).drawScaleOutThumbnail(urlState, size),
+    },
+    {
+      id: 'blocks',
+      title: 'HDFS: a file in 64 MB blocks',
+      hint: 'Blocks, replicas and record append in their real sizes',
+      load: async () => (await import('./pages/blocks/StoredFilePage.tsx')).StoredFilePage,
+      drawThumbnail: async (urlState, size) =>
+        (await import('./pages/barThumbnails.tsx')).drawStoredFileThumbnail(urlState, size),
+    },
+    {
       id: 'result',
       title: 'Word counts for a whole text',
       hint: 'Every word, its count and where it occurs',

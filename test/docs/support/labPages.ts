@@ -1,5 +1,7 @@
 import { directoryPageUrlCodec } from '../../../src/experiments/chord/pages/directory/directoryState.ts'
 import { lookupSuccessUrlCodec } from '../../../src/experiments/chord/pages/lookup-success/urlState.ts'
+import { storedFileUrlCodec } from '../../../src/experiments/mapreduce/pages/blocks/storedFile.ts'
+import { scaleOutUrlCodec } from '../../../src/experiments/mapreduce/pages/scale-out/jobTimes.ts'
 import { mesosDesignUrlCodec } from '../../../src/experiments/mesos/pages/design/urlState.ts'
 import { schedulersUrlCodec } from '../../../src/experiments/mesos/pages/schedulers/urlState.ts'
 import { dhtComparisonUrlCodec } from '../../../src/experiments/overlays/pages/compare/urlState.ts'
@@ -18,6 +20,8 @@ const PARSERS: Readonly<Record<string, (rest: string) => { readonly errors: read
   'chord/directory': directoryPageUrlCodec.parse,
   'chord/lookup-success': lookupSuccessUrlCodec.parse,
   'mesos/design': mesosDesignUrlCodec.parse,
+  'mapreduce/blocks': storedFileUrlCodec.parse,
+  'mapreduce/scale-out': scaleOutUrlCodec.parse,
   'mesos/four': schedulersUrlCodec.parse,
   'overlays/compare': dhtComparisonUrlCodec.parse,
   'raft/figure-8': figure8UrlCodec.parse,

@@ -97,3 +97,5 @@ export const scan = {
   seekField: (scope: Scope) => scope.getByLabel('Seek time (ms)'),
   seekError: (scope: Scope) => scope.getByText('Enter a number from 0.001 to 1,000.'),
 }
+
+export const diagramToggles = { shuffle: (page: Page) => page.getByRole('checkbox', { name: 'Shuffle diagram' }) }

@@ -1,6 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { sequentialAccessKeySteps } from '../../../src/labs/mapreduce/pages/sequential-access/keySteps.ts'
 
 /** Terms from the MapReduce slides of lecture 2 (Extreme Computing), by the subject of the slide. */
 const SLIDE_TERMS = {
@@ -30,8 +29,14 @@ function scenarioHeadlines(): string[] {
     .map(({ claim }) => claim)
 }
 
+function lectureHeadlines(): string[] {
+  const { sections } = JSON.parse(readFileSync('public/lectures/lecture-2.json', 'utf8'))
+  const { stops } = sections.find(({ title }) => title === 'MapReduce')
+  return stops.flatMap(({ beats = [] }) => beats).map(({ claim }) => claim)
+}
+
 test('every MapReduce term appears in the headline of a key step', () => {
-  const headlines = [...scenarioHeadlines(), ...sequentialAccessKeySteps.beats.map(({ claim }) => claim)]
+  const headlines = [...scenarioHeadlines(), ...lectureHeadlines()]
   const text = headlines
     .join('\n')
     .replace(/[*[\]]/g, '')

@@ -7,8 +7,10 @@ import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { JobActionBar } from '../../mapreduce/controls/JobActionBar.tsx'
 import { useMapReduceLayers } from '../../mapreduce/controls/useMapReduceLayers.ts'
+import { findDiagramArea } from '../../mapreduce/diagrams/ScaledDiagram.tsx'
 import { HdfsActionBar } from '../controls/HdfsActionBar.tsx'
 import { hdfsMenuItems } from '../controls/menuItems.ts'
+import { HdfsDiagram } from '../diagrams/HdfsDiagram.tsx'
 import { layOutHdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
 import { layOutHdfs } from '../layout/hdfsLayout.ts'
 import { buildHdfsViewModel } from '../model/hdfsViewModel.ts'
@@ -43,6 +45,9 @@ export function HdfsStage({ opened }: { opened: LoadedRun }) {
   }, [frame, viewModel, blocks, chosen, size, zoom, presenting, layers, slots])
   const world = frame as World<MapReduceState>
   const datanodes = viewModel.racks.flatMap((rack) => rack.datanodes.map(({ name }) => name))
+  const area = findDiagramArea(size, presenting)
+  const kind = (['readPath', 'disks', 'cluster'] as const).find((name) => layers[name])
+  const diagram = area && kind && <HdfsDiagram kind={kind} frame={frame} hdfs={viewModel} area={area} />
   return (
     <StageFigure
       stage={{ ...stage, selected: chosen }}
@@ -51,15 +56,16 @@ export function HdfsStage({ opened }: { opened: LoadedRun }) {
       menuTitle={String}
       menuOf={(id) => hdfsMenuItems(String(id), world, viewModel)}
       staticLayer={
-        frameLayout && (
+        diagram ??
+        (frameLayout && (
           <HdfsFigure
             drawing={frameLayout}
             selected={chosen}
             down={[MAPREDUCE_CLIENT, NAMENODE].filter((address) => frame.status(address) !== 'up')}
           />
-        )
+        ))
       }
-      messages={frameLayout?.messages}
+      messages={diagram ? undefined : frameLayout?.messages}
       tableView={<HdfsTable model={viewModel} />}
       showActionsOnPhone={!hasJob}
       actions={<Actions world={world} selected={chosen} />}

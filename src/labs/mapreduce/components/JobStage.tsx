@@ -15,6 +15,8 @@ import { useStage } from '../../../ui/stage/useStage.ts'
 import { JobActionBar } from '../controls/JobActionBar.tsx'
 import { mapReduceNodeActions } from '../controls/nodeActions.ts'
 import { useMapReduceLayers } from '../controls/useMapReduceLayers.ts'
+import { JobDiagram } from '../diagrams/JobDiagram.tsx'
+import { findDiagramArea } from '../diagrams/ScaledDiagram.tsx'
 import { useFollowedWord } from '../follow-word/useFollowedWordEvents.ts'
 import type { JobContentKind } from '../layout/columnWidths.ts'
 import { layOutJobFigureAtStep } from '../layout/jobFrameLayout.ts'
@@ -37,7 +39,8 @@ function contentKindOf({ job, input }: MapReduceConfig): JobContentKind {
 }
 
 /** Shows a job as columns, from the input splits to the output files. */
-export function JobStage({ opened: { frame, scenario, recording, length } }: { opened: LoadedRun }) {
+export function JobStage({ opened }: { opened: LoadedRun }) {
+  const { frame, scenario, recording, length } = opened
   const stage = useStage(useMapReduceLayers().layers)
   const { size, zoom, presenting, selected, chosen: selectedByUser, layers } = stage
   const hasNodes = layers.nodes
@@ -77,6 +80,9 @@ export function JobStage({ opened: { frame, scenario, recording, length } }: { o
   const ids = [MAPREDUCE_CLIENT, NAMENODE, MAPREDUCE_MASTER, ...listWorkerNames(world)].filter(
     (id) => world.status(id) !== undefined,
   )
+  const area = findDiagramArea(size, presenting)
+  const kind = (['shuffle', 'overview'] as const).find((name) => layers[name])
+  const diagram = area && kind && <JobDiagram kind={kind} opened={opened} area={area} />
   return (
     <StageFigure
       stage={stage}
@@ -85,12 +91,12 @@ export function JobStage({ opened: { frame, scenario, recording, length } }: { o
       ids={ids}
       menuTitle={String}
       menuOf={(id) => mapReduceNodeActions(String(id), world)}
-      staticLayer={frameLayout && <JobFigure drawing={frameLayout} />}
-      messages={frameLayout?.messages}
+      staticLayer={diagram ?? (frameLayout && <JobFigure drawing={frameLayout} />)}
+      messages={diagram ? undefined : frameLayout?.messages}
       tableView={viewModel && <JobTable model={viewModel} />}
       actions={<JobActionBar world={world} selected={selected} />}
     >
-      {size !== undefined && size.width < JOB_STAGE_NARROW_BREAKPOINT_PX && !layers.table && (
+      {size !== undefined && size.width < JOB_STAGE_NARROW_BREAKPOINT_PX && !layers.table && !diagram && (
         <div className={styles.parts} role="group" aria-label="Phase to show">
           {SECTION_BUTTONS.map(({ part: name, label }) => (
             <button

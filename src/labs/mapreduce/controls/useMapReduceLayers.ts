@@ -5,8 +5,9 @@ import { usePlayer } from '../../../store/player/player.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import type { ToggleableFigureLayer } from '../../../ui/stage/ViewMenu.tsx'
+import { type DiagramLayerName, listDiagramLayers } from '../diagrams/diagramLayers.ts'
 
-type StageLayer = ToggleableFigureLayer<'nodes' | 'machines' | 'heartbeats' | 'daemons'>
+type StageLayer = ToggleableFigureLayer<'nodes' | 'machines' | 'heartbeats' | 'daemons' | DiagramLayerName>
 
 interface ShownLayers {
   readonly layers: readonly StageLayer[]
@@ -39,6 +40,7 @@ function selectLayers(
   chosen: boolean | undefined,
 ): ShownLayers {
   const hasJob = (scenario?.config as MapReduceConfig | undefined)?.input !== undefined
+  const diagrams = (showsMachines: boolean) => (scenario ? listDiagramLayers(scenario, showsMachines) : [])
   const machines: StageLayer = {
     name: 'machines',
     label: 'Machines and racks',
@@ -49,11 +51,15 @@ function selectLayers(
       ...(hasJob ? [machines] : []),
       { name: 'heartbeats', label: 'Heartbeats', on: !hasJob },
       { name: 'daemons', label: 'Daemons', on: hasJob },
+      ...diagrams(true),
     ]
     return { layers, showsMachines: true }
   }
   // In Key steps mode, the row of nodes is hidden by default, because the headlines are about the data. It is shown
   // if any headline mentions the master.
   const on = !isInKeySteps || (scenario?.beats ?? []).some(({ claim }) => claim.includes('[master]'))
-  return { layers: [{ name: 'nodes', label: 'Nodes and control messages', on }, machines], showsMachines: false }
+  return {
+    layers: [{ name: 'nodes', label: 'Nodes and control messages', on }, machines, ...diagrams(false)],
+    showsMachines: false,
+  }
 }

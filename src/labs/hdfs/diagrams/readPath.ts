@@ -1,0 +1,57 @@
+import type { Address } from '../../../engine/kernel/role.ts'
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
+
+/** The four messages that read one block, in order. */
+export const READ_PATH_MESSAGES = ['locate', 'located', 'read', 'data'] as const
+export type ReadPathMessageKind = (typeof READ_PATH_MESSAGES)[number]
+
+/** The messages that have been sent so far to read one block. */
+export interface BlockReadPath {
+  readonly reader: Address | undefined
+  /** The datanode that serves the read, or else the first datanode that the namenode has listed. */
+  readonly datanode: Address | undefined
+  readonly block: string | undefined
+  /** The contents of the messages, in the order of `READ_PATH_MESSAGES`. */
+  readonly contents: readonly string[]
+}
+
+const NO_READ: BlockReadPath = { reader: undefined, datanode: undefined, block: undefined, contents: [] }
+
+/** Returns the messages of the most recent block read, up to a frame. */
+export function traceLatestBlockRead({ recording, cursor }: Frame<unknown>): BlockReadPath {
+  let path = NO_READ
+  let operation: string | undefined
+  for (let step = 1; step <= cursor; step++) {
+    for (const id of recording.step(step)?.sent ?? []) {
+      const record = recording.message(id)
+      if (record === undefined) continue
+      const message = record.message as MapReduceMessage
+      if (message.kind === 'locate') {
+        operation = message.reader
+        path = { ...NO_READ, reader: record.from, contents: [`${message.file}, block ${message.index + 1}`] }
+      } else if ('reader' in message && message.reader === operation) path = addMessage(path, message, record.to)
+    }
+  }
+  return path
+}
+
+/** A retry replaces the earlier message of the same kind, and the messages after it. */
+function addMessage(path: BlockReadPath, message: MapReduceMessage, to: Address): BlockReadPath {
+  const endWith = (kind: ReadPathMessageKind, text: string) => [
+    ...path.contents.slice(0, READ_PATH_MESSAGES.indexOf(kind)),
+    text,
+  ]
+  if (message.kind === 'located') {
+    const { block, locations } = message
+    const text = block === null ? 'no such block' : `${block} is on ${locations.join(', ') || 'no datanode'}`
+    return { ...path, block: block ?? undefined, datanode: locations[0], contents: endWith('located', text) }
+  }
+  if (message.kind === 'read') {
+    const text = `${message.block}, bytes ${message.from} to ${message.to - 1}`
+    return { ...path, datanode: to, contents: endWith('read', text) }
+  }
+  if (message.kind !== 'data') return path
+  const text = message.data === null ? 'no such block' : `${message.data.length} bytes of ${message.block}`
+  return { ...path, contents: endWith('data', text) }
+}

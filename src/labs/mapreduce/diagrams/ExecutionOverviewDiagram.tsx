@@ -1,0 +1,164 @@
+import { truncateLabel } from '../../../scene/graphics/fitText.ts'
+import { type PixelRect, type Point, padRect } from '../../../scene/graphics/geometry.ts'
+import type { JobViewModel } from '../model/jobViewModel.ts'
+import { DiagramArrow, type DiagramArrowTone, DiagramBox, DiagramText, divideEvenly } from './diagramParts.tsx'
+import { EXECUTION_STEPS, type ExecutionStep, findLatestExecutionStep, hasReadInputSplit } from './executionSteps.ts'
+import { DiagramReducerSquare } from './pairText.tsx'
+import { ScaledDiagram } from './ScaledDiagram.tsx'
+
+const COLUMNS = {
+  split: { x: 0, width: 180, title: 'Input files' },
+  map: { x: 370, width: 220, title: 'Map phase' },
+  disk: { x: 850, width: 150, title: 'Intermediate files (on local disk)' },
+  reduce: { x: 1230, width: 220, title: 'Reduce phase' },
+  output: { x: 1616, width: 160, title: 'Output files' },
+} as const
+type Column = keyof typeof COLUMNS
+
+const USER_PROGRAM = { x: 0, y: 8, width: 250, height: 68 }
+const MASTER = { x: 815, y: 8, width: 220, height: 68 }
+const SCHEDULE_Y = 122
+const TOP = 180
+
+const leftOf = ({ x, y, height }: PixelRect): Point => ({ x, y: y + height / 2 })
+const rightOf = ({ x, y, width, height }: PixelRect): Point => ({ x: x + width, y: y + height / 2 })
+const centerOf = (column: Column) => COLUMNS[column].x + COLUMNS[column].width / 2
+
+/** Draws the six numbered steps of a job. A step gets its label when the run reaches it. */
+export function ExecutionOverviewDiagram({ job, area }: { job: JobViewModel; area: PixelRect }) {
+  const { maps, reduces, outputs } = job
+  const latest = findLatestExecutionStep(job)
+  const numberOf = (step: ExecutionStep | undefined) => (step ? EXECUTION_STEPS.indexOf(step) + 1 : 0)
+  const toneOf = (step: ExecutionStep, hasHappened: boolean): DiagramArrowTone =>
+    !hasHappened ? 'planned' : step === latest ? 'current' : 'done'
+  const label = (step: ExecutionStep, x: number, y: number, text: string = step) =>
+    numberOf(step) <= numberOf(latest) && (
+      <DiagramText x={x} y={y} anchor="middle" size={32} tone={step === latest ? 'current' : 'strong'}>
+        ({numberOf(step)}) {text}
+      </DiagramText>
+    )
+  const hasReducers = reduces.some(({ worker }) => worker !== undefined)
+  return (
+    <ScaledDiagram area={area} name="overview">
+      {(height) => {
+        const bottom = height - 62
+        const boxAt = (column: Column, row: number): PixelRect => {
+          const count = column === 'reduce' || column === 'output' ? reduces.length : maps.length
+          const { center, size } = divideEvenly(TOP, bottom, count, 14, row)
+          const height = Math.min(size, 84)
+          return { x: COLUMNS[column].x, y: center - height / 2, width: COLUMNS[column].width, height }
+        }
+        const arrow = (from: Column, to: Column, row: number, tone: DiagramArrowTone) => (
+          <DiagramArrow points={[rightOf(boxAt(from, row)), leftOf(boxAt(to, row))]} tone={tone} />
+        )
+        const labelY = (column: Column) => leftOf(boxAt(column, 0)).y - 32
+        return (
+          <>
+            <DiagramBox box={USER_PROGRAM} radius={34} label="User program" />
+            <DiagramBox box={MASTER} radius={34} look="strong" label="Master" />
+            <DiagramArrow
+              points={[rightOf(USER_PROGRAM), leftOf(MASTER)]}
+              tone={toneOf('submit', latest !== undefined)}
+            />
+            <SchedulingArrow column="map" bottom={bottom} tone={toneOf('schedule', numberOf(latest) > 1)} />
+            <SchedulingArrow column="reduce" bottom={bottom} tone={toneOf('schedule', hasReducers)} />
+            {maps.map((map) => (
+              <g key={map.index}>
+                <DiagramBox box={boxAt('split', map.index)} radius={4} look="data" label={`Split ${map.index}`} />
+                {arrow('split', 'map', map.index, toneOf('read', hasReadInputSplit(map)))}
+                <WorkerBox box={boxAt('map', map.index)} task={map} />
+                {arrow('map', 'disk', map.index, toneOf('local write', map.partitions !== undefined))}
+                <DiagramBox box={boxAt('disk', map.index)} radius={4} look={map.partitions ? 'plain' : 'planned'} />
+                {map.partitions?.map(({ records }, reducer) => {
+                  const disk = boxAt('disk', map.index)
+                  const x = divideEvenly(disk.x + 12, disk.x + disk.width - 12, reduces.length, 0, reducer).center
+                  const worker = leftOf(boxAt('reduce', reducer))
+                  const tip = { x: worker.x, y: worker.y + 13 * (map.index - (maps.length - 1) / 2) }
+                  const tone = toneOf('remote read', reduces[reducer]?.pieces[map.index] === 'here')
+                  return (
+                    records > 0 && (
+                      <g key={reducer}>
+                        <DiagramReducerSquare reducer={reducer} x={x} y={leftOf(disk).y} />
+                        <DiagramArrow points={[rightOf(disk), tip]} tone={tone} width={3} />
+                      </g>
+                    )
+                  )
+                })}
+              </g>
+            ))}
+            {reduces.map((reduce) => {
+              const { index } = reduce
+              const isStored = outputs[index]?.status === 'stored'
+              const box = boxAt('reduce', index)
+              return (
+                <g key={index}>
+                  <WorkerBox box={box} task={reduce} />
+                  <DiagramReducerSquare reducer={index} x={centerOf('reduce')} y={box.y - 8} />
+                  {arrow('reduce', 'output', index, toneOf('write', isStored))}
+                  <DiagramBox
+                    box={boxAt('output', index)}
+                    radius={4}
+                    look={isStored ? 'data' : 'planned'}
+                    label={`File ${index}`}
+                  />
+                </g>
+              )
+            })}
+            {label('submit', 480, 14)}
+            {label('schedule', 640, SCHEDULE_Y - 26, 'schedule map')}
+            {hasReducers && label('schedule', 1200, SCHEDULE_Y - 26, 'schedule reduce')}
+            {label('read', 270, labelY('map'))}
+            {label('local write', 726, labelY('map'))}
+            {label('remote read', 1100, TOP - 12)}
+            {label('write', 1538, labelY('reduce'))}
+            {(Object.keys(COLUMNS) as Column[]).map((column) => (
+              <DiagramText key={column} x={centerOf(column)} y={height - 16} anchor="middle" size={28}>
+                {COLUMNS[column].title}
+              </DiagramText>
+            ))}
+          </>
+        )
+      }}
+    </ScaledDiagram>
+  )
+}
+
+/** The arrow from the master to the workers of one phase, with an outline around these workers. */
+function SchedulingArrow({
+  column,
+  bottom,
+  tone,
+}: {
+  column: 'map' | 'reduce'
+  bottom: number
+  tone: DiagramArrowTone
+}) {
+  const { x, width } = COLUMNS[column]
+  const outline = padRect({ x, y: TOP, width, height: bottom - TOP }, 10)
+  const startX = MASTER.x + MASTER.width * (column === 'map' ? 0.35 : 0.65)
+  return (
+    <>
+      <DiagramBox box={outline} look="group" radius={24} />
+      <DiagramArrow
+        tone={tone}
+        points={[
+          { x: startX, y: MASTER.y + MASTER.height },
+          { x: startX, y: SCHEDULE_Y },
+          { x: centerOf(column), y: SCHEDULE_Y },
+          { x: centerOf(column), y: outline.y },
+        ]}
+      />
+    </>
+  )
+}
+
+function WorkerBox({
+  box,
+  task: { worker, down },
+}: {
+  box: PixelRect
+  task: { worker: string | undefined; down: boolean }
+}) {
+  const look = worker === undefined ? 'planned' : down ? 'failed' : 'plain'
+  return <DiagramBox box={box} look={look} label={`Worker ${truncateLabel(worker ?? '', 5)}`} />
+}

@@ -1,0 +1,29 @@
+import type { ReactNode } from 'react'
+import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { DIAGRAM_WIDTH, ScaledDiagram } from './ScaledDiagram.tsx'
+
+const PHONE_WIDTH_PX = 560
+/** On a phone, a diagram is laid out narrower, so that its text stays readable. */
+const NARROW_DIAGRAM_WIDTH = 760
+const MARGIN_PX = 4
+
+interface PageDiagramProps {
+  readonly size: ElementSize
+  readonly name: string
+  /** The accessible name of the picture. */
+  readonly label: string
+  readonly children: (size: ElementSize) => ReactNode
+}
+
+/** A diagram that fills the figure area of a page. */
+export function HadoopPageDiagram({ size, name, label, children }: PageDiagramProps) {
+  const width = size.width < PHONE_WIDTH_PX ? NARROW_DIAGRAM_WIDTH : DIAGRAM_WIDTH
+  const area = { x: MARGIN_PX, y: MARGIN_PX, width: size.width - 2 * MARGIN_PX, height: size.height - 2 * MARGIN_PX }
+  return (
+    <svg width={size.width} height={size.height} role="img" aria-label={label}>
+      <ScaledDiagram area={area} name={name} width={width}>
+        {(height) => children({ width, height })}
+      </ScaledDiagram>
+    </svg>
+  )
+}

@@ -1,0 +1,38 @@
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { type MapReduceConfig, workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
+import type { ToggleableFigureLayer } from '../../../ui/stage/ViewMenu.tsx'
+import { fitsExecutionOverview } from './executionSteps.ts'
+import { fitsShuffleDiagram } from './shuffleModel.ts'
+
+/** The diagrams that can replace the figure. A key step switches one on with `show`. */
+const DIAGRAM_LABELS = {
+  shuffle: 'Shuffle diagram',
+  overview: 'Execution overview diagram',
+  cluster: 'Cluster diagram',
+  readPath: 'Read path diagram',
+  disks: 'Disk usage diagram',
+} as const
+export type DiagramLayerName = keyof typeof DIAGRAM_LABELS
+
+const MAX_MACHINES = 6
+
+/** Returns the View menu's entries for the diagrams that suit a scenario and have enough space for it. */
+export function listDiagramLayers(
+  scenario: Scenario,
+  showsMachines: boolean,
+): ToggleableFigureLayer<DiagramLayerName>[] {
+  const config = scenario.config as MapReduceConfig
+  const workers = workerConfigsOf(config)
+  const hasJob = config.input !== undefined
+  const hasFewMachines = workers.length <= MAX_MACHINES
+  const isOffered: Record<DiagramLayerName, boolean> = {
+    shuffle: !showsMachines && fitsShuffleDiagram(config),
+    overview: !showsMachines && fitsExecutionOverview(config),
+    cluster: showsMachines && hasJob && hasFewMachines,
+    readPath: !hasJob && scenario.actions.some((action) => action.do === 'read'),
+    disks: !hasJob && hasFewMachines && workers.every(({ disk_mb }) => disk_mb !== undefined),
+  }
+  return (Object.keys(DIAGRAM_LABELS) as DiagramLayerName[])
+    .filter((name) => isOffered[name])
+    .map((name) => ({ name, label: DIAGRAM_LABELS[name], on: false }))
+}

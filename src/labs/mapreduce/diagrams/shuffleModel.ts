@@ -1,0 +1,98 @@
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import { comparePairKeys } from '../../../protocols/mapreduce/data/pairs.ts'
+import type { KeyValuePair, ValueOfPair } from '../../../protocols/mapreduce/state.ts'
+import type { JobViewModel } from '../model/jobViewModel.ts'
+import type { MapTaskViewModel } from '../model/mapTasks.ts'
+import { valuesInReduceOrder } from '../model/reduceTasks.ts'
+
+const MAX_MAPPERS = 4
+const MAX_PAIRS_PER_MAPPER = 2
+const MAX_REDUCERS = 3
+
+/** Whether a job is small enough for the shuffle diagram, which draws one arrow for each pair. */
+export function fitsShuffleDiagram({ input, job, reducers, split_bytes, block_bytes }: MapReduceConfig): boolean {
+  if (input === undefined || !('pairs' in input) || job !== 'wordcount' || reducers > MAX_REDUCERS) return false
+  const hasOneSplitPerList = JSON.stringify(input.pairs).length <= (split_bytes ?? block_bytes)
+  return (
+    hasOneSplitPerList &&
+    input.pairs.length <= MAX_MAPPERS &&
+    input.pairs.every(({ length }) => length <= MAX_PAIRS_PER_MAPPER)
+  )
+}
+
+/** A pair that a mapper has stored for a reducer. */
+export interface ShuffledPair {
+  readonly pair: KeyValuePair
+  readonly reducer: number
+  readonly isFetched: boolean
+}
+
+export interface ShuffleMapper extends Pick<MapTaskViewModel, 'worker' | 'down' | 'lost' | 'status'> {
+  /** The live workers that store the mapper's input. */
+  readonly inputHosts: readonly string[]
+  readonly emitted: readonly KeyValuePair[]
+  /** The pairs after the combiner, if the job has one, in the order in which map emitted their keys. */
+  readonly stored: readonly ShuffledPair[]
+}
+
+export interface ShuffleReducer {
+  readonly index: number
+  /** The values that have arrived, grouped by key. The keys are sorted. */
+  readonly groups: readonly (readonly [key: string, values: readonly ValueOfPair[]])[]
+  /** The pairs in the reducer's output file. Undefined until the file is stored. */
+  readonly output: readonly KeyValuePair[] | undefined
+}
+
+export interface ShuffleDiagramModel {
+  readonly mappers: readonly ShuffleMapper[]
+  /** The reducers, in the order of their first keys. */
+  readonly reducers: readonly ShuffleReducer[]
+  readonly phase: 'map' | 'shuffle' | 'output'
+  readonly hasCombiner: boolean
+  /** The workers are named only if a task has to move to another worker during the run. */
+  readonly showsWorkers: boolean
+  /** The barrier is drawn only if reducers start early. Otherwise no reducer ever waits at it. */
+  readonly barrier: 'closed' | 'open' | undefined
+}
+
+/** @param final the job at the end of the run. It fixes the order of the reducers, so that nothing moves. */
+export function buildShuffleDiagramModel(
+  job: JobViewModel,
+  final: JobViewModel,
+  { combiner, slowstart }: Pick<MapReduceConfig, 'combiner' | 'slowstart'>,
+): ShuffleDiagramModel {
+  const mappers = job.maps.map((map) => buildMapper(map, job))
+  const firstKeyOf = ({ index }: ShuffleReducer): KeyValuePair => [final.reduces[index]?.rows[0]?.word ?? '', 0]
+  const reducers = job.reduces
+    .map(({ index, rows }): ShuffleReducer => {
+      const file = job.outputs[index]
+      return {
+        index,
+        groups: rows.map((row) => [row.word, valuesInReduceOrder(row)] as const).filter(([, { length }]) => length > 0),
+        output: file?.status === 'stored' ? file.pairs : undefined,
+      }
+    })
+    .sort((a, b) => comparePairKeys(firstKeyOf(a), firstKeyOf(b)))
+  const hasFetched = reducers.some(({ groups }) => groups.length > 0)
+  const areMapsDone = mappers.every(({ status }) => status === 'done')
+  return {
+    mappers,
+    reducers,
+    phase: reducers.some(({ output }) => output) ? 'output' : hasFetched ? 'shuffle' : 'map',
+    hasCombiner: combiner,
+    showsWorkers: final.maps.some(({ lost }) => lost.length > 0),
+    barrier: slowstart === 1 ? undefined : areMapsDone ? 'open' : 'closed',
+  }
+}
+
+function buildMapper(map: MapTaskViewModel, { reduces, splits }: JobViewModel): ShuffleMapper {
+  const { worker, down, lost, status, emission, partitions = [] } = map
+  const emitted = emission?.lines.flat() ?? []
+  const positionOf = ({ pair }: ShuffledPair) => emitted.findIndex(([key]) => key === pair[0])
+  const stored = partitions
+    .flatMap(({ pairs }, reducer) =>
+      pairs.map((pair) => ({ pair, reducer, isFetched: reduces[reducer]?.pieces[map.index] === 'here' })),
+    )
+    .sort((a, b) => positionOf(a) - positionOf(b))
+  return { worker, down, lost, status, inputHosts: splits[map.index]?.hosts ?? [], emitted, stored }
+}

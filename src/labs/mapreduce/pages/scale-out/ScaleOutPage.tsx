@@ -1,0 +1,125 @@
+import { useMemo } from 'react'
+import { formatCount } from '../../../../engine/text/plural.ts'
+import {
+  SCALE_OUT_TASK_COUNTS,
+  type ScaleOutJobTime,
+  scaleOutUrlCodec,
+  simulateScaleOut,
+} from '../../../../experiments/mapreduce/pages/scale-out/jobTimes.ts'
+import { DiscreteValueSlider } from '../../../../ui/controls/DiscreteValueSlider.tsx'
+import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
+import { CalculatorPage, CalculatorSection } from '../../../../ui/page/CalculatorPage.tsx'
+import { usePageState } from '../../../../ui/page/usePageState.ts'
+import { DataTable } from '../../../../ui/stage/TableView.tsx'
+import type { LabPageProps } from '../../../lab.ts'
+import { DiagramBox, DiagramText, divideEvenly } from '../../diagrams/diagramParts.tsx'
+import { HadoopPageDiagram } from '../../diagrams/PageDiagram.tsx'
+
+const MACHINES_PER_ROW = 8
+const TIME_LABEL_WIDTH = 150
+
+/** Shows how the time of one job falls when machines are added to the cluster. */
+export function ScaleOutPage(props: LabPageProps) {
+  const [{ tasks }, update] = usePageState(props, scaleOutUrlCodec)
+  const times = useMemo(() => simulateScaleOut(tasks), [tasks])
+  const [smallest, largest] = [times[0], times.at(-1)] as [ScaleOutJobTime, ScaleOutJobTime]
+  return (
+    <CalculatorPage
+      title="Scale out"
+      sentence={`A job with ${formatCount(tasks, 'map task')} takes ${smallest.minutes} minutes on one machine, and *${largest.minutes} minutes on ${largest.workers} machines*.`}
+      tools={null}
+      figure={(size) => (
+        <HadoopPageDiagram size={size} name="scale-out" label="Job time for each number of machines">
+          {(diagramSize) => <JobTimeBars times={times} tasks={tasks} size={diagramSize} />}
+        </HadoopPageDiagram>
+      )}
+      table={
+        <DataTable
+          caption="Job time"
+          titles={['Machines', 'Job time (minutes)']}
+          rows={times.map(({ workers, minutes }) => [workers, minutes])}
+        />
+      }
+      footer={
+        <>
+          <CalculatorSection title="Job">
+            <DiscreteValueSlider
+              letter="M"
+              description="map tasks"
+              stops={SCALE_OUT_TASK_COUNTS}
+              value={tasks}
+              onChange={(to) => update({ tasks: to })}
+            />
+          </CalculatorSection>
+          <CalculatorSection title="Assumptions">
+            <p>
+              Every task takes one minute, and a machine runs one task at a time. One reducer runs after the map tasks,
+              so more machines cannot shorten its minute.
+            </p>
+          </CalculatorSection>
+        </>
+      }
+    />
+  )
+}
+
+function JobTimeBars({
+  times,
+  tasks,
+  size: { width, height },
+}: {
+  times: readonly ScaleOutJobTime[]
+  tasks: number
+  size: ElementSize
+}) {
+  const isNarrow = width < 1000
+  const [iconsX, iconPitch] = isNarrow ? [60, 22] : [240, 44]
+  const barX = iconsX + MACHINES_PER_ROW * iconPitch + 30
+  const minuteWidth = (width - barX - TIME_LABEL_WIDTH) / Math.max(...times.map(({ minutes }) => minutes))
+  return (
+    <>
+      <DiagramText x={0} y={20}>
+        {isNarrow ? 'Machines' : 'Cluster'}
+      </DiagramText>
+      <DiagramText x={barX} y={20}>
+        {isNarrow
+          ? 'Job time'
+          : `Job time for ${formatCount(tasks, 'parallel task')} and 1 final task, of 1 minute each`}
+      </DiagramText>
+      {times.map(({ workers, minutes }, row) => {
+        const { center } = divideEvenly(60, height, times.length, 0, row)
+        const iconsTop = center - 22 * Math.ceil(workers / MACHINES_PER_ROW)
+        return (
+          <g key={workers} data-workers={workers}>
+            <DiagramText x={0} y={center} size={34} tone="strong">
+              {isNarrow ? workers : formatCount(workers, 'machine')}
+            </DiagramText>
+            {Array.from({ length: workers }, (_, i) => {
+              const [x, y] = [
+                iconsX + (i % MACHINES_PER_ROW) * iconPitch,
+                iconsTop + 44 * Math.floor(i / MACHINES_PER_ROW),
+              ]
+              return (
+                <DiagramBox
+                  key={i}
+                  box={{ x, y: y + 3, width: 0.78 * iconPitch, height: 38 }}
+                  radius={5}
+                  look="strong"
+                  label={isNarrow ? undefined : '≡'}
+                />
+              )
+            })}
+            <DiagramBox
+              box={{ x: barX, y: center - 32, width: minutes * minuteWidth, height: 64 }}
+              radius={6}
+              look="current"
+            />
+            <DiagramText x={barX + minutes * minuteWidth + 18} y={center} size={38} tone="strong">
+              {minutes} min
+            </DiagramText>
+          </g>
+        )
+      })}
+    </>
+  )
+}
