@@ -9,7 +9,8 @@ import { expectNoViolations } from './support/accessibility.ts'
 import { downloadExport } from './support/downloadExport.ts'
 import { delayRequests, expect, open, test } from './support/fixtures.ts'
 
-test.use({ fresh: true })
+// Use reduced motion so that colors are not measured halfway through a fade.
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const MARKUP = `<script>alert(1)</script> ]]> & "a" 'b'`
 const NON_LATIN = '节点 Узел 😀'

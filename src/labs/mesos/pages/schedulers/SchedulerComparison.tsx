@@ -27,7 +27,13 @@ export function SchedulerComparison({ title, outcomes, wanted_us, isReady, onGo,
   const last_us = Math.max(...(outcomes?.map(({ figures }) => figures.makespan_s * 1e6) ?? [0]))
   const now_us = Math.min(wanted_us, last_us)
   return (
-    <div className={styles.page} data-projected data-computed={isReady || undefined} data-seconds={now_us / 1e6}>
+    <div
+      className={styles.page}
+      data-projected
+      data-computed={isReady || undefined}
+      aria-busy={!isReady}
+      data-seconds={now_us / 1e6}
+    >
       <header className={styles.top}>
         <h1 className="visually-hidden">{title}</h1>
         <div className={styles.narration}>

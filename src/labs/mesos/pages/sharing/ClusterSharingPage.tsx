@@ -51,7 +51,13 @@ export function ClusterSharingPage(props: LabPageProps) {
   const counts = snapshot?.counts
   const done = tried === undefined || forecasts[tried] !== undefined || !canTry
   return (
-    <div className={styles.page} data-projected data-computed={(history && done) || undefined} data-seconds={now_s}>
+    <div
+      className={styles.page}
+      data-projected
+      data-computed={(history && done) || undefined}
+      aria-busy={!(history && done)}
+      data-seconds={now_s}
+    >
       <h1 className="visually-hidden">Sharing 100 nodes</h1>
       <div className={styles.narration}>
         <PageNarration

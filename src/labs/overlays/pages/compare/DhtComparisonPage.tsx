@@ -76,6 +76,7 @@ export function DhtComparisonPage(props: LabPageProps) {
       className={styles.page}
       data-projected
       data-computed={(isBuilt && means !== undefined) || undefined}
+      aria-busy={!isBuilt || means === undefined}
       data-stepped={hasStepped || undefined}
     >
       <h1 className={styles.topic}>
