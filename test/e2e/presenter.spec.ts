@@ -5,6 +5,7 @@ import { presenter, speakerView } from './locators/presenting.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { enterPresenterMode, expect, open, test, waitUntilReady } from './support/fixtures.ts'
 import { modelOf, plainNarration } from './support/model.ts'
+import { allowFullScreen } from './support/reusedPage.ts'
 import { expectStep } from './support/stepping.ts'
 
 test.use({ fresh: true })
@@ -82,6 +83,7 @@ test('in_flight draws the same labeled message after an animation, a step back a
 })
 
 test('presenter mode and full screen start and end together', async ({ page }) => {
+  await allowFullScreen(page)
   await presentJoin(page)
   await expect.poll(() => isFullScreen(page)).toBe(true)
   await page.keyboard.press('p')
@@ -94,6 +96,7 @@ test('presenter mode and full screen start and end together', async ({ page }) =
 })
 
 test('presenter mode works in a window if the browser refuses full screen', async ({ page }) => {
+  await allowFullScreen(page)
   await page.addInitScript(() => {
     Element.prototype.requestFullscreen = () => Promise.reject(new TypeError('refused'))
   })
@@ -124,6 +127,7 @@ test('K blanks the screen, and a key or a click shows it again without stepping'
 })
 
 test('the speaker view blanks the screen, and P then restores full screen', async ({ page, context }) => {
+  await allowFullScreen(page)
   const { keySteps } = await presentJoin(page)
   await expect.poll(() => isFullScreen(page)).toBe(true)
   const opening = context.waitForEvent('page')

@@ -32,8 +32,16 @@ export async function newReturningVisitorContext(browser: Browser): Promise<Brow
     if (location.protocol === 'http:' && !/[?&]embed/.test(location.search) && !localStorage.getItem(key))
       localStorage.setItem(key, known)
   }, RETURNING_VISITOR_STORAGE)
+  // Presenter mode requests full screen, but Playwright cannot resize a full-screen window.
+  await context.addInitScript(() => {
+    Object.defineProperty(document, 'fullscreenEnabled', { get: () => 'allowsFullScreen' in window })
+  })
   return context
 }
+
+/** Lets a page enter full screen. Call it before the page loads, in a test with its own browser context. */
+export const allowFullScreen = (page: Page) =>
+  page.addInitScript(() => Object.assign(window, { allowsFullScreen: true }))
 
 /**
  * Returns the reused page, reset to a blank page with no stored data, no intercepted requests and no pointer over it.
