@@ -49,6 +49,9 @@ export async function captureKeyStepsForExport(
   const { milestones } = shown.recording
   const steps = keySteps.length > 0 ? keySteps.map(({ step }) => step) : [0, ...milestones.map(({ step }) => step)]
   const { title } = opened.scenario
+  // A key step's `show` and `in_flight` apply only in Key steps mode.
+  const { steppingMode, setSteppingMode } = usePlayer.getState()
+  if (keySteps.length > 0) setSteppingMode('beats')
   return inLightPresenterMode(async () => {
     const screens: ExportedScreen[] = []
     for await (const now of visitSteps(opened, [...new Set(steps)].slice(0, MAX_EXPORT_FRAMES), progress)) {
@@ -69,7 +72,7 @@ export async function captureKeyStepsForExport(
       })
     }
     return screens
-  })
+  }).finally(() => setSteppingMode(steppingMode))
 }
 
 /**
