@@ -28,7 +28,7 @@ export function convertDomToSvg(element: Element, origin: Origin): SVGElement {
     // Use a group, because a nested svg element would clip its content.
     const inner = createSvgElement(
       'g',
-      { transform: `translate(${x} ${y})${viewBoxScale(element)}` },
+      { transform: `translate(${x} ${y}) ${viewBoxTransform(element)}` },
       ...copy.childNodes,
     )
     for (const { name, value } of copy.attributes) {
@@ -39,7 +39,8 @@ export function convertDomToSvg(element: Element, origin: Origin): SVGElement {
     if (width > 0) group.append(createSvgElement('image', { x, y, width, height, href: element.toDataURL() }))
   } else {
     if (style.visibility === 'visible')
-      for (const box of element.getClientRects()) group.append(...drawBox(getViewportRect(element, box), style, origin))
+      for (const box of element.getClientRects())
+        group.append(...drawBox(getViewportRect(element, box), style, origin, getCssZoom(element)))
     group.append(...drawBeforeMarker(element, style, origin))
     for (const child of element.childNodes) {
       if (child instanceof Element) group.append(convertDomToSvg(child, origin))
@@ -62,16 +63,20 @@ function clipToBox(content: SVGElement, box: Record<'x' | 'y' | 'width' | 'heigh
   return createSvgElement('svg', { ...box, viewBox: `${box.x} ${box.y} ${box.width} ${box.height}` }, content)
 }
 
-/** Returns the scale transform for an svg element with its own viewBox, such as an icon. */
-function viewBoxScale(element: SVGSVGElement): string {
-  const { width, height } = element.viewBox.baseVal ?? { width: 0, height: 0 }
-  const box = element.getBoundingClientRect()
-  return width === 0 || height === 0 ? '' : ` scale(${Math.min(box.width / width, box.height / height)})`
+/** Returns the transform from the units inside an svg element to viewport pixels, relative to the element's corner. */
+function viewBoxTransform(element: SVGSVGElement): string {
+  const viewBox = element.viewBox.baseVal
+  if (!viewBox?.width || !viewBox.height) return `scale(${getCssZoom(element)})`
+  const box = getViewportRect(element)
+  const scales = [box.width / viewBox.width, box.height / viewBox.height]
+  const scale = element.getAttribute('preserveAspectRatio') === 'none' ? scales.join(' ') : Math.min(...scales)
+  const [centerX, centerY] = [viewBox.x + viewBox.width / 2, viewBox.y + viewBox.height / 2]
+  return `translate(${box.width / 2} ${box.height / 2}) scale(${scale}) translate(${-centerX} ${-centerY})`
 }
 
 const SIDES = ['top', 'right', 'bottom', 'left'] as const
 
-function drawBox(box: DOMRect, style: CSSStyleDeclaration, origin: Origin): SVGElement[] {
+function drawBox(box: DOMRect, style: CSSStyleDeclaration, origin: Origin, zoom: number): SVGElement[] {
   const [x, y] = [box.left - origin.left, box.top - origin.top]
   const { width, height } = box
   if (width === 0 || height === 0) return []
@@ -81,7 +86,7 @@ function drawBox(box: DOMRect, style: CSSStyleDeclaration, origin: Origin): SVGE
     ?.find((item) => toRgbColor(item) !== 'none')
   const fill = toRgbColor(highlightColor ?? style.backgroundColor)
   const borders = SIDES.map((side) => {
-    const borderWidth = Number.parseFloat(style.getPropertyValue(`border-${side}-width`))
+    const borderWidth = zoom * Number.parseFloat(style.getPropertyValue(`border-${side}-width`))
     const kind = style.getPropertyValue(`border-${side}-style`)
     const stroke = toRgbColor(style.getPropertyValue(`border-${side}-color`))
     return { side, wide: kind === 'none' || stroke === 'none' ? 0 : borderWidth, stroke, isDashed: kind === 'dashed' }
@@ -90,7 +95,7 @@ function drawBox(box: DOMRect, style: CSSStyleDeclaration, origin: Origin): SVGE
   const isUniform = borders.every(({ wide, stroke }) => wide === first?.wide && stroke === first.stroke)
   const edge = isUniform ? (first?.wide ?? 0) : 0
   const corner = style.borderTopLeftRadius
-  const radius = corner.endsWith('%') ? Number.POSITIVE_INFINITY : Number.parseFloat(corner) || 0
+  const radius = corner.endsWith('%') ? Number.POSITIVE_INFINITY : zoom * Number.parseFloat(corner) || 0
   const drawn: SVGElement[] = []
   if (fill !== 'none' || edge > 0) {
     drawn.push(

@@ -15,12 +15,12 @@ export type PdfTag = 'H1' | 'H2' | 'P' | 'Figure'
 /** The structure tree of a PDF file, from which a screen reader gets the headings, the order and the alt text. */
 export class PdfStructure {
   readonly #file: PDFDocument
-  readonly #root: PDFRef
+  readonly #document: PDFRef
   readonly #elementsByPage = new Map<PDFPage, PDFRef[]>()
 
   constructor(file: PDFDocument) {
     this.#file = file
-    this.#root = file.context.nextRef()
+    this.#document = file.context.nextRef()
   }
 
   /** Makes everything that `draw` adds to the page one element of the tree. */
@@ -32,7 +32,7 @@ export class PdfStructure {
     markPdfContent(page, tag, `/MCID ${id}`, draw)
     const alt = altText === undefined ? {} : { Alt: PDFHexString.fromText(altText) }
     elements.push(
-      context.register(context.obj({ Type: 'StructElem', S: tag, P: this.#root, Pg: page.ref, K: id, ...alt })),
+      context.register(context.obj({ Type: 'StructElem', S: tag, P: this.#document, Pg: page.ref, K: id, ...alt })),
     )
   }
 
@@ -43,8 +43,9 @@ export class PdfStructure {
     for (const [i, [page]] of pages.entries()) page.node.set(PDFName.of('StructParents'), PDFNumber.of(i))
     const parentTree = { Nums: pages.flatMap(([, elements], i) => [i, elements]) }
     const children = pages.flatMap(([, elements]) => elements)
-    context.assign(this.#root, context.obj({ Type: 'StructTreeRoot', K: children, ParentTree: parentTree }))
-    catalog.set(PDFName.of('StructTreeRoot'), this.#root)
+    const root = context.register(context.obj({ Type: 'StructTreeRoot', K: this.#document, ParentTree: parentTree }))
+    context.assign(this.#document, context.obj({ Type: 'StructElem', S: 'Document', P: root, K: children }))
+    catalog.set(PDFName.of('StructTreeRoot'), root)
     catalog.set(PDFName.of('MarkInfo'), context.obj({ Marked: true }))
   }
 }
