@@ -86,6 +86,7 @@ const pages: readonly (readonly [place: string, done: string | ((page: Page) => 
   ['#/quorum/explore/n=100&w=30&r=30&show=bothAvailable', '[data-choice^="n=100&w=30"]'],
   ['#/overlays/compare/fail=33&step=3', '[data-computed] svg[role=img]'],
   ['#/mesos/four/bursts/10', '[data-computed] [data-scheduler] svg'],
+  ['#/mesos/design', '[data-design-figure] svg'],
   ['#/mesos/grain/60', '[data-computed] [data-scheduler] svg'],
   ['#/mesos/sharing/180/refuse', '[data-computed] [data-future]'],
   ['#/threads/divide', '[data-page="threads/divide"] mark'],

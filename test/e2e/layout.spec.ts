@@ -285,6 +285,7 @@ const pages = [
   '#/overlays/compare/step=2',
   '#/mesos/four/bursts/10',
   '#/mesos/grain/60',
+  '#/mesos/design',
   '#/mesos/sharing/180/refuse',
   '#/threads/divide',
   '#/tiers/rent',

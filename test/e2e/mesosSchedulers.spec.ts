@@ -1,6 +1,6 @@
 import { runSchedulerWorkload, SCHEDULER_ARCHITECTURES } from '../../src/experiments/mesos/runScheduler.ts'
 import { explainSchedulerWorkload, narrateSchedulerRuns } from '../../src/labs/mesos/pages/schedulers/narration.ts'
-import { mesos, comparison as ui } from './locators/mesos.ts'
+import { design, mesos, comparison as ui } from './locators/mesos.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { plainNarration } from './support/model.ts'
 
@@ -57,4 +57,20 @@ test('M4 (CS162 slide 52): the page compares long and short tasks, and a run ope
   await expect(plainNarration(page)).toHaveText(narrateSchedulerRuns(outcomes, 201e6))
   await ui.grainRow(page, 'fine').getByRole('link').click()
   await expect(page.locator('main')).toHaveAttribute('data-lab', 'mesos')
+})
+
+test('the page on the design of Mesos follows its settings and keeps them in the URL', async ({ page }) => {
+  await open(page, '#/mesos/design')
+  await expect(plainNarration(page)).toContainText(/\b20\b/)
+  await design.time(page).fill('60')
+  await expect(plainNarration(page)).toContainText(/\b12\b/)
+
+  await design.figureMenu(page).selectOption('offers-vs-static')
+  await ui.load(page).selectOption('slow')
+  await expect(page).toHaveURL(/load=slow/)
+  await page.reload()
+  const makespan = `${outcomeFor('mesos', 'slow').figures.makespan_s} s`
+  await expect(design.figure(page, 'offers-vs-static')).toContainText(makespan)
+  await design.tableView(page).check()
+  await expect(page.getByRole('cell', { name: makespan, exact: true })).toBeVisible()
 })

@@ -76,3 +76,11 @@ export const comparison = {
   undoRemedy: button(/^Undo the change at/),
   agentMap: (scope: Scope) => byRole('group', /^100 agents: /)(scope),
 }
+
+/** The page “The design of Mesos”. */
+export const design = {
+  figureMenu: byRole('combobox', 'Figure'),
+  figure: (scope: Scope, name: string) => scope.locator(`[data-design-figure="${name}"]`),
+  time: byRole('slider', /time in seconds/),
+  tableView: byRole('checkbox', 'Table view'),
+}

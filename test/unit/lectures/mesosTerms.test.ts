@@ -1,7 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { granularityKeySteps, schedulersKeySteps } from '../../../src/labs/mesos/pages/schedulers/keySteps.ts'
-import { clusterSharingKeySteps } from '../../../src/labs/mesos/pages/sharing/keySteps.ts'
 
 /** The terms of CS162 lecture 24 (fall 2017) by slide, and the standard terms that the slides omit. */
 const TERMS = {
@@ -34,7 +32,9 @@ test('every Mesos term of the lecture appears in a headline', () => {
   const scenarios = readdirSync('public/scenarios')
     .filter((file) => file.startsWith('mesos-'))
     .map((file): { beats?: { claim: string }[] } => JSON.parse(readFileSync(`public/scenarios/${file}`, 'utf8')))
-  const headlines = [...scenarios, schedulersKeySteps, granularityKeySteps, clusterSharingKeySteps]
+  const { sections } = JSON.parse(readFileSync('public/lectures/lecture-1.json', 'utf8'))
+  const stops = sections.flatMap(({ stops }) => stops).filter(({ page }) => page?.startsWith('mesos/'))
+  const headlines = [...scenarios, ...stops]
     .flatMap(({ beats = [] }) => beats.map(({ claim }) => claim))
     .join('\n')
     .replaceAll('*', '')
@@ -42,6 +42,5 @@ test('every Mesos term of the lecture appears in a headline', () => {
   const missing = Object.values(TERMS)
     .flat()
     .filter((term) => !headlines.includes(term.toLowerCase()))
-  // A snapshot, because the page headlines are in src/, where `npm run test:reword` respells them.
-  expect(missing).toMatchInlineSnapshot(`[]`)
+  expect(missing).toEqual([])
 })

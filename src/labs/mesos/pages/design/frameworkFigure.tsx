@@ -61,7 +61,7 @@ function FrameworkPanel({ isPlaced }: { isPlaced: boolean }) {
       <PanelText x={272} y={402} variant="muted" anchor="middle">
         Hadoop calls it the JobTracker
       </PanelText>
-      {isPlaced && <PanelArrow x={524} y={384} length={90} />}
+      {isPlaced && <PanelArrow x={524} y={384} length={90} toNextPanel />}
     </>
   )
 }

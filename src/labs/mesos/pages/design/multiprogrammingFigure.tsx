@@ -22,7 +22,7 @@ export function buildMultiprogrammingFigure(now_s: number): MesosDesignFigure {
   const [left, right] = [getPartitionStatusAt(separate, now_s), getPartitionStatusAt(shared, now_s)]
   const listTasks = (tasks: readonly string[] = []) => tasks.join(', ') || 'none'
   return {
-    sentence: `Mesos lets several frameworks use the same nodes (*multiprogramming*). Idle CPUs at ${now_s} s: ${left.idle} without Mesos, ${right.idle} with Mesos.`,
+    sentence: `Mesos lets several frameworks use the same nodes (*multiprogramming*). At ${now_s} s, ${left.idle} CPUs are idle without Mesos and ${right.idle} with Mesos.`,
     panels: [
       <NodesPanel key="separate" run={separate} now_s={now_s} hasMesos={false} />,
       <NodesPanel key="shared" run={shared} now_s={now_s} hasMesos />,

@@ -49,10 +49,23 @@ export function PanelHeading({ title, subtitle }: { title: string; subtitle?: st
   )
 }
 
-/** A horizontal or vertical arrow from (x, y). */
-export function PanelArrow({ x, y, length, down = false }: { x: number; y: number; length: number; down?: boolean }) {
+interface PanelArrowProps {
+  x: number
+  y: number
+  length: number
+  down?: boolean
+  /** Hides the arrow on a phone, where the next panel is not on the right. */
+  toNextPanel?: true
+}
+
+/** An arrow that points right or down from (x, y). */
+export function PanelArrow({ x, y, length, down = false, toNextPanel }: PanelArrowProps) {
   return (
-    <g className={styles.arrow} transform={`translate(${x} ${y}) rotate(${down ? 90 : 0})`}>
+    <g
+      className={styles.arrow}
+      data-to-next-panel={toNextPanel}
+      transform={`translate(${x} ${y}) rotate(${down ? 90 : 0})`}
+    >
       <path d={`M0 0H${length - 10}`} />
       <path d={`M${length - 2} 0l-11 -6v12z`} />
     </g>

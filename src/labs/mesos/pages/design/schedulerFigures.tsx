@@ -72,7 +72,7 @@ function GlobalInputsPanel({ marksFrameworkInputs }: { marksFrameworkInputs: boo
       <PanelText x={453} y={260} variant="title" anchor="middle">
         scheduler
       </PanelText>
-      <PanelArrow x={538} y={244} length={56} />
+      <PanelArrow x={538} y={244} length={56} toNextPanel />
     </>
   )
 }
@@ -136,7 +136,6 @@ function TwoLevelPanel() {
           ))}
         </g>
       ))}
-      <PanelArrow x={552} y={352} length={44} />
     </>
   )
 }

@@ -1,4 +1,5 @@
 import { sum } from 'd3-array'
+import { formatCount } from '../../../../engine/text/plural.ts'
 import {
   getPartitionRun,
   getPartitionStatusAt,
@@ -36,7 +37,7 @@ export function buildUtilizationFigure(showsSharing: boolean, now_s: number): Me
   return {
     sentence: showsSharing
       ? `In a shared cluster, each framework uses the other’s idle CPUs. Utilization rises from ${formatPercent(partitioned.utilization)} to *${formatPercent(shared.utilization)}*.`
-      : `With *static partitioning*, each framework owns half of the cluster. Waiting tasks at ${now_s} s: ${sum(Object.values(waiting))}. Idle CPUs: ${idle}.`,
+      : `With *static partitioning*, each framework owns half of the cluster. At ${now_s} s, ${formatCount(sum(Object.values(waiting)), 'task waits', 'tasks wait')} and ${formatCount(idle, 'CPU is', 'CPUs are')} idle.`,
     panels: [
       <PartitionsPanel key="static" run={partitioned} now_s={showsSharing ? undefined : now_s} />,
       showsSharing ? (

@@ -83,6 +83,7 @@ export function ClusterSharingPage(props: LabPageProps) {
           </div>
           <div className={styles.lower}>
             <ul className={styles.legend}>
+              <li>Nodes at {now_s} s:</li>
               {AGENT_USAGE_CATEGORIES.map((use) => (
                 <li key={use} data-count={use}>
                   <svg width="20" height="14" aria-hidden="true">
