@@ -126,6 +126,8 @@ export function buildResourceBar(
   if (entry === undefined) return { kind, box, segments: [], free: undefined }
   const perUnit = box.height / resourceAmount(total, kind)
   const fitsLabel = (height: number) => layout.large && height >= 17 * layout.zoom
+  // The free amount is a bare number, which needs less height than a task's tag.
+  const fitsFreeAmount = (height: number) => layout.large && height >= 13 * layout.zoom
   let bottom = box.y + box.height
   const stack = (amount: number): PixelRect => {
     const height = amount * perUnit
@@ -160,7 +162,7 @@ export function buildResourceBar(
     kind,
     box,
     segments,
-    free: fitsLabel(height) && free > 0 ? { text: String(free), y: box.y + height / 2 } : undefined,
+    free: fitsFreeAmount(height) && free > 0 ? { text: String(free), y: box.y + height / 2 } : undefined,
   }
 }
 
