@@ -1,7 +1,6 @@
 import type { ComponentType, ReactNode } from 'react'
 import type { Frame } from '../engine/record/frame.ts'
-import type { RunResultSnapshot } from '../engine/run/runFacts.ts'
-import type { Scenario, ScenarioKeyStep } from '../engine/scenario/scenario.ts'
+import type { Scenario } from '../engine/scenario/scenario.ts'
 import type { LabQuizQuestions } from '../features/predict/question.ts'
 import type { LabExplanations } from '../features/why/labExplanations.ts'
 import type { TimelineLaneProvider } from '../scene/timeline/spaceTimeLayout.ts'
@@ -39,27 +38,6 @@ export interface LabPageProps {
   readonly runs?: LabPageEntry['runs']
 }
 
-/**
- * One stop of a lecture on a lab page. It consists of the page's settings and one claim about what the page shows with
- * these settings.
- */
-export interface LabPageKeyStep extends Omit<ScenarioKeyStep, 'at'> {
-  /** The page's state, encoded as the page writes it to the URL. */
-  readonly rest: string
-}
-
-/** The key steps of a lab page, with the functions that check and preview them. */
-export interface LabPageKeySteps {
-  readonly beats: readonly LabPageKeyStep[]
-  /**
-   * Computes the page's results for a URL state, using the page's own code. The claims are checked against these
-   * results.
-   */
-  facts(rest: string): Promise<RunResultSnapshot>
-  /** Draws a thumbnail of the page for a URL state, without text or `style` attributes. Called at build time. */
-  draw(rest: string, size: { readonly width: number; readonly height: number }): Promise<ReactNode>
-}
-
 /** A lab page that is not a step-by-step run, such as a comparison or an experiment. Its URL is `#/LAB/ID`. */
 export interface LabPageEntry {
   /** The page's segment in the URL. It must differ from every scenario name. */
@@ -74,11 +52,6 @@ export interface LabPageEntry {
    * in both scenarios are shown at the same time.
    */
   readonly runs?: readonly [string, string]
-  /**
-   * Loads the page's key steps, which are the states of the page that a lecture presents. Omitted if no lecture uses
-   * this page.
-   */
-  readonly loadKeySteps?: () => Promise<LabPageKeySteps>
   /** Draws a thumbnail of the page for a URL state, without text or `style` attributes. Called at build time. */
   readonly drawThumbnail?: (
     urlState: string,

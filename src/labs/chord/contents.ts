@@ -98,7 +98,6 @@ export const chordContents = (experiments: (hint: string) => LabPageEntry): LabC
       load: async () => (await import('./pages/directory/DirectoryPage.tsx')).DirectoryPage,
       drawThumbnail: async (...args) =>
         (await import('./pages/directory/drawThumbnail.tsx')).drawDirectoryThumbnail(...args),
-      loadKeySteps: async () => (await import('./pages/directory/keySteps.ts')).directoryPageKeySteps,
     },
     {
       id: 'lookup-success',

@@ -97,7 +97,6 @@ export const mapReduceScenariosAndPages = (experiments: (hint: string) => LabPag
       load: async () => (await import('./pages/sequential-access/SequentialAccessPage.tsx')).SequentialAccessPage,
       drawThumbnail: async (urlState, size) =>
         (await import('./pages/sequential-access/thumbnail.ts')).drawSequentialAccessThumbnail(urlState, size),
-      loadKeySteps: async () => (await import('./pages/sequential-access/keySteps.ts')).sequentialAccessKeySteps,
     },
     {
       id: 'scale-out',

@@ -86,7 +86,6 @@ export const mesosContents = (experiments: (hint: string) => LabPageEntry): LabC
       load: async () => (await import('./pages/schedulers/SchedulersPage.tsx')).SchedulersPage,
       drawThumbnail: async (...args) =>
         (await import('./pages/schedulers/thumbnails.tsx')).drawSchedulersThumbnail(...args),
-      loadKeySteps: async () => (await import('./pages/schedulers/keySteps.ts')).schedulersKeySteps,
     },
     {
       id: 'grain',
@@ -95,7 +94,6 @@ export const mesosContents = (experiments: (hint: string) => LabPageEntry): LabC
       load: async () => (await import('./pages/schedulers/TaskGranularityPage.tsx')).TaskGranularityPage,
       drawThumbnail: async (...args) =>
         (await import('./pages/schedulers/thumbnails.tsx')).drawGranularityThumbnail(...args),
-      loadKeySteps: async () => (await import('./pages/schedulers/keySteps.ts')).granularityKeySteps,
     },
     {
       id: 'sharing',
@@ -104,7 +102,6 @@ export const mesosContents = (experiments: (hint: string) => LabPageEntry): LabC
       load: async () => (await import('./pages/sharing/ClusterSharingPage.tsx')).ClusterSharingPage,
       drawThumbnail: async (...args) =>
         (await import('./pages/sharing/drawThumbnail.tsx')).drawClusterSharingThumbnail(...args),
-      loadKeySteps: async () => (await import('./pages/sharing/keySteps.ts')).clusterSharingKeySteps,
     },
     experiments('Utilization, data locality and task granularity'),
   ],

@@ -85,7 +85,6 @@ export const overlayContents = (experiments: (hint: string) => LabPageEntry): La
       load: async () => (await import('./pages/compare/DhtComparisonPage.tsx')).DhtComparisonPage,
       drawThumbnail: async (...args) =>
         (await import('./pages/compare/drawThumbnail.tsx')).drawDhtComparisonThumbnail(...args),
-      loadKeySteps: async () => (await import('./pages/compare/keySteps.ts')).dhtComparisonKeySteps,
     },
     experiments('Measure path length, table size, failures and join cost'),
   ],

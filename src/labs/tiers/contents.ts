@@ -9,7 +9,6 @@ const tiersCalculatorPages: readonly LabPageEntry[] = [
     drawThumbnail: async (...args) =>
       (await import('./pages/own-or-rent/LoadBars.tsx')).drawOwnOrRentThumbnail(...args),
     load: async () => (await import('./pages/own-or-rent/OwnOrRentPage.tsx')).OwnOrRentPage,
-    loadKeySteps: async () => (await import('./pages/own-or-rent/keySteps.ts')).ownOrRentKeySteps,
   },
   {
     id: 'deluge',
@@ -18,7 +17,6 @@ const tiersCalculatorPages: readonly LabPageEntry[] = [
     drawThumbnail: async (...args) =>
       (await import('./pages/data-growth/drawThumbnail.tsx')).drawDataGrowthThumbnail(...args),
     load: async () => (await import('./pages/data-growth/DataGrowthPage.tsx')).DataGrowthPage,
-    loadKeySteps: async () => (await import('./pages/data-growth/keySteps.ts')).dataGrowthKeySteps,
   },
   {
     id: 'stacks',
@@ -27,7 +25,6 @@ const tiersCalculatorPages: readonly LabPageEntry[] = [
     drawThumbnail: async (...args) =>
       (await import('./pages/software-stacks/drawThumbnail.tsx')).drawSoftwareStacksThumbnail(...args),
     load: async () => (await import('./pages/software-stacks/SoftwareStacksPage.tsx')).SoftwareStacksPage,
-    loadKeySteps: async () => (await import('./pages/software-stacks/keySteps.ts')).softwareStacksKeySteps,
   },
 ]
 
