@@ -20,8 +20,8 @@ function withLecture(id: string, use: (lecture: LectureDocument) => void): void 
  */
 export const lectureCommands: readonly AppCommand[] = outlines.flatMap(({ id, title, sections }) => [
   defineCommand('lectures', `slides-${id}`, {
-    title: `Export ${title}…`,
-    keywords: 'PowerPoint slides pptx PDF handout download',
+    title: `${title} as slides, a handout or a web page`,
+    keywords: 'PowerPoint pptx PDF HTML export download',
     run: () => withLecture(id, openLectureExport),
   }),
   ...sections.flatMap((section, i) =>

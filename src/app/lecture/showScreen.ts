@@ -89,11 +89,10 @@ async function showRun(stop: LectureStop, keyStep: ScenarioKeyStep | undefined, 
   )
 }
 
-async function openRunOfStop({ scenario, beats }: LectureStop, isCurrent: () => boolean): Promise<void> {
+async function openRunOfStop({ scenario }: LectureStop, isCurrent: () => boolean): Promise<void> {
   if (typeof scenario === 'object') await loadProtocol(scenario.lab)
-  // An embedded scenario takes the stop's key steps, so that a link to the run has them too.
   const loaded = await (typeof scenario === 'object'
-    ? prepareScenarioInBrowser({ ...scenario, beats })
+    ? prepareScenarioInBrowser(scenario)
     : loadBuiltInScenario(scenario ?? ''))
   if (!loaded.ok) throw new Error(loaded.lines.join(' '))
   const lab = findLab(loaded.scenario.lab)

@@ -5,8 +5,8 @@ import styles from './FileDropZone.module.css'
 import { openFirstFile, setFileInput } from './scenarioFiles.ts'
 
 /**
- * Accepts scenarios, lectures, text files, and histories of reads and writes. The user can drop a file anywhere on the page,
- * or choose it in the file picker (see `openFilePicker`). Render this component once per page.
+ * Accepts scenarios, lectures, text files, and histories of reads and writes. The user can drop a file anywhere on
+ * the page, or choose it in the file picker (see `openFilePicker`). Render this component once per page.
  */
 export function FileDropZone() {
   const isOver = useFileDrop(openFirstFile)

@@ -1,6 +1,6 @@
 import type { LectureStop } from '../../engine/lecture/lecture.ts'
-import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
-import { producesSameRun } from '../session/editDescription.ts'
+import type { Scenario, ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
+import { serializeRunParameters } from '../session/editDescription.ts'
 import type { SessionSnapshot } from '../session/openRun.ts'
 
 /** The key steps of the lecture stop on screen. They replace the key steps of the stop's scenario. */
@@ -27,5 +27,22 @@ export function lectureKeyStepsOf(run: SessionSnapshot): LectureKeySteps | undef
 /** Whether a run has the scenario of a lecture stop, without any later edits. */
 export function isRunOfStop({ source, scenario }: SessionSnapshot, stop: LectureStop): boolean {
   if (typeof stop.scenario !== 'object') return stop.scenario !== undefined && source.builtIn === stop.scenario
-  return source.builtIn === undefined && scenario.lab === stop.scenario.lab && producesSameRun(scenario, stop.scenario)
+  return source.builtIn === undefined && serializeRun(scenario) === serializeRun(stop.scenario)
+}
+
+// A cache, because a scenario can be large and the key steps are looked up at every step.
+const serializedRuns = new WeakMap<Scenario, string>()
+
+/** Serializes everything that decides a run. Numbers are left out where a name replaces them when the run opens. */
+function serializeRun(scenario: Scenario): string {
+  const known = serializedRuns.get(scenario)
+  if (known !== undefined) return known
+  const actions = scenario.actions.map((action) =>
+    Object.entries(action)
+      .filter(([field]) => !(field === 'at_step' && action.at_event) && !(field === 'message' && action.message_name))
+      .sort(([a], [b]) => a.localeCompare(b)),
+  )
+  const text = JSON.stringify([scenario.lab, serializeRunParameters(scenario), actions])
+  serializedRuns.set(scenario, text)
+  return text
 }
