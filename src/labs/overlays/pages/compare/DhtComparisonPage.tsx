@@ -18,6 +18,7 @@ import {
   dhtComparisonUrlCodec,
   withDhtComparisonNodeCount,
 } from '../../../../experiments/overlays/pages/compare/urlState.ts'
+import { useView } from '../../../../store/view.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { PageNarration } from '../../../../ui/narration/Narration.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
@@ -58,6 +59,7 @@ function DhtCompareSuggestion({ state, onChange }: DhtCompareSuggestionProps) {
 
 /** Steps through the same lookup in Chord, CAN, Pastry, Tapestry and Kademlia side by side (CS162 slide 12). */
 export function DhtComparisonPage(props: LabPageProps) {
+  const presenting = useView((view) => view.presenting)
   const [state, set] = usePageState(props, dhtComparisonUrlCodec)
   const { nodes, fail, key, from } = state
   const { networks, means, share } = useDhtNetworks(nodes, fail)
@@ -79,7 +81,8 @@ export function DhtComparisonPage(props: LabPageProps) {
       aria-busy={!isBuilt || means === undefined}
       data-stepped={hasStepped || undefined}
     >
-      <h1 className={styles.topic}>
+      {/* Presenter mode has its own topic line. */}
+      <h1 className={presenting ? 'visually-hidden' : styles.topic}>
         <b>Other DHTs</b> · Comparison with Chord · slide 12
       </h1>
       {!isBuilt && <progress value={share} aria-label="Building the routing tables" />}
