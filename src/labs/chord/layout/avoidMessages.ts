@@ -1,11 +1,8 @@
 import { isRectFree, type PixelRect, type Point, pointOnCurve, rectAround } from '../../../scene/graphics/geometry.ts'
 import { MESSAGE_LABEL_DIMENSIONS } from '../../../scene/graphics/messagePlacement.ts'
 import { FINGER_LABEL_SIZE, type FingerArrow, fingerLabelWidth } from './fingerArrows.ts'
-import { candidateFingerLabelPositions } from './fingerLabelPositions.ts'
+import { candidateFingerLabelPositions, rectsAlongCurve } from './fingerLabelPositions.ts'
 import type { ChordMessageShape } from './messageShapes.ts'
-
-/** The number of segments into which a message's path is divided for collision tests. */
-const PATH_SAMPLES = 40
 
 /**
  * Returns the rectangles that the messages cover: one for each message's label (its capsule), and small squares along
@@ -14,7 +11,7 @@ const PATH_SAMPLES = 40
 export function rectsCoveredByMessages(messages: readonly ChordMessageShape[], zoom: number): PixelRect[] {
   return messages.flatMap(({ curve, rest, width }) => [
     rectAround(pointOnCurve(curve, rest), width, MESSAGE_LABEL_DIMENSIONS.height * zoom),
-    ...Array.from({ length: PATH_SAMPLES + 1 }, (_, i) => rectAround(pointOnCurve(curve, i / PATH_SAMPLES), 2 * zoom)),
+    ...rectsAlongCurve(curve, zoom),
   ])
 }
 

@@ -18,7 +18,7 @@ import {
   formatFingerIndexRange,
   groupFingersByTarget,
 } from '../model/fingerRows.ts'
-import { candidateFingerLabelPositions } from './fingerLabelPositions.ts'
+import { candidateFingerLabelPositions, rectsAlongCurve } from './fingerLabelPositions.ts'
 import { createRingNodeRadiusLookup, type RingNodeShape } from './nodeShapes.ts'
 
 /** An arrow across the ring from a node to the target of one or more of its fingers. */
@@ -66,20 +66,32 @@ export function layOutFingerArrows(
       const curve = fingerCurve(layout, id, to, radius(id), radius(to))
       return { from: id, to, label: '', labelAt: curve.from, curve, tone: 'old' }
     })
-  const current = groupFingersByTarget(rows)
+  const groups = groupFingersByTarget(rows)
     .filter(({ to }) => to !== id)
-    .map((group): FingerArrow => {
-      const curve = fingerCurve(layout, id, group.to, radius(id), radius(group.to))
-      const arrow = { from: id, to: group.to, curve, tone: group.changed ? 'new' : 'plain' } as const
-      // With machine letters and identifiers on the ring, finger labels would be too much text. The inspector lists the
-      // fingers.
-      const label = layout.lettered ? '' : formatFingerIndexRange(group)
+    .map((group) => ({ ...group, curve: fingerCurve(layout, id, group.to, radius(id), radius(group.to)) }))
+  const current = groups.map((group): FingerArrow => {
+    const { to, curve, first, last } = group
+    const arrow = { from: id, to, curve, tone: group.changed ? 'new' : 'plain' } as const
+    // With machine letters and identifiers on the ring, finger labels would be too much text. The inspector lists the
+    // fingers.
+    if (layout.lettered) return { ...arrow, label: '', labelAt: curve.from }
+    const otherArrows = groups.flatMap((other) => (other === group ? [] : rectsAlongCurve(other.curve, layout.zoom)))
+    const fullLabel = formatFingerIndexRange(group)
+    // A label on another arrow would seem to name that arrow, so a shorter label is the better choice.
+    const choices = [
+      [fullLabel, otherArrows],
+      [first === last ? `${first}` : `${first}–${last}`, otherArrows],
+      [fullLabel, []],
+    ] as const
+    for (const [label, avoided] of choices) {
       const width = fingerLabelWidth(label, layout.zoom)
-      const labelAt = placeLabel(curve, width, layout, taken)
-      if (labelAt === undefined) return { ...arrow, label: '', labelAt: curve.from }
+      const labelAt = placeLabel(curve, width, layout, [...taken, ...avoided])
+      if (labelAt === undefined) continue
       taken.push(rectAround(labelAt, width, FINGER_LABEL_SIZE.height * layout.zoom))
       return { ...arrow, label, labelAt }
-    })
+    }
+    return { ...arrow, label: '', labelAt: curve.from }
+  })
   return [...replaced, ...current]
 }
 

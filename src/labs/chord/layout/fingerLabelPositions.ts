@@ -1,4 +1,10 @@
-import { type BezierCurve, type Point, pointOnCurve } from '../../../scene/graphics/geometry.ts'
+import {
+  type BezierCurve,
+  type PixelRect,
+  type Point,
+  pointOnCurve,
+  rectAround,
+} from '../../../scene/graphics/geometry.ts'
 
 /** The candidate positions of a label along its curve, best first. */
 const CURVE_FRACTIONS = [0.5, 0.6, 0.4, 0.7, 0.3, 0.8] as const
@@ -14,6 +20,14 @@ export function candidateFingerLabelPositions(curve: BezierCurve, width: number,
     ...CURVE_FRACTIONS.map((t) => pointOnCurve(curve, t)),
     ...SIDE_OFFSETS.flatMap((offset) => CURVE_FRACTIONS.map((t) => besideCurve(curve, t, offset, width, height))),
   ]
+}
+
+/** The number of segments into which a curve is divided for collision tests. */
+const PATH_SAMPLES = 40
+
+/** Returns small squares along a curve, which a label can avoid like any other obstacle. */
+export function rectsAlongCurve(curve: BezierCurve, zoom: number): PixelRect[] {
+  return Array.from({ length: PATH_SAMPLES + 1 }, (_, i) => rectAround(pointOnCurve(curve, i / PATH_SAMPLES), 2 * zoom))
 }
 
 /** Returns a position for a label beside a curve, `offset` label heights away from it. */

@@ -29,7 +29,13 @@ export function layOutFingerStartMarker(
   if (last === undefined || i === undefined) return undefined
   const node = last.node as DhtId
   const start = fingerStart(node, i, layout.size)
-  const label = placeLabel(layout, node, i, start, shapes === undefined ? [] : collectObstacles(shapes, layout.zoom))
+  const label = placeLabel(
+    layout,
+    node,
+    i,
+    start,
+    shapes === undefined ? [] : collectRingLabelObstacles(shapes, layout.zoom),
+  )
   return { node, i, start, at: ringPointOf(layout, start), label }
 }
 
@@ -52,7 +58,8 @@ function placeLabel(layout: RingLayout, node: DhtId, i: number, start: DhtId, ob
   return undefined
 }
 
-function collectObstacles(
+/** Returns the areas that a label inside the ring must not cover. */
+export function collectRingLabelObstacles(
   { nodes, fingers, messages }: Pick<ChordRingShapes, 'nodes' | 'fingers' | 'messages'>,
   zoom: number,
 ): PixelRect[] {

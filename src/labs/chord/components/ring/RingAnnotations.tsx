@@ -4,6 +4,7 @@ import type { ChordConfig } from '../../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import type { DisplayedStepDetails } from '../../../../scene/frameFocus.ts'
 import { layOutFingerStartMarker } from '../../layout/fingerStartMarker.ts'
+import { LOOKUP_KEY_FONT_SIZE, layOutLookupKeyLabel } from '../../layout/lookupKeyLabel.ts'
 import type { LookupHopShape } from '../../layout/lookupPathShapes.ts'
 import { type KeyBesideNodeShape, layOutKeysBesideNodes } from '../../layout/replicaShapes.ts'
 import type { ChordRingShapes } from '../../layout/ringShapes.ts'
@@ -37,6 +38,7 @@ export function RingAnnotations({ frame, focus, marks, config, keys, hasFingerSt
     <g pointerEvents="none">
       <LookupPaths paths={paths} zoom={layout.zoom} />
       {hasFingerStart && <FingerStart frame={frame} marks={marks} />}
+      {config.replicas === 1 && <LookupKeyLabel marks={marks} />}
       <Replicas copies={copies} zoom={layout.zoom} />
     </g>
   )
@@ -95,6 +97,18 @@ function FingerStart({ frame, marks }: { frame: Frame<unknown>; marks: ChordRing
           )}
         </text>
       )}
+    </g>
+  )
+}
+
+function LookupKeyLabel({ marks }: { marks: ChordRingShapes }) {
+  const label = layOutLookupKeyLabel(marks)
+  if (label === undefined) return null
+  return (
+    <g className={styles.copy} data-lookup-key={label.key}>
+      <text {...label.at} dy="0.36em" textAnchor="middle" fontSize={LOOKUP_KEY_FONT_SIZE * marks.scene.layout.zoom}>
+        {label.key}
+      </text>
     </g>
   )
 }

@@ -1,9 +1,8 @@
 import { useEffect, useState } from 'react'
-import {
-  type InjectedLookupFault,
-  LOOKUP_METHODS,
-  type LookupMethod,
-  type LookupMethodSectionState,
+import type {
+  InjectedLookupFault,
+  LookupMethod,
+  LookupMethodSectionState,
 } from '../../../../../experiments/chord/pages/directory/directoryState.ts'
 import type { LookupSystemSpec } from '../../../../../experiments/chord/pages/directory/lookupSystem.ts'
 import {
@@ -20,6 +19,9 @@ export interface MeasurementsWithAndWithoutFault {
   readonly base: LookupMeasurement
 }
 
+/** The ring with successors only comes last, because its long lookups would delay the other results. */
+const MEASUREMENT_ORDER: readonly LookupMethod[] = ['directory', 'fingers', 'successors']
+
 /** Wait briefly before measuring, in case the user is still moving the slider. */
 const DEBOUNCE_ms = 80
 
@@ -32,7 +34,7 @@ export function useLookupMeasurements({ power, trouble }: LookupMethodSectionSta
   const [pairs, setPairs] = useState<Partial<Record<LookupMethod, MeasurementsWithAndWithoutFault>>>({})
   const [progress, setProgress] = useState<number>()
   useEffect(() => {
-    const wanted = LOOKUP_METHODS.map((design) => systemsOf(design, 2 ** power, trouble))
+    const wanted = MEASUREMENT_ORDER.map((design) => systemsOf(design, 2 ** power, trouble))
     const missing = wanted.flat().filter((system) => !lookupMeasurementCache.has(getLookupSystemCacheKey(system)))
     const publish = () => {
       for (const systems of wanted) {

@@ -1,0 +1,31 @@
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import { isRectFree, type Point, rectAround } from '../../../scene/graphics/geometry.ts'
+import { ringDirectionOf, ringPointOf } from '../../dht/ring/ringGeometry.ts'
+import { collectRingLabelObstacles } from './fingerStartMarker.ts'
+import type { ChordRingShapes } from './ringShapes.ts'
+
+/** The font size of the label, in pixels before zoom. */
+export const LOOKUP_KEY_FONT_SIZE = 13
+/** The candidate gaps between the key and its label inside the ring, best first, in pixels before zoom. */
+const LABEL_GAPS = [13, 20, 27] as const
+
+/**
+ * Places the number of the key that the current lookup searches for. Returns undefined if there is no such key or no
+ * free position. A key under a node needs no label here, because it is drawn with its number beside that node.
+ */
+export function layOutLookupKeyLabel(
+  shapes: ChordRingShapes,
+): { readonly key: number; readonly at: Point } | undefined {
+  const target = shapes.keys.find((key) => key.isLookupTarget && !key.isIdentifierOnly && !key.covered)
+  if (target === undefined || shapes.scene.usesCanvas) return undefined
+  const { layout } = shapes.scene
+  const { key } = target
+  const [width, height] = [estimateTextWidth(String(key), LOOKUP_KEY_FONT_SIZE), LOOKUP_KEY_FONT_SIZE]
+  const direction = ringDirectionOf(layout, key)
+  const toCenter = (Math.abs(direction.x) * width + Math.abs(direction.y) * height) / 2
+  const obstacles = collectRingLabelObstacles(shapes, layout.zoom)
+  const at = LABEL_GAPS.map((gap) => ringPointOf(layout, key, -(gap + toCenter) * layout.zoom)).find((point) =>
+    isRectFree(rectAround(point, width * layout.zoom, height * layout.zoom), obstacles),
+  )
+  return at && { key, at }
+}
