@@ -78,14 +78,15 @@ export function layOutFingerArrows(
     const otherArrows = groups.flatMap((other) => (other === group ? [] : rectsAlongCurve(other.curve, layout.zoom)))
     const fullLabel = formatFingerIndexRange(group)
     // A label on another arrow would seem to name that arrow, so a shorter label is the better choice.
+    const shortLabel = first === last ? `${first}` : `${first}–${last}`
     const choices = [
-      [fullLabel, otherArrows],
-      [first === last ? `${first}` : `${first}–${last}`, otherArrows],
-      [fullLabel, []],
-    ] as const
-    for (const [label, avoided] of choices) {
+      { label: fullLabel, avoided: otherArrows, mayCoverRing: false },
+      { label: shortLabel, avoided: otherArrows, mayCoverRing: true },
+      { label: fullLabel, avoided: [], mayCoverRing: true },
+    ]
+    for (const { label, avoided, mayCoverRing } of choices) {
       const width = fingerLabelWidth(label, layout.zoom)
-      const labelAt = placeLabel(curve, width, layout, [...taken, ...avoided])
+      const labelAt = placeLabel(curve, width, layout, [...taken, ...avoided], mayCoverRing)
       if (labelAt === undefined) continue
       taken.push(rectAround(labelAt, width, FINGER_LABEL_SIZE.height * layout.zoom))
       return { ...arrow, label, labelAt }
@@ -101,6 +102,7 @@ function placeLabel(
   width: number,
   { centre, radius, zoom }: RingLayout,
   taken: readonly PixelRect[],
+  mayCoverRing: boolean,
 ): Point | undefined {
   const height = FINGER_LABEL_SIZE.height * zoom
   const isClearOfBand = ({ x, y }: Point) =>
@@ -109,7 +111,7 @@ function placeLabel(
   const free = candidateFingerLabelPositions(curve, width, height).filter((at) =>
     isRectFree(rectAround(at, width, height), taken),
   )
-  return free.find(isClearOfBand) ?? free[0]
+  return free.find(isClearOfBand) ?? (mayCoverRing ? free[0] : undefined)
 }
 
 /** Returns the rectangles of the fingers' labels. */

@@ -62,10 +62,10 @@ export function layOutRouteHops(
 const MAX_CAPSULE_WIDTH = { betweenCircles: 1.1, betweenDots: 1.5 } as const
 
 /**
- * The square around a message's arrowhead that its own label avoids, in pixels before zoom. The weight is high, because
- * only the arrowhead shows the direction.
+ * The square around a message's arrowhead that its own label avoids, in pixels before zoom. The weight is tiny, because
+ * covering a node or the ring is worse.
  */
-const ARROWHEAD_AREA = { size: 26, weight: 5 } as const
+const ARROWHEAD_AREA = { size: 26, weight: 0.00001 } as const
 
 /** Lays out the messages in flight, and places their capsules where they cover nothing. */
 export function layOutChordMessages(
@@ -94,7 +94,7 @@ export function layOutChordMessages(
       mayOverlap: rank === 0,
       obstacles: RING_MESSAGE_CURVATURES.map((depth) => ({
         ...rectAround(curveAt(depth).to, ARROWHEAD_AREA.size * zoom),
-        weight: ARROWHEAD_AREA.weight,
+        weight: ARROWHEAD_AREA.weight / zoom ** 2,
       })),
       candidates: (isDot) =>
         candidatePositionsAlongPaths(RING_MESSAGE_CURVATURES.slice(0, isDot ? 1 : undefined).map(curveAt)),
