@@ -39,6 +39,9 @@ export interface FingerArrow {
 /** The label's height, font size and padding, in pixels before zoom. */
 export const FINGER_LABEL_SIZE = { height: 20, fontSize: 14, padding: 8 } as const
 
+/** The width of the square that stands for a node, in radii. A full square would waste the space at its corners. */
+const NODE_OBSTACLE_WIDTH = 1.7
+
 /** Returns the width of a finger's label in pixels. */
 export function fingerLabelWidth(label: string, zoom: number): number {
   return (estimateTextWidth(label, FINGER_LABEL_SIZE.fontSize) + FINGER_LABEL_SIZE.padding) * zoom
@@ -58,7 +61,7 @@ export function layOutFingerArrows(
   const state = world.state(id)
   if (state === undefined || world.status(id) !== 'up') return []
   const radius = createRingNodeRadiusLookup(nodes)
-  const taken = nodes.map((node) => rectAround(node.at, 2 * node.radius))
+  const taken = nodes.map((node) => rectAround(node.at, NODE_OBSTACLE_WIDTH * node.radius))
   const rows = buildFingerRows(id, state, focus, Math.log2(layout.size))
   const replaced = findReplacedFingerTargets(rows)
     .filter((to) => to !== id)
@@ -111,7 +114,7 @@ function placeLabel(
   const free = candidateFingerLabelPositions(curve, width, height).filter((at) =>
     isRectFree(rectAround(at, width, height), taken),
   )
-  return free.find(isClearOfBand) ?? (mayCoverRing ? free[0] : undefined)
+  return mayCoverRing ? free[0] : free.find(isClearOfBand)
 }
 
 /** Returns the rectangles of the fingers' labels. */

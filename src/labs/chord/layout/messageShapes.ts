@@ -3,12 +3,20 @@ import type { MessageRecord } from '../../../engine/record/step.ts'
 import { type ChordMessage, chordMessageLabel, shortChordMessageLabel } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { countMonospaceCharsThatFit } from '../../../scene/graphics/fitText.ts'
-import { type BezierCurve, type PixelRect, rectAround } from '../../../scene/graphics/geometry.ts'
+import {
+  type BezierCurve,
+  type PixelRect,
+  pointOnCurve,
+  rectAround,
+  rectsOverlap,
+} from '../../../scene/graphics/geometry.ts'
 import {
   candidatePositionsAlongPaths,
   type DrawnMessage,
   MESSAGE_LABEL_DIMENSIONS,
+  type MessagePositionOnPath,
   type MessageToPlace,
+  messageLabelWidth,
   placeMessages,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
@@ -61,11 +69,26 @@ export function layOutRouteHops(
  */
 const MAX_CAPSULE_WIDTH = { betweenCircles: 1.1, betweenDots: 1.5 } as const
 
-/**
- * The square around a message's arrowhead that its own label avoids, in pixels before zoom. The weight is tiny, because
- * covering a node or the ring is worse.
- */
-const ARROWHEAD_AREA = { size: 26, weight: 0.00001 } as const
+/** The size of a message's arrowhead, in pixels before zoom. */
+const ARROWHEAD_SIZE = 10
+
+/** Removes the positions where a label would hide its own arrowhead, unless no other position exists. */
+function withVisibleArrowhead(
+  positions: readonly MessagePositionOnPath[],
+  label: string,
+  zoom: number,
+): readonly MessagePositionOnPath[] {
+  const { height, margin } = MESSAGE_LABEL_DIMENSIONS
+  const visible = positions.filter(({ curve, rest }) => {
+    const capsule = rectAround(
+      pointOnCurve(curve, rest),
+      (messageLabelWidth(label) + 2 * margin) * zoom,
+      (height + 2 * margin) * zoom,
+    )
+    return !rectsOverlap(capsule, rectAround(curve.to, ARROWHEAD_SIZE * zoom))
+  })
+  return visible.length > 0 ? visible : positions
+}
 
 /** Lays out the messages in flight, and places their capsules where they cover nothing. */
 export function layOutChordMessages(
@@ -87,17 +110,19 @@ export function layOutChordMessages(
       return clip(curve) ?? curve
     }
     const fullLabel = chordMessageLabel(message)
+    const label = fullLabel.length <= maxLabelLength ? fullLabel : shortChordMessageLabel(message)
     return {
       record,
       look,
-      label: fullLabel.length <= maxLabelLength ? fullLabel : shortChordMessageLabel(message),
+      label,
       mayOverlap: rank === 0,
-      obstacles: RING_MESSAGE_CURVATURES.map((depth) => ({
-        ...rectAround(curveAt(depth).to, ARROWHEAD_AREA.size * zoom),
-        weight: ARROWHEAD_AREA.weight / zoom ** 2,
-      })),
-      candidates: (isDot) =>
-        candidatePositionsAlongPaths(RING_MESSAGE_CURVATURES.slice(0, isDot ? 1 : undefined).map(curveAt)),
+      candidates(isDot) {
+        const positions = [
+          ...candidatePositionsAlongPaths(RING_MESSAGE_CURVATURES.slice(0, isDot ? 1 : undefined).map(curveAt)),
+        ]
+        // A label of the maximum width has so few free positions that it would cover a node instead of its arrowhead.
+        return isDot || label.length > maxLabelLength ? positions : withVisibleArrowhead(positions, label, zoom)
+      },
     }
   })
   // A message label's bounding box includes an empty margin. That margin may overlap the ring, so add it to the allowed
