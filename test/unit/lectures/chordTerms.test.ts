@@ -1,16 +1,14 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { directoryPageKeySteps } from '../../../src/labs/chord/pages/directory/keySteps.ts'
-import { removeAccents } from '../../reword/removeAccents.ts'
 
-const scenarioHeadlines = readdirSync('public/scenarios')
-  .filter((file) => file.startsWith('chord-'))
-  .flatMap((file) => {
-    const { beats = [] } = JSON.parse(readFileSync(`public/scenarios/${file}`, 'utf8'))
-    return beats.map(({ claim }) => claim)
-  })
-const pageHeadlines = directoryPageKeySteps.beats.map(({ claim }) => removeAccents(claim))
-const headlines = [...scenarioHeadlines, ...pageHeadlines].join('\n').toLowerCase()
+/** The headlines of the default screens in the sections Directories and Chord. */
+const headlines = JSON.parse(readFileSync('public/lectures/lecture-1.json', 'utf8'))
+  .sections.slice(1, 3)
+  .flatMap(({ stops }) => stops)
+  .filter(({ optional }) => !optional)
+  .flatMap(({ beats }) => beats.map(({ claim }) => claim.replaceAll('*', '')))
+  .join('\n')
+  .toLowerCase()
 
 test.each([
   ['directory', 'slides 8 to 12'],
@@ -27,8 +25,7 @@ test.each([
   ['join', 'slides 15 to 28'],
   ['finger table', 'slide 29'],
   ['successor list', 'slide 30'],
-  ['replication', 'slide 31'],
-  ['virtual node', 'not on the slides'],
-])('a Chord headline uses the term "%s" (CS162 lecture 24, %s)', (term) => {
+  ['replicated', 'slide 31'],
+])('a headline of lecture 1 uses the term "%s" (CS162 lecture 24, %s)', (term) => {
   expect(headlines).toContain(term.toLowerCase())
 })
