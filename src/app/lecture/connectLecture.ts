@@ -27,7 +27,8 @@ function publishScreen(): void {
   if (isLoading && !isShown) return
   const stop = isShown ? stopOfScreen(lecture, screen) : undefined
   const current = isShown ? keyStepOfScreen(lecture, screen) : undefined
-  if (setLectureKeySteps(stop && { stop, current })) useSession.getState().refreshFrame()
+  const onSelect = (keyStep: number) => screen?.stop !== undefined && void showScreen({ ...screen, keyStep })
+  if (setLectureKeySteps(stop && { stop, current, onSelect })) useSession.getState().refreshFrame()
   usePresentedStop.setState({
     topic: isShown ? formatTopicLine(lecture, screen) : undefined,
     page:
@@ -36,7 +37,7 @@ function publishScreen(): void {
         : {
             keySteps: stop.beats,
             currentIndex: screen.keyStep,
-            onSelect: (keyStep) => void showScreen({ ...screen, keyStep }),
+            onSelect,
           },
   })
 }

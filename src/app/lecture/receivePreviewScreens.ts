@@ -14,6 +14,8 @@ export interface LecturePreviewMessage {
  * cleanup function.
  */
 export function receivePreviewScreens(): () => void {
+  // A new page normally takes the focus, which would interrupt typing in the editor.
+  document.body.inert = true
   const stop = listenToWindow({
     message: ({ data, origin, source }: MessageEvent<LecturePreviewMessage | undefined>) => {
       if (source !== window.parent || origin !== location.origin || data?.kind !== 'lecture-preview') return

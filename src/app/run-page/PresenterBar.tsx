@@ -1,6 +1,7 @@
 import { useRef, useState } from 'react'
 import type { LocatedKeyStep } from '../../scene/keyStepClaims.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
+import { lectureKeyStepsOf } from '../../store/player/lectureKeySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { nextPlaybackStop } from '../../store/player/stops.ts'
 import { usePresentedStop } from '../../store/presentedStop.ts'
@@ -32,6 +33,8 @@ export function PresenterBar() {
   const { cursor, length } = opened
   const player = usePlayer.getState()
   const keySteps = mode === 'beats' ? keyStepsOfRun(opened) : NONE
+  // A lecture may list its key steps in any order, and several of them may show the same step.
+  const lecture = mode === 'beats' && opened.branch === 0 ? lectureKeyStepsOf(opened) : undefined
   const isWaiting = player.isWaitingForRecording()
   const isAtEnd = !isWaiting && !isInLecture && nextPlaybackStop(opened) <= cursor
   return (
@@ -39,7 +42,13 @@ export function PresenterBar() {
       question={keySteps.find(({ step }) => step === cursor)?.beat.question}
       status={isWaiting ? 'Simulating…' : isAtEnd ? 'End of run' : undefined}
       progress={
-        keySteps.length > 0 ? (
+        lecture?.current ? (
+          <KeyStepDotsTrack
+            claims={lecture.stop.beats.map(({ claim }) => claim)}
+            currentIndex={lecture.stop.beats.indexOf(lecture.current)}
+            onSelect={lecture.onSelect}
+          />
+        ) : keySteps.length > 0 ? (
           <KeyStepProgressTrack beats={keySteps} cursor={cursor} />
         ) : (
           <CompactTimelineSlider opened={opened} />

@@ -8,6 +8,8 @@ export interface LectureKeySteps {
   readonly stop: LectureStop
   /** The key step that the lecture has reached. Several key steps of a stop can show the same step of the run. */
   readonly current: ScenarioKeyStep | undefined
+  /** Opens a key step of the stop. Called when the user clicks its dot in the footer. */
+  onSelect(index: number): void
 }
 
 let active: LectureKeySteps | undefined
