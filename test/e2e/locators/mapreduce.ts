@@ -98,4 +98,4 @@ export const scan = {
   seekError: (scope: Scope) => scope.getByText('Enter a number from 0.001 to 1,000.'),
 }
 
-export const diagramToggles = { shuffle: (page: Page) => page.getByRole('checkbox', { name: 'Shuffle diagram' }) }
+export const diagramToggles = { shuffle: byRole('checkbox', 'Shuffle diagram') }

@@ -109,7 +109,7 @@ export function ExecutionOverviewDiagram({ job, area }: { job: JobViewModel; are
             {hasReducers && label('schedule', 1200, SCHEDULE_Y - 26, 'schedule reduce')}
             {label('read', 270, labelY('map'))}
             {label('local write', 726, labelY('map'))}
-            {label('remote read', 1100, TOP - 12)}
+            {label('remote read', 1106, TOP - 24)}
             {label('write', 1538, labelY('reduce'))}
             {(Object.keys(COLUMNS) as Column[]).map((column) => (
               <DiagramText key={column} x={centerOf(column)} y={height - 16} anchor="middle" size={28}>
