@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { formatSvgPoint, type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
 import styles from './diagram.module.css'
 
-export type DiagramBoxStyle = 'plain' | 'strong' | 'group' | 'planned' | 'failed' | 'current' | 'data' | 'changed'
+type DiagramBoxStyle = 'plain' | 'strong' | 'group' | 'planned' | 'failed' | 'current' | 'data' | 'changed'
 
 interface DiagramBoxProps {
   readonly box: PixelRect

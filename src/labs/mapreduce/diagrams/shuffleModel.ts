@@ -21,7 +21,7 @@ export function fitsShuffleDiagram({ input, job, reducers, split_bytes, block_by
 }
 
 /** A pair that a mapper has stored for a reducer. */
-export interface ShuffledPair {
+interface ShuffledPair {
   readonly pair: KeyValuePair
   readonly reducer: number
   readonly isFetched: boolean

@@ -11,7 +11,7 @@ export const APPENDED_RECORD_COUNTS = [0, 1, 2, 3] as const
 const FILE = 'file'
 const DATANODES = ['r1', 'r1', 'r2', 'r2', 'r3', 'r3'].map((rack, i) => ({ name: `w${i + 1}`, rack }))
 
-export interface StoredFileSettings {
+interface StoredFileSettings {
   readonly size_mb: number
   /** The number of records that are appended after the file is written. */
   readonly records: number
