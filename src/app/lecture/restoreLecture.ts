@@ -1,8 +1,10 @@
 import { usePlayer } from '../../store/player/player.ts'
+import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { connectLecture } from './connectLecture.ts'
 import { readStoredLecture } from './lectureStorage.ts'
-import { isInLecture, useLecture } from './lectureStore.ts'
+import { followsLectureKeySteps, isInLecture, useLecture } from './lectureStore.ts'
+import { showScreen } from './showScreen.ts'
 
 /**
  * Continues the lecture after a reload. The URL holds the run or page, so `openUrl` shows the same step again, even in
@@ -25,4 +27,12 @@ export async function restoreLecture(openUrl: () => Promise<void>): Promise<void
   if (!isInLecture()) return
   if (!location.hash.endsWith('/all-messages')) usePlayer.getState().setSteppingMode('beats')
   if (presenting) useView.getState().present(true)
+  // The URL of a run is written with a delay, so the stored screen can be newer than the URL.
+  const run = page === undefined ? useSession.getState().opened : undefined
+  if (run && stored.screen && followsLectureKeySteps(run) && wasPageReloaded()) await showScreen(stored.screen)
+}
+
+function wasPageReloaded(): boolean {
+  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
+  return navigation?.type === 'reload'
 }

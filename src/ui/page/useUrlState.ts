@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
+import { usePresentedStop } from '../../store/presentedStop.ts'
 
 /** Browsers reject more than about 100 URL updates in 30 seconds. */
 const MIN_WRITE_INTERVAL_ms = 350
@@ -29,6 +30,8 @@ export function useUrlState<T>(
     const text = format(state)
     // The default state does not need to be written to the URL.
     if (text === syncedText.current || (syncedText.current === '' && text === format(parse('')))) return
+    // A lecture recognizes its key step by the URL state, so that state must keep the spelling of the lecture file.
+    if (usePresentedStop.getState().page !== undefined && text === format(parse(syncedText.current))) return
     const write = () => {
       syncedText.current = text
       writtenAt.current = performance.now()

@@ -58,7 +58,8 @@ export const OWN_LECTURE = {
           page: 'chord/directory',
           beats: [
             { at: 'keys/32/1/14/0/+50-15', claim: 'First page screen', notes: 'Notes on a page.' },
-            { at: 'keys/32/1/14/1/+50-15', claim: 'Second page screen' },
+            // The page itself would write this state with all its default values.
+            { at: 'keys/16', claim: 'Second page screen' },
           ],
         },
       ],
