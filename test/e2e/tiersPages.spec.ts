@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import {
   DATA_GROWTH_SLIDER_VALUES,
@@ -7,7 +8,6 @@ import { computeCapacityCosts } from '../../src/experiments/tiers/pages/own-or-r
 import { ownOrRentUrlCodec } from '../../src/experiments/tiers/pages/own-or-rent/urlState.ts'
 import { findBigDataComponent } from '../../src/experiments/tiers/pages/software-stacks/stackComponents.ts'
 import { dataGrowthHeadline } from '../../src/labs/tiers/pages/data-growth/headline.ts'
-import { ownOrRentKeySteps } from '../../src/labs/tiers/pages/own-or-rent/keySteps.ts'
 import {
   describeBreakEven,
   describeLoadProfile,
@@ -65,14 +65,15 @@ test('K1: a load is drawn by mouse and keyboard, the line of owned machines is d
 })
 
 test('K1: the lecture steps through its key steps, and the load can be drawn in presenter mode', async ({ page }) => {
+  const { beats } = JSON.parse(readFileSync('public/lectures/lecture-2.json', 'utf8')).sections[0].stops[0]
   await open(page, '#/lecture-2')
   await rent.lectureItem(page).click()
-  await expectNarration(page, ownOrRentKeySteps.beats[0].claim)
+  await expectNarration(page, beats[0].claim)
   await enterPresenterMode(page)
   await page.keyboard.press('ArrowRight')
-  await expectNarration(page, ownOrRentKeySteps.beats[1].claim)
+  await expectNarration(page, beats[1].claim)
   await drag(page, await plotPoint(page, 0.01, 48), await plotPoint(page, 0.99, 48))
-  await expect(rent.rejectedShare(page)).toHaveText(formatCapacityPercent(0.5))
+  await expect(page).toHaveURL(/load=(48\.){23}48/)
   await rent.layers(page).click()
   await expect(rent.infrastructureStack(page)).toBeVisible()
 })

@@ -66,7 +66,7 @@ function ComponentBox({ part, selection, onChoose }: ComponentBoxProps) {
     >
       <RelationIcon relation={relation} />
       <span>{part.name}</span>
-      {part.labLink && <Play className={styles.runs} size={10} fill="currentColor" aria-hidden="true" />}
+      {part.labLink && <Play className={styles.runs} data-aside size={10} fill="currentColor" aria-hidden="true" />}
     </button>
   )
 }
@@ -94,7 +94,7 @@ export function SoftwareStacksLegend() {
         <i className={styles.box} data-third />
         third-party component
       </li>
-      <li>
+      <li data-aside>
         <Play size={10} fill="currentColor" aria-hidden="true" />
         can be run in a lab
       </li>
