@@ -28,10 +28,13 @@ export function TiersStage() {
   return run && <Stage {...run} />
 }
 
-/** The presenter mode's `maxZoom` of 2.1 enlarges the smallest text from 13 px to 27 px. */
+/**
+ * The presenter mode's `maxZoom` of 2.1 enlarges the smallest text from 13 px to 27 px. Its `width` keeps
+ * the full labels and the column of reads on a 4:3 projector.
+ */
 const SIZING: FigureSizingRule = ({ presenting, margin }) => ({
   normal: { maxZoom: 1.3, width: 930, height: 500 },
-  presenter: { maxZoom: 2.1, width: 520, height: 300 },
+  presenter: { maxZoom: 2.1, width: 930, height: 300 },
   right: presenting ? 2 * margin : margin,
   top: 8,
   minHeight: 170,
