@@ -2,7 +2,7 @@ import { create } from 'zustand'
 import type { ScenarioKeyStep } from '../engine/scenario/scenario.ts'
 
 /** The key steps of a page that is not a run. Their `at` is the page's URL state. */
-export interface PresentedPageKeySteps {
+interface PresentedPageKeySteps {
   readonly keySteps: readonly ScenarioKeyStep[]
   readonly currentIndex: number
   /** Opens a key step. Called when the user clicks its dot in the footer. */

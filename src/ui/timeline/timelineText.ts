@@ -1,4 +1,3 @@
-import { sentenceToText } from '../../engine/kernel/role.ts'
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import { describeMessageLoss, type NarrationLabels } from '../../engine/record/narrate.ts'
 import type { Recording } from '../../engine/record/recording.ts'
@@ -35,17 +34,6 @@ export function formatInFlightCount(inFlight: number): string {
   if (inFlight === 0) return 'Nothing in flight'
   return inFlight === 1 ? '1 message in flight' : `${formatNumberWithSeparators(inFlight)} messages in flight`
 }
-
-/** Returns a short description of a step: its milestone, its narration if that is short enough, or else its event. */
-export function describeStepBriefly(step: Step<unknown>, names: NarrationLabels): string {
-  if (step.milestone !== undefined) return step.milestone.label
-  const says = step.notes.find((note) => note.says !== undefined)?.says
-  const text = says === undefined ? '' : sentenceToText(says)
-  if (text !== '' && text.length <= MAX_BRIEF_LENGTH) return text
-  return describeStepEvent(step, names)
-}
-
-const MAX_BRIEF_LENGTH = 40
 
 /** Describes the kind of event in a step and the node at which it happens. */
 export function describeStepEvent(step: Step<unknown>, names: NarrationLabels): string {
