@@ -25,16 +25,14 @@ export function convertDomToSvg(element: Element, origin: Origin): SVGElement {
   if (element instanceof SVGSVGElement) {
     const copy = cloneSvgWithStyles(element)
     if (copy === undefined) return group
-    // Use a group, because a nested svg element would clip its content.
-    const inner = createSvgElement(
-      'g',
-      { transform: `translate(${x} ${y}) ${viewBoxTransform(element)}` },
-      ...copy.childNodes,
-    )
-    for (const { name, value } of copy.attributes) {
-      if (!/^(?:width|height|viewBox|xmlns|x|y)$/.test(name)) inner.setAttribute(name, value)
-    }
-    group.append(inner)
+    // The copy stays an svg element, because lengths in percent refer to it. Its viewBox applies the CSS zoom.
+    const zoom = getCssZoom(element)
+    const viewBox = element.getAttribute('viewBox') ?? `0 0 ${width / zoom} ${height / zoom}`
+    // The position and the group already include these styles.
+    for (const name of ['transform', 'opacity']) copy.removeAttribute(name)
+    for (const [name, value] of Object.entries({ x, y, width, height, viewBox, overflow: 'visible' }))
+      copy.setAttribute(name, String(value))
+    group.append(copy)
   } else if (element instanceof HTMLCanvasElement) {
     if (width > 0) group.append(createSvgElement('image', { x, y, width, height, href: element.toDataURL() }))
   } else {
@@ -61,17 +59,6 @@ function hidesContent(element: Element, style: CSSStyleDeclaration): boolean {
 /** A nested svg element clips its content. Its viewBox equals its box, so the coordinates inside stay the same. */
 function clipToBox(content: SVGElement, box: Record<'x' | 'y' | 'width' | 'height', number>): SVGElement {
   return createSvgElement('svg', { ...box, viewBox: `${box.x} ${box.y} ${box.width} ${box.height}` }, content)
-}
-
-/** Returns the transform from the units inside an svg element to viewport pixels, relative to the element's corner. */
-function viewBoxTransform(element: SVGSVGElement): string {
-  const viewBox = element.viewBox.baseVal
-  if (!viewBox?.width || !viewBox.height) return `scale(${getCssZoom(element)})`
-  const box = getViewportRect(element)
-  const scales = [box.width / viewBox.width, box.height / viewBox.height]
-  const scale = element.getAttribute('preserveAspectRatio') === 'none' ? scales.join(' ') : Math.min(...scales)
-  const [centerX, centerY] = [viewBox.x + viewBox.width / 2, viewBox.y + viewBox.height / 2]
-  return `translate(${box.width / 2} ${box.height / 2}) scale(${scale}) translate(${-centerX} ${-centerY})`
 }
 
 const SIDES = ['top', 'right', 'bottom', 'left'] as const

@@ -37,10 +37,12 @@ export function placeSlidePicture(picture: { readonly width: number; readonly he
 
 /** Returns the font sizes of a slide in points. Long text gets a smaller size, so that it stays inside its box. */
 export function chooseSlideFontSizes({ topic, headline, question = '', picture }: ExportedScreen) {
-  const [large, small, maxLargeLength] = picture === undefined ? [46, 26, 64] : [26, 18, 140]
+  // These sizes leave space for the wider font that replaces Georgia on Linux.
+  const keyStepSize = headline.length > 145 ? 17 : headline.length > 110 ? 22 : 26
+  const sectionSize = headline.length > 60 ? 24 : 46
   return {
     topic: topic.length > 120 ? 8 : picture === undefined ? 18 : 14,
-    headline: headline.length > maxLargeLength ? small : large,
+    headline: picture === undefined ? sectionSize : keyStepSize,
     question: question.length > 85 ? 14 : 18,
     summary: 22,
     number: 12,
