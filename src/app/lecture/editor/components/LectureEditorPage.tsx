@@ -2,7 +2,7 @@ import { Plus } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
 import { showLoadErrorNotice } from '../../../../store/notices.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
-import { listenToWindow } from '../../../../ui/dom/listenToWindow.ts'
+import { combineCleanups, listenToWindow } from '../../../../ui/dom/listenToWindow.ts'
 import { LectureScreenPreview } from '../../LectureScreenPreview.tsx'
 import { chooseStepToAdd } from '../editorActions.ts'
 import { useIsChoosingStep } from '../editorCommands.ts'
@@ -25,8 +25,12 @@ export function LectureEditorPage() {
   useEffect(() => {
     useIsChoosingStep.setState(false)
     ensureOpenDraft().catch(() => showLoadErrorNotice('the draft'))
-    if (isBackFromChoosing) document.querySelector<HTMLElement>('[data-headline]')?.focus()
-    return listenToWindow({ keydown: handleUndoKeys })
+    // The browser clears the focus when it finishes the navigation to `#/editor`, so wait for that.
+    const timer = setTimeout(() => {
+      if (isBackFromChoosing) document.querySelector<HTMLElement>('[data-headline]')?.focus()
+      if (document.activeElement === document.body) document.querySelector('main')?.focus()
+    })
+    return combineCleanups(listenToWindow({ keydown: handleUndoKeys }), () => clearTimeout(timer))
   }, [isBackFromChoosing])
   return (
     <main className={styles.page} tabIndex={-1} data-page="editor">
