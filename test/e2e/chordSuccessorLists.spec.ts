@@ -1,11 +1,11 @@
-import { expect, open, test } from './support/fixtures.ts'
+import { expect, openAsUser, test } from './support/fixtures.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 test('C5 (CS162 slide 30): node 8 concatenates its successor and the list that the successor sent', async ({
   page,
 }) => {
-  await open(page, '#/chord/chord-successor-lists')
+  await openAsUser(page, '#/chord/chord-successor-lists')
   const lists = page.locator('[data-successor-lists] dd')
   await expect(lists).toHaveCount(8)
   await page.keyboard.press('ArrowRight')
@@ -17,7 +17,7 @@ test('C5 (CS162 slide 30): node 8 concatenates its successor and the list that t
 })
 
 test('C5: selecting another share of crashed nodes updates the results and the URL', async ({ page }) => {
-  await open(page, '#/chord/lookup-success')
+  await openAsUser(page, '#/chord/lookup-success')
   const results = page.locator('dd[data-value]')
   await expect(results).toHaveText(['98%', '61%', '46%'])
   await page.locator('input[type="range"]').press('Home')
