@@ -16,7 +16,7 @@ import { loadLabViews } from '../../shell/labLoaders.ts'
 import { proposeChecks } from './model/proposeChecks.ts'
 import { proposeChecksAtStep, resultAtStep } from './model/runKeyStep.ts'
 
-export interface KeyStepAnalysis {
+interface KeyStepAnalysis {
   /** The values that the key step's checks are compared with. */
   readonly result: RunResultSnapshot
   readonly proposedChecks: readonly ExpectedResultValue[]

@@ -1,5 +1,5 @@
 /** One entry in the list of drafts. The menus need only this list, so it is stored separately from the drafts. */
-export interface DraftListEntry {
+interface DraftListEntry {
   readonly id: string
   readonly title: string
   /** False for an unchanged copy, which is discarded when the user starts another draft. */
@@ -24,3 +24,5 @@ export function readStoredDraftList(): DraftListEntry[] {
     return []
   }
 }
+
+export const formatLectureItemTitle = ({ title }: { readonly title: string }): string => title.trim() || 'Untitled'

@@ -13,7 +13,8 @@ import { formatLectureLink, isLectureLinkTooLong } from '../lectureLink.ts'
 import { useLecture } from '../lectureStore.ts'
 import { presentLecture } from '../presentLecture.ts'
 import { loadScenarioOfStop } from './analyzeStop.ts'
-import { formatLectureItemTitle, useIsChoosingStep } from './editorCommands.ts'
+import { useIsChoosingStep } from './choosingStep.ts'
+import { formatLectureItemTitle } from './draftList.ts'
 import { editDraft, selectDraftItem, useLectureEditor } from './editorStore.ts'
 import {
   type DraftDropTarget,

@@ -1,15 +1,9 @@
-import { create } from 'zustand'
 import { showLoadErrorNotice } from '../../../store/notices.ts'
-import { listLectureDrafts } from './draftList.ts'
+import { formatLectureItemTitle, listLectureDrafts } from './draftList.ts'
 
 // This file is part of the first load, so it imports the editor's code on demand.
 
-/** True from the editor's button "Add the current step of any run" until the user returns to the editor. */
-export const useIsChoosingStep = create<boolean>()(() => false)
-
 const MAX_LISTED_DRAFTS = 3
-
-export const formatLectureItemTitle = ({ title }: { readonly title: string }): string => title.trim() || 'Untitled'
 
 const reportLoadError = () => showLoadErrorNotice('the lecture editor')
 

@@ -16,7 +16,7 @@ import { createLectureDraft, EMPTY_LECTURE } from './model/lectureDraft.ts'
 const MAX_FILE_BYTES = 3 * LECTURE_LIMITS.characters
 
 /** Loads a stored draft into the editor. If the draft is invalid, it stays in the storage and the result is false. */
-export async function loadStoredDraft(id: string): Promise<boolean> {
+async function loadStoredDraft(id: string): Promise<boolean> {
   const stored = readStoredDraft(id)
   if (stored === undefined) {
     showErrorNotice('Could not open the draft', ['The draft was deleted or damaged.'])

@@ -32,7 +32,7 @@ export interface LectureDraft extends LectureDocument {
 }
 
 /** An item with the items that contain it. For a stop, `keyStep` is its first key step. */
-export interface DraftLocation {
+interface DraftLocation {
   readonly section: DraftSection
   readonly stop?: DraftStop
   readonly keyStep?: DraftKeyStep
@@ -47,7 +47,7 @@ export const EMPTY_LECTURE: LectureDocument = {
 
 let lastId = 0
 
-export function createDraftKeyStep(keyStep: ScenarioKeyStep, originalClaim = keyStep.claim): DraftKeyStep {
+function createDraftKeyStep(keyStep: ScenarioKeyStep, originalClaim = keyStep.claim): DraftKeyStep {
   return { ...keyStep, id: ++lastId, originalClaim }
 }
 

@@ -15,7 +15,7 @@ const isClockField = (name: string) => name.endsWith('_us')
 const isScalar = (value: unknown) => value === null || ['string', 'number', 'boolean'].includes(typeof value)
 
 /** Whether a check can expect this value. */
-export function isCheckableValue(value: unknown): boolean {
+function isCheckableValue(value: unknown): boolean {
   return (Array.isArray(value) ? value : [value]).every(isScalar) && JSON.stringify(value).length <= MAX_TEXT_LENGTH
 }
 

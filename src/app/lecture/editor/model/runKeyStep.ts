@@ -9,7 +9,7 @@ import { captionBeforeFirstStep, captionForFrame } from '../../../../scene/capti
 import { narrationToHeadline } from './headlineMarkup.ts'
 import { proposeChecks } from './proposeChecks.ts'
 
-export interface RecordedScenarioRun {
+interface RecordedScenarioRun {
   readonly scenario: Scenario
   readonly protocol: AnyProtocol
   readonly recording: Recording<unknown>
