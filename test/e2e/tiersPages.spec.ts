@@ -74,6 +74,12 @@ test('K1: the lecture steps through its key steps, and the load can be drawn in 
   await expectNarration(page, beats[1].claim)
   await drag(page, await plotPoint(page, 0.01, 48), await plotPoint(page, 0.99, 48))
   await expect(page).toHaveURL(/load=(48\.){23}48/)
+})
+
+test('K1: a link opens the virtualized stack, and the Layers button shows the service models', async ({ page }) => {
+  await open(page, '#/tiers/rent/show=virtual')
+  await expect(page.locator('[data-layer="hypervisor"]').first()).toBeVisible()
+  await expect(rent.loadPlot(page)).toHaveCount(0)
   await rent.layers(page).click()
   await expect(rent.infrastructureStack(page)).toBeVisible()
 })
