@@ -11,6 +11,7 @@ import { type DialogName, useDialogs } from './dialogs/dialogStore.ts'
 import { AppHeader } from './header/AppHeader.tsx'
 import { useCurrentProtocolLayer } from './layer/useCurrentProtocolLayer.ts'
 import { useIsChoosingStep } from './lecture/editor/choosingStep.ts'
+import { LECTURE_ROUTING } from './lecture/lectureRouting.ts'
 import { useSpeakerViewSync } from './lecture/speaker/useSpeakerViewSync.ts'
 import { BlankScreen } from './presenter/BlankScreen.tsx'
 import { useFullScreenSync } from './presenter/presenterMode.ts'
@@ -68,7 +69,7 @@ const COMMON_DIALOG_NAMES: readonly DialogName[] = ['help', 'glossary', 'run', '
 const EMPTY_LEGEND = [] as const
 
 function AppShell() {
-  useUrlSync(LABS)
+  useUrlSync(LABS, LECTURE_ROUTING)
   useSpeakerViewSync()
   useApplyTheme()
   useFullScreenSync()

@@ -1,6 +1,5 @@
 import type { Page } from '@playwright/test'
 import { listLectureScreens } from '../../src/engine/lecture/lecture.ts'
-import { stripHeadlineMarkup } from '../../src/scene/keyStepClaims.ts'
 import { compressForUrl } from '../../src/store/url/urlCompression.ts'
 import { LECTURE_IDS, publicLecture } from '../support/lectures.ts'
 import { common } from './locators/common.ts'
@@ -27,6 +26,12 @@ async function presentOwnLecture(page: Page, screenCount = 1) {
   await pressThrough(page, 'ArrowRight', OWN_SCREENS.slice(1, screenCount))
 }
 
+/** Square brackets disappear around the name of a node, but stay around other text, such as a list of values. */
+function headlinePattern(claim: string): RegExp {
+  const escaped = claim.replace(/\*([^*]+)\*/g, '$1').replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
+  return new RegExp(`^${escaped.replace(/\\[[\]]/g, '$&?').replace(/\s+/g, '\\s+')}$`)
+}
+
 for (const id of LECTURE_IDS) {
   test(`one key shows every screen of ${id} with its topic line and headline`, async ({ page }) => {
     test.slow()
@@ -37,7 +42,7 @@ for (const id of LECTURE_IDS) {
       for (const screen of listLectureScreens(file)) {
         const section = file.sections[screen.section]
         const stop = section.stops[screen.stop]
-        await expectScreen(page, stop ? stripHeadlineMarkup(stop.beats[screen.keyStep].claim) : section.title)
+        await expectScreen(page, stop ? headlinePattern(stop.beats[screen.keyStep].claim) : section.title)
         await expect(lecture.topicLine(page)).toContainText(stop ? `${section.title} · ${stop.title}` : file.title)
         await page.keyboard.press('ArrowRight')
       }
@@ -120,7 +125,7 @@ test('the lecture carries on after single messages, All messages mode, an action
 
   await page.keyboard.press('Escape')
   await actions.addNode(page).click()
-  await expect(plainNarration(page)).not.toHaveText('First page screen')
+  await expect(plainNarration(page)).not.toHaveText(OWN_SCREENS[6])
   await pressThrough(page, 'ArrowRight', ['Second page screen'])
   await keySteps.goTo(page, 1).click()
   await expectScreen(page, 'First page screen')

@@ -107,6 +107,7 @@ test('in the user’s own lecture, the speaker window shows the notes, the quest
   page,
   context,
 }) => {
+  const [onRun, onPage] = OWN_LECTURE.sections.map(({ stops }) => stops[0].beats[0])
   await openLectureFile(page, OWN_LECTURE)
   await lecture.start(page).click()
   await expectScreen(page, 'Joining')
@@ -121,8 +122,8 @@ test('in the user’s own lecture, the speaker window shows the notes, the quest
   await expectScreen(next, 'Before the join')
 
   await speaker.keyboard.press('ArrowRight')
-  await expect(notes).toContainText('Who changes first?')
-  await expect(notes).toContainText('Node 50 does.')
+  await expect(notes).toContainText(onRun.question)
+  await expect(notes).toContainText(onRun.notes)
   await expectScreen(mirror, 'Before the join')
   await expectScreen(next, 'Still before the join')
   await expect(speakerView.minutesAhead(speakerView.clock(speaker))).toBeVisible()
@@ -138,7 +139,7 @@ test('in the user’s own lecture, the speaker window shows the notes, the quest
     await expectScreen(mirror, shown)
     await expectScreen(next, following)
   }
-  await expect(notes).toContainText('Notes on a page.')
+  await expect(notes).toContainText(onPage.notes)
   await speaker.keyboard.press('r')
   await expect(speakerView.qrDialog(page)).toBeVisible()
   await speaker.close()

@@ -3,6 +3,7 @@ import { useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { ProtocolLayerProvider } from '../layer/ProtocolLayerProvider.tsx'
 import { useCurrentProtocolLayer } from '../layer/useCurrentProtocolLayer.ts'
+import { LECTURE_ROUTING } from '../lecture/lectureRouting.ts'
 import { getCurrentLink, useUrlSync } from '../routing/links.ts'
 import { Logo } from '../shell/Logo.tsx'
 import { useLabViews } from '../shell/labLoaders.ts'
@@ -11,7 +12,7 @@ import { MinimalRunPage } from './MinimalRunPage.tsx'
 
 /** Shows a run inside an iframe on another site. */
 export function EmbeddedPage() {
-  useUrlSync(LABS)
+  useUrlSync(LABS, LECTURE_ROUTING)
   const page = useView((view) => view.page)
   const opened = useSession((session) => session.opened)
   const views = useLabViews(LABS.find(({ id }) => id === opened?.scenario.lab))

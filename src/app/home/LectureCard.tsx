@@ -1,6 +1,6 @@
 import { ArrowRight } from 'lucide-react'
-import type { LectureOutline } from '../lecture/lectureOutlinesPlugin.ts'
 import styles from './LectureCard.module.css'
+import type { LectureOutline } from './thumbnailData.ts'
 
 /** The card lists only the sections with the most stops, so that their titles fit in one row. */
 const MAX_LISTED_SECTIONS = 4

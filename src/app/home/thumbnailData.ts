@@ -1,3 +1,8 @@
+import type { LectureFile } from '../../engine/lecture/lectureSchema.ts'
+
+/** A built-in lecture without its key steps, which the build reads from the lecture's file. */
+export type LectureOutline = LectureFile & { readonly id: string }
+
 /** The data that the build computes for the home page. */
 export interface HomeThumbnails {
   /** The content of each core topic's SVG, by topic id. */

@@ -9,6 +9,6 @@ declare module 'virtual:lecture-pictures' {
 }
 
 declare module 'virtual:lecture-outlines' {
-  const outlines: readonly import('../lecture/lectureOutlinesPlugin.ts').LectureOutline[]
+  const outlines: readonly import('./thumbnailData.ts').LectureOutline[]
   export default outlines
 }

@@ -10,7 +10,6 @@ import { formatLink, MAX_LINK_LENGTH } from '../../store/url/link.ts'
 import { repairLinkPath } from '../../store/url/repairLinkPath.ts'
 import { type PageRoute, useView } from '../../store/view.ts'
 import { combineCleanups, listenToWindow } from '../../ui/dom/listenToWindow.ts'
-import { LECTURE_POSITION_KEY } from '../lecture/lectureStore.ts'
 import { loadLabRunPage, loadLabWithContents } from '../shell/labLoaders.ts'
 import { type LinkOpeningError, type LinkTarget, loadLinkTarget } from './linkTarget.ts'
 import { formatPagePath } from './pagePath.ts'
@@ -23,7 +22,14 @@ const loadLinkDisplay = () => import('./showLinkTarget.ts')
 const URL_WRITE_INTERVAL_ms = 300
 
 const HOME_PATH = '/'
-const LECTURE_PATH = /^\/lecture(?:-[12])?(?:\/|$)/
+
+/** The part of routing that lectures supply. They change the URL themselves, so this file cannot import them. */
+export interface LectureRouting {
+  isLecturePath(path: string): boolean
+  loadPage(path: string): Promise<PageRoute | LinkOpeningError>
+  /** Calls `openUrl` when the app starts, and continues the lecture that was in progress before a reload. */
+  openFirstUrl(openUrl: () => Promise<void>): Promise<void>
+}
 
 /**
  * Keeps the URL and the session in sync, in both directions. Moving within a run replaces the current history entry.
@@ -31,6 +37,7 @@ const LECTURE_PATH = /^\/lecture(?:-[12])?(?:\/|$)/
  */
 export class UrlSync {
   readonly #labs: readonly Lab[]
+  readonly #lectures: LectureRouting | undefined
   #stop: () => void = () => {}
   /** The last valid path that was written to the URL or opened from it. */
   #writtenPath: string | undefined
@@ -56,7 +63,8 @@ export class UrlSync {
   /** The latest undo entry at the time of the last URL write. */
   #lastUndoEntry: UndoEntry | undefined
 
-  constructor(labs: readonly Lab[]) {
+  constructor(labs: readonly Lab[], lectures?: LectureRouting) {
+    this.#lectures = lectures
     this.#labs = labs
   }
 
@@ -93,8 +101,7 @@ export class UrlSync {
       }),
     )
     const openUrl = () => this.#open(getPathFromUrl())
-    if (!hasStoredLecture()) void openUrl()
-    else void import('../lecture/restoreLecture.ts').then(({ restoreLecture }) => restoreLecture(openUrl), openUrl)
+    void (this.#lectures?.openFirstUrl(openUrl) ?? openUrl())
   }
 
   /** Lets `show` open any run or page, and then writes the result to the current history entry. */
@@ -157,7 +164,7 @@ export class UrlSync {
     if (path === '/editor') return this.#openPage({ kind: 'editor' }, path)
     if (this.#restoreUnlinkedRun(path)) return
     this.#loading = true
-    const page = await (LECTURE_PATH.test(path) ? loadLecturePage(path) : this.#findLabPage(path))
+    const page = await (this.#lectures?.isLecturePath(path) ? this.#lectures.loadPage(path) : this.#findLabPage(path))
     if (navigationId !== this.#navigationId) return
     if (page !== undefined && 'kind' in page) return this.#openPage(page, path)
     const target = page ?? (await loadLinkTarget(path, this.#labs))
@@ -340,21 +347,6 @@ export class UrlSync {
     const placeholderPath = `/${opened.scenario.lab}`
     this.#unlinked = { path: placeholderPath, scenario: opened.scenario }
     return placeholderPath
-  }
-}
-
-function loadLecturePage(path: string): Promise<PageRoute | LinkOpeningError> {
-  return import('../lecture/lectureRoute.ts').then(
-    ({ loadLectureRoute }) => loadLectureRoute(path),
-    () => ({ title: 'Could not load the lecture', lines: ['Check your connection.'], canRetry: true }),
-  )
-}
-
-function hasStoredLecture(): boolean {
-  try {
-    return sessionStorage.getItem(LECTURE_POSITION_KEY) !== null
-  } catch {
-    return false
   }
 }
 

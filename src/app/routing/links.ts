@@ -11,16 +11,16 @@ import { useView } from '../../store/view.ts'
 import { navigateToPath, setUrlWriterBeforeNavigation } from './openPath.ts'
 import { formatPagePath } from './pagePath.ts'
 import { startNavigation } from './pendingNavigation.ts'
-import { UrlSync } from './UrlSync.ts'
+import { type LectureRouting, UrlSync } from './UrlSync.ts'
 
 let sync: UrlSync | undefined
 
 /** Opens the current URL and then keeps the URL in sync with the page. Call it once, in the top-level component. */
-export function useUrlSync(labs: readonly Lab[]): void {
+export function useUrlSync(labs: readonly Lab[], lectures?: LectureRouting): void {
   useEffect(() => {
     // A preview shares the browser's history with the window around it, so it has no URL of its own.
     if (isLecturePreview) return
-    const started = new UrlSync(labs)
+    const started = new UrlSync(labs, lectures)
     sync = started
     setUrlWriterBeforeNavigation(() => started.flush())
     started.start()
@@ -29,7 +29,7 @@ export function useUrlSync(labs: readonly Lab[]): void {
       sync = undefined
       setUrlWriterBeforeNavigation(undefined)
     }
-  }, [labs])
+  }, [labs, lectures])
 }
 
 export const openBuiltInScenario = (lab: string, name: string): void => navigateToPath(`/${lab}/${name}`)

@@ -94,6 +94,6 @@ export async function openLectureFile(page: Page, file: { title: string }) {
 }
 
 /** Expects the title of a section or the headline of a key step. */
-export async function expectScreen(scope: Scope, text: string) {
+export async function expectScreen(scope: Scope, text: string | RegExp) {
   await expect(lecture.sectionTitle(scope).or(plainNarration(scope))).toHaveText(text)
 }

@@ -1,12 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import type { Plugin } from 'vite'
-import type { LectureFile } from '../../engine/lecture/lectureSchema.ts'
 
 const MODULE_ID = 'virtual:lecture-outlines'
 const FOLDER = 'public/lectures'
-
-/** A built-in lecture without its key steps. */
-export type LectureOutline = LectureFile & { readonly id: string }
 
 /** A Vite plugin that gives the home page and the command palette the contents of the built-in lectures. */
 export function lectureOutlinesPlugin(): Plugin {

@@ -1,0 +1,24 @@
+import type { LectureRouting } from '../routing/UrlSync.ts'
+import { LECTURE_POSITION_KEY } from './lectureStore.ts'
+
+/** Connects lectures to the URL. Their code is loaded only when a lecture is needed. */
+export const LECTURE_ROUTING: LectureRouting = {
+  isLecturePath: (path) => /^\/lecture(?:-[12])?(?:\/|$)/.test(path),
+  loadPage: (path) =>
+    import('./lectureRoute.ts').then(
+      ({ loadLectureRoute }) => loadLectureRoute(path),
+      () => ({ title: 'Could not load the lecture', lines: ['Check your connection.'], canRetry: true }),
+    ),
+  openFirstUrl: (openUrl) =>
+    hasStoredLecture()
+      ? import('./restoreLecture.ts').then(({ restoreLecture }) => restoreLecture(openUrl), openUrl)
+      : openUrl(),
+}
+
+function hasStoredLecture(): boolean {
+  try {
+    return sessionStorage.getItem(LECTURE_POSITION_KEY) !== null
+  } catch {
+    return false
+  }
+}
