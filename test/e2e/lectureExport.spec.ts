@@ -70,7 +70,7 @@ test('the PowerPoint file has one slide for each screen, and opens in LibreOffic
   await openLectureExportDialog(page)
   await expectNoViolations(page, 'the dialog')
   const readAppState = () =>
-    page.evaluate(() => [location.href, history.length, { ...localStorage }, { ...sessionStorage }])
+    page.evaluate(() => [location.href, history.length, Object.entries(localStorage), Object.entries(sessionStorage)])
   const before = await readAppState()
   const { content } = await downloadExport(page, exporting.slides)
   expect(await readAppState()).toEqual(before)
@@ -96,7 +96,7 @@ test('the PowerPoint file has one slide for each screen, and opens in LibreOffic
   )
   const file = testInfo.outputPath('lecture.pptx')
   writeFileSync(file, content)
-  const profile = `-env:UserInstallation=${pathToFileURL(testInfo.outputPath('profile'))}`
+  const profile = `-env:UserInstallation=${pathToFileURL(testInfo.outputPath('profile')).href}`
   execFileSync('soffice', [profile, '--headless', '--convert-to', 'pdf', '--outdir', testInfo.outputDir, file])
   expectHeadlinesInPdf(testInfo.outputPath('lecture.pdf'))
 })

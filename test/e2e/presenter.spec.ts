@@ -17,7 +17,7 @@ const presenterMode = (page: Page) => page.locator('html[data-mode="presenter"]'
 /** Presents join(50) by key steps. `changes` has extra fields for some key steps, by index. */
 async function presentJoin(page: Page, changes: Record<number, object> = {}) {
   const file = JSON.parse(publicText('chord-join-50'))
-  file.beats = file.beats.map(({ show, in_flight, ...beat }, i) => ({ ...beat, ...changes[i] }))
+  file.beats = file.beats.map(({ show: _show, in_flight: _inFlight, ...beat }, i) => ({ ...beat, ...changes[i] }))
   await page.route('**/scenarios/chord-join-50.json*', (route) => route.fulfill({ json: file }))
   await open(page, JOIN)
   await page.keyboard.press('b')

@@ -66,7 +66,7 @@ function listStopPaths(labs: readonly LabWithContents[]): string[] {
   return stops.flatMap(({ scenario, page, beats }) => {
     if (page !== undefined) return [formatPageThumbnailPath(page, beats)]
     const lab = labs.find(({ scenarios }) => scenarios.some(({ name }) => name === scenario))
-    return lab === undefined ? [] : [`/${lab.id}/${String(scenario)}`]
+    return lab && typeof scenario === 'string' ? [`/${lab.id}/${scenario}`] : []
   })
 }
 

@@ -52,7 +52,7 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
               Continue at screen {Math.min(countScreensBefore(lecture, current) + 1, screens.length)}
             </Button>
           )}
-          <Button onClick={() => void editLecture(lecture)}>
+          <Button onClick={() => editLecture(lecture)}>
             <Pencil size={16} aria-hidden="true" />
             Edit
           </Button>

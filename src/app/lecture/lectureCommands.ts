@@ -7,11 +7,11 @@ import { useLecture } from './lectureStore.ts'
 import { loadBuiltInLecture } from './loadLecture.ts'
 import { openLectureAt } from './presentLecture.ts'
 
-/** Calls `use` with a built-in lecture. If that lecture is open, it keeps the stops that the user has ticked. */
-function withLecture(id: string, use: (lecture: LectureDocument) => void): void {
+/** Calls `onLoad` with a built-in lecture. If that lecture is open, it keeps the stops that the user has ticked. */
+function withLecture(id: string, onLoad: (lecture: LectureDocument) => void): void {
   const open = useLecture.getState()
-  if (open.id === id && open.lecture !== undefined) use(open.lecture)
-  else loadBuiltInLecture(id).then(use, () => showLoadErrorNotice('the lecture'))
+  if (open.id === id && open.lecture !== undefined) onLoad(open.lecture)
+  else loadBuiltInLecture(id).then(onLoad, () => showLoadErrorNotice('the lecture'))
 }
 
 /**
@@ -26,7 +26,7 @@ export const lectureCommands: readonly AppCommand[] = outlines.flatMap(({ id, ti
   }),
   ...sections.flatMap((section, i) =>
     section.stops.map((stop, j) => {
-      const name = String(stop.scenario ?? stop.page?.split('/')[1] ?? '')
+      const name = typeof stop.scenario === 'string' ? stop.scenario : (stop.page?.split('/')[1] ?? '')
       const screen: LectureScreen = { section: i, stop: j, keyStep: 0 }
       return defineCommand('lectures', `${id}-${i}-${j}-${name}`, {
         title: `${title}: ${stop.question ?? stop.title}`,

@@ -20,7 +20,7 @@ const defaultStops = ({ sections }) => sections.flatMap(({ stops }) => stops).fi
 describe('the built-in lectures', () => {
   test.each(lectures)('the default stops of $title cover every figure of its slides', (lecture) => {
     const shown = new Set(defaultStops(lecture).flatMap(({ figures = [] }) => figures))
-    expect([...shown].sort()).toEqual(FIGURES[lecture.id].toSorted())
+    expect(shown).toEqual(new Set(FIGURES[lecture.id]))
   })
 
   test('the default stops of lecture 1 are in slide order', () => {

@@ -34,7 +34,7 @@ export interface PresentationState {
   readonly position: LecturePosition | undefined
 }
 
-export interface LecturePosition {
+interface LecturePosition {
   readonly id: string
   readonly screen: LectureScreen
   /** The screen that follows. Undefined at the end of the lecture. */

@@ -34,7 +34,7 @@ describe('the shuffle diagram', { tags: ['slow'] }, () => {
 
   test('R5: keeps the barrier closed during early fetching, and sorts the keys within each reducer', () => {
     const { scenario, config } = runOf('mapreduce-pairs')
-    const pairs = ['da', 'cb', 'ba', 'dc'].map((keys, i) => [...keys].map((key) => [key, i]))
+    const pairs = ['da', 'cb', 'ba', 'dc'].map((keys, i) => Array.from(keys, (key) => [key, i]))
     const run = recordJob({
       ...scenario,
       config: { ...config, reducers: 2, slowstart: 0.5, input: { pairs } },

@@ -18,7 +18,7 @@ function toWords(name: string): string {
 export function formatCheckedValue(value: unknown): string {
   if (value === null) return 'not set'
   if (Array.isArray(value)) return value.length === 0 ? 'empty' : value.map(formatCheckedValue).join(', ')
-  return typeof value === 'object' ? 'a group of values' : String(value)
+  return typeof value === 'object' ? 'a group of values' : typeof value === 'string' ? value : JSON.stringify(value)
 }
 
 /**

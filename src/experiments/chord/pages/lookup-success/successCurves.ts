@@ -3,7 +3,7 @@ import { buildChordTestRing } from '../../ChordTestRing.ts'
 
 export const SUCCESS_CURVE_NODES = 1024
 /** The compared lengths k of the successor list. The longest is log₂ of the number of nodes (CS162 slide 30). */
-export const SUCCESSOR_LIST_LENGTHS = [1, 3, 10] as const
+const SUCCESSOR_LIST_LENGTHS = [1, 3, 10] as const
 export const CRASHED_PERCENTAGES: readonly number[] = [0, 10, 20, 30, 40, 50, 60, 70]
 export const LOOKUPS_PER_CURVE_POINT = 200
 const SEED = 1

@@ -5,7 +5,7 @@ import type { MesosOperationDescription } from '../../../../protocols/mesos/resu
 import type { FrameworkState } from '../../../../protocols/mesos/state.ts'
 import { mesosExperimentScenario } from '../../runCluster.ts'
 
-export const PARTITIONED_NODES = ['S1', 'S2', 'S3', 'S4']
+const PARTITIONED_NODES = ['S1', 'S2', 'S3', 'S4']
 /** Every task needs one CPU. */
 export const CPUS_PER_PARTITIONED_NODE = 4
 export const PARTITIONED_CPU_COUNT = PARTITIONED_NODES.length * CPUS_PER_PARTITIONED_NODE

@@ -9,7 +9,7 @@ export const LETTER_COUNT_LINES: readonly string[] = [
 ]
 
 /** One worker's part of the work, and its partial result. */
-export interface LetterCountPart {
+interface LetterCountPart {
   readonly lines: readonly string[]
   readonly count: number
 }
@@ -27,7 +27,10 @@ export function countLetterInParts(lines: readonly string[], letter: string, wor
   const firstLineOf = (worker: number) => Math.ceil((worker * lines.length) / workers)
   const parts = Array.from({ length: workers }, (_, worker) => {
     const part = lines.slice(firstLineOf(worker), firstLineOf(worker + 1))
-    return { lines: part, count: [...part.join('')].filter((character) => isSameLetter(character, letter)).length }
+    return {
+      lines: part,
+      count: Array.from(part.join('')).filter((character) => isSameLetter(character, letter)).length,
+    }
   })
   return { parts, total: parts.reduce((sum, { count }) => sum + count, 0) }
 }

@@ -67,7 +67,7 @@ export function DivideAndConquerFigure({
 function TextLine({ line, markedLetter }: { line: string; markedLetter: string | undefined }) {
   return (
     <span className={styles.line}>
-      {[...line].map((character, i) =>
+      {Array.from(line, (character, i) =>
         markedLetter && isSameLetter(character, markedLetter) ? <mark key={i}>{character}</mark> : character,
       )}{' '}
     </span>
