@@ -11,7 +11,7 @@ import { buildLookupSystem, LOOKUP_SYSTEM_ID_BITS, type LookupSystemSpec, runLoo
  * many hops.
  */
 export const QUERIES_PER_MEASUREMENT = 2000
-const MAX_TOTAL_HOPS = 150_000
+const MAX_TOTAL_HOPS = 50_000
 const MIN_QUERIES = 64
 
 /** The results of running queries for random keys from random nodes. */

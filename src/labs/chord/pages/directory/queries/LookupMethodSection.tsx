@@ -35,6 +35,7 @@ export function LookupMethodSection({ state, onState, onPart }: LookupMethodSect
   const { power, design, trouble } = state
   const { pairs, progress, isCurrent } = useLookupMeasurements(state)
   const pair = isCurrent(design) ? pairs[design] : undefined
+  const isMeasured = LOOKUP_METHODS.every(isCurrent)
   const step = findLookupSectionStepIndex(state)
   const goToStep = (to: number) => {
     const next = LOOKUP_SECTION_STEPS[to]
@@ -77,7 +78,7 @@ export function LookupMethodSection({ state, onState, onPart }: LookupMethodSect
         </>
       }
     >
-      <div className={styles.part} data-measured={LOOKUP_METHODS.every(isCurrent)}>
+      <div className={styles.part} data-measured={isMeasured} aria-busy={!isMeasured}>
         <p className={styles.legend}>
           The blue line is the path of one query, from its start <QueryLegendIcon kind="from" /> to its key{' '}
           <QueryLegendIcon kind="key" />. Bars show each node’s share of all queries.
