@@ -34,7 +34,7 @@ export function LookupSuccessRateNotice({ frame, scenario, broken = false }: Loo
             : <b className={styles.broken}>{formatRingCount(frame)}</b> {formatRingMembers(frame)}
           </>
         ) : (
-          <>
+          <span className={styles.experiment}>
             {'; '}
             <a
               href={experimentUrl(scenario, members, down)}
@@ -42,7 +42,7 @@ export function LookupSuccessRateNotice({ frame, scenario, broken = false }: Loo
             >
               run the experiment
             </a>
-          </>
+          </span>
         )}
       </span>
       <span title={`${describeSuccessRateMethod(reach)} (${describeRoutingSettings(settings)})`}>
