@@ -6,6 +6,8 @@ import { estimateTextWidth, truncateLabel } from '../../../scene/graphics/fitTex
 import { findViolationRanges } from '../../../scene/timeline/violationRanges.ts'
 import { ComparedRunNameContext } from '../../../store/compareSide.ts'
 import { isEmbedded } from '../../../store/embedded.ts'
+import { currentKeyStepHeadline } from '../../../store/player/keySteps.ts'
+import { usePlayer } from '../../../store/player/player.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
@@ -47,6 +49,7 @@ function Stage({ opened }: { opened: LoadedRun }) {
   // `chosen` is the node that the user has clicked, and only this node gets a double ring. If the user has clicked
   // none, `selected` is the node of the current event.
   const { size, zoom, presenting, selected, chosen, layers } = stage
+  const isKeyStepMode = usePlayer((player) => player.steppingMode === 'beats')
   const asTabs = useMediaQuery(TABBED_SIDEBAR_QUERY)
   const isLow = useMediaQuery(SHORT_SCREEN_MEDIA_QUERY)
   const focus = useMemo(() => getDisplayedStepDetails(frame), [frame])
@@ -113,7 +116,9 @@ function Stage({ opened }: { opened: LoadedRun }) {
   const hasReason = presenterLayout
     ? !hasTrees
     : (hasFreeCorners && !isLow && size && size.width >= MIN_SIDE_EXPLANATION_WIDTH) || hasStrip
-  const anomaly = hasReason ? consistencyAnomalyAt(opened, shown) : undefined
+  // A projected key step explains the wrong result in its headline.
+  const isExplainedByHeadline = presenting && isKeyStepMode && currentKeyStepHeadline(opened) !== undefined
+  const anomaly = hasReason && !isExplainedByHeadline ? consistencyAnomalyAt(opened, shown) : undefined
   const placed = shown.key === undefined ? undefined : participants.replicas
   const subject = shown.key !== undefined && (hasCorner || presenterLayout) && !layers.table && (
     <p className={styles.subject}>

@@ -63,6 +63,7 @@ const DENSE_RADIUS = { most: 24, least: 5 } as const
 const RINGS = 7
 /** How far the ring around a selected client extends beyond its box. */
 const HALO = 7
+const BADGE_CLEARANCE = 14
 const MIN_RADIUS = 9
 const READABLE_RADIUS = 22
 const BOX = { height: 42, lowest: 34, width: 268, gap: 24 } as const
@@ -92,7 +93,10 @@ export function layOutQuorumStage(
   const boxHeight = clamp(height * 0.13, BOX.lowest * zoom, BOX.height * zoom)
   const edge = 8 * zoom
   const below = participants.bottom.length === 0 && height < MIN_HEIGHT_FOR_EMPTY_ROW * zoom ? 0 : boxHeight
-  const availableHeight = height - 2 * edge - boxHeight - below
+  // The badge on an upper client's box extends above the box, and must not touch a projected headline. With
+  // clients below the replicas too, there is no height to spare.
+  const top = edge + (isPresenting && participants.bottom.length === 0 ? BADGE_CLEARANCE * zoom : 0)
+  const availableHeight = height - top - edge - boxHeight - below
   const singleRowSpacing = Math.min(MAX_SPACING * zoom, usable / Math.max(slots, 1))
   const dense = singleRowSpacing < MIN_SPACING * zoom
   const low = !dense && availableHeight < COMPACT_HEIGHT * zoom
@@ -113,7 +117,7 @@ export function layOutQuorumStage(
   // Shift the circles up, because the names below them need more height than the rings above them.
   const { above, below: under } = maxQuorumOutlinePadding(low)
   const lift = dense ? (label - RINGS) / 2 : low ? (name + (under - above - SLACK) * zoom) / 2 : 8 * zoom
-  const middle = { x: width / 2, y: edge + boxHeight + availableHeight / 2 - lift }
+  const middle = { x: width / 2, y: top + boxHeight + availableHeight / 2 - lift }
   const areas = layOutClientPlacementAreas(
     participants,
     row,
@@ -139,7 +143,7 @@ export function layOutQuorumStage(
         : row.partitionSlots.map((slot) => replicaSlotLeftEdge(slot, row, singleRowSpacing, middle)),
     positions: dense ? gridPositions(names, grid, middle) : replicaRowPositions(row, singleRowSpacing, middle),
     boxes: new Map([
-      ...clientRow(participants.top, edge + boxHeight / 2),
+      ...clientRow(participants.top, top + boxHeight / 2),
       ...clientRow(participants.bottom, height - edge - boxHeight / 2),
     ]),
   }

@@ -173,7 +173,7 @@ export function formatReplicaFreshness(freshness: ReplicaFreshness | undefined):
     case 'old':
       return 'old'
     case 'partial':
-      return `${freshness.held} of ${freshness.latest}`
+      return 'conflict'
     case 'current':
       return freshness.siblings < 2 ? 'new' : freshness.siblings === 2 ? 'both' : `all ${freshness.siblings}`
   }

@@ -27,7 +27,7 @@ describe('versions and repair', () => {
     expect([complete.word, partial.word, last[0].word]).toMatchInlineSnapshot(`
       [
         "both",
-        "1 of 2",
+        "conflict",
         "new",
       ]
     `)
