@@ -1,6 +1,7 @@
 import { memo } from 'react'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
+import { useView } from '../../../store/view.ts'
 import type { FrameworkShareRow, MesosShapes } from '../layout/shapes.ts'
 import type { MesosStageLayout } from '../layout/stageLayout.ts'
 import { getFrameworkFill } from '../model/frameworkStyle.ts'
@@ -23,7 +24,10 @@ export const MesosMasterBox = memo(function MasterBox({ shapes, layout }: MesosF
   const captionWidth = box.width - 2 * pad - estimateTextWidth(title, 14.5 * zoom)
   const isShortCaptionShown =
     shapes.moreRows === 0 && estimateTextWidth(shapes.shortScheduling, 13.5 * zoom) < captionWidth
-  const caption = box.width > 330 * zoom ? shapes.scheduling : isShortCaptionShown && shapes.shortScheduling
+  // The lectures do not introduce the term "dominant share", so a projected screen names the goal of DRF instead.
+  const presenting = useView((view) => view.presenting)
+  const scheduling = presenting && shapes.isFairSharing ? 'Allocation module: fair sharing' : shapes.scheduling
+  const caption = box.width > 330 * zoom ? scheduling : isShortCaptionShown && shapes.shortScheduling
   return (
     <g className={styles.box} data-node={name} data-standing={down ? 'down' : 'member'}>
       <MesosNodeFrame box={box} status={down ? 'down' : 'member'} active={active} selected={selected} zoom={zoom} />

@@ -83,6 +83,8 @@ export function buildMesosShapes(
     scheduling: master.scheduler === undefined ? `Allocation module: ${shortScheduling}` : shortScheduling,
     /** The `scheduling` caption without "Allocation module:", for a narrow box. */
     shortScheduling,
+    /** Whether the master allocates by dominant resource fairness (DRF). */
+    isFairSharing: master.scheduler === undefined && master.allocator === 'drf',
     /** The leading master. */
     master: {
       name: leader,
