@@ -98,13 +98,13 @@ const MAX_LINE_LENGTH = 36
 
 const truncateCall = (call: string) => truncateLabel(call, MAX_LINE_LENGTH)
 
-/** A term such as "producer-consumer", which can wrap at its hyphens. */
-const HYPHENATED_TERM = /^\p{L}{1,15}(-\p{L}{1,15}){1,3}$/u
+/** A word such as "(multiprogramming)" or "producer-consumer", with any punctuation around it. */
+const ORDINARY_WORD = /^\p{P}*\p{L}\p{Ll}{0,23}([-’'/]\p{L}{1,15}){0,3}\p{P}*$/u
 
 /** Truncates long words such as URLs, which do not fit in a sentence. The screen reader text keeps them in full. */
 const truncateLongWords = (text: string) =>
   text.replaceAll(/(\S{15})\S{2,}?(?=[.,;:]?(?:\s|$))/gu, (word, start: string) =>
-    HYPHENATED_TERM.test(word) ? word : `${start}…`,
+    ORDINARY_WORD.test(word) ? word : `${start}…`,
   )
 
 interface PieceProps {
