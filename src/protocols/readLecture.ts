@@ -9,7 +9,7 @@ import { readScenario } from './readScenario.ts'
 export interface LectureCatalog {
   /** The names of the built-in scenarios. */
   readonly scenarios: readonly string[]
-  /** The pages, as `LAB/PAGE`. */
+  /** The pages whose headlines can be checked, as `LAB/PAGE`. */
   readonly pages: readonly string[]
   loadKeySteps(scenario: string): Promise<readonly ScenarioKeyStep[] | undefined>
 }
@@ -52,7 +52,7 @@ async function readStop(
       : [validationError(`${path}.beats`, 'at least one key step', beats)]
   if (page !== undefined) {
     if (catalog.pages.includes(page)) return withKeySteps({}, beats)
-    return [validationError(`${path}.page`, 'the name of a page', page, catalog.pages)]
+    return [validationError(`${path}.page`, 'a page that a lecture can show', page, catalog.pages)]
   }
   if (typeof scenario === 'string') {
     if (catalog.scenarios.includes(scenario)) {

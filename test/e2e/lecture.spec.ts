@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 import { listLectureScreens } from '../../src/engine/lecture/lecture.ts'
+import { PAGE_FACT_LOADERS } from '../../src/experiments/pageFacts.ts'
 import { compressForUrl } from '../../src/store/url/urlCompression.ts'
 import { LECTURE_IDS, publicLecture } from '../support/lectures.ts'
 import { common } from './locators/common.ts'
@@ -63,6 +64,27 @@ test('a lecture file is presented to its end and back, and the Back button retur
   await page.goBack()
   await lecture.resume(page).click()
   await expectScreen(page, OWN_SCREENS[2])
+})
+
+test('every page keeps its headline if the key step spells the settings differently from the page', async ({
+  page,
+}) => {
+  test.slow()
+  const stops = Object.keys(PAGE_FACT_LOADERS).map((path) => ({
+    title: path,
+    page: path,
+    beats: ['/', '', '//'].map((at) => ({ at, claim: `${path} at “${at}”` })),
+  }))
+  await openLectureFile(page, { ...OWN_LECTURE, sections: [{ title: 'Pages', stops }] })
+  await lecture.start(page).click()
+  await expectScreen(page, 'Pages')
+  await page.clock.install()
+  for (const { claim } of stops.flatMap(({ beats }) => beats)) {
+    await pressThrough(page, 'ArrowRight', [claim])
+    // A page writes its settings to the URL with a delay.
+    await page.clock.fastForward(1_000)
+    await expectScreen(page, claim)
+  }
 })
 
 test('no key press is lost while a run loads or an animation plays', async ({ page }) => {
@@ -146,6 +168,9 @@ test('a shared link opens the overview, and an invalid file or link is refused w
   const withStops = (stops) => ({ ...OWN_LECTURE, title: 'Invalid', sections: [{ title: 'S', stops }] })
   await chooseLectureFile(page, withStops([{ title: 'A', scenario: 'chord-nothing' }]))
   await expect(common.errorNotices(page)).toContainText('sections[0].stops[0].scenario')
+  // This page exists, but it has no results that a headline could be checked against.
+  await chooseLectureFile(page, withStops([{ title: 'A', page: 'raft/figure-8', beats: [{ at: '', claim: 'C' }] }]))
+  await expect(common.errorNotices(page)).toContainText('sections[0].stops[0].page')
   await chooseLectureFile(page, withStops(Array(201).fill({})))
   await expect(common.errorNotices(page)).toContainText('201')
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(OWN_LECTURE.title)

@@ -3,16 +3,17 @@ import type { LectureDocument } from '../../engine/lecture/lecture.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import { keyStepSchema } from '../../engine/scenario/schema.ts'
 import { formatErrorLines } from '../../engine/scenario/validationError.ts'
+import { PAGE_FACT_LOADERS } from '../../experiments/pageFacts.ts'
 import { LABS } from '../../labs/registry.ts'
 import { type LectureReadResult, readLecture } from '../../protocols/readLecture.ts'
 import { fetchTextFile } from '../../store/loading/scenarioFiles.ts'
 
 /** Reads a lecture file. The text is untrusted. Rejects only if a part of the app cannot be loaded. */
 export async function readLectureText(text: string): Promise<LectureReadResult> {
-  const labs = await Promise.all(LABS.map(async ({ id, loadContents }) => ({ id, ...(await loadContents()) })))
+  const labs = await Promise.all(LABS.map(({ loadContents }) => loadContents()))
   return readLecture(text, {
     scenarios: labs.flatMap(({ scenarios, blankScenario }) => [...scenarios.map(({ name }) => name), blankScenario]),
-    pages: labs.flatMap(({ id, pages }) => pages.map((page) => `${id}/${page.id}`)),
+    pages: Object.keys(PAGE_FACT_LOADERS),
     loadKeySteps,
   })
 }
