@@ -43,7 +43,7 @@ export type LectureScreen =
   | { readonly section: number; readonly stop: number; readonly keyStep: number }
 
 /** Lists the screens of the stops that are not optional, in order. A section without such stops has no title screen. */
-export function listLectureScreens({ sections }: LectureDocument): LectureScreen[] {
+export function listLectureScreens({ sections }: Pick<LectureDocument, 'sections'>): LectureScreen[] {
   return sections.flatMap(({ stops }, section) => {
     const screens = stops.flatMap(({ optional, beats }, stop) =>
       optional ? [] : beats.map((_, keyStep) => ({ section, stop, keyStep })),

@@ -7,6 +7,7 @@ import {
 import {
   computeScreenProgress,
   computeTimeAheadOfSchedule,
+  estimateLectureMinutes,
   formatElapsedTime,
   formatTimeAheadOfSchedule,
 } from '../../../src/app/lecture/speaker/schedule.ts'
@@ -106,4 +107,9 @@ describe('the schedule', () => {
 
 test('the stopwatch keeps counting in minutes after one hour', () => {
   expect([0, 59_999, 4_854_000].map(formatElapsedTime)).toEqual(['0:00', '0:59', '80:54'])
+})
+
+test('the estimated duration counts title screens and skips optional stops, like the schedule', () => {
+  expect(estimateLectureMinutes(lecture.sections)).toBe(8)
+  expect(estimateLectureMinutes(lecture.sections.slice(1))).toBe(2)
 })

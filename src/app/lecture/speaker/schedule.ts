@@ -1,8 +1,21 @@
-import { type LectureDocument, type LectureScreen, listLectureScreens } from '../../../engine/lecture/lecture.ts'
+import {
+  type LectureDocument,
+  type LectureScreen,
+  type LectureSection,
+  listLectureScreens,
+} from '../../../engine/lecture/lecture.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { countScreensBefore } from '../lectureScreens.ts'
 
 const MINUTE_ms = 60_000
+
+/** At this pace, a lecture of 80 screens leaves 10 minutes of a 90-minute class for questions. */
+export const MINUTES_PER_SCREEN = 1
+
+/** Estimates how many minutes it takes to present some sections, including their title screens. */
+export function estimateLectureMinutes(sections: readonly LectureSection[]): number {
+  return listLectureScreens({ sections }).length * MINUTES_PER_SCREEN
+}
 
 /** The progress through a lecture, counted in screens. */
 export interface ScreenProgress {

@@ -2,11 +2,12 @@ import { ChevronDown, Plus } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
 import { type ComponentProps, useEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { countIncludedStops, type LectureStop } from '../../../../engine/lecture/lecture.ts'
+import { countIncludedStops } from '../../../../engine/lecture/lecture.ts'
 import { formatCount } from '../../../../engine/text/plural.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import menu from '../../../../ui/menus/ContextMenu.module.css'
 import { StopThumbnail } from '../../StopThumbnail.tsx'
+import { estimateLectureMinutes, MINUTES_PER_SCREEN } from '../../speaker/schedule.ts'
 import { formatLectureItemTitle } from '../draftList.ts'
 import { editDraft, selectDraftItem } from '../editorStore.ts'
 import { NEW_SECTION } from '../model/addStop.ts'
@@ -21,13 +22,6 @@ import {
 import { AddStopDialog } from './AddStopDialog.tsx'
 import { DragHandle, selectAdjacentRow } from './DragHandle.tsx'
 import styles from './EditorOutline.module.css'
-
-const MINUTES_PER_KEY_STEP = 1.5
-
-function formatDuration(stops: readonly LectureStop[]): string {
-  const keyStepCount = stops.reduce((sum, { optional, beats }) => sum + (optional ? 0 : beats.length), 0)
-  return `${Math.round(keyStepCount * MINUTES_PER_KEY_STEP)} min`
-}
 
 /** The list of sections and stops. Tab reaches only the selected row, and the arrow keys select another row. */
 export function EditorOutline({ draft, selected }: { draft: LectureDraft; selected: DraftItemId | undefined }) {
@@ -68,7 +62,7 @@ export function EditorOutline({ draft, selected }: { draft: LectureDraft; select
                 tabIndex={section.id === selected ? 0 : -1}
               />
               <button type="button" {...selectButtonProps(section.id)}>
-                <b>{formatLectureItemTitle(section)}</b> <small>{formatDuration(section.stops)}</small>
+                <b>{formatLectureItemTitle(section)}</b> <small>{estimateLectureMinutes([section])} min</small>
               </button>
             </div>
             <ul aria-label={formatLectureItemTitle(section)}>
@@ -80,11 +74,11 @@ export function EditorOutline({ draft, selected }: { draft: LectureDraft; select
         ))}
       </div>
       <div className={styles.total}>
-        <b>Total: {formatDuration(stops)}</b>
+        <b>Total: {estimateLectureMinutes(draft.sections)} min</b>
         <span>
           {countIncludedStops(draft)} of {formatCount(stops.length, 'stop')}
         </span>
-        <small>Estimate: about {MINUTES_PER_KEY_STEP} minutes per key step</small>
+        <small>Estimate: about {formatCount(MINUTES_PER_SCREEN, 'minute')} per screen</small>
       </div>
     </section>
   )
@@ -117,7 +111,7 @@ function StopRow({ stop, button }: { stop: DraftStop; button: ComponentProps<'bu
           <small>
             {stop.optional
               ? 'Not included'
-              : `${formatCount(stop.beats.length, 'key step')} · ${formatDuration([stop])}`}
+              : `${formatCount(stop.beats.length, 'key step')} · ${stop.beats.length * MINUTES_PER_SCREEN} min`}
           </small>
         </span>
       </button>
