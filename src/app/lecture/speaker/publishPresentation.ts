@@ -8,7 +8,7 @@ import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { formatLink } from '../../../store/url/link.ts'
 import { useView } from '../../../store/view.ts'
-import { combineCleanups, listenToWindow } from '../../../ui/dom/listenToWindow.ts'
+import { combineCleanups } from '../../../ui/dom/listenToWindow.ts'
 import { keyboardCommands } from '../../commands/keyCommands.ts'
 import { useDialogs } from '../../dialogs/dialogStore.ts'
 import { useImageCaptureStatus } from '../../export/useImageCaptureStatus.ts'
@@ -18,13 +18,18 @@ import { findAdjacentScreen, findScreenBeyondStop, formatTopicLine } from '../le
 import { isInLecture, stopOfScreen, useLecture } from '../lectureStore.ts'
 import { BROWSER_WINDOW_ID } from './openSpeakerView.ts'
 import type { PresentationState } from './presentationState.ts'
-import { type MirroredViewState, openSpeakerViewChannel } from './speakerChannel.ts'
+import type { MirroredViewState, SpeakerViewChannel, SpeakerViewRequest } from './speakerChannel.ts'
+
+export interface PresentationPublisher {
+  onRequest(request: SpeakerViewRequest): void
+  stop(): void
+}
 
 /**
- * Connects this window to the speaker view. After the speaker view's first request, this window sends every state
- * change to it. This window also runs the commands that the speaker view sends. Returns a cleanup function.
+ * Answers the requests of the speaker view, and runs the commands that it sends. After the first request for the state,
+ * sends every state change.
  */
-export function syncPresentationToSpeakerView(): () => void {
+export function createPresentationPublisher(channel: SpeakerViewChannel): PresentationPublisher {
   let hasSubscriber = false
   let sentLecture: LectureDocument | undefined
   const publish = () => {
@@ -41,26 +46,16 @@ export function syncPresentationToSpeakerView(): () => void {
       look: getMirroredViewState(),
     })
   }
-  const channel = openSpeakerViewChannel((message) => {
-    if (!('to' in message)) return
-    if (message.kind === 'who' && message.to === '') return channel.send({ kind: 'here', from: BROWSER_WINDOW_ID })
-    if (message.to !== BROWSER_WINDOW_ID) return
-    if (message.kind === 'run') return runForwardedCommand(message.command)
+  const onRequest = (request: SpeakerViewRequest) => {
+    if (request.kind === 'run') return runForwardedCommand(request.command)
     hasSubscriber = true
     sentLecture = undefined
     const { page } = useView.getState()
-    if (message.kind === 'present' && (page === undefined || page.kind === 'lab' || isInLecture())) presentInWindow()
+    if (request.kind === 'present' && (page === undefined || page.kind === 'lab' || isInLecture())) presentInWindow()
     publish()
-  })
-  const leave = () => channel.send({ kind: 'left', from: BROWSER_WINDOW_ID })
-  const arrive = () => channel.send({ kind: 'here', from: BROWSER_WINDOW_ID })
-  arrive()
+  }
   const stores = [useSession, usePlayer, useView, useLecture, useDialogs, useImageCaptureStatus, useBlankScreen]
-  return combineCleanups(
-    ...stores.map((store) => store.subscribe(publish)),
-    listenToWindow({ pagehide: leave, pageshow: arrive }),
-    channel.close,
-  )
+  return { onRequest, stop: combineCleanups(...stores.map((store) => store.subscribe(publish))) }
 }
 
 function runForwardedCommand(id: string): void {

@@ -37,6 +37,9 @@ export type SpeakerViewMessage =
   | { readonly kind: 'who' | 'present' | 'show'; readonly to: string }
   | { readonly kind: 'run'; readonly to: string; readonly command: string }
 
+/** A message from the speaker view to a presentation window. */
+export type SpeakerViewRequest = Extract<SpeakerViewMessage, { readonly to: string }>
+
 const CHANNEL_NAME = 'clusterscope.speaker'
 
 export interface SpeakerViewChannel {

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { isLecturePreview } from '../../../store/embedded.ts'
-import { syncPresentationToSpeakerView } from './publishPresentation.ts'
+import { listenToSpeakerView } from './listenToSpeakerView.ts'
 
 /**
  * Connects the page to other windows. With `?follow` in its URL, the page is an iframe in the speaker view and copies a
@@ -11,7 +11,7 @@ export function useSpeakerViewSync(): void {
   useEffect(() => {
     const searchParams = new URLSearchParams(location.search)
     const followed = searchParams.get('follow')
-    if (followed === null && !isLecturePreview) return syncPresentationToSpeakerView()
+    if (followed === null && !isLecturePreview) return listenToSpeakerView()
     // An iframe must never take the focus. Otherwise the window around it would stop receiving key presses.
     document.body.inert = true
     if (searchParams.get('preview') === 'capture')
