@@ -12,7 +12,7 @@ import { expectNoViolations } from './support/accessibility.ts'
 import { expect, open, test } from './support/fixtures.ts'
 import { chooseByKeyboard } from './support/keyboard.ts'
 import { plainNarration } from './support/model.ts'
-import { newReturningVisitorContext } from './support/reusedPage.ts'
+import { allowFullScreen, newReturningVisitorContext } from './support/reusedPage.ts'
 
 test.use({
   fresh: true,
@@ -268,4 +268,14 @@ test('a shared link opens the lecture, and a second tab follows the edits', asyn
   await expect(editor.lectureTitle(page)).toHaveValue('From the other tab')
   await tab.goto(link)
   await expect(tab.getByRole('heading', { level: 1 })).toHaveText(SAMPLE.title)
+})
+
+test('presenting a draft uses full screen, and the end of full screen returns to the editor', async ({ page }) => {
+  await allowFullScreen(page)
+  await openSample(page)
+  await editor.present(page).click()
+  await page.waitForFunction(() => document.fullscreenElement !== null)
+  await expect(lecture.sectionTitle(page)).toHaveText('One')
+  await page.evaluate(() => document.exitFullscreen())
+  await expect(editor.lectureTitle(page)).toHaveValue(SAMPLE.title)
 })

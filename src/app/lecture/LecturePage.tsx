@@ -2,17 +2,15 @@ import { Download, Link, Pencil, Play } from 'lucide-react'
 import { useMemo } from 'react'
 import { countIncludedStops, type LectureDocument, listLectureScreens } from '../../engine/lecture/lecture.ts'
 import { formatCount } from '../../engine/text/plural.ts'
-import { showErrorNotice } from '../../store/notices.ts'
 import { type PageRoute, useView } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardShortcuts.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { openLectureExport } from '../export/openLectureExport.ts'
-import { copyAndNotify } from '../routing/links.ts'
 import { editLecture } from './editor/editLecture.ts'
 import styles from './LecturePage.module.css'
 import { LectureSectionOverview } from './LectureSectionOverview.tsx'
-import { formatLectureLink, isLectureLinkTooLong } from './lectureLink.ts'
+import { copyLectureLink } from './lectureLink.ts'
 import { countScreensBefore, withStopIncluded } from './lectureScreens.ts'
 import { useLecture } from './lectureStore.ts'
 import { openLectureAt, presentLecture } from './presentLecture.ts'
@@ -85,10 +83,4 @@ export function LecturePage({ page }: { page: Extract<PageRoute, { kind: 'lectur
 function continueLecture(lecture: LectureDocument, screen = listLectureScreens(lecture)[0]): void {
   if (screen === undefined) useView.getState().present(false)
   else openLectureAt(lecture, screen)
-}
-
-function copyLectureLink(lecture: LectureDocument): void {
-  const link = formatLectureLink(lecture)
-  if (!isLectureLinkTooLong(link)) void copyAndNotify('link', link, `“${lecture.title}”`)
-  else showErrorNotice('This lecture is too large for a link', ['Export it as a lecture file and share the file.'])
 }

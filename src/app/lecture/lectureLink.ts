@@ -1,7 +1,9 @@
 import { type LectureDocument, toLectureFile } from '../../engine/lecture/lecture.ts'
+import { showErrorNotice } from '../../store/notices.ts'
 import { MAX_LINK_LENGTH } from '../../store/url/link.ts'
 import { compressForUrl } from '../../store/url/urlCompression.ts'
-import { toAbsoluteLink } from '../routing/links.ts'
+import { copyAndNotify, toAbsoluteLink } from '../routing/links.ts'
+import { formatLectureItemTitle } from './editor/draftList.ts'
 import { OWN_LECTURE_ID } from './lectureStore.ts'
 import { findBuiltInLectureId } from './loadLecture.ts'
 
@@ -10,8 +12,13 @@ export function formatLecturePath(lecture: LectureDocument): string {
   return `/${findBuiltInLectureId(lecture) ?? `${OWN_LECTURE_ID}/~${compressForUrl(toLectureFile(lecture))}`}`
 }
 
-/** Returns the absolute URL of a lecture. Check it with `isLectureLinkTooLong` before you offer it to the user. */
-export const formatLectureLink = (lecture: LectureDocument): string => toAbsoluteLink(formatLecturePath(lecture))
-
-/** Whether the app would refuse to open a lecture link. */
-export const isLectureLinkTooLong = (link: string): boolean => link.length - link.indexOf('#') - 1 > MAX_LINK_LENGTH
+/** Copies the link to a lecture, unless the link is so long that the app would refuse to open it. */
+export function copyLectureLink(lecture: LectureDocument): void {
+  const path = formatLecturePath(lecture)
+  if (path.length > MAX_LINK_LENGTH) {
+    showErrorNotice('This lecture is too large for a link', ['Save the lecture as a file and share the file instead.'])
+    return
+  }
+  const description = `a copy of “${formatLectureItemTitle(lecture)}”, including the speaker notes`
+  void copyAndNotify('link', toAbsoluteLink(path), description)
+}

@@ -4,12 +4,10 @@ import { SHOW_UNTIL_NAVIGATION, showErrorNotice } from '../../../store/notices.t
 import { useView } from '../../../store/view.ts'
 import { downloadFile } from '../../../ui/dom/download.ts'
 import { openLectureExport } from '../../export/openLectureExport.ts'
-import { enterPresenterMode } from '../../presenter/presenterMode.ts'
-import { copyAndNotify } from '../../routing/links.ts'
 import { navigateToPath } from '../../routing/openPath.ts'
 import { openScenario } from '../../routing/openScenario.ts'
 import { formatFileName } from '../../routing/scenarioFiles.ts'
-import { formatLectureLink, isLectureLinkTooLong } from '../lectureLink.ts'
+import { copyLectureLink } from '../lectureLink.ts'
 import { useLecture } from '../lectureStore.ts'
 import { presentLecture } from '../presentLecture.ts'
 import { loadScenarioOfStop } from './analyzeStop.ts'
@@ -79,7 +77,6 @@ export async function chooseStepToAdd(stop: DraftStop | undefined, urlState = ''
 export function presentDraft(draft: LectureDraft): void {
   presentLecture(draftToLecture(draft))
   if (!useView.getState().presenting) return
-  enterPresenterMode()
   const unsubscribe = useView.subscribe(({ presenting, page }, before) => {
     if (presenting) return
     unsubscribe()
@@ -103,11 +100,4 @@ export function saveDraftAsFile(draft: LectureDraft): void {
   downloadFile(name, 'application/json', serializeLecture(draftToLecture(draft)))
 }
 
-export function copyLinkToDraft(draft: LectureDraft): void {
-  const link = formatLectureLink(draftToLecture(draft))
-  if (isLectureLinkTooLong(link)) {
-    showErrorNotice('This lecture is too large for a link', ['Choose “Save file” and share the file instead.'])
-    return
-  }
-  void copyAndNotify('link', link, `a copy of “${formatLectureItemTitle(draft)}”, including the speaker notes`)
-}
+export const copyLinkToDraft = (draft: LectureDraft): void => copyLectureLink(draftToLecture(draft))
