@@ -1,8 +1,12 @@
+import { writeFileSync } from 'node:fs'
+import { pathToFileURL } from 'node:url'
 import type { Page } from '@playwright/test'
 import { common } from './locators/common.ts'
 import { exporting } from './locators/exporting.ts'
 import { labPages } from './locators/labPages.ts'
+import { downloadExport } from './support/downloadExport.ts'
 import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
+import { OWN_LECTURE, OWN_SCREENS, openLectureFile } from './support/lectures.ts'
 import { pressTo } from './support/stepping.ts'
 
 test.use({ serviceWorkers: 'allow', fresh: true })
@@ -59,4 +63,23 @@ test('after one visit, a built-in lecture opens without a network', async ({ pag
   await visitThenGoOffline(page)
   await open(page, '#/lecture-2')
   await expect(page.locator('main')).toHaveAttribute('data-lecture', 'lecture-2')
+})
+
+test('after one visit, a lecture is exported as one HTML file and presented without a network', async ({
+  page,
+}, testInfo) => {
+  test.slow()
+  await visitThenGoOffline(page)
+  await openLectureFile(page, OWN_LECTURE)
+  await exporting.openButton(page).click()
+  const { content } = await downloadExport(page, exporting.htmlFile)
+  expect(String(content)).toContain('data:font/woff2')
+  const file = testInfo.outputPath('lecture.html')
+  writeFileSync(file, content)
+  await page.goto(pathToFileURL(file).href)
+  for (const headline of OWN_SCREENS) {
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(headline)
+    await page.keyboard.press('ArrowRight')
+  }
+  await expect(page.locator('#picture > svg')).toBeVisible()
 })
