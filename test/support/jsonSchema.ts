@@ -17,6 +17,7 @@ export interface JsonSchema {
   /** The schemas of the first items. `items` applies to the remaining items. */
   readonly prefixItems?: readonly JsonSchema[]
   readonly minItems?: number
+  readonly maxProperties?: number
   readonly maxItems?: number
   readonly minimum?: number
   readonly maximum?: number
@@ -73,6 +74,8 @@ const checks: Readonly<Record<string, Check>> = {
   prefixItems: ({ prefixItems = [] }, value: unknown[]) =>
     !Array.isArray(value) || prefixItems.every((schema, i) => i >= value.length || accepts(schema, value[i])),
   minItems: ({ minItems = 0 }, value: unknown[]) => !Array.isArray(value) || value.length >= minItems,
+  maxProperties: ({ maxProperties = Infinity }, value: object) =>
+    !isObject(value) || Object.keys(value).length <= maxProperties,
   maxItems: ({ maxItems = Infinity }, value: unknown[]) => !Array.isArray(value) || value.length <= maxItems,
   minimum: ({ minimum = -Infinity }, value: number) => typeof value !== 'number' || value >= minimum,
   maximum: ({ maximum = Infinity }, value: number) => typeof value !== 'number' || value <= maximum,
