@@ -101,7 +101,9 @@ test('the PowerPoint file has one slide for each screen, and opens in LibreOffic
   expectHeadlinesInPdf(testInfo.outputPath('lecture.pdf'))
 })
 
-test('the PDF slides have one page for each screen, and the handout can omit the notes', async ({ page }, testInfo) => {
+test('the PDF slides have one page for each screen, and the handout has notes only on request', async ({
+  page,
+}, testInfo) => {
   test.slow()
   await openLectureExportDialog(page)
   const save = async (name: string, button) => {
@@ -114,11 +116,12 @@ test('the PDF slides have one page for each screen, and the handout can omit the
   expectHeadlinesInPdf(slides)
   const readHandout = async () =>
     execFileSync('pdftotext', [await save('handout.pdf', exporting.pdfHandout), '-'], { encoding: 'utf8' })
-  expect(await readHandout()).toContain(NOTES)
-  await exporting.includeNotes(page).uncheck()
   const forStudents = await readHandout()
   expect(forStudents).toContain(HEADLINES[4])
   expect(forStudents).not.toContain('Secret')
+  expect(forStudents).toMatch(/^Test /)
+  await exporting.notesInHandout(page).check()
+  expect(await readHandout()).toContain(NOTES)
 })
 
 test('the HTML file presents the lecture from disk, with keys, touch and hidden notes', async ({
@@ -168,6 +171,7 @@ test('the HTML file presents the lecture from disk, with keys, touch and hidden 
   await speaker.keyboard.press('k')
   await speaker.keyboard.press('ArrowRight')
   await expect(headline).toHaveText(HEADLINES[2])
+  await expect(headline.locator('mark')).toHaveText('joined')
   await expect(audience.locator('#blank')).toBeHidden()
   await audience.keyboard.press('p')
   await audience.waitForFunction(() => document.fullscreenElement !== null)

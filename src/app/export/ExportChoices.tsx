@@ -17,7 +17,7 @@ interface Props {
   /** The title of the exported item, which becomes the file name. */
   readonly title: string
   readonly choices: readonly ExportChoice[]
-  /** Options that apply to several rows. */
+  /** Options that apply to several rows. They come first, so that the user sees them before a button. */
   readonly children?: ReactNode
 }
 
@@ -34,6 +34,7 @@ export function ExportChoices({ title, choices, children }: Props): ReactElement
   }, [isRunning])
   return (
     <>
+      {children}
       <dl className={styles.kinds}>
         {choices.map(({ name, hint, options, formats }) => (
           <Fragment key={name}>
@@ -59,7 +60,6 @@ export function ExportChoices({ title, choices, children }: Props): ReactElement
           </Fragment>
         ))}
       </dl>
-      {children}
       <p className={styles.progress} role="status">
         {isRunning ? (
           <>
@@ -73,14 +73,5 @@ export function ExportChoices({ title, choices, children }: Props): ReactElement
         )}
       </p>
     </>
-  )
-}
-
-export function SpeakerNotesOption({ isOn, onChange }: { isOn: boolean; onChange(isOn: boolean): void }): ReactElement {
-  return (
-    <label className={styles.option}>
-      <input type="checkbox" checked={isOn} onChange={({ target }) => onChange(target.checked)} />
-      Include speaker notes, which contain the answers to the questions
-    </label>
   )
 }

@@ -4,41 +4,48 @@ import { formatCountWithSeparators } from '../../engine/text/plural.ts'
 import { Dialog } from '../dialogs/Dialog.tsx'
 import { LectureHtmlBuilder } from '../standalone/lectureHtml.ts'
 import { captureLecture } from './captureLecture.ts'
-import { type ExportChoice, ExportChoices, SpeakerNotesOption } from './ExportChoices.tsx'
-import { createDocumentFormats, type ExportFormat, withoutSpeakerNotes } from './exportFormats.ts'
+import { type ExportChoice, ExportChoices } from './ExportChoices.tsx'
+import {
+  createDocumentFormats,
+  DEFAULT_SPEAKER_NOTES_CHOICE,
+  type ExportFormat,
+  keepNotesIf,
+  type SpeakerNotesChoice,
+} from './exportFormats.ts'
 import { useLectureToExport } from './openLectureExport.ts'
-import type { ProgressReporter } from './progressReporter.ts'
-import { rasterizeForSlide, type SvgImage } from './stageImage.ts'
+import { SpeakerNotesOptions } from './SpeakerNotesOptions.tsx'
+import { rasterizeForSlide } from './stageImage.ts'
 
 /** A dialog that exports the lecture that was passed to `openLectureExport`. */
 export function LectureExportDialog(): ReactElement {
   const { lecture } = useLectureToExport()
-  const [hasNotes, setHasNotes] = useState(true)
+  const [notesChoice, setNotesChoice] = useState(DEFAULT_SPEAKER_NOTES_CHOICE)
   return (
     <Dialog title="Export lecture">
       {lecture && (
-        <ExportChoices title={lecture.title} choices={listChoices(lecture, hasNotes)}>
-          <SpeakerNotesOption isOn={hasNotes} onChange={setHasNotes} />
+        <ExportChoices title={lecture.title} choices={listChoices(lecture, notesChoice)}>
+          <SpeakerNotesOptions choice={notesChoice} onChange={setNotesChoice} />
         </ExportChoices>
       )}
     </Dialog>
   )
 }
 
-function listChoices(lecture: LectureDocument, hasNotes: boolean): readonly ExportChoice[] {
+function listChoices(lecture: LectureDocument, notesChoice: SpeakerNotesChoice): readonly ExportChoice[] {
   const { title } = lecture
-  async function capture<Picture>(progress: ProgressReporter, convert: (image: SvgImage) => Promise<Picture>) {
-    const screens = await captureLecture(lecture, convert, progress)
-    return hasNotes ? screens : withoutSpeakerNotes(screens)
-  }
-  const documents = createDocumentFormats(title, (progress) => capture(progress, rasterizeForSlide))
+  const documents = createDocumentFormats(
+    title,
+    (progress) => captureLecture(lecture, rasterizeForSlide, progress),
+    notesChoice,
+  )
   const html: ExportFormat = {
     label: 'HTML file',
     extension: 'html',
     type: 'text/html',
     make: async (progress) => {
       const builder = new LectureHtmlBuilder()
-      return [builder.build(title, await capture(progress, async ({ svg }) => builder.extractStyles(svg)))]
+      const screens = await captureLecture(lecture, async ({ svg }) => builder.extractStyles(svg), progress)
+      return [builder.build(title, keepNotesIf(notesChoice.inSlides, screens))]
     },
   }
   const file: ExportFormat = {
@@ -47,11 +54,11 @@ function listChoices(lecture: LectureDocument, hasNotes: boolean): readonly Expo
     type: 'application/json',
     make: async () => [serializeLecture(lecture)],
   }
-  const slideCount = formatCountWithSeparators(listLectureScreens(lecture).length, 'slide')
+  const screenCount = formatCountWithSeparators(listLectureScreens(lecture).length, 'screen')
   return [
     {
       name: 'Slides',
-      hint: `${slideCount}, one for each screen`,
+      hint: `${screenCount}, one on each slide`,
       formats: [documents.powerPoint, documents.pdfSlides],
     },
     { name: 'Handout', hint: 'A4 pages for printing, with lines to write on', formats: [documents.pdfHandout] },

@@ -8,8 +8,16 @@ import { captureElementImage, rasterizeForSlide } from './stageImage.ts'
 export function PageExportChoices(): ReactElement {
   const [title = ''] = document.title.split(' · ')
   const { powerPoint, pdfSlides } = createDocumentFormats(title, async () => {
-    const { headline, altText, picture } = await inLightPresenterMode(() => captureShownScreen(title))
-    return [{ topic: headline === title ? '' : title, headline, altText, picture: await rasterizeForSlide(picture) }]
+    const { headline, highlights, altText, picture } = await inLightPresenterMode(() => captureShownScreen(title))
+    return [
+      {
+        topic: headline === title ? '' : title,
+        headline,
+        highlights,
+        altText,
+        picture: await rasterizeForSlide(picture),
+      },
+    ]
   })
   const captureWholePage = async () => {
     const page = document.querySelector('main')

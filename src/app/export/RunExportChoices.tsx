@@ -9,8 +9,14 @@ import {
   MAX_EXPORT_FRAMES,
   selectAnimationSteps,
 } from './captureSteps.ts'
-import { type ExportChoice, ExportChoices, SpeakerNotesOption } from './ExportChoices.tsx'
-import { createDocumentFormats, createImageFormats, type ExportFormat, withoutSpeakerNotes } from './exportFormats.ts'
+import { type ExportChoice, ExportChoices } from './ExportChoices.tsx'
+import {
+  createDocumentFormats,
+  createImageFormats,
+  DEFAULT_SPEAKER_NOTES_CHOICE,
+  type ExportFormat,
+} from './exportFormats.ts'
+import { SpeakerNotesOptions } from './SpeakerNotesOptions.tsx'
 import { scenarioWithShownKeySteps } from './shownKeySteps.ts'
 import { captureStageImage } from './stageImage.ts'
 import { exportTrace } from './trace.ts'
@@ -53,7 +59,7 @@ const traceFormat = ({ protocol, tree, branch, length }: LoadedRun): ExportForma
 export function RunExportChoices({ opened }: { opened: LoadedRun }): ReactElement {
   const [from, setFrom] = useState(0)
   const [to, setTo] = useState(opened.length)
-  const [hasNotes, setHasNotes] = useState(true)
+  const [notesChoice, setNotesChoice] = useState(DEFAULT_SPEAKER_NOTES_CHOICE)
   const { title } = opened.scenario
   const stepField = (label: string, value: number, set: (step: number) => void) => (
     <label>
@@ -67,10 +73,11 @@ export function RunExportChoices({ opened }: { opened: LoadedRun }): ReactElemen
       />
     </label>
   )
-  const documentFormats = createDocumentFormats(title, async (progress) => {
-    const screens = await captureKeyStepsForExport(opened, progress)
-    return hasNotes ? screens : withoutSpeakerNotes(screens)
-  })
+  const documentFormats = createDocumentFormats(
+    title,
+    (progress) => captureKeyStepsForExport(opened, progress),
+    notesChoice,
+  )
   const choices: readonly ExportChoice[] = [
     { name: 'Interactive run', hint: 'A single file that works offline', formats: [htmlFormat(opened)] },
     { name: 'Image of the current step', formats: createImageFormats(() => captureStageImage(title)) },
@@ -94,7 +101,7 @@ export function RunExportChoices({ opened }: { opened: LoadedRun }): ReactElemen
   ]
   return (
     <ExportChoices title={title} choices={choices}>
-      <SpeakerNotesOption isOn={hasNotes} onChange={setHasNotes} />
+      <SpeakerNotesOptions choice={notesChoice} onChange={setNotesChoice} />
     </ExportChoices>
   )
 }

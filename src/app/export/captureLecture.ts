@@ -32,9 +32,9 @@ export async function captureLecture<Picture>(
       const captured = frame.capture(lecture, screen).catch((error: Error) => {
         throw new Error(`screen ${i + 1} (“${topic}”) could not be drawn: ${error.message}`)
       })
-      const { headline, picture, altText } = await progress.unlessCanceled(captured)
+      const { headline, highlights, picture, altText } = await progress.unlessCanceled(captured)
       const { question, notes } = keyStep
-      exported.push({ topic, headline, question, notes, picture: await convert(picture), altText })
+      exported.push({ topic, headline, highlights, question, notes, picture: await convert(picture), altText })
     }
   } finally {
     frame.close()

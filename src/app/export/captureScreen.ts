@@ -1,11 +1,14 @@
 import { useView } from '../../store/view.ts'
 import { getViewportRect } from '../../ui/dom/cssZoom.ts'
 import { EXCLUDED_FROM_IMAGES } from './domToSvg.ts'
+import type { TextRange } from './exportedScreen.ts'
+import { findHeadlineHighlights } from './headlineHighlights.ts'
 import { captureAreaImage, finishAnimations, type SvgImage } from './stageImage.ts'
 
 /** A projected screen, split into its headline and a picture of the rest. */
 export interface CapturedScreen {
   readonly headline: string
+  readonly highlights: readonly TextRange[]
   readonly picture: SvgImage
   readonly altText: string
 }
@@ -49,10 +52,11 @@ export async function captureShownScreen(title: string): Promise<CapturedScreen>
   const narration = main.querySelector('[data-testid="narration"]')
   // The visible narration shortens long words. The text for screen readers, which follows it, is complete.
   const headline = narration?.nextElementSibling?.textContent || title
+  const highlights = findHeadlineHighlights(narration, headline)
   const parts = findContentParts(main, [...main.querySelectorAll(FRAME_SELECTOR), ...(narration ? [narration] : [])])
   if (parts.length === 0) throw new Error('this page has no figure.')
   const picture = await captureAreaImage(parts, surroundingArea(parts.map((part) => getViewportRect(part))), title)
-  return { headline, picture, altText: describePicture(main, headline) }
+  return { headline, highlights, picture, altText: describePicture(main, headline) }
 }
 
 /** Returns the largest visible elements that contain none of the `omitted` elements. */

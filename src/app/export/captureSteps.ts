@@ -59,12 +59,15 @@ export async function captureKeyStepsForExport(
       // The question and notes were written for the key step's headline. If the headline is not true in this run, leave
       // them out and export the step's normal narration.
       const beat = claim && keySteps.find(({ step }) => step === now.cursor)?.beat
-      const { picture, altText } = await captureShownScreen(title)
+      const shownScreen = await captureShownScreen(title)
+      const { picture, altText } = shownScreen
+      const headline = sentenceToText(
+        claim ?? captionForFrame(now.frame, now.protocol, captionBeforeFirstStep(now.scenario)),
+      )
       screens.push({
         topic: title,
-        headline: sentenceToText(
-          claim ?? captionForFrame(now.frame, now.protocol, captionBeforeFirstStep(now.scenario)),
-        ),
+        headline,
+        highlights: headline === shownScreen.headline ? shownScreen.highlights : undefined,
         question: beat?.question,
         notes: beat?.notes,
         picture: await rasterizeForSlide(picture),

@@ -13,12 +13,22 @@ export interface ExportFormat {
   make: (progress: ProgressReporter) => Promise<readonly BlobPart[]>
 }
 
+/** The formats that include the speaker notes. */
+export interface SpeakerNotesChoice {
+  readonly inSlides: boolean
+  readonly inHandout: boolean
+}
+
+/** The handout goes to students, and the notes contain the answers. */
+export const DEFAULT_SPEAKER_NOTES_CHOICE: SpeakerNotesChoice = { inSlides: true, inHandout: false }
+
 type ScreenCapturer = (progress: ProgressReporter) => Promise<readonly ExportedScreen[]>
 
 /** Returns the formats that turn screens into slides or pages. Their libraries are large, so they load on demand. */
 export function createDocumentFormats(
   title: string,
   capture: ScreenCapturer,
+  { inSlides, inHandout } = DEFAULT_SPEAKER_NOTES_CHOICE,
 ): Record<'powerPoint' | 'pdfSlides' | 'pdfHandout', ExportFormat> {
   const pdf = { extension: 'pdf', type: 'application/pdf' }
   return {
@@ -28,7 +38,7 @@ export function createDocumentFormats(
       type: 'application/vnd.openxmlformats-officedocument.presentationml.presentation',
       make: async (progress) => {
         const { createSlideDeck } = await import('./slides.ts')
-        return [await createSlideDeck(title, await capture(progress))]
+        return [await createSlideDeck(title, keepNotesIf(inSlides, await capture(progress)))]
       },
     },
     pdfSlides: {
@@ -36,7 +46,7 @@ export function createDocumentFormats(
       label: 'PDF slides',
       make: async (progress) => {
         const { createSlidesPdf } = await import('./pdf/slidesPdf.ts')
-        return [await createSlidesPdf(title, await capture(progress), rasterizeText)]
+        return [await createSlidesPdf(title, keepNotesIf(inSlides, await capture(progress)), rasterizeText)]
       },
     },
     pdfHandout: {
@@ -45,7 +55,7 @@ export function createDocumentFormats(
       nameSuffix: 'handout',
       make: async (progress) => {
         const { createHandoutPdf } = await import('./pdf/handoutPdf.ts')
-        return [await createHandoutPdf(title, await capture(progress), rasterizeText)]
+        return [await createHandoutPdf(title, keepNotesIf(inHandout, await capture(progress)), rasterizeText)]
       },
     },
   }
@@ -59,5 +69,8 @@ export function createImageFormats(capture: () => Promise<SvgImage>): readonly E
   ]
 }
 
-export const withoutSpeakerNotes = <Picture>(screens: readonly ExportedScreen<Picture>[]): ExportedScreen<Picture>[] =>
-  screens.map((screen) => ({ ...screen, notes: undefined }))
+export const keepNotesIf = <Picture>(
+  hasNotes: boolean,
+  screens: readonly ExportedScreen<Picture>[],
+): readonly ExportedScreen<Picture>[] =>
+  hasNotes ? screens : screens.map((screen) => ({ ...screen, notes: undefined }))

@@ -1,10 +1,15 @@
 import type { PaletteImage } from './paletteImage.ts'
 
+/** A part of a text. `end` is the index after its last character. */
+export type TextRange = readonly [start: number, end: number]
+
 /** One screen of a lecture, run or page, as every export format receives it. A section's title has no picture. */
 export interface ExportedScreen<Picture = PaletteImage> {
   /** The line above the headline, such as "Chord · Joining the ring". */
   readonly topic: string
   readonly headline: string
+  /** The highlighted parts of the headline, in order. */
+  readonly highlights?: readonly TextRange[] | undefined
   /** The sentence below a section's title. */
   readonly summary?: string | undefined
   readonly question?: string | undefined

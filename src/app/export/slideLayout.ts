@@ -8,8 +8,14 @@ export interface PageBox {
   readonly height: number
 }
 
-/** The text colors of exported pages, as hexadecimal RGB. */
-export const EXPORT_COLORS = { text: '12161D', mutedText: '5C6573', rule: 'B9C1CC' } as const
+/** The colors of exported pages, as hexadecimal RGB. */
+export const EXPORT_COLORS = {
+  text: '12161D',
+  mutedText: '5C6573',
+  rule: 'B9C1CC',
+  highlight: 'FFF0C4',
+  highlightLine: 'BF7D00',
+} as const
 
 /** A 16:9 slide in points. The PowerPoint file and the PDF slides share this layout. */
 export const SLIDE_SIZE = { width: 960, height: 540 } as const

@@ -13,11 +13,20 @@ export function runLectureViewer(): void {
   let isBlank = false
   let speakerWindow: Window | null = null
 
+  function highlightHeadline({ headline, highlights = [] }: ExportedScreen<string>): (string | Node)[] {
+    const parts = highlights.flatMap(([start, end], i) => [
+      headline.slice(highlights[i - 1]?.[1] ?? 0, start),
+      Object.assign(document.createElement('mark'), { textContent: headline.slice(start, end) }),
+    ])
+    return [...parts, headline.slice(highlights.at(-1)?.[1] ?? 0)]
+  }
+
   function render(page: Document): void {
     const screen = screens[index]
     if (screen === undefined) return
     const write = (id: string, text = '') => find(id, page).replaceChildren(text)
-    for (const id of ['topic', 'headline', 'summary', 'question'] as const) write(id, screen[id])
+    for (const id of ['topic', 'summary', 'question'] as const) write(id, screen[id])
+    find('headline', page).replaceChildren(...highlightHeadline(screen))
     const isSpeaker = page !== document
     write('position', `${index + 1} of ${screens.length}${isBlank && isSpeaker ? ' (blank)' : ''}`)
     page.body.toggleAttribute('data-section', screen.picture === undefined)

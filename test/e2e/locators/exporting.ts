@@ -13,7 +13,7 @@ export const exporting = {
   pdfSlides: button('PDF slides'),
   pdfHandout: button('PDF handout'),
   lectureFile: button('Lecture file'),
-  includeNotes: byLabel(/^Include speaker notes/),
+  notesInHandout: byLabel('Include speaker notes in the handout'),
   slides: button('PowerPoint'),
   trace: button('JSON Lines'),
   htmlFile: button('HTML file'),

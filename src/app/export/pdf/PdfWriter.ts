@@ -1,4 +1,5 @@
 import {
+  BlendMode,
   concatTransformationMatrix,
   drawObject,
   PDFDocument,
@@ -17,7 +18,7 @@ import type { PaletteImage } from '../paletteImage.ts'
 import { EXPORT_COLORS, type PageBox } from '../slideLayout.ts'
 import { markPdfContent, PdfStructure, type PdfTag } from './PdfStructure.ts'
 import type { TextRasterizer } from './rasterizeText.ts'
-import { PDF_LINE_HEIGHT, type PdfTextStyle, wrapTextToWidth } from './wrapText.ts'
+import { PDF_LINE_HEIGHT, type PdfTextStyle, splitRangesAtLines, wrapTextToWidth } from './wrapText.ts'
 
 /** Text or a picture that is measured but not placed yet. */
 export interface PdfBlock {
@@ -60,20 +61,34 @@ export class PdfWriter {
 
   /** Wraps text at `width` points. */
   text(userText: string, style: PdfTextStyle, width: number, tag: PdfTag = 'P'): PdfBlock {
-    const text = stripControlCharacters(userText).replace(/[^\S\n]+/g, ' ')
+    const text = normalizeText(userText)
+    const toIndexInText = (index: number) => normalizeText(userText.slice(0, index)).length
+    const highlights = (style.highlights ?? []).map(
+      ([start, end]) => [toIndexInText(start), toIndexInText(end)] as const,
+    )
     const { size } = style
     const font = this.#fonts[style.font]
     const known = new Set(font.getCharacterSet())
     const hasGlyph = (letter: string) => letter === '\n' || known.has(letter.codePointAt(0) ?? 0)
     // Measure each letter alone. For a whole text, the library subtracts kerning, which it does not draw.
-    const measure = (part: string) =>
+    const measureInFont = (part: string) =>
       Array.from(part).reduce((sum, letter) => sum + font.widthOfTextAtSize(letter, size), 0)
-    const { lines, image } = Array.from(text).every(hasGlyph)
-      ? { lines: wrapTextToWidth(text, width, measure), image: undefined }
+    const { lines, image, measure } = Array.from(text).every(hasGlyph)
+      ? { lines: wrapTextToWidth(text, width, measureInFont), image: undefined, measure: measureInFont }
       : this.#rasterizeText(text, style, width)
     const height = PDF_LINE_HEIGHT * size * lines.length
     const drawLines = (page: PDFPage, x: number, y: number) => {
       if (image) this.#drawImage(page, image, { x, y, width, height })
+      for (const { row, start, end } of splitRangesAtLines(text, lines, highlights)) {
+        const widthUpTo = (index: number) => measure(lines[row]?.slice(0, index) ?? '')
+        const top = y + size * (0.15 + PDF_LINE_HEIGHT * row)
+        drawHighlight(page, {
+          x: x + widthUpTo(start),
+          y: top,
+          width: widthUpTo(end) - widthUpTo(start),
+          height: 1.1 * size,
+        })
+      }
       for (const [i, line] of lines.entries()) {
         const options = { x, y: page.getHeight() - y - size * (1 + PDF_LINE_HEIGHT * i), size, font }
         if (image === undefined) {
@@ -146,6 +161,15 @@ export class PdfWriter {
       popGraphicsState(),
     )
   }
+}
+
+const normalizeText = (text: string): string => stripControlCharacters(text).replace(/[^\S\n]+/g, ' ')
+
+/** The line stays visible in a grayscale print. Multiplying the colors keeps rasterized text below the tint readable. */
+function drawHighlight(page: PDFPage, { x, y, width, height }: PageBox): void {
+  const box = { x, y: page.getHeight() - y - height, width }
+  page.drawRectangle({ ...box, height, color: toPdfColor(EXPORT_COLORS.highlight), blendMode: BlendMode.Multiply })
+  page.drawRectangle({ ...box, height: height / 24, color: toPdfColor(EXPORT_COLORS.highlightLine) })
 }
 
 function toPdfColor(hex: string): RGB {

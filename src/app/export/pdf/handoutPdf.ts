@@ -17,7 +17,8 @@ const ENTRY_GAP = 14
 const RULE_SPACING = 22
 
 const STYLES = {
-  section: { font: 'serif', size: 22, color: EXPORT_COLORS.text },
+  title: { font: 'serif', size: 24, color: EXPORT_COLORS.text },
+  section: { font: 'serif', size: 18, color: EXPORT_COLORS.text },
   headline: { font: 'serif', size: 14, color: EXPORT_COLORS.text },
   question: { font: 'bold', size: 10, color: EXPORT_COLORS.text },
   notes: { font: 'sans', size: 9.5, color: EXPORT_COLORS.text },
@@ -37,7 +38,7 @@ export async function createHandoutPdf(
   rasterizeText: TextRasterizer,
 ): Promise<Uint8Array<ArrayBuffer>> {
   const writer = await PdfWriter.create(title, rasterizeText)
-  const pages = paginate(createEntries(writer, screens))
+  const pages = paginate(createEntries(writer, title, screens))
   for (const [i, entries] of pages.entries()) {
     const page = writer.addPage(PAPER)
     drawEntries(writer, page, entries)
@@ -48,22 +49,26 @@ export async function createHandoutPdf(
   return writer.save()
 }
 
-/** Creates one entry for each key step. A section's title joins the entry after it, so that it never ends a page. */
-function createEntries(writer: PdfWriter, screens: readonly ExportedScreen[]): HandoutEntry[] {
+/** Creates one entry for each key step. A title joins the entry after it, so that it never ends a page. */
+function createEntries(writer: PdfWriter, title: string, screens: readonly ExportedScreen[]): HandoutEntry[] {
   const write = (text: string | undefined, style: PdfTextStyle, tag?: 'H1' | 'H2') =>
     text ? [writer.text(text, style, WIDTH, tag)] : []
   const entries: HandoutEntry[] = []
   let sectionTitle: HandoutEntry = []
-  for (const [i, { topic, headline, summary, question, notes, picture, altText = headline }] of screens.entries()) {
+  for (const [
+    i,
+    { topic, headline, highlights, summary, question, notes, picture, altText = headline },
+  ] of screens.entries()) {
     if (picture === undefined) {
       sectionTitle = [...write(headline, STYLES.section, 'H1'), ...write(summary, STYLES.notes)]
       continue
     }
     const size = scaleToFit(picture, { width: WIDTH, height: MAX_PICTURE_HEIGHT })
     entries.push([
+      ...(entries.length === 0 ? write(title, STYLES.title, 'H1') : []),
       ...sectionTitle,
-      ...write(`Slide ${i + 1} · ${topic}`, STYLES.muted),
-      ...write(headline, STYLES.headline, 'H2'),
+      ...write(`Screen ${i + 1} of ${screens.length} · ${topic}`, STYLES.muted),
+      ...write(headline, { ...STYLES.headline, highlights }, 'H2'),
       writer.picture(picture, size, altText),
       ...write(question, STYLES.question),
       // Without its line breaks, even the longest note fits on a page.

@@ -6,7 +6,7 @@ export type TextRasterizer = (
   text: string,
   style: PdfTextStyle,
   width: number,
-) => { readonly lines: readonly string[]; readonly image: PaletteImage }
+) => { readonly lines: readonly string[]; readonly image: PaletteImage; measure(text: string): number }
 
 const PIXELS_PER_POINT = 3
 
@@ -20,7 +20,8 @@ export const rasterizeText: TextRasterizer = (text, { font, size, color }, width
   if (context === null) throw new Error('this browser cannot draw text on a canvas.')
   const cssFont = font === 'bold' ? `bold ${size}px ${FONT_FAMILIES.sans}` : `${size}px ${FONT_FAMILIES[font]}`
   context.font = cssFont
-  const lines = wrapTextToWidth(text, width, (part) => context.measureText(part).width)
+  const measure = (part: string) => context.measureText(part).width
+  const lines = wrapTextToWidth(text, width, measure)
   // Resizing a canvas resets its font.
   canvas.width = PIXELS_PER_POINT * width
   canvas.height = Math.ceil(PIXELS_PER_POINT * PDF_LINE_HEIGHT * size * lines.length)
@@ -30,5 +31,5 @@ export const rasterizeText: TextRasterizer = (text, { font, size, color }, width
   context.font = cssFont
   context.fillStyle = `#${color}`
   for (const [i, line] of lines.entries()) context.fillText(line, 0, size * (1 + PDF_LINE_HEIGHT * i))
-  return { lines, image: createPaletteImage(context.getImageData(0, 0, canvas.width, canvas.height)) }
+  return { lines, measure, image: createPaletteImage(context.getImageData(0, 0, canvas.width, canvas.height)) }
 }

@@ -24,7 +24,7 @@ export async function createSlidesPdf(
 }
 
 function addSlidePage(writer: PdfWriter, screen: ExportedScreen, number: number): void {
-  const { topic, headline, summary, question, picture, altText = headline } = screen
+  const { topic, headline, highlights, summary, question, picture, altText = headline } = screen
   const page = writer.addPage(SLIDE_SIZE)
   const sizes = chooseSlideFontSizes(screen)
   const write = (text: string | undefined, box: PageBox, style: PdfTextStyle, isCentered: boolean, tag?: PdfTag) => {
@@ -33,7 +33,7 @@ function addSlidePage(writer: PdfWriter, screen: ExportedScreen, number: number)
     block.draw(page, box.x, box.y + (isCentered ? (box.height - block.height) / 2 : 0))
   }
   const muted = (size: number): PdfTextStyle => ({ font: 'sans', size, color: EXPORT_COLORS.mutedText })
-  const headlineStyle: PdfTextStyle = { font: 'serif', size: sizes.headline, color: EXPORT_COLORS.text }
+  const headlineStyle: PdfTextStyle = { font: 'serif', size: sizes.headline, color: EXPORT_COLORS.text, highlights }
   write(topic, picture ? SLIDE_BOXES.topic : SLIDE_BOXES.sectionTopic, muted(sizes.topic), true)
   if (picture) {
     write(headline, SLIDE_BOXES.headline, headlineStyle, false, 'H2')

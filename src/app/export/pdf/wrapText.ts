@@ -1,3 +1,5 @@
+import type { TextRange } from '../exportedScreen.ts'
+
 /** The distance between two lines of text, relative to the font size. */
 export const PDF_LINE_HEIGHT = 1.25
 
@@ -7,6 +9,7 @@ export interface PdfTextStyle {
   readonly size: number
   /** Hexadecimal RGB. */
   readonly color: string
+  readonly highlights?: readonly TextRange[] | undefined
 }
 
 /** Breaks text at spaces. A word that is wider than a line, such as a URL or Chinese text, breaks between characters. */
@@ -24,5 +27,21 @@ export function wrapTextToWidth(text: string, width: number, measure: (text: str
       line += part
     }
     return [...lines, line.trimEnd()]
+  })
+}
+
+/** Splits ranges of a text at its line breaks. `start` and `end` of each result are indexes into its line. */
+export function splitRangesAtLines(
+  text: string,
+  lines: readonly string[],
+  ranges: readonly TextRange[],
+): { row: number; start: number; end: number }[] {
+  let previousEnd = 0
+  return lines.flatMap((line, row) => {
+    const offset = text.indexOf(line, previousEnd)
+    previousEnd = offset + line.length
+    return ranges
+      .map(([start, end]) => ({ row, start: Math.max(0, start - offset), end: Math.min(line.length, end - offset) }))
+      .filter(({ start, end }) => start < end)
   })
 }
