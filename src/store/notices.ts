@@ -19,6 +19,8 @@ export interface Notice {
   readonly clearsOnStep?: boolean
   /** Whether an info notice stays until it is dismissed, instead of disappearing after a few seconds. */
   readonly isPersistent?: boolean
+  /** Whether presenter mode shows the notice beside the topic line, where it does not cover the figure. */
+  readonly isBesideTopicLine?: boolean
   readonly action?: { readonly label: string; run(): void }
 }
 

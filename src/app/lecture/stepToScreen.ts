@@ -18,7 +18,7 @@ export function stepToAdjacentScreen(direction: -1 | 1): void {
   const run = isLoading || useView.getState().page !== undefined ? undefined : useSession.getState().opened
   const target = findTarget(lecture, screen, run, direction)
   if (target === undefined) {
-    if (direction > 0) showInfoNotice(LECTURE_END_TITLE, [], SHOW_UNTIL_NEXT_STEP)
+    if (direction > 0) showInfoNotice(LECTURE_END_TITLE, [], { ...SHOW_UNTIL_NEXT_STEP, isBesideTopicLine: true })
     return
   }
   if (run === undefined || target.section !== screen.section || target.stop !== screen.stop) {

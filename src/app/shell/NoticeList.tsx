@@ -47,7 +47,7 @@ function NoticeCard({ notice }: { notice: Notice }) {
   const more = lines.length - MAX_LINES
   const isList = lines.length > 3
   return (
-    <article ref={card} className={styles.card} data-kind={kind}>
+    <article ref={card} className={styles.card} data-kind={kind} data-beside-topic-line={notice.isBesideTopicLine}>
       {kind === 'error' ? (
         <CircleX className={styles.icon} size={24} aria-hidden="true" />
       ) : (
