@@ -6,7 +6,7 @@ import { LECTURE_LIMITS } from '../../src/engine/lecture/lectureSchema.ts'
 import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { exporting } from './locators/exporting.ts'
-import { editor } from './locators/lectureEditor.ts'
+import { EDITED_STOP_SUFFIX, editor } from './locators/lectureEditor.ts'
 import { keySteps, lecture } from './locators/presenting.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { expect, open, test } from './support/fixtures.ts'
@@ -234,6 +234,8 @@ test('the Share menu adds a step of a branch and the settings of a page', async 
   const [branch, labPage] = (await savedLecture(page)).sections[0].stops
   expect(branch.scenario.actions.at(-1)).toMatchObject({ do: 'crash', node: 58 })
   expect(branch.beats[0].check).toContainEqual({ path: 'nodes.58.alive', equals: false })
+  expect(branch.title).toMatch(EDITED_STOP_SUFFIX)
+  await expect(editor.row(page, branch.title).locator('svg').first()).toBeVisible()
   expect(labPage.page).toBe('tiers/deluge')
   await editor.row(page, branch.title).click()
   await expect(plainNarration(editor.preview(page))).toHaveText(branch.beats[0].claim.replaceAll('*', ''))
@@ -278,4 +280,38 @@ test('presenting a draft uses full screen, and the end of full screen returns to
   await expect(lecture.sectionTitle(page)).toHaveText('One')
   await page.evaluate(() => document.exitFullscreen())
   await expect(editor.lectureTitle(page)).toHaveValue(SAMPLE.title)
+})
+
+test('a section ticks all its stops, and the notice about a removal offers Undo until the next edit', async ({
+  page,
+}) => {
+  await openSample(page)
+  await editor.includeSection(page, 'One').uncheck()
+  await expect(editor.include(page, 'Beta')).not.toBeChecked()
+  await expect(editor.include(page, 'Gamma')).toBeChecked()
+  await editor.include(page, 'Alpha').check()
+  await expect(editor.includeSection(page, 'One')).toBeChecked({ indeterminate: true })
+  await editor.includeSection(page, 'One').click()
+  await expect(editor.include(page, 'Beta')).toBeChecked()
+
+  await editor.removeStop(page).click()
+  await expect(common.infoNotices(page)).toContainText('Alpha')
+  await editor.undo(common.infoNotices(page)).click()
+  await expect(editor.row(page, 'Alpha')).toBeVisible()
+  await editor.removeStop(page).click()
+  await editor.lectureTitle(page).fill('Changed')
+  await expect(common.infoNotices(page)).toBeHidden()
+})
+
+test('editing a lecture again offers the changed draft, even if it was renamed', async ({ page }) => {
+  await page.goto('./#/lecture-1')
+  await editor.editButton(page).click()
+  await expect(editor.lectureTitle(page)).toBeVisible()
+  await expect(editor.continueEarlierDraft(page)).toBeHidden()
+  await editor.lectureTitle(page).fill('Mine')
+  await page.goto('./#/lecture-1')
+  await editor.editButton(page).click()
+  await expect(editor.lectureTitle(page)).not.toHaveValue('Mine')
+  await editor.continueEarlierDraft(page).click()
+  await expect(editor.lectureTitle(page)).toHaveValue('Mine')
 })

@@ -18,13 +18,16 @@ export function StopThumbnail({ stop, fallback }: { stop: LectureStop; fallback:
   )
 }
 
-/** The build draws thumbnails only for built-in scenarios and pages. An embedded scenario has none. */
+/** The build draws thumbnails only for built-in scenarios and pages. An embedded scenario uses its original's or its lab's. */
 function findThumbnailOfStop({ scenario, page, beats }: LectureStop): string | undefined {
   const paths = Object.keys(pictures)
+  const findRun = (name: string | undefined) => paths.find((candidate) => candidate.split('/')[2] === name)
   const path =
-    page === undefined
-      ? paths.find((candidate) => candidate.split('/')[2] === scenario)
-      : (paths.find((candidate) => candidate === formatPageThumbnailPath(page, beats)) ??
-        paths.find((candidate) => candidate.startsWith(`/${page}/`)))
+    typeof scenario === 'object'
+      ? (findRun(scenario.basedOn) ?? paths.find((candidate) => candidate.startsWith(`/${scenario.lab}/`)))
+      : page === undefined
+        ? findRun(scenario)
+        : (paths.find((candidate) => candidate === formatPageThumbnailPath(page, beats)) ??
+          paths.find((candidate) => candidate.startsWith(`/${page}/`)))
   return path === undefined ? undefined : pictures[path]?.svg
 }

@@ -14,7 +14,7 @@ export const editor = {
   headline: field('Headline'),
   highlight: button('Highlight'),
   reset: button('Reset'),
-  checks: (scope: Scope) => byRole('group', 'Project the headline only if')(scope).getByRole('checkbox'),
+  checks: (scope: Scope) => byRole('group', 'Checks that keep the headline true')(scope).getByRole('checkbox'),
   checkWarning: byText('A check fails, so the headline will not be projected'),
   pseudocodeSwitch: byRole('switch', 'Pseudocode'),
   add: button('Add'),
@@ -30,6 +30,9 @@ export const editor = {
   keySteps: (scope: Scope) => scope.locator('[data-key-step-row] [data-select]'),
   stopHandle: (scope: Scope, title: string) => button(`Move stop “${title}”`)(scope),
   include: (scope: Scope, title: string) => byRole('checkbox', `Include “${title}”`)(scope),
+  includeSection: (scope: Scope, title: string) => byRole('checkbox', `Include all stops of “${title}”`)(scope),
+  undo: button('Undo'),
+  continueEarlierDraft: button('Continue that draft'),
   moveKeyStepUp: button('Move key step up'),
   removeStop: button('Remove stop'),
   save: button('Save file'),
@@ -38,3 +41,6 @@ export const editor = {
   present: button('Present'),
   preview: (page: Page) => page.frameLocator('iframe[title="Preview of the screen"]'),
 }
+
+/** The end of the title of a stop that shows an edited run. */
+export const EDITED_STOP_SUFFIX = /\(edited\)$/

@@ -8,7 +8,7 @@ import { LABS } from '../../../labs/registry.ts'
 import { SHOW_UNTIL_NAVIGATION, showErrorNotice, showInfoNotice } from '../../../store/notices.ts'
 import { currentKeyStepHeadline, keyStepsOfRun } from '../../../store/player/keySteps.ts'
 import { stopPlayback, usePlayer } from '../../../store/player/player.ts'
-import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
+import { builtInScenarioNameOf, scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import { TABLE_VIEW_LAYER } from '../../../ui/stage/ViewMenu.tsx'
@@ -70,10 +70,13 @@ async function captureRun(): Promise<LectureStop> {
     .filter(({ name, on }) => (layers[name] ?? on) !== on)
     .map(({ name, on }) => [name, !on])
   const show = { ...Object.fromEntries(switched), ...keyStep.show }
+  const basedOn = builtInScenarioNameOf(opened)
+  // The title was written for the original run, so it may be false for this run.
+  const suffix = builtIn === undefined && (branch !== 0 || basedOn !== undefined) ? ' (edited)' : ''
   return {
-    title: scenario.title.slice(0, LECTURE_LIMITS.title),
+    title: scenario.title.slice(0, LECTURE_LIMITS.title - suffix.length) + suffix,
     // The stop has its own key steps.
-    scenario: builtIn ?? toScenarioDocument({ ...scenario, beats: undefined }),
+    scenario: builtIn ?? toScenarioDocument({ ...scenario, basedOn, beats: undefined }),
     beats: [Object.keys(show).length === 0 ? keyStep : { ...keyStep, show }],
   }
 }

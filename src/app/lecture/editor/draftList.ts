@@ -2,6 +2,8 @@
 interface DraftListEntry {
   readonly id: string
   readonly title: string
+  /** The title of the lecture that the draft started as. Older drafts lack this field. */
+  readonly originalTitle?: string
   /** False for an unchanged copy, which is discarded when the user starts another draft. */
   readonly isEdited: boolean
 }

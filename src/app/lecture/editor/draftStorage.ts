@@ -15,7 +15,13 @@ const warnBeforeUnload = (event: Event) => {
 
 /** Stores a draft in the browser. Returns false if the storage is full or blocked. */
 export function storeDraft(id: string, draft: LectureDraft, isEdited: boolean): boolean {
-  const entry = { id, title: draft.title, isEdited }
+  const stored = listLectureDrafts().find((other) => other.id === id)
+  const entry = {
+    id,
+    title: draft.title,
+    originalTitle: stored?.originalTitle ?? stored?.title ?? draft.title,
+    isEdited,
+  }
   const text = JSON.stringify({ file: toLectureFile(draftToLecture(draft)), originalClaims: listOriginalClaims(draft) })
   try {
     localStorage.setItem(storageKeyOfDraft(id), text)

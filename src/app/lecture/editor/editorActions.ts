@@ -13,7 +13,8 @@ import { presentLecture } from '../presentLecture.ts'
 import { loadScenarioOfStop } from './analyzeStop.ts'
 import { useIsChoosingStep } from './choosingStep.ts'
 import { formatLectureItemTitle } from './draftList.ts'
-import { editDraft, selectDraftItem, useLectureEditor } from './editorStore.ts'
+import { showDraftNotice } from './draftNotice.ts'
+import { editDraft, selectDraftItem, undoDraftEdit, useLectureEditor } from './editorStore.ts'
 import {
   type DraftDropTarget,
   findAdjacentDropTarget,
@@ -52,11 +53,19 @@ export function moveItemBy(id: DraftItemId, direction: -1 | 1): void {
   if (target !== undefined) moveItemTo(id, target)
 }
 
+function describeRemovedItem(draft: LectureDraft, id: DraftItemId): string {
+  const { section, stop } = locateDraftItem(draft, id) ?? {}
+  if (section?.id === id) return `the section “${formatLectureItemTitle(section)}”`
+  // Removing the only key step of a stop also removes the stop.
+  if (stop?.id === id || stop?.beats.length === 1) return `the stop “${formatLectureItemTitle(stop)}”`
+  return describePosition(draft, id)
+}
+
 export function removeItem(id: DraftItemId): void {
   const { draft } = useLectureEditor.getState()
   if (draft === undefined) return
-  const announcement = `Removed ${describePosition(draft, id)}. Undo restores it.`
-  editDraft(() => removeDraftItem(draft, id), { select: findItemAfterRemoval(draft, id), announcement })
+  if (!editDraft(() => removeDraftItem(draft, id), { select: findItemAfterRemoval(draft, id) })) return
+  showDraftNotice(`Removed ${describeRemovedItem(draft, id)}`, [], { label: 'Undo', run: undoDraftEdit })
 }
 
 /** Leaves the editor so that the user can choose a step. Starts at the selected stop's run or page, if there is one. */

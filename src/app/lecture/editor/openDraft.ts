@@ -1,3 +1,4 @@
+import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { LECTURE_LIMITS } from '../../../engine/lecture/lectureSchema.ts'
 import { formatErrorLines } from '../../../engine/scenario/validationError.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
@@ -6,9 +7,9 @@ import { SHOW_UNTIL_NAVIGATION, showErrorNotice, showLoadErrorNotice, useNotices
 import { downloadFile } from '../../../ui/dom/download.ts'
 import { navigateToPath } from '../../routing/openPath.ts'
 import { loadBuiltInLecture, readLectureText } from '../loadLecture.ts'
-import { unstoredDrafts } from './draftList.ts'
-import { findLastOpenDraft, readStoredDraft, storageKeyOfDraft } from './draftStorage.ts'
-import { editLecture } from './editLecture.ts'
+import { formatLectureItemTitle, listLectureDrafts, unstoredDrafts } from './draftList.ts'
+import { showDraftNotice } from './draftNotice.ts'
+import { deleteStoredDraft, findLastOpenDraft, readStoredDraft, storageKeyOfDraft } from './draftStorage.ts'
 import { showDraft, startDraft, useLectureEditor } from './editorStore.ts'
 import { createLectureDraft, EMPTY_LECTURE } from './model/lectureDraft.ts'
 
@@ -48,6 +49,29 @@ export async function ensureOpenDraft(): Promise<void> {
 
 export async function continueDraft(id: string): Promise<void> {
   if (useLectureEditor.getState().draftId === id || (await loadStoredDraft(id))) navigateToPath('/editor')
+}
+
+/** Opens a copy of a lecture as a new draft. If the user has changed an earlier copy, offers to continue that draft. */
+export function editLecture(lecture: LectureDocument): void {
+  const earlier = listLectureDrafts().find(
+    ({ isEdited, title, originalTitle = title }) => isEdited && originalTitle === lecture.title,
+  )
+  startDraft(createLectureDraft(lecture))
+  navigateToPath('/editor')
+  if (earlier === undefined || lecture === EMPTY_LECTURE) return
+  const copyId = useLectureEditor.getState().draftId
+  const continueEarlierDraft = async () => {
+    // The copy is unchanged, because any edit dismisses the notice.
+    if (await loadStoredDraft(earlier.id)) deleteStoredDraft(copyId)
+  }
+  showDraftNotice(
+    'This is a new copy of the lecture',
+    [`Your earlier changes are in the draft “${formatLectureItemTitle(earlier)}”.`],
+    {
+      label: 'Continue that draft',
+      run: () => void continueEarlierDraft().catch(() => showLoadErrorNotice('the draft')),
+    },
+  )
 }
 
 export const editEmptyLecture = (): void => editLecture(EMPTY_LECTURE)

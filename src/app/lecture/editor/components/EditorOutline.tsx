@@ -2,7 +2,7 @@ import { ChevronDown, Plus } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
 import { type ComponentProps, useEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { countIncludedStops } from '../../../../engine/lecture/lecture.ts'
+import { countIncludedStops, listLectureScreens } from '../../../../engine/lecture/lecture.ts'
 import { formatCount } from '../../../../engine/text/plural.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import menu from '../../../../ui/menus/ContextMenu.module.css'
@@ -11,10 +11,11 @@ import { estimateLectureMinutes, MINUTES_PER_SCREEN } from '../../speaker/schedu
 import { formatLectureItemTitle } from '../draftList.ts'
 import { editDraft, selectDraftItem } from '../editorStore.ts'
 import { NEW_SECTION } from '../model/addStop.ts'
-import { insertDraftSection, listOutlineItems, updateDraftStop } from '../model/draftEdits.ts'
+import { insertDraftSection, listOutlineItems, setDraftSectionIncluded, updateDraftStop } from '../model/draftEdits.ts'
 import {
   createDraftSection,
   type DraftItemId,
+  type DraftSection,
   type DraftStop,
   type LectureDraft,
   listDraftStops,
@@ -22,6 +23,7 @@ import {
 import { AddStopDialog } from './AddStopDialog.tsx'
 import { DragHandle, selectAdjacentRow } from './DragHandle.tsx'
 import styles from './EditorOutline.module.css'
+import { DraftTextField } from './FormControls.tsx'
 
 /** The list of sections and stops. Tab reaches only the selected row, and the arrow keys select another row. */
 export function EditorOutline({ draft, selected }: { draft: LectureDraft; selected: DraftItemId | undefined }) {
@@ -44,6 +46,15 @@ export function EditorOutline({ draft, selected }: { draft: LectureDraft; select
     }) satisfies ComponentProps<'button'> & { 'data-select': number }
   return (
     <section className={styles.outline} aria-label="Sections and stops">
+      <div className={styles.summary}>
+        <DraftTextField
+          label="Lecture summary"
+          hint="on section screens"
+          value={draft.summary}
+          maxLength={500}
+          apply={(old, text) => ({ ...old, summary: text || undefined })}
+        />
+      </div>
       <div className={styles.heading}>
         <h2>Sections and stops</h2>
         <AddMenu selected={selected} />
@@ -61,6 +72,7 @@ export function EditorOutline({ draft, selected }: { draft: LectureDraft; select
                 dropSelector="[data-section]"
                 tabIndex={section.id === selected ? 0 : -1}
               />
+              <SectionCheckbox section={section} tabIndex={section.id === selected ? 0 : -1} />
               <button type="button" {...selectButtonProps(section.id)}>
                 <b>{formatLectureItemTitle(section)}</b> <small>{estimateLectureMinutes([section])} min</small>
               </button>
@@ -76,11 +88,34 @@ export function EditorOutline({ draft, selected }: { draft: LectureDraft; select
       <div className={styles.total}>
         <b>Total: {estimateLectureMinutes(draft.sections)} min</b>
         <span>
-          {countIncludedStops(draft)} of {formatCount(stops.length, 'stop')}
+          {countIncludedStops(draft)} of {formatCount(stops.length, 'stop')},{' '}
+          {formatCount(listLectureScreens(draft).length, 'screen')}
         </span>
-        <small>Estimate: about {formatCount(MINUTES_PER_SCREEN, 'minute')} per screen</small>
+        <small>
+          Each key step and each section title is one screen of about {formatCount(MINUTES_PER_SCREEN, 'minute')}.
+        </small>
       </div>
     </section>
+  )
+}
+
+function SectionCheckbox({ section, tabIndex }: { section: DraftSection; tabIndex: number }) {
+  const includedCount = section.stops.filter(({ optional }) => !optional).length
+  const isPartial = includedCount > 0 && includedCount < section.stops.length
+  return (
+    <label className={styles.include} title="Include or leave out all stops of this section">
+      <input
+        ref={(input) => {
+          if (input !== null) input.indeterminate = isPartial
+        }}
+        type="checkbox"
+        aria-label={`Include all stops of “${formatLectureItemTitle(section)}”`}
+        checked={includedCount > 0 && !isPartial}
+        disabled={section.stops.length === 0}
+        tabIndex={tabIndex}
+        onChange={({ target }) => editDraft((draft) => setDraftSectionIncluded(draft, section.id, target.checked))}
+      />
+    </label>
   )
 }
 
@@ -111,7 +146,7 @@ function StopRow({ stop, button }: { stop: DraftStop; button: ComponentProps<'bu
           <small>
             {stop.optional
               ? 'Not included'
-              : `${formatCount(stop.beats.length, 'key step')} · ${stop.beats.length * MINUTES_PER_SCREEN} min`}
+              : `${formatCount(stop.beats.length, 'screen')} · ${stop.beats.length * MINUTES_PER_SCREEN} min`}
           </small>
         </span>
       </button>

@@ -30,7 +30,11 @@ export function HeadlineChecks({ keyStep, analysis, error }: StopAnalysisState &
   const warning = findWarning()
   return (
     <fieldset className={styles.group} aria-busy={analysis === undefined && error === undefined}>
-      <legend>Project the headline only if</legend>
+      <legend>Checks that keep the headline true</legend>
+      <p className={styles.note}>
+        If a ticked fact is false at this step, for example after you edit the run, the class sees the automatic
+        description of the step instead of your headline.
+      </p>
       {[...listed].map(([key, check]) => (
         <label key={key} className={styles.check} title={check.path}>
           <input type="checkbox" checked={ticked.has(key)} onChange={() => toggle(key, check)} />

@@ -20,20 +20,12 @@ export function SectionForm({ draft, section }: { draft: LectureDraft; section: 
         apply={(old, title) => updateDraftSection(old, section.id, { title })}
       />
       <DraftTextField
-        label="Summary"
+        label="Section summary"
         hint="for the title screen"
         rows={3}
         value={section.summary}
         maxLength={300}
         apply={(old, text) => updateDraftSection(old, section.id, { summary: text || undefined })}
-      />
-      <DraftTextField
-        label="Lecture summary"
-        hint="for the overview page"
-        rows={3}
-        value={draft.summary}
-        maxLength={500}
-        apply={(old, text) => ({ ...old, summary: text || undefined })}
       />
     </>
   )

@@ -51,6 +51,13 @@ export function updateDraftStop(
   return mapStops(draft, (stop) => (stop.id === id ? { ...stop, ...fields } : stop))
 }
 
+export function setDraftSectionIncluded(draft: LectureDraft, id: DraftItemId, isIncluded: boolean): LectureDraft {
+  const update = (stop: DraftStop) => ({ ...stop, optional: !isIncluded || undefined })
+  return mapSections(draft, (section) =>
+    section.id === id ? { ...section, stops: section.stops.map(update) } : section,
+  )
+}
+
 export function updateDraftKeyStep(
   draft: LectureDraft,
   id: DraftItemId,
