@@ -119,7 +119,7 @@ test('the PDF slides have one page for each screen, and the handout has notes on
   const forStudents = await readHandout()
   expect(forStudents).toContain(HEADLINES[4])
   expect(forStudents).not.toContain('Secret')
-  expect(forStudents).toMatch(/^Test /)
+  expect(forStudents).toMatch(/^Test /m)
   await exporting.notesInHandout(page).check()
   expect(await readHandout()).toContain(NOTES)
 })
