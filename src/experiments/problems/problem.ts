@@ -1,0 +1,62 @@
+import type { ProblemFigure } from './figure.ts'
+
+/** The value of one part of an answer. A `list` or `set` part has a list; the other kinds have one value. */
+export type ProblemPartValue = number | string | readonly number[]
+
+/** How the student answers a part. In a `list` the order matters, and in a `set` it does not. */
+export type ProblemPartInput =
+  | { readonly kind: 'number' | 'list' | 'set' }
+  | { readonly kind: 'choice'; readonly options: readonly string[] }
+
+/** One entry of an answer. Each part is marked separately. */
+export interface ProblemPart {
+  /** A name that is clear without the other parts, such as "Finger 3". */
+  readonly label: string
+  readonly input: ProblemPartInput
+  /** The right value, taken from the run of the problem's scenario. */
+  readonly expected: ProblemPartValue
+  /** The calculation, such as "42 + 8 = 50". It is hidden until the student submits an answer. */
+  readonly working?: string
+  /** One or two sentences that give the right value and its reason. */
+  readonly explanation: string
+  /** Returns a sentence about the student's wrong value if it is a usual mistake, such as a missing wrap-around. */
+  readonly diagnose?: (value: ProblemPartValue) => string | undefined
+  /** The step of the scenario that shows the right value, in the form of a key step's `at`. */
+  readonly at: string
+}
+
+/** One practice problem. A type and a seed determine it, in this and all later releases. */
+export interface PracticeProblem {
+  readonly type: string
+  readonly seed: number
+  /** The task in one sentence. `[42]` draws node 42, as in the headline of a key step. */
+  readonly headline: string
+  /** The conventions that make the answer unique, such as how fingers are numbered. */
+  readonly rules: string
+  /** The whole problem as plain text, including all given values, so that it can be solved without the figure. */
+  readonly prompt: string
+  /** The given values and the answer as JSON, for programs. */
+  readonly given: unknown
+  readonly answer: unknown
+  /** The scenario file whose run gives the answer. It has a key step at the `at` of every part. */
+  readonly scenario: Readonly<Record<string, unknown>>
+  /** The heading of the list of parts, such as "Finger table of node 42". */
+  readonly partsTitle: string
+  readonly parts: readonly ProblemPart[]
+  /**
+   * Draws the given values. With `submitted`, which has the student's value for each part, it also draws the solution
+   * and the wrong values.
+   */
+  draw(submitted?: readonly (ProblemPartValue | undefined)[]): ProblemFigure
+}
+
+export type ProblemGenerator = (seed: number) => PracticeProblem
+
+export interface ProblemType {
+  /** The name on the command line and in URLs, such as `chord-fingers`. */
+  readonly id: string
+  readonly topic: string
+  readonly title: string
+  /** Loads the generator and the protocol that it runs. */
+  load(): Promise<ProblemGenerator>
+}
