@@ -87,6 +87,15 @@ test('every page keeps its headline if the key step spells the settings differen
   }
 })
 
+test("the quorum sliders show the lecture's headline", async ({ page }) => {
+  const stop = { title: 'Sliders', scenario: 'quorum-sliders', beats: [{ at: 'start', claim: 'My sliders' }] }
+  const file = { ...OWN_LECTURE, sections: [{ title: 'Sizes', stops: [stop] }] }
+  await openLectureFile(page, file)
+  await lecture.start(page).click()
+  await expectScreen(page, 'Sizes')
+  await pressThrough(page, 'ArrowRight', ['My sliders'])
+})
+
 test('no key press is lost while a run loads or an animation plays', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' })
   await presentOwnLecture(page, 3)

@@ -1,6 +1,8 @@
 import { Play } from 'lucide-react'
 import type { MouseEvent, ReactNode } from 'react'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import { currentKeyStepHeadline } from '../../../store/player/keySteps.ts'
+import { lectureKeyStepsOf } from '../../../store/player/lectureKeySteps.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { Narration } from '../../../ui/narration/Narration.tsx'
@@ -30,15 +32,18 @@ function watch({ currentTarget }: MouseEvent<HTMLElement>): void {
 
 /** The first screen of the lab: N, W and R on sliders, their worst case, and a button that plays it. */
 export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
-  const sizes = useSession((session) => session.opened?.scenario.config as QuorumConfig | undefined)
-  if (sizes === undefined) return null
+  const opened = useSession((session) => session.opened)
+  if (opened === undefined) return null
+  const sizes = opened.scenario.config as QuorumConfig
+  // A lecture's own headline stays until the lecturer moves a slider.
+  const lectureHeadline = lectureKeyStepsOf(opened) && currentKeyStepHeadline(opened)
   return (
     <div className={styles.screen}>
       <div className={styles.columns}>
         <section className={styles.stage} aria-label="Figure" data-stage>
           {topicLine}
           <div className={styles.headline}>
-            <Narration sentence={formatWorstCaseHeadline(sizes)} />
+            <Narration sentence={lectureHeadline ?? formatWorstCaseHeadline(sizes)} />
           </div>
           <WorstCaseFigure sizes={sizes} />
           <div className={styles.controls}>
