@@ -18,13 +18,17 @@ export function StopThumbnail({ stop, fallback }: { stop: LectureStop; fallback:
   )
 }
 
-/** The build draws thumbnails only for built-in scenarios and pages. An embedded scenario uses its original's or its lab's. */
+/**
+ * The build draws thumbnails only for built-in scenarios and pages. An embedded scenario uses the thumbnail of its
+ * original, or of another run of its lab.
+ */
 function findThumbnailOfStop({ scenario, page, beats }: LectureStop): string | undefined {
   const paths = Object.keys(pictures)
   const findRun = (name: string | undefined) => paths.find((candidate) => candidate.split('/')[2] === name)
   const path =
     typeof scenario === 'object'
-      ? (findRun(scenario.basedOn) ?? paths.find((candidate) => candidate.startsWith(`/${scenario.lab}/`)))
+      ? (findRun(scenario.basedOn) ??
+        paths.find((candidate) => candidate.startsWith(`/${scenario.lab}/${scenario.lab}-`)))
       : page === undefined
         ? findRun(scenario)
         : (paths.find((candidate) => candidate === formatPageThumbnailPath(page, beats)) ??
