@@ -7,7 +7,7 @@ import type { RandomGenerator } from 'pure-rand/types/RandomGenerator'
  * Each purpose has its own random stream, so that adding a fault to a scenario does not change the delays or the
  * workload for the same seed.
  */
-export type RandomStreamPurpose = 'latency' | 'loss' | 'duplication' | 'workload' | 'choices'
+export type RandomStreamPurpose = 'latency' | 'loss' | 'duplication' | 'workload' | 'choices' | `problem/${string}`
 
 /** One seeded stream of random numbers. */
 export class RandomStream {

@@ -1,0 +1,87 @@
+import { expect, it } from 'vitest'
+import { findStepNumbersOfKeySteps } from '../../../src/engine/record/keySteps.ts'
+import { Recorder } from '../../../src/engine/record/recorder.ts'
+import { formatPartValue, markProblem, parsePartValue } from '../../../src/experiments/problems/marking.ts'
+import type { PracticeProblem, ProblemPart, ProblemPartValue } from '../../../src/experiments/problems/problem.ts'
+import { PROBLEM_TYPES } from '../../../src/experiments/problems/problemTypes.ts'
+import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
+import { read } from '../../support/scenarios.ts'
+
+/** The result of a direct computation: the problem's `answer`, and the `expected` value of each part. */
+export interface DirectSolution {
+  readonly answer: unknown
+  readonly parts: readonly ProblemPartValue[]
+}
+
+export async function loadGenerator(typeId: string) {
+  const type = PROBLEM_TYPES.find(({ id }) => id === typeId)
+  if (type === undefined) throw new Error(`The problem type ${typeId} is not registered.`)
+  return type.load()
+}
+
+/**
+ * Defines the tests that every problem type needs: 5 seeds in the quick tier, and 1,000 seeds in the slow tier.
+ *
+ * @param solve computes the solution from the problem's `given`. It must use nothing from `src`.
+ * @param checkMore makes further assertions about each problem, for example that it is not trivial.
+ */
+export function testProblemType<Given>(
+  typeId: string,
+  solve: (given: Given) => DirectSolution,
+  checkMore?: (problem: PracticeProblem) => void,
+): void {
+  const checkSeeds = async (count: number) => {
+    const generate = await loadGenerator(typeId)
+    for (let seed = 1; seed <= count; seed++) {
+      const problem = generate(seed)
+      const name = `${typeId}, seed ${seed}`
+      const solution = solve(JSON.parse(JSON.stringify(problem.given)))
+      expect([problem.type, problem.seed]).toEqual([typeId, seed])
+      expect(problem.answer, name).toEqual(solution.answer)
+      expect(
+        problem.parts.map(({ expected }) => expected),
+        name,
+      ).toEqual(solution.parts)
+      expectMarking(problem, solution.parts, name)
+      expectStepsInRun(problem, name)
+      checkMore?.(problem)
+    }
+  }
+  it(`${typeId} agrees with a direct computation for 5 seeds`, () => checkSeeds(5))
+  it(`${typeId} agrees with a direct computation for 1,000 seeds`, { tags: ['slow'] }, () => checkSeeds(1000))
+}
+
+/** Returns values that a student could enter and that differ from the right value. */
+export function wrongValuesFor({ input, expected }: ProblemPart): ProblemPartValue[] {
+  if (input.kind === 'choice') return input.options.filter((option) => option !== expected)
+  if (typeof expected !== 'object') return [Number(expected) + 1, Number(expected) - 1]
+  const longer = [...expected, Math.max(0, ...expected) + 1]
+  return expected.length === 0 ? [longer] : [longer, expected.slice(1)]
+}
+
+function expectMarking(problem: PracticeProblem, right: readonly ProblemPartValue[], name: string): void {
+  const typed = problem.parts.map((part, index) => {
+    const parsed = parsePartValue(part, formatPartValue(right[index] ?? ''))
+    return parsed.ok ? parsed.value : undefined
+  })
+  expect(markProblem(problem, typed).isCorrect, name).toBe(true)
+  problem.parts.forEach((part, changed) => {
+    for (const wrong of wrongValuesFor(part)) {
+      const values = right.map((value, index) => (index === changed ? wrong : value))
+      const marks = markProblem(problem, values).parts.map(({ isCorrect }) => isCorrect)
+      expect(marks, name).toEqual(right.map((_, index) => index !== changed))
+    }
+  })
+  const allWrong = problem.parts.map((part) => wrongValuesFor(part)[0])
+  expect(JSON.stringify([problem.draw(), problem.draw(allWrong)]), name).not.toMatch(/NaN|undefined|:null/)
+}
+
+function expectStepsInRun(problem: PracticeProblem, name: string): void {
+  const scenario = read(problem.scenario)
+  const recorder = new Recorder(getLoadedProtocol(scenario.lab), scenario)
+  recorder.advance(Number.POSITIVE_INFINITY)
+  const keySteps = scenario.beats ?? []
+  const steps = findStepNumbersOfKeySteps(recorder.recording, keySteps, true)
+  const reached = keySteps.filter((_, index) => steps[index] !== undefined).map(({ at }) => at)
+  for (const { at } of problem.parts) expect(reached, name).toContain(at)
+}
