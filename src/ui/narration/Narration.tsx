@@ -8,12 +8,20 @@ import styles from './Narration.module.css'
 import { NodeChip, type NodeChipStyle } from './NodeChip.tsx'
 import { useNodeChipStyle } from './useNodeChipStyle.ts'
 
+interface NarrationProps {
+  sentence: Sentence
+  isLive?: boolean
+  /** The style of each node's chip. By default, it shows the node's status in the open run. */
+  toneOf?: (address: Address) => NodeChipStyle
+}
+
 /**
  * Shows the sentences that describe the current step. The first mention of each node is drawn as a chip. An ARIA live
  * region gives screen readers the same text.
  */
-export function Narration({ sentence, isLive = true }: { sentence: Sentence; isLive?: boolean }) {
-  const toneOf = useNodeChipStyle()
+export function Narration({ sentence, isLive = true, toneOf: givenToneOf }: NarrationProps) {
+  const toneInRun = useNodeChipStyle()
+  const toneOf = givenToneOf ?? toneInRun
   return (
     <>
       <p className={classOf(sentence)} data-testid="narration" aria-hidden="true">
@@ -27,10 +35,8 @@ export function Narration({ sentence, isLive = true }: { sentence: Sentence; isL
 }
 
 /** The narration of a lab page. During a lecture, the lecture's headline replaces it. */
-export function PageNarration({ sentence, isLive }: { sentence: Sentence; isLive?: boolean }) {
-  return (
-    <Narration sentence={useContext(LectureHeadlineContext) ?? sentence} {...(isLive !== undefined && { isLive })} />
-  )
+export function PageNarration({ sentence, ...options }: NarrationProps) {
+  return <Narration sentence={useContext(LectureHeadlineContext) ?? sentence} {...options} />
 }
 
 interface StaticNarrationProps {

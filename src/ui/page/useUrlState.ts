@@ -4,6 +4,13 @@ import { usePresentedStop } from '../../store/presentedStop.ts'
 /** Browsers reject more than about 100 URL updates in 30 seconds. */
 const MIN_WRITE_INTERVAL_ms = 350
 
+const delayedWrites = new Set<() => void>()
+
+/** Writes delayed changes to the URL now. Call it before leaving a page, so that Back restores the latest state. */
+export function flushUrlState(): void {
+  for (const write of delayedWrites) write()
+}
+
 /**
  * State that is stored in the URL. It is parsed on mount and after each navigation. Changes are written back to the URL
  * at a throttled rate.
@@ -33,6 +40,7 @@ export function useUrlState<T>(
     // A lecture recognizes its key step by the URL state, so that state must keep the spelling of the lecture file.
     if (usePresentedStop.getState().page !== undefined && text === format(parse(syncedText.current))) return
     const write = () => {
+      if (text === syncedText.current) return
       syncedText.current = text
       writtenAt.current = performance.now()
       latestWriteUrl.current(text)
@@ -40,9 +48,11 @@ export function useUrlState<T>(
     const wait_ms = writtenAt.current + MIN_WRITE_INTERVAL_ms - performance.now()
     if (wait_ms <= 0) return write()
     const timer = setTimeout(write, wait_ms)
+    delayedWrites.add(write)
     window.addEventListener('pagehide', write)
     return () => {
       clearTimeout(timer)
+      delayedWrites.delete(write)
       window.removeEventListener('pagehide', write)
     }
   }, [state, format, parse])

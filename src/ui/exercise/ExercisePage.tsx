@@ -1,0 +1,93 @@
+import { ArrowRight } from 'lucide-react'
+import type { ReactNode } from 'react'
+import type { Address, Sentence } from '../../engine/kernel/role.ts'
+import { parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
+import { Button } from '../controls/Button.tsx'
+import { PageNarration } from '../narration/Narration.tsx'
+import type { NodeChipStyle } from '../narration/NodeChip.tsx'
+import styles from './ExercisePage.module.css'
+import { type ExerciseScenario, openExerciseRun } from './openExerciseRun.ts'
+
+interface ExercisePageProps {
+  /** The topic's name, such as "Chord". */
+  topic: string
+  /** The end of the topic line, such as "Node 10 joins". */
+  question?: string | undefined
+  /** The components of `ExerciseFields.tsx` and `ExerciseTableField.tsx`. */
+  fields: ReactNode
+  /** The answer in one sentence. In a string, text between asterisks is highlighted. */
+  headline: Sentence | string
+  /** The style of each node's chip in the headline. */
+  toneOf?: (address: Address) => NodeChipStyle
+  /** Creates the scenario that "Step through it" opens. Without it, the button is disabled. */
+  scenario: (() => ExerciseScenario) | undefined
+  /** A sentence below the headline, such as the reason why there is no run. */
+  note?: ReactNode
+  /** A drawing beside the answer. An `svg` with a `viewBox` is scaled to the column. */
+  figure?: ReactNode
+  /** The whole answer, usually as `ExerciseSection`s. */
+  children: ReactNode
+}
+
+/** The layout of every "Enter your own exercise" page: a strip of fields, a headline, and the whole answer. */
+export function ExercisePage(props: ExercisePageProps) {
+  const { topic, question, fields, headline, toneOf = () => 'plain', scenario, note, figure, children } = props
+  return (
+    <div className={styles.page} data-projected>
+      <h1 className="visually-hidden">{topic}: Enter your own exercise</h1>
+      <form className={styles.fields} aria-label="Exercise" data-aside onSubmit={(event) => event.preventDefault()}>
+        {fields}
+      </form>
+      <div className={styles.heading}>
+        <p className={styles.topic} data-aside>
+          {[topic, 'Your own exercise', question].filter(Boolean).join(' · ')}
+        </p>
+        <div className={styles.headline}>
+          <PageNarration
+            sentence={typeof headline === 'string' ? parseKeyStepHeadline(headline, []) : headline}
+            toneOf={toneOf}
+          />
+          {note && <div className={styles.note}>{note}</div>}
+        </div>
+        <Button
+          weight={scenario ? 'solid' : 'plain'}
+          className={styles.stepThrough}
+          disabled={scenario === undefined}
+          onClick={() => scenario && void openExerciseRun(scenario)}
+        >
+          Step through it
+          <ArrowRight size={18} aria-hidden="true" />
+        </Button>
+      </div>
+      <div className={styles.answer} data-testid="exercise-answer">
+        {figure && <div className={styles.figure}>{figure}</div>}
+        <div className={styles.sections}>{children}</div>
+      </div>
+    </div>
+  )
+}
+
+interface ExerciseSectionProps {
+  title: string
+  /** Muted text after the title. */
+  subtitle?: ReactNode
+  /** The rule behind the answer, shown below the content. Use `<b>` for its main point. */
+  explanation?: ReactNode
+  children: ReactNode
+}
+
+/** A titled part of the answer. A plain `<table>` inside gets the exercise style, and scrolls sideways if it is wide. */
+export function ExerciseSection({ title, subtitle, explanation, children }: ExerciseSectionProps) {
+  return (
+    <div className={styles.section}>
+      <h2>
+        {title} {subtitle && <span>{subtitle}</span>}
+      </h2>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll this region */}
+      <section className={styles.content} tabIndex={0} aria-label={title}>
+        {children}
+      </section>
+      {explanation && <p className={styles.explanation}>{explanation}</p>}
+    </div>
+  )
+}

@@ -1,0 +1,132 @@
+import { Plus, X } from 'lucide-react'
+import { type ClipboardEvent, useId, useRef, useState } from 'react'
+import { splitPastedTable } from '../../engine/text/pastedList.ts'
+import { Button } from '../controls/Button.tsx'
+import styles from './ExerciseFields.module.css'
+import { ExerciseFieldError } from './ExerciseFields.tsx'
+import { type DraftConversion, useInputDraft } from './useInputDraft.ts'
+
+type Cells = readonly (readonly string[])[]
+
+/** `format` and `parse` convert between the value and rows of cells. An error should name its row and column. */
+interface ExerciseTableFieldProps<Value> extends DraftConversion<Value, Cells> {
+  label: string
+  /** Each column's width is in pixels. */
+  columns: readonly { readonly title: string; readonly width?: number }[]
+  /** The noun for one row, such as "framework". */
+  rowNoun: string
+  maxRows: number
+  /** Returns the cells of a new row. Without it, the user cannot add or remove rows. */
+  createRow?(rows: Cells): readonly string[]
+}
+
+/** An editable table. A pasted table fills the cells from the focused cell on. In the first row, it replaces all rows. */
+export function ExerciseTableField<Value>(props: ExerciseTableFieldProps<Value>) {
+  const { label, columns, rowNoun, maxRows, createRow } = props
+  const { draft: rows, setDraft, error } = useInputDraft(props)
+  const [pasteError, setPasteError] = useState<string>()
+  const table = useRef<HTMLTableElement>(null)
+  const errorId = useId()
+
+  function setRows(next: Cells): void {
+    setPasteError(undefined)
+    setDraft(next)
+  }
+
+  function pasteTable(event: ClipboardEvent, top: number, left: number): void {
+    const lines = splitPastedTable(event.clipboardData.getData('text'))
+    if (lines.flat().length < 2 || (lines.length === 1 && !/\d/.test(lines.flat().join()))) return
+    event.preventDefault()
+    // A first line without numbers holds the column titles.
+    const pasted =
+      lines.length > 1 && !lines[0]?.some((cell) => /^\d/.test(cell)) && lines[0]?.length !== 1 ? lines.slice(1) : lines
+    const rowLimit = createRow ? maxRows : rows.length
+    if (top + pasted.length > rowLimit)
+      return setPasteError(`The pasted table has too many rows. The limit is ${rowLimit}.`)
+    if (pasted.some((cells) => left + cells.length > columns.length))
+      return setPasteError(
+        `The pasted table has too many columns. Paste ${columns
+          .slice(left)
+          .map(({ title }) => title)
+          .join(', ')}.`,
+      )
+    const replacesAllRows = createRow && top === 0 && left === 0 && pasted.length > 1
+    const next = replacesAllRows ? [] : [...rows]
+    for (const [i, cells] of pasted.entries()) {
+      const old = next[top + i] ?? createRow?.(next) ?? []
+      next[top + i] = old.map((cell, column) => cells[column - left] ?? cell)
+    }
+    setRows(next)
+  }
+
+  function removeRow(row: number): void {
+    setRows(rows.filter((_, i) => i !== row))
+    // The clicked button may be unmounted.
+    table.current?.querySelector('input')?.focus()
+  }
+
+  return (
+    <div className={`${styles.field} ${styles.table}`}>
+      <table ref={table}>
+        <caption className="visually-hidden">{label}</caption>
+        <thead>
+          <tr>
+            {columns.map(({ title, width = 76 }, column) => (
+              <th key={column} scope="col" style={{ width }}>
+                {title}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((cells, row) => (
+            <tr key={row}>
+              {columns.map(({ title }, column) => (
+                <td key={column}>
+                  <input
+                    type="text"
+                    size={1}
+                    className={styles.input}
+                    aria-label={`${title} of ${rowNoun} ${row + 1}`}
+                    aria-describedby={errorId}
+                    autoComplete="off"
+                    spellCheck={false}
+                    value={cells[column] ?? ''}
+                    onFocus={(event) => event.target.select()}
+                    onChange={({ target }) =>
+                      setRows(
+                        rows.map((old, i) =>
+                          i === row ? old.map((cell, j) => (j === column ? target.value : cell)) : old,
+                        ),
+                      )
+                    }
+                    onPaste={(event) => pasteTable(event, row, column)}
+                  />
+                </td>
+              ))}
+              {createRow && (
+                <td>
+                  <Button
+                    weight="quiet"
+                    aria-label={`Remove ${rowNoun} ${row + 1}`}
+                    disabled={rows.length === 1}
+                    onClick={() => removeRow(row)}
+                  >
+                    <X size={15} aria-hidden="true" />
+                  </Button>
+                </td>
+              )}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {createRow && (
+        <Button weight="quiet" disabled={rows.length >= maxRows} onClick={() => setRows([...rows, createRow(rows)])}>
+          <Plus size={15} aria-hidden="true" />
+          Add {rowNoun}
+        </Button>
+      )}
+      <ExerciseFieldError id={errorId} error={pasteError ?? error} />
+    </div>
+  )
+}

@@ -1,0 +1,38 @@
+import { useEffect, useState } from 'react'
+import type { ParsedInput } from '../../engine/text/pastedList.ts'
+
+/** How a field converts between a valid value and the draft that the user edits. */
+export interface DraftConversion<Value, Draft> {
+  value: Value
+  format(value: Value): Draft
+  parse(draft: Draft): ParsedInput<Value>
+  /** Called only with valid values, so the last answer stays while the draft is invalid. */
+  onChange(value: Value): void
+}
+
+/**
+ * Keeps the user's input exactly as it was typed, and reports its value whenever it is valid. The draft is discarded
+ * when something else changes the value, such as the browser's Back button.
+ */
+export function useInputDraft<Value, Draft>({ value, format, parse, onChange }: DraftConversion<Value, Draft>) {
+  const current = JSON.stringify(format(value))
+  // `taken` is the page's value after the edit. It is read in the next render, because a page may sort or round it.
+  const [edit, setEdit] = useState<{ draft: Draft; isValid: boolean; taken: string | undefined }>()
+  if (edit !== undefined && edit.taken !== current)
+    setEdit(edit.taken === undefined ? { ...edit, taken: current } : undefined)
+  const draft = edit?.draft ?? format(value)
+  const parsed = parse(draft)
+
+  function setDraft(next: Draft): void {
+    const result = parse(next)
+    if (!result.ok) return setEdit({ draft: next, isValid: false, taken: current })
+    setEdit({ draft: next, isValid: true, taken: undefined })
+    onChange(result.value)
+  }
+
+  // A change to another field, such as more ID bits, can make an invalid draft valid.
+  useEffect(() => {
+    if (edit?.isValid === false && parsed.ok) setDraft(edit.draft)
+  })
+  return { draft, setDraft, error: parsed.ok ? undefined : parsed.error }
+}
