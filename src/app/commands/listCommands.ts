@@ -1,3 +1,4 @@
+import { findExercisePage } from '../../labs/exercisePages.ts'
 import type { LabCommand, LabWithContents } from '../../labs/lab.ts'
 import { findTopic, TOPICS } from '../../labs/topics.ts'
 import { stopPlayback } from '../../store/player/player.ts'
@@ -131,7 +132,7 @@ function createOpenCommands(lab: LabWithContents): AppCommand[] {
   const pages = lab.pages.map(({ id, title, hint }) =>
     defineCommand('scenarios', `page-${lab.id}-${id}`, {
       title: openTitle(id, title),
-      keywords: hint,
+      keywords: findExercisePage(lab.id, id) ? `${hint} enter your own homework problem` : hint,
       run: () => openLabPage(lab.id, id),
     }),
   )

@@ -1,8 +1,11 @@
+import { findExercisePage } from '../../labs/exercisePages.ts'
 import type { LabWithContents } from '../../labs/lab.ts'
 import { findTopic, type Topic } from '../../labs/topics.ts'
 
 /** The number of entries in the first section that get a thumbnail. They fill one row. */
 export const MAX_THUMBNAILS = 4
+
+const EXERCISES_HEADING = 'Exercises'
 
 /** A built-in scenario or a page of a lab. */
 interface PickerEntry {
@@ -18,24 +21,28 @@ export interface ScenarioPickerSection {
 }
 
 /**
- * Returns the sections of the scenario picker. The lessons of the current topic come first, followed by its comparisons
- * and experiments. If the lab has a second topic, that topic comes last.
+ * Returns the sections of the scenario picker. The lessons of the current topic come first, and its exercise pages follow
+ * the first group of lessons. Comparisons and experiments come next. If the lab has a second topic, that topic comes last.
  */
 export function buildScenarioPickerSections(lab: LabWithContents, topic: Topic): ScenarioPickerSection[] {
   const pages = lab.pages.map(({ id, title, hint }) => ({ name: id, title, hint }))
   const opening = pages.filter(({ name }) => topic.path === `/${lab.id}/${name}`)
+  const exercises = pages.filter(({ name }) => findExercisePage(lab.id, name))
   const all = [
     ...opening.map((entry) => ({ entry, heading: 'Start here' })),
     ...lab.scenarios.map((entry) => ({ entry, heading: entry.group ?? `${topic.title} lessons` })),
+    ...exercises.map((entry) => ({ entry, heading: EXERCISES_HEADING })),
     ...pages
-      .filter((entry) => !opening.includes(entry))
+      .filter((entry) => !opening.includes(entry) && !exercises.includes(entry))
       .map((entry) => ({ entry, heading: 'Comparisons and experiments' })),
   ].map((item) => ({ ...item, owner: findTopic(lab.id, item.entry.name) ?? topic }))
   const ordered = [
     ...all.filter(({ owner }) => owner === topic),
     ...all.filter(({ owner }) => owner !== topic).map((item) => ({ ...item, heading: item.owner.title })),
   ]
-  return [...new Set(ordered.map(({ heading }) => heading))].map((heading) => ({
+  const headings = ordered.map(({ heading }) => heading)
+  const leading = [...headings.slice(0, 1), ...headings.filter((heading) => heading === EXERCISES_HEADING)]
+  return [...new Set([...leading, ...headings])].map((heading) => ({
     heading,
     entries: ordered.filter((item) => item.heading === heading).map(({ entry }) => entry),
   }))

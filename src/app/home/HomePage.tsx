@@ -1,6 +1,7 @@
 import pictures from 'virtual:home-pictures'
 import lectures from 'virtual:lecture-outlines'
 import { Play } from 'lucide-react'
+import { EXERCISE_PAGES } from '../../labs/exercisePages.ts'
 import { TOPICS } from '../../labs/topics.ts'
 import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardShortcuts.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
@@ -56,6 +57,18 @@ export function HomePage() {
             const topic = TOPICS.find((candidate) => candidate.id === id)
             return topic && <TopicCard key={id} topic={topic} text={text} cover={pictures.covers[id] ?? ''} />
           })}
+        </ul>
+      </section>
+      <section className={`${styles.strip} ${styles.exercises}`}>
+        <h2>Enter your own exercise</h2>
+        <ul>
+          {EXERCISE_PAGES.map(({ subject, lab, page }) => (
+            <li key={subject}>
+              <a href={`#/${lab}/${page}`} data-exercise={`${lab}/${page}`}>
+                {subject}
+              </a>
+            </li>
+          ))}
         </ul>
       </section>
       <section className={styles.strip}>

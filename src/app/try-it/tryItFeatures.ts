@@ -1,4 +1,5 @@
-import { CircleX, Columns2, Flag, MailX } from 'lucide-react'
+import { CircleX, Columns2, Flag, MailX, TextCursorInput } from 'lucide-react'
+import { EXERCISE_PAGES } from '../../labs/exercisePages.ts'
 import { findTopic } from '../../labs/topics.ts'
 import {
   searchFramesFromCursor,
@@ -56,6 +57,15 @@ function planChallenge({ opened, scenarios }: TryItTabContext): TryItActionOrWhy
   return challenge && { start: () => navigateToPath(`/${lab}/${challenge.name}`) }
 }
 
+/** Returns a plan that opens the exercise page with one of the given ids, if the run's topic has such a page. */
+const planExercise =
+  (...pages: string[]) =>
+  ({ opened }: TryItTabContext): TryItActionOrWhyNot => {
+    const topic = findTopic(opened.scenario.lab, builtInScenarioNameOf(opened))
+    const exercise = EXERCISE_PAGES.find((link) => link.topic === topic?.id && pages.includes(link.page))
+    return exercise && { start: () => navigateToPath(`/${exercise.lab}/${exercise.page}`) }
+  }
+
 export const TRY_IT_FEATURES: readonly TryItEntryDefinition[] = [
   {
     id: 'drop',
@@ -85,5 +95,19 @@ export const TRY_IT_FEATURES: readonly TryItEntryDefinition[] = [
     description: 'Reach a goal in as few moves as possible.',
     Icon: Flag,
     plan: planChallenge,
+  },
+  {
+    id: 'exercise',
+    title: 'Enter your own exercise',
+    description: 'Type a problem and see the whole answer.',
+    Icon: TextCursorInput,
+    plan: planExercise('exercise', 'hdfs-exercise'),
+  },
+  {
+    id: 'hashing-exercise',
+    title: 'Enter a consistent hashing exercise',
+    description: 'See which keys move, compared with mod N.',
+    Icon: TextCursorInput,
+    plan: planExercise('hashing-exercise'),
   },
 ]
