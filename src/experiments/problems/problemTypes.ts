@@ -3,7 +3,37 @@ import type { ProblemType } from './problem.ts'
 /** The types of practice problems, in the order of the Practice page. */
 export const PROBLEM_TYPES: readonly ProblemType[] = [
   // Chord
+  {
+    id: 'chord-owner',
+    topic: 'Chord',
+    title: 'Key ownership',
+    load: async () => (await import('./chord/ownerProblem.ts')).generateOwnerProblem,
+  },
+  {
+    id: 'chord-fingers',
+    topic: 'Chord',
+    title: 'Finger table',
+    load: async () => (await import('./chord/fingerProblem.ts')).generateFingerProblem,
+  },
+  {
+    id: 'chord-lookup',
+    topic: 'Chord',
+    title: 'Lookup path',
+    load: async () => (await import('./chord/lookupProblem.ts')).generateLookupProblem,
+  },
+  {
+    id: 'chord-join',
+    topic: 'Chord',
+    title: 'Join',
+    load: async () => (await import('./chord/joinProblem.ts')).generateJoinProblem,
+  },
   // Quorums
   // Mesos
   // MapReduce and HDFS
+  {
+    id: 'mapreduce-shuffle',
+    topic: 'MapReduce and HDFS',
+    title: 'Shuffle',
+    load: async () => (await import('./mapreduce/shuffleProblem.ts')).generateShuffleProblem,
+  },
 ]

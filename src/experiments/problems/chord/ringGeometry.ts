@@ -1,0 +1,57 @@
+export interface FigurePoint {
+  readonly x: number
+  readonly y: number
+}
+
+/** A rectangle, given by its center. */
+export interface FigureArea extends FigurePoint {
+  readonly width: number
+  readonly height: number
+}
+
+/** A quadratic Bézier curve. */
+export interface FigureCurve {
+  readonly from: FigurePoint
+  readonly control: FigurePoint
+  readonly to: FigurePoint
+}
+
+export const RING_FIGURE_SIZE = 480
+export const RING_FIGURE_CENTER: FigurePoint = { x: RING_FIGURE_SIZE / 2, y: RING_FIGURE_SIZE / 2 }
+
+/** Rounds a coordinate, which keeps exported pictures small and equal in every JavaScript engine. */
+const round = (value: number): number => Math.round(value * 10) / 10
+
+/** Returns the point at `turns` of a full clockwise turn from the top of the ring. */
+export function pointAroundRing(turns: number, radius: number): FigurePoint {
+  const angle = 2 * Math.PI * turns
+  return {
+    x: round(RING_FIGURE_CENTER.x + radius * Math.sin(angle)),
+    y: round(RING_FIGURE_CENTER.y - radius * Math.cos(angle)),
+  }
+}
+
+export function movePointToward(from: FigurePoint, to: FigurePoint, distance: number): FigurePoint {
+  const share = distance / (Math.hypot(to.x - from.x, to.y - from.y) || 1)
+  return { x: round(from.x + (to.x - from.x) * share), y: round(from.y + (to.y - from.y) * share) }
+}
+
+export function pointOnFigureCurve({ from, control, to }: FigureCurve, t: number): FigurePoint {
+  const along = (axis: 'x' | 'y') =>
+    round((1 - t) ** 2 * from[axis] + 2 * t * (1 - t) * control[axis] + t ** 2 * to[axis])
+  return { x: along('x'), y: along('y') }
+}
+
+export function doFigureAreasOverlap(a: FigureArea, b: FigureArea): boolean {
+  return Math.abs(a.x - b.x) < (a.width + b.width) / 2 && Math.abs(a.y - b.y) < (a.height + b.height) / 2
+}
+
+export const formatPathPoint = ({ x, y }: FigurePoint): string => `${round(x)} ${round(y)}`
+
+/** Returns the path of an arrowhead that has its tip at `tip` and points away from `from`. */
+export function arrowheadPathAt(tip: FigurePoint, from: FigurePoint): string {
+  const base = movePointToward(tip, from, 11)
+  const [dx, dy] = [(tip.y - base.y) * 0.45, (base.x - tip.x) * 0.45]
+  const corners = [tip, { x: base.x + dx, y: base.y + dy }, { x: base.x - dx, y: base.y - dy }]
+  return `M${corners.map(formatPathPoint).join('L')}Z`
+}

@@ -1,0 +1,79 @@
+import type { ProblemPartValue } from '../problem.ts'
+import {
+  keysOfSameReducer,
+  type ShuffleAnswer,
+  type ShuffleTask,
+  sumShuffleValues,
+  valuesByMapTask,
+} from './shuffleTask.ts'
+
+export function diagnoseShuffleReducer(
+  { reducers }: ShuffleTask,
+  { reducer }: ShuffleAnswer,
+  value: ProblemPartValue,
+): string | undefined {
+  const isOffByOne = value === reducer + 1
+  if (isOffByOne) return `Reducers are numbered from 0, so the remainder ${reducer} is already the reducer’s number.`
+  return typeof value === 'number' && value >= reducers
+    ? `There is no reducer ${value}. Take the remainder of the hash after division by ${reducers}.`
+    : undefined
+}
+
+export function diagnoseShuffleValues(
+  task: ShuffleTask,
+  { values, output }: ShuffleAnswer,
+  value: ProblemPartValue,
+): string | undefined {
+  if (typeof value !== 'object') return undefined
+  const { key, combiner, mapOutputs } = task
+  const groups = valuesByMapTask(task)
+  const isEntered = (list: readonly number[]) =>
+    list.every((item) => value.includes(item)) && value.every((item) => list.includes(item))
+  if (combiner && isEntered(groups.flat()))
+    return `These are the values before the combiner runs. Each map task sends only its sum for key ${key}.`
+  if (!combiner && isEntered(groups.map(sumShuffleValues)))
+    return 'This job has no combiner, so the map tasks do not add up their values before the shuffle.'
+  if (isEntered([output]))
+    return `The sum ${output} is the output of reduce. Values from different map tasks reach the reducer separately.`
+  if (value.every((item) => values.includes(item)))
+    return `Some values are missing. The reducer fetches key ${key} from every map task.`
+  const reducerKeys = keysOfSameReducer(task)
+  const valuesOfAllKeys = mapOutputs.flat().flatMap(([other, item]) => (reducerKeys.includes(other) ? [item] : []))
+  return isEntered(valuesOfAllKeys)
+    ? `The reducer groups its pairs by key, so list only the values of key ${key}.`
+    : undefined
+}
+
+export function diagnoseShuffleOutput(
+  task: ShuffleTask,
+  { values }: ShuffleAnswer,
+  value: ProblemPartValue,
+): string | undefined {
+  const groups = valuesByMapTask(task)
+  if (value === values.length || value === groups.flat().length)
+    return 'Reduce adds up the values. It does not count them.'
+  return groups.some((group) => sumShuffleValues(group) === value)
+    ? `The sum ${value} covers only one map task. Reduce adds up the values from all map tasks.`
+    : undefined
+}
+
+export function diagnoseShufflePairCount(
+  task: ShuffleTask,
+  { values }: ShuffleAnswer,
+  value: ProblemPartValue,
+): string | undefined {
+  const { key, combiner, mapOutputs } = task
+  const reducerKeys = keysOfSameReducer(task)
+  const emittedKeys = mapOutputs.map((pairs) =>
+    pairs.map(([other]) => other).filter((other) => reducerKeys.includes(other)),
+  )
+  if (combiner && value === emittedKeys.flat().length)
+    return 'You counted the pairs before the combiner runs. Each map task sends at most one pair for each key.'
+  if (!combiner && value === sumShuffleValues(emittedKeys.map((keys) => new Set(keys).size)))
+    return 'This job has no combiner, so a map task sends every pair, even if it has several pairs with the same key.'
+  if (value === values.length)
+    return `You counted only the pairs with key ${key}. The partition function sends more than one key to this reducer.`
+  return value === reducerKeys.length
+    ? 'You counted the reducer’s keys. One key can arrive in several pairs.'
+    : undefined
+}
