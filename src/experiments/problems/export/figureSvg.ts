@@ -1,0 +1,67 @@
+import type { FigureShape, FigureTone, ProblemFigure } from '../figure.ts'
+import { markupElement, markupTextElement } from './markup.ts'
+
+/** The colors of the app's light theme. An exported picture cannot use the app's style sheet. */
+const COLORS: Readonly<Record<FigureTone, string>> = {
+  ink: '#12161d',
+  muted: '#5c6573',
+  track: '#e4e9ef',
+  paper: '#ffffff',
+  key: '#7d2a74',
+  changed: '#bf7d00',
+  new: '#00634f',
+  wrong: '#cc2b1d',
+}
+
+const DEFAULT_TEXT_SIZE = 16
+const DEFAULT_STROKE_WIDTH = 1.75
+
+/** Writes a figure as an SVG element, which works both inside HTML and as a file of its own. */
+export function formatFigureSvg({ width, height, description, shapes }: ProblemFigure): string {
+  return markupElement(
+    'svg',
+    {
+      xmlns: 'http://www.w3.org/2000/svg',
+      width,
+      height,
+      viewBox: `0 0 ${width} ${height}`,
+      role: 'img',
+      'font-family': 'Inter, Helvetica, Arial, sans-serif',
+      'stroke-linejoin': 'round',
+    },
+    markupTextElement('title', description),
+    // The background keeps the picture readable on a platform with a dark theme.
+    markupElement('rect', { width, height, fill: COLORS.paper }),
+    ...shapes.map(formatShape),
+  )
+}
+
+function formatShape(shape: FigureShape): string {
+  if (shape.kind === 'text') {
+    return markupTextElement('text', shape.text, {
+      x: round(shape.x),
+      y: round(shape.y),
+      'font-size': shape.size ?? DEFAULT_TEXT_SIZE,
+      'font-weight': shape.isBold ? 700 : undefined,
+      'text-anchor': shape.anchor ?? 'middle',
+      'dominant-baseline': 'central',
+      fill: COLORS[shape.tone ?? 'ink'],
+    })
+  }
+  const paint = {
+    fill: shape.fill ? COLORS[shape.fill] : 'none',
+    stroke: shape.stroke && COLORS[shape.stroke],
+    'stroke-width': shape.stroke && (shape.strokeWidth ?? DEFAULT_STROKE_WIDTH),
+    'stroke-dasharray': shape.isDashed ? '5 4' : undefined,
+  }
+  if (shape.kind === 'path') {
+    const d = shape.d.replace(/\d*\.\d{3,}(?:e-\d+)?/g, (number) => String(round(Number(number))))
+    return markupElement('path', { d, ...paint })
+  }
+  const [x, y] = [round(shape.x), round(shape.y)]
+  if (shape.kind === 'circle') return markupElement('circle', { cx: x, cy: y, r: round(shape.radius), ...paint })
+  return markupElement('rect', { x, y, width: round(shape.width), height: round(shape.height), rx: 4, ...paint })
+}
+
+/** JavaScript engines differ in the last digits of a sine. Rounding keeps those digits out of the file. */
+const round = (value: number): number => Math.round(100 * value) / 100

@@ -1,0 +1,22 @@
+/** Escapes text for XML or HTML, both between tags and in an attribute. */
+export const escapeMarkup = (text: string): string =>
+  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;')
+
+/** An attribute whose value is undefined is left out. */
+type Attributes = Readonly<Record<string, string | number | undefined>>
+
+/** Writes an element around `children`, which must already be markup. Without children, the element closes itself. */
+export function markupElement(name: string, attributes: Attributes, ...children: readonly string[]): string {
+  const start = Object.entries(attributes).reduce(
+    (tag, [key, value]) => (value === undefined ? tag : `${tag} ${key}="${escapeMarkup(String(value))}"`),
+    name,
+  )
+  return children.length === 0 ? `<${start}/>` : `<${start}>${children.join('\n')}</${name}>`
+}
+
+/** Writes an element that contains only text. */
+export const markupTextElement = (name: string, text: string | number, attributes: Attributes = {}): string =>
+  markupElement(name, attributes, escapeMarkup(String(text)))
+
+/** Moodle rejects a file whose first line is not the XML declaration. */
+export const formatXmlDocument = (root: string): string => `<?xml version="1.0" encoding="UTF-8"?>\n${root}\n`

@@ -1,0 +1,80 @@
+import { strFromU8, strToU8 } from 'fflate'
+import type { ProblemFigure } from '../figure.ts'
+import type { PracticeProblem, ProblemPart, ProblemType } from '../problem.ts'
+import { formatFigureSvg } from './figureSvg.ts'
+import { escapeMarkup, formatXmlDocument, markupElement, markupTextElement } from './markup.ts'
+import { drawProblemSolution, formatFigureImageHtml, formatPromptHtml, formatSolutionHtml } from './problemHtml.ts'
+import {
+  ACCEPTED_LIST_SEPARATORS,
+  describeListForm,
+  describePartValue,
+  formatExpectedValue,
+  isListPart,
+} from './typedAnswers.ts'
+import type { ProblemVariants } from './variants.ts'
+
+/** Writes a Moodle question bank: a category for each type, and a cloze question for each variant. */
+export function formatMoodleXml(groups: readonly ProblemVariants[]): string {
+  const questions = groups.flatMap(({ type, problems }) => [
+    formatCategory(type),
+    ...problems.map((problem) => formatQuestion(type, problem)),
+  ])
+  return formatXmlDocument(markupElement('quiz', {}, ...questions))
+}
+
+function formatCategory({ topic, title }: ProblemType): string {
+  // A single slash starts a subcategory, so Moodle doubles a slash that is part of a name.
+  const path = ['$course$', 'Clusterscope', topic, title].map((name) => name.replaceAll('/', '//')).join('/')
+  return markupElement('question', { type: 'category' }, markupElement('category', {}, markupTextElement('text', path)))
+}
+
+function formatQuestion(type: ProblemType, problem: PracticeProblem): string {
+  const figure = problem.draw()
+  const solution = drawProblemSolution(problem)
+  const question = [
+    formatPromptHtml(problem),
+    formatFigureImageHtml(figure, '@@PLUGINFILE@@/problem.svg'),
+    markupElement('p', {}, markupTextElement('strong', problem.partsTitle)),
+    ...describeListForm(problem.parts).map((sentence) => markupTextElement('p', sentence)),
+    ...problem.parts.map(formatPart),
+  ]
+  const feedback = [formatSolutionHtml(problem), formatFigureImageHtml(solution, '@@PLUGINFILE@@/solution.svg')]
+  return markupElement(
+    'question',
+    { type: 'cloze' },
+    markupElement('name', {}, markupTextElement('text', `${type.title}, seed ${problem.seed}`)),
+    formatHtmlField('questiontext', question, formatFigureFile('problem.svg', figure)),
+    formatHtmlField('generalfeedback', feedback, formatFigureFile('solution.svg', solution)),
+    markupTextElement('defaultgrade', problem.parts.length),
+  )
+}
+
+const formatHtmlField = (name: string, html: readonly string[], file: string): string =>
+  markupElement(name, { format: 'html' }, markupTextElement('text', html.join('\n')), file)
+
+function formatFigureFile(name: string, figure: ProblemFigure): string {
+  // `btoa` takes one character for each byte, so the UTF-8 bytes are read as Latin-1.
+  const base64 = btoa(strFromU8(strToU8(formatFigureSvg(figure)), true))
+  return markupElement('file', { name, path: '/', encoding: 'base64' }, base64)
+}
+
+function formatPart(part: ProblemPart): string {
+  const label = isListPart(part) ? `${part.label} (${describePartValue(part)})` : part.label
+  return markupElement('p', {}, `${escapeMarkup(label)}: ${formatGap(part)}`)
+}
+
+/** Writes a cloze gap that is worth one point. `=` marks a right answer, and `~` separates the answers. */
+function formatGap(part: ProblemPart): string {
+  const { input, expected } = part
+  if (input.kind === 'number') return `{1:NUMERICAL:=${expected}}`
+  if (input.kind === 'choice') {
+    const options = input.options.map((option) => `${option === expected ? '=' : ''}${escapeGapText(option)}`)
+    return `{1:MULTICHOICE:${options.join('~')}}`
+  }
+  const spellings = new Set(ACCEPTED_LIST_SEPARATORS.map((separator) => `=${formatExpectedValue(part, separator)}`))
+  return `{1:SHORTANSWER:${[...spellings].join('~')}}`
+}
+
+/** Moodle decodes character references after it has split a gap into answers, so they can hide the gap's syntax. */
+const escapeGapText = (text: string): string =>
+  text.replace(/^[=%]|[~#{}\\&<>"]/g, (character) => `&#${character.charCodeAt(0)};`)

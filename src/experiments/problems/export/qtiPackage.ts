@@ -1,0 +1,111 @@
+import { sha256 } from '@noble/hashes/sha2.js'
+import { bytesToHex } from '@noble/hashes/utils.js'
+import { strToU8, zipSync } from 'fflate'
+import { formatFigureSvg } from './figureSvg.ts'
+import { formatXmlDocument, markupElement, markupTextElement } from './markup.ts'
+import { formatFigureImageHtml } from './problemHtml.ts'
+import { formatQtiItem } from './qtiItem.ts'
+import { formatVariantsTitle, type ProblemVariants } from './variants.ts'
+
+/** A zip stores local time. A fixed date without a time zone gives the same bytes everywhere. */
+const FILE_DATE = '2000-01-01T12:00:00'
+
+/** Creates a QTI 1.2 zip with one quiz, which draws one variant of each type for each student. */
+export function createQtiPackage(groups: readonly ProblemVariants[]): Uint8Array<ArrayBuffer> {
+  const title = formatVariantsTitle(groups.map(({ type }) => type))
+  const images: Record<string, string> = {}
+  const sections = groups.map(({ type, problems }) => {
+    const items = problems.map((problem) => {
+      // Pictures become course files, which students may be able to browse. So the package has no picture of a
+      // solution, and a file name does not reveal the seed.
+      const figure = problem.draw()
+      const svg = formatFigureSvg(figure)
+      const path = `images/${hashText(svg)}.svg`
+      images[path] = svg
+      const figureHtml = formatFigureImageHtml(figure, `%24IMS-CC-FILEBASE%24/${path}`)
+      return formatQtiItem(problem, `${type.title}, seed ${problem.seed}`, figureHtml)
+    })
+    return formatRandomSection(formatVariantsTitle([type]), items)
+  })
+  // A platform can overwrite a quiz that has the same identifier, so the identifier depends on the content.
+  const id = `clusterscope_${hashText(sections.join(''))}`
+  const files = {
+    'imsmanifest.xml': formatManifest(id, Object.keys(images)),
+    [`${id}/${id}.xml`]: formatAssessment(id, title, sections),
+    [`${id}/assessment_meta.xml`]: formatQuizSettings(id, title, groups.length),
+    ...images,
+  }
+  const entries = Object.entries(files).map(([path, text]) => [path, strToU8(text)])
+  return zipSync(Object.fromEntries(entries), { mtime: FILE_DATE }) as Uint8Array<ArrayBuffer>
+}
+
+const hashText = (text: string): string => bytesToHex(sha256(strToU8(text))).slice(0, 16)
+
+function formatRandomSection(title: string, items: readonly string[]): string {
+  const selection = markupElement(
+    'selection',
+    {},
+    markupTextElement('selection_number', 1),
+    markupElement('selection_extension', {}, markupTextElement('points_per_item', 1)),
+  )
+  const ident = `clusterscope_group_${hashText(items.join(''))}`
+  return markupElement('section', { ident, title }, markupElement('selection_ordering', {}, selection), ...items)
+}
+
+function formatAssessment(ident: string, title: string, sections: readonly string[]): string {
+  const root = markupElement('section', { ident: 'root_section' }, ...sections)
+  const xmlns = 'http://www.imsglobal.org/xsd/ims_qtiasiv1p2'
+  return formatXmlDocument(
+    markupElement('questestinterop', { xmlns }, markupElement('assessment', { ident, title }, root)),
+  )
+}
+
+function formatQuizSettings(identifier: string, title: string, points: number): string {
+  const settings = {
+    title,
+    quiz_type: 'assignment',
+    points_possible: points,
+    scoring_policy: 'keep_highest',
+    allowed_attempts: 1,
+    shuffle_answers: 'false',
+    show_correct_answers: 'true',
+    available: 'false',
+  }
+  const elements = Object.entries(settings).map(([name, value]) => markupTextElement(name, value))
+  const xmlns = 'http://canvas.instructure.com/xsd/cccv1p0'
+  return formatXmlDocument(markupElement('quiz', { identifier, xmlns }, ...elements))
+}
+
+function formatManifest(id: string, imagePaths: readonly string[]): string {
+  const formatFileResource = (identifier: string, type: string, href: string) =>
+    markupElement('resource', { identifier, type, href }, markupElement('file', { href }))
+  const settingsId = `${id}_settings`
+  const resources = [
+    markupElement(
+      'resource',
+      { identifier: id, type: 'imsqti_xmlv1p2' },
+      markupElement('file', { href: `${id}/${id}.xml` }),
+      markupElement('dependency', { identifierref: settingsId }),
+    ),
+    formatFileResource(
+      settingsId,
+      'associatedcontent/imscc_xmlv1p1/learning-application-resource',
+      `${id}/assessment_meta.xml`,
+    ),
+    ...imagePaths.map((path, index) => formatFileResource(`${id}_image_${index}`, 'webcontent', path)),
+  ]
+  return formatXmlDocument(
+    markupElement(
+      'manifest',
+      { identifier: `${id}_manifest`, xmlns: 'http://www.imsglobal.org/xsd/imsccv1p1/imscp_v1p1' },
+      markupElement(
+        'metadata',
+        {},
+        markupTextElement('schema', 'IMS Content'),
+        markupTextElement('schemaversion', '1.1.3'),
+      ),
+      markupElement('organizations', {}),
+      markupElement('resources', {}, ...resources),
+    ),
+  )
+}

@@ -1,0 +1,83 @@
+import type { PracticeProblem, ProblemPart } from '../problem.ts'
+import { markupElement, markupTextElement } from './markup.ts'
+import {
+  ACCEPTED_LIST_SEPARATORS,
+  describeListForm,
+  describePartValue,
+  formatExpectedValue,
+  isListPart,
+} from './typedAnswers.ts'
+
+/** How a QTI item asks for the answer to a problem. */
+export interface QtiQuestion {
+  readonly type: 'numerical_question' | 'multiple_choice_question' | 'short_answer_question'
+  readonly instructionsHtml: string
+  /** The options of a multiple-choice question. Empty for the other types. */
+  readonly options: readonly string[]
+  /** Each of these answers gets the full score. */
+  readonly acceptedAnswers: readonly string[]
+}
+
+/**
+ * A QTI item has one input field, and a quiz can draw only single items at random. So a problem with several parts
+ * stays one item, and the student types all its parts in one line.
+ */
+export function createQtiQuestion({ parts, partsTitle }: PracticeProblem): QtiQuestion {
+  const [first] = parts
+  if (first === undefined || parts.length > 1 || isListPart(first)) {
+    return createShortAnswerQuestion(partsTitle, parts.map(withTypableOptions))
+  }
+  return {
+    type: first.input.kind === 'choice' ? 'multiple_choice_question' : 'numerical_question',
+    instructionsHtml: markupElement('p', {}, markupTextElement('strong', first.label)),
+    options: first.input.kind === 'choice' ? first.input.options : [],
+    acceptedAnswers: [formatExpectedValue(first)],
+  }
+}
+
+/** Replaces options that are longer than a word with letters, and explains the letters in the label. */
+function withTypableOptions(part: ProblemPart): ProblemPart {
+  if (part.input.kind !== 'choice' || part.input.options.every((option) => /^[\w-]+$/.test(option))) return part
+  const { options } = part.input
+  const letterOf = (option: unknown) => String.fromCharCode('A'.charCodeAt(0) + options.indexOf(String(option)))
+  return {
+    ...part,
+    label: `${part.label} (${options.map((option) => `${letterOf(option)} = ${option}`).join('; ')})`,
+    input: { kind: 'choice', options: options.map(letterOf) },
+    expected: letterOf(part.expected),
+  }
+}
+
+function createShortAnswerQuestion(title: string, parts: readonly ProblemPart[]): QtiQuestion {
+  const hasLists = parts.some(isListPart)
+  // Without semicolons, the end of one list and the start of the next part would be ambiguous.
+  const partSeparators = hasLists ? ['; ', ';'] : [...ACCEPTED_LIST_SEPARATORS, '; ', ';']
+  const spellings = partSeparators.flatMap((partSeparator) =>
+    ACCEPTED_LIST_SEPARATORS.map((separator) =>
+      parts.map((part) => formatExpectedValue(part, separator)).join(partSeparator),
+    ),
+  )
+  const order = `Type all ${parts.length} answers in one line, in the order above, separated by ${hasLists ? 'semicolons' : 'commas'}.`
+  const sentences = [
+    ...(parts.length > 1 ? [order] : []),
+    ...describeListForm(parts),
+    `Example with made-up values: ${parts.map(formatExampleValue).join(partSeparators[0])}`,
+  ]
+  const items = parts.map((part) => markupTextElement('li', `${part.label}: ${describePartValue(part)}`))
+  return {
+    type: 'short_answer_question',
+    instructionsHtml: [
+      markupElement('p', {}, markupTextElement('strong', title)),
+      markupElement('ol', {}, ...items),
+      markupTextElement('p', sentences.join(' ')),
+    ].join('\n'),
+    options: [],
+    acceptedAnswers: [...new Set(spellings)],
+  }
+}
+
+function formatExampleValue({ input }: ProblemPart, index: number): string {
+  if (input.kind === 'choice') return input.options[0] ?? ''
+  const value = 100 * (index + 1)
+  return input.kind === 'number' ? String(value) : `${value}, ${value + 1}, ${value + 2}`
+}

@@ -1,0 +1,31 @@
+import { formatPartValue } from '../marking.ts'
+import type { ProblemPart } from '../problem.ts'
+
+// Quiz platforms compare typed text literally. So an export tells the student one form of the answer, and also accepts
+// the usual other ways to separate its values.
+
+/** The first separator is the one that the instructions ask for. */
+export const ACCEPTED_LIST_SEPARATORS: readonly string[] = [', ', ',', ' ']
+
+const EMPTY_LIST = formatPartValue([])
+
+export const isListPart = ({ input }: ProblemPart): boolean => input.kind === 'list' || input.kind === 'set'
+
+/** Writes the right value of a part as a student types it. A set is in increasing order. */
+export function formatExpectedValue({ input, expected }: ProblemPart, separator: string = ', '): string {
+  if (typeof expected !== 'object') return String(expected)
+  const values = input.kind === 'set' ? expected.toSorted((a, b) => a - b) : expected
+  return values.length === 0 ? EMPTY_LIST : values.join(separator)
+}
+
+/** Tells the student how to type lists and sets. It depends only on the kinds of the parts, so it reveals nothing. */
+export function describeListForm(parts: readonly ProblemPart[]): string[] {
+  if (!parts.some(isListPart)) return []
+  return [`Separate the numbers of a list with commas. If a list is empty, write "${EMPTY_LIST}".`]
+}
+
+/** Names the kind of value that a part takes. */
+export function describePartValue({ input }: ProblemPart): string {
+  if (input.kind === 'choice') return input.options.join(' or ')
+  return { number: 'a number', list: 'a list of numbers', set: 'a list of numbers in increasing order' }[input.kind]
+}
