@@ -63,6 +63,10 @@ const LectureExportDialog = lazy(async () => ({
   default: (await import('./export/LectureExportDialog.tsx')).LectureExportDialog,
 }))
 
+const ProblemExportDialog = lazy(async () => ({
+  default: (await import('./practice/export/ProblemExportDialog.tsx')).ProblemExportDialog,
+}))
+
 const CommonDialogs = lazy(async () => ({ default: (await import('./dialogs/CommonDialogs.tsx')).CommonDialogs }))
 const COMMON_DIALOG_NAMES: readonly DialogName[] = ['help', 'glossary', 'run', 'qr', 'rename']
 
@@ -141,6 +145,7 @@ function AppShell() {
         )}
         {dialog === 'take-along' && <ExportDialog />}
         {dialog === 'export-lecture' && <LectureExportDialog />}
+        {dialog === 'export-problems' && <ProblemExportDialog />}
       </Suspense>
       {!isLecturePreview && <AppUpdatePrompt />}
       <BlankScreen />

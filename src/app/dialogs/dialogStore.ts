@@ -2,7 +2,16 @@ import { create } from 'zustand'
 import { usePlayer } from '../../store/player/player.ts'
 
 /** Identifies a dialog. At most one dialog is open at a time. */
-export type DialogName = 'palette' | 'help' | 'glossary' | 'run' | 'rename' | 'qr' | 'take-along' | 'export-lecture'
+export type DialogName =
+  | 'palette'
+  | 'help'
+  | 'glossary'
+  | 'run'
+  | 'rename'
+  | 'qr'
+  | 'take-along'
+  | 'export-lecture'
+  | 'export-problems'
 
 interface DialogState {
   readonly open: DialogName | undefined

@@ -19,10 +19,12 @@ interface Props {
   readonly choices: readonly ExportChoice[]
   /** Options that apply to several rows. They come first, so that the user sees them before a button. */
   readonly children?: ReactNode
+  /** Whether an invalid option prevents the export. */
+  readonly isDisabled?: boolean
 }
 
 /** The content of an export dialog: a button for each format, and the progress or result of the export. */
-export function ExportChoices({ title, choices, children }: Props): ReactElement {
+export function ExportChoices({ title, choices, children, isDisabled }: Props): ReactElement {
   const { fraction, statusText, start, cancel } = useFileExport(title)
   const isRunning = fraction !== undefined
   const clickedButton = useRef<HTMLElement>(undefined)
@@ -47,7 +49,7 @@ export function ExportChoices({ title, choices, children }: Props): ReactElement
                 <Button
                   key={format.label}
                   data-export={format.extension}
-                  disabled={isRunning}
+                  disabled={isRunning || isDisabled}
                   onClick={({ currentTarget }) => {
                     clickedButton.current = currentTarget
                     void start(format)

@@ -10,7 +10,8 @@ export interface ExportFormat {
   readonly type: string
   /** A word for the end of the file name, if another format has the same extension. */
   readonly nameSuffix?: string
-  make: (progress: ProgressReporter) => Promise<readonly BlobPart[]>
+  /** Returns the file's content, or undefined if the browser's print dialog saves the file. */
+  make: (progress: ProgressReporter) => Promise<readonly BlobPart[] | undefined>
 }
 
 /** The formats that include the speaker notes. */

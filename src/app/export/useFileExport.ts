@@ -28,6 +28,7 @@ export function useFileExport(title: string): FileExport {
     try {
       const parts = await make(createProgressReporter(signal, setFraction))
       signal.throwIfAborted()
+      if (parts === undefined) return
       const name = formatFileName(title, extension).replace('.', nameSuffix ? `-${nameSuffix}.` : '.')
       downloadFile(name, type, ...parts)
       setStatusText(`Exported ${name}.`)

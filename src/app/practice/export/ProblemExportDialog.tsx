@@ -1,0 +1,97 @@
+import { type ReactElement, useId, useState } from 'react'
+import {
+  formatVariantsTitle,
+  MAX_FIRST_VARIANT_SEED,
+  maxVariantCount,
+} from '../../../experiments/problems/export/variants.ts'
+import { PROBLEM_TYPES } from '../../../experiments/problems/problemTypes.ts'
+import fieldStyles from '../../../ui/controls/Field.module.css'
+import { SegmentedControl } from '../../../ui/controls/SegmentedControl.tsx'
+import { Dialog } from '../../dialogs/Dialog.tsx'
+import { ExportChoices } from '../../export/ExportChoices.tsx'
+import { useProblemsToExport } from './openProblemExport.ts'
+import styles from './ProblemExportDialog.module.css'
+import { createProblemExportChoice } from './problemExportChoices.ts'
+
+/** A dialog that exports variants of the problem type that was passed to `openProblemExport`. */
+export function ProblemExportDialog(): ReactElement {
+  const { typeId, format } = useProblemsToExport()
+  const [scope, setScope] = useState<'one' | 'all'>('one')
+  const [countText, setCountText] = useState('10')
+  const [seedText, setSeedText] = useState('1')
+  const openType = PROBLEM_TYPES.find(({ id }) => id === typeId)
+  const types = openType && scope === 'one' ? [openType] : PROBLEM_TYPES
+  const count = parseInteger(countText, 1, maxVariantCount(types.length))
+  const firstSeed = parseInteger(seedText, 0, MAX_FIRST_VARIANT_SEED)
+  return (
+    <Dialog title="Export problems">
+      <ExportChoices
+        title={formatVariantsTitle(types)}
+        choices={[createProblemExportChoice(format, { types, count: count.value, firstSeed: firstSeed.value })]}
+        isDisabled={count.error !== undefined || firstSeed.error !== undefined}
+      >
+        <div className={styles.fields}>
+          {openType && (
+            <div className={styles.types}>
+              <SegmentedControl<typeof scope>
+                label="Problem types"
+                options={{ one: openType.title, all: `All ${PROBLEM_TYPES.length} types` }}
+                value={scope}
+                onChange={setScope}
+              />
+            </div>
+          )}
+          <IntegerField
+            label="Number of variants"
+            help="Variants ask the same question with different values."
+            text={countText}
+            error={count.error}
+            onChange={setCountText}
+          />
+          <IntegerField
+            label="First seed"
+            help="The same seed always gives the same problem. For a graded quiz, choose a number that students cannot guess."
+            text={seedText}
+            error={firstSeed.error}
+            onChange={setSeedText}
+          />
+        </div>
+      </ExportChoices>
+    </Dialog>
+  )
+}
+
+function parseInteger(text: string, min: number, max: number): { value: number; error?: string } {
+  const value = Number(text)
+  if (/^\d+$/.test(text.trim()) && value >= min && value <= max) return { value }
+  return { value, error: `Enter a whole number from ${min} to ${max}.` }
+}
+
+interface IntegerFieldProps {
+  readonly label: string
+  readonly help: string
+  readonly text: string
+  readonly error: string | undefined
+  readonly onChange: (text: string) => void
+}
+
+function IntegerField({ label, help, text, error, onChange }: IntegerFieldProps): ReactElement {
+  const id = useId()
+  return (
+    <div className={fieldStyles.field}>
+      <label htmlFor={id}>{label}</label>
+      <input
+        id={id}
+        type="text"
+        inputMode="numeric"
+        value={text}
+        aria-invalid={error !== undefined}
+        aria-describedby={`${id}-help`}
+        onChange={({ target }) => onChange(target.value)}
+      />
+      <p id={`${id}-help`} className={error ? fieldStyles.fault : fieldStyles.help} aria-live="polite">
+        {error ?? help}
+      </p>
+    </div>
+  )
+}
