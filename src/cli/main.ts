@@ -110,7 +110,7 @@ function reportError(error: unknown): number {
   if (error instanceof OutputError) {
     // The reading process, such as `head`, closed the pipe. This is not an error.
     if (error.code === 'EPIPE') return 0
-    console.error(`Cannot write to standard output: ${error.message}`)
+    console.error(error.message)
     return EXIT_OUTPUT_FAILED
   }
   console.error(error)

@@ -1,24 +1,34 @@
+import { writeFileSync } from 'node:fs'
 import type { SimulationResult } from '../engine/run/result.ts'
 
-/** Thrown when a write to standard output fails, for example because the pipe was closed or the disk is full. */
+/** Thrown when writing the output fails, for example because the pipe was closed or the disk is full. */
 export class OutputError extends Error {
   /** The system error code, such as `EPIPE` or `ENOSPC`. */
   readonly code: string | undefined
 
-  constructor({ code, message }: NodeJS.ErrnoException) {
-    super(message)
+  constructor({ code, message }: NodeJS.ErrnoException, destination = 'standard output') {
+    super(`Cannot write to ${destination}: ${message}`)
     this.code = code
   }
 }
 
 /** Writes to standard output and waits for a slow reader. Rejects with an OutputError if the write fails. */
-export function writeStdout(text: string | Buffer): Promise<void> {
+export function writeStdout(text: string | Uint8Array): Promise<void> {
   return new Promise((resolve, reject) => {
     process.stdout.write(text, (error) => {
       if (error) reject(new OutputError(error))
       else resolve()
     })
   })
+}
+
+/** Writes or overwrites a file. Throws an OutputError if the write fails. */
+export function writeOutputFile(path: string, content: string | Uint8Array): void {
+  try {
+    writeFileSync(path, content)
+  } catch (error) {
+    throw new OutputError(error as NodeJS.ErrnoException, path)
+  }
 }
 
 /** Writes one JSON line to standard output. */

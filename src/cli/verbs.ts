@@ -91,6 +91,16 @@ export const CLI_SUBCOMMANDS: Readonly<Record<string, CliSubcommand>> = {
     ],
     run: async (file) => (await import('./lecture.ts')).runLectureCommand(file),
   },
+  problem: {
+    operand: 'TYPE',
+    needsOperand: false,
+    description: [
+      'prints a practice problem with its answer, or exports variants for Moodle, as QTI or as a worksheet;',
+      'without TYPE, lists the problem types; the type all selects every type',
+    ],
+    options: async () => (await import('./problem.ts')).problemCliOptions,
+    run: async (type, options) => (await import('./problem.ts')).runProblemCommand(type, options),
+  },
   page: {
     operand: '',
     needsOperand: false,

@@ -1,0 +1,96 @@
+import { type ValidationError, validationError } from '../engine/scenario/validationError.ts'
+import { QUIZ_FORMATS, type QuizFormatName } from '../experiments/problems/export/quizFormats.ts'
+import {
+  generateProblemVariants,
+  MAX_FIRST_VARIANT_SEED,
+  maxVariantCount,
+  type ProblemVariants,
+  TooFewVariantsError,
+  type VariantRequest,
+} from '../experiments/problems/export/variants.ts'
+import { PROBLEM_TYPES } from '../experiments/problems/problemTypes.ts'
+import { type CliOptionSpec, type CliOptionValues, formatDidYouMean } from './arguments.ts'
+import { InputError } from './input.ts'
+import { writeJsonLine, writeOutputFile, writeStdout } from './output.ts'
+import { CliProgressReporter } from './progress.ts'
+
+const ALL_TYPES = 'all'
+
+export const problemCliOptions = {
+  seed: { default: '1', description: `seed of the first problem, from 0 to ${MAX_FIRST_VARIANT_SEED}` },
+  count: {
+    default: '1',
+    description: `number of different problems of each type: at most ${maxVariantCount(1)}, or ${maxVariantCount(PROBLEM_TYPES.length)} with the type all`,
+  },
+  format: {
+    default: 'json',
+    description: 'json (one line for each problem), moodle (Moodle XML), qti (a QTI 1.2 zip) or html (a worksheet)',
+  },
+  output: { default: '-', description: 'file to write or overwrite; - is standard output' },
+} satisfies Record<string, CliOptionSpec>
+
+interface ProblemRequest extends VariantRequest {
+  readonly format: QuizFormatName | 'json'
+  readonly output: string
+}
+
+/** `problem [TYPE]`: lists the problem types, or prints or exports problems. */
+export async function runProblemCommand(typeId: string, options: CliOptionValues): Promise<number> {
+  if (typeId === '' && Object.keys(options).length === 0) {
+    for (const { id, topic, title } of PROBLEM_TYPES) await writeJsonLine({ type: id, topic, title })
+    return 0
+  }
+  const { format, output, ...request } = parseProblemRequest(typeId, options, process.stdout.isTTY === true)
+  const groups = await generateWithProgress(request)
+  const content = format === 'json' ? formatJsonLines(groups) : QUIZ_FORMATS[format].write(groups)
+  if (output === '-') await writeStdout(content)
+  else writeOutputFile(output, content)
+  return 0
+}
+
+async function generateWithProgress(request: VariantRequest): Promise<ProblemVariants[]> {
+  const progress = new CliProgressReporter()
+  try {
+    return await generateProblemVariants(request, (fraction) => progress.reportFraction(fraction))
+  } catch (error) {
+    throw error instanceof TooFewVariantsError ? new InputError([{ path: '--count', text: error.message }]) : error
+  } finally {
+    progress.end()
+  }
+}
+
+const formatJsonLines = (groups: readonly ProblemVariants[]): string =>
+  groups
+    .flatMap(({ problems }) => problems)
+    .map(({ type, seed, prompt, given, answer, scenario }) => ({ type, seed, prompt, given, answer, scenario }))
+    .map((fields) => `${JSON.stringify(fields)}\n`)
+    .join('')
+
+/** Throws an InputError that lists every invalid argument. */
+export function parseProblemRequest(typeId: string, options: CliOptionValues, isTerminal: boolean): ProblemRequest {
+  const errors: ValidationError[] = []
+  const given = (name: keyof typeof problemCliOptions) => options[name] ?? problemCliOptions[name].default
+  const checkName = (path: string, name: string, names: readonly string[]) => {
+    if (names.includes(name)) return
+    const suggestion = (name !== '' && formatDidYouMean(name, names)) || `Choose one of ${names.join(', ')}.`
+    errors.push({ path, text: `${name === '' ? 'missing' : `unknown value "${name}"`}. ${suggestion}` })
+  }
+  const parseInteger = (name: 'seed' | 'count', min: number, max: number) => {
+    const text = given(name)
+    const value = Number(text)
+    const isValid = /^\d+$/.test(text) && value >= min && value <= max
+    if (!isValid) errors.push(validationError(`--${name}`, `an integer from ${min} to ${max}`, text))
+    return value
+  }
+  checkName('TYPE', typeId, [...PROBLEM_TYPES.map(({ id }) => id), ALL_TYPES])
+  const types = PROBLEM_TYPES.filter(({ id }) => typeId === ALL_TYPES || id === typeId)
+  const firstSeed = parseInteger('seed', 0, MAX_FIRST_VARIANT_SEED)
+  const count = parseInteger('count', 1, maxVariantCount(Math.max(1, types.length)))
+  const [format, output] = [given('format'), given('output')]
+  checkName('--format', format, ['json', ...Object.keys(QUIZ_FORMATS)])
+  if (format === 'qti' && output === '-' && isTerminal) {
+    errors.push({ path: '--format', text: 'a terminal cannot show a zip file. Add --output quiz.zip.' })
+  }
+  if (errors.length > 0) throw new InputError(errors)
+  return { types, count, firstSeed, format: format as ProblemRequest['format'], output }
+}
