@@ -45,6 +45,7 @@ const SectionPage = lazy(async () => ({ default: (await import('./lecture/Sectio
 const EditorPage = lazy(async () => ({
   default: (await import('./lecture/editor/components/LectureEditorPage.tsx')).LectureEditorPage,
 }))
+const PracticePage = lazy(async () => ({ default: (await import('./practice/PracticePage.tsx')).PracticePage }))
 const ChooseStepBar = lazy(async () => ({
   default: (await import('./lecture/editor/components/ChooseStepBar.tsx')).ChooseStepBar,
 }))
@@ -110,6 +111,11 @@ function AppShell() {
       {page?.kind === 'editor' && (
         <Suspense>
           <EditorPage />
+        </Suspense>
+      )}
+      {page?.kind === 'practice' && (
+        <Suspense>
+          <PracticePage rest={page.rest} />
         </Suspense>
       )}
       {page?.kind === 'section' && (

@@ -12,6 +12,8 @@ export type PageRoute =
   | { readonly kind: 'home' }
   /** The lecture editor. */
   | { readonly kind: 'editor' }
+  /** The Practice page. `rest` is the rest of the URL, such as `/chord-fingers/4821`. */
+  | { readonly kind: 'practice'; readonly rest: string }
   /** The overview of a lecture. `id` is its URL path without the first slash. */
   | { readonly kind: 'lecture'; readonly id: string; readonly lecture: LectureDocument }
   /** The title screen of a lecture's section. */
@@ -107,9 +109,9 @@ export const createViewStore = (initial?: Partial<ViewState>) =>
     showPane: (pane) => set((view) => ({ pane, ...markSwitchChanged(view, 'pseudocode') })),
     overrideNarration: (said) => set({ narrationOverride: said }),
     // The home page and a lecture's overview end presenter mode. A lab's page and a section's title screen do not,
-    // because they are screens of a lecture.
+    // because they are screens of a lecture. Neither does a practice problem, which a class can solve together.
     showPage: (page) =>
-      set(page && page.kind !== 'lab' && page.kind !== 'section' ? { page, presenting: false } : { page }),
+      set(page && !['lab', 'section', 'practice'].includes(page.kind) ? { page, presenting: false } : { page }),
     followWord: (followed) => set({ followedWord: followed }),
     setLayer: (name, on) =>
       set((view) => ({ layers: { ...view.layers, [name]: on }, ...markSwitchChanged(view, name) })),

@@ -64,7 +64,7 @@ function presentCurrentPage(): void {
 
 function canPresent(): boolean {
   const { page, presenting } = view()
-  const isPresentablePage = page !== undefined && ['lecture', 'section', 'lab'].includes(page.kind)
+  const isPresentablePage = page !== undefined && ['lecture', 'section', 'lab', 'practice'].includes(page.kind)
   return presenting || isPresentablePage || isRunActive() || isNavigationPending()
 }
 

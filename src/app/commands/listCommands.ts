@@ -10,7 +10,13 @@ import { describeBranchOrigin } from '../../ui/timeline/timelineText.ts'
 import { createDialogOpener } from '../dialogs/dialogStore.ts'
 import { ADD_STEP_COMMAND, listEditorCommands } from '../lecture/editor/editorCommands.ts'
 import { lectureCommands } from '../lecture/lectureCommands.ts'
-import { copyEmbedCode, copyLinkToCurrentStep, openBuiltInScenario, openLabPage } from '../routing/links.ts'
+import {
+  copyEmbedCode,
+  copyLinkToCurrentStep,
+  openBuiltInScenario,
+  openLabPage,
+  openPracticePage,
+} from '../routing/links.ts'
 import { openNewScenario } from '../routing/newScenario.ts'
 import { navigateToPath } from '../routing/openPath.ts'
 import { downloadScenario, openFilePicker } from '../routing/scenarioFiles.ts'
@@ -99,6 +105,11 @@ export function listCommands(
     ...labCommands.map((command) => defineCommand('actions', command.id, command)),
     ...(run === undefined ? [] : branchCommands(run)),
     ...topicCommands,
+    defineCommand('topics', 'practice', {
+      title: 'Practice',
+      keywords: 'problems exercises quiz worksheet',
+      run: openPracticePage,
+    }),
     ...lectureCommands,
     ...listEditorCommands().map(({ id, label, run }) =>
       defineCommand('lectures', id, { title: label, keywords: 'editor draft', run }),

@@ -9,6 +9,7 @@ import parameterMenu from '../../ui/menus/ParameterMenu.module.css'
 import { Popup } from '../../ui/menus/Popup.tsx'
 import { createDialogOpener } from '../dialogs/dialogStore.ts'
 import { enterPresenterMode } from '../presenter/presenterMode.ts'
+import { openPracticePage } from '../routing/links.ts'
 import { useInertWhileNavigating } from '../routing/pendingNavigation.ts'
 import { Logo } from '../shell/Logo.tsx'
 import styles from './AppHeader.module.css'
@@ -32,6 +33,8 @@ interface Props {
 export function AppHeader({ lab, page, views }: Props) {
   const isRun = lab !== undefined && page === undefined
   const isLabPage = page?.kind === 'lab'
+  const isPractice = page?.kind === 'practice'
+  const isShareable = isRun || isLabPage || isPractice
   const isChallenge = useSession(({ opened }) => opened?.scenario.goal !== undefined)
   return (
     <header className={styles.bar} data-part="header">
@@ -45,20 +48,30 @@ export function AppHeader({ lab, page, views }: Props) {
       <Suspense>{page?.kind === 'editor' && <EditorToolbar placement="header" />}</Suspense>
       <span className={styles.tools}>
         {isRun && <PredictButton />}
-        {(isRun || isLabPage) && <ShareMenu isRun={isRun} />}
+        {page?.kind !== 'editor' && (
+          <Button
+            weight="quiet"
+            className={styles.practice}
+            aria-current={isPractice ? 'page' : undefined}
+            onClick={isPractice ? undefined : openPracticePage}
+          >
+            Practice
+          </Button>
+        )}
+        {isShareable && <ShareMenu page={page} />}
         {isLabPage && (
           <Button weight="quiet" title="Export this page" onClick={createDialogOpener('take-along')}>
             <Download size={18} aria-hidden="true" />
             <span className={styles.label}>Export</span>
           </Button>
         )}
-        {(isRun || isLabPage) && (
+        {isShareable && (
           <Button weight="quiet" title="Presenter mode (P)" onClick={enterPresenterMode}>
             <Monitor size={18} aria-hidden="true" />
             <span className={styles.label}>Present</span>
           </Button>
         )}
-        <MainMenu lab={isRun ? lab : undefined} isLabPage={isLabPage} />
+        <MainMenu lab={isRun ? lab : undefined} page={page} />
       </span>
     </header>
   )

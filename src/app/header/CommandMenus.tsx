@@ -3,6 +3,7 @@ import { DropdownMenu } from 'radix-ui'
 import { setPredicting, useIsPredicting } from '../../features/predict/quizControls.ts'
 import type { Lab } from '../../labs/lab.ts'
 import { openComparisonPage } from '../../store/compareSide.ts'
+import type { PageRoute } from '../../store/view.ts'
 import menu from '../../ui/menus/ContextMenu.module.css'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
 import { createDialogOpener, type DialogName } from '../dialogs/dialogStore.ts'
@@ -33,6 +34,11 @@ const SHARE_PAGE_ITEMS: readonly MenuItem[] = [
   ADD_STEP_COMMAND,
 ]
 
+const SHARE_PROBLEM_ITEMS: readonly MenuItem[] = [
+  { label: 'Copy link to this problem', run: () => void copyPageLink('this problem without your answer') },
+  dialogItem('Show a QR code (R)', 'qr'),
+]
+
 const PRESENT_ITEM: MenuItem = { label: 'Present (P)', run: enterPresenterMode }
 
 const PAGE_ITEMS: readonly MenuItem[] = [
@@ -52,7 +58,7 @@ const renderItems = (items: readonly MenuItem[]) =>
     </DropdownMenu.Item>
   ))
 
-export function ShareMenu({ isRun }: { isRun: boolean }) {
+export function ShareMenu({ page }: { page: PageRoute | undefined }) {
   return (
     <HeaderMenu
       label={
@@ -63,21 +69,27 @@ export function ShareMenu({ isRun }: { isRun: boolean }) {
       }
       align="end"
     >
-      {renderItems(isRun ? SHARE_ITEMS : SHARE_PAGE_ITEMS)}
+      {renderItems(page === undefined ? SHARE_ITEMS : page.kind === 'lab' ? SHARE_PAGE_ITEMS : SHARE_PROBLEM_ITEMS)}
     </HeaderMenu>
   )
 }
 
 /**
- * The menu with help and page commands. On a run or a lab page, it also repeats the header's buttons, which do not
+ * The menu with help and page commands. On a page that can be shared, it also repeats the header's buttons, which do not
  * fit on a phone.
  */
-export function MainMenu({ lab, isLabPage }: { lab: Lab | undefined; isLabPage: boolean }) {
+export function MainMenu({ lab, page }: { lab: Lab | undefined; page: PageRoute | undefined }) {
   const predicting = useIsPredicting()
   return (
     <HeaderMenu label={<Menu size={18} aria-hidden="true" />} name="More" align="end">
       {renderItems(PAGE_ITEMS)}
-      {isLabPage && (
+      {page?.kind === 'practice' && (
+        <>
+          <DropdownMenu.Separator className={menu.separator} />
+          {renderItems([PRESENT_ITEM, ...SHARE_PROBLEM_ITEMS])}
+        </>
+      )}
+      {page?.kind === 'lab' && (
         <>
           <DropdownMenu.Separator className={menu.separator} />
           {renderItems([PRESENT_ITEM, ...SHARE_PAGE_ITEMS, dialogItem('Export…', 'take-along')])}

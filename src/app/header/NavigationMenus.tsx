@@ -47,6 +47,8 @@ export function NavigationMenus({ lab = '', page }: { lab: string | undefined; p
         {topicLinks(true)}
         <DropdownMenu.Label className={menu.title}>More topics</DropdownMenu.Label>
         {topicLinks(false)}
+        <DropdownMenu.Separator className={menu.separator} />
+        <MenuLink path="/practice" title="Practice" isCurrent={page?.kind === 'practice'} />
         <DropdownMenu.Label className={`${menu.title} ${styles.link} ${styles.onlyNarrow}`}>
           Your lectures
         </DropdownMenu.Label>

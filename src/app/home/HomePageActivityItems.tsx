@@ -1,4 +1,4 @@
-import { FolderOpen, Pencil, Table2, Target } from 'lucide-react'
+import { FolderOpen, ListChecks, Pencil, Table2, Target } from 'lucide-react'
 import { setPredicting } from '../../features/predict/quizControls.ts'
 import { openBuiltInScenario } from '../routing/links.ts'
 import { openNewScenario } from '../routing/newScenario.ts'
@@ -9,10 +9,17 @@ function startPredicting(): void {
   openBuiltInScenario('chord', 'chord-lookup-37')
 }
 
-/** List items for the activities besides watching a run: predict, solve a challenge, build a ring and open a file. */
+/** List items for the activities besides watching a run, such as practice problems and challenges. */
 export function HomePageActivityItems() {
   return (
     <>
+      <li>
+        <a href="#/practice" data-activity="practice">
+          <ListChecks size={20} aria-hidden="true" />
+          <b>Practice</b>
+          <small>Solve exam-style problems.</small>
+        </a>
+      </li>
       <li>
         <button type="button" onClick={startPredicting} data-activity="predict">
           <Pencil size={20} aria-hidden="true" />

@@ -162,6 +162,8 @@ export class UrlSync {
     const path = found.length > MAX_LINK_LENGTH ? found : repairLinkPath(found)
     if (path === HOME_PATH) return this.#openHome()
     if (path === '/editor') return this.#openPage({ kind: 'editor' }, path)
+    const rest = /^\/practice(\/.*|)$/.exec(path)?.[1]
+    if (rest !== undefined) return this.#openPage({ kind: 'practice', rest }, path)
     if (this.#restoreUnlinkedRun(path)) return
     this.#loading = true
     const page = await (this.#lectures?.isLecturePath(path) ? this.#lectures.loadPage(path) : this.#findLabPage(path))

@@ -34,6 +34,8 @@ export function useUrlSync(labs: readonly Lab[], lectures?: LectureRouting): voi
 
 export const openBuiltInScenario = (lab: string, name: string): void => navigateToPath(`/${lab}/${name}`)
 
+export const openPracticePage = (): void => navigateToPath('/practice')
+
 /** Opens a page of a lab. `rest` is the state that the page keeps in the URL. */
 export const openLabPage = (lab: string, id: string, rest = ''): void =>
   navigateToPath(`/${lab}/${id}${rest === '' ? '' : `/${rest}`}`)

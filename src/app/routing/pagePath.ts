@@ -6,5 +6,6 @@ export function formatPagePath(page: PageRoute): string {
   // The path of a title screen leaves out the data of a lecture link, which is long.
   if (page.kind === 'section') return `/${page.id.split('/')[0]}/section-${page.section + 1}`
   if (page.kind === 'editor') return '/editor'
+  if (page.kind === 'practice') return `/practice${page.rest}`
   return page.kind === 'home' ? '/' : `/${page.id}`
 }

@@ -30,6 +30,7 @@ function formatDocumentTitle(
   scenario: string | undefined,
 ): string {
   if (shown?.kind === 'editor') return 'Lecture editor · Clusterscope'
+  if (shown?.kind === 'practice') return 'Practice · Clusterscope'
   if (shown?.kind === 'lecture') return `${shown.lecture.title} · Clusterscope`
   if (shown?.kind === 'section') {
     return `${shown.lecture.sections[shown.section]?.title} · ${shown.lecture.title} · Clusterscope`

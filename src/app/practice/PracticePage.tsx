@@ -1,0 +1,100 @@
+import { X } from 'lucide-react'
+import { useEffect, useMemo, useState } from 'react'
+import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
+import type { PracticeProblem, ProblemType } from '../../experiments/problems/problem.ts'
+import { PROBLEM_TYPES } from '../../experiments/problems/problemTypes.ts'
+import { useView } from '../../store/view.ts'
+import { Button } from '../../ui/controls/Button.tsx'
+import { NewProblemButton } from './NewProblemButton.tsx'
+import styles from './PracticePage.module.css'
+import { ProblemSheet } from './ProblemSheet.tsx'
+import { ProblemTypeList } from './ProblemTypeList.tsx'
+import { findTypeProgress } from './practiceProgress.ts'
+import { formatProblemPath, parsePracticeRoute } from './practiceRoute.ts'
+import { chooseNewProblemSeed, usePracticeProgress } from './practiceStore.ts'
+
+interface LoadedProblem {
+  readonly type: ProblemType
+  readonly seed: number
+  readonly problem?: PracticeProblem
+  readonly error?: string
+}
+
+/** The Practice page: the list of problem types, and the problem that the URL names. */
+export function PracticePage({ rest }: { rest: string }) {
+  const route = useMemo(() => parsePracticeRoute(rest, PROBLEM_TYPES), [rest])
+  const seed = route.ok ? route.seed : undefined
+  const loaded = useLoadedProblem(route.type, seed)
+  const presenting = useView((view) => view.presenting)
+  useEffect(() => {
+    if (route.ok && route.seed === undefined) continuePractice(route.type)
+  }, [route])
+  const isReady = !route.ok || (loaded !== undefined && loaded.type === route.type && loaded.seed === seed)
+  return (
+    <main className={styles.page} tabIndex={-1} data-page="practice" data-ready={isReady || undefined}>
+      {!presenting && <ProblemTypeList current={route.type} />}
+      {presenting && (
+        <Button
+          weight="quiet"
+          className={styles.exit}
+          aria-label="Exit presenter mode"
+          onClick={() => useView.getState().present(false)}
+        >
+          <X aria-hidden="true" />
+        </Button>
+      )}
+      <div className={styles.content} inert={!isReady}>
+        {!route.ok ? (
+          <ProblemError title={route.title} advice={route.advice} type={route.type} />
+        ) : loaded?.problem ? (
+          <ProblemSheet key={`${loaded.type.id}/${loaded.seed}`} type={loaded.type} problem={loaded.problem} />
+        ) : (
+          loaded?.error !== undefined && (
+            <ProblemError title="Could not open this problem" advice={loaded.error} type={loaded.type} />
+          )
+        )}
+      </div>
+    </main>
+  )
+}
+
+/** Completes a URL without a seed: opens the problem that was open last, or else a new problem. */
+function continuePractice(named: ProblemType | undefined): void {
+  const progress = usePracticeProgress.getState()
+  const type = named ?? PROBLEM_TYPES.find(({ id }) => id === progress.types.at(-1)?.type) ?? PROBLEM_TYPES[0]
+  if (type === undefined) return
+  const seed = findTypeProgress(progress, type.id)?.seed ?? chooseNewProblemSeed(type.id)
+  // The incomplete URL must not stay in the history, or the Back button would lead here again.
+  location.replace(`#${formatProblemPath(type.id, seed)}`)
+}
+
+/** Returns the previous problem until the requested one is loaded, so that the page does not flicker. */
+function useLoadedProblem(type: ProblemType | undefined, seed: number | undefined): LoadedProblem | undefined {
+  const [loaded, setLoaded] = useState<LoadedProblem>()
+  useEffect(() => {
+    if (type === undefined || seed === undefined) return
+    let isCurrent = true
+    type
+      .load()
+      .then(
+        (generate) => ({ problem: generate(seed) }),
+        () => ({ error: 'Check your connection, then reload the page.' }),
+      )
+      .catch((error: unknown) => ({ error: thrownErrorMessage(error) }))
+      .then((result) => isCurrent && setLoaded({ type, seed, ...result }))
+    return () => {
+      isCurrent = false
+    }
+  }, [type, seed])
+  return loaded
+}
+
+function ProblemError({ title, advice, type }: { title: string; advice: string; type: ProblemType | undefined }) {
+  return (
+    <div className={styles.error} role="alert">
+      <h1>{title}</h1>
+      <p>{advice}</p>
+      {type && <NewProblemButton typeId={type.id} />}
+    </div>
+  )
+}

@@ -1,0 +1,47 @@
+import { Check, X } from 'lucide-react'
+import type { PracticeProblem } from '../../experiments/problems/problem.ts'
+import styles from './ProblemSetScore.module.css'
+import { countCorrectResults, findPracticeAnswer, findSetOfProblem, PROBLEMS_PER_SET } from './practiceProgress.ts'
+import { usePracticeProgress } from './practiceStore.ts'
+
+/** The position of a problem in its set of five, and the results of that set. */
+export function ProblemSetScore({ problem }: { problem: PracticeProblem }) {
+  const progress = usePracticeProgress()
+  const results = findSetOfProblem(progress, problem)
+  const markedIndex = results.findIndex(({ seed }) => seed === problem.seed)
+  const current = markedIndex === -1 ? results.length : markedIndex
+  if (markedIndex === -1 && findPracticeAnswer(progress, problem)?.isSubmitted) {
+    return <p className={styles.score}>From an earlier set</p>
+  }
+  return (
+    <div className={styles.score} data-set-position={current + 1}>
+      <b>
+        Problem {current + 1} of {PROBLEMS_PER_SET}
+      </b>
+      <ol>
+        {Array.from({ length: PROBLEMS_PER_SET }, (_, index) => {
+          const result = results[index]
+          const status = result === undefined ? 'unanswered' : result.isCorrect ? 'correct' : 'incorrect'
+          const Icon = result?.isCorrect ? Check : X
+          return (
+            <li key={index} data-status={status} aria-current={index === current ? 'step' : undefined}>
+              {result && <Icon size={15} strokeWidth={2.6} aria-hidden="true" />}
+              <span className="visually-hidden">
+                Problem {index + 1}: {status}
+              </span>
+            </li>
+          )
+        })}
+      </ol>
+      {results.length > 0 && (
+        <p>
+          {results.length === PROBLEMS_PER_SET ? 'Set complete' : 'Score'}:{' '}
+          <b>
+            {countCorrectResults(results)} of {results.length}
+          </b>{' '}
+          correct
+        </p>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,69 @@
+import { useEffect, useId, useMemo, useRef } from 'react'
+import { parsePartValue } from '../../experiments/problems/marking.ts'
+import type { PracticeProblem, ProblemPartValue, ProblemType } from '../../experiments/problems/problem.ts'
+import { parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
+import { StaticNarration } from '../../ui/narration/Narration.tsx'
+import { AnswerForm } from './AnswerForm.tsx'
+import { MarkedAnswer } from './MarkedAnswer.tsx'
+import styles from './PracticePage.module.css'
+import { ProblemFigureView } from './ProblemFigureView.tsx'
+import { ProblemSetScore } from './ProblemSetScore.tsx'
+import { ProblemText } from './ProblemText.tsx'
+import { findPracticeAnswer, type PracticeAnswer, withOpenProblem } from './practiceProgress.ts'
+import { updatePracticeProgress, usePracticeProgress } from './practiceStore.ts'
+
+/** One problem: the task, the score of its set, the figure, and the answer before or after marking. */
+export function ProblemSheet({ type, problem }: { type: ProblemType; problem: PracticeProblem }) {
+  const answer = usePracticeProgress((progress) => findPracticeAnswer(progress, problem))
+  const submitted = useMemo(() => readSubmittedValues(problem, answer), [problem, answer])
+  const figure = useMemo(() => problem.draw(submitted), [problem, submitted])
+  const heading = useRef<HTMLHeadingElement>(null)
+  const taskId = useId()
+  useEffect(() => {
+    updatePracticeProgress((progress) => withOpenProblem(progress, problem))
+    // Focusing a field instead would open a phone's keyboard over the task. A marked answer may have taken the focus.
+    if (!document.activeElement?.closest('[data-marked-answer]')) heading.current?.focus()
+  }, [problem])
+  const nodes = [...problem.headline.matchAll(/\[([^\]]+)\]/g)].map(([, node = '']) => node)
+  return (
+    <article className={styles.sheet} data-problem={`${type.id}/${problem.seed}`}>
+      <div className={styles.task}>
+        <h1 ref={heading} tabIndex={-1} aria-describedby={taskId} data-topic-line>
+          Practice · {type.title} · seed {problem.seed}
+        </h1>
+        <div id={taskId}>
+          <StaticNarration sentence={parseKeyStepHeadline(problem.headline, nodes)} toneOf={() => 'plain'} />
+          <p className={styles.rules}>
+            <ProblemText text={problem.rules} />
+          </p>
+        </div>
+      </div>
+      <ProblemSetScore problem={problem} />
+      <div className={styles.figure}>
+        <ProblemFigureView figure={figure} />
+        <details>
+          <summary>Problem as text</summary>
+          <p>
+            <ProblemText text={problem.prompt} />
+          </p>
+        </details>
+      </div>
+      {submitted ? (
+        <MarkedAnswer problem={problem} values={submitted} />
+      ) : (
+        <AnswerForm problem={problem} draft={answer?.entries} />
+      )}
+    </article>
+  )
+}
+
+function readSubmittedValues(
+  { parts }: PracticeProblem,
+  answer: PracticeAnswer | undefined,
+): (ProblemPartValue | undefined)[] | undefined {
+  if (!answer?.isSubmitted) return undefined
+  return parts.map((part, index) => {
+    const parsed = parsePartValue(part, answer.entries[index] ?? '')
+    return parsed.ok ? parsed.value : undefined
+  })
+}

@@ -1,0 +1,71 @@
+import { ChevronDown } from 'lucide-react'
+import { useId, useState } from 'react'
+import type { ProblemType } from '../../experiments/problems/problem.ts'
+import { PROBLEM_TYPES } from '../../experiments/problems/problemTypes.ts'
+import { Button } from '../../ui/controls/Button.tsx'
+import { InstructorMenu } from './InstructorMenu.tsx'
+import styles from './ProblemTypeList.module.css'
+import { countCorrectResults, findTypeProgress } from './practiceProgress.ts'
+import { resetPracticeProgress, usePracticeProgress } from './practiceStore.ts'
+
+/** The problem types by topic, each with the score of its latest set. A narrow screen shows them on request. */
+export function ProblemTypeList({ current }: { current: ProblemType | undefined }) {
+  const [isOpen, setOpen] = useState(false)
+  const listId = useId()
+  const topics = [...new Set(PROBLEM_TYPES.map(({ topic }) => topic))]
+  return (
+    <nav className={styles.side} aria-label="Problem types">
+      <Button className={styles.toggle} aria-expanded={isOpen} aria-controls={listId} onClick={() => setOpen(!isOpen)}>
+        {current ? `Problem type: ${current.title}` : 'Choose a problem type'}
+        <ChevronDown size={16} aria-hidden="true" />
+      </Button>
+      <div id={listId} className={styles.list} data-open={isOpen}>
+        {topics.map((topic, index) => (
+          <div key={topic}>
+            <p id={`${listId}-${index}`} className={styles.topic}>
+              {topic}
+            </p>
+            <ul aria-labelledby={`${listId}-${index}`}>
+              {PROBLEM_TYPES.filter((type) => type.topic === topic).map((type) => (
+                <ProblemTypeLink
+                  key={type.id}
+                  type={type}
+                  isCurrent={type === current}
+                  onFollow={() => setOpen(false)}
+                />
+              ))}
+            </ul>
+          </div>
+        ))}
+        <div className={styles.footer}>
+          <Button weight="quiet" onClick={resetPracticeProgress}>
+            Reset progress
+          </Button>
+          {current && <InstructorMenu type={current} />}
+        </div>
+      </div>
+    </nav>
+  )
+}
+
+function ProblemTypeLink({ type, isCurrent, onFollow }: { type: ProblemType; isCurrent: boolean; onFollow(): void }) {
+  const { seed, results = [] } = usePracticeProgress((progress) => findTypeProgress(progress, type.id)) ?? {}
+  return (
+    <li>
+      <a
+        href={`#/practice/${type.id}${seed === undefined ? '' : `/${seed}`}`}
+        aria-current={isCurrent ? 'page' : undefined}
+        data-problem-type={type.id}
+        onClick={onFollow}
+      >
+        {type.title}
+        {results.length > 0 && (
+          <small>
+            {countCorrectResults(results)} of {results.length}
+            <span className="visually-hidden"> correct</span>
+          </small>
+        )}
+      </a>
+    </li>
+  )
+}

@@ -1,0 +1,103 @@
+import * as v from 'valibot'
+
+export const PROBLEMS_PER_SET = 5
+export const MAX_ENTRY_LENGTH = 200
+/** The answers to older problems are dropped, so that the stored text stays small. */
+const MAX_STORED_ANSWERS = 200
+
+const seedSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0))
+
+const answerSchema = v.object({
+  type: v.string(),
+  seed: seedSchema,
+  /** The text of each field, as the student typed it. */
+  entries: v.array(v.pipe(v.string(), v.maxLength(MAX_ENTRY_LENGTH))),
+  isSubmitted: v.boolean(),
+})
+
+const typeProgressSchema = v.object({
+  type: v.string(),
+  /** The seed of the problem that was open last. */
+  seed: seedSchema,
+  /** The marked problems of the latest set. */
+  results: v.pipe(v.array(v.object({ seed: seedSchema, isCorrect: v.boolean() })), v.maxLength(PROBLEMS_PER_SET)),
+})
+
+export type PracticeAnswer = v.InferOutput<typeof answerSchema>
+type TypeProgress = v.InferOutput<typeof typeProgressSchema>
+export type PracticeSetResults = TypeProgress['results']
+type ProblemId = Pick<PracticeAnswer, 'type' | 'seed'>
+
+/** In both lists, the item that was used last is at the end. */
+export interface PracticeProgress {
+  readonly types: readonly TypeProgress[]
+  readonly answers: readonly PracticeAnswer[]
+}
+
+export const NO_PRACTICE_PROGRESS: PracticeProgress = { types: [], answers: [] }
+
+/** Reads stored progress. A damaged item is dropped, and the other items are kept. */
+export function parsePracticeProgress(text: string | null): PracticeProgress {
+  try {
+    const { types, answers } = Object(JSON.parse(text ?? '{}')) as Record<string, unknown>
+    return { types: keepValidItems(typeProgressSchema, types), answers: keepValidItems(answerSchema, answers) }
+  } catch {
+    return NO_PRACTICE_PROGRESS
+  }
+}
+
+function keepValidItems<Item>(schema: v.GenericSchema<Item>, items: unknown): Item[] {
+  return Array.isArray(items) ? items.filter((item) => v.is(schema, item)) : []
+}
+
+export const findTypeProgress = ({ types }: PracticeProgress, typeId: string): TypeProgress | undefined =>
+  types.find(({ type }) => type === typeId)
+
+export const findPracticeAnswer = ({ answers }: PracticeProgress, id: ProblemId): PracticeAnswer | undefined =>
+  answers.find(({ type, seed }) => type === id.type && seed === id.seed)
+
+/** Returns the results of the set that a problem belongs to. After five results, another problem starts a new set. */
+export function findSetOfProblem(progress: PracticeProgress, { type, seed }: ProblemId): PracticeSetResults {
+  const results = findTypeProgress(progress, type)?.results ?? []
+  return results.length < PROBLEMS_PER_SET || results.some((result) => result.seed === seed) ? results : []
+}
+
+export const countCorrectResults = (results: PracticeSetResults): number =>
+  results.filter(({ isCorrect }) => isCorrect).length
+
+function withTypeProgress(progress: PracticeProgress, changed: TypeProgress): PracticeProgress {
+  return { ...progress, types: [...progress.types.filter(({ type }) => type !== changed.type), changed] }
+}
+
+function withAnswer(progress: PracticeProgress, answer: PracticeAnswer): PracticeProgress {
+  const replaced = findPracticeAnswer(progress, answer)
+  const answers = [...progress.answers.filter((other) => other !== replaced), answer]
+  return { ...progress, answers: answers.slice(-MAX_STORED_ANSWERS) }
+}
+
+export function withOpenProblem(progress: PracticeProgress, { type, seed }: ProblemId): PracticeProgress {
+  return withTypeProgress(progress, { type, seed, results: findTypeProgress(progress, type)?.results ?? [] })
+}
+
+/** Stores an unsent answer. A submitted answer is final. */
+export function withDraftAnswer(
+  progress: PracticeProgress,
+  { type, seed }: ProblemId,
+  entries: string[],
+): PracticeProgress {
+  if (findPracticeAnswer(progress, { type, seed })?.isSubmitted) return progress
+  return withAnswer(progress, { type, seed, entries, isSubmitted: false })
+}
+
+/** Stores a marked answer. A problem counts only once, because the marks reveal its solution. */
+export function withSubmittedAnswer(
+  progress: PracticeProgress,
+  { type, seed }: ProblemId,
+  entries: string[],
+  isCorrect: boolean,
+): PracticeProgress {
+  if (findPracticeAnswer(progress, { type, seed })?.isSubmitted) return progress
+  const set = findSetOfProblem(progress, { type, seed })
+  const results = set.some((result) => result.seed === seed) ? set : [...set, { seed, isCorrect }]
+  return withAnswer(withTypeProgress(progress, { type, seed, results }), { type, seed, entries, isSubmitted: true })
+}

@@ -1,0 +1,49 @@
+import { findSimilarNames, formatSuggestions } from '../../engine/text/similarNames.ts'
+import type { ProblemType } from '../../experiments/problems/problem.ts'
+
+/** What the URL after `#/practice` asks for. The page chooses a missing type or seed. */
+export type PracticeRoute =
+  | { readonly ok: true; readonly type?: ProblemType; readonly seed?: number }
+  | { readonly ok: false; readonly type?: ProblemType; readonly title: string; readonly advice: string }
+
+const TYPE_ALIASES: ReadonlyMap<string, string> = new Map([['finger-table', 'chord-fingers']])
+
+/** New seeds are short, so that a class can type one from the projector. */
+const MAX_NEW_SEED = 99_999
+
+const quote = (text: string) => `“${text.length > 40 ? `${text.slice(0, 40)}…` : text}”`
+
+export function parsePracticeRoute(rest: string, types: readonly ProblemType[]): PracticeRoute {
+  const [name, ...seedParts] = rest.split('/').filter((part) => part !== '')
+  if (name === undefined) return { ok: true }
+  const type = types.find(({ id }) => id === (TYPE_ALIASES.get(name) ?? name))
+  if (type === undefined) {
+    const similar = findSimilarNames(
+      name.slice(0, 40),
+      types.map(({ id }) => id),
+    )
+    const suggestion = similar.length > 0 ? `${formatSuggestions(similar.map(quote))} ` : ''
+    return {
+      ok: false,
+      title: `There is no problem type named ${quote(name)}`,
+      advice: `${suggestion}Choose a problem type from the list.`,
+    }
+  }
+  const seed = seedParts.join('/')
+  if (seed === '') return { ok: true, type }
+  if (/^\d+$/.test(seed) && Number.isSafeInteger(Number(seed))) return { ok: true, type, seed: Number(seed) }
+  return {
+    ok: false,
+    type,
+    title: `${quote(seed)} is not a valid seed`,
+    advice: 'The seed at the end of the link selects the problem. It must be a whole number, such as 4821.',
+  }
+}
+
+export const formatProblemPath = (typeId: string, seed: number): string => `/practice/${typeId}/${seed}`
+
+export function chooseUnusedSeed(isUsed: (seed: number) => boolean): number {
+  let seed = 1 + Math.floor(Math.random() * MAX_NEW_SEED)
+  while (isUsed(seed)) seed++
+  return seed
+}
