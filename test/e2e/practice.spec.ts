@@ -1,0 +1,205 @@
+import type { Page } from '@playwright/test'
+import { formatPartValue } from '../../src/experiments/problems/marking.ts'
+import type { PracticeProblem, ProblemPart } from '../../src/experiments/problems/problem.ts'
+import { PROBLEM_TYPES } from '../../src/experiments/problems/problemTypes.ts'
+import { stripHeadlineMarkup } from '../../src/scene/keyStepClaims.ts'
+import { common } from './locators/common.ts'
+import { practice } from './locators/practice.ts'
+import { expectNoViolations } from './support/accessibility.ts'
+import { expect, openAsUser, test, waitUntilReady } from './support/fixtures.ts'
+import { plainNarration } from './support/model.ts'
+
+// Each test needs empty local storage.
+test.use({ fresh: true, viewport: { width: 1366, height: 768 }, contextOptions: { reducedMotion: 'reduce' } })
+
+const FINGERS = 'chord-fingers'
+
+/** Generates the problem that the page shows. */
+async function shownProblem(page: Page): Promise<PracticeProblem> {
+  await waitUntilReady(page)
+  const [typeId, seed] = (await page.locator('[data-problem]').getAttribute('data-problem')).split('/')
+  return (await PROBLEM_TYPES.find(({ id }) => id === typeId).load())(Number(seed))
+}
+
+async function openProblem(page: Page, typeId = FINGERS): Promise<PracticeProblem> {
+  await openAsUser(page, `#/practice/${typeId}/4821`)
+  return shownProblem(page)
+}
+
+function wrongValue({ input, expected }: ProblemPart) {
+  if (input.kind === 'choice') return input.options.find((option) => option !== expected)
+  return typeof expected === 'object' ? [...expected, 999] : Number(expected) + 1
+}
+
+/** Fills in the right answer, except for the parts with the given indexes. */
+async function fillIn(page: Page, { parts }: PracticeProblem, wrong: number[] = []) {
+  for (const [index, part] of parts.entries()) {
+    const text = formatPartValue(wrong.includes(index) ? wrongValue(part) : part.expected)
+    const row = practice.parts(page).nth(index)
+    if (part.input.kind === 'choice') await row.getByRole('radio', { name: text, exact: true }).check()
+    else await row.getByRole('textbox').fill(text)
+  }
+}
+
+async function submit(page: Page, problem: PracticeProblem, wrong: number[] = []) {
+  await fillIn(page, problem, wrong)
+  await practice.check(page).click()
+  await expect(practice.marked(page)).toHaveAttribute('data-marked-answer', wrong.length ? 'incorrect' : 'correct')
+}
+
+async function openNewProblem(page: Page): Promise<PracticeProblem> {
+  await practice.newProblem(page).click()
+  await expect(practice.check(page)).toBeVisible()
+  return shownProblem(page)
+}
+
+test('a set of five problems is scored, and the sixth problem starts a new set', async ({ page }) => {
+  await openAsUser(page, '')
+  await page.locator('[data-activity=practice]').click()
+  await page.locator('[data-problem]').waitFor()
+  await practice.typeLink(page, FINGERS).click()
+  await page.locator(`[data-problem^="${FINGERS}/"]`).waitFor()
+  let problem = await shownProblem(page)
+  for (let position = 1; position <= 5; position++) {
+    await expect(page.locator('[data-set-position]')).toHaveAttribute('data-set-position', String(position))
+    await submit(page, problem, position === 2 ? [0] : [])
+    problem = await openNewProblem(page)
+  }
+  await expect(practice.typeScore(page, FINGERS)).toHaveText(practice.score(4, 5))
+  await expect(page.locator('[data-set-position="1"] [data-status=unanswered]')).toHaveCount(5)
+})
+
+for (const { id } of PROBLEM_TYPES) {
+  test(`${id}: "Show me" opens the key step of each part, and Back returns to the marks`, async ({ page }) => {
+    const problem = await openProblem(page, id)
+    const last = problem.parts.length - 1
+    await submit(page, problem, [last])
+    await expect(page.locator('[data-correct=false]')).toHaveCount(1)
+    await expect(practice.showMe(practice.parts(page).last())).toBeVisible()
+    if (last > 0) await practice.explainCorrect(page).click()
+    for (const [index, { at }] of problem.parts.entries()) {
+      const showMe = practice.showMe(practice.parts(page).nth(index))
+      await showMe.click()
+      const { claim } = (problem.scenario.beats as { at: string; claim: string }[]).find((beat) => beat.at === at)
+      await expect(plainNarration(page)).toContainText(stripHeadlineMarkup(claim))
+      await expect(common.errorNotices(page).or(common.infoNotices(page))).toHaveCount(0)
+      await page.goBack()
+      await expect(showMe).toBeFocused()
+    }
+  })
+}
+
+test('the keyboard alone answers a problem, and an empty entry is not marked', async ({ page }) => {
+  const { parts } = await openProblem(page)
+  await expect(practice.heading(page)).toBeFocused()
+  await page.keyboard.press('Tab')
+  for (const { expected } of parts.slice(0, -1)) {
+    await page.keyboard.press('Tab')
+    await page.keyboard.type(`N${expected}`)
+  }
+  await page.keyboard.press('Enter')
+  await expect(practice.fields(page).last()).toBeFocused()
+  await expect(practice.fields(page).last()).toHaveAccessibleDescription(/\w/)
+  await expect(page.locator('[data-unreadable]')).toHaveCount(1)
+  await expect(practice.typeScore(page, FINGERS)).toHaveCount(0)
+
+  await page.keyboard.type(String(parts.at(-1).expected))
+  await page.keyboard.press('Enter')
+  await expect(practice.result(page)).toBeFocused()
+  await expect(practice.typeScore(page, FINGERS)).toHaveText(practice.score(1, 1))
+  await page.keyboard.press('Tab')
+  await page.keyboard.press('Enter')
+  await expect(practice.check(page)).toBeVisible()
+  await expect(practice.heading(page)).toBeFocused()
+})
+
+test('a reload keeps the unsent answer and the marks, and a reset can be undone', async ({ page }) => {
+  const problem = await openProblem(page)
+  await practice.fields(page).nth(1).fill('N7')
+  await page.reload()
+  await expect(practice.fields(page).nth(1)).toHaveValue('N7')
+  await submit(page, problem, [1])
+  await openAsUser(page, '')
+  await page.reload()
+  await practice.headerButton(page).click()
+  await expect(practice.parts(page).nth(1)).toHaveAttribute('data-correct', 'false')
+  await expect(page).toHaveURL(/4821$/)
+
+  await practice.reset(page).click()
+  await expect(practice.fields(page).nth(1)).toHaveValue('')
+  await expect(practice.typeScore(page, FINGERS)).toHaveCount(0)
+  await practice.undoReset(page).click()
+  await expect(practice.typeScore(page, FINGERS)).toHaveText(practice.score(0, 1))
+  await page.goBack()
+  await expect(page.locator('main[data-home]')).toBeVisible()
+})
+
+test('two tabs do not overwrite each other’s progress', async ({ page, context }) => {
+  const problem = await openProblem(page)
+  const other = await context.newPage()
+  await openAsUser(other, `#/practice/${FINGERS}/7`)
+  await submit(other, await shownProblem(other))
+  await submit(page, problem, [0])
+  await expect(practice.typeScore(page, FINGERS)).toHaveText(practice.score(1, 2))
+})
+
+test('a link with an unknown type or an invalid seed names the mistake', async ({ page }) => {
+  await openAsUser(page, '#/practice/paxos/1')
+  await expect(page.locator('main').getByRole('alert')).toContainText('paxos')
+  await openAsUser(page, '#/practice/finger-table/twelve')
+  await expect(page.locator('main').getByRole('alert')).toContainText('twelve')
+  expect((await openNewProblem(page)).type).toBe(FINGERS)
+})
+
+test('a problem can be shared, presented and exported', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  const problem = await openProblem(page)
+  await common.shareMenu(page).click()
+  await practice.copyLinkItem(page).click()
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(page.url())
+
+  await practice.instructors(page).click()
+  await practice.moodleItem(page).click()
+  await expect(page.getByRole('dialog')).toBeVisible()
+  await page.keyboard.press('Escape')
+
+  await practice.present(page).click()
+  await submit(page, problem)
+  await openNewProblem(page)
+  await expect(page.locator('html')).toHaveAttribute('data-mode', 'presenter')
+  await expect(practice.typeLink(page, FINGERS)).toBeHidden()
+})
+
+test('axe finds no violation in a form, in its errors and in the marks', async ({ page }) => {
+  for (const typeId of [FINGERS, 'quorum-stale-read']) {
+    const problem = await openProblem(page, typeId)
+    await practice.check(page).click()
+    await expectNoViolations(page, `${typeId} with empty entries`)
+    await submit(page, problem, [0])
+    await expectNoViolations(page, `${typeId} marked`)
+  }
+})
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
+
+  test('every type can be chosen and answered, and fits the width', async ({ page }) => {
+    const widestRight = () =>
+      page
+        .locator('[data-problem] :is(svg, p, input, label, button)')
+        .evaluateAll((all) => Math.max(...all.map((element) => element.getBoundingClientRect().right)))
+    await openAsUser(page, '')
+    await common.topicsMenu(page).tap()
+    await practice.topicsItem(page).tap()
+    for (const { id } of PROBLEM_TYPES) {
+      await practice.typeToggle(page).tap()
+      await practice.typeLink(page, id).tap()
+      await page.locator(`[data-problem^="${id}/"]`).waitFor()
+      await expect(practice.heading(page)).toBeInViewport()
+      expect(await widestRight(), id).toBeLessThanOrEqual(390)
+      await submit(page, await shownProblem(page), [0])
+      await expect(practice.result(page)).toBeInViewport()
+      expect(await widestRight(), id).toBeLessThanOrEqual(390)
+    }
+  })
+})
