@@ -6,7 +6,13 @@ import {
   latencySchema,
   numberSchema,
 } from '../../engine/scenario/schema.ts'
-import { optionalField, strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
+import {
+  optionalField,
+  shapeBasedUnionSchema,
+  strictObjectSchema,
+  withDescription,
+} from '../../engine/scenario/schemaHelpers.ts'
+import { QUORUM_LEVEL_NAMES } from './votes.ts'
 
 /**
  * Upper limits on the size of a scenario.
@@ -18,6 +24,7 @@ import { optionalField, strictObjectSchema, withDescription } from '../../engine
  * - `hashed`: the items hashed per periodic round.
  * - `concurrent`: N × the puts of one key with vector clocks, because every put may remain as a sibling on every
  * replica.
+ * - `votes`: the votes of one replica.
  */
 export const QUORUM_LIMITS = {
   replicas: 50,
@@ -30,6 +37,7 @@ export const QUORUM_LIMITS = {
   rounds: 2000,
   hashed: 200,
   concurrent: 1000,
+  votes: 100,
 } as const
 
 /** Names are used as object keys in results, so the names of built-in object properties are not allowed. */
@@ -54,6 +62,19 @@ const value = v.pipe(v.string(), v.minLength(1, 'at least 1 character'), v.maxLe
 const count = integerSchema(1, QUORUM_LIMITS.replicas)
 const legLatency = (meaning: string) => optionalField(meaning, latencySchema)
 
+const voteCount = integerSchema(1, QUORUM_LIMITS.replicas * QUORUM_LIMITS.votes)
+const LEVEL = 'a number, "ONE", "QUORUM" or "ALL"'
+const level = shapeBasedUnionSchema([voteCount, v.picklist(QUORUM_LEVEL_NAMES)], LEVEL, (given) =>
+  typeof given === 'number' ? 0 : typeof given === 'string' ? 1 : undefined,
+)
+
+/** N, W and R for a store without weighted voting. */
+export const unweightedQuorumSizeFields = {
+  n: withDescription('N: the number of replicas of each key.', count),
+  w: withDescription('W: the size of the write quorum. A write waits for this many acknowledgments.', count),
+  r: withDescription('R: the size of the read quorum. A read waits for this many responses.', count),
+}
+
 export const quorumConfigSchema = strictObjectSchema({
   nodes: withDescription(
     'The names of the storage nodes.',
@@ -64,8 +85,18 @@ export const quorumConfigSchema = strictObjectSchema({
     ),
   ),
   n: withDescription('N: the number of replicas of each key.', count),
-  w: withDescription('W: the size of the write quorum. A write waits for this many acknowledgments.', count),
-  r: withDescription('R: the size of the read quorum. A read waits for this many responses.', count),
+  w: withDescription(
+    'W: the size of the write quorum. A write waits for this many acknowledgments (at most N), or for this many votes if replicas have votes.',
+    voteCount,
+  ),
+  r: withDescription(
+    'R: the size of the read quorum. A read waits for this many responses (at most N), or for this many votes if replicas have votes.',
+    voteCount,
+  ),
+  votes: optionalField(
+    'Weighted voting: maps a replica to its number of votes. A replica that is not listed has 1 vote. W and R then count votes instead of replicas.',
+    v.record(replica, integerSchema(0, QUORUM_LIMITS.votes)),
+  ),
   placement: optionalField(
     'Maps a key to the list of the N nodes that store it. For a key that is not listed, consistent hashing chooses the nodes.',
     v.record(key, v.array(replica)),
@@ -162,11 +193,13 @@ const ownActions = [
     client,
     key: keyField,
     value: withDescription('The value to write.', value),
+    w: optionalField('W for this write only. "ONE" is 1, "QUORUM" is a majority, and "ALL" is N or all votes.', level),
     beside,
   }),
   defineActionSchema('get', 'A client reads a key from its replicas and waits for R responses.', {
     client,
     key: keyField,
+    r: optionalField('R for this read only. "ONE" is 1, "QUORUM" is a majority, and "ALL" is N or all votes.', level),
     from: optionalField(
       'The replicas to ask first. The other replicas are asked only after a timeout.',
       v.pipe(

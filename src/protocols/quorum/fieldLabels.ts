@@ -31,6 +31,7 @@ export const quorumFieldLabels: Readonly<Record<string, string>> = {
   do: 'operation type',
   replicas: 'replica set',
   need: 'number of replies needed',
+  votes: 'votes of each replica',
   acks: 'replicas that acknowledged',
   newerAt: 'replicas with a newer version',
   refused: 'replicas that refused',

@@ -12,6 +12,7 @@ import { validateAtMost, validateUnique } from '../formatChecks.ts'
 import { QUORUM_LIMITS, type QuorumConfig, quorumActionSchema, quorumConfigSchema } from './config.ts'
 import { quorumProperties } from './invariants/properties.ts'
 import { validateQuorumActions } from './validation/validateActions.ts'
+import { validateQuorumSize, validateReplicaVotes } from './validation/validateVotes.ts'
 
 /**
  * The lines of quorum consensus that the user can disable or replace. The model checker can then find the resulting
@@ -57,10 +58,11 @@ function validateConfig(config: QuorumConfig, isValidAt: IsValidAtPath): Validat
   const errors = validateUnique(nodes, (i) => ['config', 'nodes', i], 'a replica that is not already in the list')
   if (!isCount(n, 'n', isValidAt)) return errors
   if (n > nodes.length) errors.push(validationError('config.n', `at most ${nodes.length}, the number of nodes`, n))
-  for (const field of ['w', 'r'] as const) {
-    const found = config[field]
-    if (isCount(found, field, isValidAt) && found > n)
-      errors.push(validationError(`config.${field}`, `a number from 1 to n = ${n}`, found))
+  if (isValidAt(['config', 'votes'])) {
+    errors.push(...validateReplicaVotes(config))
+    for (const field of ['w', 'r'] as const)
+      if (isCount(config[field], field, isValidAt))
+        errors.push(...validateQuorumSize(config[field], ['config', field], config))
   }
   return [...errors, ...validatePlacement(config, isValidAt), ...validatePolicies(config, isValidAt)]
 }

@@ -6,7 +6,7 @@ import { UNORDERED_REPLICATION_PSEUDOCODE } from './scheme/unordered.ts'
 
 type Options = Pick<
   QuorumConfig,
-  'scheme' | 'ackAfter' | 'read' | 'versions' | 'sloppy' | 'hintedHandoff' | 'unreachable' | 'antiEntropy_s'
+  'scheme' | 'ackAfter' | 'read' | 'versions' | 'sloppy' | 'hintedHandoff' | 'unreachable' | 'antiEntropy_s' | 'votes'
 >
 
 /**
@@ -32,15 +32,15 @@ export function createQuorumPseudocode(
   ]
 }
 
-function putProcedure({ versions, sloppy, hintedHandoff, unreachable }: Options): PseudocodeProcedure {
+function putProcedure({ versions, sloppy, hintedHandoff, unreachable, votes }: Options): PseudocodeProcedure {
   const version = versions === 'timestamp' ? 'now' : 'context + 1'
   return defineProcedure('put', 'client.put(k, v)', {
     send: `send write(k, v, ${version}) to all N`,
     ...(sloppy && { standIn: 'replica h times out: use a fallback' }),
-    wait: 'wait for W acks',
+    wait: votes ? 'wait for acks with W votes' : 'wait for W acks',
     ok: 'return ok',
     ...(hintedHandoff && !sloppy && { hint: 'replica h times out: store a hint' }),
-    failed: `if more than ${sloppy ? '#nodes' : 'N'} − W refuse: fail`,
+    failed: votes ? 'if the rest has < W votes: fail' : `if more than ${sloppy ? '#nodes' : 'N'} − W refuse: fail`,
     ...(unreachable === 'answerLocal' && { local: 'on timeout with ≥ 1 ack: return ok' }),
     timeout: 'on timeout: return unavailable',
   })
@@ -57,18 +57,21 @@ function writeProcedure({ versions, sloppy, hintedHandoff }: Options): Pseudocod
   })
 }
 
-function getProcedure({ read, versions, sloppy, unreachable }: Options): PseudocodeProcedure {
+function getProcedure({ read, versions, sloppy, unreachable, votes }: Options): PseudocodeProcedure {
   const found = versions === 'timestamp' ? 'the newest version' : 'all concurrent versions'
   return defineProcedure('get', 'client.get(k)', {
     send: 'send read(k) to replicas',
     ...(sloppy && { standIn: 'replica h times out: use a fallback' }),
-    wait: 'wait for R responses',
+    wait: votes ? 'wait for responses with R votes' : 'wait for R responses',
     ...(read === 'blockingRepair' && {
       differ: 'if responses differ',
       repair: '  send newest value to the others',
-      acks: '  wait until W replicas have it',
+      acks: votes ? '  wait for acks with W votes' : '  wait until W replicas have it',
     }),
-    ...(read === 'writeBack' && { repair: 'write newest value back to all N', acks: 'wait for W acks' }),
+    ...(read === 'writeBack' && {
+      repair: 'write newest value back to all N',
+      acks: votes ? 'wait for acks with W votes' : 'wait for W acks',
+    }),
     return: `return ${found}`,
     ...(read === 'asyncRepair' && { repair: 'send newest value to stale replicas' }),
     timeout: 'on timeout: ask remaining replicas',

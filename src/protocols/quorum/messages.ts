@@ -4,6 +4,7 @@ import type { AntiEntropyCommand, AntiEntropyMessage, MerkleComparison } from '.
 import { truncateQuorumLabel } from './narrationText.ts'
 import type { LeaderBasedReplicationMessage, PerKeyLeaderState } from './scheme/messages.ts'
 import { listVersions, type ReplicaValue, type WriteVersion } from './versions.ts'
+import type { QuorumLevel, ReplicaVotes } from './votes.ts'
 
 /** The name of a replica or a client in a scenario. */
 export type QuorumNodeName = string
@@ -63,6 +64,8 @@ export interface QuorumPutState {
   readonly replicas: readonly QuorumNodeName[]
   /** The number of acks that the put waits for (W). */
   readonly need: number
+  /** Present only with weighted voting. `need` then counts votes. */
+  readonly votes?: ReplicaVotes
   status: QuorumOperationStatus
   /** The nodes that acked, in arrival order. Includes late acks and fallback nodes. */
   acks: QuorumNodeName[]
@@ -115,6 +118,8 @@ export interface QuorumGetState {
   readonly replicas: readonly QuorumNodeName[]
   /** The number of responses that the get waits for (R). */
   readonly need: number
+  /** Present only with weighted voting. `need` then counts votes. */
+  readonly votes?: ReplicaVotes
   status: QuorumOperationStatus
   /**
    * The nodes that this get has sent a request to. In the leader scheme, the get retries after a timeout or a change of
@@ -224,8 +229,9 @@ export type QuorumCommand =
       readonly value: string
       /** The real time of the command. The client adds its clock skew to get the timestamp. */
       readonly now_us: number
+      readonly level?: QuorumLevel
     }
-  | { readonly do: 'get'; readonly key: string; readonly from: readonly QuorumNodeName[] }
+  | { readonly do: 'get'; readonly key: string; readonly from: readonly QuorumNodeName[]; readonly level?: QuorumLevel }
   | { readonly do: 'refuse'; readonly count: number }
   | { readonly do: 'skew'; readonly skew_us: number }
   | { readonly do: 'wipe' }
@@ -236,6 +242,10 @@ export type QuorumRequest = {
   readonly key: string
   readonly replicas: readonly QuorumNodeName[]
   readonly need: number
+  /** Present only with weighted voting. `need` then counts votes. */
+  readonly votes?: ReplicaVotes
+  /** Present only if the request sets its own W or R. */
+  readonly level?: QuorumLevel
 } & ({ readonly do: 'put'; readonly value: string; readonly version: WriteVersion } | { readonly do: 'get' })
 
 /** The result of a put. `acks` is a snapshot from the moment of the return. */

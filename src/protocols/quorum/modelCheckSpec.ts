@@ -13,6 +13,7 @@ import type {
   QuorumTimer,
 } from './messages.ts'
 import { includesAllVersions } from './versions.ts'
+import { countVotes, takeQuorumOfReplies } from './votes.ts'
 
 type QuorumModelCheckSpec = ModelCheckSpec<QuorumNodeState, QuorumMessage, QuorumTimer>
 
@@ -24,17 +25,18 @@ export function createQuorumModelCheckSpec(
   { config, actions, instead }: Scenario,
   property: string | undefined,
 ): QuorumModelCheckSpec {
-  const { nodes, n, read, scheme, placement } = config as QuorumConfig
+  const { nodes, n, read, scheme, placement, votes } = config as QuorumConfig
   // The model checker must not merge states if the arrival order of messages affects the result. This is the case with
   // asynchronous read repair, with a non-quorum scheme, and if a get returns its first response.
   const isOrderRelevant = read === 'asyncRepair' || scheme !== 'quorum' || instead?.['get.return'] !== undefined
   if (isOrderRelevant) return {}
   const named = JSON.stringify([actions, placement])
   const isNamed = nodes.some((name) => named.includes(JSON.stringify(name)))
+  const haveEqualVotes = new Set(nodes.map((name) => countVotes([name], votes))).size === 1
   return {
-    // Replicas are interchangeable if each of them stores every key, and the scenario mentions no specific replica in
-    // its actions or its placement.
-    symmetricNodes: nodes.length === n && !isNamed ? nodes : [],
+    // Replicas are interchangeable if each of them stores every key and has the same number of votes, and the scenario
+    // mentions no specific replica in its actions or its placement.
+    symmetricNodes: nodes.length === n && !isNamed && haveEqualVotes ? nodes : [],
     relevantResult: ({ description, result, judgement }) => {
       const { status } = result as QuorumPutResult | QuorumGetResult
       if (property !== 'Linearizable') return [result, judgement]
@@ -56,7 +58,7 @@ function withoutReturned(client: QuorumClientState): QuorumClientState {
  * dropped.
  */
 function withSortedAnswers(op: QuorumGetState): QuorumGetState {
-  const answers = op.repair === null ? op.answers : op.answers.slice(0, op.need)
+  const answers = op.repair === null ? op.answers : takeQuorumOfReplies(op.answers, op)
   return { ...op, answers: answers.toSorted((a, b) => (a.from < b.from ? -1 : 1)) }
 }
 

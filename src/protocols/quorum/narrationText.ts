@@ -1,5 +1,6 @@
 import { type Address, nodeInSentence, type Sentence, say } from '../../engine/kernel/role.ts'
 import { formatCount } from '../../engine/text/plural.ts'
+import { countVotes, type QuorumLevel, type ReplicaVotes } from './votes.ts'
 
 /** More names than these make a sentence too long. */
 const MAX_NAMES = 5
@@ -37,6 +38,26 @@ export function clientInSentence(name: Address): Sentence {
 export function formatReplyProgress(have: number, need: number, noun: string): string {
   return `${have} of ${formatCount(need, noun)}`
 }
+
+interface QuorumTarget {
+  readonly need: number
+  readonly votes?: ReplicaVotes | undefined
+}
+
+/** Formats the progress that replies from `senders` make: "1 of 2 acks", or "3 of 4 votes" with weighted voting. */
+export function formatQuorumProgress(senders: readonly string[], { need, votes }: QuorumTarget, noun: string): string {
+  if (votes === undefined) return formatReplyProgress(senders.length, need, noun)
+  const have = countVotes(senders, votes)
+  return have > need ? `${have} votes (${need} needed)` : formatReplyProgress(have, need, 'vote')
+}
+
+/** Formats the size of a quorum: "2 acks", or "4 votes" with weighted voting. */
+export const formatQuorumSize = ({ need, votes }: QuorumTarget, noun: string): string =>
+  formatCount(need, votes === undefined ? noun : 'vote')
+
+/** Names the level of a request that sets its own W or R, such as " with W = ALL". */
+export const formatOwnLevel = (letter: 'W' | 'R', level: QuorumLevel | undefined): string =>
+  level === undefined ? '' : ` with ${letter} = ${level}`
 
 /** Returns a sentence about the replicas that keep the value of an unsuccessful put, as far as the client knows. */
 export function describePartialWrite(acks: readonly Address[]): Sentence {

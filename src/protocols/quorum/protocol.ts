@@ -17,11 +17,10 @@ import {
   checkQuorumOperation,
   didOperationSucceed,
   findPutByVersion,
-  findPutsNotSuperseded,
   type QuorumOperationVerdict,
 } from './invariants/checkOperation.ts'
 import { didLastResultBreakLinearizability } from './invariants/linearizability.ts'
-import { areLatestPutsOnWriteQuorum, quorumProperties } from './invariants/properties.ts'
+import { areLatestPutsOnWriteQuorum, findPutsToKeepOnQuorum, quorumProperties } from './invariants/properties.ts'
 import { createQuorumPseudocode } from './listing.ts'
 import {
   formatQuorumMessage,
@@ -172,13 +171,14 @@ function createMessageDelay({ legs }: QuorumConfig): NonNullable<QuorumBehavior[
 function instructions(action: QuorumAction, world: World<QuorumNodeState>): KernelInstruction<QuorumCommand>[] {
   switch (action.do) {
     case 'put': {
-      const { client, key, value, beside } = action
-      const command = { do: 'put', key, value, now_us: world.now_us } as const
+      const { client, key, value, beside, w } = action
+      const command = { do: 'put', key, value, now_us: world.now_us, ...(w && { level: w }) } as const
       return [{ do: 'command', node: client, command, beside }]
     }
     case 'get': {
-      const { client, key, from, beside } = action
-      return [{ do: 'command', node: client, command: { do: 'get', key, from: [...(from ?? [])] }, beside }]
+      const { client, key, from, beside, r } = action
+      const command = { do: 'get', key, from: [...(from ?? [])], ...(r && { level: r }) } as const
+      return [{ do: 'command', node: client, command, beside }]
     }
     case 'refuse':
       return [createCommandInstruction(action.node, { do: 'refuse', count: action.count })]
@@ -228,7 +228,7 @@ function explainWrongQuorumRead(operation: UserOperation, world: World<unknown>)
 }
 
 function createQuorumInvariantMonitors(world: World<QuorumNodeState>): InvariantMonitors {
-  /** For each key, the acknowledged puts that no other put supersedes. */
+  /** For each key, the acknowledged puts that `EveryPutOnWReplicas` must check. */
   const latestByKey = new Map<string, UserOperation[]>()
 
   function lacksReplicas(key: string): boolean {
@@ -247,7 +247,7 @@ function createQuorumInvariantMonitors(world: World<QuorumNodeState>): Invariant
         const { do: verb, key } = operation.description as QuorumRequest
         if (verb !== 'put' || !didOperationSucceed(operation)) return false
         const puts = [...(latestByKey.get(key) ?? []), operation].sort((a, b) => a.id - b.id)
-        latestByKey.set(key, findPutsNotSuperseded(puts))
+        latestByKey.set(key, findPutsToKeepOnQuorum(puts))
         return lacksReplicas(key)
       },
       afterStep(node, input) {

@@ -3,6 +3,7 @@ import type { CodeVariant } from '../../engine/scenario/codeMutations.ts'
 import type { QuorumConfig } from './config.ts'
 import type { QuorumNodeName } from './messages.ts'
 import { createFallbackPlacement, createReplicaPlacement } from './placement.ts'
+import { type QuorumLevel, type ReplicaVotes, resolveQuorumLevel, totalVotesOf } from './votes.ts'
 
 /** The settings that all nodes share: the quorum sizes, the placement of keys and the policies. */
 export interface QuorumSettings {
@@ -10,12 +11,8 @@ export interface QuorumSettings {
   readonly n: number
   readonly w: number
   readonly r: number
-  /**
-   * The number of acks that a put waits for, and of responses that a get waits for (`answers`). Normally these are W
-   * and R. The user can edit the pseudocode to wait for W − 1 or R − 1.
-   */
-  readonly acks: number
-  readonly answers: number
+  /** Undefined unless the scenario uses weighted voting. */
+  readonly votes: ReplicaVotes | undefined
   readonly timeout_us: Microseconds
   readonly scheme: QuorumConfig['scheme']
   /** In the leader scheme, the number of followers that must store a put before the leader acknowledges it. */
@@ -49,17 +46,28 @@ export interface QuorumSettings {
   fallbacksOf(key: string): readonly QuorumNodeName[]
 }
 
+/**
+ * Returns the quorum of one put or get. `size` is its W or R. The client normally waits for that many votes, but the
+ * user can edit the pseudocode to wait for one fewer (`awaited`).
+ */
+export function quorumOfRequest(
+  verb: 'put' | 'get',
+  level: QuorumLevel | undefined,
+  quorum: QuorumSettings,
+): { readonly size: number; readonly awaited: number } {
+  const size = resolveQuorumLevel(level ?? (verb === 'put' ? quorum.w : quorum.r), totalVotesOf(quorum))
+  return { size, awaited: quorum.code.formOf(`${verb}.wait`) === 'oneLess' ? Math.max(1, size - 1) : size }
+}
+
 export function createQuorumSettings(config: QuorumConfig, code: CodeVariant): QuorumSettings {
   const { nodes, n, w, r, timeout_ms, read, versions, unreachable, sloppy, hintedHandoff } = config
   const { scheme, ackAfter, forward_ms, standIn_ms, handoff_ms, antiEntropy_s, merkleDepth } = config
-  const oneLess = (line: string, count: number) => (code.formOf(line) === 'oneLess' ? Math.max(1, count - 1) : count)
   return {
     nodes,
     n,
     w,
     r,
-    acks: oneLess('put.wait', w),
-    answers: oneLess('get.wait', r),
+    votes: config.votes,
     code,
     timeout_us: fromMilliseconds(timeout_ms),
     scheme,

@@ -90,8 +90,8 @@ function suggestRetry(operation: UserOperation, world: QuorumWorld, { read }: Qu
   const says = say`The call ${text} by ${clientInSentence(client)} ${result === undefined ? 'never returns' : 'did not succeed'}, because ${why}`
   const retry: ScenarioAction =
     request.do === 'put'
-      ? { do: 'put', client, key: request.key, value: request.value }
-      : { do: 'get', client, key: request.key }
+      ? { do: 'put', client, key: request.key, value: request.value, ...(request.level && { w: request.level }) }
+      : { do: 'get', client, key: request.key, ...(request.level && { r: request.level }) }
   return { says, remedy: createRemedy(obstacles, request.do === 'put' ? 'retry the write' : 'retry the read', [retry]) }
 }
 

@@ -16,6 +16,7 @@ import { QUORUM_LAYERS } from '../layers.ts'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
 import { findWriterClients, initialDisplayedKey } from '../model/participants.ts'
 import { getLabeledPartitionSides } from '../model/partitionSides.ts'
+import { parseQuorumLevelField, quorumLevelFields } from './levelField.ts'
 import styles from './QuorumActionBar.module.css'
 import { usePartitionDrawingMode } from './usePartitionDrawingMode.ts'
 
@@ -76,8 +77,9 @@ export function QuorumActionBar() {
           ...sides,
           textField('key', 'Key', key),
           textField('value', 'Value', `v${puts + 1}`),
+          ...quorumLevelFields('w', config),
         ]}
-        onSubmit={(values) => submit({ do: 'put', ...trimValues(values) })}
+        onSubmit={({ w, ...values }) => submit({ do: 'put', ...trimValues(values), ...parseQuorumLevelField('w', w) })}
       />
       <ActionForm
         label="Read a key"
@@ -86,13 +88,14 @@ export function QuorumActionBar() {
           textField('client', 'Client', reader),
           ...sides,
           textField('key', 'Key', key),
+          ...quorumLevelFields('r', config),
           // The user may enter a key that is stored on other nodes, so list all nodes, starting with the current key's
           // replicas.
           checkboxesField('from', 'Replicas to ask first (default: all)', [...new Set([...replicas, ...config.nodes])]),
         ]}
-        onSubmit={({ from, ...values }) => {
+        onSubmit={({ from, r, ...values }) => {
           const first = from === undefined || from === '' ? {} : { from: from.split(',') }
-          return submit({ do: 'get', ...trimValues(values), ...first })
+          return submit({ do: 'get', ...trimValues(values), ...first, ...parseQuorumLevelField('r', r) })
         }}
       />
       <PartitionAction frame={frame} config={config} />

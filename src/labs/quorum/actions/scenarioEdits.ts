@@ -1,6 +1,7 @@
 import type { Scenario, ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
+import { totalVotesOf } from '../../../protocols/quorum/votes.ts'
 
 /**
  * The largest N that a slider offers, unless the scenario has more nodes. Up to this N, the table of stale reads shows
@@ -32,7 +33,9 @@ export function withQuorumConfig(scenario: Scenario, change: Partial<QuorumConfi
   return {
     ...scenario,
     config,
-    actions: scenario.actions.map((action) => (isMarkValid(action) ? action : withoutMark(action))),
+    actions: scenario.actions.map((action) =>
+      withPossibleLevel(isMarkValid(action) ? action : withoutMark(action), config),
+    ),
   }
 }
 
@@ -45,6 +48,15 @@ function isMarkStillValid({ do: verb, from }: ScenarioAction, { r }: QuorumConfi
   if (verb === 'put') return true
   if (hasOtherScheme || verb === 'refuse') return false
   return verb !== 'get' || from === undefined || (from as readonly string[]).length >= r
+}
+
+/** Lowers a request's own W or R to the largest possible size. Removes it in the leader scheme, which has no quorums. */
+function withPossibleLevel(action: ScenarioAction, config: QuorumConfig): ScenarioAction {
+  const field = action.do === 'put' ? 'w' : 'r'
+  const { [field]: level, ...rest } = action
+  if (level === undefined) return action
+  if (config.scheme === 'leader') return rest as ScenarioAction
+  return typeof level === 'number' ? { ...action, [field]: Math.min(level, totalVotesOf(config)) } : action
 }
 
 function withoutMark(marked: ScenarioAction): ScenarioAction {
@@ -68,7 +80,7 @@ export function withReplicaCount(scenario: Scenario, n: number): Scenario {
   )
   const config: QuorumConfig = { ...old, nodes, n, w: Math.min(old.w, n), r: Math.min(old.r, n), placement }
   const replicasOf = createReplicaPlacement(config)
-  const actions = scenario.actions.map((action) => withinPlacement(action, replicasOf))
+  const actions = scenario.actions.map((action) => withPossibleLevel(withinPlacement(action, replicasOf), config))
   return { ...scenario, config, actions }
 }
 

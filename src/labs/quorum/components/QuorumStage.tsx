@@ -102,9 +102,20 @@ function Stage({ opened }: { opened: LoadedRun }) {
   )
   const shapes = useMemo(() => {
     if (layout === undefined) return undefined
-    const { read, scheme } = config
+    const { read, scheme, votes } = config
     return layOutQuorumShapes(
-      { frame, focus, shown, cast: participants, layout, selected: chosen, read, scheme, labelled: hasPartition },
+      {
+        frame,
+        focus,
+        shown,
+        cast: participants,
+        layout,
+        selected: chosen,
+        read,
+        scheme,
+        votes,
+        labelled: hasPartition,
+      },
       hasTrees ? { ...layers, sets: false, ways: false } : layers,
     )
   }, [frame, focus, shown, participants, layout, chosen, layers, hasTrees, config, hasPartition])

@@ -1,5 +1,4 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import {
   formatReplicaValue,
@@ -7,6 +6,7 @@ import {
   type QuorumNodeState,
   type QuorumReplicaState,
 } from '../../../protocols/quorum/messages.ts'
+import { formatQuorumSize } from '../../../protocols/quorum/narrationText.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { MerkleComparisonTable } from '../merkle/MerkleComparisonTable.tsx'
 import type { MerkleComparisonView } from '../merkle/merkleComparison.ts'
@@ -41,20 +41,20 @@ export function QuorumTable({ frame, shown, config, placed, comparison }: Quorum
   const latest = latestVersionsOfKey(frame, key)
   const missed = findWriteMissedByRead(frame, get)
   const sides = getLabeledPartitionSides(frame)
-  const notes = buildReplicaCaptions(frame, config.scheme, placed ?? [], key)
+  const notes = buildReplicaCaptions(frame, config.scheme, placed ?? [], key, config.votes)
   const hasHints = config.nodes.some((name) => hintsOf(frame.state(name)).length > 0)
   const [inWrite, inRead] = [writeQuorumOf(put), readQuorumOf(get)]
   const putRow = put && [
     put.client,
     `put(${put.key}, ${put.value})`,
-    `${formatCount(put.need, 'ack')} (W)`,
+    `${formatQuorumSize(put, 'ack')} (W)`,
     put.acks.join(', '),
     formatPutStatus(put.status),
   ]
   const getRow = get && [
     get.client,
     `get(${get.key})`,
-    `${formatCount(get.need, 'response')} (R)`,
+    `${formatQuorumSize(get, 'response')} (R)`,
     get.answers.map(({ from, copy }) => `${formatReplicaValue(copy)} from ${from}`).join(', '),
     `${formatGetResult(get.status, get.copy)}${missed ? ` (stale: ${summarizeMissedPut(missed)})` : ''}`,
   ]
@@ -71,7 +71,7 @@ export function QuorumTable({ frame, shown, config, placed, comparison }: Quorum
           'In read quorum',
           hasHints && { title: 'Hints', field: 'hints' },
           sides.length > 0 && 'Partition side',
-          notes.size > 0 && 'Order of writes',
+          notes.size > 0 && (config.votes ? 'Votes' : 'Order of writes'),
         ]}
         rows={config.nodes.map((name) => {
           const state = frame.state(name) as QuorumNodeState | undefined

@@ -2,7 +2,7 @@ import type { CSSProperties, ReactNode } from 'react'
 import { findOperationById } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatReplicaValue, type QuorumNodeName } from '../../../protocols/quorum/messages.ts'
-import { formatReplyProgress } from '../../../protocols/quorum/narrationText.ts'
+import { formatQuorumProgress } from '../../../protocols/quorum/narrationText.ts'
 import { mergeNewestVersions } from '../../../protocols/quorum/versions.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
@@ -52,7 +52,9 @@ function GetReplies({ frame, get, replicas }: OperationRepliesProps & { get: Rea
       result={isRepairing ? 'Newest value on' : get.status === 'pending' ? 'Newest so far' : 'Read returns'}
       outcome={
         isRepairing ? (
-          <b>{formatReplyProgress(get.repair?.acks.length ?? 0, get.repair?.need ?? 0, 'replica')}</b>
+          <b>
+            {formatQuorumProgress(get.repair?.acks ?? [], { need: get.repair?.need ?? 0, votes: get.votes }, 'replica')}
+          </b>
         ) : missed ? (
           <b className={styles.stale}>{truncateLabel(best, 12)}, stale</b>
         ) : hasJustChanged ? (
@@ -72,8 +74,7 @@ function PutReplies({ frame, put, replicas }: OperationRepliesProps & { put: Wri
   ]
   const hasJustChanged =
     put.status !== 'pending' && arrivedNow(frame, put.id) && put.acks.length + put.refused.length > 0
-  const text =
-    put.status === 'pending' ? formatReplyProgress(put.acks.length, put.need, 'ack') : formatPutStatus(put.status)
+  const text = put.status === 'pending' ? formatQuorumProgress(put.acks, put, 'ack') : formatPutStatus(put.status)
   return (
     <Replies
       title="Reply from"

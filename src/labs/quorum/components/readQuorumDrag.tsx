@@ -41,7 +41,8 @@ export function createReadQuorumDragBehavior(
 ): DragBehavior<readonly QuorumNodeName[]> | undefined {
   const row = layout.row.filter((name) => replicas.includes(name))
   const start = row.filter((name) => readQuorumOf(get).includes(name))
-  if (get === undefined || start.length < get.need || start.length === row.length) return undefined
+  // With weighted voting, another set of the same size may have too few votes.
+  if (get === undefined || get.votes || start.length < get.need || start.length === row.length) return undefined
   const { zoom, radius } = layout
   const at = (name: QuorumNodeName) => layout.positions.get(name) as Point
   return {
@@ -69,7 +70,7 @@ export function createReadQuorumDragBehavior(
         }
       return {
         description: say`Release to make ${nodeInSentence(get.client)} repeat the read of ${keyInSentence(get.key)} ${changedValueInSentence(`from ${formatNames(set)}`)}.${describeOverlap(set, writeQuorumOf(put))}`,
-        actions: [{ do: 'get', client: get.client, key: get.key, from: set }],
+        actions: [{ do: 'get', client: get.client, key: get.key, from: set, ...(get.level && { r: get.level }) }],
         ghost,
       }
     },

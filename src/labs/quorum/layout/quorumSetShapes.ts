@@ -1,4 +1,6 @@
+import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
+import { countVotes } from '../../../protocols/quorum/votes.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import {
@@ -13,7 +15,7 @@ import type { QuorumStageLayout } from './stageLayout.ts'
 
 interface LabeledQuorumOutline extends QuorumOutline {
   readonly kind: 'write' | 'read'
-  /** The number of replicas that have replied or were asked. `needed` is the quorum size, W or R. */
+  /** The votes of the replicas that have replied or were asked. `needed` is the quorum size, W or R. */
   readonly members: number
   readonly needed: number
   readonly label: string
@@ -46,7 +48,7 @@ export function layOutWriteAndReadQuorums(
 }
 
 const memberCount = (operation: WriteViewModel | ReadViewModel): number =>
-  'acks' in operation ? operation.acks.length : readQuorumOf(operation).length
+  countVotes('acks' in operation ? operation.acks : readQuorumOf(operation), operation.votes)
 
 /** The distance from the corner of an outline to its label. */
 const INSET = 26
@@ -118,10 +120,11 @@ function labelOf(
 ): string {
   const { need } = operation
   const have = memberCount(operation)
-  if (have < need) return `${have} of ${letter} = ${need}`
-  const fullLabel = `${name}, ${letter} = ${need}`
+  const size = `${letter} = ${operation.votes ? formatCount(need, 'vote') : need}`
+  if (have < need) return `${have} of ${size}`
+  const fullLabel = `${name}, ${size}`
   const fits = !low && (estimateTextWidth(fullLabel, FONT_SIZE) + LABEL_MARGIN) * zoom <= right - left
-  return fits ? fullLabel : `${letter} = ${need}`
+  return fits ? fullLabel : size
 }
 
 /**

@@ -35,7 +35,7 @@ export function layOutQuorumShapes(scene: QuorumDrawingContext, layers: QuorumFi
   const messages = layOutQuorumMessages(frame, layout, taken, read)
   const latest = latestVersionsOfKey(frame, shown.key)
   const missed = findWriteMissedByRead(frame, shown.get)
-  const notes = buildReplicaCaptions(frame, scheme, cast.replicas, shown.key)
+  const notes = buildReplicaCaptions(frame, scheme, cast.replicas, shown.key, scene.votes)
   const ringsOf = (name: QuorumNodeName): QuorumReplicaShape['rings'] => {
     if (!layers.sets || !layout.dense) return []
     return [...(inWrite.has(name) ? (['write'] as const) : []), ...(inRead.has(name) ? (['read'] as const) : [])]

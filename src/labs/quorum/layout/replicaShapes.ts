@@ -42,13 +42,14 @@ export interface QuorumDrawingContext {
   readonly read?: ReadRepairPolicy
   /** The replication scheme. */
   readonly scheme?: QuorumConfig['scheme']
+  readonly votes?: QuorumConfig['votes']
   /** Whether outcomes get a badge such as fresh, stale, NIL or refused. True if the run has a network partition. */
   readonly labelled?: boolean
 }
 
 export function layOutQuorumReplica(
   name: QuorumNodeName,
-  { frame, focus, shown, cast, layout, selected, scheme }: QuorumDrawingContext,
+  { frame, focus, shown, cast, layout, selected, scheme, votes }: QuorumDrawingContext,
   latest: readonly WriteVersion[],
   missed: WriteMissedByRead | undefined,
   note: ReplicaCaption | undefined,
@@ -84,11 +85,10 @@ export function layOutQuorumReplica(
     /** The writes that the node stores for hinted handoff. */
     hint,
     /**
-     * The caption that names the replica's role and the updates that it has applied. The `quorum` scheme has no such
-     * captions.
+     * The caption that names the replica's role and the updates that it has applied, or else its votes.
      */
     note:
-      note && !layout.dense && !isDown
+      note && !layout.dense && (!isDown || votes !== undefined)
         ? { ...note, text: truncateTextToWidth(note.text, Math.max(44, layout.spacing / layout.zoom), NOTE_FONT_SIZE) }
         : undefined,
     /** The value before the last step, if that step changed it. */

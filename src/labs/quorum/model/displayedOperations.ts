@@ -20,6 +20,7 @@ import {
   type ReplicaValue,
   type WriteVersion,
 } from '../../../protocols/quorum/versions.ts'
+import { countVotes } from '../../../protocols/quorum/votes.ts'
 
 /** The view model of a put. */
 export type WriteViewModel = ReturnType<typeof toDisplayedPut>
@@ -104,6 +105,8 @@ function toDisplayedPut(frame: Frame<unknown>, operation: UserOperation) {
     version: request.version,
     status: result?.status ?? 'pending',
     need: request.need,
+    votes: request.votes,
+    level: request.level,
     /** The acks with which the put returned ok. For any other status, all acks so far, including late acks. */
     acks: (result?.status === 'ok' ? result.acks : state?.acks) ?? result?.acks ?? [],
     refused: state?.refused ?? [],
@@ -121,6 +124,8 @@ function toDisplayedGet(frame: Frame<unknown>, operation: UserOperation) {
     key: request.key,
     status: result?.status ?? 'pending',
     need: request.need,
+    votes: request.votes,
+    level: request.level,
     asked: state?.asked ?? answers.map(({ from }) => from),
     /** The responses that the get used for its result. While the get is pending, the responses so far. */
     answers,
@@ -135,12 +140,14 @@ function toDisplayedGet(frame: Frame<unknown>, operation: UserOperation) {
 export const writeQuorumOf = (put: WriteViewModel | undefined): readonly QuorumNodeName[] => put?.acks ?? []
 
 /**
- * Returns the read quorum: the replicas that responded to the get. If a pending get asked exactly R replicas, its
- * quorum is already known, so those replicas are returned.
+ * Returns the read quorum: the replicas that responded to the get. If a pending get needs every replica that it
+ * asked, its quorum is already known, so those replicas are returned.
  */
 export function readQuorumOf(get: ReadViewModel | undefined): readonly QuorumNodeName[] {
   if (get === undefined) return []
-  const isFixed = get.status === 'pending' && get.asked.length === get.need
+  const spare = countVotes(get.asked, get.votes) - get.need
+  const isFixed =
+    get.status === 'pending' && spare >= 0 && get.asked.every((name) => countVotes([name], get.votes) > spare)
   return isFixed ? get.asked : get.answers.map(({ from }) => from)
 }
 

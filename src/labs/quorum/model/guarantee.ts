@@ -8,12 +8,14 @@ import {
 } from '../../../protocols/quorum/invariants/checkOperation.ts'
 import type { QuorumPutResult, QuorumReadResponse, QuorumRequest } from '../../../protocols/quorum/messages.ts'
 import { isSamePut } from '../../../protocols/quorum/versions.ts'
+import { totalVotesOf } from '../../../protocols/quorum/votes.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { formatReplicaNames } from '../text.ts'
 import type { DisplayedOperations } from './displayedOperations.ts'
-import { describeQuorumGuarantee } from './stalenessText.ts'
+import { describeQuorumGuarantee, describeWeightedQuorumGuarantee } from './stalenessText.ts'
 
-type Sizes = Pick<QuorumConfig, 'scheme' | 'n' | 'w' | 'r' | 'ackAfter'>
+type Sizes = Pick<QuorumConfig, 'scheme' | 'n' | 'w' | 'r' | 'ackAfter'> &
+  Partial<Pick<QuorumConfig, 'nodes' | 'votes'>>
 
 /**
  * The guarantee that a scenario's sizes give. `on` is the condition, such as "2 + 2 > 3", and `kept` is whether the
@@ -39,12 +41,24 @@ export function replicationGuaranteeOf(sizes: Sizes, conditions: readonly string
     const text = 'Writes have no versions, so quorums cannot guarantee the latest value.'
     return { on: 'Unordered', text, kept: false }
   }
-  const isGuaranteed = w + r > n
+  const total = totalVotesOf(sizes)
+  const isGuaranteed = w + r > total
   return {
-    on: `${w} + ${r} ${isGuaranteed ? '>' : '≤'} ${n}`,
-    text: describeQuorumGuarantee(n, w, r, conditions),
+    on: `${w} + ${r} ${isGuaranteed ? '>' : '≤'} ${total}`,
+    text: sizes.votes
+      ? describeWeightedQuorumGuarantee(isGuaranteed, conditions)
+      : describeQuorumGuarantee(n, w, r, conditions),
     kept: isGuaranteed,
   }
+}
+
+/** Names the displayed requests that set their own W or R. Returns undefined if both use the scenario's sizes. */
+export function describeOwnLevels({ put, get }: Pick<DisplayedOperations, 'put' | 'get'>): string | undefined {
+  const sentences = [
+    ...(put?.level ? [`This write uses W = ${put.need}.`] : []),
+    ...(get?.level ? [`This read uses R = ${get.need}.`] : []),
+  ]
+  return sentences.length === 0 ? undefined : sentences.join(' ')
 }
 
 /** Whether the quorums of the displayed put and get actually overlapped. */
@@ -89,17 +103,18 @@ export function checkQuorumOverlap(
   return { kind: late.length > 0 ? 'disjointButFresh' : 'disjoint', value, replies: late }
 }
 
-export function formatOverlapOutcome(outcome: QuorumOverlapOutcome): string {
+/** @param total The name of the number that W + R is compared with. */
+export function formatOverlapOutcome(outcome: QuorumOverlapOutcome, total = 'N'): string {
   const value = truncateLabel(outcome.value, MAX_VALUE_LENGTH)
   switch (outcome.kind) {
     case 'putNotOk':
-      return `W + R > N covers only successful writes, and the write of ${value} failed.`
+      return `W + R > ${total} covers only successful writes, and the write of ${value} failed.`
     case 'overlap':
-      return `W + R ≤ N, but this time the quorums happen to overlap in ${formatResponders(outcome.replies)}.`
+      return `W + R ≤ ${total}, but this time the quorums happen to overlap in ${formatResponders(outcome.replies)}.`
     case 'disjointButFresh':
       return `The quorums do not overlap, but ${formatResponders(outcome.replies)} got the value ${value} before responding.`
     case 'disjoint':
-      return `W + R ≤ N: this read quorum does not overlap the write quorum that stored ${value}.`
+      return `W + R ≤ ${total}: this read quorum does not overlap the write quorum that stored ${value}.`
   }
 }
 
@@ -125,7 +140,12 @@ function leaderGuarantee(n: number, followers: number): ReplicationGuarantee {
 }
 
 /** Explains why the chance of a stale read does not apply to a scheme. Returns undefined for quorums. */
-export function explainWhyNoStalenessTable(scheme: QuorumConfig['scheme']): string | undefined {
+export function explainWhyNoStalenessTable(
+  scheme: QuorumConfig['scheme'],
+  votes?: QuorumConfig['votes'],
+): string | undefined {
+  if (votes !== undefined)
+    return 'This table assumes that every replica has one vote. With weighted voting, quorums have different numbers of replicas.'
   if (scheme === 'leader')
     return 'This table applies only to quorums. Here the leader handles every read and write of a key, so there are no read or write quorums.'
   if (scheme === 'everyone')

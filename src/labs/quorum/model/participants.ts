@@ -32,7 +32,7 @@ export function quorumParticipantsOf(
     order: isNamed ? [...replicas, ...others] : config.nodes,
     top: mostRecent(frame, writing),
     bottom: mostRecent(frame, reading),
-    hasNotes: config.scheme !== 'quorum',
+    hasNotes: config.scheme !== 'quorum' || config.votes !== undefined,
     sides: getLabeledPartitionSides({
       networkPartition: frame.networkPartition ?? plannedPartition(actions),
       addresses: frame.addresses,

@@ -1,11 +1,13 @@
 import type { Frame } from '../../../engine/record/frame.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import type { QuorumNodeName, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
+import { countVotes, type ReplicaVotes } from '../../../protocols/quorum/votes.ts'
 import { appliedValuesByReplica, replicasWithOtherUpdateOrder } from './appliedUpdates.ts'
 
 /**
- * The caption below a replica, which shows its role and the updates that it has applied. The `quorum` scheme has no
- * such captions.
+ * The caption below a replica, which shows its role and the updates that it has applied. In the `quorum` scheme, it
+ * shows the replica's votes, if any.
  */
 export interface ReplicaCaption {
   readonly text: string
@@ -31,13 +33,21 @@ export function leaderOfKeyAt(
   return orders.toSorted((a, b) => b.term - a.term)[0] ?? (first === undefined ? undefined : { name: first, term: 1 })
 }
 
-/** Returns the notes below the replicas of a key. The quorum scheme has none, because versions determine the order. */
+/** Returns the notes below the replicas of a key. The quorum scheme has them only with weighted voting. */
 export function buildReplicaCaptions(
   frame: Frame<unknown>,
   scheme: QuorumConfig['scheme'],
   replicas: readonly QuorumNodeName[],
   key: string | undefined,
+  votes?: ReplicaVotes,
 ): ReadonlyMap<QuorumNodeName, ReplicaCaption> {
+  if (votes !== undefined)
+    return new Map(
+      replicas.map((name) => [
+        name,
+        { text: formatCount(countVotes([name], votes), 'vote'), leads: false, differs: false },
+      ]),
+    )
   if (scheme === 'quorum') return new Map()
   const applied = appliedValuesByReplica(frame, key)
   const differing = scheme === 'everyone' ? replicasWithOtherUpdateOrder(applied) : new Set<QuorumNodeName>()

@@ -26,6 +26,14 @@ export function describeQuorumGuarantee(n: number, w: number, r: number, conditi
   return 'W + R ≤ N: overlap is not guaranteed, so a read can be stale.'
 }
 
+/** Like `describeQuorumGuarantee`, for weighted voting. */
+export function describeWeightedQuorumGuarantee(isGuaranteed: boolean, conditions: readonly string[]): string {
+  if (!isGuaranteed) return 'W + R ≤ total votes: this rule does not guarantee an overlap.'
+  const guarantee =
+    conditions.length > 0 ? `reads see the latest write if ${LIST.format(conditions)}` : 'the quorums always overlap'
+  return `W + R > total votes: ${guarantee}.`
+}
+
 /** Explains the chance of a stale read with the count of non-overlapping quorum pairs and the formula. */
 export function explainStaleReadChance(n: number, w: number, r: number): string {
   const chance = formatWholePercent(quorumMissProbability(n, w, r))

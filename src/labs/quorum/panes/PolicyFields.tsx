@@ -20,6 +20,10 @@ const QUORUMS = {
 const UNREACHABLE = { refuse: 'Fail (consistent)', answerLocal: 'Respond (available)' } as const
 const SCHEMES = { quorum: 'Quorum consensus', leader: 'Single leader', everyone: 'Unordered writes' } as const
 
+/** Weighted voting needs strict quorums. */
+const SCHEMES_WITH_VOTES = { quorum: SCHEMES.quorum } as typeof SCHEMES
+const QUORUMS_WITH_VOTES = { strict: QUORUMS.strict, hints: QUORUMS.hints } as typeof QUORUMS
+
 const edit = (description: string, change: Partial<QuorumConfig>) =>
   editScenario(description, (old) => withQuorumConfig(old, change))
 
@@ -34,13 +38,13 @@ const NON_QUORUM_POLICIES = {
 
 /** Form fields for the policies of a quorum scenario. A change reruns the scenario immediately. */
 export function QuorumPolicyFields({ config }: { config: QuorumConfig }) {
-  const { scheme, sloppy, hintedHandoff } = config
+  const { scheme, sloppy, hintedHandoff, votes } = config
   const bind = createConfigFieldBinder(config, edit)
   return (
     <>
       <LabeledSelect
         label="Replication"
-        options={SCHEMES}
+        options={votes ? SCHEMES_WITH_VOTES : SCHEMES}
         value={scheme}
         onChange={(chosen) =>
           edit('the replication scheme', {
@@ -56,7 +60,7 @@ export function QuorumPolicyFields({ config }: { config: QuorumConfig }) {
           <LabeledSelect label="Read repair" options={READS} {...bind('read', 'the read repair policy')} />
           <LabeledSelect
             label="Quorum type"
-            options={QUORUMS}
+            options={votes ? QUORUMS_WITH_VOTES : QUORUMS}
             value={sloppy ? (hintedHandoff ? 'handoff' : 'sloppy') : hintedHandoff ? 'hints' : 'strict'}
             onChange={(chosen) =>
               edit('the quorum type', {

@@ -11,8 +11,9 @@ import {
   type QuorumPutState,
   type QuorumReplicaState,
 } from '../../../protocols/quorum/messages.ts'
-import { formatReplyProgress } from '../../../protocols/quorum/narrationText.ts'
+import { formatQuorumProgress } from '../../../protocols/quorum/narrationText.ts'
 import { haveSameVersions, listVersions, type ReplicaValue } from '../../../protocols/quorum/versions.ts'
+import { sendersOfReplies, takeQuorumOfReplies } from '../../../protocols/quorum/votes.ts'
 import {
   type DisplayedStepDetails,
   findFieldChangeInDisplayedStep,
@@ -182,7 +183,8 @@ function ClientFields({ state, frame }: { state: QuorumClientState; frame: Frame
 function OperationOutcome({ operation, frame }: { operation: QuorumPutState | QuorumGetState; frame: Frame<unknown> }) {
   const isPut = operation.do === 'put'
   const have = isPut ? operation.acks.length : operation.answers.length
-  const waiting = formatReplyProgress(Math.min(have, operation.need), operation.need, isPut ? 'ack' : 'answer')
+  const senders = isPut ? operation.acks : sendersOfReplies(takeQuorumOfReplies(operation.answers, operation))
+  const waiting = formatQuorumProgress(senders, operation, isPut ? 'ack' : 'answer')
   if (operation.status === 'pending') return <span>{waiting}</span>
   const result = findOperationById(frame.operations, operation.id)?.result as { copy?: ReplicaValue | null } | undefined
   const text = isPut ? formatPutStatus(operation.status) : formatGetResult(operation.status, result?.copy)

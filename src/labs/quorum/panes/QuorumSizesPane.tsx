@@ -1,6 +1,7 @@
 import { ArrowLeft } from 'lucide-react'
 import { use } from 'react'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import { totalVotesOf } from '../../../protocols/quorum/votes.ts'
 import { ComparedRunNameContext } from '../../../store/compareSide.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { editScenario } from '../../../store/session/editScenario.ts'
@@ -15,6 +16,7 @@ import { consistencyAnomalyAt } from '../model/consistencyAnomaly.ts'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
 import {
   checkQuorumOverlap,
+  describeOwnLevels,
   formatOverlapOutcome,
   replicationGuaranteeOf,
   requiredFollowerAcks,
@@ -36,10 +38,18 @@ export function QuorumSizesPane() {
   const { scenario, frame } = opened
   const anomaly = isLow ? consistencyAnomalyAt(opened, displayedOperationsAt(frame)) : undefined
   const config = scenario.config as QuorumConfig
-  const { n, scheme } = config
+  const { scheme, votes } = config
+  const shown = displayedOperationsAt(frame)
+  const ownLevels = describeOwnLevels(shown)
+  // The verdict is about the requests in the figure, which may set their own W or R.
+  const sizes = {
+    ...config,
+    w: shown.put?.level ? shown.put.need : config.w,
+    r: shown.get?.level ? shown.get.need : config.r,
+  }
   const maxN = Math.max(MAX_REPLICAS_ON_SLIDER, config.nodes.length)
-  const { on, text, kept } = replicationGuaranteeOf(config, overlapGuaranteeConditions(scenario))
-  const overlap = scheme === 'quorum' ? checkQuorumOverlap(frame, displayedOperationsAt(frame), kept) : undefined
+  const { on, text, kept } = replicationGuaranteeOf(sizes, overlapGuaranteeConditions(scenario))
+  const overlap = scheme === 'quorum' ? checkQuorumOverlap(frame, shown, kept) : undefined
   const slider = (size: 'n' | 'w' | 'r', description: string, max: number) => (
     <ParameterSlider
       letter={size.toUpperCase()}
@@ -61,13 +71,14 @@ export function QuorumSizesPane() {
           Back to the overview
         </Button>
       )}
-      {slider('n', 'replicas', maxN)}
+      {/* With weighted voting, every node is a replica, so N is fixed. */}
+      {votes === undefined && slider('n', 'replicas', maxN)}
       {scheme === 'leader' ? (
         <FollowerAcksSlider config={config} />
       ) : (
         <>
-          {slider('w', 'write quorum', n)}
-          {slider('r', 'read quorum', n)}
+          {slider('w', votes ? 'votes to write' : 'write quorum', totalVotesOf(config))}
+          {slider('r', votes ? 'votes to read' : 'read quorum', totalVotesOf(config))}
         </>
       )}
       {anomaly ? (
@@ -83,7 +94,10 @@ export function QuorumSizesPane() {
           data-overlaps={scheme === 'quorum' ? kept : undefined}
         >
           <b>{on}</b>
-          <span>{overlap ? formatOverlapOutcome(overlap) : text}</span>
+          <span>
+            {ownLevels && `${ownLevels} `}
+            {overlap ? formatOverlapOutcome(overlap, votes && 'total votes') : text}
+          </span>
         </p>
       )}
     </section>

@@ -15,7 +15,7 @@ export function StalenessPane() {
   if (scenario === undefined) return null
   const config = scenario.config as QuorumConfig
   const { n, w, r, scheme } = config
-  const why = explainWhyNoStalenessTable(scheme)
+  const why = explainWhyNoStalenessTable(scheme, config.votes)
   return (
     <section className={styles.pane} aria-label="Chance of a stale read">
       <header className={styles.head}>

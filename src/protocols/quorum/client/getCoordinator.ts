@@ -6,7 +6,6 @@ import {
   type Sentence,
   say,
 } from '../../../engine/kernel/role.ts'
-import { formatCount } from '../../../engine/text/plural.ts'
 import {
   formatReplicaValue,
   type QuorumClientState,
@@ -19,8 +18,14 @@ import {
   type QuorumRequest,
 } from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
-import { clientAtSentenceStart, formatReplyProgress, replicasInSentence } from '../narrationText.ts'
-import type { QuorumSettings } from '../settings.ts'
+import {
+  clientAtSentenceStart,
+  formatOwnLevel,
+  formatQuorumProgress,
+  formatQuorumSize,
+  replicasInSentence,
+} from '../narrationText.ts'
+import { type QuorumSettings, quorumOfRequest } from '../settings.ts'
 import {
   cloneReplicaValue,
   hasNewerVersion,
@@ -31,6 +36,7 @@ import {
   mergeVectorClocks,
   type ReplicaValue,
 } from '../versions.ts'
+import { countVotes, type ReplicaVotes, sendersOfReplies, takeQuorumOfReplies } from '../votes.ts'
 import {
   assignFallbackNodes,
   describeMissingReplies,
@@ -40,6 +46,7 @@ import {
 import { markOperationAsReturned } from './operations.ts'
 import {
   formatReadRepairValue,
+  formatRepairQuorum,
   type ReadRepairOutcome,
   recordReadRepairAck,
   recordReadRepairRefusal,
@@ -49,20 +56,31 @@ import {
 
 const formatCall = ({ key }: Pick<QuorumGetState, 'key'>) => messageInSentence(`get(${key})`)
 
+const formatResponseProgress = (op: QuorumGetState): string =>
+  formatQuorumProgress(sendersOfReplies(takeQuorumOfReplies(op.answers, op)), op, 'response')
+
 /**
  * `client.get(k)` (CS162 slides 3 and 5): sends a read request to all replicas of the key, or at first only to those in
  * `from`.
  */
 export function startQuorumGet(
   client: QuorumClientState,
-  { key, from }: Extract<QuorumCommand, { do: 'get' }>,
+  { key, from, level }: Extract<QuorumCommand, { do: 'get' }>,
   quorum: QuorumSettings,
   ctx: QuorumContext,
 ): void {
-  const { replicasOf, r, answers, timeout_us } = quorum
+  const { replicasOf, votes, timeout_us } = quorum
+  const { size, awaited } = quorumOfRequest('get', level, quorum)
   const replicas = replicasOf(key)
-  const asked = chooseInitialReplicas(replicas, from, r)
-  const description: QuorumRequest = { do: 'get', key, replicas: [...replicas], need: r }
+  const asked = chooseInitialReplicas(replicas, from, size, votes)
+  const description: QuorumRequest = {
+    do: 'get',
+    key,
+    replicas: [...replicas],
+    need: size,
+    ...(votes && { votes }),
+    ...(level && { level }),
+  }
   const id = ctx.begin(description)
   for (const replica of asked) ctx.send(replica, { kind: 'read', operation: id, key })
   const op: QuorumGetState = {
@@ -70,7 +88,8 @@ export function startQuorumGet(
     id,
     key,
     replicas: [...replicas],
-    need: answers,
+    need: awaited,
+    ...(votes && { votes: { ...votes } }),
     status: 'pending',
     asked,
     answers: [],
@@ -84,24 +103,26 @@ export function startQuorumGet(
   ctx.announce?.({
     line: 'get.send',
     value: asked.length <= 4 ? asked.join(', ') : `${asked.length} replicas`,
-    says: say`${clientAtSentenceStart(ctx.self)} calls ${messageInSentence(`get(${key})`)}`,
-    sends: say`sends a read request to ${replicasInSentence(asked)} and waits for ${formatCount(answers, 'response')}`,
+    says: say`${clientAtSentenceStart(ctx.self)} calls ${formatCall(op)}${formatOwnLevel('R', level)}`,
+    sends: say`sends a read request to ${replicasInSentence(asked)} and waits for ${formatQuorumSize(op, 'response')}`,
     milestone: from.length === 0 ? quorumMilestones.getSent(ctx.self) : quorumMilestones.getSentTo(...asked),
   })
 }
 
 /**
- * Returns all replicas, or the replicas that the user named. If the user named fewer than R, adds others in placement
- * order.
+ * Returns all replicas, or the replicas that the user named. If the user named too few for a read quorum, adds others in
+ * placement order.
  */
 function chooseInitialReplicas(
   replicas: readonly QuorumNodeName[],
   from: readonly QuorumNodeName[],
   need: number,
+  votes: ReplicaVotes | undefined,
 ): QuorumNodeName[] {
   if (from.length === 0) return [...replicas]
-  const others = replicas.filter((name) => !from.includes(name))
-  return [...from, ...others.slice(0, Math.max(0, need - from.length))]
+  const asked = [...from]
+  for (const name of replicas) if (!asked.includes(name) && countVotes(asked, votes) < need) asked.push(name)
+  return asked
 }
 
 /** Handles a replica's response. At the R-th response, the get picks the newest version among the responses. */
@@ -122,8 +143,8 @@ export function handleReadResponse(
   }
   op.answers.push({ from, copy: copy && cloneReplicaValue(copy) })
   if (op.status !== 'pending' || op.repair !== null) return handleLateResponse(op, from, copy, quorum, ctx)
-  const progressText = formatReplyProgress(op.answers.length, op.need, 'response')
-  const done = op.answers.length >= op.need
+  const progressText = formatResponseProgress(op)
+  const done = countVotes(sendersOfReplies(op.answers), op.votes) >= op.need
   ctx.explain?.({ line: 'get.wait', value: progressText, outcome: done })
   if (!done) {
     ctx.explain?.({
@@ -179,7 +200,7 @@ function lateResponseText(
   // fewer than R responses.
   if (op.status !== 'ok' || quorum.unreachable === 'answerLocal')
     return say`receives the value ${formatReplicaValue(copy)} from replica ${nodeInSentence(from)} too late to change the result of ${formatCall(op)}`
-  const result = chooseResult({ answers: op.answers.slice(0, op.need) }, quorum)
+  const result = chooseResult({ answers: takeQuorumOfReplies(op.answers, op) }, quorum)
   return copy !== null && quorum.scheme === 'quorum' && hasNewerVersion(copy, result)
     ? say`has already returned ${errorInSentence(`the outdated value ${formatReplicaValue(result)}`)}, because the newer value ${formatReplicaValue(copy)} from ${nodeInSentence(from)} came too late for its read quorum`
     : say`has already returned the value ${formatReplicaValue(result)} for ${formatCall(op)}, so the late response from replica ${nodeInSentence(from)} does not change the result`
@@ -197,7 +218,7 @@ function startRepairIfNeeded(
 ): boolean {
   const { read, w, timeout_us, code } = quorum
   if (best === null || !code.has('get.repair') || (read !== 'blockingRepair' && read !== 'writeBack')) return false
-  const progressText = formatReplyProgress(op.answers.length, op.need, 'response')
+  const progressText = formatResponseProgress(op)
   if (read === 'blockingRepair') {
     const differs = op.answers.some((reply) => !haveSameVersions(reply.copy, best))
     ctx.explain?.({ line: 'get.differ', value: distinctValues(op.answers).join(' ≠ '), outcome: differs })
@@ -211,7 +232,7 @@ function startRepairIfNeeded(
   op.timer = ctx.setTimer({ operation: op.id }, timeout_us, 'foreground')
   const { acks, need } = startBlockingReadRepair(op, best, w, read === 'writeBack', ctx)
   // If W is small, the replicas that responded with the newest version may already form a write quorum.
-  return acks.length < need && code.has('get.acks')
+  return countVotes(acks, op.votes) < need && code.has('get.acks')
 }
 
 /** Completes the get with the newest version, or with all concurrent versions when vector clocks are used. */
@@ -222,7 +243,7 @@ function completeGet(
   { read, scheme, code }: QuorumSettings,
   ctx: QuorumContext,
 ): void {
-  const progressText = formatReplyProgress(Math.min(op.answers.length, op.need), op.need, 'response')
+  const progressText = formatResponseProgress(op)
   finish(client, op, 'ok', best, ctx)
   const hasSiblings = listVersions(best).length > 1
   const reason = hasSiblings
@@ -276,7 +297,7 @@ function afterRepair(
     finish(client, op, 'failed', null, ctx)
     ctx.announce?.({
       line: 'get.acks',
-      says: say`${clientAtSentenceStart(ctx.self)} can no longer store the value ${formatReplicaValue(repair.copy)} on ${formatCount(repair.need, 'replica')}, because too many refused it, so ${formatCall(op)} ${errorInSentence('fails')}`,
+      says: say`${clientAtSentenceStart(ctx.self)} can no longer store the value ${formatReplicaValue(repair.copy)} on ${formatRepairQuorum(op, repair.need)}, because too many refused it, so ${formatCall(op)} ${errorInSentence('fails')}`,
       milestone: quorumMilestones.getFailed(op.key),
     })
     return
@@ -343,7 +364,7 @@ export function handleGetTimeout(
 ): void {
   if (op.repair !== null) return handleRepairTimeout(client, op, ctx)
   const { timeout_us, unreachable } = quorum
-  const progressText = formatReplyProgress(op.answers.length, op.need, 'response')
+  const progressText = formatResponseProgress(op)
   const others = op.replicas.filter((name) => !op.asked.includes(name))
   if (others.length > 0) {
     op.asked = [...op.asked, ...others]
@@ -387,8 +408,8 @@ function handleRepairTimeout(client: QuorumClientState, op: QuorumGetState, ctx:
   finish(client, op, 'unavailable', null, ctx)
   ctx.announce?.({
     line: 'get.unavailable',
-    value: formatReplyProgress(acks.length, need, 'replica'),
-    says: say`${clientAtSentenceStart(ctx.self)} times out before ${formatCount(need, 'replica')} ${need === 1 ? 'confirms' : 'confirm'} the value ${formatReplicaValue(copy)}, so ${formatCall(op)} ${errorInSentence('is unavailable')}`,
+    value: formatQuorumProgress(acks, { need, votes: op.votes }, 'replica'),
+    says: say`${clientAtSentenceStart(ctx.self)} times out before ${formatRepairQuorum(op, need)} ${need === 1 && !op.votes ? 'confirms' : 'confirm'} the value ${formatReplicaValue(copy)}, so ${formatCall(op)} ${errorInSentence('is unavailable')}`,
     milestone: quorumMilestones.getUnavailable(op.key),
   })
 }
@@ -413,9 +434,10 @@ function finish(
   if (clocks.some((clock) => clock !== undefined))
     client.contexts[op.key] = mergeVectorClocks([client.contexts[op.key], ...clocks])
   // Responses that arrived during the repair do not contribute to the result.
-  const answers = op.answers
-    .slice(0, op.need)
-    .map((reply) => ({ from: reply.from, copy: reply.copy && cloneReplicaValue(reply.copy) }))
+  const answers = takeQuorumOfReplies(op.answers, op).map((reply) => ({
+    from: reply.from,
+    copy: reply.copy && cloneReplicaValue(reply.copy),
+  }))
   const result: QuorumGetResult = { status, answers, copy: copy && cloneReplicaValue(copy) }
   ctx.reply(op.id, result)
 }

@@ -20,11 +20,14 @@ import { quorumMilestones } from '../milestones.ts'
 import {
   clientAtSentenceStart,
   describePartialWrite,
-  formatReplyProgress,
+  formatOwnLevel,
+  formatQuorumProgress,
+  formatQuorumSize,
   replicasInSentence,
 } from '../narrationText.ts'
-import type { QuorumSettings } from '../settings.ts'
+import { type QuorumSettings, quorumOfRequest } from '../settings.ts'
 import { cloneReplicaValue, formatVectorClock, type ReplicaValue, type WriteVersion } from '../versions.ts'
+import { countVotes } from '../votes.ts'
 import {
   assignFallbackNodes,
   describeMissingReplies,
@@ -43,8 +46,9 @@ export function startQuorumPut(
   quorum: QuorumSettings,
   ctx: QuorumContext,
 ): void {
-  const { key, value } = command
-  const { w, acks, timeout_us } = quorum
+  const { key, value, level } = command
+  const { votes, timeout_us } = quorum
+  const { size, awaited } = quorumOfRequest('put', level, quorum)
   const replicas = quorum.replicasOf(key)
   const version = nextVersion(client, command, quorum, ctx.self as QuorumNodeName)
   const copy: ReplicaValue = { value, version }
@@ -54,7 +58,9 @@ export function startQuorumPut(
     value,
     version: cloneReplicaValue(copy).version,
     replicas: [...replicas],
-    need: w,
+    need: size,
+    ...(votes && { votes }),
+    ...(level && { level }),
   }
   const id = ctx.begin(request)
   for (const replica of replicas) ctx.send(replica, { kind: 'write', operation: id, key, copy })
@@ -65,7 +71,8 @@ export function startQuorumPut(
     value,
     version: cloneReplicaValue(copy).version,
     replicas: [...replicas],
-    need: acks,
+    need: awaited,
+    ...(votes && { votes: { ...votes } }),
     status: 'pending',
     acks: [],
     refused: [],
@@ -76,12 +83,13 @@ export function startQuorumPut(
   startFallbackTimer(op, quorum, ctx)
   startHintedHandoffTimer(op, quorum, ctx)
   client.operations.push(op)
-  const clock = version.clock === undefined ? '' : ` with vector clock ${formatVectorClock(version.clock)}`
+  const clock =
+    version.clock === undefined ? '' : ` ${level ? 'and' : 'with'} vector clock ${formatVectorClock(version.clock)}`
   ctx.announce?.({
     line: 'put.send',
     value: replicas.length <= 3 ? replicas.join(', ') : `${replicas.length} replicas`,
-    says: say`${clientAtSentenceStart(ctx.self)} calls ${formatCall(command)}${clock}`,
-    sends: say`sends the write to ${replicas.length > 3 ? `all ${replicas.length} replicas` : replicasInSentence(replicas)} and waits for ${formatCount(acks, version.clock === undefined ? 'acknowledgment' : 'ack')}`,
+    says: say`${clientAtSentenceStart(ctx.self)} calls ${formatCall(command)}${formatOwnLevel('W', level)}${clock}`,
+    sends: say`sends the write to ${replicas.length > 3 ? `all ${replicas.length} replicas` : replicasInSentence(replicas)} and waits for ${formatQuorumSize(op, version.clock === undefined ? 'acknowledgment' : 'ack')}`,
     milestone: quorumMilestones.putSent(op.value),
   })
 }
@@ -126,8 +134,8 @@ export function handlePutAck(
   // If the write was duplicated, the replica may have refused the first copy.
   if (op.refused.includes(from)) op.refused = op.refused.filter((name) => name !== from)
   if (op.status !== 'pending') return explainLateAck(op, from, hasNewer, ctx)
-  const done = op.acks.length >= op.need
-  const progressText = formatReplyProgress(op.acks.length, op.need, 'ack')
+  const done = countVotes(op.acks, op.votes) >= op.need
+  const progressText = formatQuorumProgress(op.acks, op, 'ack')
   ctx.explain?.({ line: 'put.wait', value: progressText, outcome: done })
   if (!done) {
     ctx.explain?.({
@@ -139,7 +147,7 @@ export function handlePutAck(
   ctx.announce?.({
     line: 'put.ok',
     says: say`${clientAtSentenceStart(ctx.self)} has ${progressText}, from ${replicasInSentence(op.acks)}. The write quorum is complete, so ${formatCall(op)} ${changedValueInSentence('returns ok')}`,
-    milestone: quorumMilestones.putOk(op.value, op.need),
+    milestone: quorumMilestones.putOk(op.value, op.acks.length),
   })
 }
 
@@ -165,8 +173,11 @@ export function handlePutRefusal(
   }
   const isSloppy = quorum.sloppy
   const candidateCount = op.replicas.length + (isSloppy ? quorum.fallbacksOf(op.key).length : 0)
-  const fails = op.refused.length > candidateCount - op.need
-  ctx.explain?.({ line: 'put.failed', value: `${op.refused.length} > ${candidateCount} − ${op.need}`, outcome: fails })
+  const possible = op.votes === undefined ? candidateCount : countVotes(op.replicas, op.votes)
+  const refused = countVotes(op.refused, op.votes)
+  const fails = refused > possible - op.need
+  const comparison = op.votes ? `${possible - refused} < ${op.need}` : `${refused} > ${possible} − ${op.need}`
+  ctx.explain?.({ line: 'put.failed', value: comparison, outcome: fails })
   if (isSloppy && !fails) {
     const home = op.standIns.find((item) => item.node === from)?.home ?? from
     const fallbacks = assignFallbackNodes(op, [home], quorum)
@@ -180,14 +191,14 @@ export function handlePutRefusal(
   if (!fails) {
     ctx.explain?.({
       line: 'put.wait',
-      value: formatReplyProgress(op.acks.length, op.need, 'ack'),
+      value: formatQuorumProgress(op.acks, op, 'ack'),
       says: say`${clientAtSentenceStart(ctx.self)} learns that ${nodeInSentence(from)} refused the write. It keeps waiting, because ${formatCount(candidateCount - op.refused.length, isSloppy ? 'other node' : 'other replica')} can still form a write quorum`,
     })
     return
   }
   finish(client, op, 'failed', ctx)
   ctx.announce?.({
-    says: say`${clientAtSentenceStart(ctx.self)} can no longer get ${formatCount(op.need, 'acknowledgment')}, so ${formatCall(op)} ${errorInSentence('fails')}${describePartialWrite(storedAt(op))}`,
+    says: say`${clientAtSentenceStart(ctx.self)} can no longer get ${formatQuorumSize(op, 'acknowledgment')}, so ${formatCall(op)} ${errorInSentence('fails')}${describePartialWrite(storedAt(op))}`,
     milestone: quorumMilestones.putFailed(op.value),
   })
 }
@@ -237,14 +248,16 @@ export function handlePutTimeout(
   { unreachable }: QuorumSettings,
   ctx: QuorumContext,
 ): void {
-  const progressText = formatReplyProgress(op.acks.length, op.need, 'ack')
+  const progressText = formatQuorumProgress(op.acks, op, 'ack')
   if (unreachable === 'answerLocal' && op.acks.length > 0) {
     finish(client, op, 'ok', ctx)
     ctx.announce?.({
       line: 'put.local',
       value: progressText,
       says: say`${clientAtSentenceStart(ctx.self)} reaches only ${replicasInSentence(op.acks)}. To stay available, ${formatCall(op)} ${changedValueInSentence('returns ok')} with only ${progressText}`,
-      milestone: quorumMilestones.putOkBelowQuorum(op.value, op.acks.length, op.need),
+      milestone: op.votes
+        ? quorumMilestones.putOk(op.value, op.acks.length)
+        : quorumMilestones.putOkBelowQuorum(op.value, op.acks.length, op.need),
     })
     return
   }

@@ -7,7 +7,7 @@ import {
   type QuorumNodeName,
   type ReadRepairState,
 } from '../messages.ts'
-import { clientAtSentenceStart, formatReplyProgress, replicasInSentence } from '../narrationText.ts'
+import { clientAtSentenceStart, formatQuorumProgress, replicasInSentence } from '../narrationText.ts'
 import {
   cloneReplicaValue,
   hasNewerVersion,
@@ -15,6 +15,7 @@ import {
   mergeNewestVersions,
   type ReplicaValue,
 } from '../versions.ts'
+import { countVotes } from '../votes.ts'
 
 const formatCall = ({ key }: Pick<QuorumGetState, 'key'>) => messageInSentence(`get(${key})`)
 
@@ -64,8 +65,8 @@ export function startBlockingReadRepair(
   op.repair = { copy: cloneReplicaValue(copy), to, acks, refused: [], need }
   sendRepair(op, copy, to, ctx)
   const waits =
-    acks.length < need
-      ? ` and waits until ${formatCount(need, 'replica')} ${need === 1 ? 'has' : 'have'} the value`
+    countVotes(acks, op.votes) < need
+      ? ` and waits until ${formatRepairQuorum(op, need)} ${need === 1 && !op.votes ? 'has' : 'have'} the value`
       : ''
   ctx.explain?.({
     line: 'get.repair',
@@ -85,6 +86,10 @@ function sendRepair(
 ) {
   for (const name of to) ctx.send(name, { kind: 'repair', operation: id, key, copy: cloneReplicaValue(copy) })
 }
+
+/** Names the replicas that a repair must reach: "2 replicas", or "replicas with 4 votes". */
+export const formatRepairQuorum = ({ votes }: QuorumGetState, need: number): string =>
+  votes === undefined ? formatCount(need, 'replica') : `replicas with ${formatCount(need, 'vote')}`
 
 /** Describes the value on the replicas that acked a repair, as far as the client knows. */
 export const formatReadRepairValue = ({ copy, isSuperseded }: ReadRepairState) =>
@@ -125,12 +130,12 @@ export function recordReadRepairAck(
     })
     return 'waits'
   }
-  const isDone = repair.acks.length >= repair.need
-  const have = formatReplyProgress(repair.acks.length, repair.need, 'replica')
+  const isDone = countVotes(repair.acks, op.votes) >= repair.need
+  const have = formatQuorumProgress(repair.acks, { need: repair.need, votes: op.votes }, 'replica')
   ctx.explain?.({ line: 'get.acks', value: have, outcome: isDone })
   if (isDone) return 'done'
   ctx.explain?.({
-    says: say`${clientAtSentenceStart(ctx.self)} learns that replica ${nodeInSentence(from)} has ${formatReadRepairValue(repair)}. Only ${changedValueInSentence(have)} ${repair.acks.length === 1 ? 'has' : 'have'} confirmed it, so ${formatCall(op)} keeps waiting`,
+    says: say`${clientAtSentenceStart(ctx.self)} learns that replica ${nodeInSentence(from)} has ${formatReadRepairValue(repair)}. Only ${op.votes ? 'replicas with ' : ''}${changedValueInSentence(have)} ${repair.acks.length === 1 && !op.votes ? 'has' : 'have'} confirmed it, so ${formatCall(op)} keeps waiting`,
   })
   return 'waits'
 }
@@ -149,11 +154,11 @@ export function recordReadRepairRefusal(
     return 'waits'
   }
   if (!repair.refused.includes(from)) repair.refused.push(from)
-  const hasFailed = repair.refused.length > op.replicas.length - repair.need
+  const hasFailed = countVotes(repair.refused, op.votes) > countVotes(op.replicas, op.votes) - repair.need
   if (hasFailed) return 'failed'
   ctx.explain?.({
     line: 'get.acks',
-    value: formatReplyProgress(repair.acks.length, repair.need, 'replica'),
+    value: formatQuorumProgress(repair.acks, { need: repair.need, votes: op.votes }, 'replica'),
     says: say`${clientAtSentenceStart(ctx.self)} learns that replica ${nodeInSentence(from)} refused the value ${formatReplicaValue(repair.copy)}. It keeps waiting for the other replicas`,
   })
   return 'waits'

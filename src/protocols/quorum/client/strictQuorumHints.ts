@@ -1,7 +1,7 @@
 import { messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { QuorumContext, QuorumNodeName, QuorumPutState } from '../messages.ts'
 import { quorumMilestones } from '../milestones.ts'
-import { clientAtSentenceStart, formatReplyProgress } from '../narrationText.ts'
+import { clientAtSentenceStart, formatQuorumProgress } from '../narrationText.ts'
 import type { QuorumSettings } from '../settings.ts'
 import { cloneReplicaValue } from '../versions.ts'
 import { describeMissingReplies } from './fallbackNodes.ts'
@@ -59,7 +59,7 @@ export function narrateStoredHandoffHint(
 ): void {
   ctx.explain?.({
     line: 'put.hint',
-    value: formatReplyProgress(op.acks.length, op.need, 'ack'),
+    value: formatQuorumProgress(op.acks, op, 'ack'),
     says: say`${clientAtSentenceStart(ctx.self)} learns that replica ${nodeInSentence(from)} stores a hint for ${nodeInSentence(home)}. The quorum is not sloppy, so a hint does not count toward W`,
   })
 }

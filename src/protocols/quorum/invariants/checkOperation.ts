@@ -107,13 +107,19 @@ export function singleValueOfReadResult(
 
 /**
  * Returns the puts that no other put supersedes. There are several only if vector clocks show them to be concurrent.
+ *
+ * @param canReplace A further condition that a newer put must meet to supersede an older put.
  */
-export function findPutsNotSuperseded(puts: readonly UserOperation[]): UserOperation[] {
+export function findPutsNotSuperseded(
+  puts: readonly UserOperation[],
+  canReplace: (newer: UserOperation, older: UserOperation) => boolean = () => true,
+): UserOperation[] {
+  const supersedes = (a: UserOperation, b: UserOperation) =>
+    versionSupersedes(versionWrittenByPut(a), versionWrittenByPut(b)) && canReplace(a, b)
   const latest: UserOperation[] = []
   for (const put of puts) {
-    const version = versionWrittenByPut(put)
-    if (latest.some((other) => versionSupersedes(versionWrittenByPut(other), version))) continue
-    const left = latest.filter((other) => !versionSupersedes(version, versionWrittenByPut(other)))
+    if (latest.some((other) => supersedes(other, put))) continue
+    const left = latest.filter((other) => !supersedes(put, other))
     latest.splice(0, latest.length, ...left, put)
   }
   return latest

@@ -11,6 +11,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { findOperationById, type UserOperation, type World } from '../../../engine/kernel/world.ts'
 import type { QuorumNodeName, QuorumNodeState, QuorumRequest } from '../messages.ts'
 import { hasVersionOrNewer, haveSameVersions, mergeNewestVersions, type ReplicaValue } from '../versions.ts'
+import { countVotes } from '../votes.ts'
 import {
   didOperationSucceed,
   findPutsNotSuperseded,
@@ -23,7 +24,7 @@ import { type ClientsViolatingLinearizability, findClientsViolatingLinearizabili
 /** The current state of one key: its latest successful puts and the value on each of its replicas. */
 interface KeyState {
   readonly key: string
-  /** The puts that returned ok and that no other put supersedes. */
+  /** The puts that returned ok and must be checked. See `findPutsToKeepOnQuorum`. */
   readonly latest: readonly UserOperation[]
   readonly copies: readonly {
     readonly name: QuorumNodeName
@@ -68,7 +69,7 @@ function summarizeOperations(world: World<QuorumNodeState>): OperationSummary {
   const keys = [...placed].map(([key, replicas]) => ({
     key,
     replicas,
-    latest: findPutsNotSuperseded(puts.get(key) ?? []),
+    latest: findPutsToKeepOnQuorum(puts.get(key) ?? []),
   }))
   return {
     keys,
@@ -136,14 +137,21 @@ function createSummaryCache(world: World<QuorumNodeState>): () => OperationSumma
 }
 
 /**
- * Whether W replicas store each of the latest successful puts, or a newer version. Older puts need no check: a replica
- * with the latest put has a version that is newer than theirs.
+ * Returns the successful puts that `EveryPutOnWReplicas` must check. An older put needs no check if a newer put has at
+ * least the same W, because every replica with the newer put counts for the older put too.
  */
+export function findPutsToKeepOnQuorum(puts: readonly UserOperation[]): UserOperation[] {
+  const sizeOf = ({ description }: UserOperation) => (description as QuorumRequest).need
+  return findPutsNotSuperseded(puts, (newer, older) => sizeOf(newer) >= sizeOf(older))
+}
+
+/** Whether each put, or a newer version, is stored on replicas that together have the put's W votes. */
 export function areLatestPutsOnWriteQuorum({ latest, copies }: Omit<KeyState, 'key'>): boolean {
   return latest.every((put) => {
-    const { need } = put.description as QuorumRequest
+    const { need, votes } = put.description as QuorumRequest
     const version = versionWrittenByPut(put)
-    return copies.filter(({ copy }) => hasVersionOrNewer(copy, version)).length >= need
+    const holders = copies.filter(({ copy }) => hasVersionOrNewer(copy, version)).map(({ name }) => name)
+    return countVotes(holders, votes) >= need
   })
 }
 

@@ -11,6 +11,7 @@ import { QUORUM_LIMITS, type QuorumConfig } from '../config.ts'
 import type { QuorumNodeName } from '../messages.ts'
 import { createReplicaPlacement } from '../placement.ts'
 import { getClientOfAction } from '../population.ts'
+import { validateRequestLevel } from './validateVotes.ts'
 
 const KNOWN_NODE = 'the name of a replica, or of a client that appears in another action'
 
@@ -38,6 +39,7 @@ export function validateQuorumActions(
       ...validateNames(action, i, replicas, clients),
       ...(replicasOf === undefined ? [] : validateReadTargets(action, i, replicasOf)),
       ...(isConfigValid ? validateScheme(action, i, config) : []),
+      ...(isConfigValid ? validateRequestLevel(action, ['actions', i], config) : []),
     ]
     const isPlanned = action.at_step === undefined && found.length === 0
     errors.push(...found, ...(isPlanned ? validateCrashOrder(action, i, down) : []))

@@ -1,0 +1,29 @@
+import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import {
+  QUORUM_LEVEL_NAMES,
+  type QuorumLevel,
+  resolveQuorumLevel,
+  totalVotesOf,
+} from '../../../protocols/quorum/votes.ts'
+import { type ActionFormField, choiceField } from '../../../ui/controls/actionFields.ts'
+
+const DEFAULT_LEVEL = 'default'
+
+/** Returns the form field for the W or R of a single request. The leader scheme has no such field. */
+export function quorumLevelFields(name: 'w' | 'r', config: QuorumConfig): ActionFormField[] {
+  if (config.scheme === 'leader') return []
+  const total = totalVotesOf(config)
+  return [
+    choiceField(name, name === 'w' ? 'Write quorum' : 'Read quorum', [
+      { value: DEFAULT_LEVEL, text: `Default (${config[name]})` },
+      ...QUORUM_LEVEL_NAMES.map((value) => ({ value, text: `${value} (${resolveQuorumLevel(value, total)})` })),
+      ...Array.from({ length: total }, (_, i) => String(i + 1)),
+    ]),
+  ]
+}
+
+/** Converts the chosen option to the field of a put or get. The default adds no field. */
+export function parseQuorumLevelField(name: 'w' | 'r', option = DEFAULT_LEVEL): Record<string, QuorumLevel> {
+  if (option === DEFAULT_LEVEL) return {}
+  return { [name]: QUORUM_LEVEL_NAMES.find((level) => level === option) ?? Number(option) }
+}
