@@ -28,6 +28,18 @@ export const PROBLEM_TYPES: readonly ProblemType[] = [
     load: async () => (await import('./chord/joinProblem.ts')).generateJoinProblem,
   },
   // Quorums
+  {
+    id: 'quorum-overlap',
+    topic: 'Quorums',
+    title: 'Quorum overlap',
+    load: async () => (await import('./quorum/overlapProblem.ts')).generateQuorumOverlapProblem,
+  },
+  {
+    id: 'quorum-stale-read',
+    topic: 'Quorums',
+    title: 'Stale read',
+    load: async () => (await import('./quorum/staleReadProblem.ts')).generateQuorumStaleReadProblem,
+  },
   // Mesos
   // MapReduce and HDFS
   {

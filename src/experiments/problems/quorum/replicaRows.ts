@@ -1,0 +1,59 @@
+import type { FigureShape, FigureTone, ProblemFigure } from '../figure.ts'
+
+/** A titled row with one cell for each replica. An undefined cell is a replica that takes no part. */
+export interface ReplicaFigureRow {
+  readonly title: string
+  readonly titleTone?: FigureTone
+  readonly cells: readonly ({ readonly text: string; readonly tone: FigureTone } | undefined)[]
+}
+
+const WIDTH = 480
+const HEADER_HEIGHT = 34
+const ROW_HEIGHT = 68
+const RADIUS = 16
+const FONT_SIZE = 16
+
+/** Draws a column for each replica and a row for each request. */
+export function drawReplicaRows(
+  nodes: readonly string[],
+  description: string,
+  rows: readonly ReplicaFigureRow[],
+): ProblemFigure {
+  const xOf = (column: number) => ((column + 0.5) * WIDTH) / nodes.length
+  const names = nodes.map(
+    (text, i): FigureShape => ({
+      kind: 'text',
+      x: xOf(i),
+      y: 16,
+      text,
+      size: FONT_SIZE,
+      anchor: 'middle',
+      isBold: true,
+    }),
+  )
+  const body = rows.flatMap(({ title, titleTone = 'ink', cells }, row): FigureShape[] => {
+    const top = HEADER_HEIGHT + row * ROW_HEIGHT
+    const y = top + 44
+    return [
+      { kind: 'path', d: `M0 ${top}H${WIDTH}`, stroke: 'track', strokeWidth: 1 },
+      { kind: 'text', x: 2, y: top + 14, text: title, size: FONT_SIZE, tone: titleTone, anchor: 'start' },
+      ...cells.flatMap((cell, i): FigureShape[] =>
+        cell === undefined
+          ? [{ kind: 'circle', x: xOf(i), y, radius: 4, fill: 'track' }]
+          : [
+              {
+                kind: 'circle',
+                x: xOf(i),
+                y,
+                radius: RADIUS,
+                stroke: cell.tone,
+                fill: 'paper',
+                strokeWidth: cell.tone === 'ink' ? 1.5 : 3,
+              },
+              { kind: 'text', x: xOf(i), y, text: cell.text, size: FONT_SIZE, anchor: 'middle', isBold: true },
+            ],
+      ),
+    ]
+  })
+  return { width: WIDTH, height: HEADER_HEIGHT + rows.length * ROW_HEIGHT, description, shapes: [...names, ...body] }
+}

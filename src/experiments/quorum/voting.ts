@@ -1,0 +1,68 @@
+/**
+ * `readWrite` requires R + W > N, so that every read overlaps every write. `both` also requires W > N/2, so that any
+ * two writes overlap (Gifford 1979). With weighted voting, N is the total number of votes.
+ */
+export type QuorumPairRule = 'readWrite' | 'both'
+
+export const sumOfVotes = (votes: readonly number[]): number => votes.reduce((sum, count) => sum + count, 0)
+
+/** Returns the first condition that a pair of quorum sizes violates, or undefined if the pair is legal. */
+export function findViolatedQuorumCondition(
+  total: number,
+  w: number,
+  r: number,
+  rule: QuorumPairRule,
+): 'readWrite' | 'writeWrite' | undefined {
+  if (r + w <= total) return 'readWrite'
+  return rule === 'both' && 2 * w <= total ? 'writeWrite' : undefined
+}
+
+/** Returns the legal values of R for each W from 1 to `total`. */
+export function listLegalQuorumPairs(total: number, rule: QuorumPairRule): { w: number; reads: number[] }[] {
+  const sizes = Array.from({ length: total }, (_, i) => i + 1)
+  return sizes.map((w) => ({ w, reads: sizes.filter((r) => !findViolatedQuorumCondition(total, w, r, rule)) }))
+}
+
+/**
+ * Returns a list whose k-th entry is the probability that the live replicas have exactly k votes, if each replica is
+ * down with probability `p`, independently of the others.
+ */
+export function distributionOfLiveVotes(votes: readonly number[], p: number): number[] {
+  return votes.reduce(
+    (before, count) =>
+      Array.from(
+        { length: before.length + count },
+        (_, k) => (before[k] ?? 0) * p + (before[k - count] ?? 0) * (1 - p),
+      ),
+    [1],
+  )
+}
+
+/** Returns the probability that the live replicas have fewer than `need` votes. */
+export function probabilityOfNoQuorum(votes: readonly number[], need: number, p: number): number {
+  return Math.min(1, sumOfVotes(distributionOfLiveVotes(votes, p).slice(0, need)))
+}
+
+/** Returns the replicas' indices in the most harmful order of failure: the replica with the most votes comes first. */
+export function worstFailureOrder(votes: readonly number[]): number[] {
+  return votes.map((_, i) => i).sort((a, b) => (votes[b] as number) - (votes[a] as number) || b - a)
+}
+
+/** Returns the largest number of replicas that can be down, whichever they are, while `need` votes remain. */
+export function countToleratedVoterFailures(votes: readonly number[], need: number): number {
+  let left = sumOfVotes(votes)
+  return worstFailureOrder(votes).findIndex((i) => {
+    left -= votes[i] as number
+    return left < need
+  })
+}
+
+/** Returns the indices of a quorum that has as few votes as possible, and so leaves the most votes to other quorums. */
+export function findLightestQuorum(votes: readonly number[], need: number): number[] {
+  const setsByVotes = new Map<number, number[]>([[0, []]])
+  votes.forEach((count, i) => {
+    for (const [sum, set] of [...setsByVotes])
+      if (!setsByVotes.has(sum + count)) setsByVotes.set(sum + count, [...set, i])
+  })
+  return setsByVotes.get(Math.min(...[...setsByVotes.keys()].filter((sum) => sum >= need))) ?? []
+}
