@@ -168,6 +168,12 @@ export const quorumContents = (experiments: (hint: string) => LabPageEntry): Lab
   ],
   pages: [
     {
+      id: 'exercise',
+      title: 'Enter your own exercise',
+      hint: 'Legal R and W, weighted votes, availability and requests',
+      load: async () => (await import('./pages/exercise/QuorumExercisePage.tsx')).QuorumExercisePage,
+    },
+    {
       id: 'explore',
       title: 'Explore N, W and R',
       hint: 'Calculate overlap, staleness and availability',

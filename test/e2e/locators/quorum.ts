@@ -57,6 +57,22 @@ export async function showStaleness(scope: Scope) {
   await quorum.oddsTab(scope).click()
 }
 
+export const quorumExercise = {
+  menuItem: menuItem(/^Enter your own exercise/),
+  replicas: byRole('textbox', 'Replicas (N)'),
+  votes: byRole('textbox', /^Votes/),
+  readQuorum: byRole('textbox', 'Read quorum (R)'),
+  requests: byRole('textbox', /^Requests/),
+  firstRuleOnly: button('R + W > N'),
+  availabilityQuestion: button('Availability'),
+  requestsQuestion: button('Requests'),
+  stepThrough: button('Step through it'),
+  legalCells: byRole('gridcell', /: legal$/),
+  answer: (scope: Scope) => scope.getByTestId('exercise-answer'),
+  writeLevel: byRole('combobox', 'Write quorum'),
+  writeVotesSlider: byRole('slider', 'W, votes to write'),
+}
+
 export const sliderScreen = {
   slider: (scope: Scope, letter: 'N' | 'W' | 'R') => byRole('slider', new RegExp(`^${letter}, replicas `))(scope),
   figure: (scope: Scope) => scope.locator('[data-worst-case]'),

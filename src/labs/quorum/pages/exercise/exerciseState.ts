@@ -1,0 +1,94 @@
+import {
+  invalidInput,
+  type ParsedInput,
+  parsePastedInteger,
+  parsePastedIntegers,
+  quoteEntry,
+  urlFieldFromParser,
+} from '../../../../engine/text/pastedList.ts'
+import { createUrlCodecFromFields, urlChoiceField } from '../../../../engine/text/urlCodec.ts'
+import { numberedReplicaNames, type SingleKeyQuorumSystem } from '../../../../experiments/quorum/requestRun.ts'
+import { type QuorumPairRule, sumOfVotes } from '../../../../experiments/quorum/voting.ts'
+import { resolveQuorumLevel } from '../../../../protocols/quorum/votes.ts'
+import { MAX_QUORUM_REQUEST_CHARACTERS } from './requestList.ts'
+
+export const QUORUM_EXERCISE_LIMITS = { replicas: 25, totalVotes: 100 } as const
+
+export interface QuorumExerciseState {
+  readonly question: 'pairs' | 'availability' | 'requests'
+  readonly n: number
+  /** The votes of the first replicas. Any further replica has one vote. */
+  readonly votes: readonly number[]
+  readonly rule: QuorumPairRule
+  /** W and R are 0 until the user chooses them, which means a majority. */
+  readonly w: number
+  readonly r: number
+  /** The probability that a replica is down. */
+  readonly p: number
+  readonly requests: string
+}
+
+/** The quorum system that an exercise describes. */
+export interface QuorumExerciseSystem extends SingleKeyQuorumSystem {
+  /** The votes of each replica, in the order of `nodes`. */
+  readonly voteCounts: readonly number[]
+  readonly totalVotes: number
+}
+
+/** W and R are limited here and not in the state, so that they survive while the user types a new N. */
+export function quorumSystemOfExercise(state: QuorumExerciseState): QuorumExerciseSystem {
+  const nodes = numberedReplicaNames(state.n)
+  const given = nodes.map((_, i) => state.votes[i] ?? 1)
+  // Lowering N can leave only replicas without votes.
+  const voteCounts = sumOfVotes(given) === 0 ? nodes.map(() => 1) : given
+  const totalVotes = sumOfVotes(voteCounts)
+  const limit = (size: number) => Math.min(totalVotes, resolveQuorumLevel(size || 'QUORUM', totalVotes))
+  const isWeighted = voteCounts.some((count) => count !== 1)
+  const votes = isWeighted ? Object.fromEntries(nodes.map((name, i) => [name, voteCounts[i] as number])) : undefined
+  return { nodes, votes, voteCounts, totalVotes, w: limit(state.w), r: limit(state.r) }
+}
+
+export function parseVoteList(text: string): ParsedInput<number[]> {
+  const { replicas, totalVotes } = QUORUM_EXERCISE_LIMITS
+  const parsed = parsePastedIntegers(text, { min: 0, max: totalVotes, maxCount: replicas })
+  if (!parsed.ok || parsed.value.length === 0) return parsed
+  const total = sumOfVotes(parsed.value)
+  return total >= 1 && total <= totalVotes
+    ? parsed
+    : invalidInput(`The total must be from 1 to ${totalVotes} votes, not ${total}.`)
+}
+
+/** Parses "0.02" or "2%". */
+export function parseFailureProbability(text: string): ParsedInput<number> {
+  const [, digits, percent] = /^\s*(\d*[.,]?\d+(?:e-\d+)?)\s*(%?)\s*$/i.exec(text.slice(0, 40)) ?? []
+  const value = Number((Number(digits?.replace(',', '.')) / (percent ? 100 : 1)).toPrecision(12))
+  return value <= 1
+    ? { ok: true, value }
+    : invalidInput(`${quoteEntry(text)} is not a probability, such as 0.02 or 2%.`)
+}
+
+const sizeField = () => {
+  const { replicas, totalVotes } = QUORUM_EXERCISE_LIMITS
+  const field = urlFieldFromParser(0, (text) => parsePastedInteger(text, { min: 1, max: totalVotes + replicas }))
+  return { ...field, format: (size: number) => (size === 0 ? undefined : String(size)) }
+}
+
+const DEFAULT_REQUESTS = 'crash N3\nput v1 ALL\nput v2 QUORUM\nrecover N3\nget ONE from N3\nget QUORUM'
+
+export const quorumExerciseUrlCodec = createUrlCodecFromFields<QuorumExerciseState>({
+  question: urlChoiceField(['pairs', 'availability', 'requests'], 'pairs'),
+  n: urlFieldFromParser(5, (text) => parsePastedInteger(text, { min: 1, max: QUORUM_EXERCISE_LIMITS.replicas })),
+  votes: {
+    ...urlFieldFromParser<readonly number[]>([], parseVoteList),
+    format: (votes) => votes.join(' ') || undefined,
+  },
+  rule: urlChoiceField(['readWrite', 'both'], 'both'),
+  w: sizeField(),
+  r: sizeField(),
+  p: urlFieldFromParser(0.02, parseFailureProbability),
+  requests: {
+    default: DEFAULT_REQUESTS,
+    parse: (text) => (text.length <= MAX_QUORUM_REQUEST_CHARACTERS ? text : undefined),
+    format: (text) => (text === DEFAULT_REQUESTS ? undefined : text),
+  },
+})

@@ -1,0 +1,101 @@
+import type { CSSProperties } from 'react'
+import { formatCount } from '../../../../engine/text/plural.ts'
+import {
+  findViolatedQuorumCondition,
+  listLegalQuorumPairs,
+  type QuorumPairRule,
+} from '../../../../experiments/quorum/voting.ts'
+import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
+import { type QuorumSizesCell, QuorumSizesGrid } from '../../panes/QuorumSizesGrid.tsx'
+import type { QuorumExerciseAnswer } from './answer.ts'
+import { runWorstCaseOfQuorumPair } from './exerciseRuns.ts'
+import type { QuorumExerciseSystem } from './exerciseState.ts'
+import styles from './QuorumExercisePage.module.css'
+
+/** A larger grid shows only this many rows and columns around the selected pair. */
+const MAX_GRID_SIZE = 16
+
+/** Shows all legal pairs of R and W as a grid and as a table. */
+export function answerLegalQuorumPairs(
+  system: QuorumExerciseSystem,
+  rule: QuorumPairRule,
+  onChoose: (sizes: { w: number; r: number }) => void,
+): QuorumExerciseAnswer {
+  const { totalVotes: total, votes, w, r } = system
+  const letter = votes ? 'V' : 'N'
+  const rows = listLegalQuorumPairs(total, rule).filter(({ reads }) => reads.length > 0)
+  const count = rows.reduce((sum, { reads }) => sum + reads.length, 0)
+  const describePair = (w: number, r: number): string => {
+    const violated = findViolatedQuorumCondition(total, w, r, rule)
+    if (violated === undefined) return 'legal'
+    return `not legal, because ${violated === 'readWrite' ? `R + W ≤ ${letter}` : `W ≤ ${letter}/2`}`
+  }
+  const cellOf = (w: number, r: number): QuorumSizesCell => {
+    const isLegal = findViolatedQuorumCondition(total, w, r, rule) === undefined
+    return { text: isLegal ? '✓' : '✕', label: describePair(w, r), risk: isLegal ? 0 : 0.15 }
+  }
+  const subject = votes ? `a total of V = ${formatCount(total, 'vote')}` : `N = ${formatCount(total, 'replica')}`
+  const condition = rule === 'both' ? `both R + W > ${letter} and W > ${letter}/2` : `R + W > ${letter}`
+  return {
+    question: 'Legal pairs',
+    headline: `With ${subject}, *${formatCount(count, 'pair')}* (R, W) ${count === 1 ? 'satisfies' : 'satisfy'} ${condition}.`,
+    note: `The selected pair, R = ${r} and W = ${w}, is ${describePair(w, r)}. Select a cell to step through the worst case of another pair.`,
+    scenario: () => runWorstCaseOfQuorumPair(system, rule).scenario,
+    figure: (
+      <div className={styles.grid} style={{ '--max-row-height': '40px' } as CSSProperties}>
+        <QuorumSizesGrid
+          name="Legal pairs"
+          sizes={{ n: total, w, r }}
+          maxSize={MAX_GRID_SIZE}
+          cellOf={cellOf}
+          onChoose={onChoose}
+        />
+        {total > MAX_GRID_SIZE && <p>The grid shows only the pairs near the selected pair.</p>}
+      </div>
+    ),
+    children: (
+      <ExerciseSection
+        title="All legal pairs"
+        explanation={
+          <>
+            <b>R + W &gt; {letter}</b> makes every read quorum overlap every write quorum, so a read finds the latest
+            write.{' '}
+            {rule === 'both' && (
+              <>
+                <b>W &gt; {letter}/2</b> makes any two write quorums overlap, so two writes cannot succeed on separate
+                replicas.
+              </>
+            )}
+          </>
+        }
+      >
+        <table>
+          <thead>
+            <tr>
+              <th scope="col">W</th>
+              <th scope="col">Legal values of R</th>
+              <th scope="col">Pairs</th>
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map(({ w, reads }) => (
+              <tr key={w}>
+                <th scope="row">{w}</th>
+                <td>{reads.length > 8 ? `${reads[0]} to ${reads.at(-1)}` : reads.join(', ')}</td>
+                <td>{reads.length}</td>
+              </tr>
+            ))}
+            <tr>
+              <th scope="row" colSpan={2}>
+                Total
+              </th>
+              <td>
+                <b>{count}</b>
+              </td>
+            </tr>
+          </tbody>
+        </table>
+      </ExerciseSection>
+    ),
+  }
+}

@@ -1,0 +1,100 @@
+import { invalidInput, type ParsedInput, quoteEntry, splitPastedList } from '../../../../engine/text/pastedList.ts'
+import type { QuorumListEntry } from '../../../../experiments/quorum/requestRun.ts'
+import { QUORUM_LEVEL_NAMES, type QuorumLevel } from '../../../../protocols/quorum/votes.ts'
+
+export const MAX_QUORUM_REQUEST_LINES = 20
+export const MAX_QUORUM_REQUEST_CHARACTERS = 2000
+
+interface ListLimits {
+  readonly nodes: readonly string[]
+  readonly totalVotes: number
+}
+
+const VERBS = new Map<string, QuorumListEntry['do']>([
+  ['put', 'put'],
+  ['write', 'put'],
+  ['get', 'get'],
+  ['read', 'get'],
+  ['crash', 'crash'],
+  ['recover', 'recover'],
+])
+
+/** Parses lines such as "crash N3", "put 1 ALL" and "get R=2 from N1, N2". A semicolon also ends a line. */
+export function parseQuorumRequestList(text: string, limits: ListLimits): ParsedInput<QuorumListEntry[]> {
+  if (text.length > MAX_QUORUM_REQUEST_CHARACTERS)
+    return invalidInput(`Enter at most ${MAX_QUORUM_REQUEST_CHARACTERS} characters.`)
+  const entries: QuorumListEntry[] = []
+  const down = new Set<string>()
+  for (const [i, line] of text.split(/[\n;]/).entries()) {
+    const words = splitPastedList(line.replace(/^\s*\d+[.)]\s/, '').replace(/\s*=\s*/g, '='))
+    if (words.length === 0) continue
+    const entry = parseEntry(words, limits, down)
+    if (!entry.ok) return invalidInput(`Line ${i + 1}: ${entry.error}`)
+    entries.push(entry.value)
+  }
+  if (entries.length > MAX_QUORUM_REQUEST_LINES) return invalidInput(`Enter at most ${MAX_QUORUM_REQUEST_LINES} lines.`)
+  return entries.some((entry) => entry.do === 'put' || entry.do === 'get')
+    ? { ok: true, value: entries }
+    : invalidInput('Enter at least one put or get.')
+}
+
+/** @param down The replicas that have crashed in earlier lines. This function updates the set. */
+function parseEntry(
+  [first = '', ...words]: string[],
+  limits: ListLimits,
+  down: Set<string>,
+): ParsedInput<QuorumListEntry> {
+  const verb = VERBS.get(first.toLowerCase())
+  if (verb === undefined) return invalidInput(`${quoteEntry(first)} is not put, get, crash or recover.`)
+  if (verb === 'put') return parsePut(words, limits)
+  if (verb === 'get') return parseGet(words, limits)
+  const nodes = parseReplicas(words, limits)
+  if (!nodes.ok) return nodes
+  for (const node of nodes.value) {
+    if (down.has(node) === (verb === 'crash'))
+      return invalidInput(`${node} is already ${down.has(node) ? 'down' : 'up'}.`)
+    if (!down.delete(node)) down.add(node)
+  }
+  return { ok: true, value: { do: verb, nodes: nodes.value } }
+}
+
+function parsePut([value = '', ...words]: string[], limits: ListLimits): ParsedInput<QuorumListEntry> {
+  // In "put ALL", the user has probably forgotten the value.
+  if (!/^[\p{L}\d_.-]{1,12}$/u.test(value) || findLevelName(value) !== undefined)
+    return invalidInput('a put needs a value of up to 12 letters or digits, as in “put v1 QUORUM”.')
+  const level = parseLevel(words, 'W', limits)
+  return level.ok ? { ok: true, value: { do: 'put', value, level: level.value } } : level
+}
+
+function parseGet(words: string[], limits: ListLimits): ParsedInput<QuorumListEntry> {
+  const split = words.findIndex((word) => word.toLowerCase() === 'from')
+  const level = parseLevel(split < 0 ? words : words.slice(0, split), 'R', limits)
+  if (!level.ok) return level
+  if (split < 0) return { ok: true, value: { do: 'get', level: level.value } }
+  const from = parseReplicas(words.slice(split + 1), limits)
+  return from.ok ? { ok: true, value: { do: 'get', level: level.value, from: from.value } } : from
+}
+
+const findLevelName = (word: string) => QUORUM_LEVEL_NAMES.find((name) => name === word.toUpperCase())
+
+function parseLevel(
+  words: string[],
+  letter: 'W' | 'R',
+  { totalVotes }: ListLimits,
+): ParsedInput<QuorumLevel | undefined> {
+  if (words.length === 0) return { ok: true, value: undefined }
+  const text = words.join(' ').replace(new RegExp(`^(?:(?:at|with) )?(?:${letter}=)?`, 'i'), '')
+  const size = /^\d+$/.test(text) ? Number(text) : 0
+  const value = findLevelName(text) ?? (size >= 1 && size <= totalVotes ? size : undefined)
+  return value === undefined
+    ? invalidInput(`${quoteEntry(words.join(' '))} is not ONE, QUORUM, ALL or a number from 1 to ${totalVotes}.`)
+    : { ok: true, value }
+}
+
+function parseReplicas(words: string[], { nodes }: ListLimits): ParsedInput<string[]> {
+  const names = words.map((word) => `N${word.replace(/^n/i, '')}`)
+  const unknown = words.find((_, i) => !nodes.includes(names[i] as string))
+  const range = `from N1 to N${nodes.length}`
+  if (unknown !== undefined) return invalidInput(`${quoteEntry(unknown)} is not a replica ${range}.`)
+  return names.length === 0 ? invalidInput(`name a replica ${range}.`) : { ok: true, value: [...new Set(names)] }
+}

@@ -1,0 +1,95 @@
+import { formatCount } from '../../../../engine/text/plural.ts'
+import { type QuorumRequestOutcome, runQuorumRequests } from '../../../../experiments/quorum/requestRun.ts'
+import { formatQuorumSize } from '../../../../protocols/quorum/narrationText.ts'
+import { countVotes } from '../../../../protocols/quorum/votes.ts'
+import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
+import type { QuorumExerciseAnswer } from './answer.ts'
+import type { QuorumExerciseSystem } from './exerciseState.ts'
+import styles from './QuorumExercisePage.module.css'
+import { parseQuorumRequestList } from './requestList.ts'
+
+const SYNTAX =
+  'Write one line for each step: “put v1 QUORUM”, “get ONE”, “get R=2 from N1, N2”, “crash N3” or “recover N3”.'
+
+/** Runs the user's requests, and shows each result with the values on the replicas. */
+export function answerQuorumRequests(system: QuorumExerciseSystem, text: string): QuorumExerciseAnswer {
+  const entries = parseQuorumRequestList(text, system)
+  // A valid list becomes invalid if the user removes a replica that it names.
+  if (!entries.ok)
+    return {
+      question: 'Requests',
+      headline: 'Correct the list of requests to see the answer.',
+      note: SYNTAX,
+      scenario: undefined,
+      children: null,
+    }
+  const { outcomes, scenario } = runQuorumRequests('Your requests', system, entries.value)
+  return {
+    question: 'Requests',
+    headline: summarizeOutcomes(outcomes),
+    note: SYNTAX,
+    scenario: () => scenario,
+    children: (
+      <ExerciseSection
+        title="Results"
+        subtitle="with each replica’s value after the request"
+        explanation={
+          <>
+            The highlighted replicas gave the replies that the client used. A write goes to every live replica.{' '}
+            <b>An unavailable write is not undone</b>, so a later read can return its value.
+          </>
+        }
+      >
+        <table className={styles.requests}>
+          <thead>
+            <tr>
+              <th scope="col">Request</th>
+              <th scope="col">Result</th>
+              <th scope="col">Needs</th>
+              {system.nodes.map((name) => (
+                <th key={name} scope="col">
+                  {name} {system.votes && <small>{formatCount(countVotes([name], system.votes), 'vote')}</small>}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {outcomes.map((outcome) => (
+              <OutcomeRow key={outcome.at} outcome={outcome} />
+            ))}
+          </tbody>
+        </table>
+      </ExerciseSection>
+    ),
+  }
+}
+
+function OutcomeRow({ outcome }: { outcome: QuorumRequestOutcome }) {
+  const { request, isOk, isStale, value, repliedBy, replicas } = outcome
+  const success = request.do === 'put' ? 'ok' : `returns ${value ?? 'NIL'}${isStale ? ' (stale)' : ''}`
+  const level =
+    typeof request.level === 'number' ? `${request.do === 'put' ? 'W' : 'R'}=${request.level}` : request.level
+  return (
+    <tr>
+      <th scope="row">
+        {request.do === 'put' ? `put ${value}` : 'get'} {level}
+      </th>
+      <td className={isOk && !isStale ? undefined : styles.failed}>
+        <b>{isOk ? success : 'unavailable'}</b>
+      </td>
+      <td>{formatQuorumSize(request, 'replica')}</td>
+      {replicas.map(({ name, isUp, value }) => (
+        <td key={name} className={isUp ? undefined : styles.down}>
+          {repliedBy.includes(name) ? <mark>{value ?? 'NIL'}</mark> : isUp ? (value ?? 'NIL') : 'down'}
+        </td>
+      ))}
+    </tr>
+  )
+}
+
+function summarizeOutcomes(outcomes: readonly QuorumRequestOutcome[]): string {
+  const ok = outcomes.filter(({ isOk }) => isOk).length
+  const stale = outcomes.filter(({ isStale }) => isStale).length
+  const staleText = stale === 0 ? 'no read is stale' : `*${formatCount(stale, 'read is', 'reads are')} stale*`
+  return `*${ok} of ${formatCount(outcomes.length, 'request')}* ${ok === 1 ? 'reaches' : 'reach'} a quorum, and ${staleText}.`
+}
