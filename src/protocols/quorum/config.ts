@@ -62,7 +62,13 @@ const value = v.pipe(v.string(), v.minLength(1, 'at least 1 character'), v.maxLe
 const count = integerSchema(1, QUORUM_LIMITS.replicas)
 const legLatency = (meaning: string) => optionalField(meaning, latencySchema)
 
-const voteCount = integerSchema(1, QUORUM_LIMITS.replicas * QUORUM_LIMITS.votes)
+const VOTE_COUNT = 'an integer from 1 to n, or to the total number of votes'
+const voteCount = v.pipe(
+  v.number(VOTE_COUNT),
+  v.integer(VOTE_COUNT),
+  v.minValue(1, VOTE_COUNT),
+  v.maxValue(QUORUM_LIMITS.replicas * QUORUM_LIMITS.votes, VOTE_COUNT),
+)
 const LEVEL = 'a number, "ONE", "QUORUM" or "ALL"'
 const level = shapeBasedUnionSchema([voteCount, v.picklist(QUORUM_LEVEL_NAMES)], LEVEL, (given) =>
   typeof given === 'number' ? 0 : typeof given === 'string' ? 1 : undefined,
