@@ -39,6 +39,7 @@ export const mesosFieldLabels: Readonly<Record<string, string>> = {
   prefers: 'preferred agents',
   queue: 'task queue',
   refuse_us: 'filter duration (µs)',
+  registrationWait: 'wait for the initial frameworks',
   report_us: 'report interval (µs)',
   reporting: 'report timer is running',
   retry: 'retry timer',

@@ -138,7 +138,7 @@ export type MesosMessage =
 
 export type MesosTimer =
   /** `epoch` lets a master ignore timers left over from an earlier period as the leader. */
-  | { readonly kind: 'allocate' | 'watch'; readonly epoch: number }
+  | { readonly kind: 'allocate' | 'watch' | 'registrationTimeout'; readonly epoch: number }
   /**
    * Starts an allocation round immediately, because resources or demand have changed. Only the scheduler architectures
    * other than Mesos use it.

@@ -20,6 +20,7 @@ const TIMINGS: Readonly<Record<MesosTimer['kind'], TimerCategory>> = {
   offerTimeout: 'work',
   failoverEnds: 'work',
   register: 'timeout',
+  registrationTimeout: 'timeout',
   allocate: 'periodic',
   report: 'watch',
   watch: 'watch',

@@ -56,11 +56,13 @@ const POLICIES = {
 
 /** Returns a short description of each cluster setting that the user can change. */
 function describeMesosParameters({ config }: Scenario): Record<string, string> {
-  const { agents, frameworks, allocator, allocation_interval_s, quota = [] } = config as MesosConfig
+  const { agents, frameworks, allocator, registration, allocation_interval_s, quota = [] } = config as MesosConfig
   return {
     agents: formatCount(toAgentSpecs(agents).length, 'agent'),
+    resources: `agents of size ${[...new Set(toAgentSpecs(agents).map(formatResources))].join(' or ')}`,
     frameworks: formatCount(frameworks.length, 'framework'),
     allocator: `allocation by ${ALLOCATION_MODULES[allocator].title}`,
+    registration: registration === 'together' ? 'frameworks registering together' : 'frameworks registering in order',
     interval: `offers every ${allocation_interval_s} s`,
     ...Object.fromEntries(frameworks.map(({ name, policy }) => [`framework ${name}`, `${name} ${POLICIES[policy]}`])),
     ...Object.fromEntries(

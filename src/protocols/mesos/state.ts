@@ -365,6 +365,11 @@ export interface MesosMasterState {
   interval_us: Microseconds
   offerTimeout_us: Microseconds | null
   report_us: Microseconds
+  /**
+   * The frameworks that must register before a leader's first offer. `timeout` is null while the master is not waiting
+   * for them. Undefined with `"registration": "inOrder"`.
+   */
+  registrationWait: { readonly frameworks: readonly string[]; timeout: TimerId | null } | undefined
   /** The frameworks in the order of the scenario's list. The `priority` allocator uses this order. */
   order: string[]
   agents: Record<string, AgentTrackedByMaster>

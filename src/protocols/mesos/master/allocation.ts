@@ -31,6 +31,7 @@ import {
   totalClusterResources,
 } from './allocationState.ts'
 import { hasOfferFilters, reasonNotToOffer, sendResourceOffer } from './offers.ts'
+import { describeRegistrationWait, tryToEndRegistrationWait } from './registrationWait.ts'
 
 /**
  * `master.allocateResources()`: for each agent, the allocation module picks a framework, and the master offers it all of the
@@ -40,6 +41,7 @@ import { hasOfferFilters, reasonNotToOffer, sendResourceOffer } from './offers.t
  * @returns Whether any offer was made.
  */
 export function allocateResources(m: MesosMasterState, ctx: MesosContext, only?: string): boolean {
+  if (!tryToEndRegistrationWait(m, ctx)) return false
   if (m.scheduler !== undefined) return runAlternativeScheduler(m, m.scheduler, ctx)
   if (countAwaitedAgents(m) > 0) return false
   const all = activeAgents(m).flatMap(([agent, { free }]) => (isLargeEnoughToOffer(free) ? [{ agent, ...free }] : []))
@@ -97,7 +99,7 @@ export function allocateOrExplainWhyNot(m: MesosMasterState, ctx: MesosContext, 
 }
 
 function describeNoOffer(m: MesosMasterState, ctx: MesosContext): Sentence {
-  const pause = describeWhyAllocationIsPaused(m, ctx)
+  const pause = describeRegistrationWait(m, ctx) ?? describeWhyAllocationIsPaused(m, ctx)
   if (pause !== undefined) return pause
   const kept = Object.keys(m.registry.quotas).length > 0 ? ' that are not reserved by a quota' : ''
   if (activeAgents(m).some(([, { free }]) => isLargeEnoughToOffer(free)))

@@ -12,6 +12,7 @@ import {
 } from '../state.ts'
 import { allocateResources, onClusterChanged, withdrawOffer } from './allocation.ts'
 import { activeAgents, isFrameworkRemoved } from './allocationState.ts'
+import { describeRegistrationWait } from './registrationWait.ts'
 
 type MessageOfKind<K extends MesosMessage['kind']> = Extract<MesosMessage, { kind: K }>
 
@@ -80,6 +81,8 @@ export function registerFramework(
         ? say`${masterAsSentenceSubject(ctx.self)} registers framework ${changedValueInSentence(framework)}`
         : say`${masterAsSentenceSubject(ctx.self)} ${changedValueInSentence('re-registers')} framework ${nodeInSentence(framework)}`,
   })
+  const wait = ctx.explain && describeRegistrationWait(m, ctx)
+  if (wait !== undefined) ctx.explain?.({ says: wait })
   onClusterChanged(m, ctx)
   allocateResources(m, ctx)
 }

@@ -9,6 +9,7 @@ import { type AgentTrackedByMaster, MAX_MASTER_EPOCH, type MasterRegistry, type 
 import { closeOffer, describeWhyAllocationIsPaused } from './allocation.ts'
 import { isFrameworkRemoved } from './allocationState.ts'
 import { cancelFailoverTimer } from './frameworks.ts'
+import { startRegistrationWait } from './registrationWait.ts'
 
 // In Mesos, the masters elect a leader through ZooKeeper, which also announces the leader to agents and frameworks
 // (NSDI 2011, section 3.6). Here, heartbeats between the masters replace ZooKeeper: the first standby whose session
@@ -97,10 +98,11 @@ export function announceNewMaster(m: MesosMasterState, ctx: MesosContext): void 
   }
 }
 
-/** Starts the leader's failure detection and allocation timers. */
+/** Starts the leader's timers for failure detection, allocation and registration. */
 function startTimers(m: MesosMasterState, ctx: MesosContext): void {
   ctx.setTimer({ kind: 'watch', epoch: m.epoch }, m.report_us, 'background')
   ctx.setTimer({ kind: 'allocate', epoch: m.epoch }, m.interval_us, 'background')
+  startRegistrationWait(m, ctx)
 }
 
 /**

@@ -35,6 +35,7 @@ import {
   startAsInitialLeader,
   startOrRecoverMaster,
 } from './leadership.ts'
+import { onRegistrationTimeout } from './registrationWait.ts'
 import { onOfferAccepted, onOfferDeclined, onOfferTimeout, onReviveOffers, onSuppressOffers } from './replies.ts'
 
 /**
@@ -116,6 +117,9 @@ export const createMesosMasterRole = (flags: MesosMutationFlags): MesosRole<Meso
       case 'allocate':
         return runPeriodicAllocation(m, ctx)
       case 'allocateNow':
+        return allocateOrExplainWhyNot(m, ctx)
+      case 'registrationTimeout':
+        onRegistrationTimeout(m, ctx)
         return allocateOrExplainWhyNot(m, ctx)
       case 'decided':
         if (m.scheduler?.kind === 'global') onGlobalSchedulerDecided(m, m.scheduler, timer.tasks, ctx)

@@ -218,6 +218,11 @@ export const mesosConfigSchema = strictObjectSchema({
     v.picklist(['drf', 'fair', 'priority']),
     'drf',
   ),
+  registration: optionalField(
+    'When the master makes its first offer. "inOrder": as soon as one framework has registered, so that framework is offered the whole cluster. "together": when all frameworks in the list have registered, or after 10 seconds if one is missing. A master that takes over waits in the same way.',
+    v.picklist(['inOrder', 'together']),
+    'inOrder',
+  ),
   allocation_interval_s: optionalField(
     'Seconds between allocation rounds, in which the master offers free resources. An extra round runs when a framework registers or asks for offers again.',
     seconds(0.1),

@@ -42,6 +42,10 @@ function newMaster(scenario: Scenario, masters: readonly string[], leading: bool
     interval_us: fromSeconds(config.allocation_interval_s),
     offerTimeout_us: config.offer_timeout_s === undefined ? null : fromSeconds(config.offer_timeout_s),
     report_us: fromSeconds(config.report_interval_s),
+    registrationWait:
+      config.registration === 'together'
+        ? { frameworks: config.frameworks.map(({ name }) => name), timeout: null }
+        : undefined,
     order: config.frameworks.map(({ name }) => name),
     agents: {},
     frameworks: {},
