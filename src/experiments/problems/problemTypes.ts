@@ -1,3 +1,4 @@
+import { loadProtocol } from '../../protocols/registry.ts'
 import type { ProblemType } from './problem.ts'
 
 /** The types of practice problems, in the order of the Practice page. */
@@ -41,6 +42,15 @@ export const PROBLEM_TYPES: readonly ProblemType[] = [
     load: async () => (await import('./quorum/staleReadProblem.ts')).generateQuorumStaleReadProblem,
   },
   // Mesos
+  {
+    id: 'mesos-drf',
+    topic: 'Mesos',
+    title: 'DRF',
+    load: async () => {
+      await loadProtocol('mesos')
+      return (await import('./mesos/drfProblem.ts')).generateDrfProblem
+    },
+  },
   // MapReduce and HDFS
   {
     id: 'mapreduce-shuffle',

@@ -1,0 +1,115 @@
+import { invalidInput, type ParsedInput, quoteEntry } from '../../../engine/text/pastedList.ts'
+import { createUrlCodecFromFields, type UrlField } from '../../../engine/text/urlCodec.ts'
+import { type DrfExercise, MAX_DRF_FRAMEWORKS } from './drfRounds.ts'
+
+/** One row of the exercise's table: a framework, the demand of one of its tasks, and its weight. */
+export interface DrfFrameworkRow {
+  readonly name: string
+  readonly cpus: number
+  readonly mem_gb: number
+  readonly gpus: number
+  readonly weight: number
+}
+
+/** The fields of the exercise page. If the cluster has 0 GPUs, the GPUs of the rows are ignored. */
+export interface DrfExerciseInput {
+  readonly cpus: number
+  readonly mem_gb: number
+  readonly gpus: number
+  readonly frameworks: readonly DrfFrameworkRow[]
+}
+
+export type DrfNumberField = Exclude<keyof DrfFrameworkRow, 'name'>
+
+/** A task needs some CPU and some memory, because the master offers an agent only if both are free. */
+const NUMBER_FIELDS = {
+  cpus: { title: 'CPUs', min: 0.05, max: 10_000 },
+  mem_gb: { title: 'Memory', min: 0.05, max: 100_000 },
+  gpus: { title: 'GPUs', min: 0, max: 10_000 },
+  weight: { title: 'Weight', min: 0.01, max: 100 },
+} as const
+
+const UNITS = { cpus: /\s*(?:cpus?|cores?)$/i, mem_gb: /\s*gi?b$/i, gpus: /\s*gpus?$/i, weight: /\s*[x×]$/i }
+
+/** Parses an amount or a weight. The unit may follow the number, as in "4 GB". */
+export function parseDrfNumber(field: DrfNumberField, text: string): ParsedInput<number> {
+  const { min, max } = NUMBER_FIELDS[field]
+  const digits = text.trim().replace(UNITS[field], '')
+  if (digits === '') return field === 'gpus' ? { ok: true, value: 0 } : invalidInput('Enter a number.')
+  const value = Number(digits)
+  return /^\d*\.?\d{0,3}$/.test(digits) && value >= min && value <= max
+    ? { ok: true, value }
+    : invalidInput(
+        `${quoteEntry(text.trim())} is not a number from ${min} to ${max.toLocaleString('en-US')} with at most 3 decimal places.`,
+      )
+}
+
+function findNameError(name: string, earlier: readonly DrfFrameworkRow[]): string | undefined {
+  if (!/^[A-Za-z][A-Za-z0-9 _-]{0,11}$/.test(name))
+    return 'A name has 1 to 12 letters, digits or spaces, and starts with a letter.'
+  if (earlier.some((row) => row.name === name)) return `Two frameworks have the name ${quoteEntry(name)}.`
+  const isReserved = ['master', 'S1', 'all'].includes(name) || name in Object.prototype
+  return isReserved ? `The name ${quoteEntry(name)} is reserved. Choose another name.` : undefined
+}
+
+/** Parses the table of frameworks. Each row has a name and then one cell for each of `fields`. */
+export function parseDrfFrameworkRows(
+  cells: readonly (readonly string[])[],
+  fields: readonly DrfNumberField[],
+): ParsedInput<readonly DrfFrameworkRow[]> {
+  if (cells.length < 1 || cells.length > MAX_DRF_FRAMEWORKS)
+    return invalidInput(`Enter 1 to ${MAX_DRF_FRAMEWORKS} frameworks.`)
+  const rows: DrfFrameworkRow[] = []
+  for (const [nameCell = '', ...numbers] of cells) {
+    const row = { name: nameCell.trim(), cpus: 0, mem_gb: 0, gpus: 0, weight: 1 }
+    const nameError = findNameError(row.name, rows)
+    if (nameError !== undefined) return invalidInput(`Row ${rows.length + 1}: ${nameError}`)
+    for (const [column, field] of fields.entries()) {
+      const parsed = parseDrfNumber(field, numbers[column] ?? '')
+      if (!parsed.ok) return invalidInput(`${NUMBER_FIELDS[field].title} of ${row.name}: ${parsed.error}`)
+      row[field] = parsed.value
+    }
+    rows.push(row)
+  }
+  return { ok: true, value: rows }
+}
+
+export const formatDrfFrameworkRows = (rows: readonly DrfFrameworkRow[], fields: readonly DrfNumberField[]) =>
+  rows.map((row) => [row.name, ...fields.map((field) => String(row[field]))])
+
+export function toDrfExercise({ frameworks, ...capacity }: DrfExerciseInput): DrfExercise {
+  const resourcesOf = ({ cpus, mem_gb, gpus }: typeof capacity) =>
+    capacity.gpus === 0 ? { cpus, mem_gb } : { cpus, mem_gb, gpus }
+  return {
+    capacity: resourcesOf(capacity),
+    frameworks: frameworks.map((row) => ({ name: row.name, demand: resourcesOf(row), weight: row.weight })),
+  }
+}
+
+const URL_COLUMNS = ['cpus', 'mem_gb', 'weight', 'gpus'] as const
+const valueIfValid = <Value>(parsed: ParsedInput<Value>) => (parsed.ok ? parsed.value : undefined)
+const capacityField = (field: DrfNumberField, defaultValue: number): UrlField<number> => ({
+  default: defaultValue,
+  parse: (text) => valueIfValid(parseDrfNumber(field, text)),
+})
+
+/** The default is the example of the DRF paper (Ghodsi et al., NSDI 2011, section 4.1). */
+export const drfExerciseUrlCodec = createUrlCodecFromFields<DrfExerciseInput>({
+  cpus: capacityField('cpus', 9),
+  mem_gb: capacityField('mem_gb', 18),
+  gpus: capacityField('gpus', 0),
+  frameworks: {
+    default: [
+      { name: 'A', cpus: 1, mem_gb: 4, gpus: 0, weight: 1 },
+      { name: 'B', cpus: 3, mem_gb: 1, gpus: 0, weight: 1 },
+    ],
+    parse: (text) =>
+      valueIfValid(
+        parseDrfFrameworkRows(
+          text.split(';').map((row) => row.split(',')),
+          URL_COLUMNS,
+        ),
+      ),
+    format: (rows) => formatDrfFrameworkRows(rows, URL_COLUMNS).join(';'),
+  },
+})

@@ -1,0 +1,76 @@
+import { ALLOCATION_MODULES, type FrameworkShare } from '../../../protocols/mesos/allocator/modules.ts'
+import { AllocationSorter, type RankingReason } from '../../../protocols/mesos/allocator/sorter.ts'
+import { NO_RESOURCES, type Resources, resourcesFit, subtractResources } from '../../../protocols/mesos/resources.ts'
+
+export interface DrfFramework {
+  readonly name: string
+  /** The resources that one task needs. The framework has more tasks than fit in the cluster. */
+  readonly demand: Resources
+  readonly weight: number
+}
+
+/** A DRF exercise as a problem sheet states it: the cluster is one pool of resources. */
+export interface DrfExercise {
+  readonly capacity: Resources
+  readonly frameworks: readonly DrfFramework[]
+}
+
+/** The allocation at one moment. */
+export interface DrfAllocation {
+  /** In the order of the exercise's frameworks. `allocations` is the framework's number of tasks. */
+  readonly shares: readonly FrameworkShare[]
+  readonly free: Resources
+}
+
+/** One round, in which one framework launches one task. */
+export interface DrfRound {
+  readonly before: DrfAllocation
+  readonly after: DrfAllocation
+  readonly picked: string
+  /** The frameworks that rank higher than the picked framework, but whose next task does not fit. */
+  readonly skipped: readonly string[]
+  /** The next framework whose task fits, and the rule that ranks it lower. Undefined if no other task fits. */
+  readonly runnerUp: { readonly name: string; readonly by: RankingReason['by'] } | undefined
+}
+
+export interface DrfSolution {
+  readonly rounds: readonly DrfRound[]
+  readonly final: DrfAllocation
+  /** False if more tasks would fit after `MAX_DRF_ROUNDS` rounds. */
+  readonly isComplete: boolean
+}
+
+/** With these limits, the run of an exercise stays below the 2,000 tasks that a scenario may have. */
+export const MAX_DRF_ROUNDS = 300
+export const MAX_DRF_FRAMEWORKS = 6
+
+/** Allocates one task per round, in the order that the Mesos master's own sorter gives, until no task fits. */
+export function solveDrfExercise({ capacity, frameworks }: DrfExercise): DrfSolution {
+  const unallocated = { role: '*', topRole: '*', allocated: NO_RESOURCES, allocations: 0 }
+  const claims = frameworks.map(({ name, weight }, rank) => ({ ...unallocated, framework: name, weight, rank }))
+  const sorter = new AllocationSorter(ALLOCATION_MODULES.drf, claims, () => 1, capacity)
+  const indexOf = (name: string) => frameworks.findIndex((framework) => framework.name === name)
+  const demandOf = (name: string) => (frameworks[indexOf(name)] as DrfFramework).demand
+  const allocationWith = (free: Resources): DrfAllocation => ({
+    shares: sorter.shares().sort((a, b) => indexOf(a.framework) - indexOf(b.framework)),
+    free,
+  })
+
+  const rounds: DrfRound[] = []
+  for (;;) {
+    const before = rounds.at(-1)?.after ?? allocationWith(capacity)
+    const order = [...sorter.order()]
+    const [picked, next] = order.filter((name) => resourcesFit(demandOf(name), before.free))
+    if (picked === undefined || rounds.length === MAX_DRF_ROUNDS)
+      return { rounds, final: before, isComplete: picked === undefined }
+    const runnerUp = next === undefined ? undefined : { name: next, by: sorter.precedence(picked, next).by }
+    sorter.charge(picked, demandOf(picked))
+    const after = allocationWith(subtractResources(before.free, demandOf(picked)))
+    rounds.push({ before, after, picked, skipped: order.slice(0, order.indexOf(picked)), runnerUp })
+  }
+}
+
+export const drfShareOf = ({ shares }: DrfAllocation, name: string): FrameworkShare =>
+  shares.find(({ framework }) => framework === name) as FrameworkShare
+
+export const hasDrfWeights = ({ shares }: DrfAllocation): boolean => shares.some(({ weight }) => weight !== 1)
