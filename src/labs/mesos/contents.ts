@@ -72,6 +72,12 @@ export const mesosContents = (experiments: (hint: string) => LabPageEntry): LabC
   ],
   pages: [
     {
+      id: 'exercise',
+      title: 'Enter your own exercise',
+      hint: 'DRF round by round, for your own capacity, demands and weights',
+      load: async () => (await import('./pages/exercise/DrfExercisePage.tsx')).DrfExercisePage,
+    },
+    {
       id: 'design',
       title: 'The design of Mesos',
       hint: 'Why frameworks share a cluster, and why through offers',

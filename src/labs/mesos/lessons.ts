@@ -1,4 +1,6 @@
-import type { LabLessons, LessonLink, LessonSuggestion } from '../lesson.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import type { LabLessons, Lesson, LessonLink, LessonSuggestion } from '../lesson.ts'
+import { findFrameworkFavoredByRegistration } from './model/registrationOrder.ts'
 import { withAgentCount } from './parameters/resizeCluster.ts'
 import { performActionAtKeyStep, rerunWithMesosConfig, startAnsweringFirstOffer } from './suggestions.ts'
 
@@ -13,6 +15,26 @@ const ANSWER_YOURSELF: LessonSuggestion = {
   question: 'Can you place Hadoop’s tasks near their input and still leave enough resources for MPI?',
   label: 'Answer an offer yourself',
   path: '/mesos/mesos-place-tasks',
+}
+
+/** The summary card asks for the lesson on every render, and finding it takes two simulations. */
+const favoredFrameworks = new WeakMap<Scenario, string | undefined>()
+
+/** Returns the lesson for a run in which one framework gets the whole cluster because it registered first. */
+function findRegistrationLesson(edited: Scenario): Lesson | undefined {
+  if (!favoredFrameworks.has(edited)) favoredFrameworks.set(edited, findFrameworkFavoredByRegistration(edited))
+  const framework = favoredFrameworks.get(edited)
+  if (framework === undefined) return undefined
+  return {
+    subject: 'Order of registration',
+    summary: `Framework ${framework} was offered the whole cluster, because it registered first. The master had no other framework to compare it with, and it does not take resources back from running tasks.`,
+    suggestion: {
+      question: 'How is the cluster shared if all frameworks register before the first offer?',
+      label: 'Register together',
+      run: () => rerunWithMesosConfig('the registration', (config) => ({ ...config, registration: 'together' })),
+    },
+    next: DRF,
+  }
 }
 
 export const mesosLessons: LabLessons = {
@@ -162,5 +184,8 @@ export const mesosLessons: LabLessons = {
       next: MAPREDUCE,
     },
   },
+  // The settings of a challenge cannot be changed.
+  forEdited: (opened) =>
+    opened.branch === 0 && opened.scenario.goal === undefined ? findRegistrationLesson(opened.scenario) : undefined,
   fallback: { suggestion: ANSWER_YOURSELF, next: MAPREDUCE },
 }

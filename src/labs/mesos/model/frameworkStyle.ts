@@ -45,7 +45,7 @@ function hashNameToStyle(name: string): number {
  * Gives each name its own style index. If an earlier name has that index, uses the next free one, as long as any is
  * free.
  */
-function assignStyles(names: readonly string[]): number[] {
+export function assignFrameworkStyles(names: readonly string[]): number[] {
   const taken = new Set<number>()
   return names.map((name) => {
     let look = hashNameToStyle(name)
@@ -66,7 +66,7 @@ export function getActiveFrameworkStyles(world: World<MesosNodeState>): Readonly
  */
 export function getAllFrameworkStyles(world: World<MesosNodeState>): ReadonlyMap<string, FrameworkStyle> {
   const names = world.addresses.filter((address) => world.state(address)?.role === 'framework').map(String)
-  const looks = assignStyles(names)
+  const looks = assignFrameworkStyles(names)
   return new Map(
     names.map((name, i) => {
       const first = name.slice(0, 1).toUpperCase()

@@ -14,6 +14,7 @@ import { createConfigFieldBinder, editScenarioConfig } from '../../../store/sess
 import { useSession } from '../../../store/session/session.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
+import { AgentResourceParameters } from './AgentResourceParameters.tsx'
 import { editRoleQuota, listRoleQuotas } from './frameworkSettings.ts'
 import { withAgentCount, withFrameworkCount } from './resizeCluster.ts'
 
@@ -61,6 +62,8 @@ const ALLOCATOR_TITLES = Object.fromEntries(
   Object.entries(ALLOCATION_MODULES).map(([name, { title }]) => [name, title]),
 ) as Record<AllocatorName, string>
 
+const REGISTRATION_TITLES = { inOrder: 'in order', together: 'together' } as const
+
 /** The controls for the cluster's parameters. Each change runs the scenario again immediately. */
 export function MesosParameters() {
   const scenario = useSession((session) => session.opened?.scenario)
@@ -76,6 +79,7 @@ export function MesosParameters() {
         max={MESOS_LIMITS.agents}
         onChange={(count) => editScenarioConfig<MesosConfig>('agents', (old) => withAgentCount(old, count))}
       />
+      <AgentResourceParameters config={config} />
       <NumberStepper
         label="Frameworks"
         title="Number of frameworks that share the cluster"
@@ -89,7 +93,7 @@ export function MesosParameters() {
   )
 }
 
-/** The controls for the allocation module, the allocation interval and the quotas. */
+/** The controls for the allocation module, the registration, the allocation interval and the quotas. */
 function MasterParameters({ config }: { config: MesosConfig }) {
   const bind = createConfigFieldBinder(config)
   // The stepper edits whole seconds only, so it is hidden if the scenario has a fractional interval.
@@ -100,6 +104,11 @@ function MasterParameters({ config }: { config: MesosConfig }) {
         label="Allocation module"
         options={ALLOCATOR_TITLES}
         {...bind('allocator', 'the allocation module')}
+      />
+      <LabeledSelect
+        label="Frameworks register"
+        options={REGISTRATION_TITLES}
+        {...bind('registration', 'the registration')}
       />
       {hasWholeInterval && (
         <NumberStepper

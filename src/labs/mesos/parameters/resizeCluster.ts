@@ -1,3 +1,4 @@
+import type { ResourceKind } from '../../../protocols/mesos/resources.ts'
 import type { FrameworkConfig, MesosAgentConfig, MesosConfig } from '../../../protocols/mesos/scenario/config.ts'
 import { toAgentSpecs } from '../../../protocols/mesos/scenario/specs.ts'
 
@@ -11,6 +12,23 @@ export function withAgentCount(config: MesosConfig, count: number): MesosConfig 
   const kept = agents.slice(0, count)
   while (kept.length < count) kept.push({ ...last, name: findUnusedName('S', config, kept) })
   return { ...config, agents: kept, frameworks: withoutRemovedAgents(config.frameworks, kept) }
+}
+
+/** Returns the configuration with a new amount of one resource for an agent, or for all agents if `name` is undefined. */
+export function withAgentResource(
+  config: MesosConfig,
+  name: string | undefined,
+  kind: ResourceKind,
+  amount: number,
+): MesosConfig {
+  if (name === undefined && !Array.isArray(config.agents))
+    return { ...config, agents: { ...config.agents, [kind]: amount } as MesosConfig['agents'] }
+  const agents = toAgentSpecs(config.agents).map(({ rack, ...agent }) => ({
+    ...agent,
+    ...(rack === null ? {} : { rack }),
+    ...(name === undefined || agent.name === name ? { [kind]: amount } : {}),
+  }))
+  return { ...config, agents }
 }
 
 /**

@@ -1,0 +1,44 @@
+import { ScenarioRun } from '../../../engine/run/run.ts'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { mesosProtocol } from '../../../protocols/mesos/protocol.ts'
+import type { MesosOperationDescription } from '../../../protocols/mesos/result.ts'
+import type { MesosConfig } from '../../../protocols/mesos/scenario/config.ts'
+
+/** Enough for the first offers in the largest cluster. The limit keeps the page responsive. */
+const MAX_STEPS = 20_000
+const STEPS_PER_CHECK = 200
+
+/**
+ * Returns the frameworks that start a task before any task ends. Stops early once there are two such frameworks.
+ * `firstOffered` is the framework that gets the first offer.
+ */
+function findEarlyFrameworks(scenario: Scenario): { running: Set<string>; firstOffered: string | undefined } {
+  const run = new ScenarioRun(mesosProtocol, scenario)
+  for (;;) {
+    const hasEnded = run.toEnd(run.kernel.steps + STEPS_PER_CHECK) || run.kernel.steps >= MAX_STEPS
+    const operationsOf = (kind: 'offer' | 'task') =>
+      run.kernel.operations.flatMap(({ description, invoked_us, returned_us = Number.POSITIVE_INFINITY }) => {
+        const subject = description as MesosOperationDescription
+        return subject.of === kind ? [{ framework: subject.framework, invoked_us, returned_us }] : []
+      })
+    const tasks = operationsOf('task')
+    const firstEnd_us = Math.min(...tasks.map(({ returned_us }) => returned_us))
+    const running = new Set(tasks.filter((task) => task.invoked_us < firstEnd_us).map(({ framework }) => framework))
+    if (hasEnded || running.size > 1 || Number.isFinite(firstEnd_us))
+      return { running, firstOffered: operationsOf('offer')[0]?.framework }
+  }
+}
+
+/**
+ * Returns the framework that gets the whole cluster only because it registers first, if there is one. The scenario is
+ * run with both kinds of registration, because a framework can also get everything for other reasons.
+ */
+export function findFrameworkFavoredByRegistration(scenario: Scenario): string | undefined {
+  const config = scenario.config as MesosConfig
+  if (config.registration === 'together' || config.scheduler !== 'mesos' || config.frameworks.length < 2)
+    return undefined
+  const { running, firstOffered } = findEarlyFrameworks(scenario)
+  if (firstOffered === undefined || running.size !== 1 || !running.has(firstOffered)) return undefined
+  const together = findEarlyFrameworks({ ...scenario, config: { ...config, registration: 'together' } })
+  return together.running.size > 1 ? firstOffered : undefined
+}

@@ -1,0 +1,120 @@
+import { formatCount } from '../../../../engine/text/plural.ts'
+import {
+  type DrfExercise,
+  type DrfSolution,
+  drfShareOf,
+  hasDrfWeights,
+} from '../../../../experiments/mesos/drf/drfRounds.ts'
+import { describeDrfChoice, formatDrfShare } from '../../../../experiments/mesos/drf/drfText.ts'
+import { dominantShare } from '../../../../protocols/mesos/allocator/modules.ts'
+import { formatResourceAmounts, RESOURCE_LABELS, resourceAmount } from '../../../../protocols/mesos/resources.ts'
+import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
+import styles from './DrfExercise.module.css'
+
+export function DrfFinalAllocationTable({ exercise, solution }: { exercise: DrfExercise; solution: DrfSolution }) {
+  const { capacity, frameworks } = exercise
+  const { final, rounds, isComplete } = solution
+  const isWeighted = hasDrfWeights(final)
+  return (
+    <ExerciseSection
+      title={isComplete ? 'Final allocation' : `Allocation after ${rounds.length} rounds`}
+      subtitle={`${formatResourceAmounts(final.free)} left${isComplete ? ', which is too little for any task' : ''}`}
+      explanation={
+        <>
+          A framework’s <b>dominant share</b> is the largest fraction that it holds of any resource.
+          {isWeighted && ' Its weighted share is its dominant share divided by its weight.'}
+        </>
+      }
+    >
+      <table className={styles.table}>
+        <thead>
+          <tr>
+            <th scope="col">Framework</th>
+            <th scope="col">Tasks</th>
+            <th scope="col">Resources</th>
+            <th scope="col">Dominant resource</th>
+            <th scope="col">Dominant share</th>
+            {isWeighted && <th scope="col">Weighted share</th>}
+          </tr>
+        </thead>
+        <tbody>
+          {frameworks.map(({ name, demand }) => {
+            const { allocations, allocated, dominant, figure } = drfShareOf(final, name)
+            // The demand gives the dominant resource even if the framework has no task.
+            const { resource } = dominantShare(demand, capacity)
+            return (
+              <tr key={name} data-framework={name}>
+                <th scope="row">{name}</th>
+                <td data-field="tasks">
+                  <b>{allocations}</b>
+                </td>
+                <td>{formatResourceAmounts(allocated)}</td>
+                <td>{RESOURCE_LABELS[resource]}</td>
+                <td>
+                  {resourceAmount(allocated, resource)}/{resourceAmount(capacity, resource)} ={' '}
+                  {formatDrfShare(dominant)}
+                </td>
+                {isWeighted && <td>{formatDrfShare(figure)}</td>}
+              </tr>
+            )
+          })}
+        </tbody>
+      </table>
+    </ExerciseSection>
+  )
+}
+
+export function DrfRoundsTable({ solution: { rounds, final } }: { solution: DrfSolution }) {
+  const measure = hasDrfWeights(final) ? 'weighted share' : 'dominant share'
+  const firstSkip = rounds.findIndex(({ skipped }) => skipped.length > 0)
+  return (
+    <ExerciseSection
+      title="Round by round"
+      subtitle={`with each framework’s ${measure} after the round`}
+      explanation={
+        <>
+          <b>In each round, the framework with the lowest {measure} launches one task.</b> As in Mesos, a tie goes to
+          the framework with fewer tasks, and then to the first name in alphabetical order.
+          {firstSkip >= 0 &&
+            ` Mesos skips a framework whose task does not fit. The algorithm in the DRF paper stops instead, here after ${formatCount(firstSkip, 'round')}.`}
+        </>
+      }
+    >
+      <table className={styles.table}>
+        <thead>
+          <tr>
+            <th scope="col">Round</th>
+            <th scope="col">Task for</th>
+            {final.shares.map(({ framework }) => (
+              <th key={framework} scope="col">
+                {framework}
+              </th>
+            ))}
+            <th scope="col">Left</th>
+            <th scope="col">Reason for the choice</th>
+          </tr>
+        </thead>
+        <tbody>
+          {rounds.map((round, index) => (
+            <tr key={index} data-round={index + 1}>
+              <th scope="row">{index + 1}</th>
+              <td data-field="picked">
+                <b>{round.picked}</b>
+              </td>
+              {round.after.shares.map(({ framework, dominant, weight, figure }) => (
+                <td key={framework}>
+                  <span className={framework === round.picked ? styles.changed : undefined}>
+                    {weight !== 1 && framework === round.picked && `${formatDrfShare(dominant)} ÷ ${weight} = `}
+                    {formatDrfShare(figure)}
+                  </span>
+                </td>
+              ))}
+              <td>{formatResourceAmounts(round.after.free)}</td>
+              <td className={styles.reason}>{describeDrfChoice(round)}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </ExerciseSection>
+  )
+}

@@ -1,0 +1,62 @@
+import {
+  type DrfExerciseInput,
+  type DrfNumberField,
+  formatDrfFrameworkRows,
+  parseDrfFrameworkRows,
+  parseDrfNumber,
+} from '../../../../experiments/mesos/drf/drfInput.ts'
+import { MAX_DRF_FRAMEWORKS } from '../../../../experiments/mesos/drf/drfRounds.ts'
+import { ExerciseTextField } from '../../../../ui/exercise/ExerciseFields.tsx'
+import { ExerciseTableField } from '../../../../ui/exercise/ExerciseTableField.tsx'
+
+const CAPACITY_FIELDS = [
+  { field: 'cpus', label: 'Total CPUs', width: 84 },
+  { field: 'mem_gb', label: 'Total memory (GB)', width: 124 },
+  { field: 'gpus', label: 'Total GPUs', width: 84 },
+] as const
+
+const COLUMNS = {
+  cpus: { title: 'CPUs per task', width: 100 },
+  mem_gb: { title: 'GB per task', width: 100 },
+  gpus: { title: 'GPUs per task', width: 100 },
+  weight: { title: 'Weight' },
+} as const
+
+interface DrfExerciseFieldsProps {
+  input: DrfExerciseInput
+  onChange(changes: Partial<DrfExerciseInput>): void
+}
+
+/** The capacity of the cluster and the table of frameworks. The table has a column for GPUs if the cluster has any. */
+export function DrfExerciseFields({ input, onChange }: DrfExerciseFieldsProps) {
+  const fields: DrfNumberField[] = input.gpus > 0 ? ['cpus', 'mem_gb', 'gpus', 'weight'] : ['cpus', 'mem_gb', 'weight']
+  return (
+    <>
+      {CAPACITY_FIELDS.map(({ field, label, width }) => (
+        <ExerciseTextField
+          key={field}
+          label={label}
+          width={width}
+          value={input[field]}
+          format={String}
+          parse={(text) => parseDrfNumber(field, text)}
+          onChange={(amount) => onChange({ [field]: amount })}
+        />
+      ))}
+      <ExerciseTableField
+        label={`Frameworks (at most ${MAX_DRF_FRAMEWORKS})`}
+        columns={[{ title: 'Framework', width: 100 }, ...fields.map((field) => COLUMNS[field])]}
+        rowNoun="framework"
+        maxRows={MAX_DRF_FRAMEWORKS}
+        createRow={(rows) => [
+          [...'ABCDEFG'].find((letter) => rows.every(([name]) => name !== letter)) ?? '',
+          ...fields.map((field) => (field === 'gpus' ? '0' : '1')),
+        ]}
+        value={input.frameworks}
+        format={(rows) => formatDrfFrameworkRows(rows, fields)}
+        parse={(cells) => parseDrfFrameworkRows(cells, fields)}
+        onChange={(frameworks) => onChange({ frameworks })}
+      />
+    </>
+  )
+}

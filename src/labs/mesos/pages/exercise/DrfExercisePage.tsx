@@ -1,0 +1,44 @@
+import { useMemo } from 'react'
+import { drfExerciseUrlCodec, toDrfExercise } from '../../../../experiments/mesos/drf/drfInput.ts'
+import { type DrfSolution, MAX_DRF_ROUNDS, solveDrfExercise } from '../../../../experiments/mesos/drf/drfRounds.ts'
+import { createDrfScenario } from '../../../../experiments/mesos/drf/drfScenario.ts'
+import { formatDrfTaskCounts } from '../../../../experiments/mesos/drf/drfText.ts'
+import { parseKeyStepHeadline } from '../../../../scene/keyStepClaims.ts'
+import { ExercisePage } from '../../../../ui/exercise/ExercisePage.tsx'
+import { usePageState } from '../../../../ui/page/usePageState.ts'
+import type { LabPageProps } from '../../../lab.ts'
+import { DrfAllocationBars } from './DrfAllocationBars.tsx'
+import { DrfFinalAllocationTable, DrfRoundsTable } from './DrfAnswerTables.tsx'
+import { DrfExerciseFields } from './DrfExerciseFields.tsx'
+
+function describeResult({ rounds, final, isComplete }: DrfSolution): string {
+  if (rounds.length === 0) return '*No task fits*, because each task needs more of a resource than the cluster has.'
+  const counts = formatDrfTaskCounts(final)
+  return isComplete ? `DRF gives ${counts}.` : `In the first ${MAX_DRF_ROUNDS} rounds, DRF gives ${counts}.`
+}
+
+/** Solves the user's own DRF exercise, and shows the allocation round by round. */
+export function DrfExercisePage(props: LabPageProps) {
+  const [input, set] = usePageState(props, drfExerciseUrlCodec)
+  const exercise = useMemo(() => toDrfExercise(input), [input])
+  const solution = useMemo(() => solveDrfExercise(exercise), [exercise])
+  const names = exercise.frameworks.map(({ name }) => name)
+  const hasRounds = solution.rounds.length > 0
+  return (
+    <ExercisePage
+      topic="Mesos"
+      question="Dominant resource fairness (DRF)"
+      fields={<DrfExerciseFields input={input} onChange={set} />}
+      headline={parseKeyStepHeadline(describeResult(solution), names)}
+      note={
+        !solution.isComplete &&
+        `More tasks would fit, but this page stops after ${MAX_DRF_ROUNDS} rounds. Enter a smaller cluster or larger tasks to see the final allocation.`
+      }
+      scenario={hasRounds ? () => createDrfScenario(exercise, solution, 'Your DRF exercise') : undefined}
+      figure={<DrfAllocationBars capacity={exercise.capacity} allocation={solution.final} />}
+    >
+      <DrfFinalAllocationTable exercise={exercise} solution={solution} />
+      {hasRounds && <DrfRoundsTable solution={solution} />}
+    </ExercisePage>
+  )
+}

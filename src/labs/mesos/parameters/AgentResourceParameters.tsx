@@ -1,0 +1,86 @@
+import { useState } from 'react'
+import { type ResourceKind, resourceAmount, resourceKindsOf, sumResources } from '../../../protocols/mesos/resources.ts'
+import type { MesosConfig } from '../../../protocols/mesos/scenario/config.ts'
+import { toAgentSpecs } from '../../../protocols/mesos/scenario/specs.ts'
+import { editScenarioConfig } from '../../../store/session/editConfig.ts'
+import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
+import styles from './AgentResourceParameters.module.css'
+import { withAgentResource } from './resizeCluster.ts'
+
+/** No agent can have this name, because names start with a letter. */
+const ALL_AGENTS = '*'
+
+const LABELS: Readonly<Record<ResourceKind, string>> = {
+  cpus: 'CPUs per agent',
+  mem_gb: 'Memory per agent (GB)',
+  gpus: 'GPUs per agent',
+  net_mbps: 'Network per agent (Mb/s)',
+}
+
+/** Edits the resources of one agent or of all agents. A change runs the scenario again. */
+export function AgentResourceParameters({ config }: { config: MesosConfig }) {
+  const [chosen, choose] = useState(ALL_AGENTS)
+  const agents = toAgentSpecs(config.agents)
+  if (agents.length === 0) return null
+  const agent = agents.find(({ name }) => name === chosen)
+  const edited = agent === undefined ? agents : [agent]
+  return (
+    <>
+      {agents.length > 1 && (
+        <LabeledSelect
+          label="Edit the resources of"
+          options={{ [ALL_AGENTS]: 'all agents', ...Object.fromEntries(agents.map(({ name }) => [name, name])) }}
+          value={agent?.name ?? ALL_AGENTS}
+          onChange={choose}
+        />
+      )}
+      {resourceKindsOf(sumResources(agents)).map((kind) => {
+        const amounts = new Set(edited.map((resources) => resourceAmount(resources, kind)))
+        return (
+          <AmountField
+            key={kind}
+            label={LABELS[kind]}
+            amount={amounts.size === 1 ? [...amounts][0] : undefined}
+            onChange={(amount) =>
+              editScenarioConfig<MesosConfig>('the agents’ resources', (old) =>
+                withAgentResource(old, agent?.name, kind, amount),
+              )
+            }
+          />
+        )
+      })}
+    </>
+  )
+}
+
+interface AmountFieldProps {
+  label: string
+  /** Undefined if the agents have different amounts. */
+  amount: number | undefined
+  onChange(amount: number): void
+}
+
+/** Applies its value on Enter or when it loses the focus, so that typing "16" does not first run the scenario with 1. */
+function AmountField({ label, amount, onChange }: AmountFieldProps) {
+  const [draft, setDraft] = useState<string>()
+  const apply = () => {
+    setDraft(undefined)
+    if (draft !== undefined && draft !== '' && Number(draft) !== amount) onChange(Number(draft))
+  }
+  return (
+    <label className={styles.amount}>
+      {label}
+      <input
+        type="number"
+        inputMode="decimal"
+        min={0}
+        step="any"
+        placeholder="varies"
+        value={draft ?? amount ?? ''}
+        onChange={({ target }) => setDraft(target.value)}
+        onBlur={apply}
+        onKeyDown={({ key }) => key === 'Enter' && apply()}
+      />
+    </label>
+  )
+}
