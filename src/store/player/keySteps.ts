@@ -50,12 +50,23 @@ export function keyStepsOfRun(opened: LoadedRun): readonly LocatedKeyStep[] {
   const known = cache.get(recording)
   if (known?.length === length && known.isRecording === isRecording && known.lecture === lecture) return known.beats
   const listed = lecture?.stop.beats ?? scenario.beats ?? []
-  const located = locateKeySteps(recording, listed, !isRecording)
+  const located = keepEndBeforeAppendedActions(opened, locateKeySteps(recording, listed, !isRecording))
   const written = lecture === undefined ? located : keepOnePerStep(located, lecture.current)
   const isWritten = lecture === undefined ? isWrittenForRun(opened) : opened.branch === 0
   const beats = canDerive(opened) && !isWritten ? adaptKeySteps(opened, listed, written) : written
   cache.set(recording, { length, isRecording, lecture, beats })
   return beats
+}
+
+/**
+ * If the user acted after the original run had ended, moves the key step "end" back to that moment. Its headline is
+ * about the original run, so it must not describe the result of the user's action.
+ */
+function keepEndBeforeAppendedActions({ tree, branch }: LoadedRun, located: LocatedKeyStep[]): LocatedKeyStep[] {
+  const original = tree.recording(0)
+  const { origin } = tree.branch(branch)
+  if (origin?.parent !== 0 || !original?.complete || origin.action.at_step !== original.length) return located
+  return located.map((keyStep) => (keyStep.beat.at === 'end' ? { ...keyStep, step: original.length } : keyStep))
 }
 
 /** Where several key steps show the same step, keeps `preferred` or else the first of them. */

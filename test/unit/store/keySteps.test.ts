@@ -9,7 +9,7 @@ import { locateKeySteps } from '../../../src/scene/keyStepClaims.ts'
 import { formatStepNumber } from '../../../src/scene/stepNumber.ts'
 import { createAxisOfKeySteps } from '../../../src/scene/timeline/keyStepAxis.ts'
 import { loadBuiltInScenario } from '../../../src/store/loading/builtInScenarios.ts'
-import { currentKeyStepHeadline, keyStepsOfRun } from '../../../src/store/player/keySteps.ts'
+import { currentKeyStepHeadline, finalKeyStepHeadline, keyStepsOfRun } from '../../../src/store/player/keySteps.ts'
 import { usePlayer } from '../../../src/store/player/player.ts'
 import {
   showRunInDefaultSteppingMode,
@@ -128,6 +128,20 @@ describe('the user’s own input', () => {
     const lookup = opened().recording.operationRecords.find(({ invokedStep }) => invokedStep === 8)
     expect(keySteps()).toContain(8)
     expect(visit()).toContain(lookup.returnedStep)
+  })
+
+  test('the final headline stays at the original end if the user then starts a lookup', async () => {
+    await openBuiltIn('chord-fingers-80')
+    const originalEnd = opened().length
+    player().seek(originalEnd)
+    const headline = currentKeyStepHeadline(opened())
+    expect(headline).toBeDefined()
+    expect(performAction({ do: 'lookup', key: 42, from: 80 })).toBe(true)
+    await recorded()
+    player().seek(opened().length)
+    expect(currentKeyStepHeadline(opened()) ?? finalKeyStepHeadline(opened())).toBeUndefined()
+    player().seek(originalEnd)
+    expect(currentKeyStepHeadline(opened())).toEqual(headline)
   })
 })
 
