@@ -125,6 +125,14 @@ export const chordConfigSchema = strictObjectSchema({
     routing,
     'successor',
   ),
+  fingerRule: optionalField(
+    'Which finger a lookup follows. "beforeKey" (the default): the last finger before the key, as in the Chord paper. "atMostKey": the same, but a finger that equals the key also counts.',
+    v.picklist(['beforeKey', 'atMostKey']),
+  ),
+  firstFinger: optionalField(
+    'The number of the first finger in tables, pseudocode and narration: 0 (the default) or 1. It does not change the run or its result.',
+    integerSchema(0, 1),
+  ),
   mode: optionalField(
     'Which node sends the messages of a lookup. "recursive": each node forwards the request to the next node. "iterative": the starting node contacts each node on the path itself.',
     v.picklist(['recursive', 'iterative']),

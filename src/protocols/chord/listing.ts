@@ -1,6 +1,7 @@
 import type { PseudocodeLine, PseudocodeProcedure } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { defineProcedure } from '../defineProcedure.ts'
+import { formatFingerHopInterval } from './node/routing.ts'
 import type { ChordSettings } from './settings.ts'
 
 /**
@@ -47,35 +48,34 @@ const LECTURE: readonly PseudocodeProcedure[] = [
   defineProcedure('create', 'n.create()', { pred: 'pred = nil', succ: 'succ = n' }),
 ]
 
-/**
- * Stoica et al. 2003, figure 5: finds the closest node that precedes a key, using the fingers and the successor list.
- */
-const FINGER_LOOKUP: readonly PseudocodeProcedure[] = [
-  defineProcedure('lookup', 'n.lookup(key)', {
-    own: 'if key ∈ (pred, n]',
-    answer: '  return n',
-    if: 'if key ∈ (n, succ]',
-    last: '  return succ.answer(key)',
-    closest: 'n′ = closest_preceding_node(key)',
-    forward: 'return n′.lookup(key)',
-  }),
+/** Stoica et al. 2003, figure 5: a lookup that uses the fingers. */
+const FINGER_LOOKUP = defineProcedure('lookup', 'n.lookup(key)', {
+  own: 'if key ∈ (pred, n]',
+  answer: '  return n',
+  if: 'if key ∈ (n, succ]',
+  last: '  return succ.answer(key)',
+  closest: 'n′ = closest_preceding_node(key)',
+  forward: 'return n′.lookup(key)',
+})
+
+const defineClosestPrecedingNode = ({ fingerRule, firstFinger }: ChordSettings): PseudocodeProcedure =>
   defineProcedure('closest_preceding_node', 'n.closest_preceding_node(id)', {
-    'closest.for': 'for i = m − 1 downto 0',
-    'closest.if': '  if finger[i] ∈ (n, id)',
+    'closest.for': firstFinger === 0 ? 'for i = m − 1 downto 0' : 'for i = m downto 1',
+    'closest.if': `  if finger[i] ∈ ${formatFingerHopInterval('n', 'id', fingerRule)}`,
     'closest.return': '    return finger[i]',
     'closest.self': 'return n',
-  }),
-]
+  })
 
 /** An extra line for scenarios in which some lookups follow successors and others use fingers. */
 const BY_SUCCESSORS: PseudocodeLine = { id: 'lookup.successor', indent: 1, text: 'if not using fingers: n′ = succ' }
 
 /** Stoica et al. 2003, figure 6. */
-const FIX_FINGERS = defineProcedure('fix_fingers', 'n.fix_fingers()', {
-  'fix.next': 'i = next finger to refresh',
-  'fix.ask': 'x = n.find_successor(n + 2^i)',
-  'fix.set': 'finger[i] = x',
-})
+const defineFixFingers = ({ firstFinger }: ChordSettings): PseudocodeProcedure =>
+  defineProcedure('fix_fingers', 'n.fix_fingers()', {
+    'fix.next': 'i = next finger to refresh',
+    'fix.ask': `x = n.find_successor(n + ${firstFinger === 0 ? '2^i' : '2^(i−1)'})`,
+    'fix.set': 'finger[i] = x',
+  })
 
 const CHECK_PREDECESSOR = defineProcedure('check_predecessor', 'n.check_predecessor()', {
   'check.if': 'if pred does not reply',
@@ -191,23 +191,27 @@ export function chordListing(
   }
   const fixesFingers = routing === 'finger' || verbs.has('fixFingers') || verbs.has('maintain')
   if (fixesFingers || routings.has('finger')) {
-    const [lookup, closest] = FINGER_LOOKUP as readonly [PseudocodeProcedure, PseudocodeProcedure]
+    const closest = defineClosestPrecedingNode(settings)
     const hasBothRoutings = routings.has('successor') || routing === 'successor'
-    add(hasBothRoutings ? withLine(lookup, BY_SUCCESSORS, 1) : lookup)
+    add(hasBothRoutings ? withLine(FINGER_LOOKUP, BY_SUCCESSORS, 1) : FINGER_LOOKUP)
     add(usesLists ? withList(closest) : closest)
   }
-  if (fixesFingers) add(FIX_FINGERS)
+  if (fixesFingers) add(defineFixFingers(settings))
   if (waits) add(TIMEOUT)
   if (replicas > 1) add(REPLICATE)
-  if (!looksAtItself) add(withoutOwnKeyCheck(shown.get('lookup') as PseudocodeProcedure))
+  if (!looksAtItself) add(withoutOwnKeyCheck(shown.get('lookup') as PseudocodeProcedure, settings))
   return [...shown.values()]
 }
 
 /**
  * Removes the lines in which a node checks whether it owns the key itself. The paper's find_successor has no such check
- * (Stoica et al., figure 5).
+ * (Stoica et al., figure 5). With the rule `atMostKey`, a node must still recognize its own identifier.
  */
-function withoutOwnKeyCheck(lookup: PseudocodeProcedure): PseudocodeProcedure {
+function withoutOwnKeyCheck(lookup: PseudocodeProcedure, { fingerRule }: ChordSettings): PseudocodeProcedure {
+  if (fingerRule === 'atMostKey') {
+    const lines = lookup.lines.map((line) => (line.id === 'lookup.own' ? { ...line, text: 'if key = n' } : line))
+    return { ...lookup, lines }
+  }
   const lines = lookup.lines.filter(({ id }) => id !== 'lookup.own' && id !== 'lookup.answer')
   return { ...lookup, lines }
 }

@@ -41,15 +41,19 @@ const VARIANTS = {
   corrected: 'Zave’s corrected protocol',
 } as const
 const ROUTINGS = { successor: 'routing by successors', finger: 'routing by finger tables' } as const
+const FINGER_RULES = { beforeKey: 'fingers before the key', atMostKey: 'fingers at or before the key' } as const
 const MODES = { recursive: 'recursive lookups', iterative: 'iterative lookups' } as const
 
 /** Returns a short description of each Chord parameter that a user can set. */
 function describeChordParameters({ config }: Scenario): Record<string, string> {
   const { bits, variant, routing, mode, successors, replicas, virtualNodes } = config as ChordConfig
+  const { fingerRule = 'beforeKey', firstFinger = 0 } = config as ChordConfig
   return {
     bits: `m = ${bits}`,
     variant: VARIANTS[variant],
     routing: ROUTINGS[routing],
+    fingerRule: FINGER_RULES[fingerRule],
+    firstFinger: `fingers numbered from ${firstFinger}`,
     mode: MODES[mode],
     successors: `${formatCount(successors, 'successor')} per node`,
     replicas: `${formatCount(replicas, 'replica')} per key`,

@@ -6,6 +6,7 @@ import type { ChordConfig } from './config.ts'
 import type { ChordMaintenanceProcedure } from './messages.ts'
 
 export type ChordVariant = ChordConfig['variant']
+export type ChordFingerRule = NonNullable<ChordConfig['fingerRule']>
 export type MaintenanceInterval = number | { readonly min: number; readonly max: number }
 
 /** The scenario parameters that a Chord node needs. */
@@ -18,6 +19,10 @@ export interface ChordSettings {
   readonly replicas: number
   readonly variant: ChordVariant
   readonly routing: ChordConfig['routing']
+  /** Whether a lookup may follow a finger that equals the key. */
+  readonly fingerRule: ChordFingerRule
+  /** The number that text gives to `fingers[0]`: 0 as in the lecture, or 1 as in the paper. */
+  readonly firstFinger: number
   readonly mode: ChordConfig['mode']
   /** Whether requests have timeouts, after which a node tries another node. */
   readonly waits: boolean
@@ -47,6 +52,8 @@ export function chordSettingsOf(scenario: Pick<Scenario, 'config' | 'network' | 
     replicas,
     variant,
     routing,
+    fingerRule: config.fingerRule ?? 'beforeKey',
+    firstFinger: config.firstFinger ?? 0,
     mode,
     // The basic protocol of slides 13 to 28 needs no timeouts. A node has only one successor, so it has no other node
     // to try.

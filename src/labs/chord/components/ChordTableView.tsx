@@ -65,7 +65,7 @@ export function ChordTableView({ frame, focus, ids, config, selected }: ChordTab
             ({ i, start, end, before, after }) => ({
               'data-twin-finger': i,
               cells: [
-                i,
+                i + (config.firstFinger ?? 0),
                 `${formatFingerStartFormula(selected, i, config.bits)} = ${start}`,
                 `[${start}, ${end})`,
                 before === after ? (after ?? 'not set') : renderValueChange(before ?? 'none', after ?? 'none'),

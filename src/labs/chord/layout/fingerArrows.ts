@@ -57,6 +57,7 @@ export function layOutFingerArrows(
   layout: RingLayout,
   id: DhtId,
   nodes: readonly RingNodeShape[],
+  firstFinger: number,
 ): FingerArrow[] {
   const state = world.state(id)
   if (state === undefined || world.status(id) !== 'up') return []
@@ -79,9 +80,9 @@ export function layOutFingerArrows(
     // fingers.
     if (layout.lettered) return { ...arrow, label: '', labelAt: curve.from }
     const otherArrows = groups.flatMap((other) => (other === group ? [] : rectsAlongCurve(other.curve, layout.zoom)))
-    const fullLabel = formatFingerIndexRange(group)
+    const fullLabel = formatFingerIndexRange(group, firstFinger)
     // A label on another arrow would seem to name that arrow, so a shorter label is the better choice.
-    const shortLabel = first === last ? `${first}` : `${first}–${last}`
+    const shortLabel = first === last ? `${first + firstFinger}` : `${first + firstFinger}–${last + firstFinger}`
     const choices = [
       { label: fullLabel, avoided: otherArrows, mayCoverRing: false },
       { label: shortLabel, avoided: otherArrows, mayCoverRing: true },

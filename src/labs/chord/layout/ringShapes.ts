@@ -11,6 +11,7 @@ import { type RingLayout, ringPointOf } from '../../dht/ring/ringGeometry.ts'
 import { isRingDense } from '../../dht/ring/ringNodes.ts'
 import { findNearestRingNode } from '../../dht/ring/ringViewport.ts'
 import type { ShownLookupPaths } from '../components/useShownLookupPaths.ts'
+import { firstFingerNumberOf } from '../model/fingerRows.ts'
 import type { LookupComparison } from '../model/lookupComparison.ts'
 import type { ChordLayerVisibility } from '../model/ringLayers.ts'
 import { buildRingSnapshot, findNextJoiningNode } from '../model/ringSnapshot.ts'
@@ -118,7 +119,9 @@ export function layOutChordRing(
   const nodes = layOutRingNodes(scene, selected, inFocus, onRoute, table, hovered)
   const clip = (curve: BezierCurve) => (scene.box === undefined ? curve : clipCurve(curve, scene.box))
   const fingers =
-    layers.fingers && selected !== undefined ? layOutFingerArrows(world, focus, layout, selected, nodes) : []
+    layers.fingers && selected !== undefined
+      ? layOutFingerArrows(world, focus, layout, selected, nodes, firstFingerNumberOf(frame))
+      : []
   const shown = clipFingerArrows(fingers, scene, clip)
   const newcomer = findNextJoiningNode(frame)
   const messages = layOutChordMessages(frame, scene, nodes, fingers, clip)

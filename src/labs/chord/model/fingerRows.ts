@@ -1,3 +1,5 @@
+import type { Frame } from '../../../engine/record/frame.ts'
+import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { fingerStart } from '../../../protocols/chord/node/fixFingers.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
@@ -67,8 +69,16 @@ export function findReplacedFingerTargets(rows: readonly FingerRow[]): DhtId[] {
 }
 
 /** Formats a group's indexes, such as "i = 5" or "i = 0 to 4". */
-export function formatFingerIndexRange({ first, last }: FingerGroup): string {
-  return first === last ? `i = ${first}` : `i = ${first} to ${last}`
+export function formatFingerIndexRange(
+  { first, last }: Pick<FingerGroup, 'first' | 'last'>,
+  firstFinger: number,
+): string {
+  return first === last ? `i = ${first + firstFinger}` : `i = ${first + firstFinger} to ${last + firstFinger}`
+}
+
+/** Returns the number that the run's scenario gives to the first finger: 0 or 1. */
+export function firstFingerNumberOf(frame: Frame<unknown>): number {
+  return (frame.config as ChordConfig | undefined)?.firstFinger ?? 0
 }
 
 /** Formats the calculation of a finger's start: "80 + 16", or "144 mod 128" if the sum wraps around. */

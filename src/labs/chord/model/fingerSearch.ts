@@ -26,9 +26,9 @@ export function getFingersTriedForNextHop(frame: Frame<unknown>, id: DhtId): Fin
   if (last?.node !== id) return undefined
   const tries = new Map<DhtId, Exclude<FingerCheckResult, 'untried'>>()
   let interval: string | undefined
-  for (const { candidate, outcome } of last.notes as readonly FingerTableExplanation[]) {
+  for (const { candidate, outcome, interval: tested } of last.notes as readonly FingerTableExplanation[]) {
     if (candidate === undefined) continue
-    if (!candidate.isDead) interval ??= `(${id}, ${candidate.key})`
+    if (!candidate.isDead) interval ??= tested
     tries.set(candidate.node, candidate.isDead ? 'dead' : outcome ? 'yes' : 'no')
   }
   return interval === undefined ? undefined : { interval, tries }

@@ -5,6 +5,8 @@ import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 
 const VARIANTS = { lecture: 'Lecture slides', paper: 'Chord paper (2003)', corrected: 'Corrected (Zave 2017)' } as const
 const ROUTINGS = { successor: 'Successors only', finger: 'Finger tables' } as const
+const FINGER_RULES = { beforeKey: 'Before the key', atMostKey: 'At or before the key' } as const
+const FIRST_FINGERS = { '0': 'From 0', '1': 'From 1' } as const
 const MODES = { recursive: 'Recursive', iterative: 'Iterative' } as const
 
 const editConfig = editScenarioConfig<ChordConfig>
@@ -29,6 +31,22 @@ export function ChordProtocolFields({ config }: { config: ChordConfig }) {
         }
       />
       <LabeledSelect label="Routing" options={ROUTINGS} {...bind('routing', 'the routing')} />
+      {config.routing === 'finger' && (
+        <>
+          <LabeledSelect
+            label="Finger to follow"
+            options={FINGER_RULES}
+            value={config.fingerRule ?? 'beforeKey'}
+            onChange={(fingerRule) => editConfig('the finger rule', () => ({ fingerRule }))}
+          />
+          <LabeledSelect
+            label="Finger numbers"
+            options={FIRST_FINGERS}
+            value={config.firstFinger === 1 ? '1' : '0'}
+            onChange={(first) => editConfig('the finger numbers', () => ({ firstFinger: Number(first) }))}
+          />
+        </>
+      )}
       <LabeledSelect label="Lookup style" options={MODES} {...bind('mode', 'the lookup style')} />
       <NumberStepper
         label="Successor list"

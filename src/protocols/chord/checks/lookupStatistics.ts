@@ -17,7 +17,7 @@ export interface ChordLookupStatistics {
   readonly complete: boolean
 }
 
-type Rules = Pick<ChordSettings, 'routing' | 'bits' | 'looksAtItself' | 'waits' | 'size' | 'mode'>
+type Rules = Pick<ChordSettings, 'routing' | 'fingerRule' | 'bits' | 'looksAtItself' | 'waits' | 'size' | 'mode'>
 
 /** The maximum number of start nodes, and of key ranges, in a sample. */
 const MAX_SAMPLES = 96
@@ -77,7 +77,9 @@ export function stateIfLiveRingMember(world: World<ChordState>, id: DhtId): Chor
 export function createChordRouter(rules: Rules): OverlayRouter<ChordState> {
   return {
     nextHop(n, self, key, dead) {
-      const owns = rules.looksAtItself && n.predecessor !== null && inHalfOpenInterval(key, n.predecessor, self)
+      const owns =
+        (rules.fingerRule === 'atMostKey' && key === self) ||
+        (rules.looksAtItself && n.predecessor !== null && inHalfOpenInterval(key, n.predecessor, self))
       return owns ? { next: self, owner: true } : chordNextHop(n, self, key, rules, dead)
     },
     waits: rules.waits,

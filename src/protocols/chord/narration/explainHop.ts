@@ -6,14 +6,18 @@ import {
   type SentenceSegment,
   say,
 } from '../../../engine/kernel/role.ts'
-import { type DhtId, inOpenInterval } from '../../dht/identifiers.ts'
+import type { DhtId } from '../../dht/identifiers.ts'
 import type { DhtNextHop } from '../../dht/simulateLookup.ts'
 import { type ChordQuery, type ChordRoutingMethod, type ChordState, chordQueryLabel } from '../messages.ts'
 import type { ChordContext } from '../node/requests.ts'
+import { formatFingerHopInterval, isAllowedFingerHop } from '../node/routing.ts'
+import type { ChordSettings } from '../settings.ts'
 import { asFingerTableExplanation } from './fingerNote.ts'
 
+type FingerConventions = Pick<ChordSettings, 'fingerRule' | 'firstFinger'>
+
 /** The inputs to the choice of a hop, other than the node's state and the query. */
-export interface HopChoiceInputs {
+export interface HopChoiceInputs extends FingerConventions {
   /**
    * True in an iterative lookup: the sender keeps the query, and only asks the next node which node to contact after
    * it.
@@ -29,10 +33,11 @@ export function explainChordHop(
   n: Readonly<ChordState>,
   query: ChordQuery,
   { next, owner }: DhtNextHop,
-  { asks, dead, routing }: HopChoiceInputs,
+  inputs: HopChoiceInputs,
   ctx: ChordContext,
 ): void {
   if (ctx.explain === undefined) return
+  const { asks, dead, routing } = inputs
   const self = ctx.self as DhtId
   const k = query.key
   // After a timeout, the effective successor is the first one that has not failed.
@@ -41,7 +46,7 @@ export function explainChordHop(
   ctx.explain({ line: `${procedure}.if`, value: `${k} ∈ (${self}, ${successor}]`, outcome: owner })
   const isInternal = query.do === 'finger' || query.do === 'join'
   if (owner && isInternal) return
-  if (!owner) explainClosestPrecedingNode(n, query, next, { dead, routing }, ctx)
+  if (!owner) explainClosestPrecedingNode(n, query, next, inputs, ctx)
   const sought: SentenceSegment = isInternal ? `identifier ${k}` : keyInSentence(k)
   const verb = query.path.length > 1 ? 'forwards' : 'sends'
   ctx.explain({
@@ -67,17 +72,30 @@ export function explainChordHop(
       return say`${subject} finds that ${sought} lies between itself and its successor, node ${nodeInSentence(next)}`
     if (routing === 'successor')
       return say`${subject} finds that ${sought} lies beyond its successor, node ${nodeInSentence(next)}`
-    return say`${subject} finds that its closest preceding node for ${sought} is ${describeNextHop(n, next)}`
+    return say`${subject} finds that ${describeFingerChoice(n, sought, next, inputs)}`
   }
 }
 
+/** Says which node the finger rule selects for `sought`, a key or an identifier. */
+export function describeFingerChoice(
+  n: Readonly<ChordState>,
+  sought: SentenceSegment,
+  next: DhtId,
+  { fingerRule, firstFinger }: FingerConventions,
+): Sentence {
+  const hop = describeNextHop(n, next, firstFinger)
+  return fingerRule === 'atMostKey'
+    ? say`the closest node that it knows at or before ${sought} is ${hop}`
+    : say`its closest preceding node for ${sought} is ${hop}`
+}
+
 /** Describes a next hop and the pointer that it comes from: "node 20 (finger 6)" or "node 96 (its successor)". */
-export function describeNextHop(n: Readonly<ChordState>, next: DhtId): Sentence {
+export function describeNextHop(n: Readonly<ChordState>, next: DhtId, firstFinger: number): Sentence {
   if (next === n.successor) return say`node ${nodeInSentence(next)} (its successor)`
   const i = n.fingers.lastIndexOf(next)
   return i < 0
     ? say`node ${nodeInSentence(next)} (from its successor list)`
-    : say`node ${nodeInSentence(next)} (finger ${i})`
+    : say`node ${nodeInSentence(next)} (finger ${i + firstFinger})`
 }
 
 /**
@@ -89,7 +107,7 @@ export function explainClosestPrecedingNode(
   { fingers, successor }: Readonly<ChordState>,
   query: ChordQuery,
   next: DhtId,
-  { dead, routing }: Pick<HopChoiceInputs, 'dead' | 'routing'>,
+  { dead, routing, fingerRule, firstFinger }: Omit<HopChoiceInputs, 'asks'>,
   ctx: ChordContext,
 ): void {
   if (ctx.explain === undefined) return
@@ -99,23 +117,26 @@ export function explainClosestPrecedingNode(
   }
   const self = ctx.self as DhtId
   ctx.explain({ line: 'lookup.closest', value: `n′ = ${next}` })
+  const interval = formatFingerHopInterval(self, query.key, fingerRule)
   let stopped: number | undefined
   for (let i = fingers.length - 1; i >= 0 && stopped === undefined; i--) {
     const finger = fingers[i] as DhtId
     if (finger === fingers[i + 1]) continue
     const isDead = dead.includes(finger)
-    const outcome = !isDead && inOpenInterval(finger, self, query.key)
-    const value = isDead ? `${finger} is alive` : `${finger} ∈ (${self}, ${query.key})`
+    const outcome = !isDead && isAllowedFingerHop(finger, self, query.key, fingerRule)
+    const value = isDead ? `${finger} is alive` : `${finger} ∈ ${interval}`
     if (outcome) stopped = i
     const candidate = { node: finger, key: query.key, isDead }
-    ctx.explain(asFingerTableExplanation({ line: 'closest.if', value, outcome, candidate }))
+    ctx.explain(asFingerTableExplanation({ line: 'closest.if', value, outcome, candidate, interval }))
   }
   if (stopped !== undefined)
-    ctx.explain(asFingerTableExplanation({ line: 'closest.for', value: `i = ${stopped}`, fingerIndex: stopped }))
+    ctx.explain(
+      asFingerTableExplanation({ line: 'closest.for', value: `i = ${stopped + firstFinger}`, fingerIndex: stopped }),
+    )
   if (stopped === undefined && next === successor) {
-    const value = `${next} ∈ (${self}, ${query.key})`
+    const value = `${next} ∈ ${interval}`
     const candidate = { node: next, key: query.key, isDead: false }
-    ctx.explain(asFingerTableExplanation({ line: 'closest.if', value, outcome: true, candidate }))
+    ctx.explain(asFingerTableExplanation({ line: 'closest.if', value, outcome: true, candidate, interval }))
   }
   const byFinger = next === successor || (stopped !== undefined && fingers[stopped] === next)
   ctx.explain({ line: byFinger ? 'closest.return' : 'closest.list', value: `${next}` })

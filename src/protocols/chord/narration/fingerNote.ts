@@ -10,6 +10,8 @@ export interface FingerTableExplanation extends StepExplanation {
   readonly fingerIndex?: number
   /** A node that `closest_preceding_node(key)` considers as the next hop. */
   readonly candidate?: { readonly node: DhtId; readonly key: DhtId; readonly isDead: boolean }
+  /** The interval in which the candidate must lie, such as "(80, 42)". */
+  readonly interval?: string
 }
 
 /** Lets an explanation carry the extra fields of a `FingerTableExplanation`. */

@@ -18,7 +18,7 @@ export function fingerStart(id: DhtId, i: number, size: number): DhtId {
  * identifier 20 also points to node 20.
  */
 export function createFixFingersHandlers(
-  { bits, size, routing }: ChordSettings,
+  { bits, size, routing, firstFinger }: ChordSettings,
   find: (n: ChordState, query: ChordQuery, ctx: ChordContext) => void,
 ) {
   /** Rebuilds the whole table, in response to an action. */
@@ -50,7 +50,7 @@ export function createFixFingersHandlers(
         value: `find_successor(${ctx.self} + 2^${i} = ${start})`,
         // Use "It" if the previous sentence of this step has already named the node. That sentence describes the
         // fingers that were just set.
-        says: say`${pass || first === 0 ? 'It' : say`Node ${nodeInSentence(ctx.self)}`} looks up identifier ${start} to find finger ${i}`,
+        says: say`${pass || first === 0 ? 'It' : say`Node ${nodeInSentence(ctx.self)}`} looks up identifier ${start} to find finger ${i + firstFinger}`,
       }),
     )
     const query: ChordQuery = {
@@ -80,7 +80,8 @@ export function createFixFingersHandlers(
     const changed = table.length !== n.fingers.length || table.some((one, j) => one !== n.fingers[j])
     const old = [...new Set(n.fingers.slice(i, next))].filter((item) => item !== finger)
     n.fingers = Object.freeze(table)
-    const which = next === i + 1 ? `finger ${i}` : `fingers ${i} to ${next - 1}`
+    const which =
+      next === i + 1 ? `finger ${i + firstFinger}` : `fingers ${i + firstFinger} to ${next - 1 + firstFinger}`
     const from = old.length === 0 ? '' : ` instead of ${old.length === 1 ? 'node' : 'nodes'} ${old.join(' and ')}`
     ctx.announce?.({
       line: 'fix.set',
@@ -98,7 +99,7 @@ export function createFixFingersHandlers(
     const i = query.finger as number
     if (i > n.fingers.length) {
       ctx.explain?.({
-        says: say`Node ${nodeInSentence(ctx.self)} ignores the late reply for finger ${i}, because it has started to rebuild its finger table`,
+        says: say`Node ${nodeInSentence(ctx.self)} ignores the late reply for finger ${i + firstFinger}, because it has started to rebuild its finger table`,
       })
       return
     }

@@ -21,7 +21,7 @@ import {
   chordQueryLabel,
   type PendingChordRequest,
 } from '../messages.ts'
-import { describeNextHop, explainChordHop, explainClosestPrecedingNode } from '../narration/explainHop.ts'
+import { describeFingerChoice, explainChordHop, explainClosestPrecedingNode } from '../narration/explainHop.ts'
 import {
   describeChordAck,
   describeFingerLookupResult,
@@ -35,7 +35,7 @@ import { storeChordKeys } from '../state.ts'
 import { cancelChordOperationTimeout, startChordOperationTimeout } from './operationTimeout.ts'
 import { addNodeToQueryPath } from './queryPath.ts'
 import { beginChordRequest, type ChordContext } from './requests.ts'
-import { chordNextHop } from './routing.ts'
+import { type ChordRoutingSettings, chordNextHop, routingSettingsForJoin } from './routing.ts'
 import { forwardKeyToOwner, replicateChordKeys } from './storage.ts'
 
 /**
@@ -59,8 +59,11 @@ type UserCommand = Extract<ChordCommand, { key: DhtId }>
  * `settings.waits` is set, a node tries the next best node after a timeout.
  */
 export function createLookupHandlers(settings: ChordSettings, internalQueries: InternalQueryHandlers) {
-  const { bits } = settings
-  const routingOptions = { successor: { routing: 'successor', bits }, finger: { routing: 'finger', bits } } as const
+  const { bits, fingerRule, firstFinger } = settings
+  const routingOptions = {
+    successor: { routing: 'successor', bits, fingerRule },
+    finger: { routing: 'finger', bits, fingerRule },
+  } as const
 
   /** Starts a user's lookup, get or put at this node. */
   function startUserQuery(n: ChordState, command: UserCommand, ctx: ChordContext): void {
@@ -102,6 +105,12 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
 
   /** Whether the key lies between this node's predecessor and the node itself. */
   function owns(n: ChordState, k: DhtId, ctx: ChordContext): boolean {
+    // With the rule `atMostKey`, a query can arrive at the node that equals its key. That node must answer even if it
+    // knows no predecessor, or the query would return to it forever.
+    if (fingerRule === 'atMostKey' && (k === ctx.self || !settings.looksAtItself)) {
+      ctx.explain?.({ line: 'lookup.own', value: `${k} = ${ctx.self}`, outcome: k === ctx.self })
+      return k === ctx.self
+    }
     if (!settings.looksAtItself) return false
     const isOwner = n.predecessor !== null && inHalfOpenInterval(k, n.predecessor, dhtIdOfCurrentNode(ctx))
     ctx.explain?.({ line: 'lookup.own', value: `${k} ∈ (${n.predecessor ?? 'nil'}, ${ctx.self}]`, outcome: isOwner })
@@ -109,7 +118,8 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
   }
 
   /** Returns the routing mode of a query: the scenario's mode, unless the user chose another. */
-  function routingOf({ routing }: ChordQuery): Pick<ChordSettings, 'routing' | 'bits'> {
+  function routingOf({ do: verb, routing }: ChordQuery): ChordRoutingSettings {
+    if (verb === 'join') return routingSettingsForJoin(settings)
     return routing === undefined ? settings : routingOptions[routing]
   }
 
@@ -120,7 +130,7 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
     const iterative = settings.mode === 'iterative' && query.origin === ctx.self && query.do !== 'join'
     const asks = iterative && !hop.owner
     if (ctx.explain !== undefined) {
-      explainChordHop(n, query, hop, { asks, dead, routing: routingOf(query).routing }, ctx)
+      explainChordHop(n, query, hop, { ...routingOf(query), asks, dead, firstFinger }, ctx)
     }
     if (hop.owner && query.do === 'finger') return replyWithFinger(n, query, hop.next, ctx)
     if (hop.owner && query.do === 'join') return internalQueries.answerJoin(n, query, hop.next, ctx)
@@ -188,7 +198,7 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
     ctx.send(from, { kind: 'next', query, next: hop.next, owner: hop.owner, request })
     if (!isOwner)
       ctx.explain?.({ line: 'lookup.if', value: `${k} ∈ (${ctx.self}, ${n.successor}]`, outcome: hop.owner })
-    if (!hop.owner) explainClosestPrecedingNode(n, query, hop.next, { dead, routing: ways.routing }, ctx)
+    if (!hop.owner) explainClosestPrecedingNode(n, query, hop.next, { ...ways, dead, firstFinger }, ctx)
     ctx.explain?.({
       line: 'lookup.forward',
       value: `${hop.next}`,
@@ -196,7 +206,7 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
         ? say`Node ${nodeInSentence(ctx.self)} finds that node ${nodeInSentence(hop.next)} is responsible for ${keyInSentence(k)}`
         : ways.routing === 'successor'
           ? say`Node ${nodeInSentence(ctx.self)} finds that ${keyInSentence(k)} lies beyond its successor, node ${nodeInSentence(hop.next)}`
-          : say`Node ${nodeInSentence(ctx.self)} finds that its closest preceding node for ${keyInSentence(k)} is ${describeNextHop(n, hop.next)}`,
+          : say`Node ${nodeInSentence(ctx.self)} finds that ${describeFingerChoice(n, keyInSentence(k), hop.next, { ...ways, firstFinger })}`,
       sends: say`replies to node ${nodeInSentence(from)} with ${messageInSentence(`next = ${hop.next}`)}`,
     })
   }

@@ -28,7 +28,7 @@ import {
 } from '../state.ts'
 import type { CorrectedMaintenanceRules } from './correctedMaintenance.ts'
 import { beginChordRequest, type ChordContext, hasPendingChordRequest } from './requests.ts'
-import { chordNextHop } from './routing.ts'
+import { chordNextHop, routingSettingsForJoin } from './routing.ts'
 import { deleteTransferredKeys, replicateOwnedKeys, transferKeysToPredecessor } from './storage.ts'
 
 type Message<K extends ChordMessage['kind']> = Extract<ChordMessage, { kind: K }>
@@ -83,7 +83,7 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: C
 
   /** `n.find_successor(id)`: routes a join request to the node that precedes the new node. */
   function find(n: ChordState, joining: DhtId, ctx: ChordContext): void {
-    const hop = chordNextHop(n, dhtIdOfCurrentNode(ctx), joining, settings)
+    const hop = chordNextHop(n, dhtIdOfCurrentNode(ctx), joining, routingSettingsForJoin(settings))
     if (hop === null) {
       const label = messageInSentence(`join(${joining})`)
       ctx.explain?.({ says: say`Node ${nodeInSentence(ctx.self)} discards ${label}, because it has no successor yet` })
@@ -110,7 +110,7 @@ export function createJoinAndLeaveHandlers(settings: ChordSettings, corrected: C
       says:
         next === successor
           ? say`Node ${nodeInSentence(ctx.self)} runs find_successor(${joining}), but identifier ${joining} lies beyond its successor, node ${nodeInSentence(next)}`
-          : say`Node ${nodeInSentence(ctx.self)} finds that its closest preceding node for identifier ${joining} is ${describeNextHop(n, next)}`,
+          : say`Node ${nodeInSentence(ctx.self)} finds that its closest preceding node for identifier ${joining} is ${describeNextHop(n, next, settings.firstFinger)}`,
       sends: say`forwards ${label} to node ${nodeInSentence(next)}`,
     })
   }

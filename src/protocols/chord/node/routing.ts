@@ -1,9 +1,30 @@
 import { type DhtId, inHalfOpenInterval, inOpenInterval } from '../../dht/identifiers.ts'
 import type { DhtNextHop } from '../../dht/simulateLookup.ts'
 import type { ChordState } from '../messages.ts'
-import type { ChordSettings } from '../settings.ts'
+import type { ChordFingerRule, ChordSettings } from '../settings.ts'
 
 const NOBODY: readonly DhtId[] = []
+
+/** The settings that decide a query's next hop. */
+export type ChordRoutingSettings = Pick<ChordSettings, 'routing' | 'bits' | 'fingerRule'>
+
+/** Whether a lookup for `key` may jump from node `from` to node `to`. */
+export function isAllowedFingerHop(to: DhtId, from: DhtId, key: DhtId, rule: ChordFingerRule): boolean {
+  return inOpenInterval(to, from, key) || (rule === 'atMostKey' && to === key && from !== key)
+}
+
+/**
+ * Returns the routing settings of a join. A finger that equals the joining node is left over from before that node
+ * crashed, so a join never follows it.
+ */
+export function routingSettingsForJoin({ routing, bits }: ChordRoutingSettings): ChordRoutingSettings {
+  return { routing, bits, fingerRule: 'beforeKey' }
+}
+
+/** Formats the interval that `isAllowedFingerHop` tests: "(80, 42)" or "(80, 42]". */
+export function formatFingerHopInterval(from: DhtId | string, key: DhtId | string, rule: ChordFingerRule): string {
+  return `(${from}, ${key}${rule === 'atMostKey' ? ']' : ')'}`
+}
 
 /**
  * One step of `n.find_successor(key)`: either the successor owns the key, or the query goes to the closest preceding
@@ -13,14 +34,14 @@ export function chordNextHop(
   n: Readonly<ChordState>,
   self: DhtId,
   key: DhtId,
-  settings: Pick<ChordSettings, 'routing' | 'bits'>,
+  settings: ChordRoutingSettings,
   dead: readonly DhtId[] = NOBODY,
 ): DhtNextHop | null {
   const successor = firstLiveSuccessor(n, dead)
   if (successor === null) return null
   if (inHalfOpenInterval(key, self, successor)) return { next: successor, owner: true }
   if (settings.routing === 'successor') return { next: successor, owner: false }
-  return { next: closestPreceding(n, self, key, successor, settings.bits, dead), owner: false }
+  return { next: closestPreceding(n, self, key, successor, settings, dead), owner: false }
 }
 
 /**
@@ -37,27 +58,29 @@ function firstLiveSuccessor(n: Readonly<ChordState>, dead: readonly DhtId[]): Dh
 
 /**
  * `n.closest_preceding_node(key)`: the last node before the key among the fingers and the successor list
- * (Stoica et al. 2003, figure 5 and section IV-E.3).
+ * (Stoica et al. 2003, figure 5 and section IV-E.3). With the rule `atMostKey`, a node that equals the key also counts.
  */
 function closestPreceding(
   { fingers, backups }: Readonly<ChordState>,
   self: DhtId,
   key: DhtId,
   successor: DhtId,
-  bits: number,
+  { bits, fingerRule }: ChordRoutingSettings,
   dead: readonly DhtId[],
 ): DhtId {
   let best = successor
-  for (let i = Math.min(fingers.length - 1, furthestFinger(self, key, bits)); i >= 0; i--) {
+  const limit = fingerRule === 'atMostKey' ? key + 1 : key
+  for (let i = Math.min(fingers.length - 1, furthestFinger(self, limit, bits)); i >= 0; i--) {
     const finger = fingers[i] as DhtId
-    if (inOpenInterval(finger, self, key) && (dead.length === 0 || !dead.includes(finger))) {
+    if (isAllowedFingerHop(finger, self, key, fingerRule) && (dead.length === 0 || !dead.includes(finger))) {
       best = finger
       break
     }
   }
+  if (fingerRule === 'atMostKey' && best === key) return best
   for (let i = backups.length - 1; i >= 0; i--) {
     const backup = backups[i] as DhtId
-    if (!inOpenInterval(backup, best, key)) continue
+    if (!isAllowedFingerHop(backup, best, key, fingerRule)) continue
     if (dead.length === 0 || !dead.includes(backup)) return backup
   }
   return best

@@ -3,7 +3,7 @@ import type { CSSProperties, KeyboardEvent, ReactNode } from 'react'
 import type { Frame } from '../../../../engine/record/frame.ts'
 import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
 import type { DisplayedFingerRow, FingerColumn, FingerTableLayout } from '../../layout/fingerTableLayout.ts'
-import { formatFingerStartFormula, isFingerChanged } from '../../model/fingerRows.ts'
+import { firstFingerNumberOf, formatFingerStartFormula, isFingerChanged } from '../../model/fingerRows.ts'
 import { FINGER_CHECK_LABELS } from '../../model/fingerSearch.ts'
 import { fingerRangesOverlap } from '../../model/fingerTable.ts'
 import styles from './FingerTable.module.css'
@@ -13,7 +13,7 @@ import type { FingerTableState } from './useFingerTable.ts'
 /** In a row that is less tall than this, a node appears as a plain number instead of a chip. */
 const MIN_CHIP_ROW_HEIGHT = 28
 
-/** The whole finger table of a node, finger 0 first, as on slide 29. */
+/** The whole finger table of a node, first finger on top, as on slide 29. */
 export function FingerTable({
   view: { table, highlight, select },
   layout: { shape, lines, columns, hasSums, rowHeight },
@@ -25,6 +25,7 @@ export function FingerTable({
 }) {
   const { owner, rows, search } = table
   const bits = rows.length
+  const firstFinger = firstFingerNumberOf(frame)
   const isHighlighted = (line: DisplayedFingerRow) => highlight !== undefined && fingerRangesOverlap(line, highlight)
   const selectByKey = (event: KeyboardEvent) => {
     if (event.key !== 'ArrowDown' && event.key !== 'ArrowUp') return
@@ -37,7 +38,7 @@ export function FingerTable({
   }
   const power = (
     <>
-      2<sup>i</sup>
+      2<sup>{firstFinger === 0 ? 'i' : 'i−1'}</sup>
     </>
   )
   const headings: Record<FingerColumn, ReactNode> = {
@@ -109,7 +110,9 @@ export function FingerTable({
             data-finger-row={line.first}
           >
             <th scope="row" className={styles.index}>
-              {line.first === line.last ? line.first : `${line.first} to ${line.last}`}
+              {line.first === line.last
+                ? line.first + firstFinger
+                : `${line.first + firstFinger} to ${line.last + firstFinger}`}
             </th>
             {columns.slice(1).map(({ name }) => (
               <td
