@@ -152,13 +152,16 @@ export const errorInSentence = (text: string): SentenceSegment => ({ wrong: text
 
 /** Converts a sentence to plain text, for the command line, the ARIA live region and search. */
 export function sentenceToText(sentence: Sentence): string {
-  return sentence
-    .map((segment) => {
-      if (typeof segment === 'string') return segment
-      if ('node' in segment) return segment.label ?? String(segment.node)
-      if ('call' in segment) return segment.call
-      if ('key' in segment) return `key ${segment.key}`
-      return 'change' in segment ? segment.change : segment.wrong
-    })
-    .join('')
+  return sentence.reduce<string>((before, segment) => before + segmentToText(segment, before), '')
+}
+
+/** Matches text that already has the noun for the next key, such as "Key " or "keys 8 and ". */
+const ENDS_WITH_KEY_NOUN = /\b(key |keys (\d+(, | and ))*)$/i
+
+function segmentToText(segment: SentenceSegment, before: string): string {
+  if (typeof segment === 'string') return segment
+  if ('node' in segment) return segment.label ?? String(segment.node)
+  if ('call' in segment) return segment.call
+  if ('key' in segment) return ENDS_WITH_KEY_NOUN.test(before) ? String(segment.key) : `key ${segment.key}`
+  return 'change' in segment ? segment.change : segment.wrong
 }
