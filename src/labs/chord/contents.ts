@@ -92,6 +92,12 @@ export const chordContents = (experiments: (hint: string) => LabPageEntry): LabC
   ],
   pages: [
     {
+      id: 'exercise',
+      title: 'Enter your own exercise',
+      hint: 'Finger tables, lookups, joins and failures on a ring that you type',
+      load: async () => (await import('./pages/exercise/ChordExercisePage.tsx')).ChordExercisePage,
+    },
+    {
       id: 'directory',
       title: 'Which node has the key?',
       hint: 'From a central directory to consistent hashing',

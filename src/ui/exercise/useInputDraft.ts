@@ -8,13 +8,16 @@ export interface DraftConversion<Value, Draft> {
   parse(draft: Draft): ParsedInput<Value>
   /** Called only with valid values, so the last answer stays while the draft is invalid. */
   onChange(value: Value): void
+  /** An error about a value that parses but does not fit the other fields. */
+  conflict?: string | undefined
 }
 
 /**
  * Keeps the user's input exactly as it was typed, and reports its value whenever it is valid. The draft is discarded
  * when something else changes the value, such as the browser's Back button.
  */
-export function useInputDraft<Value, Draft>({ value, format, parse, onChange }: DraftConversion<Value, Draft>) {
+export function useInputDraft<Value, Draft>(conversion: DraftConversion<Value, Draft>) {
+  const { value, format, parse, onChange, conflict } = conversion
   const current = JSON.stringify(format(value))
   // `taken` is the page's value after the edit. It is read in the next render, because a page may sort or round it.
   const [edit, setEdit] = useState<{ draft: Draft; isValid: boolean; taken: string | undefined }>()
@@ -34,5 +37,5 @@ export function useInputDraft<Value, Draft>({ value, format, parse, onChange }: 
   useEffect(() => {
     if (edit?.isValid === false && parsed.ok) setDraft(edit.draft)
   })
-  return { draft, setDraft, error: parsed.ok ? undefined : parsed.error }
+  return { draft, setDraft, error: parsed.ok ? conflict : parsed.error }
 }

@@ -92,3 +92,19 @@ export const overlayComparison = {
   stepBack: button(/^Step back/),
   toStart: button(/^Go to start/),
 }
+
+/** The page "Enter your own exercise". */
+export const chordExercise = {
+  homeLink: (scope: Scope) => scope.locator('[data-exercise="chord/exercise"]'),
+  bits: byRole('textbox', 'ID bits (m)'),
+  nodes: byRole('textbox', /^Nodes/),
+  joiningNode: byRole('textbox', 'Node that joins'),
+  lookupQuestion: button('Lookup'),
+  lookupKey: byRole('textbox', 'Look up key'),
+  startNode: byRole('textbox', 'Start at node'),
+  atMostKeyRule: button('at or before the key'),
+  numberFromOne: button('from 1'),
+  stepThrough: button('Step through it'),
+  changedTables: (scope: Scope) => scope.locator('[data-table-of]:has([data-changed-finger]) th'),
+  hops: (scope: Scope) => scope.locator('tr[data-hop]'),
+}

@@ -1,0 +1,58 @@
+import { useMemo, useState } from 'react'
+import { toScenarioDocument } from '../../../../engine/scenario/scenario.ts'
+import { ExercisePage } from '../../../../ui/exercise/ExercisePage.tsx'
+import { usePageState } from '../../../../ui/page/usePageState.ts'
+import type { LabPageProps } from '../../../lab.ts'
+import { ChordExerciseFields } from './ChordExerciseFields.tsx'
+import { ExerciseRing } from './ExerciseRing.tsx'
+import { AllFingerTables, LookupHopTable } from './ExerciseTables.tsx'
+import { chordExerciseUrlCodec, fillChordExerciseForm, toChordExercise } from './exerciseForm.ts'
+import { toneOfExerciseNode } from './exerciseRingLayout.ts'
+import { createChordExerciseScenario } from './exerciseScenario.ts'
+import { describeChordAnswer, formatChordQuestion } from './exerciseText.ts'
+import { solveChordExercise } from './solveExercise.ts'
+
+/** "Enter your own exercise": the whole answer for a ring and a question that the user types. */
+export function ChordExercisePage(props: LabPageProps) {
+  const [input, update] = usePageState(props, chordExerciseUrlCodec)
+  const form = useMemo(() => fillChordExerciseForm(input), [input])
+  const current = useMemo(() => {
+    const exercise = toChordExercise(form)
+    return exercise && solveChordExercise(exercise)
+  }, [form])
+  const [lastValid, setLastValid] = useState(current)
+  if (current !== undefined && current !== lastValid) setLastValid(current)
+  const solution = current ?? lastValid
+  const fields = <ChordExerciseFields form={form} update={update} />
+  if (solution === undefined)
+    return (
+      <ExercisePage
+        topic="Chord"
+        fields={fields}
+        headline="Correct the marked field to see the answer."
+        scenario={undefined}
+      >
+        {null}
+      </ExercisePage>
+    )
+  const { exercise, answer } = solution
+  return (
+    <ExercisePage
+      topic="Chord"
+      question={formatChordQuestion(exercise)}
+      fields={fields}
+      headline={describeChordAnswer(solution)}
+      toneOf={(id) => toneOfExerciseNode(solution, Number(id))}
+      note={
+        current === undefined && 'This is the answer for your last valid input. Correct the marked field to update it.'
+      }
+      scenario={() => toScenarioDocument(createChordExerciseScenario(solution))}
+      figure={<ExerciseRing solution={solution} />}
+    >
+      {answer.kind === 'lookup' && answer.hops.length > 0 && (
+        <LookupHopTable answer={answer} firstFinger={exercise.firstFinger} />
+      )}
+      <AllFingerTables solution={solution} />
+    </ExercisePage>
+  )
+}

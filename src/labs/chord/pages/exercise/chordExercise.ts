@@ -1,0 +1,45 @@
+import type { ChordConfig } from '../../../../protocols/chord/config.ts'
+import type { ChordFingerRule } from '../../../../protocols/chord/settings.ts'
+import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
+
+export interface ChordLookupQuestion {
+  readonly kind: 'lookup'
+  readonly from: DhtId
+  readonly key: DhtId
+  readonly fingerRule: ChordFingerRule
+}
+
+export interface ChordMembershipQuestion {
+  readonly kind: 'join' | 'fail'
+  readonly node: DhtId
+}
+
+/** A valid exercise. The nodes and keys are in ascending order. */
+export interface ChordExercise {
+  readonly bits: number
+  readonly nodes: readonly DhtId[]
+  readonly keys: readonly DhtId[]
+  /** The number of the first finger: 0 or 1. */
+  readonly firstFinger: number
+  readonly question: ChordLookupQuestion | ChordMembershipQuestion
+}
+
+/** Returns the configuration of the exercise's ring before the question's event. */
+export function chordConfigOfExercise({ bits, nodes, keys, firstFinger, question }: ChordExercise): ChordConfig {
+  // To survive a failure, a node needs a second successor and a key needs a second replica.
+  const redundancy = question.kind === 'fail' ? 2 : 1
+  return {
+    bits,
+    nodes: [...nodes],
+    keys: Object.fromEntries(keys.map((key) => [key, `V${key}`])),
+    successors: redundancy,
+    replicas: redundancy,
+    virtualNodes: 1,
+    variant: 'lecture',
+    routing: 'finger',
+    ...(question.kind === 'lookup' && { fingerRule: question.fingerRule }),
+    firstFinger,
+    mode: 'recursive',
+    maintenance: 'manual',
+  }
+}

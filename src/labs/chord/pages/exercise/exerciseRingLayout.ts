@@ -1,0 +1,152 @@
+import { type DhtId, sortIdsAscending } from '../../../../protocols/dht/identifiers.ts'
+import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
+import {
+  type BezierCurve,
+  distance,
+  formatSvgPoint,
+  interpolatePoints,
+  isRectFree,
+  ORIGIN_POINT,
+  type PixelRect,
+  type Point,
+  pointAtDistanceBeforeEnd,
+  pointOnCurve,
+  rectAround,
+} from '../../../../scene/graphics/geometry.ts'
+import { rectsAlongCurve } from '../../layout/fingerLabelPositions.ts'
+import { formatFingerIndexRange } from '../../model/fingerRows.ts'
+import { type ChordExerciseSolution, listChangedFingerIndexes } from './solveExercise.ts'
+import { spreadRingPositions } from './spreadRingPositions.ts'
+
+const MIN_RADIUS = 190
+const LABEL_SIZE = { fontSize: 15, height: 20 } as const
+/** With more changed tables than this, the arrows of the old fingers would clutter the ring. */
+const MAX_TABLES_WITH_OLD_ARROWS = 2
+const MAX_TICKS = 64
+/** Positions along an arrow to try for its label, best first. */
+const LABEL_POSITIONS = [0.5, 0.38, 0.62, 0.27, 0.73, 0.18, 0.82] as const
+
+export type ExerciseNodeTone = 'faint' | 'plain' | 'joining' | 'down'
+
+interface Arrow {
+  readonly from: DhtId
+  readonly to: DhtId
+  readonly tone: 'changed' | 'old' | 'hop'
+  readonly text: string
+}
+
+/** Returns how a node is drawn. The nodes that the answer does not involve are faint. */
+export function toneOfExerciseNode({ answer }: ChordExerciseSolution, id: DhtId): ExerciseNodeTone {
+  if (answer.kind === 'lookup') return id === answer.from || answer.hops.some(({ to }) => to === id) ? 'plain' : 'faint'
+  if (id === answer.node) return answer.kind === 'join' ? 'joining' : 'down'
+  return id === answer.successor || answer.changedRows.some((row) => row.id === id) ? 'plain' : 'faint'
+}
+
+/** Lays out the ring around the origin. */
+export function layOutExerciseRing(solution: ChordExerciseSolution) {
+  const { exercise, rows, answer } = solution
+  const size = 2 ** exercise.bits
+  const isLookup = answer.kind === 'lookup'
+  const nodeIds = sortIdsAscending(new Set([...exercise.nodes, ...rows.map(({ id }) => id)]))
+  const keyIds = sortIdsAscending(new Set([...exercise.keys, ...(isLookup ? [answer.key] : [])]))
+  const markedKeys = isLookup ? [answer.key] : answer.movedKeys
+  const nodeRadius = Math.max(19, estimateTextWidth(String(nodeIds.at(-1)), 17) / 2 + 4)
+  const keyWidth = (id: DhtId) => estimateTextWidth(String(id), LABEL_SIZE.fontSize) + 8
+  const widths = new Map([[0, 14]])
+  for (const id of keyIds) widths.set(id, keyWidth(id))
+  for (const id of nodeIds) widths.set(id, Math.max(widths.get(id) ?? 0, 2 * nodeRadius + 4))
+  const { radius, angleOf } = spreadRingPositions(widths, size, MIN_RADIUS)
+  const pointOf = (id: DhtId, offset = 0): Point => ({
+    x: (radius + offset) * Math.sin(angleOf(id)),
+    y: -(radius + offset) * Math.cos(angleOf(id)),
+  })
+  /** The path of the range (from, to]. It has two halves, so that it can also be the whole circle. */
+  const arcPath = (from: DhtId, to: DhtId) => {
+    const [start, end] = [angleOf(from), angleOf(to) + (to <= from ? 2 * Math.PI : 0)]
+    const points = [start, (start + end) / 2, end].map((angle) =>
+      formatSvgPoint({ x: radius * Math.sin(angle), y: -radius * Math.cos(angle) }),
+    )
+    return `M${points.join(`A${radius} ${radius} 0 0 1 `)}`
+  }
+  const nodes = nodeIds.map((id) => ({ id, at: pointOf(id), tone: toneOfExerciseNode(solution, id) }))
+  const keys = keyIds.map((id) => {
+    // A key that equals a node's identifier sits on the outer edge of that node.
+    const offset = nodeIds.includes(id) ? nodeRadius : 0
+    const labelOffset = offset + 20 + (Math.abs(Math.sin(angleOf(id))) * (keyWidth(id) - 14)) / 2
+    return { id, at: pointOf(id, offset), labelAt: pointOf(id, labelOffset), isMarked: markedKeys.includes(id) }
+  })
+  const curves = listArrows(solution).map((arrow) => ({
+    ...arrow,
+    curve: curveInsideRing(pointOf(arrow.from), pointOf(arrow.to), radius, nodeRadius),
+  }))
+  const reach = (axis: keyof Point, margin: number) =>
+    Math.max(radius + nodeRadius + 16, ...keys.map(({ labelAt }) => Math.abs(labelAt[axis]) + margin))
+  return {
+    halfWidth: Math.max(radius + 56, reach('x', keyWidth(size) / 2)),
+    halfHeight: reach('y', 12),
+    nodeRadius,
+    nodes,
+    keys,
+    ranges: rows.map(({ id }, i) => ({ id, path: arcPath(rows.at(i - 1)?.id ?? id, id) })),
+    movedRange: isLookup ? undefined : arcPath(answer.predecessor, answer.node),
+    ticks: Array.from(
+      { length: size <= MAX_TICKS ? size : 1 },
+      (_, id) => `M${formatSvgPoint(pointOf(id, 9))}L${formatSvgPoint(pointOf(id, 13))}`,
+    ).join(''),
+    zeroLabelAt: nodeIds[0] === 0 || keyIds[0] === 0 ? undefined : pointOf(0, 25),
+    arrows: placeArrowLabels(
+      curves,
+      nodes.map(({ at }) => rectAround(at, 2 * nodeRadius)),
+    ),
+  }
+}
+
+function listArrows({ exercise: { firstFinger }, answer }: ChordExerciseSolution): Arrow[] {
+  if (answer.kind === 'lookup')
+    return answer.hops.map(({ from, to }, i) => ({ from, to, tone: 'hop', text: `hop ${i + 1}` }))
+  const { kind, node, predecessor, successor, changedRows } = answer
+  const [old, target] = kind === 'join' ? [successor, node] : [node, successor]
+  return changedRows
+    .flatMap((row): Arrow[] => {
+      const indexes = listChangedFingerIndexes(row)
+      const text = formatFingerIndexRange({ first: Math.min(...indexes), last: Math.max(...indexes) }, firstFinger)
+      const arrow: Arrow = { from: row.id, to: target, tone: 'changed', text }
+      // The predecessor's two arrows are short, so they would lie on top of each other.
+      const showsOld = changedRows.length <= MAX_TABLES_WITH_OLD_ARROWS && row.id !== predecessor
+      return showsOld ? [arrow, { from: row.id, to: old, tone: 'old', text: `old ${text}` }] : [arrow]
+    })
+    .filter(({ from, to }) => from !== to)
+}
+
+/** Returns a curve between two nodes' edges. A short curve bends more, so that it clears the ring. */
+function curveInsideRing(from: Point, to: Point, radius: number, nodeRadius: number): BezierCurve {
+  const middle = interpolatePoints(from, to, 0.5)
+  const depth = (0.55 * distance(middle, ORIGIN_POINT)) / radius
+  const control = interpolatePoints(middle, ORIGIN_POINT, depth)
+  return {
+    from: pointAtDistanceBeforeEnd(control, from, nodeRadius + 4),
+    control,
+    to: pointAtDistanceBeforeEnd(control, to, nodeRadius + 6),
+  }
+}
+
+/** Puts each label on its arrow, or beside a short arrow. Omits a label that fits nowhere; the table has its content. */
+function placeArrowLabels(arrows: readonly (Arrow & { curve: BezierCurve })[], nodeRects: readonly PixelRect[]) {
+  const taken = [...nodeRects]
+  return arrows.map((arrow) => {
+    const { curve, text } = arrow
+    const width = estimateTextWidth(text, LABEL_SIZE.fontSize) + 8
+    const rectAt = (at: Point) => rectAround(at, width, LABEL_SIZE.height)
+    const apex = pointOnCurve(curve, 0.5)
+    const length = Math.max(1, distance(apex, ORIGIN_POINT))
+    const gap = 4 + (Math.abs(apex.x) * width + Math.abs(apex.y) * LABEL_SIZE.height) / (2 * length)
+    const beside = interpolatePoints(apex, ORIGIN_POINT, gap / length)
+    const onCurve =
+      distance(curve.from, curve.to) > 2 * width + 30 ? LABEL_POSITIONS.map((t) => pointOnCurve(curve, t)) : []
+    const otherArrows = arrows.flatMap((other) => (other === arrow ? [] : rectsAlongCurve(other.curve, 1)))
+    const free = [...onCurve, beside].filter((at) => isRectFree(rectAt(at), taken))
+    const labelAt = free.find((at) => isRectFree(rectAt(at), otherArrows)) ?? free[0]
+    if (labelAt !== undefined) taken.push(rectAt(labelAt))
+    return { ...arrow, label: labelAt && rectAt(labelAt) }
+  })
+}

@@ -1,0 +1,64 @@
+import {
+  changedValueInSentence,
+  keyInSentence,
+  nodeInSentence,
+  type Sentence,
+  type SentenceSegment,
+  say,
+} from '../../../../engine/kernel/role.ts'
+import { formatCount } from '../../../../engine/text/plural.ts'
+import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
+import { formatHopCount } from '../../../../protocols/dht/lookupResults.ts'
+import type { ChordExercise } from './chordExercise.ts'
+import type { ChordExerciseSolution, ChordLookupAnswer, ChordMembershipAnswer } from './solveExercise.ts'
+import { listChangedFingerIndexes } from './solveExercise.ts'
+
+/** A headline gives the length of a longer list instead of its items. */
+const MAX_LISTED_NODES = 6
+const MAX_LISTED_KEYS = 4
+
+export function formatChordQuestion({ question }: ChordExercise): string {
+  if (question.kind === 'lookup') return `Node ${question.from} looks up key ${question.key}`
+  return `Node ${question.node} ${question.kind === 'join' ? 'joins' : 'fails'}`
+}
+
+export function describeChordAnswer({ answer }: ChordExerciseSolution): Sentence {
+  return answer.kind === 'lookup' ? describeLookup(answer) : describeMembershipChange(answer)
+}
+
+function describeLookup({ from, key, owner, hops }: ChordLookupAnswer): Sentence {
+  const ownership = say`Key ${keyInSentence(key)} belongs to node`
+  if (hops.length === 0)
+    return say`${ownership} ${nodeInSentence(owner)}, where the lookup starts, so the lookup takes ${changedValueInSentence('0 hops')}.`
+  const path = hops.flatMap(({ to }) => [' → ', nodeInSentence(to)])
+  return say`The lookup takes ${changedValueInSentence(formatHopCount(hops.length))}: ${nodeInSentence(from)}${path}. ${ownership} ${owner}.`
+}
+
+function describeMembershipChange({ kind, node, successor, movedKeys, changedRows }: ChordMembershipAnswer): Sentence {
+  const count = changedRows.flatMap(listChangedFingerIndexes).length
+  const entries = changedValueInSentence(formatCount(count, 'entry changes', 'entries change'))
+  const tables =
+    changedRows.length > MAX_LISTED_NODES
+      ? say`${changedRows.length} finger tables`
+      : say`the finger ${changedRows.length === 1 ? 'table' : 'tables'} of ${joinWithAnd(changedRows.map(({ id }) => nodeInSentence(id)))}`
+  const change = say`When ${nodeInSentence(node)} ${kind === 'join' ? 'joins' : 'fails'}, ${entries} in ${tables}`
+  if (movedKeys.length === 0) return say`${change}, and no key moves.`
+  const [from, to] = kind === 'join' ? [successor, node] : [node, successor]
+  return say`${change}, and ${describeMovingKeys(movedKeys)} from node ${nodeInSentence(from)} to node ${nodeInSentence(to)}.`
+}
+
+function describeMovingKeys(keys: readonly DhtId[]): Sentence {
+  if (keys.length > MAX_LISTED_KEYS) return say`${keys.length} keys move`
+  const list = joinWithAnd(keys.map(keyInSentence))
+  return keys.length === 1 ? say`key ${list} moves` : say`keys ${list} move`
+}
+
+function joinWithAnd(items: readonly SentenceSegment[]): Sentence {
+  return items.flatMap((item, i) => (i === 0 ? [item] : [i === items.length - 1 ? ' and ' : ', ', item]))
+}
+
+/** Formats consecutive fingers in the user's numbering: "4", "0 and 1" or "0 to 3". */
+export function formatFingerNumbers(indexes: readonly number[], firstFinger: number): string {
+  const numbers = indexes.map((i) => i + firstFinger)
+  return numbers.length > 2 ? `${numbers[0]} to ${numbers.at(-1)}` : numbers.join(' and ')
+}

@@ -1,0 +1,122 @@
+import { RandomStream } from '../../../../engine/kernel/random.ts'
+import { createChordRouter } from '../../../../protocols/chord/checks/lookupStatistics.ts'
+import { chordInitialNodes } from '../../../../protocols/chord/initialNodes.ts'
+import type { ChordState } from '../../../../protocols/chord/messages.ts'
+import { fingerStart } from '../../../../protocols/chord/node/fixFingers.ts'
+import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../../protocols/dht/identifiers.ts'
+import {
+  type ChordExercise,
+  type ChordLookupQuestion,
+  type ChordMembershipQuestion,
+  chordConfigOfExercise,
+} from './chordExercise.ts'
+
+export interface ExerciseFinger {
+  readonly start: DhtId
+  readonly node: DhtId
+  /** The finger's node before the join or failure. Present only if the finger changes. */
+  readonly old?: DhtId
+}
+
+/** One node in the stable ring after the question's event. */
+export interface ExerciseNodeRow {
+  readonly id: DhtId
+  readonly fingers: readonly ExerciseFinger[]
+  /** The keys that the node owns. */
+  readonly keys: readonly DhtId[]
+}
+
+export interface ExerciseHop {
+  readonly from: DhtId
+  readonly to: DhtId
+  /** The index in `fingers` of the finger that the hop follows. The successor is the finger with index 0. */
+  readonly fingerIndex: number
+  /** Whether the key lies between `from` and its successor, so that no finger is searched. */
+  readonly isSuccessorOwner: boolean
+}
+
+export interface ChordLookupAnswer extends ChordLookupQuestion {
+  readonly owner: DhtId
+  readonly hops: readonly ExerciseHop[]
+}
+
+/** The effect of a join or failure. The identifiers in (predecessor, node] change their owner. */
+export interface ChordMembershipAnswer extends ChordMembershipQuestion {
+  readonly predecessor: DhtId
+  readonly successor: DhtId
+  readonly movedKeys: readonly DhtId[]
+  /** The rows in which a finger changes. The new table of a joining node does not count. */
+  readonly changedRows: readonly ExerciseNodeRow[]
+}
+
+export interface ChordExerciseSolution {
+  readonly exercise: ChordExercise
+  readonly rows: readonly ExerciseNodeRow[]
+  readonly answer: ChordLookupAnswer | ChordMembershipAnswer
+}
+
+type Ring = ReadonlyMap<DhtId, ChordState>
+
+/** Solves an exercise with the protocol's own functions. A join or failure compares two stable rings. */
+export function solveChordExercise(exercise: ChordExercise): ChordExerciseSolution {
+  const { bits, nodes, keys, question } = exercise
+  const nodesAfter = listNodesAfterEvent(exercise)
+  const [before, after] = [buildStableRing(exercise), buildStableRing({ ...exercise, nodes: nodesAfter })]
+  const rows = [...after].map(
+    ([id, { fingers }]): ExerciseNodeRow => ({
+      id,
+      fingers: fingers.map((node, i) => {
+        const old = before.get(id)?.fingers[i] ?? node
+        return { start: fingerStart(id, i, 2 ** bits), node, ...(old !== node && { old }) }
+      }),
+      keys: keys.filter((key) => findKeyOwner(key, nodesAfter) === id),
+    }),
+  )
+  if (question.kind === 'lookup') return { exercise, rows, answer: followLookup(before, bits, question) }
+  const { predecessor, successor } = (question.kind === 'join' ? after : before).get(question.node) as ChordState
+  const answer = {
+    ...question,
+    predecessor: predecessor as DhtId,
+    successor: successor as DhtId,
+    movedKeys: keys.filter((key) => findKeyOwner(key, nodes) !== findKeyOwner(key, nodesAfter)),
+    changedRows: rows.filter((row) => listChangedFingerIndexes(row).length > 0),
+  }
+  return { exercise, rows, answer }
+}
+
+export function listChangedFingerIndexes({ fingers }: ExerciseNodeRow): number[] {
+  return fingers.flatMap(({ old }, i) => (old === undefined ? [] : [i]))
+}
+
+function listNodesAfterEvent({ nodes, question }: ChordExercise): readonly DhtId[] {
+  if (question.kind === 'lookup') return nodes
+  return question.kind === 'join'
+    ? sortIdsAscending([...nodes, question.node])
+    : nodes.filter((id) => id !== question.node)
+}
+
+function buildStableRing(exercise: ChordExercise): Ring {
+  return new Map(chordInitialNodes(chordConfigOfExercise(exercise), new RandomStream(1, 'workload')))
+}
+
+function followLookup(ring: Ring, bits: number, question: ChordLookupQuestion): ChordLookupAnswer {
+  const { key, fingerRule } = question
+  const router = createChordRouter({
+    bits,
+    size: 2 ** bits,
+    routing: 'finger',
+    fingerRule,
+    looksAtItself: true,
+    waits: false,
+    mode: 'recursive',
+  })
+  const hops: ExerciseHop[] = []
+  for (let from = question.from; ; ) {
+    const state = ring.get(from) as ChordState
+    const hop = router.nextHop(state, from, key, [], [])
+    if (hop === null || hop.next === from) return { ...question, owner: from, hops }
+    const fingerIndex = hop.owner ? 0 : state.fingers.lastIndexOf(hop.next)
+    hops.push({ from, to: hop.next, fingerIndex, isSuccessorOwner: hop.owner })
+    from = hop.next
+  }
+}
