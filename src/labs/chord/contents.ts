@@ -119,6 +119,12 @@ export const chordContents = (experiments: (hint: string) => LabPageEntry): LabC
       hint: 'Run one scenario with the protocol from the slides, the paper and Zave',
       load: async () => (await import('./pages/variants/ChordVariantsPage.tsx')).ChordVariantsPage,
     },
+    {
+      id: 'hashing-exercise',
+      title: 'Enter a consistent hashing exercise',
+      hint: 'Your servers and keys, compared with mod N',
+      load: async () => (await import('./pages/hashing-exercise/HashingExercisePage.tsx')).HashingExercisePage,
+    },
     experiments('Measure path length, load balance, failures and churn'),
   ],
   blankScenario: 'chord-new',

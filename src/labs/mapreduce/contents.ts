@@ -99,6 +99,12 @@ export const mapReduceScenariosAndPages = (experiments: (hint: string) => LabPag
         (await import('./pages/sequential-access/thumbnail.ts')).drawSequentialAccessThumbnail(urlState, size),
     },
     {
+      id: 'exercise',
+      title: 'Enter your own exercise',
+      hint: 'Map output, partitions and counts for your splits',
+      load: async () => (await import('./pages/word-count-exercise/WordCountExercisePage.tsx')).WordCountExercisePage,
+    },
+    {
       id: 'scale-out',
       title: 'Scale out',
       hint: 'The same job on 1 to 16 machines',

@@ -64,16 +64,11 @@ const LEADER_LINE = { from: 6, to: 18 } as const
 /** The number of passes in which overlapping letters push each other apart. */
 const SPREAD_ITERATIONS = 60
 
-/** Places the machine letters around the ring, and spreads out the letters of nodes that are close together. */
-export function layOutMachineLabels(ids: readonly DhtId[], machines: ReadonlyMap<DhtId, number>, layout: RingLayout) {
-  const { radius, zoom } = layout
-  const lettered = ids.filter((id) => machines.has(id))
-  const angles = lettered.map((id) => ringAngleOf(layout, id))
-  const minAngle = Math.min(
-    (LETTER_SPACING * zoom) / (radius + RING_MACHINE_LABEL_SPACING.outside * zoom),
-    (2 * Math.PI) / angles.length,
-  )
-  for (let round = 0; round < SPREAD_ITERATIONS; round++) {
+/** Pushes ascending angles apart until neighbors are about `spacing` radians apart, or as far as the circle allows. */
+export function spreadAnglesApart(wanted: readonly number[], spacing: number, rounds = SPREAD_ITERATIONS): number[] {
+  const angles = [...wanted]
+  const minAngle = Math.min(spacing, (2 * Math.PI) / angles.length)
+  for (let round = 0; round < rounds; round++) {
     angles.forEach((angle, i) => {
       const next = (i + 1) % angles.length
       const turn = next === 0 ? 2 * Math.PI : 0
@@ -83,6 +78,17 @@ export function layOutMachineLabels(ids: readonly DhtId[], machines: ReadonlyMap
       angles[next] = (angles[next] as number) + overlap / 2
     })
   }
+  return angles
+}
+
+/** Places the machine letters around the ring, and spreads out the letters of nodes that are close together. */
+export function layOutMachineLabels(ids: readonly DhtId[], machines: ReadonlyMap<DhtId, number>, layout: RingLayout) {
+  const { radius, zoom } = layout
+  const lettered = ids.filter((id) => machines.has(id))
+  const angles = spreadAnglesApart(
+    lettered.map((id) => ringAngleOf(layout, id)),
+    (LETTER_SPACING * zoom) / (radius + RING_MACHINE_LABEL_SPACING.outside * zoom),
+  )
   return lettered.map((id, i) => {
     const angle = angles[i] as number
     // The line from the node to its letter.

@@ -1,0 +1,100 @@
+import { SCENARIO_SCHEMA_VERSION } from '../../../../engine/scenario/scenario.ts'
+import { keysMovedByConsistentHashing } from '../../../../protocols/chord/keyAssignment.ts'
+import { findKeyOwner, sortIdsAscending } from '../../../../protocols/dht/identifiers.ts'
+import type { HashingExercise } from './hashingInput.ts'
+import { describeHashingChange, formatHashedKeys } from './hashingText.ts'
+import { type HashingAnswer, sortedServerPositions } from './solveHashing.ts'
+
+/** The actions of one part of the run, and the key steps that explain them. */
+interface RunPart {
+  readonly actions: readonly object[]
+  readonly beats: readonly { readonly at: string; readonly label: string; readonly claim: string }[]
+}
+
+/** The fewest identifier bits that the Chord lab accepts. */
+const MIN_BITS = 3
+
+const positionBefore = (position: number, ring: readonly number[]) =>
+  ring.findLast((other) => other < position) ?? (ring.at(-1) as number)
+
+/** Reads each key from the position before its owner, so that a read takes one hop. */
+function readKeys({ rows, serversAfter }: HashingAnswer): RunPart[] {
+  const ring = sortedServerPositions(serversAfter)
+  return rows.map(({ key, after: { position, ringServer } }) => ({
+    actions: [{ do: 'get', from: positionBefore(position, ring), key, mark: `get(${key})`, mark_id: `read-${key}` }],
+    beats: [
+      {
+        at: `read-${key}`,
+        label: `Key ${key}`,
+        claim: `The first node clockwise from key ${key} is node [${position}], so *server ${ringServer} stores the key*.`,
+      },
+    ],
+  }))
+}
+
+/** The positions of the server join or leave one after another. */
+function changePositions(answer: HashingAnswer, { kind, server }: NonNullable<HashingAnswer['change']>): RunPart[] {
+  const keys = answer.rows.map(({ key }) => key)
+  let ring = sortedServerPositions(answer.serversBefore)
+  const ascending = sortIdsAscending(server.positions)
+  // In this order, a key rarely passes through a second position of the same server.
+  return (kind === 'add' ? ascending : ascending.toReversed()).map((node) => {
+    const others = ring.filter((position) => position !== node)
+    const next = kind === 'add' ? sortIdsAscending([...ring, node]) : others
+    const moved = keysMovedByConsistentHashing(keys, ring, next)
+    ring = next
+    const [predecessor, successor] = [positionBefore(node, others), findKeyOwner(node, others)]
+    const [from, to] = kind === 'add' ? [successor, node] : [node, successor]
+    const verb = kind === 'add' ? 'join' : 'leave'
+    const mark = { mark: `${verb}(${node})`, mark_id: `${verb}-${node}` }
+    const start = {
+      at: mark.mark_id,
+      label: `Node ${node} ${verb}s`,
+      claim: `Node [${node}] of server ${server.name} ${verb}s. Only keys in *the range (${predecessor}, ${node}]* can move, and ${moved.length === 0 ? 'this range has no key' : `it contains ${formatHashedKeys(moved)}`}.`,
+    }
+    const transfer = {
+      at: `${kind === 'add' ? 'transfer' : 'leaving'} ${from}>${to}`,
+      label: 'Keys move',
+      claim: `Node [${to}] *takes over ${formatHashedKeys(moved)}* from node [${from}], because node ${to} is now the first node clockwise.`,
+    }
+    return {
+      actions:
+        kind === 'add'
+          ? [
+              { do: 'join', node, via: predecessor, ...mark },
+              { do: 'stabilize', node },
+              { do: 'stabilize', node: predecessor },
+            ]
+          : [{ do: 'leave', node, ...mark }],
+      beats: moved.length === 0 ? [start] : [start, transfer],
+    }
+  })
+}
+
+/** Returns a Chord scenario in which each server position is a node. */
+export function createHashingScenario({ size, keys }: HashingExercise, answer: HashingAnswer) {
+  const { change, serversBefore, movedOnRing, movedByModulo } = answer
+  const bits = Math.max(MIN_BITS, Math.ceil(Math.log2(size)))
+  const parts = change ? changePositions(answer, change) : readKeys(answer)
+  const sizeNote = 2 ** bits === size ? '' : ` Chord rounds the ring size up to ${2 ** bits}, which changes no owner.`
+  const result = change
+    ? `Consistent hashing *moved ${formatHashedKeys(movedOnRing)}*. Hashing with mod N would move ${formatHashedKeys(movedByModulo)}.`
+    : 'Every key is stored on *the first node at or after the key*.'
+  return {
+    schema: SCENARIO_SCHEMA_VERSION,
+    lab: 'chord',
+    title: describeHashingChange(answer) ?? 'The owner of each key',
+    summary: `Each position of a server is one Chord node (a virtual node).${sizeNote}`,
+    config: {
+      bits,
+      nodes: sortedServerPositions(serversBefore),
+      keys: Object.fromEntries(keys.map((key) => [key, `V${key}`])),
+    },
+    actions: parts.flatMap(({ actions }) => actions),
+    beats: [
+      { at: 'start', label: 'Start', claim: `Each position of a server is *one node on the ring*.${sizeNote}` },
+      ...parts.flatMap(({ beats }) => beats),
+      { at: 'end', label: 'Result', claim: result },
+    ],
+  }
+}

@@ -1,0 +1,73 @@
+import { nodeByModuloHashing } from '../../../../protocols/chord/keyAssignment.ts'
+import { findKeyOwner, sortIdsAscending } from '../../../../protocols/dht/identifiers.ts'
+import {
+  formatAddedServer,
+  type HashingExercise,
+  type HashRingServer,
+  parseAddedServer,
+  parseRemovedServer,
+} from './hashingInput.ts'
+
+/** Where each hashing scheme stores one key. */
+interface KeyServers {
+  /** The first server position at or after the key. */
+  readonly position: number
+  readonly ringServer: string
+  /** The key modulo the number of servers. */
+  readonly remainder: number
+  readonly moduloServer: string
+}
+
+export interface HashingAnswer {
+  /** Undefined if the question is only about owners, or if the change does not fit the servers. */
+  readonly change: { readonly kind: 'add' | 'remove'; readonly server: HashRingServer } | undefined
+  readonly serversBefore: readonly HashRingServer[]
+  readonly serversAfter: readonly HashRingServer[]
+  /** One row for each key, in ascending order. */
+  readonly rows: readonly { readonly key: number; readonly before: KeyServers; readonly after: KeyServers }[]
+  readonly movedOnRing: readonly number[]
+  readonly movedByModulo: readonly number[]
+}
+
+export const sortedServerPositions = (servers: readonly HashRingServer[]): number[] =>
+  sortIdsAscending(servers.flatMap(({ positions }) => positions))
+
+function locateKey(key: number, servers: readonly HashRingServer[]): KeyServers {
+  const position = findKeyOwner(key, sortedServerPositions(servers)) as number
+  // The protocol numbers its nodes from 1.
+  const remainder = nodeByModuloHashing(key, servers.length) - 1
+  const owner = servers.find(({ positions }) => positions.includes(position)) as HashRingServer
+  return { position, ringServer: owner.name, remainder, moduloServer: (servers[remainder] as HashRingServer).name }
+}
+
+function findChange(exercise: HashingExercise): HashingAnswer['change'] {
+  const { question, servers, added, removed } = exercise
+  if (question === 'add')
+    return parseAddedServer(formatAddedServer(added), exercise).ok ? { kind: 'add', server: added } : undefined
+  const name = parseRemovedServer(removed, servers)
+  const server = servers.find((candidate) => name.ok && candidate.name === name.value)
+  return question === 'remove' && server ? { kind: 'remove', server } : undefined
+}
+
+/** Places each key with consistent hashing and with mod N, before and after the change. */
+export function solveHashingExercise(exercise: HashingExercise): HashingAnswer {
+  const { servers, keys } = exercise
+  const change = findChange(exercise)
+  const serversAfter =
+    change?.kind === 'add' ? [...servers, change.server] : servers.filter((server) => server !== change?.server)
+  const rows = sortIdsAscending(keys).map((key) => ({
+    key,
+    before: locateKey(key, servers),
+    after: locateKey(key, serversAfter),
+  }))
+  const movedKeys = (scheme: 'ringServer' | 'moduloServer') =>
+    rows.filter(({ before, after }) => before[scheme] !== after[scheme]).map(({ key }) => key)
+  return {
+    change,
+    serversBefore: servers,
+    serversAfter,
+    rows,
+    movedOnRing: movedKeys('ringServer'),
+    movedByModulo: movedKeys('moduloServer'),
+  }
+}

@@ -1,0 +1,68 @@
+import { useMemo } from 'react'
+import { ExerciseChoiceField, ExerciseNumberField, ExerciseTextField } from '../../../../ui/exercise/ExerciseFields.tsx'
+import { ExercisePage } from '../../../../ui/exercise/ExercisePage.tsx'
+import { usePageState } from '../../../../ui/page/usePageState.ts'
+import type { LabPageProps } from '../../../lab.ts'
+import { WordCountTables } from './WordCountTables.tsx'
+import {
+  formatExerciseSplits,
+  parseExerciseSplits,
+  solveWordCountExercise,
+  WORD_COUNT_EXERCISE_LIMITS,
+  wordCountExerciseUrlCodec,
+} from './wordCountExercise.ts'
+import { createWordCountScenario, wordCountHeadline } from './wordCountScenario.ts'
+
+/** Shows the pairs after every phase of a word count on the user's splits. */
+export function WordCountExercisePage(props: LabPageProps) {
+  const [exercise, update] = usePageState(props, wordCountExerciseUrlCodec)
+  const answer = useMemo(() => solveWordCountExercise(exercise), [exercise])
+  return (
+    <ExercisePage
+      topic="MapReduce"
+      question="Word count"
+      headline={wordCountHeadline(exercise, answer)}
+      scenario={() => createWordCountScenario(exercise, answer)}
+      fields={
+        <>
+          <ExerciseTextField
+            label={`Splits (one per line, up to ${WORD_COUNT_EXERCISE_LIMITS.splits})`}
+            width={420}
+            lines={3}
+            value={exercise.splits}
+            format={formatExerciseSplits}
+            parse={parseExerciseSplits}
+            onChange={(splits) => update({ splits })}
+          />
+          <ExerciseNumberField
+            label="Reducers"
+            min={1}
+            max={WORD_COUNT_EXERCISE_LIMITS.reducers}
+            value={exercise.reducers}
+            onChange={(reducers) => update({ reducers })}
+          />
+          <ExerciseChoiceField
+            label="Combiner"
+            options={{ off: 'Off', on: 'On' }}
+            value={exercise.combiner}
+            onChange={(combiner) => update({ combiner })}
+          />
+          <ExerciseChoiceField
+            label="Partition by"
+            options={{ firstLetter: 'First letter', hash: 'Hash' }}
+            value={exercise.partitioner}
+            onChange={(partitioner) => update({ partitioner })}
+          />
+          <ExerciseChoiceField
+            label="Case and punctuation"
+            options={{ plain: 'Ignore', asTheyStand: 'Keep' }}
+            value={exercise.words}
+            onChange={(words) => update({ words })}
+          />
+        </>
+      }
+    >
+      <WordCountTables exercise={exercise} answer={answer} />
+    </ExercisePage>
+  )
+}

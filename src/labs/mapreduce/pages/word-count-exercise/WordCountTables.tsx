@@ -1,0 +1,111 @@
+import type { ReactNode } from 'react'
+import { formatReducerLetterRange } from '../../../../protocols/mapreduce/data/partitioners.ts'
+import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
+import styles from './WordCountTables.module.css'
+import type { CountedWord, WordCountAnswer, WordCountExercise } from './wordCountExercise.ts'
+
+/** A cell with a wrapping list. On a phone the cells are stacked, so each repeats its column's title. */
+function ListCell({ title, field, items }: { title: string; field: string; items: readonly ReactNode[] }) {
+  return (
+    <td data-title={title} data-field={field}>
+      <div className={styles.list}>
+        {items.length === 0 ? <i>empty</i> : items.map((item, i) => <span key={i}>{item}</span>)}
+      </div>
+    </td>
+  )
+}
+
+const renderPairs = (pairs: readonly CountedWord[]) =>
+  pairs.map(([word, count]) => (
+    <>
+      (<bdi>{word}</bdi>, {count})
+    </>
+  ))
+
+const renderGroups = (groups: WordCountAnswer['reduces'][number]['groups']) =>
+  groups.map(([word, counts]) => (
+    <>
+      <bdi>{word}</bdi> → [{counts.join(', ')}]
+    </>
+  ))
+
+/** The pairs after each phase of the job: map output, partitions, grouped lists and output. */
+export function WordCountTables({ exercise, answer }: { exercise: WordCountExercise; answer: WordCountAnswer }) {
+  const { reducers, combiner, partitioner } = exercise
+  const letters = (reducer: number) =>
+    partitioner === 'firstLetter' ? ` (${formatReducerLetterRange(reducer, reducers)})` : ''
+  const partitionTitle = (reducer: number) => `Partition ${reducer}${letters(reducer)}`
+  const partitionRule =
+    partitioner === 'hash'
+      ? `A word goes to partition hash(word) mod ${reducers}, with Java’s String.hashCode() and without the sign bit.`
+      : 'The first letter of a word chooses its partition. A word that does not start with a to z goes to partition 0.'
+  return (
+    <>
+      <ExerciseSection
+        title={combiner === 'on' ? 'Map, combine and partition' : 'Map and partition'}
+        subtitle="each partition is sorted by key"
+        explanation={
+          <>
+            {combiner === 'on' && <b>The combiner adds up the counts of a word within one map task. </b>}
+            {partitionRule}
+          </>
+        }
+      >
+        <table className={styles.table}>
+          <thead>
+            <tr>
+              <th scope="col">Map task and split</th>
+              <th scope="col">Map output</th>
+              {answer.reduces.map((_, reducer) => (
+                <th key={reducer} scope="col">
+                  {partitionTitle(reducer)}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {answer.maps.map(({ split, emitted, partitions }, task) => (
+              <tr key={task}>
+                <th scope="row">
+                  Map task {task} <q dir="auto">{split}</q>
+                </th>
+                <ListCell title="Map output" field="emitted" items={renderPairs(emitted)} />
+                {partitions.map((pairs, reducer) => (
+                  <ListCell
+                    key={reducer}
+                    title={partitionTitle(reducer)}
+                    field="partition"
+                    items={renderPairs(pairs)}
+                  />
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </ExerciseSection>
+      <ExerciseSection title="Shuffle and reduce" subtitle="each reducer fetches its partition from every map task">
+        <table className={styles.table}>
+          <thead>
+            <tr>
+              <th scope="col">Reducer</th>
+              <th scope="col">Values grouped by key</th>
+              <th scope="col">Output</th>
+            </tr>
+          </thead>
+          <tbody>
+            {answer.reduces.map(({ groups, output }, reducer) => (
+              <tr key={reducer}>
+                <th scope="row">
+                  Reducer {reducer}
+                  {letters(reducer)}
+                </th>
+                <ListCell title="Values grouped by key" field="grouped" items={renderGroups(groups)} />
+                <ListCell title="Output" field="output" items={renderPairs(output)} />
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </ExerciseSection>
+    </>
+  )
+}

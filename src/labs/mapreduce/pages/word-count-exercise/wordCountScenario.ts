@@ -1,0 +1,56 @@
+import { formatCount } from '../../../../engine/text/plural.ts'
+import type { MapReduceConfig } from '../../../../protocols/mapreduce/config.ts'
+import { createScenarioFromText } from '../../textScenario.ts'
+import type { WordCountAnswer, WordCountExercise } from './wordCountExercise.ts'
+
+/** Says how many pairs each phase produces. Text between asterisks is highlighted. */
+export function wordCountHeadline({ combiner }: WordCountExercise, { totals }: WordCountAnswer): string {
+  const shuffled = `*the shuffle moves ${formatCount(totals.shuffled, 'pair')}*`
+  const condition = combiner === 'on' ? 'After the combiner' : 'Without a combiner'
+  return `Map emits ${formatCount(totals.emitted, 'pair')}. ${condition}, ${shuffled}, and reduce writes the ${totals.output === 1 ? 'count' : 'counts'} of ${formatCount(totals.output, 'distinct word')}.`
+}
+
+function createKeySteps(exercise: WordCountExercise, answer: WordCountAnswer) {
+  const { emitted, shuffled, output } = answer.totals
+  const combined =
+    exercise.combiner === 'on'
+      ? ` After the combiner, ${shuffled === 1 ? '1 pair remains' : `${shuffled} pairs remain`}.`
+      : ''
+  return [
+    {
+      at: 'submit client>master',
+      label: 'Input splits',
+      claim: `The input has *${formatCount(exercise.splits.length, 'split')}*. The master starts one map task for each split.`,
+    },
+    {
+      at: 'mapsDone()',
+      label: 'Map',
+      claim: `Map has emitted *${formatCount(emitted, 'pair')}*, one for each word.${combined}`,
+    },
+    {
+      at: 'shuffleDone()',
+      label: 'Shuffle',
+      claim: `The shuffle has moved ${formatCount(shuffled, 'pair')}, so that *all values of a key reach the same reducer*.`,
+    },
+    {
+      at: 'end',
+      label: 'Output',
+      claim: `Reduce has added up the values of each key. The output has *${formatCount(output, 'pair')}*, one for each distinct word.`,
+    },
+  ]
+}
+
+/** Returns a word count job with one input file for each split. */
+export function createWordCountScenario(exercise: WordCountExercise, answer: WordCountAnswer) {
+  const { splits, reducers, combiner, partitioner, words } = exercise
+  const base = createScenarioFromText('Your word count exercise', splits.join('\n'), undefined)
+  // With the default block size, each file is exactly one split.
+  const { split_bytes: _split, block_bytes: _block, ...cluster } = base.config as MapReduceConfig
+  const files = splits.map((text, i) => ({ name: `split${i}`, text }))
+  return {
+    ...base,
+    summary: 'Word count on the splits that you entered.',
+    config: { ...cluster, input: { files }, reducers, combiner: combiner === 'on', partitioner, words },
+    beats: createKeySteps(exercise, answer),
+  }
+}
