@@ -1,8 +1,17 @@
 import type { World } from '../../engine/kernel/world.ts'
+import { formatBinarySize } from '../../engine/text/binarySize.ts'
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
+import { MAX_BYTES_WITH_CONTENTS } from '../../protocols/hdfs/fileData.ts'
 import type { MapReduceState } from '../../protocols/mapreduce/state.ts'
 import { describeMapReduceNode } from '../mapreduce/text/statusText.ts'
 import type { HdfsViewModel } from './model/hdfsViewModel.ts'
+
+function formatDiskSpace(used: number, disk: number | undefined): string {
+  if (used > MAX_BYTES_WITH_CONTENTS) {
+    return `, ${formatBinarySize(used)}${disk === undefined ? '' : ` of ${formatBinarySize(disk)}`} used`
+  }
+  return disk === undefined ? '' : `, ${used.toLocaleString('en')} of ${disk.toLocaleString('en')} bytes used`
+}
 
 /** Returns a one-line summary of a node for the HDFS view. */
 export function describeHdfsNode(node: string, world: World<MapReduceState>, { racks }: HdfsViewModel): string {
@@ -10,6 +19,5 @@ export function describeHdfsNode(node: string, world: World<MapReduceState>, { r
   if (datanode === undefined) return describeMapReduceNode(world, node)
   const { blocks, used, disk, missed, silent_s } = datanode
   const stored = formatCountWithSeparators(blocks.filter(({ status }) => status !== 'coming').length, 'block')
-  const fill = disk === undefined ? '' : `, ${used.toLocaleString('en')} of ${disk.toLocaleString('en')} bytes used`
-  return `${stored}${fill}${missed > 0 ? `; no heartbeat for ${silent_s} s` : ''}`
+  return `${stored}${formatDiskSpace(used, disk)}${missed > 0 ? `; no heartbeat for ${silent_s} s` : ''}`
 }

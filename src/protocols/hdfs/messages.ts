@@ -1,6 +1,7 @@
 import type { Address, OperationId, TimerId } from '../../engine/kernel/role.ts'
 import { formatTruncatedList } from '../mapreduce/text/phrases.ts'
 import type { HdfsFailure } from './failures.ts'
+import { type FileData, formatDataSizeLabel } from './fileData.ts'
 import type { BlockId, BlockInfo, BlockSegment } from './state.ts'
 import { formatBlockPositionInFile } from './text/blockOrdinal.ts'
 
@@ -19,6 +20,8 @@ export type HdfsMessage =
        * The size of the block. Only a user's write sets it. A job omits it, and the namenode then assumes a full block.
        */
       readonly bytes?: number
+      /** Set for a file without contents. Such a file can fill a disk before it is complete. */
+      readonly isLarge?: true
     }
   | {
       readonly kind: 'allocated'
@@ -39,7 +42,7 @@ export type HdfsMessage =
       readonly file: string
       readonly index: number
       readonly block: BlockId
-      readonly data: string
+      readonly data: FileData
       readonly route: readonly Address[]
       /** The index of the receiver in `route`. */
       readonly at: number
@@ -108,7 +111,7 @@ export type HdfsMessage =
       readonly reader: string
       readonly block: BlockId
       readonly from: number
-      readonly data: string | null
+      readonly data: FileData | null
     }
   /**
    * Datanode to namenode: a heartbeat. `blocks` is the block report, which lists the blocks on the datanode's disk. It
@@ -118,6 +121,8 @@ export type HdfsMessage =
       readonly kind: 'heartbeat'
       readonly blocks?: readonly BlockId[]
       readonly isBack?: true
+      /** Set if the datanode omits the block report, because it stores part of a file with very many blocks. */
+      readonly skipsReport?: true
       /** The current length and stamp (version number) of each block to which records were appended. */
       readonly grown?: Readonly<Record<BlockId, { readonly bytes: number; readonly stamp: number }>>
     }
@@ -138,7 +143,7 @@ export type HdfsMessage =
       readonly file: string
       readonly index: number
       readonly block: BlockId
-      readonly data: string
+      readonly data: FileData
       readonly parts?: readonly BlockSegment[]
       readonly stamp?: number
       readonly moves?: true
@@ -297,7 +302,7 @@ export function hdfsMessageLabel(message: HdfsMessage): string {
     case 'refused':
       return 'refused'
     case 'write':
-      return `${message.block}: ${message.data.length} B`
+      return `${message.block}: ${formatDataSizeLabel(message.data)}`
     case 'stored':
       return `ack ${message.block}`
     case 'complete':
@@ -313,7 +318,7 @@ export function hdfsMessageLabel(message: HdfsMessage): string {
     case 'read':
       return `read ${message.block}, bytes ${message.from}–${message.to - 1}`
     case 'data':
-      return message.data === null ? 'no data' : `${message.data.length} B`
+      return message.data === null ? 'no data' : formatDataSizeLabel(message.data)
     case 'heartbeat':
       return 'heartbeat'
     case 'delete':

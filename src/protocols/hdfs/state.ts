@@ -1,5 +1,6 @@
 import type { Address, OperationId, TimerId } from '../../engine/kernel/role.ts'
 import type { HdfsFailure } from './failures.ts'
+import type { FileData } from './fileData.ts'
 
 /** `blk_1`, `blk_2`, … in the order in which the namenode allocated the blocks. */
 export type BlockId = string
@@ -172,6 +173,8 @@ export interface WriteLease {
    * `reportedBy` are the datanodes that have reported storing it.
    */
   blocks: { readonly bytes: number; readonly targets: readonly string[]; reportedBy: string[] }[]
+  /** The disk space that a large file already takes on each datanode, in bytes. Absent for a file with contents. */
+  reserved?: Record<string, number>
 }
 
 /** `bytes` is the length at which the namenode closed the file. */
@@ -190,8 +193,7 @@ interface TrackedDatanode {
 export interface StoredBlock {
   readonly file: string
   readonly index: number
-  /** The contents, with one character per byte. */
-  readonly data: string
+  readonly data: FileData
   /**
    * The appended records and the padding between them, in order. The bytes before the first segment come from the write
    * that created the file. Absent if no record was appended to the block.
@@ -320,7 +322,7 @@ interface FileDeletion {
 export interface FileWriteProgress {
   readonly writer: string
   readonly file: string
-  readonly data: string
+  readonly data: FileData
   /**
    * `allocate`: requesting a block. `send`: sending its data down the pipeline. `complete`: asking the namenode to
    * close the file.
@@ -350,7 +352,7 @@ export interface FileReadProgress {
   /** The offset after the last byte to read. A map task increases it to finish its last record. */
   to: number
   /** The bytes received so far, starting at `from`. */
-  data: string
+  data: FileData
   /** `locate`: asking the namenode for a block's locations. `fetch`: asking a datanode for the block's bytes. */
   phase: 'locate' | 'fetch' | 'done' | 'failed'
   /** The index of the block that is being read, and its id once that is known. */

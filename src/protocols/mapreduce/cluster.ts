@@ -1,5 +1,6 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
+import { contentsOfFileData } from '../hdfs/fileData.ts'
 import type { BlockInfo, NamenodeState } from '../hdfs/state.ts'
 import {
   type ByteString,
@@ -49,7 +50,8 @@ export function readHdfsFileContent(
 ): ByteString | undefined {
   const parts = blocks.map(({ id, replicas }) => {
     const holder = workers.find(({ name, state }) => replicas.includes(name) && state.blocks[id] !== undefined)
-    return holder?.state.blocks[id]?.data
+    const data = holder?.state.blocks[id]?.data
+    return data === undefined ? undefined : contentsOfFileData(data)
   })
   return parts.includes(undefined) ? undefined : parts.join('')
 }

@@ -7,6 +7,8 @@ import {
   strictObjectSchema,
   withDescription,
 } from '../../engine/scenario/schemaHelpers.ts'
+import { MAX_BYTES_WITH_CONTENTS } from '../hdfs/fileData.ts'
+import { LARGE_FILE_LIMITS } from '../hdfs/largeFileLimits.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from './state.ts'
 
 /**
@@ -20,7 +22,7 @@ import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from './state.ts'
  * `heartbeats` limits the total number of heartbeats of all workers, because each one is a step of the simulation.
  */
 export const MAPREDUCE_LIMITS = {
-  bytes: 8_000_000,
+  bytes: MAX_BYTES_WITH_CONTENTS,
   publicBytes: 2_000_000,
   workers: 200,
   slots: 16,
@@ -166,7 +168,7 @@ const worker = strictObjectSchema({
     2,
   ),
   speed: optionalField('The relative speed of the worker: 2 is twice as fast as normal.', numberSchema(0.01, 100), 1),
-  disk_mb: optionalField('The disk capacity in MB. Unlimited by default.', numberSchema(0.000_001, 1e6)),
+  disk_mb: optionalField('The disk capacity in millions of bytes. Unlimited by default.', numberSchema(0.000_001, 1e8)),
 })
 
 const workers = shapeBasedUnionSchema(
@@ -196,7 +198,7 @@ const costs = strictObjectSchema({
   task_start_s: optionalField('The time to start a task, in seconds.', numberSchema(0, 1000), 1),
 })
 
-const bytes = integerSchema(1, 1e9)
+const bytes = integerSchema(1, 2 ** 30)
 
 export const mapReduceConfigSchema = strictObjectSchema({
   input: optionalField('The input of the job. If it is omitted, the scenario runs only HDFS.', input),
@@ -281,16 +283,19 @@ const ownActions = [
   defineActionSchema('read', 'Reads a range of bytes from an HDFS file.', {
     client: user,
     file: anyFile,
-    offset: optionalField('The offset of the first byte to read.', integerSchema(0, MAPREDUCE_LIMITS.bytes * 10), 0),
-    length: withDescription('The number of bytes to read.', integerSchema(1, MAPREDUCE_LIMITS.bytes * 10)),
+    offset: optionalField('The offset of the first byte to read.', integerSchema(0, LARGE_FILE_LIMITS.bytes * 2), 0),
+    length: withDescription('The number of bytes to read.', integerSchema(1, LARGE_FILE_LIMITS.bytes * 2)),
   }),
   defineActionSchema(
     'write',
-    'Writes a new HDFS file. The simulator fills the file with sample text, in which each line shows its position in bytes.',
+    'Writes a new HDFS file. The simulator fills the file with sample text, in which each line shows its position in bytes. A file of more than 8,000,000 bytes has a size but no contents.',
     {
       client: user,
       file: withDescription('The name of the file.', fileName),
-      bytes: withDescription('The size of the file, in bytes.', integerSchema(1, MAPREDUCE_LIMITS.bytes)),
+      bytes: withDescription(
+        'The size of the file, in bytes. The maximum is 1 TB.',
+        integerSchema(1, LARGE_FILE_LIMITS.bytes),
+      ),
     },
   ),
   defineActionSchema(

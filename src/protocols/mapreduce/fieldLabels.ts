@@ -84,6 +84,7 @@ export const mapReduceFieldLabels: Readonly<Record<string, string>> = {
   disk: 'disk capacity',
 
   // A datanode.
+  heartbeatsUntilReport: 'heartbeats until the next block report',
   relays: 'blocks being forwarded',
   reportsBlocks: 'reports its blocks to the namenode',
   route: 'write pipeline',

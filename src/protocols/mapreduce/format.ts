@@ -7,6 +7,7 @@ import { latencySchema, scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { type IsValidAtPath, type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
 import { actionsAcceptedBySchema, validateAtMost, validateUnique } from '../formatChecks.ts'
+import { isLargeFileWrite, JOB_ON_LARGE_FILE_REASON, validateLargeFiles } from '../hdfs/validateLargeFiles.ts'
 import { validatePartitionGroups } from '../validatePartitionGroups.ts'
 import {
   MAPREDUCE_LIMITS,
@@ -58,6 +59,7 @@ export const mapReduceScenarioFormat: ScenarioFormat = {
         ...validateNames(config),
         ...validateSizes(config, document),
         ...validateWriteSizes(config, document),
+        ...validateLargeFiles(config, Array.isArray(document.actions) ? document.actions : []),
         ...validateActions(document, config, isValid),
       ]
     }
@@ -124,10 +126,12 @@ function validateSizes(config: MapReduceConfig, document: Fields): ValidationErr
   return errors
 }
 
-/** Checks that users' writes and appends stay within the limits. Each record may start a new block. */
+/** Checks that users' writes with contents and appends stay within the limits. Each record may start a new block. */
 function validateWriteSizes({ block_bytes }: MapReduceConfig, { actions }: Fields): ValidationError[] {
   const writes = Array.isArray(actions)
-    ? (actions as Fields[]).filter((action) => action?.do === 'write' || action?.do === 'append')
+    ? (actions as Fields[]).filter(
+        (action) => (action?.do === 'write' || action?.do === 'append') && !isLargeFileWrite(action),
+      )
     : []
   const sizes = writes.flatMap(({ bytes }) => (typeof bytes === 'number' ? [bytes] : []))
   const bytes = sizes.reduce((sum, size) => sum + size, 0)
@@ -191,7 +195,8 @@ function validateActions(document: Fields, config: Sizes, isValid: IsValidAtPath
     }
     const hasInput = isObject(document.config) && document.config.input !== undefined
     if (!hasInput && (action.do === 'submit' || action.do === 'resubmit')) {
-      errors.push(validationError('config.input', 'an input for the job', undefined))
+      const reason = (document.actions as Fields[]).some(isLargeFileWrite) ? ` (${JOB_ON_LARGE_FILE_REASON})` : ''
+      errors.push(validationError('config.input', `an input for the job${reason}`, undefined))
     }
     if (hasInput && (action.do === 'append' || action.do === 'rebalance')) {
       errors.push(validationError([...path, 'do'], 'a scenario without config.input (HDFS without a job)', action.do))

@@ -100,7 +100,9 @@ export const mapReduceProtocol: MapReduceProtocol = {
       // A run can end while background messages, such as regular heartbeats, are in flight. The first heartbeat after a
       // recovery (`isBack`) is not one of them, because the namenode must receive it.
       isBackground: (message) =>
-        message.kind === 'heartbeat' && message.blocks !== undefined && message.isBack !== true,
+        message.kind === 'heartbeat' &&
+        (message.blocks !== undefined || message.skipsReport === true) &&
+        message.isBack !== true,
     }
   },
   initialNodes: (scenario) => mapReduceInitialNodes(scenario.config as MapReduceConfig, scenario.files),

@@ -27,6 +27,8 @@ export interface MapReduceSettings {
   readonly patience: number
   /** Returns the timeout for a request that carries `bytes` of data over `hops` hops. */
   replyTimeout(bytes: number, hops?: number): Microseconds
+  /** Returns the time that the balancer needs to transfer a block of `bytes`. */
+  blockMoveTime(bytes: number): Microseconds
   /** Returns the time to map `bytes` on a worker of this speed. */
   mapTime(bytes: number, speed: number): Microseconds
   /** Returns the time to sort and reduce `bytes` on a worker of this speed. */
@@ -76,6 +78,7 @@ export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantO
   const timeout_us = fromSeconds(config.timeout_s)
   // One megabyte per second equals one byte per microsecond.
   const transfer_us = (bytes: number) => Math.ceil(bytes / net_mb_s)
+  const blockMoveTime = (bytes: number) => Math.ceil(bytes / Math.min(net_mb_s, BALANCER_mb_s))
   const hdfsAlone = config.input === undefined
   const racks = new Map<Address, string>(workerConfigsOf(config).map(({ name, rack }) => [name, rack]))
   const crossesRacks = (from: Address, to: Address) =>
@@ -98,6 +101,7 @@ export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantO
     heartbeat_us: fromSeconds(config.heartbeat_s),
     patience: Math.max(1, Math.ceil(config.timeout_s / config.heartbeat_s)),
     replyTimeout: (bytes, hops = 1) => hops * (timeout_us + 2 * transfer_us(bytes)),
+    blockMoveTime,
     mapTime: (bytes, speed) => work_us(bytes / read_mb_s + bytes / map_mb_s, speed),
     reduceTime: (bytes, speed) => work_us(bytes / reduce_mb_s, speed),
     transit(message, network, from, to) {
@@ -114,7 +118,7 @@ export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantO
         : fileDataBytesInMessage(message)
       // The balancer is throttled to leave bandwidth for other traffic.
       const isMove = message.kind === 'replica' && message.moves === true
-      return delay_us + (isMove ? Math.ceil(bytes / Math.min(net_mb_s, BALANCER_mb_s)) : transfer_us(bytes))
+      return delay_us + (isMove ? blockMoveTime(bytes) : transfer_us(bytes))
     },
     isHdfsOnly: hdfsAlone,
     keepsBlocks: hdfsAlone,

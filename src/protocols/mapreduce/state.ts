@@ -248,6 +248,8 @@ export interface MapReduceWorkerState extends HdfsClientState, DatanodeAppendSta
    * start when a repair is needed.
    */
   reportsBlocks?: true
+  /** The number of heartbeats that the datanode still sends without a block report. Absent without a very large file. */
+  heartbeatsUntilReport?: number
   /** The tasktracker's map attempts, with their output on the local disk. A crash loses them. */
   maps: Record<TaskAttemptId, MapAttempt>
   reduces: Record<TaskAttemptId, ReduceAttempt>

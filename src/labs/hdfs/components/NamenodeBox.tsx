@@ -1,3 +1,4 @@
+import { formatBinarySize } from '../../../engine/text/binarySize.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
@@ -57,7 +58,7 @@ const MIN_REALISTIC_BLOCK_BYTES = 2 ** 20
 
 function subtitleOf({ layers, viewModel }: HdfsFigureAtStep): string {
   if (layers.daemons) return 'and jobtracker (master), on one machine'
-  if (viewModel.blockBytes >= MIN_REALISTIC_BLOCK_BYTES) return 'files and block locations'
+  if (viewModel.blockBytes >= MIN_REALISTIC_BLOCK_BYTES) return `Blocks of ${formatBinarySize(viewModel.blockBytes)}`
   return `Here ${viewModel.blockBytes} bytes stand in for 64 MB`
 }
 

@@ -1,5 +1,7 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { World } from '../../../engine/kernel/world.ts'
+import { MAX_BYTES_WITH_CONTENTS } from '../../../protocols/hdfs/fileData.ts'
+import { LARGE_FILE_LIMITS } from '../../../protocols/hdfs/largeFileLimits.ts'
 import { allHdfsFileNames } from '../../../protocols/hdfs/namenode/writeLeases.ts'
 import { mapReducePreconditionErrors } from '../../../protocols/mapreduce/preconditions.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
@@ -32,7 +34,7 @@ export function HdfsActionBar({ world, selected }: { world: World<MapReduceState
         fields={[
           clientField,
           textField('file', 'New file', unusedFileName(files)),
-          integerField('bytes', 'Bytes', [1, 8_000_000], 128),
+          integerField('bytes', 'Bytes', [1, LARGE_FILE_LIMITS.bytes], 128),
         ]}
         onSubmit={{ do: 'write' }}
       />
@@ -42,8 +44,8 @@ export function HdfsActionBar({ world, selected }: { world: World<MapReduceState
           fields={[
             clientField,
             file,
-            integerField('offset', 'Offset', [0, 80_000_000], 0),
-            integerField('length', 'Bytes', [1, 80_000_000], 32),
+            integerField('offset', 'Offset', [0, LARGE_FILE_LIMITS.bytes], 0),
+            integerField('length', 'Bytes', [1, LARGE_FILE_LIMITS.bytes], 32),
           ]}
           onSubmit={{ do: 'read' }}
         />
@@ -61,7 +63,7 @@ export function HdfsActionBar({ world, selected }: { world: World<MapReduceState
             <>
               <ActionForm
                 label="Append a record"
-                fields={[clientField, file, integerField('bytes', 'Bytes', [1, 8_000_000], 16)]}
+                fields={[clientField, file, integerField('bytes', 'Bytes', [1, MAX_BYTES_WITH_CONTENTS], 16)]}
                 onSubmit={{ do: 'append' }}
               />
               <ActionForm label="Delete a file" fields={[clientField, file]} onSubmit={{ do: 'delete' }} />

@@ -1,5 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
+import { formatDataSize } from '../../../protocols/hdfs/fileData.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 
 /** The four messages that read one block, in order. */
@@ -52,6 +53,6 @@ function addMessage(path: BlockReadPath, message: MapReduceMessage, to: Address)
     return { ...path, datanode: to, contents: endWith('read', text) }
   }
   if (message.kind !== 'data') return path
-  const text = message.data === null ? 'no such block' : `${message.data.length} bytes of ${message.block}`
+  const text = message.data === null ? 'no such block' : `${formatDataSize(message.data)} of ${message.block}`
   return { ...path, contents: endWith('data', text) }
 }

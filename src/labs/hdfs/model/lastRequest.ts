@@ -1,6 +1,12 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import { formatHdfsFailure } from '../../../protocols/hdfs/failures.ts'
+import {
+  contentsOfFileData,
+  formatDataSize,
+  formatFileSize,
+  hasFileContents,
+} from '../../../protocols/hdfs/fileData.ts'
 import type { HdfsClientState, NamenodeState } from '../../../protocols/hdfs/state.ts'
 import type { MapReduceCluster } from '../../../protocols/mapreduce/cluster.ts'
 import { decodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
@@ -79,8 +85,8 @@ function requestsOf(
           words: `${verbForPhase(phase, 'reads', 'has read', 'cannot read')} ${file}`,
           detail: why
             ? formatHdfsFailure(why)
-            : `${phase === 'done' ? data.length : to - from} bytes at offset ${from}`,
-          text: decodeUtf8(data),
+            : `${formatFileSize(phase === 'done' ? data.length : to - from)} at offset ${from}`,
+          text: decodeUtf8(contentsOfFileData(data)),
         }),
       ),
     // Omit a write that was refused because another writer held the lease, once that file is complete. The error
@@ -90,14 +96,14 @@ function requestsOf(
       .map(({ writer, file, phase, why, data }) => {
         const revoked = phase === 'done' ? undefined : revokedLeases?.[writer]
         if (revoked?.cause === 'expired') {
-          const detail = `closed after ${revoked.bytes} of ${data.length} bytes`
+          const detail = `closed after ${hasFileContents(data) ? revoked.bytes : formatFileSize(revoked.bytes)} of ${formatDataSize(data)}`
           return numbered(writer, { file, isOver: true, words: `lost its lease on ${file}`, detail })
         }
         return numbered(writer, {
           file,
           isOver: phase === 'done',
           words: `${verbForPhase(phase, 'writes', 'has written', 'cannot write')} ${file}`,
-          detail: why ? formatHdfsFailure(why) : `${data.length} bytes`,
+          detail: why ? formatHdfsFailure(why) : formatDataSize(data),
         })
       }),
     ...Object.values(appends).map(({ writer, file, phase, why, data, offset }) =>

@@ -1,3 +1,4 @@
+import { BYTES_PER_MB, formatBinarySize } from '../../../engine/text/binarySize.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { blockLeaseHolder } from '../../../protocols/hdfs/namenode/blockMetadata.ts'
 import type { NamenodeState } from '../../../protocols/hdfs/state.ts'
@@ -89,7 +90,8 @@ function BlockDetails({ block, reasons, model, namenode }: BlockDetailsProps) {
         <h2>Block {id}</h2>
         <span>
           {file}
-          {bytes !== undefined && `, ${formatCountWithSeparators(bytes, 'byte')}`}
+          {bytes !== undefined &&
+            `, ${bytes >= BYTES_PER_MB ? formatBinarySize(bytes) : formatCountWithSeparators(bytes, 'byte')}`}
         </span>
       </header>
       <dl className={shared.fields}>

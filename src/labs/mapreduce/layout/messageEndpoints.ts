@@ -1,4 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
+import { formatDataSizeLabel, hasFileContents } from '../../../protocols/hdfs/fileData.ts'
 import { formatBlockPositionInFile } from '../../../protocols/hdfs/text/blockOrdinal.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import { MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
@@ -136,7 +137,10 @@ export function shortJobMessageLabel(message: MapReduceMessage, fallback: string
       return message.locations.slice(0, 3).join(', ') || 'no block'
     case 'write':
     case 'data':
-      return message.data === null ? 'no data' : `${message.data.length.toLocaleString('en')} B`
+      if (message.data === null) return 'no data'
+      return hasFileContents(message.data)
+        ? `${message.data.length.toLocaleString('en')} B`
+        : formatDataSizeLabel(message.data)
     case 'read':
     case 'stored':
       return message.kind

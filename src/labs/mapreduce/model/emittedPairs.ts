@@ -1,3 +1,4 @@
+import { contentsOfFileData } from '../../../protocols/hdfs/fileData.ts'
 import type { FileReadProgress } from '../../../protocols/hdfs/state.ts'
 import { PREVIEW_LINE_LIMITS } from '../../../protocols/mapreduce/constants.ts'
 import { decodeUtf8, pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
@@ -36,7 +37,7 @@ const emissionCache = new WeakMap<FileReadProgress, EmittedPairs>()
 export function computeEmittedPairs(attempt: MapAttempt | undefined, functions: Functions): EmittedPairs | undefined {
   if (attempt?.phase !== 'writing' && attempt?.phase !== 'done') return undefined
   return getOrCreate(emissionCache, attempt.read, () => {
-    const records = readRecordsOfSplit(attempt.split, attempt.read.data, functions.map)
+    const records = readRecordsOfSplit(attempt.split, contentsOfFileData(attempt.read.data), functions.map)
     const pairs = runMap(records.slice(0, PREVIEW_LINE_LIMITS.drawn), attempt, functions)
     return {
       lines: pairs.map((line) => line.map(decodePairForDisplay)),
@@ -47,7 +48,7 @@ export function computeEmittedPairs(attempt: MapAttempt | undefined, functions: 
 
 /** Returns the values that an attempt has emitted for a key. */
 export function emittedValuesForKey({ split, read }: MapAttempt, key: ByteString, functions: Functions): ValueOfPair[] {
-  const records = readRecordsOfSplit(split, read.data, functions.map)
+  const records = readRecordsOfSplit(split, contentsOfFileData(read.data), functions.map)
   // A custom map function can emit any key for any line, so the lines cannot be filtered first.
   const wanted = functions.own === undefined ? records.flatMap(partsContainingKey(key, functions.map)) : records
   return runMap(wanted, { split }, functions)

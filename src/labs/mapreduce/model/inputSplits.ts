@@ -1,4 +1,5 @@
 import type { World } from '../../../engine/kernel/world.ts'
+import { contentsOfFileData } from '../../../protocols/hdfs/fileData.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { decodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { inputSplitRanges } from '../../../protocols/mapreduce/data/inputSplits.ts'
@@ -163,7 +164,7 @@ export function readFromLiveReplicas(world: World<MapReduceState>, file: string)
       .map((replica) => (world.state(replica) as MapReduceWorkerState).blocks[id]?.data)
       .find((found) => found !== undefined)
     if (data === undefined) return undefined
-    content += data
+    content += contentsOfFileData(data)
   }
   return content
 }

@@ -11,7 +11,9 @@ import { decodeUtf8 } from '../../mapreduce/data/byteStrings.ts'
 import type { MapReduceMessage, MapReduceOperation } from '../../mapreduce/messages.ts'
 import { fileDataBytesInMessage } from '../../mapreduce/settings.ts'
 import { type MapReduceState, NAMENODE } from '../../mapreduce/state.ts'
-import { generateSampleFileText, generateSampleRecordText } from '../client/userOperations.ts'
+import { generateSampleFileData, generateSampleRecordText } from '../client/userOperations.ts'
+import { createDataWithoutContents, type FileData, hasFileContents, sliceFileData } from '../fileData.ts'
+import { findBlockById } from '../namenode/blockIndex.ts'
 import { isMaintenancePending, needsBlockMaintenance } from '../namenode/onDemandMaintenance.ts'
 import { isBlockMaintenanceActive } from '../namenode/reReplication.ts'
 import type { BlockInfo, BlockSegment } from '../state.ts'
@@ -78,9 +80,10 @@ export function findFilesReadIncorrectly(world: World<MapReduceState>, cluster: 
   if (users.every(({ reads }) => reads === undefined || Object.keys(reads).length === 0)) return []
   return world.operations.flatMap((read) => {
     const request = read.description as MapReduceOperation
-    const { text } = (read.result ?? {}) as { text?: string }
-    if (request.do !== 'read' || text === undefined) return []
-    const isRight = readCheckCache.get(read.result as object) ?? isWhatWasWritten(read, text, world, cluster)
+    const { text, bytes } = (read.result ?? {}) as { text?: string; bytes?: number }
+    if (request.do !== 'read' || (text ?? bytes) === undefined) return []
+    const data = text ?? createDataWithoutContents(bytes ?? 0)
+    const isRight = readCheckCache.get(read.result as object) ?? isWhatWasWritten(read, data, world, cluster)
     readCheckCache.set(read.result as object, isRight)
     return isRight ? [] : [request.file]
   })
@@ -88,7 +91,7 @@ export function findFilesReadIncorrectly(world: World<MapReduceState>, cluster: 
 
 function isWhatWasWritten(
   read: UserOperation,
-  text: string,
+  text: FileData,
   { operations }: World<MapReduceState>,
   { client: { input }, namenode }: MapReduceCluster,
 ): boolean {
@@ -101,7 +104,8 @@ function isWhatWasWritten(
     ...input.flatMap(({ name, data }) => (name === file ? [data] : [])),
     ...fileOperations.flatMap(({ operation, asked }) => {
       if (asked.do !== 'write') return []
-      return lengthsOfFilesWritten(operation, asked.bytes, namenode).map((bytes) => generateSampleFileText(file, bytes))
+      const data = generateSampleFileData(file, asked.bytes)
+      return lengthsOfFilesWritten(operation, asked.bytes, namenode).map((bytes) => sliceFileData(data, 0, bytes))
     }),
   ]
   // No user wrote this file, so it is an output file of the job. Another invariant checks the job's output.
@@ -114,8 +118,16 @@ function isWhatWasWritten(
     return [{ text: generateSampleRecordText(operation.id, asked.bytes), at: isBefore ? offset : null }]
   })
   return written.some((all) => {
-    const start = decodeUtf8(all.slice(offset, offset + length))
-    if (Object(read.result).being_written === true) return start.startsWith(text)
+    const expected = sliceFileData(all, offset, offset + length)
+    const isPartial = Object(read.result).being_written === true
+    if (!hasFileContents(expected) || !hasFileContents(text)) {
+      // A large file has no contents, so only the number of bytes can be checked.
+      if (hasFileContents(all)) return false
+      if (isPartial) return text.length <= expected.length
+      return text.length >= expected.length && text.length <= (records.length === 0 ? expected.length : length)
+    }
+    const start = decodeUtf8(expected)
+    if (isPartial) return start.startsWith(text)
     if (records.length === 0) return text === start
     return (
       text.startsWith(start) &&
@@ -145,11 +157,10 @@ export function checkAppendedAtLeastOnce(
 ): PropertyVerdict {
   if (namenode.leases === undefined) return VERDICT_HOLDS
   const disks = new Map(workers.map(({ name, state }) => [name, state.blocks]))
-  const infos = new Map(Object.values(namenode.files).flatMap((blocks) => blocks.map((info) => [info.id, info])))
   const lost = operations.flatMap(({ id, description, result }) => {
     const { block, from } = (result ?? {}) as { block?: string; from?: number }
     // Skip the blocks of deleted files.
-    const info = infos.get(block ?? '')
+    const info = block === undefined ? undefined : findBlockById(namenode, block)?.info
     if ((description as MapReduceOperation).do !== 'append' || info === undefined) return []
     const has = (datanode: string) =>
       recordOffsetsIn(disks.get(datanode)?.[info.id]?.parts ?? []).has(`${id} at ${from}`)

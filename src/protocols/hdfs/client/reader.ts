@@ -3,6 +3,7 @@ import { clearTimer } from '../../mapreduce/clearTimer.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
 import { NAMENODE } from '../../mapreduce/state.ts'
 import type { HdfsFailure } from '../failures.ts'
+import { concatFileData, type FileData, formatDataSize, sliceFileData } from '../fileData.ts'
 import type { HdfsMessage } from '../messages.ts'
 import type { BlockId, FileReadProgress, StoredBlock } from '../state.ts'
 import { formatBlockPositionInFile } from '../text/blockOrdinal.ts'
@@ -78,12 +79,12 @@ export function onBlockLocated(
   const localReplica = Object.hasOwn(disk, block) && !isStale ? disk[block] : undefined
   if (localReplica !== undefined) {
     const [from, to] = rangeInBlock(read, settings)
-    const data = localReplica.data.slice(from, to)
+    const data = sliceFileData(localReplica.data, from, to)
     ctx.explain?.({
       line: 'read.local',
       value: `${block} is local`,
       outcome: true,
-      says: say`${nodeAsSentenceSubject(ctx.self)} reads ${data.length} bytes of ${block} locally`,
+      says: say`${nodeAsSentenceSubject(ctx.self)} reads ${formatDataSize(data)} of ${block} locally`,
     })
     return acceptData(read, data, settings, ctx)
   }
@@ -112,7 +113,7 @@ export function onBlockData(
     ctx.explain?.({ says: say`${nodeAsSentenceSubject(ctx.self)} learns that the datanode has no replica of ${block}` })
     return tryNextReplica(read, settings, ctx)
   }
-  ctx.explain?.({ says: say`${nodeAsSentenceSubject(ctx.self)} receives ${data.length} bytes of ${block}` })
+  ctx.explain?.({ says: say`${nodeAsSentenceSubject(ctx.self)} receives ${formatDataSize(data)} of ${block}` })
   acceptData(read, data, settings, ctx)
 }
 
@@ -141,9 +142,9 @@ function retryLocate(read: FileReadProgress, settings: MapReduceSettings, ctx: M
   sendRequest(read, settings, ctx)
 }
 
-function acceptData(read: FileReadProgress, data: string, settings: MapReduceSettings, ctx: MapReduceContext): void {
+function acceptData(read: FileReadProgress, data: FileData, settings: MapReduceSettings, ctx: MapReduceContext): void {
   const [from, to] = rangeInBlock(read, settings)
-  read.data += data
+  read.data = concatFileData(read.data, data)
   // If a datanode returns fewer bytes than requested, the file ends here. This happens after appends, because the
   // namenode does not know the file's current length.
   if (data.length < to - from) return finish(read, ctx)

@@ -1,11 +1,17 @@
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
-import { formatCount } from '../../../engine/text/plural.ts'
 import { decodeUtf8 } from '../../mapreduce/data/byteStrings.ts'
 import type { HdfsUserCommand, MapReduceMessage, MapReduceOperation, MapReduceTimer } from '../../mapreduce/messages.ts'
 import { mapReduceMilestones } from '../../mapreduce/milestones.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
 import { NAMENODE } from '../../mapreduce/state.ts'
 import { formatHdfsFailure, type HdfsFailure } from '../failures.ts'
+import {
+  createDataWithoutContents,
+  type FileData,
+  formatFileSize,
+  hasFileContents,
+  MAX_BYTES_WITH_CONTENTS,
+} from '../fileData.ts'
 import { writerIdForUserOperation } from '../namenode/writeLeases.ts'
 import type {
   BlockId,
@@ -48,6 +54,10 @@ export function generateSampleFileText(file: string, bytes: number): string {
   return lines.join('').slice(0, bytes)
 }
 
+/** Returns the data of a user's file: sample text or, for a large file, only the size. */
+export const generateSampleFileData = (file: string, bytes: number): FileData =>
+  bytes > MAX_BYTES_WITH_CONTENTS ? createDataWithoutContents(bytes) : generateSampleFileText(file, bytes)
+
 /** Generates the record that an operation appends, as lines such as "rec 3   0000016". */
 export const generateSampleRecordText = (operation: number, bytes: number) =>
   generateSampleFileText(`rec ${operation}`, bytes)
@@ -69,7 +79,7 @@ export function startHdfsOperation(
       const { offset, length } = command
       const reader = `read ${operation}`
       ctx.explain?.({
-        says: say`${nodeAsSentenceSubject(ctx.self)} starts to read ${formatCount(length, 'byte')} at offset ${offset}`,
+        says: say`${nodeAsSentenceSubject(ctx.self)} starts to read ${formatFileSize(length)} at offset ${offset}`,
       })
       u.reads ??= {}
       u.reads[reader] = startFileRead(reader, file, offset, offset + length, settings, ctx)
@@ -79,10 +89,10 @@ export function startHdfsOperation(
       const { bytes } = command
       const writer = writerIdForUserOperation(operation)
       ctx.explain?.({
-        says: say`${nodeAsSentenceSubject(ctx.self)} starts to write a new file of ${formatCount(bytes, 'byte')}`,
+        says: say`${nodeAsSentenceSubject(ctx.self)} starts to write a new file of ${formatFileSize(bytes)}`,
       })
       u.writes ??= {}
-      u.writes[writer] = startFileWrite(writer, file, generateSampleFileText(file, bytes), settings, ctx)
+      u.writes[writer] = startFileWrite(writer, file, generateSampleFileData(file, bytes), settings, ctx)
       return
     }
     case 'append': {
@@ -202,14 +212,12 @@ function replyIfReadEnded(read: FileReadProgress, ctx: MapReduceContext): void {
   if (!isOver(read)) return
   const { phase, reader, file, data, why } = read
   const partial = read.isPartial ? { being_written: true } : {}
-  ctx.reply(
-    operationOf(reader),
-    phase === 'done' ? { text: decodeUtf8(data), bytes: data.length, ...partial } : failedReply(why),
-  )
+  const text = hasFileContents(data) ? { text: decodeUtf8(data) } : {}
+  ctx.reply(operationOf(reader), phase === 'done' ? { ...text, bytes: data.length, ...partial } : failedReply(why))
   ctx.explain?.({
     says:
       phase === 'done'
-        ? say`${changedValueInSentence('The read is complete')}: it returned ${formatCount(data.length, 'byte')} of ${file}${read.isPartial ? ', which is still being written' : ''}`
+        ? say`${changedValueInSentence('The read is complete')}: it returned ${formatFileSize(data.length)} of ${file}${read.isPartial ? ', which is still being written' : ''}`
         : say`${nodeAsSentenceSubject(ctx.self)} cannot read ${file}: ${why ? formatHdfsFailure(why) : ''}`,
   })
 }

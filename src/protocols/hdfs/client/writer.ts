@@ -3,6 +3,7 @@ import { clearTimer } from '../../mapreduce/clearTimer.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceSettings } from '../../mapreduce/settings.ts'
 import { NAMENODE } from '../../mapreduce/state.ts'
 import type { HdfsFailure } from '../failures.ts'
+import { type FileData, formatDataSizeLabel, hasFileContents, sliceFileData } from '../fileData.ts'
 import type { HdfsMessage } from '../messages.ts'
 import { isWriterIdOfUser } from '../namenode/writeLeases.ts'
 import type { FileWriteProgress } from '../state.ts'
@@ -15,7 +16,7 @@ type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 export function startFileWrite(
   writer: string,
   file: string,
-  data: string,
+  data: FileData,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): FileWriteProgress {
@@ -148,11 +149,11 @@ function sendRequest(write: FileWriteProgress, settings: MapReduceSettings, ctx:
     const route = [ctx.self, ...pipeline]
     ctx.send(first, { kind: 'write', writer, file, index, block: block as string, data, route, at: 1 })
     write.timer = ctx.setTimer(timer, settings.replyTimeout(data.length, pipeline.length), 'foreground')
-    const label = messageInSentence(`${block}: ${data.length} B`)
+    const label = messageInSentence(`${block}: ${formatDataSizeLabel(data)}`)
     const target = first === ctx.self ? say`its local datanode` : nodeInSentence(first)
     ctx.explain?.({
       line: 'write.send',
-      value: `${data.length} B`,
+      value: formatDataSizeLabel(data),
       sends:
         pipeline.length > 1
           ? say`sends ${label} down the pipeline ${pipeline.join(' → ')}`
@@ -163,7 +164,8 @@ function sendRequest(write: FileWriteProgress, settings: MapReduceSettings, ctx:
   write.timer = ctx.setTimer(timer, settings.replyTimeout(0), 'foreground')
   if (write.phase === 'allocate') {
     const bytes = isWriterIdOfUser(writer) ? { bytes: blockData(write, settings).length } : {}
-    ctx.send(NAMENODE, { kind: 'allocate', writer, file, index, excluded: [...write.excluded], ...bytes })
+    const large = hasFileContents(write.data) ? {} : { isLarge: true as const }
+    ctx.send(NAMENODE, { kind: 'allocate', writer, file, index, excluded: [...write.excluded], ...bytes, ...large })
     ctx.explain?.({
       line: 'write.allocate',
       value: `${formatBlockPositionInFile(index)}`,
@@ -180,6 +182,6 @@ function sendRequest(write: FileWriteProgress, settings: MapReduceSettings, ctx:
   }
 }
 
-function blockData({ data, index }: FileWriteProgress, { blockBytes }: MapReduceSettings): string {
-  return data.slice(index * blockBytes, (index + 1) * blockBytes)
+function blockData({ data, index }: FileWriteProgress, { blockBytes }: MapReduceSettings): FileData {
+  return sliceFileData(data, index * blockBytes, (index + 1) * blockBytes)
 }

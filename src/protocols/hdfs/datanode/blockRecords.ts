@@ -1,4 +1,11 @@
 import type { OperationId } from '../../../engine/kernel/role.ts'
+import {
+  concatFileData,
+  createDataWithoutContents,
+  type FileData,
+  hasFileContents,
+  sliceFileData,
+} from '../fileData.ts'
 import type { BlockSegment, StoredBlock } from '../state.ts'
 
 /** The byte that fills the parts of a block that hold no record. */
@@ -7,7 +14,7 @@ export const BLOCK_PADDING_BYTE = '\0'
 interface Record {
   readonly from: number
   readonly record: OperationId
-  readonly data: string
+  readonly data: FileData
 }
 
 /**
@@ -21,20 +28,22 @@ export function rebuildBlockFromRecords(block: StoredBlock, bytes: number, added
     from + length <= bytes && (added === undefined || from >= end || from + length <= added.from)
   const records = before.flatMap((part): Record[] =>
     part.record !== null && isKept(part)
-      ? [{ from: part.from, record: part.record, data: block.data.slice(part.from, part.from + part.bytes) }]
+      ? [{ from: part.from, record: part.record, data: sliceFileData(block.data, part.from, part.from + part.bytes) }]
       : [],
   )
   if (added !== undefined) records.push(added)
-  let data = block.data.slice(0, before[0]?.from)
+  let data = sliceFileData(block.data, 0, before[0]?.from)
   const parts: BlockSegment[] = []
   const padTo = (to: number) => {
     if (to > data.length) parts.push({ from: data.length, bytes: to - data.length, record: null })
-    data = data.padEnd(to, BLOCK_PADDING_BYTE)
+    data = hasFileContents(data)
+      ? data.padEnd(to, BLOCK_PADDING_BYTE)
+      : createDataWithoutContents(Math.max(to, data.length))
   }
   for (const { from, record, data: text } of records.sort((a, b) => a.from - b.from)) {
     padTo(from)
     parts.push({ from, bytes: text.length, record })
-    data += text
+    data = concatFileData(data, text)
   }
   padTo(bytes)
   return { ...block, data, parts }

@@ -1,12 +1,13 @@
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
 import { type MapReduceWorkerState, NAMENODE } from '../../mapreduce/state.ts'
+import { formatDataSizeLabel, hasFileContents, sliceFileData } from '../fileData.ts'
 import type { HdfsMessage } from '../messages.ts'
 import type { BlockId } from '../state.ts'
 import { nodeAsSentenceObject } from '../text/nodePhrases.ts'
 
 /** The part of a worker's state that belongs to its datanode. */
-type Datanode = Pick<MapReduceWorkerState, 'blocks' | 'relays'>
+type Datanode = Pick<MapReduceWorkerState, 'blocks' | 'relays' | 'heartbeatsUntilReport'>
 
 type Received<K extends HdfsMessage['kind']> = Extract<HdfsMessage, { kind: K }>
 
@@ -29,7 +30,7 @@ export function storeAndForwardBlock(
   d.blocks[block] = { file, index, data }
   ctx.explain?.({
     line: 'store.disk',
-    value: `${block}: ${data.length} B`,
+    value: `${block}: ${formatDataSizeLabel(data)}`,
     says: say`Datanode ${nodeInSentence(ctx.self)} ${changedValueInSentence(`stores a replica of ${block}`)}, which belongs to ${file}`,
   })
   if (route[at + 1] === undefined || !settings.lines.forwards) {
@@ -50,7 +51,7 @@ function forward(d: Datanode, message: Received<'write'>, settings: MapReduceSet
   ctx.explain?.({
     line: 'store.forward',
     value: `${next}`,
-    sends: say`forwards ${messageInSentence(`${block}: ${data.length} B`)} to ${nodeInSentence(next)}, the next datanode in the pipeline`,
+    sends: say`forwards ${messageInSentence(`${block}: ${formatDataSizeLabel(data)}`)} to ${nodeInSentence(next)}, the next datanode in the pipeline`,
   })
 }
 
@@ -101,6 +102,12 @@ export function onPipelineTimeout(
   forward(d, { kind: 'write', writer, ...stored, block, route: survivors, at }, settings, ctx)
 }
 
+/**
+ * A block report of thousands of blocks is too slow to simulate at every heartbeat. A datanode that stores a block beyond
+ * the first `blocks` blocks of a large file sends a report only once in `heartbeats` heartbeats. Hadoop waits six hours.
+ */
+const RARE_REPORTS = { blocks: 100, heartbeats: 200 } as const
+
 /** Sends the namenode a heartbeat with a block report, and schedules the next heartbeat. */
 export function sendDatanodeHeartbeat(
   d: Datanode,
@@ -108,7 +115,21 @@ export function sendDatanodeHeartbeat(
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
+  if (!isBack && d.heartbeatsUntilReport) {
+    d.heartbeatsUntilReport--
+    ctx.send(NAMENODE, { kind: 'heartbeat', skipsReport: true })
+    ctx.setTimer({ kind: 'beat' }, settings.heartbeat_us, 'background')
+    ctx.announce?.({
+      routine: true,
+      says: say`Datanode ${nodeInSentence(ctx.self)} reports that it is alive`,
+      sends: say`sends the ${nodeInSentence(NAMENODE)} a heartbeat`,
+    })
+    return
+  }
   const blocks = Object.keys(d.blocks)
+  if (Object.values(d.blocks).some(({ index, data }) => index >= RARE_REPORTS.blocks && !hasFileContents(data))) {
+    d.heartbeatsUntilReport = RARE_REPORTS.heartbeats - 1
+  }
   const appended = Object.entries(d.blocks).flatMap(([block, { data, stamp }]) =>
     stamp === undefined ? [] : [[block, { bytes: data.length, stamp }] as const],
   )
@@ -135,9 +156,9 @@ export function sendReplica(d: Datanode, { block, to, stamp, moves }: Received<'
   ctx.send(to, { kind: 'replica', block, file, index, data, ...grown, ...extraFields })
   ctx.explain?.({
     line: 'copy.send',
-    value: `${block}: ${stored.data.length} B`,
+    value: `${block}: ${formatDataSizeLabel(data)}`,
     says: say`Datanode ${nodeInSentence(ctx.self)} reads ${block} from its disk, because the ${nodeInSentence(NAMENODE)} asked for a new replica`,
-    sends: say`sends ${messageInSentence(`${block}: ${stored.data.length} B`)} to ${nodeInSentence(to)}`,
+    sends: say`sends ${messageInSentence(`${block}: ${formatDataSizeLabel(data)}`)} to ${nodeInSentence(to)}`,
   })
 }
 
@@ -187,7 +208,7 @@ export function serveBlockRead(
 ): void {
   const { reader, block } = message
   const stored = Object.hasOwn(d.blocks, block) ? d.blocks[block] : undefined
-  const data = stored === undefined ? null : stored.data.slice(message.from, message.to)
+  const data = stored === undefined ? null : sliceFileData(stored.data, message.from, message.to)
   ctx.send(from, { kind: 'data', reader, block, from: message.from, data })
   ctx.explain?.({
     line: 'serve.return',
@@ -199,7 +220,7 @@ export function serveBlockRead(
     sends:
       data === null
         ? say`returns an error to ${nodeAsSentenceObject(from)}`
-        : say`sends the data (${messageInSentence(`${data.length} B`)}) directly to ${nodeAsSentenceObject(from)}`,
+        : say`sends the data (${messageInSentence(formatDataSizeLabel(data))}) directly to ${nodeAsSentenceObject(from)}`,
   })
 }
 

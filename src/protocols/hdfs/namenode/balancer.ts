@@ -3,9 +3,16 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import type { MapReduceOperation } from '../../mapreduce/messages.ts'
 import { mapReduceMilestones } from '../../mapreduce/milestones.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
+import { MAX_BYTES_WITH_CONTENTS } from '../fileData.ts'
 import type { BalancerOutcome, BalancerRun, BlockId, BlockInfo, BlockMove, NamenodeState } from '../state.ts'
 import { formatBalancerOutcome, formatBlockMoveReason, formatDiskUsage } from '../text/reasonTexts.ts'
-import { blockLeaseHolder, liveDatanodesOfBlock, updateBlockInfos, versionsOfBlocksToDelete } from './blockMetadata.ts'
+import { findBlockById } from './blockIndex.ts'
+import {
+  blockLeaseHolder,
+  liveDatanodesOfBlock,
+  setReplicasOfBlock,
+  versionsOfBlocksToDelete,
+} from './blockMetadata.ts'
 import { datanodeCapacity, datanodeFreeBytes } from './replicaPlacement.ts'
 
 /**
@@ -169,17 +176,25 @@ function nextRound(n: NamenodeState, b: BalancerRun, ctx: MapReduceContext): voi
   startMoves(n, b, ctx)
 }
 
+/** Returns the moves of the current round. All earlier moves have ended. */
+function currentMoves({ moves, round }: BalancerRun): BlockMove[] {
+  return moves.slice(moves.findLastIndex((move) => move.round !== round) + 1)
+}
+
 /** Starts the waiting moves whose datanodes are not busy with other moves. */
 function startMoves(n: NamenodeState, b: BalancerRun, ctx: MapReduceContext): void {
+  const moves = currentMoves(b)
+  const active = moves.filter(({ phase }) => phase === 'copying')
   const activeMovesOf = (datanode: string) =>
-    b.moves.filter(({ phase, from, to }) => phase === 'copying' && (from === datanode || to === datanode)).length
+    active.reduce((count, { from, to }) => count + Number(from === datanode || to === datanode), 0)
   let others = 0
-  for (const move of b.moves) {
+  for (const move of moves) {
     const { block, from, to, phase } = move
     if (phase !== 'waiting' || activeMovesOf(from) >= MAX_CONCURRENT_MOVES || activeMovesOf(to) >= MAX_CONCURRENT_MOVES)
       continue
     move.phase = 'copying'
     move.tick = n.tick
+    active.push(move)
     const stamp = infoOf(n, move)?.stamp
     ctx.send(from, { kind: 'copy', block, to, ...(stamp === undefined ? {} : { stamp }), moves: true })
     // Narrate only the first move in detail. The others appear in the list of moves.
@@ -193,7 +208,7 @@ function startMoves(n: NamenodeState, b: BalancerRun, ctx: MapReduceContext): vo
   if (others > 1) ctx.explain?.({ sends: say`starts ${formatCount(others - 1, 'more move')}` })
 }
 
-const infoOf = (n: NamenodeState, { file, block }: BlockMove) => n.files[file]?.find(({ id }) => id === block)
+const infoOf = (n: NamenodeState, { block }: BlockMove) => findBlockById(n, block)?.info
 
 /**
  * Handles a new replica that a datanode has stored. If the balancer ordered this copy, tells the source datanode to
@@ -201,7 +216,7 @@ const infoOf = (n: NamenodeState, { file, block }: BlockMove) => n.files[file]?.
  */
 export function completeBlockMove(n: NamenodeState, block: BlockId, from: Address, ctx: MapReduceContext): boolean {
   const b = n.balancing
-  const move = b?.moves.find((move) => move.block === block && move.to === from && move.phase === 'copying')
+  const move = b?.moves.findLast((move) => move.block === block && move.to === from && move.phase === 'copying')
   if (b === undefined || move === undefined) return false
   const info = infoOf(n, move)
   const others = info?.replicas.filter((name) => name !== move.from) ?? []
@@ -212,7 +227,7 @@ export function completeBlockMove(n: NamenodeState, block: BlockId, from: Addres
       Math.min(liveDatanodesOfBlock(n, info).length, n.replication)
   move.phase = isSafe && others.includes(move.to) ? 'done' : 'failed'
   if (move.phase === 'done') {
-    updateBlockInfos(n, move.file, ({ id }) => (id === block ? { replicas: others } : undefined))
+    setReplicasOfBlock(n, block, others)
     ctx.send(move.from, { kind: 'discard', blocks: [block], ...versionsOfBlocksToDelete([block], () => info?.stamp) })
     ctx.explain?.({
       line: 'balance.delete',
@@ -229,10 +244,13 @@ export function completeBlockMove(n: NamenodeState, block: BlockId, from: Addres
 export function expireBlockMoves(n: NamenodeState, settings: MapReduceSettings, ctx: MapReduceContext): void {
   const b = n.balancing
   if (b?.phase !== 'running') return
-  for (const move of b.moves) {
+  for (const move of currentMoves(b)) {
     const { phase, bytes, tick, from, to } = move
     const isDead = n.datanodes[from]?.alive !== true || n.datanodes[to]?.alive !== true
-    const isLate = n.tick - tick > Math.ceil(settings.replyTimeout(bytes, MAX_CONCURRENT_MOVES) / settings.heartbeat_us)
+    // The balancer's low transfer rate matters only for blocks of a realistic size.
+    const throttled_us = bytes > MAX_BYTES_WITH_CONTENTS ? settings.blockMoveTime(bytes) : 0
+    const timeout_us = settings.replyTimeout(bytes, MAX_CONCURRENT_MOVES) + throttled_us
+    const isLate = n.tick - tick > Math.ceil(timeout_us / settings.heartbeat_us)
     if ((phase === 'copying' && (isDead || isLate)) || (phase === 'waiting' && isDead)) move.phase = 'failed'
   }
   continueBalancing(n, b, ctx)
@@ -240,7 +258,7 @@ export function expireBlockMoves(n: NamenodeState, settings: MapReduceSettings, 
 
 function continueBalancing(n: NamenodeState, b: BalancerRun, ctx: MapReduceContext): void {
   startMoves(n, b, ctx)
-  if (b.moves.some(({ phase }) => phase === 'copying' || phase === 'waiting')) return
+  if (currentMoves(b).some(({ phase }) => phase === 'copying' || phase === 'waiting')) return
   const isIdle = b.moves.every(({ phase, round }) => round !== b.round || phase === 'failed')
   b.idle = isIdle ? b.idle + 1 : 0
   nextRound(n, b, ctx)

@@ -1,4 +1,5 @@
 import type { BlockId, BlockInfo, NamenodeState } from '../state.ts'
+import { findBlockById, withBlockReplaced } from './blockIndex.ts'
 
 /** Returns the live datanodes that have a block. */
 export const liveDatanodesOfBlock = (n: NamenodeState, { replicas }: Pick<BlockInfo, 'replicas'>) =>
@@ -10,12 +11,24 @@ export function blockLeaseHolder(n: NamenodeState, block: BlockId): string | und
   return lease !== undefined && n.tick < lease.until ? lease.primary : undefined
 }
 
+const MAX_SHARED_REPLICA_LISTS = 10_000
+const sharedReplicaLists = new Map<string, readonly string[]>()
+
+/** Returns the same frozen array for equal lists, so that a scan of many blocks needs to examine each list only once. */
+function sharedReplicaList(replicas: readonly string[]): readonly string[] {
+  if (sharedReplicaLists.size > MAX_SHARED_REPLICA_LISTS) sharedReplicaLists.clear()
+  const key = replicas.join()
+  const list = sharedReplicaLists.get(key) ?? Object.freeze([...replicas])
+  sharedReplicaLists.set(key, list)
+  return list
+}
+
 /**
  * Freezes a block's metadata for speed. The simulator wraps each unfrozen object that a handler reads in a
  * copy-on-write proxy, and the namenode reads all blocks at every heartbeat.
  */
 export const freezeBlockInfo = (info: BlockInfo): BlockInfo =>
-  Object.freeze({ ...info, replicas: Object.freeze([...info.replicas]) })
+  Object.freeze({ ...info, replicas: sharedReplicaList(info.replicas) })
 
 /** Updates the metadata of a file's blocks. The block list is replaced, never modified in place. */
 export function updateBlockInfos(
@@ -28,6 +41,14 @@ export function updateBlockInfos(
     return change === undefined ? info : freezeBlockInfo({ ...info, ...change })
   })
   n.files[file] = Object.freeze(infos)
+}
+
+/** Sets the replicas of one block of a complete file. */
+export function setReplicasOfBlock(n: NamenodeState, block: BlockId, replicas: readonly string[]): void {
+  const found = findBlockById(n, block)
+  if (found === undefined) return
+  const { file, index, info } = found
+  n.files[file] = withBlockReplaced(n.files[file] ?? [], index, freezeBlockInfo({ ...info, replicas }))
 }
 
 /** Records that a datanode has replicas of these blocks. */

@@ -6,6 +6,7 @@ import { formatTruncatedList } from '../../mapreduce/text/phrases.ts'
 import type { HdfsMessage } from '../messages.ts'
 import type { BlockId, BlockInfo, NamenodeState, ReplicaDeletionReason } from '../state.ts'
 import { REPLICA_DELETION_REASON_TEXTS } from '../text/reasonTexts.ts'
+import { findBlockById } from './blockIndex.ts'
 import {
   blockLeaseHolder,
   liveDatanodesOfBlock,
@@ -32,7 +33,8 @@ export function processBlockReport(
 ): boolean {
   reconcileReplicas(n, from, blocks, grown)
   const stale = findStaleReplicas(n, from, blocks, grown)
-  const onDisk = new Set(blocks.filter((block) => !stale.includes(block)))
+  const onDisk = new Set(blocks)
+  for (const block of stale) onDisk.delete(block)
   registerReplicasOnDatanode(n, from, onDisk)
   rememberReplicasOfOpenFiles(n, from, onDisk)
   const used = new Set(Object.values(n.open).flatMap((open) => open.blocks))
@@ -75,7 +77,7 @@ export function processBlockReport(
       says: say`The ${nodeInSentence(ctx.self)} finds that ${nodeInSentence(from)} has an outdated replica of ${formatTruncatedList(stale)}`,
     })
   }
-  for (const [block, reason] of surplus) {
+  for (const [block, reason] of ctx.explain === undefined ? [] : surplus) {
     const sameReason = [...surplus.keys()].filter((other) => surplus.get(other) === reason)
     ctx.explain?.({
       line: 'report.surplus',
@@ -145,14 +147,16 @@ export function hasUnreportedBlockChanges({
   namenode: n,
   workers,
 }: Pick<MapReduceCluster, 'namenode' | 'workers'>): boolean {
-  const infos = new Map(Object.values(n.files).flatMap((blocks) => blocks.map((info) => [info.id, info])))
   const disks = new Map(workers.flatMap(({ name, state }) => (n.datanodes[name]?.alive ? [[name, state.blocks]] : [])))
   const isUnknown = (name: string, blocks: MapReduceWorkerState['blocks']) =>
-    Object.keys(blocks).some((id) => infos.get(id)?.replicas.includes(name) !== true)
+    Object.keys(blocks).some((id) => findBlockById(n, id)?.info.replicas.includes(name) !== true)
   const isOutdated = (info: BlockInfo) =>
     liveDatanodesOfBlock(n, info).some((name) => {
       const stored = disks.get(name)?.[info.id]
       return stored === undefined || (stored.stamp !== undefined && stored.data.length > info.bytes)
     })
-  return [...disks].some(([name, blocks]) => isUnknown(name, blocks)) || [...infos.values()].some(isOutdated)
+  return (
+    [...disks].some(([name, blocks]) => isUnknown(name, blocks)) ||
+    Object.values(n.files).some((infos) => infos.some(isOutdated))
+  )
 }

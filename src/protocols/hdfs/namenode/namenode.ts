@@ -109,7 +109,7 @@ function allocate(
   }
   const placements = chooseReplicaTargets(n, { source: from, has: [], count: n.replication, bytes, excluded })
   const pipeline = placements.map(({ datanode }) => datanode)
-  if (open.lease !== undefined) rememberWritePipeline(open.lease, index, bytes, pipeline)
+  if (open.lease !== undefined) rememberWritePipeline(open.lease, index, bytes, pipeline, message.isLarge)
   // In a scenario with a MapReduce job, the narration is about the job, so it does not say why each datanode was
   // chosen.
   const targets = isHdfsOnly

@@ -1,6 +1,7 @@
 // In a scenario with a MapReduce job, block reports and re-replication start only when there is something to repair.
 // Before that, they would change nothing and only add many steps between those of the job. Once started, they work as
 // in a scenario with only HDFS.
+
 import type { KernelInstruction } from '../../../engine/kernel/instruction.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
@@ -11,6 +12,7 @@ import type { MapReduceConfig } from '../../mapreduce/config.ts'
 import type { MapReduceCommand } from '../../mapreduce/messages.ts'
 import { MAPREDUCE_MASTER, type MapReduceState, NAMENODE } from '../../mapreduce/state.ts'
 import type { NamenodeState } from '../state.ts'
+import { hasBlockWhere } from './blockIndex.ts'
 import { canAddReplica, hasPendingBlockWork } from './reReplication.ts'
 
 /**
@@ -43,7 +45,7 @@ export function needsBlockMaintenance(world: World<MapReduceState>, cluster: Map
   if (world.status(NAMENODE) !== 'up' || reachable.length === 0) return false
   return (
     hasLeasedFile(n) ||
-    Object.values(n.files).some((blocks) => blocks.some((block) => canAddReplica(n, block, reachable)))
+    Object.values(n.files).some((blocks) => hasBlockWhere(blocks, (block) => canAddReplica(n, block, reachable)))
   )
 }
 

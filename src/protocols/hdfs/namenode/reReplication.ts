@@ -1,12 +1,14 @@
 import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import type { MapReduceCluster } from '../../mapreduce/cluster.ts'
+import { MAPREDUCE_LIMITS } from '../../mapreduce/config.ts'
 import { mapReduceMilestones } from '../../mapreduce/milestones.ts'
 import type { MapReduceContext, MapReduceSettings } from '../../mapreduce/settings.ts'
 import { formatTruncatedList } from '../../mapreduce/text/phrases.ts'
 import type { HdfsMessage } from '../messages.ts'
 import type { BlockId, BlockInfo, NamenodeState, UnderReplicatedBlock } from '../state.ts'
 import { completeBlockMove } from './balancer.ts'
-import { blockLeaseHolder, liveDatanodesOfBlock, registerReplicasOnDatanode } from './blockMetadata.ts'
+import { findBlockById, hasBlockWhere } from './blockIndex.ts'
+import { blockLeaseHolder, liveDatanodesOfBlock, setReplicasOfBlock } from './blockMetadata.ts'
 import { hasUnreportedBlockChanges } from './blockReports.ts'
 import { chooseReplicaTargets, datanodeFreeBytes } from './replicaPlacement.ts'
 
@@ -30,7 +32,11 @@ export const isBlockMaintenanceActive = (n: NamenodeState): boolean => n.lacking
  * Whether a new replica of the block is needed and possible, counting only the given `datanodes`. One of them must have
  * the block, and another must have space for it.
  */
-export function canAddReplica(n: NamenodeState, { replicas, bytes }: BlockInfo, datanodes: readonly string[]): boolean {
+export function canAddReplica(
+  n: NamenodeState,
+  { replicas, bytes }: Pick<BlockInfo, 'replicas' | 'bytes'>,
+  datanodes: readonly string[],
+): boolean {
   const count = replicas.filter((name) => datanodes.includes(name)).length
   if (count === 0 || count >= n.replication) return false
   return datanodes.some((name) => !replicas.includes(name) && datanodeFreeBytes(n, name) >= bytes)
@@ -47,26 +53,45 @@ export function reReplicationPriority(live: number, wanted: number): number {
   return 3 * live < wanted ? 1 : 2
 }
 
+/** Returns a test for whether a block has too few live replicas, or has all of them in one of several racks. */
+function createUnderReplicationTest(n: NamenodeState): (block: Pick<BlockInfo, 'replicas'>) => boolean {
+  const wanted = targetReplicaCount(n)
+  const racks = new Set(Object.values(n.datanodes).flatMap(({ alive, rack }) => (alive ? [rack] : [])))
+  const rackOf = (name = '') => n.datanodes[name]?.rack
+  return (block) => {
+    const live = liveDatanodesOfBlock(n, block)
+    return (
+      live.length < wanted || (wanted > 1 && racks.size > 1 && live.every((name) => rackOf(name) === rackOf(live[0])))
+    )
+  }
+}
+
 /**
  * Rebuilds the list of under-replicated blocks in priority order. Keeps the transfers in progress that can still
  * succeed.
  */
 export function updateUnderReplicatedBlocks(n: NamenodeState, settings: MapReduceSettings): void {
   if (n.lacking === undefined) return
-  const copies = new Map(n.lacking.map(({ block, copy }) => [block, copy]))
+  const copies = new Map(n.lacking.filter(({ copy }) => copy !== null).map(({ block, copy }) => [block, copy]))
   const wanted = targetReplicaCount(n)
-  const racks = new Set(Object.values(n.datanodes).flatMap(({ alive, rack }) => (alive ? [rack] : [])))
+  const isUnderReplicated = createUnderReplicationTest(n)
   const found: UnderReplicatedBlock[] = []
   for (const [file, blocks] of Object.entries(n.files)) {
-    for (const [index, info] of blocks.entries()) {
-      const live = liveDatanodesOfBlock(n, info)
-      const isInOneRack = racks.size > 1 && new Set(live.map((name) => n.datanodes[name]?.rack)).size === 1
-      if (live.length >= wanted && !(wanted > 1 && isInOneRack)) continue
+    if (!hasBlockWhere(blocks, isUnderReplicated)) continue
+    // Many blocks share one list of replicas (see `freezeBlockInfo`). The value is null for a healthy list.
+    const liveByReplicas = new Map<readonly string[], readonly string[] | null>()
+    for (let index = 0; index < blocks.length; index++) {
+      const info = blocks[index] as BlockInfo
+      let live = liveByReplicas.get(info.replicas)
+      if (live === undefined) {
+        live = isUnderReplicated(info) ? liveDatanodesOfBlock(n, info) : null
+        liveByReplicas.set(info.replicas, live)
+      }
+      if (live === null) continue
       const copy = copies.get(info.id) ?? null
-      const timeoutTicks = Math.ceil(settings.replyTimeout(info.bytes) / settings.heartbeat_us)
       const isInProgress =
         copy !== null &&
-        n.tick - copy.tick <= timeoutTicks &&
+        n.tick - copy.tick <= Math.ceil(settings.replyTimeout(info.bytes) / settings.heartbeat_us) &&
         live.includes(copy.from) &&
         !live.includes(copy.to) &&
         n.datanodes[copy.to]?.alive
@@ -77,6 +102,16 @@ export function updateUnderReplicatedBlocks(n: NamenodeState, settings: MapReduc
   if (n.lacking.length + found.length > 0) n.lacking = found.sort((a, b) => a.queue - b.queue)
 }
 
+/** Updates the entry of a block that has a new replica. The next tick rebuilds and sorts the whole list. */
+function updateEntryOfBlock(n: NamenodeState, lacking: UnderReplicatedBlock[], info: BlockInfo): void {
+  const position = lacking.findIndex(({ block }) => block === info.id)
+  const entry = lacking[position]
+  if (entry === undefined) return
+  const live = liveDatanodesOfBlock(n, info).length
+  if (!createUnderReplicationTest(n)(info)) lacking.splice(position, 1)
+  else lacking[position] = { ...entry, live, queue: reReplicationPriority(live, entry.wanted), copy: null }
+}
+
 /**
  * Starts re-replicating under-replicated blocks, with one transfer per block at a time. Returns the number of transfers
  * started plus leases revoked.
@@ -84,13 +119,19 @@ export function updateUnderReplicatedBlocks(n: NamenodeState, settings: MapReduc
 export function reReplicateBlocks(n: NamenodeState, settings: MapReduceSettings, ctx: MapReduceContext): number {
   updateUnderReplicatedBlocks(n, settings)
   if (n.lacking === undefined || n.lacking.length === 0) return 0
-  const outgoingStreamsOf = (datanode: string) => n.lacking?.filter(({ copy }) => copy?.from === datanode).length ?? 0
+  const streams = new Map<string, number>()
+  const outgoingStreamsOf = (datanode: string) => streams.get(datanode) ?? 0
+  const addStream = (from: string) => streams.set(from, outgoingStreamsOf(from) + 1)
+  for (const { copy } of n.lacking) if (copy !== null) addStream(copy.from)
+  // If one block finds no source or no target, neither does the next block with the same replicas and size.
+  const blockedSizes = new Map<readonly string[], number>()
   const live = Object.values(n.datanodes).filter(({ alive }) => alive).length
   let transfers = 0
   let first: { lack: (typeof n.lacking)[number]; from: string; to: string } | undefined
   const revoked: { block: BlockId; primary: string }[] = []
   for (const [i, lack] of n.lacking.entries()) {
-    if (lack.copy !== null || lack.queue === 4 || transfers === MAX_TRANSFERS_PER_DATANODE * live) continue
+    if (transfers === MAX_TRANSFERS_PER_DATANODE * live) break
+    if (lack.copy !== null || lack.queue === 4) continue
     const primary = blockLeaseHolder(n, lack.block)
     if (primary !== undefined) {
       // Revoke the lease first, because a new replica would miss concurrent appends.
@@ -98,6 +139,8 @@ export function reReplicateBlocks(n: NamenodeState, settings: MapReduceSettings,
       continue
     }
     const info = n.files[lack.file]?.[lack.index] as BlockInfo
+    if (blockedSizes.get(info.replicas) === info.bytes) continue
+    blockedSizes.set(info.replicas, info.bytes)
     const holders = liveDatanodesOfBlock(n, info)
     const maxStreams = lack.queue === 0 ? MAX_URGENT_STREAMS : MAX_STREAMS
     const from = holders
@@ -108,6 +151,8 @@ export function reReplicateBlocks(n: NamenodeState, settings: MapReduceSettings,
     const [choice] = chooseReplicaTargets(n, request)
     if (choice === undefined) continue
     const { datanode: to, reason } = choice
+    blockedSizes.delete(info.replicas)
+    addStream(from)
     n.lacking[i] = { ...lack, copy: { from, to, reason, tick: n.tick } }
     const stamp = info.stamp === undefined ? {} : { stamp: info.stamp }
     ctx.send(from, { kind: 'copy', block: lack.block, to, ...stamp })
@@ -146,18 +191,25 @@ export function onReplicaReceived(
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const info = Object.values(n.files)
-    .flat()
-    .find(({ id }) => id === block)
+  const info = findBlockById(n, block)?.info
   if (stamp < (info?.stamp ?? 0)) {
     ctx.explain?.({
       says: say`The ${nodeInSentence(ctx.self)} ignores the new replica on ${nodeInSentence(from)}, because a record was appended to ${block} during the transfer`,
     })
     return
   }
-  registerReplicasOnDatanode(n, from, new Set([block]))
+  if (info !== undefined && !info.replicas.includes(from)) setReplicasOfBlock(n, block, [...info.replicas, from])
   if (completeBlockMove(n, block, from, ctx)) return
-  updateUnderReplicatedBlocks(n, settings)
+  const updated = findBlockById(n, block)?.info
+  // Only large files have more blocks than this limit. Rebuilding the list for each of their replicas would be slow.
+  if (
+    updated !== undefined &&
+    n.lacking !== undefined &&
+    n.lacking.length > 1 &&
+    n.nextBlock - 1 > MAPREDUCE_LIMITS.blocks
+  ) {
+    updateEntryOfBlock(n, n.lacking, updated)
+  } else updateUnderReplicatedBlocks(n, settings)
   const lack = n.lacking?.find((item) => item.block === block)
   const says = say`The ${nodeInSentence(ctx.self)} records ${changedValueInSentence(`the new replica of ${block} on ${from}`)}`
   if (n.lacking?.length === 0)
@@ -181,9 +233,9 @@ export function hasPendingBlockWork({ namenode: n, workers }: MapReduceCluster):
     Object.values(n.open).some(({ until }) => until !== undefined) ||
     n.balancing?.phase === 'running' ||
     workers.some(({ name, isUp }) => !isUp && n.datanodes[name]?.alive) ||
-    hasUnreportedBlockChanges({ namenode: n, workers }) ||
     Object.values(n.files).some((infos) =>
-      infos.some((info) => liveDatanodesOfBlock(n, info).length > wanted || canAddReplica(n, info, live)),
-    )
+      hasBlockWhere(infos, (info) => liveDatanodesOfBlock(n, info).length > wanted || canAddReplica(n, info, live)),
+    ) ||
+    hasUnreportedBlockChanges({ namenode: n, workers })
   )
 }

@@ -1,5 +1,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { NamenodeState, PlacementReason, ReplicaDeletionReason } from '../state.ts'
+import { indexOfBlockList } from './blockIndex.ts'
 
 /** A datanode chosen to receive or to delete a replica, and the rule that chose it. */
 export interface ReplicaChoice<Reason = PlacementReason> {
@@ -19,7 +20,6 @@ export interface ReplicaPlacementRequest {
   readonly excluded: readonly string[]
 }
 
-/** The default disk capacity in bytes. */
 const TERABYTE = 1e12
 
 /**
@@ -100,13 +100,26 @@ function chooseNextTarget(
   return pick({ kind: 'fewestReplicas' }, (name) => replicasInRack(name) === fewest)
 }
 
-export const datanodeCapacity = (n: NamenodeState, datanode: string) => n.datanodes[datanode]?.disk ?? TERABYTE
+/**
+ * Returns the size of a datanode's disk. The balancer needs a size even for an unlimited disk, so such a disk counts as
+ * 1 TB, or as 10 TB, 100 TB and so on if the files could fill half of it.
+ */
+export function datanodeCapacity(n: NamenodeState, datanode: string): number {
+  const disk = n.datanodes[datanode]?.disk
+  if (disk !== undefined) return disk
+  let allFileBytes = 0
+  for (const blocks of Object.values(n.files)) allFileBytes += indexOfBlockList(blocks).fileBytes
+  let capacity = TERABYTE
+  while (capacity < 2 * allFileBytes) capacity *= 10
+  return capacity
+}
 
 /** Returns the free bytes on a datanode's disk, according to the namenode's metadata. */
 export function datanodeFreeBytes(n: NamenodeState, datanode: string): number {
   let used = 0
-  for (const blocks of Object.values(n.files)) {
-    for (const { bytes, replicas } of blocks) if (replicas.includes(datanode)) used += bytes
+  for (const blocks of Object.values(n.files)) used += indexOfBlockList(blocks).bytesByDatanode.get(datanode) ?? 0
+  if (n.datanodes[datanode]?.disk !== undefined) {
+    for (const { lease } of Object.values(n.open)) used += lease?.reserved?.[datanode] ?? 0
   }
   return datanodeCapacity(n, datanode) - used
 }

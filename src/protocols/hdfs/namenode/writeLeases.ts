@@ -1,11 +1,13 @@
 // The namenode creates a file when the writer requests its first block, and gives the writer a lease on the file
 // (Shvachko et al., MSST 2010, section III.A). Only users' writes have leases. A job writes temporary files, which get
 // their names when they are complete.
+
 import { type Address, changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { mapReduceMilestones } from '../../mapreduce/milestones.ts'
 import type { MapReduceContext } from '../../mapreduce/settings.ts'
 import type { HdfsFailure } from '../failures.ts'
+import { formatFileSize } from '../fileData.ts'
 import type { HdfsMessage } from '../messages.ts'
 import type { BlockId, BlockInfo, HdfsFileBeingWritten, NamenodeState, WriteLease } from '../state.ts'
 import { nodeAsSentenceObject } from '../text/nodePhrases.ts'
@@ -68,8 +70,13 @@ export function rememberWritePipeline(
   index: number,
   bytes: number,
   pipeline: readonly string[],
+  isLarge = false,
 ): void {
   const { targets = [], reportedBy = [] } = lease.blocks[index] ?? {}
+  for (const datanode of isLarge ? pipeline : []) {
+    lease.reserved ??= {}
+    if (!targets.includes(datanode)) lease.reserved[datanode] = (lease.reserved[datanode] ?? 0) + bytes
+  }
   lease.blocks[index] = { bytes, targets: [...new Set([...targets, ...pipeline])], reportedBy: [...reportedBy] }
 }
 
@@ -147,7 +154,7 @@ function recoverLease(n: NamenodeState, writer: string, open: LeasedFile, ctx: M
   ctx.announce?.({
     line: 'expire.close',
     value: formatCount(blocks.length, 'block'),
-    says: say`The lease of ${nodeAsSentenceObject(open.lease.holder)} on ${open.file} has expired, so the ${nodeInSentence(ctx.self)} ${changedValueInSentence(`closes the file with its ${stored}`)} (${formatCount(bytes, 'byte')})`,
+    says: say`The lease of ${nodeAsSentenceObject(open.lease.holder)} on ${open.file} has expired, so the ${nodeInSentence(ctx.self)} ${changedValueInSentence(`closes the file with its ${stored}`)} (${formatFileSize(bytes)})`,
     milestone: mapReduceMilestones.leaseRecovered(open.file),
   })
 }

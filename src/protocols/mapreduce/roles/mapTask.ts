@@ -7,6 +7,7 @@ import {
 } from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { extendFileRead, startFileRead, stopFileRead } from '../../hdfs/client/reader.ts'
+import { contentsOfFileData } from '../../hdfs/fileData.ts'
 import { PREVIEW_LINE_LIMITS } from '../constants.ts'
 import { isLastRecordIncomplete, readRecordsOfSplit } from '../data/recordReader.ts'
 import { executeMapTask, mapEachRecord } from '../data/taskExecution.ts'
@@ -85,7 +86,8 @@ export function continueMapAttempt(
   if (a.read.phase !== 'done') return
   const { split } = a
   const end = split.offset + a.read.data.length
-  const needsMoreData = settings.lines.finishesRecords && isLastRecordIncomplete(split, a.read.data, settings.shape.map)
+  const needsMoreData =
+    settings.lines.finishesRecords && isLastRecordIncomplete(split, contentsOfFileData(a.read.data), settings.shape.map)
   if (needsMoreData) {
     ctx.explain?.({
       line: 'map.finish',
@@ -115,7 +117,7 @@ export function narratePairsEmittedByMap(a: MapAttempt, settings: MapReduceSetti
 }
 
 function explainEmittedPairs(a: MapAttempt, { shape }: MapReduceSettings, ctx: MapReduceContext): StepExplanation {
-  const records = readRecordsOfSplit(a.split, a.read.data, shape.map)
+  const records = readRecordsOfSplit(a.split, contentsOfFileData(a.read.data), shape.map)
   const pairs = catchUserFunctionError(() =>
     mapEachRecord(records.slice(0, PREVIEW_LINE_LIMITS.counted), shape, a.split.file).flat(),
   )
@@ -146,7 +148,7 @@ function explainEmittedPairs(a: MapAttempt, { shape }: MapReduceSettings, ctx: M
  * paper).
  */
 export function finishMapAttempt(a: MapAttempt, settings: MapReduceSettings, ctx: MapReduceContext): void {
-  const records = readRecordsOfSplit(a.split, a.read.data, settings.shape.map)
+  const records = readRecordsOfSplit(a.split, contentsOfFileData(a.read.data), settings.shape.map)
   const done = catchUserFunctionError(() =>
     checkMapOutputSize(executeMapTask(records, settings.shape, a.split.file), a.split, settings),
   )

@@ -1,0 +1,76 @@
+// A file of 1 TB has thousands of blocks, too many to scan at every step. A file's block list is frozen and only ever
+// replaced, so an index of the list can be cached.
+import type { BlockId, BlockInfo, NamenodeState } from '../state.ts'
+
+/** The blocks of a file that have the same size and the same replicas. */
+interface BlockGroup extends Pick<BlockInfo, 'bytes' | 'replicas'> {
+  readonly count: number
+}
+
+interface BlockListIndex {
+  readonly positions: ReadonlyMap<BlockId, number>
+  readonly groups: Map<string, BlockGroup>
+  readonly bytesByDatanode: Map<string, number>
+  fileBytes: number
+}
+
+const indexCache = new WeakMap<readonly BlockInfo[], BlockListIndex>()
+
+/** Adds a block to the index's totals (`change` is 1), or removes it (-1). */
+function countBlock(index: BlockListIndex, { bytes, replicas }: BlockInfo, change: 1 | -1): void {
+  const { groups, bytesByDatanode } = index
+  const key = `${bytes} ${replicas.join()}`
+  const count = (groups.get(key)?.count ?? 0) + change
+  if (count === 0) groups.delete(key)
+  else groups.set(key, { bytes, replicas, count })
+  for (const name of replicas) bytesByDatanode.set(name, (bytesByDatanode.get(name) ?? 0) + change * bytes)
+  index.fileBytes += change * bytes
+}
+
+export function indexOfBlockList(blocks: readonly BlockInfo[]): Readonly<BlockListIndex> {
+  const known = indexCache.get(blocks)
+  if (known !== undefined) return known
+  const positions = new Map(blocks.map(({ id }, position) => [id, position]))
+  const index: BlockListIndex = { positions, groups: new Map(), bytesByDatanode: new Map(), fileBytes: 0 }
+  for (const info of blocks) countBlock(index, info, 1)
+  if (Object.isFrozen(blocks)) indexCache.set(blocks, index)
+  return index
+}
+
+/** Returns a copy of a block list with new metadata for one block. The copy's index is derived without a scan. */
+export function withBlockReplaced(
+  blocks: readonly BlockInfo[],
+  position: number,
+  info: BlockInfo,
+): readonly BlockInfo[] {
+  const before = indexOfBlockList(blocks)
+  const index = { ...before, groups: new Map(before.groups), bytesByDatanode: new Map(before.bytesByDatanode) }
+  countBlock(index, blocks[position] as BlockInfo, -1)
+  countBlock(index, info, 1)
+  const copy = [...blocks]
+  copy[position] = info
+  indexCache.set(copy, index)
+  return Object.freeze(copy)
+}
+
+/** Whether some block of a list passes a test that depends only on the block's size and replicas. */
+export function hasBlockWhere(
+  blocks: readonly BlockInfo[],
+  test: (block: Pick<BlockInfo, 'bytes' | 'replicas'>) => boolean,
+): boolean {
+  for (const group of indexOfBlockList(blocks).groups.values()) if (test(group)) return true
+  return false
+}
+
+/** Finds a block among the complete files. */
+export function findBlockById(
+  { files }: Pick<NamenodeState, 'files'>,
+  block: BlockId,
+): { readonly file: string; readonly index: number; readonly info: BlockInfo } | undefined {
+  for (const file in files) {
+    const blocks = files[file] as readonly BlockInfo[]
+    const index = indexOfBlockList(blocks).positions.get(block)
+    if (index !== undefined) return { file, index, info: blocks[index] as BlockInfo }
+  }
+  return undefined
+}

@@ -1,0 +1,50 @@
+import { type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
+import { formatBinarySize } from '../../engine/text/binarySize.ts'
+import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../mapreduce/config.ts'
+import { jobInputFiles } from '../mapreduce/data/inputFiles.ts'
+import { MAX_BYTES_WITH_CONTENTS } from './fileData.ts'
+import { LARGE_FILE_LIMITS } from './largeFileLimits.ts'
+
+type Action = Readonly<Record<string, unknown>> | null
+
+const numberOrZero = (value: unknown): number => (typeof value === 'number' ? value : 0)
+
+/** Whether an action, which may not be valid, writes a file that has a size but no contents. */
+export const isLargeFileWrite = (action: Action): boolean =>
+  action?.do === 'write' && numberOrZero(action.bytes) > MAX_BYTES_WITH_CONTENTS
+
+export const JOB_ON_LARGE_FILE_REASON = `a file of more than ${MAX_BYTES_WITH_CONTENTS} bytes has no contents that a job could read`
+
+/** Checks that the large files can be simulated in reasonable time, and that no job reads a large file. */
+export function validateLargeFiles(config: MapReduceConfig, actions: readonly Action[]): ValidationError[] {
+  // The schema reports a size above the limit.
+  const writes = actions.flatMap((action, index) => {
+    const bytes = numberOrZero(action?.bytes)
+    return isLargeFileWrite(action) && bytes <= LARGE_FILE_LIMITS.bytes ? [{ index, file: action?.file, bytes }] : []
+  })
+  if (writes.length === 0) return []
+  const jobErrors = writes
+    .filter(({ file }) => jobInputFiles(config).some(({ name }) => name === file))
+    .map(({ index, bytes }) =>
+      validationError(
+        ['actions', index, 'bytes'],
+        `at most ${MAX_BYTES_WITH_CONTENTS} bytes for the job’s input (${JOB_ON_LARGE_FILE_REASON})`,
+        bytes,
+      ),
+    )
+  const blocks = writes.reduce((sum, { bytes }) => sum + Math.ceil(bytes / config.block_bytes), 0)
+  if (blocks > LARGE_FILE_LIMITS.blocks) {
+    const expected = `at most ${LARGE_FILE_LIMITS.blocks} written blocks in total (use larger blocks or smaller files)`
+    return [...jobErrors, validationError('config.block_bytes', expected, blocks)]
+  }
+  const bytesReadBy = (action: Action) => {
+    const sizes = writes.map(({ file, bytes }) => (action?.do === 'read' && file === action.file ? bytes : 0))
+    return Math.min(numberOrZero(action?.length), Math.max(...sizes))
+  }
+  const transferred = [...writes.map(({ bytes }) => bytes), ...actions.map(bytesReadBy)].reduce((a, b) => a + b)
+  const transfer_s = transferred / 1e6 / config.costs.net_mb_s
+  const heartbeats = Math.round((transfer_s / config.heartbeat_s) * workerConfigsOf(config).length)
+  if (heartbeats <= MAPREDUCE_LIMITS.heartbeats) return jobErrors
+  const expected = `at most ${MAPREDUCE_LIMITS.heartbeats} heartbeats while ${formatBinarySize(transferred)} are transferred (increase heartbeat_s or costs.net_mb_s)`
+  return [...jobErrors, validationError('config.heartbeat_s', expected, heartbeats)]
+}
