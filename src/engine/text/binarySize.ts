@@ -15,17 +15,21 @@ export function formatBinarySize(bytes: number): string {
   return `${Number((bytes / UNIT_FACTOR ** power).toFixed(2))} ${UNITS[power]}`
 }
 
-/** Like `formatBinarySize`, but uses a smaller unit where the larger unit would need rounding: `1,000 MB`, `1,100 MB`. */
+/**
+ * Like `formatBinarySize`, but uses MB where GB or TB would need rounding: `1,100 MB`. Only a fraction of 1 MB is
+ * rounded.
+ */
 export function formatExactBinarySize(bytes: number): string {
-  const isExact = (power: number) =>
-    bytes >= UNIT_FACTOR ** power && Number.isInteger((4 * bytes) / UNIT_FACTOR ** power)
+  const fits = (unitBytes: number) =>
+    bytes >= unitBytes && (unitBytes === BYTES_PER_MB || Number.isInteger((4 * bytes) / unitBytes))
   const power = Math.max(
     0,
-    UNITS.findLastIndex((_, i) => isExact(i)),
+    UNITS.findLastIndex((_, i) => fits(UNIT_FACTOR ** i)),
   )
-  return `${(bytes / UNIT_FACTOR ** power).toLocaleString('en')} ${UNITS[power]}`
+  return `${(bytes / UNIT_FACTOR ** power).toLocaleString('en', { maximumFractionDigits: 2 })} ${UNITS[power]}`
 }
 
+const MAX_SIZE_TEXT_LENGTH = 100
 const NUMBER = String.raw`\d{1,3}(?:[, ]\d{3})+(?:\.\d+)?|\d*[.,]?\d+`
 const UNIT = '(?:[kmgtp]i?|kilo|kibi|mega|mebi|giga|gibi|tera|tebi|peta)?(?:b|bytes?)?'
 const SIZE = new RegExp(`^(${NUMBER})[ -]?(${UNIT})[.,;]?$`)
@@ -35,6 +39,7 @@ const SIZE = new RegExp(`^(${NUMBER})[ -]?(${UNIT})[.,;]?$`)
  * in MB. Returns whole bytes, or undefined if the text is not a size.
  */
 export function parseBinarySize(text: string): number | undefined {
+  if (text.length > MAX_SIZE_TEXT_LENGTH) return undefined
   const [, digits, unit = ''] = SIZE.exec(text.trim().replace(/\s+/g, ' ').toLowerCase()) ?? []
   if (digits === undefined) return undefined
   // A comma before exactly three digits separates thousands. Any other comma is a decimal comma.

@@ -121,6 +121,12 @@ export const mapReduceScenariosAndPages = (experiments: (hint: string) => LabPag
         (await import('./pages/barThumbnails.tsx')).drawStoredFileThumbnail(urlState, size),
     },
     {
+      id: 'hdfs-exercise',
+      title: 'Enter your own exercise',
+      hint: 'Blocks, placement and storage for a file of up to 1 TB',
+      load: async () => (await import('../hdfs/exercise/HdfsExercisePage.tsx')).HdfsExercisePage,
+    },
+    {
       id: 'result',
       title: 'Word counts for a whole text',
       hint: 'Every word, its count and where it occurs',

@@ -25,7 +25,7 @@ export function mapReduceInitialNodes(
   return [
     [MAPREDUCE_CLIENT, clientState(config, texts)],
     [MAPREDUCE_MASTER, masterState(workers)],
-    [NAMENODE, namenodeState(config, workers)],
+    [NAMENODE, createInitialNamenodeState(config)],
     ...workers.map((worker): [Address, MapReduceState] => [worker.name, workerState(worker)]),
   ]
 }
@@ -63,10 +63,9 @@ function masterState(workers: readonly MapReduceWorkerConfig[]): MapReduceMaster
   }
 }
 
-function namenodeState(
-  { replication, input }: MapReduceConfig,
-  workers: readonly MapReduceWorkerConfig[],
-): NamenodeState {
+export function createInitialNamenodeState(config: MapReduceConfig): NamenodeState {
+  const { replication, input } = config
+  const workers = workerConfigsOf(config)
   return {
     role: 'namenode',
     replication,

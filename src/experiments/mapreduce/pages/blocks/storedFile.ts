@@ -1,5 +1,6 @@
 import type { RunResultSnapshot } from '../../../../engine/run/runFacts.ts'
 import { createUrlCodecFromFields, urlChoiceField } from '../../../../engine/text/urlCodec.ts'
+import { createDatanodesInRacks } from '../../../hdfs/exercise/fileWrite.ts'
 import { simulateSmallHadoopRun } from '../simulateSmallRun.ts'
 
 export const HDFS_BLOCK_MB = 64
@@ -9,7 +10,7 @@ export const STORED_FILE_SIZES_MB = [40, 64, 100, 170, 200] as const
 export const APPENDED_RECORD_COUNTS = [0, 1, 2, 3] as const
 
 const FILE = 'file'
-const DATANODES = ['r1', 'r1', 'r2', 'r2', 'r3', 'r3'].map((rack, i) => ({ name: `w${i + 1}`, rack }))
+const DATANODES = createDatanodesInRacks(3, 2)
 
 interface StoredFileSettings {
   readonly size_mb: number
@@ -29,7 +30,7 @@ export interface StoredFile {
   readonly datanodes: typeof DATANODES
 }
 
-/** Writes a file and appends to it in the HDFS simulation. One simulated byte represents 1 MB, to save memory. */
+/** Writes a file and appends to it in the HDFS simulation. One simulated byte represents 1 MB, because a record is limited to 8 MB. */
 export function simulateStoredFile({ size_mb, records }: StoredFileSettings): StoredFile {
   const appends = Array.from({ length: records }, () => ({ do: 'append', file: FILE, bytes: APPENDED_RECORD_MB }))
   const { cluster, operations } = simulateSmallHadoopRun({ block_bytes: HDFS_BLOCK_MB, workers: DATANODES }, [

@@ -1,4 +1,3 @@
-import { groups } from 'd3-array'
 import {
   APPENDED_RECORD_MB,
   HDFS_BLOCK_MB,
@@ -7,9 +6,8 @@ import {
 import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
 import type { ElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { DiagramBox, DiagramText, divideEvenly } from '../../diagrams/diagramParts.tsx'
+import { DatanodeRacks, PartlyFilledBlock, STORED_BLOCK_SLOTS, StoredReplicaTiles } from './storedFileParts.tsx'
 
-/** The file's row always has space for this many blocks, so that nothing moves when a record is appended. */
-const BLOCK_SLOTS = 4
 const FILE_ROW = { y: 96, height: 100 } as const
 const RACKS_Y = 330
 
@@ -23,14 +21,13 @@ interface StoredFileFigureProps {
 /** Draws a file's blocks to scale, above the datanodes that store their replicas. */
 export function StoredFileFigure({ file, written_mb, size: { width, height } }: StoredFileFigureProps) {
   const isNarrow = width < 1000
-  const racks = groups(file.datanodes, ({ rack }) => rack)
   return (
     <>
       <DiagramText x={0} y={20} size={34} tone="strong">
         The file
       </DiagramText>
       {file.blocks.map(({ size_mb }, index) => {
-        const { from, size } = divideEvenly(0, width, BLOCK_SLOTS, 16, index)
+        const { from, size } = divideEvenly(0, width, STORED_BLOCK_SLOTS, 16, index)
         const boxOf = (start_mb: number, length_mb: number): PixelRect => ({
           ...FILE_ROW,
           x: from + (start_mb * size) / HDFS_BLOCK_MB,
@@ -46,8 +43,7 @@ export function StoredFileFigure({ file, written_mb, size: { width, height } }: 
               {isNarrow ? '' : 'Block '}
               {index + 1}: {size_mb} MB
             </DiagramText>
-            <DiagramBox box={boxOf(0, HDFS_BLOCK_MB)} radius={4} look="planned" />
-            {original_mb > 0 && <DiagramBox box={boxOf(0, original_mb)} radius={4} look="data" />}
+            <PartlyFilledBlock box={boxOf(0, HDFS_BLOCK_MB)} filledFraction={original_mb / HDFS_BLOCK_MB} />
             {records.map((at) => (
               <DiagramBox
                 key={at}
@@ -72,57 +68,13 @@ export function StoredFileFigure({ file, written_mb, size: { width, height } }: 
       <DiagramText x={0} y={RACKS_Y - 36} size={34} tone="strong">
         The replicas on the datanodes
       </DiagramText>
-      {racks.map(([rack, datanodes], r) => {
-        const column = divideEvenly(0, width, racks.length, isNarrow ? 10 : 30, r)
-        return (
-          <g key={rack}>
-            <DiagramBox
-              box={{ x: column.from, y: RACKS_Y, width: column.size, height: height - RACKS_Y }}
-              look="group"
-            />
-            <DiagramText x={column.center} y={height - 28} anchor="middle" tone="faint">
-              Rack {r + 1}
-            </DiagramText>
-            {datanodes.map(({ name }, i) => {
-              const row = divideEvenly(RACKS_Y + 14, height - 56, datanodes.length, 14, i)
-              const box = { x: column.from + 12, y: row.from, width: column.size - 24, height: row.size }
-              return <DatanodeReplicas key={name} name={name} file={file} box={box} isNarrow={isNarrow} />
-            })}
-          </g>
-        )
-      })}
-    </>
-  )
-}
-
-function DatanodeReplicas({
-  name,
-  file,
-  box,
-  isNarrow,
-}: {
-  name: string
-  file: StoredFile
-  box: PixelRect
-  isNarrow: boolean
-}) {
-  const middle = box.y + box.height / 2
-  const tilesX = box.x + (isNarrow ? 62 : 230)
-  return (
-    <>
-      <DiagramBox box={box} />
-      <DiagramText x={box.x + (isNarrow ? 8 : 18)} y={middle}>
-        {isNarrow ? name : `Datanode ${name}`}
-      </DiagramText>
-      {file.blocks.map(({ replicas }, index) => {
-        const { from, size } = divideEvenly(tilesX, box.x + box.width - 10, BLOCK_SLOTS, 8, index)
-        const tile = { x: from, y: middle - 34, width: size, height: 68 }
-        return (
-          replicas.includes(name) && (
-            <DiagramBox key={index} box={tile} radius={4} look="data" label={String(index + 1)} fontSize={38} />
-          )
-        )
-      })}
+      <DatanodeRacks
+        datanodes={file.datanodes}
+        area={{ x: 0, y: RACKS_Y, width, height: height - RACKS_Y }}
+        columns={new Set(file.datanodes.map(({ rack }) => rack)).size}
+        isNarrow={isNarrow}
+        renderDisk={(datanode, space) => <StoredReplicaTiles datanode={datanode} blocks={file.blocks} space={space} />}
+      />
     </>
   )
 }

@@ -1,0 +1,87 @@
+import * as v from 'valibot'
+import { chooseReplicaTargets } from '../../../protocols/hdfs/namenode/replicaPlacement.ts'
+import { mapReduceConfigSchema } from '../../../protocols/mapreduce/config.ts'
+import { createInitialNamenodeState } from '../../../protocols/mapreduce/initialNodes.ts'
+
+export interface DatanodeInRack {
+  readonly name: string
+  readonly rack: string
+}
+
+/** One file that is written to an empty cluster. */
+export interface HdfsFileWrite {
+  readonly fileBytes: number
+  readonly blockBytes: number
+  readonly replication: number
+  readonly datanodes: readonly DatanodeInRack[]
+  /** `client`, or the name of a datanode. */
+  readonly writer: string
+}
+
+export interface HdfsFilePlacement {
+  readonly blockCount: number
+  readonly lastBlockBytes: number
+  /** The replication factor, limited to the number of datanodes. */
+  readonly replicasPerBlock: number
+  readonly storedBytes: number
+  readonly datanodes: readonly (DatanodeInRack & { readonly replicaCount: number; readonly bytes: number })[]
+  /** Returns a block by its position in the file, from 0. Its replicas are in pipeline order. */
+  blockAt(index: number): { readonly bytes: number; readonly replicas: readonly string[] }
+}
+
+/** Returns the datanodes w1, w2, … in the racks r1, r2, … */
+export function createDatanodesInRacks(racks: number, datanodesPerRack: number): DatanodeInRack[] {
+  return Array.from({ length: racks * datanodesPerRack }, (_, i) => ({
+    name: `w${i + 1}`,
+    rack: `r${Math.floor(i / datanodesPerRack) + 1}`,
+  }))
+}
+
+export const configForFileWrite = ({ blockBytes, replication, datanodes }: HdfsFileWrite) => ({
+  block_bytes: blockBytes,
+  replication,
+  workers: datanodes,
+})
+
+/**
+ * Asks the namenode's placement policy for the first blocks. The policy goes round robin, so the pipelines repeat once
+ * it is back at its starting position.
+ */
+function findRepeatingPipelines(write: HdfsFileWrite): string[][] {
+  const namenode = createInitialNamenodeState(v.parse(mapReduceConfigSchema, configForFileWrite(write)))
+  const request = { source: write.writer, has: [], count: write.replication, bytes: write.blockBytes, excluded: [] }
+  const start = namenode.nextDatanode
+  const pipelines: string[][] = []
+  do pipelines.push(chooseReplicaTargets(namenode, request).map(({ datanode }) => datanode))
+  while (namenode.nextDatanode !== start)
+  return pipelines
+}
+
+/** Computes the blocks, placement and storage of a file. The time does not depend on the number of blocks. */
+export function placeHdfsFile(write: HdfsFileWrite): HdfsFilePlacement {
+  const { fileBytes, blockBytes } = write
+  const pipelines = findRepeatingPipelines(write)
+  const blockCount = Math.ceil(fileBytes / blockBytes)
+  const blockAt = (index: number) => ({
+    bytes: Math.min(blockBytes, fileBytes - index * blockBytes),
+    replicas: pipelines[index % pipelines.length] ?? [],
+  })
+  const last = blockAt(blockCount - 1)
+  const datanodes = write.datanodes.map((datanode) => {
+    const replicaCount = pipelines.reduce(
+      (count, pipeline, i) =>
+        count + (pipeline.includes(datanode.name) ? Math.ceil((blockCount - i) / pipelines.length) : 0),
+      0,
+    )
+    const unusedBytes = last.replicas.includes(datanode.name) ? blockBytes - last.bytes : 0
+    return { ...datanode, replicaCount, bytes: replicaCount * blockBytes - unusedBytes }
+  })
+  return {
+    blockCount,
+    lastBlockBytes: last.bytes,
+    replicasPerBlock: last.replicas.length,
+    storedBytes: datanodes.reduce((sum, { bytes }) => sum + bytes, 0),
+    datanodes,
+    blockAt,
+  }
+}

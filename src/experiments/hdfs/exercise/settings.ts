@@ -1,0 +1,69 @@
+import { BYTES_PER_MB, formatExactBinarySize, parseBinarySize } from '../../../engine/text/binarySize.ts'
+import type { ParsedInput } from '../../../engine/text/pastedList.ts'
+import { createUrlCodecFromFields, type UrlField, urlChoiceField } from '../../../engine/text/urlCodec.ts'
+import { LARGE_FILE_LIMITS } from '../../../protocols/hdfs/largeFileLimits.ts'
+
+export const HDFS_EXERCISE_LIMITS = {
+  fileBytes: LARGE_FILE_LIMITS.bytes,
+  blockBytes: 2 ** 30,
+  replication: 10,
+  racks: 9,
+  datanodesPerRack: 10,
+} as const
+
+export interface HdfsExerciseSettings {
+  readonly fileBytes: number
+  readonly blockBytes: number
+  readonly replication: number
+  readonly racks: number
+  readonly datanodesPerRack: number
+  /** The node that writes the file: a client outside the cluster, or the first datanode. */
+  readonly writer: 'client' | 'w1'
+}
+
+const MAX_QUOTED_LENGTH = 24
+
+/** Reads the size of a file or block, from 1 byte to `max`. */
+export function parseSizeEntry(text: string, max: number): ParsedInput<number> {
+  const entry = text.trim()
+  if (entry === '') return { ok: false, error: 'Enter a size, such as 300 MB.' }
+  const quoted = `“${entry.length > MAX_QUOTED_LENGTH ? `${entry.slice(0, MAX_QUOTED_LENGTH)}…` : entry}”`
+  const bytes = parseBinarySize(entry)
+  if (bytes === undefined)
+    return { ok: false, error: `${quoted} is not a size. Use a number with B, KB, MB, GB or TB.` }
+  if (bytes < 1) return { ok: false, error: `${quoted} is less than 1 byte.` }
+  if (bytes > max) return { ok: false, error: `${quoted} is above the limit of ${formatExactBinarySize(max)}.` }
+  return { ok: true, value: bytes }
+}
+
+/** Formats a size so that `parseSizeEntry` returns the same number of bytes. */
+export function formatSizeEntry(bytes: number): string {
+  const text = formatExactBinarySize(bytes).replaceAll(',', '')
+  return parseBinarySize(text) === bytes ? text : `${bytes} B`
+}
+
+const sizeField = (urlName: string, defaultMegabytes: number, max: number): UrlField<number> => ({
+  urlName,
+  default: defaultMegabytes * BYTES_PER_MB,
+  parse(text) {
+    const parsed = parseSizeEntry(text, max)
+    return parsed.ok ? parsed.value : undefined
+  },
+  format: (bytes) => formatSizeEntry(bytes).replace(' ', ''),
+})
+
+const countField = (urlName: string, defaultCount: number, max: number): UrlField<number> =>
+  urlChoiceField(
+    Array.from({ length: max }, (_, i) => i + 1),
+    defaultCount,
+    { urlName },
+  )
+
+export const hdfsExerciseUrlCodec = createUrlCodecFromFields<HdfsExerciseSettings>({
+  fileBytes: sizeField('file', 200, HDFS_EXERCISE_LIMITS.fileBytes),
+  blockBytes: sizeField('block', 64, HDFS_EXERCISE_LIMITS.blockBytes),
+  replication: countField('replication', 3, HDFS_EXERCISE_LIMITS.replication),
+  racks: countField('racks', 3, HDFS_EXERCISE_LIMITS.racks),
+  datanodesPerRack: countField('datanodes', 2, HDFS_EXERCISE_LIMITS.datanodesPerRack),
+  writer: urlChoiceField(['client', 'w1'], 'client'),
+})

@@ -1,0 +1,91 @@
+import { formatExactBinarySize } from '../../../engine/text/binarySize.ts'
+import type { HdfsFilePlacement } from '../../../experiments/hdfs/exercise/fileWrite.ts'
+import type { HdfsExerciseSettings } from '../../../experiments/hdfs/exercise/settings.ts'
+import { DiagramText, divideEvenly } from '../../mapreduce/diagrams/diagramParts.tsx'
+import {
+  DatanodeRacks,
+  PartlyFilledBlock,
+  STORED_BLOCK_SLOTS,
+  StoredReplicaTiles,
+} from '../../mapreduce/pages/blocks/storedFileParts.tsx'
+import { listShownBlockIndexes } from './shownBlocks.ts'
+
+const WIDTH = 800
+const RACKS_Y = 250
+const MAX_RACK_COLUMNS = 3
+const DATANODE_PITCH = 78
+const RACK_FRAME_HEIGHT = 66
+
+interface HdfsExerciseFigureProps {
+  readonly settings: HdfsExerciseSettings
+  readonly placement: HdfsFilePlacement
+}
+
+/** Draws the blocks of the file above the racks. If there are many blocks, each datanode shows only their number. */
+export function HdfsExerciseFigure({ settings, placement }: HdfsExerciseFigureProps) {
+  const { blockCount, blockAt, datanodes } = placement
+  const indexes = listShownBlockIndexes(blockCount, STORED_BLOCK_SLOTS)
+  const blocks = blockCount <= STORED_BLOCK_SLOTS ? indexes.map((_, index) => blockAt(index)) : undefined
+  const columns = Math.min(MAX_RACK_COLUMNS, settings.racks)
+  const racksHeight =
+    Math.ceil(settings.racks / columns) * (settings.datanodesPerRack * DATANODE_PITCH + RACK_FRAME_HEIGHT)
+  return (
+    <svg
+      viewBox={`0 0 ${WIDTH} ${RACKS_Y + racksHeight}`}
+      role="img"
+      aria-label="The blocks of the file and their replicas"
+    >
+      <DiagramText x={0} y={16} size={28} tone="strong">
+        The blocks of the file
+      </DiagramText>
+      {indexes.map((index, slot) => {
+        const { from, size, center } = divideEvenly(0, WIDTH, STORED_BLOCK_SLOTS, 16, slot)
+        if (index === undefined) {
+          return (
+            <DiagramText key="omitted" x={center} y={114} anchor="middle" tone="faint">
+              …
+            </DiagramText>
+          )
+        }
+        const { bytes } = blockAt(index)
+        return (
+          <g key={index}>
+            <DiagramText x={from} y={62} size={26} tone="faint">
+              {blockCount < 100_000 || index < blockCount - 1
+                ? `Block ${(index + 1).toLocaleString('en')}`
+                : 'Last block'}
+            </DiagramText>
+            <PartlyFilledBlock
+              box={{ x: from, y: 84, width: size, height: 60 }}
+              filledFraction={bytes / settings.blockBytes}
+            />
+            <DiagramText x={from} y={168} size={28}>
+              {formatExactBinarySize(bytes)}
+            </DiagramText>
+          </g>
+        )
+      })}
+      <DiagramText x={0} y={RACKS_Y - 26} size={28} tone="strong">
+        {blocks ? 'The replicas on each datanode' : 'The number of replicas on each datanode'}
+      </DiagramText>
+      <DatanodeRacks
+        datanodes={datanodes}
+        area={{ x: 0, y: RACKS_Y, width: WIDTH, height: racksHeight }}
+        columns={columns}
+        isNarrow
+        renderDisk={(datanode, space) =>
+          blocks ? (
+            <StoredReplicaTiles datanode={datanode} blocks={blocks} space={space} />
+          ) : (
+            <DiagramText x={space.x + space.width} y={space.y + space.height / 2} size={28} anchor="end" tone="strong">
+              {formatReplicaCount(datanodes.find(({ name }) => name === datanode)?.replicaCount ?? 0)}
+            </DiagramText>
+          )
+        }
+      />
+    </svg>
+  )
+}
+
+const formatReplicaCount = (count: number): string =>
+  count.toLocaleString('en', { notation: count < 1e6 ? 'standard' : 'compact' })

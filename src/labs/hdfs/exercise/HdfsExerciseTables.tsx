@@ -1,0 +1,115 @@
+import { formatExactBinarySize } from '../../../engine/text/binarySize.ts'
+import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
+import type { HdfsFilePlacement, HdfsFileWrite } from '../../../experiments/hdfs/exercise/fileWrite.ts'
+import { ExerciseSection } from '../../../ui/exercise/ExercisePage.tsx'
+import { listShownBlockIndexes } from './shownBlocks.ts'
+
+const MAX_BLOCK_ROWS = 10
+
+interface HdfsAnswerProps {
+  readonly write: HdfsFileWrite
+  readonly placement: HdfsFilePlacement
+}
+
+const ColumnTitles = ({ titles }: { titles: readonly string[] }) => (
+  <thead>
+    <tr>
+      {titles.map((title) => (
+        <th key={title} scope="col">
+          {title}
+        </th>
+      ))}
+    </tr>
+  </thead>
+)
+
+/** Describes the placement rules that apply to this cluster. */
+function describePlacementPolicy({
+  write: { writer, datanodes },
+  placement: { replicasPerBlock },
+}: HdfsAnswerProps): string {
+  const racks = new Set(datanodes.map(({ rack }) => rack)).size
+  const third =
+    datanodes.length > racks
+      ? 'The third stays in the second replica’s rack.'
+      : 'The third needs a third rack, because each rack has only one datanode.'
+  const rules = [
+    writer === 'client'
+      ? 'The first replica goes to any datanode.'
+      : 'The first replica stays on the writer’s datanode.',
+    ...(racks === 1
+      ? ['The cluster has only one rack, so the other replicas go to other datanodes in that rack.']
+      : ['The second goes to another rack.', third, 'Further replicas go to the racks that have the fewest.']),
+  ]
+  return rules.slice(0, replicasPerBlock).join(' ')
+}
+
+export function HdfsBlocksSection(props: HdfsAnswerProps) {
+  const { blockCount, blockAt, datanodes } = props.placement
+  const rackNumberOf = (datanode: string) => datanodes.find(({ name }) => name === datanode)?.rack.replace(/\D/g, '')
+  return (
+    <ExerciseSection
+      title="Blocks and placement"
+      subtitle="1 MB is 2²⁰ bytes here, and 1 GB is 1,024 MB"
+      explanation={
+        <>
+          {describePlacementPolicy(props)} <b>Other placements can also be right:</b> Hadoop chooses randomly among
+          suitable datanodes, and this page chooses them in turn.
+        </>
+      }
+    >
+      <table>
+        <ColumnTitles titles={['Block', 'Size', 'Datanodes', 'Their racks']} />
+        <tbody>
+          {listShownBlockIndexes(blockCount, MAX_BLOCK_ROWS).map((index) =>
+            index === undefined ? (
+              <tr key="omitted">
+                <td colSpan={4}>
+                  … {formatCountWithSeparators(blockCount - MAX_BLOCK_ROWS + 1, 'more block')} of{' '}
+                  {formatExactBinarySize(props.write.blockBytes)}
+                </td>
+              </tr>
+            ) : (
+              <tr key={index}>
+                <th scope="row">{(index + 1).toLocaleString('en')}</th>
+                <td>{formatExactBinarySize(blockAt(index).bytes)}</td>
+                <td>{blockAt(index).replicas.join(', ')}</td>
+                <td>{blockAt(index).replicas.map(rackNumberOf).join(', ')}</td>
+              </tr>
+            ),
+          )}
+        </tbody>
+      </table>
+    </ExerciseSection>
+  )
+}
+
+export function HdfsStorageSection({ write, placement }: HdfsAnswerProps) {
+  const { blockCount, replicasPerBlock, storedBytes, datanodes } = placement
+  const stored = formatExactBinarySize(storedBytes)
+  return (
+    <ExerciseSection
+      title="Storage"
+      subtitle={`${replicasPerBlock} × ${formatExactBinarySize(write.fileBytes)} = ${stored}`}
+      explanation="A block takes only as much disk space as its data, even if it is smaller than the block size."
+    >
+      <table>
+        <ColumnTitles titles={['Datanode', 'Replicas', 'Storage']} />
+        <tbody>
+          {datanodes.map(({ name, replicaCount, bytes }) => (
+            <tr key={name}>
+              <th scope="row">{name}</th>
+              <td>{replicaCount.toLocaleString('en')}</td>
+              <td>{formatExactBinarySize(bytes)}</td>
+            </tr>
+          ))}
+          <tr>
+            <th scope="row">Total</th>
+            <td>{(blockCount * replicasPerBlock).toLocaleString('en')}</td>
+            <td>{stored}</td>
+          </tr>
+        </tbody>
+      </table>
+    </ExerciseSection>
+  )
+}
