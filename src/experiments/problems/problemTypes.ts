@@ -53,6 +53,12 @@ export const PROBLEM_TYPES: readonly ProblemType[] = [
   },
   // MapReduce and HDFS
   {
+    id: 'hdfs-placement',
+    topic: 'MapReduce and HDFS',
+    title: 'HDFS placement',
+    load: async () => (await import('./hdfs/placementProblem.ts')).generateHdfsPlacementProblem,
+  },
+  {
     id: 'mapreduce-shuffle',
     topic: 'MapReduce and HDFS',
     title: 'Shuffle',
