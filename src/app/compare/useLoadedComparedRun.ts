@@ -5,7 +5,7 @@ import { LABS } from '../../labs/registry.ts'
 import { getLoadedProtocol } from '../../protocols/registry.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { recordRunIncrementally } from '../../store/session/recordInSlices.ts'
-import { assertNodeCountFitsInBrowser, recordingStepLimit } from '../../store/session/session.ts'
+import { assertScenarioFitsInBrowser, recordingStepLimit } from '../../store/session/session.ts'
 import { resolveLink } from '../../store/url/resolveLink.ts'
 import { type LinkOpeningError, loadLinkTarget } from '../routing/linkTarget.ts'
 import { loadLabViews, loadLabWithContents } from '../shell/labLoaders.ts'
@@ -52,7 +52,7 @@ async function loadSide(
   if ('title' in target) return { error: target }
   const { link, source } = target
   const protocol = getLoadedProtocol(target.scenario.lab)
-  assertNodeCountFitsInBrowser(protocol, target.scenario)
+  assertScenarioFitsInBrowser(protocol, target.scenario)
   const named = LABS.find(({ id }) => id === protocol.lab) as Lab
   const [lab, views, place] = await Promise.all([
     loadLabWithContents(named),

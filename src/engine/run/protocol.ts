@@ -194,4 +194,6 @@ export interface LabProtocol<S, M, T, C> extends Protocol<S, M, T, C> {
    * of this protocol use little memory (a few hundred bytes each).
    */
   readonly recordedSteps?: number
+  /** Returns a message for the user if a valid scenario needs too much memory to be recorded in the page. */
+  describeTooLargeForPage?(scenario: Scenario): string | undefined
 }

@@ -48,3 +48,12 @@ export function validateLargeFiles(config: MapReduceConfig, actions: readonly Ac
   const expected = `at most ${MAPREDUCE_LIMITS.heartbeats} heartbeats while ${formatBinarySize(transferred)} are transferred (increase heartbeat_s or costs.net_mb_s)`
   return [...jobErrors, validationError('config.heartbeat_s', expected, heartbeats)]
 }
+
+/** Returns the reason why the page cannot record these writes, or undefined if it can. */
+export function describeTooManyBlocksForPage(actions: readonly Action[], blockBytes: number): string | undefined {
+  const sizes = actions.filter(isLargeFileWrite).map((action) => numberOrZero(action?.bytes))
+  const blocks = sizes.reduce((sum, bytes) => sum + Math.ceil(bytes / blockBytes), 0)
+  if (blocks <= LARGE_FILE_LIMITS.blocksOnPage) return undefined
+  const [found, limit] = [blocks, LARGE_FILE_LIMITS.blocksOnPage].map((count) => count.toLocaleString('en'))
+  return `The run would write ${found} blocks, but the page can show at most ${limit}. Use larger blocks, the HDFS page “Enter your own exercise”, or the command-line tool.`
+}

@@ -2,7 +2,10 @@ import type { World } from '../../engine/kernel/world.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { ValidationError } from '../../engine/scenario/validationError.ts'
 import { allHdfsFileNames } from '../hdfs/namenode/writeLeases.ts'
+import { describeTooManyBlocksForPage, isLargeFileWrite } from '../hdfs/validateLargeFiles.ts'
 import { mapReduceClusterOf } from './cluster.ts'
+import type { MapReduceConfig } from './config.ts'
+import type { MapReduceOperation } from './messages.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from './state.ts'
 
 /** Returns the reasons why a user action is not possible in the current state of the cluster. */
@@ -31,7 +34,10 @@ export function mapReducePreconditionErrors(action: ScenarioAction, world: World
     if (action.do === 'write' && Object.hasOwn(namenode.files, file))
       return errorWith(`A file named ${file} already exists in HDFS.`)
     if (action.do !== 'write' && !fileExists) return errorWith(`HDFS has no file named ${file}.`)
-    return []
+    if (!isLargeFileWrite(action)) return []
+    const earlier = world.operations.map(({ description }) => description as MapReduceOperation)
+    const reason = describeTooManyBlocksForPage([...earlier, action], (world.config as MapReduceConfig).block_bytes)
+    return reason === undefined ? [] : errorWith(reason)
   }
   const { node } = action
   if (node === undefined) return []

@@ -14,6 +14,7 @@ import {
   isRepairBlockedByPartition,
   nextCommandToStartMaintenance,
 } from '../hdfs/namenode/onDemandMaintenance.ts'
+import { describeTooManyBlocksForPage } from '../hdfs/validateLargeFiles.ts'
 import { isJobRunning, mapReduceClusterOf } from './cluster.ts'
 import { type MapReduceAction, type MapReduceConfig, workerConfigsOf } from './config.ts'
 import { jobInputFiles } from './data/inputFiles.ts'
@@ -82,6 +83,8 @@ type AnyRole = MapReduceRole<MapReduceState>
 export const mapReduceProtocol: MapReduceProtocol = {
   lab: 'mapreduce',
   format: mapReduceScenarioFormat,
+  describeTooLargeForPage: ({ actions, config }) =>
+    describeTooManyBlocksForPage(actions, (config as MapReduceConfig).block_bytes),
   suite: mapReduceProperties,
   listing: ({ config }) => ((config as MapReduceConfig).input === undefined ? HDFS_LISTING : MAPREDUCE_LISTING),
   behavior: (scenario) => {

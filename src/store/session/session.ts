@@ -42,9 +42,11 @@ export function recordingStepLimit({ recordedSteps = 200_000 }: AnyProtocol): nu
 /** The maximum number of initial nodes. Creating more would block the page for seconds. */
 const MAX_NODES = 100_000
 
-/** Throws a RangeError with a user-facing message if the scenario has too many nodes for the page. */
-export function assertNodeCountFitsInBrowser({ format }: AnyProtocol, scenario: Scenario): void {
-  const count = format.nodeCount?.(scenario) ?? 0
+/** Throws a RangeError with a user-facing message if the scenario is too large for the page. */
+export function assertScenarioFitsInBrowser(protocol: AnyProtocol, scenario: Scenario): void {
+  const reason = protocol.describeTooLargeForPage?.(scenario)
+  if (reason !== undefined) throw new RangeError(reason)
+  const count = protocol.format.nodeCount?.(scenario) ?? 0
   if (count <= MAX_NODES) return
   const [found, limit] = [count, MAX_NODES].map((number) => number.toLocaleString('en'))
   throw new RangeError(
@@ -161,7 +163,7 @@ export const createSessionStore = (initial?: LoadedRun) =>
       undoHistory: UndoHistory,
       maxSteps = recordingStepLimit(shown.protocol),
     ): Promise<boolean> {
-      assertNodeCountFitsInBrowser(shown.protocol, shown.scenario)
+      assertScenarioFitsInBrowser(shown.protocol, shown.scenario)
       const controller = restartWaiting()
       const pending = precomputeUserFunctions(shown.scenario, controller)
       if (pending !== undefined) await pending

@@ -31,6 +31,7 @@ export function HdfsExerciseFigure({ settings, placement }: HdfsExerciseFigurePr
     Math.ceil(settings.racks / columns) * (settings.datanodesPerRack * DATANODE_PITCH + RACK_FRAME_HEIGHT)
   return (
     <svg
+      fontWeight={600}
       viewBox={`0 0 ${WIDTH} ${RACKS_Y + racksHeight}`}
       role="img"
       aria-label="The blocks of the file and their replicas"
