@@ -10,6 +10,8 @@ import { formatErrorLines } from '../../engine/scenario/validationError.ts'
 export interface ObservedRun<Observation> {
   /** The observation after the last step. */
   readonly last: Observation
+  /** The last step, in the form of a key step's `at`. */
+  readonly lastStep: string
   /** Returns the first step after which the condition holds, in the form of a key step's `at`. */
   firstStepWhere(condition: (observation: Observation) => boolean): string
 }
@@ -29,6 +31,7 @@ export function runAndObserve<S, M, T, C, Observation>(
   const names = ['start', ...eventNames(trace)]
   return {
     last: observations.at(-1) as Observation,
+    lastStep: names.at(-1) as string,
     firstStepWhere(condition) {
       const name = names[observations.findIndex(condition)]
       if (name === undefined) throw new Error("No step of the problem's run meets the condition.")

@@ -89,7 +89,9 @@ function diagnoseFinger(task: FingerTask, i: number, value: ProblemPartValue): s
   const successorMistake = diagnoseSuccessorMistake(task, start, `ID ${start}`, value)
   const mistakes = successorMistake === undefined ? [] : [successorMistake]
   if (sum !== start && (value === nodes[0] || value === nodes.at(-1)) && mistakes.length === 0)
-    mistakes.push(`The sum ${sum} is beyond the highest ID, so it wraps around: ${sum} mod ${2 ** bits} = ${start}.`)
+    mistakes.push(
+      `The sum ${sum} is greater than the last ID, ${2 ** bits - 1}, so it wraps around: ${sum} mod ${2 ** bits} = ${start}.`,
+    )
   // One value can result from two different mistakes, so the student gets both reasons.
   if (i > 0 && value === firstNodeAtOrAfter(task, startOf(task, i - 1)))
     mistakes.push(
@@ -109,15 +111,21 @@ function keyStepsOf(task: FingerTask, parts: readonly ProblemPart[]): Record<str
     const first = indexes[0] as number
     const { expected, working } = parts[first] as ProblemPart
     const others =
-      indexes.length > 1 ? ` Node ${expected} is also ${formatIdsWithNoun('finger', indexes.slice(1))}.` : ''
+      indexes.length > 1 ? ` The same node serves as ${formatIdsWithNoun('finger', indexes.slice(1))}.` : ''
     return {
       at,
+      check: [{ path: `nodes.${task.node}.fingers.${first}`, equals: expected }],
       label: indexes.length > 1 ? `Fingers ${first} to ${indexes.at(-1)}` : `Finger ${first}`,
       claim: `Finger ${first} starts at ${working}. The first node at or after this ID is *node ${expected}*.${others}`,
     }
   })
   return [
-    { at: 'start', label: 'Start', claim: `Node ${task.node} will join the ring and then *fill its finger table*.` },
+    {
+      at: 'start',
+      check: [{ path: `nodes.${task.node}`, equals: null }],
+      label: 'Start',
+      claim: `Node ${task.node} will join the ring and then *fill its finger table*.`,
+    },
     ...steps,
   ]
 }
@@ -130,14 +138,16 @@ function drawFingers(
   const { node } = task
   const given = { ring: task, mainNode: node, description: describePracticeRing(task) }
   if (submitted === undefined) return drawPracticeRing(given)
-  const arrows = [...new Set(fingers)].map((to): RingProblemArrow => {
-    const [first, last] = [fingers.indexOf(to), fingers.lastIndexOf(to)]
-    return { from: node, to, tone: 'ink', label: `i = ${first}${first === last ? '' : `–${last}`}` }
+  const targets = [...new Set(fingers)]
+  const arrows = targets.map((to): RingProblemArrow => ({ from: node, to, tone: 'ink' }))
+  const labels = targets.map((id) => {
+    const [first, last] = [fingers.indexOf(id), fingers.lastIndexOf(id)]
+    return { id, text: `i = ${first}${first === last ? '' : `–${last}`}` }
   })
-  const description = `${given.description} Arrows lead from node ${node} to its fingers, the ${formatIdsWithNoun('node', [...new Set(fingers)])}.`
+  const description = `${given.description} Arrows lead from node ${node} to its fingers, the ${formatIdsWithNoun('node', targets)}.`
   // Only the first mistake is drawn, because several would make the figure unreadable.
   const wrong = fingers.findIndex((finger, i) => submitted[i] !== finger)
-  if (wrong < 0) return drawPracticeRing({ ...given, description, arrows })
+  if (wrong < 0) return drawPracticeRing({ ...given, description, arrows, labels })
   const chosen = task.nodes.find((other) => other !== node && other === submitted[wrong])
   if (chosen !== undefined) arrows.push({ from: node, to: chosen, tone: 'wrong' })
   const start = startOf(task, wrong)
@@ -145,7 +155,8 @@ function drawFingers(
     ...given,
     description,
     arrows,
-    searches: [{ from: start, to: fingers[wrong] as DhtId, label: `start ${start}` }],
+    searches: [{ from: start, to: fingers[wrong] as DhtId }],
+    labels: [...labels, { id: start, text: `start ${start}` }],
     legend: chosen === undefined ? [] : [{ text: `Dashed: your finger ${wrong}`, tone: 'wrong' }],
   })
 }

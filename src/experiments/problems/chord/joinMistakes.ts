@@ -1,7 +1,7 @@
 import { type DhtId, inHalfOpenInterval } from '../../../protocols/dht/identifiers.ts'
 import type { ProblemPartValue } from '../problem.ts'
-import { type JoinAnswer, type JoinTask, ringAfterJoin } from './joinTask.ts'
-import { fingersOnPracticeRing } from './ring.ts'
+import { firstChangedFinger, type JoinAnswer, type JoinTask } from './joinTask.ts'
+
 import { formatFingerStartSum } from './ringText.ts'
 import { diagnoseSuccessorMistake, diagnoseUnknownNode } from './successorMistakes.ts'
 
@@ -69,6 +69,6 @@ export function diagnoseChangedTables(
 
 /** Names the first finger of `node` that points to the new node, and its start. */
 export function describeChangedFinger(task: JoinTask, node: DhtId): string {
-  const finger = fingersOnPracticeRing(ringAfterJoin(task), node).indexOf(task.joining)
+  const finger = firstChangedFinger(task, node)
   return `Finger ${finger} of node ${node} starts at ${formatFingerStartSum(task, node, finger)}`
 }

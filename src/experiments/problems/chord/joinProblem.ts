@@ -13,7 +13,7 @@ import {
   diagnoseJoinSuccessor,
   diagnoseMovedKeys,
 } from './joinMistakes.ts'
-import { chooseJoinTask, type JoinAnswer, type JoinTask, ringAfterJoin } from './joinTask.ts'
+import { chooseJoinTask, firstChangedFinger, type JoinAnswer, type JoinTask, ringAfterJoin } from './joinTask.ts'
 import { lastNodeBefore } from './ring.ts'
 import { drawPracticeRing } from './ringFigure.ts'
 import { createRingScenario, joinAndStabilizeActions } from './ringScenario.ts'
@@ -59,37 +59,45 @@ export function generateJoinProblem(seed: number): PracticeProblem {
     at: run.firstStepWhere((seen) => seen.movedKeys.length > 0),
   }
   const tablesPart: ProblemPart = {
-    label: 'Old nodes whose finger tables change',
+    label: 'Existing nodes whose finger tables change',
     input: { kind: 'set' },
     expected: changedTables,
     explanation: `The tables of ${formatIdsWithNoun('node', changedTables)} change, because each has a finger that starts in ${range}.`,
     diagnose: (value) => diagnoseChangedTables(task, answer, value),
     at: 'end',
   }
-  const keyStepOf = ({ at, explanation }: ProblemPart, label: string) => ({ at, label, claim: explanation })
+  const keyStepOf = ({ at, explanation }: ProblemPart, label: string, path: string, equals: number | string) => ({
+    at,
+    label,
+    claim: explanation,
+    check: [{ path, equals }],
+  })
+  // If the last step of the run changes a table, the summary at the end replaces that table's key step.
   const beats = [
     {
       at: 'start',
+      check: [{ path: `nodes.${joining}`, equals: null }],
       label: 'Start',
       claim: `Node ${joining} will *join the ring*. Then every node will refresh its finger table.`,
     },
-    keyStepOf(successorPart, `${joining}.succ = ${successor}`),
-    keyStepOf(keysPart, 'Keys move'),
-    keyStepOf(predecessorPart, `${joining}.pred = ${predecessor}`),
+    keyStepOf(successorPart, `${joining}.succ = ${successor}`, `nodes.${joining}.successor`, successor),
+    keyStepOf(keysPart, 'Keys move', `nodes.${joining}.keys.${movedKeys[0]}`, `V${movedKeys[0]}`),
+    keyStepOf(predecessorPart, `${joining}.pred = ${predecessor}`, `nodes.${joining}.predecessor`, predecessor),
     ...changedTables.map((node) => ({
       at: run.firstStepWhere((seen) => seen.changedTables.includes(node)),
       label: `Table of node ${node}`,
+      check: [{ path: `nodes.${node}.fingers.${firstChangedFinger(task, node)}`, equals: joining }],
       claim: `${describeChangedFinger(task, node)}, which lies in ${range}. The finger *now points to node ${joining}*.`,
     })),
-    keyStepOf(tablesPart, 'All tables correct'),
-  ]
+    keyStepOf(tablesPart, 'All tables correct', 'properties.FingersCorrect', 'holds'),
+  ].filter(({ at }) => at !== run.lastStep)
   const rules = `Answer for the time when all pointers and fingers are correct again. ${KEY_OWNERSHIP_RULE} ${describeFingerRule(task)}`
   return {
     type: TYPE,
     seed,
     headline: `Find the changes when [${joining}] joins the ring. IDs have m = ${bits} bits.`,
     rules,
-    prompt: `${describeRingWithKeys(task)} Node ${joining} joins. Find its successor, its predecessor, the keys that move to it, and the old nodes whose finger tables change. ${rules}`,
+    prompt: `${describeRingWithKeys(task)} Node ${joining} joins. Find its successor, its predecessor, the keys that move to it, and the existing nodes whose finger tables change. ${rules}`,
     given: { bits, nodes, keys, joining },
     answer,
     scenario: { ...scenario, beats },

@@ -20,7 +20,7 @@ export interface JoinAnswer {
   readonly successor: DhtId
   readonly predecessor: DhtId
   readonly movedKeys: readonly DhtId[]
-  /** The old nodes whose finger tables change. */
+  /** The existing nodes whose finger tables change. */
   readonly changedTables: readonly DhtId[]
 }
 
@@ -29,6 +29,11 @@ const KEY_COUNT = 8
 
 export function ringAfterJoin({ bits, nodes, joining }: JoinTask): PracticeRing {
   return { bits, nodes: [...nodes, joining].sort((a, b) => a - b) }
+}
+
+/** Returns the index of the first finger of `node` that points to the new node after the join. */
+export function firstChangedFinger(task: JoinTask, node: DhtId): number {
+  return fingersOnPracticeRing(ringAfterJoin(task), node).indexOf(task.joining)
 }
 
 /**

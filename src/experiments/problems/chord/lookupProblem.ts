@@ -41,6 +41,10 @@ export function generateLookupProblem(seed: number): PracticeProblem {
   const hopSteps = path.slice(0, -1).map((node, i) => ({
     at: run.firstStepWhere(({ steps }) => steps === i + 1),
     label: `Hop ${i + 1}`,
+    check: [
+      { path: 'event.node', equals: node },
+      { path: `nodes.${node}.fingers`, equals: fingersOnPracticeRing(task, node) },
+    ],
     claim: explainLookupHop(task, node, path[i + 1] as DhtId).replace(/node \d+(?=\.$)/, '*$&*'),
   }))
   const pathText = path.join(' → ')
@@ -71,11 +75,17 @@ export function generateLookupProblem(seed: number): PracticeProblem {
     },
   ]
   const beats = [
-    { at: 'start', label: 'Start', claim: `Node [${from}] will *look up key ${key}* with the help of finger tables.` },
+    {
+      at: 'start',
+      check: [{ path: 'operations.length', equals: 0 }],
+      label: 'Start',
+      claim: `Node [${from}] will *look up key ${key}* with the help of finger tables.`,
+    },
     ...hopSteps,
     {
       at: 'end',
       label: 'Owner found',
+      check: [{ path: 'operations.0.path', equals: path }],
       claim: `Node [${owner}] owns key ${key}. The lookup took the path *${pathText}*.`,
     },
   ]
@@ -114,9 +124,7 @@ function drawLookup(
 ): ProblemFigure {
   const given = { ring: task, mainNode: task.from, description: describePracticeRing(task) }
   if (submitted === undefined) return drawPracticeRing(given)
-  const arrows = path
-    .slice(1)
-    .map((to, i): RingProblemArrow => ({ from: path[i] as DhtId, to, tone: 'ink', label: `hop ${i + 1}` }))
+  const arrows = path.slice(1).map((to, i): RingProblemArrow => ({ from: path[i] as DhtId, to, tone: 'ink' }))
   const wrongHop = firstWrongHop(task, path, submitted)
   return drawPracticeRing({
     ...given,
@@ -124,7 +132,7 @@ function drawLookup(
     keys: [{ id: task.key, tone: 'key' }],
     arrows: wrongHop === undefined ? arrows : [...arrows, wrongHop],
     legend: [
-      { text: 'The box is the key', tone: 'key' },
+      { text: 'Box: the key', tone: 'key' },
       ...(wrongHop === undefined ? [] : [{ text: 'Dashed: your hop', tone: 'wrong' } as const]),
     ],
   })

@@ -54,10 +54,16 @@ export function generateOwnerProblem(seed: number): PracticeProblem {
   const beats = [
     {
       at: 'start',
+      check: [{ path: 'operations.length', equals: 0 }],
       label: 'Start',
       claim: `Node [${from}] will *look up the owners* of ${formatIdsWithNoun('key', keys)}.`,
     },
-    ...parts.map(({ at, label, explanation }) => ({ at, label, claim: explanation.replace(/node \d+/, '*$&*') })),
+    ...parts.map(({ at, label, explanation, expected }, i) => ({
+      at,
+      label,
+      check: [{ path: `operations.${i}.owner`, equals: expected }],
+      claim: explanation.replace(/node \d+/, '*$&*'),
+    })),
   ]
   return {
     type: TYPE,

@@ -10,7 +10,7 @@ import {
   formatPathPoint,
   movePointToward,
   pointAroundRing,
-  pointOnFigureCurve,
+  RING_FIGURE_RADIUS as RADIUS,
   RING_FIGURE_CENTER,
   RING_FIGURE_SIZE,
 } from './ringGeometry.ts'
@@ -21,7 +21,6 @@ export interface RingProblemArrow {
   readonly from: DhtId
   readonly to: DhtId
   readonly tone: FigureTone
-  readonly label?: string
 }
 
 export interface RingFigureContent {
@@ -34,47 +33,34 @@ export interface RingFigureContent {
   /** Keys are boxes outside the ring. They must be at least 1/32 of the ring apart. */
   readonly keys?: readonly { readonly id: DhtId; readonly tone: FigureTone }[]
   /** Clockwise arrows along the ring, each from an ID to the first node at or after it. */
-  readonly searches?: readonly { readonly from: DhtId; readonly to: DhtId; readonly label?: string }[]
+  readonly searches?: readonly { readonly from: DhtId; readonly to: DhtId }[]
+  /** Texts beside the ring. If space is short, earlier labels get the better positions. */
+  readonly labels?: readonly { readonly id: DhtId; readonly text: string }[]
   /** Short lines in the top left corner that explain the colors. */
   readonly legend?: readonly { readonly text: string; readonly tone: FigureTone }[]
 }
 
-const RADIUS = 176
 const NODE_RADIUS = 19
 const MAIN_NODE_RADIUS = 23
-const KEY_RADIUS = RADIUS + 46
+const KEY_RADIUS = RADIUS + 48
 const KEY_BOX = { width: 30, height: 24 }
-/** Labels prefer the far half of an arrow, where the arrows from one node have spread apart. */
-const LABEL_POSITIONS = [0.55, 0.65, 0.45, 0.75, 0.35, 0.82, 0.25]
+const LEGEND_AREA: FigureArea = { x: 85, y: 11, width: 170, height: 22 }
 
 /** Draws a Chord ring with ID 0 at the top and IDs increasing clockwise. */
 export function drawPracticeRing(content: RingFigureContent): ProblemFigure {
   const { ring, description, mainNode, nodeTones, arrows = [], keys = [], searches = [], legend = [] } = content
   const size = 2 ** ring.bits
   const at = (id: number, radius = RADIUS) => pointAroundRing(id / size, radius)
-  const curves = arrows.map((arrow) => curveBetween(at(arrow.from), at(arrow.to), arrow.tone === 'wrong'))
-  const pointsOfOtherCurves = (own?: FigureCurve) =>
-    curves.flatMap((curve) =>
-      curve === own ? [] : integersBetween(0, 24).map((i) => pointOnFigureCurve(curve, i / 24)),
-    )
-  const labels: RingFigureLabel[] = [
-    ...arrows.flatMap(({ label, tone }, i) => {
-      const curve = curves[i] as FigureCurve
-      if (label === undefined) return []
-      return [{ text: label, tone, candidates: labelPositionsAlong(curve), avoid: pointsOfOtherCurves(curve) }]
-    }),
-    ...searches.flatMap(({ from, label }): RingFigureLabel[] => {
-      const candidates = [34, 44, 54, -46, -62].map((offset) => at(from, RADIUS + offset))
-      return label === undefined ? [] : [{ text: label, tone: 'ink', candidates, avoid: [] }]
-    }),
-    ...(ring.nodes.includes(0)
-      ? []
-      : [{ text: '0', tone: 'muted', candidates: [at(0, RADIUS + 32)], avoid: [] } as const]),
-  ]
+  const labels: RingFigureLabel[] = (content.labels ?? []).map(({ id, text }) => ({
+    text,
+    tone: 'ink',
+    turns: id / size,
+  }))
+  if (!ring.nodes.includes(0)) labels.push({ text: '0', tone: 'muted', turns: 0, isOptional: true })
   const obstacles: FigureArea[] = [
-    ...ring.nodes.map((node) => ({ ...at(node), width: 2 * MAIN_NODE_RADIUS, height: 2 * MAIN_NODE_RADIUS })),
+    ...ring.nodes.map((node) => ({ ...at(node), width: 2 * NODE_RADIUS, height: 2 * NODE_RADIUS })),
     ...keys.map(({ id }) => ({ ...at(id, KEY_RADIUS), ...KEY_BOX })),
-    ...curves.map(({ to, control }) => ({ ...movePointToward(to, control, 5), width: 14, height: 14 })),
+    ...(legend.length === 0 ? [] : [LEGEND_AREA]),
   ]
   const tick = (id: number, radius: number) =>
     `M${formatPathPoint(at(id, RADIUS + 9))}L${formatPathPoint(at(id, radius))}`
@@ -87,7 +73,7 @@ export function drawPracticeRing(content: RingFigureContent): ProblemFigure {
       ...drawKey(at(id, KEY_RADIUS), id, tone),
     ]),
     ...searches.flatMap(({ from, to }) => drawSearch(from / size, clockwiseIdDistance(from, to, size) / size)),
-    ...arrows.flatMap(({ tone }, i) => drawArrow(curves[i] as FigureCurve, tone)),
+    ...arrows.flatMap(({ from, to, tone }) => drawArrow(curveBetween(at(from), at(to), tone === 'wrong'), tone)),
     ...drawRingLabels(labels, obstacles),
     ...ring.nodes.flatMap((node) => drawNode(at(node), node, nodeTones?.get(node) ?? 'ink', node === mainNode)),
     ...legend.map(
@@ -109,19 +95,9 @@ export function drawPracticeRing(content: RingFigureContent): ProblemFigure {
 function curveBetween(from: FigurePoint, to: FigurePoint, isWrong: boolean): FigureCurve {
   const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }
   const nearness = Math.hypot(middle.x - RING_FIGURE_CENTER.x, middle.y - RING_FIGURE_CENTER.y) / RADIUS
-  const control = movePointToward(middle, RING_FIGURE_CENTER, (isWrong ? 105 : 70) * nearness)
+  const control = movePointToward(middle, RING_FIGURE_CENTER, (isWrong ? 100 : 55) * nearness)
   const gap = MAIN_NODE_RADIUS + 1
   return { from: movePointToward(from, control, gap), control, to: movePointToward(to, control, gap) }
-}
-
-/** Returns positions on the curve, and then positions beside it for a curve that is too short for its label. */
-function labelPositionsAlong(curve: FigureCurve): FigurePoint[] {
-  const onCurve = LABEL_POSITIONS.map((t) => pointOnFigureCurve(curve, t))
-  const beside = [16, 28, 40, 54].flatMap((distance) =>
-    onCurve.slice(0, 4).map((point) => movePointToward(point, RING_FIGURE_CENTER, distance)),
-  )
-  const isShort = Math.hypot(curve.to.x - curve.from.x, curve.to.y - curve.from.y) < 110
-  return isShort ? beside : [...onCurve, ...beside]
 }
 
 function drawArrow({ from, control, to }: FigureCurve, tone: FigureTone): FigureShape[] {

@@ -17,6 +17,7 @@ export interface FigureCurve {
 }
 
 export const RING_FIGURE_SIZE = 480
+export const RING_FIGURE_RADIUS = 162
 export const RING_FIGURE_CENTER: FigurePoint = { x: RING_FIGURE_SIZE / 2, y: RING_FIGURE_SIZE / 2 }
 
 /** Rounds a coordinate, which keeps exported pictures small and equal in every JavaScript engine. */
@@ -34,12 +35,6 @@ export function pointAroundRing(turns: number, radius: number): FigurePoint {
 export function movePointToward(from: FigurePoint, to: FigurePoint, distance: number): FigurePoint {
   const share = distance / (Math.hypot(to.x - from.x, to.y - from.y) || 1)
   return { x: round(from.x + (to.x - from.x) * share), y: round(from.y + (to.y - from.y) * share) }
-}
-
-export function pointOnFigureCurve({ from, control, to }: FigureCurve, t: number): FigurePoint {
-  const along = (axis: 'x' | 'y') =>
-    round((1 - t) ** 2 * from[axis] + 2 * t * (1 - t) * control[axis] + t ** 2 * to[axis])
-  return { x: along('x'), y: along('y') }
 }
 
 export function doFigureAreasOverlap(a: FigureArea, b: FigureArea): boolean {

@@ -1,44 +1,53 @@
 import type { FigureShape, FigureTone } from '../figure.ts'
-import { doFigureAreasOverlap, type FigureArea, type FigurePoint, RING_FIGURE_SIZE } from './ringGeometry.ts'
+import {
+  doFigureAreasOverlap,
+  type FigureArea,
+  pointAroundRing,
+  RING_FIGURE_RADIUS,
+  RING_FIGURE_SIZE,
+} from './ringGeometry.ts'
 
 export interface RingFigureLabel {
   readonly text: string
   readonly tone: FigureTone
-  /** The possible centers of the label, best first. */
-  readonly candidates: readonly FigurePoint[]
-  /** Points of the arrows that the label does not belong to. It covers as few of them as possible. */
-  readonly avoid: readonly FigurePoint[]
+  /** The place on the ring that the label names, as a share of a clockwise turn from the top. */
+  readonly turns: number
+  /** If true, the label is omitted when its usual position is occupied. */
+  readonly isOptional?: boolean
 }
 
 const TEXT_SIZE = 16
 const LABEL_HEIGHT = 20
+/** The free space between a label and the center of the ring's track, which leaves room for ticks and nodes. */
+const CLEARANCE = 22
 
-/** Estimates the width of a label with its padding. Spaces, commas and the letter i are narrow. */
+/** The positions that a label tries, best first: moved along the ring, farther out, or inside the ring. */
+const POSITIONS = [1, -1].flatMap((side) =>
+  [0, 8, 22].flatMap((farther) => [0, 0.01, -0.01, 0.02, -0.02].map((along) => ({ side, farther, along }))),
+)
+
+/** Estimates the width of a label. Spaces and the letters i, r and t are narrow. */
 function labelWidth(text: string): number {
-  return [...text].reduce((width, character) => width + (' ,i'.includes(character) ? 4.6 : 9.4), 6)
+  return [...text].reduce((width, character) => width + (' irt'.includes(character) ? 5 : 10), 0)
 }
 
-/** Draws each label at its best free position. A label without a free position is omitted. */
+/** Draws each label beside the ring, at the first position that is free. */
 export function drawRingLabels(labels: readonly RingFigureLabel[], obstacles: readonly FigureArea[]): FigureShape[] {
   const occupied = [...obstacles]
-  return labels.flatMap(({ text, tone, candidates, avoid }): FigureShape[] => {
-    const width = Math.round(labelWidth(text))
-    const coveredPoints = (area: FigureArea) =>
-      avoid.filter((point) => doFigureAreasOverlap(area, { ...point, width: 4, height: 4 })).length
-    const [best] = candidates
-      .map(({ x, y }) => ({
-        x: Math.min(Math.max(x, width / 2), RING_FIGURE_SIZE - width / 2),
-        y,
-        width,
-        height: LABEL_HEIGHT,
-      }))
-      .filter((area) => !occupied.some((other) => doFigureAreasOverlap(area, other)))
-      .sort((a, b) => coveredPoints(a) - coveredPoints(b))
-    if (best === undefined) return []
-    occupied.push(best)
-    return [
-      { kind: 'box', ...best, x: best.x - width / 2, y: best.y - LABEL_HEIGHT / 2, fill: 'paper' },
-      { kind: 'text', x: best.x, y: best.y, text, size: TEXT_SIZE, tone, anchor: 'middle' },
-    ]
+  const isFree = (area: FigureArea) =>
+    Math.abs(area.x - RING_FIGURE_SIZE / 2) <= (RING_FIGURE_SIZE - area.width) / 2 &&
+    !occupied.some((other) => doFigureAreasOverlap(area, other))
+  return labels.flatMap(({ text, tone, turns, isOptional }): FigureShape[] => {
+    const width = labelWidth(text)
+    const areas = POSITIONS.slice(0, isOptional ? 1 : undefined).map(({ side, farther, along }) => {
+      const angle = 2 * Math.PI * (turns + along)
+      const halfExtent = (Math.abs(Math.sin(angle)) * width + Math.abs(Math.cos(angle)) * LABEL_HEIGHT) / 2
+      const radius = RING_FIGURE_RADIUS + side * (CLEARANCE + halfExtent + farther)
+      return { ...pointAroundRing(turns + along, radius), width, height: LABEL_HEIGHT }
+    })
+    const area = areas.find(isFree)
+    if (area === undefined) return []
+    occupied.push(area)
+    return [{ kind: 'text', x: area.x, y: area.y, text, size: TEXT_SIZE, tone, anchor: 'middle' }]
   })
 }

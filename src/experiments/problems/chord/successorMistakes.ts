@@ -27,7 +27,7 @@ export function diagnoseSuccessorMistake(
     return `Node ${value} is one node too far. Node ${owner} is exactly at ${name}, and “at or after” includes that node.`
   if (value !== lastNodeBefore(ring, id)) return undefined
   if (owner < id)
-    return `Node ${value} has the highest ID, but it lies before ${name}. The ring wraps around from ID ${2 ** ring.bits - 1} to ID 0.`
+    return `Node ${value} lies before ${name}. Keep going clockwise: the ring wraps around from ID ${2 ** ring.bits - 1} to ID 0.`
   return isCloserToPreviousNode(ring, id)
     ? `Node ${value} is closer to ${name}, but it lies before ${name}. Always go clockwise.`
     : `Node ${value} is the predecessor of ${name}. You need the successor, which is the next node clockwise.`

@@ -31,6 +31,7 @@ export function generateShuffleProblem(seed: number): PracticeProblem {
   const run = runAndObserve(mapReduceProtocol, scenario, observeReducers)
   const {
     reducer,
+    worker,
     grouped,
     output: outputPairs,
     pieces,
@@ -87,15 +88,19 @@ export function generateShuffleProblem(seed: number): PracticeProblem {
       at: shuffledAt,
     },
   ]
+  const allPairsEmitted = { path: 'counters.MAP_OUTPUT_RECORDS', equals: mapOutputs.flat().length }
+  const atReducer = [allPairsEmitted, { path: 'event.node', equals: worker }]
   const beats = [
     {
       at: 'submit client>master',
       label: 'Start',
-      claim: `The job starts ${mapOutputs.length} map tasks. We will *follow key ${key}* from the map tasks to its reducer.`,
+      check: [{ path: 'status', equals: 'running' }],
+      claim: `The job starts ${mapOutputs.length} map tasks. The next key steps *follow key ${key}* from the map tasks to its reducer.`,
     },
     {
       at: 'mapsDone()',
       label: 'Map tasks done',
+      check: [allPairsEmitted],
       claim: combiner
         ? 'The map tasks are done. Their combiners have *added up the values of each key* within each map task.'
         : 'The map tasks are done. Without a combiner, they *keep every pair* for the shuffle.',
@@ -103,11 +108,13 @@ export function generateShuffleProblem(seed: number): PracticeProblem {
     {
       at: shuffledAt,
       label: 'Shuffle',
+      check: atReducer,
       claim: `Key ${key} goes to reducer ${reducer}, because ${partition}. The reducer has fetched ${pairCount} pairs, and *key ${key} has the values ${valueList}*.`,
     },
     {
       at: reducedAt,
       label: 'Reduce',
+      check: atReducer,
       claim: `Reducer ${reducer} adds up the values ${valueList}, and outputs *(${key}, ${output})*.`,
     },
   ]
@@ -167,10 +174,13 @@ function observeReducers(world: World<MapReduceState>) {
   return world.addresses
     .flatMap((address) => {
       const state = world.state(address)
-      return state?.role === 'worker' ? Object.values(state.reduces) : []
+      return state?.role === 'worker'
+        ? Object.values(state.reduces).map((attempt) => ({ ...attempt, worker: address }))
+        : []
     })
-    .map(({ task, pieces, grouped, output }) => ({
+    .map(({ task, worker, pieces, grouped, output }) => ({
       reducer: task,
+      worker,
       pieces: pieces.toSorted((a, b) => a.map - b.map),
       grouped,
       output,

@@ -23,6 +23,7 @@ export interface ShuffleAnswer {
 
 const MAP_TASK_COUNT = 3
 const PAIRS_PER_MAP_TASK = 4
+const MAX_VALUES_PER_KEY = 4
 
 export const sumShuffleValues = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0)
 
@@ -62,7 +63,9 @@ export function chooseShuffleTask(random: ProblemRandom): ShuffleTask {
     const values = groups.flat()
     const isCombinable = groups.length >= 2 && values.length > groups.length
     const areDifferent = [values, groups.map(sumShuffleValues)].every((list) => new Set(list).size === list.length)
-    const sharedKeyCount = keysOfSameReducer(task).length
-    if (isCombinable && areDifferent && sharedKeyCount >= 2 && sharedKeyCount < shuffleKeysOf(task).length) return task
+    const usedReducers = new Set(shuffleKeysOf(task).map((key) => reducerForKey(key, 'hash', reducers)))
+    const isPartitioned = usedReducers.size === reducers && keysOfSameReducer(task).length >= 2
+    const fitsFigure = keys.every((key) => valuesByMapTask({ ...task, key }).flat().length <= MAX_VALUES_PER_KEY)
+    if (isCombinable && areDifferent && isPartitioned && fitsFigure) return task
   }
 }
