@@ -1,4 +1,5 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import type { MesosConfig } from '../../protocols/mesos/scenario/config.ts'
 import type { LabLessons, Lesson, LessonLink, LessonSuggestion } from '../lesson.ts'
 import { findFrameworkFavoredByRegistration } from './model/registrationOrder.ts'
 import { withAgentCount } from './parameters/resizeCluster.ts'
@@ -34,6 +35,25 @@ function findRegistrationLesson(edited: Scenario): Lesson | undefined {
       run: () => rerunWithMesosConfig('the registration', (config) => ({ ...config, registration: 'together' })),
     },
     next: DRF,
+  }
+}
+
+/** Returns the lesson for a run that allocates one task per round, like the run of a DRF exercise. */
+function findDrfExerciseLesson({ config }: Scenario): Lesson | undefined {
+  const { allocator, scheduler, registration, quota, frameworks } = config as MesosConfig
+  const isPlainDrf = allocator === 'drf' && scheduler === 'mesos' && registration === 'together' && quota === undefined
+  if (!isPlainDrf || frameworks.length < 2 || frameworks.some(({ tasksPerOffer }) => tasksPerOffer !== 1))
+    return undefined
+  return {
+    subject: 'Dominant resource fairness',
+    summary:
+      'DRF serves the framework with the lowest dominant share first, after dividing each share by its weight. Tasks that do not fit must wait.',
+    suggestion: {
+      question: 'Can you work out such an allocation yourself?',
+      label: 'Practice DRF',
+      path: '/practice/mesos-drf',
+    },
+    next: LOCALITY,
   }
 }
 
@@ -186,6 +206,8 @@ export const mesosLessons: LabLessons = {
   },
   // The settings of a challenge cannot be changed.
   forEdited: (opened) =>
-    opened.branch === 0 && opened.scenario.goal === undefined ? findRegistrationLesson(opened.scenario) : undefined,
+    opened.branch === 0 && opened.scenario.goal === undefined
+      ? (findRegistrationLesson(opened.scenario) ?? findDrfExerciseLesson(opened.scenario))
+      : undefined,
   fallback: { suggestion: ANSWER_YOURSELF, next: MAPREDUCE },
 }

@@ -31,6 +31,10 @@ export const mesos = {
   quota: visibleField('Quota'),
   quotaTitle: /^<16 CPU, 20 GB> reserved for MPI in/,
   allocator: (scope: Scope) => scope.getByLabel('Allocation module').filter({ visible: true }),
+  registration: visibleField('Frameworks register'),
+  registerTogether: button('Register together'),
+  editedAgent: visibleField('Edit the resources of'),
+  agentCpus: visibleField('CPUs per agent'),
   increaseWeight: button('increase Weight'),
   increaseAgents: button('increase Agents'),
   increaseFrameworks: button('increase Frameworks'),
@@ -60,6 +64,23 @@ export const mesos = {
   agentChoice: (scope: Scope, task: string) => byRole('group', `Agent for ${task}`)(scope),
   sendAnswer: (scope: Scope) => scope.locator('[data-send]'),
   placement: (task: string, agent: string) => `${task} on ${agent}`,
+}
+
+/** The page “Enter your own exercise”. Rows are numbered from 1. */
+export const drfExercise = {
+  homeLink: byRole('link', 'Fair sharing (DRF)'),
+  totalCpus: visibleField('Total CPUs'),
+  totalMemory: visibleField('Total memory (GB)'),
+  addFramework: button('Add framework'),
+  name: (scope: Scope, row: number) => visibleField(`Framework name of framework ${row}`)(scope),
+  cpus: (scope: Scope, row: number) => visibleField(`CPUs per task of framework ${row}`)(scope),
+  memory: (scope: Scope, row: number) => visibleField(`GB per task of framework ${row}`)(scope),
+  weight: (scope: Scope, row: number) => visibleField(`Weight of framework ${row}`)(scope),
+  taskCounts: (scope: Scope) => scope.locator('[data-framework] [data-field="tasks"]'),
+  picks: (scope: Scope) => scope.locator('[data-round] [data-field="picked"]'),
+  stepThrough: button('Step through it'),
+  firstRound: (scope: Scope) => scope.getByText('Round 1:', { exact: true }).first(),
+  finalKeyStep: (scope: Scope) => scope.getByText(/No more tasks fit/).first(),
 }
 
 /** The pages that compare runs over time: four architectures, task granularity, and sharing. */

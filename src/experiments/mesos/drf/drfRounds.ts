@@ -1,6 +1,14 @@
-import { ALLOCATION_MODULES, type FrameworkShare } from '../../../protocols/mesos/allocator/modules.ts'
+import { ALLOCATION_MODULES, dominantShare, type FrameworkShare } from '../../../protocols/mesos/allocator/modules.ts'
 import { AllocationSorter, type RankingReason } from '../../../protocols/mesos/allocator/sorter.ts'
-import { NO_RESOURCES, type Resources, resourcesFit, subtractResources } from '../../../protocols/mesos/resources.ts'
+import {
+  NO_RESOURCES,
+  type ResourceKind,
+  type Resources,
+  resourceAmount,
+  resourceKindsOf,
+  resourcesFit,
+  subtractResources,
+} from '../../../protocols/mesos/resources.ts'
 
 export interface DrfFramework {
   readonly name: string
@@ -72,5 +80,13 @@ export function solveDrfExercise({ capacity, frameworks }: DrfExercise): DrfSolu
 
 export const drfShareOf = ({ shares }: DrfAllocation, name: string): FrameworkShare =>
   shares.find(({ framework }) => framework === name) as FrameworkShare
+
+/** Returns the resources of which `amounts` is the largest fraction. There are several if the fractions are equal. */
+export function dominantResourcesOf(amounts: Resources, capacity: Resources): ResourceKind[] {
+  const { dominant } = dominantShare(amounts, capacity)
+  return resourceKindsOf(capacity).filter(
+    (kind) => dominant - resourceAmount(amounts, kind) / resourceAmount(capacity, kind) < 1e-12,
+  )
+}
 
 export const hasDrfWeights = ({ shares }: DrfAllocation): boolean => shares.some(({ weight }) => weight !== 1)

@@ -128,7 +128,7 @@ function taskCountPart(
       if (value === drfShareOf(unweighted.final, name).allocations)
         return 'That is the result without weights. Divide each dominant share by the framework’s weight before you compare.'
       if (value === expected + 1)
-        return `That is one task too many. Only ${formatAmounts(final.free)} are left at the end, and a task of ${name} needs ${formatAmounts(demand)}.`
+        return `That is one task too many. At the end, ${formatAmounts(final.free)} are free, but a task of ${name} needs ${formatAmounts(demand)}.`
       if (value === inEqualSplit)
         return 'That many tasks fit in an equal part of every resource. DRF compares only dominant shares, so a framework can get more.'
       return value === expected - 1
@@ -146,7 +146,7 @@ export function generateDrfProblem(seed: number): PracticeProblem {
   const scenario = createDrfScenario(exercise, solution, `DRF practice problem ${seed}`)
   const results = runToFinalAllocation(scenario, exercise)
   const isWeighted = frameworks.some(({ weight }) => weight !== 1)
-  const rules = `Every framework has more tasks than fit. In each round, the framework with the lowest dominant share${isWeighted ? ', divided by its weight,' : ''} launches one task. The allocation ends when no task fits.`
+  const rules = `Every framework has more tasks than fit. In each round, the framework with the lowest dominant share launches one task.${isWeighted ? ' Each share is first divided by the framework’s weight.' : ''} The allocation ends when no task fits.`
   const demands = frameworks.map(
     ({ name, demand, weight }) =>
       `Framework ${name}${isWeighted ? ` has weight ${weight} and` : ''} needs ${formatAmounts(demand)} per task.`,

@@ -7,7 +7,11 @@ import {
   parseDrfNumber,
   toDrfExercise,
 } from '../../../../src/experiments/mesos/drf/drfInput.ts'
-import { MAX_DRF_ROUNDS, solveDrfExercise } from '../../../../src/experiments/mesos/drf/drfRounds.ts'
+import {
+  dominantResourcesOf,
+  MAX_DRF_ROUNDS,
+  solveDrfExercise,
+} from '../../../../src/experiments/mesos/drf/drfRounds.ts'
 import { createDrfScenario } from '../../../../src/experiments/mesos/drf/drfScenario.ts'
 import { describeDrfChoice } from '../../../../src/experiments/mesos/drf/drfText.ts'
 import { withAgentResource } from '../../../../src/labs/mesos/parameters/resizeCluster.ts'
@@ -48,6 +52,12 @@ describe('the DRF exercise', () => {
 
   it('divides each share by its weight', () => {
     expect(solve(THREE_WEIGHTED).final.shares.map(({ allocations }) => allocations)).toEqual([3, 3, 6])
+  })
+
+  it('names both resources if their shares are equal', () => {
+    const { capacity, frameworks } = exerciseAt(THREE_WEIGHTED)
+    const dominant = frameworks.map(({ demand }) => dominantResourcesOf(demand, capacity))
+    expect(dominant).toEqual([['mem_gb'], ['cpus'], ['cpus', 'mem_gb']])
   })
 
   it('breaks a tie by the number of tasks, and then by name', () => {

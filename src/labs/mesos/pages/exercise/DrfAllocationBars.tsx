@@ -1,4 +1,4 @@
-import type { DrfAllocation } from '../../../../experiments/mesos/drf/drfRounds.ts'
+import { type DrfAllocation, dominantResourcesOf } from '../../../../experiments/mesos/drf/drfRounds.ts'
 import { formatDrfShare } from '../../../../experiments/mesos/drf/drfText.ts'
 import {
   formatResourceAmount,
@@ -14,6 +14,14 @@ const SIZE = { width: 420, height: 360 }
 const BAR = { top: 28, height: 300, gap: 20 }
 /** A thinner segment has no room for its label. The table beside the figure has all values. */
 const MIN_LABELED_HEIGHT = 18
+const PERCENTAGE_WIDTH = 62
+const LETTER_WIDTH = 10
+
+/** Shortens a name so that it fits in a bar together with its percentage. */
+function shortenName(name: string, barWidth: number): string {
+  const maxLength = Math.floor((barWidth - PERCENTAGE_WIDTH) / LETTER_WIDTH)
+  return name.length > maxLength ? `${name.slice(0, maxLength - 1)}…` : name
+}
 
 /** Draws one bar per resource, divided among the frameworks, like Figure 3 of the DRF paper. */
 export function DrfAllocationBars({ capacity, allocation }: { capacity: Resources; allocation: DrfAllocation }) {
@@ -45,13 +53,16 @@ export function DrfAllocationBars({ capacity, allocation }: { capacity: Resource
                 {formatResourceAmount(kind, free)} left
               </text>
             )}
-            {shares.map(({ framework, resource }, index) => {
+            {shares.map(({ framework, allocated }, index) => {
               const fraction = fractions[index] ?? 0
               const height = fraction * BAR.height
               const y = BAR.height * (1 - fractions.slice(0, index + 1).reduce((sum, part) => sum + part))
               const { colour } = getColorAndPattern(looks[index] ?? 0)
               return (
-                <g key={framework} className={resource === kind ? styles.dominant : undefined}>
+                <g
+                  key={framework}
+                  className={dominantResourcesOf(allocated, capacity).includes(kind) ? styles.dominant : undefined}
+                >
                   <rect
                     y={y}
                     width={width}
@@ -61,7 +72,7 @@ export function DrfAllocationBars({ capacity, allocation }: { capacity: Resource
                   />
                   {height >= MIN_LABELED_HEIGHT && (
                     <text x={width / 2} y={y + height / 2}>
-                      {framework}: {formatDrfShare(fraction)}
+                      {shortenName(framework, width)}: {formatDrfShare(fraction)}
                     </text>
                   )}
                 </g>

@@ -2,11 +2,11 @@ import { formatCount } from '../../../../engine/text/plural.ts'
 import {
   type DrfExercise,
   type DrfSolution,
+  dominantResourcesOf,
   drfShareOf,
   hasDrfWeights,
 } from '../../../../experiments/mesos/drf/drfRounds.ts'
 import { describeDrfChoice, formatDrfShare } from '../../../../experiments/mesos/drf/drfText.ts'
-import { dominantShare } from '../../../../protocols/mesos/allocator/modules.ts'
 import { formatResourceAmounts, RESOURCE_LABELS, resourceAmount } from '../../../../protocols/mesos/resources.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import styles from './DrfExercise.module.css'
@@ -41,7 +41,8 @@ export function DrfFinalAllocationTable({ exercise, solution }: { exercise: DrfE
           {frameworks.map(({ name, demand }) => {
             const { allocations, allocated, dominant, figure } = drfShareOf(final, name)
             // The demand gives the dominant resource even if the framework has no task.
-            const { resource } = dominantShare(demand, capacity)
+            const resources = dominantResourcesOf(demand, capacity)
+            const [resource = 'cpus'] = resources
             return (
               <tr key={name} data-framework={name}>
                 <th scope="row">{name}</th>
@@ -49,7 +50,7 @@ export function DrfFinalAllocationTable({ exercise, solution }: { exercise: DrfE
                   <b>{allocations}</b>
                 </td>
                 <td>{formatResourceAmounts(allocated)}</td>
-                <td>{RESOURCE_LABELS[resource]}</td>
+                <td>{resources.map((kind) => RESOURCE_LABELS[kind]).join(' and ')}</td>
                 <td>
                   {resourceAmount(allocated, resource)}/{resourceAmount(capacity, resource)} ={' '}
                   {formatDrfShare(dominant)}
@@ -90,8 +91,10 @@ export function DrfRoundsTable({ solution: { rounds, final } }: { solution: DrfS
                 {framework}
               </th>
             ))}
-            <th scope="col">Left</th>
-            <th scope="col">Reason for the choice</th>
+            <th scope="col" className={styles.wideOnly}>
+              Resources left
+            </th>
+            <th scope="col">Reason (shares before the round)</th>
           </tr>
         </thead>
         <tbody>
@@ -109,7 +112,7 @@ export function DrfRoundsTable({ solution: { rounds, final } }: { solution: DrfS
                   </span>
                 </td>
               ))}
-              <td>{formatResourceAmounts(round.after.free)}</td>
+              <td className={styles.wideOnly}>{formatResourceAmounts(round.after.free)}</td>
               <td className={styles.reason}>{describeDrfChoice(round)}</td>
             </tr>
           ))}

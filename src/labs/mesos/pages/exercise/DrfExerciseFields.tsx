@@ -45,7 +45,7 @@ export function DrfExerciseFields({ input, onChange }: DrfExerciseFieldsProps) {
       ))}
       <ExerciseTableField
         label={`Frameworks (at most ${MAX_DRF_FRAMEWORKS})`}
-        columns={[{ title: 'Framework', width: 100 }, ...fields.map((field) => COLUMNS[field])]}
+        columns={[{ title: 'Framework name', width: 116 }, ...fields.map((field) => COLUMNS[field])]}
         rowNoun="framework"
         maxRows={MAX_DRF_FRAMEWORKS}
         createRow={(rows) => [

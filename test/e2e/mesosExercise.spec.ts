@@ -1,0 +1,64 @@
+import { mesosDocument } from '../unit/protocols/mesos/support.ts'
+import { common } from './locators/common.ts'
+import { drfExercise as exercise, mesos } from './locators/mesos.ts'
+import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
+import { setTableView } from './support/stepping.ts'
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+test('three weighted frameworks take at most 20 actions from the home page, and open as a run', async ({ page }) => {
+  await open(page, '')
+  const actions = [
+    () => exercise.homeLink(page).click(),
+    () => exercise.totalCpus(page).fill('24'),
+    () => exercise.totalMemory(page).fill('48'),
+    () => exercise.memory(page, 1).fill('6'),
+    () => exercise.addFramework(page).click(),
+    () => exercise.cpus(page, 3).fill('2'),
+    () => exercise.memory(page, 3).fill('4'),
+    () => exercise.weight(page, 3).fill('2'),
+  ]
+  for (const action of actions) await action()
+  await expect(exercise.taskCounts(page)).toHaveText(['3', '3', '6'])
+  await expect(exercise.picks(page)).toHaveText([...'ABCCCABCCCAB'])
+
+  await exercise.stepThrough(page).click()
+  await expect(exercise.firstRound(page)).toBeVisible()
+  await expect(page.locator('main[data-recording=false]')).toBeVisible()
+  await page.keyboard.press('End')
+  await expect(exercise.finalKeyStep(page)).toContainText(/3\D+3\D+6/)
+})
+
+test('an invalid entry is named, and the last answer stays', async ({ page }) => {
+  await open(page, '#/mesos/exercise')
+  await exercise.cpus(page, 2).fill('three')
+  await expect(exercise.cpus(page, 2)).toHaveAccessibleDescription(/B.*three/)
+  await expect(exercise.taskCounts(page)).toHaveText(['3', '2'])
+})
+
+test('the summary offers to register together if the first framework got everything', async ({ page }) => {
+  const frameworks = ['A', 'B'].map((name) => ({ name, tasks: [{ cpus: 1, mem_gb: 1, duration_s: 900, count: 20 }] }))
+  const scenario = mesosDocument({ agents: { count: 10, cpus: 1, mem_gb: 1 }, frameworks }, [], { until_ms: 30_000 })
+  await open(page, '#/mesos/mesos-drf')
+  const buffer = Buffer.from(JSON.stringify(scenario))
+  await page.locator('input[type=file]').setInputFiles({ name: 'two.json', mimeType: 'application/json', buffer })
+  await expect(mesos.node(page, 'S10')).toBeVisible()
+  await expect(page.locator('main[data-recording=false]')).toBeVisible()
+  await waitUntilReady(page)
+  await page.keyboard.press('End')
+  await mesos.registerTogether(page).click()
+  await expect(mesos.node(page, 'master')).toContainText(/50%.*50%/)
+  await common.settings(page).click()
+  await expect(mesos.registration(page)).toHaveValue('together')
+})
+
+test('Settings changes the resources of one agent', async ({ page }) => {
+  await open(page, '#/mesos/mesos-two-frameworks/26')
+  await setTableView(page)
+  await common.settings(page).click()
+  await mesos.editedAgent(page).selectOption('S2')
+  await mesos.agentCpus(page).fill('12')
+  await page.keyboard.press('Enter')
+  await expect(mesos.row(page, 'S2')).toContainText('12 CPU')
+  await expect(mesos.row(page, 'S1')).toContainText('8 CPU')
+})
