@@ -34,7 +34,7 @@ export function mapReducePreconditionErrors(action: ScenarioAction, world: World
     if (action.do === 'write' && Object.hasOwn(namenode.files, file))
       return errorWith(`A file named ${file} already exists in HDFS.`)
     if (action.do !== 'write' && !fileExists) return errorWith(`HDFS has no file named ${file}.`)
-    if (!isLargeFileWrite(action)) return []
+    if (!isLargeFileWrite(action) || world.config === undefined) return []
     const earlier = world.operations.map(({ description }) => description as MapReduceOperation)
     const reason = describeTooManyBlocksForPage([...earlier, action], (world.config as MapReduceConfig).block_bytes)
     return reason === undefined ? [] : errorWith(reason)

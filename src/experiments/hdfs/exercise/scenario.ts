@@ -45,16 +45,19 @@ export function createFileWriteScenario(whole: HdfsFileWrite) {
       {
         at: at.start,
         label: 'Write',
+        check: [{ path: 'event.node', equals: writer }],
         claim: `${writer === 'client' ? 'The client' : `Node [${writer}]`} writes ${written}. HDFS divides the file into *blocks of ${block}*.`,
       },
       {
         at: at.placement,
         label: 'Placement',
+        check: [{ path: 'event.node', equals: 'namenode' }],
         claim: `The namenode *places the first block* on ${replicas.map((name) => `[${name}]`).join(', ')}. ${replicas.length > 1 ? rackReason : 'The block has no other replica.'}`,
       },
       {
         at: at.lastBlock,
         label: 'Last block',
+        check: [{ path: 'event.node', equals: writer }],
         claim:
           lastBlockBytes < blockBytes
             ? `The last block has *only ${last}*, because the file ends there. HDFS does not fill the rest of the block.`
@@ -63,11 +66,16 @@ export function createFileWriteScenario(whole: HdfsFileWrite) {
       {
         at: at.blockCount,
         label: 'Blocks',
+        check: [
+          { path: 'blocks.length', equals: blockCount },
+          { path: `blocks.${blockCount - 1}.bytes`, equals: lastBlockBytes },
+        ],
         claim: `The namenode closes the file. It has *${formatCount(blockCount, 'block')}*: ${file} divided by ${block}, rounded up.`,
       },
       {
         at: at.storage,
         label: 'Storage',
+        check: [{ path: 'blocks.0.replicas', equals: replicas }],
         claim: `Each block has ${formatCount(replicasPerBlock, 'replica')}, so the datanodes store ${replicasPerBlock} × ${file} = *${stored}*.`,
       },
     ],
