@@ -108,7 +108,7 @@ describe('validation errors in the configuration', () => {
     ['n above the nodes', { n: 5, placement: {} }, [['config.n', 4, 5]]],
     ['w above n', { w: 4 }, [['config.w', 1, 3, 4]]],
     ['r above n', { r: 4 }, [['config.r', 1, 3, 4]]],
-    ['w of 0', { w: 0 }, [['config.w', 1, 50, 0]]],
+    ['w of 0', { w: 0 }, [['config.w', 1, 0]]],
     ['a duplicate name', { nodes: ['N1', 'N3', 'N4', 'N1'] }, [['config.nodes[3]', 'N1']]],
     ['a placement on an unknown node', { placement: { K14: ['N1', 'N3', 'N9'] } }, [['config.placement.K14[2]', 'N9']]],
     ['a placement that is too short', { placement: { K14: ['N1', 'N3'] } }, [['config.placement.K14', 3]]],
