@@ -37,7 +37,7 @@ function putProcedure({ versions, sloppy, hintedHandoff, unreachable, votes }: O
   return defineProcedure('put', 'client.put(k, v)', {
     send: `send write(k, v, ${version}) to all N`,
     ...(sloppy && { standIn: 'replica h times out: use a fallback' }),
-    wait: votes ? 'wait for acks with W votes' : 'wait for W acks',
+    wait: votes ? 'wait for W votes' : 'wait for W acks',
     ok: 'return ok',
     ...(hintedHandoff && !sloppy && { hint: 'replica h times out: store a hint' }),
     failed: votes ? 'if the rest has < W votes: fail' : `if more than ${sloppy ? '#nodes' : 'N'} − W refuse: fail`,
@@ -62,15 +62,15 @@ function getProcedure({ read, versions, sloppy, unreachable, votes }: Options): 
   return defineProcedure('get', 'client.get(k)', {
     send: 'send read(k) to replicas',
     ...(sloppy && { standIn: 'replica h times out: use a fallback' }),
-    wait: votes ? 'wait for responses with R votes' : 'wait for R responses',
+    wait: votes ? 'wait for R votes' : 'wait for R responses',
     ...(read === 'blockingRepair' && {
       differ: 'if responses differ',
       repair: '  send newest value to the others',
-      acks: votes ? '  wait for acks with W votes' : '  wait until W replicas have it',
+      acks: votes ? '  wait for W votes' : '  wait until W replicas have it',
     }),
     ...(read === 'writeBack' && {
       repair: 'write newest value back to all N',
-      acks: votes ? 'wait for acks with W votes' : 'wait for W acks',
+      acks: votes ? 'wait for W votes' : 'wait for W acks',
     }),
     return: `return ${found}`,
     ...(read === 'asyncRepair' && { repair: 'send newest value to stale replicas' }),

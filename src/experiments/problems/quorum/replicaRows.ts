@@ -9,7 +9,7 @@ export interface ReplicaFigureRow {
 
 const WIDTH = 480
 const HEADER_HEIGHT = 34
-const ROW_HEIGHT = 68
+const ROW_HEIGHT = 72
 const RADIUS = 16
 const FONT_SIZE = 16
 
@@ -33,7 +33,7 @@ export function drawReplicaRows(
   )
   const body = rows.flatMap(({ title, titleTone = 'ink', cells }, row): FigureShape[] => {
     const top = HEADER_HEIGHT + row * ROW_HEIGHT
-    const y = top + 44
+    const y = top + 48
     return [
       { kind: 'path', d: `M0 ${top}H${WIDTH}`, stroke: 'track', strokeWidth: 1 },
       { kind: 'text', x: 2, y: top + 14, text: title, size: FONT_SIZE, tone: titleTone, anchor: 'start' },
