@@ -58,7 +58,7 @@ export async function showStaleness(scope: Scope) {
 }
 
 export const quorumExercise = {
-  menuItem: menuItem(/^Enter your own exercise/),
+  menuItem: byRole('menuitemradio', /^Enter your own exercise/),
   replicas: byRole('textbox', 'Replicas (N)'),
   votes: byRole('textbox', /^Votes/),
   readQuorum: byRole('textbox', 'Read quorum (R)'),
