@@ -49,7 +49,7 @@ test('an invalid request is marked, and the last answer stays', async ({ page })
 })
 
 test('the write form sets the level of one request', async ({ page }) => {
-  await open(page, '#/quorum/quorum-new')
+  await open(page, '#/quorum/quorum-put-k14/3')
   await quorum.put(page).click()
   await exercise.writeLevel(page).selectOption('ONE')
   await quorum.submit(quorum.putForm(page)).click()
