@@ -27,11 +27,16 @@ const TYPE = 'chord-fingers'
 export function generateFingerProblem(seed: number): PracticeProblem {
   const task = chooseTask(createProblemRandom(TYPE, seed))
   const { bits, nodes, node } = task
+  const others = nodes.filter((other) => other !== node)
   // The node joins in the run, so that its table starts empty and the student can watch it fill.
+  // The other nodes refresh their tables first, so that the run ends with this table and with all fingers correct.
   const scenario = createRingScenario({
     title: `The finger table of node ${node}`,
-    ring: { bits, nodes: nodes.filter((other) => other !== node) },
-    actions: [...joinAndStabilizeActions(node, lastNodeBefore(task, node)), { do: 'fixFingers', node }],
+    ring: { bits, nodes: others },
+    actions: [
+      ...joinAndStabilizeActions(node, lastNodeBefore(task, node)),
+      ...[...others, node].map((id) => ({ do: 'fixFingers', node: id })),
+    ],
   })
   const run = runAndObserve(chordProtocol, scenario, (world) => [...(world.state(node)?.fingers ?? [])])
   const fingers = run.last

@@ -92,7 +92,7 @@ export function generateLookupProblem(seed: number): PracticeProblem {
   return {
     type: TYPE,
     seed,
-    headline: `Find the path of a lookup for key ${key} that starts at [${from}]. IDs have m = ${bits} bits.`,
+    headline: `Trace a lookup of key ${key} from [${from}]. IDs have m = ${bits} bits.`,
     rules: RULES,
     prompt: `${describePracticeRing(task)} Find the path of a lookup for key ${key} that starts at node ${from}. ${RULES}`,
     given: { bits, nodes, from, key },
