@@ -28,7 +28,10 @@ const POSITIONS = [1, -1].flatMap((side) =>
 
 /** Estimates the width of a label. Spaces and the letters i, r and t are narrow. */
 function labelWidth(text: string): number {
-  return [...text].reduce((width, character) => width + (' irt'.includes(character) ? 5 : 10), 0)
+  return [...text].reduce(
+    (width, character) => width + (' i'.includes(character) ? 5 : 'rt'.includes(character) ? 6 : 10),
+    0,
+  )
 }
 
 /** Draws each label beside the ring, at the first position that is free. */
