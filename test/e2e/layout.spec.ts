@@ -294,6 +294,12 @@ const pages = [
   '#/mapreduce/scan',
   '#/mapreduce/scale-out',
   '#/mapreduce/blocks',
+  '#/chord/exercise',
+  '#/chord/hashing-exercise',
+  '#/quorum/exercise',
+  '#/mesos/exercise',
+  '#/mapreduce/exercise',
+  '#/mapreduce/hdfs-exercise',
   '#/mapreduce/result/declaration/plain/people',
   `#/mapreduce/result/~${compressForUrl({ v: 1, name: 'Inverted index', pairs: [[0, 'rose', 'd1, d2']] })}`,
 ]

@@ -24,7 +24,7 @@ export function HomePageActivityItems() {
         <button type="button" onClick={startPredicting} data-activity="predict">
           <Pencil size={20} aria-hidden="true" />
           <b>Predict</b>
-          <small>Guess each step and get feedback.</small>
+          <small>Guess the next step.</small>
         </button>
       </li>
       <li>
@@ -42,14 +42,14 @@ export function HomePageActivityItems() {
         >
           <Table2 size={20} aria-hidden="true" />
           <b>Build your own ring</b>
-          <small>Use your own Chord nodes and keys.</small>
+          <small>Choose the nodes and keys.</small>
         </button>
       </li>
       <li>
         <button type="button" onClick={openFilePicker} data-activity="open">
           <FolderOpen size={20} aria-hidden="true" />
           <b>Open a file</b>
-          <small>Run a scenario or count a text’s words.</small>
+          <small>Run a scenario or count words.</small>
         </button>
       </li>
     </>

@@ -140,7 +140,7 @@ export const hashingExerciseUrlCodec = createUrlCodecFromFields<HashingExercise>
     (text) => parseHashRingServers(text, MAX_SIZE),
     formatHashRingServers,
   ),
-  keys: urlFieldFromParser<readonly number[]>([5, 18, 31, 42, 59, 64, 77, 95], (text) =>
+  keys: urlFieldFromParser<readonly number[]>([5, 18, 31, 42, 59, 62, 77, 97], (text) =>
     parseHashedKeys(text, MAX_SIZE),
   ),
   size: (earlier) =>

@@ -1,0 +1,74 @@
+import { expect, test } from 'vitest'
+import { RandomStream } from '../../../../src/engine/kernel/random.ts'
+import { unreachedKeyStepWarnings } from '../../../../src/engine/record/keySteps.ts'
+import {
+  hashingExerciseUrlCodec as codec,
+  parseAddedServer,
+  parseHashRingServers,
+} from '../../../../src/labs/chord/pages/hashing-exercise/hashingInput.ts'
+import { createHashingScenario } from '../../../../src/labs/chord/pages/hashing-exercise/hashingScenario.ts'
+import { solveHashingExercise } from '../../../../src/labs/chord/pages/hashing-exercise/solveHashing.ts'
+import { pickDistinctRandomIntegers } from '../../../../src/protocols/dht/distinctIntegers.ts'
+import { chordResult, read, recordedChord } from '../../../support/scenarios.ts'
+
+test.each(['A: 10, 55; B: 25', 'Server A at 10 and 55\nServer B at 25', 'A=10, B=25, A=55'])(
+  'reads the servers %j',
+  (text) => {
+    const value = [
+      { name: 'A', positions: [10, 55] },
+      { name: 'B', positions: [25] },
+    ]
+    expect(parseHashRingServers(text, 100)).toEqual({ ok: true, value })
+  },
+)
+
+test.each(['', 'A: 10; B: 10', 'A: 100', 'A: 10; B', 'A: 4x'])('rejects the servers %j', (text) => {
+  expect(parseHashRingServers(text, 100).ok).toBe(false)
+})
+
+test('an added server needs a new name and free positions', () => {
+  expect(['A: 1', 'D: 10', 'D: 1; E: 2'].map((text) => parseAddedServer(text, codec.defaults).ok)).toEqual([
+    false,
+    false,
+    false,
+  ])
+  expect(parseAddedServer('1, 2', codec.defaults)).toEqual({ ok: true, value: { name: 'D', positions: [1, 2] } })
+})
+
+test('finds the keys that move when a server is added or removed', () => {
+  expect(solveHashingExercise(codec.defaults)).toMatchObject({
+    movedOnRing: [31, 77],
+    movedByModulo: [5, 18, 31, 42, 59, 77],
+  })
+  const { rows, movedOnRing } = solveHashingExercise(codec.read('question=remove&removed=A'))
+  expect(movedOnRing).toEqual([5, 97])
+  expect(rows.map(({ after }) => after.ringServer).join('')).toBe('BBCCBBCB')
+  expect(rows.map(({ after }) => after.moduloServer).join('')).toBe('CBCBCBCC')
+})
+
+test('the run stores each key where the answer says, and reaches every key step', { tags: ['slow'] }, () => {
+  for (let seed = 0; seed < 90; seed++) {
+    const random = new RandomStream(seed, 'workload')
+    const size = 12 + random.below(90)
+    const free = [...pickDistinctRandomIntegers(12, size, random)]
+    const take = (name: string) => ({
+      name,
+      positions: Array.from({ length: 1 + random.below(3) }, () => free.splice(random.below(free.length), 1)[0]),
+    })
+    const question = (['owners', 'add', 'remove'] as const)[seed % 3]
+    const servers = ['A', 'B', 'C'].slice(0, 1 + random.below(3)).map(take)
+    const keys = [...pickDistinctRandomIntegers(8, size, random)]
+    const exercise = { size, servers, keys, question, added: take('D'), removed: 'A' }
+    expect(codec.parse(codec.format(exercise))).toEqual({ state: exercise, errors: [] })
+    const answer = solveHashingExercise(exercise)
+    const scenario = read(createHashingScenario(exercise, answer))
+    const stored = chordResult(scenario)
+      .nodes.filter(({ alive }) => alive)
+      .flatMap(({ id, keys }) => Object.keys(keys).map((key) => [Number(key), id]))
+    expect(
+      stored.toSorted(([a], [b]) => a - b),
+      `seed ${seed}`,
+    ).toEqual(answer.rows.map(({ key, after }) => [key, after.position]))
+    expect(unreachedKeyStepWarnings(recordedChord(scenario), scenario.beats), `seed ${seed}`).toEqual([])
+  }
+})

@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest'
+import { unreachedKeyStepWarnings } from '../../../../src/engine/record/keySteps.ts'
+import { simulate } from '../../../../src/engine/run/simulation.ts'
+import {
+  wordCountExerciseUrlCodec as codec,
+  parseExerciseSplits,
+  solveWordCountExercise,
+} from '../../../../src/labs/mapreduce/pages/word-count-exercise/wordCountExercise.ts'
+import { createWordCountScenario } from '../../../../src/labs/mapreduce/pages/word-count-exercise/wordCountScenario.ts'
+import { mapReduceProtocol } from '../../../../src/protocols/mapreduce/protocol.ts'
+import { read, recorded } from '../../../support/scenarios.ts'
+
+test('the combiner shortens the grouped lists but does not change the output', () => {
+  const [on, off] = ['on', 'off'].map((combiner) => solveWordCountExercise(codec.read(`combiner=${combiner}`)))
+  expect(on.totals).toEqual({ emitted: 17, shuffled: 12, output: 7 })
+  expect(on.reduces[0].groups[0]).toEqual(['be', [1, 2, 2]])
+  expect(off.reduces[0].groups[0]).toEqual(['be', [1, 1, 1, 1, 1]])
+  expect(off.reduces.map(({ output }) => output)).toEqual(on.reduces.map(({ output }) => output))
+})
+
+test('rejects no text, too many splits and a split that is too long', () => {
+  expect([' \n', 'a\n'.repeat(9), 'a'.repeat(301)].map((text) => parseExerciseSplits(text).ok)).toEqual([
+    false,
+    false,
+    false,
+  ])
+})
+
+test.for([
+  {},
+  { splits: ['a'], reducers: 1 },
+  { splits: ['...'], reducers: 3 },
+  { splits: ['Über, über 7 *x*', 'constructor A a.'], combiner: 'off', partitioner: 'hash', words: 'asTheyStand' },
+  { splits: Array.from({ length: 8 }, (_, i) => `w${i} a zoo `.repeat(30).trim()), reducers: 6, combiner: 'off' },
+])('the run gives the same answer and reaches every key step: case %#', { tags: ['slow'] }, (changes) => {
+  const exercise = codec.read(codec.formatWith(changes))
+  expect(exercise).toMatchObject(changes)
+  const answer = solveWordCountExercise(exercise)
+  const scenario = read(createWordCountScenario(exercise, answer))
+  const { output, grouped, counters } = simulate(mapReduceProtocol, scenario)
+  expect(output).toEqual(answer.reduces.map(({ output: pairs }, reducer) => ({ reducer, pairs })))
+  expect(Object.entries(grouped).toSorted()).toEqual(answer.reduces.flatMap(({ groups }) => groups).toSorted())
+  expect(counters).toMatchObject({
+    MAP_OUTPUT_RECORDS: answer.totals.emitted,
+    REDUCE_INPUT_RECORDS: answer.totals.shuffled,
+  })
+  expect(unreachedKeyStepWarnings(recorded(mapReduceProtocol, scenario), scenario.beats)).toEqual([])
+})
