@@ -157,5 +157,5 @@ export const hashingExerciseUrlCodec = createUrlCodecFromFields<HashingExercise>
     (text) => parseAddedServer(text, { size: MAX_SIZE, servers: [] }),
     formatAddedServer,
   ),
-  removed: { default: 'B', parse: (text) => (SERVER_NAME.test(text) ? text : undefined) },
+  removed: { default: 'A', parse: (text) => (SERVER_NAME.test(text) ? text : undefined) },
 })

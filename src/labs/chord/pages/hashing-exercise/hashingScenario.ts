@@ -95,6 +95,6 @@ export function createHashingScenario({ size, keys }: HashingExercise, answer: H
       { at: 'start', label: 'Start', claim: `Each position of a server is *one node on the ring*.${sizeNote}` },
       ...parts.flatMap(({ beats }) => beats),
       { at: 'end', label: 'Result', claim: result },
-    ],
+    ].map((keyStep) => ({ ...keyStep, check: [] })),
   }
 }

@@ -51,6 +51,6 @@ export function createWordCountScenario(exercise: WordCountExercise, answer: Wor
     ...base,
     summary: 'Word count on the splits that you entered.',
     config: { ...cluster, input: { files }, reducers, combiner: combiner === 'on', partitioner, words },
-    beats: createKeySteps(exercise, answer),
+    beats: createKeySteps(exercise, answer).map((keyStep) => ({ ...keyStep, check: [] })),
   }
 }
