@@ -9,7 +9,7 @@ const COLORS: Readonly<Record<FigureTone, string>> = {
   paper: '#ffffff',
   key: '#7d2a74',
   changed: '#bf7d00',
-  new: '#00634f',
+  new: '#00846c',
   wrong: '#cc2b1d',
 }
 

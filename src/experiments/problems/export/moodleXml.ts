@@ -9,6 +9,7 @@ import {
   describeListForm,
   describePartValue,
   formatExpectedValue,
+  formatLabeledValue,
   isListPart,
 } from './typedAnswers.ts'
 import type { ProblemVariants } from './variants.ts'
@@ -60,7 +61,7 @@ function formatFigureFile(name: string, figure: ProblemFigure): string {
 
 function formatPart(part: ProblemPart): string {
   const label = isListPart(part) ? `${part.label} (${describePartValue(part)})` : part.label
-  return markupElement('p', {}, `${escapeMarkup(label)}: ${formatGap(part)}`)
+  return markupElement('p', {}, formatLabeledValue(escapeMarkup(label), formatGap(part)))
 }
 
 /** Writes a cloze gap that is worth one point. `=` marks a right answer, and `~` separates the answers. */

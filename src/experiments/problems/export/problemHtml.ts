@@ -1,7 +1,7 @@
 import type { ProblemFigure } from '../figure.ts'
 import type { PracticeProblem } from '../problem.ts'
 import { escapeMarkup, markupElement, markupTextElement } from './markup.ts'
-import { formatExpectedValue } from './typedAnswers.ts'
+import { formatExpectedValue, formatLabeledValue } from './typedAnswers.ts'
 
 /** Writes the task and its conventions as paragraphs. */
 export function formatPromptHtml({ prompt, rules }: PracticeProblem): string {
@@ -18,10 +18,10 @@ export function formatSolutionHtml({ parts }: PracticeProblem): string {
     markupElement(
       'li',
       {},
-      markupTextElement('strong', `${part.label}: ${formatExpectedValue(part)}`),
-      ...(part.working ? [escapeMarkup(`(${part.working})`)] : []),
+      markupTextElement('strong', formatLabeledValue(part.label, formatExpectedValue(part))),
       '<br/>',
       escapeMarkup(part.explanation),
+      ...(part.working ? [markupTextElement('em', part.working)] : []),
     ),
   )
   return markupElement('ul', {}, ...items)

@@ -5,6 +5,7 @@ import {
   describeListForm,
   describePartValue,
   formatExpectedValue,
+  formatLabeledValue,
   isListPart,
 } from './typedAnswers.ts'
 
@@ -63,7 +64,7 @@ function createShortAnswerQuestion(title: string, parts: readonly ProblemPart[])
     ...describeListForm(parts),
     `Example with made-up values: ${parts.map(formatExampleValue).join(partSeparators[0])}`,
   ]
-  const items = parts.map((part) => markupTextElement('li', `${part.label}: ${describePartValue(part)}`))
+  const items = parts.map((part) => markupTextElement('li', formatLabeledValue(part.label, describePartValue(part))))
   return {
     type: 'short_answer_question',
     instructionsHtml: [

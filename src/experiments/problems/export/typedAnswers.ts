@@ -21,8 +21,14 @@ export function formatExpectedValue({ input, expected }: ProblemPart, separator:
 /** Tells the student how to type lists and sets. It depends only on the kinds of the parts, so it reveals nothing. */
 export function describeListForm(parts: readonly ProblemPart[]): string[] {
   if (!parts.some(isListPart)) return []
-  return [`Separate the numbers of a list with commas. If a list is empty, write "${EMPTY_LIST}".`]
+  const form = `Separate the numbers of a list with commas. If a list is empty, write "${EMPTY_LIST}".`
+  const order = 'Where the problem allows any order, this quiz needs the numbers in increasing order.'
+  return parts.some(({ input }) => input.kind === 'set') ? [form, order] : [form]
 }
+
+/** Puts a value after a label. A label that is a question needs no colon. */
+export const formatLabeledValue = (label: string, value: string): string =>
+  `${label}${label.endsWith('?') ? '' : ':'} ${value}`
 
 /** Names the kind of value that a part takes. */
 export function describePartValue({ input }: ProblemPart): string {

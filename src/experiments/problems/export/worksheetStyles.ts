@@ -3,21 +3,23 @@ export const WORKSHEET_CSS = `
 @page { margin: 14mm 16mm }
 body { margin: 0; background: #fff; color: #12161d; font: 10.5pt/1.4 Inter, Helvetica, Arial, sans-serif }
 header { display: flex; justify-content: space-between; align-items: baseline; gap: 8mm }
-h1 { margin: 0 0 3mm; font-size: 15pt }
+h1 { margin: 0 0 3mm; font-size: 13pt }
 h2 { margin: 0 0 1.5mm; font-size: 11.5pt }
 p { margin: 0 0 1.5mm }
 ul { margin: 0; padding: 0; list-style: none; font-size: 9.5pt }
 li { margin-bottom: 1.2mm }
-small { color: #414956 }
+small { color: #414956; font-size: 9.5pt }
 svg { width: 100%; height: auto; max-height: 76mm }
+em { display: inline-block; color: #414956 }
 table { width: 100%; border-collapse: collapse }
 caption { font-weight: 700; text-align: left }
 th { padding: 3.5mm 3mm 0 0; font-weight: 400; text-align: left; vertical-align: bottom }
-td { width: 55%; padding-top: 3.5mm; vertical-align: bottom }
+td { width: 45%; padding-top: 3.5mm; vertical-align: bottom }
+tr:has(.option) > * { vertical-align: top }
 td:empty { border-bottom: 0.5pt solid #5c6573 }
 article { padding: 3mm 0 4mm; border-top: 0.5pt solid #b9c1cc; break-inside: avoid }
 section + section { break-before: page }
-.name { flex: 0 0 65mm; border-bottom: 0.5pt solid #5c6573 }
+.name { flex: 0 0 55mm; border-bottom: 0.5pt solid #5c6573 }
 .option { display: inline-block; margin-right: 4mm }
 .columns { display: grid; grid-template-columns: 1fr 1fr; gap: 8mm; align-items: start; margin-top: 2mm }
 .key .columns { grid-template-columns: 2fr 3fr }
