@@ -6,13 +6,14 @@
  * as in the baseline. Times are CPU times, so a busy machine has little effect. The absolute nanoseconds apply only to
  * this machine at this moment.
  *
- * Parts: simulation, recorder, growth, memory, seek, fingers, pbs, allocator, explorer, wordcount, page. By default,
- * all parts run. `page` needs the page built by `npm run build`.
+ * Parts: simulation, recorder, growth, memory, seek, fingers, pbs, allocator, explorer, problems, wordcount, page. By
+ * default, all parts run. `page` needs the page built by `npm run build`.
  */
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import type { LatencyDistribution } from '../../src/engine/network/latency.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
+import { PROBLEM_TYPES } from '../../src/experiments/problems/problemTypes.ts'
 import { compareAllocation } from './allocator.ts'
 import { createBaselineHoldLoop } from './baseline.ts'
 import { createBaselineLookups } from './baselineLookups.ts'
@@ -29,6 +30,7 @@ import { compareModelChecking } from './modelChecker.ts'
 import { benchProtocol, benchScenario, createSimulationLoop, type Model } from './models.ts'
 import { measurePage } from './page.ts'
 import { comparePbs } from './pbs.ts'
+import { BASELINE_EVENTS_PER_PROBLEM, measureProblemGeneration } from './problems.ts'
 import { measureCounting } from './wordcount.ts'
 
 const SIZES = [1e3, 1e4, 1e5, 1e6] as const
@@ -245,6 +247,21 @@ function allocator(): void {
   }
 }
 
+/** Target: generating a problem takes under 50 ms. */
+async function problems(): Promise<void> {
+  console.log(`\nPractice: generating one problem, against ${BASELINE_EVENTS_PER_PROBLEM} events of the baseline loop`)
+  for (const type of PROBLEM_TYPES) {
+    const figures = await measureProblemGeneration(type)
+    const row = [
+      type.id.padEnd(26),
+      `${figures.ratio.toFixed(2)} ×`.padStart(9),
+      `${figures.mean_ms.toFixed(2)} ms`.padStart(10),
+      `slowest seed ${figures.slowest_ms.toFixed(1)} ms`.padStart(22),
+    ]
+    note({ part: 'problems', type: type.id, ...figures }, row.join('  '))
+  }
+}
+
 /** Targets: at least 5 times as fast as a naive loop on two cores, and under 300 MB of memory for any file size. */
 function wordcount(): void {
   console.log('\nwordcount on all cores, against reading, splitting and a Map')
@@ -290,6 +307,7 @@ const parts: Readonly<Record<string, () => void | Promise<void>>> = {
   pbs,
   allocator,
   explorer: modelChecking,
+  problems,
   wordcount,
   page,
 }
