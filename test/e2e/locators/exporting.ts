@@ -25,6 +25,16 @@ export const exporting = {
   fullAppLink: byRole('link', /Clusterscope/),
 }
 
+export const problemExport = {
+  menu: button('For instructors'),
+  items: { html: menuItem(/^Worksheet/), moodle: menuItem(/^Moodle XML/), qti: menuItem(/^QTI/) },
+  allTypes: button(/^All \d+ types$/),
+  count: byLabel('Number of variants'),
+  firstSeed: byLabel('First seed'),
+  download: button(/^Download/),
+  print: button('Print or save as PDF'),
+}
+
 /** The controls inside a lecture's HTML file. */
 export const exportedLecture = {
   previous: button('Previous screen'),

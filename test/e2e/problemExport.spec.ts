@@ -1,0 +1,77 @@
+import type { Page } from '@playwright/test'
+import { QUIZ_FORMATS, type QuizFormatName } from '../../src/experiments/problems/export/quizFormats.ts'
+import { generateProblemVariants, maxVariantCount } from '../../src/experiments/problems/export/variants.ts'
+import { PROBLEM_TYPES } from '../../src/experiments/problems/problemTypes.ts'
+import { exporting, problemExport } from './locators/exporting.ts'
+import { expectNoViolations } from './support/accessibility.ts'
+import { downloadExport } from './support/downloadExport.ts'
+import { expect, test } from './support/fixtures.ts'
+
+// Use reduced motion so that colors are not measured halfway through a fade.
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+async function openDialog(page: Page, format: QuizFormatName) {
+  await page.goto('./#/practice/chord-fingers/7')
+  await problemExport.menu(page).click()
+  await problemExport.items[format](page).click()
+}
+
+for (const format of ['html', 'moodle', 'qti'] as const) {
+  test(`the ${format} download has the same bytes as an export in Node.js`, async ({ page }) => {
+    await openDialog(page, format)
+    await problemExport.allTypes(page).click()
+    await problemExport.count(page).fill('3')
+    await problemExport.firstSeed(page).fill('4821')
+    const { name, content } = await downloadExport(page, problemExport.download)
+    const groups = await generateProblemVariants({ types: PROBLEM_TYPES, count: 3, firstSeed: 4821 })
+    expect(name.split('.').at(-1)).toBe(QUIZ_FORMATS[format].extension)
+    expect(content.equals(Buffer.from(QUIZ_FORMATS[format].write(groups)))).toBe(true)
+  })
+}
+
+test('the printed worksheet has its styles, and its answer key starts on a new page', async ({ page }) => {
+  // Records the worksheet at the moment when the browser starts to print its frame.
+  await page.addInitScript(() => {
+    const recordPrinting = ({ target }) => {
+      if (!(target instanceof HTMLIFrameElement)) return
+      target.contentWindow.print = () => {
+        const [sheet, key] = target.contentDocument.querySelectorAll('section')
+        document.body.dataset.printed = `${sheet.querySelectorAll('svg').length} ${getComputedStyle(key).breakBefore}`
+      }
+    }
+    document.addEventListener('load', recordPrinting, true)
+  })
+  await openDialog(page, 'html')
+  await problemExport.count(page).fill('2')
+  await problemExport.print(page).click()
+  await expect(page.locator('body')).toHaveAttribute('data-printed', '2 page')
+  await expect(problemExport.print(page)).toBeFocused()
+})
+
+test('an invalid number is marked and prevents the export', async ({ page }) => {
+  await openDialog(page, 'moodle')
+  for (const [field, text] of [
+    [problemExport.count, '0'],
+    [problemExport.count, '1001'],
+    [problemExport.firstSeed, ''],
+  ] as const) {
+    await field(page).fill(text)
+    await expect(field(page)).toHaveAttribute('aria-invalid', 'true')
+    await expect(problemExport.download(page)).toBeDisabled()
+    await expectNoViolations(page, 'problem export')
+    await field(page).fill('5')
+    await expect(problemExport.download(page)).toBeEnabled()
+  }
+})
+
+test('a long export can be canceled', async ({ page }) => {
+  const downloads = []
+  page.on('download', (download) => downloads.push(download))
+  await openDialog(page, 'qti')
+  await problemExport.count(page).fill(String(maxVariantCount(1)))
+  await problemExport.download(page).click()
+  await expect(page.getByRole('progressbar')).not.toHaveAttribute('value', '0')
+  await exporting.cancel(page).click()
+  await expect(problemExport.download(page)).toBeFocused()
+  expect(downloads).toEqual([])
+})
