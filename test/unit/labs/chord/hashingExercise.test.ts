@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 import { RandomStream } from '../../../../src/engine/kernel/random.ts'
-import { unreachedKeyStepWarnings } from '../../../../src/engine/record/keySteps.ts'
 import {
   hashingExerciseUrlCodec as codec,
   parseAddedServer,
@@ -8,8 +7,10 @@ import {
 } from '../../../../src/labs/chord/pages/hashing-exercise/hashingInput.ts'
 import { createHashingScenario } from '../../../../src/labs/chord/pages/hashing-exercise/hashingScenario.ts'
 import { solveHashingExercise } from '../../../../src/labs/chord/pages/hashing-exercise/solveHashing.ts'
+import { chordProtocol } from '../../../../src/protocols/chord/protocol.ts'
 import { pickDistinctRandomIntegers } from '../../../../src/protocols/dht/distinctIntegers.ts'
-import { chordResult, read, recordedChord } from '../../../support/scenarios.ts'
+import { chordResult, read } from '../../../support/scenarios.ts'
+import { untrueKeySteps } from '../../../support/untrueKeySteps.ts'
 
 test.each(['A: 10, 55; B: 25', 'Server A at 10 and 55\nServer B at 25', 'A=10, B=25, A=55'])(
   'reads the servers %j',
@@ -69,6 +70,6 @@ test('the run stores each key where the answer says, and reaches every key step'
       stored.toSorted(([a], [b]) => a - b),
       `seed ${seed}`,
     ).toEqual(answer.rows.map(({ key, after }) => [key, after.position]))
-    expect(unreachedKeyStepWarnings(recordedChord(scenario), scenario.beats), `seed ${seed}`).toEqual([])
+    expect(untrueKeySteps(chordProtocol, scenario), `seed ${seed}`).toEqual([])
   }
 })

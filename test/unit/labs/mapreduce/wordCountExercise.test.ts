@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest'
-import { unreachedKeyStepWarnings } from '../../../../src/engine/record/keySteps.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import {
   wordCountExerciseUrlCodec as codec,
@@ -8,7 +7,8 @@ import {
 } from '../../../../src/labs/mapreduce/pages/word-count-exercise/wordCountExercise.ts'
 import { createWordCountScenario } from '../../../../src/labs/mapreduce/pages/word-count-exercise/wordCountScenario.ts'
 import { mapReduceProtocol } from '../../../../src/protocols/mapreduce/protocol.ts'
-import { read, recorded } from '../../../support/scenarios.ts'
+import { read } from '../../../support/scenarios.ts'
+import { untrueKeySteps } from '../../../support/untrueKeySteps.ts'
 
 test('the combiner shortens the grouped lists but does not change the output', () => {
   const [on, off] = ['on', 'off'].map((combiner) => solveWordCountExercise(codec.read(`combiner=${combiner}`)))
@@ -44,5 +44,5 @@ test.for([
     MAP_OUTPUT_RECORDS: answer.totals.emitted,
     REDUCE_INPUT_RECORDS: answer.totals.shuffled,
   })
-  expect(unreachedKeyStepWarnings(recorded(mapReduceProtocol, scenario), scenario.beats)).toEqual([])
+  expect(untrueKeySteps(mapReduceProtocol, scenario)).toEqual([])
 })

@@ -1,4 +1,4 @@
-import { SCENARIO_SCHEMA_VERSION } from '../../../../engine/scenario/scenario.ts'
+import { SCENARIO_SCHEMA_VERSION, type ScenarioKeyStep } from '../../../../engine/scenario/scenario.ts'
 import { keysMovedByConsistentHashing } from '../../../../protocols/chord/keyAssignment.ts'
 import { findKeyOwner, sortIdsAscending } from '../../../../protocols/dht/identifiers.ts'
 import type { HashingExercise } from './hashingInput.ts'
@@ -8,11 +8,16 @@ import { type HashingAnswer, sortedServerPositions } from './solveHashing.ts'
 /** The actions of one part of the run, and the key steps that explain them. */
 interface RunPart {
   readonly actions: readonly object[]
-  readonly beats: readonly { readonly at: string; readonly label: string; readonly claim: string }[]
+  readonly beats: readonly ScenarioKeyStep[]
 }
 
 /** The fewest identifier bits that the Chord lab accepts. */
 const MIN_BITS = 3
+
+/** The most checks that one key step may have. */
+const MAX_CHECKS = 20
+
+const storesKey = (node: number | undefined, key: number) => ({ path: `nodes.${node}.keys.${key}`, equals: `V${key}` })
 
 const positionBefore = (position: number, ring: readonly number[]) =>
   ring.findLast((other) => other < position) ?? (ring.at(-1) as number)
@@ -26,6 +31,7 @@ function readKeys({ rows, serversAfter }: HashingAnswer): RunPart[] {
       {
         at: `read-${key}`,
         label: `Key ${key}`,
+        check: [storesKey(position, key)],
         claim: `The first node clockwise from key ${key} is node [${position}], so *server ${ringServer} stores the key*.`,
       },
     ],
@@ -50,11 +56,13 @@ function changePositions(answer: HashingAnswer, { kind, server }: NonNullable<Ha
     const start = {
       at: mark.mark_id,
       label: `Node ${node} ${verb}s`,
+      check: [{ path: 'event.node', equals: node }],
       claim: `Node [${node}] of server ${server.name} ${verb}s. Only keys in *the range (${predecessor}, ${node}]* can move, and ${moved.length === 0 ? 'this range has no key' : `it contains ${formatHashedKeys(moved)}`}.`,
     }
     const transfer = {
       at: `${kind === 'add' ? 'transfer' : 'leaving'} ${from}>${to}`,
       label: 'Keys move',
+      check: moved.slice(0, MAX_CHECKS).map((key) => storesKey(to, key)),
       claim: `Node [${to}] *takes over ${formatHashedKeys(moved)}* from node [${from}], because node ${to} is now the first node clockwise.`,
     }
     return {
@@ -76,6 +84,8 @@ export function createHashingScenario({ size, keys }: HashingExercise, answer: H
   const { change, serversBefore, movedOnRing, movedByModulo } = answer
   const bits = Math.max(MIN_BITS, Math.ceil(Math.log2(size)))
   const parts = change ? changePositions(answer, change) : readKeys(answer)
+  const checkOwners = (when: 'before' | 'after') =>
+    answer.rows.slice(0, MAX_CHECKS).map((row) => storesKey(row[when].position, row.key))
   const sizeNote = 2 ** bits === size ? '' : ` Chord rounds the ring size up to ${2 ** bits}, which changes no owner.`
   const result = change
     ? `Consistent hashing *moved ${formatHashedKeys(movedOnRing)}*. Hashing with mod N would move ${formatHashedKeys(movedByModulo)}.`
@@ -92,9 +102,14 @@ export function createHashingScenario({ size, keys }: HashingExercise, answer: H
     },
     actions: parts.flatMap(({ actions }) => actions),
     beats: [
-      { at: 'start', label: 'Start', claim: `Each position of a server is *one node on the ring*.${sizeNote}` },
+      {
+        at: 'start',
+        label: 'Start',
+        check: checkOwners('before'),
+        claim: `Each position of a server is *one node on the ring*.${sizeNote}`,
+      },
       ...parts.flatMap(({ beats }) => beats),
-      { at: 'end', label: 'Result', claim: result },
-    ].map((keyStep) => ({ ...keyStep, check: [] })),
+      { at: 'end', label: 'Result', check: checkOwners('after'), claim: result },
+    ],
   }
 }

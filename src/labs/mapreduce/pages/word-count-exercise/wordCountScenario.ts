@@ -16,25 +16,33 @@ function createKeySteps(exercise: WordCountExercise, answer: WordCountAnswer) {
     exercise.combiner === 'on'
       ? ` After the combiner, ${shuffled === 1 ? '1 pair remains' : `${shuffled} pairs remain`}.`
       : ''
+  const mapChecks = [
+    { path: 'counters.MAP_OUTPUT_RECORDS', equals: emitted },
+    { path: 'counters.COMBINE_OUTPUT_RECORDS', equals: exercise.combiner === 'on' ? shuffled : 0 },
+  ]
   return [
     {
       at: 'submit client>master',
       label: 'Input splits',
+      check: [{ path: 'blocks.length', equals: exercise.splits.length }],
       claim: `The input has *${formatCount(exercise.splits.length, 'split')}*. The master starts one map task for each split.`,
     },
     {
       at: 'mapsDone()',
       label: 'Map',
+      check: mapChecks,
       claim: `Map has emitted *${formatCount(emitted, 'pair')}*, one for each word.${combined}`,
     },
     {
       at: 'shuffleDone()',
       label: 'Shuffle',
+      check: mapChecks,
       claim: `The shuffle has moved ${formatCount(shuffled, 'pair')}, so that *all values of a key reach the same reducer*.`,
     },
     {
       at: 'end',
       label: 'Output',
+      check: [{ path: 'counters.REDUCE_OUTPUT_RECORDS', equals: output }],
       claim: `Reduce has added up the values of each key. The output has *${formatCount(output, 'pair')}*, one for each distinct word.`,
     },
   ]
@@ -51,6 +59,6 @@ export function createWordCountScenario(exercise: WordCountExercise, answer: Wor
     ...base,
     summary: 'Word count on the splits that you entered.',
     config: { ...cluster, input: { files }, reducers, combiner: combiner === 'on', partitioner, words },
-    beats: createKeySteps(exercise, answer).map((keyStep) => ({ ...keyStep, check: [] })),
+    beats: createKeySteps(exercise, answer),
   }
 }
