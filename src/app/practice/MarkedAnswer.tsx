@@ -83,6 +83,9 @@ export function MarkedAnswer({ problem, values }: Props) {
   )
 }
 
+/** The short clause at the start of an explanation, such as "Finger 5 is node 17". */
+const OPENING_CLAUSE = /^[^.]{1,50}?(?=, (?:the|because|which|so) |\.(?: |$))/
+
 interface MarkedPartProps {
   readonly index: number
   readonly part: ProblemPart
@@ -95,6 +98,7 @@ interface MarkedPartProps {
 function MarkedPart({ index, part, value, mark: { isCorrect, diagnosis }, explainsAll, onShow }: MarkedPartProps) {
   const id = useId()
   const Icon = isCorrect ? Check : X
+  const claim = OPENING_CLAUSE.exec(part.explanation)?.[0] ?? ''
   return (
     <li className={styles.marked} data-problem-part={part.input.kind} data-correct={isCorrect}>
       <p className={styles.label}>
@@ -118,7 +122,10 @@ function MarkedPart({ index, part, value, mark: { isCorrect, diagnosis }, explai
       {(!isCorrect || explainsAll) && (
         <div className={styles.reason}>
           <p id={id}>
-            <ProblemText text={[part.explanation, diagnosis ?? ''].join(' ').trim()} />
+            <b>
+              <ProblemText text={claim} />
+            </b>
+            <ProblemText text={`${part.explanation.slice(claim.length)} ${diagnosis ?? ''}`} />
           </p>
           <Button aria-describedby={id} data-focus-target={index} onClick={onShow}>
             Show me

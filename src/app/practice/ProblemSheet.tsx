@@ -24,6 +24,8 @@ export function ProblemSheet({ type, problem }: { type: ProblemType; problem: Pr
     // Focusing a field instead would open a phone's keyboard over the task. A marked answer may have taken the focus.
     if (!document.activeElement?.closest('[data-marked-answer]')) heading.current?.focus()
   }, [problem])
+  // No-break spaces keep "m = 6" on one line.
+  const headline = problem.headline.replaceAll(' = ', '\u00a0=\u00a0')
   const nodes = [...problem.headline.matchAll(/\[([^\]]+)\]/g)].map(([, node = '']) => node)
   return (
     <article className={styles.sheet} data-problem={`${type.id}/${problem.seed}`}>
@@ -32,7 +34,7 @@ export function ProblemSheet({ type, problem }: { type: ProblemType; problem: Pr
           Practice · {type.title} · seed {problem.seed}
         </h1>
         <div id={taskId}>
-          <StaticNarration sentence={parseKeyStepHeadline(problem.headline, nodes)} toneOf={() => 'plain'} />
+          <StaticNarration sentence={parseKeyStepHeadline(headline, nodes)} toneOf={() => 'plain'} />
           <p className={styles.rules}>
             <ProblemText text={problem.rules} />
           </p>
