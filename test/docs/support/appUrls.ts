@@ -1,5 +1,7 @@
+import { parsePracticeRoute } from '../../../src/app/practice/practiceRoute.ts'
 import { loadLabWithContents } from '../../../src/app/shell/labLoaders.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
+import { PROBLEM_TYPES } from '../../../src/experiments/problems/problemTypes.ts'
 import type { LabWithContents } from '../../../src/labs/lab.ts'
 import { LABS } from '../../../src/labs/registry.ts'
 import { findStepByEventHash } from '../../../src/store/url/eventHash.ts'
@@ -32,10 +34,14 @@ export async function checkAppUrls(page: Page): Promise<string[]> {
   return problems
 }
 
-/** Tries the routes in the app's order: the home page, a lecture, a page of a lab, and a run. */
+/** Tries the routes in the app's order: the home page, a lecture, the Practice page, a page of a lab, and a run. */
 async function checkAppPath(path: string): Promise<readonly string[]> {
   if (path === '/' || LECTURE_IDS.includes(path.slice(1))) return []
   const [, labId, pageId = '', ...rest] = path.split('/')
+  if (labId === 'practice') {
+    const route = parsePracticeRoute(path.slice('/practice'.length), PROBLEM_TYPES)
+    return route.ok ? [] : [route.title]
+  }
   const named = LABS.find(({ id }) => id === labId)
   if (named === undefined) return ['no such lab']
   const lab = await loadLabWithContents(named)
