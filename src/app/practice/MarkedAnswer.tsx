@@ -84,7 +84,7 @@ export function MarkedAnswer({ problem, values }: Props) {
 }
 
 /** The short clause at the start of an explanation, such as "Finger 5 is node 17". */
-const OPENING_CLAUSE = /^[^.]{1,50}?(?=, (?:the|because|which|so) |\.(?: |$))/
+const OPENING_CLAUSE = /^[^.]{1,50}?(?=, (?:the|because|which) |\.(?: |$))/
 
 interface MarkedPartProps {
   readonly index: number
@@ -125,7 +125,12 @@ function MarkedPart({ index, part, value, mark: { isCorrect, diagnosis }, explai
             <b>
               <ProblemText text={claim} />
             </b>
-            <ProblemText text={`${part.explanation.slice(claim.length)} ${diagnosis ?? ''}`} />
+            <ProblemText text={part.explanation.slice(claim.length)} />
+            {diagnosis !== undefined && (
+              <span className={styles.diagnosis}>
+                <b>About your answer:</b> <ProblemText text={diagnosis} />
+              </span>
+            )}
           </p>
           <Button aria-describedby={id} data-focus-target={index} onClick={onShow}>
             Show me
