@@ -2,6 +2,7 @@ import { Download, MessageCircleQuestion, Monitor, Settings2 } from 'lucide-reac
 import { lazy, Suspense } from 'react'
 import { setPredicting, useIsPredicting } from '../../features/predict/quizControls.ts'
 import type { LabViews, LabWithContents } from '../../labs/lab.ts'
+import { TOPICS } from '../../labs/topics.ts'
 import { useSession } from '../../store/session/session.ts'
 import type { PageRoute } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
@@ -35,6 +36,8 @@ export function AppHeader({ lab, page, views }: Props) {
   const isLabPage = page?.kind === 'lab'
   const isPractice = page?.kind === 'practice'
   const isShareable = isRun || isLabPage || isPractice
+  // Only the core topics have practice problems.
+  const offersPractice = lab ? TOPICS.some(({ id, isCore }) => isCore && id === lab.id) : page?.kind !== 'editor'
   const isChallenge = useSession(({ opened }) => opened?.scenario.goal !== undefined)
   return (
     <header className={styles.bar} data-part="header">
@@ -48,7 +51,7 @@ export function AppHeader({ lab, page, views }: Props) {
       <Suspense>{page?.kind === 'editor' && <EditorToolbar placement="header" />}</Suspense>
       <span className={styles.tools}>
         {isRun && <PredictButton />}
-        {page?.kind !== 'editor' && (
+        {offersPractice && (
           <Button
             weight="quiet"
             className={styles.practice}
