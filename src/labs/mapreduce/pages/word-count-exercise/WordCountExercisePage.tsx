@@ -3,7 +3,7 @@ import { ExerciseChoiceField, ExerciseNumberField, ExerciseTextField } from '../
 import { ExercisePage } from '../../../../ui/exercise/ExercisePage.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../../lab.ts'
-import { WordCountTables } from './WordCountTables.tsx'
+import { WordCountPhaseTables } from './WordCountPhaseTables.tsx'
 import {
   formatExerciseSplits,
   parseExerciseSplits,
@@ -62,7 +62,7 @@ export function WordCountExercisePage(props: LabPageProps) {
         </>
       }
     >
-      <WordCountTables exercise={exercise} answer={answer} />
+      <WordCountPhaseTables exercise={exercise} answer={answer} />
     </ExercisePage>
   )
 }

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { formatReducerLetterRange } from '../../../../protocols/mapreduce/data/partitioners.ts'
 import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
-import styles from './WordCountTables.module.css'
+import styles from './WordCountPhaseTables.module.css'
 import type { CountedWord, WordCountAnswer, WordCountExercise } from './wordCountExercise.ts'
 
 /** A cell with a wrapping list. On a phone the cells are stacked, so each repeats its column's title. */
@@ -30,7 +30,7 @@ const renderGroups = (groups: WordCountAnswer['reduces'][number]['groups']) =>
   ))
 
 /** The pairs after each phase of the job: map output, partitions, grouped lists and output. */
-export function WordCountTables({ exercise, answer }: { exercise: WordCountExercise; answer: WordCountAnswer }) {
+export function WordCountPhaseTables({ exercise, answer }: { exercise: WordCountExercise; answer: WordCountAnswer }) {
   const { reducers, combiner, partitioner } = exercise
   const letters = (reducer: number) =>
     partitioner === 'firstLetter' ? ` (${formatReducerLetterRange(reducer, reducers)})` : ''
