@@ -2,11 +2,12 @@ import { ArrowRight } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { Address, Sentence } from '../../engine/kernel/role.ts'
 import { parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
+import { type ExerciseScenario, openExerciseRun } from '../../store/url/openExerciseRun.ts'
 import { Button } from '../controls/Button.tsx'
 import { PageNarration } from '../narration/Narration.tsx'
 import type { NodeChipStyle } from '../narration/NodeChip.tsx'
+import { flushUrlState } from '../page/useUrlState.ts'
 import styles from './ExercisePage.module.css'
-import { type ExerciseScenario, openExerciseRun } from './openExerciseRun.ts'
 
 interface ExercisePageProps {
   /** The topic's name, such as "Chord". */
@@ -53,7 +54,10 @@ export function ExercisePage(props: ExercisePageProps) {
           weight={scenario ? 'solid' : 'plain'}
           className={styles.stepThrough}
           disabled={scenario === undefined}
-          onClick={() => scenario && void openExerciseRun(scenario)}
+          onClick={() => {
+            flushUrlState()
+            if (scenario) void openExerciseRun(scenario)
+          }}
         >
           Step through it
           <ArrowRight size={18} aria-hidden="true" />

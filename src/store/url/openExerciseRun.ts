@@ -2,18 +2,16 @@ import { validateScenario } from '../../engine/scenario/parse.ts'
 import { formatErrorLines } from '../../engine/scenario/validationError.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { loadProtocol, scenarioFormats } from '../../protocols/registry.ts'
-import { showErrorNotice } from '../../store/notices.ts'
-import { linkToScenario } from '../../store/url/linkToScenario.ts'
-import { flushUrlState } from '../page/useUrlState.ts'
+import { showErrorNotice } from '../notices.ts'
+import { linkToScenario } from './linkToScenario.ts'
 
 /** The contents of a scenario file. It is validated like a file, so it may omit the fields that have defaults. */
 export type ExerciseScenario = { readonly lab: string } | Readonly<Record<string, unknown>>
 
 const ERROR_TITLE = 'Could not open this exercise as a run'
 
-/** Opens an exercise as the user's own scenario. The browser's Back button returns to the exercise. */
+/** Opens an exercise as the user's own scenario. */
 export async function openExerciseRun(createScenario: () => ExerciseScenario): Promise<void> {
-  flushUrlState()
   try {
     const scenario = createScenario()
     await loadProtocol(String(scenario.lab))
