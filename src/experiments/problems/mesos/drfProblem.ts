@@ -126,13 +126,13 @@ function taskCountPart(
     explanation: `${name} launches a task in rounds ${new Intl.ListFormat('en-GB').format(ownRounds)}, so it runs ${expected} tasks. Its dominant share is then ${formatDrfShare(dominant)}${weight === 1 ? '' : `, which counts as ${formatDrfShare(dominant / weight)} because of its weight`}.`,
     diagnose(value) {
       if (value === drfShareOf(unweighted.final, name).allocations)
-        return 'That is the result without weights. Divide each dominant share by the framework’s weight before you compare.'
+        return 'Your answer is the result without weights. Divide each dominant share by the framework’s weight before you compare.'
       if (value === expected + 1)
-        return `That is one task too many. At the end, ${formatAmounts(final.free)} are free, but a task of ${name} needs ${formatAmounts(demand)}.`
+        return `Your answer is one task too many. At the end, ${formatAmounts(final.free)} are free, but a task of ${name} needs ${formatAmounts(demand)}.`
       if (value === inEqualSplit)
-        return 'That many tasks fit in an equal part of every resource. DRF compares only dominant shares, so a framework can get more.'
+        return 'Your number of tasks fits in an equal part of every resource. DRF compares only dominant shares, so a framework can get more.'
       return value === expected - 1
-        ? `That is one task too few. ${name} is chosen again in round ${ownRounds.at(-1)}, and its task still fits.`
+        ? `Your answer is one task too few. ${name} is chosen again in round ${ownRounds.at(-1)}, and its task still fits.`
         : undefined
     },
     at: drfRoundKeyStepName(rounds.findLast(({ picked }) => picked === name) as DrfRound),
