@@ -80,7 +80,9 @@ export class App {
 
   async present(): Promise<void> {
     // Full screen would resize the window, and the screenshots of two browsers could no longer be compared.
-    await this.evaluate(() => void Object.defineProperty(document, 'fullscreenEnabled', { value: false }))
+    await this.evaluate(
+      () => void Object.defineProperty(document, 'fullscreenEnabled', { configurable: true, value: false }),
+    )
     await this.driver.press('p')
     await this.waitFor(selectors.presenterMode)
     await this.settle()

@@ -34,7 +34,10 @@ export async function newReturningVisitorContext(browser: Browser): Promise<Brow
   }, RETURNING_VISITOR_STORAGE)
   // Presenter mode requests full screen, but Playwright cannot resize a full-screen window.
   await context.addInitScript(() => {
-    Object.defineProperty(document, 'fullscreenEnabled', { get: () => 'allowsFullScreen' in window })
+    Object.defineProperty(document, 'fullscreenEnabled', {
+      configurable: true,
+      get: () => 'allowsFullScreen' in window,
+    })
   })
   return context
 }

@@ -34,7 +34,7 @@ export function TiersStage() {
  */
 const SIZING: FigureSizingRule = ({ presenting, margin }) => ({
   normal: { maxZoom: 1.3, width: 930, height: 500 },
-  presenter: { maxZoom: 2.1, width: 930, height: 300 },
+  presenter: { maxZoom: 2.1, width: 890, height: 300 },
   right: presenting ? 2 * margin : margin,
   top: 8,
   minHeight: 170,

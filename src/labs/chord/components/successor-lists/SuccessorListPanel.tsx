@@ -56,14 +56,13 @@ export function SuccessorListPanel({ frame, focus, ids }: SuccessorListPanelProp
     )
   }
 
-  const live = ids.filter((id) => frame.status(id) === 'up')
   // A large ring lists only the nodes around the current step.
-  const first = Math.max(0, Math.min(live.indexOf(current as DhtId) - MAX_ROWS / 2, live.length - MAX_ROWS))
+  const first = Math.max(0, Math.min(ids.indexOf(current as DhtId) - MAX_ROWS / 2, ids.length - MAX_ROWS))
   return (
     <Panel title="Successor lists">
-      {live.slice(first, first + MAX_ROWS).map((id) => (
+      {ids.slice(first, first + MAX_ROWS).map((id) => (
         <Row key={id} label={`Node ${id}`} isChanged={listOf(id).changed}>
-          {chips(listOf(id).after)}
+          {frame.status(id) === 'up' ? chips(listOf(id).after) : 'down'}
         </Row>
       ))}
     </Panel>
