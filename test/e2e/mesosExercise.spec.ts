@@ -20,7 +20,7 @@ test('three weighted frameworks take at most 20 actions from the home page, and 
   ]
   for (const action of actions) await action()
   await expect(exercise.taskCounts(page)).toHaveText(['3', '3', '6'])
-  await expect(exercise.picks(page)).toHaveText([...'ABCCCABCCCAB'])
+  await expect(exercise.picks(page)).toHaveText('ABCCCABCCCAB'.split(''))
 
   await exercise.stepThrough(page).click()
   await expect(exercise.firstRound(page)).toBeVisible()

@@ -96,7 +96,7 @@ test('the keyboard alone answers a problem, and an empty entry is not marked', a
   await page.keyboard.press('Tab')
   for (const { expected } of parts.slice(0, -1)) {
     await page.keyboard.press('Tab')
-    await page.keyboard.type(`N${expected}`)
+    await page.keyboard.type(`N${String(expected)}`)
   }
   await page.keyboard.press('Enter')
   await expect(practice.fields(page).last()).toBeFocused()

@@ -73,9 +73,11 @@ function expectedGap(part) {
 /** The line that a student types after reading a QTI item's list of parts, in which a choice can have letters. */
 function typeShortAnswer(problem, listItems, hasSpaces: boolean) {
   const values = problem.parts.map((part, index) => {
-    const letter = [...'ABCDEFGH'].find((candidate) =>
-      [';', ')'].some((end) => listItems[index].text.includes(`${candidate} = ${part.expected}${end}`)),
-    )
+    const letter = 'ABCDEFGH'
+      .split('')
+      .find((candidate) =>
+        [';', ')'].some((end) => listItems[index].text.includes(`${candidate} = ${part.expected}${end}`)),
+      )
     return (part.input.kind === 'choice' && letter) || typed(part, hasSpaces ? ', ' : ',')
   })
   const separator = problem.parts.some(({ expected }) => Array.isArray(expected)) ? ';' : ','

@@ -74,7 +74,7 @@ function useLoadedProblem(type: ProblemType | undefined, seed: number | undefine
   useEffect(() => {
     if (type === undefined || seed === undefined) return
     let isCurrent = true
-    type
+    void type
       .load()
       .then(
         (generate) => ({ problem: generate(seed) }),

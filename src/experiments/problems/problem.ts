@@ -4,7 +4,7 @@ import type { ProblemFigure } from './figure.ts'
 export type ProblemPartValue = number | string | readonly number[]
 
 /** How the student answers a part. In a `list` the order matters, and in a `set` it does not. */
-export type ProblemPartInput =
+type ProblemPartInput =
   | { readonly kind: 'number' | 'list' | 'set' }
   | { readonly kind: 'choice'; readonly options: readonly string[] }
 
@@ -50,7 +50,7 @@ export interface PracticeProblem {
   draw(submitted?: readonly (ProblemPartValue | undefined)[]): ProblemFigure
 }
 
-export type ProblemGenerator = (seed: number) => PracticeProblem
+type ProblemGenerator = (seed: number) => PracticeProblem
 
 export interface ProblemType {
   /** The name on the command line and in URLs, such as `chord-fingers`. */

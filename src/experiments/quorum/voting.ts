@@ -61,7 +61,7 @@ export function countToleratedVoterFailures(votes: readonly number[], need: numb
 export function findLightestQuorum(votes: readonly number[], need: number): number[] {
   const setsByVotes = new Map<number, number[]>([[0, []]])
   votes.forEach((count, i) => {
-    for (const [sum, set] of [...setsByVotes])
+    for (const [sum, set] of new Map(setsByVotes))
       if (!setsByVotes.has(sum + count)) setsByVotes.set(sum + count, [...set, i])
   })
   return setsByVotes.get(Math.min(...[...setsByVotes.keys()].filter((sum) => sum >= need))) ?? []

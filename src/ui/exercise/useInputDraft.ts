@@ -35,6 +35,7 @@ export function useInputDraft<Value, Draft>(conversion: DraftConversion<Value, D
 
   // A change to another field, such as more ID bits, can make an invalid draft valid.
   useEffect(() => {
+    // oxlint-disable-next-line react/set-state-in-effect -- `setDraft` also notifies the page, which a render must not do
     if (edit?.isValid === false && parsed.ok) setDraft(edit.draft)
   })
   return { draft, setDraft, error: parsed.ok ? conflict : parsed.error }

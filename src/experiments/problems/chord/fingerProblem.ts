@@ -121,7 +121,7 @@ function keyStepsOf(task: FingerTask, parts: readonly ProblemPart[]): Record<str
       at,
       check: [{ path: `nodes.${task.node}.fingers.${first}`, equals: expected }],
       label: indexes.length > 1 ? `Fingers ${first} to ${indexes.at(-1)}` : `Finger ${first}`,
-      claim: `Finger ${first} starts at ${working}. The first node at or after this ID is *node ${expected}*.${others}`,
+      claim: `Finger ${first} starts at ${working}. The first node at or after this ID is *node ${String(expected)}*.${others}`,
     }
   })
   return [

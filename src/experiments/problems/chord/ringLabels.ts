@@ -28,7 +28,7 @@ const POSITIONS = [1, -1].flatMap((side) =>
 
 /** Estimates the width of a label. Spaces and the letters i, r and t are narrow. */
 function labelWidth(text: string): number {
-  return [...text].reduce(
+  return Array.from(text).reduce(
     (width, character) => width + (' i'.includes(character) ? 5 : 'rt'.includes(character) ? 6 : 10),
     0,
   )

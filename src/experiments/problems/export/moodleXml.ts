@@ -67,7 +67,7 @@ function formatPart(part: ProblemPart): string {
 /** Writes a cloze gap that is worth one point. `=` marks a right answer, and `~` separates the answers. */
 function formatGap(part: ProblemPart): string {
   const { input, expected } = part
-  if (input.kind === 'number') return `{1:NUMERICAL:=${expected}}`
+  if (input.kind === 'number') return `{1:NUMERICAL:=${String(expected)}}`
   if (input.kind === 'choice') {
     const options = input.options.map((option) => `${option === expected ? '=' : ''}${escapeGapText(option)}`)
     return `{1:MULTICHOICE:${options.join('~')}}`

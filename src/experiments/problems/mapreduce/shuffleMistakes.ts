@@ -53,7 +53,7 @@ export function diagnoseShuffleOutput(
   if (value === values.length || value === groups.flat().length)
     return 'Reduce adds up the values. It does not count them.'
   return groups.some((group) => sumShuffleValues(group) === value)
-    ? `The sum ${value} covers only one map task. Reduce adds up the values from all map tasks.`
+    ? `The sum ${String(value)} covers only one map task. Reduce adds up the values from all map tasks.`
     : undefined
 }
 

@@ -54,7 +54,7 @@ export function chooseShuffleTask(random: ProblemRandom): ShuffleTask {
   const reducers = random.integer(2, 3)
   const combiner = random.pick([false, true])
   for (;;) {
-    const keys = random.shuffle([...'abcdef']).slice(0, 4)
+    const keys = random.shuffle('abcdef'.split('')).slice(0, 4)
     const mapOutputs = Array.from({ length: MAP_TASK_COUNT }, () =>
       Array.from({ length: PAIRS_PER_MAP_TASK }, (): ShufflePair => [random.pick(keys), random.integer(1, 9)]),
     )

@@ -76,6 +76,6 @@ describe('createProblemRandom', () => {
   it('includes both ends of a range, and shuffles without losing an item', () => {
     const random = createProblemRandom('a', 1)
     expect(random.distinctIntegers(3, 4, 6)).toEqual([4, 5, 6])
-    expect(random.shuffle([1, 2, 3, 4, 5]).sort()).toEqual([1, 2, 3, 4, 5])
+    expect(random.shuffle([1, 2, 3, 4, 5]).sort((a, b) => a - b)).toEqual([1, 2, 3, 4, 5])
   })
 })

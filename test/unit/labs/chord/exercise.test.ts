@@ -146,7 +146,7 @@ describe('the run behind "Step through it" ends with the page’s answer and rea
 
 test('nodes with neighboring identifiers do not overlap on the ring', () => {
   const { nodes, nodeRadius } = layOutExerciseRing(
-    solve(`m=16&nodes=65535,${Array.from({ length: 31 }, (_, i) => i)}&joins=31`),
+    solve(`m=16&nodes=65535,${Array.from({ length: 31 }, (_, i) => i).join()}&joins=31`),
   )
   for (const [i, { at }] of nodes.entries()) expect(distance(at, nodes.at(i - 1).at)).toBeGreaterThan(2 * nodeRadius)
 })

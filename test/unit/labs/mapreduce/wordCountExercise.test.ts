@@ -39,7 +39,7 @@ test.for([
   const scenario = read(createWordCountScenario(exercise, answer))
   const { output, grouped, counters } = simulate(mapReduceProtocol, scenario)
   expect(output).toEqual(answer.reduces.map(({ output: pairs }, reducer) => ({ reducer, pairs })))
-  expect(Object.entries(grouped).toSorted()).toEqual(answer.reduces.flatMap(({ groups }) => groups).toSorted())
+  expect(new Set(Object.entries(grouped))).toEqual(new Set(answer.reduces.flatMap(({ groups }) => groups)))
   expect(counters).toMatchObject({
     MAP_OUTPUT_RECORDS: answer.totals.emitted,
     REDUCE_INPUT_RECORDS: answer.totals.shuffled,

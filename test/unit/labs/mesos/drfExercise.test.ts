@@ -95,7 +95,10 @@ describe('the DRF exercise', () => {
   })
 
   it('stops a large exercise early, and still has a valid run', { tags: ['slow'] }, () => {
-    const url = `cpus=10000&mem_gb=100000&frameworks=${[...'ABCDEF'].map((name) => `${name},0.05,0.05,1`).join(';')}`
+    const url = `cpus=10000&mem_gb=100000&frameworks=${'ABCDEF'
+      .split('')
+      .map((name) => `${name},0.05,0.05,1`)
+      .join(';')}`
     expect([solve(url).rounds.length, solve(url).isComplete]).toEqual([MAX_DRF_ROUNDS, false])
     expectRunToMatch(exerciseAt(url))
   })

@@ -26,7 +26,7 @@ export interface ExerciseNodeRow {
   readonly keys: readonly DhtId[]
 }
 
-export interface ExerciseHop {
+interface ExerciseHop {
   readonly from: DhtId
   readonly to: DhtId
   /** The index in `fingers` of the finger that the hop follows. The successor is the finger with index 0. */

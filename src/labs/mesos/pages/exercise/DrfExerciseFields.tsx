@@ -49,7 +49,7 @@ export function DrfExerciseFields({ input, onChange }: DrfExerciseFieldsProps) {
         rowNoun="framework"
         maxRows={MAX_DRF_FRAMEWORKS}
         createRow={(rows) => [
-          [...'ABCDEFG'].find((letter) => rows.every(([name]) => name !== letter)) ?? '',
+          'ABCDEFG'.split('').find((letter) => rows.every(([name]) => name !== letter)) ?? '',
           ...fields.map((field) => (field === 'gpus' ? '0' : '1')),
         ]}
         value={input.frameworks}
