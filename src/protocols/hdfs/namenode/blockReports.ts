@@ -6,7 +6,7 @@ import { formatTruncatedList } from '../../mapreduce/text/phrases.ts'
 import type { HdfsMessage } from '../messages.ts'
 import type { BlockId, BlockInfo, NamenodeState, ReplicaDeletionReason } from '../state.ts'
 import { REPLICA_DELETION_REASON_TEXTS } from '../text/reasonTexts.ts'
-import { findBlockById } from './blockIndex.ts'
+import { findBlockById, indexOfBlockList } from './blockIndex.ts'
 import {
   blockLeaseHolder,
   liveDatanodesOfBlock,
@@ -31,6 +31,10 @@ export function processBlockReport(
   wanted: number,
   ctx: MapReduceContext,
 ): boolean {
+  if (Object.keys(grown).length === 0 && isReportAsExpected(n, from, blocks, wanted)) {
+    rememberReplicasOfOpenFiles(n, from, new Set(blocks))
+    return false
+  }
   reconcileReplicas(n, from, blocks, grown)
   const stale = findStaleReplicas(n, from, blocks, grown)
   const onDisk = new Set(blocks)
@@ -91,6 +95,23 @@ export function processBlockReport(
     sends: say`tells ${nodeInSentence(from)} to ${changedValueInSentence(`delete ${discarded.length === 1 ? 'that replica' : 'those replicas'}`)}`,
   })
   return true
+}
+
+/**
+ * Whether a report lists exactly the replicas that the namenode knows on this datanode, and no surplus replica. The
+ * time depends only on the report's length, so the frequent reports of an empty datanode do not scan a large file.
+ */
+function isReportAsExpected(n: NamenodeState, from: string, blocks: readonly BlockId[], wanted: number): boolean {
+  const knownCount = Object.values(n.files)
+    .flatMap((infos) => [...indexOfBlockList(infos).groups.values()])
+    .reduce((sum, { replicas, count }) => sum + (replicas.includes(from) ? count : 0), 0)
+  return (
+    knownCount === blocks.length &&
+    blocks.every((block) => {
+      const replicas = findBlockById(n, block)?.info.replicas ?? []
+      return replicas.includes(from) && replicas.length <= wanted
+    })
+  )
 }
 
 /** Returns the reported replicas that the namenode no longer counts, because they missed appends or were moved. */

@@ -83,6 +83,14 @@ describe('a file without contents', () => {
     expect(Math.max(...disks)).toBeLessThanOrEqual(384 * MB)
   })
 
+  it('of 128 GB is rebalanced onto empty datanodes, which report at every heartbeat', { tags: ['slow'] }, () => {
+    const bytes = TB / 8
+    const workers = WORKERS.map((worker) => ({ ...worker, disk_mb: 160_000 }))
+    const { stored, disks } = run([write('film', bytes, 'd0'), { do: 'rebalance' }], { workers, replication: 1 })
+    expect(stored).toBe(bytes)
+    expect(Math.max(...disks)).toBeLessThan(bytes / 3)
+  })
+
   it('does not overfill a disk while it is written', () => {
     const workers = WORKERS.map((worker) => ({ ...worker, disk_mb: 300 }))
     const { writes, disks } = run([write('film', 1024 * MB)], { workers })
