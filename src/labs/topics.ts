@@ -43,3 +43,12 @@ export function findTopic(lab: string, scenarioName = ''): Topic | undefined {
   const id = lab === 'mapreduce' && HDFS_NAMES.test(scenarioName) ? 'hdfs' : lab
   return TOPICS.find((candidate) => candidate.id === id && candidate.lab === lab)
 }
+
+/** Returns the topic of a run. A user's own scenario in the MapReduce lab teaches HDFS if it has no job. */
+export function findTopicOfScenario(
+  { lab, config }: { readonly lab: string; readonly config: unknown },
+  builtInName: string | undefined,
+): Topic | undefined {
+  const isOwnHdfsRun = lab === 'mapreduce' && builtInName === undefined && !(config as { input?: unknown }).input
+  return isOwnHdfsRun ? TOPICS.find(({ id }) => id === 'hdfs') : findTopic(lab, builtInName)
+}

@@ -1,5 +1,5 @@
 import type { LegendEntry } from '../../labs/lab.ts'
-import { findTopic, type Topic } from '../../labs/topics.ts'
+import { findTopic, findTopicOfScenario, type Topic } from '../../labs/topics.ts'
 import { usePreferences } from '../../store/preferences.ts'
 import { builtInScenarioNameOf } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
@@ -104,7 +104,9 @@ function SingleKeyShortcutToggle() {
 
 function useCurrentTopic(): Topic | undefined {
   const page = useView((view) => view.page)
-  const topicOfRun = useSession(({ opened }) => opened && findTopic(opened.scenario.lab, builtInScenarioNameOf(opened)))
+  const topicOfRun = useSession(
+    ({ opened }) => opened && findTopicOfScenario(opened.scenario, builtInScenarioNameOf(opened)),
+  )
   if (page === undefined) return topicOfRun
   return page.kind === 'lab' ? findTopic(page.lab, page.id) : undefined
 }

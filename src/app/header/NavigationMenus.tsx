@@ -1,6 +1,6 @@
 import { ChevronDown } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
-import { findTopic, TOPICS } from '../../labs/topics.ts'
+import { findTopic, findTopicOfScenario, TOPICS } from '../../labs/topics.ts'
 import { builtInScenarioNameOf } from '../../store/session/openRun.ts'
 import { useSession } from '../../store/session/session.ts'
 import type { PageRoute } from '../../store/view.ts'
@@ -16,9 +16,12 @@ const CHEVRON = <ChevronDown size={15} aria-hidden="true" />
 /** The Lectures and Topics menus. A narrow screen lists the lectures in the Topics menu. */
 export function NavigationMenus({ lab = '', page }: { lab: string | undefined; page: PageRoute | undefined }) {
   const followedLecture = useLecture(({ id, isActive }) => (isActive ? id : undefined))
-  const scenarioName = useSession(({ opened }) => opened && builtInScenarioNameOf(opened))
+  const topicOfRun = useSession(
+    ({ opened }) => opened && findTopicOfScenario(opened.scenario, builtInScenarioNameOf(opened)),
+  )
   const currentLecture = page?.kind === 'lecture' ? page.id : followedLecture
-  const currentTopic = findTopic(lab, page?.kind === 'lab' ? page.id : scenarioName)
+  const currentTopic =
+    page?.kind === 'lab' ? findTopic(lab, page.id) : topicOfRun?.lab === lab ? topicOfRun : findTopic(lab)
   const lectureLinks = (className?: string) =>
     [LECTURE_1, LECTURE_2].map(({ id, title, about }) => (
       <MenuLink

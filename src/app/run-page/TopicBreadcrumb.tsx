@@ -1,5 +1,5 @@
 import type { LabLessons } from '../../labs/lesson.ts'
-import { findTopic } from '../../labs/topics.ts'
+import { findTopicOfScenario } from '../../labs/topics.ts'
 import { usePresentedStop } from '../../store/presentedStop.ts'
 import { builtInScenarioNameOf, type LoadedRun } from '../../store/session/openRun.ts'
 import styles from './TopicBreadcrumb.module.css'
@@ -13,13 +13,13 @@ export function TopicBreadcrumb({ opened, lessons }: { opened: LoadedRun; lesson
         {lectureTopic}
       </p>
     )
-  const { lab, title } = opened.scenario
+  const { title } = opened.scenario
   const name = builtInScenarioNameOf(opened)
   const lesson = name === undefined ? undefined : lessons?.byScenario[name]
   const subject = lesson?.subject ?? title
   return (
     <p className={styles.topic} data-topic-line>
-      <b>{findTopic(lab, name)?.title}</b>
+      <b>{findTopicOfScenario(opened.scenario, name)?.title}</b>
       {subject && <bdi> · {subject}</bdi>}
       {lesson?.source && <span className={styles.source}> · {lesson.source}</span>}
     </p>

@@ -1,6 +1,6 @@
 import { CircleX, Columns2, Flag, MailX, TextCursorInput } from 'lucide-react'
 import { EXERCISE_PAGES } from '../../labs/exercisePages.ts'
-import { findTopic } from '../../labs/topics.ts'
+import { findTopic, findTopicOfScenario } from '../../labs/topics.ts'
 import {
   searchFramesFromCursor,
   suggestMessageToDrop,
@@ -52,7 +52,7 @@ function planCrash({ opened: { recording, cursor }, views }: TryItTabContext): T
 function planChallenge({ opened, scenarios }: TryItTabContext): TryItActionOrWhyNot {
   const { lab } = opened.scenario
   const challenges = scenarios.filter(({ name }) => name.startsWith(`${lab}-challenge-`))
-  const topic = findTopic(lab, builtInScenarioNameOf(opened))
+  const topic = findTopicOfScenario(opened.scenario, builtInScenarioNameOf(opened))
   const challenge = challenges.find(({ name }) => findTopic(lab, name) === topic) ?? challenges[0]
   return challenge && { start: () => navigateToPath(`/${lab}/${challenge.name}`) }
 }
@@ -61,7 +61,7 @@ function planChallenge({ opened, scenarios }: TryItTabContext): TryItActionOrWhy
 const planExercise =
   (...pages: string[]) =>
   ({ opened }: TryItTabContext): TryItActionOrWhyNot => {
-    const topic = findTopic(opened.scenario.lab, builtInScenarioNameOf(opened))
+    const topic = findTopicOfScenario(opened.scenario, builtInScenarioNameOf(opened))
     const exercise = EXERCISE_PAGES.find((link) => link.topic === topic?.id && pages.includes(link.page))
     return exercise && { start: () => navigateToPath(`/${exercise.lab}/${exercise.page}`) }
   }

@@ -4,7 +4,7 @@ import { TOPIC_CARDS, TOPIC_SUBTITLES } from '../../../src/app/home/homeContent.
 import { loadLabsWithContents } from '../../../src/app/shell/labLoaders.ts'
 import { DHT_DESCRIPTIONS } from '../../../src/experiments/overlays/pages/compare/dhtDescriptions.ts'
 import { LABS } from '../../../src/labs/registry.ts'
-import { findTopic, TOPICS } from '../../../src/labs/topics.ts'
+import { findTopic, findTopicOfScenario, TOPICS } from '../../../src/labs/topics.ts'
 
 const labs = await loadLabsWithContents(LABS)
 const labOf = (id: string) => labs.find((lab) => lab.id === id)
@@ -23,6 +23,14 @@ function resolve(path: string): [lab: string, name: string] {
 test('every lab has a topic, and an unknown lab has none', () => {
   expect(labs.map(({ id }) => findTopic(id)?.lab)).toEqual(labs.map(({ id }) => id))
   expect(findTopic('hdfs')).toBeUndefined()
+})
+
+test('an own scenario without a job belongs to HDFS', () => {
+  const topicOf = (lab, config, name) => findTopicOfScenario({ lab, config }, name).id
+  expect(topicOf('mapreduce', {})).toBe('hdfs')
+  expect(topicOf('mapreduce', { input: { text: 'a rose' } })).toBe('mapreduce')
+  expect(topicOf('mapreduce', { input: { text: 'a rose' } }, 'mapreduce-hdfs-write')).toBe('hdfs')
+  expect(topicOf('chord', {})).toBe('chord')
 })
 
 describe.each(TOPICS)('the topic $id', (topic) => {

@@ -37,7 +37,7 @@ export function createFileWriteScenario(whole: HdfsFileWrite) {
   return {
     schema: SCENARIO_SCHEMA_VERSION,
     lab: 'mapreduce',
-    title: `HDFS: ${file} in blocks of ${block}`,
+    title: `${file} in blocks of ${block}`,
     network: { latency_ms: 1 },
     config: configForFileWrite(whole),
     actions: [{ do: 'write', client: writer, file: FILE, bytes: fileBytes }],
