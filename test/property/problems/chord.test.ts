@@ -42,6 +42,7 @@ describe('the Chord problems', () => {
       expect(new Set(problem.answer as number[]).size).toBe(5)
       expect(Math.max(...keys)).toBeGreaterThan(Math.max(...nodes))
       expect(keys.some((key) => nodes.includes(key))).toBe(true)
+      expect(problem.scenario.beats).toMatchObject(Array(6).fill({ show: { fingers: false } }))
       expectHeadlinesShown(problem)
       checkFigures(problem)
     },

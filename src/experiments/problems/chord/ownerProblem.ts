@@ -73,7 +73,8 @@ export function generateOwnerProblem(seed: number): PracticeProblem {
     prompt: `${describePracticeRing(task)} Find the owners of ${formatIdsWithNoun('key', keys)}. ${KEY_OWNERSHIP_RULE}`,
     given: { bits, nodes, keys },
     answer: owners,
-    scenario: { ...scenario, beats },
+    // The question is about owners, so the finger tables that route the lookups would only distract.
+    scenario: { ...scenario, beats: beats.map((keyStep) => ({ ...keyStep, show: { fingers: false } })) },
     partsTitle: 'Owners of the keys',
     parts,
     draw: (submitted) => drawOwners(task, owners, submitted),
