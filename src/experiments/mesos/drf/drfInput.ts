@@ -1,4 +1,4 @@
-import { invalidInput, type ParsedInput, quoteEntry } from '../../../engine/text/pastedList.ts'
+import { invalidInput, type ParsedInput, quoteEntry, urlFieldFromParser } from '../../../engine/text/pastedList.ts'
 import { createUrlCodecFromFields, type UrlField } from '../../../engine/text/urlCodec.ts'
 import { type DrfExercise, MAX_DRF_FRAMEWORKS } from './drfRounds.ts'
 
@@ -37,6 +37,8 @@ export function parseDrfNumber(field: DrfNumberField, text: string): ParsedInput
   const digits = text.trim().replace(UNITS[field], '')
   if (digits === '') return field === 'gpus' ? { ok: true, value: 0 } : invalidInput('Enter a number.')
   const value = Number(digits)
+  if (/^0+(\.0*)?$/.test(digits) && (field === 'cpus' || field === 'mem_gb'))
+    return invalidInput(`In Mesos, every task needs some CPU and some memory, so the smallest amount is ${min}.`)
   return /^\d*\.?\d{0,3}$/.test(digits) && value >= min && value <= max
     ? { ok: true, value }
     : invalidInput(
@@ -87,29 +89,24 @@ export function toDrfExercise({ frameworks, ...capacity }: DrfExerciseInput): Dr
 }
 
 const URL_COLUMNS = ['cpus', 'mem_gb', 'weight', 'gpus'] as const
-const valueIfValid = <Value>(parsed: ParsedInput<Value>) => (parsed.ok ? parsed.value : undefined)
-const capacityField = (field: DrfNumberField, defaultValue: number): UrlField<number> => ({
-  default: defaultValue,
-  parse: (text) => valueIfValid(parseDrfNumber(field, text)),
-})
+const capacityField = (field: DrfNumberField, defaultValue: number): UrlField<number> =>
+  urlFieldFromParser(defaultValue, (text) => parseDrfNumber(field, text))
 
 /** The default is the example of the DRF paper (Ghodsi et al., NSDI 2011, section 4.1). */
 export const drfExerciseUrlCodec = createUrlCodecFromFields<DrfExerciseInput>({
   cpus: capacityField('cpus', 9),
   mem_gb: capacityField('mem_gb', 18),
   gpus: capacityField('gpus', 0),
-  frameworks: {
-    default: [
+  frameworks: urlFieldFromParser<readonly DrfFrameworkRow[]>(
+    [
       { name: 'A', cpus: 1, mem_gb: 4, gpus: 0, weight: 1 },
       { name: 'B', cpus: 3, mem_gb: 1, gpus: 0, weight: 1 },
     ],
-    parse: (text) =>
-      valueIfValid(
-        parseDrfFrameworkRows(
-          text.split(';').map((row) => row.split(',')),
-          URL_COLUMNS,
-        ),
+    (text) =>
+      parseDrfFrameworkRows(
+        text.split(';').map((row) => row.split(',')),
+        URL_COLUMNS,
       ),
-    format: (rows) => formatDrfFrameworkRows(rows, URL_COLUMNS).join(';'),
-  },
+    (rows) => formatDrfFrameworkRows(rows, URL_COLUMNS).join(';'),
+  ),
 })

@@ -109,6 +109,12 @@ describe('the fields of the DRF exercise', () => {
     expect(parseDrfNumber('mem_gb', ' 4.5 GB')).toEqual({ ok: true, value: 4.5 })
   })
 
+  it.each(['cpus', 'mem_gb'])('explain why %s cannot be 0, and name an accepted amount', (field) => {
+    const { error } = parseDrfNumber(field, '0')
+    expect(error).toMatchSnapshot()
+    expect(parseDrfNumber(field, /\d+\.\d+/.exec(error)[0]).ok).toBe(true)
+  })
+
   it.each(['', '.', '0', '-1', '1e3', '0.1234', '512 MB', '100001'])('reject “%s” as memory', (text) => {
     expect(parseDrfNumber('mem_gb', text).ok).toBe(false)
   })
