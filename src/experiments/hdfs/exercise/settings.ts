@@ -1,5 +1,5 @@
 import { BYTES_PER_MB, formatExactBinarySize, parseBinarySize } from '../../../engine/text/binarySize.ts'
-import type { ParsedInput } from '../../../engine/text/pastedList.ts'
+import { invalidInput, type ParsedInput, quoteEntry, urlFieldFromParser } from '../../../engine/text/pastedList.ts'
 import { createUrlCodecFromFields, type UrlField, urlChoiceField } from '../../../engine/text/urlCodec.ts'
 import { LARGE_FILE_LIMITS } from '../../../protocols/hdfs/largeFileLimits.ts'
 
@@ -21,18 +21,15 @@ export interface HdfsExerciseSettings {
   readonly writer: 'client' | 'w1'
 }
 
-const MAX_QUOTED_LENGTH = 24
-
 /** Reads the size of a file or block, from 1 byte to `max`. */
 export function parseSizeEntry(text: string, max: number): ParsedInput<number> {
   const entry = text.trim()
-  if (entry === '') return { ok: false, error: 'Enter a size, such as 300 MB.' }
-  const quoted = `“${entry.length > MAX_QUOTED_LENGTH ? `${entry.slice(0, MAX_QUOTED_LENGTH)}…` : entry}”`
+  if (entry === '') return invalidInput('Enter a size, such as 300 MB.')
+  const quoted = quoteEntry(entry)
   const bytes = parseBinarySize(entry)
-  if (bytes === undefined)
-    return { ok: false, error: `${quoted} is not a size. Use a number with B, KB, MB, GB or TB.` }
-  if (bytes < 1) return { ok: false, error: `${quoted} is less than 1 byte.` }
-  if (bytes > max) return { ok: false, error: `${quoted} is above the limit of ${formatExactBinarySize(max)}.` }
+  if (bytes === undefined) return invalidInput(`${quoted} is not a size. Use a number with B, KB, MB, GB or TB.`)
+  if (bytes < 1) return invalidInput(`${quoted} is less than 1 byte.`)
+  if (bytes > max) return invalidInput(`${quoted} is above the limit of ${formatExactBinarySize(max)}.`)
   return { ok: true, value: bytes }
 }
 
@@ -44,12 +41,11 @@ export function formatSizeEntry(bytes: number): string {
 
 const sizeField = (urlName: string, defaultMegabytes: number, max: number): UrlField<number> => ({
   urlName,
-  default: defaultMegabytes * BYTES_PER_MB,
-  parse(text) {
-    const parsed = parseSizeEntry(text, max)
-    return parsed.ok ? parsed.value : undefined
-  },
-  format: (bytes) => formatSizeEntry(bytes).replace(' ', ''),
+  ...urlFieldFromParser(
+    defaultMegabytes * BYTES_PER_MB,
+    (text) => parseSizeEntry(text, max),
+    (bytes) => formatSizeEntry(bytes).replace(' ', ''),
+  ),
 })
 
 const countField = (urlName: string, defaultCount: number, max: number): UrlField<number> =>

@@ -2,6 +2,7 @@ import type { Recording } from '../../../../engine/record/recording.ts'
 import { eventNames } from '../../../../engine/run/eventNames.ts'
 import type { ScenarioKeyStep } from '../../../../engine/scenario/scenario.ts'
 import { formatCount } from '../../../../engine/text/plural.ts'
+import { formatIdsWithNoun } from '../../../../experiments/problems/chord/ringText.ts'
 import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { formatHopCount } from '../../../../protocols/dht/lookupResults.ts'
@@ -176,5 +177,5 @@ const MAX_LISTED_KEYS = 4
 
 function formatKeys(keys: readonly DhtId[]): string {
   if (keys.length > MAX_LISTED_KEYS) return formatCount(keys.length, 'key')
-  return `${keys.length === 1 ? 'key' : 'keys'} ${new Intl.ListFormat('en-GB').format(keys.map(String))}`
+  return formatIdsWithNoun('key', keys)
 }
