@@ -11,7 +11,7 @@ export interface ExercisePageLink {
 export const EXERCISE_PAGES: readonly ExercisePageLink[] = [
   { subject: 'Chord ring', topic: 'chord', lab: 'chord', page: 'exercise' },
   { subject: 'Consistent hashing', topic: 'chord', lab: 'chord', page: 'hashing-exercise' },
-  { subject: 'Quorum sizes', topic: 'quorum', lab: 'quorum', page: 'exercise' },
+  { subject: 'Quorum sizes and availability', topic: 'quorum', lab: 'quorum', page: 'exercise' },
   { subject: 'Fair sharing (DRF)', topic: 'mesos', lab: 'mesos', page: 'exercise' },
   { subject: 'MapReduce word count', topic: 'mapreduce', lab: 'mapreduce', page: 'exercise' },
   { subject: 'HDFS blocks', topic: 'hdfs', lab: 'mapreduce', page: 'hdfs-exercise' },

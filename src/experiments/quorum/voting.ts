@@ -38,6 +38,17 @@ export function distributionOfLiveVotes(votes: readonly number[], p: number): nu
   )
 }
 
+/** Returns a table whose entry [k][u] is the number of sets of u replicas that have exactly k votes together. */
+export function countReplicaSetsByVotes(votes: readonly number[]): number[][] {
+  return votes.reduce(
+    (before, count, i) =>
+      Array.from({ length: before.length + count }, (_, k) =>
+        Array.from({ length: i + 2 }, (_, u) => (before[k]?.[u] ?? 0) + (before[k - count]?.[u - 1] ?? 0)),
+      ),
+    [[1]],
+  )
+}
+
 /** Returns the probability that the live replicas have fewer than `need` votes. */
 export function probabilityOfNoQuorum(votes: readonly number[], need: number, p: number): number {
   return Math.min(1, sumOfVotes(distributionOfLiveVotes(votes, p).slice(0, need)))

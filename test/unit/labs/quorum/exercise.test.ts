@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { runQuorumRequests } from '../../../../src/experiments/quorum/requestRun.ts'
 import {
+  countReplicaSetsByVotes,
   countToleratedVoterFailures,
   findViolatedQuorumCondition,
   listLegalQuorumPairs,
@@ -16,6 +17,10 @@ import {
   quorumExerciseUrlCodec,
   quorumSystemOfExercise,
 } from '../../../../src/labs/quorum/pages/exercise/exerciseState.ts'
+import {
+  formatLiveSetsFormula,
+  formatProbabilityAsPercent,
+} from '../../../../src/labs/quorum/pages/exercise/probabilityText.ts'
 import { parseQuorumRequestList } from '../../../../src/labs/quorum/pages/exercise/requestList.ts'
 import { read } from '../../../support/scenarios.ts'
 import { put, quorumResult, quorumScenario } from '../../protocols/quorum/support.ts'
@@ -120,4 +125,15 @@ test('editing a scenario keeps the levels of its requests possible', () => {
   const scenario = quorumScenario([put('1', { w: 3 })])
   expect(withReplicaCount(scenario, 2).actions[0].w).toBe(2)
   expect(withQuorumConfig(scenario, { scheme: 'leader' }).actions[0]).not.toHaveProperty('w')
+})
+
+test('the formula of a number of live votes has a term for each number of live replicas', () => {
+  const formulas = countReplicaSetsByVotes([3, 1, 1, 1]).map((counts) =>
+    formatLiveSetsFormula(counts, 0.02).replace(/\s/g, ''),
+  )
+  expect(formulas.slice(0, 4)).toEqual(['0.02⁴', '3×0.98×0.02³', '3×0.98²×0.02²', '0.98×0.02³+0.98³×0.02'])
+})
+
+test('a small probability is a percentage without an exponent', () => {
+  expect([1.6e-7, 0].map(formatProbabilityAsPercent)).toEqual(['0.000016%', '0%'])
 })

@@ -1,5 +1,6 @@
 import { formatCount } from '../../../../engine/text/plural.ts'
 import {
+  countReplicaSetsByVotes,
   countToleratedVoterFailures,
   distributionOfLiveVotes,
   probabilityOfNoQuorum,
@@ -8,16 +9,7 @@ import { ExerciseSection } from '../../../../ui/exercise/ExercisePage.tsx'
 import type { QuorumExerciseAnswer } from './answer.ts'
 import { runUntilQuorumsAreLost } from './exerciseRuns.ts'
 import type { QuorumExerciseSystem } from './exerciseState.ts'
-
-const formatProbability = (probability: number): string => String(Number(probability.toPrecision(6)))
-
-/** Keeps enough digits that a small chance of blocking is never rounded to 100% availability. */
-function formatAvailabilityPercent(blocked: number): string {
-  if (blocked === 0) return '100%'
-  if (blocked < 1e-12) return 'more than 99.9999999999%'
-  const digits = Math.min(12, Math.max(4, Math.ceil(-Math.log10(blocked)) + 1))
-  return `${Number((100 * (1 - blocked)).toFixed(digits))}%`
-}
+import { formatAvailabilityPercent, formatLiveSetsFormula, formatProbabilityAsPercent } from './probabilityText.ts'
 
 /** Shows how likely reads and writes are to find a quorum if each replica is down with probability `p`. */
 export function answerQuorumAvailability(system: QuorumExerciseSystem, p: number): QuorumExerciseAnswer {
@@ -28,13 +20,14 @@ export function answerQuorumAvailability(system: QuorumExerciseSystem, p: number
     { name: 'Read', need: r, blocked: readBlocked },
     { name: 'Write', need: w, blocked: writeBlocked },
   ]
+  const setCounts = countReplicaSetsByVotes(voteCounts)
   const cases = distributionOfLiveVotes(voteCounts, p)
     .map((probability, live) => ({ probability, live }))
     .filter(({ probability }) => probability > 0)
     .reverse()
   return {
     question: 'Availability',
-    headline: `If each replica is down with probability ${p}, reads are available *${formatAvailabilityPercent(readBlocked)}* of the time and writes *${formatAvailabilityPercent(writeBlocked)}*.`,
+    headline: `If each replica is down ${formatProbabilityAsPercent(p)} of the time, *${formatProbabilityAsPercent(readBlocked)}* of reads and *${formatProbabilityAsPercent(writeBlocked)}* of writes block. Reads are ${formatAvailabilityPercent(readBlocked)} available, and writes ${formatAvailabilityPercent(writeBlocked)}.`,
     note:
       w + r <= totalVotes && `R + W is not greater than ${totalVotes}, so an overlap of the quorums is not guaranteed.`,
     scenario: () => runUntilQuorumsAreLost(system).scenario,
@@ -59,7 +52,7 @@ export function answerQuorumAvailability(system: QuorumExerciseSystem, p: number
                   <td>
                     <b>{formatAvailabilityPercent(blocked)}</b>
                   </td>
-                  <td>{formatProbability(blocked)}</td>
+                  <td>{formatProbabilityAsPercent(blocked)}</td>
                   <td>{formatCount(countToleratedVoterFailures(voteCounts, need), 'failure')}</td>
                 </tr>
               ))}
@@ -68,12 +61,14 @@ export function answerQuorumAvailability(system: QuorumExerciseSystem, p: number
         </ExerciseSection>
         <ExerciseSection
           title="Calculation"
-          explanation="An operation’s probability of blocking is the sum of the rows in which it is blocked."
+          subtitle={`with p = ${formatProbabilityAsPercent(p)}`}
+          explanation="Each term is the number of ways to choose the live replicas, times (1 − p) for each live replica, times p for each replica that is down. An operation’s probability of blocking is the sum of the rows in which it is blocked."
         >
           <table>
             <thead>
               <tr>
                 <th scope="col">{votes ? 'Votes of live replicas' : 'Live replicas'}</th>
+                <th scope="col">Formula</th>
                 <th scope="col">Probability</th>
                 {operations.map(({ name }) => (
                   <th key={name} scope="col">
@@ -86,7 +81,8 @@ export function answerQuorumAvailability(system: QuorumExerciseSystem, p: number
               {cases.map(({ live, probability }) => (
                 <tr key={live}>
                   <th scope="row">{live}</th>
-                  <td>{formatProbability(probability)}</td>
+                  <td>{formatLiveSetsFormula(setCounts[live] ?? [], p)}</td>
+                  <td>{formatProbabilityAsPercent(probability)}</td>
                   {operations.map(({ name, need }) => (
                     <td key={name}>{live >= need ? 'available' : <b>blocked</b>}</td>
                   ))}
