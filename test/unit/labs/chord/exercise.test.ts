@@ -74,6 +74,11 @@ describe('the form', () => {
     expect(toChordExercise(formOf(url))).toBeUndefined()
   })
 
+  test('the key that is looked up is stored at its owner', () => {
+    const { rows } = solveChordExercise(toChordExercise(formOf('m=5&nodes=2,10,20&keys=4&question=lookup&key=7')))
+    expect(rows.map(({ keys }) => keys)).toEqual([[], [4, 7], []])
+  })
+
   test('an empty list of keys survives in the URL', () => {
     expect(formOf(chordExerciseUrlCodec.formatWith({ keys: [] })).keys).toEqual([])
   })

@@ -53,8 +53,13 @@ export function ChordExerciseFields({
         {...CHORD_EXERCISE_BITS}
         onChange={(m) => update({ m })}
       />
-      <ExerciseTextField label={`Nodes (IDs from 0 to ${maxId})`} parse={parseExerciseNodes} {...bindList('nodes')} />
-      <ExerciseTextField label="Keys" parse={parseExerciseKeys} {...bindList('keys')} />
+      <ExerciseTextField
+        label={`Nodes (IDs from 0 to ${maxId})`}
+        width={356}
+        parse={parseExerciseNodes}
+        {...bindList('nodes')}
+      />
+      <ExerciseTextField label="Keys" width={170} parse={parseExerciseKeys} {...bindList('keys')} />
       <ExerciseChoiceField
         label="Fingers are numbered"
         options={FIRST_FINGERS}

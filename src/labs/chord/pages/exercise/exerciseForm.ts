@@ -119,7 +119,8 @@ export function toChordExercise(form: ChordExerciseForm): ChordExercise | undefi
   return {
     bits: m,
     nodes: sortIdsAscending(nodes),
-    keys: sortIdsAscending(keys),
+    // The key that is looked up is stored too, even if the list of keys omits it.
+    keys: sortIdsAscending(new Set(kind === 'lookup' ? [...keys, key] : keys)),
     firstFinger,
     question:
       kind === 'lookup' ? { kind, from, key, fingerRule: rule } : { kind, node: kind === 'join' ? joins : fails },

@@ -48,12 +48,11 @@ export function layOutExerciseRing(solution: ChordExerciseSolution) {
   const size = 2 ** exercise.bits
   const isLookup = answer.kind === 'lookup'
   const nodeIds = sortIdsAscending(new Set([...exercise.nodes, ...rows.map(({ id }) => id)]))
-  const keyIds = sortIdsAscending(new Set([...exercise.keys, ...(isLookup ? [answer.key] : [])]))
   const markedKeys = isLookup ? [answer.key] : answer.movedKeys
   const nodeRadius = Math.max(19, estimateTextWidth(String(nodeIds.at(-1)), 17) / 2 + 4)
   const keyWidth = (id: DhtId) => estimateTextWidth(String(id), LABEL_SIZE.fontSize) + 8
   const widths = new Map([[0, 14]])
-  for (const id of keyIds) widths.set(id, keyWidth(id))
+  for (const id of exercise.keys) widths.set(id, keyWidth(id))
   for (const id of nodeIds) widths.set(id, Math.max(widths.get(id) ?? 0, 2 * nodeRadius + 4))
   const { radius, angleOf } = spreadRingPositions(widths, size, MIN_RADIUS)
   const pointOf = (id: DhtId, offset = 0): Point => ({
@@ -69,7 +68,7 @@ export function layOutExerciseRing(solution: ChordExerciseSolution) {
     return `M${points.join(`A${radius} ${radius} 0 0 1 `)}`
   }
   const nodes = nodeIds.map((id) => ({ id, at: pointOf(id), tone: toneOfExerciseNode(solution, id) }))
-  const keys = keyIds.map((id) => {
+  const keys = exercise.keys.map((id) => {
     // A key that equals a node's identifier sits on the outer edge of that node.
     const offset = nodeIds.includes(id) ? nodeRadius : 0
     const labelOffset = offset + 20 + (Math.abs(Math.sin(angleOf(id))) * (keyWidth(id) - 14)) / 2
@@ -93,7 +92,7 @@ export function layOutExerciseRing(solution: ChordExerciseSolution) {
       { length: size <= MAX_TICKS ? size : 1 },
       (_, id) => `M${formatSvgPoint(pointOf(id, 9))}L${formatSvgPoint(pointOf(id, 13))}`,
     ).join(''),
-    zeroLabelAt: nodeIds[0] === 0 || keyIds[0] === 0 ? undefined : pointOf(0, 25),
+    zeroLabelAt: nodeIds[0] === 0 || exercise.keys[0] === 0 ? undefined : pointOf(0, 25),
     arrows: placeArrowLabels(
       curves,
       nodes.map(({ at }) => rectAround(at, 2 * nodeRadius)),
