@@ -47,9 +47,9 @@ export function parseKeyStepHeadline(claim: string, addresses: readonly Address[
   })
 }
 
-/** Removes the asterisks and square brackets from a key step's claim. */
+/** Removes the asterisks and the brackets around node names from a claim. An interval such as (12, 17] stays. */
 export function stripHeadlineMarkup(claim: string): string {
-  return claim.replace(/[*[\]]/g, '')
+  return claim.replace(/\[([^[\](),]+)\]/g, '$1').replaceAll('*', '')
 }
 
 /** Returns a short form of a key step's headline (`claim`): the text before the first colon, without markup. */

@@ -2,7 +2,12 @@ import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../src/engine/kernel/role.ts'
 import { doAllResultChecksPass, resultSnapshotOfFrame, valueAtResultPath } from '../../../src/engine/run/runFacts.ts'
 import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
-import { locateKeySteps, parseKeyStepHeadline, shortenKeyStepHeadline } from '../../../src/scene/keyStepClaims.ts'
+import {
+  locateKeySteps,
+  parseKeyStepHeadline,
+  shortenKeyStepHeadline,
+  stripHeadlineMarkup,
+} from '../../../src/scene/keyStepClaims.ts'
 import { publicScenario, publicScenarioNames, recorded, recordedChord } from '../../support/scenarios.ts'
 
 describe('the key steps of a scenario', () => {
@@ -78,4 +83,10 @@ describe('a claim', () => {
     expect(sentenceToText(sentence)).toBe('50 asks [x]: why?')
     expect(shortenKeyStepHeadline('Both hold *67 %*: A through memory.')).toBe('Both hold 67 %')
   })
+})
+
+test('stripping the markup keeps the brackets of intervals', () => {
+  expect(stripHeadlineMarkup('[17] owns *(12, 17]*, not [2, 5) or (5, [9]].')).toBe(
+    '17 owns (12, 17], not [2, 5) or (5, 9].',
+  )
 })
