@@ -14,6 +14,7 @@ type TextOptions = Omit<Extract<FigureShape, { kind: 'text' }>, 'kind' | 'x' | '
 const WIDTH = 480
 const MARGIN = 12
 const ROW_HEIGHT = 36
+const LINE_HEIGHT = 26
 const BAR = { width: WIDTH - 2 * MARGIN, height: 38, spacing: 78 }
 /** The right edges of the table's columns. */
 const COLUMNS = { cpus: 205, mem_gb: 300, weight: 385, tasks: WIDTH - MARGIN }
@@ -50,15 +51,23 @@ function drawTable({ capacity, frameworks }: DrfExercise, submission: Submission
     ...frameworks.flatMap(({ name, weight }, index) => {
       const y = rowCenter(index + 2)
       const tasks = submission && drfShareOf(submission.solution.final, name).allocations
-      const entered = submission?.taskCounts[index]
-      const isWrong = typeof entered === 'number' && entered !== tasks && String(entered).length <= 2
       return [
         ...(isWeighted ? [text(COLUMNS.weight, y, weight)] : []),
-        ...(isWrong ? [text(COLUMNS.tasks - 22, y, `✕ ${entered}`, { tone: 'wrong' })] : []),
         text(COLUMNS.tasks, y, tasks ?? '?', { isBold: true, tone: tasks === undefined ? 'muted' : 'ink' }),
       ]
     }),
   ]
+}
+
+/** Writes a line below the table for each wrong number of tasks. A very long number would not fit. */
+function drawWrongTaskCounts({ frameworks }: DrfExercise, { solution, taskCounts }: Submission): FigureShape[] {
+  const lines = frameworks.flatMap(({ name }, index) => {
+    const [entered, tasks] = [taskCounts[index], drfShareOf(solution.final, name).allocations]
+    if (typeof entered !== 'number' || entered === tasks || String(entered).length > 6) return []
+    return [`${name} gets ${formatCount(tasks, 'task')}, but you answered ${entered}.`]
+  })
+  const top = (frameworks.length + 2) * ROW_HEIGHT
+  return lines.map((line, i) => text(MARGIN, top + (i + 0.5) * LINE_HEIGHT, line, { anchor: 'start', tone: 'wrong' }))
 }
 
 /** Draws one resource to scale. The solution fills it with tasks, in the order of the rounds. */
@@ -82,7 +91,8 @@ function drawResourceBar(exercise: DrfExercise, kind: 'cpus' | 'mem_gb', y: numb
 
 /** Draws the capacity and the demands as a table, above a bar for each resource. `given` says the same in words. */
 export function drawDrfProblem(exercise: DrfExercise, given: string, submission?: Submission): ProblemFigure {
-  const barsTop = (exercise.frameworks.length + 2) * ROW_HEIGHT + 44
+  const mistakes = submission ? drawWrongTaskCounts(exercise, submission) : []
+  const barsTop = (exercise.frameworks.length + 2) * ROW_HEIGHT + mistakes.length * LINE_HEIGHT + 44
   const results = (submission?.solution.final.shares ?? []).map(
     ({ framework, allocations }) => `${framework} gets ${formatCount(allocations, 'task')}.`,
   )
@@ -92,6 +102,7 @@ export function drawDrfProblem(exercise: DrfExercise, given: string, submission?
     description: [given, ...results].join(' '),
     shapes: [
       ...drawTable(exercise, submission),
+      ...mistakes,
       ...drawResourceBar(exercise, 'cpus', barsTop, submission?.solution),
       ...drawResourceBar(exercise, 'mem_gb', barsTop + BAR.spacing, submission?.solution),
     ],

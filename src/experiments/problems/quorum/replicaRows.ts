@@ -3,7 +3,6 @@ import type { FigureShape, FigureTone, ProblemFigure } from '../figure.ts'
 /** A titled row with one cell for each replica. An undefined cell is a replica that takes no part. */
 export interface ReplicaFigureRow {
   readonly title: string
-  readonly titleTone?: FigureTone
   readonly cells: readonly ({ readonly text: string; readonly tone: FigureTone } | undefined)[]
 }
 
@@ -31,12 +30,12 @@ export function drawReplicaRows(
       isBold: true,
     }),
   )
-  const body = rows.flatMap(({ title, titleTone = 'ink', cells }, row): FigureShape[] => {
+  const body = rows.flatMap(({ title, cells }, row): FigureShape[] => {
     const top = HEADER_HEIGHT + row * ROW_HEIGHT
     const y = top + 48
     return [
       { kind: 'path', d: `M0 ${top}H${WIDTH}`, stroke: 'track', strokeWidth: 1 },
-      { kind: 'text', x: 2, y: top + 14, text: title, size: FONT_SIZE, tone: titleTone, anchor: 'start' },
+      { kind: 'text', x: 2, y: top + 14, text: title, size: FONT_SIZE, tone: 'ink', anchor: 'start' },
       ...cells.flatMap((cell, i): FigureShape[] =>
         cell === undefined
           ? [{ kind: 'circle', x: xOf(i), y, radius: 4, fill: 'track' }]

@@ -125,6 +125,7 @@ function drawRead(
     return { text: String(replica.value), tone: replica.value === value ? 'changed' : 'ink' } as const
   })
   if (submitted === undefined) return { title: `Read ${index + 1} asks:`, cells }
-  const title = `Read ${index + 1} returns version ${value}${isStale ? ' (stale)' : ''}:`
-  return { title, titleTone: submitted[index] === Number(value) ? 'ink' : 'wrong', cells }
+  // Words mark a wrong answer here, because red could be read as "stale".
+  const verdict = submitted[index] === Number(value) ? '' : ' Your answer differs.'
+  return { title: `Read ${index + 1} returns version ${value} (${isStale ? 'stale' : 'up to date'}).${verdict}`, cells }
 }
