@@ -29,6 +29,9 @@ export function PracticePage({ rest }: { rest: string }) {
   useEffect(() => {
     if (route.ok && route.seed === undefined) continuePractice(route.type)
   }, [route])
+  useEffect(() => {
+    document.title = [route.type?.title, 'Practice', 'Clusterscope'].filter(Boolean).join(' · ')
+  }, [route.type])
   const isReady = !route.ok || (loaded !== undefined && loaded.type === route.type && loaded.seed === seed)
   return (
     <main className={styles.page} tabIndex={-1} data-page="practice" data-ready={isReady || undefined}>

@@ -14,7 +14,7 @@ export function usePageTitle(shown: PageRoute | undefined, lab: LabWithContents 
   const title = formatDocumentTitle(shown, lab, layer === undefined ? scenario : `${layer} · ${scenario}`)
   const before = useRef(page)
   useEffect(() => {
-    document.title = title
+    if (title !== undefined) document.title = title
   }, [title])
   useEffect(() => {
     if (before.current !== undefined && before.current !== page && document.activeElement === document.body) {
@@ -28,9 +28,10 @@ function formatDocumentTitle(
   shown: PageRoute | undefined,
   lab: LabWithContents | undefined,
   scenario: string | undefined,
-): string {
+): string | undefined {
   if (shown?.kind === 'editor') return 'Lecture editor · Clusterscope'
-  if (shown?.kind === 'practice') return 'Practice · Clusterscope'
+  // The Practice page sets its own title, because the problem types are loaded with that page.
+  if (shown?.kind === 'practice') return undefined
   if (shown?.kind === 'lecture') return `${shown.lecture.title} · Clusterscope`
   if (shown?.kind === 'section') {
     return `${shown.lecture.sections[shown.section]?.title} · ${shown.lecture.title} · Clusterscope`
