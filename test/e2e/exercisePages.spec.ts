@@ -15,7 +15,7 @@ test('an invalid entry keeps the last answer, and Back returns from the run to t
   await expect(owners).toHaveText(['Y', 'X'])
   await exercisePages.stepThrough(page).click()
   await expect(page.locator('[data-stage] [data-node="60"]').first()).toBeVisible()
-  await page.goBack()
+  await exercisePages.backToExercise(page).click()
   await expect(exercisePages.keys(page)).toHaveValue('38, 120')
 })
 

@@ -69,9 +69,10 @@ test('a set of five problems is scored, and the sixth problem starts a new set',
   await expect(page.locator('[data-set-position="1"] [data-status=unanswered]')).toHaveCount(5)
 })
 
-for (const { id } of PROBLEM_TYPES) {
+for (const { id, title } of PROBLEM_TYPES) {
   test(`${id}: "Show me" opens the key step of each part, and Back returns to the marks`, async ({ page }) => {
     const problem = await openProblem(page, id)
+    await expect.poll(() => page.title()).toContain(title)
     const last = problem.parts.length - 1
     await submit(page, problem, [last])
     await expect(page.locator('[data-correct=false]')).toHaveCount(1)
@@ -84,11 +85,21 @@ for (const { id } of PROBLEM_TYPES) {
       const readHeadline = async () => stripHeadlineMarkup(await plainNarration(page).textContent())
       await expect.poll(readHeadline).toContain(stripHeadlineMarkup(claim))
       await expect(common.errorNotices(page).or(common.infoNotices(page))).toHaveCount(0)
-      await page.goBack()
+      await (index === 0 ? practice.backToProblem(page).click() : page.goBack())
       await expect(showMe).toBeFocused()
     }
   })
 }
+
+test('"Show me" opens the first wrong hop of a lookup', async ({ page }) => {
+  await openAsUser(page, '#/practice/chord-lookup/79321')
+  const { scenario } = await shownProblem(page)
+  for (const [index, text] of ['48', '12', '15, 48, 6, 12'].entries()) await practice.fields(page).nth(index).fill(text)
+  await practice.check(page).click()
+  await practice.showMe(practice.parts(page).last()).click()
+  const thirdHop = (scenario.beats as { claim: string }[])[3]
+  await expect(plainNarration(page)).toContainText(stripHeadlineMarkup(thirdHop.claim))
+})
 
 test('the keyboard alone answers a problem, and an empty entry is not marked', async ({ page }) => {
   const { parts } = await openProblem(page)
@@ -197,6 +208,7 @@ test.describe('on a phone', () => {
       await practice.typeLink(page, id).tap()
       await page.locator(`[data-problem^="${id}/"]`).waitFor()
       await expect(practice.heading(page)).toBeInViewport()
+      await expect(practice.parts(page).first(), id).toBeInViewport()
       expect(await widestRight(), id).toBeLessThanOrEqual(390)
       await submit(page, await shownProblem(page), [0])
       await expect(practice.result(page)).toBeInViewport()

@@ -4,6 +4,7 @@ import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { formatPartValue, markProblem, type PartMark } from '../../experiments/problems/marking.ts'
 import type { PracticeProblem, ProblemPart, ProblemPartValue } from '../../experiments/problems/problem.ts'
 import { showErrorNotice } from '../../store/notices.ts'
+import { rememberRunOrigin } from '../../store/url/runOrigin.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { navigateToPath } from '../routing/openPath.ts'
 import styles from './Answer.module.css'
@@ -34,7 +35,8 @@ export function MarkedAnswer({ problem, values }: Props) {
 
   async function showStep(part: ProblemPart, index: number): Promise<void> {
     try {
-      const path = await findPathToPartStep(problem, part)
+      const path = await findPathToPartStep(problem, part, values[index])
+      rememberRunOrigin('problem', problem.scenario)
       requestAnswerFocus(problem, index)
       navigateToPath(path)
     } catch (error) {

@@ -1,20 +1,25 @@
 import { findStepNumbersOfKeySteps } from '../../engine/record/keySteps.ts'
 import { Recorder } from '../../engine/record/recorder.ts'
 import { formatErrorLines } from '../../engine/scenario/validationError.ts'
-import type { PracticeProblem, ProblemPart } from '../../experiments/problems/problem.ts'
+import type { PracticeProblem, ProblemPart, ProblemPartValue } from '../../experiments/problems/problem.ts'
 import { readScenario } from '../../protocols/readScenario.ts'
 import { getLoadedProtocol } from '../../protocols/registry.ts'
 import { formatLink } from '../../store/url/link.ts'
 
-/** Returns the URL path that opens the problem's run at the key step that shows the part's value. */
-export async function findPathToPartStep(problem: PracticeProblem, part: ProblemPart): Promise<string> {
+/** Returns the URL path that opens the problem's run at the key step that shows the student's mistake or the right value. */
+export async function findPathToPartStep(
+  problem: PracticeProblem,
+  part: ProblemPart,
+  entered: ProblemPartValue | undefined,
+): Promise<string> {
   const parsed = await readScenario(JSON.stringify(problem.scenario))
   if (!parsed.ok) throw new Error(formatErrorLines(parsed.faults).join(' '))
   const { scenario } = parsed
   const recorder = new Recorder(getLoadedProtocol(scenario.lab), scenario)
   recorder.advance(Number.POSITIVE_INFINITY)
   const { recording } = recorder
-  const keySteps = (scenario.beats ?? []).filter(({ at }) => at === part.at)
+  const stepOfMistake = entered === undefined ? undefined : part.findStepOfMistake?.(entered)
+  const keySteps = (scenario.beats ?? []).filter(({ at }) => at === (stepOfMistake ?? part.at))
   const [cursor] = findStepNumbersOfKeySteps(recording, keySteps, true)
   if (cursor === undefined) throw new Error(`The run has no key step for “${part.label}”.`)
   const tree = { branches: [{ origin: undefined }] }

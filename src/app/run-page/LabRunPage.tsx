@@ -25,6 +25,7 @@ import { SUMMARY_PANE, useSummaryCardContainer } from '../summary/useSummaryCard
 import styles from './LabRunPage.module.css'
 import { LabContext } from './labContext.ts'
 import { PresenterBar } from './PresenterBar.tsx'
+import { RunOriginLink } from './RunOriginLink.tsx'
 import { StuckRunNotice } from './StuckRunNotice.tsx'
 import { TopicBreadcrumb } from './TopicBreadcrumb.tsx'
 import { usePrintScaling } from './usePrintScaling.ts'
@@ -93,7 +94,11 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children }: Props
   const zoom = pageZoom * (isFullWidth ? FULL_WIDTH_ZOOM : presenting && panel ? ZOOM_BESIDE_PANEL : 1)
   const hasIntro = opened.cursor === 0 && revealsFuture && !panel && views.intro?.isFor(opened)
   const Intro = hasIntro ? views.intro?.Screen : undefined
-  const topicLine = <TopicBreadcrumb opened={opened} lessons={views.lessons} />
+  const topicLine = (
+    <RunOriginLink opened={opened}>
+      <TopicBreadcrumb opened={opened} lessons={views.lessons} />
+    </RunOriginLink>
+  )
   return (
     <TimelineLaneProviderContext value={views}>
       <LabContext value={currentLab}>

@@ -23,6 +23,8 @@ export interface ProblemPart {
   readonly diagnose?: (value: ProblemPartValue) => string | undefined
   /** The step of the scenario that shows the right value, in the form of a key step's `at`. */
   readonly at: string
+  /** Returns the key step that shows where a wrong value first goes wrong, if that step differs from `at`. */
+  readonly findStepOfMistake?: (value: ProblemPartValue) => string | undefined
 }
 
 /** One practice problem. A type and a seed determine it, in this and all later releases. */

@@ -4,6 +4,7 @@ import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { loadProtocol, scenarioFormats } from '../../protocols/registry.ts'
 import { showErrorNotice } from '../notices.ts'
 import { linkToScenario } from './linkToScenario.ts'
+import { rememberRunOrigin } from './runOrigin.ts'
 
 /** The contents of a scenario file. It is validated like a file, so it may omit the fields that have defaults. */
 export type ExerciseScenario = { readonly lab: string } | Readonly<Record<string, unknown>>
@@ -19,6 +20,7 @@ export async function openExerciseRun(createScenario: () => ExerciseScenario): P
     if (!checked.ok) return void showErrorNotice(ERROR_TITLE, formatErrorLines(checked.faults))
     const link = linkToScenario(checked.scenario)
     if (link === undefined) return void showErrorNotice(ERROR_TITLE, ['The exercise is too large for a link.'])
+    rememberRunOrigin('exercise', checked.scenario)
     // A link without a step number opens the run at its first key step.
     location.hash = link.replace(/\/0$/, '')
   } catch (error) {

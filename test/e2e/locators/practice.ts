@@ -14,6 +14,7 @@ export const practice = {
   result: (scope: Scope) => scope.locator('[data-focus-target=result]'),
   check: button('Check answer'),
   showMe: button('Show me'),
+  backToProblem: button('Back to the problem'),
   newProblem: button('New problem'),
   explainCorrect: button('Explain correct entries'),
   reset: button('Reset progress'),

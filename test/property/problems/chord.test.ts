@@ -78,7 +78,11 @@ describe('the Chord problems', () => {
       expect(hops).toBeGreaterThanOrEqual(3)
       expect(key).toBeLessThan(from)
       expectHeadlinesShown(problem)
-      checkFigures(problem)
+      checkFigures(problem, [key])
+      const path = problem.answer as number[]
+      const [, ...hopSteps] = problem.scenario.beats as { at: string }[]
+      for (let hop = 0; hop < hops; hop++)
+        expect(problem.parts[2]?.findStepOfMistake?.(path.with(hop + 1, from))).toBe(hopSteps[hop]?.at)
     },
   )
 

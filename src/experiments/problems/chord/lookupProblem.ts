@@ -72,6 +72,10 @@ export function generateLookupProblem(seed: number): PracticeProblem {
       explanation: `The path is ${pathText}. Fingers lead to the key’s predecessor, node ${path.at(-2)}, which forwards the lookup to the owner.`,
       diagnose: (value) => (typeof value === 'object' ? diagnoseLookupPath(task, path, value) : undefined),
       at: 'end',
+      findStepOfMistake(value) {
+        const hops = listEnteredHops(task, value)
+        return hopSteps.find((_, i) => hops[i] !== path[i + 1])?.at
+      },
     },
   ]
   const beats = [
@@ -122,20 +126,28 @@ function drawLookup(
   path: readonly DhtId[],
   submitted?: readonly (ProblemPartValue | undefined)[],
 ): ProblemFigure {
-  const given = { ring: task, mainNode: task.from, description: describePracticeRing(task) }
+  const keyLegend = { text: 'Box: the key', tone: 'key' } as const
+  const given = {
+    ring: task,
+    mainNode: task.from,
+    description: describePracticeRing(task),
+    keys: [{ id: task.key, tone: 'key' } as const],
+    legend: [keyLegend],
+  }
   if (submitted === undefined) return drawPracticeRing(given)
   const arrows = path.slice(1).map((to, i): RingProblemArrow => ({ from: path[i] as DhtId, to, tone: 'ink' }))
   const wrongHop = firstWrongHop(task, path, submitted)
   return drawPracticeRing({
     ...given,
     description: `${given.description} Arrows show the lookup’s path through the ${formatIdsWithNoun('node', path)}.`,
-    keys: [{ id: task.key, tone: 'key' }],
     arrows: wrongHop === undefined ? arrows : [...arrows, wrongHop],
-    legend: [
-      { text: 'Box: the key', tone: 'key' },
-      ...(wrongHop === undefined ? [] : [{ text: 'Dashed: your hop', tone: 'wrong' } as const]),
-    ],
+    legend: [keyLegend, ...(wrongHop === undefined ? [] : [{ text: 'Dashed: your hop', tone: 'wrong' } as const])],
   })
+}
+
+/** Returns the student's path without the starting node, which the student may have left out. */
+function listEnteredHops({ from }: LookupTask, entered: ProblemPartValue | undefined): readonly number[] {
+  return typeof entered === 'object' ? entered.slice(entered[0] === from ? 1 : 0) : []
 }
 
 function firstWrongHop(
@@ -143,7 +155,7 @@ function firstWrongHop(
   path: readonly DhtId[],
   [firstHop, , entered]: readonly (ProblemPartValue | undefined)[],
 ): RingProblemArrow | undefined {
-  const laterHops = typeof entered === 'object' ? entered.slice(entered[0] === task.from ? 1 : 0) : []
+  const laterHops = listEnteredHops(task, entered)
   const hops = firstHop === path[1] || firstHop === undefined ? laterHops : [firstHop]
   const index = hops.findIndex((node, i) => node !== path[i + 1])
   const from = path[index]
