@@ -30,7 +30,7 @@ test('weighted votes give the availability, and the run counts votes', async ({ 
   await exercise.availabilityQuestion(page).click()
   await exercise.votes(page).pressSequentially('3, 1, 1, 1')
   await exercise.readQuorum(page).fill('3')
-  await expect(exercise.answer(page)).toContainText('0.1176%')
+  await expect(exercise.answer(page)).toContainText('0.117616%')
   await expect(exercise.answer(page)).toContainText('2.00078%')
   await exercise.stepThrough(page).click()
   await expect(quorum.node(page, 'N1')).toHaveAttribute('data-note', /^3 /)
