@@ -72,9 +72,14 @@ test('in the example of Try all delivery orders, the orders give different outco
   expect(groupByOutcome(futures, protocol.suite.properties).map(({ violated }) => violated.length)).toEqual([0, 1])
 })
 
-test('a lab without a network does not offer to drop or reorder messages', async () => {
+test('a lab without a network or an exercise page does not offer those features', async () => {
   const { entries } = await entriesAtEnd('threads-counter')
-  expect(Object.keys(entries).filter((id) => entries[id] === undefined)).toEqual(['drop', 'orders'])
+  expect(Object.keys(entries).filter((id) => entries[id] === undefined)).toEqual([
+    'drop',
+    'orders',
+    'exercise',
+    'hashing-exercise',
+  ])
 })
 
 test.each(LABS)('$id: each entry starts in the first run, or in its example', { tags: ['slow'] }, async (lab) => {
