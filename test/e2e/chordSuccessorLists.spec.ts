@@ -9,7 +9,7 @@ test('C5 (CS162 slide 30): node 8 concatenates its successor and the list that t
   const lists = page.locator('[data-successor-lists] dd')
   await expect(lists).toHaveCount(8)
   await page.keyboard.press('ArrowRight')
-  await expect(lists).toHaveCount(7)
+  await expect(lists.filter({ hasNotText: /\d/ })).toHaveCount(1)
   await page.keyboard.press('ArrowRight')
   await expect(lists).toHaveCount(3)
   await page.keyboard.press('ArrowRight')
