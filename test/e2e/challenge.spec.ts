@@ -1,5 +1,4 @@
 import { describeAllowedChallengeActions } from '../../src/store/session/allowedMoves.ts'
-import { publicScenario } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { challenge } from './locators/exercises.ts'
 import { actions } from './locators/manualActions.ts'
@@ -17,7 +16,7 @@ test('the first challenge is played by keyboard: a failed attempt, hints, and a 
   const { scenario, protocol, recording } = await modelOf('chord-challenge-unheard')
   const messageAt = (step: number) => protocol.label(recording.inFlightAt(step)[0].message)
   const allowed = describeAllowedChallengeActions(scenario.allowed)
-  await scenarios.picker(page, publicScenario('chord-join-50').title).click()
+  await scenarios.picker(page, (await modelOf('chord-join-50')).scenario.title).click()
   await scenarios.pickerItem(page, scenario.title).click()
   const pane = challenge.pane(page)
   await expect(pane.getByRole('heading', { level: 2 })).toHaveText(scenario.goal.says)

@@ -5,7 +5,6 @@ import { buildRingSnapshot } from '../../src/labs/chord/model/ringSnapshot.ts'
 import { getDisplayedStepDetails } from '../../src/scene/frameFocus.ts'
 import type { Point } from '../../src/scene/graphics/geometry.ts'
 import { describeAllowedChallengeActions } from '../../src/store/session/allowedMoves.ts'
-import { publicScenario } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { dragging, dragPreview, messageMenu } from './locators/manualActions.ts'
 import { expectNoViolations } from './support/accessibility.ts'
@@ -150,7 +149,7 @@ test.describe('by touch', () => {
     await open(page, '#/chord/chord-challenge-unheard/6')
     const putBack = await drag(page, node(page, 32), await between(page, 20, 32), 'finger')
     await expect(narration(page)).toContainText(
-      describeAllowedChallengeActions(publicScenario('chord-challenge-unheard').allowed),
+      describeAllowedChallengeActions((await modelOf('chord-challenge-unheard')).scenario.allowed),
     )
     await press(page, 'Escape')
     await putBack()

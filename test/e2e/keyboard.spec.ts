@@ -1,6 +1,5 @@
 import { sentenceToText } from '../../src/engine/kernel/role.ts'
 import { narrateStepDecision } from '../../src/engine/record/narrate.ts'
-import { publicScenario } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { SPOILERS } from './locators/exercises.ts'
 import { actions, forms } from './locators/manualActions.ts'
@@ -136,7 +135,7 @@ test('navigation through the ring, messages, pseudocode lines, invariants and th
     await page.keyboard.press('Enter')
     await expectStep(page, 12)
     await page.keyboard.press('Control+k')
-    await page.getByRole('combobox').fill(publicScenario('chord-lookup-37').title)
+    await page.getByRole('combobox').fill((await modelOf('chord-lookup-37')).scenario.title)
     await page.keyboard.press('Enter')
     await expect(page.locator('main')).toHaveAttribute('data-steps', '8')
   })
