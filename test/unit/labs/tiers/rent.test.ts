@@ -45,7 +45,7 @@ test('K1: owning is cheaper than renting exactly above the break-even utilizatio
   expect(describeBreakEven(cheap)).toMatchInlineSnapshot(`"Owning is cheaper above 40% utilization"`)
   expect(describeBreakEven(expensive)).toMatchInlineSnapshot(`"Owning is never cheaper"`)
   expect(describeLoadProfile(ownOrRentUrlCodec.defaults.load, cheap)).toMatchInlineSnapshot(
-    `"At 20:00 the load peaks at *100 machines*; the average is 10. If you own enough for the peak, you pay for 10 times as many machine-hours as you use."`,
+    `"At 20:00 the load peaks at *100 machines*; the average is 10. If you own 100, you pay for 10 times the machine-hours that you use."`,
   )
 })
 

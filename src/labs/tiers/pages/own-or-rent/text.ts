@@ -28,7 +28,8 @@ export function describeLoadProfile(load: LoadProfile, { peak, mean, owned, turn
   if (owned < peak)
     return `${need} If you own ${owned} and rent none, ${formatCapacityPercent(turnedAway)} of the requests are rejected.`
   const times = formatTwoSignificantDigits(owned / mean)
-  return `${need} If you own ${owned === peak ? 'enough for the peak' : owned}, you pay for ${times === '1' ? 'about as many machine-hours as' : `${times} times as many machine-hours as`} you use.`
+  // A third line of text would move the chart while the user draws on it, so this sentence is short.
+  return `${need} If you own ${owned}, you pay for ${times === '1' ? 'about' : `${times} times`} the machine-hours that you use.`
 }
 
 export const describeBreakEven = ({ breakEven }: CapacityPlanCosts): string =>
