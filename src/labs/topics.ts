@@ -33,7 +33,7 @@ export const TOPICS: readonly Topic[] = [
 ]
 
 /** The scenarios and pages of the MapReduce lab that teach HDFS. */
-const HDFS_NAMES = /^mapreduce-(hdfs-|challenge-lost-block)|^(scan|hdfs-exercise)$/
+const HDFS_NAMES = /^mapreduce-(hdfs-|challenge-lost-block)|^(scan|blocks|hdfs-exercise)$/
 
 /**
  * Returns the topic of a built-in scenario or page. Without a name, returns the lab's main topic.

@@ -101,7 +101,7 @@ export const scan = {
 export const diagramToggles = { shuffle: byRole('checkbox', 'Shuffle diagram') }
 
 export const hdfsExercise = {
-  menuItem: (scope: Scope) => scope.getByRole('menuitem', { name: /^Enter your own exercise/ }).first(),
+  menuItem: (scope: Scope) => scope.getByRole('menuitemradio', { name: /^Enter your own exercise/ }).first(),
   fileSize: (scope: Scope) => scope.getByLabel(/^File size/),
   blockSize: (scope: Scope) => scope.getByLabel(/^Block size/),
   blockSizes: (scope: Scope) => scope.getByRole('region', { name: 'Blocks and placement' }).locator('th + td'),
