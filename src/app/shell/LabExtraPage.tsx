@@ -3,6 +3,7 @@ import type { Sentence } from '../../engine/kernel/role.ts'
 import { doAllResultChecksPass } from '../../engine/run/runFacts.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import type { LabPageProps, LabWithContents } from '../../labs/lab.ts'
+import { findTopic } from '../../labs/topics.ts'
 import { parseKeyStepHeadline } from '../../scene/keyStepClaims.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
 import { usePresentedStop } from '../../store/presentedStop.ts'
@@ -46,7 +47,7 @@ export function LabExtraPage({ lab, page }: { lab: LabWithContents; page: LabPag
       data-ready={Content ? 'true' : undefined}
     >
       <SharedSvgDefs />
-      {presenting && <TopicLine topic={`${lab.title} · ${entry?.title ?? ''}`} />}
+      {presenting && <TopicLine topic={`${findTopic(lab.id, page.id)?.title ?? lab.title} · ${entry?.title ?? ''}`} />}
       {Content && (
         <LectureHeadlineContext value={claim}>
           <Content
