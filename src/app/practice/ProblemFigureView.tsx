@@ -1,4 +1,10 @@
-import type { FigureShape, FigureTone, ProblemFigure } from '../../experiments/problems/figure.ts'
+import {
+  DEFAULT_FIGURE_STROKE_WIDTH,
+  DEFAULT_FIGURE_TEXT_SIZE,
+  type FigureShape,
+  type FigureTone,
+  type ProblemFigure,
+} from '../../experiments/problems/figure.ts'
 
 const LINE_COLORS: Readonly<Record<FigureTone, string>> = {
   ink: 'var(--ink)',
@@ -38,7 +44,7 @@ export function ProblemFigureView({ figure }: { figure: ProblemFigure }) {
 
 function Shape({ shape }: { shape: FigureShape }) {
   if (shape.kind === 'text') {
-    const { x, y, text, size = 16, tone = 'ink', anchor = 'middle', isBold } = shape
+    const { x, y, text, size = DEFAULT_FIGURE_TEXT_SIZE, tone = 'ink', anchor = 'middle', isBold } = shape
     return (
       <text
         x={x}
@@ -56,7 +62,7 @@ function Shape({ shape }: { shape: FigureShape }) {
   const paint = {
     fill: shape.fill ? LINE_COLORS[shape.fill] : 'none',
     stroke: shape.stroke && LINE_COLORS[shape.stroke],
-    strokeWidth: shape.strokeWidth ?? 1.75,
+    strokeWidth: shape.strokeWidth ?? DEFAULT_FIGURE_STROKE_WIDTH,
     strokeDasharray: shape.isDashed ? '5 4' : undefined,
   }
   if (shape.kind === 'circle') return <circle cx={shape.x} cy={shape.y} r={shape.radius} {...paint} />

@@ -1,6 +1,9 @@
 /** The meaning of a shape, which the page and the exports each turn into a color. */
 export type FigureTone = 'ink' | 'muted' | 'track' | 'paper' | 'key' | 'changed' | 'new' | 'wrong'
 
+export const DEFAULT_FIGURE_TEXT_SIZE = 16
+export const DEFAULT_FIGURE_STROKE_WIDTH = 1.75
+
 interface Paint {
   readonly stroke?: FigureTone
   readonly fill?: FigureTone

@@ -1,4 +1,10 @@
-import type { FigureShape, FigureTone, ProblemFigure } from '../figure.ts'
+import {
+  DEFAULT_FIGURE_STROKE_WIDTH,
+  DEFAULT_FIGURE_TEXT_SIZE,
+  type FigureShape,
+  type FigureTone,
+  type ProblemFigure,
+} from '../figure.ts'
 import { markupElement, markupTextElement } from './markup.ts'
 
 /** The colors of the app's light theme. An exported picture cannot use the app's style sheet. */
@@ -12,9 +18,6 @@ const COLORS: Readonly<Record<FigureTone, string>> = {
   new: '#00846c',
   wrong: '#cc2b1d',
 }
-
-const DEFAULT_TEXT_SIZE = 16
-const DEFAULT_STROKE_WIDTH = 1.75
 
 /** Writes a figure as an SVG element, which works both inside HTML and as a file of its own. */
 export function formatFigureSvg({ width, height, description, shapes }: ProblemFigure): string {
@@ -41,7 +44,7 @@ function formatShape(shape: FigureShape): string {
     return markupTextElement('text', shape.text, {
       x: round(shape.x),
       y: round(shape.y),
-      'font-size': shape.size ?? DEFAULT_TEXT_SIZE,
+      'font-size': shape.size ?? DEFAULT_FIGURE_TEXT_SIZE,
       'font-weight': shape.isBold ? 700 : undefined,
       'text-anchor': shape.anchor ?? 'middle',
       'dominant-baseline': 'central',
@@ -51,7 +54,7 @@ function formatShape(shape: FigureShape): string {
   const paint = {
     fill: shape.fill ? COLORS[shape.fill] : 'none',
     stroke: shape.stroke && COLORS[shape.stroke],
-    'stroke-width': shape.stroke && (shape.strokeWidth ?? DEFAULT_STROKE_WIDTH),
+    'stroke-width': shape.stroke && (shape.strokeWidth ?? DEFAULT_FIGURE_STROKE_WIDTH),
     'stroke-dasharray': shape.isDashed ? '5 4' : undefined,
   }
   if (shape.kind === 'path') {
