@@ -66,7 +66,7 @@ function followCursor(): void {
   const keySteps = opened && lectureKeyStepsOf(opened)
   if (opened === undefined || keySteps === undefined || screen?.stop === undefined) return
   const { targetKeyStep = opened.cursor } = usePlayer.getState()
-  // An animation passes through other steps on its way to a key step.
+  // An animation passes through other steps before it reaches a key step.
   if (isLoading || opened.branch > 0 || targetKeyStep !== opened.cursor) return
   const { beats } = keySteps.stop
   const located = keyStepsOfRun(opened)

@@ -1,7 +1,7 @@
 import { findSimilarNames, formatSuggestions } from '../../engine/text/similarNames.ts'
 import type { ProblemType } from '../../experiments/problems/problem.ts'
 
-/** What the URL after `#/practice` asks for. The page chooses a missing type or seed. */
+/** The problem that the URL after `#/practice` names. The page chooses a missing type or seed. */
 export type PracticeRoute =
   | { readonly ok: true; readonly type?: ProblemType; readonly seed?: number }
   | { readonly ok: false; readonly type?: ProblemType; readonly title: string; readonly advice: string }

@@ -95,7 +95,7 @@ export class PdfWriter {
           page.drawText(line, { ...options, color: toPdfColor(style.color) })
           continue
         }
-        // Invisible letters on top of the image stand for the real text, so that readers can search and copy it.
+        // Invisible letters on top of the image represent the real text, so that readers can search and copy it.
         const substitute = Array.from(line, (letter) => (hasGlyph(letter) ? letter : '?')).join('')
         const drawSubstitute = () => page.drawText(substitute, { ...options, opacity: 0 })
         markPdfContent(page, 'Span', `/ActualText ${PDFHexString.fromText(line).toString()}`, drawSubstitute)

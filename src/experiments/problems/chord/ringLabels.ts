@@ -18,7 +18,7 @@ export interface RingFigureLabel {
 
 const TEXT_SIZE = 16
 const LABEL_HEIGHT = 20
-/** The free space between a label and the center of the ring's track, which leaves room for ticks and nodes. */
+/** The free space between a label and the center of the ring's track, which leaves space for ticks and nodes. */
 const CLEARANCE = 22
 
 /** The positions that a label tries, best first: moved along the ring, farther out, or inside the ring. */

@@ -114,7 +114,7 @@ export const parseHashedKeys = (text: string, size: number) =>
     isDistinct: true,
   })
 
-/** Parses the size of the ring, which must have room for the given servers and keys. */
+/** Parses the size of the ring, which must be large enough for the given servers and keys. */
 export function parseHashRingSize(
   text: string,
   { servers, keys }: Pick<HashingExercise, 'servers' | 'keys'>,

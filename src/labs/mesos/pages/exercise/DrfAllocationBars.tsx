@@ -12,7 +12,7 @@ import styles from './DrfExercise.module.css'
 
 const SIZE = { width: 420, height: 330 }
 const BAR = { top: 28, height: 300, gap: 20 }
-/** A thinner segment has no room for its label. The table beside the figure has all values. */
+/** A thinner segment has no space for its label. The table beside the figure has all values. */
 const MIN_LABELED_HEIGHT = 18
 const PERCENTAGE_WIDTH = 62
 const LETTER_WIDTH = 10
