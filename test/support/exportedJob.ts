@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
+import { createHadoopStreamingFiles } from '../../src/protocols/mapreduce/hadoop-export/bundle.ts'
 import { mapReduceProtocol } from '../../src/protocols/mapreduce/protocol.ts'
-import { createHadoopStreamingFiles } from '../../src/protocols/mapreduce/streaming/bundle.ts'
 
 /** A folder into which jobs are exported. */
 export interface JobFolder {

@@ -1,9 +1,9 @@
 import { strToU8, zipSync } from 'fflate'
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import { createHadoopStreamingFiles } from '../../../protocols/mapreduce/hadoop-export/bundle.ts'
 import { inputModeOfMapFunction } from '../../../protocols/mapreduce/settings.ts'
 import type { UserJobFunctions } from '../../../protocols/mapreduce/state.ts'
-import { createHadoopStreamingFiles } from '../../../protocols/mapreduce/streaming/bundle.ts'
 import type { JobFunctionName } from '../../../protocols/mapreduce/text/failures.ts'
 import { EXAMPLE_JOBS, exampleJobFunctions } from '../../../protocols/mapreduce/user-functions/exampleJobs.ts'
 import {
