@@ -9,6 +9,7 @@ import {
 } from '../../engine/scenario/schemaHelpers.ts'
 import { MAX_BYTES_WITH_CONTENTS } from '../hdfs/fileData.ts'
 import { LARGE_FILE_LIMITS } from '../hdfs/largeFileLimits.ts'
+import { JOB_LIMITS, jobSchema } from './jobSchema.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from './state.ts'
 
 /**
@@ -29,10 +30,10 @@ export const MAPREDUCE_LIMITS = {
   files: 200,
   splits: 2000,
   blocks: 2000,
-  reducers: 100,
+  reducers: JOB_LIMITS.reducers,
   fetches: 20_000,
   pairs: 10_000,
-  source: 20_000,
+  source: JOB_LIMITS.source,
   heartbeats: 1_000_000,
 } as const
 
@@ -128,37 +129,6 @@ const input = shapeBasedUnionSchema(
   },
 )
 
-const source = v.pipe(
-  v.string('a function in JavaScript'),
-  v.regex(/\S/, 'a function in JavaScript'),
-  v.maxLength(MAPREDUCE_LIMITS.source, `at most ${MAPREDUCE_LIMITS.source} characters`),
-)
-
-const job = shapeBasedUnionSchema(
-  [
-    withDescription(
-      'The built-in job. It counts words or, if the input is pairs, sums the values of each key.',
-      v.literal('wordcount'),
-    ),
-    withDescription(
-      'Your own functions, in JavaScript. They run in a sandbox without a clock, random numbers or network access.',
-      strictObjectSchema({
-        map: withDescription(
-          'The map function: `(file, line) → [[key, value], …]`. If the input is pairs: `(key, value) → [[key, value], …]`.',
-          source,
-        ),
-        combine: optionalField(
-          'The combine function: `(key, values) → value`. It merges the values of one key within one map task, and runs only if the field "combiner" is true. Defaults to the reduce function.',
-          source,
-        ),
-        reduce: withDescription('The reduce function: `(key, values) → value`.', source),
-      }),
-    ),
-  ],
-  '"wordcount" or {"map", "combine", "reduce"}',
-  (value) => (typeof value === 'string' ? 0 : isObject(value) ? 1 : undefined),
-)
-
 const worker = strictObjectSchema({
   name: withDescription('The name of the worker.', workerName),
   rack: optionalField('The rack that contains the worker.', name, 'rack1'),
@@ -202,7 +172,7 @@ const bytes = integerSchema(1, 2 ** 30)
 
 export const mapReduceConfigSchema = strictObjectSchema({
   input: optionalField('The input of the job. If it is omitted, the scenario runs only HDFS.', input),
-  job: optionalField('The job to run: word count, or your own functions.', job, 'wordcount'),
+  job: optionalField('The job to run: word count, your own functions, or a chain of jobs.', jobSchema, 'wordcount'),
   words: optionalField(
     'How the word count divides text into words. With "asTheyStand" (the default), it divides at whitespace, so "It" and "it," are different words. With "plain", it ignores case and punctuation. "plain" also handles languages without spaces, such as Chinese, but the result can depend on the browser or Node.js version.',
     v.picklist(['asTheyStand', 'plain']),

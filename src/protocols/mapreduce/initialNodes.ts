@@ -1,5 +1,6 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { NamenodeState } from '../hdfs/state.ts'
+import { jobsOf } from './chain/jobs.ts'
 import { type MapReduceConfig, type MapReduceWorkerConfig, workerConfigsOf } from './config.ts'
 import { jobInputFiles } from './data/inputFiles.ts'
 import { inputModeOfMapFunction } from './settings.ts'
@@ -34,11 +35,12 @@ function clientState(
   config: MapReduceConfig,
   texts: Readonly<Record<string, string>> | undefined,
 ): MapReduceClientState {
+  const [{ functions }] = jobsOf(config)
   return {
     role: 'client',
     input: jobInputFiles(config, texts),
     map: inputModeOfMapFunction(config),
-    ...(config.job === 'wordcount' ? {} : { own: config.job }),
+    ...(functions === undefined ? {} : { own: functions }),
     phase: 'idle',
     written: 0,
     write: null,

@@ -2,6 +2,7 @@ import type { Address, HandlerContext, Role } from '../../engine/kernel/role.ts'
 import { fromSeconds, type Microseconds } from '../../engine/kernel/time.ts'
 import type { MessageDelaySource } from '../../engine/network/transit.ts'
 import { codeVariantOf } from '../../engine/scenario/codeMutations.ts'
+import { jobsOf } from './chain/jobs.ts'
 import { type MapReduceConfig, workerConfigsOf } from './config.ts'
 import { countInputFiles } from './data/inputFiles.ts'
 import type { JobProcessingOptions } from './data/taskExecution.ts'
@@ -75,6 +76,7 @@ const BALANCER_mb_s = 1
 
 export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantOf({})): MapReduceSettings {
   const { read_mb_s, map_mb_s, reduce_mb_s, net_mb_s, task_start_s } = config.costs
+  const [{ functions, reducers }] = jobsOf(config)
   const timeout_us = fromSeconds(config.timeout_s)
   // One megabyte per second equals one byte per microsecond.
   const transfer_us = (bytes: number) => Math.ceil(bytes / net_mb_s)
@@ -87,11 +89,11 @@ export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantO
   return {
     shape: {
       map: inputModeOfMapFunction(config),
-      ...(config.job === 'wordcount' ? {} : { own: config.job }),
+      ...(functions === undefined ? {} : { own: functions }),
       combiner: config.combiner,
       ...(code.formOf('map.combine') === 'average' ? { averages: true } : {}),
       partitioner: config.partitioner,
-      reducers: config.reducers,
+      reducers,
     },
     fileCount: countInputFiles(config),
     blockBytes: config.block_bytes,

@@ -58,6 +58,10 @@ export interface UserJobFunctions {
   /** If omitted, the reduce function also serves as the combiner, as in Hadoop's examples. */
   readonly combine?: string
   readonly reduce: string
+  /** If omitted, the scenario's `partitioner` assigns the keys to reducers. */
+  readonly partition?: string
+  /** If omitted, the keys have the default sort order. */
+  readonly compare?: string
 }
 
 export interface MapReduceClientState extends HdfsClientState {

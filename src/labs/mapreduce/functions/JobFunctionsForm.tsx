@@ -1,5 +1,6 @@
 import { strToU8, zipSync } from 'fflate'
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
+import { jobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { createHadoopStreamingFiles } from '../../../protocols/mapreduce/hadoop-export/bundle.ts'
 import { inputModeOfMapFunction } from '../../../protocols/mapreduce/settings.ts'
@@ -35,10 +36,11 @@ const isSameDraft = (a: JobFunctionsDraft, b: JobFunctionsDraft) => NAMES.every(
 export function JobFunctionsForm({ onDone }: { onDone(): void }) {
   const config = useSession((session) => session.opened?.scenario.config as MapReduceConfig | undefined)
   const inputKind = config !== undefined && inputModeOfMapFunction(config) === 'pairs' ? 'pairs' : 'words'
+  const functions = config && jobsOf(config)[0].functions
   const running: JobFunctionsDraft =
-    config === undefined || config.job === 'wordcount'
+    functions === undefined
       ? exampleJobFunctions(EXAMPLE_JOBS[0] as (typeof EXAMPLE_JOBS)[0], inputKind)
-      : { combine: '', ...config.job }
+      : { combine: '', ...functions }
   const { draft, replaced, update, forget } = useJobFunctionsDraft(config?.job ?? 'wordcount', running)
   const [combiner, setCombiner] = useState(config?.combiner ?? false)
   const [errors, setErrors] = useState<readonly string[]>([])

@@ -3,7 +3,7 @@ import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { UserJobFunctions } from '../../../protocols/mapreduce/state.ts'
 
 /** The contents of the three editors. */
-export type JobFunctionsDraft = Required<UserJobFunctions>
+export type JobFunctionsDraft = Required<Pick<UserJobFunctions, 'map' | 'combine' | 'reduce'>>
 
 interface DraftState {
   readonly draft: JobFunctionsDraft

@@ -1,4 +1,5 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { jobsOf } from '../chain/jobs.ts'
 import type { MapReduceConfig } from '../config.ts'
 import { jobInputFiles } from '../data/inputFiles.ts'
 import { MAX_SEGMENTER_INPUT_LENGTH, SEGMENTER_CHUNK_PATTERN, SIMPLE_WORD_PATTERN } from '../data/normalizeWords.ts'
@@ -43,7 +44,8 @@ export function createHadoopStreamingFiles(scenario: Scenario): HadoopStreamingF
 
 /** Returns the user-defined functions, or equivalent source code for the built-in word count. */
 function sourcesOf(config: MapReduceConfig): UserJobFunctions {
-  if (config.job !== 'wordcount') return config.job
+  const [{ functions }] = jobsOf(config)
+  if (functions !== undefined) return functions
   const mode = inputModeOfMapFunction(config)
   const wordCount = exampleJobFunctions(EXAMPLE_JOBS[0] as ExampleJob, mode)
   return mode === 'plainWords' ? { ...wordCount, map: PLAIN_WORDS_MAP } : wordCount

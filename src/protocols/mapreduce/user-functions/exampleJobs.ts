@@ -96,6 +96,6 @@ export const EXAMPLE_JOBS: readonly ExampleJob[] = [
 export function exampleJobFunctions(
   { map, combine, reduce }: ExampleJob,
   mode: MapInputMode,
-): Required<UserJobFunctions> {
+): Required<Pick<UserJobFunctions, 'map' | 'combine' | 'reduce'>> {
   return { map: map[mode === 'pairs' ? 'pairs' : 'words'], combine, reduce }
 }
