@@ -1,0 +1,54 @@
+import type { KeyFieldOptions } from '../../protocols/mapreduce/hadoop/keyFields.ts'
+import type { KeyValueFormat } from '../../protocols/mapreduce/hadoop/keyValueLines.ts'
+import type { ByteString } from '../../protocols/mapreduce/state.ts'
+
+/** A mapper, combiner or reducer. */
+export interface StreamingCommand {
+  /** The command as the user typed it. */
+  readonly text: string
+  /** The program and its arguments. Hadoop splits the text at spaces and quotes, and starts no shell. */
+  readonly argv: readonly [program: string, ...args: string[]]
+}
+
+/** A file or folder from `-file` or `-files`, which every task finds in its working directory. */
+export interface ShippedFile {
+  /** The local path, without `file://` and `#link`. */
+  readonly path: string
+  /** The name in the working directory. */
+  readonly name: string
+}
+
+/** A Hadoop Streaming job, as parsed from the command line. No path has been checked yet. */
+export interface StreamingJob {
+  /** Files, folders and glob patterns. */
+  readonly inputs: readonly string[]
+  readonly output: string
+  /** If omitted, the input lines are the map output, as with `cat`. */
+  readonly mapper?: StreamingCommand
+  readonly combiner?: StreamingCommand
+  /** If omitted, the sorted pairs are the output. */
+  readonly reducer?: StreamingCommand
+  /** The number of reduce tasks. With 0, each map task writes an output file, unsorted and without the combiner. */
+  readonly reducers: number
+  readonly files: readonly ShippedFile[]
+  /** The variables from `-cmdenv`. */
+  readonly environment: Readonly<Record<string, string>>
+  /** Every `-D` property, under its old and its new name. Hadoop passes properties to commands as variables. */
+  readonly properties: Readonly<Record<string, string>>
+  /** Divides the mapper's output lines. */
+  readonly mapOutput: KeyValueFormat
+  /** Joins key and value in the input of the reducer and the combiner, even if the value is empty. */
+  readonly reduceInputSeparator: ByteString
+  /** Divides the output lines of the reducer and the combiner. */
+  readonly reduceOutput: KeyValueFormat
+  /** Joins key and value in the output files, even if the value is empty. */
+  readonly outputSeparator: ByteString
+  /** The options of KeyFieldBasedPartitioner. If omitted, the whole key is hashed. */
+  readonly partitioner?: KeyFieldOptions
+  /** The options of KeyFieldBasedComparator. If omitted, keys are sorted by their bytes. */
+  readonly comparator?: KeyFieldOptions
+  /** Hadoop's split size is `max(minBytes, min(total input bytes / maps, blockBytes))`. */
+  readonly splits: { readonly maps: number; readonly minBytes: number; readonly blockBytes: number }
+  /** A task fails if it neither reads, writes nor reports for this long. 0 means no limit. */
+  readonly taskTimeout_ms: number
+}

@@ -1,0 +1,79 @@
+import type { ByteString } from '../state.ts'
+import {
+  endOfKeyRange,
+  fieldOffsetsOfKey,
+  type KeyFieldOptions,
+  parseKeyFieldRanges,
+  startOfKeyRange,
+} from './keyFields.ts'
+
+/** The order in which a reducer receives its keys. */
+export interface KeyComparator {
+  /** Whether keys are sorted by their bytes, so that each key is its own sort key. */
+  readonly isByteOrder: boolean
+  /**
+   * Converts a key to bytes that `<` puts in the comparator's order. A large sort calls this once for each key, so
+   * that no comparison has to parse a key. The result may contain any byte, including tabs and line endings.
+   */
+  readonly sortKeyOf: (key: ByteString) => ByteString
+  /** Returns -1, 0 or 1. Different keys can compare as equal. */
+  readonly compare: (a: ByteString, b: ByteString) => number
+}
+
+/** With `keyFields`, returns the order of Hadoop's KeyFieldBasedComparator. Without, returns the default byte order. */
+export function createKeyComparator(keyFields: KeyFieldOptions | undefined): KeyComparator {
+  const ranges = parseKeyFieldRanges(keyFields?.options ?? '')
+  if (keyFields === undefined || ranges.length === 0) {
+    return { isByteOrder: true, sortKeyOf: (key) => key, compare: compareSortKeys }
+  }
+  const { separator } = keyFields
+  const sortKeyOf = (key: ByteString): ByteString => {
+    const offsets = fieldOffsetsOfKey(key, separator)
+    const parts = ranges.map((range) => {
+      const start = startOfKeyRange(key, offsets, range)
+      let encoded = MISSING_FIELD
+      if (start !== undefined) {
+        const field = key.slice(start, endOfKeyRange(offsets, range, separator))
+        encoded = range.isNumeric
+          ? encodeNumberField(field || key.charAt(start).replace(/\d/, '0'))
+          : encodeTextField(field)
+      }
+      return range.isReversed ? invertBytes(encoded) : encoded
+    })
+    return parts.join('')
+  }
+  return { isByteOrder: false, sortKeyOf, compare: (a, b) => compareSortKeys(sortKeyOf(a), sortKeyOf(b)) }
+}
+
+const compareSortKeys = (a: ByteString, b: ByteString): number => (a < b ? -1 : a > b ? 1 : 0)
+
+// No encoded field is a prefix of another. Encoded fields can therefore be joined, and inverting their bytes reverses
+// their order. The first byte gives the kind of field, and a missing field sorts first.
+const MISSING_FIELD = '\x00'
+const NEGATIVE_NUMBER = '\x01'
+const OTHER_FIELD = '\x02'
+
+function encodeTextField(field: ByteString): ByteString {
+  return `${OTHER_FIELD}${field.includes('\x00') ? field.replaceAll('\x00', '\x00\x01') : field}\x00\x00`
+}
+
+/** Hadoop reads a minus sign, digits and a decimal point. It reads no plus sign, leading space or exponent. */
+const NUMBER_PATTERN = /^(-?)0*(\d*)(?:\.(\d*)|(.))?/s
+
+/** Encodes the digits instead of a floating-point value, so that numbers of any length keep their exact order. */
+function encodeNumberField(field: ByteString): ByteString {
+  // If the numbers are equal, Hadoop compares the byte that follows the digits. Words thus sort by their first byte.
+  const [, sign, whole = '', decimals = '', nextByte = '0'] = NUMBER_PATTERN.exec(field) ?? []
+  let significant = decimals.length
+  while (decimals[significant - 1] === '0') significant--
+  const digitCount = String(whole.length)
+  const magnitude = `${digitCount.length}${digitCount}${whole}${decimals.slice(0, significant)}\x00${nextByte}`
+  const isNegative = sign === '-' && whole.length + significant > 0
+  return isNegative ? NEGATIVE_NUMBER + invertBytes(magnitude) : OTHER_FIELD + magnitude
+}
+
+function invertBytes(bytes: ByteString): ByteString {
+  let inverted = ''
+  for (let at = 0; at < bytes.length; at++) inverted += String.fromCharCode(255 - bytes.charCodeAt(at))
+  return inverted
+}

@@ -1,0 +1,39 @@
+import { decodeUtf8, encodeUtf8 } from '../data/byteStrings.ts'
+import { reducerForKey } from '../data/partitioners.ts'
+import type { ByteString } from '../state.ts'
+import {
+  endOfKeyRange,
+  fieldOffsetsOfKey,
+  type KeyFieldOptions,
+  parseKeyFieldRanges,
+  startOfKeyRange,
+} from './keyFields.ts'
+
+/**
+ * Returns a function that gives the reducer of a key. With `keyFields`, it equals Hadoop's KeyFieldBasedPartitioner.
+ * Without, it equals the default HashPartitioner.
+ */
+export function createPartitioner(
+  keyFields: KeyFieldOptions | undefined,
+  reducers: number,
+): (key: ByteString) => number {
+  if (reducers <= 1) return () => 0
+  if (keyFields === undefined) return (key) => reducerForKey(key, 'text', reducers)
+  const { options, separator } = keyFields
+  const ranges = parseKeyFieldRanges(options)
+  if (ranges.length === 0) return (key) => reducerForKey(key, 'hash', reducers)
+  return (rawKey) => {
+    // Hadoop converts the key to a Java string and back, which replaces bytes that are not valid UTF-8.
+    const key = encodeUtf8(decodeUtf8(rawKey))
+    const offsets = fieldOffsetsOfKey(key, separator)
+    let hash = 0
+    for (const range of ranges) {
+      const end = Math.min(key.length, endOfKeyRange(offsets, range, separator))
+      for (let at = startOfKeyRange(key, offsets, range) ?? end; at < end; at++) {
+        const signedByte = (key.charCodeAt(at) << 24) >> 24
+        hash = (Math.imul(31, hash) + signedByte) | 0
+      }
+    }
+    return (hash & 0x7fffffff) % reducers
+  }
+}
