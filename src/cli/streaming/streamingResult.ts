@@ -1,0 +1,72 @@
+import type { ByteString } from '../../protocols/mapreduce/state.ts'
+
+export interface StreamingRunOptions {
+  /** Called a few times per second, and whenever a task finishes. */
+  readonly onProgress?: (progress: StreamingProgress) => void
+  /** Records the input and output of every task, unless the job exceeds one of these limits. */
+  readonly record?: StreamingRecordingLimits
+}
+
+/** The completed fraction (0 to 1) of each phase. */
+export interface StreamingProgress {
+  readonly map: number
+  readonly reduce: number
+}
+
+export interface StreamingRecordingLimits {
+  /** The maximum total size of the input files and of all recorded lines. */
+  readonly maxBytes: number
+}
+
+export interface StreamingResult {
+  readonly mapTasks: number
+  readonly reduceTasks: number
+  /** The names of the files in the output folder, without `_SUCCESS`. */
+  readonly partFiles: readonly string[]
+  /** Hadoop's counters, such as `MAP_INPUT_RECORDS`. */
+  readonly counters: Readonly<Record<string, number>>
+  /** The counters of `reporter:counter:` lines, by group and name. */
+  readonly userCounters: Readonly<Record<string, Readonly<Record<string, number>>>>
+  /** Local files that a command names, but `-file` does not. The job needs `-file` for each of them on a cluster. */
+  readonly unshippedFiles: readonly string[]
+  /** Complete sentences for the user, mostly about things that would go wrong on a cluster. */
+  readonly warnings: readonly string[]
+  /** Absent without the option `record`. It is `'tooLarge'` if the job exceeded the limits; the job still ran. */
+  readonly recording?: StreamingRecording | 'tooLarge'
+}
+
+export interface StreamingRecording {
+  /** The input files in the order of their map tasks. The content of a gzip file is decompressed. */
+  readonly files: readonly { readonly name: string; readonly content: ByteString }[]
+  /** The split size that Hadoop's rule gives for this job. A gzip file is always one split. */
+  readonly splitBytes: number
+  readonly maps: readonly StreamingMapRecording[]
+  /** Empty if the job has 0 reducers. */
+  readonly reduces: readonly StreamingReduceRecording[]
+}
+
+/** A line of a command's output, divided into key and value by the job's separator. */
+export type StreamingPair = readonly [key: ByteString, value: ByteString]
+
+export interface StreamingMapRecording {
+  /** An index into `files`. */
+  readonly file: number
+  readonly offset: number
+  readonly length: number
+  /** The lines that the mapper read, without line endings. */
+  readonly input: readonly ByteString[]
+  /** The pairs that the mapper printed, in the order printed. */
+  readonly output: readonly StreamingPair[]
+  /** For each reducer, the pairs that it fetches from this task: sorted, and combined if the job has a combiner. */
+  readonly partitions: readonly (readonly StreamingPair[])[]
+}
+
+export interface StreamingReduceRecording {
+  /** The pairs that the reducer read, in the order read. */
+  readonly input: readonly StreamingPair[]
+  /** The pairs that the reducer printed. Each one is a line of the task's part file. */
+  readonly output: readonly StreamingPair[]
+}
+
+/** Thrown when a task fails or times out. The message is complete and can be printed as it is. */
+export class StreamingTaskError extends Error {}
