@@ -170,5 +170,16 @@ export const MAPREDUCE_LISTING: readonly PseudocodeProcedure[] = [
   ...MAINTENANCE,
 ]
 
+const USER_FUNCTION_LINES: Readonly<Record<string, string>> = {
+  'map.map': 'for each record: call map()',
+  'reduce.emit': 'for each key: reduce(key, values)',
+}
+
+/** The pseudocode for every job other than the built-in word count. */
+export const USER_JOB_LISTING: readonly PseudocodeProcedure[] = MAPREDUCE_LISTING.map((procedure) => ({
+  ...procedure,
+  lines: procedure.lines.map((line) => ({ ...line, text: USER_FUNCTION_LINES[line.id] ?? line.text })),
+}))
+
 /** The pseudocode for scenarios without a job. */
 export const HDFS_LISTING: readonly PseudocodeProcedure[] = [...HDFS, ...APPEND, ...MAINTENANCE, ...BALANCE]

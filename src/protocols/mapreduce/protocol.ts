@@ -22,7 +22,7 @@ import { countInputSplits } from './data/inputSplits.ts'
 import { mapReduceFieldLabels } from './fieldLabels.ts'
 import { mapReduceScenarioFormat } from './format.ts'
 import { mapReduceInitialNodes } from './initialNodes.ts'
-import { HDFS_LISTING, MAPREDUCE_LISTING } from './listing.ts'
+import { HDFS_LISTING, MAPREDUCE_LISTING, USER_JOB_LISTING } from './listing.ts'
 import {
   type HdfsUserCommand,
   type MapReduceCommand,
@@ -86,7 +86,11 @@ export const mapReduceProtocol: MapReduceProtocol = {
   describeTooLargeForPage: ({ actions, config }) =>
     describeTooManyBlocksForPage(actions, (config as MapReduceConfig).block_bytes),
   suite: mapReduceProperties,
-  listing: ({ config }) => ((config as MapReduceConfig).input === undefined ? HDFS_LISTING : MAPREDUCE_LISTING),
+  listing: ({ config }) => {
+    const { input, job } = config as MapReduceConfig
+    if (input === undefined) return HDFS_LISTING
+    return job === 'wordcount' ? MAPREDUCE_LISTING : USER_JOB_LISTING
+  },
   behavior: (scenario) => {
     const settings = mapReduceSettingsOf(scenario.config as MapReduceConfig, codeVariantOf(scenario))
     // The casts are safe because `mapReduceInitialNodes` gives each node the state type of its role.
