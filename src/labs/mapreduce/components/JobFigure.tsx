@@ -90,6 +90,9 @@ function JobColumns({ drawing }: { drawing: JobFigureAtStep }) {
       )
     )
   }
+  // A custom map function receives the file name, and may treat each file differently.
+  const showsFiles =
+    viewModel.shape.own !== undefined && viewModel.splits.some(({ file }) => file !== viewModel.splits[0]?.file)
   const maps = viewModel.maps.filter(({ index }) => index < layout.rows.length && !writing.has(index))
   return (
     <FollowedWordContext value={followed}>
@@ -112,7 +115,7 @@ function JobColumns({ drawing }: { drawing: JobFigureAtStep }) {
           </g>
           {viewModel.splits.map((split) =>
             drawCell('split', split.index, (cell) => (
-              <InputSplitBox {...cell} split={split} map={viewModel.shape.map} />
+              <InputSplitBox {...cell} split={split} map={viewModel.shape.map} showsFile={showsFiles} />
             )),
           )}
           {maps.map((map) => (

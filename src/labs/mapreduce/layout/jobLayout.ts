@@ -165,7 +165,9 @@ export function layOutJob(
   const { content = 'words' } = shape
   const widths = withPairs ? columnWidthsFor(content, hasNodes) : COMPACT_COLUMN_WIDTHS
   const columns = layOutColumns(widths, margin, right, shown)
-  const keys = evenRows.map((_, i) => Math.min(MAX_WEIGHTED_KEYS, Math.max(1, shape.keys?.[i] ?? 1)))
+  // The values of a custom job can be long, so even a single key may need several lines.
+  const minKeys = content === 'custom' ? 3 : 1
+  const keys = evenRows.map((_, i) => Math.min(MAX_WEIGHTED_KEYS, Math.max(minKeys, shape.keys?.[i] ?? 1)))
   const smallest = 13 * Math.max(1, zoom)
   // The font size grows with the width of the columns. It is limited so that a split can still show three lines of
   // text, and each reducer can show its keys.

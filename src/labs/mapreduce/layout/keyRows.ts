@@ -1,7 +1,9 @@
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
 import type { ReducerKeyWithValues, ReduceTaskViewModel } from '../model/reduceTasks.ts'
 import { boxAtJobColumnAndRow, type JobLayout } from './jobLayout.ts'
 import { boxPadding, boxTitleBaseline, measureTextLinesInBox } from './text/boxText.ts'
+import { type WrappedReducerRow, wrapReducerRows } from './text/wrappedKeyGroups.ts'
 
 /** One row of a box, with its position. */
 interface PlacedKeyRow<T> {
@@ -10,6 +12,8 @@ interface PlacedKeyRow<T> {
   /** The text baseline. */
   readonly y: number
   readonly width: number
+  /** Set if the rows of a reducer are wrapped onto several lines. */
+  readonly wrapped?: WrappedReducerRow & { readonly lineHeight: number }
 }
 
 /** The visible rows of a box, and the number of rows that do not fit. */
@@ -62,7 +66,27 @@ export function layOutReducerRows(
   if (box === undefined || !layout.detailed.reduces) return undefined
   const isWanted = ({ word, fresh }: ReducerKeyWithValues) =>
     followed === undefined ? fresh.length > 0 : word === followed
-  return placeRows(rows, box, layout, isWanted)
+  return placeWrappedRows(rows, box, layout) ?? placeRows(rows, box, layout, isWanted)
+}
+
+/** Returns undefined if the rows need no wrapping, or if the box is too small for the wrapped rows. */
+function placeWrappedRows(
+  rows: readonly ReducerKeyWithValues[],
+  box: PixelRect,
+  layout: JobLayout,
+): KeyRowsLayout<ReducerKeyWithValues> | undefined {
+  const pad = boxPadding(box, layout)
+  const [x, width] = [box.x + pad, box.width - 2 * pad]
+  const { maxLines, lineHeight } = measureTextLinesInBox(box, layout, Number.POSITIVE_INFINITY)
+  const wrappedRows = wrapReducerRows(rows, width / estimateTextWidth('0', layout.fontSizes.mono, 'code'), maxLines)
+  if (wrappedRows === undefined) return undefined
+  let nextY = boxTitleBaseline(box, layout) + lineHeight
+  const placed = wrappedRows.map((wrapped, i) => {
+    const y = nextY
+    nextY += wrapped.lines.length * lineHeight
+    return { row: rows[i] as ReducerKeyWithValues, x, y, width, wrapped: { ...wrapped, lineHeight } }
+  })
+  return { rows: placed, more: 0, moreAt: { x, y: nextY } }
 }
 
 /** Lays out the lines of an output file. */

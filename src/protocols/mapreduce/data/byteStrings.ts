@@ -47,7 +47,15 @@ export function decodePairValue(value: ValueOfPair): ValueOfPair {
   return typeof value === 'number' ? value : decodeUtf8(withoutStringTypePrefix(value))
 }
 
-/** Returns a value for figures and narration. Numbers are rounded to three decimals. */
+/** Returns a value for figures and narration. Numbers are rounded to three decimals, also inside lists. */
 export function pairValueForDisplay(value: ValueOfPair): ValueOfPair {
-  return typeof value === 'number' ? Math.round(value * 1000) / 1000 : decodePairValue(value)
+  if (typeof value === 'number') return roundForDisplay(value)
+  const text = String(decodePairValue(value))
+  if (!value.startsWith('[')) return text
+  // The pattern also matches quoted strings, so that the digits inside them stay unchanged.
+  return text.replace(/"(?:[^"\\]|\\.)*"?|(?<![\d.])\d+\.\d{4,}(?![\de])/g, (match) =>
+    match.startsWith('"') ? match : String(roundForDisplay(Number(match))),
+  )
 }
+
+const roundForDisplay = (value: number): number => Math.round(value * 1000) / 1000

@@ -15,14 +15,15 @@ import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
 import type { JobBoxProps } from './boxParts.tsx'
 
-/** A split of the input, with the datanodes that store it. */
+/** A split of the input, with the datanodes that store it. `showsFile` adds the name of its file, if that fits. */
 export function InputSplitBox({
   split,
   map,
+  showsFile,
   box,
   layout,
   active,
-}: JobBoxProps & { split: InputSplitViewModel; map: MapInputMode }) {
+}: JobBoxProps & { split: InputSplitViewModel; map: MapInputMode; showsFile: boolean }) {
   const { fontSizes, zoom, columns } = layout
   const { index, hosts } = split
   const stored = hosts.length > 0
@@ -36,6 +37,8 @@ export function InputSplitBox({
   const isInTitle = hasLocation && !hasFoot
   const numberWidth = isInTitle ? estimateTextWidth(String(index), fontSizes.text) + 12 * zoom : 0
   const location = truncateTextToWidth(formatSplitLocation(split), box.width - pad - numberWidth, fontSizes.text)
+  const titleWidth = estimateTextWidth(`Split ${index} ${split.file}`, fontSizes.text)
+  const hasFileName = showsFile && !isInTitle && titleWidth <= box.width - pad - 12 * zoom
   const middle = box.y + box.height / 2
   return (
     <g data-split={index} data-stored={stored}>
@@ -46,6 +49,11 @@ export function InputSplitBox({
       />
       <text x={box.x + pad} y={head} fontSize={fontSizes.text}>
         <tspan className={stored ? ink.strong : ink.faint}>{isInTitle ? index : `Split ${index}`}</tspan>
+        {hasFileName && (
+          <tspan className={ink.plain} dx={5}>
+            {split.file}
+          </tspan>
+        )}
         {hasLocation && (
           <tspan className={stored ? ink.plain : ink.faint} {...(hasFoot ? { x: box.x + pad, y: foot } : { dx: 5 })}>
             {location}

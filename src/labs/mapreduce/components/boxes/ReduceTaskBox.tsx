@@ -119,11 +119,13 @@ function ReducerKeyRows({ reduce, layout }: { reduce: ReduceTaskViewModel; layou
   return (
     <>
       {placed.rows.map((place, i) => {
-        const { row, x, y } = place
+        const { row, x, y, wrapped } = place
         const { key = '', values = '' } = groups.texts[i] ?? {}
+        const { lines, lineHeight } = wrapped ?? { lines: [{ text: values, at: groups.valuesAt }], lineHeight: 0 }
         const isFresh = row.fresh.length > 0
         const isHighlighted = values !== '' && (featured === undefined ? isFresh : row.word === featured)
-        const area = rowHighlightBox(place, mono)
+        const firstLine = rowHighlightBox(place, mono)
+        const area = { ...firstLine, height: firstLine.height + (lines.length - 1) * lineHeight }
         return (
           <WordClickTarget key={i} keys={[row.word]} highlightBox={area}>
             <g data-word={row.word} data-fresh={isFresh || undefined}>
@@ -133,8 +135,23 @@ function ReducerKeyRows({ reduce, layout }: { reduce: ReduceTaskViewModel; layou
                   <path className={ink.highlightLine} d={`M${area.x} ${area.y + area.height}h${area.width}`} />
                 </>
               )}
-              <MonospaceText text={key} className={values === '' ? ink.faintMono : ink.data} x={x} y={y} size={mono} />
-              <MonospaceText text={values} className={ink.count} x={x + groups.valuesAt * cell} y={y} size={mono} />
+              <MonospaceText
+                text={wrapped?.key ?? key}
+                className={values === '' ? ink.faintMono : ink.data}
+                x={x}
+                y={y}
+                size={mono}
+              />
+              {lines.map(({ text, at }, line) => (
+                <MonospaceText
+                  key={line}
+                  text={text}
+                  className={ink.count}
+                  x={x + at * cell}
+                  y={y + line * lineHeight}
+                  size={mono}
+                />
+              ))}
             </g>
           </WordClickTarget>
         )
