@@ -3,6 +3,7 @@ import { hdfsWriteResultOf } from '../hdfs/checks/writeOutcomes.ts'
 import { blocksOfOutputFile, type MapReduceCluster, mapReduceClusterOf, readHdfsFileContent } from './cluster.ts'
 import { hadoopTaskCounters } from './counters.ts'
 import { decodePairValue, decodeUtf8 } from './data/byteStrings.ts'
+import { keyAsText } from './data/keys.ts'
 import { findReportOfReduceTask, parseOutputFile } from './data/outputFile.ts'
 import { parseKeysWithValues } from './data/pairs.ts'
 import {
@@ -87,7 +88,7 @@ function grouped({ reduces }: MapReduceJob, { workers }: MapReduceCluster): Reco
     const data = state?.reduces[formatAttemptId('reduce', task, winner.attempt)]?.grouped ?? ''
     return parseKeysWithValues(data)
   })
-  return Object.fromEntries(groups.map(([key, values]) => [decodeUtf8(key), values.map(decodePairValue)]))
+  return Object.fromEntries(groups.map(([key, values]) => [keyAsText(key), values.map(decodePairValue)]))
 }
 
 /**

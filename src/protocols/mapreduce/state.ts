@@ -320,6 +320,11 @@ export interface ReduceAttempt {
    * file in HDFS.
    */
   output: ByteString | null
+  /**
+   * The number of output pairs of each group, separated by commas. Absent if every group gives at most one pair, under
+   * its own key.
+   */
+  rowsPerGroup?: string
   /** The write of the output file to HDFS. */
   write: FileWriteProgress | null
   report: ReduceTaskReport | null

@@ -7,12 +7,16 @@ import {
   type ReduceTaskReport,
 } from '../state.ts'
 import { STRING_TYPE_PREFIX, withoutStringTypePrefix } from './byteStrings.ts'
+import { withoutTuplePrefix } from './keys.ts'
 import { parsePairs, serializePairs } from './pairs.ts'
 
 /** An output file as Hadoop writes it: plain text, in which the string "3" and the number 3 look the same. */
 export function formatOutputFile(pairs: readonly KeyValuePair[]): ByteString {
   return serializePairs(
-    pairs.map(([key, value]) => [key, typeof value === 'number' ? value : withoutStringTypePrefix(value)]),
+    pairs.map(([key, value]) => [
+      withoutTuplePrefix(key),
+      typeof value === 'number' ? value : withoutStringTypePrefix(value),
+    ]),
   )
 }
 

@@ -1,8 +1,11 @@
 import type { ByteString, KeyValuePair, ValueOfPair } from '../state.ts'
 import { withoutStringTypePrefix } from './byteStrings.ts'
+import { isTupleKey } from './keys.ts'
 
 /** A key with all the values that a reducer received for it, in ascending order. */
 export type KeyWithValues = readonly [key: ByteString, values: readonly ValueOfPair[]]
+
+const keyBytes = (key: ByteString): number => (isTupleKey(key) ? key.length - 1 : key.length)
 
 /** Returns the size of a value as a Hadoop IntWritable, DoubleWritable or length-prefixed Text. */
 function valueBytes(value: ValueOfPair): number {
@@ -16,12 +19,12 @@ function valueBytes(value: ValueOfPair): number {
  * Transfer and sort times are based on this size.
  */
 export function payloadSizeOfPair([key, value]: KeyValuePair): number {
-  return key.length + valueBytes(value)
+  return keyBytes(key) + valueBytes(value)
 }
 
 /** Returns the size of a pair in Hadoop's serialization, where the key is a length-prefixed Text. */
 export function serializedSizeOfPair(pair: KeyValuePair): number {
-  return lengthBytes(pair[0].length) + payloadSizeOfPair(pair)
+  return lengthBytes(keyBytes(pair[0])) + payloadSizeOfPair(pair)
 }
 
 /** The overhead of Hadoop's uncompressed partition file (IFile): two end markers and a checksum. */

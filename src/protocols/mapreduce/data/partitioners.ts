@@ -1,17 +1,17 @@
 import type { Partitioner } from '../config.ts'
 import type { ByteString } from '../state.ts'
-import { decodeUtf8 } from './byteStrings.ts'
+import { keyAsText, withoutTuplePrefix } from './keys.ts'
 
 /**
  * Returns the reducer that receives a key (OSDI 2004, section 4.1). Like Hadoop, masks the hash so that it is not
- * negative.
+ * negative. A tuple is hashed as its JSON text.
  */
 export function reducerForKey(key: ByteString, partitioner: Partitioner, reducers: number): number {
   switch (partitioner) {
     case 'hash':
-      return (javaStringHash(decodeUtf8(key)) & 0x7fffffff) % reducers
+      return (javaStringHash(keyAsText(key)) & 0x7fffffff) % reducers
     case 'text':
-      return (hadoopTextHash(key) & 0x7fffffff) % reducers
+      return (hadoopTextHash(withoutTuplePrefix(key)) & 0x7fffffff) % reducers
     case 'firstLetter':
       return reducerForFirstLetter(key, reducers)
   }

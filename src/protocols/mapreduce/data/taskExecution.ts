@@ -9,11 +9,10 @@ import type {
   UserJobFunctions,
   ValueOfPair,
 } from '../state.ts'
-import { runFunctionInSandboxCached } from '../user-functions/resultCache.ts'
+import { applyUserMap, applyUserReduce } from '../user-functions/functionCalls.ts'
 import { decodeUtf8, encodeUtf8 } from './byteStrings.ts'
 import { splitIntoNormalizedWords } from './normalizeWords.ts'
 import {
-  comparePairKeys,
   comparePairValues,
   type KeyWithValues,
   PARTITION_FILE_OVERHEAD_BYTES,
@@ -24,48 +23,7 @@ import {
   serializePairs,
   sizeOfPairInPartitionFile,
 } from './pairs.ts'
-import { reducerForKey } from './partitioners.ts'
-
-/**
- * Returns the pairs that the user's map function emits for each record. It is called as `map(fileName, line)` for text,
- * and as `map(key, value)` for pairs.
- */
-function applyUserMap(
-  job: UserJobFunctions,
-  file: string,
-  records: readonly ByteString[],
-  mode: MapInputMode,
-): KeyValuePair[][] {
-  const inputs = records.map((record) => {
-    if (mode !== 'pairs') return [file, decodeUtf8(record)]
-    const [key, value] = parsePair(record)
-    return [decodeUtf8(key), value]
-  })
-  const pairs = runFunctionInSandboxCached('map', job.map, inputs) as (readonly [string, ValueOfPair][])[]
-  return pairs.map((emitted) => emitted.map(([key, value]) => [encodeUtf8(key), bytesOf(value)]))
-}
-
-/**
- * Applies the user's `combine` or `reduce` function to each group. Omits groups for which the function returns nothing.
- */
-function applyUserReduce(
-  job: UserJobFunctions,
-  name: 'combine' | 'reduce',
-  groups: readonly KeyWithValues[],
-): KeyValuePair[] {
-  const isCombine = name === 'combine' && job.combine !== undefined
-  const inputs = groups.map(([key, values]) => [decodeUtf8(key), values.map(textOf)])
-  const source = isCombine ? (job.combine as string) : job.reduce
-  const results = runFunctionInSandboxCached(isCombine ? 'combine' : 'reduce', source, inputs) as (ValueOfPair | null)[]
-  return groups.flatMap(([key], i) => {
-    const value = results[i] ?? null
-    return value === null ? [] : [[key, bytesOf(value)] as const]
-  })
-}
-
-// Both conversions keep a value's `STRING_TYPE_PREFIX`, which only the sandbox removes.
-const textOf = (value: ValueOfPair): ValueOfPair => (typeof value === 'number' ? value : decodeUtf8(value))
-const bytesOf = (value: ValueOfPair): ValueOfPair => (typeof value === 'number' ? value : encodeUtf8(value))
+import { reducersForKeys, sortKeysIntoGroups } from './shuffleRules.ts'
 
 /** How a job maps, combines, partitions and reduces its pairs. */
 export interface JobProcessingOptions {
@@ -98,14 +56,14 @@ function wordCountReduce(values: readonly ValueOfPair[]): number {
   return values.reduce<number>((sum, value) => sum + Number(value), 0)
 }
 
-/** Applies `combine` or `reduce` to each group, which yields at most one pair per group. */
+/** Applies `combine` or `reduce` to each group, and returns the pairs of each group. */
 function fold(
   name: 'combine' | 'reduce',
   groups: readonly KeyWithValues[],
   own: UserJobFunctions | undefined,
-): KeyValuePair[] {
+): KeyValuePair[][] {
   if (own !== undefined) return applyUserReduce(own, name, groups)
-  return groups.map(([key, values]) => [key, wordCountReduce(values)])
+  return groups.map(([key, values]) => [[key, wordCountReduce(values)]])
 }
 
 /** Returns the pairs that map emits for each record. Throws a `UserFunctionError` if a user function fails. */
@@ -128,7 +86,7 @@ export function executeMapTask(
   shape: JobProcessingOptions,
   file = '',
 ): { readonly output: MapOutputPartition[]; readonly report: MapTaskReport } {
-  const { combiner, averages, own, partitioner, reducers } = shape
+  const { combiner, own } = shape
   const valuesOf = new Map<ByteString, ValueOfPair[]>()
   let outputRecords = 0
   let outputBytes = 0
@@ -144,25 +102,59 @@ export function executeMapTask(
   // Process one record at a time, because a large text has too many pairs to keep in memory.
   if (own !== undefined) for (const emitted of applyUserMap(own, file, records, shape.map)) emitted.forEach(emit)
   else for (const record of records) wordCountMap(record, shape.map).forEach(emit)
-  const pairs: KeyValuePair[][] = Array.from({ length: reducers }, () => [])
-  const groups = [...valuesOf].sort(comparePairKeys)
-  const outputPairs = combiner
-    ? averages
-      ? groups.map(([key, values]): KeyValuePair => [key, wordCountReduce(values) / values.length])
-      : fold('combine', groups, own)
-    : groups.flatMap(([key, values]) => values.map((value): KeyValuePair => [key, value]))
-  for (const pair of outputPairs) pairs[reducerForKey(pair[0], partitioner, reducers)]?.push(pair)
-  const output = pairs.map(partitionFrom)
+  const output = partitionAndCombine(valuesOf, shape).map(partitionFrom)
   const report: MapTaskReport = {
     inputRecords: records.length,
     outputRecords,
     outputBytes,
     pairBytes,
     combineInputRecords: combiner ? outputRecords : 0,
-    combineOutputRecords: combiner ? outputPairs.length : 0,
+    combineOutputRecords: combiner ? output.reduce((sum, { records }) => sum + records, 0) : 0,
     partitions: output.map(({ records, bytes, fileBytes }) => ({ records, bytes, fileBytes })),
   }
   return { output, report }
+}
+
+/**
+ * Returns the sorted pairs of each partition. As in Hadoop, the keys are partitioned before the combiner runs, so a
+ * combiner's output stays in the partition of its input.
+ */
+function partitionAndCombine(
+  valuesOf: ReadonlyMap<ByteString, readonly ValueOfPair[]>,
+  shape: JobProcessingOptions,
+): KeyValuePair[][] {
+  const { combiner, averages, own } = shape
+  const keyGroups = sortKeysIntoGroups(valuesOf.keys(), own)
+  const reducerOfEachKey = reducersForKeys(keyGroups.flat(), shape)
+  const partitions = Array.from({ length: shape.reducers }, (): KeyValuePair[] => [])
+  const groups: [ByteString, ValueOfPair[]][] = []
+  const groupReducers: number[] = []
+  let next = 0
+  for (const keys of keyGroups) {
+    const firstGroup = groups.length
+    for (const key of keys) {
+      const reducer = reducerOfEachKey[next++] as number
+      const values = valuesOf.get(key) ?? []
+      if (!combiner) {
+        for (const value of values) partitions[reducer]?.push([key, value])
+        continue
+      }
+      // Keys that compare equal are combined together only if they are in the same partition.
+      const group = groups[groupReducers.indexOf(reducer, firstGroup)]
+      if (group !== undefined) for (const value of values) group[1].push(value)
+      else {
+        groups.push([key, [...values]])
+        groupReducers.push(reducer)
+      }
+    }
+  }
+  if (!combiner) return partitions
+  const combined = averages
+    ? groups.map(([key, values]): KeyValuePair[] => [[key, wordCountReduce(values) / values.length]])
+    : fold('combine', groups, own)
+  for (const [i, pairs] of combined.entries())
+    for (const pair of pairs) partitions[groupReducers[i] as number]?.push(pair)
+  return partitions
 }
 
 function partitionFrom(pairs: readonly KeyValuePair[]): MapOutputPartition {
@@ -175,10 +167,14 @@ function partitionFrom(pairs: readonly KeyValuePair[]): MapOutputPartition {
 }
 
 /**
- * Groups a reducer's input by key. Keys are sorted by their bytes, and values in ascending order, so that the result
- * does not depend on the order of the fetches.
+ * Groups a reducer's input by key. The keys are sorted, and each key's values are in ascending order, so that the result
+ * does not depend on the order of the fetches. Keys that compare equal form one group, which is named after the first
+ * of them and has their values one key after the other.
  */
-export function sortAndGroupByKey(pieces: readonly Pick<MapOutputPartition, 'data'>[]): KeyWithValues[] {
+export function sortAndGroupByKey(
+  pieces: readonly Pick<MapOutputPartition, 'data'>[],
+  own?: UserJobFunctions,
+): KeyWithValues[] {
   const valuesOf = new Map<ByteString, ValueOfPair[]>()
   for (const { data } of pieces) {
     for (const [key, value] of parsePairs(data)) {
@@ -188,7 +184,10 @@ export function sortAndGroupByKey(pieces: readonly Pick<MapOutputPartition, 'dat
     }
   }
   for (const values of valuesOf.values()) values.sort(comparePairValues)
-  return [...valuesOf].sort(comparePairKeys)
+  return sortKeysIntoGroups(valuesOf.keys(), own).map((keys) => [
+    keys[0] as ByteString,
+    keys.flatMap((key) => valuesOf.get(key) ?? []),
+  ])
 }
 
 /**
@@ -202,10 +201,13 @@ export function executeReduceTask(
 ): {
   readonly groups: readonly KeyWithValues[]
   readonly output: readonly KeyValuePair[]
+  /** The same pairs as in `output`, divided by the group that produced them. */
+  readonly outputOfGroups: readonly (readonly KeyValuePair[])[]
   readonly report: ReduceTaskReport
 } {
-  const groups = sortAndGroupByKey(pieces)
-  const output = fold('reduce', groups, own)
+  const groups = sortAndGroupByKey(pieces, own)
+  const outputOfGroups = fold('reduce', groups, own)
+  const output = outputOfGroups.flat()
   const report: ReduceTaskReport = {
     inputGroups: groups.length,
     inputRecords: pieces.reduce((sum, { records }) => sum + records, 0),
@@ -217,5 +219,5 @@ export function executeReduceTask(
     ),
     pairBytes: pieces.reduce((sum, { bytes }) => sum + bytes, 0),
   }
-  return { groups, output, report }
+  return { groups, output, outputOfGroups, report }
 }

@@ -178,7 +178,7 @@ function describeLocalWrite(
   if (emitted === 0)
     return say`Worker ${nodeInSentence(ctx.self)} has no pairs, so it ${changedValueInSentence('writes empty partitions')} to its local disk`
   if (!settings.shape.combiner) {
-    return say`Worker ${nodeInSentence(ctx.self)} partitions ${formatCount(written, 'pair')} by key and ${changedValueInSentence('writes the partitions')} to its local disk`
+    return say`Worker ${nodeInSentence(ctx.self)} partitions ${formatCount(written, 'pair')} ${settings.shape.own?.partition !== undefined && settings.shape.reducers > 1 ? 'with partition()' : 'by key'} and ${changedValueInSentence('writes the partitions')} to its local disk`
   }
   if (written === emitted) {
     return say`Worker ${nodeInSentence(ctx.self)} has no repeated keys to combine and ${changedValueInSentence(`writes ${formatCount(written, 'pair')}`)} to its local disk`

@@ -316,7 +316,8 @@ function reducePieces({ pieces, sources }: ReduceAttempt, { shape, lines }: MapR
   const each = pieces.map((piece) => executeReduceTask([piece], 1, shape.own))
   const output = each.flatMap((item) => item.output)
   const groups = each.flatMap((item) => item.groups)
-  return { groups, output, report: { ...whole.report, outputRecords: output.length } }
+  const outputOfGroups = each.flatMap((item) => item.outputOfGroups)
+  return { groups, output, outputOfGroups, report: { ...whole.report, outputRecords: output.length } }
 }
 
 /**
@@ -327,16 +328,20 @@ export function sortAndReduce(a: ReduceAttempt, settings: MapReduceSettings, ctx
   a.timer = null
   const done = catchUserFunctionError(() => checkReduceOutputSize(reducePieces(a, settings), settings))
   if (done instanceof UserFunctionError) return failReduce(a, done.failure, ctx)
-  const { groups, output, report } = done
+  const { groups, output, outputOfGroups, report } = done
   a.phase = 'writing'
   a.grouped = serializeKeysWithValues(groups)
   a.output = serializePairs(output)
+  const hasOneRowPerKey = outputOfGroups.every(
+    (rows, i) => rows.length <= 1 && rows.every(([key]) => key === groups[i]?.[0]),
+  )
+  if (!hasOneRowPerKey) a.rowsPerGroup = outputOfGroups.map((rows) => rows.length).join(',')
   a.report = { ...report, ...linesWithNumberLikeStrings(output) }
   ctx.explain?.({ line: 'reduce.sort', value: formatCount(groups.length, 'key') })
   ctx.explain?.({
     line: 'reduce.emit',
     value: formatPartitionBriefly({ data: a.output, records: output.length }),
-    says: say`Reducer ${a.task} on ${nodeInSentence(ctx.self)} groups ${formatCount(report.inputRecords, 'pair')} by key and ${changedValueInSentence(`reduces them to ${formatCount(output.length, 'pair')}`)}`,
+    says: say`Reducer ${a.task} on ${nodeInSentence(ctx.self)} groups ${formatCount(report.inputRecords, 'pair')} ${settings.shape.own?.compare === undefined ? 'by key' : 'by key with compare()'} and ${changedValueInSentence(`${hasOneRowPerKey ? 'reduces them to' : 'emits'} ${formatCount(output.length, 'pair')}`)}`,
   })
   a.write = startFileWrite(a.id, nameOfOutputFile(a.task), formatOutputFile(output), settings, ctx)
 }

@@ -36,7 +36,7 @@ const TEMPLATES: Readonly<Record<Exclude<JobFailure['kind'], `function${string}`
 }
 
 const FIELD = /\{(\w+)\}/g
-const FUNCTION_CODE = /^(map|combine|reduce)(?:, (?:from )?line (\d+)(?: on)?)?: (.*)$/s
+const FUNCTION_CODE = /^(map|combine|reduce|partition|compare)(?:, (?:from )?line (\d+)(?: on)?)?: (.*)$/s
 const PATTERNS = Object.entries(TEMPLATES).map(([kind, template]) => {
   const source = template.replace(
     FIELD,

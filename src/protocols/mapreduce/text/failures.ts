@@ -2,7 +2,7 @@ import { formatHdfsFailure, type HdfsFailure } from '../../hdfs/failures.ts'
 import { formatMapReduceTask } from './taskNames.ts'
 
 /** The functions of a job, as named in its scenario. */
-export type JobFunctionName = 'map' | 'combine' | 'reduce'
+export type JobFunctionName = 'map' | 'combine' | 'reduce' | 'partition' | 'compare'
 
 /** The sandbox stops a user's function when it exceeds one of these limits. */
 export type SandboxLimit = 'steps' | 'work' | 'memory' | 'stack' | 'nesting' | 'output' | 'time'
@@ -41,13 +41,16 @@ export function formatJobFailure(failure: JobFailure): string {
     case 'taskFailed':
       return `${formatMapReduceTask(failure.task)} failed ${failure.times} times: ${formatJobFailure(failure.cause)}`
     case 'functionThrew':
-      return `${formatLocation(failure)}: ${failure.message}`
     case 'functionStopped':
-      return `${formatLocation(failure)}: ${LIMIT_TEXTS[failure.limit]}`
+      return `${formatLocation(failure)}: ${formatFunctionFailureReason(failure)}`
     default:
       return formatHdfsFailure(failure)
   }
 }
+
+/** Returns the reason why a function failed, without its name and line. */
+export const formatFunctionFailureReason = (failure: UserFunctionFailure): string =>
+  failure.kind === 'functionThrew' ? failure.message : LIMIT_TEXTS[failure.limit]
 
 function formatLocation(failure: UserFunctionFailure): string {
   const { name, line } = failure

@@ -1,5 +1,6 @@
 import { formatCount } from '../../../engine/text/plural.ts'
-import { decodeUtf8, pairValueForDisplay } from '../data/byteStrings.ts'
+import { pairValueForDisplay } from '../data/byteStrings.ts'
+import { keyAsText } from '../data/keys.ts'
 import { parsePairs } from '../data/pairs.ts'
 import type { KeyValuePair, MapOutputPartition } from '../state.ts'
 import { mapReduceTaskNoun, mapReduceTaskNumber } from './taskNames.ts'
@@ -7,8 +8,11 @@ import { mapReduceTaskNoun, mapReduceTaskNumber } from './taskNames.ts'
 /** The maximum number of pairs that a message label or a sentence lists. */
 const MAX_SHOWN_PAIRS = 3
 
+/** A key as the page writes it: a string in quotation marks, and a tuple such as `["rose",2]` without them. */
+export const formatQuotedKey = (key: string): string => (/^\[["\d-].*\]$/s.test(key) ? key : `"${key}"`)
+
 /** A pair as the page writes it: `("rose", 1)`. */
-export const formatKeyValuePair = (key: string, value: string | number) => `("${key}", ${value})`
+export const formatKeyValuePair = (key: string, value: string | number) => `(${formatQuotedKey(key)}, ${value})`
 
 /**
  * The maximum number of characters for a list of pairs inside a sentence. A longer list is replaced by a count, such as
@@ -21,7 +25,7 @@ export function formatPartitionPreview({ data, records }: Pick<MapOutputPartitio
   if (records === 0) return 'no pairs'
   const lines = data.split('\n', MAX_SHOWN_PAIRS).filter((line) => line !== '')
   const shown = parsePairs(`${lines.join('\n')}\n`).map(([key, value]) =>
-    formatKeyValuePair(decodeUtf8(key), pairValueForDisplay(value)),
+    formatKeyValuePair(keyAsText(key), pairValueForDisplay(value)),
   )
   return records > MAX_SHOWN_PAIRS ? `${shown.join(', ')} and ${records - MAX_SHOWN_PAIRS} more` : shown.join(', ')
 }
@@ -30,7 +34,7 @@ export function formatPartitionPreview({ data, records }: Pick<MapOutputPartitio
 export function formatEmittedPairs(pairs: readonly KeyValuePair[]): string {
   const shown = pairs
     .slice(0, MAX_SHOWN_PAIRS)
-    .map(([key, value]) => formatKeyValuePair(decodeUtf8(key), pairValueForDisplay(value)))
+    .map(([key, value]) => formatKeyValuePair(keyAsText(key), pairValueForDisplay(value)))
   return `${shown.join(', ')}${pairs.length > MAX_SHOWN_PAIRS ? ` and ${pairs.length - MAX_SHOWN_PAIRS} more` : ''}`
 }
 

@@ -36,8 +36,11 @@ export interface SandboxInterpreter {
   fuel(): number
   /** The limit that made a call into `context` throw this error; undefined if the error has another cause. */
   exceededLimit(error: unknown): SandboxLimit | undefined
-  /** The JavaScript stack at the moment when a limit was exceeded; empty if it cannot be read. */
-  stackAtLimit(): string
+  /**
+   * Evaluates one of our own expressions after the user's code has failed or exceeded a limit. Returns an empty string
+   * if that is not possible.
+   */
+  inspectAfterFailure(expression: string): string
 }
 
 /** Loads the interpreter and runs the setup script `prelude` in it. */
@@ -122,13 +125,13 @@ export async function loadInterpreter(prelude: string): Promise<SandboxInterpret
       if (meters.fuel.value < 0n) return 'work'
       return meters.frames.value < 0 || isHostStackOverflow(error) ? 'nesting' : undefined
     },
-    stackAtLimit() {
+    inspectAfterFailure(expression) {
       // When a limit stops the WebAssembly code, the QuickJS call stack stays in memory. An error that is created now
       // therefore has the stack trace of the stopped function.
       refill(meters, meters.pages.value + RESERVE.pages)
       runtime.setMaxStackSize(0)
       try {
-        return context.getString(context.unwrapResult(context.evalCode('__stackTrace()', 'prelude')))
+        return context.getString(context.unwrapResult(context.evalCode(expression, 'prelude')))
       } catch {
         return ''
       }

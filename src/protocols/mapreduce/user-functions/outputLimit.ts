@@ -30,8 +30,7 @@ export function checkReduceOutputSize<
   T extends { readonly output: readonly KeyValuePair[]; readonly report: ReduceTaskReport },
 >(result: T, { shape }: Pick<MapReduceSettings, 'shape'>): T {
   if (shape.own === undefined) return result
-  // Keys are copied from the input, so only values can grow.
-  const bytes = result.output.reduce((sum, [, value]) => sum + String(value).length, 0)
+  const bytes = result.output.reduce((sum, [key, value]) => sum + key.length + String(value).length, 0)
   check('reduce', bytes, result.report.shuffledBytes, shape.reducers)
   return result
 }

@@ -1,7 +1,18 @@
-/** JavaScript source that validates, serializes and parses keys and values. The sandbox and exported jobs share it. */
+/**
+ * JavaScript source that validates, serializes and parses keys and values. The sandbox and exported jobs share it.
+ * `keyOf` returns a string, or an array for a tuple.
+ */
 export const VALUE_CONVERSION_SCRIPT = `const { parse, stringify } = JSON
 const shown = (value) => (typeof value === 'function' ? 'a function' : String(stringify(value)).slice(0, 60))
+const tupleOf = (key) => {
+  const tuple = [...key]
+  if (tuple.length > 0 && tuple.every((item) => typeof item === 'string' || Number.isFinite(item))) return tuple
+  const bad = tuple.find((item) => typeof item !== 'string' && !Number.isFinite(item))
+  const found = tuple.length === 0 ? 'is empty' : 'contains ' + (typeof bad === 'number' ? bad : shown(bad))
+  throw new TypeError('a tuple key must contain strings and finite numbers, but this tuple ' + found)
+}
 const keyOf = (key) => {
+  if (Array.isArray(key)) return tupleOf(key)
   if (typeof key !== 'string' && typeof key !== 'number') throw new TypeError('a key is a text, not ' + shown(key))
   if (/^$|[\\t\\n]/.test(key)) throw new TypeError('a key has a letter, and neither tab nor line break')
   return String(key)
@@ -24,6 +35,56 @@ const read = (value) => {
 `
 
 /**
+ * JavaScript source that defines the global `emit`, calls a user's function and checks its result. It needs
+ * `VALUE_CONVERSION_SCRIPT`. The sandbox and exported jobs share it. `usesEmit` is the result of `callsGlobalEmit`.
+ */
+export const FUNCTION_CALL_SCRIPT = `let emitted
+globalThis.emit = (key, value, ...rest) => {
+  if (emitted === undefined) throw new TypeError('emit() can be called only inside map, combine or reduce')
+  if (rest.length > 0) throw new TypeError('emit() takes one key and one value; put several values in an array')
+  emitted.push([keyOf(key), valueOf(value)])
+}
+// An expression such as words.map((word) => emit(word, 1)) or isLong && emit(word, 1) has a value, but it is not output.
+const isLeftOverFromEmit = (result) =>
+  result === undefined || result === null || result === false || (Array.isArray(result) && result.every(isLeftOverFromEmit))
+// Returns the emitted pairs, followed by the returned pairs.
+const callMap = (map, usesEmit, key, value) => {
+  const pairs = (emitted = [])
+  let result = map(key, value)
+  emitted = undefined
+  if (usesEmit || pairs.length > 0) {
+    if (!result) return pairs
+    if (Array.isArray(result)) result = result.filter((item) => item && !isLeftOverFromEmit(item))
+  }
+  if (!Array.isArray(result) || !result.every((pair) => Array.isArray(pair) && pair.length === 2))
+    throw new TypeError('it returns a list of pairs, [[key, value], …], not ' + shown(result))
+  const returned = result.map((pair) => [keyOf(pair[0]), valueOf(pair[1])])
+  return pairs.length === 0 ? returned : pairs.concat(returned)
+}
+// Returns null if there is no output, a value if the function only returns one, and otherwise a list of pairs.
+const callReduce = (reduce, usesEmit, key, values) => {
+  const pairs = (emitted = [])
+  const result = reduce(typeof key === 'string' ? key : [...key], values.map(read))
+  emitted = undefined
+  const hasResult = usesEmit || pairs.length > 0 ? !isLeftOverFromEmit(result) : result !== undefined
+  if (pairs.length === 0) return hasResult ? valueOf(result) : null
+  if (hasResult) pairs.push([key, valueOf(result)])
+  return pairs
+}
+const shownResult = (result) => (typeof result === 'number' ? String(result) : shown(result))
+const callPartition = (partition, key, reducers) => {
+  const reducer = partition(key, reducers)
+  if (Number.isInteger(reducer) && reducer >= 0 && reducer < reducers) return reducer
+  throw new RangeError('the result must be a reducer number from 0 to ' + (reducers - 1) + ', but it is ' + shownResult(reducer))
+}
+const callCompare = (compare, a, b) => {
+  const order = compare(a, b)
+  if (typeof order === 'number' && order === order) return order
+  throw new TypeError('the result must be a number (negative, zero or positive), but it is ' + shownResult(order))
+}
+`
+
+/**
  * The error message for a function that uses BigInt. Values are transferred as JSON, which has no BigInt. Do not reword
  * the message, because it is included in the hash that identifies a run.
  */
@@ -34,22 +95,34 @@ export const BIGINT_UNSUPPORTED_MESSAGE = 'a function of a job has numbers, whos
  * result depend on anything but the input. Accessing one of them throws an error that explains why.
  */
 export const SANDBOX_SETUP_SCRIPT = `'use strict'
-const applyEach = (() => {
-${VALUE_CONVERSION_SCRIPT}  return (name, own, given) => {
-    const results = []
-    for (const [key, value] of parse(given)) {
-      if (name !== 'map') {
-        const result = own(key, value.map(read))
-        results.push(result === undefined ? null : valueOf(result))
-        continue
+const [applyEach, __currentInputs] = (() => {
+${VALUE_CONVERSION_SCRIPT}${FUNCTION_CALL_SCRIPT}
+  // The indexes of the task's inputs that the function is working on, or -1. Only compare has a second input.
+  let [first, second] = [-1, -1]
+  // Returns each key's position in the sorted order. Keys that compare equal have the same position.
+  const rank = (compare, keys) => {
+    const order = (i, j) => callCompare(compare, keys[(first = i)], keys[(second = j)])
+    const sorted = keys.map((_, i) => i).sort(order)
+    const ranks = keys.map(() => 0)
+    for (let i = 1; i < sorted.length; i++)
+      ranks[sorted[i]] = order(sorted[i - 1], sorted[i]) === 0 ? ranks[sorted[i - 1]] : i
+    return ranks
+  }
+  const applyEach = (name, own, given, usesEmit, offset) => {
+    const inputs = parse(given)
+    let results = []
+    if (name === 'compare') results = rank(own, inputs.map((input) => input[0]))
+    else {
+      const call = name === 'map' ? callMap : callReduce
+      for (const [key, value] of inputs) {
+        first = offset++
+        results.push(name === 'partition' ? callPartition(own, key, value) : call(own, usesEmit, key, value))
       }
-      const pairs = own(key, value)
-      if (!Array.isArray(pairs) || !pairs.every((pair) => Array.isArray(pair) && pair.length === 2))
-        throw new TypeError('it returns a list of pairs, [[key, value], …], not ' + shown(pairs))
-      results.push(pairs.map((pair) => [keyOf(pair[0]), valueOf(pair[1])]))
     }
+    first = second = -1
     return stringify(results)
   }
+  return [applyEach, () => first + ' ' + second]
 })()
 {
   const deny = (holder, name, why) =>

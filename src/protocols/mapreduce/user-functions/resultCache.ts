@@ -1,9 +1,9 @@
 // Retries, replays and the narration call a function with the same inputs again. They get the cached outcome.
-import type { JobFunctionName, UserFunctionFailure } from '../text/failures.ts'
+import type { JobFunctionName } from '../text/failures.ts'
 import { catchUserFunctionError, runFunctionInSandbox, UserFunctionError } from './sandbox.ts'
 
 /** Results are kept as JSON, which takes a fraction of their memory and passes quickly between threads. */
-type Outcome = { readonly json: string } | { readonly failure: UserFunctionFailure }
+type Outcome = { readonly json: string } | Pick<UserFunctionError, 'failure' | 'inputs'>
 
 /** Outcomes by the function's name, source and inputs. */
 export type UserFunctionOutcomes = ReadonlyMap<string, Outcome>
@@ -37,13 +37,13 @@ export function runFunctionInSandboxCached(
   const key = `${name}\n${source}\n${JSON.stringify(inputs)}`
   const known = outcomes.get(key)
   if (known !== undefined) {
-    if ('failure' in known) throw new UserFunctionError(known.failure)
+    if ('failure' in known) throw new UserFunctionError(known.failure, known.inputs)
     return JSON.parse(known.json) as unknown[]
   }
   const results = catchUserFunctionError(() => runFunctionInSandbox(name, source, inputs))
   clearIfFull()
   if (results instanceof UserFunctionError) {
-    store(key, { failure: results.failure })
+    store(key, { failure: results.failure, inputs: results.inputs })
     throw results
   }
   store(key, { json: JSON.stringify(results) })

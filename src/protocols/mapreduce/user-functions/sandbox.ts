@@ -15,56 +15,27 @@ import {
   type SandboxLimit,
   type UserFunctionFailure,
 } from '../text/failures.ts'
+import { parseBatchResults, type SandboxInputBatch, toSandboxBatches } from './batches.ts'
 import type { SandboxInterpreter } from './interpreter.ts'
 import { BIGINT_UNSUPPORTED_MESSAGE, SANDBOX_SETUP_SCRIPT } from './prelude.ts'
+import { callsGlobalEmit, findBigIntLiteral } from './sourceChecks.ts'
 
-/** Consecutive inputs of a task as a JSON array. The interpreter holds one batch and its results at a time. */
-interface SandboxInputBatch {
-  readonly json: string
-  readonly count: number
-}
-
-const BATCH_CHARACTERS = 32_768
-
-/**
- * Divides the inputs into batches. Returns at least one batch even if there are no inputs, so that a missing function
- * is still reported as an error.
- */
-function toSandboxBatches(inputs: readonly unknown[]): SandboxInputBatch[] {
-  const batches: SandboxInputBatch[] = []
-  let next = 0
-  do {
-    const items: string[] = []
-    for (let size = 0; size < BATCH_CHARACTERS && next < inputs.length; next++) {
-      const item = JSON.stringify(inputs[next])
-      items.push(item)
-      size += item.length
-    }
-    batches.push({ json: `[${items.join()}]`, count: items.length })
-  } while (next < inputs.length)
-  return batches
-}
-
-const isValue = (value: unknown) => typeof value === 'string' || typeof value === 'number'
-const isPair = (pair: unknown) => Array.isArray(pair) && typeof pair[0] === 'string' && isValue(pair[1])
-const isMapResult = (result: unknown) => Array.isArray(result) && result.every(isPair)
-const isReduceResult = (result: unknown) => result === null || isValue(result)
-
-/** The results of a batch; undefined if they are malformed, which user code can cause by defining `toJSON`. */
-function parseBatchResults(name: JobFunctionName, json: string, count: number): unknown[] | undefined {
-  if (!json.startsWith('[')) return undefined
-  const results = JSON.parse(json) as unknown[]
-  const isValid = results.length === count && results.every(name === 'map' ? isMapResult : isReduceResult)
-  return isValid ? results : undefined
+/** One input of a task: its index, and the first argument of the call. Except for map, that argument is a key. */
+export interface FailedInput {
+  readonly index: number
+  readonly key: unknown
 }
 
 /** Thrown when a user-defined function throws or exceeds a sandbox limit. */
 export class UserFunctionError extends Error {
   readonly failure: UserFunctionFailure
+  /** The inputs on which the function failed: two keys for compare, and none if no single input caused the failure. */
+  readonly inputs: readonly FailedInput[]
 
-  constructor(failure: UserFunctionFailure) {
+  constructor(failure: UserFunctionFailure, inputs: readonly FailedInput[] = []) {
     super(formatJobFailure(failure))
     this.failure = failure
+    this.inputs = inputs
   }
 }
 
@@ -131,14 +102,14 @@ export function finishesWithinWorkLimit(fuel: number, work: () => void): boolean
 export function runFunctionInSandbox(name: JobFunctionName, source: string, inputs: readonly unknown[]): unknown[] {
   if (interpreter === undefined) throw new Error('The JavaScript interpreter is not loaded')
   refuseBigInts(name, source)
-  const batches = toSandboxBatches(inputs)
+  const batches = toSandboxBatches(name, inputs)
   const characters = batches.reduce((sum, { json }) => sum + json.length, 0)
   const start = clock?.() ?? 0
   const deadline =
     start + (timeLeft.get(source) ?? SANDBOX_TIME_LIMIT_ms.base) + SANDBOX_TIME_LIMIT_ms.perCharacter * characters
   try {
     const isLate = () => (clock?.() ?? 0) > deadline
-    return runTask(interpreter, { name, source, batches, characters, isLate })
+    return runTask(interpreter, { name, source, inputs, batches, characters, isLate })
   } finally {
     timeLeft.set(source, deadline - (clock?.() ?? 0))
   }
@@ -156,13 +127,15 @@ const MAX_FRAMES_WITHOUT_RECURSION = 100
 interface Task {
   readonly name: JobFunctionName
   readonly source: string
+  readonly inputs: readonly unknown[]
   readonly batches: readonly SandboxInputBatch[]
   /** The size of all batches. */
   readonly characters: number
   isLate(): boolean
 }
 
-function runTask(interpreter: SandboxInterpreter, { name, source, batches, characters, isLate }: Task): unknown[] {
+function runTask(interpreter: SandboxInterpreter, task: Task): unknown[] {
+  const { name, source, inputs, batches, characters, isLate } = task
   const { context } = interpreter
   const stopped = (limit: SandboxLimit, stack = '') =>
     new UserFunctionError({ kind: 'functionStopped', name, line: lineIn(stack, name), limit })
@@ -172,7 +145,14 @@ function runTask(interpreter: SandboxInterpreter, { name, source, batches, chara
     const failure = failureOf(name, context.dump(result.error))
     throw isLate() ? stopped('time') : new UserFunctionError(failure)
   }
+  const withInputs = ({ failure }: UserFunctionError) => {
+    const indexes = interpreter.inspectAfterFailure('__currentInputs()').match(/(?<!\S)\d+/g) ?? []
+    const failed = indexes.map(Number).map((index) => ({ index, key: (inputs[index] as unknown[] | undefined)?.[0] }))
+    return new UserFunctionError(failure, failed)
+  }
   let fuelGranted = 0
+  // Noted at a failure, because inspecting the interpreter refills its fuel.
+  let fuelLeft: number | undefined
   const grantFuel = (amount: number) => {
     const granted = Math.min(amount, trialFuel - fuelGranted)
     fuelGranted += granted
@@ -191,13 +171,15 @@ function runTask(interpreter: SandboxInterpreter, { name, source, batches, chara
     })
     // If the source is an expression, the script's value is the function. A declared function is looked up by name.
     context.setProp(context.global, 'written', evaluate(source, name))
-    const call = `applyEach('${name}', typeof written === 'function' ? written : ${name}, given)`
-    return batches.flatMap(({ json, count }) => {
+    const own = `typeof written === 'function' ? written : ${name}`
+    const usesEmit = callsGlobalEmit(source)
+    return batches.flatMap(({ json, offset, count }) => {
       // The budget grows as the input is consumed, so an infinite loop on the first line of a long text is stopped
       // early.
       stepsLeft += SANDBOX_STEP_LIMIT.perCharacter * json.length
       grantFuel(SANDBOX_WORK_LIMIT.perCharacter * json.length)
       context.newString(json).consume((given) => context.setProp(context.global, 'given', given))
+      const call = `applyEach('${name}', ${own}, given, ${usesEmit}, ${offset})`
       const output = evaluate(call, 'prelude').consume(context.getString)
       outputLeft -= output.length
       if (outputLeft < 0) throw stopped('output')
@@ -207,31 +189,23 @@ function runTask(interpreter: SandboxInterpreter, { name, source, batches, chara
       throw new UserFunctionError({ kind: 'functionThrew', name, line: null, message: MALFORMED_RESULTS })
     })
   } catch (error) {
+    fuelLeft = interpreter.fuel()
     const limit = interpreter.exceededLimit(error)
-    if (limit === undefined) throw error
+    if (limit === undefined) throw error instanceof UserFunctionError ? withInputs(error) : error
     if (limit === 'work' && fuelGranted >= trialFuel) throw new TrialExceeded()
-    const stack = interpreter.stackAtLimit()
+    const stack = interpreter.inspectAfterFailure('__stackTrace()')
     const isRecursion = limit === 'nesting' && stack.split('\n').length > MAX_FRAMES_WITHOUT_RECURSION
-    throw stopped(isRecursion ? 'stack' : limit, stack)
+    throw withInputs(stopped(isRecursion ? 'stack' : limit, stack))
   } finally {
-    trialFuel = Math.max(0, trialFuel - WORK_UNITS_PER_SANDBOX_RESET - (fuelGranted - interpreter.fuel()))
+    trialFuel = Math.max(0, trialFuel - WORK_UNITS_PER_SANDBOX_RESET - (fuelGranted - (fuelLeft ?? interpreter.fuel())))
   }
 }
 
-/** Matches comments, strings and BigInt literals such as 2n. Only the literals are captured. */
-const TOKENS = /\/\/.*|\/\*[\s\S]*?\*\/|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|(?<![\w$.])(\d[\da-fox_]*n)\b/gi
-
 function refuseBigInts(name: JobFunctionName, source: string): void {
-  for (const { 1: number, index } of source.matchAll(TOKENS)) {
-    if (number === undefined) continue
-    const line = source.slice(0, index).split('\n').length
-    throw new UserFunctionError({
-      kind: 'functionThrew',
-      name,
-      line,
-      message: `${number} is not there: ${BIGINT_UNSUPPORTED_MESSAGE}`,
-    })
-  }
+  const found = findBigIntLiteral(source)
+  if (found === undefined) return
+  const message = `${found.literal} is not there: ${BIGINT_UNSUPPORTED_MESSAGE}`
+  throw new UserFunctionError({ kind: 'functionThrew', name, line: found.line, message })
 }
 
 /** The messages with which the interpreter stops a function. */

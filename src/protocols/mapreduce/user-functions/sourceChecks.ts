@@ -1,0 +1,19 @@
+/** Matches comments, strings and BigInt literals such as 2n. Only the literals are captured. */
+const TOKENS = /\/\/.*|\/\*[\s\S]*?\*\/|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|(?<![\w$.])(\d[\da-fox_]*n)\b/gi
+
+/** Returns the first BigInt literal in a function's source code, with its line number. */
+export function findBigIntLiteral(source: string): { readonly literal: string; readonly line: number } | undefined {
+  for (const { 1: literal, index } of source.matchAll(TOKENS)) {
+    if (literal !== undefined) return { literal, line: source.slice(0, index).split('\n').length }
+  }
+  return undefined
+}
+
+/**
+ * Whether a function's source code calls the global `emit`. Such a function need not return anything, even for a record
+ * for which it emits nothing.
+ */
+export function callsGlobalEmit(source: string): boolean {
+  const code = source.replace(TOKENS, ' ')
+  return /(?<![\w$.])emit\s*\(/.test(code) && !/\b(?:const|let|var|function)\s+emit\b/.test(code)
+}
