@@ -56,9 +56,8 @@ const value = fc.constantFrom(
   '""',
   'Number(w)',
 )
-const mapBody = fc
-  .tuple(key, value)
-  .map(([k, v]) => `return (String(second).match(/[^ \\t]+/g) ?? []).map((w, i) => [${k}, ${v}])`)
+const WORDS_OF_RECORD = 'Array.from(String(second).match(/[^ \\t]+/g) ?? [])'
+const mapBody = fc.tuple(key, value).map(([k, v]) => `return ${WORDS_OF_RECORD}.map((w, i) => [${k}, ${v}])`)
 const reduceBody = fc.constantFrom(
   'return values.reduce((a, b) => a + b)',
   'return values',
@@ -72,25 +71,85 @@ const reduceBody = fc.constantFrom(
   'return values.map(String).sort((a, b) => a.localeCompare(b))',
 )
 
-const config = fc.record({
+const settings = {
   input,
-  job: fc.record(
-    {
-      map: source('map', 'first, second', mapBody),
-      combine: source('combine', 'key, values', reduceBody),
-      reduce: source('reduce', 'key, values', reduceBody),
-    },
-    { requiredKeys: ['map', 'reduce'], noNullPrototype: true },
-  ),
   combiner: fc.boolean(),
   reducers: fc.integer({ min: 1, max: 3 }),
   partitioner: fc.constantFrom('hash', 'text', 'firstLetter'),
   split_bytes: fc.integer({ min: 12, max: 60 }),
-})
+}
+const JOB_RECORD = { requiredKeys: ['map', 'reduce'], noNullPrototype: true }
 
-function expectPipeEqualsRun(numRuns: number): void {
+const jobThatReturns = fc.record(
+  {
+    map: source('map', 'first, second', mapBody),
+    combine: source('combine', 'key, values', reduceBody),
+    reduce: source('reduce', 'key, values', reduceBody),
+  },
+  JOB_RECORD,
+)
+
+const emittedKey = fc.oneof(
+  key,
+  fc.constantFrom(
+    '[w, i]',
+    '[i * 5 - 7, w]',
+    '[Number(w) || w]',
+    'i % 2 ? [w] : JSON.stringify([w])',
+    '[w.length, first].slice(0, 1 + (i % 2))',
+    '"0:" + w',
+  ),
+)
+const emittingMapBody = fc
+  .tuple(emittedKey, value)
+  .chain(([k, v]) =>
+    fc.constantFrom(
+      `${WORDS_OF_RECORD}.forEach((w, i) => emit(${k}, ${v}))`,
+      `return ${WORDS_OF_RECORD}.map((w, i) => (i % 2 ? [${k}, ${v}] : emit(${k}, ${v})))`,
+    ),
+  )
+const emittingReduceBody = fc.oneof(
+  reduceBody,
+  fc.constantFrom(
+    'for (const value of values) emit(key, value)',
+    'values.forEach((value, i) => emit([-i, "row"], [key, value]))',
+    'emit("z", key); emit("[1]", calls); return values.length',
+    'if (values.length > 1) emit(key, key instanceof Array)',
+  ),
+)
+// The results of partition and compare must not depend on earlier calls, because Hadoop makes different calls.
+const partitionBody = fc.constantFrom(
+  'return String(key).length % reducers',
+  'return key instanceof Array ? reducers - 1 : 0',
+  'return (String(key[0]).codePointAt(0) + 1) % reducers',
+)
+const compareBody = fc.constantFrom(
+  'return String(b).length - String(a).length',
+  'return JSON.stringify(b).localeCompare(JSON.stringify(a))',
+  'return String(a[0]).toLowerCase().localeCompare(String(b[0]).toLowerCase())',
+  'return (b instanceof Array) - (a instanceof Array)',
+)
+
+const jobThatEmits = fc.record(
+  {
+    map: source('map', 'first, second', emittingMapBody),
+    combine: source('combine', 'key, values', emittingReduceBody),
+    reduce: source('reduce', 'key, values', emittingReduceBody),
+    partition: source('partition', 'key, reducers', partitionBody),
+    compare: source('compare', 'a, b', compareBody),
+    reducers: fc.integer({ min: 1, max: 3 }),
+  },
+  JOB_RECORD,
+)
+
+const chain = fc.oneof(
+  fc.tuple(jobThatEmits, jobThatEmits),
+  jobThatEmits.map((job) => ({ ...job, repeat: 2 })),
+)
+
+function expectPipeEqualsRun(configs: fc.Arbitrary<object>, numRuns: number): void {
   let withOutput = 0
-  const property = fc.property(config, (drawn) => {
+  const property = fc.property(configs, (drawn) => {
     const scenario = read({
       schema: 'clusterscope/1',
       lab: 'mapreduce',
@@ -108,8 +167,23 @@ function expectPipeEqualsRun(numRuns: number): void {
   expect(withOutput).toBeGreaterThanOrEqual(numRuns / 2)
 }
 
-test('the exported pipe equals the run for a few random jobs', () => expectPipeEqualsRun(3))
+const singleJobs = fc.record({ ...settings, job: jobThatReturns })
+const SLOW = { tags: ['slow'], timeout: 0 }
 
-test('the exported pipe equals the run for many random jobs', { tags: ['slow'], timeout: 0 }, () =>
-  expectPipeEqualsRun(inputCount(75)),
+test('the exported pipe equals the run for a few random jobs', () => expectPipeEqualsRun(singleJobs, 3))
+
+test('the exported pipe equals the run for many random jobs', SLOW, () =>
+  expectPipeEqualsRun(singleJobs, inputCount(50)),
+)
+
+test('the exported pipe equals the run for jobs with emit, tuples, partition and compare', SLOW, () =>
+  expectPipeEqualsRun(fc.record({ ...settings, job: jobThatEmits }), inputCount(50)),
+)
+
+test('the exported pipe equals the run for chains and repeated jobs', SLOW, () =>
+  // Each job's output is larger than its input, so small splits would start too many processes.
+  expectPipeEqualsRun(
+    fc.record({ ...settings, split_bytes: fc.integer({ min: 40, max: 200 }), job: chain }),
+    inputCount(15),
+  ),
 )

@@ -1,110 +1,16 @@
-import type { MapReduceConfig, Partitioner } from '../config.ts'
-import type { MapInputMode } from '../state.ts'
-import type { JobFunctionName } from '../text/failures.ts'
-import { VALUE_CONVERSION_SCRIPT } from '../user-functions/prelude.ts'
-import { SANDBOX_POLYFILL_SOURCE } from './sandboxBuiltIns.ts'
+import { MAPREDUCE_LIMITS, type Partitioner } from '../config.ts'
+import { INPUT_SPLIT_SLOP } from '../data/inputSplits.ts'
+import type { UserJobFunctions } from '../state.ts'
+import { GROUPING_SOURCE, VALUE_ORDER_SOURCE } from './groupingSource.ts'
+import { BUILT_IN_PARTITIONER_SOURCES, REDUCER_PREFIX_SOURCE } from './partitionSource.ts'
+import { FUNCTION_LOADER_SOURCE, indentSourceCode, LINE_IO_SOURCE } from './scriptParts.ts'
 
-// Code for reading and writing lines, which is copied into every script. The scripts cannot share it with `require`,
-// because Hadoop stores each file of a job in a different folder.
-
-const LINE_IO = String.raw`// Calls onLine for each line of standard input, until it returns false. Only one chunk is in memory at a time.
-async function forEachLine(lineEnd, onLine) {
-  let rest = ''
-  let endedAtCr = false
-  for await (let chunk of process.stdin.setEncoding('utf8')) {
-    // A CRLF can straddle two chunks.
-    if (endedAtCr && chunk[0] === '\n') chunk = chunk.slice(1)
-    const lines = chunk.split(lineEnd)
-    endedAtCr = chunk.endsWith('\r') && lines.at(-1) === ''
-    lines[0] = rest + lines[0]
-    rest = lines.pop()
-    for (const line of lines) {
-      if (onLine(line) === false) return flush()
-      if (output.length > 65536) await flush()
-    }
-  }
-  if (rest !== '') onLine(rest)
-  await flush()
-}
-
-let output = ''
-async function flush() {
-  const hasRoom = process.stdout.write(output)
-  output = ''
-  if (!hasRoom) await require('node:events').once(process.stdout, 'drain')
-}
-
-function parsePair(line) {
-  const tab = line.indexOf('\t')
-  const text = line.slice(tab + 1)
-  const number = Number(text)
-  return [line.slice(0, tab), Number.isFinite(number) && String(number) === text ? number : text]
-}`
-
-const indent = (code: string) => code.trimEnd().replace(/^(?=.)/gm, '  ')
-
-const LOADER = String.raw`// Evaluates NAME.js as a script with its own global scope, as the page does.
-// The function is the value of the script's last expression, or else the variable NAME.
-function load(name) {
-  const vm = require('node:vm')
-  const { dirname, join } = require('node:path')
-  const filename = join(dirname(process.argv[1]), name + '.js')
-  const context = vm.createContext()
-  vm.runInContext('(' + addBuiltIns + ')()', context)
-  const wrap = vm.runInContext('(' + createWrappers + ')()', context)
-  const value = vm.runInContext(require('node:fs').readFileSync(filename, 'utf8'), context, { filename })
-  return wrap(typeof value === 'function' ? value : vm.runInContext(name, context))
-}
-
-// Converts keys and values to and from text.
-function createWrappers() {
-  'use strict'
-  const { Array, Number, String } = globalThis
-${indent(VALUE_CONVERSION_SCRIPT)}
-  return (userFunction) => ({
-    map(key, value) {
-      const pairs = userFunction(key, value)
-      if (!Array.isArray(pairs) || !pairs.every((pair) => Array.isArray(pair) && pair.length === 2))
-        throw new TypeError('map must return a list of [key, value] pairs')
-      let lines = ''
-      for (const pair of pairs) lines += keyOf(pair[0]) + '\t' + valueOf(pair[1]) + '\n'
-      return lines
-    },
-    reduce(key, values) {
-      const result = userFunction(key, Array.from(values, read))
-      return result === undefined ? undefined : valueOf(result)
-    },
-  })
-}
-
-// Makes the standard library of Node.js match that of the page's interpreter (QuickJS).
-function addBuiltIns() {
-${indent(SANDBOX_POLYFILL_SOURCE)}
-}`
-
-const GROUPING = String.raw`// Calls onGroup once for each key. The input must be sorted by key.
-async function forEachGroup(onGroup) {
-  let key
-  let values = []
-  await forEachLine('\n', (line) => {
-    const pair = parsePair(line)
-    if (pair[0] !== key && values.length > 0) {
-      onGroup(key, values)
-      values = []
-    }
-    key = pair[0]
-    values.push(pair[1])
-  })
-  if (values.length > 0) onGroup(key, values)
-  await flush()
-}`
-
-const script = (description: string, main: string, ...helpers: string[]) =>
+const script = (description: string, main: string, ...helpers: string[]): string =>
   `#!/usr/bin/env node
 ${description}
 
 async function main() {
-${indent(main)}
+${indentSourceCode(main)}
 }
 
 ${helpers.join('\n\n')}
@@ -115,97 +21,114 @@ main().catch((error) => {
 })
 `
 
-export function mapperScript(mode: MapInputMode): string {
+const TASK_HELPERS = [
+  `// Hadoop passes its properties to each task as environment variables.
+const reducers = Number(process.env.mapreduce_job_reduces ?? 1)`,
+  LINE_IO_SOURCE,
+  FUNCTION_LOADER_SOURCE,
+]
+
+const JOB_NUMBER = `// The position of this job in a chain. Every job after the first reads the output files of the previous job.
+const jobNumber = Number(process.env.JOB_NUMBER ?? 1)`
+
+/** An expression that tells a script whether its input lines are pairs. Only the first job of a chain reads pairs. */
+const readsPairsExpression = (isInputPairs: boolean): string => (isInputPairs ? 'jobNumber === 1' : 'false')
+
+export function mapperScript(functions: UserJobFunctions, partitioner: Partitioner, isInputPairs: boolean): string {
+  const hasPartition = functions.partition !== undefined
   return script(
-    `// Applies map.js to each line of standard input and writes "key<tab>value" lines.
-// Usage: node mapper.cjs [FIRST_LINE [LAST_LINE]]`,
+    '// Applies map.js to each line of standard input and writes "key<tab>value" lines.',
     String.raw`const { map } = load('map')
-const file = require('node:path').basename(process.env.mapreduce_map_input_file ?? 'input')
-const [first = 1, last = Infinity] = process.argv.slice(2).map(Number)
+const partition = ${hasPartition ? "reducers > 1 && load('partition').partition" : '(key) => partitionOf(keyInOutputFile(key), reducers)'}
+const prefixes = []
+const prefixOf = (reducer) => (prefixes[reducer] ??= findPrefix(reducer, reducers))
+const readsPairs = ${readsPairsExpression(isInputPairs)}
+let file = require('node:path').basename(process.env.mapreduce_map_input_file ?? 'input')
+// Hadoop Streaming names its output files differently from the page.
+if (jobNumber > 1) file = 'job' + (jobNumber - 1) + '/' + file.replace('part-', 'part-r-')
 // Hadoop gives each map task its own split. A byte order mark is skipped only at the start of the file.
-const isStartOfFile = Number(process.env.mapreduce_map_input_start ?? 0) === 0
-let number = 0
-await forEachLine(${mode === 'pairs' ? /\n/ : /\r\n|\r|\n/}, (line) => {
-  if (++number > last) return false
-  if (number === 1 && isStartOfFile) line = line.replace(/^\ufeff/, '')
-  if (number >= first) output += ${mode === 'pairs' ? 'map(...parsePair(line))' : 'map(file, line)'}
+let isStartOfFile = Number(process.env.mapreduce_map_input_start ?? 0) === 0
+await forEachLine(readsPairs ? '\n' : /\r\n|\r|\n/, (line) => {
+  if (isStartOfFile) line = line.replace(/^\ufeff/, '')
+  isStartOfFile = false
+  for (const [key, value] of readsPairs ? map(...parsePair(line)) : map(file, line))
+    output += (reducers > 1 ? prefixOf(partition(key, reducers)) : '') + key + '\t' + value + '\n'
 })`,
-    LINE_IO,
-    LOADER,
+    JOB_NUMBER,
+    REDUCER_PREFIX_SOURCE,
+    ...(hasPartition ? [] : [BUILT_IN_PARTITIONER_SOURCES[partitioner]]),
+    ...TASK_HELPERS,
   )
 }
 
-/** @param name the function to combine with. A job without a combine function uses reduce. */
-export function combinerScript(name: Exclude<JobFunctionName, 'map'>): string {
+const loadComparator = ({ compare }: UserJobFunctions): string =>
+  `const comparator = ${compare === undefined ? 'undefined' : "load('compare')"}`
+
+export function combinerScript(functions: UserJobFunctions): string {
+  const name = functions.combine === undefined ? 'reduce' : 'combine'
   return script(
     `// Applies ${name}.js to the sorted output of one map task.`,
     String.raw`const { reduce } = load('${name}')
-await forEachGroup((key, values) => {
-  const value = reduce(key, values)
-  if (value !== undefined) output += key + '\t' + value + '\n'
-})`,
-    GROUPING,
-    LINE_IO,
-    LOADER,
+${loadComparator(functions)}
+const pairs = []
+await forEachGroup(comparator, () => {}, ({ prefix, key, values }) => {
+  for (const [outputKey, value] of reduce(key, values)) pairs.push([prefix + outputKey, value])
+})
+// The function may emit any key, but Hadoop's merge requires a combiner's output to be sorted.
+for (const [key, value] of pairs.sort((a, b) => compareBytes(a[0], b[0]))) {
+  output += key + '\t' + value + '\n'
+  if (output.length > 65536) await flush()
+}
+await flush()`,
+    GROUPING_SOURCE,
+    ...TASK_HELPERS,
   )
 }
 
-const VALUE_ORDER = String.raw`// Removes the tab that marks a string which looks like a number or JSON.
-const unmarked = (value) => (typeof value === 'string' && value[0] === '\t' ? value.slice(1) : value)
-
-// Hadoop does not order the values of a key. The page does: numbers ascending, then strings by their bytes.
-function compareValues(a, b) {
-  if (typeof a === 'number') return typeof b === 'number' ? a - b : -1
-  if (typeof b === 'number') return 1
-  const compareBytes = (x, y) => (x === y ? 0 : Buffer.compare(Buffer.from(x), Buffer.from(y)))
-  return compareBytes(unmarked(a), unmarked(b)) || compareBytes(a, b)
-}`
-
-export function reducerScript(): string {
+export function reducerScript(functions: UserJobFunctions): string {
   return script(
-    '// Applies reduce.js to "key<tab>value" lines that are sorted by key, and writes one line for each key.',
+    '// Applies reduce.js to "key<tab>value" lines that are sorted by key, and writes the lines of one output file.',
     String.raw`const { reduce } = load('reduce')
-await forEachGroup((key, values) => {
-  const value = reduce(key, values.sort(compareValues))
-  if (value !== undefined) output += key + '\t' + unmarked(value) + '\n'
-})`,
-    VALUE_ORDER,
-    GROUPING,
-    LINE_IO,
-    LOADER,
+${loadComparator(functions)}
+await forEachGroup(comparator, (values) => values.sort(compareValues), ({ key, values }) => {
+  for (const [outputKey, value] of reduce(key, values)) output += keyInOutputFile(outputKey) + '\t' + unmarked(value) + '\n'
+})
+await flush()`,
+    VALUE_ORDER_SOURCE,
+    GROUPING_SOURCE,
+    ...TASK_HELPERS,
   )
 }
 
-/** The same functions as in `partitioners.ts`, as source code for the exported job. */
-const PARTITION_FUNCTIONS: Readonly<Record<Partitioner, string>> = {
-  hash: `// Java's String.hashCode.
-function partitionOf(key, reducers) {
-  let hash = 0
-  for (let i = 0; i < key.length; i++) hash = (Math.imul(31, hash) + key.charCodeAt(i)) | 0
-  return (hash & 0x7fffffff) % reducers
-}`,
-  text: `// Hadoop's Text.hashCode.
-function partitionOf(key, reducers) {
-  let hash = 1
-  for (const byte of Buffer.from(key)) hash = (Math.imul(31, hash) + ((byte << 24) >> 24)) | 0
-  return (hash & 0x7fffffff) % reducers
-}`,
-  firstLetter: `// Equal ranges of the alphabet. Keys that start with another character go to reducer 0.
-function partitionOf(key, reducers) {
-  const letter = (key.charCodeAt(0) | 0x20) - 97
-  return letter >= 0 && letter < 26 ? Math.ceil(((2 * letter + 1) * reducers) / 52) - 1 : 0
-}`,
-}
-
-export function partitionerScript({ partitioner, reducers }: MapReduceConfig): string {
+/**
+ * Divides a file as `inputSplitRanges` and `readRecordsOfSplit` do. The splits must be the same as on the page, because
+ * a combiner's result can depend on them.
+ */
+export function splitterScript(isInputPairs: boolean): string {
   return script(
-    `// Copies the "key<tab>value" lines that belong to one reducer. Only pipe.sh uses this script.
-// Usage: node partitioner.cjs REDUCER`,
-    String.raw`const reducer = Number(process.argv[2])
-await forEachLine('\n', (line) => {
-  if (partitionOf(parsePair(line)[0], ${reducers}) === reducer) output += line + '\n'
-})`,
-    PARTITION_FUNCTIONS[partitioner],
-    LINE_IO,
+    `// Writes the lines of each input split to a file that is named after its offset. Only pipe.sh uses this script.
+// Usage: node splitter.cjs FILE SPLIT_BYTES FOLDER`,
+    String.raw`const fs = require('node:fs')
+const [file, , folder] = process.argv.slice(2)
+const splitBytes = Number(process.argv[3])
+const pathOf = (offset) => folder + '/' + String(offset).padStart(12, '0')
+const { size } = fs.statSync(file)
+// The page has no job with more splits, and one process for each split would be slow.
+if (size / splitBytes > ${MAPREDUCE_LIMITS.splits + 1}) return fs.copyFileSync(file, pathOf(0))
+// As in Hadoop, the last split may be slightly larger than the others.
+let lastSplit = 0
+while ((size - lastSplit * splitBytes) / splitBytes > ${INPUT_SPLIT_SLOP}) lastSplit++
+const text = fs.readFileSync(file, 'latin1').replace(/^\xef\xbb\xbf$/, '')
+const readsPairs = ${readsPairsExpression(isInputPairs)}
+const starts = new Map([[0, 0]])
+for (const { 0: ending, index } of text.matchAll(readsPairs ? /\n/g : /\r\n|\r|\n/g)) {
+  const start = index + ending.length
+  // A line that starts exactly at a boundary belongs to the previous split.
+  const split = Math.min(lastSplit, Math.ceil(start / splitBytes) - 1)
+  if (start < text.length && !starts.has(split)) starts.set(split, start)
+}
+const offsets = [...starts.values()]
+offsets.forEach((start, i) => fs.writeFileSync(pathOf(start), text.slice(start, offsets[i + 1]), 'latin1'))`,
+    JOB_NUMBER,
   )
 }

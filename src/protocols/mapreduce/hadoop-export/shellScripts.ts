@@ -1,61 +1,40 @@
 import type { MapReduceConfig } from '../config.ts'
-import { inputSplitRanges } from '../data/inputSplits.ts'
-import { readRecordsOfSplit } from '../data/recordReader.ts'
-import { inputModeOfMapFunction } from '../settings.ts'
-import type { JobInputFile } from '../state.ts'
+import { type ExportedJob, toShellSafeName } from './exportedJobs.ts'
+import { REDUCER_PREFIX_LENGTH } from './partitionSource.ts'
 
 /** Quotes text so that the shell reads it as one literal word. */
-const quote = (text: string) => `'${text.replaceAll("'", String.raw`'\''`)}'`
+const quote = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`
 
 const FIND_FOLDER = 'here=$(CDPATH= cd -- "$(dirname -- "$0")" && pwd)'
 
-/**
- * Returns one shell command for each map task that the simulator runs on this file. The same input splits are needed,
- * because a combiner's result can depend on them. The last command reads to the end of the file, so no line is missed
- * if the user adds lines.
- */
-function mapCommands({ name, data }: JobInputFile, config: MapReduceConfig): string[] {
-  const command = `map_task "$here"/${quote(`input/${name}`)}`
-  const lineCounts = inputSplitRanges(data.length, config.split_bytes ?? config.block_bytes)
-    .map(
-      (range) =>
-        readRecordsOfSplit(
-          { ...range, fileBytes: data.length },
-          data.slice(range.offset),
-          inputModeOfMapFunction(config),
-        ).length,
-    )
-    .filter((count) => count > 0)
-  if (lineCounts.length <= 1) return [command]
-  let next = 1
-  return lineCounts.map((count, i) => {
-    const first = next
-    next += count
-    return i === lineCounts.length - 1 ? `${command} ${first}` : `${command} ${first} ${next - 1}`
-  })
+/** Returns the calls of the shell function `run_job`, with a loop around each repeated job. */
+function formatJobCalls(jobs: readonly ExportedJob[], lastArgumentOf: (job: ExportedJob) => string): string {
+  return jobs
+    .map((job) => {
+      const call = `run_job ${job.folder} ${job.reducers} ${lastArgumentOf(job)}`
+      const rounds = Array.from({ length: job.rounds }, (_, i) => i + 1)
+      return job.rounds === 1 ? call : `for round in ${rounds.join(' ')}; do\n  ${call}\ndone`
+    })
+    .join('\n')
 }
 
 /**
- * Returns a shell script that runs the job on one machine. Its stages use temporary files instead of pipes, because a
+ * Returns a shell script that runs the jobs on one machine. Its stages use temporary files instead of pipes, because a
  * POSIX shell notices only the failure of the last command in a pipe.
  */
-export function localPipelineScript(config: MapReduceConfig, inputs: readonly JobInputFile[]): string {
-  const { combiner, reducers } = config
-  const mapper = 'mapreduce_map_input_file=$1 node "$here/mapper.cjs" $2 $3 < "$1"'
-  const mapStages = combiner
+export function localPipelineScript(
+  config: MapReduceConfig,
+  jobs: readonly ExportedJob[],
+  inputPaths: readonly string[],
+): string {
+  const mapper = 'mapreduce_map_input_file=$1 mapreduce_map_input_start=$2 node "$scripts/mapper.cjs"'
+  const mapStages = config.combiner
     ? [
         `${mapper} > "$work/mapped"`,
         'sort_by_key < "$work/mapped" > "$work/sorted"',
-        'node "$here/combiner.cjs" < "$work/sorted" >> "$work/pairs"',
+        'node "$scripts/combiner.cjs" < "$work/sorted" >> "$work/pairs"',
       ]
     : [`${mapper} >> "$work/pairs"`]
-  const reduceStages =
-    reducers === 1
-      ? 'node "$here/reducer.cjs" < "$work/sorted" > "$work/output"'
-      : `for reducer in ${Array.from({ length: reducers }, (_, i) => i).join(' ')}; do
-  node "$here/partitioner.cjs" "$reducer" < "$work/sorted" > "$work/partition"
-  node "$here/reducer.cjs" < "$work/partition" >> "$work/output"
-done`
   return String.raw`#!/bin/sh
 # Runs the job on this machine. If a stage fails, the script fails and prints no output.
 # Usage: sh pipe.sh [FILE...]
@@ -65,48 +44,90 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 trap 'exit 1' HUP INT TERM PIPE
 
-# The shuffle: a stable sort by the bytes of the key.
+# The page's input is split as on the page. If you name files, each file gets one map task.
+split_bytes=
+if [ $# -eq 0 ]; then
+  split_bytes=${config.split_bytes ?? config.block_bytes}
+  set -- ${inputPaths.map((path) => `"$here"/${quote(path)}`).join(' ')}
+fi
+
+# A stable sort by the bytes of the key. With several reducers, the key follows a prefix that names its reducer.
 sort_by_key() {
-  LC_ALL=C sort -s -t "$(printf '\t')" -k 1,1
+  if [ "$mapreduce_job_reduces" -eq 1 ]; then start=1; else start=${REDUCER_PREFIX_LENGTH + 1}; fi
+  LC_ALL=C sort -s -t "$(printf '\t')" -k "1.$start,1"
 }
 
-# Usage: map_task FILE [FIRST_LINE [LAST_LINE]]
+# Usage: map_task FILE OFFSET < SPLIT
 map_task() {
   ${mapStages.join('\n  ')}
 }
 
-if [ $# -eq 0 ]; then
-  ${inputs.flatMap((input) => mapCommands(input, config)).join('\n  ')}
-else
-  for file in "$@"; do map_task "$file"; done
-fi
+# Usage: map_file FILE
+map_file() {
+  if [ -z "$split_bytes" ]; then
+    map_task "$1" 0 < "$1"
+    return
+  fi
+  mkdir "$work/splits"
+  node "$here/splitter.cjs" "$1" "$split_bytes" "$work/splits"
+  for split in "$work"/splits/*; do map_task "$1" "$(basename "$split")" < "$split"; done
+  rm -r "$work/splits"
+}
 
-sort_by_key < "$work/pairs" > "$work/sorted"
-${reduceStages}
-cat "$work/output"
+# Usage: reduce_task REDUCER
+reduce_task() {
+  if [ "$mapreduce_job_reduces" -eq 1 ]; then prefix=; else prefix=$(printf '%02d-' "$1"); fi
+  LC_ALL=C sed -n "/^$prefix/p" < "$work/pairs" > "$work/partition"
+  sort_by_key < "$work/partition" > "$work/sorted"
+  node "$scripts/reducer.cjs" < "$work/sorted" > "$work/output/part-$(printf '%05d' "$1")"
+}
+
+# Usage: run_job FOLDER REDUCERS FILE...
+# Every job after the first reads the output files of the previous job instead of the FILE arguments.
+export JOB_NUMBER=0
+run_job() {
+  JOB_NUMBER=$((JOB_NUMBER + 1))
+  scripts=$here/$1
+  export mapreduce_job_reduces="$2"
+  shift 2
+  if [ "$JOB_NUMBER" -gt 1 ]; then set -- "$work"/output/part-*; fi
+  : > "$work/pairs"
+  for file in "$@"; do map_file "$file"; done
+  rm -rf "$work/output"
+  mkdir "$work/output"
+  reducer=0
+  while [ "$reducer" -lt "$mapreduce_job_reduces" ]; do
+    reduce_task "$reducer"
+    reducer=$((reducer + 1))
+  done
+}
+
+${formatJobCalls(jobs, () => '"$@"')}
+cat "$work"/output/part-*
 `
 }
 
-/** A name that needs no escaping in a shell, an HDFS path or a Hadoop property. */
-function jobNameOf(title: string): string {
-  const words = title.toLowerCase().match(/[a-z0-9]+/g) ?? ['job']
-  return words.join('-').slice(0, 40)
-}
-
-/** @param taskFiles the files that Hadoop copies to every task. */
 export function hadoopStreamingScript(
   title: string,
-  { combiner, reducers }: MapReduceConfig,
-  inputs: readonly JobInputFile[],
-  taskFiles: readonly string[],
+  { combiner }: MapReduceConfig,
+  jobs: readonly ExportedJob[],
+  inputPaths: readonly string[],
 ): string {
-  const name = jobNameOf(title)
+  const name = toShellSafeName(title)
+  const isChain = jobs.length > 1 || jobs.some(({ rounds }) => rounds > 1)
+  const suffix = isChain ? '-$job_number' : ''
+  // The prefix ends with a colon, not a tab. A key of two tab-separated fields would not survive the combiner, because
+  // Hadoop parses the output of the combiner and of the reducer with the same setting.
   const options = [
-    `-D mapreduce.job.name=${name}`,
-    `-D mapreduce.job.reduces=${reducers}`,
-    `-files ${taskFiles.join(',')}`,
-    '-input "$folder/input"',
-    '-output "$folder/output"',
+    `-D mapreduce.job.name=${name}${suffix}`,
+    '-D mapreduce.job.reduces="$2"',
+    '-D mapreduce.map.output.key.field.separator=:',
+    '-D mapreduce.partition.keypartitioner.options=-k1,1',
+    '-files "$3"',
+    '-partitioner org.apache.hadoop.mapred.lib.KeyFieldBasedPartitioner',
+    '-cmdenv JOB_NUMBER="$job_number"',
+    '-input "$input"',
+    '-output "$output"',
     "-mapper 'node mapper.cjs'",
     ...(combiner ? ["-combiner 'node combiner.cjs'"] : []),
     "-reducer 'node reducer.cjs'",
@@ -118,19 +139,30 @@ set -e
 ${FIND_FOLDER}
 if [ $# -eq 0 ]; then
   cd "$here"
-  set -- ${inputs.map((input) => quote(`input/${input.name}`)).join(' ')}
+  set -- ${inputPaths.map(quote).join(' ')}
 fi
 
-# Each run has a new folder in HDFS, so it never reads the input of another job.
+# Each run has a new folder in HDFS, so it never reads the input of another run.
 folder=clusterscope/${name}-$(date +%Y%m%d-%H%M%S)-$$
+input=$folder/input
 hdfs dfs -mkdir -p clusterscope
-hdfs dfs -mkdir "$folder" "$folder/input"
-hdfs dfs -put "$@" "$folder/input"
+hdfs dfs -mkdir "$folder" "$input"
+hdfs dfs -put "$@" "$input"
 
-cd "$here"
-hadoop jar "$HADOOP_HOME"/share/hadoop/tools/lib/hadoop-streaming-*.jar \\
-  ${options.join(' \\\n  ')} >&2
-echo "The output is in the HDFS folder $folder/output." >&2
-hdfs dfs -cat "$folder/output/part-*"
+# Usage: run_job FOLDER REDUCERS TASK_FILES
+# The mapper chooses each key's reducer and writes a prefix such as "01-AC:". The partitioner hashes only this prefix.
+job_number=0
+run_job() {
+  job_number=$((job_number + 1))
+  output=$folder/output${suffix}
+  cd "$here/$1"
+  hadoop jar "$HADOOP_HOME"/share/hadoop/tools/lib/hadoop-streaming-*.jar \\
+    ${options.join(' \\\n    ')} >&2
+  input=$output
+}
+
+${formatJobCalls(jobs, ({ files }) => Object.keys(files).join(','))}
+echo "The output is in the HDFS folder $output." >&2
+hdfs dfs -cat "$output/part-*"
 `
 }

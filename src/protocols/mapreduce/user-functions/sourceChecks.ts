@@ -9,11 +9,20 @@ export function findBigIntLiteral(source: string): { readonly literal: string; r
   return undefined
 }
 
+const EMIT_CALL = /(?<![\w$.])emit\s*\(/
+const EMIT_DECLARATION = /\b(?:const|let|var|function)\s+emit\b/
+
 /**
  * Whether a function's source code calls the global `emit`. Such a function need not return anything, even for a record
  * for which it emits nothing.
  */
 export function callsGlobalEmit(source: string): boolean {
   const code = source.replace(TOKENS, ' ')
-  return /(?<![\w$.])emit\s*\(/.test(code) && !/\b(?:const|let|var|function)\s+emit\b/.test(code)
+  return EMIT_CALL.test(code) && !EMIT_DECLARATION.test(code)
 }
+
+/** `callsGlobalEmit` as source code. An exported job checks its functions when it runs, because users can edit them. */
+export const CALLS_GLOBAL_EMIT_SOURCE = `function callsGlobalEmit(source) {
+  const code = source.replace(${TOKENS}, ' ')
+  return ${EMIT_CALL}.test(code) && !${EMIT_DECLARATION}.test(code)
+}`

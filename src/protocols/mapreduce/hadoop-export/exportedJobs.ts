@@ -1,0 +1,73 @@
+import { userJobsOf } from '../chain/jobs.ts'
+import type { MapReduceConfig } from '../config.ts'
+import { MAX_SEGMENTER_INPUT_LENGTH, SEGMENTER_CHUNK_PATTERN, SIMPLE_WORD_PATTERN } from '../data/normalizeWords.ts'
+import type { UserJob } from '../jobSchema.ts'
+import { inputModeOfMapFunction } from '../settings.ts'
+import { EXAMPLE_JOBS, type ExampleJob, exampleJobFunctions } from '../user-functions/exampleJobs.ts'
+import { combinerScript, mapperScript, reducerScript } from './nodeScripts.ts'
+
+/** One job of the export. The rounds of a repeated job share their files. */
+export interface ExportedJob {
+  /** The job's folder in the export. It is `.` if there is only one job. Needs no quoting in a shell. */
+  readonly folder: string
+  readonly reducers: number
+  readonly rounds: number
+  /** The files that each task needs, by name. */
+  readonly files: Readonly<Record<string, string>>
+}
+
+export function exportedJobsOf(config: MapReduceConfig): ExportedJob[] {
+  const userJobs = userJobsOf(config)
+  const jobs = userJobs.length > 0 ? userJobs : [wordCountJob(config)]
+  const isInputPairs = inputModeOfMapFunction(config) === 'pairs'
+  return jobs.map((job, i) => {
+    const { name, map, combine, reduce, partition, compare, reducers = config.reducers, repeat = 1 } = job
+    const files = {
+      'map.js': map,
+      ...(config.combiner && combine !== undefined ? { 'combine.js': combine } : {}),
+      'reduce.js': reduce,
+      ...(partition === undefined ? {} : { 'partition.js': partition }),
+      ...(compare === undefined ? {} : { 'compare.js': compare }),
+      'mapper.cjs': mapperScript(job, config.partitioner, isInputPairs),
+      ...(config.combiner ? { 'combiner.cjs': combinerScript(job) } : {}),
+      'reducer.cjs': reducerScript(job),
+    }
+    const folder = jobs.length === 1 ? '.' : toShellSafeName(`job${i + 1} ${name ?? ''}`)
+    return { folder, reducers, rounds: repeat, files }
+  })
+}
+
+/** Returns a name that needs no escaping in a shell, an HDFS path or a Hadoop property. */
+export function toShellSafeName(title: string): string {
+  const words = title.toLowerCase().match(/[a-z0-9]+/g) ?? ['job']
+  return words.join('-').slice(0, 40)
+}
+
+/** Returns source code that is equivalent to the built-in word count. */
+function wordCountJob(config: MapReduceConfig): UserJob {
+  const mode = inputModeOfMapFunction(config)
+  const wordCount = exampleJobFunctions(EXAMPLE_JOBS[0] as ExampleJob, mode)
+  return mode === 'plainWords' ? { ...wordCount, map: PLAIN_WORDS_MAP } : wordCount
+}
+
+/** The same algorithm as `splitIntoNormalizedWords`. */
+const PLAIN_WORDS_MAP = String.raw`const segmenter = new Intl.Segmenter('en', { granularity: 'word' })
+
+// Splits a token into lowercase words without punctuation.
+function wordsOf(token) {
+  const simple = ${SIMPLE_WORD_PATTERN}.exec(token)
+  if (simple) return [simple[1].toLowerCase()]
+  // The segmenter is slow on long strings.
+  const parts = token.length > ${MAX_SEGMENTER_INPUT_LENGTH} ? token.match(${SEGMENTER_CHUNK_PATTERN}) : [token]
+  return parts
+    .flatMap((part) => Array.from(segmenter.segment(part)))
+    .filter(({ isWordLike }) => isWordLike)
+    .map(({ segment }) => segment.replace(/^_+|_+$/g, '').toLowerCase())
+    .filter((word) => word !== '')
+}
+
+function map(file, line) {
+  const tokens = line.match(/[^ \t\r\f]+/g) ?? []
+  return tokens.flatMap(wordsOf).map((word) => [word, 1])
+}
+`
