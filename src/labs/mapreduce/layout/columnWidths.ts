@@ -35,7 +35,7 @@ export const COMPACT_COLUMN_WIDTHS = widths([130, 124, 200, 220, 120], 116, 20)
 const WIDTHS: Readonly<Record<JobContentKind, JobColumnWidths>> = {
   words: widths([84, 194, 182, 156, 78], 60),
   pairs: widths([64, 186, 162, 184, 74], 84),
-  custom: widths([108, 156, 136, 172, 126], 56),
+  custom: widths([102, 148, 162, 164, 122], 56),
 }
 
 /** The split column is wider when each split lists the workers that store it. */

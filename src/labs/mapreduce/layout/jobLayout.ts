@@ -87,6 +87,8 @@ const MIN_SIZE_FOR_PAIRS = { width: 840, row: 50 } as const
 
 /** The line height as a multiple of the font size. */
 export const JOB_TEXT_LINE_HEIGHT = { high: 1.35, low: 1.14 } as const
+/** The size of the data's font at the nominal width. Custom jobs get the smallest, because their pairs are longest. */
+const BASE_MONO_FONT_SIZE: Readonly<Record<JobContentKind, number>> = { words: 12.6, pairs: 15, custom: 11.5 }
 /** The height that the title of a box and its padding take, in lines. */
 const TITLE_LINES = 1.55
 /** A reducer's box grows with its number of keys, up to this many keys. */
@@ -179,7 +181,7 @@ export function layOutJob(
   )
   const grown = (base: number) =>
     Math.max(smallest, withPairs ? Math.min(fitting, (base * (right - margin)) / NOMINAL_JOB_FIGURE_WIDTH_PX) : 0)
-  const letters = { text: grown(12.4), mono: grown(content === 'pairs' ? 15 : 12.6) }
+  const letters = { text: grown(12.4), mono: grown(BASE_MONO_FONT_SIZE[content]) }
   const line = letters.mono * JOB_TEXT_LINE_HEIGHT.low
   const reduceRows = weightRowsByKeys(evenRows, keys, (1 + TITLE_LINES) * line)
   const lastRow = reduceRows.at(-1)
