@@ -2,7 +2,7 @@ import { nodeInSentence, say } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { QuestionGenerator } from '../../features/predict/question.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
-import { decodeUtf8 } from '../../protocols/mapreduce/data/byteStrings.ts'
+import { keyAsText, withoutTuplePrefix } from '../../protocols/mapreduce/data/keys.ts'
 import { parsePairs } from '../../protocols/mapreduce/data/pairs.ts'
 import {
   alphabetIndexOfFirstLetter,
@@ -13,6 +13,7 @@ import {
 import type { JobProcessingOptions } from '../../protocols/mapreduce/data/taskExecution.ts'
 import { mapReduceSettingsOf } from '../../protocols/mapreduce/settings.ts'
 import type { ByteString, MapAttempt, MapReduceState } from '../../protocols/mapreduce/state.ts'
+import { formatQuotedKey } from '../../protocols/mapreduce/text/phrases.ts'
 import { findValuesForKey } from './follow-word/wordEvents.ts'
 
 /** Candidate words are taken from this many bytes at the start of each partition. */
@@ -40,9 +41,14 @@ function keysByWeight(maps: readonly MapAttempt[]): ByteString[] {
 function explainPartitioner(
   key: ByteString,
   reducer: number,
-  { partitioner, reducers }: JobProcessingOptions,
+  { partitioner, reducers, own }: JobProcessingOptions,
 ): [string, string] {
-  const word = decodeUtf8(key)
+  const word = keyAsText(key)
+  if (own?.partition !== undefined)
+    return [
+      'The job has its own partition function, which returns the number of the reducer.',
+      `partition(${formatQuotedKey(word)}, ${reducers}) returns ${reducer}`,
+    ]
   if (partitioner === 'firstLetter')
     return [
       `The partitioner divides the alphabet into ${reducers} equal ranges and uses the key’s first letter.`,
@@ -50,7 +56,7 @@ function explainPartitioner(
         ? 'Keys that do not start with a letter from a to z go to reducer 0'
         : `“${word}” starts with ${word[0]}, and reducer ${reducer} gets the letters ${formatReducerLetterRange(reducer, reducers)}`,
     ]
-  const hash = (partitioner === 'hash' ? javaStringHash(word) : hadoopTextHash(key)) & 0x7fffffff
+  const hash = (partitioner === 'hash' ? javaStringHash(word) : hadoopTextHash(withoutTuplePrefix(key))) & 0x7fffffff
   return [
     `The partitioner computes hash(key) mod ${reducers}. The hash of “${word}” is ${hash}.`,
     `${hash} mod ${reducers} = ${reducer}`,
@@ -74,7 +80,7 @@ const askReducer: QuestionGenerator = (step, { recording, config }) => {
   const [given, why] = explainPartitioner(key, has.indexOf(true), mapReduceSettingsOf(config as MapReduceConfig).shape)
   return {
     kind: 'reducer',
-    prompt: say`Worker ${nodeInSentence(step.node)} partitions the output of map task ${map.task}. Which reducer gets the key “${decodeUtf8(key)}”?`,
+    prompt: say`Worker ${nodeInSentence(step.node)} partitions the output of map task ${map.task}. Which reducer gets the key “${keyAsText(key)}”?`,
     given,
     choices: has.map((isRight, i) => ({ label: `r${i}`, isRight, figureSelector: `[data-task=r${i}]` })),
     reason: `${why}. Every map task uses the same partitioner, so all pairs with this key reach the same reducer.`,

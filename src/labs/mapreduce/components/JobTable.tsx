@@ -1,6 +1,6 @@
 import { Fragment, type ReactNode } from 'react'
 import type { KeyValuePair } from '../../../protocols/mapreduce/state.ts'
-import { formatKeyValuePair } from '../../../protocols/mapreduce/text/phrases.ts'
+import { formatKeyValuePair, formatQuotedKey } from '../../../protocols/mapreduce/text/phrases.ts'
 import { useView } from '../../../store/view.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import styles from '../follow-word/FollowWordButton.module.css'
@@ -92,7 +92,7 @@ function renderReducerInput({ rows }: ReduceTaskViewModel): ReactNode {
         {i > 0 && '; '}
         <FollowWordButton
           word={row.word}
-        >{`"${row.word}" → [${valuesInReduceOrder(row).join(', ')}]`}</FollowWordButton>
+        >{`${formatQuotedKey(row.word)} → [${valuesInReduceOrder(row).join(', ')}]`}</FollowWordButton>
       </Fragment>
     ))
 }

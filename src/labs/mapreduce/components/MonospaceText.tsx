@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import type { KeyValuePair } from '../../../protocols/mapreduce/state.ts'
+import { quotationMarkForKey } from '../../../protocols/mapreduce/text/phrases.ts'
 import { offsetsToNarrowPunctuation } from '../layout/text/flowTokens.ts'
 import ink from './textStyles.module.css'
 
@@ -31,9 +32,9 @@ export function MonospaceText({ text, x, y, size, className, children = text }: 
 export function KeyValuePairSpans({ pair: [key, value] }: { pair: KeyValuePair }) {
   return (
     <>
-      {'("'}
+      {`(${quotationMarkForKey(key)}`}
       <tspan className={ink.data}>{key}</tspan>
-      {'", '}
+      {`${quotationMarkForKey(key)}, `}
       <tspan className={ink.count}>{value}</tspan>
       {')'}
     </>

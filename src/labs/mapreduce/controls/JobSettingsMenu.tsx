@@ -1,3 +1,4 @@
+import { userJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
 import type { MapReduceConfig, Partitioner } from '../../../protocols/mapreduce/config.ts'
 import { createConfigFieldBinder, editScenarioConfig } from '../../../store/session/editConfig.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
@@ -43,7 +44,11 @@ export function JobSettingsMenu({ config }: { config: MapReduceConfig }) {
             ))}
           </select>
         </label>
-        <p className={styles.hint}>{PARTITIONERS.find(({ value }) => value === config.partitioner)?.hint}</p>
+        <p className={styles.hint}>
+          {PARTITIONERS.find(({ value }) => value === config.partitioner)?.hint}
+          {userJobsOf(config).some(({ partition }) => partition !== undefined) &&
+            ' A job with its own partition function ignores this setting.'}
+        </p>
         <label className={styles.check}>
           <input
             type="checkbox"

@@ -58,7 +58,11 @@ export function FollowedWordPane() {
           </div>
         )}
       </header>
-      {word !== undefined && isMissing && <p className={styles.missing}>This word is not in the text.</p>}
+      {word !== undefined && isMissing && (
+        <p className={styles.missing}>
+          {shape.own === undefined ? 'This word is not in the text.' : 'The job emits no pair with this key.'}
+        </p>
+      )}
       {word !== undefined && !isMissing && (
         <ul className={styles.path}>
           {summarizeWordByPhase(word, events, shape).map(({ kind, count, label, detail }) => (

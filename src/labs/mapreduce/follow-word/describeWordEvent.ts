@@ -1,8 +1,8 @@
 import { changedValueInSentence, nodeInSentence, type Sentence, say } from '../../../engine/kernel/role.ts'
 import type { ValueOfPair } from '../../../protocols/mapreduce/state.ts'
-import { formatKeyValuePair, formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
+import { formatKeyValuePair, formatQuotedKey, formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
 import { spellOutCount } from './phaseSummaries.ts'
-import type { FollowedWordEvent } from './wordEvents.ts'
+import type { FollowedWordEvent, ReducedWord } from './wordEvents.ts'
 
 /**
  * Returns the narration for a step that affects the followed word, such as "Map task 0 on worker w1 emits ("rose", 1)
@@ -15,6 +15,7 @@ export function describeFollowedWordEvent(
   combiner: boolean,
 ): Sentence {
   const { address, kind, map, reducer, values } = event
+  if (event.reduced !== undefined) return describeReducedWord(event, event.reduced)
   const own = formatPairCounts(word, values)
   const before = events.filter(({ step }) => step <= event.step)
   const parts = new Map(
@@ -41,6 +42,19 @@ export function describeFollowedWordEvent(
     case 'output':
       return say`Reducer ${reducer ?? ''} on worker ${nodeInSentence(address)} writes ${changedValueInSentence(own)} to its output file. The input was ${sum}.`
   }
+}
+
+function describeReducedWord(
+  { address, kind, reducer = 0 }: FollowedWordEvent,
+  { inputKeys, output }: ReducedWord,
+): Sentence {
+  const pairs = changedValueInSentence(
+    formatTruncatedList(output.map((pair) => formatKeyValuePair(...pair))) || 'no pairs',
+  )
+  const keys = `${inputKeys.length === 1 ? 'key' : 'keys'} ${formatTruncatedList(inputKeys.map((key) => formatQuotedKey(key)))}`
+  return kind === 'reduce'
+    ? say`Reducer ${reducer} on worker ${nodeInSentence(address)} emits ${pairs} from the values of the ${keys}.`
+    : say`Reducer ${reducer} on worker ${nodeInSentence(address)} writes ${pairs} to its output file.`
 }
 
 const MAX_SHOWN_VALUES = 6

@@ -22,7 +22,14 @@ export function summarizeWordByPhase(
   const emitted = latestPerMapTask(events, 'map')
   const left = latestPerMapTask(events, 'combine')
   const shuffled = latestPerMapTask(events, 'shuffle')
-  const [written] = latestPerMapTask(events, 'output')
+  const files = [
+    ...new Map(events.filter(({ kind }) => kind === 'output').map((event) => [event.reducer, event])).values(),
+  ]
+  const lines = files.flatMap(({ reduced, values }) => reduced?.output ?? values.map((value) => [word, value] as const))
+  const lastReduce = events.findLast(({ kind }) => kind === 'reduce')
+  // Once reduce has run, an empty phase stays empty, unless the output has not been written yet.
+  const isFinal = (kind: WordSummaryForPhase['kind']) =>
+    kind === 'output' ? lastReduce?.values.length === 0 : lastReduce !== undefined
   const stage = (
     kind: WordSummaryForPhase['kind'],
     count: number,
@@ -33,7 +40,7 @@ export function summarizeWordByPhase(
     kind,
     count: count === 0 ? undefined : count,
     label: count === 1 ? one : many,
-    detail: count === 0 ? 'not yet' : detail,
+    detail: count > 0 ? detail : isFinal(kind) ? 'none' : 'not yet',
   })
   const pairs = (found: readonly FollowedWordEvent[]) => found.reduce((sum, { values }) => sum + values.length, 0)
   const times = pairs(emitted)
@@ -60,9 +67,10 @@ export function summarizeWordByPhase(
     stage('shuffle', pairs(shuffled), 'pair shuffled', `${bytes} B${saving}`, 'pairs shuffled'),
     stage(
       'output',
-      written === undefined ? 0 : 1,
+      lines.length,
       'line in the output',
-      `file ${written?.reducer}: ${formatKeyValuePair(word, written?.values[0] ?? '')}`,
+      `file${files.length === 1 ? '' : 's'} ${formatShortList(files.map(({ reducer }) => String(reducer)))}: ${formatShortList(lines.map((line) => formatKeyValuePair(line[0], line[1])))}`,
+      'lines in the output',
     ),
   ]
 }

@@ -2,10 +2,12 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import { encodeUtf8, pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
-import { parsePairs, payloadSizeOfPair } from '../../../protocols/mapreduce/data/pairs.ts'
+import { keyAsText, keysShownAs, withoutTuplePrefix } from '../../../protocols/mapreduce/data/keys.ts'
+import { parsePair, payloadSizeOfPair } from '../../../protocols/mapreduce/data/pairs.ts'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
 import {
   type ByteString,
+  type KeyValuePair,
   type MapAttempt,
   type MapReduceState,
   nameOfOutputFile,
@@ -13,10 +15,18 @@ import {
   type ValueOfPair,
 } from '../../../protocols/mapreduce/state.ts'
 import { getOrCreate } from '../getOrCreate.ts'
-import { emittedValuesForKey } from '../model/emittedPairs.ts'
+import { decodePairForDisplay, emittedValuesForKey } from '../model/emittedPairs.ts'
+import { findReducedGroups, type ReducedGroup } from '../model/reducerGroups.ts'
 
 /** The phase in which a step processes a word. */
 export type FollowedWordEventKind = 'map' | 'combine' | 'shuffle' | 'reduce' | 'output'
+
+/** The calls of reduce that received a word or emitted it. */
+export interface ReducedWord {
+  /** The keys of the groups that these calls received. */
+  readonly inputKeys: readonly string[]
+  readonly output: readonly KeyValuePair[]
+}
 
 /** A step that affects the followed word. */
 export interface FollowedWordEvent {
@@ -32,6 +42,11 @@ export interface FollowedWordEvent {
   readonly reducer?: number
   /** The values of the pairs. */
   readonly values: readonly ValueOfPair[]
+  /**
+   * The output of reduce, with the keys as text. Set only if it is not one pair that reduce computed from the word's own
+   * values alone.
+   */
+  readonly reduced?: ReducedWord
   /** The size of the pairs in bytes. */
   readonly bytes: number
 }
@@ -77,7 +92,7 @@ function eventsInStep(
       ({ kind, reducer = 0 }) => kind === 'reduce' && Object.hasOwn(after.files, nameOfOutputFile(reducer)),
     )
     const isNew = reduced !== undefined && !Object.hasOwn(before.files, nameOfOutputFile(reduced.reducer ?? 0))
-    return isNew ? [{ ...reduced, step, kind: 'output' }] : []
+    return isNew && reduced.values.length > 0 ? [{ ...reduced, step, kind: 'output' }] : []
   }
   if (after.role !== 'worker' || before.role !== 'worker') return []
   const at = { step, address: node }
@@ -86,7 +101,7 @@ function eventsInStep(
     found.push(...eventsOfMap(before.maps[id], map, key, shape).map((event) => ({ ...at, ...event })))
   }
   for (const [id, reduce] of changed(before.reduces, after.reduces)) {
-    found.push(...eventsOfReduce(before.reduces[id], reduce, key).map((event) => ({ ...at, ...event })))
+    found.push(...eventsOfReduce(before.reduces[id], reduce, key, shape).map((event) => ({ ...at, ...event })))
   }
   return found
 }
@@ -116,7 +131,12 @@ function eventsOfMap(
   })
 }
 
-function eventsOfReduce(before: ReduceAttempt | undefined, after: ReduceAttempt, key: ByteString): PartialWordEvent[] {
+function eventsOfReduce(
+  before: ReduceAttempt | undefined,
+  after: ReduceAttempt,
+  key: ByteString,
+  { own }: JobProcessingOptions,
+): PartialWordEvent[] {
   const reducer = after.task
   if (before?.pieces !== after.pieces) {
     return after.pieces.slice(before?.pieces.length ?? 0).flatMap(({ data, map }): PartialWordEvent[] => {
@@ -125,8 +145,31 @@ function eventsOfReduce(before: ReduceAttempt | undefined, after: ReduceAttempt,
     })
   }
   if (after.output === null || before?.output === after.output) return []
+  if (after.rowsPerGroup !== undefined || own?.compare !== undefined) {
+    const reduced = findReducedWord(findReducedGroups(after, own) ?? [], key)
+    if (reduced === undefined) return []
+    const values = reduced.output.map(([, value]) => value)
+    const word = keyAsText(key)
+    const isPlain = values.length === 1 && [...reduced.inputKeys, reduced.output[0]?.[0]].every((item) => item === word)
+    return [{ kind: 'reduce', reducer, values, bytes: 0, ...(!isPlain && { reduced }) }]
+  }
   const [sum] = findValuesForKey(after.output, key)
   return sum === undefined ? [] : [{ kind: 'reduce', reducer, ...withByteSize(key, [sum]) }]
+}
+
+/** Returns all output of the word's own group, and the pairs that other groups emitted under the word. */
+function findReducedWord(groups: readonly ReducedGroup[], key: ByteString): ReducedWord | undefined {
+  const isWord = (other: ByteString) => withoutTuplePrefix(other) === key
+  const calls = groups.flatMap(({ keys, output }) => {
+    if (keys.some(isWord)) return [{ keys, output }]
+    const emitted = output.filter(([other]) => isWord(other))
+    return emitted.length === 0 ? [] : [{ keys, output: emitted }]
+  })
+  if (calls.length === 0) return undefined
+  return {
+    inputKeys: calls.flatMap(({ keys }) => keys.map(keyAsText)),
+    output: calls.flatMap(({ output }) => output.map(decodePairForDisplay)),
+  }
 }
 
 function withByteSize(key: ByteString, values: readonly ValueOfPair[]): Pick<FollowedWordEvent, 'values' | 'bytes'> {
@@ -134,14 +177,18 @@ function withByteSize(key: ByteString, values: readonly ValueOfPair[]): Pick<Fol
   return { values: values.map(pairValueForDisplay), bytes }
 }
 
-/** Returns all values of one key. `data` holds pairs sorted by key, each serialized as `key\tvalue\n`. */
+/**
+ * Returns all values of one key. `data` holds pairs, each serialized as `key\tvalue\n`. A tuple can be given as its JSON
+ * text. The lines of a key need not be adjacent, because combine and reduce may emit any keys.
+ */
 export function findValuesForKey(data: ByteString, key: ByteString): ValueOfPair[] {
-  const head = `${key}\t`
-  const start = data.startsWith(head) ? 0 : data.indexOf(`\n${head}`) + 1
-  if (start === 0 && !data.startsWith(head)) return []
-  let end = start
-  while (data.startsWith(head, end)) end = data.indexOf('\n', end) + 1
-  return parsePairs(data.slice(start, end))
-    .filter(([found]) => found === key)
-    .map(([, value]) => value)
+  return keysShownAs(key).flatMap((stored) => {
+    const head = `${stored}\t`
+    const nextLineAfter = (from: number) => data.indexOf(`\n${head}`, from) + 1 || undefined
+    const values: ValueOfPair[] = []
+    for (let start = data.startsWith(head) ? 0 : nextLineAfter(0); start !== undefined; start = nextLineAfter(start)) {
+      values.push(parsePair(data.slice(start, data.indexOf('\n', start)))[1])
+    }
+    return values
+  })
 }

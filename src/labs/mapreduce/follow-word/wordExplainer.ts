@@ -61,9 +61,14 @@ export const followedWordExplainer: NonNullable<LabExplanations['wordTracing']> 
   },
 }
 
-function explainReducerChoice(word: string, reducer: number, { partitioner, reducers }: JobProcessingOptions): string {
+function explainReducerChoice(
+  word: string,
+  reducer: number,
+  { partitioner, reducers, own }: JobProcessingOptions,
+): string {
   const key = encodeUtf8(word)
   if (reducers === 1) return 'there is only one reducer'
+  if (own?.partition !== undefined) return `the job’s partition function returns ${reducer} for this key`
   if (partitioner === 'firstLetter') {
     return alphabetIndexOfFirstLetter(key) === undefined
       ? 'it does not start with a letter from a to z'

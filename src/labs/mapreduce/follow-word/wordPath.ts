@@ -7,6 +7,7 @@ import { shuffleCurve, shuffleLineEndAtReducer } from '../layout/messageCurves.t
 import { findPartitionRowBox } from '../layout/partitionRows.ts'
 import { layOutEmittedPairs, layOutInputSplitText, type TextTokenAtPixel } from '../layout/text/boxText.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
+import { isRowOfWord } from '../model/reduceTasks.ts'
 import { countOccurrences } from './countOccurrences.ts'
 import { findValuesForKey } from './wordEvents.ts'
 
@@ -39,7 +40,7 @@ const THICKNESS = { each: 2.4, all: 16, least: 1.75 } as const
 export function layOutFollowedWordPath(viewModel: JobViewModel, layout: JobLayout, word: string): FollowedWordPath {
   const { splits, maps, reduces, outputs, shape } = viewModel
   const key = encodeUtf8(word)
-  const reducer = reducerForKey(key, shape.partitioner, Math.max(1, reduces.length))
+  const reducer = findReducerOfWord(viewModel, word)
   const hasWord = ({ keys }: TextTokenAtPixel) => keys.includes(word)
   const combined = maps.map(({ partitions }) => findValuesForKey(partitions?.[reducer]?.data ?? '', key))
   const counts = combined.map(countOccurrences)
@@ -68,7 +69,8 @@ export function layOutFollowedWordPath(viewModel: JobViewModel, layout: JobLayou
   const box = boxAtJobColumnAndRow(layout, 'reduce', reducer)
   const own = reduces[reducer]
   if (box === undefined || own === undefined) return { segments, boxKeys, reducer }
-  const rowOf = layOutReducerRows(own, layout, word)?.rows.find(({ row }) => row.word === word)
+  const reducerRows = layOutReducerRows(own, layout, word)?.rows ?? []
+  const rowOf = reducerRows.find(({ row }) => isRowOfWord(row, word))
   const mono = layout.fontSizes.mono
   // The lines from the map tasks end one below the other. Together they are centered on the word's row in the reducer.
   let y = rowOf && rowOf.y - mono * 0.33 - thickness(total) / 2
@@ -85,13 +87,37 @@ export function layOutFollowedWordPath(viewModel: JobViewModel, layout: JobLayou
     segments.push({ name: `shuffle ${i}`, line, width, isTraveled: own.pieces[i] === 'here' })
   })
   const file = outputs[reducer]
-  const written = file && layOutOutputRows(file, layout, word)?.rows.find(({ row }) => row[0] === word)
-  if (rowOf !== undefined && written !== undefined) {
-    const start = { x: rowOf.x + rowOf.width + mono * 0.5, y: rowOf.y - mono * 0.33 }
-    const line = horizontalCurve(start, { x: written.x - mono * 0.5, y: written.y - mono * 0.33 })
-    segments.push({ name: 'output', line, width: thickness(total), isTraveled: true })
-  }
+  const lines = (file && layOutOutputRows(file, layout, word)?.rows) ?? []
+  // Connect each output line that has the word as its key, or that reduce computed from the word's group.
+  let firstLine = 0
+  const line = own.rows
+    .flatMap((row) => {
+      const output = file?.pairs.slice(firstLine, firstLine + (row.outputLines ?? 0)) ?? []
+      firstLine += row.outputLines ?? 0
+      const from = reducerRows.find((placed) => placed.row === row)
+      if (from === undefined || !isRowOfWord(row, word)) return []
+      const isInput = row.word === word || row.equalWords?.includes(word) === true
+      const start = { x: from.x + from.width + mono * 0.5, y: from.y - mono * 0.33 }
+      return lines
+        .filter(({ row: pair }) => output.includes(pair) && (isInput || pair[0] === word))
+        .map(({ x, y }) => horizontalCurve(start, { x: x - mono * 0.5, y: y - mono * 0.33 }))
+    })
+    .join('')
+  if (line !== '') segments.push({ name: 'output', line, width: thickness(total), isTraveled: true })
   return { segments, boxKeys, reducer }
+}
+
+/**
+ * Returns the reducer that receives or emits a word, or -1 if that is not known yet. The tasks' data comes first,
+ * because a job can have its own partition function, and its reduce function can emit new keys.
+ */
+function findReducerOfWord({ maps, reduces, shape }: JobViewModel, word: string): number {
+  const key = encodeUtf8(word)
+  const hasKey = ({ data }: { readonly data: string }) => findValuesForKey(data, key).length > 0
+  for (const { partitions = [] } of maps) if (partitions.some(hasKey)) return partitions.findIndex(hasKey)
+  const emitter = reduces.findIndex(({ rows }) => rows.some((row) => isRowOfWord(row, word)))
+  if (emitter >= 0 || shape.own !== undefined) return emitter
+  return reducerForKey(key, shape.partitioner, Math.max(1, reduces.length))
 }
 
 /**

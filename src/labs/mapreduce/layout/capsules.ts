@@ -1,6 +1,7 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { decodeUtf8, encodeUtf8, pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import { encodeUtf8, pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import { keyAsText } from '../../../protocols/mapreduce/data/keys.ts'
 import { parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
 import { type MapReduceMessage, mapReduceMessageLabel } from '../../../protocols/mapreduce/messages.ts'
 import { formatKeyValuePair } from '../../../protocols/mapreduce/text/phrases.ts'
@@ -78,7 +79,7 @@ function isHeartbeat({ kind }: MapReduceMessage): boolean {
 /** Returns the keys in a shuffle message that has at most three pairs, and no keys for any other message. */
 function keysIn(message: MapReduceMessage): readonly string[] {
   if (message.kind !== 'piece' || message.piece === null || message.piece.records > 3) return []
-  return [...new Set(parsePairs(message.piece.data).map(([word]) => decodeUtf8(word)))]
+  return [...new Set(parsePairs(message.piece.data).map(([word]) => keyAsText(word)))]
 }
 
 /**
@@ -97,7 +98,7 @@ function capsuleLabel(message: MapReduceMessage): string {
     return shortJobMessageLabel(message, mapReduceMessageLabel(message))
   if (message.piece.records > 3) return `${message.piece.records.toLocaleString('en')} pairs`
   const words = parsePairs(message.piece.data).map(([word, value]) =>
-    formatKeyValuePair(decodeUtf8(word), pairValueForDisplay(value)),
+    formatKeyValuePair(keyAsText(word), pairValueForDisplay(value)),
   )
   const all = words.join(', ')
   return all.length <= MAX_LABEL_LENGTH ? all : formatCount(message.piece.records, 'pair')

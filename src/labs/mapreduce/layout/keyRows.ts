@@ -1,6 +1,6 @@
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
-import type { ReducerKeyWithValues, ReduceTaskViewModel } from '../model/reduceTasks.ts'
+import { isRowOfWord, type ReducerKeyWithValues, type ReduceTaskViewModel } from '../model/reduceTasks.ts'
 import { boxAtJobColumnAndRow, type JobLayout } from './jobLayout.ts'
 import { boxPadding, boxTitleBaseline, measureTextLinesInBox } from './text/boxText.ts'
 import { type WrappedReducerRow, wrapReducerRows } from './text/wrappedKeyGroups.ts'
@@ -64,8 +64,8 @@ export function layOutReducerRows(
 ): KeyRowsLayout<ReducerKeyWithValues> | undefined {
   const box = boxAtJobColumnAndRow(layout, 'reduce', index)
   if (box === undefined || !layout.detailed.reduces) return undefined
-  const isWanted = ({ word, fresh }: ReducerKeyWithValues) =>
-    followed === undefined ? fresh.length > 0 : word === followed
+  const isWanted = (row: ReducerKeyWithValues) =>
+    followed === undefined ? row.fresh.length > 0 : isRowOfWord(row, followed)
   return placeWrappedRows(rows, box, layout) ?? placeRows(rows, box, layout, isWanted)
 }
 

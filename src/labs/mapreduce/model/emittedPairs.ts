@@ -2,6 +2,7 @@ import { contentsOfFileData } from '../../../protocols/hdfs/fileData.ts'
 import type { FileReadProgress } from '../../../protocols/hdfs/state.ts'
 import { PREVIEW_LINE_LIMITS } from '../../../protocols/mapreduce/constants.ts'
 import { decodeUtf8, pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import { keyAsText, withoutTuplePrefix } from '../../../protocols/mapreduce/data/keys.ts'
 import { readRecordsOfSplit } from '../../../protocols/mapreduce/data/recordReader.ts'
 import {
   type JobProcessingOptions,
@@ -53,7 +54,7 @@ export function emittedValuesForKey({ split, read }: MapAttempt, key: ByteString
   const wanted = functions.own === undefined ? records.flatMap(partsContainingKey(key, functions.map)) : records
   return runMap(wanted, { split }, functions)
     .flat()
-    .filter(([emitted]) => emitted === key)
+    .filter(([emitted]) => withoutTuplePrefix(emitted) === key)
     .map(([, value]) => pairValueForDisplay(value))
 }
 
@@ -88,6 +89,6 @@ function runMap(
 
 /** Decodes the key and the value of a pair to text. */
 export const decodePairForDisplay = ([key, value]: KeyValuePair): KeyValuePair => [
-  decodeUtf8(key),
+  keyAsText(key),
   pairValueForDisplay(value),
 ]

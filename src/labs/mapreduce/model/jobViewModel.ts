@@ -52,7 +52,7 @@ export function buildJobViewModel(
   const maps =
     config.input === undefined ? [] : buildMapTaskViewModels(world, job, splits, detailed ? shape : undefined)
   const { reducers } = countJobTasks(world, config)
-  const reduces = buildReduceTaskViewModels(world, job, maps, { ...config, reducers }, focus, detailed)
+  const reduces = buildReduceTaskViewModels(world, job, maps, { ...shape, reducers }, focus, detailed)
   return {
     job,
     shape,

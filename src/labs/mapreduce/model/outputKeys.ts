@@ -11,7 +11,9 @@ export function outputPairsSortedByCount(
 ): readonly KeyValuePair[] {
   const { reducers } = countJobTasks(world, config)
   const outputs = buildOutputFileViewModels(world, Array(reducers).fill(false), true)
-  return outputs
-    .flatMap(({ pairs }) => pairs)
-    .sort(([a, x], [b, y]) => Number(y) - Number(x) || (a < b ? -1 : a > b ? 1 : 0))
+  const pairs = outputs.flatMap(({ pairs }) => pairs)
+  // Reduce may write several pairs with one key. Such a key is listed once, with its first value.
+  return [...new Map(pairs.toReversed())].sort(
+    ([a, x], [b, y]) => Number(y) - Number(x) || (a < b ? -1 : a > b ? 1 : 0),
+  )
 }

@@ -1,13 +1,10 @@
 import type { World } from '../../../engine/kernel/world.ts'
-import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { decodeUtf8, pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
-import {
-  comparePairKeys,
-  comparePairValues,
-  parseKeysWithValues,
-  parsePairs,
-} from '../../../protocols/mapreduce/data/pairs.ts'
+import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
+import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import { keyAsText } from '../../../protocols/mapreduce/data/keys.ts'
+import { comparePairValues, parsePair, parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
 import { alphabetIndexOfFirstLetter, formatReducerLetterRange } from '../../../protocols/mapreduce/data/partitioners.ts'
+import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
 import {
   type ByteString,
   type FetchedPartition,
@@ -21,12 +18,16 @@ import {
   type ReduceAttempt,
   type ReduceTask,
   type TaskAttemptId,
+  type UserJobFunctions,
   type ValueOfPair,
 } from '../../../protocols/mapreduce/state.ts'
+import { formatKeyValuePair } from '../../../protocols/mapreduce/text/phrases.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { getOrCreate } from '../getOrCreate.ts'
 import { findReduceAttempt, summarizeAttempts } from './attempts.ts'
+import { decodePairForDisplay } from './emittedPairs.ts'
 import type { MapTaskViewModel } from './mapTasks.ts'
+import { findReducedGroups, type ReducedGroup, sortKeysForPreview } from './reducerGroups.ts'
 
 /** One key at its reducer, with its values. */
 export interface ReducerKeyWithValues {
@@ -35,8 +36,14 @@ export interface ReducerKeyWithValues {
   readonly values: readonly ValueOfPair[]
   /** The values that arrived in the current step. */
   readonly fresh: readonly ValueOfPair[]
-  /** The result of reduce. Undefined until reduce has run. */
+  /** The result of reduce: its value, or a description of other output. Undefined until reduce has run. */
   readonly sum: ValueOfPair | undefined
+  /** The number of pairs that reduce has written for this row. */
+  readonly outputLines?: number
+  /** The other keys in this row's group, because the job's compare function finds them equal to `word`. */
+  readonly equalWords?: readonly string[]
+  /** The other keys that reduce has emitted for this row. */
+  readonly emittedWords?: readonly string[]
 }
 
 /**
@@ -72,12 +79,14 @@ export interface ReduceTaskViewModel {
   readonly pieces: readonly PartitionFetchStatus[]
 }
 
+type ReducerKeyRules = Pick<JobProcessingOptions, 'reducers' | 'partitioner' | 'own'>
+
 /** Returns the job's reduce tasks, or the planned tasks before the job starts. */
 export function buildReduceTaskViewModels(
   world: World<MapReduceState>,
   job: MapReduceJob | null,
   maps: readonly MapTaskViewModel[],
-  config: Pick<MapReduceConfig, 'reducers' | 'partitioner'>,
+  config: ReducerKeyRules,
   focus: DisplayedStepDetails,
   withRows: boolean,
 ): ReduceTaskViewModel[] {
@@ -90,7 +99,7 @@ export function buildReduceTaskViewModels(
     const id = main && formatAttemptId('reduce', index, main.attempt)
     const attempt = main && findReduceAttempt(world, main.worker, formatAttemptId('reduce', index, main.attempt))
     const fresh = id === undefined ? [] : freshPieces(focus, id)
-    const rows = withRows ? rowsOf(attempt, fresh, expectedWords(maps, index)) : []
+    const rows = withRows ? rowsOf(attempt, fresh, expectedKeys(maps, index), config.own) : []
     return {
       index,
       status:
@@ -111,9 +120,10 @@ export function buildReduceTaskViewModels(
 /** Describes briefly which keys a reducer gets. `others` says whether some keys do not start with a letter. */
 export function describeReducerKeys(
   reducer: number,
-  { partitioner, reducers }: Pick<MapReduceConfig, 'reducers' | 'partitioner'>,
+  { partitioner, reducers, own }: ReducerKeyRules,
   others = false,
 ): string {
+  if (own?.partition !== undefined) return reducers === 1 ? 'all keys' : `partition() = ${reducer}`
   if (partitioner === 'firstLetter') {
     const letters = formatReducerLetterRange(reducer, reducers)
     // Keys that do not start with a letter go to reducer 0, and are called "others". Use "a–i" instead of "a to i", so
@@ -183,44 +193,65 @@ function pairsOf(piece: { readonly data: ByteString }): readonly KeyValuePair[] 
   )
 }
 
-/** Returns the words for one reducer in the finished map outputs, limited to the pairs that the figure shows. */
-function expectedWords(maps: readonly MapTaskViewModel[], reducer: number): string[] {
-  return maps.flatMap(({ partitions }) => partitions?.[reducer]?.pairs.map(([word]) => word) ?? [])
+/** Returns the keys for one reducer in the finished map outputs, limited to the pairs that the figure shows. */
+function expectedKeys(maps: readonly MapTaskViewModel[], reducer: number): ByteString[] {
+  return maps.flatMap(({ partitions }) => {
+    const { data = '', pairs = [] } = partitions?.[reducer] ?? {}
+    return data.split('\n', pairs.length).map((line) => parsePair(line)[0])
+  })
 }
 
-/**
- * Returns the words with their values, sorted by the words' bytes. Values from the current step are kept separately.
- */
+/** Returns the keys with their values, in the job's sort order. Values from the current step are kept separately. */
 function rowsOf(
   attempt: ReduceAttempt | undefined,
   fresh: readonly FetchedPartition[],
-  toCome: readonly string[],
+  toCome: readonly ByteString[],
+  own: UserJobFunctions | undefined,
 ): ReducerKeyWithValues[] {
-  if (attempt?.grouped != null) return sortedRows(attempt.grouped, attempt.output)
+  const groups = attempt && findReducedGroups(attempt, own)
+  if (groups !== undefined) return groups.map(rowOfGroup)
   const pieces = attempt?.pieces ?? []
   const before = pieces.slice(0, pieces.length - fresh.length)
   const [values, freshOf] = [valuesByKey(before), valuesByKey(fresh)]
-  const words = new Set([...values.keys(), ...freshOf.keys()])
-  const known = new Set([...words].map(decodeUtf8))
-  const rows: [ByteString, ReducerKeyWithValues][] = [...words].map((word) => [
-    word,
-    { word: decodeUtf8(word), values: values.get(word) ?? [], fresh: freshOf.get(word) ?? [], sum: undefined },
-  ])
-  for (const word of new Set(toCome)) {
-    if (!known.has(word)) rows.push([word, { word, values: [], fresh: [], sum: undefined }])
-  }
-  return rows.sort(comparePairKeys).map(([, row]) => row)
-}
-
-function sortedRows(grouped: ByteString, output: ByteString | null): ReducerKeyWithValues[] {
-  const sums = new Map(output === null ? [] : pairsOf({ data: output }))
-  return parseKeysWithValues(grouped).map(([word, values]) => ({
-    word: decodeUtf8(word),
-    values: values.map(pairValueForDisplay),
-    fresh: [],
-    sum: sums.get(word),
+  const keys = new Set([...values.keys(), ...freshOf.keys(), ...toCome])
+  return sortKeysForPreview([...keys], own).map((key) => ({
+    word: keyAsText(key),
+    values: values.get(key) ?? [],
+    fresh: freshOf.get(key) ?? [],
+    sum: undefined,
   }))
 }
+
+function rowOfGroup(group: ReducedGroup): ReducerKeyWithValues {
+  const { key, keys, values, output } = group
+  const emitted = output.map(([other]) => other).filter((other) => other !== key)
+  return {
+    word: keyAsText(key),
+    values: values.map(pairValueForDisplay),
+    fresh: [],
+    sum: describeGroupOutput(group),
+    outputLines: output.length,
+    ...(keys.length > 1 && { equalWords: keys.slice(1).map(keyAsText) }),
+    ...(emitted.length > 0 && { emittedWords: [...new Set(emitted)].map(keyAsText) }),
+  }
+}
+
+/** Returns the value if reduce wrote one pair under the group's key. Otherwise returns the pair, or a count. */
+function describeGroupOutput({ key, output }: ReducedGroup): ValueOfPair {
+  const [first] = output
+  if (first === undefined) return 'no pairs'
+  if (output.length > 1) return formatCountWithSeparators(output.length, 'pair')
+  return first[0] === key ? pairValueForDisplay(first[1]) : formatKeyValuePair(...decodePairForDisplay(first))
+}
+
+/** Returns the keys that a row stands for, as input or as output of reduce. */
+export const wordsOfRow = ({ word, equalWords = [], emittedWords = [] }: ReducerKeyWithValues): string[] => [
+  word,
+  ...equalWords,
+  ...emittedWords,
+]
+
+export const isRowOfWord = (row: ReducerKeyWithValues, word: string): boolean => wordsOfRow(row).includes(word)
 
 function valuesByKey(pieces: readonly FetchedPartition[]): Map<ByteString, ValueOfPair[]> {
   const values = new Map<ByteString, ValueOfPair[]>()

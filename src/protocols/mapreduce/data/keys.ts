@@ -27,6 +27,9 @@ export function decodeUserKey(key: ByteString): UserKey {
 /** Returns a key as the page and the output files show it. A tuple is shown as JSON. */
 export const keyAsText = (key: ByteString): string => decodeUtf8(withoutTuplePrefix(key))
 
+/** Returns the keys that the page shows as this text: a string, and possibly a tuple with the same JSON. */
+export const keysShownAs = (text: ByteString): ByteString[] => (text[0] === '[' ? [text, TUPLE_PREFIX + text] : [text])
+
 /**
  * Returns the keys in their default order. Strings come first, ordered by their bytes, as Hadoop compares Text. Tuples
  * follow, ordered element by element: numbers numerically and before strings, and a prefix before a longer tuple.

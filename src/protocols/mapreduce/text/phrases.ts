@@ -8,8 +8,12 @@ import { mapReduceTaskNoun, mapReduceTaskNumber } from './taskNames.ts'
 /** The maximum number of pairs that a message label or a sentence lists. */
 const MAX_SHOWN_PAIRS = 3
 
-/** A key as the page writes it: a string in quotation marks, and a tuple such as `["rose",2]` without them. */
-export const formatQuotedKey = (key: string): string => (/^\[["\d-].*\]$/s.test(key) ? key : `"${key}"`)
+/** Returns the quotation mark that the page writes around a key. A tuple such as `["rose",2]` has none. */
+export const quotationMarkForKey = (key: string): string => (/^\[["\d-].*\]$/s.test(key) ? '' : '"')
+
+/** A key as the page writes it: `"rose"` or `["rose",2]`. `shown` may be a shortened form of the key. */
+export const formatQuotedKey = (key: string, shown = key): string =>
+  `${quotationMarkForKey(key)}${shown}${quotationMarkForKey(key)}`
 
 /** A pair as the page writes it: `("rose", 1)`. */
 export const formatKeyValuePair = (key: string, value: string | number) => `(${formatQuotedKey(key)}, ${value})`

@@ -36,7 +36,7 @@ export function OutputFileBox({ output, box, layout, active }: JobBoxProps & { o
 }
 
 function summaryOf(pairs: readonly KeyValuePair[]): string {
-  if (pairs.length > 12) return formatCountWithSeparators(pairs.length, 'word')
+  if (pairs.length > 12) return formatCountWithSeparators(pairs.length, 'pair')
   return pairs.map(([word, count]) => `${word}\u00a0${count}`).join(', ')
 }
 
@@ -47,11 +47,11 @@ function Pairs({ output, layout }: { output: OutputFileViewModel; layout: JobLay
   const { mono } = layout.fontSizes
   return (
     <>
-      {rows.map(({ row: [word, count], x, y, width }) => {
+      {rows.map(({ row: [word, count], x, y, width }, i) => {
         const charsIn = (space: number) => countMonospaceCharsThatFit(space, mono)
         const number = truncateLabel(String(count), Math.max(charsIn(width * 0.6), charsIn(width) - word.length - 1))
         return (
-          <WordClickTarget key={word} keys={[word]} highlightBox={rowHighlightBox({ x, y, width }, mono)}>
+          <WordClickTarget key={i} keys={[word]} highlightBox={rowHighlightBox({ x, y, width }, mono)}>
             <text className={ink.data} x={x} y={y} fontSize={mono}>
               {truncateLabel(word, charsIn(width - estimateTextWidth(number, mono, 'code') - 6))}
             </text>

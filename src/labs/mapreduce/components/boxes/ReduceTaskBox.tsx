@@ -11,7 +11,7 @@ import type { JobLayout } from '../../layout/jobLayout.ts'
 import { layOutReducerRows } from '../../layout/keyRows.ts'
 import { boxPadding, boxTitleBaseline } from '../../layout/text/boxText.ts'
 import { formatReducerRows } from '../../layout/text/keyGroups.ts'
-import type { ReduceTaskViewModel } from '../../model/reduceTasks.ts'
+import { type ReduceTaskViewModel, wordsOfRow } from '../../model/reduceTasks.ts'
 import { MonospaceText } from '../MonospaceText.tsx'
 import { ColumnArrow, ReducerColorSquare } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
@@ -100,7 +100,8 @@ function summaryOf({ status, pieces, rows }: ReduceTaskViewModel): string {
     return `fetched ${pieces.filter((piece) => piece === 'here').length} of ${wanted}`
   }
   const sums = rows.filter(({ sum }) => sum !== undefined)
-  if (sums.length === 0 || sums.length > 12) return formatCountWithSeparators(rows.length, 'word')
+  const hasOtherKeys = rows.some(({ emittedWords, outputLines }) => emittedWords !== undefined || outputLines !== 1)
+  if (sums.length === 0 || sums.length > 12 || hasOtherKeys) return formatCountWithSeparators(rows.length, 'key')
   return sums.map(({ word, sum }) => `${word}\u00a0${sum}`).join(', ')
 }
 
@@ -127,7 +128,7 @@ function ReducerKeyRows({ reduce, layout }: { reduce: ReduceTaskViewModel; layou
         const firstLine = rowHighlightBox(place, mono)
         const area = { ...firstLine, height: firstLine.height + (lines.length - 1) * lineHeight }
         return (
-          <WordClickTarget key={i} keys={[row.word]} highlightBox={area}>
+          <WordClickTarget key={i} keys={wordsOfRow(row)} highlightBox={area}>
             <g data-word={row.word} data-fresh={isFresh || undefined}>
               {isHighlighted && followed === undefined && (
                 <>

@@ -1,4 +1,5 @@
 import type { ValueOfPair } from '../../../../protocols/mapreduce/state.ts'
+import { formatQuotedKey } from '../../../../protocols/mapreduce/text/phrases.ts'
 import { truncateLabel } from '../../../../scene/graphics/fitText.ts'
 import { type ReducerKeyWithValues, valuesInReduceOrder } from '../../model/reduceTasks.ts'
 import { textWidthInCharacters } from './flowTokens.ts'
@@ -22,15 +23,19 @@ export function formatReducerRows(rows: readonly ReducerKeyWithValues[], maxColu
   const widest = (texts: readonly string[]) => Math.max(0, ...texts.map(textWidthInCharacters))
   const lists = rows.map((row) => formatValues(row, maxColumns))
   const keyWidth = Math.min(
-    widest(rows.map(({ word }) => `"${word}"`)),
+    widest(rows.map(({ word }) => formatQuotedKey(word))),
     maxColumns - GAP - Math.min(widest(lists), maxColumns * MAX_LIST_SHARE),
   )
   const keyLength = Math.max(2, Math.floor(keyWidth - textWidthInCharacters('""') + 0.01))
+  const fitKey = (word: string) =>
+    textWidthInCharacters(formatQuotedKey(word)) <= keyWidth + 0.01
+      ? formatQuotedKey(word)
+      : formatQuotedKey(word, truncateLabel(word, keyLength))
   const valuesAt = keyWidth + GAP
   return {
     valuesAt,
     texts: rows.map((row) => ({
-      key: `"${truncateLabel(row.word, keyLength)}"`,
+      key: fitKey(row.word),
       values: formatValues(row, maxColumns - valuesAt),
     })),
   }
