@@ -31,13 +31,9 @@ export function createKeyComparator(keyFields: KeyFieldOptions | undefined): Key
     const offsets = fieldOffsetsOfKey(key, separator)
     const parts = ranges.map((range) => {
       const start = startOfKeyRange(key, offsets, range)
-      let encoded = MISSING_FIELD
-      if (start !== undefined) {
-        const field = key.slice(start, endOfKeyRange(offsets, range, separator))
-        encoded = range.isNumeric
-          ? encodeNumberField(field || key.charAt(start).replace(/\d/, '0'))
-          : encodeTextField(field)
-      }
+      const end = endOfKeyRange(offsets, range, separator)
+      const encode = range.isNumeric ? encodeNumberField : encodeTextField
+      const encoded = start === undefined ? MISSING_FIELD : encode(key, start, end)
       return range.isReversed ? invertBytes(encoded) : encoded
     })
     return parts.join('')
@@ -50,10 +46,13 @@ const compareSortKeys = (a: ByteString, b: ByteString): number => (a < b ? -1 : 
 // No encoded field is a prefix of another. Encoded fields can therefore be joined, and inverting their bytes reverses
 // their order. The first byte gives the kind of field, and a missing field sorts first.
 const MISSING_FIELD = '\x00'
-const NEGATIVE_NUMBER = '\x01'
+const NEGATIVE_FIELD = '\x01'
 const OTHER_FIELD = '\x02'
 
-function encodeTextField(field: ByteString): ByteString {
+function encodeTextField(key: ByteString, start: number, end: number): ByteString {
+  // A byte position can lie beyond the end of a short field. Hadoop then compares the negative lengths.
+  if (end < start) return NEGATIVE_FIELD + String.fromCharCode(Math.max(0, 255 + end - start))
+  const field = key.slice(start, end)
   return `${OTHER_FIELD}${field.includes('\x00') ? field.replaceAll('\x00', '\x00\x01') : field}\x00\x00`
 }
 
@@ -61,7 +60,9 @@ function encodeTextField(field: ByteString): ByteString {
 const NUMBER_PATTERN = /^(-?)0*(\d*)(?:\.(\d*)|(.))?/s
 
 /** Encodes the digits instead of a floating-point value, so that numbers of any length keep their exact order. */
-function encodeNumberField(field: ByteString): ByteString {
+function encodeNumberField(key: ByteString, start: number, end: number): ByteString {
+  // Hadoop always reads the first byte, which for an empty field is the separator.
+  const field = key.slice(start, Math.max(end, start + 1))
   // If the numbers are equal, Hadoop compares the byte that follows the digits. Words thus sort by their first byte.
   const [, sign, whole = '', decimals = '', nextByte = '0'] = NUMBER_PATTERN.exec(field) ?? []
   let significant = decimals.length
@@ -69,7 +70,7 @@ function encodeNumberField(field: ByteString): ByteString {
   const digitCount = String(whole.length)
   const magnitude = `${digitCount.length}${digitCount}${whole}${decimals.slice(0, significant)}\x00${nextByte}`
   const isNegative = sign === '-' && whole.length + significant > 0
-  return isNegative ? NEGATIVE_NUMBER + invertBytes(magnitude) : OTHER_FIELD + magnitude
+  return isNegative ? NEGATIVE_FIELD + invertBytes(magnitude) : OTHER_FIELD + magnitude
 }
 
 function invertBytes(bytes: ByteString): ByteString {

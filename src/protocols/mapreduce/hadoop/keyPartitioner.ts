@@ -1,5 +1,5 @@
 import { decodeUtf8, encodeUtf8 } from '../data/byteStrings.ts'
-import { reducerForKey } from '../data/partitioners.ts'
+import { hadoopTextHash, javaStringHash } from '../data/partitioners.ts'
 import type { ByteString } from '../state.ts'
 import {
   endOfKeyRange,
@@ -18,10 +18,11 @@ export function createPartitioner(
   reducers: number,
 ): (key: ByteString) => number {
   if (reducers <= 1) return () => 0
-  if (keyFields === undefined) return (key) => reducerForKey(key, 'text', reducers)
+  const reducerOfHash = (hash: number) => (hash & 0x7fffffff) % reducers
+  if (keyFields === undefined) return (key) => reducerOfHash(hadoopTextHash(key))
   const { options, separator } = keyFields
   const ranges = parseKeyFieldRanges(options)
-  if (ranges.length === 0) return (key) => reducerForKey(key, 'hash', reducers)
+  if (ranges.length === 0) return (key) => reducerOfHash(javaStringHash(decodeUtf8(key)))
   return (rawKey) => {
     // Hadoop converts the key to a Java string and back, which replaces bytes that are not valid UTF-8.
     const key = encodeUtf8(decodeUtf8(rawKey))
@@ -34,6 +35,6 @@ export function createPartitioner(
         hash = (Math.imul(31, hash) + signedByte) | 0
       }
     }
-    return (hash & 0x7fffffff) % reducers
+    return reducerOfHash(hash)
   }
 }
