@@ -1,7 +1,8 @@
 // Finds and installs Firefox and WebKit for test/browsers. Runs before `npm install`, so it uses built-in modules only.
 import { spawnSync } from 'node:child_process'
 import { existsSync, readdirSync } from 'node:fs'
-import { delimiter, join } from 'node:path'
+import { join } from 'node:path'
+import { findOnPath, installPackages, runAptGet } from './system-packages.mjs'
 
 /**
  * The three programs that a WebKit test needs.
@@ -14,12 +15,6 @@ import { delimiter, join } from 'node:path'
 
 const FIREFOX_ON_MACOS = '/Applications/Firefox.app/Contents/MacOS/firefox'
 const WEBKIT_PACKAGES = ['webkit2gtk-driver', 'xvfb', 'xauth']
-
-/** @param {string} name */
-function findOnPath(name) {
-  const folders = (process.env.PATH ?? '').split(delimiter).filter(Boolean)
-  return folders.map((folder) => join(folder, name)).filter((path) => existsSync(path))
-}
 
 /** @param {string} folder */
 function listFolder(folder) {
@@ -73,19 +68,6 @@ export function findWebKit() {
   const [xvfb] = findOnPath('Xvfb')
   const browser = findMiniBrowser()
   return driver && browser && xvfb ? { driver, browser, xvfb } : undefined
-}
-
-/** @param {string[]} args */
-function runAptGet(args) {
-  // sudo resets the environment, so the variable goes through `env`. With `-n`, sudo never asks for a password.
-  const command = ['env', 'DEBIAN_FRONTEND=noninteractive', 'apt-get', ...args]
-  const [program = '', ...rest] = process.getuid?.() === 0 ? command : ['sudo', '-n', ...command]
-  return spawnSync(program, rest, { stdio: ['ignore', 'inherit', 'inherit'] }).status === 0
-}
-
-/** @param {string[]} packages */
-function installPackages(packages) {
-  return runAptGet(['install', '-y', '-qq', '--no-install-recommends', ...packages])
 }
 
 /**

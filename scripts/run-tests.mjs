@@ -12,6 +12,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { install } from './install.mjs'
 import { installOtherBrowsers } from './other-browsers.mjs'
+import { installPython } from './system-packages.mjs'
 import { asOneCheck, build, checkTypes, lint, playwright, print, reportFolder, vitest } from './test-stages.mjs'
 
 /**
@@ -85,6 +86,8 @@ if (stages === undefined) throw new Error(`Unknown tier "${tier}". Use one of: $
 const results = isAfterQuick ? JSON.parse(readFileSync(resultsFile, 'utf8')) : []
 if (!isAfterQuick) rmSync(reportFolder, { recursive: true, force: true })
 mkdirSync(reportFolder, { recursive: true })
+
+if (process.env.REQUIRE_PYTHON === '1' && !installPython()) print('Python could not be installed.')
 
 // A stage runs even if an earlier one failed, so that one run shows every failure.
 if (install()) for (const stage of stages) results.push(await runStage(stage))
