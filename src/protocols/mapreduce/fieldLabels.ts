@@ -7,6 +7,8 @@ export const mapReduceFieldLabels: Readonly<Record<string, string>> = {
   heard: 'round number of the last heartbeat received',
   epoch: 'restart count',
   id: 'ID',
+  chain: 'job chain',
+  jobCount: 'number of jobs',
 
   // The client.
   own: 'custom functions',
@@ -16,6 +18,9 @@ export const mapReduceFieldLabels: Readonly<Record<string, string>> = {
 
   // The master.
   slots: 'task slots',
+  finishedJobs: 'finished jobs',
+  isPinging: 'is pinging the workers',
+  writtenBytes: 'bytes written to HDFS',
   maps: 'map tasks',
   reduces: 'reducers',
   waitingMaps: 'waiting map tasks',

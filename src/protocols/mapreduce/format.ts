@@ -9,6 +9,8 @@ import { type IsValidAtPath, type ValidationError, validationError } from '../..
 import { actionsAcceptedBySchema, validateAtMost, validateUnique } from '../formatChecks.ts'
 import { isLargeFileWrite, JOB_ON_LARGE_FILE_REASON, validateLargeFiles } from '../hdfs/validateLargeFiles.ts'
 import { validatePartitionGroups } from '../validatePartitionGroups.ts'
+import { jobsOf } from './chain/jobs.ts'
+import { validateChain } from './chain/limits.ts'
 import {
   MAPREDUCE_LIMITS,
   type MapReduceConfig,
@@ -102,7 +104,10 @@ function validateSizes(config: MapReduceConfig, document: Fields): ValidationErr
   const bytes = sizes.reduce((sum, size) => sum + size, 0)
   if (bytes > MAPREDUCE_LIMITS.bytes)
     return [validationError('config.input', `at most ${MAPREDUCE_LIMITS.bytes} bytes`, bytes)]
-  const { block_bytes, split_bytes = block_bytes, reducers } = config
+  const chainErrors = validateChain(config, sizes)
+  if (chainErrors.length > 0) return chainErrors
+  const { block_bytes, split_bytes = block_bytes } = config
+  const [{ reducers }] = jobsOf(config)
   const blocks = sizes.reduce((sum, size) => sum + Math.ceil(size / block_bytes), 0)
   const maps = sizes.reduce((sum, size) => sum + countInputSplits(size, split_bytes), 0)
   const splitPath = config.split_bytes === undefined ? 'config.block_bytes' : 'config.split_bytes'
@@ -157,8 +162,11 @@ function estimateHeartbeats(config: MapReduceConfig, bytes: number, maps: number
   // The key-value pairs are at most five times as large as the input text. The worst case is a word of one letter,
   // which gets a 4-byte count.
   const perByte = 1 / read_mb_s + 1 / map_mb_s + 5 / reduce_mb_s + 10 / net_mb_s
-  const work_s = slowest * ((maps + config.reducers) * task_start_s + (bytes / 1e6) * perByte)
-  const fetches_s = (2 * maps * typicalDelay_ms(document)) / 1000
+  // Each job of a chain is assumed to have as much input as the first job.
+  const jobs = jobsOf(config)
+  const tasks = jobs.reduce((sum, { reducers }) => sum + maps + reducers, 0)
+  const work_s = slowest * (tasks * task_start_s + ((jobs.length * bytes) / 1e6) * perByte)
+  const fetches_s = (2 * jobs.length * maps * typicalDelay_ms(document)) / 1000
   return ((work_s + fetches_s + ASSUMED_TIMEOUTS * config.timeout_s) / config.heartbeat_s) * workers.length
 }
 

@@ -35,12 +35,14 @@ function clientState(
   config: MapReduceConfig,
   texts: Readonly<Record<string, string>> | undefined,
 ): MapReduceClientState {
-  const [{ functions }] = jobsOf(config)
+  const jobs = jobsOf(config)
+  const [{ functions }] = jobs
   return {
     role: 'client',
     input: jobInputFiles(config, texts),
     map: inputModeOfMapFunction(config),
     ...(functions === undefined ? {} : { own: functions }),
+    ...(jobs.length > 1 ? { chain: { jobs: jobs, partitioner: config.partitioner, job: 1 } } : {}),
     phase: 'idle',
     written: 0,
     write: null,

@@ -1,5 +1,6 @@
 import { type HdfsMessage, type HdfsTimer, hdfsMessageLabel } from '../hdfs/messages.ts'
 import type {
+  ChainTag,
   InputSplit,
   MapOutputLocation,
   MapOutputPartition,
@@ -16,8 +17,10 @@ export interface FileBlockLocations {
   readonly blocks: readonly { readonly bytes: number; readonly hosts: readonly string[] }[]
 }
 
-/** Messages of the job, between the client, the master and the workers. */
-export type JobMessage =
+/** Messages of the job, between the client, the master and the workers. In a chain, `chain` identifies the job. */
+export type JobMessage = UntaggedJobMessage & { readonly chain?: ChainTag }
+
+type UntaggedJobMessage =
   /** Client to master: submits the job. This is step (1) in figure 1 of the MapReduce paper. */
   | { readonly kind: 'submit'; readonly run: number; readonly files: readonly string[] }
   | { readonly kind: 'submitted'; readonly run: number }
@@ -160,7 +163,7 @@ export type MapReduceOperation =
 export function mapReduceMessageLabel(message: MapReduceMessage): string {
   switch (message.kind) {
     case 'submit':
-      return 'submit job'
+      return message.chain === undefined ? 'submit job' : `submit job ${message.chain.job}`
     case 'submitted':
       return 'job accepted'
     case 'listBlocks':

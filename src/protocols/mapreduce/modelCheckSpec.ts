@@ -83,6 +83,7 @@ function canonicalMaster(m: MapReduceMasterState, { patience, speculative }: Map
   const ticks = speculative && !isOver ? {} : { mapTicks: NO_TICKS, reduceTicks: NO_TICKS }
   return {
     ...m,
+    ...(m.finishedJobs === undefined ? {} : { finishedJobs: [] }),
     workers: Object.fromEntries(workers),
     job: {
       ...job,

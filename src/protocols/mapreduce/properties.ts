@@ -14,6 +14,7 @@ import {
   isFileDataSentViaNamenode,
 } from '../hdfs/checks/invariants.ts'
 import type { BlockInfo } from '../hdfs/state.ts'
+import { lastJobWithInput } from './chain/directRun.ts'
 import { blocksOfOutputFile, type MapReduceCluster, mapReduceClusterOf, readHdfsFileContent } from './cluster.ts'
 import { decodeUtf8 } from './data/byteStrings.ts'
 import { splitIntoNormalizedWords } from './data/normalizeWords.ts'
@@ -42,22 +43,28 @@ interface SequentialResult {
   readonly hasFailed?: boolean
 }
 
+const FAILED_RUN: SequentialResult = { counts: new Map(), sum: 0, hasFailed: true }
+
 const sequentialResults = new WeakMap<MapReduceClientState['input'], SequentialResult>()
 
 /**
  * Returns the result that the job should produce for the client's input. For the built-in word count, a separate
  * implementation counts each file in one piece. User-defined functions are run on the whole input without a combiner.
  */
-export function sequentialJobResult({
-  input,
-  map,
-  own,
-}: Pick<MapReduceClientState, 'input' | 'map' | 'own'>): SequentialResult {
-  const known = sequentialResults.get(input)
+export function sequentialJobResult(
+  client: Pick<MapReduceClientState, 'input' | 'map' | 'own' | 'chain'>,
+): SequentialResult {
+  const known = sequentialResults.get(client.input)
   if (known !== undefined) return known
-  const count = own === undefined ? countWords(input, map) : runSequentially(own, input, map)
-  sequentialResults.set(input, count)
-  return count
+  const job = lastJobWithInput(client)
+  const result =
+    job === undefined
+      ? FAILED_RUN
+      : job.own === undefined
+        ? countWords(job.input, job.map)
+        : runSequentially(job.own, job.input, job.map)
+  sequentialResults.set(client.input, result)
+  return result
 }
 
 function runSequentially(
@@ -75,7 +82,7 @@ function runSequentially(
     })
     return executeReduceTask(pieces, pieces.length, own).output
   })
-  if (done instanceof UserFunctionError) return { counts: new Map(), sum: 0, hasFailed: true }
+  if (done instanceof UserFunctionError) return FAILED_RUN
   // An output file is plain text, so the string "3" is read back as the number 3. Format and parse the expected pairs
   // too, so that both sides are converted in the same way.
   const pairs = parsePairs(formatOutputFile(done))

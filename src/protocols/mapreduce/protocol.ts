@@ -15,6 +15,8 @@ import {
   nextCommandToStartMaintenance,
 } from '../hdfs/namenode/onDemandMaintenance.ts'
 import { describeTooManyBlocksForPage } from '../hdfs/validateLargeFiles.ts'
+import { jobsOf } from './chain/jobs.ts'
+import { chainMasterRole, chainWorkerRole } from './chain/roles.ts'
 import { isJobRunning, mapReduceClusterOf } from './cluster.ts'
 import { type MapReduceAction, type MapReduceConfig, workerConfigsOf } from './config.ts'
 import { jobInputFiles } from './data/inputFiles.ts'
@@ -38,7 +40,7 @@ import { mapReduceResult } from './result.ts'
 import { mapReduceClientRole } from './roles/client.ts'
 import { mapReduceMasterRole } from './roles/master.ts'
 import { mapReduceWorkerRole } from './roles/workerRole.ts'
-import { fileDataBytesInMessage, type MapReduceRole, mapReduceSettingsOf } from './settings.ts'
+import { fileDataBytesInMessage, type MapReduceRole, mapReduceSettingsOf, settingsOfEachJob } from './settings.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, type MapReduceState, NAMENODE } from './state.ts'
 import { findStuckMapReduceWork, findUserFunctionFailure } from './stuckWork.ts'
 
@@ -55,9 +57,10 @@ function describeMapReduceParameters({ config, files }: Scenario): Record<string
   const mappers = jobInputFiles(job, files).reduce((sum, { data }) => sum + countInputSplits(data.length, bytes), 0)
   return {
     functions: job.job === 'wordcount' ? 'built-in functions' : 'custom functions',
+    jobs: formatCount(jobsOf(job).length, 'job'),
     words: job.words === 'plain' ? 'case and punctuation ignored' : 'case and punctuation kept',
     mappers: formatCount(mappers, 'mapper'),
-    reducers: formatCount(job.reducers, 'reducer'),
+    reducers: formatCount(jobsOf(job)[0].reducers, 'reducer'),
     workers: formatCount(workerConfigsOf(job).length, 'worker'),
     racks: formatCount(new Set(workerConfigsOf(job).map(({ rack }) => rack)).size, 'rack'),
     combiner: job.combiner ? 'a combiner' : 'no combiner',
@@ -93,13 +96,14 @@ export const mapReduceProtocol: MapReduceProtocol = {
   },
   behavior: (scenario) => {
     const settings = mapReduceSettingsOf(scenario.config as MapReduceConfig, codeVariantOf(scenario))
+    const jobs = settings.chain && settingsOfEachJob(scenario.config as MapReduceConfig, codeVariantOf(scenario))
     // The casts are safe because `mapReduceInitialNodes` gives each node the state type of its role.
     const roles: Readonly<Record<string, AnyRole>> = {
       [MAPREDUCE_CLIENT]: mapReduceClientRole(settings) as unknown as AnyRole,
-      [MAPREDUCE_MASTER]: mapReduceMasterRole(settings) as unknown as AnyRole,
+      [MAPREDUCE_MASTER]: (jobs ? chainMasterRole(jobs) : mapReduceMasterRole(settings)) as unknown as AnyRole,
       [NAMENODE]: namenodeRole(settings) as unknown as AnyRole,
     }
-    const workerRole = mapReduceWorkerRole(settings) as unknown as AnyRole
+    const workerRole = (jobs ? chainWorkerRole(jobs) : mapReduceWorkerRole(settings)) as unknown as AnyRole
     return {
       role: (address: Address) => roles[address] ?? workerRole,
       spawn: () => undefined,

@@ -1,5 +1,7 @@
 import { findOperationById, type UserOperation, type World } from '../../engine/kernel/world.ts'
 import { hdfsWriteResultOf } from '../hdfs/checks/writeOutcomes.ts'
+import { hdfsBytesOfJob, inputFileNames, outputFileNames } from './chain/files.ts'
+import { chainProgressOf } from './chain/progress.ts'
 import { blocksOfOutputFile, type MapReduceCluster, mapReduceClusterOf, readHdfsFileContent } from './cluster.ts'
 import { hadoopTaskCounters } from './counters.ts'
 import { decodePairValue, decodeUtf8 } from './data/byteStrings.ts'
@@ -24,10 +26,11 @@ export function mapReduceResult(world: World<MapReduceState>): Record<string, un
   const cluster = mapReduceClusterOf(world)
   const { job } = cluster.master
   const mismatch = findCombinerOutputMismatch(cluster)
-  const jobOperation = job === null ? undefined : findOperationById(world.operations, job.operation)
+  const { chain } = cluster.client
+  const status = statusOf(cluster)
   const failure = job?.why ?? cluster.client.why
   return {
-    status: statusOf(cluster),
+    status,
     why: failure ? formatEncodedFailure(failure) : mismatch ? `${mismatch.change}. ${mismatch.reason}` : null,
     output: readJobOutput(world),
     grouped: job === null ? {} : grouped(job, cluster),
@@ -43,8 +46,37 @@ export function mapReduceResult(world: World<MapReduceState>): Record<string, un
     })),
     appends: userOperations(world, 'append'),
     rebalances: userOperations(world, 'rebalance'),
-    makespan_us: jobOperation?.returned_us === undefined ? null : jobOperation.returned_us - jobOperation.invoked_us,
+    makespan_us:
+      job === null || status === 'running' ? null : timeBetween(cluster.master.finishedJobs?.[0] ?? job, job, world),
+    ...(chain === undefined ? {} : { jobs: chainedJobs(cluster, world) }),
   }
+}
+
+/** Returns the time from the start of one job to the end of another, or null if that job has not ended. */
+function timeBetween(first: MapReduceJob, last: MapReduceJob, { operations }: World<MapReduceState>): number | null {
+  const start = findOperationById(operations, first.operation)?.invoked_us
+  const end = findOperationById(operations, last.operation)?.returned_us
+  return start === undefined || end === undefined ? null : end - start
+}
+
+function chainedJobs(cluster: MapReduceCluster, world: World<MapReduceState>) {
+  const jobs = chainProgressOf(cluster)
+  return jobs.map(({ job, name, round, reducers, status, record }) => {
+    const { read, written } = record === undefined ? { read: 0, written: 0 } : hdfsBytesOfJob(record)
+    return {
+      job,
+      name: name ?? null,
+      round: round ?? null,
+      status,
+      input_files: inputFileNames(cluster.client, job),
+      output_files: outputFileNames(reducers, { job, jobCount: jobs.length }),
+      hdfs_read_bytes: read,
+      hdfs_written_bytes: written,
+      counters: hadoopJobCounters(record ?? null),
+      attempts: record === undefined ? [] : attempts(record, world),
+      makespan_us: record === undefined ? null : timeBetween(record, record, world),
+    }
+  })
 }
 
 /** Returns the users' HDFS requests of one kind, with their results. */
@@ -63,7 +95,8 @@ function userOperations(
 }
 
 function statusOf({ client, master }: MapReduceCluster): 'waiting' | 'running' | 'done' | 'failed' {
-  if (master.job?.phase === 'done' || master.job?.phase === 'failed') return master.job.phase
+  const { phase, chain } = master.job ?? {}
+  if (phase === 'failed' || (phase === 'done' && chain?.job === chain?.jobCount)) return phase
   if (client.phase === 'failed') return 'failed'
   return client.phase === 'idle' ? 'waiting' : 'running'
 }

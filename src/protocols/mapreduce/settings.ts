@@ -7,7 +7,7 @@ import { type MapReduceConfig, workerConfigsOf } from './config.ts'
 import { countInputFiles } from './data/inputFiles.ts'
 import type { JobProcessingOptions } from './data/taskExecution.ts'
 import type { MapReduceCommand, MapReduceMessage, MapReduceTimer } from './messages.ts'
-import type { MapInputMode } from './state.ts'
+import type { ChainPosition, MapInputMode } from './state.ts'
 
 export type MapReduceContext = HandlerContext<MapReduceMessage, MapReduceTimer>
 export type MapReduceRole<S> = Role<S, MapReduceMessage, MapReduceTimer, MapReduceCommand>
@@ -17,6 +17,8 @@ export { MAX_REQUEST_TRIES } from './constants.ts'
 /** The parameters of a scenario, in the form that the roles use. */
 export interface MapReduceSettings {
   readonly shape: JobProcessingOptions
+  /** Absent for a single job. */
+  readonly chain?: ChainPosition
   /** The number of input files. */
   readonly fileCount: number
   readonly blockBytes: number
@@ -74,9 +76,11 @@ const PACKET_BYTES = 64 * 1024
 /** The rate at which a datanode sends blocks for the balancer (`dfs.datanode.balance.bandwidthPerSec`). */
 const BALANCER_mb_s = 1
 
-export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantOf({})): MapReduceSettings {
+/** @param job the position of the job in a chain, starting at 1. */
+export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantOf({}), job = 1): MapReduceSettings {
   const { read_mb_s, map_mb_s, reduce_mb_s, net_mb_s, task_start_s } = config.costs
-  const [{ functions, reducers }] = jobsOf(config)
+  const jobs = jobsOf(config)
+  const { functions, reducers } = jobs[job - 1] ?? jobs[0]
   const timeout_us = fromSeconds(config.timeout_s)
   // One megabyte per second equals one byte per microsecond.
   const transfer_us = (bytes: number) => Math.ceil(bytes / net_mb_s)
@@ -88,14 +92,15 @@ export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantO
   const work_us = (bytes_us: number, speed: number) => Math.round((fromSeconds(task_start_s) + bytes_us) / speed)
   return {
     shape: {
-      map: inputModeOfMapFunction(config),
+      map: job === 1 ? inputModeOfMapFunction(config) : 'words',
       ...(functions === undefined ? {} : { own: functions }),
       combiner: config.combiner,
       ...(code.formOf('map.combine') === 'average' ? { averages: true } : {}),
       partitioner: config.partitioner,
       reducers,
     },
-    fileCount: countInputFiles(config),
+    ...(jobs.length > 1 ? { chain: { job, jobCount: jobs.length } } : {}),
+    fileCount: jobs[job - 2]?.reducers ?? countInputFiles(config),
     blockBytes: config.block_bytes,
     splitBytes: config.split_bytes ?? config.block_bytes,
     slowstart: config.slowstart,
@@ -133,6 +138,11 @@ export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantO
       forwards: code.has('store.forward'),
     },
   }
+}
+
+/** Returns the settings of each job of a chain. The list has one item if the scenario has a single job. */
+export function settingsOfEachJob(config: MapReduceConfig, code = codeVariantOf({})): MapReduceSettings[] {
+  return jobsOf(config).map((_, i) => mapReduceSettingsOf(config, code, i + 1))
 }
 
 /** Returns the bytes of file data in a message. Requests and reports count as 0. */

@@ -64,12 +64,40 @@ export interface UserJobFunctions {
   readonly compare?: string
 }
 
+/** One job that the client submits. A job with `repeat: 3` gives three of these. */
+export interface PlannedJob {
+  readonly name?: string
+  /** The round of a repeated job, starting at 1. Absent if the job runs once. */
+  readonly round?: number
+  /** Absent if the job has no user-defined functions, such as the built-in word count. */
+  readonly functions?: UserJobFunctions
+  readonly reducers: number
+}
+
+/** The position of a job in a chain. `job` starts at 1. */
+export interface ChainPosition {
+  readonly job: number
+  readonly jobCount: number
+}
+
+/** Identifies one submission of a job in a chain. `run` increases with every submission, `job` is the job's position. */
+export interface ChainTag {
+  readonly run: number
+  readonly job: number
+}
+
 export interface MapReduceClientState extends HdfsClientState {
   role: 'client'
   readonly input: readonly JobInputFile[]
   readonly map: MapInputMode
   /** The user-defined functions. If omitted, the job is the built-in word count. */
   readonly own?: UserJobFunctions
+  /** The jobs of a chain, and the position of the job that the client has reached. Absent for a single job. */
+  readonly chain?: {
+    readonly jobs: readonly PlannedJob[]
+    readonly partitioner: 'hash' | 'text' | 'firstLetter'
+    job: number
+  }
   /** The client writes the input to HDFS, submits the job, and then waits for the result. */
   phase: 'idle' | 'writing' | 'submitting' | 'waiting' | 'done' | 'failed'
   /** The number of input files already written to HDFS. */
@@ -78,7 +106,7 @@ export interface MapReduceClientState extends HdfsClientState {
   write: FileWriteProgress | null
   /** Users' HDFS reads, keyed by `read 1`, `read 2`, … */
   reads: Record<string, FileReadProgress>
-  /** The run number of the job, starting at 1. It increases when a failed job is resubmitted. */
+  /** The run number of the job, starting at 1. It increases when a failed job is resubmitted, and with each job of a chain. */
   run: number
   /** The number of job submissions that timed out. */
   tries: number
@@ -95,6 +123,10 @@ export interface MapReduceMasterState {
   workers: Record<string, TrackedWorker>
   /** Null until a job is submitted. */
   job: MapReduceJob | null
+  /** The earlier jobs of a chain, in order. */
+  finishedJobs?: MapReduceJob[]
+  /** Whether the timer for the next pings is set. Used only in a chain, where that timer continues from job to job. */
+  isPinging?: boolean
 }
 
 /** The master's record of a worker. */
@@ -119,6 +151,8 @@ export interface MapReduceJob {
   why: EncodedJobFailure | null
   /** The run number of the client's job, starting at 1. */
   readonly run: number
+  /** Absent for a single job. */
+  readonly chain?: ChainPosition
   readonly files: readonly string[]
   /** The operation that spans the whole job. Its duration is the makespan. */
   readonly operation: OperationId
@@ -230,6 +264,8 @@ export interface ReduceTaskReport {
   readonly pairBytes: number
   /** The output lines whose value is a string that looks like a number, as comma-separated indexes. */
   readonly stringLines?: string
+  /** The size of the output file. Reported only in a chain. */
+  readonly writtenBytes?: number
 }
 
 // ---- A worker: one node that runs tasks (Hadoop's tasktracker) and stores blocks (a datanode)
@@ -254,6 +290,8 @@ export interface MapReduceWorkerState extends HdfsClientState, DatanodeAppendSta
   reportsBlocks?: true
   /** The number of heartbeats that the datanode still sends without a block report. Absent without a very large file. */
   heartbeatsUntilReport?: number
+  /** The job of a chain that `maps` and `reduces` belong to. */
+  chain?: ChainTag
   /** The tasktracker's map attempts, with their output on the local disk. A crash loses them. */
   maps: Record<TaskAttemptId, MapAttempt>
   reduces: Record<TaskAttemptId, ReduceAttempt>
@@ -365,7 +403,22 @@ export function parseAttemptId(id: TaskAttemptId): { kind: MapReduceTaskKind; ta
   return { kind: id.startsWith('m') ? 'map' : 'reduce', task: task ?? -1, attempt: attempt ?? -1 }
 }
 
-/** Returns the name of a reduce task's output file, such as `part-r-00000`. */
-export function nameOfOutputFile(task: number): string {
-  return `part-r-${String(task).padStart(5, '0')}`
+/**
+ * Returns the id under which an attempt reads or writes an HDFS file. In a chain, attempt ids repeat in every job, so
+ * the run number is added: `m2.1@3`.
+ */
+export function hdfsUserIdOfAttempt(id: TaskAttemptId, tag: ChainTag | undefined): string {
+  return tag === undefined ? id : `${id}@${tag.run}`
+}
+
+/** The inverse of `hdfsUserIdOfAttempt`. */
+export const attemptIdOfHdfsUser = (user: string): TaskAttemptId => user.replace(/@\d+$/, '')
+
+/**
+ * Returns the name of a reduce task's output file, such as `part-r-00000`. Each job of a chain except the last writes to
+ * its own folder: `job1/part-r-00000`.
+ */
+export function nameOfOutputFile(task: number, chain?: ChainPosition): string {
+  const folder = chain !== undefined && chain.job < chain.jobCount ? `job${chain.job}/` : ''
+  return `${folder}part-r-${String(task).padStart(5, '0')}`
 }

@@ -47,12 +47,12 @@ export function findStuckMapReduceWork(world: World<MapReduceState>, { actions, 
   ]
 }
 
-/** Reports a job that failed in a user-defined function. Running the job again would not help. */
+/** Reports a job that failed in a user-defined function or at a size limit. Running the job again would not help. */
 export function findUserFunctionFailure(end: World<MapReduceState>): StuckWork | undefined {
   const { job } = mapReduceClusterOf(end).master
   if (job?.phase !== 'failed' || job.why === null) return undefined
   const { kind } = rootCauseOfFailure(decodeFailure(job.why))
-  if (kind !== 'functionThrew' && kind !== 'functionStopped') return undefined
+  if (kind !== 'functionThrew' && kind !== 'functionStopped' && kind !== 'chainLimit') return undefined
   return { says: say`The job has failed: ${formatEncodedFailure(job.why)}` }
 }
 

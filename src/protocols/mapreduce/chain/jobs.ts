@@ -1,16 +1,6 @@
 import type { MapReduceConfig } from '../config.ts'
 import type { UserJob } from '../jobSchema.ts'
-import type { UserJobFunctions } from '../state.ts'
-
-/** One job that the client submits. A job with `repeat: 3` gives three of these. */
-export interface PlannedJob {
-  readonly name?: string
-  /** The round of a repeated job, starting at 1. Absent if the job runs once. */
-  readonly round?: number
-  /** Absent if the job has no user-defined functions, such as the built-in word count. */
-  readonly functions?: UserJobFunctions
-  readonly reducers: number
-}
+import type { PlannedJob } from '../state.ts'
 
 /** Returns the jobs with user-defined functions as the scenario lists them, without expanding `repeat`. */
 export function userJobsOf({ job }: Pick<MapReduceConfig, 'job'>): readonly UserJob[] {

@@ -1,4 +1,5 @@
 import type { World } from '../../../engine/kernel/world.ts'
+import { hasTasksOfJob } from '../chain/progress.ts'
 import {
   type ByteString,
   type KeyValuePair,
@@ -43,11 +44,12 @@ export function parseOutputFile(content: ByteString, stringLines: string | undef
  */
 export function findReportOfReduceTask(world: World<MapReduceState>, task: number): ReduceTaskReport | undefined {
   const master = world.state(MAPREDUCE_MASTER)
-  const winner = master?.role === 'master' ? master.job?.reduces[task]?.winner : undefined
+  const job = master?.role === 'master' ? master.job : null
+  const winner = job?.reduces[task]?.winner
   if (winner) return winner.report
   for (const address of world.addresses) {
     const state = world.state(address)
-    if (state?.role !== 'worker') continue
+    if (state?.role !== 'worker' || !hasTasksOfJob(state, job)) continue
     const attempt = Object.values(state.reduces).find((item) => item.task === task && item.report !== null)
     if (attempt?.report) return attempt.report
   }

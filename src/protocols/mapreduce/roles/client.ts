@@ -10,13 +10,21 @@ import {
   stopFileWrite,
 } from '../../hdfs/client/writer.ts'
 import type { FileWriteProgress } from '../../hdfs/state.ts'
+import { inputFileNames } from '../chain/files.ts'
 import { clearTimer } from '../clearTimer.ts'
 import type { MapReduceMessage } from '../messages.ts'
 import { mapReduceMilestones } from '../milestones.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceRole, type MapReduceSettings } from '../settings.ts'
-import { type JobInputFile, MAPREDUCE_CLIENT, MAPREDUCE_MASTER, type MapReduceClientState } from '../state.ts'
+import {
+  type ChainPosition,
+  type JobInputFile,
+  MAPREDUCE_CLIENT,
+  MAPREDUCE_MASTER,
+  type MapReduceClientState,
+} from '../state.ts'
 import { decodeFailure, encodeFailure, formatEncodedFailure } from '../text/failureCodes.ts'
-import { formatJobFailure, type JobFailure, rootCauseOfFailure } from '../text/failures.ts'
+import { failureInChain, formatJobFailure, type JobFailure, rootCauseOfFailure } from '../text/failures.ts'
+import { formatJobInChain } from '../text/phrases.ts'
 
 /**
  * The user program: writes the input to HDFS, submits the job and waits for the result. It also performs users' HDFS
@@ -41,7 +49,7 @@ export function mapReduceClientRole(settings: MapReduceSettings): MapReduceRole<
         case 'submitted':
           return onSubmitted(c, message.run, ctx)
         case 'jobEnded':
-          return onJobEnded(c, message, ctx)
+          return onJobEnded(c, message, settings, ctx)
       }
     },
 
@@ -70,6 +78,9 @@ export function mapReduceClientRole(settings: MapReduceSettings): MapReduceRole<
     },
   }
 }
+
+const positionInChain = ({ chain }: MapReduceClientState): ChainPosition | undefined =>
+  chain && { job: chain.job, jobCount: chain.jobs.length }
 
 function run(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapReduceContext): void {
   if (c.phase !== 'idle') {
@@ -108,10 +119,15 @@ function resubmit(c: MapReduceClientState, settings: MapReduceSettings, ctx: Map
     return
   }
   c.run++
-  if (isInputGone(c)) c.written = 0
+  // A chain continues with the failed job, because the earlier jobs' output is still in HDFS. If that output has been
+  // deleted, the chain starts again.
+  if (isInputGone(c)) {
+    c.written = 0
+    if (c.chain !== undefined) c.chain.job = 1
+  }
   c.why = null
   ctx.announce?.({
-    says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence('runs the failed job again')}`,
+    says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`runs ${c.chain ? formatJobInChain(positionInChain(c)) : 'the failed job'} again`)}`,
     milestone: mapReduceMilestones.rerunJob(),
   })
   if (c.written === c.input.length) return submit(c, settings, ctx)
@@ -152,12 +168,14 @@ function continueInputWrite(c: MapReduceClientState, settings: MapReduceSettings
 /** Sends the job to the master. This is step (1) in figure 1 of the MapReduce paper. */
 function submit(c: MapReduceClientState, settings: MapReduceSettings, ctx: MapReduceContext): void {
   c.phase = 'submitting'
-  ctx.send(MAPREDUCE_MASTER, { kind: 'submit', run: c.run, files: c.input.map(({ name }) => name) })
+  const { run, chain } = c
+  const files = inputFileNames(c, chain?.job ?? 1)
+  ctx.send(MAPREDUCE_MASTER, { kind: 'submit', run, files, ...(chain && { chain: { run, job: chain.job } }) })
   c.timer = ctx.setTimer({ kind: 'noAnswer' }, settings.replyTimeout(0), 'foreground')
   ctx.explain?.({
     line: 'submit.job',
     value: 'job',
-    sends: say`submits the job to the ${nodeInSentence(MAPREDUCE_MASTER)}`,
+    sends: say`submits ${formatJobInChain(positionInChain(c))} to the ${nodeInSentence(MAPREDUCE_MASTER)}`,
   })
 }
 
@@ -184,12 +202,24 @@ function onSubmitTimeout(c: MapReduceClientState, settings: MapReduceSettings, c
 
 function onJobEnded(
   c: MapReduceClientState,
-  { run, why }: Extract<MapReduceMessage, { kind: 'jobEnded' }>,
+  { run, why, chain }: Extract<MapReduceMessage, { kind: 'jobEnded' }>,
+  settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  ctx.send(MAPREDUCE_MASTER, { kind: 'noted' })
+  ctx.send(MAPREDUCE_MASTER, { kind: 'noted', ...(chain && { chain: { ...chain } }) })
   if (run !== c.run || c.phase === 'done' || c.phase === 'failed') return
   clearTimer(c, ctx)
+  if (why === null && c.chain !== undefined && c.chain.job < c.chain.jobs.length) {
+    ctx.explain?.({
+      line: 'submit.wait',
+      value: 'done',
+      says: say`The ${nodeInSentence(ctx.self)} learns that ${changedValueInSentence(`the output of job ${c.chain.job} is in HDFS`)}`,
+    })
+    c.chain.job++
+    c.run++
+    c.tries = 0
+    return submit(c, settings, ctx)
+  }
   c.phase = why === null ? 'done' : 'failed'
   c.why = why
   ctx.explain?.({
@@ -197,12 +227,13 @@ function onJobEnded(
     value: why === null ? 'done' : 'failed',
     says:
       why === null
-        ? say`The ${nodeInSentence(ctx.self)} learns that ${changedValueInSentence('the job is done')}. The output files are in HDFS`
+        ? say`The ${nodeInSentence(ctx.self)} learns that ${changedValueInSentence(c.chain ? 'the last job is done' : 'the job is done')}. The output files are in HDFS`
         : say`The ${nodeInSentence(ctx.self)} learns that ${changedValueInSentence('the job has failed')}: ${formatEncodedFailure(why)}`,
   })
 }
 
-function fail(c: MapReduceClientState, failure: JobFailure, ctx: MapReduceContext): void {
+function fail(c: MapReduceClientState, cause: JobFailure, ctx: MapReduceContext): void {
+  const failure = failureInChain(cause, positionInChain(c))
   clearTimer(c, ctx)
   if (c.write !== null) stopFileWrite(c.write, ctx)
   c.write = null

@@ -1,5 +1,7 @@
 import { changedValueInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
+import { hdfsBytesOfJob } from '../chain/files.ts'
+import { findExceededChainLimit } from '../chain/limits.ts'
 import { clearTimer } from '../clearTimer.ts'
 import { hadoopTaskCounters } from '../counters.ts'
 import { inputSplitRanges } from '../data/inputSplits.ts'
@@ -19,7 +21,8 @@ import {
   type TrackedWorker,
 } from '../state.ts'
 import { encodeFailure, formatEncodedFailure } from '../text/failureCodes.ts'
-import type { JobFailure } from '../text/failures.ts'
+import { failureInChain, type JobFailure } from '../text/failures.ts'
+import { formatJobInChain } from '../text/phrases.ts'
 
 /** Accepts a submitted job, and asks the namenode for the blocks of its input. */
 export function onJobSubmitted(
@@ -29,6 +32,7 @@ export function onJobSubmitted(
   ctx: MapReduceContext,
 ): void {
   ctx.send(MAPREDUCE_CLIENT, { kind: 'submitted', run })
+  const { chain } = settings
   const previous = m.job
   if (previous !== null && run <= previous.run) {
     const isOver = previous.phase === 'done' || previous.phase === 'failed'
@@ -46,6 +50,7 @@ export function onJobSubmitted(
     phase: 'splitting',
     why: null,
     run,
+    ...(chain === undefined ? {} : { chain: { ...chain } }),
     files: [...files],
     operation: ctx.begin({ do: 'job' } satisfies MapReduceOperation),
     tick: 0,
@@ -67,7 +72,7 @@ export function onJobSubmitted(
   ctx.explain?.({
     line: 'run.splits',
     value: formatCount(files.length, 'file'),
-    says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence('accepts the job')}`,
+    says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`accepts ${formatJobInChain(chain)}`)}`,
     sends: say`asks the ${nodeInSentence(NAMENODE)} where the input blocks are stored`,
   })
 }
@@ -84,6 +89,9 @@ export function createJobTasks(
   clearTimer(job, ctx)
   if (files === null) return endJob(m, job, { kind: 'inputMissing' }, settings, ctx)
   const { reducers } = settings.shape
+  const { chain } = job
+  const exceeded = chain && findExceededChainLimit(files.map(sizeOfFile), { ...settings, ...chain, reducers })
+  if (exceeded !== undefined) return endJob(m, job, exceeded, settings, ctx)
   job.phase = 'running'
   job.tries = 0
   job.maps = splitsOf(files, settings).map((split, i): MapTask => {
@@ -98,10 +106,18 @@ export function createJobTasks(
   job.waitingReduces = job.reduces.map((_, i) => i)
   for (const w of Object.values(m.workers)) {
     // A worker that was marked dead during an earlier run may be alive again. The pings will tell.
-    w.alive = true
+    if (chain === undefined) w.alive = true
     w.heard = 0
   }
-  ctx.setTimer({ kind: 'tick' }, settings.heartbeat_us, 'background')
+  if (m.isPinging !== true) ctx.setTimer({ kind: 'tick' }, settings.heartbeat_us, 'background')
+  if (chain !== undefined) m.isPinging = true
+  if (chain !== undefined && chain.job > 1) {
+    const bytes = files.reduce((sum, file) => sum + sizeOfFile(file), 0)
+    ctx.announce?.({
+      says: say`Job ${chain.job} must ${changedValueInSentence(`read ${formatCount(bytes, 'byte')} back from HDFS`)}, because job ${chain.job - 1} kept no data in memory`,
+      milestone: mapReduceMilestones.chainedJobStarts(chain.job),
+    })
+  }
   ctx.explain?.({
     line: 'run.tasks',
     value: `M = ${job.maps.length}, R = ${reducers}`,
@@ -115,12 +131,14 @@ function newTask(id: MapReduceTaskId, previous: MapReduceTask | undefined): MapR
   return { id, state: 'waiting', attempts, earlier: attempts.length }
 }
 
+const sizeOfFile = ({ blocks }: FileBlockLocations): number => blocks.reduce((sum, { bytes }) => sum + bytes, 0)
+
 function splitsOf(
   files: readonly FileBlockLocations[],
   { splitBytes, blockBytes }: Pick<MapReduceSettings, 'splitBytes' | 'blockBytes'>,
 ): InputSplit[] {
   return files.flatMap(({ file, blocks }) => {
-    const fileBytes = blocks.reduce((sum, { bytes }) => sum + bytes, 0)
+    const fileBytes = sizeOfFile({ file, blocks })
     return inputSplitRanges(fileBytes, splitBytes).map(({ offset, length }): InputSplit => {
       const hosts = blocks[Math.floor(offset / blockBytes)]?.hosts ?? []
       return { file, offset, length, fileBytes, hosts: [...hosts] }
@@ -136,7 +154,7 @@ export function endJob(
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const why = failure && encodeFailure(failure)
+  const why = failure && encodeFailure(failureInChain(failure, job.chain))
   clearTimer(job, ctx)
   job.phase = why === null ? 'done' : 'failed'
   job.why = why
@@ -165,15 +183,26 @@ export function endJob(
       : {
           says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence('aborts the job')}: ${formatEncodedFailure(why)}`,
         }),
-    sends: say`tells the ${nodeInSentence(MAPREDUCE_CLIENT)} that the job ${why === null ? 'is done' : 'has failed'}`,
-    milestone: failure === null ? mapReduceMilestones.jobDone() : mapReduceMilestones.jobFailed(),
+    sends: say`tells the ${nodeInSentence(MAPREDUCE_CLIENT)} that ${formatJobInChain(job.chain)} ${why === null ? 'is done' : 'has failed'}`,
+    milestone: failure === null ? jobDoneMilestone(job) : mapReduceMilestones.jobFailed(),
   })
 }
+
+const jobDoneMilestone = ({ chain }: MapReduceJob) =>
+  chain === undefined ? mapReduceMilestones.jobDone() : mapReduceMilestones.chainedJobDone(chain.job)
 
 /** Handles the client's acknowledgment of the result, which is the last message of a job. */
 export function onJobEndAcknowledged(job: MapReduceJob, ctx: MapReduceContext): void {
   const isLate = job.timer === null
   clearTimer(job, ctx)
+  if (job.chain !== undefined && job.why === null) {
+    const { read, written } = hdfsBytesOfJob(job)
+    ctx.announce?.({
+      ...(isLate ? { routine: true } : {}),
+      says: say`The ${nodeInSentence(ctx.self)} has finished ${formatJobInChain(job.chain)}, which read ${formatCount(read, 'byte')} from HDFS and wrote ${formatCount(written, 'byte')} to HDFS`,
+    })
+    return
+  }
   const { REDUCE_OUTPUT_RECORDS, SHUFFLED_BYTES } = hadoopTaskCounters(
     [],
     job.reduces.flatMap(({ winner }) => winner?.report ?? []),

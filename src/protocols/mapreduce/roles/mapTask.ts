@@ -15,6 +15,7 @@ import type { MapReduceMessage } from '../messages.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
 import {
   formatAttemptId,
+  hdfsUserIdOfAttempt,
   MAPREDUCE_MASTER,
   type MapAttempt,
   type MapReduceWorkerState,
@@ -54,7 +55,14 @@ export function startMapAttempt(
     value: `${split.length} B of ${split.file}`,
     says: say`Worker ${nodeInSentence(ctx.self)} ${changedValueInSentence(`starts map task ${task}`)} on an input split of ${split.length} ${split.length === 1 ? 'byte' : 'bytes'}`,
   })
-  const read = startFileRead(id, split.file, split.offset, split.offset + split.length, settings, ctx)
+  const read = startFileRead(
+    hdfsUserIdOfAttempt(id, w.chain),
+    split.file,
+    split.offset,
+    split.offset + split.length,
+    settings,
+    ctx,
+  )
   const started: MapAttempt = {
     id,
     task,

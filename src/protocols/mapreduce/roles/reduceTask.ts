@@ -9,6 +9,7 @@ import type { JobMessage } from '../messages.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
 import {
   formatAttemptId,
+  hdfsUserIdOfAttempt,
   MAPREDUCE_MASTER,
   type MapAttempt,
   type MapOutputLocation,
@@ -324,7 +325,12 @@ function reducePieces({ pieces, sources }: ReduceAttempt, { shape, lines }: MapR
  * Called when the reducer's simulated computation time has passed. Sorts and reduces the pairs, and starts to write the
  * output to HDFS.
  */
-export function sortAndReduce(a: ReduceAttempt, settings: MapReduceSettings, ctx: MapReduceContext): void {
+export function sortAndReduce(
+  w: MapReduceWorkerState,
+  a: ReduceAttempt,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
   a.timer = null
   const done = catchUserFunctionError(() => checkReduceOutputSize(reducePieces(a, settings), settings))
   if (done instanceof UserFunctionError) return failReduce(a, done.failure, ctx)
@@ -343,7 +349,13 @@ export function sortAndReduce(a: ReduceAttempt, settings: MapReduceSettings, ctx
     value: formatPartitionBriefly({ data: a.output, records: output.length }),
     says: say`Reducer ${a.task} on ${nodeInSentence(ctx.self)} groups ${formatCount(report.inputRecords, 'pair')} ${settings.shape.own?.compare === undefined ? 'by key' : 'by key with compare()'} and ${changedValueInSentence(`${hasOneRowPerKey ? 'reduces them to' : 'emits'} ${formatCount(output.length, 'pair')}`)}`,
   })
-  a.write = startFileWrite(a.id, nameOfOutputFile(a.task), formatOutputFile(output), settings, ctx)
+  const { chain } = settings
+  const data = formatOutputFile(output)
+  if (chain !== undefined) a.report = { ...a.report, writtenBytes: data.length }
+  a.write = startFileWrite(hdfsUserIdOfAttempt(a.id, w.chain), nameOfOutputFile(a.task, chain), data, settings, ctx)
+  if (chain !== undefined && chain.job < chain.jobCount) {
+    ctx.explain?.({ says: say`It must store the result in HDFS, because job ${chain.job + 1} can read only files` })
+  }
 }
 
 /**
@@ -356,7 +368,7 @@ export function continueReduceAttempt(a: ReduceAttempt, ctx: MapReduceContext): 
   if (a.write.phase !== 'done') return
   a.phase = 'done'
   ctx.explain?.({
-    says: say`Worker ${nodeInSentence(ctx.self)} has ${changedValueInSentence(`written output file ${nameOfOutputFile(a.task)}`)} to HDFS`,
+    says: say`Worker ${nodeInSentence(ctx.self)} has ${changedValueInSentence(`written output file ${a.write.file}`)} to HDFS`,
   })
   reportReduceDone(a, ctx)
 }

@@ -28,6 +28,7 @@ import type { JobMessage } from '../messages.ts'
 import { mapReduceMilestones } from '../milestones.ts'
 import type { MapReduceContext, MapReduceRole, MapReduceSettings } from '../settings.ts'
 import {
+  attemptIdOfHdfsUser,
   MAPREDUCE_MASTER,
   type MapAttempt,
   type MapReduceWorkerState,
@@ -291,7 +292,7 @@ function onWorkDone(
   const map = findMapAttempt(w, id)
   if (map !== undefined) return finishMapAttempt(map, settings, ctx)
   withReduceAttempt(w, id, (a) => {
-    sortAndReduce(a, settings, ctx)
+    sortAndReduce(w, a, settings, ctx)
     continueReduceAttempt(a, ctx)
   })
 }
@@ -304,8 +305,8 @@ function updateMapRead(
   ctx: MapReduceContext,
   handle: (read: FileReadProgress) => void,
 ): void {
-  const a = findMapAttempt(w, reader)
-  if (a === undefined || a.phase !== 'reading') return
+  const a = findMapAttempt(w, attemptIdOfHdfsUser(reader))
+  if (a?.read.reader !== reader || a.phase !== 'reading') return
   handle(a.read)
   continueMapAttempt(w, a, settings, ctx)
 }
@@ -317,8 +318,8 @@ function updateReduceWrite(
   ctx: MapReduceContext,
   handle: (write: FileWriteProgress) => void,
 ): void {
-  withReduceAttempt(w, writer, (a) => {
-    if (a.write === null) return
+  withReduceAttempt(w, attemptIdOfHdfsUser(writer), (a) => {
+    if (a.write?.writer !== writer) return
     handle(a.write)
     continueReduceAttempt(a, ctx)
   })

@@ -18,6 +18,8 @@ const LIMIT_CODES: Readonly<Record<SandboxLimit, string>> = {
 
 /** Each `{field}` is replaced by that field of the failure. Decoding uses the first template that matches. */
 const TEMPLATES: Readonly<Record<Exclude<JobFailure['kind'], `function${string}`>, string>> = {
+  inChain: 'job {job} of {jobCount}: {cause}',
+  chainLimit: '{amount} {unit} exceed {limit}',
   taskFailed: '{task} failed {times} times: {cause}',
   inputMissing: 'the input is not in HDFS',
   noWorkers: 'no worker is left',
@@ -35,6 +37,7 @@ const TEMPLATES: Readonly<Record<Exclude<JobFailure['kind'], `function${string}`
   tooManyTries: 'it has been tried 4 times',
 }
 
+const NUMBER_FIELDS = ['index', 'times', 'job', 'jobCount', 'amount', 'limit']
 const FIELD = /\{(\w+)\}/g
 const FUNCTION_CODE = /^(map|combine|reduce|partition|compare)(?:, (?:from )?line (\d+)(?: on)?)?: (.*)$/s
 const PATTERNS = Object.entries(TEMPLATES).map(([kind, template]) => {
@@ -53,7 +56,7 @@ export function encodeFailure(failure: JobFailure): EncodedJobFailure {
     return `${name}${location}: ${reason}` as EncodedJobFailure
   }
   const fields: Readonly<Record<string, unknown>> =
-    failure.kind === 'taskFailed' ? { ...failure, cause: encodeFailure(failure.cause) } : failure
+    'cause' in failure ? { ...failure, cause: encodeFailure(failure.cause) } : { ...failure }
   return TEMPLATES[failure.kind].replace(FIELD, (_, field: string) => String(fields[field])) as EncodedJobFailure
 }
 
@@ -67,13 +70,11 @@ export function decodeFailure(code: EncodedJobFailure): JobFailure {
   for (const { kind, pattern } of PATTERNS) {
     const match = pattern.exec(code)
     if (match === null) continue
-    const { index, times, cause, ...fields } = match.groups ?? {}
-    return {
-      kind,
-      ...fields,
-      ...(index !== undefined && { index: Number(index) }),
-      ...(cause !== undefined && { times: Number(times), cause: decodeFailure(cause as EncodedJobFailure) }),
-    } as JobFailure
+    const fields = Object.entries(match.groups ?? {}).map(([field, text]) => {
+      if (field === 'cause') return [field, decodeFailure(text as EncodedJobFailure)]
+      return [field, NUMBER_FIELDS.includes(field) ? Number(text) : text]
+    })
+    return { kind, ...Object.fromEntries(fields) } as JobFailure
   }
   throw new Error(`Unknown failure code: ${code}`)
 }

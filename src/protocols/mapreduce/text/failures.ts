@@ -13,10 +13,30 @@ export type UserFunctionFailure = { readonly name: JobFunctionName; readonly lin
   | { readonly kind: 'functionStopped'; readonly limit: SandboxLimit }
 )
 
+const CHAIN_LIMIT_UNITS = {
+  bytes: 'input bytes',
+  blocks: 'input blocks',
+  splits: 'input splits',
+  fetches: 'shuffle fetches (map tasks × reducers)',
+} as const
+
+/** The input of a job in a chain is too large to simulate. */
+export interface ChainLimitFailure {
+  readonly kind: 'chainLimit'
+  readonly unit: keyof typeof CHAIN_LIMIT_UNITS
+  readonly amount: number
+  readonly limit: number
+}
+
+/** Returns a text such as "200 input splits". */
+export const formatChainLimit = ({ limit, unit }: ChainLimitFailure): string => `${limit} ${CHAIN_LIMIT_UNITS[unit]}`
+
 /** The reason why a task attempt or a job failed. */
 export type JobFailure =
   | HdfsFailure
   | UserFunctionFailure
+  | ChainLimitFailure
+  | { readonly kind: 'inChain'; readonly job: number; readonly jobCount: number; readonly cause: JobFailure }
   | { readonly kind: 'inputMissing' | 'noWorkers' | 'outputUnavailable' }
   | { readonly kind: 'taskFailed'; readonly task: string; readonly times: number; readonly cause: JobFailure }
 
@@ -40,6 +60,10 @@ export function formatJobFailure(failure: JobFailure): string {
       return 'the reducers cannot fetch the map task’s output'
     case 'taskFailed':
       return `${formatMapReduceTask(failure.task)} failed ${failure.times} times: ${formatJobFailure(failure.cause)}`
+    case 'inChain':
+      return `in job ${failure.job} of ${failure.jobCount}, ${formatJobFailure(failure.cause)}`
+    case 'chainLimit':
+      return `the input is too large to simulate. Each job of this chain may have at most ${formatChainLimit(failure)}, but this job has ${failure.amount}`
     case 'functionThrew':
     case 'functionStopped':
       return `${formatLocation(failure)}: ${formatFunctionFailureReason(failure)}`
@@ -62,4 +86,11 @@ function formatLocation(failure: UserFunctionFailure): string {
 
 /** If a job failed because a task failed repeatedly, returns the failure of that task's last attempt. */
 export const rootCauseOfFailure = (failure: JobFailure): JobFailure =>
-  failure.kind === 'taskFailed' ? failure.cause : failure
+  'cause' in failure ? rootCauseOfFailure(failure.cause) : failure
+
+/** Adds the position of the job to a failure, if the job is part of a chain. */
+export const failureInChain = (
+  cause: JobFailure,
+  position: { job: number; jobCount: number } | undefined,
+): JobFailure =>
+  position === undefined ? cause : { kind: 'inChain', job: position.job, jobCount: position.jobCount, cause }

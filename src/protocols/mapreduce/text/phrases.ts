@@ -2,7 +2,7 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import { pairValueForDisplay } from '../data/byteStrings.ts'
 import { keyAsText } from '../data/keys.ts'
 import { parsePairs } from '../data/pairs.ts'
-import type { KeyValuePair, MapOutputPartition } from '../state.ts'
+import type { ChainPosition, KeyValuePair, MapOutputPartition } from '../state.ts'
 import { mapReduceTaskNoun, mapReduceTaskNumber } from './taskNames.ts'
 
 /** The maximum number of pairs that a message label or a sentence lists. */
@@ -62,4 +62,9 @@ export function formatMapReduceTasks(ids: readonly string[], shown = 3): string 
 export function formatTruncatedList(names: readonly string[], shown = 3): string {
   if (names.length > shown) return `${names.slice(0, shown).join(', ')} and ${names.length - shown} more`
   return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names[names.length - 1]}`
+}
+
+/** Returns "job 2 of 3" for a job in a chain, and otherwise "the job". */
+export function formatJobInChain(chain: ChainPosition | undefined): string {
+  return chain === undefined ? 'the job' : `job ${chain.job} of ${chain.jobCount}`
 }

@@ -2,15 +2,18 @@ import { codeVariantOf } from '../../../engine/scenario/codeMutations.ts'
 import type { UserCodeRunner } from '../../../engine/scenario/parse.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { MAX_WORK_UNITS_ON_MAIN_THREAD } from '../../../sandbox/limits.ts'
+import { jobsOf } from '../chain/jobs.ts'
+import { findExceededChainLimit } from '../chain/limits.ts'
 import type { MapReduceConfig } from '../config.ts'
 import { PREVIEW_LINE_LIMITS } from '../constants.ts'
 import { jobInputFiles } from '../data/inputFiles.ts'
 import { inputSplitRanges } from '../data/inputSplits.ts'
+import { formatOutputFile } from '../data/outputFile.ts'
 import { readRecordsOfSplit } from '../data/recordReader.ts'
 import { executeMapTask, executeReduceTask, mapEachRecord } from '../data/taskExecution.ts'
 import { sequentialJobResult } from '../properties.ts'
-import { mapReduceSettingsOf } from '../settings.ts'
-import type { JobInputFile, MapOutputPartition } from '../state.ts'
+import { type MapReduceSettings, settingsOfEachJob } from '../settings.ts'
+import { type JobInputFile, type MapOutputPartition, nameOfOutputFile } from '../state.ts'
 import { checkMapOutputSize, checkReduceOutputSize } from './outputLimit.ts'
 import { cachedFunctionOutcomes, isJobCached, markJobCached, type UserFunctionOutcomes } from './resultCache.ts'
 import { catchUserFunctionError, finishesWithinWorkLimit, UserFunctionError } from './sandbox.ts'
@@ -27,8 +30,20 @@ const keyOf = ({ config, without, instead }: Scenario) => JSON.stringify([config
  * narration and the invariant checks will pass later.
  */
 function callFunctions(scenario: Scenario, input: readonly JobInputFile[]): void {
-  const settings = mapReduceSettingsOf(configOf(scenario), codeVariantOf(scenario))
-  const { shape, splitBytes } = settings
+  const config = configOf(scenario)
+  const jobs = settingsOfEachJob(config, codeVariantOf(scenario))
+  let files: readonly JobInputFile[] | undefined = input
+  for (const settings of jobs) files = files && callFunctionsOfJob(settings, files)
+  const { shape, chain } = jobs[0] as MapReduceSettings
+  const planned = chain && { jobs: jobsOf(config), partitioner: config.partitioner, job: 1 }
+  sequentialJobResult({ input, map: shape.map, own: shape.own, chain: planned })
+}
+
+/** Returns the job's output files, or undefined if the job fails. */
+function callFunctionsOfJob(settings: MapReduceSettings, input: readonly JobInputFile[]): JobInputFile[] | undefined {
+  const { shape, splitBytes, chain } = settings
+  const sizes = input.map(({ data }) => data.length)
+  if (chain && findExceededChainLimit(sizes, { ...settings, ...chain, reducers: shape.reducers })) return undefined
   const outputs = input.flatMap(({ name, data }) =>
     inputSplitRanges(data.length, splitBytes).map((range) => {
       const split = { ...range, fileBytes: data.length }
@@ -42,13 +57,18 @@ function callFunctions(scenario: Scenario, input: readonly JobInputFile[]): void
       return output
     }),
   )
-  if (outputs.every((output): output is MapOutputPartition[] => !(output instanceof UserFunctionError))) {
-    for (let reducer = 0; reducer < shape.reducers; reducer++) {
-      const pieces = outputs.flatMap((output) => output[reducer] ?? [])
-      catchUserFunctionError(() => checkReduceOutputSize(executeReduceTask(pieces, pieces.length, shape.own), settings))
-    }
-  }
-  sequentialJobResult({ input, map: shape.map, own: shape.own })
+  if (!outputs.every((output): output is MapOutputPartition[] => !(output instanceof UserFunctionError)))
+    return undefined
+  const files = Array.from({ length: shape.reducers }, (_, reducer) => {
+    const pieces = outputs.flatMap((output) => output[reducer] ?? [])
+    const done = catchUserFunctionError(() =>
+      checkReduceOutputSize(executeReduceTask(pieces, pieces.length, shape.own), settings),
+    )
+    return done instanceof UserFunctionError
+      ? []
+      : [{ name: nameOfOutputFile(reducer, chain), data: formatOutputFile(done.output) }]
+  }).flat()
+  return files.length === shape.reducers ? files : undefined
 }
 
 /** Precomputes and caches the results of a scenario's map, combine and reduce functions. */

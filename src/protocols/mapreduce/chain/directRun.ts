@@ -1,0 +1,54 @@
+import { formatOutputFile } from '../data/outputFile.ts'
+import { readRecordsOfSplit } from '../data/recordReader.ts'
+import { executeMapTask, executeReduceTask, type JobProcessingOptions } from '../data/taskExecution.ts'
+import { type ChainPosition, type JobInputFile, type MapReduceClientState, nameOfOutputFile } from '../state.ts'
+import { checkMapOutputSize, checkReduceOutputSize } from '../user-functions/outputLimit.ts'
+import { catchUserFunctionError, UserFunctionError } from '../user-functions/sandbox.ts'
+import { findExceededChainLimit } from './limits.ts'
+
+const UNSPLIT = Number.MAX_SAFE_INTEGER
+
+/** Computes a job's output files without the simulation. Throws a `UserFunctionError` if a user function fails. */
+function computeOutputFiles(
+  input: readonly JobInputFile[],
+  shape: JobProcessingOptions,
+  position: ChainPosition,
+): JobInputFile[] {
+  const settings = { shape, fileCount: input.length, splitBytes: UNSPLIT }
+  const mapOutputs = input.map(({ name, data }) => {
+    const split = { offset: 0, length: data.length, fileBytes: data.length }
+    const records = readRecordsOfSplit(split, data, shape.map)
+    return checkMapOutputSize(executeMapTask(records, shape, name), split, settings).output
+  })
+  return Array.from({ length: shape.reducers }, (_, reducer) => {
+    const pieces = mapOutputs.flatMap((output) => output[reducer] ?? [])
+    const { output } = checkReduceOutputSize(executeReduceTask(pieces, pieces.length, shape.own), settings)
+    return { name: nameOfOutputFile(reducer, position), data: formatOutputFile(output) }
+  })
+}
+
+type JobWithInput = Pick<MapReduceClientState, 'input' | 'map' | 'own'>
+
+/**
+ * Returns the last job of the client's chain with its input, which is computed by running the earlier jobs one after
+ * the other without a combiner. Returns undefined if one of them fails or exceeds a limit.
+ */
+export function lastJobWithInput({
+  chain,
+  ...first
+}: JobWithInput & Pick<MapReduceClientState, 'chain'>): JobWithInput | undefined {
+  if (chain === undefined) return first
+  const jobCount = chain.jobs.length
+  let { input, map } = first
+  for (const [i, { functions, reducers }] of chain.jobs.slice(0, -1).entries()) {
+    const shape = { map, own: functions, combiner: false, partitioner: chain.partitioner, reducers }
+    const output = catchUserFunctionError(() => computeOutputFiles(input, shape, { job: i + 1, jobCount }))
+    if (output instanceof UserFunctionError) return undefined
+    const sizes = output.map(({ data }) => data.length)
+    if (findExceededChainLimit(sizes, { jobCount, reducers: 1, blockBytes: UNSPLIT, splitBytes: UNSPLIT }))
+      return undefined
+    input = output
+    map = 'words'
+  }
+  return { input, map, own: chain.jobs.at(-1)?.functions }
+}

@@ -1,0 +1,21 @@
+import { type ChainPosition, type MapReduceClientState, type MapReduceJob, nameOfOutputFile } from '../state.ts'
+
+/** Returns the names of the output files of a job. `position` is undefined for a job that is not part of a chain. */
+export function outputFileNames(reducers: number, position: ChainPosition | undefined): string[] {
+  return Array.from({ length: reducers }, (_, reducer) => nameOfOutputFile(reducer, position))
+}
+
+/** Returns the input files of a job: the client's files for job 1, and otherwise the previous job's output files. */
+export function inputFileNames({ input, chain }: MapReduceClientState, job: number): string[] {
+  const previous = chain?.jobs[job - 2]
+  if (chain === undefined || previous === undefined) return input.map(({ name }) => name)
+  return outputFileNames(previous.reducers, { job: job - 1, jobCount: chain.jobs.length })
+}
+
+/** Returns the bytes that the finished tasks of a job in a chain have read from HDFS and written to HDFS. */
+export function hdfsBytesOfJob({ maps, reduces }: MapReduceJob): { readonly read: number; readonly written: number } {
+  return {
+    read: maps.reduce((sum, { split, report }) => sum + (report === null ? 0 : split.length), 0),
+    written: reduces.reduce((sum, { winner }) => sum + (winner?.report.writtenBytes ?? 0), 0),
+  }
+}

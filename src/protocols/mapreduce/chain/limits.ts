@@ -1,0 +1,59 @@
+import { type ValidationError, validationError } from '../../../engine/scenario/validationError.ts'
+import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../config.ts'
+import { countInputSplits } from '../data/inputSplits.ts'
+import { JOB_LIMITS } from '../jobSchema.ts'
+import { type ChainLimitFailure, formatChainLimit } from '../text/failures.ts'
+import { jobsOf } from './jobs.ts'
+
+interface JobDimensions {
+  readonly jobCount: number
+  readonly reducers: number
+  readonly blockBytes: number
+  readonly splitBytes: number
+}
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0)
+
+/**
+ * Returns the limit that a job of a chain exceeds with input files of these sizes, if any. The jobs share the limits of
+ * a single job equally, so a whole chain is never more work than the largest single job.
+ */
+export function findExceededChainLimit(
+  fileSizes: readonly number[],
+  { jobCount, reducers, blockBytes, splitBytes }: JobDimensions,
+): ChainLimitFailure | undefined {
+  const splits = sum(fileSizes.map((size) => countInputSplits(size, splitBytes)))
+  const amounts = [
+    ['bytes', sum(fileSizes)],
+    ['blocks', sum(fileSizes.map((size) => Math.ceil(size / blockBytes)))],
+    ['splits', splits],
+    ['fetches', splits * reducers],
+  ] as const
+  for (const [unit, amount] of amounts) {
+    const limit = Math.floor(MAPREDUCE_LIMITS[unit] / jobCount)
+    if (amount > limit) return { kind: 'chainLimit', unit, amount, limit }
+  }
+  return undefined
+}
+
+/**
+ * Checks the limits of a chain as far as they are known before it runs. The size of a later job's input is not known
+ * yet, so the master checks it when that job starts.
+ */
+export function validateChain(config: MapReduceConfig, inputSizes: readonly number[]): ValidationError[] {
+  const jobs = jobsOf(config)
+  const jobCount = jobs.length
+  if (jobCount === 1) return []
+  if (jobCount > JOB_LIMITS.chainedJobs) {
+    return [validationError('config.job', `at most ${JOB_LIMITS.chainedJobs} jobs, counting every round`, jobCount)]
+  }
+  const { block_bytes: blockBytes, split_bytes: splitBytes = blockBytes } = config
+  for (const [i, { reducers }] of jobs.entries()) {
+    const sizes = i === 0 ? inputSizes : new Array<number>(jobs[i - 1]?.reducers ?? 0).fill(0)
+    const exceeded = findExceededChainLimit(sizes, { jobCount, reducers, blockBytes, splitBytes })
+    if (exceeded === undefined) continue
+    const expected = `at most ${formatChainLimit(exceeded)} for each job in a chain of ${jobCount} jobs`
+    return [validationError('config.job', expected, exceeded.amount)]
+  }
+  return []
+}

@@ -1,0 +1,38 @@
+import type {
+  MapReduceClientState,
+  MapReduceJob,
+  MapReduceMasterState,
+  MapReduceWorkerState,
+  PlannedJob,
+} from '../state.ts'
+
+/** A job of a chain, and how far it has got. */
+export interface ChainedJobProgress extends PlannedJob {
+  /** The position in the chain, starting at 1. */
+  readonly job: number
+  readonly status: 'waiting' | 'running' | 'done' | 'failed'
+  /** The master's record of the job. Undefined until the master has accepted the job. */
+  readonly record: MapReduceJob | undefined
+}
+
+/** Returns the progress of each job of the chain, or an empty list if the scenario has no chain. */
+export function chainProgressOf({
+  client,
+  master,
+}: {
+  readonly client: MapReduceClientState
+  readonly master: MapReduceMasterState
+}): ChainedJobProgress[] {
+  const records = [...(master.finishedJobs ?? []), ...(master.job === null ? [] : [master.job])]
+  return (client.chain?.jobs ?? []).map((planned, i) => {
+    const record = records[i]
+    const hasClientFailed = client.phase === 'failed' && client.chain?.job === i + 1
+    const phase = record?.phase ?? (hasClientFailed ? 'failed' : 'waiting')
+    return { ...planned, job: i + 1, status: phase === 'splitting' ? 'running' : phase, record }
+  })
+}
+
+/** Whether a worker's tasks belong to this job. In a chain, they belong to an earlier job until a message arrives. */
+export function hasTasksOfJob(worker: MapReduceWorkerState, job: MapReduceJob | null | undefined): boolean {
+  return job?.chain === undefined || worker.chain?.run === job.run
+}
