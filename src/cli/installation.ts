@@ -28,15 +28,17 @@ export const resolvePublicFile = (name: string): string => resolve(publicFolder,
 export const listBuiltInScenarioNames = (): string[] =>
   readdirSync(resolvePublicFile('scenarios')).map((file) => basename(file, '.json'))
 
+/** The folder in which the user typed the command. `npm run` leaves that folder, and stores it in INIT_CWD. */
+export const invocationFolder = (): string =>
+  (process.env.npm_lifecycle_event === 'cli' ? process.env.INIT_CWD : undefined) ?? process.cwd()
+
 /**
  * Resolves a name from the command line to a file. The user's files take precedence over built-in files such as
  * `chord-join-50`. Returns the name unchanged if no file exists.
  */
 export function resolveInputPath(name: string): string {
-  // `npm run` changes to the project root and stores the original working directory in INIT_CWD.
-  const from = process.env.npm_lifecycle_event === 'cli' ? process.env.INIT_CWD : undefined
   const candidates = [
-    ...(from === undefined ? [] : [resolve(from, name)]),
+    resolve(invocationFolder(), name),
     resolve(name),
     resolvePublicFile(name),
     resolvePublicFile(`scenarios/${name}.json`),

@@ -1,10 +1,23 @@
 import type { ByteString } from '../../protocols/mapreduce/state.ts'
 
 export interface StreamingRunOptions {
-  /** Called a few times per second, and whenever a task finishes. */
+  /** Called a few times per second, and when the last task has finished. */
   readonly onProgress?: (progress: StreamingProgress) => void
   /** Records the input and output of every task, unless the job exceeds one of these limits. */
   readonly record?: StreamingRecordingLimits
+  /** The folder at which relative paths start. By default, the folder in which the user typed the command. */
+  readonly folder?: string
+  /** These settings change the speed and the memory use, but never the output. */
+  readonly resources?: Partial<StreamingResources>
+}
+
+export interface StreamingResources {
+  readonly parallelTasks: number
+  /** A map task sorts its output and writes it to disk when it has collected this many bytes or lines. */
+  readonly sortBufferBytes: number
+  readonly sortBufferLines: number
+  /** The maximum number of sorted runs that are merged at once. At least 2. */
+  readonly mergeFactor: number
 }
 
 /** The completed fraction (0 to 1) of each phase. */

@@ -27,6 +27,9 @@ export function serializedSizeOfPair(pair: KeyValuePair): number {
   return lengthBytes(keyBytes(pair[0])) + payloadSizeOfPair(pair)
 }
 
+/** Returns the size of `length` bytes together with the field in which Hadoop stores their length. */
+export const sizeWithLengthField = (length: number): number => lengthBytes(length) + length
+
 /** The overhead of Hadoop's uncompressed partition file (IFile): two end markers and a checksum. */
 export const PARTITION_FILE_OVERHEAD_BYTES = 2 + 4
 

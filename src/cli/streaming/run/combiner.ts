@@ -1,0 +1,65 @@
+import { createKeyComparator } from '../../../protocols/mapreduce/hadoop/keyComparator.ts'
+import type { ByteString } from '../../../protocols/mapreduce/state.ts'
+import { ByteBuffer } from './byteBuffer.ts'
+import type { StreamingJobContext } from './jobContext.ts'
+import { withMergedRuns } from './mergeRuns.ts'
+import { appendPairsAsLines, type PairHandler, splitLinesIntoPairs } from './pairLines.ts'
+import { type SortedRun, SortedRunWriter } from './sortedRun.ts'
+import { readMergedLines } from './streamingReduceTask.ts'
+import { runTaskCommand } from './taskCommand.ts'
+import type { StreamingTask } from './taskEnvironment.ts'
+
+const UNSORTED_WARNING =
+  'The combiner printed its keys out of order. Hadoop does not sort them again, so a reducer can receive the same key in several groups. Print the keys in the order in which they arrive.'
+
+/**
+ * Runs the combiner once on each reducer's part of a map task's output, and returns the combined runs. Hadoop may run
+ * it several times, depending on its memory.
+ */
+export async function combineSortedRuns(
+  context: StreamingJobContext,
+  task: StreamingTask,
+  runs: ReadonlyMap<number, readonly SortedRun[]>,
+): Promise<Map<number, SortedRun[]>> {
+  const { counters } = context.report
+  const combined = new Map<number, SortedRun[]>()
+  const writer = new SortedRunWriter(context.newTemporaryPath())
+  try {
+    for (const [reducer, runsOfReducer] of [...runs].sort(([a], [b]) => a - b)) {
+      // Hadoop divides the combiner's output with the reducer's separator, not with the mapper's.
+      const onLine = splitLinesIntoPairs(context.job.reduceOutput, writeCombinedPairs(context, writer))
+      await withMergedRuns(runsOfReducer, context, (merger) => {
+        const input = readMergedLines(merger, ({ lines }) => {
+          counters.COMBINE_INPUT_RECORDS += lines
+        })
+        return runTaskCommand(context, task, 'combiner', input, onLine)
+      })
+      combined.set(reducer, [writer.endRun()])
+    }
+    return combined
+  } finally {
+    writer.close()
+  }
+}
+
+/** As in Hadoop, the pairs stay with the same reducer and in the printed order, even if the combiner changes a key. */
+function writeCombinedPairs({ job, report }: StreamingJobContext, writer: SortedRunWriter): PairHandler {
+  const { isByteOrder, sortKeyOf } = createKeyComparator(job.comparator)
+  const block = new ByteBuffer(0)
+  const appendLine = appendPairsAsLines(block, job.reduceInputSeparator)
+  let previousSortKey: ByteString = ''
+  return (bytes, start, keyEnd, valueStart, end) => {
+    report.counters.COMBINE_OUTPUT_RECORDS++
+    report.countShuffledPair(keyEnd - start, end - valueStart)
+    const sortKey = sortKeyOf(bytes.toString('latin1', start, keyEnd))
+    if (sortKey < previousSortKey) report.warn('combiner order', 0, UNSORTED_WARNING)
+    previousSortKey = sortKey
+    block.length = 0
+    if (!isByteOrder) block.appendByteString(sortKey)
+    const lineStart = block.length
+    appendLine(bytes, start, keyEnd, valueStart, end)
+    writer.startBlock(block.bytes, 0, lineStart, lineStart + keyEnd - start)
+    writer.addLine(block.bytes, lineStart, block.length)
+    writer.endBlock()
+  }
+}

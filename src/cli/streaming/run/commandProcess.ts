@@ -1,0 +1,170 @@
+import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from 'node:child_process'
+import { constants } from 'node:os'
+import type { Readable } from 'node:stream'
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import type { LineSplitter } from './lineSplitter.ts'
+
+export interface ProcessRequest {
+  /** The program's absolute path, and its arguments. */
+  readonly argv: readonly string[]
+  readonly folder: string
+  readonly environment: NodeJS.ProcessEnv
+  /** A chunk only has to stay valid until the next one is requested. */
+  readonly input: Iterable<Buffer> | AsyncIterable<Buffer>
+  readonly output: LineSplitter
+  readonly errorOutput: LineSplitter
+  /** 0 means no limit. */
+  readonly timeout_ms: number
+  /** Kills the process and its children at once. */
+  readonly signal: AbortSignal
+}
+
+export interface ProcessOutcome {
+  /** As in a shell, 128 plus the signal's number if a signal ended the process. */
+  readonly status: number
+  readonly hasTimedOut: boolean
+  /** Whether the process exited with so much input unread that Hadoop would fail with "Broken pipe". */
+  readonly hasBrokenPipe: boolean
+}
+
+/** Hadoop buffers this much input, and ignores a broken pipe when it writes the buffer for the last time. */
+const HADOOP_PIPE_BUFFER_BYTES = 128 * 1024
+const MAX_TIMEOUT_TICK_ms = 250
+/** After a program has failed, its background processes get this long to close the output. */
+const FAILURE_GRACE_ms = 1000
+
+const isWindows = process.platform === 'win32'
+
+/**
+ * Node.js connects a child process through sockets, on which opening `/dev/stdin` or `/dev/stderr` fails. This script
+ * gives the program real pipes, as Hadoop does. It reports the exit status, and unread input, on descriptor 3. The
+ * shell does not interpret the program's arguments.
+ */
+const PIPE_SCRIPT = `{ { { command -p cat 2>/dev/null || echo unread >&3; } | { ("$@") 3>&- 4>&-; echo "status $?" >&3; }
+} 2>&1 >&4 | command -p cat >&2; } 4>&1 | command -p cat`
+
+/** Runs a program until it and its children have closed their output. Rejects if the input or a line handler throws. */
+export async function runCommandProcess(request: ProcessRequest): Promise<ProcessOutcome> {
+  const { signal } = request
+  signal.throwIfAborted()
+  const child = startProcess(request)
+  const errors: unknown[] = []
+  let report = ''
+  let hasTimedOut = false
+  let isStopped = false
+  let graceTimer: NodeJS.Timeout | undefined
+  const stop = () => {
+    if (isStopped) return
+    isStopped = true
+    killWithChildren(child)
+    // A process that has left the process group could keep the streams open forever.
+    for (const stream of child.stdio ?? []) stream?.destroy()
+  }
+  const fail = (error: unknown) => {
+    errors.push(error)
+    stop()
+  }
+  const closed = new Promise<number>((resolve) => {
+    child.on('error', fail)
+    child.on('close', (code, name) => resolve(code ?? 128 + constants.signals[name ?? 'SIGKILL']))
+  })
+  const idleTimer = startIdleTimer(request.timeout_ms, () => {
+    hasTimedOut = true
+    stop()
+  })
+  const readLines = (stream: Readable, lines: LineSplitter) =>
+    stream.on('data', (chunk: Buffer) => {
+      idleTimer.reset()
+      try {
+        if (!isStopped) lines.push(chunk)
+      } catch (error) {
+        fail(error)
+      }
+    })
+  const reportedStatus = () => Number(/status (\d+)/.exec(report)?.[1] ?? 0)
+  signal.addEventListener('abort', stop)
+  try {
+    readLines(child.stdout, request.output)
+    readLines(child.stderr, request.errorOutput)
+    child.stdio[3]?.on('data', (chunk: Buffer) => {
+      report += chunk.toString()
+      if (reportedStatus() !== 0) graceTimer ??= setTimeout(stop, FAILURE_GRACE_ms)
+    })
+    const [written, exitCode] = await Promise.all([
+      writeInput(child, request.input, idleTimer.reset).catch(fail),
+      closed,
+    ])
+    signal.throwIfAborted()
+    if (errors.length > 0) throw errors[0]
+    request.output.end()
+    request.errorOutput.end()
+    const isUnread = written?.hasFailed === true || report.includes('unread')
+    const hasBrokenPipe = isUnread && (written?.bytes ?? 0) > HADOOP_PIPE_BUFFER_BYTES
+    return { status: reportedStatus() || exitCode, hasTimedOut, hasBrokenPipe }
+  } finally {
+    signal.removeEventListener('abort', stop)
+    idleTimer.stop()
+    clearTimeout(graceTimer)
+    stop()
+  }
+}
+
+function startProcess({ argv, folder, environment }: ProcessRequest): ChildProcessWithoutNullStreams {
+  const options = { cwd: folder, env: environment }
+  if (isWindows) return spawn(argv[0] as string, argv.slice(1), options)
+  // `detached` starts a new process group, so that one signal reaches the program and all of its children.
+  return spawn('/bin/sh', ['-c', PIPE_SCRIPT, 'sh', ...argv], {
+    ...options,
+    detached: true,
+    stdio: ['pipe', 'pipe', 'pipe', 'pipe'],
+  })
+}
+
+function killWithChildren({ pid, exitCode }: ChildProcessWithoutNullStreams): void {
+  if (pid === undefined) return
+  try {
+    if (!isWindows) process.kill(-pid, 'SIGKILL')
+    else if (exitCode === null) spawnSync('taskkill', ['/pid', String(pid), '/t', '/f'])
+  } catch {
+    // Every process of the group has already exited.
+  }
+}
+
+async function writeInput(
+  { stdin }: ChildProcessWithoutNullStreams,
+  input: ProcessRequest['input'],
+  onProgress: () => void,
+): Promise<{ bytes: number; hasFailed: boolean }> {
+  // The callback of `write` receives the same error.
+  stdin.on('error', () => {})
+  let bytes = 0
+  let hasFailed = false
+  for await (const chunk of input) {
+    bytes += chunk.length
+    hasFailed ||= await new Promise<boolean>((resolve) => stdin.write(chunk, (error) => resolve(error != null)))
+    // A short input is read to its end even after a failure, so that the counters do not depend on timing.
+    if (hasFailed && bytes > HADOOP_PIPE_BUFFER_BYTES) break
+    onProgress()
+    // A write can complete at once. Without a pause, a fast program would keep other tasks and Ctrl+C waiting.
+    await nextTurn()
+  }
+  stdin.end()
+  return { bytes, hasFailed }
+}
+
+/** Counts ticks instead of reading the clock, so that a program is not blamed while this process is busy or suspended. */
+function startIdleTimer(timeout_ms: number, onTimeout: () => void): { reset: () => void; stop: () => void } {
+  const tick_ms = Math.min(MAX_TIMEOUT_TICK_ms, timeout_ms / 4)
+  let idle_ms = 0
+  const onTick = () => {
+    idle_ms += tick_ms
+    if (idle_ms > timeout_ms) onTimeout()
+  }
+  const timer = timeout_ms > 0 ? setInterval(onTick, tick_ms) : undefined
+  return {
+    reset: () => {
+      idle_ms = 0
+    },
+    stop: () => clearInterval(timer),
+  }
+}

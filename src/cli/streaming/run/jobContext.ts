@@ -1,0 +1,20 @@
+import type { StreamingJob } from '../streamingJob.ts'
+import type { JobReport } from './jobReport.ts'
+import type { MergeEnvironment } from './mergeRuns.ts'
+import type { StreamingOutputFolder } from './outputFolder.ts'
+import type { TaskRecorder } from './taskRecorder.ts'
+import type { StreamingWorkspace } from './workspace.ts'
+
+/** The objects that all tasks of a running job share. */
+export interface StreamingJobContext extends MergeEnvironment {
+  readonly job: StreamingJob
+  /** The folder at which the user's relative paths start. */
+  readonly folder: string
+  readonly mapTasks: number
+  readonly workspace: StreamingWorkspace
+  readonly output: StreamingOutputFolder
+  readonly report: JobReport
+  readonly recorder: TaskRecorder
+  /** Aborted when a task fails. */
+  readonly signal: AbortSignal
+}

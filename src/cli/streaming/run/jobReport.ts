@@ -1,0 +1,65 @@
+import { PARTITION_FILE_OVERHEAD_BYTES, sizeWithLengthField } from '../../../protocols/mapreduce/data/pairs.ts'
+import type { StreamingResult } from '../streamingResult.ts'
+
+/** Hadoop's default for `mapreduce.job.counters.max`. */
+const MAX_USER_COUNTERS = 120
+
+/** Collects a job's counters and warnings. The result does not depend on the order in which tasks finish. */
+export class JobReport {
+  readonly counters = {
+    MAP_INPUT_RECORDS: 0,
+    MAP_OUTPUT_RECORDS: 0,
+    MAP_OUTPUT_BYTES: 0,
+    COMBINE_INPUT_RECORDS: 0,
+    COMBINE_OUTPUT_RECORDS: 0,
+    REDUCE_INPUT_GROUPS: 0,
+    REDUCE_INPUT_RECORDS: 0,
+    REDUCE_OUTPUT_RECORDS: 0,
+    REDUCE_SHUFFLE_BYTES: 0,
+  }
+  /** The keys are `group,name`. Neither part can contain a comma. */
+  readonly #userCounters = new Map<string, number>()
+  readonly #warnings = new Map<string, { readonly task: number; readonly text: string }>()
+
+  countShuffledPair(keyLength: number, valueLength: number): void {
+    // Hadoop's map output file stores the length of each serialized Text, which contains its own length again.
+    this.counters.REDUCE_SHUFFLE_BYTES +=
+      sizeWithLengthField(sizeWithLengthField(keyLength)) + sizeWithLengthField(sizeWithLengthField(valueLength))
+  }
+
+  /** Handles the text after `reporter:counter:`. Returns false if it is not `group,name,amount`. */
+  addToUserCounter(text: string): boolean {
+    const [, key, amount] = /^([^,]*,[^,]*),([+-]?\d+),*$/.exec(text.trim()) ?? []
+    if (key === undefined) return false
+    if (this.#userCounters.has(key) || this.#userCounters.size < MAX_USER_COUNTERS) {
+      this.#userCounters.set(key, (this.#userCounters.get(key) ?? 0) + Number(amount))
+    } else {
+      const text = `The job has more than ${MAX_USER_COUNTERS} counters, so it would fail on a cluster. The additional counters are not shown.`
+      this.warn('counter limit', 0, text)
+    }
+    return true
+  }
+
+  /** Keeps one warning for each topic: the first warning of the task with the lowest number. */
+  warn(topic: string, task: number, text: string): void {
+    if (task < (this.#warnings.get(topic)?.task ?? Number.POSITIVE_INFINITY)) this.#warnings.set(topic, { task, text })
+  }
+
+  summarize(mapTasks: number, reducers: number): Pick<StreamingResult, 'counters' | 'userCounters' | 'warnings'> {
+    const { MAP_INPUT_RECORDS, MAP_OUTPUT_RECORDS } = this.counters
+    const REDUCE_SHUFFLE_BYTES =
+      this.counters.REDUCE_SHUFFLE_BYTES + mapTasks * reducers * PARTITION_FILE_OVERHEAD_BYTES
+    const groups = new Map<string, [string, number][]>()
+    for (const [key, amount] of sortedByKey(this.#userCounters)) {
+      const [group, name] = key.split(',') as [string, string]
+      groups.set(group, [...(groups.get(group) ?? []), [name, amount]])
+    }
+    return {
+      counters: reducers === 0 ? { MAP_INPUT_RECORDS, MAP_OUTPUT_RECORDS } : { ...this.counters, REDUCE_SHUFFLE_BYTES },
+      userCounters: Object.fromEntries([...groups].map(([group, counters]) => [group, Object.fromEntries(counters)])),
+      warnings: sortedByKey(this.#warnings).map(([, { text }]) => text),
+    }
+  }
+}
+
+const sortedByKey = <T>(map: ReadonlyMap<string, T>): [string, T][] => [...map].sort(([a], [b]) => (a < b ? -1 : 1))

@@ -1,0 +1,22 @@
+import { BufferedFile } from './byteBuffer.ts'
+import type { StreamingJobContext } from './jobContext.ts'
+import { appendPairsAsLines, type PairHandler } from './pairLines.ts'
+
+/** Creates a task's output file, and fills it with the pairs that `produce` passes to its argument. */
+export async function writeStreamingPartFile(
+  { job, output }: StreamingJobContext,
+  task: number,
+  produce: (onPair: PairHandler) => Promise<void>,
+): Promise<void> {
+  const file = new BufferedFile(output.pathOfPart(task))
+  const appendLine = appendPairsAsLines(file.buffer, job.outputSeparator)
+  try {
+    await produce((bytes, start, keyEnd, valueStart, end) => {
+      appendLine(bytes, start, keyEnd, valueStart, end)
+      file.flushIfFull()
+    })
+    file.flush()
+  } finally {
+    file.close()
+  }
+}

@@ -1,0 +1,147 @@
+import { createKeyComparator, type KeyComparator } from '../../../protocols/mapreduce/hadoop/keyComparator.ts'
+import { createPartitioner } from '../../../protocols/mapreduce/hadoop/keyPartitioner.ts'
+import type { StreamingJob } from '../streamingJob.ts'
+import type { StreamingResources } from '../streamingResult.ts'
+import { ByteBuffer } from './byteBuffer.ts'
+import { appendPairsAsLines, compareByteRanges, type PairHandler } from './pairLines.ts'
+import { sortByteRanges } from './radixSort.ts'
+import type { SortedRun, SortedRunWriter } from './sortedRun.ts'
+
+const NONE = -1
+const FNV_OFFSET = 0x811c9dc5 | 0
+const FNV_PRIME = 0x01000193
+
+/**
+ * Collects map output in a fixed amount of memory, and writes it as one sorted run for each reducer.
+ *
+ * A hash table links the lines with the same key, so only the distinct keys are partitioned and sorted. The first line
+ * of a key is preceded by the reducer's number and the sort key, so sorting these bytes gives the final order.
+ */
+export class SortBuffer {
+  readonly #maxBytes: number
+  readonly #data: ByteBuffer
+  readonly #appendLine: PairHandler
+  readonly #comparator: KeyComparator
+  readonly #reducerOf: (key: string) => number
+  readonly #reducerNumberBytes: number
+
+  #lineCount = 0
+  readonly #lineStarts: Int32Array
+  readonly #lineEnds: Int32Array
+  /** The next line with the same key. */
+  readonly #nextLines: Int32Array
+
+  #keyCount = 0
+  readonly #prefixStarts: Int32Array
+  readonly #keyStarts: Int32Array
+  readonly #keyEnds: Int32Array
+  readonly #firstLines: Int32Array
+  readonly #lastLines: Int32Array
+  /** A hash table of key indexes, with linear probing. It is at most half full. */
+  readonly #slots: Int32Array
+
+  constructor(job: StreamingJob, { sortBufferBytes, sortBufferLines }: StreamingResources) {
+    this.#maxBytes = sortBufferBytes
+    // The margin lets the last line fit without growing the buffer.
+    this.#data = new ByteBuffer(Math.ceil(1.1 * sortBufferBytes))
+    this.#appendLine = appendPairsAsLines(this.#data, job.reduceInputSeparator)
+    this.#comparator = createKeyComparator(job.comparator)
+    this.#reducerOf = createPartitioner(job.partitioner, job.reducers)
+    this.#reducerNumberBytes = Math.ceil(Math.log2(job.reducers) / 8)
+    const column = () => new Int32Array(sortBufferLines)
+    this.#lineStarts = column()
+    this.#lineEnds = column()
+    this.#nextLines = column()
+    this.#prefixStarts = column()
+    this.#keyStarts = column()
+    this.#keyEnds = column()
+    this.#firstLines = column()
+    this.#lastLines = column()
+    this.#slots = new Int32Array(2 ** Math.ceil(Math.log2(2 * sortBufferLines))).fill(NONE)
+  }
+
+  get isEmpty(): boolean {
+    return this.#lineCount === 0
+  }
+
+  get isFull(): boolean {
+    return this.#lineCount === this.#lineStarts.length || this.#data.length >= this.#maxBytes
+  }
+
+  /** Adds a pair. The buffer must not be full. */
+  add(bytes: Buffer, start: number, keyEnd: number, valueStart: number, end: number): void {
+    const line = this.#lineCount++
+    const slot = this.#findSlot(bytes, start, keyEnd)
+    let key = this.#slots[slot] as number
+    if (key === NONE) {
+      key = this.#addKey(bytes, start, keyEnd)
+      this.#slots[slot] = key
+      this.#firstLines[key] = line
+    } else this.#nextLines[this.#lastLines[key] as number] = line
+    this.#lastLines[key] = line
+    this.#nextLines[line] = NONE
+    this.#lineStarts[line] = this.#data.length
+    this.#appendLine(bytes, start, keyEnd, valueStart, end)
+    this.#lineEnds[line] = this.#data.length
+  }
+
+  /** Writes a run for each reducer that has pairs, and empties the buffer. */
+  spill(writer: SortedRunWriter, onRun: (reducer: number, run: SortedRun) => void): void {
+    const { bytes } = this.#data
+    let current = NONE
+    for (const key of sortByteRanges(bytes, this.#prefixStarts, this.#keyEnds, this.#keyCount)) {
+      let reducer = 0
+      let at = this.#prefixStarts[key] as number
+      for (let i = 0; i < this.#reducerNumberBytes; i++) reducer = 256 * reducer + (bytes[at++] as number)
+      if (reducer !== current && current !== NONE) onRun(current, writer.endRun())
+      current = reducer
+      this.#writeLinesOfKey(writer, key, at)
+    }
+    if (current !== NONE) onRun(current, writer.endRun())
+    this.#lineCount = 0
+    this.#keyCount = 0
+    this.#data.length = 0
+    this.#slots.fill(NONE)
+  }
+
+  #writeLinesOfKey(writer: SortedRunWriter, key: number, sortKeyStart: number): void {
+    const { bytes } = this.#data
+    for (let line = this.#firstLines[key] as number; line !== NONE; ) {
+      writer.startBlock(bytes, sortKeyStart, this.#keyStarts[key] as number, this.#keyEnds[key] as number)
+      for (let hasRoom = true; hasRoom && line !== NONE; line = this.#nextLines[line] as number) {
+        hasRoom = writer.addLine(bytes, this.#lineStarts[line] as number, this.#lineEnds[line] as number)
+      }
+      writer.endBlock()
+    }
+  }
+
+  /** Returns the slot that holds the key, or the empty slot where it belongs. */
+  #findSlot(bytes: Buffer, start: number, end: number): number {
+    let hash = FNV_OFFSET
+    for (let at = start; at < end; at++) hash = Math.imul(hash ^ (bytes[at] as number), FNV_PRIME)
+    const mask = this.#slots.length - 1
+    for (let slot = (hash ^ (hash >>> 15)) & mask; ; slot = (slot + 1) & mask) {
+      const key = this.#slots[slot] as number
+      if (key === NONE) return slot
+      const keyStart = this.#keyStarts[key] as number
+      if (compareByteRanges(this.#data.bytes, keyStart, this.#keyEnds[key] as number, bytes, start, end) === 0)
+        return slot
+    }
+  }
+
+  /** Writes the prefix of a new key, and returns the key's index. The caller appends the key's first line. */
+  #addKey(bytes: Buffer, start: number, end: number): number {
+    const key = this.#keyCount++
+    const data = this.#data
+    this.#prefixStarts[key] = data.length
+    if (this.#reducerNumberBytes > 0 || !this.#comparator.isByteOrder) {
+      const text = bytes.toString('latin1', start, end)
+      const reducer = this.#reducerOf(text)
+      for (let i = this.#reducerNumberBytes - 1; i >= 0; i--) data.appendByte((reducer >> (8 * i)) & 255)
+      if (!this.#comparator.isByteOrder) data.appendByteString(this.#comparator.sortKeyOf(text))
+    }
+    this.#keyStarts[key] = data.length
+    this.#keyEnds[key] = data.length + end - start
+    return key
+  }
+}

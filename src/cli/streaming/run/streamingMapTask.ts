@@ -1,0 +1,103 @@
+import { rmSync } from 'node:fs'
+import { sizeWithLengthField } from '../../../protocols/mapreduce/data/pairs.ts'
+import type { ByteString } from '../../../protocols/mapreduce/state.ts'
+import type { StreamingMapRecording, StreamingPair } from '../streamingResult.ts'
+import { combineSortedRuns } from './combiner.ts'
+import type { StreamingJobContext } from './jobContext.ts'
+import { SortedRunMerger } from './mergeRuns.ts'
+import { type PairHandler, splitLinesIntoPairs } from './pairLines.ts'
+import { writeStreamingPartFile } from './partFile.ts'
+import type { SortBuffer } from './sortBuffer.ts'
+import { forEachPairInBlock, type SortedRun, SortedRunWriter } from './sortedRun.ts'
+import { readSplitAsMapperInput } from './splitReader.ts'
+import { runTaskCommand } from './taskCommand.ts'
+import type { StreamingTask } from './taskEnvironment.ts'
+
+export interface StreamingMapOutput {
+  /** The sorted runs for each reducer that gets pairs from this task. */
+  readonly runs: ReadonlyMap<number, readonly SortedRun[]>
+  /** Incomplete unless the job's recorder is still active. */
+  readonly recording: StreamingMapRecording
+}
+
+/** Runs the mapper on a split. Without a sort buffer, which means 0 reducers, the task writes an output file. */
+export async function runStreamingMapTask(
+  context: StreamingJobContext,
+  task: Required<StreamingTask>,
+  sortBuffer: SortBuffer | undefined,
+  onBytesRead: (count: number) => void,
+): Promise<StreamingMapOutput> {
+  const { job, recorder } = context
+  const { counters } = context.report
+  const input: ByteString[] = []
+  const output: StreamingPair[] = []
+  const recordLine = recorder.recordLinesIn(input)
+  const runMapper = (onPair: PairHandler) => {
+    const lines = readSplitAsMapperInput(
+      task.split,
+      (bytes, start, end) => {
+        counters.MAP_INPUT_RECORDS++
+        recordLine(bytes, start, end)
+      },
+      onBytesRead,
+    )
+    const countPair: PairHandler = (bytes, start, keyEnd, valueStart, end) => {
+      counters.MAP_OUTPUT_RECORDS++
+      counters.MAP_OUTPUT_BYTES += sizeWithLengthField(keyEnd - start) + sizeWithLengthField(end - valueStart)
+      onPair(bytes, start, keyEnd, valueStart, end)
+    }
+    const onLine = splitLinesIntoPairs(job.mapOutput, recorder.recordPairsIn(output, countPair))
+    return runTaskCommand(context, task, 'mapper', lines, onLine)
+  }
+  let runs = new Map<number, SortedRun[]>()
+  if (sortBuffer === undefined) await writeStreamingPartFile(context, task.number, runMapper)
+  else {
+    const spillFile = context.newTemporaryPath()
+    runs = await sortMapOutput(context, sortBuffer, spillFile, runMapper)
+    if (job.combiner !== undefined) {
+      runs = await combineSortedRuns(context, task, runs)
+      rmSync(spillFile)
+    }
+  }
+  const { file, offset, length } = task.split
+  return { runs, recording: { file, offset, length, input, output, partitions: recordPartitions(context, runs) } }
+}
+
+async function sortMapOutput(
+  { job, report }: StreamingJobContext,
+  sortBuffer: SortBuffer,
+  spillFile: string,
+  runMapper: (onPair: PairHandler) => Promise<void>,
+): Promise<Map<number, SortedRun[]>> {
+  const runs = new Map<number, SortedRun[]>()
+  const writer = new SortedRunWriter(spillFile)
+  const addRun = (reducer: number, run: SortedRun) => {
+    if (!runs.has(reducer)) runs.set(reducer, [])
+    runs.get(reducer)?.push(run)
+  }
+  try {
+    await runMapper((bytes, start, keyEnd, valueStart, end) => {
+      if (job.combiner === undefined) report.countShuffledPair(keyEnd - start, end - valueStart)
+      sortBuffer.add(bytes, start, keyEnd, valueStart, end)
+      if (sortBuffer.isFull) sortBuffer.spill(writer, addRun)
+    })
+    if (!sortBuffer.isEmpty) sortBuffer.spill(writer, addRun)
+    return runs
+  } finally {
+    writer.close()
+  }
+}
+
+function recordPartitions({ job, recorder }: StreamingJobContext, runs: StreamingMapOutput['runs']): StreamingPair[][] {
+  // Empty partitions count too, so that many tasks with many reducers cannot take unlimited memory.
+  if (!recorder.reserve(job.reducers)) return []
+  return Array.from({ length: job.reducers }, (_, reducer) => {
+    const pairs: StreamingPair[] = []
+    const onPair = recorder.recordPairsIn(pairs)
+    const merger = new SortedRunMerger(runs.get(reducer) ?? [])
+    for (let block = merger.next(); block !== undefined && recorder.isActive; block = merger.next()) {
+      forEachPairInBlock(block, job.reduceInputSeparator.length, onPair)
+    }
+    return pairs
+  })
+}

@@ -1,0 +1,76 @@
+import type { StreamingPair, StreamingReduceRecording } from '../streamingResult.ts'
+import { ByteBuffer, IO_CHUNK_BYTES } from './byteBuffer.ts'
+import type { StreamingJobContext } from './jobContext.ts'
+import { type SortedRunMerger, withMergedRuns } from './mergeRuns.ts'
+import { compareByteRanges, type PairHandler, splitLinesIntoPairs } from './pairLines.ts'
+import { writeStreamingPartFile } from './partFile.ts'
+import { forEachPairInBlock, type KeyBlock, type SortedRun } from './sortedRun.ts'
+import { runTaskCommand } from './taskCommand.ts'
+
+/** Merges a reducer's runs, passes the lines to the reducer, and writes its output file. */
+export async function runStreamingReduceTask(
+  context: StreamingJobContext,
+  number: number,
+  runs: readonly SortedRun[],
+): Promise<StreamingReduceRecording> {
+  const { job, recorder, report } = context
+  const { counters } = report
+  const input: StreamingPair[] = []
+  const output: StreamingPair[] = []
+  const separatorLength = job.reduceInputSeparator.length
+  const recordInput = recorder.recordPairsIn(input)
+  const startsGroup = createGroupDetector()
+  const onBlock = (block: KeyBlock) => {
+    counters.REDUCE_INPUT_RECORDS += block.lines
+    if (startsGroup(block)) counters.REDUCE_INPUT_GROUPS++
+    if (recorder.isActive) forEachPairInBlock(block, separatorLength, recordInput)
+  }
+  const reduce = async (merger: SortedRunMerger, writePair: PairHandler) => {
+    const onPair = recorder.recordPairsIn(output, (bytes, start, keyEnd, valueStart, end) => {
+      counters.REDUCE_OUTPUT_RECORDS++
+      writePair(bytes, start, keyEnd, valueStart, end)
+    })
+    if (job.reducer === undefined) {
+      const chunks = readMergedLines(merger, (block) => {
+        onBlock(block)
+        forEachPairInBlock(block, separatorLength, onPair)
+      })
+      while (!chunks.next().done) await context.pause()
+      return
+    }
+    const hasInput = runs.some(({ start, end }) => start < end)
+    const text = `Reduce task ${number} received no input, but its reducer printed output. Hadoop discards such output.`
+    const onLine = hasInput
+      ? splitLinesIntoPairs(job.reduceOutput, onPair)
+      : () => report.warn('no input', number, text)
+    await runTaskCommand(context, { number }, 'reducer', readMergedLines(merger, onBlock), onLine)
+  }
+  await withMergedRuns(runs, context, (merger) =>
+    writeStreamingPartFile(context, number, (writePair) => reduce(merger, writePair)),
+  )
+  return { input, output }
+}
+
+/** Yields the input of a reducer or combiner. A chunk is valid until the next one is requested. */
+export function* readMergedLines(merger: SortedRunMerger, onBlock: (block: KeyBlock) => void): Generator<Buffer> {
+  const chunk = new ByteBuffer(2 * IO_CHUNK_BYTES)
+  for (let block = merger.next(); block !== undefined; block = merger.next()) {
+    onBlock(block)
+    chunk.append(block.bytes, block.start, block.end)
+    if (chunk.length >= IO_CHUNK_BYTES) yield chunk.take()
+  }
+  yield chunk.take()
+}
+
+/** Returns a function that tells whether a block's key differs from the key of the previous block. */
+function createGroupDetector(): (block: KeyBlock) => boolean {
+  const previous = new ByteBuffer(0)
+  let isFirst = true
+  return ({ bytes, start, keyEnd }) => {
+    if (!isFirst && compareByteRanges(previous.bytes, 0, previous.length, bytes, start, keyEnd) === 0) return false
+    isFirst = false
+    previous.length = 0
+    previous.append(bytes, start, keyEnd)
+    return true
+  }
+}

@@ -1,0 +1,121 @@
+import { relative } from 'node:path'
+import { stripVTControlCharacters } from 'node:util'
+import { StreamingTaskError } from '../streamingResult.ts'
+import { type ProcessOutcome, type ProcessRequest, runCommandProcess } from './commandProcess.ts'
+import { explainMissingProgram, explainScriptFailure, findTaskProgram } from './findProgram.ts'
+import type { StreamingJobContext } from './jobContext.ts'
+import { type LineHandler, LineSplitter, LineTooLongError } from './lineSplitter.ts'
+import { createTaskEnvironment, type StreamingTask } from './taskEnvironment.ts'
+
+type CommandRole = 'mapper' | 'combiner' | 'reducer'
+
+const MAX_ERROR_LINES = 20
+const MAX_ERROR_LINE_BYTES = 500
+const COUNTER_PREFIX = 'reporter:counter:'
+const STATUS_PREFIX = 'reporter:status:'
+const SHELL_OPERATORS: readonly string[] = ['|', '||', '&&', ';', '<', '>', '>>']
+const MISSING_FILE_MESSAGE = /No such file|No module named|Cannot find module|can(no|')t open/i
+
+/** Runs one of the job's commands for a task, and throws a StreamingTaskError if the command fails. */
+export async function runTaskCommand(
+  context: StreamingJobContext,
+  task: StreamingTask,
+  role: CommandRole,
+  input: ProcessRequest['input'],
+  onOutputLine: LineHandler,
+): Promise<void> {
+  const { job, signal } = context
+  const command = job[role]
+  const output = new LineSplitter(onOutputLine)
+  const errorLines: string[] = []
+  const taskName = formatTask(task, context.folder)
+  const failure = (event: string, hint?: string) => {
+    const subject = command === undefined ? `the ${role}` : `the ${role} "${command.text}"`
+    const lines = [`The job failed in ${taskName}: ${subject} ${event}.`, ...formatErrorOutput(errorLines)]
+    return new StreamingTaskError([...lines, ...(hint === undefined ? [] : [hint])].join('\n'))
+  }
+  try {
+    if (command === undefined) {
+      for await (const chunk of input) {
+        output.push(chunk)
+        await context.pause()
+      }
+      return
+    }
+    await context.workspace.withTaskFolders(async (folder, temporary) => {
+      const environment = createTaskEnvironment(context, task, temporary)
+      const searchPath = environment.PATH ?? process.env.PATH
+      const [name, ...args] = command.argv
+      const program = findTaskProgram(name, folder, searchPath)
+      if (program === undefined) throw failure('could not start', explainMissingProgram(name, folder))
+      const errorOutput = new LineSplitter(createErrorLineHandler(context, task, errorLines))
+      const request = { argv: [program, ...args], folder, environment, input, output, errorOutput, signal }
+      const outcome = await runCommandProcess({ ...request, timeout_ms: job.taskTimeout_ms })
+      const problem = describeOutcome(outcome, context)
+      if (problem === undefined) return
+      const hint = problem.hint ?? explainScriptFailure(program, folder, searchPath) ?? explainCommand(args, errorLines)
+      throw failure(problem.event, hint)
+    })
+  } catch (error) {
+    throw error instanceof LineTooLongError ? failure(`was stopped, because ${error.message}`) : error
+  }
+  if (errorLines.length === 0) return
+  const text = [`The ${role} wrote to standard error, first in ${taskName}.`, ...formatErrorOutput(errorLines)]
+  context.report.warn(`standard error of ${role}`, task.number, text.join('\n'))
+}
+
+function formatTask({ number, split }: StreamingTask, folder: string): string {
+  if (split === undefined) return `reduce task ${number}`
+  const file = relative(folder, split.path)
+  const range = split.length === 0 ? 'empty' : `bytes ${split.offset} to ${split.offset + split.length - 1}`
+  return `map task ${number} (${file.startsWith('..') ? split.path : file}, ${range})`
+}
+
+function formatErrorOutput(lines: readonly string[]): string[] {
+  if (lines.length === 0) return []
+  const title =
+    lines.length > MAX_ERROR_LINES ? `The last ${MAX_ERROR_LINES} lines of standard error:` : 'Standard error:'
+  return [title, ...lines.slice(-MAX_ERROR_LINES).map((line) => `  ${stripVTControlCharacters(line)}`)]
+}
+
+/** Handles `reporter:` lines. Keeps the last other lines, with one extra line that shows whether any were dropped. */
+function createErrorLineHandler({ report }: StreamingJobContext, task: StreamingTask, lines: string[]): LineHandler {
+  return (bytes, start, end) => {
+    const line = bytes.toString('utf8', start, Math.min(end, start + MAX_ERROR_LINE_BYTES))
+    if (line.startsWith(COUNTER_PREFIX)) {
+      if (report.addToUserCounter(line.slice(COUNTER_PREFIX.length))) return
+      const text = `Hadoop ignores the line "${line}". Write ${COUNTER_PREFIX}GROUP,NAME,AMOUNT with an integer amount.`
+      report.warn(`counter line in ${task.split === undefined ? 'reduce' : 'map'}`, task.number, text)
+    } else if (!line.startsWith(STATUS_PREFIX) && lines.push(line) > MAX_ERROR_LINES + 1) lines.shift()
+  }
+}
+
+/** Returns undefined if Hadoop counts the outcome as a success. */
+function describeOutcome(
+  { status, hasTimedOut, hasBrokenPipe }: ProcessOutcome,
+  { job }: StreamingJobContext,
+): { event: string; hint?: string } | undefined {
+  if (hasTimedOut) {
+    return {
+      event: `was stopped, because it neither read nor wrote anything for ${job.taskTimeout_ms / 1000} s`,
+      hint: 'If the program needs more time, raise the limit with -D mapreduce.task.timeout=MILLISECONDS.',
+    }
+  }
+  if (status !== 0 && job.properties['stream.non.zero.exit.is.failure'] !== 'false') {
+    return { event: `exited with status ${status}` }
+  }
+  if (!hasBrokenPipe) return undefined
+  return {
+    event: `exited with status ${status} before it had read all of its input`,
+    hint: 'Hadoop fails such a task with "Broken pipe". Make the program read its input to the end.',
+  }
+}
+
+function explainCommand(args: readonly string[], errorLines: readonly string[]): string | undefined {
+  const operator = args.find((argument) => SHELL_OPERATORS.includes(argument))
+  if (operator !== undefined) {
+    return `Hadoop starts no shell, so "${operator}" was passed to the program as an argument. Put the command in a script, or use bash -c '…'.`
+  }
+  if (!errorLines.some((line) => MISSING_FILE_MESSAGE.test(line))) return undefined
+  return 'Each task runs in its own directory. If the program needs one of your files, add -file with the name of that file.'
+}

@@ -1,0 +1,41 @@
+import type { ByteString } from '../../../protocols/mapreduce/state.ts'
+import type { StreamingPair, StreamingRecordingLimits } from '../streamingResult.ts'
+import type { LineHandler } from './lineSplitter.ts'
+import type { PairHandler } from './pairLines.ts'
+
+/** Copies the lines and pairs of tasks into lists, until the job exceeds the limit for recordings. */
+export class TaskRecorder {
+  #remainingBytes: number
+
+  /** Without limits, nothing is recorded. */
+  constructor(limits: StreamingRecordingLimits | undefined) {
+    this.#remainingBytes = limits?.maxBytes ?? -1
+  }
+
+  get isActive(): boolean {
+    return this.#remainingBytes >= 0
+  }
+
+  /** Counts bytes toward the limit, and returns whether they fit. */
+  reserve(bytes: number): boolean {
+    if (this.isActive) this.#remainingBytes -= bytes
+    return this.isActive
+  }
+
+  recordLinesIn(list: ByteString[]): LineHandler {
+    return (bytes, start, end) => {
+      if (this.reserve(end - start + 1)) list.push(bytes.toString('latin1', start, end))
+    }
+  }
+
+  /** Returns a handler that records each pair and passes it on to `next`. */
+  recordPairsIn(list: StreamingPair[], next: PairHandler = () => {}): PairHandler {
+    if (!this.isActive) return next
+    return (bytes, start, keyEnd, valueStart, end) => {
+      if (this.reserve(end - start + 1)) {
+        list.push([bytes.toString('latin1', start, keyEnd), bytes.toString('latin1', valueStart, end)])
+      }
+      next(bytes, start, keyEnd, valueStart, end)
+    }
+  }
+}

@@ -1,0 +1,116 @@
+import {
+  chmodSync,
+  copyFileSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
+import { basename, dirname, isAbsolute, join, normalize, resolve, sep } from 'node:path'
+import { InputError } from '../../input.ts'
+import type { ShippedFile, StreamingCommand, StreamingJob } from '../streamingJob.ts'
+import { reportingWriteErrors } from './byteBuffer.ts'
+import { findTaskProgram, isRegularFile } from './findProgram.ts'
+
+/** A job's temporary folder. It holds copies of the shipped files, the tasks' working directories and sorted runs. */
+export class StreamingWorkspace {
+  readonly #root: string
+  readonly #shipped: string
+  /** The number of `..` that a path in a command may start with. */
+  #maxParentSteps = 0
+  #nextName = 0
+  /** The names of the copied files, relative to a working directory. */
+  readonly #names: string[] = []
+
+  constructor() {
+    this.#root = reportingWriteErrors(tmpdir(), () => mkdtempSync(resolve(tmpdir(), 'clusterscope-streaming-')))
+    this.#shipped = join(this.#root, 'files')
+  }
+
+  readonly newTemporaryPath = (): string => join(this.#root, String(this.#nextName++))
+
+  /** Copies the files, so that they can be made executable without changing the originals. */
+  ship(files: readonly ShippedFile[], folder: string): void {
+    this.#maxParentSteps = Math.max(0, ...files.map(({ name }) => name.split(sep).lastIndexOf('..') + 1))
+    for (const { path, name } of files) {
+      if (this.#names.includes(name)) continue
+      const source = resolve(folder, path)
+      const copy = join(this.#workingDirectoryIn(this.#shipped), name)
+      try {
+        copyAsExecutable(source, copy)
+      } catch (error) {
+        const text = existsSync(source) ? `it cannot be copied (${(error as Error).message})` : 'file not found'
+        throw new InputError([{ path: `-file ${path}`, text }])
+      }
+      this.#names.push(name)
+    }
+  }
+
+  /** Runs `task` with a new working directory, which has links to the shipped files, and a folder for TMPDIR. */
+  async withTaskFolders<T>(task: (workingDirectory: string, temporary: string) => Promise<T>): Promise<T> {
+    const root = this.newTemporaryPath()
+    const workingDirectory = this.#workingDirectoryIn(root)
+    const temporary = this.newTemporaryPath()
+    reportingWriteErrors(root, () => {
+      for (const path of [workingDirectory, temporary]) mkdirSync(path, { recursive: true })
+      for (const name of this.#names) {
+        const [copy, link] = [join(this.#workingDirectoryIn(this.#shipped), name), join(workingDirectory, name)]
+        mkdirSync(dirname(link), { recursive: true })
+        // Windows lets only administrators create symbolic links.
+        if (process.platform === 'win32') cpSync(copy, link, { recursive: true })
+        else symlinkSync(copy, link)
+      }
+    })
+    const result = await task(workingDirectory, temporary)
+    for (const path of [root, temporary]) removeFolder(path)
+    return result
+  }
+
+  remove(): void {
+    removeFolder(this.#root)
+  }
+
+  /** The directory is nested so deeply that a file such as `../mapper.py` is still inside `root`. */
+  #workingDirectoryIn(root: string): string {
+    return join(root, 'task/'.repeat(this.#maxParentSteps))
+  }
+}
+
+/** Retries, because a process that has just been killed may still create a file. */
+const removeFolder = (path: string): void => rmSync(path, { recursive: true, force: true, maxRetries: 3 })
+
+function copyAsExecutable(source: string, copy: string): void {
+  if (statSync(source).isDirectory()) {
+    const names = readdirSync(source)
+    mkdirSync(copy, { recursive: true })
+    for (const name of names) copyAsExecutable(join(source, name), join(copy, name))
+    return
+  }
+  if (!isRegularFile(source)) throw new Error(`${source} is not a regular file`)
+  mkdirSync(dirname(copy), { recursive: true })
+  copyFileSync(source, copy)
+  chmodSync(copy, 0o700)
+}
+
+/** Returns the local files that the commands name by a relative path, but that are not shipped under that path. */
+export function findUnshippedFiles(job: StreamingJob, folder: string): ShippedFile[] {
+  const searchPath = job.environment.PATH ?? process.env.PATH
+  // An installed program such as `sort` must not be replaced by a local file that happens to have the same name.
+  const isInstalled = (word: string) => word === basename(word) && findTaskProgram(word, sep, searchPath) !== undefined
+  const isShipped = (path: string) => job.files.some(({ name }) => path === name || path.startsWith(name + sep))
+  const paths = [job.mapper, ...(job.reducers > 0 ? [job.combiner, job.reducer] : [])]
+    .flatMap(wordsOfCommand)
+    .filter((word) => !isAbsolute(word) && isRegularFile(resolve(folder, word)) && !isInstalled(word))
+    .map((word) => normalize(word))
+  return [...new Set(paths)].filter((path) => !isShipped(path)).map((path) => ({ path, name: path }))
+}
+
+/** Includes the words inside an argument, such as the script in `bash -c "python3 mapper.py | sort"`. */
+function wordsOfCommand(command: StreamingCommand | undefined): string[] {
+  return (command?.argv ?? []).flatMap((argument) => [argument, ...argument.split(/[\s;|&<=()'"]+/)])
+}

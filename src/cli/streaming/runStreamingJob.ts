@@ -1,0 +1,163 @@
+import { availableParallelism } from 'node:os'
+import { basename, relative, resolve } from 'node:path'
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import { countInputSplits } from '../../protocols/mapreduce/data/inputSplits.ts'
+import { InputError } from '../input.ts'
+import { invocationFolder } from '../installation.ts'
+import { listStreamingInputFiles, type StreamingInputFile } from './run/inputPaths.ts'
+import type { StreamingJobContext } from './run/jobContext.ts'
+import { JobReport } from './run/jobReport.ts'
+import { formatStreamingPartName, StreamingOutputFolder } from './run/outputFolder.ts'
+import { SortBuffer } from './run/sortBuffer.ts'
+import { readBytesOfSplit, type StreamingSplit, splitInputFiles } from './run/splitReader.ts'
+import { runStreamingMapTask } from './run/streamingMapTask.ts'
+import { runStreamingReduceTask } from './run/streamingReduceTask.ts'
+import { cleanUpOnTermination, runTasksInSlots } from './run/taskPool.ts'
+import { TaskRecorder } from './run/taskRecorder.ts'
+import { findUnshippedFiles, StreamingWorkspace } from './run/workspace.ts'
+import type { StreamingJob } from './streamingJob.ts'
+import type { StreamingRecording, StreamingResources, StreamingResult, StreamingRunOptions } from './streamingResult.ts'
+
+/** One thread sorts for all tasks and cannot keep more programs busy. Each running map task also needs about 35 MB. */
+const MAX_PARALLEL_TASKS = 6
+const DEFAULT_RESOURCES: StreamingResources = {
+  parallelTasks: Math.min(MAX_PARALLEL_TASKS, availableParallelism()),
+  sortBufferBytes: 8 * 2 ** 20,
+  sortBufferLines: 2 ** 19,
+  mergeFactor: 128,
+}
+const MAX_MAP_TASKS = 100_000
+const PROGRESS_INTERVAL_ms = 250
+
+/**
+ * Runs a Hadoop Streaming job on this computer. Throws an InputError, an OutputError or a StreamingTaskError, and then
+ * leaves no output, temporary file or process behind. The same holds when the user presses Ctrl+C.
+ *
+ * Hadoop leaves the order of equal keys open. Here, pairs with the same key keep the order of the input, and different
+ * keys that the comparator considers equal are ordered by their bytes.
+ */
+export async function runStreamingJob(job: StreamingJob, options: StreamingRunOptions = {}): Promise<StreamingResult> {
+  const { folder = invocationFolder() } = options
+  const resources = { ...DEFAULT_RESOURCES, ...options.resources }
+  const isRecursive = job.properties['mapreduce.input.fileinputformat.input.dir.recursive'] === 'true'
+  const files = listStreamingInputFiles(job.inputs, folder, isRecursive)
+  const splitBytes = chooseSplitBytes(job, files)
+  const splits = splitInputFiles(files, splitBytes)
+  const unshipped = findUnshippedFiles(job, folder)
+
+  const controller = new AbortController()
+  let workspace: StreamingWorkspace | undefined
+  let uncommittedOutput: StreamingOutputFolder | undefined
+  const cleanUp = () => {
+    controller.abort()
+    uncommittedOutput?.discard()
+    workspace?.remove()
+  }
+  const cancelCleanUpOnTermination = cleanUpOnTermination(cleanUp)
+  try {
+    uncommittedOutput = new StreamingOutputFolder(resolve(folder, job.output), job.output)
+    workspace = new StreamingWorkspace()
+    workspace.ship([...job.files, ...unshipped], folder)
+    const { signal } = controller
+    const context: StreamingJobContext = {
+      job,
+      folder,
+      mapTasks: splits.length,
+      workspace,
+      output: uncommittedOutput,
+      report: new JobReport(),
+      recorder: new TaskRecorder(options.record),
+      signal,
+      mergeFactor: resources.mergeFactor,
+      newTemporaryPath: workspace.newTemporaryPath,
+      pause: () => nextTurn().then(() => signal.throwIfAborted()),
+    }
+    const recordedFiles = await recordInputFiles(context, files)
+    const tasks = await runTasks(context, splits, resources, controller, options.onProgress)
+    const partFiles = Array.from({ length: job.reducers || splits.length }, (_, task) => formatStreamingPartName(task))
+    context.output.commit(partFiles)
+    uncommittedOutput = undefined
+    const recording = context.recorder.isActive ? { files: recordedFiles, splitBytes, ...tasks } : 'tooLarge'
+    // Hadoop accepts `-file src/mapper.py -mapper src/mapper.py`, although the task's copy is named `mapper.py`.
+    const isShippedProgram = (path: string) =>
+      job.files.some((file) => resolve(folder, file.path) === resolve(folder, path) && file.name === basename(path))
+    return {
+      mapTasks: splits.length,
+      reduceTasks: job.reducers,
+      partFiles,
+      ...context.report.summarize(splits.length, job.reducers),
+      unshippedFiles: unshipped.map(({ path }) => path).filter((path) => !isShippedProgram(path)),
+      ...(options.record === undefined ? {} : { recording }),
+    }
+  } finally {
+    cancelCleanUpOnTermination()
+    cleanUp()
+  }
+}
+
+const totalSize = (files: readonly StreamingInputFile[]): number => files.reduce((sum, { size }) => sum + size, 0)
+
+function chooseSplitBytes(job: StreamingJob, files: readonly StreamingInputFile[]): number {
+  const { maps, minBytes, blockBytes } = job.splits
+  const splitBytes = Math.max(1, minBytes, Math.min(Math.floor(totalSize(files) / Math.max(1, maps)), blockBytes))
+  const count = files.reduce((sum, { size }) => sum + countInputSplits(size, splitBytes), 0)
+  if (count <= MAX_MAP_TASKS) return splitBytes
+  const text = `the job would have ${count} map tasks, and the limit is ${MAX_MAP_TASKS}. Use larger splits or fewer files.`
+  throw new InputError([{ path: '-input', text }])
+}
+
+async function recordInputFiles(
+  { recorder, folder }: StreamingJobContext,
+  files: readonly StreamingInputFile[],
+): Promise<StreamingRecording['files']> {
+  const recorded = []
+  for (const [file, { path, size }] of files.entries()) {
+    if (!recorder.isActive) break
+    let content = ''
+    for await (const chunk of readBytesOfSplit({ path, file, offset: 0, length: size }, () => {})) {
+      if (!recorder.reserve(chunk.length)) return []
+      content += chunk.toString('latin1')
+    }
+    recorded.push({ name: relative(folder, path), content })
+  }
+  return recorded
+}
+
+async function runTasks(
+  context: StreamingJobContext,
+  splits: readonly StreamingSplit[],
+  resources: StreamingResources,
+  controller: AbortController,
+  onProgress: StreamingRunOptions['onProgress'],
+): Promise<Pick<StreamingRecording, 'maps' | 'reduces'>> {
+  const { job } = context
+  const { counters } = context.report
+  const inputBytes = splits.reduce((sum, { length }) => sum + length, 0)
+  let bytesRead = 0
+  const reportProgress = () => {
+    const shuffled = job.combiner === undefined ? counters.MAP_OUTPUT_RECORDS : counters.COMBINE_OUTPUT_RECORDS
+    const map = Math.min(1, bytesRead / Math.max(1, inputBytes))
+    onProgress?.({ map, reduce: counters.REDUCE_INPUT_RECORDS / Math.max(1, shuffled) })
+  }
+  const timer = setInterval(reportProgress, PROGRESS_INTERVAL_ms)
+  try {
+    const sortBuffers: SortBuffer[] = []
+    const maps = await runTasksInSlots(splits.length, resources.parallelTasks, controller, (number, slot) => {
+      if (job.reducers > 0) sortBuffers[slot] ??= new SortBuffer(job, resources)
+      const task = { number, split: splits[number] as StreamingSplit }
+      return runStreamingMapTask(context, task, sortBuffers[slot], (count) => {
+        bytesRead += count
+      })
+    })
+    sortBuffers.length = 0
+    bytesRead = Number.POSITIVE_INFINITY
+    const reduces = await runTasksInSlots(job.reducers, resources.parallelTasks, controller, (number) => {
+      const runsOfReducer = maps.flatMap(({ runs }) => runs.get(number) ?? [])
+      return runStreamingReduceTask(context, number, runsOfReducer)
+    })
+    onProgress?.({ map: 1, reduce: 1 })
+    return { maps: maps.map(({ recording }) => recording), reduces }
+  } finally {
+    clearInterval(timer)
+  }
+}
