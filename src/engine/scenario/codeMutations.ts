@@ -12,6 +12,8 @@ export interface CodeMutation {
   readonly canDisable?: true
   /** The line's variants by name, each with its text for the listing: `{ "closed": "if x ∈ (n, succ]" }`. */
   readonly instead?: Readonly<Record<string, string>>
+  /** Returns a sentence if the line cannot be changed in a scenario with this `config`, which may be invalid. */
+  readonly whyUnavailable?: (config: unknown) => string | undefined
 }
 
 /** Describes which pseudocode lines a scenario disables or replaces. */
@@ -34,7 +36,7 @@ export function codeVariantOf({ without = [], instead = {} }: Pick<Scenario, 'wi
 
 /** Validates the lines that a scenario disables (`without`) or replaces (`instead`). */
 export function validateCodeMutations(
-  { without, instead }: { readonly without?: unknown; readonly instead?: unknown },
+  { without, instead, config }: { readonly without?: unknown; readonly instead?: unknown; readonly config?: unknown },
   mutations: readonly CodeMutation[],
 ): ValidationError[] {
   const unknownLine = (path: string, got: unknown, allowed: readonly CodeMutation[]) => {
@@ -44,7 +46,13 @@ export function validateCodeMutations(
   const removable = mutations.filter(({ canDisable: canGo }) => canGo)
   const disabled = Array.isArray(without) ? (without as readonly unknown[]) : []
   const replaced = typeof instead === 'object' && instead !== null ? Object.entries(instead) : []
+  const unavailable = (path: string, line: unknown): ValidationError[] => {
+    const reason = mutations.find((mutation) => mutation.line === line)?.whyUnavailable?.(config)
+    return reason === undefined ? [] : [{ path, text: `the line ${line} cannot be changed. ${reason}` }]
+  }
   return [
+    ...disabled.flatMap((line, i) => unavailable(formatDocumentPath(['without', i]), line)),
+    ...replaced.flatMap(([line]) => unavailable('instead', line)),
     ...disabled.flatMap((line, i) =>
       removable.some((mutation) => mutation.line === line)
         ? []

@@ -1,5 +1,6 @@
 import { DropdownMenu } from 'radix-ui'
 import { useRef, useState } from 'react'
+import { useSession } from '../../store/session/session.ts'
 import menu from '../../ui/menus/ContextMenu.module.css'
 import { MenuInstruction } from '../../ui/menus/ContextMenu.tsx'
 import { useMenuRequestHandler } from '../../ui/menus/useMenuRequestHandler.ts'
@@ -13,6 +14,8 @@ export function PseudocodeMutationMenu({ mutation, variant, text }: FeatureSlotP
   const set = (next: PseudocodeLineVariant) => setPseudocodeLineVariant(mutation.line, text, next)
   const alternatives = Object.entries(mutation.instead ?? {})
   const [opening, setOpening] = useState<{ readonly instruction?: string }>()
+  const whyUnavailable = useSession(({ opened }) => mutation.whyUnavailable?.(opened?.scenario.config))
+  const isUnavailable = whyUnavailable !== undefined
   const trigger = useRef<HTMLButtonElement>(null)
   useMenuRequestHandler((request) => {
     // A lab can render its pseudocode twice, for wide and for narrow screens. Only the visible copy (with an
@@ -39,7 +42,7 @@ export function PseudocodeMutationMenu({ mutation, variant, text }: FeatureSlotP
         </DropdownMenu.Trigger>
         <DropdownMenu.Portal>
           <DropdownMenu.Content className={menu.menu} align="start" sideOffset={2} collisionPadding={8}>
-            <MenuInstruction text={opening?.instruction} />
+            <MenuInstruction text={whyUnavailable ?? opening?.instruction} />
             <DropdownMenu.Label className={menu.title}>What if this line were different?</DropdownMenu.Label>
             {variant !== 'own' && (
               <DropdownMenu.Item className={menu.item} onSelect={() => set('own')}>
@@ -48,13 +51,18 @@ export function PseudocodeMutationMenu({ mutation, variant, text }: FeatureSlotP
               </DropdownMenu.Item>
             )}
             {mutation.canDisable && variant !== 'out' && (
-              <DropdownMenu.Item className={menu.item} onSelect={() => set('out')}>
+              <DropdownMenu.Item className={menu.item} disabled={isUnavailable} onSelect={() => set('out')}>
                 Disable this line
               </DropdownMenu.Item>
             )}
             {alternatives.map(([name, replacement]) =>
               typeof variant === 'object' && variant.as === name ? null : (
-                <DropdownMenu.Item key={name} className={menu.item} onSelect={() => set({ as: name })}>
+                <DropdownMenu.Item
+                  key={name}
+                  className={menu.item}
+                  disabled={isUnavailable}
+                  onSelect={() => set({ as: name })}
+                >
                   Replace with
                   <code className={menu.hint}>{replacement}</code>
                 </DropdownMenu.Item>

@@ -24,8 +24,12 @@ export const MODEL_CHECK_TRY_IT_ENTRIES: readonly TryItEntryDefinition[] = [
   },
 ]
 
-function planDisableLine({ opened: { recording, cursor, protocol, listing } }: TryItTabContext): TryItActionOrWhyNot {
-  const lines = (protocol.format.mutations ?? []).filter(({ canDisable }) => canDisable).map(({ line }) => line)
+function planDisableLine({
+  opened: { recording, cursor, protocol, listing, scenario },
+}: TryItTabContext): TryItActionOrWhyNot {
+  const lines = (protocol.format.mutations ?? [])
+    .filter(({ canDisable, whyUnavailable }) => canDisable && !whyUnavailable?.(scenario.config))
+    .map(({ line }) => line)
   if (lines.length === 0) return undefined
   const point = searchFramesFromCursor(recording, cursor, (frame) => suggestLineToDisable(frame, listing, lines))
   if (point === undefined) return { obstacle: 'This run uses no line that can be disabled.' }

@@ -3,6 +3,7 @@ import type { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
+import { inapplicableOutputProperties } from '../../protocols/mapreduce/recorded/recordedOutput.ts'
 import { mapReduceSettingsOf } from '../../protocols/mapreduce/settings.ts'
 import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
 import { hdfsGlossaryTerms } from '../../scene/glossary/hdfs.ts'
@@ -58,7 +59,7 @@ const hasJob = ({ config }: Scenario) => (config as MapReduceConfig).input !== u
 const hasNoJob = (scenario: Scenario) => !hasJob(scenario)
 
 /** These invariants do not apply to a scenario without a job. */
-const JOB_INVARIANTS = ['EachSplitCountedOnce', 'CountsAddUp', 'OutputIsDirectCount']
+const JOB_INVARIANTS = ['EachSplitCountedOnce', 'CountsAddUp', 'OutputIsDirectCount', 'OutputIsRecordedOutput']
 
 /** The components and callbacks that make up the page of the MapReduce lab. */
 export const mapReduceViews: LabViews = {
@@ -77,6 +78,7 @@ export const mapReduceViews: LabViews = {
       { appliesTo: hasNoJob },
     ),
   ],
+  hiddenProperties: inapplicableOutputProperties,
   lessons: mapReduceLessons,
   glossary: mapReduceGlossary,
   wordTracing: followedWordExplainer,

@@ -9,7 +9,7 @@ import { type IsValidAtPath, type ValidationError, validationError } from '../..
 import { actionsAcceptedBySchema, validateAtMost, validateUnique } from '../formatChecks.ts'
 import { isLargeFileWrite, JOB_ON_LARGE_FILE_REASON, validateLargeFiles } from '../hdfs/validateLargeFiles.ts'
 import { validatePartitionGroups } from '../validatePartitionGroups.ts'
-import { jobsOf } from './chain/jobs.ts'
+import { jobsOf, userJobsOf } from './chain/jobs.ts'
 import { validateChain } from './chain/limits.ts'
 import {
   MAPREDUCE_LIMITS,
@@ -21,19 +21,25 @@ import {
 import { jobInputFiles } from './data/inputFiles.ts'
 import { countInputSplits } from './data/inputSplits.ts'
 import { mapReduceProperties } from './properties.ts'
+import { recordedOutputLines } from './recorded/replay.ts'
+import { whyRecordingForbidsMutation } from './recorded/restrictions.ts'
+import { recordedJobOf } from './recorded/schema.ts'
+import { measureRecordedJob, validateRecordedJob } from './recorded/validateRecordedJob.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from './state.ts'
 import { mapReduceUserCodeRunner } from './user-functions/precompute.ts'
 import { loadSandbox } from './user-functions/sandbox.ts'
 
+const whyUnavailable = whyRecordingForbidsMutation
+
 /** The lines of the MapReduce and HDFS pseudocode that the user can disable or replace. */
 const mapReduceMutations: readonly CodeMutation[] = [
   // Without the barrier, a reducer uses only the outputs that exist so far, and finishes before the other map tasks.
-  { line: 'schedule.barrier', instead: { early: 'if any map task is done (no barrier)' } },
-  { line: 'map.finish', canDisable: true },
+  { line: 'schedule.barrier', instead: { early: 'if any map task is done (no barrier)' }, whyUnavailable },
+  { line: 'map.finish', canDisable: true, whyUnavailable },
   // A combiner does part of the reducer's work in advance. This wrong version averages the values, so the final result
   // is no longer their sum.
-  { line: 'map.combine', instead: { average: 'average the values of each key' } },
-  { line: 'reduce.sort', canDisable: true },
+  { line: 'map.combine', instead: { average: 'average the values of each key' }, whyUnavailable },
+  { line: 'reduce.sort', canDisable: true, whyUnavailable },
   { line: 'tick.rerun', canDisable: true },
   { line: 'store.forward', canDisable: true },
 ]
@@ -51,15 +57,16 @@ export const mapReduceScenarioFormat: ScenarioFormat = {
     return input !== undefined && 'file' in input ? [input.file] : []
   },
   async prepare(scenario: Scenario, now) {
-    if ((scenario.config as MapReduceConfig).job !== 'wordcount') await loadSandbox(now)
+    if (userJobsOf(scenario.config as MapReduceConfig).length > 0) await loadSandbox(now)
   },
   userCode: mapReduceUserCodeRunner,
   check(document, isValid) {
     const config = readConfig(document)
     if (config !== undefined) {
+      const sizeErrors = validateSizes(config, document)
       return [
         ...validateNames(config),
-        ...validateSizes(config, document),
+        ...(sizeErrors.length > 0 ? sizeErrors : validateRecordedJob(config)),
         ...validateWriteSizes(config, document),
         ...validateLargeFiles(config, Array.isArray(document.actions) ? document.actions : []),
         ...validateActions(document, config, isValid),
@@ -118,8 +125,10 @@ function validateSizes(config: MapReduceConfig, document: Fields): ValidationErr
     ...validateAtMost('config.reducers', MAPREDUCE_LIMITS.fetches, 'shuffle fetches (map tasks × reducers)', fetches),
   ]
   // The job's output is also stored in blocks. It contains each word plus a count, so it is estimated at four times the
-  // size of the input.
-  const outputBlocks = Math.ceil((4 * bytes) / block_bytes) + reducers
+  // size of the input. A recorded job's output is known.
+  const recorded = recordedJobOf(config)
+  const outputBytes = recorded ? recordedOutputLines(recorded).flat().join('\n').length : 4 * bytes
+  const outputBlocks = Math.ceil(outputBytes / block_bytes) + reducers
   if (errors.length === 0 && outputBlocks > 4 * MAPREDUCE_LIMITS.blocks + MAPREDUCE_LIMITS.reducers) {
     errors.push(validationError('config.block_bytes', `at most ${MAPREDUCE_LIMITS.blocks} output blocks`, outputBlocks))
   }
@@ -162,10 +171,12 @@ function estimateHeartbeats(config: MapReduceConfig, bytes: number, maps: number
   // The key-value pairs are at most five times as large as the input text. The worst case is a word of one letter,
   // which gets a 4-byte count.
   const perByte = 1 / read_mb_s + 1 / map_mb_s + 5 / reduce_mb_s + 10 / net_mb_s
+  const recorded = recordedJobOf(config)
+  const recorded_s = recorded ? (measureRecordedJob(recorded).bytes / 1e6) * (1 / reduce_mb_s + 1 / net_mb_s) : 0
   // Each job of a chain is assumed to have as much input as the first job.
   const jobs = jobsOf(config)
   const tasks = jobs.reduce((sum, { reducers }) => sum + maps + reducers, 0)
-  const work_s = slowest * (tasks * task_start_s + ((jobs.length * bytes) / 1e6) * perByte)
+  const work_s = slowest * (recorded_s + tasks * task_start_s + ((jobs.length * bytes) / 1e6) * perByte)
   const fetches_s = (2 * jobs.length * maps * typicalDelay_ms(document)) / 1000
   return ((work_s + fetches_s + ASSUMED_TIMEOUTS * config.timeout_s) / config.heartbeat_s) * workers.length
 }

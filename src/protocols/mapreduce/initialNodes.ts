@@ -3,6 +3,8 @@ import type { NamenodeState } from '../hdfs/state.ts'
 import { jobsOf } from './chain/jobs.ts'
 import { type MapReduceConfig, type MapReduceWorkerConfig, workerConfigsOf } from './config.ts'
 import { jobInputFiles } from './data/inputFiles.ts'
+import { recordedOutputFile, recordedOutputLines } from './recorded/replay.ts'
+import { recordedJobOf } from './recorded/schema.ts'
 import { inputModeOfMapFunction } from './settings.ts'
 import {
   MAPREDUCE_CLIENT,
@@ -37,12 +39,14 @@ function clientState(
 ): MapReduceClientState {
   const jobs = jobsOf(config)
   const [{ functions }] = jobs
+  const recorded = recordedJobOf(config)
   return {
     role: 'client',
     input: jobInputFiles(config, texts),
     map: inputModeOfMapFunction(config),
     ...(functions === undefined ? {} : { own: functions }),
     ...(jobs.length > 1 ? { chain: { jobs: jobs, partitioner: config.partitioner, job: 1 } } : {}),
+    ...(recorded && { recordedOutput: recordedOutputLines(recorded).map((_, i) => recordedOutputFile(recorded, i)) }),
     phase: 'idle',
     written: 0,
     write: null,

@@ -7,6 +7,7 @@ import {
   strictObjectSchema,
   withDescription,
 } from '../../engine/scenario/schemaHelpers.ts'
+import { recordedJobSchema } from './recorded/schema.ts'
 
 /** `source` limits the characters of one function. `chainedJobs` counts each round of a repeated job. */
 export const JOB_LIMITS = { source: 20_000, reducers: 100, chainedJobs: 30, jobName: 40 } as const
@@ -74,9 +75,16 @@ export const jobSchema = shapeBasedUnionSchema(
         v.maxLength(JOB_LIMITS.chainedJobs, `at most ${JOB_LIMITS.chainedJobs} jobs`),
       ),
     ),
+    withDescription(
+      'A job that `clusterscope streaming --scenario` has recorded. The simulation replays it and runs no command.',
+      strictObjectSchema({ recorded: withDescription('The input and output of each task.', recordedJobSchema) }),
+    ),
   ],
   '"wordcount", {"map", "combine", "reduce"} or a list of jobs',
-  (value) => (typeof value === 'string' ? 0 : Array.isArray(value) ? 2 : isObject(value) ? 1 : undefined),
+  (value) => {
+    if (isObject(value)) return Object.hasOwn(value, 'recorded') ? 3 : 1
+    return typeof value === 'string' ? 0 : Array.isArray(value) ? 2 : undefined
+  },
 )
 
 /** A job with the user's own functions, as a scenario gives it. */

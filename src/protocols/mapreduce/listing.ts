@@ -175,11 +175,27 @@ const USER_FUNCTION_LINES: Readonly<Record<string, string>> = {
   'reduce.emit': 'for each key: reduce(key, values)',
 }
 
-/** The pseudocode for every job other than the built-in word count. */
-export const USER_JOB_LISTING: readonly PseudocodeProcedure[] = MAPREDUCE_LISTING.map((procedure) => ({
-  ...procedure,
-  lines: procedure.lines.map((line) => ({ ...line, text: USER_FUNCTION_LINES[line.id] ?? line.text })),
-}))
+const RECORDED_JOB_LINES: Readonly<Record<string, string>> = {
+  'map.map': 'pipe the lines to the mapper',
+  'map.combine': 'pipe the pairs to the combiner',
+  'reduce.sort': 'sort the pairs by key',
+  'reduce.emit': 'pipe the pairs to the reducer',
+}
+
+const listingWith = (texts: Readonly<Record<string, string>>): readonly PseudocodeProcedure[] =>
+  MAPREDUCE_LISTING.map((procedure) => ({
+    ...procedure,
+    lines: procedure.lines.map((line) => ({ ...line, text: texts[line.id] ?? line.text })),
+  }))
+
+/** The pseudocode for a job with the user's own functions. */
+export const USER_JOB_LISTING = listingWith(USER_FUNCTION_LINES)
+
+/** The pseudocode for a recorded Hadoop Streaming job. */
+export const RECORDED_JOB_LISTING = listingWith(RECORDED_JOB_LINES)
+
+/** The pseudocode for a recorded job without reducers. */
+export const MAP_ONLY_JOB_LISTING = listingWith({ ...RECORDED_JOB_LINES, 'map.write': 'write the output to HDFS' })
 
 /** The pseudocode for scenarios without a job. */
 export const HDFS_LISTING: readonly PseudocodeProcedure[] = [...HDFS, ...APPEND, ...MAINTENANCE, ...BALANCE]

@@ -4,6 +4,7 @@ import {
   type PropertyVerdict,
   undecidedVerdict,
   VERDICT_HOLDS,
+  VERDICT_NOT_APPLICABLE,
   verdictFromOffenders,
 } from '../../engine/checker/property.ts'
 import type { World } from '../../engine/kernel/world.ts'
@@ -22,6 +23,7 @@ import { formatOutputFile } from './data/outputFile.ts'
 import { parsePairs } from './data/pairs.ts'
 import { readRecordsOfSplit } from './data/recordReader.ts'
 import { executeMapTask, executeReduceTask } from './data/taskExecution.ts'
+import { checkRecordedOutput, RECORDED_OUTPUT_PROPERTY } from './recorded/recordedOutput.ts'
 import {
   type KeyValuePair,
   type MapInputMode,
@@ -195,12 +197,13 @@ function checkOutput(cluster: MapReduceCluster): OutputCheck {
 interface Survey {
   readonly world: World<MapReduceState>
   readonly cluster: MapReduceCluster
-  readonly output: OutputCheck
+  /** Undefined in a recorded job, whose commands cannot be run sequentially. */
+  readonly output: OutputCheck | undefined
 }
 
 function survey(world: World<MapReduceState>): Survey {
   const cluster = mapReduceClusterOf(world)
-  return { world, cluster, output: checkOutput(cluster) }
+  return { world, cluster, output: cluster.client.recordedOutput ? undefined : checkOutput(cluster) }
 }
 
 const repeated = new WeakMap<readonly number[], { readonly length: number; readonly where: readonly string[] }>()
@@ -251,7 +254,8 @@ export const mapReduceProperties = createPropertySuite<MapReduceState, Survey>(s
     label: 'The output has the correct total',
     meaning: 'The values in the output files add up to the same total as in a sequential run on one machine.',
     kind: 'eventually',
-    check: ({ output }) => whenComplete(output, hasExpectedSum(output)),
+    check: ({ output }) =>
+      output === undefined ? VERDICT_NOT_APPLICABLE : whenComplete(output, hasExpectedSum(output)),
   },
   {
     name: 'OutputIsDirectCount',
@@ -260,7 +264,9 @@ export const mapReduceProperties = createPropertySuite<MapReduceState, Survey>(s
       'The output files contain exactly the key-value pairs that a sequential run on one machine produces. No key appears twice.',
     kind: 'eventually',
     check: ({ output }) =>
-      whenComplete(output, output.wrong.length === 0 && output.words === output.expected.counts.size),
+      output === undefined
+        ? VERDICT_NOT_APPLICABLE
+        : whenComplete(output, output.wrong.length === 0 && output.words === output.expected.counts.size),
   },
   {
     name: 'BlocksReplicated',
@@ -294,4 +300,5 @@ export const mapReduceProperties = createPropertySuite<MapReduceState, Survey>(s
     kind: 'always',
     check: ({ world, cluster }) => checkAppendedAtLeastOnce(world, cluster),
   },
+  { ...RECORDED_OUTPUT_PROPERTY, check: ({ cluster }) => checkRecordedOutput(cluster) },
 ])

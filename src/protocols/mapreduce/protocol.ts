@@ -24,7 +24,13 @@ import { countInputSplits } from './data/inputSplits.ts'
 import { mapReduceFieldLabels } from './fieldLabels.ts'
 import { mapReduceScenarioFormat } from './format.ts'
 import { mapReduceInitialNodes } from './initialNodes.ts'
-import { HDFS_LISTING, MAPREDUCE_LISTING, USER_JOB_LISTING } from './listing.ts'
+import {
+  HDFS_LISTING,
+  MAP_ONLY_JOB_LISTING,
+  MAPREDUCE_LISTING,
+  RECORDED_JOB_LISTING,
+  USER_JOB_LISTING,
+} from './listing.ts'
 import {
   type HdfsUserCommand,
   type MapReduceCommand,
@@ -36,6 +42,7 @@ import {
 import { mapReduceModelCheckSpec } from './modelCheckSpec.ts'
 import { mapReducePreconditionErrors } from './preconditions.ts'
 import { attemptIdsWithDuplicateFetch, mapReduceProperties } from './properties.ts'
+import { recordedJobOf } from './recorded/schema.ts'
 import { mapReduceResult } from './result.ts'
 import { mapReduceClientRole } from './roles/client.ts'
 import { mapReduceMasterRole } from './roles/master.ts'
@@ -92,6 +99,8 @@ export const mapReduceProtocol: MapReduceProtocol = {
   listing: ({ config }) => {
     const { input, job } = config as MapReduceConfig
     if (input === undefined) return HDFS_LISTING
+    const recorded = recordedJobOf({ job })
+    if (recorded !== undefined) return recorded.reduces.length > 0 ? RECORDED_JOB_LISTING : MAP_ONLY_JOB_LISTING
     return job === 'wordcount' ? MAPREDUCE_LISTING : USER_JOB_LISTING
   },
   behavior: (scenario) => {

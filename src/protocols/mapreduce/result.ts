@@ -8,6 +8,7 @@ import { decodePairValue, decodeUtf8 } from './data/byteStrings.ts'
 import { keyAsText } from './data/keys.ts'
 import { findReportOfReduceTask, parseOutputFile } from './data/outputFile.ts'
 import { parseKeysWithValues } from './data/pairs.ts'
+import { readRecordedJobOutput } from './recorded/recordedOutput.ts'
 import {
   formatAttemptId,
   type MapReduceJob,
@@ -102,8 +103,12 @@ function statusOf({ client, master }: MapReduceCluster): 'waiting' | 'running' |
 }
 
 /** Returns the pairs in each output file in HDFS. */
-export function readJobOutput(world: World<MapReduceState>) {
-  const { master, namenode, workers } = mapReduceClusterOf(world)
+export function readJobOutput(
+  world: World<MapReduceState>,
+): { reducer: number; pairs: (readonly [string, ValueOfPair])[] }[] {
+  const cluster = mapReduceClusterOf(world)
+  if (cluster.client.recordedOutput !== undefined) return readRecordedJobOutput(cluster)
+  const { master, namenode, workers } = cluster
   return (master.job?.reduces ?? []).flatMap((_, reducer) => {
     const blocks = blocksOfOutputFile(namenode, reducer)
     const content = blocks && readHdfsFileContent(blocks, workers)

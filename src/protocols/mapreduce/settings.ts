@@ -7,6 +7,7 @@ import { type MapReduceConfig, workerConfigsOf } from './config.ts'
 import { countInputFiles } from './data/inputFiles.ts'
 import type { JobProcessingOptions } from './data/taskExecution.ts'
 import type { MapReduceCommand, MapReduceMessage, MapReduceTimer } from './messages.ts'
+import { recordedJobOf } from './recorded/schema.ts'
 import type { ChainPosition, MapInputMode } from './state.ts'
 
 export type MapReduceContext = HandlerContext<MapReduceMessage, MapReduceTimer>
@@ -81,6 +82,7 @@ export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantO
   const { read_mb_s, map_mb_s, reduce_mb_s, net_mb_s, task_start_s } = config.costs
   const jobs = jobsOf(config)
   const { functions, reducers } = jobs[job - 1] ?? jobs[0]
+  const recorded = recordedJobOf(config)
   const timeout_us = fromSeconds(config.timeout_s)
   // One megabyte per second equals one byte per microsecond.
   const transfer_us = (bytes: number) => Math.ceil(bytes / net_mb_s)
@@ -94,6 +96,7 @@ export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantO
     shape: {
       map: job === 1 ? inputModeOfMapFunction(config) : 'words',
       ...(functions === undefined ? {} : { own: functions }),
+      ...(recorded === undefined ? {} : { recorded }),
       combiner: config.combiner,
       ...(code.formOf('map.combine') === 'average' ? { averages: true } : {}),
       partitioner: config.partitioner,

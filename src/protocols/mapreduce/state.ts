@@ -98,6 +98,8 @@ export interface MapReduceClientState extends HdfsClientState {
     readonly partitioner: 'hash' | 'text' | 'firstLetter'
     job: number
   }
+  /** The output files that the real job wrote. Present only in a recorded job, where an invariant reads them. */
+  readonly recordedOutput?: readonly ByteString[]
   /** The client writes the input to HDFS, submits the job, and then waits for the result. */
   phase: 'idle' | 'writing' | 'submitting' | 'waiting' | 'done' | 'failed'
   /** The number of input files already written to HDFS. */
@@ -314,6 +316,8 @@ export interface MapAttempt {
   /** The output partitions on the local disk. Empty until the attempt is done. */
   output: MapOutputPartition[]
   report: MapTaskReport | null
+  /** The write of the output file to HDFS. Present only in a job without reducers. */
+  write?: FileWriteProgress
   /** The timers for the attempt's two steps: `mapped` and `worked`. */
   timers: TimerId[]
   why: EncodedJobFailure | null

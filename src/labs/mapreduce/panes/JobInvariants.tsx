@@ -1,3 +1,5 @@
+import { inapplicableOutputProperties } from '../../../protocols/mapreduce/recorded/recordedOutput.ts'
+import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import { InvariantsPane } from '../../../ui/invariants/InvariantsPane.tsx'
 
@@ -15,5 +17,7 @@ const APPEND_INVARIANTS = ['AppendedAtLeastOnce']
 /** Lists the invariants of a job. While a word is followed, only the invariants about counts are shown. */
 export function JobInvariants() {
   const following = useView((view) => view.followedWord !== undefined)
-  return <InvariantsPane hidden={following ? HDFS_INVARIANTS : APPEND_INVARIANTS} />
+  const config = useSession((session) => session.opened?.scenario.config)
+  const hidden = [...(following ? HDFS_INVARIANTS : APPEND_INVARIANTS), ...inapplicableOutputProperties(config ?? {})]
+  return <InvariantsPane hidden={hidden} />
 }

@@ -1,5 +1,6 @@
 import type { MapReduceConfig } from '../config.ts'
 import type { UserJob } from '../jobSchema.ts'
+import { recordedJobOf } from '../recorded/schema.ts'
 import type { PlannedJob } from '../state.ts'
 
 /** Returns the jobs with user-defined functions as the scenario lists them, without expanding `repeat`. */
@@ -13,6 +14,8 @@ export function userJobsOf({ job }: Pick<MapReduceConfig, 'job'>): readonly User
  * repeated job share one `functions` object.
  */
 export function jobsOf(config: Pick<MapReduceConfig, 'job' | 'reducers'>): readonly [PlannedJob, ...PlannedJob[]] {
+  const recorded = recordedJobOf(config)
+  if (recorded !== undefined) return [{ reducers: recorded.reduces.length }]
   const [first = { reducers: config.reducers }, ...later] = userJobsOf(config).flatMap(
     ({ name, reducers = config.reducers, repeat = 1, ...functions }) =>
       Array.from(

@@ -69,9 +69,10 @@ export function parsePairs(data: ByteString): KeyValuePair[] {
   return linesOf(data).map(parsePair)
 }
 
-/** Parses one `key\tvalue` line. */
+/** Parses one `key\tvalue` line. The output file of a recorded job can have lines without a tab. */
 export function parsePair(line: ByteString): KeyValuePair {
   const tab = line.indexOf('\t')
+  if (tab < 0) return [line, '']
   return [line.slice(0, tab), parseValue(line.slice(tab + 1))]
 }
 

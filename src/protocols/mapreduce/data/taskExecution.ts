@@ -1,4 +1,5 @@
 import type { Partitioner } from '../config.ts'
+import type { RecordedJob } from '../recorded/schema.ts'
 import type {
   ByteString,
   KeyValuePair,
@@ -30,6 +31,8 @@ export interface JobProcessingOptions {
   readonly map: MapInputMode
   /** User-defined functions that replace those of word count. */
   readonly own?: UserJobFunctions
+  /** The recorded output of each task, which takes the place of all functions. */
+  readonly recorded?: RecordedJob
   readonly combiner: boolean
   /** Whether the combiner is mutated to average the values instead of adding them. */
   readonly averages?: boolean

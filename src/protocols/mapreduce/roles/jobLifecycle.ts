@@ -210,8 +210,10 @@ export function onJobEndAcknowledged(job: MapReduceJob, ctx: MapReduceContext): 
   ctx.announce?.({
     ...(isLate ? { routine: true } : {}),
     says:
-      job.why === null
-        ? say`The ${nodeInSentence(ctx.self)} has finished the job. The shuffle moved ${formatCount(SHUFFLED_BYTES, 'byte')}, and the output has ${formatCount(REDUCE_OUTPUT_RECORDS, 'key')}`
-        : say`The ${nodeInSentence(ctx.self)} has ended the job, which failed: ${formatEncodedFailure(job.why)}`,
+      job.why === null && job.reduces.length === 0
+        ? say`The ${nodeInSentence(ctx.self)} has finished the job. It had no reducers, so no data was shuffled`
+        : job.why === null
+          ? say`The ${nodeInSentence(ctx.self)} has finished the job. The shuffle moved ${formatCount(SHUFFLED_BYTES, 'byte')}, and the output has ${formatCount(REDUCE_OUTPUT_RECORDS, 'key')}`
+          : say`The ${nodeInSentence(ctx.self)} has ended the job, which failed: ${formatEncodedFailure(job.why)}`,
   })
 }

@@ -7,11 +7,14 @@ import {
 } from '../../../engine/kernel/role.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { extendFileRead, startFileRead, stopFileRead } from '../../hdfs/client/reader.ts'
+import { stopFileWrite } from '../../hdfs/client/writer.ts'
 import { contentsOfFileData } from '../../hdfs/fileData.ts'
 import { PREVIEW_LINE_LIMITS } from '../constants.ts'
 import { isLastRecordIncomplete, readRecordsOfSplit } from '../data/recordReader.ts'
 import { executeMapTask, mapEachRecord } from '../data/taskExecution.ts'
 import type { MapReduceMessage } from '../messages.ts'
+import { explainRecordedMapper, startMapOutputFile } from '../recorded/recordedAttempts.ts'
+import { replayMapTask } from '../recorded/replay.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
 import {
   formatAttemptId,
@@ -112,7 +115,11 @@ export function continueMapAttempt(
   a.timers = (['mapped', 'worked'] as const).map((kind) =>
     ctx.setTimer({ kind, attempt: a.id }, duration_us, 'background'),
   )
-  ctx.explain?.({ line: 'map.map', value: `${a.read.data.length} B`, sends: say`starts running map()` })
+  ctx.explain?.({
+    line: 'map.map',
+    value: `${a.read.data.length} B`,
+    sends: settings.shape.recorded ? say`starts the mapper` : say`starts running map()`,
+  })
 }
 
 /**
@@ -121,7 +128,8 @@ export function continueMapAttempt(
  */
 export function narratePairsEmittedByMap(a: MapAttempt, settings: MapReduceSettings, ctx: MapReduceContext): void {
   a.phase = 'writing'
-  ctx.explain?.(explainEmittedPairs(a, settings, ctx))
+  const { recorded } = settings.shape
+  ctx.explain?.(recorded ? explainRecordedMapper(recorded, a, ctx) : explainEmittedPairs(a, settings, ctx))
 }
 
 function explainEmittedPairs(a: MapAttempt, { shape }: MapReduceSettings, ctx: MapReduceContext): StepExplanation {
@@ -157,14 +165,21 @@ function explainEmittedPairs(a: MapAttempt, { shape }: MapReduceSettings, ctx: M
  */
 export function finishMapAttempt(a: MapAttempt, settings: MapReduceSettings, ctx: MapReduceContext): void {
   const records = readRecordsOfSplit(a.split, contentsOfFileData(a.read.data), settings.shape.map)
+  const { recorded } = settings.shape
   const done = catchUserFunctionError(() =>
-    checkMapOutputSize(executeMapTask(records, settings.shape, a.split.file), a.split, settings),
+    recorded
+      ? replayMapTask(recorded, a.task, records.length)
+      : checkMapOutputSize(executeMapTask(records, settings.shape, a.split.file), a.split, settings),
   )
   if (done instanceof UserFunctionError) return failMap(a, done.failure, ctx)
   const { output, report } = done
-  a.phase = 'done'
   a.output = output
   a.report = report
+  if (recorded?.reduces.length === 0) {
+    startMapOutputFile(recorded, a, settings, ctx)
+    return continueMapOutputFile(a, ctx)
+  }
+  a.phase = 'done'
   const written = output.reduce((sum, partition) => sum + partition.records, 0)
   if (settings.shape.combiner)
     ctx.explain?.({ line: 'map.combine', value: `${report.outputRecords} → ${formatCount(written, 'pair')}` })
@@ -172,6 +187,17 @@ export function finishMapAttempt(a: MapAttempt, settings: MapReduceSettings, ctx
     line: 'map.write',
     value: formatCount(written, 'pair'),
     says: describeLocalWrite(report.outputRecords, written, settings, ctx),
+  })
+  reportMapDone(a, ctx)
+}
+
+/** In a job without reducers, called after each message or timeout while the attempt writes its output file. */
+export function continueMapOutputFile(a: MapAttempt, ctx: MapReduceContext): void {
+  if (a.write?.phase === 'failed') return failMap(a, a.write.why as JobFailure, ctx)
+  if (a.write?.phase !== 'done') return
+  a.phase = 'done'
+  ctx.explain?.({
+    says: say`Worker ${nodeInSentence(ctx.self)} has ${changedValueInSentence(`written output file ${a.task}`)} to HDFS`,
   })
   reportMapDone(a, ctx)
 }
@@ -188,7 +214,7 @@ function describeLocalWrite(
   if (!settings.shape.combiner) {
     return say`Worker ${nodeInSentence(ctx.self)} partitions ${formatCount(written, 'pair')} ${settings.shape.own?.partition !== undefined && settings.shape.reducers > 1 ? 'with partition()' : 'by key'} and ${changedValueInSentence('writes the partitions')} to its local disk`
   }
-  if (written === emitted) {
+  if (written === emitted && settings.shape.recorded === undefined) {
     return say`Worker ${nodeInSentence(ctx.self)} has no repeated keys to combine and ${changedValueInSentence(`writes ${formatCount(written, 'pair')}`)} to its local disk`
   }
   return say`Worker ${nodeInSentence(ctx.self)} ${changedValueInSentence(`combines ${formatCount(emitted, 'pair')} into ${written}`)} and writes the result to its local disk`
@@ -224,6 +250,7 @@ export function killMapAttempt(a: MapAttempt, ctx: MapReduceContext): void {
 
 function stopMap(a: MapAttempt, ctx: MapReduceContext): void {
   stopFileRead(a.read, ctx)
+  if (a.write !== undefined) stopFileWrite(a.write, ctx)
   for (const timer of a.timers) ctx.cancelTimer(timer)
 }
 

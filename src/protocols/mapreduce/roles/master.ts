@@ -45,6 +45,9 @@ export function mapReduceMasterRole(settings: MapReduceSettings): MapReduceRole<
           break
         case 'mapDone':
           onMapDone(m, job, message, ctx)
+          // Without reducers, the map tasks have written the output files.
+          if (job.phase === 'running' && job.reduces.length === 0 && job.mapsDone === job.maps.length)
+            endJob(m, job, null, settings, ctx)
           break
         case 'reduceDone':
           onReduceDone(m, job, message, settings, ctx)

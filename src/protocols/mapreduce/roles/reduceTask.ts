@@ -6,6 +6,7 @@ import { formatOutputFile, linesWithNumberLikeStrings } from '../data/outputFile
 import { serializeKeysWithValues, serializePairs } from '../data/pairs.ts'
 import { executeReduceTask } from '../data/taskExecution.ts'
 import type { JobMessage } from '../messages.ts'
+import { replayReducer } from '../recorded/recordedAttempts.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
 import {
   formatAttemptId,
@@ -332,6 +333,7 @@ export function sortAndReduce(
   ctx: MapReduceContext,
 ): void {
   a.timer = null
+  if (settings.shape.recorded) return replayReducer(settings.shape.recorded, a, settings, ctx)
   const done = catchUserFunctionError(() => checkReduceOutputSize(reducePieces(a, settings), settings))
   if (done instanceof UserFunctionError) return failReduce(a, done.failure, ctx)
   const { groups, output, outputOfGroups, report } = done

@@ -55,7 +55,7 @@ export function onMapDone(
     value: `m${task} on ${record.worker}`,
     says: isLast
       ? say`The ${nodeInSentence(ctx.self)} learns that map task ${task} is done, ${changedValueInSentence('ending the map phase')}`
-      : say`The ${nodeInSentence(ctx.self)} records that ${changedValueInSentence(`map task ${task} is done`)} and that its output is on worker ${nodeInSentence(record.worker)}`,
+      : say`The ${nodeInSentence(ctx.self)} records that ${changedValueInSentence(`map task ${task} is done`)} and that its output is ${job.reduces.length === 0 ? 'in HDFS' : say`on worker ${nodeInSentence(record.worker)}`}`,
     ...(isLast
       ? { milestone: job.barriers > 1 ? mapReduceMilestones.mapsDoneAgain() : mapReduceMilestones.mapsDone() }
       : {}),

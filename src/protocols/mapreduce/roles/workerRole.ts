@@ -40,6 +40,7 @@ import type { EncodedJobFailure } from '../text/failureCodes.ts'
 import { formatMapReduceTask } from '../text/taskNames.ts'
 import {
   continueMapAttempt,
+  continueMapOutputFile,
   finishMapAttempt,
   killMapAttempt,
   narratePairsEmittedByMap,
@@ -75,11 +76,11 @@ export function mapReduceWorkerRole(settings: MapReduceSettings): MapReduceRole<
           return serveBlockRead(w, message, from, ctx)
         case 'stored':
           if (message.at > 0) return onPipelineAck(w, message, ctx)
-          return updateReduceWrite(w, message.writer, ctx, (write) => onBlockStored(write, message, settings, ctx))
+          return updateOutputWrite(w, message.writer, ctx, (write) => onBlockStored(write, message, settings, ctx))
         case 'allocated':
-          return updateReduceWrite(w, message.writer, ctx, (write) => onBlockAllocated(write, message, settings, ctx))
+          return updateOutputWrite(w, message.writer, ctx, (write) => onBlockAllocated(write, message, settings, ctx))
         case 'completed':
-          return updateReduceWrite(w, message.writer, ctx, (write) => onFileCompleted(write, message, ctx))
+          return updateOutputWrite(w, message.writer, ctx, (write) => onFileCompleted(write, message, ctx))
         case 'located':
           return updateMapRead(w, message.reader, settings, ctx, (read) =>
             onBlockLocated(read, message, w.blocks, settings, ctx),
@@ -133,7 +134,7 @@ export function mapReduceWorkerRole(settings: MapReduceSettings): MapReduceRole<
         case 'noRead':
           return updateMapRead(w, timer.reader, settings, ctx, (read) => onFileReadTimeout(read, settings, ctx))
         case 'noWrite':
-          return updateReduceWrite(w, timer.writer, ctx, (write) => onFileWriteTimeout(write, settings, ctx))
+          return updateOutputWrite(w, timer.writer, ctx, (write) => onFileWriteTimeout(write, settings, ctx))
         case 'noPiece':
           return withReduceAttempt(w, timer.attempt, (a) => onFetchTimeout(w, a, settings, ctx))
         case 'noRelay':
@@ -311,13 +312,18 @@ function updateMapRead(
   continueMapAttempt(w, a, settings, ctx)
 }
 
-/** Passes an event to the write of a reduce attempt, then continues the attempt. */
-function updateReduceWrite(
+/** Passes an event to the write of an attempt's output file, then continues the attempt. */
+function updateOutputWrite(
   w: MapReduceWorkerState,
   writer: TaskAttemptId,
   ctx: MapReduceContext,
   handle: (write: FileWriteProgress) => void,
 ): void {
+  const map = findMapAttempt(w, writer)
+  if (map?.write !== undefined && map.phase === 'writing') {
+    handle(map.write)
+    return continueMapOutputFile(map, ctx)
+  }
   withReduceAttempt(w, attemptIdOfHdfsUser(writer), (a) => {
     if (a.write?.writer !== writer) return
     handle(a.write)

@@ -2,7 +2,7 @@ import { codeVariantOf } from '../../../engine/scenario/codeMutations.ts'
 import type { UserCodeRunner } from '../../../engine/scenario/parse.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { MAX_WORK_UNITS_ON_MAIN_THREAD } from '../../../sandbox/limits.ts'
-import { jobsOf } from '../chain/jobs.ts'
+import { jobsOf, userJobsOf } from '../chain/jobs.ts'
 import { findExceededChainLimit } from '../chain/limits.ts'
 import type { MapReduceConfig } from '../config.ts'
 import { PREVIEW_LINE_LIMITS } from '../constants.ts'
@@ -74,7 +74,7 @@ function callFunctionsOfJob(settings: MapReduceSettings, input: readonly JobInpu
 /** Precomputes and caches the results of a scenario's map, combine and reduce functions. */
 export const mapReduceUserCodeRunner: UserCodeRunner = {
   isReady(scenario) {
-    if (configOf(scenario).job === 'wordcount') return true
+    if (userJobsOf(configOf(scenario)).length === 0) return true
     const key = keyOf(scenario)
     if (isJobCached(key)) return true
     const input = filesOf(scenario)

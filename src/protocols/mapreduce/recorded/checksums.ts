@@ -1,0 +1,21 @@
+import type { ByteString } from '../state.ts'
+import type { RecordedMapTask, RecordedReduceTask } from './schema.ts'
+
+/** A 32-bit FNV-1a hash of the value's JSON. It detects accidental edits, and is not a signature. */
+function checksumOf(value: unknown): string {
+  const json = JSON.stringify(value)
+  let hash = 0x811c9dc5
+  for (let i = 0; i < json.length; i++) hash = Math.imul(hash ^ json.charCodeAt(i), 0x01000193)
+  return (hash >>> 0).toString(16).padStart(8, '0')
+}
+
+export const checksumOfMapInput = (lines: readonly ByteString[]): string => checksumOf(lines)
+
+export const checksumOfMapTask = ({
+  output,
+  combined,
+  lines,
+}: Pick<RecordedMapTask, 'output' | 'combined' | 'lines'>): string => checksumOf([output, combined, lines])
+
+export const checksumOfReduceTask = ({ input, output }: Pick<RecordedReduceTask, 'input' | 'output'>): string =>
+  checksumOf([input, output])

@@ -1,0 +1,52 @@
+import {
+  type Property,
+  type PropertyVerdict,
+  undecidedVerdict,
+  VERDICT_HOLDS,
+  VERDICT_NOT_APPLICABLE,
+} from '../../../engine/checker/property.ts'
+import type { BlockInfo } from '../../hdfs/state.ts'
+import { blocksOfOutputFile, type MapReduceCluster, readHdfsFileContent } from '../cluster.ts'
+import { decodeUtf8 } from '../data/byteStrings.ts'
+import { splitOutputLines } from './replay.ts'
+import { type RecordedPair, recordedJobOf } from './schema.ts'
+
+export const RECORDED_OUTPUT_PROPERTY: Property = {
+  name: 'OutputIsRecordedOutput',
+  label: 'Output matches the recording',
+  meaning:
+    'The output files in HDFS contain exactly the bytes that the real job wrote. This does not show that the job’s commands are correct.',
+  kind: 'eventually',
+}
+
+/** Returns the invariants about the output that do not apply. A recording cannot be compared with a sequential run. */
+export const inapplicableOutputProperties = (config: unknown): readonly string[] =>
+  recordedJobOf(config as object) ? ['CountsAddUp', 'OutputIsDirectCount'] : [RECORDED_OUTPUT_PROPERTY.name]
+
+/** A complete file does not change, so each file is compared only once. */
+const fileMatches = new WeakMap<readonly BlockInfo[], boolean>()
+
+export function checkRecordedOutput({ client, master, namenode, workers }: MapReduceCluster): PropertyVerdict {
+  if (client.recordedOutput === undefined) return VERDICT_NOT_APPLICABLE
+  if (master.job === null) return undecidedVerdict('no job yet')
+  const holds = client.recordedOutput.every((expected, task) => {
+    const blocks = blocksOfOutputFile(namenode, task)
+    if (blocks === undefined) return false
+    if (!fileMatches.has(blocks)) fileMatches.set(blocks, readHdfsFileContent(blocks, workers) === expected)
+    return fileMatches.get(blocks)
+  })
+  return holds ? VERDICT_HOLDS : { holds: false }
+}
+
+/** Returns the lines of each complete output file in HDFS, divided at their first tab. Values are always text. */
+export function readRecordedJobOutput({
+  client,
+  namenode,
+  workers,
+}: MapReduceCluster): { reducer: number; pairs: RecordedPair[] }[] {
+  return (client.recordedOutput ?? []).flatMap((_, reducer) => {
+    const blocks = blocksOfOutputFile(namenode, reducer)
+    const content = blocks && readHdfsFileContent(blocks, workers)
+    return content === undefined ? [] : [{ reducer, pairs: splitOutputLines(decodeUtf8(content)) }]
+  })
+}

@@ -1,0 +1,69 @@
+import * as v from 'valibot'
+import { optionalField, strictObjectSchema, withDescription } from '../../../engine/scenario/schemaHelpers.ts'
+
+/**
+ * `records` limits the total number of pairs and output lines, and `bytes` their total size. With these limits, an
+ * exported scenario still fits into `MAX_SCENARIO_CHARACTERS`.
+ */
+export const RECORDED_JOB_LIMITS = { command: 500, records: 250_000, bytes: 4_000_000 } as const
+
+const displayText = v.pipe(
+  v.string('text'),
+  v.maxLength(RECORDED_JOB_LIMITS.command, `at most ${RECORDED_JOB_LIMITS.command} characters`),
+)
+const line = v.pipe(v.string('text'), v.regex(/^[^\n]*$/, 'text on one line'))
+const pairs = v.array(v.strictTuple([line, line], 'a pair [key, value]'))
+const checksum = v.pipe(v.string('a checksum'), v.regex(/^[0-9a-f]{8}$/, 'a checksum of 8 hexadecimal digits'))
+
+const keyFieldOptions = strictObjectSchema({
+  options: withDescription('The key fields, in the style of Unix sort, such as `-k1,1 -k2,2nr`.', displayText),
+  separator: withDescription(
+    'The separator between the fields of a key.',
+    v.pipe(displayText, v.minLength(1, 'at least one character')),
+  ),
+})
+
+const mapTask = strictObjectSchema({
+  input_checksum: withDescription('A checksum of the lines that the mapper read from its input split.', checksum),
+  output: withDescription('The pairs that the mapper wrote, in order.', pairs),
+  combined: optionalField('The pairs that the combiner wrote: one list for each reducer.', v.array(pairs)),
+  lines: optionalField('In a job without reducers, the lines of the map task’s output file.', v.array(line)),
+  checksum: withDescription('A checksum of the recorded pairs and lines, which detects edits.', checksum),
+})
+
+const reduceTask = strictObjectSchema({
+  input: withDescription('The pairs that the reducer read, in order.', pairs),
+  output: withDescription('The lines of the reducer’s output file.', v.array(line)),
+  checksum: withDescription('A checksum of the recorded pairs and lines, which detects edits.', checksum),
+})
+
+/** The schema of `config.job.recorded`. */
+export const recordedJobSchema = strictObjectSchema({
+  mapper: optionalField('The mapper command. The page shows it as text and never runs it.', displayText),
+  combiner: optionalField('The combiner command. The page shows it as text and never runs it.', displayText),
+  reducer: optionalField('The reducer command. The page shows it as text and never runs it.', displayText),
+  partitioner: optionalField(
+    'The settings of KeyFieldBasedPartitioner. By default, the hash of the whole key chooses the reducer.',
+    keyFieldOptions,
+  ),
+  comparator: optionalField(
+    'The settings of KeyFieldBasedComparator. By default, keys are sorted by their bytes.',
+    keyFieldOptions,
+  ),
+  maps: withDescription('The map tasks: one for each input split, in order.', v.array(mapTask)),
+  reduces: withDescription(
+    'The reduce tasks, in order. The list is empty if the job has no reducers.',
+    v.array(reduceTask),
+  ),
+})
+
+/** A run of `clusterscope streaming`: what each task read and wrote. All strings are text, not bytes. */
+export type RecordedJob = v.InferOutput<typeof recordedJobSchema>
+export type RecordedMapTask = RecordedJob['maps'][number]
+export type RecordedReduceTask = RecordedJob['reduces'][number]
+export type RecordedPair = RecordedMapTask['output'][number]
+
+/** Returns the recording of a scenario's job, or undefined if the job is not a recording. */
+export function recordedJobOf({ job }: { readonly job?: unknown }): RecordedJob | undefined {
+  return typeof job === 'object' && job !== null && 'recorded' in job ? (job.recorded as RecordedJob) : undefined
+}

@@ -1,0 +1,30 @@
+// The part of a recorded job that needs no command: Hadoop's partitioning and sorting.
+
+import { encodeUtf8 } from '../data/byteStrings.ts'
+import { createKeyComparator } from '../hadoop/keyComparator.ts'
+import type { KeyFieldOptions } from '../hadoop/keyFields.ts'
+import { createPartitioner } from '../hadoop/keyPartitioner.ts'
+import type { ByteString } from '../state.ts'
+import type { RecordedJob, RecordedMapTask, RecordedPair } from './schema.ts'
+
+const withByteSeparator = (fields: RecordedJob['partitioner']): KeyFieldOptions | undefined =>
+  fields && { options: fields.options, separator: encodeUtf8(fields.separator) }
+
+export const partitionerOfRecordedJob = (job: RecordedJob): ((key: ByteString) => number) =>
+  createPartitioner(withByteSeparator(job.partitioner), job.reduces.length)
+
+export const keyOrderOfRecordedJob = (job: RecordedJob): ((a: ByteString, b: ByteString) => number) =>
+  createKeyComparator(withByteSeparator(job.comparator)).compare
+
+/** Returns the pairs that a map task writes to its local disk for each reducer. */
+export function partitionRecordedMapOutput(job: RecordedJob, task: RecordedMapTask): RecordedPair[][] {
+  if (task.combined !== undefined) return task.combined
+  const reducerOf = partitionerOfRecordedJob(job)
+  const compare = keyOrderOfRecordedJob(job)
+  const partitions = job.reduces.map((): { key: ByteString; pair: RecordedPair }[] => [])
+  for (const pair of task.output) {
+    const key = encodeUtf8(pair[0])
+    partitions[reducerOf(key)]?.push({ key, pair })
+  }
+  return partitions.map((entries) => entries.sort((a, b) => compare(a.key, b.key)).map(({ pair }) => pair))
+}

@@ -1,0 +1,117 @@
+import { type ValidationError, validationError } from '../../../engine/scenario/validationError.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
+import type { MapReduceConfig } from '../config.ts'
+import { encodeUtf8 } from '../data/byteStrings.ts'
+import { jobInputFiles } from '../data/inputFiles.ts'
+import { inputSplitRanges } from '../data/inputSplits.ts'
+import { readRecordsOfSplit } from '../data/recordReader.ts'
+import { checksumOfMapInput, checksumOfMapTask, checksumOfReduceTask } from './checksums.ts'
+import { recordedOutputLines } from './replay.ts'
+import { RECORDED_JOB_LIMITS, type RecordedJob, type RecordedPair, recordedJobOf } from './schema.ts'
+import { keyOrderOfRecordedJob, partitionRecordedMapOutput } from './shuffle.ts'
+
+const PATH = 'config.job.recorded'
+
+const mismatch = (path: string, problem: string): ValidationError => ({
+  path,
+  text: `${problem}; undo the change, or record the job again with "clusterscope streaming"`,
+})
+
+/** Returns the number of recorded pairs and output lines, and their size in bytes. */
+export function measureRecordedJob(job: RecordedJob): { records: number; bytes: number } {
+  const { maps, reduces } = job
+  const pairs = [
+    ...maps.flatMap(({ output, combined = [] }) => [...output, ...combined.flat()]),
+    ...reduces.flatMap(({ input }) => input),
+  ]
+  const lines = [...pairs.map(([key, value]) => key + value), ...recordedOutputLines(job).flat()]
+  return { records: lines.length, bytes: lines.reduce((sum, line) => sum + encodeUtf8(line).length + 1, 0) }
+}
+
+/**
+ * Checks that a recording belongs to the scenario's input and settings. Reports only the first kind of mismatch,
+ * because the later checks would repeat it for every task.
+ */
+export function validateRecordedJob(config: MapReduceConfig): ValidationError[] {
+  const job = recordedJobOf(config)
+  if (job === undefined) return []
+  for (const check of [checkSize, checkSettings, checkChecksums, checkInput, checkShuffle]) {
+    const errors = check(job, config)
+    if (errors.length > 0) return errors
+  }
+  return []
+}
+
+function checkSize(job: RecordedJob): ValidationError[] {
+  const { records, bytes } = measureRecordedJob(job)
+  if (records > RECORDED_JOB_LIMITS.records)
+    return [validationError(PATH, `at most ${RECORDED_JOB_LIMITS.records} pairs and lines`, records)]
+  if (bytes > RECORDED_JOB_LIMITS.bytes)
+    return [validationError(PATH, `at most ${RECORDED_JOB_LIMITS.bytes} bytes of pairs and lines`, bytes)]
+  return []
+}
+
+function checkSettings(job: RecordedJob, { input, reducers, combiner }: MapReduceConfig): ValidationError[] {
+  if (input === undefined || !('files' in input))
+    return [mismatch('config.input', 'a recorded job needs its input files in the field "files"')]
+  // The field cannot be 0, so it keeps its default in a job without reducers.
+  if (reducers !== Math.max(1, job.reduces.length))
+    return [mismatch('config.reducers', `the job was recorded with ${formatCount(job.reduces.length, 'reducer')}`)]
+  if (combiner !== (job.combiner !== undefined))
+    return [mismatch('config.combiner', `the job was recorded ${combiner ? 'without' : 'with'} a combiner`)]
+  if (job.maps.some(({ lines }) => (lines === undefined) === (job.reduces.length === 0)))
+    return [mismatch(`${PATH}.reduces`, 'the map tasks were recorded with another number of reducers')]
+  const expected = combiner ? 'one list for each reducer' : 'no combiner output in a job without a combiner'
+  return job.maps.flatMap(({ combined }, i) =>
+    combined?.length === (combiner ? reducers : undefined)
+      ? []
+      : [mismatch(`${PATH}.maps[${i}].combined`, `expected ${expected}`)],
+  )
+}
+
+function checkChecksums({ maps, reduces }: RecordedJob): ValidationError[] {
+  const edited = [
+    ...maps.flatMap((task, i) => (task.checksum === checksumOfMapTask(task) ? [] : [`maps[${i}]`])),
+    ...reduces.flatMap((task, i) => (task.checksum === checksumOfReduceTask(task) ? [] : [`reduces[${i}]`])),
+  ]
+  return edited.map((task) => mismatch(`${PATH}.${task}`, 'the data of this task was edited after the recording'))
+}
+
+function checkInput({ maps }: RecordedJob, config: MapReduceConfig): ValidationError[] {
+  const splits = jobInputFiles(config).flatMap(({ data }, file) =>
+    inputSplitRanges(data.length, config.split_bytes ?? config.block_bytes).map((range) => ({ file, data, range })),
+  )
+  if (splits.length !== maps.length) {
+    const problem = `the input and "split_bytes" give ${formatCount(splits.length, 'split')}, but the recording has ${formatCount(maps.length, 'map task')}`
+    return [mismatch('config.input', problem)]
+  }
+  return splits.flatMap(({ file, data, range }, i) => {
+    const lines = readRecordsOfSplit({ ...range, fileBytes: data.length }, data.slice(range.offset))
+    if (checksumOfMapInput(lines) === maps[i]?.input_checksum) return []
+    const problem = `map task ${i} would read other lines than in the recording, so the text or "split_bytes" has changed`
+    return [mismatch(`config.input.files[${file}].text`, problem)]
+  })
+}
+
+/** Checks that Hadoop's partitioning and sorting turn the recorded map output into the recorded reducer input. */
+function checkShuffle(job: RecordedJob): ValidationError[] {
+  const partitions = job.maps.map((task) => partitionRecordedMapOutput(job, task))
+  const compare = keyOrderOfRecordedJob(job)
+  return job.reduces.flatMap(({ input }, i) => {
+    const path = `${PATH}.reduces[${i}].input`
+    const shuffled = partitions.flatMap((ofMap) => ofMap[i] ?? [])
+    if (ignoringOrder(shuffled) !== ignoringOrder(input))
+      return [mismatch(path, `these are not the pairs that the partitioner sends to reducer ${i}`)]
+    // A combiner may change keys, and Hadoop does not sort its output again.
+    if (job.combiner !== undefined) return []
+    const keys = input.map(([key]) => encodeUtf8(key))
+    const isSorted = keys.every((key, at) => at === 0 || compare(keys[at - 1] as string, key) <= 0)
+    return isSorted ? [] : [mismatch(path, 'these pairs are not in the order of the comparator')]
+  })
+}
+
+const ignoringOrder = (pairs: readonly RecordedPair[]): string =>
+  pairs
+    .map((pair) => JSON.stringify(pair))
+    .sort()
+    .join()
