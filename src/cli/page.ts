@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process'
+import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { readdirSync } from 'node:fs'
 import { readFile, stat } from 'node:fs/promises'
@@ -42,15 +43,51 @@ export async function runServeAppCommand(options: CliOptionValues): Promise<numb
     throw new InputError([validationError('--port', 'an integer from 0 to 65535', wanted)])
   }
   const handleRequest = createStaticFileHandler(builtWebAppFolder)
+  await serveUntilInterrupted(port, FIRST_PAGE, handleRequest, async (url, message) => {
+    await writeStdout(message)
+    if (!('no-open' in options)) openInBrowser(url)
+  })
+  return 0
+}
+
+/** Throws an InputError if there is no built app to serve. */
+export function checkAppIsBuilt(): void {
+  filesIn(builtWebAppFolder)
+}
+
+/**
+ * Serves the app together with one scenario, and opens the scenario in a browser. Runs until the user presses Ctrl+C.
+ * The scenario holds the user's data, so its URL is random and other sites may not read it.
+ */
+export async function serveAppWithScenario(lab: string, scenarioText: string): Promise<void> {
+  const name = `recorded-${randomBytes(8).toString('hex')}`
+  const handleFileRequest = createStaticFileHandler(builtWebAppFolder)
+  const handleRequest: RequestHandler = async (request, response) => {
+    if (request.url !== `/scenarios/${name}.json`) return handleFileRequest(request, response)
+    response.writeHead(200, { 'Content-Type': 'application/json', 'Cache-Control': 'no-store' }).end(scenarioText)
+  }
+  const port = Number(serveAppCliOptions.port.default)
+  await serveUntilInterrupted(port, `#/${lab}/${name}`, handleRequest, (url, message) => {
+    process.stderr.write(message)
+    openInBrowser(url)
+  })
+}
+
+type RequestHandler = (request: IncomingMessage, response: ServerResponse) => Promise<void>
+
+async function serveUntilInterrupted(
+  port: number,
+  page: string,
+  handleRequest: RequestHandler,
+  onListening: (url: string, message: string) => void | Promise<void>,
+): Promise<void> {
   const server = createServer((request, response) => void handleRequest(request, response))
   await listen(server, port)
-  const url = `http://${HOST}:${(server.address() as AddressInfo).port}/${FIRST_PAGE}`
-  await writeStdout(`\n  Clusterscope: ${url}\n  Press Ctrl+C to stop the server.\n\n`)
-  if (!('no-open' in options)) openInBrowser(url)
+  const url = `http://${HOST}:${(server.address() as AddressInfo).port}/${page}`
+  await onListening(url, `\n  Clusterscope: ${url}\n  Press Ctrl+C to stop the server.\n\n`)
   await Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM')])
   server.close()
   server.closeAllConnections()
-  return 0
 }
 
 async function listen(server: Server, port: number): Promise<void> {
@@ -64,9 +101,7 @@ async function listen(server: Server, port: number): Promise<void> {
 }
 
 /** Returns a request handler that serves only the files that are in `folder` at the time of this call. */
-export function createStaticFileHandler(
-  folder: string,
-): (request: IncomingMessage, response: ServerResponse) => Promise<void> {
+export function createStaticFileHandler(folder: string): RequestHandler {
   const files = new Map(filesIn(folder).map((file) => [urlPathOf(folder, file), file]))
   return async (request, response) => {
     response.setHeader('X-Content-Type-Options', 'nosniff')

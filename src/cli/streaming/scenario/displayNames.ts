@@ -1,0 +1,50 @@
+// A scenario is meant to be shared, so it must not reveal the folders or the variables of the user's computer.
+
+import { RECORDED_JOB_LIMITS } from '../../../protocols/mapreduce/recorded/schema.ts'
+import type { StreamingCommand, StreamingJob } from '../streamingJob.ts'
+
+const MAX_FILE_NAME_LENGTH = 24
+
+/** An absolute path as a whole argument, or as the value of an option such as `--table=/home/ada/table.txt`. */
+const ABSOLUTE_PATH = /^((?:[\w.-]+=|-\w)?)(?:file:\/\/)?(?:~?\/|[A-Za-z]:[\\/])[^{}$]*[\\/]([^\\/{}$]+)[\\/]?$/
+/** An absolute path inside a longer argument, such as the script of `sh -c`. */
+const EMBEDDED_PATH = /(?<=^|[\s"'=<>|;(])\/(?:[\w.@+-]+\/)+([\w.@+-]+)/g
+
+const withoutFolders = (argument: string): string =>
+  argument.replace(ABSOLUTE_PATH, '$1$2').replace(EMBEDDED_PATH, '$1')
+
+const quoted = (argument: string): string => {
+  if (/^[^\s'"]+$/.test(argument)) return argument
+  return argument.includes("'") ? `"${argument}"` : `'${argument}'`
+}
+
+export const shortenedTo = (length: number, text: string): string =>
+  text.length <= length ? text : `${text.slice(0, length - 1).toWellFormed()}…`
+
+/** Returns a command for display. Absolute paths are reduced to their file names. */
+export function formatCommandForScenario({ argv }: StreamingCommand): string {
+  return shortenedTo(RECORDED_JOB_LIMITS.command, argv.map(withoutFolders).map(quoted).join(' '))
+}
+
+/** Returns the recording's commands, without the ones that the job does not use. */
+export function commandsForScenario({ mapper, combiner, reducer, reducers }: StreamingJob) {
+  const commands = reducers === 0 ? { mapper } : { mapper, combiner, reducer }
+  return Object.fromEntries(
+    Object.entries(commands).flatMap(([name, command]) => (command ? [[name, formatCommandForScenario(command)]] : [])),
+  ) as { readonly mapper?: string; readonly combiner?: string; readonly reducer?: string }
+}
+
+/** Returns distinct names that a scenario allows for HDFS files, as close as possible to the names of the real files. */
+export function fileNamesForScenario(paths: readonly string[]): string[] {
+  const used = new Set<string>()
+  return paths.map((path) => {
+    const plain = path.replace(/^.*[\\/]/s, '').replace(/[^\w.-]+/g, '_')
+    const isAllowed = /^[A-Za-z]/.test(plain) && !plain.startsWith('part-') && !(plain in {})
+    const stem = isAllowed ? plain : `in-${plain}`
+    let name = stem.slice(0, MAX_FILE_NAME_LENGTH)
+    for (let copy = 2; used.has(name); copy++)
+      name = `${stem.slice(0, MAX_FILE_NAME_LENGTH - `-${copy}`.length)}-${copy}`
+    used.add(name)
+    return name
+  })
+}

@@ -1,0 +1,127 @@
+import { isUtf8 } from 'node:buffer'
+import { SCENARIO_SCHEMA_VERSION } from '../../../engine/scenario/scenario.ts'
+import { inputSplitRanges } from '../../../protocols/mapreduce/data/inputSplits.ts'
+import type { KeyFieldOptions } from '../../../protocols/mapreduce/hadoop/keyFields.ts'
+import {
+  checksumOfMapInput,
+  checksumOfMapTask,
+  checksumOfReduceTask,
+} from '../../../protocols/mapreduce/recorded/checksums.ts'
+import type { RecordedJob, RecordedPair } from '../../../protocols/mapreduce/recorded/schema.ts'
+import type { ByteString } from '../../../protocols/mapreduce/state.ts'
+import type { StreamingJob } from '../streamingJob.ts'
+import type { StreamingPair, StreamingRecording } from '../streamingResult.ts'
+import { commandsForScenario, fileNamesForScenario, shortenedTo } from './displayNames.ts'
+
+/** Thrown if a finished job cannot be stored as a scenario. The message continues the phrase "…, because". */
+export class UnsavableJobError extends Error {}
+
+/** The simulated duration of the largest task. It is long enough to crash a worker in the middle of the task. */
+const TASK_DURATION_s = 3
+/** The output files have about this many blocks at most, because each block adds steps to the run. */
+const MAX_OUTPUT_BLOCKS = 8
+const MAX_TITLE_LENGTH = 120
+
+/** Returns a scenario document that replays the job. It has no key steps yet. Throws an `UnsavableJobError`. */
+export function createRecordedScenario(job: StreamingJob, recording: StreamingRecording): Record<string, unknown> {
+  const names = fileNamesForScenario(recording.files.map(({ name }) => name))
+  const files = recording.files.map(({ name, content }, i) => ({
+    name: names[i],
+    text: textOf(content, `the input file ${name}`),
+  }))
+  const recorded = createRecordedJob(job, recording)
+  const splitBytes = splitSizeOf(recording)
+  const outputBytes = sizeOfPairs((job.reducers === 0 ? recording.maps : recording.reduces).flatMap((t) => t.output))
+  const mapBytes = Math.max(1, ...recording.maps.map(({ length }) => length))
+  const reduceBytes = Math.max(1, ...recording.reduces.map(({ input }) => sizeOfPairs(input)))
+  const commands = [recorded.mapper, recorded.reducer].filter((command) => command !== undefined)
+  return {
+    schema: SCENARIO_SCHEMA_VERSION,
+    lab: 'mapreduce',
+    title: shortenedTo(MAX_TITLE_LENGTH, `Recorded job: ${commands.join(' | ') || names.join(', ')}`),
+    summary:
+      'A recording of a Hadoop Streaming job. Each task replays the output of the real command, so no command runs. The workers and all times are simulated.',
+    seed: 1,
+    network: { latency_ms: 10 },
+    actions: [{ do: 'submit', mark: 'Start', mark_id: 'submit' }],
+    expect: [{ property: 'OutputIsRecordedOutput', outcome: 'holds' }],
+    config: {
+      ...(job.reducers > 0 && { reducers: job.reducers }),
+      combiner: recorded.combiner !== undefined,
+      split_bytes: splitBytes,
+      // With a whole number of splits per block, no split starts in one block and ends in the next.
+      block_bytes: splitBytes * Math.max(1, Math.ceil(outputBytes / MAX_OUTPUT_BLOCKS / splitBytes)),
+      replication: 2,
+      workers: 6,
+      heartbeat_s: 1,
+      timeout_s: 3,
+      costs: {
+        read_mb_s: 100,
+        map_mb_s: rateOf(mapBytes, TASK_DURATION_s),
+        reduce_mb_s: rateOf(reduceBytes, TASK_DURATION_s),
+        net_mb_s: rateOf(Math.max(mapBytes, reduceBytes, outputBytes), 0.1),
+        task_start_s: 1,
+      },
+      input: { files },
+      job: { recorded },
+    },
+  }
+}
+
+function createRecordedJob(job: StreamingJob, { maps, reduces }: StreamingRecording): RecordedJob {
+  const commands = commandsForScenario(job)
+  const linesOf = (pairs: readonly StreamingPair[], source: string) =>
+    pairs.map(([key, value]) => textOf(key + job.outputSeparator + value, source))
+  return {
+    ...commands,
+    ...(job.partitioner && { partitioner: keyFieldsAsText(job.partitioner) }),
+    ...(job.comparator && { comparator: keyFieldsAsText(job.comparator) }),
+    maps: maps.map(({ input, output, partitions }, i) => {
+      const source = `the output of map task ${i}`
+      const data = {
+        output: pairsAsText(output, source),
+        ...(commands.combiner !== undefined && { combined: partitions.map((pairs) => pairsAsText(pairs, source)) }),
+        ...(job.reducers === 0 && { lines: linesOf(output, source) }),
+      }
+      return { input_checksum: checksumOfMapInput(input), ...data, checksum: checksumOfMapTask(data) }
+    }),
+    reduces: reduces.map(({ input, output }, i) => {
+      const data = {
+        input: pairsAsText(input, `the input of reducer ${i}`),
+        output: linesOf(output, `the output of reducer ${i}`),
+      }
+      return { ...data, checksum: checksumOfReduceTask(data) }
+    }),
+  }
+}
+
+/** Returns a split size that gives the job's splits. It differs from Hadoop's if a gzip file is one large split. */
+function splitSizeOf({ files, maps, splitBytes }: StreamingRecording): number {
+  const largestFile = Math.max(1, ...files.map(({ content }) => content.length))
+  const lengthsWith = (size: number) =>
+    files.flatMap(({ content }) => inputSplitRanges(content.length, size).map(({ length }) => length)).join()
+  const lengths = maps.map(({ length }) => length).join()
+  if (maps.length === files.length) return largestFile
+  if (lengthsWith(splitBytes) === lengths) return splitBytes
+  throw new UnsavableJobError('the simulator cannot mix large gzip files with files of several splits')
+}
+
+function textOf(bytes: ByteString, source: string): string {
+  const buffer = Buffer.from(bytes, 'latin1')
+  if (!isUtf8(buffer)) throw new UnsavableJobError(`${source} is not UTF-8 text, and a scenario can store only text`)
+  return buffer.toString('utf8')
+}
+
+const pairsAsText = (pairs: readonly StreamingPair[], source: string): RecordedPair[] =>
+  pairs.map(([key, value]) => [textOf(key, source), textOf(value, source)])
+
+const keyFieldsAsText = ({ options, separator }: KeyFieldOptions) => ({
+  options,
+  separator: textOf(separator, 'the separator of the key fields'),
+})
+
+const sizeOfPairs = (pairs: readonly StreamingPair[]): number =>
+  pairs.reduce((sum, [key, value]) => sum + key.length + value.length + 2, 0)
+
+/** Returns the rate in MB/s at which `bytes` take `seconds`. A scenario's minimum rate is one byte per second. */
+const rateOf = (bytes: number, seconds: number): number => Math.max(1, Math.round(bytes / seconds)) / 1e6

@@ -1,0 +1,90 @@
+import { accessSync, constants, readFileSync, statSync } from 'node:fs'
+import { dirname, resolve } from 'node:path'
+import { MAX_SCENARIO_CHARACTERS, validateScenario } from '../../../engine/scenario/parse.ts'
+import { formatErrorLines } from '../../../engine/scenario/validationError.ts'
+import { mapReduceScenarioFormat } from '../../../protocols/mapreduce/format.ts'
+import { RECORDED_JOB_LIMITS, recordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
+import { InputError } from '../../input.ts'
+import { writeOutputFile } from '../../output.ts'
+import type { StreamingJob } from '../streamingJob.ts'
+import type { StreamingRecording, StreamingRecordingLimits } from '../streamingResult.ts'
+import { createRecordedKeySteps } from './recordedKeySteps.ts'
+import { createRecordedScenario, UnsavableJobError } from './recordedScenario.ts'
+
+export const SCENARIO_RECORDING_LIMITS: StreamingRecordingLimits = { maxBytes: RECORDED_JOB_LIMITS.bytes }
+
+const TOO_LARGE = `the job is too large to step through. A scenario holds at most ${RECORDED_JOB_LIMITS.bytes / 1e6} MB and ${RECORDED_JOB_LIMITS.records.toLocaleString('en')} lines of task data. Run the job on a sample of the input, such as its first 100 lines`
+
+/**
+ * Throws an InputError if the scenario could not be saved at `path`. Call it before the job runs. An earlier recording
+ * may be replaced, but no other file.
+ */
+export function checkScenarioPath(path: string, { output }: Pick<StreamingJob, 'output'>): void {
+  const problem = resolve(path) === resolve(output) ? 'is also the output folder' : findPathProblem(path)
+  if (problem !== undefined) throw new InputError([{ path: '--scenario', text: `"${path}" ${problem}` }])
+}
+
+function findPathProblem(path: string): string | undefined {
+  if (path === '' || /[\\/]$/.test(path)) return 'is not a file name'
+  try {
+    const existing = statSync(path, { throwIfNoEntry: false })
+    if (existing?.isDirectory()) return 'is a folder; give a file name, such as job.json'
+    if (existing && !(existing.isFile() && existing.size <= 4 * MAX_SCENARIO_CHARACTERS && isRecording(path)))
+      return 'already exists and is not a recorded job; choose another name'
+    accessSync(existing ? path : dirname(path), constants.W_OK)
+    return undefined
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException
+    return code === 'ENOENT' || code === 'ENOTDIR' ? 'is in a folder that does not exist' : 'cannot be written'
+  }
+}
+
+function isRecording(path: string): boolean {
+  try {
+    return recordedJobOf(JSON.parse(readFileSync(path, 'utf8')).config) !== undefined
+  } catch {
+    return false
+  }
+}
+
+/**
+ * Returns the text of a scenario that replays a finished job, and writes it to `path` if a path is given. If the job
+ * cannot be stored, prints the reason on standard error and returns undefined.
+ */
+export function saveRecordedScenario(
+  job: StreamingJob,
+  recording: StreamingRecording | 'tooLarge',
+  path: string | undefined,
+): string | undefined {
+  try {
+    if (recording === 'tooLarge') throw new UnsavableJobError(TOO_LARGE)
+    const text = formatScenario(withKeySteps(createRecordedScenario(job, recording)))
+    if (path !== undefined) writeOutputFile(path, text)
+    return text
+  } catch (error) {
+    if (!(error instanceof UnsavableJobError)) throw error
+    const isStale = path !== undefined && statSync(path, { throwIfNoEntry: false }) !== undefined
+    const note = isStale ? ` The file ${path} still holds an earlier recording.` : ''
+    console.error(`The output is complete, but no scenario was saved, because ${error.message}.${note}`)
+    return undefined
+  }
+}
+
+/** Also validates the document, so that the page can open every saved scenario. */
+function withKeySteps(document: Record<string, unknown>): Record<string, unknown> {
+  const checked = validateScenario(document, { mapreduce: mapReduceScenarioFormat })
+  if (!checked.ok) {
+    if (checked.faults[0]?.path === 'config.job.recorded') throw new UnsavableJobError(TOO_LARGE)
+    throw new UnsavableJobError(`the simulator cannot replay this job (${formatErrorLines(checked.faults)[0]})`)
+  }
+  // The recording is the longest part, so it comes last.
+  const { config, ...description } = document
+  return { ...description, beats: createRecordedKeySteps(checked.scenario), config }
+}
+
+/** Matches a list of two strings. A line break cannot occur inside a JSON string, so user text never matches. */
+const TWO_STRINGS = /\[\n *(".*"),\n *(".*")\n *\]/g
+
+/** Formats a scenario with each key-value pair on one line. */
+const formatScenario = (document: object): string =>
+  `${JSON.stringify(document, null, 2).replace(TWO_STRINGS, '[$1, $2]')}\n`
