@@ -22,7 +22,7 @@ FILE is a path, - for standard input, or the name of a built-in scenario, such a
 VERB --help lists the options of a verb. experiment NAME --help lists the options of an experiment.${
   isInstalledPackage ? '\nWithout a verb, Clusterscope runs the verb page.' : ''
 }
-Exit status: 0 success; 1 an expectation, invariant or claim failed; 2 invalid input; 3 internal error;
+Exit status: 0 success; 1 an expectation, invariant, claim or job failed; 2 invalid input; 3 internal error;
 4 the output could not be written.`
 
 /** Returns the output of `VERB --help`, which lists the verb's options for the given operand. */
@@ -61,7 +61,7 @@ async function main(args: readonly string[]): Promise<number> {
   if (name === '--help' || name === '-h' || name === 'help') return printAndSucceed(`${CLI_USAGE}\n`)
   if (name === undefined) return reportInvalidInput(CLI_USAGE)
   const verb = Object.hasOwn(CLI_SUBCOMMANDS, name) ? CLI_SUBCOMMANDS[name] : undefined
-  if (verb !== undefined) return runVerb(name, verb, rest)
+  if (verb !== undefined) return 'runWithArguments' in verb ? verb.runWithArguments(rest) : runVerb(name, verb, rest)
   const names = Object.keys(CLI_SUBCOMMANDS)
   return reportInvalidInput(
     `Unknown verb "${name}". ${formatDidYouMean(name, names) ?? `The verbs are ${names.join(', ')}.`}`,

@@ -19,6 +19,12 @@ export interface CliSubcommand {
   readonly run: (operand: string, options: CliOptionValues) => Promise<number>
 }
 
+/** A subcommand that parses its own arguments and prints its own help, because it follows another program's syntax. */
+interface CliSubcommandWithOwnSyntax extends Pick<CliSubcommand, 'operand' | 'needsOperand' | 'description'> {
+  /** Returns the exit status. */
+  readonly runWithArguments: (args: readonly string[]) => Promise<number>
+}
+
 const FILE_OPERAND = { operand: 'FILE', needsOperand: true } as const
 
 const violations: CliOptionSpec = {
@@ -28,7 +34,7 @@ const violations: CliOptionSpec = {
 const violationOptions = (options: CliOptionValues): ViolationTrackingOptions =>
   'violations' in options ? { violations: true } : {}
 
-export const CLI_SUBCOMMANDS: Readonly<Record<string, CliSubcommand>> = {
+export const CLI_SUBCOMMANDS: Readonly<Record<string, CliSubcommand | CliSubcommandWithOwnSyntax>> = {
   run: {
     ...FILE_OPERAND,
     description: ['runs a scenario and prints the result as one JSON object'],
@@ -75,6 +81,15 @@ export const CLI_SUBCOMMANDS: Readonly<Record<string, CliSubcommand>> = {
     description: ['counts the words of a file with the map, combine and reduce functions of the MapReduce lab'],
     options: async () => (await import('./wordcount.ts')).wordcountCliOptions,
     run: async (file, options) => (await import('./wordcount.ts')).runWordcountCommand(file, options),
+  },
+  streaming: {
+    operand: 'OPTIONS',
+    needsOperand: true,
+    description: [
+      'runs a Hadoop Streaming job, written in any language, on this computer, and can record it for the app;',
+      'exits with status 1 if the job fails',
+    ],
+    runWithArguments: async (args) => (await import('./streaming/command.ts')).runStreamingCommand(args),
   },
   experiment: {
     operand: 'NAME',

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest'
+import { requirePython } from '../support/python.ts'
 import { checkAppUrls } from './support/appUrls.ts'
 import { checkLinks, checkPictures, linksOf, resolveLink } from './support/links.ts'
-import { PAGE_PATHS, readPage } from './support/pages.ts'
+import { PAGE_PATHS, readPage, samplesOf } from './support/pages.ts'
 import { runSamples } from './support/runSamples.ts'
 import { checkNpmScripts, validateSamples } from './support/validateSamples.ts'
 
@@ -24,7 +25,8 @@ describe.each(PAGE_PATHS)('%s', (path) => {
   })
 
   // The commands are written for a POSIX shell.
-  test.skipIf(process.platform === 'win32')('commands and samples run', { tags: ['slow'] }, async () => {
+  test.skipIf(process.platform === 'win32')('commands and samples run', { tags: ['slow'] }, async (context) => {
+    if (samplesOf(readPage(path)).some(({ language }) => language === 'python')) requirePython(context)
     expect(await runSamples(readPage(path))).toEqual([])
   })
 })

@@ -1,6 +1,6 @@
-import { basename } from 'node:path'
+import { basename, normalize } from 'node:path'
 import { findHadoopPropertyId, SUPPORTED_HADOOP_PROPERTIES } from './hadoopProperties.ts'
-import type { StreamingJob } from './streamingJob.ts'
+import type { ShippedFile, StreamingCommand, StreamingJob } from './streamingJob.ts'
 
 /** The shell expands the variable and the version number, so this path is not quoted. */
 const DEFAULT_STREAMING_JAR = '"$HADOOP_HOME"/share/hadoop/tools/lib/hadoop-streaming-*.jar'
@@ -26,9 +26,35 @@ function listProperties({ properties }: StreamingJob): string[] {
   })
 }
 
-/** Returns the `hadoop jar` command that runs the same job on a cluster: first the program, then each option. */
-export function formatHadoopCommandParts(job: StreamingJob, jar: string | undefined): string[] {
-  const files = job.files.map(({ path, name }) => (name === basename(path) ? path : `${path}#${name}`))
+function withUnshippedFiles(shipped: readonly ShippedFile[], paths: readonly string[]): ShippedFile[] {
+  const files = [...shipped]
+  for (const path of paths) {
+    if (files.some((file) => normalize(file.path) === path)) continue
+    const isNameTaken = files.some(({ name }) => name === basename(path))
+    files.push({ path, name: isNameTaken ? path.replace(/[/\\]/g, '_') : basename(path) })
+  }
+  return files
+}
+
+/** Replaces paths such as `src/mapper.py`, because a task on a cluster finds each file in its working directory. */
+function withTaskFileNames(command: StreamingCommand | undefined, files: readonly ShippedFile[]): string | undefined {
+  return command?.text.replace(/[^\s;|&<=()'"]*[/\\][^\s;|&<=()'"]*/g, (word) => {
+    const file = files.find(({ path }) => normalize(path) === normalize(word))
+    return file === undefined || normalize(word) === file.name ? word : `./${file.name}`
+  })
+}
+
+/**
+ * Returns the `hadoop jar` command that runs the same job on a cluster: first the program, then each option. The
+ * command also ships `unshippedPaths`, the local files that the job used without `-files`.
+ */
+export function formatHadoopCommandParts(
+  job: StreamingJob,
+  jar: string | undefined,
+  unshippedPaths: readonly string[],
+): string[] {
+  const shipped = withUnshippedFiles(job.files, unshippedPaths)
+  const files = shipped.map(({ path, name }) => (name === basename(path) ? path : `${path}#${name}`))
   // Hadoop accepts its generic options, -D and -files, only before the Streaming options.
   const options: [flag: string, values: readonly (string | undefined)[]][] = [
     ['-D', listProperties(job)],
@@ -36,9 +62,9 @@ export function formatHadoopCommandParts(job: StreamingJob, jar: string | undefi
     ['-input', job.inputs],
     ['-output', [job.output]],
     // Without a mapper, Hadoop would use byte offsets as keys.
-    ['-mapper', [job.mapper?.text ?? 'cat']],
-    ['-combiner', [job.combiner?.text]],
-    ['-reducer', [job.reducer?.text]],
+    ['-mapper', [withTaskFileNames(job.mapper, shipped) ?? 'cat']],
+    ['-combiner', [withTaskFileNames(job.combiner, shipped)]],
+    ['-reducer', [withTaskFileNames(job.reducer, shipped)]],
     ['-partitioner', [job.partitioner && PARTITIONER_CLASS]],
     ['-numReduceTasks', [String(job.reducers)]],
     ['-cmdenv', Object.entries(job.environment).map(([name, value]) => `${name}=${value}`)],

@@ -19,6 +19,7 @@ export const SUPPORTED_HADOOP_PROPERTIES = {
   maps: ['mapreduce.job.maps', 'mapred.map.tasks'],
   minSplitBytes: ['mapreduce.input.fileinputformat.split.minsize', 'mapred.min.split.size'],
   blockBytes: ['dfs.blocksize', 'dfs.block.size'],
+  exitStatusIsFailure: ['stream.non.zero.exit.is.failure'],
   taskTimeout: ['mapreduce.task.timeout', 'mapred.task.timeout'],
 } as const satisfies Record<string, readonly [string, ...string[]]>
 

@@ -63,6 +63,11 @@ export function parseJobSettings(flags: StreamingFlagValues, diagnostics: Stream
   for (const value of flags.get('-partitioner') ?? []) given.set('partitionerClass', { path: '-partitioner', value })
 
   const settings: Settings = { ...diagnostics, given }
+  for (const id of ['recursiveInput', 'exitStatusIsFailure'] as const) {
+    const { path = '', value = 'true' } = given.get(id) ?? {}
+    if (value !== 'true' && value !== 'false')
+      diagnostics.errors.push({ path, text: `expected true or false, but found "${value}"` })
+  }
   const reducers = readInteger(settings, 'reducers', 0, MAX_REDUCE_TASKS) ?? 1
   const keyFieldSeparator = readSeparator(settings, 'keyFieldSeparator')
   return {

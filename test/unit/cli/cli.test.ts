@@ -248,7 +248,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
       ",
         "Unknown verb "rn". Did you mean run?
       ",
-        "Unknown verb "constructor". The verbs are run, trace, check, linearizable, wordcount, experiment, lecture, problem, page.
+        "Unknown verb "constructor". The verbs are run, trace, check, linearizable, wordcount, streaming, experiment, lecture, problem, page.
       ",
       ]
     `)

@@ -137,7 +137,7 @@ describe('the printed hadoop command', () => {
   const { job } = parse(`-mapper "awk '{ print $1 }'" -reducer "sh -c 'uniq -c'" -input "logs/*" -file a.py -files b#c
     -cmdenv N=1 -partitioner KeyFieldBasedPartitioner -D mapred.reduce.tasks=2 -D mapreduce.map.memory.mb=2048
     -D mapred.output.key.comparator.class=KeyFieldBasedComparator -D mapred.text.key.comparator.options="-k1,1 -k2n"`)
-  const parts = formatHadoopCommandParts(job, 'streaming.jar')
+  const parts = formatHadoopCommandParts(job, 'streaming.jar', [])
 
   test('has the generic options first, current property names and full class names', () => {
     expect(parts).toEqual([
@@ -155,6 +155,17 @@ describe('the printed hadoop command', () => {
       '-numReduceTasks 2',
       '-cmdenv N=1',
     ])
+  })
+
+  test('ships the files that the job used, and refers to them by their names in the working directory', () => {
+    const { job } = parse('-file /home/a/job.py -mapper /home/a/job.py -reducer "python3 src/job.py ../stop.txt"')
+    expect(formatHadoopCommandParts(job, undefined, ['src/job.py', '../stop.txt'])).toEqual(
+      expect.arrayContaining([
+        "-files '/home/a/job.py,src/job.py#src_job.py,../stop.txt'",
+        '-mapper ./job.py',
+        "-reducer 'python3 ./src_job.py ./stop.txt'",
+      ]),
+    )
   })
 
   test.skipIf(process.platform === 'win32')('gives the same job after a shell has read it', () => {

@@ -1,0 +1,85 @@
+import { join, resolve } from 'node:path'
+import { formatErrorLines } from '../../engine/scenario/validationError.ts'
+import { InputError } from '../input.ts'
+import { invocationFolder } from '../installation.ts'
+import { writeJsonLine, writeStdout } from '../output.ts'
+import { checkAppIsBuilt, serveAppWithScenario } from '../page.ts'
+import { CliProgressReporter } from '../progress.ts'
+import { formatHadoopCommandParts } from './hadoopCommand.ts'
+import { parseStreamingJob } from './parseStreamingJob.ts'
+import { runStreamingJob } from './runStreamingJob.ts'
+import { checkScenarioPath, SCENARIO_RECORDING_LIMITS, saveRecordedScenario } from './scenario/saveScenario.ts'
+import { parseStreamingFlags } from './streamingFlags.ts'
+import { formatStreamingHelp } from './streamingHelp.ts'
+import type { StreamingJob } from './streamingJob.ts'
+import { type StreamingResult, StreamingTaskError } from './streamingResult.ts'
+
+const EXIT_JOB_FAILED = 1
+
+/** Runs the verb `streaming` and returns its exit status. */
+export async function runStreamingCommand(args: readonly string[]): Promise<number> {
+  const { jar, flags, errors } = parseStreamingFlags(args)
+  if (flags.has('--help')) {
+    await writeStdout(formatStreamingHelp())
+    return 0
+  }
+  if (errors.length > 0) throw new InputError(errors)
+  const { job, warnings } = parseStreamingJob(flags)
+  printWarnings(formatErrorLines(warnings))
+
+  // These checks come first, because a job can run for a long time.
+  const [scenarioName] = flags.get('--scenario') ?? []
+  const scenarioPath = scenarioName && resolve(invocationFolder(), scenarioName)
+  if (scenarioPath !== undefined) checkScenarioPath(scenarioPath, { output: resolve(invocationFolder(), job.output) })
+  if (flags.has('--open')) checkAppIsBuilt()
+
+  let result: StreamingResult
+  try {
+    result = await runWithProgress(job, scenarioPath !== undefined || flags.has('--open'))
+  } catch (error) {
+    if (!(error instanceof StreamingTaskError)) throw error
+    console.error(error.message)
+    await writeJsonLine({ status: 'failed', error: error.message })
+    return EXIT_JOB_FAILED
+  }
+
+  const { mapTasks, reduceTasks, counters, userCounters, unshippedFiles, recording } = result
+  printWarnings([...result.warnings, ...unshippedFiles.map(describeUnshippedFile)])
+  const commandParts = formatHadoopCommandParts(job, jar, unshippedFiles)
+  console.error(`The output is in the folder ${job.output}. To run the same job on a Hadoop cluster:\n`)
+  console.error(`${commandParts.join(' \\\n  ')}\n`)
+  const scenario = recording && saveRecordedScenario(job, recording, scenarioPath)
+  await writeJsonLine({
+    status: 'succeeded',
+    output: job.output,
+    files: result.partFiles.map((name) => join(job.output, name)),
+    mapTasks,
+    reduceTasks,
+    counters,
+    userCounters,
+    ...(scenarioName !== undefined && { scenario: scenario === undefined ? null : scenarioName }),
+    hadoopCommand: commandParts.join(' '),
+  })
+  if (scenario !== undefined && flags.has('--open')) await serveAppWithScenario('mapreduce', scenario)
+  return 0
+}
+
+async function runWithProgress(job: StreamingJob, isRecorded: boolean): Promise<StreamingResult> {
+  const progress = new CliProgressReporter()
+  const percent = (fraction: number) => `${Math.floor(100 * fraction)}%`
+  try {
+    return await runStreamingJob(job, {
+      record: isRecorded ? SCENARIO_RECORDING_LIMITS : undefined,
+      onProgress: ({ map, reduce }) => progress.report(() => `map ${percent(map)} reduce ${percent(reduce)}`),
+    })
+  } finally {
+    progress.end()
+  }
+}
+
+const describeUnshippedFile = (path: string): string =>
+  `On a cluster, the job needs -files ${path}. The command below includes this file.`
+
+function printWarnings(warnings: readonly string[]): void {
+  for (const warning of warnings) console.error(`Warning: ${warning}`)
+}
