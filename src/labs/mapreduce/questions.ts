@@ -11,6 +11,7 @@ import {
   javaStringHash,
 } from '../../protocols/mapreduce/data/partitioners.ts'
 import type { JobProcessingOptions } from '../../protocols/mapreduce/data/taskExecution.ts'
+import { recordedJobOf } from '../../protocols/mapreduce/recorded/schema.ts'
 import { mapReduceSettingsOf } from '../../protocols/mapreduce/settings.ts'
 import type { ByteString, MapAttempt, MapReduceState } from '../../protocols/mapreduce/state.ts'
 import { formatQuotedKey } from '../../protocols/mapreduce/text/phrases.ts'
@@ -66,7 +67,8 @@ function explainPartitioner(
 const askReducer: QuestionGenerator = (step, { recording, config }) => {
   const had = doneMaps(step.before).map(({ task }) => task)
   const map = doneMaps(step.after).find(({ task }) => !had.includes(task))
-  if (map === undefined) return undefined
+  // A recorded job can hash any part of a key, and the question does not explain that.
+  if (map === undefined || recordedJobOf(config as MapReduceConfig)) return undefined
   // Ask only about a word that no earlier map task has output. Otherwise the figure would already show the word's
   // reducer.
   const shown = allDoneMaps(recording.frame(step.index - 1)).flatMap(({ output }) => output)

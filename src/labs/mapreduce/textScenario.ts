@@ -3,6 +3,7 @@ import { SCENARIO_SCHEMA_VERSION } from '../../engine/scenario/scenario.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { decodeUtf8, encodeUtf8 } from '../../protocols/mapreduce/data/byteStrings.ts'
 import { jobInputFiles } from '../../protocols/mapreduce/data/inputFiles.ts'
+import { recordedJobOf } from '../../protocols/mapreduce/recorded/schema.ts'
 import { configuredSplitBytes, countSplitsOfFiles, findSplitSizeForMapCount } from './jobSizes.ts'
 
 /** A sample text that ships with the app. */
@@ -50,7 +51,11 @@ const DEFAULT_INPUT_BYTES = 81
 export function createScenarioFromText(name: string, text: string, open: Scenario | undefined): Scenario {
   const data = encodeUtf8(text)
   const bytes = checkedByteLength(text)
-  const current = (open?.config as MapReduceConfig | undefined)?.input && open
+  // A recording belongs to its own input, so it cannot be kept.
+  const current =
+    (open?.config as MapReduceConfig | undefined)?.input && !recordedJobOf(open?.config as MapReduceConfig)
+      ? open
+      : undefined
   const base = current?.config as MapReduceConfig | undefined
   const files = base === undefined ? [] : jobInputFiles(base, current?.files).map(({ data }) => data)
   const splits = base === undefined ? DEFAULT_MAPPERS : countSplitsOfFiles(files, configuredSplitBytes(base))

@@ -93,6 +93,10 @@ function JobColumns({ drawing }: { drawing: JobFigureAtStep }) {
   // A custom map function receives the file name, and may treat each file differently.
   const showsFiles =
     viewModel.shape.own !== undefined && viewModel.splits.some(({ file }) => file !== viewModel.splits[0]?.file)
+  const drawOutputFile = (index: number) => {
+    const file = viewModel.outputs[index]
+    return file && drawCell('output', index, (cell) => <OutputFileBox {...cell} output={file} />)
+  }
   const maps = viewModel.maps.filter(({ index }) => index < layout.rows.length && !writing.has(index))
   return (
     <FollowedWordContext value={followed}>
@@ -123,20 +127,21 @@ function JobColumns({ drawing }: { drawing: JobFigureAtStep }) {
               {drawCell('map', map.index, (cell) => (
                 <MapTaskBox {...cell} map={map} />
               ))}
-              {drawCell('partition', map.index, (cell) => (
-                <MapOutputBox {...cell} map={map} active={active} reducers={reducers} />
-              ))}
+              {layout.isMapOnly
+                ? drawOutputFile(map.index)
+                : drawCell('partition', map.index, (cell) => (
+                    <MapOutputBox {...cell} map={map} active={active} reducers={reducers} />
+                  ))}
             </g>
           ))}
           <InputBlockReplicas marks={replicas} layout={layout} look={(split) => look(`split ${split}`)} />
           {viewModel.reduces.slice(0, layout.reduceRows.length).map((reduce) => {
-            const file = viewModel.outputs[reduce.index]
             return (
               <g key={reduce.index}>
                 {drawCell('reduce', reduce.index, (cell) => (
                   <ReduceTaskBox {...cell} reduce={reduce} />
                 ))}
-                {file && drawCell('output', reduce.index, (cell) => <OutputFileBox {...cell} output={file} />)}
+                {drawOutputFile(reduce.index)}
               </g>
             )
           })}

@@ -51,8 +51,8 @@ export function JobStage({ opened }: { opened: LoadedRun }) {
 
   const focus = useMemo(() => getDisplayedStepDetails(frame), [frame])
   const followed = useMemo(() => findColumnGroupOfCurrentEvent(frame), [frame])
-  const part = chosen?.cursor === frame.cursor ? chosen.part : followed
   const { maps, reducers } = useMemo(() => countJobTasks(world, config), [world, config])
+  const part = reducers === 0 ? 'map' : chosen?.cursor === frame.cursor ? chosen.part : followed
   // The number of keys that each reducer has at the end of the run. With it, each reducer's box gets its final height
   // from the start, so that nothing moves.
   const keys = useMemo(() => {
@@ -96,20 +96,24 @@ export function JobStage({ opened }: { opened: LoadedRun }) {
       tableView={viewModel && <JobTable model={viewModel} />}
       actions={<JobActionBar world={world} selected={selected} />}
     >
-      {size !== undefined && size.width < JOB_STAGE_NARROW_BREAKPOINT_PX && !layers.table && !diagram && (
-        <div className={styles.parts} role="group" aria-label="Phase to show">
-          {SECTION_BUTTONS.map(({ part: name, label }) => (
-            <button
-              key={name}
-              type="button"
-              aria-pressed={part === name}
-              onClick={() => setChosen({ cursor: frame.cursor, part: name })}
-            >
-              {label}
-            </button>
-          ))}
-        </div>
-      )}
+      {size !== undefined &&
+        size.width < JOB_STAGE_NARROW_BREAKPOINT_PX &&
+        reducers > 0 &&
+        !layers.table &&
+        !diagram && (
+          <div className={styles.parts} role="group" aria-label="Phase to show">
+            {SECTION_BUTTONS.map(({ part: name, label }) => (
+              <button
+                key={name}
+                type="button"
+                aria-pressed={part === name}
+                onClick={() => setChosen({ cursor: frame.cursor, part: name })}
+              >
+                {label}
+              </button>
+            ))}
+          </div>
+        )}
     </StageFigure>
   )
 }

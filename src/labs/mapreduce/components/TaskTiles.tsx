@@ -19,7 +19,7 @@ export function TaskTiles({ drawing: { tiles, layout, viewModel } }: { drawing: 
         {formatProgress(maps)}
       </text>
       <text className={ink.plain} x={reduces.area.x} y={y}>
-        {formatProgress(reduces)}
+        {!layout.isMapOnly && formatProgress(reduces)}
       </text>
       <Grid grid={maps} />
       <TileLabels grid={maps} count={viewModel.maps.length} letter="m" />

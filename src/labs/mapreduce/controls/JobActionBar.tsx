@@ -5,6 +5,7 @@ import type { World } from '../../../engine/kernel/world.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { mapReducePreconditionErrors } from '../../../protocols/mapreduce/preconditions.ts'
+import { recordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { readJobOutput } from '../../../protocols/mapreduce/result.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { performAction } from '../../../store/session/performAction.ts'
@@ -22,6 +23,7 @@ import { WordToFollowPicker } from '../follow-word/FollowedWordPane.tsx'
 import { JobFunctionsMenu } from '../functions/JobFunctionsMenu.tsx'
 import { listWorkerNames } from '../model/jobViewModel.ts'
 import { isWordCountJob, urlSegmentForJob, urlSegmentForOutput } from '../pages/word-counts/inputUrl.ts'
+import { RecordedCommandsMenu } from '../recorded/RecordedCommandsMenu.tsx'
 import { InputTextMenu } from './InputTextMenu.tsx'
 import styles from './JobActionBar.module.css'
 import { DEFAULT_SLOWDOWN_FACTOR } from './nodeActions.ts'
@@ -35,6 +37,7 @@ export function JobActionBar({ world, selected }: { world: World<MapReduceState>
   const client = world.state(MAPREDUCE_CLIENT)
   const hasJob = client?.role === 'client' && client.input.length > 0
   const scenario = useSession((session) => session.opened?.scenario)
+  const recorded = scenario && recordedJobOf(scenario.config as MapReduceConfig)
   const hasResult = hasJob && client.phase === 'done'
   const { layers } = useMapReduceLayers()
   const canSubmit = mapReducePreconditionErrors({ do: 'submit' }, world).length === 0
@@ -71,7 +74,7 @@ export function JobActionBar({ world, selected }: { world: World<MapReduceState>
         ? faultControls
         : hasJob && (
             <>
-              <InputTextMenu />
+              {recorded ? <RecordedCommandsMenu job={recorded} /> : <InputTextMenu />}
               <FollowWordMenu />
             </>
           )}
@@ -104,7 +107,7 @@ export function JobActionBar({ world, selected }: { world: World<MapReduceState>
             onSubmit={{ do: 'read', client: MAPREDUCE_CLIENT }}
           />
         )}
-        {hasJob && <JobFunctionsMenu />}
+        {hasJob && !recorded && <JobFunctionsMenu />}
       </MoreActionsMenu>
     </ActionBar>
   )

@@ -1,9 +1,11 @@
 import { userJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
 import type { MapReduceConfig, Partitioner } from '../../../protocols/mapreduce/config.ts'
+import { recordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { createConfigFieldBinder, editScenarioConfig } from '../../../store/session/editConfig.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { Popup } from '../../../ui/menus/Popup.tsx'
+import { RECORDED_SETTING_REASON } from '../recorded/RecordedCommandsMenu.tsx'
 import styles from './Menus.module.css'
 
 const PARTITIONERS: readonly { value: Partitioner; label: string; hint: string }[] = [
@@ -27,32 +29,40 @@ const PARTITIONERS: readonly { value: Partitioner; label: string; hint: string }
 /** A popup with the job's settings. Every change reruns the job immediately. */
 export function JobSettingsMenu({ config }: { config: MapReduceConfig }) {
   const edit = editScenarioConfig<MapReduceConfig>
+  const isRecorded = recordedJobOf(config) !== undefined
   const bind = createConfigFieldBinder(config)
   return (
     <Popup trigger={<Button>Job settings…</Button>} side="bottom" aria-label="Job settings">
       <div className={styles.form}>
-        <label>
-          <span>Partition by</span>
-          <select
-            value={config.partitioner}
-            onChange={(event) => edit('partitioner', { partitioner: event.target.value as Partitioner })}
-          >
-            {PARTITIONERS.map(({ value, label }) => (
-              <option key={value} value={value}>
-                {label}
-              </option>
-            ))}
-          </select>
-        </label>
-        <p className={styles.hint}>
-          {PARTITIONERS.find(({ value }) => value === config.partitioner)?.hint}
-          {userJobsOf(config).some(({ partition }) => partition !== undefined) &&
-            ' A job with its own partition function ignores this setting.'}
-        </p>
+        {isRecorded ? (
+          <p className={styles.hint}>{RECORDED_SETTING_REASON}</p>
+        ) : (
+          <>
+            <label>
+              <span>Partition by</span>
+              <select
+                value={config.partitioner}
+                onChange={(event) => edit('partitioner', { partitioner: event.target.value as Partitioner })}
+              >
+                {PARTITIONERS.map(({ value, label }) => (
+                  <option key={value} value={value}>
+                    {label}
+                  </option>
+                ))}
+              </select>
+            </label>
+            <p className={styles.hint}>
+              {PARTITIONERS.find(({ value }) => value === config.partitioner)?.hint}
+              {userJobsOf(config).some(({ partition }) => partition !== undefined) &&
+                ' A job with its own partition function ignores this setting.'}
+            </p>
+          </>
+        )}
         <label className={styles.check}>
           <input
             type="checkbox"
             checked={config.combiner}
+            disabled={isRecorded}
             onChange={(event) => edit('combiner', { combiner: event.target.checked })}
           />
           Use a combiner

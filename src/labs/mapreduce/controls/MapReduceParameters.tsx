@@ -1,6 +1,7 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
 import { jobInputFiles } from '../../../protocols/mapreduce/data/inputFiles.ts'
+import { recordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { getCachedBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
 import { createConfigFieldBinder, editScenarioConfig } from '../../../store/session/editConfig.ts'
 import { useSession } from '../../../store/session/session.ts'
@@ -13,6 +14,7 @@ import {
   minWorkerCount,
   withWorkerCount,
 } from '../jobSizes.ts'
+import { RECORDED_SETTING_REASON } from '../recorded/RecordedCommandsMenu.tsx'
 import { JobSettingsMenu } from './JobSettingsMenu.tsx'
 
 /** The controls for a job's parameters. Every change reruns the job immediately. */
@@ -21,17 +23,27 @@ export function MapReduceParameters() {
   if (scenario === undefined) return null
   const config = scenario.config as MapReduceConfig
   if (config.input === undefined) return <HdfsParameters scenario={scenario} />
+  const recorded = recordedJobOf(config)
   const bind = createConfigFieldBinder(config)
   return (
     <>
-      <MappersStepper scenario={scenario} />
-      <NumberStepper
-        label="Reducers"
-        title="The number of reducers. Each writes one output file."
-        {...bind('reducers', 'reducers')}
-        min={1}
-        max={MAPREDUCE_LIMITS.reducers}
-      />
+      {recorded ? (
+        <>
+          <FixedCount label="Mappers" value={recorded.maps.length} />
+          <FixedCount label="Reducers" value={recorded.reduces.length} />
+        </>
+      ) : (
+        <>
+          <MappersStepper scenario={scenario} />
+          <NumberStepper
+            label="Reducers"
+            title="The number of reducers. Each writes one output file."
+            {...bind('reducers', 'reducers')}
+            min={1}
+            max={MAPREDUCE_LIMITS.reducers}
+          />
+        </>
+      )}
       <NumberStepper
         label="Workers"
         title="The number of worker machines. Each runs tasks and stores HDFS blocks."
@@ -42,6 +54,19 @@ export function MapReduceParameters() {
       />
       <JobSettingsMenu config={config} />
     </>
+  )
+}
+
+function FixedCount({ label, value }: { label: string; value: number }) {
+  return (
+    <NumberStepper
+      label={label}
+      title={RECORDED_SETTING_REASON}
+      value={value}
+      min={value}
+      max={value}
+      onChange={() => {}}
+    />
   )
 }
 

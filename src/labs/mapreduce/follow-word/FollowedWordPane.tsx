@@ -60,7 +60,9 @@ export function FollowedWordPane() {
       </header>
       {word !== undefined && isMissing && (
         <p className={styles.missing}>
-          {shape.own === undefined ? 'This word is not in the text.' : 'The job emits no pair with this key.'}
+          {shape.own === undefined && shape.recorded === undefined
+            ? 'This word is not in the text.'
+            : 'The job emits no pair with this key.'}
         </p>
       )}
       {word !== undefined && !isMissing && (

@@ -17,6 +17,13 @@ export function describeFollowedWordEvent(
   const { address, kind, map, reducer, values } = event
   if (event.reduced !== undefined) return describeReducedWord(event, event.reduced)
   const own = formatPairCounts(word, values)
+  if (event.isRecorded) {
+    const subject = say`Reducer ${reducer ?? ''} on worker ${nodeInSentence(address)}`
+    if (kind === 'output') return say`${subject} writes ${changedValueInSentence(own)} to its output file.`
+    return values.length > 0
+      ? say`${subject} reads its sorted pairs. Its output includes ${changedValueInSentence(own)}.`
+      : say`${subject} reads the pairs of this key, and ${changedValueInSentence('outputs no line with the same key')}.`
+  }
   const before = events.filter(({ step }) => step <= event.step)
   const parts = new Map(
     before.flatMap((item) =>

@@ -17,7 +17,7 @@ export interface WordSummaryForPhase {
 export function summarizeWordByPhase(
   word: string,
   events: readonly FollowedWordEvent[],
-  { own, map, combiner }: JobProcessingOptions,
+  { own, recorded, map, combiner }: JobProcessingOptions,
 ): readonly WordSummaryForPhase[] {
   const emitted = latestPerMapTask(events, 'map')
   const left = latestPerMapTask(events, 'combine')
@@ -55,12 +55,15 @@ export function summarizeWordByPhase(
       ? stage('text', times, 'pair in the input', splits(inSplits), 'pairs in the input')
       : stage('text', times, 'time in the text', splits(inSplits), 'times in the text')
   // A custom map function can emit keys that do not occur in the text, so the text phase is left out.
-  const first = own === undefined ? [text] : []
+  const isBuiltIn = own === undefined && recorded === undefined
+  const first = isBuiltIn ? [text] : []
   const uncombined = shuffled.length > 0 && shuffled.length === left.length ? uncombinedBytes(shuffled, times) : bytes
-  const saving = uncombined > bytes && own === undefined && map !== 'pairs' ? `, down from ${uncombined} B` : ''
+  const saving = uncombined > bytes && isBuiltIn && map !== 'pairs' ? `, down from ${uncombined} B` : ''
+  const mapped = stage('map', times, 'pair emitted', perMap, 'pairs emitted')
+  if (recorded?.reduces.length === 0) return [mapped]
   return [
     ...first,
-    stage('map', times, 'pair emitted', perMap, 'pairs emitted'),
+    mapped,
     combiner
       ? stage('combine', pairs(left), 'combined pair', formatShortList(left.map(valuesText)), 'combined pairs')
       : stage('combine', pairs(left), 'pair on local disk', perMap, 'pairs on local disks'),

@@ -47,6 +47,8 @@ export interface FollowedWordEvent {
    * values alone.
    */
   readonly reduced?: ReducedWord
+  /** Set for a recorded reducer. `values` are then from the output lines with this key, whatever input gave them. */
+  readonly isRecorded?: true
   /** The size of the pairs in bytes. */
   readonly bytes: number
 }
@@ -135,7 +137,7 @@ function eventsOfReduce(
   before: ReduceAttempt | undefined,
   after: ReduceAttempt,
   key: ByteString,
-  { own }: JobProcessingOptions,
+  { own, recorded }: JobProcessingOptions,
 ): PartialWordEvent[] {
   const reducer = after.task
   if (before?.pieces !== after.pieces) {
@@ -145,6 +147,11 @@ function eventsOfReduce(
     })
   }
   if (after.output === null || before?.output === after.output) return []
+  if (recorded !== undefined) {
+    const values = findValuesForKey(after.output, key).map(pairValueForDisplay)
+    const isInput = after.pieces.some(({ data }) => findValuesForKey(data, key).length > 0)
+    return isInput || values.length > 0 ? [{ kind: 'reduce', reducer, values, bytes: 0, isRecorded: true }] : []
+  }
   if (after.rowsPerGroup !== undefined || own?.compare !== undefined) {
     const reduced = findReducedWord(findReducedGroups(after, own) ?? [], key)
     if (reduced === undefined) return []

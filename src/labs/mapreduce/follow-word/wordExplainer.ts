@@ -13,6 +13,7 @@ import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/tas
 import { mapReduceSettingsOf } from '../../../protocols/mapreduce/settings.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { outputPairsSortedByCount } from '../model/outputKeys.ts'
+import { explainRecordedReducerChoice } from '../recorded/recordedKeys.ts'
 import { describeFollowedWordEvent } from './describeWordEvent.ts'
 import { type FollowedWordEventKind, findEventsOfWord } from './wordEvents.ts'
 
@@ -64,10 +65,11 @@ export const followedWordExplainer: NonNullable<LabExplanations['wordTracing']> 
 function explainReducerChoice(
   word: string,
   reducer: number,
-  { partitioner, reducers, own }: JobProcessingOptions,
+  { partitioner, reducers, own, recorded }: JobProcessingOptions,
 ): string {
   const key = encodeUtf8(word)
   if (reducers === 1) return 'there is only one reducer'
+  if (recorded !== undefined) return explainRecordedReducerChoice(recorded, word, reducer)
   if (own?.partition !== undefined) return `the job’s partition function returns ${reducer} for this key`
   if (partitioner === 'firstLetter') {
     return alphabetIndexOfFirstLetter(key) === undefined

@@ -51,11 +51,14 @@ export function layOutFollowedWordPath(viewModel: JobViewModel, layout: JobLayou
   const segments: WordPathSegment[] = []
   maps.forEach((map, i) => {
     const split = splits[i]
-    const inText = split === undefined ? [] : layOutInputSplitText(split, shape.map, layout).filter(hasWord)
+    // A recording does not say which input line gave a pair.
+    const inText =
+      split === undefined || shape.recorded ? [] : layOutInputSplitText(split, shape.map, layout).filter(hasWord)
     const emitted = layOutEmittedPairs(map, layout).filter(hasWord)
     const row = findPartitionRowBox(map, reducer, layout)
     const isThere = (combined[i] ?? []).length > 0
     if (inText.length > 0 || isThere || emitted.length > 0) boxKeys.add(`split ${i}`).add(`map ${i}`)
+    if (reduces.length === 0 && emitted.length > 0) boxKeys.add(`output ${i}`)
     if (isThere) boxKeys.add(`partition ${i}`)
     const line = pathThroughMap(
       inText,
@@ -111,11 +114,12 @@ export function layOutFollowedWordPath(viewModel: JobViewModel, layout: JobLayou
  * Returns the reducer that receives or emits a word, or -1 if that is not known yet. The tasks' data comes first,
  * because a job can have its own partition function, and its reduce function can emit new keys.
  */
-function findReducerOfWord({ maps, reduces, shape }: JobViewModel, word: string): number {
+function findReducerOfWord({ maps, reduces, outputs, shape }: JobViewModel, word: string): number {
   const key = encodeUtf8(word)
   const hasKey = ({ data }: { readonly data: string }) => findValuesForKey(data, key).length > 0
   for (const { partitions = [] } of maps) if (partitions.some(hasKey)) return partitions.findIndex(hasKey)
   const emitter = reduces.findIndex(({ rows }) => rows.some((row) => isRowOfWord(row, word)))
+  if (emitter < 0 && shape.recorded) return outputs.findIndex(({ pairs }) => pairs.some(([other]) => other === word))
   if (emitter >= 0 || shape.own !== undefined) return emitter
   return reducerForKey(key, shape.partitioner, Math.max(1, reduces.length))
 }

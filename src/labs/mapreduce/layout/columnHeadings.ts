@@ -24,6 +24,7 @@ function headingsOf(layout: JobLayout, combiner: boolean, isWriting: boolean): r
   const { columns, margin, scale, part, usesTextRows, zoom } = layout
   if (usesTextRows) return [[{ map: 'Map', shuffle: 'Shuffle', output: 'Output' }[part ?? 'map'], 'input', margin]]
   const reduce = columns.reduce.x
+  if (scale === 'tiles' && layout.isMapOnly) return [['Map', 'input', columns.split.x]]
   if (scale === 'tiles')
     return [
       ['Map', 'input', columns.split.x],
@@ -31,6 +32,7 @@ function headingsOf(layout: JobLayout, combiner: boolean, isWriting: boolean): r
     ]
   const input: Heading = ['Input', 'input', columns.split.x]
   const output: Heading = ['Output', 'output', columns.output.x]
+  if (layout.isMapOnly) return [input, [isWriting ? 'Replicas' : 'Map', 'map', columns.map.x], output]
   if (isWriting) return [input, ['Replicas', 'map', columns.map.x], ['Reduce', 'reduce', reduce], output]
   // The shuffle has only a narrow gap between two columns. To fit the word "Shuffle", its heading extends this far into
   // both columns.

@@ -32,6 +32,9 @@ function widths(
 /** The widths for a stage that is too small to show the pairs that map emits. */
 export const COMPACT_COLUMN_WIDTHS = widths([130, 124, 200, 220, 120], 116, 20)
 
+/** The widths for a job without reducers, in which each map task writes an output file. */
+export const MAP_ONLY_COLUMN_WIDTHS = widths([220, 300, 0, 0, 240], 0)
+
 const WIDTHS: Readonly<Record<JobContentKind, JobColumnWidths>> = {
   words: widths([84, 194, 182, 156, 78], 60),
   pairs: widths([64, 186, 162, 184, 74], 84),

@@ -8,6 +8,7 @@ import {
   type JobColumn,
   type JobColumnWidths,
   type JobContentKind,
+  MAP_ONLY_COLUMN_WIDTHS,
   NOMINAL_JOB_FIGURE_WIDTH_PX,
 } from './columnWidths.ts'
 
@@ -58,6 +59,8 @@ export interface JobLayout {
   readonly columns: Readonly<Record<JobColumn, HorizontalExtent>>
   /** The position and height of each map row and each reducer row. Empty if tasks are drawn as tiles. */
   readonly rows: readonly { readonly y: number; readonly height: number }[]
+  /** Whether the job has no reducers. `reduceRows` then holds the output file of each map task. */
+  readonly isMapOnly: boolean
   readonly reduceRows: readonly { readonly y: number; readonly height: number }[]
   /** The top and bottom edges of the columns. */
   readonly top: number
@@ -147,7 +150,8 @@ export function layOutJob(
   const headings = { y: hasNodes ? stripEnd + 31 * zoom : strip.y, height: Math.max(20, (isShort ? 24 : 28) * zoom) }
   const top = headings.y + headings.height + (isShort ? 6 : 9) * zoom
   const bottom = size.height - spaceBelowColumns(size, phone, presenting, zoom, shape.hasBackups ?? true)
-  const shown = narrow ? SECTION_COLUMNS[part] : (['split', 'output'] as const)
+  const isMapOnly = shape.reducers === 0 && shape.maps > 0
+  const shown = narrow && !isMapOnly ? SECTION_COLUMNS[part] : (['split', 'output'] as const)
   // In presenter mode, the code pane may be directly to the right of the figure.
   const right = size.width - margin - (presenting && !narrow ? GAP_BEFORE_CODE_PANE_PX : 0)
   // In presenter mode, the map rows can extend to the bottom edge. There are no action buttons, and the space for a
@@ -165,7 +169,11 @@ export function layOutJob(
   const withPairs =
     size.width >= MIN_SIZE_FOR_PAIRS.width * zoom && row >= MIN_SIZE_FOR_PAIRS.row * zoom && scale === 'boxes'
   const { content = 'words' } = shape
-  const widths = withPairs ? columnWidthsFor(content, hasNodes) : COMPACT_COLUMN_WIDTHS
+  const widths = isMapOnly
+    ? MAP_ONLY_COLUMN_WIDTHS
+    : withPairs
+      ? columnWidthsFor(content, hasNodes)
+      : COMPACT_COLUMN_WIDTHS
   const columns = layOutColumns(widths, margin, right, shown)
   // The values of a custom job can be long, so even a single key may need several lines.
   const minKeys = content === 'custom' ? 3 : 1
@@ -183,7 +191,7 @@ export function layOutJob(
     Math.max(smallest, withPairs ? Math.min(fitting, (base * (right - margin)) / NOMINAL_JOB_FIGURE_WIDTH_PX) : 0)
   const letters = { text: grown(12.4), mono: grown(BASE_MONO_FONT_SIZE[content]) }
   const line = letters.mono * JOB_TEXT_LINE_HEIGHT.low
-  const reduceRows = weightRowsByKeys(evenRows, keys, (1 + TITLE_LINES) * line)
+  const reduceRows = isMapOnly ? rows : weightRowsByKeys(evenRows, keys, (1 + TITLE_LINES) * line)
   const lastRow = reduceRows.at(-1)
   return {
     size,
@@ -191,7 +199,7 @@ export function layOutJob(
     scale,
     detailed: {
       maps: row >= Math.max(MIN_SIZE_FOR_PAIRS.row * zoom, shape.reducers * line + 4 * zoom),
-      reduces: reduceRow >= (2 + TITLE_LINES) * line,
+      reduces: (isMapOnly ? row : reduceRow) >= (2 + TITLE_LINES) * line,
     },
     withPairs,
     usesTextRows:
@@ -199,6 +207,7 @@ export function layOutJob(
       scale === 'tiles' &&
       (bottom - top) / Math.max(shape.maps, shape.reducers, 1) >= TEXT_ROW_HEIGHT_PX * zoom,
     part: narrow ? part : undefined,
+    isMapOnly,
     margin,
     right,
     hasNodes,

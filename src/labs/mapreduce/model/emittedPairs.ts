@@ -9,6 +9,7 @@ import {
   mapEachRecord,
   wordCountMap,
 } from '../../../protocols/mapreduce/data/taskExecution.ts'
+import { recordedMapperOutput } from '../../../protocols/mapreduce/recorded/replay.ts'
 import type {
   ByteString,
   KeyValuePair,
@@ -27,7 +28,10 @@ export interface EmittedPairs {
   readonly count: number | undefined
 }
 
-type Functions = Pick<JobProcessingOptions, 'own' | 'map'>
+type Functions = Pick<JobProcessingOptions, 'own' | 'map' | 'recorded'>
+
+/** The figure never has space for more pairs of a recorded mapper. */
+const MAX_SHOWN_RECORDED_PAIRS = 200
 
 const emissionCache = new WeakMap<FileReadProgress, EmittedPairs>()
 
@@ -38,6 +42,11 @@ const emissionCache = new WeakMap<FileReadProgress, EmittedPairs>()
 export function computeEmittedPairs(attempt: MapAttempt | undefined, functions: Functions): EmittedPairs | undefined {
   if (attempt?.phase !== 'writing' && attempt?.phase !== 'done') return undefined
   return getOrCreate(emissionCache, attempt.read, () => {
+    if (functions.recorded !== undefined) {
+      // The recording does not say which input line gave a pair, so all pairs form one list.
+      const pairs = recordedMapperOutput(functions.recorded, attempt.task)
+      return { lines: [pairs.slice(0, MAX_SHOWN_RECORDED_PAIRS).map(decodePairForDisplay)], count: pairs.length }
+    }
     const records = readRecordsOfSplit(attempt.split, contentsOfFileData(attempt.read.data), functions.map)
     const pairs = runMap(records.slice(0, PREVIEW_LINE_LIMITS.drawn), attempt, functions)
     return {
@@ -48,7 +57,15 @@ export function computeEmittedPairs(attempt: MapAttempt | undefined, functions: 
 }
 
 /** Returns the values that an attempt has emitted for a key. */
-export function emittedValuesForKey({ split, read }: MapAttempt, key: ByteString, functions: Functions): ValueOfPair[] {
+export function emittedValuesForKey(
+  { task, split, read }: MapAttempt,
+  key: ByteString,
+  functions: Functions,
+): ValueOfPair[] {
+  if (functions.recorded !== undefined) {
+    const pairs = recordedMapperOutput(functions.recorded, task)
+    return pairs.filter(([emitted]) => emitted === key).map(([, value]) => pairValueForDisplay(value))
+  }
   const records = readRecordsOfSplit(split, contentsOfFileData(read.data), functions.map)
   // A custom map function can emit any key for any line, so the lines cannot be filtered first.
   const wanted = functions.own === undefined ? records.flatMap(partsContainingKey(key, functions.map)) : records

@@ -11,6 +11,7 @@ export type JobDisplayPhase = (typeof JOB_DISPLAY_PHASES)[number]
  */
 export function currentJobPhase({ maps, reduces }: JobViewModel, last: Step<unknown> | undefined): JobDisplayPhase {
   if (maps.every(({ status }) => status === 'planned')) return 'input'
+  if (reduces.length === 0 && maps.some(({ status }) => status !== 'done')) return 'map'
   if (reduces.every(({ status }) => status === 'done')) return 'output'
   if (reduces.some(({ status }) => status === 'writing' || status === 'done')) return 'reduce'
   const hasRun = (line: string) => last?.notes.some((note) => note.line === line) ?? false

@@ -62,7 +62,10 @@ export function buildJobViewModel(
     reduces,
     outputs: buildOutputFileViewModels(
       world,
-      reduces.map(({ status }) => status === 'writing'),
+      // In a job without reducers, each map task writes an output file.
+      reduces.length > 0
+        ? reduces.map(({ status }) => status === 'writing')
+        : maps.map(({ activity }) => activity === 'writing'),
       detailed,
     ),
   }

@@ -100,9 +100,10 @@ function buildMapTask(
     emission,
     pairs: hasOutput ? attempt.report?.outputRecords : emission?.count,
     lineOf: undefined,
-    partitions: hasOutput
-      ? attempt.output.map((partition) => buildPartition(partition, functions !== undefined))
-      : undefined,
+    partitions:
+      hasOutput && attempt.output.length > 0
+        ? attempt.output.map((partition) => buildPartition(partition, functions !== undefined))
+        : undefined,
   }
 }
 

@@ -1,8 +1,11 @@
 import type { World } from '../../../engine/kernel/world.ts'
+import { decodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { findReportOfReduceTask, parseOutputFile } from '../../../protocols/mapreduce/data/outputFile.ts'
+import { splitOutputLines } from '../../../protocols/mapreduce/recorded/replay.ts'
 import {
   type ByteString,
   type KeyValuePair,
+  MAPREDUCE_CLIENT,
   type MapReduceState,
   NAMENODE,
   nameOfOutputFile,
@@ -26,6 +29,8 @@ export function buildOutputFileViewModels(
 ): OutputFileViewModel[] {
   const namenode = world.state(NAMENODE)
   const files = namenode?.role === 'namenode' ? namenode.files : {}
+  const client = world.state(MAPREDUCE_CLIENT)
+  const isRecorded = client?.role === 'client' && client.recordedOutput !== undefined
   return writing.map((isWriting, index) => {
     const name = nameOfOutputFile(index)
     if (!Object.hasOwn(files, name)) {
@@ -34,6 +39,7 @@ export function buildOutputFileViewModels(
     if (!withPairs) return { index, status: 'stored', pairs: [] }
     const content = readFromLiveReplicas(world, name)
     if (content === undefined) return { index, status: 'gone', pairs: [] }
+    if (isRecorded) return { index, status: 'stored', pairs: recordedPairsOf(content) }
     return { index, status: 'stored', pairs: pairsOf(content, findReportOfReduceTask(world, index)?.stringLines) }
   })
 }
@@ -42,11 +48,17 @@ export function buildOutputFileViewModels(
 const parsedFileCache = new Map<ByteString, readonly KeyValuePair[]>()
 const MAX_CACHED_FILES = 64
 
-function pairsOf(content: ByteString, stringLines: string | undefined): readonly KeyValuePair[] {
-  const id = stringLines === undefined ? content : content + stringLines
+const pairsOf = (content: ByteString, stringLines = ''): readonly KeyValuePair[] =>
+  parseCached(content + stringLines, () => parseOutputFile(content, stringLines || undefined).map(decodePairForDisplay))
+
+/** The values of a recorded job are text, so numbers are not rounded. */
+const recordedPairsOf = (content: ByteString): readonly KeyValuePair[] =>
+  parseCached(`${content}text`, () => splitOutputLines(decodeUtf8(content)))
+
+function parseCached(id: string, parse: () => readonly KeyValuePair[]): readonly KeyValuePair[] {
   let pairs = parsedFileCache.get(id)
   if (pairs === undefined) {
-    pairs = parseOutputFile(content, stringLines).map(decodePairForDisplay)
+    pairs = parse()
     if (parsedFileCache.size >= MAX_CACHED_FILES) parsedFileCache.clear()
     parsedFileCache.set(id, pairs)
   }

@@ -1,6 +1,8 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import { recordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import type { KeyValuePair, MapReduceState } from '../../../protocols/mapreduce/state.ts'
+import { countRecordedKeys } from '../recorded/recordedKeys.ts'
 import { countJobTasks } from './jobViewModel.ts'
 import { buildOutputFileViewModels } from './outputFiles.ts'
 
@@ -9,6 +11,9 @@ export function outputPairsSortedByCount(
   world: World<MapReduceState>,
   config: MapReduceConfig,
 ): readonly KeyValuePair[] {
+  // A recorded reducer may print any text, so the keys of the map output are more useful.
+  const recorded = recordedJobOf(config)
+  if (recorded !== undefined) return countRecordedKeys(recorded)
   const { reducers } = countJobTasks(world, config)
   const outputs = buildOutputFileViewModels(world, Array(reducers).fill(false), true)
   const pairs = outputs.flatMap(({ pairs }) => pairs)

@@ -2,7 +2,12 @@ import type { World } from '../../../engine/kernel/world.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { keyAsText } from '../../../protocols/mapreduce/data/keys.ts'
-import { comparePairValues, parsePair, parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
+import {
+  comparePairValues,
+  parseKeysWithValues,
+  parsePair,
+  parsePairs,
+} from '../../../protocols/mapreduce/data/pairs.ts'
 import { alphabetIndexOfFirstLetter, formatReducerLetterRange } from '../../../protocols/mapreduce/data/partitioners.ts'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
 import {
@@ -18,12 +23,12 @@ import {
   type ReduceAttempt,
   type ReduceTask,
   type TaskAttemptId,
-  type UserJobFunctions,
   type ValueOfPair,
 } from '../../../protocols/mapreduce/state.ts'
 import { formatKeyValuePair } from '../../../protocols/mapreduce/text/phrases.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { getOrCreate } from '../getOrCreate.ts'
+import { sortRecordedKeys } from '../recorded/recordedKeys.ts'
 import { findReduceAttempt, summarizeAttempts } from './attempts.ts'
 import { decodePairForDisplay } from './emittedPairs.ts'
 import type { MapTaskViewModel } from './mapTasks.ts'
@@ -38,6 +43,8 @@ export interface ReducerKeyWithValues {
   readonly fresh: readonly ValueOfPair[]
   /** The result of reduce: its value, or a description of other output. Undefined until reduce has run. */
   readonly sum: ValueOfPair | undefined
+  /** Whether `values` is the order in which a recorded reducer read the values. */
+  readonly isInOrder?: true
   /** The number of pairs that reduce has written for this row. */
   readonly outputLines?: number
   /** The other keys in this row's group, because the job's compare function finds them equal to `word`. */
@@ -50,8 +57,8 @@ export interface ReducerKeyWithValues {
  * Returns a key's values in the order in which reduce receives them. The simulator sorts the values, so that the order
  * does not depend on when they arrived.
  */
-export function valuesInReduceOrder({ values, fresh, sum }: ReducerKeyWithValues): readonly ValueOfPair[] {
-  return sum === undefined ? [...values, ...fresh].sort(comparePairValues) : values
+export function valuesInReduceOrder({ values, fresh, sum, isInOrder }: ReducerKeyWithValues): readonly ValueOfPair[] {
+  return sum === undefined && !isInOrder ? [...values, ...fresh].sort(comparePairValues) : values
 }
 
 /**
@@ -79,7 +86,7 @@ export interface ReduceTaskViewModel {
   readonly pieces: readonly PartitionFetchStatus[]
 }
 
-type ReducerKeyRules = Pick<JobProcessingOptions, 'reducers' | 'partitioner' | 'own'>
+type ReducerKeyRules = Pick<JobProcessingOptions, 'reducers' | 'partitioner' | 'own' | 'recorded'>
 
 /** Returns the job's reduce tasks, or the planned tasks before the job starts. */
 export function buildReduceTaskViewModels(
@@ -99,7 +106,7 @@ export function buildReduceTaskViewModels(
     const id = main && formatAttemptId('reduce', index, main.attempt)
     const attempt = main && findReduceAttempt(world, main.worker, formatAttemptId('reduce', index, main.attempt))
     const fresh = id === undefined ? [] : freshPieces(focus, id)
-    const rows = withRows ? rowsOf(attempt, fresh, expectedKeys(maps, index), config.own) : []
+    const rows = withRows ? rowsOf(attempt, fresh, expectedKeys(maps, index), config) : []
     return {
       index,
       status:
@@ -120,11 +127,11 @@ export function buildReduceTaskViewModels(
 /** Describes briefly which keys a reducer gets. `others` says whether some keys do not start with a letter. */
 export function describeReducerKeys(
   reducer: number,
-  { partitioner, reducers, own }: ReducerKeyRules,
+  { partitioner, reducers, own, recorded }: ReducerKeyRules,
   others = false,
 ): string {
   if (own?.partition !== undefined) return reducers === 1 ? 'all keys' : `partition() = ${reducer}`
-  if (partitioner === 'firstLetter') {
+  if (partitioner === 'firstLetter' && recorded === undefined) {
     const letters = formatReducerLetterRange(reducer, reducers)
     // Keys that do not start with a letter go to reducer 0, and are called "others". Use "a–i" instead of "a to i", so
     // that the text fits beside the reducer's name.
@@ -206,15 +213,24 @@ function rowsOf(
   attempt: ReduceAttempt | undefined,
   fresh: readonly FetchedPartition[],
   toCome: readonly ByteString[],
-  own: UserJobFunctions | undefined,
+  { own, recorded }: ReducerKeyRules,
 ): ReducerKeyWithValues[] {
+  // A recording does not say which output lines belong to a key, so its rows have no result.
+  if (recorded !== undefined && attempt?.grouped != null)
+    return parseKeysWithValues(attempt.grouped).map(([key, values]) => ({
+      word: keyAsText(key),
+      values: values.map(pairValueForDisplay),
+      fresh: [],
+      sum: undefined,
+      isInOrder: true,
+    }))
   const groups = attempt && findReducedGroups(attempt, own)
   if (groups !== undefined) return groups.map(rowOfGroup)
   const pieces = attempt?.pieces ?? []
   const before = pieces.slice(0, pieces.length - fresh.length)
   const [values, freshOf] = [valuesByKey(before), valuesByKey(fresh)]
   const keys = new Set([...values.keys(), ...freshOf.keys(), ...toCome])
-  return sortKeysForPreview([...keys], own).map((key) => ({
+  return (recorded ? sortRecordedKeys(recorded, [...keys]) : sortKeysForPreview([...keys], own)).map((key) => ({
     word: keyAsText(key),
     values: values.get(key) ?? [],
     fresh: freshOf.get(key) ?? [],

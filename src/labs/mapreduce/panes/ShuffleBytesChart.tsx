@@ -2,6 +2,7 @@ import { use } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import { recordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { findCombinerOutputMismatch } from '../../../protocols/mapreduce/user-functions/combinerMismatch.ts'
 import { editScenarioConfig } from '../../../store/session/editConfig.ts'
@@ -21,11 +22,24 @@ export function ShuffleBytesChart({ opened }: { opened: LoadedRun }) {
   const config = opened.scenario.config as MapReduceConfig
   const job = findJobOnMaster(world)
   const bytes = compareShuffleSizes(world, job, config.combiner)
+  const recorded = recordedJobOf(config)
+  // Without a recorded combiner, nothing is known about the size of its output.
+  if (recorded !== undefined && !config.combiner)
+    return (
+      <p className={styles.note}>
+        <span>
+          {recorded.reduces.length === 0
+            ? 'This job has no reducers, so it has no shuffle.'
+            : `The reducers have fetched ${bytes.fetched.toLocaleString('en')} B. The job was recorded without a combiner.`}
+        </span>
+        <JobCountersPopup job={job} />
+      </p>
+    )
   return (
     <>
       <header className={styles.head}>
         <span>With and without a combiner</span>
-        {!use(WholeStackLayerContext) && <CombinerSwitch on={config.combiner} />}
+        {!use(WholeStackLayerContext) && recorded === undefined && <CombinerSwitch on={config.combiner} />}
       </header>
       <div className={styles.bars}>
         <Bar name="with" amount={bytes.with} bytes={bytes} counted={bytes.combiner} />
