@@ -18,6 +18,7 @@ import type { BlockInfo } from '../hdfs/state.ts'
 import { lastJobWithInput } from './chain/directRun.ts'
 import { blocksOfOutputFile, type MapReduceCluster, mapReduceClusterOf, readHdfsFileContent } from './cluster.ts'
 import { decodeUtf8 } from './data/byteStrings.ts'
+import { countOutputLines, findUnexpectedPairs, type OutputLineCounts } from './data/compareOutput.ts'
 import { splitIntoNormalizedWords } from './data/normalizeWords.ts'
 import { formatOutputFile } from './data/outputFile.ts'
 import { parsePairs } from './data/pairs.ts'
@@ -36,16 +37,25 @@ import {
 } from './state.ts'
 import { checkMapOutputSize } from './user-functions/outputLimit.ts'
 import { catchUserFunctionError, UserFunctionError } from './user-functions/sandbox.ts'
+import { callsGlobalEmit } from './user-functions/sourceChecks.ts'
 
 /** The expected result of a job, computed sequentially without tasks. */
 interface SequentialResult {
+  /** The value of each key. If a key has several lines, this is its last value. */
   readonly counts: ReadonlyMap<string, ValueOfPair>
+  /** All lines of a job with user-defined functions, whose reduce may write a key more than once. */
+  readonly lines?: OutputLineCounts
+  readonly lineCount: number
+  /** The number of groups that a user-defined reduce function received. */
+  readonly groupCount?: number
   readonly sum: number
+  /** Set if no value is a number, so that equal totals would prove nothing. */
+  readonly hasNoTotal?: boolean
   /** A user function failed on the whole input, so there is nothing to compare the output with. */
   readonly hasFailed?: boolean
 }
 
-const FAILED_RUN: SequentialResult = { counts: new Map(), sum: 0, hasFailed: true }
+const FAILED_RUN: SequentialResult = { counts: new Map(), lineCount: 0, sum: 0, hasFailed: true }
 
 const sequentialResults = new WeakMap<MapReduceClientState['input'], SequentialResult>()
 
@@ -82,13 +92,23 @@ function runSequentially(
       return checkMapOutputSize(executeMapTask(readRecordsOfSplit(whole, data, map), shape, name), whole, unsplit)
         .output
     })
-    return executeReduceTask(pieces, pieces.length, own).output
+    return executeReduceTask(pieces, pieces.length, own)
   })
   if (done instanceof UserFunctionError) return FAILED_RUN
   // An output file is plain text, so the string "3" is read back as the number 3. Format and parse the expected pairs
   // too, so that both sides are converted in the same way.
-  const pairs = parsePairs(formatOutputFile(done))
-  return { counts: new Map(pairs.map(([key, value]) => [decodeUtf8(key), value])), sum: sumOf(pairs) }
+  const pairs = parsePairs(formatOutputFile(done.output))
+  // Released results report "holds" for the total of a job that only returns its values, even if none is a number.
+  const isReleasedForm =
+    own.partition === undefined && own.compare === undefined && ![own.map, own.reduce].some(callsGlobalEmit)
+  return {
+    counts: new Map(pairs.map(([key, value]) => [decodeUtf8(key), value])),
+    lines: countOutputLines(pairs),
+    lineCount: pairs.length,
+    groupCount: done.groups.length,
+    sum: sumOf(pairs),
+    hasNoTotal: !isReleasedForm && pairs.every(([, value]) => typeof value !== 'number'),
+  }
 }
 
 /** The sum of the values that are numbers. */
@@ -101,7 +121,7 @@ function sumOf(pairs: readonly KeyValuePair[]): number {
  * floating-point addition in another order can round differently.
  */
 function hasExpectedSum({ sum, words, wrong, expected }: OutputCheck): boolean {
-  return sum === expected.sum || (wrong.length === 0 && words === expected.counts.size)
+  return sum === expected.sum || (wrong.length === 0 && words === expected.lineCount)
 }
 
 function countWords(input: MapReduceClientState['input'], map: MapInputMode): SequentialResult {
@@ -113,7 +133,7 @@ function countWords(input: MapReduceClientState['input'], map: MapInputMode): Se
       sum += value
     }
   }
-  return { counts, sum }
+  return { counts, lineCount: counts.size, sum }
 }
 
 function directPairs(text: string, map: MapInputMode): (readonly [string, number])[] {
@@ -132,8 +152,10 @@ function directPairs(text: string, map: MapInputMode): (readonly [string, number
 interface OutputFileCheck {
   readonly words: number
   readonly sum: number
-  /** The keys that have a wrong value or appear twice. */
+  /** The keys that have a wrong value or appear too often. */
   readonly wrong: readonly string[]
+  /** Kept only for user-defined functions, which may write the same key to several files. */
+  readonly pairs?: readonly KeyValuePair[]
 }
 
 const outputFileChecks = new WeakMap<readonly BlockInfo[], OutputFileCheck>()
@@ -147,12 +169,18 @@ function checkOutputFile(
   const known = outputFileChecks.get(blocks)
   if (known !== undefined) return known
   const pairs = parsePairs(readHdfsFileContent(blocks, cluster.workers) ?? '')
-  const part = { words: pairs.length, sum: sumOf(pairs), wrong: wrongPairs(pairs, expected) }
+  const part = {
+    words: pairs.length,
+    sum: sumOf(pairs),
+    wrong: wrongPairs(pairs, expected),
+    ...(expected.lines && { pairs }),
+  }
   outputFileChecks.set(blocks, part)
   return part
 }
 
-function wrongPairs(pairs: readonly KeyValuePair[], { counts }: SequentialResult): string[] {
+function wrongPairs(pairs: readonly KeyValuePair[], { counts, lines }: SequentialResult): string[] {
+  if (lines !== undefined) return findUnexpectedPairs(pairs, lines).map(([key]) => decodeUtf8(key))
   const seen = new Set<string>()
   return pairs.flatMap(([bytes, value]) => {
     const key = decodeUtf8(bytes)
@@ -160,6 +188,25 @@ function wrongPairs(pairs: readonly KeyValuePair[], { counts }: SequentialResult
     seen.add(key)
     return isRight ? [] : [key]
   })
+}
+
+const jointChecks = new WeakMap<
+  OutputFileCheck,
+  { readonly files: readonly OutputFileCheck[]; readonly wrong: readonly string[] }
+>()
+
+/** Checks the files together, because a pair that is expected once could be in two of them. The result is cached. */
+function wrongPairsOfAllFiles(files: readonly OutputFileCheck[], expected: SequentialResult): readonly string[] {
+  const [first, second] = files
+  if (first?.pairs === undefined || second === undefined) return files.flatMap(({ wrong }) => wrong)
+  const known = jointChecks.get(first)
+  if (known?.files.length === files.length && known.files.every((file, i) => file === files[i])) return known.wrong
+  const wrong = wrongPairs(
+    files.flatMap(({ pairs = [] }) => pairs),
+    expected,
+  )
+  jointChecks.set(first, { files, wrong })
+  return wrong
 }
 
 /** All output files, compared with the sequential result. */
@@ -190,7 +237,8 @@ function checkOutput(cluster: MapReduceCluster): OutputCheck {
     reducers: reduces.length,
     words: found.reduce((sum, { words }) => sum + words, 0),
     sum: found.reduce((total, { sum }) => total + sum, 0),
-    wrong: found.flatMap(({ wrong }) => wrong),
+    wrong:
+      found.length === reduces.length ? wrongPairsOfAllFiles(found, expected) : found.flatMap(({ wrong }) => wrong),
   }
 }
 
@@ -232,6 +280,11 @@ function whenComplete({ files, reducers, wrong, expected }: OutputCheck, holds: 
   return { holds: false, ...(wrong.length > 0 ? { where: wrong } : {}) }
 }
 
+function checkTotal(output: OutputCheck): PropertyVerdict {
+  const verdict = whenComplete(output, hasExpectedSum(output))
+  return verdict.holds && output.expected.hasNoTotal ? nothingToCheckVerdict('no output value is a number') : verdict
+}
+
 /** The safety and liveness properties of MapReduce and HDFS. */
 export const mapReduceProperties = createPropertySuite<MapReduceState, Survey>(survey, [
   {
@@ -254,19 +307,18 @@ export const mapReduceProperties = createPropertySuite<MapReduceState, Survey>(s
     label: 'The output has the correct total',
     meaning: 'The values in the output files add up to the same total as in a sequential run on one machine.',
     kind: 'eventually',
-    check: ({ output }) =>
-      output === undefined ? VERDICT_NOT_APPLICABLE : whenComplete(output, hasExpectedSum(output)),
+    check: ({ output }) => (output === undefined ? VERDICT_NOT_APPLICABLE : checkTotal(output)),
   },
   {
     name: 'OutputIsDirectCount',
     label: 'Output matches a sequential run',
     meaning:
-      'The output files contain exactly the key-value pairs that a sequential run on one machine produces. No key appears twice.',
+      'The output files contain exactly the key-value pairs that a sequential run on one machine produces, each as many times. The order of the pairs is not checked.',
     kind: 'eventually',
     check: ({ output }) =>
       output === undefined
         ? VERDICT_NOT_APPLICABLE
-        : whenComplete(output, output.wrong.length === 0 && output.words === output.expected.counts.size),
+        : whenComplete(output, output.wrong.length === 0 && output.words === output.expected.lineCount),
   },
   {
     name: 'BlocksReplicated',

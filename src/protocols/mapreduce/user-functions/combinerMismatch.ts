@@ -1,9 +1,11 @@
 import { formatCount } from '../../../engine/text/plural.ts'
 import { blocksOfOutputFile, type MapReduceCluster, readHdfsFileContent } from '../cluster.ts'
 import { decodeUtf8, pairValueForDisplay } from '../data/byteStrings.ts'
+import { findUnexpectedPairs } from '../data/compareOutput.ts'
 import { parsePairs } from '../data/pairs.ts'
 import { sequentialJobResult } from '../properties.ts'
 import type { KeyValuePair } from '../state.ts'
+import { formatQuotedKey, formatTruncatedList } from '../text/phrases.ts'
 
 /** Describes how a user-defined combiner changed the result of a job, and why that is wrong. */
 export interface CombinerOutputMismatch {
@@ -26,21 +28,27 @@ export function findCombinerOutputMismatch({
   const { job } = master
   if (client.own === undefined || job?.phase !== 'done') return undefined
   if (!job.maps.some(({ report }) => report !== null && report.combineInputRecords > 0)) return undefined
-  const { counts, hasFailed } = sequentialJobResult(client)
-  if (hasFailed) return undefined
+  const { lines, groupCount } = sequentialJobResult(client)
+  if (lines === undefined) return undefined
+  // If keys that compare equal reach different reducers, the result is wrong even without a combiner.
+  const groups = job.reduces.reduce((sum, { winner }) => sum + (winner?.report.inputGroups ?? 0), 0)
+  const { compare } = client.chain?.jobs.at(-1)?.functions ?? client.own
+  if (compare !== undefined && groups > (groupCount ?? 0)) return undefined
   const pairs = job.reduces.flatMap((_, reduce): KeyValuePair[] => {
     const blocks = blocksOfOutputFile(namenode, reduce)
     return parsePairs((blocks && readHdfsFileContent(blocks, workers)) ?? '')
   })
-  const changed = pairs.filter(([key, value]) => counts.get(decodeUtf8(key)) !== value)
+  const changed = findUnexpectedPairs(pairs, lines)
   const [first] = changed
   if (first === undefined) return undefined
-  const others = changed.length - 1
+  const others = new Set(changed.map(([key]) => key)).size - 1
   const key = decodeUtf8(first[0])
   const more = others === 0 ? '' : `. The result also differs for ${formatCount(others, 'other key')}`
-  const expected = pairValueForDisplay(counts.get(key) ?? 'nothing')
+  const expected = formatTruncatedList(
+    [...(lines.get(key)?.keys() ?? ['nothing'])].map((value) => String(pairValueForDisplay(value))),
+  )
   return {
-    change: `The combiner changes the result: key "${key}" gets ${pairValueForDisplay(first[1])} with the combiner and ${expected} without it${more}`,
+    change: `The combiner changes the result: key ${formatQuotedKey(key)} gets ${pairValueForDisplay(first[1])} with the combiner and ${expected} without it${more}`,
     reason: REASON,
   }
 }

@@ -3,20 +3,16 @@ import type { UserCodeRunner } from '../../../engine/scenario/parse.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { MAX_WORK_UNITS_ON_MAIN_THREAD } from '../../../sandbox/limits.ts'
 import { jobsOf, userJobsOf } from '../chain/jobs.ts'
-import { findExceededChainLimit } from '../chain/limits.ts'
 import type { MapReduceConfig } from '../config.ts'
 import { PREVIEW_LINE_LIMITS } from '../constants.ts'
 import { jobInputFiles } from '../data/inputFiles.ts'
-import { inputSplitRanges } from '../data/inputSplits.ts'
-import { formatOutputFile } from '../data/outputFile.ts'
-import { readRecordsOfSplit } from '../data/recordReader.ts'
-import { executeMapTask, executeReduceTask, mapEachRecord } from '../data/taskExecution.ts'
+import { mapEachRecord } from '../data/taskExecution.ts'
 import { sequentialJobResult } from '../properties.ts'
 import { type MapReduceSettings, settingsOfEachJob } from '../settings.ts'
-import { type JobInputFile, type MapOutputPartition, nameOfOutputFile } from '../state.ts'
-import { checkMapOutputSize, checkReduceOutputSize } from './outputLimit.ts'
+import type { JobInputFile } from '../state.ts'
 import { cachedFunctionOutcomes, isJobCached, markJobCached, type UserFunctionOutcomes } from './resultCache.ts'
-import { catchUserFunctionError, finishesWithinWorkLimit, UserFunctionError } from './sandbox.ts'
+import { runTasksDirectly } from './runTasks.ts'
+import { catchUserFunctionError, finishesWithinWorkLimit } from './sandbox.ts'
 
 /** Small jobs are first tried on the main thread. A job with more input than this always runs in a Web Worker. */
 const MAX_QUICK_INPUT_BYTES = 50_000
@@ -32,46 +28,20 @@ const keyOf = ({ config, without, instead }: Scenario) => JSON.stringify([config
 function callFunctions(scenario: Scenario, input: readonly JobInputFile[]): void {
   const config = configOf(scenario)
   const jobs = settingsOfEachJob(config, codeVariantOf(scenario))
-  let files: readonly JobInputFile[] | undefined = input
-  for (const settings of jobs) files = files && callFunctionsOfJob(settings, files)
+  for (const { split, settings } of runTasksDirectly(jobs, input)) {
+    if (split === undefined) continue
+    const { records, file } = split
+    for (const count of Object.values(PREVIEW_LINE_LIMITS)) {
+      if (count < records.length)
+        catchUserFunctionError(() => mapEachRecord(records.slice(0, count), settings.shape, file.name))
+    }
+  }
   const { shape, chain } = jobs[0] as MapReduceSettings
   const planned = chain && { jobs: jobsOf(config), partitioner: config.partitioner, job: 1 }
   sequentialJobResult({ input, map: shape.map, own: shape.own, chain: planned })
 }
 
-/** Returns the job's output files, or undefined if the job fails. */
-function callFunctionsOfJob(settings: MapReduceSettings, input: readonly JobInputFile[]): JobInputFile[] | undefined {
-  const { shape, splitBytes, chain } = settings
-  const sizes = input.map(({ data }) => data.length)
-  if (chain && findExceededChainLimit(sizes, { ...settings, ...chain, reducers: shape.reducers })) return undefined
-  const outputs = input.flatMap(({ name, data }) =>
-    inputSplitRanges(data.length, splitBytes).map((range) => {
-      const split = { ...range, fileBytes: data.length }
-      const records = readRecordsOfSplit(split, data.slice(range.offset), shape.map)
-      const output = catchUserFunctionError(
-        () => checkMapOutputSize(executeMapTask(records, shape, name), split, settings).output,
-      )
-      for (const count of Object.values(PREVIEW_LINE_LIMITS)) {
-        if (count < records.length) catchUserFunctionError(() => mapEachRecord(records.slice(0, count), shape, name))
-      }
-      return output
-    }),
-  )
-  if (!outputs.every((output): output is MapOutputPartition[] => !(output instanceof UserFunctionError)))
-    return undefined
-  const files = Array.from({ length: shape.reducers }, (_, reducer) => {
-    const pieces = outputs.flatMap((output) => output[reducer] ?? [])
-    const done = catchUserFunctionError(() =>
-      checkReduceOutputSize(executeReduceTask(pieces, pieces.length, shape.own), settings),
-    )
-    return done instanceof UserFunctionError
-      ? []
-      : [{ name: nameOfOutputFile(reducer, chain), data: formatOutputFile(done.output) }]
-  }).flat()
-  return files.length === shape.reducers ? files : undefined
-}
-
-/** Precomputes and caches the results of a scenario's map, combine and reduce functions. */
+/** Precomputes and caches the results of a scenario's functions. */
 export const mapReduceUserCodeRunner: UserCodeRunner = {
   isReady(scenario) {
     if (userJobsOf(configOf(scenario)).length === 0) return true

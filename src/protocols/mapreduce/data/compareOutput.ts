@@ -1,0 +1,30 @@
+import type { KeyValuePair, ValueOfPair } from '../state.ts'
+import { decodeUtf8 } from './byteStrings.ts'
+
+/** How often each value occurs with each key in a job's output. The keys are text. */
+export type OutputLineCounts = ReadonlyMap<string, ReadonlyMap<ValueOfPair, number>>
+
+/** Counts the pairs of output files. Reduce may write a key, and even a whole pair, any number of times. */
+export function countOutputLines(pairs: readonly KeyValuePair[]): OutputLineCounts {
+  const counts = new Map<string, Map<ValueOfPair, number>>()
+  for (const [bytes, value] of pairs) {
+    const key = decodeUtf8(bytes)
+    const values = counts.get(key) ?? new Map<ValueOfPair, number>()
+    counts.set(key, values.set(value, (values.get(value) ?? 0) + 1))
+  }
+  return counts
+}
+
+/**
+ * Returns the pairs that are not expected, or that occur more often than expected. If there are none, and the output
+ * has the expected number of pairs, then it has exactly the expected pairs.
+ */
+export function findUnexpectedPairs(pairs: readonly KeyValuePair[], expected: OutputLineCounts): KeyValuePair[] {
+  const seen = new Map<string, number>()
+  return pairs.filter(([key, value]) => {
+    const line = `${key}\t${value}`
+    const count = (seen.get(line) ?? 0) + 1
+    seen.set(line, count)
+    return count > (expected.get(decodeUtf8(key))?.get(value) ?? 0)
+  })
+}

@@ -1,0 +1,67 @@
+import { findExceededChainLimit } from '../chain/limits.ts'
+import { inputSplitRanges } from '../data/inputSplits.ts'
+import { formatOutputFile } from '../data/outputFile.ts'
+import { readRecordsOfSplit } from '../data/recordReader.ts'
+import { executeMapTask, executeReduceTask } from '../data/taskExecution.ts'
+import type { MapReduceSettings } from '../settings.ts'
+import { type ByteString, type JobInputFile, type MapOutputPartition, nameOfOutputFile } from '../state.ts'
+import { checkMapOutputSize, checkReduceOutputSize } from './outputLimit.ts'
+import { catchUserFunctionError, UserFunctionError } from './sandbox.ts'
+
+/** A task that has run outside the simulation. */
+export interface DirectTaskOutcome {
+  /** The index of the task's job in the chain. Each round of a repeated job counts. */
+  readonly job: number
+  readonly settings: MapReduceSettings
+  /** The input of a map task. Absent for a reduce task. */
+  readonly split?: { readonly file: JobInputFile; readonly offset: number; readonly records: readonly ByteString[] }
+  readonly error?: UserFunctionError
+}
+
+/**
+ * Runs the tasks of a chain of jobs one after the other, with the same inputs as in the simulation. As in the
+ * simulation, the other tasks of a phase still run after a task has failed, but the next phase does not start.
+ */
+export function* runTasksDirectly(
+  jobs: readonly MapReduceSettings[],
+  input: readonly JobInputFile[],
+): Generator<DirectTaskOutcome> {
+  let files = input
+  for (const [job, settings] of jobs.entries()) {
+    const { shape, splitBytes, chain } = settings
+    const sizes = files.map(({ data }) => data.length)
+    if (chain && findExceededChainLimit(sizes, { ...settings, ...chain, reducers: shape.reducers })) return
+    let hasFailed = false
+    const mapOutputs: MapOutputPartition[][] = []
+    for (const file of files) {
+      for (const { offset, length } of inputSplitRanges(file.data.length, splitBytes)) {
+        const bounds = { offset, length, fileBytes: file.data.length }
+        const records = readRecordsOfSplit(bounds, file.data.slice(offset), shape.map)
+        const result = catchUserFunctionError(() =>
+          checkMapOutputSize(executeMapTask(records, shape, file.name), bounds, settings),
+        )
+        if (result instanceof UserFunctionError) hasFailed = true
+        else mapOutputs.push(result.output)
+        yield {
+          job,
+          settings,
+          split: { file, offset, records },
+          ...(result instanceof UserFunctionError && { error: result }),
+        }
+      }
+    }
+    if (hasFailed) return
+    const outputFiles: JobInputFile[] = []
+    for (let reducer = 0; reducer < shape.reducers; reducer++) {
+      const pieces = mapOutputs.flatMap((output) => output[reducer] ?? [])
+      const result = catchUserFunctionError(() =>
+        checkReduceOutputSize(executeReduceTask(pieces, pieces.length, shape.own), settings),
+      )
+      if (result instanceof UserFunctionError) hasFailed = true
+      else outputFiles.push({ name: nameOfOutputFile(reducer, chain), data: formatOutputFile(result.output) })
+      yield { job, settings, ...(result instanceof UserFunctionError && { error: result }) }
+    }
+    if (hasFailed) return
+    files = outputFiles
+  }
+}
