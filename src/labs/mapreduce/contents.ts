@@ -1,5 +1,8 @@
 import type { LabContents, LabPageEntry } from '../lab.ts'
 
+/** The picker group for the jobs that courses set as assignments. */
+const EXAMPLE_JOBS_GROUP = 'Example jobs'
+
 /** The picker group for scenarios that have a goal. They are listed from easy to hard. */
 const CHALLENGES = 'Challenges'
 
@@ -70,6 +73,36 @@ export const mapReduceScenariosAndPages = (experiments: (hint: string) => LabPag
     },
     { name: 'mapreduce-text-file', title: 'Early fetching and the barrier', keywords: 'HDFS a whole text slowstart' },
     { name: 'mapreduce-worker-fails', title: 'A worker crash, with another text' },
+    {
+      name: 'mapreduce-join',
+      title: 'Reduce-side join',
+      group: EXAMPLE_JOBS_GROUP,
+      keywords: 'SQL tables tag emit several input files',
+    },
+    {
+      name: 'mapreduce-top-bigrams',
+      title: 'Top-k bigrams in two jobs',
+      group: EXAMPLE_JOBS_GROUP,
+      keywords: 'chain stages n-gram most frequent combiner',
+    },
+    {
+      name: 'mapreduce-secondary-sort',
+      title: 'Secondary sort',
+      group: EXAMPLE_JOBS_GROUP,
+      keywords: 'composite key tuple partitioner comparator order of values',
+    },
+    {
+      name: 'mapreduce-matrix',
+      title: 'Matrix multiplication',
+      group: EXAMPLE_JOBS_GROUP,
+      keywords: 'product sparse tuple key',
+    },
+    {
+      name: 'mapreduce-pagerank',
+      title: 'PageRank',
+      group: EXAMPLE_JOBS_GROUP,
+      keywords: 'graph iteration rounds repeat chain links',
+    },
     {
       name: 'mapreduce-challenge-backup',
       title: 'Make a backup task finish first',

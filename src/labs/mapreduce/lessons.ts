@@ -1,5 +1,6 @@
 import { fallbackHdfsSuggestions, hdfsLessons } from '../hdfs/lessons.ts'
 import type { LabLessons } from '../lesson.ts'
+import { courseJobLessons } from './text/courseJobLessons.ts'
 import { createMapReduceSuggestion, createRerunButtonWithConfig, mapReduceScenarioLink } from './text/lessonLinks.ts'
 
 const LECTURE = 'Lecture 2'
@@ -137,6 +138,7 @@ export const mapReduceLessons: LabLessons = {
       suggestion: { question: 'Are the averages correct without the combiner?', ...WITHOUT_COMBINER },
       next: HDFS,
     },
+    ...courseJobLessons,
     ...hdfsLessons,
   },
   fallbackFor: fallbackHdfsSuggestions,
