@@ -189,14 +189,14 @@ function TaskTextRows({ drawing: { tiles, layout, viewModel } }: { drawing: JobF
 }
 
 /**
- * Returns the key that the figure should highlight, which is the first quoted word in the current headline. Headlines
- * are shown only in Key steps mode.
+ * Returns the key that the figure should highlight, which is the first quoted word or tuple, such as [1,2], in the
+ * current headline. Headlines are shown only in Key steps mode.
  */
 function useFeaturedKey(): string | undefined {
   const opened = useSession((session) => session.opened)
   const isInKeySteps = usePlayer((player) => player.steppingMode === 'beats')
   return useMemo(() => {
     const claim = opened && isInKeySteps ? currentKeyStepHeadline(opened) : undefined
-    return claim && /"([^"]+)"/.exec(sentenceToText(claim))?.[1]
+    return claim && /(?<=")[^"]+(?=")|\[\d+(,\d+)+\]/.exec(sentenceToText(claim))?.[0]
   }, [opened, isInKeySteps])
 }

@@ -20,6 +20,7 @@ import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
 import { WholeStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
 import { PhoneViewMenu } from '../../../ui/stage/ViewMenu.tsx'
 import { WordToFollowPicker } from '../follow-word/FollowedWordPane.tsx'
+import { useKeyNoun } from '../follow-word/useKeyNoun.ts'
 import { JobFunctionsMenu } from '../functions/JobFunctionsMenu.tsx'
 import { listWorkerNames } from '../model/jobViewModel.ts'
 import { isWordCountJob, urlSegmentForJob, urlSegmentForOutput } from '../pages/word-counts/inputUrl.ts'
@@ -129,6 +130,7 @@ function resultPathOf(scenario: Scenario, world: World<MapReduceState>): string 
 function FollowWordMenu() {
   const [open, setOpen] = useState(false)
   const followed = useView((view) => view.followedWord)
+  const noun = useKeyNoun()
   const [before, setBefore] = useState(followed)
   if (before !== followed) {
     setBefore(followed)
@@ -138,8 +140,8 @@ function FollowWordMenu() {
     <Popup
       open={open}
       onOpenChange={setOpen}
-      aria-label="Choose a word to follow"
-      trigger={<Button>Follow a word</Button>}
+      aria-label={`Choose a ${noun} to follow`}
+      trigger={<Button>Follow a {noun}</Button>}
     >
       <WordToFollowPicker />
     </Popup>

@@ -14,6 +14,7 @@ import { outputPairsSortedByCount } from '../model/outputKeys.ts'
 import styles from './FollowedWordPane.module.css'
 import { summarizeWordByPhase } from './phaseSummaries.ts'
 import { useFollowedWordEvents } from './useFollowedWordEvents.ts'
+import { useKeyNoun } from './useKeyNoun.ts'
 
 /** The number of words shown before the user asks for more. */
 const INITIAL_SUGGESTIONS = 9
@@ -25,6 +26,7 @@ export function FollowedWordPane() {
   const word = useView((view) => view.followedWord)
   const events = useFollowedWordEvents()
   const words = useOutputWords()
+  const noun = useKeyNoun()
   if (opened === undefined) return null
   const { shape } = mapReduceSettingsOf(opened.scenario.config as MapReduceConfig)
   const { cursor } = opened
@@ -34,7 +36,11 @@ export function FollowedWordPane() {
   const next = events.find(({ step }) => step > cursor)?.step
   const goTo = (step: number | undefined) => step !== undefined && usePlayer.getState().seek(step)
   return (
-    <section className={`${shared.pane} ${styles.pane}`} data-following={word !== undefined} aria-label="Follow a word">
+    <section
+      className={`${shared.pane} ${styles.pane}`}
+      data-following={word !== undefined}
+      aria-label={`Follow a ${noun}`}
+    >
       <header className={styles.head}>
         <WordSearchField key={word} />
         {word !== undefined && (
@@ -96,6 +102,7 @@ function WordSearchField() {
   const word = useView((view) => view.followedWord)
   const follow = useView((view) => view.followWord)
   const words = useOutputWords()
+  const noun = useKeyNoun()
   const [text, setText] = useState(word ?? '')
   const find = (event: FormEvent) => {
     event.preventDefault()
@@ -110,8 +117,8 @@ function WordSearchField() {
       </svg>
       <input
         type="text"
-        aria-label="Find a word to follow"
-        placeholder="Follow a word"
+        aria-label={`Find a ${noun} to follow`}
+        placeholder={`Follow a ${noun}`}
         list="words-of-job"
         autoComplete="off"
         value={text}
@@ -139,6 +146,7 @@ function SuggestedWords() {
   const follow = useView((view) => view.followWord)
   const revealsFuture = useView((view) => view.revealsFuture)
   const words = useOutputWords()
+  const noun = useKeyNoun()
   const [all, setAll] = useState(false)
   if (words.length === 0) return null
   const shown = words.slice(0, all ? MAX_SUGGESTIONS : INITIAL_SUGGESTIONS)
@@ -146,8 +154,8 @@ function SuggestedWords() {
   return (
     <div className={styles.others}>
       <p>
-        <b>{word === undefined ? 'Follow a word' : 'Follow another word'}</b>
-        <span>or click any word</span>
+        <b>{word === undefined ? `Follow a ${noun}` : `Follow another ${noun}`}</b>
+        <span>or click any {noun}</span>
       </p>
       <div className={styles.words}>
         {shown.map(([key, count]) => (

@@ -38,7 +38,7 @@ export const MAP_ONLY_COLUMN_WIDTHS = widths([220, 300, 0, 0, 240], 0)
 const WIDTHS: Readonly<Record<JobContentKind, JobColumnWidths>> = {
   words: widths([84, 194, 182, 156, 78], 60),
   pairs: widths([64, 186, 162, 184, 74], 84),
-  custom: widths([102, 148, 162, 164, 122], 56),
+  custom: widths([100, 155, 159, 164, 120], 56),
 }
 
 /** The split column is wider when each split lists the workers that store it. */

@@ -110,6 +110,7 @@ function describeCombinerEffect({ with: combined, without, combiner, fetched }: 
   if (fetched < counted.bytes && fetched > 0) {
     return `Fetched so far: ${number(fetched)} B. The map output has ${number(counted.pairs)} ${combiner ? 'combined pairs' : 'pairs'}.`
   }
+  if (without.pairs === combined.pairs) return `The map output has ${number(without.pairs)} pairs either way.`
   return combiner
     ? `The combiner merges ${number(without.pairs)} pairs into ${number(combined.pairs)}.`
     : `A combiner would merge ${number(without.pairs)} pairs into ${number(combined.pairs)}.`

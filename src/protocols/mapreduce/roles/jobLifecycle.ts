@@ -192,7 +192,7 @@ const jobDoneMilestone = ({ chain }: MapReduceJob) =>
   chain === undefined ? mapReduceMilestones.jobDone() : mapReduceMilestones.chainedJobDone(chain.job)
 
 /** Handles the client's acknowledgment of the result, which is the last message of a job. */
-export function onJobEndAcknowledged(job: MapReduceJob, ctx: MapReduceContext): void {
+export function onJobEndAcknowledged(job: MapReduceJob, { shape }: MapReduceSettings, ctx: MapReduceContext): void {
   const isLate = job.timer === null
   clearTimer(job, ctx)
   if (job.chain !== undefined && job.why === null) {
@@ -203,6 +203,8 @@ export function onJobEndAcknowledged(job: MapReduceJob, ctx: MapReduceContext): 
     })
     return
   }
+  // A user's reducer may write several rows with the same key.
+  const rowNoun = shape.own === undefined && shape.recorded === undefined ? 'key' : 'row'
   const { REDUCE_OUTPUT_RECORDS, SHUFFLED_BYTES } = hadoopTaskCounters(
     [],
     job.reduces.flatMap(({ winner }) => winner?.report ?? []),
@@ -213,7 +215,7 @@ export function onJobEndAcknowledged(job: MapReduceJob, ctx: MapReduceContext): 
       job.why === null && job.reduces.length === 0
         ? say`The ${nodeInSentence(ctx.self)} has finished the job. It had no reducers, so no data was shuffled`
         : job.why === null
-          ? say`The ${nodeInSentence(ctx.self)} has finished the job. The shuffle moved ${formatCount(SHUFFLED_BYTES, 'byte')}, and the output has ${formatCount(REDUCE_OUTPUT_RECORDS, 'key')}`
+          ? say`The ${nodeInSentence(ctx.self)} has finished the job. The shuffle moved ${formatCount(SHUFFLED_BYTES, 'byte')}, and the output has ${formatCount(REDUCE_OUTPUT_RECORDS, rowNoun)}`
           : say`The ${nodeInSentence(ctx.self)} has ended the job, which failed: ${formatEncodedFailure(job.why)}`,
   })
 }

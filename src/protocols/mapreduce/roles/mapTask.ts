@@ -214,6 +214,10 @@ function describeLocalWrite(
   if (!settings.shape.combiner) {
     return say`Worker ${nodeInSentence(ctx.self)} partitions ${formatCount(written, 'pair')} ${settings.shape.own?.partition !== undefined && settings.shape.reducers > 1 ? 'with partition()' : 'by key'} and ${changedValueInSentence('writes the partitions')} to its local disk`
   }
+  // A user's combiner can emit several pairs for a key, so an unchanged count does not mean that no key is repeated.
+  if (written === emitted && settings.shape.own?.combine?.includes('emit')) {
+    return say`Worker ${nodeInSentence(ctx.self)} runs the combiner, which drops no pairs, and ${changedValueInSentence(`writes ${formatCount(written, 'pair')}`)} to its local disk`
+  }
   if (written === emitted && settings.shape.recorded === undefined) {
     return say`Worker ${nodeInSentence(ctx.self)} has no repeated keys to combine and ${changedValueInSentence(`writes ${formatCount(written, 'pair')}`)} to its local disk`
   }

@@ -62,7 +62,7 @@ export function mapReduceMasterRole(settings: MapReduceSettings): MapReduceRole<
           onFetchFailed(m, job, message, settings, ctx)
           break
         case 'noted':
-          onJobEndAcknowledged(job, ctx)
+          onJobEndAcknowledged(job, settings, ctx)
           return
         default:
           return

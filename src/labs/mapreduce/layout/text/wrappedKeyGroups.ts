@@ -40,7 +40,8 @@ export function wrapReducerRows(
 function wrapRow(key: string, values: string, maxColumns: number): WrappedReducerRow {
   let line = { text: '', at: textWidthInCharacters(key) + GAP_AFTER_KEY }
   const lines = [line]
-  for (const part of values.split(/(?<=,) | (?=→)/)) {
+  const [list = '', ...result] = values.split(/(?<=\]) (?=→)/)
+  for (const part of [...list.split(/(?<=,) /), ...result]) {
     const longer = `${line.text} ${part}`.trimStart()
     if (line.at + textWidthInCharacters(longer) <= maxColumns) line.text = longer
     else {
