@@ -8,7 +8,7 @@ export interface Command {
 }
 
 const RUNNABLE = /^(?:(?:npx )?clusterscope|printf|echo|cat)(?:\s|$)/
-const SERVER = /^(?:npx )?clusterscope(?:\s*$|\s+(?:#|page\b|--))|\s--open\b/
+const SERVER = /^(?:npx )?clusterscope(?:\s*$|\s+(?:#|page\b|--))/
 const HELP = /\s--(?:help|version)\b/
 
 /** Splits a block into commands. A command continues after `\` or `|`, inside quotes and in a here-document. */

@@ -23,7 +23,7 @@ const PATHS = ['-input', 'in', '-output', 'out']
 
 describe.skipIf(process.platform === 'win32')('the verb streaming', { tags: ['slow'] }, () => {
   // The expected values come from the local job runner of Hadoop 3.4.2. It ran the same word count, written in Java
-  // for the older API that Streaming uses, with Text keys and values, a combiner, 3 desired map tasks and 2 reducers.
+  // for the older API that Streaming uses, with Text keys and values, a combiner, 24-byte blocks and 2 reducers.
   test('a word count has the splits, part files and counters of Hadoop', () => {
     writeFileSync(
       join(folder, 'map.awk'),
@@ -32,7 +32,7 @@ describe.skipIf(process.platform === 'win32')('the verb streaming', { tags: ['sl
     )
     const sum = `awk '$1 != word && NR > 1 { print word "\\t" n; n = 0 } { word = $1; n += $2 } END { if (NR) print word "\\t" n }'`
     const commands = ['-mapper', 'awk -f map.awk', '-combiner', sum, '-reducer', sum]
-    const { status, stdout, stderr } = streaming(...PATHS, ...commands, '-Dmapred.map.tasks=3', '-numReduceTasks', '2')
+    const { status, stdout, stderr } = streaming(...PATHS, ...commands, '-Ddfs.blocksize=24', '-numReduceTasks', '2')
     expect(status, stderr).toBe(0)
     expect(JSON.parse(stdout)).toMatchObject({
       status: 'succeeded',
@@ -44,10 +44,10 @@ describe.skipIf(process.platform === 'win32')('the verb streaming', { tags: ['sl
         MAP_OUTPUT_RECORDS: 18,
         MAP_OUTPUT_BYTES: 110,
         COMBINE_INPUT_RECORDS: 18,
-        COMBINE_OUTPUT_RECORDS: 14,
+        COMBINE_OUTPUT_RECORDS: 16,
         REDUCE_INPUT_GROUPS: 11,
-        REDUCE_SHUFFLE_BYTES: 142,
-        REDUCE_INPUT_RECORDS: 14,
+        REDUCE_SHUFFLE_BYTES: 180,
+        REDUCE_INPUT_RECORDS: 16,
         REDUCE_OUTPUT_RECORDS: 11,
       },
       hadoopCommand: expect.stringContaining(' -files map.awk -input in '),
