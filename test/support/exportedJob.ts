@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
+import { inject } from 'vitest'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
 import { createHadoopStreamingFiles } from '../../src/protocols/mapreduce/hadoop-export/bundle.ts'
@@ -38,6 +39,39 @@ export function withExportedJob<T>(scenario: Scenario, action: (folder: JobFolde
   } finally {
     rmSync(root, { recursive: true })
   }
+}
+
+/** The folder that stands for the user's home folder in HDFS. */
+const FIND_HDFS_HOME = 'home=$(dirname "$0")/../dfs'
+
+const HDFS_STAND_IN = `#!/bin/sh
+${FIND_HDFS_HOME}
+command=$2; shift 2
+case $command in
+  -mkdir) mkdir -p "$home" && cd "$home" && mkdir "$@" ;;
+  -put) for last; do :; done; while [ $# -gt 1 ]; do cp "$1" "$home/$last"; shift; done ;;
+  -cat) cd "$home" && cat $1 ;;
+esac`
+
+/**
+ * Provides the commands `hdfs` and `hadoop`. `hadoop jar JAR …` passes its flags to `clusterscope streaming`, and
+ * changes only the HDFS paths to local paths.
+ */
+export function installHadoopStandIn({ write }: JobFolder): void {
+  write('bin/hdfs', HDFS_STAND_IN)
+  write(
+    'bin/hadoop',
+    `#!/bin/sh
+${FIND_HDFS_HOME}
+shift 2
+for word; do
+  shift
+  case $flag in -input | -output) word=$home/$word ;; esac
+  set -- "$@" "$word"
+  flag=$word
+done
+exec node '${inject('cli')}' streaming "$@"`,
+  )
 }
 
 export const runPipe = (scenario: Scenario) => withExportedJob(scenario, ({ run }) => run('sh pipe.sh'))

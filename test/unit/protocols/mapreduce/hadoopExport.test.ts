@@ -1,7 +1,8 @@
 import { beforeAll, describe, expect, test } from 'vitest'
+import { COURSE_JOBS } from '../../../../src/protocols/mapreduce/user-functions/courseJobs.ts'
 import { EXAMPLE_JOBS, exampleJobFunctions } from '../../../../src/protocols/mapreduce/user-functions/exampleJobs.ts'
 import { loadSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
-import { runPipe, simulatedOutput, withExportedJob } from '../../../support/exportedJob.ts'
+import { installHadoopStandIn, runPipe, simulatedOutput, withExportedJob } from '../../../support/exportedJob.ts'
 import { job, publicJob } from './support.ts'
 
 beforeAll(() => loadSandbox())
@@ -130,13 +131,17 @@ test('a key can have 100,000 values', { tags: ['slow'] }, () => {
   expect(runPipe(job({ input: { text: 'the\n'.repeat(100_000) } })).stdout).toBe('the\t100000\n')
 })
 
-test.each(['map', 'combine', 'reduce'])('pipe.sh fails without output if %s throws', (name) => {
-  const failing = "(key) => { if (key === 'be') return 1; throw new Error('E42') }"
-  const functions = { map: words, combine: sum, reduce: sum, [name]: failing }
-  const { status, stdout, stderr } = runPipe(job({ job: functions, combiner: true }))
-  expect([status, stdout]).toEqual([1, ''])
-  expect(stderr).toContain('E42')
-})
+test.each(['map', 'combine', 'reduce', 'partition', 'compare'])(
+  'pipe.sh fails without output if %s throws',
+  { tags: ['slow'] },
+  (name) => {
+    const failing = "(key) => { if (key === 'be') return 1; throw new Error('E42') }"
+    const functions = { map: words, combine: sum, reduce: sum, [name]: failing }
+    const { status, stdout, stderr } = runPipe(job({ job: functions, combiner: true, reducers: 2 }))
+    expect([status, stdout]).toEqual([1, ''])
+    expect(stderr).toContain('E42')
+  },
+)
 
 describe('a job that is unpacked over another job', () => {
   const first = job({ input: { files: [{ name: 'old.txt', text: 'old\n' }] } })
@@ -152,27 +157,10 @@ describe('a job that is unpacked over another job', () => {
     })
   })
 
-  /** A fake `hdfs` command that stores files in the local folder `dfs`. */
-  const hdfs = `#!/bin/sh
-command=$2; shift 2
-case $command in
-  -mkdir) mkdir -p dfs && cd dfs && mkdir "$@" ;;
-  -put) for last; do :; done; while [ $# -gt 1 ]; do cp "$1" "dfs/$last"; shift; done ;;
-  -cat) cat dfs/$1 ;;
-esac`
-  /** A fake Hadoop Streaming. It runs the commands in a folder that contains only links to the shipped files. */
-  const hadoop = `#!/bin/sh
-set -e
-combiner=cat; shift 2
-while [ $# -gt 0 ]; do eval "\${1#-}=\\$2"; shift 2; done
-mkdir "dfs/$output" "task$$"; cd "task$$"
-for file in $(echo "$files" | tr , ' '); do ln -s "../$file" .; done
-cat "../dfs/$input"/* | $mapper | sort | $combiner | $reducer > "../dfs/$output/part-00000"`
-
   test('gets its own HDFS folder, and its title is not executed', { tags: ['slow'] }, () => {
-    withExportedJob(first, ({ unpack, write, run }) => {
-      write('bin/hdfs', hdfs)
-      write('bin/hadoop', hadoop)
+    withExportedJob(first, (folder) => {
+      const { unpack, run } = folder
+      installHadoopStandIn(folder)
       expect(run('sh hadoop.sh')).toMatchObject({ status: 0, stdout: 'old\t1\n' })
       unpack(second)
       expect(run('sh hadoop.sh')).toMatchObject({ status: 0, stdout: 'new\t2\n' })
@@ -182,8 +170,79 @@ cat "../dfs/$input"/* | $mapper | sort | $combiner | $reducer > "../dfs/$output/
   })
 })
 
-test('hadoop.sh sets the number of reducers, and names a combiner only if the job has one', () => {
-  const script = (config) => withExportedJob(job(config), ({ run }) => run('cat hadoop.sh').stdout)
-  expect(script({ combiner: true, reducers: 3 })).toMatch(/-D mapreduce.job.reduces=3 .*-combiner 'node combiner.cjs'/s)
-  expect(script({})).not.toContain('combiner')
+describe('pipe.sh and hadoop.sh both print the output of the run', { tags: ['slow'] }, () => {
+  const text = 'Pear 10\napple 9\n[1] 2\npear 3\nFig 10\napple 100\n[1] 1\n'
+  const fruit = (key) => `(file, line) => { const [name, n] = line.split(' '); emit(${key}, Number(n)) }`
+  const rows = '(key, values) => emit(key, [typeof key, ...values])'
+
+  test.each([
+    ...COURSE_JOBS.map(({ id, config }) => [id, config]),
+    ['the hash partitioner', { input: { text }, reducers: 3 }],
+    [
+      'tuples beside strings that look like tuples',
+      { input: { text }, job: { map: fruit("name === '[1]' ? name : [Number(n) % 2, Number(n)]"), reduce: rows } },
+    ],
+    [
+      'a partition function for 31 reducers, the multiplier of the hash',
+      {
+        input: { text },
+        job: { map: fruit('name'), reduce: rows, partition: '(key) => key.charCodeAt(0) % 31' },
+        reducers: 31,
+      },
+    ],
+    [
+      'keys that compare equal',
+      {
+        input: { text },
+        job: { map: fruit('name'), reduce: rows, compare: '(a, b) => b.toLowerCase().localeCompare(a.toLowerCase())' },
+      },
+    ],
+    [
+      'a combiner that emits other keys',
+      {
+        input: { files: ['a', 'b'].map((name) => ({ name, text })) },
+        job: { map: fruit('name'), combine: '(key, values) => { for (const n of values) emit(n, key) }', reduce: rows },
+        combiner: true,
+        reducers: 2,
+      },
+    ],
+    [
+      'a repeated job that reads pairs first, and then the names of the output files',
+      { input: { pairs }, job: { map: '(a, b) => emit(a, typeof b)', reduce: rows, repeat: 3 }, reducers: 2 },
+    ],
+    [
+      'a chain whose job names are shell commands',
+      {
+        input: { text },
+        job: [
+          { name: '$(exit 1); `false`', map: fruit('name'), reduce: sum, reducers: 3 },
+          { name: '../..', map: '(file, line) => emit(file, line.length)', reduce: rows },
+        ],
+      },
+    ],
+  ])('%s', (_, config) => {
+    const scenario = job(config)
+    const stdout = expectSameOutput(scenario)
+    withExportedJob(scenario, (folder) => {
+      installHadoopStandIn(folder)
+      expect(folder.run('sh hadoop.sh')).toMatchObject({ status: 0, stdout })
+    })
+  })
+})
+
+test('pipe.sh divides the input of a later job into the same splits as the run', { tags: ['slow'] }, () => {
+  const linesOfEachTask = { map: '() => emit("lines", 1)', combine: sum, reduce: '(key, counts) => counts' }
+  const chain = [{ map: words, reduce: sum }, linesOfEachTask]
+  expect(expectSameOutput(job({ job: chain, combiner: true, split_bytes: 10 }))).toBe('lines\t[2,2]\n')
+})
+
+test('a chain stops at the job that fails', { tags: ['slow'] }, () => {
+  const failing = { map: "() => { throw new Error('E42') }", reduce: sum }
+  withExportedJob(job({ job: [{ map: words, reduce: sum }, failing] }), (folder) => {
+    installHadoopStandIn(folder)
+    for (const script of ['pipe.sh', 'hadoop.sh']) {
+      const { status, stdout, stderr } = folder.run(`sh ${script}`)
+      expect([status === 0, stdout, stderr.includes('E42')]).toEqual([false, '', true])
+    }
+  })
 })
