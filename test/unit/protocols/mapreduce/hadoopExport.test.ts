@@ -60,7 +60,7 @@ describe('pipe.sh prints the output of the run', () => {
       false,
       allWords,
     ],
-  ])('%s', (_, functions, combiner, output) => {
+  ])('%s', { tags: ['slow'] }, (_, functions, combiner, output) => {
     const input = { text: 'a rose is a rose\nto be or not to be\n' }
     expect(expectSameOutput(job({ input, job: functions, combiner }))).toBe(output)
   })
