@@ -1,5 +1,5 @@
 import type { Topic } from '../labs/topics.ts'
-import { userManualUrl } from './manualUrl.ts'
+import { userManualUrl } from '../ui/manualUrl.ts'
 
 /** The topics whose page in the manual is not named after the topic's ID. */
 const TOPIC_PAGES: Readonly<Record<string, string>> = {

@@ -1,79 +1,10 @@
-import { X } from 'lucide-react'
-import { type MouseEvent, type ReactNode, useId, useLayoutEffect, useRef } from 'react'
-import { Button } from '../../ui/controls/Button.tsx'
-import styles from './Dialog.module.css'
+import type { ComponentProps } from 'react'
+import { ModalDialog } from '../../ui/dialog/ModalDialog.tsx'
 import { useDialogs } from './dialogStore.ts'
 
-/**
- * A modal dialog. It uses the native dialog element, which makes the page behind it inert. Mount it to open it. Esc or
- * a click on the backdrop closes it, and the focus returns to the previously focused element.
- */
-export function Dialog({
-  title,
-  titleIsHidden = false,
-  className = '',
-  onClose = useDialogs.getState().close,
-  children,
-}: {
-  title: string
-  /** If true, only screen readers get the title, and there is no close button. */
-  titleIsHidden?: boolean
-  className?: string | undefined
-  onClose?(): void
-  children: ReactNode
-}) {
-  const dialog = useRef<HTMLDialogElement>(null)
-  const pressedOnBackdrop = useRef(false)
-  const titleId = useId()
+type DialogProps = Omit<ComponentProps<typeof ModalDialog>, 'onClose'> & { onClose?(): void }
 
-  useLayoutEffect(() => {
-    const element = dialog.current
-    const previouslyFocused = document.activeElement
-    element?.showModal()
-    return () => {
-      element?.close()
-      // Restore the focus manually. The browser does this only if the dialog is closed before it is removed from the
-      // DOM.
-      if (previouslyFocused instanceof HTMLElement && previouslyFocused.isConnected) previouslyFocused.focus()
-    }
-  }, [])
-
-  const isOnBackdrop = (event: MouseEvent) => event.target === dialog.current
-
-  return (
-    // The keyboard equivalent of a backdrop click is Esc, which the browser reports as a `cancel` event.
-    // biome-ignore lint/a11y/useKeyWithClickEvents: see above
-    <dialog
-      ref={dialog}
-      className={`${styles.dialog} ${className}`}
-      aria-labelledby={titleId}
-      onCancel={(event) => {
-        event.preventDefault()
-        onClose()
-      }}
-      onMouseDown={(event) => {
-        pressedOnBackdrop.current = isOnBackdrop(event)
-      }}
-      onClick={(event) => {
-        // A text selection that ends on the backdrop must not count as a backdrop click.
-        if (pressedOnBackdrop.current && isOnBackdrop(event)) onClose()
-      }}
-    >
-      <div className={styles.content}>
-        {titleIsHidden ? (
-          <h2 id={titleId} className="visually-hidden">
-            {title}
-          </h2>
-        ) : (
-          <header className={styles.header}>
-            <h2 id={titleId}>{title}</h2>
-            <Button weight="quiet" className={styles.close} aria-label="Close" title="Close (Esc)" onClick={onClose}>
-              <X size={18} aria-hidden="true" />
-            </Button>
-          </header>
-        )}
-        {children}
-      </div>
-    </dialog>
-  )
+/** One of the app's modal dialogs. By default, closing it updates `useDialogs`. */
+export function Dialog({ onClose = useDialogs.getState().close, ...props }: DialogProps) {
+  return <ModalDialog {...props} onClose={onClose} />
 }
