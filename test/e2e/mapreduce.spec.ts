@@ -7,7 +7,6 @@ import { findEventsOfWord } from '../../src/labs/mapreduce/follow-word/wordEvent
 import { describeReducerKeys } from '../../src/labs/mapreduce/model/reduceTasks.ts'
 import { describeWorkerActivity } from '../../src/labs/mapreduce/text/statusText.ts'
 import { mapReduceSettingsOf } from '../../src/protocols/mapreduce/settings.ts'
-import { formatJobFailure } from '../../src/protocols/mapreduce/text/failures.ts'
 import { EXAMPLE_JOBS, exampleJobFunctions } from '../../src/protocols/mapreduce/user-functions/exampleJobs.ts'
 import { common } from './locators/common.ts'
 import { job, jobActions, result } from './locators/mapreduce.ts'
@@ -331,30 +330,6 @@ test('a user’s functions run in the sandbox', { tag: '@quick' }, async ({ page
     await page.keyboard.press('End')
     await expect(page.locator('[data-stuck]')).toContainText(says, { timeout: 1000 })
   }).toPass()
-})
-
-test('a function that calls fetch fails, and an endless function is stopped, also when a link opens it', async ({
-  page,
-}) => {
-  const stuck = page.locator('[data-stuck]')
-  const runMap = async (source: string) => {
-    await openFunctions(page)
-    await job.mapField(page).fill(source)
-    await job.runFunctions(page).click()
-    await expect(job.runFunctions(page)).toBeHidden()
-  }
-  await open(page, '#/mapreduce/mapreduce-pairs-combined')
-  await runMap('() => fetch("/")')
-  // The failure is shown at the current step, not only at the end.
-  await expect(stuck).toContainText(formatJobFailure({ kind: 'functionThrew', name: 'map', line: 1, message: 'fetch' }))
-
-  await runMap('() => {\n  while (true) {}\n}')
-  const stopped = formatJobFailure({ kind: 'functionStopped', name: 'map', line: 1, limit: 'steps' })
-  await expect(stuck).toContainText(stopped)
-  await page.reload()
-  await waitUntilReady(page)
-  await page.keyboard.press('Home')
-  await expect(stuck).toContainText(stopped)
 })
 
 test.describe('on a phone', () => {

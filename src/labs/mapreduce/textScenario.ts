@@ -4,6 +4,7 @@ import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../../protocols/mapreduc
 import { decodeUtf8, encodeUtf8 } from '../../protocols/mapreduce/data/byteStrings.ts'
 import { jobInputFiles } from '../../protocols/mapreduce/data/inputFiles.ts'
 import { recordedJobOf } from '../../protocols/mapreduce/recorded/schema.ts'
+import type { ByteString } from '../../protocols/mapreduce/state.ts'
 import { configuredSplitBytes, countSplitsOfFiles, findSplitSizeForMapCount } from './jobSizes.ts'
 
 /** A sample text that ships with the app. */
@@ -49,8 +50,17 @@ const DEFAULT_INPUT_BYTES = 81
  * cluster, actions and disabled pseudocode lines. Otherwise the new job is word count.
  */
 export function createScenarioFromText(name: string, text: string, open: Scenario | undefined): Scenario {
-  const data = encodeUtf8(text)
-  const bytes = checkedByteLength(text)
+  return createScenarioFromInput(name, { text }, open)
+}
+
+/** Like `createScenarioFromText`, but the input may also be several named files. */
+export function createScenarioFromInput(
+  name: string,
+  input: NonNullable<MapReduceConfig['input']>,
+  open: Scenario | undefined,
+): Scenario {
+  const contents = jobInputFiles({ input }).map(({ data }) => data)
+  const bytes = checkedByteLength(contents)
   // A recording belongs to its own input, so it cannot be kept.
   const current =
     (open?.config as MapReduceConfig | undefined)?.input && !recordedJobOf(open?.config as MapReduceConfig)
@@ -59,11 +69,12 @@ export function createScenarioFromText(name: string, text: string, open: Scenari
   const base = current?.config as MapReduceConfig | undefined
   const files = base === undefined ? [] : jobInputFiles(base, current?.files).map(({ data }) => data)
   const splits = base === undefined ? DEFAULT_MAPPERS : countSplitsOfFiles(files, configuredSplitBytes(base))
-  const part = findSplitSizeForMapCount([data], Math.min(splits, DEFAULT_MAPPERS * 2), 'fewer')
+  const mappers = contents.length > 1 ? contents.length : Math.min(splits, DEFAULT_MAPPERS * 2)
+  const part = findSplitSizeForMapCount(contents, mappers, 'fewer')
   const before = files.reduce((sum, { length }) => sum + length, 0) || DEFAULT_INPUT_BYTES
   const config = {
     ...(base ?? DEFAULT_CONFIG),
-    input: { text },
+    input,
     split_bytes: part,
     block_bytes: part,
     costs: scaleCosts((base ?? DEFAULT_CONFIG).costs, Math.max(1, bytes / before)),
@@ -114,11 +125,11 @@ export function truncateToFitFigure(text: string): string {
 }
 
 /**
- * Returns the size of a text in bytes. Throws a RangeError with a message for the user if the text is too large to
+ * Returns the total size of the files in bytes. Throws a RangeError with a message for the user if they are too large to
  * simulate.
  */
-function checkedByteLength(text: string): number {
-  const bytes = encodeUtf8(text).length
+function checkedByteLength(files: readonly ByteString[]): number {
+  const bytes = files.reduce((sum, { length }) => sum + length, 0)
   if (bytes <= MAPREDUCE_LIMITS.bytes) return bytes
   throw new RangeError(
     `The text is ${(bytes / 1e6).toFixed(1)} MB, but a simulated job can read at most ${MAPREDUCE_LIMITS.bytes / 1e6} MB. For a longer text, use the page “Word counts for a whole text”.`,

@@ -74,6 +74,28 @@ export const job = {
   wordNotFound: (scope: Scope) => scope.getByText('This word is not in the text.'),
 }
 
+export const jobEditor = {
+  dialog: byRole('dialog', 'Edit the job'),
+  openButton: button('Edit the job'),
+  code: (scope: Scope, name: string) => byRole('textbox', name)(scope),
+  errorLine: (scope: Scope, name: string) => scope.locator(`[data-function="${name}"] [data-error-line]`),
+  error: (scope: Scope) => scope.getByRole('dialog').getByRole('alert'),
+  streamingLink: byRole('link', 'clusterscope streaming'),
+  addFunction: (scope: Scope, name: string) => button(`Add ${name}`)(scope),
+  addJob: button('Add a job'),
+  removeJob: button('Remove this job'),
+  jobTab: (scope: Scope, number: number) => button(`Job ${number}`)(scope),
+  fewerReducers: (scope: Scope) => button('decrease Reducers')(scope.getByRole('dialog')),
+  moreRounds: button('increase Repeat'),
+  addFile: button('Add a file'),
+  openFiles: button('Open files…'),
+  removeAllFiles: button('Remove all'),
+  fileName: (scope: Scope, number: number) => byRole('textbox', `Name of file ${number}`)(scope),
+  fileText: (scope: Scope, number: number) => byRole('textbox', `Text of file ${number}`)(scope),
+  undo: (scope: Scope) => button('Undo')(scope.getByRole('dialog')),
+  cancel: (scope: Scope) => button('Cancel')(scope.getByRole('dialog')),
+}
+
 export const hdfs = {
   blockPane: byRole('region', 'Block'),
   rebalance: button('Rebalance'),

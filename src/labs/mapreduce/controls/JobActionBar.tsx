@@ -21,7 +21,7 @@ import { WholeStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
 import { PhoneViewMenu } from '../../../ui/stage/ViewMenu.tsx'
 import { WordToFollowPicker } from '../follow-word/FollowedWordPane.tsx'
 import { useKeyNoun } from '../follow-word/useKeyNoun.ts'
-import { JobFunctionsMenu } from '../functions/JobFunctionsMenu.tsx'
+import { JobEditorButton } from '../functions/JobEditorButton.tsx'
 import { listWorkerNames } from '../model/jobViewModel.ts'
 import { isWordCountJob, urlSegmentForJob, urlSegmentForOutput } from '../pages/word-counts/inputUrl.ts'
 import { RecordedCommandsMenu } from '../recorded/RecordedCommandsMenu.tsx'
@@ -69,13 +69,19 @@ export function JobActionBar({ world, selected }: { world: World<MapReduceState>
   // In a challenge, the user must reach the goal by injecting faults. So the fault buttons replace the button that
   // edits the input text.
   const isChallenge = scenario?.goal !== undefined
+  const inputControl =
+    scenario && needsNamedFiles(scenario.config as MapReduceConfig) ? (
+      <JobEditorButton label="Edit the job" />
+    ) : (
+      <InputTextMenu />
+    )
   return (
     <ActionBar className={styles.bar} layers={layers}>
       {isChallenge
         ? faultControls
         : hasJob && (
             <>
-              {recorded ? <RecordedCommandsMenu job={recorded} /> : <InputTextMenu />}
+              {recorded ? <RecordedCommandsMenu job={recorded} /> : inputControl}
               <FollowWordMenu />
             </>
           )}
@@ -108,10 +114,15 @@ export function JobActionBar({ world, selected }: { world: World<MapReduceState>
             onSubmit={{ do: 'read', client: MAPREDUCE_CLIENT }}
           />
         )}
-        {hasJob && !recorded && <JobFunctionsMenu />}
+        {hasJob && !recorded && <JobEditorButton label="Edit the functions" />}
       </MoreActionsMenu>
     </ActionBar>
   )
+}
+
+/** "Edit the text" joins all files into one, which would break functions that depend on the file name. */
+function needsNamedFiles(config: MapReduceConfig): boolean {
+  return config.job !== 'wordcount' && config.input !== undefined && 'files' in config.input
 }
 
 /**

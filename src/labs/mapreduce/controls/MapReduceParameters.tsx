@@ -1,4 +1,5 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { userJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
 import { jobInputFiles } from '../../../protocols/mapreduce/data/inputFiles.ts'
 import { recordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
@@ -25,6 +26,9 @@ export function MapReduceParameters() {
   if (config.input === undefined) return <HdfsParameters scenario={scenario} />
   const recorded = recordedJobOf(config)
   const bind = createConfigFieldBinder(config)
+  const jobs = userJobsOf(config)
+  // The control would have no effect. These numbers are set in the job editor.
+  const hasReducersPerJob = jobs.length > 0 && jobs.every(({ reducers }) => reducers !== undefined)
   return (
     <>
       {recorded ? (
@@ -35,13 +39,15 @@ export function MapReduceParameters() {
       ) : (
         <>
           <MappersStepper scenario={scenario} />
-          <NumberStepper
-            label="Reducers"
-            title="The number of reducers. Each writes one output file."
-            {...bind('reducers', 'reducers')}
-            min={1}
-            max={MAPREDUCE_LIMITS.reducers}
-          />
+          {!hasReducersPerJob && (
+            <NumberStepper
+              label="Reducers"
+              title="The number of reducers. Each writes one output file."
+              {...bind('reducers', 'reducers')}
+              min={1}
+              max={MAPREDUCE_LIMITS.reducers}
+            />
+          )}
         </>
       )}
       <NumberStepper

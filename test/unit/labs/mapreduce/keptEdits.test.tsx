@@ -1,10 +1,9 @@
 import { readFileSync } from 'node:fs'
-import { act, render, renderHook, screen } from '@testing-library/react'
+import { act, render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { openFirstFile } from '../../../../src/app/routing/scenarioFiles.ts'
 import { InputTextMenu } from '../../../../src/labs/mapreduce/controls/InputTextMenu.tsx'
-import { useJobFunctionsDraft } from '../../../../src/labs/mapreduce/functions/useJobFunctionsDraft.ts'
 import { loadSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { useSession } from '../../../../src/store/session/session.ts'
 import { opened, scenarioOf } from '../../app/testLab.ts'
@@ -47,16 +46,4 @@ test('the text menu keeps functions and disabled lines, and keeps typed text whi
 test('a dropped text keeps functions and disabled lines', { tags: ['slow'] }, async () => {
   await openFirstFile([new File(['to be\n'], 'hamlet.txt')])
   expectUndoableChangeTo('to be\n')
-})
-
-test('functions that were typed but not run are still there when the form opens again', () => {
-  const initial = { ...functions, combine: '' }
-  const typed = { ...initial, map: 'typed' }
-  const openForm = (job) => renderHook(() => useJobFunctionsDraft(job, initial)).result
-  const form = openForm(functions)
-  act(() => form.current.update(() => ({ draft: typed })))
-  expect(openForm({ ...functions }).current.draft).toEqual(typed)
-  expect(openForm('wordcount').current.draft).toEqual(initial)
-  form.current.forget()
-  expect(openForm(functions).current.draft).toEqual(initial)
 })

@@ -1,0 +1,69 @@
+import { useEffect, useMemo, useRef } from 'react'
+import type { JobFunctionName } from '../../../protocols/mapreduce/text/failures.ts'
+import { CodeEditor } from '../../../ui/code-editor/CodeEditor.tsx'
+import { detectOtherLanguage } from '../../../ui/code-editor/detectOtherLanguage.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { userManualUrl } from '../../../ui/manualUrl.ts'
+import type { DraftFunctionError } from './checkDraft.ts'
+import styles from './JobEditor.module.css'
+
+interface FunctionFieldProps {
+  readonly name: JobFunctionName
+  readonly explanation: string
+  readonly code: string
+  readonly error: DraftFunctionError | undefined
+  onChange(code: string): void
+  /** Given only for an optional function. */
+  readonly onRemove?: (() => void) | undefined
+}
+
+/** The editor of one function, with its explanation and its error. */
+export function FunctionField({ name, explanation, code, error, onChange, onRemove }: FunctionFieldProps) {
+  const language = useMemo(() => detectOtherLanguage(code), [code])
+  const messages = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    if (error !== undefined) messages.current?.scrollIntoView({ block: 'center' })
+  }, [error])
+  return (
+    <div className={styles.function} data-function={name}>
+      <div className={styles.row}>
+        <p>
+          <b>{name}</b> {explanation}
+        </p>
+        {onRemove && (
+          <Button weight="quiet" aria-label={`Remove ${name}`} onClick={onRemove}>
+            Remove
+          </Button>
+        )}
+      </div>
+      <CodeEditor label={name} text={code} error={error} onChange={onChange} />
+      <div ref={messages} className={styles.messages}>
+        {language !== undefined && (
+          <p className={styles.note} role="status">
+            This looks like {language}, but the page runs only JavaScript. To run your program and step through it, use
+            the command{' '}
+            <a href={userManualUrl('streaming')} target="_blank" rel="noreferrer">
+              clusterscope streaming
+            </a>{' '}
+            on your computer.
+          </p>
+        )}
+        {error !== undefined && (
+          <div className={styles.error} role="alert">
+            {/* The syntax error of a program in another language would only confuse. */}
+            <p>
+              {language !== undefined && error.record === undefined
+                ? `The ${name} function is not valid JavaScript.`
+                : error.message}
+            </p>
+            {error.record !== undefined && (
+              <p>
+                {error.record.label} <code>{error.record.text}</code>
+              </p>
+            )}
+          </div>
+        )}
+      </div>
+    </div>
+  )
+}

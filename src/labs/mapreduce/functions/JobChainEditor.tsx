@@ -1,0 +1,186 @@
+import { ArrowRight, Plus } from 'lucide-react'
+import { Fragment, useId, useRef } from 'react'
+import { JOB_LIMITS, type UserJob } from '../../../protocols/mapreduce/jobSchema.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
+import type { DraftFunctionError } from './checkDraft.ts'
+import { FunctionField } from './FunctionField.tsx'
+import {
+  EDITOR_FUNCTIONS,
+  explainFunction,
+  type MapInputSource,
+  NEXT_JOB_TEMPLATE,
+  OPTIONAL_FUNCTIONS,
+  type OptionalFunctionName,
+  STARTING_CODE,
+} from './functionTemplates.ts'
+import styles from './JobEditor.module.css'
+import type { JobEditorDraft } from './jobDraft.ts'
+import type { EditJobDraft } from './useJobDraft.ts'
+
+interface JobChainEditorProps {
+  readonly draft: JobEditorDraft
+  /** The index of the job whose functions are shown. */
+  readonly selected: number
+  readonly firstInput: MapInputSource
+  readonly defaultReducers: number
+  readonly error: DraftFunctionError | undefined
+  readonly edit: EditJobDraft
+  onSelect(index: number): void
+}
+
+/** The list of jobs, and the functions and settings of the selected job. */
+export function JobChainEditor({
+  draft,
+  selected,
+  firstInput,
+  defaultReducers,
+  error,
+  edit,
+  onSelect,
+}: JobChainEditorProps) {
+  const headingId = useId()
+  const section = useRef<HTMLElement>(null)
+  const { jobs } = draft
+  const job = jobs[selected] as UserJob
+  const input = selected === 0 ? firstInput : 'previousJob'
+  const repeat = job.repeat ?? 1
+  const roundsLeft = JOB_LIMITS.chainedJobs - jobs.reduce((sum, { repeat = 1 }) => sum + repeat, 0)
+  const isChain = jobs.length > 1
+
+  const editJob = (change: (old: UserJob) => UserJob, removed?: string) =>
+    edit((old) => ({ ...old, jobs: old.jobs.map((job, i) => (i === selected ? change(job) : job)) }), removed)
+  const setFields = (fields: Partial<UserJob>) => editJob((old) => ({ ...old, ...fields }))
+  // The clicked button disappears, so keep the keyboard focus in this part of the dialog.
+  const keepFocus = () => section.current?.focus({ preventScroll: true })
+  const addFunction = (name: OptionalFunctionName) => {
+    setFields({ [name]: STARTING_CODE[name] })
+    keepFocus()
+  }
+  const removeFunction = (name: OptionalFunctionName) => {
+    editJob(({ [name]: _removed, ...rest }) => rest as UserJob, `Removed the ${name} function.`)
+    keepFocus()
+  }
+  const addJob = () => {
+    edit((old) => ({ ...old, jobs: [...old.jobs, NEXT_JOB_TEMPLATE] }))
+    onSelect(jobs.length)
+  }
+  const removeJob = () => {
+    edit((old) => ({ ...old, jobs: old.jobs.toSpliced(selected, 1) }), `Removed job ${selected + 1}.`)
+    keepFocus()
+  }
+
+  return (
+    <section ref={section} className={styles.column} aria-labelledby={headingId} tabIndex={-1}>
+      <div className={styles.row}>
+        <h3 id={headingId}>Functions in JavaScript</h3>
+        {isChain && (
+          <div className={styles.jobs} role="group" aria-label="Jobs of the chain">
+            {jobs.map(({ repeat = 1 }, index) => (
+              <Fragment key={index}>
+                {index > 0 && <ArrowRight size={15} aria-hidden="true" />}
+                <Button
+                  weight={index === selected ? 'solid' : 'plain'}
+                  aria-pressed={index === selected}
+                  onClick={() => onSelect(index)}
+                >
+                  Job {index + 1}
+                  {repeat > 1 && ` (${repeat} times)`}
+                </Button>
+              </Fragment>
+            ))}
+          </div>
+        )}
+        <Button
+          weight="quiet"
+          title="Add a job that reads the output of the last job"
+          disabled={roundsLeft < 1}
+          onClick={addJob}
+        >
+          <Plus size={15} aria-hidden="true" />
+          Add a job
+        </Button>
+      </div>
+      {isChain && (
+        <div className={styles.row}>
+          <label className={styles.labeled}>
+            Job name
+            <input
+              type="text"
+              placeholder="Optional"
+              maxLength={JOB_LIMITS.jobName}
+              value={job.name ?? ''}
+              onChange={({ target }) => setFields({ name: target.value })}
+            />
+          </label>
+          <Button weight="quiet" onClick={removeJob}>
+            Remove this job
+          </Button>
+        </div>
+      )}
+      {EDITOR_FUNCTIONS.map((name) => {
+        const code = job[name]
+        if (code === undefined) return null
+        return (
+          <FunctionField
+            // Each job gets new editors, so that Undo in an editor cannot bring in another job's code.
+            key={`${name} ${selected} ${jobs.length}`}
+            name={name}
+            explanation={explainFunction(name, input)}
+            code={code}
+            error={error?.job === selected && error.function === name ? error : undefined}
+            onChange={(edited) => setFields({ [name]: edited })}
+            onRemove={name === 'map' || name === 'reduce' ? undefined : () => removeFunction(name)}
+          />
+        )
+      })}
+      {draft.isCombinerOff !== undefined && job.combine !== undefined && (
+        <label className={styles.labeled}>
+          <input
+            type="checkbox"
+            checked={!draft.isCombinerOff}
+            onChange={({ target }) => edit((old) => ({ ...old, isCombinerOff: !target.checked }))}
+          />
+          Use the combine function
+        </label>
+      )}
+      <div className={styles.settings}>
+        <NumberStepper
+          label="Reducers"
+          title="The number of reducers of this job. Each writes one output file."
+          value={job.reducers ?? defaultReducers}
+          min={1}
+          max={JOB_LIMITS.reducers}
+          onChange={(reducers) => setFields({ reducers })}
+        />
+        <div className={styles.labeled}>
+          <NumberStepper
+            label="Repeat"
+            title="How many times this job runs. Each round reads the output of the previous round."
+            value={repeat}
+            min={1}
+            max={repeat + roundsLeft}
+            onChange={(times) => setFields({ repeat: times })}
+          />
+          {repeat === 1 ? 'time' : 'times'}
+        </div>
+        {repeat > 1 && (
+          <p className={styles.hint}>
+            From round 2 on, map reads the previous round’s output: a key, a tab and a value on each line.
+          </p>
+        )}
+      </div>
+      <div className={styles.optional}>
+        {OPTIONAL_FUNCTIONS.filter((name) => job[name] === undefined).map((name) => (
+          <Fragment key={name}>
+            <Button weight="quiet" onClick={() => addFunction(name)}>
+              <Plus size={15} aria-hidden="true" />
+              Add {name}
+            </Button>
+            <p className={styles.hint}>{explainFunction(name, input)}</p>
+          </Fragment>
+        ))}
+      </div>
+    </section>
+  )
+}

@@ -1,0 +1,194 @@
+import { type DragEvent, useEffect, useMemo, useRef, useState } from 'react'
+import { createPortal } from 'react-dom'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
+import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import { readTextFile } from '../../../store/loading/readTextFile.ts'
+import { editScenarioConfig } from '../../../store/session/editConfig.ts'
+import { editScenario } from '../../../store/session/editScenario.ts'
+import { useSession } from '../../../store/session/session.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { ModalDialog } from '../../../ui/dialog/ModalDialog.tsx'
+import { checkDraft, type DraftError } from './checkDraft.ts'
+import { downloadHadoopBundle } from './downloadHadoopBundle.ts'
+import { findExampleOfDraft, listDraftExamples } from './draftExamples.ts'
+import { ExamplePicker } from './ExamplePicker.tsx'
+import { InputFilesEditor } from './InputFilesEditor.tsx'
+import { withInputFile } from './inputFileDrafts.ts'
+import { JobChainEditor } from './JobChainEditor.tsx'
+import styles from './JobEditor.module.css'
+import {
+  applyDraftToScenario,
+  draftOfConfig,
+  inputFilesOfScenario,
+  isSameDraft,
+  type JobEditorDraft,
+} from './jobDraft.ts'
+import { keepAsEarlierJobDraft, listEarlierJobDrafts } from './jobDraftStorage.ts'
+import { type EditJobDraft, useJobDraft } from './useJobDraft.ts'
+
+/** The editor for a job's functions and input files. The run changes only when the edited job works. */
+export function JobEditorDialog({ onClose }: { onClose(): void }) {
+  const scenario = useSession((session) => session.opened?.scenario)
+  // The portal keeps the styles and the pointer handling of the figure away from the dialog.
+  return scenario && createPortal(<JobEditor scenario={scenario} onClose={onClose} />, document.body)
+}
+
+/** Hides a drag from the page, which would replace the scenario with the dropped file. */
+function keepDragInDialog(event: DragEvent): void {
+  event.stopPropagation()
+  if (event.dataTransfer.types.includes('Files')) event.preventDefault()
+}
+
+function JobEditor({ scenario, onClose }: { scenario: Scenario; onClose(): void }) {
+  const config = scenario.config as MapReduceConfig
+  const { draft, removal, isStored, ...drafts } = useJobDraft(config)
+  const [earlierDrafts, setEarlierDrafts] = useState(listEarlierJobDrafts)
+  const [wantedJob, selectJob] = useState(0)
+  const [error, setError] = useState<DraftError>()
+  const [isChecking, setChecking] = useState(false)
+  const check = useRef<AbortController>(undefined)
+  useEffect(() => () => check.current?.abort(), [])
+
+  const runningFiles = useMemo(() => inputFilesOfScenario(scenario), [scenario])
+  const files = draft.files ?? runningFiles
+  const examples = useMemo(() => listDraftExamples(files === undefined ? 'pairs' : 'words'), [files])
+  const isEdited = !isSameDraft(draft, draftOfConfig(config))
+
+  const cancelCheck = () => {
+    check.current?.abort()
+    setChecking(false)
+  }
+  const edit: EditJobDraft = (change, removed) => {
+    cancelCheck()
+    // A function's error stays while the user fixes it. After a removal, it could point to the wrong job.
+    if (removed !== undefined || error?.kind === 'general') setError(undefined)
+    drafts.edit(change, removed)
+  }
+  const replace = (next: JobEditorDraft, removed?: string) => {
+    if (isEdited && findExampleOfDraft(examples, draft) === undefined) keepAsEarlierJobDraft(draft)
+    setEarlierDrafts(listEarlierJobDrafts())
+    setError(undefined)
+    selectJob(0)
+    edit(() => next, removed)
+  }
+  const openFiles = async (chosen: readonly File[]) => {
+    const messages: string[] = []
+    for (const file of chosen) {
+      try {
+        const opened = { name: file.name, text: await readTextFile(file, MAPREDUCE_LIMITS.bytes) }
+        edit((old) => ({ ...old, files: withInputFile(old.files ?? runningFiles ?? [], opened) }))
+      } catch (thrown) {
+        messages.push(thrownErrorMessage(thrown))
+      }
+    }
+    if (messages.length > 0) setError({ kind: 'general', messages })
+  }
+
+  const applyDraft = (old: Scenario) =>
+    applyDraftToScenario(draft, old, findExampleOfDraft(examples, draft)?.title ?? 'Your job')
+  /** Calls `onSuccess` if the draft runs without an error. Otherwise, shows the error. */
+  const ifDraftWorks = async (onSuccess: () => void) => {
+    cancelCheck()
+    const controller = new AbortController()
+    check.current = controller
+    setError(undefined)
+    setChecking(true)
+    const found = await checkDraft(draft, () => applyDraft(scenario), controller)
+    if (check.current === controller) setChecking(false)
+    if (controller.signal.aborted) return
+    setError(found)
+    if (found === undefined) onSuccess()
+    else if (found.kind === 'function') selectJob(found.job)
+  }
+  const run = () => {
+    // With other input, the steps of the new run are unrelated to the current step.
+    editScenario('functions', applyDraft, draft.files === undefined ? undefined : 0)
+    drafts.forget()
+    onClose()
+  }
+  const download = () =>
+    isEdited ? void ifDraftWorks(() => downloadHadoopBundle(applyDraft(scenario))) : downloadHadoopBundle(scenario)
+  const restoreBuiltInJob = () => {
+    editScenarioConfig<MapReduceConfig>('functions', { job: 'wordcount' })
+    onClose()
+  }
+
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: "Open files…" does the same as a drop
+    <div
+      onDragEnter={keepDragInDialog}
+      onDragOver={keepDragInDialog}
+      onDragLeave={keepDragInDialog}
+      onDrop={(event) => {
+        // A code editor has already inserted a file that was dropped on it.
+        if (!event.defaultPrevented) void openFiles([...event.dataTransfer.files])
+        keepDragInDialog(event)
+      }}
+    >
+      <ModalDialog title="Edit the job" className={styles.dialog} onClose={onClose}>
+        <div className={styles.body}>
+          <div className={styles.examples}>
+            <ExamplePicker examples={examples} draft={draft} earlierDrafts={earlierDrafts} onChoose={replace} />
+            {isEdited && (
+              <Button
+                weight="quiet"
+                title="Return to the functions and files of the current run"
+                onClick={() => replace(draftOfConfig(config), 'Discarded your changes.')}
+              >
+                Discard changes
+              </Button>
+            )}
+            {config.job !== 'wordcount' && (
+              <Button weight="quiet" onClick={restoreBuiltInJob}>
+                Use the built-in job
+              </Button>
+            )}
+          </div>
+          <JobChainEditor
+            draft={draft}
+            selected={Math.min(wantedJob, draft.jobs.length - 1)}
+            firstInput={files === undefined ? 'pairs' : 'files'}
+            defaultReducers={config.reducers}
+            error={error?.kind === 'function' ? error : undefined}
+            edit={edit}
+            onSelect={selectJob}
+          />
+          <InputFilesEditor
+            files={files}
+            onChange={(edited, removed) => edit((old) => ({ ...old, files: edited }), removed)}
+            onOpenFiles={(chosen) => void openFiles(chosen)}
+          />
+        </div>
+        <footer className={styles.footer}>
+          {error?.kind === 'general' && (
+            <div className={styles.error} role="alert">
+              {error.messages.map((message) => (
+                <p key={message}>{message}</p>
+              ))}
+            </div>
+          )}
+          <Button weight="solid" onClick={() => void ifDraftWorks(run)}>
+            Run these functions
+          </Button>
+          <Button onClick={download} title="Download this job as scripts for Hadoop Streaming or for a local shell">
+            Download for Hadoop
+          </Button>
+          <p className={styles.status} role="status">
+            {isChecking ? (
+              <>
+                Running your functions… <Button onClick={cancelCheck}>Cancel</Button>
+              </>
+            ) : removal ? (
+              <>
+                {removal.message} <Button onClick={removal.undo}>Undo</Button>
+              </>
+            ) : (
+              !isStored && 'The browser cannot store all of this draft. Run it before you reload the page.'
+            )}
+          </p>
+        </footer>
+      </ModalDialog>
+    </div>
+  )
+}

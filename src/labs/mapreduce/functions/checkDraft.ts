@@ -1,0 +1,127 @@
+import { validateScenario } from '../../../engine/scenario/parse.ts'
+import { type Scenario, toScenarioDocument, withScenarioFiles } from '../../../engine/scenario/scenario.ts'
+import { formatErrorSentences, type ValidationError } from '../../../engine/scenario/validationError.ts'
+import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import { JOB_LIMITS } from '../../../protocols/mapreduce/jobSchema.ts'
+import type { JobFunctionName } from '../../../protocols/mapreduce/text/failures.ts'
+import { loadSandbox } from '../../../protocols/mapreduce/user-functions/sandbox.ts'
+import {
+  type FailedRecord,
+  type JobTrialFailure,
+  tryJobs,
+} from '../../../protocols/mapreduce/user-functions/tryJobs.ts'
+import { scenarioFormats } from '../../../protocols/registry.ts'
+import { precomputeUserFunctions } from '../../../store/user-code/precompute.ts'
+import { EDITOR_FUNCTIONS } from './functionTemplates.ts'
+import type { JobEditorDraft } from './jobDraft.ts'
+
+/** An error that the editor shows below one function. */
+export interface DraftFunctionError {
+  readonly kind: 'function'
+  /** The index of the job in the draft. */
+  readonly job: number
+  readonly function: JobFunctionName
+  readonly line: number | null
+  readonly message: string
+  /** The input on which the function failed. */
+  readonly record?: { readonly label: string; readonly text: string } | undefined
+}
+
+export type DraftError = DraftFunctionError | { readonly kind: 'general'; readonly messages: readonly string[] }
+
+const MAX_RECORD_LENGTH = 300
+
+const generalError = (...messages: string[]): DraftError => ({ kind: 'general', messages })
+
+/**
+ * Runs the draft's jobs on their input, and returns the first error. Slow functions run in a worker. The result means
+ * nothing if `controller` was aborted.
+ *
+ * @param createScenario returns the scenario that runs the draft. It may throw an error with a message for the user.
+ */
+export async function checkDraft(
+  draft: JobEditorDraft,
+  createScenario: () => Scenario,
+  controller: AbortController,
+): Promise<DraftError | undefined> {
+  if (draft.files?.length === 0) return generalError('The job has no input. Add a file under “Input files”.')
+  const sourceError = findEmptyOrLongFunction(draft)
+  if (sourceError !== undefined) return sourceError
+  try {
+    await loadSandbox(() => performance.now())
+  } catch {
+    return generalError('The JavaScript interpreter could not be loaded. Check your connection and try again.')
+  }
+  try {
+    const unchecked = createScenario()
+    const checked = validateScenario(toScenarioDocument(unchecked), scenarioFormats)
+    if (!checked.ok) return generalError(...checked.faults.map(formatValidationError))
+    const scenario = withScenarioFiles(checked.scenario, unchecked.files)
+    await precomputeUserFunctions(scenario, controller)
+    if (controller.signal.aborted) return undefined
+    const failure = tryJobs(scenario.config as MapReduceConfig, scenario.files)
+    if (failure === undefined) return undefined
+    const error = describeTrialFailure(failure)
+    // The editor has no field for the combine function that it adds to a job of a chain.
+    return draft.jobs[error.job]?.[error.function]?.trim() ? error : generalError(error.message)
+  } catch (thrown) {
+    return generalError(thrownErrorMessage(thrown))
+  }
+}
+
+function findEmptyOrLongFunction({ jobs }: JobEditorDraft): DraftFunctionError | undefined {
+  for (const [job, functions] of jobs.entries()) {
+    for (const name of EDITOR_FUNCTIONS) {
+      const code = functions[name] ?? ''
+      const place = { kind: 'function', job, function: name, line: null } as const
+      if (code.trim() === '' && (name === 'map' || name === 'reduce'))
+        return { ...place, message: `Every job needs a ${name} function.` }
+      if (code.length > JOB_LIMITS.source)
+        return {
+          ...place,
+          message: `A function can have at most ${JOB_LIMITS.source.toLocaleString('en')} characters.`,
+        }
+    }
+  }
+  return undefined
+}
+
+function formatValidationError(error: ValidationError): string {
+  const sentence = formatErrorSentences([error]).join(' ')
+  const file = /^config\.input\.files\[(\d+)\]/.exec(error.path)?.[1]
+  return file === undefined ? sentence : `File ${Number(file) + 1}: ${sentence}`
+}
+
+function describeTrialFailure({
+  job,
+  round,
+  function: name,
+  line,
+  message,
+  record,
+}: JobTrialFailure): DraftFunctionError {
+  const place = [name, line !== null && `line ${line}`, round !== undefined && `round ${round}`].filter(Boolean)
+  return {
+    kind: 'function',
+    job,
+    function: name,
+    line,
+    message: `Error in ${place.join(', ')}: ${message}`,
+    record: record && describeRecord(record),
+  }
+}
+
+function describeRecord(record: FailedRecord): DraftFunctionError['record'] {
+  const shorten = (text: string) => (text.length > MAX_RECORD_LENGTH ? `${text.slice(0, MAX_RECORD_LENGTH)}…` : text)
+  if (record.kind === 'keys') {
+    const label =
+      record.keys.length === 1 ? 'The function was called with the key' : 'The function was called with the keys'
+    return { label, text: record.keys.map(shorten).join(' and ') }
+  }
+  // Quotes and escapes make an empty line and a tab visible.
+  return {
+    label: `The input was line ${record.lineNumber} of the file “${record.file}”:`,
+    text: shorten(JSON.stringify(record.text)),
+  }
+}

@@ -1,0 +1,15 @@
+import { strToU8, zipSync } from 'fflate'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { createHadoopStreamingFiles } from '../../../protocols/mapreduce/hadoop-export/bundle.ts'
+import { downloadFile } from '../../../ui/dom/download.ts'
+
+/** Downloads a scenario's job and its input as one ZIP file. */
+export function downloadHadoopBundle(scenario: Scenario): void {
+  const { texts, input } = createHadoopStreamingFiles(scenario)
+  const files = {
+    ...Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, strToU8(text)])),
+    // The input data is already a byte string, so it must not be encoded again.
+    ...Object.fromEntries(Object.entries(input).map(([name, data]) => [name, strToU8(data, true)])),
+  }
+  downloadFile('hadoop-job.zip', 'application/zip', zipSync(files))
+}

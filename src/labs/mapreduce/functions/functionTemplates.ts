@@ -1,0 +1,73 @@
+import type { UserJob } from '../../../protocols/mapreduce/jobSchema.ts'
+import type { MapInputMode } from '../../../protocols/mapreduce/state.ts'
+import type { JobFunctionName } from '../../../protocols/mapreduce/text/failures.ts'
+
+/** The functions of a job, in the order in which the editor shows them. */
+export const EDITOR_FUNCTIONS = ['map', 'reduce', 'combine', 'partition', 'compare'] as const
+export const OPTIONAL_FUNCTIONS = ['combine', 'partition', 'compare'] as const
+
+export type OptionalFunctionName = (typeof OPTIONAL_FUNCTIONS)[number]
+
+/** Where a job's map function gets its input from. */
+export type MapInputSource = 'files' | 'pairs' | 'previousJob'
+
+const MAP_EXPLANATIONS: Readonly<Record<MapInputSource, string>> = {
+  files: 'Runs once for each input line. Call emit(key, value) for each pair.',
+  pairs: 'Runs once for each input pair. Call emit(key, value) for each output pair.',
+  previousJob: 'Runs once for each output line of the previous job: a key, a tab and a value.',
+}
+
+const EXPLANATIONS = {
+  reduce: 'Runs once for each key, with all its values. Call emit(key, value) for each row.',
+  combine: 'Merges a key’s values within one map task, so that less data is sent.',
+  partition: 'Chooses the reducer for a key. Reducers are numbered from 0.',
+  compare: 'Sets the order of keys. Keys that compare as equal are reduced together.',
+} as const
+
+export function explainFunction(name: JobFunctionName, input: MapInputSource): string {
+  return name === 'map' ? MAP_EXPLANATIONS[input] : EXPLANATIONS[name]
+}
+
+const SUM = `(key, values) => {
+  emit(key, values.reduce((sum, value) => sum + value, 0))
+}`
+
+export const STARTING_CODE: Readonly<Record<OptionalFunctionName, string>> = {
+  combine: SUM,
+  partition: `(key, reducers) => {
+  // A key such as ["Oslo", 12] is placed by its first part.
+  const text = String(Array.isArray(key) ? key[0] : key)
+  let hash = 0
+  for (const c of text) hash = (hash * 31 + c.codePointAt(0)) % 65521
+  return hash % reducers
+}`,
+  compare: `(a, b) => {
+  // A negative result puts key a first.
+  // This sorts numbers by value (2 before 10), and text from A to Z.
+  return Number(a) - Number(b) || (a < b ? -1 : a > b ? 1 : 0)
+}`,
+}
+
+/** The built-in job, written as a user would write it. */
+export function wordCountFunctions(mode: MapInputMode): UserJob {
+  const map =
+    mode === 'pairs'
+      ? '(key, value) => {\n  emit(key, value)\n}'
+      : `(file, line) => {
+  const words = line.match(/\\S+/g) ?? []
+  for (const word of words) emit(word, 1)
+}`
+  return { map, reduce: SUM }
+}
+
+/** The job that "Add a job" appends. It passes the previous job's rows through. */
+export const NEXT_JOB_TEMPLATE: UserJob = {
+  map: `(file, line) => {
+  // Both parts are text. Convert the value with Number or JSON.parse.
+  const [key, value] = line.split('\\t')
+  emit(key, value)
+}`,
+  reduce: `(key, values) => {
+  for (const value of values) emit(key, value)
+}`,
+}

@@ -1,0 +1,21 @@
+import type { InputFileDraft } from './jobDraft.ts'
+
+/** The limit of the scenario format. */
+export const MAX_INPUT_NAME_LENGTH = 24
+
+/** Turns the name of a file on disk into a valid HDFS file name that none of `files` has. */
+function unusedFileName(wanted: string, files: readonly InputFileDraft[]): string {
+  const cleaned = wanted.replace(/[^\w.-]/g, '_')
+  const base =
+    /^[A-Za-z]/.test(cleaned) && !cleaned.startsWith('part-r-') && !(cleaned in {}) ? cleaned : `file-${cleaned}`
+  for (let copy = 1; ; copy++) {
+    const suffix = copy === 1 ? '' : `-${copy}`
+    const name = base.slice(0, MAX_INPUT_NAME_LENGTH - suffix.length) + suffix
+    if (!files.some((file) => file.name === name)) return name
+  }
+}
+
+/** Appends a file, and renames it if its name is invalid or taken. */
+export function withInputFile(files: readonly InputFileDraft[], { name, text }: InputFileDraft): InputFileDraft[] {
+  return [...files, { name: unusedFileName(name, files), text }]
+}

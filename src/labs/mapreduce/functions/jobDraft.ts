@@ -1,0 +1,85 @@
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import { userJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
+import type { MapReduceConfig, Partitioner } from '../../../protocols/mapreduce/config.ts'
+import { decodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import { jobInputFiles } from '../../../protocols/mapreduce/data/inputFiles.ts'
+import type { UserJob } from '../../../protocols/mapreduce/jobSchema.ts'
+import { inputModeOfMapFunction } from '../../../protocols/mapreduce/settings.ts'
+import { createScenarioFromInput } from '../textScenario.ts'
+import { OPTIONAL_FUNCTIONS, wordCountFunctions } from './functionTemplates.ts'
+
+export interface InputFileDraft {
+  readonly name: string
+  readonly text: string
+}
+
+/** The contents of the job editor. They may be invalid. An omitted field keeps the value of the open scenario. */
+export interface JobEditorDraft {
+  /** At least one job. A job uses a combiner only if it has a combine function. */
+  readonly jobs: readonly UserJob[]
+  readonly files?: readonly InputFileDraft[] | undefined
+  readonly partitioner?: Partitioner | undefined
+  /** True if the jobs keep their combine functions without running them. */
+  readonly isCombinerOff?: boolean | undefined
+}
+
+/**
+ * A scenario has one combiner switch for all jobs, and a job without a combine function then combines with its reduce
+ * function. In a chain, this function stands for "no combiner".
+ */
+const PASS_THROUGH_COMBINE = '(key, values) => { for (const value of values) emit(key, value) }'
+
+const serializeDraft = ({ jobs, files, partitioner, isCombinerOff }: JobEditorDraft): string =>
+  JSON.stringify([jobs, files, partitioner, isCombinerOff])
+
+export const isSameDraft = (a: JobEditorDraft, b: JobEditorDraft): boolean => serializeDraft(a) === serializeDraft(b)
+
+export function draftOfConfig(config: Pick<MapReduceConfig, 'input' | 'job' | 'combiner'>): JobEditorDraft {
+  const { combiner } = config
+  const userJobs = userJobsOf(config)
+  // The built-in job starts without its combiner, which would silently add up the values of the user's new functions.
+  if (userJobs.length === 0) return { jobs: [wordCountFunctions(inputModeOfMapFunction(config))] }
+  const jobs = userJobs.map(({ combine, ...rest }): UserJob => {
+    const shown = combine ?? (combiner ? rest.reduce : undefined)
+    return shown === undefined || shown === PASS_THROUGH_COMBINE ? rest : { ...rest, combine: shown }
+  })
+  return !combiner && jobs.some(({ combine }) => combine !== undefined) ? { jobs, isCombinerOff: true } : { jobs }
+}
+
+/** Returns the scenario's input as text files, or undefined if the input is a list of pairs. */
+export function inputFilesOfScenario(scenario: Scenario): InputFileDraft[] | undefined {
+  const config = scenario.config as MapReduceConfig
+  if (inputModeOfMapFunction(config) === 'pairs') return undefined
+  return jobInputFiles(config, scenario.files).map(({ name, data }) => ({ name, text: decodeUtf8(data) }))
+}
+
+function withoutUnusedFields(job: UserJob): UserJob {
+  const result = { ...job }
+  for (const field of [...OPTIONAL_FUNCTIONS, 'name'] as const) if (!result[field]?.trim()) delete result[field]
+  if (result.repeat === 1) delete result.repeat
+  return result
+}
+
+function configOfDraft(draft: JobEditorDraft, old: MapReduceConfig): MapReduceConfig {
+  const jobs = draft.jobs.map(withoutUnusedFields)
+  const combiner = draft.isCombinerOff !== true && jobs.some(({ combine }) => combine !== undefined)
+  const config = { ...old, combiner, partitioner: draft.partitioner ?? old.partitioner }
+  const [first] = jobs
+  if (first === undefined || jobs.length > 1) {
+    return { ...config, job: combiner ? jobs.map((job) => ({ combine: PASS_THROUGH_COMBINE, ...job })) : jobs }
+  }
+  // A single job uses the scenario's number of reducers, so that the Reducers control on the page keeps working.
+  const { reducers = old.reducers, ...job } = first
+  return { ...config, job, reducers }
+}
+
+/** Returns the scenario that runs the draft. New input files make it a new scenario with the given title. */
+export function applyDraftToScenario(draft: JobEditorDraft, old: Scenario, title: string): Scenario {
+  const edited = { ...old, config: configOfDraft(draft, old.config as MapReduceConfig) }
+  const { files } = draft
+  if (files === undefined || JSON.stringify(files) === JSON.stringify(inputFilesOfScenario(old))) return edited
+  return {
+    ...createScenarioFromInput(title, { files: [...files] }, edited),
+    summary: 'Your functions, run on your input files.',
+  }
+}

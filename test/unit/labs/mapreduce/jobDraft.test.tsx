@@ -1,0 +1,81 @@
+import { readFileSync } from 'node:fs'
+import { beforeAll, describe, expect, test, vi } from 'vitest'
+import { checkDraft } from '../../../../src/labs/mapreduce/functions/checkDraft.ts'
+import { listDraftExamples } from '../../../../src/labs/mapreduce/functions/draftExamples.ts'
+import { NEXT_JOB_TEMPLATE, STARTING_CODE } from '../../../../src/labs/mapreduce/functions/functionTemplates.ts'
+import { withInputFile } from '../../../../src/labs/mapreduce/functions/inputFileDrafts.ts'
+import { applyDraftToScenario, draftOfConfig } from '../../../../src/labs/mapreduce/functions/jobDraft.ts'
+import { loadJobDraft, saveJobDraft } from '../../../../src/labs/mapreduce/functions/jobDraftStorage.ts'
+import { scenarioOf } from '../../app/testLab.ts'
+
+const wordCount = scenarioOf('mapreduce-word-count')
+const [counting] = draftOfConfig(wordCount.config).jobs
+const apply = (draft) => applyDraftToScenario(draft, wordCount, 'Title')
+const check = (draft) => checkDraft(draft, () => apply(draft), new AbortController())
+
+test('a job without a combine function turns the combiner off, and sets the reducers of the scenario', () => {
+  const { config, title } = apply({ jobs: [{ ...counting, combine: ' ', repeat: 1, reducers: 5 }] })
+  expect(config).toEqual({ ...wordCount.config, job: counting, combiner: false, reducers: 5 })
+  expect(title).toBe(wordCount.title)
+})
+
+test('in a chain, the combiner of one job does not make another job combine with its reduce function', () => {
+  const draft = { jobs: [{ ...counting, combine: STARTING_CODE.combine }, counting] }
+  const { config } = apply(draft)
+  expect(config.combiner).toBe(true)
+  expect(config.job[1].combine).toMatch(/of values\) emit\(key, value\)/)
+  expect(draftOfConfig(config)).toEqual(draft)
+})
+
+test('a draft keeps the combiner setting of a scenario', () => {
+  const roundTrip = (job, combiner) => apply(draftOfConfig({ job, combiner })).config
+  expect(roundTrip(counting, true)).toMatchObject({ combiner: true, job: { combine: counting.reduce } })
+  expect(roundTrip({ ...counting, combine: 'f' }, false)).toMatchObject({ combiner: false, job: { combine: 'f' } })
+})
+
+test('files from disk get valid and distinct names', () => {
+  const names = ['a b.txt', 'a b.txt', '2024.csv', 'part-r-00000', 'toString', 'x'.repeat(30), 'x'.repeat(31)]
+  const files = names.reduce((list, name) => withInputFile(list, { name, text: '' }), [])
+  expect(files.map(({ name }) => name)).toEqual([
+    ...['a_b.txt', 'a_b.txt-2', 'file-2024.csv', 'file-part-r-00000', 'file-toString'],
+    ...['x'.repeat(24), `${'x'.repeat(22)}-2`],
+  ])
+})
+
+test('a damaged stored draft is ignored, and large input files are kept only in memory', () => {
+  localStorage.setItem('clusterscope.jobDrafts', '[["damaged",{"jobs":[]}]]')
+  expect(loadJobDraft('damaged')).toBeUndefined()
+  const draft = { jobs: [counting], files: [{ name: 'a', text: 'a'.repeat(200_000) }] }
+  expect(saveJobDraft('large', draft)).toBe(false)
+  expect(loadJobDraft('large')).toEqual(draft)
+  expect(JSON.parse(localStorage.getItem('clusterscope.jobDrafts'))).toEqual([['large', { jobs: [counting] }]])
+})
+
+describe('checking a draft', { tags: ['slow'] }, () => {
+  beforeAll(() => {
+    // With a DOM, the sandbox fetches its interpreter.
+    const wasm = readFileSync('node_modules/@jitl/quickjs-wasmfile-release-sync/dist/emscripten-module.wasm')
+    vi.stubGlobal('fetch', async () => new Response(wasm))
+  })
+
+  test.each(listDraftExamples('words'))('the example $id has no error', async ({ draft }) => {
+    expect(await check(draft)).toBeUndefined()
+  })
+
+  test('the starting code of every function and of a new job has no error', async () => {
+    expect(await check({ jobs: [{ ...counting, ...STARTING_CODE }, NEXT_JOB_TEMPLATE] })).toBeUndefined()
+  })
+
+  test('an error names its job, function, line and key', async () => {
+    const partition = '(key) => {\n  if (key === "rose") throw new Error("no")\n  return 0\n}'
+    const error = await check({ jobs: [counting, { ...NEXT_JOB_TEMPLATE, partition }] })
+    expect(error).toMatchObject({ job: 1, function: 'partition', line: 2, record: { text: '"rose"' } })
+  })
+
+  test('an empty function, no input and a duplicate file name are errors', async () => {
+    const file = { name: 'a', text: 'x' }
+    expect(await check({ jobs: [{ ...counting, reduce: '' }] })).toMatchObject({ job: 0, function: 'reduce' })
+    expect(await check({ jobs: [counting], files: [] })).toMatchObject({ kind: 'general' })
+    expect(await check({ jobs: [counting], files: [file, file] })).toMatchObject({ kind: 'general' })
+  })
+})
