@@ -52,7 +52,7 @@ export function explainScriptFailure(program: string, folder: string, searchPath
     return `${name} has Windows line endings (CRLF), so its #! line does not work. Save the file with LF line endings.`
   }
   const [first = '', second = '-'] = line.slice(2).trim().split(/\s+/)
-  const interpreter = basename(first) === 'env' && /^[^-=]+$/.test(second) ? second : first
+  const interpreter = basename(first) === 'env' && /^[^-][^=]*$/.test(second) ? second : first
   if (findTaskProgram(interpreter, folder, searchPath) !== undefined) return undefined
   return `The #! line of ${name} names the interpreter "${interpreter}", which was not found.${suggestPython3(interpreter)}`
 }
