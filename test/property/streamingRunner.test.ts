@@ -98,6 +98,11 @@ test('lines and groups that are larger than the read buffers stay intact', { tag
   await fc.assert(property, { seed: 35, numRuns: 12, endOnFailure: true })
 })
 
+test('repeated lines stay in the order of the input', { tags: ['slow'] }, async () => {
+  const text = ['a\t1\n'.repeat(30_000), 'a\t2\nb\t1\n'.repeat(7), 'a\t1\na\t\na\na\t11\n'].join('')
+  await expectDirectResult(streamingJobWith({ outputSeparator: '=' }), [text], {})
+})
+
 test('more than 256 reducers get the right keys', { tags: ['slow'] }, async () => {
   const text = Array.from({ length: 2000 }, (_, i) => `${i % 900}\t${i}\n`).join('')
   await expectDirectResult(streamingJobWith({ reducers: 300, outputSeparator: '=' }), [text], {})

@@ -18,12 +18,13 @@ import { findUnshippedFiles, StreamingWorkspace } from './run/workspace.ts'
 import type { StreamingJob } from './streamingJob.ts'
 import type { StreamingRecording, StreamingResources, StreamingResult, StreamingRunOptions } from './streamingResult.ts'
 
-/** One thread sorts for all tasks and cannot keep more programs busy. Each running map task also needs about 35 MB. */
+/** One thread sorts for all tasks and cannot keep more programs busy. Each running map task also needs about 15 MB. */
 const MAX_PARALLEL_TASKS = 6
 const DEFAULT_RESOURCES: StreamingResources = {
   parallelTasks: Math.min(MAX_PARALLEL_TASKS, availableParallelism()),
   sortBufferBytes: 8 * 2 ** 20,
-  sortBufferLines: 2 ** 19,
+  // A larger buffer is slower, because it no longer fits in the cache of the processor.
+  sortBufferLines: 2 ** 17,
   mergeFactor: 128,
 }
 const MAX_MAP_TASKS = 100_000

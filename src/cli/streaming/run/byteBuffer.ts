@@ -3,7 +3,7 @@ import type { ByteString } from '../../../protocols/mapreduce/state.ts'
 import { OutputError } from '../../output.ts'
 
 /** Up to this length, a loop is faster than a call of the native copy function. */
-const MAX_LOOP_COPY_BYTES = 96
+const MAX_LOOP_COPY_BYTES = 64
 
 /** A reusable buffer that grows when bytes are appended. */
 export class ByteBuffer {

@@ -59,7 +59,7 @@ function writeCombinedPairs({ job, report }: StreamingJobContext, writer: Sorted
     const lineStart = block.length
     appendLine(bytes, start, keyEnd, valueStart, end)
     writer.startBlock(block.bytes, 0, lineStart, lineStart + keyEnd - start)
-    writer.addLine(block.bytes, lineStart, block.length)
+    writer.addLine(block.bytes, lineStart, block.length, 1)
     writer.endBlock()
   }
 }

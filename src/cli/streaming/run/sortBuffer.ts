@@ -8,6 +8,8 @@ import { sortByteRanges } from './radixSort.ts'
 import type { SortedRun, SortedRunWriter } from './sortedRun.ts'
 
 const NONE = -1
+/** Repeated lines take no memory, but writing many of them at once would keep the other tasks waiting. */
+const MAX_REPEATED_BYTES = 64 * 2 ** 20
 const FNV_OFFSET = 0x811c9dc5 | 0
 const FNV_PRIME = 0x01000193
 
@@ -15,19 +17,23 @@ const FNV_PRIME = 0x01000193
  * Collects map output in a fixed amount of memory, and writes it as one sorted run for each reducer.
  *
  * A hash table links the lines with the same key, so only the distinct keys are partitioned and sorted. The first line
- * of a key is preceded by the reducer's number and the sort key, so sorting these bytes gives the final order.
+ * of a key is preceded by the reducer's number and the sort key, so sorting these bytes gives the final order. A line
+ * that repeats the previous line of its key, as most lines in a word count do, is only counted.
  */
 export class SortBuffer {
   readonly #maxBytes: number
   readonly #data: ByteBuffer
+  readonly #separatorLength: number
   readonly #appendLine: PairHandler
   readonly #comparator: KeyComparator
   readonly #reducerOf: (key: string) => number
   readonly #reducerNumberBytes: number
 
   #lineCount = 0
+  #repeatedBytes = 0
   readonly #lineStarts: Int32Array
   readonly #lineEnds: Int32Array
+  readonly #lineCopies: Int32Array
   /** The next line with the same key. */
   readonly #nextLines: Int32Array
 
@@ -44,6 +50,7 @@ export class SortBuffer {
     this.#maxBytes = sortBufferBytes
     // The margin lets the last line fit without growing the buffer.
     this.#data = new ByteBuffer(Math.ceil(1.1 * sortBufferBytes))
+    this.#separatorLength = job.reduceInputSeparator.length
     this.#appendLine = appendPairsAsLines(this.#data, job.reduceInputSeparator)
     this.#comparator = createKeyComparator(job.comparator)
     this.#reducerOf = createPartitioner(job.partitioner, job.reducers)
@@ -51,6 +58,7 @@ export class SortBuffer {
     const column = () => new Int32Array(sortBufferLines)
     this.#lineStarts = column()
     this.#lineEnds = column()
+    this.#lineCopies = column()
     this.#nextLines = column()
     this.#prefixStarts = column()
     this.#keyStarts = column()
@@ -65,21 +73,37 @@ export class SortBuffer {
   }
 
   get isFull(): boolean {
-    return this.#lineCount === this.#lineStarts.length || this.#data.length >= this.#maxBytes
+    return (
+      this.#lineCount === this.#lineStarts.length ||
+      this.#data.length >= this.#maxBytes ||
+      this.#repeatedBytes >= MAX_REPEATED_BYTES
+    )
   }
 
   /** Adds a pair. The buffer must not be full. */
   add(bytes: Buffer, start: number, keyEnd: number, valueStart: number, end: number): void {
-    const line = this.#lineCount++
+    const line = this.#lineCount
     const slot = this.#findSlot(bytes, start, keyEnd)
     let key = this.#slots[slot] as number
     if (key === NONE) {
       key = this.#addKey(bytes, start, keyEnd)
       this.#slots[slot] = key
       this.#firstLines[key] = line
-    } else this.#nextLines[this.#lastLines[key] as number] = line
+    } else {
+      const last = this.#lastLines[key] as number
+      const lastValueStart = (this.#lineStarts[last] as number) + keyEnd - start + this.#separatorLength
+      const lastValueEnd = (this.#lineEnds[last] as number) - 1
+      if (compareByteRanges(this.#data.bytes, lastValueStart, lastValueEnd, bytes, valueStart, end) === 0) {
+        this.#lineCopies[last] = (this.#lineCopies[last] as number) + 1
+        this.#repeatedBytes += end - start + 1
+        return
+      }
+      this.#nextLines[last] = line
+    }
+    this.#lineCount++
     this.#lastLines[key] = line
     this.#nextLines[line] = NONE
+    this.#lineCopies[line] = 1
     this.#lineStarts[line] = this.#data.length
     this.#appendLine(bytes, start, keyEnd, valueStart, end)
     this.#lineEnds[line] = this.#data.length
@@ -99,6 +123,7 @@ export class SortBuffer {
     }
     if (current !== NONE) onRun(current, writer.endRun())
     this.#lineCount = 0
+    this.#repeatedBytes = 0
     this.#keyCount = 0
     this.#data.length = 0
     this.#slots.fill(NONE)
@@ -106,13 +131,17 @@ export class SortBuffer {
 
   #writeLinesOfKey(writer: SortedRunWriter, key: number, sortKeyStart: number): void {
     const { bytes } = this.#data
-    for (let line = this.#firstLines[key] as number; line !== NONE; ) {
-      writer.startBlock(bytes, sortKeyStart, this.#keyStarts[key] as number, this.#keyEnds[key] as number)
-      for (let hasRoom = true; hasRoom && line !== NONE; line = this.#nextLines[line] as number) {
-        hasRoom = writer.addLine(bytes, this.#lineStarts[line] as number, this.#lineEnds[line] as number)
+    let isBlockOpen = false
+    for (let line = this.#firstLines[key] as number; line !== NONE; line = this.#nextLines[line] as number) {
+      for (let copies = this.#lineCopies[line] as number; copies > 0; ) {
+        if (!isBlockOpen)
+          writer.startBlock(bytes, sortKeyStart, this.#keyStarts[key] as number, this.#keyEnds[key] as number)
+        copies -= writer.addLine(bytes, this.#lineStarts[line] as number, this.#lineEnds[line] as number, copies)
+        isBlockOpen = !writer.isBlockFull
+        if (!isBlockOpen) writer.endBlock()
       }
-      writer.endBlock()
     }
+    if (isBlockOpen) writer.endBlock()
   }
 
   /** Returns the slot that holds the key, or the empty slot where it belongs. */

@@ -53,12 +53,23 @@ export class SortedRunWriter {
     buffer.append(bytes, sortKeyStart, start)
   }
 
-  /** Adds a line, including its line feed. Returns whether the block has room for more lines. */
-  addLine(bytes: Buffer, start: number, end: number): boolean {
+  get isBlockFull(): boolean {
+    return this.#file.buffer.length - this.#headerAt >= TARGET_BLOCK_BYTES
+  }
+
+  /** Adds at least one and at most `copies` copies of a line with its line feed. Returns the number of copies added. */
+  addLine(bytes: Buffer, start: number, end: number, copies: number): number {
     const { buffer } = this.#file
+    const added = copies === 1 ? 1 : Math.min(copies, Math.ceil(TARGET_BLOCK_BYTES / (end - start)))
+    const firstCopy = buffer.length
+    const total = added * (end - start)
     buffer.append(bytes, start, end)
-    this.#lines++
-    return buffer.length - this.#headerAt < TARGET_BLOCK_BYTES
+    // Each round doubles the number of copies, so that most bytes are moved by the native copy function.
+    for (let done = end - start; done < total; done *= 2) {
+      buffer.append(buffer.bytes, firstCopy, firstCopy + Math.min(done, total - done))
+    }
+    this.#lines += added
+    return added
   }
 
   endBlock(): void {
