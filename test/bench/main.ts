@@ -6,8 +6,8 @@
  * as in the baseline. Times are CPU times, so a busy machine has little effect. The absolute nanoseconds apply only to
  * this machine at this moment.
  *
- * Parts: simulation, recorder, growth, memory, seek, fingers, pbs, allocator, explorer, problems, wordcount, page. By
- * default, all parts run. `page` needs the page built by `npm run build`.
+ * Parts: simulation, recorder, growth, memory, seek, fingers, pbs, allocator, explorer, problems, wordcount,
+ * streaming, page. By default, all parts run. `page` needs the page built by `npm run build`.
  */
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
@@ -31,6 +31,7 @@ import { benchProtocol, benchScenario, createSimulationLoop, type Model } from '
 import { measurePage } from './page.ts'
 import { comparePbs } from './pbs.ts'
 import { BASELINE_EVENTS_PER_PROBLEM, measureProblemGeneration } from './problems.ts'
+import { measureStreaming } from './streaming.ts'
 import { measureCounting } from './wordcount.ts'
 
 const SIZES = [1e3, 1e4, 1e5, 1e6] as const
@@ -280,6 +281,25 @@ function wordcount(): void {
   }
 }
 
+/** Targets: at most 1.5 times the time of the pipeline, and under 500 MB of memory for any input size. */
+function streaming(): void {
+  console.log('\nstreaming word count, against mapper | LC_ALL=C sort | reducer')
+  for (const [megabytes, language] of [
+    [100, 'awk'],
+    [100, 'python'],
+    [1000, 'awk'],
+  ] as const) {
+    const figures = measureStreaming(megabytes, language, megabytes === 100)
+    const row = [
+      `${megabytes} MB, ${language}`.padEnd(16),
+      `${figures.seconds.toFixed(1)} s`.padStart(9),
+      `peak ${figures.peak_MB.toFixed(0)} MB`.padStart(12),
+      figures.ratio === undefined ? '' : `${figures.ratio.toFixed(2)} × the time of the pipeline`,
+    ]
+    note({ part: 'streaming', ...figures }, row.join('  '))
+  }
+}
+
 /** Targets: the next step is painted within 2 frames, and playback has the frame rate of an idle page. */
 async function page(): Promise<void> {
   console.log('\nThe page in Chromium: a scenario is dropped on it, recorded, stepped through and played')
@@ -309,6 +329,7 @@ const parts: Readonly<Record<string, () => void | Promise<void>>> = {
   explorer: modelChecking,
   problems,
   wordcount,
+  streaming,
   page,
 }
 const { values, positionals } = parseArgs({ options: { json: { type: 'string' } }, allowPositionals: true })

@@ -9,7 +9,7 @@ const WORDS = 50_000
 const LETTERS = 'etaoinshrdlucmfwypvbgkjqxz'
 
 /** Writes a text of the given size. As in natural language, a few words are frequent and most are rare. */
-function writeText(file: string, megabytes: number): void {
+export function writeText(file: string, megabytes: number): void {
   const random = new RandomStream(1, 'workload')
   const letter = () => LETTERS[Math.floor(LETTERS.length * random.float() * random.float())] as string
   const words = Array.from({ length: WORDS }, () => Array.from({ length: 2 + random.below(9) }, letter).join(''))
@@ -34,7 +34,8 @@ function countNaively(file: string): { seconds: number; top: [string, number] } 
   return { seconds, top }
 }
 
-const PRINT_PEAK_MEMORY = 'data:text/javascript,process.on("exit",()=>console.error(process.resourceUsage().maxRSS))'
+export const PRINT_PEAK_MEMORY =
+  'data:text/javascript,process.on("exit",()=>console.error(process.resourceUsage().maxRSS))'
 
 function countWithCli(file: string): { seconds: number; top: [string, number]; peak_MB: number } {
   const args = ['--import', 'tsx', '--import', PRINT_PEAK_MEMORY, 'src/cli/main.ts', 'wordcount', file, '--top', '1']
