@@ -155,6 +155,22 @@ function userActionSteps(opened: LoadedRun): number[] {
   return [recording.steps.findLastIndex(({ kind }) => !['message', 'lost', 'timer'].includes(kind)) + 1]
 }
 
+/** Returns the error of a function that the user wrote, such as a map function, once the run has been recorded. */
+function findUserCodeFailure({ protocol, recording }: LoadedRun): Sentence | undefined {
+  const { userCodeFailure } = protocol.progress ?? {}
+  return recording.complete ? userCodeFailure?.(recording.frame(recording.length))?.says : undefined
+}
+
+/**
+ * If a function that the user wrote fails, returns that error as the headline for the start and the end of the run. The
+ * key steps in between keep their narration, which shows how the failure spreads.
+ */
+export function userCodeFailureHeadline(opened: LoadedRun): Sentence | undefined {
+  const { cursor, length, frame } = opened
+  const isAtStart = frame.revealsFuture && cursor <= (keyStepsOfRun(opened)[0]?.step ?? 0)
+  return isAtStart || cursor === length ? findUserCodeFailure(opened) : undefined
+}
+
 /**
  * Returns the headline of the key step on screen. Returns undefined if the step is not a key step, if it was chosen
  * automatically, or if its checks fail in this run.

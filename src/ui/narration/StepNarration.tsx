@@ -1,5 +1,5 @@
 import { captionBeforeFirstStep, captionForFrame } from '../../scene/caption.ts'
-import { currentKeyStepHeadline, finalKeyStepHeadline } from '../../store/player/keySteps.ts'
+import { currentKeyStepHeadline, finalKeyStepHeadline, userCodeFailureHeadline } from '../../store/player/keySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useView } from '../../store/view.ts'
@@ -7,7 +7,7 @@ import { Narration } from './Narration.tsx'
 
 /**
  * The sentence above the figure. It is the first of these that exists: a preview of the user's pending action, a
- * question to the user, the key step's headline, or a description of the event.
+ * question to the user, the error of a failed user function, the key step's headline, or a description of the event.
  */
 export function StepNarration({ opened }: { opened: LoadedRun }) {
   const said = useView((view) => view.narrationOverride)
@@ -16,7 +16,9 @@ export function StepNarration({ opened }: { opened: LoadedRun }) {
   const heading = usePlayer((player) => player.targetKeyStep)
   // While the player advances to a key step, the sentences of the steps in between would change too fast to read.
   const shown = heading === undefined || heading > opened.recording.length ? opened : atStep(opened, heading)
-  const claim = isKeyStepMode ? (currentKeyStepHeadline(shown) ?? finalKeyStepHeadline(shown)) : undefined
+  const claim = isKeyStepMode
+    ? (userCodeFailureHeadline(shown) ?? currentKeyStepHeadline(shown) ?? finalKeyStepHeadline(shown))
+    : undefined
   return (
     <Narration
       sentence={
