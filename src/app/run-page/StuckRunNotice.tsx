@@ -3,6 +3,7 @@ import { sentenceToText } from '../../engine/kernel/role.ts'
 import type { LabViews } from '../../labs/lab.ts'
 import { findFirstViolations } from '../../scene/firstViolations.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
+import { userCodeFailureHeadline } from '../../store/player/keySteps.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { performAction } from '../../store/session/performAction.ts'
@@ -34,6 +35,8 @@ export function StuckRunNotice({ opened, views, presenting }: StuckRunNoticeProp
   )
   const [first, ...others] = userError === undefined ? atEnd : [userError]
   const violation = useViolationMessage(opened, isAtEnd, views.describeViolation)
+  const isKeyStepMode = usePlayer((player) => player.steppingMode === 'beats')
+  const repeatsHeadline = isKeyStepMode && violation === undefined && userCodeFailureHeadline(opened) !== undefined
   const labRemedy = first && views.remedy?.(opened)
   const remedy = labRemedy ?? first?.remedy
   const applyRemedy = () => {
@@ -45,7 +48,7 @@ export function StuckRunNotice({ opened, views, presenting }: StuckRunNoticeProp
     // Always mounted, because screen readers announce only additions to an existing live region.
     <div className={styles.stuck} role="status" data-stuck={(first || violation) && 'true'}>
       {(first || violation) && (
-        <p>
+        <p className={repeatsHeadline ? 'visually-hidden' : undefined}>
           {violation && <span className={violation.isBroken ? styles.broken : undefined}>{violation.says} </span>}
           {first && sentenceToText(first.says).replace(/[.]?$/, '.')}
           {others.length > 0 &&

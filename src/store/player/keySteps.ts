@@ -1,4 +1,4 @@
-import type { Sentence } from '../../engine/kernel/role.ts'
+import { type Sentence, sentenceToText } from '../../engine/kernel/role.ts'
 import { narrateStepAsText } from '../../engine/record/narrate.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { doAllResultChecksPass, resultSnapshotOfFrame } from '../../engine/run/runFacts.ts'
@@ -157,8 +157,9 @@ function userActionSteps(opened: LoadedRun): number[] {
 
 /** Returns the error of a function that the user wrote, such as a map function, once the run has been recorded. */
 function findUserCodeFailure({ protocol, recording }: LoadedRun): Sentence | undefined {
-  const { userCodeFailure } = protocol.progress ?? {}
-  return recording.complete ? userCodeFailure?.(recording.frame(recording.length))?.says : undefined
+  if (!recording.complete || protocol.progress?.userCodeFailure === undefined) return undefined
+  const failure = protocol.progress.userCodeFailure(recording.frame(recording.length))
+  return failure && [sentenceToText(failure.says).replace(/[.]?$/, '.')]
 }
 
 /**
@@ -173,12 +174,12 @@ export function userCodeFailureHeadline(opened: LoadedRun): Sentence | undefined
 
 /**
  * Returns the headline of the key step on screen. Returns undefined if the step is not a key step, if it was chosen
- * automatically, or if its checks fail in this run.
+ * automatically, or if its checks fail in this run. A run in which a user's function fails has no such headlines.
  */
 export function currentKeyStepHeadline(opened: LoadedRun): Sentence | undefined {
   const { cursor, frame, protocol, recording } = opened
   const found = keyStepsOfRun(opened).find(({ step }) => step === cursor)
-  if (found === undefined || found.isDerived) return undefined
+  if (found === undefined || found.isDerived || findUserCodeFailure(opened) !== undefined) return undefined
   if (!doAllResultChecksPass(found.beat, resultSnapshotOfFrame(protocol, frame))) return undefined
   // Use the nodes of the whole run, because the headline may name a node that does not exist yet at this step.
   return parseKeyStepHeadline(found.beat.claim, recording.addressesAt(recording.length))

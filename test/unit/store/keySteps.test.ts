@@ -9,7 +9,12 @@ import { locateKeySteps } from '../../../src/scene/keyStepClaims.ts'
 import { formatStepNumber } from '../../../src/scene/stepNumber.ts'
 import { createAxisOfKeySteps } from '../../../src/scene/timeline/keyStepAxis.ts'
 import { loadBuiltInScenario } from '../../../src/store/loading/builtInScenarios.ts'
-import { currentKeyStepHeadline, finalKeyStepHeadline, keyStepsOfRun } from '../../../src/store/player/keySteps.ts'
+import {
+  currentKeyStepHeadline,
+  finalKeyStepHeadline,
+  keyStepsOfRun,
+  userCodeFailureHeadline,
+} from '../../../src/store/player/keySteps.ts'
 import { usePlayer } from '../../../src/store/player/player.ts'
 import {
   showRunInDefaultSteppingMode,
@@ -55,6 +60,19 @@ function visit(read = () => opened().cursor) {
 }
 
 describe('opening a run', () => {
+  test('a failing map function replaces the lesson’s headlines with its error', { tags: ['slow'] }, async () => {
+    const lesson = publicScenario('mapreduce-word-count')
+    const job = { map: "() => { throw new Error('boom') }", reduce: '() => 1' }
+    await open({ ...lesson, config: { ...lesson.config, job } })
+    const errors = visit(() => String(userCodeFailureHeadline(opened())).includes('boom'))
+    expect(errors).toEqual(errors.map((_, i) => i === 0 || i === errors.length - 1))
+    expect(
+      keySteps().flatMap(
+        (cursor) => currentKeyStepHeadline({ ...opened(), cursor, frame: opened().recording.frame(cursor) }) ?? [],
+      ),
+    ).toEqual([])
+  })
+
   test('a long run starts at its first key step, and → visits the key steps and then the end', async () => {
     await openBuiltIn('mesos-drf')
     const steps = keySteps()

@@ -26,6 +26,8 @@ export function summarizeWordByPhase(
     ...new Map(events.filter(({ kind }) => kind === 'output').map((event) => [event.reducer, event])).values(),
   ]
   const lines = files.flatMap(({ reduced, values }) => reduced?.output ?? values.map((value) => [word, value] as const))
+  const fileNames = `file${files.length === 1 ? '' : 's'} ${formatShortList(files.map(({ reducer }) => String(reducer)))}`
+  const onlyLine = lines.length === 1 ? lines[0] : undefined
   const lastReduce = events.findLast(({ kind }) => kind === 'reduce')
   // Once reduce has run, an empty phase stays empty, unless the output has not been written yet.
   const isFinal = (kind: WordSummaryForPhase['kind']) =>
@@ -72,7 +74,7 @@ export function summarizeWordByPhase(
       'output',
       lines.length,
       'line in the output',
-      `file${files.length === 1 ? '' : 's'} ${formatShortList(files.map(({ reducer }) => String(reducer)))}: ${formatShortList(lines.map((line) => formatKeyValuePair(line[0], line[1])))}`,
+      onlyLine === undefined ? fileNames : `${fileNames}: ${formatKeyValuePair(onlyLine[0], onlyLine[1])}`,
       'lines in the output',
     ),
   ]

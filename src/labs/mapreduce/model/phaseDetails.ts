@@ -37,7 +37,7 @@ export function buildPhaseDetails(
   const map = isMapping ? taskOfStep(maps, last) : undefined
   const reduce = isMapping || phase === 'input' ? undefined : taskOfStep(reduces, last)
   if (map !== undefined) return mapDetails(map, viewModel)
-  if (reduce !== undefined) return reduceDetails(reduce, maps)
+  if (reduce !== undefined) return reduceDetails(reduce, viewModel)
   return {
     title: 'Input splits',
     note: 'Each split is the input of one map task.',
@@ -77,11 +77,12 @@ function mapDetails(
 
 function reduceDetails(
   { index, worker, keys, pieces }: ReduceTaskViewModel,
-  maps: readonly MapTaskViewModel[],
+  { maps, reduces, shape }: JobViewModel,
 ): JobPhaseDetails {
+  const callsPartition = shape.own?.partition !== undefined && reduces.length > 1
   return {
     title: `Reducer ${index}`,
-    note: `${formatWorker(worker)} Keys: ${keys}.`,
+    note: `${formatWorker(worker)} Keys: ${callsPartition ? `those for which partition() returns ${index}` : keys}.`,
     rows: toLimitedRows(maps, (map) => {
       const partition = map.partitions?.[index]
       const name = `From map task ${map.index}`

@@ -79,7 +79,7 @@ export interface ReduceTaskViewModel {
   /** The backup attempt that runs in addition to a slow attempt. */
   readonly backup: { readonly worker: string; readonly id: TaskAttemptId } | undefined
   readonly byBackup: boolean
-  /** A description of the reducer's keys: "a to i", "a–i, others", or "hash mod 3". */
+  /** A description of the reducer's keys: "a to i", "a–i, others", "hash mod 3" or "partition()". */
   readonly keys: string
   readonly rows: readonly ReducerKeyWithValues[]
   /** The fetch status for each map task. */
@@ -130,7 +130,7 @@ export function describeReducerKeys(
   { partitioner, reducers, own, recorded }: ReducerKeyRules,
   others = false,
 ): string {
-  if (own?.partition !== undefined) return reducers === 1 ? 'all keys' : `partition() = ${reducer}`
+  if (own?.partition !== undefined) return reducers === 1 ? 'all keys' : 'partition()'
   if (partitioner === 'firstLetter' && recorded === undefined) {
     const letters = formatReducerLetterRange(reducer, reducers)
     // Keys that do not start with a letter go to reducer 0, and are called "others". Use "a–i" instead of "a to i", so
