@@ -6,7 +6,7 @@ import { inputSplitRanges } from '../../src/protocols/mapreduce/data/inputSplits
 import { readRecordsOfSplit } from '../../src/protocols/mapreduce/data/recordReader.ts'
 import { createKeyComparator } from '../../src/protocols/mapreduce/hadoop/keyComparator.ts'
 import { createPartitioner } from '../../src/protocols/mapreduce/hadoop/keyPartitioner.ts'
-import { splitKeyValueLine } from '../../src/protocols/mapreduce/hadoop/keyValueLines.ts'
+import { splitKeyValueLine } from '../support/referenceKeyValueSplit.ts'
 import { commandOf, createJobFolder, readJobOutput, streamingJobWith } from '../support/streamingRunner.ts'
 
 const CAT = commandOf('cat')

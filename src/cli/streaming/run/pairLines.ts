@@ -6,7 +6,10 @@ import type { LineHandler } from './lineSplitter.ts'
 /** Receives a pair whose key is at `start` to `keyEnd`, and whose value is at `valueStart` to `end`. */
 export type PairHandler = (bytes: Buffer, start: number, keyEnd: number, valueStart: number, end: number) => void
 
-/** Divides each line like `splitKeyValueLine`, but creates no strings, because a job can have billions of lines. */
+/**
+ * Divides each line into key and value. If a line has too few separators, the whole line is the key. Creates no
+ * strings, because a job can have billions of lines.
+ */
 export function splitLinesIntoPairs(format: KeyValueFormat, onPair: PairHandler): LineHandler {
   const separator = Buffer.from(format.separator, 'latin1')
   const { length } = separator

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
+import { splitLinesIntoPairs } from '../../../../src/cli/streaming/run/pairLines.ts'
 import { encodeUtf8 } from '../../../../src/protocols/mapreduce/data/byteStrings.ts'
 import { createKeyComparator } from '../../../../src/protocols/mapreduce/hadoop/keyComparator.ts'
 import { findInvalidKeyFieldOptions } from '../../../../src/protocols/mapreduce/hadoop/keyFields.ts'
 import { createPartitioner } from '../../../../src/protocols/mapreduce/hadoop/keyPartitioner.ts'
-import { splitKeyValueLine } from '../../../../src/protocols/mapreduce/hadoop/keyValueLines.ts'
 
 /**
  * These values come from the classes in `org.apache.hadoop.mapred.lib` of hadoop-client-api 3.4.2. A Java program
@@ -87,5 +87,10 @@ test.each([
   ['\ta', '\t', 1, ['', 'a']],
   ['a:::b::c', '::', 2, ['a:::b', 'c']],
 ])('splits %j at the separator %j after field %i', (line, separator, keyFields, expected) => {
-  expect(splitKeyValueLine(line, { separator, keyFields })).toEqual(expected)
+  const parts: string[] = []
+  const split = splitLinesIntoPairs({ separator, keyFields }, (_, start, keyEnd, valueStart, end) => {
+    parts.push(line.slice(start, keyEnd), line.slice(valueStart, end))
+  })
+  split(Buffer.from(line), 0, line.length)
+  expect(parts).toEqual(expected)
 })
