@@ -236,7 +236,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
     const answers = [
       [['run', 'chord-jon-50'], /^chord-jon-50: .*chord-join-50.*\n$/],
       [['rn', join50], /^.*"rn".*\brun\b.*\n$/],
-      [['constructor', join50], /^.*run, trace, check, linearizable, wordcount, experiment, .*page.*\n$/],
+      [['constructor', join50], /^.*run, trace, check, linearizable, wordcount, streaming, experiment, .*page.*\n$/],
     ].map(([args, names]) => {
       const answer = cli(args)
       expect(answer).toMatchObject({ status: 2, stdout: '', stderr: expect.stringMatching(names) })
