@@ -13,7 +13,7 @@ import {
 import type { JobProcessingOptions } from '../../protocols/mapreduce/data/taskExecution.ts'
 import { recordedJobOf } from '../../protocols/mapreduce/recorded/schema.ts'
 import { mapReduceSettingsOf } from '../../protocols/mapreduce/settings.ts'
-import type { ByteString, MapAttempt, MapReduceState } from '../../protocols/mapreduce/state.ts'
+import type { ByteString, MapAttempt, MapReduceState, MapReduceWorkerState } from '../../protocols/mapreduce/state.ts'
 import { formatQuotedKey } from '../../protocols/mapreduce/text/phrases.ts'
 import { findValuesForKey } from './follow-word/wordEvents.ts'
 
@@ -69,6 +69,8 @@ const askReducer: QuestionGenerator = (step, { recording, config }) => {
   const map = doneMaps(step.after).find(({ task }) => !had.includes(task))
   // A recorded job can hash any part of a key, and the question does not explain that.
   if (map === undefined || recordedJobOf(config as MapReduceConfig)) return undefined
+  // In a chain, ask only during the first job: later, the workers may hold map outputs of different jobs.
+  if (((step.after as MapReduceWorkerState).chain?.job ?? 1) > 1) return undefined
   // Ask only about a word that no earlier map task has output. Otherwise the figure would already show the word's
   // reducer.
   const shown = allDoneMaps(recording.frame(step.index - 1)).flatMap(({ output }) => output)

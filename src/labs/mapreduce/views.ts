@@ -4,7 +4,6 @@ import type { Recording } from '../../engine/record/recording.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { inapplicableOutputProperties } from '../../protocols/mapreduce/recorded/recordedOutput.ts'
-import { mapReduceSettingsOf } from '../../protocols/mapreduce/settings.ts'
 import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
 import { hdfsGlossaryTerms } from '../../scene/glossary/hdfs.ts'
 import { mapReduceGlossaryTerms } from '../../scene/glossary/mapReduce.ts'
@@ -26,6 +25,7 @@ import { FollowedWordPane } from './follow-word/FollowedWordPane.tsx'
 import { findEventsOfWord } from './follow-word/wordEvents.ts'
 import { followedWordExplainer } from './follow-word/wordExplainer.ts'
 import { mapReduceLessons } from './lessons.ts'
+import { shapeOfEachJob } from './model/displayedJob.ts'
 import { JobCodePane } from './panes/JobCodePane.tsx'
 import { JobInvariants } from './panes/JobInvariants.tsx'
 import { JobStatePane } from './panes/JobStatePane.tsx'
@@ -43,7 +43,7 @@ function wordTimelineMarkers(
   config: unknown,
   word: string,
 ): readonly StepInvolvingFollowedWord[] {
-  const events = findEventsOfWord(recording, length, word, mapReduceSettingsOf(config as MapReduceConfig).shape)
+  const events = findEventsOfWord(recording, length, word, ...shapeOfEachJob(config as MapReduceConfig))
   return events.map(({ step, address, kind, map, values }) => {
     if (kind !== 'shuffle') return { step, address }
     const source = events.findLast((event) => event.kind === 'combine' && event.map === map && event.step < step)

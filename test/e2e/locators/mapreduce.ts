@@ -46,6 +46,7 @@ export const job = {
   scenarioItem: (scope: Scope, title: string) => scope.getByRole('menuitemradio', { name: title }),
   submit: button('Run the job'),
   showResult: button('Show the result'),
+  jobsSection: (scope: Scope) => scope.getByRole('button', { name: 'Jobs', exact: true }),
   workersSection: button('Workers'),
   turnOffCombiner: button('Turn off the combiner'),
   counters: button('Counters'),

@@ -22,6 +22,7 @@ import { MapOutputBox } from './boxes/MapOutputBox.tsx'
 import { MapTaskBox } from './boxes/MapTaskBox.tsx'
 import { OutputFileBox } from './boxes/OutputFileBox.tsx'
 import { ReduceTaskBox } from './boxes/ReduceTaskBox.tsx'
+import { ChainPositionRow } from './ChainPositionRow.tsx'
 import { JobPhaseHeadings } from './JobPhaseHeadings.tsx'
 import { MapReduceNodeRow } from './MapReduceNodeRow.tsx'
 import { ShuffleLines } from './ShuffleLines.tsx'
@@ -44,6 +45,7 @@ export const JobFigure = memo(function JobFigure({ drawing }: { drawing: JobFigu
         width={layout.right - layout.margin}
         height={Math.max(0, layout.bottom - layout.headings.y)}
       />
+      <ChainPositionRow layout={layout} viewModel={drawing.viewModel} />
       <MapReduceNodeRow chips={chips} layout={layout} />
       <JobPhaseHeadings layout={layout} titles={titles} />
       {layout.usesTextRows ? (

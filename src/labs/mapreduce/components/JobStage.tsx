@@ -1,6 +1,7 @@
 import { useMemo, useState } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
+import { jobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import {
   MAPREDUCE_CLIENT,
@@ -22,7 +23,9 @@ import type { JobContentKind } from '../layout/columnWidths.ts'
 import { layOutJobFigureAtStep } from '../layout/jobFrameLayout.ts'
 import { JOB_STAGE_NARROW_BREAKPOINT_PX, type JobColumnGroup, layOutJob } from '../layout/jobLayout.ts'
 import { findColumnGroupOfCurrentEvent } from '../layout/visibleSection.ts'
-import { buildJobViewModel, countJobTasks, findJobOnMaster, listWorkerNames } from '../model/jobViewModel.ts'
+import { findJobOnMaster, lastStepOfDisplayedJob, positionOfDisplayedJob } from '../model/displayedJob.ts'
+import { buildJobViewModel, countJobTasks, listWorkerNames } from '../model/jobViewModel.ts'
+import { formatChainedJobTitle } from '../text/chainText.ts'
 import { JobFigure } from './JobFigure.tsx'
 import styles from './JobStage.module.css'
 import { JobTable } from './JobTable.tsx'
@@ -53,17 +56,22 @@ export function JobStage({ opened }: { opened: LoadedRun }) {
   const followed = useMemo(() => findColumnGroupOfCurrentEvent(frame), [frame])
   const { maps, reducers } = useMemo(() => countJobTasks(world, config), [world, config])
   const part = reducers === 0 ? 'map' : chosen?.cursor === frame.cursor ? chosen.part : followed
-  // The number of keys that each reducer has at the end of the run. With it, each reducer's box gets its final height
+  const jobs = useMemo(() => jobsOf(config), [config])
+  const isChain = jobs.length > 1
+  const lastStep = lastStepOfDisplayedJob(recording, length, frame.cursor)
+  // The number of keys that each reducer has at the end of the job. With it, each reducer's box gets its final height
   // from the start, so that nothing moves.
   const keys = useMemo(() => {
-    const job = findJobOnMaster(recording.frame(length) as World<MapReduceState>)
+    const job = findJobOnMaster(recording.frame(lastStep) as World<MapReduceState>)
     return job?.reduces.map(({ winner }) => winner?.report.inputGroups ?? 0)
-  }, [recording, length])
+  }, [recording, lastStep])
   const content = contentKindOf(config)
   const hasBackups = config.speculative
   const layout = useMemo(
-    () => size && layOutJob(size, zoom, { maps, reducers, keys, content, hasBackups }, part, { presenting, hasNodes }),
-    [size, zoom, maps, reducers, keys, content, hasBackups, part, presenting, hasNodes],
+    () =>
+      size &&
+      layOutJob(size, zoom, { maps, reducers, keys, content, hasBackups, isChain }, part, { presenting, hasNodes }),
+    [size, zoom, maps, reducers, keys, content, hasBackups, isChain, part, presenting, hasNodes],
   )
   const viewModel = useMemo(
     () => layout && buildJobViewModel(frame, focus, config, layout.scale !== 'tiles' || layout.usesTextRows),
@@ -87,7 +95,7 @@ export function JobStage({ opened }: { opened: LoadedRun }) {
     <StageFigure
       stage={stage}
       figureClass={styles.figure}
-      label={`MapReduce job with ${formatCount(maps, 'map task')} and ${formatCount(reducers, 'reducer')}`}
+      label={`${isChain ? `${formatChainedJobTitle(jobs, positionOfDisplayedJob(world))}. ` : ''}MapReduce job with ${formatCount(maps, 'map task')} and ${formatCount(reducers, 'reducer')}`}
       ids={ids}
       menuTitle={String}
       menuOf={(id) => mapReduceNodeActions(String(id), world)}

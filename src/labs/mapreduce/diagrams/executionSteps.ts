@@ -1,3 +1,4 @@
+import { jobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { jobInputFiles } from '../../../protocols/mapreduce/data/inputFiles.ts'
 import { planInputSplits } from '../model/inputSplits.ts'
@@ -13,7 +14,9 @@ const MAX_REDUCERS = 3
 
 /** Whether a job has few enough tasks for the diagram. A single text is not measured, because it may be large. */
 export function fitsExecutionOverview(config: MapReduceConfig): boolean {
-  const { input, reducers } = config
+  const { input } = config
+  const [{ reducers }, ...laterJobs] = jobsOf(config)
+  if (laterJobs.length > 0) return false
   if (input === undefined || !('files' in input || 'pairs' in input) || reducers > MAX_REDUCERS) return false
   return planInputSplits(jobInputFiles(config, undefined), config).length <= MAX_MAP_TASKS
 }

@@ -3,18 +3,19 @@ import { type FormEvent, useMemo, useState } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
 import { openQuestionInWhyPanel } from '../../../features/why/whyStore.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { mapReduceSettingsOf } from '../../../protocols/mapreduce/settings.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import shared from '../../../ui/panes/NodeInspector.module.css'
+import { lastStepOfDisplayedJob, positionOfDisplayedJob, shapeOfDisplayedJob } from '../model/displayedJob.ts'
 import { outputPairsSortedByCount } from '../model/outputKeys.ts'
 import styles from './FollowedWordPane.module.css'
 import { summarizeWordByPhase } from './phaseSummaries.ts'
 import { useFollowedWordEvents } from './useFollowedWordEvents.ts'
 import { useKeyNoun } from './useKeyNoun.ts'
+import { wordEventsOfJob } from './wordEvents.ts'
 
 /** The number of words shown before the user asks for more. */
 const INITIAL_SUGGESTIONS = 9
@@ -28,9 +29,12 @@ export function FollowedWordPane() {
   const words = useOutputWords()
   const noun = useKeyNoun()
   if (opened === undefined) return null
-  const { shape } = mapReduceSettingsOf(opened.scenario.config as MapReduceConfig)
+  const world = opened.frame as World<MapReduceState>
+  const shape = shapeOfDisplayedJob(world, opened.scenario.config as MapReduceConfig)
+  // The summary is about the displayed job, but the step buttons follow the word through all jobs of a chain.
+  const eventsOfJob = wordEventsOfJob(events, positionOfDisplayedJob(world))
   const { cursor } = opened
-  const isMissing = events.length === 0 && words.length > 0 && !words.some(([key]) => key === word)
+  const isMissing = eventsOfJob.length === 0 && words.length > 0 && !words.some(([key]) => key === word)
   const now = events.filter(({ step }) => step === cursor).map(({ kind }) => kind)
   const before = events.findLast(({ step }) => step < cursor)?.step
   const next = events.find(({ step }) => step > cursor)?.step
@@ -73,7 +77,7 @@ export function FollowedWordPane() {
       )}
       {word !== undefined && !isMissing && (
         <ul className={styles.path}>
-          {summarizeWordByPhase(word, events, shape).map(({ kind, count, label, detail }) => (
+          {summarizeWordByPhase(word, eventsOfJob, shape).map(({ kind, count, label, detail }) => (
             <li key={kind} data-stage={kind} data-now={now.some((item) => item === kind) || undefined}>
               <b>{count?.toLocaleString('en') ?? '–'}</b>
               <span>{label}</span>
@@ -176,15 +180,16 @@ function SuggestedWords() {
   )
 }
 
-/** Returns the words in the job's output at the last recorded step. */
+/** Returns the words in the displayed job's output at that job's last recorded step. */
 function useOutputWords() {
   const opened = useSession((session) => session.opened)
-  const { recording, length = 0, scenario } = opened ?? {}
+  const { recording, length = 0, cursor = 0, scenario } = opened ?? {}
+  const lastStep = recording === undefined ? 0 : lastStepOfDisplayedJob(recording, length, cursor)
   return useMemo(() => {
     if (recording === undefined || scenario === undefined) return []
     return outputPairsSortedByCount(
-      recording.frame(length) as World<MapReduceState>,
+      recording.frame(lastStep) as World<MapReduceState>,
       scenario.config as MapReduceConfig,
     )
-  }, [recording, length, scenario])
+  }, [recording, lastStep, scenario])
 }

@@ -1,11 +1,11 @@
 import { useEffect, useMemo } from 'react'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { mapReduceSettingsOf } from '../../../protocols/mapreduce/settings.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
 import type { FollowedWord } from '../layout/capsules.ts'
+import { shapeOfEachJob } from '../model/displayedJob.ts'
 import { describeFollowedWordEvent } from './describeWordEvent.ts'
-import { type FollowedWordEvent, findEventsOfWord } from './wordEvents.ts'
+import { type FollowedWordEvent, findEventsOfWord, wordEventsOfJob } from './wordEvents.ts'
 
 /**
  * Replaces the narration of the current step with a sentence about the followed word, if the step affects that word.
@@ -20,7 +20,7 @@ export function useFollowedWordNarration(events: readonly FollowedWordEvent[]): 
   const event = events.find(({ step }) => step === cursor)
   useEffect(() => {
     if (event === undefined || word === undefined) return
-    setNarration(describeFollowedWordEvent(event, word, events, combiner))
+    setNarration(describeFollowedWordEvent(event, word, wordEventsOfJob(events, event.job ?? 1), combiner))
     return () => setNarration(undefined)
   }, [event, word, events, combiner, setNarration])
 }
@@ -37,9 +37,7 @@ export function useFollowedWordEvents(): readonly FollowedWordEvent[] {
   const end = revealsFuture ? length : cursor
   return useMemo(() => {
     if (recording === undefined || word === undefined || config === undefined) return NO_EVENTS
-    return findEventsOfWord(recording, length, word, mapReduceSettingsOf(config).shape).filter(
-      ({ step }) => step <= end,
-    )
+    return findEventsOfWord(recording, length, word, ...shapeOfEachJob(config)).filter(({ step }) => step <= end)
   }, [recording, length, word, config, end])
 }
 

@@ -37,6 +37,8 @@ export interface FollowedWordEvent {
    * the step runs on the namenode.
    */
   readonly address: Address
+  /** The position of the job in a chain. Absent for a single job. */
+  readonly job?: number
   /** The map task that produced the pairs. */
   readonly map?: number
   readonly reducer?: number
@@ -63,19 +65,21 @@ const scanCache = new WeakMap<Recording<unknown>, Map<string, ScanProgress>>()
 /**
  * Returns the steps that affect a word, in order, among the first `length` steps of a run. The run can still grow, so
  * each call scans only the new steps.
+ *
+ * @param shapes the functions of each job of the chain, or of the single job.
  */
 export function findEventsOfWord(
   recording: Recording<unknown>,
   length: number,
   word: string,
-  shape: JobProcessingOptions,
+  ...shapes: readonly JobProcessingOptions[]
 ): readonly FollowedWordEvent[] {
   const scansByWord = getOrCreate(scanCache, recording, () => new Map())
   const scan = getOrCreate(scansByWord, word, () => ({ read: 0, touches: [] }))
   const key = encodeUtf8(word)
   for (; scan.read < length; scan.read++) {
     const step = recording.steps[scan.read] as Step<MapReduceState>
-    scan.touches.push(...eventsInStep(step, key, shape, scan.touches))
+    scan.touches.push(...eventsInStep(step, key, shapes, scan.touches))
   }
   return scan.touches
 }
@@ -84,29 +88,37 @@ export function findEventsOfWord(
 function eventsInStep(
   { index: step, node, before, after }: Step<MapReduceState>,
   key: ByteString,
-  shape: JobProcessingOptions,
+  shapes: readonly JobProcessingOptions[],
   events: readonly FollowedWordEvent[],
 ): FollowedWordEvent[] {
   if (node === null || after === undefined || before === undefined) return []
   if (after.role === 'namenode' && before.role === 'namenode') {
     if (after.files === before.files) return []
-    const reduced = events.findLast(
-      ({ kind, reducer = 0 }) => kind === 'reduce' && Object.hasOwn(after.files, nameOfOutputFile(reducer)),
-    )
-    const isNew = reduced !== undefined && !Object.hasOwn(before.files, nameOfOutputFile(reduced.reducer ?? 0))
+    const fileOf = ({ reducer = 0, job = 1 }: FollowedWordEvent) =>
+      nameOfOutputFile(reducer, { job, jobCount: shapes.length })
+    const reduced = events.findLast((event) => event.kind === 'reduce' && Object.hasOwn(after.files, fileOf(event)))
+    const isNew = reduced !== undefined && !Object.hasOwn(before.files, fileOf(reduced))
     return isNew && reduced.values.length > 0 ? [{ ...reduced, step, kind: 'output' }] : []
   }
   if (after.role !== 'worker' || before.role !== 'worker') return []
-  const at = { step, address: node }
+  const { chain } = after
+  const shape = shapes[(chain?.job ?? 1) - 1] as JobProcessingOptions
+  // Each job of a chain uses the same attempt ids, so an attempt must not be compared with one of the previous job.
+  const old: typeof before = before.chain?.run === chain?.run ? before : { ...before, maps: {}, reduces: {} }
+  const at = { step, address: node, ...(chain && { job: chain.job }) }
   const found: FollowedWordEvent[] = []
-  for (const [id, map] of changed(before.maps, after.maps)) {
-    found.push(...eventsOfMap(before.maps[id], map, key, shape).map((event) => ({ ...at, ...event })))
+  for (const [id, map] of changed(old.maps, after.maps)) {
+    found.push(...eventsOfMap(old.maps[id], map, key, shape).map((event) => ({ ...at, ...event })))
   }
-  for (const [id, reduce] of changed(before.reduces, after.reduces)) {
-    found.push(...eventsOfReduce(before.reduces[id], reduce, key, shape).map((event) => ({ ...at, ...event })))
+  for (const [id, reduce] of changed(old.reduces, after.reduces)) {
+    found.push(...eventsOfReduce(old.reduces[id], reduce, key, shape).map((event) => ({ ...at, ...event })))
   }
   return found
 }
+
+/** Returns the events that belong to the job at this position in the chain. */
+export const wordEventsOfJob = (events: readonly FollowedWordEvent[], position: number): FollowedWordEvent[] =>
+  events.filter(({ job = 1 }) => job === position)
 
 function changed<T>(before: Readonly<Record<string, T>>, after: Readonly<Record<string, T>>): [string, T][] {
   return before === after ? [] : Object.entries(after).filter(([id, attempt]) => before[id] !== attempt)

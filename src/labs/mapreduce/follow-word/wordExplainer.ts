@@ -10,12 +10,17 @@ import {
   javaStringHash,
 } from '../../../protocols/mapreduce/data/partitioners.ts'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
-import { mapReduceSettingsOf } from '../../../protocols/mapreduce/settings.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
+import {
+  lastStepOfDisplayedJob,
+  positionOfDisplayedJob,
+  shapeOfDisplayedJob,
+  shapeOfEachJob,
+} from '../model/displayedJob.ts'
 import { outputPairsSortedByCount } from '../model/outputKeys.ts'
 import { explainRecordedReducerChoice } from '../recorded/recordedKeys.ts'
 import { describeFollowedWordEvent } from './describeWordEvent.ts'
-import { type FollowedWordEventKind, findEventsOfWord } from './wordEvents.ts'
+import { type FollowedWordEventKind, findEventsOfWord, wordEventsOfJob } from './wordEvents.ts'
 
 const MAX_SUGGESTED_WORDS = 60
 const NEXT_EVENT_KIND: Partial<Record<FollowedWordEventKind, FollowedWordEventKind>> = {
@@ -33,14 +38,18 @@ export const followedWordExplainer: NonNullable<LabExplanations['wordTracing']> 
   listWords({ recording, length, scenario, frame }) {
     const config = scenario.config as MapReduceConfig
     if (config.input === undefined) return []
-    const world = (frame.revealsFuture ? recording.frame(length) : frame) as World<MapReduceState>
+    const lastStep = lastStepOfDisplayedJob(recording, length, frame.cursor)
+    const world = (frame.revealsFuture ? recording.frame(lastStep) : frame) as World<MapReduceState>
     return outputPairsSortedByCount(world, config)
       .slice(0, MAX_SUGGESTED_WORDS)
       .map(([word]) => word)
   },
-  traceWord({ recording, length, scenario }, word, until) {
-    const { shape } = mapReduceSettingsOf(scenario.config as MapReduceConfig)
-    const events = findEventsOfWord(recording, length, word, shape).filter(({ step }) => step <= until)
+  traceWord({ recording, length, scenario, frame }, word, until) {
+    const config = scenario.config as MapReduceConfig
+    const world = frame as World<MapReduceState>
+    const shape = shapeOfDisplayedJob(world, config)
+    const all = findEventsOfWord(recording, length, word, ...shapeOfEachJob(config))
+    const events = wordEventsOfJob(all, positionOfDisplayedJob(world)).filter(({ step }) => step <= until)
     const chain = events
       .map(
         (event): CausalChainEntry => ({

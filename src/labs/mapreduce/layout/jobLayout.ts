@@ -46,6 +46,8 @@ export interface JobLayout {
   readonly right: number
   /** Whether the row of nodes is drawn, with the messages that start or end there. */
   readonly hasNodes: boolean
+  /** The row above the nodes that shows the job's position in a chain. Undefined for a single job. */
+  readonly chainRow: { readonly y: number; readonly height: number } | undefined
   /** The row of nodes at the top. It wraps to two lines on a narrow stage. */
   readonly nodeRow: { readonly y: number; readonly height: number; readonly lines: 1 | 2 }
   /**
@@ -80,6 +82,7 @@ export interface JobLayoutInputs {
   readonly content?: JobContentKind
   /** Whether space is kept under the reducers for a backup task. */
   readonly hasBackups?: boolean
+  readonly isChain?: boolean
 }
 
 /**
@@ -143,7 +146,8 @@ export function layOutJob(
   const margin = phone ? 12 : narrow ? 20 : 32
   const chip = (isShort ? 24 : 26) * zoom
   const lines = narrow && size.height >= minTwoRowHeight(size) ? 2 : 1
-  const strip = { y: isShort ? 4 : 5, height: chip, lines } as const
+  const chainRow = shape.isChain ? { y: 2, height: (isShort ? 20 : 26) * Math.max(1, zoom) } : undefined
+  const strip = { y: (chainRow?.height ?? 0) + (isShort ? 4 : 5), height: chip, lines } as const
   const stripEnd = strip.y + lines * chip + (lines - 1) * 5
   // Leave enough space between the nodes and the column headings for a message label.
   const corridorY = stripEnd + 16 * zoom
@@ -211,6 +215,7 @@ export function layOutJob(
     margin,
     right,
     hasNodes,
+    chainRow,
     nodeRow: strip,
     corridorY,
     headings,

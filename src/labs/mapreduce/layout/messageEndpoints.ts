@@ -2,7 +2,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { formatDataSizeLabel, hasFileContents } from '../../../protocols/hdfs/fileData.ts'
 import { formatBlockPositionInFile } from '../../../protocols/hdfs/text/blockOrdinal.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
-import { MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { attemptIdOfHdfsUser, MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { tryParseAttemptId } from '../model/attempts.ts'
 import type { InputWritePipeline } from '../model/inputPipelines.ts'
 import { fileBlockKey } from '../model/inputSplits.ts'
@@ -38,6 +38,7 @@ interface SentMessage {
  */
 export function findJobMessagePath({ from, to, message }: SentMessage, viewModel: JobViewModel): JobMessagePath {
   const nodes: JobMessagePath = { from: { at: 'node', address: from }, to: { at: 'node', address: to } }
+  if (belongsToEarlierJob(message, viewModel)) return nodes
   const master: JobMessageEndpoint = { at: 'node', address: MAPREDUCE_MASTER }
   const namenode: JobMessageEndpoint = { at: 'node', address: NAMENODE }
   switch (message.kind) {
@@ -98,8 +99,16 @@ function attemptEndpoint(id: string, node: Address, viewModel: JobViewModel): Jo
   const name = tryParseAttemptId(id)
   if (name === undefined) return { at: 'node', address: node }
   if (name.kind === 'map') return { at: 'map', index: name.task }
-  if (viewModel.reduces[name.task]?.backup?.id === id) return { at: 'backup', reducer: name.task }
+  if (viewModel.reduces[name.task]?.backup?.id === attemptIdOfHdfsUser(id)) return { at: 'backup', reducer: name.task }
   return { at: 'reduce', index: name.task }
+}
+
+/** Whether a delayed message concerns a task of an earlier job in the chain, which the columns no longer show. */
+function belongsToEarlierJob(message: MapReduceMessage, { job }: JobViewModel): boolean {
+  if (job?.chain === undefined) return false
+  if ('chain' in message) return message.chain?.run !== job.run
+  const user = 'writer' in message ? message.writer : 'reader' in message ? message.reader : ''
+  return tryParseAttemptId(user) !== undefined && !user.endsWith(`@${job.run}`)
 }
 
 function partitionEndpoint(message: Extract<MapReduceMessage, { kind: 'fetch' | 'piece' }>): JobMessageEndpoint {

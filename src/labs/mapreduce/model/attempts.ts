@@ -1,4 +1,5 @@
 import type { World } from '../../../engine/kernel/world.ts'
+import { hasTasksOfJob } from '../../../protocols/mapreduce/chain/progress.ts'
 import type {
   MapAttempt,
   MapReduceState,
@@ -7,6 +8,8 @@ import type {
   TaskAttemptId,
   TrackedTaskAttempt,
 } from '../../../protocols/mapreduce/state.ts'
+import { attemptIdOfHdfsUser } from '../../../protocols/mapreduce/state.ts'
+import { findJobOnMaster } from './displayedJob.ts'
 
 /** The parts of an attempt ID. For example, `m2.1` is the second attempt of map task 2. */
 export interface ParsedAttemptId {
@@ -17,7 +20,7 @@ export interface ParsedAttemptId {
 
 /** Parses an attempt ID. Returns undefined for any other text, such as the name of another writer. */
 export function tryParseAttemptId(id: string): ParsedAttemptId | undefined {
-  const match = /^([mr])(\d+)\.(\d+)$/.exec(id)
+  const match = /^([mr])(\d+)\.(\d+)$/.exec(attemptIdOfHdfsUser(id))
   if (match === null) return undefined
   return { kind: match[1] === 'm' ? 'map' : 'reduce', task: Number(match[2]), attempt: Number(match[3]) }
 }
@@ -65,7 +68,7 @@ export function findMapAttempt(
   id: TaskAttemptId,
 ): MapAttempt | undefined {
   const state = world.state(worker)
-  return state?.role === 'worker' ? state.maps[id] : undefined
+  return state?.role === 'worker' && hasTasksOfJob(state, findJobOnMaster(world)) ? state.maps[id] : undefined
 }
 
 /** Returns a worker's state for a reduce attempt. */
@@ -75,5 +78,5 @@ export function findReduceAttempt(
   id: TaskAttemptId,
 ): ReduceAttempt | undefined {
   const state = world.state(worker)
-  return state?.role === 'worker' ? state.reduces[id] : undefined
+  return state?.role === 'worker' && hasTasksOfJob(state, findJobOnMaster(world)) ? state.reduces[id] : undefined
 }

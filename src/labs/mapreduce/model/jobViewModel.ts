@@ -1,16 +1,17 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
+import { type ChainedJobProgress, chainProgressOf } from '../../../protocols/mapreduce/chain/progress.ts'
+import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
-import { mapReduceSettingsOf } from '../../../protocols/mapreduce/settings.ts'
 import {
   MAPREDUCE_CLIENT,
-  MAPREDUCE_MASTER,
   type MapReduceClientState,
   type MapReduceJob,
   type MapReduceState,
 } from '../../../protocols/mapreduce/state.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
+import { findJobOnMaster, inputOfDisplayedJob, shapeOfDisplayedJob } from './displayedJob.ts'
 import { findInputWritePipelines, type InputWritePipeline } from './inputPipelines.ts'
 import { buildSplitViewModels, type InputSplitViewModel, planInputSplits } from './inputSplits.ts'
 import { buildMapTaskViewModels, type MapTaskViewModel } from './mapTasks.ts'
@@ -23,6 +24,8 @@ import { buildReduceTaskViewModels, type ReduceTaskViewModel } from './reduceTas
  */
 export interface JobViewModel {
   readonly job: MapReduceJob | null
+  /** All jobs of the chain that the job belongs to. Empty for a single job. */
+  readonly chain: readonly ChainedJobProgress[]
   /** The job's functions and partitioning settings. */
   readonly shape: JobProcessingOptions
   readonly splits: readonly InputSplitViewModel[]
@@ -47,14 +50,15 @@ export function buildJobViewModel(
   const world = frame as World<MapReduceState>
   const job = findJobOnMaster(world)
   const client = findJobClient(world)
-  const { shape } = mapReduceSettingsOf(config)
-  const splits = buildSplitViewModels(world, client?.input ?? [], job, config, detailed)
+  const shape = shapeOfDisplayedJob(world, config)
+  const splits = buildSplitViewModels(world, inputOfDisplayedJob(world), job, config, detailed)
   const maps =
     config.input === undefined ? [] : buildMapTaskViewModels(world, job, splits, detailed ? shape : undefined)
   const { reducers } = countJobTasks(world, config)
   const reduces = buildReduceTaskViewModels(world, job, maps, { ...shape, reducers }, focus, detailed)
   return {
     job,
+    chain: client?.chain === undefined ? [] : chainProgressOf(mapReduceClusterOf(world)),
     shape,
     splits,
     pipelines: job === null && client !== undefined ? findInputWritePipelines(world, client, splits, config) : [],
@@ -69,12 +73,6 @@ export function buildJobViewModel(
       detailed,
     ),
   }
-}
-
-/** Returns the master's job, or null before it is submitted. */
-export function findJobOnMaster(world: World<MapReduceState>): MapReduceJob | null {
-  const master = world.state(MAPREDUCE_MASTER)
-  return master?.role === 'master' ? master.job : null
 }
 
 function findJobClient(world: World<MapReduceState>): MapReduceClientState | undefined {
@@ -94,6 +92,6 @@ export function countJobTasks(
 ): { readonly maps: number; readonly reducers: number } {
   const job = findJobOnMaster(world)
   if (job !== null && job.maps.length > 0) return { maps: job.maps.length, reducers: job.reduces.length }
-  const reducers = config.input === undefined ? 0 : config.reducers
-  return { maps: planInputSplits(findJobClient(world)?.input ?? [], config).length, reducers }
+  const reducers = config.input === undefined ? 0 : shapeOfDisplayedJob(world, config).reducers
+  return { maps: planInputSplits(inputOfDisplayedJob(world), config).length, reducers }
 }

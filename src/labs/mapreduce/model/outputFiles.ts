@@ -10,6 +10,7 @@ import {
   NAMENODE,
   nameOfOutputFile,
 } from '../../../protocols/mapreduce/state.ts'
+import { findJobOnMaster } from './displayedJob.ts'
 import { decodePairForDisplay } from './emittedPairs.ts'
 import { readFromLiveReplicas } from './inputSplits.ts'
 
@@ -32,7 +33,7 @@ export function buildOutputFileViewModels(
   const client = world.state(MAPREDUCE_CLIENT)
   const isRecorded = client?.role === 'client' && client.recordedOutput !== undefined
   return writing.map((isWriting, index) => {
-    const name = nameOfOutputFile(index)
+    const name = nameOfOutputFile(index, findJobOnMaster(world)?.chain)
     if (!Object.hasOwn(files, name)) {
       return { index, status: isWriting ? 'writing' : 'none', pairs: [] }
     }

@@ -13,12 +13,13 @@ import { currentJobPhase, type JobDisplayPhase } from '../model/jobPhase.ts'
 import { buildJobViewModel, countJobTasks, type JobViewModel, listWorkerNames } from '../model/jobViewModel.ts'
 import { buildPhaseDetails } from '../model/phaseDetails.ts'
 import { describeMapReduceNode } from '../text/statusText.ts'
+import { ChainJobsTable } from './ChainJobsTable.tsx'
 import styles from './JobStatePane.module.css'
 import { ShuffleBytesChart } from './ShuffleBytesChart.tsx'
 import { TaskDetailsList } from './TaskDetailsList.tsx'
 import { WorkerStatusTable } from './WorkerStatusTable.tsx'
 
-type Section = 'task' | 'workers' | 'bytes'
+type Section = 'task' | 'workers' | 'bytes' | 'jobs'
 
 /**
  * The pane shows individual pairs only for jobs with at most this many tasks. For a larger job, reading them at every
@@ -40,7 +41,7 @@ function Sections({ opened }: { opened: RunWithLabTypes<MapReduceState, MapReduc
   const isFollowing = useView((view) => view.followedWord !== undefined)
   const [chosen, setChosen] = useState<Section>()
   const { frame: world, config } = opened
-  const { details, suggested } = useMemo(() => {
+  const { details, suggested, chain } = useMemo(() => {
     const { maps, reducers } = countJobTasks(world, config)
     const viewModel = buildJobViewModel(
       world,
@@ -49,13 +50,18 @@ function Sections({ opened }: { opened: RunWithLabTypes<MapReduceState, MapReduc
       maps + reducers <= MAX_DETAILED_TASKS,
     )
     const phase = currentJobPhase(viewModel, world.last)
-    return { details: buildPhaseDetails(viewModel, phase, world.last), suggested: sectionFor(phase, viewModel, world) }
+    return {
+      details: buildPhaseDetails(viewModel, phase, world.last),
+      suggested: sectionFor(phase, viewModel, world),
+      chain: viewModel.chain,
+    }
   }, [world, config])
-  const section = chosen ?? suggested
+  const section = chosen === 'jobs' && chain.length === 0 ? suggested : (chosen ?? suggested)
   const titles: readonly (readonly [Section, string])[] = [
     ['task', details.title],
     ['workers', 'Workers'],
     ['bytes', 'Bytes shuffled'],
+    ...(chain.length > 0 ? [['jobs', 'Jobs'] as const] : []),
   ]
   return (
     <div className={styles.whole} data-behind={isFollowing || undefined}>
@@ -70,6 +76,7 @@ function Sections({ opened }: { opened: RunWithLabTypes<MapReduceState, MapReduc
         {section === 'task' && <TaskDetailsList details={details} />}
         {section === 'workers' && <WorkerStatusTable opened={opened} />}
         {section === 'bytes' && <ShuffleBytesChart opened={opened} />}
+        {section === 'jobs' && <ChainJobsTable jobs={chain} />}
         <div className={shared.narrow}>
           <JobActionBar world={world} selected={selected} />
         </div>
@@ -85,8 +92,12 @@ function Sections({ opened }: { opened: RunWithLabTypes<MapReduceState, MapReduc
   )
 }
 
-function sectionFor(phase: JobDisplayPhase, { maps, reduces }: JobViewModel, world: World<MapReduceState>): Section {
-  if (phase === 'output') return 'bytes'
+function sectionFor(
+  phase: JobDisplayPhase,
+  { maps, reduces, chain }: JobViewModel,
+  world: World<MapReduceState>,
+): Section {
+  if (phase === 'output') return chain.length > 0 ? 'jobs' : 'bytes'
   const hasTroubledWorker = listWorkerNames(world).some((worker) => {
     const state = world.state(worker)
     return world.status(worker) !== 'up' || (state?.role === 'worker' && state.slow > 1)

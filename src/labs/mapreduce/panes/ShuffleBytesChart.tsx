@@ -8,7 +8,7 @@ import { findCombinerOutputMismatch } from '../../../protocols/mapreduce/user-fu
 import { editScenarioConfig } from '../../../store/session/editConfig.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { WholeStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
-import { findJobOnMaster } from '../model/jobViewModel.ts'
+import { findJobOnMaster } from '../model/displayedJob.ts'
 import { compareShuffleSizes, type ShuffleDataSize, type ShuffleSizeComparison } from '../model/shuffleVolume.ts'
 import { JobCountersPopup } from './JobCountersPopup.tsx'
 import styles from './ShuffleBytesChart.module.css'

@@ -1,5 +1,6 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
+import { hasTasksOfJob } from '../../../protocols/mapreduce/chain/progress.ts'
 import {
   MAPREDUCE_MASTER,
   type MapReduceMasterState,
@@ -33,7 +34,9 @@ export function describeWorkerActivity(world: World<MapReduceState>, worker: str
   }
   const state = world.state(worker) as MapReduceWorkerState
   const slow = state.slow > 1 ? ', slow' : ''
-  const attempts = [...Object.values(state.maps), ...Object.values(state.reduces)]
+  const attempts = hasTasksOfJob(state, master?.job)
+    ? [...Object.values(state.maps), ...Object.values(state.reduces)]
+    : []
   const running = attempts.flatMap(({ id, phase }) =>
     phase in PHASE_LABELS
       ? [`${formatAttemptName(master, id)} ${PHASE_LABELS[phase as keyof typeof PHASE_LABELS]}`]

@@ -49,7 +49,11 @@ function scanStep(step: Step<MapReduceState>, recording: Recording<unknown>, rea
   const old = before?.role === 'worker' ? before : undefined
   for (const kind of ['maps', 'reduces'] as const) {
     if (old?.[kind] === after[kind]) continue
-    updateBars(node, old?.[kind] ?? {}, after[kind], { index, worker: after, recording, reading })
+    const at = { index, worker: after, recording, reading }
+    // Each job of a chain uses the same attempt ids, so end the previous job's bars first.
+    const isNewJob = old?.chain?.run !== after.chain?.run
+    if (isNewJob) updateBars(node, old?.[kind] ?? {}, {}, at)
+    updateBars(node, isNewJob ? {} : (old?.[kind] ?? {}), after[kind], at)
   }
 }
 
@@ -88,7 +92,7 @@ function startBar(
     address: node,
     from: index,
     to: Number.POSITIVE_INFINITY,
-    label: `${title}${backup ? ' backup' : again ? ' rerun' : ''}${slow}`,
+    label: `${title}${backup ? ' backup' : again ? ' rerun' : ''}${slow}${worker.chain ? ` (job ${worker.chain.job})` : ''}`,
     shortLabels: [title, task],
     tone: again ? 'again' : name.kind === 'map' ? 'plain' : `cat-${categoryStyleOf(name.task)}`,
   }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
+import { findJobOnMaster } from '../../../../src/labs/mapreduce/model/displayedJob.ts'
 import { formatSplitLocation } from '../../../../src/labs/mapreduce/model/inputSplits.ts'
-import { findJobOnMaster } from '../../../../src/labs/mapreduce/model/jobViewModel.ts'
 import { compareShuffleSizes } from '../../../../src/labs/mapreduce/model/shuffleVolume.ts'
 import { describeWorkerActivity } from '../../../../src/labs/mapreduce/text/statusText.ts'
 import { formatReducerLetterRange } from '../../../../src/protocols/mapreduce/data/partitioners.ts'

@@ -1,0 +1,58 @@
+// The page shows one job of a chain at a time: the job that the master accepted last.
+
+import type { World } from '../../../engine/kernel/world.ts'
+import type { Recording } from '../../../engine/record/recording.ts'
+import type { Step } from '../../../engine/record/step.ts'
+import { mapReduceClusterOf, readHdfsFileContent } from '../../../protocols/mapreduce/cluster.ts'
+import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
+import { mapReduceSettingsOf, settingsOfEachJob } from '../../../protocols/mapreduce/settings.ts'
+import {
+  type JobInputFile,
+  MAPREDUCE_CLIENT,
+  MAPREDUCE_MASTER,
+  type MapReduceJob,
+  type MapReduceState,
+} from '../../../protocols/mapreduce/state.ts'
+import { getOrCreate } from '../getOrCreate.ts'
+
+/** Returns the master's job, or null before it is submitted. */
+export function findJobOnMaster(world: World<MapReduceState>): MapReduceJob | null {
+  const master = world.state(MAPREDUCE_MASTER)
+  return master?.role === 'master' ? master.job : null
+}
+
+/** Returns the position of the displayed job in its chain, starting at 1. */
+export const positionOfDisplayedJob = (world: World<MapReduceState>): number => findJobOnMaster(world)?.chain?.job ?? 1
+
+export function shapeOfDisplayedJob(world: World<MapReduceState>, config: MapReduceConfig): JobProcessingOptions {
+  return mapReduceSettingsOf(config, undefined, positionOfDisplayedJob(world)).shape
+}
+
+export const shapeOfEachJob = (config: MapReduceConfig): JobProcessingOptions[] =>
+  settingsOfEachJob(config).map(({ shape }) => shape)
+
+/** Returns the client's input files, or for a later job of a chain the previous job's output files in HDFS. */
+export function inputOfDisplayedJob(world: World<MapReduceState>): readonly JobInputFile[] {
+  const job = findJobOnMaster(world)
+  if (job === null || positionOfDisplayedJob(world) === 1) {
+    const client = world.state(MAPREDUCE_CLIENT)
+    return client?.role === 'client' ? client.input : []
+  }
+  const { namenode, workers } = mapReduceClusterOf(world)
+  return job.files.map((name) => ({ name, data: readHdfsFileContent(namenode.files[name] ?? [], workers) ?? '' }))
+}
+
+/** For each recording, the number of steps scanned so far and the steps in which the displayed job changes. */
+const jobChanges = new WeakMap<Recording<unknown>, { read: number; readonly steps: number[] }>()
+
+/** Returns the last step that shows the same job as the step `cursor`. Without a chain, that is `length`. */
+export function lastStepOfDisplayedJob(recording: Recording<unknown>, length: number, cursor: number): number {
+  const scan = getOrCreate(jobChanges, recording, () => ({ read: 0, steps: [] }))
+  for (; scan.read < length; scan.read++) {
+    const { before, after, index } = recording.steps[scan.read] as Step<MapReduceState>
+    if (before?.role !== 'master' || after?.role !== 'master') continue
+    if ((before.job?.chain?.job ?? 1) !== (after.job?.chain?.job ?? 1)) scan.steps.push(index)
+  }
+  return Math.min(length, (scan.steps.find((step) => step > cursor) ?? length + 1) - 1)
+}

@@ -1,0 +1,49 @@
+import { sum } from 'd3-array'
+import { hdfsBytesOfJob } from '../../../protocols/mapreduce/chain/files.ts'
+import type { ChainedJobProgress } from '../../../protocols/mapreduce/chain/progress.ts'
+import { formatChainedJobName } from '../text/chainText.ts'
+import styles from './ChainJobsTable.module.css'
+
+const formatBytes = (bytes: number | undefined): string =>
+  bytes === undefined ? '–' : `${bytes.toLocaleString('en')} B`
+
+/** Lists the jobs of a chain with the bytes that each job has read from HDFS and written to HDFS so far. */
+export function ChainJobsTable({ jobs }: { jobs: readonly ChainedJobProgress[] }) {
+  const bytes = jobs.map(({ record }) => record && hdfsBytesOfJob(record))
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a keyboard user must be able to scroll a long chain
+    <div className={styles.jobs} tabIndex={0} role="group" aria-label="Jobs of the chain">
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">Job</th>
+            <th scope="col">Status</th>
+            <th scope="col">HDFS read</th>
+            <th scope="col">HDFS written</th>
+          </tr>
+        </thead>
+        <tbody>
+          {jobs.map((job, i) => (
+            <tr key={job.job} data-chained-job={job.job} className={styles[job.status]}>
+              <th scope="row" className={styles.name} title={formatChainedJobName(job)}>
+                <b>{job.job}</b> {formatChainedJobName(job)}
+              </th>
+              <td>{job.status}</td>
+              <td>{formatBytes(bytes[i]?.read)}</td>
+              <td>{formatBytes(bytes[i]?.written)}</td>
+            </tr>
+          ))}
+        </tbody>
+        <tfoot>
+          <tr data-chained-job="total">
+            <th scope="row" colSpan={2}>
+              Total
+            </th>
+            <td>{formatBytes(sum(bytes, (job) => job?.read))}</td>
+            <td>{formatBytes(sum(bytes, (job) => job?.written))}</td>
+          </tr>
+        </tfoot>
+      </table>
+    </div>
+  )
+}

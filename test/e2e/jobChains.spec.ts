@@ -1,0 +1,27 @@
+import { simulate } from '../../src/engine/run/simulation.ts'
+import { mapReduceProtocol } from '../../src/protocols/mapreduce/protocol.ts'
+import { job } from './locators/mapreduce.ts'
+import { expect, open, test } from './support/fixtures.ts'
+import { seek } from './support/mapreduce.ts'
+import { modelOf } from './support/model.ts'
+
+test('the figure follows a chain from job to job, and the sidebar lists the HDFS bytes of each job', async ({
+  page,
+}) => {
+  const model = await modelOf('mapreduce-pagerank')
+  const [first] = simulate(mapReduceProtocol, model.scenario).jobs
+  const stepOf = (id: string) => model.findStep((step) => step.milestone?.id === id)
+  const position = page.locator('[data-chain-position]')
+  await open(page, '#/mapreduce/mapreduce-pagerank/0')
+  await seek(page, stepOf('chainedJobDone(1)'))
+  await expect(position).toHaveAttribute('data-chain-position', '1')
+  await expect(job.output(page, 0)).toHaveAttribute('data-standing', 'stored')
+  await job.jobsSection(page).click()
+  await expect(page.locator('[data-chained-job="total"] td')).toHaveText([
+    `${first.hdfs_read_bytes} B`,
+    `${first.hdfs_written_bytes} B`,
+  ])
+  await seek(page, stepOf('chainedJobStarts(2)'))
+  await expect(position).toHaveAttribute('data-chain-position', '2')
+  await expect(job.output(page, 0)).toHaveAttribute('data-standing', 'none')
+})
