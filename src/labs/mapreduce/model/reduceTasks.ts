@@ -260,7 +260,7 @@ function describeGroupOutput({ key, output }: ReducedGroup): ValueOfPair {
   return first[0] === key ? pairValueForDisplay(first[1]) : formatKeyValuePair(...decodePairForDisplay(first))
 }
 
-/** Returns the keys that a row stands for, as input or as output of reduce. */
+/** Returns the keys in a row’s group, and the keys that reduce emitted for that group. */
 export const wordsOfRow = ({ word, equalWords = [], emittedWords = [] }: ReducerKeyWithValues): string[] => [
   word,
   ...equalWords,

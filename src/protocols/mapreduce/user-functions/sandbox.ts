@@ -21,7 +21,7 @@ import { BIGINT_UNSUPPORTED_MESSAGE, SANDBOX_SETUP_SCRIPT } from './prelude.ts'
 import { callsGlobalEmit, findBigIntLiteral } from './sourceChecks.ts'
 
 /** One input of a task: its index, and the first argument of the call. Except for map, that argument is a key. */
-export interface FailedInput {
+interface FailedInput {
   readonly index: number
   readonly key: unknown
 }
