@@ -21,7 +21,7 @@ export interface StreamingResources {
 }
 
 /** The completed fraction (0 to 1) of each phase. */
-export interface StreamingProgress {
+interface StreamingProgress {
   readonly map: number
   readonly reduce: number
 }

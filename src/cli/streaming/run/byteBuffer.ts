@@ -14,7 +14,7 @@ export class ByteBuffer {
     this.bytes = Buffer.allocUnsafeSlow(capacity)
   }
 
-  /** Makes room for `count` more bytes. This may replace `bytes`. */
+  /** Ensures that `count` more bytes fit. This may replace `bytes`. */
   reserve(count: number): void {
     if (this.length + count <= this.bytes.length) return
     const larger = Buffer.allocUnsafeSlow(this.length + Math.max(count, this.length))

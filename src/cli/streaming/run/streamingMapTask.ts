@@ -13,7 +13,7 @@ import { readSplitAsMapperInput } from './splitReader.ts'
 import { runTaskCommand } from './taskCommand.ts'
 import type { StreamingTask } from './taskEnvironment.ts'
 
-export interface StreamingMapOutput {
+interface StreamingMapOutput {
   /** The sorted runs for each reducer that gets pairs from this task. */
   readonly runs: ReadonlyMap<number, readonly SortedRun[]>
   /** Incomplete unless the job's recorder is still active. */
