@@ -50,7 +50,7 @@ function formatExportedJobReadme(
     'The scripts exchange `key<tab>value` lines. Tuples, lists and objects are written as JSON.',
     'A second tab marks a string value that looks like a number or JSON. A string key that starts with `[` gets a second `[`.',
     jobs.some(({ reducers }) => reducers > 1) &&
-      'The mapper adds a prefix such as `01-AC:` to each key, so that Hadoop sends the key to the same reducer as the page.',
+      'The mapper adds a prefix such as `01-AB:` to each key, so that Hadoop sends the key to the same reducer as the page.',
     'Hadoop sorts keys only by their bytes. With tuple keys or a compare function, each reducer sorts its input in memory.',
     hasChangedLines && 'The pseudocode lines that were disabled or changed on the page have no effect here.',
   ]

@@ -150,7 +150,7 @@ hdfs dfs -mkdir "$folder" "$input"
 hdfs dfs -put "$@" "$input"
 
 # Usage: run_job FOLDER REDUCERS TASK_FILES
-# The mapper chooses each key's reducer and writes a prefix such as "01-AC:". The partitioner hashes only this prefix.
+# The mapper chooses each key's reducer and writes a prefix such as "01-AB:". The partitioner hashes only this prefix.
 job_number=0
 run_job() {
   job_number=$((job_number + 1))
