@@ -130,3 +130,8 @@ export const hdfsExercise = {
   blockSizes: (scope: Scope) => scope.getByRole('region', { name: 'Blocks and placement' }).locator('th + td'),
   stepThrough: (scope: Scope) => scope.getByRole('button', { name: 'Step through it' }),
 }
+
+export const recordedJob = {
+  commandsMenu: button('Show the commands'),
+  commands: byRole('dialog', 'Commands of the recorded job'),
+}

@@ -6,7 +6,7 @@ import type { StreamingCommand, StreamingJob } from '../streamingJob.ts'
 const MAX_FILE_NAME_LENGTH = 24
 
 /** An absolute path as a whole argument, or as the value of an option such as `--table=/home/ada/table.txt`. */
-const ABSOLUTE_PATH = /^((?:[\w.-]+=|-\w)?)(?:file:\/\/)?(?:~?\/|[A-Za-z]:[\\/])[^{}$]*[\\/]([^\\/{}$]+)[\\/]?$/
+const ABSOLUTE_PATH = /^((?:[\w.-]+=|-\w)?)(?:file:\/\/)?(?:~?\/|[A-Za-z]:[\\/])[^{}$^*,]*[\\/]([^\\/{}$]+)[\\/]?$/
 /** An absolute path inside a longer argument, such as the script of `sh -c`. */
 const EMBEDDED_PATH = /(?<=^|[\s"'=<>|;(])\/(?:[\w.@+-]+\/)+([\w.@+-]+)/g
 
