@@ -82,12 +82,21 @@ async function loadRun(path: string, labs: readonly Lab[]): Promise<LinkTarget |
   }
   const first = (isEmbedded && lab.firstInEmbed) || lab.firstScenario
   const name = link.scenario.kind === 'first' ? first : link.scenario.name
+  if (RECORDED_JOB_NAME.test(name)) {
+    const served = await loadBuiltInScenario(name)
+    if (!served.ok) return { title: 'Could not load the recorded job', lines: [RECORDED_JOB_HINT] }
+    return { link, hasStep, scenario: served.scenario, source: { builtIn: undefined } }
+  }
   const file = lab.scenarios.find((scenario) => scenario.name === name)
   if (file === undefined) return unknownScenarioError(lab, name)
   const loaded = await loadBuiltInScenario(file.name)
   if (!loaded.ok) return { title: `Could not load “${file.title}”`, lines: loaded.lines, canRetry: true }
   return { link, hasStep, scenario: loaded.scenario, source: { builtIn: file.name } }
 }
+
+/** `clusterscope streaming --open` serves the user's own job next to the built-in scenarios, under such a name. */
+const RECORDED_JOB_NAME = /^recorded-[0-9a-f]{16}$/
+const RECORDED_JOB_HINT = 'This link works only while “clusterscope streaming --open” is running.'
 
 /** An edited scenario from a link inherits the key steps of the built-in scenario that it is based on. */
 async function withOriginalKeySteps(scenario: Scenario): Promise<Scenario> {
