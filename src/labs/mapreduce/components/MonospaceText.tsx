@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { KeyValuePair } from '../../../protocols/mapreduce/state.ts'
-import { quotationMarkForKey } from '../../../protocols/mapreduce/text/phrases.ts'
+import { formatPairValue, quotationMarkForKey } from '../../../protocols/mapreduce/text/phrases.ts'
 import { offsetsToNarrowPunctuation } from '../layout/text/flowTokens.ts'
 import ink from './textStyles.module.css'
 
@@ -35,7 +35,7 @@ export function KeyValuePairSpans({ pair: [key, value] }: { pair: KeyValuePair }
       {`(${quotationMarkForKey(key)}`}
       <tspan className={ink.data}>{key}</tspan>
       {`${quotationMarkForKey(key)}, `}
-      <tspan className={ink.count}>{value}</tspan>
+      <tspan className={ink.count}>{formatPairValue(value)}</tspan>
       {')'}
     </>
   )

@@ -25,7 +25,7 @@ import {
   type TaskAttemptId,
   type ValueOfPair,
 } from '../../../protocols/mapreduce/state.ts'
-import { formatKeyValuePair } from '../../../protocols/mapreduce/text/phrases.ts'
+import { formatKeyValuePair, formatPairValue } from '../../../protocols/mapreduce/text/phrases.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { getOrCreate } from '../getOrCreate.ts'
 import { sortRecordedKeys } from '../recorded/recordedKeys.ts'
@@ -219,7 +219,7 @@ function rowsOf(
   if (recorded !== undefined && attempt?.grouped != null)
     return parseKeysWithValues(attempt.grouped).map(([key, values]) => ({
       word: keyAsText(key),
-      values: values.map(pairValueForDisplay),
+      values: values.map(pairValueForDisplay).map(formatPairValue),
       fresh: [],
       sum: undefined,
       isInOrder: true,

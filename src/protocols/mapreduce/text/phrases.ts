@@ -15,8 +15,12 @@ export const quotationMarkForKey = (key: string): string => (/^\[["\d-].*\]$/s.t
 export const formatQuotedKey = (key: string, shown = key): string =>
   `${quotationMarkForKey(key)}${shown}${quotationMarkForKey(key)}`
 
+/** Makes an empty value visible. */
+export const formatPairValue = (value: string | number): string => (value === '' ? '""' : String(value))
+
 /** A pair as the page writes it: `("rose", 1)`. */
-export const formatKeyValuePair = (key: string, value: string | number) => `(${formatQuotedKey(key)}, ${value})`
+export const formatKeyValuePair = (key: string, value: string | number) =>
+  `(${formatQuotedKey(key)}, ${formatPairValue(value)})`
 
 /**
  * The maximum number of characters for a list of pairs inside a sentence. A longer list is replaced by a count, such as
