@@ -94,7 +94,7 @@ test('--open serves a recorded job, which survives a crash and can follow a key'
     await expectOutputFiles(page, files)
     await expect(job.task(page, 'm0')).not.toHaveAttribute('data-node', worker)
 
-    await page.locator('[data-output] [data-key="be"]').click()
+    await page.locator('[data-output] [data-key="be"] text').first().click()
     await expect(job.wordPane(page).locator('[data-stage="map"] b')).toHaveText('3')
     await expect(job.wordPane(page).locator('[data-stage="output"]')).toContainText('("be", 3)')
     await showInvariants(page)
