@@ -1,7 +1,7 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import { contentsOfFileData } from '../../../protocols/hdfs/fileData.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { decodeUtf8 } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import { decodeUtf8, pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { inputSplitRanges } from '../../../protocols/mapreduce/data/inputSplits.ts'
 import { splitTextIntoLines } from '../../../protocols/mapreduce/data/lineEndings.ts'
 import {
@@ -81,7 +81,11 @@ export function buildSplitViewModels(
       hosts: hosts.get(block) ?? [],
       lostHosts: lostHosts.get(block) ?? [],
       lineOf: findReadingSplit(data, ranges, index),
-      text: textOf(data, byteRangeOfLinesInSplit({ offset, length }, data)),
+      text: textOf(
+        data,
+        byteRangeOfLinesInSplit({ offset, length }, data),
+        job?.chain !== undefined && job.chain.job > 1,
+      ),
     }
   })
 }
@@ -136,11 +140,24 @@ function hostsOfBlocks(world: World<MapReduceState>, areUp: boolean): Map<string
 /**
  * Returns the text of a byte range, truncated to what the figure can show. If the cut falls inside a multi-byte
  * character, that character is included.
+ *
+ * @param isJobOutput whether a previous job wrote the text. Its lists are then rounded, as in that job's output box.
  */
-function textOf(data: string, { offset, length }: Pick<InputSplitRange, 'offset' | 'length'>): string {
+function textOf(
+  data: string,
+  { offset, length }: Pick<InputSplitRange, 'offset' | 'length'>,
+  isJobOutput: boolean,
+): string {
   const end = nextCharacterStart(data, offset + Math.min(length, MAX_SHOWN_BYTES))
+  const bytes = data.slice(offset, end)
   // A tab separates the key of a pair from its value. The figure shows a space instead.
-  return splitTextIntoLines(decodeUtf8(data.slice(offset, end)))
+  return splitTextIntoLines(bytes)
+    .map((line) => {
+      const listStart = isJobOutput ? line.indexOf('\t[') + 1 : 0
+      return listStart === 0
+        ? decodeUtf8(line)
+        : `${decodeUtf8(line.slice(0, listStart))}${pairValueForDisplay(line.slice(listStart))}`
+    })
     .join('\n')
     .replaceAll('\t', ' ')
 }

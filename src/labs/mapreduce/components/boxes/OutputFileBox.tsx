@@ -6,7 +6,9 @@ import { FollowedWordContext, rowHighlightBox, WordClickTarget } from '../../fol
 import type { JobLayout } from '../../layout/jobLayout.ts'
 import { layOutOutputRows } from '../../layout/keyRows.ts'
 import { boxPadding, boxTitleBaseline } from '../../layout/text/boxText.ts'
+import { textWidthInCharacters } from '../../layout/text/flowTokens.ts'
 import type { OutputFileViewModel } from '../../model/outputFiles.ts'
+import { MonospaceText } from '../MonospaceText.tsx'
 import { DocumentShape } from '../shapes.tsx'
 import ink from '../textStyles.module.css'
 import styles from './boxes.module.css'
@@ -49,15 +51,16 @@ function Pairs({ output, layout }: { output: OutputFileViewModel; layout: JobLay
     <>
       {rows.map(({ row: [word, count], x, y, width }, i) => {
         const charsIn = (space: number) => countMonospaceCharsThatFit(space, mono)
-        const number = truncateLabel(String(count), Math.max(charsIn(width * 0.6), charsIn(width) - word.length - 1))
+        const maxColumns = Math.max(charsIn(width * 0.6), charsIn(width) - word.length - 1)
+        const value = String(count)
+        const number = textWidthInCharacters(value) <= maxColumns ? value : truncateLabel(value, maxColumns)
+        const numberWidth = textWidthInCharacters(number) * estimateTextWidth('0', mono, 'code')
         return (
           <WordClickTarget key={i} keys={[word]} highlightBox={rowHighlightBox({ x, y, width }, mono)}>
             <text className={ink.data} x={x} y={y} fontSize={mono}>
-              {truncateLabel(word, charsIn(width - estimateTextWidth(number, mono, 'code') - 6))}
+              {truncateLabel(word, charsIn(width - numberWidth - 6))}
             </text>
-            <text className={ink.count} x={x + width} y={y} textAnchor="end" fontSize={mono}>
-              {number}
-            </text>
+            <MonospaceText text={number} className={ink.count} x={x + width - numberWidth} y={y} size={mono} />
           </WordClickTarget>
         )
       })}
