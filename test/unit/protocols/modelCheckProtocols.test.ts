@@ -4,6 +4,7 @@ import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import { chordProtocol } from '../../../src/protocols/chord/protocol.ts'
 import { mapReduceProtocol } from '../../../src/protocols/mapreduce/protocol.ts'
+import { loadSandbox } from '../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { mesosProtocol } from '../../../src/protocols/mesos/protocol.ts'
 import { quorumProtocol } from '../../../src/protocols/quorum/protocol.ts'
 import { chordScenario, publicScenario, read } from '../../support/scenarios.ts'
@@ -147,6 +148,28 @@ test('MapReduce: the output equals the direct count in every interleaving of two
   const query = { run, property: 'OutputIsDirectCount', bounds: { crashes: 1, depth: 1000 } }
   const { outcome, states } = modelCheck(mapReduceProtocol, scenario, query)
   expect([outcome, states > 400_000]).toEqual(['holds', true])
+})
+
+test('MapReduce: a chain of two jobs gives the sequential result in every interleaving of three workers and a crash', {
+  tags: ['slow'],
+}, async () => {
+  await loadSandbox(() => 0)
+  const job = {
+    map: '(file, line) => [["k", 2 * line.split("\\t")[1]]]',
+    reduce: '(key, values) => values[0]',
+    repeat: 2,
+  }
+  const scenario = read({
+    schema: 'clusterscope/1',
+    lab: 'mapreduce',
+    title: 'Two jobs, three workers',
+    config: { input: { text: 'k\t1\n' }, job, workers: 3, replication: 2, heartbeat_s: 1, timeout_s: 1 },
+    actions: [{ do: 'submit' }],
+  })
+  const run = runUntil(mapReduceProtocol, scenario, ({ kernel }) => kernel.state('master').job?.phase === 'running')
+  const query = { run, property: 'OutputIsDirectCount', bounds: { crashes: 1, depth: 1000 } }
+  const { outcome, states } = modelCheck(mapReduceProtocol, scenario, query)
+  expect([outcome, states > 100]).toEqual(['holds', true])
 })
 
 test('a message that is lost in a crash is not delivered after recovery, so N1 misses the put permanently', () => {

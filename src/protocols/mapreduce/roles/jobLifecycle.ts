@@ -111,16 +111,18 @@ export function createJobTasks(
   }
   if (m.isPinging !== true) ctx.setTimer({ kind: 'tick' }, settings.heartbeat_us, 'background')
   if (chain !== undefined) m.isPinging = true
+  const note = { line: 'run.tasks', value: `M = ${job.maps.length}, R = ${reducers}` }
   if (chain !== undefined && chain.job > 1) {
     const bytes = files.reduce((sum, file) => sum + sizeOfFile(file), 0)
     ctx.announce?.({
-      says: say`Job ${chain.job} must ${changedValueInSentence(`read ${formatCount(bytes, 'byte')} back from HDFS`)}, because job ${chain.job - 1} kept no data in memory`,
+      ...note,
+      says: say`The ${nodeInSentence(ctx.self)} creates ${formatCount(job.maps.length, 'map task')} to ${changedValueInSentence(`read ${formatCount(bytes, 'byte')} back from HDFS`)}, because job ${chain.job - 1} kept no data in memory`,
       milestone: mapReduceMilestones.chainedJobStarts(chain.job),
     })
+    return
   }
   ctx.explain?.({
-    line: 'run.tasks',
-    value: `M = ${job.maps.length}, R = ${reducers}`,
+    ...note,
     says: say`The ${nodeInSentence(ctx.self)} ${changedValueInSentence(`creates ${formatCount(job.maps.length, 'map task')}`)}, one per input split, and ${formatCount(reducers, 'reducer')}`,
   })
 }
