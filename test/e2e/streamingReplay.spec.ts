@@ -9,6 +9,7 @@ import { STREAMING_COURSE_JOBS } from '../support/streamingCourseJobs.ts'
 import { common } from './locators/common.ts'
 import { job, jobActions, recordedJob } from './locators/mapreduce.ts'
 import { expect, open, showInvariants, test, waitUntilReady } from './support/fixtures.ts'
+import { changeSettings } from './support/header.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1920, height: 1080 } })
 
@@ -36,7 +37,7 @@ const readPartFiles = () =>
 /** Goes to the end of the run, and compares the output files in the figure with the real ones, line by line. */
 async function expectOutputFiles(page: Page, files: string[][]) {
   await expect(page.locator('main')).toHaveAttribute('data-recording', 'false')
-  await page.locator('main').press('End')
+  await page.keyboard.press('End')
   for (const [i, lines] of files.entries()) {
     await expect(job.output(page, i)).toHaveAttribute('data-standing', 'stored')
     await expect(job.output(page, i).locator('[data-key]')).toHaveText(lines.map((line) => line.replace('\t', '')))
@@ -61,7 +62,7 @@ for (const courseJob of STREAMING_COURSE_JOBS) {
     await recordedJob.commandsMenu(page).click()
     await expect(recordedJob.commands(page)).toContainText(courseJob.mapperCommand)
     await page.keyboard.press('Escape')
-    await expect(job.moreReducers(page)).toBeDisabled()
+    await changeSettings(page, () => expect(job.moreReducers(page)).toBeDisabled())
     await expectOutputFiles(page, files)
   })
 }
@@ -95,8 +96,8 @@ test('--open serves a recorded job, which survives a crash and can follow a key'
     await expect(job.task(page, 'm0')).not.toHaveAttribute('data-node', worker)
 
     await page.locator('[data-output] [data-key="be"] text').first().click()
-    await expect(job.wordPane(page).locator('[data-stage="map"] b')).toHaveText('3')
-    await expect(job.wordPane(page).locator('[data-stage="output"]')).toContainText('("be", 3)')
+    await expect(page.locator('[data-stage="map"] b')).toHaveText('3')
+    await expect(page.locator('[data-stage="output"]')).toContainText('("be", 3)')
     await showInvariants(page)
     await expect(common.invariants(page).locator('[data-property="OutputIsRecordedOutput"]')).toBeVisible()
     await expect(common.invariants(page).locator('[data-property="OutputIsDirectCount"]')).toHaveCount(0)
