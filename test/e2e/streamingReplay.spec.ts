@@ -67,7 +67,13 @@ for (const courseJob of STREAMING_COURSE_JOBS) {
   })
 }
 
-test('--open serves a recorded job, which survives a crash and can follow a key', async ({ page }) => {
+test('--open serves a recorded job, which survives a crash and can follow a key', async ({ browser }) => {
+  // The shared page may request only the test server, and the command starts a server of its own.
+  const page = await browser.newPage({ reducedMotion: 'reduce', serviceWorkers: 'block' })
+  const origins = new Set<string>()
+  const errors: Error[] = []
+  page.on('request', (request) => origins.add(new URL(request.url()).origin))
+  page.on('pageerror', (error) => errors.push(error))
   const courseJob = STREAMING_COURSE_JOBS.find(({ name }) => name === 'word count in awk')
   writeJobFiles(courseJob)
   // With CI set, the command opens no browser of its own.
@@ -101,7 +107,9 @@ test('--open serves a recorded job, which survives a crash and can follow a key'
     await showInvariants(page)
     await expect(common.invariants(page).locator('[data-property="OutputIsRecordedOutput"]')).toBeVisible()
     await expect(common.invariants(page).locator('[data-property="OutputIsDirectCount"]')).toHaveCount(0)
+    expect({ origins: [...origins], errors }).toEqual({ origins: [new URL(findUrl()).origin], errors: [] })
   } finally {
+    await page.close()
     command.kill('SIGINT')
   }
   expect(await exited).toEqual([0, null])

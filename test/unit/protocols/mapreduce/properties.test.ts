@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { VERDICT_NOT_APPLICABLE } from '../../../../src/engine/checker/property.ts'
 import type { Address } from '../../../../src/engine/kernel/role.ts'
 import type { World } from '../../../../src/engine/kernel/world.ts'
 import type { NamenodeState } from '../../../../src/protocols/hdfs/state.ts'
@@ -33,7 +34,9 @@ function worldWith(
 /** Returns the names of the properties that do not hold. */
 function violated(world: World<MapReduceState>): string[] {
   const verdicts = mapReduceProperties.check(world)
-  return mapReduceProperties.properties.filter((_, i) => !verdicts[i]?.holds).map(({ name }) => name)
+  return mapReduceProperties.properties
+    .filter((_, i) => !verdicts[i]?.holds && verdicts[i] !== VERDICT_NOT_APPLICABLE)
+    .map(({ name }) => name)
 }
 
 const worker = (state: (address: Address) => MapReduceState, name: string) => state(name) as MapReduceWorkerState
