@@ -34,6 +34,10 @@ const userJob = strictObjectSchema({
     'The combine function: `(key, values) → value`. It merges the values of one key within one map task, and runs only if the field "combiner" is true. Defaults to the reduce function.',
     source,
   ),
+  skipCombiner: optionalField(
+    'If true, this job runs no combiner, even if the field "combiner" is true. Use it if only some jobs of a chain need a combiner.',
+    v.boolean(),
+  ),
   reduce: withDescription(
     'The reduce function: `(key, values) → value`. It may call `emit(key, value)` any number of times instead of returning a value.',
     source,

@@ -81,7 +81,7 @@ const BALANCER_mb_s = 1
 export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantOf({}), job = 1): MapReduceSettings {
   const { read_mb_s, map_mb_s, reduce_mb_s, net_mb_s, task_start_s } = config.costs
   const jobs = jobsOf(config)
-  const { functions, reducers } = jobs[job - 1] ?? jobs[0]
+  const { functions, reducers, skipCombiner } = jobs[job - 1] ?? jobs[0]
   const recorded = recordedJobOf(config)
   const timeout_us = fromSeconds(config.timeout_s)
   // One megabyte per second equals one byte per microsecond.
@@ -97,7 +97,7 @@ export function mapReduceSettingsOf(config: MapReduceConfig, code = codeVariantO
       map: job === 1 ? inputModeOfMapFunction(config) : 'words',
       ...(functions === undefined ? {} : { own: functions }),
       ...(recorded === undefined ? {} : { recorded }),
-      combiner: config.combiner,
+      combiner: config.combiner && !skipCombiner,
       ...(code.formOf('map.combine') === 'average' ? { averages: true } : {}),
       partitioner: config.partitioner,
       reducers,

@@ -72,6 +72,8 @@ export interface PlannedJob {
   /** Absent if the job has no user-defined functions, such as the built-in word count. */
   readonly functions?: UserJobFunctions
   readonly reducers: number
+  /** Present if the job runs no combiner, even if the scenario's combiner is on. */
+  readonly skipCombiner?: true
 }
 
 /** The position of a job in a chain. `job` starts at 1. */

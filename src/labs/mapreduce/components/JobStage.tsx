@@ -23,7 +23,12 @@ import type { JobContentKind } from '../layout/columnWidths.ts'
 import { layOutJobFigureAtStep } from '../layout/jobFrameLayout.ts'
 import { JOB_STAGE_NARROW_BREAKPOINT_PX, type JobColumnGroup, layOutJob } from '../layout/jobLayout.ts'
 import { findColumnGroupOfCurrentEvent } from '../layout/visibleSection.ts'
-import { findJobOnMaster, lastStepOfDisplayedJob, positionOfDisplayedJob } from '../model/displayedJob.ts'
+import {
+  findJobOnMaster,
+  lastStepOfDisplayedJob,
+  positionOfDisplayedJob,
+  shapeOfDisplayedJob,
+} from '../model/displayedJob.ts'
 import { buildJobViewModel, countJobTasks, listWorkerNames } from '../model/jobViewModel.ts'
 import { formatChainedJobTitle } from '../text/chainText.ts'
 import { JobFigure } from './JobFigure.tsx'
@@ -78,12 +83,10 @@ export function JobStage({ opened }: { opened: LoadedRun }) {
     [frame, focus, config, layout],
   )
   const word = useFollowedWord()
+  const { combiner } = useMemo(() => shapeOfDisplayedJob(world, config), [world, config])
   const frameLayout = useMemo(
-    () =>
-      viewModel &&
-      layout &&
-      layOutJobFigureAtStep(frame, focus, viewModel, layout, selectedByUser, config.combiner, word),
-    [frame, focus, config, viewModel, layout, selectedByUser, word],
+    () => viewModel && layout && layOutJobFigureAtStep(frame, focus, viewModel, layout, selectedByUser, combiner, word),
+    [frame, focus, combiner, viewModel, layout, selectedByUser, word],
   )
   const ids = [MAPREDUCE_CLIENT, NAMENODE, MAPREDUCE_MASTER, ...listWorkerNames(world)].filter(
     (id) => world.status(id) !== undefined,

@@ -12,17 +12,17 @@ import { type FollowedWordEvent, findEventsOfWord, wordEventsOfJob } from './wor
  */
 export function useFollowedWordNarration(events: readonly FollowedWordEvent[]): void {
   const cursor = useSession((session) => session.opened?.cursor)
-  const combiner = useSession(
-    (session) => (session.opened?.scenario.config as MapReduceConfig | undefined)?.combiner === true,
-  )
+  const config = useSession((session) => session.opened?.scenario.config as MapReduceConfig | undefined)
   const word = useView((view) => view.followedWord)
   const setNarration = useView((view) => view.overrideNarration)
   const event = events.find(({ step }) => step === cursor)
   useEffect(() => {
-    if (event === undefined || word === undefined) return
-    setNarration(describeFollowedWordEvent(event, word, wordEventsOfJob(events, event.job ?? 1), combiner))
+    if (event === undefined || word === undefined || config === undefined) return
+    const job = event.job ?? 1
+    const combiner = shapeOfEachJob(config)[job - 1]?.combiner === true
+    setNarration(describeFollowedWordEvent(event, word, wordEventsOfJob(events, job), combiner))
     return () => setNarration(undefined)
-  }, [event, word, events, combiner, setNarration])
+  }, [event, word, events, config, setNarration])
 }
 
 const NO_EVENTS: readonly FollowedWordEvent[] = []

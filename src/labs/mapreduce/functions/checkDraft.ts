@@ -61,10 +61,7 @@ export async function checkDraft(
     await precomputeUserFunctions(scenario, controller)
     if (controller.signal.aborted) return undefined
     const failure = tryJobs(scenario.config as MapReduceConfig, scenario.files)
-    if (failure === undefined) return undefined
-    const error = describeTrialFailure(failure)
-    // The editor has no field for the combine function that it adds to a job of a chain.
-    return draft.jobs[error.job]?.[error.function]?.trim() ? error : generalError(error.message)
+    return failure && describeTrialFailure(failure)
   } catch (thrown) {
     return generalError(thrownErrorMessage(thrown))
   }

@@ -23,12 +23,6 @@ export interface JobEditorDraft {
   readonly isCombinerOff?: boolean | undefined
 }
 
-/**
- * A scenario has one combiner switch for all jobs, and a job without a combine function then combines with its reduce
- * function. In a chain, this function stands for "no combiner".
- */
-const PASS_THROUGH_COMBINE = '(key, values) => { for (const value of values) emit(key, value) }'
-
 const serializeDraft = ({ jobs, files, partitioner, isCombinerOff }: JobEditorDraft): string =>
   JSON.stringify([jobs, files, partitioner, isCombinerOff])
 
@@ -39,9 +33,10 @@ export function draftOfConfig(config: Pick<MapReduceConfig, 'input' | 'job' | 'c
   const userJobs = userJobsOf(config)
   // The built-in job starts without its combiner, which would silently add up the values of the user's new functions.
   if (userJobs.length === 0) return { jobs: [wordCountFunctions(inputModeOfMapFunction(config))] }
-  const jobs = userJobs.map(({ combine, ...rest }): UserJob => {
+  const jobs = userJobs.map(({ combine, skipCombiner, ...rest }): UserJob => {
+    if (skipCombiner) return rest
     const shown = combine ?? (combiner ? rest.reduce : undefined)
-    return shown === undefined || shown === PASS_THROUGH_COMBINE ? rest : { ...rest, combine: shown }
+    return shown === undefined ? rest : { ...rest, combine: shown }
   })
   return !combiner && jobs.some(({ combine }) => combine !== undefined) ? { jobs, isCombinerOff: true } : { jobs }
 }
@@ -62,11 +57,16 @@ function withoutUnusedFields(job: UserJob): UserJob {
 
 function configOfDraft(draft: JobEditorDraft, old: MapReduceConfig): MapReduceConfig {
   const jobs = draft.jobs.map(withoutUnusedFields)
-  const combiner = draft.isCombinerOff !== true && jobs.some(({ combine }) => combine !== undefined)
+  const hasCombineFunction = jobs.some(({ combine }) => combine !== undefined)
+  const combiner = draft.isCombinerOff !== true && hasCombineFunction
   const config = { ...old, combiner, partitioner: draft.partitioner ?? old.partitioner }
   const [first] = jobs
   if (first === undefined || jobs.length > 1) {
-    return { ...config, job: combiner ? jobs.map((job) => ({ combine: PASS_THROUGH_COMBINE, ...job })) : jobs }
+    // Without `skipCombiner`, a job that has no combine function would combine with its reduce function.
+    const chain = jobs.map((job) =>
+      hasCombineFunction && job.combine === undefined ? { ...job, skipCombiner: true } : job,
+    )
+    return { ...config, job: chain }
   }
   // A single job uses the scenario's number of reducers, so that the Reducers control on the page keeps working.
   const { reducers = old.reducers, ...job } = first

@@ -8,7 +8,7 @@ import { findCombinerOutputMismatch } from '../../../protocols/mapreduce/user-fu
 import { editScenarioConfig } from '../../../store/session/editConfig.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { WholeStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
-import { findJobOnMaster } from '../model/displayedJob.ts'
+import { findJobOnMaster, shapeOfDisplayedJob } from '../model/displayedJob.ts'
 import { compareShuffleSizes, type ShuffleDataSize, type ShuffleSizeComparison } from '../model/shuffleVolume.ts'
 import { JobCountersPopup } from './JobCountersPopup.tsx'
 import styles from './ShuffleBytesChart.module.css'
@@ -21,7 +21,7 @@ export function ShuffleBytesChart({ opened }: { opened: LoadedRun }) {
   const world = opened.frame as World<MapReduceState>
   const config = opened.scenario.config as MapReduceConfig
   const job = findJobOnMaster(world)
-  const bytes = compareShuffleSizes(world, job, config.combiner)
+  const bytes = compareShuffleSizes(world, job, shapeOfDisplayedJob(world, config).combiner)
   const recorded = recordedJobOf(config)
   // Without a recorded combiner, nothing is known about the size of its output.
   if (recorded !== undefined && !config.combiner)

@@ -17,12 +17,13 @@ export function jobsOf(config: Pick<MapReduceConfig, 'job' | 'reducers'>): reado
   const recorded = recordedJobOf(config)
   if (recorded !== undefined) return [{ reducers: recorded.reduces.length }]
   const [first = { reducers: config.reducers }, ...later] = userJobsOf(config).flatMap(
-    ({ name, reducers = config.reducers, repeat = 1, ...functions }) =>
+    ({ name, reducers = config.reducers, repeat = 1, skipCombiner, ...functions }) =>
       Array.from(
         { length: repeat },
         (_, i): PlannedJob => ({
           ...(name === undefined ? {} : { name }),
           ...(repeat === 1 ? {} : { round: i + 1 }),
+          ...(skipCombiner ? { skipCombiner } : {}),
           functions,
           reducers,
         }),

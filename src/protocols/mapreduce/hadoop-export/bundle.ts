@@ -31,7 +31,7 @@ export function createHadoopStreamingFiles(scenario: Scenario): HadoopStreamingF
     texts: {
       ...Object.fromEntries(taskFiles),
       'splitter.cjs': splitterScript(inputModeOfMapFunction(config) === 'pairs'),
-      'hadoop.sh': hadoopStreamingScript(scenario.title, config, jobs, inputPaths),
+      'hadoop.sh': hadoopStreamingScript(scenario.title, jobs, inputPaths),
       'pipe.sh': localPipelineScript(config, jobs, inputPaths),
       'README.md': formatExportedJobReadme(scenario, jobs),
     },
@@ -40,7 +40,7 @@ export function createHadoopStreamingFiles(scenario: Scenario): HadoopStreamingF
 }
 
 function formatExportedJobReadme(
-  { title, config, without = [], instead = {} }: Scenario,
+  { title, without = [], instead = {} }: Scenario,
   jobs: readonly ExportedJob[],
 ): string {
   const hasChangedLines = without.length + Object.keys(instead).length > 0
@@ -56,7 +56,7 @@ function formatExportedJobReadme(
   ]
   const differences = [
     'Hadoop chooses its own splits. The output can differ if a function keeps state between calls.',
-    (config as MapReduceConfig).combiner &&
+    jobs.some(({ hasCombiner }) => hasCombiner) &&
       'Hadoop may run the combiner any number of times. A correct combiner does not change the output.',
     'Hadoop Streaming ends a line at a carriage return, so keys and values must not contain one.',
   ]

@@ -12,6 +12,7 @@ export interface ExportedJob {
   readonly folder: string
   readonly reducers: number
   readonly rounds: number
+  readonly hasCombiner: boolean
   /** The files that each task needs, by name. */
   readonly files: Readonly<Record<string, string>>
 }
@@ -22,18 +23,19 @@ export function exportedJobsOf(config: MapReduceConfig): ExportedJob[] {
   const isInputPairs = inputModeOfMapFunction(config) === 'pairs'
   return jobs.map((job, i) => {
     const { name, map, combine, reduce, partition, compare, reducers = config.reducers, repeat = 1 } = job
+    const hasCombiner = config.combiner && !job.skipCombiner
     const files = {
       'map.js': map,
-      ...(config.combiner && combine !== undefined ? { 'combine.js': combine } : {}),
+      ...(hasCombiner && combine !== undefined ? { 'combine.js': combine } : {}),
       'reduce.js': reduce,
       ...(partition === undefined ? {} : { 'partition.js': partition }),
       ...(compare === undefined ? {} : { 'compare.js': compare }),
       'mapper.cjs': mapperScript(job, config.partitioner, isInputPairs),
-      ...(config.combiner ? { 'combiner.cjs': combinerScript(job) } : {}),
+      ...(hasCombiner ? { 'combiner.cjs': combinerScript(job) } : {}),
       'reducer.cjs': reducerScript(job),
     }
     const folder = jobs.length === 1 ? '.' : toShellSafeName(`job${i + 1} ${name ?? ''}`)
-    return { folder, reducers, rounds: repeat, files }
+    return { folder, reducers, rounds: repeat, hasCombiner, files }
   })
 }
 

@@ -7,6 +7,12 @@ const quote = (text: string): string => `'${text.replaceAll("'", String.raw`'\''
 
 const FIND_FOLDER = 'here=$(CDPATH= cd -- "$(dirname -- "$0")" && pwd)'
 
+const COMBINER_OPTION = "-combiner 'node combiner.cjs'"
+
+/** Whether only some jobs have a combiner. The scripts then check for the file `combiner.cjs` in each job's folder. */
+const hasMixedCombiners = (jobs: readonly ExportedJob[]): boolean =>
+  new Set(jobs.map(({ hasCombiner }) => hasCombiner)).size > 1
+
 /** Returns the calls of the shell function `run_job`, with a loop around each repeated job. */
 function formatJobCalls(jobs: readonly ExportedJob[], lastArgumentOf: (job: ExportedJob) => string): string {
   return jobs
@@ -28,8 +34,11 @@ export function localPipelineScript(
   inputPaths: readonly string[],
 ): string {
   const mapper = 'mapreduce_map_input_file=$1 mapreduce_map_input_start=$2 node "$scripts/mapper.cjs"'
-  const mapStages = config.combiner
+  const mapStages = jobs.some(({ hasCombiner }) => hasCombiner)
     ? [
+        ...(hasMixedCombiners(jobs)
+          ? ['if [ ! -f "$scripts/combiner.cjs" ]; then', `  ${mapper} >> "$work/pairs"`, '  return', 'fi']
+          : []),
         `${mapper} > "$work/mapped"`,
         'sort_by_key < "$work/mapped" > "$work/sorted"',
         'node "$scripts/combiner.cjs" < "$work/sorted" >> "$work/pairs"',
@@ -109,13 +118,15 @@ cat "$work"/output/part-*
 
 export function hadoopStreamingScript(
   title: string,
-  { combiner }: MapReduceConfig,
   jobs: readonly ExportedJob[],
   inputPaths: readonly string[],
 ): string {
   const name = toShellSafeName(title)
   const isChain = jobs.length > 1 || jobs.some(({ rounds }) => rounds > 1)
   const suffix = isChain ? '-$job_number' : ''
+  const isMixed = hasMixedCombiners(jobs)
+  const combinerOption = isMixed ? `\${has_combiner:+${COMBINER_OPTION}}` : COMBINER_OPTION
+  const findCombiner = isMixed ? '\n  if [ -f combiner.cjs ]; then has_combiner=yes; else has_combiner=; fi' : ''
   // The prefix ends with a colon, not a tab. A key of two tab-separated fields would not survive the combiner, because
   // Hadoop parses the output of the combiner and of the reducer with the same setting.
   const options = [
@@ -129,7 +140,7 @@ export function hadoopStreamingScript(
     '-input "$input"',
     '-output "$output"',
     "-mapper 'node mapper.cjs'",
-    ...(combiner ? ["-combiner 'node combiner.cjs'"] : []),
+    ...(jobs.some(({ hasCombiner }) => hasCombiner) ? [combinerOption] : []),
     "-reducer 'node reducer.cjs'",
   ]
   return `#!/bin/sh
@@ -155,7 +166,7 @@ job_number=0
 run_job() {
   job_number=$((job_number + 1))
   output=$folder/output${suffix}
-  cd "$here/$1"
+  cd "$here/$1"${findCombiner}
   hadoop jar "$HADOOP_HOME"/share/hadoop/tools/lib/hadoop-streaming-*.jar \\
     ${options.join(' \\\n    ')} >&2
   input=$output

@@ -23,7 +23,8 @@ test('in a chain, the combiner of one job does not make another job combine with
   const draft = { jobs: [{ ...counting, combine: STARTING_CODE.combine }, counting] }
   const { config } = apply(draft)
   expect(config.combiner).toBe(true)
-  expect(config.job[1].combine).toMatch(/of values\) emit\(key, value\)/)
+  expect(config.job).toEqual([draft.jobs[0], { ...counting, skipCombiner: true }])
+  expect(apply({ ...draft, isCombinerOff: true }).config.job).toEqual(config.job)
   expect(draftOfConfig(config)).toEqual(draft)
 })
 

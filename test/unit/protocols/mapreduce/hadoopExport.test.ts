@@ -80,6 +80,18 @@ describe('pipe.sh prints the output of the run', () => {
     expectSameOutput(job({ ...config, reducers: 2 }))
   })
 
+  test('a chain in which only one job has a combiner', { tags: ['slow'] }, () => {
+    const count = { map: words, reduce: '(key, values) => values.length' }
+    // Job 1 counts the map tasks that saw each word. A combiner in job 2 would make its count 1.
+    const countLines = { ...count, map: "() => emit('words', 1)", skipCombiner: true }
+    const scenario = job({ input: { text: 'a a b c' }, job: [count, countLines], combiner: true, reducers: 1 })
+    expect(expectSameOutput(scenario)).toBe('words\t3\n')
+    withExportedJob(scenario, (folder) => {
+      installHadoopStandIn(folder)
+      expect(folder.run('sh hadoop.sh').stdout).toBe('words\t3\n')
+    })
+  })
+
   test('a combiner that changes the result', { tags: ['slow'] }, () => {
     expect(expectSameOutput(publicJob('average'))).toContain(`berlin\t${17 / 3}\n`)
   })
