@@ -26,11 +26,16 @@ const TEMPERATURES: [string, number][] = [
 const csv = (rows: readonly unknown[][]) => rows.map((row) => `${row.join(',')}\n`).join('')
 
 const SORT_BY_TWO_FIELDS = (order: string) => [
-  ...['-D', 'stream.num.map.output.key.fields=2'],
-  ...['-D', 'mapreduce.partition.keypartitioner.options=-k1,1'],
-  ...['-D', 'mapreduce.job.output.key.comparator.class=KeyFieldBasedComparator'],
-  ...['-D', `mapreduce.partition.keycomparator.options=${order}`],
-  ...['-partitioner', 'KeyFieldBasedPartitioner'],
+  '-D',
+  'stream.num.map.output.key.fields=2',
+  '-D',
+  'mapreduce.partition.keypartitioner.options=-k1,1',
+  '-D',
+  'mapreduce.job.output.key.comparator.class=KeyFieldBasedComparator',
+  '-D',
+  `mapreduce.partition.keycomparator.options=${order}`,
+  '-partitioner',
+  'KeyFieldBasedPartitioner',
 ]
 
 const PYTHON_GROUPS = `import sys
@@ -119,8 +124,18 @@ export const STREAMING_COURSE_JOBS = JOBS.flatMap((job) =>
       expected: job.expected,
       args: [
         ...job.options,
-        ...['-files', `${mapper},${reducer}`, '-input', 'in', '-output', 'out', '-numReduceTasks', '2'],
-        ...['-mapper', `${program} ${mapper}`, '-reducer', `${program} ${reducer}`],
+        '-files',
+        `${mapper},${reducer}`,
+        '-input',
+        'in',
+        '-output',
+        'out',
+        '-numReduceTasks',
+        '2',
+        '-mapper',
+        `${program} ${mapper}`,
+        '-reducer',
+        `${program} ${reducer}`,
         ...(job.combines ? ['-combiner', `${program} ${reducer}`] : []),
       ],
     }

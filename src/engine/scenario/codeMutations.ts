@@ -48,7 +48,7 @@ export function validateCodeMutations(
   const replaced = typeof instead === 'object' && instead !== null ? Object.entries(instead) : []
   const unavailable = (path: string, line: unknown): ValidationError[] => {
     const reason = mutations.find((mutation) => mutation.line === line)?.whyUnavailable?.(config)
-    return reason === undefined ? [] : [{ path, text: `the line ${line} cannot be changed. ${reason}` }]
+    return reason === undefined ? [] : [{ path, text: `the line ${String(line)} cannot be changed. ${reason}` }]
   }
   return [
     ...disabled.flatMap((line, i) => unavailable(formatDocumentPath(['without', i]), line)),

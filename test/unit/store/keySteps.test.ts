@@ -64,7 +64,7 @@ describe('opening a run', () => {
     const lesson = publicScenario('mapreduce-word-count')
     const job = { map: "() => { throw new Error('boom') }", reduce: '() => 1' }
     await open({ ...lesson, config: { ...lesson.config, job } })
-    const errors = visit(() => String(userCodeFailureHeadline(opened())).includes('boom'))
+    const errors = visit(() => JSON.stringify(userCodeFailureHeadline(opened()) ?? '').includes('boom'))
     expect(errors).toEqual(errors.map((_, i) => i === 0 || i === errors.length - 1))
     expect(
       keySteps().flatMap(

@@ -49,7 +49,7 @@ export function validateChain(config: MapReduceConfig, inputSizes: readonly numb
   }
   const { block_bytes: blockBytes, split_bytes: splitBytes = blockBytes } = config
   for (const [i, { reducers }] of jobs.entries()) {
-    const sizes = i === 0 ? inputSizes : new Array<number>(jobs[i - 1]?.reducers ?? 0).fill(0)
+    const sizes = i === 0 ? inputSizes : Array.from({ length: jobs[i - 1]?.reducers ?? 0 }, () => 0)
     const exceeded = findExceededChainLimit(sizes, { jobCount, reducers, blockBytes, splitBytes })
     if (exceeded === undefined) continue
     const expected = `at most ${formatChainLimit(exceeded)} for each job in a chain of ${jobCount} jobs`

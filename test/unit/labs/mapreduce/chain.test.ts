@@ -82,7 +82,7 @@ describe('the page shows one job of a chain at a time', () => {
   test('a key is followed through each job with that job’s functions', () => {
     const events = findEventsOfWord(run.recording, run.recording.length, 'a', ...shapeOfEachJob(run.config))
     const valuesIn = (position: number) =>
-      wordEventsOfJob(events, position).map(({ kind, values }) => `${kind} ${values}`)
+      wordEventsOfJob(events, position).map(({ kind, values }) => `${kind} ${values.join()}`)
     expect(valuesIn(1)).toEqual(['map 1,1', 'combine 1,1', 'shuffle 1,1', 'reduce 2', 'output 2'])
     expect(valuesIn(2)).toEqual(['map 20', 'combine 20', 'shuffle 20', 'reduce 20', 'output 20'])
   })

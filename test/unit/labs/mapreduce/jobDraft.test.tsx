@@ -38,8 +38,13 @@ test('files from disk get valid and distinct names', () => {
   const names = ['a b.txt', 'a b.txt', '2024.csv', 'part-r-00000', 'toString', 'x'.repeat(30), 'x'.repeat(31)]
   const files = names.reduce((list, name) => withInputFile(list, { name, text: '' }), [])
   expect(files.map(({ name }) => name)).toEqual([
-    ...['a_b.txt', 'a_b.txt-2', 'file-2024.csv', 'file-part-r-00000', 'file-toString'],
-    ...['x'.repeat(24), `${'x'.repeat(22)}-2`],
+    'a_b.txt',
+    'a_b.txt-2',
+    'file-2024.csv',
+    'file-part-r-00000',
+    'file-toString',
+    'x'.repeat(24),
+    `${'x'.repeat(22)}-2`,
   ])
 })
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { wrapReducerRows } from '../../../../src/labs/mapreduce/layout/text/wrappedKeyGroups.ts'
 import { pairValueForDisplay } from '../../../../src/protocols/mapreduce/data/byteStrings.ts'
 
-const rowOf = (values, sum = undefined) => ({ word: 'u2', values, fresh: [], sum })
+const rowOf = (values, sum?: number) => ({ word: 'u2', values, fresh: [], sum })
 const LONG_ROW = rowOf(['["order","ink"]', '["user","Bob"]'], 123456)
 const linesOf = (maxLines) => wrapReducerRows([LONG_ROW], 20, maxLines)?.[0].lines.map(({ text }) => text)
 

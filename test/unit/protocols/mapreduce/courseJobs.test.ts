@@ -15,12 +15,14 @@ test.each(COURSE_JOBS)('the scenario of $id has the code and input that the edit
   expect(Object.fromEntries(Object.keys(config).map((field) => [field, scenario[field]]))).toEqual(config)
 })
 
+const byText = (a: unknown, b: unknown) => String(a).localeCompare(String(b), 'en')
+
 describe('the output equals a direct computation', { tags: ['slow'] }, () => {
   test.each([2, 3])('join with %i reducers', (reducers) => {
     const [users, orders] = tablesOf('join')
     const joined = users.flatMap(([id, name]) => orders.filter(([user]) => user === id).map(([, item]) => [name, item]))
     expect(joined).toHaveLength(3)
-    expect(filesOf('join', { reducers }).flat().sort()).toEqual(joined.sort())
+    expect(filesOf('join', { reducers }).flat().sort(byText)).toEqual(joined.sort(byText))
   })
 
   test.each([true, false])('top bigrams with combiner: %s', (combiner) => {
@@ -51,13 +53,13 @@ describe('the output equals a direct computation', { tags: ['slow'] }, () => {
     const product = [1, 2].flatMap((i) =>
       [1, 2].map((k) => [`[${i},${k}]`, entry(a, i, 1) * entry(b, 1, k) + entry(a, i, 2) * entry(b, 2, k)]),
     )
-    expect(filesOf('matrix').flat().sort()).toEqual(product)
+    expect(filesOf('matrix').flat().sort(byText)).toEqual(product)
   })
 
   const ranksAfter = (repeat: number) =>
-    filesOf('pagerank', { job: { ...configOf('pagerank').job, repeat } })
+    filesOf('pagerank', { job: { ...(configOf('pagerank').job as object), repeat } })
       .flat()
-      .sort()
+      .sort(byText)
       .map(([, value]) => JSON.parse(String(value))[0])
   const starRanks = (center: number, leaf: number) => [center, leaf, leaf, leaf].map((rank) => expect.closeTo(rank, 12))
 
