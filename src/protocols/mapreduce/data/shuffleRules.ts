@@ -28,6 +28,7 @@ export function reducersForKeys(
  * function fails.
  */
 export function sortKeysIntoGroups(keys: Iterable<ByteString>, own: UserJobFunctions | undefined): ByteString[][] {
-  const sorted = sortKeysByDefault(keys)
+  // The built-in word count has no tuples, and its words may start with any byte, including the mark of a tuple.
+  const sorted = own === undefined ? [...keys].sort() : sortKeysByDefault(keys)
   return own?.compare === undefined ? sorted.map((key) => [key]) : applyUserCompare(own.compare, sorted)
 }

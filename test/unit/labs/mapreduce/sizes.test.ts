@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { VERDICT_NOT_APPLICABLE } from '../../../../src/engine/checker/property.ts'
 import { simulate } from '../../../../src/engine/run/simulation.ts'
 import { validateScenario } from '../../../../src/engine/scenario/parse.ts'
 import { type Scenario, toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
@@ -112,7 +113,8 @@ describe('the user’s own text', () => {
     const scenario = createScenarioFromText('words.txt', 'some words and some more words', undefined)
     expect(accepted(scenario)).toEqual([])
     const { recording } = recordJob(scenario)
-    expect(recording.frame(recording.length).verdicts.every(({ holds }) => holds)).toBe(true)
+    const { verdicts } = recording.frame(recording.length)
+    expect(verdicts.filter((verdict) => !verdict.holds && verdict !== VERDICT_NOT_APPLICABLE)).toEqual([])
   })
 
   test('keeps the open scenario’s cluster, actions and number of splits, and takes a similar time', () => {
