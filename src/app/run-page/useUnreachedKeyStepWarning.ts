@@ -3,19 +3,24 @@ import { unreachedKeyStepWarnings } from '../../engine/record/keySteps.ts'
 import { hasKeyStepsOfOriginal } from '../../store/loading/builtInScenarios.ts'
 import { SHOW_UNTIL_NAVIGATION, showInfoNotice } from '../../store/notices.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
+import { keyStepsOfEditedRuns } from '../../store/session/userEdits.ts'
 
 /**
- * Warns the author of a scenario if some of its key steps never occur in the run. There is no warning for a branch or
- * an edited built-in scenario, where missing key steps are normal.
+ * Warns the author of a scenario if some of its key steps never occur in the run. There is no warning if the user has
+ * changed the run or if a user's function fails, because missing key steps are then normal.
  */
 export function useUnreachedKeyStepWarning(opened: LoadedRun | undefined): void {
   const isChecked = opened !== undefined && opened.branch === 0 && opened.recording.complete
   const recording = isChecked ? opened.recording : undefined
   const scenario = opened?.scenario
+  const protocol = opened?.protocol
   useEffect(() => {
     if (recording === undefined || scenario?.beats === undefined || hasKeyStepsOfOriginal(scenario)) return
+    // The page stores `at_event` with a user's action, so this also recognizes a changed run in a link.
+    if (keyStepsOfEditedRuns.has(scenario.beats) || scenario.actions.some(({ at_event }) => at_event)) return
+    if (protocol?.progress?.userCodeFailure?.(recording.frame(recording.length)) !== undefined) return
     const lines = unreachedKeyStepWarnings(recording, scenario.beats)
     if (lines.length === 0) return
     showInfoNotice('Some key steps do not occur in this run', lines, SHOW_UNTIL_NAVIGATION)
-  }, [recording, scenario])
+  }, [recording, scenario, protocol])
 }

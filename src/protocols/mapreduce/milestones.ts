@@ -11,6 +11,11 @@ export const mapReduceMilestones = defineMilestones(
     mapsDoneAgain: () => 'Maps done again',
     shuffleDone: () => 'Shuffle done',
     reduceDone: (reducer: number) => `r${reducer} done`,
+    // Only a recorded job has the next four. Its key steps need names that stay the same if a task changes workers.
+    mapperRan: (task: number) => `Map task ${task} ran`,
+    mapOutputWritten: (task: number) => `Map output ${task} written`,
+    reducerFetched: (reducer: number) => `Reducer ${reducer} fetched`,
+    reducerRan: (reducer: number) => `Reducer ${reducer} ran`,
     jobDone: () => 'Job done',
     chainedJobDone: (job: number) => `Job ${job} done`,
     chainedJobStarts: (job: number) => `Job ${job} starts`,

@@ -6,6 +6,7 @@ import { validateScenario } from '../../engine/scenario/parse.ts'
 import {
   type Scenario,
   type ScenarioAction,
+  type ScenarioKeyStep,
   toScenarioDocument,
   withScenarioFiles,
 } from '../../engine/scenario/scenario.ts'
@@ -58,6 +59,9 @@ function restoreScriptedActions(scenario: Scenario, script: readonly ScenarioAct
   }
   return { ...scenario, actions }
 }
+
+/** The lists of key steps whose run the user has changed on the page since they were written. */
+export const keyStepsOfEditedRuns = new WeakSet<readonly ScenarioKeyStep[]>()
 
 /** The session state that results from a user's action or edit, or the errors that prevent the change. */
 export type SessionChangeResult =
@@ -198,6 +202,7 @@ export function applyScenarioEdit(
     removed.some((item) => actions.some((old) => isEquivalentAction(old, item)))
   const leftOut =
     removed.length > 0 && shouldNotify ? classifyRemovedActions(removed, scenario, script, tree) : undefined
+  if (scenario.beats !== undefined) keyStepsOfEditedRuns.add(scenario.beats)
   const { basedOn } = scenario
   const original = getCachedBuiltInScenario(basedOn)
   if (original === undefined) return { ok: true, next: next(scenario, { builtIn: undefined }), removedActions: leftOut }

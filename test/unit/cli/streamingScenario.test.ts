@@ -3,6 +3,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, inject, test } from 'vitest'
 import { fileNamesForScenario, formatCommandForScenario } from '../../../src/cli/streaming/scenario/displayNames.ts'
+import { findStepNumbersOfKeySteps } from '../../../src/engine/record/keySteps.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import {
   blocksOfOutputFile,
@@ -231,4 +232,10 @@ test('input files get distinct names that a scenario allows', () => {
     'x'.repeat(24),
     `${'x'.repeat(22)}-2`,
   ])
+})
+
+test('the saved key steps name no worker, and all occur as milestones of the run', SLOW, () => {
+  const document = runJob(WORDS, [...MAPPER, '-reducer', SUM, '-numReduceTasks', '2']).readScenario()
+  expect(document.beats.filter(({ at }) => /w\d/.test(at))).toEqual([])
+  expect(findStepNumbersOfKeySteps(record(read(document)), document.beats.slice(1), false)).not.toContain(undefined)
 })

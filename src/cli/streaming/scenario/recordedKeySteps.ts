@@ -1,15 +1,10 @@
-import { Recorder } from '../../../engine/record/recorder.ts'
-import { eventName } from '../../../engine/run/eventNames.ts'
+import type { Milestone } from '../../../engine/kernel/milestone.ts'
 import type { Scenario, ScenarioKeyStep } from '../../../engine/scenario/scenario.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { mapReduceProtocol } from '../../../protocols/mapreduce/protocol.ts'
+import { mapReduceMilestones } from '../../../protocols/mapreduce/milestones.ts'
 import { recordedOutputLines } from '../../../protocols/mapreduce/recorded/replay.ts'
 import { type RecordedJob, recordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
-import { formatAttemptId } from '../../../protocols/mapreduce/state.ts'
-
-/** A longer run gets only the key steps that need no search. */
-const MAX_SEARCHED_STEPS = 20_000
 
 const count = formatCountWithSeparators
 const totalLength = (lists: readonly (readonly unknown[])[]): number => lists.reduce((sum, l) => sum + l.length, 0)
@@ -25,9 +20,7 @@ const indexOfFirstNonEmpty = (lists: readonly (readonly unknown[])[]): number =>
  */
 export function createRecordedKeySteps(scenario: Scenario): ScenarioKeyStep[] {
   const job = recordedJobOf(scenario.config as MapReduceConfig) as RecordedJob
-  const atEvent = createEventFinder(scenario)
   const mapIndex = indexOfFirstNonEmpty(job.maps.map(({ output }) => output))
-  const mapAttempt = formatAttemptId('map', mapIndex, 0)
   const emitted = count(job.maps[mapIndex]?.output.length ?? 0, 'pair')
   const files = recordedOutputLines(job)
   return [
@@ -37,12 +30,12 @@ export function createRecordedKeySteps(scenario: Scenario): ScenarioKeyStep[] {
       claim: `This is a replay of your job, so no command runs. The input has *${count(job.maps.length, 'split')}*, and each split gets its own map task.`,
       check: [{ path: 'status', equals: 'running' }],
     },
-    ...atEvent(
-      { kind: 'mapped', attempt: mapAttempt },
+    atMilestone(
+      mapReduceMilestones.mapperRan(mapIndex),
       'Map',
       `Map task ${mapIndex} gives the lines of its split to your mapper, which *emits ${emitted}*. Each line that the mapper prints is one pair.`,
     ),
-    ...(job.reduces.length > 0 ? shuffleAndReduceSteps(job, mapIndex, atEvent) : []),
+    ...(job.reduces.length > 0 ? shuffleAndReduceSteps(job, mapIndex) : []),
     {
       at: 'end',
       label: 'Output',
@@ -53,18 +46,17 @@ export function createRecordedKeySteps(scenario: Scenario): ScenarioKeyStep[] {
   ]
 }
 
-function shuffleAndReduceSteps(job: RecordedJob, mapIndex: number, atEvent: EventFinder): ScenarioKeyStep[] {
+function shuffleAndReduceSteps(job: RecordedJob, mapIndex: number): ScenarioKeyStep[] {
   const { output = [], combined } = job.maps[mapIndex] ?? {}
   const reducer = indexOfFirstNonEmpty(job.reduces.map(({ input }) => input))
   const { input = [], output: lines = [] } = job.reduces[reducer] ?? {}
-  const attempt = formatAttemptId('reduce', reducer, 0)
   const routing =
     job.reduces.length === 1
       ? 'The job has one reducer, so all pairs go into one partition.'
       : `The hash of ${job.partitioner ? 'the chosen key fields' : 'the key'} selects one of the ${job.reduces.length} reducers.`
   return [
-    ...atEvent(
-      { kind: 'worked', attempt: formatAttemptId('map', mapIndex, 0) },
+    atMilestone(
+      mapReduceMilestones.mapOutputWritten(mapIndex),
       combined ? 'Combine' : 'Partition',
       combined
         ? `Your combiner *turns the ${count(output.length, 'pair')} of map task ${mapIndex} into ${totalLength(combined)}* before the shuffle. ${routing}`
@@ -76,30 +68,20 @@ function shuffleAndReduceSteps(job: RecordedJob, mapIndex: number, atEvent: Even
       claim: 'Reduce cannot start until *every map task has finished*, because any map task may emit any key.',
       check: [{ path: 'counters.MAP_OUTPUT_RECORDS', equals: totalLength(job.maps.map((task) => task.output)) }],
     },
-    ...atEvent(
-      { kind: 'copied', attempt },
+    atMilestone(
+      mapReduceMilestones.reducerFetched(reducer),
       'Shuffle',
       `Reducer ${reducer} has *fetched its ${count(input.length, 'pair')}* from the map tasks. All pairs with the same key are now at the same reducer.`,
     ),
-    ...atEvent(
-      { kind: 'worked', attempt },
+    atMilestone(
+      mapReduceMilestones.reducerRan(reducer),
       'Reduce',
       `Reducer ${reducer} gives its pairs to your reducer command, sorted by ${job.comparator ? 'the chosen key fields' : 'key'}. The command *prints ${count(lines.length, 'line')}*.`,
     ),
   ]
 }
 
-/** Returns a key step at the timer or message of a task attempt, or nothing if the run does not reach that event. */
-type EventFinder = (event: { kind: string; attempt: string }, label: string, claim: string) => ScenarioKeyStep[]
-
-function createEventFinder(scenario: Scenario): EventFinder {
-  const recorder = new Recorder(mapReduceProtocol, scenario)
-  recorder.advance(MAX_SEARCHED_STEPS)
-  const { recording } = recorder
-  return ({ kind, attempt }, label, claim) => {
-    const step = recording.steps.find(({ input }) => Object(input).kind === kind && Object(input).attempt === attempt)
-    const at = step && eventName(recording, step.index)
-    // After a crash, an event with the same name can belong to another task. It then happens at another time.
-    return step && at ? [{ at, label, claim, check: [{ path: 'time_us', equals: step.time_us }] }] : []
-  }
+/** Returns a key step at a task's milestone, which every run reaches, whichever worker runs the task. */
+function atMilestone({ id }: Milestone, label: string, claim: string): ScenarioKeyStep {
+  return { at: id, label, claim, check: [{ path: 'status', equals: 'running' }] }
 }

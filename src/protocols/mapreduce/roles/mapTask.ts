@@ -13,6 +13,7 @@ import { PREVIEW_LINE_LIMITS } from '../constants.ts'
 import { isLastRecordIncomplete, readRecordsOfSplit } from '../data/recordReader.ts'
 import { executeMapTask, mapEachRecord } from '../data/taskExecution.ts'
 import type { MapReduceMessage } from '../messages.ts'
+import { mapReduceMilestones } from '../milestones.ts'
 import { explainRecordedMapper, startMapOutputFile } from '../recorded/recordedAttempts.ts'
 import { replayMapTask } from '../recorded/replay.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
@@ -130,6 +131,7 @@ export function narratePairsEmittedByMap(a: MapAttempt, settings: MapReduceSetti
   a.phase = 'writing'
   const { recorded } = settings.shape
   ctx.explain?.(recorded ? explainRecordedMapper(recorded, a, ctx) : explainEmittedPairs(a, settings, ctx))
+  if (recorded) ctx.announce?.({ milestone: mapReduceMilestones.mapperRan(a.task) })
 }
 
 function explainEmittedPairs(a: MapAttempt, { shape }: MapReduceSettings, ctx: MapReduceContext): StepExplanation {
@@ -188,6 +190,7 @@ export function finishMapAttempt(a: MapAttempt, settings: MapReduceSettings, ctx
     value: formatCount(written, 'pair'),
     says: describeLocalWrite(report.outputRecords, written, settings, ctx),
   })
+  if (recorded) ctx.announce?.({ milestone: mapReduceMilestones.mapOutputWritten(a.task) })
   reportMapDone(a, ctx)
 }
 

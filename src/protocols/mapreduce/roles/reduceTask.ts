@@ -6,6 +6,7 @@ import { formatOutputFile, linesWithNumberLikeStrings } from '../data/outputFile
 import { serializeKeysWithValues, serializePairs } from '../data/pairs.ts'
 import { executeReduceTask } from '../data/taskExecution.ts'
 import type { JobMessage } from '../messages.ts'
+import { mapReduceMilestones } from '../milestones.ts'
 import { replayReducer } from '../recorded/recordedAttempts.ts'
 import type { MapReduceContext, MapReduceSettings } from '../settings.ts'
 import {
@@ -175,6 +176,7 @@ function fetchNextPartition(
     value: formatCount(bytes, 'byte'),
     says: say`It ${changedValueInSentence('has all its input')} and starts to sort`,
   })
+  if (settings.shape.recorded) ctx.announce?.({ milestone: mapReduceMilestones.reducerFetched(a.task) })
 }
 
 function localMapOutput(w: MapReduceWorkerState, map: number, attempt: number): MapAttempt | undefined {
@@ -370,7 +372,7 @@ export function continueReduceAttempt(a: ReduceAttempt, ctx: MapReduceContext): 
   if (a.write.phase !== 'done') return
   a.phase = 'done'
   ctx.explain?.({
-    says: say`Worker ${nodeInSentence(ctx.self)} has ${changedValueInSentence(`written output file ${a.write.file}`)} to HDFS`,
+    says: say`Worker ${nodeInSentence(ctx.self)} has ${changedValueInSentence(`written output file ${a.write.file.includes('/') ? a.task : a.write.file}`)} to HDFS`,
   })
   reportReduceDone(a, ctx)
 }

@@ -294,6 +294,7 @@ function onWorkDone(
   if (map !== undefined) return finishMapAttempt(map, settings, ctx)
   withReduceAttempt(w, id, (a) => {
     sortAndReduce(w, a, settings, ctx)
+    if (settings.shape.recorded) ctx.announce?.({ milestone: mapReduceMilestones.reducerRan(a.task) })
     continueReduceAttempt(a, ctx)
   })
 }
