@@ -1,6 +1,7 @@
 import type { ModelCheckBounds, ModelCheckSpec } from '../checker/modelCheckSpec.ts'
 import type { PropertySuite } from '../checker/property.ts'
 import type { KernelInstruction } from '../kernel/instruction.ts'
+import type { Milestone } from '../kernel/milestone.ts'
 import type { StepEvent } from '../kernel/observer.ts'
 import type { RandomStream } from '../kernel/random.ts'
 import type { Address, Behavior, Sentence } from '../kernel/role.ts'
@@ -169,6 +170,14 @@ export interface ProtocolNarration<S, M> {
    * automatically, the first milestone of this kind is their default starting point.
    */
   readonly lessonStartsAt?: string
+  /** Chooses the automatic key steps of a run with several parts. Returns undefined to use the general rules. */
+  outline?(milestones: readonly (Milestone & { readonly step: number })[]): readonly LabeledStep[] | undefined
+}
+
+/** A step number with its label on the timeline. */
+export interface LabeledStep {
+  readonly step: number
+  readonly label: string
 }
 
 /** How node states and scenario settings are presented. By default, every state field appears under its own name. */

@@ -16,6 +16,7 @@ import {
 } from '../hdfs/namenode/onDemandMaintenance.ts'
 import { describeTooManyBlocksForPage } from '../hdfs/validateLargeFiles.ts'
 import { jobsOf } from './chain/jobs.ts'
+import { outlineChainedJobs } from './chain/keySteps.ts'
 import { chainMasterRole, chainWorkerRole } from './chain/roles.ts'
 import { isJobRunning, mapReduceClusterOf } from './cluster.ts'
 import { type MapReduceAction, type MapReduceConfig, workerConfigsOf } from './config.ts'
@@ -175,7 +176,7 @@ export const mapReduceProtocol: MapReduceProtocol = {
     userCodeFailure: findUserFunctionFailure,
   },
   checking: { monitors: mapReduceMonitors, modelCheckSpec: mapReduceModelCheckSpec },
-  narration: { lessonStartsAt: 'inputWritten' },
+  narration: { lessonStartsAt: 'inputWritten', outline: outlineChainedJobs },
   display: { fieldLabels: mapReduceFieldLabels, parameters: describeMapReduceParameters },
 }
 

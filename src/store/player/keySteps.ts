@@ -115,6 +115,18 @@ function adaptKeySteps(
   // While the run is still being recorded, return only the key steps before the user's first action. Choosing the later
   // ones requires the complete run.
   if (isRecording) return written.filter(({ step }) => actions.every((action) => step < action)).map(reuse)
+  const outline = isEdited || listed.length === 0 ? protocol.narration?.outline?.(recording.milestones) : undefined
+  if (outline !== undefined) {
+    const labels = new Map(outline.map(({ step, label }) => [step, label]))
+    const effects = actions.flatMap((at) => stepsShowingEffectOfAction(recording, at))
+    return [...new Set([...labels.keys(), ...effects])]
+      .sort((a, b) => a - b)
+      .map((step) => {
+        const derived = derive(step)
+        const label = labels.get(step)
+        return label === undefined ? derived : { ...derived, beat: { ...derived.beat, label } }
+      })
+  }
   // Keep the written key steps whose checks still pass. Drop any that falls on a user's action, because that step must
   // describe the action instead.
   const kept = written.filter(
