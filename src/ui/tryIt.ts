@@ -15,6 +15,8 @@ export interface TryItTabOptions {
    * the current run.
    */
   readonly examples?: Readonly<Partial<Record<'disable', string>>>
+  /** Plans the entry that opens the lab's editor for a job. */
+  planJobEditor?(opened: LoadedRun): TryItActionOrWhyNot
 }
 
 /** The current run and the parts of its lab that the entries of the Try it tab read. */

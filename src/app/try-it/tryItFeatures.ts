@@ -1,4 +1,4 @@
-import { CircleX, Columns2, Flag, MailX, TextCursorInput } from 'lucide-react'
+import { CircleX, Code, Columns2, Flag, MailX, TextCursorInput } from 'lucide-react'
 import { EXERCISE_PAGES } from '../../labs/exercisePages.ts'
 import { findTopic, findTopicOfScenario } from '../../labs/topics.ts'
 import {
@@ -80,6 +80,13 @@ export const TRY_IT_FEATURES: readonly TryItEntryDefinition[] = [
     description: 'Stop a node and see how the others react.',
     Icon: CircleX,
     plan: planCrash,
+  },
+  {
+    id: 'job',
+    title: 'Write your own job',
+    description: 'Edit map and reduce, then step through the run.',
+    Icon: Code,
+    plan: ({ opened, views }) => views.tryIt?.planJobEditor?.(opened),
   },
   ...RUN_PAGE_FEATURES.flatMap(({ tryIt = [] }) => tryIt),
   {

@@ -4,6 +4,7 @@ import type { Recording } from '../../engine/record/recording.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { inapplicableOutputProperties } from '../../protocols/mapreduce/recorded/recordedOutput.ts'
+import { recordedJobOf } from '../../protocols/mapreduce/recorded/schema.ts'
 import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
 import { hdfsGlossaryTerms } from '../../scene/glossary/hdfs.ts'
 import { mapReduceGlossaryTerms } from '../../scene/glossary/mapReduce.ts'
@@ -24,6 +25,7 @@ import { countOccurrences } from './follow-word/countOccurrences.ts'
 import { FollowedWordPane } from './follow-word/FollowedWordPane.tsx'
 import { findEventsOfWord } from './follow-word/wordEvents.ts'
 import { followedWordExplainer } from './follow-word/wordExplainer.ts'
+import { requestJobEditor } from './functions/RequestedJobEditor.tsx'
 import { mapReduceLessons } from './lessons.ts'
 import { shapeOfEachJob } from './model/displayedJob.ts'
 import { JobCodePane } from './panes/JobCodePane.tsx'
@@ -57,6 +59,8 @@ const mapReduceGlossary: Glossary = { ...commonGlossaryTerms, ...mapReduceGlossa
 /** A scenario without a job simulates only HDFS. */
 const hasJob = ({ config }: Scenario) => (config as MapReduceConfig).input !== undefined
 const hasNoJob = (scenario: Scenario) => !hasJob(scenario)
+const isJobEditable = (scenario: Scenario) =>
+  hasJob(scenario) && scenario.goal === undefined && recordedJobOf(scenario.config as MapReduceConfig) === undefined
 
 /** These invariants do not apply to a scenario without a job. */
 const JOB_INVARIANTS = ['EachSplitCountedOnce', 'CountsAddUp', 'OutputIsDirectCount', 'OutputIsRecordedOutput']
@@ -79,6 +83,7 @@ export const mapReduceViews: LabViews = {
     ),
   ],
   hiddenProperties: inapplicableOutputProperties,
+  tryIt: { planJobEditor: ({ scenario }) => (isJobEditable(scenario) ? { start: requestJobEditor } : undefined) },
   lessons: mapReduceLessons,
   glossary: mapReduceGlossary,
   wordTracing: followedWordExplainer,

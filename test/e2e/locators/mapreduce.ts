@@ -61,7 +61,7 @@ export const job = {
   textFileField: (scope: Scope) => scope.getByLabel('Or open a text file'),
   wordModeField: (scope: Scope) => scope.getByLabel('Case and punctuation'),
   runText: button('Run on this text'),
-  functionsMenu: button('Edit the functions'),
+  functionsMenu: button('Edit the job'),
   templateField: (scope: Scope) => scope.getByLabel('Start from an example'),
   mapField: (scope: Scope) => scope.getByRole('textbox', { name: 'map' }),
   runFunctions: button('Run these functions'),

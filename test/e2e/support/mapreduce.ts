@@ -7,7 +7,7 @@ import type { RunModel } from './model.ts'
 import { clickMoreAction } from './stageMenus.ts'
 import { expectStep, lastStep } from './stepping.ts'
 
-export const openFunctions = (page: Page) => clickMoreAction(page, job.functionsMenu(page))
+export const openFunctions = (page: Page) => clickMoreAction(page, job.functionsMenu(page).last())
 
 /** Moves the step slider, once the whole run is recorded. */
 export async function seek(page: Page, step: number) {

@@ -76,6 +76,7 @@ test('a lab without a network or an exercise page does not offer those features'
   const { entries } = await entriesAtEnd('threads-counter')
   expect(Object.keys(entries).filter((id) => entries[id] === undefined)).toEqual([
     'drop',
+    'job',
     'orders',
     'exercise',
     'hashing-exercise',

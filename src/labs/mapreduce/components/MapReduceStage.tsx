@@ -1,6 +1,7 @@
 import { useSession } from '../../../store/session/session.ts'
 import { HdfsStage } from '../../hdfs/components/HdfsStage.tsx'
 import { useMapReduceLayers } from '../controls/useMapReduceLayers.ts'
+import { RequestedJobEditor } from '../functions/RequestedJobEditor.tsx'
 import { JobStage } from './JobStage.tsx'
 
 /** Shows either the job's columns or the HDFS machines, depending on the scenario and the View menu. */
@@ -8,5 +9,10 @@ export function MapReduceStage() {
   const opened = useSession((session) => session.opened)
   const { showsMachines } = useMapReduceLayers()
   if (opened === undefined) return null
-  return showsMachines ? <HdfsStage opened={opened} /> : <JobStage opened={opened} />
+  return (
+    <>
+      {showsMachines ? <HdfsStage opened={opened} /> : <JobStage opened={opened} />}
+      <RequestedJobEditor />
+    </>
+  )
 }

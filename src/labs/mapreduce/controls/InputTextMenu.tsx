@@ -151,7 +151,7 @@ function refuseLargeFile({ name }: File): void {
     clearsOnNavigation: true,
     title: `${name} is too large for your functions`,
     lines: [
-      `In the browser, your functions can process up to ${MAPREDUCE_LIMITS.bytes / 1e6} MB. For a larger text, choose “Edit the functions”, then “Download for Hadoop”.`,
+      `In the browser, your functions can process up to ${MAPREDUCE_LIMITS.bytes / 1e6} MB. For a larger text, choose “Edit the job”, then “Download for Hadoop”.`,
     ],
   })
 }

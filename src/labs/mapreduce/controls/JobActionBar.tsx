@@ -70,11 +70,7 @@ export function JobActionBar({ world, selected }: { world: World<MapReduceState>
   // edits the input text.
   const isChallenge = scenario?.goal !== undefined
   const inputControl =
-    scenario && needsNamedFiles(scenario.config as MapReduceConfig) ? (
-      <JobEditorButton label="Edit the job" />
-    ) : (
-      <InputTextMenu />
-    )
+    scenario && needsNamedFiles(scenario.config as MapReduceConfig) ? <JobEditorButton /> : <InputTextMenu />
   return (
     <ActionBar className={styles.bar} layers={layers}>
       {isChallenge
@@ -114,7 +110,7 @@ export function JobActionBar({ world, selected }: { world: World<MapReduceState>
             onSubmit={{ do: 'read', client: MAPREDUCE_CLIENT }}
           />
         )}
-        {hasJob && !recorded && <JobEditorButton label="Edit the functions" />}
+        {hasJob && !recorded && <JobEditorButton />}
       </MoreActionsMenu>
     </ActionBar>
   )

@@ -1,13 +1,11 @@
-import { lazy, Suspense, use, useState } from 'react'
+import { Suspense, use, useState } from 'react'
 import { usePlayer } from '../../../store/player/player.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { CloseMoreActionsMenuContext } from '../../../ui/menus/MoreActionsMenu.tsx'
-
-// Loaded on demand, because most visitors never open the editor.
-const LazyDialog = lazy(async () => ({ default: (await import('./JobEditorDialog.tsx')).JobEditorDialog }))
+import { LazyJobEditorDialog } from './RequestedJobEditor.tsx'
 
 /** Opens the editor for the job's functions and input files. */
-export function JobEditorButton({ label }: { label: string }) {
+export function JobEditorButton() {
   const [isOpen, setOpen] = useState(false)
   const closeMoreActions = use(CloseMoreActionsMenuContext)
   const open = () => {
@@ -22,9 +20,9 @@ export function JobEditorButton({ label }: { label: string }) {
   return (
     <>
       <Button aria-haspopup="dialog" onClick={open}>
-        {label}
+        Edit the job
       </Button>
-      <Suspense>{isOpen && <LazyDialog onClose={close} />}</Suspense>
+      <Suspense>{isOpen && <LazyJobEditorDialog onClose={close} />}</Suspense>
     </>
   )
 }
