@@ -1,4 +1,5 @@
 import { isPropertyViolated, type Property } from '../engine/checker/property.ts'
+import { sentenceToText } from '../engine/kernel/role.ts'
 import { findPseudocodeLine } from '../engine/record/narrate.ts'
 import type { Recording } from '../engine/record/recording.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
@@ -15,8 +16,8 @@ interface SummaryOptions {
 }
 
 /**
- * Generates a summary for a finished run whose scenario has none. It lists changed lines of code, crashes, lost
- * messages, unfinished operations and violated invariants.
+ * Generates a summary for a finished run whose scenario has none. It lists an error in a user's function, changed lines
+ * of code, crashes, lost messages, unfinished operations and violated invariants.
  */
 export function summarizeRun(
   recording: Recording<unknown>,
@@ -25,7 +26,9 @@ export function summarizeRun(
   options: SummaryOptions = {},
 ): string {
   const causes = [...formatCodeChanges(protocol, scenario), ...formatFaults(recording)]
+  const failure = protocol.progress?.userCodeFailure?.(recording.frame(recording.length))
   return [
+    ...(failure === undefined ? [] : [sentenceToText(failure.says).replace(/[.]?$/, '.')]),
     ...(causes.length > 0 ? causes : ['No node crashed and no message was lost.']),
     ...(options.hasOpenEndedOperations ? [] : formatOperations(recording)),
     formatInvariants(recording, protocol.suite.properties, options.hiddenProperties?.(scenario.config) ?? []),

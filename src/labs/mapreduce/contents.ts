@@ -161,7 +161,7 @@ export const mapReduceScenariosAndPages = (experiments: (hint: string) => LabPag
     },
     {
       id: 'result',
-      title: 'Word counts for a whole text',
+      title: 'Word counts and job output',
       hint: 'Every word, its count and where it occurs',
       load: async () => (await import('./pages/word-counts/WordCountsPage.tsx')).WordCountsPage,
       urlStateForFile: async (file, isHere) =>

@@ -132,7 +132,7 @@ function checkedByteLength(files: readonly ByteString[]): number {
   const bytes = files.reduce((sum, { length }) => sum + length, 0)
   if (bytes <= MAPREDUCE_LIMITS.bytes) return bytes
   throw new RangeError(
-    `The text is ${(bytes / 1e6).toFixed(1)} MB, but a simulated job can read at most ${MAPREDUCE_LIMITS.bytes / 1e6} MB. For a longer text, use the page “Word counts for a whole text”.`,
+    `The text is ${(bytes / 1e6).toFixed(1)} MB, but a simulated job can read at most ${MAPREDUCE_LIMITS.bytes / 1e6} MB. For a longer text, use the page “Word counts and job output”.`,
   )
 }
 

@@ -130,7 +130,8 @@ export function describeReducerKeys(
   { partitioner, reducers, own, recorded }: ReducerKeyRules,
   others = false,
 ): string {
-  if (own?.partition !== undefined) return reducers === 1 ? 'all keys' : 'partition()'
+  if (reducers === 1) return 'all keys'
+  if (own?.partition !== undefined) return 'partition()'
   if (partitioner === 'firstLetter' && recorded === undefined) {
     const letters = formatReducerLetterRange(reducer, reducers)
     // Keys that do not start with a letter go to reducer 0, and are called "others". Use "a–i" instead of "a to i", so
@@ -139,7 +140,7 @@ export function describeReducerKeys(
       return letters === '' ? 'others' : `${formatReducerLetterRange(reducer, reducers, '–')}, others`
     return letters || 'no keys'
   }
-  return reducers === 1 ? 'all keys' : `hash mod ${reducers}`
+  return `hash mod ${reducers}`
 }
 
 const nonLetterKeyCache = new WeakMap<readonly JobInputFile[], boolean>()

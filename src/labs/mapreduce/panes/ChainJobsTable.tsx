@@ -18,14 +18,18 @@ export function ChainJobsTable({ jobs }: { jobs: readonly ChainedJobProgress[] }
           <tr>
             <th scope="col">Job</th>
             <th scope="col">Status</th>
-            <th scope="col">HDFS read</th>
-            <th scope="col">HDFS written</th>
+            <th scope="col" aria-label="Read from HDFS">
+              Read
+            </th>
+            <th scope="col" aria-label="Written to HDFS">
+              Written
+            </th>
           </tr>
         </thead>
         <tbody>
           {jobs.map((job, i) => (
             <tr key={job.job} data-chained-job={job.job} className={styles[job.status]}>
-              <th scope="row" className={styles.name} title={formatChainedJobName(job)}>
+              <th scope="row" className={styles.name}>
                 <b>{job.job}</b> {formatChainedJobName(job)}
               </th>
               <td>{job.status}</td>
@@ -37,7 +41,7 @@ export function ChainJobsTable({ jobs }: { jobs: readonly ChainedJobProgress[] }
         <tfoot>
           <tr data-chained-job="total">
             <th scope="row" colSpan={2}>
-              Total
+              Total HDFS traffic
             </th>
             <td>{formatBytes(sum(bytes, (job) => job?.read))}</td>
             <td>{formatBytes(sum(bytes, (job) => job?.written))}</td>

@@ -21,7 +21,9 @@ export function ShuffleBytesChart({ opened }: { opened: LoadedRun }) {
   const world = opened.frame as World<MapReduceState>
   const config = opened.scenario.config as MapReduceConfig
   const job = findJobOnMaster(world)
-  const bytes = compareShuffleSizes(world, job, shapeOfDisplayedJob(world, config).combiner)
+  const { combiner, own } = shapeOfDisplayedJob(world, config)
+  const bytes = compareShuffleSizes(world, job, combiner)
+  const canCombine = own === undefined || own.combine !== undefined
   const recorded = recordedJobOf(config)
   // Without a recorded combiner, nothing is known about the size of its output.
   if (recorded !== undefined && !config.combiner)
@@ -46,7 +48,9 @@ export function ShuffleBytesChart({ opened }: { opened: LoadedRun }) {
         <Bar name="without" amount={bytes.without} bytes={bytes} counted={!bytes.combiner} />
       </div>
       <p className={styles.note}>
-        <span>{findCombinerOutputMismatch(mapReduceClusterOf(world))?.reason ?? describeCombinerEffect(bytes)}</span>
+        <span>
+          {findCombinerOutputMismatch(mapReduceClusterOf(world))?.reason ?? describeCombinerEffect(bytes, canCombine)}
+        </span>
         <JobCountersPopup job={job} />
       </p>
     </>
@@ -103,13 +107,18 @@ function Bar({ name, amount, bytes, counted }: BarProps) {
 }
 
 /** Returns a note such as "The combiner merges 25 pairs into 13." */
-function describeCombinerEffect({ with: combined, without, combiner, fetched }: ShuffleSizeComparison): string {
+function describeCombinerEffect(
+  { with: combined, without, combiner, fetched }: ShuffleSizeComparison,
+  canCombine: boolean,
+): string {
   if (without.pairs === 0) return 'No map task has finished yet.'
   const number = (value: number) => value.toLocaleString('en')
   const counted = combiner ? combined : without
   if (fetched < counted.bytes && fetched > 0) {
     return `Fetched so far: ${number(fetched)} B. The map output has ${number(counted.pairs)} ${combiner ? 'combined pairs' : 'pairs'}.`
   }
+  if (!combiner && !canCombine)
+    return `This job has no combine function, so it shuffles all ${number(without.pairs)} pairs.`
   if (without.pairs === combined.pairs) return `The map output has ${number(without.pairs)} pairs either way.`
   return combiner
     ? `The combiner merges ${number(without.pairs)} pairs into ${number(combined.pairs)}.`
