@@ -1,12 +1,17 @@
-import { toCanonicalJson } from '../text/canonical.ts'
 import { ESTIMATED_HEAP_BYTES, type MemoryBudget } from './memoryBudget.ts'
+import { hashData, isEqualData, shareUnchangedParts } from './plainData.ts'
+
+const NO_ID = -1
 
 /**
  * Assigns small integer ids to values. Equal values get the same id, so a state can be stored as an array of integers.
  */
 export class ValueInterningTable<V> {
   readonly values: V[] = []
-  readonly #numbers = new Map<string, number>()
+  readonly #keys: unknown[] = []
+  /** The ids with the same hash form a linked list, which starts with the newest id. */
+  readonly #newestByHash = new Map<number, number>()
+  readonly #olderWithSameHash: number[] = []
   readonly #memory: MemoryBudget | undefined
 
   constructor(memory?: MemoryBudget) {
@@ -14,17 +19,22 @@ export class ValueInterningTable<V> {
   }
 
   /**
-   * Returns the id of a value, and adds the value if it is new.
-   * @param text The key for comparing values. Pass it if only part of the value matters.
+   * Returns the id of a value, and adds the value if it is new. The caller must not change the value afterward.
+   * @param key The data to compare. Pass it if only part of the value matters.
+   * @param earlier A stored value that is similar. A new value shares its unchanged parts with it, to save memory.
    */
-  numberOf(value: V, text: string = toCanonicalJson(value)): number {
-    const known = this.#numbers.get(text)
-    if (known !== undefined) return known
-    this.#memory?.allocate(ESTIMATED_HEAP_BYTES.interned(text.length))
-    const number = this.values.length
-    this.#numbers.set(text, number)
-    this.values.push(value)
-    return number
+  numberOf(value: V, key: unknown = value, earlier?: V): number {
+    // V8 stores an integer of 30 bits without allocating it.
+    const hash = hashData(key) >> 2
+    const newest = this.#newestByHash.get(hash) ?? NO_ID
+    for (let id = newest; id !== NO_ID; id = this.#olderWithSameHash[id] as number)
+      if (isEqualData(key, this.#keys[id])) return id
+    const bytes = shareUnchangedParts(value, earlier) + shareUnchangedParts(key, key === value ? key : undefined)
+    this.#memory?.allocate(ESTIMATED_HEAP_BYTES.cacheEntry + bytes)
+    this.#newestByHash.set(hash, this.values.length)
+    this.#olderWithSameHash.push(newest)
+    this.#keys.push(key)
+    return this.values.push(value) - 1
   }
 
   get(number: number): V {

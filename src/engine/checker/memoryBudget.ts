@@ -17,11 +17,6 @@ export const ESTIMATED_HEAP_BYTES = {
   edge: 32,
   cacheEntry: 100,
   queuedRow: (length: number) => 64 + 8 * length,
-  /**
-   * One value in a `ValueInterningTable`: the text that serves as its key, plus the objects that only this value refers
-   * to.
-   */
-  interned: (textLength: number) => 200 + 7 * textLength,
   localStep: (sentMessages: number) => 500 + 16 * sentMessages,
 } as const
 

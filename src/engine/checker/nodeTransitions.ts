@@ -1,10 +1,9 @@
 import type { Address, Behavior, HandlerContext, OperationId, Role, TimerId } from '../kernel/role.ts'
 import type { NodeStatus } from '../kernel/world.ts'
-import { produceNextState } from '../record/draft.ts'
-import { toCanonicalJson } from '../text/canonical.ts'
 import { ValueInterningTable } from './internTable.ts'
 import { ESTIMATED_HEAP_BYTES, type MemoryBudget } from './memoryBudget.ts'
 import type { ModelCheckSpec } from './modelCheckSpec.ts'
+import { copyData, isEqualData } from './plainData.ts'
 
 /** A message in flight. */
 export interface MessageHandlerInput<M> {
@@ -120,11 +119,12 @@ export class NodeTransitionCache<S, M, T, C> {
     return this.#nodeIndices.get(address)
   }
 
-  numberOf({ status, state, timers, begun }: NodeSnapshot<S>): number {
+  /** Returns the id of a snapshot. `earlier` is the snapshot that it was derived from, if any. */
+  numberOf({ status, state, timers, begun }: NodeSnapshot<S>, earlier?: NodeSnapshot<S>): number {
     const canonical = state && this.#spec.canonicalState?.(state)
     const set = timers.filter((timer) => !this.#neverFires(timer)).sort((a, b) => a - b)
     const snapshot = { status, state: canonical ?? state, timers: set, begun }
-    return this.snapshots.numberOf(snapshot)
+    return this.snapshots.numberOf(snapshot, snapshot, earlier)
   }
 
   #neverFires(timer: number): boolean {
@@ -152,17 +152,16 @@ export class NodeTransitionCache<S, M, T, C> {
   }
 
   #tryAll(snapshot: NodeSnapshot<S>, input: HandlerInput<M, T, C>, number: number): readonly NodeTransition[] {
-    const steps = new Map<string, NodeTransition>()
+    const steps: NodeTransition[] = []
     let choices: number[] | undefined = []
     while (choices !== undefined) {
       const tried = this.#run(snapshot, input, number, choices)
       if (tried === undefined) return []
       const { step, counts } = tried
-      const text = toCanonicalJson([step.snapshot, step.sent, step.effects])
-      if (!steps.has(text)) steps.set(text, { ...step, number: this.#count++ })
+      if (!steps.some((known) => hasSameOutcome(known, step))) steps.push(step)
       choices = nextChoices(step.choices, counts)
     }
-    return [...steps.values()]
+    return steps
   }
 
   #run(snapshot: NodeSnapshot<S>, input: HandlerInput<M, T, C>, number: number, given: readonly number[]) {
@@ -221,16 +220,16 @@ export class NodeTransitionCache<S, M, T, C> {
         stops = true
       },
     }
-    const after = produceNextState(state, (draft) =>
-      handle(this.#behavior.role(self), draft, input, this.addresses, context),
-    )
+    // Handlers run much faster on a plain copy than on copy-on-write proxies.
+    const after = copyData(state)
+    handle(this.#behavior.role(self), after, input, this.addresses, context)
     const next = {
       status: stops ? ('stopped' as const) : status,
       state: after,
       timers: stops ? [] : pendingTimers,
       begun,
     }
-    return { step: { snapshot: this.numberOf(next), sent, effects, choices }, counts }
+    return { step: { number: this.#count++, snapshot: this.numberOf(next, snapshot), sent, effects, choices }, counts }
   }
 
   #handleOf(timer: number): TimerId | undefined {
@@ -239,22 +238,25 @@ export class NodeTransitionCache<S, M, T, C> {
   }
 }
 
+const hasSameOutcome = (a: NodeTransition, b: NodeTransition): boolean =>
+  a.snapshot === b.snapshot && isEqualData(a.sent, b.sent) && isEqualData(a.effects, b.effects)
+
 function handle<S, M, T, C>(
   role: Role<S, M, T, C>,
-  draft: S,
+  state: S,
   input: HandlerInput<M, T, C>,
   addresses: readonly Address[],
   context: HandlerContext<M, T>,
 ): void {
   switch (input.kind) {
     case 'message':
-      return role.onMessage(draft, input.message, addresses[input.from] as Address, context)
+      return role.onMessage(state, input.message, addresses[input.from] as Address, context)
     case 'timer':
-      return role.onTimer(draft, input.timer, context)
+      return role.onTimer(state, input.timer, context)
     case 'command':
-      return role.onCommand(draft, input.command, context)
+      return role.onCommand(state, input.command, context)
     case 'recover':
-      return role.onRecover?.(draft, context)
+      return role.onRecover?.(state, context)
   }
 }
 

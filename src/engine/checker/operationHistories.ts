@@ -1,6 +1,5 @@
 import type { Address, OperationId } from '../kernel/role.ts'
 import type { UserOperation } from '../kernel/world.ts'
-import { toCanonicalJson } from '../text/canonical.ts'
 import { ValueInterningTable } from './internTable.ts'
 import type { MemoryBudget } from './memoryBudget.ts'
 import type { OperationEffect } from './nodeTransitions.ts'
@@ -101,16 +100,14 @@ export class OperationHistoryTable {
   }
 
   numberOf(entries: readonly Entry[]): number {
-    const text = toCanonicalJson(
-      entries
-        .map(({ name, after, operation }) => [
-          name,
-          after.toSorted((a, b) => a - b),
-          operation.description,
-          operation.returned_us === undefined ? null : this.#relevantResult(operation),
-        ])
-        .sort(([a], [b]) => (a as number) - (b as number)),
-    )
-    return this.#known.numberOf({ entries, operations: entries.map(({ operation }) => operation) }, text)
+    const key = entries
+      .map(({ name, after, operation }) => [
+        name,
+        after.toSorted((a, b) => a - b),
+        operation.description,
+        operation.returned_us === undefined ? null : this.#relevantResult(operation),
+      ])
+      .sort(([a], [b]) => (a as number) - (b as number))
+    return this.#known.numberOf({ entries, operations: entries.map(({ operation }) => operation) }, key)
   }
 }
