@@ -47,6 +47,7 @@ const MAX_BOUNDS: Readonly<ModelCheckBounds> = {
   duplicates: 255,
   crashes: 255,
   rounds: 255,
+  timeouts: 255,
 }
 
 const BOUND_DESCRIPTIONS: Readonly<Record<keyof ModelCheckBounds, string>> = {
@@ -57,6 +58,7 @@ const BOUND_DESCRIPTIONS: Readonly<Record<keyof ModelCheckBounds, string>> = {
   duplicates: 'maximum number of duplicated messages',
   crashes: 'maximum number of node crashes',
   rounds: 'maximum number of times that periodic timers fire, counted over all nodes',
+  timeouts: 'maximum number of timeouts that fire while messages are still in flight',
 }
 
 export const modelCheckCliOptions: Readonly<Record<string, CliOptionSpec>> = {
@@ -78,7 +80,7 @@ export async function runModelCheckCommand(source: string, options: CliOptionVal
   const progress = new CliProgressReporter()
   const scenario = await loadScenarioFromText(source)
   const protocol = getLoadedProtocol(scenario.lab)
-  const { property, settle: _settle, ...limits } = options
+  const { property, settle: _settle, plain: _plain, ...limits } = options
   const errors = [
     ...validatePropertyName(
       property,
@@ -91,6 +93,7 @@ export async function runModelCheckCommand(source: string, options: CliOptionVal
   const question = createModelCheckQuery(protocol, scenario, 0, {
     bounds,
     ...('settle' in options && { settles: true }),
+    ...('plain' in options && { isPlain: true }),
     ...(property !== undefined && { property }),
   })
   const memory = Math.min(bounds.memory ?? MAX_BOUNDS.memory, availableHeapMegabytes())

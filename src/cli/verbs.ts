@@ -63,7 +63,10 @@ export const CLI_SUBCOMMANDS: Readonly<Record<string, CliSubcommand | CliSubcomm
       'exits with status 1 if it finds a violation',
     ],
     options: async () => (await import('./check.ts')).modelCheckCliOptions,
-    switches: { settle: { description: 'let each action finish before the next one starts' } },
+    switches: {
+      settle: { description: 'let each action finish before the next one starts' },
+      plain: { description: 'search without partial-order reduction (slower, same verdict)' },
+    },
     run: async (file, options) => (await import('./check.ts')).runModelCheckCommand(await readInputText(file), options),
   },
   linearizable: {

@@ -7,7 +7,7 @@ import type { ModelCheckQuery } from './stateSpace.ts'
 /** The model checker options that a user chooses. The protocol supplies all other settings. */
 export type ModelCheckOptions = Pick<
   ModelCheckQuery<unknown, unknown, unknown, unknown>,
-  'property' | 'bounds' | 'settles'
+  'property' | 'bounds' | 'settles' | 'isPlain'
 >
 
 /**

@@ -62,7 +62,7 @@ export class InterleavingCounter<S, M, T, C> {
   #nextToExpand = 0
 
   constructor(query: ModelCheckQuery<S, M, T, C>, endingOf: (world: World<S>) => InterleavingOutcome) {
-    this.#space = createStateSpace(query)
+    this.#space = createStateSpace({ ...query, isPlain: true })
     this.#endingOf = endingOf
     this.#add(this.#space.stateCodec.start, -1, 0)
   }

@@ -33,8 +33,12 @@ export class LivenessGraph {
     this.#firstEdge[to] = this.#source.push(from) - 1
   }
 
-  /** Returns the first state from which no path leads to a state with one of these statuses. */
-  findTrapped(goals: readonly LivenessStatus[]): number | undefined {
+  setStatus(state: number, status: LivenessStatus): void {
+    this.#statuses[state] = status
+  }
+
+  /** Returns the states from which no path leads to a state with one of these statuses, in ascending order. */
+  findTrapped(goals: readonly LivenessStatus[]): number[] {
     const reachesGoal = new Uint8Array(this.#statuses.length)
     const stack: number[] = []
     const mark = (state: number) => {
@@ -45,7 +49,8 @@ export class LivenessGraph {
     for (let state = stack.pop(); state !== undefined; state = stack.pop())
       for (let edge = this.#firstEdge[state] as number; edge !== NO_EDGE; edge = this.#nextEdge[edge] as number)
         mark(this.#source[edge] as number)
-    const trapped = reachesGoal.indexOf(0)
-    return trapped < 0 ? undefined : trapped
+    const trapped: number[] = []
+    for (let state = reachesGoal.indexOf(0); state >= 0; state = reachesGoal.indexOf(0, state + 1)) trapped.push(state)
+    return trapped
   }
 }

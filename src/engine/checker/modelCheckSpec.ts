@@ -1,5 +1,5 @@
 import type { Address, OperationId } from '../kernel/role.ts'
-import type { UserOperation, World } from '../kernel/world.ts'
+import type { RunningWorld, UserOperation, World } from '../kernel/world.ts'
 import type { ScenarioAction } from '../scenario/scenario.ts'
 
 /**
@@ -87,7 +87,66 @@ export interface ModelCheckSpec<S, M, T> {
   readonly restrictions?: readonly string[]
   /** Further rules about which runs the search covers or omits, one sentence each. */
   readonly rules?: readonly string[]
+  /** Rules that make the search smaller without changing its verdict. The plain search ignores them. */
+  readonly reduction?: ModelCheckReduction<S, M, T>
 }
+
+/** A lab's rules for a smaller search. Property tests compare each rule with the plain search. */
+export interface ModelCheckReduction<S, M, T> {
+  /**
+   * Returns an ample set (Peled, 1993): some of the context's messages and `work` timers, which the search then tries
+   * instead of all enabled transitions. Returns undefined if all transitions must be tried. The lab guarantees:
+   *
+   * - Independence: every transition that can happen before the first event of the set commutes with each event of the
+   *   set, and neither disables the other. This includes future messages, actions, crashes and early timeouts. A set
+   *   without a message must also commute with periodic timers and failure detectors, which a new message disables.
+   * - Invisibility: no event of the set changes whether the property holds.
+   *
+   * The engine adds the loss and the duplication of the set's messages, and the cycle proviso.
+   */
+  ampleSet?(context: AmpleSetContext<S, M, T>): readonly (PendingMessage<M> | PendingTimer<T>)[] | undefined
+  /** Applied to the result of the spec's own `canonicalState`. */
+  readonly canonicalState?: ModelCheckSpec<S, M, T>['canonicalState']
+  /** A message is removed if this function or the spec's own `isMessageRelevant` returns false. */
+  readonly isMessageRelevant?: ModelCheckSpec<S, M, T>['isMessageRelevant']
+  /** Replaces the spec's own `symmetricNodes`. */
+  readonly symmetricNodes?: readonly Address[]
+  /** Whether the property, which holds in this state, also holds in every later state. The search stops there. */
+  isDecided?(world: RunningWorld<S>): boolean
+}
+
+/** A message in flight. Equal messages are the same object throughout a search. */
+export interface PendingMessage<M> {
+  readonly id: number
+  readonly from: Address
+  readonly to: Address
+  readonly message: M
+}
+
+/** A timer that has not fired yet. Equal timers are the same object throughout a search. */
+export interface PendingTimer<T> {
+  readonly id: number
+  readonly node: Address
+  readonly timer: T
+  readonly category: TimerCategory
+}
+
+/** The state for which a lab chooses an ample set. The fields are computed only when they are read. */
+export interface AmpleSetContext<S, M, T> {
+  readonly world: RunningWorld<S>
+  /** A message that is in flight twice is listed twice. */
+  readonly messages: readonly PendingMessage<M>[]
+  /** The pending `work` timers. */
+  readonly timers: readonly PendingTimer<T>[]
+  /** The pending timeouts, periodic timers and failure detectors. They cannot be part of an ample set. */
+  readonly otherTimers: readonly PendingTimer<T>[]
+  /** The actions that can still start: the rest of the scenario's `actions`, and all of its `may`. */
+  readonly actions: readonly ScenarioAction[]
+  /** How many more faults and timer events of each kind the bounds allow. */
+  readonly faultsLeft: FaultBounds
+}
+
+export type FaultBounds = Pick<ModelCheckBounds, 'losses' | 'duplicates' | 'crashes' | 'rounds' | 'timeouts'>
 
 /** The limits of a model checker search. */
 export interface ModelCheckBounds {
@@ -102,14 +161,17 @@ export interface ModelCheckBounds {
   readonly crashes: number
   /** The maximum total number of periodic timer events. */
   readonly rounds: number
+  /** The maximum number of timeouts that fire early, while messages are in flight or work is pending. */
+  readonly timeouts: number
 }
 
 export const DEFAULT_MODEL_CHECK_BOUNDS: ModelCheckBounds = {
-  depth: 100,
+  depth: 10_000,
   states: 1_000_000,
   memory: 2048,
   losses: 0,
   duplicates: 0,
   crashes: 0,
   rounds: 0,
+  timeouts: 0,
 }

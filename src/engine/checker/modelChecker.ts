@@ -1,27 +1,18 @@
 import type { Address } from '../kernel/role.ts'
+import type { World } from '../kernel/world.ts'
+import { AmpleSetReducer } from './ampleSets.ts'
 import type { ModelCheckerActions } from './checkerScript.ts'
+import { EnabledTransitions, type TakenTransition, type TransitionList } from './enabledTransitions.ts'
 import { LivenessGraph } from './livenessGraph.ts'
 import { ESTIMATED_HEAP_BYTES, MemoryBudget, MemoryLimitError } from './memoryBudget.ts'
-import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from './modelCheckSpec.ts'
+import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds, type ModelCheckReduction } from './modelCheckSpec.ts'
 import { createStateSpace, type ModelCheckQuery } from './stateSpace.ts'
-import {
-  decodeTransition,
-  encodeTransition,
-  FIRST_SCRIPT_SLOT,
-  getUsedFaultBudget,
-  HISTORY_SLOT,
-  MAX_FAULT_BUDGET,
-  type StateVector,
-  type TransitionKind,
-} from './stateVector.ts'
+import { decodeTransition, encodeTransition, FIRST_SCRIPT_SLOT, HISTORY_SLOT, type StateVector } from './stateVector.ts'
 import type { StateVectorCodec } from './stateVectorCodec.ts'
 import type { ModelCheckTransition, SuccessorState, SuccessorStateGenerator } from './successorGenerator.ts'
 import type { SymmetryReducer } from './symmetryReducer.ts'
 import { VerdictCache } from './verdictCache.ts'
 import { VisitedStateSet } from './visitedStates.ts'
-
-/** For each bound, the kind of transition that counts against it. */
-const SPENT_ON = { losses: 'drop', duplicates: 'duplicate', crashes: 'crash', rounds: 'fire' } as const
 
 /**
  * Why a search ended without a verdict. `states`, `depth` and `memory` name the limit that it reached. `settling` means
@@ -56,15 +47,11 @@ export interface ModelCheckResult {
  * A state whose outgoing transitions are being tried one by one. A state of a large system can have thousands of
  * transitions, so this object stores the progress and lets the search pause between them.
  */
-interface Expansion {
+interface Expansion extends TransitionList {
   readonly stateIndex: number
   readonly row: StateVector
-  /**
-   * The transitions to try. Transition i has the kind `kinds[i]` and acts on `targets[i]`, such as a message or a
-   * timer.
-   */
-  readonly kinds: readonly TransitionKind[]
-  readonly targets: readonly number[]
+  /** Whether the transitions are only an ample set. */
+  readonly isReduced: boolean
   tried: number
   isEnd: boolean
 }
@@ -95,6 +82,18 @@ export class ModelChecker<S, M, T, C> {
   readonly #stateCodec: StateVectorCodec<S, M, T, C>
   readonly #successors: SuccessorStateGenerator<S, M, T, C>
   readonly #symmetry: SymmetryReducer<S, M, T, C>
+  readonly #enabled: EnabledTransitions<S, M, T, C>
+  readonly #reduction: ModelCheckReduction<S, M, T> | undefined
+  readonly #ample: AmpleSetReducer<S, M, T, C> | undefined
+  /**
+   * The cycle proviso: every state must lead to a fully expanded state, or else a cycle of ample sets could postpone a
+   * transition forever. In this graph, the status `true` means "fully expanded".
+   */
+  readonly #proviso = new LivenessGraph()
+  /** The states that break the cycle proviso and are waiting for their full expansion. */
+  #toExpandFully: number[] = []
+  /** Called with each state in which a run ends. If it is set, the search follows every run to its end. */
+  onTerminalState: ((world: World<S>) => void) | undefined
   readonly #seen = new VisitedStateSet()
   /** The breadth-first queue, indexed like `#seen`. An entry is cleared when its state is expanded. */
   readonly #queue: (StateVector | undefined)[] = []
@@ -128,12 +127,18 @@ export class ModelChecker<S, M, T, C> {
     this.#query = query
     this.#bounds = { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }
     this.#memory = new MemoryBudget(this.#bounds.memory, onWork)
-    const { script, stateCodec, successors, symmetry } = createStateSpace(query, this.#memory)
+    const space = createStateSpace(query, this.#memory)
+    const { spec, script, stateCodec, successors, symmetry } = space
     this.#script = script
     this.#stateCodec = stateCodec
     this.#successors = successors
     this.#symmetry = symmetry
     this.#verdicts = new VerdictCache(query, properties, stateCodec, this.#memory)
+    this.#enabled = new EnabledTransitions(space, this.#bounds, query.settles === true)
+    this.#reduction = spec.reduction
+    // If operations run one at a time, a transition is a whole operation, about which ample sets say nothing.
+    if (spec.reduction?.ampleSet !== undefined && !query.settles)
+      this.#ample = new AmpleSetReducer(space, this.#enabled, this.#verdicts)
     if (properties.some(({ kind, alwaysIn }) => kind === 'eventually' && alwaysIn?.(scenario.config) !== true)) {
       this.#recovery = new LivenessGraph()
       this.#isLimitedByTimers = query.areTimersStopped === true
@@ -173,7 +178,10 @@ export class ModelChecker<S, M, T, C> {
         continue
       }
       const row = this.#queue[this.#nextToExpand]
-      if (row === undefined) return this.#conclude()
+      if (row === undefined) {
+        if (this.#enforceCycleProviso()) continue
+        return this.#conclude()
+      }
       if (this.#nextToExpand === this.#levelEnd) {
         this.#depth++
         this.#levelEnd = this.#queue.length
@@ -187,16 +195,28 @@ export class ModelChecker<S, M, T, C> {
     return this.#result('violated')
   }
 
+  /** Starts the full expansion of a state that breaks the cycle proviso. Returns false if there is no such state. */
+  #enforceCycleProviso(): boolean {
+    if (this.#toExpandFully.length === 0) this.#toExpandFully = this.#proviso.findTrapped(['true'])
+    const stateIndex = this.#toExpandFully.pop()
+    if (stateIndex === undefined) return false
+    this.#proviso.setStatus(stateIndex, 'true')
+    const row = this.#pathTo(stateIndex).at(-1)?.next.row ?? this.#stateCodec.start
+    const { kinds, targets } = this.#enabled.all(row)
+    this.#expansion = { stateIndex, row, kinds, targets, isReduced: false, tried: 0, isEnd: true }
+    return true
+  }
+
   /** Returns the outcome once every reachable state has been expanded. */
   #conclude(): ModelCheckResult {
     if (this.#successors.hasUnfinishedAction) return this.#result('bounded', 'settling')
     if (this.#recovery === undefined) return this.#result('holds')
-    const trapped = this.#recovery.findTrapped(['true', 'waiting'])
+    const [trapped] = this.#recovery.findTrapped(['true', 'waiting'])
     if (trapped !== undefined) {
       this.#setViolation(trapped, this.#query.property as string)
       return this.#result('violated')
     }
-    this.#isLimitedByTimers ||= this.#recovery.findTrapped(['true']) !== undefined
+    this.#isLimitedByTimers ||= this.#recovery.findTrapped(['true']).length > 0
     return this.#isLimitedByTimers ? this.#result('bounded', 'timers') : this.#result('holds')
   }
 
@@ -207,24 +227,34 @@ export class ModelChecker<S, M, T, C> {
 
   /** Returns the shortest trace to a state that violates the property. */
   counterexampleTrace(): ModelCheckTrace<M, T> {
-    const transitions: ModelCheckTransition<M, T>[] = []
-    const choices: number[] = []
-    let row = this.#stateCodec.start
-    for (const event of this.#violation === undefined ? [] : this.#seen.pathTo(this.#violation.place)) {
-      const { kind, branch, what } = decodeTransition(event)
-      const next = this.#successors.after(row, kind, what)[branch] as SuccessorState
-      transitions.push(...this.#successors.describeTransitions(row, kind, what, next))
-      choices.push(...next.choices)
-      row = next.row
+    const path = this.#violation === undefined ? [] : this.#pathTo(this.#violation.place)
+    return {
+      transitions: path.flatMap(({ row, kind, target, next }) =>
+        this.#successors.describeTransitions(row, kind, target, next),
+      ),
+      choices: path.flatMap(({ next }) => next.choices),
+      addresses: this.#script.addresses,
     }
-    return { transitions, choices, addresses: this.#script.addresses }
+  }
+
+  /** Replays the transitions that first led to a visited state. */
+  #pathTo(stateIndex: number): TakenTransition[] {
+    const path: TakenTransition[] = []
+    let row = this.#stateCodec.start
+    for (const event of this.#seen.pathTo(stateIndex)) {
+      const { kind, branch, what: target } = decodeTransition(event)
+      const next = this.#successors.after(row, kind, target)[branch] as SuccessorState
+      path.push({ row, kind, target, next })
+      row = this.#ample?.runChain(next.row, path) ?? next.row
+    }
+    return path
   }
 
   #result(outcome: ModelCheckResult['outcome'], limit?: ModelCheckLimitKind): ModelCheckResult {
     const states = this.#seen.size
     if (this.#violation !== undefined) {
       const { place, property } = this.#violation
-      return { outcome, states, depth: this.#seen.pathTo(place).length, property }
+      return { outcome, states, depth: this.#pathTo(place).length, property }
     }
     const { property } = this.#query
     const isComplete = outcome === 'holds' || limit === 'timers'
@@ -251,6 +281,7 @@ export class ModelChecker<S, M, T, C> {
     // Store a copy to save memory. `row` may have more unused capacity than content, and a copy has none.
     this.#queue.push(row.slice())
     this.#memory.allocate(ESTIMATED_HEAP_BYTES.state + ESTIMATED_HEAP_BYTES.queuedRow(row.length))
+    if (this.#ample !== undefined) this.#proviso.addState('true')
     const falseProperty = this.#verdicts.findFalse(row)
     if (falseProperty === null) this.#recovery?.addState('true')
     else if (this.#recovery === undefined) this.#setViolation(stateIndex, falseProperty)
@@ -262,16 +293,19 @@ export class ModelChecker<S, M, T, C> {
   }
 
   #beginExpansion(row: StateVector, stateIndex: number): Expansion | undefined {
-    // Skip this state if all operations have returned and the properties hold because of their results alone. No later
-    // transition can change these results.
-    if (this.#verdicts.holdsByHistory(row) && this.#isAllAnswered(row)) return undefined
-    const kinds: TransitionKind[] = []
-    const targets: number[] = []
-    this.#tryAll(row, (kind, target) => {
-      kinds.push(kind)
-      targets.push(target)
-    })
-    return { stateIndex, row, kinds, targets, tried: 0, isEnd: true }
+    if (this.onTerminalState === undefined && this.#isDecided(row, stateIndex)) return undefined
+    const ample = this.#ample?.select(row)
+    if (ample !== undefined) this.#proviso.setStatus(stateIndex, 'false')
+    const { kinds, targets } = ample ?? this.#enabled.all(row)
+    return { stateIndex, row, kinds, targets, isReduced: ample !== undefined, tried: 0, isEnd: ample === undefined }
+  }
+
+  /** Whether the properties hold in this state and in every later state. */
+  #isDecided(row: StateVector, stateIndex: number): boolean {
+    // No later transition can change the results of operations that have returned.
+    if (this.#verdicts.holdsByHistory(row) && this.#isAllAnswered(row)) return true
+    if (this.#recovery !== undefined && this.#recovery.statusOf(stateIndex) !== 'true') return false
+    return this.#reduction?.isDecided?.(this.#stateCodec.worldOf(row)) === true
   }
 
   #tryNext(expansion: Expansion): void {
@@ -281,11 +315,14 @@ export class ModelChecker<S, M, T, C> {
     const target = targets[expansion.tried++] as number
     const successors = this.#successors.after(row, kind, target)
     for (let branch = 0; branch < successors.length; branch++) {
-      const next = this.#add(
-        (successors[branch] as SuccessorState).row,
-        stateIndex,
-        encodeTransition(kind, branch, target),
-      )
+      const successor = (successors[branch] as SuccessorState).row
+      const chainEnd = this.#ample?.runChain(successor) ?? successor
+      const next = this.#add(chainEnd, stateIndex, encodeTransition(kind, branch, target))
+      // The loss or duplication of a message does not count, because other faults can use up its bound.
+      if (expansion.isReduced && kind !== 'drop' && kind !== 'duplicate') {
+        this.#proviso.addEdge(stateIndex, next)
+        this.#memory.allocate(ESTIMATED_HEAP_BYTES.edge)
+      }
       // A state still counts as terminal if its only transitions are crashes or lead back to the same state.
       if (next === stateIndex || kind === 'crash') continue
       expansion.isEnd = false
@@ -298,6 +335,7 @@ export class ModelChecker<S, M, T, C> {
   #endExpansion({ stateIndex, row, isEnd }: Expansion): void {
     this.#expansion = undefined
     if (!isEnd) return
+    this.onTerminalState?.(this.#stateCodec.worldOf(row))
     // A liveness property must hold in every terminal state.
     if (this.#recovery?.statusOf(stateIndex) === 'false') this.#setViolation(stateIndex, this.#query.property as string)
     else this.#isLimitedByTimers ||= this.#needsTimers(row)
@@ -308,36 +346,9 @@ export class ModelChecker<S, M, T, C> {
    * events is used up.
    */
   #needsTimers(row: StateVector): boolean {
-    const isStopped = this.#stateCodec.timersOf(row).periodic.length > 0 && !this.#hasBudget(row, 'rounds')
+    const isStopped =
+      this.#stateCodec.timersOf(row).periodic.length > 0 && this.#enabled.budgetLeft(row, 'rounds') === 0
     return isStopped && this.#query.protocol.progress?.hasUnfinishedWork?.(this.#stateCodec.worldOf(row)) === true
-  }
-
-  #tryAll(row: StateVector, tryOne: (kind: TransitionKind, target: number) => void): void {
-    const messages = row.slice(this.#stateCodec.messagesAt)
-    const immediate = messages.find((message) => this.#stateCodec.takesNoTime(message))
-    if (immediate !== undefined) return tryOne('deliver', immediate)
-    const distinct = messages.filter((message, i) => message !== messages[i - 1])
-    for (const message of distinct) tryOne('deliver', message)
-    if (this.#hasBudget(row, 'losses')) for (const message of distinct) tryOne('drop', message)
-    if (this.#hasBudget(row, 'duplicates')) for (const message of distinct) tryOne('duplicate', message)
-    const timers = this.#stateCodec.timersOf(row)
-    for (const timer of timers.work) tryOne('fire', timer)
-    this.#script.parts.forEach(({ node, actions }, part) => {
-      const isIdle = node === undefined || !this.#stateCodec.histories.isBusy(row[HISTORY_SLOT] as number, node)
-      if ((row[FIRST_SCRIPT_SLOT + part] as number) < actions.length && isIdle) tryOne('act', part)
-    })
-    for (const i of this.#script.may.keys()) tryOne('may', i)
-    if (this.#hasBudget(row, 'crashes')) for (const i of this.#script.addresses.keys()) tryOne('crash', i)
-    if (messages.length > 0) return
-    if (timers.work.length === 0) for (const timer of timers.timeout) tryOne('fire', timer)
-    if (timers.timeout.length > 0) return
-    if (timers.watch.length > 0 && !this.#query.settles) tryOne('watch', 0)
-    if (this.#hasBudget(row, 'rounds')) for (const timer of timers.periodic) tryOne('fire', timer)
-  }
-
-  /** Whether the bound allows one more transition of its kind. */
-  #hasBudget(row: StateVector, bound: keyof typeof SPENT_ON): boolean {
-    return getUsedFaultBudget(row, SPENT_ON[bound]) < Math.min(this.#bounds[bound], MAX_FAULT_BUDGET)
   }
 
   #isAllAnswered(row: StateVector): boolean {

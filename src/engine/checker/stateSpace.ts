@@ -3,7 +3,7 @@ import { instructionsForAction, type ScenarioRun } from '../run/run.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { ModelCheckerActions } from './checkerScript.ts'
 import { MemoryBudget } from './memoryBudget.ts'
-import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from './modelCheckSpec.ts'
+import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds, type ModelCheckSpec } from './modelCheckSpec.ts'
 import { NodeTransitionCache } from './nodeTransitions.ts'
 import { StateVectorCodec } from './stateVectorCodec.ts'
 import { SuccessorStateGenerator } from './successorGenerator.ts'
@@ -28,10 +28,13 @@ export interface ModelCheckQuery<S, M, T, C> {
    * the timers might have made it true.
    */
   readonly areTimersStopped?: boolean
+  /** Whether to run the reference search, which uses no partial-order reduction and ignores the spec's `reduction`. */
+  readonly isPlain?: boolean
 }
 
 /** The states that are reachable from a run, with everything that a search needs to traverse them. */
 export interface StateSpace<S, M, T, C> {
+  readonly spec: ModelCheckSpec<S, M, T>
   readonly script: ModelCheckerActions
   readonly stateCodec: StateVectorCodec<S, M, T, C>
   readonly successors: SuccessorStateGenerator<S, M, T, C>
@@ -42,9 +45,8 @@ export function createStateSpace<S, M, T, C>(
   query: ModelCheckQuery<S, M, T, C>,
   memory = new MemoryBudget(),
 ): StateSpace<S, M, T, C> {
-  const { protocol, scenario, run, property, bounds, settles = false } = query
-  const spec =
-    protocol.checking?.modelCheckSpec?.(scenario, property, { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }) ?? {}
+  const { protocol, scenario, run, settles = false } = query
+  const spec = resolveModelCheckSpec(query)
   const { kernel } = run
   // The nodes' startup steps cannot be postponed, so they run before the search.
   while (run.isIntervening) run.step()
@@ -57,9 +59,32 @@ export function createStateSpace<S, M, T, C>(
   const nodeTransitions = new NodeTransitionCache(protocol.behavior(scenario), script.addresses, spec, memory)
   const stateCodec = new StateVectorCodec(nodeTransitions, kernel, script, spec)
   return {
+    spec,
     script,
     stateCodec,
     successors: new SuccessorStateGenerator(protocol, scenario, spec, script, stateCodec, settles),
     symmetry: new SymmetryReducer(stateCodec, spec.symmetricNodes ?? []),
+  }
+}
+
+/** Returns the lab's settings for a query. Unless the search is plain, they include the lab's reduction rules. */
+export function resolveModelCheckSpec<S, M, T, C>(
+  query: Omit<ModelCheckQuery<S, M, T, C>, 'run'>,
+): ModelCheckSpec<S, M, T> {
+  const { protocol, scenario, property, bounds, isPlain } = query
+  const { reduction, ...spec }: ModelCheckSpec<S, M, T> =
+    protocol.checking?.modelCheckSpec?.(scenario, property, { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }) ?? {}
+  if (isPlain || reduction === undefined) return spec
+  const { canonicalState, isMessageRelevant, symmetricNodes } = reduction
+  return {
+    ...spec,
+    reduction,
+    ...(symmetricNodes && { symmetricNodes }),
+    ...(canonicalState && { canonicalState: (state: S) => canonicalState(spec.canonicalState?.(state) ?? state) }),
+    ...(isMessageRelevant && {
+      isMessageRelevant: (message, sender, receiver, isDone) =>
+        spec.isMessageRelevant?.(message, sender, receiver, isDone) !== false &&
+        isMessageRelevant(message, sender, receiver, isDone),
+    }),
   }
 }

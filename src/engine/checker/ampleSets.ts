@@ -1,0 +1,78 @@
+import { type AmpleSetSource, LazyAmpleSetContext } from './ampleSetContext.ts'
+import type { EnabledTransitions, TakenTransition, TransitionList } from './enabledTransitions.ts'
+import type { StateSpace } from './stateSpace.ts'
+import type { StateVector, TransitionKind } from './stateVector.ts'
+import type { VerdictCache } from './verdictCache.ts'
+
+/** A chain ends after this many transitions, so that the search can pause and check its limits. */
+const MAX_CHAIN_LENGTH = 256
+
+/** Partial-order reduction with the ample sets that a lab chooses (Peled, 1993). */
+export class AmpleSetReducer<S, M, T, C> {
+  readonly #source: AmpleSetSource<S, M, T, C>
+  readonly #verdicts: VerdictCache<S, M, T, C>
+
+  constructor(
+    space: StateSpace<S, M, T, C>,
+    enabled: EnabledTransitions<S, M, T, C>,
+    verdicts: VerdictCache<S, M, T, C>,
+  ) {
+    this.#source = { space, enabled, messages: [], timers: [] }
+    this.#verdicts = verdicts
+  }
+
+  /** Returns the transitions of the state's ample set, or undefined if all enabled transitions must be tried. */
+  select(row: StateVector): TransitionList | undefined {
+    const { space, enabled } = this.#source
+    // An immediate message is the only enabled transition, but its state postpones all others like an ample set does.
+    const immediate = enabled.immediateMessage(row)
+    if (immediate !== undefined) return { kinds: ['deliver'], targets: [immediate] }
+    const events = space.spec.reduction?.ampleSet?.(new LazyAmpleSetContext(this.#source, row))
+    if (events === undefined || events.length === 0) return undefined
+    const kinds: TransitionKind[] = []
+    const targets: number[] = []
+    const add = (kind: TransitionKind, target: number) => {
+      kinds.push(kind)
+      targets.push(target)
+    }
+    for (const event of events) {
+      if (targets.includes(event.id)) continue
+      add('message' in event ? 'deliver' : 'fire', event.id)
+      if (!('message' in event)) continue
+      // A delivery rules out the loss and the duplication of the same message, so these belong to the set.
+      if (enabled.budgetLeft(row, 'losses') > 0) add('drop', event.id)
+      if (enabled.budgetLeft(row, 'duplicates') > 0) add('duplicate', event.id)
+    }
+    return { kinds, targets }
+  }
+
+  /**
+   * Follows transitions for as long as the search has no choice, and returns the last state. The search does not store
+   * the states in between. Nor does it check them, because the property has the same value as in the last state.
+   *
+   * @param path Receives the transitions of the chain.
+   */
+  runChain(start: StateVector, path?: TakenTransition[]): StateVector {
+    const { space, enabled } = this.#source
+    let row = start
+    let checkpoint = start
+    for (let length = 1; length <= MAX_CHAIN_LENGTH; length++) {
+      const ample = this.select(row)
+      if (ample?.kinds.length !== 1) break
+      const kind = ample.kinds[0] as TransitionKind
+      const target = ample.targets[0] as number
+      const successors = space.successors.after(row, kind, target)
+      const next = successors[0]
+      if (next === undefined || successors.length > 1) break
+      // The lab has not promised that an immediate message is invisible.
+      const isImmediate = enabled.immediateMessage(row) !== undefined
+      if (isImmediate && this.#verdicts.findFalse(row) !== this.#verdicts.findFalse(next.row)) break
+      path?.push({ row, kind, target, next })
+      row = next.row
+      // Brent's cycle detection: compare with the state at the last power of two.
+      if (row.length === checkpoint.length && row.every((number, at) => number === checkpoint[at])) break
+      if ((length & (length - 1)) === 0) checkpoint = row
+    }
+    return row
+  }
+}

@@ -1,0 +1,94 @@
+import type { FaultBounds } from './modelCheckSpec.ts'
+import type { StateSpace } from './stateSpace.ts'
+import {
+  FIRST_SCRIPT_SLOT,
+  getUsedFaultBudget,
+  HISTORY_SLOT,
+  MAX_FAULT_BUDGET,
+  type StateVector,
+  type TransitionKind,
+} from './stateVector.ts'
+import type { SuccessorState } from './successorGenerator.ts'
+
+/** For each bound, the kind of transition that counts against it. */
+const SPENT_ON = { losses: 'drop', duplicates: 'duplicate', crashes: 'crash', rounds: 'fire' } as const
+
+/** Transition i has the kind `kinds[i]` and acts on `targets[i]`, such as a message or a timer. */
+export interface TransitionList {
+  readonly kinds: readonly TransitionKind[]
+  readonly targets: readonly number[]
+}
+
+/** One transition of a path: it leads from the state `row` to `next`. */
+export interface TakenTransition {
+  readonly row: StateVector
+  readonly kind: TransitionKind
+  readonly target: number
+  readonly next: SuccessorState
+}
+
+/**
+ * Lists the transitions that may happen in a state: any message in flight arrives; a work timer fires; a scripted
+ * action starts, provided that its node is not waiting for a reply. A timeout fires only when no pending message or
+ * work could produce the reply. When no timeout is pending either, periodic timers and failure detectors fire. Messages
+ * are lost and nodes crash as often as the bounds allow.
+ */
+export class EnabledTransitions<S, M, T, C> {
+  readonly #space: StateSpace<S, M, T, C>
+  readonly #bounds: FaultBounds
+  readonly #settles: boolean
+
+  constructor(space: StateSpace<S, M, T, C>, bounds: FaultBounds, settles: boolean) {
+    this.#space = space
+    this.#bounds = bounds
+    this.#settles = settles
+  }
+
+  all(row: StateVector): TransitionList {
+    const kinds: TransitionKind[] = []
+    const targets: number[] = []
+    this.#forEach(row, (kind, target) => {
+      kinds.push(kind)
+      targets.push(target)
+    })
+    return { kinds, targets }
+  }
+
+  /** Returns the message that must be delivered before any other event, if there is one. */
+  immediateMessage(row: StateVector): number | undefined {
+    const { stateCodec } = this.#space
+    for (let at = stateCodec.messagesAt; at < row.length; at++)
+      if (stateCodec.takesNoTime(row[at] as number)) return row[at]
+    return undefined
+  }
+
+  /** Returns how many more transitions of its kind a bound allows. */
+  budgetLeft(row: StateVector, bound: keyof FaultBounds): number {
+    if (bound === 'timeouts') return this.#bounds.timeouts
+    return Math.min(this.#bounds[bound], MAX_FAULT_BUDGET) - getUsedFaultBudget(row, SPENT_ON[bound])
+  }
+
+  #forEach(row: StateVector, add: (kind: TransitionKind, target: number) => void): void {
+    const { stateCodec, script } = this.#space
+    const immediate = this.immediateMessage(row)
+    if (immediate !== undefined) return add('deliver', immediate)
+    const messages = row.slice(stateCodec.messagesAt)
+    const distinct = messages.filter((message, i) => message !== messages[i - 1])
+    for (const message of distinct) add('deliver', message)
+    if (this.budgetLeft(row, 'losses') > 0) for (const message of distinct) add('drop', message)
+    if (this.budgetLeft(row, 'duplicates') > 0) for (const message of distinct) add('duplicate', message)
+    const timers = stateCodec.timersOf(row)
+    for (const timer of timers.work) add('fire', timer)
+    script.parts.forEach(({ node, actions }, part) => {
+      const isIdle = node === undefined || !stateCodec.histories.isBusy(row[HISTORY_SLOT] as number, node)
+      if ((row[FIRST_SCRIPT_SLOT + part] as number) < actions.length && isIdle) add('act', part)
+    })
+    for (const i of script.may.keys()) add('may', i)
+    if (this.budgetLeft(row, 'crashes') > 0) for (const i of script.addresses.keys()) add('crash', i)
+    if (messages.length > 0) return
+    if (timers.work.length === 0) for (const timer of timers.timeout) add('fire', timer)
+    if (timers.timeout.length > 0) return
+    if (timers.watch.length > 0 && !this.#settles) add('watch', 0)
+    if (this.budgetLeft(row, 'rounds') > 0) for (const timer of timers.periodic) add('fire', timer)
+  }
+}
