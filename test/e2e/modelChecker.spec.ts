@@ -2,6 +2,8 @@ import { findPseudocodeLine } from '../../src/engine/record/narrate.ts'
 import { withPseudocodeLineVariant } from '../../src/features/model-check/codeMutations.ts'
 import { CounterexampleSearch } from '../../src/features/model-check/counterexampleSearch.ts'
 import { BranchTree } from '../../src/store/session/branchTree.ts'
+import { SLOPPY_PUT_DOCUMENT } from '../support/earlyTimeout.ts'
+import { read } from '../support/scenarios.ts'
 import { modelChecker } from './locators/analysis.ts'
 import { common } from './locators/common.ts'
 import { expectNoViolations } from './support/accessibility.ts'
@@ -13,8 +15,8 @@ import { expectStep, pressTo } from './support/stepping.ts'
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 /** Returns the shortest trace from a step to a violation, and the branch that replays it. */
-function counterexample({ protocol, scenario }: RunModel, property: string, step: number) {
-  const { counterexample: trace } = new CounterexampleSearch(protocol, { scenario, step, property, bounds: {} }).runFor(
+function counterexample({ protocol, scenario }: RunModel, property: string, step: number, bounds = {}) {
+  const { counterexample: trace } = new CounterexampleSearch(protocol, { scenario, step, property, bounds }).runFor(
     Number.POSITIVE_INFINITY,
   )
   const tree = BranchTree.of(protocol, scenario).addBranch({ parent: 0, ...trace.origin })
@@ -115,4 +117,28 @@ test('with three clients and W = R = 2, the model checker finds a stale second g
   await modelChecker.resume(page).click()
   // The state count is in the thousands, whether the search is still running or has finished.
   await expect(page.locator('div[data-outcome]:not([data-outcome="unfinished"])')).toContainText(/\d,\d{3}/)
+})
+
+test('an early timeout breaks a sloppy quorum, and the counterexample fires the timer before the writes arrive', async ({
+  page,
+}) => {
+  await open(page, '#/quorum/quorum-sloppy/0')
+  const buffer = Buffer.from(JSON.stringify(SLOPPY_PUT_DOCUMENT))
+  await page.locator('input[type=file]').setInputFiles({ name: 'slow.json', mimeType: 'application/json', buffer })
+  await expect(page).toHaveTitle(new RegExp(SLOPPY_PUT_DOCUMENT.title))
+  await showInvariants(page)
+  const model = new RunModel(read(SLOPPY_PUT_DOCUMENT))
+  const result = modelChecker.result(page)
+  await modelChecker.check(page, labelOf(model, 'EveryPutOnWReplicas')).click()
+  await expect(result).toHaveAttribute('data-outcome', 'holds')
+  await modelChecker.allowEarlyTimeout(page).click()
+  await expect(result).toHaveAttribute('data-outcome', 'violated')
+  await modelChecker.replay(page).click()
+  await expectStep(page, 1)
+  const { branch } = counterexample(model, 'EveryPutOnWReplicas', 0, { timeouts: 1 })
+  await pressTo(page, 'ArrowRight', 2)
+  expect(branch.recording.steps[1].kind).toBe('timer')
+  await expectNarration(page, branch, 2)
+  for (const step of [3, 4]) await pressTo(page, 'ArrowRight', step)
+  await expect(page.locator('[data-property="EveryPutOnWReplicas"]')).toHaveAttribute('data-holds', 'false')
 })

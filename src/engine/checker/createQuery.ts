@@ -41,10 +41,10 @@ export function createModelCheckQuery<S, M, T, C>(
     first,
     settles: settlesByDefault = false,
   } = defaultModelCheckSettings(protocol, scenario, options.property)
-  // Faults can be injected only between transitions. So if messages may be lost or duplicated, each delivery must be
-  // its own transition, and operations cannot run as a whole.
-  const { losses = 0, duplicates = 0 } = options.bounds ?? {}
-  const settles = settlesByDefault && losses + duplicates === 0
+  // Faults can be injected only between transitions. So if messages may be lost, duplicated or overtaken by a
+  // timeout, each delivery must be its own transition, and operations cannot run as a whole.
+  const { losses = 0, duplicates = 0, timeouts = 0 } = options.bounds ?? {}
+  const settles = settlesByDefault && losses + duplicates + timeouts === 0
   const fullScenario = { ...scenario, ...(may && { may }) }
   const run = new ScenarioRun(
     protocol,

@@ -1,3 +1,4 @@
+import { getEarlyTimeoutCount, isTimerEarly } from './earlyTimeouts.ts'
 import type { FaultBounds } from './modelCheckSpec.ts'
 import type { StateSpace } from './stateSpace.ts'
 import {
@@ -31,7 +32,7 @@ export interface TakenTransition {
  * Lists the transitions that may happen in a state: any message in flight arrives; a work timer fires; a scripted
  * action starts, provided that its node is not waiting for a reply. A timeout fires only when no pending message or
  * work could produce the reply. When no timeout is pending either, periodic timers and failure detectors fire. Messages
- * are lost and nodes crash as often as the bounds allow.
+ * are lost, nodes crash and timers fire early as often as the bounds allow.
  */
 export class EnabledTransitions<S, M, T, C> {
   readonly #space: StateSpace<S, M, T, C>
@@ -64,7 +65,7 @@ export class EnabledTransitions<S, M, T, C> {
 
   /** Returns how many more transitions of its kind a bound allows. */
   budgetLeft(row: StateVector, bound: keyof FaultBounds): number {
-    if (bound === 'timeouts') return this.#bounds.timeouts
+    if (bound === 'timeouts') return this.#bounds.timeouts - getEarlyTimeoutCount(row)
     return Math.min(this.#bounds[bound], MAX_FAULT_BUDGET) - getUsedFaultBudget(row, SPENT_ON[bound])
   }
 
@@ -85,9 +86,10 @@ export class EnabledTransitions<S, M, T, C> {
     })
     for (const i of script.may.keys()) add('may', i)
     if (this.budgetLeft(row, 'crashes') > 0) for (const i of script.addresses.keys()) add('crash', i)
-    if (messages.length > 0) return
-    if (timers.work.length === 0) for (const timer of timers.timeout) add('fire', timer)
-    if (timers.timeout.length > 0) return
+    const canFireEarly = this.budgetLeft(row, 'timeouts') > 0
+    if (canFireEarly || !isTimerEarly('timeout', messages.length > 0, timers))
+      for (const timer of timers.timeout) add('fire', timer)
+    if (!canFireEarly && isTimerEarly('periodic', messages.length > 0, timers)) return
     if (timers.watch.length > 0 && !this.#settles) add('watch', 0)
     if (this.budgetLeft(row, 'rounds') > 0) for (const timer of timers.periodic) add('fire', timer)
   }

@@ -6,7 +6,7 @@ const LIMIT_REASONS: Readonly<Record<ModelCheckLimitKind, string>> = {
   depth: 'the search reached its depth limit',
   memory: 'the search reached its memory limit',
   settling: 'an operation did not finish',
-  timers: 'the search reached its limit on the number of timeouts',
+  timers: 'the search reached its limit on periodic timer events',
 }
 
 /** Describes the result of a search that found no violation. The text claims no more than the search has checked. */
@@ -21,5 +21,5 @@ export function formatNoViolationMessage(explored: ModelCheckResult): string {
   }
   const reachable = formatCountWithSeparators(states, 'reachable state')
   if (temporarilyFalse) return `The invariant can be temporarily false, but it cannot stay false (${reachable}).`
-  return `No violation in the ${reachable}.${waitsForTimers ? ' The search limits the number of timeouts, so some runs were not checked.' : ''}`
+  return `No violation in the ${reachable}.${waitsForTimers ? ' The search limits the number of periodic timer events, so some runs were not checked.' : ''}`
 }

@@ -15,6 +15,8 @@ import type { ScenarioAction } from '../scenario/scenario.ts'
  * A `watch` timer is a failure detector. It has the same conditions as a periodic timer, but no limit. All watch timers
  * fire together, and their heartbeats are delivered before any other event.
  *
+ * The bound `timeouts` lets a limited number of timers of these three categories fire early, without waiting.
+ *
  * A `never` timer is ignored, such as a failure detector for a node that cannot fail.
  */
 export type TimerCategory = 'work' | 'timeout' | 'periodic' | 'watch' | 'never'
@@ -159,10 +161,10 @@ export interface ModelCheckBounds {
   readonly losses: number
   readonly duplicates: number
   readonly crashes: number
+  /** The maximum number of timers that fire early, for example while messages are in flight. */
+  readonly timeouts: number
   /** The maximum total number of periodic timer events. */
   readonly rounds: number
-  /** The maximum number of timeouts that fire early, while messages are in flight or work is pending. */
-  readonly timeouts: number
 }
 
 export const DEFAULT_MODEL_CHECK_BOUNDS: ModelCheckBounds = {

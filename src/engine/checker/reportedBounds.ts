@@ -25,7 +25,7 @@ export function describeModelCheckBounds<S, M, T, C>(
     restrictions = [],
     move = 'operation',
   } = protocol.checking?.modelCheckSpec?.(scenario, property, bounds) ?? {}
-  const { crashes, losses, duplicates, rounds } = bounds
+  const { crashes, losses, duplicates, timeouts, rounds } = bounds
   const atMost = (count: number, one: string, many = `${one}s`) =>
     count === 0 ? `no ${many}` : `at most ${formatCountWithSeparators(count, one, many)}`
   const canCrashFreely = scenario.may?.some((action) => CRASH_VERBS.includes(action.do))
@@ -36,6 +36,7 @@ export function describeModelCheckBounds<S, M, T, C>(
     ...(losses + duplicates === 0
       ? ['no lost or duplicated messages']
       : [atMost(losses, 'lost message'), atMost(duplicates, 'duplicated message')]),
+    ...(timeouts === 0 ? [] : [atMost(timeouts, 'early timeout')]),
     ...(areTimersStopped ? [] : [atMost(rounds, 'periodic timer event')]),
     ...(settles ? [`one ${move} at a time`] : []),
     ...restrictions,

@@ -105,7 +105,7 @@ export function describeModelCheckAssumptions<S, M, T, C>({
     may: usual,
     mayDescription,
   } = protocol.checking?.modelCheckSpec?.(scenario, property, { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }) ?? {}
-  const { losses, duplicates, crashes, rounds } = { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }
+  const { losses, duplicates, crashes, timeouts, rounds } = { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }
   const times = (count: number, one: string, many: string) => (count === 1 ? `one ${one}` : `${count} ${many}`)
   const faultLimits = [
     ...(losses > 0 ? [times(losses, 'message is lost', 'messages are lost')] : []),
@@ -121,10 +121,12 @@ export function describeModelCheckAssumptions<S, M, T, C>({
       : [
           `These actions may happen at any time and any number of times: ${(isSameData(may, usual) && mayDescription) || may.map(describeAction).join(', ')}.`,
         ]),
-    'A request times out only when its reply can no longer arrive.',
+    timeouts === 0
+      ? 'A request times out only when its reply can no longer arrive.'
+      : `At most ${times(timeouts, 'timer fires', 'timers fire')} early, for example while the reply to a request is still in flight. Any other request times out only when its reply can no longer arrive.`,
     rounds === 0
       ? 'Periodic timers, which start regular work such as heartbeats, never fire.'
-      : `Periodic timers fire only when no message is in flight, and at most ${rounds === 1 ? 'once' : `${rounds} times`} in total.`,
+      : `Periodic timers fire ${timeouts === 0 ? 'only when no message is in flight, and ' : ''}at most ${rounds === 1 ? 'once' : `${rounds} times`} in total.`,
     faultLimits.length === 0
       ? 'No message is lost and no node crashes, unless the scenario says so.'
       : `At most ${faultLimits.join(', ')}. Messages in flight to a crashed node are lost.`,

@@ -1,7 +1,8 @@
 /**
  * A global state of the model checker, encoded as an array of integers. In order, the array holds the id of the
- * operation history, the counts of faults injected so far, the id of the network partition, the position in each node's
- * list of scenario actions, the id of each node's state, and the sorted ids of the messages in flight.
+ * operation history, the counts of faults injected so far, the id of the network partition, the count of early
+ * timeouts, the position in each node's list of scenario actions, the id of each node's state, and the sorted ids of
+ * the messages in flight.
  */
 export type StateVector = readonly number[]
 
@@ -9,7 +10,7 @@ export type StateVector = readonly number[]
  * Indices in a state vector. From `FIRST_SCRIPT_SLOT` on, there is one entry per sequence of scenario actions, which
  * counts the actions done. The nodes come next, and then the messages.
  */
-export const [HISTORY_SLOT, BUDGET_SLOT, PARTITION_SLOT, FIRST_SCRIPT_SLOT] = [0, 1, 2, 3]
+export const [HISTORY_SLOT, BUDGET_SLOT, PARTITION_SLOT, EARLY_TIMEOUTS_SLOT, FIRST_SCRIPT_SLOT] = [0, 1, 2, 3, 4]
 
 /**
  * The number at `BUDGET_SLOT` packs four 8-bit counters, at these bit offsets. They count the lost messages,

@@ -83,7 +83,7 @@ export class StateVectorCodec<S, M, T, C> {
     )
     const partition = this.partitions.numberOf(kernel.networkPartition)
     const parts = this.#script.parts.map(() => 0)
-    return [this.histories.start, 0, partition, ...parts, ...nodes, ...messages.sort((a, b) => a - b)]
+    return [this.histories.start, 0, partition, 0, ...parts, ...nodes, ...messages.sort((a, b) => a - b)]
   }
 
   node(vector: StateVector, nodeIndex: number): NodeSnapshot<S> {

@@ -4,8 +4,9 @@ import type { Protocol } from '../run/protocol.ts'
 import { instructionsForAction } from '../run/run.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import type { ModelCheckerActions } from './checkerScript.ts'
+import { countEarlyTimeout, isTimerEarly } from './earlyTimeouts.ts'
 import { ESTIMATED_HEAP_BYTES } from './memoryBudget.ts'
-import type { ModelCheckSpec } from './modelCheckSpec.ts'
+import type { ModelCheckSpec, TimerCategory } from './modelCheckSpec.ts'
 import type { NodeTransition, TimerHandlerInput } from './nodeTransitions.ts'
 import {
   consumeFaultBudget,
@@ -141,8 +142,10 @@ export class SuccessorStateGenerator<S, M, T, C> {
         return [{ row: consumeFaultBudget(twice, 'duplicate'), choices: [] }]
       }
       case 'fire': {
-        const successors = this.#applyInput(vector, target).flatMap((next) => this.#runUntilSettled(next))
-        if (this.#stateCodec.timingOf(target) !== 'periodic') return successors
+        const category = this.#stateCodec.timingOf(target)
+        const fired = this.#applyInput(vector, target).flatMap((next) => this.#runUntilSettled(next))
+        const successors = this.#countIfEarly(vector, category, fired)
+        if (category !== 'periodic') return successors
         // A periodic timer that changes nothing does not count against the bound.
         return successors.map((next) =>
           isSame(next.row, vector) ? next : { ...next, row: consumeFaultBudget(next.row, 'fire') },
@@ -156,11 +159,23 @@ export class SuccessorStateGenerator<S, M, T, C> {
           : this.#runUntilSettled({ row: consumeFaultBudget(crashed, 'crash'), choices: [] })
       }
       case 'watch':
-        return this.#watch(vector)
+        return this.#countIfEarly(vector, 'watch', this.#watch(vector))
       case 'act':
       case 'may':
         return this.#act(vector, kind, target)
     }
+  }
+
+  /** Counts a timer against the bound `timeouts` if it fired early, unless it changed nothing. */
+  #countIfEarly(
+    vector: StateVector,
+    category: TimerCategory,
+    successors: readonly SuccessorState[],
+  ): readonly SuccessorState[] {
+    if (category === 'work') return successors
+    const hasMessages = vector.length > this.#stateCodec.messagesAt
+    if (!isTimerEarly(category, hasMessages, this.#stateCodec.timersOf(vector))) return successors
+    return successors.map((next) => (isSame(next.row, vector) ? next : { ...next, row: countEarlyTimeout(next.row) }))
   }
 
   /** Fires every failure detector timer once and delivers the heartbeats. Any other messages stay in flight. */

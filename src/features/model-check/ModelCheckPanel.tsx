@@ -45,9 +45,15 @@ const FAULT_CONTROLS: readonly FaultControl[] = [
     isMessageLevel: false,
   },
   {
+    key: 'timeouts',
+    label: 'Early timeouts',
+    title: 'Maximum number of timers that may fire early, for example while a slow reply is still in flight',
+    isMessageLevel: true,
+  },
+  {
     key: 'rounds',
-    label: 'Timeouts',
-    title: 'Maximum number of times that the model checker may fire a repeating timer, such as a heartbeat timer',
+    label: 'Periodic timer events',
+    title: 'Maximum number of times that the model checker may fire a periodic timer, such as a heartbeat timer',
     isMessageLevel: true,
   },
 ]
@@ -64,7 +70,7 @@ export function ModelCheckPanel() {
   const canContinue = found?.outcome === 'unfinished' || found?.limit === 'states' || found?.limit === 'depth'
   const { settles } = defaultModelCheckSettings(opened.protocol, opened.scenario, property.name)
   const isOffered = ({ key, isMessageLevel }: FaultControl) =>
-    !(settles && isMessageLevel) &&
+    !(settles && isMessageLevel && faultBudget[key] === 0) &&
     !(key === 'crashes' && opened.protocol.script?.hasMachines) &&
     (key !== 'rounds' || faultBudget.rounds > 0 || found?.waitsForTimers === true)
   const isElsewhere = opened.branch === target.branch && opened.cursor !== target.step

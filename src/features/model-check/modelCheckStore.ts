@@ -9,9 +9,9 @@ import { listenToWorker } from '../../store/worker/runWorkerTask.ts'
 import type { ModelCheckWorkerCommand, ModelCheckWorkerReport } from './modelCheckWorker.ts'
 
 /** The maximum number of each kind of fault that the user allows the model checker to inject. */
-export type FaultBudget = Pick<ModelCheckBounds, 'losses' | 'duplicates' | 'crashes' | 'rounds'>
+export type FaultBudget = Pick<ModelCheckBounds, 'losses' | 'duplicates' | 'crashes' | 'timeouts' | 'rounds'>
 
-const NO_FAULTS: FaultBudget = { losses: 0, duplicates: 0, crashes: 0, rounds: 0 }
+const NO_FAULTS: FaultBudget = { losses: 0, duplicates: 0, crashes: 0, timeouts: 0, rounds: 0 }
 
 /** The search pauses after this many states, which takes a few seconds. The user can then continue it. */
 const INITIAL_STATE_LIMIT = 250_000

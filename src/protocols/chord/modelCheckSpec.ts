@@ -1,4 +1,4 @@
-import type { ModelCheckSpec } from '../../engine/checker/modelCheckSpec.ts'
+import type { ModelCheckBounds, ModelCheckSpec } from '../../engine/checker/modelCheckSpec.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { DhtId } from '../dht/identifiers.ts'
@@ -12,14 +12,16 @@ import { successorListOf } from './state.ts'
  */
 export function chordModelCheckSpec(
   scenario: Scenario,
-  property?: string,
+  property: string | undefined,
+  { timeouts }: ModelCheckBounds,
 ): ModelCheckSpec<ChordState, ChordMessage, ChordTimer> {
   // The maintenance procedures that the model checker may run. `fixFingers` is left out unless the fingers are being
   // checked, because no other pointer depends on them.
   const verbs = new Set(phasesOfMaintenanceRound(chordSettingsOf(scenario)).flat())
   if (property !== 'FingersCorrect') verbs.delete('fixFingers')
   const may = [...verbs].map((verb) => ({ do: verb, node: 'all' }))
-  return { canonicalState: withoutRequestCounter, allows, may, settles: true }
+  // After an early timeout, the late reply is still in flight, so a new request must not reuse its number.
+  return { ...(timeouts === 0 && { canonicalState: withoutRequestCounter }), allows, may, settles: true }
 }
 
 /**

@@ -32,9 +32,10 @@ const HEARTBEAT_KINDS: ReadonlySet<MesosMessage['kind']> = new Set(['report', 'h
 export function mesosModelCheckSpec(
   _: Scenario,
   __: string | undefined,
-  { losses, duplicates }: ModelCheckBounds,
+  { losses, duplicates, timeouts }: ModelCheckBounds,
 ): ModelCheckSpec<MesosNodeState, MesosMessage, MesosTimer> {
-  const isReliable = losses + duplicates === 0
+  // After an early timeout, a node sends a message again, which has the same effect as a duplicate.
+  const isReliable = losses + duplicates + timeouts === 0
   return {
     ignoresOperations: true,
     classifyTimer: ({ kind }) => TIMINGS[kind],

@@ -5,6 +5,7 @@ export const modelChecker = {
   check: (scope: Scope, invariantLabel: string) => button(`Can this break? ${invariantLabel}`)(scope),
   result: (scope: Scope) => scope.locator('div[data-outcome]'),
   replay: button('Show counterexample'),
+  allowEarlyTimeout: button('increase Early timeouts'),
   stop: button('Stop'),
   resume: button('Continue search'),
   back: button('Back to all invariants'),
