@@ -3,6 +3,7 @@ import type { NodeStatus } from '../kernel/world.ts'
 import { ValueInterningTable } from './internTable.ts'
 import { ESTIMATED_HEAP_BYTES, type MemoryBudget } from './memoryBudget.ts'
 import type { ModelCheckSpec } from './modelCheckSpec.ts'
+import { PairIndex } from './pairIndex.ts'
 import { copyData, isEqualData } from './plainData.ts'
 
 /** A message in flight. */
@@ -82,7 +83,6 @@ export const isModelCheckerOperationId = (value: unknown): boolean =>
  * outcomes is a random delay, and delays do not matter because the model checker has no clock.
  */
 export const MAX_RANDOM_CHOICE_OUTCOMES = 12
-const MAX_DISTINCT_INPUTS = 2 ** 23
 
 /**
  * Computes and caches the transitions of single nodes. A handler depends only on its node's snapshot and its input, so
@@ -96,7 +96,9 @@ export class NodeTransitionCache<S, M, T, C> {
   readonly #nodeIndices: ReadonlyMap<Address, number>
   readonly #behavior: Behavior<S, M, T, C>
   readonly #spec: ModelCheckSpec<S, M, T>
-  readonly #steps = new Map<number, readonly NodeTransition[]>()
+  /** Numbers each pair of a snapshot and an input. `#steps` holds the transitions of each pair. */
+  readonly #pairs: PairIndex
+  readonly #steps: (readonly NodeTransition[])[] = []
   #count = 0
 
   constructor(
@@ -107,6 +109,7 @@ export class NodeTransitionCache<S, M, T, C> {
   ) {
     this.snapshots = new ValueInterningTable(memory)
     this.inputs = new ValueInterningTable(memory)
+    this.#pairs = new PairIndex(memory)
     this.memory = memory
     this.#behavior = behavior
     this.addresses = addresses
@@ -136,11 +139,11 @@ export class NodeTransitionCache<S, M, T, C> {
    * Returns every possible transition of a node for this input. The list is empty if the node cannot receive the input.
    */
   steps(snapshot: number, input: number): readonly NodeTransition[] {
-    const key = snapshot * MAX_DISTINCT_INPUTS + input
-    let steps = this.#steps.get(key)
+    const key = this.#pairs.add(snapshot, input)
+    let steps = this.#steps[key]
     if (steps === undefined) {
       steps = this.#tryAll(this.snapshots.get(snapshot), this.inputs.get(input), input)
-      this.#steps.set(key, steps)
+      this.#steps[key] = steps
       this.memory.allocate(
         steps.reduce<number>(
           (sum, { sent }) => sum + ESTIMATED_HEAP_BYTES.localStep(sent.length),

@@ -20,6 +20,10 @@ interface Entry {
 export interface OperationHistorySnapshot {
   readonly entries: readonly Entry[]
   readonly operations: readonly UserOperation[]
+  /** The nodes with an operation that has not yet returned. */
+  readonly busyNodes: readonly Address[]
+  /** Whether the operation with this id in node states has returned. */
+  readonly isDone: (name: OperationId) => boolean
 }
 
 /**
@@ -48,16 +52,9 @@ export class OperationHistoryTable {
     return this.#known.get(history)
   }
 
-  isDone(history: number, name: OperationId): boolean {
-    const entry = this.get(history).entries.find((entry) => entry.name === name)
-    return entry !== undefined && entry.operation.returned_us !== undefined
-  }
-
   /** Whether an operation at this node has not yet returned. */
   isBusy(history: number, node: Address): boolean {
-    return this.get(history).operations.some(
-      (operation) => operation.node === node && operation.returned_us === undefined,
-    )
+    return this.get(history).busyNodes.includes(node)
   }
 
   /**
@@ -108,6 +105,17 @@ export class OperationHistoryTable {
         operation.returned_us === undefined ? null : this.#relevantResult(operation),
       ])
       .sort(([a], [b]) => (a as number) - (b as number))
-    return this.#known.numberOf({ entries, operations: entries.map(({ operation }) => operation) }, key)
+    return this.#known.numberOf(createSnapshot(entries), key)
+  }
+}
+
+function createSnapshot(entries: readonly Entry[]): OperationHistorySnapshot {
+  const operations = entries.map(({ operation }) => operation)
+  const doneNames = entries.filter(({ operation }) => operation.returned_us !== undefined).map(({ name }) => name)
+  return {
+    entries,
+    operations,
+    busyNodes: operations.filter(({ returned_us }) => returned_us === undefined).map(({ node }) => node),
+    isDone: (name) => doneNames.includes(name),
   }
 }

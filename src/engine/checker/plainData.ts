@@ -6,7 +6,8 @@ const isContainer = (value: unknown): value is Container => typeof value === 'ob
 /** Spreads the bits of a number over all 32 bits. */
 export function mixBits(number: number): number {
   const mixed = Math.imul(number ^ (number >>> 16), 0x85ebca6b)
-  return Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35)
+  const remixed = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35)
+  return remixed ^ (remixed >>> 16)
 }
 
 /** Longer texts are sampled. A hash only selects the candidates for `isEqualData`, so it may ignore characters. */

@@ -10,7 +10,7 @@ import type { ModelCheckSpec, TimerCategory } from './modelCheckSpec.ts'
 import type { MessageHandlerInput, NodeSnapshot, NodeTransitionCache, TimerHandlerInput } from './nodeTransitions.ts'
 import { OperationHistoryTable } from './operationHistories.ts'
 import { FIRST_SCRIPT_SLOT, HISTORY_SLOT, PARTITION_SLOT, type StateVector } from './stateVector.ts'
-import { ReadTrackingWorld } from './trackedWorld.ts'
+import { ReadTrackingWorld, type StateReader } from './trackedWorld.ts'
 
 /**
  * The model checker's clock advances by this amount after each action that reads the clock. This gives later puts later
@@ -22,7 +22,7 @@ const TICK_us = 1000
  * Encodes the initial state as a state vector, and decodes the integers of any state vector into nodes, messages and
  * timers.
  */
-export class StateVectorCodec<S, M, T, C> {
+export class StateVectorCodec<S, M, T, C> implements StateReader<S> {
   readonly nodeTransitions: NodeTransitionCache<S, M, T, C>
   readonly histories: OperationHistoryTable
   readonly partitions = new ValueInterningTable<NetworkPartition | undefined>()
@@ -37,6 +37,9 @@ export class StateVectorCodec<S, M, T, C> {
   readonly #start_us: Microseconds
   readonly #script: ModelCheckerActions
   readonly #spec: ModelCheckSpec<S, M, T>
+  /** The results of `timingOf` and `takesNoTime`, by the id of the timer or message. */
+  readonly #timerCategories: TimerCategory[] = []
+  readonly #isImmediate: boolean[] = []
 
   constructor(
     cells: NodeTransitionCache<S, M, T, C>,
@@ -103,11 +106,13 @@ export class StateVectorCodec<S, M, T, C> {
    * advanced it, states that are otherwise equal would differ in their time.
    */
   timeOf(vector: StateVector): Microseconds {
+    const { parts } = this.#script
     let ticks = 0
-    this.#script.parts.forEach(({ actions }, part) => {
+    for (let part = 0; part < parts.length; part++) {
+      const actions = parts[part]?.actions ?? []
       for (let i = 0; i < (vector[FIRST_SCRIPT_SLOT + part] as number); i++)
         if (this.timed.has(actions[i] as ScenarioAction)) ticks++
-    })
+    }
     return this.#start_us + ticks * TICK_us
   }
 
@@ -116,23 +121,26 @@ export class StateVectorCodec<S, M, T, C> {
     vector: StateVector,
     operations: readonly UserOperation[] = this.histories.get(vector[HISTORY_SLOT] as number).operations,
   ): ReadTrackingWorld<S> {
-    const cells = new Map<Address, NodeSnapshot<S>>()
-    this.nodeTransitions.addresses.forEach((address, nodeIndex) => {
-      const cell = this.node(vector, nodeIndex)
-      if (cell.status !== 'absent') cells.set(address, cell)
-    })
-    return new ReadTrackingWorld({
-      config: this.#config,
-      now_us: this.timeOf(vector),
-      networkPartition: this.partitions.get(vector[PARTITION_SLOT] as number),
-      cells,
-      operations,
-      messages: () =>
-        vector.slice(this.messagesAt).map((number) => {
-          const { from, to, message } = this.message(number)
-          return { from: this.address(from), to: this.address(to), message }
-        }),
-    })
+    const networkPartition = this.partitions.get(vector[PARTITION_SLOT] as number)
+    return new ReadTrackingWorld(this, vector, { config: this.#config, networkPartition, operations })
+  }
+
+  addressesIn(vector: StateVector): readonly Address[] {
+    return this.nodeTransitions.addresses.filter((_, nodeIndex) => this.node(vector, nodeIndex).status !== 'absent')
+  }
+
+  nodeAt(vector: StateVector, address: Address): NodeSnapshot<S> | undefined {
+    const nodeIndex = this.nodeTransitions.indexOfNode(address)
+    return nodeIndex === undefined ? undefined : this.node(vector, nodeIndex)
+  }
+
+  messagesIn(vector: StateVector, node?: Address): readonly M[] {
+    const messages: M[] = []
+    for (let at = this.messagesAt; at < vector.length; at++) {
+      const { from, to, message } = this.message(vector[at] as number)
+      if (node === undefined || this.address(from) === node || this.address(to) === node) messages.push(message)
+    }
+    return messages
   }
 
   /** Returns the pending timers, grouped by category. */
@@ -148,8 +156,12 @@ export class StateVectorCodec<S, M, T, C> {
   }
 
   timingOf(timer: number): TimerCategory {
+    const known = this.#timerCategories[timer]
+    if (known !== undefined) return known
     const input = this.nodeTransitions.inputs.get(timer) as TimerHandlerInput<T>
-    return this.#spec.classifyTimer?.(input.timer) ?? (input.isForeground ? 'timeout' : 'periodic')
+    const category = this.#spec.classifyTimer?.(input.timer) ?? (input.isForeground ? 'timeout' : 'periodic')
+    this.#timerCategories[timer] = category
+    return category
   }
 
   /**
@@ -157,8 +169,12 @@ export class StateVectorCodec<S, M, T, C> {
    * to one whose timing the protocol declares irrelevant.
    */
   takesNoTime(number: number): boolean {
+    const known = this.#isImmediate[number]
+    if (known !== undefined) return known
     const { from, to, message } = this.message(number)
-    return from === to || this.#spec.arrivesImmediately?.(message) === true
+    const isImmediate = from === to || this.#spec.arrivesImmediately?.(message) === true
+    this.#isImmediate[number] = isImmediate
+    return isImmediate
   }
 
   isHeartbeat(number: number): boolean {
@@ -170,20 +186,13 @@ export class StateVectorCodec<S, M, T, C> {
     const { from, to, message } = this.message(number)
     const receiver = this.node(vector, to)
     if (receiver.status !== 'up') return false
-    if (
-      areSeparatedByPartition(
-        this.partitions.get(vector[PARTITION_SLOT] as number),
-        this.address(from),
-        this.address(to),
-      )
-    )
+    const partition = this.partitions.get(vector[PARTITION_SLOT] as number)
+    if (partition !== undefined && areSeparatedByPartition(partition, this.address(from), this.address(to)))
       return false
     const { isMessageRelevant } = this.#spec
     if (isMessageRelevant === undefined) return true
-    const [sender, history] = [this.node(vector, from), vector[HISTORY_SLOT] as number]
-    return isMessageRelevant(message, sender.state as S, receiver.state as S, (operation) =>
-      this.histories.isDone(history, operation),
-    )
+    const { isDone } = this.histories.get(vector[HISTORY_SLOT] as number)
+    return isMessageRelevant(message, this.node(vector, from).state as S, receiver.state as S, isDone)
   }
 
   /** Removes the messages that cannot arrive or can no longer have an effect. */

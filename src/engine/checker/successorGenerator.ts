@@ -1,13 +1,14 @@
 import type { KernelInstruction } from '../kernel/instruction.ts'
 import type { Address } from '../kernel/role.ts'
+import type { Microseconds } from '../kernel/time.ts'
 import type { Protocol } from '../run/protocol.ts'
 import { instructionsForAction } from '../run/run.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import type { ModelCheckerActions } from './checkerScript.ts'
 import { countEarlyTimeout, isTimerEarly } from './earlyTimeouts.ts'
-import { ESTIMATED_HEAP_BYTES } from './memoryBudget.ts'
 import type { ModelCheckSpec, TimerCategory } from './modelCheckSpec.ts'
 import type { NodeTransition, TimerHandlerInput } from './nodeTransitions.ts'
+import { PairIndex } from './pairIndex.ts'
 import {
   consumeFaultBudget,
   FIRST_SCRIPT_SLOT,
@@ -33,8 +34,9 @@ export interface SuccessorState {
   readonly inputs?: readonly number[]
 }
 
-/** An upper bound on the ids of node transitions, used to build cache keys. */
-const MAX_NODE_TRANSITIONS = 2 ** 24
+type InstructionCache<C> = Map<ScenarioAction, Map<Microseconds, readonly KernelInstruction<C>[]>>
+
+const NO_MESSAGE = -1
 
 /** An action is abandoned if it has not finished after this many inputs. */
 const MAX_INPUTS_PER_ACTION = 5_000
@@ -51,13 +53,16 @@ export class SuccessorStateGenerator<S, M, T, C> {
   hasUnfinishedAction = false
   /** Called with each state in the middle of an operation, if only whole operations count as transitions. */
   onIntermediate: ((vector: StateVector) => void) | undefined
-  /**
-   * Maps a history of operations and a node's transition to the resulting history. A result is not cached if computing
-   * it read the node states or the messages in flight.
-   */
-  readonly #historyCache = new Map<number, number>()
-  /** Caches the instructions of actions that do not depend on the state. */
-  readonly #instructions = new Map<string, readonly KernelInstruction<C>[]>()
+  /** Numbers each pair of a history of operations and a node's transition. */
+  readonly #historySteps: PairIndex
+  /** The resulting history of each pair. It stays undefined if it depends on the nodes or the messages in flight. */
+  readonly #historyCache: (number | undefined)[] = []
+  /** Caches the instructions of actions that do not depend on the state, by action and then by time. */
+  readonly #instructions: Record<'act' | 'may', InstructionCache<C>> = { act: new Map(), may: new Map() }
+  /** The interned id of each command, so that a cached instruction is interned only once. */
+  readonly #commandIds = new WeakMap<KernelInstruction<C>, number>()
+  /** The messages of the initial state that are irrelevant from the start. The first input removes them. */
+  readonly #irrelevantAtStart: readonly number[]
 
   constructor(
     protocol: Protocol<S, M, T, C>,
@@ -73,6 +78,9 @@ export class SuccessorStateGenerator<S, M, T, C> {
     this.#script = script
     this.#stateCodec = stateCodec
     this.#settles = settles
+    this.#historySteps = new PairIndex(stateCodec.nodeTransitions.memory)
+    const { start, messagesAt } = stateCodec
+    this.#irrelevantAtStart = start.slice(messagesAt).filter((message) => !stateCodec.matters(message, start))
   }
 
   /** Decodes a transition into the events that it consists of. */
@@ -131,7 +139,7 @@ export class SuccessorStateGenerator<S, M, T, C> {
     const { messagesAt } = this.#stateCodec
     switch (kind) {
       case 'deliver':
-        return this.#applyInput(vector, target, true).flatMap((next) => this.#runUntilSettled(next))
+        return this.#settleEach(this.#applyInput(vector, target, true))
       case 'drop': {
         const without = vector.toSpliced(vector.indexOf(target, messagesAt), 1)
         return [{ row: consumeFaultBudget(without, 'drop'), choices: [] }]
@@ -143,7 +151,7 @@ export class SuccessorStateGenerator<S, M, T, C> {
       }
       case 'fire': {
         const category = this.#stateCodec.timingOf(target)
-        const fired = this.#applyInput(vector, target).flatMap((next) => this.#runUntilSettled(next))
+        const fired = this.#settleEach(this.#applyInput(vector, target))
         const successors = this.#countIfEarly(vector, category, fired)
         if (category !== 'periodic') return successors
         // A periodic timer that changes nothing does not count against the bound.
@@ -204,9 +212,12 @@ export class SuccessorStateGenerator<S, M, T, C> {
         ? vector.with(FIRST_SCRIPT_SLOT + target, (vector[FIRST_SCRIPT_SLOT + target] as number) + 1)
         : vector
     let successors: readonly SuccessorState[] = [{ row: begun, choices: [] }]
-    for (const instruction of instructions)
-      successors = successors.flatMap((next) => prependChoices(next, this.#execute(next.row, instruction)))
-    return successors.flatMap((next) => this.#runUntilSettled(next))
+    for (const instruction of instructions) {
+      const executed: SuccessorState[] = []
+      for (const next of successors) executed.push(...prependChoices(next, this.#execute(next.row, instruction)))
+      successors = executed
+    }
+    return this.#settleEach(successors)
   }
 
   /** Returns the instructions of an action in this state, or undefined if the action is not enabled. */
@@ -215,10 +226,11 @@ export class SuccessorStateGenerator<S, M, T, C> {
     kind: 'act' | 'may',
     target: number,
   ): readonly KernelInstruction<C>[] | undefined {
-    const key = `${kind} ${target} ${kind === 'act' ? vector[FIRST_SCRIPT_SLOT + target] : ''} ${this.#stateCodec.timeOf(vector)}`
-    const known = this.#instructions.get(key)
-    if (known !== undefined) return known
     const action = this.#actionOf(vector, kind, target)
+    const time = this.#stateCodec.timeOf(vector)
+    const byTime = this.#instructions[kind].get(action)
+    const known = byTime?.get(time)
+    if (known !== undefined) return known
     const world = this.#stateCodec.worldOf(vector)
     // An action waits until its preconditions hold. For example, a node cannot join through a node that does not exist
     // yet.
@@ -226,7 +238,8 @@ export class SuccessorStateGenerator<S, M, T, C> {
     if (kind === 'may' && this.#spec.allows?.(action, world) === false) return undefined
     const found = [...instructionsForAction(action, this.#protocol, this.#scenario, world)]
     if (world.wasClockRead) this.#stateCodec.timed.add(action)
-    if (!world.wereNodesRead && !world.wereMessagesRead) this.#instructions.set(key, found)
+    if (!world.wereNodesRead && !world.wereMessagesRead)
+      this.#instructions[kind].set(action, (byTime ?? new Map()).set(time, found))
     return found
   }
 
@@ -235,13 +248,15 @@ export class SuccessorStateGenerator<S, M, T, C> {
     const unchanged = [{ row: vector, choices: [] }]
     const to = 'node' in instruction ? nodeTransitions.indexOfNode(instruction.node) : undefined
     switch (instruction.do) {
-      case 'command':
-        return to === undefined
-          ? []
-          : this.#applyInput(
-              vector,
-              nodeTransitions.inputs.numberOf({ kind: 'command', to, command: instruction.command }),
-            )
+      case 'command': {
+        if (to === undefined) return []
+        let input = this.#commandIds.get(instruction)
+        if (input === undefined) {
+          input = nodeTransitions.inputs.numberOf({ kind: 'command', to, command: instruction.command })
+          this.#commandIds.set(instruction, input)
+        }
+        return this.#applyInput(vector, input)
+      }
       case 'crash': {
         const crashed = to === undefined ? undefined : this.#crash(vector, to)
         return crashed === undefined ? unchanged : [{ row: crashed, choices: [] }]
@@ -282,27 +297,48 @@ export class SuccessorStateGenerator<S, M, T, C> {
    * true, the input is removed from the messages in flight.
    */
   #applyInput(vector: StateVector, input: number, wasInFlight = false): readonly SuccessorState[] {
-    const { nodeTransitions, nodesAt, messagesAt } = this.#stateCodec
-    const at = nodesAt + nodeTransitions.inputs.get(input).to
-    return nodeTransitions.steps(vector[at] as number, input).map((step) => {
-      const next = vector.slice(0, messagesAt)
-      next[at] = step.snapshot
-      if (step.effects.length > 0) next[HISTORY_SLOT] = this.#historyAfter(vector, at - nodesAt, step)
-      let isTaken = !wasInFlight
-      for (let i = messagesAt; i < vector.length; i++) {
-        const message = vector[i] as number
-        if (!isTaken && message === input) isTaken = true
-        else if (this.#stateCodec.matters(message, next)) next.push(message)
-      }
-      for (const message of step.sent)
-        if (this.#stateCodec.matters(message, next)) insertIntoSortedSuffix(next, message, messagesAt)
-      return { row: next, choices: step.choices }
-    })
+    const { nodeTransitions, nodesAt } = this.#stateCodec
+    const node = nodeTransitions.inputs.get(input).to
+    const steps = nodeTransitions.steps(vector[nodesAt + node] as number, input)
+    const delivered = wasInFlight ? input : NO_MESSAGE
+    return steps.map((step) => ({ row: this.#applyStep(vector, node, step, delivered), choices: step.choices }))
+  }
+
+  /** Returns the state after a transition of one node. Most of a search's time is spent here. */
+  #applyStep(vector: StateVector, node: number, step: NodeTransition, delivered: number): StateVector {
+    const codec = this.#stateCodec
+    const { nodesAt, messagesAt } = codec
+    const next = vector.slice()
+    next[nodesAt + node] = step.snapshot
+    if (step.effects.length > 0) next[HISTORY_SLOT] = this.#historyAfter(vector, node, step)
+    // A message that mattered before still matters, unless its sender, its receiver or the history has changed.
+    const mustCheckAll = next[HISTORY_SLOT] !== vector[HISTORY_SLOT] || this.#hasIrrelevantMessages(vector)
+    const hasNodeChanged = step.snapshot !== vector[nodesAt + node]
+    const deliveredAt = delivered === NO_MESSAGE ? -1 : vector.indexOf(delivered, messagesAt)
+    let end = messagesAt
+    for (let at = messagesAt; at < vector.length; at++) {
+      if (at === deliveredAt) continue
+      const message = vector[at] as number
+      const { from, to } = codec.message(message)
+      const mustCheck = mustCheckAll || (hasNodeChanged && (from === node || to === node))
+      if (!mustCheck || codec.matters(message, next)) next[end++] = message
+    }
+    // Popping is several times faster than assigning to `length`.
+    while (next.length > end) next.pop()
+    for (const message of step.sent) if (codec.matters(message, next)) insertIntoSortedSuffix(next, message, messagesAt)
+    return next
+  }
+
+  #hasIrrelevantMessages(vector: StateVector): boolean {
+    for (const message of this.#irrelevantAtStart)
+      if (vector.includes(message, this.#stateCodec.messagesAt)) return true
+    return false
   }
 
   #historyAfter(vector: StateVector, index: number, { effects, number }: NodeTransition): number {
     const before = vector[HISTORY_SLOT] as number
-    const known = this.#historyCache.get(before * MAX_NODE_TRANSITIONS + number)
+    const pair = this.#historySteps.add(before, number)
+    const known = this.#historyCache[pair]
     if (known !== undefined) return known
     const evaluateResult = this.#protocol.checking?.evaluateResult
     let dependsOnNodes = false
@@ -313,10 +349,12 @@ export class SuccessorStateGenerator<S, M, T, C> {
       dependsOnNodes ||= world.wereNodesRead || world.wereMessagesRead
       return judgement
     })
-    if (dependsOnNodes) return history
-    this.#historyCache.set(before * MAX_NODE_TRANSITIONS + number, history)
-    this.#stateCodec.nodeTransitions.memory.allocate(ESTIMATED_HEAP_BYTES.cacheEntry)
+    this.#historyCache[pair] = dependsOnNodes ? undefined : history
     return history
+  }
+
+  #settleEach(successors: readonly SuccessorState[]): readonly SuccessorState[] {
+    return this.#settles ? successors.flatMap((next) => this.#runUntilSettled(next)) : successors
   }
 
   /**
@@ -363,5 +401,10 @@ function keepSendOrder(known: readonly number[], all: readonly number[]): number
   return [...left, ...fresh]
 }
 
-const prependChoices = ({ choices }: SuccessorState, successors: readonly SuccessorState[]): SuccessorState[] =>
-  successors.map((next) => ({ row: next.row, choices: [...choices, ...next.choices] }))
+const prependChoices = (
+  { choices }: SuccessorState,
+  successors: readonly SuccessorState[],
+): readonly SuccessorState[] =>
+  choices.length === 0
+    ? successors
+    : successors.map((next) => ({ row: next.row, choices: [...choices, ...next.choices] }))

@@ -3,36 +3,41 @@ import type { Microseconds } from '../kernel/time.ts'
 import type { NodeStatus, RunningWorld, UserOperation } from '../kernel/world.ts'
 import type { NetworkPartition } from '../network/partition.ts'
 import type { NodeSnapshot } from './nodeTransitions.ts'
+import type { StateVector } from './stateVector.ts'
+
+/** Decodes the parts of one model checker state on demand, because most readers need only a few of them. */
+export interface StateReader<S> {
+  timeOf(vector: StateVector): Microseconds
+  /** Returns the addresses of the nodes that exist. */
+  addressesIn(vector: StateVector): readonly Address[]
+  nodeAt(vector: StateVector, address: Address): NodeSnapshot<S> | undefined
+  /** Returns the messages in flight from or to a node, or all of them. */
+  messagesIn(vector: StateVector, node?: Address): readonly unknown[]
+}
 
 /** Presents a model checker state as a `World` and records which parts of it are read. */
 export class ReadTrackingWorld<S> implements RunningWorld<S> {
   readonly config: unknown
   readonly networkPartition: NetworkPartition | undefined
-  readonly #now_us: Microseconds
-  readonly #addresses: readonly Address[]
-  readonly #cells: ReadonlyMap<Address, NodeSnapshot<S>>
-  readonly #operations: readonly UserOperation[]
-  readonly #messages: () => readonly { readonly from: Address; readonly to: Address; readonly message: unknown }[]
+  readonly operations: readonly UserOperation[]
+  readonly #reader: StateReader<S>
+  readonly #vector: StateVector
+  #addresses: readonly Address[] | undefined
   /** Whether the clock has been read. The next two flags record the same for the nodes and the messages in flight. */
   wasClockRead = false
   wereNodesRead = false
   wereMessagesRead = false
 
-  constructor(parts: {
-    readonly config: unknown
-    readonly now_us: Microseconds
-    readonly networkPartition: NetworkPartition | undefined
-    readonly cells: ReadonlyMap<Address, NodeSnapshot<S>>
-    readonly operations: readonly UserOperation[]
-    readonly messages: () => readonly { from: Address; to: Address; message: unknown }[]
-  }) {
+  constructor(
+    reader: StateReader<S>,
+    vector: StateVector,
+    parts: Pick<ReadTrackingWorld<S>, 'config' | 'networkPartition' | 'operations'>,
+  ) {
+    this.#reader = reader
+    this.#vector = vector
     this.config = parts.config
-    this.#now_us = parts.now_us
     this.networkPartition = parts.networkPartition
-    this.#cells = parts.cells
-    this.#addresses = [...parts.cells.keys()]
-    this.#operations = parts.operations
-    this.#messages = parts.messages
+    this.operations = parts.operations
   }
 
   /**
@@ -47,33 +52,28 @@ export class ReadTrackingWorld<S> implements RunningWorld<S> {
 
   get now_us(): Microseconds {
     this.wasClockRead = true
-    return this.#now_us
+    return this.#reader.timeOf(this.#vector)
   }
 
   get addresses(): readonly Address[] {
     this.wereNodesRead = true
+    this.#addresses ??= this.#reader.addressesIn(this.#vector)
     return this.#addresses
-  }
-
-  get operations(): readonly UserOperation[] {
-    return this.#operations
   }
 
   state(address: Address): S | undefined {
     this.wereNodesRead = true
-    return this.#cells.get(address)?.state
+    return this.#reader.nodeAt(this.#vector, address)?.state
   }
 
   status(address: Address): NodeStatus | undefined {
     this.wereNodesRead = true
-    const status = this.#cells.get(address)?.status
+    const status = this.#reader.nodeAt(this.#vector, address)?.status
     return status === 'absent' ? undefined : status
   }
 
   messagesInFlight(node?: Address): readonly unknown[] {
     this.wereMessagesRead = true
-    return this.#messages().flatMap(({ from, to, message }) =>
-      node === undefined || from === node || to === node ? [message] : [],
-    )
+    return this.#reader.messagesIn(this.#vector, node)
   }
 }
