@@ -1,5 +1,5 @@
 import type { Address, OperationId } from '../kernel/role.ts'
-import type { RunningWorld, UserOperation, World } from '../kernel/world.ts'
+import type { NodeStatus, RunningWorld, UserOperation, World } from '../kernel/world.ts'
 import type { ScenarioAction } from '../scenario/scenario.ts'
 
 /**
@@ -44,7 +44,7 @@ export interface ModelCheckSpec<S, M, T> {
    */
   isMessageRelevant?(message: M, sender: S, receiver: S, isDone: (operation: OperationId) => boolean): boolean
   /** Returns the node's state without data that no longer matters, such as operations that have returned. */
-  canonicalState?(state: S): S
+  canonicalState?(state: S, status?: NodeStatus | 'absent'): S
   /** Returns the part of a completed operation that matters to the property. By default, the whole result matters. */
   relevantResult?(operation: UserOperation): unknown
   /** Whether the property depends only on node states, so the history of user operations is not tracked. */

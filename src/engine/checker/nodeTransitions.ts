@@ -124,7 +124,7 @@ export class NodeTransitionCache<S, M, T, C> {
 
   /** Returns the id of a snapshot. `earlier` is the snapshot that it was derived from, if any. */
   numberOf({ status, state, timers, begun }: NodeSnapshot<S>, earlier?: NodeSnapshot<S>): number {
-    const canonical = state && this.#spec.canonicalState?.(state)
+    const canonical = state && this.#spec.canonicalState?.(state, status)
     const set = timers.filter((timer) => !this.#neverFires(timer)).sort((a, b) => a - b)
     const snapshot = { status, state: canonical ?? state, timers: set, begun }
     return this.snapshots.numberOf(snapshot, snapshot, earlier)

@@ -80,7 +80,9 @@ export function resolveModelCheckSpec<S, M, T, C>(
     ...spec,
     reduction,
     ...(symmetricNodes && { symmetricNodes }),
-    ...(canonicalState && { canonicalState: (state: S) => canonicalState(spec.canonicalState?.(state) ?? state) }),
+    ...(canonicalState && {
+      canonicalState: (state, status) => canonicalState(spec.canonicalState?.(state) ?? state, status),
+    }),
     ...(isMessageRelevant && {
       isMessageRelevant: (message, sender, receiver, isDone) =>
         spec.isMessageRelevant?.(message, sender, receiver, isDone) !== false &&

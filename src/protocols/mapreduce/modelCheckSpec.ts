@@ -3,6 +3,7 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { NamenodeState } from '../hdfs/state.ts'
 import type { MapReduceConfig } from './config.ts'
 import type { MapReduceMessage, MapReduceTimer } from './messages.ts'
+import { mapReduceJobReduction } from './reduction/jobReduction.ts'
 import { type MapReduceSettings, mapReduceSettingsOf } from './settings.ts'
 import type {
   MapAttempt,
@@ -29,10 +30,11 @@ const LIVENESS_MESSAGES: ReadonlySet<MapReduceMessage['kind']> = new Set(['ping'
  * includes how long each task has been running. There are then infinitely many states, and the search ends only at its
  * limits.
  */
-export function mapReduceModelCheckSpec({
-  config,
-}: Scenario): ModelCheckSpec<MapReduceState, MapReduceMessage, MapReduceTimer> {
-  const settings = mapReduceSettingsOf(config as MapReduceConfig)
+export function mapReduceModelCheckSpec(
+  scenario: Scenario,
+  property?: string,
+): ModelCheckSpec<MapReduceState, MapReduceMessage, MapReduceTimer> {
+  const settings = mapReduceSettingsOf(scenario.config as MapReduceConfig)
   return {
     // Users' operations matter only in scenarios without a job.
     ignoresOperations: !settings.isHdfsOnly,
@@ -40,6 +42,7 @@ export function mapReduceModelCheckSpec({
     isHeartbeat: ({ kind }) => LIVENESS_MESSAGES.has(kind),
     canonicalState: (state) => canonicalState(state, settings),
     allows: ({ do: verb, node }, world) => verb !== 'crash' || world.state(node as string)?.role === 'worker',
+    ...(!settings.isHdfsOnly && { reduction: mapReduceJobReduction(scenario, property) }),
     rules: [
       'The model checker crashes only workers. It does not limit the number of heartbeats.',
       ...(settings.isHdfsOnly

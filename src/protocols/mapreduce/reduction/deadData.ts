@@ -1,0 +1,54 @@
+// Removes data that no later step and no property reads, so that states that differ only in this data count as one.
+
+import type { NodeStatus } from '../../../engine/kernel/world.ts'
+import type { JobMessage, MapReduceMessage } from '../messages.ts'
+import type {
+  MapReduceMasterState,
+  MapReduceState,
+  MapReduceTask,
+  MapReduceWorkerState,
+  ReduceAttempt,
+  TrackedTaskAttempt,
+} from '../state.ts'
+
+export function withoutDeadJobData(state: MapReduceState, status?: NodeStatus | 'absent'): MapReduceState {
+  if (state.role === 'master') return withoutDeadMasterData(state)
+  if (state.role !== 'worker') return state
+  const reduces = Object.entries(state.reduces)
+  if (status !== 'crashed')
+    return { ...state, reduces: Object.fromEntries(reduces.map(([id, a]) => [id, withoutDeadReducerData(a)])) }
+  return withoutVolatileData(state)
+}
+
+/** A crashed worker does nothing until it recovers, and recovery discards this data. */
+function withoutVolatileData(worker: MapReduceWorkerState): MapReduceWorkerState {
+  const finished = Object.entries(worker.reduces).filter(([, { phase }]) => phase === 'done')
+  return { ...worker, relays: {}, maps: {}, reduces: Object.fromEntries(finished) }
+}
+
+/** A reducer never looks up the location of a map output that it has already fetched. */
+function withoutDeadReducerData(a: ReduceAttempt): ReduceAttempt {
+  if (a.phase !== 'copying') return a
+  return { ...a, sources: a.sources.map((source, map) => (a.copied.includes(map) ? null : source)) }
+}
+
+/** Only results and the page read how an attempt was placed, and why it ended. */
+function withoutDeadMasterData(master: MapReduceMasterState): MapReduceMasterState {
+  const { job } = master
+  if (job === null) return master
+  const trim = (record: TrackedTaskAttempt): TrackedTaskAttempt => ({
+    ...record,
+    locality: null,
+    why: null,
+    ...(record.state !== 'running' && { copied: false, startedTick: 0, backup: false }),
+  })
+  const trimTask = <T extends MapReduceTask>(task: T): T => ({ ...task, attempts: task.attempts.map(trim) })
+  return { ...master, job: { ...job, maps: job.maps.map(trimTask), reduces: job.reduces.map(trimTask) } }
+}
+
+/** A reducer that has all its input ignores updates about map outputs, and it never returns to fetching. */
+export function isJobMessageRelevant(message: MapReduceMessage, receiver: MapReduceState): boolean {
+  if (message.kind !== 'outputs' || receiver.role !== 'worker') return true
+  if ((message as JobMessage).chain?.run !== receiver.chain?.run) return true
+  return (receiver.reduces[message.attempt]?.phase ?? 'copying') === 'copying'
+}

@@ -1,0 +1,42 @@
+import type { ModelCheckReduction } from '../../../engine/checker/modelCheckSpec.ts'
+import { codeVariantOf } from '../../../engine/scenario/codeMutations.ts'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import type { MapReduceConfig } from '../config.ts'
+import type { MapReduceMessage, MapReduceTimer } from '../messages.ts'
+import { inapplicableOutputProperties } from '../recorded/recordedOutput.ts'
+import { mapReduceSettingsOf } from '../settings.ts'
+import type { MapReduceState } from '../state.ts'
+import { canUserFunctionFail } from './calmPeriod.ts'
+import { isJobMessageRelevant, withoutDeadJobData } from './deadData.ts'
+import { chooseJobAmpleSet } from './jobAmpleSet.ts'
+
+/** These properties can fail only after a user has performed the given action. */
+const REQUIRED_ACTIONS: Readonly<Record<string, string>> = {
+  ReadsReturnWhatWasWritten: 'read',
+  AppendedAtLeastOnce: 'append',
+}
+
+/** Returns the rules that make the search of a scenario with a job smaller. */
+export function mapReduceJobReduction(
+  scenario: Scenario,
+  property: string | undefined,
+): ModelCheckReduction<MapReduceState, MapReduceMessage, MapReduceTimer> {
+  if (property !== undefined && hasNothingToCheck(scenario, property)) return { isDecided: () => true }
+  const settings = mapReduceSettingsOf(scenario.config as MapReduceConfig, codeVariantOf(scenario))
+  // A task that fails four times ends the job, which interrupts all other attempts.
+  let canTaskFail: boolean | undefined
+  return {
+    canonicalState: withoutDeadJobData,
+    isMessageRelevant: (message, _sender, receiver) => isJobMessageRelevant(message, receiver),
+    ampleSet(context) {
+      canTaskFail ??= settings.shape.recorded !== undefined || canUserFunctionFail(scenario)
+      return canTaskFail ? undefined : chooseJobAmpleSet(context, settings)
+    },
+  }
+}
+
+function hasNothingToCheck({ config, actions, may = [] }: Scenario, property: string): boolean {
+  if (inapplicableOutputProperties(config).includes(property)) return true
+  const required = REQUIRED_ACTIONS[property]
+  return required !== undefined && ![...actions, ...may].some((action) => action.do === required)
+}
