@@ -40,7 +40,7 @@ function createHeapGuard(): () => void {
 }
 
 const MAX_BOUNDS: Readonly<ModelCheckBounds> = {
-  depth: 10_000,
+  depth: 1_000_000,
   states: 20_000_000,
   memory: 1_000_000,
   losses: 255,

@@ -59,7 +59,7 @@ export const CLI_SUBCOMMANDS: Readonly<Record<string, CliSubcommand | CliSubcomm
   check: {
     ...FILE_OPERAND,
     description: [
-      'runs the model checker: tries every order of events and prints the shortest trace that violates an invariant;',
+      'runs the model checker: tries every order of events and prints a short trace that violates an invariant;',
       'exits with status 1 if it finds a violation',
     ],
     options: async () => (await import('./check.ts')).modelCheckCliOptions,

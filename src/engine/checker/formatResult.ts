@@ -9,6 +9,8 @@ const LIMIT_REASONS: Readonly<Record<ModelCheckLimitKind, string>> = {
   timers: 'the search reached its limit on periodic timer events',
 }
 
+export const MAY_NOT_BE_SHORTEST_TEXT = 'A shorter counterexample may exist.'
+
 /** Describes the result of a search that found no violation. The text claims no more than the search has checked. */
 export function formatNoViolationMessage(explored: ModelCheckResult): string {
   const { outcome, states, limit, temporarilyFalse, waitsForTimers } = explored

@@ -104,6 +104,8 @@ export interface ModelCheckReduction<S, M, T> {
    *   without a message must also commute with periodic timers and failure detectors, which a new message disables.
    * - Invisibility: no event of the set changes whether the property holds.
    *
+   * An event includes the deliveries of the immediate messages that it causes.
+   *
    * The engine adds the loss and the duplication of the set's messages, and the cycle proviso.
    */
   ampleSet?(context: AmpleSetContext<S, M, T>): readonly (PendingMessage<M> | PendingTimer<T>)[] | undefined

@@ -1,18 +1,23 @@
 import type { Address } from '../kernel/role.ts'
 import type { World } from '../kernel/world.ts'
-import { AmpleSetReducer } from './ampleSets.ts'
 import type { ModelCheckerActions } from './checkerScript.ts'
 import { EnabledTransitions, type TakenTransition, type TransitionList } from './enabledTransitions.ts'
 import { LivenessGraph } from './livenessGraph.ts'
 import { ESTIMATED_HEAP_BYTES, MemoryBudget, MemoryLimitError } from './memoryBudget.ts'
-import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds, type ModelCheckReduction } from './modelCheckSpec.ts'
-import { createStateSpace, type ModelCheckQuery } from './stateSpace.ts'
+import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from './modelCheckSpec.ts'
+import { AmpleSetReducer } from './reduction/ampleSets.ts'
+import { removeTransitions } from './reduction/removeTransitions.ts'
+import { SleepSetReducer } from './reduction/sleepSets.ts'
+import { createStateSpace, type ModelCheckQuery, reductionMethodOf, type StateSpace } from './stateSpace.ts'
 import { decodeTransition, encodeTransition, FIRST_SCRIPT_SLOT, HISTORY_SLOT, type StateVector } from './stateVector.ts'
 import type { StateVectorCodec } from './stateVectorCodec.ts'
 import type { ModelCheckTransition, SuccessorState, SuccessorStateGenerator } from './successorGenerator.ts'
 import type { SymmetryReducer } from './symmetryReducer.ts'
 import { VerdictCache } from './verdictCache.ts'
 import { VisitedStateSet } from './visitedStates.ts'
+
+/** The limits of the second search, which looks for a shortest counterexample after ample sets have found any. */
+const SHORTEST_SEARCH_LIMITS = { states: 30_000, memory: 100 } as const
 
 /**
  * Why a search ended without a verdict. `states`, `depth` and `memory` name the limit that it reached. `settling` means
@@ -29,7 +34,10 @@ export interface ModelCheckResult {
    */
   readonly outcome: 'violated' | 'holds' | 'bounded' | 'unfinished'
   readonly states: number
-  /** The number of transitions on the longest path searched, or on the shortest counterexample. */
+  /**
+   * The number of transitions on the counterexample, or else on the longest path searched. On such a path, a chain of
+   * transitions without a choice counts as one.
+   */
   readonly depth: number
   /** The name of the violated property, or else of the property that was requested. */
   readonly property?: string
@@ -41,6 +49,8 @@ export interface ModelCheckResult {
   readonly limit?: ModelCheckLimitKind
   /** A liveness property is false in some state, but the search has found no state in which it stays false. */
   readonly temporarilyFalse?: true
+  /** Set if the search for a shortest counterexample was too large, so a shorter counterexample may exist. */
+  readonly mayNotBeShortest?: true
 }
 
 /**
@@ -65,14 +75,15 @@ export interface ModelCheckTrace<M, T> {
   readonly addresses: readonly Address[]
 }
 
+interface Counterexample<M, T> {
+  readonly trace: ModelCheckTrace<M, T>
+  readonly details: Pick<ModelCheckResult, 'depth' | 'property' | 'mayNotBeShortest'>
+}
+
 /**
  * An explicit-state model checker that runs the same roles as the simulation and the recorder. It tries every order of
- * events breadth first, so the first violation that it finds has a shortest counterexample.
- *
- * The transitions are: any message in flight arrives; a work timer fires; a scripted action starts, provided that its
- * node is not waiting for a reply. A timeout fires only when no pending message or work could produce the reply. When
- * no timeout is pending either, periodic timers and failure detectors fire. Messages are lost and nodes crash as often
- * as the bounds allow. Messages in flight to a node that crashes are lost.
+ * events breadth first, so the first violation that it finds has a shortest counterexample. With ample sets it skips
+ * most orders, so it must shorten the counterexample afterward.
  */
 export class ModelChecker<S, M, T, C> {
   readonly #query: ModelCheckQuery<S, M, T, C>
@@ -83,7 +94,8 @@ export class ModelChecker<S, M, T, C> {
   readonly #successors: SuccessorStateGenerator<S, M, T, C>
   readonly #symmetry: SymmetryReducer<S, M, T, C>
   readonly #enabled: EnabledTransitions<S, M, T, C>
-  readonly #reduction: ModelCheckReduction<S, M, T> | undefined
+  readonly #space: StateSpace<S, M, T, C>
+  readonly #sleep: SleepSetReducer<S, M, T, C> | undefined
   readonly #ample: AmpleSetReducer<S, M, T, C> | undefined
   /**
    * The cycle proviso: every state must lead to a fully expanded state, or else a cycle of ample sets could postpone a
@@ -107,6 +119,9 @@ export class ModelChecker<S, M, T, C> {
   #depth = 0
   #levelEnd = 1
   #violation: { readonly place: number; readonly property: string } | undefined
+  /** The best counterexample so far. It is set as soon as the violation is known. */
+  #counterexample: Counterexample<M, T> | undefined
+  #shortening: Iterator<void> | undefined
   readonly #verdicts: VerdictCache<S, M, T, C>
   /** Defined if the property is a liveness property. */
   readonly #recovery: LivenessGraph | undefined
@@ -135,10 +150,10 @@ export class ModelChecker<S, M, T, C> {
     this.#symmetry = symmetry
     this.#verdicts = new VerdictCache(query, properties, stateCodec, this.#memory)
     this.#enabled = new EnabledTransitions(space, this.#bounds, query.settles === true)
-    this.#reduction = spec.reduction
-    // If operations run one at a time, a transition is a whole operation, about which ample sets say nothing.
-    if (spec.reduction?.ampleSet !== undefined && !query.settles)
-      this.#ample = new AmpleSetReducer(space, this.#enabled, this.#verdicts)
+    this.#space = space
+    const method = reductionMethodOf(query, spec)
+    if (method === 'ampleSets') this.#ample = new AmpleSetReducer(space, this.#enabled, this.#verdicts)
+    if (method === 'sleepSets') this.#sleep = new SleepSetReducer(space)
     if (properties.some(({ kind, alwaysIn }) => kind === 'eventually' && alwaysIn?.(scenario.config) !== true)) {
       this.#recovery = new LivenessGraph()
       this.#isLimitedByTimers = query.areTimersStopped === true
@@ -165,6 +180,7 @@ export class ModelChecker<S, M, T, C> {
       return this.#search(shouldPause)
     } catch (error) {
       if (!(error instanceof MemoryLimitError)) throw error
+      if (this.#counterexample !== undefined) return this.#result('violated')
       this.#isOutOfMemory = true
       return this.#result('bounded', 'memory')
     }
@@ -180,7 +196,9 @@ export class ModelChecker<S, M, T, C> {
       const row = this.#queue[this.#nextToExpand]
       if (row === undefined) {
         if (this.#enforceCycleProviso()) continue
-        return this.#conclude()
+        const result = this.#conclude()
+        if (result !== undefined) return result
+        continue
       }
       if (this.#nextToExpand === this.#levelEnd) {
         this.#depth++
@@ -192,7 +210,46 @@ export class ModelChecker<S, M, T, C> {
       this.#memory.release(ESTIMATED_HEAP_BYTES.queuedRow(row.length))
       this.#expansion = this.#beginExpansion(row, this.#nextToExpand++)
     }
+    this.#shortening ??= this.#shorten(this.#violation.place, this.#violation.property)
+    while (!this.#shortening.next().done) if (shouldPause?.()) return this.#result('unfinished')
     return this.#result('violated')
+  }
+
+  /** Sets the counterexample, and makes it as short as a limited amount of work allows. Yields to allow a pause. */
+  *#shorten(stateIndex: number, property: string): Generator<void> {
+    const path = this.#pathTo(stateIndex)
+    const isShortest = this.#ample === undefined || path.length === 0
+    this.#setCounterexample(path, property, isShortest)
+    if (isShortest) return
+    const limits = { ...SHORTEST_SEARCH_LIMITS, depth: DEFAULT_MODEL_CHECK_BOUNDS.depth }
+    const memory = Math.min(limits.memory, this.#bounds.memory)
+    const bounds = { ...this.#bounds, ...limits, memory }
+    const exact = new ModelChecker({ ...this.#query, bounds, skipsAmpleSets: true })
+    let result = exact.search(() => true)
+    for (; result.outcome === 'unfinished'; result = exact.search(() => true)) yield
+    if (exact.#counterexample !== undefined) {
+      this.#counterexample = exact.#counterexample
+      return
+    }
+    // One state cannot show that a liveness property stays false, so only a safety violation can be checked again.
+    if (this.#recovery !== undefined) return
+    const isViolation = (row: StateVector) => this.#verdicts.findFalse(row) === property
+    let shortest: readonly TakenTransition[] = path
+    for (shortest of removeTransitions(path, this.#space, this.#enabled, isViolation)) yield
+    // The second search has found no violation within `result.depth` transitions.
+    this.#setCounterexample(shortest, property, shortest.length <= result.depth + 1)
+  }
+
+  #setCounterexample(path: readonly TakenTransition[], property: string, isShortest: boolean): void {
+    const trace = {
+      transitions: path.flatMap(({ row, kind, target, next }) =>
+        this.#successors.describeTransitions(row, kind, target, next),
+      ),
+      choices: path.flatMap(({ next }) => next.choices),
+      addresses: this.#script.addresses,
+    }
+    const details = { depth: path.length, property, ...(!isShortest && { mayNotBeShortest: true as const }) }
+    this.#counterexample = { trace, details }
   }
 
   /** Starts the full expansion of a state that breaks the cycle proviso. Returns false if there is no such state. */
@@ -207,14 +264,14 @@ export class ModelChecker<S, M, T, C> {
     return true
   }
 
-  /** Returns the outcome once every reachable state has been expanded. */
-  #conclude(): ModelCheckResult {
+  /** Returns the outcome once every reachable state has been expanded, or undefined if it finds a violation. */
+  #conclude(): ModelCheckResult | undefined {
     if (this.#successors.hasUnfinishedAction) return this.#result('bounded', 'settling')
     if (this.#recovery === undefined) return this.#result('holds')
     const [trapped] = this.#recovery.findTrapped(['true', 'waiting'])
     if (trapped !== undefined) {
       this.#setViolation(trapped, this.#query.property as string)
-      return this.#result('violated')
+      return undefined
     }
     this.#isLimitedByTimers ||= this.#recovery.findTrapped(['true']).length > 0
     return this.#isLimitedByTimers ? this.#result('bounded', 'timers') : this.#result('holds')
@@ -225,16 +282,9 @@ export class ModelChecker<S, M, T, C> {
     this.#bounds = { ...this.#bounds, ...bounds }
   }
 
-  /** Returns the shortest trace to a state that violates the property. */
+  /** Returns the trace to a state that violates the property. It is empty unless the outcome is `violated`. */
   counterexampleTrace(): ModelCheckTrace<M, T> {
-    const path = this.#violation === undefined ? [] : this.#pathTo(this.#violation.place)
-    return {
-      transitions: path.flatMap(({ row, kind, target, next }) =>
-        this.#successors.describeTransitions(row, kind, target, next),
-      ),
-      choices: path.flatMap(({ next }) => next.choices),
-      addresses: this.#script.addresses,
-    }
+    return this.#counterexample?.trace ?? { transitions: [], choices: [], addresses: this.#script.addresses }
   }
 
   /** Replays the transitions that first led to a visited state. */
@@ -252,10 +302,7 @@ export class ModelChecker<S, M, T, C> {
 
   #result(outcome: ModelCheckResult['outcome'], limit?: ModelCheckLimitKind): ModelCheckResult {
     const states = this.#seen.size
-    if (this.#violation !== undefined) {
-      const { place, property } = this.#violation
-      return { outcome, states, depth: this.#pathTo(place).length, property }
-    }
+    if (outcome === 'violated' && this.#counterexample) return { outcome, states, ...this.#counterexample.details }
     const { property } = this.#query
     const isComplete = outcome === 'holds' || limit === 'timers'
     return {
@@ -282,6 +329,7 @@ export class ModelChecker<S, M, T, C> {
     this.#queue.push(row.slice())
     this.#memory.allocate(ESTIMATED_HEAP_BYTES.state + ESTIMATED_HEAP_BYTES.queuedRow(row.length))
     if (this.#ample !== undefined) this.#proviso.addState('true')
+    this.#sleep?.addState()
     const falseProperty = this.#verdicts.findFalse(row)
     if (falseProperty === null) this.#recovery?.addState('true')
     else if (this.#recovery === undefined) this.#setViolation(stateIndex, falseProperty)
@@ -296,8 +344,12 @@ export class ModelChecker<S, M, T, C> {
     if (this.onTerminalState === undefined && this.#isDecided(row, stateIndex)) return undefined
     const ample = this.#ample?.select(row)
     if (ample !== undefined) this.#proviso.setStatus(stateIndex, 'false')
-    const { kinds, targets } = ample ?? this.#enabled.all(row)
-    return { stateIndex, row, kinds, targets, isReduced: ample !== undefined, tried: 0, isEnd: ample === undefined }
+    const enabled = ample ?? this.#enabled.all(row)
+    // The liveness graph needs every transition that leaves a state in which the property is false.
+    const maySkip = this.#recovery === undefined || this.#recovery.statusOf(stateIndex) === 'true'
+    const { kinds, targets } = this.#sleep?.beginExpansion(stateIndex, enabled, maySkip) ?? enabled
+    const isEnd = ample === undefined && kinds.length === enabled.kinds.length
+    return { stateIndex, row, kinds, targets, isReduced: ample !== undefined, tried: 0, isEnd }
   }
 
   /** Whether the properties hold in this state and in every later state. */
@@ -305,7 +357,7 @@ export class ModelChecker<S, M, T, C> {
     // No later transition can change the results of operations that have returned.
     if (this.#verdicts.holdsByHistory(row) && this.#isAllAnswered(row)) return true
     if (this.#recovery !== undefined && this.#recovery.statusOf(stateIndex) !== 'true') return false
-    return this.#reduction?.isDecided?.(this.#stateCodec.worldOf(row)) === true
+    return this.#space.spec.reduction?.isDecided?.(this.#stateCodec.worldOf(row)) === true
   }
 
   #tryNext(expansion: Expansion): void {
@@ -313,6 +365,7 @@ export class ModelChecker<S, M, T, C> {
     const kind = kinds[expansion.tried]
     if (kind === undefined) return this.#endExpansion(expansion)
     const target = targets[expansion.tried++] as number
+    this.#sleep?.beginTransition(row, kind, target)
     const successors = this.#successors.after(row, kind, target)
     for (let branch = 0; branch < successors.length; branch++) {
       const successor = (successors[branch] as SuccessorState).row
@@ -324,7 +377,7 @@ export class ModelChecker<S, M, T, C> {
         this.#memory.allocate(ESTIMATED_HEAP_BYTES.edge)
       }
       // A state still counts as terminal if its only transitions are crashes or lead back to the same state.
-      if (next === stateIndex || kind === 'crash') continue
+      if ((next === stateIndex && chainEnd === successor) || kind === 'crash') continue
       expansion.isEnd = false
       if (this.#recovery === undefined || this.#recovery.statusOf(stateIndex) === 'true') continue
       this.#recovery.addEdge(stateIndex, next)

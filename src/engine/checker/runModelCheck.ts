@@ -1,14 +1,21 @@
 import { isSameData } from '../record/difference.ts'
 import { type Scenario, type ScenarioAction, toScenarioDocument } from '../scenario/scenario.ts'
 import { formatCountWithSeparators } from '../text/plural.ts'
-import { formatNoViolationMessage } from './formatResult.ts'
+import { formatNoViolationMessage, MAY_NOT_BE_SHORTEST_TEXT } from './formatResult.ts'
 import { MemoryLimitError } from './memoryBudget.ts'
 import { ModelChecker, type ModelCheckResult } from './modelChecker.ts'
 import { DEFAULT_MODEL_CHECK_BOUNDS } from './modelCheckSpec.ts'
 import { MAX_RANDOM_CHOICE_OUTCOMES } from './nodeTransitions.ts'
 import { describeModelCheckBounds, type ReportedModelCheckBounds } from './reportedBounds.ts'
-import type { ModelCheckQuery } from './stateSpace.ts'
+import { type ModelCheckQuery, reductionMethodOf, resolveModelCheckSpec } from './stateSpace.ts'
 import { convertTraceToScenario } from './traceToScenario.ts'
+
+const REDUCTION_RULES = {
+  ampleSets:
+    'If the order of some events cannot affect the invariant, the search tries only one order (partial-order reduction with ample sets).',
+  sleepSets:
+    'If two events at different nodes lead to the same state in either order, the search tries only one order (partial-order reduction with sleep sets).',
+} as const
 
 /** The result of a model check, as the `check` command prints it. */
 export interface ModelCheckReport extends ModelCheckResult {
@@ -34,7 +41,7 @@ export function runModelCheck<S, M, T, C>(
   const bounds = describeModelCheckBounds(query)
   const finding =
     outcome === 'violated'
-      ? `${explored.property} is violated after ${formatCountWithSeparators(explored.depth, 'transition')}.`
+      ? `${explored.property} is violated after ${formatCountWithSeparators(explored.depth, 'transition')}.${explored.mayNotBeShortest ? ` ${MAY_NOT_BE_SHORTEST_TEXT}` : ''}`
       : formatNoViolationMessage(explored)
   return {
     outcome,
@@ -74,7 +81,7 @@ function search<S, M, T, C>(
 function buildCounterexample<S, M, T, C>(
   query: ModelCheckQuery<S, M, T, C>,
   checker: ModelChecker<S, M, T, C>,
-  { property }: ModelCheckResult,
+  { property, mayNotBeShortest }: ModelCheckResult,
 ): Scenario {
   const {
     may: _may,
@@ -82,29 +89,26 @@ function buildCounterexample<S, M, T, C>(
     ...scenario
   } = convertTraceToScenario(query, checker.counterexampleTrace()).scenario
   const found = query.protocol.suite.properties.find(({ name }) => name === property)
+  const method = query.settles
+    ? 'ran the operations one at a time, in every possible order'
+    : 'tried every order of events'
   return {
     ...scenario,
     title: `${scenario.title}: counterexample to “${found?.label}”`.slice(0, 120),
-    summary: `This is the shortest run of “${scenario.title}” that violates the invariant “${found?.label}”. The model checker ${query.settles ? 'ran the operations one at a time, in every possible order' : 'tried every order of events'}.`,
+    summary: mayNotBeShortest
+      ? `This run of “${scenario.title}” violates the invariant “${found?.label}”. ${MAY_NOT_BE_SHORTEST_TEXT}`
+      : `This is the shortest run of “${scenario.title}” that violates the invariant “${found?.label}”. The model checker ${method}.`,
     expect: [{ property: property as string, outcome: 'violated' }],
   }
 }
 
 /** Returns sentences that describe which runs a search covers and which it omits. */
-export function describeModelCheckAssumptions<S, M, T, C>({
-  protocol,
-  scenario,
-  property,
-  bounds,
-  settles,
-}: Omit<ModelCheckQuery<S, M, T, C>, 'run'>): string[] {
+export function describeModelCheckAssumptions<S, M, T, C>(query: Omit<ModelCheckQuery<S, M, T, C>, 'run'>): string[] {
+  const { scenario, bounds, settles } = query
   const { may = [] } = scenario
-  const {
-    symmetricNodes = [],
-    rules = [],
-    may: usual,
-    mayDescription,
-  } = protocol.checking?.modelCheckSpec?.(scenario, property, { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }) ?? {}
+  const spec = resolveModelCheckSpec(query)
+  const { symmetricNodes = [], rules = [], may: usual, mayDescription } = spec
+  const method = reductionMethodOf(query, spec)
   const { losses, duplicates, crashes, timeouts, rounds } = { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }
   const times = (count: number, one: string, many: string) => (count === 1 ? `one ${one}` : `${count} ${many}`)
   const faultLimits = [
@@ -137,6 +141,7 @@ export function describeModelCheckAssumptions<S, M, T, C>({
           `Nodes ${symmetricNodes.join(', ')} are interchangeable. Two states count as one if they differ only by swapping these nodes.`,
         ]
       : []),
+    ...(method === undefined ? [] : [REDUCTION_RULES[method]]),
     `If a random value, such as a message delay, has more than ${MAX_RANDOM_CHOICE_OUTCOMES} possible outcomes, the search tries only one of them.`,
     ...rules,
   ]

@@ -30,6 +30,8 @@ export interface ModelCheckQuery<S, M, T, C> {
   readonly areTimersStopped?: boolean
   /** Whether to run the reference search, which uses no partial-order reduction and ignores the spec's `reduction`. */
   readonly isPlain?: boolean
+  /** Whether to ignore only the lab's ample sets, so that the first counterexample found is a shortest one. */
+  readonly skipsAmpleSets?: boolean
 }
 
 /** The states that are reachable from a run, with everything that a search needs to traverse them. */
@@ -89,4 +91,14 @@ export function resolveModelCheckSpec<S, M, T, C>(
         isMessageRelevant(message, sender, receiver, isDone),
     }),
   }
+}
+
+/** Returns the method of partial-order reduction that a search uses, if any. */
+export function reductionMethodOf<S, M, T, C>(
+  { isPlain, settles, skipsAmpleSets }: Omit<ModelCheckQuery<S, M, T, C>, 'run'>,
+  { reduction }: ModelCheckSpec<S, M, T>,
+): 'ampleSets' | 'sleepSets' | undefined {
+  // If operations run one at a time, a transition is a whole operation, which involves many nodes.
+  if (isPlain || settles) return undefined
+  return reduction?.ampleSet === undefined || skipsAmpleSets ? 'sleepSets' : 'ampleSets'
 }

@@ -30,7 +30,7 @@ export interface ModelCheckProgress extends ModelCheckResult {
 }
 
 /**
- * The shortest sequence of steps that violates the property, with a sentence for each step. There is no counterexample
+ * A sequence of steps that violates the property, with a sentence for each step. There is no counterexample
  * if the property is already violated at the starting step.
  */
 export interface NarratedCounterexample {

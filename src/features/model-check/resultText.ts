@@ -1,4 +1,4 @@
-import { formatNoViolationMessage } from '../../engine/checker/formatResult.ts'
+import { formatNoViolationMessage, MAY_NOT_BE_SHORTEST_TEXT } from '../../engine/checker/formatResult.ts'
 import type { Property } from '../../engine/checker/property.ts'
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
 import type { ModelCheckProgress } from './counterexampleSearch.ts'
@@ -14,9 +14,9 @@ export function formatModelCheckAnswer(found: ModelCheckProgress, { kind }: Prop
   const length = counterexample.move
     ? formatCountWithSeparators(depth, counterexample.move)
     : formatCountWithSeparators(counterexample.steps.length, 'step')
-  return kind === 'always'
-    ? `Yes, it can be violated in ${length}.`
-    : `Yes, it can become permanently false in ${length}.`
+  const answer =
+    kind === 'always' ? `Yes, it can be violated in ${length}.` : `Yes, it can become permanently false in ${length}.`
+  return found.mayNotBeShortest ? `${answer} ${MAY_NOT_BE_SHORTEST_TEXT}` : answer
 }
 
 export const formatModelCheckProgress = (found: ModelCheckProgress | undefined): string =>

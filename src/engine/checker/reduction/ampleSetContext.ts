@@ -1,10 +1,10 @@
-import type { RunningWorld } from '../kernel/world.ts'
-import type { ScenarioAction } from '../scenario/scenario.ts'
-import type { EnabledTransitions } from './enabledTransitions.ts'
-import type { AmpleSetContext, FaultBounds, PendingMessage, PendingTimer } from './modelCheckSpec.ts'
-import type { TimerHandlerInput } from './nodeTransitions.ts'
-import type { StateSpace } from './stateSpace.ts'
-import { FIRST_SCRIPT_SLOT, type StateVector } from './stateVector.ts'
+import type { RunningWorld } from '../../kernel/world.ts'
+import type { ScenarioAction } from '../../scenario/scenario.ts'
+import type { EnabledTransitions } from '../enabledTransitions.ts'
+import type { AmpleSetContext, FaultBounds, PendingMessage, PendingTimer } from '../modelCheckSpec.ts'
+import type { TimerHandlerInput } from '../nodeTransitions.ts'
+import type { StateSpace } from '../stateSpace.ts'
+import { FIRST_SCRIPT_SLOT, type StateVector } from '../stateVector.ts'
 
 /** The parts of a search that all of its contexts share. `messages` and `timers` cache decoded events by their id. */
 export interface AmpleSetSource<S, M, T, C> {

@@ -1,8 +1,8 @@
+import type { EnabledTransitions, TakenTransition, TransitionList } from '../enabledTransitions.ts'
+import type { StateSpace } from '../stateSpace.ts'
+import type { StateVector, TransitionKind } from '../stateVector.ts'
+import type { VerdictCache } from '../verdictCache.ts'
 import { type AmpleSetSource, LazyAmpleSetContext } from './ampleSetContext.ts'
-import type { EnabledTransitions, TakenTransition, TransitionList } from './enabledTransitions.ts'
-import type { StateSpace } from './stateSpace.ts'
-import type { StateVector, TransitionKind } from './stateVector.ts'
-import type { VerdictCache } from './verdictCache.ts'
 
 /** A chain ends after this many transitions, so that the search can pause and check its limits. */
 const MAX_CHAIN_LENGTH = 256

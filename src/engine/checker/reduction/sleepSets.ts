@@ -1,0 +1,90 @@
+import type { TransitionList } from '../enabledTransitions.ts'
+import type { StateSpace } from '../stateSpace.ts'
+import type { StateVector, TransitionKind } from '../stateVector.ts'
+
+/** The local events that a state has covered before it takes the local event `event`. They are the first `count`. */
+interface SleepSource {
+  readonly covered: readonly number[]
+  readonly count: number
+  readonly node: number
+}
+
+/**
+ * Sleep sets (Godefroid, 1990), which need no knowledge of the protocol. A *local event* is a delivery or a work timer
+ * that only changes its own node and sends messages. Local events at different nodes commute.
+ *
+ * Suppose that a state has tried the local event A, and then reaches a new state by the local event B at another node.
+ * The new state need not try A: the state after A is earlier in the breadth-first queue, and reaches the same successor
+ * by B. So the search computes fewer transitions, but visits the same states in the same order. This argument needs
+ * every state to be fully expanded, so it does not apply together with ample sets.
+ */
+export class SleepSetReducer<S, M, T, C> {
+  readonly #space: StateSpace<S, M, T, C>
+  /** Indexed by state. An entry is cleared when its state is expanded. */
+  readonly #sources: (SleepSource | undefined)[] = []
+  /** The local events that the state being expanded has tried or skipped so far. */
+  #covered: number[] = []
+  /** The source for the successors of the transition being tried. */
+  #current: SleepSource | undefined
+
+  constructor(space: StateSpace<S, M, T, C>) {
+    this.#space = space
+  }
+
+  /** Call once for each new state, in order. */
+  addState(): void {
+    this.#sources.push(this.#current)
+  }
+
+  /** Starts the expansion of a state. Returns the enabled transitions that are not in its sleep set. */
+  beginExpansion(stateIndex: number, enabled: TransitionList, maySkip: boolean): TransitionList {
+    const source = this.#sources[stateIndex]
+    this.#sources[stateIndex] = undefined
+    const covered: number[] = []
+    this.#covered = covered
+    if (source === undefined || !maySkip) return enabled
+    const kinds: TransitionKind[] = []
+    const targets: number[] = []
+    for (let i = 0; i < enabled.kinds.length; i++) {
+      const kind = enabled.kinds[i] as TransitionKind
+      const target = enabled.targets[i] as number
+      const at = kind === 'deliver' || kind === 'fire' ? source.covered.indexOf(target) : -1
+      if (at >= 0 && at < source.count && this.#nodeOf(target) !== source.node) covered.push(target)
+      else {
+        kinds.push(kind)
+        targets.push(target)
+      }
+    }
+    return { kinds, targets }
+  }
+
+  /** Call before the successors of a transition are added. */
+  beginTransition(row: StateVector, kind: TransitionKind, target: number): void {
+    this.#current = undefined
+    if (!this.#isLocal(row, kind, target)) return
+    const count = this.#covered.length
+    if (count > 0) this.#current = { covered: this.#covered, count, node: this.#nodeOf(target) }
+    this.#covered.push(target)
+  }
+
+  #nodeOf(input: number): number {
+    return this.#space.stateCodec.nodeTransitions.inputs.get(input).to
+  }
+
+  #isLocal(row: StateVector, kind: TransitionKind, target: number): boolean {
+    const { stateCodec } = this.#space
+    if (kind !== 'deliver' && (kind !== 'fire' || stateCodec.timingOf(target) !== 'work')) return false
+    if (kind === 'deliver' && stateCodec.takesNoTime(target)) return false
+    const before = row[stateCodec.nodesAt + this.#nodeOf(target)] as number
+    const steps = stateCodec.nodeTransitions.steps(before, target)
+    for (const { snapshot, effects, sent } of steps) {
+      // The history records the order in which operations start and return.
+      if (effects.length > 0) return false
+      // A timer that changes nothing does not keep a state from being terminal, so the search must see it.
+      if (kind === 'fire' && snapshot === before) return false
+      // An immediate message disables all other events.
+      for (const message of sent) if (stateCodec.takesNoTime(message)) return false
+    }
+    return steps.length > 0
+  }
+}
