@@ -7,17 +7,17 @@ export class MemoryLimitError extends Error {
 
 const BYTES_PER_MB = 2 ** 20
 
-/** Upper estimates of the heap bytes that each kind of stored item takes in V8 on a 64-bit machine. */
+/**
+ * The heap bytes that each kind of stored item takes in V8 on a 64-bit machine, including the unused space in arrays
+ * that grow. Hash tables and the queue report their exact sizes instead.
+ */
 export const ESTIMATED_HEAP_BYTES = {
-  /**
-   * One visited state: its hash, its parent and its slots in the hash table. The estimate includes the unused space in
-   * arrays that grow by doubling.
-   */
-  state: 100,
-  edge: 32,
+  /** One visited state: its parent, the transition from the parent, and its entry in a liveness graph. */
+  state: 32,
+  edge: 24,
+  arrayItem: 12,
   cacheEntry: 100,
-  queuedRow: (length: number) => 64 + 8 * length,
-  localStep: (sentMessages: number) => 500 + 16 * sentMessages,
+  localStep: (sentMessages: number) => 200 + 24 * sentMessages,
 } as const
 
 /** Estimates the memory that a search retains. A worker in the browser has no way to measure its own heap. */

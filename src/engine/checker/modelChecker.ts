@@ -11,6 +11,7 @@ import { SleepSetReducer } from './reduction/sleepSets.ts'
 import { createStateSpace, type ModelCheckQuery, reductionMethodOf, type StateSpace } from './stateSpace.ts'
 import { decodeTransition, encodeTransition, FIRST_SCRIPT_SLOT, HISTORY_SLOT, type StateVector } from './stateVector.ts'
 import type { StateVectorCodec } from './stateVectorCodec.ts'
+import { StateQueue } from './storage/stateQueue.ts'
 import type { ModelCheckTransition, SuccessorState, SuccessorStateGenerator } from './successorGenerator.ts'
 import type { SymmetryReducer } from './symmetryReducer.ts'
 import { VerdictCache } from './verdictCache.ts'
@@ -106,9 +107,9 @@ export class ModelChecker<S, M, T, C> {
   #toExpandFully: number[] = []
   /** Called with each state in which a run ends. If it is set, the search follows every run to its end. */
   onTerminalState: ((world: World<S>) => void) | undefined
-  readonly #seen = new VisitedStateSet()
-  /** The breadth-first queue, indexed like `#seen`. An entry is cleared when its state is expanded. */
-  readonly #queue: (StateVector | undefined)[] = []
+  readonly #seen: VisitedStateSet
+  /** The states that are not yet expanded. The first has the index `#nextToExpand` in `#seen`. */
+  readonly #queue: StateQueue
   #nextToExpand = 0
   #expansion: Expansion | undefined
   /**
@@ -142,6 +143,8 @@ export class ModelChecker<S, M, T, C> {
     this.#query = query
     this.#bounds = { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }
     this.#memory = new MemoryBudget(this.#bounds.memory, onWork)
+    this.#seen = new VisitedStateSet(this.#memory)
+    this.#queue = new StateQueue(this.#memory)
     const space = createStateSpace(query, this.#memory)
     const { spec, script, stateCodec, successors, symmetry } = space
     this.#script = script
@@ -193,8 +196,7 @@ export class ModelChecker<S, M, T, C> {
         if (this.#violation === undefined && shouldPause?.()) return this.#result('unfinished')
         continue
       }
-      const row = this.#queue[this.#nextToExpand]
-      if (row === undefined) {
+      if (this.#queue.isEmpty) {
         if (this.#enforceCycleProviso()) continue
         const result = this.#conclude()
         if (result !== undefined) return result
@@ -202,13 +204,11 @@ export class ModelChecker<S, M, T, C> {
       }
       if (this.#nextToExpand === this.#levelEnd) {
         this.#depth++
-        this.#levelEnd = this.#queue.length
+        this.#levelEnd = this.#seen.size
       }
       if (this.#depth >= this.#bounds.depth) return this.#result('bounded', 'depth')
       if (this.#seen.size >= this.#bounds.states) return this.#result('bounded', 'states')
-      this.#queue[this.#nextToExpand] = undefined
-      this.#memory.release(ESTIMATED_HEAP_BYTES.queuedRow(row.length))
-      this.#expansion = this.#beginExpansion(row, this.#nextToExpand++)
+      this.#expansion = this.#beginExpansion(this.#queue.shift(), this.#nextToExpand++)
     }
     this.#shortening ??= this.#shorten(this.#violation.place, this.#violation.property)
     while (!this.#shortening.next().done) if (shouldPause?.()) return this.#result('unfinished')
@@ -325,9 +325,7 @@ export class ModelChecker<S, M, T, C> {
     const { size } = this.#seen
     const stateIndex = this.#seen.add(this.#symmetry.hashOf(row), before, event)
     if (stateIndex < size) return stateIndex
-    // Store a copy to save memory. `row` may have more unused capacity than content, and a copy has none.
-    this.#queue.push(row.slice())
-    this.#memory.allocate(ESTIMATED_HEAP_BYTES.state + ESTIMATED_HEAP_BYTES.queuedRow(row.length))
+    this.#queue.push(row)
     if (this.#ample !== undefined) this.#proviso.addState('true')
     this.#sleep?.addState()
     const falseProperty = this.#verdicts.findFalse(row)

@@ -15,7 +15,12 @@ export class NodePermutation<S, M, T, C> {
   readonly #names: ReadonlyMap<Address, Address>
   readonly #cells: NodeTransitionCache<S, M, T, C>
   readonly #histories: OperationHistoryTable
-  readonly #known = { cells: [] as number[], inputs: [] as number[], histories: [] as number[] }
+  /** The id after the permutation, by the id before it. */
+  readonly #known: Record<'cells' | 'inputs' | 'histories', (number | undefined)[]> = {
+    cells: [],
+    inputs: [],
+    histories: [],
+  }
   /** The index of each node after the permutation. */
   readonly nodeIndices: readonly number[]
 
@@ -31,38 +36,44 @@ export class NodePermutation<S, M, T, C> {
   }
 
   cell(number: number): number {
-    return memoized(this.#known.cells, number, () => {
-      const { state, timers, ...rest } = this.#cells.snapshots.get(number)
-      const renamed = timers.map((timer) => this.input(timer))
-      return this.#cells.numberOf({ ...rest, state: this.#rename(state) as S | undefined, timers: renamed })
-    })
+    return this.#known.cells[number] ?? remember(this.#known.cells, number, this.#permuteCell(number))
+  }
+
+  #permuteCell(number: number): number {
+    const { state, timers, ...rest } = this.#cells.snapshots.get(number)
+    const renamed = timers.map((timer) => this.input(timer))
+    return this.#cells.numberOf({ ...rest, state: this.#rename(state) as S | undefined, timers: renamed })
   }
 
   input(number: number): number {
-    return memoized(this.#known.inputs, number, () => {
-      const input = this.#rename(this.#cells.inputs.get(number)) as HandlerInput<M, T, C>
-      const newIndex = (at: number) => this.nodeIndices[at] as number
-      const moved = { ...input, to: newIndex(input.to), ...('from' in input ? { from: newIndex(input.from) } : {}) }
-      return this.#cells.inputs.numberOf(moved as HandlerInput<M, T, C>)
-    })
+    return this.#known.inputs[number] ?? remember(this.#known.inputs, number, this.#permuteInput(number))
+  }
+
+  #permuteInput(number: number): number {
+    const input = this.#rename(this.#cells.inputs.get(number)) as HandlerInput<M, T, C>
+    const newIndex = (at: number) => this.nodeIndices[at] as number
+    const moved = { ...input, to: newIndex(input.to), ...('from' in input ? { from: newIndex(input.from) } : {}) }
+    return this.#cells.inputs.numberOf(moved as HandlerInput<M, T, C>)
   }
 
   history(number: number): number {
-    return memoized(this.#known.histories, number, () => {
-      const { entries } = this.#histories.get(number)
-      return this.#histories.numberOf(
-        entries.map(({ operation, ...rest }) => ({
-          ...rest,
-          operation: {
-            ...operation,
-            node: this.#names.get(operation.node) ?? operation.node,
-            description: this.#rename(operation.description),
-            result: this.#rename(operation.result),
-            judgement: this.#rename(operation.judgement),
-          },
-        })),
-      )
-    })
+    return this.#known.histories[number] ?? remember(this.#known.histories, number, this.#permuteHistory(number))
+  }
+
+  #permuteHistory(number: number): number {
+    const { entries } = this.#histories.get(number)
+    return this.#histories.numberOf(
+      entries.map(({ operation, ...rest }) => ({
+        ...rest,
+        operation: {
+          ...operation,
+          node: this.#names.get(operation.node) ?? operation.node,
+          description: this.#rename(operation.description),
+          result: this.#rename(operation.result),
+          judgement: this.#rename(operation.judgement),
+        },
+      })),
+    )
   }
 
   #rename(value: unknown): unknown {
@@ -80,10 +91,11 @@ export class NodePermutation<S, M, T, C> {
 
 const byText = (a: unknown, b: unknown) => (String(a) < String(b) ? -1 : 1)
 
-function memoized(known: number[], number: number, find: () => number): number {
-  const found = known[number] ?? find()
-  known[number] = found
-  return found
+function remember(known: (number | undefined)[], number: number, permuted: number): number {
+  // An array with large gaps would become a slow dictionary.
+  while (known.length < number) known.push(undefined)
+  known[number] = permuted
+  return permuted
 }
 
 /** Returns the permutations of the symmetric nodes as address mappings, including the identity. */

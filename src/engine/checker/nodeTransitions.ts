@@ -1,10 +1,10 @@
 import type { Address, Behavior, HandlerContext, OperationId, Role, TimerId } from '../kernel/role.ts'
 import type { NodeStatus } from '../kernel/world.ts'
-import { ValueInterningTable } from './internTable.ts'
 import { ESTIMATED_HEAP_BYTES, type MemoryBudget } from './memoryBudget.ts'
 import type { ModelCheckSpec } from './modelCheckSpec.ts'
-import { PairIndex } from './pairIndex.ts'
-import { copyData, isEqualData } from './plainData.ts'
+import { ValueInterningTable } from './storage/internTable.ts'
+import { PairIndex } from './storage/pairIndex.ts'
+import { copyData, isEqualData } from './storage/plainData.ts'
 
 /** A message in flight. */
 export interface MessageHandlerInput<M> {

@@ -1,8 +1,8 @@
 import type { Address, OperationId } from '../kernel/role.ts'
 import type { UserOperation } from '../kernel/world.ts'
-import { ValueInterningTable } from './internTable.ts'
 import type { MemoryBudget } from './memoryBudget.ts'
 import type { OperationEffect } from './nodeTransitions.ts'
+import { ValueInterningTable } from './storage/internTable.ts'
 
 /** An operation as the model checker stores it. */
 interface Entry {

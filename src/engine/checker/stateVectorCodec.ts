@@ -5,11 +5,11 @@ import type { UserOperation } from '../kernel/world.ts'
 import { areSeparatedByPartition, type NetworkPartition } from '../network/partition.ts'
 import type { ScenarioAction } from '../scenario/scenario.ts'
 import type { ModelCheckerActions } from './checkerScript.ts'
-import { ValueInterningTable } from './internTable.ts'
 import type { ModelCheckSpec, TimerCategory } from './modelCheckSpec.ts'
 import type { MessageHandlerInput, NodeSnapshot, NodeTransitionCache, TimerHandlerInput } from './nodeTransitions.ts'
 import { OperationHistoryTable } from './operationHistories.ts'
 import { FIRST_SCRIPT_SLOT, HISTORY_SLOT, PARTITION_SLOT, type StateVector } from './stateVector.ts'
+import { ValueInterningTable } from './storage/internTable.ts'
 import { ReadTrackingWorld, type StateReader } from './trackedWorld.ts'
 
 /**

@@ -8,7 +8,6 @@ import type { ModelCheckerActions } from './checkerScript.ts'
 import { countEarlyTimeout, isTimerEarly } from './earlyTimeouts.ts'
 import type { ModelCheckSpec, TimerCategory } from './modelCheckSpec.ts'
 import type { NodeTransition, TimerHandlerInput } from './nodeTransitions.ts'
-import { PairIndex } from './pairIndex.ts'
 import {
   consumeFaultBudget,
   FIRST_SCRIPT_SLOT,
@@ -19,6 +18,7 @@ import {
   type TransitionKind,
 } from './stateVector.ts'
 import type { StateVectorCodec } from './stateVectorCodec.ts'
+import { PairIndex } from './storage/pairIndex.ts'
 
 /** One transition of a model checker trace, in decoded form. */
 export type ModelCheckTransition<M, T> =

@@ -2,7 +2,10 @@ import type { Address } from '../kernel/role.ts'
 import { addressPermutations, NodePermutation } from './nodePermutation.ts'
 import { BUDGET_SLOT, HISTORY_SLOT, PARTITION_SLOT, type StateVector } from './stateVector.ts'
 import type { StateVectorCodec } from './stateVectorCodec.ts'
+import { mixBits } from './storage/plainData.ts'
 import { StateVectorHash } from './visitedStates.ts'
+
+const MAX_RANK = 2 ** 31 - 1
 
 /**
  * Symmetry reduction: hashes a state so that states that differ only by a permutation of interchangeable nodes get the
@@ -11,6 +14,10 @@ import { StateVectorHash } from './visitedStates.ts'
 export class SymmetryReducer<S, M, T, C> {
   readonly #stateCodec: StateVectorCodec<S, M, T, C>
   readonly #permutations: readonly NodePermutation<S, M, T, C>[]
+  /** A pseudo-random factor for each node, so that a rank depends on which node has which snapshot. */
+  readonly #nodeWeights: Int32Array
+  /** The rank of each permutation for the state that is being hashed. */
+  readonly #ranks: Int32Array
 
   /** @param symmetricNodes The interchangeable nodes. */
   constructor(stateCodec: StateVectorCodec<S, M, T, C>, symmetricNodes: readonly Address[]) {
@@ -18,27 +25,61 @@ export class SymmetryReducer<S, M, T, C> {
     this.#permutations = addressPermutations(symmetricNodes).map(
       (names) => new NodePermutation(names, stateCodec.nodeTransitions, stateCodec.histories),
     )
+    this.#nodeWeights = Int32Array.from(stateCodec.nodeTransitions.addresses, (_, index) => mixBits(index + 1))
+    this.#ranks = new Int32Array(this.#permutations.length)
   }
 
-  /** Returns the smallest hash over all permutations of the state. */
+  /** Returns the same hash for all permutations of a state. */
   hashOf(vector: StateVector): StateVectorHash {
-    const { partitions, nodesAt, messagesAt } = this.#stateCodec
+    const { partitions, messagesAt } = this.#stateCodec
     // A network partition names specific nodes, so the nodes are not interchangeable while it lasts.
-    if (this.#permutations.length <= 1 || partitions.get(vector[PARTITION_SLOT] as number) !== undefined) {
-      const hash = new StateVectorHash()
-      for (let at = 0; at < vector.length; at++) hash.add(Math.min(at, messagesAt), vector[at] as number)
-      return hash
+    if (this.#permutations.length > 1 && partitions.get(vector[PARTITION_SLOT] as number) === undefined)
+      return this.#smallestHash(vector)
+    const hash = new StateVectorHash()
+    for (let at = 0; at < vector.length; at++) hash.add(Math.min(at, messagesAt), vector[at] as number)
+    return hash
+  }
+
+  /**
+   * Ranks the permutations by a cheap hash of the nodes and the history, and fully hashes only those with the lowest
+   * rank. A rank depends only on the permuted state, so all permutations of a state select the same candidates.
+   */
+  #smallestHash(vector: StateVector): StateVectorHash {
+    const permutations = this.#permutations
+    const ranks = this.#ranks
+    let lowestRank = MAX_RANK
+    for (let i = 0; i < permutations.length; i++) {
+      const rank = this.#rankOf(vector, permutations[i] as NodePermutation<S, M, T, C>)
+      ranks[i] = rank
+      if (rank < lowestRank) lowestRank = rank
     }
     let smallest: StateVectorHash | undefined
-    for (const permutation of this.#permutations) {
-      const hash = new StateVectorHash()
-      hash.add(HISTORY_SLOT, permutation.history(vector[HISTORY_SLOT] as number))
-      for (let at = BUDGET_SLOT; at < nodesAt; at++) hash.add(at, vector[at] as number)
-      for (let at = nodesAt; at < messagesAt; at++)
-        hash.add(nodesAt + (permutation.nodeIndices[at - nodesAt] as number), permutation.cell(vector[at] as number))
-      for (let at = messagesAt; at < vector.length; at++) hash.add(messagesAt, permutation.input(vector[at] as number))
+    for (let i = 0; i < permutations.length; i++) {
+      if (ranks[i] !== lowestRank) continue
+      const hash = this.#hashPermuted(vector, permutations[i] as NodePermutation<S, M, T, C>)
       if (smallest === undefined || hash.isLess(smallest)) smallest = hash
     }
     return smallest as StateVectorHash
+  }
+
+  #rankOf(vector: StateVector, permutation: NodePermutation<S, M, T, C>): number {
+    const { nodesAt, messagesAt } = this.#stateCodec
+    let rank = permutation.history(vector[HISTORY_SLOT] as number)
+    for (let at = nodesAt; at < messagesAt; at++) {
+      const weight = this.#nodeWeights[permutation.nodeIndices[at - nodesAt] as number] as number
+      rank = (rank + Math.imul(weight, permutation.cell(vector[at] as number))) | 0
+    }
+    return rank
+  }
+
+  #hashPermuted(vector: StateVector, permutation: NodePermutation<S, M, T, C>): StateVectorHash {
+    const { nodesAt, messagesAt } = this.#stateCodec
+    const hash = new StateVectorHash()
+    hash.add(HISTORY_SLOT, permutation.history(vector[HISTORY_SLOT] as number))
+    for (let at = BUDGET_SLOT; at < nodesAt; at++) hash.add(at, vector[at] as number)
+    for (let at = nodesAt; at < messagesAt; at++)
+      hash.add(nodesAt + (permutation.nodeIndices[at - nodesAt] as number), permutation.cell(vector[at] as number))
+    for (let at = messagesAt; at < vector.length; at++) hash.add(messagesAt, permutation.input(vector[at] as number))
+    return hash
   }
 }

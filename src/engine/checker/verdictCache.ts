@@ -3,7 +3,8 @@ import { isPropertyViolated, type Property } from './property.ts'
 import type { ModelCheckQuery } from './stateSpace.ts'
 import { HISTORY_SLOT, type StateVector } from './stateVector.ts'
 import type { StateVectorCodec } from './stateVectorCodec.ts'
-import { StateVectorHash, VisitedStateSet } from './visitedStates.ts'
+import { PairIndex } from './storage/pairIndex.ts'
+import { StateVectorHash } from './visitedStates.ts'
 
 /**
  * Caches the results of property checks during a search. If a check read only the operations, or only the nodes and
@@ -19,7 +20,8 @@ export class VerdictCache<S, M, T, C> {
    * false property, or null if all hold.
    */
   readonly #byHistory = new Map<number, string | null>()
-  readonly #nodeStates = new VisitedStateSet()
+  /** Numbers the hashes of states without their messages. */
+  readonly #nodeStates: PairIndex
   /**
    * The cached results that depend on the nodes, indexed like `#nodeStates`. An entry stays undefined if the result
    * also depends on the messages in flight.
@@ -36,6 +38,7 @@ export class VerdictCache<S, M, T, C> {
     this.#properties = properties.map((property) => ({ ...property, kind: 'always' }))
     this.#stateCodec = stateCodec
     this.#memory = memory
+    this.#nodeStates = new PairIndex(memory)
   }
 
   /** Whether the properties are known to hold because of the history of operations alone. */
@@ -66,10 +69,10 @@ export class VerdictCache<S, M, T, C> {
   #indexOfNodes(vector: StateVector): number {
     const hash = new StateVectorHash()
     for (let at = 0; at < this.#stateCodec.messagesAt; at++) hash.add(at, vector[at] as number)
-    const index = this.#nodeStates.add(hash, -1, 0)
+    const index = this.#nodeStates.add(hash.low, hash.high)
     if (index === this.#byNodes.length) {
       this.#byNodes.push(undefined)
-      this.#memory.allocate(ESTIMATED_HEAP_BYTES.state)
+      this.#memory.allocate(ESTIMATED_HEAP_BYTES.arrayItem)
     }
     return index
   }

@@ -1,3 +1,6 @@
+import { ESTIMATED_HEAP_BYTES, MemoryBudget } from './memoryBudget.ts'
+import { PairIndex } from './storage/pairIndex.ts'
+
 /**
  * A 64-bit hash of a state vector, computed as the sum of one hash per call of `add`. A sum ignores order. So numbers
  * that are added with the same `index`, such as the messages in flight, are hashed as an unordered collection.
@@ -26,66 +29,41 @@ export class StateVectorHash {
  * same hash count as one. Among a million states, the chance of a collision is about one in 37 million.
  */
 export class VisitedStateSet {
-  #size = 0
-  #low = new Int32Array(1024)
-  #high = new Int32Array(1024)
-  /** The parent of each state. `#event` holds the transition from the parent. */
-  #parent = new Int32Array(1024)
-  #event = new Uint32Array(1024)
-  /** An open-addressing hash table of state indices plus one. 0 marks a free slot. */
-  #table = new Int32Array(4096)
+  readonly #hashes: PairIndex
+  /** Two numbers for each state: the index of its parent, and the transition from the parent. */
+  #origins = new Int32Array(1024)
+  readonly #memory: MemoryBudget
+
+  constructor(memory = new MemoryBudget()) {
+    this.#hashes = new PairIndex(memory)
+    this.#memory = memory
+  }
 
   get size(): number {
-    return this.#size
+    return this.#hashes.size
   }
 
   /** Returns the index of a state. A new state is appended and gets the highest index. */
   add({ low, high }: StateVectorHash, parent: number, event: number): number {
-    const mask = this.#table.length - 1
-    let slot = low & mask
-    for (let found = this.#table[slot] as number; found !== 0; found = this.#table[slot] as number) {
-      if (this.#low[found - 1] === low && this.#high[found - 1] === high) return found - 1
-      slot = (slot + 1) & mask
+    const { size } = this.#hashes
+    const index = this.#hashes.add(low, high)
+    if (index < size) return index
+    if (2 * index === this.#origins.length) {
+      const longer = new Int32Array(2 * this.#origins.length)
+      longer.set(this.#origins)
+      this.#origins = longer
     }
-    const index = this.#size++
-    if (index === this.#low.length) this.#grow()
-    this.#low[index] = low
-    this.#high[index] = high
-    this.#parent[index] = parent
-    this.#event[index] = event
-    this.#table[slot] = index + 1
-    if (this.#size * 2 > this.#table.length) this.#rehash()
+    this.#origins[2 * index] = parent
+    this.#origins[2 * index + 1] = event
+    this.#memory.allocate(ESTIMATED_HEAP_BYTES.state)
     return index
   }
 
   /** Returns the transitions from the initial state to this state, in order. */
   pathTo(index: number): number[] {
     const events: number[] = []
-    for (let at = index; (this.#parent[at] as number) >= 0; at = this.#parent[at] as number)
-      events.push(this.#event[at] as number)
+    for (let at = index; (this.#origins[2 * at] as number) >= 0; at = this.#origins[2 * at] as number)
+      events.push((this.#origins[2 * at + 1] as number) >>> 0)
     return events.reverse()
-  }
-
-  #grow(): void {
-    const longer = <A extends Int32Array | Uint32Array>(old: A, next: A): A => {
-      next.set(old)
-      return next
-    }
-    const length = 2 * this.#low.length
-    this.#low = longer(this.#low, new Int32Array(length))
-    this.#high = longer(this.#high, new Int32Array(length))
-    this.#parent = longer(this.#parent, new Int32Array(length))
-    this.#event = longer(this.#event, new Uint32Array(length))
-  }
-
-  #rehash(): void {
-    const table = new Int32Array(4 * this.#table.length)
-    const mask = table.length - 1
-    for (let index = 0; index < this.#size; index++) {
-      let slot = (this.#low[index] as number) & mask
-      while (table[slot] !== 0) slot = (slot + 1) & mask
-      table[slot] = index + 1
-    }
-    this.#table = table
   }
 }

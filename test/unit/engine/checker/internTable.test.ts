@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { ValueInterningTable } from '../../../../src/engine/checker/internTable.ts'
-import { copyData, hashData } from '../../../../src/engine/checker/plainData.ts'
+import { ValueInterningTable } from '../../../../src/engine/checker/storage/internTable.ts'
+import { copyData, hashData } from '../../../../src/engine/checker/storage/plainData.ts'
 
 const idsOf = (...values) => {
   const table = new ValueInterningTable()

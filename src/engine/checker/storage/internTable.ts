@@ -1,4 +1,4 @@
-import { ESTIMATED_HEAP_BYTES, type MemoryBudget } from './memoryBudget.ts'
+import { ESTIMATED_HEAP_BYTES, type MemoryBudget } from '../memoryBudget.ts'
 import { hashData, isEqualData, shareUnchangedParts } from './plainData.ts'
 
 const NO_ID = -1

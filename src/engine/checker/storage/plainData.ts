@@ -81,20 +81,38 @@ const [CONTAINER_BYTES, FIELD_BYTES] = [56, 10]
 export function shareUnchangedParts(value: unknown, earlier: unknown): number {
   if (value === earlier) return 0
   if (!isContainer(value)) return typeof value === 'string' ? 1 + value.length : 1
-  const isComparable = isContainer(earlier) && Array.isArray(value) === Array.isArray(earlier)
-  const names = Object.keys(value)
-  const earlierNames = isComparable ? Object.keys(earlier) : []
-  let isEqual = isComparable && names.length === earlierNames.length
-  let bytes = CONTAINER_BYTES + FIELD_BYTES * names.length
-  for (let i = 0; i < names.length; i++) {
-    const name = names[i] as string
-    const field = value[name]
-    const earlierField = isComparable ? earlier[name] : undefined
-    const fieldBytes = shareUnchangedParts(field, earlierField)
-    // Unlike an assignment, `Reflect.set` leaves a frozen object as it is without throwing.
-    if (fieldBytes === 0 && field !== earlierField) Reflect.set(value, name, earlierField)
-    isEqual &&= fieldBytes === 0 && name === earlierNames[i]
-    bytes += fieldBytes
+  if (Array.isArray(value)) return shareItems(value, Array.isArray(earlier) ? earlier : undefined)
+  return shareFields(value, isContainer(earlier) && !Array.isArray(earlier) ? earlier : undefined)
+}
+
+function shareItems(items: unknown[], earlier: readonly unknown[] | undefined): number {
+  let newBytes = 0
+  for (let i = 0; i < items.length; i++) {
+    const earlierItem = earlier?.[i]
+    if (items[i] === earlierItem) continue
+    const bytes = shareUnchangedParts(items[i], earlierItem)
+    if (bytes === 0 && !Object.isFrozen(items)) items[i] = earlierItem
+    newBytes += bytes
   }
-  return isEqual ? 0 : bytes
+  return newBytes === 0 && items.length === earlier?.length
+    ? 0
+    : newBytes + CONTAINER_BYTES + FIELD_BYTES * items.length
+}
+
+function shareFields(record: Container, earlier: Container | undefined): number {
+  const earlierNames = earlier && Object.keys(earlier)
+  let hasSameNames = true
+  let fields = 0
+  let newBytes = 0
+  for (const name in record) {
+    if (name !== earlierNames?.[fields]) hasSameNames = false
+    fields++
+    const earlierField = earlier?.[name]
+    if (record[name] === earlierField) continue
+    const bytes = shareUnchangedParts(record[name], earlierField)
+    if (bytes === 0 && !Object.isFrozen(record)) record[name] = earlierField
+    newBytes += bytes
+  }
+  const isEqual = newBytes === 0 && hasSameNames && fields === earlierNames?.length
+  return isEqual ? 0 : newBytes + CONTAINER_BYTES + FIELD_BYTES * fields
 }

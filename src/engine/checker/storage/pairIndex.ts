@@ -1,4 +1,4 @@
-import type { MemoryBudget } from './memoryBudget.ts'
+import type { MemoryBudget } from '../memoryBudget.ts'
 import { mixBits } from './plainData.ts'
 
 /** A slot holds the two numbers of a pair, and then the pair's index plus one. A free slot holds zeros. */
