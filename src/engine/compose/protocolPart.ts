@@ -1,3 +1,4 @@
+import { createOperationSummarizer, putInInvocationOrder } from '../kernel/operationChanges.ts'
 import type { Address, HandlerContext } from '../kernel/role.ts'
 import type { UserOperation, World } from '../kernel/world.ts'
 
@@ -46,6 +47,23 @@ export function toSubprotocolOperation(part: Subprotocol, operation: UserOperati
   return local
 }
 
+const operationListers = new WeakMap<Subprotocol, (operations: readonly UserOperation[]) => UserOperation[]>()
+
+function listOperationsOfPart(part: Subprotocol, operations: readonly UserOperation[]): readonly UserOperation[] {
+  let lister = operationListers.get(part)
+  if (lister === undefined) {
+    lister = createOperationSummarizer<UserOperation[]>(
+      () => [],
+      (list, operation) => {
+        if (part.toLocal(operation.node) !== undefined)
+          putInInvocationOrder(list, toSubprotocolOperation(part, operation))
+      },
+    )
+    operationListers.set(part, lister)
+  }
+  return lister(operations)
+}
+
 /**
  * Returns a view of the system that contains only the nodes, messages and operations of one subprotocol. The
  * subprotocol's invariants and results are computed from this view.
@@ -61,9 +79,7 @@ export function worldOfSubprotocol<S>(part: Subprotocol, world: World<unknown>):
     state: (local) => world.state(part.toGlobal(local)) as S | undefined,
     status: (local) => world.status(part.toGlobal(local)),
     get operations() {
-      operations ??= world.operations
-        .filter(({ node }) => part.toLocal(node) !== undefined)
-        .map((operation) => toSubprotocolOperation(part, operation))
+      operations ??= listOperationsOfPart(part, world.operations)
       return operations
     },
     messagesInFlight: (local) =>

@@ -19,8 +19,9 @@ import {
   findPutByVersion,
   type QuorumOperationVerdict,
 } from './invariants/checkOperation.ts'
+import { areLatestPutsOnWriteQuorum, findPutsToKeepOnQuorum } from './invariants/invariantInput.ts'
 import { didLastResultBreakLinearizability } from './invariants/linearizability.ts'
-import { areLatestPutsOnWriteQuorum, findPutsToKeepOnQuorum, quorumProperties } from './invariants/properties.ts'
+import { quorumProperties } from './invariants/properties.ts'
 import { createQuorumPseudocode } from './listing.ts'
 import {
   formatQuorumMessage,

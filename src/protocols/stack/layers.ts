@@ -1,5 +1,6 @@
 import { worldOfSubprotocol } from '../../engine/compose/protocolPart.ts'
-import type { World } from '../../engine/kernel/world.ts'
+import { createOperationSummarizer, putInInvocationOrder } from '../../engine/kernel/operationChanges.ts'
+import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import type { ChordState } from '../chord/messages.ts'
 import { successorListOf } from '../chord/state.ts'
 import { findKeyOwnerIndex } from '../dht/identifiers.ts'
@@ -44,14 +45,18 @@ export function replicaMachinesForWord(ring: readonly string[], word: string, co
   return [...ring, ...ring].slice(first, first + Math.min(copies, ring.length))
 }
 
+const listStorePuts = createOperationSummarizer<UserOperation[]>(
+  () => [],
+  (puts, operation) => {
+    if (operation.node === STORE_CLIENT_ADDRESS && (operation.description as QuorumRequest).do === 'put')
+      putInInvocationOrder(puts, operation)
+  },
+)
+
 /** Returns the words for which a put has been issued, with their counts. */
 export function wordCountsWrittenToStore(world: World<unknown>): Map<string, string> {
-  const requests = world.operations.flatMap(({ node, description }) =>
-    node === STORE_CLIENT_ADDRESS ? (description as QuorumRequest) : [],
-  )
-  return new Map(
-    requests.flatMap((request): [string, string][] => (request.do === 'put' ? [[request.key, request.value]] : [])),
-  )
+  const puts = listStorePuts(world.operations).map(({ description }) => description as QuorumRequest & { do: 'put' })
+  return new Map(puts.map(({ key, value }) => [key, value]))
 }
 
 /** Returns the words that are missing from at least one machine that should store them. */

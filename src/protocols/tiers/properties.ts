@@ -4,12 +4,39 @@ import {
   type PropertyVerdict,
   verdictFromOffenders,
 } from '../../engine/checker/property.ts'
+import { createOperationSummarizer, putInInvocationOrder } from '../../engine/kernel/operationChanges.ts'
 import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import type { TiersNodeState, TiersRequest, TiersResponse } from './messages.ts'
 
 export const getTiersRequest = ({ description }: UserOperation): TiersRequest => description as TiersRequest
 export const getTiersResponse = ({ result }: UserOperation): TiersResponse | undefined =>
   result as TiersResponse | undefined
+
+/** The operations that the checks need. Except for the updates, each list is in invocation order. */
+interface OperationSummary {
+  readonly pending: Map<number, UserOperation>
+  readonly incomplete: UserOperation[]
+  readonly stale: UserOperation[]
+  /** For each page, the confirmed updates and the highest version among them. */
+  readonly confirmed: Map<TiersRequest['key'], { readonly updates: UserOperation[]; version: number }>
+}
+
+const summarizeOperations = createOperationSummarizer<OperationSummary>(
+  () => ({ pending: new Map(), incomplete: [], stale: [], confirmed: new Map() }),
+  ({ pending, incomplete, stale, confirmed }, operation) => {
+    if (operation.returned_us === undefined) pending.set(operation.id, operation)
+    else pending.delete(operation.id)
+    const response = getTiersResponse(operation)
+    if ((response?.missing ?? 0) > 0) putInInvocationOrder(incomplete, operation)
+    if (wasPageJudgedStale(operation)) putInInvocationOrder(stale, operation)
+    const { do: verb, key } = getTiersRequest(operation)
+    if (verb !== 'update' || response?.missing !== 0) return
+    const ofPage = confirmed.get(key) ?? { updates: [], version: 0 }
+    confirmed.set(key, ofPage)
+    ofPage.updates.push(operation)
+    ofPage.version = Math.max(ofPage.version, response.version ?? 0)
+  },
+)
 
 /**
  * Whether a returned page is stale. It is stale if an update had been confirmed before the page was requested, and some
@@ -19,33 +46,28 @@ export function didPageMissConfirmedUpdate(page: UserOperation, { operations }: 
   const { do: verb, key } = getTiersRequest(page)
   const version = getTiersResponse(page)?.version ?? null
   if (verb !== 'request' || version === null) return false
-  return operations.some(
-    (operation) =>
-      getTiersRequest(operation).do === 'update' &&
-      getTiersRequest(operation).key === key &&
-      getTiersResponse(operation)?.missing === 0 &&
-      operation.returned_us !== undefined &&
-      operation.returned_us <= page.invoked_us &&
-      (getTiersResponse(operation)?.version ?? 0) > version,
+  const confirmed = summarizeOperations(operations).confirmed.get(key)
+  if (confirmed === undefined || confirmed.version <= version) return false
+  const missed = confirmed.updates.findLast(
+    (update) => (update.returned_us as number) <= page.invoked_us && (getTiersResponse(update)?.version ?? 0) > version,
   )
+  return missed !== undefined
 }
 
 export const wasPageJudgedStale = ({ judgement }: UserOperation): boolean => judgement === true
 
-const holdsIfNone =
-  (isViolation: (one: UserOperation) => boolean) =>
-  (operations: readonly UserOperation[]): PropertyVerdict =>
-    verdictFromOffenders([...new Set(operations.filter(isViolation).map(({ node }) => node))])
+const holdsIfNone = (operations: readonly UserOperation[]): PropertyVerdict =>
+  verdictFromOffenders([...new Set(operations.map(({ node }) => node))])
 
 export const tiersProperties: PropertySuite<TiersNodeState> = createPropertySuite(
-  (world: World<TiersNodeState>) => world.operations,
+  (world: World<TiersNodeState>) => summarizeOperations(world.operations),
   [
     {
       name: 'AllAnswered',
       label: 'Every request gets a reply',
       meaning: 'Users have received a reply to every read and every update that they sent.',
       kind: 'eventually',
-      check: holdsIfNone((one) => one.returned_us === undefined),
+      check: ({ pending }) => holdsIfNone([...pending.values()]),
     },
     {
       name: 'AnswersComplete',
@@ -53,7 +75,7 @@ export const tiersProperties: PropertySuite<TiersNodeState> = createPropertySuit
       meaning: 'Every page is returned with all of its parts, and every update gets the acknowledgments that it needs.',
       kind: 'always',
       isViolationPermanent: true,
-      check: holdsIfNone((one) => (getTiersResponse(one)?.missing ?? 0) > 0),
+      check: ({ incomplete }) => holdsIfNone(incomplete),
     },
     {
       name: 'NoStaleAnswer',
@@ -61,7 +83,7 @@ export const tiersProperties: PropertySuite<TiersNodeState> = createPropertySuit
       meaning: 'A page always includes every update that was confirmed before the page was requested.',
       kind: 'always',
       isViolationPermanent: true,
-      check: holdsIfNone(wasPageJudgedStale),
+      check: ({ stale }) => holdsIfNone(stale),
     },
   ],
 )

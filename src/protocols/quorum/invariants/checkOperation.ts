@@ -6,9 +6,11 @@ import {
   isSamePut,
   listVersions,
   type ReplicaValue,
+  type VersionedValue,
   versionSupersedes,
   type WriteVersion,
 } from '../versions.ts'
+import { indexPutsToKey } from './putIndex.ts'
 
 /** The facts that are recorded when an operation returns. */
 export interface QuorumOperationVerdict {
@@ -43,14 +45,46 @@ export function checkQuorumOperation(operation: UserOperation, world: World<unkn
   return isGet ? { invoked, get: checkGet(operation, world.operations) } : { invoked }
 }
 
+/** Searching a shorter list of operations is cheaper than indexing it. */
+const MIN_INDEXED_OPERATIONS = 64
+
+/**
+ * Returns the puts to a get's key. In a long run, it omits the puts that were superseded before the get started, if the
+ * get returned a value that is at least as recent as all of them. Such puts cannot change the get's verdict.
+ */
+function findPutsRelevantToGet(get: UserOperation, operations: readonly UserOperation[]): UserOperation[] {
+  const { key } = get.description as QuorumRequest
+  if (operations.length < MIN_INDEXED_OPERATIONS)
+    return operations.filter(({ description }) => {
+      const request = description as QuorumRequest
+      return request.do === 'put' && request.key === key
+    })
+  const index = indexPutsToKey(operations, key)
+  if (index === undefined) return []
+  const putAt = (position: number) => operations[position] as UserOperation
+  for (const put of index.positions.slice(index.summarized).map(putAt)) {
+    if (!isBefore(put, get)) break
+    if (didOperationSucceed(put)) index.latest = findPutsNotSuperseded([...index.latest, put])
+    index.returnedBy = Math.max(index.returnedBy, (put.judgement as QuorumOperationVerdict).invoked)
+    index.summarized++
+  }
+  const recent = [...index.latest, ...index.positions.slice(index.summarized).map(putAt)]
+  const lastSummarized = operations[index.positions[index.summarized - 1] ?? -1]
+  const isRecent = ({ version }: VersionedValue) => {
+    const source = recent.find((put) => isSamePut(versionWrittenByPut(put), version))
+    if (source === undefined) return false
+    // With vector clocks, the verdict does not depend on the real-time order of the puts.
+    return version.clock !== undefined || lastSummarized === undefined || !isBefore(source, lastSummarized)
+  }
+  const versions = listVersions((get.result as QuorumGetResult).copy)
+  const canOmitOldPuts = index.returnedBy < get.id && versions.length > 0 && versions.every(isRecent)
+  return canOmitOldPuts ? recent : index.positions.map(putAt)
+}
+
 /** Checks the result of a get against the puts to its key. */
 function checkGet(operation: UserOperation, operations: readonly UserOperation[]): QuorumReadVerdict {
-  const { key } = operation.description as QuorumRequest
   const { answers, copy } = operation.result as QuorumGetResult
-  const puts = operations.filter(({ description }) => {
-    const request = description as QuorumRequest
-    return request.do === 'put' && request.key === key
-  })
+  const puts = findPutsRelevantToGet(operation, operations)
   const completed = puts.filter((put) => didOperationSucceed(put) && isBefore(put, operation))
   const before = findPutsNotSuperseded(completed)
   const byClock = completed.some((put) => versionWrittenByPut(put).clock !== undefined)

@@ -1,5 +1,7 @@
+import { followOperationChanges } from '../../../engine/kernel/operationChanges.ts'
 import type { UserOperation, World } from '../../../engine/kernel/world.ts'
 import { checkLinearizability, type HistoryEntry } from '../../../engine/linearizability/checkLinearizability.ts'
+import { GrowingKeyHistory } from '../../../engine/linearizability/growingHistory.ts'
 import { linearizationPoints } from '../../../engine/linearizability/linearizationPoints.ts'
 import type { QuorumGetResult, QuorumRequest } from '../messages.ts'
 import { didOperationSucceed, type QuorumOperationVerdict, singleValueOfReadResult } from './checkOperation.ts'
@@ -118,33 +120,76 @@ export function findClientsViolatingLinearizability(world: World<unknown>): Clie
   const bound = verdicts.has(world) ? MAX_LINEARIZABILITY_STATES_PER_KEY : undefined
   const known = verdicts.get(world) ?? new Map<string, KeyVerdict>()
   verdicts.set(world, known)
-  const clients = new Set<string>()
-  let isUndecided = false
   for (const [key, operations] of groupByKey(world.operations)) {
     const returned = operations.filter((operation) => operation.returned_us !== undefined).length
-    const before = known.get(key)
-    // Check again only if an operation has returned since the last check. Starting an operation cannot change the
-    // verdict, and a violation is permanent.
-    const needsCheck = before === undefined || (before.violators.length === 0 && before.returned !== returned)
-    const checked = needsCheck ? checkKey(operations, returned, bound) : before
-    if (needsCheck) known.set(key, checked)
-    for (const client of checked.violators) clients.add(client)
-    isUndecided ||= checked.isUndecided
+    if (needsCheck(known.get(key), returned)) known.set(key, checkKey(operations, returned, bound))
   }
-  return { clients: [...clients], isUndecided }
+  return combineKeyVerdicts(known)
 }
 
 /**
+ * Follows a running world. The returned function gives the result of `findClientsViolatingLinearizability`, but reads
+ * only the recent operations of the keys on which an operation has returned.
+ */
+export function followQuorumLinearizability(world: World<unknown>): () => ClientsViolatingLinearizability {
+  let found = findClientsViolatingLinearizability(world)
+  const known = verdicts.get(world) as Map<string, KeyVerdict>
+  const changes = followOperationChanges(world)
+  const histories = new Map<string, GrowingKeyHistory>()
+  return () => {
+    const changedKeys = new Set<string>()
+    for (const operation of changes()) {
+      const { key } = operation.description as QuorumRequest
+      const history = histories.get(key) ?? new GrowingKeyHistory(toHistoryEntry)
+      histories.set(key, history)
+      history.update(operation)
+      changedKeys.add(key)
+    }
+    for (const key of changedKeys) {
+      const history = histories.get(key) as GrowingKeyHistory
+      const { operations, returned } = history
+      const before = known.get(key)
+      if (!needsCheck(before, returned)) continue
+      let checked: KeyVerdict = { returned, violators: [], isUndecided: false }
+      history.check(() => {
+        checked = checkKey(operations, returned, MAX_LINEARIZABILITY_STATES_PER_KEY)
+        return checked.isUndecided ? null : checked.violators.length === 0
+      }, MAX_LINEARIZABILITY_STATES_PER_KEY)
+      known.set(key, checked)
+      if (checked.violators.length > 0 || checked.isUndecided || before?.isUndecided) found = combineKeyVerdicts(known)
+    }
+    return found
+  }
+}
+
+/** Starting an operation cannot change a key's verdict, and a violation is permanent. */
+function needsCheck(before: KeyVerdict | undefined, returned: number): boolean {
+  return before === undefined || (before.violators.length === 0 && before.returned !== returned)
+}
+
+function combineKeyVerdicts(byKey: ReadonlyMap<string, KeyVerdict>): ClientsViolatingLinearizability {
+  const all = [...byKey.values()]
+  return {
+    clients: [...new Set(all.flatMap(({ violators }) => violators))],
+    isUndecided: all.some(({ isUndecided }) => isUndecided),
+  }
+}
+
+/** The violations after which another operation on the same key has returned. */
+const earlierViolations = new WeakSet<KeyVerdict>()
+
+/**
  * Whether the most recent return on a key made its history non-linearizable. Valid only in a run that is checked at
- * every step, after `findClientsViolatingLinearizability`.
+ * every step, after that step's check.
  */
 export function didLastResultBreakLinearizability(world: World<unknown>, key: string): boolean {
   const checked = verdicts.get(world)?.get(key)
-  if (checked === undefined || checked.violators.length === 0) return false
+  if (checked === undefined || checked.violators.length === 0 || earlierViolations.has(checked)) return false
   const returned = groupByKey(world.operations)
     .get(key)
     ?.filter((item) => item.returned_us !== undefined)
-  return returned?.length === checked.returned
+  if (returned?.length !== checked.returned) earlierViolations.add(checked)
+  return !earlierViolations.has(checked)
 }
 
 function checkKey(operations: readonly UserOperation[], returned: number, bound: number | undefined): KeyVerdict {
