@@ -4,12 +4,15 @@ import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { type DocumentPath, type ValidationError, validationError } from '../../engine/scenario/validationError.ts'
 import type { ScenarioLintWarning } from '../../engine/scenario/warning.ts'
-import { actionsAcceptedBySchema } from '../formatChecks.ts'
+import { actionsAcceptedBySchema, validateAtMost } from '../formatChecks.ts'
 import { validatePartitionGroups } from '../validatePartitionGroups.ts'
 import { type RaftConfig, raftActionSchema, raftConfigSchema } from './config.ts'
 import { highestInitialTerm } from './initialNodes.ts'
 import { raftMutations } from './listing.ts'
 import { raftProperties } from './properties.ts'
+
+/** The same limit as in the quorum lab. A recording stores every version of the log, so memory limits its length. */
+const MAX_OPERATIONS = 5000
 
 /** The terms of a log's entries. */
 type Log = readonly number[]
@@ -81,7 +84,11 @@ export const raftScenarioFormat: ScenarioFormat = {
     const actionErrors = actionsAcceptedBySchema(document, isValid, ['actions', 'may', 'solution']).flatMap(
       ({ action, path }) => validateAction(action, path, config),
     )
-    return [...validateConfig(config), ...validateInitialLogs(config), ...actionErrors]
+    const operations = actionsAcceptedBySchema(document, isValid, ['actions']).filter(
+      ({ action }) => action.do === 'put' || action.do === 'get',
+    )
+    const sizeErrors = validateAtMost('actions', MAX_OPERATIONS, 'reads and writes', operations.length)
+    return [...validateConfig(config), ...validateInitialLogs(config), ...sizeErrors, ...actionErrors]
   },
 }
 

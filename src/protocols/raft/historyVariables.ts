@@ -1,9 +1,6 @@
-import { isSameData } from '../../engine/record/difference.ts'
 import { logIncludingSnapshot } from './log.ts'
-import type { RaftLogEntry, RaftServerState } from './state.ts'
-
-export const isSameLogEntry = (a: RaftLogEntry | undefined, b: RaftLogEntry | undefined): boolean =>
-  a === b || (a?.term === b?.term && isSameData(a, b))
+import { commonLogPrefixLength, concatLogs, isSameLogEntry, sliceLog } from './longLogs.ts'
+import type { RaftServerState } from './state.ts'
 
 /**
  * Calls `step`, and then records in `s.past` what the step did: becoming leader, applying entries, or overwriting
@@ -17,18 +14,23 @@ export function runStepAndRecordHistory(s: RaftServerState, step: () => void): v
     s.past = Object.freeze({ ...s.past, ledTerms: [...s.past.ledTerms, s.currentTerm] })
   if (s.log === log && s.commitIndex <= commitIndex) return
   const now = logIncludingSnapshot(s)
-  if (staysLeader && logIncludingSnapshot({ log, snapshot }).some((entry, i) => !isSameLogEntry(entry, now[i])))
+  if (
+    staysLeader &&
+    commonLogPrefixLength(logIncludingSnapshot({ log, snapshot }), now) < snapshot.covers.length + log.length
+  )
     s.past = Object.freeze({ ...s.past, rewroteAsLeader: true })
   if (s.commitIndex <= commitIndex) return
   const { applied, appliedOtherwise } = s.past
   s.past = Object.freeze({
     ...s.past,
-    applied: [
-      ...applied,
-      ...now.slice(applied.length, s.commitIndex).map((entry) => ({ entry, inTerm: s.currentTerm })),
-    ],
+    applied: concatLogs(
+      applied,
+      sliceLog(now, applied.length, s.commitIndex).map((entry) => ({ entry, inTerm: s.currentTerm })),
+    ),
     appliedOtherwise:
       appliedOtherwise ||
-      applied.slice(commitIndex, s.commitIndex).some(({ entry }, i) => !isSameLogEntry(entry, now[commitIndex + i])),
+      sliceLog(applied, commitIndex, s.commitIndex).some(
+        ({ entry }, i) => !isSameLogEntry(entry, now[commitIndex + i]),
+      ),
   })
 }

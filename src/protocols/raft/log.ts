@@ -1,3 +1,4 @@
+import { concatLogs, lastConfigurationPosition, sliceLog } from './longLogs.ts'
 import type { RaftClusterMembership, RaftLogEntry, RaftServerState } from './state.ts'
 
 export const lastLogIndex = (s: RaftServerState): number => s.snapshot.lastIncludedIndex + s.log.length
@@ -18,11 +19,12 @@ export const logEntriesBetween = (
   { log, snapshot: { lastIncludedIndex } }: RaftServerState,
   after: number,
   upTo = Number.POSITIVE_INFINITY,
-): readonly RaftLogEntry[] => Object.freeze(log.slice(Math.max(0, after - lastIncludedIndex), upTo - lastIncludedIndex))
+): readonly RaftLogEntry[] =>
+  Object.freeze(sliceLog(log, Math.max(0, after - lastIncludedIndex), upTo - lastIncludedIndex))
 
 /** Appends an entry with the leader's current term. */
 export function appendLogEntry(s: RaftServerState, entry: Omit<RaftLogEntry, 'term'>): void {
-  s.log = Object.freeze([...s.log, Object.freeze({ term: s.currentTerm, ...entry })])
+  s.log = concatLogs(s.log, [Object.freeze({ term: s.currentTerm, ...entry })])
 }
 
 /**
@@ -33,7 +35,7 @@ export const logIncludingSnapshot = ({
   snapshot: { covers },
   log,
 }: Pick<RaftServerState, 'snapshot' | 'log'>): readonly RaftLogEntry[] =>
-  covers.length === 0 ? log : [...covers, ...log]
+  covers.length === 0 ? log : concatLogs(covers, log)
 
 /** Returns the latest configuration in a server's log, which applies even before it is committed (§6). */
 export function latestConfiguration(
@@ -42,10 +44,11 @@ export function latestConfiguration(
   upTo = lastLogIndex(s),
 ): RaftClusterMembership & { readonly index: number } {
   const { log, snapshot } = s
-  for (let index = upTo; index > snapshot.lastIncludedIndex; index--) {
-    const command = log[index - snapshot.lastIncludedIndex - 1]?.command
-    if (command?.do === 'configure')
-      return { members: command.members, ...(command.old && { old: command.old }), index }
+  const position = lastConfigurationPosition(log, upTo - snapshot.lastIncludedIndex)
+  const command = position < 0 ? undefined : log[position]?.command
+  if (command?.do === 'configure') {
+    const index = snapshot.lastIncludedIndex + position + 1
+    return { members: command.members, ...(command.old && { old: command.old }), index }
   }
   return { ...(snapshot.configuration ?? { members: servers }), index: 0 }
 }

@@ -1,5 +1,7 @@
 import {
   createPropertySuite,
+  type IncrementalChecker,
+  type PropertySuite,
   type PropertyVerdict,
   VERDICT_HOLDS,
   VERDICT_UNDECIDED,
@@ -7,9 +9,13 @@ import {
 } from '../../engine/checker/property.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { findRaftLeader, raftServersOf } from './cluster.ts'
-import { isSameLogEntry } from './historyVariables.ts'
-import { checkRaftLinearizability } from './linearizability.ts'
+import {
+  checkRaftLinearizability,
+  followRaftLinearizability,
+  type RaftLinearizabilityResult,
+} from './linearizability.ts'
 import { logIncludingSnapshot } from './log.ts'
+import { commonLogPrefixLength, isSameLogEntry, sliceLog } from './longLogs.ts'
 import type { RaftNodeState, RaftServerState } from './state.ts'
 
 /**
@@ -28,7 +34,7 @@ const noServer =
   }
 
 /** The safety properties in figure 3 of the paper, plus linearizability and the existence of a leader. */
-export const raftProperties = createPropertySuite(
+export const raftProperties: PropertySuite<RaftNodeState> = createPropertySuite(
   (world: World<RaftNodeState>) => world,
   [
     {
@@ -58,8 +64,10 @@ export const raftProperties = createPropertySuite(
       check: noServer((s, other, isSelf) => {
         if (isSelf) return false
         const [a, b] = [logIncludingSnapshot(s), logIncludingSnapshot(other)]
-        const last = a.findLastIndex(({ term }, i) => term === b[i]?.term)
-        return a.some((entry, i) => i <= last && !isSameLogEntry(entry, b[i]))
+        // After the first difference, no two entries at the same index may have the same term.
+        for (let i = commonLogPrefixLength(a, b); i < Math.min(a.length, b.length); i++)
+          if (a[i]?.term === b[i]?.term) return true
+        return false
       }),
     },
     {
@@ -70,8 +78,10 @@ export const raftProperties = createPropertySuite(
       check: noServer((s, other) => {
         if (s.role !== 'leader') return false
         const log = logIncludingSnapshot(s)
-        return other.past.applied.some(
-          ({ entry, inTerm }, i) => inTerm < s.currentTerm && !isSameLogEntry(entry, log[i]),
+        const { applied } = other.past
+        const start = commonLogPrefixLength(applied, log)
+        return sliceLog(applied, start, applied.length).some(
+          ({ entry, inTerm }, i) => inTerm < s.currentTerm && !isSameLogEntry(entry, log[start + i]),
         )
       }),
     },
@@ -84,7 +94,7 @@ export const raftProperties = createPropertySuite(
       check: noServer(
         ({ past }, { past: { applied } }) =>
           past.appliedOtherwise ||
-          past.applied.some(({ entry }, i) => i < applied.length && !isSameLogEntry(entry, applied[i]?.entry)),
+          commonLogPrefixLength(past.applied, applied) < Math.min(past.applied.length, applied.length),
       ),
     },
     {
@@ -94,14 +104,7 @@ export const raftProperties = createPropertySuite(
       isViolationPermanent: true,
       meaning:
         'Every read and write appears to take effect at a single instant between its request and its reply (Herlihy and Wing, 1990).',
-      check({ operations }) {
-        const { verdict, witness } = checkRaftLinearizability(operations)
-        return verdict === null
-          ? VERDICT_UNDECIDED
-          : verdict
-            ? VERDICT_HOLDS
-            : { holds: false, where: [...new Set(witness.map(({ node }) => node))] }
-      },
+      check: ({ operations }) => verdictOfHistory(checkRaftLinearizability(operations)),
     },
     {
       name: 'HasLeader',
@@ -112,4 +115,23 @@ export const raftProperties = createPropertySuite(
       check: (world) => (findRaftLeader(world) ? VERDICT_HOLDS : { holds: false }),
     },
   ],
+  createIncrementalChecker,
 )
+
+function verdictOfHistory({ verdict, witness }: RaftLinearizabilityResult): PropertyVerdict {
+  if (verdict === null) return VERDICT_UNDECIDED
+  return verdict ? VERDICT_HOLDS : { holds: false, where: [...new Set(witness.map(({ node }) => node))] }
+}
+
+/** Checks the client history incrementally. The other checks already read only the ends of the logs. */
+function createIncrementalChecker(world: World<RaftNodeState>): IncrementalChecker {
+  const checkHistory = followRaftLinearizability(world)
+  return {
+    sent: () => {},
+    ended: () => {},
+    verdicts: () =>
+      raftProperties.properties.map(({ name }) =>
+        name === 'Linearizable' ? verdictOfHistory(checkHistory()) : raftProperties.checkProperty(world, name),
+      ),
+  }
+}

@@ -31,6 +31,11 @@ export interface RaftLogEntry {
   readonly serial?: RaftRequestId
 }
 
+export interface RaftAppliedEntry {
+  readonly entry: RaftLogEntry
+  readonly inTerm: number
+}
+
 /** The replicated state machine: the key-value pairs, and the last reply to each client. */
 export interface RaftStateMachine {
   readonly values: readonly (readonly [key: string, value: string])[]
@@ -54,7 +59,7 @@ interface RaftSnapshot {
 interface RaftServerHistory {
   readonly ledTerms: readonly number[]
   /** For each log index in order, the entry that the server first applied there, and the server's term at that time. */
-  readonly applied: readonly { readonly entry: RaftLogEntry; readonly inTerm: number }[]
+  readonly applied: readonly RaftAppliedEntry[]
   readonly appliedOtherwise: boolean
   readonly rewroteAsLeader: boolean
 }

@@ -57,6 +57,12 @@ test.each([
   expect(scenarioErrors(raftDocument({ ...WITH_LEADER, ...config })).map((error) => error.path)).toContain(path)
 })
 
+test('a scenario may have 5,000 puts and gets, but no more', { tags: ['slow'] }, () => {
+  const withPuts = (count) => raftDocument(WITH_LEADER, Array(count).fill(PUT))
+  expect(read(withPuts(5000)).actions).toHaveLength(5000)
+  expect(() => read(withPuts(5001))).toThrow(/actions: .*5,?000.*5,?001/)
+})
+
 test('Raft, §8: without sequence numbers, a retried request violates linearizability', () => {
   const scenario = { ...publicScenario('raft-retry'), without: ['serve.known', 'commit.once'] }
   expect(simulate(raftProtocol, scenario).properties.Linearizable).toBe('violated')

@@ -1,9 +1,9 @@
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { raftServersOf } from '../../../protocols/raft/cluster.ts'
-import { isSameLogEntry } from '../../../protocols/raft/historyVariables.ts'
 import { checkRaftLinearizability } from '../../../protocols/raft/linearizability.ts'
 import { logIncludingSnapshot } from '../../../protocols/raft/log.ts'
+import { isSameLogEntry } from '../../../protocols/raft/longLogs.ts'
 import type {
   RaftClientRequest,
   RaftNodeState,

@@ -1,8 +1,8 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import { raftServersOf } from '../../../protocols/raft/cluster.ts'
 import type { RaftConfig } from '../../../protocols/raft/config.ts'
-import { isSameLogEntry } from '../../../protocols/raft/historyVariables.ts'
 import { latestConfiguration, logIncludingSnapshot, votersInConfiguration } from '../../../protocols/raft/log.ts'
+import { isSameLogEntry } from '../../../protocols/raft/longLogs.ts'
 import type { RaftNodeState, RaftServerState, RaftTimer } from '../../../protocols/raft/state.ts'
 
 /** The data needed to draw one server. */

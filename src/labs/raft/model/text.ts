@@ -1,7 +1,7 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import { isSameLogEntry } from '../../../protocols/raft/historyVariables.ts'
 import { formatRaftCommand } from '../../../protocols/raft/labels.ts'
 import { formatCountTowardMajority } from '../../../protocols/raft/log.ts'
+import { isSameLogEntry } from '../../../protocols/raft/longLogs.ts'
 import type {
   RaftClientRequest,
   RaftClusterMembership,

@@ -7,6 +7,7 @@ import {
 } from '../../../engine/kernel/role.ts'
 import { formatLogEntryRange, raftMessageLabel } from '../labels.ts'
 import { lastLogIndex, logEntriesBetween, logTermAt } from '../log.ts'
+import { concatLogs } from '../longLogs.ts'
 import { raftMilestones } from '../milestones.ts'
 import type { RaftMessageOfKind, RaftStepContext } from '../state.ts'
 import { commitAndApplyUpTo } from './stateMachine.ts'
@@ -107,7 +108,7 @@ function appendEntries(
         milestone: raftMilestones.truncateLog(self, from),
       })
     }
-    s.log = Object.freeze([...logEntriesBetween(s, 0, from - 1), ...entries.slice(firstNew)])
+    s.log = concatLogs(from > last ? s.log : logEntriesBetween(s, 0, from - 1), entries.slice(firstNew))
     effects.push([changedValueInSentence(`appends ${from <= last ? 'new ' : ''}${formatLogEntryRange(from, index)}`)])
   }
   ctx.explain?.({

@@ -1,6 +1,7 @@
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../../../engine/kernel/role.ts'
 import { formatLogEntryRange, raftMessageLabel } from '../labels.ts'
 import { latestConfiguration, logEntriesBetween, logTermAt } from '../log.ts'
+import { concatLogs } from '../longLogs.ts'
 import type { RaftLogEntry, RaftRequestId, RaftStateMachine, RaftStepContext } from '../state.ts'
 
 export const readStateMachine = ({ values }: RaftStateMachine, key: string): string | null =>
@@ -58,7 +59,7 @@ export function takeRaftSnapshot({ s, ctx, settings }: RaftStepContext): void {
   const lastIncludedTerm = logTermAt(s, commitIndex)
   if (lastIncludedTerm === undefined || commitIndex === snapshot.lastIncludedIndex) return
   const { index, ...configuration } = latestConfiguration(s, settings.servers, commitIndex)
-  const covers = [...snapshot.covers, ...logEntriesBetween(s, 0, commitIndex)]
+  const covers = concatLogs(snapshot.covers, logEntriesBetween(s, 0, commitIndex))
   s.log = logEntriesBetween(s, commitIndex)
   s.snapshot = Object.freeze({
     lastIncludedIndex: commitIndex,

@@ -1,0 +1,103 @@
+/**
+ * Logs are immutable lists, so every append creates a new list. To avoid reading a long log again after each append,
+ * this module remembers which lists are prefixes of the same sequence. No result depends on what it remembers.
+ */
+import { isSameData } from '../../engine/record/difference.ts'
+import type { RaftAppliedEntry, RaftLogEntry } from './state.ts'
+
+type LogItem = RaftLogEntry | RaftAppliedEntry
+
+/** A sequence that only grows, with facts about it that therefore stay true. */
+interface Sequence {
+  readonly items: LogItem[]
+  /** The positions of the configuration entries, in ascending order. */
+  readonly configurations: number[]
+  /** For each other sequence, the number of leading entries that are known to be equal in both. */
+  readonly equalEntries: WeakMap<Sequence, number>
+  /** The latest lists. Servers with equal logs share one list, which saves most of a recording's memory. */
+  recentLists: (readonly LogItem[])[]
+}
+
+/** Reading a shorter list is cheaper than remembering it. */
+const MIN_LONG_LOG_LENGTH = 128
+const MAX_RECENT_LISTS = 8
+
+const sequenceByList = new WeakMap<readonly LogItem[], Sequence>()
+/** Lets a server find the sequence of another server, by the entry at position `MIN_LONG_LOG_LENGTH - 1`. */
+const sequencesByEntry = new WeakMap<RaftLogEntry, Sequence[]>()
+
+export const isSameLogEntry = (a: RaftLogEntry | undefined, b: RaftLogEntry | undefined): boolean =>
+  a === b || (a?.term === b?.term && isSameData(a, b))
+
+const entryOf = (item: LogItem | undefined): RaftLogEntry | undefined => (item && 'entry' in item ? item.entry : item)
+
+/** A list that is not frozen may still change, so nothing is remembered about it. */
+const isLong = (list: readonly LogItem[]) => list.length >= MIN_LONG_LOG_LENGTH && Object.isFrozen(list)
+
+/** Whether the sequence has these items from position `start` on, or ends before it differs from them. */
+const agreesWith = ({ items }: Sequence, start: number, added: readonly LogItem[]) =>
+  added.every((item, i) => start + i >= items.length || isSameData(items[start + i], item))
+
+function extend({ items, configurations }: Sequence, start: number, added: readonly LogItem[]): void {
+  for (const item of added.slice(items.length - start)) {
+    if (entryOf(item)?.command.do === 'configure') configurations.push(items.length)
+    items.push(item)
+  }
+}
+
+function sequenceOf(list: readonly LogItem[]): Sequence {
+  let sequence = sequenceByList.get(list)
+  if (sequence !== undefined) return sequence
+  const entry = entryOf(list[MIN_LONG_LOG_LENGTH - 1]) as RaftLogEntry
+  const candidates = sequencesByEntry.get(entry) ?? []
+  sequence = candidates.find((candidate) => agreesWith(candidate, 0, list))
+  if (sequence === undefined) {
+    sequence = { items: [], configurations: [], equalEntries: new WeakMap(), recentLists: [] }
+    sequencesByEntry.set(entry, [sequence, ...candidates].slice(0, MAX_RECENT_LISTS))
+  }
+  extend(sequence, 0, list)
+  sequenceByList.set(list, sequence)
+  return sequence
+}
+
+/** Returns a frozen list of the items of `list`, followed by `added`. */
+export function concatLogs<T extends LogItem>(list: readonly T[], added: readonly T[]): readonly T[] {
+  const sequence = isLong(list) ? sequenceOf(list) : undefined
+  if (sequence === undefined || !agreesWith(sequence, list.length, added)) return Object.freeze([...list, ...added])
+  const length = list.length + added.length
+  let result = sequence.recentLists.find((recent) => recent.length === length)
+  if (result === undefined) {
+    extend(sequence, list.length, added)
+    result = Object.freeze(sequence.items.slice(0, length))
+    sequence.recentLists = [result, ...sequence.recentLists].slice(0, MAX_RECENT_LISTS)
+    sequenceByList.set(result, sequence)
+  }
+  return result as readonly T[]
+}
+
+/** Returns the items from position `start` up to, but not including, position `end`. */
+export function sliceLog<T extends LogItem>(list: readonly T[], start: number, end: number): T[] {
+  // `slice` is slow on a frozen list in V8.
+  const items = isLong(list) ? (sequenceOf(list).items as T[]) : list
+  return items.slice(start, end < 0 ? Math.max(0, list.length + end) : Math.min(end, list.length))
+}
+
+/** Returns the number of leading entries that are equal in both lists. */
+export function commonLogPrefixLength(a: readonly LogItem[], b: readonly LogItem[]): number {
+  const shorter = Math.min(a.length, b.length)
+  const [first, second] = isLong(a) && isLong(b) ? [sequenceOf(a), sequenceOf(b)] : []
+  if (first !== undefined && first === second) return shorter
+  let length = (second && first?.equalEntries.get(second)) ?? 0
+  while (length < shorter && isSameLogEntry(entryOf(a[length]), entryOf(b[length]))) length++
+  if (second !== undefined) first?.equalEntries.set(second, length)
+  return Math.min(length, shorter)
+}
+
+/** Returns the position of the last configuration entry among the first `length` entries, or -1. */
+export function lastConfigurationPosition(log: readonly RaftLogEntry[], length: number): number {
+  if (isLong(log))
+    return sequenceOf(log).configurations.findLast((position) => position < Math.min(length, log.length)) ?? -1
+  let position = length - 1
+  while (position >= 0 && log[position]?.command.do !== 'configure') position--
+  return Math.max(position, -1)
+}
