@@ -1,7 +1,7 @@
 import type { Address, Behavior, StepNote } from '../kernel/role.ts'
 import { isSameData } from '../record/difference.ts'
 import { produceNextState } from '../record/draft.ts'
-import type { Recording } from '../record/recording.ts'
+import { lastIndexAtMost, type Recording } from '../record/recording.ts'
 import { type HandlerInvocation, rerunHandler } from '../record/rerunExplainer.ts'
 import { isRoutineStep, type MessageRecord, type Step, stateChangesOf } from '../record/step.ts'
 import {
@@ -11,6 +11,7 @@ import {
   type StatePath,
   valueAtStatePath,
 } from './readTracking.ts'
+import { StateWriteIndex } from './writeIndex.ts'
 
 type AnyStep = Step<unknown>
 
@@ -39,6 +40,14 @@ export interface NotYetReceivedMessage {
   readonly otherwise: readonly StepNote[]
 }
 
+/** The faults in the first `length` steps of a recording. */
+interface RunFaults {
+  readonly length: number
+  readonly lostMessages: readonly MessageRecord[]
+  /** The steps that partitioned the network or changed a node's status. */
+  readonly steps: readonly AnyStep[]
+}
+
 /**
  * Only this many of the latest writes, and this many of the latest missing messages, are tested as causes of a step.
  */
@@ -54,10 +63,15 @@ const MAX_CANDIDATES = 12
 export class CauseAnalyzer {
   readonly #recording: Recording<unknown>
   readonly #behavior: Behavior<unknown, unknown, unknown, unknown>
+  readonly #writeIndex: StateWriteIndex
+  /** For each step whose origin is known, the first step of its chain of messages and timers. */
+  readonly #origins = new Map<number, number>()
+  #faults: RunFaults | undefined
 
   constructor(recording: Recording<unknown>, behavior: Behavior<unknown, unknown, unknown, unknown>) {
     this.#recording = recording
     this.#behavior = behavior
+    this.#writeIndex = new StateWriteIndex(recording)
   }
 
   /**
@@ -113,12 +127,13 @@ export class CauseAnalyzer {
 
   #writers(step: AnyStep, by: 'notes' | 'sent'): OutcomeChangingWrite[] {
     const actual = this.#rerun(step, step.before)
-    if (actual === undefined) return []
+    if (actual === undefined || step.node === null) return []
     const writers: OutcomeChangingWrite[] = []
     let tried = 0
-    for (let index = step.index - 1; index > 0 && tried < MAX_CANDIDATES; index--) {
-      const earlier = this.#recording.step(index) as AnyStep
-      if (earlier.node !== step.node) continue
+    for (let until = step.index; tried < MAX_CANDIDATES; ) {
+      const earlier = this.#writeIndex.lastWriteBefore(step.node, actual.reads, until)
+      if (earlier === undefined) break
+      until = earlier.index
       const paths = removeOverwrittenReads(actual.reads, earlier.before, earlier.after)
       if (paths.length === 0) continue
       const visibleStep = isRoutineStep(earlier) ? this.#visibleStepFor(earlier, step.index) : earlier
@@ -146,17 +161,16 @@ export class CauseAnalyzer {
    * of order.
    */
   missed(step: AnyStep): NotYetReceivedMessage[] {
-    const actual = this.#rerun(step, step.before)
+    const lost = this.#findFaults().lostMessages.filter(({ endStep }) => endStep <= step.index)
+    const inFlight = this.#recording.inFlightAt(step.index).flatMap(({ id }) => this.#recording.message(id) ?? [])
+    const missing = [...lost, ...inFlight].filter(({ to, sentStep }) => to === step.node && sentStep < step.index)
+    const actual = missing.length > 0 ? this.#rerun(step, step.before) : undefined
     if (actual === undefined) return []
-    const rootStep = this.#origin(step.index)
-    return this.#recording.messages
-      .filter(
-        ({ to, sentStep, endStep, lost }) =>
-          to === step.node && sentStep < step.index && (endStep > step.index || lost !== undefined),
-      )
+    return missing
+      .sort((a, b) => a.id - b.id)
       .slice(-MAX_CANDIDATES)
       .flatMap((record) => {
-        if (record.endStep > step.index && this.#origin(record.sentStep) === rootStep) return []
+        if (record.endStep > step.index && this.#origin(record.sentStep) === this.#origin(step.index)) return []
         const otherwise = this.#rerun(step, this.#stateAfterDelivery(record, step.before))?.notes
         return otherwise === undefined || isSameData(otherwise, actual.notes) ? [] : [{ record, otherwise }]
       })
@@ -165,7 +179,7 @@ export class CauseAnalyzer {
   /** Returns the crash or partition step that prevented a step's message from reaching its receiver. */
   obstacle({ lost, node, index }: AnyStep): AnyStep | undefined {
     if (lost !== 'partition' && lost !== 'receiverDown') return undefined
-    return this.#last(index - 1, (item) =>
+    return findLastStep(this.#findFaults().steps, index - 1, (item) =>
       lost === 'partition' ? item.kind === 'partition' : item.node === node && item.statusAfter !== undefined,
     )
   }
@@ -174,21 +188,34 @@ export class CauseAnalyzer {
    * Returns the last step up to `cursor` that changed the value at `path`, or undefined if the value has never changed.
    */
   lastWrite(node: Address, path: StatePath, cursor: number): AnyStep | undefined {
-    return this.#last(
+    return findLastStep(
+      this.#recording.stateChangingSteps(node),
       cursor,
-      (step) =>
-        step.node === node && !isSameData(valueAtStatePath(step.before, path), valueAtStatePath(step.after, path)),
+      (step) => !isSameData(valueAtStatePath(step.before, path), valueAtStatePath(step.after, path)),
     )
   }
 
-  #last(cursor: number, matches: (step: AnyStep) => boolean): AnyStep | undefined {
-    return this.#recording.steps.findLast((step) => step.index <= cursor && matches(step))
+  #findFaults(): RunFaults {
+    const { length, messages, steps } = this.#recording
+    if (this.#faults?.length !== length)
+      this.#faults = {
+        length,
+        lostMessages: messages.filter(({ lost }) => lost !== undefined),
+        steps: steps.filter(({ kind, statusAfter }) => kind === 'partition' || statusAfter !== undefined),
+      }
+    return this.#faults
   }
 
   #origin(index: number): number {
+    const chain: number[] = []
     let step = this.#recording.step(index)
-    while (step?.causedBy) step = this.#recording.step(step.causedBy)
-    return step?.index ?? 0
+    while (step?.causedBy && !this.#origins.has(step.index)) {
+      chain.push(step.index)
+      step = this.#recording.step(step.causedBy)
+    }
+    const origin = step === undefined ? 0 : (this.#origins.get(step.index) ?? step.index)
+    for (const link of chain) this.#origins.set(link, origin)
+    return origin
   }
 
   /**
@@ -221,4 +248,15 @@ export class CauseAnalyzer {
       return undefined
     }
   }
+}
+
+/** Returns the last of `steps` that matches and does not come after step `cursor`. */
+function findLastStep(
+  steps: readonly AnyStep[],
+  cursor: number,
+  matches: (step: AnyStep) => boolean,
+): AnyStep | undefined {
+  let position = lastIndexAtMost(steps, cursor, ({ index }) => index)
+  while (position >= 0 && !matches(steps[position] as AnyStep)) position--
+  return steps[position]
 }

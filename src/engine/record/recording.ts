@@ -86,7 +86,7 @@ export class Recording<S> implements FrameDataSource<S> {
    * `cursor` itself if there is no such step.
    */
   stopAfter(cursor: number): number {
-    return this.#stops[lastAtMost(this.#stops, cursor, (stop) => stop) + 1] ?? cursor
+    return this.#stops[lastIndexAtMost(this.#stops, cursor, (stop) => stop) + 1] ?? cursor
   }
 
   /**
@@ -94,7 +94,7 @@ export class Recording<S> implements FrameDataSource<S> {
    * there is no such step.
    */
   stopBefore(cursor: number): number {
-    return this.#stops[lastAtMost(this.#stops, cursor - 1, (stop) => stop)] ?? 0
+    return this.#stops[lastIndexAtMost(this.#stops, cursor - 1, (stop) => stop)] ?? 0
   }
 
   /**
@@ -105,7 +105,7 @@ export class Recording<S> implements FrameDataSource<S> {
    */
   timelinePositionOf(step: number): number {
     if (step > this.length) return this.timelinePositionOf(this.length) + step - this.length
-    const number = lastAtMost(this.#stops, step, (stop) => stop)
+    const number = lastIndexAtMost(this.#stops, step, (stop) => stop)
     const stop = this.#stops[number] as number
     const next = this.#stops[number + 1] ?? Math.max(this.length, stop + 1)
     return number + (step - stop) / (next - stop)
@@ -144,13 +144,18 @@ export class Recording<S> implements FrameDataSource<S> {
   stateAt(address: Address, cursor: number): S | undefined {
     const node = this.#nodeAt(address, cursor)
     if (node === undefined) return undefined
-    const change = node.changes[lastAtMost(node.changes, cursor, ({ index }) => index)]
+    const change = node.changes[lastIndexAtMost(node.changes, cursor, ({ index }) => index)]
     return change === undefined ? node.state : change.after
+  }
+
+  /** Returns the steps that changed a node's state, in order. */
+  stateChangingSteps(address: Address): readonly Step<S>[] {
+    return this.#nodeAt(address, this.length)?.changes ?? []
   }
 
   statusAt(address: Address, cursor: number): NodeStatus | undefined {
     const statuses = this.#nodeAt(address, cursor)?.statuses
-    return statuses?.[lastAtMost(statuses, cursor, ([step]) => step)]?.[1]
+    return statuses?.[lastIndexAtMost(statuses, cursor, ([step]) => step)]?.[1]
   }
 
   /** All operations in invocation order, with their status at the end of the recording. */
@@ -173,7 +178,7 @@ export class Recording<S> implements FrameDataSource<S> {
   }
 
   inFlightAt(cursor: number): MessageRecord[] {
-    const last = lastAtMost(this.messages, cursor, (record) => record.sentStep)
+    const last = lastIndexAtMost(this.messages, cursor, (record) => record.sentStep)
     const found: MessageRecord[] = []
     for (let i = this.#oldestInFlight[cursor] ?? 0; i <= last; i++) {
       const record = this.messages[i] as MessageRecord
@@ -258,7 +263,7 @@ export class Recording<S> implements FrameDataSource<S> {
       copy.#indexOf.set(node.address, copy.#nodes.length)
       copy.#nodes.push({
         ...node,
-        changes: node.changes.slice(0, lastAtMost(node.changes, cursor, ({ index }) => index) + 1),
+        changes: node.changes.slice(0, lastIndexAtMost(node.changes, cursor, ({ index }) => index) + 1),
         statuses: node.statuses.filter(([step]) => step <= cursor),
       })
     }
@@ -283,7 +288,7 @@ export class Recording<S> implements FrameDataSource<S> {
    */
   #operation(id: OperationId): MutableOperationRecord | undefined {
     const all = this.#operations
-    const found = all[lastAtMost(all, id, ({ operation }) => operation.id)]
+    const found = all[lastIndexAtMost(all, id, ({ operation }) => operation.id)]
     return found?.operation.id === id ? found : undefined
   }
 
@@ -304,7 +309,7 @@ function asScheduledAt(record: MessageRecord, cursor: number): MessageRecord {
 }
 
 /** Returns the index of the last item whose key is at most `key`, or -1. The list must be sorted by key. */
-function lastAtMost<I>(items: readonly I[], key: number, keyOf: (item: I) => number): number {
+export function lastIndexAtMost<I>(items: readonly I[], key: number, keyOf: (item: I) => number): number {
   let low = 0
   let high = items.length
   while (low < high) {

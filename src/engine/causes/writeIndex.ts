@@ -1,0 +1,77 @@
+import type { Address } from '../kernel/role.ts'
+import { lastIndexAtMost, type Recording } from '../record/recording.ts'
+import type { Step } from '../record/step.ts'
+import { isArrayOrPlainObject, type StatePath, type TrackedFieldReads } from './readTracking.ts'
+
+type AnyStep = Step<unknown>
+
+/** The steps that changed one part of a node's state, with the same information for the parts inside it. */
+interface PartWrites {
+  readonly path: StatePath
+  readonly steps: AnyStep[]
+  /** The number of the enclosing part's steps that have been examined. */
+  examined: number
+  readonly parts: Map<string, PartWrites>
+}
+
+/** Indexing costs a pass over the enclosing part's steps, which is not worthwhile for deep or numerous parts. */
+const MAX_INDEXED_DEPTH = 3
+const MAX_INDEXED_PARTS = 32
+
+/** No state has this field, so it counts as changed only if the enclosing value is not an array or object. */
+const ABSENT_FIELD = '\0'
+
+/**
+ * Finds the steps that wrote to parts of a node's state, without searching the whole run for each question. A part is
+ * indexed when it is first needed, and its index follows a recording that is still growing.
+ */
+export class StateWriteIndex {
+  readonly #recording: Recording<unknown>
+  readonly #partsByNode = new Map<Address, Map<string, PartWrites>>()
+
+  constructor(recording: Recording<unknown>) {
+    this.#recording = recording
+  }
+
+  /** Returns the node's last step before step `until` that may have changed something in `reads`. */
+  lastWriteBefore(node: Address, reads: TrackedFieldReads, until: number): AnyStep | undefined {
+    const parts = this.#partsByNode.get(node) ?? new Map<string, PartWrites>()
+    this.#partsByNode.set(node, parts)
+    const steps = this.#recording.stateChangingSteps(node) as AnyStep[]
+    return lastWrite({ path: [], steps, examined: 0, parts }, reads, until)
+  }
+}
+
+function lastWrite(writes: PartWrites, reads: TrackedFieldReads | undefined, until: number): AnyStep | undefined {
+  const { steps, path } = writes
+  const last = steps[lastIndexAtMost(steps, until - 1, ({ index }) => index)]
+  if (last === undefined || reads === undefined) return last
+  if (reads.listed || reads.parts.size > MAX_INDEXED_PARTS || path.length >= MAX_INDEXED_DEPTH) return last
+  let latest: AnyStep | undefined
+  for (const name of reads.parts.size > 0 ? reads.parts.keys() : [ABSENT_FIELD]) {
+    const found = lastWrite(writesToPart(writes, name), reads.parts.get(name), until)
+    if (found === last) return last
+    if (found !== undefined && found.index > (latest?.index ?? 0)) latest = found
+  }
+  return latest
+}
+
+function writesToPart({ path, steps, parts }: PartWrites, name: string): PartWrites {
+  const part: PartWrites = parts.get(name) ?? { path: [...path, name], steps: [], examined: 0, parts: new Map() }
+  parts.set(name, part)
+  for (; part.examined < steps.length; part.examined++) {
+    const step = steps[part.examined] as AnyStep
+    if (changesPath(step, part.path)) part.steps.push(step)
+  }
+  return part
+}
+
+/** Whether a step replaced the value at `path`, or created or removed a value that encloses it. */
+function changesPath({ before, after }: AnyStep, path: StatePath): boolean {
+  for (const name of path) {
+    if (!isArrayOrPlainObject(before) || !isArrayOrPlainObject(after)) break
+    before = before[name]
+    after = after[name]
+  }
+  return before !== after
+}
