@@ -28,6 +28,7 @@ import { measureEventCost, RING_WORKLOADS } from './growth.ts'
 import { compareWithBaseline, heapUsed, median, type Ratio } from './measure.ts'
 import { compareModelChecking } from './modelChecker.ts'
 import { benchProtocol, benchScenario, createSimulationLoop, type Model } from './models.ts'
+import { operationGrowth } from './operationGrowth.ts'
 import { measurePage } from './page.ts'
 import { comparePbs } from './pbs.ts'
 import { BASELINE_EVENTS_PER_PROBLEM, measureProblemGeneration } from './problems.ts'
@@ -321,6 +322,7 @@ const parts: Readonly<Record<string, () => void | Promise<void>>> = {
   simulation,
   recorder: recording,
   growth,
+  operations: () => operationGrowth(note),
   memory,
   seek,
   fingers,

@@ -1,0 +1,117 @@
+import { describe, expect, test } from 'vitest'
+import { CauseAnalyzer } from '../../../src/engine/causes/causeAnalyzer.ts'
+import { Recorder } from '../../../src/engine/record/recorder.ts'
+import { isRoutineStep } from '../../../src/engine/record/step.ts'
+import { ScenarioRun } from '../../../src/engine/run/run.ts'
+import { commonLogPrefixLength, concatLogs, lastConfigurationPosition } from '../../../src/protocols/raft/longLogs.ts'
+import { getLoadedProtocol } from '../../../src/protocols/registry.ts'
+import { LONG_RUN_WORKLOADS } from '../../support/longRuns.ts'
+import { read } from '../../support/scenarios.ts'
+
+const SLOW = { tags: ['slow'] }
+
+const scenarioOf = (name, operations) =>
+  LONG_RUN_WORKLOADS.find((one) => one.name.startsWith(name)).scenario(operations)
+
+function record(scenario) {
+  const recorder = new Recorder(getLoadedProtocol(scenario.lab), scenario)
+  recorder.advance(Number.POSITIVE_INFINITY)
+  return recorder.recording
+}
+
+/** Makes an object count the reads of one of its fields. */
+function countReads(counter, object, field) {
+  const value = object[field]
+  Object.defineProperty(object, field, {
+    get() {
+      counter.reads++
+      return value
+    },
+  })
+}
+
+describe('the cost of a step does not grow with the length of the run', () => {
+  test.each(['Quorums', 'Raft', 'Tiers', 'Whole stack'])('%s: the checks do not read old operations', SLOW, (name) => {
+    const scenario = scenarioOf(name, 200)
+    const protocol = getLoadedProtocol(scenario.lab)
+    const run = new ScenarioRun(protocol, scenario)
+    const { kernel } = run
+    const checker = protocol.suite.createIncrementalChecker?.(kernel)
+    const runUntil = (operations) => {
+      while (kernel.operations.length < operations && run.step()) checker?.verdicts() ?? protocol.suite.check(kernel)
+    }
+    runUntil(170)
+    const counter = { reads: 0 }
+    for (const operation of kernel.operations.slice(70, 100)) countReads(counter, operation, 'description')
+    runUntil(190)
+    expect([kernel.operations.length, counter.reads]).toEqual([190, 0])
+  })
+
+  test('Raft: servers with equal logs share one list', SLOW, () => {
+    const { steps } = record(scenarioOf('Raft', 200))
+    expect(new Set(steps.map(({ after }) => after?.log).filter((log) => log?.length === 190)).size).toBe(1)
+  })
+
+  test('Raft: appending, comparing and finding the configuration do not read old entries', () => {
+    const counter = { reads: 0 }
+    const entry = () => ({ term: 1, command: { do: 'noop' } })
+    let [a, b] = [0, 1].map(() => concatLogs([], Array.from({ length: 200 }, entry)))
+    const appendAndCompare = () => {
+      ;[a, b] = [a, b].map((log) => concatLogs(log, [entry()]))
+      return [commonLogPrefixLength(a, b), lastConfigurationPosition(a, a.length)]
+    }
+    appendAndCompare()
+    for (const field of ['term', 'command']) countReads(counter, a[150], field)
+    expect([...appendAndCompare(), counter.reads]).toEqual([202, -1, 0])
+  })
+
+  test('"Why?" does not read old steps again', SLOW, () => {
+    const scenario = scenarioOf('Quorums', 400)
+    const recording = record(scenario)
+    const causes = new CauseAnalyzer(recording, getLoadedProtocol('quorum').behavior(scenario))
+    const step = recording.steps.findLast((one) => one.kind === 'message' && !isRoutineStep(one))
+    const ask = () => [causes.missed(step), causes.writers(step)]
+    ask()
+    const counter = { reads: 0 }
+    for (const old of recording.steps.slice(0, 1000))
+      for (const field of ['node', 'before']) countReads(counter, old, field)
+    for (const message of recording.messages.slice(0, 1000)) countReads(counter, message, 'to')
+    ask()
+    expect(counter.reads).toBeLessThan(100)
+  })
+})
+
+test('two long Raft logs that grow differently from the same list keep their own entries', () => {
+  const entry = (term, verb = 'noop') => ({ term, command: { do: verb } })
+  const base = concatLogs(
+    [],
+    Array.from({ length: 200 }, () => entry(1)),
+  )
+  const [a, b] = [concatLogs(base, [entry(2, 'configure')]), concatLogs(base, [entry(3)])]
+  expect([a[200].term, b[200].term, commonLogPrefixLength(a, b)]).toEqual([2, 3, 200])
+  expect([a, b, base].map((log) => lastConfigurationPosition(log, 201))).toEqual([200, -1, -1])
+})
+
+test.each([
+  ['quorum', { nodes: ['N1', 'N2', 'N3'], n: 3, w: 1, r: 1, read: 'none' }, []],
+  ['quorum', { nodes: ['N1', 'N2', 'N3'], n: 3, w: 2, r: 2 }, []],
+  ['raft', { leader: 'S1' }, ['serve.known', 'commit.once']],
+])(
+  '%s %o: incremental verdicts equal the verdicts of a full check in a lossy network',
+  SLOW,
+  (lab, config, without) => {
+    const actions = Array.from({ length: 150 }, (_, i) => ({
+      ...(i % 3 === 0 ? { do: 'put', value: `v${i}` } : { do: 'get' }),
+      key: `K${i % 4}`,
+      client: 'AB'[(i >> 2) % 2],
+    }))
+    const network = { loss: 0.1, latency_ms: { kind: 'uniform', min: 1, max: 30 } }
+    const recording = record(read({ schema: 'clusterscope/1', lab, title: 'lossy', config, without, network, actions }))
+    const { suite } = getLoadedProtocol(lab)
+    const outcomes = (verdicts) => verdicts.map(({ holds, outside }) => [holds, outside])
+    for (const { returnedStep } of recording.operationRecords)
+      expect(outcomes(recording.step(returnedStep).verdicts)).toEqual(
+        outcomes(suite.check(recording.frame(returnedStep))),
+      )
+  },
+)
