@@ -115,6 +115,19 @@ export interface ModelCheckReduction<S, M, T> {
   readonly isMessageRelevant?: ModelCheckSpec<S, M, T>['isMessageRelevant']
   /** Replaces the spec's own `symmetricNodes`. */
   readonly symmetricNodes?: readonly Address[]
+  /** Like `symmetricNodes`, but with several classes. Only the nodes of the same class are interchangeable. */
+  readonly symmetryClasses?: readonly (readonly Address[])[]
+  /** Whether an action changes nothing in a search, such as a delay. The search omits such actions. */
+  hasNoEffect?(action: ScenarioAction): boolean
+  /** Replaces the spec's own `relevantResult`. */
+  readonly relevantResult?: ModelCheckSpec<S, M, T>['relevantResult']
+  /** Whether the property can still depend on the fact that `earlier` returned before `later` started. */
+  readonly isOrderRelevant?: (earlier: UserOperation, later: UserOperation) => boolean
+  /**
+   * Set if the scenario's settings alone guarantee the property. The search then checks only its initial state, and the
+   * result shows these sentences as the reason.
+   */
+  readonly guarantee?: string
   /** Whether the property, which holds in this state, also holds in every later state. The search stops there. */
   isDecided?(world: RunningWorld<S>): boolean
 }

@@ -52,6 +52,8 @@ export interface ModelCheckResult {
   readonly temporarilyFalse?: true
   /** Set if the search for a shortest counterexample was too large, so a shorter counterexample may exist. */
   readonly mayNotBeShortest?: true
+  /** Set if the property holds without a search. It says why the scenario's settings guarantee the property. */
+  readonly guarantee?: string
 }
 
 /**
@@ -304,6 +306,7 @@ export class ModelChecker<S, M, T, C> {
     const states = this.#seen.size
     if (outcome === 'violated' && this.#counterexample) return { outcome, states, ...this.#counterexample.details }
     const { property } = this.#query
+    const guarantee = outcome === 'holds' ? this.#space.spec.reduction?.guarantee : undefined
     const isComplete = outcome === 'holds' || limit === 'timers'
     return {
       outcome,
@@ -312,6 +315,7 @@ export class ModelChecker<S, M, T, C> {
       ...(isComplete && this.#isLimitedByTimers && { waitsForTimers: true }),
       ...(limit !== undefined && { limit }),
       ...(this.#wasFalse && { temporarilyFalse: true }),
+      ...(guarantee !== undefined && { guarantee }),
     }
   }
 
@@ -355,6 +359,7 @@ export class ModelChecker<S, M, T, C> {
     // No later transition can change the results of operations that have returned.
     if (this.#verdicts.holdsByHistory(row) && this.#isAllAnswered(row)) return true
     if (this.#recovery !== undefined && this.#recovery.statusOf(stateIndex) !== 'true') return false
+    if (this.#space.spec.reduction?.guarantee !== undefined) return true
     return this.#space.spec.reduction?.isDecided?.(this.#stateCodec.worldOf(row)) === true
   }
 

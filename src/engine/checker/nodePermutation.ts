@@ -1,11 +1,10 @@
 import type { Address } from '../kernel/role.ts'
+import type { NetworkPartition } from '../network/partition.ts'
 import type { HandlerInput, NodeTransitionCache } from './nodeTransitions.ts'
 import type { OperationHistoryTable } from './operationHistories.ts'
 
-/**
- * At most this many symmetric nodes are permuted, because the number of permutations is the factorial of their count.
- */
-const MAX_SYMMETRIC_NODES = 4
+/** Each state is hashed once for each permutation, so their number is limited. Four nodes have 24 permutations. */
+const MAX_PERMUTATIONS = 24
 
 /**
  * Applies one permutation of node addresses to the parts of a state. If the nodes are interchangeable, the permuted
@@ -33,6 +32,11 @@ export class NodePermutation<S, M, T, C> {
     this.#cells = cells
     this.#histories = histories
     this.nodeIndices = cells.addresses.map((address) => cells.indexOfNode(names.get(address) ?? address) as number)
+  }
+
+  /** Whether the permutation keeps every node in the same groups of a network partition. */
+  preserves(partition: NetworkPartition): boolean {
+    return partition.every((group) => group.every((node) => group.includes(this.#names.get(node) ?? node)))
   }
 
   cell(number: number): number {
@@ -98,10 +102,22 @@ function remember(known: (number | undefined)[], number: number, permuted: numbe
   return permuted
 }
 
-/** Returns the permutations of the symmetric nodes as address mappings, including the identity. */
-export function addressPermutations(symmetricNodes: readonly Address[]): ReadonlyMap<Address, Address>[] {
-  const permuted = symmetricNodes.slice(0, MAX_SYMMETRIC_NODES)
-  return permutationsOf(permuted).map((order) => new Map(permuted.map((name, i) => [name, order[i] as Address])))
+/**
+ * Returns the permutations that keep each node in its class as address mappings, including the identity. Nodes that
+ * would exceed the limit on permutations are mapped to themselves.
+ */
+export function addressPermutations(classes: readonly (readonly Address[])[]): ReadonlyMap<Address, Address>[] {
+  let mappings = [new Map(classes.flat().map((name) => [name, name]))]
+  for (const nodes of classes) {
+    let size = 1
+    for (let count = mappings.length; size < nodes.length && count * (size + 1) <= MAX_PERMUTATIONS; count *= size)
+      size++
+    const orders = permutationsOf(nodes.slice(0, size))
+    mappings = mappings.flatMap((mapping) =>
+      orders.map((order) => new Map([...mapping, ...order.map((name, i) => [nodes[i] as Address, name] as const)])),
+    )
+  }
+  return mappings
 }
 
 /** Returns all permutations of a short list. */

@@ -36,13 +36,16 @@ export class OperationHistoryTable {
   readonly start: number
 
   readonly #relevantResult: (operation: UserOperation) => unknown
+  readonly #isOrderRelevant: ((earlier: UserOperation, later: UserOperation) => boolean) | undefined
 
   /** @param relevantResult Returns the part of an operation's result that matters later. */
   constructor(
     operations: readonly UserOperation[],
     memory: MemoryBudget,
     relevantResult: (operation: UserOperation) => unknown = ({ result, judgement }) => [result, judgement],
+    isOrderRelevant?: (earlier: UserOperation, later: UserOperation) => boolean,
   ) {
+    this.#isOrderRelevant = isOrderRelevant
     this.#known = new ValueInterningTable(memory)
     this.#relevantResult = relevantResult
     this.start = this.numberOf(operations.map((operation) => ({ name: operation.id, after: [], operation })))
@@ -97,10 +100,12 @@ export class OperationHistoryTable {
   }
 
   numberOf(entries: readonly Entry[]): number {
+    const isRelevant = (earlier: OperationId, later: UserOperation): boolean =>
+      this.#isOrderRelevant?.((entries.find(({ name }) => name === earlier) as Entry).operation, later) !== false
     const key = entries
       .map(({ name, after, operation }) => [
         name,
-        after.toSorted((a, b) => a - b),
+        after.filter((earlier) => isRelevant(earlier, operation)).sort((a, b) => a - b),
         operation.description,
         operation.returned_us === undefined ? null : this.#relevantResult(operation),
       ])

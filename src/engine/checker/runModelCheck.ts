@@ -7,7 +7,7 @@ import { ModelChecker, type ModelCheckResult } from './modelChecker.ts'
 import { DEFAULT_MODEL_CHECK_BOUNDS } from './modelCheckSpec.ts'
 import { MAX_RANDOM_CHOICE_OUTCOMES } from './nodeTransitions.ts'
 import { describeModelCheckBounds, type ReportedModelCheckBounds } from './reportedBounds.ts'
-import { type ModelCheckQuery, reductionMethodOf, resolveModelCheckSpec } from './stateSpace.ts'
+import { type ModelCheckQuery, reductionMethodOf, resolveModelCheckSpec, symmetryClassesOf } from './stateSpace.ts'
 import { convertTraceToScenario } from './traceToScenario.ts'
 
 const REDUCTION_RULES = {
@@ -107,7 +107,7 @@ export function describeModelCheckAssumptions<S, M, T, C>(query: Omit<ModelCheck
   const { scenario, bounds, settles } = query
   const { may = [] } = scenario
   const spec = resolveModelCheckSpec(query)
-  const { symmetricNodes = [], rules = [], may: usual, mayDescription } = spec
+  const { rules = [], may: usual, mayDescription } = spec
   const method = reductionMethodOf(query, spec)
   const { losses, duplicates, crashes, timeouts, rounds } = { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }
   const times = (count: number, one: string, many: string) => (count === 1 ? `one ${one}` : `${count} ${many}`)
@@ -136,11 +136,12 @@ export function describeModelCheckAssumptions<S, M, T, C>(query: Omit<ModelCheck
       : `At most ${faultLimits.join(', ')}. Messages in flight to a crashed node are lost.`,
     ...(settles === true ? ['If an action cannot finish, the search continues without waiting for it.'] : []),
     'Equivalent states are counted as one. For example, a late reply to a completed operation does not create a new state.',
-    ...(symmetricNodes.length > 1
-      ? [
-          `Nodes ${symmetricNodes.join(', ')} are interchangeable. Two states count as one if they differ only by swapping these nodes.`,
-        ]
-      : []),
+    ...symmetryClassesOf(spec, settles === true)
+      .filter((nodes) => nodes.length > 1)
+      .map(
+        (nodes) =>
+          `Nodes ${nodes.join(', ')} are interchangeable. Two states count as one if they differ only by swapping these nodes.`,
+      ),
     ...(method === undefined ? [] : [REDUCTION_RULES[method]]),
     `If a random value, such as a message delay, has more than ${MAX_RANDOM_CHOICE_OUTCOMES} possible outcomes, the search tries only one of them.`,
     ...rules,

@@ -1,3 +1,4 @@
+import type { Address } from '../kernel/role.ts'
 import type { Protocol } from '../run/protocol.ts'
 import { instructionsForAction, type ScenarioRun } from '../run/run.ts'
 import type { Scenario } from '../scenario/scenario.ts'
@@ -52,7 +53,9 @@ export function createStateSpace<S, M, T, C>(
   const { kernel } = run
   // The nodes' startup steps cannot be postponed, so they run before the search.
   while (run.isIntervening) run.step()
-  const planned = run.planned.filter((action) => spec.isOrderingOnly?.(action) !== true)
+  const planned = run.planned.filter(
+    (action) => spec.isOrderingOnly?.(action) !== true && spec.reduction?.hasNoEffect?.(action) !== true,
+  )
   const script = new ModelCheckerActions(planned, scenario.may ?? [], kernel.addresses, (action) =>
     Array.from(instructionsForAction(action, protocol, scenario, kernel), (item) =>
       'node' in item ? [item.node] : [],
@@ -65,7 +68,7 @@ export function createStateSpace<S, M, T, C>(
     script,
     stateCodec,
     successors: new SuccessorStateGenerator(protocol, scenario, spec, script, stateCodec, settles),
-    symmetry: new SymmetryReducer(stateCodec, spec.symmetricNodes ?? []),
+    symmetry: new SymmetryReducer(stateCodec, symmetryClassesOf(spec, settles)),
   }
 }
 
@@ -101,4 +104,14 @@ export function reductionMethodOf<S, M, T, C>(
   // If operations run one at a time, a transition is a whole operation, which involves many nodes.
   if (isPlain || settles) return undefined
   return reduction?.ampleSet === undefined || skipsAmpleSets ? 'sleepSets' : 'ampleSets'
+}
+
+/** Returns the classes of interchangeable nodes that a search uses. */
+export function symmetryClassesOf<S, M, T>(
+  { symmetricNodes = [], reduction }: ModelCheckSpec<S, M, T>,
+  settles: boolean,
+): readonly (readonly Address[])[] {
+  // If operations run one at a time, messages arrive in sending order, which tells the nodes of a class apart.
+  const classes = settles ? [] : (reduction?.symmetryClasses ?? [])
+  return classes.some((nodes) => nodes.length > 1) ? classes : [symmetricNodes]
 }

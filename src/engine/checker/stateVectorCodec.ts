@@ -48,7 +48,12 @@ export class StateVectorCodec<S, M, T, C> implements StateReader<S> {
     spec: ModelCheckSpec<S, M, T>,
   ) {
     this.nodeTransitions = cells
-    this.histories = new OperationHistoryTable(kernel.operations, cells.memory, spec.relevantResult)
+    this.histories = new OperationHistoryTable(
+      kernel.operations,
+      cells.memory,
+      spec.reduction?.relevantResult ?? spec.relevantResult,
+      spec.reduction?.isOrderRelevant,
+    )
     this.#script = script
     this.#spec = spec
     this.#config = kernel.config

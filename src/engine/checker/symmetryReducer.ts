@@ -18,11 +18,13 @@ export class SymmetryReducer<S, M, T, C> {
   readonly #nodeWeights: Int32Array
   /** The rank of each permutation for the state that is being hashed. */
   readonly #ranks: Int32Array
+  /** The permutations that preserve a network partition, by the partition's id. */
+  readonly #byPartition: (readonly NodePermutation<S, M, T, C>[])[] = []
 
-  /** @param symmetricNodes The interchangeable nodes. */
-  constructor(stateCodec: StateVectorCodec<S, M, T, C>, symmetricNodes: readonly Address[]) {
+  /** @param classes The classes of interchangeable nodes. */
+  constructor(stateCodec: StateVectorCodec<S, M, T, C>, classes: readonly (readonly Address[])[]) {
     this.#stateCodec = stateCodec
-    this.#permutations = addressPermutations(symmetricNodes).map(
+    this.#permutations = addressPermutations(classes).map(
       (names) => new NodePermutation(names, stateCodec.nodeTransitions, stateCodec.histories),
     )
     this.#nodeWeights = Int32Array.from(stateCodec.nodeTransitions.addresses, (_, index) => mixBits(index + 1))
@@ -31,10 +33,9 @@ export class SymmetryReducer<S, M, T, C> {
 
   /** Returns the same hash for all permutations of a state. */
   hashOf(vector: StateVector): StateVectorHash {
-    const { partitions, messagesAt } = this.#stateCodec
-    // A network partition names specific nodes, so the nodes are not interchangeable while it lasts.
-    if (this.#permutations.length > 1 && partitions.get(vector[PARTITION_SLOT] as number) === undefined)
-      return this.#smallestHash(vector)
+    const { messagesAt } = this.#stateCodec
+    const permutations = this.#permutationsDuring(vector[PARTITION_SLOT] as number)
+    if (permutations.length > 1) return this.#smallestHash(vector, permutations)
     const hash = new StateVectorHash()
     for (let at = 0; at < vector.length; at++) hash.add(Math.min(at, messagesAt), vector[at] as number)
     return hash
@@ -44,8 +45,7 @@ export class SymmetryReducer<S, M, T, C> {
    * Ranks the permutations by a cheap hash of the nodes and the history, and fully hashes only those with the lowest
    * rank. A rank depends only on the permuted state, so all permutations of a state select the same candidates.
    */
-  #smallestHash(vector: StateVector): StateVectorHash {
-    const permutations = this.#permutations
+  #smallestHash(vector: StateVector, permutations: readonly NodePermutation<S, M, T, C>[]): StateVectorHash {
     const ranks = this.#ranks
     let lowestRank = MAX_RANK
     for (let i = 0; i < permutations.length; i++) {
@@ -81,5 +81,13 @@ export class SymmetryReducer<S, M, T, C> {
       hash.add(nodesAt + (permutation.nodeIndices[at - nodesAt] as number), permutation.cell(vector[at] as number))
     for (let at = messagesAt; at < vector.length; at++) hash.add(messagesAt, permutation.input(vector[at] as number))
     return hash
+  }
+
+  /** During a network partition, only the nodes on the same side are interchangeable. */
+  #permutationsDuring(partitionId: number): readonly NodePermutation<S, M, T, C>[] {
+    this.#byPartition[partitionId] ??= this.#permutations.filter((permutation) =>
+      permutation.preserves(this.#stateCodec.partitions.get(partitionId) ?? []),
+    )
+    return this.#byPartition[partitionId]
   }
 }
