@@ -1,4 +1,4 @@
-import type { ModelCheckSpec } from '../../engine/checker/modelCheckSpec.ts'
+import type { ModelCheckBounds, ModelCheckSpec } from '../../engine/checker/modelCheckSpec.ts'
 import type { OperationId } from '../../engine/kernel/role.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { QuorumConfig } from './config.ts'
@@ -12,37 +12,56 @@ import type {
   QuorumRequest,
   QuorumTimer,
 } from './messages.ts'
+import { createQuorumReduction } from './reduction/reduction.ts'
+import { findQuorumSearchTraits, type QuorumSearchTraits } from './reduction/scenarioTraits.ts'
 import { includesAllVersions } from './versions.ts'
-import { countVotes, takeQuorumOfReplies } from './votes.ts'
+import { takeQuorumOfReplies } from './votes.ts'
 
 type QuorumModelCheckSpec = ModelCheckSpec<QuorumNodeState, QuorumMessage, QuorumTimer>
+
+/** Returns the settings of the plain search, together with the rules that make the default search smaller. */
+export function createQuorumModelCheckSpec(
+  scenario: Scenario,
+  property: string | undefined,
+  bounds: ModelCheckBounds,
+): QuorumModelCheckSpec {
+  const traits = findQuorumSearchTraits(scenario, property, bounds)
+  return {
+    ...createPlainSpec(scenario, property, traits),
+    reduction: createQuorumReduction(scenario, property, bounds, traits),
+  }
+}
 
 /**
  * Defines what the model checker may ignore: finished operations, messages to finished operations, and the identity of
  * interchangeable replicas.
  */
-export function createQuorumModelCheckSpec(
+function createPlainSpec(
   { config, actions, instead }: Scenario,
   property: string | undefined,
+  traits: QuorumSearchTraits,
 ): QuorumModelCheckSpec {
-  const { nodes, n, read, scheme, placement, votes } = config as QuorumConfig
+  const { nodes, n, read, scheme, placement } = config as QuorumConfig
   // The model checker must not merge states if the arrival order of messages affects the result. This is the case with
   // asynchronous read repair, with a non-quorum scheme, and if a get returns its first response.
   const isOrderRelevant = read === 'asyncRepair' || scheme !== 'quorum' || instead?.['get.return'] !== undefined
   if (isOrderRelevant) return {}
   const named = JSON.stringify([actions, placement])
   const isNamed = nodes.some((name) => named.includes(JSON.stringify(name)))
-  const haveEqualVotes = new Set(nodes.map((name) => countVotes([name], votes))).size === 1
+  // A write that the replica already has still matters if the replica can lose the value, or can refuse the write.
+  const keepsAllWrites = !traits.isMonotonic || traits.hasAction('refuse')
   return {
     // Replicas are interchangeable if each of them stores every key and has the same number of votes, and the scenario
     // mentions no specific replica in its actions or its placement.
-    symmetricNodes: nodes.length === n && !isNamed && haveEqualVotes ? nodes : [],
+    symmetricNodes: nodes.length === n && !isNamed && traits.hasEqualVotes ? nodes : [],
     relevantResult: ({ description, result, judgement }) => {
       const { status } = result as QuorumPutResult | QuorumGetResult
       if (property !== 'Linearizable') return [result, judgement]
       return (description as QuorumRequest).do === 'put' ? status : [status, (result as QuorumGetResult).copy]
     },
-    isMessageRelevant: isRelevant,
+    isMessageRelevant: (message, sender, receiver, isDone) =>
+      (keepsAllWrites && (message.kind === 'write' || message.kind === 'repair')) ||
+      isRelevant(message, sender, receiver, isDone),
     canonicalState: (state) => (state.role === 'client' ? withoutReturned(state) : state),
   }
 }
@@ -80,7 +99,7 @@ function isRelevant(
     case 'write':
     case 'repair': {
       const isHint = message.kind === 'write' && message.home !== undefined
-      if (receiver.role !== 'replica' || isHint || receiver.refusing > 0) return true
+      if (receiver.role !== 'replica' || isHint) return true
       return !isDone(message.operation) || !includesAllVersions(receiver.copies[message.key], message.copy)
     }
     default:

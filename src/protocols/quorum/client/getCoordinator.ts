@@ -113,7 +113,7 @@ export function startQuorumGet(
  * Returns all replicas, or the replicas that the user named. If the user named too few for a read quorum, adds others in
  * placement order.
  */
-function chooseInitialReplicas(
+export function chooseInitialReplicas(
   replicas: readonly QuorumNodeName[],
   from: readonly QuorumNodeName[],
   need: number,

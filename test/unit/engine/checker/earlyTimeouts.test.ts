@@ -50,7 +50,11 @@ test('the bound counts the early timeouts of all nodes together', () => {
       most = Math.max(most, operations.filter(({ result }) => result && result.status !== 'ok').length)
       return { holds: true }
     }
-    runModelCheck({ ...query, protocol: { ...query.protocol, suite: { ...query.protocol.suite, checkProperty } } })
+    runModelCheck({
+      ...query,
+      isPlain: true,
+      protocol: { ...query.protocol, suite: { ...query.protocol.suite, checkProperty } },
+    })
     return most
   }
   expect([0, 1, 2].map(mostFailedPuts)).toEqual([0, 1, 2])

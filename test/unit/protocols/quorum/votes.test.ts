@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { DEFAULT_MODEL_CHECK_BOUNDS } from '../../../../src/engine/checker/modelCheckSpec.ts'
 import { runModelCheck } from '../../../../src/engine/checker/runModelCheck.ts'
 import { ScenarioRun } from '../../../../src/engine/run/run.ts'
 import { createQuorumModelCheckSpec } from '../../../../src/protocols/quorum/modelCheckSpec.ts'
@@ -55,6 +56,7 @@ describe('weighted voting', () => {
       createQuorumModelCheckSpec(
         quorumScenario([put('1')], { config: { ...WEIGHTED, votes, placement: {} } }),
         undefined,
+        DEFAULT_MODEL_CHECK_BOUNDS,
       ).symmetricNodes
     expect([symmetric({ big: 3 }), symmetric({ big: 1 })]).toEqual([[], nodes])
   })

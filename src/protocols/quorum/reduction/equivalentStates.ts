@@ -1,0 +1,116 @@
+import type { OperationId } from '../../../engine/kernel/role.ts'
+import type { UserOperation } from '../../../engine/kernel/world.ts'
+import { didOperationSucceed, type QuorumOperationVerdict } from '../invariants/checkOperation.ts'
+import type {
+  QuorumGetResult,
+  QuorumGetState,
+  QuorumMessage,
+  QuorumNodeState,
+  QuorumPutResult,
+  QuorumPutState,
+  QuorumRequest,
+  ReadRepairState,
+} from '../messages.ts'
+import { hasNewerVersion, mergeNewestVersions } from '../versions.ts'
+import { areGetResultsUnused, type QuorumSearchTraits } from './scenarioTraits.ts'
+
+/**
+ * Removes the data that only the narration reads, and sorts the lists that a strict quorum uses as sets. A returned
+ * operation is removed too, unless a late response can still start an asynchronous read repair.
+ */
+export function canonicalQuorumState(state: QuorumNodeState, traits: QuorumSearchTraits): QuorumNodeState {
+  if (state.role !== 'client') return state
+  const operations = state.operations.map((op) => (op.do === 'put' ? canonicalPut(op) : canonicalGet(op, traits)))
+  if (traits.quorum.read === 'asyncRepair') return { ...state, operations }
+  return { ...state, operations: operations.filter(({ status }) => status === 'pending'), returned: [] }
+}
+
+function canonicalPut({ newerAt: _newerAt, ...op }: QuorumPutState): QuorumPutState {
+  if (op.status !== 'pending') return { ...op, acks: [], refused: [] }
+  return { ...op, acks: op.acks.toSorted(), refused: op.refused.toSorted() }
+}
+
+function canonicalGet(op: QuorumGetState, traits: QuorumSearchTraits): QuorumGetState {
+  const repair = op.repair && canonicalRepair(op.repair)
+  const sorted = op.answers.toSorted((a, b) => (a.from < b.from ? -1 : 1))
+  const { read } = traits.quorum
+  if (traits.takesFirstResponse) return { ...op, repair }
+  // After a repair has started, the responses only determine the read quorum that the get reports.
+  if (repair !== null && read !== 'asyncRepair')
+    return { ...op, repair, answers: traits.checks('SetsOverlap') ? op.answers : [] }
+  // These two modes repair only the replicas that responded with an old value.
+  if (read === 'asyncRepair' || read === 'blockingRepair') return { ...op, repair, answers: sorted }
+  // Otherwise, the get uses only the newest value, no matter which replica sent it.
+  const copy = areGetResultsUnused(traits) ? null : mergeNewestVersions(sorted.map((answer) => answer.copy))
+  return { ...op, answers: sorted.map(({ from }) => ({ from, copy })) }
+}
+
+function canonicalRepair({ copy, to, acks, refused, need }: ReadRepairState): ReadRepairState {
+  return { copy, to: to.toSorted(), acks: acks.toSorted(), refused: refused.toSorted(), need }
+}
+
+/** Whether a message can still change a replica or the result of an operation. */
+export function canQuorumMessageHaveEffect(
+  message: QuorumMessage,
+  receiver: QuorumNodeState,
+  isDone: (operation: OperationId) => boolean,
+  traits: QuorumSearchTraits,
+): boolean {
+  switch (message.kind) {
+    case 'read':
+    case 'answer':
+      return traits.quorum.read === 'asyncRepair' || !isDone(message.operation)
+    case 'ack':
+    case 'refused':
+      return !isDone(message.operation)
+    case 'write':
+    case 'repair':
+      return !isDone(message.operation) || !isWriteObsolete(message, receiver, traits)
+    default:
+      return true
+  }
+}
+
+/**
+ * Whether a write can only produce an ack, now and at any later time. The replica already has this version or a newer
+ * one, never loses it, and never refuses a write.
+ */
+export function isWriteObsolete(
+  { key, copy }: Extract<QuorumMessage, { kind: 'write' | 'repair' }>,
+  receiver: QuorumNodeState | undefined,
+  { isMonotonic, hasAction }: QuorumSearchTraits,
+): boolean {
+  if (!isMonotonic || hasAction('refuse') || receiver?.role !== 'replica') return false
+  return !hasNewerVersion(copy, receiver.copies[key])
+}
+
+/** Returns the parts of a returned operation that the checked properties read. */
+export function relevantQuorumResult(operation: UserOperation, { checks }: QuorumSearchTraits): unknown {
+  if (!didOperationSucceed(operation)) return false
+  if (isPut(operation)) return [checks('SetsOverlap') && (operation.result as QuorumPutResult).acks.toSorted()]
+  const { overlaps, fresh, known } = (operation.judgement as QuorumOperationVerdict).get ?? {}
+  return [
+    checks('SetsOverlap') && overlaps,
+    checks('FreshReads') && fresh,
+    checks('NoInventedValues') && known,
+    checks('Linearizable') && (operation.result as QuorumGetResult).copy,
+  ]
+}
+
+/**
+ * Whether a checked property can still depend on the fact that `earlier` returned before `later` started. Each key is
+ * checked separately, and failed operations impose no order. Except for linearizability, a get is checked once, when it
+ * returns, and only against puts.
+ */
+export function isQuorumOrderRelevant(
+  earlier: UserOperation,
+  later: UserOperation,
+  { checks }: QuorumSearchTraits,
+): boolean {
+  if (!didOperationSucceed(earlier) || requestOf(earlier).key !== requestOf(later).key) return false
+  if (checks('Linearizable')) return true
+  return checks('FreshReads', 'SetsOverlap') && isPut(earlier) && (isPut(later) || later.returned_us === undefined)
+}
+
+const requestOf = ({ description }: UserOperation): QuorumRequest => description as QuorumRequest
+const isPut = (operation: UserOperation): boolean => requestOf(operation).do === 'put'

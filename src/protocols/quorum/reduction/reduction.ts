@@ -1,0 +1,62 @@
+import type { ModelCheckBounds, ModelCheckReduction } from '../../../engine/checker/modelCheckSpec.ts'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import type { QuorumMessage, QuorumNodeState, QuorumTimer } from '../messages.ts'
+import { createQuorumAmpleSet } from './ampleSet.ts'
+import {
+  canonicalQuorumState,
+  canQuorumMessageHaveEffect,
+  isQuorumOrderRelevant,
+  relevantQuorumResult,
+} from './equivalentStates.ts'
+import { findQuorumGuarantee, haveAllGetsReturned } from './guarantees.ts'
+import type { QuorumSearchTraits } from './scenarioTraits.ts'
+import { findReplicaSymmetryClasses } from './symmetricReplicas.ts'
+
+type QuorumReduction = ModelCheckReduction<QuorumNodeState, QuorumMessage, QuorumTimer>
+
+/** These actions refer to the time or to a message number of one run. A state of the search has neither. */
+const IGNORED_ACTIONS = ['advance', 'delay', 'drop']
+
+/** Returns the rules that make a search smaller and are sound for this scenario, property and bounds. */
+export function createQuorumReduction(
+  scenario: Scenario,
+  property: string | undefined,
+  bounds: ModelCheckBounds,
+  traits: QuorumSearchTraits,
+): QuorumReduction {
+  const hasOptionalActions = (scenario.may ?? []).length > 0
+  const getCount = scenario.actions.filter((action) => action.do === 'get').length
+  const checksOnlyReads = !traits.checks('EveryPutOnWReplicas', 'ReplicasAgree')
+  const common: QuorumReduction = {
+    hasNoEffect: (action) => IGNORED_ACTIONS.includes(action.do),
+    ...(checksOnlyReads && !hasOptionalActions && { isDecided: (world) => haveAllGetsReturned(world, getCount) }),
+  }
+  // Leaders, fallback nodes and hints depend on the order of the replicas and of their acks.
+  if (!traits.isStrict) return common
+  const guarantee = findQuorumGuarantee(property, traits)
+  if (guarantee !== undefined) return { guarantee }
+  return {
+    ...common,
+    ...(!hasOptionalActions && canDeliverEarly(bounds, traits) && { ampleSet: createQuorumAmpleSet(traits) }),
+    symmetryClasses: findReplicaSymmetryClasses(traits),
+    canonicalState: (state) => canonicalQuorumState(state, traits),
+    isMessageRelevant: (message, _sender, receiver, isDone) =>
+      canQuorumMessageHaveEffect(message, receiver, isDone, traits),
+    relevantResult: (operation) => relevantQuorumResult(operation, traits),
+    isOrderRelevant: (earlier, later) => isQuorumOrderRelevant(earlier, later, traits),
+  }
+}
+
+/**
+ * Whether the arguments for the ample sets apply. They assume that a replica replies once to each request, that clients
+ * do not crash, and that no timer fires while the reply is in flight or starts periodic work.
+ */
+function canDeliverEarly(
+  { duplicates, crashes, timeouts }: ModelCheckBounds,
+  { quorum, actions }: QuorumSearchTraits,
+): boolean {
+  const canClientCrash = actions.some(
+    (action) => (action.do === 'crash' || action.do === 'fail') && !quorum.nodes.includes(action.node as string),
+  )
+  return duplicates + crashes + timeouts === 0 && !canClientCrash && quorum.antiEntropy_us === undefined
+}

@@ -1,0 +1,39 @@
+import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import { chooseInitialReplicas } from '../client/getCoordinator.ts'
+import type { QuorumNodeName } from '../messages.ts'
+import { quorumOfRequest } from '../settings.ts'
+import { countVotes, type QuorumLevel } from '../votes.ts'
+import type { QuorumSearchTraits } from './scenarioTraits.ts'
+
+/** A permutation renames every equal text in a state, so it must not move a replica with a name such as "copy". */
+const LIKE_A_FIELD_NAME = /^[a-z][A-Za-z_]+$/
+
+/**
+ * Groups the replicas into classes of interchangeable replicas. A strict quorum uses a key's replicas as a set. Two
+ * replicas are therefore interchangeable if they have the same votes and every action treats them in the same way.
+ */
+export function findReplicaSymmetryClasses(traits: QuorumSearchTraits): QuorumNodeName[][] {
+  const { nodes, votes, antiEntropy_us } = traits.quorum
+  // Periodic anti-entropy visits the other replicas in a fixed order.
+  if (antiEntropy_us !== undefined) return []
+  const classes = new Map<string, QuorumNodeName[]>()
+  for (const name of nodes) {
+    const roles = traits.actions.map((action) => roleInAction(name, action, traits))
+    const signature = JSON.stringify([countVotes([name], votes), roles, LIKE_A_FIELD_NAME.test(name) && name])
+    classes.set(signature, [...(classes.get(signature) ?? []), name])
+  }
+  return [...classes.values()]
+}
+
+function roleInAction(name: QuorumNodeName, action: ScenarioAction, { quorum }: QuorumSearchTraits): unknown {
+  if (action.do === 'partition')
+    return (action.groups as readonly (readonly unknown[])[]).map((group) => group.includes(name))
+  if (action.do !== 'put' && action.do !== 'get')
+    return Object.values(action).map((value) => [value].flat().includes(name))
+  if (action.key === name || action.value === name) return name
+  const replicas = quorum.replicasOf(action.key as string)
+  if (action.do === 'put') return replicas.includes(name)
+  const from = (action.from ?? []) as readonly QuorumNodeName[]
+  const { size } = quorumOfRequest('get', action.r as QuorumLevel | undefined, quorum)
+  return [replicas.includes(name), chooseInitialReplicas(replicas, from, size, quorum.votes).includes(name)]
+}

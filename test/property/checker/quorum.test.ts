@@ -1,0 +1,94 @@
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { quorumProtocol } from '../../../src/protocols/quorum/protocol.ts'
+import { type Document, read } from '../../support/scenarios.ts'
+import { compareSearches } from './compareSearches.ts'
+
+const PROPERTIES = quorumProtocol.suite.properties.map(({ name }) => name)
+const NODES = ['N1', 'N2', 'N3']
+
+const put = (client: string, value: string, more: Document = {}): Document => ({
+  do: 'put',
+  client,
+  key: 'k',
+  value,
+  ...more,
+})
+const get = (client: string, more: Document = {}): Document => ({ do: 'get', client, key: 'k', ...more })
+
+/** Builds a scenario in which the first `n` nodes store the key. */
+function scenarioOf(n: number, config: Document, actions: readonly Document[], more: Document = {}) {
+  const nodes = NODES.slice(0, n)
+  const document = { lab: 'quorum', title: 'Test', config: { nodes, n, placement: { k: nodes }, ...config }, actions }
+  return read({ schema: 'clusterscope/1', ...document, ...more })
+}
+
+const rarely = <V>(values: readonly V[], usual: V): fc.Arbitrary<V> =>
+  fc.oneof({ weight: 2, arbitrary: fc.constant(usual) }, fc.constantFrom(...values))
+
+const OPERATIONS = [
+  [put('alice', '1'), get('bob')],
+  [put('alice', '1'), get('alice')],
+  [put('alice', '1'), get('bob', { from: ['N1'] }), get('bob', { from: ['N2'] })],
+  [put('alice', '1', { w: 'ONE' }), get('bob'), get('bob', { r: 'ONE' })],
+  [put('alice', '1'), put('alice', '2'), get('alice')],
+  [put('alice', '1'), put('bob', '2'), get('bob')],
+  [{ do: 'clockSkew', node: 'bob', ms: -500 }, put('alice', '1'), put('bob', '2'), get('bob')],
+]
+
+const FAULTS = [
+  [],
+  [{ do: 'refuse', node: 'N2' }],
+  [{ do: 'wipe', node: 'N1' }],
+  [
+    { do: 'crash', node: 'N2' },
+    { do: 'recover', node: 'N2' },
+  ],
+  [{ do: 'partition', groups: [['alice', 'N1'], ['N2']] }, { do: 'heal' }],
+  [{ do: 'antiEntropy', node: 'N1', with: 'N2' }],
+  [{ do: 'advance', seconds: 1 }],
+]
+
+const searches = fc.integer({ min: 2, max: 3 }).chain((n) =>
+  fc.record({
+    n: fc.constant(n),
+    config: fc.record({
+      w: fc.integer({ min: 1, max: n }),
+      r: fc.integer({ min: 1, max: n }),
+      read: rarely(['asyncRepair', 'blockingRepair', 'writeBack'], 'none'),
+      versions: rarely(['vectorClock'], 'timestamp'),
+      unreachable: rarely(['answerLocal'], 'refuse'),
+    }),
+    operations: fc.constantFrom(...OPERATIONS),
+    faults: fc.constantFrom(...FAULTS),
+    code: rarely<Document>(
+      [
+        { without: ['write.if'] },
+        { without: ['get.acks'] },
+        { without: ['get.repair'] },
+        { instead: { 'put.wait': 'oneLess' } },
+        { instead: { 'get.wait': 'oneLess' } },
+        { instead: { 'get.return': 'first' } },
+      ],
+      {},
+    ),
+    bounds: rarely<Document>([{ losses: 1 }, { duplicates: 1 }, { crashes: 1 }, { timeouts: 1 }], {}),
+    property: fc.constantFrom<string | undefined>(...PROPERTIES, 'Linearizable', 'ReplicasAgree', undefined),
+    step: rarely([1, 2, 3, 4, 6, 8], 0),
+  }),
+)
+
+describe('the reduced search of the quorum lab', () => {
+  it('gives the verdict of the plain search on random scenarios', { tags: ['slow'] }, () => {
+    const outcomes = new Set<string>()
+    fc.assert(
+      fc.property(searches, ({ n, config, operations, faults, code, bounds, property, step }) => {
+        const scenario = scenarioOf(n, config, [...operations, ...faults], code)
+        const options = { step, bounds: { ...bounds, states: 4000 }, ...(property && { property }) }
+        outcomes.add(compareSearches(quorumProtocol, scenario, options).plain.outcome)
+      }),
+      { numRuns: 60 },
+    )
+    expect([...outcomes]).toEqual(expect.arrayContaining(['holds', 'violated']))
+  })
+})
