@@ -6,7 +6,7 @@
  * as in the baseline. Times are CPU times, so a busy machine has little effect. The absolute nanoseconds apply only to
  * this machine at this moment.
  *
- * Parts: simulation, recorder, growth, memory, seek, fingers, pbs, allocator, explorer, problems, wordcount,
+ * Parts: simulation, recorder, growth, memory, seek, fingers, pbs, allocator, explorer, spin, problems, wordcount,
  * streaming, page. By default, all parts run. `page` needs the page built by `npm run build`.
  */
 import { writeFileSync } from 'node:fs'
@@ -26,12 +26,13 @@ import {
 } from './fingers.ts'
 import { measureEventCost, RING_WORKLOADS } from './growth.ts'
 import { compareWithBaseline, heapUsed, median, type Ratio } from './measure.ts'
-import { compareModelChecking } from './modelChecker.ts'
+import { benchmarkTimeToVerdict } from './modelChecker.ts'
 import { benchProtocol, benchScenario, createSimulationLoop, type Model } from './models.ts'
 import { operationGrowth } from './operationGrowth.ts'
 import { measurePage } from './page.ts'
 import { comparePbs } from './pbs.ts'
 import { BASELINE_EVENTS_PER_PROBLEM, measureProblemGeneration } from './problems.ts'
+import { benchmarkAgainstSpin } from './spin.ts'
 import { measureStreaming } from './streaming.ts'
 import { measureCounting } from './wordcount.ts'
 
@@ -133,18 +134,6 @@ function memory(): void {
     recorder.advance(steps)
     const bytes = (heapUsed() - before) / steps
     note({ part: 'memory', nodes, bytes }, `${String(nodes).padStart(8)} nodes  ${bytes.toFixed(0).padStart(6)} bytes`)
-  }
-}
-
-/** Target: at least 3 times as many states per second as a naive search that stores each state as JSON. */
-function modelChecking(): void {
-  console.log('\nExplorer: states a second, a put and two gets by three clients')
-  for (const states of [10_000, 40_000]) {
-    const { ratio, subject_ns, yardstick_ns } = compareModelChecking(states)
-    note(
-      { part: 'explorer', states, ratio, subject_ns, yardstick_ns },
-      `${states.toLocaleString('en').padStart(8)} states  ${ratio.toFixed(2)} × as many a second  ${(1e9 / subject_ns).toFixed(0)}, plain ${(1e9 / yardstick_ns).toFixed(0)}`,
-    )
   }
 }
 
@@ -328,7 +317,8 @@ const parts: Readonly<Record<string, () => void | Promise<void>>> = {
   fingers,
   pbs,
   allocator,
-  explorer: modelChecking,
+  explorer: () => benchmarkTimeToVerdict(note),
+  spin: () => benchmarkAgainstSpin(note),
   problems,
   wordcount,
   streaming,

@@ -62,3 +62,6 @@ export function heapUsed(): number {
   globalThis.gc()
   return process.memoryUsage().heapUsed
 }
+
+/** Stores a result for the option `--json`, and prints its text. */
+export type NoteFigure = (figure: Record<string, unknown>, text: string) => void

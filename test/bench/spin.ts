@@ -1,0 +1,100 @@
+import { spawnSync } from 'node:child_process'
+import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { NoteFigure } from './measure.ts'
+import {
+  describeQuorumModel,
+  formatQuorumScenario,
+  formatTimedVerdict,
+  QUORUM_MODEL_PROPERTY,
+  type QuorumModel,
+  type TimedVerdict,
+} from './quorumModel.ts'
+
+const MODELS: readonly QuorumModel[] = [
+  { readers: 2, hasWriteBack: true },
+  { readers: 2, hasWriteBack: false },
+]
+
+/** Optimization shortens SPIN's search but lengthens its compilation, so each level is tried and the best counts. */
+const OPTIMIZATION_FLAGS = ['-O0', '-O1', '-O2']
+
+/** Runs a command, and returns its output and the CPU time of all its processes and threads. */
+function runTimed(folder: string, command: string, ...args: string[]): { output: string; seconds: number } {
+  const script = 'TIMEFORMAT="%U %S"; time "$@"'
+  const options = { cwd: folder, encoding: 'utf8', env: { ...process.env, LC_ALL: 'C' } } as const
+  const { stdout, stderr, status } = spawnSync('bash', ['-c', script, 'bash', command, ...args], options)
+  const [, user, system] = /([\d.]+) ([\d.]+)\n$/.exec(stderr) ?? []
+  // Clusterscope exits with status 1 if it finds a violation.
+  const hasFailed = status !== 0 && !(status === 1 && command === process.execPath)
+  if (hasFailed || user === undefined) throw new Error(`${command} failed:\n${stdout}${stderr}`)
+  return { output: stdout, seconds: Number(user) + Number(system) }
+}
+
+interface SpinVerdict extends TimedVerdict {
+  readonly details: string
+}
+
+function checkWithSpin(folder: string, { readers, hasWriteBack }: QuorumModel, optimization: string): SpinVerdict {
+  const definitions = [`-DREADERS=${readers}`, `-DWRITE_BACK=${Number(hasWriteBack)}`]
+  const generation = runTimed(folder, 'spin', ...definitions, '-a', 'model.pml')
+  // SAFETY and NOFAIR leave out the code for liveness, and -w20 avoids clearing a needlessly large hash table.
+  const compilation = runTimed(folder, 'gcc', optimization, '-w', '-DSAFETY', '-DNOFAIR', '-o', 'pan', 'pan.c')
+  const { output, seconds } = runTimed(folder, './pan', '-n', '-w20')
+  const isComplete = output.includes('errors: 0') && !/Search not completed|depth too small/.test(output)
+  const steps = { generation: generation.seconds, [`gcc ${optimization}`]: compilation.seconds, search: seconds }
+  return {
+    outcome: /pan:1: assertion violated/.test(output) ? 'violated' : isComplete ? 'holds' : 'bounded',
+    states: Number(/(\S+) states, stored/.exec(output)?.[1]),
+    seconds: generation.seconds + compilation.seconds + seconds,
+    details: Object.entries(steps)
+      .map(([step, time]) => `${step} ${time.toFixed(2)} s`)
+      .join(', '),
+  }
+}
+
+function checkWithClusterscope(folder: string, model: QuorumModel): TimedVerdict {
+  writeFileSync(join(folder, 'model.json'), formatQuorumScenario(model))
+  const args = ['lib/clusterscope.js', 'check', 'model.json', '--property', QUORUM_MODEL_PROPERTY]
+  const { output, seconds } = runTimed(folder, process.execPath, ...args)
+  const { outcome, states } = JSON.parse(output) as TimedVerdict
+  return { outcome, states, seconds }
+}
+
+/** Builds the command line as users install it. Like the installation of SPIN, this step is not timed. */
+function buildCommandLine(folder: string): void {
+  runTimed('.', 'npm', 'run', 'build:lib', '--', '--outDir', join(folder, 'lib'))
+  copyFileSync('package.json', join(folder, 'package.json'))
+}
+
+/** Target: from the model's file to the verdict, Clusterscope takes less CPU time than SPIN. */
+export function benchmarkAgainstSpin(note: NoteFigure): void {
+  console.log('\nModel checker: CPU time from the file to the verdict in new processes, against SPIN')
+  const missing = ['spin', 'gcc', 'bash'].filter((program) => spawnSync(program, ['--version']).error !== undefined)
+  if (missing.length > 0) return console.log(`Skipped, because these programs are missing: ${missing.join(', ')}`)
+  const folder = mkdtempSync(join(tmpdir(), 'spin-'))
+  try {
+    buildCommandLine(folder)
+    copyFileSync('test/bench/quorumRegister.pml', join(folder, 'model.pml'))
+    for (const model of MODELS) {
+      const checker = checkWithClusterscope(folder, model)
+      const spin = OPTIMIZATION_FLAGS.map((flag) => checkWithSpin(folder, model, flag)).reduce((best, next) =>
+        next.seconds < best.seconds ? next : best,
+      )
+      const expected = model.hasWriteBack ? 'holds' : 'violated'
+      if (checker.outcome !== expected || spin.outcome !== expected)
+        throw new Error(`Expected ${expected}, but Clusterscope says ${checker.outcome} and SPIN says ${spin.outcome}`)
+      const ratio = checker.seconds / spin.seconds
+      const rows = [
+        describeQuorumModel(model),
+        `${formatTimedVerdict('Clusterscope', checker)}  (including the start of Node.js)`,
+        `${formatTimedVerdict('SPIN', spin)}  (${spin.details})`,
+        `  Clusterscope takes ${ratio.toFixed(2)} times SPIN's time`,
+      ]
+      note({ part: 'spin', ...model, checker, spin, ratio }, rows.join('\n'))
+    }
+  } finally {
+    rmSync(folder, { recursive: true })
+  }
+}
