@@ -26,6 +26,9 @@ export const getUsedFaultBudget = (vector: StateVector, kind: BudgetKind): numbe
 export const consumeFaultBudget = (vector: StateVector, kind: BudgetKind): StateVector =>
   vector.with(BUDGET_SLOT, (vector[BUDGET_SLOT] as number) + 2 ** BUDGET_BIT_OFFSETS[kind])
 
+export const isSameVector = (a: StateVector, b: StateVector): boolean =>
+  a.length === b.length && a.every((number, i) => number === b[i])
+
 /** Inserts a number into the sorted part of the vector that begins at `start`. */
 export function insertIntoSortedSuffix(vector: number[], number: number, start: number): void {
   let index = vector.length

@@ -13,6 +13,7 @@ import {
   FIRST_SCRIPT_SLOT,
   HISTORY_SLOT,
   insertIntoSortedSuffix,
+  isSameVector,
   PARTITION_SLOT,
   type StateVector,
   type TransitionKind,
@@ -156,7 +157,7 @@ export class SuccessorStateGenerator<S, M, T, C> {
         if (category !== 'periodic') return successors
         // A periodic timer that changes nothing does not count against the bound.
         return successors.map((next) =>
-          isSame(next.row, vector) ? next : { ...next, row: consumeFaultBudget(next.row, 'fire') },
+          isSameVector(next.row, vector) ? next : { ...next, row: consumeFaultBudget(next.row, 'fire') },
         )
       }
       case 'crash': {
@@ -183,7 +184,9 @@ export class SuccessorStateGenerator<S, M, T, C> {
     if (category === 'work') return successors
     const hasMessages = vector.length > this.#stateCodec.messagesAt
     if (!isTimerEarly(category, hasMessages, this.#stateCodec.timersOf(vector))) return successors
-    return successors.map((next) => (isSame(next.row, vector) ? next : { ...next, row: countEarlyTimeout(next.row) }))
+    return successors.map((next) =>
+      isSameVector(next.row, vector) ? next : { ...next, row: countEarlyTimeout(next.row) },
+    )
   }
 
   /** Fires every failure detector timer once and delivers the heartbeats. Any other messages stay in flight. */
@@ -386,9 +389,6 @@ export class SuccessorStateGenerator<S, M, T, C> {
     return done
   }
 }
-
-const isSame = (a: StateVector, b: StateVector): boolean =>
-  a.length === b.length && a.every((number, i) => number === b[i])
 
 /** Reorders `all` so that the messages in `known` come first, in their existing order. */
 function keepSendOrder(known: readonly number[], all: readonly number[]): number[] {

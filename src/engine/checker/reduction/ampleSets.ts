@@ -1,6 +1,6 @@
 import type { EnabledTransitions, TakenTransition, TransitionList } from '../enabledTransitions.ts'
 import type { StateSpace } from '../stateSpace.ts'
-import type { StateVector, TransitionKind } from '../stateVector.ts'
+import { isSameVector, type StateVector, type TransitionKind } from '../stateVector.ts'
 import type { VerdictCache } from '../verdictCache.ts'
 import { type AmpleSetSource, LazyAmpleSetContext } from './ampleSetContext.ts'
 
@@ -63,14 +63,14 @@ export class AmpleSetReducer<S, M, T, C> {
       const target = ample.targets[0] as number
       const successors = space.successors.after(row, kind, target)
       const next = successors[0]
-      if (next === undefined || successors.length > 1) break
+      if (next === undefined || successors.length > 1 || isSameVector(next.row, row)) break
       // The lab has not promised that an immediate message is invisible.
       const isImmediate = enabled.immediateMessage(row) !== undefined
       if (isImmediate && this.#verdicts.findFalse(row) !== this.#verdicts.findFalse(next.row)) break
       path?.push({ row, kind, target, next })
       row = next.row
       // Brent's cycle detection: compare with the state at the last power of two.
-      if (row.length === checkpoint.length && row.every((number, at) => number === checkpoint[at])) break
+      if (isSameVector(row, checkpoint)) break
       if ((length & (length - 1)) === 0) checkpoint = row
     }
     return row
