@@ -38,3 +38,10 @@ describe('CSS classes', () => {
     expect(missing).toEqual([])
   })
 })
+
+// Chromium combines all `:has()` rules when it decides which elements to restyle. A single rule such as
+// `.row:has(.x) > *` therefore restyles the whole page at every step.
+test('no selector ends in * after :has()', () => {
+  const offenders = listSources(/\.css$/).filter((file) => /:has\([^{}]*\)[^{},]* \*\s*[,{]/.test(read(file)))
+  expect(offenders).toEqual([])
+})

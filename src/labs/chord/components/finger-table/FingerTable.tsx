@@ -105,6 +105,7 @@ export function FingerTable({
           <tr
             key={line.first}
             aria-current={isHighlighted(line) || undefined}
+            data-last-highlighted={line === lines.findLast(isHighlighted) || undefined}
             onPointerMove={() => (highlight?.first !== line.first || highlight.last !== line.last) && select(line)}
             onPointerDown={() => select(line)}
             data-finger-row={line.first}
