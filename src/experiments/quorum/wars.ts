@@ -26,7 +26,7 @@ export interface QuorumStalenessSamples {
 
 /** This many trials take a few milliseconds. */
 const TRIALS_PER_YIELD = 4096
-/** The fraction of the progress that is spent on the trials. The rest is spent on sorting. */
+/** The fraction of the progress that is spent on the trials. The rest is spent on grouping the results. */
 const SIMULATION_SHARE = 0.8
 
 /**
@@ -50,14 +50,14 @@ export async function simulateQuorumStaleness(
     draw(from, end)
     await yieldControl((SIMULATION_SHARE * end) / trials)
   }
-  const sorted = (values: Float64Array, before: number) =>
+  const toDistribution = (values: Float64Array, before: number) =>
     EmpiricalDistribution.of(values, (share) =>
       yieldControl(SIMULATION_SHARE + ((1 - SIMULATION_SHARE) * (before + share)) / 3),
     )
   return {
-    freshAfter_ms: await sorted(drawn.freshAfter_ms, 0),
-    read_ms: await sorted(drawn.read_ms, 1),
-    write_ms: await sorted(drawn.write_ms, 2),
+    freshAfter_ms: await toDistribution(drawn.freshAfter_ms, 0),
+    read_ms: await toDistribution(drawn.read_ms, 1),
+    write_ms: await toDistribution(drawn.write_ms, 2),
   }
 }
 
@@ -79,8 +79,10 @@ function createTrialRunner(
   random: RandomStream,
   into: TrialArrays,
 ) {
-  const [drawW, drawA] = [createUnroundedDelaySampler(legs.W), createUnroundedDelaySampler(legs.A)]
-  const [drawR, drawS] = [createUnroundedDelaySampler(legs.R), createUnroundedDelaySampler(legs.S)]
+  const writeSamplers = [legs.W, legs.A].map(createUnroundedDelaySampler)
+  const readSamplers = [legs.R, legs.S].map(createUnroundedDelaySampler)
+  /** For each replica: the delay of the request, followed by the delay of the reply. */
+  const delays = new Float64Array(2 * n)
   const { freshAfter_ms, read_ms, write_ms } = into
   /**
    * For each replica: the delay of the write minus the delay of the read. Until the read delay is drawn, it holds only
@@ -93,23 +95,23 @@ function createTrialRunner(
 
   return (from: number, end: number): void => {
     for (let trial = from; trial < end; trial++) {
-      acks.fill(Number.POSITIVE_INFINITY)
+      drawRoundTrips(writeSamplers, random, delays)
       for (let i = 0; i < n; i++) {
         // The put comes from the site of replica 0.
         const extraDelay = i === 0 ? 0 : remote_ms
-        const written = drawW(random) + extraDelay
+        const written = (delays[2 * i] as number) + extraDelay
         gap[i] = written
-        keepSmallest(acks, written + drawA(random) + extraDelay)
+        keepSmallest(acks, i, written + (delays[2 * i + 1] as number) + extraDelay)
       }
-      answers.fill(Number.POSITIVE_INFINITY)
       const site = remote_ms > 0 ? random.below(n) : 0
+      drawRoundTrips(readSamplers, random, delays)
       for (let i = 0; i < n; i++) {
         const extraDelay = i === site ? 0 : remote_ms
-        const asked = drawR(random) + extraDelay
+        const asked = (delays[2 * i] as number) + extraDelay
         gap[i] = (gap[i] as number) - asked
-        const answer = asked + drawS(random) + extraDelay
+        const answer = asked + (delays[2 * i + 1] as number) + extraDelay
         answered[i] = answer
-        keepSmallest(answers, answer)
+        keepSmallest(answers, i, answer)
       }
       const put = acks[w - 1] as number
       const get = answers[r - 1] as number
@@ -124,10 +126,23 @@ function createTrialRunner(
   }
 }
 
-/** Inserts a value into a sorted array of the smallest values so far. The largest value is dropped. */
-function keepSmallest(least: Float64Array, value: number): void {
-  let at = least.length - 1
-  if (value >= (least[at] as number)) return
+type DelaySampler = ReturnType<typeof createUnroundedDelaySampler>
+
+/**
+ * Fills `delays` with the delays of requests and their replies, alternately. All delays are drawn by a single call in a
+ * small loop, so that the JavaScript engine can inline the sampler and the random number generator.
+ */
+function drawRoundTrips(samplers: readonly DelaySampler[], random: RandomStream, delays: Float64Array): void {
+  for (let i = 0; i < delays.length; i++) delays[i] = (samplers[i % 2] as DelaySampler)(random)
+}
+
+/**
+ * Inserts a value into a sorted array that holds the smallest of the `count` earlier values. If the array is full, the
+ * largest value is dropped.
+ */
+function keepSmallest(least: Float64Array, count: number, value: number): void {
+  let at = Math.min(count, least.length - 1)
+  if (at < count && value >= (least[at] as number)) return
   while (at > 0 && (least[at - 1] as number) > value) {
     least[at] = least[at - 1] as number
     at--

@@ -7,14 +7,20 @@ import { percentileOfSorted, wilsonConfidenceInterval95 } from '../../../src/exp
 const ignoreProgress = async () => {}
 
 test("a sample's percentiles and cumulative shares match those of the sorted values", async () => {
-  const value = fc.oneof(fc.constant(0), fc.double({ min: 0, max: 1e300, noNaN: true }), fc.integer({ min: 0, max: 5 }))
+  const value = fc.oneof(
+    fc.constant(0),
+    fc.double({ min: 0, max: 1e300, noNaN: true }),
+    fc.integer({ min: 0, max: 5 }),
+    // These values are so close together that they share a few buckets.
+    fc.double({ min: 0.999, max: 1.001, noNaN: true }),
+  )
   const share = fc.double({ min: 0.001, max: 1, noNaN: true })
   await fc.assert(
     fc.asyncProperty(fc.array(value, { minLength: 1 }), share, async (values, part) => {
       // Convert −0 to 0, because `toBe` distinguishes them.
       const sorted = values.map((value) => value + 0).sort((a, b) => a - b)
-      const sample = await EmpiricalDistribution.of(Float64Array.from(sorted.toReversed()), ignoreProgress)
-      expect(sample.percentile(part)).toBe(percentileOfSorted(sorted, part))
+      const sample = await EmpiricalDistribution.of(Float64Array.from(values), ignoreProgress)
+      expect(sample.percentile(part) + 0).toBe(percentileOfSorted(sorted, part))
       const at = percentileOfSorted(sorted, part)
       expect(sample.fractionAtMost(at)).toBe(sorted.filter((item) => item <= at).length / sorted.length)
     }),
@@ -30,6 +36,7 @@ test('a large sample is processed in slices, yields between them, and gives corr
     199, 49_999, 99_999, 199_799, 199_999,
   ])
   expect([-1, 0, 99_999.5, 1e6].map((x) => sample.fractionAtMost(x))).toEqual([0, 1 / size, 0.5, 1])
+  expect(shares).toEqual(shares.toSorted((a, b) => a - b))
   expect(shares.length).toBe(4)
   expect(shares[3]).toBe(1)
 })
