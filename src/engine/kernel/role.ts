@@ -129,14 +129,15 @@ export interface Behavior<S, M, T, C> {
  */
 export function say(strings: TemplateStringsArray, ...values: (SentenceSegment | Sentence | number)[]): Sentence {
   const sentence: SentenceSegment[] = []
-  strings.forEach((text, i) => {
+  for (let i = 0; i < strings.length; i++) {
+    const text = strings[i] as string
     if (text !== '') sentence.push(text)
     const value = values[i]
-    if (value === undefined) return
+    if (value === undefined) continue
     if (typeof value === 'number') sentence.push(String(value))
-    else if (isSentence(value)) sentence.push(...value)
+    else if (isSentence(value)) for (const segment of value) sentence.push(segment)
     else sentence.push(value)
-  })
+  }
   return sentence
 }
 

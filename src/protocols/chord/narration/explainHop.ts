@@ -119,10 +119,12 @@ export function explainClosestPrecedingNode(
   ctx.explain({ line: 'lookup.closest', value: `n′ = ${next}` })
   const interval = formatFingerHopInterval(self, query.key, fingerRule)
   let stopped: number | undefined
+  let previous: DhtId | undefined
   for (let i = fingers.length - 1; i >= 0 && stopped === undefined; i--) {
     const finger = fingers[i] as DhtId
-    if (finger === fingers[i + 1]) continue
-    const isDead = dead.includes(finger)
+    if (finger === previous) continue
+    previous = finger
+    const isDead = dead.length > 0 && dead.includes(finger)
     const outcome = !isDead && isAllowedFingerHop(finger, self, query.key, fingerRule)
     const value = isDead ? `${finger} is alive` : `${finger} ∈ ${interval}`
     if (outcome) stopped = i

@@ -125,12 +125,19 @@ export function createLookupHandlers(settings: ChordSettings, internalQueries: I
 
   /** Sends the query to the best next hop that is not known to be dead. */
   function forwardQuery(n: ChordState, query: ChordQuery, dead: readonly DhtId[], ctx: ChordContext): void {
-    const hop = chordNextHop(n, dhtIdOfCurrentNode(ctx), query.key, routingOf(query), dead)
+    const rules = routingOf(query)
+    const hop = chordNextHop(n, dhtIdOfCurrentNode(ctx), query.key, rules, dead)
     if (hop === null) return dead.length === 0 ? discardQuery(query, ctx) : reportNoRoute(n, query, ctx)
     const iterative = settings.mode === 'iterative' && query.origin === ctx.self && query.do !== 'join'
     const asks = iterative && !hop.owner
     if (ctx.explain !== undefined) {
-      explainChordHop(n, query, hop, { ...routingOf(query), asks, dead, firstFinger }, ctx)
+      explainChordHop(
+        n,
+        query,
+        hop,
+        { routing: rules.routing, fingerRule: rules.fingerRule, asks, dead, firstFinger },
+        ctx,
+      )
     }
     if (hop.owner && query.do === 'finger') return replyWithFinger(n, query, hop.next, ctx)
     if (hop.owner && query.do === 'join') return internalQueries.answerJoin(n, query, hop.next, ctx)
