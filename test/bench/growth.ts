@@ -40,17 +40,17 @@ function recorded(scenario: Scenario): number {
 
 export const RING_WORKLOADS: readonly RingWorkload[] = [
   {
-    name: 'run: a round of maintenance',
+    name: 'one round of maintenance',
     sizes: [1e3, 1e4, 1e5],
     run: (nodes) => simulate(chordProtocol, ringOf(nodes, [MAINTAIN]), { violations: false }).steps,
   },
   {
-    name: 'run: half of the nodes fail',
+    name: 'half of the nodes fail',
     sizes: [1e3, 1e4, 1e5],
     run: (nodes) => simulate(chordProtocol, ringOf(nodes, [HALF_FAILS]), { violations: false }).steps,
   },
   {
-    name: 'recorded: the same, then maintenance',
+    name: 'failures and maintenance, recorded',
     sizes: [1e3, 1e4],
     run: (nodes) => recorded(ringOf(nodes, [HALF_FAILS, MAINTAIN], { variant: 'paper', successors: 10, bits: 20 })),
   },

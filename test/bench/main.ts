@@ -7,7 +7,7 @@
  * this machine at this moment.
  *
  * Parts: simulation, recorder, growth, memory, seek, fingers, pbs, allocator, explorer, spin, problems, wordcount,
- * streaming, page. By default, all parts run. `page` needs the page built by `npm run build`.
+ * streaming, trace, page. By default, all parts run. `page` needs the page built by `npm run build`.
  */
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
@@ -34,6 +34,7 @@ import { comparePbs } from './pbs.ts'
 import { BASELINE_EVENTS_PER_PROBLEM, measureProblemGeneration } from './problems.ts'
 import { benchmarkAgainstSpin } from './spin.ts'
 import { measureStreaming } from './streaming.ts'
+import { compareTraceWithRun } from './trace.ts'
 import { measureCounting } from './wordcount.ts'
 
 const SIZES = [1e3, 1e4, 1e5, 1e6] as const
@@ -54,17 +55,17 @@ function note(figure: Record<string, unknown>, text: string): void {
 function printRatio(part: string, name: string, pending: number, { yardstick_ns, subject_ns, ratio }: Ratio): void {
   const row = [
     name.padEnd(26),
-    `${pending.toExponential(0)} pending`.padEnd(15),
-    `${ratio.toFixed(2)} ×`.padStart(9),
+    `${pending.toLocaleString('en')} events`.padStart(16),
+    `${ratio.toFixed(2)} × the baseline's time`.padStart(29),
     `${subject_ns.toFixed(0)} ns`.padStart(10),
-    `bare ${yardstick_ns.toFixed(0)} ns`.padStart(13),
+    `baseline ${yardstick_ns.toFixed(0)} ns`.padStart(17),
   ]
   note({ part, name, pending, ratio, subject_ns, yardstick_ns }, row.join('  '))
 }
 
 /** Target: at most 3 times the time of the baseline loop. */
 function simulation(): void {
-  console.log('\nSimulation, per event')
+  console.log('\nSimulation: time per event, by the number of queued events')
   for (const [name, model] of MODELS) {
     for (const pending of SIZES) {
       const events = pending >= 1e6 ? 600_000 : 300_000
@@ -91,7 +92,7 @@ function recorderOf(model: Model, nodes: number): Recorder<unknown, unknown, unk
 
 /** Target: at most 15 times the time of the baseline loop. */
 function recording(): void {
-  console.log('\nRecorder, per step')
+  console.log('\nRecorder: time per recorded step, by the number of queued events')
   for (const [name, model] of MODELS) {
     for (const pending of SIZES) {
       const recorder = recorderOf(model, pending)
@@ -103,7 +104,7 @@ function recording(): void {
 
 /** Target: with ten times as many nodes, an event costs at most 1.5 times as much. */
 function growth(): void {
-  console.log('\nGrowth: an event of a whole use of a ring, from its scenario on')
+  console.log('\nGrowth: time per event on Chord rings of different sizes, including the time to build the ring')
   for (const workload of RING_WORKLOADS) {
     // The first run is a warm-up and does not count.
     workload.run(workload.sizes[0] as number)
@@ -114,10 +115,10 @@ function growth(): void {
       before = event_ns
       const row = [
         workload.name.padEnd(38),
-        `${nodes.toExponential(0)} nodes`.padEnd(11),
+        `${nodes.toLocaleString('en')} nodes`.padEnd(14),
         `${(event_ns / 1000).toFixed(2)} µs`.padStart(9),
-        `${bare.toFixed(1)} × bare`.padStart(13),
-        grown === undefined ? '' : `${grown.toFixed(2)} × a tenth of the nodes`,
+        `${bare.toFixed(1)} × the baseline's time`.padStart(28),
+        grown === undefined ? '' : `${grown.toFixed(2)} × the time on a ring a tenth as large`,
       ]
       note({ part: 'growth', name: workload.name, nodes, events, event_ns, bare, grown }, row.join('  '))
     }
@@ -139,7 +140,7 @@ function memory(): void {
 
 /** Target: far below the 16.7 ms of a frame. */
 function seek(): void {
-  console.log('\nSeek in a recording of 100,000 steps of 64 nodes')
+  console.log('\nSeek: jump to a step or create a branch, in a recording of 100,000 steps on 64 nodes')
   const model: Model = { name: 'messages', latency_ms: UNIFORM }
   const recorder = recorderOf(model, 64)
   recorder.advance(100_000 - 64)
@@ -159,7 +160,7 @@ function seek(): void {
   const worst = Math.max(...times)
   note(
     { part: 'seek', median_ms: median(times), worst_ms: worst },
-    `any step     median ${median(times).toFixed(3)} ms, worst of ${times.length} ${worst.toFixed(2)} ms`,
+    `jump to a step: median ${median(times).toFixed(3)} ms, slowest of ${times.length} jumps ${worst.toFixed(2)} ms`,
   )
   const forks = [1_000, 50_000, 100_000].map((cursor) => {
     const start = performance.now()
@@ -167,14 +168,16 @@ function seek(): void {
     return { cursor, ms: performance.now() - start }
   })
   for (const { cursor, ms } of forks) {
-    note({ part: 'fork', cursor, ms }, `fork at ${String(cursor).padStart(7)}  ${ms.toFixed(1)} ms`)
+    note({ part: 'fork', cursor, ms }, `create a branch at step ${cursor.toLocaleString('en')}: ${ms.toFixed(1)} ms`)
   }
 }
 
-/** Target: at least a third of the throughput of the typed-array baseline, with the same number of hops. */
+/** Target: at most 2.5 times the time of the typed-array baseline, with the same number of hops. */
 async function fingers(): Promise<void> {
   for (const periodic of [false, true]) {
-    console.log(`\nChord: lookups by fingers, an event a message${periodic ? ', beside periodic stabilize' : ''}`)
+    console.log(
+      `\nChord: time per event of lookups with finger tables${periodic ? ', during periodic stabilization' : ''}`,
+    )
     for (const nodes of SIZES) await fingersOf(nodes, periodic)
   }
 }
@@ -190,7 +193,8 @@ async function fingersOf(nodes: number, periodic: boolean): Promise<void> {
   const bare = createBaselineLookups(ring, periodic)
   const { hops, events } = bare(pairs)
   const found = runEngineLookups(ring, pairs)
-  if (found.hops !== hops) throw new Error(`${nodes} nodes: ${found.hops} hops through the engine, ${hops} without`)
+  if (found.hops !== hops)
+    throw new Error(`${nodes} nodes: ${found.hops} hops in the simulator, but ${hops} in the baseline`)
   const perEvent = (work: (pairs: LookupRequests) => LookupTotals) => (count: number) => {
     for (let done = 0; done < count; ) done += work(pairs).events
   }
@@ -200,29 +204,29 @@ async function fingersOf(nodes: number, periodic: boolean): Promise<void> {
     Math.floor(0.9 * events),
     5,
   )
-  printRatio(periodic ? 'fingers, periodic' : 'fingers', `${nodes.toExponential(0)} nodes`, events, ratio)
+  printRatio(periodic ? 'fingers, periodic' : 'fingers', `${nodes.toLocaleString('en')} nodes`, events, ratio)
   const mean = hops / pairs.length
   note(
     { part: 'fingers', periodic, nodes, hops: mean, build_ms, heap_MB },
-    `  ${mean.toFixed(2)} hops, ${(mean / Math.log2(nodes)).toFixed(2)} of log2 N; built in ${(build_ms / 1000).toFixed(1)} s, ${heap_MB.toFixed(0)} MB`,
+    `  ${mean.toFixed(2)} hops per lookup (${(mean / Math.log2(nodes)).toFixed(2)} × log2 N); building the ring takes ${(build_ms / 1000).toFixed(1)} s and ${heap_MB.toFixed(0)} MB`,
   )
 }
 
-/** Target: at least half as many trials per second as a baseline loop that draws the same random numbers. */
+/** Target: at least 0.8 times as many trials per second as a baseline loop that draws the same random numbers. */
 async function pbs(): Promise<void> {
-  console.log('\nPBS: quorum/pbs, N = 3, W = R = 1, with progress, against a bare loop')
+  console.log('\nProbabilistically bounded staleness: the experiment quorum/pbs with N = 3 and W = R = 1')
   const trials = 1_000_000
   const { yardstick_ns, subject_ns, ratio } = await comparePbs(trials)
   const perSecond = (ns: number) => `${(1000 / ns).toFixed(2)} million trials/s`
   note(
     { part: 'pbs', trials, trialsPerSecond: 1e9 / subject_ns, share: 1 / ratio, subject_ns, yardstick_ns },
-    `${perSecond(subject_ns)}, bare ${perSecond(yardstick_ns)}: ${(1 / ratio).toFixed(2)} of it`,
+    `${perSecond(subject_ns)}, baseline ${perSecond(yardstick_ns)}: ${(1 / ratio).toFixed(2)} × the baseline's speed`,
   )
 }
 
 /** Target: at most a fifth of the time of scanning all frameworks for each agent. */
 function allocator(): void {
-  console.log('\nMesos: one allocation of everything, against a scan of the frameworks for each agent')
+  console.log('\nMesos: time to allocate all agents. The baseline examines every framework for each agent.')
   for (const [agents, frameworks] of [
     [1_000, 20],
     [10_000, 200],
@@ -231,8 +235,8 @@ function allocator(): void {
     const row = [
       `${agents} agents, ${frameworks} frameworks`.padEnd(32),
       `${((subject_ns * agents) / 1e6).toFixed(0)} ms`.padStart(8),
-      `scan ${((yardstick_ns * agents) / 1e6).toFixed(0)} ms`.padStart(15),
-      `${ratio.toFixed(3)} of it`.padStart(14),
+      `baseline ${((yardstick_ns * agents) / 1e6).toFixed(0)} ms`.padStart(19),
+      `${ratio.toFixed(3)} × the baseline's time`,
     ]
     note({ part: 'allocator', agents, frameworks, ratio, subject_ns, yardstick_ns }, row.join('  '))
   }
@@ -240,12 +244,12 @@ function allocator(): void {
 
 /** Target: generating a problem takes under 50 ms. */
 async function problems(): Promise<void> {
-  console.log(`\nPractice: generating one problem, against ${BASELINE_EVENTS_PER_PROBLEM} events of the baseline loop`)
+  console.log(`\nPractice: time to generate one problem. The baseline processes ${BASELINE_EVENTS_PER_PROBLEM} events.`)
   for (const type of PROBLEM_TYPES) {
     const figures = await measureProblemGeneration(type)
     const row = [
       type.id.padEnd(26),
-      `${figures.ratio.toFixed(2)} ×`.padStart(9),
+      `${figures.ratio.toFixed(2)} × the baseline's time`.padStart(29),
       `${figures.mean_ms.toFixed(2)} ms`.padStart(10),
       `slowest seed ${figures.slowest_ms.toFixed(1)} ms`.padStart(22),
     ]
@@ -255,7 +259,7 @@ async function problems(): Promise<void> {
 
 /** Targets: at least 5 times as fast as a naive loop on two cores, and under 300 MB of memory for any file size. */
 function wordcount(): void {
-  console.log('\nwordcount on all cores, against reading, splitting and a Map')
+  console.log('\nwordcount on all cores. The baseline reads the file, splits it and counts in a Map, on one core.')
   for (const [megabytes, rounds] of [
     [100, 3],
     [1000, 1],
@@ -265,7 +269,7 @@ function wordcount(): void {
       `${megabytes} MB`.padEnd(10),
       `${figures.MB_per_s.toFixed(0)} MB/s`.padStart(9),
       `peak ${figures.peak_MB.toFixed(0)} MB`.padStart(12),
-      figures.ratio === undefined ? '' : `${figures.ratio.toFixed(1)} × the plain loop`,
+      figures.ratio === undefined ? '' : `${figures.ratio.toFixed(1)} × the baseline's speed`,
     ]
     note({ part: 'wordcount', ...figures }, row.join('  '))
   }
@@ -273,7 +277,7 @@ function wordcount(): void {
 
 /** Targets: at most 1.5 times the time of the pipeline, and under 500 MB of memory for any input size. */
 function streaming(): void {
-  console.log('\nstreaming word count, against mapper | LC_ALL=C sort | reducer')
+  console.log('\nStreaming word count. The baseline is the pipeline mapper | LC_ALL=C sort | reducer')
   for (const [megabytes, language] of [
     [100, 'awk'],
     [100, 'python'],
@@ -284,24 +288,38 @@ function streaming(): void {
       `${megabytes} MB, ${language}`.padEnd(16),
       `${figures.seconds.toFixed(1)} s`.padStart(9),
       `peak ${figures.peak_MB.toFixed(0)} MB`.padStart(12),
-      figures.ratio === undefined ? '' : `${figures.ratio.toFixed(2)} × the time of the pipeline`,
+      figures.ratio === undefined ? '' : `${figures.ratio.toFixed(2)} × the baseline's time`,
     ]
     note({ part: 'streaming', ...figures }, row.join('  '))
   }
 }
 
+/** Target: `trace` takes at most 5 times the time of `run`. */
+function trace(): void {
+  console.log('\nCommand line: CPU time of trace and of run, for one round of Chord maintenance')
+  for (const figures of compareTraceWithRun([1024, 4096])) {
+    const row = [
+      `${figures.nodes.toLocaleString('en')} nodes`.padEnd(12),
+      `trace ${figures.trace_s.toFixed(2)} s`.padStart(14),
+      `run ${figures.run_s.toFixed(2)} s`.padStart(12),
+      `${figures.ratio.toFixed(1)} × the time of run`,
+    ]
+    note({ part: 'trace', ...figures }, row.join('  '))
+  }
+}
+
 /** Targets: the next step is painted within 2 frames, and playback has the frame rate of an idle page. */
 async function page(): Promise<void> {
-  console.log('\nThe page in Chromium: a scenario is dropped on it, recorded, stepped through and played')
+  console.log('\nThe app in Chromium: record a scenario, step through it and play it')
   await measurePage((figures) => {
-    const { lab, size, unit, steps, record_ms, run_ms, keyToPicture, framesPlaying } = figures
+    const { lab, size, unit, steps, record_ms, run_ms, keyToPicture, keyPress_ms, framesPlaying } = figures
     const row = [
       `${lab}, ${size} ${unit}`.padEnd(28),
       `${steps} steps`.padStart(13),
       `recorded in ${(record_ms / 1000).toFixed(2)} s`.padStart(20),
-      `${(record_ms / run_ms).toFixed(1)} × the bare run`.padStart(21),
-      `key to picture ${keyToPicture.toFixed(1)} frames`.padStart(27),
-      `playing ${(100 * framesPlaying).toFixed(0)} % of idle frames`,
+      `${(record_ms / run_ms).toFixed(1)} × the time without recording`.padStart(35),
+      `a key press takes ${keyToPicture.toFixed(1)} frames (${keyPress_ms.toFixed(0)} ms of CPU)`.padEnd(43),
+      `playback has ${(100 * framesPlaying).toFixed(0)}% of the idle frame rate`,
     ]
     note({ part: 'page', ...figures }, row.join('  '))
   })
@@ -322,12 +340,14 @@ const parts: Readonly<Record<string, () => void | Promise<void>>> = {
   problems,
   wordcount,
   streaming,
+  trace,
   page,
 }
 const { values, positionals } = parseArgs({ options: { json: { type: 'string' } }, allowPositionals: true })
 for (const name of positionals.length > 0 ? positionals : Object.keys(parts)) {
   const part = parts[name]
-  if (part === undefined) throw new Error(`There is no part "${name}": ${Object.keys(parts).join(', ')}`)
+  if (part === undefined)
+    throw new Error(`There is no benchmark named "${name}". Choose from: ${Object.keys(parts).join(', ')}`)
   await part()
 }
 if (values.json !== undefined) writeFileSync(values.json, `${JSON.stringify(results, null, 2)}\n`)

@@ -79,13 +79,15 @@ export interface PageFigures {
   readonly run_ms: number
   /** The time from a key press until the next step is painted, in frames of an idle page. */
   readonly keyToPicture: number
+  /** The CPU time of the page's main thread for one key press. Unlike `keyToPicture`, it ignores other programs. */
+  readonly keyPress_ms: number
   /** The frame rate during playback, as a fraction of an idle page's frame rate. */
   readonly framesPlaying: number
 }
 
 /** Measures the built page in Chromium, with each lab in three sizes. */
 export async function measurePage(report: (figures: PageFigures) => void): Promise<void> {
-  if (!existsSync(builtWebAppFolder)) throw new Error('There is no built page: npm run build makes it')
+  if (!existsSync(builtWebAppFolder)) throw new Error('The app is not built. Run npm run build first.')
   await loadAllProtocols()
   const handleRequest = createStaticFileHandler(builtWebAppFolder)
   const server = createServer((request, response) => void handleRequest(request, response)).listen(0, '127.0.0.1')
@@ -132,7 +134,13 @@ async function measureScenario(
   // Turn off animations, so that their intended duration is not measured.
   await page.emulateMedia({ reducedMotion: 'reduce' })
   const waits: number[] = []
-  for (let i = 0; i < 15; i++) waits.push(await page.evaluate(pressAndPaint))
+  const cpuTimes: number[] = []
+  const mainThreadCpu_ms = await createMainThreadClock(page)
+  for (let i = 0; i < 15; i++) {
+    const before = await mainThreadCpu_ms()
+    waits.push(await page.evaluate(pressAndPaint))
+    cpuTimes.push((await mainThreadCpu_ms()) - before)
+  }
   await page.emulateMedia({ reducedMotion: 'no-preference' })
   await page.keyboard.press(' ')
   const playing = await measureFrameRate(page)
@@ -141,7 +149,18 @@ async function measureScenario(
     run_ms,
     record_ms,
     keyToPicture: median(waits) / (1000 / idle),
+    keyPress_ms: median(cpuTimes),
     framesPlaying: playing / idle,
+  }
+}
+
+/** Returns a function that reads how much CPU time the page's main thread has used, in milliseconds. */
+async function createMainThreadClock(page: Page): Promise<() => Promise<number>> {
+  const devTools = await page.context().newCDPSession(page)
+  await devTools.send('Performance.enable', { timeDomain: 'threadTicks' })
+  return async () => {
+    const { metrics } = await devTools.send('Performance.getMetrics')
+    return 1000 * (metrics.find(({ name }) => name === 'TaskDuration')?.value ?? Number.NaN)
   }
 }
 
@@ -183,7 +202,10 @@ function dropAndRecord(text: string): Promise<number> {
   })
 }
 
-/** Presses the right arrow key. Resolves with the time until the next step is painted. */
+/**
+ * Presses Shift and the right arrow key. Resolves with the time until the next step is painted. Without Shift, the key
+ * would go to the next key step, and a few presses would reach the end of the run.
+ */
 async function pressAndPaint(): Promise<number> {
   const frame = () => new Promise<number>((painted) => requestAnimationFrame(painted))
   await frame()
@@ -191,7 +213,13 @@ async function pressAndPaint(): Promise<number> {
   const before = step()
   const start = performance.now()
   document.activeElement?.dispatchEvent(
-    new KeyboardEvent('keydown', { key: 'ArrowRight', code: 'ArrowRight', bubbles: true, cancelable: true }),
+    new KeyboardEvent('keydown', {
+      key: 'ArrowRight',
+      code: 'ArrowRight',
+      shiftKey: true,
+      bubbles: true,
+      cancelable: true,
+    }),
   )
   while (step() === before) await frame()
   // The next frame begins only after this frame has been painted.

@@ -10,7 +10,7 @@ const REPLICAS = 3
 const MEAN_ms = 10
 
 /**
- * Runs the experiment as the page and the command line do, with progress reports, pauses, sorting and curves. Returns
+ * Runs the experiment as the page and the command line do, with progress reports, pauses, percentiles and curves. Returns
  * the fraction of fresh gets.
  */
 async function experiment(trials: number): Promise<number> {
@@ -29,7 +29,7 @@ async function experiment(trials: number): Promise<number> {
 
 /**
  * The baseline: draws as many numbers from the same generator, and stores the same three results per trial in typed
- * arrays. It sorts nothing and cannot be canceled.
+ * arrays. It computes no percentiles and cannot be canceled.
  */
 function runBaseline(trials: number): number {
   const random = xoroshiro128plus(1)

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { PRINT_PEAK_MEMORY, writeText } from './wordcount.ts'
+import { PRINT_PEAK_MEMORY, parsePeakMemory_MB, writeText } from './wordcount.ts'
 
 /** Word count in two languages. The awk scripts are faster, so they show the cost of sorting more clearly. */
 const SCRIPTS = {
@@ -69,7 +69,7 @@ export function measureStreaming(
       reducer,
     ]
     const { seconds, stderr } = timeCommand(process.execPath, [...cli, 'streaming', ...job], folder)
-    const peak_MB = Math.max(...(stderr.match(/^\d+$/gm) ?? []).map(Number)) / 1000
+    const peak_MB = parsePeakMemory_MB(stderr)
     if (!isCompared) return { megabytes, language, seconds, peak_MB }
     const pipeline = timeCommand('sh', ['-c', `${mapper} < text.txt | LC_ALL=C sort | ${reducer} > expected`], folder)
     if (!readFileSync(join(folder, 'expected')).equals(readFileSync(join(folder, 'out/part-00000')))) {

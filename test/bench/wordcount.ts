@@ -37,11 +37,18 @@ function countNaively(file: string): { seconds: number; top: [string, number] } 
 export const PRINT_PEAK_MEMORY =
   'data:text/javascript,process.on("exit",()=>console.error(process.resourceUsage().maxRSS))'
 
+/** Returns the peak memory that `PRINT_PEAK_MEMORY` printed. A long command also prints its progress to `stderr`. */
+export function parsePeakMemory_MB(stderr: string): number {
+  const lines = stderr.match(/^\d+$/gm)
+  if (lines === null) throw new Error(`The command did not print its peak memory: ${stderr}`)
+  return Math.max(...lines.map(Number)) / 1000
+}
+
 function countWithCli(file: string): { seconds: number; top: [string, number]; peak_MB: number } {
   const args = ['--import', 'tsx', '--import', PRINT_PEAK_MEMORY, 'src/cli/main.ts', 'wordcount', file, '--top', '1']
   const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' })
   const { seconds, top } = JSON.parse(stdout) as { seconds: number; top: [[string, number]] }
-  return { seconds, top: top[0], peak_MB: Math.max(...stderr.trim().split('\n').map(Number)) / 1000 }
+  return { seconds, top: top[0], peak_MB: parsePeakMemory_MB(stderr) }
 }
 
 export interface WordCountMeasurement {
@@ -62,7 +69,8 @@ export function measureCounting(megabytes: number, rounds: number, isCompared: b
       const counted = countWithCli(file)
       if (!isCompared) return { ...counted, ratio: 0 }
       const plain = countNaively(file)
-      if (plain.top.join(' ') !== counted.top.join(' ')) throw new Error(`${file} is counted in two ways`)
+      if (plain.top.join(' ') !== counted.top.join(' '))
+        throw new Error(`The command and the baseline disagree about the most frequent word in ${file}`)
       return { ...counted, ratio: plain.seconds / counted.seconds }
     })
     return {
