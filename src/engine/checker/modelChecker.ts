@@ -158,7 +158,7 @@ export class ModelChecker<S, M, T, C> {
     this.#space = space
     const method = reductionMethodOf(query, spec)
     if (method === 'ampleSets') this.#ample = new AmpleSetReducer(space, this.#enabled, this.#verdicts)
-    if (method === 'sleepSets') this.#sleep = new SleepSetReducer(space)
+    if (method === 'sleepSets') this.#sleep = new SleepSetReducer(space, this.#memory)
     if (properties.some(({ kind, alwaysIn }) => kind === 'eventually' && alwaysIn?.(scenario.config) !== true)) {
       this.#recovery = new LivenessGraph()
       this.#isLimitedByTimers = query.areTimersStopped === true
@@ -330,7 +330,10 @@ export class ModelChecker<S, M, T, C> {
     const stateIndex = this.#seen.add(this.#symmetry.hashOf(row), before, event)
     if (stateIndex < size) return stateIndex
     this.#queue.push(row)
-    if (this.#ample !== undefined) this.#proviso.addState('true')
+    if (this.#ample !== undefined) {
+      this.#proviso.addState('true')
+      this.#memory.allocate(ESTIMATED_HEAP_BYTES.edge)
+    }
     this.#sleep?.addState()
     const falseProperty = this.#verdicts.findFalse(row)
     if (falseProperty === null) this.#recovery?.addState('true')

@@ -1,13 +1,18 @@
 import type { TransitionList } from '../enabledTransitions.ts'
+import type { MemoryBudget } from '../memoryBudget.ts'
 import type { StateSpace } from '../stateSpace.ts'
 import type { StateVector, TransitionKind } from '../stateVector.ts'
 
-/** The local events that a state has covered before it takes the local event `event`. They are the first `count`. */
+/** A state was reached by a local event at `node`. Before that, its parent had covered the first `count` of `covered`. */
 interface SleepSource {
   readonly covered: readonly number[]
   readonly count: number
   readonly node: number
 }
+
+/** An upper estimate of the heap bytes of one source. */
+const bytesOf = (source: SleepSource | undefined): number => (source === undefined ? 0 : 64 + 8 * source.count)
+const BYTES_PER_STATE = 16
 
 /**
  * Sleep sets (Godefroid, 1990), which need no knowledge of the protocol. A *local event* is a delivery or a work timer
@@ -20,6 +25,7 @@ interface SleepSource {
  */
 export class SleepSetReducer<S, M, T, C> {
   readonly #space: StateSpace<S, M, T, C>
+  readonly #memory: MemoryBudget
   /** Indexed by state. An entry is cleared when its state is expanded. */
   readonly #sources: (SleepSource | undefined)[] = []
   /** The local events that the state being expanded has tried or skipped so far. */
@@ -27,19 +33,22 @@ export class SleepSetReducer<S, M, T, C> {
   /** The source for the successors of the transition being tried. */
   #current: SleepSource | undefined
 
-  constructor(space: StateSpace<S, M, T, C>) {
+  constructor(space: StateSpace<S, M, T, C>, memory: MemoryBudget) {
     this.#space = space
+    this.#memory = memory
   }
 
   /** Call once for each new state, in order. */
   addState(): void {
     this.#sources.push(this.#current)
+    this.#memory.allocate(BYTES_PER_STATE + bytesOf(this.#current))
   }
 
   /** Starts the expansion of a state. Returns the enabled transitions that are not in its sleep set. */
   beginExpansion(stateIndex: number, enabled: TransitionList, maySkip: boolean): TransitionList {
     const source = this.#sources[stateIndex]
     this.#sources[stateIndex] = undefined
+    this.#memory.release(bytesOf(source))
     const covered: number[] = []
     this.#covered = covered
     if (source === undefined || !maySkip) return enabled
