@@ -66,6 +66,7 @@ export class EnabledTransitions<S, M, T, C> {
   /** Returns how many more transitions of its kind a bound allows. */
   budgetLeft(row: StateVector, bound: keyof FaultBounds): number {
     if (bound === 'timeouts') return this.#bounds.timeouts - getEarlyTimeoutCount(row)
+    if (bound === 'rounds' && this.#space.spec.hasUnlimitedRounds) return Number.POSITIVE_INFINITY
     return Math.min(this.#bounds[bound], MAX_FAULT_BUDGET) - getUsedFaultBudget(row, SPENT_ON[bound])
   }
 

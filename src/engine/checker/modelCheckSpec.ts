@@ -45,6 +45,14 @@ export interface ModelCheckSpec<S, M, T> {
   isMessageRelevant?(message: M, sender: S, receiver: S, isDone: (operation: OperationId) => boolean): boolean
   /** Returns the node's state without data that no longer matters, such as operations that have returned. */
   canonicalState?(state: S, status?: NodeStatus | 'absent'): S
+  /**
+   * Identifies the nodes and timers of a state in which no message is in flight. States with equal keys count as one.
+   * Unlike `canonicalState`, a key can rename IDs that several nodes share, because the search continues from the
+   * unchanged state. Returns undefined if the state has no such key.
+   */
+  stateKey?(context: AmpleSetContext<S, M, T>): string | undefined
+  /** Whether periodic timers fire any number of times, whatever the bound `rounds` says. */
+  readonly hasUnlimitedRounds?: boolean
   /** Returns the part of a completed operation that matters to the property. By default, the whole result matters. */
   relevantResult?(operation: UserOperation): unknown
   /** Whether the property depends only on node states, so the history of user operations is not tracked. */
@@ -109,6 +117,15 @@ export interface ModelCheckReduction<S, M, T> {
    * The engine adds the loss and the duplication of the set's messages, and the cycle proviso.
    */
   ampleSet?(context: AmpleSetContext<S, M, T>): readonly (PendingMessage<M> | PendingTimer<T>)[] | undefined
+  /**
+   * Set if events of an ample set may change whether the property holds, and the lab has another argument why no
+   * violation is missed. The search then checks the property after every event.
+   */
+  readonly hasVisibleAmpleEvents?: boolean
+  /** Used instead of the spec's own `stateKey`, unless it returns undefined. */
+  readonly stateKey?: ModelCheckSpec<S, M, T>['stateKey']
+  /** Whether firing the failure detectors would lead to an equivalent state. The search then skips them. */
+  areFailureDetectorsIdle?(context: AmpleSetContext<S, M, T>): boolean
   /** Applied to the result of the spec's own `canonicalState`. */
   readonly canonicalState?: ModelCheckSpec<S, M, T>['canonicalState']
   /** A message is removed if this function or the spec's own `isMessageRelevant` returns false. */
@@ -138,6 +155,8 @@ export interface PendingMessage<M> {
   readonly from: Address
   readonly to: Address
   readonly message: M
+  /** Whether the message was in flight when the search began. */
+  readonly isInitial: boolean
 }
 
 /** A timer that has not fired yet. Equal timers are the same object throughout a search. */

@@ -8,6 +8,7 @@ import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from './modelCheckS
 import { AmpleSetReducer } from './reduction/ampleSets.ts'
 import { removeTransitions } from './reduction/removeTransitions.ts'
 import { SleepSetReducer } from './reduction/sleepSets.ts'
+import { StateKeyHasher } from './reduction/stateKeyHasher.ts'
 import { createStateSpace, type ModelCheckQuery, reductionMethodOf, type StateSpace } from './stateSpace.ts'
 import { decodeTransition, encodeTransition, FIRST_SCRIPT_SLOT, HISTORY_SLOT, type StateVector } from './stateVector.ts'
 import type { StateVectorCodec } from './stateVectorCodec.ts'
@@ -96,6 +97,7 @@ export class ModelChecker<S, M, T, C> {
   readonly #stateCodec: StateVectorCodec<S, M, T, C>
   readonly #successors: SuccessorStateGenerator<S, M, T, C>
   readonly #symmetry: SymmetryReducer<S, M, T, C>
+  readonly #keys: StateKeyHasher<S, M, T, C>
   readonly #enabled: EnabledTransitions<S, M, T, C>
   readonly #space: StateSpace<S, M, T, C>
   readonly #sleep: SleepSetReducer<S, M, T, C> | undefined
@@ -156,6 +158,7 @@ export class ModelChecker<S, M, T, C> {
     this.#verdicts = new VerdictCache(query, properties, stateCodec, this.#memory)
     this.#enabled = new EnabledTransitions(space, this.#bounds, query.settles === true)
     this.#space = space
+    this.#keys = new StateKeyHasher(space, this.#enabled)
     const method = reductionMethodOf(query, spec)
     if (method === 'ampleSets') this.#ample = new AmpleSetReducer(space, this.#enabled, this.#verdicts)
     if (method === 'sleepSets') this.#sleep = new SleepSetReducer(space, this.#memory)
@@ -327,7 +330,7 @@ export class ModelChecker<S, M, T, C> {
   /** Adds a state if it is new, and returns its index among the visited states. */
   #add(row: StateVector, before: number, event: number): number {
     const { size } = this.#seen
-    const stateIndex = this.#seen.add(this.#symmetry.hashOf(row), before, event)
+    const stateIndex = this.#seen.add(this.#keys.hashOf(row) ?? this.#symmetry.hashOf(row), before, event)
     if (stateIndex < size) return stateIndex
     this.#queue.push(row)
     if (this.#ample !== undefined) {
@@ -349,7 +352,7 @@ export class ModelChecker<S, M, T, C> {
     if (this.onTerminalState === undefined && this.#isDecided(row, stateIndex)) return undefined
     const ample = this.#ample?.select(row)
     if (ample !== undefined) this.#proviso.setStatus(stateIndex, 'false')
-    const enabled = ample ?? this.#enabled.all(row)
+    const enabled = ample ?? this.#ample?.allWithEffect(row) ?? this.#enabled.all(row)
     // The liveness graph needs every transition that leaves a state in which the property is false.
     const maySkip = this.#recovery === undefined || this.#recovery.statusOf(stateIndex) === 'true'
     const { kinds, targets } = this.#sleep?.beginExpansion(stateIndex, enabled, maySkip) ?? enabled

@@ -24,6 +24,7 @@ export function describeModelCheckBounds<S, M, T, C>(
     ownBounds = [],
     restrictions = [],
     move = 'operation',
+    hasUnlimitedRounds,
   } = protocol.checking?.modelCheckSpec?.(scenario, property, bounds) ?? {}
   const { crashes, losses, duplicates, timeouts, rounds } = bounds
   const atMost = (count: number, one: string, many = `${one}s`) =>
@@ -37,7 +38,9 @@ export function describeModelCheckBounds<S, M, T, C>(
       ? ['no lost or duplicated messages']
       : [atMost(losses, 'lost message'), atMost(duplicates, 'duplicated message')]),
     ...(timeouts === 0 ? [] : [atMost(timeouts, 'early timeout')]),
-    ...(areTimersStopped ? [] : [atMost(rounds, 'periodic timer event')]),
+    ...(areTimersStopped
+      ? []
+      : [hasUnlimitedRounds ? 'any number of periodic timer events' : atMost(rounds, 'periodic timer event')]),
     ...(settles ? [`one ${move} at a time`] : []),
     ...restrictions,
   ]

@@ -107,7 +107,7 @@ export function describeModelCheckAssumptions<S, M, T, C>(query: Omit<ModelCheck
   const { scenario, bounds, settles } = query
   const { may = [] } = scenario
   const spec = resolveModelCheckSpec(query)
-  const { rules = [], may: usual, mayDescription } = spec
+  const { rules = [], may: usual, mayDescription, hasUnlimitedRounds } = spec
   const method = reductionMethodOf(query, spec)
   const { losses, duplicates, crashes, timeouts, rounds } = { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }
   const times = (count: number, one: string, many: string) => (count === 1 ? `one ${one}` : `${count} ${many}`)
@@ -128,9 +128,11 @@ export function describeModelCheckAssumptions<S, M, T, C>(query: Omit<ModelCheck
     timeouts === 0
       ? 'A request times out only when its reply can no longer arrive.'
       : `At most ${times(timeouts, 'timer fires', 'timers fire')} early, for example while the reply to a request is still in flight. Any other request times out only when its reply can no longer arrive.`,
-    rounds === 0
-      ? 'Periodic timers, which start regular work such as heartbeats, never fire.'
-      : `Periodic timers fire ${timeouts === 0 ? 'only when no message is in flight, and ' : ''}at most ${rounds === 1 ? 'once' : `${rounds} times`} in total.`,
+    hasUnlimitedRounds
+      ? 'Periodic timers fire any number of times, but only when no message is in flight.'
+      : rounds === 0
+        ? 'Periodic timers, which start regular work such as heartbeats, never fire.'
+        : `Periodic timers fire ${timeouts === 0 ? 'only when no message is in flight, and ' : ''}at most ${rounds === 1 ? 'once' : `${rounds} times`} in total.`,
     faultLimits.length === 0
       ? 'No message is lost and no node crashes, unless the scenario says so.'
       : `At most ${faultLimits.join(', ')}. Messages in flight to a crashed node are lost.`,

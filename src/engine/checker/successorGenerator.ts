@@ -154,7 +154,7 @@ export class SuccessorStateGenerator<S, M, T, C> {
         const category = this.#stateCodec.timingOf(target)
         const fired = this.#settleEach(this.#applyInput(vector, target))
         const successors = this.#countIfEarly(vector, category, fired)
-        if (category !== 'periodic') return successors
+        if (category !== 'periodic' || this.#spec.hasUnlimitedRounds) return successors
         // A periodic timer that changes nothing does not count against the bound.
         return successors.map((next) =>
           isSameVector(next.row, vector) ? next : { ...next, row: consumeFaultBudget(next.row, 'fire') },

@@ -41,7 +41,8 @@ export class LazyAmpleSetContext<S, M, T, C> implements AmpleSetContext<S, M, T>
       const id = this.#row[at] as number
       if (messages[id] === undefined) {
         const { from, to, message } = stateCodec.message(id)
-        messages[id] = { id, from: stateCodec.address(from), to: stateCodec.address(to), message }
+        const isInitial = stateCodec.start.includes(id, stateCodec.messagesAt)
+        messages[id] = { id, from: stateCodec.address(from), to: stateCodec.address(to), message, isInitial }
       }
       this.#messages.push(messages[id])
     }

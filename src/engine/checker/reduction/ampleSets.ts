@@ -46,6 +46,16 @@ export class AmpleSetReducer<S, M, T, C> {
     return { kinds, targets }
   }
 
+  /** Returns all enabled transitions, except failure detectors that the lab knows to have no effect. */
+  allWithEffect(row: StateVector): TransitionList {
+    const { space, enabled } = this.#source
+    const all = enabled.all(row)
+    const at = all.kinds.indexOf('watch')
+    if (at < 0 || !space.spec.reduction?.areFailureDetectorsIdle?.(new LazyAmpleSetContext(this.#source, row)))
+      return all
+    return { kinds: all.kinds.toSpliced(at, 1), targets: all.targets.toSpliced(at, 1) }
+  }
+
   /**
    * Follows transitions for as long as the search has no choice, and returns the last state. The search does not store
    * the states in between. Nor does it check them, because the property has the same value as in the last state.
@@ -65,8 +75,8 @@ export class AmpleSetReducer<S, M, T, C> {
       const next = successors[0]
       if (next === undefined || successors.length > 1 || isSameVector(next.row, row)) break
       // The lab has not promised that an immediate message is invisible.
-      const isImmediate = enabled.immediateMessage(row) !== undefined
-      if (isImmediate && this.#verdicts.findFalse(row) !== this.#verdicts.findFalse(next.row)) break
+      const mayBeVisible = space.spec.reduction?.hasVisibleAmpleEvents || enabled.immediateMessage(row) !== undefined
+      if (mayBeVisible && this.#verdicts.findFalse(row) !== this.#verdicts.findFalse(next.row)) break
       path?.push({ row, kind, target, next })
       row = next.row
       // Brent's cycle detection: compare with the state at the last power of two.

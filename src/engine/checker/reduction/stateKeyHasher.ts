@@ -1,0 +1,28 @@
+import type { EnabledTransitions } from '../enabledTransitions.ts'
+import type { StateSpace } from '../stateSpace.ts'
+import type { StateVector } from '../stateVector.ts'
+import { StateVectorHash } from '../visitedStates.ts'
+import { type AmpleSetSource, LazyAmpleSetContext } from './ampleSetContext.ts'
+
+/** Hashes a state without messages in flight by the lab's key for it. See `ModelCheckSpec.stateKey`. */
+export class StateKeyHasher<S, M, T, C> {
+  readonly #source: AmpleSetSource<S, M, T, C>
+
+  constructor(space: StateSpace<S, M, T, C>, enabled: EnabledTransitions<S, M, T, C>) {
+    this.#source = { space, enabled, messages: [], timers: [] }
+  }
+
+  /** Returns undefined if the lab has no key for this state. */
+  hashOf(row: StateVector): StateVectorHash | undefined {
+    const { spec, stateCodec } = this.#source.space
+    const hasKeys = spec.stateKey !== undefined || spec.reduction?.stateKey !== undefined
+    if (!hasKeys || row.length > stateCodec.messagesAt) return undefined
+    const context = new LazyAmpleSetContext(this.#source, row)
+    const key = spec.reduction?.stateKey?.(context) ?? spec.stateKey?.(context)
+    if (key === undefined) return undefined
+    const hash = new StateVectorHash()
+    for (let at = 0; at < stateCodec.nodesAt; at++) hash.add(at, row[at] as number)
+    for (let i = 0; i < key.length; i++) hash.add(stateCodec.messagesAt + 1 + i, key.charCodeAt(i))
+    return hash
+  }
+}
