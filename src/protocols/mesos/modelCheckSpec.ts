@@ -1,6 +1,11 @@
 import type { ModelCheckBounds, ModelCheckSpec, TimerCategory } from '../../engine/checker/modelCheckSpec.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { mesosProperties } from './invariants/properties.ts'
 import type { MesosMessage, MesosTimer } from './messages.ts'
+import { chooseMesosAmpleSet } from './model-check/ampleSet.ts'
+import { keyOfSteadyCluster, keyWithoutCounters, MAX_ALLOCATION_LEAD } from './model-check/stateKeys.ts'
+import { isClusterSteady, isFaultlessMesosScenario } from './model-check/steadyCluster.ts'
+import type { MesosConfig } from './scenario/config.ts'
 import type {
   AgentState,
   AgentTrackedByMaster,
@@ -29,14 +34,29 @@ const TIMINGS: Readonly<Record<MesosTimer['kind'], TimerCategory>> = {
 
 const HEARTBEAT_KINDS: ReadonlySet<MesosMessage['kind']> = new Set(['report', 'heartbeat', 'alive', 'registry'])
 
+const ALLOCATION_LEAD_RULE = `If two shares are equal, the framework that has had fewer offers goes first. The search does not distinguish a lead of ${MAX_ALLOCATION_LEAD} offered agents from a larger lead.`
+
 export function mesosModelCheckSpec(
-  _: Scenario,
-  __: string | undefined,
-  { losses, duplicates, timeouts }: ModelCheckBounds,
+  scenario: Scenario,
+  property: string | undefined,
+  { losses, duplicates, crashes, timeouts }: ModelCheckBounds,
 ): ModelCheckSpec<MesosNodeState, MesosMessage, MesosTimer> {
   // After an early timeout, a node sends a message again, which has the same effect as a duplicate.
   const isReliable = losses + duplicates + timeouts === 0
+  // Only the periodic allocation can place a waiting task, so a liveness property needs any number of rounds.
+  const hasUnlimitedRounds = isReliable && isLiveness(property) && hasFinitelyManyKeys(scenario)
+  const isFaultless = isReliable && crashes === 0 && isFaultlessMesosScenario(scenario)
   return {
+    ...(hasUnlimitedRounds && { hasUnlimitedRounds, quiescentStateKey: keyWithoutCounters }),
+    ...(isFaultless && {
+      reduction: {
+        ampleSet: chooseMesosAmpleSet,
+        hasVisibleAmpleEvents: true,
+        areFailureDetectorsIdle: isClusterSteady,
+        quiescentStateKey: (context) =>
+          keyOfSteadyCluster(context, hasUnlimitedRounds ? MAX_ALLOCATION_LEAD : Number.POSITIVE_INFINITY),
+      },
+    }),
     ignoresOperations: true,
     classifyTimer: ({ kind }) => TIMINGS[kind],
     isHeartbeat: ({ kind }) => HEARTBEAT_KINDS.has(kind),
@@ -46,8 +66,18 @@ export function mesosModelCheckSpec(
     rules: [
       'Only agents can crash; masters and frameworks cannot.',
       'There is no limit on how often agents send reports or the master checks for failed agents. Acknowledgments and other confirmations are delivered immediately.',
+      ...(hasUnlimitedRounds ? [ALLOCATION_LEAD_RULE] : []),
     ],
   }
+}
+
+const isLiveness = (property: string | undefined): boolean =>
+  mesosProperties.properties.some(({ name, kind }) => name === property && kind === 'eventually')
+
+/** `keyWithoutCounters` covers neither the counters of the other scheduler architectures nor those of several roles. */
+function hasFinitelyManyKeys({ config }: Scenario): boolean {
+  const { scheduler = 'mesos', frameworks } = config as MesosConfig
+  return scheduler === 'mesos' && new Set(frameworks.map(({ role }) => role)).size <= 1
 }
 
 /** Returns whether a message only confirms an expected result, so its delivery time does not matter. */

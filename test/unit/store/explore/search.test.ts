@@ -59,7 +59,7 @@ describe('a counterexample', () => {
   })
 })
 
-test('a task that fits on no agent is not reported as a violation, because the search is waiting for periodic timers', () => {
+test('a task that fits on no agent is a violation, unless the search must limit the periodic timers', () => {
   const task = { name: 'large', cpus: 8, mem_gb: 1, duration_s: 1 }
   const scenario = read({
     schema: 'clusterscope/1',
@@ -68,7 +68,11 @@ test('a task that fits on no agent is not reported as a violation, because the s
     config: { agents: [{ name: 'S1', cpus: 4, mem_gb: 4 }], frameworks: [{ name: 'A', tasks: [task] }] },
     actions: [],
   })
-  expect(searchResult(scenario, 'EveryTaskRuns')).toMatchObject({ outcome: 'bounded', waitsForTimers: true })
+  expect(searchResult(scenario, 'EveryTaskRuns')).toMatchObject({ outcome: 'violated' })
+  // With a duplicated message, nodes must remember old offers, so the search counts the allocation rounds.
+  const request = { scenario, step: 0, property: 'EveryTaskRuns', bounds: { duplicates: 1 } }
+  const search = new CounterexampleSearch(getLoadedProtocol('mesos'), request)
+  expect(search.runFor(Number.POSITIVE_INFINITY)).toMatchObject({ outcome: 'bounded', waitsForTimers: true })
 })
 
 test('a search that reached its bounds continues with the states that it has already visited', {

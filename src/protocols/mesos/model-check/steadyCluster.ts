@@ -1,0 +1,93 @@
+import type { AmpleSetContext } from '../../../engine/checker/modelCheckSpec.ts'
+import type { World } from '../../../engine/kernel/world.ts'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import type { MesosMessage, MesosTimer } from '../messages.ts'
+import type { MesosConfig } from '../scenario/config.ts'
+import {
+  type AgentState,
+  FIRST_MESOS_MASTER,
+  type FrameworkState,
+  isSameAttempt,
+  type MesosMasterState,
+  type MesosNodeState,
+} from '../state.ts'
+
+export type MesosSearchContext = AmpleSetContext<MesosNodeState, MesosMessage, MesosTimer>
+
+/** The actions that cannot make a node fail, lose a message or withdraw an offer. */
+const FAULTLESS_ACTIONS: ReadonlySet<string> = new Set([
+  'submit',
+  'accept',
+  'decline',
+  'finish',
+  'revive',
+  'suppress',
+  'configure',
+  'allocate',
+  'setWeight',
+  'addAgent',
+  'addFramework',
+])
+
+/** Whether the scenario has one master that makes ordinary offers, no offer timeout and no faults of its own. */
+export function isFaultlessMesosScenario({ config, actions, network }: Scenario): boolean {
+  const { masters = 1, scheduler = 'mesos', offer_timeout_s } = config as MesosConfig
+  return (
+    masters === 1 &&
+    scheduler === 'mesos' &&
+    offer_timeout_s === undefined &&
+    network.loss + network.duplication === 0 &&
+    actions.every((action) => FAULTLESS_ACTIONS.has(action.do))
+  )
+}
+
+export const soleMasterState = (world: World<MesosNodeState>): MesosMasterState =>
+  world.state(FIRST_MESOS_MASTER) as MesosMasterState
+
+/**
+ * Whether no message is in flight and every node agrees with the master. Reports and heartbeats then repair nothing, and
+ * the master's state describes all running tasks and open offers.
+ */
+export function isClusterSteady({ world, messages }: MesosSearchContext): boolean {
+  if (messages.length > 0) return false
+  const master = soleMasterState(world)
+  return world.addresses.every((address) => {
+    const node = world.state(address) as MesosNodeState
+    if (world.status(address) !== 'up') return false
+    if (node.role === 'master') return (node.registrationWait?.timeout ?? null) === null
+    return node.role === 'agent'
+      ? doesAgentAgree(String(address), node, master)
+      : doesFrameworkAgree(String(address), node, master)
+  })
+}
+
+function doesAgentAgree(name: string, agent: AgentState, master: MesosMasterState): boolean {
+  const entry = master.agents[name]
+  return (
+    agent.registered &&
+    agent.updates.length === 0 &&
+    entry?.state === 'active' &&
+    entry.silent <= 1 &&
+    entry.tasks.length === agent.tasks.length &&
+    entry.tasks.every((task) => task.state === 'running' && agent.tasks.some((other) => isSameAttempt(task, other)))
+  )
+}
+
+function doesFrameworkAgree(name: string, framework: FrameworkState, master: MesosMasterState): boolean {
+  const entry = master.frameworks[name]
+  const open = master.offers.filter((offer) => offer.framework === name)
+  return (
+    framework.registered &&
+    framework.thinking === undefined &&
+    entry?.connected === true &&
+    entry.silent <= 1 &&
+    entry.wishes === framework.wishes &&
+    open.length === framework.offers.length &&
+    open.every(({ id }) => framework.offers.some((held) => held.id === id)) &&
+    Object.entries(framework.tasks).every(([task, { state, agent }]) =>
+      state === 'running'
+        ? master.agents[agent as string]?.tasks.some((other) => other.framework === name && other.task === task)
+        : state !== 'staging',
+    )
+  )
+}
