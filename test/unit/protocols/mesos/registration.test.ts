@@ -54,7 +54,7 @@ describe('config.registration', () => {
       const start = new ScenarioRun(mesosProtocol, scenario)
       const bounds = { rounds: 2, losses, crashes: 0, depth: 1000 }
       const { outcome, states } = runModelCheck({ protocol: mesosProtocol, scenario, run: start, property, bounds })
-      expect([property, outcome, states > 20]).toEqual([property, 'holds', true])
+      expect([property, outcome, states > 5]).toEqual([property, 'holds', true])
     }
   })
 })
