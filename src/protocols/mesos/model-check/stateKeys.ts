@@ -26,7 +26,7 @@ export function keyWithoutCounters({ world, otherTimers }: MesosSearchContext): 
   return toCanonicalJson([world.addresses.map((address) => [address, world.status(address)]), described])
 }
 
-const withoutHandles = <V extends { timer: number | null }>(value: V) => ({
+const withoutHandles = (value: { readonly timer: number | null }): object => ({
   ...value,
   operation: 0,
   timer: value.timer !== null,
