@@ -47,13 +47,13 @@ export function mesosModelCheckSpec(
   const hasUnlimitedRounds = isReliable && isLiveness(property) && hasFinitelyManyKeys(scenario)
   const isFaultless = isReliable && crashes === 0 && isFaultlessMesosScenario(scenario)
   return {
-    ...(hasUnlimitedRounds && { hasUnlimitedRounds, quiescentStateKey: keyWithoutCounters }),
+    ...(hasUnlimitedRounds && { hasUnlimitedRounds, stateKey: keyWithoutCounters }),
     ...(isFaultless && {
       reduction: {
         ampleSet: chooseMesosAmpleSet,
         hasVisibleAmpleEvents: true,
         areFailureDetectorsIdle: isClusterSteady,
-        quiescentStateKey: (context) =>
+        stateKey: (context) =>
           keyOfSteadyCluster(context, hasUnlimitedRounds ? MAX_ALLOCATION_LEAD : Number.POSITIVE_INFINITY),
       },
     }),
